@@ -572,7 +572,7 @@ bool verdict_read(struct database *database, const struct run_groups *groups,
 bool verdict_lacks_downtime(const struct verdict *v, uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++)
-        if (v->sums[i].never_led > 0 || v->sums[i].runs == 0)
+        if (problem_sums_lack_downtime(&v->sums[i]))
             return true;
     return false;
 }

@@ -124,6 +124,7 @@ struct chart {
     unsigned column;      /* of the open row */
     const char *empty;    /* the reason why there is nothing to draw, or NULL */
     const char *warning;  /* how the plot differs from the request, or NULL */
+    const char *missing;  /* see missing_runs_read() */
     const char *title;    /* or NULL */
     const char *subtitle; /* what the picture leaves out; or NULL */
     enum interval_kind interval;

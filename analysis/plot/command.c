@@ -8,6 +8,7 @@
 #include "analysis/compare/variants/captions.h"
 #include "analysis/compare/variants/groups.h"
 #include "analysis/store/query.h"
+#include "analysis/store/sweep_plan.h"
 
 /* Resolves the names of --variant. A legend leaves out the settings that are on an axis, so its
  * names are only parts of the variants' names: `raft` for `algorithm=raft, cluster.nodes=3`. */
@@ -152,6 +153,8 @@ static enum exit_status show(const struct plot_kind *kind, struct chart *chart,
                              const struct plot_outputs *to)
 {
     struct failure failure = {0};
+    if (chart->missing != NULL)
+        (void) cli_say(SWEEP_INCOMPLETE ": %s.", chart->missing);
     if (chart->empty != NULL)
         return cli_fail(EXIT_FAILED, "nothing to draw: %s", chart->empty);
     if (chart->warning != NULL)

@@ -202,5 +202,6 @@ const struct plot_kind heatmap_plot = {
     .logs_y = true,
     .takes_x = true,
     .takes_y = true,
+    .needs_all_runs = true,
     .build = build,
 };

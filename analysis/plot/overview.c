@@ -71,6 +71,20 @@ static void add_metric(struct series_plot *plot, uint32_t metric)
         plot->metrics[plot->metric_count++] = metric;
 }
 
+/* A run that never had a leader has no downtime. A point of only such runs says "no leader", but a
+ * mean of the luckier runs would make the worst variant look good. */
+static const char *shown_for(const struct plot_runs *runs, const char *metric)
+{
+    if (strcmp(metric, "downtime.total") != 0)
+        return metric;
+    for (uint32_t g = 0; g < runs->groups->count; g++) {
+        const struct problem_sums *sums = &runs->contenders->all[g].sums;
+        if (sums->never_led > 0 && sums->never_led < sums->runs)
+            return "availability";
+    }
+    return metric;
+}
+
 /* As in the table, messages are shown only if nothing else tells the variants apart. Scripts read
  * the CSV, so they stay among the metrics: *undrawn becomes 1 if the last one gets no panel. */
 static bool choose_metrics(struct database *database, struct series_plot *plot, unsigned most,
@@ -81,7 +95,8 @@ static bool choose_metrics(struct database *database, struct series_plot *plot, 
     unsigned counts[RANK_PROBLEM + 1] = {0};
     for (size_t i = 0; i < USUAL; i++) {
         struct points p = {.runs = plot->runs};
-        metrics[i] = metric_find(usual[i].name, strlen(usual[i].name));
+        const char *name = shown_for(plot->runs, usual[i].name);
+        metrics[i] = metric_find(name, strlen(name));
         const bool good = points_read(database, &p, metrics[i], chart, failure);
         counts[ranks[i] = rank_of(&p, &usual[i])]++;
         table_free(&p.table);
@@ -225,13 +240,15 @@ static bool is_study(const struct factors *f)
     return f->count > 2 || (f->count == 2 && !has_designs);
 }
 
-/* A study shows the downtime, and the objectives as far as they fit on a page. Runs before 0.7.0
- * have only the availability. */
+/* A study shows the downtime, and the objectives as far as they fit on a page. As in the table, the
+ * availability stands in if some runs have no downtime. */
 static void choose_study_metrics(struct series_plot *plot)
 {
     const unsigned most = CHART_FACETS_MAX / factors_levels(&plot->factors, FACTOR_PANEL);
-    const char *name
-        = plot->runs->contenders->all[0].sums.runs > 0 ? "downtime.total" : "availability";
+    const char *name = "downtime.total";
+    for (uint32_t g = 0; g < plot->runs->groups->count; g++)
+        if (problem_sums_lack_downtime(&plot->runs->contenders->all[g].sums))
+            name = "availability";
     plot->metric_count = 0;
     add_metric(plot, metric_find(name, strlen(name)));
     for (uint32_t g = 0; g < plot->runs->groups->count; g++)

@@ -13,6 +13,7 @@
 #include "analysis/plot/strips.h"
 #include "analysis/store/read/kept_values.h"
 #include "analysis/store/stored_wording.h"
+#include "analysis/store/sweep_plan.h"
 
 /* Made at build time from the files of this folder. */
 extern const char style_gp[];
@@ -86,6 +87,27 @@ static void explain_emptiness(struct chart *chart, const struct plot_runs *runs)
         chart->empty = arena_format(&chart->arena, "%s. %s", chart->empty, why);
 }
 
+static bool note_missing_runs(struct database *database, struct chart *chart,
+                              struct failure *failure)
+{
+    if (!missing_runs_read(database, &chart->arena, &chart->missing, failure))
+        return false;
+    if (chart->missing != NULL)
+        chart_note(chart, SWEEP_INCOMPLETE ".");
+    return true;
+}
+
+/* For --run. A plot over time chooses its run itself, and names it among the others. */
+static bool keep_only(struct database *database, const struct plot_run *run, struct plot_runs *runs,
+                      struct chart *chart, struct failure *failure)
+{
+    chart_note(chart, "Only run %lld.", (long long) run->id);
+    runs->runs[0] = *run;
+    runs->count = 1;
+    runs->untested = (struct untested){0};
+    return database_is_observed(database) || runs_find_untested(database, runs, failure);
+}
+
 static bool begin_chart(struct database *database, const struct plot_request *request,
                         struct chart *chart, struct failure *failure)
 {
@@ -96,7 +118,8 @@ static bool begin_chart(struct database *database, const struct plot_request *re
     chart->interval = request->interval;
     chart->axes_may_change
         = request->x_range != NULL || request->y_range_count > 0 || request->overlay != NULL;
-    return stored_wording_read(database, 0, &chart->wording, failure);
+    return stored_wording_read(database, 0, &chart->wording, failure)
+           && (request->one_run || note_missing_runs(database, chart, failure));
 }
 
 static bool build_chart(const struct plot_kind *kind, struct database *database,
@@ -124,6 +147,9 @@ static bool build_chart(const struct plot_kind *kind, struct database *database,
                                kind->name);
     else if (is_observed && kind->over_time && !(first->duration > 0))
         good = chart_empty(chart, "the logs cover only one instant");
+    else if (request->one_run && !kind->over_time)
+        good = keep_only(database, first, runs, chart, failure)
+               && kind->build(database, runs, request, chart, failure);
     else
         good = kind->build(database, runs, request, chart, failure);
     if (good)

@@ -125,12 +125,16 @@ void points_note_runs(struct chart *chart, const struct table *table, const char
                       bool with_bars)
 {
     uint64_t least = UINT64_MAX, most = 0, open = 0;
-    bool some = false, all = true;
+    bool some = false, all = true, lacks_values = false;
     for (const struct table_row *row = table->rows; row < table->rows + table->count; row++) {
         if (row->runs == 0)
             continue;
-        least = row->runs < least ? row->runs : least;
-        most = row->runs > most ? row->runs : most;
+        /* Elections are pooled over all runs. Any other value comes only from the runs that have
+         * it. */
+        const uint64_t runs = table->of_elections || row->count == 0 ? row->runs : row->count;
+        lacks_values |= runs < row->runs;
+        least = runs < least ? runs : least;
+        most = runs > most ? runs : most;
         open += table->of_elections ? row->censored : 0;
         if (row->count == 0)
             continue;
@@ -139,7 +143,10 @@ void points_note_runs(struct chart *chart, const struct table *table, const char
     }
     const struct phrase from = least < most ? phrase_format("%llu to ", (unsigned long long) least)
                                             : (struct phrase){""};
-    if (most > 0)
+    if (lacks_values)
+        chart_note(chart, "%s: %s%s per %s.", caption_metric(table->metric).text, from.text,
+                   phrase_counted(most, "run").text, point);
+    else if (most > 0)
         chart_note(chart, "%s%s per %s.", from.text, phrase_counted(most, "run").text, point);
     if (with_bars && some && table->interval == INTERVAL_STANDARD)
         chart_note(chart, "Bars of means: 95\u00a0%% Student's t.");

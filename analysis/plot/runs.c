@@ -293,6 +293,16 @@ static bool left_out(const char *key, const char *const *keys, unsigned key_coun
     return false;
 }
 
+/* Whether a setting differs because of an axis. --each-fault sets `faults` to the entries of one
+ * failure, which has a name, and these contain the value of an axis such as `faults.1.for`. */
+static bool follows_axis(const char *key, const char *const *keys, unsigned key_count)
+{
+    for (unsigned i = 0; strcmp(key, "faults") == 0 && i < key_count; i++)
+        if (strncmp(keys[i], "faults.", strlen("faults.")) == 0)
+            return true;
+    return false;
+}
+
 static void add_part(FILE *out, const char *text, size_t length)
 {
     if (length > 0)
@@ -373,9 +383,14 @@ static bool belong(const struct plot_runs *runs, const struct plot_run *a, const
         || x->texts[GROUP_VERSION] != y->texts[GROUP_VERSION]
         || (strcmp(a->algorithm, b->algorithm) != 0 && !left_out("algorithm", keys, key_count)))
         return false;
-    for (unsigned k = 0; k < runs->key_count; k++)
-        if (!left_out(runs->keys[k].key, keys, key_count) && differ_in(runs->keys[k].key, a, b))
+    const bool are_apart = strcmp(a->variant, b->variant) != 0; /* on an axis */
+    for (unsigned k = 0; k < runs->key_count; k++) {
+        const char *key = runs->keys[k].key;
+        const bool may_differ
+            = left_out(key, keys, key_count) || (are_apart && follows_axis(key, keys, key_count));
+        if (!may_differ && differ_in(key, a, b))
             return false;
+    }
     return true;
 }
 

@@ -112,11 +112,9 @@ static bool build(struct database *database, struct series_plot *plot,
                           failure);
     if (!good || chart->empty != NULL)
         return good;
-    if (!request->one_run) {
-        plot->objectives = runs_objectives(database, plot->runs, &chart->arena, failure);
-        if (plot->objectives == NULL)
-            return false;
-    }
+    plot->objectives = runs_objectives(database, plot->runs, &chart->arena, failure);
+    if (plot->objectives == NULL)
+        return false;
     return arrange(plot, request, failure) && series_draw(database, plot, chart, failure);
 }
 
@@ -161,6 +159,7 @@ const struct plot_kind sensitivity_plot = {
     .logs_y = true,
     .has_scales = true,
     .names_variants = true,
+    .needs_all_runs = true,
     .build = build_sensitivity,
 };
 
@@ -174,5 +173,6 @@ const struct plot_kind messages_plot = {
     .logs_y = true,
     .has_scales = true,
     .names_variants = true,
+    .needs_all_runs = true,
     .build = build_messages,
 };

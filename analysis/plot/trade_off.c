@@ -296,5 +296,6 @@ const struct plot_kind trade_off_plot = {
     .has_scales = true,
     .names_variants = true,
     .has_intervals = true,
+    .needs_all_runs = true,
     .build = build,
 };

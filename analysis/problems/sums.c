@@ -286,3 +286,8 @@ void problem_sums_add(struct problem_sums *all, const struct problem_sums *more)
     all->allows_split_brain |= more->allows_split_brain;
     all->allows_lost_writes |= more->allows_lost_writes;
 }
+
+bool problem_sums_lack_downtime(const struct problem_sums *sums)
+{
+    return sums->never_led > 0 || sums->runs == 0;
+}

@@ -67,4 +67,8 @@ struct problem_sums problem_sums_with_timeout(const struct run_record *record,
                                               const struct problems *problems, sim_ns timeout);
 void problem_sums_add(struct problem_sums *all, const struct problem_sums *more);
 
+/* Whether some of the runs have no `downtime.total`: they never had a leader, or are from before
+ * 0.7.0. */
+bool problem_sums_lack_downtime(const struct problem_sums *sums);
+
 #endif
