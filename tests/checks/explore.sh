@@ -13,6 +13,7 @@ randomised=(
     'outages    20    python3 -B tests/witnesses/outages.py build/conclave SEEDS'
     'rows       3     python3 -B tests/witnesses/rows.py build/conclave SEEDS'
     'laws       100   python3 -B tests/witnesses/laws.py build/conclave SEEDS'
+    'ways       20    python3 -B tests/witnesses/ways.py build/conclave SEEDS'
     'agreement  10    ./bootstrap agreement SEEDS'
     'planted    2     ./bootstrap planted SEEDS'
     'changes    100   ./bootstrap changes SEEDS'
