@@ -137,17 +137,25 @@ def longer_run(case: Case) -> Iterator[Check]:
 
 
 def guards(case: Case) -> Iterator[Check]:
-    """With the same leaders, a stronger guard never gives more split brain or more stale writes."""
+    """With the same leaders, a stronger guard never gives more split brain or more stale writes.
+
+    A majority does not make fencing stronger: a write that the majority rejects raises no token, so older leaders
+    go on writing. And a guard can cut one period of split brain into several, so their number is not compared.
+    """
     if "workload" not in case.scenario:
         return
-    by_strength = [{"guard": "none", "acknowledged_by": "leader"},
-                   {"guard": "fencing", "acknowledged_by": "leader"},
-                   {"guard": "fencing", "acknowledged_by": "majority"}]
-    for pair in pairwise(by_strength):
+    unguarded = {"guard": "none", "acknowledged_by": "leader"}
+    fenced = {"guard": "fencing", "acknowledged_by": "leader"}
+    replicated = {"guard": "none", "acknowledged_by": "majority"}
+    both = {"guard": "fencing", "acknowledged_by": "majority"}
+    for pair in (unguarded, fenced), (unguarded, replicated), (replicated, both):
         weak, strong = (case.run(changed(case.scenario, "workload", **guard)) for guard in pair)
         if weak["leaderships"] == strong["leaderships"]:
-            for name in "split_brain", "stale_writes":
-                yield strong["metrics"][name] <= weak["metrics"][name], f"more {name} with {pair[1]} than with {pair[0]}"
+            before, after = weak["metrics"], strong["metrics"]
+            if before["split_brain"] == 0:
+                yield after["split_brain"] == 0, f"split brain with {pair[1]}, but not with {pair[0]}"
+            for name in "effective_split_brain_time", "stale_writes":
+                yield after[name] <= before[name], f"more {name} with {pair[1]} than with {pair[0]}"
 
 
 # ---- Laws about one run
@@ -177,6 +185,17 @@ def writers(case: Case) -> Iterator[Check]:
     for first, eighth in zip(changes, changes[7:]):
         if eighth - first < 2 * case.timeout:
             yield case.metrics["split_brain"] > 0, f"two nodes write in turn from {first}, without split brain"
+
+
+def sole_writer(case: Case) -> Iterator[Check]:
+    """If the majority accepts the writes of only one node, no other leader can commit for a whole timeout."""
+    if "workload" not in case.scenario:
+        return
+    variant = Case(case.program, changed(case.scenario, "workload", acknowledged_by="majority"))
+    accepted = {event.node for event in variant.events("operation accepted")}
+    overlaps, seconds = variant.metrics["split_brain_events"], variant.metrics["effective_split_brain_time"]
+    if len(accepted) == 1 and overlaps > 0:
+        yield seconds <= overlaps * case.timeout / 1e9, f"one writer, but two for {seconds} s in {json.dumps(variant.scenario)}"
 
 
 def majority(case: Case) -> Iterator[Check]:
@@ -233,7 +252,7 @@ def recovery(case: Case) -> Iterator[Check]:
 
 Law = Callable[[Case], Iterator[Check]]
 LAWS: list[Law] = [same_trace, idle_fault, halves, spellings, longer_run, guards,
-                   quiet, no_slivers, writers, majority, counts, reasons, recovery]
+                   quiet, no_slivers, writers, sole_writer, majority, counts, reasons, recovery]
 
 
 def violations(law: Law, case: Case) -> list[str]:
@@ -263,7 +282,7 @@ def main() -> int:
                 print(f"{law.__name__}, seed {seed}: {violations(law, shown)[0]}\n    {json.dumps(shown.scenario)}")
     for law in LAWS:
         outcome = f"broken in {broken[law]} of {applied[law]} scenarios" if applied[law] else "never applied"
-        print(f"{law.__name__:10}  {outcome}")
+        print(f"{law.__name__:11}  {outcome}")
     print(f"{broken.total()} violations of {len(broken)} laws in {len(seeds)} scenarios")
     return 1 if broken else 0
 
