@@ -313,6 +313,10 @@ struct overlap_row {
     node_id older, newer; /* of the leaders at its begin, those with the lowest and highest term */
     bool open;            /* the run ended first: `end` is the run's end */
     bool separated;       /* a partition or a lost message kept the leaders apart */
+    bool is_split_brain;  /* else it is only a handover */
+    /* The time in which fencing did not order the leaders' writes: in this period, and in the
+     * earlier ones of the same two leaderships. */
+    sim_ns unfenced_time;
 };
 
 /* The stale writes that one old leader made after one new leader had begun. */
@@ -320,6 +324,7 @@ struct stale_write_row {
     sim_ns begin, end; /* when the new leader began, and when the last of these writes arrived */
     node_id older, newer;
     uint64_t count;
+    bool is_late; /* one of them came later than a handover and its own duration explain */
 };
 
 /* Acknowledged writes that the log of one new leader lacks. With a real client: acknowledged writes

@@ -1,7 +1,6 @@
 /* The rows below the axis of a space-time diagram: split brain, failed rounds and storms. */
 #include "analysis/plot/drawing.h"
 #include "analysis/problems/failed_rounds.h"
-#include "sim/observe/split_brain.h"
 
 #define ROW 20
 #define BAR 16
@@ -34,7 +33,7 @@ bool round_rows_have_split_brain(const struct drawing *d)
     const struct run_result *r = &d->run->result;
     for (uint32_t i = 0; i < r->overlap_count; i++)
         if (is_in_window(d, r->overlaps[i].begin, r->overlaps[i].end)
-            && split_brain_is_overlap(d->run->scenario, &r->overlaps[i]))
+            && r->overlaps[i].is_split_brain)
             return true;
     return false;
 }
@@ -74,7 +73,7 @@ void round_rows_draw(const struct drawing *d, int top)
     struct row row = {top, COLOUR_SPLIT_BRAIN, "split brain", {0}};
     for (uint32_t i = 0; i < r->overlap_count; i++) {
         const struct overlap_row *o = &r->overlaps[i];
-        if (split_brain_is_overlap(d->run->scenario, o)
+        if (o->is_split_brain
             && draw_bar(d, &row, o->begin, o->end,
                         phrase_format("split brain for %s%s", o->open ? "at least " : "",
                                       phrase_time(o->end - o->begin).text)))

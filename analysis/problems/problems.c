@@ -261,7 +261,7 @@ static void find_split_brain(struct problem *h, const struct run_record *record,
     for (uint32_t i = 0; i < r->overlap_count; i++) {
         const struct overlap_row *row = &r->overlaps[i];
         const uint64_t before = h->count;
-        if (split_brain_is_overlap(record->scenario, row))
+        if (row->is_split_brain)
             add_period(h, (struct period){row->begin, row->end, row->open}, from);
         if (keeps_address && h->count > before)
             keeps_address
@@ -272,7 +272,7 @@ static void find_split_brain(struct problem *h, const struct run_record *record,
                    && member_with_other_interval(record->scenario) == NODE_NONE;
     for (uint32_t i = 0; i < r->stale_write_count; i++) {
         const struct stale_write_row *row = &r->stale_writes[i];
-        if (row->end <= from || !split_brain_is_stale_write(record->scenario, r, row))
+        if (row->end <= from || !split_brain_is_stale_write(r, row))
             continue;
         add_period(h, (struct period){row->begin, row->end, false}, from);
         h->stale_writes += row->count;

@@ -294,9 +294,9 @@ static const struct topic topics[] = {
      "With a `workload`, an outage also includes the time in which writes fail. Lost writes are "
      "measured as the time in which clients made them, so the value does not depend on their rate. "
      "Two leaders that overlap for a few round trips are only handing over, unless a partition "
-     "or a lost message kept them apart and there is no fencing; the metric "
+     "or a lost message kept them apart. So are two with different fencing tokens. The metric "
      "`effective_split_brain_time` counts that time, too. A stale leader also counts as split "
-     "brain (`two_writers`) if its stale write comes later than a handover plus one write can "
+     "brain (`two_writers`) if its stale write comes later than a handover and its own duration "
      "explain, as after a long pause. That incident lasts from the election of the new leader to "
      "this write.\n",
      print_problems},

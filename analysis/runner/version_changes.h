@@ -40,6 +40,6 @@ const struct version_change *version_change_find(const struct version_change *ch
 /* Whether two versions count split brain by different rules. */
 bool versions_differ_in_split_brain(const char *one, const char *other);
 #define SPLIT_BRAIN_RULES_DIFFER                                                                   \
-    "Runs before 0.11.0 can miss a short split brain that later runs count; repeat the old runs."
+    "These versions count split brain by different rules; repeat the old runs."
 
 #endif

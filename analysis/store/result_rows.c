@@ -108,15 +108,15 @@ static void write_split_brain(struct rows *rows, const struct run_record *record
 static void write_split_brains(struct rows *rows, const struct run_record *record)
 {
     const struct run_result *r = &record->result;
-    if (split_brain_count(record->scenario, r) == 0)
+    if (split_brain_count(r) == 0)
         return; /* faster than a test of each handover */
     for (uint32_t i = 0; i < r->overlap_count; i++)
-        if (split_brain_is_overlap(record->scenario, &r->overlaps[i]))
+        if (r->overlaps[i].is_split_brain)
             write_split_brain(rows, record, "overlap", &r->overlaps[i]);
     for (uint32_t i = 0; i < r->stale_write_count; i++) {
         const struct stale_write_row *s = &r->stale_writes[i];
         const struct overlap_row period = {s->begin, s->end, .older = s->older, .newer = s->newer};
-        if (split_brain_is_stale_write(record->scenario, r, s))
+        if (split_brain_is_stale_write(r, s))
             write_split_brain(rows, record, "stale_write", &period);
     }
 }

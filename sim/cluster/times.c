@@ -1,7 +1,7 @@
 #include "sim/cluster/times.h"
 
-/* News of a new leader needs so many round trips to reach the old one, and to be answered. */
-#define HANDOVER_ROUND_TRIPS 4
+#include "sim/network/link_table.h"
+
 #define TIMEOUT_MAX (7 * DAY) /* thousands of timeouts still fit into a sim_ns */
 
 static sim_ns longer(sim_ns a, sim_ns b)
@@ -26,6 +26,25 @@ sim_ns times_round_trip(const struct scenario *s)
         if (s->links[i].conditions.has_latency)
             longest = longer(longest, long_latency(&s->links[i].conditions.latency));
     return sim_times(longest, 2);
+}
+
+static sim_ns round_trip_between(const struct world *w, node_id one, node_id other)
+{
+    const struct link_conditions *there = link_table_at(w, one, other);
+    const struct link_conditions *back = link_table_at(w, other, one);
+    const sim_ns latency = long_latency(&there->latency);
+    return sim_add(latency, back == there ? latency : long_latency(&back->latency));
+}
+
+sim_ns times_round_trip_of_leaders(const struct world *w, node_id one, node_id other)
+{
+    const bool meet_only_in_store = w->needs.what == NEEDS_STORE;
+    sim_ns longest = meet_only_in_store ? 0 : round_trip_between(w, one, other);
+    for (node_id service = w->node_count; service < w->total; service++) {
+        longest = longer(longest, round_trip_between(w, one, service));
+        longest = longer(longest, round_trip_between(w, other, service));
+    }
+    return longest;
 }
 
 sim_ns times_usual_sync(const struct scenario *s)

@@ -5,13 +5,21 @@
 
 #include "sim/scenario.h"
 
+struct world;
+
+/* News of a new leader needs so many round trips to reach the old one, and to be answered. */
+#define HANDOVER_ROUND_TRIPS 4
+
 /* A long round trip on the slowest link. */
 sim_ns times_round_trip(const struct scenario *scenario);
+/* The same on the links over which two leaders learn of each other: theirs to the services, and
+ * the link between them unless leadership depends on a store. Faults do not matter. */
+sim_ns times_round_trip_of_leaders(const struct world *w, node_id one, node_id other);
 /* A long sync on the slowest disk. */
 sim_ns times_sync(const struct scenario *scenario);
 /* The same on a disk that has no settings of its own. */
 sim_ns times_usual_sync(const struct scenario *scenario);
-/* Two leaders that overlap no longer than this are only handing over. */
+/* About the longest handover of any two members. sim/observe/handover.h judges each one. */
 sim_ns times_handover(const struct scenario *scenario);
 /* About as long as the slowest member waits for a silent leader; above 0, and at most a week. */
 sim_ns times_timeout(const struct scenario *scenario);

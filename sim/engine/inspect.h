@@ -20,6 +20,9 @@ bool world_holds_office(const struct world *w, node_id node);
 /* Whether the node's latest record LED only gave a new term to an unbroken leadership. */
 bool world_renewed_term(const struct world *w, node_id node);
 
+/* During a record OPERATION: the value of `workload.duration` that was drawn for it. */
+sim_ns world_operation_duration(const struct world *w);
+
 /* Whether the store has several servers, and none that reaches a majority of them is its leader. */
 bool world_store_lacks_leader(const struct world *w);
 

@@ -13,6 +13,17 @@ struct leading_member {
     sim_ns since;      /* it has led without a break, perhaps in earlier terms */
 };
 
+/* Two effective leaders whose writes no fencing orders; see handover.h. */
+struct rivals {
+    bool exist, are_separated;
+    sim_ns allowance; /* for their handover */
+};
+
+struct handover {
+    sim_ns both_lead_since;
+    sim_ns allowance; /* the longest of its rivals so far */
+};
+
 struct collector {
     const struct sim_memory *memory;
     const struct scenario *scenario;
@@ -27,9 +38,12 @@ struct collector {
     void *overlaps; /* of struct overlap_row */
     uint32_t overlap_count, overlap_capacity;
     struct leading_member older, newer; /* of the effective leaders */
+    struct rivals rivals;               /* valid while two leaders are effective */
+    struct handover handover;           /* of the last overlap */
     node_id newest;                     /* the last member that began to lead */
+    uint64_t newest_term;
     sim_ns newest_since;
-    bool newest_is_outlasted; /* it does not serve, and an older leader has served without it */
+    bool newest_is_outlasted; /* it cannot commit, and an older leader could meanwhile */
     void *stale_writes;       /* of struct stale_write_row */
     uint32_t stale_write_count, stale_write_capacity;
 

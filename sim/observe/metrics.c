@@ -544,7 +544,7 @@ void metrics_compute(struct collector *c, const struct run_result *r)
     set_agreement(c, r);
     set(c, METRIC_AVAILABILITY, ratio(c->available_time, c->ended_at));
     set(c, METRIC_STABILITY, ratio(longest_leadership(r), c->ended_at));
-    set(c, METRIC_SPLIT_BRAIN, split_brain_count(c->scenario, r));
+    set(c, METRIC_SPLIT_BRAIN, split_brain_count(r));
     if (c->counts_minority_wins)
         set(c, METRIC_ELECTED_WITHOUT_QUORUM, (double) c->minority_wins);
     if (member_history_is_kept(c->scenario))

@@ -2,6 +2,7 @@
 
 #include "sim/cluster/needs.h"
 #include "sim/cluster/times.h"
+#include "sim/engine/inspect.h"
 
 /* NULL if the member is no effective leader. */
 static const struct leading_member *effective_leader(const struct collector *c, node_id node)
@@ -12,17 +13,22 @@ static const struct leading_member *effective_leader(const struct collector *c, 
     return NULL;
 }
 
+bool separation_between(const struct collector *c, const struct world *w, node_id one,
+                        node_id other)
+{
+    if (needs_of(c->scenario).what == NEEDS_STORE)
+        return !world_can_lead(w, one) || !world_can_lead(w, other);
+    return !world_passes_both_ways(w, one, other);
+}
+
 bool separation_exists(const struct collector *c, const struct world *w)
 {
     sim_assert(c->effective >= 2);
-    const bool meet_in_store = needs_of(c->scenario).what == NEEDS_STORE;
     for (uint32_t i = 0; i < c->leading_count; i++) {
         const node_id node = c->leading[i].node;
         if (!c->leading[i].is_effective || node == c->newer.node)
             continue;
-        if (!world_passes_both_ways(w, node, c->newer.node))
-            return true;
-        if (meet_in_store && !world_can_lead(w, node))
+        if (separation_between(c, w, node, c->newer.node))
             return true;
     }
     return false;
@@ -51,7 +57,8 @@ void separation_note_loss(struct collector *c, const struct record *r)
         remember(c, r->node, r->peer, r->at);
 }
 
-bool separation_delayed(const struct collector *c, node_id node, sim_ns begin)
+bool separation_delayed(const struct collector *c, const struct world *w, node_id node,
+                        sim_ns begin)
 {
     sim_assert(node < c->scenario->nodes);
     const struct leading_member *loser = effective_leader(c, node);
@@ -63,6 +70,8 @@ bool separation_delayed(const struct collector *c, node_id node, sim_ns begin)
     /* If the later leader steps down, nobody took over. A recent loss, such as that of the winner's
      * announcement, then caused the overlap. Only the round trip that ends it is forgiven. */
     const bool is_newcomer = loser->since > winner->since && loser->since >= begin;
-    return is_newcomer && begin - c->lost_at[node] <= times_timeout(c->scenario)
-           && c->since - begin > times_round_trip(c->scenario);
+    const sim_ns round_trip = times_round_trip_of_leaders(w, node, winner->node);
+    const sim_ns age = begin - c->lost_at[node];
+    const bool is_recent = age <= world_patience(w) || age <= round_trip;
+    return is_newcomer && is_recent && c->since - begin > round_trip;
 }

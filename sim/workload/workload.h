@@ -15,6 +15,7 @@ struct operation {
     uint32_t client; /* of the lock, and its request */
     bool refused;    /* the leader did not take it */
     uint64_t request;
+    sim_ns duration; /* as drawn; a pause delays the write further */
 };
 
 /* Begins an operation of this leader. The operation takes effect after `takes`. `client` and

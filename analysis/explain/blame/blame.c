@@ -58,11 +58,11 @@ static struct sim_range time_of(const struct run_result *r, const struct symptom
         return (struct sim_range){at, at};
     }
     case SYMPTOM_SPLIT_BRAIN:
-        return split_brain_is_overlap(of->scenario, &r->overlaps[i])
+        return r->overlaps[i].is_split_brain
                    ? (struct sim_range){r->overlaps[i].begin, r->overlaps[i].end}
                    : (struct sim_range){TIME_NONE, TIME_NONE};
     case SYMPTOM_STALE_WRITES:
-        return split_brain_is_stale_write(of->scenario, r, &r->stale_writes[i])
+        return split_brain_is_stale_write(r, &r->stale_writes[i])
                    ? (struct sim_range){r->stale_writes[i].begin, r->stale_writes[i].end}
                    : (struct sim_range){TIME_NONE, TIME_NONE};
     case SYMPTOM_LOST_WRITES:

@@ -242,7 +242,7 @@ void headline_split_brain(FILE *out, const char *before, const struct run_record
     const sim_ns works_at = warm_up != NULL ? warm_up->end : row->decided;
     for (uint32_t i = 0; i < record->result.overlap_count && row->outcome == ELECTION_WON; i++) {
         const struct overlap_row *o = &record->result.overlaps[i];
-        if (o->begin != works_at || !split_brain_is_overlap(record->scenario, o))
+        if (o->begin != works_at || !o->is_split_brain)
             continue;
         is_split = true;
         fputs(before, out);

@@ -323,8 +323,11 @@ static bool add_stale_writes(struct search *s, const struct stale_write_row *row
     else
         fprintf(out, "the last of %s", phrase_counted(row->count, "stale write").text);
     fprintf(out, ", %s after ", phrase_time(row->end - row->begin).text);
-    own_words_put(out, s->record->scenario, row->newer,
-                  "{node} had taken over. Fencing would have refused a write with an old token.");
+    own_words_put(out, s->record->scenario, row->newer, "{node} had taken over.");
+    if (s->record->scenario->workload.guard == GUARD_FENCING)
+        fputs(" Both had the same fencing token.", out);
+    else
+        fputs(" Fencing would have refused a write with an old token.", out);
     chain_insert(&s->explained->chain, row->end, false);
     const struct symptom symptom
         = {SYMPTOM_STALE_WRITES, row->begin, row->end, row->begin, s->record->scenario};
@@ -412,12 +415,10 @@ static bool add_incident(struct search *s, enum problem_kind problem, sim_ns at)
             return add_lost_writes(s, &r->write_losses[i]);
     sim_assert(problem == PROBLEM_SPLIT_BRAIN);
     for (uint32_t i = 0; i < r->overlap_count; i++)
-        if (r->overlaps[i].begin == at
-            && split_brain_is_overlap(s->record->scenario, &r->overlaps[i]))
+        if (r->overlaps[i].begin == at && r->overlaps[i].is_split_brain)
             return add_overlap(s, &r->overlaps[i]);
     for (uint32_t i = 0; i < r->stale_write_count; i++)
-        if (r->stale_writes[i].begin == at
-            && split_brain_is_stale_write(s->record->scenario, r, &r->stale_writes[i]))
+        if (r->stale_writes[i].begin == at && split_brain_is_stale_write(r, &r->stale_writes[i]))
             return add_stale_writes(s, &r->stale_writes[i]);
     sim_unreachable();
 }
