@@ -68,12 +68,23 @@ sim_ns times_handover(const struct scenario *s)
                    s->workload.guard == GUARD_FENCING ? s->workload.interval : 0);
 }
 
+sim_ns times_election_timeout(const struct scenario *s)
+{
+    return s->algorithm->patience == NULL ? SECOND : s->algorithm->patience(s->config, s->nodes);
+}
+
 sim_ns times_timeout(const struct scenario *s)
 {
     const struct algorithm *a = s->algorithm;
-    sim_ns timeout = times_handover(s) / HANDOVER_ROUND_TRIPS + 1;
+    sim_ns timeout = sim_add(times_round_trip(s), 1);
     for (node_id id = 0; id < s->nodes; id++)
         timeout
             = longer(timeout, a->patience != NULL ? a->patience(s->configs[id], s->nodes) : SECOND);
     return timeout < TIMEOUT_MAX ? timeout : TIMEOUT_MAX;
+}
+
+sim_ns times_overlap(const struct scenario *s)
+{
+    const sim_ns handover = times_handover(s);
+    return sim_add(handover, longer(times_timeout(s), handover / HANDOVER_ROUND_TRIPS + 1));
 }

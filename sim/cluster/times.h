@@ -9,6 +9,8 @@ struct world;
 
 /* News of a new leader needs so many round trips to reach the old one, and to be answered. */
 #define HANDOVER_ROUND_TRIPS 4
+/* A leader that is paused for less than its election timeout divided by this keeps its role. */
+#define TIMES_HARMLESS_SHARE 16
 
 /* A long round trip on the slowest link. */
 sim_ns times_round_trip(const struct scenario *scenario);
@@ -21,7 +23,11 @@ sim_ns times_sync(const struct scenario *scenario);
 sim_ns times_usual_sync(const struct scenario *scenario);
 /* About the longest handover of any two members. sim/observe/handover.h judges each one. */
 sim_ns times_handover(const struct scenario *scenario);
+/* The longest election timeout with the cluster's own options; 1 s if the algorithm names none. */
+sim_ns times_election_timeout(const struct scenario *scenario);
 /* About as long as the slowest member waits for a silent leader; above 0, and at most a week. */
 sim_ns times_timeout(const struct scenario *scenario);
+/* Long enough for an overlap of two leaders to end, or to prove a split brain. */
+sim_ns times_overlap(const struct scenario *scenario);
 
 #endif

@@ -2,7 +2,7 @@
 
 #define NO_ROW UINT32_MAX
 
-static struct candidacy *row_at(const struct candidacies *c, uint32_t index)
+struct candidacy *candidacies_at(const struct candidacies *c, uint32_t index)
 {
     sim_assert(index < c->count);
     return (struct candidacy *) c->rows + index;
@@ -33,24 +33,16 @@ struct candidacy *candidacies_of(struct candidacies *c, node_id member)
 {
     sim_assert(member < c->members);
     if (c->row_of[member] != NO_ROW)
-        return row_at(c, c->row_of[member]);
+        return candidacies_at(c, c->row_of[member]);
     if (!memory_reserve(c->memory, &c->rows, &c->capacity, sizeof(struct candidacy),
                         c->count + 1)) {
         c->out_of_memory = true;
         return NULL;
     }
     c->row_of[member] = c->count++;
-    struct candidacy *row = row_at(c, c->row_of[member]);
+    struct candidacy *row = candidacies_at(c, c->row_of[member]);
     *row = (struct candidacy){.node = member};
     return row;
-}
-
-struct candidacy *candidacies_find(const struct candidacies *c, uint64_t record)
-{
-    for (uint32_t i = 0; i < c->count; i++)
-        if (row_at(c, i)->record == record)
-            return row_at(c, i);
-    return NULL;
 }
 
 void candidacies_begin(struct candidacies *c, struct candidacy *candidacy)
@@ -64,9 +56,9 @@ void candidacies_begin(struct candidacies *c, struct candidacy *candidacy)
 void candidacies_end(struct candidacies *c, node_id member)
 {
     sim_assert(member < c->members);
-    if (c->row_of[member] == NO_ROW || !row_at(c, c->row_of[member])->open)
+    if (c->row_of[member] == NO_ROW || !candidacies_at(c, c->row_of[member])->open)
         return;
     sim_assert(c->open_count > 0);
-    row_at(c, c->row_of[member])->open = false;
+    candidacies_at(c, c->row_of[member])->open = false;
     c->open_count--;
 }

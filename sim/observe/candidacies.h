@@ -9,10 +9,12 @@
 struct candidacy {
     sim_ns at; /* of its latest campaign, as `term`, `record` and `reason` */
     uint64_t term, record;
+    uint64_t messages;               /* all election messages before that campaign */
     uint64_t pre_term, pre_messages; /* of its latest pre-campaign: all election messages before */
     node_id node;
     uint32_t election; /* number of the last election that counts this candidate; 0: none */
     enum campaign_reason reason;
+    bool answers;     /* it began that campaign after sending an election message, as in Bully */
     bool open;        /* the member is a candidate now */
     bool is_hopeless; /* no election counts its latest campaign */
 };
@@ -34,8 +36,8 @@ void candidacies_close(struct candidacies *c);
 /* The member's candidacy; creates it if there is none. Returns NULL when memory is out. The pointer
  * is valid until the next call. */
 struct candidacy *candidacies_of(struct candidacies *c, node_id member);
-/* The candidacy whose latest campaign has this record number, or NULL. */
-struct candidacy *candidacies_find(const struct candidacies *c, uint64_t record);
+/* The row with this index, which is below `count`. */
+struct candidacy *candidacies_at(const struct candidacies *c, uint32_t index);
 /* The member is a candidate from now on. */
 void candidacies_begin(struct candidacies *c, struct candidacy *candidacy);
 /* The member is not a candidate from now on. Does nothing if it was not a candidate. */

@@ -67,6 +67,18 @@ static bool can_win(const struct candidacy_row *row, uint64_t term)
     return row->outcome == CANDIDACY_OPEN || (row->outcome == CANDIDACY_LOST && row->term == term);
 }
 
+/* A winner that seemed hopeless has brought the other candidates of its side into its election. */
+static void assign_rivals(struct candidacy_rows *c, const struct election_row *election)
+{
+    const struct candidacies *all = &c->elections->candidacies;
+    for (uint32_t i = 0; i < all->count; i++) {
+        const struct candidacy *rival = candidacies_at(all, i);
+        struct candidacy_row *row = row_at(c, c->latest[rival->node]);
+        if (row != NULL && rival->open && rival->election == election->number)
+            row->election = election->number;
+    }
+}
+
 static void on_led(struct candidacy_rows *c, struct candidacy_row *last, const struct record *r)
 {
     const struct election_row *election = election_rows_last(&c->elections->rows);
@@ -74,6 +86,8 @@ static void on_led(struct candidacy_rows *c, struct candidacy_row *last, const s
         end_row(last, r->at, CANDIDACY_RENEWED);
         return;
     }
+    if (last != NULL && last->election == 0)
+        assign_rivals(c, election);
     /* A winner without a campaign is a candidate for an instant. */
     struct candidacy_row *row = can_win(last, r->term) ? last : begin_row(c, r, 0);
     if (row != NULL)

@@ -2,16 +2,23 @@
 
 #include <string.h>
 
-void election_rows_open(struct election_rows *e, const struct sim_memory *memory, bool over_store)
+/* Late requests and their answers count for so many times the length of the last round. */
+#define LATE_ANSWER_ROUNDS 2
+
+void election_rows_open(struct election_rows *e, const struct sim_memory *memory, bool over_store,
+                        sim_ns election_timeout)
 {
-    *e = (struct election_rows){.memory = memory, .over_store = over_store};
+    *e = (struct election_rows){
+        .memory = memory, .over_store = over_store, .election_timeout = election_timeout};
 }
 
 void election_rows_reset(struct election_rows *e)
 {
-    e->count = e->round_count = 0;
-    e->open = e->against_healthy = e->out_of_memory = e->frozen = false;
-    e->messages = e->messages_before = e->messages_base = e->winner_term = 0;
+    e->count = e->round_count = e->last_won = 0;
+    e->open = e->against_healthy = e->out_of_memory = false;
+    e->messages = e->messages_before = e->messages_begin = e->messages_end = e->winner_term = 0;
+    e->counts_until = TIME_NONE;
+    e->fails_at = SIM_FOREVER;
     memset(&e->round, 0, sizeof e->round);
 }
 
@@ -36,33 +43,35 @@ struct election_row *election_rows_at(const struct election_rows *e, uint32_t nu
 /* ---- Messages ----------------------------------------------------------------------------------
  */
 
-/* Members that elect over a shared store go on with the same questions after the election: to renew
- * the lease, and to watch it. Such an election therefore ends when it is decided. Elsewhere, later
- * answers still belong to the election. */
-static bool counts_on(const struct election_rows *e, const struct election_row *row)
+/* The last election is over, but messages are still on their way. Its own round shows how slow
+ * they are, so no setting of the scenario that the run did not use can change the count. */
+static void await_late_answers(struct election_rows *e, sim_ns at)
 {
-    return !e->over_store || row->outcome != ELECTION_WON;
+    if (e->counts_until != SIM_FOREVER)
+        return;
+    const sim_ns wait = sim_times(at - election_rows_round(e)->started, LATE_ANSWER_ROUNDS);
+    e->counts_until = sim_add(at, wait < e->election_timeout ? wait : e->election_timeout);
 }
 
-/* Messages after `base` belong to the next election. */
-static void move_base(struct election_rows *e, uint64_t base)
+void election_rows_note_attempt(struct election_rows *e)
 {
-    sim_assert(base >= e->messages_base);
-    struct election_row *row = election_rows_last(e);
-    if (row != NULL && counts_on(e, row) && !e->frozen)
-        row->messages = base - e->messages_base;
-    e->messages_base = base;
-    e->frozen = false;
+    if (!e->open && e->counts_until != SIM_FOREVER)
+        e->counts_until = TIME_NONE;
 }
 
-void election_rows_freeze(struct election_rows *e, bool in_callback)
+uint64_t election_rows_messages_so_far(const struct election_rows *e)
 {
+    sim_assert(e->messages_before <= e->messages);
+    return e->over_store ? e->messages_before : e->messages;
+}
+
+/* The last row gets its messages. Those after `next` belong to the next election. */
+static void close_messages(struct election_rows *e, uint64_t next)
+{
+    sim_assert(next >= e->messages_begin);
     struct election_row *row = election_rows_last(e);
-    sim_assert(row != NULL);
-    sim_assert(!e->frozen);
-    if (counts_on(e, row))
-        row->messages = (in_callback ? e->messages_before : e->messages) - e->messages_base;
-    e->frozen = true;
+    if (row != NULL)
+        row->messages += (next < e->messages_end ? next : e->messages_end) - e->messages_begin;
 }
 
 /* Each row agrees with its outcome, and only the last one may be open. */
@@ -80,22 +89,26 @@ static void audit(const struct election_rows *e)
         sim_assert(row->outcome != ELECTION_OPEN || (e->open && number == e->count));
     }
 }
+
 void election_rows_finish(struct election_rows *e)
 {
     audit(e);
-    move_base(e, e->messages);
+    close_messages(e, e->messages);
 }
 
 /* The election's messages begin with the opener's first question: with its pre-campaign for this
- * term, if there was one. */
+ * term, if there was one. If two elections overlap, the earlier one keeps the messages of that
+ * time. */
 static uint64_t first_message(const struct election_rows *e, const struct candidacy *opener)
 {
-    sim_assert(e->messages_before <= e->messages);
+    const struct election_row *last = election_rows_last(e);
+    if (last != NULL && opener->record < last->decided_record)
+        return e->messages_end;
     bool asked = opener->pre_term == opener->term && opener->pre_term != 0
-                 && opener->pre_messages >= e->messages_base;
+                 && opener->pre_messages >= e->messages_begin;
     if (asked)
         return opener->pre_messages;
-    return e->over_store ? e->messages_before : e->messages;
+    return opener->messages >= e->messages_begin ? opener->messages : e->messages_end;
 }
 
 /* ---- Elections ---------------------------------------------------------------------------------
@@ -110,8 +123,13 @@ struct round_row *election_rows_round(const struct election_rows *e)
 void election_rows_drop_round(struct election_rows *e)
 {
     sim_assert(e->open);
-    sim_assert(election_rows_last(e)->rounds > 1);
-    election_rows_last(e)->rounds--;
+    struct election_row *row = election_rows_last(e);
+    sim_assert(row->rounds > 1);
+    sim_assert(row->candidates > e->round.newcomers);
+    row->rounds--;
+    row->term = e->round.term_before;
+    row->candidates -= e->round.newcomers;
+    row->in_vain -= row->in_vain < e->round.campaigns ? row->in_vain : e->round.campaigns;
     e->round_count--;
 }
 
@@ -129,16 +147,15 @@ static void begin_round(struct election_rows *e, const struct candidacy *first)
     sim_assert(e->round_count < e->round_capacity);
     e->round_count++;
     *election_rows_round(e) = (struct round_row){.started = first->at};
-    e->round.term = first->term;
-    e->round.record = first->record;
-    e->round.candidates = 1;
+    e->round.term_before = e->round.opener.term;
+    e->round.opener = *first;
+    e->round.campaigns = e->round.newcomers = 0;
 }
 
 void election_rows_begin(struct election_rows *e, struct candidacy *opener,
                          enum election_trigger trigger, node_id previous_leader, sim_ns vacant)
 {
     sim_assert(!e->open);
-    move_base(e, first_message(e, opener));
     if (!reserve_round(e))
         return;
     if (!memory_reserve(e->memory, &e->rows, &e->capacity, sizeof(struct election_row),
@@ -146,6 +163,11 @@ void election_rows_begin(struct election_rows *e, struct candidacy *opener,
         e->out_of_memory = true;
         return;
     }
+    const uint64_t first = first_message(e, opener);
+    close_messages(e, first);
+    e->messages_begin = first;
+    e->messages_end = e->messages;
+    e->counts_until = SIM_FOREVER;
     e->count++;
     *election_rows_last(e) = (struct election_row){.number = e->count,
                                                    .trigger = trigger,
@@ -168,41 +190,84 @@ void election_rows_begin(struct election_rows *e, struct candidacy *opener,
     begin_round(e, opener);
 }
 
+bool election_rows_count(struct election_rows *e, struct candidacy *candidacy)
+{
+    sim_assert(e->open);
+    if (candidacy->election == e->count)
+        return false;
+    candidacy->election = e->count;
+    election_rows_last(e)->candidates++;
+    return true;
+}
+
 bool election_rows_add(struct election_rows *e, struct candidacy *candidacy)
 {
     struct election_row *row = election_rows_last(e);
-    sim_assert(e->open);
-    if (candidacy->election != row->number) {
-        candidacy->election = row->number;
-        row->candidates++;
+    const bool is_newcomer = election_rows_count(e, candidacy);
+    const bool begins_round = candidacy->term > e->round.opener.term && reserve_round(e);
+    if (begins_round) {
+        row->rounds++;
+        row->term = candidacy->term;
+        begin_round(e, candidacy);
     }
-    e->round.candidates += candidacy->term == e->round.term;
-    if (candidacy->term <= e->round.term || !reserve_round(e))
-        return false;
-    row->rounds++;
-    row->term = candidacy->term;
-    begin_round(e, candidacy);
-    return true;
+    if (candidacy->term == e->round.opener.term) {
+        e->round.campaigns++;
+        e->round.newcomers += is_newcomer;
+    }
+    return begins_round;
+}
+
+/* Members that elect over a shared store go on with the same questions after the election: to renew
+ * the lease, and to watch it. So the messages of such an election end with it. */
+static void end_election(struct election_rows *e, enum election_outcome outcome)
+{
+    sim_assert(e->open);
+    election_rows_last(e)->outcome = outcome;
+    e->open = false;
+    e->fails_at = SIM_FOREVER;
+    e->counts_until = e->over_store ? TIME_NONE : SIM_FOREVER;
 }
 
 void election_rows_win(struct election_rows *e, const struct record *led)
 {
     struct election_row *row = election_rows_last(e);
-    sim_assert(e->open);
     sim_assert(row->started <= led->at);
     sim_assert(row->started_record <= led->number);
-    row->outcome = ELECTION_WON;
+    end_election(e, ELECTION_WON);
     row->winner = led->node;
     row->term = e->winner_term = led->term;
     row->decided = led->at;
     row->decided_record = led->number;
-    row->messages = e->messages - e->messages_base;
-    e->open = false;
+    e->last_won = e->count;
 }
 
-void election_rows_fail(struct election_rows *e)
+void election_rows_fail(struct election_rows *e, sim_ns at)
+{
+    end_election(e, ELECTION_FAILED);
+    await_late_answers(e, at);
+}
+
+void election_rows_note_hope(struct election_rows *e, bool has_hope, sim_ns now)
 {
     sim_assert(e->open);
-    election_rows_last(e)->outcome = ELECTION_FAILED;
-    e->open = false;
+    if (has_hope)
+        e->fails_at = SIM_FOREVER;
+    else if (e->fails_at == SIM_FOREVER)
+        e->fails_at = sim_add(now, e->election_timeout);
+    e->counts_until = e->fails_at;
+}
+
+void election_rows_pass_time(struct election_rows *e, sim_ns now)
+{
+    if (now <= e->fails_at)
+        return;
+    end_election(e, ELECTION_FAILED);
+    e->counts_until = TIME_NONE;
+}
+
+void election_rows_agree(struct election_rows *e, sim_ns at)
+{
+    election_rows_at(e, e->last_won)->agreed = at;
+    if (e->last_won == e->count)
+        await_late_answers(e, at);
 }

@@ -12,23 +12,30 @@ struct election_rows {
     uint32_t capacity, count;
     bool open;            /* the last election is not decided yet */
     bool against_healthy; /* it began although the leader was healthy */
+    sim_ns fails_at;      /* see election_rows_note_hope(); SIM_FOREVER: there is no such time */
     bool out_of_memory;
-    struct { /* the latest round of the open election */
-        uint64_t term, record;
-        uint32_t candidates;
+    struct {                     /* the latest round of the open election */
+        struct candidacy opener; /* as it was when it began the round */
+        uint64_t term_before;    /* of the round before */
+        uint32_t campaigns;
+        uint32_t newcomers; /* candidates that no earlier round of the election had */
     } round;
     void *rounds; /* of struct round_row, for all elections */
     uint32_t round_capacity, round_count;
-    uint64_t winner_term; /* of the last row's winner now; the row keeps the term that it won */
+    uint32_t last_won;    /* the number of the last won election; 0: none */
+    uint64_t winner_term; /* of its winner now; the row keeps the term that it won */
 
     bool over_store; /* see struct scenario: the algorithm has services */
-    /* Election messages from or to the members: until now; until the present callback began;
-     * and until the last election began. */
-    uint64_t messages, messages_before, messages_base;
-    bool frozen; /* the last row's messages are complete */
+    sim_ns election_timeout;
+    /* Election messages from or to the members: until now, and until the present callback began. */
+    uint64_t messages, messages_before;
+    /* The same count at the begin and at the end of the last row's messages. */
+    uint64_t messages_begin, messages_end;
+    sim_ns counts_until; /* later messages do not belong to the last row */
 };
 
-void election_rows_open(struct election_rows *e, const struct sim_memory *memory, bool over_store);
+void election_rows_open(struct election_rows *e, const struct sim_memory *memory, bool over_store,
+                        sim_ns election_timeout);
 void election_rows_reset(struct election_rows *e);
 void election_rows_close(struct election_rows *e);
 
@@ -49,14 +56,32 @@ void election_rows_begin(struct election_rows *e, struct candidacy *opener,
 /* Adds a campaign to the open election: one more candidate, or one more round. True: the
  * campaign has begun a round. */
 bool election_rows_add(struct election_rows *e, struct candidacy *candidacy);
+/* Counts the member among the candidates of the open election. False: it is one already. */
+bool election_rows_count(struct election_rows *e, struct candidacy *candidacy);
 /* Ends the open election: `led` announces the winner, or nobody won. */
 void election_rows_win(struct election_rows *e, const struct record *led);
-void election_rows_fail(struct election_rows *e);
+void election_rows_fail(struct election_rows *e, sim_ns at);
+/* Whether the open election can be won from now on. After an election timeout without hope, it has
+ * failed; until then, messages of its candidates may still depose the leader. */
+void election_rows_note_hope(struct election_rows *e, bool has_hope, sim_ns now);
+/* Call this before each record. It ends an election that has failed in that way. */
+void election_rows_pass_time(struct election_rows *e, sim_ns now);
+/* All members that the last winner reaches follow it. */
+void election_rows_agree(struct election_rows *e, sim_ns at);
 
-/* All messages of the last election were sent before the present callback (`in_callback`), or until
- * now. Later messages do not belong to an election. */
-void election_rows_freeze(struct election_rows *e, bool in_callback);
-/* The run ends. The last row counts the messages until now. */
+/* The count of messages with which a campaign begins that is announced now. */
+uint64_t election_rows_messages_so_far(const struct election_rows *e);
+/* A member begins a new attempt. If the last election only waits for late answers, it counts no
+ * more messages. */
+void election_rows_note_attempt(struct election_rows *e);
+/* The network calls this for each election message, with their count. A record would cost too
+ * much. */
+static inline void election_rows_note_message(struct election_rows *e, sim_ns now, uint64_t count)
+{
+    if (now <= e->counts_until)
+        e->messages_end = count;
+}
+/* The run ends, and the last row gets its messages. */
 void election_rows_finish(struct election_rows *e);
 
 #endif

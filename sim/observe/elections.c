@@ -2,6 +2,7 @@
 
 #include "sim/cluster/membership.h"
 #include "sim/cluster/needs.h"
+#include "sim/cluster/times.h"
 #include "sim/observe/elections_state.h"
 #include "sim/observe/sides.h"
 #include "sim/words.h"
@@ -60,23 +61,36 @@ static void open_election(struct elections *e, struct candidacy *opener)
 
 /* The latest round deposes a leader that was healthy through all earlier rounds. Only the latest
  * round is the election then; the earlier ones become an election that failed. */
-static void keep_latest_round(struct elections *e)
+static void keep_latest_round(struct elections *e, sim_ns at)
 {
-    struct election_row *row = election_rows_last(&e->rows);
-    if (!e->rows.open || !e->rows.against_healthy || row->rounds < 2)
+    if (!e->rows.open || !e->rows.against_healthy || election_rows_last(&e->rows)->rounds < 2)
         return;
+    const uint32_t failed = e->rows.count;
+    struct candidacy opener = e->rows.round.opener;
     election_rows_drop_round(&e->rows);
-    row->in_vain
-        -= row->in_vain < e->rows.round.candidates ? row->in_vain : e->rows.round.candidates;
-    sim_assert(row->outcome == ELECTION_OPEN);
-    election_rows_fail(&e->rows);
-    struct candidacy *opener = candidacies_find(&e->candidacies, e->rows.round.record);
-    if (opener == NULL)
-        return; /* the opener has begun another campaign since */
-    uint32_t candidates = e->rows.round.candidates;
-    open_election(e, opener);
-    election_rows_last(&e->rows)->candidates = e->rows.round.candidates = candidates;
+    election_rows_fail(&e->rows, at);
+    open_election(e, &opener);
+    for (uint32_t i = 0; e->rows.open && i < e->candidacies.count; i++) {
+        struct candidacy *c = candidacies_at(&e->candidacies, i);
+        if (c->node == opener.node)
+            c->election = opener.election;
+        else if (c->election == failed && c->record > opener.record && c->term == opener.term)
+            (void) election_rows_count(&e->rows, c);
+    }
     e->rows.against_healthy = false; /* the leader is being deposed now */
+}
+
+/* The open election is for a vacant place, but the leader came back and has kept its role for a
+ * whole timeout. What happens now has another cause. */
+static void fail_if_outlasted(struct elections *e, sim_ns at)
+{
+    const struct newest_leader *l = &e->leader;
+    if (!e->rows.open || !newest_leader_is_healthy(l))
+        return;
+    const sim_ns vacant = election_rows_last(&e->rows)->vacant;
+    const bool came_back = vacant != TIME_NONE && vacant <= l->back_at;
+    if (came_back && at - l->back_at > e->rows.election_timeout)
+        election_rows_fail(&e->rows, at);
 }
 
 /* ---- The newest leader is lost, comes back, and is agreed on ----------------------------------
@@ -84,16 +98,24 @@ static void keep_latest_round(struct elections *e)
 
 static void lose_leader(struct elections *e, enum election_trigger by, sim_ns at)
 {
+    fail_if_outlasted(e, at);
     if (newest_leader_lose(&e->leader, by, at) && e->rows.open && e->rows.against_healthy)
-        election_rows_fail(&e->rows);
+        election_rows_fail(&e->rows, at);
+}
+
+/* The newest leader's election. NULL if there is none, or if that leader has outlasted a later
+ * winner. */
+static struct election_row *election_of_leader(const struct elections *e)
+{
+    const bool is_last_winner = e->rows.last_won != 0 && e->leader.election == e->rows.last_won;
+    return is_last_winner ? election_rows_at(&e->rows, e->rows.last_won) : NULL;
 }
 
 static void note_agreement(struct elections *e, const struct world *w, sim_ns at)
 {
-    struct election_row *row = election_rows_last(&e->rows);
-    if (row != NULL && row->number == e->leader.election && row->agreed == TIME_NONE
-        && newest_leader_is_agreed(&e->leader, w))
-        row->agreed = at;
+    const struct election_row *row = election_of_leader(e);
+    if (row != NULL && row->agreed == TIME_NONE && newest_leader_is_agreed(&e->leader, w))
+        election_rows_agree(&e->rows, at);
 }
 
 /* After each record that can cut the newest leader off, or connect it again. */
@@ -105,7 +127,7 @@ static void look_at_leader(struct elections *e, const struct world *w, const str
     bool has_majority = newest_leader_look(&e->leader, w);
     note_agreement(e, w, r->at);
     if (has_majority) {
-        newest_leader_return(&e->leader, r->at);
+        newest_leader_return(&e->leader, w, r->at);
     } else if (leads(e, e->leader.node)) {
         const bool begins_alone = r->kind == RECORD_LED || r->kind == RECORD_FOLLOWED;
         e->start.is_over |= !begins_alone && !e->leader.lost;
@@ -131,49 +153,14 @@ static void look_at_start(struct elections *e, const struct world *w, const stru
         start_look(&e->start, w, r, l->node);
 }
 
-/* All members that the winner reaches follow it, and time has passed since. Later messages, such as
- * those of a loser that is cut off, belong to no election. */
-static void freeze_messages(struct elections *e, const struct world *w, sim_ns now)
-{
-    const struct election_row *row = election_rows_last(&e->rows);
-    if (!e->rows.frozen && row != NULL && row->agreed != TIME_NONE && now > row->agreed)
-        election_rows_freeze(&e->rows, world_current_node(w) != NODE_NONE);
-}
-
 /* ---- Records that concern candidates --------------------------------------------------------- */
-
-/* Whether any member could lead. That may take a look at every link, so the answer is kept until
- * nodes or links change. */
-static bool is_electable(struct elections *e, const struct world *w)
-{
-    if (e->knows_electable)
-        return e->is_electable;
-    e->knows_electable = true;
-    e->is_electable = false;
-    for (node_id id = 0; id < e->scenario->nodes && !e->is_electable; id++)
-        e->is_electable
-            = e->leader.needs_nobody ? world_reaches_majority(w, id) : world_can_lead(w, id);
-    return e->is_electable;
-}
-
-/* This candidate cannot win, but other members could hold an election. */
-static bool is_hopeless(struct elections *e, const struct world *w, node_id node)
-{
-    sim_assert(node < e->scenario->nodes);
-    return !world_could_win(w, node) && is_electable(e, w);
-}
-
-/* Whether a quorum is up and connected. For storms, a delay is no disconnection. */
-static bool has_quorum(struct elections *e, const struct world *w)
-{
-    return is_electable(e, w) || (!e->leader.needs_nobody && needs_has_delayed_quorum(w));
-}
 
 static void on_pre_campaign(struct elections *e, const struct record *r)
 {
     struct candidacy *c = candidacies_of(&e->candidacies, r->node);
     if (c == NULL)
         return;
+    election_rows_note_attempt(&e->rows);
     c->pre_term = r->term;
     c->pre_messages = e->rows.messages;
 }
@@ -185,24 +172,35 @@ static bool tries_anew(const struct elections *e, const struct candidacy *c)
     return elections_are_without_votes(e) && has_leader && c->election == e->rows.count;
 }
 
+static void note_campaign(const struct elections *e, struct candidacy *c, const struct record *r,
+                          enum campaign_reason reason)
+{
+    c->at = r->at;
+    c->term = r->term;
+    c->record = r->number;
+    c->reason = reason;
+    c->messages = election_rows_messages_so_far(&e->rows);
+    c->answers = e->rows.messages > e->rows.messages_before;
+    c->is_hopeless = false;
+}
+
 static void on_campaign(struct elections *e, const struct world *w, const struct record *r)
 {
     sim_assert(r->detail <= CAMPAIGN_TAKEOVER);
     struct candidacy *c = candidacies_of(&e->candidacies, r->node);
     if (c == NULL || world_returns_to_term(w, r->node, r->term))
         return;
-    c->at = r->at;
-    c->term = r->term;
-    c->record = r->number;
-    c->reason = (enum campaign_reason) r->detail;
+    note_campaign(e, c, r, (enum campaign_reason) r->detail);
+    election_rows_note_attempt(&e->rows);
     if (elections_are_without_votes(e) && leads(e, r->node))
         return; /* it only announces itself again */
     candidacies_begin(&e->candidacies, c);
-    c->is_hopeless = is_hopeless(e, w, r->node);
+    c->is_hopeless = chances_is_hopeless(e, w, r->node);
     if (c->is_hopeless)
         return;
+    fail_if_outlasted(e, r->at);
     if (e->rows.open && tries_anew(e, c))
-        election_rows_fail(&e->rows);
+        election_rows_fail(&e->rows, r->at);
     bool begins_round = true;
     if (e->rows.open)
         begins_round = election_rows_add(&e->rows, c);
@@ -214,9 +212,9 @@ static void on_campaign(struct elections *e, const struct world *w, const struct
     struct election_row *row = election_rows_last(&e->rows);
     if (l->won_cut_off)
         take_vacancy_of_side(e, w, r->node);
-    if (l->node != NODE_NONE && !l->lost && !l->deposed)
+    if (newest_leader_is_healthy(l))
         row->in_vain += row->trigger == TRIGGER_TIMEOUT;
-    else if (begins_round && has_quorum(e, w))
+    else if (begins_round && chances_has_quorum(e, w))
         rounds_note_disturbance(e);
 }
 
@@ -224,8 +222,9 @@ static void on_campaign(struct elections *e, const struct world *w, const struct
 
 static void count_follower(struct elections *e, node_id node, sim_ns at)
 {
-    if (newest_leader_gain(&e->leader, node))
-        election_rows_last(&e->rows)->recognized = at;
+    struct election_row *row = election_of_leader(e);
+    if (newest_leader_gain(&e->leader, node) && row->recognized == TIME_NONE)
+        row->recognized = at;
 }
 
 /* The winner follows itself. With some algorithms, others have followed it before it leads. */
@@ -245,30 +244,47 @@ static void count_first_followers(struct elections *e, const struct world *w,
 static void renumber(struct elections *e, const struct world *w, const struct record *r)
 {
     sim_assert(r->node == e->leader.node);
-    if (e->leader.election == e->rows.count)
+    if (election_of_leader(e) != NULL)
         e->rows.winner_term = r->term;
     candidacies_end(&e->candidacies, r->node);
     leaderships_begin_elected(&e->leaderships, r, e->leader.election);
     look_at_leader(e, w, r);
     if (e->rows.open && e->candidacies.open_count == 0 && !e->leader.lost)
-        election_rows_fail(&e->rows);
+        election_rows_fail(&e->rows, r->at);
+}
+
+static void open_election_of_rivals(struct elections *e, const struct world *w,
+                                    struct candidacy *winner)
+{
+    struct candidacy *first = winner;
+    for (uint32_t i = 0; i < e->candidacies.count; i++) {
+        struct candidacy *c = candidacies_at(&e->candidacies, i);
+        if (c->record < first->record && chances_is_rival(e, w, c, winner))
+            first = c;
+    }
+    if (!e->rows.open)
+        open_election(e, first);
+    for (uint32_t i = 0; e->rows.open && i < e->candidacies.count; i++) {
+        struct candidacy *c = candidacies_at(&e->candidacies, i);
+        const bool is_within = c->record >= election_rows_last(&e->rows)->started_record;
+        if (c == winner || (is_within && chances_is_rival(e, w, c, winner)))
+            (void) election_rows_count(&e->rows, c);
+    }
 }
 
 /* False when memory is out. */
-static bool open_election_of_winner(struct elections *e, const struct record *led)
+static bool open_election_of_winner(struct elections *e, const struct world *w,
+                                    const struct record *led)
 {
     struct candidacy *c = candidacies_of(&e->candidacies, led->node);
     if (c == NULL)
         return false;
-    if (e->rows.open)
-        return true;
-    if (c->term != led->term) { /* it leads without a campaign */
-        c->at = led->at;
-        c->term = led->term;
-        c->record = led->number;
-        c->reason = CAMPAIGN_TIMEOUT;
-    }
-    open_election(e, c);
+    if (c->term != led->term) /* it leads without a campaign */
+        note_campaign(e, c, led, CAMPAIGN_TIMEOUT);
+    if (c->is_hopeless)
+        open_election_of_rivals(e, w, c);
+    else if (!e->rows.open)
+        open_election(e, c);
     return e->rows.open;
 }
 
@@ -284,7 +300,7 @@ static void on_led(struct elections *e, const struct world *w, const struct reco
                                   leaderships_last_election(&e->leaderships, r->node));
         return;
     }
-    if (!open_election_of_winner(e, r))
+    if (!open_election_of_winner(e, w, r))
         return;
     if (newest_leader_has_other_loss(&e->leader, w, r->node))
         take_vacancy_of_side(e, w, r->node);
@@ -343,29 +359,17 @@ static void on_followed(struct elections *e, const struct world *w, const struct
     if (r->peer == NODE_NONE)
         return;
     candidacies_end(&e->candidacies, r->node);
-    const struct election_row *row = election_rows_last(&e->rows);
-    if (row == NULL)
+    if (e->leader.node == NODE_NONE)
         return;
     if (outlasts_newest(e, w, r->peer))
         restore_leader(e, w, r);
-    const bool follows_winner = row->winner == r->peer && e->rows.winner_term == r->term;
-    if (row->number == e->leader.election && follows_winner)
+    const bool follows_winner = e->leader.node == r->peer && e->rows.winner_term == r->term;
+    if (follows_winner && election_of_leader(e) != NULL)
         count_follower(e, r->node, r->at);
     note_agreement(e, w, r->at);
     if (e->rows.open && e->candidacies.open_count == 0 && r->peer == e->leader.node
         && world_acts(w, r->peer))
-        election_rows_fail(&e->rows);
-}
-
-/* A leader that was lost and came back may still give up because of that, for as long as the
- * algorithm's nodes wait. After that time the leader has another reason. */
-static bool suffers_still(const struct elections *e, sim_ns at)
-{
-    sim_assert(!e->leader.was_lost || e->leader.lost || e->leader.back_at <= at);
-    const struct scenario *s = e->scenario;
-    return e->leader.was_lost
-           && (e->leader.lost || s->algorithm->patience == NULL
-               || at - e->leader.back_at <= s->algorithm->patience(s->config, s->nodes));
+        election_rows_fail(&e->rows, r->at);
 }
 
 /* A healthy leader gives up. An election against this leader goes on, now for a vacant place. */
@@ -373,12 +377,12 @@ static void give_up(struct elections *e, sim_ns at)
 {
     sim_assert(e->leader.node != NODE_NONE);
     bool was_healthy = e->rows.against_healthy;
-    keep_latest_round(e);
+    keep_latest_round(e, at);
     if (e->rows.open && was_healthy) {
         election_rows_last(&e->rows)->vacant = at;
         e->rows.against_healthy = false;
     }
-    lose_leader(e, suffers_still(e, at) ? e->leader.lost_by : TRIGGER_TIMEOUT, at);
+    lose_leader(e, newest_leader_reason(&e->leader, at), at);
 }
 
 static void on_stepped_down(struct elections *e, const struct world *w, const struct record *r)
@@ -393,7 +397,7 @@ static void on_stepped_down(struct elections *e, const struct world *w, const st
     if (r->detail == STEP_DOWN_STOP)
         lose_leader(e, TRIGGER_STOP, r->at);
     else if (r->detail == STEP_DOWN_HIGHER_TERM && !e->leader.lost)
-        keep_latest_round(e);
+        keep_latest_round(e, r->at);
     else if (r->detail == STEP_DOWN_LOST_QUORUM || r->detail == STEP_DOWN_LEASE_EXPIRED)
         give_up(e, r->at);
     e->leader.deposed = true;
@@ -414,7 +418,7 @@ static void on_crashed(struct elections *e, const struct world *w, const struct 
                     r->detail == CRASH_STOP ? LEADERSHIP_STOP : LEADERSHIP_CRASH);
     if (e->rows.open && e->rows.against_healthy && e->candidacies.open_count == 0
         && world_acts(w, e->leader.node))
-        election_rows_fail(&e->rows);
+        election_rows_fail(&e->rows, r->at);
 }
 
 /* ---- The observer ---------------------------------------------------------------------------- */
@@ -467,15 +471,19 @@ static void on_record(void *context, const struct world *w, const struct record 
     struct elections *e = context;
     e->rows.messages = world_election_messages(w);
     e->rows.messages_before = world_election_messages_before(w);
-    freeze_messages(e, w, r->at);
+    election_rows_pass_time(&e->rows, r->at);
     take_record(e, w, r);
     look_at_start(e, w, r);
+    if (e->rows.open)
+        election_rows_note_hope(&e->rows, chances_has_hope(e, w), r->at);
 }
 
 static void on_end(void *context, const struct world *w, sim_ns at)
 {
     struct elections *e = context;
     e->rows.messages = world_election_messages(w);
+    election_rows_pass_time(&e->rows, at);
+    fail_if_outlasted(e, at);
     e->leader.vacant_since = newest_leader_earliest_loss(&e->leader, w);
     if (e->rows.open && e->leader.won_cut_off && election_rows_last(&e->rows)->vacant == TIME_NONE)
         election_rows_last(&e->rows)->vacant = e->leader.vacant_since;
@@ -491,7 +499,8 @@ struct elections *elections_create(const struct sim_memory *memory, const struct
         return NULL;
     e->memory = memory;
     e->scenario = scenario;
-    election_rows_open(&e->rows, memory, scenario->services > 0);
+    election_rows_open(&e->rows, memory, scenario->services > 0, times_election_timeout(scenario));
+    start_open(&e->start, scenario);
     bool opened = candidacies_open(&e->candidacies, memory, scenario->nodes);
     opened = newest_leader_open(&e->leader, memory, scenario->nodes) && opened;
     e->leader.needs_nobody = needs_of(scenario).what == NEEDS_NOBODY;

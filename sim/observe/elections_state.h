@@ -27,7 +27,7 @@ struct elections {
     struct start start;
     void *comebacks; /* of sim_ns */
     uint32_t comeback_count, comeback_capacity;
-    bool knows_electable, is_electable; /* see is_electable() in elections.c */
+    bool knows_electable, is_electable; /* see is_electable() in chances.c */
     struct rounds rounds;
     struct storms storms;
 };
@@ -37,6 +37,18 @@ struct elections {
 enum election_trigger triggers_of_election(struct elections *e, const struct candidacy *c);
 /* The trigger after this record has taken a leader, or what the leader needs. */
 enum election_trigger triggers_of_loss(const struct record *r);
+
+/* This candidate cannot win, but other members could hold an election. */
+bool chances_is_hopeless(struct elections *e, const struct world *w, node_id node);
+/* False if the open election is left with a healthy leader, and with candidates that cannot get
+ * their votes. */
+bool chances_has_hope(struct elections *e, const struct world *w);
+/* Whether a quorum is up and connected. For storms, a delay is no disconnection. */
+bool chances_has_quorum(struct elections *e, const struct world *w);
+/* A candidate that seemed hopeless has won, as in the minority of Bully. Whether this candidate of
+ * its side has competed with it. */
+bool chances_is_rival(const struct elections *e, const struct world *w, const struct candidacy *c,
+                      const struct candidacy *winner);
 
 /* The latest round of the open election disturbs the cluster: see struct round_row. */
 void rounds_note_disturbance(struct elections *e);

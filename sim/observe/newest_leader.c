@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "sim/cluster/membership.h"
+#include "sim/cluster/times.h"
 #include "sim/scenario.h"
 
 bool newest_leader_open(struct newest_leader *l, const struct sim_memory *memory, uint32_t members)
@@ -44,7 +45,8 @@ void newest_leader_replace(struct newest_leader *l, node_id node, uint32_t elect
     sim_assert(election > l->election);
     l->node = node;
     l->election = election;
-    l->lost = l->was_lost = l->deposed = l->charged = l->won_cut_off = false;
+    l->setback = (struct setback){0};
+    l->lost = l->deposed = l->charged = l->won_cut_off = false;
     l->vacant_since = TIME_NONE;
     l->followers = l->following = 0;
 }
@@ -132,19 +134,55 @@ bool newest_leader_lose(struct newest_leader *l, enum election_trigger by, sim_n
     }
     if (l->lost)
         return false;
-    l->lost = l->was_lost = true;
+    l->lost = true;
     l->lost_at = at;
     return true;
 }
 
-void newest_leader_return(struct newest_leader *l, sim_ns at)
+/* Adds the pause that has ended to those of the last election timeout. */
+static bool pauses_are_harmless(struct newest_leader *l, sim_ns election_timeout)
+{
+    struct setback *s = &l->setback;
+    if (s->paused_time == 0 || l->lost_at - s->paused_since > election_timeout) {
+        s->paused_since = l->lost_at;
+        s->paused_time = 0;
+    }
+    s->paused_time += l->back_at - l->lost_at;
+    return s->paused_time < election_timeout / TIMES_HARMLESS_SHARE;
+}
+
+static void note_setback(struct newest_leader *l, const struct scenario *scenario)
+{
+    const sim_ns election_timeout = times_election_timeout(scenario);
+    if (scenario->algorithm->patience == NULL) /* any loss may matter, and at any time */
+        l->setback = (struct setback){.by = l->lost_by, .until = SIM_FOREVER};
+    else if (l->lost_by != TRIGGER_PAUSE || !pauses_are_harmless(l, election_timeout))
+        l->setback = (struct setback){.by = l->lost_by,
+                                      .until = sim_add(l->back_at + 1, election_timeout)};
+}
+
+void newest_leader_return(struct newest_leader *l, const struct world *w, sim_ns at)
 {
     sim_assert(l->lost_at <= at);
     sim_assert(l->node != NODE_NONE);
-    if (l->lost)
+    if (l->lost) {
         l->back_at = at;
+        note_setback(l, world_scenario(w));
+    }
     l->lost = l->won_cut_off = false;
     l->vacant_since = TIME_NONE;
+}
+
+enum election_trigger newest_leader_reason(const struct newest_leader *l, sim_ns at)
+{
+    if (l->lost)
+        return l->lost_by;
+    return at < l->setback.until ? l->setback.by : TRIGGER_TIMEOUT;
+}
+
+bool newest_leader_is_healthy(const struct newest_leader *l)
+{
+    return l->node != NODE_NONE && !l->lost && !l->deposed;
 }
 
 /* ---- Failovers during a partition ------------------------------------------------------------ */

@@ -8,6 +8,14 @@
 #include "sim/observer.h"
 #include "sim/result.h"
 
+/* A leader that has come back may still give up because of its loss. Even the shortest partition or
+ * crash can lose a decisive message. Pauses lose none, and count only if they add up to enough. */
+struct setback {
+    enum election_trigger by;
+    sim_ns until;                     /* from then on, the loss explains nothing */
+    sim_ns paused_since, paused_time; /* of the short pauses after it */
+};
+
 struct newest_leader {
     const struct sim_memory *memory;
     uint32_t members;
@@ -16,11 +24,11 @@ struct newest_leader {
 
     bool needs_nobody; /* as its algorithm declares */
     bool lost;         /* it crashed, or was cut off from what it needs, or gave up */
-    bool was_lost;     /* it is lost, or was lost for a while */
     enum election_trigger lost_by;
     sim_ns lost_at, back_at; /* back_at: when it last came back */
-    bool deposed;            /* it stopped leading, whatever the reason */
-    bool charged;            /* an election row says that it deposed this leader */
+    struct setback setback;
+    bool deposed; /* it stopped leading, whatever the reason */
+    bool charged; /* an election row says that it deposed this leader */
 
     uint32_t *followed; /* by member: the election whose winner the member follows; 0: none */
     uint32_t following; /* members that follow the newest leader, itself included */
@@ -70,7 +78,11 @@ bool newest_leader_look(struct newest_leader *l, const struct world *w);
 /* The newest leader is lost. Returns false if it was lost before. */
 bool newest_leader_lose(struct newest_leader *l, enum election_trigger by, sim_ns at);
 /* The newest leader is healthy again. */
-void newest_leader_return(struct newest_leader *l, sim_ns at);
+void newest_leader_return(struct newest_leader *l, const struct world *w, sim_ns at);
+/* Why the newest leader gives up now: a recent loss, or else TRIGGER_TIMEOUT. */
+enum election_trigger newest_leader_reason(const struct newest_leader *l, sim_ns at);
+/* Whether somebody has led, and the newest leader is neither lost nor deposed. */
+bool newest_leader_is_healthy(const struct newest_leader *l);
 
 /* The loss whose failover a win of this member ends, when a leader that needs nobody is `lost`.
  * If one side of a partition has a majority, only that side has failovers; else each side has. */

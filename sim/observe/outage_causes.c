@@ -57,9 +57,10 @@ static bool checks_health(const struct scenario *s, node_id member)
 static enum outage_cause cause_of_fall(const struct collector *c, const struct world *w,
                                        const struct record *r)
 {
-    if (hangs(w, c->warming) && checks_health(c->scenario, c->warming))
+    const bool fails_check = hangs(w, c->warming) && checks_health(c->scenario, c->warming);
+    if (fails_check || world_work(w, c->warming) == WORK_HANG)
         return OUTAGE_HANG;
-    if (c->warming != c->newest && !elections_out_of_memory(c->elections))
+    if (r->kind == RECORD_LED && c->warming != c->newest && !elections_out_of_memory(c->elections))
         return (enum outage_cause) election_rows_last(&c->elections->rows)->trigger;
     const bool by_watchdog = r->kind == RECORD_CRASHED && r->detail == CRASH_KILL && r->fault == 0;
     if (by_watchdog)
@@ -69,17 +70,28 @@ static enum outage_cause cause_of_fall(const struct collector *c, const struct w
     return outage_causes_find(c, w, r);
 }
 
+/* The newest leader; or, if that one has lost its role, an older one that still warms up. */
+static node_id first_leader(const struct collector *c, const struct world *w)
+{
+    for (uint32_t i = 0; world_work(w, c->newest) == WORK_NONE && i < c->leading_count; i++)
+        if (world_work(w, c->leading[i].node) == WORK_WARM_UP)
+            return c->leading[i].node;
+    return c->newest;
+}
+
 void outage_causes_review_start(struct collector *c, const struct world *w, const struct record *r)
 {
     if (c->available || c->outages.count != 1 || c->newest == NODE_NONE)
         return;
-    const enum work_state newest = world_work(w, c->newest);
+    const node_id leader = first_leader(c, w);
+    const enum work_state work = world_work(w, leader);
+    const bool is_replaced = leader != c->warming && r->kind == RECORD_LED;
     enum outage_cause cause = OUTAGE_STARTUP;
-    if (newest == WORK_HANG)
+    if (work == WORK_HANG)
         cause = OUTAGE_HANG;
-    else if (c->warming != NODE_NONE && (c->warming != c->newest || newest != WORK_WARM_UP))
+    else if (c->warming != NODE_NONE && (is_replaced || work != WORK_WARM_UP))
         cause = cause_of_fall(c, w, r);
-    c->warming = newest == WORK_WARM_UP ? c->newest : NODE_NONE;
+    c->warming = work == WORK_WARM_UP ? leader : NODE_NONE;
     if (cause != OUTAGE_STARTUP)
         outages_end_start(&c->outages, cause, r->at);
 }

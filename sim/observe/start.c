@@ -1,12 +1,21 @@
 #include "sim/observe/start.h"
 
+#include "sim/cluster/times.h"
 #include "sim/engine/world_state.h"
 
 #define SETTLING_TIMEOUTS_MAX 10
+#define LATE_ROUND_TRIPS 2 /* a late request can cause another one */
+
+void start_open(struct start *s, const struct scenario *scenario)
+{
+    s->late_message_time = sim_times(times_round_trip(scenario), LATE_ROUND_TRIPS);
+}
 
 void start_reset(struct start *s)
 {
-    *s = (struct start){.patient_until = SIM_FOREVER, .deadline = SIM_FOREVER};
+    *s = (struct start){.patient_until = SIM_FOREVER,
+                        .deadline = SIM_FOREVER,
+                        .late_message_time = s->late_message_time};
 }
 
 void start_note_win(struct start *s, const struct world *w, sim_ns at)
@@ -15,6 +24,8 @@ void start_note_win(struct start *s, const struct world *w, sim_ns at)
     if (at >= s->series_ends)
         s->series_deadline = sim_add(at, sim_times(election_timeout, SETTLING_TIMEOUTS_MAX));
     s->series_ends = sim_add(at, election_timeout);
+    if (!s->is_over)
+        s->late_until = sim_add(at, s->late_message_time);
     if (s->patient_until != SIM_FOREVER)
         return;
     s->patient_until = s->series_ends;
@@ -42,13 +53,20 @@ void start_look(struct start *s, const struct world *w, const struct record *r, 
         s->straggler = (s->straggler + 1) % w->node_count;
     }
     s->is_over = true;
+    s->late_until = sim_add(r->at, s->late_message_time);
 }
 
 /* Leaders that meet each other take over one by one, which may take long in a large cluster. */
-bool start_takes(struct start *s, enum election_trigger trigger, sim_ns at)
+bool start_takes(struct start *s, enum election_trigger trigger, const struct candidacy *opener)
 {
+    const sim_ns at = opener->at;
+    const bool has_no_cause = trigger == TRIGGER_TIMEOUT || trigger == TRIGGER_STARTUP;
+    if (has_no_cause && opener->answers && at < s->late_until)
+        return true;
     const bool merges = trigger == TRIGGER_STARTUP || trigger == TRIGGER_TAKEOVER;
     if (trigger == TRIGGER_TRANSFER || at > (merges ? s->deadline : s->patient_until))
         s->is_over = true;
+    if (s->is_over)
+        s->late_until = 0;
     return !s->is_over;
 }

@@ -37,7 +37,7 @@ static enum election_trigger usual_trigger(const struct elections *e, const stru
 enum election_trigger triggers_of_election(struct elections *e, const struct candidacy *c)
 {
     const enum election_trigger usual = usual_trigger(e, c);
-    if (start_takes(&e->start, usual, c->at))
+    if (start_takes(&e->start, usual, c))
         return TRIGGER_STARTUP;
     return usual == TRIGGER_STARTUP ? TRIGGER_TAKEOVER : usual;
 }

@@ -15,7 +15,7 @@ bool steps_create(struct world *w)
         return false;
     c->world = w;
     if (w->scenario->ends_with_steps)
-        c->extension = sim_add(times_timeout(w->scenario), times_handover(w->scenario));
+        c->extension = times_overlap(w->scenario);
     c->rows = memory_zeroed(&w->memory, w->scenario->step_count * sizeof *c->rows);
     c->nodes = memory_zeroed(&w->memory, w->total * sizeof *c->nodes);
     c->words = memory_zeroed(&w->memory, w->set_words * sizeof *c->words);

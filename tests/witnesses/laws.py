@@ -19,7 +19,7 @@ UNCOMPARED_METRICS = re.compile("disturb|missed|regions|wide_area|messages_per")
 CUMULATIVE_METRICS = ("split_brain", "stale_writes", "lost_writes", "downtime.max", "write_outage.total", "lost_time",
                       "leader_moves", "needless_elections", "storms")
 FAULTS_BY_REASON = {"crash": {"crash", "kill"}, "stop": {"stop"}, "pause": {"pause"}, "hang": {"hang"},
-                    "transfer": {"transfer", "stop"}, "partition": {"partition", "isolate", "block"}}
+                    "transfer": {"transfer", "stop"}, "partition": {"partition", "isolate", "block", "busy"}}
 
 # A law yields one of these for each comparison that it can make: whether it holds, and what is wrong otherwise.
 Check = tuple[bool, str]
@@ -164,7 +164,11 @@ def quiet(case: Case) -> Iterator[Check]:
     """Without faults, all elections belong to the start, there is no problem, and no invariant is excused."""
     result = case.run({**case.scenario, "faults": []})
     triggers = [row["trigger"] for row in result["elections"] if row["trigger"] != "startup"]
-    yield not triggers, f"elections without a fault: {triggers}"
+    # TCP's handshake exceeds Bully's default message_delay. Then a node can follow a brief leader, and really time out.
+    is_too_slow = (case.scenario["algorithm"] == "bully" and "failure_timeout" not in case.scenario
+                   and case.scenario.get("network", {}).get("transport") == "tcp")
+    if not is_too_slow:
+        yield not triggers, f"elections without a fault: {triggers}"
     # Bully's default message_delay need not suit the network.
     if case.scenario["algorithm"] != "bully" or "failure_timeout" in case.scenario:
         yield not problems(result), f"problems without a fault: {problems(result)}"
@@ -211,13 +215,17 @@ def majority(case: Case) -> Iterator[Check]:
 
 
 def counts(case: Case) -> Iterator[Check]:
-    """A won election counts at least the requests of its winner, and no more candidates than the trace has."""
-    for row in case.result["elections"]:
+    """A won election counts at least the requests of its winner, and no more candidates than the trace has.
+    Each message counts once, so an election that began before an earlier one was decided shares its messages with that."""
+    rows = case.result["elections"]
+    for row in rows:
         if row["outcome"] == "won":
             period = row["started_ns"], row["decided_ns"]
             requests = case.events(r"sent \S+ (RequestVote|Election|CreateLease) ", *period)
             sent = sum(event.node == row["winner"] for event in requests)
-            yield row["messages"] >= sent, f"election {row['number']} has {row['messages']} messages; its winner sent {sent}"
+            first = min(other["number"] for other in rows if other["outcome"] == "won" and other["decided_ns"] >= period[0])
+            messages = sum(other["messages"] for other in rows[first - 1:row["number"]])
+            yield messages >= sent, f"election {row['number']} has {messages} messages; its winner sent {sent}"
             seen = len({event.node for event in case.events("campaigned", *period)} | {row["winner"]})
             yield row["candidates"] <= seen, f"election {row['number']} has {row['candidates']} candidates of {seen}"
 

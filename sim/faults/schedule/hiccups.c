@@ -1,12 +1,13 @@
 /* Each stall counts as harmless until an election, an outage or a violation points at it. Times
  * and targets decide that; only `why` proves a cause, with a run without it. */
+#include "sim/cluster/times.h"
 #include "sim/engine/world_state.h"
 #include "sim/observe/clients.h"
 #include "sim/observe/collector_state.h"
 
 #define BATCH 1024u /* stalls from one review to the next */
 /* Shorter stalls depose nobody. Both are fractions of the time that members wait for a leader. */
-#define LEADER_SHARE 16
+#define LEADER_SHARE TIMES_HARMLESS_SHARE
 #define BYSTANDER_SHARE 4
 
 struct span {
