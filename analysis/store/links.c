@@ -2,7 +2,7 @@
 
 #include "analysis/record/fault_target.h"
 
-#define CUTS (FAULT_CUTS | FAULT_HOLDS | FAULT_LOSES | FAULT_DELAYS)
+#define CUTS (FAULT_CUTS | FAULT_HOLDS | FAULT_LOSES | FAULT_DELAYS | FAULT_DEFERS)
 #define AT_ONCE (20 * MILLISECOND)
 #define LOOKED_BACK_MAX 256u /* rows; more would take quadratic time in a long run */
 

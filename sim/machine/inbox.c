@@ -95,13 +95,25 @@ static void note_wait(struct world *w, const struct parcel *parcel, uint32_t fau
         misses_note_effect(w, fault);
 }
 
+static bool has_delay(const struct fault_arguments *busy)
+{
+    return busy->latency.kind != DISTRIBUTION_CONSTANT || busy->latency.a > 0;
+}
+
+sim_ns inbox_least_delay(const struct fault_arguments *busy)
+{
+    if (busy->only.count > 0 || busy->number > 0)
+        return 0;
+    return has_delay(busy) ? distribution_lower(&busy->latency) : SIM_FOREVER;
+}
+
 /* Until when the fault makes a message wait, unless the fault ends before. */
 static sim_ns draw_due(struct active_fault *f, sim_ns arrived)
 {
     const struct distribution *delay = &f->arguments->latency;
-    const bool has_delay = delay->kind != DISTRIBUTION_CONSTANT || delay->a > 0;
     f->deferred++;
-    return has_delay ? sim_add(arrived, distribution_draw(delay, &f->stream)) : SIM_FOREVER;
+    return has_delay(f->arguments) ? sim_add(arrived, distribution_draw(delay, &f->stream))
+                                   : SIM_FOREVER;
 }
 
 static void wait_for(struct world *w, uint32_t late, const struct active_fault *f, sim_ns due)
@@ -183,6 +195,7 @@ void inbox_begin_delay(struct world *w, struct fault_instance *fault)
     FOR_EACH_TARGET (id, fault) {
         queue_add(w, &node_faults(&w->nodes[id])->delays, EVENT_FAULT_END, fault->slot);
         w->nodes[id].is_busy = true;
+        silence_note_busy(w, fault->arguments, +1);
     }
 }
 
@@ -192,6 +205,7 @@ void inbox_end_delay(struct world *w, struct fault_instance *fault)
         struct node_faults *of = node_faults(&w->nodes[id]);
         queue_remove(w, &of->delays, fault->slot);
         w->nodes[id].is_busy = of->delays.first != NO_SLOT;
+        silence_note_busy(w, fault->arguments, -1);
         for (uint32_t late = of->inbox.first; late != NO_SLOT; late = late_at(w, late)->next)
             if (late_at(w, late)->occurrence == fault->number)
                 deliver_at(w, late, w->now);

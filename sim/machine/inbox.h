@@ -22,6 +22,8 @@ struct late_message {
 bool inbox_catch(struct world *w, const struct node *n, uint32_t slot);
 /* Handles the event that a message has waited long enough. */
 void inbox_due(struct world *w, uint32_t late);
+/* How long this `busy` fault makes every message wait at least. SIM_FOREVER: until its end. */
+sim_ns inbox_least_delay(const struct fault_arguments *busy);
 /* Loses all messages that wait for this node. */
 void inbox_process_ended(struct world *w, const struct node *n);
 

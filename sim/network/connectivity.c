@@ -72,10 +72,23 @@ bool world_connected(const struct world *w, node_id from, node_id to)
     return first_cover(w, from, to, false) == NULL;
 }
 
-bool world_passes(const struct world *w, node_id from, node_id to)
+static bool carries(const struct world *w, node_id from, node_id to)
 {
     const bool may_be_silent = w->silence.is_possible && from != to;
     return world_connected(w, from, to) && !(may_be_silent && silence_covers(w, from, to));
+}
+
+bool connectivity_joins(const struct world *w, node_id a, node_id b)
+{
+    if (w->cut_count == 0 && !w->silence.is_possible)
+        return true;
+    return carries(w, a, b) && carries(w, b, a);
+}
+
+bool world_passes(const struct world *w, node_id from, node_id to)
+{
+    const bool may_be_deaf = w->silence.is_possible && from != to;
+    return carries(w, from, to) && !(may_be_deaf && silence_is_deaf(w, to));
 }
 
 bool world_passes_both_ways(const struct world *w, node_id a, node_id b)

@@ -10,6 +10,8 @@ struct cut { /* words: from, then to, in world.cut_words at index * 2 * set_word
     struct queue held; /* messages */
 };
 
+/* Like world_passes_both_ways(), but of the network alone: the nodes may be too busy to listen. */
+bool connectivity_joins(const struct world *w, node_id a, node_id b);
 /* The number of the first fault that cuts the link now; 0 if there is none. */
 uint32_t connectivity_fault(const struct world *w, node_id from, node_id to);
 /* The first hold that covers the link now, or NULL. */

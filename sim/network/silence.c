@@ -1,5 +1,6 @@
 #include <string.h>
 
+#include "sim/machine/inbox.h"
 #include "sim/network/connection_table.h"
 #include "sim/network/fate.h"
 #include "sim/network/slowness.h"
@@ -18,18 +19,43 @@ static sim_ns election_timeout_of(const struct world *w, node_id node)
                                : a->patience(w->scenario->configs[node], w->node_count);
 }
 
-/* Until when the delay makes the link silent, unless a fault changes it; 0: not at all. */
-static sim_ns late_until(const struct world *w, node_id from, node_id to)
+/* When the first answer is of use, if this fault makes round trips so long. 0 is no fault. */
+static sim_ns first_answer_at(const struct world *w, uint32_t fault, sim_ns round_trip)
 {
     const struct workload *load = &w->scenario->workload;
-    const sim_ns delay = conditions_least_latency(w, from, to), round_trip = sim_times(delay, 2);
-    if (delay <= election_timeout_of(w, to))
-        return 0;
     const bool clients_give_up = load->interval > 0 && load->timeout > 0;
     if (clients_give_up && round_trip > load->timeout)
         return SIM_FOREVER;
-    const uint32_t fault = conditions_link_fault(w, from, to);
     return sim_add(fault == 0 ? 0 : schedule_row(w, fault - 1)->begin, round_trip);
+}
+
+/* Until when the delay makes the link silent, unless a fault changes it; 0: not at all. */
+static sim_ns late_until(const struct world *w, node_id from, node_id to)
+{
+    const sim_ns delay = conditions_least_latency(w, from, to);
+    if (delay <= election_timeout_of(w, to))
+        return 0;
+    return first_answer_at(w, conditions_link_fault(w, from, to), sim_times(delay, 2));
+}
+
+/* The node is deaf at least until then, unless a fault ends; 0: it is not deaf. */
+static sim_ns deaf_until(const struct world *w, node_id node)
+{
+    for (uint32_t at = node_faults(&w->nodes[node])->delays.first; at != NO_SLOT;) {
+        const struct waiting *busy = pool_at(&w->waiting, at);
+        const struct active_fault *f = schedule_fault(w, busy->slot);
+        const sim_ns delay = inbox_least_delay(f->arguments);
+        const sim_ns until = first_answer_at(w, f->occurrence + 1, delay);
+        if (delay > election_timeout_of(w, node) && w->now < until)
+            return until;
+        at = busy->next;
+    }
+    return 0;
+}
+
+bool silence_is_deaf(const struct world *w, node_id node)
+{
+    return w->silence.long_busy_count > 0 && deaf_until(w, node) != 0;
 }
 
 static bool may_be_late(const struct silence *s)
@@ -158,7 +184,7 @@ void silence_open(struct world *w)
 
 /* The worst values stay until the last fault of their kind has ended. So one fault costs little
  * among many. */
-static void look(struct world *w)
+static void look_at_network(struct world *w)
 {
     struct silence *s = &w->silence;
     if (w->conditions[CONDITION_LOSS].count == 0)
@@ -179,8 +205,19 @@ static void look(struct world *w)
         look_at_leader(w);
 }
 
+static void look(struct world *w)
+{
+    look_at_network(w);
+    if (w->silence.long_busy_count == 0)
+        return;
+    w->silence.is_possible = true;
+    for (node_id id = 0; id < w->total; id++)
+        look_again_at(w, deaf_until(w, id));
+}
+
 void silence_reset(struct world *w)
 {
+    w->silence.long_busy_count = 0;
     w->silence.due = SIM_FOREVER;
     w->silence.is_possible = false;
     memset(w->silence.receivers, 0, sizeof w->silence.receivers);
@@ -210,6 +247,15 @@ void silence_note_slowness(struct world *w, uint32_t thousandths)
 {
     if (thousandths > w->silence.slowness)
         w->silence.slowness = thousandths;
+    silence_note_change(w);
+}
+
+void silence_note_busy(struct world *w, const struct fault_arguments *busy, int change)
+{
+    if (inbox_least_delay(busy) <= w->silence.shortest_patience)
+        return;
+    sim_assert(change > 0 || w->silence.long_busy_count > 0);
+    w->silence.long_busy_count += (uint32_t) change;
     silence_note_change(w);
 }
 

@@ -3,6 +3,7 @@
  * - Its delay is longer than the receiver's election timeout. The link is silent from the begin of
  *   this delay until a question and its answer can have passed. If clients give up sooner than
  *   that, it is silent for as long as the delay lasts.
+ * - Its receiver is deaf: it is `busy`, and handles no message, or each one with such a delay.
  *
  * Observers take a silent link for a cut one: see world_passes(). The network itself never asks
  * this module. */
@@ -24,6 +25,7 @@ struct silence {
     uint32_t slowness;        /* of the slowest node, in thousandths */
     sim_ns shortest_patience; /* of all nodes */
     sim_ns due;               /* of the next event that silence_due() handles; or SIM_FOREVER */
+    uint32_t long_busy_count; /* targets of `busy` faults that can make a node deaf */
     bool is_possible;         /* false: no link is silent */
     bool has_changed;         /* since the last silence_review() */
     uint64_t receivers[SILENCE_TABLE_NODES]; /* by sender: a bit for each silent link */
@@ -42,6 +44,9 @@ void silence_reset(struct world *w);
 void silence_note_loss(struct world *w, uint64_t rate);
 void silence_note_latency(struct world *w, const struct distribution *latency);
 void silence_note_slowness(struct world *w, uint32_t thousandths);
+/* A `busy` fault begins (+1) or ends (-1) on one node. */
+struct fault_arguments;
+void silence_note_busy(struct world *w, const struct fault_arguments *busy, int change);
 /* A fault begins a hold, or ends a hold or one of the conditions above. */
 void silence_note_change(struct world *w);
 
@@ -50,8 +55,11 @@ void silence_review(struct world *w);
 /* The links need another look: for example, the first delayed answers can arrive now. */
 void silence_due(struct world *w);
 
-/* Whether messages from one node to another one meet silence. Ask only while it is possible. */
+/* Whether messages from one node to another one meet silence in the network. Ask only while it is
+ * possible. */
 bool silence_covers(const struct world *w, node_id from, node_id to);
+/* Whether the node is too busy to handle any message in time. */
+bool silence_is_deaf(const struct world *w, node_id node);
 /* Whether messages can arrive, however late: the link is not cut, held, or losing everything. */
 bool silence_lets_arrive(const struct world *w, node_id from, node_id to);
 

@@ -18,6 +18,7 @@ struct clients {
     void *outages; /* of struct write_outage */
     uint32_t outage_capacity;
     sim_ns failing_since; /* the start of the first failed operation, or TIME_NONE */
+    sim_ns counted_until; /* the end of the last outage */
     struct client_view view;
     bool has_written; /* one of the decided attempts has succeeded */
     bool out_of_memory;
@@ -37,20 +38,22 @@ static void end_outage(struct clients *c, sim_ns at)
     }
     struct write_outage *outages = c->outages;
     outages[v->outage_count++] = (struct write_outage){c->failing_since, at};
+    c->counted_until = at;
     c->failing_since = TIME_NONE;
 }
 
+/* Slow operations overlap, so a failed one can have begun within the last outage. */
 static void decide(struct clients *c, const struct attempt *a)
 {
-    sim_assert(c->failing_since == TIME_NONE || c->failing_since <= a->begun);
     if (a->accepted_at == TIME_NONE) {
         if (c->has_written && c->failing_since == TIME_NONE)
-            c->failing_since = a->begun;
+            c->failing_since = a->begun > c->counted_until ? a->begun : c->counted_until;
         return;
     }
     c->has_written = true;
-    if (c->failing_since != TIME_NONE)
+    if (c->failing_since != TIME_NONE && a->accepted_at > c->failing_since)
         end_outage(c, a->accepted_at);
+    c->failing_since = TIME_NONE;
 }
 
 /* ---- Attempts -------------------------------------------------------------------------------- */
@@ -198,6 +201,7 @@ void clients_reset(struct clients *c)
 {
     c->first = c->attempt_count = 0;
     c->failing_since = TIME_NONE;
+    c->counted_until = 0;
     c->view = (struct client_view){0};
     c->has_written = false;
     c->out_of_memory = false;

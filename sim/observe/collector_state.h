@@ -4,6 +4,7 @@
 
 #include "sim/observe/collector.h"
 #include "sim/observe/outages.h"
+#include "sim/observe/recovery.h"
 #include "sim/observe/stuck.h"
 
 struct leading_member {
@@ -54,8 +55,8 @@ struct collector {
     sim_ns lock_since, double_grant_time;
     uint64_t first_term, last_term;
 
-    bool healed, recovered;
-    sim_ns healed_at, recovered_at, ended_at;
+    struct recovery recovery;
+    sim_ns ended_at;
 
     sim_ns *sorted; /* for percentiles */
     uint32_t sorted_capacity;
@@ -64,8 +65,7 @@ struct collector {
 
     const struct elections *elections; /* these know why a leader was lost; borrowed */
     struct outages outages;
-    bool recovered_for_good;   /* all nodes follow the leader: the heal can depose nobody now */
-    uint64_t hiccup_elections; /* set by hiccups_finish() */
+    uint64_t hiccup_elections;         /* set by hiccups_finish() */
     sim_ns harmless_write_outage_time; /* likewise */
 
     bool counts_minority_wins, sent_before_cuts; /* see minority_wins.h */
@@ -80,7 +80,7 @@ struct collector {
     sim_ns *lost_at;
 
     bool separates_work; /* see scenario_separates_work() */
-    node_id warming; /* during the start: the newest leader, while it warms up; else NODE_NONE */
+    node_id warming;     /* during the start: the leader, while it warms up; else NODE_NONE */
 };
 
 /* Computes c->values from the collector and the rows of the result. */

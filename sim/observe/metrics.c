@@ -267,17 +267,22 @@ static void set_election_counts(struct collector *c, const struct run_result *r)
         set(c, METRIC_MESSAGES_PER_REELECTION, (double) later_messages / (double) won_later);
 }
 
-/* A winner that is deposed before all nodes follow it does not end the time. */
+/* A winner that is deposed before all nodes follow it does not end the time. But if an older leader
+ * comes back, the loss has no next leader. */
 static void set_agreement(struct collector *c, const struct run_result *r)
 {
     double sum = 0;
-    uint32_t count = 0;
+    uint32_t count = 0, comeback = 0;
     sim_ns since = TIME_NONE;
     for (uint32_t i = 0; i < r->election_count; i++) {
         const struct election_row *row = &r->elections[i];
+        if (row->outcome != ELECTION_WON)
+            continue;
+        for (; comeback < r->comeback_count && r->comebacks[comeback] < row->decided; comeback++)
+            since = TIME_NONE;
         if (since == TIME_NONE)
             since = row->vacant;
-        if (since == TIME_NONE || row->outcome != ELECTION_WON || row->agreed == TIME_NONE)
+        if (since == TIME_NONE || row->agreed == TIME_NONE)
             continue;
         sim_assert(row->agreed >= row->decided);
         sum += seconds(row->agreed - since);
@@ -318,13 +323,13 @@ static void set_startup(struct collector *c, const struct run_result *r)
 
 static void set_recovery(struct collector *c)
 {
-    if (!c->healed)
+    const struct recovery *recovery = &c->recovery;
+    if (recovery->state == RECOVERY_NO_HEAL)
         return;
-    sim_assert(c->healed_at <= c->ended_at);
-    if (c->recovered)
-        set(c, METRIC_RECOVERY_TIME, seconds(c->recovered_at - c->healed_at));
+    if (recovery->state == RECOVERY_UNDER_WAY)
+        set_at_least(c, METRIC_RECOVERY_TIME, seconds(c->ended_at - recovery->healed_at));
     else
-        set_at_least(c, METRIC_RECOVERY_TIME, seconds(c->ended_at - c->healed_at));
+        set(c, METRIC_RECOVERY_TIME, seconds(recovery->recovered_at - recovery->healed_at));
 }
 
 static void set_lock(struct collector *c)

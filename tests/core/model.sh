@@ -159,7 +159,7 @@ matches '^ +n[1-3] =+s+$' '^ +n[1-3] +=+$' 'stale leader, 2[45]'
 ends_with 0 sweep calm.yaml --vary algorithm=raft,bully --runs 1 --db two.db --quiet
 ends_with 0 plot two.db --kind lanes --terminal
 omits 'acts as leader'
-ends_with 0 run calm.yaml --set cluster.nodes=15 --set 'faults=[{when: any leads, for: 500ms, pause: it}]' --db busy.db --quiet
+ends_with 0 run calm.yaml --set cluster.nodes=15 --set 'faults=[{every: 50ms, for: 500ms, pause: leader}]' --db busy.db --quiet
 ends_with 0 plot busy.db --kind lanes --terminal
 matches '^ *others ' 's in [0-9]+ outages'
 [ "$(grep -cE '^ +n[0-9]+ ' out)" = 6 ] || fail "six nodes have a row of their own"

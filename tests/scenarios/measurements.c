@@ -36,6 +36,11 @@ static const struct election_row *election(uint32_t number)
     return &result->elections[number - 1];
 }
 
+static double end_of_last_outage(void)
+{
+    return (double) result->outages[result->outage_count - 1].end / 1e9;
+}
+
 /* ---- Elections ------------------------------------------------------------------------------- */
 
 Test(measurements, an_election_fails_when_the_leader_is_back_and_no_candidate_can_win)
@@ -55,6 +60,15 @@ Test(measurements, a_vacancy_ends_when_the_leader_is_back_for_a_timeout)
              "  - {at: 10160ms, for: 5ms, block: {from: n1, to: n2}}\n",
         1);
     cr_expect_lt(metric("election_time.max"), 5);
+}
+
+Test(measurements, agreement_time_ignores_the_vacancy_of_a_failed_election)
+{
+    run(BULLY "duration: 10m\nfailure_timeout: 5s\n"
+              "faults: [{at: 10500ms, for: 4515ms, pause: leader}, {at: 9m, crash: leader}]\n",
+        1);
+    cr_assert_eq(election(2)->outcome, ELECTION_FAILED);
+    cr_expect_float_eq(metric("agreement_time"), 4, 0.1);
 }
 
 Test(measurements, tiny_pauses_excuse_no_spurious_election)
@@ -137,4 +151,99 @@ Test(measurements, a_brief_rival_does_not_end_the_first_warm_up)
     cr_assert_eq(election(2)->outcome, ELECTION_WON);
     cr_expect_eq(metric("startup_time"), 10);
     cr_expect_eq(metric("downtime.total"), 0);
+}
+
+/* ---- Outages --------------------------------------------------------------------------------- */
+
+Test(measurements, a_winner_that_hangs_at_once_ends_no_outage)
+{
+    run(LEASE
+        "duration: 3m\nworkload: {interval: 1s}\n"
+        "faults: [{at: 60s, crash: leader}, {when: any leads, at: 60s, for: 20s, hang: it}]\n",
+        1);
+    cr_expect_eq(result->outage_count, 2);
+    cr_expect_gt(metric("downtime.max"), 30);
+}
+
+Test(measurements, the_start_does_not_hide_a_first_winner_that_hangs_at_once)
+{
+    run(LEASE "duration: 1m\nworkload: {interval: 1s}\n"
+              "faults: [{when: any leads, for: 20s, hang: it}]\n",
+        1);
+    cr_assert_eq(metric("downtime.max"), 20);
+    cr_expect_eq(result->outages[0].end, result->outages[1].begin);
+}
+
+#define BUSY(more) RAFT "duration: 20s\nfaults: [{at: 5s, for: 10s, busy: leader" more "}]\n"
+
+Test(measurements, a_leader_that_handles_no_message_in_time_is_not_usable)
+{
+    run(BUSY(""), 1);
+    cr_expect_eq(metric("downtime.total"), 10);
+    run(BUSY(", delay: 2s"), 1);
+    cr_expect_eq(metric("downtime.total"), 2);
+    run(BUSY(", delay: 2s") "workload: {interval: 1s, timeout: 1s}\n", 1);
+    cr_expect_eq(metric("downtime.total"), 10);
+}
+
+Test(measurements, a_busy_leader_that_handles_some_messages_in_time_is_usable)
+{
+    static const char *const scenarios[]
+        = {BUSY(", delay: 100ms"), BUSY(", first: 1"), BUSY(", only: RequestVote")};
+    for (size_t i = 0; i < sizeof scenarios / sizeof *scenarios; i++) {
+        run(scenarios[i], 1);
+        cr_expect_eq(metric("downtime.total"), 0, "%s", scenarios[i]);
+    }
+}
+
+Test(measurements, write_outages_do_not_overlap)
+{
+    run(LEASE "duration: 60s\nworkload: {interval: 100ms, duration: 500ms..1200ms}\n", 1);
+    cr_assert_gt(result->write_outage_count, 1);
+    for (uint32_t i = 1; i < result->write_outage_count; i++)
+        cr_assert_geq(result->write_outages[i].begin, result->write_outages[i - 1].end);
+    cr_expect_leq(metric("write_outage.total"), 60);
+}
+
+/* ---- Recovery -------------------------------------------------------------------------------- */
+
+Test(measurements, recovery_lasts_through_an_outage_that_begins_after_the_heal)
+{
+    run(LEASE "duration: 2m\nfaults: [{at: 20s, for: 9s, isolate: leader}]\n", 1);
+    cr_assert_eq(result->outage_count, 3);
+    cr_expect_float_eq(metric("recovery_time"), end_of_last_outage() - 29, 1e-6);
+}
+
+Test(measurements, recovery_leaves_out_the_outage_of_a_later_fault)
+{
+    run(LEASE "duration: 2m\n"
+              "faults: [{at: 20s, for: 1s, isolate: leader}, {at: 25s, stop: leader}]\n",
+        1);
+    cr_expect_eq(metric("recovery_time"), 0);
+}
+
+Test(measurements, a_restart_is_a_heal_if_a_node_is_down)
+{
+    run(LEASE "duration: 3m\n"
+              "faults: [{at: 30s, crash: all}, {at: 60s, restart: all}, {at: 2m, restart: all}]\n",
+        1);
+    cr_expect_float_eq(metric("recovery_time"), end_of_last_outage() - 60, 1e-6);
+}
+
+Test(measurements, the_end_of_a_fault_without_a_target_is_no_heal)
+{
+    run(LEASE "duration: 3m\n"
+              "faults: [{at: 30s, for: 30s, crash: all}, {at: 50s, for: 40s, pause: leader}]\n",
+        1);
+    cr_expect_float_eq(metric("recovery_time"), end_of_last_outage() - 60, 1e-6);
+}
+
+Test(measurements, a_stale_leader_that_resumes_and_steps_down_is_no_recovery)
+{
+    run(BULLY "duration: 1m\nfailure_timeout: 5s\nfaults:\n"
+              "  - {at: 10s, for: 10s, crash: n3}\n"
+              "  - {at: 17s, for: 13s, pause: n2}\n"
+              "  - {at: 29s, crash: n3}\n",
+        1);
+    cr_expect_float_eq(metric("recovery_time"), 3.04, 0.01);
 }

@@ -34,7 +34,8 @@ static bool reads_back(const struct scenario *s)
 static bool heals(const struct scenario *s)
 {
     for (uint32_t i = 0; i < s->fault_count; i++)
-        if (s->faults[i].has_for || s->faults[i].while_leading)
+        if (s->faults[i].has_for || s->faults[i].while_leading
+            || fault_kinds[s->faults[i].kind]->effects == FAULT_STARTS)
             return true;
     return s->settle > 0 || s->chaos.faults > 0 || scenario_has_effect(s, FAULT_HANGS);
 }
@@ -130,7 +131,8 @@ static const struct need {
     {METRIC_NEEDS_READ_BACK, reads_back, "has no value if the client has no `settle` to read in"},
     {METRIC_NEEDS_LOG, replicates, "has no value with an algorithm that replicates no writes"},
     {METRIC_NEEDS_LOCK, has_lock, "has no value without a `workload` of `kind: lock`"},
-    {METRIC_NEEDS_HEALING, heals, "has no value without `settle` or a fault with `for`"},
+    {METRIC_NEEDS_HEALING, heals,
+     "has no value without `settle`, a `restart` or a fault with `for`"},
     {METRIC_NEEDS_REGIONS, has_regions, "has no value without two or more `cluster.regions`"},
     {METRIC_NEEDS_HICCUPS, has_stalls, "has no value without `hiccups`"},
 };
