@@ -72,8 +72,31 @@ Test(advice, an_expectation_about_clients_needs_a_workload)
                      "workload: {interval: 100ms, guard: auto}\nexpect: [write_outage.max < 2s]\n");
 }
 
+#define HANG "workload: {interval: 1s, guard: auto}\nfaults: [{at: 5s, for: 9s, hang: leader}]\n"
+
+Test(advice, a_test_of_failover_time_alone_misses_hangs_and_warm_ups)
+{
+    expect_advice(HEAD HANG "objectives: [failover_time.p90 < 1s]\n", "`downtime`");
+    expect_advice(HEAD "workload: {interval: 1s, warm_up: 5s}\nfaults: [{at: 9s, crash: leader}]\n"
+                       "expect: [failover_time.max < 1s]\n",
+                  "`downtime`");
+    expect_no_advice(HEAD HANG "expect: [failover_time.max < 1s, downtime.max < 10s]\n");
+}
+
+#define WIND_DOWN(time)                                                                            \
+    "workload: {interval: 1s, guard: none, acknowledged_by: leader, wind_down: " time "}\n"
+
+Test(advice, an_unstated_grace_must_not_end_the_wind_down)
+{
+    expect_advice(HEAD WIND_DOWN("25s") "faults: [{at: 2s, stop: leader}]\n", "default `grace`");
+    expect_no_advice(HEAD WIND_DOWN("25s") "faults: [{at: 2s, stop: leader, grace: 10s}]\n");
+    expect_no_advice(HEAD WIND_DOWN("10s") "faults: [{at: 2s, stop: leader}]\n");
+}
+
 Test(advice, an_expectation_needs_a_scenario_that_can_have_its_metric)
 {
+    expect_no_advice(HEAD "faults: [{at: 1s, crash: n1}, {at: 2s, restart: n1}]\n"
+                          "expect: [recovery_time < 1s]\n");
     expect_advice(HEAD "expect: [stale_writes == 0]\n", "is always 0 without a `workload`");
     expect_advice(HEAD "workload: {interval: 1s}\nexpect: [double_grants == 0]\n", "`kind: lock`");
     expect_advice(HEAD "expect: [wide_area_messages_per_second < 1]\n", "`cluster.regions`");

@@ -135,6 +135,18 @@ static void write_writes(struct model *m)
                    guards[load->guard]);
 }
 
+static sim_ns shortest_grace(const struct scenario *s)
+{
+    sim_ns shortest = SIM_FOREVER;
+    for (uint32_t i = 0; i < s->fault_count; i++) {
+        const struct fault_spec *f = &s->faults[i];
+        if ((fault_kinds[f->kind]->effects & FAULT_SHUTS_DOWN) != 0
+            && f->arguments.grace < shortest)
+            shortest = f->arguments.grace;
+    }
+    return shortest;
+}
+
 static void write_work(struct model *m)
 {
     const struct workload *load = &m->s->workload;
@@ -148,6 +160,9 @@ static void write_work(struct model *m)
                        ? "the wind-down of %s has no effect: a majority acknowledges writes"
                        : "a leader keeps working for %s after it steps down or is stopped",
                    model_distribution(m, &load->wind_down));
+    const sim_ns grace = shortest_grace(m->s);
+    if (grace < distribution_upper(&load->wind_down) && !workload_asks_majority(load))
+        model_line(m, "the `grace` of a shutdown ends that work after %s", model_time(grace).text);
     if (load->watchdog > 0)
         model_line(
             m, "a watchdog kills a leader after %s without a successful write; restart after %s",

@@ -522,6 +522,10 @@ static void look_at_old_names(struct look *l)
       "spurious_elections leaves out the elections after pauses and partitions of the leader")     \
     X(work_after_release, look_at_release, SPELLING,                                               \
       "`wind_down` is the work that goes on after the release of a lease, not before it")          \
+    X(failover_without_work, look_at_failover_tests, FILE,                                         \
+      "failover_time leaves out hangs and warm-ups, which downtime counts")                        \
+    X(default_grace, look_at_grace, FAULTS,                                                        \
+      "the default `grace` of a shutdown ends a longer `wind_down`")                               \
     X(needs_tcp, look_at_transport, GAPS,                                                          \
       "the network loses datagrams, but the real protocol relies on TCP to retransmit them")       \
     X(idle_options, look_at_switches, CLUSTER,                                                     \

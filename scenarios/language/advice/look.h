@@ -108,6 +108,9 @@ void look_at_weighted_quorum(struct look *l);
 /* These are in health.c. */
 void look_at_health_weights(struct look *l);
 void look_at_health_faults(struct look *l);
+/* These are in work.c. */
+void look_at_failover_tests(struct look *l);
+void look_at_grace(struct look *l);
 /* These are in times.c. */
 void look_at_rhythms(struct look *l);
 void look_at_joins(struct look *l);
