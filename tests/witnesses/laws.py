@@ -126,7 +126,10 @@ def longer_run(case: Case) -> Iterator[Check]:
     """A longer run keeps the closed rows of a shorter one, and at least its problems."""
     duration = ms(milliseconds(case.scenario["duration"]) * 0.65)  # just after the last fault can begin
     short = case.run({**case.scenario, "duration": duration})
-    closed = {"elections": short["elections"][:-1],
+    # A majority can still come to follow the last winner, even if another election has begun.
+    last_won = [row for row in short["elections"] if row["outcome"] == "won"][-1:]
+    unfinished = [row for row in last_won if row["recognized_ns"] is None]
+    closed = {"elections": [row for row in short["elections"][:-1] if row not in unfinished],
               "outages": [row for row in short["outages"] if not row["open"]],
               "leaderships": [row for row in short["leaderships"] if row["end_reason"] != "run_ended"]}
     for table, rows in closed.items():
