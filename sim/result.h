@@ -416,6 +416,15 @@ struct invariant_coverage {
     sim_ns time; /* see LIVENESS_STATES; else 0 */
 };
 
+/* What became of the properties that the algorithm declares, as sets of enum property. One that the
+ * run gave nothing to check, such as fencing_monotonic without fencing, is in no set. */
+struct invariant_outcomes {
+    uint32_t in_force;    /* checked, and never excused; liveness properties included */
+    uint32_t excused;     /* safety invariants with a broken assumption */
+    uint32_t violated;    /* those of `excused` with a violation that did not count */
+    uint32_t assumptions; /* set of enum assumption: what excused them */
+};
+
 struct step_row; /* sim/steps/step.h */
 struct step_node;
 
@@ -486,6 +495,7 @@ struct run_result {
     uint32_t work_period_count;
     const struct watchdog_row *watchdog_kills; /* in the order of time */
     uint32_t watchdog_kill_count;
+    struct invariant_outcomes invariants;
 };
 
 /* The row of the fault that record.fault names. NULL for 0, and for a stall without a row. */

@@ -382,14 +382,11 @@ static void begin_release(struct elector *e, struct node *self)
     send_get(e, self);
 }
 
-/* tryRelease() fetches the newest record, but then asks IsLeader(), which looks at the record that
- * this process observed last. The update names the newest version. So if another process has taken
- * the lease meanwhile, a late release clears the other one's lease. Before 0.34, the update named
- * the old version, and failed. */
+/* tryRelease(), with the record that Get returned. */
 static void release_update(struct elector *e, struct node *self, const struct lease_record *record)
 {
     sim_assert(e->phase == ELECTOR_RELEASING);
-    if (!is_holder(e)) {
+    if (!may_release(e, record)) {
         after_run(e, self);
         return;
     }

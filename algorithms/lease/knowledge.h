@@ -11,6 +11,16 @@ static inline bool is_holder(const struct elector *e)
            && e->observed.incarnation == e->incarnation;
 }
 
+/* tryRelease() fetches the newest record, but then asks IsLeader(), which looks at the record that
+ * this process observed last. The update names the newest version. So if another process has taken
+ * the lease meanwhile, a late release clears the other one's lease. Before 0.34, the update named
+ * the old version, and failed. client-go never yields for load, so that release lacks the bug. */
+static inline bool may_release(const struct elector *e, const struct lease_record *newest)
+{
+    const bool has_successor = newest->transitions != e->observed.transitions;
+    return is_holder(e) && !(e->yields && has_successor);
+}
+
 /* isLeaseValid(): for the holder's duration, counted on this node's monotonic clock from the moment
  * when this node saw the record change. At the exact end the lease is no longer valid. */
 static inline bool is_lease_valid(const struct elector *e, sim_ns now)

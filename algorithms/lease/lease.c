@@ -127,20 +127,28 @@ static sim_ns longest_leadership(const struct lease_config *c)
     const sim_ns unnoticed = shorter(sim_add(unnoticed_time(c), attempt), SECOND);
     const sim_ns renewing = sim_add(unnoticed, shorter(attempt, lease_longest_renewal(c)));
     const sim_ns acquiring = sim_add(unnoticed_time(c), attempt) - c->retry_period;
-    return sim_add(renewing > acquiring ? renewing : acquiring, time_after_answer(c));
+    return sim_add(renewing > acquiring ? renewing : acquiring, lease_holder_gives_up_after(c));
 }
 
 /* The lease is exclusive only if the configured times guarantee that. client-go's defaults do not:
- * one lost answer delays a renewal by 5 s, and 5 s + 2 s + 10 s is more than 15 s. */
+ * one lost answer delays a renewal by 5 s, and 5 s + 2 s + 10 s is more than 15 s. With
+ * ReleaseOnCancel no times do: the store applies a release, and the holder works on until the
+ * answer comes. */
 static uint32_t lease_promises_with(const void *config, unsigned nodes)
 {
     const struct lease_config *c = config;
     (void) nodes;
     uint32_t invariants = ELECTION_SAFETY | EVENTUAL_LEADER | EVENTUAL_AGREEMENT;
     sim_ns written = c->lease_duration / SECOND * SECOND;
-    if (lease_outlasts(written, longest_leadership(c), c->drift_bound))
+    if (!c->release_on_cancel && lease_outlasts(written, longest_leadership(c), c->drift_bound))
         invariants |= LEASE_EXCLUSIVE;
     return invariants;
+}
+
+static int64_t lease_drift_bound(const void *config)
+{
+    const struct lease_config *c = config;
+    return c->drift_bound;
 }
 
 /* A failed holder's lease must expire. Other candidates may have seen its last renewal late, and
@@ -450,8 +458,8 @@ const struct algorithm lease_algorithm = {
              "for lease_duration on their own clocks. The fencing token is the number of "
              "transitions of the lease, counted from 1. The defaults do not guarantee "
              "lease_exclusive: one lost answer and a partition can give two leaders for 2 s. That "
-             "invariant needs a lease_duration of at least 26s, or a shorter request_timeout. "
-             "Coordinated leader election, in which "
+             "invariant needs a lease_duration of at least 26s, or a shorter request_timeout, and "
+             "never holds with release_on_cancel. Coordinated leader election, in which "
              "Kubernetes itself chooses the next holder, is missing.",
     .origin = "Kubernetes client-go",
     .source = "Kubernetes client-go 0.34, tools/leaderelection; Gray and Cheriton 1989",
@@ -470,14 +478,17 @@ const struct algorithm lease_algorithm = {
 
     .durable_size = sizeof(struct replica_durable),
     .promises = ELECTION_SAFETY | EVENTUAL_LEADER | EVENTUAL_AGREEMENT,
-    .assumptions
-    = ASSUMES_NO_PAUSE | ASSUMES_BOUNDED_DRIFT | ASSUMES_DURABLE_STORAGE | ASSUMES_CLEAN_CUT,
+    /* Others see a renewal only by its time stamp. A holder whose wall clock repeats a second
+     * renews unnoticed, and they take its lease. */
+    .assumptions = ASSUMES_NO_PAUSE | ASSUMES_BOUNDED_DRIFT | ASSUMES_DURABLE_STORAGE
+                   | ASSUMES_CLEAN_CUT | ASSUMES_NO_CLOCK_ROLLBACK,
 
     .state_size = lease_state_size,
     .service_title = "API server",
     .services = lease_services,
     .check = lease_check,
     .promises_with = lease_promises_with,
+    .drift_bound = lease_drift_bound,
     .patience = lease_election_timeout,
     .liveness_bound = lease_liveness_bound,
 

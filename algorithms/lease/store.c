@@ -56,9 +56,10 @@ struct lease_response lease_apply(struct lease_object *object, const struct leas
     return response;
 }
 
+/* Rounds down. A wall clock can be negative, and its second 0 must not last for two. */
 static sim_ns whole_seconds(sim_ns t)
 {
-    return t / SECOND;
+    return t / SECOND - (t % SECOND < 0);
 }
 
 bool lease_record_looks_the_same(const struct lease_record *a, const struct lease_record *b)

@@ -12,6 +12,7 @@ struct assumptions {
     uint32_t broken, broken_since_settle; /* sets of enum assumption */
     int64_t drift_bound;                  /* parts of 10^9 */
     bool store_lost;                      /* a service has lost data, or all members have */
+    struct voided_promises excused;       /* the safety violations that did not count, and why */
 };
 
 /* The scenario is borrowed. */
@@ -34,10 +35,14 @@ void assumptions_settle(struct assumptions *a, const struct world *w);
 /* Whether the algorithm still promises this property after everything that has happened in the
  * run. */
 bool assumptions_promise(const struct assumptions *a, uint32_t property);
+/* The run violates this property now. Returns assumptions_promise(), and remembers an excuse. */
+bool assumptions_note_violation(struct assumptions *a, uint32_t property);
 /* Whether the run has broken an assumption of durable storage, or of a safety property that the
  * algorithm promises. */
 bool assumptions_excuse_crash(const struct assumptions *a);
 /* The invariants that no longer hold. Those of liveness count only in a run that has `settled`. */
 struct voided_promises assumptions_voided(const struct assumptions *a, bool settled);
+/* At the end of a run, which had nothing to check for the properties in the set `idle`. */
+struct invariant_outcomes assumptions_outcomes(const struct assumptions *a, uint32_t idle);
 
 #endif

@@ -4,6 +4,7 @@
 
 #include "sim/base/apart.h"
 #include "sim/cluster/membership.h"
+#include "sim/engine/world_state.h"
 #include "sim/observe/clients.h"
 #include "sim/observe/invariants_state.h"
 #include "sim/observe/liveness.h"
@@ -36,13 +37,14 @@ static void add_row(struct invariants *i, struct violation_row row)
 static void violate(struct invariants *i, uint32_t property, sim_ns at, node_id node, node_id other,
                     uint64_t term, const char *detail)
 {
+    const bool is_promised = assumptions_note_violation(&i->assumptions, property);
     add_row(i, (struct violation_row){.property = property,
                                       .at = at,
                                       .node = node,
                                       .other_node = other,
                                       .term = term,
                                       .detail = detail,
-                                      .promised = assumptions_promise(&i->assumptions, property)});
+                                      .promised = is_promised});
 }
 
 /* ---- Leaders of a term ----------------------------------------------------------------------- */
@@ -311,20 +313,32 @@ static void on_end(void *context, const struct world *w, sim_ns at)
 
 /* ---- Records --------------------------------------------------------------------------------- */
 
+/* A member can start with data that it has never written: a database, or the scenario's initial
+ * state. Code from outside may keep files, which the simulated disk does not show. */
+static bool may_have_data(const struct invariants *i, const struct world *w, node_id member)
+{
+    const struct watched_member *m = &i->members[member];
+    const bool has_written = m->has_disk || m->lied_to;
+    const bool starts_with_data
+        = i->scenario->algorithm->on_operation != NULL || i->scenario->initial != NULL;
+    return has_written || starts_with_data || w->options.reports_broken_rules;
+}
+
 static void on_crash(struct invariants *i, const struct world *w, const struct record *r)
 {
     sim_assert(r->detail <= CRASH_KILL);
     struct watched_member *m = &i->members[r->node];
     leases_forget(&i->leases, r->node);
     m->lease_until = 0;
-    if (r->detail == CRASH_WIPE) {
+    const bool loses_data = r->detail == CRASH_WIPE && may_have_data(i, w, r->node);
+    if (loses_data) {
         assumptions_break(&i->assumptions, ASSUMES_DURABLE_STORAGE, false);
         writes_forget_terms(&i->writes);
     }
     m->term = voters_crash(&i->voters, w, r->node); /* later ones that the disk had not reported
                                                      * yet */
     m->unsettled = false;
-    if (r->detail != CRASH_WIPE && !world_has_durable(w, r->node))
+    if (!loses_data && !world_has_durable(w, r->node))
         m->term = 0; /* the invariant covers nothing after this */
     m->leads = false;
     m->commit_index = m->commit_term = m->led_term = 0;
@@ -415,6 +429,10 @@ static APART void on_rare_record(struct invariants *i, const struct world *w,
         return;
     case RECORD_CLOCK_DRIFTED:
         on_drift(i, w, r);
+        return;
+    case RECORD_CLOCK_JUMPED:
+        if (r->value < 0 && r->node < i->scenario->nodes)
+            assumptions_break(&i->assumptions, ASSUMES_NO_CLOCK_ROLLBACK, false);
         return;
     case RECORD_PAUSED:
         assumptions_break(&i->assumptions, ASSUMES_NO_PAUSE | ASSUMES_SYNCHRONY, true);
@@ -522,7 +540,7 @@ struct observer invariants_observer(struct invariants *i)
                        | INTEREST(CRASHED) | INTEREST(OPERATION) | INTEREST(SETTLED)
                        | INTEREST(PAUSED) | INTEREST(CLOCK_DRIFTED) | INTEREST(LOST)
                        | INTEREST(HELD) | INTEREST(FAULT_BEGAN) | INTEREST(CONNECTIVITY)
-                       | INTEREST(LOCK) | INTEREST(MEMBER),
+                       | INTEREST(LOCK) | INTEREST(MEMBER) | INTEREST(CLOCK_JUMPED),
            .on_record = on_record,
            .on_end = on_end};
     if ((i->assumptions.promises & ONE_LEADER) == 0)

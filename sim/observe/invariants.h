@@ -64,6 +64,9 @@ uint32_t invariants_liveness_checks(const struct invariants *i);
 struct invariant_coverage invariants_coverage(const struct invariants *i);
 /* The invariants whose assumptions the run has broken. */
 struct voided_promises invariants_voided(const struct invariants *i);
+/* Valid after on_end(). */
+struct invariant_outcomes invariants_outcomes(const struct invariants *i,
+                                              const struct client_report *client);
 /* Acknowledged writes that are missing from a later leader's log. *known: the algorithm says which
  * entries hold the writes. */
 uint64_t invariants_lost_writes(const struct invariants *i, bool *known);

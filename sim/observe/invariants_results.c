@@ -41,6 +41,30 @@ struct voided_promises invariants_voided(const struct invariants *i)
     return assumptions_voided(&i->assumptions, i->settled_at != TIME_NONE);
 }
 
+/* The properties for which this run had nothing to check. */
+static uint32_t idle_properties(const struct invariants *i, const struct client_report *client)
+{
+    const struct workload *load = &i->scenario->workload;
+    uint32_t idle = 0;
+    if (i->liveness != LIVENESS_CHECKED)
+        idle |= OF_LIVENESS;
+    if (load->interval == 0 || load->guard != GUARD_FENCING)
+        idle |= FENCING_MONOTONIC;
+    if (load->kind != WORKLOAD_LOCK)
+        idle |= LOCK_TOKEN_INCREASES;
+    if (!i->writes.knows_the_log || !workload_asks_majority(load))
+        idle |= WRITE_DURABILITY;
+    if (client->read_back != READ_BACK_COMPLETE)
+        idle |= WRITES_SURVIVE;
+    return idle;
+}
+
+struct invariant_outcomes invariants_outcomes(const struct invariants *i,
+                                              const struct client_report *client)
+{
+    return assumptions_outcomes(&i->assumptions, idle_properties(i, client));
+}
+
 const struct write_loss_row *invariants_write_losses(const struct invariants *i, uint32_t *count)
 {
     *count = i->writes.loss_count;

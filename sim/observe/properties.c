@@ -74,6 +74,8 @@ const struct property_info assumption_infos[] = {
      "links between the healthy majority and other nodes work in both directions and in time, or "
      "not at all",
      NULL},
+    {ASSUMES_NO_CLOCK_ROLLBACK, "no clock rollback", "the wall clock of a member never jumps back",
+     NULL},
     {0, NULL, NULL, NULL},
 };
 

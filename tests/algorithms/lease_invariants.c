@@ -4,6 +4,7 @@
 
 #include "algorithms/lease/elector.h"
 #include "algorithms/lease/lease.h"
+#include "algorithms/lease/store.h"
 #include "tests/algorithms/lease_cluster.h"
 
 /* ---- Options and invariants ------------------------------------------------------------------ */
@@ -74,6 +75,13 @@ Test(lease_invariants, exclusiveness_is_guaranteed_when_slow_answers_fit_into_th
     rig_set(b, "drift_bound", "100000ppm");
     cr_expect_eq(lease_algorithm.promises_with(rig_config(b, 0), 3) & LEASE_EXCLUSIVE, 0);
     rig_destroy(b);
+}
+
+Test(lease_invariants, renewals_before_and_after_the_wall_time_zero_look_different)
+{
+    const struct lease_record before = {.renew_time = -900 * MILLISECOND};
+    const struct lease_record after = {.renew_time = 900 * MILLISECOND};
+    cr_expect_not(lease_record_looks_the_same(&before, &after));
 }
 
 /* ---- K8S-1: failover after a crash ----------------------------------------------------------- */

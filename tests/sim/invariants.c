@@ -133,9 +133,20 @@ Test(invariants, a_wiped_disk_excuses_a_second_vote)
 {
     init(3, VOTE_ONCE);
     toy_fault(&t, "wipe", 150 * MS, 0, 0);
-    TOY_SCRIPT_OF(&t, {100 * MS, 0, TOY_VOTE, 1, 1}, {200 * MS, 0, TOY_VOTE, 1, 2});
+    TOY_SCRIPT_OF(&t, {90 * MS, 0, TOY_PERSIST, 0, 0}, {100 * MS, 0, TOY_VOTE, 1, 1},
+                  {200 * MS, 0, TOY_VOTE, 1, 2});
     toy_run(&t);
     cr_assert_eq(broken(VOTE_ONCE), 0);
+    toy_close(&t);
+}
+
+Test(invariants, the_wipe_of_an_empty_disk_excuses_no_second_vote)
+{
+    init(3, VOTE_ONCE);
+    toy_fault(&t, "wipe", 150 * MS, 0, 0);
+    TOY_SCRIPT_OF(&t, {100 * MS, 0, TOY_VOTE, 1, 1}, {200 * MS, 0, TOY_VOTE, 1, 2});
+    toy_run(&t);
+    cr_assert_eq(broken(VOTE_ONCE), 1);
     toy_close(&t);
 }
 
