@@ -27,8 +27,10 @@ static void add_group(struct junit *tests, const char *name, const struct conten
                       const struct checks *checks, uint32_t group)
 {
     const bool violates = problems_have(&own->problems, PROBLEM_VIOLATION);
-    junit_add(tests, (struct junit_case){name, "promises of the algorithm",
-                                         .failure = violates ? "an invariant was violated" : NULL});
+    junit_add(tests,
+              (struct junit_case){name, "promises of the algorithm",
+                                  .failure = violates ? "an invariant was violated" : NULL,
+                                  .output = excused_words(tests->arena, &own->sums.excused)});
     if (untested_any(&own->untested)) {
         const char *words = untested_words(tests->arena, &own->untested, UNTESTED_ALL);
         junit_add(tests,

@@ -23,6 +23,7 @@ const char *const problem_labels[] = {PROBLEM_TOPICS(LABEL)};
 #define START_SHARE_MIN 0.1 /* of the downtime; a shorter start hardly changes the availability */
 
 struct row_writer {
+    struct arena *arena;
     FILE *out;
     const struct wording *wording;
     const struct problems *problems;
@@ -136,7 +137,7 @@ static void say_coverage(const struct row_writer *w)
     const struct problem_sums *p = w->sums;
     const bool is_known = p->runs == w->problems->runs;
     if (!is_known || p->runs_with_safety + p->liveness[LIVENESS_CHECKED] > 0) {
-        SAY(w, "none violated");
+        SAY(w, p->excused.violated_runs > 0 ? "only excused violations" : "none violated");
         say_unchecked_liveness(w, LIVENESS_NO_SETTLE + 1);
     } else if (p->liveness[LIVENESS_UNDECLARED] == p->runs) {
         SAY(w, "none declared, so none checked");
@@ -160,6 +161,9 @@ static void write_invariants(struct row_writer *w)
         say_runs(w, h->runs);
         SAY(w, "; first with seed %" PRIu64, h->seed);
     }
+    const char *excused = excused_words(w->arena, &w->sums->excused);
+    if (excused != NULL)
+        fprintf(w->out, "\n%s", excused);
 }
 
 /* No guard helps against the design, or against an algorithm that violates its invariants. */
@@ -473,7 +477,8 @@ static struct problem_row problem_row_of(struct arena *arena, const struct wordi
            [TOPIC_LOST_WRITES] = write_lost_writes, [TOPIC_STORMS] = write_storms,
            [TOPIC_DOWNTIME] = write_downtime,       [TOPIC_LEADER_CHANGES] = write_leader_changes};
     struct builder b;
-    struct row_writer w = {builder_open(&b, arena), wording, problems, sums, {.topic = topic}};
+    struct row_writer w
+        = {arena, builder_open(&b, arena), wording, problems, sums, {.topic = topic}};
     writers[topic](&w);
     w.row.text = builder_close(&b);
     char label[WORDING_TEXT_MAX];
@@ -486,7 +491,7 @@ struct problem_table problem_table_of(struct arena *arena, const struct wording 
                                       const struct problem_sums *sums)
 {
     sim_assert(problems->runs > 0);
-    struct problem_table table = {.runs = problems->runs};
+    struct problem_table table = {.runs = problems->runs, .excused = sums->excused};
     const bool measures_writes
         = sums->runs_checking_writes > 0 || problems_have(problems, PROBLEM_LOST_WRITES);
     for (unsigned topic = 0; topic < TOPIC_COUNT; topic++) {

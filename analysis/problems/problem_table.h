@@ -38,6 +38,7 @@ struct problem_table {
     uint64_t runs;
     struct problem_row rows[TOPIC_COUNT]; /* the problems first */
     unsigned count, problem_count;        /* lost writes have a row only if they were measured */
+    struct excused excused;               /* the row of invariants has it in words */
 };
 
 /* Both summaries are of the same runs; but `sums` lacks those that 0.6.0 or earlier stored. The

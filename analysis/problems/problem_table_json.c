@@ -14,6 +14,8 @@ void problem_table_write_json(struct json *j, const struct problem_table *table)
             json_text(j, "worst_seed", NULL);
         json_text(j, "text", row->text);
         json_text(j, "missing_expectation", row->missing_expectation);
+        if (row->topic == TOPIC_INVARIANTS && table->excused.known_runs > 0)
+            excused_write_json(j, &table->excused);
         json_end(j, '}');
     }
     json_end(j, ']');

@@ -204,6 +204,7 @@ struct problem_sums problem_sums_with_timeout(const struct run_record *record,
     struct problem_sums p = {.runs = 1, .lacks_guard = scenario_leaves_guard_out(record->scenario)};
     p.ended_early = incidence_of(r->status != WORLD_ENDED, seconds(r->ended_at), r->seed);
     problem_sums_cover(&p, r->coverage);
+    p.excused = excused_of(r->invariants, r->seed);
     if (r->outage_count == 0)
         return p; /* the run had no memory to begin */
     find_storms(&p, record, timeout);
@@ -283,6 +284,7 @@ void problem_sums_add(struct problem_sums *all, const struct problem_sums *more)
         if (more->liveness_time[state] > all->liveness_time[state])
             all->liveness_time[state] = more->liveness_time[state];
     }
+    excused_add(&all->excused, &more->excused);
     all->allows_split_brain |= more->allows_split_brain;
     all->allows_lost_writes |= more->allows_lost_writes;
 }

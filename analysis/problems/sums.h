@@ -3,6 +3,7 @@
 #ifndef CONCLAVE_PROBLEMS_SUMS_H
 #define CONCLAVE_PROBLEMS_SUMS_H
 
+#include "analysis/problems/excused.h"
 #include "analysis/problems/problems.h"
 
 /* Something that happened in some runs. */
@@ -36,6 +37,7 @@ struct problem_sums {
     uint64_t runs_with_safety;                  /* whose algorithm declares a safety invariant */
     uint64_t liveness[LIVENESS_STATE_COUNT];    /* the runs in each state */
     sim_ns liveness_time[LIVENESS_STATE_COUNT]; /* their largest invariant_coverage.time */
+    struct excused excused;
     /* A run had this problem, and nothing in the scenario made it fail for that. */
     bool allows_split_brain, allows_lost_writes;
     bool hides_split_brain; /* `split_brain` has no value in some run */

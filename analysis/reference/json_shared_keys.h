@@ -9,6 +9,12 @@
     {NULL, at "summary[].problem_runs", "number of runs in which this is a problem"}, \
     {NULL, at "summary[].worst_seed", "seed of the worst of these runs, or null"}, \
     {NULL, at "summary[].text", "the row in words"}, \
+    {NULL, at "summary[].excused.runs", "for `invariants`: runs that excused a safety invariant"}, \
+    {NULL, at "summary[].excused.invariants[]", "an invariant that they excused"}, \
+    {NULL, at "summary[].excused.assumptions[]", "an assumption that they broke"}, \
+    {NULL, at "summary[].excused.violated_runs", "those of them with an excused violation"}, \
+    {NULL, at "summary[].excused.violated[]", "an invariant with such a violation"}, \
+    {NULL, at "summary[].excused.first_seed", "lowest seed with such a violation, or null"}, \
     {NULL, at "summary[].missing_expectation", "expectation that forbids it, or null"}
 
 #define BUG_KEYS(at) \

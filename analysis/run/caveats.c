@@ -64,12 +64,18 @@ static void write_fixed_times(FILE *out, const struct scenario *s)
     advice_clear(&list);
 }
 
+struct caveats caveats_of_invariants(struct arena *arena, const struct excused *excused)
+{
+    return (struct caveats){"", "", excused_words(arena, excused)};
+}
+
 struct caveats caveats_of_bases(struct arena *arena, const struct scenario *s)
 {
     const char *gaps = scenario_bases(s).gaps;
     if (gaps == NULL)
-        return (struct caveats){"", ""};
-    return (struct caveats){"", caveats_lines(arena, (struct caveats){"", gaps}, "note: ")};
+        return (struct caveats){"", "", NULL};
+    return (struct caveats){"", caveats_lines(arena, (struct caveats){"", gaps, NULL}, "note: "),
+                            NULL};
 }
 
 const char *caveats_join_notes(struct arena *arena, const char *notes, const char *more)
@@ -91,8 +97,9 @@ struct caveats caveats_of(struct arena *arena, const struct scenario *s,
 {
     const struct objectives objectives = scenario_objectives(arena, s);
     const struct mistakes *mistakes = &scenario_provenance(s)->observed.mistakes;
+    const char *excused = excused_words(arena, &table->excused);
     if (objectives.count == 0 && !suite_has_checks(s))
-        return caveats_of_bases(arena, s);
+        return (struct caveats){"", caveats_of_bases(arena, s).notes, excused};
     struct builder b;
     FILE *out = builder_open(&b, arena);
     fputs(caveats_of_bases(arena, s).notes, out);
@@ -105,12 +112,12 @@ struct caveats caveats_of(struct arena *arena, const struct scenario *s,
         fputc('\n', out);
     }
     const char *notes = builder_close(&b);
-    return (struct caveats){unwatched_problems(arena, s, objectives, table), notes};
+    return (struct caveats){unwatched_problems(arena, s, objectives, table), notes, excused};
 }
 
 bool caveats_exist(struct caveats caveats)
 {
-    return *caveats.problems != '\0' || *caveats.notes != '\0';
+    return *caveats.problems != '\0' || *caveats.notes != '\0' || caveats.excused != NULL;
 }
 
 const char *caveats_lines(struct arena *arena, struct caveats caveats, const char *before)
@@ -119,6 +126,8 @@ const char *caveats_lines(struct arena *arena, struct caveats caveats, const cha
     FILE *out = builder_open(&b, arena);
     if (*caveats.problems != '\0')
         fprintf(out, "%spassed with %s\n", before, caveats.problems);
+    if (caveats.excused != NULL)
+        fprintf(out, "%s%s\n", before, caveats.excused);
     for (const char *line = caveats.notes; *line != '\0';) {
         const int length = (int) strcspn(line, "\n");
         fprintf(out, "%s%.*s\n", before, length, line);

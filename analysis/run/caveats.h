@@ -8,13 +8,16 @@
 struct caveats {
     /* "split brain in 708 of 1024 runs, which no goal covers"; or "". */
     const char *problems;
-    const char *notes; /* whole lines: why the runs may be better than the real cluster; or "" */
+    const char *notes;   /* whole lines: why the runs may be better than the real cluster; or "" */
+    const char *excused; /* see excused_words() */
 };
 
 /* `table` is the summary of the scenario's runs. A scenario without a goal is no test, and has
- * only those of its bases. */
+ * only those of its bases and its invariants. */
 struct caveats caveats_of(struct arena *arena, const struct scenario *scenario,
                           const struct problem_table *table);
+/* Those of a failed test, whose invariants can still have passed. */
+struct caveats caveats_of_invariants(struct arena *arena, const struct excused *excused);
 /* Those of its notes that say what the runs lack of a configuration among the bases. */
 struct caveats caveats_of_bases(struct arena *arena, const struct scenario *scenario);
 /* The notes of several variants: `more` is appended unless `notes` has it already. */

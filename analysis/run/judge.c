@@ -165,8 +165,7 @@ static void make_tests(struct run_sums *sums, const struct tally *tallies, struc
     objectives_add_cases(tests, &c->objectives, classname, all);
     for (size_t i = 0; i < c->goal_count; i++)
         failed_goal_describe(tests, 0, &c->goals[i]);
-    if (c->outcome == SUITE_PASSED)
-        caveats_describe(tests, of_invariants, c->caveats);
+    caveats_describe(tests, of_invariants, c->caveats);
 }
 
 static bool explain_goals(const struct run_sums *sums, struct judge_style style,
@@ -219,6 +218,7 @@ bool judge_case(struct run_sums *sums, struct judge_style style, struct suite_ca
         = seeds_expectation_lines(arena, style.palette, style.shows_all, scenario, tallies);
     c->untested = seeds_untested_lines(arena, scenario, &sums->untested, tallies);
     c->has_goals = suite_has_checks(scenario) || c->objectives.count > 0;
+    c->caveats = caveats_of_invariants(arena, &c->summary.excused);
     if (c->outcome == SUITE_PASSED) {
         c->detail = c->untested;
         c->caveats = caveats_of(arena, scenario, &c->summary);

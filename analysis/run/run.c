@@ -101,9 +101,12 @@ static bool passes(const struct run_request *request, const struct judged_run *r
            && !objective_fails(objectives_worst(&run->verdicts), request->strict);
 }
 
-static struct caveats caveats_of_run(const struct judged_run *run)
+static struct caveats caveats_of_run(const struct run_request *request,
+                                     const struct judged_run *run)
 {
     const struct problem_table table = problem_table_of_run(run->arena, run->record);
+    if (!passes(request, run))
+        return caveats_of_invariants(run->arena, &table.excused);
     return caveats_of(run->arena, run->record->scenario, &table);
 }
 
@@ -149,8 +152,7 @@ static bool write_junit(const struct run_request *request, const struct judged_r
     if (tests.count > 0 && drops_runs(request, run->record->scenario))
         junit_add(&tests, (struct junit_case){tests.cases[0].classname, "all runs were made",
                                               .skipped = DROPPED_RUNS, .command = command});
-    if (passes(request, run))
-        caveats_describe(&tests, untested_any(&untested) ? 1 : 0, caveats_of_run(run));
+    caveats_describe(&tests, untested_any(&untested) ? 1 : 0, caveats_of_run(request, run));
     if (!describe_failures(run, &tests, failure) || !output_open(out, request->junit, failure))
         return false;
     junit_write(&tests, run->record->scenario->title, out->file);
@@ -199,7 +201,7 @@ static void tell(const struct run_request *request, const struct judged_run *run
     if (!json && run->verdicts.count > 0)
         print_objectives(request, run);
     if (!json && quiet && passes(request, run))
-        fputs(caveats_lines(run->arena, caveats_of_run(run), "conclave: "), text_err());
+        fputs(caveats_lines(run->arena, caveats_of_run(request, run), "conclave: "), text_err());
     const struct caveats of_bases = caveats_of_bases(run->arena, run->record->scenario);
     if (!json && !quiet && caveats_exist(of_bases))
         text_printf("\n%s", of_bases.notes);

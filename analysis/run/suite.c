@@ -143,7 +143,7 @@ static struct suite_case case_of(const char *path)
                                .detail = "",
                                .command = "",
                                .detail_command = "",
-                               .caveats = {"", ""}};
+                               .caveats = {"", "", NULL}};
 }
 
 /* Takes *found over. False: the machine has failed, and standard error says how. */

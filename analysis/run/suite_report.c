@@ -180,6 +180,8 @@ void suite_print_case(const struct suite_report *r, FILE *out)
     print_problems(c, out);
     fputc('\n', out);
     print_lines(c->caveats.notes, INDENT, out);
+    if (c->caveats.excused != NULL)
+        print_lines(c->caveats.excused, INDENT, out);
     if (r->is_quiet && c->outcome == SUITE_PASSED)
         return;
     if (c->goal_count > 0) {

@@ -38,7 +38,7 @@ struct suite_case {
     bool was_stopped;           /* a failure has ended `auto` */
     struct failed_goal *goals;
     size_t goal_count;
-    struct caveats caveats; /* of a passed one */
+    struct caveats caveats;
     uint64_t bounding_runs; /* of a passed one: so many runs passed each expectation; or 0 */
     /* For the text, if it ran. Each is empty, or has whole lines. */
     const char *untested, *heading, *expectations, *objective_lines;

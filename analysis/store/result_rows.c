@@ -5,6 +5,7 @@
 #include "analysis/record/phrase_node.h"
 #include "analysis/store/links.h"
 #include "analysis/store/stored_facts.h"
+#include "analysis/store/stored_invariants.h"
 #include "analysis/store/stored_problems.h"
 #include "analysis/store/stored_sums.h"
 #include "analysis/store/stored_untested.h"
@@ -351,6 +352,7 @@ bool result_rows_write(struct rows *rows, const struct run_record *record)
     write_run_end(rows, &record->result);
     write_leader_losses(rows, record);
     write_violations(rows, record);
+    stored_invariants_write(rows, record->result.invariants);
     write_expectations(rows, record);
     write_metrics(rows, record);
     write_summary(rows, record);

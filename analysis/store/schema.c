@@ -327,6 +327,15 @@ static const struct schema_column scenario_columns[] = {
               "4 safety_violations"},
 };
 
+static const struct schema_column invariants_columns[] = {
+    RUN_ID,
+    {"in_force", COLUMN_TEXT,
+     .about = "invariants and liveness properties that were checked, and never excused"},
+    {"excused", COLUMN_TEXT, .about = "safety invariants with a broken assumption"},
+    {"violated", COLUMN_TEXT, .about = "those of `excused` with a violation that did not count"},
+    {"assumptions", COLUMN_TEXT, .about = "the broken assumptions that excused them"},
+};
+
 static const struct schema_column drawn_columns[] = {
     RUN_ID,
     {"key", COLUMN_TEXT, .about = "as in `run.parameters`", .required = true},
@@ -402,6 +411,9 @@ const struct schema_table schema_tables[TABLE_COUNT] = {
     [TABLE_SOMETIMES]
     = {"conclave_sometimes", "a row for each expectation that must hold in only one run",
        COLUMNS(sometimes_columns), .since = 10},
+    [TABLE_INVARIANTS]
+    = {"conclave_invariants", "a row for each run, with comma-separated lists of names",
+       COLUMNS(invariants_columns), .since = 10, .key = "run_id"},
 };
 
 unsigned schema_base_column_count(enum table_id id)

@@ -66,6 +66,7 @@ enum table_id {
     TABLE_SCENARIO,
     TABLE_DRAWN,
     TABLE_SOMETIMES,
+    TABLE_INVARIANTS,
     TABLE_COUNT
 };
 

@@ -3,6 +3,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "analysis/store/stored_invariants.h"
 #include "sim/faults/fault.h"
 
 /* The columns of RUN_ROWS_SUMMARY: of the table, of other tables, and of the largest storm. */
@@ -136,7 +137,8 @@ static struct incidence counted_metric(struct run_metric metric, uint64_t seed)
 bool stored_sums_open(struct stored_sums *reader, struct database *d, struct failure *failure)
 {
     *reader = (struct stored_sums){0};
-    bool good = run_rows_open(&reader->summaries, d, RUN_ROWS_SUMMARY, NULL, failure);
+    bool good = run_rows_open(&reader->summaries, d, RUN_ROWS_SUMMARY, NULL, failure)
+                && run_rows_open(&reader->excused, d, RUN_ROWS_EXCUSED, NULL, failure);
     for (unsigned i = 0; good && i < SUMS_METRIC_COUNT; i++)
         good = run_rows_open(&reader->metrics[i], d, RUN_ROWS_METRIC, metric_names[i], failure);
     return good;
@@ -187,12 +189,14 @@ struct problem_sums stored_sums_next(struct stored_sums *reader, int64_t run, ui
         .allows_split_brain = row_number(row, ALLOWS_SPLIT_BRAIN) != 0,
         .allows_lost_writes = row_number(row, ALLOWS_LOST_WRITES) != 0};
     problem_sums_cover(&p, coverage_at(row));
+    p.excused = stored_invariants_next(&reader->excused, run, seed);
     return p;
 }
 
 bool stored_sums_close(struct stored_sums *reader, struct failure *failure)
 {
     bool good = run_rows_close(&reader->summaries, failure);
+    good = run_rows_close(&reader->excused, failure) && good;
     for (unsigned i = 0; i < SUMS_METRIC_COUNT; i++)
         good = run_rows_close(&reader->metrics[i], failure) && good;
     return good;

@@ -20,7 +20,7 @@ enum {
 };
 
 struct stored_sums {
-    struct run_rows summaries, metrics[SUMS_METRIC_COUNT];
+    struct run_rows summaries, excused, metrics[SUMS_METRIC_COUNT];
 };
 
 /* False with *failure; close the reader in any case. */

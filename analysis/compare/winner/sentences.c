@@ -465,6 +465,33 @@ static const char *defects_of(struct telling *t)
     return text;
 }
 
+static bool is_excused_more(const struct excused *a, const struct excused *b)
+{
+    if (a->violated_runs != b->violated_runs)
+        return a->violated_runs > b->violated_runs;
+    return a->runs > b->runs;
+}
+
+/* One sentence for all variants, with the seed of the one that it names; or NULL. */
+static const char *excused_caveat(struct arena *arena, const struct contenders *c)
+{
+    struct excused sum = {0};
+    size_t most = 0;
+    for (size_t i = 0; i < c->count; i++) {
+        excused_add(&sum, &c->all[i].sums.excused);
+        if (is_excused_more(&c->all[i].sums.excused, &c->all[most].sums.excused))
+            most = i;
+    }
+    if (sum.runs == 0)
+        return NULL;
+    sum.seed = c->all[most].sums.excused.seed;
+    const char *words = excused_words(arena, &sum);
+    const bool are_alike = sum.runs == sum.known_runs && sum.violated_runs == 0;
+    if (c->count == 1 || are_alike)
+        return arena_format(arena, "%s.", words);
+    return arena_format(arena, "%s. Most affected: %s.", words, c->all[most].name);
+}
+
 void sentences_qualify(struct arena *arena, const struct contenders *c, const struct judgement *j,
                        struct answer *a)
 {
@@ -473,10 +500,12 @@ void sentences_qualify(struct arena *arena, const struct contenders *c, const st
         = {arena, &text, .contenders = c, .judgement = j, .answer = a, .has_name = true};
     a->caveats[CAVEAT_DEFECT] = defects_of(&t);
     a->caveats[CAVEAT_SIZES] = sizes_of(&t);
+    a->caveats[CAVEAT_EXCUSED] = excused_caveat(arena, c);
     for (const struct contender *own = c->all; own < c->all + c->count; own++) {
         if (own->traits.guard_left_out && fails(&t, own, STEP_WRITES))
             a->caveats[CAVEAT_GUARD] = NO_GUARD;
-        if (own->traits.voids_invariants)
+        /* Runs before 0.12.0 did not store what they excused, so their scenario must tell. */
+        if (own->traits.voids_invariants && own->sums.excused.known_runs < own->problems.runs)
             a->caveats[CAVEAT_VOID_INVARIANTS] = VOID_INVARIANTS;
     }
     const bool is_late = contender_mean(&c->all[j->best], SCORE_MISSED_FAULTS) > 0.5;

@@ -18,6 +18,7 @@ enum caveat { /* in the order of their lines */
               CAVEAT_OTHER_GUARDS,
               CAVEAT_LATE_WRITES,
               CAVEAT_VOID_INVARIANTS,
+              CAVEAT_EXCUSED,
               CAVEAT_LATE_START,
               CAVEAT_DURATIONS,
               /* Those above doubt the values in the table. The rest qualifies only a choice. */

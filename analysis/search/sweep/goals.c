@@ -11,9 +11,10 @@ bool sweep_goals_need_figures(const struct sweep *s)
     bool has_open_outage = false;
     for (unsigned v = 0; v < s->plan->variant_count; v++)
         has_open_outage |= s->gaps[v].untested.open > 0;
-    const bool may_be_unsafe = s->unsafe_runs > 0 || s->before > 0;
+    if (s->excused_runs > 0 || s->before > 0) /* only the database knows the earlier runs */
+        return true;
     if (s->width > 0)
-        return has_open_outage || may_be_unsafe;
+        return has_open_outage || s->unsafe_runs > 0;
     return has_open_outage && s->request->strict;
 }
 
@@ -125,8 +126,10 @@ static void print_caveats(struct sweep *s, const struct figures *figures)
     for (unsigned v = 0; v < s->plan->variant_count; v++) {
         struct caveats own = sweep_caveats(s, figures, v);
         const char *name = s->plan->names[v];
-        if (!s->request->quiet) /* the other notes stand above, among the warnings */
+        if (!s->request->quiet) { /* the rest stands above, in the warnings and the summary */
             own.notes = caveats_of_bases(&s->arena, s->plan->scenarios[v]).notes;
+            own.excused = NULL;
+        }
         notes = caveats_join_notes(&s->arena, notes, own.notes);
         own.notes = "";
         const char *before = *name != '\0' ? arena_format(&s->arena, "%s: ", name) : "conclave: ";

@@ -1,6 +1,7 @@
 /* A sweep as JUnit test cases: one for each expectation and objective of each variant, one for its
  * invariants, and one for what its runs did not test. */
 #include <inttypes.h>
+#include <string.h>
 
 #include "analysis/base/junit.h"
 #include "analysis/search/sweep/goals.h"
@@ -74,9 +75,11 @@ static void describe_variant(struct sweep *s, const struct figures *figures, uns
             failed_goal_describe(tests, first, &s->failed_goals[i].goal);
     for (size_t i = first; i < tests->count; i++)
         has_failed |= tests->cases[i].failure != NULL;
-    if (first < tests->count && !has_failed)
-        caveats_describe(tests, first + (tests->cases[first].skipped != NULL),
-                         sweep_caveats(s, figures, v));
+    const struct caveats caveats = has_failed
+                                       ? caveats_of_invariants(&s->arena, &figures->sums[v].excused)
+                                       : sweep_caveats(s, figures, v);
+    const bool has_gaps = strcmp(tests->cases[first].name, JUNIT_UNTESTED) == 0;
+    caveats_describe(tests, first + has_gaps, caveats);
 }
 
 void sweep_write_junit(struct sweep *s, const struct figures *figures, const char *error, FILE *out)

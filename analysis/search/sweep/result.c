@@ -174,7 +174,8 @@ static void print_scripted_test(struct sweep *s, const struct figures *figures)
         if (figures->problems[v].runs == 0)
             continue;
         const struct problem_table table = figures_summary(figures, v);
-        if (table.problem_count == 0)
+        const char *excused = excused_words(&s->arena, &table.excused);
+        if (table.problem_count == 0 && excused == NULL)
             continue;
         if (s->plan->variant_count > 1)
             text_printf("%s:\n", s->plan->names[v]);
@@ -182,6 +183,8 @@ static void print_scripted_test(struct sweep *s, const struct figures *figures)
             with_hints = table;
         problem_table_print(text_out(), &table,
                             (struct problem_style){.indent = 2, .only_problems = true});
+        if (excused != NULL)
+            text_printf("    %s\n", excused);
         text_line("");
     }
     print_expectations(s, false);

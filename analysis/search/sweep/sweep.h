@@ -49,7 +49,8 @@ struct sweep {
     uint64_t before;            /* runs that were in the database before --resume */
     uint64_t recalled;          /* the index of the last of them */
     uint64_t done, wanted, events, failed_runs, broken_runs, limited_runs;
-    uint64_t unsafe_runs; /* of this process, with split brain or lost writes */
+    uint64_t unsafe_runs;  /* of this process, with split brain or lost writes */
+    uint64_t excused_runs; /* of this process, with an excused invariant */
     struct progress progress;
     struct store_queue queue;
     struct tally *tallies;    /* for each variant `width` tallies, one for each expectation */

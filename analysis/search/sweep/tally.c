@@ -47,6 +47,7 @@ void sweep_count(struct sweep *s, unsigned variant, const struct run_record *rec
     const struct problems problems = problems_of(record, 0);
     s->unsafe_runs += problems_have(&problems, PROBLEM_SPLIT_BRAIN)
                       || problems_have(&problems, PROBLEM_LOST_WRITES);
+    s->excused_runs += record->result.invariants.excused != 0;
     if (!kept && s->broken_runs++ < TOLD)
         tell_broken(s, variant, record);
     tally_add(&s->invariants[variant], kept ? TRUTH_TRUE : TRUTH_FALSE, seed);

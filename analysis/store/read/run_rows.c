@@ -33,6 +33,8 @@ static const char *const queries[] = {
        " max(rounds), won, run_id FROM conclave_storm GROUP BY run_id) AS storm USING (run_id)"
        " ORDER BY s.run_id"),
     [RUN_ROWS_FACTS] = "SELECT * FROM conclave_scenario ORDER BY run_id",
+    [RUN_ROWS_EXCUSED]
+    = "SELECT run_id, excused, violated, assumptions FROM conclave_invariants ORDER BY run_id",
     [RUN_ROWS_MISSES] = "SELECT * FROM conclave_miss ORDER BY run_id",
     [RUN_ROWS_SERVER_NOTES] = ("SELECT run_id, kind, seed, text, lines FROM conclave_server_note"
                                " JOIN run ON run.id = run_id ORDER BY run_id"),
