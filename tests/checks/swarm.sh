@@ -4,11 +4,13 @@ source tests/checks/library
 
 need_program
 runs=${1:-3000}
+databases=()
 
-swarm() { # scenario, runs, then options
+swarm() { # name, runs, then the scenario and options
     local db=build/$1.db negative
     rm -f "$db"
-    build/conclave sweep "$1" --seeds "1..$2" --db "$db" "${@:3}"
+    databases+=("$db")
+    build/conclave sweep "${@:3}" --seeds "1..$2" --db "$db"
     negative=$(sqlite3 "$db" "SELECT algorithm, seed FROM run WHERE id IN (SELECT run_id FROM metric WHERE value < 0
         UNION SELECT run_id FROM election WHERE decided_ns < started_ns OR decided_ns < vacant_ns OR recognized_ns < decided_ns
         UNION SELECT run_id FROM outage WHERE end_ns < begin_ns UNION SELECT run_id FROM leadership WHERE end_ns < begin_ns)")
@@ -16,6 +18,14 @@ swarm() { # scenario, runs, then options
 }
 # The mix must reach calm and wild runs. The scenario does not ask for that, because users also run it with one algorithm.
 mix='disturbances > 0, sometimes: liveness_checks > 1, sometimes: split_brain_events > 0, sometimes: split_votes > 10'
-swarm swarm "$runs" --set "expect=[safety_violations == 0, $mix, sometimes: availability < 20%, sometimes: availability > 99%]"
-swarm swarm-systems $(((runs + 9) / 10)) --set 'expect=[safety_violations == 0, sometimes: liveness_checks > 0]'
-swarm swarm-members $(((runs + 9) / 10))
+swarm swarm "$runs" swarm --set "expect=[safety_violations == 0, $mix, sometimes: availability < 20%, sometimes: availability > 99%]"
+swarm swarm-systems $(((runs + 9) / 10)) swarm-systems --set 'expect=[safety_violations == 0, sometimes: liveness_checks > 0]'
+swarm swarm-members $(((runs + 9) / 10)) swarm-members
+
+# Those runs often excuse an invariant. The mild ones make up for that, so their number is fixed.
+mild=(tests/checks/swarm-mild.yaml --quiet)
+swarm swarm-mild-main 300 "${mild[@]}" --vary algorithm=raft,bully,lease
+others=$(build/conclave list algorithms --json | python3 -c 'import json, sys
+print(*sorted({a["name"] for a in json.load(sys.stdin)["algorithms"]} - {"raft", "bully", "lease"}), sep=",")')
+swarm swarm-mild-others 20 "${mild[@]}" --vary "algorithm=$others"
+python3 tests/checks/in_force.py build/conclave "${databases[@]}"
