@@ -376,11 +376,15 @@ static void on_operation(void *state, struct node *self, uint64_t number)
     }
     call.request = ETCD_PROPOSE;
     etcd_raft_ask(s, self, &call);
-    if (s->defect != DEFECT_NONE || call.dropped)
+    if (s->defect != DEFECT_NONE || call.dropped) {
         node_operation_done(self, number, false);
-    else
+    } else {
+        /* Operations of an earlier term may still wait for entries that were overwritten. */
+        node_log_lost(self, call.last_index - 1);
+        node_operation_logged(self, number, call.last_index, s->live_term);
         s->operations[s->operation_count++] = (struct etcd_raft_operation){
             .number = number, .index = call.last_index, .term = (uint32_t) s->live_term};
+    }
     leave(e, self);
 }
 
