@@ -191,7 +191,10 @@ static struct side loss_of(const struct newest_leader *l, const struct world *w,
                            bool has_majority)
 {
     const struct side own = {l->node, l->vacant_since, l->lost_by};
-    const struct side none = {l->node, TIME_NONE, TRIGGER_PARTITION};
+    /* The partition may have healed while the leader was down or paused. */
+    const bool is_rejoined = !world_acts(w, l->node) && sides_is_in_majority(w, member)
+                             && world_passes_both_ways(w, l->node, member);
+    const struct side none = {l->node, TIME_NONE, is_rejoined ? l->lost_by : TRIGGER_PARTITION};
     if (world_scenario(w)->services > 0) { /* they choose one leader for all sides */
         const struct side *side = &l->sides[member];
         return side->leader == l->node && side->lost_at >= l->lost_at ? *side : own;

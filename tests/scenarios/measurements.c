@@ -87,6 +87,17 @@ Test(measurements, a_tiny_pause_does_not_take_the_blame_from_a_partition)
     cr_expect_eq(election(2)->trigger, TRIGGER_PARTITION);
 }
 
+Test(measurements, a_healed_partition_does_not_take_the_blame_from_a_pause)
+{
+    run(BULLY "duration: 110s\nfailure_timeout: 5s\nnetwork: {transport: tcp}\nfaults:\n"
+              "  - {when: any leads, at: 30s, for: 38s, pause: it}\n"
+              "  - {at: 59500ms, for: 15s, crash: leader}\n"
+              "  - {at: 60s, for: 21s, isolate: n3, direction: out}\n",
+        1168);
+    cr_assert_gt(election(5)->started, 100 * SECOND);
+    cr_expect_eq(election(5)->trigger, TRIGGER_PAUSE);
+}
+
 Test(measurements, the_election_of_a_minority_has_all_its_candidates_and_messages)
 {
     run("algorithm: bully\ncluster: {nodes: 5}\nduration: 30s\n"
