@@ -166,5 +166,20 @@ const struct advice_change advice_changes[] = {
      "`extends` could test other settings than the deployed ones: the order of members' files "
      "mattered, and --strict missed some kustomizations, Compose overrides and files `.env`. "
      "Repeat such tests"},
+    {"0.12.0", "run, sweep",
+     "a test could pass with a misspelt section beside --set or --vary of the algorithm, with a "
+     "`sometimes` whose metric had no value, or with a quotient. Repeat such tests"},
+    {"0.12.0", "hunt",
+     "it gave a bound for the share of matches although runs ended in an outage that could match"},
+    {"0.12.0", "threshold",
+     "it tried only the ends of a rate 0..1, and made constants of the ranges of the network and "
+     "of single nodes"},
+    {"0.12.0", "sweep, compare, report",
+     "an objective could pass if the scenario's samples or program were not at hand. With `draw`, "
+     "objectives of --set were ignored, and a failed expectation could count as a `sometimes`. "
+     "Compare such databases again"},
+    {"0.12.0", "sweep, compare",
+     "with --set, or after --variant with --replace, they could recommend a timeout that is only "
+     "shorter than the present one"},
     {NULL, NULL, NULL},
 };
