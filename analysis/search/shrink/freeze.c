@@ -72,15 +72,29 @@ static bool is_leader(const struct selector *selector)
     return selector->count == 1 && selector->items[0].kind == SELECTOR_LEADER;
 }
 
-/* A hang that the end of its process has cured keeps its own length. Otherwise it would end by
- * itself at that moment, also without the watchdog or the crash. */
+/* A hang or a pause that the end of its process has cured keeps its own length. Otherwise it
+ * would end by itself at that moment, also without the watchdog or the crash. */
 static sim_ns length_of(const struct fault_spec *spec, const struct fault_row *row, sim_ns end)
 {
-    const bool hangs = (fault_kinds[row->kind]->effects & FAULT_HANGS) != 0;
+    const bool is_of_process
+        = (fault_kinds[row->kind]->effects & (FAULT_HANGS | FAULT_PAUSES)) != 0;
     const sim_ns length = row->end - row->begin;
     const bool was_cured
-        = hangs && !spec->while_leading && row->end < end && length < spec->lasting.min;
+        = is_of_process && !spec->while_leading && row->end < end && length < spec->lasting.min;
     return was_cured ? spec->lasting.min : length;
+}
+
+/* Without `for`, a rate or a latency is a stage, which yields to later faults of its kind. */
+static bool could_yield(const struct run_result *result, const struct fault_row *row)
+{
+    const struct field *value = &fault_kinds[row->kind]->fields[0];
+    if (value->type != FIELD_RATE && value->type != FIELD_DISTRIBUTION)
+        return false;
+    const struct fault_row *end = result->faults + result->fault_count;
+    for (const struct fault_row *later = row + 1; later < end; later++)
+        if (later->kind == row->kind)
+            return true;
+    return false;
 }
 
 static void add_fault(struct sketch *s, const struct run_record *record,
@@ -108,6 +122,8 @@ static void add_fault(struct sketch *s, const struct run_record *record,
                              .ring = divides && groups->kind == GROUPS_RING,
                              .hit_leader = is_leader(&spec->arguments.target),
                              .kept = true};
+    if (f.was_cut && spec->has_for)
+        f.has_for = could_yield(result, row);
     const node_id *targets = fault_target_nodes(result, row);
     read_lists(s, targets, row->target_count, &f);
     if (!names_nodes(kind, row->target_count))

@@ -147,6 +147,41 @@ Test(shrink, frozen_faults_make_the_same_elections)
     unmake(&m);
 }
 
+/* The first fault of the scenario, frozen. Its pointers are no longer valid. */
+static struct sketch_fault first_frozen(const char *yaml)
+{
+    struct made m = make(yaml);
+    struct sketch sketch;
+    struct run_record record;
+    run(m.scenario, 1, &record);
+    sketch_open(&sketch, m.scenario, 1, "elections >= 0");
+    sketch_freeze_faults(&sketch, &record);
+    const struct sketch_fault first = sketch.faults[0];
+    run_record_free(&record);
+    sketch_free(&sketch);
+    unmake(&m);
+    return first;
+}
+
+#define FIVE_SECONDS(faults)                                                                       \
+    "{duration: 5s, cluster: {nodes: 3}, algorithm: raft, faults: [" faults "]}"
+
+Test(shrink, freezing_makes_no_stage_of_a_fault_that_outlasts_the_run)
+{
+    cr_expect(
+        first_frozen(FIVE_SECONDS("{at: 1s, for: 9s, loss: 90%}, {at: 2s, loss: 1%}")).has_for);
+    cr_expect(first_frozen(FIVE_SECONDS("{at: 1s, for: 9s, latency: 1s}, {at: 2s, latency: 1ms}"))
+                  .has_for);
+    cr_expect_not(first_frozen(FIVE_SECONDS("{at: 1s, loss: 90%}, {at: 2s, loss: 1%}")).has_for);
+}
+
+Test(shrink, a_frozen_pause_that_ended_with_its_process_keeps_its_length)
+{
+    const struct sketch_fault pause
+        = first_frozen(FIVE_SECONDS("{at: 1s, for: 3s, pause: n1}, {at: 2s, kill: n1}"));
+    cr_expect_eq(pause.lasting, 3 * SECOND);
+}
+
 /* Shrinks the problem of the run. With `counterfactual`, the problem must disappear. The caller
  * frees the text. */
 static char *shrunk_with(const char *text, uint64_t seed, const char *expression,
@@ -185,7 +220,8 @@ static char *shrunk(const char *text, uint64_t seed, const char *expression)
     return shrunk_with(text, seed, expression, NULL);
 }
 
-/* Two crashes leave one of three nodes. The other 98 faults do not matter. */
+/* With this seed, both crashes find a leader, and leave one of three nodes. The other 98 faults do
+ * not matter. */
 Test(shrink, a_storm_of_a_hundred_faults_caused_by_two_becomes_at_most_three)
 {
     char *text = shrunk("duration: 60s\ncluster: {nodes: 3}\nalgorithm: raft\n"
@@ -194,7 +230,7 @@ Test(shrink, a_storm_of_a_hundred_faults_caused_by_two_becomes_at_most_three)
                         "faults:\n  - {at: 10.123456789s, crash: leader}\n"
                         "  - {at: 12.3456s, crash: leader}\n"
                         "expect:\n  - availability > 50%\n",
-                        5, NULL);
+                        19, NULL);
     struct made m = make(text);
     struct run_record again;
     cr_expect_leq(m.scenario->fault_count, 3, "%s", text);
