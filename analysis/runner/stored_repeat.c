@@ -73,13 +73,24 @@ static void find_changed_host_files(struct search *s, struct database *d)
         add_reason(s, "the files that the server reads have changed");
 }
 
+/* Any of the changes can be the cause, so the first must not appear to be the only one. */
+static const char *later_versions(const struct agreement *a, const struct version_change *first)
+{
+    for (const struct version_change *c = first; c != NULL; c = agreement_changed_rule(a, c + 1))
+        if (strcmp(c->version, first->version) != 0)
+            return ", as did later versions";
+    return "";
+}
+
 static void find_changed_version(struct search *s, const struct agreement *a)
 {
     const struct stored_run *run = a->stored;
     const struct version_change *change = agreement_changed_rule(a, a->changes);
     if (change != NULL)
-        add_reason(s, arena_format(s->arena, "version %s stored it, and %s changed a rule of `%s`",
-                                   run->version, change->version, run->algorithm));
+        add_reason(s,
+                   arena_format(s->arena, "version %s stored it, and %s changed a rule of `%s`%s",
+                                run->version, change->version, run->algorithm,
+                                later_versions(a, change)));
     else if (strcmp(run->version, CONCLAVE_VERSION) != 0)
         add_reason(s, arena_format(s->arena, "version %s stored it", run->version));
     else if (!stored_repeat_is_of_this_build(run))

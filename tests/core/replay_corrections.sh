@@ -6,12 +6,17 @@ echo '{algorithm: kafka_controller, cluster: {nodes: 5}, duration: 12s}' >calm.y
 
 # Version 0.7.0 counted too few messages in the elections of this lease.
 cat "$root/tests/released/0.7.0/runs.db" >old.db
-ends_with 0 replay old.db 8
-says 'election.messages differs' 'messages from services' 'run 8 agrees'
+ends_with 0 replay old.db 7
+says 'election.messages differs' 'messages from services' 'run 7 agrees'
 
-# The other columns still count, and so do the messages of Raft.
-sqlite3 old.db 'UPDATE election SET candidates = 9 WHERE run_id = 8; UPDATE election SET messages = 999 WHERE run_id = 1'
+# This run has a clock that drifted on during `settle`. The first change since 0.7.0 is not its cause.
 ends_with 1 replay old.db 8
+says 'as did later versions' 'version 0.12.0 changed a rule of `lease`: `settle` heals `clock_drift`'
+
+# The other columns still count, and so do messages that were stored after their last correction.
+sqlite3 old.db "UPDATE run SET version = '0.12.0' WHERE id = 1"
+sqlite3 old.db 'UPDATE election SET candidates = 9 WHERE run_id = 7; UPDATE election SET messages = 999 WHERE run_id = 1'
+ends_with 1 replay old.db 7
 says '9 candidates'
 ends_with 1 replay old.db 1
 says '999 messages' 'the trace is the same'

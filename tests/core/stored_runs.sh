@@ -54,7 +54,7 @@ rm 1
 
 cat "$root/tests/released/0.7.0/runs.db" >released.db
 for command in 'run r.db 1' 'why r.db 1 --election 1' 'timeline r.db 1 -o t.svg' 'report r.db -o r.html' \
-    'plot r.db 1 --kind terms --csv t.csv' 'timeline released.db 8 -o t.svg'; do
+    'plot r.db 1 --kind terms --csv t.csv' 'timeline released.db 7 -o t.svg'; do
     read -ra words <<<"$command"
     ends_with 0 "${words[@]}"
     omits 'differs'
@@ -73,7 +73,7 @@ inside today.csv matches ',"?n1"?,'
 
 cp r.db old.db
 sqlite3 old.db "UPDATE run SET version = '0.7.0'; UPDATE leadership SET term = term + 1"
-reason='version 0.7.0 stored it, and 0.8.0 changed a rule of `raft`'
+reason='version 0.7.0 stored it, and 0.8.0 changed a rule of `raft`, as did later versions'
 warning="run 1 differs from the stored run: $reason"
 ends_with 1 replay old.db 1
 first_line out "run 1 differs: $reason"
