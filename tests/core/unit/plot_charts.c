@@ -62,12 +62,23 @@ Test(plot_charts, two_leaders_at_once_are_split_brain_on_both_rows)
                "2,10,20,2,0,\"n2\",\"acting\"\n");
 }
 
+Test(plot_charts, a_pause_from_before_a_win_hit_an_earlier_process)
+{
+    expect_csv("leadership",
+               RUN_ROW(1, "", 2, "{}")
+                   LED(1, "n1", 1, 8, 20) "INSERT INTO fault VALUES (1,'pause','n2 n1',"
+                                          "7000000000,10000000000,1,'faults.0',1);",
+               "row,begin,end,term,part,node,part_name\n"
+               "1,8,20,1,0,\"n1\",\"acting\"\n");
+}
+
 Test(plot_charts, a_paused_leader_does_not_act)
 {
     expect_csv("leadership",
                RUN_ROW(1, "", 2, "{}") LED(1, "n1", 1, 0, 10)
                    LED(1, "n2", 2, 8, 20) "INSERT INTO fault VALUES (1,'pause','n2 "
-                                          "n1',7000000000,10000000000,1,'faults.0',1);",
+                                          "n1',7000000000,10000000000,1,'faults.0',1),"
+                                          "(1,'pause','n2',8000000000,10000000000,2,'faults.1',1);",
                "row,begin,end,term,part,node,part_name\n"
                "1,0,7,1,0,\"n1\",\"acting\"\n"
                "1,7,10,1,1,\"n1\",\"paused\"\n"

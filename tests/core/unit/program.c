@@ -281,7 +281,7 @@ Test(program, the_scenario_language_can_be_learned_from_describe)
         {"describe language", "\n  selectors  "},
         {"describe language",
          "\n  cluster.weights: mapping of nodes to counts\n      number of votes"},
-        {"describe selectors", "\n  follower                a random running node that"},
+        {"describe selectors", "\n  follower                a random running node without"},
         {"describe follower", "selectors: how a fault or a link names nodes"},
         {"describe leader", "selectors: how a fault or a link names nodes"},
         {"describe bridge", "selectors: how a fault or a link names nodes"},

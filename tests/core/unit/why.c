@@ -331,9 +331,9 @@ Test(why, slowness_explains_elections_after_its_end)
     for (uint64_t seed = 1; seed <= 4; seed++) {
         struct watched w;
         watch(&w,
-              "duration: 60s\ncluster: {nodes: 5}\nalgorithm: bully\ndisk: {sync: 2ms}\n"
+              "duration: 60s\ncluster: {nodes: 5}\nalgorithm: bully\ndisk: {sync: 20us}\n"
               "network: {latency: 1ms..5ms}\nworkload: {interval: 0s}\n"
-              "faults: [{at: 30s, for: 5s, slow: all, by: 100x}]\n",
+              "faults: [{at: 30s, for: 5s, slow: all, by: 10000x}]\n",
               seed);
         for (uint32_t number = 1; number <= w.record.result.election_count; number++) {
             struct explanation e = explain(&w, number);
