@@ -5,7 +5,9 @@
 
 #include "analysis/base/memory.h"
 #include "analysis/store/stored_recordings.h"
+#include "scenarios/language/read/sections.h"
 #include "scenarios/language/read/variants.h"
+#include "scenarios/language/text/yaml_path.h"
 
 static const struct override stand_ins[] = {
     {"network.latency", "1ms"}, {"network.links", "[]"}, {"disk.sync", "1ms"}, {"hiccups", "[]"}};
@@ -23,6 +25,24 @@ static bool open_document(struct database *d, int64_t run, struct stored_scenari
     return stored->document == NULL || stored_recordings_read(d, run, stored->document, failure);
 }
 
+/* Before 0.12.0, a run that chose its algorithm ignored misspelt sections. Only those of the run
+ * are tolerated, so a misspelling in a further --set is still an error. */
+static void tolerate_sections(struct stored_scenario *stored)
+{
+    const struct yaml *root = document_tree(stored->document);
+    for (uint32_t i = 0; i < root->count; i++)
+        (void) document_tolerate_section(stored->document, root->entries[i].key->text);
+    for (unsigned i = 0; i < stored->run.override_count; i++)
+        (void) document_tolerate_section(stored->document, stored->run.overrides[i].key);
+}
+
+static bool applies(struct override setting, struct rebuilding how)
+{
+    if (path_is_within(setting.key, "draw")) /* stored before 0.12.0, but never read */
+        return false;
+    return how.keeps == NULL || how.keeps(how.context, setting);
+}
+
 static struct scenario *make_scenario(struct stored_scenario *stored, struct rebuilding how)
 {
     struct stored_run *run = &stored->run;
@@ -31,8 +51,9 @@ static struct scenario *make_scenario(struct stored_scenario *stored, struct reb
         = arena_array(&run->arena, (size_t) run->override_count + STAND_IN_COUNT, sizeof *all);
     unsigned count = 0;
     for (unsigned i = 0; i < run->override_count; i++)
-        if (how.keeps == NULL || how.keeps(how.context, run->overrides[i]))
+        if (applies(run->overrides[i], how))
             all[count++] = run->overrides[i];
+    tolerate_sections(stored);
     struct scenario *s
         = document_scenario(stored->document, NULL, all, count, seed, &stored->wrong);
     stored->has_stand_ins = s == NULL && how.allows_stand_ins;

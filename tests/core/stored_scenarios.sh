@@ -89,6 +89,17 @@ ends_with 0 run settings.yaml --variant long --set 'faults=[{at: 3s, for: 1s, pa
 for run in 1 2 3 4; do ends_with 0 replay settings.db $run; done
 gives settings.db "SELECT text FROM parameter_value WHERE key = 'network.latency'" 'uniform(1ms, 2ms)'
 
+# ---- What 0.11.0 has stored and ignored stays ignored, but only in its runs ----
+write plain.yaml "${raft[@]}" "$crash"
+ends_with 0 sweep plain.yaml --runs 4 --set algorithm=raft
+sqlite3 plain.db "UPDATE run SET scenario_text = scenario_text || 'netwrok: {loss: 50%}' WHERE id = 1;
+    UPDATE run SET parameters = json_patch(parameters, CASE id WHEN 2 THEN json_object('netwrok.loss', '50%')
+        WHEN 3 THEN json_object('draw', '{network.loss: [50%]}') ELSE json_object('draw.settle', '[1s]') END) WHERE id > 1"
+for run in 1 2 3 4; do ends_with 0 replay plain.db $run; done
+ends_with 0 run plain.db 1 --set network.loss=1%
+ends_with 2 run plain.db 1 --set clustre.nodes=5
+ends_with 2 run plain.db 3 --set 'draw={network.loss: [50%]}'
+
 # ---- The same runs get the same recommendation ----
 long=('algorithm: raft' 'cluster: {nodes: 3}' 'duration: 20s' 'faults: [{at: 8s, for: 8s, crash: leader}]')
 write slow.yaml "${long[@]}" 'raft: {election_timeout: 1s..2s}'

@@ -27,8 +27,9 @@ struct document {
     struct draws draws;
     const char **sections; /* of the algorithms and systems that the document or a variant names */
     uint32_t section_count;
-    const struct kept_system *systems; /* the shipped ones among these */
-    const struct input_place *places;  /* borrowed or added: see inputs.h */
+    const struct kept_system *systems;         /* the shipped ones among these */
+    const struct input_place *places;          /* borrowed or added: see inputs.h */
+    const struct tolerated_section *tolerated; /* see sections.h */
     struct bases bases;
     const char *stored_note;      /* see document_set_stored_note() */
     struct extension *extensions; /* the documents that document_extended() has made of it */

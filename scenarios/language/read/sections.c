@@ -7,6 +7,12 @@
 #include "scenarios/language/read/document.h"
 #include "scenarios/language/systems/system.h"
 #include "scenarios/language/text/words.h"
+#include "scenarios/language/text/yaml_path.h"
+
+struct tolerated_section {
+    const char *name;
+    const struct tolerated_section *next;
+};
 
 /* The name ends at a version, or at the ending of a file. */
 static const char *name_in(const struct yaml *choice, size_t *length)
@@ -62,6 +68,27 @@ static bool is_near_miss(const struct key *key, const char *name, const struct y
     return is_misplaced || (is_similar && has_only_keys_of(value, key->inside));
 }
 
+static bool is_tolerated(const struct document *document, const char *key)
+{
+    for (const struct tolerated_section *s = document->tolerated; s != NULL; s = s->next)
+        if (path_is_within(key, s->name))
+            return true;
+    return false;
+}
+
+bool document_tolerate_section(struct document *document, const char *key)
+{
+    if (is_tolerated(document, key))
+        return true;
+    struct tolerated_section *added = arena_take(&document->arena, sizeof *added);
+    const char *name = arena_text(&document->arena, key, strcspn(key, "."));
+    if (added == NULL || name == NULL)
+        return false;
+    *added = (struct tolerated_section){name, document->tolerated};
+    document->tolerated = added;
+    return true;
+}
+
 bool may_stand(const struct reader *r, const char *name)
 {
     for (uint32_t i = 0; i < r->other_section_count; i++)
@@ -70,6 +97,8 @@ bool may_stand(const struct reader *r, const char *name)
     if (!r->all_sections)
         return false;
     if (section_is_known(name) || section_is_chosen(algorithm_or_system(r->written), name))
+        return true;
+    if (is_tolerated(((const struct scenario_owner *) r->scenario)->document, name))
         return true;
     const struct yaml *value = yaml_find(r->root, name, NULL);
     for (uint32_t i = 0; i < scenario_keys.count; i++)

@@ -4,7 +4,13 @@
 
 #include <stdbool.h>
 
+struct document;
+
 /* Whether an algorithm or a shipped system has this name. */
 bool section_is_known(const char *name);
+
+/* The section of this dotted key no longer counts as a misspelt key of the language. This is for
+ * stored runs, which were simulated without it. False: out of memory. */
+bool document_tolerate_section(struct document *document, const char *key);
 
 #endif
