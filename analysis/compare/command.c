@@ -14,6 +14,7 @@
 #include "analysis/compare/variants/gaps.h"
 #include "analysis/compare/verdict.h"
 #include "analysis/store/read/kept_values.h"
+#include "analysis/store/stored_invariants.h"
 #include "analysis/store/sweep_plan.h"
 
 /* People first see the figures that grow with the problem: the mean outage falls in a storm. JSON
@@ -66,6 +67,7 @@ struct comparison {
     bool is_for_people;                          /* and not JSON or CSV */
     struct verdict verdict;                      /* only for people */
     struct early_ends ends;                      /* only for scripts */
+    struct excused *excused;                     /* of each group; only for JSON */
 };
 
 /* A run that ended early counts as one without a value. Its violations stay, as in the column
@@ -128,7 +130,7 @@ static enum exit_status print_one(struct comparison *c, const char *name, bool f
     else if (!table_is_stored(&t) && c->request->metrics.count == 0)
         status = EXIT_WELL; /* an empty table that nobody asked for */
     else if (c->json != NULL)
-        table_print_json(c->json, &t, table_find(&t, baseline), c->objectives);
+        table_print_json(c->json, &t, table_find(&t, baseline), c->objectives, c->excused);
     else
         table_print(&t, table_find(&t, baseline), c->request->form, first);
     table_free(&t);
@@ -139,6 +141,19 @@ static enum exit_status print_one(struct comparison *c, const char *name, bool f
 static bool asks_for_figures(const struct compare_request *r)
 {
     return r->metrics.count > 0 && r->prefer == NULL;
+}
+
+static bool read_excused(struct comparison *c, struct failure *failure)
+{
+    struct run_rows rows = {0};
+    const bool is_open = run_rows_open(&rows, c->database, RUN_ROWS_EXCUSED, NULL, failure);
+    c->excused = arena_array(&c->arena, c->groups.count, sizeof *c->excused);
+    for (size_t i = 0; is_open && i < c->groups.run_count; i++) {
+        const struct grouped_run *run = &c->groups.runs[i];
+        const struct excused own = stored_invariants_next(&rows, run->id, run->seed);
+        excused_add(&c->excused[run->group], &own);
+    }
+    return run_rows_close(&rows, failure) && is_open;
 }
 
 static bool read_answer(struct comparison *c, struct failure *failure)
@@ -152,6 +167,8 @@ static bool read_answer(struct comparison *c, struct failure *failure)
     c->is_for_people = c->json == NULL && r->form != TABLE_AS_CSV;
     if (!c->is_for_people
         && !early_ends_read(c->database, &c->groups, &c->arena, &c->ends, failure))
+        return false;
+    if (c->json != NULL && !read_excused(c, failure))
         return false;
     if (!c->is_for_people)
         c->objectives = objectives_read(c->database, &c->groups, &c->arena, failure);

@@ -160,6 +160,7 @@ static const struct json_key {
     {NULL, "[].estimate_is", "what `estimate` is: mean, or a quantile"},
     {NULL, "[].variants[].variant", "name of the variant"},
     OBJECTIVE_KEYS("[].variants[]."),
+    EXCUSED_KEYS("[].variants[]."),
     {NULL, "[].variants[].runs", "number of runs"},
     {NULL, "[].variants[].without", "runs that had nothing to measure, or ended early"},
     {NULL, "[].variants[].samples", "sample size of a quantile"},

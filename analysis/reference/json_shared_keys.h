@@ -4,17 +4,19 @@
 
 /* The same in all commands. "harms[].variant" stands where a command has variants. */
 // clang-format off
+#define EXCUSED_KEYS(at) \
+    {NULL, at "excused.runs", "number of runs that excused a safety invariant"}, \
+    {NULL, at "excused.invariants[]", "an invariant that they excused"}, \
+    {NULL, at "excused.assumptions[]", "an assumption that they broke"}, \
+    {NULL, at "excused.violated_runs", "those of them with an excused violation"}, \
+    {NULL, at "excused.violated[]", "an invariant with such a violation"}, \
+    {NULL, at "excused.first_seed", "lowest seed with such a violation, or null"}
 #define SUMMARY_KEYS(at) \
     {NULL, at "summary[].topic", "see `conclave describe summary`; problems come first"}, \
     {NULL, at "summary[].problem_runs", "number of runs in which this is a problem"}, \
     {NULL, at "summary[].worst_seed", "seed of the worst of these runs, or null"}, \
     {NULL, at "summary[].text", "the row in words"}, \
-    {NULL, at "summary[].excused.runs", "for `invariants`: runs that excused a safety invariant"}, \
-    {NULL, at "summary[].excused.invariants[]", "an invariant that they excused"}, \
-    {NULL, at "summary[].excused.assumptions[]", "an assumption that they broke"}, \
-    {NULL, at "summary[].excused.violated_runs", "those of them with an excused violation"}, \
-    {NULL, at "summary[].excused.violated[]", "an invariant with such a violation"}, \
-    {NULL, at "summary[].excused.first_seed", "lowest seed with such a violation, or null"}, \
+    EXCUSED_KEYS(at "summary[]."), \
     {NULL, at "summary[].missing_expectation", "expectation that forbids it, or null"}
 
 #define BUG_KEYS(at) \

@@ -38,6 +38,8 @@ ends_with 0 merge merged.db s.db
 tells 0 compare merged.db --strict
 ends_with 0 sweep wipe.yaml --runs 5 --db s.db --resume --json
 [ "$(row excused)" = "$numbers" ] || fail 'the stored runs give other numbers'
+ends_with 0 compare merged.db --json
+holds "j ->> '\$[0].variants[0].excused' = '$numbers'"
 ends_with 0 sweep wipe.yaml --runs 5 --db two.db --vary raft.pre_vote=false,true && says 'excused in 10 of 10 runs'
 ends_with 0 sweep wipe.yaml --runs 5 --db steps.db --set 'steps=[wait: 3s]' && says 'excused in 5 of 5 runs'
 
@@ -48,3 +50,5 @@ ends_with 0 run wipe.yaml --runs 5 --json --set 'faults=[]' && has runs 0
 ends_with 0 run wipe.yaml --runs 5 --set 'faults=[]' && omits excused
 sqlite3 s.db 'DELETE FROM conclave_invariants'
 ends_with 0 sweep wipe.yaml --runs 5 --db s.db --resume --json && has runs ''
+ends_with 0 compare s.db --json
+holds "j ->> '\$[0].variants[0].excused' IS NULL"

@@ -19,6 +19,7 @@ printed run quickstart --set faults.0.at=1ms
 printed run quickstart --set 'faults=[{at: 1s, wipe: n1}]'
 printed run quickstart --set 'faults=[{at: 1s, wipe: n1}]' --runs 2
 printed sweep quickstart --set 'faults=[{at: 1s, wipe: n1}]' --runs 2 --db wiped.db
+printed compare wiped.db
 printed run fixed-timeouts --set duration=20s
 printed why quickstart --set faults.0.at=1ms
 # Two plug-ins: one makes a forbidden call, which breaks a promise, and one ends its own process.

@@ -204,7 +204,7 @@ static void print_csv(const struct table *t, const struct table_row *base, bool 
 }
 
 void table_print_json(struct json *j, const struct table *t, const struct table_row *base,
-                      const struct objective_verdicts *objectives)
+                      const struct objective_verdicts *objectives, const struct excused *excused)
 {
     static const char *const kinds[] = {"mean", "quantile", "max"};
     struct number numbers[NUMBERS_MAX];
@@ -219,6 +219,8 @@ void table_print_json(struct json *j, const struct table *t, const struct table_
         for (unsigned k = 0; k < count; k++)
             json_real(j, numbers[k].name, numbers[k].known, numbers[k].value);
         objectives_put(j, &objectives[i]);
+        if (excused[i].known_runs > 0)
+            excused_write_json(j, &excused[i]);
         json_end(j, '}');
     }
     json_end(j, ']');

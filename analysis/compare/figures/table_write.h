@@ -4,6 +4,7 @@
 
 #include "analysis/base/json.h"
 #include "analysis/compare/objectives/objectives.h"
+#include "analysis/problems/excused.h"
 
 enum table_form {
     TABLE_AS_TEXT,
@@ -15,8 +16,8 @@ enum table_form {
 /* Prints to standard output. In CSV, only the `first` table has headings. */
 void table_print(const struct table *t, const struct table_row *base, enum table_form form,
                  bool first);
-/* `objectives` has an entry for each row. */
+/* `objectives` and `excused` have an entry for each row. */
 void table_print_json(struct json *j, const struct table *t, const struct table_row *base,
-                      const struct objective_verdicts *objectives);
+                      const struct objective_verdicts *objectives, const struct excused *excused);
 
 #endif
