@@ -98,22 +98,31 @@ static enum exit_status split(struct arena *arena, const char *text, struct vari
 struct paths {
     const char **all;
     unsigned count;
+    unsigned earlier_count; /* the first ones are those of earlier --vary */
 };
 
-/* Adds the keys that the first value sets. A mapping for a section sets only its own keys. */
-static void add_paths(struct arena *arena, const struct variation *v, struct paths *paths)
+static void add_path(struct arena *arena, const char *path, struct paths *paths)
+{
+    for (unsigned i = paths->earlier_count; i < paths->count; i++)
+        if (strcmp(paths->all[i], path) == 0)
+            return;
+    ARRAY_APPEND(arena, paths->all, paths->count, path);
+}
+
+/* Adds the keys that one value sets. A mapping for a section sets only its own keys. */
+static void add_paths(struct arena *arena, const struct variation *v, const char *text,
+                      struct paths *paths)
 {
     struct diagnostics ignored = {0}; /* the scenario's reader reports them */
-    const struct source source = {"--vary", v->values[0], strlen(v->values[0])};
+    const struct source source = {"--vary", text, strlen(text)};
     const struct yaml *value = yaml_read(arena, &source, 0, &ignored);
     diagnostics_clear(&ignored);
     if (value == NULL || value->kind != YAML_MAP || strchr(v->key, '.') != NULL) {
-        ARRAY_APPEND(arena, paths->all, paths->count, v->key);
+        add_path(arena, v->key, paths);
         return;
     }
     for (uint32_t i = 0; i < value->count; i++)
-        ARRAY_APPEND(arena, paths->all, paths->count,
-                     arena_format(arena, "%s.%s", v->key, value->entries[i].key->text));
+        add_path(arena, arena_format(arena, "%s.%s", v->key, value->entries[i].key->text), paths);
 }
 
 static bool replaces(const char *later, const char *earlier)
@@ -127,15 +136,19 @@ static enum exit_status refuse_replaced(struct arena *arena, const struct variat
                                         unsigned count)
 {
     struct paths paths = {0};
-    for (unsigned i = 0; i < count; i++)
-        add_paths(arena, &all[i], &paths);
-    for (unsigned later = 1; later < paths.count; later++)
-        for (unsigned i = 0; i < later; i++)
-            if (replaces(paths.all[later], paths.all[i]))
-                return cli_fail(EXIT_USAGE,
-                                "--vary %s replaces the values of the earlier --vary %s; list all "
-                                "values in one --vary",
-                                paths.all[later], paths.all[i]);
+    for (unsigned v = 0; v < count; v++) {
+        paths.earlier_count = paths.count;
+        for (unsigned i = 0; i < all[v].count; i++)
+            add_paths(arena, &all[v], all[v].values[i], &paths);
+        for (unsigned later = paths.earlier_count; later < paths.count; later++)
+            for (unsigned i = 0; i < paths.earlier_count; i++)
+                if (replaces(paths.all[later], paths.all[i]))
+                    return cli_fail(
+                        EXIT_USAGE,
+                        "--vary %s replaces the values of the earlier --vary %s; list all "
+                        "values in one --vary",
+                        paths.all[later], paths.all[i]);
+    }
     return EXIT_WELL;
 }
 

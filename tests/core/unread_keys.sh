@@ -60,6 +60,7 @@ ends_with 0 check s.yaml --strict
 # No --vary replaces another one.
 refuses replaces sweep calm.yaml --vary network.loss=50%,60% --vary network.loss=0%,1% --db s.db
 refuses replaces sweep calm.yaml --vary 'network={loss: 50%}' --vary network.loss=0%,1% --db s.db
+refuses replaces sweep calm.yaml --vary 'network={latency: 1ms},{loss: 50%}' --vary network.loss=0%,1% --db s.db
 refuses replaces sweep calm.yaml --vary algorithm=raft,bully --vary system=etcd,consul --db s.db
 ends_with 0 sweep calm.yaml --vary network.loss=0%,1% --vary 'network={latency: 1ms}' --runs 1 --db both.db
 
