@@ -8,6 +8,7 @@
 
 struct outcome { /* of one expectation in the runs of one variant */
     uint64_t passed, failed, undecided;
+    bool has_example;
     int64_t seed, run; /* the first run that did not pass */
 };
 
@@ -15,6 +16,7 @@ struct expected {
     const char *text;
     struct outcome *outcomes; /* one for each variant */
     bool sometimes;           /* one run that passes is enough */
+    bool is_skipped;          /* no run had anything to measure */
 };
 
 struct expectations {
@@ -40,38 +42,41 @@ static struct expected *find(struct expectations *e, const char *text)
     return &e->all[e->last];
 }
 
-static void take(struct expectations *e, const struct stored_expectation *row)
+static void take_example(struct expectations *e, const struct stored_expectation *row)
 {
     uint32_t group = groups_of(&e->report->groups, row->run);
     if (group == GROUP_NONE)
         return;
     struct expected *expected = find(e, row->text);
     struct outcome *o = &expected->outcomes[group];
-    if (row->passed) {
-        o->passed++;
-        return;
-    }
-    if (o->failed + o->undecided == 0) {
-        o->run = row->run;
-        o->seed = row->seed;
-    }
-    if (row->undecided)
-        o->undecided++;
-    else
-        o->failed++;
+    if (!row->passed && !o->has_example)
+        *o = (struct outcome){.has_example = true, .seed = row->seed, .run = row->run};
+}
+
+static void take_counts(struct outcome *o, const struct expectation_runs *runs)
+{
+    /* Before 0.12.0, a `sometimes` without a value was stored as passed. */
+    const uint64_t unearned = runs->sometimes ? runs->unmeasured : 0;
+    o->passed = runs->passed - unearned;
+    o->failed = runs->failed + unearned;
+    o->undecided = runs->is_excused ? 0 : runs->undecided;
 }
 
 /* A text can bind in one variant, and be a `sometimes` in another. There, no run fails it. */
-static void mark_sometimes(struct expectations *e)
+static void take_checks(struct expectations *e)
 {
     const struct checks *checks = e->report->checks;
     for (size_t i = 0; i < checks->expectation_count; i++) {
         const struct checked_expectation *checked = &checks->expectations[i];
         struct expected *own = find(e, checked->text);
         own->sometimes = checked->sometimes;
-        for (uint32_t k = 0; !own->sometimes && k < e->report->groups.count; k++)
-            if (checked->of[k].sometimes)
-                own->outcomes[k] = (struct outcome){0};
+        own->is_skipped = !checked->sometimes && checked->worst == CHECK_SKIPPED;
+        for (uint32_t k = 0; k < e->report->groups.count; k++) {
+            if (checked->of[k].sometimes != own->sometimes)
+                continue;
+            take_counts(&own->outcomes[k], &checked->of[k]);
+            own->is_skipped &= checked->of[k].result != CHECK_PASSED;
+        }
     }
 }
 
@@ -111,11 +116,14 @@ static void add_row(struct report *r, struct grid *g, const struct expected *e)
     GRID_CELL(g, .row_kind = good ? "pass" : "alert",
               .markup = arena_format(&r->arena, "%s<code>%s</code>",
                                      e->sometimes ? "sometimes: " : "", report_text(r, e->text)));
-    GRID_CELL(g, .markup = good ? "<strong>PASS</strong>" : "<strong>FAIL</strong>");
+    const char *verdict = good ? "<strong>PASS</strong>" : "<strong>FAIL</strong>";
+    GRID_CELL(g, .markup = e->is_skipped ? "<strong>SKIP</strong>" : verdict);
     struct builder b;
     FILE *out = builder_open(&b, &r->arena);
     if (e->sometimes)
         fprintf(out, "true in %" PRIu64 " of %" PRIu64 " runs", passed, runs);
+    else if (e->is_skipped)
+        fputs("no run had anything to measure", out);
     else if (good)
         fprintf(out, "%" PRIu64 " of %" PRIu64 " runs passed", passed, runs);
     else
@@ -136,12 +144,12 @@ bool report_expectations(struct report *r)
     struct stored_expectation row;
     struct selection rows = select_expectations(r->database, &row, r->failure);
     while (selection_next(&rows))
-        take(&e, &row);
+        take_example(&e, &row);
     if (!selection_close(&rows))
         return false;
     if (e.count == 0)
         return true;
-    mark_sometimes(&e);
+    take_checks(&e);
     struct grid g = {.arena = &r->arena, .alignment = "lll", .heading_count = 1};
     GRID_ROW(&g, "expectation", "verdict", "runs, and variants that did not pass");
     bool all_hold = true;

@@ -170,6 +170,17 @@ static void take_of_step(struct tally *tally, const struct stored_tally *row)
                             .first_failed = (uint64_t) row->first_false};
 }
 
+static void take_of_expectation(struct tally *tally, const struct expectation *e,
+                                const struct stored_tally *row)
+{
+    (e->step != 0 ? take_of_step : take)(tally, row);
+    if (e->sometimes) { /* the row can be that of the same text without `sometimes` */
+        tally->shown -= tally->unmeasured;
+        tally->failures += tally->unmeasured;
+        tally->unmeasured = 0;
+    }
+}
+
 static void recall_tally(struct sweep *s, const struct stored_tally *row)
 {
     for (unsigned v = 0; v < s->plan->variant_count; v++) {
@@ -182,7 +193,7 @@ static void recall_tally(struct sweep *s, const struct stored_tally *row)
         }
         for (uint32_t i = 0; i < sc->expectation_count; i++)
             if (strcmp(row->expectation, sc->expectations[i].text) == 0)
-                (sc->expectations[i].step != 0 ? take_of_step : take)(sweep_tally_of(s, v, i), row);
+                take_of_expectation(sweep_tally_of(s, v, i), &sc->expectations[i], row);
     }
 }
 

@@ -35,10 +35,28 @@ static bool is_zero(const struct term *t)
     return t->kind == TERM_NUMBER && t->number == 0;
 }
 
+static bool is_computed_rate(const struct term *t)
+{
+    if (t == NULL || t->dimension != DIMENSION_PER_SECOND)
+        return false;
+    if (t->kind == TERM_DIVIDE && t->right->dimension == DIMENSION_TIME)
+        return true;
+    return is_computed_rate(t->left) || is_computed_rate(t->right);
+}
+
+/* Like any quotient, `messages / 10s` fits `100 * elections`, whose factor can stand for a rate.
+ * Only a rate per hour would be misread. */
+static bool fits_as_quotient(const struct term *t, const struct term *other)
+{
+    return is_computed_rate(t) && other->dimension != DIMENSION_PER_HOUR;
+}
+
 bool terms_match(const struct term *a, const struct term *b)
 {
     if (a->dimension == b->dimension || a->dimension == DIMENSION_UNKNOWN
         || b->dimension == DIMENSION_UNKNOWN || is_zero(a) || is_zero(b))
+        return true;
+    if (fits_as_quotient(a, b) || fits_as_quotient(b, a))
         return true;
     if (a->dimension == DIMENSION_PLAIN)
         return b->dimension != DIMENSION_TIME;
