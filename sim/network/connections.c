@@ -73,11 +73,25 @@ static void begin_testing(struct world *w, uint32_t end, const struct packet *lo
         connection_try_at(w, end, retransmission_timer(&e->again, w->now, RETRANSMISSION_MIN));
 }
 
+/* The round trip by which the end sets its timers. It cannot have measured one above its limit of
+ * silence, and would give up before its first retransmission. So the link's usual one counts. */
+static sim_ns measured_round_trip(const struct world *w, uint32_t end)
+{
+    const node_id from = node_of(w, end)->id, to = node_of(w, other_of(end))->id;
+    const sim_ns there = end_at(w, end)->latency, limit = connection_silence_limit(w, end);
+    const sim_ns latest = sim_add(there, end_at(w, other_of(end))->latency);
+    const sim_ns pending = sim_add(there, conditions_least_latency(w, to, from));
+    if (latest <= limit && pending <= limit)
+        return latest;
+    return sim_add(distribution_lower(&link_table_at(w, from, to)->latency),
+                   distribution_lower(&link_table_at(w, to, from)->latency));
+}
+
 void connection_begin_repeating(struct world *w, uint32_t end, const struct packet *lost)
 {
     struct connection_end *e = end_at(w, end);
     (void) begin_silence(w, e, lost);
-    retransmission_begin(&e->again, w->now, sim_add(e->latency, end_at(w, other_of(end))->latency));
+    retransmission_begin(&e->again, w->now, measured_round_trip(w, end));
     connection_try_at(w, end, e->again.due);
 }
 

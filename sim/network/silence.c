@@ -35,6 +35,9 @@ static sim_ns late_until(const struct world *w, node_id from, node_id to)
     const sim_ns delay = conditions_least_latency(w, from, to);
     if (delay <= election_timeout_of(w, to))
         return 0;
+    const sim_ns round_trip = sim_add(delay, conditions_least_latency(w, to, from));
+    if (w->connections != NULL && round_trip > w->scenario->keep_alive)
+        return SIM_FOREVER; /* see connection_lose_if_late() */
     return first_answer_at(w, conditions_link_fault(w, from, to), sim_times(delay, 2));
 }
 

@@ -28,3 +28,10 @@ ends_with 0 run etcd.yaml --trace - --set 'faults=[{at: 11s, for: 30s, latency: 
 matches 'lost its connection'
 ends_with 0 run etcd.yaml --trace - --set 'faults=[{at: 11s, for: 30s, latency: 4s}]'
 omits 'lost its connection'
+# Retransmissions save the connections if such a delay ends well within the keep-alive.
+for spike in 'for: 3s, latency: 6s' 'for: 1s, latency: 9s'; do
+    ends_with 0 run raft.yaml --seed 1 --trace - --set "faults=[{at: 5s, $spike}]"
+    omits 'lost its connection'
+done
+# Packets that count as lost never arrive, so the outage lasts as long as the delay.
+passes raft.yaml 'downtime.max >= 40s' '{at: 5s, for: 40s, latency: 11s}'
