@@ -98,10 +98,9 @@ bool missing_add_plan(struct missing *m, const struct sweep_plan *plan, const ch
                       struct failure *failure)
 {
     struct sweep_plan *all = &m->plan;
-    if (plan->variant_count == 0) {
-        m->unknown = true;
+    m->unknown = plan->variant_count == 0 && all->variant_count == 0;
+    if (plan->variant_count == 0)
         return true;
-    }
     if (all->variant_count == 0) {
         *all = *plan;
         return true;

@@ -49,7 +49,7 @@ bool sweep_plan_of(struct database *database, struct sweep_plan *plan, struct fa
 /* Finds the runs that a merge of shards does not have. */
 struct missing {
     struct sweep_plan plan; /* of all databases together */
-    bool unknown;           /* a database has no plan */
+    bool unknown;           /* no database has a plan */
     uint64_t next;          /* the number that the next run should have, minus 1 */
     uint64_t count;
     uint64_t by_shard[MISSING_SHARDS_MAX], first[MISSING_SHARDS_MAX]; /* the index of the first */

@@ -45,6 +45,11 @@ printf '%s\n' 'scenario: Bases' 'extends: crash.yaml' >bases.yaml
 merges 0 bases.yaml 3 '--vary extends=crash.yaml,longer.yaml' '--vary extends=crash.yaml,longer.yaml'
 
 # ---- An incomplete sweep stays incomplete ----
+ends_with 0 run crash.yaml --db planless.db
+ends_with 0 sweep crash.yaml --runs 4 --shard 1/2 --db odd.db
+ends_with 1 merge before.db planless.db odd.db
+ends_with 1 merge after.db odd.db planless.db
+ends_with 1 compare after.db --strict
 ends_with 0 sweep two.yaml --runs 4 --db whole.db
 ends_with 0 sweep two.yaml --runs 4 --shard 0/2 --db half.db
 for pair in half:whole whole:half; do
