@@ -221,7 +221,8 @@ const struct topic language_topics[] = {
      "Each comparison has one metric and one number; a count needs a rate. An objective passes if "
      "it holds on the metric's whole 95 % interval. If it holds nowhere, it fails, with status 1. "
      "Otherwise there are too few runs, which fails only with --strict; use --runs auto. A p99 "
-     "needs up to 366 runs, and `< 1/day` four simulated days.\n",
+     "needs up to 366 runs, and `< 1/day` four simulated days. A limit that holds only if the time "
+     "of `settle` counts is \"not tested\".\n",
      NULL},
     {"extends", "a scenario that builds on another one, or on a real configuration",
      "`extends:` names a base, or a list of bases, of which later ones win. The file wins over "

@@ -45,7 +45,7 @@ const struct distribution_info distribution_infos[DISTRIBUTION_KIND_COUNT] = {
      {{"scale", PARAMETER_DURATION}, {"shape", PARAMETER_NUMBER}},
      NULL},
     {"empirical",
-     "interpolates between measured times in a file; `replay` needs the same file",
+     "interpolates between measured times in a file; a database keeps a copy",
      1,
      {{"file", PARAMETER_FILE}},
      "The file has one duration per line, or is the output of ping, fping, mtr or Prometheus. "
