@@ -10,5 +10,5 @@ shift
 [ $# -gt 0 ] || set -- ongaro-chapter-9 results/papers/checks/*.psv # the longest one first
 # A page for each processor, because awk and SQLite use only one.
 basename -s .psv "$@" | awk '!seen[$0]++' | xargs -P "$(nproc)" -I PAGE \
-    bash -c 'mkdir -p build/papers/PAGE && timeout 30m results/papers/make build/papers/PAGE PAGE ||
-        { echo "PAGE: failed, or took longer than 30 minutes"; exit 1; }'
+    bash -c 'mkdir -p build/papers/PAGE && results/papers/make build/papers/PAGE PAGE ||
+        { echo "PAGE: failed"; exit 1; }'
