@@ -80,12 +80,14 @@ static struct tally *spare_tally(const struct voters *v, node_id candidate)
 
 /* Votes for a candidate are counted by term. If candidates take turns, a candidate can get votes
  * for a later term while it can still win an earlier one. A crash can undo the vote that it gave
- * itself in a later term. It cannot win a term after which it has voted durably. */
-static struct tally *tally_of(struct voters *v, node_id candidate, uint64_t term)
+ * itself in a later term. It cannot win a term after which it has voted durably, unless it
+ * has lost its disk and votes for itself in that term. */
+static struct tally *tally_of(struct voters *v, node_id voter, node_id candidate, uint64_t term)
 {
     struct voter *c = &v->members[candidate];
     struct tally *t = find_tally(v, candidate, term);
-    if (t != NULL || term < c->kept_voted_in)
+    const bool is_over = term < c->kept_voted_in && voter != candidate;
+    if (t != NULL || is_over)
         return t;
     t = spare_tally(v, candidate);
     if (t != NULL)
@@ -102,7 +104,7 @@ static struct tally *tally_of(struct voters *v, node_id candidate, uint64_t term
 static void count_vote(struct voters *v, node_id voter, uint64_t term, node_id candidate)
 {
     sim_assert(voter < v->scenario->nodes);
-    struct tally *t = tally_of(v, candidate, term);
+    struct tally *t = tally_of(v, voter, candidate, term);
     if (t == NULL)
         return;
     uint64_t *words = (uint64_t *) (void *) (t + 1);

@@ -140,6 +140,16 @@ Test(invariants, a_wiped_disk_excuses_a_second_vote)
     toy_close(&t);
 }
 
+Test(invariants, a_majority_counts_in_a_term_to_which_the_candidate_has_returned)
+{
+    init(3, LEADER_HAS_QUORUM);
+    TOY_SCRIPT_OF(&t, {100 * MS, 0, TOY_VOTE, 5, 1}, {200 * MS, 0, TOY_VOTE, 1, 0},
+                  {210 * MS, 2, TOY_VOTE, 1, 0}, {220 * MS, 0, TOY_LEAD, 1, 0});
+    toy_run(&t);
+    cr_assert_eq(broken(LEADER_HAS_QUORUM), 0);
+    toy_close(&t);
+}
+
 Test(invariants, the_wipe_of_an_empty_disk_excuses_no_second_vote)
 {
     init(3, VOTE_ONCE);
