@@ -165,7 +165,7 @@ static void describe_algorithm(const struct algorithm *a)
     print_messages(a);
     text_printf("\nTechniques (`conclave list techniques`)\n");
     techniques_print_of(a);
-    print_set("Invariants and liveness properties, checked in every run (some options add more)",
+    print_set("Invariants and liveness properties, as far as the options and the workload allow",
               properties_promised(a->promises), property_infos);
     print_set("Assumes", a->assumptions, assumption_infos);
     print_set("one_leader, if the options add it, assumes only", a->one_leader_assumes,
@@ -219,7 +219,8 @@ static void describe_property(const struct property_info *p)
         text_printf("Source: %s\n", p->source);
     text_print(
         "Conclave checks this property from outside, after every event. If an algorithm declares "
-        "the property and violates it, the run gets a row in the table `violation`.",
+        "the property and violates it, the run gets a row in the table `violation`. If a fault "
+        "has broken an assumption of an invariant, `conclave_invariants` lists it as excused.",
         0, 94);
 }
 
