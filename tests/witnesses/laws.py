@@ -67,13 +67,14 @@ class Case:
         return not differences, f"{'; '.join(differences[:4])} in {json.dumps(variant)}"
 
     def lasting_faults(self) -> Iterator[tuple[Json, Json]]:
-        """Each fault with fixed times and a target, and its copy that names the node which `leader` selected."""
-        targets = {row["begin_ns"]: row["target"] for row in self.result["faults"] if row["hit"]}
+        """Each fault with fixed times and a target, and its copy that names the node which it selected."""
         for fault in self.scenario["faults"]:
             has_fixed_times = "for" in fault and "when" not in fault
-            target = targets.get(milliseconds(fault["at"]) * MS)
-            if has_fixed_times and target:
-                yield fault, {key: target if value == "leader" else value for key, value in fault.items()}
+            at = milliseconds(fault["at"]) * MS
+            rows = [row for row in self.result["faults"] if row["kind"] in fault and row["begin_ns"] == at]
+            if has_fixed_times and len(rows) == 1 and rows[0]["hit"]:  # of two such rows, either could be its own
+                target = rows[0]["target"]
+                yield fault, {key: target if value in ("leader", "store") else value for key, value in fault.items()}
 
 
 # ---- Laws about two runs
@@ -118,8 +119,13 @@ def spellings(case: Case) -> Iterator[Check]:
             blocks = [{"at": at, "for": length, "block": links[direction]} for direction in directions]
             yield case.agrees_with(replaced(case.scenario, fault, *blocks))
         elif node := named.get("crash"):
-            end = ms(milliseconds(at) + milliseconds(length))
-            yield case.agrees_with(replaced(case.scenario, fault, {"at": at, "crash": node}, {"at": end, "restart": node}))
+            end = milliseconds(at) + milliseconds(length)
+            # A restart ends every fault that keeps its node down, whereas `for` ends only its own.
+            ends_another = any(row["kind"] in ("crash", "kill", "stop") and row["target"] == node
+                               and row["begin_ns"] <= end * MS < row["end_ns"] for row in case.result["faults"])
+            if not ends_another:
+                steps = {"at": at, "crash": node}, {"at": ms(end), "restart": node}
+                yield case.agrees_with(replaced(case.scenario, fault, *steps))
 
 
 def longer_run(case: Case) -> Iterator[Check]:
@@ -236,12 +242,15 @@ def counts(case: Case) -> Iterator[Check]:
 def reasons(case: Case) -> Iterator[Check]:
     """If a trigger, the cause of an outage or the end of a leadership names a fault, there has just been one."""
     result, window = case.result, 3 * case.timeout
-    claims = [("election", row["trigger"], row["vacant_ns"] or row["started_ns"]) for row in result["elections"]]
-    claims += [("outage", row["cause"], row["begin_ns"]) for row in result["outages"]]
-    claims += [("leadership", row["end_reason"], row["end_ns"]) for row in result["leaderships"]]
-    for subject, reason, at in claims:
+    # A trigger says what happened to the leader. The winner may have lost it only during its candidacy, and a
+    # minority or a second winner has no `vacant_ns` that tells when.
+    claims = [("election", row["trigger"], row["vacant_ns"] or row["started_ns"],
+               row["vacant_ns"] or row["decided_ns"] or row["started_ns"]) for row in result["elections"]]
+    claims += [("outage", row["cause"], row["begin_ns"], row["begin_ns"]) for row in result["outages"]]
+    claims += [("leadership", row["end_reason"], row["end_ns"], row["end_ns"]) for row in result["leaderships"]]
+    for subject, reason, at, latest in claims:
         if reason in FAULTS_BY_REASON:
-            recent = {row["kind"] for row in result["faults"] if row["begin_ns"] <= at <= row["end_ns"] + window}
+            recent = {row["kind"] for row in result["faults"] if row["begin_ns"] <= latest and at <= row["end_ns"] + window}
             if case.events("campaigned transfer", at - window, at):  # TCP can delay the request
                 recent.add("transfer")
             yield bool(recent & FAULTS_BY_REASON[reason]), f"the {subject} at {at} names a {reason}, but there is none"
