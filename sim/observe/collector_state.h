@@ -45,6 +45,7 @@ struct collector {
     uint64_t newest_term;
     sim_ns newest_since;
     bool newest_is_outlasted; /* it cannot commit, and an older leader could meanwhile */
+    bool newest_is_rejected;  /* writes need a majority, and it has not had one yet */
     void *stale_writes;       /* of struct stale_write_row */
     uint32_t stale_write_count, stale_write_capacity;
 

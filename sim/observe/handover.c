@@ -2,6 +2,7 @@
 
 #include "sim/cluster/times.h"
 #include "sim/engine/inspect.h"
+#include "sim/observe/elections.h"
 #include "sim/observe/separation.h"
 
 static bool has_fencing(const struct collector *c)
@@ -114,12 +115,28 @@ void handover_note_lost_message(struct collector *c)
 
 /* ---- Stale writes ---------------------------------------------------------------------------- */
 
+/* Several leaders can have begun during one write. A guard that accepts the write has not seen
+ * their terms, but without a guard the first of them counts. */
+static sim_ns replaced_at(const struct collector *c, const struct record *write)
+{
+    sim_ns at = c->newest_since;
+    if (has_fencing(c) || workload_asks_majority(&c->scenario->workload))
+        return at;
+    const sim_ns begun = write->value;
+    uint32_t count;
+    const struct leadership_row *rows = elections_leaderships(c->elections, &count);
+    for (uint32_t i = count; i > 0 && rows[i - 1].begin >= begun; i--)
+        if (rows[i - 1].node != write->node && rows[i - 1].begin < at)
+            at = rows[i - 1].begin;
+    return at;
+}
+
 bool handover_is_late_write(const struct collector *c, const struct world *w,
                             const struct record *write)
 {
     sim_assert(write->kind == RECORD_OPERATION);
     if (has_fencing(c) && write->term != c->newest_term)
         return false;
-    const sim_ns duration = world_operation_duration(w);
-    return write->at - c->newest_since > sim_add(allowance(w, write->node, c->newest), duration);
+    const sim_ns delay = write->at - replaced_at(c, write);
+    return delay > sim_add(allowance(w, write->node, c->newest), world_operation_duration(w));
 }

@@ -117,3 +117,27 @@ Test(split_brain, a_leader_whose_writes_the_majority_rejects_is_only_stale_under
     cr_expect_lt(running_metric(&r, "effective_split_brain_time"), 1);
     cr_expect_gt(running_metric(&r, "split_brain_time"), 20);
 }
+
+/* n1 begins to lead at about 24 s. */
+Test(split_brain, a_write_that_is_paused_across_the_election_of_a_rejected_rival_is_not_late)
+{
+    cr_expect_eq(incidents(BULLY "failure_timeout: 5s\n"
+                                 "workload: {interval: 100ms, duration: 200ms, guard: none,\n"
+                                 "           acknowledged_by: majority}\n"
+                                 "faults: [{at: 20s, isolate: n1},\n"
+                                 "         {at: 23500ms, for: 2s, pause: n3}]\n"),
+                 0);
+    cr_expect_gt(running_metric(&r, "stale_writes"), 0);
+}
+
+#define PAUSED_WRITER(fault)                                                                       \
+    "algorithm: raft\nraft: {replication: false}\ncluster: {nodes: 3}\nduration: 1m\n"             \
+    "workload: {interval: 100ms, duration: 200ms, guard: none}\n"                                  \
+    "faults: [{at: 10050ms, for: 20s, pause: leader}" fault "]\n"
+
+Test(split_brain, a_late_write_counts_from_the_first_successor_and_not_from_the_last)
+{
+    cr_expect_eq(incidents(PAUSED_WRITER("")), 1);
+    cr_expect_eq(incidents(PAUSED_WRITER(", {at: 29900ms, transfer: follower}")), 1);
+    cr_expect_eq(result->leadership_count, 3);
+}
