@@ -11,11 +11,16 @@ static bool is_real_fault(const struct world *w, const struct fault_row *row)
     return row->miss == MISS_NONE && scenario_hiccup(w->scenario, row->spec) == NULL;
 }
 
+static bool only_starts_nodes(const struct fault_row *row)
+{
+    return fault_kinds[row->kind]->effects == FAULT_STARTS;
+}
+
 /* Whether a `restart` has started the process: at once, or after the shutdown that it came into. */
 static bool is_restart(const struct world *w, const struct record *started)
 {
     if (w->fault != 0)
-        return fault_kinds[schedule_row(w, w->fault - 1)->kind]->effects == FAULT_STARTS;
+        return only_starts_nodes(schedule_row(w, w->fault - 1));
     const struct fault_row *ended_by
         = started->fault == 0 ? NULL : schedule_row(w, started->fault - 1);
     return ended_by != NULL && !ended_by->lasts
@@ -87,8 +92,8 @@ void recovery_look(struct collector *c, const struct world *w, sim_ns now)
 static bool has_fault_since(const struct world *w, sim_ns at)
 {
     const struct fault_row *rows = w->fault_rows.items;
-    for (uint32_t i = w->fault_rows.count; i > 0 && rows[i - 1].begin > at; i--)
-        if (is_real_fault(w, &rows[i - 1]))
+    for (uint32_t i = w->fault_rows.count; i > 0 && rows[i - 1].begin >= at; i--)
+        if (is_real_fault(w, &rows[i - 1]) && !only_starts_nodes(&rows[i - 1]))
             return true;
     return false;
 }

@@ -233,6 +233,15 @@ Test(measurements, recovery_leaves_out_the_outage_of_a_later_fault)
     cr_expect_eq(metric("recovery_time"), 0);
 }
 
+Test(measurements, recovery_leaves_out_the_outage_of_a_fault_that_begins_with_the_heal)
+{
+    run(RAFT "duration: 20s\nworkload: {interval: 100ms, warm_up: 3s}\n"
+             "faults: [{at: 5s, for: 1s, latency: 2ms}, {at: 6s, transfer: follower}]\n",
+        1);
+    cr_expect_gt(end_of_last_outage(), 9);
+    cr_expect_eq(metric("recovery_time"), 0);
+}
+
 Test(measurements, a_restart_is_a_heal_if_a_node_is_down)
 {
     run(LEASE "duration: 3m\n"
