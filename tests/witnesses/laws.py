@@ -6,7 +6,7 @@ import json
 import math
 import re
 import sys
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Callable, Iterator
 from itertools import combinations, pairwise
 
@@ -192,12 +192,16 @@ def no_slivers(case: Case) -> Iterator[Check]:
 
 
 def writers(case: Case) -> Iterator[Check]:
-    """If the writer changes eight times within two timeouts, there is split brain."""
-    writes = case.events("operation accepted")
-    changes = [later.at for earlier, later in pairwise(writes) if earlier.node != later.node]
-    for first, eighth in zip(changes, changes[7:]):
-        if eighth - first < 2 * case.timeout:
-            yield case.metrics["split_brain"] > 0, f"two nodes write in turn from {first}, without split brain"
+    """If the writer changes eight times between the same two nodes within two timeouts, there is split brain.
+    Among more nodes, a chain of orderly handovers can do that."""
+    changes: defaultdict[frozenset[str], list[int]] = defaultdict(list)
+    for earlier, later in pairwise(case.events("operation accepted")):
+        if earlier.node != later.node:
+            changes[frozenset((earlier.node, later.node))].append(later.at)
+    for times in changes.values():
+        for first, eighth in zip(times, times[7:]):
+            if eighth - first < 2 * case.timeout:
+                yield case.metrics["split_brain"] > 0, f"two nodes write in turn from {first}, without split brain"
 
 
 def sole_writer(case: Case) -> Iterator[Check]:
