@@ -132,7 +132,7 @@ static void look_at_leader(struct elections *e, const struct world *w, const str
         const bool begins_alone = r->kind == RECORD_LED || r->kind == RECORD_FOLLOWED;
         e->start.is_over |= !begins_alone && !e->leader.lost;
         e->leader.won_cut_off |= begins_alone && !e->leader.lost && e->leader.needs_nobody;
-        lose_leader(e, triggers_of_loss(r), r->at);
+        lose_leader(e, begins_alone ? triggers_of_lone_winner(e, w) : triggers_of_loss(r), r->at);
     }
     if (e->leader.won_cut_off && world_acts(w, e->leader.node)) {
         e->leader.vacant_since = TIME_NONE;
@@ -428,6 +428,8 @@ static void take_record(struct elections *e, const struct world *w, const struct
     bool of_service = r->node != NODE_NONE && r->node >= e->scenario->nodes;
     bool comes_or_goes = r->kind == RECORD_STARTED || r->kind == RECORD_CRASHED
                          || r->kind == RECORD_PAUSED || r->kind == RECORD_RESUMED;
+    if (r->kind == RECORD_CRASHED || r->kind == RECORD_PAUSED)
+        e->last_departure = triggers_of_loss(r);
     if (r->kind == RECORD_CONNECTIVITY || (of_service && comes_or_goes)) {
         look_at_leader(e, w, r);
         return;
@@ -516,6 +518,7 @@ struct elections *elections_create(const struct sim_memory *memory, const struct
 void elections_reset(struct elections *e)
 {
     e->knows_electable = false;
+    e->last_departure = TRIGGER_PARTITION;
     e->comeback_count = 0;
     e->rounds = (struct rounds){0};
     start_reset(&e->start);

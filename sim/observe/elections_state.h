@@ -27,7 +27,8 @@ struct elections {
     struct start start;
     void *comebacks; /* of sim_ns */
     uint32_t comeback_count, comeback_capacity;
-    bool knows_electable, is_electable; /* see is_electable() in chances.c */
+    bool knows_electable, is_electable;   /* see is_electable() in chances.c */
+    enum election_trigger last_departure; /* the last crash, stop or pause of any node */
     struct rounds rounds;
     struct storms storms;
 };
@@ -37,6 +38,8 @@ struct elections {
 enum election_trigger triggers_of_election(struct elections *e, const struct candidacy *c);
 /* The trigger after this record has taken a leader, or what the leader needs. */
 enum election_trigger triggers_of_loss(const struct record *r);
+/* The same if the newest leader lacks what it needs from its first instant. */
+enum election_trigger triggers_of_lone_winner(const struct elections *e, const struct world *w);
 
 /* This candidate cannot win, but other members could hold an election. */
 bool chances_is_hopeless(struct elections *e, const struct world *w, node_id node);

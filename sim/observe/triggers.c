@@ -49,6 +49,21 @@ enum election_trigger triggers_of_loss(const struct record *r)
     return r->kind == RECORD_PAUSED ? TRIGGER_PAUSE : TRIGGER_PARTITION;
 }
 
+/* A voter can go down while its vote is on the way. */
+enum election_trigger triggers_of_lone_winner(const struct elections *e, const struct world *w)
+{
+    if (e->leader.needs_nobody)
+        return TRIGGER_PARTITION;
+    enum election_trigger trigger = TRIGGER_PARTITION;
+    for (node_id id = 0; id < e->scenario->nodes + e->scenario->services; id++) {
+        if (!world_is_running(w, id) || world_is_paused(w, id))
+            trigger = e->last_departure;
+        else if (!world_passes_both_ways(w, e->leader.node, id))
+            return TRIGGER_PARTITION;
+    }
+    return trigger;
+}
+
 static enum outage_cause cause_of_step_down(const struct elections *e, const struct record *r)
 {
     sim_assert(r->kind == RECORD_STEPPED_DOWN);

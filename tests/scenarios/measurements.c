@@ -98,6 +98,15 @@ Test(measurements, a_healed_partition_does_not_take_the_blame_from_a_pause)
     cr_expect_eq(election(5)->trigger, TRIGGER_PAUSE);
 }
 
+Test(measurements, a_winner_whose_voter_has_just_stopped_is_not_partitioned)
+{
+    run(RAFT "duration: 6s\nraft: {check_quorum: true, stop_transfers: true}\nfaults:\n"
+             "  - {at: 3349ms, for: 984ms, pause: n2}\n  - {at: 3745ms, for: 488ms, stop: n1}\n",
+        20169);
+    cr_assert_eq(election(4)->vacant, election(3)->decided);
+    cr_expect_eq(election(4)->trigger, TRIGGER_STOP);
+}
+
 Test(measurements, the_election_of_a_minority_has_all_its_candidates_and_messages)
 {
     run("algorithm: bully\ncluster: {nodes: 5}\nduration: 30s\n"
