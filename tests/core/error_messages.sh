@@ -71,6 +71,8 @@ sed 's/uniform(1ms, 5ms)/empirical(latencies)/' $quick > "$work/empirical.yaml"
 "$conclave" run "$work/empirical.yaml" --quiet --db "$work/empirical.db"
 expect 0 "" "$conclave" replay "$work/empirical.db" 1
 rm "$work/latencies"
+expect 0 "" "$conclave" replay "$work/empirical.db" 1
+sqlite3 "$work/empirical.db" 'DELETE FROM recording_text' # as in a database of an earlier release
 expect 1 "cannot read \`latencies\`: No such file" "$conclave" replay "$work/empirical.db" 1
 grep -q "run 1 cannot be repeated because of the errors above" "$work/err" || fail "a file that is gone" "$work/err"
 expect 2 "but no election 99" "$conclave" why $quick --election 99

@@ -98,9 +98,9 @@ expects a1 'open a=1' 'open fsync'
 happen "{at: 5s, for: 1s, kill: n1}, $crash"
 expects '- a1' 'open a=1'
 expects b1 'open a=1 fsync open=t b=1'
-happen "{at: 5s, kill: n1}, $crash"
+happen "{at: 5s, for: 16s, kill: n1}, $crash"
 expects a1 'open a=1'
-happen '{at: 5s, stop: n1}, {at: 40s, for: 1s, crash: n1}'
+happen '{at: 5s, for: 36s, stop: n1}, {at: 40s, for: 1s, crash: n1}'
 expects '- a1' 'open a=1'
 happen '{at: 5s, for: 60s, crash: n1}'
 echo 'a crash loses what was not synced'
