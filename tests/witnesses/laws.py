@@ -257,6 +257,10 @@ def reasons(case: Case) -> Iterator[Check]:
             recent = {row["kind"] for row in result["faults"] if row["begin_ns"] <= latest and at <= row["end_ns"] + window}
             if case.events("campaigned transfer", at - window, at):  # TCP can delay the request
                 recent.add("transfer")
+            for deposed in case.events("stepped down higher_term", at, at):  # and the news of the successor's term
+                term = int(deposed.text.rpartition("term=")[2])
+                if case.events(rf"campaigned transfer term={term + 1}\b", 0, at):
+                    recent.add("transfer")
             yield bool(recent & FAULTS_BY_REASON[reason]), f"the {subject} at {at} names a {reason}, but there is none"
 
 
