@@ -67,7 +67,8 @@ enum loss_reason {
     LOSS_CHANCE = 1,
     LOSS_CUT,
     LOSS_NOT_RUNNING,
-    LOSS_CLOSED /* the connection closed before the message had arrived */
+    LOSS_CLOSED, /* the connection closed before the message had arrived */
+    LOSS_LATE    /* with TCP: the packet or its answer takes longer than the keep-alive */
 };
 
 /* The `value` of a record HELD whose message has arrived, and waits at a busy receiver. */

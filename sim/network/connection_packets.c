@@ -22,7 +22,7 @@ struct packet connection_lose_if_late(const struct world *w, uint32_t end, struc
     const node_id from = node_of(w, end)->id, to = node_of(w, other_of(end))->id;
     const uint32_t there = conditions_link_fault(w, from, to);
     const uint32_t fault = there != 0 ? there : conditions_link_fault(w, to, from);
-    return (struct packet){.lost = true, .why = LOSS_CHANCE, .fault = fault};
+    return (struct packet){.lost = true, .why = LOSS_LATE, .fault = fault};
 }
 
 struct packet connection_send_packet(struct world *w, uint32_t end)

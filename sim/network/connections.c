@@ -41,6 +41,13 @@ static void try_later(struct world *w, uint32_t end, sim_ns after)
     connection_try_at(w, end, retransmission_timer(&e->again, w->now, e->timeout));
 }
 
+/* For a packet without an answer: a late one if the round trip explains that, else the packet. */
+static struct packet blame_round_trip(const struct world *w, uint32_t end, struct packet there)
+{
+    const sim_ns round_trip = sim_add(there.takes, end_at(w, other_of(end))->latency);
+    return connection_lose_if_late(w, end, there, round_trip);
+}
+
 static bool has_given_up(const struct world *w, uint32_t end)
 {
     const struct connection_end *e = end_at(w, end);
@@ -227,6 +234,7 @@ static void ask_to_open(struct world *w, uint32_t end)
     if (at != SIM_FOREVER) {
         e->arrives = at < e->arrives ? at : e->arrives;
     } else {
+        there = blame_round_trip(w, end, there);
         e->why = (uint8_t) (there.lost ? there.why : LOSS_NOT_RUNNING);
         e->fault = there.lost ? there.fault : node_of(w, other_of(end))->ended_by;
     }
@@ -309,6 +317,8 @@ static void finish_opening(struct world *w, uint32_t end)
 static void finish_test(struct world *w, uint32_t end, struct packet p, sim_ns answer)
 {
     const struct connection_end *e = end_at(w, end);
+    if (answer == SIM_FOREVER)
+        p = blame_round_trip(w, end, p);
     p.why = p.lost ? p.why : LOSS_NOT_RUNNING;
     if (answer != SIM_FOREVER)
         connection_end_silence(w, end);

@@ -48,7 +48,8 @@ static void remember(struct collector *c, node_id node, node_id peer, sim_ns at)
 void separation_note_loss(struct collector *c, const struct record *r)
 {
     sim_assert(r->kind == RECORD_LOST);
-    const bool is_of_network = r->flags == LOSS_CHANCE || r->flags == LOSS_CUT;
+    const bool is_of_network
+        = r->flags == LOSS_CHANCE || r->flags == LOSS_CUT || r->flags == LOSS_LATE;
     if (!is_of_network || r->node >= c->scenario->nodes || r->peer >= c->scenario->nodes)
         return;
     remember(c, r->peer, r->node, r->at);

@@ -341,13 +341,18 @@ static sim_ns wait_for_disk(const struct writer *t, const struct record *sent,
 static void put_loss(struct writer *t, const struct record *sent, const struct record *end)
 {
     const struct loss loss = message_loss(t->history, &t->record->result, sent, end);
-    fputs(end->kind == RECORD_HELD && end->flags != 0 ? " waited behind a lost message"
-          : end->kind == RECORD_HELD                  ? " was held back"
-          : loss.reason == LOSS_CLOSED ? " was lost because the connection had closed"
-          : loss.reason == LOSS_CHANCE ? " was lost at random"
-          : loss.reason == LOSS_CUT    ? " was lost in a partition"
-                                       : " was lost because the receiver was not running",
-          t->out);
+    static const char *const reasons[]
+        = {[LOSS_CHANCE] = " was lost at random",
+           [LOSS_CUT] = " was lost in a partition",
+           [LOSS_NOT_RUNNING] = " was lost because the receiver was not running",
+           [LOSS_CLOSED] = " was lost because the connection had closed",
+           [LOSS_LATE] = " was delayed beyond the connection's keep-alive"};
+    if (end->flags == 0)
+        fputs(" was held back", t->out);
+    else if (end->kind == RECORD_HELD && loss.reason != LOSS_LATE)
+        fputs(" waited behind a lost message", t->out);
+    else
+        fputs(reasons[loss.reason], t->out);
     if (loss.fault != NO_FAULT && t->record->result.faults[loss.fault].begin > sent->at)
         fprintf(t->out, ", at %s",
                 phrase_instant(end->at).text); /* the line has the time of sending */

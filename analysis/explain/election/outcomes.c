@@ -17,7 +17,7 @@ static void note_outcome(const struct past *p, struct message_outcomes *f,
     }
     if (late) {
         const struct record *hold = message_hold(p->history, sent);
-        const bool repeated = hold != NULL && hold->flags != 0;
+        const bool repeated = hold != NULL && hold->flags != 0 && hold->flags != LOSS_LATE;
         f->late++;
         f->repeated += repeated;
         end = repeated ? hold : end;
@@ -27,6 +27,7 @@ static void note_outcome(const struct past *p, struct message_outcomes *f,
         f->partitioned += reason == LOSS_CUT;
         f->not_running += reason == LOSS_NOT_RUNNING;
         f->closed += reason == LOSS_CLOSED;
+        f->late += reason == LOSS_LATE;
     }
     if (f->bad_count < BAD_MESSAGES_MAX)
         f->bad[f->bad_count++] = (struct missed_message){sent, end};

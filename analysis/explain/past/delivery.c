@@ -106,6 +106,9 @@ static struct delivery_error lost(const struct past *p, const struct record *sen
     case LOSS_CHANCE:
         t.kind = DELIVERY_LOST;
         return t;
+    case LOSS_LATE:
+        t.kind = DELIVERY_SLOW;
+        return t;
     case LOSS_CUT:
         t.kind = DELIVERY_PARTITIONED;
         return t;

@@ -154,7 +154,8 @@ static bool is_loss(const struct world *w, const struct record *r)
 {
     if (r->kind == RECORD_DISCONNECTED || r->flags == LOSS_CLOSED)
         return world_passes_both_ways(w, r->node, r->peer);
-    return r->kind != RECORD_SENT && r->kind != RECORD_DELIVERED && r->flags != 0;
+    const bool is_dropped = r->flags != 0 && r->flags != LOSS_LATE;
+    return r->kind != RECORD_SENT && r->kind != RECORD_DELIVERED && is_dropped;
 }
 
 static void follow_vote(struct watch *x, const struct world *w, const struct record *r,

@@ -19,7 +19,8 @@ static const char *const operation_words[] = {"accepted", "rejected", "failed", 
 static const char *const lock_words[]
     = {"granted", "held",  "not known",    "no leader",     "failed",
        "expired", "wrote", "wrote, stale", "write refused", "given back"};
-static const char *const loss_words[] = {"", "by chance", "cut", "not running", "closed"};
+static const char *const loss_words[]
+    = {"", "by chance", "cut", "not running", "closed", "too late"};
 
 static const char *const watchdog_words[] = {[WORK_ACTIVE] = "without a successful write",
                                              [WORK_WARM_UP] = "during its warm-up",
