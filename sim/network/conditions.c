@@ -1,4 +1,5 @@
 /* Conditions that faults set on links for a while: loss, duplicates and latency. */
+#include "sim/base/apart.h"
 #include "sim/engine/world_state.h"
 #include "sim/network/slowness.h"
 
@@ -221,7 +222,7 @@ const struct active_condition *conditions_find(const struct world *w, enum condi
     return worst;
 }
 
-sim_ns conditions_draw_latency(struct world *w, node_id from, node_id to, struct rng *stream)
+static APART sim_ns draw_longest(struct world *w, node_id from, node_id to, struct rng *stream)
 {
     const struct active_condition *c = next_in_force(w, CONDITION_LATENCY, from, to, NULL);
     w->delayed += c != NULL || slowness_delays(w, from, to);
@@ -239,6 +240,18 @@ sim_ns conditions_draw_latency(struct world *w, node_id from, node_id to, struct
         }
     }
     return slowness_apply(w, from, to, longest);
+}
+
+/* Most runs have no slow node, and at most one latency fault, which applies to all links. */
+sim_ns conditions_draw_latency(struct world *w, node_id from, node_id to, struct rng *stream)
+{
+    const struct active_condition *only = conditions_newest(w, CONDITION_LATENCY);
+    const bool may_combine = w->slows.count > 0 || w->conditions[CONDITION_LATENCY].count > 1;
+    if (may_combine || (only != NULL && only->links != LINKS_ALL))
+        return draw_longest(w, from, to, stream);
+    w->delayed += only != NULL;
+    return distribution_draw(only != NULL ? only->latency : &link_table_at(w, from, to)->latency,
+                             stream);
 }
 
 sim_ns conditions_least_latency(const struct world *w, node_id from, node_id to)
