@@ -191,12 +191,19 @@ def no_slivers(case: Case) -> Iterator[Check]:
         yield not 0 < gap < 10, f"two outages are {gap} ns apart at {earlier['end_ns']}"
 
 
+def term_of(text: str) -> int:
+    return int(text.partition(" term=")[2].split()[0]) if " term=" in text else 0
+
+
 def writers(case: Case) -> Iterator[Check]:
     """If the writer changes eight times between the same two nodes within two timeouts, there is split brain.
-    Among more nodes, a chain of orderly handovers can do that."""
+    Among more nodes, a chain of orderly handovers can do that. With fencing, so can two nodes that outbid each
+    other: a higher token orders their writes, so such a change does not count."""
+    is_fenced = case.scenario.get("workload", {}).get("guard") == "fencing"
     changes: defaultdict[frozenset[str], list[int]] = defaultdict(list)
     for earlier, later in pairwise(case.events("operation accepted")):
-        if earlier.node != later.node:
+        is_ordered = is_fenced and term_of(later.text) > term_of(earlier.text)
+        if earlier.node != later.node and not is_ordered:
             changes[frozenset((earlier.node, later.node))].append(later.at)
     for times in changes.values():
         for first, eighth in zip(times, times[7:]):
@@ -258,8 +265,7 @@ def reasons(case: Case) -> Iterator[Check]:
             if case.events("campaigned transfer", at - window, at):  # TCP can delay the request
                 recent.add("transfer")
             for deposed in case.events("stepped down higher_term", at, at):  # and the news of the successor's term
-                term = int(deposed.text.rpartition("term=")[2])
-                if case.events(rf"campaigned transfer term={term + 1}\b", 0, at):
+                if case.events(rf"campaigned transfer term={term_of(deposed.text) + 1}\b", 0, at):
                     recent.add("transfer")
             yield bool(recent & FAULTS_BY_REASON[reason]), f"the {subject} at {at} names a {reason}, but there is none"
 
