@@ -5,7 +5,7 @@
 /* Late requests and their answers count for so many times the length of the last round. */
 #define LATE_ANSWER_ROUNDS 2
 
-void election_rows_open(struct election_rows *e, const struct sim_memory *memory, bool over_store,
+void election_rows_init(struct election_rows *e, const struct sim_memory *memory, bool over_store,
                         sim_ns election_timeout)
 {
     *e = (struct election_rows){
@@ -15,8 +15,8 @@ void election_rows_open(struct election_rows *e, const struct sim_memory *memory
 void election_rows_reset(struct election_rows *e)
 {
     e->count = e->round_count = e->last_won = 0;
-    e->open = e->against_healthy = e->out_of_memory = false;
-    e->messages = e->messages_before = e->messages_begin = e->messages_end = e->winner_term = 0;
+    e->open = e->against_healthy = e->out_of_memory = e->frozen = false;
+    e->messages = e->messages_before = e->messages_base = e->messages_end = e->winner_term = 0;
     e->counts_until = TIME_NONE;
     e->fails_at = SIM_FOREVER;
     memset(&e->round, 0, sizeof e->round);
@@ -68,10 +68,10 @@ uint64_t election_rows_messages_so_far(const struct election_rows *e)
 /* The last row gets its messages. Those after `next` belong to the next election. */
 static void close_messages(struct election_rows *e, uint64_t next)
 {
-    sim_assert(next >= e->messages_begin);
+    sim_assert(next >= e->messages_base);
     struct election_row *row = election_rows_last(e);
     if (row != NULL)
-        row->messages += (next < e->messages_end ? next : e->messages_end) - e->messages_begin;
+        row->messages += (next < e->messages_end ? next : e->messages_end) - e->messages_base;
 }
 
 /* Each row agrees with its outcome, and only the last one may be open. */
@@ -105,10 +105,10 @@ static uint64_t first_message(const struct election_rows *e, const struct candid
     if (last != NULL && opener->record < last->decided_record)
         return e->messages_end;
     bool asked = opener->pre_term == opener->term && opener->pre_term != 0
-                 && opener->pre_messages >= e->messages_begin;
+                 && opener->pre_messages >= e->messages_base;
     if (asked)
         return opener->pre_messages;
-    return opener->messages >= e->messages_begin ? opener->messages : e->messages_end;
+    return opener->messages >= e->messages_base ? opener->messages : e->messages_end;
 }
 
 /* ---- Elections ---------------------------------------------------------------------------------
@@ -149,7 +149,10 @@ static void begin_round(struct election_rows *e, const struct candidacy *first)
     *election_rows_round(e) = (struct round_row){.started = first->at};
     e->round.term_before = e->round.opener.term;
     e->round.opener = *first;
+    e->round.term = first->term;
+    e->round.record = first->record;
     e->round.campaigns = e->round.newcomers = 0;
+    e->round.candidates = 1;
 }
 
 void election_rows_begin(struct election_rows *e, struct candidacy *opener,
@@ -165,7 +168,8 @@ void election_rows_begin(struct election_rows *e, struct candidacy *opener,
     }
     const uint64_t first = first_message(e, opener);
     close_messages(e, first);
-    e->messages_begin = first;
+    e->messages_base = first;
+    e->frozen = false;
     e->messages_end = e->messages;
     e->counts_until = SIM_FOREVER;
     e->count++;
@@ -212,6 +216,7 @@ bool election_rows_add(struct election_rows *e, struct candidacy *candidacy)
     }
     if (candidacy->term == e->round.opener.term) {
         e->round.campaigns++;
+        e->round.candidates += !begins_round;
         e->round.newcomers += is_newcomer;
     }
     return begins_round;
@@ -241,7 +246,7 @@ void election_rows_win(struct election_rows *e, const struct record *led)
     e->last_won = e->count;
 }
 
-void election_rows_fail(struct election_rows *e, sim_ns at)
+void election_rows_fail_at(struct election_rows *e, sim_ns at)
 {
     end_election(e, ELECTION_FAILED);
     await_late_answers(e, at);

@@ -17,6 +17,8 @@ struct election_rows {
     struct {                     /* the latest round of the open election */
         struct candidacy opener; /* as it was when it began the round */
         uint64_t term_before;    /* of the round before */
+        uint64_t term, record;   /* of the opener; released, as `candidates` is */
+        uint32_t candidates;
         uint32_t campaigns;
         uint32_t newcomers; /* candidates that no earlier round of the election had */
     } round;
@@ -30,11 +32,12 @@ struct election_rows {
     /* Election messages from or to the members: until now, and until the present callback began. */
     uint64_t messages, messages_before;
     /* The same count at the begin and at the end of the last row's messages. */
-    uint64_t messages_begin, messages_end;
+    uint64_t messages_base, messages_end;
     sim_ns counts_until; /* later messages do not belong to the last row */
+    bool frozen;         /* by election_rows_freeze() */
 };
 
-void election_rows_open(struct election_rows *e, const struct sim_memory *memory, bool over_store,
+void election_rows_init(struct election_rows *e, const struct sim_memory *memory, bool over_store,
                         sim_ns election_timeout);
 void election_rows_reset(struct election_rows *e);
 void election_rows_close(struct election_rows *e);
@@ -60,7 +63,7 @@ bool election_rows_add(struct election_rows *e, struct candidacy *candidacy);
 bool election_rows_count(struct election_rows *e, struct candidacy *candidacy);
 /* Ends the open election: `led` announces the winner, or nobody won. */
 void election_rows_win(struct election_rows *e, const struct record *led);
-void election_rows_fail(struct election_rows *e, sim_ns at);
+void election_rows_fail_at(struct election_rows *e, sim_ns at);
 /* Whether the open election can be won from now on. After an election timeout without hope, it has
  * failed; until then, messages of its candidates may still depose the leader. */
 void election_rows_note_hope(struct election_rows *e, bool has_hope, sim_ns now);
@@ -83,5 +86,11 @@ static inline void election_rows_note_message(struct election_rows *e, sim_ns no
 }
 /* The run ends, and the last row gets its messages. */
 void election_rows_finish(struct election_rows *e);
+
+/* For programs of version 0.2.0; see released.c. */
+void election_rows_open(struct election_rows *e, const struct sim_memory *memory, bool over_store);
+void election_rows_fail(struct election_rows *e);
+/* The last row's messages end before the present callback (`in_callback`), or now. */
+void election_rows_freeze(struct election_rows *e, bool in_callback);
 
 #endif

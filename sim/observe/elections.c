@@ -68,7 +68,7 @@ static void keep_latest_round(struct elections *e, sim_ns at)
     const uint32_t failed = e->rows.count;
     struct candidacy opener = e->rows.round.opener;
     election_rows_drop_round(&e->rows);
-    election_rows_fail(&e->rows, at);
+    election_rows_fail_at(&e->rows, at);
     open_election(e, &opener);
     for (uint32_t i = 0; e->rows.open && i < e->candidacies.count; i++) {
         struct candidacy *c = candidacies_at(&e->candidacies, i);
@@ -90,7 +90,7 @@ static void fail_if_outlasted(struct elections *e, sim_ns at)
     const sim_ns vacant = election_rows_last(&e->rows)->vacant;
     const bool came_back = vacant != TIME_NONE && vacant <= l->back_at;
     if (came_back && at - l->back_at > e->rows.election_timeout)
-        election_rows_fail(&e->rows, at);
+        election_rows_fail_at(&e->rows, at);
 }
 
 /* ---- The newest leader is lost, comes back, and is agreed on ----------------------------------
@@ -100,7 +100,7 @@ static void lose_leader(struct elections *e, enum election_trigger by, sim_ns at
 {
     fail_if_outlasted(e, at);
     if (newest_leader_lose(&e->leader, by, at) && e->rows.open && e->rows.against_healthy)
-        election_rows_fail(&e->rows, at);
+        election_rows_fail_at(&e->rows, at);
 }
 
 /* The newest leader's election. NULL if there is none, or if that leader has outlasted a later
@@ -127,7 +127,7 @@ static void look_at_leader(struct elections *e, const struct world *w, const str
     bool has_majority = newest_leader_look(&e->leader, w);
     note_agreement(e, w, r->at);
     if (has_majority) {
-        newest_leader_return(&e->leader, w, r->at);
+        newest_leader_recover(&e->leader, w, r->at);
     } else if (leads(e, e->leader.node)) {
         const bool begins_alone = r->kind == RECORD_LED || r->kind == RECORD_FOLLOWED;
         e->start.is_over |= !begins_alone && !e->leader.lost;
@@ -200,7 +200,7 @@ static void on_campaign(struct elections *e, const struct world *w, const struct
         return;
     fail_if_outlasted(e, r->at);
     if (e->rows.open && tries_anew(e, c))
-        election_rows_fail(&e->rows, r->at);
+        election_rows_fail_at(&e->rows, r->at);
     bool begins_round = true;
     if (e->rows.open)
         begins_round = election_rows_add(&e->rows, c);
@@ -250,7 +250,7 @@ static void renumber(struct elections *e, const struct world *w, const struct re
     leaderships_begin_elected(&e->leaderships, r, e->leader.election);
     look_at_leader(e, w, r);
     if (e->rows.open && e->candidacies.open_count == 0 && !e->leader.lost)
-        election_rows_fail(&e->rows, r->at);
+        election_rows_fail_at(&e->rows, r->at);
 }
 
 static void open_election_of_rivals(struct elections *e, const struct world *w,
@@ -369,7 +369,7 @@ static void on_followed(struct elections *e, const struct world *w, const struct
     note_agreement(e, w, r->at);
     if (e->rows.open && e->candidacies.open_count == 0 && r->peer == e->leader.node
         && world_acts(w, r->peer))
-        election_rows_fail(&e->rows, r->at);
+        election_rows_fail_at(&e->rows, r->at);
 }
 
 /* A healthy leader gives up. An election against this leader goes on, now for a vacant place. */
@@ -418,7 +418,7 @@ static void on_crashed(struct elections *e, const struct world *w, const struct 
                     r->detail == CRASH_STOP ? LEADERSHIP_STOP : LEADERSHIP_CRASH);
     if (e->rows.open && e->rows.against_healthy && e->candidacies.open_count == 0
         && world_acts(w, e->leader.node))
-        election_rows_fail(&e->rows, r->at);
+        election_rows_fail_at(&e->rows, r->at);
 }
 
 /* ---- The observer ---------------------------------------------------------------------------- */
@@ -501,7 +501,7 @@ struct elections *elections_create(const struct sim_memory *memory, const struct
         return NULL;
     e->memory = memory;
     e->scenario = scenario;
-    election_rows_open(&e->rows, memory, scenario->services > 0, times_election_timeout(scenario));
+    election_rows_init(&e->rows, memory, scenario->services > 0, times_election_timeout(scenario));
     start_open(&e->start, scenario);
     bool opened = candidacies_open(&e->candidacies, memory, scenario->nodes);
     opened = newest_leader_open(&e->leader, memory, scenario->nodes) && opened;

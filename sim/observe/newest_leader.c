@@ -46,7 +46,7 @@ void newest_leader_replace(struct newest_leader *l, node_id node, uint32_t elect
     l->node = node;
     l->election = election;
     l->setback = (struct setback){0};
-    l->lost = l->deposed = l->charged = l->won_cut_off = false;
+    l->lost = l->was_lost = l->deposed = l->charged = l->won_cut_off = false;
     l->vacant_since = TIME_NONE;
     l->followers = l->following = 0;
 }
@@ -134,7 +134,7 @@ bool newest_leader_lose(struct newest_leader *l, enum election_trigger by, sim_n
     }
     if (l->lost)
         return false;
-    l->lost = true;
+    l->lost = l->was_lost = true;
     l->lost_at = at;
     return true;
 }
@@ -161,7 +161,7 @@ static void note_setback(struct newest_leader *l, const struct scenario *scenari
                                       .until = sim_add(l->back_at + 1, election_timeout)};
 }
 
-void newest_leader_return(struct newest_leader *l, const struct world *w, sim_ns at)
+void newest_leader_recover(struct newest_leader *l, const struct world *w, sim_ns at)
 {
     sim_assert(l->lost_at <= at);
     sim_assert(l->node != NODE_NONE);

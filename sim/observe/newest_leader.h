@@ -26,6 +26,7 @@ struct newest_leader {
     bool lost;         /* it crashed, or was cut off from what it needs, or gave up */
     enum election_trigger lost_by;
     sim_ns lost_at, back_at; /* back_at: when it last came back */
+    bool was_lost;           /* at any time since it won; released */
     struct setback setback;
     bool deposed; /* it stopped leading, whatever the reason */
     bool charged; /* an election row says that it deposed this leader */
@@ -78,7 +79,7 @@ bool newest_leader_look(struct newest_leader *l, const struct world *w);
 /* The newest leader is lost. Returns false if it was lost before. */
 bool newest_leader_lose(struct newest_leader *l, enum election_trigger by, sim_ns at);
 /* The newest leader is healthy again. */
-void newest_leader_return(struct newest_leader *l, const struct world *w, sim_ns at);
+void newest_leader_recover(struct newest_leader *l, const struct world *w, sim_ns at);
 /* Why the newest leader gives up now: a recent loss, or else TRIGGER_TIMEOUT. */
 enum election_trigger newest_leader_reason(const struct newest_leader *l, sim_ns at);
 /* Whether somebody has led, and the newest leader is neither lost nor deposed. */
@@ -94,5 +95,8 @@ bool newest_leader_has_other_loss(const struct newest_leader *l, const struct wo
                                   node_id member);
 /* When the oldest open failover began, or TIME_NONE. */
 sim_ns newest_leader_earliest_loss(const struct newest_leader *l, const struct world *w);
+
+/* For programs of version 0.2.0; see released.c. */
+void newest_leader_return(struct newest_leader *l, sim_ns at);
 
 #endif

@@ -69,6 +69,16 @@ static bool all_follow(const struct collector *c, const struct world *w, node_id
     return true;
 }
 
+static void derive_released_view(struct collector *c)
+{
+    const enum recovery_state state = c->recovery.state;
+    c->healed = state != RECOVERY_NO_HEAL;
+    c->recovered = state == RECOVERY_CONTESTED || state == RECOVERY_DONE;
+    c->recovered_for_good = state == RECOVERY_DONE;
+    c->healed_at = c->recovery.healed_at;
+    c->recovered_at = c->recovery.recovered_at;
+}
+
 void recovery_look(struct collector *c, const struct world *w, sim_ns now)
 {
     struct recovery *recovery = &c->recovery;
@@ -78,13 +88,13 @@ void recovery_look(struct collector *c, const struct world *w, sim_ns now)
     if (recovery->state == RECOVERY_NO_HEAL || is_done)
         return;
     const struct leading_member *leader = accepted_leader(c, w);
-    if (leader == NULL)
-        return;
-    if (recovery->state == RECOVERY_UNDER_WAY) {
+    if (leader != NULL && recovery->state == RECOVERY_UNDER_WAY) {
         recovery->recovered_at = now;
         recovery->kept_leader = leader->since < recovery->healed_at;
     }
-    recovery->state = all_follow(c, w, leader->node) ? RECOVERY_DONE : RECOVERY_CONTESTED;
+    if (leader != NULL)
+        recovery->state = all_follow(c, w, leader->node) ? RECOVERY_DONE : RECOVERY_CONTESTED;
+    derive_released_view(c);
 }
 
 /* ---- Outages after the heal ------------------------------------------------------------------ */
@@ -125,4 +135,5 @@ void recovery_note_outage(struct collector *c, const struct world *w, const stru
         recovery->state = RECOVERY_UNDER_WAY;
     else
         recovery->state = RECOVERY_DONE;
+    derive_released_view(c);
 }
