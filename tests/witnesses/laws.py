@@ -197,13 +197,10 @@ def term_of(text: str) -> int:
 
 def writers(case: Case) -> Iterator[Check]:
     """If the writer changes eight times between the same two nodes within two timeouts, there is split brain.
-    Among more nodes, a chain of orderly handovers can do that. With fencing, so can two nodes that outbid each
-    other: a higher token orders their writes, so such a change does not count."""
-    is_fenced = case.scenario.get("workload", {}).get("guard") == "fencing"
+    Among more nodes, a chain of orderly handovers can do that."""
     changes: defaultdict[frozenset[str], list[int]] = defaultdict(list)
     for earlier, later in pairwise(case.events("operation accepted")):
-        is_ordered = is_fenced and term_of(later.text) > term_of(earlier.text)
-        if earlier.node != later.node and not is_ordered:
+        if earlier.node != later.node:
             changes[frozenset((earlier.node, later.node))].append(later.at)
     for times in changes.values():
         for first, eighth in zip(times, times[7:]):
