@@ -95,12 +95,11 @@ static void cancel_request(struct elector *e, struct node *self)
  * candidates count from the first one. */
 static struct lease_record fresh_record(const struct elector *e, const struct node *self)
 {
-    return (struct lease_record){.holder = node_self(self),
-                                 .incarnation = e->incarnation,
-                                 .duration_seconds
-                                 = (uint32_t) (e->config->lease_duration / SECOND), /* truncated */
-                                 .acquire_time = e->try_started_wall,
-                                 .renew_time = e->try_started_wall};
+    struct lease_record record = lease_record_blank(e->config);
+    record.holder = node_self(self);
+    record.incarnation = e->incarnation;
+    record.acquire_time = record.renew_time = e->try_started_wall;
+    return record;
 }
 
 /* Keeps the acquire time and the transitions of `old`, as a renewal does. */

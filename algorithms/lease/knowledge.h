@@ -3,6 +3,7 @@
 #define CONCLAVE_ALGORITHMS_LEASE_KNOWLEDGE_H
 
 #include "algorithms/lease/elector.h"
+#include "algorithms/lease/store.h"
 
 /* IsLeader(): the last observed record names this process, which may not act as leader yet. */
 static inline bool is_holder(const struct elector *e)
@@ -27,7 +28,7 @@ static inline bool is_lease_valid(const struct elector *e, sim_ns now)
 {
     if (!e->has_observed)
         return false;
-    return sim_add(e->observed_time, sim_times(SECOND, e->observed.duration_seconds)) > now;
+    return sim_add(e->observed_time, lease_record_duration(&e->observed)) > now;
 }
 
 static inline node_id leader_seen(const struct elector *e)

@@ -55,9 +55,11 @@ static const char *lease_check(const void *config, unsigned nodes, const char **
     *option = "lease_duration";
     if (c->validate && c->lease_duration <= c->renew_deadline)
         return "must be greater than renew_deadline";
-    if (c->lease_duration < SECOND)
+    if (c->lease_duration < MILLISECOND && !c->whole_seconds)
+        return "must be at least 1ms";
+    if (c->lease_duration < SECOND && c->whole_seconds)
         return "must be at least 1s: below that, leaseDurationSeconds is 0, which the Kubernetes "
-               "API refuses";
+               "API refuses; `algorithm: lease` with `whole_seconds: false` counts milliseconds";
     if (c->lease_duration / SECOND > INT32_MAX)
         return "too long for leaseDurationSeconds, a 32 bit number";
     *option = "renew_deadline";
@@ -110,21 +112,33 @@ static sim_ns time_after_answer(const struct lease_config *c)
     return sim_add(lease_holder_gives_up_after(c), c->release_on_cancel ? c->renew_deadline : 0);
 }
 
-/* Others do not notice a renewal within the same second as the one before (see store.h), so with
- * short periods their time may start up to a second early. */
+static sim_ns written_duration(const void *config)
+{
+    const struct lease_record record = lease_record_blank(config);
+    return lease_record_duration(&record);
+}
+
+static sim_ns written_unit(const struct lease_config *c)
+{
+    const struct lease_record record = lease_record_blank(c);
+    return lease_record_unit(&record);
+}
+
+/* Others do not notice a renewal within the same second or millisecond as the one before (see
+ * store.h), so with short periods their time may start that much early. */
 static sim_ns unnoticed_time(const struct lease_config *c)
 {
-    return c->retry_period < SECOND ? SECOND : 0;
+    return c->retry_period < written_unit(c) ? written_unit(c) : 0;
 }
 
 /* The longest time for which a leader acts after the last change of the lease that others can see.
  * That is the first write of an attempt, which may succeed only with its third request.
  * RenewDeadline limits an attempt to renew, but not one to acquire. The first renewal follows the
- * acquisition without a RetryPeriod, so it may fall into the same second. */
+ * acquisition without a RetryPeriod, so it may fall into the same unit of time. */
 static sim_ns longest_leadership(const struct lease_config *c)
 {
     const sim_ns attempt = longest_attempt(c);
-    const sim_ns unnoticed = shorter(sim_add(unnoticed_time(c), attempt), SECOND);
+    const sim_ns unnoticed = shorter(sim_add(unnoticed_time(c), attempt), written_unit(c));
     const sim_ns renewing = sim_add(unnoticed, shorter(attempt, lease_longest_renewal(c)));
     const sim_ns acquiring = sim_add(unnoticed_time(c), attempt) - c->retry_period;
     return sim_add(renewing > acquiring ? renewing : acquiring, lease_holder_gives_up_after(c));
@@ -139,7 +153,7 @@ static uint32_t lease_promises_with(const void *config, unsigned nodes)
     const struct lease_config *c = config;
     (void) nodes;
     uint32_t invariants = ELECTION_SAFETY | EVENTUAL_LEADER | EVENTUAL_AGREEMENT;
-    sim_ns written = c->lease_duration / SECOND * SECOND;
+    sim_ns written = written_duration(c);
     if (!c->release_on_cancel && lease_outlasts(written, longest_leadership(c), c->drift_bound))
         invariants |= LEASE_EXCLUSIVE;
     return invariants;
@@ -325,7 +339,7 @@ static const char elector_source[] = "Kubernetes client-go 0.34, tools/leaderele
 static const struct field options[] = {
     FIELD(struct lease_config, lease_duration, FIELD_DURATION, "15s",
           "how long other candidates wait after the last change of the lease that they saw; "
-          "written in whole seconds, rounded down",
+          "rounded down, see whole_seconds",
           elector_source),
     FIELD(struct lease_config, renew_deadline, FIELD_DURATION, "10s",
           "time without a successful renewal after which a leader gives up", elector_source),
@@ -372,6 +386,10 @@ static const struct field options[] = {
           "refuse what client-go does not allow: a lease_duration of at most renew_deadline, and "
           "`enforce_deadline: false`",
           elector_source),
+    FIELD(struct lease_config, whole_seconds, FIELD_BOOL, "true",
+          "the lease's duration and timestamps are rounded down to seconds, so other candidates "
+          "miss further renewals within a second; false: to milliseconds",
+          elector_source),
     LOAD_OPTIONS(
         struct lease_config, load,
         "a candidate with a load of at least load_threshold waits longer, by its load; a leader "
@@ -391,14 +409,8 @@ static sim_ns hung_holder_acts_for(const void *config)
 
 static sim_ns unnoticed_holder_acts_for(const void *config)
 {
-    return sim_add(lease_holder_gives_up_after(config), unnoticed_time(config));
-}
-
-/* The record of a lease holds whole seconds. */
-static sim_ns written_duration(const void *config)
-{
     const struct lease_config *c = config;
-    return c->lease_duration / SECOND * SECOND;
+    return sim_add(lease_holder_gives_up_after(c), c->whole_seconds ? unnoticed_time(c) : 0);
 }
 
 static sim_ns request_waits_for(const void *config)

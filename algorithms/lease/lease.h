@@ -9,6 +9,7 @@
 
 enum lease_on_loss { LOSS_RETRY, LOSS_EXIT };
 enum lease_identity { IDENTITY_PROCESS, IDENTITY_NODE };
+enum lease_resolution { LEASE_IN_SECONDS, LEASE_IN_MILLISECONDS };
 
 struct lease_config {
     sim_ns lease_duration, renew_deadline, retry_period;
@@ -20,7 +21,7 @@ struct lease_config {
     sim_ns store_heartbeat_interval;
     bool release_on_cancel;
     struct load_options load;
-    bool round_robin, redial, enforce_deadline, validate;
+    bool round_robin, redial, enforce_deadline, validate, whole_seconds;
 };
 
 /* The spec of a coordination.k8s.io/v1 Lease, as LeaderElectionRecord in client-go. */
@@ -31,6 +32,9 @@ struct lease_record {
     uint64_t transitions;
     node_id holder; /* NODE_NONE: released */
     uint32_t duration_seconds;
+    /* Not in Kubernetes. Both follow from the holder's options, so traces leave them out. */
+    uint32_t duration_milliseconds; /* in addition to the seconds */
+    uint32_t resolution;            /* of all its times: enum lease_resolution */
 };
 
 enum lease_message {

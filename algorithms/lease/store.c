@@ -56,16 +56,33 @@ struct lease_response lease_apply(struct lease_object *object, const struct leas
     return response;
 }
 
-/* Rounds down. A wall clock can be negative, and its second 0 must not last for two. */
-static sim_ns whole_seconds(sim_ns t)
+struct lease_record lease_record_blank(const struct lease_config *config)
 {
-    return t / SECOND - (t % SECOND < 0);
+    struct lease_record record = {.duration_seconds = (uint32_t) (config->lease_duration / SECOND)};
+    if (!config->whole_seconds) {
+        record.resolution = LEASE_IN_MILLISECONDS;
+        record.duration_milliseconds = (uint32_t) (config->lease_duration % SECOND / MILLISECOND);
+    }
+    return record;
+}
+
+/* Rounds down. A wall clock can be negative, and its second 0 must not last for two. */
+static int64_t whole_units(sim_ns t, sim_ns unit)
+{
+    return t / unit - (t % unit < 0);
+}
+
+static bool time_looks_the_same(sim_ns a, sim_ns b, sim_ns unit)
+{
+    return a == b || whole_units(a, unit) == whole_units(b, unit);
 }
 
 bool lease_record_looks_the_same(const struct lease_record *a, const struct lease_record *b)
 {
+    const sim_ns unit = lease_record_unit(b);
     return a->holder == b->holder && a->incarnation == b->incarnation
-           && a->transitions == b->transitions && a->duration_seconds == b->duration_seconds
-           && whole_seconds(a->acquire_time) == whole_seconds(b->acquire_time)
-           && whole_seconds(a->renew_time) == whole_seconds(b->renew_time);
+           && a->transitions == b->transitions
+           && lease_record_duration(a) == lease_record_duration(b)
+           && time_looks_the_same(a->acquire_time, b->acquire_time, unit)
+           && time_looks_the_same(a->renew_time, b->renew_time, unit);
 }

@@ -27,9 +27,23 @@ struct lease_operation lease_operation_of(const struct message *message);
  */
 struct lease_response lease_apply(struct lease_object *object, const struct lease_operation *op);
 
+/* A record that has only the duration, rounded down, and the resolution of these options. */
+struct lease_record lease_record_blank(const struct lease_config *config);
+
+static inline sim_ns lease_record_duration(const struct lease_record *record)
+{
+    return record->duration_seconds * SECOND + record->duration_milliseconds * MILLISECOND;
+}
+
+/* A second or a millisecond: times within the same one look equal. */
+static inline sim_ns lease_record_unit(const struct lease_record *record)
+{
+    return record->resolution == LEASE_IN_SECONDS ? SECOND : MILLISECOND;
+}
+
 /* Whether two records have the same JSON, which is what client-go compares. metav1.Time is written
  * as RFC 3339 in whole seconds. So observers do not notice a renewal within the same second as the
- * one before, and their time runs on. */
+ * one before, and their time runs on. With LEASE_IN_MILLISECONDS, that holds for a millisecond. */
 bool lease_record_looks_the_same(const struct lease_record *a, const struct lease_record *b);
 
 #endif

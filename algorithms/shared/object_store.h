@@ -10,7 +10,7 @@
 #include "algorithms/shared/replica.h"
 
 #define REPLICA_PENDING_MAX 32u
-#define OBJECT_SIZE_MAX 64u /* of the object, and of an answer */
+#define OBJECT_SIZE_MAX 72u /* of the object, and of an answer */
 
 enum store_kind { STORE_SINGLE, STORE_REPLICATED };
 extern const char *const object_store_words[];

@@ -20,6 +20,7 @@
 #include "scenarios/language/expression/metric_hint.h"
 #include "scenarios/language/read/catalog.h"
 #include "scenarios/language/read/describe.h"
+#include "scenarios/language/read/failure_timeout.h"
 #include "scenarios/language/read/variants.h"
 #include "scenarios/language/text/words.h"
 #include "sim/guest.h"
@@ -143,7 +144,12 @@ static void print_scaled_times(const struct algorithm *a)
             text_printf("%g T", t->percent / 100.0);
         if (t->max_percent > 0)
             text_printf(" to %g T", t->max_percent / 100.0);
-        text_line(t->in_whole_seconds ? ", in whole seconds" : "");
+        if (t->in_whole_seconds && failure_timeout_rounding_option(a) != NULL)
+            text_printf("; a fraction, or less than %ds, turns " WHOLE_SECONDS_OPTION " off",
+                        WHOLE_SECONDS_FROM);
+        else if (t->in_whole_seconds)
+            text_printf(", in whole seconds");
+        text_line("");
     }
 }
 

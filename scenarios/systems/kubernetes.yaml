@@ -40,7 +40,7 @@ options:
   round_robin: true
   redial: true
   validate: true
-always_on: [validate]
+always_on: [validate, whole_seconds]
 # HTTP/2 pings the API server after 30 s of silence, and waits for 15 s (apimachinery, util/net/http.go). With a replicated store,
 # the connections are those to etcd, which gRPC closes after 10 s without an acknowledgement (TCP_USER_TIMEOUT).
 network: {transport: tcp, keep_alive: "{if(store is replicated, 10s, 45s)}"}

@@ -35,7 +35,8 @@ Test(lease_invariants, a_duration_that_truncates_to_zero_seconds_is_refused)
     struct lease_config c = {.lease_duration = 900 * MILLISECOND,
                              .renew_deadline = 500 * MILLISECOND,
                              .retry_period = 100 * MILLISECOND,
-                             .jitter_factor = 1200};
+                             .jitter_factor = 1200,
+                             .whole_seconds = true};
     const char *option = NULL;
     cr_expect_not_null(lease_algorithm.check(&c, 3, &option));
     cr_expect_str_eq(option, "lease_duration");
@@ -47,6 +48,31 @@ Test(lease_invariants, the_written_duration_is_cut_to_whole_seconds)
     rig_set(b, "lease_duration", "15900ms");
     lease_start(b, 0);
     cr_expect_eq(lease_stored(b)->record.duration_seconds, 15);
+    rig_destroy(b);
+}
+
+Test(lease_invariants, without_whole_seconds_the_written_duration_is_cut_to_milliseconds)
+{
+    struct rig *b = lease_cluster(1);
+    rig_set(b, "whole_seconds", "false");
+    rig_set(b, "lease_duration", "15900700us");
+    lease_start(b, 0);
+    cr_expect_eq(lease_record_duration(&lease_stored(b)->record), 15900 * MILLISECOND);
+    rig_destroy(b);
+}
+
+Test(lease_invariants, a_lease_in_milliseconds_needs_no_spare_second_to_be_exclusive)
+{
+    struct rig *b = rig_create(&lease_algorithm, 3);
+    rig_set(b, "lease_duration", "1s");
+    rig_set(b, "renew_deadline", "500ms");
+    rig_set(b, "retry_period", "100ms");
+    rig_set(b, "request_timeout", "100ms");
+    cr_expect_eq(lease_algorithm.promises_with(rig_config(b, 0), 3) & LEASE_EXCLUSIVE, 0);
+    rig_set(b, "whole_seconds", "false");
+    cr_expect_neq(lease_algorithm.promises_with(rig_config(b, 0), 3) & LEASE_EXCLUSIVE, 0);
+    rig_set(b, "lease_duration", "900ms");
+    cr_expect_eq(lease_algorithm.promises_with(rig_config(b, 0), 3) & LEASE_EXCLUSIVE, 0);
     rig_destroy(b);
 }
 

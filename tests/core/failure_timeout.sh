@@ -60,7 +60,7 @@ omits '  longest( timeout)?  '
 ends_with 0 sweep equal.yaml --vary algorithm=raft,bully,lease --seed 1 --db unequal.db --set lease.lease_duration=20s
 matches '  longest( timeout)?  '
 
-refuses 'whole seconds' check equal.yaml --set algorithm=lease --set failure_timeout=5500ms
+refuses 'whole seconds' check equal.yaml --set algorithm=lease --set failure_timeout=5500ms --set lease.whole_seconds=true
 says 6s
 refuses 'from 1us to 1d' check equal.yaml --set failure_timeout=0s
 refuses 'from 1us to 1d' check equal.yaml --set failure_timeout=2d

@@ -16,7 +16,8 @@ faults:
 END
 
 # The whole answer fits on a screen, and has each warning once, in one line.
-ends_with 0 sweep loss.yaml --vary algorithm=raft,bully,lease --vary network.loss=0%,5%,10%,15%,20%,25%,30% --runs 10
+ends_with 0 sweep loss.yaml --vary algorithm=raft,bully,lease --vary network.loss=0%,5%,10%,15%,20%,25%,30% --runs 10 \
+    --set lease.whole_seconds=true
 [ "$(cat out err | wc -w)" -le 200 ] || fail "more than 200 words"
 matches '^  Packet loss +0% +5% .* 30%$' '^  raft .* s\*' '^  bully .* s!' '^  \* best, .*! split brain'
 says 'may be unfair to lease' 'compare loss.db --all'

@@ -21,15 +21,18 @@ void look_at_failure_timeout(struct look *l)
              a->name, a->name, own);
         return;
     }
+    const char *remedy = failure_timeout_rounding_option(a) != NULL ? "; `" WHOLE_SECONDS_OPTION
+                                                                      ": false` avoids that"
+                                                                    : "";
     for (const struct scaled_time *t = a->scaled_times; t->option != NULL; t++) {
-        if (!t->in_whole_seconds
+        if (!failure_timeout_is_rounded(a, t, l->scenario->config)
             || failure_timeout_share(timeout, t->percent) >= WHOLE_SECONDS_MIN * SECOND)
             continue;
         const struct yaml *at = warn_about(l, p, t->option, NULL);
         tell(l, at,
              "`failure_timeout` sets `%s.%s` below %ds. It is measured in whole seconds, so it "
-             "can end up to 1s early, while the leader still acts",
-             a->name, t->option, WHOLE_SECONDS_MIN);
+             "can end up to 1s early, while the leader still acts%s",
+             a->name, t->option, WHOLE_SECONDS_MIN, remedy);
         tell_briefly(l, at, "`%s.%s` can end 1s early; make it %ds or more", a->name, t->option,
                      WHOLE_SECONDS_MIN);
     }

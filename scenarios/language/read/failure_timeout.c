@@ -35,6 +35,23 @@ sim_ns failure_timeout_share(sim_ns timeout, uint32_t percent)
     return sim_times(timeout, percent) / 100;
 }
 
+const struct field *failure_timeout_rounding_option(const struct algorithm *a)
+{
+    for (uint32_t i = 0; i < a->option_count; i++)
+        if (a->options[i].type == FIELD_BOOL
+            && strcmp(a->options[i].name, WHOLE_SECONDS_OPTION) == 0)
+            return &a->options[i];
+    return NULL;
+}
+
+bool failure_timeout_is_rounded(const struct algorithm *a, const struct scaled_time *t,
+                                const void *config)
+{
+    const struct field *option = failure_timeout_rounding_option(a);
+    const bool is_on = option == NULL || *(const bool *) ((const char *) config + option->offset);
+    return t->in_whole_seconds && is_on;
+}
+
 /* ---- Scenarios that cannot have the key ------------------------------------------------------ */
 
 /* "`ring.timeout`" for the option that `tune` varies first, or else for the first time; or NULL. */
@@ -78,6 +95,16 @@ static const struct field *field_of(const struct algorithm *a, const struct scal
     sim_unreachable();
 }
 
+/* Does nothing if the algorithm always rounds, or if the scenario has chosen. */
+static void turn_rounding_off(const struct reader *r, void *config)
+{
+    const struct algorithm *a = r->scenario->algorithm;
+    const struct field *option = failure_timeout_rounding_option(a);
+    const struct yaml *section = yaml_find(r->root, a->name, NULL);
+    if (option != NULL && yaml_find(section, option->name, NULL) == NULL)
+        *(bool *) ((char *) config + option->offset) = false;
+}
+
 static void scale(struct reader *r, const struct yaml *value, sim_ns timeout,
                   const struct scaled_time *t, void *config)
 {
@@ -87,7 +114,10 @@ static void scale(struct reader *r, const struct yaml *value, sim_ns timeout,
     const sim_ns time = failure_timeout_share(timeout, t->percent);
     const sim_ns longest
         = t->max_percent > 0 ? failure_timeout_share(timeout, t->max_percent) : time;
-    if (t->in_whole_seconds && time % SECOND != 0) {
+    const bool has_fraction = time % SECOND != 0;
+    if (t->in_whole_seconds && (has_fraction || time < WHOLE_SECONDS_FROM * SECOND))
+        turn_rounding_off(r, config);
+    if (has_fraction && failure_timeout_is_rounded(a, t, config)) {
         char next[UNIT_TEXT_MAX];
         write_duration(next, sim_times((time / SECOND + 1) * SECOND, 100) / t->percent);
         complain_unfit(r, value, arena_format(r->arena, "write `%s`", next),

@@ -6,6 +6,10 @@
 #include "sim/algorithm.h"
 
 #define FAILURE_TIMEOUT_KEY "failure_timeout"
+/* An algorithm with this option rounds its times `in_whole_seconds` only while it is true. */
+#define WHOLE_SECONDS_OPTION "whole_seconds"
+/* For a shorter time, the key turns that option off: an error of a second causes split brain. */
+#define WHOLE_SECONDS_FROM 3
 
 struct reader;
 
@@ -21,6 +25,11 @@ const char *failure_timeout_conflict(const struct yaml *root, const struct algor
 /* The key's value if it sets this option; else NULL. `option` may be NULL. */
 const struct yaml *failure_timeout_behind(const struct yaml *root, const struct algorithm *a,
                                           const char *option);
+/* The algorithm's WHOLE_SECONDS_OPTION, or NULL. */
+const struct field *failure_timeout_rounding_option(const struct algorithm *a);
+/* Whether the algorithm measures this time in whole seconds with these options. */
+bool failure_timeout_is_rounded(const struct algorithm *a, const struct scaled_time *t,
+                                const void *config);
 /* So many percent of a valid failure timeout. */
 sim_ns failure_timeout_share(sim_ns timeout, uint32_t percent);
 

@@ -88,6 +88,7 @@ static const char *const facts[] = {
     "tick_interval",
     "version",
     "wait_for_disk",
+    "whole_seconds",
 };
 
 static const struct {

@@ -60,9 +60,11 @@ static void read_option(struct tune_setting *t, const struct scenario *s, const 
  * others to their defaults. */
 static void read_failure_timeout(struct tune_setting *t, const struct scenario *s)
 {
+    const bool is_rounded
+        = failure_timeout_is_rounded(s->algorithm, s->algorithm->scaled_times, s->config);
     *t = (struct tune_setting){TUNE_DURATION, FAILURE_TIMEOUT_KEY, FAILURE_TIMEOUT_KEY,
                                .present = {s->failure_timeout, s->failure_timeout},
-                               .unit = s->algorithm->scaled_times->in_whole_seconds ? SECOND : 0};
+                               .unit = is_rounded ? SECOND : 0};
     write_duration(t->written, s->failure_timeout);
 }
 
