@@ -13,6 +13,7 @@
     X(kafka_controller)                                                                            \
     X(kraft)                                                                                       \
     X(lease)                                                                                       \
+    X(lock)                                                                                        \
     X(manual_failover)                                                                             \
     X(mongodb)                                                                                     \
     X(patroni)                                                                                     \

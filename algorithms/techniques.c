@@ -63,12 +63,12 @@ const struct technique techniques[] = {
 };
 
 /* Groups of algorithms that have the same notes. */
-#define STORE "kafka_controller lease zookeeper_recipe" /* a store decides who leads */
-#define RINGS "hirschberg_sinclair ring"                /* messages travel round a circle */
-#define CLAIMS "bully " RINGS                           /* the best node leads, without votes */
-#define BASELINES "health_check manual_failover"        /* what consensus is compared with */
-#define LIBRARIES "etcd_raft libraft"                   /* unmodified, made by others */
-#define HASHICORP "hashicorp_raft"                      /* a model of a library */
+#define STORE "kafka_controller lease lock zookeeper_recipe" /* a store decides who leads */
+#define RINGS "hirschberg_sinclair ring"                     /* messages travel round a circle */
+#define CLAIMS "bully " RINGS                    /* the best node leads, without votes */
+#define BASELINES "health_check manual_failover" /* what consensus is compared with */
+#define LIBRARIES "etcd_raft libraft"            /* unmodified, made by others */
+#define HASHICORP "hashicorp_raft"               /* a model of a library */
 
 const struct technique_note technique_notes[] = {
     {"fixed_timeouts", "ballot_leader_election", TECHNIQUE_BUILT_IN,
@@ -79,7 +79,7 @@ const struct technique_note technique_notes[] = {
      "lease_duration, counted from the last change of the lease record"},
     {"fixed_timeouts", "kafka_controller zookeeper_recipe", TECHNIQUE_BUILT_IN,
      "session_timeout, measured by the ZooKeeper servers"},
-    {"fixed_timeouts", "patroni", TECHNIQUE_BUILT_IN, "ttl, measured by the store"},
+    {"fixed_timeouts", "lock patroni", TECHNIQUE_BUILT_IN, "ttl, measured by the store"},
     {"fixed_timeouts", "hierarchical", TECHNIQUE_BUILT_IN,
      "set a range to a single value, such as regional_election_timeout: 200ms"},
     {"fixed_timeouts", "redis_sentinel", TECHNIQUE_BUILT_IN,
@@ -110,7 +110,7 @@ const struct technique_note technique_notes[] = {
      "different priorities already make the backups wait for different times"},
     {"randomized_timeouts", "health_check", TECHNIQUE_UNFIT,
      "only the next standby in the line of succession promotes itself"},
-    {"randomized_timeouts", "kafka_controller patroni zookeeper_recipe", TECHNIQUE_UNFIT,
+    {"randomized_timeouts", "kafka_controller lock patroni zookeeper_recipe", TECHNIQUE_UNFIT,
      "the store decides which candidate was first, so there are no split votes to avoid"},
 
     {"phi_accrual", "ballot_leader_election", TECHNIQUE_UNFIT,
@@ -227,6 +227,8 @@ const struct technique_note technique_notes[] = {
      "the leader closes its connections, so that its followers start an election at once"},
     {"handoff", "kafka_controller zookeeper_recipe", TECHNIQUE_BUILT_IN,
      "the leader ends its session, so that its znode disappears at once"},
+    {"handoff", "lock", TECHNIQUE_BUILT_IN,
+     "the holder releases the lock, so that the others need not wait for its expiry"},
     {"handoff", "redis_sentinel", TECHNIQUE_UNFIT,
      "a master that exits tells no sentinel; before a planned stop, use a transfer"},
     {"handoff", "patroni", TECHNIQUE_BUILT_IN,
@@ -245,6 +247,8 @@ const struct technique_note technique_notes[] = {
      "no quorum has to agree to a new leader, so none can guarantee to wait for a lease"},
     {"leader_lease", "patroni", TECHNIQUE_BUILT_IN,
      "the lease of the leader key; but a leader that was paused notices its expiry too late"},
+    {"leader_lease", "lock", TECHNIQUE_BUILT_IN,
+     "with `steps_down: at_deadline`, the holder stops before the store expires its lock"},
     {"leader_lease", "redis_sentinel", TECHNIQUE_UNFIT,
      "the system has no leases; min_replicas_to_write limits the writes of an isolated master"},
     {"leader_lease", "etcd_raft", TECHNIQUE_UNFIT,
@@ -296,6 +300,7 @@ const struct technique_note technique_notes[] = {
     {"load_aware", BASELINES, TECHNIQUE_UNFIT, "this baseline does not look at the load"},
     {"load_aware", "patroni redis_sentinel", TECHNIQUE_UNFIT,
      "the system does not look at the load"},
+    {"load_aware", "lock", TECHNIQUE_UNFIT, "the clients of locks do not look at the load"},
     {"load_aware", "vrrp", TECHNIQUE_UNFIT, "only the priorities decide who leads"},
     {"load_aware", LIBRARIES " " HASHICORP, TECHNIQUE_UNFIT, "the library does not know the load"},
     {NULL, NULL, TECHNIQUE_UNSAID, NULL},

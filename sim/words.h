@@ -49,7 +49,7 @@ struct algorithm_words {
     bool reads_before_campaign;
     /* What hinders this running node now, as a short clause: "the priority is 0"; or NULL. A member
      * cannot become leader, a leader cannot finish writes, and a service cannot begin a failover.
-     * Only Conclave's own algorithms are asked. */
+     * Here {node} is the leader that it follows. Only Conclave's own algorithms are asked. */
     const char *(*obstacle)(const void *state, const struct node *self);
     /* Marks the requests for votes and their answers, so that `why` can say why rounds failed; or
      * NULL. Only Conclave's own algorithms are asked, here and below. */

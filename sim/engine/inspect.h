@@ -8,6 +8,9 @@
 /* What the algorithm's `obstacle` (sim/words.h) says about a node that runs; or NULL. */
 const char *world_obstacle(const struct world *w, node_id node);
 
+/* The algorithm's state on a running node. */
+const void *world_node_state(const struct world *w, node_id node);
+
 /* What the algorithm's `ignores_request` says about a message that is being delivered. */
 enum vote_mark world_ignores_request(const struct world *w, const struct record *delivery);
 

@@ -17,6 +17,7 @@ struct obstacles {
     uint32_t count;
     enum part parts[NAMED_MAX];
     const char *reasons[NAMED_MAX];
+    node_id followed[NAMED_MAX]; /* {node} in a reason */
     uint32_t awake[PART_COUNT], hindered[PART_COUNT];
 };
 
@@ -35,6 +36,7 @@ static void ask(void *context, const struct world *w)
                        : leads                        ? PART_LEADER
                                                       : PART_MEMBER;
         o->reasons[id] = world_obstacle(w, id);
+        o->followed[id] = world_view(w, id).leader;
         o->awake[o->parts[id]]++;
         const bool lacks_store = o->parts[id] == PART_MEMBER
                                  && needs_of(world_scenario(w)).what == NEEDS_STORE
@@ -81,7 +83,8 @@ static void print_group(FILE *out, const struct obstacles *o, const struct scena
                                 : "");
         }
     wording_put(out, &s->wording, could_not[o->parts[first]]);
-    own_words_put(out, s, first, o->reasons[first]);
+    const node_id named = o->followed[first] != NODE_NONE ? o->followed[first] : first;
+    own_words_put(out, s, named, o->reasons[first]);
     fputc('.', out);
 }
 

@@ -135,7 +135,6 @@ static const struct {
     {WORD_PAGE, "weights", NULL, "cluster.weights"},
     {WORD_PAGE, "weighted", NULL, "quorum"},
     {WORD_PAGE, "regions", NULL, "cluster.regions"},
-    {WORD_PAGE, "lock", NULL, "distributed_lock"},
     {WORD_PAGE, "locks", NULL, "distributed_lock"},
     {WORD_PAGE, "prevote", NULL, "pre_vote"},
     {WORD_PAGE, "selector", NULL, "selectors"},

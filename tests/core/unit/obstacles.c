@@ -55,3 +55,13 @@ Test(obstacles, tilt_mode_is_named_while_it_lasts)
     expect_at(75 * SECOND, jump, "TILT");
     expect_at(170 * SECOND, jump, "");
 }
+
+Test(obstacles, a_lock_that_never_expires_names_its_holder)
+{
+    static const char lost[]
+        = "algorithm: lock\nlock: {ttl: 0s}\ncluster: {nodes: 3}\nduration: 2m\n"
+          "faults: [{at: 0s, campaign: n2}, {at: 60s, crash: n2}]\n";
+    expect_at(50 * SECOND, lost, "");
+    expect_at(110 * SECOND, lost,
+              "n1 and n3 could not become leader: the lock belongs to n2, and never");
+}

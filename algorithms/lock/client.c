@@ -1,0 +1,304 @@
+/* The client of `lock`, with the classic mistakes of such clients as options. */
+#include "algorithms/lock/client.h"
+
+static bool leads(const struct lock_client *c)
+{
+    return c->view.role == ROLE_LEADER;
+}
+
+static bool has_deadline(const struct lock_client *c)
+{
+    return c->config->steps_down == STEPS_DOWN_AT_DEADLINE;
+}
+
+static void note(struct lock_client *c, const struct node *self, enum lock_incident_kind kind)
+{
+    c->incident = (struct lock_incident){c->incident.number + 1, kind, node_self(self), NODE_NONE,
+                                         c->owner};
+}
+
+/* ---- Requests ------------------------------------------------------------------------------ */
+
+/* Answers to earlier requests no longer count. */
+static void draw_owner(struct lock_client *c, struct node *self)
+{
+    c->owner = node_random(self, INT64_MAX);
+    c->asks_since = SIM_FOREVER;
+}
+
+static enum lock_message present_request(const struct lock_client *c, const struct node *self)
+{
+    if (c->exiting)
+        return RELEASE_LOCK;
+    if (leads(c))
+        return RENEW_LOCK;
+    return c->is_asked || node_may_campaign(self) ? ACQUIRE_LOCK : READ_LOCK;
+}
+
+static void send_request(const struct lock_client *c, struct node *self, enum lock_message kind)
+{
+    const struct lock_config *config = c->config;
+    const struct lock_request request = {
+        .owner = c->owner,
+        .token = c->view.term,
+        .sent = node_monotonic(self),
+        .ttl = config->ttl,
+        .lock_delay = config->lock_delay,
+        .checks_owner
+        = kind == RELEASE_LOCK ? config->release_checks_owner : config->renewal_checks_owner,
+        .watches = config->watch,
+    };
+    node_send(self, c->server, kind, &request);
+}
+
+/* Otherwise a waiter that can send but not receive would keep the lock for ever. If the store has
+ * granted the abandoned request, nobody leads until the lock expires. */
+static void abandon_if_overdue(struct lock_client *c, struct node *self)
+{
+    const sim_ns now = node_monotonic(self);
+    if (c->asks_since <= now - lock_renew_deadline(c->config)) {
+        note(c, self, LOCK_REQUEST_ABANDONED);
+        draw_owner(c, self);
+    }
+    if (c->asks_since == SIM_FOREVER)
+        c->asks_since = now;
+}
+
+static void try_next_server(struct lock_client *c, const struct node *self)
+{
+    const uint32_t next = (replica_number(self, c->server) + 1) % node_service_count(self);
+    c->server = node_count(self) + next;
+    c->was_refused = false;
+}
+
+static void retry_later(const struct lock_client *c, struct node *self)
+{
+    node_set_timer(self, LOCK_TIMER_RETRY, lock_retry_interval(c->config));
+}
+
+static void ask(struct lock_client *c, struct node *self)
+{
+    sim_assert(!c->exiting);
+    const enum lock_message kind = present_request(c, self);
+    if (kind == ACQUIRE_LOCK && has_deadline(c))
+        abandon_if_overdue(c, self);
+    if (c->unanswered)
+        try_next_server(c, self);
+    c->unanswered = true;
+    c->redirected = false;
+    send_request(c, self, kind);
+    retry_later(c, self);
+}
+
+/* ---- The end of a leadership --------------------------------------------------------------- */
+
+/* Like `finally: unlock()`, it also releases a lock that it has lost. */
+static void step_down(struct lock_client *c, struct node *self, enum step_down_reason why)
+{
+    sim_assert(leads(c));
+    c->view.role = ROLE_FOLLOWER;
+    c->view.leader = NODE_NONE;
+    c->view.lease_until = 0;
+    node_step_down(self, c->view.term, why);
+    node_clear_timer(self, LOCK_TIMER_RENEWAL);
+    node_clear_timer(self, LOCK_TIMER_DEADLINE);
+    send_request(c, self, RELEASE_LOCK);
+}
+
+static void lose(struct lock_client *c, struct node *self, enum lock_incident_kind why)
+{
+    if (c->config->steps_down == STEPS_DOWN_NEVER) {
+        note(c, self, LOCK_LOSS_IGNORED);
+        node_clear_timer(self, LOCK_TIMER_RETRY);
+        return;
+    }
+    note(c, self, why);
+    step_down(c, self, STEP_DOWN_LEASE_EXPIRED);
+    draw_owner(c, self);
+    retry_later(c, self);
+}
+
+static void on_error(struct lock_client *c, struct node *self, enum lock_incident_kind why)
+{
+    c->was_refused = false;
+    if (leads(c) && c->config->steps_down == STEPS_DOWN_AT_FIRST_ERROR)
+        lose(c, self, why);
+}
+
+/* ---- Answers ------------------------------------------------------------------------------- */
+
+static void lead(struct lock_client *c, struct node *self, const struct lock_answer *answer)
+{
+    c->view.role = ROLE_LEADER;
+    c->view.leader = node_self(self);
+    c->view.term = answer->token;
+    c->disconnected = c->was_refused = c->is_asked = false;
+    node_campaign(self, answer->token, CAMPAIGN_TIMEOUT);
+    node_lead(self, answer->token);
+}
+
+/* The store's TTL began at some time after the request was sent. So the client's times count from
+ * the sending, and not from the answer. */
+static void on_granted(struct lock_client *c, struct node *self, const struct lock_answer *answer)
+{
+    const sim_ns age = node_monotonic(self) - answer->sent;
+    const sim_ns left = lock_renew_deadline(c->config) - age;
+    const bool is_too_late = has_deadline(c) && left <= 0;
+    if (is_too_late || answer->sent < c->confirmed)
+        return;
+    c->confirmed = answer->sent;
+    c->view.lease_until = has_deadline(c) ? sim_add(node_monotonic(self), left) : SIM_FOREVER;
+    node_view_changed(self);
+    if (!leads(c))
+        lead(c, self, answer);
+    if (has_deadline(c))
+        node_set_timer(self, LOCK_TIMER_DEADLINE, left);
+    const sim_ns interval = lock_renew_interval(c->config);
+    node_clear_timer(self, LOCK_TIMER_RETRY);
+    node_set_timer(self, LOCK_TIMER_RENEWAL, age < interval ? interval - age : 0);
+}
+
+static void keep_waiting(struct lock_client *c, struct node *self, const struct lock_answer *answer)
+{
+    c->asks_since = SIM_FOREVER;
+    c->is_asked = false;
+    c->was_refused = answer->request == ACQUIRE_LOCK;
+    c->refused_for = answer->holder;
+    /* A node cannot follow its own earlier process or request. */
+    const node_id leader = answer->holder == node_self(self) ? NODE_NONE : answer->holder;
+    if (leader != c->view.leader || answer->token != c->view.term) {
+        c->view.leader = leader;
+        c->view.term = answer->token;
+        node_follow(self, answer->token, leader);
+    }
+    if (c->config->watch) /* a slow poll replaces a lost notification */
+        node_set_timer(self, LOCK_TIMER_RETRY, lock_renew_interval(c->config));
+}
+
+static void on_unavailable(struct lock_client *c, struct node *self, node_id redirect)
+{
+    if (redirect == NODE_NONE) {
+        on_error(c, self, LOCK_QUITS_AT_STORE_ERROR);
+    } else if (!c->redirected) {
+        c->redirected = true;
+        c->server = redirect;
+        send_request(c, self, present_request(c, self));
+    }
+}
+
+static void stay_with_server(struct lock_client *c, node_id server)
+{
+    c->server = server;
+    c->unanswered = false;
+}
+
+static void on_answer(struct lock_client *c, struct node *self, const struct message *m)
+{
+    const struct lock_answer *answer = m->body;
+    if (answer->owner != c->owner || answer->request != present_request(c, self))
+        return;
+    if (m->kind == LOCK_ANSWER_UNAVAILABLE) {
+        on_unavailable(c, self, answer->redirect);
+        return;
+    }
+    stay_with_server(c, m->from);
+    if (c->exiting)
+        node_exit(self);
+    else if (m->kind == LOCK_ANSWER_GRANTED)
+        on_granted(c, self, answer);
+    else if (leads(c))
+        lose(c, self, LOCK_QUITS_REFUSED);
+    else
+        keep_waiting(c, self, answer);
+}
+
+static void on_freed(struct lock_client *c, struct node *self, node_id server)
+{
+    const bool waits = !leads(c) && !c->exiting;
+    if (!waits || !c->config->watch)
+        return;
+    c->was_refused = false;
+    stay_with_server(c, server);
+    ask(c, self);
+}
+
+/* ---- Events -------------------------------------------------------------------------------- */
+
+void lock_client_start(struct lock_client *c, struct node *self, const struct lock_config *config)
+{
+    c->config = config;
+    c->view.leader = c->view.voted_for = NODE_NONE;
+    c->server = node_count(self);
+    draw_owner(c, self);
+    /* Real processes do not poll in step. */
+    const struct sim_range phase = {0, lock_retry_interval(config) - 1};
+    node_set_timer(self, LOCK_TIMER_RETRY, node_random_range(self, phase));
+}
+
+void lock_client_on_message(struct lock_client *c, struct node *self, const struct message *m)
+{
+    if (m->kind == LOCK_FREED)
+        on_freed(c, self, m->from);
+    else
+        on_answer(c, self, m);
+}
+
+void lock_client_on_timer(struct lock_client *c, struct node *self, enum lock_timer timer)
+{
+    if (timer == LOCK_TIMER_EXIT)
+        node_exit(self);
+    else if (timer == LOCK_TIMER_DEADLINE)
+        lose(c, self, LOCK_QUITS_AT_DEADLINE);
+    else if (leads(c) && c->disconnected) /* only its next query shows that */
+        lose(c, self, LOCK_QUITS_DISCONNECTED);
+    else
+        ask(c, self);
+}
+
+void lock_client_on_disconnect(struct lock_client *c, struct node *self, node_id peer)
+{
+    if (peer != c->server || c->exiting)
+        return;
+    c->disconnected = c->config->stored_as == STORED_AS_CONNECTION;
+    const bool was_watching = c->config->watch && !leads(c) && !c->unanswered;
+    if (was_watching)
+        retry_later(c, self);
+    on_error(c, self, LOCK_QUITS_AT_CONNECTION_ERROR);
+}
+
+void lock_client_campaign(struct lock_client *c, struct node *self)
+{
+    if (leads(c) || c->exiting)
+        return;
+    c->is_asked = true;
+    ask(c, self);
+}
+
+void lock_client_stop(struct lock_client *c, struct node *self)
+{
+    if (!leads(c)) {
+        node_exit(self);
+        return;
+    }
+    c->exiting = true;
+    c->redirected = false;
+    step_down(c, self, STEP_DOWN_STOP);
+    node_clear_timer(self, LOCK_TIMER_RETRY);
+    node_set_timer(self, LOCK_TIMER_EXIT, lock_retry_interval(c->config));
+}
+
+const char *lock_client_obstacle(const struct lock_client *c, const struct node *self)
+{
+    if (!c->was_refused)
+        return NULL;
+    if (c->refused_for == NODE_NONE)
+        return "nobody gets the lock during {lock_delay}";
+    if (c->refused_for == node_self(self))
+        return "the lock belongs to its own earlier process or request";
+    if (c->config->ttl > 0)
+        return "the lock belongs to {node} until it expires";
+    if (c->config->stored_as == STORED_AS_CONNECTION)
+        return "the lock belongs to {node}, and never expires while the store keeps its connection "
+               "open";
+    return "the lock belongs to {node}, and never expires";
+}

@@ -1,0 +1,414 @@
+/* Lock: the member that holds a lock in a store leads, and the store expires the lock. This file
+ * contains the table of the algorithm. client.c contains the members, and store.c the store. */
+#include "algorithms/lock/lock.h"
+#include "algorithms/lock/client.h"
+#include "algorithms/lock/store.h"
+#include "algorithms/shared/needs.h"
+#include "sim/words.h"
+
+/* lease_exclusive assumes that no clock is more than 200 ppm too fast or too slow. */
+#define DRIFT_BOUND_PPB 200000
+/* The client of a lock that never expires has the same pace as with the default TTL. */
+#define DEFAULT_TTL (15 * SECOND)
+
+struct lock_node {
+    bool is_store;
+    union {
+        struct lock_client client;
+        struct lock_store store;
+    };
+};
+
+/* ---- What follows from the options --------------------------------------------------------- */
+
+static sim_ns base_time(const struct lock_config *c)
+{
+    return c->ttl > 0 ? c->ttl : DEFAULT_TTL;
+}
+
+sim_ns lock_renew_interval(const void *config)
+{
+    const struct lock_config *c = config;
+    return c->renew_interval > 0 ? c->renew_interval : base_time(c) / 3;
+}
+
+sim_ns lock_renew_deadline(const void *config)
+{
+    const struct lock_config *c = config;
+    return c->renew_deadline > 0 ? c->renew_deadline : base_time(c) / 10 * 9;
+}
+
+sim_ns lock_retry_interval(const void *config)
+{
+    const struct lock_config *c = config;
+    return c->retry_interval > 0 ? c->retry_interval : base_time(c) / 10;
+}
+
+/* From the last renewal until another member can get a lock that expires. */
+static sim_ns free_after(const void *config)
+{
+    const struct lock_config *c = config;
+    return sim_add(base_time(c), c->lock_delay);
+}
+
+/* The holder loses its lock or its role so long after its last renewal; or SIM_FOREVER. */
+static sim_ns renewal_due_after(const void *config)
+{
+    const struct lock_config *c = config;
+    const sim_ns expiry = c->ttl > 0 ? c->ttl : SIM_FOREVER;
+    const sim_ns deadline = lock_renew_deadline(c);
+    return c->steps_down == STEPS_DOWN_AT_DEADLINE && deadline < expiry ? deadline : expiry;
+}
+
+static size_t lock_state_size(const void *config, unsigned nodes)
+{
+    (void) config;
+    (void) nodes;
+    return sizeof(struct lock_node);
+}
+
+static unsigned lock_services(const void *config)
+{
+    const struct lock_config *c = config;
+    return object_store_nodes(c->store, c->store_nodes);
+}
+
+static const char *lock_check(const void *config, unsigned nodes, const char **option)
+{
+    const struct lock_config *c = config;
+    (void) nodes;
+    *option = "ttl";
+    if (c->ttl > 0 && c->ttl < MILLISECOND)
+        return "must be at least 1ms, or 0s for a lock that never expires";
+    *option = "store";
+    if (c->stored_as == STORED_AS_VOLATILE_KEY && c->store == STORE_REPLICATED)
+        return "must be single with `stored_as: volatile_key`";
+    return object_store_check(c->store, c->store_nodes, c->store_election_timeout,
+                              c->store_heartbeat_interval, option);
+}
+
+/* Even if the holder's clock is slow, and the store's is fast. */
+static bool stops_before_successor(const struct lock_config *c)
+{
+    const sim_ns margin = free_after(c) / (SECOND / DRIFT_BOUND_PPB / 2) + 1;
+    return c->ttl == 0 || lock_renew_deadline(c) <= free_after(c) - margin;
+}
+
+/* A key depends on the store's wall clock, and a connection can close at any time. */
+static uint32_t lock_promises_with(const void *config, unsigned nodes)
+{
+    const struct lock_config *c = config;
+    (void) nodes;
+    uint32_t invariants = c->stored_as == STORED_AS_VOLATILE_KEY ? 0 : ELECTION_SAFETY;
+    const bool checks_owner = c->renewal_checks_owner && c->release_checks_owner;
+    if (c->steps_down != STEPS_DOWN_AT_DEADLINE || !checks_owner)
+        return invariants;
+    const bool expires_reliably = c->ttl > 0 && !lock_is_key(c);
+    if (expires_reliably && lock_renew_interval(c) < renewal_due_after(c))
+        invariants |= EVENTUAL_LEADER;
+    if (c->stored_as == STORED_AS_SESSION && stops_before_successor(c))
+        invariants |= LEASE_EXCLUSIVE;
+    return invariants;
+}
+
+static int64_t lock_drift_bound(const void *config)
+{
+    (void) config;
+    return DRIFT_BOUND_PPB;
+}
+
+static sim_ns lock_election_timeout(const void *config, unsigned nodes)
+{
+    (void) nodes;
+    return free_after(config);
+}
+
+/* The lock of a failed holder must expire, and so must one that a late request has taken. A waiter
+ * can miss the notification, and then try each node of the store. */
+static sim_ns lock_liveness_bound(const void *config, unsigned nodes)
+{
+    const struct lock_config *c = config;
+    (void) nodes;
+    const sim_ns search = sim_times(lock_retry_interval(c), lock_services(c));
+    const sim_ns round = sim_add(sim_add(free_after(c), lock_renew_interval(c)), search);
+    const sim_ns store = sim_times(c->store_election_timeout.max, lock_services(c) == 1 ? 0 : 10);
+    return sim_add(sim_add(store, lock_renew_deadline(c)), sim_times(round, 3));
+}
+
+/* ---- Callbacks ----------------------------------------------------------------------------- */
+
+static void lock_on_start(void *state, struct node *self, const void *config, const void *durable)
+{
+    struct lock_node *n = state;
+    n->is_store = node_is_service(self);
+    if (n->is_store)
+        lock_store_start(&n->store, self, config, durable);
+    else
+        lock_client_start(&n->client, self, config);
+}
+
+static void lock_on_message(void *state, struct node *self, const struct message *message)
+{
+    struct lock_node *n = state;
+    if (n->is_store)
+        lock_store_on_message(&n->store, self, message);
+    else
+        lock_client_on_message(&n->client, self, message);
+}
+
+static void lock_on_timer(void *state, struct node *self, unsigned timer)
+{
+    struct lock_node *n = state;
+    if (n->is_store)
+        lock_store_on_timer(&n->store, self, (enum lock_timer) timer);
+    else
+        lock_client_on_timer(&n->client, self, (enum lock_timer) timer);
+}
+
+static void lock_on_admin(void *state, struct node *self, enum admin_command command,
+                          node_id target)
+{
+    struct lock_node *n = state;
+    (void) target;
+    if (command != ADMIN_STOP)
+        return;
+    if (n->is_store)
+        node_exit(self);
+    else
+        lock_client_stop(&n->client, self);
+}
+
+static void lock_on_disconnect(void *state, struct node *self, node_id peer)
+{
+    struct lock_node *n = state;
+    if (n->is_store)
+        lock_store_on_disconnect(&n->store, self, peer);
+    else
+        lock_client_on_disconnect(&n->client, self, peer);
+}
+
+static void lock_on_campaign(void *state, struct node *self)
+{
+    struct lock_node *n = state;
+    sim_assert(!n->is_store);
+    lock_client_campaign(&n->client, self);
+}
+
+static struct node_view lock_view(const void *state)
+{
+    const struct lock_node *n = state;
+    if (n->is_store)
+        return (struct node_view){.leader = NODE_NONE, .voted_for = NODE_NONE};
+    return n->client.view;
+}
+
+static uint64_t lock_store_term(const void *state)
+{
+    const struct lock_node *n = state;
+    sim_assert(n->is_store);
+    return replica_led_term(&n->store.shared.raft);
+}
+
+static const char *lock_obstacle(const void *state, const struct node *self)
+{
+    const struct lock_node *n = state;
+    return n->is_store ? NULL : lock_client_obstacle(&n->client, self);
+}
+
+struct lock_report lock_report_of(const void *state)
+{
+    const struct lock_node *n = state;
+    if (n->is_store)
+        return lock_store_report(&n->store);
+    return (struct lock_report){.last = n->client.incident, .holder = NODE_NONE};
+}
+
+/* ---- Tables -------------------------------------------------------------------------------- */
+
+static const char *const stored_as_words[] = {"session", "key", "volatile_key", "connection", NULL};
+static const char *const steps_down_words[]
+    = {"at_deadline", "at_first_error", "when_refused", "never", NULL};
+
+static const struct field options[] = {
+    FIELD(struct lock_config, ttl, FIELD_DURATION, "15s",
+          "time without a renewal after which the store frees the lock; 0: never", NULL),
+    FIELD(struct lock_config, renew_interval, FIELD_DURATION, "0s",
+          "time between two renewals; 0: a third of ttl, or 5s without one", NULL),
+    FIELD(struct lock_config, renew_deadline, FIELD_DURATION, "0s",
+          "with `steps_down: at_deadline`: how long the holder leads after it sent its last "
+          "successful renewal, and how long a waiter waits for an answer; 0: 90 % of ttl, or "
+          "13.5s without one",
+          NULL),
+    FIELD(struct lock_config, retry_interval, FIELD_DURATION, "0s",
+          "time until a refused or unanswered request is repeated; 0: a tenth of ttl, or 1.5s "
+          "without one",
+          NULL),
+    FIELD(struct lock_config, lock_delay, FIELD_DURATION, "0s",
+          "how long nobody gets a lock that has ended without a release", NULL),
+    FIELD(struct lock_config, watch, FIELD_BOOL, "true",
+          "the store tells the waiters when the lock is free; false: they poll", NULL),
+    FIELD_WORDS(struct lock_config, stored_as, FIELD_CHOICE, "session", stored_as_words,
+                "after a restart or failover of the store, a session gets a new ttl, a key keeps "
+                "its expiry on the store's wall clock, and a volatile_key is lost; a connection "
+                "loses the lock whenever it closes",
+                NULL),
+    FIELD_WORDS(struct lock_config, steps_down, FIELD_CHOICE, "at_deadline", steps_down_words,
+                "the holder stops only when the store refuses a renewal (when_refused); also after "
+                "renew_deadline (at_deadline); also when its connection closes or the store has no "
+                "leader (at_first_error); or it does not notice the loss (never)",
+                NULL),
+    FIELD(struct lock_config, renewal_checks_owner, FIELD_BOOL, "true",
+          "false: a renewal extends anybody's lock, and counts as a success", NULL),
+    FIELD(struct lock_config, release_checks_owner, FIELD_BOOL, "true",
+          "false: a holder that steps down deletes anybody's lock", NULL),
+    OBJECT_STORE_OPTIONS(struct lock_config),
+};
+
+static const struct field acquire_fields[] = {
+    MESSAGE_FIELD(struct lock_request, owner, FIELD_UINT64),
+    MESSAGE_FIELD(struct lock_request, ttl, FIELD_DURATION),
+};
+static const struct field request_fields[] = {
+    MESSAGE_FIELD(struct lock_request, owner, FIELD_UINT64),
+    MESSAGE_FIELD(struct lock_request, token, FIELD_UINT64),
+};
+static const struct field answer_fields[] = {
+    MESSAGE_FIELD(struct lock_answer, token, FIELD_UINT64),
+    MESSAGE_FIELD(struct lock_answer, holder, FIELD_NODE),
+};
+static const struct field unavailable_fields[] = {
+    MESSAGE_FIELD(struct lock_answer, redirect, FIELD_NODE),
+};
+static const struct field freed_fields[] = {
+    MESSAGE_FIELD(struct lock_freed, token, FIELD_UINT64),
+};
+static const struct field append_fields[] = {
+    MESSAGE_FIELD(struct lock_append, term, FIELD_TERM),
+    MESSAGE_FIELD(struct lock_append, index, FIELD_UINT64),
+    MESSAGE_FIELD(struct lock_append, lock.token, FIELD_UINT64),
+    MESSAGE_FIELD(struct lock_append, lock.holder, FIELD_NODE),
+    MESSAGE_FIELD(struct lock_append, lock.delayed, FIELD_BOOL),
+};
+
+static const struct message_kind messages[] = {
+    [ACQUIRE_LOCK] = MESSAGE("Acquire", struct lock_request, acquire_fields, true),
+    [RENEW_LOCK] = MESSAGE("Renew", struct lock_request, request_fields, false),
+    [RELEASE_LOCK] = MESSAGE("Release", struct lock_request, request_fields, true),
+    [READ_LOCK] = MESSAGE("Read", struct lock_request, request_fields, false),
+    [LOCK_ANSWER_GRANTED] = MESSAGE("Granted", struct lock_answer, answer_fields, true),
+    [LOCK_ANSWER_REFUSED] = MESSAGE("Refused", struct lock_answer, answer_fields, true),
+    [LOCK_ANSWER_HOLDER] = MESSAGE("Holder", struct lock_answer, answer_fields, false),
+    [LOCK_ANSWER_UNAVAILABLE]
+    = MESSAGE("Unavailable", struct lock_answer, unavailable_fields, false),
+    [LOCK_FREED] = MESSAGE("Freed", struct lock_freed, freed_fields, true),
+    [LOCK_STORE_REQUEST_VOTE] = OBJECT_STORE_MESSAGES(struct lock_append, append_fields),
+};
+
+static const char *const timers[] = {
+    [LOCK_TIMER_RETRY] = "retry",
+    [LOCK_TIMER_RENEWAL] = "renewal",
+    [LOCK_TIMER_DEADLINE] = "renew deadline",
+    [LOCK_TIMER_EXIT] = "exit",
+    [LOCK_TIMER_EXPIRY] = "expiry",
+    [LOCK_TIMER_DELAY] = "lock delay",
+    [LOCK_TIMER_STORE_ELECTION] = "store election",
+    [LOCK_TIMER_STORE_HEARTBEAT] = "store heartbeat",
+};
+_Static_assert(sizeof timers / sizeof *timers == LOCK_TIMER_COUNT, "each timer has a name");
+_Static_assert(sizeof messages / sizeof *messages == LOCK_MESSAGE_COUNT, "each has a row");
+_Static_assert(sizeof(struct lock_durable) % 8 == 0, "durable states lie side by side");
+
+/* 0 if there is no deadline or no expiry to compare. */
+static sim_ns holder_acts_for(const void *config)
+{
+    const struct lock_config *c = config;
+    return c->steps_down == STEPS_DOWN_AT_DEADLINE && c->ttl > 0 ? lock_renew_deadline(c) : 0;
+}
+
+static const struct timing_advice timing[] = {
+    {.rule = TIMING_LEASE,
+     .time = {.option = "renew_deadline", .derived = holder_acts_for},
+     .limit = {.option = "ttl", .derived = free_after}},
+    {.rule = TIMING_ROUND_TRIP,
+     .time = {.option = "renew_deadline", .derived = lock_renew_deadline}},
+    {.rule = TIMING_END},
+};
+
+static const struct scaled_time scaled_times[] = {
+    {.option = "ttl", .percent = 100},
+    {.option = NULL},
+};
+
+static const struct timer_words timer_words[] = {
+    {.timer = "expiry", .event = "the store expired the lock", .detects = true},
+    {.timer = "lock delay", .event = "{lock_delay} had passed", .detects = true, .polls = true},
+    {.timer = "retry", .event = "{node} found the lock free", .detects = true, .polls = true},
+    {.timer = NULL},
+};
+
+static const struct algorithm_words words = {
+    .timers = timer_words,
+    .silence = "The lock expired after {ttl}.",
+    .gave_up = "it could not renew the lock",
+    .without_terms = true,
+    .reads_before_campaign = true,
+    .obstacle = lock_obstacle,
+};
+
+const struct algorithm lock_algorithm = {
+    .name = "lock",
+    .title = "Lock",
+    .about
+    = "The member that holds a lock in a store leads, and renews the lock. The store expires "
+      "it after ttl; with `lease`, the other candidates measure that time. The fencing "
+      "token is the number of acquisitions. The defaults guarantee lease_exclusive, and "
+      "options add the classic mistakes of clients. Queues of waiters, Redlock and "
+      "asynchronous replicas are missing. For locks that a leader grants to its clients, "
+      "see distributed_lock (technique).",
+    .origin = "etcd, Consul, Redis",
+    .source = "Gray and Cheriton 1989; the locks of etcd, Consul, Redis and PostgreSQL",
+    .tolerates = "crashes and isolation of candidates; pauses and clock drift only with fencing",
+
+    .options = options,
+    .tunable = "ttl steps_down=at_deadline renewal_checks_owner=true release_checks_owner=true",
+    .option_count = sizeof options / sizeof *options,
+    .config_size = sizeof(struct lock_config),
+
+    .messages = messages,
+    .message_count = sizeof messages / sizeof *messages,
+    .timers = timers,
+    .timer_count = sizeof timers / sizeof *timers,
+    .words = &words,
+
+    .durable_size = sizeof(struct lock_durable),
+    .assumptions
+    = ASSUMES_NO_PAUSE | ASSUMES_BOUNDED_DRIFT | ASSUMES_DURABLE_STORAGE | ASSUMES_CLEAN_CUT,
+
+    .state_size = lock_state_size,
+    .service_title = "store",
+    .lease_title = "lock",
+    .services = lock_services,
+    .check = lock_check,
+    .promises_with = lock_promises_with,
+    .drift_bound = lock_drift_bound,
+    .patience = lock_election_timeout,
+    .liveness_bound = lock_liveness_bound,
+
+    .on_start = lock_on_start,
+    .on_message = lock_on_message,
+    .on_timer = lock_on_timer,
+    .on_admin = lock_on_admin,
+    .on_disconnect = lock_on_disconnect,
+    .on_campaign = lock_on_campaign,
+    .view = lock_view,
+    .tells_of_changes = true,
+    .needs = needs_store,
+    .store_term = lock_store_term,
+    .serves_without_store = true,
+    .only_holds_lock = true,
+    .has_fixed_phase = true,
+    .timing = timing,
+    .scaled_times = scaled_times,
+    .obeys = OBEYS_CAMPAIGN | OBEYS_MANUAL_CAMPAIGNS,
+    .view_lacks = VIEW_VOTE | VIEW_LOG,
+};

@@ -1,0 +1,94 @@
+/* What the clients and the store of `lock` share: options, messages and timers. */
+#ifndef CONCLAVE_ALGORITHMS_LOCK_LOCK_H
+#define CONCLAVE_ALGORITHMS_LOCK_LOCK_H
+
+#include "algorithms/shared/object_store.h"
+
+enum lock_storage {
+    STORED_AS_SESSION,
+    STORED_AS_KEY,
+    STORED_AS_VOLATILE_KEY,
+    STORED_AS_CONNECTION
+};
+enum lock_step_down {
+    STEPS_DOWN_AT_DEADLINE,
+    STEPS_DOWN_AT_FIRST_ERROR,
+    STEPS_DOWN_WHEN_REFUSED,
+    STEPS_DOWN_NEVER
+};
+
+struct lock_config {
+    sim_ns ttl, lock_delay;
+    sim_ns renew_interval, renew_deadline, retry_interval; /* 0: see the functions below */
+    uint32_t stored_as, steps_down;
+    bool watch, renewal_checks_owner, release_checks_owner;
+    uint32_t store, store_nodes;
+    struct sim_range store_election_timeout;
+    sim_ns store_heartbeat_interval;
+};
+
+/* The times in force with a struct lock_config. Each is positive. */
+sim_ns lock_renew_interval(const void *config);
+sim_ns lock_renew_deadline(const void *config);
+sim_ns lock_retry_interval(const void *config);
+
+static inline bool lock_is_key(const struct lock_config *config)
+{
+    return config->stored_as == STORED_AS_KEY || config->stored_as == STORED_AS_VOLATILE_KEY;
+}
+
+enum lock_message {
+    ACQUIRE_LOCK,
+    RENEW_LOCK,
+    RELEASE_LOCK,
+    READ_LOCK, /* with `campaigns: manual`, in place of ACQUIRE_LOCK */
+    LOCK_ANSWER_GRANTED,
+    LOCK_ANSWER_REFUSED,
+    LOCK_ANSWER_HOLDER,
+    LOCK_ANSWER_UNAVAILABLE,
+    LOCK_FREED,
+    LOCK_STORE_REQUEST_VOTE,
+    LOCK_STORE_VOTE,
+    LOCK_STORE_APPEND,
+    LOCK_STORE_APPEND_RESPONSE,
+    LOCK_MESSAGE_COUNT
+};
+
+enum lock_timer {
+    LOCK_TIMER_RETRY,
+    LOCK_TIMER_RENEWAL,
+    LOCK_TIMER_DEADLINE,
+    LOCK_TIMER_EXIT,
+    LOCK_TIMER_EXPIRY,
+    LOCK_TIMER_DELAY,
+    LOCK_TIMER_STORE_ELECTION,
+    LOCK_TIMER_STORE_HEARTBEAT,
+    LOCK_TIMER_COUNT
+};
+
+/* It carries the client's options, because clients can differ. */
+struct lock_request {
+    uint64_t owner; /* random; a client draws a new one after each loss */
+    uint64_t token; /* the newest that the client knows */
+    sim_ns sent;    /* on the client's clock */
+    sim_ns ttl, lock_delay;
+    bool checks_owner, watches;
+};
+
+/* It repeats `owner` and `sent`. So a late answer still counts, and requests need no timeout. */
+struct lock_answer {
+    uint64_t owner, token;
+    sim_ns sent;
+    uint32_t request; /* enum lock_message */
+    node_id holder;
+    node_id redirect; /* with LOCK_ANSWER_UNAVAILABLE: the store's leader, or NODE_NONE */
+};
+
+struct lock_freed {
+    uint64_t token;
+};
+
+/* A plug-in or a program can have the same name, so compare the address. */
+extern const struct algorithm lock_algorithm;
+
+#endif

@@ -1,0 +1,45 @@
+/* A node of the store: it grants, renews and expires the lock. */
+#ifndef CONCLAVE_ALGORITHMS_LOCK_STORE_H
+#define CONCLAVE_ALGORITHMS_LOCK_STORE_H
+
+#include "algorithms/lock/incident.h"
+#include "algorithms/lock/lock.h"
+
+struct stored_lock {
+    uint64_t owner;
+    uint64_t token; /* the number of acquisitions */
+    sim_ns ttl, lock_delay;
+    sim_ns until; /* the end of the TTL or of the lock delay, on the deciding node's clock */
+    node_id holder;
+    bool delayed; /* nobody holds it, and nobody gets it yet */
+    bool watched;
+};
+_Static_assert(sizeof(struct stored_lock) <= OBJECT_SIZE_MAX, "the shared store replicates it");
+
+struct lock_append {
+    uint64_t term, index;
+    struct stored_lock lock;
+};
+
+struct lock_durable {
+    struct replica_ballot ballot;
+    struct stored_lock lock;
+};
+
+struct lock_store {
+    struct object_store shared; /* comes first */
+    const struct lock_config *config;
+    struct lock_durable durable;
+    struct lock_incident incident;
+    bool is_alone;
+};
+
+/* `durable` is NULL if the disk is empty. */
+void lock_store_start(struct lock_store *s, struct node *self, const struct lock_config *config,
+                      const struct lock_durable *durable);
+void lock_store_on_message(struct lock_store *s, struct node *self, const struct message *m);
+void lock_store_on_timer(struct lock_store *s, struct node *self, enum lock_timer timer);
+void lock_store_on_disconnect(struct lock_store *s, struct node *self, node_id peer);
+struct lock_report lock_store_report(const struct lock_store *s);
+
+#endif
