@@ -42,15 +42,15 @@ echo '{system: zookeeper, zookeeper: {tickTime: 1000}, cluster: {nodes: 3}, dura
 ends_with 0 tune s.yaml --ride-out 10s --json
 holds "j -> 'set' LIKE '%syncLimit%' AND j -> 'set' NOT LIKE '%tickTime%'"
 
-# Kept settings come with the option that they lack. Raft gets `check_quorum` only once it has pre-vote.
-while read -r algorithm option settings; do
-    echo "{algorithm: $algorithm, $algorithm: {$settings}, failure_timeout: 2s, cluster: {nodes: 5}, duration: 20s}" >s.yaml
+# Kept settings come with the option that they lack.
+while read -r algorithm option; do
+    echo "{algorithm: $algorithm, failure_timeout: 2s, cluster: {nodes: 5}, duration: 20s}" >s.yaml
     ends_with 0 review s.yaml --json
     holds "j ->> '\$.verdicts[0].ruling' = 'keep' AND j -> 'changes' LIKE '%$option%'"
 done <<'END'
 bully require_majority
 raft pre_vote
-raft check_quorum pre_vote: true
+raft check_quorum
 END
 
 echo '{system: kubernetes, cluster: {nodes: 2}, duration: 1m}' >s.yaml

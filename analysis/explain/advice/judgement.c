@@ -61,15 +61,6 @@ struct margin rule_margin(const struct advice_table *t, const struct row *row)
 
 /* ---- The judgement --------------------------------------------------------------------------- */
 
-/* Aim: the harm of a storm is its outage, so a longer outage in its place is no fix. */
-static bool replaces_storm(const struct advice_table *t, const struct row *row,
-                           const struct finding *f)
-{
-    const struct count own = rule_count(t, row, f->column, SYMPTOM_LONG_OUTAGE);
-    const struct count now = rule_count(t, t->present, f->column, SYMPTOM_LONG_OUTAGE);
-    return f->symptom == SYMPTOM_STORM && own.failing > 0 && own.amount > COST_FACTOR * now.amount;
-}
-
 static void judge_finding(const struct advice_table *t, const struct row *row,
                           const struct finding *f, struct row_judgement *j)
 {
@@ -85,7 +76,7 @@ static void judge_finding(const struct advice_table *t, const struct row *row,
         j->outlasted |= bit;
     const bool is_enough
         = symptom_is_demand(symptom_of(t, f)) ? grade == GRADE_GONE : grade < GRADE_REMAINS;
-    if (is_enough && !replaces_storm(t, row, f))
+    if (is_enough)
         j->fixed |= bit;
 }
 

@@ -156,14 +156,11 @@ void advice_add_fix(struct advice_lines *lines, struct advice_table *t)
 
 /* ---- Caveats --------------------------------------------------------------------------------- */
 
-static const char *trade_words(struct advice_table *t)
+static bool waits_out_faults(const struct advice_table *t)
 {
-    const struct metric_info *lost = &metric_infos[metric_find("lost_time", strlen("lost_time"))];
-    const double is = cell_mean(row_cell(t->choice, COLUMN_WRITTEN), lost);
-    const double was = cell_mean(row_cell(t->present, COLUMN_WRITTEN), lost);
-    return arena_format(&t->arena, "a run loses %s instead of %s (`lost_time`)",
-                        phrase_estimate(is, ROUND_NEAREST).text,
-                        phrase_estimate(was, ROUND_NEAREST).text);
+    const bool is_slower
+        = row_waits_longer(t->choice) && rule_adds_downtime(t, t->choice, t->present);
+    return t->verdict == ADVICE_TRADE && is_slower && has_any_fault(t->bench.scenario);
 }
 
 /* A move can be there for a problem that the verdict does not name. */
@@ -225,8 +222,6 @@ void advice_add_caveats(struct advice_lines *lines, struct advice_table *t)
 {
     const bool has_change = t->choice != t->present;
     const char *remains = row_remains(t, t->choice), *open = open_goal(t, t->choice);
-    if (t->verdict == ADVICE_TRADE && rule_loses_time(t, t->choice))
-        advice_add_line(lines, "Cost", trade_words(t));
     advice_add_line(lines, "Cost", row_cost(t, t->choice, t->present));
     if (has_change && *remains == '\0' && !rule_judge(t, t->choice).has_new)
         remains = marks_words(t);
@@ -237,6 +232,9 @@ void advice_add_caveats(struct advice_lines *lines, struct advice_table *t)
     if (has_change)
         advice_add_line(lines, "Remains", row_margin_words(t, t->choice));
     advice_add_line(lines, "Also", other_gains(t));
+    if (waits_out_faults(t))
+        advice_add_line(lines, "Repair",
+                        "remove the cause if you can; this change only waits out the faults");
     if (open != NULL && (has_change || t->verdict != ADVICE_CANNOT_TELL))
         advice_add_line(lines, "Also", open);
     if (t->fidelity == FIDELITY_OTHER_COUNTS)

@@ -121,17 +121,22 @@ static bool is_by_design(const struct advice_table *t, const struct finding *f)
            || share_of(own.failing, own) <= MUCH * fmax(share_of(usual.failing, usual), noise);
 }
 
+/* Whether only the adviser's own limits make it a problem, and the faults may be to blame. */
+static bool is_default_goal(unsigned symptom)
+{
+    return symptom == SYMPTOM_LONG_OUTAGE || symptom == SYMPTOM_AVOIDABLE
+           || symptom == SYMPTOM_STORE;
+}
+
 /* Aim: the user decides. A goal that fails, or one for the service, says which outages and
  * elections matter. */
 static bool is_accepted(const struct advice_table *t, unsigned symptom)
 {
     const struct symptoms *all = &t->bench.symptoms;
-    const bool is_default_goal = symptom == SYMPTOM_LONG_OUTAGE || symptom == SYMPTOM_AVOIDABLE
-                                 || symptom == SYMPTOM_STORE;
     for (unsigned i = SYMPTOM_FIRST_GOAL; i < SYMPTOM_FIRST_GOAL + all->goals.count; i++)
         if ((all->all[i].rank == RANK_GOAL && !rule_expects_problem(t, i))
             || fails(t, t->present, COLUMN_WRITTEN, i))
-            return is_default_goal;
+            return is_default_goal(symptom);
     return false;
 }
 
@@ -195,6 +200,23 @@ uint64_t rule_findings(const struct advice_table *t, enum finding_standing stand
     return bits;
 }
 
+/* Aim: a storm gets the smallest change that ends it, as if that were the user's goal. */
+uint64_t rule_beside_storm(const struct advice_table *t)
+{
+    if (!fails(t, t->present, COLUMN_WRITTEN, SYMPTOM_STORM))
+        return 0;
+    uint64_t lesser = 0;
+    EACH_FINDING (f, t) {
+        const enum rank rank = symptom_of(t, f)->rank;
+        const bool is_of_service = rank == RANK_SERVICE || rank == RANK_ELECTIONS;
+        const bool is_lesser = column_varies_scenario(&t->columns[f->column])
+                                   ? is_default_goal(f->symptom)
+                                   : is_of_service && f->standing == STANDING_OTHER;
+        lesser |= is_lesser ? bit_of(t, f) : 0;
+    }
+    return lesser;
+}
+
 /* Aim: a fix for safety comes without a trade. Where the faults cause long outages, fewer elections
  * would mean waiting even longer for the leader. */
 uint64_t rule_set_aside(const struct advice_table *t)
@@ -207,7 +229,7 @@ uint64_t rule_set_aside(const struct advice_table *t)
         is_down_long |= is_of_scenario && f->symptom == SYMPTOM_LONG_OUTAGE;
         elections |= symptom_of(t, f)->rank == RANK_ELECTIONS ? bit_of(t, f) : 0;
     }
-    return is_unsafe && is_down_long ? elections : 0;
+    return rule_beside_storm(t) | (is_unsafe && is_down_long ? elections : 0);
 }
 
 /* ---- What a row does to them ----------------------------------------------------------------- */

@@ -91,7 +91,10 @@ bool rule_lacks_failover(const struct advice_table *table);
 /* The findings with this standing. */
 uint64_t rule_findings(const struct advice_table *table, enum finding_standing standing);
 
-/* The findings for which the choice makes no move. */
+/* If the scenario has storms: the outages and elections that their fix may leave. */
+uint64_t rule_beside_storm(const struct advice_table *table);
+
+/* The findings for which the choice makes no move; they include those beside a storm. */
 uint64_t rule_set_aside(const struct advice_table *table);
 
 /* Whether the row's longer timeouts must not get the credit for a fix of this finding. */
@@ -121,8 +124,9 @@ bool score_is_better(const struct row_score *a, const struct row_score *b);
 /* The findings that were asked about, and that keep table->choice from being a fix. */
 uint64_t rule_unmet(const struct advice_table *table);
 
-/* Whether the row loses more time than the present settings, in the scenario as written. */
-bool rule_loses_time(const struct advice_table *table, const struct row *row);
+/* Whether the row has clearly more downtime than `before`, in the scenario as written. */
+bool rule_adds_downtime(const struct advice_table *table, const struct row *row,
+                        const struct row *before);
 
 /* Whether the row, which adds one move to `before` against this finding, is worth its cost. */
 bool rule_allows_addition(const struct advice_table *table, const struct finding *finding,

@@ -463,7 +463,8 @@ static bool add_move_for(struct advice_table *t, unsigned index, struct row **al
 {
     const struct finding *f = &t->findings[index];
     const bool is_normal = f->standing == STANDING_NORMAL;
-    const bool is_asked = f->standing == STANDING_ASKED && rule_is_own(t, f);
+    const bool is_own = f->standing == STANDING_ASKED && rule_is_own(t, f);
+    const bool is_asked = is_own && (rule_beside_storm(t) & FINDING_BIT(index)) == 0;
     const bool is_down = rule_is_halted(t, f);
     /* The choice has had all moves for its question, but no credit for outlasting a fault. */
     struct aim aim = {FINDING_BIT(index), .base = *all, .accepts_outlasting = is_asked};
@@ -488,8 +489,8 @@ static bool add_move_for(struct advice_table *t, unsigned index, struct row **al
         return false;
     if (!is_safe)
         return true;
-    t->additions[t->addition_count++]
-        = (struct addition){row, row->moves[added], *all, f, is_asked};
+    t->additions[t->addition_count++] = (struct addition){
+        row, row->moves[added], *all, f, is_asked, .is_optional = is_own || is_normal};
     note_fixes(t, row, is_asked);
     *all = row;
     return true;

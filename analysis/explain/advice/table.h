@@ -96,6 +96,7 @@ struct addition {
     const struct row *before; /* the same without `move` */
     const struct finding *finding;
     bool only_outlasts; /* it is a longer timeout against a safety problem, and so no fix */
+    bool is_optional;   /* the user must decide: it is no fix, or its finding needs none */
 };
 
 /* Only the first two are needed. All pointers must outlive the table. */

@@ -51,7 +51,7 @@
 /* The advice names a rise of the downtime by this factor as a cost. */
 #define COST_FACTOR 1.1
 
-/* A sensible timeout lasts at least this many round trips. */
+/* A sensible timeout lasts at least this many mean round trips. */
 #define ROUND_TRIPS_MIN 5
 
 /* The sensible range as multiples of the default, if no vendor's values are known. */

@@ -2,10 +2,13 @@
 #include "analysis/explain/advice/rule_parts.h"
 #include "analysis/explain/advice/thresholds.h"
 
-bool rule_loses_time(const struct advice_table *t, const struct row *row)
+/* Less than a failover more is within the noise, and the table has the failover itself. */
+bool rule_adds_downtime(const struct advice_table *t, const struct row *row,
+                        const struct row *before)
 {
-    return mean_of(row, COLUMN_WRITTEN, "lost_time")
-           > TIE_FACTOR * mean_of(t->present, COLUMN_WRITTEN, "lost_time");
+    const double is = cell_downtime(row_cell(row, COLUMN_WRITTEN));
+    const double was = cell_downtime(row_cell(before, COLUMN_WRITTEN));
+    return is > COST_FACTOR * was && is - was > t->bench.usual_failover;
 }
 
 static bool is_helped(const struct advice_table *t, const struct row_judgement *j,
@@ -25,7 +28,7 @@ static bool trades_time_for_elections(const struct advice_table *t, const struct
             return false;
         avoids_elections |= is_helped(t, j, f);
     }
-    const bool costs_time = rule_loses_time(t, t->choice)
+    const bool costs_time = rule_adds_downtime(t, t->choice, t->present)
                             || (j->new_in[SYMPTOM_LONG_OUTAGE] & COLUMN_BIT(COLUMN_WRITTEN)) != 0;
     return avoids_elections && costs_time;
 }
@@ -34,9 +37,11 @@ static bool trades_time_for_elections(const struct advice_table *t, const struct
 static bool removes_worst(const struct advice_table *t, const struct row_judgement *j)
 {
     const struct finding *f = rule_worst_problem(t);
-    if (f == NULL || (j->gone & j->fixed & bit_of(t, f)) == 0)
+    if (f == NULL || (j->gone & bit_of(t, f)) == 0)
         return false;
-    return symptom_of(t, f)->rank == RANK_SAFETY || f->symptom == SYMPTOM_STORM;
+    const bool ends_storm = fails(t, t->present, COLUMN_WRITTEN, SYMPTOM_STORM)
+                            && !fails(t, t->choice, COLUMN_WRITTEN, SYMPTOM_STORM);
+    return symptom_of(t, f)->rank == RANK_SAFETY || f->symptom == SYMPTOM_STORM || ends_storm;
 }
 
 /* Aim: never call a problem fixed that is not. A goal and a split brain in the scenario must be
@@ -90,9 +95,9 @@ bool rule_allows_addition(const struct advice_table *t, const struct finding *f,
 {
     const struct row_judgement with = rule_judge(t, row), without = rule_judge(t, before);
     const uint64_t burdened = row_judgement_adds(&with, &without, SYMPTOM_FIRST_GOAL);
-    /* Aim: an option for a healthy cluster costs nothing, unless it gains safety. */
+    /* Aim: an option for a healthy cluster costs nothing, unless it gains safety or recovery. */
     if (f->standing == STANDING_NORMAL)
-        return burdened == 0 || symptom_of(t, f)->rank == RANK_SAFETY;
+        return burdened == 0 || symptom_of(t, f)->rank <= RANK_DOWN;
     /* Aim: advice does not go back and forth. While the scenario keeps a problem, a faster failover
      * may not add another one to it. */
     const bool burdens_scenario = (burdened & COLUMN_BIT(COLUMN_WRITTEN)) != 0;

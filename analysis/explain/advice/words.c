@@ -252,9 +252,7 @@ static const char *grown_downtime(struct advice_table *t, const struct row *row,
 {
     const double is = cell_downtime(row_cell(row, COLUMN_WRITTEN));
     const double was = cell_downtime(row_cell(before, COLUMN_WRITTEN));
-    /* Less than a failover more is within the noise, and the table has the failover itself. */
-    const bool has_grown = is > COST_FACTOR * was && is - was > t->bench.usual_failover;
-    if (!has_grown)
+    if (!rule_adds_downtime(t, row, before))
         return "";
     return arena_format(&t->arena, "the mean downtime of a run rises from %s to %s",
                         phrase_estimate(was, ROUND_NEAREST).text,

@@ -151,11 +151,6 @@ static void add_remarks(struct advice_lines *lines, struct adviser *a)
                         arena_format(&t->arena, "the documentation advises: %s", production));
 }
 
-bool addition_is_optional(const struct addition *one)
-{
-    return one->only_outlasts || one->finding->standing == STANDING_NORMAL;
-}
-
 static const char *addition_words(struct adviser *a, const struct addition *one)
 {
     struct advice_table *t = &a->table;
@@ -210,8 +205,7 @@ void adviser_add_additions(struct advice_lines *lines, struct adviser *a)
         /* Without a choice, the line "Fix" has named these changes. */
         const char *needed = t->verdict == ADVICE_KEEP ? "Effect" : "Then";
         if (!answers_risk(t, one))
-            advice_add_line(lines, addition_is_optional(one) ? "Option" : needed,
-                            addition_words(a, one));
+            advice_add_line(lines, one->is_optional ? "Option" : needed, addition_words(a, one));
     }
 }
 
@@ -219,6 +213,8 @@ void adviser_add_additions(struct advice_lines *lines, struct adviser *a)
 
 bool finding_is_cured(const struct advice_table *t, const struct finding *f)
 {
+    if (t->verdict == ADVICE_TRADE && f->standing == STANDING_ASKED)
+        return false;
     return f->fix != NULL && (rule_judge(t, f->fix).fixed & FINDING_BIT(f - t->findings)) != 0;
 }
 

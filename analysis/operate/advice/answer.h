@@ -16,8 +16,6 @@ void adviser_add_evidence(struct advice_lines *lines, struct adviser *adviser);
 
 /* Adds a line for each addition of the table that the answer has not named. */
 void adviser_add_additions(struct advice_lines *lines, struct adviser *adviser);
-/* Whether the user must decide: it is no fix, or its finding is normal. */
-bool addition_is_optional(const struct addition *addition);
 
 /* Whether a row of the advice fixes it: it reduces a problem to a third or less, or meets a
  * goal. */

@@ -83,7 +83,7 @@ void changes_list(struct review *review)
     for (const struct addition *one = t->additions; one < t->additions + t->addition_count; one++) {
         add(review,
             (struct change){one->row, &one->move->remedy.changes, move_name(t, one->move),
-                            .is_optional = addition_is_optional(one)},
+                            .is_optional = one->is_optional},
             one->before, one->finding,
             one->only_outlasts ? "it only outlasts these faults"
                                : row_cost(t, one->row, one->before));

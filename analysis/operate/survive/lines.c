@@ -190,7 +190,7 @@ static void add_late_problems(struct advice_lines *lines, const struct survey *v
     for (unsigned i = 0; i < t->finding_count; i++)
         unfixed |= t->findings[i].fix == NULL ? FINDING_BIT(i) & survey_problems(v) : 0;
     advice_add_line(lines, "Problem", findings_words(t, survey_problems(v)));
-    if (t->addition_count > 0 && !addition_is_optional(t->additions))
+    if (t->addition_count > 0 && !t->additions[0].is_optional)
         advice_add_line(lines, "Fix", changes_options(t, &survey_needed_row(v)->changes));
     if (unfixed != 0)
         advice_add_line(
@@ -203,7 +203,7 @@ const struct row *survey_needed_row(const struct survey *survey)
 {
     const struct advice_table *t = &survey->adviser->table;
     const struct row *row = t->choice;
-    for (unsigned i = 0; i < t->addition_count && !addition_is_optional(&t->additions[i]); i++)
+    for (unsigned i = 0; i < t->addition_count && !t->additions[i].is_optional; i++)
         row = t->additions[i].row;
     return row;
 }

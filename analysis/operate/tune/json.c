@@ -139,7 +139,7 @@ static void put_cures(struct json *j, struct advice_table *t)
     if (t->choice != t->present)
         row_write_cure(j, t, t->choice, COLUMN_WRITTEN);
     for (const struct addition *one = t->additions; one < t->additions + t->addition_count; one++)
-        if (!addition_is_optional(one))
+        if (!one->is_optional)
             row_write_cure(j, t, one->row, COLUMN_WRITTEN);
     json_end(j, ']');
 }

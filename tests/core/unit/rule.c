@@ -313,8 +313,22 @@ Test(rule, a_longer_outage_in_the_place_of_a_storm_is_no_fix)
     open_table("");
     find(SYMPTOM_STORM);
     struct row *row = row_having(&twice_as_long, COLUMN_WRITTEN, SYMPTOM_LONG_OUTAGE);
-    cr_expect_eq(rule_judge(&table, row).fixed, 0);
     cr_expect_eq(verdict_with(row), ADVICE_TRADE);
+}
+
+Test(rule, a_storm_comes_before_outages_and_elections_but_after_recovery)
+{
+    open_table("");
+    always(table.present, COLUMN_WRITTEN, SYMPTOM_STAYS_DOWN);
+    always(table.present, COLUMN_WRITTEN, SYMPTOM_STORM);
+    always(table.present, COLUMN_WRITTEN, SYMPTOM_LONG_OUTAGE);
+    always(table.present, COLUMN_WRITTEN, SYMPTOM_AVOIDABLE);
+    rule_list_findings(&table, false);
+    cr_expect_eq(rule_set_aside(&table), FINDING_BIT(2) | FINDING_BIT(3));
+    cr_expect_eq(verdict_with(row_having(&a_switch, COLUMN_WRITTEN, SYMPTOM_LONG_OUTAGE)),
+                 ADVICE_CHANGE);
+    cr_expect_eq(verdict_with(row_having(&a_switch, COLUMN_WRITTEN, SYMPTOM_STAYS_DOWN)),
+                 ADVICE_NO_FIX);
 }
 
 /* ---- New problems ---------------------------------------------------------------------------- */
@@ -365,13 +379,15 @@ Test(rule, one_more_election_is_a_side_effect_but_many_more_are_as_bad_as_the_pr
     cr_expect(beats(table.present, row));
 }
 
-Test(rule, an_option_for_a_healthy_cluster_may_have_a_cost_only_if_it_gains_safety)
+Test(rule, an_option_for_a_healthy_cluster_may_have_a_cost_only_if_it_gains_safety_or_recovery)
 {
     open_table("");
     struct row *row = row_with_move(&a_switch);
     always(row, COLUMN_CRASH, SYMPTOM_SPURIOUS);
     struct finding f = {COLUMN_CRASH, SYMPTOM_SLOW, .standing = STANDING_NORMAL};
     cr_expect_not(rule_allows_addition(&table, &f, row, table.present));
+    f.symptom = SYMPTOM_STAYS_DOWN;
+    cr_expect(rule_allows_addition(&table, &f, row, table.present));
     f.symptom = SYMPTOM_SPLIT_BRAIN;
     cr_expect(rule_allows_addition(&table, &f, row, table.present));
 }

@@ -10,7 +10,6 @@
 #include "analysis/statistics/estimate.h"
 #include "scenarios/language/systems/translation.h"
 #include "sim/assert.h"
-#include "sim/cluster/times.h"
 
 /* Times a power of ten, these are the values that people write. */
 static const double round_values[] = {1, 1.5, 2, 3, 4, 5, 6, 7, 8};
@@ -132,6 +131,16 @@ static double shipped_end(const struct scenario *s, const struct ladder *main, c
     return size_of(&main->setting, yaml_text_of(yaml_find(system_file_of(s), key, NULL), "value"));
 }
 
+/* On the slowest link. The runs test the tail of the latency. */
+static double mean_round_trip(const struct scenario *s)
+{
+    double latency = (double) distribution_mean(&s->network.latency);
+    for (uint32_t i = 0; i < s->link_count; i++)
+        if (s->links[i].conditions.has_latency)
+            latency = fmax(latency, (double) distribution_mean(&s->links[i].conditions.latency));
+    return 2 * latency;
+}
+
 static void complete_timeout(struct ladders *l, const struct scenario *s)
 {
     struct ladder *main = &l->all[0];
@@ -143,7 +152,7 @@ static void complete_timeout(struct ladders *l, const struct scenario *s)
         main->high = shipped_end(s, main, "longest_timeout");
         guess_range(main);
     }
-    const double trips = ROUND_TRIPS_MIN * (double) times_round_trip(s) / l->unit_time;
+    const double trips = ROUND_TRIPS_MIN * mean_round_trip(s) / l->unit_time;
     const double digit = pow(10, floor(log10(fmax(trips, 1))));
     main->low = fmax(main->low, ceil(trips / digit) * digit);
     main->high = fmax(main->high, 2 * main->low);
