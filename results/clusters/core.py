@@ -503,6 +503,19 @@ def append(file, values):
         lines.write(text + "\n")
 
 
+def interrupt_on_signals() -> None:
+    """The first signal ends the program. Further ones must not disturb it while it cleans up."""
+    signals = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
+
+    def stop(*_: object) -> None:
+        for number in signals:
+            signal.signal(number, signal.SIG_IGN)
+        raise KeyboardInterrupt
+
+    for number in signals:
+        signal.signal(number, stop)
+
+
 def adopt_orphans():
     """Makes this process the parent of every process whose parent ends, so that `close` finds it."""
     set_child_subreaper = 36
