@@ -104,7 +104,10 @@ static bool select_same_links(const struct world *w, const struct active_conditi
 /* Only a step or the end of a leadership can end a fault without `for` before `settle`. */
 static bool is_final_stage(const struct world *w, const struct active_condition *c)
 {
-    return c->is_stage && w->steps == NULL && schedule_fault(w, c->slot)->owner == NODE_NONE;
+    const struct active_fault *f = schedule_fault(w, c->slot);
+    const bool has_end_step
+        = f->spec < w->scenario->fault_count && w->scenario->faults[f->spec].has_end_step;
+    return c->is_stage && !has_end_step && f->owner == NODE_NONE;
 }
 
 /* Unlike select_same_links(), this also holds for the links of the client's host. */
@@ -120,8 +123,7 @@ static bool are_equal(const struct world *w, const struct active_condition *a,
     return true;
 }
 
-/* Gives the newest condition the selection of the earlier ones with the same links. A stage that
- * can never be in force again leaves the list, so that recurring stages do not pile up. */
+/* Gives the newest condition the selection of the earlier ones with the same links. */
 static void join_selection(const struct world *w, struct array *list)
 {
     struct active_condition *items = list->items, *newest = &items[list->count - 1];
@@ -132,12 +134,26 @@ static void join_selection(const struct world *w, struct array *list)
         newest->selection = items[i].selection;
         if (&items[i + 1] == newest && are_equal(w, &items[i], newest))
             newest->repeats_from = items[i].repeats_from;
-        if (items[i].is_stage && is_final_stage(w, newest)) {
-            list->count--;
-            memmove(&items[i], &items[i + 1], (list->count - i) * sizeof *items);
-        }
         return;
     }
+}
+
+/* The stages that yield to a final one can never be in force again. They leave the list, where
+ * recurring stages would pile up. */
+static void end_replaced_stages(struct world *w, struct array *list)
+{
+    struct active_condition *items = list->items;
+    const struct active_condition newest = items[list->count - 1];
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i + 1 < list->count; i++) {
+        const bool is_replaced = items[i].is_stage && items[i].selection == newest.selection;
+        if (is_replaced && !conditions_have_ended(w, items[i].occurrence))
+            schedule_fault(w, items[i].slot)->replaced_at = w->now;
+        else
+            items[kept++] = items[i];
+    }
+    items[kept] = newest;
+    list->count = kept + 1;
 }
 
 void conditions_limit(struct world *w, const struct fault_instance *fault)
@@ -156,6 +172,8 @@ void conditions_limit(struct world *w, const struct fault_instance *fault)
         newest->slot = fault->slot;
         newest->is_stage = schedule_fault(w, fault->slot)->ends_at == SIM_FOREVER;
         join_selection(w, list);
+        if (is_final_stage(w, newest))
+            end_replaced_stages(w, list);
     }
 }
 

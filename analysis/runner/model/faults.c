@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/runner/model/rows.h"
+#include "analysis/runner/summary/fault_words.h"
 #include "scenarios/language/read/describe.h"
 #include "scenarios/language/read/links.h"
 #include "scenarios/language/read/reader.h"
@@ -213,16 +214,65 @@ static const char *what_happens(const struct model *m, const struct fault_spec *
 
 /* ---- When, and for how long ------------------------------------------------------------------ */
 
-/* What can end a fault that has no `for`. */
-static const char *open_length(const struct model *m, const struct fault_kind *kind)
+/* Whether the fault sets a value of links, and has no end of its own. */
+static bool is_stage(const struct fault_spec *f)
 {
+    const bool has_end = f->has_for || f->while_leading || f->has_end_step;
+    return !has_end && f->arguments.only.count == 0
+           && fault_named_has_value(fault_kinds[f->kind]->name);
+}
+
+static bool has_fixed_links(const struct fault_arguments *a)
+{
+    const struct selector all[]
+        = {a->target, a->from, a->to, a->between.ends[0], a->between.ends[1]};
+    for (size_t i = 0; i < sizeof all / sizeof *all; i++)
+        for (uint32_t k = 0; k < all[i].count; k++)
+            if (!is_fixed_item(&all[i].items[k]))
+                return false;
+    return true;
+}
+
+static bool has_one_time(const struct fault_spec *f)
+{
+    return !f->recurring && f->step == 0;
+}
+
+/* How a later stage ends this fault; NULL if none can. Only a run knows drawn times and nodes, and
+ * whether different selectors name the same links. */
+static const char *stage_length(const struct model *m, const struct fault_spec *f, const char *end)
+{
+    const char *text = NULL;
+    for (uint32_t i = 0; i < m->s->fault_count && is_stage(f); i++) {
+        const struct fault_spec *next = &m->s->faults[i];
+        const bool are_timed = has_one_time(f) && has_one_time(next);
+        const bool is_earlier = are_timed && next->at.max < f->at.min;
+        if (next == f || next->kind != f->kind || !is_stage(next) || is_earlier)
+            continue;
+        const bool follows = are_timed && next->at.min > f->at.max && next->at.max < m->s->duration;
+        const bool has_same_links
+            = has_fixed_links(&f->arguments)
+              && strcmp(messages_text(m, &f->arguments), messages_text(m, &next->arguments)) == 0;
+        if (follows && has_same_links)
+            return " until the next stage (no `for`)";
+        text = TEXT(m, " until %s or a later stage on the same links (no `for`)", end);
+    }
+    return text;
+}
+
+/* What can end a fault that has no `for`. */
+static const char *open_length(const struct model *m, const struct fault_spec *f)
+{
+    const struct fault_kind *kind = fault_kinds[f->kind];
     const struct scenario *s = m->s;
     const char *settle = s->settle > 0 ? "`settle`" : "";
     if ((kind->effects & FAULT_HANGS) != 0)
         return TEXT(m, " until %s (no `for`)",
                     model_join(m, settle, " or ", "the end of the process"));
-    if (kind->duration != FAULT_EITHER)
-        return TEXT(m, " until %s (no `for`)", s->settle > 0 ? settle : "the end");
+    if (kind->duration != FAULT_EITHER) {
+        const char *end = s->settle > 0 ? settle : "the end", *of_stage = stage_length(m, f, end);
+        return of_stage != NULL ? of_stage : TEXT(m, " until %s (no `for`)", end);
+    }
     bool restarts = false;
     for (uint32_t i = 0; i < s->fault_count; i++)
         restarts |= fault_kinds[s->faults[i].kind]->effects == FAULT_STARTS;
@@ -239,7 +289,7 @@ static const char *length_of(const struct model *m, const struct fault_spec *f)
     const char *leads = f->when != NULL ? " while that node leads"
                                         : model_worded(m, " while the same leader leads");
     if (!f->has_for)
-        return f->while_leading ? leads : open_length(m, fault_kinds[f->kind]);
+        return f->while_leading ? leads : open_length(m, f);
     const char *each = f->lengths != NULL ? model_distribution(m, f->lengths)
                                           : TEXT(m, "%s", model_range(f->lasting).text);
     if (f->while_leading)
