@@ -18,6 +18,7 @@
 #include "analysis/runner/sequence.h"
 #include "scenarios/language/advice/unmeasured.h"
 #include "scenarios/language/expression/reading.h"
+#include "sim/observe/storms.h"
 
 struct match {
     uint64_t index;
@@ -33,6 +34,7 @@ struct nearest {
     struct match run;
     struct comparison_reading deciding; /* without a value: there is no such run */
     uint64_t rounds;                    /* of elections */
+    uint32_t exempt_rounds;             /* that `storms` does not count */
 };
 
 struct hunt {
@@ -53,8 +55,8 @@ struct hunt {
     struct untested of_variant;
     unsigned variant;
     uint64_t skipping, skipping_matches; /* of the searched runs, and of the matches */
-    uint64_t storm_runs;
-    uint64_t undecided; /* runs that could match if they were longer */
+    uint64_t storm_runs, spurious_runs;  /* with a storm; with a spurious election */
+    uint64_t undecided;                  /* runs that could match if they were longer */
     uint64_t events_max;
     uint64_t *tested; /* by variant: runs that tested the whole scenario */
 };
@@ -86,10 +88,19 @@ static bool is_nearer(const struct nearest *a, const struct nearest *b)
            && (a->deciding.wants_more ? a->rounds > b->rounds : a->rounds < b->rounds);
 }
 
+static uint32_t count_exempt_rounds(const struct run_result *result)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < result->round_count; i++)
+        count += !result->rounds[i].disturbs || result->rounds[i].is_failover;
+    return count;
+}
+
 static void note_nearest(struct hunt *h, struct match m, const struct run_result *result)
 {
-    const struct nearest run = {m, expression_read_deciding(h->expression, result->metrics),
-                                (uint64_t) metric_of_run(result, "election_rounds")->lo};
+    const struct nearest run
+        = {m, expression_read_deciding(h->expression, result->metrics),
+           (uint64_t) metric_of_run(result, "election_rounds")->lo, count_exempt_rounds(result)};
     const struct comparison_reading *own = &run.deciding, *best = &h->nearest.deciding;
     const bool is_same_value = own->has_value == best->has_value && own->value == best->value
                                && own->metric == best->metric;
@@ -122,6 +133,7 @@ static bool consume(void *context, uint64_t index, struct run_record *record)
         return true;
     h->tested[plan_variant(h->plan, index)] += !m.skips;
     h->storm_runs += record->result.storm_count > 0;
+    h->spurious_runs += metric_of_run(&record->result, "needless_elections")->lo > 0;
     m.reading = expression_read_deciding(h->first->expression, record->result.metrics);
     if (!expression_margin(h->expression, record->result.metrics, &m.strength))
         m.strength = -DBL_MAX;
@@ -183,8 +195,7 @@ static const char *nearest_words(struct hunt *h)
         = arena_format(&h->arena, "the value%s was %s in every run", of, value_words(r).text);
     if (!is_of_storms(r))
         return arena_format(&h->arena, "%s, such as that with %s", same, run);
-    return arena_format(&h->arena, "%s%s; the %s election rounds were %" PRIu64 ", with %s", same,
-                        r->value == 0 ? ", because no ten rounds came in quick succession" : "",
+    return arena_format(&h->arena, "%s; the %s election rounds were %" PRIu64 ", with %s", same,
                         r->wants_more ? "most" : "fewest", h->nearest.rounds, run);
 }
 
@@ -215,6 +226,23 @@ static void print_storm_hint(const struct hunt *h)
                         phrase_counted(h->storm_runs, "run").text, of_wins[i]);
             return;
         }
+}
+
+/* For a search for storms that has found none, perhaps in spite of many rounds. */
+static void print_no_storm_hint(const struct hunt *h)
+{
+    const struct nearest *run = &h->nearest;
+    if (h->storm_runs > 0 || !is_of_storms(&run->deciding) || !run->deciding.wants_more)
+        return;
+    text_printf("A storm needs %u rounds in quick succession", STORM_ROUNDS_MIN);
+    if (run->exempt_rounds > 0)
+        text_printf(", and does not count %s of that run: ordinary failovers, and rounds without a "
+                    "quorum or without effect on a healthy leader",
+                    phrase_counted(run->exempt_rounds, "round").text);
+    text_line(". See `conclave describe storms`.");
+    if (h->spurious_runs > 0)
+        text_printf("%s had a spurious election. Try --for 'spurious_elections > 0'.\n",
+                    phrase_counted(h->spurious_runs, "run").text);
 }
 
 /* The runs that tested the whole scenario, of the variant that has the fewest. Undecided runs
@@ -259,8 +287,10 @@ static void print_text(const struct hunt *h, const char *text, const char *neare
         text_printf("No run matches: %s.\n%s", nearest, bound_line(h).text);
     else if (!h->searches_all && h->count == h->limit && h->searched < plan_run_count(h->plan))
         text_line("The search stopped here; --strongest looks at all seeds.");
-    if (nearest != NULL)
+    if (nearest != NULL) {
         print_storm_hint(h);
+        print_no_storm_hint(h);
+    }
     if (command != NULL)
         text_printf("\nRepeat %s: %s\n", nearest != NULL ? "that run" : "the strongest match",
                     command);
