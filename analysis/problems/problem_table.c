@@ -462,8 +462,9 @@ static void write_leader_changes(struct row_writer *w)
         return;
     if (p->without_crash.runs > 0)
         say_elections(w, LABEL_ELECTIONS_WITHOUT_CRASH, &p->without_crash);
-    else
-        say_elections(w, "elections that version 0.7.0 marked", &p->marked_changes);
+    /* The others are takeovers; or the runs are from 0.7.0, which lacks that metric. */
+    if (p->marked_changes.count > p->without_crash.count)
+        say_elections(w, "elections that count as flapping", &p->marked_changes);
 }
 
 /* ---- The table ------------------------------------------------------------------------------- */

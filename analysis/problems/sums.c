@@ -140,12 +140,24 @@ static void mark_downtime(struct problem_sums *p, const struct run_record *recor
             = incidence_of(count > 0 ? count : 1, fmax(longest, p->slow_starts.worst), r->seed);
 }
 
+static uint64_t count_takeovers(const struct run_result *r)
+{
+    uint64_t count = 0;
+    for (uint32_t i = 0; i < r->election_count; i++)
+        count += r->elections[i].trigger == TRIGGER_TAKEOVER
+                 && r->elections[i].outcome == ELECTION_WON;
+    return count;
+}
+
+/* A crashed leader must be replaced, so only elections that replace a running one are flapping. */
 static void mark_changes(struct problem_sums *p, const struct run_record *record)
 {
     const double hours = full_length(record) / seconds(HOUR);
-    const bool flaps = p->without_crash.worst >= FLAPPING_ELECTIONS * fmax(hours, 1);
-    p->marked_changes
-        = flaps && p->without_crash.count > p->spurious.count ? p->without_crash : p->spurious;
+    const double avoidable = (double) (p->without_crash.count + count_takeovers(&record->result));
+    const bool flaps = avoidable >= FLAPPING_ELECTIONS * fmax(hours, 1);
+    p->marked_changes = flaps && avoidable > p->spurious.worst
+                            ? counted(avoidable, record->result.seed)
+                            : p->spurious;
 }
 
 /* Whether an expectation about one of these metrics has not passed. */

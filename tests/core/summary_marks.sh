@@ -46,6 +46,12 @@ run 'algorithm: lease, duration: 2h, faults: [{every: 10m, for: 25s, pause: lead
 matches '^    leader changes +11'
 run 'algorithm: bully, duration: 2m, faults: [{every: 8s, for: 300ms, loss: 90%}]'
 says '! election storms' '! leader changes' && both_say 'spurious elections: '
+# Takeovers count, too: here the preferred node returns after each crash.
+loop='algorithm: bully, faults: [{every: 2s, for: 1s, crash: n3}]'
+run "$loop, duration: 20s"
+omits '  ! '
+run "$loop, duration: 22s"
+says '! leader changes' 'conclave why' && both_say 'flapping: 10'
 
 # ---- Writes ----
 loss="$raft, raft: {pre_vote: true}, faults: [{at: 10s, for: 40s, loss: 99%}]"
