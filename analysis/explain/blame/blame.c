@@ -192,18 +192,28 @@ static bool confirm_pair(struct counterfactuals *x, struct blame *b, uint32_t fa
     return true;
 }
 
+/* Whether a fault that began at this time can be the cause in place of the traced one. If the
+ * symptom began with the traced fault, an earlier one has only decided whom that hit. */
+static bool may_replace(const struct run_result *r, const struct blame *b, sim_ns begin)
+{
+    const bool began_with_traced = r->faults[b->fault].begin == b->symptom.begin;
+    if (!began_with_traced)
+        return begin <= b->symptom.caused_by;
+    /* A lost leader can return until the first candidacy, unless another fault prevents that. */
+    const sim_ns last
+        = b->symptom.kind == SYMPTOM_ELECTION ? b->symptom.caused_by : b->symptom.begin;
+    return b->symptom.begin <= begin && begin <= last;
+}
+
 /* The symptom remains without the traced fault, so look for another sufficient cause. */
 static void find_other_cause(struct counterfactuals *x, struct blame *b)
 {
     const struct run_result *r = &x->record->result;
     const struct suspects s = suspects_of(r, b, b->symptom.end);
-    const bool began_with_it = r->faults[b->fault].begin == b->symptom.begin;
     for (uint32_t i = 0; i < s.count && s.ages[i] <= blame_reach(x->record->scenario); i++) {
-        sim_ns begin = r->faults[s.faults[i]].begin;
-        bool may_replace
-            = began_with_it ? begin == b->symptom.begin : begin <= b->symptom.caused_by;
-        if ((may_replace && confirm(x, b, s.faults[i]))
-            || confirm_pair(x, b, b->fault, s.faults[i]))
+        if (may_replace(r, b, r->faults[s.faults[i]].begin) && confirm(x, b, s.faults[i]))
+            return;
+        if (confirm_pair(x, b, b->fault, s.faults[i]))
             return;
     }
 }
@@ -271,11 +281,13 @@ struct blame blame_election(struct counterfactuals *x, const struct election_row
 }
 
 /* Whether the blamed fault meets the same leadership at the same time in the other run. */
-static bool meets_same_leader(const struct run_result *r, const struct run_result *other,
+static bool meets_same_leader(const struct run_record *record, const struct run_result *other,
                               const struct blame *b)
 {
-    if (b->fault >= other->fault_count || other->leadership_count == 0
-        || other->faults[b->fault].begin != r->faults[b->fault].begin)
+    const struct run_result *r = &record->result;
+    const struct fault_row *same
+        = b->fault == NO_FAULT ? NULL : counterfactual_counterpart(record, b->fault, other);
+    if (same == NULL || same->begin != r->faults[b->fault].begin)
         return false;
     for (uint32_t i = 0; i < r->leadership_count && i < other->leadership_count; i++) {
         const struct leadership_row *own = &r->leaderships[i], *there = &other->leaderships[i];
@@ -303,7 +315,7 @@ void blame_length(struct counterfactuals *x, struct blame *b)
         /* A past fault that removes the whole outage may only have changed which node led. */
         const bool counts = s.ages[i] == 0
                             || (r != NULL && b->symptom.kind == SYMPTOM_NO_WRITES
-                                && meets_same_leader(&x->record->result, r, b));
+                                && meets_same_leader(x->record, r, b));
         if (share == length && (!counts || b->fault == NO_FAULT))
             continue;
         bool ended_it = x->record->result.faults[s.faults[i]].end == b->symptom.end;

@@ -34,6 +34,9 @@ struct counterfactuals {
 const struct run_result *counterfactual_result(struct counterfactuals *x, struct omission omission);
 /* The same, but the whole record. It has no prognosis. */
 const struct run_record *counterfactual_record(struct counterfactuals *x, struct omission omission);
+/* The same occurrence of a fault in another run of the seed; NULL if it has no row there. */
+const struct fault_row *counterfactual_counterpart(const struct run_record *record, uint32_t fault,
+                                                   const struct run_result *other);
 /* From now on, calls `watch` with true before each run, and with false in counterfactuals_close().
  * NULL ends that. It is for the whole process, so no other thread may make such runs meanwhile. */
 void counterfactuals_watch(void (*watch)(void *context, bool is_running), void *context);

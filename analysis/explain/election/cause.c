@@ -344,6 +344,9 @@ static enum root_cause cause_of_spurious(const struct past *p, struct explanatio
 {
     if (e->asked != NULL)
         return cause_of_command(p, e, e->asked);
+    e->fault = fault_that_wiped_store(p->scenario, p->result, e->election);
+    if (e->fault != NO_FAULT)
+        return cause_of_fault(p->result, e->fault);
     if (e->timer != NULL && e->armed != NULL
         && e->first_candidacy->at - e->timer->at > e->timer->at - e->armed->at) {
         struct delivery_error t = delivery_on_the_way(p, e->timer, e->first_candidacy);

@@ -107,6 +107,10 @@ sim_ns election_horizon(const struct run_result *result, const struct election_r
 
 /* The hang, pause or disk stall of a leader that the watchdog killed; or NO_FAULT. */
 uint32_t fault_behind_kill(const struct run_result *result, const struct watchdog_row *kill);
+/* The wipe that completed the loss of a majority of the store's disks, within one timeout before
+ * this election and after the previous leader had won; or NO_FAULT. */
+uint32_t fault_that_wiped_store(const struct scenario *s, const struct run_result *result,
+                                const struct election_row *row);
 /* The root cause that describes what a fault does. */
 enum root_cause cause_of_fault(const struct run_result *result, uint32_t fault);
 /* The same for a fault that has isolated the leader, perhaps by loss or delay. */

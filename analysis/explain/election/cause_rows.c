@@ -2,6 +2,7 @@
 #include "analysis/explain/election/cause.h"
 
 #include "sim/cluster/needs.h"
+#include "sim/cluster/times.h"
 
 const char *root_cause_about(const struct scenario *scenario, enum root_cause cause)
 {
@@ -77,6 +78,34 @@ uint32_t fault_behind_kill(const struct run_result *result, const struct watchdo
         return hang == NULL ? NO_FAULT : (uint32_t) (hang - result->faults);
     const uint32_t pause = fault_on(result, kill->node, FAULT_PAUSES, kill->at);
     return pause != NO_FAULT ? pause : fault_on(result, kill->node, FAULT_STALLS, kill->at);
+}
+
+static uint32_t last_wipe(const struct run_result *result, node_id node, struct sim_range time)
+{
+    for (uint32_t i = result->fault_count; i-- > 0 && result->faults[i].begin >= time.min;)
+        if (result->faults[i].begin <= time.max && fault_does(result, i, FAULT_ERASES)
+            && fault_hits(result, i, node))
+            return i;
+    return NO_FAULT;
+}
+
+uint32_t fault_that_wiped_store(const struct scenario *s, const struct run_result *result,
+                                const struct election_row *row)
+{
+    const struct leadership_row *previous = leadership_before(result, row);
+    if (previous == NULL || needs_of(s).what != NEEDS_STORE)
+        return NO_FAULT;
+    const sim_ns since = row->started - times_timeout(s);
+    const struct sim_range time = {since > previous->begin ? since : previous->begin, row->started};
+    uint32_t wiped = 0, last = 0;
+    for (node_id server = s->nodes; server < s->nodes + s->services; server++) {
+        const uint32_t wipe = last_wipe(result, server, time);
+        if (wipe == NO_FAULT)
+            continue;
+        wiped++;
+        last = wipe > last ? wipe : last;
+    }
+    return wiped > s->services / 2 ? last : NO_FAULT;
 }
 
 enum root_cause cause_of_fault(const struct run_result *result, uint32_t fault)

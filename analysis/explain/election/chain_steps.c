@@ -20,7 +20,8 @@ struct writer {
     const struct history *history;
     const struct run_record *record;
     const struct explanation *e;
-    FILE *out; /* of the line that is being written */
+    FILE *out;         /* of the line that is being written */
+    bool names_blamed; /* a step has named e->fault */
 };
 
 static struct phrase name_of(const struct writer *t, node_id id)
@@ -170,7 +171,10 @@ static void add_event(struct writer *t, const struct record *r, const char *whos
         put_lost_reach(t, out);
     }
     uint32_t fault = fault_behind(t->history, r);
-    put_fault(t, fault == NO_FAULT && r == t->e->lost ? t->e->fault : fault);
+    if (fault == NO_FAULT && r == t->e->lost)
+        fault = t->e->fault;
+    t->names_blamed |= fault == t->e->fault;
+    put_fault(t, fault);
     end_line(t, r->at);
 }
 
@@ -381,7 +385,11 @@ void missed_message_print(FILE *out, const struct history *h, const struct run_r
             fprintf(out, " for %s", phrase_time(end->at - wait->at).text);
         put_fault(t, fault_of(wait));
     } else if (end == NULL) {
-        fputs(waited > 0 ? "" : " did not arrive within ten seconds", out);
+        if (waited == 0)
+            fputs(record->result.ended_at - sent->at < LATEST_ARRIVAL
+                      ? " was still under way when the run ended"
+                      : " did not arrive within ten seconds",
+                  out);
     } else if (end->kind == RECORD_DELIVERED) {
         fprintf(out, " arrived too late, after %s", phrase_time(end->at - sent->at).text);
     } else {
@@ -513,6 +521,22 @@ static void add_late_kill(struct writer *t)
         add_event(t, r, ", the leader,");
 }
 
+/* The counterfactual runs can blame a fault to which no event points, such as the crash of an
+ * isolated leader. A fault of the network shows in the steps about messages. */
+static void add_blamed_fault(struct writer *t)
+{
+    const struct run_result *result = &t->record->result;
+    const uint32_t fault = t->e->fault;
+    const bool halts
+        = fault_does(result, fault, FAULT_CRASHES) || fault_does(result, fault, FAULT_PAUSES);
+    if (t->names_blamed || !halts)
+        return;
+    FILE *out = begin_line(t);
+    fprintf(out, "%s occurred: ", fault_name(t->record, fault).text);
+    fault_print_itself(out, t->record, fault);
+    end_line(t, result->faults[fault].begin);
+}
+
 void chain_add_election(struct chain *chain, const struct history *h,
                         const struct run_record *record, const struct explanation *e)
 {
@@ -544,6 +568,7 @@ void chain_add_election(struct chain *chain, const struct history *h,
     add_late_kill(&t);
     add_unheard(&t);
     add_members(&t);
+    add_blamed_fault(&t);
     /* A failed election has no recorded end, so it gets the time of its last event. */
     if (e->election->outcome == ELECTION_FAILED && chain->count > 1)
         chain->steps[0].at = chain->steps[1].at;

@@ -294,7 +294,15 @@ void headline_settings(FILE *out, const char *before, const struct history *h,
         step_down_print(out, h, record, e->gave_up);
         fputc('.', out);
     }
-    if (waited) {
+    const uint32_t wipe = fault_that_wiped_store(s, &record->result, e->election);
+    if (wipe != NO_FAULT && (waited || wipe == e->fault)) {
+        const bool is_total
+            = hit_count(&record->result, wipe, s->nodes, s->nodes + s->services) == s->services;
+        fputs(before, out);
+        wording_put(out, &s->wording,
+                    is_total ? "The store had lost its data, including the record of the leader."
+                             : "A majority of the store's servers had lost their data.");
+    } else if (waited) {
         fputs(before, out);
         wait_put(out, s, e->candidate, own_words(s)->silence);
         put_drift(out, before, h, record, e->timer);

@@ -6,10 +6,12 @@
 #include "analysis/base/array.h"
 #include "analysis/base/memory.h"
 #include "analysis/explain/election/candidacy.h"
+#include "analysis/explain/outage/blockers.h"
 #include "analysis/explain/outage/explain.h"
 #include "analysis/explain/outage/history.h"
 #include "analysis/explain/outage/wait_words.h"
 #include "analysis/record/work.h"
+#include "analysis/runner/summary/own_words.h"
 
 #define SMALL_SHARE 50 /* a part below 1/50 of the outage belongs to "the rest" */
 
@@ -20,7 +22,8 @@ struct accountant {
     struct account *account;
     uint32_t blamed, second; /* faults, as in struct blame */
     const struct history *history;
-    uint32_t facts; /* the enum wait_fact about the outage */
+    uint32_t facts;       /* the enum wait_fact about the outage */
+    bool store_was_wiped; /* before the outage's election, so no lease had to expire */
     /* Of the period that walk() accounts for: */
     struct sim_range period;
     sim_ns first_candidacy; /* or SIM_FOREVER */
@@ -55,7 +58,7 @@ static bool have_one_name(const struct scenario *s, const struct outage_part *pa
 {
     if (part->kind != piece->kind || part->fault != piece->fault)
         return false;
-    if (part->kind == PART_NO_QUORUM && part->fault == NO_FAULT)
+    if (part->kind == PART_NO_QUORUM)
         return strcmp(part->words, piece->words) == 0;
     if (part->kind != PART_WAIT)
         return true;
@@ -160,9 +163,11 @@ static struct outage_part name_wait(const struct accountant *a, sim_ns *totals,
     wait.facts |= is_after ? WAIT_AFTER_CANDIDACY : 0;
     wait.facts |= set->kind == RECORD_DELIVERED ? WAIT_SET_BY_MESSAGE : 0;
     wait.facts |= candidacy_in(a->history, set) != NULL ? WAIT_SET_BY_CANDIDACY : 0;
+    const struct scenario *s = a->record->scenario;
+    const bool is_cut_short = a->store_was_wiped && own_words_of_timer(s, wait.timer).detects;
     return (struct outage_part){.kind = PART_WAIT,
                                 .fault = NO_FAULT,
-                                .words = wait_text(a->record->scenario, &wait),
+                                .words = is_cut_short ? NULL : wait_text(s, &wait),
                                 .timer = wait.timer,
                                 .is_after_candidacy = is_after};
 }
@@ -345,30 +350,35 @@ static struct sim_range hindered_time(const struct accountant *a, const struct o
     return time.max - time.min > reach && (disturbs || ends_with_it) ? time : none;
 }
 
-/* If the outage began without a quorum, the counterfactual runs know its fault best. */
-static uint32_t fault_of_blockage(const struct accountant *a, const struct outage *outage,
-                                  const struct blockage *b)
+static void book_blockage(struct accountant *a, const struct blockage *b, struct sim_range time,
+                          struct blocker *blocker)
 {
-    const bool is_blamed = a->blamed != NO_FAULT && b->begin <= outage->begin
-                           && a->record->result.faults[a->blamed].begin <= outage->begin
-                           && fault_end(&a->record->result, a->blamed) > outage->begin;
-    return is_blamed ? a->blamed : b->fault;
+    struct outage_part piece = piece_of(PART_NO_QUORUM, NO_FAULT);
+    piece.words = arena_format(&a->account->arena, "%s", quorum_loss_reason(&b->first).text);
+    for (sim_ns at = time.min, end; at < time.max; at = end) {
+        while (blocker->until <= at)
+            *blocker = blocker_next(&a->record->result, a->history, *blocker);
+        end = blocker->until < time.max ? blocker->until : time.max;
+        piece.fault = blocker->fault;
+        book(a, piece, (struct sim_range){at, end}, NODE_NONE, NODE_NONE);
+    }
 }
 
 static void book_periods(struct accountant *a, const struct outage *outage,
                          const struct outage_history *past)
 {
     sim_ns at = outage->begin;
+    struct blocker blocker = {.since = TIME_NONE};
     for (size_t i = 0; i < past->blockage_count; i++) {
         const struct blockage *b = &past->blockages[i];
         const struct sim_range time
             = {b->begin > at ? b->begin : at, b->end < outage->end ? b->end : outage->end};
         if (time.max <= time.min)
             continue;
-        struct outage_part piece = piece_of(PART_NO_QUORUM, fault_of_blockage(a, outage, b));
-        piece.words = arena_format(&a->account->arena, "%s", quorum_loss_reason(&b->first).text);
+        if (blocker.since != b->since)
+            blocker = blocker_first(&a->record->result, b, a->blamed, outage->begin);
         book_period(a, (struct sim_range){at, time.min}, false);
-        book(a, piece, time, NODE_NONE, NODE_NONE);
+        book_blockage(a, b, time, &blocker);
         a->facts |= WAIT_AFTER_BLOCKAGE;
         at = time.max;
     }
@@ -393,6 +403,11 @@ static bool book_outage(struct accountant *a, const struct outage_row *row, stru
         = {.begin = time.min, .end = time.max, .open = row->open || time.max < row->end};
     struct outage_history past;
     const bool good = outage_history_find(a->record, time, &past, failure);
+    const struct run_result *result = &a->record->result;
+    const struct election_row *election = outage_election(result, &outage);
+    a->store_was_wiped
+        = election != NULL
+          && fault_that_wiped_store(a->record->scenario, result, election) != NO_FAULT;
     a->history = &past.history;
     a->facts = row->cause == OUTAGE_STOP || row->cause == OUTAGE_TRANSFER ? WAIT_AFTER_HANDOVER : 0;
     if (good)

@@ -1,5 +1,7 @@
 #include "analysis/explain/outage/history.h"
 
+#include <string.h>
+
 #include "algorithms/shared/waits.h"
 #include "analysis/base/array.h"
 #include "analysis/explain/blame/blame.h"
@@ -27,18 +29,33 @@ static struct blockage *open_blockage(const struct outage_history *found)
     return last != NULL && last->end == SIM_FOREVER ? last : NULL;
 }
 
+static bool have_one_reason(const struct quorum_loss *a, const struct quorum_loss *b)
+{
+    return strcmp(quorum_loss_reason(a).text, quorum_loss_reason(b).text) == 0;
+}
+
 static void count_nodes(struct watcher *t, const struct world *w, sim_ns at)
 {
     struct outage_history *found = t->found;
     struct blockage *open = open_blockage(found);
-    const struct blockage now
-        = {.begin = at, .end = SIM_FOREVER, .fault = t->fault, .first = quorum_loss_now(w)};
-    if (open == NULL && now.first.nodes != NULL)
-        ARRAY_APPEND(&found->arena, found->blockages, found->blockage_count, now);
-    else if (open != NULL && now.first.nodes == NULL)
+    struct blockage now = {.begin = at,
+                           .end = SIM_FOREVER,
+                           .since = at,
+                           .fault = t->fault,
+                           .first = quorum_loss_now(w)};
+    if (open == NULL) {
+        if (now.first.nodes != NULL)
+            ARRAY_APPEND(&found->arena, found->blockages, found->blockage_count, now);
+    } else if (now.first.nodes == NULL) {
         open->end = at;
-    else if (open != NULL && open->begin == at)
+    } else if (open->begin == at) {
         open->first = now.first; /* one fault can crash several nodes */
+    } else if (!have_one_reason(&open->first, &now.first)) {
+        open->end = at;
+        now.since = open->since;
+        now.fault = open->fault;
+        ARRAY_APPEND(&found->arena, found->blockages, found->blockage_count, now);
+    }
 }
 
 /* The first record after a change sees all of its effects, unless it is a change itself. Members

@@ -7,9 +7,11 @@
 #include "analysis/explain/past/faults.h"
 #include "scenarios/language/text/arena.h"
 
+/* A part of such a period, with one quorum_loss_reason(). */
 struct blockage {
     sim_ns begin, end;        /* they can be outside the outage */
-    uint32_t fault;           /* the one with which it began, or NO_FAULT */
+    sim_ns since;             /* the begin of the whole period */
+    uint32_t fault;           /* the one with which the period began, or NO_FAULT */
     struct quorum_loss first; /* at its begin, or at the outage's */
 };
 
