@@ -133,7 +133,7 @@ matches 'Writes resumed when n. returned at 180'
 omits 'ended when n. won'
 # An outage that is far longer than a failover matters more than the election within it.
 explain s.yaml
-matches '^ +Outage 2: '
+matches '^ +Write outage \(--outage 2\): '
 why s.yaml
 explains 2 1 confirmed
 is outage.kind writes

@@ -109,7 +109,7 @@ scenario 3 20s 'algorithm: raft' 'raft: {election_timeout: 150ms..300ms, heartbe
 ask why s.yaml --no-advice --json
 attributes elections no_fault '[]'
 ask why s.yaml --no-advice
-matches '^Cause +the settings' '^ +Root causes of the [0-9]+ elections' ' timeout '
+matches '^Cause +`raft.heartbeat_interval: 200ms`' '^ +Root causes of the [0-9]+ elections' ' timeout '
 
 # ---- Limits, and the order of the summary -------------------------------------------------------------
 scenario 3 1m 'algorithm: raft' 'chaos: {faults: 40}'

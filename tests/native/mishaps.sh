@@ -35,7 +35,7 @@ runs_script 'echo I am the leader; sleep 99'
 for command in run why; do
     ends_with 0,2 $command "${trial[@]}"
     begins_with 'Conclave saw no leader: no line matched the pattern `leads: ^I lead` of trial.yaml'
-    omits 'the settings, the network'
+    omits 'not a fault'
 done
 sed -i 's/^logs.*/logs: [leads: leader, steps_down: resigns, ignore: never]/' trial.yaml
 ends_with 0 run "${trial[@]}" && inside out says 'No line matched `steps_down: resigns`' && omits 'never`' 'saw no leader'

@@ -17,12 +17,17 @@
 #define CHANCE_DEVIATIONS 2 /* standard deviations by which two random counts often differ */
 _Static_assert(RANKED_MAX <= 32, "an attribution has a bit for each entry");
 
+const enum measure measures_worst_first[MEASURE_COUNT]
+    = {MEASURE_CONDITION, MEASURE_STORM_ROUNDS,  MEASURE_DOWNTIME,
+       MEASURE_SPURIOUS,  MEASURE_WITHOUT_CRASH, MEASURE_ELECTIONS};
+
 struct search {
     struct counterfactuals runs;
     const struct ranking_condition *condition;
     struct ranking *ranking;
     bool has_control;
-    struct cost control; /* of the run without any fault */
+    struct cost control;                  /* of the run without any fault */
+    const struct run_result *control_run; /* or NULL */
 };
 
 /* ---- Costs ----------------------------------------------------------------------------------- */
@@ -218,6 +223,7 @@ static void test_entries(struct search *s, const struct ranked_entry *entries, u
                                     ? (struct omission){OMIT_ENTRIES, entries[0].spec, NO_FAULT}
                                     : (struct omission){.kind = OMIT_ALL};
     s->has_control = cost_without(s, all, &s->control);
+    s->control_run = counterfactual_result(&s->runs, all);
     for (uint32_t i = 1; i < count; i++)
         test_entry(s, entries[i]);
     qsort(r->entries, r->count, sizeof *r->entries, by_cost);
@@ -339,6 +345,39 @@ static struct attribution attribute(struct search *s, enum measure m)
     return (struct attribution){.kind = ATTRIBUTION_UNTESTED};
 }
 
+const struct storm_row *ranking_earlier_storm(const struct ranking *ranking,
+                                              const struct run_result *result, uint32_t entries)
+{
+    const struct storm_row *largest = NULL;
+    for (uint32_t i = 0; i < result->storm_count; i++)
+        if (largest == NULL || result->storms[i].rounds > largest->rounds)
+            largest = &result->storms[i];
+    if (largest == NULL || entries == 0)
+        return NULL;
+    for (uint32_t i = 0; i < ranking->count; i++) {
+        const uint32_t fault = ranking->entries[i].first_fault;
+        const bool had_begun = fault == NO_FAULT || result->faults[fault].begin <= largest->begin;
+        if ((entries >> i & 1) != 0 && had_begun)
+            return NULL;
+    }
+    return largest;
+}
+
+/* A fault cannot cause what began before it. But a storm also absorbs single rounds that precede
+ * it, so the run without faults must have the same storm. */
+static void check_order(const struct search *s)
+{
+    struct attribution *a = &s->ranking->of[MEASURE_STORM_ROUNDS];
+    const struct storm_row *storm
+        = ranking_earlier_storm(s->ranking, &s->runs.record->result, a->entries);
+    if (storm == NULL || s->control_run == NULL)
+        return;
+    for (uint32_t i = 0; i < s->control_run->storm_count; i++)
+        if (s->control_run->storms[i].begin == storm->begin)
+            *a = (struct attribution){ATTRIBUTION_EARLIER,
+                                      .left = s->control.of[MEASURE_STORM_ROUNDS]};
+}
+
 bool ranking_find(const struct run_record *record, const struct ranking_condition *condition,
                   struct ranking *ranking, struct failure *failure)
 {
@@ -357,6 +396,7 @@ bool ranking_find(const struct run_record *record, const struct ranking_conditio
     test_entries(&s, entries, list_entries(&s, entries));
     for (unsigned m = 0; m < MEASURE_COUNT; m++)
         ranking->of[m] = attribute(&s, m);
+    check_order(&s);
     free(entries);
     return counterfactuals_close(&s.runs, failure);
 }
@@ -389,23 +429,56 @@ bool ranking_try_other_seeds(const struct run_record *record,
         return true;
     const int64_t whole = ranking->whole.of[measure];
     struct run_record other = *record;
-    struct other_seeds found = {.runs = 0};
+    struct other_seeds found = {.measure = measure};
     uint64_t events = 0;
     for (unsigned i = 0; i < OTHER_SEEDS_MAX && events < OTHER_SEEDS_EVENTS_MAX; i++) {
         struct search s = {{.record = &other}, condition, ranking, .has_control = false};
         struct cost cost;
         other.result.seed++;
+        struct diagnostics refusal = {0};
+        struct scenario *drawn = scenario_of_seed(record->scenario, other.result.seed, &refusal);
+        diagnostics_clear(&refusal);
+        if (drawn == NULL)
+            continue;
+        other.scenario = drawn;
         if (cost_without(&s, (struct omission){.kind = OMIT_ALL}, &cost)) {
             found.runs++;
             found.problem_runs += !is_most(whole - cost.of[measure], whole);
         }
         events += s.runs.events;
-        if (!counterfactuals_close(&s.runs, failure))
+        const bool good = counterfactuals_close(&s.runs, failure);
+        scenario_free(drawn);
+        if (!good)
             return false;
     }
     if (found.runs >= OTHER_SEEDS_MIN)
         ranking->other_seeds = found;
     return true;
+}
+
+struct measuring {
+    const struct search *search;
+    enum measure measure;
+};
+
+static int64_t size_in(const void *context, const struct run_record *record)
+{
+    const struct measuring *m = context;
+    return cost_of(m->search, record).of[m->measure];
+}
+
+bool ranking_find_contributors(struct arena *arena, const struct run_record *record,
+                               const struct ranking_condition *condition, enum measure measure,
+                               struct ranking *ranking, struct failure *failure)
+{
+    struct attribution *a = &ranking->of[measure];
+    if (!blames_faults(a) && !attribution_needs_no_fault(a))
+        return true;
+    const struct search s = {.condition = condition, .ranking = ranking};
+    const struct contributor_question question
+        = {size_in, &(struct measuring){&s, measure},
+           .keeps_faults = blames_faults(a) && !other_seeds_need_no_fault(&ranking->other_seeds)};
+    return contributors_find(arena, record, question, &a->contributors, failure);
 }
 
 const struct ranked_entry *ranking_cause(const struct ranking *ranking, enum measure measure)

@@ -4,6 +4,7 @@
 #define CONCLAVE_EXPLAIN_BLAME_RANKING_H
 
 #include "analysis/explain/blame/counterfactual.h"
+#include "analysis/explain/contributors/find.h"
 
 /* The remaining counterfactual runs omit all faults, or pairs of entries. */
 #define RANKED_MAX (COUNTERFACTUALS_MAX - 4)
@@ -20,6 +21,10 @@
 #define MEASURE_ENUM(name, key) MEASURE_##name,
 enum measure { MEASURES(MEASURE_ENUM) MEASURE_COUNT };
 #undef MEASURE_ENUM
+#define MEASURE_BIT(measure) (1u << (measure))
+
+/* The order of the problems in a summary, which their causes have, too. */
+extern const enum measure measures_worst_first[MEASURE_COUNT];
 
 struct cost {
     int64_t of[MEASURE_COUNT];
@@ -43,6 +48,7 @@ enum attribution_kind {
     ATTRIBUTION_EITHER,  /* more than half disappears without two entries, but little without one */
     ATTRIBUTION_SEVERAL, /* more than half disappears only without several entries */
     ATTRIBUTION_NO_FAULT, /* at least half remains without any fault */
+    ATTRIBUTION_EARLIER,  /* the largest storm began before the faults that made it larger */
     ATTRIBUTION_CHANCE,   /* random loss; see ranking_check_chance() */
     ATTRIBUTION_UNTESTED  /* the counterfactual runs reached their limit */
 };
@@ -56,14 +62,27 @@ struct attribution {
      * runs that omit one of them. If `entries` is 0, its value in the run without any fault. */
     int64_t left;
     bool are_apart; /* of ATTRIBUTION_TOGETHER: an entry has no fault near one of the first entry */
+    struct contributor_findings contributors; /* only after ranking_find_contributors() */
 };
+
+static inline bool attribution_needs_no_fault(const struct attribution *a)
+{
+    return a->kind == ATTRIBUTION_NO_FAULT || a->kind == ATTRIBUTION_EARLIER;
+}
 
 /* Runs with the following seeds, and without any fault. One seed cannot show that a scenario needs
  * its faults to have a problem. */
 struct other_seeds {
+    enum measure measure;
     uint32_t runs;         /* 0: none were made */
     uint32_t problem_runs; /* with at least half of the original run's measure */
 };
+
+/* If most seeds need no fault, the faults of this one are only its trigger. */
+static inline bool other_seeds_need_no_fault(const struct other_seeds *other)
+{
+    return other->problem_runs > other->runs / 2;
+}
 
 /* All zero: the run has no ranking. */
 struct ranking {
@@ -94,6 +113,14 @@ void ranking_check_chance(struct ranking *ranking, enum measure measure);
 bool ranking_try_other_seeds(const struct run_record *record,
                              const struct ranking_condition *condition, enum measure measure,
                              struct ranking *ranking, struct failure *failure);
+/* Looks for the settings and conditions behind a measure, which cause it alone or together with the
+ * faults. The arena owns them. `condition` is that of ranking_find(). False: *failure says why. */
+bool ranking_find_contributors(struct arena *arena, const struct run_record *record,
+                               const struct ranking_condition *condition, enum measure measure,
+                               struct ranking *ranking, struct failure *failure);
+/* The run's largest storm if it began before the first fault of these entries; else NULL. */
+const struct storm_row *ranking_earlier_storm(const struct ranking *ranking,
+                                              const struct run_result *result, uint32_t entries);
 /* The costliest entry that this measure is attributed to, or NULL. If the entries are far apart in
  * time, the one nearest to the outages, because the others acted only indirectly. */
 const struct ranked_entry *ranking_cause(const struct ranking *ranking, enum measure measure);

@@ -4,13 +4,13 @@
 
 #include "analysis/base/phrase.h"
 #include "analysis/explain/blame/blame.h"
+#include "analysis/explain/contributors/text.h"
 #include "analysis/explain/election/chain.h"
 #include "analysis/problems/untested.h"
 #include "analysis/record/labels.h"
 #include "analysis/runner/summary/fault_words.h"
 #include "scenarios/language/read/describe.h"
 #include "scenarios/language/text/wording.h"
-#include "sim/cluster/times.h"
 
 #define NAMED_MAX 3u  /* entries in one cause */
 #define OTHERS_MAX 4u /* further entries with a line of their own */
@@ -41,8 +41,13 @@ static const struct fault_kind *kind_of(const struct run_record *record,
                            : scenario_hiccup(record->scenario, e->spec)->fault.kind];
 }
 
-/* The longest round trip during the entry's faults; 0 unless it sets a latency. */
-static sim_ns round_trip_of(const struct run_record *record, const struct ranked_entry *e)
+struct delay {
+    const char *of;
+    sim_ns time;
+};
+
+/* The longest delay during the entry's faults; its time is 0 unless the entry sets a latency. */
+static struct delay delay_of(const struct run_record *record, const struct ranked_entry *e)
 {
     const struct scenario *s = record->scenario;
     const struct fault_kind *kind = kind_of(record, e);
@@ -50,8 +55,12 @@ static sim_ns round_trip_of(const struct run_record *record, const struct ranked
         = kind->field_count > 0
           && kind->fields[0].offset == offsetof(struct fault_arguments, latency);
     if (!sets_latency || e->spec >= s->fault_count)
-        return 0;
-    return sim_times(distribution_upper(&s->faults[e->spec].arguments.latency), 2);
+        return (struct delay){.time = 0};
+    const struct fault_arguments *arguments = &s->faults[e->spec].arguments;
+    const sim_ns latency = distribution_upper(&arguments->latency);
+    const bool may_spare_answers = arguments->from.count > 0 || arguments->only.count > 0;
+    return may_spare_answers ? (struct delay){"a message", latency}
+                             : (struct delay){"a round trip", sim_times(latency, 2)};
 }
 
 static bool has_same_targets(const struct run_result *r, const struct fault_row *a,
@@ -129,19 +138,18 @@ static void put_remarks(const struct writer *t, const struct attribution *a)
     const uint32_t entries = a->entries;
     const struct scenario *s = t->record->scenario;
     bool is_remote = entries != 0;
-    sim_ns round_trip = 0;
+    struct delay delay = {"", 0};
     for (uint32_t i = 0; i < t->ranking->count; i++) {
         const struct ranked_entry *e = &t->ranking->entries[i];
         if (!has(entries, i))
             continue;
         is_remote &= e->is_remote;
-        if (round_trip_of(t->record, e) > round_trip)
-            round_trip = round_trip_of(t->record, e);
+        if (delay_of(t->record, e).time > delay.time)
+            delay = delay_of(t->record, e);
     }
-    if (s->algorithm->patience != NULL && round_trip > blame_timeout(s))
-        fprintf(t->out,
-                " With that latency, a round trip takes up to %s, but the timeout is at most %s.",
-                phrase_time(round_trip).text, phrase_time(blame_timeout(s)).text);
+    if (s->algorithm->patience != NULL && delay.time > blame_timeout(s))
+        fprintf(t->out, " With that latency, %s takes up to %s, but the timeout is at most %s.",
+                delay.of, phrase_time(delay.time).text, phrase_time(blame_timeout(s)).text);
     if (a->are_apart)
         wording_put(t->out, &s->wording,
                     " They are far apart, so an earlier one may only have changed the leader or "
@@ -193,24 +201,23 @@ static void put_effect(const struct writer *t, enum measure m, const char *bound
                 phrase_count((uint64_t) whole).text);
 }
 
-#define NOT_A_FAULT "the settings, the network or the disks"
-
-/* Says so if the network is too slow for the timeout even without a fault. */
-static void put_usual_round_trip(const struct writer *t)
-{
-    const struct scenario *s = t->record->scenario;
-    if (s->algorithm->patience != NULL && times_round_trip(s) > blame_timeout(s))
-        fprintf(t->out, " A round trip can take %s, but the timeout is at most %s.",
-                phrase_time(times_round_trip(s)).text, phrase_time(blame_timeout(s)).text);
-}
-
 static void put_other_seeds(const struct writer *t, const char *before)
 {
     const struct other_seeds *other = &t->ranking->other_seeds;
     fprintf(t->out, "%sWithout any fault, %" PRIu32 " of %" PRIu32 " other seeds %s the problem.",
             before, other->problem_runs, other->runs, plural(other->problem_runs, "has", "have"));
-    put_usual_round_trip(t);
     fputc('\n', t->out);
+}
+
+static void put_cause_without_fault(const struct writer *t, const struct attribution *a)
+{
+    if (a->contributors.count > 0) {
+        contributors_print(t->out, "", t->record, &a->contributors);
+        return;
+    }
+    contributors_print_names(t->out, t->record->scenario, &a->contributors);
+    fputs(a->kind == ATTRIBUTION_EARLIER ? " The storm also begins without any fault.\n" : "\n",
+          t->out);
 }
 
 /* `a` is the attribution of all these measures. */
@@ -229,11 +236,9 @@ static void put_cause(const struct writer *t, const struct attribution *a, unsig
               t->out);
         return;
     case ATTRIBUTION_NO_FAULT:
-        fputs(NOT_A_FAULT ".", t->out);
-        if (!t->ranking->includes_start) /* else the explanation of the start says it */
-            put_usual_round_trip(t);
-        without = " Without any fault, ";
-        break;
+    case ATTRIBUTION_EARLIER:
+        put_cause_without_fault(t, a);
+        return;
     case ATTRIBUTION_ONE:
         put_entries(t, a->entries, "");
         break;
@@ -253,14 +258,17 @@ static void put_cause(const struct writer *t, const struct attribution *a, unsig
         break;
     }
     put_remarks(t, a);
-    if (t->ranking->count + t->ranking->untested == 0)
-        measures = 0; /* there was nothing to omit */
     for (unsigned m = 0, shown = 0; m < MEASURE_COUNT; m++)
         if (has(measures, m)) {
             fputs(shown++ == 0 ? without : ", and ", t->out);
             put_effect(t, m, a->kind == ATTRIBUTION_TOGETHER ? "at most " : "");
         }
-    fputs(measures != 0 ? ".\n" : "\n", t->out);
+    const struct storm_row *storm
+        = ranking_earlier_storm(t->ranking, &t->record->result, a->entries);
+    if (has(measures, MEASURE_STORM_ROUNDS) && storm != NULL)
+        fprintf(t->out, ". The storm's first round, at %s, came earlier and has another cause",
+                phrase_instant(storm->begin).text);
+    fputs(".\n", t->out);
 }
 
 void ranking_print_cause(FILE *out, const struct run_record *record, const struct ranking *ranking,
@@ -337,45 +345,75 @@ static void put_others(const struct writer *t, uint32_t named)
                 phrase_counted(r->untested, r->count > 0 ? "more fault" : "fault").text);
 }
 
-/* The causes have the order of the problems above them. */
-static const enum measure worst_first[]
-    = {MEASURE_CONDITION, MEASURE_STORM_ROUNDS,  MEASURE_DOWNTIME,
-       MEASURE_SPURIOUS,  MEASURE_WITHOUT_CRASH, MEASURE_ELECTIONS};
-_Static_assert(sizeof worst_first / sizeof *worst_first == MEASURE_COUNT,
-               "each measure has a place");
+static bool are_alike(const struct attribution *a, const struct attribution *b)
+{
+    if (attribution_needs_no_fault(a))
+        return attribution_needs_no_fault(b);
+    return a->kind == b->kind && a->entries == b->entries;
+}
+
+/* A fault that occurs once, or only after the first rounds, does not explain why rounds repeat. */
+static bool only_triggers_storm(const struct writer *t, const struct attribution *a)
+{
+    const struct ranked_entry *e = ranking_cause(t->ranking, MEASURE_STORM_ROUNDS);
+    return (a->kind == ATTRIBUTION_ONE && e->fault_count == 1)
+           || ranking_earlier_storm(t->ranking, &t->record->result, a->entries) != NULL;
+}
+
+/* Writes the contributors and the faults of one cause. Faults that are only a trigger come last.
+ * `is_usual`: most other seeds do not need them. */
+static void put_whole_cause(const struct writer *t, const struct attribution *a, unsigned measures,
+                            bool is_usual)
+{
+    const bool is_trigger = has(measures, MEASURE_STORM_ROUNDS) && only_triggers_storm(t, a);
+    if (attribution_needs_no_fault(a)) {
+        put_cause(t, a, measures);
+    } else if (is_usual) {
+        put_cause_without_fault(t, a);
+        put_other_seeds(t, "");
+        fputs("With this seed: ", t->out);
+        put_cause(t, a, measures);
+    } else if (is_trigger && a->contributors.count > 0) {
+        contributors_print(t->out, "", t->record, &a->contributors);
+        fputs(CONTRIBUTORS_LABEL, t->out);
+        put_cause(t, a, measures);
+    } else {
+        put_cause(t, a, measures);
+        contributors_print(t->out, CONTRIBUTORS_LABEL, t->record, &a->contributors);
+    }
+}
 
 void ranking_print(FILE *out, const struct run_record *record, const struct ranking *ranking,
                    unsigned measures, bool names_measures)
 {
     const struct writer t = {out, record, ranking};
     uint32_t named = 0;
-    if (ranking->count + ranking->untested == 0)
-        return;
-    /* If most seeds need no fault, the faults of this one are only its trigger. */
+    const bool has_faults = ranking->count + ranking->untested > 0;
     const struct other_seeds *other = &ranking->other_seeds;
-    const bool is_usual = other->problem_runs > other->runs / 2;
-    if (is_usual)
-        put_other_seeds(&t, NOT_A_FAULT ". ");
+    const bool is_usual = other_seeds_need_no_fault(other);
     for (unsigned m = 0; m < MEASURE_COUNT; m++)
         if (ranking->of[m].kind == ATTRIBUTION_NONE)
             measures &= ~MEASURE_BIT(m);
     bool is_by_chance = false;
     for (unsigned i = 0, rest = measures; i < MEASURE_COUNT; i++) {
-        const enum measure m = worst_first[i];
+        const enum measure m = measures_worst_first[i];
         const struct attribution *a = &ranking->of[m];
         unsigned alike = 0;
         if (!has(rest, m))
             continue;
         for (unsigned k = 0; k < MEASURE_COUNT; k++)
-            if (has(rest, k) && ranking->of[k].kind == a->kind
-                && ranking->of[k].entries == a->entries)
+            if (has(rest, k) && are_alike(a, &ranking->of[k]))
                 alike |= MEASURE_BIT(k);
+        rest &= ~alike;
+        /* Only one measure of each cause has been tested for contributors. */
+        for (unsigned k = 0; k < MEASURE_COUNT; k++)
+            if (has(alike, k) && ranking->of[k].contributors.count > 0)
+                a = &ranking->of[k];
+        if (!has_faults && a->contributors.count == 0)
+            continue;
         if (names_measures || alike != measures)
             put_label(&t, alike);
-        if (is_usual)
-            fputs("With this seed: ", out);
-        put_cause(&t, a, alike);
-        rest &= ~alike;
+        put_whole_cause(&t, a, alike, is_usual && has(alike, other->measure));
         named |= a->entries;
         is_by_chance |= a->kind == ATTRIBUTION_CHANCE;
     }
@@ -387,6 +425,9 @@ void ranking_print(FILE *out, const struct run_record *record, const struct rank
 }
 
 /* ---- JSON ------------------------------------------------------------------------------------ */
+
+#define MEASURE_KEY(name, key) key,
+static const char *const measure_keys[] = {MEASURES(MEASURE_KEY)};
 
 static void put_entry_json(struct json *j, const struct run_record *record,
                            const struct ranked_entry *e)
@@ -402,15 +443,21 @@ static void put_entry_json(struct json *j, const struct run_record *record,
     json_end(j, '}');
 }
 
+void ranking_contributors_json(struct json *j, const struct ranking *ranking)
+{
+    for (unsigned i = 0; i < MEASURE_COUNT; i++) {
+        const enum measure m = measures_worst_first[i];
+        contributors_json(j, measure_keys[m], &ranking->of[m].contributors);
+    }
+}
+
 void ranking_json(struct json *j, const struct run_record *record, const struct ranking *ranking)
 {
-#define MEASURE_KEY(name, key) key,
-    static const char *const measures[] = {MEASURES(MEASURE_KEY)};
     static const char *const kinds[]
         = {[ATTRIBUTION_ONE] = "one",           [ATTRIBUTION_TOGETHER] = "together",
            [ATTRIBUTION_EITHER] = "either",     [ATTRIBUTION_SEVERAL] = "several",
            [ATTRIBUTION_NO_FAULT] = "no_fault", [ATTRIBUTION_UNTESTED] = "untested",
-           [ATTRIBUTION_CHANCE] = "chance"};
+           [ATTRIBUTION_CHANCE] = "chance",     [ATTRIBUTION_EARLIER] = "earlier"};
     json_begin(j, "causes", '[');
     for (uint32_t i = 0; i < ranking->count; i++)
         put_entry_json(j, record, &ranking->entries[i]);
@@ -424,7 +471,7 @@ void ranking_json(struct json *j, const struct run_record *record, const struct 
         if (a->kind == ATTRIBUTION_NONE)
             continue;
         json_begin(j, NULL, '{');
-        json_text(j, "of", measures[m]);
+        json_text(j, "of", measure_keys[m]);
         json_text(j, "kind", kinds[a->kind]);
         json_begin(j, "causes", '[');
         for (uint32_t i = 0; i < ranking->count; i++)

@@ -7,11 +7,9 @@
 #include "analysis/base/json.h"
 #include "analysis/explain/blame/ranking.h"
 
-#define MEASURE_BIT(measure) (1u << (measure))
-
 /* Writes a line with the cause of each of these measures, and then the cost of the other entries.
  * Measures with the same cause share a line. If all do, it does not name them, unless
- * `names_measures` is set. Writes nothing if the run has no faults. */
+ * `names_measures` is set. Writes nothing if the run has neither faults nor contributors. */
 void ranking_print(FILE *out, const struct run_record *record, const struct ranking *ranking,
                    unsigned measures, bool names_measures);
 /* Writes the rest of such a line after its label. The measure must have an attribution. */
@@ -19,5 +17,7 @@ void ranking_print_cause(FILE *out, const struct run_record *record, const struc
                          enum measure measure);
 /* Writes the members `causes`, `untested_causes`, `attributions`, and those of the other seeds. */
 void ranking_json(struct json *j, const struct run_record *record, const struct ranking *ranking);
+/* Adds the contributors of all measures to the open list. */
+void ranking_contributors_json(struct json *j, const struct ranking *ranking);
 
 #endif

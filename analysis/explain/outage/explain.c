@@ -4,6 +4,7 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
+#include "analysis/explain/contributors/text.h"
 #include "analysis/explain/election/explain.h"
 #include "analysis/explain/election/headline.h"
 #include "analysis/explain/outage/obstacles.h"
@@ -12,7 +13,6 @@
 #include "analysis/explain/past/replay.h"
 #include "analysis/explain/rounds/refusals.h"
 #include "analysis/problems/server_notes.h"
-#include "analysis/record/origins.h"
 #include "analysis/record/phrase_node.h"
 #include "analysis/record/work.h"
 #include "analysis/runner/summary/own_words.h"
@@ -165,11 +165,14 @@ static void put_round_trip(struct search *s)
 static bool try_fast_disks(struct search *s, sim_ns *start)
 {
     *start = TIME_NONE;
-    if (scenario_disk_upper(s->record->scenario) == 0)
+    const struct contributor_list contributors
+        = contributors_list(&s->into->chain.arena, s->record->scenario);
+    const struct contributor *disks = contributor_of_root(&contributors, ROOT_DISK);
+    if (disks == NULL)
         return true;
     struct diagnostics ignored = {0};
     struct scenario *fast
-        = scenario_changed(s->record->scenario, &(struct override){"disk.sync", "0s"}, 1, &ignored);
+        = scenario_changed(s->record->scenario, disks->changes.all, disks->changes.count, &ignored);
     struct run_record there = {0};
     const bool good = fast == NULL
                       || run_once(fast, s->record->result.seed,
@@ -208,6 +211,39 @@ static bool is_unmatched(const struct run_record *record)
     return record->server_notes != NULL && record->server_notes->of[SERVER_UNMATCHED].count > 0;
 }
 
+/* The original scenario sets the limit, so that a longer timeout does not excuse the same start. */
+static int64_t failed_start_time(const void *original, const struct run_record *record)
+{
+    const struct outage_row *start = &record->result.outages[0];
+    return start->open || start->end > blame_reach(original) ? start->end : 0;
+}
+
+/* Writes the cause of a start that failed without a fault. */
+static bool put_contributors_of_start(struct search *s)
+{
+    sim_ns fast_start;
+    if (!try_fast_disks(s, &fast_start))
+        return false;
+    if (fast_start != TIME_NONE) {
+        put_slow_disks(s, fast_start);
+        return true;
+    }
+    if (is_unmatched(s->record)) {
+        fputs(" Cause: unknown, because the pattern for a leader has never matched.", s->out);
+        return true;
+    }
+    struct contributor_findings found;
+    const struct contributor_question question
+        = {failed_start_time, s->record->scenario, .keeps_faults = false};
+    if (!contributors_find(&s->into->chain.arena, s->record, question, &found, s->failure))
+        return false;
+    fputs(" Cause: ", s->out);
+    contributors_print_names(s->out, s->record->scenario, &found);
+    if (found.count == 0)
+        fputs(" `conclave check` warns of settings that do not fit.", s->out);
+    return true;
+}
+
 static bool explain_failed_start(struct search *s, const struct outage *outage)
 {
     const struct run_result *result = &s->record->result;
@@ -216,20 +252,14 @@ static bool explain_failed_start(struct search *s, const struct outage *outage)
     s->into->fault = b.fault;
     const bool too_short
         = outage->open && outage->end < blame_reach(s->record->scenario) && b.fault == NO_FAULT;
-    sim_ns fast_start = TIME_NONE;
-    if (!too_short && b.outcome == BLAME_NO_FAULTS && !try_fast_disks(s, &fast_start))
-        return false;
-    if (too_short)
+    if (too_short) {
         fputs(" The run may be too short for an election.", s->out);
-    else if (fast_start != TIME_NONE)
-        put_slow_disks(s, fast_start);
-    else if (b.outcome == BLAME_NO_FAULTS && is_unmatched(s->record))
-        fputs(" Cause: unknown, because the pattern for a leader has never matched.", s->out);
-    else if (b.outcome == BLAME_NO_FAULTS)
-        fprintf(s->out, " Cause: not a fault, but %sthe settings, the network or the disks.",
-                plugin_origin_of(s->record->scenario) != NULL ? "the code under test, or " : "");
-    else if (b.fault == NO_FAULT)
+    } else if (b.outcome == BLAME_NO_FAULTS) {
+        if (!put_contributors_of_start(s))
+            return false;
+    } else if (b.fault == NO_FAULT) {
         fputs(" Cause: unknown.", s->out);
+    }
     if (b.fault != NO_FAULT) {
         put_words(s, " Cause: a fault kept the cluster from getting its first leader");
         end_cause(s);
@@ -238,8 +268,6 @@ static bool explain_failed_start(struct search *s, const struct outage *outage)
     }
     if (result->election_count == 0)
         fputs(" No node became a candidate.", s->out);
-    if (b.outcome == BLAME_NO_FAULTS && fast_start == TIME_NONE && !is_unmatched(s->record))
-        fputs(" `conclave check` warns of settings that do not fit.", s->out);
     s->election = outage_election(result, outage);
     if (s->election == NULL)
         return true;
@@ -248,6 +276,14 @@ static bool explain_failed_start(struct search *s, const struct outage *outage)
         return false;
     chain_add_election(&s->into->chain, &s->history, s->record, &e);
     return chain_add_refusals(&s->into->chain, s->record, s->election, s->failure);
+}
+
+static bool has_round(const struct run_result *result, const struct outage *outage)
+{
+    for (uint32_t i = 0; i < result->round_count; i++)
+        if (result->rounds[i].started >= outage->begin && result->rounds[i].started < outage->end)
+            return true;
+    return false;
 }
 
 static bool explain_leader(struct search *s, const struct outage *outage)
@@ -287,8 +323,13 @@ static bool explain_leader(struct search *s, const struct outage *outage)
                         cause == OUTAGE_PARTITION ? cause_of_isolation(result, fault)
                                                   : cause_of_fault(result, fault),
                         causes[cause], fault, outage->begin);
-    put_words(s, outage->open ? " No node won an election before the run ended."
-                              : " There was no election: the leader became usable again.");
+    if (outage->open)
+        put_words(s, " No node won an election before the run ended.");
+    else if (row == NULL && has_round(result, outage))
+        put_words(s,
+                  " An election began, but nobody won it before the leader became usable again.");
+    else
+        put_words(s, " There was no election: the leader became usable again.");
     return true;
 }
 
@@ -387,7 +428,11 @@ static void put_heading(struct search *s, const struct outage *outage)
            [PROGNOSIS_SERVES] = " In a longer run, it does.",
            [PROGNOSIS_STAYS_DOWN] = "",
            [PROGNOSIS_UNSTABLE] = " In a longer run, it does, but never for long."};
-    fprintf(s->out, "Outage %" PRIu32 ": ", outage->number);
+    /* A summary counts each kind alone, but the numbers of write outages follow the others. */
+    if (outage->kind == OUTAGE_OF_WRITES)
+        fprintf(s->out, "Write outage (--outage %" PRIu32 "): ", outage->number);
+    else
+        fprintf(s->out, "Outage %" PRIu32 ": ", outage->number);
     put_words(s, outage->kind == OUTAGE_OF_LEADER ? "the cluster had no usable leader"
                                                   : "no write succeeded");
     fprintf(s->out, " from %s", phrase_instant(outage->begin).text);

@@ -96,6 +96,12 @@ static bool add_leader(struct search *s, const struct leadership_row *leadership
     own_words_put_term(out, s->record->scenario, " of", leadership->term);
     if (row != NULL)
         fprintf(out, " (election %" PRIu32 ")", row->number);
+    /* A fault has a step of its own, but the network's usual loss and delay have none. */
+    if (with_reason && e.fault == NO_FAULT && (e.cause == ROOT_LOSS || e.cause == ROOT_DELAY)) {
+        fputs(" because ", out);
+        headline_cause(out, s->record, e.cause, NO_FAULT, row->vacant,
+                       root_cause_about(s->record->scenario, e.cause));
+    }
     fputc('.', out);
     if (with_reason) {
         e.gave_up = NULL; /* that has its own step, at its own time */

@@ -6,6 +6,7 @@
 #include "analysis/base/progress.h"
 #include "analysis/base/text.h"
 #include "analysis/explain/advice/of_run.h"
+#include "analysis/explain/contributors/text.h"
 #include "analysis/explain/outage/explain.h"
 #include "analysis/explain/why/election.h"
 #include "analysis/explain/why/logs.h"
@@ -186,6 +187,18 @@ struct steps {
     const struct safety_explained *safety;
 };
 
+/* The steps name the faults. Contributors that need none come before them. */
+static void print_safety(const struct answer *a, const struct safety_explained *safety)
+{
+    const struct contributor_findings *contributors = &a->overview->of_safety;
+    if (!contributors->keeps_faults)
+        contributors_print(a->out, "", a->record, contributors);
+    why_safety_print(a->out, a->record, safety, NULL);
+    if (contributors->keeps_faults)
+        contributors_print(a->out, CONTRIBUTORS_LABEL, a->record, contributors);
+    why_overview_print_further(a->out, a->record, a->overview);
+}
+
 static void print_steps(const struct answer *a, struct steps steps)
 {
     const struct why_overview *overview = a->overview;
@@ -193,10 +206,10 @@ static void print_steps(const struct answer *a, struct steps steps)
         why_overview_json(a->json, a->record, overview);
     if (steps.violation != NULL)
         why_violation_print(a->record, &overview->table, steps.violation, a->json);
-    if (steps.safety != NULL)
+    if (steps.safety != NULL && a->json != NULL)
         why_safety_print(a->out, a->record, steps.safety, a->json);
-    if (steps.safety != NULL && a->json == NULL)
-        why_overview_print_further(a->out, a->record, overview);
+    else if (steps.safety != NULL)
+        print_safety(a, steps.safety);
 }
 
 static bool election_as_json(const struct answer *a, struct steps steps,
@@ -357,6 +370,7 @@ static bool explain_safety(const struct answer *a)
     struct safety_explained safety;
     const bool good
         = safety_explain(a->record, safety_problem(a->record, a->overview), &safety, a->failure)
+          && why_overview_find_contributors(a->record, &safety, a->overview, a->failure)
           && explain_steps(a, (struct steps){.safety = &safety});
     chain_clear(&safety.chain);
     return good;

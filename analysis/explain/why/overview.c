@@ -10,6 +10,7 @@
 #include "analysis/base/text.h"
 #include "analysis/explain/advice/of_run.h"
 #include "analysis/explain/blame/ranking_text.h"
+#include "analysis/explain/contributors/text.h"
 #include "analysis/explain/election/cause.h"
 #include "analysis/explain/tally/reasons.h"
 #include "analysis/explain/why/section.h"
@@ -103,6 +104,45 @@ static bool check_chance(const struct scope *scope, enum measure measure, struct
     return good;
 }
 
+/* Tests the contributors of the run's main problem, and those of the worst one that needs no fault.
+ * `marked` is the measure of the former, or MEASURE_COUNT. */
+static bool find_contributors(const struct run_record *record,
+                              const struct ranking_condition *asked, enum measure marked,
+                              struct why_overview *o, struct failure *failure)
+{
+    struct ranking *r = &o->ranking;
+    if (marked != MEASURE_COUNT) {
+        if (!ranking_find_contributors(&o->arena, record, asked, marked, r, failure))
+            return false;
+        if (attribution_needs_no_fault(&r->of[marked]))
+            return true;
+    }
+    for (unsigned i = 0; i < MEASURE_COUNT; i++) {
+        const enum measure m = measures_worst_first[i];
+        if ((o->measures & MEASURE_BIT(m)) != 0 && attribution_needs_no_fault(&r->of[m]))
+            return ranking_find_contributors(&o->arena, record, asked, m, r, failure);
+    }
+    return true;
+}
+
+static int64_t has_kind(const void *kind, const struct run_record *record)
+{
+    const struct problems problems = problems_of(record, 0);
+    return problems_have(&problems, *(const enum problem_kind *) kind);
+}
+
+bool why_overview_find_contributors(const struct run_record *record,
+                                    const struct safety_explained *safety, struct why_overview *o,
+                                    struct failure *failure)
+{
+    const enum blame_outcome outcome = safety->blame.outcome;
+    const struct contributor_question question
+        = {has_kind, &safety->problem,
+           .keeps_faults = outcome != BLAME_NO_FAULTS && outcome != BLAME_USUAL};
+    return safety->is_due_to_guard
+           || contributors_find(&o->arena, record, question, &o->of_safety, failure);
+}
+
 bool why_overview_rank(const struct run_record *record, bool is_traced, struct why_overview *o,
                        struct failure *failure)
 {
@@ -129,13 +169,22 @@ bool why_overview_rank(const struct run_record *record, bool is_traced, struct w
         o->measures |= MEASURE_BIT(MEASURE_STORM_ROUNDS);
     if (!counts_elections || summary_row_of(&o->table, TOPIC_DOWNTIME)->runs > 0)
         o->measures |= MEASURE_BIT(MEASURE_DOWNTIME);
+    /* What a fault adds to a storm that had begun is among the further costs. */
+    if (measure == MEASURE_STORM_ROUNDS && o->ranking.of[measure].kind == ATTRIBUTION_EARLIER)
+        o->measures &= ~MEASURE_BIT(MEASURE_DOWNTIME);
+    enum measure marked = MEASURE_COUNT;
     if (!is_traced) {
         o->scope = scope;
         const enum measure worst = needs_condition ? MEASURE_CONDITION : measure;
         o->focus = ranking_cause(&o->ranking, worst);
         if (!ranking_try_other_seeds(record, asked, worst, &o->ranking, failure))
             return false;
+        const bool is_marked = o->failed != NULL || o->table.problem_count > 0;
+        if (is_marked || other_seeds_need_no_fault(&o->ranking.other_seeds))
+            marked = worst;
     }
+    if (!find_contributors(record, asked, marked, o, failure))
+        return false;
     const bool occurs_once = o->focus != NULL && o->focus->fault_count == 1
                              && scenario_hiccup(record->scenario, o->focus->spec) == NULL;
     if (occurs_once)
@@ -249,5 +298,9 @@ void why_overview_json(struct json *j, const struct run_record *record,
     json_text(j, "problem", worst == TOPIC_COUNT ? NULL : problem_keys[worst]);
     json_text(j, "failed_goal", o->failed != NULL ? o->failed->text : NULL);
     ranking_json(j, record, &o->ranking);
+    json_begin(j, "contributors", '[');
+    contributors_json(j, "story", &o->of_safety);
+    ranking_contributors_json(j, &o->ranking);
+    json_end(j, ']');
     mechanism_json(j, &o->mechanism);
 }

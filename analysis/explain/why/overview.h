@@ -7,6 +7,7 @@
 #include "analysis/explain/blame/problem_text.h"
 #include "analysis/explain/blame/ranking.h"
 #include "analysis/explain/rounds/mechanism.h"
+#include "analysis/explain/safety/explain.h"
 #include "analysis/explain/why/subject.h"
 
 struct why_overview {
@@ -22,6 +23,7 @@ struct why_overview {
     const struct ranked_entry *focus; /* the cause of the worst problem, in `ranking`; or NULL */
     uint32_t known;                   /* its only fault, which the text describes; or NO_FAULT */
     struct mechanism mechanism;
+    struct contributor_findings of_safety; /* only after why_overview_find_contributors() */
 };
 
 /* Finds the problems; it runs nothing. The record must have its prognosis. End with
@@ -32,6 +34,10 @@ bool why_overview_find(const struct run_record *record, const struct goal_option
  * explanation; then only further problems need a ranking. False: *failure says why. */
 bool why_overview_rank(const struct run_record *record, bool is_traced,
                        struct why_overview *overview, struct failure *failure);
+/* Looks for the settings and conditions behind a safety problem. False: *failure says why. */
+bool why_overview_find_contributors(const struct run_record *record,
+                                    const struct safety_explained *safety,
+                                    struct why_overview *overview, struct failure *failure);
 void why_overview_clear(struct why_overview *overview);
 
 /* Prints the first section: the goals that the run fails, and its problems, the worst first. */
@@ -46,7 +52,8 @@ void why_overview_print_further(FILE *out, const struct run_record *record,
  * `shows_final_outage`: the text has already said that the cluster stays down. */
 void why_overview_print_worse(const struct run_record *record, const struct why_overview *overview,
                               bool shows_final_outage);
-/* Writes `problem`, `failed_goal`, and the members of ranking_json() and mechanism_json(). */
+/* Writes `problem`, `failed_goal`, `contributors`, and the members of ranking_json() and
+ * mechanism_json(). */
 void why_overview_json(struct json *j, const struct run_record *record,
                        const struct why_overview *overview);
 

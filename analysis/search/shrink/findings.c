@@ -98,6 +98,20 @@ static bool tell_election_cause(FILE *out, const struct run_record *small,
     return true;
 }
 
+static bool tell_cause(FILE *out, const struct goal *goal, const struct run_record *record,
+                       struct ranking ranking, enum measure measure, struct failure *failure)
+{
+    struct arena arena = {0};
+    const struct ranking_condition condition = goal_condition(goal);
+    const bool good
+        = !attribution_needs_no_fault(&ranking.of[measure])
+          || ranking_find_contributors(&arena, record, &condition, measure, &ranking, failure);
+    if (good)
+        ranking_print_cause(out, record, &ranking, measure);
+    arena_free(&arena);
+    return good;
+}
+
 /* Sets *blames_faults to whether the line names a fault. */
 static bool tell_condition_cause(FILE *out, const char *where, const struct goal *goal,
                                  const struct run_record *record, bool *blames_faults,
@@ -110,14 +124,15 @@ static bool tell_condition_cause(FILE *out, const char *where, const struct goal
     if (ranking.of[MEASURE_CONDITION].kind == ATTRIBUTION_NONE)
         return true;
     fprintf(out, "Cause in the %s: ", where);
-    ranking_print_cause(out, record, &ranking, MEASURE_CONDITION);
+    if (!tell_cause(out, goal, record, ranking, MEASURE_CONDITION, failure))
+        return false;
     /* `why` names this cause, too. One fault can decide whether there is a storm, and another one
      * how large it is. */
     const struct attribution *rounds = &ranking.of[MEASURE_STORM_ROUNDS];
     if (expression_has_metric(goal->expression, "storms") && rounds->kind != ATTRIBUTION_NONE
         && rounds->entries != ranking.of[MEASURE_CONDITION].entries) {
         fputs("  Of the size of its storms: ", out);
-        ranking_print_cause(out, record, &ranking, MEASURE_STORM_ROUNDS);
+        return tell_cause(out, goal, record, ranking, MEASURE_STORM_ROUNDS, failure);
     }
     return true;
 }

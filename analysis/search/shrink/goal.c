@@ -123,10 +123,16 @@ static bool is_met(const void *goal, const struct run_record *record)
     return goal_met(goal, record);
 }
 
+struct ranking_condition goal_condition(const struct goal *goal)
+{
+    return (struct ranking_condition){is_met, goal};
+}
+
 bool goal_rank_causes(const struct goal *goal, const struct run_record *record,
                       struct ranking *ranking, struct failure *failure)
 {
-    return ranking_find(record, &(struct ranking_condition){is_met, goal}, ranking, failure);
+    const struct ranking_condition condition = goal_condition(goal);
+    return ranking_find(record, &condition, ranking, failure);
 }
 
 static bool is_per_time(const struct expression *e)

@@ -53,6 +53,8 @@ bool goal_met(const struct goal *goal, const struct run_record *record);
 /* Ranks the run's faults with the problem as MEASURE_CONDITION. False: *failure says why. */
 bool goal_rank_causes(const struct goal *goal, const struct run_record *record,
                       struct ranking *ranking, struct failure *failure);
+/* The condition of that ranking. It borrows the goal. */
+struct ranking_condition goal_condition(const struct goal *goal);
 /* Whether the problem is a rate or a share of the run. Then the duration must stay: in a very short
  * run, one election is already a high number per hour. */
 bool goal_is_rate(const struct goal *goal);

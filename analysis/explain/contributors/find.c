@@ -1,0 +1,244 @@
+/* Any change of a scenario also changes the luck of a seed. So a contributor counts only if other
+ * seeds agree, or if the events of the run point at it. */
+#include "analysis/explain/contributors/find.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "analysis/base/array.h"
+#include "analysis/base/memory.h"
+#include "analysis/explain/blame/blame.h"
+#include "analysis/explain/tally/reasons.h"
+#include "analysis/problems/problems.h"
+#include "analysis/problems/untested.h"
+#include "analysis/record/origins.h"
+
+/* A sequential test: each improved seed scores 1, and each other one with the problem costs
+ * PENALTY. Without an effect, at most half improve, and fewer than 2 % of such tests pass. */
+#define SCORE_NEEDED 8
+#define PENALTY 3
+#define SEEDS_MAX 100u
+/* If a fault already explains the problem, the search is worth less time. */
+#define EVENTS_MAX (2 * COUNTERFACTUAL_EVENTS_MAX)
+#define EVENTS_WITH_FAULTS_MAX (COUNTERFACTUAL_EVENTS_MAX / 2)
+
+struct sample {
+    bool is_complete;
+    int64_t size;
+    double seconds_down;
+    struct untested untested;
+    uint32_t rounds, storms;
+};
+
+struct search {
+    struct arena *arena;
+    const struct run_record *record;
+    struct contributor_question question;
+    struct failure *failure;
+    const struct contributor *traced; /* the events point at it; or NULL */
+    struct sample before[SEEDS_MAX];  /* of the unchanged scenario, from the run's own seed on */
+    uint32_t before_count;
+    uint64_t events;
+    bool has_failed;
+};
+
+/* ---- Runs ------------------------------------------------------------------------------------ */
+
+static bool may_run(const struct search *s)
+{
+    const uint64_t most = s->question.keeps_faults ? EVENTS_WITH_FAULTS_MAX : EVENTS_MAX;
+    return !s->has_failed && s->events + s->record->result.events < most;
+}
+
+static struct sample sample_of(struct search *s, const struct scenario *scenario, uint32_t index)
+{
+    const uint32_t count = fault_spec_count(scenario);
+    bool *omitted = memory_array(count + 1, sizeof *omitted);
+    for (uint32_t spec = 0; spec < count; spec++)
+        omitted[spec] = !s->question.keeps_faults;
+    const struct world_options options = {.omitted_specs = omitted, .omitted_spec_count = count};
+    const struct run_record asked
+        = {.scenario = scenario, .result.seed = s->record->result.seed + index};
+    const uint64_t events_max = 2 * s->record->result.events + COUNTERFACTUAL_EVENTS_MAX / 4;
+    struct run_record run = {0};
+    struct sample sample = {.is_complete = false};
+    s->has_failed |= !run_without_faults(&asked, &options, events_max, &run);
+    if (!s->has_failed && run_record_is_complete(&run)) {
+        const struct problems problems = problems_of(&run, 0);
+        sample = (struct sample){true,
+                                 s->question.size_of(s->question.context, &run),
+                                 problems_time_down(&problems),
+                                 untested_of(&run),
+                                 run.result.round_count,
+                                 run.result.storm_count};
+    }
+    s->events += run.result.events;
+    run_record_free(&run);
+    free(omitted);
+    return sample;
+}
+
+/* Whether the changed run may only look good: it has no leader, a fault has missed its target, or
+ * it waits where the other run held elections. After a fault, a longer timeout rightly waits. */
+static bool hides_problem(const struct search *s, const struct sample *before,
+                          const struct sample *after)
+{
+    if (!after->is_complete || after->untested.never_led > 0)
+        return true;
+    /* What counts as a storm depends on the timeout, so its rounds must disappear, too. */
+    if (before->storms > 0 && after->storms == 0 && after->rounds > before->rounds / 2)
+        return true;
+    if (s->question.keeps_faults)
+        return after->untested.missed > before->untested.missed;
+    const double noise = (double) blame_reach(s->record->scenario) / SECOND;
+    return after->seconds_down > before->seconds_down + noise;
+}
+
+static void add_seed(struct search *s, const struct scenario *changed, uint32_t index,
+                     struct contributor_finding *f)
+{
+    if (index == s->before_count)
+        s->before[s->before_count++] = sample_of(s, s->record->scenario, index);
+    const struct sample *before = &s->before[index];
+    if (!before->is_complete)
+        return;
+    const struct sample after = sample_of(s, changed, index);
+    if (before->size == 0 && after.size == 0)
+        return;
+    const bool is_improved = after.size <= before->size / 3 && !hides_problem(s, before, &after);
+    f->seeds++;
+    f->improved += is_improved;
+    f->gone += is_improved && after.size == 0;
+}
+
+/* ---- One test -------------------------------------------------------------------------------- */
+
+static int score_of(const struct contributor_finding *f)
+{
+    return (int) f->improved - PENALTY * (int) (f->seeds - f->improved);
+}
+
+/* NULL: the scenario refuses the changes. The first contributor with a key decides its value. */
+static struct scenario *scenario_without(struct search *s,
+                                         const struct contributor_list *contributors)
+{
+    struct contributor_values changes = {0};
+    for (unsigned i = contributors->count; i-- > 0;)
+        for (unsigned k = 0; k < contributors->all[i].changes.count; k++)
+            ARRAY_APPEND(s->arena, changes.all, changes.count, contributors->all[i].changes.all[k]);
+    struct diagnostics refusal = {0};
+    struct scenario *changed
+        = scenario_changed(s->record->scenario, changes.all, changes.count, &refusal);
+    diagnostics_clear(&refusal);
+    return changed;
+}
+
+/* Fills in the counts of *f. The run's own seed comes first, and can refute the contributors
+ * alone. */
+static bool confirm(struct search *s, struct contributor_finding *f)
+{
+    const bool is_traced = f->contributors.count == 1 && f->contributors.all == s->traced;
+    const struct plugin_origin *origin = plugin_origin_of(s->record->scenario);
+    const bool is_costly = origin != NULL && origin->program != NULL; /* it starts processes */
+    if (!may_run(s) || (is_costly && !is_traced))
+        return false;
+    struct scenario *changed = scenario_without(s, &f->contributors);
+    if (changed == NULL)
+        return false;
+    add_seed(s, changed, 0, f);
+    const bool has_own_evidence = is_traced && f->improved == 1;
+    for (uint32_t i = 1; i < SEEDS_MAX && !is_costly && may_run(s); i++) {
+        if (score_of(f) <= -PENALTY || score_of(f) >= SCORE_NEEDED)
+            break;
+        add_seed(s, changed, i, f);
+    }
+    scenario_free(changed);
+    return score_of(f) >= (has_own_evidence ? 1 : SCORE_NEEDED);
+}
+
+/* ---- The search ------------------------------------------------------------------------------ */
+
+/* Finds the contributor that is the root cause of most elections after the start, without a
+ * fault. */
+static bool trace(struct search *s, const struct contributor_list *list)
+{
+    const struct run_result *r = &s->record->result;
+    const uint32_t first = elections_of_start(r);
+    if (first == r->election_count)
+        return true;
+    uint32_t counts[ROOT_CAUSE_COUNT] = {0};
+    struct reason *reasons = memory_array(r->election_count, sizeof *reasons);
+    const bool good = reasons_find(s->record, reasons, s->failure);
+    for (uint32_t i = first; good && i < r->election_count; i++)
+        counts[reasons[i].cause] += reasons[i].fault == NO_FAULT;
+    free(reasons);
+    for (unsigned root = 0; root < ROOT_CAUSE_COUNT; root++)
+        if (counts[root] > (r->election_count - first) / 2)
+            s->traced = contributor_of_root(list, root);
+    return good;
+}
+
+static bool ends_more_often(const struct contributor_finding *a,
+                            const struct contributor_finding *b)
+{
+    return a->gone * b->seeds > b->gone * a->seeds;
+}
+
+static void try_alone(struct search *s, struct contributor *contributor,
+                      struct contributor_findings *found)
+{
+    for (unsigned i = 0; i < found->count; i++)
+        if (strcmp(found->all[i].contributors.all->present.all->key, contributor->present.all->key)
+            == 0)
+            return;
+    struct contributor_finding f = {.contributors = {contributor, 1}};
+    if (!confirm(s, &f))
+        return;
+    ARRAY_APPEND(s->arena, found->all, found->count, f);
+    for (unsigned i = found->count - 1; i > 0 && ends_more_often(&f, &found->all[i - 1]); i--) {
+        found->all[i] = found->all[i - 1];
+        found->all[i - 1] = f;
+    }
+}
+
+/* Removes all contributors, and then puts back each one that does not matter. If the budget ends
+ * before that, the set may have innocent members, and is no finding. */
+static void try_together(struct search *s, struct contributor_list list,
+                         struct contributor_findings *found)
+{
+    struct contributor_finding best = {.contributors = list};
+    if (!confirm(s, &best))
+        return;
+    for (unsigned i = list.count; i-- > 0 && best.contributors.count > 2;) {
+        struct contributor_finding fewer = {0};
+        for (unsigned k = 0; k < best.contributors.count; k++)
+            if (k != i)
+                ARRAY_APPEND(s->arena, fewer.contributors.all, fewer.contributors.count,
+                             best.contributors.all[k]);
+        if (confirm(s, &fewer))
+            best = fewer;
+    }
+    if (may_run(s))
+        ARRAY_APPEND(s->arena, found->all, found->count, best);
+}
+
+bool contributors_find(struct arena *arena, const struct run_record *record,
+                       struct contributor_question question, struct contributor_findings *found,
+                       struct failure *failure)
+{
+    *found = (struct contributor_findings){.keeps_faults = question.keeps_faults};
+    if (record->scenario->step_count > 0 || !run_record_is_complete(record))
+        return true;
+    struct search s = {arena, record, question, failure, .traced = NULL};
+    const struct contributor_list list = contributors_list(arena, record->scenario);
+    if (list.count > 0 && !question.keeps_faults && !trace(&s, &list))
+        return false;
+    if (s.traced != NULL)
+        try_alone(&s, &list.all[s.traced - list.all], found);
+    for (unsigned i = 0; i < list.count; i++)
+        if (&list.all[i] != s.traced)
+            try_alone(&s, &list.all[i], found);
+    if (found->count == 0 && list.count > 1)
+        try_together(&s, list, found);
+    return !s.has_failed || run_failed(failure);
+}

@@ -1,0 +1,176 @@
+#include "analysis/explain/contributors/list.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "analysis/base/array.h"
+#include "analysis/base/builder.h"
+#include "analysis/explain/advice/settings/suspects.h"
+#include "scenarios/language/read/failure_timeout.h"
+#include "scenarios/language/text/yaml.h"
+#include "sim/cluster/times.h"
+
+#define USUAL_LATENCY "5ms..10ms"
+#define USUAL_ROUND_TRIP (20 * MILLISECOND)
+#define LONGER_TIMEOUT_FACTOR 4
+
+struct listing {
+    struct arena *arena;
+    const struct scenario *scenario;
+    struct contributor_list list;
+};
+
+static void add_value(struct listing *l, struct contributor_values *values, struct override value)
+{
+    ARRAY_APPEND(l->arena, values->all, values->count,
+                 (struct override){arena_format(l->arena, "%s", value.key),
+                                   arena_format(l->arena, "%s", value.value)});
+}
+
+static void add_contributor(struct listing *l, const struct contributor *f)
+{
+    if (f->present.count > 0)
+        ARRAY_APPEND(l->arena, l->list.all, l->list.count, *f);
+}
+
+/* ---- Conditions ------------------------------------------------------------------------------ */
+
+static const struct condition {
+    const char *section, *key, *harmless;
+    const char *name, *without;
+    enum root_cause root;
+} conditions[] = {
+    {"network", "loss", "0%", "message loss", "no loss", ROOT_LOSS},
+    {"network", "latency", USUAL_LATENCY, "the network's latency", "a latency of " USUAL_LATENCY,
+     ROOT_DELAY},
+    {"network", "duplicate", "0%", "message duplication", "no duplicates", NO_ROOT_CAUSE},
+    {"disk", "sync", "0s", "slow disks", "instant disk writes", ROOT_DISK},
+    {"disk", "lie", "0%", "disks that lose synced writes", "reliable disks", NO_ROOT_CAUSE},
+    {"clock", "drift", "0ppm", "clock drift", "no drift", ROOT_CLOCK},
+    {"clock", "offset", "0s", "clock offset", "no offset", NO_ROOT_CAUSE},
+    {"workload", "watchdog", "0s", "the watchdog", "no watchdog", ROOT_WATCHDOG},
+    {"workload", "warm_up", "0s", "the warm-up", "no warm-up", NO_ROOT_CAUSE},
+    {"workload", "wind_down", "0s", "work after the loss of the role", "no wind-down",
+     NO_ROOT_CAUSE},
+};
+
+/* `path` is the key of the mapping that has `value`, which can be NULL. */
+static void add_place(struct listing *l, struct contributor *f, const struct condition *c,
+                      const char *path, const struct yaml *value)
+{
+    if (value == NULL)
+        return;
+    struct builder b;
+    yaml_write(builder_open(&b, l->arena), value);
+    const char *quoted = builder_close(&b);
+    const char *text = value->kind == YAML_SCALAR ? value->text : quoted;
+    if (strcmp(text, c->harmless) == 0)
+        return;
+    const char *key = arena_format(l->arena, "%s.%s", path, c->key);
+    add_value(l, &f->present, (struct override){key, text});
+    add_value(l, &f->changes, (struct override){key, c->harmless});
+}
+
+/* The cluster, single links and single nodes can each have a value. */
+static void add_condition(struct listing *l, const struct condition *c)
+{
+    if (c->root == ROOT_DELAY && times_round_trip(l->scenario) <= USUAL_ROUND_TRIP)
+        return;
+    const struct yaml *tree = scenario_tree(l->scenario);
+    const struct yaml *section = yaml_find(tree, c->section, NULL);
+    struct contributor f = {c->name, .without = c->without, .root = c->root};
+    add_place(l, &f, c, c->section, yaml_find(section, c->key, NULL));
+
+    const struct yaml *links = yaml_find(section, "links", NULL);
+    for (uint32_t i = 0; links != NULL && i < links->count; i++)
+        add_place(l, &f, c, arena_format(l->arena, "%s.links.%" PRIu32, c->section, i),
+                  yaml_find(links->entries[i].value, c->key, NULL));
+
+    const struct yaml *nodes = yaml_find(yaml_find(tree, "cluster", NULL), "overrides", NULL);
+    const char *dotted = arena_format(l->arena, "%s.%s", c->section, c->key);
+    for (uint32_t i = 0; nodes != NULL && i < nodes->count; i++) {
+        const struct yaml_entry *node = &nodes->entries[i];
+        const char *path
+            = arena_format(l->arena, "cluster.overrides.%s.%s", node->key->text, c->section);
+        add_place(l, &f, c, path,
+                  yaml_find(yaml_find(node->value, c->section, NULL), c->key, NULL));
+        add_place(l, &f, c, path, yaml_find(node->value, dotted, NULL));
+    }
+    add_contributor(l, &f);
+}
+
+/* ---- Settings -------------------------------------------------------------------------------- */
+
+static void add_timeout(struct listing *l, const char *name, const struct tune_setting *t,
+                        const char *value)
+{
+    struct contributor f
+        = {name, .without = arena_format(l->arena, "%s", value), .root = NO_ROOT_CAUSE};
+    add_value(l, &f.present, (struct override){t->key, t->written});
+    add_value(l, &f.changes, (struct override){t->key, value});
+    add_contributor(l, &f);
+}
+
+/* A random timeout must let one candidate collect its votes before the next one begins. The usual
+ * range is T to 2T (Ongaro 2014, chapter 9). */
+static void add_narrow_range(struct listing *l)
+{
+    struct tune_space space;
+    if (!tune_space_open(&space, l->scenario, NULL, 0, &(struct failure){0}))
+        return;
+    const struct tune_setting *t = tune_timeout(&space);
+    if (t == NULL || t->kind != TUNE_RANGE)
+        return;
+    const sim_ns width = t->present.max - t->present.min;
+    if (width >= t->present.min / 2 || width > times_round_trip(l->scenario))
+        return;
+    char wider[TUNE_VALUE_MAX];
+    write_range(wider, (struct sim_range){t->present.min, sim_times(t->present.min, 2)});
+    add_timeout(l, "a timeout range that is too narrow for the latency", t, wider);
+}
+
+/* This setting has no default to return to. */
+static void add_failure_timeout(struct listing *l)
+{
+    struct tune_setting t;
+    if (l->scenario->failure_timeout > 0 && tune_setting_read(&t, l->scenario, FAILURE_TIMEOUT_KEY))
+        add_timeout(l, "a short timeout", &t,
+                    exact_time(sim_times(t.present.min, LONGER_TIMEOUT_FACTOR)).text);
+}
+
+static void add_changed_settings(struct listing *l)
+{
+    struct remedies suspects = {.arena = l->arena};
+    suspects_list(&suspects, l->scenario);
+    for (const struct remedy *r = suspects.first; r != NULL; r = r->next) {
+        struct contributor f = {.without = r->name, .root = NO_ROOT_CAUSE};
+        if (f.without == NULL)
+            f.without = arena_format(l->arena, "%s`%s`", r->is_default ? "the default " : "",
+                                     r->changes.list[0].value);
+        for (unsigned i = 0; i < r->replaced.count; i++)
+            add_value(l, &f.present, r->replaced.list[i]);
+        for (unsigned i = 0; i < r->changes.count; i++)
+            add_value(l, &f.changes, r->changes.list[i]);
+        add_contributor(l, &f);
+    }
+}
+
+struct contributor_list contributors_list(struct arena *arena, const struct scenario *scenario)
+{
+    struct listing l = {arena, scenario, .list = {NULL, 0}};
+    add_narrow_range(&l);
+    for (size_t i = 0; i < sizeof conditions / sizeof *conditions; i++)
+        add_condition(&l, &conditions[i]);
+    add_changed_settings(&l);
+    add_failure_timeout(&l);
+    return l.list;
+}
+
+const struct contributor *contributor_of_root(const struct contributor_list *list,
+                                              enum root_cause root)
+{
+    for (unsigned i = 0; root != NO_ROOT_CAUSE && i < list->count; i++)
+        if (list->all[i].root == root)
+            return &list->all[i];
+    return NULL;
+}

@@ -1,0 +1,37 @@
+/* A contributor is a part of a scenario that holds for the whole run: a setting, or a condition of
+ * the network, the disks or the clocks. This lists those that may cause a problem. */
+#ifndef CONCLAVE_EXPLAIN_CONTRIBUTORS_LIST_H
+#define CONCLAVE_EXPLAIN_CONTRIBUTORS_LIST_H
+
+#include "analysis/explain/election/cause.h"
+#include "scenarios/language/language.h"
+#include "scenarios/language/text/arena.h"
+
+#define NO_ROOT_CAUSE ROOT_CAUSE_COUNT
+
+struct contributor_values {
+    struct override *all;
+    unsigned count;
+};
+
+struct contributor {
+    const char *name;                  /* "message loss"; NULL: its keys say enough */
+    struct contributor_values present; /* as the scenario has them */
+    struct contributor_values changes; /* which remove the contributor */
+    const char *without;               /* the changes in words that follow "with": "no loss" */
+    enum root_cause root; /* of the elections that it causes directly; or NO_ROOT_CAUSE */
+};
+
+struct contributor_list {
+    struct contributor *all;
+    unsigned count;
+};
+
+/* The arena owns the result, which also borrows from the scenario. If two contributors have the
+ * same first key, the more specific one comes first. */
+struct contributor_list contributors_list(struct arena *arena, const struct scenario *scenario);
+/* The contributor with this root cause, or NULL. */
+const struct contributor *contributor_of_root(const struct contributor_list *list,
+                                              enum root_cause root);
+
+#endif

@@ -1,0 +1,108 @@
+#include "analysis/explain/contributors/text.h"
+
+#include <inttypes.h>
+
+#include "analysis/base/phrase.h"
+#include "analysis/explain/blame/blame.h"
+#include "analysis/record/origins.h"
+#include "analysis/runner/summary/own_words.h"
+#include "sim/cluster/times.h"
+
+#define VALUES_SHOWN 4u
+
+static void put_name(FILE *out, const struct contributor *f)
+{
+    if (f->name != NULL)
+        fprintf(out, "%s (", f->name);
+    for (unsigned i = 0; i < f->present.count && i < VALUES_SHOWN; i++)
+        fprintf(out, "%s`%s: %s`", i > 0 ? ", " : "", f->present.all[i].key,
+                f->present.all[i].value);
+    if (f->present.count > VALUES_SHOWN)
+        fprintf(out, " and %u more", f->present.count - VALUES_SHOWN);
+    if (f->name != NULL)
+        fputc(')', out);
+}
+
+static void put_names(FILE *out, const struct contributor_list *contributors)
+{
+    for (unsigned i = 0; i < contributors->count; i++) {
+        fputs(i > 0 ? " and " : "", out);
+        put_name(out, &contributors->all[i]);
+    }
+}
+
+void contributors_print_names(FILE *out, const struct scenario *scenario,
+                              const struct contributor_findings *found)
+{
+    for (unsigned i = 0; i < found->count; i++) {
+        fputs(i > 0 ? ", together with " : "", out);
+        put_names(out, &found->all[i].contributors);
+    }
+    if (found->count == 0)
+        fprintf(out, "not a fault, and no setting was confirmed%s",
+                plugin_origin_of(scenario) != NULL ? "; it may be the code under test" : "");
+    fputc('.', out);
+}
+
+static void put_evidence(FILE *out, const struct contributor_finding *f, bool omits_faults)
+{
+    for (unsigned i = 0; i < f->contributors.count; i++)
+        fprintf(out, " %s %s", i > 0 ? "and" : "With", f->contributors.all[i].without);
+    fprintf(out, ", the problem %s in %" PRIu32 " of %s%s.",
+            f->gone == f->improved ? "disappears" : "falls to a third or less", f->improved,
+            phrase_counted(f->seeds, "affected run").text, omits_faults ? " without faults" : "");
+}
+
+static void put_remarks(FILE *out, const struct scenario *s,
+                        const struct contributor_list *contributors)
+{
+    const bool is_too_slow
+        = s->algorithm->patience != NULL && times_round_trip(s) > blame_timeout(s);
+    if (contributor_of_root(contributors, ROOT_DELAY) != NULL && is_too_slow)
+        fprintf(out, " A round trip can take %s, but the timeout is at most %s.",
+                phrase_time(times_round_trip(s)).text, phrase_time(blame_timeout(s)).text);
+    const bool lacks_tcp = own_words(s)->needs_tcp && s->transport == TRANSPORT_DATAGRAM;
+    if (contributor_of_root(contributors, ROOT_LOSS) != NULL && lacks_tcp)
+        fputs(" Real clients use TCP, which retransmits: --set network.transport=tcp.", out);
+}
+
+void contributors_print(FILE *out, const char *label, const struct run_record *record,
+                        const struct contributor_findings *found)
+{
+    for (unsigned i = 0; i < found->count; i++) {
+        const struct contributor_finding *f = &found->all[i];
+        fputs(i == 0 ? label : CONTRIBUTORS_LABEL, out);
+        put_names(out, &f->contributors);
+        fputc('.', out);
+        put_evidence(out, f, !found->keeps_faults && fault_spec_count(record->scenario) > 0);
+        put_remarks(out, record->scenario, &f->contributors);
+        fputc('\n', out);
+    }
+}
+
+static void put_values_json(struct json *j, const struct contributor_values *values)
+{
+    for (unsigned i = 0; i < values->count; i++) {
+        json_begin(j, NULL, '{');
+        json_text(j, "key", values->all[i].key);
+        json_text(j, "value", values->all[i].value);
+        json_end(j, '}');
+    }
+}
+
+void contributors_json(struct json *j, const char *of, const struct contributor_findings *found)
+{
+    for (unsigned i = 0; i < found->count; i++) {
+        const struct contributor_finding *f = &found->all[i];
+        json_begin(j, NULL, '{');
+        json_text(j, "of", of);
+        json_bool(j, "with_faults", found->keeps_faults);
+        json_begin(j, "settings", '[');
+        for (unsigned k = 0; k < f->contributors.count; k++)
+            put_values_json(j, &f->contributors.all[k].present);
+        json_end(j, ']');
+        json_number(j, "affected_runs", f->seeds);
+        json_number(j, "improved_runs", f->improved);
+        json_end(j, '}');
+    }
+}
