@@ -96,8 +96,10 @@ static bool add_leader(struct search *s, const struct leadership_row *leadership
     own_words_put_term(out, s->record->scenario, " of", leadership->term);
     if (row != NULL)
         fprintf(out, " (election %" PRIu32 ")", row->number);
-    /* A fault has a step of its own, but the network's usual loss and delay have none. */
-    if (with_reason && e.fault == NO_FAULT && (e.cause == ROOT_LOSS || e.cause == ROOT_DELAY)) {
+    /* Random loss has no step of its own. After a fault, the events alone do not prove it. */
+    const struct run_result *r = &s->record->result;
+    const bool follows_fault = r->fault_count > 0 && r->faults[0].begin <= leadership->begin;
+    if (with_reason && e.cause == ROOT_LOSS && !follows_fault) {
         fputs(" because ", out);
         headline_cause(out, s->record, e.cause, NO_FAULT, row->vacant,
                        root_cause_about(s->record->scenario, e.cause));
