@@ -1,4 +1,5 @@
 #include "algorithms/techniques.h"
+#include "algorithms/shared/other_names.h"
 
 const struct technique techniques[] = {
     {.name = "fixed_timeouts",
@@ -364,6 +365,8 @@ struct technique_answer technique_of(const struct technique *t, const struct alg
             if (offers(&a->options[i], o))
                 return (struct technique_answer){
                     .state = TECHNIQUE_BY_OPTION, .key = o->name, .word = o->word};
+    if (algorithm_replaces_ours(a))
+        return (struct technique_answer){.state = TECHNIQUE_UNSAID};
     for (const struct technique_note *n = technique_notes; n->technique != NULL; n++)
         if (same(n->technique, t->name) && technique_note_names(n, a->name)) {
             sim_assert(n->state == TECHNIQUE_BUILT_IN || n->state == TECHNIQUE_UNFIT);

@@ -1,4 +1,5 @@
 #include "algorithms/shared/waits.h"
+#include "algorithms/shared/other_names.h"
 
 #include <string.h>
 
@@ -217,6 +218,8 @@ static bool are_equal(const char *a, const char *b)
 
 const struct wait_rule *waits_of(const struct algorithm *algorithm)
 {
+    if (algorithm_replaces_ours(algorithm))
+        return NULL;
     for (size_t i = 0; i < sizeof waits / sizeof *waits; i++)
         if (are_equal(waits[i].algorithm, algorithm->name))
             return waits[i].rules;

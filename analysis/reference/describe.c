@@ -105,7 +105,7 @@ static void print_messages(const struct algorithm *a)
 static void print_measured(const struct algorithm *a)
 {
     struct measured m;
-    if (!measured_find(a->name, &m) || !m.failover.known)
+    if (!measured_find(a, &m) || !m.failover.known)
         return;
     text_printf("Measured with the defaults, after a crash: %s without a leader (five nodes);\n"
                 "  messages for the election with 3, 5, 7 and 9 nodes: ",

@@ -133,7 +133,7 @@ static void list_algorithms(struct listing *l)
         text_printf("  %-24s %-28s%-12s %s\n", "", "from", "messages", "failover");
     for (const struct algorithm *const *a = catalog(); *a != NULL; a++) {
         struct measured m;
-        (void) measured_find((*a)->name, &m);
+        (void) measured_find(*a, &m);
         l->count++;
         if (l->json != NULL)
             put_algorithm(l->json, *a, origin_of(*a).text, &m);

@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "algorithms/shared/other_names.h"
+
 extern const char algorithms_csv[]; /* results/algorithms.csv; the build makes it a string */
 
 const unsigned measured_nodes[MEASURED_SIZES] = {3, 5, 7, 9};
@@ -25,13 +27,15 @@ static struct measured_figure take_figure(const char **line)
                                     .value = length > 0 ? strtod(cell, NULL) : 0};
 }
 
-bool measured_find(const char *algorithm, struct measured *measured)
+bool measured_find(const struct algorithm *a, struct measured *measured)
 {
     *measured = (struct measured){0};
+    if (algorithm_replaces_ours(a))
+        return false;
     for (const char *line = algorithms_csv; *line != '\0';) {
         const char *cell, *rest = line;
         size_t length = take_cell(&rest, &cell);
-        if (length == strlen(algorithm) && memcmp(cell, algorithm, length) == 0) {
+        if (length == strlen(a->name) && memcmp(cell, a->name, length) == 0) {
             for (unsigned i = 0; i < MEASURED_SIZES; i++)
                 measured->messages[i] = take_figure(&rest);
             length = take_cell(&rest, &cell);

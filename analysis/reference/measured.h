@@ -4,6 +4,8 @@
 
 #include <stdbool.h>
 
+#include "sim/algorithm.h"
+
 #define MEASURED_SIZES 4 /* of clusters: 3, 5, 7 and 9 nodes */
 extern const unsigned measured_nodes[MEASURED_SIZES];
 
@@ -17,6 +19,6 @@ struct measured {
 };
 
 /* False if the algorithm was never measured, for example an algorithm from a plug-in. */
-bool measured_find(const char *algorithm, struct measured *measured);
+bool measured_find(const struct algorithm *a, struct measured *measured);
 
 #endif

@@ -72,7 +72,7 @@ bool overview_of_algorithm(const char *name)
     if (a->tolerates != NULL)
         text_print_beside("Tolerates:", a->tolerates, 2, 96);
     nature_print("algorithm", a->name);
-    if (measured_find(a->name, &m) && m.failover.known)
+    if (measured_find(a, &m) && m.failover.known)
         text_printf("Measured with the defaults, after a crash: %s without a leader (five nodes)\n",
                     phrase_seconds(m.failover.value).text);
     if (a->failover_is != NULL)

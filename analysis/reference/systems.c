@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "algorithms/shared/other_names.h"
 #include "analysis/base/json.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
@@ -67,7 +68,7 @@ const struct algorithm *system_algorithm(const char *name)
 bool system_runs(const char *name, const char *algorithm)
 {
     const struct algorithm *a = system_algorithm(name);
-    return a != NULL && strcmp(a->name, algorithm) == 0;
+    return a != NULL && !algorithm_replaces_ours(a) && strcmp(a->name, algorithm) == 0;
 }
 
 static struct phrase value_in(struct defaults d, const struct field *option)

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "algorithms/shared/other_names.h"
 #include "analysis/base/text.h"
 #include "analysis/runner/run_one.h"
 #include "analysis/store/stored_untested.h"
@@ -41,6 +42,15 @@ struct scenario *load_stored_changed(const struct loaded_run *loaded,
     return with_changes(loaded, "--twin", changes, count);
 }
 
+/* Conclave's own algorithm cannot stand in for a plug-in of the same name. */
+static bool lacks_algorithm(const char *name, const char *inputs)
+{
+    if (name == NULL)
+        return false;
+    const struct algorithm *found = catalog_find(name);
+    return found == NULL || (algorithm_yields_name(found) && strstr(inputs, "\"plug-in ") != NULL);
+}
+
 /* `seed` is NULL for that of the run. */
 static enum exit_status load(const char *path, int64_t id, const uint64_t *seed,
                              struct loaded_run *loaded)
@@ -56,8 +66,7 @@ static enum exit_status load(const char *path, int64_t id, const uint64_t *seed,
     database_close(d);
     if (!read)
         return cli_fail_with(&failure);
-    if (loaded->original.run.algorithm != NULL
-        && catalog_find(loaded->original.run.algorithm) == NULL)
+    if (lacks_algorithm(loaded->original.run.algorithm, loaded->original.run.inputs))
         return cli_fail(EXIT_USAGE,
                         "run %" PRId64
                         " needs the algorithm `%s`, which this program does not have; load "

@@ -3,6 +3,8 @@
 #include <stdbool.h>
 #include <string.h>
 
+#include "algorithms/shared/other_names.h"
+
 #define CATALOG_MAX 127u
 #define ABSENT_MAX 15u
 
@@ -45,24 +47,33 @@ const struct field *catalog_option(const struct algorithm *algorithm, const char
     return NULL;
 }
 
-enum catalog_status catalog_add(const struct algorithm *algorithm)
+static enum catalog_status add(const struct algorithm *algorithm, bool as_program)
 {
-    if (catalog_find(algorithm->name) != NULL)
+    const struct algorithm *namesake = catalog_find(algorithm->name);
+    if (namesake != NULL && !algorithm_yields_name(namesake))
         return CATALOG_NAME_TAKEN;
     if (entry_count == 0)
         take_registry();
-    if (entry_count == CATALOG_MAX)
+    size_t place = 0;
+    while (entries[place] != namesake) /* without one, this finds the end */
+        place++;
+    if (place == CATALOG_MAX)
         return CATALOG_FULL;
-    entries[entry_count++] = algorithm;
+    entries[place] = algorithm;
+    is_program[place] = as_program;
+    if (namesake == NULL)
+        entry_count++;
     return CATALOG_ADDED;
+}
+
+enum catalog_status catalog_add(const struct algorithm *algorithm)
+{
+    return add(algorithm, false);
 }
 
 enum catalog_status catalog_add_program(const struct algorithm *algorithm)
 {
-    const enum catalog_status status = catalog_add(algorithm);
-    if (status == CATALOG_ADDED)
-        is_program[entry_count - 1] = true;
-    return status;
+    return add(algorithm, true);
 }
 
 bool catalog_is_program(const char *name)

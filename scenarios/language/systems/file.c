@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "algorithms/shared/other_names.h"
 #include "scenarios/language/read/catalog.h"
 #include "scenarios/language/samples/samples.h"
 #include "scenarios/language/systems/system.h"
@@ -289,6 +290,17 @@ static void complain_unknown(struct reader *r, const struct yaml *value, const c
              "unknown system `%.80s`", name);
 }
 
+static bool has_its_algorithm(struct reader *r, const struct yaml *value,
+                              const struct system *shipped)
+{
+    if (!algorithm_replaces_ours(shipped->algorithm))
+        return true;
+    complain(r, value, "give yours another name",
+             "`%s` needs Conclave's own `%s`, which your plug-in or program replaces",
+             shipped->name, shipped->algorithm->name);
+    return false;
+}
+
 bool system_open(struct reader *r, const struct yaml *value, struct system *into)
 {
     const size_t length = strcspn(value->text, " ");
@@ -297,8 +309,8 @@ bool system_open(struct reader *r, const struct yaml *value, struct system *into
     if (name == NULL)
         return false;
     if (system_exists(name, length))
-        return read_shipped(r, name, into) && replace_by_setting(r, into)
-               && choose_version(r, value, version, into);
+        return read_shipped(r, name, into) && has_its_algorithm(r, value, into)
+               && replace_by_setting(r, into) && choose_version(r, value, version, into);
     if (strchr(name, '/') == NULL) {
         complain_unknown(r, value, name);
         return false;

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "algorithms/shared/other_names.h"
 #include "analysis/base/builder.h"
 #include "analysis/explain/advice/settings/algorithm_facts.h"
 #include "analysis/explain/advice/thresholds.h"
@@ -89,7 +90,8 @@ static void add_declared(struct ladders *l, const struct scenario *s)
                                         yaml_text_of(keys, "sensible"), yaml_text_of(keys, "share"),
                                         yaml_text_of(keys, "usual"), yaml_text_of(keys, "cost")});
     }
-    const struct timing_fact *fact = file == NULL ? algorithm_timing(s->algorithm->name) : NULL;
+    const bool is_plain = file == NULL && !algorithm_replaces_ours(s->algorithm);
+    const struct timing_fact *fact = is_plain ? algorithm_timing(s->algorithm->name) : NULL;
     for (; fact != NULL && fact->name != NULL; fact++)
         (void) add(l, s, *fact);
 }

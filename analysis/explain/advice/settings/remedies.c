@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "algorithms/shared/other_names.h"
 #include "algorithms/techniques.h"
 #include "analysis/base/builder.h"
 #include "analysis/explain/advice/settings/algorithm_facts.h"
@@ -377,7 +378,7 @@ static void add_declared(struct listing *l)
     }
     for (const struct algorithm_remedy *known = algorithm_remedies; known->algorithm != NULL;
          known++) {
-        if (strcmp(known->algorithm, a->name) != 0)
+        if (strcmp(known->algorithm, a->name) != 0 || algorithm_replaces_ours(a))
             continue;
         const struct override change
             = {arena_format(l->arena, "%s.%s", a->name, known->option), known->value};

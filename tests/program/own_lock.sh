@@ -1,0 +1,20 @@
+#!/usr/bin/env bash
+# own_lock.sh CONCLAVE: a user's code keeps a name that Conclave has since given to `lock` or its systems.
+source "$(dirname "$0")/library"
+
+for name in redis_lock lock; do
+    sed "s/name=\"my_lease\"/name=\"$name\"/" my_lease.py >mine.py
+    printf 'algorithm: %s\n%s: {interval: 1s}\ncluster: {nodes: 2}\nduration: 10s\n' $name $name >mine.yaml
+    mine=(--program 'python3 mine.py')
+    ends_with 0 run mine.yaml "${mine[@]}" --set "$name.ttl=5s" --db $name.db
+    ends_with 0 replay $name.db 1 "${mine[@]}"
+    refuses 'needs the algorithm' replay $name.db 1
+done
+
+ends_with 0 describe lock --all && says Measured 'releases the lock'
+ends_with 0 describe lock --all "${mine[@]}" && omits Measured 'releases the lock'
+ends_with 0 list "${mine[@]}"
+ends_with 0 describe etcd_lock "${mine[@]}"
+refuses 'there already is an algorithm `lock`' list "${mine[@]}" "${mine[@]}"
+printf 'system: etcd_lock\ncluster: {nodes: 2}\nduration: 10s\nvariants: [{name: mine, set: {algorithm: lock}}]\n' >etcd.yaml
+refuses "Conclave's own" check etcd.yaml "${mine[@]}"
