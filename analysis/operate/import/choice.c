@@ -17,6 +17,15 @@ static bool open_system(struct cluster *c, const char *text)
         return false;
     c->system_text = text;
     c->profile = profile_of(&system);
+    /* A store's own file can have the same names with other meanings, as `timeout` in Redis. */
+    const bool is_set_in_code
+        = c->profile.import == NULL && system_exists(text, strcspn(text, " "));
+    if (is_set_in_code && c->input.first != NULL) {
+        complain(
+            &c->reader, node, "leave the files out, and give the settings with `--set NAME=VALUE`",
+            "Conclave cannot read the configuration of %s: the application sets it", system.name);
+        return false;
+    }
     const char *blank = strrchr(text, ' ');
     c->profile.version = blank != NULL && isdigit((unsigned char) blank[1]) ? blank + 1 : NULL;
     return true;

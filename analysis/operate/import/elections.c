@@ -27,7 +27,9 @@ static void load_profiles(struct search *s)
         }
         *profile = profile_of(&system);
         profile->system.name = shipped_systems[i];
-        if (s->wanted == NULL || strcmp(s->wanted->system.name, system.name) != 0)
+        const bool is_wanted
+            = s->wanted != NULL && strcmp(s->wanted->system.name, system.name) == 0;
+        if (!is_wanted && profile->import != NULL)
             s->profiles[s->count++] = profile;
     }
 }
