@@ -7,6 +7,8 @@
 
 #include <stdbool.h>
 
+#include "sim/time.h"
+
 struct message;
 struct node;
 
@@ -58,6 +60,9 @@ struct algorithm_words {
      * answers all requests. */
     enum vote_mark (*ignores_request)(const void *state, const struct node *self,
                                       const struct message *request);
+    /* For a member that learns only from the answer that its request was a candidacy: during
+     * node_campaign(), how long ago it sent the request. The election counts from then. Or NULL. */
+    sim_ns (*candidacy_age)(const void *state, const struct node *self);
 };
 
 #endif

@@ -51,17 +51,26 @@ static void send_request(const struct lock_client *c, struct node *self, enum lo
     node_send(self, c->server, kind, &request);
 }
 
+/* Real processes poll neither in step with each other, nor with the expiry of a lock. */
+static void begin_attempt(struct lock_client *c, struct node *self)
+{
+    const struct sim_range phase = {0, lock_retry_interval(c->config) - 1};
+    draw_owner(c, self);
+    node_set_timer(self, LOCK_TIMER_RETRY, node_random_range(self, phase));
+}
+
 /* Otherwise a waiter that can send but not receive would keep the lock for ever. If the store has
  * granted the abandoned request, nobody leads until the lock expires. */
-static void abandon_if_overdue(struct lock_client *c, struct node *self)
+static bool abandon_if_overdue(struct lock_client *c, struct node *self)
 {
     const sim_ns now = node_monotonic(self);
-    if (c->asks_since <= now - lock_renew_deadline(c->config)) {
-        note(c, self, LOCK_REQUEST_ABANDONED);
-        draw_owner(c, self);
-    }
     if (c->asks_since == SIM_FOREVER)
         c->asks_since = now;
+    if (now - c->asks_since < lock_renew_deadline(c->config))
+        return false;
+    note(c, self, LOCK_REQUEST_ABANDONED);
+    begin_attempt(c, self);
+    return true;
 }
 
 static void try_next_server(struct lock_client *c, const struct node *self)
@@ -80,8 +89,8 @@ static void ask(struct lock_client *c, struct node *self)
 {
     sim_assert(!c->exiting);
     const enum lock_message kind = present_request(c, self);
-    if (kind == ACQUIRE_LOCK && has_deadline(c))
-        abandon_if_overdue(c, self);
+    if (kind == ACQUIRE_LOCK && has_deadline(c) && abandon_if_overdue(c, self))
+        return;
     if (c->unanswered)
         try_next_server(c, self);
     c->unanswered = true;
@@ -229,10 +238,7 @@ void lock_client_start(struct lock_client *c, struct node *self, const struct lo
     c->config = config;
     c->view.leader = c->view.voted_for = NODE_NONE;
     c->server = node_count(self);
-    draw_owner(c, self);
-    /* Real processes do not poll in step. */
-    const struct sim_range phase = {0, lock_retry_interval(config) - 1};
-    node_set_timer(self, LOCK_TIMER_RETRY, node_random_range(self, phase));
+    begin_attempt(c, self);
 }
 
 void lock_client_on_message(struct lock_client *c, struct node *self, const struct message *m)

@@ -44,6 +44,11 @@ sim_ns lock_retry_interval(const void *config)
     return c->retry_interval > 0 ? c->retry_interval : base_time(c) / 10;
 }
 
+bool lock_never_expires(const struct algorithm *algorithm, const void *config)
+{
+    return algorithm == &lock_algorithm && ((const struct lock_config *) config)->ttl == 0;
+}
+
 /* From the last renewal until another member can get a lock that expires. */
 static sim_ns free_after(const void *config)
 {
@@ -51,13 +56,16 @@ static sim_ns free_after(const void *config)
     return sim_add(base_time(c), c->lock_delay);
 }
 
-/* The holder loses its lock or its role so long after its last renewal; or SIM_FOREVER. */
-static sim_ns renewal_due_after(const void *config)
+static sim_ns expires_after(const void *config)
 {
     const struct lock_config *c = config;
-    const sim_ns expiry = c->ttl > 0 ? c->ttl : SIM_FOREVER;
-    const sim_ns deadline = lock_renew_deadline(c);
-    return c->steps_down == STEPS_DOWN_AT_DEADLINE && deadline < expiry ? deadline : expiry;
+    return c->ttl > 0 ? c->ttl : SIM_FOREVER;
+}
+
+static sim_ns gives_up_after(const void *config)
+{
+    const struct lock_config *c = config;
+    return c->steps_down == STEPS_DOWN_AT_DEADLINE ? lock_renew_deadline(c) : SIM_FOREVER;
 }
 
 static size_t lock_state_size(const void *config, unsigned nodes)
@@ -104,7 +112,9 @@ static uint32_t lock_promises_with(const void *config, unsigned nodes)
     if (c->steps_down != STEPS_DOWN_AT_DEADLINE || !checks_owner)
         return invariants;
     const bool expires_reliably = c->ttl > 0 && !lock_is_key(c);
-    if (expires_reliably && lock_renew_interval(c) < renewal_due_after(c))
+    const sim_ns interval = lock_renew_interval(c);
+    const bool renews_in_time = interval < expires_after(c) && interval < gives_up_after(c);
+    if (expires_reliably && renews_in_time)
         invariants |= EVENTUAL_LEADER;
     if (c->stored_as == STORED_AS_SESSION && stops_before_successor(c))
         invariants |= LEASE_EXCLUSIVE;
@@ -215,6 +225,13 @@ static const char *lock_obstacle(const void *state, const struct node *self)
     return n->is_store ? NULL : lock_client_obstacle(&n->client, self);
 }
 
+static sim_ns lock_candidacy_age(const void *state, const struct node *self)
+{
+    const struct lock_node *n = state;
+    sim_assert(!n->is_store);
+    return node_monotonic(self) - n->client.confirmed;
+}
+
 struct lock_report lock_report_of(const void *state)
 {
     const struct lock_node *n = state;
@@ -235,9 +252,9 @@ static const struct field options[] = {
     FIELD(struct lock_config, renew_interval, FIELD_DURATION, "0s",
           "time between two renewals; 0: a third of ttl, or 5s without one", NULL),
     FIELD(struct lock_config, renew_deadline, FIELD_DURATION, "0s",
-          "with `steps_down: at_deadline`: how long the holder leads after it sent its last "
-          "successful renewal, and how long a waiter waits for an answer; 0: 90 % of ttl, or "
-          "13.5s without one",
+          "how long the holder leads after sending its last good renewal; a waiter abandons an "
+          "unanswered request after it, too; only with `steps_down: at_deadline`; 0: 90 % of ttl, "
+          "or 13.5s without one",
           NULL),
     FIELD(struct lock_config, retry_interval, FIELD_DURATION, "0s",
           "time until a refused or unanswered request is repeated; 0: a tenth of ttl, or 1.5s "
@@ -248,14 +265,14 @@ static const struct field options[] = {
     FIELD(struct lock_config, watch, FIELD_BOOL, "true",
           "the store tells the waiters when the lock is free; false: they poll", NULL),
     FIELD_WORDS(struct lock_config, stored_as, FIELD_CHOICE, "session", stored_as_words,
-                "after a restart or failover of the store, a session gets a new ttl, a key keeps "
-                "its expiry on the store's wall clock, and a volatile_key is lost; a connection "
-                "loses the lock whenever it closes",
+                "what the store keeps the lock in; after its restart or failover, a session gets a "
+                "new ttl, a key keeps its expiry on the store's wall clock, and a volatile_key is "
+                "lost; a connection loses the lock whenever it closes",
                 NULL),
     FIELD_WORDS(struct lock_config, steps_down, FIELD_CHOICE, "at_deadline", steps_down_words,
-                "the holder stops only when the store refuses a renewal (when_refused); also after "
-                "renew_deadline (at_deadline); also when its connection closes or the store has no "
-                "leader (at_first_error); or it does not notice the loss (never)",
+                "when the holder stops leading; when_refused: the store refuses a renewal; "
+                "at_deadline: also after renew_deadline; at_first_error: also when its connection "
+                "closes or the store has no leader; never: it ignores the loss",
                 NULL),
     FIELD(struct lock_config, renewal_checks_owner, FIELD_BOOL, "true",
           "false: a renewal extends anybody's lock, and counts as a success", NULL),
@@ -329,8 +346,16 @@ static const struct timing_advice timing[] = {
     {.rule = TIMING_LEASE,
      .time = {.option = "renew_deadline", .derived = holder_acts_for},
      .limit = {.option = "ttl", .derived = free_after}},
-    {.rule = TIMING_ROUND_TRIP,
-     .time = {.option = "renew_deadline", .derived = lock_renew_deadline}},
+    {.rule = TIMING_HEARTBEAT,
+     .time = {.option = "renew_interval", .derived = lock_renew_interval},
+     .limit = {.option = "renew_deadline", .derived = gives_up_after}},
+    {.rule = TIMING_HEARTBEAT,
+     .time = {.option = "renew_interval", .derived = lock_renew_interval},
+     .limit = {.option = "ttl", .derived = expires_after}},
+    {.rule = TIMING_ROUND_TRIP, .time = {.option = "renew_deadline", .derived = gives_up_after}},
+    {.rule = TIMING_ROUND_TRIP, .time = {.option = "ttl", .derived = expires_after}},
+    {.rule = TIMING_INTERVAL, .time = {.option = "renew_interval", .derived = lock_renew_interval}},
+    {.rule = TIMING_INTERVAL, .time = {.option = "retry_interval", .derived = lock_retry_interval}},
     {.rule = TIMING_END},
 };
 
@@ -353,6 +378,7 @@ static const struct algorithm_words words = {
     .without_terms = true,
     .reads_before_campaign = true,
     .obstacle = lock_obstacle,
+    .candidacy_age = lock_candidacy_age,
 };
 
 const struct algorithm lock_algorithm = {
@@ -381,6 +407,7 @@ const struct algorithm lock_algorithm = {
     .words = &words,
 
     .durable_size = sizeof(struct lock_durable),
+    .promises = ELECTION_SAFETY | LEASE_EXCLUSIVE | EVENTUAL_LEADER,
     .assumptions
     = ASSUMES_NO_PAUSE | ASSUMES_BOUNDED_DRIFT | ASSUMES_DURABLE_STORAGE | ASSUMES_CLEAN_CUT,
 

@@ -91,4 +91,7 @@ struct lock_freed {
 /* A plug-in or a program can have the same name, so compare the address. */
 extern const struct algorithm lock_algorithm;
 
+/* For any algorithm. If true, patience() is only the pace of the clients, and no timeout. */
+bool lock_never_expires(const struct algorithm *algorithm, const void *config);
+
 #endif

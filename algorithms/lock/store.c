@@ -1,4 +1,4 @@
-/* The store of `lock`. Only its leader, or its only node, changes the lock and measures its time. */
+/* The store of `lock`. Only the deciding node changes the lock and measures its time. */
 #include "algorithms/lock/store.h"
 
 #include <string.h>

@@ -56,7 +56,9 @@ static void on_campaign(struct candidacy_rows *c, struct candidacy_row *last,
     if (candidacy == NULL || candidacy->record != r->number || !candidacy->open)
         return; /* a leader only announces itself again */
     end_row(last, r->at, CANDIDACY_RETRIED);
-    (void) begin_row(c, r, candidacy->is_hopeless ? 0 : e->rows.count);
+    struct candidacy_row *row = begin_row(c, r, candidacy->is_hopeless ? 0 : e->rows.count);
+    if (row != NULL)
+        row->begin = candidacy->at;
 }
 
 /* A candidate that has followed another leader meanwhile can still win its term. */

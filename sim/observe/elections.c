@@ -191,6 +191,7 @@ static void on_campaign(struct elections *e, const struct world *w, const struct
     if (c == NULL || world_returns_to_term(w, r->node, r->term))
         return;
     note_campaign(e, c, r, (enum campaign_reason) r->detail);
+    c->at = rounds_candidacy_begin(e, w, r);
     election_rows_note_attempt(&e->rows);
     if (elections_are_without_votes(e) && leads(e, r->node))
         return; /* it only announces itself again */

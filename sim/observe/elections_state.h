@@ -53,6 +53,9 @@ bool chances_has_quorum(struct elections *e, const struct world *w);
 bool chances_is_rival(const struct elections *e, const struct world *w, const struct candidacy *c,
                       const struct candidacy *winner);
 
+/* When the candidacy of a record CAMPAIGNED began. */
+sim_ns rounds_candidacy_begin(const struct elections *e, const struct world *w,
+                              const struct record *r);
 /* The latest round of the open election disturbs the cluster: see struct round_row. */
 void rounds_note_disturbance(struct elections *e);
 /* A member's process has started or ended. */

@@ -1,6 +1,23 @@
-/* Which election rounds disturb the cluster, and which of these are only the plain failover that
- * the scenario has asked for. */
+/* When election rounds begin, which of them disturb the cluster, and which of these are only the
+ * plain failover that the scenario has asked for. */
+#include "sim/engine/inspect.h"
 #include "sim/observe/elections_state.h"
+
+/* A request can be under way for long. It cannot begin an election before the previous one has
+ * ended, or before the leader was lost. */
+sim_ns rounds_candidacy_begin(const struct elections *e, const struct world *w,
+                              const struct record *r)
+{
+    const sim_ns age = world_candidacy_age(w, r->node);
+    if (age == 0)
+        return r->at;
+    sim_ns earliest = 0;
+    if (e->rows.last_won != 0)
+        earliest = election_rows_at(&e->rows, e->rows.last_won)->decided;
+    if (e->leader.lost && e->leader.lost_at > earliest)
+        earliest = e->leader.lost_at;
+    return r->at - age > earliest ? r->at - age : earliest;
+}
 
 static bool takes_excuse(struct rounds *rounds, enum election_trigger trigger)
 {

@@ -3,6 +3,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "algorithms/lock/lock.h"
 #include "scenarios/language/read/describe.h"
 #include "scenarios/language/text/yaml.h"
 #include "sim/cluster/needs.h"
@@ -157,7 +158,8 @@ struct traits traits_of(const struct scenario *s)
 {
     const struct algorithm *a = s->algorithm;
     const bool writes = scenario_has_load(s), fenced = s->workload.guard == GUARD_FENCING;
-    const sim_ns election_timeout = a->patience == NULL ? 0 : a->patience(s->config, s->nodes);
+    const bool times_out = a->patience != NULL && !lock_never_expires(a, s->config);
+    const sim_ns election_timeout = times_out ? a->patience(s->config, s->nodes) : 0;
     return (struct traits){.nodes = scenario_first_members(s),
                            .tolerates = tolerated_failures(s),
                            .duration = seconds(scenario_end(s)),

@@ -1,6 +1,7 @@
 /* The rows `times` and `options`. The algorithm's own tables say which of its options matter. */
 #include <string.h>
 
+#include "algorithms/lock/lock.h"
 #include "analysis/runner/model/rows.h"
 #include "scenarios/language/read/failure_timeout.h"
 #include "scenarios/language/systems/translation.h"
@@ -60,6 +61,8 @@ static const char *effective_value(const struct model *m, const struct algorithm
                             && strcmp(a->scaled_times->option, f->name) == 0;
     if (!is_timeout || !is_placeholder(value))
         return value;
+    if (lock_never_expires(a, config))
+        return "0 s (the lock never expires)";
     return TEXT(m, "%s", model_time(a->patience(config, m->s->nodes)).text);
 }
 

@@ -438,6 +438,10 @@ static void look_at_old_names(struct look *l)
     X(late_holders, look_at_leases, CLUSTER,                                                       \
       "the holder of a lease does not give up before others may take the lease, so two leaders "   \
       "act")                                                                                       \
+    X(late_clients, look_at_built_in_overlap, GAPS,                                                \
+      "a system's client gives up only after its lock has expired, whatever the settings are")     \
+    X(no_connections, look_at_connections, CLUSTER,                                                \
+      "a lock ends with its connection, but datagrams have no connections")                        \
     X(short_timeouts, look_at_round_trips, CLUSTER,                                                \
       "a timeout is shorter than a round trip between two nodes, so it ends before the answer "    \
       "arrives")                                                                                   \

@@ -73,6 +73,8 @@ void look_at_idle_faults(struct look *l);
 void look_at_intervals(struct look *l);
 void look_at_transport(struct look *l);
 void look_at_unmeasured(struct look *l);
+/* This is in transport.c. */
+void look_at_connections(struct look *l);
 /* These are in metric_names.c. */
 void look_at_metric_names(struct look *l);
 void look_at_percentiles(struct look *l);
@@ -116,6 +118,7 @@ void look_at_rhythms(struct look *l);
 void look_at_joins(struct look *l);
 void look_at_single_values(struct look *l);
 void look_at_leases(struct look *l);
+void look_at_built_in_overlap(struct look *l);
 void look_at_round_trips(struct look *l);
 void look_at_vendor(struct look *l);
 void look_at_trial(struct look *l);

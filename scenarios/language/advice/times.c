@@ -71,16 +71,25 @@ static bool adapts(const struct look *l, const struct part *p)
     return f != NULL && option_is_on(l, p, f, "phi_accrual dynatune");
 }
 
-void look_at_rhythms(struct look *l)
+static void tell_slow_rhythm(struct look *l, const struct part *p, const struct timing_advice *a)
 {
     char every[UNIT_TEXT_MAX], waits[UNIT_TEXT_MAX], name[TIME_NAME_MAX];
+    if (!reaches_limit(p, a, every, waits))
+        return;
+    tell(l, warn_about(l, p, a->time.option, a->limit.option),
+         p->algorithm->only_holds_lock
+             ? "with a renewal every %s, a healthy holder loses the lock after %s (%s)"
+             : "with a heartbeat every %s, a follower that waits only %s (%s) will try to depose a "
+               "healthy leader",
+         every, waits, name_of(name, &a->limit));
+}
+
+void look_at_rhythms(struct look *l)
+{
     for (const struct part *p = l->parts; p < l->parts + l->part_count; p++)
         for (const struct timing_advice *a = timing_of(p); a->rule != TIMING_END; a++)
-            if (a->rule == TIMING_HEARTBEAT && !adapts(l, p) && reaches_limit(p, a, every, waits))
-                tell(l, warn_about(l, p, a->time.option, a->limit.option),
-                     "with a heartbeat every %s, a follower that waits only %s (%s) will try to "
-                     "depose a healthy leader",
-                     every, waits, name_of(name, &a->limit));
+            if (a->rule == TIMING_HEARTBEAT && !adapts(l, p))
+                tell_slow_rhythm(l, p, a);
 }
 
 void look_at_joins(struct look *l)
@@ -187,8 +196,19 @@ void look_at_rivals(struct look *l)
 
 /* ---- Leases ---------------------------------------------------------------------------------- */
 
+/* A system's client derives its deadline from the TTL of the lock, so no setting can correct it. */
+static bool is_built_into_client(const struct look *l, const struct part *p,
+                                 const struct timing_advice *a)
+{
+    const struct translation *t = scenario_translation(l->scenario);
+    if (t == NULL || !p->algorithm->only_holds_lock)
+        return false;
+    return yaml_find(t->section, a->time.option, NULL) == NULL
+           && yaml_find(t->section, a->limit.option, NULL) == NULL;
+}
+
 /* Equal times get no warning, because others count only from when they have read the renewal. */
-void look_at_leases(struct look *l)
+static void tell_overlap(struct look *l, bool built_in)
 {
     const struct part *p = &l->parts[0];
     char stops[UNIT_TEXT_MAX], ends[UNIT_TEXT_MAX], name[TIME_NAME_MAX];
@@ -197,6 +217,8 @@ void look_at_leases(struct look *l)
         if (a->rule != TIMING_LEASE || !time_of(p, &a->time, &acts)
             || !time_of(p, &a->limit, &lasts) || acts <= lasts)
             continue;
+        if (is_built_into_client(l, p, a) != built_in)
+            return;
         write_duration(stops, acts);
         write_duration(ends, lasts);
         const struct yaml *at = warn_about(l, p, a->time.option, a->limit.option);
@@ -208,6 +230,16 @@ void look_at_leases(struct look *l)
                      ends);
         return; /* later rules only add further delays */
     }
+}
+
+void look_at_leases(struct look *l)
+{
+    tell_overlap(l, false);
+}
+
+void look_at_built_in_overlap(struct look *l)
+{
+    tell_overlap(l, true);
 }
 
 /* A typical latency: the median, or a lower value. */

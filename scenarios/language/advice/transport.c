@@ -1,4 +1,4 @@
-/* A note for algorithms that get a transport which the real protocol does not use. */
+/* Advice for algorithms that get a transport which the real protocol does not use. */
 #include "algorithms/techniques.h"
 #include "scenarios/language/advice/look.h"
 #include "scenarios/language/systems/translation.h"
@@ -47,4 +47,16 @@ void look_at_transport(struct look *l)
     tell(l, at, "with datagrams, each lost message costs a request timeout, but " USE_TCP,
          s->algorithm->name);
     tell_briefly(l, at, USE_TCP, s->algorithm->name);
+}
+
+void look_at_connections(struct look *l)
+{
+    const struct part *p = &l->parts[0];
+    const struct field *f = option_of(p->algorithm, "stored_as");
+    if (f == NULL || f->type != FIELD_CHOICE || l->scenario->transport == TRANSPORT_TCP)
+        return;
+    if (option_is_on(l, p, f, "connection"))
+        tell(l, warn_about(l, p, f->name, NULL),
+             "datagrams have no connection that could close, so the lock outlives its holder's "
+             "process; set `network.transport: tcp`");
 }

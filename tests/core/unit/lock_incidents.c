@@ -52,7 +52,7 @@ Test(lock_incidents, a_lock_expires_or_is_released_or_ends_with_its_connection)
 Test(lock_incidents, a_store_that_forgets_the_lock_has_lost_it)
 {
     EXPECT("stored_as: volatile_key", RESTART, LOCK_ENDS_LOST, LOCK_QUITS_REFUSED);
-    EXPECT("", "{at: 30s, for: 1s, wipe: store}", LOCK_ENDS_LOST, LOCK_QUITS_REFUSED);
+    EXPECT("", "{at: 30s, wipe: store}", LOCK_ENDS_LOST, LOCK_QUITS_REFUSED);
     EXPECT("stored_as: connection, renew_interval: 12s", RESTART, LOCK_ENDS_LOST,
            LOCK_QUITS_DISCONNECTED);
     expect_kinds("", RESTART, NULL, 0);
