@@ -10,6 +10,7 @@ randomised=(
     'swarm      1000  build/conclave run swarm --seeds SEEDS --quiet'
     'systems    200   build/conclave run swarm-systems --seeds SEEDS --quiet'
     'members    200   build/conclave run swarm-members --seeds SEEDS --quiet'
+    'locks      500   build/conclave run swarm-locks --seeds SEEDS --quiet'
     'outages    20    python3 -B tests/witnesses/outages.py build/conclave SEEDS'
     'rows       3     python3 -B tests/witnesses/rows.py build/conclave SEEDS'
     'laws       100   python3 -B tests/witnesses/laws.py build/conclave SEEDS'

@@ -12,7 +12,7 @@ from contextlib import closing
 from pathlib import Path
 from typing import Any
 
-RUNS_MIN = {"raft": 100, "bully": 100, "lease": 100}  # 1 for the others
+RUNS_MIN = {"raft": 100, "bully": 100, "lease": 100, "lock": 100}  # 1 for the others
 ROOT = Path(__file__).resolve().parents[2]
 
 

@@ -5,8 +5,9 @@ about: |
   The workloads include a lock.
 extends: ../../scenarios/swarm.yaml
 
-# The lease is just long enough for lease_exclusive, so a holder that stays a little too long violates it.
+# The lease and the lock are just long enough for lease_exclusive, so a holder that stays a little too long violates it.
 lease: {lease_duration: 3s, renew_deadline: 1s, retry_period: 300ms, request_timeout: 200ms}
+lock: {ttl: 1s, renew_deadline: 999ms}
 workload: {hold: 100ms, lock_lease: 500ms}
 
 chaos:

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# swarm [RUNS]: check all invariants and liveness under random scenarios and faults, by default in 3000 runs, and a tenth as many each of systems and members
+# swarm [RUNS]: check all invariants and liveness under random scenarios and faults, by default in 3000 runs, and a tenth as many each of systems and members, and a third of locks
 source tests/checks/library
 
 need_program
@@ -21,11 +21,13 @@ mix='disturbances > 0, sometimes: liveness_checks > 1, sometimes: split_brain_ev
 swarm swarm "$runs" swarm --set "expect=[safety_violations == 0, $mix, sometimes: availability < 20%, sometimes: availability > 99%]"
 swarm swarm-systems $(((runs + 9) / 10)) swarm-systems --set 'expect=[safety_violations == 0, sometimes: liveness_checks > 0]'
 swarm swarm-members $(((runs + 9) / 10)) swarm-members
+swarm swarm-locks $(((runs + 2) / 3)) swarm-locks
+swarm swarm-lock-systems $(((runs + 99) / 100)) swarm-systems --vary system=consul_lock,etcd_lock,postgres_lock,redis_lock --quiet
 
 # Those runs often excuse an invariant. The mild ones make up for that, so their number is fixed.
 mild=(tests/checks/swarm-mild.yaml --quiet)
-swarm swarm-mild-main 300 "${mild[@]}" --vary algorithm=raft,bully,lease
+swarm swarm-mild-main 300 "${mild[@]}" --vary algorithm=raft,bully,lease,lock
 others=$(build/conclave list algorithms --json | python3 -c 'import json, sys
-print(*sorted({a["name"] for a in json.load(sys.stdin)["algorithms"]} - {"raft", "bully", "lease"}), sep=",")')
+print(*sorted({a["name"] for a in json.load(sys.stdin)["algorithms"]} - {"raft", "bully", "lease", "lock"}), sep=",")')
 swarm swarm-mild-others 20 "${mild[@]}" --vary "algorithm=$others"
 python3 tests/checks/in_force.py build/conclave "${databases[@]}"

@@ -10,6 +10,9 @@ ends_with 0 check stories "$root/tests/stories" --strict
 for other in raft:algorithm=hashicorp_raft raft:raft.check_quorum=true bully:algorithm=ring lease:lease.store=replicated; do
     ends_with 0 run "stories/${other%%:*}" --set "${other#*:}" --seeds $seeds
 done
+for options in 'store: single' 'store: replicated' 'watch: false'; do
+    ends_with 0 run stories/lease --set algorithm=lock --set "lock={$options}" --seeds $seeds --json && is outcomes.passed 13
+done
 "$conclave" check quickstart --set algorithm=etcd_raft --quiet 2>/dev/null && ends_with 0 run stories/raft --set algorithm=etcd_raft --seeds $seeds
 
 # ---- So do the examples, and they run only the tests that are for them ----

@@ -1,11 +1,11 @@
-"""Small random scenarios for Raft, Bully and the lease, and edits of them. Times are milliseconds."""
+"""Small random scenarios for Raft, Bully, the lease and the lock, and edits of them. Times are milliseconds."""
 from collections.abc import Iterator, Sequence
 from random import Random
 
 from runs import Json
 
 ALGORITHMS = "raft", "bully", "lease"
-DEFAULT_TIMEOUTS = {"raft": 200, "bully": 200, "lease": 15000}  # roughly
+DEFAULT_TIMEOUTS = {"raft": 200, "bully": 200, "lease": 15000, "lock": 15000}  # roughly
 FAILURE_TIMEOUT = 5000
 TIMEOUTS_PER_RUN = 32
 
@@ -32,7 +32,7 @@ def some(random: Random, **choices: Sequence[object]) -> Json:
 def draw_fault(random: Random, algorithm: str, nodes: list[str], timeout: int) -> Json:
     """Faults favour a few nodes, so that they meet. They begin and end at odd times, when no client writes."""
     one, other = random.choice([nodes[:2], random.sample(nodes, 2)])
-    target = random.choice(["leader", "leader", one, "store" if algorithm == "lease" else nodes[-1]])
+    target = random.choice(["leader", "leader", one, "store" if algorithm in ("lease", "lock") else nodes[-1]])
     at = ms(random.randrange(5 * timeout + 1, 20 * timeout, 2))
     length = ms(random.randrange(timeout // 2, 8 * timeout, 4))
     if algorithm == "raft" and random.random() < 0.25:
@@ -57,6 +57,10 @@ def draw_fault(random: Random, algorithm: str, nodes: list[str], timeout: int) -
 
 
 def draw_options(random: Random, algorithm: str, timeout: int) -> Json:
+    if algorithm == "lock":  # each row of the table below draws, so another one would change all scenarios
+        return some(random, stored_as=["key", "volatile_key", "connection"], watch=[False], lock_delay=[ms(timeout / 5)],
+                    steps_down=["at_first_error", "when_refused"], release_checks_owner=[True, False],
+                    renewal_checks_owner=[True, False])
     options = {
         "raft": some(random, pre_vote=[True], check_quorum=[True], stop_transfers=[True], leader_lease=[True]),
         "bully": some(random, require_majority=[True], takeover=[False], detection=["probe"], handoff=[True]),
@@ -72,9 +76,14 @@ def draw_workload(random: Random, timeout: int) -> Json:
             **some(random, warm_up=[ms(2 * timeout)], wind_down=[ms(timeout)], duration=[ms(timeout / 50)])}
 
 
-def draw(seed: int) -> Json:
-    """Consecutive seeds take one algorithm after the other."""
-    random, algorithm = Random(seed), ALGORITHMS[seed % len(ALGORITHMS)]
+def scenarios_of(seed: int) -> list[Json]:
+    """Consecutive seeds take one algorithm after the other. A seed of the lease has a second scenario, for the lock."""
+    algorithm = ALGORITHMS[seed % len(ALGORITHMS)]
+    return [draw(seed, name) for name in (["lease", "lock"] if algorithm == "lease" else [algorithm])]
+
+
+def draw(seed: int, algorithm: str) -> Json:
+    random = Random(seed)
     timeout = random.choice([FAILURE_TIMEOUT, DEFAULT_TIMEOUTS[algorithm]])
     nodes = node_names(random.choice([3, 3, 4, 5]))
     scenario: Json = {"algorithm": algorithm, algorithm: draw_options(random, algorithm, timeout), "seed": seed,

@@ -1,4 +1,4 @@
-"""Checks laws of measurement that need no expected value, on small random scenarios for Raft, Bully and the lease.
+"""Checks laws of measurement that need no expected value, on small random scenarios for Raft, Bully, lease and lock.
 
 The first case of each broken law is shrunk. Scenarios are printed as JSON, which `conclave run -` reads.
 """
@@ -10,7 +10,7 @@ from collections import Counter, defaultdict
 from collections.abc import Callable, Iterator
 from itertools import combinations, pairwise
 
-from law_scenarios import TIMEOUTS_PER_RUN, changed, draw, milliseconds, ms, node_names, replaced, smaller, without
+from law_scenarios import TIMEOUTS_PER_RUN, changed, milliseconds, ms, node_names, replaced, scenarios_of, smaller, without
 from runs import MS, Event, Json, Program, command_line
 
 TABLES = "elections", "leaderships", "outages"
@@ -302,8 +302,9 @@ def main() -> int:
     program, seeds = command_line(__doc__)
     applied: Counter[Law] = Counter()
     broken: Counter[Law] = Counter()
-    for seed in seeds:
-        case = Case(program, draw(seed))
+    scenarios = [scenario for seed in seeds for scenario in scenarios_of(seed)]
+    for scenario in scenarios:
+        case, seed = Case(program, scenario), scenario["seed"]
         for law in LAWS:
             outcomes = [holds for holds, _ in law(case)]
             applied[law] += bool(outcomes)
@@ -314,7 +315,7 @@ def main() -> int:
     for law in LAWS:
         outcome = f"broken in {broken[law]} of {applied[law]} scenarios" if applied[law] else "never applied"
         print(f"{law.__name__:11}  {outcome}")
-    print(f"{broken.total()} violations of {len(broken)} laws in {len(seeds)} scenarios")
+    print(f"{broken.total()} violations of {len(broken)} laws in {len(scenarios)} scenarios")
     return 1 if broken else 0
 
 
