@@ -146,6 +146,7 @@ bool failed_goal_explain(struct arena *arena, const struct run_record *record,
     const bool good = cause != NULL || own.user || failure_set(failure, "%s", failure_text(&own));
     failure_clear(&own);
     goal->cause = joined(arena, cause != NULL ? cause : "", " ", goal->cause);
+    goal->brief_length = cause != NULL ? strlen(cause) : 0;
     return good;
 }
 
@@ -176,9 +177,28 @@ const char *failed_goal_headline(struct arena *arena, const struct failed_goal *
     return arena_format(arena, "%s%s", joined(arena, goal->text, ": ", evidence), goal->hint);
 }
 
-const char *failed_goal_lines(struct arena *arena, struct palette p, const struct failed_goal *goal)
+static bool share_cause(const struct failed_goal *a, const struct failed_goal *b)
 {
-    const char *const more[] = {goal->cause, goal->command};
+    return a->brief_length > 0 && a->brief_length == b->brief_length
+           && memcmp(a->cause, b->cause, a->brief_length) == 0;
+}
+
+static const char *unrepeated_cause(struct arena *arena, const struct failed_goal *goals,
+                                    size_t index)
+{
+    const struct failed_goal *goal = &goals[index];
+    for (const struct failed_goal *earlier = goals; earlier < goal; earlier++)
+        if (share_cause(earlier, goal))
+            return arena_format(arena, "The cause is the same as for `%s`.%s", earlier->text,
+                                goal->cause + goal->brief_length);
+    return goal->cause;
+}
+
+const char *failed_goal_lines(struct arena *arena, struct palette p,
+                              const struct failed_goal *goals, size_t index)
+{
+    const struct failed_goal *goal = &goals[index];
+    const char *const more[] = {unrepeated_cause(arena, goals, index), goal->command};
     struct builder b;
     FILE *out = builder_open(&b, arena);
     fprintf(out, "%sFAIL%s  %s\n", p.bad, p.plain, failed_goal_headline(arena, goal));

@@ -22,6 +22,7 @@ struct failed_goal {  /* no text is NULL */
     const char *runs;  /* "in 3 of 50 runs"; "" for an objective, and for a single run */
     const char *hint;  /* ends the first line; or "" */
     const char *cause; /* whole sentences, or "" */
+    size_t brief_length; /* of the start of `cause`, which other goals can share */
     const char *command; /* explains the run of `seed`; without one, the caller can set it */
     bool has_seed;
     uint64_t seed;
@@ -50,9 +51,9 @@ bool failed_goal_repeat(struct arena *arena, const struct scenario *scenario,
 
 /* The first line, without "FAIL". */
 const char *failed_goal_headline(struct arena *arena, const struct failed_goal *goal);
-/* All lines. */
+/* All lines of goals[index]. They do not repeat the cause of an earlier goal. */
 const char *failed_goal_lines(struct arena *arena, struct palette p,
-                              const struct failed_goal *goal);
+                              const struct failed_goal *goals, size_t index);
 /* Gives these texts to the goal's failed case, among those from the index `first` on. */
 void failed_goal_describe(struct junit *tests, size_t first, const struct failed_goal *goal);
 /* Writes it as an entry of a list. */

@@ -182,9 +182,9 @@ static bool explain_goals(const struct run_sums *sums, struct judge_style style,
             && !failed_goal_repeat(arena, sums->scenario, &limits, &c->goals[i], failure))
             return false;
         c->goal_lines = arena_format(arena, "%s%s", c->goal_lines,
-                                     failed_goal_lines(arena, style.palette, &c->goals[i]));
+                                     failed_goal_lines(arena, style.palette, c->goals, i));
         c->plain_goal_lines = arena_format(arena, "%s%s", c->plain_goal_lines,
-                                           failed_goal_lines(arena, palette(false), &c->goals[i]));
+                                           failed_goal_lines(arena, palette(false), c->goals, i));
     }
     return true;
 }

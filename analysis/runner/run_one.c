@@ -445,7 +445,8 @@ bool run_find_prognosis(struct run_record *record, struct failure *failure)
     if (record->server_notes != NULL && record->server_notes->has_unmatched_claim)
         return true; /* a node leads, and no pattern will ever say so */
     struct run_record longer = {0};
-    struct worker *worker = worker_create_waiting(record->scenario, MEMORY_MAX_DEFAULT, 0);
+    struct worker *worker = worker_create_waiting(record->scenario, MEMORY_MAX_DEFAULT,
+                                                  waiting_calm_after_run(record->scenario));
     const uint64_t events_max = record->result.events + WAITING_EVENTS_MAX;
     const bool ran = worker != NULL && worker_run(worker, record->result.seed, events_max, &longer);
     record->prognosis = longer.prognosis;

@@ -6,6 +6,7 @@
 #include "sim/observe/clients.h"
 
 #define CALM_TIMEOUTS 3
+#define LONG_CALM (10 * MINUTE)
 #define WAIT_TIMEOUTS_MIN 100
 #define WAIT_TIMEOUTS_MAX 1500
 /* After a split vote, sentinels wait for six minutes, however short their timeout is. */
@@ -117,6 +118,13 @@ struct observer waiting_open(struct waiting *w, const struct scenario *scenario,
     options->overtime = sim_add(FAULT_END_MAX + w->luck, sim_times(w->max_wait, 2));
     return (struct observer){w, INTEREST(OPERATION) | INTEREST(LED) | INTEREST(FAULT_BEGAN),
                              on_record, NULL};
+}
+
+sim_ns waiting_calm_after_run(const struct scenario *scenario)
+{
+    const sim_ns usual = CALM_TIMEOUTS * times_timeout(scenario);
+    const sim_ns enough = later(scenario_end(scenario), LONG_CALM);
+    return usual < enough ? usual : enough;
 }
 
 void waiting_reset(struct waiting *w)

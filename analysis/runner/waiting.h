@@ -28,6 +28,9 @@ struct waiting {
  * calm for the time `calm`; 0 stands for three timeouts, which also shows delayed problems. */
 struct observer waiting_open(struct waiting *w, const struct scenario *scenario, sim_ns calm,
                              struct world_options *options);
+/* The `calm` for the prognosis of a finished run. Three timeouts of an hour would cost many times
+ * the run, so it also ends after the length of the scenario, or ten minutes if that is longer. */
+sim_ns waiting_calm_after_run(const struct scenario *scenario);
 /* Before each run. */
 void waiting_reset(struct waiting *w);
 /* Call this when the world has run until *until, which is the scenario's end at first. True: *until
