@@ -56,6 +56,32 @@ END
 shrinks 'leader_changes > 1' 13 200
 inside small.yaml says 'failure_timeout: 20s'
 
+# ---- An empty run has too few failovers, too. So the fix must still pass the ticket ----
+printf '%s\n' 'algorithm: raft' 'cluster: {nodes: 3}' 'duration: 20s' 'faults: [{at: 5s, isolate: leader, direction: in}]' \
+    'expect: [leader_moves >= 1]' >s.yaml
+ends_with 0 shrink s.yaml -o small.yaml --quiet
+ends_with 1 run small.yaml
+ends_with 0 run small.yaml --set raft.check_quorum=true
+shrinks 'elections == 0' 12 20
+ends_with 1 run small.yaml --set raft.check_quorum=true
+# With --twin, or with a condition that an empty run does not meet, the time can go.
+ends_with 0 shrink s.yaml -o small.yaml --quiet --twin raft.check_quorum=true
+inside small.yaml omits 'duration: 20s'
+ends_with 0 run small.yaml --set raft.check_quorum=true
+shrinks 'elections == 0 and downtime.max > 3s' 12 10
+
+# ---- If a fault causes a shortage, the other faults go, and the time stays ----
+printf '%s\n' 'algorithm: raft' 'cluster: {nodes: 3}' 'duration: 20s' \
+    'faults: [{at: 2s, for: 1s, duplicate: 1%}, {at: 5s, for: 12s, crash: all}]' >s.yaml
+shrinks 'messages < 1000' 12 20
+inside small.yaml says 'duration: 20s' crash
+inside small.yaml omits duplicate
+
+# ---- A ticket about the start has no later fault, and lasts until the first leader ----
+shrinks 'startup_time > 100ms' 12 1
+inside small.yaml omits crash
+ends_with 0 run small.yaml --set 'expect=[availability > 0%]'
+
 # ---- A comma in a value is quoted, because it ends the value for other YAML tools ----
 cat >s.yaml <<END
 algorithm: raft

@@ -19,6 +19,9 @@
 
 static const char *size_of(struct shrink_job *j, const struct shrinker *s)
 {
+    if (s->kept == KEPT_ALL)
+        return "Not shrunk, because a run in which nothing happens has this problem, too.\n"
+               "Name a fix with --twin KEY=VALUE; `shrink` then keeps runs that pass with it.\n";
     const struct scenario *was = s->sketch.scenario;
     const sim_ns duration = was->ends_with_steps ? s->best.ended_at : s->sketch.duration;
     const uint32_t faults
@@ -36,9 +39,10 @@ static const char *size_of(struct shrink_job *j, const struct shrinker *s)
                 s->best.entry_count == 1 ? "makes" : "make");
     fprintf(out, "%s, %s, %.9g s (%" PRIu64 " runs).\n", phrase_counted(faults, "fault").text,
             phrase_counted(s->sketch.nodes, "node").text, (double) duration / 1e9, s->runs);
-    if (goal_is_rate(&s->goal))
-        fputs("The duration did not change, because the goal is a rate or a share of the run.\n",
-              out);
+    if (s->kept == KEPT_DURATION)
+        fprintf(out, "The duration did not change, because %s.\n",
+                goal_is_rate(&s->goal) ? "the goal is a rate or a share of the run"
+                                       : "a shorter run can have the problem even with a fix");
     if (s->sketch.seed != j->seed)
         fprintf(out,
                 "It has seed %" PRIu64 ", because seed %" PRIu64

@@ -155,6 +155,37 @@ bool goal_is_shortage(struct arena *arena, const struct goal *goal)
     return false;
 }
 
+/* The metrics of an imagined run in which each count is `count`, and any other value is `other`. */
+static const struct metric_value *uniform_metrics(struct arena *arena, double count, double other)
+{
+    struct metric_value *values = arena_array(arena, metric_count(), sizeof *values);
+    for (uint32_t i = 0; i < metric_count(); i++) {
+        const double value = metric_infos[i].unit == UNIT_COUNT ? count : other;
+        values[i] = (struct metric_value){.defined = true, .lo = value, .hi = value};
+    }
+    return values;
+}
+
+bool goal_is_met_by_idle_run(struct arena *arena, const struct goal *goal)
+{
+    if (goal->expression == NULL || !goal_is_shortage(arena, goal))
+        return false;
+    const bool holds = expression_shows(goal->expression, uniform_metrics(arena, 0, 0));
+    return holds == (goal->kind == GOAL_EXPRESSION);
+}
+
+bool goal_has_allowance(struct arena *arena, const struct goal *goal)
+{
+    const struct metric_value *least = uniform_metrics(arena, 1, 1.0 / SECOND);
+    const struct expression_part *c = expression_comparisons(arena, goal->expression);
+    for (; c != NULL; c = c->next) {
+        const bool holds = expression_shows(c->expression, least) != c->is_negated;
+        if (holds != (goal->kind == GOAL_EXPRESSION))
+            return true;
+    }
+    return false;
+}
+
 static bool is_about(const struct expression *e, unsigned subjects)
 {
     for (const struct metric_info *m = metric_infos; m < metric_infos + metric_count(); m++)
@@ -167,6 +198,11 @@ bool goal_is_lasting(const struct goal *goal)
 {
     return goal_is_rate(goal)
            || (goal->expression != NULL && expression_has_unit(goal->expression, UNIT_SECONDS));
+}
+
+bool goal_is_about_start(const struct goal *goal)
+{
+    return !is_about(goal->expression, ~(unsigned) ABOUT_START);
 }
 
 bool goal_is_about_elections(const struct goal *goal)

@@ -61,9 +61,17 @@ bool goal_is_rate(const struct goal *goal);
 /* Whether the problem, which has an expression, can be too little of something, as in `lock_grants
  * < 5000`. Then a shorter run has it even with the fix, and a longer one loses it without. */
 bool goal_is_shortage(struct arena *arena, const struct goal *goal);
+/* Whether it is a shortage that a run in which nothing happens has, too: `elections == 0`, but not
+ * `elections == 0 and downtime.max > 5s`. */
+bool goal_is_met_by_idle_run(struct arena *arena, const struct goal *goal);
+/* Whether a little of the problem, which has an expression, is acceptable: `elections > 3`, but not
+ * `storms > 0` or `storms >= 1`. */
+bool goal_has_allowance(struct arena *arena, const struct goal *goal);
 /* Whether the problem is a time, a rate or a share of the run. Then an outage without end would
  * show it, but would explain nothing. */
 bool goal_is_lasting(const struct goal *goal);
+/* Whether the problem, which has an expression, is only about the start of the cluster. */
+bool goal_is_about_start(const struct goal *goal);
 /* Whether the problem is about elections: their number, their rounds or their candidates. */
 bool goal_is_about_elections(const struct goal *goal);
 /* Whether the problem, which has an expression, is about split brain, lost writes or invariants. */

@@ -43,13 +43,16 @@ static bool find_cause(const struct run_record *record, const struct goal *goal,
     return most > 0;
 }
 
-/* The longest outage after the start. False: there is none. */
-static bool find_outage(const struct run_result *result, struct likeness *found)
+/* The outage of the problem: the start, or else the longest one after it. False: there is none. */
+static bool find_outage(const struct run_result *result, const struct goal *goal,
+                        struct likeness *found)
 {
     sim_ns longest = -1;
-    for (uint32_t i = 1; i < result->outage_count; i++) {
+    const bool wants_start = goal_is_about_start(goal);
+    for (uint32_t i = 0; i < result->outage_count; i++) {
         const struct outage_row *row = &result->outages[i];
-        if (row->end - row->begin <= longest)
+        const bool is_start = i == 0;
+        if (is_start != wants_start || row->end - row->begin <= longest)
             continue;
         longest = row->end - row->begin;
         found->outage = row->cause;
@@ -58,10 +61,11 @@ static bool find_outage(const struct run_result *result, struct likeness *found)
     return longest >= 0;
 }
 
-static bool keeps_outage(const struct likeness *likeness, const struct run_result *result)
+static bool keeps_outage(const struct likeness *likeness, const struct goal *goal,
+                         const struct run_result *result)
 {
     struct likeness found = {.has_outage = false};
-    return find_outage(result, &found) && found.outage_ends == likeness->outage_ends
+    return find_outage(result, goal, &found) && found.outage_ends == likeness->outage_ends
            && (likeness->takes_any_outage || found.outage == likeness->outage);
 }
 
@@ -162,7 +166,8 @@ bool likeness_find(struct likeness *likeness, const struct goal *goal,
         return false;
     if (!goal_is_about_elections(goal)) {
         find_fault(original, goal, likeness);
-        likeness->has_outage = goal_is_lasting(goal) && find_outage(&original->result, likeness);
+        likeness->has_outage
+            = goal_is_lasting(goal) && find_outage(&original->result, goal, likeness);
         return true;
     }
     likeness->has_cause = find_cause(original, goal, likeness);
@@ -173,7 +178,7 @@ bool likeness_holds(const struct likeness *likeness, const struct goal *goal,
                     const struct run_record *record, uint64_t events_max)
 {
     struct likeness found = {.has_cause = false};
-    if (likeness->has_outage && !keeps_outage(likeness, &record->result))
+    if (likeness->has_outage && !keeps_outage(likeness, goal, &record->result))
         return false;
     if (likeness->has_fault && !keeps_fault(likeness, goal, record))
         return false;

@@ -17,7 +17,7 @@ struct likeness {
     bool has_fault;
     enum root_cause fault;
 
-    bool has_outage; /* the problem is a time or a share, and the longest outage has this cause */
+    bool has_outage;       /* the problem is a time or a share, and its outage has this cause */
     bool takes_any_outage; /* the fault is latency or loss, for which outages have no own cause */
     enum outage_cause outage;
     bool outage_ends; /* before the run does */

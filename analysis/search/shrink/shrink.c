@@ -311,7 +311,7 @@ static bool is_of_step(const struct goal *goal)
 /* Time goes first, because it makes all later attempts cheap. */
 static void repeat_passes(struct shrinker *s)
 {
-    const bool keeps_time = goal_is_rate(&s->goal);
+    const bool keeps_time = s->kept == KEPT_DURATION;
     const bool steps_decide_end = s->sketch.scenario->ends_with_steps || is_of_step(&s->goal);
     uint64_t before = 0;
     for (int round = 0; round < ROUNDS_MAX && !shrink_is_over(s); round++) {
@@ -374,19 +374,33 @@ static void shrink_recurring(struct shrinker *s)
     }
 }
 
+/* --twin proves that each smaller run can pass. */
+static bool has_counterfactual(const struct shrinker *s)
+{
+    return s->likeness != NULL && s->likeness->counterfactual_count > 0;
+}
+
+static enum shrink_kept what_must_stay(struct shrinker *s)
+{
+    if (has_counterfactual(s) || !goal_is_met_by_idle_run(&s->sketch.arena, &s->goal))
+        return goal_is_rate(&s->goal) ? KEPT_DURATION : KEPT_NOTHING;
+    const bool needs_fault = s->likeness != NULL && s->likeness->has_fault;
+    return needs_fault ? KEPT_DURATION : KEPT_ALL;
+}
+
 bool shrink(struct shrinker *s)
 {
     struct run_record record;
     const bool is_shown = begin(s, &record), recurs = has_recurring_fault(s->sketch.scenario);
-    if (is_shown && !recurs)
+    s->kept = what_must_stay(s);
+    const bool can_shrink = is_shown && s->kept != KEPT_ALL;
+    if (can_shrink && !recurs)
         freeze(s, &record);
     run_record_free(&record);
-    /* --twin proves that the scripted test can pass. */
-    const bool has_counterfactual = s->likeness != NULL && s->likeness->counterfactual_count > 0;
-    s->keeps_state = is_of_step(&s->goal) && !has_counterfactual;
-    if (is_shown && recurs)
+    s->keeps_state = is_of_step(&s->goal) && !has_counterfactual(s);
+    if (can_shrink && recurs)
         shrink_recurring(s);
-    else if (is_shown)
+    else if (can_shrink)
         repeat_passes(s);
     return !s->has_failed;
 }

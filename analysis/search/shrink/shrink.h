@@ -26,6 +26,9 @@ struct attempt {
     uint64_t state; /* see failed_step_state() */
 };
 
+/* What must stay, because a smaller run would show the problem even with a fix. */
+enum shrink_kept { KEPT_NOTHING, KEPT_DURATION, KEPT_ALL };
+
 struct shrinker {
     struct sketch sketch;
     struct goal goal;
@@ -45,6 +48,7 @@ struct shrinker {
     uint32_t nodes_min;           /* the code may not even start with fewer nodes */
     bool keeps_workload;          /* without its guard, correct code would show the problem, too */
     struct progress *progress;    /* or NULL */
+    enum shrink_kept kept;        /* shrink() sets it */
     bool has_failed;              /* a run could not be made */
 };
 
