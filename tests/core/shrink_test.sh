@@ -125,8 +125,10 @@ ends_with 1 shrink s.yaml --for 'elections == 0' --as-test && says 'names the pr
 write s.yaml 'system: etcd 3.4' 'cluster: {nodes: 3}' 'duration: 3m' 'faults: [{every: 10s..20s, for: 3s..6s, isolate: follower}]'
 ends_with 0 shrink s.yaml --for 'spurious_elections >= 3' --as-test -o t.yaml
 says '--set etcd.pre-vote=true' 'the test passes (30 runs)'
-fixes etcd.pre-vote=true etcd.election-timeout=7000
+fixes etcd.pre-vote=true
 non_fixes etcd.election-timeout=3000 etcd.heartbeat-interval=50
+tests 'spurious_elections >= 3' --twin etcd.election-timeout=7000 # its failover is seven times as long
+fixes etcd.pre-vote=true etcd.election-timeout=7000
 
 # ---- A ticket names the cause of the storms as `why` does, and says that it kept recurring entries ----
 write s.yaml 'system: etcd 3.4' 'etcd: {heartbeat-interval: 50, election-timeout: 250, pre-vote: false}' 'cluster: {nodes: 3}' \

@@ -140,11 +140,6 @@ static const struct row *run_advice_row(const struct run_advice *a)
     return a->has_table && a->table.choice != a->table.present ? a->table.choice : NULL;
 }
 
-bool run_advice_is_fix(const struct run_advice *a)
-{
-    return a->has_table && a->table.verdict == ADVICE_CHANGE;
-}
-
 struct scenario *run_advice_apply(struct run_advice *a)
 {
     const struct row *row = run_advice_row(a);

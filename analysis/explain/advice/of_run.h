@@ -22,9 +22,6 @@ struct run_advice *run_advice_find_for(const struct scenario *scenario, struct f
 /* Frees the advice, which can be NULL. */
 void run_advice_close(struct run_advice *advice);
 
-/* Whether it calls its change a fix, and not a trade or a mere help. */
-bool run_advice_is_fix(const struct run_advice *advice);
-
 /* The scenario with the change that it names, which the caller owns; NULL if there is none. */
 struct scenario *run_advice_apply(struct run_advice *advice);
 

@@ -1,12 +1,15 @@
 #include "analysis/search/shrink/bounds.h"
 
 #include <math.h>
-#include <string.h>
 
 #include "analysis/explain/advice/settings/remedies.h"
 #include "analysis/explain/advice/thresholds.h"
 #include "analysis/record/labels.h"
 #include "sim/assert.h"
+#include "sim/observe/metric_traits.h"
+
+#define FIX_FACTOR 3.0     /* for a somewhat slower fix, and one more election round */
+#define TIMEOUT_FACTOR 2.0 /* no fix is slower than the longest timeout, so only for that round */
 
 #define COST_METRIC(name, metric) metric,
 static const char *const cost_metrics[COST_COUNT] = {COSTS(COST_METRIC)};
@@ -57,26 +60,46 @@ static sim_ns rounded_up(double seconds)
     return (time / step + 1) * step;
 }
 
-/* Returns the limit. A fix that has hardly any downtime, or starts at once, must not demand that of
- * all others. */
-static double write_limit(FILE *out, const struct bounds *b, enum run_cost cost)
+struct limit {
+    sim_ns time;
+    struct phrase reason;
+};
+
+static struct limit multiple_of(double factor, double seconds, const char *what)
 {
-    const double worst = b->allowed.worst[cost];
-    const bool is_strict = b->crash_length > 0 && !b->allows_longest && cost != COST_STARTUP;
-    const bool is_measured = is_strict || worst >= b->longest_timeout;
-    const double limit = BOUNDS_MARGIN * (is_measured ? worst : b->longest_timeout);
-    const char *runs
-        = b->basis == BOUNDS_FIXES ? "the worst run of the verified fixes" : "the worst run";
+    return (struct limit){rounded_up(factor * seconds), phrase_format("%g times %s", factor, what)};
+}
+
+static struct limit limit_of(const struct bounds *b, enum run_cost cost, double worst)
+{
+    if (b->basis != BOUNDS_FIXES && worst < b->longest_timeout)
+        return multiple_of(TIMEOUT_FACTOR, b->longest_timeout, "the longest sensible timeout");
+    if (b->basis != BOUNDS_FIXES)
+        return multiple_of(TIMEOUT_FACTOR, worst, "the worst run");
+    const struct limit measured = multiple_of(FIX_FACTOR, worst, "the worst run with the fix");
+    /* A fix with hardly any downtime must not demand that of all others. But room for a longer
+     * timeout would let it hide a safety problem, by outlasting the faults. */
+    const bool has_minimum = !(b->is_for_safety && cost == COST_FAILOVER);
+    if (has_minimum && measured.time < LONG_TIME)
+        return (struct limit){LONG_TIME, {"the default; the fix needs far less"}};
+    return measured;
+}
+
+sim_ns bounds_limit(const struct bounds *b, enum run_cost cost, double worst)
+{
+    return limit_of(b, cost, worst).time;
+}
+
+/* Returns the limit. */
+static sim_ns write_limit(FILE *out, const struct bounds *b, enum run_cost cost)
+{
+    struct limit limit = limit_of(b, cost, b->allowed.worst[cost]);
     /* A cluster that never fails over recovers when its old leader returns. */
-    const bool allows_return = cost == COST_FAILOVER && rounded_up(limit) > b->crash_length;
-    if (allows_return)
-        fprintf(out, "  - %s < %s   # before the crashed leader returns\n", cost_metrics[cost],
-                exact_time(b->crash_length).text);
-    else
-        fprintf(out, "  - %s < %s   # %g times %s\n", cost_metrics[cost],
-                exact_time(rounded_up(limit)).text, BOUNDS_MARGIN,
-                is_measured ? runs : "the longest sensible timeout");
-    return limit;
+    if (cost == COST_FAILOVER && limit.time > b->crash_length)
+        limit = (struct limit){b->crash_length, {"before the crashed leader returns"}};
+    fprintf(out, "  - %s < %s   # %s\n", cost_metrics[cost], exact_time(limit.time).text,
+            limit.reason.text);
+    return limit.time;
 }
 
 static bool limits_failover(const struct bounds *b)
@@ -84,35 +107,43 @@ static bool limits_failover(const struct bounds *b)
     return b->crash_length > 0 && !b->allowed.is_unknown[COST_FAILOVER];
 }
 
-double bounds_downtime_of(const struct bounds *b, const struct run_costs *costs)
+/* One failover does not count if the test adds a crash, because any longer timeout makes that cost
+ * more. */
+static double comparable_downtime(const struct bounds *b, const struct run_costs *costs)
 {
     return limits_failover(b) ? costs->other_downtime : costs->worst[COST_DOWNTIME];
 }
 
-bool bounds_lower_downtime(const struct bounds *b, const struct run_costs *costs)
-{
-    const double was = bounds_downtime_of(b, &b->original);
-    return was * 1e9 >= (double) LONG_TIME && TIE_FACTOR * bounds_downtime_of(b, costs) < was;
-}
-
-/* If the fixes lower the downtime, no change may raise it. */
+/* A cluster that is down has no storm either. So if the original has much downtime, no change may
+ * add to it more than the fixes do. That of a few failovers may grow with the timeout, unless the
+ * fixes avoid it. */
 static void write_downtime(FILE *out, const struct bounds *b)
 {
-    const double limit = write_limit(out, b, COST_DOWNTIME), was = b->original.worst[COST_DOWNTIME];
-    const bool is_lowered = b->basis == BOUNDS_FIXES && bounds_lower_downtime(b, &b->allowed);
-    if (is_lowered && was < limit)
-        fprintf(out, "  - downtime.total%s < %s   # no more downtime than before the fix%s\n",
-                limits_failover(b) ? " - failover_time.max" : "", exact_time(rounded_up(was)).text,
-                limits_failover(b) ? ", not counting the longest failover" : "");
+    const sim_ns limit = write_limit(out, b, COST_DOWNTIME);
+    const double was = comparable_downtime(b, &b->original);
+    const double with_fix = TIE_FACTOR * comparable_downtime(b, &b->allowed);
+    const bool is_much = was * 1e9 >= (double) LONG_TIME;
+    const bool may_grow = was <= MUCH * b->original.worst[COST_FAILOVER] && was <= with_fix;
+    const double before = b->original.worst[COST_DOWNTIME];
+    const sim_ns most = rounded_up(fmax(before, with_fix));
+    if (b->basis != BOUNDS_FIXES || !is_much || may_grow || most >= limit)
+        return;
+    fprintf(out, "  - downtime.total%s < %s   # %s%s\n",
+            limits_failover(b) ? " - failover_time.max" : "", exact_time(most).text,
+            with_fix > before ? "little more downtime than with the fix"
+                              : "no more downtime than before the fix",
+            limits_failover(b) ? ", not counting the longest failover" : "");
 }
 
 void bounds_write(FILE *out, const struct bounds *b, const char *condition)
 {
     const bool *is_unknown = b->allowed.is_unknown;
+    const unsigned subjects = metric_traits_in(condition).subject;
     sim_assert(b->basis != BOUNDS_NONE);
     for (unsigned i = 0; i < COST_DOWNTIME; i++) {
-        const bool is_condition
-            = strcmp(condition, phrase_format("%s > 0", cost_metrics[i]).text) == 0;
+        /* The condition says itself how much of its problem the user accepts. */
+        const bool is_subject = (metric_traits_in(cost_metrics[i]).subject & subjects) != 0;
+        const bool is_condition = is_subject && b->original.worst[i] > 0;
         if (!is_unknown[i] && b->allowed.worst[i] == 0 && !is_condition)
             fprintf(out, "  - %s == 0\n", cost_metrics[i]);
     }

@@ -1,15 +1,12 @@
 /* The expectations of a regression test besides its condition. They fail a change that trades the
- * problem for downtime, a slow failover or a safety problem. They come from the runs of the fixes,
- * and leave room for other fixes, because a test that fails a real fix is worse than a lenient one.
- */
+ * problem for downtime, a slow failover or a safety problem. They come from the runs of the
+ * recommended change and of --twin, and leave room for similar fixes. */
 #ifndef CONCLAVE_SEARCH_SHRINK_BOUNDS_H
 #define CONCLAVE_SEARCH_SHRINK_BOUNDS_H
 
 #include <stdio.h>
 
 #include "analysis/record/run_record.h"
-
-#define BOUNDS_MARGIN 2.0 /* one more election round can double a failover */
 
 /* X(NAME, metric). The safety problems come first. */
 #define COSTS(X)                                                                                   \
@@ -46,18 +43,15 @@ struct bounds {
     struct run_costs allowed;  /* of all settings that must pass */
     struct run_costs original; /* of the present settings */
     double longest_timeout;    /* that is sensible, in seconds */
-    bool allows_longest;       /* that timeout must pass, also with worse luck than in these runs */
+    bool is_for_safety;        /* the condition is about safety */
     sim_ns crash_length;       /* of the leader, in each run; 0: the test adds no crash */
 };
 
 /* Whether a run had no successor until the crashed leader returned. */
 bool run_costs_lack_failover(const struct run_costs *costs, sim_ns crash_length);
 
-/* The downtime that is compared with the original's. One failover does not count if the test adds a
- * crash, because any longer timeout makes that cost more. */
-double bounds_downtime_of(const struct bounds *bounds, const struct run_costs *costs);
-/* Whether the original has much downtime, and `costs` has clearly less. */
-bool bounds_lower_downtime(const struct bounds *bounds, const struct run_costs *costs);
+/* The limit for a duration whose worst run takes `worst` seconds. */
+sim_ns bounds_limit(const struct bounds *bounds, enum run_cost cost, double worst);
 
 /* Writes items of `expect:`, each with its reason. The basis is not BOUNDS_NONE. `condition` is the
  * text of the test's own condition. */

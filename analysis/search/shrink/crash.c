@@ -6,7 +6,6 @@
 #include "analysis/explain/advice/meanwhile.h"
 #include "analysis/explain/advice/settings/remedies.h"
 #include "analysis/explain/advice/thresholds.h"
-#include "analysis/search/shrink/bounds.h"
 #include "scenarios/language/text/yaml.h"
 #include "sim/assert.h"
 
@@ -35,15 +34,21 @@ static sim_ns within_reason(const struct scenario *s, sim_ns time)
     return shorter(time, 2 * s->duration);
 }
 
+static sim_ns last_begin(const struct scenario *s, const struct fault_spec *f)
+{
+    if (!f->recurring)
+        return f->at.max;
+    return f->until > 0 ? f->until : s->duration;
+}
+
 /* Of a fault without an end, its begin counts. `except` is the index of one fault, or NO_ENTRY. */
 static sim_ns end_of_faults(const struct scenario *s, uint32_t except)
 {
     sim_ns end = 0;
     for (uint32_t i = 0; i < s->fault_count; i++) {
         const struct fault_spec *f = &s->faults[i];
-        const sim_ns last = !f->recurring ? f->at.max : f->until > 0 ? f->until : s->duration;
         if (i != except)
-            end = later(end, last + (f->has_for ? f->lasting.max : 0));
+            end = later(end, last_begin(s, f) + (f->has_for ? f->lasting.max : 0));
     }
     return within_reason(s, end);
 }
@@ -135,6 +140,21 @@ static sim_ns time_after_faults(const struct scenario *s, const struct long_faul
     return whole_seconds(end + restart) + calm;
 }
 
+/* A fault without an end, such as a hang, can keep the cluster down until its leader crashes. By
+ * then, a change that never recovers must have exceeded the limit for the downtime. */
+static sim_ns time_after_limit(const struct scenario *s, const struct long_fault *fault,
+                               sim_ns limit)
+{
+    sim_ns time = 0;
+    for (uint32_t i = 0; i < s->fault_count; i++) {
+        const struct fault_spec *f = &s->faults[i];
+        const sim_ns outage = f->has_for ? shorter(f->lasting.max, limit) : limit;
+        if (i != fault->index)
+            time = later(time, shorter(last_begin(s, f), s->duration) + outage);
+    }
+    return whole_seconds(time);
+}
+
 /* Later in the fault, even a fixed cluster can be between two leaders. The crash would then have no
  * target, which fails --strict. But a fault from the start has no leader to begin with. */
 static sim_ns time_as_fault_begins(const struct long_fault *fault)
@@ -150,10 +170,11 @@ sim_ns sketch_add_crash(struct sketch *s, const struct scenario *now, enum crash
         return 0;
     const sim_ns warm_up = within_reason(now, distribution_upper(&now->workload.warm_up));
     const sim_ns calm = whole_seconds(CALM_TIMEOUTS * needs.timeout + warm_up);
-    const sim_ns at = time == CRASH_MEANWHILE ? time_as_fault_begins(&fault)
-                                              : time_after_faults(now, &fault, calm);
-    const sim_ns failover = (sim_ns) (BOUNDS_MARGIN * (double) needs.failover);
-    const sim_ns length = whole_seconds(later(CRASH_TIMEOUTS * needs.timeout + warm_up, failover));
+    const sim_ns afterwards = later(time_after_faults(now, &fault, calm),
+                                    time_after_limit(now, &fault, needs.downtime));
+    const sim_ns at = time == CRASH_MEANWHILE ? time_as_fault_begins(&fault) : afterwards;
+    const sim_ns length
+        = whole_seconds(later(CRASH_TIMEOUTS * needs.timeout + warm_up, needs.failover));
     const sim_ns end = at + length + (now->settle > 0 ? 0 : calm);
     if (end > s->duration) {
         end_recurring_faults(s);

@@ -16,7 +16,8 @@ enum crash_time {
 /* What the added crash must leave time for. */
 struct crash_needs {
     sim_ns timeout;  /* the longest one that the test must allow */
-    sim_ns failover; /* the longest one in the scenario without the crash */
+    sim_ns failover; /* the limit for those of the scenario without the crash */
+    sim_ns downtime; /* the limit that the test will have, estimated */
 };
 
 /* `now` is the scenario that the sketch describes; its duration can grow. Returns how long the

@@ -1,5 +1,5 @@
-/* Runs a regression test with the changes that a user may make, to learn what a fix may cost. The
- * adviser names only the smallest fix, but the test must pass the slower ones, too. */
+/* Runs a regression test with the recommended change and that of --twin, to learn what a fix may
+ * cost. */
 #ifndef CONCLAVE_SEARCH_SHRINK_FIXES_H
 #define CONCLAVE_SEARCH_SHRINK_FIXES_H
 

@@ -40,8 +40,8 @@ static bool fix_passes(struct shrink_job *j, const char *text)
     const struct shrink_trial trial
         = {j->scenario, &j->goal, j->path, text, changes_of_fix(j), .matches_max = 1};
     struct trial_sums sums = {0};
-    return j->fixed != NULL && run_advice_is_fix(j->advice)
-           && shrink_trial_run(&trial, &sums, &j->failure) && sums.runs > 0 && sums.matches == 0;
+    return j->fixed != NULL && shrink_trial_run(&trial, &sums, &j->failure) && sums.runs > 0
+           && sums.matches == 0;
 }
 
 struct changes shrink_job_fix(struct shrink_job *j, const char *text)

@@ -45,8 +45,8 @@ struct shrink_job {
 bool shrink_job_run(struct shrink_job *job, struct shrink_trial trial, struct trial_sums *sums);
 
 /* The adviser's change for the original scenario, which can be empty. The first call searches for
- * it. It lives until shrink_job_close_advice(). It is the fix of `why`, unless that leaves the
- * condition of --for in the test `text`. */
+ * it. It lives until shrink_job_close_advice(). It is the fix or trade of `why`, unless that
+ * leaves the condition of --for in the test `text`. */
 struct changes shrink_job_fix(struct shrink_job *job, const char *text);
 void shrink_job_close_advice(struct shrink_job *job);
 

@@ -14,13 +14,12 @@
 #include "scenarios/language/text/yaml.h"
 #include "sim/cluster/times.h"
 
-#define MATCHES 10u      /* a change that only halves their share passes once in 150 times */
-#define SEEDS_MAX 10000u /* as for `hunt` */
-#define SEARCH_SHARES 3u /* the search for seeds gets one of so many shares of the budget */
-#define QUICK_SHARES 20u /* a test that takes one of so many shares, about a second, is quick */
-#define TEST_SHARES 4u   /* no test takes more than one of so many shares */
-#define QUICK_RUNS 30u   /* they rule out a problem in 10 % of all runs */
-#define SETTLE_GROWTH_MAX 1.2
+#define MATCHES 10u         /* a change that only halves their share passes once in 150 times */
+#define SEEDS_MAX 10000u    /* as for `hunt` */
+#define SEARCH_SHARES 3u    /* the search for seeds gets one of so many shares of the budget */
+#define QUICK_SHARES 20u    /* a test that takes one of so many shares, about a second, is quick */
+#define TEST_SHARES 4u      /* no test takes more than one of so many shares */
+#define QUICK_RUNS 30u      /* they rule out a problem in 10 % of all runs */
 #define SETTLE_TIMEOUTS 100 /* of the present settings; a fix can have a much longer one */
 #define SETTLE_MIN (30 * SECOND)
 #define SETTLE_MAX (300 * SECOND)
@@ -141,9 +140,7 @@ static void add_settle(struct shrink_test *t)
         return;
     t->adds_settle = true;
     set_duration(t, t->sketch.duration);
-    t->adds_settle = is_like_original(t, &now)
-                     && (double) now.matches <= SETTLE_GROWTH_MAX * (double) t->sums.matches
-                     && now.values <= SETTLE_GROWTH_MAX * t->sums.values;
+    t->adds_settle = is_like_original(t, &now) && !trial_sums_add_to_problem(&now, &t->sums);
     set_duration(t, t->sketch.duration);
     if (!t->adds_settle)
         return;

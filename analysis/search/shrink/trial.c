@@ -11,6 +11,7 @@
 #include "scenarios/language/read/runs.h"
 
 #define MATCHES_KEPT 0.8
+#define GROWTH_MAX 1.2
 #define MARGIN_KEPT 0.75
 #define MARGIN_MAX 3.0 /* a value of four times the limit is as far from it as any greater one */
 
@@ -98,4 +99,10 @@ bool trial_sums_keep_problem(const struct trial_sums *now, const struct trial_su
     const bool keeps_margin = now->margins * (double) was->matches
                               >= MARGIN_KEPT * was->margins * (double) now->matches;
     return keeps_matches && keeps_margin;
+}
+
+bool trial_sums_add_to_problem(const struct trial_sums *now, const struct trial_sums *was)
+{
+    return (double) now->matches > GROWTH_MAX * (double) was->matches
+           || now->values > GROWTH_MAX * was->values;
 }

@@ -52,4 +52,7 @@ bool shrink_trial_run(const struct shrink_trial *trial, struct trial_sums *sums,
  * problem would pass. */
 bool trial_sums_keep_problem(const struct trial_sums *now, const struct trial_sums *was);
 
+/* Whether a changed test with the same runs has the problem clearly more often, or more of it. */
+bool trial_sums_add_to_problem(const struct trial_sums *now, const struct trial_sums *was);
+
 #endif
