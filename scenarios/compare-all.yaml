@@ -63,6 +63,7 @@ variants:
   - name: manual_failover
     set: {algorithm: manual_failover, workload.guard: none, manual_failover.reaction_time: 1m..3m}
   - {name: patroni, set: {algorithm: patroni, workload.guard: fencing}}
+  - {name: lock, set: {algorithm: lock, workload.guard: fencing}}
 
 expect:
   - safety_violations == 0

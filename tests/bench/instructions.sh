@@ -60,7 +60,7 @@ runs=(
     "mongodb-crashes:run crashes.yaml --set algorithm=mongodb --set duration=200s --quiet"
     "bully-crashes:run crashes.yaml --set algorithm=bully --set duration=200s --quiet"
     "lease-crashes:run crashes.yaml --set algorithm=lease --set duration=2000s --quiet"
-    "lock-crashes:run crashes.yaml --set algorithm=lock --set duration=2000s --quiet"
+    "lock-crashes:run crashes.yaml --set algorithm=lock --set failure_timeout=300ms --set duration=200s --quiet"
     "storm:run mongodb-micro-partitions --variant plain --set duration=3h --quiet"
     "large-cluster:run large.yaml --set duration=40s --quiet"
     "system-etcd:run system.yaml --set system=etcd --set duration=200s --quiet"
