@@ -60,3 +60,9 @@ holds "j -> '\$.changes[0].remains' = '[\"outage\",\"leader_changes\"]'"
 echo '{system: patroni, cluster: {nodes: 3}, duration: 5m, faults: [{at: 1m..2m, crash: leader}], objectives: [failover_time.p50 < 25s]}' >s.yaml
 ends_with 0 why s.yaml --json
 holds "j ->> '\$.changes_tried.metric' = 'downtime.total'"
+
+# A lease that is nearly as long as the scenario must also hold in a longer run.
+echo '{algorithm: lease, cluster: {nodes: 5}, duration: 2m, network: {loss: 30%}}' >s.yaml
+ends_with 0 why s.yaml --json
+mapfile -t fix < <(query "SELECT '--set=' || value FROM answer, json_each(j, '\$.changes[0].set')")
+ends_with 0 run s.yaml --seeds 5001..5040 "${fix[@]}" --set duration=1h --set 'expect=[elections == 0]'

@@ -26,3 +26,22 @@ echo '{algorithm: raft, failure_timeout: 5s, cluster: {nodes: 3}, duration: 2m, 
   faults: [{at: 30s, for: 30s, isolate: leader}]}' >s.yaml
 ends_with 0 why s.yaml --json
 holds "j -> 'cures' LIKE '%fencing%'"
+
+# A wind-down is never part of a fix, but the advice names it if it causes the split brain.
+echo '{system: kubernetes, cluster: {nodes: 2}, duration: 2m, workload: {interval: 1s, wind_down: 5m}, faults: [{at: 1m, for: 30s, isolate: leader}]}' >s.yaml
+ends_with 0 tune s.yaml --json
+holds "j -> 'set' = '[\"workload.guard=fencing\"]' AND j ->> 'notes' LIKE '%workload.wind_down=0s%'"
+
+# A fix with which the hang never happens has not tested the recovery from it.
+echo '{system: kubernetes, kubernetes: {identity: node}, cluster: {nodes: 1}, duration: 10m, workload: {interval: 1s},
+  faults: [{at: 60s..70s, for: 30s, pause: store}, {when: any leads, at: 60s, until: 110s, hang: it}]}' >s.yaml
+ends_with 0 tune s.yaml --json
+holds "j ->> 'notes' LIKE '%Untried:%faults.1%'"
+
+# What remains comes with a seed that shows it.
+echo '{algorithm: lease, lease: {retry_period: 5s}, cluster: {nodes: 3}, duration: 10m, network: {transport: tcp}, workload: {interval: 1s},
+  faults: [{at: 60s..70s, hang: leader}]}' >s.yaml
+ends_with 0 why s.yaml
+seed=$(sed -n 's/^Remains .*(seed \([0-9]*\))$/\1/p' out)
+ends_with 0 run s.yaml --set workload.watchdog=20s --seed "$seed"
+says '! downtime'

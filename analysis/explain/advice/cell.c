@@ -155,11 +155,26 @@ static void note_summary(const struct running *x, const struct run_record *recor
     struct bench *bench = x->job->bench;
     struct arena arena = {0};
     const struct problem_table summary = problem_table_of_run(&arena, record);
-    for (unsigned i = 0; i < summary.problem_count; i++)
-        cell->marks[summary.rows[i].topic]++;
+    for (unsigned i = 0; i < summary.problem_count; i++) {
+        const enum problem_topic topic = summary.rows[i].topic;
+        if (cell->marks[topic] == 0)
+            cell->marked_seeds[topic] = record->result.seed;
+        cell->marks[topic]++;
+    }
     arena_free(&arena);
     const node_id leader = named_leader_before(&record->result, bench->named.at);
     cell->leader = cell->problems.runs == 0 || leader == cell->leader ? leader : NODE_NONE;
+}
+
+static uint64_t faults_met_by(const struct run_record *record)
+{
+    uint64_t bits = 0;
+    for (uint32_t i = 0; i < record->result.fault_count; i++) {
+        const uint32_t entry = record->result.faults[i].spec;
+        if (entry < record->scenario->fault_count && entry < FAULT_BITS)
+            bits |= UINT64_C(1) << entry;
+    }
+    return bits;
 }
 
 static uint64_t digest_with(uint64_t digest, const struct run_record *record,
@@ -191,6 +206,7 @@ static bool add_run(void *context, const struct run_record *record)
     if (x->counting.is_scenario) {
         count_scenario(x, record, &own);
         note_summary(x, record);
+        cell->faults_met |= faults_met_by(record);
     } else {
         cell->outages[cell->seeds.count]
             = problems_have(&own, PROBLEM_STAYS_DOWN) ? (double) INFINITY : longest_outage(&own);

@@ -8,6 +8,8 @@
 #include "analysis/explain/advice/symptoms.h"
 #include "analysis/problems/problem_table.h"
 
+#define FAULT_BITS 64u
+
 /* Each depth continues the one before it, but DEPTH_VERIFY has a cell of its own, with fresh seeds.
  * Only the variations of the scenario get DEPTH_GLANCE, because their runs are long. */
 enum depth { DEPTH_NONE, DEPTH_GLANCE, DEPTH_SCREEN, DEPTH_SAMPLE, DEPTH_VERIFY };
@@ -36,9 +38,11 @@ struct cell {
         double sum;
         uint64_t runs; /* that have a value */
     } * metrics;       /* by metric */
-    uint64_t
-        marks[TOPIC_COUNT]; /* of the scenario as written: runs with this mark of the summary */
-    node_id leader;         /* of all runs at bench.named.at; NODE_NONE: they differ */
+    /* Of the scenario and its variations: */
+    uint64_t marks[TOPIC_COUNT];        /* runs with this mark of the summary */
+    uint64_t marked_seeds[TOPIC_COUNT]; /* of the first such run */
+    uint64_t faults_met; /* bits for the first FAULT_BITS entries of `faults` that any run had */
+    node_id leader;      /* of all runs at bench.named.at; NODE_NONE: they differ */
 };
 
 /* The times of a row. The standard failures are timed by them, so that no timeout outlasts one. */

@@ -257,6 +257,35 @@ static bool run_meanwhile(const struct cell_job *job, const struct column *colum
     return good;
 }
 
+/* Whether a longer run has more of what disturbs the cluster. */
+static bool has_lasting_condition(const struct scenario *s)
+{
+    bool lasts = !has_any_fault(s) || scenario_loses_messages(s) || s->hiccup_count > 0;
+    for (uint32_t i = 0; i < s->fault_count; i++) {
+        const struct fault_spec *f = &s->faults[i];
+        const bool degrades = (fault_kinds[f->kind]->effects & (FAULT_LOSES | FAULT_DELAYS)) != 0;
+        lasts |= (f->recurring && f->when == NULL) || (degrades && !f->has_for);
+    }
+    return lasts;
+}
+
+/* Aim: a longer timeout gets no credit because the run ends before it can expire. */
+static bool run_extended(const struct cell_job *job, const struct column *column)
+{
+    const struct bench *bench = job->bench;
+    const sim_ns duration = EXTENDED_TIMEOUTS * job->pace->timeout;
+    const bool waits_longer = job->pace->timeout > times_timeout(bench->scenario);
+    (void) column;
+    if (!waits_longer || duration <= bench->duration || !has_lasting_condition(bench->scenario))
+        return true;
+    const struct phrase text = exact_time(duration);
+    struct scenario *s = cell_scenario(job, &(struct fix_changes){{{"duration", text.text}}, 1});
+    const bool good = s == NULL || cell_run(job, s, (struct counting){true, .stretch = 1});
+    cell_forget_goals(job);
+    scenario_free(s);
+    return good;
+}
+
 /* ---- The list -------------------------------------------------------------------------------- */
 
 #define OF_SCENARIO(name_, role_, ...)                                                             \
@@ -274,6 +303,8 @@ static const struct column first_columns[] = {
                                   .stretch = MARGIN_FACTOR),
     [COLUMN_MEANWHILE]
     = {"if the leader crashes meanwhile", ROLE_EVIDENCE, PART_SCENARIO, .measure = run_meanwhile},
+    [COLUMN_EXTENDED] = {"in a run of " EXTENDED_WORDS " timeouts", ROLE_EVIDENCE, PART_SCENARIO,
+                         .measure = run_extended},
     [COLUMN_CALM] = OF_SCENARIO("no faults", ROLE_EVIDENCE, 1, .is_calm = true),
 };
 static const struct column frequent

@@ -42,6 +42,19 @@ static bool counts_meanwhile(const struct advice_table *t, const struct row *row
     return !is_by_design && !fails(t, t->reference, COLUMN_CRASH, symptom);
 }
 
+/* The worst symptom that the row removes only because the scenario ends early; or NULL. */
+static const struct finding *postponed(const struct advice_table *t, const struct row *row)
+{
+    const uint64_t question = rule_findings(t, STANDING_ASKED) & ~rule_set_aside(t);
+    EACH_FINDING (f, t) {
+        const bool is_removed = (question & bit_of(t, f)) != 0 && f->column == COLUMN_WRITTEN
+                                && !fails(t, row, COLUMN_WRITTEN, f->symptom);
+        if (is_removed && fails(t, row, COLUMN_EXTENDED, f->symptom))
+            return f;
+    }
+    return NULL;
+}
+
 struct margin rule_margin(const struct advice_table *t, const struct row *row)
 {
     const struct finding *worst = rule_worst_problem(t);
@@ -56,6 +69,10 @@ struct margin rule_margin(const struct advice_table *t, const struct row *row)
                 = (struct finding){COLUMN_MEANWHILE, .symptom = symptom};
             break;
         }
+    const struct finding *late = postponed(t, row);
+    if (late != NULL)
+        margin.failures[margin.failure_count++]
+            = (struct finding){COLUMN_EXTENDED, .symptom = late->symptom};
     return margin;
 }
 

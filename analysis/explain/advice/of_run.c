@@ -191,11 +191,8 @@ static void add_grid(struct advice_lines *lines, struct advice_table *t)
 {
     struct row *const rows[] = {t->present, t->choice};
     struct figure_line failover = {.label = crash_outage_label(t)};
-    for (unsigned i = 0; i < 2; i++) {
-        const double seconds = row_failover(rows[i]);
-        failover.cells[i] = isfinite(seconds) ? phrase_estimate(seconds, ROUND_NEAREST)
-                                              : phrase_format(isnan(seconds) ? "-" : "no recovery");
-    }
+    for (unsigned i = 0; i < 2; i++)
+        failover.cells[i] = crash_median_phrase(rows[i]->crash);
     advice_add_grid(lines, t, rows, 2, &failover, 1);
 }
 
@@ -223,9 +220,7 @@ static void add_rest(struct advice_lines *lines, struct run_advice *a)
                         arena_format(&t->arena, "elections, %.1f per run instead of %.1f",
                                      mean_of(with, "elections"), mean_of(now, "elections")));
     else if (with->marks[a->mark] > 0)
-        advice_add_line(lines, "Remains",
-                        arena_format(&t->arena, "this problem, in %" PRIu64 " of %" PRIu64 " runs",
-                                     with->marks[a->mark], with->problems.runs));
+        advice_add_line(lines, "Remains", advice_mark_words(t, a->mark));
 }
 
 /* If not, the advice is about another problem than the explanation above it, and must name it. */

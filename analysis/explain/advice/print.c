@@ -10,6 +10,7 @@
 #include "analysis/explain/advice/rows.h"
 #include "analysis/explain/advice/thresholds.h"
 #include "sim/assert.h"
+#include "sim/faults/fault.h"
 
 void advice_add_line(struct advice_lines *lines, const char *label, const char *text)
 {
@@ -47,15 +48,22 @@ static const char *const mark_words[TOPIC_COUNT]
        [TOPIC_DOWNTIME] = "so much downtime that `conclave run` reports it as a problem",
        [TOPIC_LEADER_CHANGES] = "leader changes that `conclave run` reports as a problem"};
 
+const char *advice_mark_words(struct advice_table *t, enum problem_topic topic)
+{
+    const struct cell *cell = row_cell(t->choice, COLUMN_WRITTEN);
+    return arena_format(&t->arena, "%" PRIu64 " of %" PRIu64 " runs %s %s (seed %" PRIu64 ")",
+                        cell->marks[topic], cell->problems.runs,
+                        cell->marks[topic] == 1 ? "has" : "have",
+                        table_worded(t, mark_words[topic]), cell->marked_seeds[topic]);
+}
+
 /* The summary of `run` is stricter than the advice, so it can mark what is no finding. */
 static const char *marks_words(struct advice_table *t)
 {
     const struct cell *cell = row_cell(t->choice, COLUMN_WRITTEN);
     for (unsigned topic = 0; topic < TOPIC_COUNT; topic++)
         if ((double) cell->marks[topic] > NOISE_SHARE * (double) cell->problems.runs)
-            return arena_format(&t->arena, "%" PRIu64 " of %" PRIu64 " runs have %s",
-                                cell->marks[topic], cell->problems.runs,
-                                table_worded(t, mark_words[topic]));
+            return advice_mark_words(t, topic);
     return "";
 }
 
@@ -195,6 +203,34 @@ static const char *untried_words(struct advice_table *t)
     return list;
 }
 
+/* A fault with `when` can wait for an action that the choice prevents. */
+static const char *avoided_fault(struct advice_table *t)
+{
+    const struct scenario *s = t->bench.scenario;
+    const uint64_t avoided = row_cell(t->present, COLUMN_WRITTEN)->faults_met
+                             & ~row_cell(t->choice, COLUMN_WRITTEN)->faults_met;
+    for (unsigned i = 0; i < s->fault_count && i < FAULT_BITS; i++)
+        if ((avoided >> i & 1) != 0 && s->faults[i].when != NULL)
+            return arena_format(&t->arena,
+                                "the recovery from `faults.%u` (%s): with the change, that fault "
+                                "never happens in your scenario",
+                                i, fault_kinds[s->faults[i].kind]->name);
+    return "";
+}
+
+static const char *prompt_stop_words(struct advice_table *t)
+{
+    const struct finding *f = rule_worst_problem(t);
+    if (t->prompt_stop == NULL || rule_grade(t, t->prompt_stop, f, false) == GRADE_REMAINS)
+        return "";
+    return arena_format(
+        &t->arena,
+        "stop the work, or exit, as soon as the role is lost. With %s alone: %s%s in %s runs",
+        changes_options(t, &t->prompt_stop->changes), finding_words(t, f->column, f->symptom),
+        symptom_of(t, f)->goal != NULL ? " fails" : "",
+        count_words(t, t->prompt_stop, f->column, f->symptom).text);
+}
+
 /* The search moves the timeout only so far; see struct reach. */
 static const char *untried_timeouts(struct advice_table *t)
 {
@@ -232,13 +268,15 @@ void advice_add_caveats(struct advice_lines *lines, struct advice_table *t)
     if (has_change)
         advice_add_line(lines, "Remains", row_margin_words(t, t->choice));
     advice_add_line(lines, "Also", other_gains(t));
-    if (waits_out_faults(t))
-        advice_add_line(lines, "Repair",
-                        "remove the cause if you can; this change only waits out the faults");
     if (open != NULL && (has_change || t->verdict != ADVICE_CANNOT_TELL))
         advice_add_line(lines, "Also", open);
     if (t->fidelity == FIDELITY_OTHER_COUNTS)
         advice_add_line(lines, "Also", fidelity_words(t));
+    if (waits_out_faults(t))
+        advice_add_line(lines, "Repair",
+                        "remove the cause if you can; this change only waits out the faults");
+    advice_add_line(lines, "Repair", prompt_stop_words(t));
+    advice_add_line(lines, "Untried", avoided_fault(t));
     advice_add_line(lines, "Untried", untried_words(t));
     advice_add_line(lines, "Untried", untried_timeouts(t));
 }

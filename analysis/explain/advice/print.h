@@ -51,6 +51,9 @@ void advice_add_grid(struct advice_lines *lines, struct advice_table *table,
 /* What the choice costs and leaves, and what was not tried. */
 void advice_add_caveats(struct advice_lines *lines, struct advice_table *table);
 
+/* How many runs of the choice have this mark of the summary, and the seed of the first. */
+const char *advice_mark_words(struct advice_table *table, enum problem_topic topic);
+
 /* `out` is text_out(), or a stream of a builder. */
 void advice_print_lines(FILE *out, const struct advice_lines *lines);
 

@@ -149,6 +149,9 @@ static void add_problems(const struct shown *s)
         symptoms[count++] = f->symptom;
         GRID_ROW(s->grid, title_of(t, f));
         add_counts(s, f->column, f->symptom);
+        if (f->column == COLUMN_WRITTEN
+            && rule_count(t, t->choice, COLUMN_EXTENDED, f->symptom).runs > 0)
+            add_counts(s, COLUMN_EXTENDED, f->symptom);
         if (f == worst)
             add_margin(s, f);
     }

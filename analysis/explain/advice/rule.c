@@ -392,9 +392,10 @@ static double price_of_thin_margin(const struct advice_table *t, const struct ro
         if (!is_asked || fails(t, row, COLUMN_WRITTEN, symptom))
             continue;
         const struct count count = rule_count(t, row, COLUMN_LONGER, symptom);
+        const uint64_t traces = rule_count(t, row, COLUMN_WRITTEN, symptom).touched
+                                + rule_count(t, row, COLUMN_EXTENDED, symptom).touched;
         /* The faults themselves cause a long outage now and then. */
-        has_trace |= symptom != SYMPTOM_LONG_OUTAGE
-                     && rule_count(t, row, COLUMN_WRITTEN, symptom).touched > 0;
+        has_trace |= symptom != SYMPTOM_LONG_OUTAGE && traces > 0;
         longer = fmax(longer, share_of(count.touched, count));
     }
     return has_trace + (longer > OFTEN_SHARE) + MUCH * longer;

@@ -8,7 +8,7 @@
 
 #define FINDING_BIT(index) (UINT64_C(1) << (index))
 #define COLUMN_BIT(index) (UINT64_C(1) << (index))
-#define MARGIN_COLUMNS 2u /* COLUMN_LONGER and COLUMN_MEANWHILE */
+#define MARGIN_COLUMNS 3u /* COLUMN_LONGER, COLUMN_MEANWHILE and COLUMN_EXTENDED */
 
 /* What a row does to a finding. Between these two, it leaves a third, a ninth, or less. */
 enum { GRADE_GONE = 0, GRADE_REMAINS = 8 };
@@ -43,8 +43,8 @@ struct row_judgement {
     bool has_new;
 };
 
-/* Where a row fails one step away from the scenario: with more severe faults, or if the leader
- * crashes meanwhile. */
+/* Where a row fails one step away from the scenario: with more severe faults, if the leader
+ * crashes meanwhile, or in a longer run. */
 struct margin {
     struct finding failures[MARGIN_COLUMNS];
     unsigned failure_count;

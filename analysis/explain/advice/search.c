@@ -69,6 +69,8 @@ static void add_stages_of_question(struct search *s, enum depth depth)
     for (unsigned column = COLUMN_LONGER; needs_margin && column <= COLUMN_MEANWHILE; column++)
         if (row_has_depth(t->present, column, DEPTH_SCREEN))
             add_stage(s, column, depth == DEPTH_VERIFY ? DEPTH_SAMPLE : depth);
+    if (needs_margin && depth >= DEPTH_SAMPLE && rule_worst_problem(t) != NULL)
+        add_stage(s, COLUMN_EXTENDED, depth);
 }
 
 /* Each other column gets as many runs as the present settings needed there. */

@@ -392,6 +392,18 @@ static void withhold_guess(struct advice_table *t)
     t->choice = t->present;
 }
 
+/* A wind-down is a fact of the user's program, and so no move. But it can be the bug. */
+static bool try_prompt_stop(struct advice_table *t, struct failure *failure)
+{
+    const struct finding *worst = rule_worst_problem(t);
+    const bool is_unsafe = worst != NULL && symptom_of(t, worst)->rank == RANK_SAFETY;
+    if (!is_unsafe || distribution_upper(&t->bench.scenario->workload.wind_down) == 0)
+        return true;
+    t->prompt_stop
+        = row_altered(t, t->present, &(struct fix_changes){{{"workload.wind_down", "0s"}}, 1});
+    return table_fill(t, t->prompt_stop, worst->column, DEPTH_VERIFY, failure);
+}
+
 bool table_choose(struct advice_table *t, struct failure *failure)
 {
     if (!measure_present(t, false, failure))
@@ -406,7 +418,7 @@ bool table_choose(struct advice_table *t, struct failure *failure)
     t->reach = reach_of(t);
     moves_add_rungs(t, t->reach);
     if (t->fidelity <= FIDELITY_OTHER_COUNTS) {
-        if (!find_choice(t, failure))
+        if (!find_choice(t, failure) || !try_prompt_stop(t, failure))
             return false;
         withhold_guess(t);
     }

@@ -123,6 +123,7 @@ struct advice_table {
     unsigned finding_count;
     enum fidelity fidelity;
     const struct row *withheld; /* the choice, if it rests on assumed settings; or NULL */
+    struct row *prompt_stop;    /* `present` without its wind-down, if it is unsafe; or NULL */
     /* Results of table_add_moves(). */
     struct addition additions[ADDITIONS_MAX];
     unsigned addition_count;

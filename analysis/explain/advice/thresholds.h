@@ -45,6 +45,10 @@
 #define MARGIN_FACTOR 1.5
 #define MARGIN_WORDS "1.5"
 
+/* A longer timeout must hold for this many of its lengths, if the cause of a problem lasts. */
+#define EXTENDED_TIMEOUTS 10
+#define EXTENDED_WORDS "ten"
+
 /* Two values of a metric within this factor are a tie. */
 #define TIE_FACTOR 1.25
 

@@ -114,9 +114,7 @@ static void add_grid(struct advice_lines *lines, struct adviser *a)
         if (!f->is_measured)
             continue;
         values[FIGURE_STALL].cells[i] = tolerance_cell(f);
-        values[FIGURE_FAILOVER].cells[i] = crash_stays_down(&f->crash)
-                                               ? phrase_format("no recovery")
-                                               : phrase_estimate(f->crash.median, ROUND_NEAREST);
+        values[FIGURE_FAILOVER].cells[i] = crash_median_phrase(&f->crash);
         values[FIGURE_TIME].cells[i] = downtime_cell(a, f);
     }
     advice_add_grid(lines, &a->table, rows, a->row_count, values, FIGURE_COUNT);

@@ -109,7 +109,7 @@ static bool add_neighbour(struct adviser *a, double factor, struct failure *fail
     for (unsigned column = COLUMN_WRITTEN; column < t->column_count; column++) {
         bool is_shown = column == a->stall_column
                         || (column == COLUMN_WRITTEN && has_any_fault(a->scenario))
-                        || ((column == COLUMN_LONGER || column == COLUMN_MEANWHILE)
+                        || (column >= COLUMN_LONGER && column <= COLUMN_EXTENDED
                             && row_has_depth(t->choice, column, DEPTH_SAMPLE));
         for (const struct finding *f = t->findings; f < t->findings + t->finding_count; f++)
             is_shown |= f->column == column && f->standing == STANDING_ASKED;

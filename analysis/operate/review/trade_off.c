@@ -202,10 +202,7 @@ void review_put_trade_off(const struct sheet *sheet, const struct review *r)
                  is_endless ? "" : " (",
                  is_endless ? "" : stall_type_words[tolerance_weakest(&c->tolerance)],
                  is_endless ? "" : ")");
-        grid_add(&g, "%s",
-                 crash_stays_down(&c->crash)
-                     ? "down"
-                     : phrase_estimate(c->crash.median, ROUND_NEAREST).text);
+        grid_add(&g, "%s", crash_median_phrase(&c->crash).text);
     }
     sheet_put(sheet, SHEET_HEADING, "Stall tolerance and the cost of a crash");
     sheet_put(sheet, SHEET_PARAGRAPH,

@@ -417,6 +417,15 @@ Test(rule, a_fix_must_hold_with_more_severe_faults_and_if_the_leader_crashes_mea
     cr_expect(beats(row_having(&a_switch, COLUMN_MEANWHILE, SYMPTOM_LONG_OUTAGE), large));
 }
 
+Test(rule, a_timeout_that_only_postpones_the_problem_has_no_margin)
+{
+    open_table("");
+    find(SYMPTOM_SPURIOUS);
+    const struct row *row = row_having(&twice_as_long, COLUMN_EXTENDED, SYMPTOM_SPURIOUS);
+    cr_expect(beats(row_leaving(&four_times_as_long, 0), row));
+    cr_expect_eq(rule_margin(&table, row).failures[0].column, COLUMN_EXTENDED);
+}
+
 Test(rule, a_fix_without_a_margin_beats_none_and_says_where_it_fails)
 {
     open_table("");

@@ -65,6 +65,16 @@ Test(crash, a_machine_takes_its_sentinel_along_also_if_its_server_leads_only_aft
     cr_expect(stays_down(SENTINEL "cluster: {nodes: 2, machines: {b: [n2, s2, s3]}}"));
 }
 
+Test(crash, a_few_elections_that_outlast_the_wait_do_not_hide_the_median)
+{
+    struct measured m;
+    measure(&m,
+            "algorithm: raft, raft: {election_timeout: 150ms..155ms, heartbeat_interval: 75ms}, "
+            "cluster: {nodes: 5}, network: {latency: 8ms..12ms}");
+    cr_expect_float_eq(m.crash.median, 3, 1);
+    forget(&m);
+}
+
 /* ---- The notebook ---------------------------------------------------------------------------- */
 
 struct results {

@@ -6,6 +6,7 @@
 #define PATIENT_SEEDS 8u   /* the first seeds run longer, to find delayed effects */
 #define BRIEF_CALM_SHARE 8 /* of a timeout, for the other crashes */
 #define FIRST_ROUND 4u     /* trials; enough if the cluster stays down */
+#define DOWN_MAX 2u        /* trials that stay down take long, so no round follows that many */
 #define ROUND_GROWTH 4u
 #define CRASH_TIMEOUTS 12 /* approximate length of a trial */
 #define SAMPLE_SHARES 8   /* a sample may use 1/8 of the budget */
@@ -98,11 +99,14 @@ static size_t list_trials(const struct testbed *testbed, const struct crash_samp
 static void find_percentiles(const struct testbed *testbed, const struct crash_sample *sample,
                              struct crash *crash)
 {
-    if (sample->count == 0 || problems_have(&crash->problems, PROBLEM_STAYS_DOWN))
+    if (sample->count == 0)
         return;
     double *outages = arena_array(sample->arena, sample->count, sizeof *outages);
-    for (size_t i = 0; i < sample->count; i++)
-        outages[i] = trial_outage(&sample->results[i]);
+    for (size_t i = 0; i < sample->count; i++) {
+        const struct trial_result *result = &sample->results[i];
+        const bool stays_down = problems_have(&result->problems, PROBLEM_STAYS_DOWN);
+        outages[i] = stays_down ? (double) INFINITY : trial_outage(result);
+    }
     qsort(outages, sample->count, sizeof *outages, seconds_ascending);
     crash->median = outages[sample->count / 2];
     crash->bound = outages[sample->count - 1] + (double) trial_interval(testbed) / 1e9;
@@ -118,7 +122,7 @@ bool crash_measure_sample(const struct testbed *testbed, struct crash_sample *sa
                       sizeof *sample->results);
     const size_t planned = testbed->elects ? list_trials(testbed, sample) : 0;
     for (size_t done = 0, size = FIRST_ROUND;
-         done < planned && !problems_have(&found.problems, PROBLEM_STAYS_DOWN);
+         done < planned && found.problems.of[PROBLEM_STAYS_DOWN].runs < DOWN_MAX;
          size *= ROUND_GROWTH) {
         struct round round = {sample->required, sample->results + done};
         struct testbed_tasks tasks
@@ -172,6 +176,15 @@ struct phrase crash_phrase(const struct crash *crash)
                         bound = phrase_estimate(crash->bound, ROUND_UP);
     return phrase_format("p50 %s, at most %s in %s", median.text, bound.text,
                          phrase_counted(crash->problems.runs, "trial").text);
+}
+
+struct phrase crash_median_phrase(const struct crash *crash)
+{
+    if (!crash_is_known(crash))
+        return phrase_format("-");
+    if (isfinite(crash->median))
+        return phrase_estimate(crash->median, ROUND_NEAREST);
+    return phrase_format(problems_are_unstable(&crash->problems) ? "unstable" : "no recovery");
 }
 
 void crash_write_json(struct json *j, const struct crash *crash)

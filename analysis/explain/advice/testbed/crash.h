@@ -15,8 +15,8 @@
 /* All zero: not measured. */
 struct crash {
     struct problems problems; /* of all crashes; `runs` is their number */
-    /* In seconds. Both are INFINITY if the cluster stays down after any of the crashes, or never
-     * has a leader to lose. */
+    /* In seconds. A crash after which the cluster stays down has an outage of INFINITY. So has a
+     * cluster without a leader to lose. */
     double median; /* the median outage */
     double bound;  /* the longest outage plus one write interval; it bounds p99 */
 };
@@ -41,6 +41,8 @@ bool crash_is_known(const struct crash *crash);
 bool crash_stays_down(const struct crash *crash);
 /* "p50 1.2 s, at most 3.3 s in 300 trials", or "the cluster stays down". */
 struct phrase crash_phrase(const struct crash *crash);
+/* For a table: "1.2 s", or "no recovery". */
+struct phrase crash_median_phrase(const struct crash *crash);
 /* Writes the key "crash": {"p50", "p99"}, or null if the cluster stays down. Both values are null
  * if they are not known. */
 void crash_write_json(struct json *j, const struct crash *crash);
