@@ -123,10 +123,10 @@ says '"raft.election_timeout='
 # Beyond the sensible range, the table still has a row.
 tune raft-paused-leaders.yaml --set raft.election_timeout=1s..2s --set raft.heartbeat_interval=200ms --set faults.0.for=5s
 is 'cures[0].settings[0].key' raft.election_timeout
-# One problem does not hide the fix of another one.
+# A storm does not hide the change against another problem.
 for asked in tune review; do
     ends_with 0,1 $asked raft-storm-and-crashes.yaml
-    matches '^Fix .*--set cluster.nodes=5' '^Fix .*--set raft.election_timeout='
+    matches '^Option .*--set cluster.nodes=5' '^Fix .*--set raft.election_timeout='
 done
 tune raft-two-faults.yaml --set 'faults=[]' --set duration=2s --set 'objectives=[elections_without_crash < 1/d]'
 is ruling cannot_tell
