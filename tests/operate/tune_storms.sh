@@ -11,6 +11,8 @@ is 'changes[0].verdict' fix
 # The next step avoids the other elections, but adds downtime.
 ends_with 0 tune s.yaml --set raft.pre_vote=true --json
 is ruling trade
+ends_with 0 tune s.yaml --set raft.pre_vote=true --set leader_change_cost=30s --json
+is ruling choose
 
 # A crash of the leader is no reason for more machines.
 echo '{system: etcd 3.4, cluster: {nodes: 3}, duration: 3m,

@@ -275,8 +275,9 @@ static bool run_extended(const struct cell_job *job, const struct column *column
     const struct bench *bench = job->bench;
     const sim_ns duration = EXTENDED_TIMEOUTS * job->pace->timeout;
     const bool waits_longer = job->pace->timeout > times_timeout(bench->scenario);
+    const bool is_covered = duration <= frequent_duration(bench->scenario); /* by another column */
     (void) column;
-    if (!waits_longer || duration <= bench->duration || !has_lasting_condition(bench->scenario))
+    if (!waits_longer || is_covered || !has_lasting_condition(bench->scenario))
         return true;
     const struct phrase text = exact_time(duration);
     struct scenario *s = cell_scenario(job, &(struct fix_changes){{{"duration", text.text}}, 1});

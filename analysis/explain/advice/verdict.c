@@ -1,6 +1,7 @@
 /* Labels the row that the rule has chosen. A label never changes the choice. */
 #include "analysis/explain/advice/rule_parts.h"
 #include "analysis/explain/advice/thresholds.h"
+#include "scenarios/language/systems/system.h"
 
 /* Less than a failover more is within the noise, and the table has the failover itself. */
 bool rule_adds_downtime(const struct advice_table *t, const struct row *row,
@@ -15,6 +16,14 @@ static bool is_helped(const struct advice_table *t, const struct row_judgement *
                       const struct finding *f)
 {
     return f->standing == STANDING_ASKED && (j->unchanged & bit_of(t, f)) == 0;
+}
+
+/* Aim: a user who states the cost of a leader change has weighed it against downtime. */
+static bool pays_by_own_cost(const struct advice_table *t)
+{
+    return yaml_find(scenario_written_tree(t->bench.scenario), "leader_change_cost", NULL) != NULL
+           && mean_of(t->choice, COLUMN_WRITTEN, "lost_time")
+                  <= mean_of(t->present, COLUMN_WRITTEN, "lost_time");
 }
 
 /* Whether the choice only avoids elections, and the cluster waits for its leader instead. */
@@ -87,7 +96,8 @@ static bool is_trade(const struct advice_table *t)
         tolerates_less
             |= !t->columns[column].is_double && (j.new_in[symptom] & COLUMN_BIT(column)) != 0;
     }
-    return (tolerates_less && !is_down) || trades_time_for_elections(t, &j);
+    return (tolerates_less && !is_down)
+           || (trades_time_for_elections(t, &j) && !pays_by_own_cost(t));
 }
 
 bool rule_allows_addition(const struct advice_table *t, const struct finding *f,
