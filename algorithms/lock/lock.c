@@ -366,14 +366,16 @@ static const struct scaled_time scaled_times[] = {
 
 static const struct timer_words timer_words[] = {
     {.timer = "expiry", .event = "the store expired the lock", .detects = true},
-    {.timer = "lock delay", .event = "{lock_delay} had passed", .detects = true, .polls = true},
+    {.timer = "lock delay",
+     .event = "the store freed the lock after {lock_delay}",
+     .detects = true,
+     .polls = true},
     {.timer = "retry", .event = "{node} found the lock free", .detects = true, .polls = true},
     {.timer = NULL},
 };
 
 static const struct algorithm_words words = {
     .timers = timer_words,
-    .silence = "The lock expired after {ttl}.",
     .gave_up = "it could not renew the lock",
     .without_terms = true,
     .reads_before_campaign = true,
@@ -396,7 +398,7 @@ const struct algorithm lock_algorithm = {
     .tolerates = "crashes and isolation of candidates; pauses and clock drift only with fencing",
 
     .options = options,
-    .tunable = "ttl steps_down=at_deadline renewal_checks_owner=true release_checks_owner=true",
+    .tunable = "ttl",
     .option_count = sizeof options / sizeof *options,
     .config_size = sizeof(struct lock_config),
 

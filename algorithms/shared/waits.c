@@ -110,6 +110,22 @@ static const struct wait_rule lease[] = {
     END,
 };
 
+/* A waiter that polls does not see why the lock is taken, so only the length names the setting. */
+static const struct wait_rule lock[] = {
+    {"expiry", "the lock had to expire after {ttl}", .least = 0},
+    {"lock delay", "nobody got the lock during {lock_delay}", .least = 0},
+    {"retry", FOR("its next attempt, after {retry_interval}"), ONE_PERIOD},
+    {"retry", "{node} polled during {lock_delay}", .without = WAIT_AFTER_HANDOVER, .repeats = true,
+     ABOUT},
+    {"retry", "{node} polled until the lock had expired after {ttl}",
+     .without = WAIT_LEADS | WAIT_STORE_LACKS_LEADER, .repeats = true, .least = 50, .most = 125},
+    {"retry", "{node} polled for the lock", .without = WAIT_LEADS | WAIT_STORE_LACKS_LEADER},
+    {"renewal", FOR("its next renewal"), .least = 0},
+    {"renew deadline", FOR("its renew deadline"), .least = 0},
+    STORE_ELECTION,
+    END,
+};
+
 static const struct wait_rule manual_failover[] = {
     {"reaction", "the operator needed {reaction_time}", ABOUT},
     {"check", "the monitoring checked the leader every {check_interval}", .repeats = true},
@@ -200,6 +216,7 @@ static const struct {
     {"kafka_controller", zookeeper_clients},
     {"kraft", kraft},
     {"lease", lease},
+    {"lock", lock},
     {"manual_failover", manual_failover},
     {"mongodb", mongodb},
     {"patroni", patroni},

@@ -260,6 +260,13 @@ static const struct json_key {
     {NULL, "other_outages.outage_parts[].duration_ns", "the parts add up to these outages"},
     {NULL, "other_outages.outage_parts[].what", "what took this time"},
     {NULL, "other_outages.outage_parts[].setting", "the setting that decides it; or null"},
+    {NULL, "client_bugs[].kind",
+     "with `lock`: unchecked_release, unchecked_renewal, ignored_loss, no_deadline, first_error or "
+     "leaked_lock"},
+    {NULL, "client_bugs[].setting", "the option that models this bug"},
+    {NULL, "client_bugs[].node", "the client in its first case"},
+    {NULL, "client_bugs[].at_ns", "the time of that case"},
+    {NULL, "client_bugs[].count", "how often it took effect in the run"},
     {NULL, "backwards[].at_ns", "when"},
     {NULL, "backwards[].text", "one cause, latest first"},
     {NULL, "assumptions[].key", "a setting or a fault that is a guess, as for --set"},

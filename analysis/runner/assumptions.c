@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "algorithms/lock/lock.h"
 #include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
 #include "scenarios/language/systems/translation.h"
@@ -239,21 +240,30 @@ static const char *layout_text(const struct finder *f, const char *key)
     return value != NULL ? value_text(f, value) : "{}";
 }
 
+static bool store_can_be_replicated(const struct scenario *s)
+{
+    const struct lock_config *lock = s->config;
+    return s->algorithm != &lock_algorithm || lock->stored_as != STORED_AS_VOLATILE_KEY;
+}
+
 static void find_outside_store(const struct finder *f)
 {
     const struct scenario *s = f->scenario;
     const struct field *store = option_named(s, "store");
     if (!assumes_store_outside(s))
         return;
+    const char *name = strcmp(service_title(s), "store") == 0
+                           ? ""
+                           : arena_format(f->arena, " (%s)", service_title(s));
     struct assumed found
         = {.key = "cluster.machines",
            .value = layout_text(f, "machines"),
            .claim = arena_format(f->arena,
-                                 "the store (%s) runs elsewhere, and outlives each of these "
+                                 "the store%s runs elsewhere, and outlives each of these "
                                  "machines%s",
-                                 service_title(s), s->region_count > 0 ? " and regions" : ""),
+                                 name, s->region_count > 0 ? " and regions" : ""),
            .remedy = "Else place s1 in `cluster.machines`."};
-    if (store != NULL && store->type == FIELD_CHOICE) {
+    if (store != NULL && store->type == FIELD_CHOICE && store_can_be_replicated(s)) {
         found.key = arena_format(f->arena, "%s.store", f->section);
         found.value = store->choices[option_value(s, store)];
         found.remedy = arena_format(

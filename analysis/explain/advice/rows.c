@@ -85,6 +85,7 @@ bool moves_list(struct advice_table *t, struct failure *failure)
 {
     const struct scenario *s = t->bench.scenario;
     struct remedies list = {.arena = &t->arena};
+    remedies_add_corrections(&list, s);
     suspects_list(&list, s);
     if (!remedies_read(&list, s, &t->bench.ladders.space, failure))
         return false;

@@ -476,9 +476,17 @@ static unsigned fragility(const struct advice_table *t, const struct row *row)
     return rule_margin(t, row).failure_count;
 }
 
+static bool drops_change(const struct row *row, const struct row *kept)
+{
+    for (unsigned i = 0; kept != NULL && i < kept->changes.count; i++)
+        if (fix_changes_value(&row->changes, kept->changes.list[i].key) == NULL)
+            return true;
+    return false;
+}
+
 struct row_score rule_score(const struct advice_table *t, const struct row *row, struct aim aim)
 {
-    struct row_score score = {.is_out = row->is_refused};
+    struct row_score score = {.is_out = row->is_refused || drops_change(row, aim.kept)};
     enum rank worst = RANK_COUNT;
     bool helps = row == t->present || t->request.preferred != NULL;
     bool has_own = false, helps_own = helps;

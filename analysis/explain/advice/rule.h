@@ -17,6 +17,7 @@ enum { GRADE_GONE = 0, GRADE_REMAINS = 8 };
 struct aim {
     uint64_t asked, others;
     const struct row *base;  /* a row is out if it undoes a part of this one's fixes; or NULL */
+    const struct row *kept;  /* a row is out unless it sets the keys of this one; or NULL */
     bool accepts_outlasting; /* a longer timeout may hide a problem until its fault is over */
     bool needs_margin;       /* see rule_margin() */
     bool rounds_up;          /* a thin margin has a price */

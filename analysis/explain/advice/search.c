@@ -276,6 +276,8 @@ static bool find_best(struct search *s, struct row **best)
 
 static bool is_allowed(const struct search *s, const struct move *move)
 {
+    if (s->allowance.only_corrections)
+        return move->remedy.corrects_bug;
     if (move->ladder != NULL || s->aim.rounds_up)
         return move->ladder != NULL && s->allowance.rungs;
     if (is_layout(move))

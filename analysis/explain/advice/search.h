@@ -8,7 +8,8 @@
 /* Which moves a search may make. */
 struct allowance {
     bool rungs, layouts;
-    bool weakens; /* it may give up a protection */
+    bool weakens;          /* it may give up a protection */
+    bool only_corrections; /* of bugs, and no other switch */
 };
 
 /* These functions return false if *failure says why. *best is the row to begin with, and then the

@@ -353,7 +353,12 @@ static bool find_choice(struct advice_table *t, struct failure *failure)
         aim.others |= t->findings[i].column == COLUMN_CHECK ? others & FINDING_BIT(i) : 0;
     if (aim.asked == 0 && t->request.preferred == NULL)
         return true;
-    const struct allowance all = {true, aim.asked != 0, stays_down(t, aim.asked | others)};
+    /* Aim: correct a bug that has a part in the problem, even if another change would hide it. */
+    if (!search_steps(t, aim, (struct allowance){.only_corrections = true}, &t->choice, failure))
+        return false;
+    aim.kept = t->choice;
+    const struct allowance all
+        = {true, aim.asked != 0, .weakens = stays_down(t, aim.asked | others)};
     if (!search_pairs(t, aim, all, &t->choice, failure))
         return false;
     if (t->choice == t->present || (others & ~rule_judge(t, t->choice).gone) == 0)
@@ -486,7 +491,7 @@ static bool add_move_for(struct advice_table *t, unsigned index, struct row **al
         aim.asked |= t->findings[i].fix != NULL ? FINDING_BIT(i) : 0;
     /* Nearly any cluster would survive more double failures with more machines. */
     const bool may_grow = !is_normal || (is_down && !t->columns[f->column].is_late);
-    const struct allowance allowance = {!is_normal, may_grow, is_down && !is_normal};
+    const struct allowance allowance = {!is_normal, may_grow, .weakens = is_down && !is_normal};
     struct row *row = *all;
     if (!search_one_more(t, aim, allowance, &row, failure))
         return false;

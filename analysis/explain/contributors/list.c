@@ -141,8 +141,14 @@ static void add_failure_timeout(struct listing *l)
 static void add_changed_settings(struct listing *l)
 {
     struct remedies suspects = {.arena = l->arena};
+    struct fix_changes corrected = {0};
+    remedies_add_corrections(&suspects, l->scenario);
     suspects_list(&suspects, l->scenario);
     for (const struct remedy *r = suspects.first; r != NULL; r = r->next) {
+        if (fix_changes_share_keys(&r->changes, &corrected))
+            continue;
+        if (r->corrects_bug)
+            (void) fix_changes_add(&corrected, r->changes.list[0]);
         struct contributor f = {.without = r->name, .root = NO_ROOT_CAUSE};
         if (f.without == NULL)
             f.without = arena_format(l->arena, "%s`%s`", r->is_default ? "the default " : "",

@@ -4,6 +4,7 @@
 #include "analysis/explain/election/outcomes.h"
 #include "analysis/explain/past/delivery.h"
 #include "analysis/record/work.h"
+#include "sim/cluster/needs.h"
 
 #define ROOT_NAME(name, text, about) text,
 const char *const root_cause_names[ROOT_CAUSE_COUNT] = {ROOT_CAUSES(ROOT_NAME)};
@@ -564,6 +565,10 @@ struct explanation explain_election(const struct history *h, const struct scenar
         e.fault = fault_on(result, row->previous_leader, FAULT_SICKENS, row->started);
     if (e.cause != ROOT_TAKEOVER && fault_does(result, e.fault, FAULT_STALLS))
         e.cause = ROOT_DISK;
+    const bool began_in_store
+        = e.armed != NULL && e.armed->node >= s->nodes && needs_of(s).what == NEEDS_STORE;
+    if (e.cause == ROOT_RESTART && began_in_store) /* the candidate has not restarted */
+        e.cause = cause_of_fault(result, e.fault);
     if (fault_does(result, e.fault, FAULT_SICKENS))
         e.cause = ROOT_UNHEALTHY;
     if (result->work_period_count + result->watchdog_kill_count > 0)

@@ -2,6 +2,7 @@
 
 #include "analysis/base/phrase.h"
 #include "analysis/explain/election/chain.h"
+#include "analysis/explain/lock/words.h"
 #include "analysis/explain/outage/wait_words.h"
 #include "analysis/problems/problems.h"
 #include "analysis/record/phrase_node.h"
@@ -287,6 +288,10 @@ void headline_settings(FILE *out, const char *before, const struct history *h,
 {
     const struct scenario *s = record->scenario;
     const bool waited = waited_for_silence(s, e);
+    const struct timed_incident *end = lock_end_before(h, &record->result, e->election);
+    const bool ends_first = end != NULL && e->gave_up != NULL && end->at < e->gave_up->at;
+    if (ends_first)
+        lock_end_print(out, before, h, s, end);
     /* Followers that time out by themselves do not wait for the leader to give up. */
     if (e->gave_up != NULL && (s->services > 0 || !waited)) {
         fputs(before, out);
@@ -294,6 +299,8 @@ void headline_settings(FILE *out, const char *before, const struct history *h,
         step_down_print(out, h, record, e->gave_up);
         fputc('.', out);
     }
+    if (end != NULL && !ends_first)
+        lock_end_print(out, before, h, s, end);
     const uint32_t wipe = fault_that_wiped_store(s, &record->result, e->election);
     if (wipe != NO_FAULT && (waited || wipe == e->fault)) {
         const bool is_total

@@ -4,6 +4,7 @@
 #include "algorithms/shared/waits.h"
 #include "analysis/base/phrase.h"
 #include "analysis/explain/election/chain.h"
+#include "analysis/explain/lock/words.h"
 #include "analysis/record/phrase_node.h"
 #include "analysis/runner/summary/own_words.h"
 
@@ -47,7 +48,10 @@ void step_down_print(FILE *out, const struct history *h, const struct run_record
     }
     const struct record *deadline = gave_up ? deadline_before(h, s, r) : NULL;
     const bool timed_out = deadline != NULL || (cause != NULL && cause->kind == RECORD_TIMER_FIRED);
-    if (gave_up && timed_out && own_words(s)->gave_up != NULL)
+    const char *of_lock = lock_step_down_reason(h, r->node, r->at);
+    if (of_lock != NULL)
+        reason = of_lock;
+    else if (gave_up && timed_out && own_words(s)->gave_up != NULL)
         reason = own_words(s)->gave_up;
     else if (r->detail == STEP_DOWN_HIGHER_TERM && !own_words_have_terms(s))
         reason = "it learned of another leader";

@@ -7,6 +7,8 @@
 #include "analysis/explain/contributors/text.h"
 #include "analysis/explain/election/explain.h"
 #include "analysis/explain/election/headline.h"
+#include "analysis/explain/lock/words.h"
+#include "analysis/explain/outage/fenced.h"
 #include "analysis/explain/outage/obstacles.h"
 #include "analysis/explain/outage/quorum_loss.h"
 #include "analysis/explain/outage/work_words.h"
@@ -49,9 +51,7 @@ static bool record_window(struct search *s, sim_ns from, sim_ns to)
     return replay_history(s->record, window, &s->history, s->failure);
 }
 
-/* Tests the traced fault. True: it remains the cause, which the caller writes. False: the
- * counterfactual runs blame another fault, and this function has written the cause. */
-static bool begin_cause(struct search *s, uint32_t traced)
+static void test_fault(struct search *s, uint32_t traced)
 {
     struct blame *b = &s->into->blame;
     *b = (struct blame){
@@ -60,6 +60,14 @@ static bool begin_cause(struct search *s, uint32_t traced)
         *b = blame_find(&s->runs, b->symptom, traced);
     blame_length(&s->runs, b);
     s->into->fault = b->fault;
+}
+
+/* Tests the traced fault. True: it remains the cause, which the caller writes. False: the
+ * counterfactual runs blame another fault, and this function has written the cause. */
+static bool begin_cause(struct search *s, uint32_t traced)
+{
+    const struct blame *b = &s->into->blame;
+    test_fault(s, traced);
     fputs(" Cause: ", s->out);
     if (b->fault == traced || s->outage->number == 0)
         return true;
@@ -318,11 +326,17 @@ static bool explain_leader(struct search *s, const struct outage *outage)
         return false;
     const uint32_t fault = outage_first_fault(&s->history, outage);
     const enum outage_cause cause = result->outages[outage->number].cause;
+    const char *of_lock
+        = lock_step_down_reason(&s->history, leader_before(result, outage->begin), outage->begin);
+    const char *words
+        = of_lock == NULL
+              ? causes[cause]
+              : arena_format(&s->into->chain.arena, "the leader stepped down because %s", of_lock);
     if (!put_cause_of_work(s, outage))
         put_exact_cause(s,
                         cause == OUTAGE_PARTITION ? cause_of_isolation(result, fault)
                                                   : cause_of_fault(result, fault),
-                        causes[cause], fault, outage->begin);
+                        words, fault, outage->begin);
     if (outage->open)
         put_words(s, " No node won an election before the run ended.");
     else if (row == NULL && has_round(result, outage))
@@ -396,6 +410,16 @@ static void put_delivery_error(struct search *s, node_id leader, const struct ou
 
 static bool explain_writes(struct search *s, const struct outage *outage)
 {
+    struct fenced_leader fenced;
+    if (!fenced_leader_find(s->record, (struct sim_range){outage->begin, outage->end}, &fenced,
+                            s->failure))
+        return false;
+    if (fenced.node != NODE_NONE) {
+        test_fault(s, NO_FAULT);
+        fputs(" Cause: ", s->out);
+        fenced_leader_print(s->out, s->record->scenario, &fenced);
+        return true;
+    }
     const struct outage without_leader
         = outage_of(s->record, outage_behind_writes(s->record, outage));
     if (without_leader.number > 0) {

@@ -76,6 +76,8 @@ void history_reset(struct history *h)
 {
     h->count = h->change_count = 0;
     h->change_kinds = 0;
+    free(h->locks.rows);
+    h->locks = (struct lock_incidents){0};
     h->too_many = h->skipped = false;
 }
 
@@ -83,6 +85,7 @@ void history_clear(struct history *h)
 {
     free(h->records);
     free(h->changes);
+    free(h->locks.rows);
     *h = (struct history){0};
 }
 

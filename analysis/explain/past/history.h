@@ -4,6 +4,7 @@
 
 #include <stddef.h>
 
+#include "analysis/explain/past/lock_incidents.h"
 #include "sim/observer.h"
 #include "sim/world.h"
 
@@ -32,6 +33,7 @@ struct history {
     /* Selects the records to keep within that time; NULL: all. */
     bool (*filter)(void *context, const struct record *r);
     void *filter_context;
+    struct lock_incidents locks; /* of the whole run; only replay_history() finds them */
     bool too_many;
     bool skipped; /* there were records before `from` */
 };

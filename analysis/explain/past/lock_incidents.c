@@ -109,6 +109,7 @@ bool lock_incidents_find(const struct run_record *record, struct lock_incidents 
         = {.interest = INTEREST_ALL, .context = &s, .on_record = on_record, .on_end = on_end};
     const bool good = replay_observed(record, &observer, failure);
     free(s.seen);
+    s.found.last_owner = s.store.owner;
     if (good)
         *found = s.found;
     else

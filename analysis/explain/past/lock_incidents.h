@@ -13,6 +13,7 @@ struct timed_incident {
 struct lock_incidents {
     struct timed_incident *rows; /* in order; free() them */
     size_t count;
+    uint64_t last_owner; /* of the last lock that the store granted */
 };
 
 /* Repeats the run. A client's incident has the time of its step-down. The end of a lock is left out

@@ -15,7 +15,8 @@ bool replay_history(const struct run_record *record, struct sim_range window, st
     history_reset(h);
     h->from = window.min;
     h->to = window.max;
-    return replay_observed(record, &observer, failure);
+    return replay_observed(record, &observer, failure)
+           && lock_incidents_find(record, &h->locks, failure);
 }
 
 struct inspection {

@@ -6,6 +6,7 @@
 #include "analysis/base/phrase.h"
 #include "analysis/explain/election/explain.h"
 #include "analysis/explain/election/headline.h"
+#include "analysis/explain/lock/words.h"
 #include "analysis/explain/past/replay.h"
 #include "analysis/explain/safety/client_loss.h"
 #include "analysis/explain/safety/lost_writes.h"
@@ -284,6 +285,9 @@ static bool add_overlap_times(struct search *s, const struct overlap_row *row, n
                "commit."
          : lacks_role ? "{node} still worked. The split brain began: both could commit."
                       : "{node} still acted as leader. The split brain began: both could commit.");
+    const struct sim_range led
+        = {leadership_of(&s->record->result, old, row->begin)->begin, row->end};
+    lock_add_stale_holder(&s->explained->chain, &s->history, s->record->scenario, old, led);
     if (row->open) {
         step(s, row->end, old, "The run ended during the split brain.");
         return true;
@@ -334,7 +338,7 @@ static bool add_stale_writes(struct search *s, const struct stale_write_row *row
     own_words_put(out, s->record->scenario, row->newer, "{node} had taken over.");
     if (s->record->scenario->workload.guard == GUARD_FENCING)
         fputs(" Both had the same fencing token.", out);
-    else
+    else if (!lock_tokens_restart(s->record->scenario))
         fputs(" Fencing would have refused a write with an old token.", out);
     chain_insert(&s->explained->chain, row->end, false);
     const struct symptom symptom

@@ -31,6 +31,8 @@ bool why_overview_find(const struct run_record *record, const struct goal_option
     for (unsigned i = o->goals.count; i-- > 0;)
         if (user_goal_fails(&o->goals, &o->goals.all[i], record))
             o->failed = &o->goals.all[i];
+    if (!client_bugs_find(record, &o->bugs, failure))
+        return false;
     if (options->unwanted == NULL || o->failed == o->goals.all)
         return true;
     return failure_set_user(failure,
@@ -261,6 +263,9 @@ void why_overview_print_problems(const struct run_record *record, struct why_ove
     if (!is_marked)
         print_without_problem(out, record, o);
     section_print(o->failed != NULL ? "FAIL" : is_marked ? "Problem" : "Run", &lines);
+    struct builder bugs;
+    client_bugs_print(builder_open(&bugs, &o->arena), record->scenario, &o->bugs);
+    section_print("Bug", &bugs);
 }
 
 void why_overview_print_causes(FILE *out, const struct run_record *record,
@@ -297,6 +302,7 @@ void why_overview_json(struct json *j, const struct run_record *record,
     const enum problem_topic worst = summary_worst_topic(&o->table);
     json_text(j, "problem", worst == TOPIC_COUNT ? NULL : problem_keys[worst]);
     json_text(j, "failed_goal", o->failed != NULL ? o->failed->text : NULL);
+    client_bugs_json(j, record->scenario, &o->bugs);
     ranking_json(j, record, &o->ranking);
     json_begin(j, "contributors", '[');
     contributors_json(j, "story", &o->of_safety);

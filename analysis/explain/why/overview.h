@@ -6,6 +6,7 @@
 #include "analysis/explain/advice/goals.h"
 #include "analysis/explain/blame/problem_text.h"
 #include "analysis/explain/blame/ranking.h"
+#include "analysis/explain/lock/bugs.h"
 #include "analysis/explain/rounds/mechanism.h"
 #include "analysis/explain/safety/explain.h"
 #include "analysis/explain/why/subject.h"
@@ -13,6 +14,7 @@
 struct why_overview {
     struct arena arena;
     struct problem_table table;
+    struct client_bugs bugs;
     struct goal_options options;
     struct user_goals goals;
     const struct user_goal *failed; /* the first goal that the run fails; or NULL */
@@ -26,7 +28,7 @@ struct why_overview {
     struct contributor_findings of_safety; /* only after why_overview_find_contributors() */
 };
 
-/* Finds the problems; it runs nothing. The record must have its prognosis. End with
+/* Finds the problems, and the clients' bugs. The record must have its prognosis. End with
  * why_overview_clear(), also after a failure. False: *failure says why. */
 bool why_overview_find(const struct run_record *record, const struct goal_options *options,
                        struct why_overview *overview, struct failure *failure);
@@ -40,7 +42,7 @@ bool why_overview_find_contributors(const struct run_record *record,
                                     struct why_overview *overview, struct failure *failure);
 void why_overview_clear(struct why_overview *overview);
 
-/* Prints the first section: the goals that the run fails, and its problems, the worst first. */
+/* Prints the goals that the run fails, its problems with the worst first, and the clients' bugs. */
 void why_overview_print_problems(const struct run_record *record, struct why_overview *overview);
 /* Writes the causes of these problems, and their mechanism. */
 void why_overview_print_causes(FILE *out, const struct run_record *record,

@@ -42,6 +42,17 @@ static struct fix_changes suspects_of(const struct row *row)
     return all;
 }
 
+/* The bugs that the choice corrects. */
+static struct fix_changes bugs_of(const struct advice_table *t)
+{
+    struct fix_changes all = {0};
+    for (const struct move *m = t->moves; m < t->moves + t->move_count; m++)
+        if (m->remedy.corrects_bug
+            && fix_changes_share_keys(&m->remedy.changes, &t->choice->changes))
+            (void) fix_changes_add(&all, m->remedy.replaced.list[0]);
+    return all;
+}
+
 static const char *suspects_words(struct advice_table *t)
 {
     const struct move present = {.remedy.changes = suspects_of(t->choice)};
@@ -55,8 +66,11 @@ static void add_causes(struct advice_lines *lines, struct adviser *a)
     for (unsigned i = 0; i < t->finding_count; i++)
         blamed |= t->findings[i].standing == STANDING_ASKED ? a->blamed[i] : 0;
     const char *suspects = rule_findings(t, STANDING_ASKED) != 0 ? suspects_words(t) : "";
-    if (blamed != 0)
+    const struct move bugs = {.remedy.changes = bugs_of(t)};
+    if (blamed != 0) {
+        advice_add_line(lines, "Cause", move_name(t, &bugs));
         advice_add_line(lines, "Cause", faults_words(a, blamed, true));
+    }
     /* A watchdog ends leaderships by itself, like a fault. */
     if (blamed == 0 || fix_changes_value(&t->choice->changes, "workload.watchdog") != NULL)
         advice_add_line(lines, "Cause", suspects);

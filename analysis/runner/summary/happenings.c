@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
+#include "algorithms/lock/lock.h"
 #include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
 #include "analysis/problems/failed_rounds.h"
@@ -83,7 +84,8 @@ static const char *reason_words(const struct scenario *s, enum leadership_end re
         return own_words_hide_step_down(s, STEP_DOWN_LOST_QUORUM) ? "reason unknown"
                                                                   : "lost quorum";
     case LEADERSHIP_LEASE_EXPIRED:
-        return "lease expired";
+        /* Such a holder also steps down after an error or a refusal. */
+        return s->algorithm == &lock_algorithm ? "gave up the lock" : "lease expired";
     case LEADERSHIP_TRANSFER:
     case LEADERSHIP_STOP:
     case LEADERSHIP_CRASH:

@@ -115,6 +115,8 @@ static void expect_deciding_setting(const char *kind, const char *name)
     /* Its heartbeat timeout must not exceed its election timeout. */
     const char *room
         = strcmp(name, "hashicorp_raft") == 0 ? "hashicorp_raft: {election_timeout: 2s}" : "";
+    if (strcmp(name, "postgres_lock") == 0) /* by default, a crashed holder keeps it for hours */
+        room = "postgres_lock: {idle_session_timeout: 15000}";
     (void) snprintf(text, sizeof text,
                     "%s: %s\ncluster: {nodes: 3}\nduration: %s\n"
                     "faults: [{at: 40s..50s, crash: leader}]\n%s",

@@ -25,6 +25,8 @@ static const struct {
     {"lease", TIMING({"lease_duration", .sensible = "5s..270s"},
                      {"renew_deadline", "5s..20s", .share = "2/3..2/3"},
                      {"retry_period", "1s..5s", .share = "0..1/5"})},
+    {"lock", TIMING({"ttl", "5s..120s", .can_be_off = true}, {"renew_interval", .share = "0..1/2"},
+                    {"renew_deadline", .share = "0..9/10"}, {"retry_interval", .share = "0..1/5"})},
     {"vrrp",
      TIMING({"advert_int", .sensible = "1s..3s"}, {"down_timer_adverts", .sensible = "3..10"},
             {"script_fall", .sensible = "1..10"})},
@@ -62,6 +64,16 @@ const struct algorithm_remedy algorithm_remedies[] = {
     {0},
 };
 
+const struct algorithm_bug algorithm_bugs[] = {
+    {"lock", "release_checks_owner", "false", "true",
+     "compare the owner and delete the lock in one atomic operation"},
+    {"lock", "renewal_checks_owner", "false", "true",
+     "compare the owner and extend the lock in one atomic operation"},
+    {"lock", "steps_down", "never", "when_refused",
+     "check the lock regularly, and stop the leader's work when it is lost"},
+    {0},
+};
+
 static const char *const facts[] = {
     "arbiters",
     "check_data_directory",
@@ -84,6 +96,7 @@ static const char *const facts[] = {
     "store_election_timeout",
     "store_heartbeat_interval",
     "store_nodes",
+    "stored_as",
     "sync_time",
     "tick_interval",
     "version",
@@ -102,6 +115,8 @@ static const struct {
     {"min_replicas_to_write", "a failover can lose more writes"},
     {"min_replicas_max_lag", "a failover can lose more writes"},
     {"track_script", "the address stays with a failed service"},
+    {"renewal_checks_owner", "a stale holder can renew the lock of its successor"},
+    {"release_checks_owner", "a stale holder can delete the lock of its successor"},
 };
 
 const struct timing_fact *algorithm_timing(const char *algorithm)

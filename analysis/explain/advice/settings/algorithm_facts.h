@@ -8,6 +8,7 @@
 /* The texts are those of `timing` in a system's file; each but the name can be NULL. */
 struct timing_fact {
     const char *name, *sensible, *share, *usual, *cost;
+    bool can_be_off; /* of the main timeout: 0 means never, and there is then nothing to vary */
 };
 
 /* The main timeout comes first, and a NULL name ends the list. NULL: there are no facts. */
@@ -18,6 +19,13 @@ struct algorithm_remedy {
     const char *algorithm, *option, *value, *cost;
 };
 extern const struct algorithm_remedy algorithm_remedies[]; /* ends with a NULL algorithm */
+
+/* A value that models a bug in the user's program, and what corrects it. */
+struct algorithm_bug {
+    const char *algorithm, *option, *wrong, *right;
+    const char *how; /* as in struct remedy */
+};
+extern const struct algorithm_bug algorithm_bugs[]; /* ends with a NULL algorithm */
 
 /* Whether an option describes the machines, other software or the modelled implementation. Users
  * cannot change these. */

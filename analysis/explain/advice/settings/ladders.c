@@ -80,6 +80,12 @@ static struct ladder *add(struct ladders *l, const struct scenario *s, struct ti
     return &l->all[l->count++];
 }
 
+static bool is_off(const struct scenario *s, const struct timing_fact *fact)
+{
+    struct tune_setting t;
+    return fact->can_be_off && tune_setting_read(&t, s, fact->name) && t.present.min == 0;
+}
+
 static void add_declared(struct ladders *l, const struct scenario *s)
 {
     const struct yaml *file = system_file_of(s), *timing = yaml_find(file, "timing", NULL);
@@ -88,10 +94,13 @@ static void add_declared(struct ladders *l, const struct scenario *s)
         (void) add(l, s,
                    (struct timing_fact){timing->entries[i].key->text,
                                         yaml_text_of(keys, "sensible"), yaml_text_of(keys, "share"),
-                                        yaml_text_of(keys, "usual"), yaml_text_of(keys, "cost")});
+                                        yaml_text_of(keys, "usual"),
+                                        .cost = yaml_text_of(keys, "cost")});
     }
     const bool is_plain = file == NULL && !algorithm_replaces_ours(s->algorithm);
     const struct timing_fact *fact = is_plain ? algorithm_timing(s->algorithm->name) : NULL;
+    if (fact != NULL && is_off(s, fact))
+        return;
     for (; fact != NULL && fact->name != NULL; fact++)
         (void) add(l, s, *fact);
 }

@@ -4,11 +4,13 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "algorithms/lock/lock.h"
 #include "algorithms/shared/other_names.h"
 #include "algorithms/techniques.h"
 #include "analysis/base/builder.h"
 #include "analysis/explain/advice/settings/algorithm_facts.h"
 #include "analysis/explain/advice/settings/layouts.h"
+#include "analysis/explain/lock/words.h"
 #include "scenarios/language/read/catalog.h"
 #include "scenarios/language/read/describe.h"
 #include "scenarios/language/systems/size.h"
@@ -167,6 +169,9 @@ static void append(struct listing *l, const struct remedy *r)
 {
     if (r->changes.count == 1 && is_present(l, &r->changes.list[0]))
         return;
+    if (fix_changes_value(&r->changes, "workload.guard") != NULL
+        && lock_tokens_restart(l->scenario))
+        return;
     for (struct remedy *same = l->list->first; same != NULL && r->changes.count == 1;
          same = same->next) {
         const char *value = fix_changes_value(&same->changes, r->changes.list[0].key);
@@ -181,6 +186,23 @@ static void append(struct listing *l, const struct remedy *r)
         }
     }
     (void) remedies_add(l->list, r);
+}
+
+void remedies_add_corrections(struct remedies *list, const struct scenario *scenario)
+{
+    const struct listing l = {.scenario = scenario};
+    if (algorithm_replaces_ours(scenario->algorithm))
+        return;
+    for (const struct algorithm_bug *bug = algorithm_bugs; bug->algorithm != NULL; bug++) {
+        if (strcmp(bug->algorithm, scenario->algorithm->name) != 0)
+            continue;
+        const char *key = arena_format(list->arena, "%s.%s", settings_owner(scenario), bug->option);
+        struct remedy r = {.how = bug->how, .kind = REMEDY_RESTORES, .corrects_bug = true};
+        fix_changes_set(&r.changes, key, bug->right);
+        fix_changes_set(&r.replaced, key, bug->wrong);
+        if (is_present(&l, &r.replaced.list[0]))
+            (void) remedies_add(list, &r);
+    }
 }
 
 /* ---- The file of a system -------------------------------------------------------------------- */
@@ -386,6 +408,24 @@ static void add_declared(struct listing *l)
     }
 }
 
+/* A lock can end with its connection at any time, and only the next renewal shows that. */
+static void add_lock_delay(struct listing *l)
+{
+    const struct scenario *s = l->scenario;
+    const struct lock_config *config = s->config;
+    if (s->algorithm != &lock_algorithm || config->stored_as != STORED_AS_CONNECTION)
+        return;
+    const sim_ns interval = lock_renew_interval(config), delay = sim_add(interval, interval / 5);
+    const char *text = arena_format(l->arena, "%s", exact_time(delay).text);
+    struct remedy r
+        = {.how = arena_format(l->arena,
+                               "after getting the lock, wait for %s before the work begins", text),
+           .kind = REMEDY_ADDS};
+    fix_changes_set(&r.changes, arena_format(l->arena, "%s.lock_delay", settings_owner(s)), text);
+    if (config->lock_delay < delay)
+        append(l, &r);
+}
+
 static void add_switches(struct listing *l, const struct tune_space *space)
 {
     for (const struct tune_setting *t = space->settings; t < space->settings + space->setting_count;
@@ -406,6 +446,7 @@ bool remedies_read(struct remedies *list, const struct scenario *scenario,
         add_techniques(&l);
         add_declared(&l);
     }
+    add_lock_delay(&l);
     add_switches(&l, space);
     return true;
 }

@@ -40,6 +40,7 @@ struct remedy {
     enum remedy_kind kind;
     struct fix_changes replaced; /* the user's values that it suspects; else empty */
     bool is_default;             /* all its values are the defaults */
+    bool corrects_bug;           /* see struct algorithm_bug */
     struct remedy *next;
 };
 
@@ -51,6 +52,8 @@ struct remedies {
 
 /* Adds a copy, and returns it. NULL: the remedy changes nothing. */
 struct remedy *remedies_add(struct remedies *list, const struct remedy *remedy);
+/* Adds the corrections of the bugs that the scenario models. */
+void remedies_add_corrections(struct remedies *list, const struct scenario *scenario);
 /* Adds the remedies that apply to the scenario, in the order of the file, and then the switches of
  * `space`. False: *failure says why. */
 bool remedies_read(struct remedies *list, const struct scenario *scenario,

@@ -148,7 +148,9 @@ static void take_setting(struct equalizing *e, const char *member, const char *n
 {
     struct arena *arena = e->listing->arena;
     const char *key = arena_format(arena, "%s.%s", settings_owner(e->listing->scenario), name);
-    const char *weakened = weakened_of(e->listing, name);
+    const bool is_off = option_protects(name) != NULL && value->kind == YAML_SCALAR
+                        && strcmp(value->text, "false") == 0;
+    const char *weakened = is_off ? NULL : weakened_of(e->listing, name);
     if (value->kind != YAML_SCALAR || (weakened != NULL && !e->weakens)) {
         keep(e, key, value);
         return;
