@@ -42,6 +42,7 @@ printed why quickstart --no-advice --set 'faults=[{every: 5s, for: 1s, crash: le
 echo '{cluster: {nodes: 3}, algorithm: raft, steps: [isolate: all, wait: leaders == 1]}' >story.yaml
 printed run story.yaml
 printed why story.yaml
+printed why four-locks --variant Consul --no-advice
 printed why "$root/tests/transcripts/scenarios/keepalived-preempt.yaml"
 printed why bully-partition --variant textbook
 ${CC:-cc} -std=c17 -shared -fPIC -I"$root" -I"$(dirname "$conclave")/generated/headers" "$root/tests/plugin/votes.c" -o votes.so
