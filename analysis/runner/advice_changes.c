@@ -181,5 +181,13 @@ const struct advice_change advice_changes[] = {
     {"0.12.0", "sweep, compare",
      "with --set, or after --variant with --replace, they could recommend a timeout that is only "
      "shorter than the present one"},
+    {"0.12.0", "shrink",
+     "a test of --as-test could pass a failover of minutes or a leader that hangs for ever, and "
+     "fail a valid fix if its limit was above zero. A ticket for a condition such as "
+     "`elections == 0` could lose its problem. Write such files again"},
+    {"0.12.0", "why, tune, review",
+     "the fix of a storm could include a needless timeout or more machines, a long tail of the "
+     "latency led to too long a timeout, and a timeout could be verified in runs hardly longer "
+     "than itself"},
     {NULL, NULL, NULL},
 };

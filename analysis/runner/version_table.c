@@ -658,5 +658,9 @@ const struct version_change version_changes[] = {
      "with `acknowledged_by: majority`, a leader that the majority rejects no longer counts, "
      "whatever the guard",
      NULL},
+    {"0.12.0", NULL, "lease",
+     "with a `failure_timeout` of 1s or 2s, the lease counts milliseconds; before, rounding to "
+     "seconds ended it early, and caused split brain",
+     NULL},
     {0},
 };
