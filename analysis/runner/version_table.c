@@ -662,5 +662,8 @@ const struct version_change version_changes[] = {
      "with a `failure_timeout` of 1s or 2s, the lease counts milliseconds; before, rounding to "
      "seconds ended it early, and caused split brain",
      NULL},
+    {"0.12.0", NULL, EVERY_ALGORITHM,
+     "the row of a stage of `loss`, `latency` or `duplicate` ends when a later stage replaces it",
+     NULL},
     {0},
 };
