@@ -25,7 +25,7 @@ refuses network check calm.yaml --set algorithm=bully --set netwrok.loss=50%
 refuses network check calm.yaml --set algorithm=bully --set cluster.overrides.n1.netwrok.loss=50%
 
 # Another unknown section may be that of a plug-in.
-for name in raft2 paxos lock; do
+for name in raft2 paxos flock; do
     scenario s.yaml "$name: {timeout: 1s}"
     warns $name s.yaml --set algorithm=bully
     ends_with 0 run s.yaml --set algorithm=bully --strict
