@@ -225,6 +225,11 @@ Test(system, a_mistake_is_shown_where_it_is)
          "(remove one of them)\n"},
         {HEAD "system: Redis-Sentinel\n",
          "3:9: unknown system `Redis-Sentinel` (the name in Conclave is `redis_sentinel`)\n"},
+        {HEAD "system: redis\n",
+         "3:9: unknown system `redis` (the name in Conclave is `redis_sentinel`; "
+         "for an application's lock, write `redis_lock`)\n"},
+        {HEAD "system: redis_lock\nfaults: [{at: 1s, kill: redis}]\n",
+         "4:25: unknown node or region `redis` (write `store`)\n"},
         {HEAD "system: k8s\n",
          "3:9: unknown system `k8s` (the name in Conclave is `kubernetes`)\n"},
         {ETCD "etcd: {pre-vote: maybe}\n", "4:18: `maybe` must be true or false\n"},

@@ -276,6 +276,16 @@ const char *system_called(struct reader *r, const char *word)
     return NULL;
 }
 
+/* The name of a store can mean its own election, or an application that keeps a lock in it. */
+static const char *with_lock_system(struct reader *r, const char *hint, const char *store)
+{
+    const char *lock = system_called(r, arena_format(r->arena, "%.80s_lock", store));
+    if (lock == NULL)
+        return hint;
+    const char *offer = arena_format(r->arena, "for an application's lock, write `%s`", lock);
+    return hint == NULL ? offer : arena_format(r->arena, "%s; %s", hint, offer);
+}
+
 static void complain_unknown(struct reader *r, const struct yaml *value, const char *name)
 {
     struct names names = {0};
@@ -284,6 +294,7 @@ static void complain_unknown(struct reader *r, const struct yaml *value, const c
     const char *ours = system_called(r, name);
     const char *hint = ours != NULL ? arena_format(r->arena, "the name in Conclave is `%s`", ours)
                                     : did_you_mean(r, name, strlen(name), &names);
+    hint = with_lock_system(r, hint, name);
     complain(r, value,
              hint != NULL ? hint
                           : "`conclave list systems` shows all systems; ./FILE.yaml reads your own",

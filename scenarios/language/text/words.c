@@ -118,6 +118,10 @@ static const struct {
     {WORD_TARGET, "apiserver", NULL, "store"},
     {WORD_TARGET, "kubeapiserver", NULL, "store"},
     {WORD_TARGET, "dcs", NULL, "store"},
+    {WORD_TARGET, "consul", NULL, "store"},
+    {WORD_TARGET, "redis", NULL, "store"},
+    {WORD_TARGET, "postgres", NULL, "store"},
+    {WORD_TARGET, "postgresql", NULL, "store"},
 
     {WORD_FAULT, "partition", NULL, "isolate"},
     {WORD_FAULT, "flap", NULL, "isolate"},
