@@ -6,6 +6,7 @@ import shutil
 import subprocess
 
 from java import jars
+from patroni import postgresql_programs
 
 CONDA = "conda-forge has it in "
 SOURCES = {"etcd": "etcd's releases have it, from 3.5 on", "etcdctl": "etcd's releases have it",
@@ -22,7 +23,8 @@ NEEDS = {"etcd": ETCD, "kubernetes": ["kube-apiserver", "kube-scheduler", "kubec
          "patroni": ["patroni", "patronictl", "psql", *ETCD], "consul": ["consul"], "vault": ["vault"], "nomad": ["nomad"],
          "mongodb": ["mongod", "mongosh"], "redis_sentinel": ["redis-server", "redis-cli"],
          "keepalived": ["keepalived", "arping"], "zookeeper": [*JAVA, "nc"], "kafka": JAVA, "kafka_zookeeper": JAVA,
-         "curator": JAVA}
+         "curator": JAVA, "etcd_lock": ["etcd", "etcdctl"], "consul_lock": ["consul"], "postgres_lock": ["psql"],
+         "redis_lock": ["redis-server", "redis-cli"]}
 # The programs whose versions the page names.
 TITLES = {"etcd": "etcd", "kube-scheduler": "kube-scheduler", "patroni": "Patroni", "consul": "Consul", "vault": "Vault",
           "nomad": "Nomad", "mongod": "MongoDB", "redis-server": "Redis", "keepalived": "keepalived"}
@@ -55,6 +57,8 @@ def version(system: str) -> str:
         title, jar, profiles = JARS[system]
         folder = os.path.dirname([jars(profile) for profile in profiles][0])
         return f"{title} {re.findall(NUMBER, glob.glob(jar, root_dir=folder)[0])[-1]}"
+    if system == "postgres_lock":  # the server is not in PATH, and its version has two parts
+        return "PostgreSQL " + ask_version(postgresql_programs() + "/postgres").stdout.split()[2]
     found = []
     for name in filter(TITLES.__contains__, NEEDS[system]):
         found.append(f"{TITLES[name]} {re.findall(NUMBER, ask_version(name).stdout)[0]}")

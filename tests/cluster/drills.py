@@ -37,7 +37,7 @@ def steps(entry: Any) -> list[Any]:
 
 
 def with_commands() -> Iterator[tuple[str, Any]]:
-    return ((system, entry) for system, file in FILES.items() for entry in file["recovery"]
+    return ((system, entry) for system, file in FILES.items() for entry in file.get("recovery", [])
             if any("run" in step for step in steps(entry)))
 
 
@@ -90,7 +90,7 @@ class Systems(unittest.TestCase):
 
     def test_name_the_version_of_each_drill_and_no_other(self) -> None:
         for system, file in FILES.items():
-            for entry in file["recovery"]:
+            for entry in file.get("recovery", []):
                 versions = {drill["version"] for drill in passed(system, entry["after"])}
                 self.assertEqual(versions or {None}, {entry.get("tried_with")}, f"{system}, {entry['after']}")
 
@@ -109,7 +109,7 @@ class Systems(unittest.TestCase):
 
     def test_explain_each_setting_on_which_steps_depend(self) -> None:
         for system, file in FILES.items():
-            used = {name for entry in file["recovery"] for name in texts(entry.get("depends_on", []))}
+            used = {name for entry in file.get("recovery", []) for name in texts(entry.get("depends_on", []))}
             self.assertEqual(used, {name for name, rule in file.get("recovery_settings", {}).items() if rule["does"]}, system)
 
     def test_have_words_that_need_no_command(self) -> None:
@@ -124,7 +124,7 @@ class Systems(unittest.TestCase):
 
     def test_begin_with_a_step_that_needs_no_warning(self) -> None:
         for system, file in FILES.items():
-            for entry in file["recovery"]:
+            for entry in file.get("recovery", []):
                 self.assertNotIn("warning", steps(entry)[1], f"{system}, {entry['after']}")
 
     def test_have_a_rollout(self) -> None:
@@ -139,7 +139,7 @@ class Record(unittest.TestCase):
             self.assertEqual(drill["failure"], "", name)
 
     def test_can_be_made_again_because_the_drills_find_their_steps(self) -> None:
-        said = "\n".join(text for file in FILES.values() for text in texts([file["recovery"], file["change"]]))
+        said = "\n".join(text for file in FILES.values() for text in texts([file.get("recovery", []), file["change"]]))
         for path in (ROOT / "results/drills").glob("*_drills.py"):
             sought = re.findall(r'\.(?:step|says)\("([^"]+)"', path.read_text(encoding="utf8"))
             self.assertEqual([words for words in sought if words not in said], [], path.name)

@@ -1,7 +1,12 @@
-"""client.py redis|postgres PORT LOCK TTL: waits for a lock, prints "holds", and keeps the lock until SIGTERM."""
+"""client.py redis|postgres|consul PORT LOCK TTL: waits for a lock, prints "holds", and keeps the lock until SIGTERM."""
+import json
 import signal
 import sys
+import time
 from collections.abc import Callable
+from contextlib import closing
+from http.client import HTTPConnection
+from typing import Any
 
 HOST = "127.0.0.1"
 
@@ -31,5 +36,22 @@ def with_postgres(port: int, number: int, ttl: int) -> None:
     cursor.execute("SELECT pg_advisory_unlock(%s)", [number])
 
 
+def with_consul(port: int, number: int, ttl: int) -> None:
+    def put(path: str, **body: str) -> Any:
+        with closing(HTTPConnection(HOST, port)) as connection:
+            connection.request("PUT", "/v1/" + path, json.dumps(body))
+            answer = connection.getresponse()
+            if answer.status != 200:
+                raise OSError(f"{path}: {answer.read().decode()}")
+            return json.load(answer)
+
+    session = put("session/create", TTL=f"{ttl}s")["ID"]
+    while not put(f"kv/lock{number}?acquire={session}"):
+        time.sleep(0.5)
+        put(f"session/renew/{session}")
+    hold(lambda: put(f"session/renew/{session}"), ttl)
+    put(f"kv/lock{number}?release={session}")
+
+
 if __name__ == "__main__":
-    {"redis": with_redis, "postgres": with_postgres}[sys.argv[1]](*map(int, sys.argv[2:]))
+    {"redis": with_redis, "postgres": with_postgres, "consul": with_consul}[sys.argv[1]](*map(int, sys.argv[2:]))

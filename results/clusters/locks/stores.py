@@ -18,6 +18,7 @@ CONNECTIONS_MAX = 1000
 
 
 class Store(Cluster):
+    servers = (SERVER,)
     name: str  # in the samples
     ttl: int  # seconds
     period: float  # seconds between two renewals
@@ -30,6 +31,9 @@ class Store(Cluster):
 
     def client(self, lock: int) -> list[str]:
         return [sys.executable, str(Path(__file__).with_name("client.py")), self.name, str(self.port), str(lock), str(self.ttl)]
+
+    def leader(self) -> str | None:
+        return SERVER if self.log.wait_for(self.ready, 0, {SERVER}, 0) else None
 
     def version(self) -> str:
         server = self.processes[SERVER]
@@ -81,9 +85,11 @@ class Redis(Store):
     ttl = 6
     period = 2.0
     ready = "Ready to accept connections"
+    configuration = ""  # the text of redis.conf
 
     def start(self, server: str) -> None:
-        self.launch(server, ["redis-server", "--bind", HOST, "--port", str(self.port), "--save", ""], executable=REDIS)
+        file = self.write("redis.conf", self.configuration)
+        self.launch(server, ["redis-server", file, "--bind", HOST, "--port", str(self.port), "--save", ""], executable=REDIS)
 
 
 class Postgres(Store):

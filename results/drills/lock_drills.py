@@ -1,0 +1,138 @@
+"""Applications that elect with a lock: a new timeout for their clients, and persistence for Redis."""
+import json
+import re
+import signal
+import time
+from pathlib import Path
+
+import yaml  # type: ignore[import]
+
+from change import Change
+from drill import PATIENCE, Trial, drill, kill, require, stop
+from locks.stores import SERVER, Consul, Etcd, Postgres, Redis, Store
+
+SYSTEMS = Path(__file__).resolve().parents[2] / "scenarios/systems"
+START_UP = 2.0  # seconds for a new client to ask for its lock
+
+
+class ConsulOverHttp(Consul):
+    """`consul lock` has no option for the TTL."""
+    client = Store.client
+
+
+class Client:
+    def __init__(self, store: Store, lock: int, ttl: int) -> None:
+        self.store, self.name = store, f"client{len(store.processes)}"
+        store.ttl = ttl
+        store.launch(self.name, store.client(lock))
+        self.process = store.processes[self.name]
+
+    def gets_lock(self, within: float = PATIENCE) -> bool:
+        return self.store.log.wait_for(self.store.holds, 0, {self.name}, within) is not None
+
+    def is_running(self) -> bool:
+        return self.process.poll() is None
+
+    def is_waiting(self) -> bool:
+        return self.is_running() and not self.gets_lock(within=0)
+
+
+def start_holder(store: Store, lock: int, ttl: int) -> Client:
+    holder = Client(store, lock, ttl)
+    require(holder.gets_lock(), "a client does not get a free lock")
+    return holder
+
+
+def propose(trial: Trial, setting: str, settings: dict[str, int], stall: int) -> Change:
+    scenario = {"duration": "1m", "system": trial.system, "cluster": {"nodes": 2}, trial.system: settings}
+    change = Change(trial, setting, trial.cluster.write("review.yaml", json.dumps(scenario)), f"--ride-out={stall}s")
+    change.says("in the program")
+    return change
+
+
+def roll_out(store: Store, old: int, new: int, stall: int) -> None:
+    """Replaces the clients of one lock. Two more locks show that only the holder's own TTL decides about a stall."""
+    print(f"TTL: from {old} s to {new} s", flush=True)
+    holder, waiter = start_holder(store, 0, old), Client(store, 0, old)
+    old_holder, new_waiter = start_holder(store, 1, old), Client(store, 1, new)
+    new_holder, old_waiter = start_holder(store, 2, new), Client(store, 2, old)
+    time.sleep(START_UP)
+    require(all(client.is_waiting() for client in (waiter, new_waiter, old_waiter)), "a client does not wait for a held lock")
+
+    stop(store, waiter.name)
+    waiter = Client(store, 0, new)
+    for stalled in (old_holder, new_holder):
+        stalled.process.send_signal(signal.SIGSTOP)
+    time.sleep(stall)
+    require(holder.is_running() and waiter.is_waiting(), "a new client has disturbed the old holder")
+    require(new_waiter.gets_lock(within=0), f"the old TTL survives a stall of {stall} s")
+    require(old_waiter.is_waiting(), f"the new TTL does not survive a stall of {stall} s")
+
+    stop(store, holder.name)
+    require(waiter.gets_lock(within=stall), "the new client does not take over")
+    replacement = Client(store, 0, new)
+    time.sleep(START_UP)
+    require(waiter.is_running() and replacement.is_waiting(), "the last client has disturbed the new holder")
+
+
+@drill("etcd_lock", "rollout", "`TTL` in the program; restarts", Etcd)
+def etcd_lock_rollout(trial: Trial, store: Etcd) -> None:
+    old, stall = 5, 8
+    roll_out(store, old, int(propose(trial, "TTL", {"TTL": old}, stall).value), stall)
+
+
+@drill("consul_lock", "rollout", "`SessionTTL` in the program; restarts", ConsulOverHttp)
+def consul_lock_rollout(trial: Trial, store: ConsulOverHttp) -> None:
+    old, stall = 10, 38  # a successor needs up to twice the TTL, and the lock delay of 15 s
+    roll_out(store, old, int(propose(trial, "SessionTTL", {"SessionTTL": old}, stall).value), stall)
+
+
+@drill("postgres_lock", "rollout", "`idle_session_timeout` in the program; restarts", Postgres)
+def postgres_lock_rollout(trial: Trial, store: Postgres) -> None:
+    old, stall = 6, 8
+    change = propose(trial, "idle_session_timeout", {"idle_session_timeout": 1000 * old, "check_interval": old // 3}, stall)
+    roll_out(store, old, int(change.value) // 1000, stall)
+
+
+@drill("redis_lock", "rollout", "`timeout` in the program; restarts", Redis)
+def redis_lock_rollout(trial: Trial, store: Redis) -> None:
+    old, stall = 5, 8
+    roll_out(store, old, int(propose(trial, "timeout", {"timeout": old}, stall).value), stall)
+
+
+def restart(store: Store) -> None:
+    kill(store, SERVER)
+    since = len(store.log.lines)
+    store.start(SERVER)
+    require(store.log.wait_for(store.ready, since, {SERVER}, PATIENCE), "the server does not come back")
+
+
+@drill("redis_lock", "rollout", "`appendonly` and `appendfsync` in redis.conf; a restart", Redis)
+def persistence_rollout(trial: Trial, store: Redis) -> None:
+    ttl = 600  # no lock expires during the drill
+    remedies = yaml.safe_load((SYSTEMS / "redis_lock.yaml").read_text(encoding="utf8"))["remedies"]
+    lines = re.findall("`([^`]*)`", next(remedy["how"] for remedy in remedies if "redis_lock.stored_as" in remedy["set"]))
+    trial.has_begun = True
+
+    start_holder(store, 0, ttl)
+    restart(store)
+    require(Client(store, 0, ttl).gets_lock(), "a lock survives a restart without persistence")
+
+    store.configuration = "".join(f"{line}\n" for line in lines)
+    restart(store)
+    for line in lines:
+        name, value = line.split()
+        require(trial.do(f"redis-cli -p {store.port} CONFIG GET {name}").split() == [name, value], f"Redis lacks `{line}`")
+        trial.seen.add(line)
+
+    holder = start_holder(store, 1, ttl)
+    read_owner = f"redis-cli -p {store.port} GET lock1"
+    owner = trial.do(read_owner)
+    restart(store)
+    rival = Client(store, 1, ttl)
+    time.sleep(START_UP)
+    require(rival.is_waiting(), "the restart has lost the lock")
+    require(trial.do(read_owner) == owner, "the lock has another owner")
+    stop(store, holder.name)
+    require(rival.gets_lock(), "the holder cannot release its lock after the restart")
+    trial.data = "the lock and its owner"
