@@ -29,6 +29,14 @@ attributes condition chance
 why --election 2
 is cause partition
 
+# ---- Takeovers make the leader flap, although the crashes between them cause the downtime ----
+scenario 5 60s 'algorithm: bully' 'faults: [{every: 4s, for: 2s, crash: n5}]'
+why
+is problem leader_changes
+is trigger takeover
+ends_with 0 why s.yaml --no-advice
+matches '^Cause +crash n5'
+
 # ---- One fault causes the downtime, and another one the spurious election ----
 scenario 5 2m 'system: etcd 3.4' 'faults: [{at: 20s, for: 10s, crash: leader}, {at: 60s, for: 4s, isolate: follower}]'
 why

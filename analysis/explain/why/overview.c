@@ -75,15 +75,17 @@ static enum problem_topic worst_of_availability(const struct problem_table *tabl
     return TOPIC_COUNT;
 }
 
-/* The count of elections includes planned transfers, so it decides only if none caused downtime. */
 static enum measure measure_of(enum subject subject, const struct cost *whole)
 {
     if (subject == OF_SPURIOUS_ELECTION)
         return MEASURE_SPURIOUS;
     if (subject == OF_ELECTION_WITHOUT_CRASH)
         return MEASURE_WITHOUT_CRASH;
+    if (subject == OF_FLAPPING)
+        return MEASURE_ELECTIONS;
     if (subject == OF_STORM)
         return MEASURE_STORM_ROUNDS;
+    /* Elections include planned transfers, so their count decides only without downtime. */
     return whole->of[MEASURE_DOWNTIME] > 0 ? MEASURE_DOWNTIME : MEASURE_ELECTIONS;
 }
 

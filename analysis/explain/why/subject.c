@@ -55,8 +55,10 @@ enum subject subject_of_topic(const struct run_record *record, enum problem_topi
             return OF_ANY_OUTAGE;
         return sums.write_outage > sums.downtime ? OF_WRITE_OUTAGE : OF_OUTAGE;
     case TOPIC_LEADER_CHANGES:
-        return sums.marked_changes.count > sums.spurious.count ? OF_ELECTION_WITHOUT_CRASH
-                                                               : OF_SPURIOUS_ELECTION;
+        if (sums.marked_changes.count <= sums.spurious.count)
+            return OF_SPURIOUS_ELECTION;
+        return sums.marked_changes.count > sums.without_crash.count ? OF_FLAPPING
+                                                                    : OF_ELECTION_WITHOUT_CRASH;
     case TOPIC_INVARIANTS:
     case TOPIC_COUNT:
         return OF_NOTHING;
@@ -115,6 +117,8 @@ bool scope_has_election(const struct scope *scope, const struct election_row *ro
         return row->trigger == TRIGGER_TIMEOUT && row->deposed;
     case OF_ELECTION_WITHOUT_CRASH:
         return is_won && election_is_without_crash(row);
+    case OF_FLAPPING:
+        return is_won && (election_is_without_crash(row) || row->trigger == TRIGGER_TAKEOVER);
     case OF_LEADER_CHANGE:
         return is_won && row->trigger != TRIGGER_STARTUP && row->winner != row->previous_leader;
     case OF_SPLIT_VOTE:

@@ -18,6 +18,7 @@ enum subject {
     OF_STORM, /* the largest one, which the summary names */
     OF_SPURIOUS_ELECTION,
     OF_ELECTION_WITHOUT_CRASH,
+    OF_FLAPPING, /* elections without a crash, and takeovers */
     OF_LEADER_CHANGE,
     OF_SPLIT_VOTE,
     OF_ELECTION
