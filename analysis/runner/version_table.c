@@ -665,5 +665,9 @@ const struct version_change version_changes[] = {
     {"0.12.0", NULL, EVERY_ALGORITHM,
      "the row of a stage of `loss`, `latency` or `duplicate` ends when a later stage replaces it",
      NULL},
+    {"0.12.0", NULL, EVERY_ALGORITHM,
+     "over TCP, the tests of an idle connection no longer count as retransmissions, which closed "
+     "it before a long `keep_alive` had passed",
+     NULL},
     {0},
 };

@@ -32,13 +32,19 @@ void connection_try_at(struct world *w, uint32_t end, sim_ns at)
         set_due(w, end, at, false);
 }
 
-static void try_later(struct world *w, uint32_t end, sim_ns after)
+static void back_off(struct world *w, uint32_t end, sim_ns after)
 {
     struct connection_end *e = end_at(w, end);
     sim_assert(after > 0);
     e->timeout = after < RETRANSMISSION_MAX ? after : RETRANSMISSION_MAX;
-    e->retries++;
     connection_try_at(w, end, retransmission_timer(&e->again, w->now, e->timeout));
+}
+
+/* Backs off, and counts a retransmission. A test of an idle connection is none. */
+static void try_later(struct world *w, uint32_t end, sim_ns after)
+{
+    end_at(w, end)->retries++;
+    back_off(w, end, after);
 }
 
 /* For a packet without an answer: a late one if the round trip explains that, else the packet. */
@@ -325,7 +331,7 @@ static void finish_test(struct world *w, uint32_t end, struct packet p, sim_ns a
     else if (e->silent_since == SIM_FOREVER)
         begin_testing(w, end, &p);
     else
-        try_later(w, end, sim_times(e->timeout, 2));
+        back_off(w, end, sim_times(e->timeout, 2));
 }
 
 static void finish_repetition(struct world *w, uint32_t end, struct packet p, sim_ns answer)

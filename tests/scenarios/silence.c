@@ -111,3 +111,15 @@ Test(voided, a_crash_voids_no_invariant_of_raft)
     cr_expect_eq(running_run(&r, 1)->voided.promises, 0);
     running_close(&r);
 }
+
+/* Linux needs 2 h 11 min. The limit of 15 retransmissions would end the tests after 15 minutes. */
+Test(silence, tests_of_an_idle_connection_go_on_for_the_whole_keep_alive_time)
+{
+    running_open(&r,
+                 "duration: 3h\ncluster: {nodes: 2}\nsystem: postgres_lock\n"
+                 "faults: [{at: 45s, crash: leader}]\n",
+                 NULL, 0);
+    running_run(&r, 1);
+    cr_expect_float_eq(running_metric(&r, "downtime.max"), 7875, 60);
+    running_close(&r);
+}
