@@ -11,7 +11,7 @@ static void persist(struct replica *raft, struct node *self)
     struct lease_replica *r = (void *) raft;
     const struct lease_object *object = &r->durable.object;
     if (object->resource_version != r->seen_version)
-        r->expires_at = sim_add(node_monotonic(self), object->record.duration_seconds * SECOND);
+        r->expires_at = sim_add(node_monotonic(self), lease_record_duration(&object->record));
     r->seen_version = object->resource_version;
     node_persist(self, &r->durable);
 }

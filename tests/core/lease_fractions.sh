@@ -19,6 +19,10 @@ ends_with 1 run s.yaml --seeds 1..30 --set failure_timeout=1s --set lease.whole_
 ends_with 0 run s.yaml --seeds 1..30 --set failure_timeout=300ms --set 'faults=[{at: 10s..11s, crash: leader}]' \
     --set 'expect=[failover_time.max > 230ms, failover_time.max < 600ms]'
 
+# The store knows when such a lease ends.
+ends_with 0 timeline s.yaml --set failure_timeout=900ms --from 1s --to 2s -o /dev/stdout
+says 'renewed until' && omits 'has expired'
+
 # From 3 s on, and with times of its own, a scenario has to turn the rounding off itself.
 ends_with 0 check s.yaml --set failure_timeout=3s
 says 'whole_seconds: false'
