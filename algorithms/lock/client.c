@@ -173,6 +173,7 @@ static void keep_waiting(struct lock_client *c, struct node *self, const struct 
     c->is_asked = false;
     c->was_refused = answer->request == ACQUIRE_LOCK;
     c->refused_for = answer->holder;
+    c->its_lock_expires = answer->expires;
     /* A node cannot follow its own earlier process or request. */
     const node_id leader = answer->holder == node_self(self) ? NODE_NONE : answer->holder;
     if (leader != c->view.leader || answer->token != c->view.term) {
@@ -301,7 +302,7 @@ const char *lock_client_obstacle(const struct lock_client *c, const struct node 
         return "nobody gets the lock during {lock_delay}";
     if (c->refused_for == node_self(self))
         return "the lock belongs to its own earlier process or request";
-    if (c->config->ttl > 0)
+    if (c->its_lock_expires)
         return "the lock belongs to {node} until it expires";
     if (c->config->stored_as == STORED_AS_CONNECTION)
         return "the lock belongs to {node}, and never expires while the store keeps its connection "

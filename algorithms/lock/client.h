@@ -14,7 +14,8 @@ struct lock_client {
     sim_ns asks_since; /* when it sent the first Acquire that is still open; or SIM_FOREVER */
     node_id server;
     node_id refused_for; /* the holder that the last refusal named */
-    bool was_refused;    /* the store has refused it the lock, and has been answering since */
+    bool its_lock_expires;
+    bool was_refused; /* the store has refused it the lock, and has been answering since */
     bool unanswered;
     bool redirected;   /* once for each attempt, so that servers cannot send it in circles */
     bool disconnected; /* the connection that held its lock has closed */

@@ -370,7 +370,7 @@ static const struct timer_words timer_words[] = {
      .event = "the store freed the lock after {lock_delay}",
      .detects = true,
      .polls = true},
-    {.timer = "retry", .event = "{node} found the lock free", .detects = true, .polls = true},
+    {.timer = "retry", .event = "{node} asked for the lock", .detects = true, .polls = true},
     {.timer = NULL},
 };
 

@@ -82,6 +82,7 @@ struct lock_answer {
     uint32_t request; /* enum lock_message */
     node_id holder;
     node_id redirect; /* with LOCK_ANSWER_UNAVAILABLE: the store's leader, or NODE_NONE */
+    bool expires;     /* the holder's lock has a TTL; only for explanations */
 };
 
 struct lock_freed {

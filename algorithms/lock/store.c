@@ -235,6 +235,7 @@ static void serve(struct lock_store *s, struct node *self, const struct message 
     reply.kind = apply(s, self, m);
     reply.answer.token = lock->token;
     reply.answer.holder = lock->holder;
+    reply.answer.expires = can_expire(lock);
     reply_when_safe(s, self, m->from, &reply);
 }
 

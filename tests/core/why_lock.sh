@@ -67,6 +67,26 @@ scenario 'stored_as: key' '{at: 60s, clock_jump: store, by: 1m}'
 ends_with 0 why s.yaml --election 2
 says 'had jumped' refused
 
+# It expires late if the clock jumps back. An earlier jump has no effect.
+ends_with 0 why s.yaml --election 2 --set 'faults=[{at: 60s, crash: leader}, {at: 61s, clock_jump: store, by: -1m}]'
+says 'had jumped'
+ends_with 0 why s.yaml --election 2 --set 'faults=[{at: 60s, crash: leader}, {at: 40s, clock_jump: store, by: -5s}]'
+omits 'had jumped'
+
+# After a long pause, the store first grants a request that nobody waits for.
+ends_with 0 why s.yaml --election 2 --set 'faults=[{at: 60s, for: 40s, pause: store}]'
+says abandoned
+ends_with 0 why s.yaml --election 2 --set 'faults=[{at: 60s, for: 40s, pause: store}]' --set lock.steps_down=when_refused
+omits abandoned 'found the lock free'
+
+# The holder's options decide whether its lock expires, and not those of the waiters.
+scenario '' '{at: 0s, for: 5s, pause: [n2, n3]}, {at: 60s, crash: n1}'
+ask --set cluster.overrides.n1.lock.ttl=0s
+says 'never expires'
+scenario 'ttl: 0s' '{at: 0s, for: 5s, pause: [n2, n3]}, {at: 60s, crash: n1}, {at: 100s, for: 1s, kill: store}'
+ask --set duration=5m --set 'cluster.overrides.n1.lock={ttl: 90s, retry_interval: 1s}'
+says 'until it expires'
+
 # Of two abandoned requests, one gets the lock. A TTL frees it.
 scenario "$polled, ttl: 0s" '{at: 60s, stop: leader}, {at: 60s, for: 20s, busy: store, only: Acquire}'
 advise

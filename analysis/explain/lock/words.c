@@ -65,11 +65,36 @@ static bool expired_across_clock_jump(const struct history *h, const struct scen
     const struct lock_config *config = s->configs[end->what.holder];
     if (end->what.kind != LOCK_ENDS_EXPIRED || !lock_is_key(config))
         return false;
-    const struct sim_range ttl = {end->at - config->ttl, end->at};
-    for (node_id id = s->nodes; id < s->nodes + s->services; id++)
-        if (history_last(h, id, INTEREST(CLOCK_JUMPED), ttl) != NULL)
+    for (node_id id = s->nodes; id < s->nodes + s->services; id++) {
+        const struct record *jump
+            = history_last(h, id, INTEREST(CLOCK_JUMPED), (struct sim_range){0, end->at});
+        if (jump == NULL)
+            continue;
+        const sim_ns prolonged_by = jump->value < 0 ? -jump->value : 0;
+        if (end->at - jump->at <= sim_add(config->ttl, prolonged_by))
             return true;
+    }
     return false;
+}
+
+static bool was_abandoned(const struct history *h, uint64_t owner)
+{
+    for (size_t i = 0; i < h->locks.count; i++) {
+        const struct lock_incident *what = &h->locks.rows[i].what;
+        if (what->kind == LOCK_REQUEST_ABANDONED && what->owner == owner)
+            return true;
+    }
+    return false;
+}
+
+/* The end of the next lock after `end`, if its client had abandoned the request; else NULL. */
+static const struct timed_incident *unused_lock_after(const struct history *h,
+                                                      const struct timed_incident *end)
+{
+    for (const struct timed_incident *row = end + 1; row < h->locks.rows + h->locks.count; row++)
+        if (row->what.kind <= LOCK_ENDS_DELETED)
+            return was_abandoned(h, row->what.owner) ? row : NULL;
+    return NULL;
 }
 
 void lock_end_print(FILE *out, const char *before, const struct history *h,
@@ -80,6 +105,10 @@ void lock_end_print(FILE *out, const char *before, const struct history *h,
     if (expired_across_clock_jump(h, s, end))
         fputs(", during which a wall clock of the store had jumped", out);
     fputc('.', out);
+    const struct timed_incident *unused = unused_lock_after(h, end);
+    if (unused != NULL)
+        fprintf(out, " The store then granted a request that %s abandoned. That lock ended at %s.",
+                phrase_node(s, unused->what.holder).text, phrase_instant(unused->at).text);
 }
 
 void lock_add_stale_holder(struct chain *chain, const struct history *h, const struct scenario *s,

@@ -15,7 +15,7 @@ const char *lock_step_down_reason(const struct history *h, node_id node, sim_ns 
 const struct timed_incident *lock_end_before(const struct history *h,
                                              const struct run_result *result,
                                              const struct election_row *row);
-/* Writes `before`, and that as a sentence. */
+/* Writes `before`, and that as a sentence. Adds a lock that nobody used, if one followed. */
 void lock_end_print(FILE *out, const char *before, const struct history *h,
                     const struct scenario *s, const struct timed_incident *end);
 
