@@ -8,7 +8,7 @@
 /* What the algorithm's `obstacle` (sim/words.h) says about a node that runs; or NULL. */
 const char *world_obstacle(const struct world *w, node_id node);
 
-/* During a record CAMPAIGNED: what the algorithm's `candidacy_age` says, or 0. */
+/* During a record CAMPAIGNED: what the algorithm's `candidacy_age` says, in true time; or 0. */
 sim_ns world_candidacy_age(const struct world *w, node_id node);
 
 /* The algorithm's state on a running node. */

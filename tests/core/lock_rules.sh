@@ -43,6 +43,7 @@ gives '' "$first, {at: 0s, isolate: n1, direction: in}" 'startup_time > 15s, sta
 for watch in true false; do
     gives "watch: $watch" "$crash" 'elections == 1, reelection_time.max == 20ms'
 done
+gives '' "{at: 1s, clock_drift: [n1, n2, n3], to: 50%}, $crash" 'reelection_time.max > 19.9ms, reelection_time.max < 20.1ms'
 
 # ---- With manual campaigns, members only read the lock until they are asked ----
 cat >manual.yaml <<END
@@ -75,3 +76,24 @@ is_clean etcd.yaml --set etcd_lock.TTL=10 && says note: 'two holders'
 ends_with 0 check etcd.yaml --set etcd_lock.renew_deadline=70s && says warning:
 refuses 'at least 1ms' check lock.yaml --set lock.ttl=5ns
 refuses 'must be single' check lock.yaml --set 'lock={stored_as: volatile_key, store: replicated}'
+refuses 'whole cluster' check lock.yaml --set cluster.overrides.n1.lock.stored_as=connection
+printf 'system: redis_lock\nredis_lock: {stored_as: key}\ncluster: {nodes: 3}\nduration: 5m\n' >redis.yaml
+ends_with 0 check redis.yaml --set cluster.overrides.n1.redis_lock.timeout=10
+
+# ---- A late deadline is only a note if no setting can correct it ----
+cat >mine.yaml <<'END'
+system: mine
+about: a client with a deadline of its own
+algorithm: lock
+settings:
+  expiry: {unit: s, default: 60, about: time to live}
+  deadline: {unit: s, default: 50, about: when the holder stops}
+options: {ttl: "{expiry}", renew_deadline: "{deadline}"}
+END
+is_clean etcd.yaml
+ends_with 0 check etcd.yaml --set system=./mine.yaml --set mine.deadline=200 && says warning:
+
+# ---- Consul has limits for its delay ----
+printf 'system: consul_lock\ncluster: {nodes: 2}\nduration: 5m\nfaults: [{at: 60s, kill: leader}]\n' >consul.yaml
+ends_with 0 run consul.yaml --set consul_lock.LockDelay=120 --set 'expect=[downtime.max > 82s, downtime.max < 91s]'
+refuses '15 s' check consul.yaml --set consul_lock.LockDelay=0

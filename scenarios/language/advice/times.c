@@ -203,8 +203,8 @@ static bool is_built_into_client(const struct look *l, const struct part *p,
     const struct translation *t = scenario_translation(l->scenario);
     if (t == NULL || !p->algorithm->only_holds_lock)
         return false;
-    return yaml_find(t->section, a->time.option, NULL) == NULL
-           && yaml_find(t->section, a->limit.option, NULL) == NULL;
+    /* An option that the scenario writes keeps its own name. */
+    return strcmp(setting_name_of(t, a->time.option), setting_name_of(t, a->limit.option)) == 0;
 }
 
 /* Equal times get no warning, because others count only from when they have read the renewal. */

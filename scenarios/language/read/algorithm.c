@@ -205,6 +205,17 @@ static void check_same_guest(struct reader *r, const struct yaml *value, const v
                  cluster->algorithm == NULL ? "none" : cluster->algorithm->name);
 }
 
+/* A store and all its clients must agree on what ends the lock. */
+static void check_same_storage(struct reader *r, const struct field *option,
+                               const struct yaml *value, const void *config)
+{
+    const char *own = config, *cluster = r->scenario->config;
+    if (option->type != FIELD_CHOICE || strcmp(option->name, "stored_as") != 0)
+        return;
+    if (memcmp(own + option->offset, cluster + option->offset, sizeof(uint32_t)) != 0)
+        complain(r, value, NULL, "`%s` applies to the whole cluster", option->name);
+}
+
 static void override_option(struct reader *r, const struct algorithm *algorithm,
                             const struct yaml *key, const char *name, const struct yaml *value,
                             void *config)
@@ -212,9 +223,12 @@ static void override_option(struct reader *r, const struct algorithm *algorithm,
     name = name_today(algorithm->name, name);
     for (uint32_t i = 0; i < algorithm->option_count; i++)
         if (strcmp(algorithm->options[i].name, name) == 0) {
-            if (read_field(r, &algorithm->options[i], value, config)
-                && algorithm->options[i].type == FIELD_ALGORITHM)
+            if (!read_field(r, &algorithm->options[i], value, config))
+                return;
+            if (algorithm->options[i].type == FIELD_ALGORITHM)
                 check_same_guest(r, value, config);
+            if (algorithm == r->scenario->algorithm && algorithm->only_holds_lock)
+                check_same_storage(r, &algorithm->options[i], value, config);
             return;
         }
     complain_no_option(r, key, name, algorithm->options, algorithm->option_count, algorithm->name);
