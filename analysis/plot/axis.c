@@ -3,7 +3,6 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/plot/scale.h"
 #include "scenarios/language/diagnostic.h"
 
 static const char *text_of(const struct axis *axis, const struct plot_run *run)
@@ -89,13 +88,19 @@ struct chart_axis axis_evenly(const struct axis *axis, struct chart *chart, bool
     return made;
 }
 
+struct extent axis_extent(const struct axis *axis)
+{
+    struct extent e = {0};
+    for (unsigned i = 0; i < axis->count; i++)
+        extent_add(&e, axis->at[i], NAN, NAN);
+    return e;
+}
+
 struct chart_axis axis_to_scale(const struct axis *axis, struct chart *chart, enum chart_log wish)
 {
     if (axis->kind >= VALUES_RANGES)
         return axis_evenly(axis, chart, false);
-    struct extent e = {0};
-    for (unsigned i = 0; i < axis->count; i++)
-        extent_add(&e, axis->at[i], NAN, NAN);
+    const struct extent e = axis_extent(axis);
     struct chart_axis made = {.logarithmic = scale_is_logarithmic(&e, wish), .kind = MARKS_VALUES};
     if (made.logarithmic) {
         const double room = fmax(pow(e.most / e.least_positive, 0.04), 1.01);

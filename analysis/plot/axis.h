@@ -5,6 +5,7 @@
 #include "analysis/compare/variants/setting_values.h"
 #include "analysis/plot/chart.h"
 #include "analysis/plot/runs.h"
+#include "analysis/plot/scale.h"
 
 #define AXIS_VALUES_MAX 200u
 
@@ -35,6 +36,8 @@ const char *varied_key(const struct plot_runs *runs, const char *wanted, unsigne
 
 /* Index of the run's value; axis->count if the run has none. */
 unsigned axis_find(const struct axis *axis, const struct plot_run *run);
+
+struct extent axis_extent(const struct axis *axis); /* of `at` */
 
 /* The axis for a chart, with the values at 1, 2, 3 … */
 struct chart_axis axis_evenly(const struct axis *axis, struct chart *chart, bool downwards);

@@ -130,20 +130,20 @@ struct curves_panel {
     const struct series_plot *plot;
     const struct points *p;
     struct point_marks *marks;
-    unsigned level; /* of the factors of the panels */
+    unsigned level;           /* of the factors of the panels */
+    enum chart_log durations; /* see scale_of_durations() */
     struct chart_panel *panel;
     struct scale y;
     bool dodges; /* the series stand a little apart along the x axis */
 };
 
-/* All panels of a metric have the same scale. */
-static struct scale scale_of(const struct curves_panel *c)
+/* The values of all panels of a metric. Can change an automatic *wish. */
+static struct extent extent_of(const struct curves_panel *c, enum chart_log *wish)
 {
     const struct table *t = &c->p->table;
     const size_t stride = points_index(c->p, 1, 0, 0);
     /* A range that begins at 0 needs a linear axis. */
     struct extent extent = {.keeps_zero = !c->chart->axes_may_change && !c->plot->has_guides};
-    enum chart_log wish = c->plot->y_log;
     for (size_t i = 0; i < t->count; i++) {
         if (points_have_value(c->p, i))
             extent_add(&extent, t->rows[i].estimate, t->rows[i].low, t->rows[i].high);
@@ -152,8 +152,45 @@ static struct scale scale_of(const struct curves_panel *c)
     for (size_t i = 0; i < t->count; i++)
         for (size_t k = i + stride; points_have_value(c->p, i) && k < t->count; k += stride)
             if (points_have_value(c->p, k))
-                scale_keep_apart(&extent, t->rows[i].estimate, t->rows[k].estimate, &wish);
-    return scale_of_metric(c->chart, &extent, t->metric, wish);
+                scale_keep_apart(&extent, t->rows[i].estimate, t->rows[k].estimate, wish);
+    return extent;
+}
+
+static struct scale scale_of(const struct curves_panel *c)
+{
+    const struct metric_info *metric = c->p->table.metric;
+    const bool follows_x = c->durations != LOG_AUTOMATIC && metric->unit == UNIT_SECONDS;
+    enum chart_log wish = follows_x ? c->durations : c->plot->y_log;
+    const struct extent extent = extent_of(c, &wish);
+    return scale_of_metric(c->chart, &extent, metric, wish);
+}
+
+/* A duration over a duration is often a straight line, which unequal scales would bend. So if one
+ * of these axes needs a logarithmic scale, all get it, or else none. LOG_AUTOMATIC: the plot has no
+ * such pair, or the user has chosen the scales. */
+static enum chart_log scale_of_durations(struct chart *chart, const struct series_plot *plot,
+                                         const struct points *all)
+{
+    const bool is_chosen = plot->x_log != LOG_AUTOMATIC || plot->y_log != LOG_AUTOMATIC;
+    if (is_chosen || plot->x.kind != VALUES_DURATIONS)
+        return LOG_AUTOMATIC;
+    const struct extent x = axis_extent(&plot->x);
+    const bool x_needs_log = scale_is_logarithmic(&x, LOG_AUTOMATIC);
+    bool has_pair = false, y_needs_log = false;
+    for (const struct points *p = all; p < all + plot->metric_count; p++) {
+        if (p->table.metric->unit != UNIT_SECONDS)
+            continue;
+        enum chart_log wish = LOG_AUTOMATIC;
+        const struct extent y = extent_of(&(struct curves_panel){chart, plot, .p = p}, &wish);
+        has_pair |= y.positive > 0;
+        y_needs_log |= scale_is_logarithmic(&y, wish);
+    }
+    if (!has_pair)
+        return LOG_AUTOMATIC;
+    /* A range or an overlay can add a 0 to an axis that is linear by itself. */
+    if (chart->axes_may_change)
+        return x_needs_log && y_needs_log ? LOG_YES : LOG_NO;
+    return x.least > 0 && (x_needs_log || y_needs_log) ? LOG_YES : LOG_NO;
 }
 
 /* Lines that grow with n and with n², from below the lowest point. */
@@ -317,7 +354,8 @@ static void write_panel(struct curves_panel *c, unsigned place)
     const struct factor *algorithm = factors_find(&c->plot->factors, "algorithm");
     struct chart_panel *panel = c->panel = chart_panel(chart);
     c->y = scale_of(c);
-    panel->x = axis_to_scale(c->p->x, chart, c->plot->x_log);
+    panel->x = axis_to_scale(c->p->x, chart,
+                             c->durations != LOG_AUTOMATIC ? c->durations : c->plot->x_log);
     panel->y = c->y.axis;
     panel->metric = metric->name;
     if (is_facet) {
@@ -424,10 +462,12 @@ bool series_draw(struct database *database, const struct series_plot *plot, stru
     chart->row_length = facets > 1 ? facets : 0;
     chart->facet_columns = facets > 1 ? count_columns(plot) : 0;
     chart->wide = facets > 1 || (plot->is_overview && plot->metric_count > 1);
+    const enum chart_log durations = good ? scale_of_durations(chart, plot, all) : LOG_AUTOMATIC;
     for (unsigned m = 0; good && m < plot->metric_count; m++)
         for (unsigned place = 0; place < facets; place++)
             write_panel(&(struct curves_panel){chart, plot, &all[m], &marks,
-                                               .level = level_at(plot, place)},
+                                               .level = level_at(plot, place),
+                                               .durations = durations},
                         place);
     caveats_explain(chart, &marks, plot->runs);
     series_tell_fixed(chart, &plot->factors, plot->runs->contenders);
