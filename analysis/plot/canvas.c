@@ -12,15 +12,19 @@
 #define COLUMN (8.5 * POINTS_PER_CM / PAPER_FONT) /* in em */
 #define PIPE_COLUMNS 100                          /* if the output has no width */
 #define TERMINAL_COLUMNS_MAX 240
+#define USUAL_EMS 55 /* the width of a large picture whose size is given in pixels */
+#define FEW_EMS 40   /* a phone of 390 pixels then shows letters of nearly 10 pixels */
 
 static const struct {
     double per_point; /* of the medium's unit */
     double font;      /* in the usual size */
+    const char *bold;
 } media[] = {
-    [MEDIUM_SVG] = {96.0 / 72, 16},
-    [MEDIUM_PNG] = {300.0 / 72, PAPER_FONT * 300 / 72},
-    [MEDIUM_PDF] = {1, PAPER_FONT},
-    [MEDIUM_TERMINAL] = {1, 1},
+    /* gnuplot ends the name of a label's font at a comma, so XML's escape must stand for it. */
+    [MEDIUM_SVG] = {96.0 / 72, 16, "DejaVu Sans&#44;sans-serif Bold"},
+    [MEDIUM_PNG] = {300.0 / 72, PAPER_FONT * 300 / 72, "DejaVu Sans:Bold"},
+    [MEDIUM_PDF] = {1, PAPER_FONT, "DejaVu Sans:Bold"},
+    [MEDIUM_TERMINAL] = {1, 1, ""},
 };
 
 /* ---- Reading a size -------------------------------------------------------------------------- */
@@ -91,11 +95,12 @@ static struct frame grow(const struct chart *chart, struct sheet sheet)
 }
 
 /* A larger picture has larger letters, but also more room. */
-static double font_for(struct canvas_size size)
+static double font_for(const struct chart *chart, struct canvas_size size)
 {
     if (size.in_points)
         return size.width < 12 * POINTS_PER_CM ? PAPER_FONT : fmax(PAPER_FONT + 1, size.width / 70);
-    return fmax(fmin(size.width / COLUMN, fmax(14, size.width / 55)), 9);
+    const double ems = chart->has_large_letters ? FEW_EMS : USUAL_EMS;
+    return fmax(fmin(size.width / COLUMN, fmax(14, size.width / ems)), 9);
 }
 
 struct canvas canvas_make(const struct chart *chart, enum canvas_medium medium,
@@ -122,7 +127,7 @@ struct canvas canvas_make(const struct chart *chart, enum canvas_medium medium,
                                                : 1;
     for (unsigned round = 0; round < 150; round++) {
         c.shrunk = pow(0.97, round);
-        const double font = font_for(size) * c.shrunk;
+        const double font = font_for(chart, size) * c.shrunk;
         c.font = font * unit;
         c.frame = frame_make(
             chart, (struct sheet){.width = size.width / font, .height = size.height / font});
@@ -140,6 +145,7 @@ void canvas_write(const struct canvas *c, FILE *out)
 {
     const double width = c->frame.sheet.width * c->font, height = c->frame.sheet.height * c->font;
     const double line = 0.07 * c->font;
+    fprintf(out, "bold = '%s'\n", media[c->medium].bold);
     switch (c->medium) {
     case MEDIUM_SVG:
         fprintf(out,

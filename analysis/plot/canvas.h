@@ -26,7 +26,8 @@ struct canvas {
 struct canvas canvas_make(const struct chart *chart, enum canvas_medium medium,
                           struct canvas_size size);
 
-/* Writes `set terminal`, and the variable `dot`: the point size that suits the letters. */
+/* Writes `set terminal`, and two variables: `dot`, the point size that suits the letters, and
+ * `bold`, the name of the bold font. */
 void canvas_write(const struct canvas *canvas, FILE *out);
 
 #endif

@@ -124,6 +124,7 @@ struct chart {
     unsigned column;      /* of the open row */
     const char *empty;    /* the reason why there is nothing to draw, or NULL */
     const char *warning;  /* how the plot differs from the request, or NULL */
+    const char *unfair;   /* see handicaps_sentence(); it is not drawn */
     const char *missing;  /* see missing_runs_read() */
     const char *title;    /* or NULL */
     const char *subtitle; /* what the picture leaves out; or NULL */
@@ -146,6 +147,7 @@ struct chart {
     const struct strips *strips; /* of a plot over time; or NULL */
     bool limits_legend;          /* unless its height is given, the panel grows with the legend */
     bool wide;                   /* it is made for a screen or a whole page, not for one column */
+    bool has_large_letters;      /* it has few texts, and can stay legible on a phone */
     const char *script;          /* NULL: that of the kind of plot */
     struct wording wording;      /* of the texts, but not of their arguments */
     struct chart_label *own_labels;
@@ -173,7 +175,7 @@ void chart_note(struct chart *chart, const char *format, ...) __attribute__((for
  * chart. */
 void chart_entry(struct chart *chart, struct chart_entry entry);
 void chart_remark(struct chart *chart, const char *text); /* an entry without a sample */
-/* A note that must not fall off the line of notes, and so stands in the legend. */
+/* A note that must not fall off the line of notes, and so has its own, below the legend. */
 void chart_caution(struct chart *chart, const char *text);
 /* Makes ordinary notes of these entries. */
 void chart_move_cautions(struct chart *chart);

@@ -159,6 +159,8 @@ static enum exit_status show(const struct plot_kind *kind, struct chart *chart,
         return cli_fail(EXIT_FAILED, "nothing to draw: %s", chart->empty);
     if (chart->warning != NULL)
         (void) cli_say("warning: %s", chart->warning);
+    if (chart->unfair != NULL)
+        (void) cli_say("note: %s", chart->unfair);
     if (to->notes_apart)
         chart_move_cautions(chart);
     if (to->notes_apart && chart->notes != NULL) {

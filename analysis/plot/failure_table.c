@@ -24,7 +24,8 @@ static const struct {
     const char *meaning; /* NULL: the tile keeps its usual colour */
 } severities[SEVERITY_COUNT] = {
     [SEVERITY_UNSAFE] = {COLOUR_VIOLATION, "unsafe: a violated invariant, or lost writes"},
-    [SEVERITY_SPLIT_BRAIN] = {COLOUR_SPLIT_BRAIN, "unsafe: two leaders can commit at once"},
+    [SEVERITY_SPLIT_BRAIN]
+    = {COLOUR_SPLIT_BRAIN, "unsafe: two leaders, or a replaced one, can commit"},
     [SEVERITY_STAYS_DOWN] = {COLOUR_OUTAGE, "the cluster does not recover within the run"},
     [SEVERITY_STORM] = {COLOUR_STORM, "election storm: many disruptive rounds"},
     [SEVERITY_MISSED_GOAL] = {COLOUR_EXPIRED, "an objective or an expectation fails"},

@@ -55,17 +55,28 @@ static void write_sample(const struct sheet *s, const struct chart_entry *entry,
                 entry->box);
 }
 
+static unsigned count_entries(const struct chart *chart)
+{
+    unsigned count = 0;
+    for (unsigned i = 0; i < chart->legend_count; i++)
+        count += !chart->legend[i].is_note;
+    return count;
+}
+
 /* Writes columns of `rows` entries each. Returns the height, and sets *width. */
 static double write_columns(const struct sheet *s, const struct chart *chart, unsigned rows,
                             double left, double top, double *width)
 {
     const double sample = sample_width(chart);
     double x = left, y = 0, widest = 0, height = 0;
-    for (unsigned i = 0; i < chart->legend_count; i++) {
-        if (i > 0 && i % rows == 0) {
+    for (unsigned i = 0, written = 0; i < chart->legend_count; i++) {
+        if (chart->legend[i].is_note)
+            continue;
+        if (written > 0 && written % rows == 0) {
             x += sample + widest + COLUMN_GAP;
             y = widest = 0;
         }
+        written++;
         const struct lines text = entry_text(s, chart, i);
         if (s->out != NULL)
             write_sample(s, &chart->legend[i], x, top + y + SHEET_LINE / 2, sample - 0.5);
@@ -104,10 +115,11 @@ static unsigned count_rows(const struct sheet *s, const struct chart *chart, dou
                            double *width)
 {
     const struct sheet measure = {NULL, s->width, s->height, s->cells};
-    unsigned rows = (chart->legend_count + COLUMNS_MAX - 1) / COLUMNS_MAX;
+    const unsigned count = count_entries(chart);
+    unsigned rows = (count + COLUMNS_MAX - 1) / COLUMNS_MAX;
     for (;; rows++) {
         (void) write_columns(&measure, chart, rows, 0, 0, width);
-        if (*width <= room || rows >= chart->legend_count)
+        if (*width <= room || rows >= count)
             return rows;
     }
 }
@@ -122,7 +134,7 @@ static double write_legend(const struct sheet *s, const struct chart *chart, dou
     double width = 0, height = 0, indent = 0;
     if (!is_title)
         height = sheet_put_lines(s, &heading, s->width / 2, top, "center textcolor rgb '#444444'");
-    if (chart->legend_count == 0)
+    if (count_entries(chart) == 0)
         return height;
     const unsigned rows = count_rows(s, chart, room, &width);
     const bool is_beside = is_title && heading.width + COLUMN_GAP + width <= room;
@@ -137,10 +149,25 @@ static double write_legend(const struct sheet *s, const struct chart *chart, dou
            + sheet_gap(s);
 }
 
+/* In the legend, their long lines would force all entries into one column. Returns the height. */
+static double write_cautions(const struct sheet *s, const struct chart *chart, double top)
+{
+    double height = 0;
+    for (unsigned i = 0; i < chart->legend_count; i++) {
+        if (!chart->legend[i].is_note)
+            continue;
+        const struct lines text
+            = letters_wrap(chart->legend[i].text, s->width - 2 * SHEET_EDGE, 6, s->cells);
+        height += sheet_put_lines(s, &text, SHEET_EDGE, top + height, "left");
+    }
+    return height;
+}
+
 /* Writes the notes, and the legend unless it stands above facets. Returns their height. */
 static double write_below(const struct sheet *s, const struct chart *chart, double top)
 {
     double height = chart->facet_columns > 0 ? 0 : write_legend(s, chart, top);
+    height += write_cautions(s, chart, top + height);
     const struct line drawn = frame_notes(s, chart);
     const char *end = drawn.text + drawn.length;
     struct lines notes = wrap_notes(s, chart);

@@ -5,10 +5,14 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
+#include "analysis/plot/fairness.h"
 #include "analysis/plot/strips.h"
 
 #define LANES_MAX 60u
-#define ROWS_MAX 7u /* if more nodes led, those with the shortest times share the last row */
+#define FEW_LANES 6u
+#define SHORT_NAME 6     /* em */
+#define ONE_LINE_NAME 24 /* em */
+#define ROWS_MAX 7u      /* if more nodes led, those with the shortest times share the last row */
 
 /* ---- Who led --------------------------------------------------------------------------------- */
 
@@ -119,12 +123,24 @@ static void write_csv(const struct strips *s, const struct shown_run *shown, str
     }
 }
 
+/* Beside large letters, a long name would leave no room for the lengths of the outages. A line
+ * above a lane does not wrap, so a very long name stays at the left. */
+static bool suit_own_lines(const struct strips *s)
+{
+    double widest = 0;
+    for (const struct shown_run *r = s->runs; r < s->runs + s->run_count; r++)
+        widest = fmax(widest, letters_width(r->name, strlen(r->name), false));
+    return widest > SHORT_NAME && widest <= ONE_LINE_NAME;
+}
+
 static bool build(struct database *database, struct plot_runs *runs,
                   const struct plot_request *request, struct chart *chart, struct failure *failure)
 {
     struct strips *s = strips_begin(database, runs, request, LANES_MAX, chart, failure);
     if (s == NULL)
         return false;
+    chart->has_large_letters = s->run_count > 1 && s->run_count <= FEW_LANES;
+    s->has_names_above = chart->has_large_letters && suit_own_lines(s);
     chart_csv_block(chart, "run,label,kind,begin,end,fault,nodes", NULL);
     for (const struct shown_run *r = s->runs; r < s->runs + s->run_count; r++) {
         strips_add_faults(s, r->history.faults);
@@ -136,6 +152,8 @@ static bool build(struct database *database, struct plot_runs *runs,
     if (s->run_count == 1)
         add_leader_rows(s);
     strips_end(s, NULL);
+    if (s->run_count > 1 && s->run_count == runs->groups->count)
+        fairness_note_guards(chart, runs);
     return true;
 }
 

@@ -4,9 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/compare/variants/guards.h"
 #include "analysis/compare/winner/flaws.h"
 #include "analysis/plot/failure_table.h"
+#include "analysis/plot/fairness.h"
 #include "analysis/plot/series.h"
 #include "analysis/plot/spread.h"
 
@@ -317,12 +317,7 @@ static bool build(struct database *database, struct plot_runs *runs,
     if (good && key != NULL && !is_table)
         good = axis_read_varied(&plot.x, runs, key, failure)
                && series_draw(database, &plot, chart, failure);
-    const char *guards = guards_words(runs->contenders, runs->groups, &chart->arena);
-    if (guards != NULL)
-        chart_caution(
-            chart, chart_words(chart, "Guard against stale leaders (workload.guard): %s", guards));
-    if (guards_hide_late_writes(runs->contenders, runs->groups))
-        chart_caution(chart, LATE_WRITES_NOTE);
+    fairness_note_guards(chart, runs);
     return good;
 }
 

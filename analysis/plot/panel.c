@@ -348,7 +348,8 @@ static void write_axis(FILE *out, char name, const struct chart_axis *axis, doub
     fprintf(out, "%sset logscale %c\nset %crange [%.12g:%.12g]\nset %ctics ",
             axis->logarithmic ? "" : "un", name, name, axis->from, axis->to, name);
     if (axis->kind == MARKS_NAMES) {
-        fputc('(', out);
+        /* For an empty list, gnuplot would choose numbers. */
+        fputs(axis->mark_count == 0 ? "(\"\" 0" : "(", out);
         for (unsigned i = 0; i < axis->mark_count; i++)
             fprintf(out, "%s\"\" %.12g", i == 0 ? "" : ", ", axis->marks[i].at);
         fputs(") scale 0\n", out);

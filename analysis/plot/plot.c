@@ -7,6 +7,7 @@
 #include "analysis/base/text.h"
 #include "analysis/plot/caveats.h"
 #include "analysis/plot/colours.h"
+#include "analysis/plot/fairness.h"
 #include "analysis/plot/frame.h"
 #include "analysis/plot/gnuplot.h"
 #include "analysis/plot/legend.h"
@@ -154,9 +155,8 @@ static bool build_chart(const struct plot_kind *kind, struct database *database,
         good = kind->build(database, runs, request, chart, failure);
     if (good)
         note_untested(kind, chart, runs);
-    if (good && runs->handicapped != NULL && !kind->over_time && chart->empty == NULL)
-        chart_caution(chart, chart_words(chart, "May be unfair to %s: see conclave compare",
-                                         runs->handicapped));
+    if (good && chart->empty == NULL && !request->one_run && !kind->over_time)
+        fairness_note(chart, runs);
     if (good && chart->empty != NULL && !request->one_run)
         explain_emptiness(chart, runs);
     if (chart->title == NULL && runs->count > 0)

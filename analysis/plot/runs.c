@@ -170,7 +170,6 @@ static bool is_among(const char *name, const char *const *names)
 void runs_copy(const struct plot_runs *from, const char *const *variants, struct plot_runs *runs)
 {
     *runs = (struct plot_runs){.runs = memory_array((size_t) from->count + 1, sizeof *runs->runs),
-                               .handicapped = from->handicapped,
                                .untested = from->untested,
                                .groups = from->groups,
                                .contenders = from->contenders,
@@ -201,7 +200,6 @@ bool runs_find_writers(struct database *database, const struct contenders *all,
         run->lost_writes = problems_have(&all->all[run->group].problems, PROBLEM_LOST_WRITES);
         run->stays_down = problems_have(&all->all[run->group].problems, PROBLEM_STAYS_DOWN);
     }
-    runs->handicapped = handicaps_subject(&all->handicaps, runs->groups, &runs->arena);
     struct stored_value value;
     struct selection values = select_values(database, "storms", &value, failure);
     while (selection_next(&values)) {

@@ -50,7 +50,6 @@ struct plot_runs {
     const struct plot_run **firsts; /* the first run of each series */
     unsigned last_rank;
     bool several_algorithms, several_scenarios;
-    const char *handicapped;                     /* see handicaps_subject() */
     struct untested untested;                    /* of all runs */
     const struct run_groups *groups;             /* borrowed */
     const struct contenders *contenders;         /* borrowed; NULL in a plot of one run */
@@ -68,8 +67,8 @@ void runs_free(struct plot_runs *runs);
  * only their runs; but its groups and sums remain those of all runs. Call
  * runs_free() afterwards. */
 void runs_copy(const struct plot_runs *from, const char *const *variants, struct plot_runs *runs);
-/* Sets the problems of each run, and `handicapped`. The runs borrow the
- * contenders, which are those of their groups. False: *failure says why. */
+/* Sets the problems of each run. The runs borrow the contenders, which are those of their groups.
+ * False: *failure says why. */
 bool runs_find_writers(struct database *database, const struct contenders *all,
                        struct plot_runs *runs, struct failure *failure);
 /* By group. Unless the runs have them, they are read into the arena. NULL: *failure says why. */

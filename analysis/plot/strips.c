@@ -75,10 +75,10 @@ struct strips *strips_begin(struct database *database, struct plot_runs *runs,
     const bool is_part = !request->one_run && s->run_count < runs->series_count;
     const struct phrase part
         = phrase_format("; %u of %u variants (--variant)", s->run_count, runs->series_count);
+    const char *subject = s->run_count > 1 ? "One simulated run per variant" : "One simulated run";
     if (!s->is_observed)
-        chart_note(chart, "%s%s %lld%s.", runs_max == 1 ? shown->name : "",
-                   runs_max == 1 ? ", seed" : "Seed", (long long) shown->run->seed,
-                   is_part ? part.text : "");
+        chart_note(chart, "%s, seed %lld%s.", runs_max == 1 ? shown->name : subject,
+                   (long long) shown->run->seed, is_part ? part.text : "");
     for (const struct shown_run *r = shown; r < shown + s->run_count; r++)
         if (r->history.lacks_work)
             chart_note(chart, "A run could not be repeated, so its warm-ups, hangs and wind-downs "
@@ -146,6 +146,18 @@ static struct spans merge_outages(const struct strips *s, struct spans lane, uns
     return merged;
 }
 
+static const char *sum_words(struct chart *chart, const double time[SPAN_KINDS],
+                             const unsigned count[SPAN_KINDS])
+{
+    const struct phrase outages
+        = phrase_format("%s, total %s", phrase_counted(count[SPAN_OUTAGE], "outage").text,
+                        phrase_seconds(time[SPAN_OUTAGE]).text);
+    const char *split = count[SPAN_SPLIT] == 0 ? ""
+                                               : chart_words(chart, "split brain for %s; ",
+                                                             phrase_seconds(time[SPAN_SPLIT]).text);
+    return chart_words(chart, "%s%s", split, count[SPAN_OUTAGE] > 0 ? outages.text : "no outage");
+}
+
 void strips_add_lane(struct strips *s, const struct history *history, const char *name)
 {
     double time[SPAN_KINDS] = {0};
@@ -163,22 +175,18 @@ void strips_add_lane(struct strips *s, const struct history *history, const char
         count[SPAN_STORM] += strips_show(s, storm);
     unsigned bars = 0;
     const struct spans lane = merge_outages(s, history->lane, &bars);
-    strips_add(s, (struct strip){name, s->run_count > 8 ? 1.5 : 2.4, .spans = lane});
+    const bool is_busy = bars > LABELLED_MAX || count[SPAN_SPLIT] > LABELLED_MAX;
+    const char *sums = is_busy ? sum_words(s->chart, time, count) : NULL;
+    if (s->has_names_above) {
+        strips_add_text(s, is_busy ? chart_words(s->chart, "%s: %s", name, sums) : name, name);
+        strips_add(s, (struct strip){.height = 1.8, .spans = lane});
+    } else {
+        strips_add(s, (struct strip){name, s->run_count > 8 ? 1.5 : 2.4, .spans = lane});
+    }
     if (count[SPAN_STORM] > 0)
         strips_add(s, (struct strip){.height = 1.2, .spans = history->storms});
-    if (bars > LABELLED_MAX || count[SPAN_SPLIT] > LABELLED_MAX) {
-        const struct phrase outages
-            = phrase_format("%s, total %s", phrase_counted(count[SPAN_OUTAGE], "outage").text,
-                            phrase_seconds(time[SPAN_OUTAGE]).text);
-        const char *split = count[SPAN_SPLIT] == 0
-                                ? ""
-                                : chart_words(s->chart, "split brain for %s; ",
-                                              phrase_seconds(time[SPAN_SPLIT]).text);
-        strips_add_text(s,
-                        chart_words(s->chart, "%s%s", split,
-                                    count[SPAN_OUTAGE] > 0 ? outages.text : "no outage"),
-                        NULL);
-    }
+    if (is_busy && !s->has_names_above)
+        strips_add_text(s, sums, NULL);
     strips_add(s, (struct strip){.height = s->run_count > 8 ? 0.1 : 0.3});
 }
 
@@ -302,7 +310,8 @@ void strips_add_faults(struct strips *s, struct spans faults)
     s->faults = (struct spans){0};
     for (unsigned i = 0; i < count; i++)
         if (!groups[i].is_placed)
-            add_fault_row(s, groups, groups + count, i == 0 ? "faults" : NULL);
+            add_fault_row(s, groups, groups + count,
+                          i == 0 && !s->has_names_above ? "faults" : NULL);
     s->faults = faults;
     strips_add(s, (struct strip){.height = 0.3});
 }

@@ -40,6 +40,7 @@ struct strips { /* everything lives in the chart */
     const char *unit; /* of the time axis */
     bool is_observed;
     bool has_leader_rows; /* with SPAN_ACTING */
+    bool has_names_above; /* of the lanes, which then get the whole width */
     struct spans faults;  /* those that were named last */
     struct strip *all;
     unsigned count;

@@ -35,7 +35,7 @@ static const struct {
     [SPAN_OVERLAP] = {"overlapping leaders", "?", COLOUR_CANDIDATE, 0.1, 0.9},
     [SPAN_SPLIT] = {"split brain: two leaders", "▒", COLOUR_SPLIT_BRAIN, 0.1, 0.9},
     [SPAN_OUTAGE] = {"no usable leader", "█", COLOUR_OUTAGE, 0.1, 0.9},
-    [SPAN_STALE_WRITE] = {"stale write", "w", COLOUR_OBJECTIVE, 0.7, 1},
+    [SPAN_STALE_WRITE] = {"late stale write", "w", COLOUR_OBJECTIVE, 0.7, 1},
     [SPAN_VIOLATION] = {"violation", "!", COLOUR_VIOLATION, 0, 1},
     [SPAN_FAILED] = {"failed round", "x", COLOUR_FAILED, 0, 1},
     [SPAN_WON] = {"won round", "o", COLOUR_WON, 0, 1},
@@ -255,10 +255,15 @@ static bool label_beside(struct pen *p, const struct span *span, struct phrase *
               ? phrase_format("%s", span->brief)
               : phrase_format("%s%s", phrase_seconds(sum).text, end - begin > near ? " total" : "");
     const double width = width_of(p, text->text), gap = (WIDTH_MIN + LABEL_GAP) / p->across;
-    double at = p->columns > 0 ? fmin(x_of(p->s, begin), 1 - width) : x_of(p->s, end) + gap;
-    at = at > 1 - width ? x_of(p->s, begin) - gap - width : at;
-    if (longest != span || !claim(p, at, width, p->columns > 0 ? SPAN_KINDS - 1 : SPAN_LEADER))
-        return longest != span;
+    if (longest != span)
+        return true;
+    const bool is_below = p->columns > 0;
+    double at = is_below ? fmin(x_of(p->s, begin), 1 - width) : x_of(p->s, end) + gap;
+    if (!claim(p, at, width, is_below ? SPAN_KINDS - 1 : SPAN_LEADER)) {
+        at = x_of(p->s, begin) - gap - width;
+        if (is_below || !claim(p, at, width, SPAN_LEADER))
+            return false;
+    }
     put_text(p, text->text, at, 0.5, "left",
              span->kind == SPAN_OUTAGE ? colours[COLOUR_OUTAGE].fill : "#000000");
     return true;
@@ -441,12 +446,32 @@ static void print_strip(struct pen p, int margin)
     (void) print_cells(&p, p.lines, name, margin, *name != '\0');
 }
 
+static void print_legend(const struct chart *chart, int width, FILE *out)
+{
+    int used = 0;
+    for (unsigned i = 0; i < chart->legend_count; i++) {
+        const struct chart_entry *e = &chart->legend[i];
+        if (e->is_note)
+            continue;
+        const int length = text_width(e->text) + 5;
+        const bool breaks = used > 0 && used + length - 3 > width;
+        fprintf(out, "%s%s %s", breaks ? "\n" : used > 0 ? "   " : "", e->letter, e->text);
+        used = (breaks ? 0 : used) + length;
+    }
+    fputc('\n', out);
+    for (unsigned i = 0; i < chart->legend_count; i++)
+        if (chart->legend[i].is_note)
+            fprintf(out, "%s\n", chart->legend[i].text);
+    if (chart->notes != NULL)
+        fprintf(out, "%s\n", chart->notes);
+}
+
 void strips_print(const struct chart *chart, FILE *out)
 {
     const struct strips *s = chart->strips;
     const struct chart_panel *panel = chart->panels;
     const int width = text_columns_up_to(CELLS_MAX);
-    int margin = 1, used = 0;
+    int margin = 1;
     for (unsigned i = 0; i < panel->y.mark_count; i++)
         if (text_width(panel->y.marks[i].text) < width / 4)
             margin = (int) fmax(margin, text_width(panel->y.marks[i].text) + 1);
@@ -468,13 +493,5 @@ void strips_print(const struct chart *chart, FILE *out)
         put_text(&p, t->label.text, fmin(ticks_place(&panel->x, t->at), last), 0, "", "");
     }
     (void) print_cells(&p, 0, "", margin, true);
-    for (const struct chart_entry *e = chart->legend;
-         e != NULL && e < chart->legend + chart->legend_count; e++) {
-        const int length = text_width(e->text) + 5;
-        const bool breaks = used > 0 && used + length - 3 > width;
-        fprintf(out, "%s%s %s", breaks ? "\n" : used > 0 ? "   " : "", e->letter, e->text);
-        used = (breaks ? 0 : used) + length;
-    }
-    fprintf(out, "\n%s%s", chart->notes != NULL ? chart->notes : "",
-            chart->notes != NULL ? "\n" : "");
+    print_legend(chart, width, out);
 }

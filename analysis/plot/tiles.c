@@ -66,7 +66,7 @@ static double write_texts(const struct sheet *s, const struct tile *tile, struct
             own->text, (a.width - 2 * PADDING - JOINT) / scale_of(own), TEXT_LINES, false);
         const struct phrase how
             = phrase_format("%s%s textcolor rgb '%s'", is_name ? "left" : "center",
-                            own->is_bold ? " font 'DejaVu Sans:Bold'" : "",
+                            own->is_bold ? " font bold" : "",
                             tile->colour != NULL ? tile->colour->text : "#000000");
         height += sheet_put_lines(s, &lines, a.x + (is_name ? PADDING : a.width / 2), a.y + height,
                                   how.text);

@@ -37,11 +37,12 @@ says 'the best value comes with split brain'
 if installed gnuplot; then
     ends_with 0 plot loss.db -o loss.svg
     omits 'too few values'
-    inside loss.svg says 'May be unfair to lease'
+    inside err says 'may be unfair to lease'
+    inside loss.svg omits 'unfair' 'conclave compare'
     inside loss.svg matches 'mixes faults with spurious timeouts in [1-9] variants'
     ends_with 0 plot loss.db --no-notes -o bare.svg
-    says 'May be unfair to lease'
-    inside bare.svg omits 'unfair'
+    says 'mixes faults with spurious timeouts'
+    inside bare.svg omits 'mixes faults'
 fi
 
 # Settings of one algorithm form a grid, too. Expectations need the table.

@@ -1,0 +1,15 @@
+/* Says what, other than their designs, can explain the differences between a plot's variants. */
+#ifndef CONCLAVE_PLOT_FAIRNESS_H
+#define CONCLAVE_PLOT_FAIRNESS_H
+
+#include "analysis/plot/chart.h"
+#include "analysis/plot/runs.h"
+
+/* The runs must have their contenders. */
+
+/* For a finished chart of all runs: sets `unfair`. */
+void fairness_note(struct chart *chart, const struct plot_runs *runs);
+/* Names the guards if they can explain a difference in safety. */
+void fairness_note_guards(struct chart *chart, const struct plot_runs *runs);
+
+#endif
