@@ -38,3 +38,9 @@ ends_with 0 tune s.yaml --set raft.election_timeout=1s..2s --json
 is ruling keep
 ends_with 0 why s.yaml --json
 is 'changes[0].set' '["raft.election_timeout=2s..4s"]'
+
+# The latency lasts, so a long lease gets a longer run, also beside a fault that occurs once.
+echo '{algorithm: lease, cluster: {nodes: 3}, duration: 2m, network: {latency: "lognormal(300ms, 1.5)"},
+  faults: [{at: 5s, for: 100ms, pause: n3}]}' >s.yaml
+ends_with 0 tune s.yaml --for 'elections > 0'
+says 'in a run of ten timeouts'

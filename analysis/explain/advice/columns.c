@@ -257,10 +257,18 @@ static bool run_meanwhile(const struct cell_job *job, const struct column *colum
     return good;
 }
 
+/* Whether the tail of the latency, or of the time of a sync, comes near the timeout. */
+static bool is_slow_without_faults(const struct scenario *s)
+{
+    const double delay = (double) times_round_trip(s) + (double) times_sync(s);
+    return MUCH * delay > (double) times_timeout(s);
+}
+
 /* Whether a longer run has more of what disturbs the cluster. */
 static bool has_lasting_condition(const struct scenario *s)
 {
-    bool lasts = !has_any_fault(s) || scenario_loses_messages(s) || s->hiccup_count > 0;
+    const bool is_unreliable = scenario_loses_messages(s) || is_slow_without_faults(s);
+    bool lasts = !has_any_fault(s) || is_unreliable || s->hiccup_count > 0;
     for (uint32_t i = 0; i < s->fault_count; i++) {
         const struct fault_spec *f = &s->faults[i];
         const bool degrades = (fault_kinds[f->kind]->effects & (FAULT_LOSES | FAULT_DELAYS)) != 0;
