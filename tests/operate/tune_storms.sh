@@ -44,3 +44,8 @@ echo '{algorithm: lease, cluster: {nodes: 3}, duration: 2m, network: {latency: "
   faults: [{at: 5s, for: 100ms, pause: n3}]}' >s.yaml
 ends_with 0 tune s.yaml --for 'elections > 0'
 says 'in a run of ten timeouts'
+
+# With more loss, the runs end during an outage. That is no sign of a stable service.
+echo '{algorithm: lease, cluster: {nodes: 5}, duration: 2m, network: {loss: 30%}}' >s.yaml
+ends_with 0 why s.yaml
+matches 'times as severe +long outages +0 of'

@@ -77,13 +77,15 @@ static const char *title_of(struct advice_table *t, const struct finding *f)
     return arena_format(&t->arena, "runs with %s%s", is_singular ? "an " : "", words);
 }
 
-/* More severe faults can keep a cluster down. It then has no storm, but that shows no margin. */
+/* More severe faults can keep a cluster down for so long that it has no storm, and that a run
+ * cannot tell whether it would recover. Neither shows a margin. */
 static bool is_masked(const struct advice_table *t, const struct row *row, unsigned column,
                       unsigned symptom)
 {
     const struct symptom *all = t->bench.symptoms.all;
     const bool counts_elections = symptom == SYMPTOM_STORM || all[symptom].rank == RANK_ELECTIONS;
-    if (column != COLUMN_LONGER || !counts_elections)
+    const bool can_be_masked = counts_elections || symptom == SYMPTOM_STAYS_DOWN;
+    if (column != COLUMN_LONGER || !can_be_masked)
         return false;
     const bool has_vanished = rule_count(t, t->present, column, symptom).failing == 0
                               && rule_count(t, row, column, symptom).failing == 0;
