@@ -177,6 +177,26 @@ sim_ns problems_down_since(const struct run_record *record)
     return last.open ? last.begin : SIM_FOREVER;
 }
 
+struct recovery_search {
+    sim_ns at, end;
+};
+
+static void note_recovery(void *context, struct period period)
+{
+    struct recovery_search *s = context;
+    if (!period.open && period.begin <= s->at && s->at < period.end)
+        s->end = period.end;
+}
+
+sim_ns problems_recovery(const struct run_record *record, sim_ns at)
+{
+    const struct outage_row *start = &record->result.outages[0];
+    struct recovery_search s = {at, TIME_NONE};
+    note_recovery(&s, (struct period){0, start->end, start->open});
+    note_recovery(&s, merge_outages(record, note_recovery, &s));
+    return s.end;
+}
+
 /* The short outages of stalls that the cluster tolerated have no rows, and no times. */
 static void add_stalls(struct problem *h, const struct harmless_hiccups *stalls)
 {
@@ -330,7 +350,8 @@ static void find_changes(struct problem *h, const struct run_result *r, sim_ns f
 struct problems problems_of(const struct run_record *record, sim_ns from)
 {
     const struct run_result *r = &record->result;
-    struct problems problems = {.runs = 1, .of_writes = scenario_has_load(record->scenario)};
+    struct problems problems
+        = {.runs = 1, .of_writes = scenario_has_load(record->scenario), .longer = record->longer};
     if (r->outage_count == 0)
         return problems; /* the run had no memory to begin */
     for (uint32_t i = 0; i < r->violation_count; i++)
@@ -352,6 +373,7 @@ struct problems problems_of(const struct run_record *record, sim_ns from)
 void problems_add(struct problems *all, const struct problems *more)
 {
     all->runs += more->runs;
+    all->longer = (struct longer_run){0};
     all->unstable_runs += more->unstable_runs;
     all->of_writes |= more->of_writes;
     for (unsigned kind = 0; kind < PROBLEM_COUNT; kind++) {

@@ -10,7 +10,7 @@
 #define PROBLEM_KINDS(X)                                                                           \
     X(VIOLATION, "broken_promise", "the algorithm violated an invariant or a liveness property")   \
     X(STAYS_DOWN, "stays_down",                                                                    \
-      "the cluster stays down, or its leader keeps changing, and waiting does not help")           \
+      "the cluster stays down, or its leader keeps changing, also in a longer run")                \
     X(SPLIT_BRAIN, "two_writers", "two leaders could write, and not only during a handover")       \
     X(LOST_WRITES, "lost_writes", "acknowledged writes are lost")                                  \
     X(OUTAGE, "outage", "after the start, there was no usable leader, or writes failed")           \
@@ -58,9 +58,10 @@ enum down_kind { DOWN_NO_LEADER, DOWN_NO_WRITES, DOWN_NEVER_LED, DOWN_UNSTABLE, 
 struct problems {
     uint64_t runs;
     struct problem of[PROBLEM_COUNT];
-    enum down_kind down;    /* of the worst incident of PROBLEM_STAYS_DOWN */
-    uint64_t unstable_runs; /* so many of its runs are DOWN_UNSTABLE */
-    bool of_writes;         /* there were clients, so an outage is a time without writes */
+    enum down_kind down;      /* of the worst incident of PROBLEM_STAYS_DOWN */
+    uint64_t unstable_runs;   /* so many of its runs are DOWN_UNSTABLE */
+    bool of_writes;           /* there were clients, so an outage is a time without writes */
+    struct longer_run longer; /* only of a single run that was not read from a database */
 };
 
 /* What a run shows from the time `from` on; 0 is the whole run. Only a record with a prognosis can
@@ -106,5 +107,7 @@ double problems_longest_failover(const struct run_record *record);
 bool problems_end_in_outage(const struct run_record *record);
 /* When that outage began; SIM_FOREVER if there is none. */
 sim_ns problems_down_since(const struct run_record *record);
+/* When the outage that was going on at `at` ended. TIME_NONE: there was none, or it did not end. */
+sim_ns problems_recovery(const struct run_record *record, sim_ns at);
 
 #endif

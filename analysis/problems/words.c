@@ -39,10 +39,14 @@ static struct phrase times(uint64_t count, uint64_t runs)
 
 static void say_down(struct speaker *s, const struct problem *h)
 {
+    static const char *const joints[] = {[DOWN_NO_LEADER] = "nor",
+                                         [DOWN_NO_WRITES] = "nor",
+                                         [DOWN_NEVER_LED] = "not even",
+                                         [DOWN_UNSTABLE] = "also"};
     const struct phrase remaining = phrase_seconds(h->remaining);
     const bool keeps_changing = problems_have_many_changes(s->problems);
     if (s->problems->unstable_runs > 0 && !problems_are_unstable(s->problems)) {
-        say(s, "the cluster stays down or %s, and waiting does not help",
+        say(s, "the cluster stays down or %s",
             keeps_changing ? "keeps changing its leader" : "has one outage after another");
         return;
     }
@@ -65,7 +69,21 @@ static void say_down(struct speaker *s, const struct problem *h)
         say(s, "the healed cluster could not be read until the end of the run");
         return;
     }
-    say(s, ", and waiting does not help");
+    if (s->problems->longer.length > 0)
+        say(s, ", %s in a longer run of %s", joints[s->problems->down],
+            phrase_time(s->problems->longer.length).text);
+}
+
+void problem_write_prognosis(FILE *out, const struct run_record *record)
+{
+    const struct longer_run *longer = &record->longer;
+    if (record->prognosis == PROGNOSIS_STAYS_DOWN && longer->length > 0)
+        fprintf(out, " It stays down in a longer run of %s, too.",
+                phrase_time(longer->length).text);
+    else if (longer->last_outage > 0)
+        fprintf(out, " In a longer run, this outage ends after %s%s.",
+                phrase_time(longer->last_outage).text,
+                record->prognosis == PROGNOSIS_UNSTABLE ? ", but the cluster fails again" : "");
 }
 
 const char *problem_design(const struct problem *split_brain)

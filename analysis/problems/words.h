@@ -21,6 +21,10 @@ void problem_write_opening(FILE *out, const struct wording *wording,
 void problem_write_sentence(FILE *out, const struct wording *wording,
                             const struct problems *problems, enum problem_kind kind);
 
+/* For a run that ends in an outage: a blank and a sentence on what a longer run has shown; or
+ * nothing. */
+void problem_write_prognosis(FILE *out, const struct run_record *record);
+
 /* Adds an object for one problem to an open list. `variant` can be NULL. */
 void problem_write_json(struct json *j, const struct problems *problems, enum problem_kind kind,
                         const char *variant);

@@ -14,10 +14,16 @@ struct expectation_outcome {
 
 /* What becomes of the cluster if nobody helps it after the run; see runner/waiting.h. */
 enum prognosis {
-    PROGNOSIS_UNKNOWN, /* nobody has asked, or waiting would take too many events */
-    PROGNOSIS_SERVES,  /* it serves at the end, or will do so again */
-    PROGNOSIS_STAYS_DOWN,
-    PROGNOSIS_UNSTABLE, /* it serves again and again, but never for long */
+    PROGNOSIS_UNKNOWN,    /* nobody has asked, or waiting would take too many events */
+    PROGNOSIS_SERVES,     /* it serves at the end, or will do so again */
+    PROGNOSIS_STAYS_DOWN, /* for as long as the longer run waited */
+    PROGNOSIS_UNSTABLE,   /* it serves again and again, but never for long */
+};
+
+/* What the run behind a prognosis has measured. All zero: there was no such run. */
+struct longer_run {
+    sim_ns length;
+    sim_ns last_outage; /* the whole length of the outage in which the run ended; 0: unknown */
 };
 
 /* Whether enough connected nodes were up to elect a leader. */
@@ -50,6 +56,7 @@ struct run_record {
     const uint32_t *cause_faults;
     const char *const *cause_names; /* with `causes`: by enum root_cause */
     enum prognosis prognosis;
+    struct longer_run longer;
     enum quorum_state final_quorum;    /* known only if the run ends in an outage */
     uint64_t prognosis_events;         /* that run_find_prognosis() needed */
     void *block;                       /* the memory of all arrays */

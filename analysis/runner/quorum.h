@@ -5,6 +5,8 @@
 #include "sim/cluster/membership.h"
 #include "sim/world.h"
 
+#define QUORUM_NODES_MAX 1000u /* to count the quorum of more would take longer than a run */
+
 /* Which requirement of a leader is not met. */
 enum lack {
     LACK_OF_MAJORITY,

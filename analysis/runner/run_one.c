@@ -25,7 +25,6 @@
 #include "sim/metrics.h"
 #include "sim/steps/step.h"
 
-#define QUORUM_NODES_MAX 1000u /* to count the quorum of more would take longer than a run */
 #define CALLERS_OBSERVERS_MAX 7u
 #define SLICE 100u /* events between two checks for signals; one event can send many messages */
 
@@ -431,6 +430,16 @@ bool run_once(const struct scenario *scenario, uint64_t seed, uint64_t events_ma
     return ran || run_failed(failure);
 }
 
+static struct longer_run measure_longer(const struct run_record *record,
+                                        const struct run_record *longer)
+{
+    const sim_ns since = problems_down_since(record);
+    const sim_ns recovery
+        = since == SIM_FOREVER ? TIME_NONE : problems_recovery(longer, record->result.ended_at);
+    return (struct longer_run){.length = longer->result.ended_at,
+                               .last_outage = recovery == TIME_NONE ? 0 : recovery - since};
+}
+
 bool run_find_prognosis(struct run_record *record, struct failure *failure)
 {
     if (record->prognosis != PROGNOSIS_UNKNOWN || record->result.status != WORLD_ENDED)
@@ -453,6 +462,8 @@ bool run_find_prognosis(struct run_record *record, struct failure *failure)
     if (longer.prognosis == PROGNOSIS_STAYS_DOWN
         && problems_down_since(&longer) > record->result.ended_at)
         record->prognosis = PROGNOSIS_UNSTABLE; /* it has served once more */
+    if (longer.prognosis != PROGNOSIS_UNKNOWN)
+        record->longer = measure_longer(record, &longer);
     record->prognosis_events = longer.result.events;
     run_record_free(&longer);
     worker_free(worker);

@@ -60,7 +60,7 @@ void worker_watch(struct worker *worker, worker_watcher *watch, void *context);
 void worker_lend(struct worker *worker);
 
 /* Makes a worker whose runs go on after the scenario's end, until the cluster serves again or
- * waiting is hopeless; see waiting.h for `calm`. Its records have a prognosis, and no trace
+ * the wait is over; see waiting.h for `calm`. Its records have a prognosis, and no trace
  * hash. */
 struct worker *worker_create_waiting(const struct scenario *scenario, uint64_t memory_max,
                                      sim_ns calm);

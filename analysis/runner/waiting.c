@@ -2,6 +2,7 @@
 
 #include "analysis/problems/problems.h"
 #include "analysis/record/origins.h"
+#include "analysis/runner/quorum.h"
 #include "sim/cluster/times.h"
 #include "sim/observe/clients.h"
 
@@ -19,6 +20,10 @@
 /* If leaders can fall during their warm-up, many may fall before one has the luck to finish it. */
 #define WARM_UP_TRIES 200
 #define WARM_UP_TIMEOUTS_MAX 3000
+/* Votes can be split in hundreds of rounds before one candidate is lucky. */
+#define ROUNDS_TIMEOUTS 1500
+#define ROUND_GAP_TIMEOUTS 10
+#define CHEAP_WORK 200000u /* messages and writes after the scenario's end */
 #define LOOKS_PER_TIMEOUT 4
 #define UNSTABLE_CHANGES 4u
 #define FAULT_END_MAX (365 * DAY) /* a fault that ends later counts as one without an end */
@@ -96,7 +101,10 @@ static void on_record(void *context, const struct world *world, const struct rec
 {
     struct waiting *w = context;
     (void) world;
-    if (r->kind == RECORD_OPERATION) {
+    if (r->kind == RECORD_CAMPAIGNED) {
+        w->campaigned_at = r->at;
+    } else if (r->kind == RECORD_OPERATION) {
+        w->writes++;
         if (r->detail != OPERATION_ACCEPTED || clients_gave_up(w->scenario, r))
             return;
         if (r->at - w->written_at > longest_gap(w))
@@ -116,8 +124,9 @@ struct observer waiting_open(struct waiting *w, const struct scenario *scenario,
     w->max_wait = max_wait_of(w);
     w->luck = later(luck_of(scenario), luck_of_warm_up(scenario, w->timeout));
     options->overtime = sim_add(FAULT_END_MAX + w->luck, sim_times(w->max_wait, 2));
-    return (struct observer){w, INTEREST(OPERATION) | INTEREST(LED) | INTEREST(FAULT_BEGAN),
-                             on_record, NULL};
+    const uint64_t interest
+        = INTEREST(OPERATION) | INTEREST(LED) | INTEREST(FAULT_BEGAN) | INTEREST(CAMPAIGNED);
+    return (struct observer){w, interest, on_record, NULL};
 }
 
 sim_ns waiting_calm_after_run(const struct scenario *scenario)
@@ -130,6 +139,8 @@ sim_ns waiting_calm_after_run(const struct scenario *scenario)
 void waiting_reset(struct waiting *w)
 {
     w->calm_since = w->usable_at = w->written_at = w->write_begun = 0;
+    w->campaigned_at = w->served_again = 0;
+    w->writes = w->work_at_end = 0;
     w->prognosis = PROGNOSIS_UNKNOWN;
 }
 
@@ -141,21 +152,58 @@ static bool has_usable_leader(const struct waiting *w, const struct world *world
     return false;
 }
 
+static uint64_t work_of(const struct waiting *w, const struct world *world)
+{
+    return w->writes + world_message_count(world);
+}
+
+/* Whether something is under way that can still end the outage, and is cheap to wait for. `waited`
+ * counts from the end of the scenario and its faults. The events of a user's code can be slow. */
+static bool has_hope(const struct waiting *w, const struct world *world, sim_ns now, sim_ns waited)
+{
+    const struct scenario *s = w->scenario;
+    const bool is_cheap = plugin_origin_of(s) == NULL && s->nodes + s->services <= QUORUM_NODES_MAX
+                          && work_of(w, world) - w->work_at_end < CHEAP_WORK;
+    /* An idle connection is tested after one keep-alive, and closed after another. */
+    const bool may_disconnect = s->transport == TRANSPORT_TCP
+                                && waited < sim_add(sim_times(s->keep_alive, 2), w->max_wait / 2);
+    const bool is_electing = now - w->campaigned_at <= sim_times(w->timeout, ROUND_GAP_TIMEOUTS)
+                             && waited < sim_times(w->timeout, ROUNDS_TIMEOUTS);
+    return is_cheap && (may_disconnect || is_electing) && quorum_loss_now(world).nodes == NULL;
+}
+
+/* `begin`: the end of the scenario and its faults. A cluster that serves again only late gets the
+ * time to become calm. */
+static bool is_over(const struct waiting *w, const struct world *world, sim_ns now, sim_ns begin)
+{
+    const sim_ns limit = sim_add(begin, w->max_wait);
+    if (w->served_again > 0)
+        return now >= later(limit, sim_add(w->served_again, w->max_wait / 4));
+    return now >= sim_add(limit, w->luck) && !has_hope(w, world, now, now - begin);
+}
+
 bool waiting_goes_on(struct waiting *w, const struct world *world, sim_ns *until)
 {
     const sim_ns now = *until, end = scenario_end(w->scenario), healed = world_faults_end(world);
-    const sim_ns limit
-        = sim_add(healed - end < FAULT_END_MAX ? later(healed, end) : end, w->max_wait);
+    const sim_ns begin = healed - end < FAULT_END_MAX ? later(healed, end) : end;
+    if (now == end)
+        w->work_at_end = work_of(w, world);
     if (has_usable_leader(w, world))
         w->usable_at = now;
     else
         w->calm_since = now;
     const bool writes = has_writes(w->scenario);
-    const bool has_served = (writes ? w->written_at : w->usable_at) > limit - w->max_wait / 2;
+    /* The writes of a stale leader can succeed, too. */
+    const bool lacks_writes = writes && w->written_at < w->usable_at;
+    const sim_ns served_at = lacks_writes ? w->written_at : w->usable_at;
+    if (served_at <= sim_add(begin, w->max_wait / 2))
+        w->served_again = 0; /* `begin` can grow during the wait */
+    else if (w->served_again == 0)
+        w->served_again = now;
     const bool still_writes = now - w->written_at <= longest_gap(w);
     if ((writes ? w->write_begun : now) - w->calm_since >= w->calm && (!writes || still_writes))
         w->prognosis = PROGNOSIS_SERVES;
-    else if (now >= sim_add(limit, has_served ? 0 : w->luck))
+    else if (is_over(w, world, now, begin))
         w->prognosis = PROGNOSIS_STAYS_DOWN;
     *until = sim_add(now, w->timeout / LOOKS_PER_TIMEOUT + 1);
     return w->prognosis == PROGNOSIS_UNKNOWN;

@@ -1,10 +1,11 @@
-/* Finds out whether waiting helps. A run goes on after the scenario's end: faults that have an end
- * still end, the others stay, and no new one begins.
+/* Finds out whether the cluster recovers. A run goes on after the scenario's end: faults that have
+ * an end still end, the others stay, and no new one begins.
  *
  * The cluster serves again when it has been calm for a while: it had one usable leader, writes
  * succeeded, and no fault began. The wait for that lasts about a hundred timeouts, or the time in
  * which the algorithm promises a leader, if that is longer. A cluster that has not become calm by
- * then stays down, or is unstable if it still serves now and then.
+ * then stays down, or is unstable if it still serves now and then. If it has a quorum, and the run
+ * is cheap, the wait also covers TCP's keep-alive, and many more rounds of an election.
  *
  * Commands use this through run_find_prognosis() and worker_create_waiting(). */
 #ifndef CONCLAVE_RUNNER_WAITING_H
@@ -21,6 +22,10 @@ struct waiting {
     /* Of the present run: */
     sim_ns calm_since, usable_at;
     sim_ns written_at, write_begun; /* of the last write that succeeded */
+    sim_ns campaigned_at;
+    sim_ns served_again;  /* the first look in the wait's second half that saw service; or 0 */
+    uint64_t writes;      /* that were tried */
+    uint64_t work_at_end; /* the writes and messages until the scenario's end */
     enum prognosis prognosis;
 };
 

@@ -51,7 +51,7 @@ network: {latency: 1ms..5ms, loss: 20%}
 faults: [{at: 20s..25s, crash: leader}]
 YAML
 says 'the run ended during an outage' run lossy.yaml
-lacks 'stays down|waiting does not help'
-says 'In a longer run, it does, but never for long' why lossy.yaml --no-advice
+lacks 'stays down|keep returning|keeps changing'
+says 'In a longer run, this outage ends after [0-9.]+ s, but the cluster fails again' why lossy.yaml --no-advice
 
 says 'the cluster stays down' run deaf.yaml --set 'faults=[{at: 1s, crash: [n1, n2]}]'

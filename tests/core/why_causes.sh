@@ -26,6 +26,32 @@ ask --json
 is seeds_without_faults 20
 is problem_seeds_without_faults 0
 
+# ---- A deaf leader keeps its followers; one that cannot send does not ---------------------------------
+scenario 'duration: 20s' 'algorithm: raft' 'raft: {pre_vote: true}' 'cluster: {nodes: 5}' \
+    'faults: [{at: 5s, for: 10s, isolate: leader, direction: in}]'
+ask
+says 'heartbeats still arrived' '`raft.check_quorum` is off'
+ask --set faults.0.direction=out
+omits 'heartbeats still arrived'
+ask --set raft.check_quorum=true
+omits 'check_quorum` is off'
+
+# ---- The time of split votes belongs to the rounds, and not to the timeout or a crash -----------------
+scenario 'duration: 30s' 'algorithm: raft' 'raft: {election_timeout: 150ms..151ms}' 'cluster: {nodes: 5}' \
+    'network: {latency: 7ms..8ms}' 'faults: [{at: 15s..16s, crash: leader}]'
+for seed in 1 2; do
+    ask --seed $seed --json
+    has outage_parts what 'election rounds'
+    lacks outage_parts what election_timeout
+    lacks outage_parts what faults.0
+done
+
+# ---- One blocked link isolates nobody -----------------------------------------------------------------
+scenario 'duration: 20s' 'algorithm: raft' 'cluster: {nodes: 3}' 'faults: [{at: 5s, for: 10s, block: {between: [leader, follower]}}]'
+ask --election 2
+says 'a partition blocked'
+omits isolated
+
 # ---- A holder that steps down after its deadline was releasing the lease ------------------------------
 scenario 'system: kubernetes' 'kubernetes: {leaseDuration: 15s, renewDeadline: 10s, retryPeriod: 2s, release_on_cancel: true}' \
     'cluster: {nodes: 2}' 'network: {latency: 1ms..3ms}' 'duration: 2m' 'faults: [{at: 30s..40s, for: 40s, isolate: leader}]'

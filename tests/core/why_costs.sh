@@ -71,7 +71,7 @@ agrees_with_run storms
 attributes downtime one '[0]'
 attributes storms one '[1]'
 ask why s.yaml --no-advice
-matches '^ +Of the downtime: crash' '^Cause +Of the storm: latency'
+matches '^ +What caused the downtime: crash' '^Cause +What caused the storm: latency'
 
 # ---- Two faults ---------------------------------------------------------------------------------------
 scenario 3 1m 'algorithm: raft' 'faults: [{at: 10s, for: 30s, crash: n1}, {at: 15s, for: 30s, crash: n2}, {at: 2s, for: 1s, duplicate: 9%}]'
@@ -120,7 +120,7 @@ scenario 2 2m 'system: keepalived' 'faults: [{at: 20s, for: 20s, isolate: leader
 agrees_with_run split_brain
 ask why s.yaml --no-advice
 begins '^Split brain: '
-matches 'stays down' '^ +Of the downtime: crash'
+matches 'stays down' '^ +What caused the downtime: crash'
 
 # ---- A dead member leaves a lossy cluster no spare vote -----------------------------------------------
 scenario 3 20m 'system: mongodb' 'faults: [{at: 1m, crash: n3}, {at: 2m, for: 15m, loss: 55%}]'

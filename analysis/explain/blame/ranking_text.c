@@ -288,7 +288,7 @@ static void put_label(const struct writer *t, unsigned measures)
            [MEASURE_WITHOUT_CRASH] = LABEL_ELECTIONS_WITHOUT_CRASH};
     for (unsigned m = 0, shown = 0; m < MEASURE_COUNT; m++)
         if (has(measures, m))
-            fprintf(t->out, "%s the %s", shown++ == 0 ? "Of" : " and", nouns[m]);
+            fprintf(t->out, "%s the %s", shown++ == 0 ? "What caused" : " and", nouns[m]);
     fputs(": ", t->out);
 }
 

@@ -12,7 +12,7 @@
     X(STOP, "stop", "the leader was shut down, or nodes that it needs were shut down")             \
     X(PAUSE, "pause", "the leader, the candidate or nodes that the leader needs were paused")      \
     X(PARTITION, "partition",                                                                      \
-      "a partition isolated the leader, or a node that then began an election")                    \
+      "a partition blocked heartbeats or other messages that prevent an election")                 \
     X(LOSS, "loss", "heartbeats or other messages that prevent an election were lost at random")   \
     X(DELAY, "delay", "heartbeats or other messages that prevent an election arrived too late")    \
     X(RESTART, "restart", "the candidate had just started and knew no leader yet")                 \

@@ -7,6 +7,7 @@
 const char *root_cause_about(const struct scenario *scenario, enum root_cause cause)
 {
     static const char *const with_store[ROOT_CAUSE_COUNT] = {
+        [ROOT_PARTITION] = "a partition blocked renewals or other messages to or from the store",
         [ROOT_LOSS] = "renewals or other messages to or from the store were lost at random",
         [ROOT_DELAY] = "renewals or other messages to or from the store arrived too late",
     };

@@ -9,6 +9,7 @@
 #include "analysis/explain/outage/blockers.h"
 #include "analysis/explain/outage/explain.h"
 #include "analysis/explain/outage/history.h"
+#include "analysis/explain/outage/storm_rounds.h"
 #include "analysis/explain/outage/wait_words.h"
 #include "analysis/record/work.h"
 #include "analysis/runner/summary/own_words.h"
@@ -282,9 +283,8 @@ static const struct record *recovery_at(const struct history *h, sim_ns at)
     return r;
 }
 
-/* A period in which an election was possible. Without a recovery, its last candidacy ends the walk.
- */
-static void book_election(struct accountant *a, struct sim_range period, bool recovers)
+/* Without a recovery, the period's last candidacy ends the walk. */
+static void book_waits(struct accountant *a, struct sim_range period, bool recovers)
 {
     if (period.max <= period.min)
         return;
@@ -297,6 +297,20 @@ static void book_election(struct accountant *a, struct sim_range period, bool re
               last == NULL ? period.min : last->at, period.max);
     if (last != NULL)
         walk(a, last);
+}
+
+/* A period in which an election was possible. The time of a storm is not due to the timer that
+ * separates its rounds, but to their number. */
+static void book_election(struct accountant *a, struct sim_range period, bool recovers)
+{
+    const struct storm_rounds storm = storm_rounds_in(&a->record->result, period);
+    if (storm.count > 0) {
+        book_waits(a, (struct sim_range){period.min, storm.rows[0].started}, false);
+        for (uint32_t i = 1; i < storm.count; i++)
+            book_time(a, PART_ROUNDS, NO_FAULT, storm.rows[i - 1].started, storm.rows[i].started);
+        period.min = storm.rows[storm.count - 1].started;
+    }
+    book_waits(a, period, recovers);
 }
 
 static struct outage_part name_work(const struct run_result *result, const struct work_row *p)
@@ -346,7 +360,9 @@ static struct sim_range hindered_time(const struct accountant *a, const struct o
         return none; /* an election has succeeded */
     const enum root_cause effect = cause_of_isolation(result, fault);
     const bool disturbs = effect == ROOT_LOSS || effect == ROOT_DELAY || effect == ROOT_DISK;
-    const bool ends_with_it = healed <= outage->end ? outage->end - healed <= reach : outage->open;
+    const bool may_end_with_it = outage->open && storm_rounds_in(result, time).count == 0;
+    const bool ends_with_it
+        = healed <= outage->end ? outage->end - healed <= reach : may_end_with_it;
     return time.max - time.min > reach && (disturbs || ends_with_it) ? time : none;
 }
 
@@ -421,41 +437,13 @@ static bool book_outage(struct accountant *a, const struct outage_row *row, stru
 
 #define PEER_TIMERS_MAX 8u /* an earlier wait has not ended the stall */
 
-/* Whether, from `since` until it fired, only this timer made its node send to the peer. */
-static bool sends_alone(const struct history *h, const struct record *fired, node_id peer,
-                        sim_ns since)
-{
-    for (const struct record *r = h->records + history_since(h, since); r < fired; r++) {
-        if (r->kind != RECORD_SENT || r->node != fired->node || r->peer != peer)
-            continue;
-        const struct record *cause = history_cause(h, r);
-        if (cause == NULL || cause->kind != RECORD_TIMER_FIRED || cause->detail != fired->detail)
-            return false;
-    }
-    return h->from <= since;
-}
-
-/* The time in which the causes of `fired` pass through no other timer. */
-static sim_ns begin_of_repeats(const struct history *h, const struct record *fired, sim_ns since)
-{
-    sim_ns begin = fired->at;
-    for (const struct record *r = fired, *set; r != NULL && begin > since; r = set) {
-        set = outage_step_back(h, r);
-        if (r->kind != RECORD_TIMER_FIRED)
-            continue;
-        if (r->node != fired->node || r->detail != fired->detail)
-            break;
-        begin = set == NULL ? h->from : set->at;
-    }
-    return begin > since ? begin : since;
-}
-
 /* Periodic timers are among the causes of almost anything, so only a wait with a rule is booked.
  * Sets *time if it is. */
 static bool book_if_named(struct accountant *a, const struct history *h, const struct record *fired,
                           bool is_alone, struct sim_range *time)
 {
-    const sim_ns begin = is_alone ? a->period.min : begin_of_repeats(h, fired, a->period.min);
+    const sim_ns begin
+        = is_alone ? a->period.min : outage_begin_of_repeats(h, fired, a->period.min);
     const struct timer_wait wait
         = {.node = fired->node,
            .timer = fired->detail,
@@ -480,7 +468,7 @@ static struct sim_range book_stall(struct accountant *a, const struct history *h
     for (; r != NULL && r->kind != RECORD_TIMER_FIRED; r = outage_step_back(h, r))
         peer = r->kind == RECORD_SENT ? r->peer : peer;
     if (r == NULL || r->at <= a->period.min
-        || book_if_named(a, h, r, sends_alone(h, r, peer, a->period.min), &time))
+        || book_if_named(a, h, r, outage_timer_sends_alone(h, r, peer, a->period.min), &time))
         return time;
     for (unsigned tries = 0; r > h->records && r->at > a->period.min && tries < PEER_TIMERS_MAX;
          r--) {

@@ -24,6 +24,7 @@ enum part_kind {
     PART_PROCESS,     /* it was starting, or shutting down */
     PART_NO_QUORUM,   /* too few nodes for any leader */
     PART_HINDERED,    /* elections failed for as long as a fault lasted */
+    PART_ROUNDS,      /* of a storm, one for each piece */
     PART_UNTIL_FAULT, /* the recovery began with a fault, or with its end */
     PART_UNDECIDED,   /* the run ended, or the quorum was lost, before anybody won */
     PART_WITH_LEADER, /* of an outage of writes */

@@ -88,6 +88,10 @@ static void put_part(FILE *out, const struct run_record *record, const struct ou
         fprintf(out, "%s not examined, because the number of runs is limited",
                 phrase_counted(part->pieces, "outage").text);
         return;
+    case PART_ROUNDS:
+        wording_print(out, &s->wording, "%s produced no usable leader",
+                      phrase_counted(part->pieces, "election round").text);
+        return;
     case PART_MESSAGES:
         fprintf(out, "%s between ", phrase_counted(part->pieces, "message").text);
         put_nodes(out, s, part);

@@ -15,6 +15,7 @@
 #include "analysis/explain/past/replay.h"
 #include "analysis/explain/rounds/refusals.h"
 #include "analysis/problems/server_notes.h"
+#include "analysis/problems/words.h"
 #include "analysis/record/phrase_node.h"
 #include "analysis/record/work.h"
 #include "analysis/runner/summary/own_words.h"
@@ -447,11 +448,6 @@ static bool explain_writes(struct search *s, const struct outage *outage)
 
 static void put_heading(struct search *s, const struct outage *outage)
 {
-    static const char *const later[]
-        = {[PROGNOSIS_UNKNOWN] = "",
-           [PROGNOSIS_SERVES] = " In a longer run, it does.",
-           [PROGNOSIS_STAYS_DOWN] = "",
-           [PROGNOSIS_UNSTABLE] = " In a longer run, it does, but never for long."};
     /* A summary counts each kind alone, but the numbers of write outages follow the others. */
     if (outage->kind == OUTAGE_OF_WRITES)
         fprintf(s->out, "Write outage (--outage %" PRIu32 "): ", outage->number);
@@ -461,14 +457,13 @@ static void put_heading(struct search *s, const struct outage *outage)
                                                   : "no write succeeded");
     fprintf(s->out, " from %s", phrase_instant(outage->begin).text);
     const struct phrase time = phrase_time(outage->end - outage->begin);
-    if (!outage->open)
+    if (!outage->open) {
         fprintf(s->out, " to %s (%s).", phrase_instant(outage->end).text, time.text);
-    else if (s->record->prognosis == PROGNOSIS_STAYS_DOWN)
-        fputs(" on, and the cluster stays down.", s->out);
-    else
-        fprintf(s->out, " on, and %sdid not recover in the remaining %s.%s",
-                outage->kind == OUTAGE_OF_LEADER ? "" : "the cluster ", time.text,
-                later[s->record->prognosis]);
+        return;
+    }
+    fprintf(s->out, " on, and %sdid not recover in the remaining %s.",
+            outage->kind == OUTAGE_OF_LEADER ? "" : "the cluster ", time.text);
+    problem_write_prognosis(s->out, s->record);
 }
 
 /* Of the blamed faults, the one that ended last during the outage, after `since`; or NO_FAULT. */

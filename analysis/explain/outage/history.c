@@ -157,3 +157,30 @@ const struct record *outage_step_back(const struct history *h, const struct reco
         return r->kind == RECORD_DELIVERED ? cause_of_delivery(h, r) : history_cause(h, r);
     return (FAULT_EVENTS >> r->kind & 1) == 0 && r > h->records && r[-1].at == r->at ? r - 1 : NULL;
 }
+
+bool outage_timer_sends_alone(const struct history *h, const struct record *fired, node_id peer,
+                              sim_ns since)
+{
+    for (const struct record *r = h->records + history_since(h, since); r < fired; r++) {
+        if (r->kind != RECORD_SENT || r->node != fired->node || r->peer != peer)
+            continue;
+        const struct record *cause = history_cause(h, r);
+        if (cause == NULL || cause->kind != RECORD_TIMER_FIRED || cause->detail != fired->detail)
+            return false;
+    }
+    return h->from <= since;
+}
+
+sim_ns outage_begin_of_repeats(const struct history *h, const struct record *fired, sim_ns since)
+{
+    sim_ns begin = fired->at;
+    for (const struct record *r = fired, *set; r != NULL && begin > since; r = set) {
+        set = outage_step_back(h, r);
+        if (r->kind != RECORD_TIMER_FIRED)
+            continue;
+        if (r->node != fired->node || r->detail != fired->detail)
+            break;
+        begin = set == NULL ? h->from : set->at;
+    }
+    return begin > since ? begin : since;
+}

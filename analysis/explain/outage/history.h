@@ -35,4 +35,10 @@ void outage_history_clear(struct outage_history *found);
  */
 const struct record *outage_step_back(const struct history *h, const struct record *r);
 
+/* Whether, from `since` until it fired, only this timer made its node send to the peer. */
+bool outage_timer_sends_alone(const struct history *h, const struct record *fired, node_id peer,
+                              sim_ns since);
+/* From when on, but not before `since`, the causes of `fired` pass through no other timer. */
+sim_ns outage_begin_of_repeats(const struct history *h, const struct record *fired, sim_ns since);
+
 #endif

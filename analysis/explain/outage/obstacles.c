@@ -1,6 +1,7 @@
 #include "analysis/explain/outage/obstacles.h"
 
 #include "analysis/base/phrase.h"
+#include "analysis/explain/outage/followed.h"
 #include "analysis/explain/past/replay.h"
 #include "analysis/record/phrase_node.h"
 #include "analysis/runner/summary/own_words.h"
@@ -19,11 +20,13 @@ struct obstacles {
     const char *reasons[NAMED_MAX];
     node_id followed[NAMED_MAX]; /* {node} in a reason */
     uint32_t awake[PART_COUNT], hindered[PART_COUNT];
+    node_id stale; /* of followed_leader_now() */
 };
 
 static void ask(void *context, const struct world *w)
 {
     struct obstacles *o = context;
+    o->stale = followed_leader_now(w);
     for (node_id id = 0; id < o->count; id++) {
         if (!world_is_running(w, id) || world_is_paused(w, id))
             continue;
@@ -91,7 +94,7 @@ static void print_group(FILE *out, const struct obstacles *o, const struct scena
 bool obstacles_print(FILE *out, const struct run_record *record, sim_ns at, struct failure *failure)
 {
     const struct scenario *s = record->scenario;
-    struct obstacles o = {.at = at, .count = s->nodes + s->services};
+    struct obstacles o = {.at = at, .count = s->nodes + s->services, .stale = NODE_NONE};
     if (o.count > NAMED_MAX)
         return true;
     if (!replay_inspect(record, at, ask, &o, failure))
@@ -99,5 +102,5 @@ bool obstacles_print(FILE *out, const struct run_record *record, sim_ns at, stru
     for (node_id id = 0; id < o.count; id++)
         if (o.reasons[id] != NULL && blocks(&o, s, o.parts[id]))
             print_group(out, &o, s, id);
-    return true;
+    return o.stale == NODE_NONE || followed_leader_print(out, record, o.stale, at, failure);
 }

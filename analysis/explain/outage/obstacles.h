@@ -1,5 +1,5 @@
 /* Why no failover happened although enough nodes were up: the algorithm's reasons why nodes could
- * not lead, finish writes or start a failover. */
+ * not lead, finish writes or start a failover; or a leader that keeps its followers in vain. */
 #ifndef CONCLAVE_EXPLAIN_OUTAGE_OBSTACLES_H
 #define CONCLAVE_EXPLAIN_OUTAGE_OBSTACLES_H
 

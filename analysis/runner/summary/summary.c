@@ -45,8 +45,7 @@ const char *summary_undecided_text(const struct run_record *record, uint32_t exp
     if (name != NULL && result_missed_timed_fault(&record->result))
         return "there was nothing to measure, and a fault had no target or no effect";
     if (name != NULL && !metric_of_run(&record->result, name)->unbounded)
-        return "the cluster had no usable leader for some time, but no election shows this time; "
-               "see downtime";
+        return "there was an outage, but no election that this metric can measure; see downtime";
     return "the run ended during an election or without a leader; increase `duration`, or set "
            "`settle`";
 }

@@ -263,6 +263,57 @@ Test(problems, a_cluster_that_needs_luck_to_lead_again_does_not_stay_down)
     }
 }
 
+static struct finished finish_and_wait(const char *yaml, uint64_t seed)
+{
+    struct finished f = finish_run(yaml, seed);
+    cr_assert(run_find_prognosis(&f.record, &(struct failure){0}));
+    return f;
+}
+
+Test(problems, a_cluster_whose_votes_are_split_for_hundreds_of_rounds_recovers)
+{
+    unsigned late = 0;
+    for (uint64_t seed = 1; seed <= 8; seed++) {
+        struct finished f = finish_and_wait(
+            "algorithm: raft\nraft: {election_timeout: 150ms..151ms}\ncluster: {nodes: 5}\n"
+            "network: {latency: 7ms..8ms}\nduration: 1s\n",
+            seed);
+        cr_expect_eq(f.record.prognosis, PROGNOSIS_SERVES, "seed %d", (int) seed);
+        late += f.record.longer.last_outage > 20 * SECOND;
+        finished_close(&f);
+    }
+    cr_expect_gt(late, 0);
+}
+
+#define LOCK "system: postgres_lock\ncluster: {nodes: 2}\nduration: 3m\n"
+
+Test(problems, the_wait_covers_the_keep_alive_that_frees_a_lock)
+{
+    /* The writes of the isolated holder succeed, although it is not usable. */
+    static const char *const scenarios[]
+        = {LOCK "faults: [{at: 45s, crash: leader}]\n",
+           LOCK "postgres_lock: {steps_down: never}\nworkload: {interval: 1s}\n"
+                "faults: [{at: 45s, isolate: leader}]\n"};
+    for (unsigned i = 0; i < 2; i++) {
+        struct finished f = finish_and_wait(scenarios[i], 1);
+        cr_expect_eq(f.record.prognosis, PROGNOSIS_SERVES, "%u", i);
+        cr_expect_gt(f.record.longer.last_outage, 60 * MINUTE, "%u", i);
+        finished_close(&f);
+    }
+}
+
+Test(problems, a_cluster_without_a_quorum_gets_only_the_usual_wait_and_its_length_is_known)
+{
+    struct finished f = finish_and_wait("algorithm: raft\ncluster: {nodes: 3}\nduration: 5s\n"
+                                        "faults: [{at: 1s, crash: [n1, n2]}]\n",
+                                        1);
+    const struct problems h = problems_of(&f.record, 0);
+    cr_expect_eq(problems_worst(&h), PROBLEM_STAYS_DOWN);
+    cr_expect(h.longer.length > 30 * SECOND && h.longer.length < 2 * MINUTE);
+    cr_expect_eq(h.longer.last_outage, 0);
+    finished_close(&f);
+}
+
 Test(problems, writes_that_a_wiped_disk_has_lost_are_not_blamed_on_the_replication)
 {
     const struct problems h
