@@ -236,7 +236,10 @@ static enum exit_status print_latex(struct comparison *c)
     struct failure failure = {0};
     const char *const downtime = usual_downtime(c);
     struct text_list metrics = r->metrics;
-    if (metrics.count == 0 && latex_has_blocks(&c->verdict, r->baseline))
+    const char *const messages[] = {"messages_per_election", "messages_per_second"};
+    if (metrics.count == 0 && verdict_shows_messages(&c->verdict, c->groups.count))
+        metrics = (struct text_list){messages, sizeof messages / sizeof *messages};
+    else if (metrics.count == 0 && latex_has_blocks(&c->verdict, r->baseline))
         metrics = (struct text_list){&downtime, 1};
     else if (metrics.count == 0)
         metrics = (struct text_list){few, sizeof few / sizeof *few};
@@ -246,7 +249,9 @@ static enum exit_status print_latex(struct comparison *c)
     for (unsigned i = 0; good && i < count; i++)
         good = read_shown(c, metrics.texts[i], &tables[i], &failure);
     if (good)
-        latex_print(stdout, &c->arena, &c->verdict, tables, count, r->baseline);
+        latex_print(
+            stdout, &c->arena,
+            &(struct latex_request){&c->verdict, &c->groups, tables, count, r->baseline, r->all});
     for (unsigned i = 0; i < count; i++)
         table_free(&tables[i]);
     return good ? EXIT_WELL : cli_fail_with(&failure);
@@ -277,6 +282,7 @@ static enum exit_status print_verdict(struct comparison *c)
     if (!overview_read(c->database, &c->groups, &c->verdict, r->metrics, r->prefer, &c->arena, &o,
                        &failure))
         return cli_fail_with(&failure);
+    o.has_all_notes = r->all;
     if (is_short(c))
         overview_write_short(stream_of(c), &o, false);
     else

@@ -8,8 +8,10 @@
 struct answer leaders_answer(struct arena *arena, const struct contenders *grid,
                              const struct table *metric, struct verdict *v);
 
-/* Whether each size of the cluster counts as a condition, as it does between algorithms. */
-bool leaders_compare_sizes(const struct verdict *v, const struct contenders *grid);
+/* Whether algorithms are compared only at equal values of this setting, as at equal timeouts. */
+bool leaders_match_key(const char *key);
+/* Whether the verdict's grid compares algorithms, and varies such a setting. */
+bool leaders_match_settings(const struct verdict *v, const struct contenders *grid);
 
 /* A grid of failures with a single setup has nothing to rank. */
 struct answer leaders_of_one_curve(struct arena *arena, const struct verdict *v);

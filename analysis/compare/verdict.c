@@ -6,13 +6,12 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/base/text.h"
+#include "analysis/compare/facts.h"
 #include "analysis/compare/leaders.h"
+#include "analysis/compare/notes.h"
 #include "analysis/compare/variants/conditions.h"
-#include "analysis/compare/variants/gaps.h"
-#include "analysis/compare/variants/guards.h"
 #include "analysis/compare/winner/flaws.h"
 #include "analysis/compare/winner/metric_answer.h"
-#include "analysis/runner/version_changes.h"
 #include "analysis/store/stored_advice.h"
 #include "analysis/store/sweep_plan.h"
 #include "scenarios/language/text/ascii.h"
@@ -20,6 +19,7 @@
 
 #define SENTENCE_LINES 3u
 #define SENTENCE_COLUMNS 80
+#define NO_DOWNTIME "No variant had downtime"
 
 struct deciding {
     const struct run_groups *groups;
@@ -48,16 +48,6 @@ static bool differ_in_origin(const struct run_groups *g)
     return differ;
 }
 
-static bool lengths_differ(const struct contenders *c)
-{
-    for (size_t i = 1; i < c->count; i++) {
-        const double first = c->all[0].traits.duration, own = c->all[i].traits.duration;
-        if (is_noticeably_less(first, own) || is_noticeably_less(own, first))
-            return true;
-    }
-    return false;
-}
-
 /* Why the variants cannot be ranked; or NULL. */
 static const char *find_obstacle(const struct run_groups *groups, const struct contenders *c,
                                  struct arena *arena)
@@ -68,7 +58,7 @@ static const char *find_obstacle(const struct run_groups *groups, const struct c
         return "some runs ended early, at the event or memory limit";
     if (c->preferred == NULL && c->all[0].traits.ends_with_steps)
         return "each run ends with its last step, so their durations differ";
-    if (c->preferred == NULL && lengths_differ(c))
+    if (c->preferred == NULL && contenders_differ_in_duration(c))
         return "their durations differ; `compare --prefer METRIC` ranks them by one metric";
     for (size_t i = 0; c->preferred != NULL && i < c->count; i++) {
         const struct contender *own = &c->all[i];
@@ -298,10 +288,9 @@ static void arrange(const struct deciding *d, const struct view *view)
     const bool can_rank = find_obstacle(d->groups, d->all, d->arena) == NULL;
     if (v->grid.has_blocks && (can_rank || v->factors.are_chosen))
         return;
-    /* For one algorithm, the size of the cluster is a choice, and no condition. */
-    const bool of_algorithms = groups_differ_in_algorithm(d->groups);
-    const bool over_sizes = of_algorithms && strcmp(v->grid.key, "cluster.nodes") == 0;
-    const bool is_choice = variation_of(d->all->all, d->all->count) == VARIES_SETUP && !over_sizes;
+    const bool of_algorithms = d->all->differ_in_algorithm;
+    const bool is_matched = of_algorithms && leaders_match_key(v->grid.key);
+    const bool is_choice = variation_of(d->all->all, d->all->count) == VARIES_SETUP && !is_matched;
     if (!can_rank || (is_choice && d->groups->count <= LISTED_VARIANTS_MAX))
         v->grid = (struct curves){0};
     else if (of_algorithms && !is_choice && curves_compete(&v->grid, d->all))
@@ -325,9 +314,9 @@ static struct answer answer_of(const struct deciding *d)
     if (obstacle == NULL)
         v->decision = variation == VARIES_SETUP ? VERDICT_OPEN : VERDICT_EFFECT;
     const bool can_rank = obstacle == NULL || (d->metric != NULL && d->all->limited == 0);
-    const bool is_grid = leaders_compare_sizes(v, d->all) || variation == VARIES_GRID;
+    const bool is_grid = leaders_match_settings(v, d->all) || variation == VARIES_GRID;
     if (counts_variants(d))
-        return count_variants(d, can_rank && variation != VARIES_GRID);
+        return count_variants(d, can_rank && !is_grid);
     const struct candidates all = find_candidates(d, false);
     if (!can_rank)
         return refusal(obstacle);
@@ -339,7 +328,8 @@ static struct answer answer_of(const struct deciding *d)
         return overall;
     memset(v->is_top, 0, d->groups->count * sizeof *v->is_top);
     memset(v->needs_runs, 0, d->groups->count * sizeof *v->needs_runs);
-    v->decision = v->decision == VERDICT_CHOOSE ? VERDICT_RESERVED : v->decision;
+    v->decision = v->decision == VERDICT_EFFECT ? VERDICT_EFFECT : VERDICT_OPEN;
+    v->choice = GROUP_NONE; /* each condition has its own */
     return leaders_answer(d->arena, d->all, d->metric, v);
 }
 
@@ -378,31 +368,15 @@ static const char *sentence_of(const struct deciding *d, struct answer *a)
     return arena_format(d->arena, "%s.", head);
 }
 
-static void tell_untested(const struct deciding *d)
+/* A grid of messages must not stand above "no relevant difference", which is about downtime. */
+static struct answer for_table(const struct deciding *d, struct answer a)
 {
-    const struct contenders *c = d->all;
-    struct verdict *v = d->verdict;
-    struct untested sum = {0};
-    size_t most = 0, least = 0;
-    struct gap *gaps = arena_array(d->arena, c->count, sizeof *gaps);
-    for (size_t i = 0; i < c->count; i++) {
-        gaps[i] = (struct gap){c->all[i].name, c->all[i].untested};
-        untested_add(&sum, &c->all[i].untested);
-        most = v->facts[i].missed > v->facts[most].missed ? i : most;
-        least = v->facts[i].missed < v->facts[least].missed ? i : least;
-    }
-    const char *words = gaps_words(d->arena, gaps, c->count, GAPS_FIRST);
-    v->untested = *words == '\0' ? NULL : words;
-    const char *missed = untested_words(d->arena, &sum, UNTESTED_MISSES);
-    if (*missed == '\0') /* a fault with `chance` may have missed in only one variant */
-        missed = gaps_words(d->arena, gaps, c->count, UNTESTED_MISSES);
-    if (*missed != '\0')
-        v->answer.caveats[CAVEAT_MISSED] = arena_format(
-            d->arena, most == least ? "%.*s" : "%.*s Most affected: %s.",
-            (int) strcspn(missed, "\n"), missed, d->groups->groups[most].spoken_name);
-    v->answer.caveats[CAVEAT_ENDED_EARLY] = v->ends.words;
-    const char *configuration = gaps_words(d->arena, gaps, c->count, UNTESTED_CONFIGURATION);
-    v->answer.caveats[CAVEAT_CONFIGURATION] = *configuration == '\0' ? NULL : configuration;
+    const bool was_asked = d->metric != NULL || d->all->preferred != NULL;
+    const bool has_grid_of_messages = !was_asked && d->verdict->grid.count > 0
+                                      && verdict_shows_messages(d->verdict, d->groups->count);
+    if (a.summary == NULL || !has_grid_of_messages)
+        return a;
+    return (struct answer){.headline = NO_DOWNTIME, .summary = NO_DOWNTIME};
 }
 
 /* `missing` is the clause of missing_runs_read(). The best variant may be one without runs. */
@@ -411,7 +385,7 @@ static void decide(const struct deciding *d, const char *missing)
     struct verdict *v = d->verdict;
     const char **caveats = v->answer.caveats;
     v->answer = missing != NULL ? (struct answer){.headline = SWEEP_INCOMPLETE, .reason = missing}
-                                : answer_of(d);
+                                : for_table(d, answer_of(d));
     v->text = v->sentence = sentence_of(d, &v->answer);
     if (v->answer.summary != NULL) {
         const bool needs_runs = caveats[CAVEAT_SIGNIFICANCE] != NULL;
@@ -420,31 +394,7 @@ static void decide(const struct deciding *d, const char *missing)
                            needs_runs ? "; try `sweep --runs auto`" : "");
     }
     sentences_qualify(d->arena, d->all, d->judgement, &v->answer);
-    tell_untested(d);
-    if (d->groups->count == 1)
-        return;
-    for (uint32_t i = 1; i < d->groups->count; i++)
-        if (versions_differ_in_split_brain(d->groups->groups[0].texts[GROUP_VERSION],
-                                           d->groups->groups[i].texts[GROUP_VERSION]))
-            caveats[CAVEAT_VERSIONS] = SPLIT_BRAIN_RULES_DIFFER;
-    caveats[CAVEAT_UNFAIR] = handicaps_sentence(&d->all->handicaps, d->groups, d->arena);
-    const char *guards = guards_words(d->all, d->groups, d->arena);
-    if (guards != NULL)
-        caveats[CAVEAT_OTHER_GUARDS]
-            = arena_format(d->arena, "`workload.guard` differs: %s.", guards);
-    if (guards_hide_late_writes(d->all, d->groups))
-        caveats[CAVEAT_LATE_WRITES]
-            = LATE_WRITES_NOTE "; add `workload: {interval: 100ms, guard: auto}`.";
-    v->handicapped = handicaps_subject(&d->all->handicaps, d->groups, d->arena);
-    if (d->all->handicaps.transport_note != NULL)
-        caveats[CAVEAT_TRANSPORT] = arena_format(d->arena, "%s", d->all->handicaps.transport_note);
-    if (d->metric != NULL && lengths_differ(d->all))
-        caveats[CAVEAT_DURATIONS] = "The variants have different durations.";
-    if (d->metric == NULL && variation_of(d->all->all, d->all->count) != VARIES_CONDITIONS)
-        caveats[CAVEAT_FAULTS] = d->all->trial;
-    for (unsigned i = 0; i < CAVEAT_COUNT; i++)
-        if (caveats[i] != NULL)
-            v->text = arena_format(d->arena, "%s %s", v->text, caveats[i]);
+    notes_add(d->arena, d->groups, d->all, d->metric != NULL, v);
 }
 
 /* ---- Reading --------------------------------------------------------------------------------- */
@@ -486,35 +436,6 @@ static bool read_advice(struct database *database, const struct run_groups *grou
     return true;
 }
 
-static void copy_facts(const struct deciding *d)
-{
-    const size_t count = d->all->count;
-    struct verdict *v = d->verdict;
-    struct problems *problems = arena_array(d->arena, count, sizeof *problems);
-    struct problem_sums *sums = arena_array(d->arena, count, sizeof *sums);
-    struct variant_facts *facts = arena_array(d->arena, count, sizeof *facts);
-    v->is_best = arena_array(d->arena, count, sizeof *v->is_best);
-    v->is_top = arena_array(d->arena, count, sizeof *v->is_top);
-    v->needs_runs = arena_array(d->arena, count, sizeof *v->needs_runs);
-    for (size_t i = 0; i < count; i++) {
-        const struct contender *c = &d->all->all[i];
-        v->needs_runs[i] = v->checks.results[i] != CHECK_FAILED
-                           && objectives_need_runs(&v->checks.objectives[i]);
-        problems[i] = c->problems;
-        sums[i] = c->sums;
-        facts[i] = (struct variant_facts){
-            c->untested.missed, c->untested.ended_early, d->judgement->standings[i].rank,
-            /* The upper end of Raft's range would hide that the timeouts are equal. */
-            d->all->failure_timeout > 0 ? (double) d->all->failure_timeout / SECOND
-                                        : c->traits.election_timeout,
-            c->sums.runs > 0 ? c->sums.runs_checking_writes > 0 : c->traits.replicates,
-            d->judgement->standings[i].defect, untested_has_idle_fault(&c->untested)};
-    }
-    v->problems = problems;
-    v->sums = sums;
-    v->facts = facts;
-}
-
 bool verdict_judge(struct database *database, const struct run_groups *groups,
                    const struct contenders *all, const struct verdict_question *q,
                    struct arena *arena, struct verdict *v, struct failure *failure)
@@ -532,7 +453,7 @@ bool verdict_judge(struct database *database, const struct run_groups *groups,
     struct table metric = {0};
     const struct deciding d
         = {groups, q, all, &judgement, q->metric != NULL ? &metric : NULL, arena, v};
-    copy_facts(&d);
+    facts_gather(arena, all, &judgement, v);
     bool good = true;
     if (q->metric != NULL)
         good = verdict_table(database, v, &metric_infos[metric_find(q->metric, strlen(q->metric))],
@@ -567,14 +488,6 @@ bool verdict_read(struct database *database, const struct run_groups *groups,
           && verdict_judge(database, groups, &all, q, arena, v, failure);
     contenders_free(&all);
     return good;
-}
-
-bool verdict_lacks_downtime(const struct verdict *v, uint32_t count)
-{
-    for (uint32_t i = 0; i < count; i++)
-        if (problem_sums_lack_downtime(&v->sums[i]))
-            return true;
-    return false;
 }
 
 bool verdict_table(struct database *database, const struct verdict *v,

@@ -26,7 +26,9 @@ struct verdict_question { /* each text can be NULL */
 struct variant_facts {
     uint64_t missed, ended_early; /* runs */
     uint32_t rank;                /* by the judgement; 0 is the best */
-    double timeout;               /* see traits.election_timeout */
+    double timeout;               /* `failure_timeout` if all variants have one; else their own */
+    uint64_t conditions;          /* equal for variants that meet the same conditions */
+    double overlap_time, late_writes; /* SCORE_SPLIT_BRAIN and SCORE_LATE_WRITES of all runs */
     bool counts_lost_writes;
     enum defect defect;
     bool has_idle_fault; /* see untested_has_idle_fault() */
@@ -36,12 +38,16 @@ struct verdict {
     enum verdict_decision decision;
     uint32_t choice; /* a group that has failed no check, or GROUP_NONE */
     struct answer answer;
-    const char *sentence; /* above the table: the answer, in at most three lines */
-    const char *summary;  /* without a winner: one line that can replace it; else NULL */
-    const char *text;     /* for formats without the table: the sentence and its caveats */
-    const char *untested; /* what the runs did not test, in full; or NULL */
-    bool is_advice;       /* `sentence` is the whole answer that `tune` has stored */
-    bool messages_decide; /* `choice` only sends fewer messages than its rival */
+    const char *sentence;        /* above the table: the answer, in at most three lines */
+    const char *summary;         /* without a winner: one line that can replace it; else NULL */
+    const char *text;            /* for JSON: the sentence and all of its caveats */
+    bool is_minor[CAVEAT_COUNT]; /* it cannot change the conclusion; only JSON and --all have it */
+    const char *untested;        /* what the runs did not test, in full; or NULL */
+    bool is_advice;              /* `sentence` is the whole answer that `tune` has stored */
+    bool messages_decide;        /* `choice` only sends fewer messages than its rival */
+    bool has_no_downtime;        /* in any run */
+    bool hides_timeouts;         /* they differ, and the names of the variants do not show it */
+    bool measures_losses_unequally; /* a variant lost writes, and another one cannot count them */
     struct checks checks;
     struct early_ends ends;
     struct factors factors; /* with the roles of the question's view */
@@ -78,6 +84,18 @@ struct phrase verdict_runs(const struct run_groups *groups);
 /* Whether the group had split brain, and one of `others` had none. It then gets no star. */
 bool verdict_is_less_safe(const struct verdict *verdict, uint32_t group, const uint32_t *others,
                           uint32_t count);
+
+/* The runs of a group in which a fault had no effect. */
+uint64_t verdict_runs_without_effect(const struct verdict *verdict, const struct run_groups *groups,
+                                     uint32_t group);
+
+/* Whether the group cannot count lost writes, and another one of the `count` groups lost some under
+ * the same conditions. */
+bool verdict_hides_lost_writes(const struct verdict *verdict, uint32_t count, uint32_t group);
+
+/* Whether tables of the `count` groups show messages, because downtime would be a table of zeros.
+ * For a named failure, "none" is the answer. */
+bool verdict_shows_messages(const struct verdict *verdict, uint32_t count);
 
 /* Whether some runs of the `count` groups have no downtime: they never had a leader, or they are of
  * an early version. Availability then stands in for it, although that includes the start. */

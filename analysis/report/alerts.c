@@ -21,6 +21,7 @@ static const struct alert {
     double bound;
 } alerts[] = {
     {"effective_split_brain_time", "split brain: two leaders can commit", true, 0},
+    {"stale_writes", "late writes: a replaced leader committed", true, 0},
     {"downtime.max", "an outage longer than 10 s", true, 10},
     {"availability", "availability below 95 %", false, 0.95},
     {"election_time.max", "an election longer than 10 s", true, 10},
@@ -83,6 +84,8 @@ static bool judge_values(struct report *r, struct watch *w)
         double value = isnan(row.value) ? w->alert->bound : row.value;
         if (strcmp(w->alert->metric, "effective_split_brain_time") == 0)
             value = report_writer_time(r, row.run);
+        if (strcmp(w->alert->metric, "stale_writes") == 0)
+            value = report_lone_late_writes(r, row.run);
         check_run(w, row.run, row.seed, value, value);
     }
     return selection_close(&rows);

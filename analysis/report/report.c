@@ -131,7 +131,11 @@ static void report_read_writer_times(struct report *r)
         const struct contender *c = &r->source->contenders.all[run->group];
         const struct scores *found
             = bsearch(&run->seed, c->runs, c->run_count, sizeof *c->runs, by_seed);
-        times[i] = (struct writer_time){run->id, found == NULL ? 0 : found->of[SCORE_SPLIT_BRAIN]};
+        times[i].run = run->id;
+        if (found != NULL) {
+            times[i].seconds = found->of[SCORE_SPLIT_BRAIN];
+            times[i].late_writes = found->of[SCORE_LATE_WRITES];
+        }
     }
     r->writer_times = times;
     r->writer_time_count = r->groups.run_count;
@@ -148,6 +152,13 @@ double report_writer_time(const struct report *r, int64_t run)
     const struct writer_time *found
         = bsearch(&run, r->writer_times, r->writer_time_count, sizeof *found, by_run);
     return found == NULL ? 0 : found->seconds;
+}
+
+double report_lone_late_writes(const struct report *r, int64_t run)
+{
+    const struct writer_time *found
+        = bsearch(&run, r->writer_times, r->writer_time_count, sizeof *found, by_run);
+    return found == NULL || found->seconds > 0 ? 0 : found->late_writes;
 }
 
 static bool write_head(struct report *r)

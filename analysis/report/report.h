@@ -17,7 +17,7 @@
 
 struct writer_time {
     int64_t run;
-    double seconds;
+    double seconds, late_writes;
 };
 
 struct report {
@@ -90,6 +90,8 @@ bool report_plot(struct report *report, const char *kind, const char *caption, i
 /* The seconds in which two leaders of a run could write, as a problem: unlike in the metric
  * `effective_split_brain_time`, handovers do not count. */
 double report_writer_time(const struct report *report, int64_t run);
+/* The late writes of a run in which that time is 0; else 0. */
+double report_lone_late_writes(const struct report *report, int64_t run);
 /* Writes a line of prose, escaped. What stands between backquotes is code. */
 void report_prose(FILE *out, const char *line, size_t length);
 /* The same for a whole text, between two pieces of markup. */

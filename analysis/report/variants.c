@@ -222,7 +222,8 @@ static const char *note_of(struct arena *arena, const struct column_tables *tabl
 {
     const struct table *t = &tables->of[figure];
     const struct table_row *row = &t->rows[index];
-    const bool bounded = *figure_interval(t->metric->unit, row->low, row->high).text != '\0';
+    const struct phrase interval = table_interval_text(t, row);
+    const bool bounded = *interval.text != '\0';
     const bool open = t->of_elections && row->censored > 0;
     const bool two = columns_bias(tables, figure, index) == BIAS_SPLIT_BRAIN;
     const struct problems *h = &tables->problems[index];
@@ -233,9 +234,7 @@ static const char *note_of(struct arena *arena, const struct column_tables *tabl
                              bounded ? "; " : "",
                              phrase_seconds(problems_time_down(h) / (double) h->runs).text,
                              changes_of(h).text);
-    return arena_format(arena, "%s%s%s%s",
-                        bounded ? figure_interval(t->metric->unit, row->low, row->high).text : "",
-                        parts,
+    return arena_format(arena, "%s%s%s%s", interval.text, parts,
                         open ? phrase_format(" (%" PRIu64 " did not end)", row->censored).text : "",
                         two ? " (with split brain)" : "");
 }

@@ -37,7 +37,7 @@ ends_with 0 report loss.db -o page.html
 [ "$(grep -m1 '>bully, 0% loss</th>' page.html | sed 's/<[^>]*>/ /g' | tr -s ' ')" = "$row " ] || fail "the report lacks the row: $row"
 ends_with 0 sweep "${short[@]}" --set duration=30s --runs 2 --db long.db --vary raft.pre_vote=false,true \
     --vary raft.check_quorum=false,true --vary raft.election_timeout=150ms..300ms,200ms..400ms,300ms..600ms
-matches '^  raft.check_quorum +false +true +false +true$' '^  200ms..400ms( +0 s){4}$'
+matches '^  raft.check_quorum +false +true +false +true$' '^  200ms..400ms( +[0-9]+){4}$'
 omits '^.{81}'
 ends_with 0 compare long.db --all
 matches '^  false, true, 200ms..400ms '

@@ -15,7 +15,8 @@
 #include "sim/assert.h"
 #include "sim/observe/metric_traits.h"
 
-#define SAME_SHARE 0.05 /* smaller differences matter to nobody */
+#define SAME_SHARE 0.05     /* smaller differences matter to nobody */
+#define ROUNDING_SHARE 1e-9 /* a mean of equal values differs from them by less */
 
 bool metric_named(const char *name, size_t length, uint32_t *metric, struct failure *failure)
 {
@@ -139,6 +140,36 @@ struct phrase figure_with_interval(enum metric_unit unit, struct estimate q)
     const bool is_highest = !isfinite(q.high) && q.low == q.value;
 
     return phrase_format("%s (%s)", figure.text, is_highest ? "may be higher" : interval.text);
+}
+
+static bool all_equal(const struct run_value *values, size_t count, double value)
+{
+    for (size_t i = 0; i < count; i++)
+        if (fabs(values[i].value - value) > ROUNDING_SHARE * fabs(value))
+            return false;
+    return true;
+}
+
+bool table_row_is_constant(const struct table_row *row)
+{
+    const bool is_complete = row->without == 0 && !row->at_least && !row->figure.is_cut_off;
+    if (row->count < 2 || !is_complete || row->figure.estimate.value == 0)
+        return false;
+    return all_equal(row->values, row->count, row->estimate);
+}
+
+struct phrase table_interval_text(const struct table *t, const struct table_row *row)
+{
+    return table_row_is_constant(row) ? phrase_format(ALL_RUNS_AGREE)
+                                      : figure_interval(t->metric->unit, row->low, row->high);
+}
+
+struct phrase table_figure_with_interval(const struct table *t, const struct table_row *row,
+                                         struct estimate q)
+{
+    if (!table_row_is_constant(row))
+        return figure_with_interval(t->metric->unit, q);
+    return phrase_format("%s (" ALL_RUNS_AGREE ")", phrase_metric(t->metric->unit, q.value).text);
 }
 
 /* Runs before 0.8.0 have percentiles of their write outages, but no samples. The percentile of all
@@ -345,7 +376,11 @@ struct difference table_difference(const struct table *t, const struct table_row
                                              : change_of(&new, &old, 0, t->z);
     const double margin = fmax(c.high - c.rise, c.rise - c.low);
     return (struct difference){row->count > 1 && base->count > 1,
-                               row->worst.open || base->worst.open, c.rise, margin};
+                               row->worst.open || base->worst.open,
+                               c.rise,
+                               c.low,
+                               c.high,
+                               margin};
 }
 
 bool metric_gains_from_split_brain(const struct metric_info *metric)

@@ -91,7 +91,8 @@ struct table {
 struct difference {
     bool known;
     bool open; /* it counts open values only up to the end of their runs */
-    double mean, margin;
+    double mean, low, high;
+    double margin; /* the longer side of the interval */
 };
 
 /* The z of all intervals of a database: larger if `--runs auto` chose its seeds. */
@@ -119,6 +120,13 @@ void table_free(struct table *table);
 /* False if the runs are of an earlier version, which did not have the metric. */
 bool table_is_stored(const struct table *table);
 
+/* Whether several runs all have the same value, so that an interval would claim a spread that none
+ * showed. Not so if the value is "nothing happened": the interval then limits how rare it is. */
+bool table_row_is_constant(const struct table_row *row);
+#define ALL_RUNS_AGREE "all runs agree"
+/* The interval of the row's estimate as figure_interval() writes it, or ALL_RUNS_AGREE. */
+struct phrase table_interval_text(const struct table *table, const struct table_row *row);
+
 /* "183 ms", or "≥ 40 s". */
 struct phrase figure_text(enum metric_unit unit, double value, bool at_least);
 /* The same for a row's estimate. All shares of a table have the same number of decimals. */
@@ -127,6 +135,10 @@ struct phrase table_figure_text(const struct table *table, const struct table_ro
 struct phrase figure_interval(enum metric_unit unit, double low, double high);
 /* "183 ms (170 ms .. 201 ms)" */
 struct phrase figure_with_interval(enum metric_unit unit, struct estimate q);
+
+/* The same for a figure of the row, or "183 ms (all runs agree)". */
+struct phrase table_figure_with_interval(const struct table *table, const struct table_row *row,
+                                         struct estimate q);
 
 /* Declares all figures of the row to be lower bounds. */
 void table_leave_open(struct table_row *row);

@@ -65,8 +65,8 @@ static void fill(const struct table *t, const struct table_row *row, const struc
         cells[ESTIMATE] = phrase_format("no data");
         return;
     }
-    cells[ESTIMATE] = figure_with_interval(
-        unit, (struct estimate){row->estimate, row->low, row->high, row->at_least});
+    cells[ESTIMATE] = table_figure_with_interval(
+        t, row, (struct estimate){row->estimate, row->low, row->high, row->at_least});
     cells[P50] = figure_text(unit, row->p50.value, row->p50.at_least);
     cells[P99] = figure_with_interval(unit, t->metric->less_is_better ? row->p99 : row->p1);
     cells[WORST]

@@ -7,11 +7,46 @@
 #include "analysis/compare/variants/captions.h"
 #include "analysis/compare/winner/flaws.h"
 
+/* What a superscript can say about a value. The first one is a star; the others get letters. */
+enum mark {
+    MARK_BEST,
+    MARK_VIOLATION,
+    MARK_SPLIT_BRAIN,
+    MARK_LATE_WRITES,
+    MARK_LOST_WRITES,
+    MARK_LOSSES_UNKNOWN,
+    MARK_NO_LEADER,
+    MARK_STORM,
+    MARK_FAILED,
+    MARK_NO_EFFECT,
+    MARK_OPEN,
+    MARK_CONSTANT,
+    MARK_COUNT
+};
+
+static const char *const mark_notes[MARK_COUNT] = {
+    [MARK_BEST] = "Best under this condition.",
+    [MARK_VIOLATION] = "An invariant was violated.",
+    [MARK_SPLIT_BRAIN] = "Split brain occurred.",
+    [MARK_LATE_WRITES] = "A replaced leader committed late writes.",
+    [MARK_LOST_WRITES] = "Acknowledged writes were lost.",
+    [MARK_LOSSES_UNKNOWN] = "Lost writes are not measured without a log.",
+    [MARK_NO_LEADER] = "Some runs never had a leader.",
+    [MARK_STORM] = "An election storm occurred.",
+    [MARK_FAILED] = "An objective or an expectation failed.",
+    [MARK_NO_EFFECT] = "A fault had no effect in some runs.",
+    [MARK_OPEN] = "An outage or an election lasted to the end of a run.",
+    [MARK_CONSTANT] = "All runs agree.",
+};
+
+#define SYMMETRY 0.9 /* an interval has a margin if its shorter side is this share of the longer */
+
 struct printing {
     FILE *out;
     struct arena *arena;
     const struct verdict *verdict;
-    bool split_brain, open; /* these signs have been printed */
+    const struct latex_request *request;
+    char signs[MARK_COUNT]; /* 0: no value has this mark */
 };
 
 /* ---- Text ------------------------------------------------------------------------------------ */
@@ -56,40 +91,123 @@ static void put_with_margin(FILE *out, double value, double margin, struct capti
     const double wide = margin * unit.factor;
     if (decimals == 0 && wide > 1e-9 && wide < 1 && fabs(value * unit.factor) < 100)
         decimals = 2;
-    fprintf(out, "%.*f", decimals, value * unit.factor);
-    if (isfinite(margin))
-        fprintf(out, " \\pm %.*f", decimals,
-                fmax(ceil(wide * pow(10, decimals) - 1e-6), 0) / pow(10, decimals) + 0.0);
+    fprintf(out, "%.*f \\pm %.*f", decimals, value * unit.factor, decimals,
+            fmax(ceil(wide * pow(10, decimals) - 1e-6), 0) / pow(10, decimals) + 0.0);
 }
 
-static void put_figure(struct printing *p, const struct table *t, size_t index)
+static void put_with_ends(FILE *out, struct estimate e, struct caption_unit unit)
 {
-    const struct table_row *row = &t->rows[index];
+    fputs(caption_number(e.value, unit).text, out);
+    if (isfinite(e.low) || isfinite(e.high))
+        fprintf(out, "\\ [%s, %s]", isfinite(e.low) ? caption_number(e.low, unit).text : "?",
+                isfinite(e.high) ? caption_number(e.high, unit).text : "?");
+}
+
+static void put_mean(FILE *out, struct estimate e, struct caption_unit unit)
+{
+    const double below = e.value - e.low, above = e.high - e.value, margin = fmax(below, above);
+    const bool is_symmetric = isfinite(margin) && fmin(below, above) >= SYMMETRY * margin;
+    const bool would_cross_zero = e.low >= 0 && margin > e.value;
+    if (is_symmetric && !would_cross_zero)
+        put_with_margin(out, e.value, margin, unit);
+    else
+        put_with_ends(out, e, unit);
+}
+
+/* The problems of a variant stand at its first metric, and at those that they distort. */
+static bool has_mark(const struct printing *p, const struct table *t, uint32_t group,
+                     enum mark mark)
+{
+    const struct verdict *v = p->verdict;
+    const struct problems *problems = &v->problems[group];
+    const struct table_row *row = &t->rows[group];
+    const bool is_first = t == p->request->tables;
+    const bool is_distorted = metric_gains_from_split_brain(t->metric);
+    switch (mark) {
+    case MARK_BEST:
+        return is_first && v->is_best[group];
+    case MARK_VIOLATION:
+        return is_first && problems_have(problems, PROBLEM_VIOLATION);
+    case MARK_SPLIT_BRAIN:
+        return (is_first || is_distorted) && problems_have_overlap(problems);
+    case MARK_LATE_WRITES:
+        return is_first && problems_have(problems, PROBLEM_SPLIT_BRAIN)
+               && !problems_have_overlap(problems);
+    case MARK_LOST_WRITES:
+        return is_first && problems_have(problems, PROBLEM_LOST_WRITES);
+    case MARK_LOSSES_UNKNOWN:
+        return is_first && verdict_hides_lost_writes(v, p->request->groups->count, group);
+    case MARK_NO_LEADER:
+        return is_first && v->sums[group].never_led > 0;
+    case MARK_STORM:
+        return is_first && v->sums[group].storms.runs > 0;
+    case MARK_FAILED:
+        return is_first && v->checks.results[group] == CHECK_FAILED
+               && !problems_have(problems, PROBLEM_VIOLATION);
+    case MARK_NO_EFFECT:
+        return is_first && verdict_runs_without_effect(v, p->request->groups, group) > 0;
+    case MARK_OPEN:
+        return (t->of_elections && row->censored > 0)
+               || (is_distorted && flaws_stay_down(problems));
+    case MARK_CONSTANT:
+        return table_row_is_constant(row);
+    case MARK_COUNT:
+        break;
+    }
+    sim_unreachable();
+}
+
+static bool is_used(const struct printing *p, enum mark mark)
+{
+    const struct latex_request *r = p->request;
+    for (const struct table *t = r->tables; t < r->tables + r->count; t++)
+        for (uint32_t group = 0; group < r->groups->count; group++)
+            if (has_mark(p, t, group, mark))
+                return true;
+    return false;
+}
+
+static void assign_signs(struct printing *p)
+{
+    char letter = 'a';
+    if (is_used(p, MARK_BEST))
+        p->signs[MARK_BEST] = '*';
+    for (enum mark mark = MARK_BEST + 1; mark < MARK_COUNT; mark++)
+        if (is_used(p, mark))
+            p->signs[mark] = letter++;
+}
+
+static void put_marks(const struct printing *p, const struct table *t, uint32_t group)
+{
+    char signs[MARK_COUNT + 1] = "";
+    size_t count = 0;
+    for (enum mark mark = 0; mark < MARK_COUNT; mark++)
+        if (has_mark(p, t, group, mark))
+            signs[count++] = p->signs[mark];
+    /* The values stay in line if their marks fit between the columns. */
+    if (count > 0)
+        fprintf(p->out, count <= 2 ? "\\rlap{$^{\\mathrm{%s}}$}" : "{}^{\\mathrm{%s}}", signs);
+}
+
+static void put_figure(const struct printing *p, const struct table *t, uint32_t group)
+{
+    const struct table_row *row = &t->rows[group];
     const struct caption_unit unit = unit_of(t);
-    const struct problems *problems = &p->verdict->problems[index];
-    const bool two
-        = problems_have(problems, PROBLEM_SPLIT_BRAIN) && metric_gains_from_split_brain(t->metric);
-    const bool open = (t->of_elections && row->censored > 0)
-                      || (flaws_stay_down(problems) && metric_gains_from_split_brain(t->metric));
+    const struct estimate e = {row->estimate, row->low, row->high, row->at_least};
+    const bool lacks_interval = t->kind == ESTIMATE_MAX || row->high <= 0;
     fputs(" & $", p->out);
     if (row->count == 0)
         fputs("\\mbox{--}", p->out);
     else if (row->at_least)
         fprintf(p->out, "\\geq %s", caption_number(row->estimate, unit).text);
-    else if (t->kind == ESTIMATE_MEAN)
-        put_with_margin(p->out, row->estimate,
-                        fmax(row->high - row->estimate, row->estimate - row->low), unit);
-    else
+    else if (lacks_interval || table_row_is_constant(row))
         fputs(caption_number(row->estimate, unit).text, p->out);
-    if (row->count > 0 && t->kind == ESTIMATE_QUANTILE && !row->at_least && row->high > 0)
-        fprintf(p->out, "\\ [%s, %s]",
-                isfinite(row->low) ? caption_number(row->low, unit).text : "?",
-                isfinite(row->high) ? caption_number(row->high, unit).text : "?");
-    if (two || open)
-        fprintf(p->out, "\\rlap{$^{%s%s}$}", two ? "*" : "", open ? "\\dagger" : "");
+    else if (t->kind == ESTIMATE_MEAN)
+        put_mean(p->out, e, unit);
+    else
+        put_with_ends(p->out, e, unit);
+    put_marks(p, t, group);
     fputc('$', p->out);
-    p->split_brain |= two;
-    p->open |= open;
 }
 
 static void put_change(const struct printing *p, const struct table *t, size_t index,
@@ -100,7 +218,7 @@ static void put_change(const struct printing *p, const struct table *t, size_t i
     if (!d.known || isinf(d.margin) || base == &t->rows[index])
         return;
     fputs(d.mean > 0 ? " $+" : " $", p->out);
-    put_with_margin(p->out, d.mean, d.margin, unit_of(t));
+    put_mean(p->out, (struct estimate){d.mean, d.low, d.high, false}, unit_of(t));
     fputc('$', p->out);
 }
 
@@ -136,7 +254,7 @@ static void put_heading(const struct printing *p, const char *text)
     fputc('}', p->out);
 }
 
-static unsigned put_variants(struct printing *p, const struct table *tables, unsigned count,
+static unsigned put_variants(const struct printing *p, const struct table *tables, unsigned count,
                              const char *baseline)
 {
     const unsigned figures = baseline != NULL ? 2 * count : count;
@@ -148,7 +266,7 @@ static unsigned put_variants(struct printing *p, const struct table *tables, uns
             put_heading(p, "Mean change per run");
     }
     fputs(" \\\\\n\\hline\n", p->out);
-    for (size_t i = 0; i < tables[0].count; i++) {
+    for (uint32_t i = 0; i < tables[0].count; i++) {
         const char *name = tables[0].rows[i].short_name;
         latex_put_text(p->out, *name == '\0' ? "(all)" : caption_variant(p->arena, name));
         for (unsigned k = 0; k < count; k++) {
@@ -162,7 +280,7 @@ static unsigned put_variants(struct printing *p, const struct table *tables, uns
     return figures + 1;
 }
 
-static unsigned put_curves(struct printing *p, const struct table *tables, unsigned count)
+static unsigned put_curves(const struct printing *p, const struct table *tables, unsigned count)
 {
     const struct curves *c = &p->verdict->grid;
     begin_table(p->out, 1, c->value_count);
@@ -206,7 +324,7 @@ static void put_series_name(const struct printing *p, unsigned curve)
     fputc('}', p->out);
 }
 
-static unsigned put_blocks(struct printing *p, const struct table *tables, unsigned count)
+static unsigned put_blocks(const struct printing *p, const struct table *tables, unsigned count)
 {
     const struct curves *c = &p->verdict->grid;
     const struct factor *labels[FACTORS_MAX];
@@ -246,7 +364,7 @@ bool latex_has_blocks(const struct verdict *verdict, const char *baseline)
 }
 
 /* Returns the number of columns. */
-static unsigned put_values(struct printing *p, const struct table *tables, unsigned count,
+static unsigned put_values(const struct printing *p, const struct table *tables, unsigned count,
                            const char *baseline)
 {
     if (latex_has_blocks(p->verdict, baseline))
@@ -263,36 +381,81 @@ static void put_note(FILE *out, unsigned columns, const char *sign, const char *
     fputs("} \\\\\n", out);
 }
 
-void latex_print(FILE *out, struct arena *arena, const struct verdict *verdict,
-                 const struct table *tables, unsigned count, const char *baseline)
+static void put_runs(const struct printing *p, unsigned columns)
 {
-    struct printing p = {.out = out, .arena = arena, .verdict = verdict};
-    char words[WORDING_TEXT_MAX];
+    const struct table *t = p->request->tables;
     uint64_t least = UINT64_MAX, most = 0;
-    for (size_t i = 0; i < tables[0].count; i++) {
-        least = tables[0].rows[i].runs < least ? tables[0].rows[i].runs : least;
-        most = tables[0].rows[i].runs > most ? tables[0].rows[i].runs : most;
+    for (size_t i = 0; i < t->count; i++) {
+        least = t->rows[i].runs < least ? t->rows[i].runs : least;
+        most = t->rows[i].runs > most ? t->rows[i].runs : most;
     }
-    put_comment(out, verdict->text);
-    const unsigned columns = put_values(&p, tables, count, baseline);
     put_note(
-        out, columns, "",
-        arena_format(arena, "%s%s each, with 95 %% confidence intervals.",
+        p->out, columns, "",
+        arena_format(p->arena, "%s%s each, with 95 %% confidence intervals.",
                      least < most ? phrase_format("%s to ", phrase_count(least).text).text : "",
                      phrase_counted(most, "run").text));
-    if (verdict->interval == INTERVAL_STANDARD)
-        put_note(out, columns, "",
-                 baseline == NULL ? "Intervals of means: Student's t."
-                                  : "Intervals of means, but not of changes: Student's t.");
-    for (unsigned k = 0; k < count; k++)
-        if (caption_remark(tables[k].metric) != NULL)
-            put_note(out, columns, "",
-                     wording_text(words, &tables->wording, caption_remark(tables[k].metric)));
-    if (p.split_brain)
-        put_note(out, columns, "$^*$",
-                 wording_text(words, &tables->wording, "Split brain occurred."));
-    if (p.open)
-        put_note(out, columns, "$^\\dagger$",
-                 "An outage or an election lasted to the end of a run.");
+}
+
+/* Names the methods of statistics/estimate.h and statistics/student.h. */
+static void put_methods(const struct printing *p, unsigned columns)
+{
+    const struct latex_request *r = p->request;
+    bool has_means = false, has_percentiles = false;
+    for (const struct table *t = r->tables; t < r->tables + r->count; t++) {
+        has_means |= t->kind == ESTIMATE_MEAN;
+        has_percentiles |= t->kind == ESTIMATE_QUANTILE;
+    }
+    if (has_means && p->verdict->interval == INTERVAL_STANDARD)
+        put_note(p->out, columns, "",
+                 r->baseline == NULL ? "Intervals of means: Student's t."
+                                     : "Intervals of means, but not of changes: Student's t.");
+    else if (has_means)
+        put_note(p->out, columns, "", "Intervals of means: Fay-Feuer, with one unseen bad run.");
+    if (has_percentiles)
+        put_note(p->out, columns, "", "Intervals of percentiles: Woodruff.");
+}
+
+static void put_timeouts(const struct printing *p, unsigned columns)
+{
+    double least = (double) INFINITY, most = 0;
+    for (uint32_t i = 0; i < p->request->groups->count; i++) {
+        const double own = p->verdict->facts[i].timeout;
+        least = own > 0 ? fmin(least, own) : least;
+        most = fmax(most, own);
+    }
+    if (p->verdict->hides_timeouts && least < most)
+        put_note(p->out, columns, "",
+                 arena_format(p->arena, "The timeouts differ: %s to %s.",
+                              phrase_seconds(least).text, phrase_seconds(most).text));
+}
+
+static const char *comment_of(const struct printing *p)
+{
+    const struct verdict *v = p->verdict;
+    const char *text = v->sentence;
+    for (unsigned i = 0; i < CAVEAT_COUNT; i++)
+        if (v->answer.caveats[i] != NULL && (p->request->has_all_notes || !v->is_minor[i]))
+            text = arena_format(p->arena, "%s %s", text, v->answer.caveats[i]);
+    return text;
+}
+
+void latex_print(FILE *out, struct arena *arena, const struct latex_request *r)
+{
+    struct printing p = {.out = out, .arena = arena, .verdict = r->verdict, .request = r};
+    const struct wording *wording = &r->groups->wording;
+    char words[WORDING_TEXT_MAX];
+    assign_signs(&p);
+    put_comment(out, comment_of(&p));
+    const unsigned columns = put_values(&p, r->tables, r->count, r->baseline);
+    put_runs(&p, columns);
+    put_methods(&p, columns);
+    put_timeouts(&p, columns);
+    for (const struct table *t = r->tables; t < r->tables + r->count; t++)
+        if (caption_remark(t->metric) != NULL)
+            put_note(out, columns, "", wording_text(words, wording, caption_remark(t->metric)));
+    for (enum mark mark = 0; mark < MARK_COUNT; mark++)
+        if (p.signs[mark] != 0)
+            put_note(out, columns, arena_format(arena, "$^{\\mathrm{%c}}$", p.signs[mark]),
+                     wording_text(words, wording, mark_notes[mark]));
     fputs("\\end{tabular}\n", out);
 }

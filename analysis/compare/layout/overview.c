@@ -87,16 +87,10 @@ static void add_runs(struct overview *o)
                                           .order = (double) groups[i].runs};
 }
 
-/* Different timeouts can decide more than the algorithms do. */
 static void add_timeouts(struct overview *o)
 {
     const struct variant_facts *facts = o->verdict->facts;
-    bool differ = false, are_named = !groups_differ_in_algorithm(o->groups);
-    for (uint32_t i = 0; i < o->row_count; i++) {
-        differ |= facts[i].timeout != facts[0].timeout;
-        are_named &= strstr(o->groups->groups[i].name, "timeout=") != NULL;
-    }
-    o->has_timeouts = differ && !are_named;
+    o->has_timeouts = o->verdict->hides_timeouts;
     struct overview_cell *cells
         = o->has_timeouts ? overview_add(o, "longest timeout", NEED_ALWAYS) : NULL;
     for (uint32_t i = 0; cells != NULL && i < o->row_count; i++)
@@ -211,7 +205,7 @@ static struct overview_cell failure_cell(const struct overview *o, const struct 
     return cell;
 }
 
-/* As in LaTeX, the margin is the longer side of the interval. */
+/* The margin is the longer side of the interval. */
 static void add_margins(struct overview *o, const struct table *t, struct overview_cell *cells)
 {
     for (uint32_t i = 0; i < o->row_count; i++) {
@@ -219,6 +213,10 @@ static void add_margins(struct overview *o, const struct table *t, struct overvi
         const double margin = fmax(row->high - row->estimate, row->estimate - row->low);
         if (row->count == 0 || row->at_least || !isfinite(margin))
             continue;
+        if (table_row_is_constant(row)) {
+            cells[i].value = arena_format(o->arena, "%s (" ALL_RUNS_AGREE ")", cells[i].value);
+            continue;
+        }
         const bool is_zero = row->estimate == 0; /* a table of failures has a word for it */
         cells[i].value = arena_format(o->arena, "%s ± %s",
                                       is_zero ? table_figure_text(t, row).text : cells[i].value,
@@ -245,10 +243,8 @@ static void add_leaderless_runs(struct overview *o, const struct table *t,
 static void add_intervals(struct overview *o, const struct table *t)
 {
     struct overview_cell *cells = overview_add(o, table_interval_name(t), NEED_INTERVAL);
-    for (uint32_t i = 0; i < o->row_count; i++) {
-        const struct table_row *row = &t->rows[i];
-        cells[i].value = kept(o, figure_interval(t->metric->unit, row->low, row->high));
-    }
+    for (uint32_t i = 0; i < o->row_count; i++)
+        cells[i].value = kept(o, table_interval_text(t, &t->rows[i]));
 }
 
 struct metric_column {
@@ -319,13 +315,16 @@ static bool add_usual(struct database *d, struct overview *o, struct failure *fa
         const char *name;
         enum column_need need;
         bool is_shown;
-    } usual[] = {{"downtime.total", need, !has_old_runs(o)},
-                 {"availability", need, verdict_lacks_downtime(o->verdict, o->row_count)},
-                 {"failover_time.p50", NEED_MEDIAN, true},
-                 {"failover_time.p99", NEED_CONTEXT, true},
-                 {"leader_changes", NEED_CONTEXT, true},
-                 {"write_outage.total", need, writes_suffer_more(o)},
-                 {"messages_per_second", need, o->verdict->messages_decide}};
+    } usual[] = {
+        {"downtime.total", need, !has_old_runs(o)},
+        {"availability", need, verdict_lacks_downtime(o->verdict, o->row_count)},
+        {"failover_time.p50", NEED_MEDIAN, true},
+        {"failover_time.p99", NEED_CONTEXT, true},
+        {"leader_changes", NEED_CONTEXT, true},
+        {"write_outage.total", need, writes_suffer_more(o)},
+        {"messages_per_election", NEED_CONTEXT, verdict_shows_messages(o->verdict, o->row_count)},
+        {"messages_per_second", need,
+         o->verdict->messages_decide || verdict_shows_messages(o->verdict, o->row_count)}};
     for (size_t i = 0; i < sizeof usual / sizeof *usual; i++) {
         const struct metric_column column = {usual[i].name, usual[i].need, .form = VALUE_BRIEF};
         if (usual[i].is_shown && !add_metric(d, o, column, failure))
@@ -334,20 +333,23 @@ static bool add_usual(struct database *d, struct overview *o, struct failure *fa
     return true;
 }
 
-/* Adds a metric to the grid. `asked` can be NULL. Words can say that a run had no leader. */
-static bool add_grid(struct database *d, struct overview *o, const char *asked,
+static const char *usual_grid_metric(const struct overview *o)
+{
+    /* Words in a cell can say that a run had no leader. */
+    const bool has_words = curves_are_named(&o->verdict->grid) || o->verdict->grid.has_blocks;
+    if (has_words ? has_old_runs(o) : verdict_lacks_downtime(o->verdict, o->row_count))
+        return "availability";
+    return writes_suffer_more(o) ? "write_outage.total" : "downtime.total";
+}
+
+/* Adds a metric to the grid. */
+static bool add_grid(struct database *d, struct overview *o, const char *name, bool is_asked,
                      struct failure *failure)
 {
     const bool has_words = curves_are_named(&o->verdict->grid);
-    const char *name = writes_suffer_more(o) ? "write_outage.total" : "downtime.total";
     const bool has_blocks = o->verdict->grid.has_blocks;
-    if (has_words || has_blocks ? has_old_runs(o)
-                                : verdict_lacks_downtime(o->verdict, o->row_count))
-        name = "availability";
-    name = asked != NULL ? asked : name;
     const size_t added = o->column_count;
-    const bool has_margin
-        = (has_blocks && asked != NULL) || o->verdict->interval == INTERVAL_STANDARD;
+    const bool has_margin = (has_blocks && is_asked) || o->verdict->interval == INTERVAL_STANDARD;
     const struct metric_column column
         = {name, NEED_ALWAYS, has_words ? VALUE_OF_FAILURE : VALUE_BRIEF, has_margin, has_blocks};
     if (!add_metric(d, o, column, failure))
@@ -358,6 +360,8 @@ static bool add_grid(struct database *d, struct overview *o, const char *asked,
     const char *label = values.heading;
     values.heading
         = own_heading(o, caption_metric(&metric_infos[metric_find(name, strlen(name))]).text);
+    if (o->verdict->measures_losses_unequally && !has_words)
+        values.cells[0].remarks |= REMARK(UNEQUAL_LOGS);
     if (o->grid.cells == NULL) {
         o->grid = values;
         o->grid_label = label;
@@ -535,8 +539,15 @@ bool overview_read(struct database *d, const struct run_groups *groups,
     overview_add_problems(o, has_usual);
     if (!shows_grid(o, metrics.count))
         return true;
-    bool good = add_grid(d, o, metrics.count > 0 ? metrics.texts[0] : prefer, failure);
-    for (unsigned i = 1; good && i < metrics.count; i++)
-        good = add_grid(d, o, metrics.texts[i], failure);
+    if (metrics.count == 0 && prefer != NULL)
+        return add_grid(d, o, prefer, true, failure);
+    if (metrics.count == 0 && verdict_shows_messages(o->verdict, o->row_count))
+        return add_grid(d, o, "messages_per_election", false, failure)
+               && add_grid(d, o, "messages_per_second", false, failure);
+    if (metrics.count == 0)
+        return add_grid(d, o, usual_grid_metric(o), false, failure);
+    bool good = true;
+    for (unsigned i = 0; good && i < metrics.count; i++)
+        good = add_grid(d, o, metrics.texts[i], true, failure);
     return good;
 }

@@ -20,6 +20,7 @@ enum cell_remark { /* why a cell needs a line below the table */
                    REMARK_OBSTACLE,
                    REMARK_MIXED,
                    REMARK_NO_LOG,
+                   REMARK_UNEQUAL_LOGS,
                    REMARK_NOT_STORED,
                    REMARK_BEST,
                    REMARK_TOP,
@@ -81,10 +82,11 @@ struct overview {
     struct overview_column *columns;
     size_t column_count;
     struct overview_column grid; /* the values of a grid; without cells if the variants form none */
-    struct overview_column *further; /* a grid with blocks has a table for each further metric */
+    struct overview_column *further; /* a grid has a table for each further metric */
     size_t further_count;
     const char *grid_label; /* the words for its metric, such as "downtime" */
     bool has_timeouts;      /* they differ, and the names do not show it */
+    bool has_all_notes;     /* also those of verdict.is_minor; the caller may set it */
 };
 
 /* For at least one group. `metrics` are known names; they replace the usual columns, as objectives

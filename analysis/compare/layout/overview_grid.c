@@ -12,6 +12,7 @@
 #include "analysis/base/text.h"
 #include "analysis/compare/layout/overview.h"
 #include "analysis/compare/variants/captions.h"
+#include "scenarios/language/text/ascii.h"
 
 #define VALUES_MAX (GRID_COLUMNS_MAX - 2u) /* in one table, beside the names and the timeouts */
 
@@ -58,6 +59,17 @@ struct phrase overview_timeout(const struct overview *o, unsigned curve)
     return longest > 0 ? phrase_seconds(longest) : phrase_format("-");
 }
 
+static bool timeouts_differ(const struct overview *o)
+{
+    const struct curves *c = &o->verdict->grid;
+    const struct variant_facts *facts = o->verdict->facts;
+    for (unsigned i = 1; o->has_timeouts && i < c->count; i++)
+        for (unsigned at = 0; at < c->value_count; at++)
+            if (facts[curves_group(c, i, at)].timeout != facts[curves_group(c, 0, at)].timeout)
+                return true;
+    return false;
+}
+
 /* The room for signs would leave blanks at the ends of lines. */
 static void write_trimmed(FILE *out, const char *lines)
 {
@@ -74,7 +86,7 @@ static void write_trimmed(FILE *out, const char *lines)
 static void write_values(FILE *out, const struct overview *o, unsigned first, unsigned count)
 {
     const struct curves *c = &o->verdict->grid;
-    const bool has_timeouts = o->has_timeouts && first + count == c->value_count;
+    const bool has_timeouts = timeouts_differ(o) && first + count == c->value_count;
     char alignment[GRID_COLUMNS_MAX + 1] = "l";
     int widths[VALUES_MAX] = {0};
     memset(alignment + 1, 'r', count + has_timeouts);
@@ -152,16 +164,6 @@ static int suffix_width(const struct overview *o, unsigned curve)
         widest = width > widest ? width : widest;
     }
     return (int) widest;
-}
-
-static bool timeouts_differ(const struct overview *o)
-{
-    const struct curves *c = &o->verdict->grid;
-    const struct variant_facts *facts = o->verdict->facts;
-    for (unsigned i = 1; o->has_timeouts && i < c->count; i++)
-        if (facts[curves_group(c, i, 0)].timeout != facts[curves_group(c, 0, 0)].timeout)
-            return true;
-    return false;
 }
 
 /* The table of `count` curves from `first` on. */
@@ -248,7 +250,41 @@ struct named_part {
     struct palette palette;
     unsigned first, count; /* of the curves */
     bool is_stacked;
+    int finding_width; /* a longer finding of a stacked cell continues on the next line */
 };
+
+/* The length of the first line of a finding. A line ends only before a number or before "in 3
+ * runs", so that each number stays with its unit. */
+static int first_line_length(const char *words, int width)
+{
+    const int whole = (int) strlen(words);
+    int length = 0;
+    for (int at = 1; at < whole && whole > width; at++) {
+        const bool follows_in = at >= 3 && starts_with(words + at - 3, " in ");
+        const bool follows_word = is_letter(words[at - 1]) || words[at - 1] == ',';
+        const bool is_before_number = words[at] == ' ' && is_digit(words[at + 1]);
+        const bool may_end = starts_with(words + at, " in ") || starts_with(words + at, " not ")
+                             || (is_before_number && follows_word && !follows_in);
+        if (may_end && (length == 0 || at <= width))
+            length = at;
+    }
+    return length > 0 ? length : whole;
+}
+
+/* A line below the value of a stacked cell, from 0; without words after the last one. */
+static struct cell_finding stacked_line(const struct named_part *p, const struct cell_findings *f,
+                                        unsigned line)
+{
+    for (const struct cell_finding *one = f->all; one < f->all + f->count; one++)
+        for (const char *rest = one->words; *rest != '\0'; rest += strspn(rest, " ")) {
+            const int length = first_line_length(rest, p->finding_width);
+            if (line-- == 0)
+                return (struct cell_finding){arena_format(p->overview->arena, "%.*s", length, rest),
+                                             one->severity};
+            rest += length;
+        }
+    return (struct cell_finding){0};
+}
 
 static const char *finding_text(const struct named_part *p, const struct cell_finding *f)
 {
@@ -271,8 +307,10 @@ static const char *cell_line(const struct named_part *p, uint32_t group, unsigne
 {
     const struct overview *o = p->overview;
     const struct cell_findings f = overview_findings(o, group);
-    if (line > 0)
-        return p->is_stacked && line <= f.count ? finding_text(p, &f.all[line - 1]) : "";
+    if (line > 0) {
+        const struct cell_finding part = stacked_line(p, &f, line - 1);
+        return part.words != NULL ? finding_text(p, &part) : "";
+    }
     const char *text = arena_format(o->arena, "%s%s", o->grid.cells[group].value,
                                     o->verdict->is_best[group] ? "*" : "");
     for (unsigned i = 0; !p->is_stacked && i < f.count; i++)
@@ -285,9 +323,10 @@ static void add_condition(struct grid *g, const struct named_part *p, unsigned a
     const struct curves *c = &p->overview->verdict->grid;
     unsigned lines = 1;
     for (unsigned k = 0; p->is_stacked && k < p->count; k++) {
-        const unsigned own
-            = overview_findings(p->overview, curves_group(c, p->first + k, at)).count;
-        lines = own + 1 > lines ? own + 1 : lines;
+        const struct cell_findings f
+            = overview_findings(p->overview, curves_group(c, p->first + k, at));
+        while (stacked_line(p, &f, lines - 1).words != NULL)
+            lines++;
     }
     for (unsigned line = 0; line < lines; line++) {
         GRID_CELL(g, .text = line == 0 ? c->values[at] : "");
@@ -320,16 +359,32 @@ static struct grid grid_of(const struct named_part *p)
     return g;
 }
 
-/* Text that is too wide stacks its cells, and then leaves curves to the next part. */
+static bool part_fits(const struct named_part *p)
+{
+    const struct grid g = grid_of(p);
+    return fits(&g, room());
+}
+
+/* Text that is too wide stacks its cells, and breaks their lines. Only if that is not enough does
+ * it leave curves to the next part. */
 static struct grid fitted_grid(struct named_part *p)
 {
-    struct grid g = grid_of(p);
-    while (!fits(&g, room()) && (!p->is_stacked || p->count > 1)) {
-        p->count -= p->is_stacked;
-        p->is_stacked = true;
-        g = grid_of(p);
+    if (part_fits(p))
+        return grid_of(p);
+    p->is_stacked = true;
+    p->finding_width = 0;
+    while (p->count > 1 && !part_fits(p))
+        p->count--;
+    int fitting = 0, too_wide = room();
+    while (too_wide - fitting > 1) {
+        p->finding_width = (fitting + too_wide) / 2;
+        if (part_fits(p))
+            fitting = p->finding_width;
+        else
+            too_wide = p->finding_width;
     }
-    return g;
+    p->finding_width = fitting;
+    return grid_of(p);
 }
 
 /* Returns how many of the `count` curves it has written. */

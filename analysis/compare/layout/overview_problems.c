@@ -1,6 +1,7 @@
 /* The overview's columns of problems: in how many runs each variant had them. */
 #include <inttypes.h>
 #include <math.h>
+#include <string.h>
 
 #include "analysis/compare/layout/overview_columns.h"
 #include "analysis/compare/winner/flaws.h"
@@ -30,17 +31,32 @@ static struct overview_cell storms(const struct overview *o, uint32_t group)
     return cell;
 }
 
-/* A late write of a stale leader is split brain, too, but can have no duration. */
+/* "31 late writes", as the mean of the runs with split brain. */
+static struct phrase late_writes(const struct overview *o, uint32_t group)
+{
+    const uint64_t runs = o->verdict->problems[group].of[PROBLEM_SPLIT_BRAIN].runs;
+    const struct phrase mean = flaws_number(o->verdict->facts[group].late_writes / (double) runs);
+    return phrase_format("%s late write%s", mean.text, strcmp(mean.text, "1") == 0 ? "" : "s");
+}
+
+/* A late write of a stale leader is split brain, too, but has no duration. */
 static struct overview_cell split_brain(const struct overview *o, uint32_t group)
 {
     const struct problems *problems = &o->verdict->problems[group];
-    const struct problem *h = &problems->of[PROBLEM_SPLIT_BRAIN];
-    struct overview_cell cell = in_runs(o, group, h->runs);
-    if (h->seconds > 0) {
-        cell.detail = arena_format(o->arena, "%s per run",
-                                   phrase_seconds(h->seconds / (double) problems->runs).text);
+    const struct variant_facts *facts = &o->verdict->facts[group];
+    const uint64_t runs = problems->of[PROBLEM_SPLIT_BRAIN].runs;
+    struct overview_cell cell = in_runs(o, group, runs);
+    if (facts->overlap_time > 0) {
+        cell.detail
+            = arena_format(o->arena, "%s per run",
+                           phrase_seconds(facts->overlap_time / (double) problems->runs).text);
         cell.finding.words = arena_format(o->arena, LABEL_SPLIT_BRAIN " %s",
-                                          phrase_seconds(h->seconds / (double) h->runs).text);
+                                          phrase_seconds(facts->overlap_time / (double) runs).text);
+        if (facts->late_writes > 0)
+            cell.finding.words
+                = arena_format(o->arena, "%s, %s", cell.finding.words, late_writes(o, group).text);
+    } else if (facts->late_writes > 0) {
+        cell.detail = cell.finding.words = arena_format(o->arena, "%s", late_writes(o, group).text);
     }
     return cell;
 }
@@ -53,9 +69,12 @@ static struct overview_cell violations(const struct overview *o, uint32_t group)
 static struct overview_cell lost_writes(const struct overview *o, uint32_t group)
 {
     const uint64_t losing = o->verdict->problems[group].of[PROBLEM_LOST_WRITES].runs;
-    if (losing == 0 && !o->verdict->facts[group].counts_lost_writes)
-        return (struct overview_cell){"n/a", .order = (double) NAN, .remarks = REMARK(NO_LOG)};
-    return in_runs(o, group, losing);
+    if (losing > 0 || o->verdict->facts[group].counts_lost_writes)
+        return in_runs(o, group, losing);
+    struct overview_cell cell = {"n/a", .order = (double) NAN, .remarks = REMARK(NO_LOG)};
+    if (verdict_hides_lost_writes(o->verdict, o->groups->count, group))
+        cell.finding = (struct cell_finding){LABEL_LOST_WRITES " not measured", SEVERITY_DOUBT};
+    return cell;
 }
 
 static struct overview_cell stays_down(const struct overview *o, uint32_t group)
@@ -66,9 +85,7 @@ static struct overview_cell stays_down(const struct overview *o, uint32_t group)
 
 static struct overview_cell missed(const struct overview *o, uint32_t group)
 {
-    const struct variant_facts *facts = &o->verdict->facts[group];
-    const uint64_t runs = facts->has_idle_fault ? o->groups->groups[group].runs : facts->missed;
-    return in_runs(o, group, overview_complete_runs(o, group) > 0 ? runs : 0);
+    return in_runs(o, group, verdict_runs_without_effect(o->verdict, o->groups, group));
 }
 
 static struct overview_cell ended_early(const struct overview *o, uint32_t group)
@@ -113,10 +130,14 @@ void overview_add_problems(struct overview *o, bool has_usual)
         const enum column_need need = kinds[k].cell == missed ? NEED_CONTEXT : NEED_ALWAYS;
         struct overview_cell *cells
             = overview_add(o, kinds[k].heading, occurs ? need : NEED_ALL_CLEAR);
+        /* A variant is not less safe than those that cannot show the same problem. */
+        const bool is_one_sided
+            = kinds[k].cell == lost_writes && o->verdict->measures_losses_unequally;
+        const enum severity severity = is_one_sided ? SEVERITY_DOUBT : kinds[k].severity;
         for (uint32_t i = 0; i < o->row_count; i++) {
             cells[i] = kinds[k].cell(o, i);
             if (cells[i].is_problem)
-                add_finding(o, i, kinds[k].heading, kinds[k].severity, &cells[i]);
+                add_finding(o, i, kinds[k].heading, severity, &cells[i]);
         }
         o->columns[o->column_count - 1].severity = kinds[k].severity;
         if (occurs)

@@ -27,6 +27,8 @@ static const char *const remarks[REMARK_COUNT] = {
     [REMARK_MIXED]
     = "This mixes failovers with takeovers or transfers; `compare --all` splits them.",
     [REMARK_NO_LOG] = "n/a: lost writes need a replicated log to be measured.",
+    [REMARK_UNEQUAL_LOGS]
+    = "Lost writes are not measured for the variants without a replicated log.",
     [REMARK_NOT_STORED] = "n/a: the version that made these runs did not measure this.",
     [REMARK_BEST] = "best: beats the other variants under the same conditions.",
     [REMARK_TOP] = "top: no other variant is clearly better.",
@@ -51,6 +53,16 @@ static unsigned remarks_of_grid(const struct overview *o)
     return remarks_of(o, &o->grid, 1) | remarks_of(o, o->further, o->further_count);
 }
 
+/* The answer with the caveats that the reader gets. */
+static struct answer shown_answer(const struct overview *o)
+{
+    struct answer answer = o->verdict->answer;
+    for (unsigned i = 0; !o->has_all_notes && i < CAVEAT_COUNT; i++)
+        if (o->verdict->is_minor[i])
+            answer.caveats[i] = NULL;
+    return answer;
+}
+
 static unsigned lines_of(const struct answer *answer, unsigned needed,
                          const char *lines[CAVEAT_COUNT + REMARK_COUNT])
 {
@@ -69,7 +81,8 @@ unsigned overview_caveats(const struct overview *o, const char *lines[CAVEAT_COU
     const unsigned needed = overview_has_series_columns(o)
                                 ? remarks_of_grid(o)
                                 : remarks_of(o, o->columns, o->column_count);
-    return lines_of(&o->verdict->answer, needed, lines);
+    const struct answer answer = shown_answer(o);
+    return lines_of(&answer, needed, lines);
 }
 
 unsigned overview_grid_remarks(const struct overview *o, const char *lines[REMARK_COUNT])
@@ -310,15 +323,15 @@ static void write_caveats(FILE *out, enum grid_form form, const struct answer *a
 
 void overview_write(FILE *out, const struct overview *whole, enum grid_form form)
 {
-    const struct answer *answer = &whole->verdict->answer;
+    const struct answer answer = shown_answer(whole);
     write_line(out, form, "**", whole->verdict->sentence, "**");
     if (!overview_has_series_columns(whole)) {
-        write_caveats(out, form, answer, write_table(out, whole, form));
+        write_caveats(out, form, &answer, write_table(out, whole, form));
         return;
     }
     fputc('\n', out);
     overview_write_grid(out, whole, form);
-    write_caveats(out, form, answer, remarks_of_grid(whole));
+    write_caveats(out, form, &answer, remarks_of_grid(whole));
     write_caveats(out, form, &(struct answer){0}, write_table(out, whole, form));
 }
 
@@ -347,7 +360,7 @@ static unsigned write_values(FILE *out, const struct overview *o)
 static void write_short(FILE *out, const struct overview *whole, bool has_warned)
 {
     const struct verdict *v = whole->verdict;
-    struct answer answer = v->answer;
+    struct answer answer = shown_answer(whole);
     if (has_warned)
         answer.caveats[CAVEAT_TRANSPORT] = NULL;
     if (is_plain_curve(whole, &answer)) {

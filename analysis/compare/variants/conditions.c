@@ -21,6 +21,8 @@ static const struct {
     {"network", PART_CONDITIONS},
     {"disk", PART_CONDITIONS},
     {"clock", PART_CONDITIONS},
+    {"workload.warm_up", PART_CONDITIONS},
+    {"workload.wind_down", PART_CONDITIONS},
     {"faults.*.name", PART_NONE},
     {"faults", PART_CONDITIONS},
     {"hiccups", PART_CONDITIONS},

@@ -1,6 +1,6 @@
 /* Tells what a user chooses, the setup of a cluster, from what the cluster meets: its network,
- * disks, clocks, faults and stalls. Nobody chooses a packet loss, so setups are compared only
- * under equal conditions. */
+ * disks, clocks, faults and stalls, and the time that its work takes to begin and to end. Nobody
+ * chooses a packet loss, so setups are compared only under equal conditions. */
 #ifndef CONCLAVE_COMPARE_CONDITIONS_H
 #define CONCLAVE_COMPARE_CONDITIONS_H
 

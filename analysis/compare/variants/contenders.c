@@ -14,7 +14,6 @@
 #include "analysis/store/stored_sums.h"
 #include "analysis/store/stored_untested.h"
 #include "scenarios/language/language.h"
-#include "scenarios/language/read/failure_timeout.h"
 #include "scenarios/language/systems/translation.h"
 #include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/yaml.h"
@@ -45,7 +44,6 @@ struct gathering {
     struct run_rows rows[ROWS_COUNT];
     struct stored_sums sums;
     struct stored_untested untested;
-    bool several_algorithms;
     bool any_fault;
     uint32_t effects;              /* of the faults that hit */
     struct stored_scenario stored; /* the last one; variants share its document */
@@ -58,7 +56,7 @@ static void note_setup(struct gathering *g, uint32_t group, struct fingerprint *
     const struct stored_run *run = &g->stored.run;
     const struct scenario *s = g->stored.scenario;
     const bool complete = s != NULL && !g->stored.has_stand_ins;
-    if (complete && g->several_algorithms)
+    if (complete && g->into->differ_in_algorithm)
         handicaps_add(&g->into->handicaps, g->groups, group, s);
     if (complete)
         handicaps_note_transport(&g->into->handicaps, s);
@@ -120,15 +118,6 @@ static bool is_lone_failure(const struct document *document, const struct stored
             return false;
     }
     return true;
-}
-
-/* Groups begin in their order. `s` is NULL if the group has no single known scenario. */
-static void note_failure_timeout(struct contenders *c, uint32_t group, const struct scenario *s)
-{
-    const bool applies = s != NULL && s->failure_timeout > 0
-                         && failure_timeout_conflict(scenario_tree(s), s->algorithm) == NULL;
-    const sim_ns timeout = applies ? s->failure_timeout : 0;
-    c->failure_timeout = group == 0 || timeout == c->failure_timeout ? timeout : 0;
 }
 
 static bool has_line(const char *lines, const char *line)
@@ -200,10 +189,9 @@ static bool begin_contender(struct gathering *g, const struct grouped_run *first
         c->traits = traits_of(s);
         note_facts(s, &c->traits, facts);
     }
-    note_failure_timeout(g->into, first->group, group->drawn ? NULL : s);
     if (group->drawn) { /* other seeds have other clusters */
         c->traits.tolerates = TOLERATES_UNKNOWN;
-        c->traits.election_timeout = 0;
+        c->traits.election_timeout = c->traits.failure_timeout = 0;
         c->traits.knows_guard = false;
         if (first->seed != g->groups->runs[0].seed) /* its draw does not compare with the first */
             c->fingerprint.conditions = g->into->all[0].fingerprint.conditions;
@@ -281,15 +269,13 @@ static void add_fault(struct gathering *g, const struct database_row *row, struc
 }
 
 /* Every algorithm claims to survive crashes, and partitions tell them apart. */
-static const char *trial_of(const struct gathering *g)
+static void note_tested_faults(const struct gathering *g)
 {
-    const bool crashes = (g->effects & FAULT_CRASHES) != 0;
-    bool partitions = (g->effects & (FAULT_CUTS | FAULT_HOLDS)) != 0;
-    for (size_t i = 0; g->any_fault && i < g->into->count; i++)
-        partitions |= g->into->all[i].traits.silences;
-    if (crashes)
-        return partitions ? NULL : "No partition was tested.";
-    return partitions ? "No crash was tested." : "No crash or partition was tested.";
+    struct contenders *c = g->into;
+    c->had_crash = (g->effects & FAULT_CRASHES) != 0;
+    c->had_partition = (g->effects & (FAULT_CUTS | FAULT_HOLDS)) != 0;
+    for (size_t i = 0; g->any_fault && i < c->count; i++)
+        c->had_partition |= c->all[i].traits.silences;
 }
 
 struct run_gaps run_gaps_of(const struct untested *one)
@@ -398,7 +384,7 @@ bool contenders_read(struct database *database, const struct run_groups *groups,
         return false;
     struct gathering g = {.database = database, .groups = groups, .into = into, .failure = failure};
     const size_t room = (size_t) groups->count + 1;
-    g.several_algorithms = groups_differ_in_algorithm(groups);
+    into->differ_in_algorithm = groups_differ_in_algorithm(groups);
     into->preferred = prefer == NULL ? NULL : &metric_infos[metric];
     into->all = arena_array(&into->arena, room, sizeof *into->all);
     into->failed = arena_array(&into->arena, room, sizeof *into->failed);
@@ -417,9 +403,19 @@ bool contenders_read(struct database *database, const struct run_groups *groups,
     into->has_own_price = good;
     for (size_t i = 0; good && i < into->count; i++)
         into->has_own_price &= into->facts[i].priced;
-    into->trial = trial_of(&g);
+    note_tested_faults(&g);
     stored_scenario_free(&g.stored);
     return good;
+}
+
+bool contenders_differ_in_duration(const struct contenders *c)
+{
+    for (size_t i = 1; i < c->count; i++) {
+        const double first = c->all[0].traits.duration, own = c->all[i].traits.duration;
+        if (is_noticeably_less(first, own) || is_noticeably_less(own, first))
+            return true;
+    }
+    return false;
 }
 
 struct judgement_request contenders_request(const struct contenders *c,

@@ -33,13 +33,12 @@ struct contenders {
     double z;         /* of all intervals */
     uint64_t limited; /* runs that a limit of events or memory ended */
     struct wording wording;
-    struct handicaps handicaps; /* none if all groups have the same algorithm */
-    /* "No partition was tested." NULL if the runs had crashes and partitions. */
-    const char *trial;
+    struct handicaps handicaps;    /* none if all groups have the same algorithm */
+    bool had_crash, had_partition; /* such a fault took effect in some run */
+    bool differ_in_algorithm;
     bool have_heading;      /* their short names leave out a key or a setting */
     bool are_lone_failures; /* all groups come from --each-fault */
     bool has_own_price;     /* every scenario sets leader_change_cost */
-    sim_ns failure_timeout; /* if this one value sets the times of all groups; else 0 */
     /* Of the scenario without what the groups vary. Its `design` is 0 if there is no such one. */
     struct traits unvaried;
     struct group_facts *facts; /* one for each group */
@@ -53,6 +52,9 @@ struct contenders {
 bool contenders_read(struct database *database, const struct run_groups *groups, const char *prefer,
                      struct contenders *contenders, struct failure *failure);
 void contenders_free(struct contenders *contenders);
+
+/* Whether the runs of two groups differ in their length by more than a tie. */
+bool contenders_differ_in_duration(const struct contenders *contenders);
 
 /* The request to judge `count` of these contenders. */
 struct judgement_request contenders_request(const struct contenders *contenders,

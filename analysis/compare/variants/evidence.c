@@ -5,6 +5,7 @@
 
 #include "algorithms/lock/lock.h"
 #include "scenarios/language/read/describe.h"
+#include "scenarios/language/read/failure_timeout.h"
 #include "scenarios/language/text/yaml.h"
 #include "sim/cluster/needs.h"
 #include "sim/cluster/times.h"
@@ -154,6 +155,13 @@ static bool silences(const struct scenario *s, sim_ns election_timeout)
     return false;
 }
 
+static sim_ns applied_failure_timeout(const struct scenario *s)
+{
+    const bool applies = s->failure_timeout > 0
+                         && failure_timeout_conflict(scenario_tree(s), s->algorithm) == NULL;
+    return applies ? s->failure_timeout : 0;
+}
+
 struct traits traits_of(const struct scenario *s)
 {
     const struct algorithm *a = s->algorithm;
@@ -165,6 +173,7 @@ struct traits traits_of(const struct scenario *s)
                            .duration = seconds(scenario_end(s)),
                            .ends_with_steps = s->ends_with_steps,
                            .election_timeout = seconds(election_timeout),
+                           .failure_timeout = seconds(applied_failure_timeout(s)),
                            .silences = silences(s, election_timeout),
                            .handover = seconds(times_handover(s)),
                            .interval = seconds(s->workload.interval),
@@ -206,6 +215,16 @@ static double missed_share(const struct readings *r)
     return r->faults > 0 && of_run < 1 ? (double) r->missed_faults / (double) r->faults : of_run;
 }
 
+/* The seconds of a problem also contain how late a stale leader's write was, although no second
+ * leader acted in that time. A database does not have the two parts, so the metric stands in. */
+static double overlap_time(const struct readings *r, const struct problems *problems)
+{
+    const struct problem *h = &problems->of[PROBLEM_SPLIT_BRAIN];
+    if (h->stale_incidents == 0)
+        return h->seconds;
+    return problems_have_overlap(problems) ? fmin(reading(r, READING_SPLIT_BRAIN), h->seconds) : 0;
+}
+
 struct scores scores_from(const struct readings *r, const struct problems *problems,
                           const struct traits *t)
 {
@@ -224,7 +243,8 @@ struct scores scores_from(const struct readings *r, const struct problems *probl
             [SCORE_BROKEN] = problems_have(problems, PROBLEM_VIOLATION),
             [SCORE_STAYS_DOWN] = problems_have(problems, PROBLEM_STAYS_DOWN),
             [SCORE_FAILED] = (double) r->failed_expectations,
-            [SCORE_SPLIT_BRAIN] = problems->of[PROBLEM_SPLIT_BRAIN].seconds,
+            [SCORE_SPLIT_BRAIN] = overlap_time(r, problems),
+            [SCORE_LATE_WRITES] = split_brain ? stale : 0,
             [SCORE_STALE_WRITES] = stale + reading(r, READING_STALE_LOCK_WRITES),
             [SCORE_LOST_WRITES] = t->interval > 0 ? round(lost->seconds / t->interval) : counted,
             [SCORE_OUTAGES] = problems_time_down(problems),

@@ -18,6 +18,7 @@ enum score {
     SCORE_STAYS_DOWN,    /* 1 if the cluster stays down */
     SCORE_FAILED,        /* number of expectations that failed */
     SCORE_SPLIT_BRAIN,   /* time with two leaders that can write, unless overlaps were brief */
+    SCORE_LATE_WRITES,   /* `stale_writes`, if the run has PROBLEM_SPLIT_BRAIN */
     SCORE_STALE_WRITES,
     SCORE_LOST_WRITES,
     SCORE_OUTAGES,   /* time without a leader or, with a workload, without writes */
@@ -48,6 +49,7 @@ struct traits {
     uint32_t tolerates; /* so many members may fail, whichever they are; or TOLERATES_UNKNOWN */
     double duration;    /* of a run */
     double election_timeout; /* how long a node waits for a silent leader; 0: unknown */
+    double failure_timeout;  /* if it sets the times of the algorithm; else 0 */
     double handover;    /* two leaders that overlap no longer than this are only handing over */
     double interval;    /* between two writes; 0: there are none */
     double change_cost; /* leader_change_cost */

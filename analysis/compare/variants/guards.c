@@ -61,17 +61,16 @@ static const char *holders_of(const struct contenders *c, const char *const *nam
     return text;
 }
 
-const char *guards_words(const struct contenders *c, const struct run_groups *groups,
-                         struct arena *arena)
+const char *guards_differences(const struct contenders *c, const struct run_groups *groups,
+                               struct arena *arena)
 {
-    bool differ = false, has_split_brain = false, are_named = true, are_known = true;
+    bool differ = false, are_named = true, are_known = true;
     for (size_t i = 0; i < c->count; i++) {
         differ |= c->all[i].traits.guard != c->all[0].traits.guard;
-        has_split_brain |= problems_have(&c->all[i].problems, PROBLEM_SPLIT_BRAIN);
         are_named &= strstr(c->all[i].name, "workload.guard=") != NULL;
         are_known &= c->all[i].traits.knows_guard;
     }
-    if (!differ || !has_split_brain || are_named || !are_known)
+    if (!differ || are_named || !are_known)
         return NULL;
     const char *const *names = names_of(c, groups, arena), *list = "";
     for (uint32_t guard = GUARD_QUORUM + 1; guard-- > 0;) {
@@ -81,6 +80,22 @@ const char *guards_words(const struct contenders *c, const struct run_groups *gr
                                 operation_guard_names[guard], holders);
     }
     return list;
+}
+
+bool guards_matter(const struct contenders *c)
+{
+    for (const struct contender *own = c->all; own < c->all + c->count; own++)
+        if (problems_have(&own->problems, PROBLEM_SPLIT_BRAIN)
+            || problems_have(&own->problems, PROBLEM_LOST_WRITES)
+            || contender_runs_with(own, SCORE_STALE_WRITES) > 0)
+            return true;
+    return false;
+}
+
+const char *guards_words(const struct contenders *c, const struct run_groups *groups,
+                         struct arena *arena)
+{
+    return guards_matter(c) ? guards_differences(c, groups, arena) : NULL;
 }
 
 static bool algorithm_has_split_brain(const struct contenders *c, const struct run_groups *groups,

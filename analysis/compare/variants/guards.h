@@ -5,8 +5,13 @@
 
 #include "analysis/compare/variants/contenders.h"
 
-/* "quorum for raft; none for bully", if the guards differ and a variant had split brain; else NULL.
- * Also NULL if the names of the variants show the guards. */
+/* "quorum for raft; none for bully". NULL if the guards are equal, or if the names of the variants
+ * show them. */
+const char *guards_differences(const struct contenders *contenders, const struct run_groups *groups,
+                               struct arena *arena);
+/* Whether a variant had what a guard decides: split brain, stale writes or lost writes. */
+bool guards_matter(const struct contenders *contenders);
+/* guards_differences() if guards_matter(); else NULL. */
 const char *guards_words(const struct contenders *contenders, const struct run_groups *groups,
                          struct arena *arena);
 

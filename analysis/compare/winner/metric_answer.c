@@ -98,9 +98,8 @@ static struct answer words_of(struct arena *arena, const struct lineup *f, struc
     struct answer a = {0};
     if (r.finding == FOUND_ONE) {
         const struct estimate q = {row->estimate, row->low, row->high, row->at_least};
-        a.headline
-            = arena_format(arena, groups->count > 1 ? "%s is %s with %s" : "%s is %s", metric,
-                           figure_with_interval(f->table->metric->unit, q).text, best);
+        a.headline = arena_format(arena, groups->count > 1 ? "%s is %s with %s" : "%s is %s",
+                                  metric, table_figure_with_interval(f->table, row, q).text, best);
         return a;
     }
     const char *rival = groups->groups[f->rows[r.rival]].spoken_name;

@@ -1,0 +1,120 @@
+#include "analysis/compare/facts.h"
+
+#include <string.h>
+
+static bool all_have_failure_timeout(const struct contenders *c)
+{
+    for (size_t i = 0; i < c->count; i++)
+        if (c->all[i].traits.failure_timeout == 0)
+            return false;
+    return true;
+}
+
+static struct variant_facts facts_of(const struct contender *c, const struct standing *standing,
+                                     bool uses_failure_timeout)
+{
+    const double runs = (double) c->run_count;
+    return (struct variant_facts){
+        .missed = c->untested.missed,
+        .ended_early = c->untested.ended_early,
+        .rank = standing->rank,
+        .timeout = uses_failure_timeout ? c->traits.failure_timeout : c->traits.election_timeout,
+        .conditions = c->fingerprint.conditions,
+        .overlap_time = runs * contender_mean(c, SCORE_SPLIT_BRAIN),
+        .late_writes = runs * contender_mean(c, SCORE_LATE_WRITES),
+        .counts_lost_writes
+        = c->sums.runs > 0 ? c->sums.runs_checking_writes > 0 : c->traits.replicates,
+        .defect = standing->defect,
+        .has_idle_fault = untested_has_idle_fault(&c->untested)};
+}
+
+/* Different timeouts can decide more than the algorithms do. */
+static bool hides_timeouts(const struct verdict *v, const struct contenders *all,
+                           bool uses_failure_timeout)
+{
+    const struct variant_facts *facts = v->facts;
+    const char *key = uses_failure_timeout ? "failure_timeout=" : "timeout=";
+    bool differ = false, are_named = uses_failure_timeout || !all->differ_in_algorithm;
+    for (size_t i = 0; i < all->count; i++) {
+        differ |= facts[i].timeout != facts[0].timeout;
+        are_named &= strstr(all->all[i].name, key) != NULL;
+    }
+    return differ && !are_named;
+}
+
+static void sum_up_facts(struct verdict *v, size_t count)
+{
+    bool loses_writes = false, all_count_losses = true;
+    v->has_no_downtime = true;
+    for (size_t i = 0; i < count; i++) {
+        const struct problem_sums *sums = &v->sums[i];
+        const bool loses = problems_have(&v->problems[i], PROBLEM_LOST_WRITES);
+        loses_writes |= loses;
+        all_count_losses &= loses || v->facts[i].counts_lost_writes;
+        v->has_no_downtime &= !problem_sums_lack_downtime(sums) && sums->downtime == 0
+                              && problems_time_down(&v->problems[i]) == 0;
+    }
+    v->measures_losses_unequally = loses_writes && !all_count_losses;
+}
+
+void facts_gather(struct arena *arena, const struct contenders *all,
+                  const struct judgement *judgement, struct verdict *v)
+{
+    const size_t count = all->count;
+    struct problems *problems = arena_array(arena, count, sizeof *problems);
+    struct problem_sums *sums = arena_array(arena, count, sizeof *sums);
+    struct variant_facts *facts = arena_array(arena, count, sizeof *facts);
+    /* The upper end of Raft's range would hide that the timeouts are equal. */
+    const bool uses_failure_timeout = all_have_failure_timeout(all);
+    v->is_best = arena_array(arena, count, sizeof *v->is_best);
+    v->is_top = arena_array(arena, count, sizeof *v->is_top);
+    v->needs_runs = arena_array(arena, count, sizeof *v->needs_runs);
+    for (size_t i = 0; i < count; i++) {
+        const struct contender *c = &all->all[i];
+        v->needs_runs[i] = v->checks.results[i] != CHECK_FAILED
+                           && objectives_need_runs(&v->checks.objectives[i]);
+        problems[i] = c->problems;
+        sums[i] = c->sums;
+        facts[i] = facts_of(c, &judgement->standings[i], uses_failure_timeout);
+    }
+    v->problems = problems;
+    v->sums = sums;
+    v->facts = facts;
+    v->hides_timeouts = hides_timeouts(v, all, uses_failure_timeout);
+    sum_up_facts(v, count);
+}
+
+uint64_t verdict_runs_without_effect(const struct verdict *v, const struct run_groups *groups,
+                                     uint32_t group)
+{
+    const struct variant_facts *facts = &v->facts[group];
+    const uint64_t runs = groups->groups[group].runs;
+    if (facts->ended_early == runs)
+        return 0;
+    return facts->has_idle_fault ? runs : facts->missed;
+}
+
+bool verdict_lacks_downtime(const struct verdict *v, uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i++)
+        if (problem_sums_lack_downtime(&v->sums[i]))
+            return true;
+    return false;
+}
+
+bool verdict_hides_lost_writes(const struct verdict *v, uint32_t count, uint32_t group)
+{
+    if (v->facts[group].counts_lost_writes
+        || problems_have(&v->problems[group], PROBLEM_LOST_WRITES))
+        return false;
+    for (uint32_t i = 0; i < count; i++)
+        if (v->facts[i].conditions == v->facts[group].conditions
+            && problems_have(&v->problems[i], PROBLEM_LOST_WRITES))
+            return true;
+    return false;
+}
+
+bool verdict_shows_messages(const struct verdict *v, uint32_t count)
+{
+    return count > 1 && v->has_no_downtime && !curves_are_named(&v->grid);
+}

@@ -1,0 +1,87 @@
+#!/usr/bin/env bash
+# measured_tables.sh CONCLAVE: headlines, cells and notes of a comparison say what was measured.
+source "$(dirname "$0")/../library"
+export LC_ALL=C.UTF-8
+unset COLUMNS
+cd "$work"
+sweep() { ends_with 0 sweep s.yaml --db "$1.db" --replace --runs "${@:2}"; } # NAME RUNS ARGUMENT…
+two=(--vary 'algorithm=raft,bully')
+
+cat >s.yaml <<'YAML'
+algorithm: raft
+failure_timeout: 1s
+cluster: {nodes: 3}
+duration: 12s
+faults: [{at: 4s..5s, crash: leader}]
+YAML
+
+# ---- Algorithms are compared at each timeout, also if they pass expectations ----
+sweep timeouts 20 "${two[@]}" --vary failure_timeout=1s,200ms --json
+holds "json_type(j, '\$.choice') = 'null'"
+ends_with 0 compare timeouts.db
+says 'of 2 timeouts' && omits 'longest timeout'
+sweep timeouts 20 "${two[@]}" --vary failure_timeout=1s,200ms --set 'expect=[split_brain == 0]' --json
+holds "json_type(j, '\$.choice') = 'null'"
+
+# ---- Nobody chooses how long the work takes to begin or to end ----
+for key in warm_up wind_down; do
+    sweep work 10 --vary "workload.$key=100ms,3s" --set workload.guard=none --json
+    holds "json_type(j, '\$.choice') = 'null'"
+    says 'nothing to choose'
+done
+
+# ---- A late write is a count; how late it came is no time with two leaders ----
+unguarded=(--vary 'algorithm=raft,bully,lease' --each-fault --set 'workload={interval: 100ms, duration: 100ms, guard: none}'
+    --set duration=20s --set 'faults=[{name: pause, at: 6s, for: 8s, pause: leader}, {name: cut, at: 6s, for: 8s, isolate: leader}, {name: crash, at: 6s, crash: leader}]')
+sweep late 6 "${unguarded[@]}"
+matches '^Every variant had split brain or late writes'
+omits 'best value comes with'
+ends_with 0 compare late.db --format markdown
+matches '^\| pause \| [0-9.]+ m?s, [12] late writes?[ ,]' '^\| pause .*split brain [0-9]+ ms, [0-9]+ late writes'
+ends_with 0 sweep s.yaml --runs 6 --db pause.db "${two[@]}" --set 'workload={interval: 100ms, duration: 100ms, guard: none}' \
+    --set 'faults=[{at: 4s, for: 6s, pause: leader}]' --json
+omits 'had split brain'
+
+# Only Raft can count lost writes.
+ends_with 0 compare late.db --format markdown
+matches '^\| cut \|[^|]*lost writes[^|]*(\|[^|]*lost writes not measured ){2}\|$'
+omits '^\| crash .*not measured'
+
+# The algorithms stay side by side, within the width.
+COLUMNS=60 ends_with 0 compare late.db
+matches '^ +raft +bully +lease$'
+omits '^.{61}'
+
+# ---- LaTeX has the marks of the terminal, and the ends of an interval that is not symmetric ----
+ends_with 0 compare late.db --format latex
+says 'late writes.}' 'writes were lost.}' 'not measured' 'Fay'
+sweep rare 10 "${two[@]}" --set 'faults=[{at: 4s, crash: n1}]'
+ends_with 0 compare rare.db --format latex --metric downtime.total
+matches '^bully & \$0\\ \[0, [0-9.]+\]'
+ends_with 0 compare timeouts.db --format latex --metric downtime.total --interval standard
+says '\mathrm{*}}$Best' Student && omits Fay
+
+# ---- Without downtime, the table has the messages. A constant has no interval. ----
+sweep calm 4 --set 'faults=[]' "${two[@]}" --vary cluster.nodes=3,5
+matches '^Messages per election' '^No variant had downtime' && omits ' 0 s'
+for form in text markdown latex; do
+    ends_with 0 compare timeouts.db --metric leader_changes --format $form
+    matches '[Aa]ll runs agree'
+done
+
+# ---- The note counts the runs of the column, whatever made the fault miss ----
+sweep missed 30 --vary algorithm=raft,lease --set network.loss=30% --set faults.0.at=2s --metric failover_time.p50
+in_column=$(grep -oE '[0-9]+/30$' out | awk -F/ '{ sum += $1 } END { print sum }')
+says "no effect in $in_column of 60 runs"
+
+# ---- Notes that cannot change the conclusion are only in JSON and --all ----
+notes=('`workload.guard` differs' 'No partition was tested')
+safe=(--vary 'algorithm=raft,lease')
+sweep notes 5 "${safe[@]}" --json
+says "${notes[@]}"
+ends_with 0 compare notes.db --all
+says "${notes[@]}"
+for form in text markdown latex; do
+    ends_with 0 compare notes.db --format $form
+    omits "${notes[@]}"
+done
