@@ -201,7 +201,9 @@ struct watchdog_row {
     X(CHANCE_MISSED, "chance_missed") /* its `chance` selected none of the actions */              \
     /* A fault with `when` and `while_leading` did not begin, because `it` did not lead. */        \
     X(NOT_LEADING, "not_leading")                                                                  \
-    X(TCP, "tcp") /* it duplicates messages, and TCP delivers each one once */
+    X(TCP, "tcp") /* it duplicates messages, and TCP delivers each one once */                     \
+    /* Only in a miss_row: a fault with `wait_for_leader` was due, but never began. */             \
+    X(NO_USABLE_LEADER, "no_usable_leader")
 #define MISS_ENUM(name, word) MISS_##name,
 enum fault_miss { FAULT_MISSES(MISS_ENUM) };
 #undef MISS_ENUM

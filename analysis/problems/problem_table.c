@@ -169,9 +169,12 @@ static void write_invariants(struct row_writer *w)
 /* No guard helps against the design, or against an algorithm that violates its invariants. */
 static void say_guard(const struct row_writer *w, const struct problem *h)
 {
+    const bool is_loss = h == &w->problems->of[PROBLEM_LOST_WRITES];
     const bool has_other_cause = h->by_design || problems_have(w->problems, PROBLEM_VIOLATION);
     if (w->sums->lacks_guard && !has_other_cause)
-        SAY(w, "\nbecause workload.guard is none; write `guard: auto`");
+        SAY(w, "\nbecause workload.guard is none; write `guard: auto`%s",
+            is_loss ? ",\nor `acknowledged_by: resource` if the writes go outside the cluster"
+                    : "");
 }
 
 static void say_overlaps(const struct row_writer *w, const struct problem *h)

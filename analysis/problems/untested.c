@@ -251,6 +251,9 @@ static const struct {
     [MISS_NOT_LEADING]
     = {"did nothing", "it has `while_leading`, but the node that acted did not lead",
        "Wait for an action of the leader."},
+    [MISS_NO_USABLE_LEADER]
+    = {"did not happen", "it waited for a usable leader, and none came in time",
+       "Let it begin sooner, or make the run longer."},
     [MISS_CHANCE_MISSED] = {"did not happen", "its `chance` selected none of the actions",
                             "Raise `chance`, or run more seeds."},
 };
@@ -297,7 +300,8 @@ static void write_later(FILE *out, const struct missed_entry *e)
     const bool is_verb = (kind->effects & (FAULT_CRASHES | FAULT_SHUTS_DOWN | FAULT_PAUSES)) != 0
                          && kind->noun == NULL;
     const char *verb = is_verb ? kind->name : "begin";
-    fprintf(out, "%c%s it later, or wait for a leader.", toupper((unsigned char) *verb), verb + 1);
+    fprintf(out, "%c%s it later, or add `wait_for_leader: true`.", toupper((unsigned char) *verb),
+            verb + 1);
 }
 
 static void write_miss(FILE *out, const struct untested *u, const struct missed_entry *e,
@@ -334,8 +338,8 @@ static bool write_misses(FILE *out, const struct untested *u, const struct scena
 {
     unsigned count = 0;
     for (const struct missed_entry *e = u->entries; e < u->entries + u->entry_count; e++) {
-        const bool never_began
-            = e->reason == MISS_TOO_LATE || e->reason == MISS_NO_ACTION || is_of_chance(e->reason);
+        const bool never_began = e->reason == MISS_TOO_LATE || e->reason == MISS_NO_USABLE_LEADER
+                                 || e->reason == MISS_NO_ACTION || is_of_chance(e->reason);
         const bool was_cut_off = never_began && e->runs <= u->ended_early;
         if (!is_mentioned(u, e) || was_cut_off)
             continue;

@@ -76,7 +76,7 @@ enum untested_topic {
     UNTESTED_ALL = 63
 };
 /* A line for each fact of these topics, with its reason and what to do: "The crash at 5 s hit
- * nobody in 50 of 50 runs, because no leader existed yet. Crash it later, or wait for a leader."
+ * nobody in 50 of 50 runs, because no leader existed yet. Crash it later, …"
  * The last line has no newline. "": there is nothing to say. */
 const char *untested_words(struct arena *arena, const struct untested *u, unsigned topics);
 /* Prints the lines about the misses of one run, each with its newline. False: there are none. */

@@ -190,7 +190,7 @@ static const struct schema_column miss_columns[] = {
      .about
      = "of the first miss: no_leader_yet, no_leader, nobody, down, no_link, leads, ignored, "
        "starting, too_late, no_time, unsent, unfinished, no_write, no_action, chance_unused, "
-       "chance_missed, not_leading or tcp"},
+       "chance_missed, not_leading, tcp or no_usable_leader"},
     {"at_ns", COLUMN_INTEGER, .about = "time of the first miss, or NULL"},
     {"missed", COLUMN_INTEGER, .about = "number of its faults without effect"},
     {"hit", COLUMN_INTEGER, .about = "number of its faults that took effect"},

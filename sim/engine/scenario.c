@@ -11,6 +11,17 @@ uint32_t scenario_natural_guard(const struct scenario *s)
     return guard <= GUARD_QUORUM ? guard : GUARD_NONE; /* a plug-in may return any number */
 }
 
+uint32_t scenario_auto_guard(const struct scenario *s)
+{
+    const uint32_t guard = scenario_natural_guard(s);
+    return guard == GUARD_QUORUM && workload_writes_outside(&s->workload) ? GUARD_NONE : guard;
+}
+
+bool scenario_replicates_writes(const struct scenario *s)
+{
+    return s->algorithm->on_operation != NULL && !workload_writes_outside(&s->workload);
+}
+
 struct machine scenario_machine(const struct scenario *s, node_id id)
 {
     sim_assert(id < scenario_node_total(s));
@@ -37,7 +48,7 @@ bool scenario_leaves_guard_out(const struct scenario *s)
 {
     const struct workload *load = &s->workload;
     const bool is_unguarded = load->interval > 0 && load->guard == GUARD_NONE;
-    return is_unguarded && !load->guard_written && scenario_natural_guard(s) != GUARD_NONE;
+    return is_unguarded && !load->guard_written && scenario_auto_guard(s) != GUARD_NONE;
 }
 
 bool scenario_has_effect(const struct scenario *s, uint32_t effects)

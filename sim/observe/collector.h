@@ -24,6 +24,8 @@ struct observer collector_observer(struct collector *c);
 void collector_before_fault(struct collector *c, const struct world *w, sim_ns now);
 /* Whether two leaders could commit at this moment. */
 bool collector_has_overlap(const struct collector *c);
+/* Whether a leader is usable at this moment, so that no outage is open. */
+bool collector_has_usable_leader(const struct collector *c);
 bool collector_out_of_memory(const struct collector *c);
 /* Call this after on_end(), when `result` has all its rows. Returns every metric, in the order of
  * metric_infos. The collector owns them until the next reset. */

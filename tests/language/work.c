@@ -65,6 +65,22 @@ Test(work, while_leading_needs_a_lasting_fault_that_lets_the_process_run)
     expect_refusal(LEASE "faults: [{at: 1s, while_leading: true, stop: n1}]", "`while_leading`");
 }
 
+Test(work, only_a_fault_with_a_time_can_wait_for_a_leader)
+{
+    expect_refusal(LEASE "faults: [{when: any starts, wait_for_leader: true, isolate: it}]",
+                   "`wait_for_leader`");
+    expect_refusal(LEASE "steps: [{wait_for_leader: true, crash: leader}]", "usable_leaders");
+}
+
+Test(work, writes_to_a_resource_reach_no_quorum_and_no_log)
+{
+    expect_refusal(LEASE "workload: {interval: 1s, guard: quorum, acknowledged_by: resource}",
+                   "`guard: quorum`");
+    expect_refusal(HEAD "algorithm: raft\nworkload: {acknowledged_by: resource}\n"
+                        "steps: [{write: leader}]",
+                   "`acknowledged_by: resource`");
+}
+
 Test(work, a_delay_is_more_than_zero)
 {
     expect_refusal(LEASE "faults: [{at: 1s, busy: n1, delay: 0s}]", "`delay`");

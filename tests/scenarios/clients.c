@@ -105,6 +105,19 @@ Test(clients, a_write_that_a_majority_acknowledges_is_not_lost)
     running_close(&r);
 }
 
+Test(clients, a_write_to_a_resource_enters_no_log_and_has_no_quorum_as_its_guard)
+{
+    struct override overrides[]
+        = {{"workload.acknowledged_by", "resource"}, {"workload.guard", "auto"}};
+    running_open(&r, ISOLATED_PRIMARY, overrides, 2);
+    const struct run_result *result = running_run(&r, 1);
+    cr_expect_eq(r.record.scenario->workload.guard, GUARD_NONE);
+    cr_expect_not(result->knows_the_log);
+    cr_expect_eq(result->write_loss_count, 0);
+    cr_expect_gt(running_metric(&r, "client_availability"), 0.5);
+    running_close(&r);
+}
+
 Test(clients, a_leader_can_acknowledge_what_its_guard_leaves_to_a_majority)
 {
     struct override overrides[]

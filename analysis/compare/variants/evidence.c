@@ -188,7 +188,7 @@ struct traits traits_of(const struct scenario *s)
                            .design = design_of(s),
                            .writes = writes,
                            .pauses = has_fault_that(FAULT_PAUSES, s),
-                           .replicates = a->on_operation != NULL || a->has_client,
+                           .replicates = scenario_replicates_writes(s) || a->has_client,
                            .guard_left_out = scenario_leaves_guard_out(s),
                            .voids_invariants = voids_invariants(s)};
 }

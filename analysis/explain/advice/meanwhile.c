@@ -66,9 +66,12 @@ struct scenario *meanwhile_scenario(const struct scenario *source,
     const struct fault_spec *own = &source->faults[crash->fault];
     const sim_ns end = crash->at + crash->length, length = end - crash->fault_at;
     uint32_t count = 0;
-    faults[count++] = (struct fault_spec){own->kind, .at = {crash->fault_at, crash->fault_at},
-                                          .has_for = own->has_for, .lasting = {length, length},
-                                          .arguments = own->arguments};
+    faults[count++] = (struct fault_spec){own->kind,
+                                          .at = {crash->fault_at, crash->fault_at},
+                                          .has_for = own->has_for,
+                                          .lasting = {length, length},
+                                          .arguments = own->arguments,
+                                          .wait_for_leader = own->wait_for_leader};
     faults[count++] = s->faults[0];
     for (const struct fault_spec *f = source->faults; f < source->faults + source->fault_count; f++)
         if (f != own && degrades(f) && f->when == NULL) {

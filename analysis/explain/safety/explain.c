@@ -379,7 +379,7 @@ static bool add_acknowledged(struct search *s, const struct write_loss_row *row,
 static bool try_quorum_guard(struct search *s)
 {
     const struct scenario *scenario = s->record->scenario;
-    const bool skips_quorum = scenario_natural_guard(scenario) == GUARD_QUORUM
+    const bool skips_quorum = scenario_auto_guard(scenario) == GUARD_QUORUM
                               && !workload_asks_majority(&scenario->workload);
     if (!skips_quorum || plugin_origin_of(scenario) != NULL)
         return true;

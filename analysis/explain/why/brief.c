@@ -241,6 +241,9 @@ static void put_guard_line(FILE *out, const struct culprit_search *search, enum 
             subject == OF_LOST_WRITES ? "a leader acknowledges writes on its own"
                                       : "a stale leader can commit",
             search->metric->name);
+    if (subject == OF_LOST_WRITES)
+        fputs(" If the writes go outside the cluster, write `acknowledged_by: resource` instead.",
+              out);
 }
 
 const char *why_brief(struct arena *arena, const struct run_record *record,

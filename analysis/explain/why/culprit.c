@@ -128,7 +128,7 @@ static struct override change_of_setting(const struct culprit_search *search, co
 bool culprit_is_guard(const struct culprit_search *search)
 {
     const struct scenario *s = search->record->scenario;
-    const uint32_t own = scenario_natural_guard(s);
+    const uint32_t own = scenario_auto_guard(s);
     const bool is_weaker
         = s->workload.guard != own && (s->workload.guard == GUARD_NONE || own == GUARD_QUORUM);
     const struct override change = {"workload.guard", "auto"};

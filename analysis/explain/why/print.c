@@ -202,7 +202,8 @@ static void print_safety(FILE *out, const struct run_record *record,
     if (explained->is_due_to_guard)
         fprintf(out,
                 "With `guard: %s`, the workload counts a write before a quorum has it. With "
-                "`guard: quorum`, this run loses none.",
+                "`guard: quorum`, this run loses none. If the writes go to a resource outside the "
+                "cluster, write `acknowledged_by: resource` instead.",
                 operation_guard_names[record->scenario->workload.guard]);
     if (count > 1)
         fprintf(out, "\nSteps to the %s (the worst of %s), earliest first\n", noun,
@@ -237,7 +238,7 @@ void why_safety_print(FILE *out, const struct run_record *record,
 void why_print_hidden_stall(const struct run_record *record, const char *before, const char *after)
 {
     const struct scenario *s = record->scenario;
-    if (s->workload.interval > 0 || s->algorithm->on_operation == NULL)
+    if (s->workload.interval > 0 || !scenario_replicates_writes(s))
         return;
     for (uint32_t fault = 0; fault < record->result.fault_count; fault++) {
         if (!fault_does(&record->result, fault, FAULT_STALLS))

@@ -179,9 +179,9 @@ static void add_failure(struct grid *g, const struct review *r, size_t index,
               .text = arena_format(g->arena, "%s%s",
                                    wording_text(worded, wording, outcome_phrase(line).text),
                                    line->breaks_requirement ? " FAIL" : ""));
-    const bool keeps_writes
-        = line->problems.of_writes && r->scenario->algorithm->on_operation != NULL
-          && !problems_have(&line->problems, PROBLEM_LOST_WRITES) && !outcome_is_fatal(line);
+    const bool keeps_writes = line->problems.of_writes && scenario_replicates_writes(r->scenario)
+                              && !problems_have(&line->problems, PROBLEM_LOST_WRITES)
+                              && !outcome_is_fatal(line);
     grid_add(g, "%s", keeps_writes ? "none" : lost_writes_phrase(line).text);
     grid_add(g, "%s", wording_text(worded, wording, outcome_reason(line)));
     grid_add(g, "%s", fix_of_line(r, index));

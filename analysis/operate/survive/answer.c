@@ -184,7 +184,7 @@ void answer_print(FILE *out, const char *indent, const char *text)
 /* Where services choose the leader, as for Patroni, the model answers clients from memory. */
 static bool models_writes_to_disk(const struct scenario *s)
 {
-    return s->algorithm->on_operation != NULL && s->services == 0;
+    return scenario_replicates_writes(s) && s->services == 0;
 }
 
 /* A leader that stays, but cannot write, needs a warning. */

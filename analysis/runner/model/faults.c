@@ -235,7 +235,7 @@ static bool has_fixed_links(const struct fault_arguments *a)
 
 static bool has_one_time(const struct fault_spec *f)
 {
-    return !f->recurring && f->step == 0;
+    return !f->recurring && f->step == 0 && !f->wait_for_leader;
 }
 
 /* How a later stage ends this fault; NULL if none can. Only a run knows drawn times and nodes, and
@@ -296,7 +296,8 @@ static const char *length_of(const struct model *m, const struct fault_spec *f)
         return TEXT(m, "%s, for at most %s", leads, each);
     if (!fault_is_cut_short(s, f))
         return TEXT(m, duration == FAULT_ONE_BY_ONE ? ", each down for %s" : " for %s", each);
-    const struct sim_range left = {s->duration - f->at.max, s->duration - f->at.min};
+    const sim_ns latest = f->wait_for_leader ? s->duration : f->at.max;
+    const struct sim_range left = {s->duration - latest, s->duration - f->at.min};
     if (duration != FAULT_ONE_BY_ONE)
         return TEXT(m, " for %s, not %s", model_range(left).text, each);
     return TEXT(m, ", each down for %s; cut short after %s of %s", each, model_range(left).text,
@@ -319,7 +320,8 @@ static const char *how_often(const struct model *m, const struct fault_spec *f)
     const struct scenario *s = m->s;
     const sim_ns end = end_of(s, f);
     const struct sim_range first = fault_first_time(f);
-    const bool is_exact = f->gaps == NULL && f->at.min == f->at.max && first.min == first.max;
+    const bool has_fixed_gap = f->gaps == NULL && f->at.min == f->at.max && !f->wait_for_leader;
+    const bool is_exact = has_fixed_gap && first.min == first.max;
     const double gaps = ((double) end - middle(first)) / middle(f->at);
     const double count = fmax(is_exact ? ceil(gaps) : round(gaps + 0.5), 0);
     const char *every = f->gaps != NULL ? TEXT(m, "%s on average", phrase_time(f->at.min).text)
@@ -362,6 +364,8 @@ static void write_faults(struct model *m)
         if (f->step != 0 || count++ >= FAULTS_MAX)
             continue;
         const char *what = what_happens(m, f, length_of(m, f));
+        if (f->wait_for_leader)
+            what = TEXT(m, "%s, %s", model_worded(m, "as soon as a leader is usable"), what);
         pairs[count - 1]
             = (struct model_pair){when_it_begins(m, f, fault_in_tree(m->root, s, i)),
                                   f->name != NULL ? TEXT(m, "\"%s\": %s", f->name, what) : what};

@@ -109,6 +109,13 @@ static void write_leader(struct model *m)
 
 /* ---- Clients and tests ----------------------------------------------------------------------- */
 
+static const char *acknowledger(const struct model *m)
+{
+    if (workload_writes_outside(&m->s->workload))
+        return "a resource outside the cluster";
+    return workload_asks_majority(&m->s->workload) ? "a majority" : model_worded(m, "the leader");
+}
+
 static void write_writes(struct model *m)
 {
     static const char *const guards[] = {[GUARD_NONE] = "nothing rejects",
@@ -130,9 +137,7 @@ static void write_writes(struct model *m)
                    guards[load->guard]);
     else
         model_line(m, "every %s, acknowledged by %s; %s those of a stale leader",
-                   model_time(load->interval).text,
-                   workload_asks_majority(load) ? "a majority" : model_worded(m, "the leader"),
-                   guards[load->guard]);
+                   model_time(load->interval).text, acknowledger(m), guards[load->guard]);
 }
 
 static sim_ns shortest_grace(const struct scenario *s)

@@ -233,8 +233,8 @@ static void write_workload(FILE *out, const struct draft *d)
     const struct yaml *own = yaml_find(scenario_tree(s), "workload", NULL);
     const bool has_own = s->workload.interval > 0;
     const uint32_t guard
-        = has_own || s->workload.guard_written ? s->workload.guard : scenario_natural_guard(s);
-    const bool is_useful = guard != GUARD_NONE || s->algorithm->on_operation != NULL;
+        = has_own || s->workload.guard_written ? s->workload.guard : scenario_auto_guard(s);
+    const bool is_useful = guard != GUARD_NONE || scenario_replicates_writes(s);
     const bool adds_writes
         = !has_own && is_useful && d->write_interval > 0 && !scenario_has_client(s);
     const bool keeps_keys = has_own || (own != NULL && scenario_separates_work(s));

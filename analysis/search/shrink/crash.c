@@ -36,7 +36,7 @@ static sim_ns within_reason(const struct scenario *s, sim_ns time)
 
 static sim_ns last_begin(const struct scenario *s, const struct fault_spec *f)
 {
-    if (!f->recurring)
+    if (!f->recurring && !f->wait_for_leader)
         return f->at.max;
     return f->until > 0 ? f->until : s->duration;
 }

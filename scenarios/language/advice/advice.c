@@ -344,7 +344,8 @@ static const struct {
     {"workload", "restart_after", has_watchdog, "it needs a `watchdog`"},
     {"workload", "wind_down", writes_without_majority,
      "a majority acknowledges each write, and accepts none of a former leader. For writes to a "
-     "resource outside the cluster, write `guard: none` and `acknowledged_by: leader`"},
+     "resource outside the cluster, write `acknowledged_by: resource`, with the guard `none` or "
+     "`fencing`"},
     {"network", "keep_alive", has_connections, "it needs `transport: tcp`"},
     {"network", "duplicate order", has_datagrams,
      "with `transport: tcp`, each message arrives once and in order"},

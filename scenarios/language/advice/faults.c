@@ -59,7 +59,7 @@ static bool stops_before(const struct scenario *s, const struct fault_spec *stop
                          const struct fault_spec *start)
 {
     return has_effect(stop, FAULT_CRASHES | FAULT_SHUTS_DOWN)
-           && (start->recurring || stop->recurring || start->step != 0
+           && (start->recurring || stop->recurring || start->step != 0 || start->wait_for_leader
                || stop->at.min <= start->at.max)
            && may_meet(s, &stop->arguments.target, &start->arguments.target);
 }
@@ -167,7 +167,7 @@ void look_at_stalls(struct look *l)
     const struct scenario *s = l->scenario;
     const struct advice_trial *trial = l->list->trial;
     /* Where services choose the leader, as for Patroni, the model answers clients from memory. */
-    const bool clients_wait = s->algorithm->on_operation != NULL && s->services == 0;
+    const bool clients_wait = scenario_replicates_writes(s) && s->services == 0;
     const struct yaml *stalls = yaml_find(l->root, "hiccups", NULL);
     for (uint32_t i = 0; i < s->hiccup_count && i < FAULTS_LOOKED_AT && clients_wait; i++) {
         const struct yaml *at = stalls->entries[s->hiccups[i].entry].value;

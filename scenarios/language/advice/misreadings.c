@@ -117,7 +117,7 @@ void look_at_cut_faults(struct look *l)
         write_duration(needed, sim_add(f->at.max, fault_whole_length(s, f).max));
         tell(l, yaml_find(entry_of(l, i), "for", NULL),
              "`duration` ends this fault after %s%s; for its whole length, write `duration: %s`",
-             f->at.min < f->at.max ? "at most " : "", left, needed);
+             f->at.min < f->at.max || f->wait_for_leader ? "at most " : "", left, needed);
     }
 }
 

@@ -23,7 +23,7 @@ static bool has_lock(const struct scenario *s)
 
 static bool replicates(const struct scenario *s)
 {
-    return s->algorithm->on_operation != NULL || scenario_has_client(s);
+    return scenario_replicates_writes(s) || scenario_has_client(s);
 }
 
 static bool reads_back(const struct scenario *s)

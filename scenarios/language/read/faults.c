@@ -267,6 +267,10 @@ static void check_bounds(struct reader *r, const struct yaml *entry, const struc
     if (spec->first.min < spec->first.max && yaml_find(entry, "when", NULL) != NULL)
         complain(r, yaml_find(entry, "at", NULL), NULL,
                  "with `when`, `at` takes one time, not a range");
+    if (spec->wait_for_leader && yaml_find(entry, "when", NULL) != NULL)
+        complain(r, yaml_find(entry, "wait_for_leader", NULL),
+                 "for a fault at each win, write `when: any leads`",
+                 "a fault with `when` begins right after its action; remove `wait_for_leader`");
     if (until != NULL && !spec->recurring)
         complain(r, key, "for the length of one fault, write `for`",
                  "`until` needs `every` or `when`");

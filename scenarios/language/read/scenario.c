@@ -132,6 +132,16 @@ static bool take_acknowledgement(struct reader *r, const struct system *system)
 enum { GUARD_AUTO = GUARD_QUORUM + 1 };
 const char *const guard_words[] = {"none", "fencing", "quorum", [GUARD_AUTO] = "auto", NULL};
 
+static void refuse_quorum_outside(struct reader *r, const struct yaml *guard)
+{
+    const struct workload *load = &r->scenario->workload;
+    if (load->guard == GUARD_QUORUM && workload_writes_outside(load))
+        complain(r, guard,
+                 "write `guard: fencing` if the resource checks tokens, or else `guard: none`",
+                 "`guard: quorum` is not possible with `acknowledged_by: resource`: the members do "
+                 "not see writes to a resource outside the cluster");
+}
+
 /* The workload of a plain algorithm may write to anything, also outside the cluster. Only the user
  * knows what guards that, so its default stays `none`. */
 bool finish_guard(struct reader *r)
@@ -141,13 +151,18 @@ bool finish_guard(struct reader *r)
         load->kind = WORKLOAD_OPERATIONS;
         load->interval = 0;
     }
-    const bool has_key = yaml_find(yaml_find(r->root, "workload", NULL), "guard", NULL) != NULL;
+    const struct yaml *guard = yaml_find(yaml_find(r->root, "workload", NULL), "guard", NULL);
+    const bool has_key = guard != NULL;
     const bool is_auto_by_default = load->interval == 0 || r->translation != NULL;
     const bool is_auto = has_key ? load->guard == GUARD_AUTO : is_auto_by_default;
     load->guard_written = has_key && !is_auto;
-    if (!is_auto)
+    if (!is_auto) {
+        refuse_quorum_outside(r, guard);
         return true;
-    load->guard = scenario_natural_guard(r->scenario);
-    return r->translation == NULL || load->acknowledged_by != ACKNOWLEDGED_BY_AUTO
-           || take_acknowledgement(r, r->translation->system);
+    }
+    const bool asks_system
+        = r->translation != NULL && load->acknowledged_by == ACKNOWLEDGED_BY_AUTO;
+    const bool good = !asks_system || take_acknowledgement(r, r->translation->system);
+    load->guard = scenario_auto_guard(r->scenario);
+    return good;
 }

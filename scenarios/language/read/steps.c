@@ -349,6 +349,9 @@ static const struct yaml *plain_fault(struct steps_reader *sr)
         else if (strcmp(e.key->text, "when") == 0 || strcmp(e.key->text, "chance") == 0)
             complain(sr->r, e.key, "put `wait: n1 votes` before it, or move the fault to `faults:`",
                      "a step has no `%s`; it follows the step before it", e.key->text);
+        else if (strcmp(e.key->text, "wait_for_leader") == 0)
+            complain(sr->r, e.key, "put `wait: usable_leaders == 1` before it",
+                     "a step has no `wait_for_leader`; it follows the step before it");
         else if (strcmp(e.key->text, "name") == 0)
             complain(sr->r, e.key, "write `as: NAME`, or move the fault to `faults:`",
                      "a step has no `name`");

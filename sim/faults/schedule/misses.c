@@ -220,6 +220,20 @@ void misses_reset(struct world *w)
     }
 }
 
+static bool has_not_begun(const struct miss_row *m)
+{
+    return m->reason == MISS_TOO_LATE || m->reason == MISS_NO_USABLE_LEADER;
+}
+
+void misses_note_wait(struct world *w, uint32_t spec)
+{
+    struct miss_row *m = &w->misses[row_of(w->scenario, spec)];
+    if (m->reason != MISS_TOO_LATE)
+        return;
+    m->reason = MISS_NO_USABLE_LEADER;
+    m->at = w->now;
+}
+
 bool misses_comes_too_early(const struct world *w, const struct fault_spec *spec)
 {
     const struct selector *target = &spec->arguments.target;
@@ -239,7 +253,7 @@ void misses_count(struct world *w, struct fault_row *row, bool is_too_early, boo
 {
     struct miss_row *m = &w->misses[row_of(w->scenario, row->spec)];
     const bool is_step = m->entry.list == ENTRY_STEPS; /* without a target, it fails the run */
-    if (m->reason == MISS_TOO_LATE)
+    if (has_not_begun(m))
         m->reason = MISS_NONE;
     const bool needs_targets = !is_omitted && fault_kinds[row->kind]->effects != FAULT_STARTS;
     enum fault_miss shortfall = needs_targets ? w->shortfall : MISS_NONE;
@@ -413,7 +427,7 @@ const struct miss_row *misses_finish(struct world *w, uint32_t *count)
     *count = 0;
     for (uint32_t i = 0; i < row_count(w->scenario); i++) {
         struct miss_row m = w->misses[i];
-        m.missed += m.reason == MISS_TOO_LATE && m.timed;
+        m.missed += has_not_begun(&m) && m.timed;
         if (m.reason == MISS_TOO_LATE && m.entry.list == ENTRY_FAULTS)
             m.reason = miss_of_absence(w, m.entry.index);
         if (m.reason != MISS_NONE)

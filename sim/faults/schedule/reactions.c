@@ -1,5 +1,6 @@
 #include "sim/faults/schedule/reactions.h"
 
+#include "sim/faults/schedule/leader_wait.h"
 #include "sim/steps/condition.h"
 
 /* A fault whose action has happened. */
@@ -81,12 +82,19 @@ static void on_record(void *context, const struct world *w, const struct record 
             react(context, spec, r->node);
 }
 
+static void on_record_with_waits(void *context, const struct world *w, const struct record *r)
+{
+    on_record(context, w, r);
+    leader_wait_look(context);
+}
+
 struct observer reactions_observer(struct world *w)
 {
-    uint64_t interest = 0;
+    const uint64_t of_waits = leader_wait_interest(w);
+    uint64_t interest = of_waits;
     for (uint32_t spec = 0; spec < w->scenario->fault_count; spec++)
         interest |= condition_interest(w->scenario->faults[spec].when);
-    return (struct observer){w, interest, on_record, NULL};
+    return (struct observer){w, interest, of_waits != 0 ? on_record_with_waits : on_record, NULL};
 }
 
 void reactions_reset(struct world *w)

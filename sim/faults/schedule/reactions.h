@@ -13,7 +13,7 @@
  * its way to more than these ends early with WORLD_OUT_OF_MEMORY; see world.reaction_rate. */
 #define REACTIONS_MAX 10000000u
 
-/* Its interest is 0 if no fault has `when`. */
+/* It also serves leader_wait.h. Its interest is 0 if no fault has `when` or `wait_for_leader`. */
 struct observer reactions_observer(struct world *w);
 void reactions_reset(struct world *w);
 void reactions_destroy(struct world *w);

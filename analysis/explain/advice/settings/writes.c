@@ -22,7 +22,7 @@ sim_ns writes_allowed_interval(const struct scenario *scenario, sim_ns interval)
 void writes_add(struct fix_changes *changes, const struct scenario *scenario, sim_ns interval,
                 struct arena *arena)
 {
-    const uint32_t guard = scenario_natural_guard(scenario);
+    const uint32_t guard = scenario_auto_guard(scenario);
     if (scenario->workload.kind != WORKLOAD_OPERATIONS)
         return;
     interval = writes_allowed_interval(scenario, interval);

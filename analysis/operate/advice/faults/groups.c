@@ -349,7 +349,7 @@ static bool is_restart(const struct fault_groups *all, uint8_t bits, const struc
                        uint32_t i)
 {
     const struct fault_spec *f = &s->faults[i];
-    const bool is_single = f->has_for && !f->recurring;
+    const bool is_single = f->has_for && !f->recurring && !f->wait_for_leader;
     return is_single && (all->of_fault[i] & bits) != 0 && (effects_of(f) & ENDS_PROCESS) != 0;
 }
 
