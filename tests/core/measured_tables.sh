@@ -45,7 +45,7 @@ omits 'had split brain'
 # Only Raft can count lost writes.
 ends_with 0 compare late.db --format markdown
 matches '^\| cut \|[^|]*lost writes[^|]*(\|[^|]*lost writes not measured ){2}\|$'
-omits '^\| crash .*not measured'
+omits '^\| crash .*not measured' '^\| cut .*late write'
 
 # The algorithms stay side by side, within the width.
 COLUMNS=60 ends_with 0 compare late.db

@@ -39,6 +39,17 @@ static struct phrase late_writes(const struct overview *o, uint32_t group)
     return phrase_format("%s late write%s", mean.text, strcmp(mean.text, "1") == 0 ? "" : "s");
 }
 
+/* A time cannot be compared with a count, so an overlap beside such a rival gets its count, too. */
+static bool rival_has_only_late_writes(const struct overview *o, uint32_t group)
+{
+    const struct variant_facts *facts = o->verdict->facts;
+    for (uint32_t i = 0; i < o->groups->count; i++)
+        if (facts[i].conditions == facts[group].conditions && facts[i].overlap_time == 0
+            && facts[i].late_writes > 0)
+            return true;
+    return false;
+}
+
 /* A late write of a stale leader is split brain, too, but has no duration. */
 static struct overview_cell split_brain(const struct overview *o, uint32_t group)
 {
@@ -52,7 +63,7 @@ static struct overview_cell split_brain(const struct overview *o, uint32_t group
                            phrase_seconds(facts->overlap_time / (double) problems->runs).text);
         cell.finding.words = arena_format(o->arena, LABEL_SPLIT_BRAIN " %s",
                                           phrase_seconds(facts->overlap_time / (double) runs).text);
-        if (facts->late_writes > 0)
+        if (facts->late_writes > 0 && rival_has_only_late_writes(o, group))
             cell.finding.words
                 = arena_format(o->arena, "%s, %s", cell.finding.words, late_writes(o, group).text);
     } else if (facts->late_writes > 0) {
