@@ -96,6 +96,8 @@ void caveats_count(struct point_marks *marks, struct caveats caveats)
 {
     marks->variants += caveats.runs > 0;
     marks->with_storms += caveats.storms > 0;
+    marks->with_unmarked_losses += caveats.runs > 0 && caveats.run->unmarked_losses;
+    marks->with_unmeasured_losses += caveats.runs > 0 && caveats.run->unmeasured_losses;
     marks->without_leader += caveats.never_led > 0;
 }
 
@@ -134,6 +136,10 @@ void caveats_explain(struct chart *chart, const struct point_marks *m, const str
                                chart_words(chart, "hollow: %s", meaning),
                                .point = "linecolor rgb grey pointtype outline pointsize dot"});
     }
+    if (m->with_unmarked_losses > 0)
+        chart_caution(chart,
+                      chart_words(chart, "Lost writes in %u of %u variants; not measured in %u",
+                                  m->with_unmarked_losses, m->variants, m->with_unmeasured_losses));
     if (m->ringed_bounds > 0)
         chart_note(chart, "Lower bounds with a ring: %u.", m->ringed_bounds);
     if (m->with_storms > 0)

@@ -41,7 +41,7 @@ struct point_marks {                                /* of a whole chart; all zer
     bool split_brain, lost_writes, bound, untested; /* a mark has been drawn for this reason */
     bool has_ring[CHART_LOOKS];                     /* by series */
     unsigned ringed_bounds; /* points whose ring hides that they are bounds */
-    unsigned variants, with_storms, without_leader;
+    unsigned variants, with_storms, without_leader, with_unmarked_losses, with_unmeasured_losses;
 };
 
 /* Gives a point at most one mark: a ring for split brain or lost writes, or else a hollow symbol

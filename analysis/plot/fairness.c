@@ -1,6 +1,102 @@
 #include "analysis/plot/fairness.h"
 
+#include <math.h>
+#include <string.h>
+
+#include "analysis/base/array.h"
 #include "analysis/compare/variants/guards.h"
+#include "analysis/compare/verdict.h"
+
+#define NAMED_MAX 5u /* more designs get only the range of their timeouts */
+
+/* A verdict takes long for many runs, and otherwise says nothing that the notes need. */
+static bool needs_verdict(const struct contenders *c)
+{
+    for (const struct contender *own = c->all; own < c->all + c->count; own++) {
+        const bool has_other_timeout
+            = own->traits.election_timeout != c->all->traits.election_timeout;
+        const bool has_same_setting
+            = own->traits.failure_timeout > 0
+              && own->traits.failure_timeout == c->all->traits.failure_timeout;
+        if ((has_other_timeout && !has_same_setting)
+            || problems_have(&own->problems, PROBLEM_LOST_WRITES))
+            return true;
+    }
+    return false;
+}
+
+bool fairness_read(struct database *database, struct plot_runs *runs, struct failure *failure)
+{
+    struct verdict v;
+    if (!needs_verdict(runs->contenders))
+        return true;
+    if (!verdict_judge(database, runs->groups, runs->contenders, &(struct verdict_question){0},
+                       &runs->arena, &v, failure))
+        return false;
+    for (struct plot_run *run = runs->runs; run < runs->runs + runs->count; run++) {
+        const struct variant_facts *facts = &v.facts[run->group];
+        run->timeout = v.hides_timeouts ? facts->timeout : 0;
+        if (!v.measures_losses_unequally)
+            continue;
+        run->unmarked_losses = run->lost_writes;
+        run->unmeasured_losses = !run->lost_writes && !facts->counts_lost_writes;
+        run->lost_writes = false;
+    }
+    return true;
+}
+
+struct design {
+    const char *name;   /* of a system, or else of an algorithm */
+    double least, most; /* the timeouts of its variants, in s */
+};
+
+/* Returns the number of designs whose timeouts are known. */
+static unsigned find_designs(const struct plot_runs *runs, struct arena *arena,
+                             struct design **found)
+{
+    struct design *all = NULL;
+    unsigned count = 0;
+    for (const struct plot_run *run = NULL; (run = runs_next(runs, run)) != NULL;) {
+        const double timeout = run->timeout;
+        const char *name = *run->system != '\0' ? run->system : run->algorithm;
+        unsigned i = 0;
+        if (timeout == 0)
+            continue;
+        while (i < count && strcmp(all[i].name, name) != 0)
+            i++;
+        if (i == count)
+            ARRAY_APPEND(arena, all, count, (struct design){name, timeout, timeout});
+        all[i].least = fmin(all[i].least, timeout);
+        all[i].most = fmax(all[i].most, timeout);
+    }
+    *found = all;
+    return count;
+}
+
+static struct phrase range_words(struct design d)
+{
+    if (d.least == d.most)
+        return phrase_seconds(d.least);
+    return phrase_format("%s to %s", phrase_seconds(d.least).text, phrase_seconds(d.most).text);
+}
+
+void fairness_note_timeouts(struct chart *chart, const struct plot_runs *runs)
+{
+    struct design *all, whole = {.least = INFINITY};
+    const unsigned count = find_designs(runs, &chart->arena, &all);
+    const char *list = "";
+    bool differ = false;
+    for (unsigned i = 0; i < count; i++) {
+        differ |= strcmp(range_words(all[i]).text, range_words(all[0]).text) != 0;
+        whole.least = fmin(whole.least, all[i].least);
+        whole.most = fmax(whole.most, all[i].most);
+        list = arena_format(&chart->arena, "%s%s%s %s", list, i > 0 ? ", " : "", all[i].name,
+                            range_words(all[i]).text);
+    }
+    if (differ)
+        chart_caution(chart, chart_words(chart, "Unequal timeouts: %s",
+                                         count <= NAMED_MAX ? list : range_words(whole).text));
+}
 
 void fairness_note_guards(struct chart *chart, const struct plot_runs *runs)
 {
@@ -14,5 +110,8 @@ void fairness_note_guards(struct chart *chart, const struct plot_runs *runs)
 
 void fairness_note(struct chart *chart, const struct plot_runs *runs)
 {
+    const bool is_table = chart->panels->tiles != NULL; /* its headings have the timeouts */
     chart->unfair = handicaps_sentence(&runs->contenders->handicaps, runs->groups, &chart->arena);
+    if (!is_table)
+        fairness_note_timeouts(chart, runs);
 }

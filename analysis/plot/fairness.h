@@ -7,8 +7,14 @@
 
 /* The runs must have their contenders. */
 
-/* For a finished chart of all runs: sets `unfair`. */
+/* Sets each run's `timeout`, and what the table of `compare` says about its lost writes. False:
+ * *failure says why. */
+bool fairness_read(struct database *database, struct plot_runs *runs, struct failure *failure);
+
+/* For a finished chart of all runs: sets `unfair`, and notes unequal timeouts. */
 void fairness_note(struct chart *chart, const struct plot_runs *runs);
+/* Names the timeouts of the algorithms or systems, unless they are equal. */
+void fairness_note_timeouts(struct chart *chart, const struct plot_runs *runs);
 /* Names the guards if they can explain a difference in safety. */
 void fairness_note_guards(struct chart *chart, const struct plot_runs *runs);
 

@@ -152,6 +152,8 @@ static bool build(struct database *database, struct plot_runs *runs,
     if (s->run_count == 1)
         add_leader_rows(s);
     strips_end(s, NULL);
+    if (s->run_count > 1)
+        fairness_note_timeouts(chart, runs);
     if (s->run_count > 1 && s->run_count == runs->groups->count)
         fairness_note_guards(chart, runs);
     return true;

@@ -129,6 +129,25 @@ static int by_value(const void *a, const void *b)
     return (x->value > y->value) - (x->value < y->value);
 }
 
+static bool shows_lost_writes(const struct points *p)
+{
+    return strcmp(p->table.metric->name, "lost_writes") == 0;
+}
+
+static const char *absence_words(const struct points *p, unsigned at)
+{
+    if (p->table.rows[at].runs == 0)
+        return "not stored";
+    return shows_lost_writes(p) && p->caveats[at].run->unmeasured_losses ? "not measured"
+                                                                         : "no value";
+}
+
+/* As in the table, a variant is not less safe than those that cannot show the same problem. */
+static const struct colour *marked_problem_at(const struct points *p, unsigned at)
+{
+    return shows_lost_writes(p) && p->caveats[at].run->unmarked_losses ? NULL : problem_at(p, at);
+}
+
 static struct spread_row row_of(struct chart *chart, const struct points *p, unsigned at)
 {
     const struct table_row *row = &p->table.rows[at];
@@ -139,8 +158,7 @@ static struct spread_row row_of(struct chart *chart, const struct points *p, uns
         return (struct spread_row){
             .pooled = NAN,
             .limit = limit,
-            .text
-            = caveats_absence(chart, p->caveats[at], row->runs > 0 ? "no value" : "not stored"),
+            .text = caveats_absence(chart, p->caveats[at], absence_words(p, at)),
             .problem = points_lack_leader(p, at) ? &colours[COLOUR_OUTAGE] : NULL};
     qsort(row->values, row->count, sizeof *row->values, by_value);
     const bool is_bound = *caveats_bound(chart, row->at_least) != '\0';
@@ -150,7 +168,7 @@ static struct spread_row row_of(struct chart *chart, const struct points *p, uns
         = unit == UNIT_COUNT && !is_bound
               ? flaws_number(row->estimate)
               : figure_text(unit, is_rate ? rounded : row->estimate, is_bound);
-    const struct colour *problem = is_bound ? &colours[COLOUR_OUTAGE] : problem_at(p, at);
+    const struct colour *problem = is_bound ? &colours[COLOUR_OUTAGE] : marked_problem_at(p, at);
     return (struct spread_row){row->values,
                                row->count,
                                row->estimate,

@@ -29,7 +29,11 @@ struct plot_run {
     unsigned parameter_count;
     uint32_t group; /* the run's group in `compare`; GROUP_NONE for a run that is stored twice */
     bool split_brain, lost_writes, stays_down; /* in some run of its group */
-    bool untested;                             /* see untested_skips() */
+    /* If a variant lost writes and another one cannot measure them, these replace `lost_writes`:
+     * its group is of the first kind, or of the second. */
+    bool unmarked_losses, unmeasured_losses;
+    double timeout; /* in s; 0: unknown, equal in all groups, or shown by their names */
+    bool untested;  /* see untested_skips() */
     bool never_led, ended_early, storms;
     unsigned series; /* index of the run's series; valid after runs_group() */
 };

@@ -1,5 +1,7 @@
 #include "analysis/plot/source.h"
 
+#include "analysis/plot/fairness.h"
+
 bool plot_source_read(struct database *database, const struct run_groups *groups, bool one_run,
                       struct plot_source *source, struct failure *failure)
 {
@@ -8,7 +10,8 @@ bool plot_source_read(struct database *database, const struct run_groups *groups
     bool good = runs_load(database, groups, one_run, runs, failure);
     if (good && !one_run && runs->count > 0)
         good = contenders_read(database, groups, NULL, &source->contenders, failure)
-               && runs_find_writers(database, &source->contenders, runs, failure);
+               && runs_find_writers(database, &source->contenders, runs, failure)
+               && fairness_read(database, runs, failure);
     return good && (database_is_observed(database) || runs_find_untested(database, runs, failure));
 }
 

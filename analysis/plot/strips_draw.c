@@ -35,7 +35,7 @@ static const struct {
     [SPAN_OVERLAP] = {"overlapping leaders", "?", COLOUR_CANDIDATE, 0.1, 0.9},
     [SPAN_SPLIT] = {"split brain: two leaders", "▒", COLOUR_SPLIT_BRAIN, 0.1, 0.9},
     [SPAN_OUTAGE] = {"no usable leader", "█", COLOUR_OUTAGE, 0.1, 0.9},
-    [SPAN_STALE_WRITE] = {"late stale write", "w", COLOUR_OBJECTIVE, 0.7, 1},
+    [SPAN_STALE_WRITE] = {"late write", "w", COLOUR_OBJECTIVE, 0.7, 1},
     [SPAN_VIOLATION] = {"violation", "!", COLOUR_VIOLATION, 0, 1},
     [SPAN_FAILED] = {"failed round", "x", COLOUR_FAILED, 0, 1},
     [SPAN_WON] = {"won round", "o", COLOUR_WON, 0, 1},

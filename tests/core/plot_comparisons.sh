@@ -24,6 +24,18 @@ inside plot.gp omits '^set logscale'
 draws timeouts.db --kind sensitivity --log y
 inside plot.gp matches '^unset logscale x' '^set logscale y'
 
+# ---- Unequal timeouts are named; those that one `failure_timeout` sets are equal ----
+inside plot.gp omits 'Unequal timeouts'
+ends_with 0 sweep crash.yaml "${all[@]}" --db defaults.db
+for kind in overview lanes distribution downtime; do
+    draws defaults.db --kind $kind --size 830
+    inside plot.gp matches 'Unequal timeouts: raft 300 ms, .* lease 15 s'
+done
+ends_with 0 plot defaults.db --kind lanes --terminal
+says 'Unequal timeouts' 'One simulated run per variant'
+draws defaults.db --variant raft
+inside plot.gp omits 'Unequal timeouts'
+
 # ---- An outage keeps its length if split brain follows it at once ----
 cat >three.yaml <<'YAML'
 algorithm: raft
@@ -43,11 +55,39 @@ inside lanes.csv says '"raft with a long name","split_brain"'
 [ "$(grep -c '^set label "[0-9.]* m\?s"' plot.gp)" = "$(grep -cE '"(outage|split_brain)"' lanes.csv)" ] \
     || fail "not each problem has its length" lanes.csv plot.gp
 
+# ---- Raft alone is not unsafe if the others cannot measure lost writes ----
+cat >writes.yaml <<'YAML'
+algorithm: raft
+failure_timeout: 5s
+cluster: {nodes: 3}
+bully: {require_majority: true}
+workload: {interval: 100ms, duration: 100ms, guard: fencing}
+duration: 100s
+faults:
+  - {name: isolation, at: 20s, for: 20s, isolate: leader}
+  - {name: pause, at: 60s, for: 20s, pause: leader}
+YAML
+ends_with 0 sweep writes.yaml "${all[@]}" --each-fault --db fenced.db
+draws fenced.db --size 830
+inside plot.gp says 'lost writes not measured'
+inside plot.gp omits 'unsafe: a violated'
+ends_with 0 sweep writes.yaml "${all[@]}" --vary cluster.nodes=3,5 --db sizes.db
+draws sizes.db --kind sensitivity
+inside plot.gp says 'Lost writes in 2 of 6 variants; not measured in 4'
+inside plot.gp omits 'pointtype ring'
+draws sizes.db --kind sensitivity --variant raft
+inside plot.gp says 'pointtype ring'
+draws sizes.db --variant cluster.nodes=3
+inside plot.gp says '"not measured"'
+
+# ---- A late write without an overlap is a count, as in the table ----
+ends_with 0 sweep writes.yaml "${all[@]}" --each-fault --set workload.guard=none --db late.db
+draws late.db --size 1200 --variant raft --variant lease
+inside plot.gp matches '^set label "[12].302.240late writes?"' # the paused Raft leader
+
 # ---- Bold text in an SVG has the fonts of the other text ----
-ends_with 0 sweep crash.yaml "${all[@]}" --each-fault --db table.db --set failure_timeout=5s \
-    --set 'faults=[{at: 50s, crash: leader}, {at: 70s, for: 20s, isolate: leader}]'
 if installed gnuplot; then
-    ends_with 0 plot table.db -o table.svg
+    ends_with 0 plot late.db -o table.svg
     inside table.svg matches 'font-family="DejaVu Sans(,|&#44;)sans-serif"[^>]* font-weight="bold"'
     inside table.svg omits 'font-family="[^"]*Bold'
 fi
