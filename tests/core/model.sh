@@ -170,7 +170,7 @@ ends_with 0 run "${storms[@]}" --seeds 3..6 --db storms.db --quiet
 worst=$(sqlite3 storms.db 'SELECT seed FROM run JOIN conclave_storm ON run_id = run.id ORDER BY rounds DESC, seed LIMIT 1')
 [ "$worst" != 3 ] || fail "the test needs another worst seed than the first"
 ends_with 0 plot storms.db --kind storm --terminal
-says "Seed $worst." 'This seed has the largest storm'
+says ", seed $worst." 'This seed has the largest storm'
 ends_with 0 plot storms.db --kind storm --terminal --seed 3
 omits 'largest storm'
 
