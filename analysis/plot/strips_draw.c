@@ -234,6 +234,17 @@ static void label_cut(struct pen *p, const struct span *span, struct phrase *tex
     }
 }
 
+/* Whether another kind of problem begins in the period. A label after it would pass for its own. */
+static bool meets_other_problem(const struct pen *p, enum span_kind kind, double from, double to)
+{
+    EACH_SPAN (other, p->strip->spans) {
+        const bool is_problem = other->kind >= SPAN_OVERLAP && other->kind <= SPAN_OUTAGE;
+        if (is_problem && other->kind != kind && other->begin > from && other->begin <= to)
+            return true;
+    }
+    return false;
+}
+
 /* Close spans look like one, so the longest of them gets a label with their sum. False: that
  * label has no room. */
 static bool label_beside(struct pen *p, const struct span *span, struct phrase *text)
@@ -259,7 +270,9 @@ static bool label_beside(struct pen *p, const struct span *span, struct phrase *
         return true;
     const bool is_below = p->columns > 0;
     double at = is_below ? fmin(x_of(p->s, begin), 1 - width) : x_of(p->s, end) + gap;
-    if (!claim(p, at, width, is_below ? SPAN_KINDS - 1 : SPAN_LEADER)) {
+    const double label_time = end + gap * (p->s->to - p->s->from);
+    const bool is_cut_off = !is_below && meets_other_problem(p, span->kind, begin, label_time);
+    if (is_cut_off || !claim(p, at, width, is_below ? SPAN_KINDS - 1 : SPAN_LEADER)) {
         at = x_of(p->s, begin) - gap - width;
         if (is_below || !claim(p, at, width, SPAN_LEADER))
             return false;

@@ -49,7 +49,7 @@ variants:
   - {name: raft with a long name, set: {algorithm: raft}}
   - {name: lease, set: {algorithm: lease}}
 YAML
-ends_with 0 sweep three.yaml --seeds 12..12 --quiet --db three.db
+ends_with 0 sweep three.yaml --seeds 11..11 --quiet --db three.db
 draws three.db --kind lanes --size 830 --csv lanes.csv
 inside lanes.csv says '"raft with a long name","split_brain"'
 [ "$(grep -c '^set label "[0-9.]* m\?s"' plot.gp)" = "$(grep -cE '"(outage|split_brain)"' lanes.csv)" ] \
