@@ -11,28 +11,36 @@
 static const char scenario[]
     = "# A scenario for Conclave. `conclave describe language` lists all keys.\n"
       "scenario: Failover after a leader crash and a partition\n"
-      "duration: 1m          # simulated time\n"
-      "seed: 1               # the same seed gives the same run\n"
-      "# runs: auto          # for a test in CI: add seeds until the result is decided\n"
+      "duration: 3m            # simulated time\n"
+      "seed: 1                 # the same seed gives the same run\n"
+      "# runs: auto            # for a test in CI: add seeds until the result is decided\n"
       "\n"
       "cluster:\n"
       "  nodes: 5\n"
       "\n"
-      "algorithm: raft       # see `conclave list algorithms`\n"
-      "raft:                 # its options; see `conclave describe raft`\n"
-      "  election_timeout: 150ms..300ms\n"
-      "  heartbeat_interval: 50ms\n"
+      "algorithm: raft         # see `conclave list algorithms`, and `conclave describe raft`\n"
+      "failure_timeout: 5s     # sets the times of raft, bully and lease, so they compare fairly\n"
+      "leader_change_cost: 0s  # what a leader change costs your clients, beyond the downtime\n"
+      "\n"
+      "# Like the lease, these two give up the role when they are isolated.\n"
+      "raft: {pre_vote: true, check_quorum: true}\n"
+      "bully: {require_majority: true, takeover: false}\n"
       "\n"
       "network:\n"
-      "  latency: 1ms..5ms   # one way, uniformly distributed\n"
+      "  latency: 1ms..5ms     # one way, uniformly distributed\n"
       "  loss: 0.1%\n"
+      "  transport: tcp\n"
       "\n"
-      "faults:               # see `conclave list faults`\n"
-      "  - {at: 10s..15s, for: 10s, crash: leader}   # each seed draws a time from the range\n"
-      "  - {at: 30s..35s, for: 10s, isolate: leader}\n"
+      "workload:\n"
+      "  guard: fencing        # with every algorithm, tokens reject a stale leader's writes\n"
       "\n"
-      "expect:               # the run fails if one is false; see `conclave list metrics`\n"
-      "  - failover_time.max < 2s\n"
+      "faults:                 # see `conclave list faults`; each seed draws a time from the "
+      "range\n"
+      "  - {at: 30s..40s, wait_for_leader: true, for: 30s, crash: leader}\n"
+      "  - {at: 100s..110s, wait_for_leader: true, for: 30s, isolate: leader}\n"
+      "\n"
+      "expect:                 # the run fails if one is false; see `conclave list metrics`\n"
+      "  - failover_time.max < 20s\n"
       "  - split_brain == 0\n"
       "  - storms == 0\n";
 
@@ -47,9 +55,10 @@ static enum exit_status create(const char *path)
     return EXIT_WELL;
 }
 
-static void print_next(const char *purpose, const char *path, const char *options)
+static void print_next(const char *purpose, const char *command, const char *path,
+                       const char *options)
 {
-    text_printf("%-20sconclave run", purpose);
+    text_printf("%-20sconclave %s", purpose, command);
     shell_put_path(text_out(), path);
     text_line(options);
 }
@@ -65,8 +74,9 @@ static enum exit_status run(struct cli *cli)
     if (status != EXIT_WELL)
         return status;
     text_printf("Wrote %s: five Raft nodes, a leader crash and a partition.\n\n", path);
-    print_next("Run it:", path, "");
-    print_next("Run it 100 times:", path, " --runs 100");
+    print_next("Run it:", "run", path, "");
+    print_next("Run it 100 times:", "run", path, " --runs 100");
+    print_next("Compare algorithms:", "sweep", path, " --vary algorithm=raft,bully,lease");
     return EXIT_WELL;
 }
 

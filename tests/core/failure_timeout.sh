@@ -67,8 +67,17 @@ refuses 'from 1us to 1d' check equal.yaml --set failure_timeout=2d
 refuses 'soon' check equal.yaml --set failure_timeout=soon
 sed s/timeout/timout/ equal.yaml >typo.yaml
 refuses 'did you mean' check typo.yaml --set algorithm=bully
-refuses 'has no rule' check equal.yaml --set algorithm=vrrp
-says equal.yaml:5:18 vrrp.advert
+sed 's/algorithm: raft/algorithm: vrrp/' equal.yaml >vrrp.yaml
+refuses 'has no rule' check vrrp.yaml
+says vrrp.yaml:5:18 vrrp.advert
+refuses 'has no rule' check equal.yaml --set algorithm=vrrp --set failure_timeout=5s
+# The file's key was not written for what the command line chooses.
+for choice in algorithm=vrrp system=etcd; do
+    ends_with 0 check equal.yaml --set "$choice" && says 'equal.yaml:5:18: warning'
+    omits 'from failure_timeout'
+done
+ends_with 0,1 sweep equal.yaml --vary algorithm=raft,vrrp --seed 1 --db mixed.db
+matches '  longest( timeout)?  '
 sed 's/algorithm: raft/system: etcd/' equal.yaml >etcd.yaml
 refuses 'has no rule' check etcd.yaml
 says etcd.election-timeout

@@ -8,6 +8,8 @@ cd "$work"
 ends_with 0 init && says 'conclave run scenario.yaml'
 ends_with 0 check scenario.yaml --strict
 ends_with 0 run scenario.yaml --runs 100 --strict
+ends_with 0 sweep scenario.yaml --vary algorithm=raft,bully,lease --runs 20 --jobs 1 --strict
+omits 'note:' 'warning:' timeout
 ends_with 0 init - && cmp out scenario.yaml
 ends_with 0 init 'my own.yaml' && says "conclave run 'my own.yaml'"
 echo mine >kept.yaml
@@ -67,7 +69,7 @@ unset NO_COLOR
 export TERM=xterm
 on_terminal() { script -qc "$(printf '%q ' "$@")" /dev/null </dev/null >out 2>err || true; }
 red=$'\033[31m' green=$'\033[32m'
-split=(--set algorithm=bully --set duration=40s)
+split=(--set algorithm=bully --set bully.require_majority=false --set workload.guard=none)
 mkdir suite && cp scenario.yaml suite
 for command in 'run scenario.yaml' 'run scenario.yaml --runs 2' 'run suite' 'sweep scenario.yaml --runs 2 --replace'; do
     read -ra words <<<"$command"

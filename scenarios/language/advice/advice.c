@@ -447,7 +447,7 @@ static void look_at_old_names(struct look *l)
       "a timeout is shorter than a round trip between two nodes, so it ends before the answer "    \
       "arrives")                                                                                   \
     X(unequal_timeouts, look_at_failure_timeout, CLUSTER,                                          \
-      "`failure_timeout` has no effect beside the algorithm's own times, or is too short for it")  \
+      "`failure_timeout` has no effect on the algorithm's times, or is too short for it")          \
     X(unequal_intervals, look_at_intervals, CLUSTER,                                               \
       "with version 2 of VRRP, members whose `advert_int` differs ignore each other")              \
     X(slow_join, look_at_joins, CLUSTER,                                                           \

@@ -2,6 +2,7 @@
 #include "scenarios/language/read/failure_timeout.h"
 
 #include "scenarios/language/advice/look.h"
+#include "scenarios/language/read/assumed.h"
 
 /* Below this, an error of one second is more than a heartbeat interval of a fifth. */
 #define WHOLE_SECONDS_MIN 5
@@ -11,6 +12,12 @@ void look_at_failure_timeout(struct look *l)
     const sim_ns timeout = l->scenario->failure_timeout;
     const struct part *p = &l->parts[0];
     const struct algorithm *a = p->algorithm;
+    const struct yaml *dropped = scenario_provenance(l->scenario)->dropped_timeout;
+    if (dropped != NULL)
+        tell(l, dropped,
+             "`failure_timeout` has no rule for `%s`; an algorithm or a system without one keeps "
+             "its own times",
+             *l->scenario->system != '\0' ? l->scenario->system : a->name);
     if (timeout == 0)
         return;
     const char *own = failure_timeout_conflict(l->root, a);

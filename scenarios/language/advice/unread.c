@@ -7,6 +7,7 @@
 #include "scenarios/language/read/catalog.h"
 #include "scenarios/language/read/corrections.h"
 #include "scenarios/language/read/document.h"
+#include "scenarios/language/read/failure_timeout.h"
 #include "scenarios/language/read/sections.h"
 #include "scenarios/language/systems/system.h"
 #include "scenarios/language/systems/translation.h"
@@ -89,6 +90,16 @@ static bool is_chosen_per_run(const struct scenario_owner *o)
     return draws_algorithm(&o->document->draws);
 }
 
+/* A file with `failure_timeout` is made to compare the algorithms that have a rule for it. If the
+ * running one has a section, too, the user has not taken another one for it. */
+static bool is_for_comparison(const struct look *l, const char *section)
+{
+    const struct yaml *root = owner_of(l)->document->root;
+    return yaml_find(root, FAILURE_TIMEOUT_KEY, NULL) != NULL
+           && catalog_find(section)->scaled_times != NULL
+           && yaml_find(root, running_name(l), NULL) != NULL;
+}
+
 void look_at_sections(struct look *l)
 {
     const struct yaml *root = owner_of(l)->document->root;
@@ -96,7 +107,7 @@ void look_at_sections(struct look *l)
         const struct yaml *key = root->entries[i].key;
         if (catalog_find(key->text) == NULL || is_named(l, key->text))
             continue;
-        if (is_read(l, key->text))
+        if (is_read(l, key->text) || is_for_comparison(l, key->text))
             is_used(l, key);
         else if (!is_chosen_per_run(owner_of(l)))
             tell_idle(l, key,

@@ -59,6 +59,7 @@ struct provenance {
     const struct guess *guesses; /* in the order of the file */
     uint32_t guess_count;
     struct observed observed;
+    const struct yaml *dropped_timeout; /* see failure_timeout_drop_unfit(); or NULL */
 };
 
 /* The scenario owns the result. scenario_tree() has neither key. */

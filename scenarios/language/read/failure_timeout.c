@@ -2,9 +2,11 @@
 
 #include <string.h>
 
+#include "scenarios/language/read/catalog.h"
 #include "scenarios/language/read/reader.h"
 #include "scenarios/language/systems/translation.h"
 #include "scenarios/language/text/units.h"
+#include "scenarios/language/text/yaml_edit.h"
 #include "sim/cluster/times.h"
 
 /* The first message of a connection arrives after SYN, SYN-ACK and its own trip. */
@@ -82,6 +84,29 @@ static void refuse(struct reader *r, const struct yaml *value)
                              setting, owner);
     complain_unfit(r, value, hint, "the %s `%s` has no rule for `failure_timeout`",
                    is_system ? "system" : "algorithm", owner);
+}
+
+static bool is_from_change(const struct yaml *value)
+{
+    return value != NULL && strcmp(value->source->name, "--set") == 0;
+}
+
+static bool change_chose_one_without_rule(const struct yaml *root)
+{
+    const struct yaml *name = yaml_find(root, "algorithm", NULL);
+    if (!is_from_change(name) || name->kind != YAML_SCALAR)
+        return is_from_change(yaml_find(root, "system", NULL));
+    const struct algorithm *a = catalog_find(name->text);
+    return a != NULL && a->scaled_times == NULL;
+}
+
+void failure_timeout_drop_unfit(struct reader *r)
+{
+    const struct yaml *value = yaml_find(r->root, FAILURE_TIMEOUT_KEY, NULL);
+    if (value == NULL || is_from_change(value) || !change_chose_one_without_rule(r->root))
+        return;
+    r->provenance.dropped_timeout = value;
+    r->root = yaml_dropping(r->arena, r->root, FAILURE_TIMEOUT_KEY);
 }
 
 /* ---- Setting the options --------------------------------------------------------------------- */

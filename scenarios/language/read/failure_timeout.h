@@ -13,6 +13,9 @@
 
 struct reader;
 
+/* If a change such as --set has chosen an algorithm or a system without a rule, the file's key was
+ * not written for that one. Then it moves from the tree to provenance.dropped_timeout. */
+void failure_timeout_drop_unfit(struct reader *r);
 /* Sets the times in `config`, or says why the scenario cannot have the key. */
 void failure_timeout_scale(struct reader *r, void *config);
 /* Raises the options that bound the latency. The network must be complete and valid. Returns
