@@ -5,9 +5,7 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
-#include "analysis/base/palette.h"
 #include "analysis/base/phrase.h"
-#include "analysis/base/text.h"
 #include "analysis/problems/words.h"
 #include "analysis/record/labels.h"
 #include "scenarios/language/text/wording.h"
@@ -16,9 +14,6 @@
 #define LABEL(name, key, label) label,
 const char *const problem_keys[] = {PROBLEM_TOPICS(KEY)};
 const char *const problem_labels[] = {PROBLEM_TOPICS(LABEL)};
-
-#define LABEL_GAP 2
-#define MARK_WIDTH 2
 
 #define START_SHARE_MIN 0.1 /* of the downtime; a shorter start hardly changes the availability */
 
@@ -130,10 +125,18 @@ static void say_unchecked_liveness(const struct row_writer *w, enum liveness_sta
     say_obstacle(w, usual);
 }
 
-/* A scenario without `settle` has not asked for liveness. That is only worth a line if the
- * algorithm declares nothing else. */
-static void say_coverage(const struct row_writer *w)
+static bool may_end_without_leader(const struct row_writer *w)
 {
+    const struct problem *of = w->problems->of;
+    const bool is_down = of[PROBLEM_OUTAGE].remaining > 0 || of[PROBLEM_STAYS_DOWN].remaining > 0;
+    return is_down || w->sums->never_led > 0;
+}
+
+/* A scenario without `settle` has not asked for liveness. That is only worth a remark if the
+ * algorithm declares nothing else, and only matters if a run ends without a usable leader. */
+static void say_coverage(struct row_writer *w)
+{
+    static const char no_safety[] = "no safety invariant declared";
     const struct problem_sums *p = w->sums;
     const bool is_known = p->runs == w->problems->runs;
     if (!is_known || p->runs_with_safety + p->liveness[LIVENESS_CHECKED] > 0) {
@@ -142,8 +145,10 @@ static void say_coverage(const struct row_writer *w)
     } else if (p->liveness[LIVENESS_UNDECLARED] == p->runs) {
         SAY(w, "none declared, so none checked");
     } else {
-        SAY(w, "no safety invariant declared");
+        SAY(w, "%s", no_safety);
         say_unchecked_liveness(w, LIVENESS_NO_SETTLE);
+        if (p->liveness[LIVENESS_NO_SETTLE] == p->runs && !may_end_without_leader(w))
+            w->row.brief = no_safety;
     }
 }
 
@@ -522,73 +527,4 @@ struct problem_table problem_table_of_run(struct arena *arena, const struct run_
     const struct problems problems = problems_of(record, 0);
     const struct problem_sums sums = problem_sums_of(record, &problems);
     return problem_table_of(arena, &record->scenario->wording, &problems, &sums);
-}
-
-/* ---- Text ------------------------------------------------------------------------------------ */
-
-/* The length of the part of a line that fits into the width, up to a blank. */
-static int fitting(const char *line, int width)
-{
-    const int length = (int) strcspn(line, "\n");
-    for (int at = width; length > width && at > 0; at--)
-        if (line[at] == ' ')
-            return at;
-    return length;
-}
-
-static void print_row(FILE *out, const struct problem_row *row, int label_width,
-                      struct problem_style style)
-{
-    const struct palette p = row->runs > 0 ? palette_for(out) : palette(false);
-    const int margin = style.indent + MARK_WIDTH + label_width;
-    fprintf(out, "%*s%s%-*s%-*s%s", style.indent, "", p.bad, MARK_WIDTH, row->runs > 0 ? "!" : "",
-            label_width, row->label, p.plain);
-    for (const char *line = row->text; *line != '\0';) {
-        const int length = fitting(line, text_columns_up_to(100) - margin);
-        fprintf(out, "%*s%.*s\n", line == row->text ? 0 : margin, "", length, line);
-        line += length + (line[length] != '\0');
-    }
-}
-
-static int widest_label(const struct problem_row *rows, size_t count, int least)
-{
-    int width = least;
-    for (size_t i = 0; i < count; i++)
-        if ((int) strlen(rows[i].label) > width)
-            width = (int) strlen(rows[i].label);
-    return width;
-}
-
-void problem_table_print_more(FILE *out, const struct problem_table *table,
-                              const struct problem_row *rows, size_t count,
-                              struct problem_style style)
-{
-    const int width = widest_label(rows, count, widest_label(table->rows, table->count, 0));
-    for (size_t i = 0; i < count; i++)
-        print_row(out, &rows[i], width + LABEL_GAP, style);
-}
-
-void problem_table_print(FILE *out, const struct problem_table *table, struct problem_style style)
-{
-    const int width = widest_label(table->rows, table->count, 0);
-    for (unsigned i = 0; i < (style.only_problems ? table->problem_count : table->count); i++)
-        print_row(out, &table->rows[i], width + LABEL_GAP, style);
-}
-
-const char *problem_hint(char text[PROBLEM_HINT_MAX], const struct problem_row *row)
-{
-    sim_assert(row->missing_expectation != NULL);
-    (void) snprintf(text, PROBLEM_HINT_MAX,
-                    "No expectation forbids %s. To fail on %s, add `%s` to `expect`.",
-                    problem_labels[row->topic], row->topic == TOPIC_LOST_WRITES ? "them" : "it",
-                    row->missing_expectation);
-    return text;
-}
-
-void problem_table_print_hints(FILE *out, const struct problem_table *table, int indent)
-{
-    char text[PROBLEM_HINT_MAX];
-    for (unsigned i = 0; i < table->problem_count; i++)
-        if (table->rows[i].missing_expectation != NULL)
-            fprintf(out, "%*s%s\n", indent, "", problem_hint(text, &table->rows[i]));
 }

@@ -32,6 +32,8 @@ struct problem_row {
     const char *text;  /* one or more lines, without a final newline */
     /* The expectation that would fail for this problem, if the scenario has none; or NULL. */
     const char *missing_expectation;
+    /* `text` without a remark that cannot change the conclusion; NULL if it has none. */
+    const char *brief;
 };
 
 struct problem_table {
@@ -53,6 +55,7 @@ struct problem_table problem_table_of_run(struct arena *arena, const struct run_
 struct problem_style {
     int indent;
     bool only_problems;
+    bool all_remarks; /* see problem_row.brief */
 };
 void problem_table_print(FILE *out, const struct problem_table *table, struct problem_style style);
 /* Prints further rows below the table. They line up with it, unless their labels are longer. */

@@ -254,6 +254,7 @@ static struct suite suite_of(const struct run_request *request, bool is_one_file
                           .is_one_file = is_one_file,
                           .report.is_single = is_one_file && !request->quiet,
                           .report.is_quiet = request->quiet,
+                          .report.all_remarks = request->all,
                           .junit = request->junit,
                           .json = request->json,
                           .quiet = request->quiet,

@@ -119,12 +119,13 @@ static bool has_own_failure(const struct suite_case *c)
     return c->outcome == SUITE_FAILED && *c->detail != '\0' && *c->detail_command != '\0';
 }
 
-static void print_single(const struct suite_case *c, FILE *out)
+static void print_single(const struct suite_case *c, bool all_remarks, FILE *out)
 {
     const struct palette p = palette_for(out);
     print_lines(c->untested, "", out);
     fprintf(out, "%s%s\n\n", *c->untested == '\0' ? "" : "\n", c->heading);
-    problem_table_print(out, &c->summary, (struct problem_style){.indent = 2});
+    problem_table_print(out, &c->summary,
+                        (struct problem_style){.indent = 2, .all_remarks = all_remarks});
     problem_table_print_more(out, &c->summary, c->distributions, c->distribution_count,
                              (struct problem_style){.indent = 2});
     fprintf(out, "%s%s", *c->expectations == '\0' ? "" : "\n", c->expectations);
@@ -166,7 +167,7 @@ void suite_print_case(const struct suite_report *r, FILE *out)
 {
     const struct suite_case *c = &r->cases[r->count - 1];
     if (has_whole_summary(r)) {
-        print_single(c, out);
+        print_single(c, r->all_remarks, out);
         return;
     }
     print_folder(r, out);

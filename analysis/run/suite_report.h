@@ -58,8 +58,9 @@ bool suite_has_checks(const struct scenario *s);
 struct suite_report {
     struct suite_case *cases;
     size_t count;
-    bool is_single; /* one scenario with several seeds, which gets the whole summary */
-    bool is_quiet;  /* a passed case shows only its caveats */
+    bool is_single;   /* one scenario with several seeds, which gets the whole summary */
+    bool is_quiet;    /* a passed case shows only its caveats */
+    bool all_remarks; /* in that summary; see problem_row.brief */
     size_t counts[SUITE_OUTCOME_COUNT];
     size_t base_count;    /* files that did not run, because they are only bases */
     bool has_diagnostics; /* the cases keep theirs */

@@ -117,6 +117,8 @@ unsigned advise(const struct load_request *request, const struct loaded *loaded,
         add_draws(&list, scenarios[i]);
     if (advice_may_be_used(&list))
         add_variants(&list, request, loaded);
+    for (unsigned i = 0; i < options.vary.count; i++)
+        advice_name_option(&list, "--vary", options.vary.texts[i]);
     if (!quiet) {
         advise_of_mistakes(text_err(), scenarios[0]);
         (options.is_brief ? advice_print_briefly : advice_print)(&list, text_err());

@@ -20,6 +20,7 @@ struct advise_options {
     struct advised *found; /* gets the advice, even if `quiet`; or NULL */
     bool is_brief;         /* each warning takes one line */
     bool omits_notes;
+    struct text_list vary; /* the arguments of --vary that have made the scenarios */
 };
 
 /* Names the mistakes of the real cluster (`observed.mistakes`), because no simulated run has them.

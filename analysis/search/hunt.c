@@ -420,8 +420,10 @@ enum exit_status hunt_seeds(const struct hunt_request *request)
     status = plan_make(&request->plan, &loaded, &plan);
     if (status == EXIT_WELL) {
         advise(&request->plan.load, &loaded, plan.scenarios, plan.variant_count,
-               (struct advise_options){
-                   .quiet = request->quiet, .is_brief = true, .omits_notes = true});
+               (struct advise_options){.quiet = request->quiet,
+                                       .is_brief = true,
+                                       .omits_notes = true,
+                                       .vary = request->plan.vary});
         status = hunt(request, &plan);
         plan_free(&plan);
     }

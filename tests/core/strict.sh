@@ -118,7 +118,12 @@ unchecked 'the network loses' --set settle=30s --set network.loss=5%
 ends_with 0 run swarm-members --seed 58 && says 'liveness not checked: the faults broke an assumption' # no `settle` is enough
 ends_with 0 run s.yaml --set settle=8s --set 'expect=[liveness_checks > 0]' && omits 'not checked'
 ends_with 0 run s.yaml && says 'none violated' && omits liveness
-ends_with 0 run s.yaml --set algorithm=bully && says 'no safety invariant declared; liveness not checked: it needs `settle`'
+# Without `settle`, the remark matters only if the run ends without a usable leader.
+needs_settle='no safety invariant declared; liveness not checked: it needs `settle`'
+ends_with 0 run s.yaml --set algorithm=bully && omits liveness
+ends_with 0 run s.yaml --set algorithm=bully --all && says "$needs_settle"
+ends_with 0 run s.yaml --set algorithm=bully --json && says "$needs_settle"
+ends_with 0 run s.yaml --set algorithm=bully --set 'faults=[{at: 990ms, crash: leader}]' && says "$needs_settle"
 
 # ---- Steps without `duration` are the same test, whatever the timeouts ----
 steps '{isolate: leader, as: first}, {wait: leader != first, within: 10s}'

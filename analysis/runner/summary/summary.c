@@ -330,13 +330,9 @@ static double measured(const struct run_record *record, const char *name)
 
 static void print_main_metrics(const struct run_record *record, FILE *out)
 {
-    static const char *const always[] = {"elections",
-                                         "downtime.max",
-                                         "availability",
-                                         "write_outage.max",
-                                         "client_availability",
-                                         "acknowledged_writes",
-                                         NULL};
+    static const char *const always[]
+        = {"elections",        "downtime.max",        "failover_time.max",   "availability",
+           "write_outage.max", "client_availability", "acknowledged_writes", NULL};
     static const char *const above_zero[] = {"needless_elections",
                                              "unread_writes",
                                              "effective_split_brain_time",
@@ -453,7 +449,7 @@ static void print(const struct run_record *record, const struct endings *endings
     struct palette p = palette(colour);
     const struct problem_table table = problem_table_of_run(&arena, record);
     print_header(record, p, out);
-    problem_table_print(out, &table, (struct problem_style){.indent = 2});
+    problem_table_print(out, &table, (struct problem_style){.indent = 2, .all_remarks = !brief});
     if (record->result.client.read_back == READ_BACK_COMPLETE && record->result.lost_writes == 0) {
         fputc('\n', out);
         client_write_verdict(out, record);

@@ -132,7 +132,7 @@ static enum exit_status compare_in(const struct sweep_request *sweep,
     }
     if (status == EXIT_WELL) {
         advise(&new->request.plan.load, &new->loaded, new->plan.scenarios, new->plan.variant_count,
-               (struct advise_options){0});
+               (struct advise_options){.vary = new->request.plan.vary});
         print_notes_of_bases(&new->plan);
         status = run_both(&sides[SIDE_OLD].sweep, &new->sweep, request);
     }

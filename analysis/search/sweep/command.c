@@ -259,7 +259,8 @@ static enum exit_status sweep_loaded(struct sweep_request *request, const struct
         const bool is_divided = plan.undivided_count > 0;
         advise(&request->plan.load, loaded, is_divided ? plan.undivided : plan.scenarios,
                is_divided ? plan.undivided_count : plan.variant_count,
-               (struct advise_options){.quiet = request->quiet, .is_brief = true});
+               (struct advise_options){
+                   .quiet = request->quiet, .is_brief = true, .vary = request->plan.vary});
         status = sweep_plan(request, &plan, loaded->source.name);
     }
     plan_free(&plan);

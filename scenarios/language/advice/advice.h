@@ -79,6 +79,9 @@ struct warning {
 /* Entry `index` of the list. False: that entry is no warning. The last two bases are advice of the
  * makers, too. */
 bool advice_warning(const struct advice_list *list, size_t index, struct warning *warning);
+/* The values of this key came from `option`, such as --vary, and not from --set. Call it after the
+ * last advice_add(). `key` ends at its first `=`. */
+void advice_name_option(struct advice_list *list, const char *option, const char *key);
 /* Adds a diagnostic "warning: …" or "note: …" for each piece of advice. */
 void advice_collect(const struct advice_list *list, struct diagnostics *all);
 /* The same without these first words, in a list for each. */

@@ -20,13 +20,19 @@ struct advice {
     enum warning_basis basis;
 };
 
+/* Both texts have the form KEY=VALUE. */
+static bool has_same_key(const char *a, const char *b)
+{
+    return strncmp(a, b, strcspn(a, "=") + 1) == 0;
+}
+
 /* Each --set is line 1 of its own text KEY=VALUE, so only the key tells two of them apart. */
 static bool is_at(const struct advice *a, const struct yaml *at)
 {
     if (a->line != at->line || a->column != at->column || strcmp(a->file, at->source->name) != 0)
         return false;
     return strcmp(a->file, "--set") != 0 || a->line > 1
-           || strncmp(a->line_text, at->source->text, strcspn(a->line_text, "=") + 1) == 0;
+           || has_same_key(a->line_text, at->source->text);
 }
 
 static struct advice *advice_at(struct look *l, const struct yaml *at)
@@ -155,6 +161,20 @@ bool advice_warning(const struct advice_list *list, size_t index, struct warning
     return is_warning(a);
 }
 
+void advice_name_option(struct advice_list *list, const char *option, const char *key)
+{
+    for (size_t i = 0; i < list->count; i++) {
+        struct advice *a = &list->items[i];
+        if (strcmp(a->file, "--set") != 0 || !has_same_key(a->line_text, key))
+            continue;
+        char *name = arena_noted(strdup(option));
+        if (name == NULL)
+            return;
+        free(a->file);
+        a->file = name;
+    }
+}
+
 void advice_collect(const struct advice_list *list, struct diagnostics *all)
 {
     for (size_t i = 0; i < list->count; i++) {
@@ -196,6 +216,22 @@ static bool repeats(const struct advice *a, const struct advice *earlier)
            && strcmp(brief_of(a), brief_of(earlier)) == 0;
 }
 
+/* The line itself is not shown, so only the key can tell which argument of an option is meant. */
+static void collect_briefly(const struct advice *a, struct diagnostics *all)
+{
+    const char *severity = is_warning(a) ? "warning" : "note";
+    const bool is_of_option = strncmp(a->file, "--", 2) == 0 && a->line == 1;
+    if (!is_of_option) {
+        diagnostics_add(all, a->file, a->line, a->column, NULL, 0, NULL, "%s: %s", severity,
+                        brief_of(a));
+        return;
+    }
+    char place[160];
+    (void) snprintf(place, sizeof place, "%s %.*s", a->file, (int) strcspn(a->line_text, "="),
+                    a->line_text);
+    diagnostics_add(all, place, 0, 0, NULL, 0, NULL, "%s: %s", severity, brief_of(a));
+}
+
 void advice_print_briefly(const struct advice_list *list, FILE *out)
 {
     struct diagnostics all = {0};
@@ -205,8 +241,7 @@ void advice_print_briefly(const struct advice_list *list, FILE *out)
         for (size_t k = 0; is_new && k < i; k++)
             is_new = !repeats(a, &list->items[k]);
         if (is_new)
-            diagnostics_add(&all, a->file, a->line, a->column, NULL, 0, NULL, "%s: %s",
-                            is_warning(a) ? "warning" : "note", brief_of(a));
+            collect_briefly(a, &all);
     }
     diagnostics_print(&all, out);
     diagnostics_clear(&all);
