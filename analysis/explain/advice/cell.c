@@ -121,7 +121,6 @@ static void count_scenario(const struct running *x, const struct run_record *rec
     struct count *counts = x->job->cell->counts;
     const struct election_causes causes
         = election_causes_of(record, long_time_of(&bench->ladders), x->counting.stretch);
-    x->job->cell->unled_runs += faults_precede_leaders(&record->result);
     count_add(&counts[SYMPTOM_STORM], record->result.storm_count);
     count_add(&counts[SYMPTOM_STORE], (double) causes.of_store);
     if (x->counting.crash_at > 0)
@@ -199,6 +198,8 @@ static bool add_run(void *context, const struct run_record *record)
     if (!run_record_is_complete(record))
         return false;
 
+    cell->seconds += (double) record->result.ended_at / 1e9;
+    cell->unled_runs += faults_precede_leaders(&record->result);
     struct problems all = cell->problems;
     const struct problems own = problems_of(record, 0);
     count_add(&cell->counts[SYMPTOM_SPURIOUS],
@@ -208,8 +209,9 @@ static bool add_run(void *context, const struct run_record *record)
         note_summary(x, record);
         cell->faults_met |= faults_met_by(record);
     } else {
+        const double outage = fmax(longest_outage(&own), (double) own.longer.last_outage / 1e9);
         cell->outages[cell->seeds.count]
-            = problems_have(&own, PROBLEM_STAYS_DOWN) ? (double) INFINITY : longest_outage(&own);
+            = problems_have(&own, PROBLEM_STAYS_DOWN) ? (double) INFINITY : outage;
     }
     if (x->counting.is_blip)
         count_add(&cell->counts[SYMPTOM_AVOIDABLE], (double) own.of[PROBLEM_LEADER_CHANGES].count);

@@ -26,6 +26,7 @@ struct cell {
     enum depth depth;
     struct seeds seeds;      /* of its runs */
     uint64_t events;         /* that they have cost */
+    double seconds;          /* that they have simulated */
     uint64_t unled_runs;     /* in which every fault began before the first leader */
     uint64_t unexcused_runs; /* with clearly long outages, but no failover that had to be */
     uint64_t digest;      /* of the first runs: it differs if a change has had any effect on them */

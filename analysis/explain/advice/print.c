@@ -57,12 +57,12 @@ const char *advice_mark_words(struct advice_table *t, enum problem_topic topic)
                         table_worded(t, mark_words[topic]), cell->marked_seeds[topic]);
 }
 
-/* The summary of `run` is stricter than the advice, so it can mark what is no finding. */
-static const char *marks_words(struct advice_table *t)
+/* The summary of `run` is stricter than the advice, so it can mark what is no finding. Names the
+ * choice's first mark that is new, or else its first one that the present settings have too. */
+static const char *marks_words(struct advice_table *t, bool is_new)
 {
-    const struct cell *cell = row_cell(t->choice, COLUMN_WRITTEN);
     for (unsigned topic = 0; topic < TOPIC_COUNT; topic++)
-        if ((double) cell->marks[topic] > NOISE_SHARE * (double) cell->problems.runs)
+        if (rule_is_marked(t->choice, topic) && rule_is_marked(t->present, topic) != is_new)
             return advice_mark_words(t, topic);
     return "";
 }
@@ -77,7 +77,7 @@ void advice_add_verdict(struct advice_lines *lines, struct advice_table *t)
     advice_add_line(lines, "Problem", findings_words(t, asked & ~goals));
     if (t->verdict != ADVICE_KEEP)
         return;
-    const char *marks = marks_words(t), *risks = findings_words(t, rule_risks(t));
+    const char *marks = marks_words(t, false), *risks = findings_words(t, rule_risks(t));
     const bool is_clean = *marks == '\0' && *risks == '\0';
     advice_add_line(
         lines, "Keep",
@@ -259,8 +259,10 @@ void advice_add_caveats(struct advice_lines *lines, struct advice_table *t)
     const bool has_change = t->choice != t->present;
     const char *remains = row_remains(t, t->choice), *open = open_goal(t, t->choice);
     advice_add_line(lines, "Cost", row_cost(t, t->choice, t->present));
-    if (has_change && *remains == '\0' && !rule_judge(t, t->choice).has_new)
-        remains = marks_words(t);
+    if (has_change && *remains == '\0' && !rule_judge(t, t->choice).has_new) {
+        advice_add_line(lines, "Cost", marks_words(t, true));
+        remains = marks_words(t, false);
+    }
     if (has_change)
         advice_add_line(lines, "Remains", remains);
     else if (t->verdict != ADVICE_KEEP)

@@ -281,6 +281,13 @@ unsigned rule_grade(const struct advice_table *t, const struct row *row, const s
 
 /* ---- What a row adds ------------------------------------------------------------------------- */
 
+/* Whether most runs had no leader yet when their faults began. */
+static bool misses_faults(const struct row *row, unsigned column)
+{
+    const struct cell *cell = row_cell(row, column);
+    return 2 * cell->unled_runs > cell->problems.runs;
+}
+
 bool rule_is_new(const struct advice_table *t, const struct row *row, unsigned column,
                  unsigned symptom)
 {
@@ -295,8 +302,13 @@ bool rule_is_new(const struct advice_table *t, const struct row *row, unsigned c
     /* Runs of absurd settings show nothing, so the reference stands in for them. */
     const bool is_masked
         = t->present->cells[column][0] == NULL || fails(t, t->present, column, SYMPTOM_TOO_BUSY);
+    const struct row *before = is_masked ? t->reference : t->present;
+    /* A trial without a leader to depose has not shown that the leader would stay. */
+    const bool is_standard = t->columns[column].role == ROLE_STANDARD;
+    if (s->rank == RANK_ELECTIONS && is_standard && misses_faults(before, column))
+        return false;
     const struct count own = rule_count(t, row, column, symptom);
-    const struct count now = rule_count(t, is_masked ? t->reference : t->present, column, symptom);
+    const struct count now = rule_count(t, before, column, symptom);
     if (!rule_is_failing(s, own) || !rule_is_failing(s, now))
         return rule_is_failing(s, own);
     return estimate_share(own.failing, own.runs, Z_FIXED).low
@@ -353,13 +365,6 @@ static bool is_forbidden(const struct advice_table *t, unsigned symptom)
     const enum rank rank = t->bench.symptoms.all[symptom].rank;
     return rank == RANK_SAFETY || rank == RANK_GOAL
            || (rank == RANK_WARNING && symptom != SYMPTOM_RANGE);
-}
-
-/* Aim: no credit for a start that lasts until the faults are over. */
-static bool misses_faults(const struct row *row)
-{
-    const struct cell *cell = row_cell(row, COLUMN_WRITTEN);
-    return 2 * cell->unled_runs > cell->problems.runs;
 }
 
 /* Aim: tell a new problem from a side effect, such as a slower failover or one more election. */
@@ -515,7 +520,9 @@ struct row_score rule_score(const struct advice_table *t, const struct row *row,
         score.fragile = fragility(t, row);
     /* Aim: an answer to another question is no help. */
     score.is_out |= has_own ? !helps_own : !helps;
-    score.is_out |= misses_faults(row) && !misses_faults(t->present);
+    /* Aim: no credit for a start that lasts until the faults are over. */
+    score.is_out
+        |= misses_faults(row, COLUMN_WRITTEN) && !misses_faults(t->present, COLUMN_WRITTEN);
     score.price = price_of_moves(t, row) + price_of_range(t, row);
     if (aim.rounds_up)
         score.price += price_of_thin_margin(t, row, aim.asked);

@@ -125,6 +125,9 @@ bool score_is_better(const struct row_score *a, const struct row_score *b);
 /* The findings that were asked about, and that keep table->choice from being a fix. */
 uint64_t rule_unmet(const struct advice_table *table);
 
+/* Whether the summary of `run` marks this topic in more than a few runs of the scenario. */
+bool rule_is_marked(const struct row *row, enum problem_topic topic);
+
 /* Whether the row has clearly more downtime than `before`, in the scenario as written. */
 bool rule_adds_downtime(const struct advice_table *table, const struct row *row,
                         const struct row *before);

@@ -142,7 +142,8 @@ static bool find_reference(struct advice_table *t, struct failure *failure)
     const double warm_up = (double) work_warm_up(t->bench.scenario);
     /* The reference shares a bad link or disk, which must not make any failover look usual. */
     const double most = (MUCH * MUCH * timeout + warm_up) / 1e9;
-    t->bench.usual_failover = fmax(timeout / 1e9, isfinite(failover) ? fmin(failover, most) : 0);
+    const bool is_failover = failover <= (FAILOVER_TIMEOUTS_MAX * timeout + warm_up) / 1e9;
+    t->bench.usual_failover = fmax(timeout / 1e9, is_failover ? fmin(failover, most) : 0);
     return true;
 }
 

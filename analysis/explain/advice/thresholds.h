@@ -38,6 +38,9 @@
 /* A leader that is away for longer should be replaced, and a longer outage is a long one. */
 #define LONG_TIME (10 * SECOND)
 
+/* A recovery after more timeouts, as by TCP's keep-alive, is no measure of a usual failover. */
+#define FAILOVER_TIMEOUTS_MAX 100
+
 /* ---- What is a good fix ---------------------------------------------------------------------- */
 
 /* Real faults are not exactly as written, so rows also run with faults, latencies and losses that

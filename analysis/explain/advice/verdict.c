@@ -3,13 +3,22 @@
 #include "analysis/explain/advice/thresholds.h"
 #include "scenarios/language/systems/system.h"
 
-/* Less than a failover more is within the noise, and the table has the failover itself. */
+bool rule_is_marked(const struct row *row, enum problem_topic topic)
+{
+    const struct cell *cell = row_cell(row, COLUMN_WRITTEN);
+    return (double) cell->marks[topic] > NOISE_SHARE * (double) cell->problems.runs;
+}
+
+/* Less than a failover more is within the noise, and the table has the failover itself. But any
+ * rise counts that makes the downtime a problem for `run`. */
 bool rule_adds_downtime(const struct advice_table *t, const struct row *row,
                         const struct row *before)
 {
     const double is = cell_downtime(row_cell(row, COLUMN_WRITTEN));
     const double was = cell_downtime(row_cell(before, COLUMN_WRITTEN));
-    return is > COST_FACTOR * was && is - was > t->bench.usual_failover;
+    const bool becomes_problem
+        = rule_is_marked(row, TOPIC_DOWNTIME) && !rule_is_marked(before, TOPIC_DOWNTIME);
+    return is > COST_FACTOR * was && (is - was > t->bench.usual_failover || becomes_problem);
 }
 
 static bool is_helped(const struct advice_table *t, const struct row_judgement *j,

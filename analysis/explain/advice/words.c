@@ -304,6 +304,32 @@ static const char *amount_unit(unsigned symptom)
     return symptom == SYMPTOM_LONG_OUTAGE ? " of downtime per run" : " per run";
 }
 
+/* In seconds; 0 if the column makes its own runs. */
+static double mean_length(const struct row *row, unsigned column)
+{
+    const struct cell *cell = row_cell(row, column);
+    return cell->seconds / fmax((double) cell->problems.runs, 1);
+}
+
+/* Compares the finding's size with the present one; "" if they are equal. A trial lasts longer with
+ * a longer timeout, so its totals are given with their times. */
+static const char *comparison_words(struct advice_table *t, const struct row *row,
+                                    const struct finding *f)
+{
+    const struct phrase is = amount_words(f->symptom, amount_of(t, row, f->column, f->symptom));
+    const struct phrase was
+        = amount_words(f->symptom, amount_of(t, t->present, f->column, f->symptom));
+    const double length = mean_length(row, f->column), before = mean_length(t->present, f->column);
+    if (strcmp(is.text, was.text) == 0)
+        return "";
+    if (f->symptom == SYMPTOM_SLOW || fmax(length, before) <= TIE_FACTOR * fmin(length, before))
+        return arena_format(&t->arena, ", %s%s instead of %s", is.text, amount_unit(f->symptom),
+                            was.text);
+    return arena_format(&t->arena, ", %s in %s instead of %s in %s", is.text,
+                        phrase_estimate(length, ROUND_NEAREST).text, was.text,
+                        phrase_estimate(before, ROUND_NEAREST).text);
+}
+
 /* A mean would make a rare, long split brain look harmless. */
 static const char *failure_words(struct advice_table *t, const struct row *row,
                                  const struct finding *f)
@@ -332,17 +358,13 @@ const char *row_remains(struct advice_table *t, const struct row *row)
         left |= FINDING_BIT(i);
         if (is_repeated(t, left, i))
             continue;
-        const struct phrase is = amount_words(f->symptom, amount_of(t, row, f->column, f->symptom));
-        const struct phrase was
-            = amount_words(f->symptom, amount_of(t, t->present, f->column, f->symptom));
         const char *words = finding_words(t, f->column, f->symptom);
         if ((judged.outlasted & FINDING_BIT(i)) != 0)
             words = arena_format(&t->arena, "%s, if the faults outlast the timeout", words);
         else if (symptom_of(t, f)->goal != NULL || symptom_of(t, f)->rank == RANK_SAFETY)
             words = failure_words(t, row, f);
-        else if (strcmp(is.text, was.text) != 0)
-            words = arena_format(&t->arena, "%s, %s%s instead of %s", words, is.text,
-                                 amount_unit(f->symptom), was.text);
+        else
+            words = arena_format(&t->arena, "%s%s", words, comparison_words(t, row, f));
         list = joined(t, list, "; ", words);
         count++;
     }

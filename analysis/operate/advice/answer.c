@@ -97,8 +97,10 @@ enum { FIGURE_FAILOVER, FIGURE_STALL, FIGURE_TIME, FIGURE_COUNT };
 static struct phrase tolerance_cell(const struct figures *f)
 {
     const double shortest = tolerance_shortest(&f->tolerance);
-    if (!f->elects || isinf(shortest))
-        return phrase_format(f->elects && !crash_stays_down(&f->crash) ? "no limit" : "-");
+    if (!f->elects || (isinf(shortest) && crash_stays_down(&f->crash)))
+        return phrase_format("-");
+    if (isinf(shortest))
+        return phrase_format("≥ %s", phrase_estimate(f->tolerance.longest, ROUND_DOWN).text);
     return phrase_estimate(shortest, ROUND_DOWN);
 }
 

@@ -190,6 +190,7 @@ bool tolerance_measure(struct testbed *testbed, unsigned phases, struct toleranc
         *tolerance = kept->tolerance;
         return true;
     }
+    tolerance->longest = (double) (ENDLESS_TIMEOUTS * testbed->timeout) / 1e9;
     for (unsigned i = 0; i < STALL_TYPE_COUNT; i++) {
         tolerance->seconds[i] = INFINITY;
         if (testbed->stalls[i] != NULL

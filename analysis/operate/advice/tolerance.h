@@ -8,8 +8,9 @@
 #include "analysis/explain/advice/testbed/testbed.h"
 
 struct tolerance {
-    /* INFINITY: ten times the cluster's timeout caused no problem, or there is no store. */
+    /* INFINITY: the longest stall caused no problem, or there is no store. */
     double seconds[STALL_TYPE_COUNT];
+    double longest; /* that was tried: ten times the cluster's timeout */
 };
 
 /* The kind of stall with the lowest tolerance. */

@@ -124,7 +124,8 @@ static void write_renewal(FILE *out, const struct review *r)
            ABOUT(c->renewal.seconds));
     const char *stall = stall_type_words[c->renewal.stall];
     if (isinf(limit))
-        fprintf(out, "It tolerates a %s of any length.", stall);
+        fprintf(out, "It tolerates a %s of at least %s.", stall,
+                phrase_estimate(r->survey->tolerance.longest, ROUND_DOWN).text);
     else if (limit == 0)
         fprintf(out, "At the worst moment, a %s of any length deposes it.", stall);
     else

@@ -56,7 +56,7 @@ bool review_make(struct review *review, const struct scenario *scenario, const c
         return true;
     survey_add_columns(v);
     if (!checklist_try(review, failure) || !adviser_blame(v->adviser, true, failure)
-        || !adviser_add_moves(v->adviser, failure)
+        || !adviser_add_moves(v->adviser, failure) || !survey_retry_survived(v, failure)
         || !adviser_measure_rows(v->adviser, true, &v->crash, failure))
         return false;
     checklist_answer(review);

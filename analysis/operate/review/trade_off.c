@@ -198,7 +198,8 @@ void review_put_trade_off(const struct sheet *sheet, const struct review *r)
                       sheet->arena, "%c%s%s: %s", 'A' + i, *mark != '\0' ? ", " : "", mark,
                       c == t->now ? present_settings(r->table) : row_name(r->table, c->row)));
         grid_add(&g, "%s%s%s%s",
-                 is_endless ? "any stall" : phrase_estimate(stall_of(c), ROUND_DOWN).text,
+                 is_endless ? "each stall that was tried"
+                            : phrase_estimate(stall_of(c), ROUND_DOWN).text,
                  is_endless ? "" : " (",
                  is_endless ? "" : stall_type_words[tolerance_weakest(&c->tolerance)],
                  is_endless ? "" : ")");

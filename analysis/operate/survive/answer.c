@@ -36,8 +36,11 @@ struct phrase tolerance_phrase(const struct survey *survey, enum stall_type kind
     if (survey->case_count == 0 || budget_left_out(&survey->adviser->budget, PART_STALLS)
         || (kind == STALL_STORE && survey_outcome(survey, CASE_STORE).problems.runs == 0))
         return (struct phrase){""};
+    if (isinf(seconds) && survey->stops_writes[kind])
+        return phrase_format("writes stop");
     if (isinf(seconds))
-        return phrase_format("%s", survey->stops_writes[kind] ? "writes stop" : "any length");
+        return phrase_format("at least %s",
+                             phrase_estimate(survey->tolerance.longest, ROUND_DOWN).text);
     return phrase_estimate(seconds, ROUND_DOWN);
 }
 
@@ -227,8 +230,9 @@ static void write_endless_stalls(FILE *out, const struct survey *v)
     const struct wording *wording = &v->testbed.source->wording;
     for (unsigned kind = 0; kind < STALL_TYPE_COUNT; kind++)
         if (*tolerance_phrase(v, kind).text != '\0' && warning_of(v, kind) != NULL)
-            wording_print(out, wording, "No %s causes a failover, however long it is; %s.\n",
-                          stall_type_words[kind], warning_of(v, kind));
+            wording_print(
+                out, wording, "No %s of up to %s causes a failover; %s.\n", stall_type_words[kind],
+                phrase_estimate(v->tolerance.longest, ROUND_DOWN).text, warning_of(v, kind));
 }
 
 static void write_members_that_never_led(FILE *out, const struct survey *v)

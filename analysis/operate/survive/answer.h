@@ -48,7 +48,7 @@ void case_write_equals(FILE *out, const struct survey *survey, size_t index);
 struct phrase outcome_phrase(const struct outcome *outcome);
 /* "19 s", "no limit"; "" if no writes were lost. */
 struct phrase lost_writes_phrase(const struct outcome *outcome);
-/* "900 ms", "any length", "writes stop"; "" if the cluster has no such stall. */
+/* "900 ms", "at least 20 s", "writes stop"; "" if the cluster has no such stall. */
 struct phrase tolerance_phrase(const struct survey *survey, enum stall_type kind);
 
 #endif

@@ -111,6 +111,26 @@ void survey_add_columns(struct survey *survey)
     }
 }
 
+/* The standard failures have only an outage of the store, and not its loss. */
+bool survey_retry_survived(struct survey *survey, struct failure *failure)
+{
+    struct advice_table *t = &survey->adviser->table;
+    struct outcome line;
+    for (size_t i = 0; i < survey->case_count && survey_needed_row(survey) != t->present; i++) {
+        if (survey->cases[i].kind != CASE_STORE || survey->outcomes[i].column != 0
+            || !case_begins_line(survey, i, &line))
+            continue;
+        const unsigned column = survey->outcomes[i].column = add_column(survey, i, &line.problems);
+        for (struct row *row = t->present; column != 0 && row != NULL; row = row->next) {
+            const bool is_shown
+                = row == t->present || row == t->choice || row == survey_needed_row(survey);
+            if (is_shown && !table_fill(t, row, column, DEPTH_SCREEN, failure))
+                return false;
+        }
+    }
+    return true;
+}
+
 const struct finding *survey_finding(const struct survey *survey, size_t index)
 {
     const struct advice_table *t = &survey->adviser->table;

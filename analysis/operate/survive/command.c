@@ -74,6 +74,7 @@ static bool survey_one(struct survey *survey, const struct requirements *require
         return false;
     survey_add_columns(survey);
     return adviser_blame(a, true, failure) && adviser_add_moves(a, failure)
+           && survey_retry_survived(survey, failure)
            && (a->table.choice == a->table.present
                || adviser_measure_rows(a, false, &survey->crash, failure));
 }

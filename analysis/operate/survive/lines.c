@@ -70,6 +70,23 @@ static bool survives(const struct outcome *outcome)
     return outcome->problems.runs > 0 && !outcome_is_fatal(outcome);
 }
 
+/* Names the first line that the cluster survives now, but not with the fix. */
+static void write_lost_with_fix(FILE *out, const struct survey *v)
+{
+    const struct row *fix = survey_needed_row(v);
+    for (size_t i = 0; i < v->case_count; i++) {
+        const unsigned column = v->outcomes[i].column;
+        if (column == 0 || !survives(&v->outcomes[i]) || v->cases[i].kind != CASE_STORE)
+            continue;
+        const struct outcome with_fix = {.problems = row_cell(fix, column)->problems};
+        if (outcome_is_fatal(&with_fix)) {
+            fputs("; with the fix, it does not survive ", out);
+            case_write_line(out, v, i);
+            return;
+        }
+    }
+}
+
 static void write_survived(FILE *out, const struct survey *v)
 {
     static const enum case_kind kinds[] = {CASE_MACHINE, CASE_REGION, CASE_STORE, CASE_MAINTENANCE};
@@ -91,6 +108,8 @@ static void write_survived(FILE *out, const struct survey *v)
         survived[count++] = "each partition that was tried";
     for (unsigned i = 0; i < count; i++)
         fprintf(out, "%s%s", i == 0 ? opening : i + 1 < count ? ", " : ", and ", survived[i]);
+    if (count > 0)
+        write_lost_with_fix(out, v);
 }
 
 static const char *fatal_words(const struct survey *v, size_t index, const struct outcome *line)

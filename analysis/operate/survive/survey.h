@@ -20,7 +20,7 @@ struct survey {
     struct problems problems; /* of all trials; `runs` is their number */
     struct crash crash;
     struct tolerance tolerance;
-    bool stops_writes[STALL_TYPE_COUNT]; /* only if the leader outlasts stalls of any length */
+    bool stops_writes[STALL_TYPE_COUNT]; /* only if the leader outlasts the longest stall */
 };
 
 /* A function with a `failure` returns false if *failure says why. */
@@ -41,6 +41,9 @@ void survey_close(struct survey *survey);
 /* columns.c: gives each line that is fatal or loses writes a column in the table, after
  * adviser_choose(). It adds a late one, unless a standard failure has shown the same. */
 void survey_add_columns(struct survey *survey);
+/* After adviser_add_moves(): tries the fix in the survived failures that no standard failure has
+ * covered. Their lines get columns, too. */
+bool survey_retry_survived(struct survey *survey, struct failure *failure);
 /* The table's finding about the line of this case; or NULL. */
 const struct finding *survey_finding(const struct survey *survey, size_t index);
 
