@@ -97,3 +97,35 @@ scenario 'algorithm: raft' 'cluster: {nodes: 3}' 'duration: 20s' 'faults: [{at: 
 ask
 inside <(head -n 2 out) says 'stays down'
 says 'had no target'
+
+# ---- The start explains no later outage, and a harmless fault is not blamed for chance ----------------
+scenario 'algorithm: lease' 'cluster: {nodes: 3}' 'duration: 120s' 'network: {latency: "lognormal(1s, 1.5)"}' \
+    'faults: [{at: 5s, for: 1s, pause: follower}]'
+ask
+omits 'still starting'
+says 'of downtime with this seed'
+for election in 3 4; do ask --election $election --json && is cause delay; done
+
+# ---- A start names the fault that made it -------------------------------------------------------------
+scenario 'duration: 30s' 'algorithm: raft' 'cluster: {nodes: 3}' \
+    'faults: [{at: 5s, crash: all}, {at: 10s, restart: n1}, {at: 20s, restart: n2}]'
+ask
+says 'started (`faults.1`)'
+
+# ---- If a goal misses an election, the outage without one explains that -------------------------------
+scenario 'duration: 20s' 'algorithm: raft' 'cluster: {nodes: 3}' 'faults: [{at: 5s, isolate: leader, direction: in}]'
+for metric in leader_moves elections; do
+    ask --set "expect=[$metric >= 1]"
+    says '`raft.check_quorum` is off'
+done
+
+# ---- No two rows of an account have the same words ----------------------------------------------------
+cat >s.yaml <<'YAML'
+duration: 20s
+algorithm: raft
+cluster: {nodes: 3}
+draw: {network.loss: {0%: 9, 25%: 1}}
+faults: [{at: 5s, for: 3s, crash: [n1,n2]}]
+YAML
+ask --seed 8 --for 'downtime.total > 300ms'
+says 'after the first candidacy'

@@ -320,7 +320,12 @@ static void put_other(const struct writer *t, const struct ranked_entry *e)
                 adds_elections(e) ? " and " : "");
     if (adds_elections(e))
         fputs(phrase_counted((uint64_t) saved[MEASURE_ELECTIONS], "election").text, t->out);
-    fputs(e->is_remote ? ", perhaps only indirectly.\n" : ".\n", t->out);
+    /* Omitting any fault changes the random timing of the outages that need no fault. */
+    if (!e->is_remote && saved[MEASURE_DOWNTIME] > 0
+        && attribution_needs_no_fault(&t->ranking->of[MEASURE_DOWNTIME]))
+        fputs(" with this seed; some or all of that can be random variation.\n", t->out);
+    else
+        fputs(e->is_remote ? ", perhaps only indirectly.\n" : ".\n", t->out);
 }
 
 static void put_others(const struct writer *t, uint32_t named)

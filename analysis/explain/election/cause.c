@@ -320,10 +320,26 @@ static enum root_cause cause_of_end(const struct past *p, struct explanation *e,
     return cause_of_yielding(p, e, end);
 }
 
+static bool has_given_up(const struct leadership_row *l, sim_ns at)
+{
+    return l->end <= at
+           && (l->end_reason == LEADERSHIP_LOST_QUORUM
+               || l->end_reason == LEADERSHIP_LEASE_EXPIRED);
+}
+
+static bool leader_gave_up_by(const struct run_result *result, sim_ns at)
+{
+    for (uint32_t i = 0; i < result->leadership_count; i++)
+        if (has_given_up(&result->leaderships[i], at))
+            return true;
+    return false;
+}
+
 /* The candidate began before anybody led. Why did it not hear of the leader since? */
 static enum root_cause cause_of_unknown_leader(const struct past *p, struct explanation *e)
 {
     const sim_ns started = e->election->started;
+    const bool is_late = leader_gave_up_by(p->result, started);
     for (uint32_t i = p->result->leadership_count; i-- > 0;) {
         const struct leadership_row *l = &p->result->leaderships[i];
         if (l->begin >= started || l->node == e->candidate)
@@ -335,7 +351,7 @@ static enum root_cause cause_of_unknown_leader(const struct past *p, struct expl
         if (e->deposed == NULL)
             e->leader_event = history_last(p->history, l->node, INTEREST(STEPPED_DOWN),
                                            (struct sim_range){l->begin, started});
-        return cause_of_error(e, &t, ROOT_STARTUP);
+        return cause_of_error(e, &t, is_late ? ROOT_DELAY : ROOT_STARTUP);
     }
     return ROOT_STARTUP;
 }
@@ -477,8 +493,7 @@ static enum candidate_role role_of(const struct run_result *result, const struct
 static const struct record *giving_up(const struct past *p, const struct election_row *row)
 {
     const struct leadership_row *l = leadership_before(p->result, row);
-    if (l == NULL || l->end > row->started
-        || (l->end_reason != LEADERSHIP_LOST_QUORUM && l->end_reason != LEADERSHIP_LEASE_EXPIRED))
+    if (l == NULL || !has_given_up(l, row->started))
         return NULL;
     return history_last(p->history, l->node, INTEREST(STEPPED_DOWN),
                         (struct sim_range){l->end, l->end});
@@ -551,7 +566,11 @@ struct explanation explain_election(const struct history *h, const struct scenar
     find_circumstances(&past, &e);
     e.lost = loss_of_leader(h, row);
     e.gave_up = giving_up(&past, row);
-    if (row->trigger == TRIGGER_TIMEOUT) {
+    /* With a long tail of latencies, the engine's start can outlast a whole leadership. */
+    const bool is_late = row->trigger == TRIGGER_STARTUP && leader_gave_up_by(result, row->started);
+    if (is_late && e.gave_up != NULL) {
+        e.cause = cause_of_end(&past, &e, e.gave_up);
+    } else if (is_late || row->trigger == TRIGGER_TIMEOUT) {
         follow_term(&past, &e);
         e.cause = cause_of_spurious(&past, &e);
     } else if (row->vacant != TIME_NONE || row->trigger == TRIGGER_PARTITION) {

@@ -144,6 +144,16 @@ static void put_lost_reach(const struct writer *t, FILE *out)
     put_words(t, need == NEEDS_NOBODY ? "some of the other nodes" : leader_need_texts[need]);
 }
 
+/* A start names the fault that had kept the node down, even if another one has started it. */
+static uint32_t fault_of_event(const struct writer *t, const struct record *r)
+{
+    const struct run_result *result = &t->record->result;
+    const uint32_t start
+        = r->kind == RECORD_STARTED ? fault_on(result, r->node, FAULT_STARTS, r->at) : NO_FAULT;
+    return start != NO_FAULT && result->faults[start].begin == r->at ? start
+                                                                     : fault_behind(t->history, r);
+}
+
 static void add_event(struct writer *t, const struct record *r, const char *whose)
 {
     if (r == NULL)
@@ -170,7 +180,7 @@ static void add_event(struct writer *t, const struct record *r, const char *whos
         fprintf(out, ", and %s", name_of(t, t->e->election->previous_leader).text);
         put_lost_reach(t, out);
     }
-    uint32_t fault = fault_behind(t->history, r);
+    uint32_t fault = fault_of_event(t, r);
     if (fault == NO_FAULT && r == t->e->lost)
         fault = t->e->fault;
     t->names_blamed |= fault == t->e->fault;

@@ -27,7 +27,8 @@ static bool is_repeated(const struct account *account, const struct outage_part 
 {
     if (!part->is_after_candidacy)
         return false;
-    for (const struct outage_part *other = account->parts; other < part; other++)
+    for (const struct outage_part *other = account->parts; other < account->parts + account->count;
+         other++)
         if (other->kind == PART_WAIT && other->timer == part->timer && other->words == part->words
             && !other->is_after_candidacy)
             return true;

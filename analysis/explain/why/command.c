@@ -109,11 +109,25 @@ static bool compare_with(const struct answer *a)
     return true;
 }
 
+/* Whether the failed goal is about the elections after the start, and the run has none. */
+static bool lacks_election(const struct answer *a)
+{
+    const struct run_result *r = &a->record->result;
+    const enum subject subject = a->overview->scope.subject;
+    const bool includes_start = subject == OF_STORM || subject == OF_SPLIT_VOTE;
+    return a->overview->failed != NULL && subject_is_elections(subject) && !includes_start
+           && elections_of_start(r) == r->election_count;
+}
+
 /* If outages are the problem, one of them is explained, however ordinary it is. */
 static uint32_t find_outage(const struct answer *a)
 {
     const struct why_overview *o = a->overview;
     const bool is_of_outages = subject_is_outages(o->scope.subject);
+    if (lacks_election(a)) {
+        const struct scope whole_run = scope_of(a->record, OF_NOTHING);
+        return why_main_outage(&whole_run, NULL);
+    }
     if (reads(o, ABOUT_ANY_ELECTIONS) && !is_of_outages)
         return NO_OUTAGE;
     const uint32_t number = why_main_outage(&o->scope, o->focus);
