@@ -174,12 +174,13 @@ static void write_invariants(struct row_writer *w)
 /* No guard helps against the design, or against an algorithm that violates its invariants. */
 static void say_guard(const struct row_writer *w, const struct problem *h)
 {
-    const bool is_loss = h == &w->problems->of[PROBLEM_LOST_WRITES];
-    const bool has_other_cause = h->by_design || problems_have(w->problems, PROBLEM_VIOLATION);
-    if (w->sums->lacks_guard && !has_other_cause)
-        SAY(w, "\nbecause workload.guard is none; write `guard: auto`%s",
-            is_loss ? ",\nor `acknowledged_by: resource` if the writes go outside the cluster"
-                    : "");
+    if (h->by_design || problems_have(w->problems, PROBLEM_VIOLATION))
+        return;
+    if (w->row.topic == TOPIC_LOST_WRITES && w->sums->skips_quorum)
+        SAY(w, "\nno quorum acknowledges them; write `guard: auto`"
+               "\nif they go outside the cluster, write `acknowledged_by: resource` instead");
+    else if (w->sums->lacks_guard)
+        SAY(w, "\nbecause workload.guard is none; write `guard: auto`");
 }
 
 static void say_overlaps(const struct row_writer *w, const struct problem *h)

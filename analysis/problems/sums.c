@@ -203,6 +203,13 @@ struct invariant_coverage problem_sums_coverage(const struct problem_sums *p)
     return (struct invariant_coverage){p->runs_with_safety > 0, state, p->liveness_time[state]};
 }
 
+static bool skips_quorum(const struct scenario *s)
+{
+    const struct workload *load = &s->workload;
+    const bool guard_decides = load->interval > 0 && load->acknowledged_by == ACKNOWLEDGED_BY_AUTO;
+    return guard_decides && load->guard != GUARD_QUORUM && scenario_auto_guard(s) == GUARD_QUORUM;
+}
+
 struct problem_sums problem_sums_of(const struct run_record *record,
                                     const struct problems *problems)
 {
@@ -214,6 +221,7 @@ struct problem_sums problem_sums_with_timeout(const struct run_record *record,
 {
     const struct run_result *r = &record->result;
     struct problem_sums p = {.runs = 1, .lacks_guard = scenario_leaves_guard_out(record->scenario)};
+    p.skips_quorum = skips_quorum(record->scenario);
     p.ended_early = incidence_of(r->status != WORLD_ENDED, seconds(r->ended_at), r->seed);
     problem_sums_cover(&p, r->coverage);
     p.excused = excused_of(r->invariants, r->seed);
@@ -281,6 +289,7 @@ void problem_sums_add(struct problem_sums *all, const struct problem_sums *more)
     all->has_degradation |= more->has_degradation;
     all->hides_split_brain |= more->hides_split_brain;
     all->lacks_guard |= more->lacks_guard;
+    all->skips_quorum |= more->skips_quorum;
     all->stale_leader_time += more->stale_leader_time;
     all->stalls += more->stalls;
     all->warm_up_time += more->warm_up_time;

@@ -48,6 +48,7 @@ struct problem_sums {
     /* A database does not have these: */
     double warm_up_time, hang_time; /* parts of `downtime` */
     uint64_t watchdog_kills, kills_in_warm_up;
+    bool skips_quorum; /* only the guard keeps the writes from waiting for the algorithm's quorum */
 };
 
 /* Of one run, in which something happened `count` times. */

@@ -66,7 +66,8 @@ matches 'write outage ≥ 41[.0-9]* s per run' && both_say 'write outage ≥ 41'
 run "$raft, workload: {interval: 100ms}, faults: [{at: 5s, for: 5s, isolate: leader}]"
 says '! split brain' '! lost writes' && both_say 'because workload.guard is none; write `guard: auto`'
 ends_with 0 check s.yaml --strict && says 'note: workload.guard is none'
-ends_with 0 run s.yaml --set workload.guard=none && says '! split brain' && omits 'guard: auto'
+ends_with 0 run s.yaml --set workload.guard=none && says '! split brain' && omits 'because workload.guard'
+[ "$(grep -c 'guard: auto' out)" = 1 ] || fail "a written guard gets a hint only for lost writes" out
 ends_with 0 run s.yaml --set algorithm=bully && says '! split brain' && omits 'guard: auto'
 ends_with 0 sweep s.yaml --set workload.guard=auto --vary algorithm=raft,bully --seeds 1..2 --db auto.db
 [ "$(sqlite3 auto.db "SELECT DISTINCT algorithm FROM run JOIN metric ON run_id = id
