@@ -1,14 +1,11 @@
 scenario: Job scheduler in two data centres and a witness
 about: |
-  Which algorithm should elect the one active scheduler? `--each-fault` runs each failure alone,
-  and prints a table of failures by algorithms:
+  Six failures of the cluster of a job scheduler. `--each-fault` runs each of them alone:
 
       conclave sweep scheduler --vary algorithm=raft,bully,lease --each-fault --runs 20
-      conclave plot scheduler.db -o scheduler.svg
 
-  Bully needs no quorum, so each side of a partition has a leader. A holder of the lease that
-  resumes after a pause still acts, unless the jobs check a fencing token:
-  `--set workload.guard=fencing`.
+  The timeouts are equal, but only Raft has a guard against the writes of an old leader, and Bully's
+  leader is always the witness. For a fair comparison, use `six-failures`.
 duration: 12m
 
 cluster:

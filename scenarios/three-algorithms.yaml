@@ -1,16 +1,12 @@
 scenario: Three algorithms lose their leader, at default timeouts from 0.1 s to 15 s
 about: |
-  Raft, Bully and a Kubernetes lease meet the same three faults, each with its default timeouts.
-  Look at `downtime` and at `effective_split_brain_time`:
+  Raft, Bully and a Kubernetes lease meet the same three faults, each with its own defaults:
 
       conclave sweep three-algorithms --runs 100 --db three.db
       conclave plot three.db --kind lanes -o lanes.svg
 
-  Raft and Bully fail over within a fraction of a second. Bully needs no quorum, so it has split
-  brain for as long as the partition lasts. A lease must expire before another node can take it,
-  and a holder that resumes after a pause acts as leader until its renewal fails.
-
-  `--set failure_timeout=5s` compares the three at equal timeouts.
+  This mostly compares timeouts, which range from 0.1 s to 15 s. And only Raft has a guard against
+  the writes of an old leader. For a fair comparison, use `three-faults`.
 duration: 140s
 seed: 1
 
