@@ -104,9 +104,13 @@ static void put_box(struct pen *p, struct box b, enum colour_meaning colour, con
     const int last = (int) fmax(first, cell_at(b.right - 0.5 / p->columns, p->columns));
     const bool is_short = colour == COLOUR_OUTAGE && (b.right - b.left) * p->columns < 0.5;
     for (int y = cell_at(b.top, p->lines); y <= cell_at(b.bottom, p->lines); y++)
-        for (int x = first; x <= last; x++)
-            if (p->cells[y][x] != glyph)
+        for (int x = first; x <= last; x++) {
+            /* A short split brain shares its only cell with the end of the outage before it. */
+            const bool hides_split_brain
+                = colour == COLOUR_OUTAGE && p->cells[y][x] == looks[SPAN_SPLIT].glyph;
+            if (p->cells[y][x] != glyph && !hides_split_brain)
                 p->cells[y][x] = is_short ? "┃" : glyph;
+        }
 }
 
 /* Many short spans, each widened to be seen, would look like a long one. */

@@ -91,3 +91,7 @@ if installed gnuplot; then
     inside table.svg matches 'font-family="DejaVu Sans(,|&#44;)sans-serif"[^>]* font-weight="bold"'
     inside table.svg omits 'font-family="[^"]*Bold'
 fi
+
+# ---- A terminal shows a split brain that is shorter than a character ----
+ends_with 0 sweep three-faults --variant raft --seeds 1 --db short.db --quiet
+ends_with 0 plot short.db --kind lanes --terminal && matches '█▒─'
