@@ -10,6 +10,8 @@ results/make-claims "$work/claims.md" > "$work/log" 2>&1 || { cat "$work/log"; e
 cmp "$work/claims.md" results/claims.md
 results/make-equal-timeouts "$work" > "$work/log" 2>&1 || { cat "$work/log"; exit 1; }
 cmp "$work/equal-timeouts.md" results/equal-timeouts.md
+results/make-rankings "$work" > "$work/log" 2>&1 || { cat "$work/log"; exit 1; }
+cmp "$work/rankings.md" results/rankings.md
 for made in "$work"/*.svg "$work"/*.csv; do
     name=${made##*/}
     if [ "$name" = timeline.svg ] || [ "${name##*.}" = csv ] || [ "$(gnuplot --version)" = "$drawn_with" ]; then
@@ -18,5 +20,5 @@ for made in "$work"/*.svg "$work"/*.csv; do
         echo "$name: drawn by $(gnuplot --version), not compared"
     fi
 done
-awk -f tests/core/table.awk results/compare-all.csv results/README.md || fail "the table of results/README.md is not that of compare-all"
+awk -f tests/core/table.awk results/compare-all{,-fenced}.csv results/README.md || fail "the table of results/README.md is not that of compare-all"
 echo "the gallery is what the program makes"

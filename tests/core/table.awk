@@ -1,10 +1,9 @@
-# table.awk CSV README: compares the README's table of compare-all with compare-all.csv. Every value
+# table.awk CSV FENCED_CSV README: compares the README's table of compare-all with the two files. Every value
 # must be the estimate, rounded to the shown digits. Prints wrong values, and fails.
 function plain(cell) { gsub(/^ +| +$/, "", cell); return cell }
 
 # Reads a cell: sets `said` to its value in base units, and `half` to half a unit of its last digit.
 function read_cell(cell,    number, unit, scale, dot) {
-    sub(/ \(.*\)$/, "", cell)
     number = cell; sub(/ .*/, "", number)
     unit = cell; sub(/^[^ ]* ?/, "", unit)
     scale = unit == "ms" ? 1e-3 : unit == "min" ? 60 : unit == "h" ? 3600 : unit == "%" ? 1e-2 : 1
@@ -14,14 +13,16 @@ function read_cell(cell,    number, unit, scale, dot) {
 }
 
 BEGIN {
-    split("downtime.mean downtime.max availability effective_split_brain_time stale_writes needless_elections messages_per_second", metrics, " ")
+    split("downtime.mean downtime.max effective_split_brain_time stale_writes fenced:stale_writes needless_elections messages_per_second", metrics, " ")
 }
-FNR == NR {
+FILENAME ~ /\.csv$/ {
     if (FNR == 1)
         next
     variant = $0; sub(/^[^"]*"/, "", variant); sub(/".*/, "", variant)
     rest = $0; sub(/^[^"]*"[^"]*",/, "", rest); split(rest, field, ",")
     metric = $0; sub(/,.*/, "", metric)
+    if (FILENAME ~ /-fenced/)
+        metric = "fenced:" metric
     estimate[metric, variant] = field[5]
     if (!(variant in known)) { known[variant] = 1; wanted++ }
     next
