@@ -3,6 +3,13 @@
 #include "analysis/reference/topics.h"
 
 const struct topic rule_topics[] = {
+    {"avoidable", "which elections the advice of `tune` and `why` calls avoidable",
+     "An election is avoidable if other settings could have kept the leader: it had neither "
+     "crashed nor stopped, and no fault kept it away for long. A brief pause causes such an "
+     "election, and so do message loss and recurring faults of a store.\n\n"
+     "No metric counts them. The nearest ones are `spurious_elections`, which leaves out pauses "
+     "and partitions of the leader, and `elections_without_crash`, which also counts long ones.\n",
+     NULL},
     {"why_rules", "how `why` attributes a problem to faults, and when it gives no verdict",
      "The downtime, the rounds in storms and the elections can have different causes. JSON has "
      "each under `attributions`:\n\n"
