@@ -17,6 +17,7 @@ static const char scenario[]
       "\n"
       "cluster:\n"
       "  nodes: 5\n"
+      "  priorities: shuffled  # each seed draws the ranks of bully\n"
       "\n"
       "algorithm: raft         # see `conclave list algorithms`, and `conclave describe raft`\n"
       "failure_timeout: 5s     # sets the times of raft, bully and lease, so they compare fairly\n"
