@@ -95,6 +95,36 @@ Test(rates, elsewhere_a_slash_between_two_values_divides)
     diagnostics_clear(&d);
 }
 
+static void expect_true(const char *text)
+{
+    struct diagnostics d = {0};
+    struct expression *e = parse(text, &d);
+    cr_assert_not_null(e, "%s", text);
+    cr_expect_eq(expression_evaluate(e, NULL), TRUTH_TRUE, "%s", text);
+    expression_free(e);
+}
+
+Test(rates, a_product_of_hours_and_seconds_gets_the_unit_of_the_other_side)
+{
+    expect_true("1/h * 30m == 50%");
+    expect_true("50% == 30m * 1/h");
+    expect_true("10/h * 2h == 2/s * 10s");
+    expect_true("20 / (10/h) == 2h");
+    expect_true("1 / (2m * 50%) == 60/h");
+    expect_true("100% - 1/h * 15m == 75%");
+    expect_true("-(1/h * 30m) == -50%");
+    expect_true("10/h * 50% == 5/h");
+    expect_true("10/h * 2s == 20");
+}
+
+Test(rates, a_time_has_the_same_value_in_every_notation)
+{
+    expect_true("1000000000ns == 1s");
+    expect_true("1s118ms == 1118ms");
+    expect_true("12.123456789s == 12123456789ns");
+    expect_true("0.1m == 6s");
+}
+
 Test(rates, a_quotient_gets_a_note_only_where_it_looks_like_a_rate_and_is_none)
 {
     static const struct {

@@ -63,7 +63,9 @@ static struct interval quotient(struct interval a, struct interval b)
     return hull(over(a.lo, b.lo), over(a.lo, b.hi), over(a.hi, b.lo), over(a.hi, b.hi));
 }
 
-static struct interval measure(const struct term *t, const struct metric_value *metrics)
+static struct interval measure(const struct term *t, const struct metric_value *metrics);
+
+static struct interval compute(const struct term *t, const struct metric_value *metrics)
 {
     if (t->kind == TERM_NUMBER)
         return (struct interval){true, t->number, t->number};
@@ -89,6 +91,17 @@ static struct interval measure(const struct term *t, const struct metric_value *
     default:
         sim_unreachable();
     }
+}
+
+static struct interval measure(const struct term *t, const struct metric_value *metrics)
+{
+    const struct interval seconds_per_hour = {true, 3600, 3600};
+    struct interval value = compute(t, metrics);
+    for (int i = 0; value.defined && i < t->conversions; i++)
+        value = product(value, seconds_per_hour);
+    for (int i = 0; value.defined && i > t->conversions; i--)
+        value = quotient(value, seconds_per_hour);
+    return value;
 }
 
 static enum truth opposite(enum truth t)

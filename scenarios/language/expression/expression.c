@@ -192,16 +192,11 @@ static struct term *join(struct parser *p, size_t at, enum term_kind kind, struc
 /* ---- Numbers and metrics ------------------------------------------------------------------- */
 
 struct number_unit {
-    double size; /* in seconds, shares of 1, per hour or per second */
+    double size; /* in nanoseconds, shares of 1, per hour or per second */
     enum dimension dimension;
     double per; /* see struct term */
 };
 #define NUMBER_UNITS "ns us ms s m h d % /h /s /d"
-
-static double seconds_of(sim_ns time)
-{
-    return (double) time / (double) SECOND;
-}
 
 /* Takes `/day` or `per 24h`, and returns its seconds; or 0. An objective has no arithmetic, so only
  * there `/24h` is a period, too. */
@@ -212,7 +207,7 @@ static double take_period(struct parser *p)
     const struct period period = period_at(p->text + p->at, p->length - p->at);
     const bool is_taken = period.length > 0 && (p->is_objective || !period.is_also_divisor);
     p->at = is_taken ? p->at + period.bytes : begin;
-    return is_taken ? seconds_of(period.length) : 0;
+    return is_taken ? (double) period.length / (double) SECOND : 0;
 }
 
 /* False after a diagnostic. */
@@ -232,7 +227,7 @@ static bool take_unit(struct parser *p, struct number_unit *unit)
     const sim_ns time = time_unit_at(p->text + p->at, p->length - p->at, &length);
     *unit = (struct number_unit){1, DIMENSION_PLAIN, 0};
     if (time > 0) {
-        *unit = (struct number_unit){seconds_of(time), DIMENSION_TIME, 0};
+        *unit = (struct number_unit){(double) time, DIMENSION_TIME, 0};
         p->at += length;
     } else if (peek(p, 0) == '%') {
         *unit = (struct number_unit){0.01, DIMENSION_RATIO, 0};
@@ -279,6 +274,8 @@ static bool parse_quantity(struct parser *p, double *value, struct number_unit *
     }
     /* One rounding each: 99.9% is the double nearest to 999/1000, as a metric's would be. */
     *value = unit->size < 1 ? number / (place * (1 / unit->size)) : number * unit->size / place;
+    if (unit->dimension == DIMENSION_TIME) /* exact, so that parse_number() rounds only once */
+        *value = number * (unit->size / place);
     return true;
 }
 
@@ -298,6 +295,8 @@ static struct term *parse_number(struct parser *p)
             fail(p, at, NULL, "write a time like `1m30s`, with the larger unit first");
         value += part;
     }
+    if (unit.dimension == DIMENSION_TIME)
+        value /= (double) SECOND;
     const double per = unit.dimension == DIMENSION_TIME ? take_period(p) : unit.per;
     if (unit.dimension == DIMENSION_TIME && per > 0 && !p->is_objective)
         fail(p, begin, NULL, "only `objectives:` can have an error budget");

@@ -19,12 +19,6 @@ static bool convert_rate(struct term *number, enum dimension to)
     return true;
 }
 
-void terms_align_rates(struct term *a, struct term *b)
-{
-    if (!convert_rate(b, a->dimension))
-        (void) convert_rate(a, b->dimension);
-}
-
 static bool is_number_of(const struct term *t, enum dimension dimension)
 {
     return t->kind == TERM_NUMBER && t->dimension == dimension;
@@ -45,6 +39,51 @@ static const char *note_on_limit(const struct term *metric, const struct term *l
         return "here, `/` divides by a number of seconds; only `objectives` can limit the rate of "
                "a count";
     return NULL;
+}
+
+/* The exponents in the unit of a term: `10/h * 2h` is in seconds / hours. */
+struct time_powers {
+    int seconds, hours;
+};
+
+static struct time_powers powers_of(const struct term *t)
+{
+    if (t->dimension != DIMENSION_UNKNOWN) {
+        const int seconds
+            = (t->dimension == DIMENSION_TIME) - (t->dimension == DIMENSION_PER_SECOND);
+        return (struct time_powers){seconds, t->dimension == DIMENSION_PER_HOUR ? -1 : 0};
+    }
+    struct time_powers powers = powers_of(t->left);
+    if (t->kind == TERM_MULTIPLY || t->kind == TERM_DIVIDE) {
+        const struct time_powers right = powers_of(t->right);
+        const int sign = t->kind == TERM_MULTIPLY ? 1 : -1;
+        powers.seconds += sign * right.seconds;
+        powers.hours += sign * right.hours;
+    } else if (t->left->dimension == DIMENSION_PLAIN) { /* a sum has the unit of its other side */
+        powers = powers_of(t->right);
+    }
+    return (struct time_powers){powers.seconds + t->conversions, powers.hours - t->conversions};
+}
+
+/* A number without a unit takes that of the product. A quotient with a note keeps the value that
+ * the note explains. */
+static void convert_product(struct term *product, const struct term *other)
+{
+    if (other->dimension == DIMENSION_PLAIN || note_on_limit(other, product) != NULL)
+        return;
+    const struct time_powers from = powers_of(product), to = powers_of(other);
+    if (from.seconds + from.hours == to.seconds + to.hours)
+        product->conversions += to.seconds - from.seconds;
+}
+
+void terms_align_rates(struct term *a, struct term *b)
+{
+    if (!convert_rate(b, a->dimension))
+        (void) convert_rate(a, b->dimension);
+    if (b->dimension == DIMENSION_UNKNOWN)
+        convert_product(b, a);
+    else if (a->dimension == DIMENSION_UNKNOWN)
+        convert_product(a, b);
 }
 
 static const char *note_below(const struct term *t)

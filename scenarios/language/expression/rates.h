@@ -5,7 +5,8 @@
 #include "scenarios/language/expression/tree.h"
 
 /* If one term is a rate per hour and the other one per second, converts the one that is a number.
- * So `messages_per_second < 600/min` compares with 10. */
+ * So `messages_per_second < 600/min` compares with 10. A product that mixes hours and seconds gets
+ * the unit of the other term, so `elections < 10/h * 2h` compares with 20. */
 void terms_align_rates(struct term *a, struct term *b);
 
 /* Outside of objectives, `downtime.total < 5m/30d` divides two times, and the limit is 0.1 ms.

@@ -41,6 +41,7 @@ struct term {
     enum dimension dimension;
     double number;
     double per; /* of a number that is written as a rate: the seconds of its unit; otherwise 0 */
+    int conversions; /* its value is multiplied by 3600 to this power; see terms_align_rates() */
     uint32_t metric; /* index into metric_infos */
     struct term *left, *right;
     size_t begin, end; /* in the text, of a comparison, `not` and `or` */
