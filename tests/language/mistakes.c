@@ -126,6 +126,14 @@ Test(mistakes, options_and_values_of_other_systems_get_our_name_as_a_suggestion)
     static const struct mistake mistakes[] = {
         {BASE "bully: {quorum: majority}\n",
          "4:9: `bully` has no option `quorum` (the name in Conclave is `require_majority`)\n"},
+        {"duration: 1s\ncluster: {nodes: 3}\nalgorithm: lease\nlease: {ttl: 9s}\n",
+         "4:9: `lease` has no option `ttl` (the name in Conclave is `lease_duration`)\n"},
+        {"duration: 1s\ncluster: {nodes: 3}\nalgorithm: lock\nlock: {lease_duration: 9s}\n",
+         "4:8: `lock` has no option `lease_duration` (the name in Conclave is `ttl`)\n"},
+        {"duration: 1s\ncluster: {nodes: 3}\nsystem: consul_lock\n"
+         "consul_lock: {MonitorRetries: 3}\n",
+         "4:15: `consul_lock` has no setting `MonitorRetries` (the nearest option in Conclave is "
+         "`steps_down`)\n"},
         {BASE "bully: {timeouts: adaptive}\n",
          "4:19: `timeouts` takes fixed | phi_accrual, not `adaptive` (the adaptive timeouts are "
          "phi_accrual and, in raft, dynatune)\n"},

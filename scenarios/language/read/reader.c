@@ -71,6 +71,11 @@ const char *did_you_mean(struct reader *r, const char *word, size_t length,
         return NULL;
     if (lacks_blank(word, length, names))
         return "YAML needs a space after the colon";
+    const char *whole = arena_text(r->arena, word, length);
+    const char *option = whole != NULL ? word_of_nearest_option(whole) : NULL;
+    for (size_t i = 0; option != NULL && i < names->count; i++)
+        if (strcmp(names->items[i], option) == 0)
+            return arena_format(r->arena, "the nearest option in Conclave is `%s`", option);
     const char *nearest = nearest_name(word, length, names->items, names->count);
     return nearest != NULL ? arena_format(r->arena, "did you mean `%s`?", nearest) : NULL;
 }

@@ -8,6 +8,7 @@
 enum word_kind {
     WORD_VALUE,   /* a value of the option `where`; `ours`: a sentence */
     WORD_OPTION,  /* `ours`: name of the option in Conclave */
+    WORD_NEAR,    /* a setting without a model; `ours`: the option that comes nearest */
     WORD_KEY,     /* a key in the section `where`; `ours`: its name in Conclave */
     WORD_IDEA,    /* the same, but no key takes its value; `ours`: a sentence */
     WORD_RTT,     /* a key in the section `where` whose value is twice that of `ours` */
@@ -60,6 +61,10 @@ static const struct {
     {WORD_OPTION, "ttl", NULL, "session_timeout"},
     {WORD_OPTION, "renewinterval", NULL, "retry_period"},
     {WORD_OPTION, "renewperiod", NULL, "retry_period"},
+    {WORD_OPTION, "leaseduration", NULL, "ttl"},
+    {WORD_OPTION, "retryperiod", NULL, "renew_interval"},
+
+    {WORD_NEAR, "monitorretries", NULL, "steps_down"},
 
     {WORD_KEY, "name", "", "scenario"},
     {WORD_KEY, "title", "", "scenario"},
@@ -223,6 +228,11 @@ const char *word_of_option(const struct field *options, uint32_t count, const ch
                 && strcmp(options[k].name, words[i].ours) == 0)
                 return options[k].name;
     return NULL;
+}
+
+const char *word_of_nearest_option(const char *word)
+{
+    return find(WORD_NEAR, NULL, word);
 }
 
 const char *word_of_key(const char *section, const char *word)

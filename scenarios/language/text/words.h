@@ -16,6 +16,8 @@ const char *word_of_value(const char *option, const char *word);
 
 /* The one of these options that has the other name `word`; or NULL. */
 const char *word_of_option(const struct field *options, uint32_t count, const char *word);
+/* The option that comes nearest to a real system's setting which has no model; or NULL. */
+const char *word_of_nearest_option(const char *word);
 
 /* Conclave's name for a key that users try in a section, which is "" at the top level; or NULL. */
 const char *word_of_key(const char *section, const char *word);
