@@ -35,6 +35,25 @@ write common/five.yaml 'cluster: {nodes: 5}'
 write both.yaml 'extends: [common/slow.yaml, common/clean.yaml, common/five.yaml]'
 merges both.yaml && inside merged says 'network: {latency: 9ms}' 'nodes: 5' && rows m.db 'SELECT count(*) FROM expectation' 1
 merges both.yaml --set cluster.nodes=4 && rows m.db 'SELECT nodes FROM run' 4
+# A key without a colon is a mistake, and no removal.
+for entry in 'network: {loss:50%}' 'raft: {pre_vote}'; do
+    write typo.yaml 'extends: plain.yaml' "$entry"
+    refuses 'typo.yaml:2:' check typo.yaml
+done
+write bare.yaml 'extends: plain.yaml' 'faults :' 'network: {latency: }' 'settle:'
+merges bare.yaml && inside merged omits 'faults|latency|settle'
+# The command line can choose an algorithm whose section only the base's variants use.
+merges tests/a.yaml --set algorithm=bully --set 'expect=[]' && inside merged says 'takeover: false'
+ends_with 0 sweep tests/a.yaml --runs 1 --vary algorithm=raft,bully --set 'expect=[]' --db chosen.db
+rows chosen.db "SELECT algorithm FROM run WHERE scenario_text LIKE '%takeover%'" bully
+ends_with 0 replay chosen.db 2
+# A node's setting replaces that of the base in the other notation.
+write disks.yaml 'extends: plain.yaml' \
+    'cluster: {overrides: {n1: {disk: {lie: 0%}, disk.sync: 7ms}, n2: {disk: {sync: 7ms}}, n3: {disk.sync: 7ms}}}'
+write respelt.yaml 'extends: disks.yaml' 'cluster: {overrides: {n1: {disk: {sync: 9ms}}, n2: {disk.sync: null}, n3: {disk: null}}}'
+merges respelt.yaml && inside merged omits 7ms && inside merged says '{lie: 0%, sync: 9ms}'
+write quoted.yaml 'extends: plain.yaml' 'scenario: "null"'
+merges quoted.yaml && ends_with 0 replay m.db 1
 
 # ---- The command line replaces the base ----
 sed 's/nodes: 3/nodes: 7/' common/base.yaml >../outside.yaml

@@ -14,6 +14,7 @@ struct variant {
 
 struct extension {
     const char *replacement; /* or NULL */
+    const char *chosen;      /* see merge_bases() */
     struct document *document;
     struct extension *next;
 };

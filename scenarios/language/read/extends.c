@@ -8,6 +8,7 @@
 #include "scenarios/language/read/merge.h"
 #include "scenarios/language/text/arena_failure.h"
 #include "scenarios/language/text/text_stream.h"
+#include "scenarios/language/text/yaml_path.h"
 
 /* document_extended() removes the key, so this one stands where no base is read. */
 void read_extends(struct reader *r, const struct yaml *value, void *base)
@@ -30,6 +31,7 @@ struct search {
         *open[EXTENDS_FILES_MAX]; /* the identities of the bases whose bases are being read */
     uint32_t open_count;
     struct configuration_request configurations;
+    const char *chosen; /* see merge_bases() */
 };
 
 static bool add_bases(struct search *s, const struct yaml *value, struct base_request request);
@@ -138,7 +140,7 @@ static bool read_configurations(struct search *s, const struct yaml *own)
     struct diagnostics ignored = {0};
     struct reader quiet = {.arena = s->r->arena, .diagnostics = &ignored};
     s->configurations.scenario
-        = merge_bases(&quiet, (struct bases){.all = scenarios, .count = count}, own);
+        = merge_bases(&quiet, (struct bases){.all = scenarios, .count = count}, own, s->chosen);
     diagnostics_clear(&ignored);
     return !s->r->arena->failed && s->read->configurations(s->r, &s->configurations, s->found);
 }
@@ -221,7 +223,7 @@ static bool extend(struct document *d, const struct document *own, const char *r
     if (value == NULL || d->bases.all == NULL || !add_bases(&s, value, request)
         || !read_configurations(&s, own->root))
         return false;
-    d->root = merge_bases(&r, d->bases, own->root);
+    d->root = merge_bases(&r, d->bases, own->root, s.chosen);
     if (d->root != NULL)
         d->root = with_version(&s, d->root);
     if (d->root == NULL || diagnostics->count + diagnostics->omitted > errors)
@@ -238,20 +240,40 @@ static bool is_same_text(const char *a, const char *b)
     return a == NULL || b == NULL ? a == b : strcmp(a, b) == 0;
 }
 
+/* The section of the last algorithm or system among the changes; or NULL. */
+static const char *chosen_section(struct arena *arena, const struct override *changes,
+                                  unsigned count)
+{
+    while (count > 0 && !path_chooses_algorithm(changes[count - 1].key))
+        count--;
+    if (count == 0)
+        return NULL;
+    const char *text = changes[count - 1].value;
+    const struct source source = {"--set", text, strlen(text)};
+    struct diagnostics ignored = {0}; /* they come again when the change is applied */
+    const struct yaml *name = yaml_read(arena, &source, 0, &ignored);
+    arena->failed |= ignored.out_of_memory;
+    diagnostics_clear(&ignored);
+    return name != NULL && name->kind == YAML_SCALAR ? section_of(arena, name) : NULL;
+}
+
 const struct document *document_extended(struct document *document, const struct override *changes,
                                          unsigned change_count, const struct base_readers *read,
                                          struct diagnostics *diagnostics)
 {
-    const struct search search
-        = {.read = read, .configurations = {.changes = changes, .change_count = change_count}};
     const char *replacement = NULL;
     for (unsigned i = 0; i < change_count; i++)
         if (strcmp(changes[i].key, "extends") == 0)
             replacement = changes[i].value;
     if (replacement == NULL && yaml_find(document->root, "extends", NULL) == NULL)
         return document;
+    const struct search search
+        = {.read = read,
+           .configurations = {.changes = changes, .change_count = change_count},
+           .chosen = chosen_section(&document->arena, changes, change_count)};
     for (const struct extension *e = document->extensions; e != NULL; e = e->next)
-        if (is_same_text(e->replacement, replacement) && !e->document->bases.needs_changes)
+        if (is_same_text(e->replacement, replacement) && is_same_text(e->chosen, search.chosen)
+            && !e->document->bases.needs_changes)
             return e->document;
     struct extension *made = arena_take(&document->arena, sizeof *made);
     const char *copy = replacement == NULL
@@ -259,7 +281,7 @@ const struct document *document_extended(struct document *document, const struct
                            : arena_text(&document->arena, replacement, strlen(replacement));
     struct document *d = document->arena.failed ? NULL : arena_noted(calloc(1, sizeof *d));
     if (d != NULL && extend(d, document, replacement, search, diagnostics)) {
-        *made = (struct extension){copy, d, document->extensions};
+        *made = (struct extension){copy, search.chosen, d, document->extensions};
         document->extensions = made;
         return d;
     }

@@ -46,12 +46,27 @@ const struct yaml *merge_set(struct arena *arena, const struct yaml *map, struct
     return g.node;
 }
 
+/* YAML reads `{loss:5%}` as a key without a colon and without a value. That is a mistake for the
+ * reader to report, and no removal. */
+static bool is_removal(struct yaml_entry entry)
+{
+    if (!yaml_is_empty(entry.value))
+        return false;
+    if (entry.value->length > 0 || !entry.key->plain)
+        return true;
+    const struct source *source = entry.key->source;
+    size_t at = entry.key->end;
+    while (at < source->length && (source->text[at] == ' ' || source->text[at] == '\t'))
+        at++;
+    return at < source->length && source->text[at] == ':';
+}
+
 static void add_merged(struct arena *arena, struct growing g, const struct yaml *lower,
                        struct yaml_entry upper)
 {
     if (upper.value->kind == YAML_MAP)
         upper.value = merge_maps(arena, lower, upper.value);
-    if (upper.value != NULL && !yaml_is_empty(upper.value))
+    if (upper.value != NULL && !is_removal(upper))
         add(g, upper);
 }
 
@@ -180,17 +195,70 @@ static bool has_value(const struct yaml *tree, const char *text)
            && strncmp(tree->text, text, strlen(text)) == 0;
 }
 
-/* Removes the sections of the base's variants, unless the scenario names them anywhere. */
+/* Removes the sections of the base's variants, unless they are `chosen`, or the scenario names
+ * them anywhere. */
 static const struct yaml *without_idle(struct arena *arena, const struct yaml *root,
-                                       const struct yaml *base)
+                                       const struct yaml *base, const char *chosen)
 {
     const struct yaml *variants = yaml_find(base, "variants", NULL);
     for (uint32_t i = 0; root != NULL && variants != NULL && i < variants->count; i++) {
         const char *section = section_of_variant(arena, variants, i);
-        if (section != NULL && yaml_find(root, section, NULL) != NULL && !has_value(root, section))
+        if (section == NULL || (chosen != NULL && strcmp(section, chosen) == 0))
+            continue;
+        if (yaml_find(root, section, NULL) != NULL && !has_value(root, section))
             root = without_section(arena, root, section);
     }
     return root;
+}
+
+/* ---- Single nodes ---------------------------------------------------------------------------- */
+
+/* A node's settings without those that `own` sets or removes in the other notation: `disk.sync` is
+ * also `disk: {sync: …}`. */
+static const struct yaml *without_respelt(struct arena *arena, const struct yaml *settings,
+                                          struct yaml_entry own)
+{
+    const char *name = own.key->text, *dot = strchr(name, '.');
+    if (dot != NULL) {
+        const char *section = arena_text(arena, name, (size_t) (dot - name));
+        struct yaml_entry nested = {0};
+        nested.value = section != NULL ? yaml_find(settings, section, &nested.key) : NULL;
+        if (yaml_find(nested.value, dot + 1, NULL) == NULL)
+            return settings;
+        nested.value = yaml_without(arena, nested.value, dot + 1);
+        return merge_set(arena, settings, nested);
+    }
+    if (yaml_is_empty(own.value))
+        return without_options(arena, settings, name);
+    for (uint32_t i = 0; own.value->kind == YAML_MAP && i < own.value->count; i++) {
+        const char *dotted = arena_format(arena, "%s.%s", name, own.value->entries[i].key->text);
+        if (dotted != NULL && yaml_find(settings, dotted, NULL) != NULL)
+            settings = yaml_without(arena, settings, dotted);
+    }
+    return settings;
+}
+
+/* `lower` without the settings of single nodes that `upper` has in the other notation. */
+static const struct yaml *without_overridden(struct arena *arena, const struct yaml *lower,
+                                             const struct yaml *upper)
+{
+    const struct yaml *own = yaml_find(yaml_find(upper, "cluster", NULL), "overrides", NULL);
+    struct yaml_entry cluster = {0}, nodes = {0};
+    cluster.value = yaml_find(lower, "cluster", &cluster.key);
+    nodes.value = yaml_find(cluster.value, "overrides", &nodes.key);
+    if (own == NULL || own->kind != YAML_MAP || nodes.value == NULL)
+        return lower;
+    for (const struct yaml_entry *e = own->entries; e < own->entries + own->count; e++) {
+        struct yaml_entry node = {0};
+        node.value = yaml_find(nodes.value, e->key->text, &node.key);
+        if (node.value == NULL || e->value->kind != YAML_MAP)
+            continue;
+        for (uint32_t i = 0; node.value != NULL && i < e->value->count; i++)
+            node.value = without_respelt(arena, node.value, e->value->entries[i]);
+        nodes.value = merge_set(arena, nodes.value, node);
+    }
+    cluster.value = merge_set(arena, cluster.value, nodes);
+    return merge_set(arena, lower, cluster);
 }
 
 /* ---- Whole files ----------------------------------------------------------------------------- */
@@ -220,17 +288,18 @@ static const struct yaml *merge_file(struct reader *r, const struct yaml *lower,
     for (size_t i = 0; upper != NULL && i < sizeof goals / sizeof *goals; i++)
         upper = with_goals(r->arena, lower, upper, goals[i]);
     if (upper != NULL && lower != NULL)
-        lower = without_replaced(r->arena, lower, upper);
+        lower = without_overridden(r->arena, without_replaced(r->arena, lower, upper), upper);
     return upper == NULL || r->arena->failed ? NULL : merge_maps(r->arena, lower, upper);
 }
 
-const struct yaml *merge_bases(struct reader *r, struct bases bases, const struct yaml *own)
+const struct yaml *merge_bases(struct reader *r, struct bases bases, const struct yaml *own,
+                               const char *chosen)
 {
     const struct yaml *root = NULL;
     for (uint32_t i = 0; i < bases.count && !r->arena->failed; i++)
         root = merge_file(r, root, inherited_part(r->arena, bases.all[i].root));
     root = r->arena->failed ? NULL : merge_file(r, root, own);
     for (uint32_t i = 0; i < bases.count; i++)
-        root = without_idle(r->arena, root, bases.all[i].root);
+        root = without_idle(r->arena, root, bases.all[i].root, chosen);
     return r->arena->failed ? NULL : root;
 }

@@ -9,8 +9,10 @@
  * Beyond merge_maps():
  * - `expect` and `objectives` append;
  * - another `system` or `algorithm` removes the earlier one, with its section;
- * - the titles and variants of a base stay out, and so do sections that only its variants use. */
-const struct yaml *merge_bases(struct reader *r, struct bases bases, const struct yaml *own);
+ * - the titles and variants of a base stay out, and so do sections that only its variants use.
+ * `chosen` is the section of the algorithm or system that the command line chooses, or NULL. */
+const struct yaml *merge_bases(struct reader *r, struct bases bases, const struct yaml *own,
+                               const char *chosen);
 
 /* Mappings merge key by key. Any other value of `upper` replaces that of `lower`, and `null`
  * removes the key. `lower` can be NULL. */

@@ -42,10 +42,22 @@ void yaml_write_text(FILE *out, const char *text)
     fputc('"', out);
 }
 
+static void write_scalar(FILE *out, const struct yaml *value)
+{
+    struct yaml unquoted = *value;
+    unquoted.plain = true;
+    if (yaml_is_empty(value))
+        fputs("null", out);
+    else if (yaml_is_empty(&unquoted))
+        fprintf(out, "\"%s\"", value->text);
+    else
+        yaml_write_text(out, value->text);
+}
+
 void yaml_write(FILE *out, const struct yaml *value)
 {
     if (value->kind == YAML_SCALAR) {
-        yaml_write_text(out, yaml_is_empty(value) ? "null" : value->text);
+        write_scalar(out, value);
         return;
     }
     fputc(value->kind == YAML_LIST ? '[' : '{', out);
