@@ -156,6 +156,7 @@ static void lead(struct elector *e, struct node *self)
     sim_assert(is_holder(e));
     e->phase = ELECTOR_RENEWING;
     e->term = term_of(&e->observed);
+    e->was_idle = !load_is_high(&e->config->load, self);
     node_lead(self, e->term);
     begin_renewal(e, self);
 }

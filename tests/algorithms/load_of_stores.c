@@ -60,6 +60,16 @@ Test(load_of_stores, a_holder_that_becomes_busy_releases_its_lease_and_another_a
     rig_destroy(b);
 }
 
+Test(load_of_stores, a_holder_that_becomes_busy_right_after_its_win_releases_its_lease)
+{
+    struct rig *b = cluster(&lease_algorithm, 3, "true");
+    rig_set_load(b, 0, 900);
+    rig_run(b, 7 * SECOND);
+    cr_expect(rig_leads(b, 1) || rig_leads(b, 2));
+    cr_expect_not(rig_leads(b, 0));
+    rig_destroy(b);
+}
+
 /* on_loss is for lost leases, and this node has released its lease. */
 Test(load_of_stores, a_busy_node_that_released_its_lease_stands_again_later)
 {
