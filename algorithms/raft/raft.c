@@ -276,6 +276,14 @@ static void take_initial_state(struct raft *r, struct node *self)
     }
 }
 
+/* A crash before the first sync leaves `initial_log` on the disk. A wipe erases it. */
+static bool has_first_disk(const struct raft *r, const struct node *self)
+{
+    const bool is_spare
+        = r->members_change && !member_is_in(member_set_all(node_first_members(self)), r->self);
+    return !is_spare && !node_was_wiped(self);
+}
+
 void raft_on_start(void *state, struct node *self, const void *config, const void *durable)
 {
     struct raft *r = state;
@@ -298,7 +306,7 @@ void raft_on_start(void *state, struct node *self, const void *config, const voi
             r->heard_at = node_monotonic(self);
     } else if (node_initial_state(self).term > 0) {
         take_initial_state(r, self);
-    } else if (node_monotonic(self) == 0 /* later, it is a wiped node, which has lost its log */
+    } else if (has_first_disk(r, self)
                && raft_log_begin(&r->durable.log, &r->config->initial_log, r->self)) {
         r->durable.term = 1;
         node_persist(self, &r->durable);
