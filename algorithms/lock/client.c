@@ -114,6 +114,13 @@ static void step_down(struct lock_client *c, struct node *self, enum step_down_r
     send_request(c, self, RELEASE_LOCK);
 }
 
+/* At an error, the client has only lost contact with the store. Its lock may still be valid. */
+static enum step_down_reason reason_for(enum lock_incident_kind why)
+{
+    const bool is_error = why == LOCK_QUITS_AT_CONNECTION_ERROR || why == LOCK_QUITS_AT_STORE_ERROR;
+    return is_error ? STEP_DOWN_LOST_QUORUM : STEP_DOWN_LEASE_EXPIRED;
+}
+
 static void lose(struct lock_client *c, struct node *self, enum lock_incident_kind why)
 {
     if (c->config->steps_down == STEPS_DOWN_NEVER) {
@@ -122,7 +129,7 @@ static void lose(struct lock_client *c, struct node *self, enum lock_incident_ki
         return;
     }
     note(c, self, why);
-    step_down(c, self, STEP_DOWN_LEASE_EXPIRED);
+    step_down(c, self, reason_for(why));
     draw_owner(c, self);
     retry_later(c, self);
 }

@@ -20,6 +20,17 @@ static bool decides(const struct lock_store *s)
     return s->is_alone || s->shared.raft.role == ROLE_LEADER;
 }
 
+/* Otherwise the other nodes may have elected another leader, and this one's lock may be stale. */
+static bool hears_quorum(const struct lock_store *s, const struct node *self)
+{
+    const sim_ns since = node_monotonic(self) - s->config->store_election_timeout.min;
+    const uint32_t own = replica_number(self, node_self(self));
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < node_service_count(self); i++)
+        count += i == own || s->heard_at[i] > since;
+    return replica_is_majority(self, count);
+}
+
 static bool is_held(const struct stored_lock *lock)
 {
     return lock->holder != NODE_NONE;
@@ -211,7 +222,8 @@ static void reply_when_safe(struct lock_store *s, struct node *self, node_id cli
     const bool changes_disk = request == ACQUIRE_LOCK || lock_is_key(s->config);
     if (granted && changes_disk)
         save(s, self);
-    send_reply(self, client, reply, true);
+    /* A waiter stays with a node that refuses it, so a stale leader must not. */
+    send_reply(self, client, reply, hears_quorum(s, self));
 }
 
 static void serve(struct lock_store *s, struct node *self, const struct message *m)
@@ -243,8 +255,11 @@ static void serve(struct lock_store *s, struct node *self, const struct message 
 
 static void lead(struct replica *raft, struct node *self)
 {
+    struct lock_store *s = store_of(raft);
+    for (uint32_t i = 0; i < node_service_count(self); i++)
+        s->heard_at[i] = node_monotonic(self);
     object_store_lead(raft, self);
-    take_over(store_of(raft), self);
+    take_over(s, self);
 }
 
 static const struct object_host host = {
@@ -281,6 +296,8 @@ void lock_store_start(struct lock_store *s, struct node *self, const struct lock
 
 void lock_store_on_message(struct lock_store *s, struct node *self, const struct message *m)
 {
+    if (m->kind == LOCK_STORE_APPEND_RESPONSE)
+        s->heard_at[replica_number(self, m->from)] = node_monotonic(self);
     if (m->kind <= READ_LOCK)
         serve(s, self, m);
     else

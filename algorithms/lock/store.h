@@ -31,6 +31,7 @@ struct lock_store {
     const struct lock_config *config;
     struct lock_durable durable;
     struct lock_incident incident;
+    sim_ns heard_at[REPLICAS_MAX]; /* of a leader: the last answer of each node, or its election */
     bool is_alone;
 };
 
