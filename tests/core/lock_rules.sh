@@ -39,6 +39,14 @@ gives 'steps_down: when_refused' "$first, {at: 30s, for: 20s, pause: n1}" 'split
 # ---- A waiter that cannot receive does not keep the lock ----
 gives '' "$first, {at: 0s, isolate: n1, direction: in}" 'startup_time > 15s, startup_time < 60s' --set network.transport=datagram
 
+# ---- Waiters leave a store leader that has lost quorum ----
+fails_over 'store: replicated, watch: false' \
+    '{at: 30s, block: {between: [store_leader, store]}}, {at: 40s, stop: leader}' 40ms 1.6s
+
+# ---- A holder that quits at an error has lost contact with the store, not its lock ----
+ends_with 0 run lock.yaml --trace - --set lock.steps_down=at_first_error --set 'faults=[{at: 30s, for: 1s, kill: store}]'
+says 'stepped down lost_quorum' && omits lease_expired
+
 # ---- An election is the winner's request and its answer; refused polls are none ----
 for watch in true false; do
     gives "watch: $watch" "$crash" 'elections == 1, reelection_time.max == 20ms'
@@ -68,6 +76,13 @@ warns '`network.transport: tcp`' --set lock.stored_as=connection --set 'network=
 warns '(`renew_deadline`)' --set lock.renew_interval=14s
 warns '(`ttl`)' --set lock.renew_interval=15s --set lock.steps_down=when_refused
 warns 'two leaders' --set lock.renew_deadline=16s
+warns 'steps_down=at_deadline' --set 'lock={renew_deadline: 5s, steps_down: never}'
+for algorithm in lock lease; do
+    warns 'n1 ask for 3' --set "algorithm=$algorithm" --set "cluster.overrides.n1.$algorithm.store=replicated"
+done
+warns 'n1 and s1 differ' --set algorithm=zookeeper_recipe --set cluster.overrides.n1.zookeeper_recipe.session_timeout=7s
+warns 's2 ask for 5' --set lock.store=replicated --set cluster.overrides.s2.lock.store_nodes=5
+is_clean lock.yaml --set lock.store=replicated --set cluster.overrides.s2.lock.store_election_timeout=3s..4s
 is_clean lock.yaml --set lock.renew_deadline=16s --set lock.lock_delay=2s
 is_clean lock.yaml --set 'lock={stored_as: connection, ttl: 0s, steps_down: when_refused, renew_interval: 1m}'
 says 'never expires' && omits '15 s'

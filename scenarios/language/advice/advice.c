@@ -211,6 +211,7 @@ static const struct {
     {"leader_lease", "true", "clock_drift_bound"},
     {"track_script", "true", "script_interval script_fall script_rise script_bonus script_penalty"},
     {"store", "replicated", "store_election_timeout store_heartbeat_interval"},
+    {"steps_down", "at_deadline", "renew_deadline"},
 };
 
 /* Writes "phi_accrual dynatune", without the words that the option does not accept. */
@@ -535,6 +536,8 @@ static void look_at_old_names(struct look *l)
       "the network loses datagrams, but the real protocol relies on TCP to retransmit them")       \
     X(idle_options, look_at_switches, CLUSTER,                                                     \
       "the options of a technique have no effect while the technique is switched off")             \
+    X(idle_overrides, look_at_overrides, CLUSTER,                                                  \
+      "the services ignore an option of a single node, such as their number or a session timeout") \
     X(idle_sections, look_at_sections, NAMES,                                                      \
       "the section of an algorithm has no effect while another algorithm runs")                    \
     X(unknown_sections, look_at_unknown_sections, CLUSTER,                                         \

@@ -99,6 +99,7 @@ void look_at_release(struct look *l);
 /* These are in unread.c. */
 void look_at_unknown_sections(struct look *l);
 void look_at_sections(struct look *l);
+void look_at_overrides(struct look *l);
 void look_at_changes(struct look *l);
 void look_at_inherited_draws(struct look *l);
 void look_at_own_draws(struct look *l);

@@ -117,6 +117,55 @@ void look_at_sections(struct look *l)
     }
 }
 
+/* ---- Options of single nodes ----------------------------------------------------------------- */
+
+static void look_at_service_counts(struct look *l, const struct yaml *at)
+{
+    const struct scenario *s = l->scenario;
+    for (node_id id = 0; id < scenario_node_total(s); id++) {
+        const unsigned wanted = s->algorithm->services(s->configs[id]);
+        if (wanted == s->services)
+            continue;
+        const bool is_member = id < s->nodes;
+        tell(
+            l, at,
+            "the options of %c%u ask for %u service%s, but the cluster keeps its %u: a single node "
+            "cannot change that number; write the option under `%s`",
+            is_member ? 'n' : 's', (is_member ? id : id - s->nodes) + 1, wanted,
+            wanted == 1 ? "" : "s", s->services, running_name(l));
+        return;
+    }
+}
+
+/* Differs from ZooKeeper, where each client negotiates the timeout of its session. */
+static void look_at_session_timeouts(struct look *l, const struct yaml *at)
+{
+    const struct scenario *s = l->scenario;
+    const struct field *f = option_of(s->algorithm, "session_timeout");
+    if (f == NULL || f->type != FIELD_DURATION)
+        return;
+    const char *server = s->configs[s->nodes];
+    for (node_id id = 0; id < s->nodes; id++) {
+        const char *client = s->configs[id];
+        if (memcmp(client + f->offset, server + f->offset, sizeof(sim_ns)) == 0)
+            continue;
+        tell(l, at,
+             "n%u and s1 differ in `%s`, but the model's servers expire every session after their "
+             "own timeout; use the same value on all nodes",
+             id + 1, setting_name_of(scenario_translation(s), f->name));
+        return;
+    }
+}
+
+void look_at_overrides(struct look *l)
+{
+    const struct yaml *at = yaml_find(yaml_find(l->root, "cluster", NULL), "overrides", NULL);
+    if (at == NULL || l->scenario->services == 0)
+        return;
+    look_at_service_counts(l, at);
+    look_at_session_timeouts(l, at);
+}
+
 /* ---- Changes --------------------------------------------------------------------------------- */
 
 static void look_at_change(struct look *l, const struct yaml *key)
