@@ -414,13 +414,15 @@ static bool majority_has_applied_all(const struct mongodb *m)
 }
 
 /* Differs from MongoDB: the operator may name the next primary. In MongoDB, that needs a
- * replSetStepUp command to that member. */
+ * replSetStepUp command to that member.
+ *
+ * A primary that is stepping down refuses the command (prepareForStepDownAttempt()). */
 void mongodb_begin_step_down(struct mongodb *m, struct node *self, node_id target)
 {
     bool nobody
         = target != NODE_NONE
           && (target == m->self || target >= m->count || !mongodb_may_lead(m, self, target));
-    if (m->role != ROLE_LEADER || nobody)
+    if (m->role != ROLE_LEADER || m->stepping_down || nobody)
         return;
     sim_assert(m->primary == m->self);
     m->handoff_target = target;
@@ -465,6 +467,9 @@ void mongodb_begin_shutdown(struct mongodb *m, struct node *self)
         return;
     }
     node_set_timer(self, MONGODB_TIMER_SHUTDOWN, m->config->shutdown_timeout);
+    /* The shutdown replaces an earlier step-down, with its target and its time limit. */
+    m->stepping_down = false;
+    node_clear_timer(self, MONGODB_TIMER_STEP_DOWN);
     if (m->role == ROLE_LEADER)
         mongodb_begin_step_down(m, self, NODE_NONE);
     else if (m->role == ROLE_CANDIDATE || m->role == ROLE_PRE_CANDIDATE)

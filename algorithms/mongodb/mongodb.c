@@ -74,7 +74,8 @@ static const struct field options[] = {
         struct mongodb_config, shutdown_timeout, FIELD_DURATION, "15s",
         "time from the order to stop until the process ends. A primary hands over first. Then the "
         "process is in quiesce mode: it answers heartbeats, but neither votes nor becomes a "
-        "candidate. The `grace` of the fault `stop` may end it earlier. 0s: as before MongoDB 5.0",
+        "candidate. The `grace` of the fault `stop` may end it earlier. 0s: a primary hands over "
+        "only if a secondary has all its data at that moment",
         "mongod_main.cpp: shutdownTimeoutMillisForSignaledShutdown"),
     FIELD(struct mongodb_config, catchup_timeout, FIELD_SIGNED, "-1ms",
           "how long a new primary may fetch newer operations from other members before it accepts "

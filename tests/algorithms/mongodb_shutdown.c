@@ -51,6 +51,46 @@ Test(mongodb_shutdown, a_primary_that_nobody_can_replace_ends_after_the_shutdown
     rig_destroy(b);
 }
 
+/* n1 is isolated, and has an operation that no secondary has. */
+static struct rig *irreplaceable_primary(void)
+{
+    struct rig *b = mongodb_with_primary(3, "secondary_catchup_period", "2s");
+    rig_isolate(b, 0);
+    rig_operation(b, 0, 1);
+    rig_settle(b);
+    return b;
+}
+
+Test(mongodb_shutdown, the_end_of_an_earlier_step_down_does_not_cancel_the_handoff_of_a_shutdown)
+{
+    struct rig *b = irreplaceable_primary();
+    rig_admin(b, 0, ADMIN_TRANSFER, 1);
+    rig_admin(b, 0, ADMIN_STOP, NODE_NONE);
+    rig_run(b, 3 * S);
+    rig_operation(b, 0, 2);
+    cr_expect_eq(rig_operation_result(b, 0, 2), 0, "it still refuses writes");
+    rig_heal_all(b);
+    rig_run(b, 4 * S);
+    expect_role(b, 1, ROLE_LEADER, 2);
+    rig_destroy(b);
+}
+
+Test(mongodb_shutdown, a_primary_that_steps_down_refuses_another_transfer)
+{
+    struct rig *b = irreplaceable_primary();
+    rig_admin(b, 0, ADMIN_TRANSFER, 1);
+    rig_run(b, 1 * S);
+    rig_admin(b, 0, ADMIN_TRANSFER, 1);
+    cr_expect_eq(rig_timer(b, 0, MONGODB_TIMER_STEP_DOWN), 1 * S);
+    rig_admin(b, 0, ADMIN_STOP, NODE_NONE);
+    rig_crash(b, 2);
+    rig_admin(b, 0, ADMIN_TRANSFER, 2);
+    rig_heal_all(b);
+    rig_run(b, 4 * S);
+    expect_sent(b, 0, 1, MONGODB_STEP_UP, struct mongodb_step_up, .term = 1);
+    rig_destroy(b);
+}
+
 Test(mongodb_shutdown, a_set_of_one_and_an_arbiter_end_at_once)
 {
     struct rig *b = rig_create(&mongodb_algorithm, 1);
