@@ -1,6 +1,7 @@
 /* Changes of the members: by an operator, and by hashicorp/raft-autopilot, which runs on the
  * leader. Names in parentheses are functions of these two libraries. Differs from them:
  * - Gossip is reduced to the leader's own probes, and a fixed time until a server counts as failed.
+ *   Indirect probes always pass through the same three servers; memberlist draws them at random.
  * - A server is healthy if it has answered lately and has an entry of the leader's term. Autopilot
  *   also limits how many entries it may lack.
  * - A server that an operator has removed stays away, as after `consul leave`. */

@@ -371,12 +371,18 @@ static void on_disconnect(void *state, struct node *self, node_id peer)
     h->special.pooled &= ~raft_bit_of(peer);
 }
 
+/* The library refuses a transfer during another one (ErrLeadershipTransferInProgress). */
 static void obey(struct hashicorp_raft *h, struct node *self, enum admin_command command,
                  node_id target)
 {
+    struct raft *r = &h->raft;
+    if (command == ADMIN_TRANSFER && r->transfer_target != NODE_NONE)
+        return;
     raft_on_admin(h, self, command, target);
-    if (h->raft.transfer_target != NODE_NONE)
+    if (r->transfer_target != NODE_NONE)
         node_set_timer(self, HASHICORP_TIMER_ELECTION, h->config->election_timeout);
+    else if (command == ADMIN_STOP && r->role == ROLE_LEADER) /* there is no other voter */
+        raft_step_down(r, self, STEP_DOWN_STOP);
 }
 
 static void on_timer(void *state, struct node *self, unsigned timer)

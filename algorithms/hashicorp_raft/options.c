@@ -58,8 +58,9 @@ const struct field hashicorp_options[] = {
     FIELD(struct hashicorp_config, min_quorum, FIELD_COUNT, "0",
           "autopilot never shrinks the cluster below this number of servers", "MinQuorum"),
     FIELD(struct hashicorp_config, gossip, FIELD_BOOL, "true",
-          "a server is alive while any server reaches it; and a server that autopilot has removed "
-          "rejoins as a non-voter when it returns",
+          "a server is alive while the leader reaches it, directly or through one of the first "
+          "three other servers that answer; and a server that autopilot has removed rejoins as a "
+          "non-voter when it returns",
           "Serf in Consul and Nomad. Vault: false"),
     FIELD(struct hashicorp_config, failure_wait, FIELD_DURATION, "10ms",
           "with `transport: tcp`: a leader's back-off after a failed request to a follower. It "

@@ -248,3 +248,18 @@ Test(hashicorp_raft, a_transfer_ends_after_an_election_timeout)
     cr_expect_eq(rig_operation_result(b, 0, 2), 1);
     rig_destroy(b);
 }
+
+/* ErrLeadershipTransferInProgress */
+Test(hashicorp_raft, a_second_order_does_not_prolong_a_transfer)
+{
+    struct rig *b = led_by_first(3);
+    rig_crash(b, 2);
+    rig_admin(b, 0, ADMIN_TRANSFER, 2);
+    rig_run(b, 900 * MS);
+    rig_admin(b, 0, ADMIN_TRANSFER, 2);
+    rig_run(b, 100 * MS);
+    rig_operation(b, 0, 1);
+    rig_run(b, 100 * MS);
+    cr_expect_eq(rig_operation_result(b, 0, 1), 1);
+    rig_destroy(b);
+}

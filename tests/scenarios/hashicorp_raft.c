@@ -83,3 +83,16 @@ Test(hashicorp_raft, a_leader_still_checks_its_lease_after_a_disk_stall)
     cr_expect_eq(result->leaderships[0].end_reason, LEADERSHIP_LOST_QUORUM);
     running_close(&r);
 }
+
+Test(hashicorp_raft, a_stopped_leader_without_another_voter_ends_at_once)
+{
+    struct running r;
+    running_open(&r,
+                 "duration: 1m\ncluster: {nodes: 1, spares: 1}\nalgorithm: hashicorp_raft\n"
+                 "hashicorp_raft: {stop_transfers: true}\n"
+                 "faults: [{at: 5s, stop: n1, grace: 30s}, {at: 50s, add_member: n2}]\n",
+                 NULL, 0);
+    running_run(&r, 1);
+    cr_expect_geq(running_metric(&r, "downtime.max"), 55);
+    running_close(&r);
+}
