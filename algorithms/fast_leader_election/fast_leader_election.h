@@ -135,7 +135,7 @@ struct fle_workspace {
         /* the leader's last entry at the last ping, and at the ping before */
         uint32_t pinged, offered;
         /* last tick at which the latest message of this server still counts */
-        uint32_t deadline;
+        uint64_t deadline;
         bool voted, voted_outside;
         /* steps that this follower has completed */
         bool connected, joined, greeted, accepted, synced;

@@ -134,7 +134,9 @@ static void lose_leader(struct fle *f, struct node *self, bool refused)
     sim_assert(f->state == FLE_FOLLOWING);
     if (refused && f->phase == FLE_DISCOVERY && ++f->attempts < CONNECT_ATTEMPTS) {
         f->connection++;
-        resend_after(f, self, f->config->leader_connect_delay);
+        /* resend_after() would limit this wait to a tick. */
+        f->resend_after = f->config->leader_connect_delay;
+        node_set_timer(self, FLE_TIMER_RESEND, f->resend_after);
         return;
     }
     fle_look(f, self);

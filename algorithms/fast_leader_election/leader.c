@@ -167,7 +167,7 @@ static void establish(struct fle *f, struct node *self)
     raft_log_commit(&f->durable.log, self, raft_log_last(&f->durable.log));
     w->tick = w->halves = 0;
     for (node_id id = 0; id < f->count; id++) {
-        w->peers[id].deadline = f->config->init_limit + f->config->sync_limit;
+        w->peers[id].deadline = (uint64_t) f->config->init_limit + f->config->sync_limit;
         if (is_learner(f, &w->peers[id], id))
             send_up_to_date(f, self, id);
     }
@@ -283,7 +283,7 @@ static struct fle_peer *learner(struct fle *f, struct node *self, node_id from, 
     struct fle_peer *p = &fle_work(self)->peers[from];
     if (!p->connected || p->connection != connection)
         return NULL;
-    p->deadline = fle_work(self)->tick + f->config->sync_limit;
+    p->deadline = (uint64_t) fle_work(self)->tick + f->config->sync_limit;
     return p;
 }
 

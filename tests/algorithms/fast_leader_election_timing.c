@@ -81,3 +81,23 @@ Test(fast_leader_election_timing, with_fixed_timeouts_pings_are_not_measured)
     cr_expect_eq(rig_timer(b, 0, FLE_TIMER_LIMIT), 10 * S);
     rig_destroy(b);
 }
+
+Test(fast_leader_election_timing, a_short_tick_does_not_shorten_the_wait_after_a_refusal)
+{
+    struct rig *b = rig_create(&fast_leader_election_algorithm, 3);
+    rig_set(b, "tick_time", "50ms");
+    rig_start_all(b);
+    rig_settle(b);
+    rig_fire(b, 0, FLE_TIMER_NOTIFICATION); /* n1 decides before its leader, which refuses it */
+    rig_settle(b);
+    cr_expect_eq(rig_timer(b, 0, FLE_TIMER_RESEND), 100 * MS);
+    rig_destroy(b);
+}
+
+Test(fast_leader_election_timing, the_largest_sync_limit_does_not_depose_a_healthy_leader)
+{
+    struct rig *b = led("sync_limit", "4294967295");
+    rig_run(b, 30 * S);
+    expect_role(b, 2, ROLE_LEADER, 1);
+    rig_destroy(b);
+}
