@@ -153,10 +153,20 @@ static void on_notified(void *state, struct node *self)
     get_children(c, self);
 }
 
+/* No notification tells a candidate that its predecessor has become the leader. */
+static bool watches_leading_predecessor(const struct recipe_candidate *c,
+                                        const struct zookeeper_response *m)
+{
+    const struct zookeeper_watch *watch = &c->client.session.watch;
+    return watch->kind == WATCHES_NODE && watch->seen == m->first && m->before == m->first;
+}
+
 static void on_pong(void *state, struct node *self, const struct zookeeper_response *m)
 {
     struct recipe_candidate *c = state;
     learn(c, self, m);
+    if (watches_leading_predecessor(c, m))
+        c->next_in_line = true;
     if (c->client.role == ROLE_LEADER)
         (void) zookeeper_client_gives_way(&c->client, self);
 }

@@ -8,6 +8,7 @@ about: |
 
     - `predecessor`: each candidate watches the node before its own. A crash wakes one
       candidate. In total there are 10 WatchEvent and 29 getChildren messages.
+      Each election needs about 2 messages.
     - `herd`: all candidates watch the first node. A crash wakes all eight candidates (the
       "herd effect" of the ZooKeeper Recipes). In total there are 80 WatchEvent and 99
       getChildren messages. Each election needs about 13 messages.
@@ -53,7 +54,7 @@ variants:
   - name: predecessor
     set:
       zookeeper_recipe.watch: predecessor
-      expect: [safety_violations == 0, stale_writes == 0, elections >= 9, downtime.max > 5s, downtime.max < 9s, messages_per_election < 1]
+      expect: [safety_violations == 0, stale_writes == 0, elections >= 9, downtime.max > 5s, downtime.max < 9s, messages_per_election < 3]
   - name: herd
     set:
       zookeeper_recipe.watch: herd

@@ -121,6 +121,20 @@ Test(zookeeper_recipe, a_dead_leader_wakes_one_and_in_a_herd_all_others)
     }
 }
 
+/* No notification tells n3 that its predecessor has become the leader. */
+Test(zookeeper_recipe, the_second_election_also_begins_with_the_notification)
+{
+    struct rig *b = line(3);
+    rig_crash(b, 0);
+    rig_run(b, 12 * SECOND);
+    cr_assert(rig_leads(b, 1));
+    const struct zookeeper_session *session = &candidate(b, 2)->client.session;
+    rig_receive(b, 2, b->members, ZOOKEEPER_WATCH_EVENT, struct zookeeper_response,
+                .session = session->id, .operation = WATCHES_NODE, .term = session->watch.seen);
+    cr_expect_eq(rig_view(b, 2).role, ROLE_CANDIDATE);
+    rig_destroy(b);
+}
+
 Test(zookeeper_recipe, the_end_of_a_waiting_candidate_moves_a_watch_and_elects_nobody)
 {
     struct rig *b = line(4);
