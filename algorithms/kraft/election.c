@@ -74,21 +74,30 @@ static void begin_round(struct kraft *k, struct node *self)
     }
 }
 
+/* Whether the next election is the one that a transfer asked for. The leader that resigned was not
+ * asked. */
+static bool is_asked_to_succeed(const struct kraft *k)
+{
+    return k->requested && k->state != KRAFT_RESIGNED;
+}
+
 /* Kafka first writes the quorum-state file. So the candidate has voted only when that write is
  * durable. If it crashes before, it restarts in its earlier state. */
-static void announce(struct kraft *k, struct node *self)
+static void announce(struct kraft *k, struct node *self, enum campaign_reason why)
 {
     sim_assert(k->state == KRAFT_CANDIDATE);
     sim_assert(k->durable.voted_for == k->self);
     struct kraft_flushed m
         = {.epoch = k->durable.epoch, .end_offset = raft_log_last(&k->durable.log)};
-    node_campaign(self, k->durable.epoch, k->requested ? CAMPAIGN_TRANSFER : CAMPAIGN_TIMEOUT);
+    node_campaign(self, k->durable.epoch, why);
     node_send_after_sync(self, k->self, KRAFT_FLUSHED, &m);
 }
 
 static void become_candidate(struct kraft *k, struct node *self)
 {
     sim_assert(k->state != KRAFT_LEADER);
+    const enum campaign_reason why = is_asked_to_succeed(k) ? CAMPAIGN_TRANSFER : CAMPAIGN_TIMEOUT;
+    k->requested = false; /* if it loses, the next election follows a timeout */
     if (k->state == KRAFT_CANDIDATE)
         k->retries++;
     else if (k->state != KRAFT_PROSPECTIVE)
@@ -101,7 +110,7 @@ static void become_candidate(struct kraft *k, struct node *self)
     k->durable.voted_for = k->self;
     k->durable.leader = NODE_NONE;
     node_persist(self, &k->durable);
-    announce(k, self);
+    announce(k, self, why);
     begin_round(k, self);
 }
 
@@ -111,7 +120,7 @@ void kraft_resume_candidacy(struct kraft *k, struct node *self)
     sim_assert(k->durable.leader == NODE_NONE);
     k->state = KRAFT_CANDIDATE;
     k->retries = 1;
-    announce(k, self);
+    announce(k, self, CAMPAIGN_TIMEOUT);
     begin_round(k, self);
 }
 
@@ -180,8 +189,10 @@ static void lose(struct kraft *k, struct node *self)
  * always open. */
 static bool breaker_allows(struct kraft *k, struct node *self)
 {
-    sim_ns wait = k->requested ? 0 : detector_held_back(&k->detector, self);
-    if (wait == 0 && (k->requested || node_may_campaign(self)))
+    if (is_asked_to_succeed(k))
+        return true;
+    sim_ns wait = detector_held_back(&k->detector, self);
+    if (wait == 0 && node_may_campaign(self))
         return true;
     k->fetched = false;
     if (k->state == KRAFT_CANDIDATE) {

@@ -108,6 +108,21 @@ Test(kraft, the_only_voter_leads_when_its_vote_is_durable)
     rig_destroy(b);
 }
 
+/* KafkaRaftClient.initialize */
+Test(kraft, the_only_voter_leads_again_as_soon_as_it_has_restarted)
+{
+    for (int pre_vote = 0; pre_vote < 2; pre_vote++) {
+        struct rig *b = voters(1, pre_vote ? "true" : "false");
+        rig_settle(b);
+        expect_role(b, 0, ROLE_LEADER, 1);
+        rig_restart(b, 0);
+        rig_settle(b);
+        cr_expect(rig_leads(b, 0));
+        cr_expect_gt(rig_view(b, 0).term, 1);
+        rig_destroy(b);
+    }
+}
+
 /* KR-rand: the backoff is a random multiple of 100 ms, up to 100, 300 and 700 ms for retries 1, 2
  * and 3. The option limits later ones. */
 Test(kraft, a_lost_election_is_followed_by_a_binary_exponential_backoff)
@@ -477,6 +492,21 @@ Test(kraft, a_transfer_puts_its_target_first)
     rig_run(b, 100 * MILLISECOND);
     expect_role(b, 2, ROLE_LEADER, 2);
     expect_announced(b, 2, ANNOUNCED_CAMPAIGN, 2, NODE_NONE, CAMPAIGN_TRANSFER);
+    rig_destroy(b);
+}
+
+Test(kraft, only_the_first_election_of_a_successor_is_a_transfer)
+{
+    struct rig *b = led(3, "false");
+    rig_isolate(b, 0);
+    rig_isolate(b, 2);
+    rig_admin(b, 0, ADMIN_TRANSFER, 2);
+    rig_receive(b, 2, 0, KRAFT_END_QUORUM_EPOCH, struct kraft_end_epoch, .epoch = 1, .leader = 0,
+                .successors = 2, .requested = true);
+    rig_run(b, 2 * SECOND);
+    expect_announced(b, 2, ANNOUNCED_CAMPAIGN, 2, NODE_NONE, CAMPAIGN_TRANSFER);
+    expect_announced(b, 2, ANNOUNCED_CAMPAIGN, 3, NODE_NONE, CAMPAIGN_TIMEOUT);
+    expect_announced(b, 0, ANNOUNCED_CAMPAIGN, 2, NODE_NONE, CAMPAIGN_TIMEOUT);
     rig_destroy(b);
 }
 

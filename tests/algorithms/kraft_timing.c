@@ -363,3 +363,11 @@ Test(kraft_timing, with_a_millisecond_clock_a_fetch_timeout_ends_in_the_millisec
     cr_expect_lt(latest, 2 * S + MS);
     rig_destroy(b);
 }
+
+Test(kraft_timing, time_passes_between_two_rounds_of_begin_quorum_epoch)
+{
+    struct rig *b = voters("fetch_timeout", "1ms");
+    elect(b);
+    cr_expect_eq(rig_timer(b, 0, KRAFT_TIMER_REQUEST), 1 * MS);
+    rig_destroy(b);
+}
