@@ -1,5 +1,6 @@
 /* Pause: a process does nothing for a while and does not notice the gap. */
 #include "sim/faults/fault.h"
+#include "sim/machine/arrivals.h"
 
 static const struct field fields[] = {
     FAULT_TARGET("pause", "the nodes whose processes freeze"),
@@ -15,6 +16,7 @@ static void begin(struct world *w, struct fault_instance *fault)
 
 static void end(struct world *w, struct fault_instance *fault)
 {
+    arrivals_keep_order(w, &fault->target);
     FOR_EACH_TARGET (id, fault)
         process_pause(w, id, -1);
 }

@@ -232,3 +232,36 @@ Test(overlap, a_node_reaches_all_nodes_that_no_cut_separates_from_it)
         toy_close(&t);
     }
 }
+
+static void expect_pings_in_order(void)
+{
+    uint32_t count = 0, last = 0;
+    for (uint32_t i = 0; i < t.record_count; i++) {
+        if (t.records[i].kind != RECORD_DELIVERED || t.records[i].node != 1)
+            continue;
+        cr_expect(count++ == 0 || t.pings[i] == last + 1, "%u follows %u", t.pings[i], last);
+        last = t.pings[i];
+    }
+    cr_expect_gt(count, 90);
+}
+
+/* The message is due then by its latency, or because a hold ends. */
+Test(overlap, on_an_ordered_link_no_message_overtakes_in_the_instant_in_which_a_pause_ends)
+{
+    for (unsigned variant = 0; variant < 4; variant++) {
+        toy_init(&t, 2);
+        t.scenario.fifo = variant % 2 == 0;
+        t.scenario.transport = variant % 2 == 0 ? TRANSPORT_DATAGRAM : TRANSPORT_TCP;
+        t.scenario.keep_alive = SECOND;
+        if (variant < 2) {
+            add("pause", 105, 46, 1);
+        } else {
+            add("pause", 105, 30, 1);
+            add("pause", 130, 25, 1);
+            hold_all(125, 30);
+        }
+        toy_run(&t);
+        expect_pings_in_order();
+        toy_close(&t);
+    }
+}
