@@ -158,3 +158,18 @@ Test(fault_targets, no_fault_of_a_store_or_another_service_fails_an_assertion)
     }
     cr_expect_geq(tested, 5);
 }
+
+Test(fault_targets, over_tcp_a_crash_hits_the_machine_of_a_killed_process_but_a_kill_misses)
+{
+    static const char *const second_faults[] = {"crash", "kill"};
+    for (unsigned i = 0; i < COUNT(second_faults); i++) {
+        char faults[100];
+        (void) snprintf(faults, sizeof faults, "[{at: 1s, kill: n1}, {at: 2s, %s: n1}]",
+                        second_faults[i]);
+        running_open(
+            &r, "algorithm: raft\ncluster: {nodes: 3}\nduration: 3s\nnetwork: {transport: tcp}\n",
+            &(struct override){"faults", faults}, 1);
+        cr_expect_eq(result_missed_faults(running_run(&r, 1)), i, "%s", faults);
+        running_close(&r);
+    }
+}

@@ -98,3 +98,25 @@ Test(leader_wait, no_fault_is_missed_under_heavy_loss_or_in_a_contested_start)
             cr_expect_eq(running_run(&r, seed)->miss_count, 0, "%s, seed %d", names[i], (int) seed);
     }
 }
+
+Test(leader_wait, a_recurring_fault_that_never_gets_a_leader_is_missed)
+{
+    cr_expect_eq(result_missed_faults(run(RAFT "faults: [{at: 1s, crash: all},\n"
+                                               "  {every: 2s, " WAITS "crash: leader}]")),
+                 1);
+}
+
+Test(leader_wait, the_awaited_leader_owns_a_fault_and_the_next_one_begins_a_rolling_restart)
+{
+    const struct run_result *result
+        = run(RAFT "raft: {check_quorum: true}\n"
+                   "faults: [{at: 0s, " WAITS "while_leading: true, isolate: leader},\n"
+                   "  {at: 0s, " WAITS "for: 1s, rolling_restart: [leader, follower],\n"
+                   "   pause_between: 0s}]");
+    cr_assert_eq(result->fault_count, 3);
+    cr_expect_eq(result->faults[0].begin, result->leaderships[0].begin + 1);
+    cr_expect_eq(result->faults[0].end, result->leaderships[0].end + 1);
+    cr_expect_eq(result->faults[1].begin, result->leaderships[1].begin + 1);
+    cr_expect_eq(result->faults[2].begin, result->faults[1].end);
+    cr_expect_eq(result->miss_count, 0);
+}

@@ -9,7 +9,7 @@
 #include "sim/workload/watchdog.h"
 #include "sim/workload/work.h"
 
-extern const struct fault_kind load_fault;
+extern const struct fault_kind kill_fault, load_fault;
 
 #define MISS_NAME(id, name) name,
 const char *const fault_miss_names[] = {FAULT_MISSES(MISS_NAME) NULL};
@@ -77,7 +77,8 @@ static bool is_down(const struct world *w, const struct fault_kind *kind, node_i
     const bool machine_answers = n->office_kept || (w->connections != NULL && !n->machine_gone);
     const bool work_is_left = work_is_separate(w, id) && work_outlives_process(w, id);
     uint32_t felt = 0;
-    if (machine_answers || work_is_left)
+    const bool ends_machine = machine_answers && kind != &kill_fault;
+    if (ends_machine || work_is_left)
         felt |= FAULT_CRASHES;
     const struct queue *downs = &node_faults(n)->downs;
     const bool is_down_for_now = causes_oldest(w, downs) != 0 && !causes_are_permanent(w, downs);
@@ -427,7 +428,8 @@ const struct miss_row *misses_finish(struct world *w, uint32_t *count)
     *count = 0;
     for (uint32_t i = 0; i < row_count(w->scenario); i++) {
         struct miss_row m = w->misses[i];
-        m.missed += has_not_begun(&m) && m.timed;
+        const bool was_due = m.timed || m.reason == MISS_NO_USABLE_LEADER;
+        m.missed += has_not_begun(&m) && was_due;
         if (m.reason == MISS_TOO_LATE && m.entry.list == ENTRY_FAULTS)
             m.reason = miss_of_absence(w, m.entry.index);
         if (m.reason != MISS_NONE)
