@@ -131,19 +131,23 @@ static bool some_node(const struct node_set *set, node_id *id)
     return false;
 }
 
-/* `size` voters, `must` among them unless it is NODE_NONE, every such set equally likely. */
-static void draw_members(struct world *w, struct fault_instance *fault, uint32_t size, node_id must)
+/* Makes `from` the members of `target`, and random voters until it has `size` voters. Every such
+ * set is equally likely. A service in `target` stands for the member on its machine. */
+static void draw_members(struct world *w, struct fault_instance *fault, uint32_t size)
 {
     sim_assert(size <= world_node_count(w));
     uint32_t left = membership_voter_count(w);
     clear(&fault->from);
-    if (must != NODE_NONE && must < world_node_count(w) && size > 0) {
-        node_set_add(&fault->from, must);
-        size -= membership_votes(w, must);
-        left -= membership_votes(w, must);
+    FOR_EACH_TARGET (id, fault) {
+        const node_id member = id < world_node_count(w) ? id : member_beside(w, id);
+        if (member == NODE_NONE || node_set_has(&fault->from, member))
+            continue;
+        node_set_add(&fault->from, member);
+        size -= size > 0 && membership_votes(w, member);
+        left -= membership_votes(w, member);
     }
     for (node_id id = 0; id < world_node_count(w); id++) {
-        if (id == must || !membership_votes(w, id))
+        if (node_set_has(&fault->from, id) || !membership_votes(w, id))
             continue;
         if (rng_below(fault->stream, left) < size) {
             node_set_add(&fault->from, id);
@@ -155,16 +159,17 @@ static void draw_members(struct world *w, struct fault_instance *fault, uint32_t
     add_services(w, &fault->from);
 }
 
-/* The bridge reaches everyone; the others fall in two halves that do not meet. */
-static void begin_bridge(struct world *w, struct fault_instance *fault, node_id bridge)
+/* The members in `target` reach everyone; the others fall in two halves that do not meet. */
+static void begin_bridge(struct world *w, struct fault_instance *fault)
 {
-    sim_assert(bridge < world_node_count(w));
-    uint32_t others = membership_voter_count(w) - membership_votes(w, bridge);
+    uint32_t others = 0;
+    for (node_id id = 0; id < world_node_count(w); id++)
+        others += membership_votes(w, id) && !node_set_has(&fault->target, id);
     uint32_t left = others, wanted = (others + 1) / 2;
     clear(&fault->from);
     clear(&fault->to);
     for (node_id id = 0; id < world_node_count(w); id++) {
-        if (id == bridge)
+        if (node_set_has(&fault->target, id))
             continue;
         if (membership_votes(w, id) && rng_below(fault->stream, left--) < wanted) {
             node_set_add(&fault->from, id);
@@ -179,7 +184,9 @@ static void begin_bridge(struct world *w, struct fault_instance *fault, node_id 
     add_own_services(w, &fault->to);
     name_members(w, &fault->from, true);
     schedule_name_target(w, NODE_NONE);
-    schedule_name_target(w, bridge);
+    FOR_EACH_TARGET (id, fault)
+        if (id < world_node_count(w))
+            schedule_name_target(w, id);
     name_members(w, &fault->to, false);
     cut_both_ways(w, fault);
 }
@@ -229,7 +236,7 @@ static void begin(struct world *w, struct fault_instance *fault)
         return;
     case GROUPS_BRIDGE:
         if (named && of < members)
-            begin_bridge(w, fault, of);
+            begin_bridge(w, fault);
         else
             schedule_miss(w, schedule_why_nobody(w, &g->of));
         return;
@@ -237,7 +244,7 @@ static void begin(struct world *w, struct fault_instance *fault)
         begin_ring(w, fault);
         return;
     case GROUPS_HALVES:
-        draw_members(w, fault, (membership_voter_count(w) + 1) / 2, NODE_NONE);
+        draw_members(w, fault, (membership_voter_count(w) + 1) / 2);
         begin_two(w, fault);
         return;
     case GROUPS_MAJORITY:
@@ -245,9 +252,7 @@ static void begin(struct world *w, struct fault_instance *fault)
             schedule_miss(w, schedule_why_nobody(w, &g->of));
             return;
         }
-        if (named && of >= members)
-            of = member_beside(w, of);
-        draw_members(w, fault, membership_majority(w), of);
+        draw_members(w, fault, membership_majority(w));
         begin_two(w, fault);
         return;
     }

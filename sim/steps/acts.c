@@ -79,17 +79,42 @@ static bool selects_nobody(const struct world *w, const struct selector *selecto
 
 /* ---- Names ----------------------------------------------------------------------------------- */
 
-/* Two steps with `follower` and `as` mean two nodes, if there are so many. */
+/* Whether a selector of the step, which is a STEP_PICK or a STEP_FAULT, lacks a node. */
+static bool lacks_node(const struct world *w, const struct scenario_step *step)
+{
+    if (step->kind == STEP_PICK)
+        return selects_nobody(w, &step->picked);
+    const struct fault_arguments *arguments = &w->scenario->faults[step->fault].arguments;
+    const struct selector *selector;
+    for (uint32_t i = 0; (selector = selector_at(arguments, i)) != NULL; i++)
+        if (selects_nobody(w, selector))
+            return true;
+    return false;
+}
+
+/* A network fault can name a node before the nodes start. */
+static bool has_term(const struct world *w, node_id id)
+{
+    return world_is_running(w, id) || !w->steps->has_begun;
+}
+
+static uint64_t term_of(const struct world *w, node_id id)
+{
+    return world_is_running(w, id) ? world_view(w, id).term
+                                   : node_initial_state(&w->nodes[id]).term;
+}
+
+/* Two steps with `follower` or `random` and `as` mean different nodes, if there are so many. */
 static void prepare_name(struct world *w, const struct scenario_step *step)
 {
     struct cursor_of_steps *cursor = w->steps;
-    for (node_id id = 0; step->name != STEP_NO_NAME && id < w->total; id++) {
-        struct step_node *node = &cursor->nodes[id];
-        const bool runs = world_is_running(w, id);
-        const bool follows = runs && id < w->node_count && !w->nodes[id].leads;
-        node->view.term = runs ? world_view(w, id).term : 0;
-        cursor->prefers_unnamed |= follows && membership_has(w, id) && node->names == 0;
+    for (node_id id = 0; id < w->total; id++) {
+        cursor->nodes[id].runs = has_term(w, id);
+        cursor->nodes[id].view.term = term_of(w, id);
     }
+    cursor->prefers_unnamed = true;
+    if (lacks_node(w, step))
+        cursor->prefers_unnamed = false;
 }
 
 static void give_name(struct cursor_of_steps *cursor, uint32_t name, node_id id)
@@ -97,14 +122,15 @@ static void give_name(struct cursor_of_steps *cursor, uint32_t name, node_id id)
     struct step_node *node = &cursor->nodes[id];
     sim_assert(name < STEP_NAMES_MAX);
     node->names |= UINT64_C(1) << name;
+    if (!node->runs)
+        return;
+    cursor->names_with_term |= UINT64_C(1) << name;
     if (node->view.term > cursor->terms_before[name])
         cursor->terms_before[name] = node->view.term;
 }
 
 static enum step_outcome pick(struct world *w, const struct scenario_step *step)
 {
-    if (selects_nobody(w, &step->picked))
-        return STEP_NOBODY;
     const struct node_set set = select_now(w, &step->picked);
     for (node_id id = node_set_next(&set, 0); id != NODE_NONE; id = node_set_next(&set, id + 1))
         give_name(w->steps, step->name, id);
@@ -135,11 +161,6 @@ static enum step_outcome give_writes(struct world *w, const struct scenario_step
 
 static enum step_outcome begin_fault(struct world *w, const struct scenario_step *step)
 {
-    const struct fault_arguments *arguments = &w->scenario->faults[step->fault].arguments;
-    const struct selector *selector;
-    for (uint32_t i = 0; (selector = selector_at(arguments, i)) != NULL; i++)
-        if (selects_nobody(w, selector))
-            return STEP_NOBODY;
     const uint32_t occurrence = w->faults_begun;
     schedule_begin(w, step->fault);
     if (w->status == WORLD_OUT_OF_MEMORY)
@@ -191,7 +212,10 @@ enum step_outcome acts_take(struct world *w)
     if (step->kind == STEP_WRITE)
         return give_writes(w, step);
     sim_assert(step->kind == STEP_FAULT || step->kind == STEP_PICK);
-    prepare_name(w, step);
+    if (lacks_node(w, step))
+        return STEP_NOBODY;
+    if (step->name != STEP_NO_NAME)
+        prepare_name(w, step);
     const enum step_outcome outcome
         = step->kind == STEP_PICK ? pick(w, step) : begin_fault(w, step);
     w->steps->prefers_unnamed = false;

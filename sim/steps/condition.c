@@ -13,6 +13,11 @@ struct value {
     int64_t number;
 };
 
+static bool is_active_member(const struct world *w, node_id id)
+{
+    return id < w->node_count && w->nodes[id].running && membership_has(w, id);
+}
+
 static bool means(const struct asking *a, struct who who, node_id id)
 {
     const struct world *w = a->world;
@@ -27,7 +32,7 @@ static bool means(const struct asking *a, struct who who, node_id id)
         return id < w->node_count && w->scenario->region_of[id] == who.index;
     case WHO_ALL:
     case WHO_ANY:
-        return id < w->node_count && w->nodes[id].running && membership_has(w, id);
+        return is_active_member(w, id);
     }
     sim_unreachable();
 }
@@ -58,10 +63,16 @@ static struct value of_number(uint64_t number)
     return (struct value){true, number < INT64_MAX ? (int64_t) number : INT64_MAX};
 }
 
+static struct value term_before(const struct cursor_of_steps *cursor, uint32_t name)
+{
+    const bool has_term = ((cursor->names_with_term >> name) & 1) != 0;
+    return has_term ? of_number(cursor->terms_before[name]) : (struct value){0};
+}
+
 static struct value field_of(const struct asking *a, const struct clause *c)
 {
     if (c->number == NODE_FIELD_TERM_BEFORE)
-        return of_number(a->world->steps->terms_before[c->who.index]);
+        return term_before(a->world->steps, c->who.index);
     const node_id id = node_of(a, c->who);
     if (id == NODE_NONE || !world_is_running(a->world, id))
         return (struct value){0};
@@ -168,13 +179,24 @@ static bool compare_groups(struct asking *a, const struct clause *c, uint32_t gr
     return a->bound[group] == NODE_NONE ? compare_groups(a, c, group + 1) : !g->one_is_enough;
 }
 
+/* Whether the word meant this node at the moment of the deed. */
+static bool meant(const struct asking *a, struct who who, const struct deed *d, node_id id)
+{
+    if (who.kind == WHO_LEADER)
+        return id == d->leader;
+    if (who.kind == WHO_ALL || who.kind == WHO_ANY)
+        return id == d->node ? d->node_is_active : d->peer_is_active;
+    return means(a, who, id);
+}
+
 static bool is_action(const struct asking *a, const struct clause *c, const struct deed *d)
 {
     const bool is_the_kind
         = d->kind == c->number
           && (c->message == NULL || message_is_named(a->world->algorithm, d->message, c->message));
-    const bool is_the_peer = !c->has_peer || (d->peer != NODE_NONE && means(a, c->peer, d->peer));
-    return is_the_kind && is_the_peer && means(a, c->who, d->node);
+    const bool is_the_peer
+        = !c->has_peer || (d->peer != NODE_NONE && meant(a, c->peer, d, d->peer));
+    return is_the_kind && is_the_peer && meant(a, c->who, d, d->node);
 }
 
 static bool was_done(struct asking *a, const struct clause *c)
@@ -213,6 +235,17 @@ struct condition_answer condition_ask(const struct world *w, const struct clause
     return a.answer;
 }
 
+struct deed condition_deed(const struct world *w, const struct record *r, node_id leader)
+{
+    return (struct deed){.kind = r->kind,
+                         .node = r->node,
+                         .peer = r->peer,
+                         .message = r->detail,
+                         .leader = leader,
+                         .node_is_active = is_active_member(w, r->node),
+                         .peer_is_active = is_active_member(w, r->peer)};
+}
+
 bool condition_names_record(const struct world *w, const struct clause *actions,
                             const struct record *r)
 {
@@ -223,8 +256,8 @@ bool condition_names_record(const struct world *w, const struct clause *actions,
     if (actions->number != r->kind)
         return false;
     const bool needs_leader = actions->who.kind == WHO_LEADER || actions->peer.kind == WHO_LEADER;
-    const struct asking a = {.world = w, .leader = needs_leader ? select_leader(w) : NODE_NONE};
-    return is_action(&a, actions, &(struct deed){r->kind, r->node, r->peer, r->detail});
+    const struct deed deed = condition_deed(w, r, needs_leader ? select_leader(w) : NODE_NONE);
+    return is_action(&(struct asking){.world = w}, actions, &deed);
 }
 
 uint64_t condition_interest(const struct clause *condition)

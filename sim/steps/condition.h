@@ -12,6 +12,9 @@ struct condition_answer {
 
 struct condition_answer condition_ask(const struct world *w, const struct clause *condition);
 
+/* The deed of a record that is made now, while `leader` is the newest leader. */
+struct deed condition_deed(const struct world *w, const struct record *r, node_id leader);
+
 /* Whether the record is one of these actions, which `or` joins. */
 bool condition_names_record(const struct world *w, const struct clause *actions,
                             const struct record *r);

@@ -43,6 +43,7 @@ void steps_reset(struct world *w)
         c->rows[i] = (struct step_row){.begin = TIME_NONE, .end = TIME_NONE};
     memset(c->nodes, 0, w->total * sizeof *c->nodes);
     memset(c->terms_before, 0, sizeof c->terms_before);
+    c->names_with_term = 0;
     c->at = c->deeds.count = c->deeds_used = 0;
     c->due = 0;
     c->has_begun = c->has_waited = false;
@@ -96,7 +97,7 @@ static void on_record(void *context, const struct world *w, const struct record 
     struct cursor_of_steps *c = context;
     struct deed *deed = steps_are_over(w) ? NULL : world_append(c->world, &c->deeds, sizeof *deed);
     if (deed != NULL)
-        *deed = (struct deed){r->kind, r->node, r->peer, r->detail};
+        *deed = condition_deed(w, r, select_leader(w));
 }
 
 struct observer steps_observer(struct world *w)

@@ -11,6 +11,9 @@ struct deed {
     enum record_kind kind;
     node_id node, peer;
     uint32_t message;
+    /* What `leader` and `any` meant then. The rest of the callback can change it. */
+    node_id leader;
+    bool node_is_active, peer_is_active; /* a member that runs */
 };
 
 struct cursor_of_steps {
@@ -18,10 +21,11 @@ struct cursor_of_steps {
     struct step_row *rows;
     struct step_node *nodes; /* by node; only `names` counts until a step fails */
     uint64_t terms_before[STEP_NAMES_MAX];
-    uint32_t at;     /* the present step; scenario.step_count: the steps are over */
-    sim_ns due;      /* when the time of the present step is over */
-    bool has_begun;  /* the events of the instant 0 are over */
-    bool has_waited; /* the step before was a wait for a condition */
+    uint64_t names_with_term; /* bit i: not all nodes were down when they got the name i */
+    uint32_t at;              /* the present step; scenario.step_count: the steps are over */
+    sim_ns due;               /* when the time of the present step is over */
+    bool has_begun;           /* the events of the instant 0 are over */
+    bool has_waited;          /* the step before was a wait for a condition */
     bool prefers_unnamed;
     /* If two leaders could commit after the last step, the run goes on for this time, with its
      * faults. Only that tells a handover from split brain. */

@@ -213,3 +213,55 @@ Test(steps, steps_that_only_look_do_not_change_the_run)
     running_close(&plain);
     running_close(&watched);
 }
+
+Test(steps, an_action_of_the_leader_counts_even_if_it_deposes_the_leader)
+{
+    expect_end(THREE ELECTED "- wait: 1s\n- campaign: follower\n"
+                             "- {check: not leader receives RequestVote, for: 1s}\n",
+               4, STEP_FALSE);
+}
+
+Test(steps, the_vote_that_makes_a_leader_is_no_action_of_a_leader)
+{
+    expect_passes("cluster: {nodes: 2}\nalgorithm: raft\ncampaigns: manual\nsteps:\n"
+                  "- campaign: n1\n"
+                  "- {check: not leader receives RequestVoteResponse, for: 1s}\n"
+                  "- check: leader == n1\n");
+}
+
+Test(steps, a_node_that_is_down_when_it_gets_its_name_has_no_term_before)
+{
+    expect_end(THREE ELECTED "- crash: n1\n- {restart: n1, as: a}\n"
+                             "- check: a.term > a.term_before\n",
+               4, STEP_FALSE);
+}
+
+Test(steps, a_name_from_before_the_start_has_the_initial_term)
+{
+    expect_passes("cluster: {nodes: 3, initial: {n1: {term: 5}}}\nalgorithm: raft\nsteps:\n"
+                  "- {isolate: n1, as: a}\n- {isolate: n2, as: b}\n"
+                  "- check: a.term_before == 5 and b.term_before == 0\n");
+}
+
+Test(steps, random_selectors_take_named_nodes_exactly_if_too_few_others_are_left)
+{
+    expect_passes(THREE ELECTED "- {pick: random, as: a}\n- {pick: random, as: b}\n"
+                                "- {pick: random, as: c}\n- check: c != a and c != b\n");
+    expect_passes(THREE ELECTED "- {pick: follower, as: a}\n"
+                                "- {isolate: [follower, follower], as: b}\n"
+                                "- check: usable_leaders == 0\n");
+}
+
+Test(steps, a_majority_has_all_the_nodes_that_it_names)
+{
+    expect_passes("cluster: {nodes: 5}\nalgorithm: raft\ncampaigns: manual\nsteps:\n"
+                  "- partition: {majority: [n4, n5]}\n- campaign: n5\n"
+                  "- wait: leader == n5 and n4.leader == n5\n");
+}
+
+Test(steps, each_node_of_a_bridge_reaches_both_halves)
+{
+    expect_passes("cluster: {nodes: 5}\nalgorithm: raft\ncampaigns: manual\nsteps:\n"
+                  "- partition: {bridge: [n4, n5]}\n- campaign: n5\n"
+                  "- wait: all.leader == n5\n");
+}
