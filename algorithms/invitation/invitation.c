@@ -267,6 +267,7 @@ static void on_invite(struct invitation *v, struct node *self, const struct invi
     v->group = m->group;
     v->up_count = 0;
     invitation_clear(v, INVITATION_UP);
+    invitation_clear(v, INVITATION_FOUND); /* outdated by the time it is a coordinator again */
     node_vote(self, v->group, v->coordinator);
     node_follow(self, v->group, NODE_NONE);
     node_send_after_sync(self, v->coordinator, INVITATION_ACCEPT, &answer);
@@ -421,7 +422,6 @@ static void on_resignation(struct invitation *v, struct node *self,
         return;
     sim_assert(v->coordinator != NODE_NONE);
     recover(v, self, STEP_DOWN_HIGHER_TERM);
-    invitation_clear(v, INVITATION_FOUND); /* may contain the node that stops */
     if (!m->next)
         return;
     node_clear_timer(self, INVITATION_TIMER_CHECK);

@@ -357,3 +357,15 @@ Test(invitation, options_without_sense_are_refused)
         rig_destroy(b);
     }
 }
+
+/* The paper's Check begins with an empty set of coordinators. */
+Test(invitation, a_member_that_recovers_invites_nobody_whom_it_found_before_it_joined)
+{
+    struct rig *b = merged(2);
+    rig_crash(b, 1);
+    rig_run(b, 2 * SECOND);
+    expect_not_sent(b, 0, 1, INVITATION_INVITE);
+    cr_expect_eq(rig_announced_count(b, 0, ANNOUNCED_STEP_DOWN), 0);
+    expect_role(b, 0, ROLE_LEADER, GROUP(2, 3, 0));
+    rig_destroy(b);
+}
