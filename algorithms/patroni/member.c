@@ -66,6 +66,8 @@ void patroni_member_on_operation(struct patroni_member *m, struct node *self, ui
     if (m->config->synchronous_mode) /* its own disk confirms the write like a replica */
         node_send_after_sync(self, m->self, PATRONI_ACK,
                              &(struct lagging_ack){.position = m->durable.position});
+    else if (m->count == 1) /* it is a majority by itself, and no replica will acknowledge */
+        node_log_committed(self, m->durable.position.index);
 }
 
 /* Announces whom the member follows now. */
@@ -294,15 +296,34 @@ static void on_shutdown(struct patroni_member *m, struct node *self)
         release(m, self);
 }
 
-/* `patronictl switchover`, which needs a member that may lead: is_failover_possible(). */
+/* Differs from Patroni, which asks the member's REST API: the primary knows from the replication
+ * whether the member responds. */
+static bool responds(struct node *self, node_id id)
+{
+    const sim_ns heard_at = patroni_replicas(self)[id].heard_at;
+    return heard_at != 0
+           && node_monotonic(self) - heard_at <= PATRONI_REPLICATION_PERIOD + PATRONI_ANSWER_MAX;
+}
+
+/* Whether a whole loop has passed without a renewal, as in failsafe_mode. */
+static bool has_lost_store(const struct patroni_member *m, const struct node *self)
+{
+    return node_monotonic(self) - m->renewed_at
+           > sim_add(m->config->loop_wait, m->config->retry_timeout);
+}
+
+/* `patronictl switchover`. The request passes through the store, and needs a member that responds
+ * and may lead: is_failover_possible(). */
 void patroni_member_switchover(struct patroni_member *m, struct node *self, node_id candidate)
 {
     sim_assert(candidate != m->self);
+    if (!m->leads || m->step == PATRONI_CLOSING || has_lost_store(m, self))
+        return;
     bool possible = false;
     for (node_id id = 0; id < m->count; id++)
         possible |= id != m->self && (candidate >= m->count || candidate == id)
-                    && patroni_may_lead(m, self, id);
-    if (!possible || !m->leads || m->step == PATRONI_CLOSING)
+                    && patroni_may_lead(m, self, id) && responds(self, id);
+    if (!possible)
         return;
     m->candidate = candidate;
     stop_postgresql(m, self, STEP_DOWN_TRANSFER);

@@ -10,6 +10,7 @@
 extern const struct algorithm patroni_algorithm;
 
 #define PATRONI_REPLICATION_PERIOD SECOND /* a replica tells its position */
+#define PATRONI_ANSWER_MAX (2 * SECOND)   /* fetch_node_status(), call_failsafe_member() */
 #define PATRONI_SYNCHRONOUS_MAX 32u       /* members in synchronous_mode: each has a bit */
 #define PATRONI_NO_POSITION UINT64_MAX    /* the status of a member without data */
 

@@ -2,8 +2,6 @@
  * _is_healthiest_node()). */
 #include "algorithms/patroni/patroni.h"
 
-#define ANSWER_MAX (2 * SECOND) /* fetch_node_status(), call_failsafe_member() */
-
 /* A negative priority also means the tag `nofailover`. */
 bool patroni_has_nofailover(const struct patroni_member *m, const struct node *self, node_id id)
 {
@@ -36,7 +34,7 @@ static void ask_members(struct patroni_member *m, struct node *self, enum patron
         if (asks)
             node_send(self, id, PATRONI_STATUS, &question);
     }
-    node_set_timer(self, PATRONI_TIMER_ASK, ANSWER_MAX);
+    node_set_timer(self, PATRONI_TIMER_ASK, PATRONI_ANSWER_MAX);
     if (m->missing == 0)
         patroni_end_questions(m, self);
 }

@@ -274,3 +274,42 @@ Test(patroni, after_a_restart_etcd_gives_the_lease_its_whole_time_again)
     cr_expect_eq(rig_leader_count(b), 1);
     rig_destroy(b);
 }
+
+Test(patroni, a_switchover_to_a_member_that_does_not_answer_is_refused)
+{
+    struct rig *b = running();
+    rig_crash(b, 2);
+    rig_run(b, 5 * SECOND);
+    rig_admin(b, 0, ADMIN_TRANSFER, 2);
+    expect_role(b, 0, ROLE_LEADER, 1);
+
+    rig_crash(b, 1);
+    rig_run(b, 5 * SECOND);
+    rig_admin(b, 0, ADMIN_TRANSFER, NODE_NONE);
+    expect_role(b, 0, ROLE_LEADER, 1);
+    rig_destroy(b);
+}
+
+Test(patroni, a_switchover_needs_the_store_even_with_failsafe_mode)
+{
+    struct rig *b = cluster();
+    rig_set(b, "failsafe_mode", "true");
+    rig_start_all(b);
+    rig_run(b, 5 * SECOND);
+    rig_crash(b, STORE);
+    rig_run(b, 10 * SECOND);
+    rig_admin(b, 0, ADMIN_TRANSFER, 2);
+    rig_run(b, 30 * SECOND);
+    expect_role(b, 0, ROLE_LEADER, 1);
+    rig_destroy(b);
+}
+
+Test(patroni, the_only_member_is_a_majority_for_its_writes)
+{
+    struct rig *b = rig_create(&patroni_algorithm, 1);
+    rig_start_all(b);
+    rig_run(b, 5 * SECOND);
+    write(b, 0, 1);
+    cr_expect_eq(rig_operation_result(b, 0, 1), 1);
+    rig_destroy(b);
+}
