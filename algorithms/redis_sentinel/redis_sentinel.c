@@ -39,7 +39,7 @@ static const struct field options[] = {
           "redis.conf: min-replicas-to-write"),
     FIELD(struct redis_sentinel_config, min_replicas_max_lag, FIELD_DURATION, "10s",
           "for min_replicas_to_write: a replica whose last acknowledgement is older than this does "
-          "not count",
+          "not count; 0: the master never refuses writes",
           "redis.conf: min-replicas-max-lag"),
     FIELD(struct redis_sentinel_config, election_timeout, FIELD_DURATION, "10s",
           "a sentinel that has no majority after this time, or after failover_timeout if that is "
@@ -190,7 +190,7 @@ static struct leader_needs needs(const void *config, unsigned nodes)
 {
     const struct redis_sentinel_config *c = config;
     sim_assert(c->min_replicas_to_write < nodes);
-    if (c->min_replicas_to_write == 0)
+    if (!redis_needs_replicas(c))
         return (struct leader_needs){.what = NEEDS_NOBODY};
     return (struct leader_needs){.what = NEEDS_COUNT, .count = c->min_replicas_to_write + 1};
 }

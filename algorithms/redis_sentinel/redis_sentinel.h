@@ -15,6 +15,13 @@ struct redis_sentinel_config {
     bool clients_use_wait;
 };
 
+/* Whether a master needs replicas to accept writes. Either option turns that off with 0
+ * (replication.c, checkGoodReplicasStatus()). */
+static inline bool redis_needs_replicas(const struct redis_sentinel_config *c)
+{
+    return c->min_replicas_to_write > 0 && c->min_replicas_max_lag > 0;
+}
+
 enum redis_sentinel_message {
     REDIS_PING,
     REDIS_PONG,

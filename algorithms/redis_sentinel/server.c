@@ -23,7 +23,7 @@ static bool has_enough_replicas(const struct redis_server *s, struct node *self)
 {
     const struct redis_sentinel_config *c = s->config;
     uint32_t good = 0;
-    if (c->min_replicas_to_write == 0)
+    if (!redis_needs_replicas(c))
         return true;
     sim_assert(is_master(s));
     const struct lagging_replica *replicas = node_workspace(self);
@@ -63,6 +63,8 @@ void redis_server_on_operation(struct redis_server *s, struct node *self, uint64
     node_persist(self, &s->durable);
     s->sent_at = node_monotonic(self);
     lagging_send(d->position, self, &kinds, node_workspace(self));
+    if (s->count == 1) /* it is a majority by itself, and no replica will acknowledge */
+        node_log_committed(self, d->position.index);
 }
 
 /* ---- Replication --------------------------------------------------------------------------- */

@@ -206,7 +206,8 @@ void sentinel_on_info(struct sentinel *s, struct node *self, node_id from,
     if (!is_master && i->replicates != info->master)
         i->master_since = now;
     i->replicates = info->master;
-    i->offset = info->position.index;
+    if (!is_master) /* only a replica reports slave_repl_offset */
+        i->offset = info->position.index;
     i->link_down = info->link_down;
     i->informed_at = now;
     if (s->tilt_since != SENTINEL_NEVER || from == s->durable.sentinel.master)

@@ -350,3 +350,44 @@ Test(redis_sentinel, the_fencing_token_of_a_server_never_goes_back)
     expect_role(b, 1, ROLE_LEADER, 5);
     rig_destroy(b);
 }
+
+Test(redis_sentinel, a_maximum_lag_of_0_turns_min_replicas_to_write_off)
+{
+    struct rig *b = cluster("2m");
+    rig_set(b, "min_replicas_to_write", "1");
+    rig_set(b, "min_replicas_max_lag", "0s");
+    rig_start_all(b);
+    rig_isolate(b, 0);
+    rig_run(b, 5 * SECOND);
+    expect_role(b, 0, ROLE_LEADER, 1);
+    cr_expect_eq(redis_sentinel_algorithm.needs(rig_config(b, 0), 3).what, NEEDS_NOBODY);
+    rig_destroy(b);
+}
+
+Test(redis_sentinel, the_only_server_is_a_majority_for_its_writes)
+{
+    struct rig *b = rig_create(&redis_sentinel_algorithm, 1);
+    rig_start_all(b);
+    rig_operation(b, 0, 1);
+    rig_settle(b);
+    cr_expect_eq(rig_operation_result(b, 0, 1), 1);
+    rig_destroy(b);
+}
+
+Test(redis_sentinel, the_writes_of_a_stale_master_do_not_make_it_the_best_replica)
+{
+    struct rig *b = running("2s");
+    rig_operation(b, 0, 1);
+    rig_settle(b);
+    rig_isolate(b, 0);
+    for (uint64_t operation = 2; operation <= 5; operation++)
+        rig_operation(b, 0, operation);
+    rig_run(b, 15 * SECOND);
+    cr_assert(rig_leads(b, 1));
+
+    rig_crash(b, 1);
+    rig_heal_all(b);
+    rig_run(b, 8 * SECOND);
+    cr_expect(rig_leads(b, 2));
+    rig_destroy(b);
+}
