@@ -9,6 +9,8 @@
 #include "algorithms/shared/succession.h"
 #include "sim/words.h"
 
+#define ANSWER_MAX SECOND /* the operator takes a check for missed after this time */
+
 static const struct field options[] = {
     FIELD(struct manual_failover_config, check_interval, FIELD_DURATION, "10s",
           "time between two checks by the monitoring", NULL),
@@ -35,6 +37,7 @@ static const struct message_kind messages[MANUAL_MESSAGE_COUNT] = {
     [MANUAL_CHECK] = MESSAGE("Check", struct manual_check, check_fields, false),
     [MANUAL_CHECK_REPLY] = MESSAGE("CheckReply", struct manual_check_reply, reply_fields, false),
     [MANUAL_HANDOVER] = MESSAGE("Handover", struct manual_handover, handover_fields, true),
+    [MANUAL_SWITCHOVER] = MESSAGE("Switchover", struct manual_check, check_fields, false),
 };
 
 static const char *const timers[] = {"check", "reaction"};
@@ -43,16 +46,18 @@ _Static_assert(sizeof(struct manual_durable) % 8 == 0, "durable states lie side 
 
 /* ---- The operator ---------------------------------------------------------------------------- */
 
-static void tell(struct manual_failover_state *s, struct node *self, node_id member)
+static void tell(struct manual_failover_state *s, struct node *self, node_id member,
+                 enum manual_failover_message kind)
 {
     sim_assert(member < s->count);
     sim_assert(s->primary != NODE_NONE);
     struct manual_check m = {.epoch = s->epoch, .primary = s->primary};
-    node_send_after_sync(self, member, MANUAL_CHECK, &m);
+    node_send_after_sync(self, member, kind, &m);
 }
 
 /* Names a new primary. All members learn it at once, and again with every later check. */
-static void name_primary(struct manual_failover_state *s, struct node *self, node_id primary)
+static void name_primary(struct manual_failover_state *s, struct node *self, node_id primary,
+                         enum manual_failover_message kind)
 {
     sim_assert(node_is_service(self));
     sim_assert(primary < s->count);
@@ -63,7 +68,16 @@ static void name_primary(struct manual_failover_state *s, struct node *self, nod
     struct manual_durable notes = {.epoch = s->epoch, .primary = s->primary};
     node_persist(self, &notes);
     for (node_id id = 0; id < s->count; id++)
-        tell(s, self, id);
+        tell(s, self, id, kind);
+}
+
+/* A check that has just been sent is not missed yet: its answer may be on the way. */
+static bool is_dead(const struct manual_failover_state *s, const struct node *self, node_id member)
+{
+    sim_assert(member < s->count);
+    const sim_ns age = node_monotonic(self) - s->checked_at;
+    const bool is_pending = age < ANSWER_MAX && age < s->config->check_interval / 2;
+    return s->missed[member] >= (uint64_t) s->config->failures + is_pending;
 }
 
 /* The first member in line that answers, apart from `except`. NODE_NONE: no member answers. */
@@ -72,7 +86,7 @@ static node_id next_in_line(const struct manual_failover_state *s, const struct 
 {
     node_id best = NODE_NONE;
     for (node_id id = 0; id < s->count; id++)
-        if (id != except && s->missed[id] < s->config->failures
+        if (id != except && !is_dead(s, self, id)
             && (best == NODE_NONE || precedes_in_line(self, id, best)))
             best = id;
     return best;
@@ -83,15 +97,10 @@ static void check_members(struct manual_failover_state *s, struct node *self)
     sim_assert(node_is_service(self));
     for (node_id id = 0; id < s->count; id++) {
         s->missed[id] += s->missed[id] < UINT32_MAX;
-        tell(s, self, id);
+        tell(s, self, id, MANUAL_CHECK);
     }
+    s->checked_at = node_monotonic(self);
     node_set_timer(self, MANUAL_TIMER_CHECK, s->config->check_interval);
-}
-
-static bool is_dead(const struct manual_failover_state *s, node_id member)
-{
-    sim_assert(member < s->count);
-    return s->missed[member] >= s->config->failures;
 }
 
 static void on_timer(void *state, struct node *self, unsigned timer)
@@ -99,7 +108,7 @@ static void on_timer(void *state, struct node *self, unsigned timer)
     sim_assert(node_is_service(self));
     struct manual_failover_state *s = state;
     if (timer == MANUAL_TIMER_CHECK) {
-        if (is_dead(s, s->primary) && !s->paged) {
+        if (is_dead(s, self, s->primary) && !s->paged) {
             s->paged = true;
             node_set_timer(self, MANUAL_TIMER_REACTION,
                            node_random_range(self, s->config->reaction_time));
@@ -111,8 +120,8 @@ static void on_timer(void *state, struct node *self, unsigned timer)
     sim_assert(s->paged);
     s->paged = false;
     node_id next = next_in_line(s, self, s->primary);
-    if (is_dead(s, s->primary) && next != NODE_NONE)
-        name_primary(s, self, next);
+    if (is_dead(s, self, s->primary) && next != NODE_NONE)
+        name_primary(s, self, next, MANUAL_CHECK);
 }
 
 static void operator_hears(struct manual_failover_state *s, struct node *self,
@@ -126,10 +135,10 @@ static void operator_hears(struct manual_failover_state *s, struct node *self,
     if (m->kind != MANUAL_HANDOVER || m->from != s->primary)
         return;
     node_id target = ((const struct manual_handover *) m->body)->target;
-    if (target == NODE_NONE || is_dead(s, target))
+    if (target == NODE_NONE || is_dead(s, self, target))
         target = next_in_line(s, self, s->primary);
     if (target != NODE_NONE)
-        name_primary(s, self, target);
+        name_primary(s, self, target, MANUAL_SWITCHOVER);
 }
 
 /* At first, the first member in line is the primary. After a restart, the operator's notes say
@@ -139,7 +148,7 @@ static void operator_starts(struct manual_failover_state *s, struct node *self,
 {
     sim_assert(s->primary == NODE_NONE);
     if (notes == NULL) {
-        name_primary(s, self, first_in_line(self));
+        name_primary(s, self, first_in_line(self), MANUAL_CHECK);
     } else {
         s->epoch = notes->epoch;
         s->primary = notes->primary;
@@ -152,7 +161,8 @@ static void operator_starts(struct manual_failover_state *s, struct node *self,
 /* ---- A member -------------------------------------------------------------------------------- */
 
 /* A member accepts the operator's latest decision, and ignores older messages. */
-static void obey(struct manual_failover_state *s, struct node *self, const struct manual_check *m)
+static void obey(struct manual_failover_state *s, struct node *self, const struct manual_check *m,
+                 bool is_planned)
 {
     sim_assert(s->self < s->count);
     sim_assert(m->primary < s->count);
@@ -162,11 +172,12 @@ static void obey(struct manual_failover_state *s, struct node *self, const struc
     bool led = s->primary == s->self;
     if (led)
         node_step_down(self, s->epoch,
-                       m->primary == s->self ? STEP_DOWN_TRANSFER : STEP_DOWN_HIGHER_TERM);
+                       is_planned || m->primary == s->self ? STEP_DOWN_TRANSFER
+                                                           : STEP_DOWN_HIGHER_TERM);
     s->epoch = m->epoch;
     s->primary = m->primary;
     if (m->primary == s->self) {
-        node_campaign(self, m->epoch, CAMPAIGN_TIMEOUT);
+        node_campaign(self, m->epoch, is_planned ? CAMPAIGN_TRANSFER : CAMPAIGN_TIMEOUT);
         node_lead(self, m->epoch);
     } else {
         node_follow(self, m->epoch, m->primary);
@@ -180,9 +191,9 @@ static void on_message(void *state, struct node *self, const struct message *m)
         operator_hears(s, self, m);
         return;
     }
-    if (m->kind != MANUAL_CHECK)
+    if (m->kind != MANUAL_CHECK && m->kind != MANUAL_SWITCHOVER)
         return;
-    obey(s, self, m->body);
+    obey(s, self, m->body, m->kind == MANUAL_SWITCHOVER);
     struct manual_check_reply reply = {.epoch = s->epoch};
     node_send(self, m->from, MANUAL_CHECK_REPLY, &reply);
 }

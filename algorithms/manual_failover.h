@@ -17,6 +17,7 @@ enum manual_failover_message {
     MANUAL_CHECK,
     MANUAL_CHECK_REPLY,
     MANUAL_HANDOVER,
+    MANUAL_SWITCHOVER, /* replaces the Check that names a new primary, if the change was planned */
     MANUAL_MESSAGE_COUNT
 };
 /* Timers of the service s1: the next round of checks, and the end of the operator's reaction time.
@@ -44,6 +45,7 @@ struct manual_failover_state { /* of a member, or of the service s1 */
     uint64_t epoch;
     node_id self, primary;
     uint32_t count;
+    sim_ns checked_at; /* when the monitoring sent its latest checks */
     bool paged;        /* the operator has been paged, and has not reacted yet */
     uint32_t missed[]; /* only s1: for each member, checks in a row without an answer */
 };

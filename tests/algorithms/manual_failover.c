@@ -106,8 +106,34 @@ Test(manual_failover, the_operator_tells_nobody_of_a_primary_before_it_is_writte
     rig_forget(b);
     b->sync_at_once = false;
     rig_receive(b, OPERATOR, 0, MANUAL_HANDOVER, struct manual_handover, .target = 1);
-    expect_not_sent(b, OPERATOR, 2, MANUAL_CHECK);
+    expect_not_sent(b, OPERATOR, 2, ANY_KIND);
     rig_sync(b, OPERATOR);
-    expect_sent(b, OPERATOR, 2, MANUAL_CHECK, struct manual_check, .epoch = 2, .primary = 1);
+    expect_sent(b, OPERATOR, 2, MANUAL_SWITCHOVER, struct manual_check, .epoch = 2, .primary = 1);
+    rig_destroy(b);
+}
+
+Test(manual_failover, a_planned_change_is_a_transfer_and_a_failover_is_none)
+{
+    struct rig *b = cluster();
+    rig_admin(b, 0, ADMIN_TRANSFER, 2);
+    rig_settle(b);
+    expect_announced(b, 0, ANNOUNCED_STEP_DOWN, 1, NODE_NONE, STEP_DOWN_TRANSFER);
+    expect_announced(b, 2, ANNOUNCED_CAMPAIGN, 2, NODE_NONE, CAMPAIGN_TRANSFER);
+    rig_crash(b, 2);
+    rig_run(b, 6 * MINUTE);
+    expect_announced(b, 0, ANNOUNCED_CAMPAIGN, 3, NODE_NONE, CAMPAIGN_TIMEOUT);
+    rig_destroy(b);
+}
+
+Test(manual_failover, a_check_whose_answer_is_on_its_way_is_not_missed)
+{
+    struct rig *b = rig_create(&manual_failover_algorithm, 3);
+    rig_set(b, "failures", "1");
+    rig_start_all(b);
+    rig_settle(b);
+    rig_fire(b, OPERATOR, MANUAL_TIMER_CHECK);
+    rig_receive(b, OPERATOR, 0, MANUAL_HANDOVER, struct manual_handover, .target = 2);
+    rig_settle(b);
+    expect_role(b, 2, ROLE_LEADER, 2);
     rig_destroy(b);
 }
