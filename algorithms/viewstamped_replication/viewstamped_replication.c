@@ -526,4 +526,5 @@ const struct algorithm viewstamped_replication_algorithm = {
     .timing = timing,
     .obeys = OBEYS_TRANSFER,
     .view_lacks = VIEW_LOG,
+    .has_fixed_phase = true,
 };
