@@ -81,11 +81,13 @@ static void assign_rivals(struct candidacy_rows *c, const struct election_row *e
     }
 }
 
-static void on_led(struct candidacy_rows *c, struct candidacy_row *last, const struct record *r)
+static void on_led(struct candidacy_rows *c, const struct world *w, struct candidacy_row *last,
+                   const struct record *r)
 {
     const struct election_row *election = election_rows_last(&c->elections->rows);
     if (election == NULL || election->decided_record != r->number) {
-        end_row(last, r->at, CANDIDACY_RENEWED);
+        const bool wins_late = world_newest_leader(w) != r->node;
+        end_row(last, r->at, wins_late ? CANDIDACY_LOST : CANDIDACY_RENEWED);
         return;
     }
     if (last != NULL && last->election == 0)
@@ -116,7 +118,6 @@ static bool concedes(const struct candidacy_row *row, const struct record *follo
 static void on_record(void *context, const struct world *w, const struct record *r)
 {
     struct candidacy_rows *c = context;
-    (void) w;
     if (r->node >= c->elections->scenario->nodes)
         return; /* services elect a leader of their own */
     struct candidacy_row *last = row_at(c, c->latest[r->node]);
@@ -125,7 +126,7 @@ static void on_record(void *context, const struct world *w, const struct record 
     else if (r->kind == RECORD_CAMPAIGNED)
         on_campaign(c, last, r);
     else if (r->kind == RECORD_LED)
-        on_led(c, last, r);
+        on_led(c, w, last, r);
     else if (r->kind == RECORD_PRE_CAMPAIGNED)
         end_row(last, r->at, CANDIDACY_RETRIED);
     else if (r->kind == RECORD_CRASHED)

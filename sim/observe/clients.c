@@ -18,7 +18,7 @@ struct clients {
     void *outages; /* of struct write_outage */
     uint32_t outage_capacity;
     sim_ns failing_since; /* the start of the first failed operation, or TIME_NONE */
-    sim_ns counted_until; /* the end of the last outage */
+    sim_ns counted_until; /* the end of the last outage, or else the first success */
     struct client_view view;
     bool has_written; /* one of the decided attempts has succeeded */
     bool out_of_memory;
@@ -42,6 +42,17 @@ static void end_outage(struct clients *c, sim_ns at)
     c->failing_since = TIME_NONE;
 }
 
+/* The first success of this attempt and all later ones, which may have been faster. */
+static sim_ns first_success(const struct clients *c, const struct attempt *a)
+{
+    const struct attempt *end = (const struct attempt *) c->attempts + c->attempt_count;
+    sim_ns first = a->accepted_at;
+    for (const struct attempt *later = a + 1; later < end && later->begun < first; later++)
+        if (later->accepted_at != TIME_NONE && later->accepted_at < first)
+            first = later->accepted_at;
+    return first;
+}
+
 /* Slow operations overlap, so a failed one can have begun within the last outage. */
 static void decide(struct clients *c, const struct attempt *a)
 {
@@ -50,9 +61,14 @@ static void decide(struct clients *c, const struct attempt *a)
             c->failing_since = a->begun > c->counted_until ? a->begun : c->counted_until;
         return;
     }
+    if (c->has_written && c->failing_since == TIME_NONE)
+        return;
+    const sim_ns success = first_success(c, a);
+    if (!c->has_written)
+        c->counted_until = success;
+    else if (success > c->failing_since)
+        end_outage(c, success);
     c->has_written = true;
-    if (c->failing_since != TIME_NONE && a->accepted_at > c->failing_since)
-        end_outage(c, a->accepted_at);
     c->failing_since = TIME_NONE;
 }
 

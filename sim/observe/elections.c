@@ -5,6 +5,7 @@
 #include "sim/cluster/times.h"
 #include "sim/observe/elections_state.h"
 #include "sim/observe/sides.h"
+#include "sim/observe/unelected.h"
 #include "sim/words.h"
 
 /* on_stepped_down() takes one for the other. */
@@ -296,9 +297,8 @@ static void on_led(struct elections *e, const struct world *w, const struct reco
         return;
     }
     const bool announces_again = elections_are_without_votes(e) && leads(e, r->node);
-    if (announces_again || world_returns_to_term(w, r->node, r->term)) { /* it wins no election */
-        leaderships_begin_elected(&e->leaderships, r,
-                                  leaderships_last_election(&e->leaderships, r->node));
+    if (announces_again || world_newest_leader(w) != r->node) {
+        unelected_begin(e, r, announces_again);
         return;
     }
     if (!open_election_of_winner(e, w, r))

@@ -495,7 +495,7 @@ static void set_totals(struct collector *c, const struct run_result *r)
 static void set_uptime(struct collector *c, const struct run_result *r)
 {
     const struct scenario *s = c->scenario;
-    const sim_ns settles_at = s->ends_with_steps ? r->ended_at - s->settle : s->duration;
+    const sim_ns settles_at = s->ends_with_steps ? c->settled_at : s->duration;
     const sim_ns end = settles_at < r->ended_at ? settles_at : r->ended_at;
     if (r->outage_count == 0 || r->outages[0].end >= end) {
         set(c, METRIC_UPTIME, 0);

@@ -9,6 +9,10 @@
 void start_open(struct start *s, const struct scenario *scenario)
 {
     s->late_message_time = sim_times(times_round_trip(scenario), LATE_ROUND_TRIPS);
+    /* Members ask a store before each candidacy. After a timeout, that is no late answer. */
+    const sim_ns timeout = times_election_timeout(scenario);
+    if (scenario->services > 0 && timeout < s->late_message_time)
+        s->late_message_time = timeout;
 }
 
 void start_reset(struct start *s)
@@ -61,7 +65,8 @@ bool start_takes(struct start *s, enum election_trigger trigger, const struct ca
 {
     const sim_ns at = opener->at;
     const bool has_no_cause = trigger == TRIGGER_TIMEOUT || trigger == TRIGGER_STARTUP;
-    if (has_no_cause && opener->answers && at < s->late_until)
+    const bool is_soon = at < s->late_until && at <= s->deadline;
+    if (has_no_cause && opener->answers && is_soon)
         return true;
     const bool merges = trigger == TRIGGER_STARTUP || trigger == TRIGGER_TAKEOVER;
     if (trigger == TRIGGER_TRANSFER || at > (merges ? s->deadline : s->patient_until))

@@ -6,7 +6,7 @@
  * after the first win, and at the latest after ten times that timeout.
  *
  * When all members follow, messages of the start can still be on their way. A candidacy that such
- * a message causes, as in Bully, belongs to the start, too. */
+ * a message causes, as in Bully, belongs to the start, too, but not after those ten timeouts. */
 #ifndef CONCLAVE_SIM_START_H
 #define CONCLAVE_SIM_START_H
 

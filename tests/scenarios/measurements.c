@@ -151,6 +151,55 @@ Test(measurements, the_interval_of_fenced_writes_makes_no_storm)
     cr_expect_eq(metric("storms"), 0);
 }
 
+/* ---- Old leaders ----------------------------------------------------------------------------- */
+
+Test(measurements, a_candidate_that_wins_a_past_term_is_not_the_newest_leader)
+{
+    run("algorithm: raft\ncluster: {nodes: 5}\nduration: 15s\n"
+        "workload: {interval: 100ms, guard: none, acknowledged_by: leader}\n"
+        "steps: [{wait: 2s}, {campaign: n1}, {pause: n1, for: 3s}, {wait: 10s}, {crash: leader}]\n",
+        1);
+    cr_assert_eq(result->leadership_count, 4);
+    cr_assert_lt(result->leaderships[2].term, result->leaderships[1].term);
+    cr_assert_eq(result->election_count, 3);
+    cr_expect_eq(election(3)->trigger, TRIGGER_CRASH);
+    cr_expect_eq(election(3)->vacant, 12 * SECOND);
+    cr_expect_leq(metric("stale_writes"), 1);
+}
+
+Test(measurements, a_former_leader_wins_an_election_after_the_store_has_lost_its_terms)
+{
+    run(LEASE "duration: 400s\nworkload: {interval: 1s, guard: none}\n"
+              "faults: [{at: 20s, for: 50s, isolate: leader},\n"
+              "  {at: 100s, for: 50s, isolate: leader}, {at: 180s, for: 50s, isolate: leader},\n"
+              "  {at: 299s, for: 60s, isolate: leader}, {at: 300s, wipe: store}]\n",
+        1);
+    cr_expect_eq(metric("elections"), 4);
+    cr_expect_eq(result->vacant_since, TIME_NONE);
+    cr_expect_leq(metric("stale_writes"), 15);
+}
+
+Test(measurements, a_redis_master_that_returns_without_data_wins_no_election)
+{
+    run("algorithm: redis_sentinel\ncluster: {nodes: 3}\nduration: 200s\n"
+        "workload: {interval: 1s, guard: fencing, acknowledged_by: resource}\n"
+        "faults: [{at: 20s, for: 60s, crash: n1}]\n",
+        1);
+    cr_assert_eq(result->leadership_count, 3);
+    cr_expect_eq(metric("elections"), 1);
+    cr_expect_eq(metric("stale_writes"), 0);
+}
+
+Test(measurements, the_first_redis_master_is_the_newest_leader_after_a_wipe_of_all)
+{
+    run("algorithm: redis_sentinel\ncluster: {nodes: 3}\nduration: 200s\n"
+        "workload: {interval: 1s, guard: none}\n"
+        "faults: [{at: 20s, for: 60s, crash: n1}, {at: 150s, wipe: all}]\n",
+        1);
+    cr_expect_leq(metric("stale_writes"), metric("split_brain_time") + 1);
+    cr_expect_eq(result->vacant_since, TIME_NONE);
+}
+
 /* ---- The start ------------------------------------------------------------------------------- */
 
 Test(measurements, candidacies_that_late_messages_cause_belong_to_the_start)
@@ -161,6 +210,14 @@ Test(measurements, candidacies_that_late_messages_cause_belong_to_the_start)
         cr_assert_eq(election(result->election_count)->trigger, TRIGGER_STARTUP, "seed %u", seed);
         cr_assert_neq(election(1)->recognized, TIME_NONE, "seed %u", seed);
     }
+}
+
+Test(measurements, a_slow_network_does_not_put_a_failover_into_the_start)
+{
+    run(LEASE "duration: 120s\nnetwork: {latency: 'lognormal(1s, 1.5)'}\n", 1);
+    cr_assert_gt(election(2)->vacant, 30 * SECOND);
+    cr_expect_neq(election(2)->trigger, TRIGGER_STARTUP);
+    cr_expect_eq(metric("elections"), 1);
 }
 
 Test(measurements, a_brief_rival_does_not_end_the_first_warm_up)
@@ -223,6 +280,46 @@ Test(measurements, write_outages_do_not_overlap)
     for (uint32_t i = 1; i < result->write_outage_count; i++)
         cr_assert_geq(result->write_outages[i].begin, result->write_outages[i - 1].end);
     cr_expect_leq(metric("write_outage.total"), 60);
+}
+
+Test(measurements, the_fastest_of_the_later_writes_ends_a_write_outage)
+{
+    run(LEASE "duration: 60s\nfaults: [{at: 20s, crash: leader}]\n"
+              "workload: {interval: 10ms, duration: 0s..2s, timeout: 5s, guard: none}\n",
+        1);
+    /* Of the 50 writes in half a second, one is fast enough. */
+    const sim_ns end = result->write_outages[result->write_outage_count - 1].end;
+    cr_expect_gt(end, election(2)->decided);
+    cr_expect_lt(end, election(2)->decided + 500 * MILLISECOND);
+}
+
+Test(measurements, no_write_outage_begins_before_the_first_success)
+{
+    run(LEASE "duration: 5s\nworkload: {interval: 10ms, duration: 1s..3s, timeout: 2s}\n", 1);
+    cr_assert_gt(result->write_outage_count, 0);
+    cr_expect_geq(result->write_outages[0].begin, election(1)->decided + SECOND);
+}
+
+Test(measurements, uptime_leaves_out_no_settle_that_a_failed_step_has_prevented)
+{
+    run(RAFT "settle: 30s\nsteps: [{wait: 10s}, {check: leaders > 1}]\n", 1);
+    cr_assert_eq(metric("failed_steps"), 1);
+    cr_expect_eq(metric("uptime"), 1);
+}
+
+Test(measurements, a_retransmission_is_a_disturbance)
+{
+    run(RAFT "duration: 1s\nnetwork: {transport: tcp, loss: 1%}\n", 1);
+    uint64_t total = 0;
+    for (unsigned seed = 1; seed <= 100; seed++) {
+        result = running_run(&r, seed);
+        uint64_t retransmitted = 0;
+        for (uint32_t i = 0; i < result->traffic_count; i++)
+            retransmitted += result->traffic[i].retransmitted;
+        cr_assert_geq(metric("disturbances"), (double) retransmitted, "seed %u", seed);
+        total += retransmitted;
+    }
+    cr_expect_gt(total, 0);
 }
 
 /* ---- Recovery -------------------------------------------------------------------------------- */
