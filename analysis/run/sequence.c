@@ -28,5 +28,5 @@ bool sequence_record(bool is_auto, struct store *store, struct failure *failure)
     if (!store_read_plan(store, &plan, failure))
         return false;
     const struct sweep_plan own = {1, 1, 0, 1, SEEDS_CHOSEN};
-    return plan.variant_count > 0 || store_plan(store, &own, failure);
+    return plan.variant_count > 0 || store_plan(store, &own, NULL, failure);
 }

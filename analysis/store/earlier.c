@@ -7,6 +7,7 @@
 #include "analysis/store/election_view.h"
 #include "analysis/store/numbering.h"
 #include "analysis/store/parameter_view.h"
+#include "analysis/store/planned_variants.h"
 
 const struct compact_table compact_tables[COMPACT_TABLE_COUNT] = {
     {"name", "2"},          {"scenario_file", "3"},
@@ -173,7 +174,8 @@ char *earlier_additions_sql(int version, const struct names *names)
     if (version >= 8)
         sqlite3_str_appendall(sql, ", 'view " METRIC_VIEW "'");
     if (version >= 4)
-        sqlite3_str_appendall(sql, ", 'table " NUMBERING_TABLE "'");
+        sqlite3_str_appendall(sql,
+                              ", 'table " NUMBERING_TABLE "', 'table " PLANNED_VARIANTS_TABLE "'");
     for (unsigned i = 0; version == STORE_VERSION_COMPACT && i < COMPACT_TABLE_COUNT; i++)
         sqlite3_str_appendf(sql, ", 'table %s'", compact_tables[i].name);
     for (unsigned i = 0; i < TABLE_COUNT; i++) {

@@ -1,17 +1,6 @@
 #include "analysis/store/election_view.h"
 
 #include <sqlite3.h>
-#include <string.h>
-
-#include "sim/assert.h"
-
-static const char *prefix_of(const struct names *names, enum table_id id, const char *column)
-{
-    for (unsigned i = 0; i < schema_tables[id].column_count; i++)
-        if (strcmp(schema_tables[id].columns[i].name, column) == 0)
-            return names_column_prefix(names, id, i);
-    sim_unreachable();
-}
 
 char *election_view_sql(const struct names *names)
 {
@@ -32,6 +21,7 @@ char *election_view_sql(const struct names *names)
         " r.duration_ns / 1e6 AS run_end_ms"
         " FROM election AS e JOIN run AS r ON r.id = e.run_id"
         " LEFT JOIN fault AS f ON f.run_id = e.run_id AND f.%snumber = e.%sfault",
-        prefix_of(names, TABLE_ELECTION, "cause"), prefix_of(names, TABLE_FAULT, "number"),
-        prefix_of(names, TABLE_ELECTION, "fault"));
+        names_prefix_of(names, TABLE_ELECTION, "cause"),
+        names_prefix_of(names, TABLE_FAULT, "number"),
+        names_prefix_of(names, TABLE_ELECTION, "fault"));
 }

@@ -17,6 +17,7 @@
 #include "analysis/store/identity.h"
 #include "analysis/store/numbering.h"
 #include "analysis/store/path.h"
+#include "analysis/store/planned_variants.h"
 #include "analysis/store/query.h"
 #include "analysis/store/stored_host_files.h"
 #include "analysis/store/stored_recordings.h"
@@ -39,7 +40,9 @@ struct merge {
     struct identity_reader *readers; /* for each open database */
     struct merged_variant *variants; /* in the order of their first runs */
     uint32_t variant_count;
-    struct distinct names; /* of the variants, with the same numbers */
+    struct distinct names;           /* of the variants, with the same numbers */
+    struct planned_variants planned; /* of the first input that has them */
+    unsigned planner;                /* that input */
     struct arena arena;
     int64_t offset; /* of the result: see numbering.h */
     struct rows rows;
@@ -49,6 +52,17 @@ struct merge {
 static bool fail(const struct merge *m, struct failure *failure)
 {
     return failure_set(failure, "%s: %s", m->output, sqlite3_errmsg(m->db));
+}
+
+/* `difference` is what the input `own` has, unlike `other`; or NULL. */
+static bool admit_difference(const struct merge *m, const char *difference, unsigned own,
+                             unsigned other, struct failure *failure)
+{
+    return difference == NULL
+           || failure_set_user(failure,
+                               "%s: has %s, so it and %s are not shards of one sweep. All shards "
+                               "need the same --set, --vary and --variant; nothing was written",
+                               m->inputs[own], difference, m->inputs[other]);
 }
 
 /* ---- Opening --------------------------------------------------------------------------------- */
@@ -71,6 +85,22 @@ static bool read_plan(struct merge *m, sqlite3 *db, int version, const char *pat
     if (version > 1 && !sweep_plan_read(db, &plan))
         return failure_set(failure, "%s: %s", path, sqlite3_errmsg(db));
     return missing_add_plan(&m->missing, &plan, path, failure);
+}
+
+static bool read_planned_variants(struct merge *m, unsigned input, struct failure *failure)
+{
+    struct planned_variants own;
+    sqlite3 *db = m->sources[input].db;
+    if (!planned_variants_read(db, &m->arena, &own))
+        return failure_set(failure, "%s: %s", m->inputs[input], sqlite3_errmsg(db));
+    if (m->planned.count == 0) {
+        m->planned = own;
+        m->planner = input;
+    }
+    const char *difference = NULL;
+    for (unsigned i = 0; difference == NULL && i < own.count && i < m->planned.count; i++)
+        difference = planned_variant_difference(&m->arena, &own.all[i], &m->planned.all[i]);
+    return admit_difference(m, difference, input, m->planner, failure);
 }
 
 /* A shard whose replacement has not ended still holds its old runs, and looks complete. */
@@ -135,7 +165,10 @@ static bool open_inputs(struct merge *m, struct failure *failure)
         good = is_settled(m->inputs[i], failure) && read_plan(m, db, version, m->inputs[i], failure)
                && source_open(&m->sources[i], db, version, m->inputs[i], failure);
     }
-    return good && align_numbers(m, failure);
+    good = good && align_numbers(m, failure);
+    for (unsigned i = 0; good && i < m->count; i++)
+        good = read_planned_variants(m, i, failure);
+    return good;
 }
 
 /* A merge that fails removes its temporary file, so it needs no journal on the disk. */
@@ -271,11 +304,18 @@ static bool is_same_variant(struct merge *m, const struct merged_variant *own,
     const char *difference = identity_difference(&m->arena, &own->identity, &known->identity);
     if (difference == NULL && own->place != known->place)
         difference = "its variants in another order";
-    return difference == NULL
-           || failure_set_user(failure,
-                               "%s: has %s, so it and %s are not shards of one sweep. All shards "
-                               "need the same --set, --vary and --variant; nothing was written",
-                               m->inputs[own->input], difference, m->inputs[known->input]);
+    return admit_difference(m, difference, own->input, known->input, failure);
+}
+
+/* A database without a plan can have any run in the place of a planned one. */
+static bool is_as_planned(struct merge *m, const struct merged_variant *own,
+                          struct failure *failure)
+{
+    if (own->place == 0 || own->place > m->planned.count)
+        return true;
+    const char *difference
+        = planned_variant_difference(&m->arena, &own->identity, &m->planned.all[own->place - 1]);
+    return admit_difference(m, difference, own->input, m->planner, failure);
 }
 
 /* Checks the next run of an input against the earlier ones, and counts it if the plan has it. In
@@ -296,6 +336,8 @@ static bool admit_run(struct merge *m, unsigned input, int64_t run, struct failu
         own.place = (uint64_t) (run - m->offset - 1) / m->missing.plan.seed_count + 1;
         missing_pass(&m->missing, run - m->offset);
     }
+    if (!is_as_planned(m, &own, failure))
+        return false;
     const char *name = own.identity.variant;
     const uint32_t number = distinct_entry(&m->names, name, strlen(name))->number;
     if (number < m->variant_count) {
@@ -338,7 +380,10 @@ static bool write_plan(const struct merge *m, struct failure *failure)
         return true;
     if (m->missing.count == 0)
         plan.shard_count = 1;
-    return sweep_plan_write(m->db, &plan) || fail(m, failure);
+    const bool has_shards = plan.shard_count > 1;
+    return (sweep_plan_write(m->db, &plan)
+            && (!has_shards || planned_variants_write(m->db, &m->planned)))
+           || fail(m, failure);
 }
 
 /* Copies the runs in the order of their numbers, as an undivided sweep would have stored them. */

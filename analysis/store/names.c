@@ -105,3 +105,11 @@ bool names_read(struct names *names, struct sqlite3 *db, int version)
     }
     return find(db, PARAMETER_VIEW, &names->is_parameter_view_taken);
 }
+
+const char *names_prefix_of(const struct names *names, enum table_id id, const char *column)
+{
+    for (unsigned i = 0; i < schema_tables[id].column_count; i++)
+        if (strcmp(schema_tables[id].columns[i].name, column) == 0)
+            return names_column_prefix(names, id, i);
+    sim_unreachable();
+}

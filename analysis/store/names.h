@@ -36,6 +36,8 @@ void names_usual(struct names *names);
 bool names_read(struct names *names, struct sqlite3 *db, int version);
 /* What stands before the usual name of a column; "" in most files. */
 const char *names_column_prefix(const struct names *names, enum table_id id, unsigned column);
+/* The same by the column's usual name, which the table must have. */
+const char *names_prefix_of(const struct names *names, enum table_id id, const char *column);
 /* Whether a table has a column of this name, in any case of letters. False: as above. */
 bool names_find_column(struct sqlite3 *db, const char *table, const char *prefix, const char *name,
                        bool *found);

@@ -9,6 +9,7 @@
 #include "analysis/base/distinct.h"
 #include "analysis/base/phrase.h"
 #include "analysis/store/numbering.h"
+#include "analysis/store/planned_variants.h"
 #include "analysis/store/rows.h"
 #include "analysis/store/sweep_plan.h"
 #include "scenarios/language/read/document.h"
@@ -71,32 +72,64 @@ static const char *variants_of_file(const struct old_runs *old)
     return values_of(old->arena, names, count);
 }
 
-/* With --vary, the runs of the variant `a` are called "a, network.loss=1%". A variant of the file
- * can be called "a, slow", so the word after the comma must be a key of the run. */
+static const char *own_names(const struct old_runs *old)
+{
+    const struct sweep_scope *scope = old->scope;
+    const char **names = (const char **) arena_array(old->arena, scope->count + 1, sizeof *names);
+    for (unsigned i = 0; i < scope->count; i++)
+        names[i] = scope->all[i]->variant;
+    return values_of(old->arena, names, scope->count);
+}
+
+/* The texts of the sweep's scenarios, as a list for SQL. Those of one document are one pointer. */
+static const char *own_texts(const struct old_runs *old)
+{
+    const struct sweep_scope *scope = old->scope;
+    struct distinct seen = {0};
+    sqlite3_str *sql = sqlite3_str_new(old->db);
+    sqlite3_str_appendf(sql, "%Q", scope->scenario->text);
+    for (unsigned i = 0; i < scope->count; i++) {
+        const char *const text[] = {scope->all[i]->text};
+        struct distinct_text *entry = distinct_entry(&seen, text, sizeof text);
+        if (entry->value++ == 0 && *text != scope->scenario->text)
+            sqlite3_str_appendf(sql, ", %Q", *text);
+    }
+    distinct_free(&seen);
+    char *list = sqlite3_str_finish(sql);
+    const char *copy = arena_format(old->arena, "%s", list);
+    sqlite3_free(list);
+    return copy;
+}
+
+/* With --vary or --each-fault, the runs of the variant `a` are called "a, network.loss=1%" or "a,
+ * crash leader". No variant of the file may have a longer claim to that name. */
+#define HAS_PREFIX                                                                                 \
+    "instr(run.variant, v.column1 || ', ') = 1"                                                    \
+    " AND NOT EXISTS (SELECT 1 FROM (%s) AS f WHERE length(f.column1) > length(v.column1)"         \
+    " AND instr(run.variant || ', ', f.column1 || ', ') = 1)"
+
+/* An earlier revision of the file can have had a variant "a, slow". So in its runs, the word after
+ * the comma must be a key of the run; or `faults` is among the settings, and the text does not
+ * spell the name. */
 #define IS_VARIED                                                                                  \
     "EXISTS (SELECT 1 FROM json_each(run.parameters) AS p"                                         \
     " WHERE instr(run.variant, v.column1 || ', ' || p.key || '=') = 1)"
-
-/* With --each-fault, they are called "a, crash leader", and `faults` is among their settings. No
- * variant of the file may have a longer claim to that name, and an earlier revision of the file
- * must not spell it. */
 #define IS_DIVIDED                                                                                 \
-    "(instr(run.variant, v.column1 || ', ') = 1"                                                   \
-    " AND json_type(run.parameters, '$.faults') NOT NULL AND NOT instr(run.scenario_text, "        \
-    "run.variant)"                                                                                 \
-    " AND NOT EXISTS (SELECT 1 FROM (%s) AS f WHERE length(f.column1) > length(v.column1)"         \
-    " AND instr(run.variant || ', ', f.column1 || ', ') = 1))"
+    "(json_type(run.parameters, '$.faults') NOT NULL"                                              \
+    " AND NOT instr(run.scenario_text, run.variant))"
 
+/* The list of names has a NULL, so IN never gives false. */
 static const char *in_scope(const struct old_runs *old)
 {
     const struct text_list *variants = &old->scope->variants;
     if (variants->count == 0)
         return ALL;
-    return arena_format(
-        old->arena,
-        "EXISTS (SELECT 1 FROM (%s) AS v WHERE run.variant = v.column1 OR " IS_VARIED
-        " OR " IS_DIVIDED ")",
-        values_of(old->arena, variants->texts, variants->count), variants_of_file(old));
+    return arena_format(old->arena,
+                        "(ifnull(run.variant IN (%s), 0) OR EXISTS (SELECT 1 FROM (%s) AS v"
+                        " WHERE run.variant = v.column1 OR (" HAS_PREFIX
+                        " AND (run.scenario_text IN (%s) OR " IS_VARIED " OR " IS_DIVIDED "))))",
+                        own_names(old), values_of(old->arena, variants->texts, variants->count),
+                        variants_of_file(old), own_texts(old));
 }
 
 static const char *out_of_scope(const struct old_runs *old)
@@ -172,26 +205,6 @@ static bool describe(const struct old_runs *old, const char *condition, int64_t 
 
 /* ---- Checks ---------------------------------------------------------------------------------- */
 
-/* The texts of the sweep's scenarios, as a list for SQL. Those of one document are one pointer. */
-static const char *own_texts(const struct old_runs *old)
-{
-    const struct sweep_scope *scope = old->scope;
-    struct distinct seen = {0};
-    sqlite3_str *sql = sqlite3_str_new(old->db);
-    sqlite3_str_appendf(sql, "%Q", scope->scenario->text);
-    for (unsigned i = 0; i < scope->count; i++) {
-        const char *const text[] = {scope->all[i]->text};
-        struct distinct_text *entry = distinct_entry(&seen, text, sizeof text);
-        if (entry->value++ == 0 && *text != scope->scenario->text)
-            sqlite3_str_appendf(sql, ", %Q", *text);
-    }
-    distinct_free(&seen);
-    char *list = sqlite3_str_finish(sql);
-    const char *copy = arena_format(old->arena, "%s", list);
-    sqlite3_free(list);
-    return copy;
-}
-
 /* Looks for a run of another text or build, which cannot share a database with the sweep's runs.
  * *words completes "runs of …", or becomes NULL if there is no such run. The text comes first,
  * because it can tell two clusters apart. */
@@ -242,6 +255,25 @@ static bool are_of_this_scenario(const struct old_runs *old)
     return observed.numbers[0] == 0 || failure_set_user(old->failure, NEVER_SHARE, old->path);
 }
 
+/* Even if this shard has no runs yet, the other shards keep theirs of such variants. */
+static bool plans_other_variants(const struct old_runs *old, bool *has_others)
+{
+    const struct sweep_scope *scope = old->scope;
+    struct planned_variants planned;
+    if (!planned_variants_read(old->db, old->arena, &planned))
+        return false;
+    struct distinct names = {0};
+    for (unsigned i = 0; i < scope->count; i++)
+        distinct_entry(&names, scope->all[i]->variant, strlen(scope->all[i]->variant))->value = 1;
+    *has_others = false;
+    for (unsigned i = 0; i < planned.count; i++) {
+        const char *name = planned.all[i].variant;
+        *has_others |= distinct_entry(&names, name, strlen(name))->value == 0;
+    }
+    distinct_free(&names);
+    return true;
+}
+
 /* A replacement stores its own plan, so nothing would show afterwards that other variants lack
  * runs. A shard answers only for its own runs. */
 static bool others_are_complete(const struct old_runs *old)
@@ -277,8 +309,11 @@ static bool others_are_complete(const struct old_runs *old)
         return false;
     const uint64_t wanted = (planned + lead) / shards - (uint64_t) replaced.numbers[0];
     const uint64_t stored = (uint64_t) kept.numbers[0];
-    const bool has_begun = stored > 0 || replaced.numbers[0] > 0;
-    if (!has_begun || wanted == 0
+    bool has_others;
+    if (!plans_other_variants(old, &has_others))
+        return false;
+    const bool can_hide_runs = stored > 0 || replaced.numbers[0] > 0 || has_others;
+    if (!can_hide_runs || wanted == 0
         || sweep_plan_is_complete(&plan, wanted > stored ? wanted - stored : 0))
         return true;
     return failure_set_user(
@@ -286,6 +321,20 @@ static bool others_are_complete(const struct old_runs *old)
         "%s: its sweep is incomplete, and --variant with --replace would hide that. Finish that "
         "sweep first, or replace all variants; nothing was written",
         old->path);
+}
+
+/* Only the new runs show that a shard, with all runs that it keeps, is missing from a merge. */
+static bool each_shard_gets_a_run(const struct old_runs *old)
+{
+    const struct sweep_scope *scope = old->scope;
+    const uint64_t runs = scope->count * scope->seed_count;
+    return scope->shard_count <= 1 || runs >= scope->shard_count
+           || failure_set_user(old->failure,
+                               "%s: the new runs are fewer than the %" PRIu64
+                               " shards, so `merge` could not tell whether runs of the other "
+                               "variants are missing. Use more seeds, or replace the runs in the "
+                               "merged database; nothing was written",
+                               old->path, scope->shard_count);
 }
 
 /* Says what the command with --replace would delete. If the other variants cannot stay, it speaks
@@ -332,7 +381,7 @@ bool old_runs_allow_replacement(const struct old_runs *old, struct replacement *
         || !describe(old, out_of_scope(old), &replacement->kept, &kept))
         return false;
     if (stranger == NULL)
-        return others_are_complete(old)
+        return others_are_complete(old) && (replacement->kept == 0 || each_shard_gets_a_run(old))
                && describe(old, in_scope(old), &replacement->deleted, &replacement->words);
     return advise_replacement(old, &advice)
            && failure_set_user(old->failure,
@@ -340,6 +389,15 @@ bool old_runs_allow_replacement(const struct old_runs *old, struct replacement *
                                "they are runs of %s. Nothing was written; give --db another file. "
                                "%s",
                                old->path, stranger, advice);
+}
+
+bool old_runs_have_kept(const struct old_runs *old, int64_t offset, bool *has_kept)
+{
+    struct answer run;
+    const bool good = ask(old, &run, "SELECT 1 FROM run WHERE id <= %lld AND %s LIMIT 1",
+                          (long long) offset, in_scope(old));
+    *has_kept = run.found;
+    return good;
 }
 
 /* The trigger of `run` deletes the rows of each run. */

@@ -15,8 +15,10 @@
 #include "analysis/store/convert.h"
 #include "analysis/store/copy.h"
 #include "analysis/store/inputs.h"
+#include "analysis/store/links.h"
 #include "analysis/store/numbering.h"
 #include "analysis/store/path.h"
+#include "analysis/store/planned_variants.h"
 #include "analysis/store/result_rows.h"
 #include "analysis/store/stored_advice.h"
 #include "analysis/store/stored_host_files.h"
@@ -26,10 +28,10 @@
 
 struct store {
     sqlite3 *db;
-    struct rows rows;         /* open after the first store_begin() */
-    const char *cause_column; /* its name in this file, once store_causes() has needed it */
-    int64_t last_run;         /* the highest number of a run */
-    int64_t offset;           /* see numbering.h; known after store_resume() */
+    struct rows rows;          /* open after the first store_begin() */
+    const struct names *names; /* in this file, once store_causes() has needed them */
+    int64_t last_run;          /* the highest number of a run */
+    int64_t offset;            /* see numbering.h; known after store_resume() */
     char *path;
     int file; /* holds the claim; closing it before the database would end SQLite's locks */
     bool made, committed, in_transaction, ready, observed;
@@ -204,6 +206,18 @@ static bool make_ready(struct store *s, struct failure *failure)
     return s->ready;
 }
 
+/* A run that is added to an incomplete sweep must not pass for one of its missing runs. */
+static bool skip_planned_numbers(struct store *s)
+{
+    struct sweep_plan plan;
+    int64_t last;
+    if (!sweep_plan_read(s->db, &plan) || !numbering_last(s->db, &last))
+        return false;
+    if (plan.seeds == SEEDS_FIXED && last > s->last_run && last <= NUMBERING_OFFSET_MAX)
+        s->last_run = last;
+    return true;
+}
+
 static bool begin(struct store *s, const char *sql, struct failure *failure)
 {
     s->locked = false;
@@ -221,6 +235,8 @@ static bool begin(struct store *s, const char *sql, struct failure *failure)
         return roll_back(s);
     if (offset > s->last_run)
         s->last_run = offset;
+    if (!skip_planned_numbers(s))
+        return fail(s, failure, "reading the database") || roll_back(s);
     return observed == s->observed || failure_set_user(failure, NEVER_SHARE, s->path)
            || roll_back(s);
 }
@@ -275,10 +291,14 @@ static bool end_note(struct store *s, bool written, const char *doing, struct fa
     return true;
 }
 
-bool store_plan(struct store *s, const struct sweep_plan *plan, struct failure *failure)
+bool store_plan(struct store *s, const struct sweep_plan *plan,
+                const struct planned_variants *variants, struct failure *failure)
 {
-    return store_begin(s, failure)
-           && end_note(s, sweep_plan_write(s->db, plan), "writing the plan of the sweep", failure);
+    if (!store_begin(s, failure))
+        return false;
+    const bool written = sweep_plan_write(s->db, plan)
+                         && (variants == NULL || planned_variants_write(s->db, variants));
+    return end_note(s, written, "writing the plan of the sweep", failure);
 }
 
 bool store_read_plan(struct store *s, struct sweep_plan *plan, struct failure *failure)
@@ -305,6 +325,11 @@ static bool is_still_empty(struct store *s)
                      || (read_number(s, "SELECT count(*) FROM run", &runs, &ignored) && runs == 0));
     failure_clear(&ignored);
     return empty;
+}
+
+void store_keep(struct store *s)
+{
+    s->made = false;
 }
 
 void store_close(struct store *s)
@@ -371,6 +396,13 @@ bool store_is_unused(struct store *s, bool *is_unused, struct failure *failure)
     return true;
 }
 
+bool store_has_kept(struct store *s, const struct sweep_scope *scope, bool *has_kept,
+                    struct failure *failure)
+{
+    const struct old_runs old = old_runs_of(s, scope, failure);
+    return old_runs_have_kept(&old, s->offset, has_kept) || fail(s, failure, "reading the runs");
+}
+
 static bool find_new_offset(struct store *s, int64_t *offset, struct failure *failure)
 {
     if (!numbering_last(s->db, offset))
@@ -409,16 +441,19 @@ bool store_replace(struct store *s, const struct sweep_scope *scope, struct stor
 {
     const struct old_runs old = old_runs_of(s, scope, failure);
     struct sweep_plan plan;
+    struct planned_variants variants;
     int64_t offset;
+    if (!planned_variants_read(from->db, &s->words, &variants))
+        return fail(from, failure, "reading the plan of the sweep");
     /* A large transaction would wait for a reader again and again, so it waits once, now. */
     if (!store_read_plan(from, &plan, failure) || !begin(s, "BEGIN EXCLUSIVE", failure))
         return false;
     /* The user's own SQL may have changed the old runs since the sweep began. */
-    const bool replaced = store_may_replace(s, scope, replacement, failure)
-                          && find_new_offset(s, &offset, failure) && old_runs_delete(&old)
-                          && numbering_write(s->db, offset)
-                          && (plan.variant_count == 0 || sweep_plan_write(s->db, &plan))
-                          && copy_runs(s, from, offset, failure);
+    const bool replaced
+        = store_may_replace(s, scope, replacement, failure) && find_new_offset(s, &offset, failure)
+          && old_runs_delete(&old) && numbering_write(s->db, offset)
+          && (plan.variant_count == 0 || sweep_plan_write(s->db, &plan))
+          && planned_variants_write(s->db, &variants) && copy_runs(s, from, offset, failure);
     return replaced ? store_commit(s, failure) : fail(s, failure, "replacing runs") || roll_back(s);
 }
 
@@ -489,27 +524,45 @@ bool store_write(struct store *s, const struct run_record *record, int64_t id, i
     return roll_back(s);
 }
 
-static bool find_cause_column(struct store *s)
+static bool find_names(struct store *s)
 {
-    struct names names;
-    if (!names_read(&names, s->db, STORE_VERSION))
+    struct names *names = arena_array(&s->words, 1, sizeof *names);
+    if (!names_read(names, s->db, STORE_VERSION))
         return false;
-    const unsigned last = schema_tables[TABLE_ELECTION].column_count - 1;
-    sim_assert(strcmp(schema_tables[TABLE_ELECTION].columns[last].name, "cause") == 0);
-    s->cause_column
-        = arena_format(&s->words, "%scause", names_column_prefix(&names, TABLE_ELECTION, last));
+    s->names = names;
     return true;
+}
+
+/* Without root causes, `fault` names only a direct cause, so it changes with them. */
+static bool update_causes(struct store *s, const struct run_record *record, long long id)
+{
+    static const char of_election[] = "UPDATE election SET %scause = %Q, %sfault = nullif(%u, 0)"
+                                      " WHERE run_id = %lld AND number = %u";
+    static const char of_outage[]
+        = "UPDATE outage SET %sfault = nullif(%u, 0) WHERE run_id = %lld AND number = %u";
+    const char *cause = names_prefix_of(s->names, TABLE_ELECTION, "cause");
+    const char *election_fault = names_prefix_of(s->names, TABLE_ELECTION, "fault");
+    const char *outage_fault = names_prefix_of(s->names, TABLE_OUTAGE, "fault");
+    const struct run_result *r = &record->result;
+    bool good = true;
+    for (uint32_t i = 0; good && i < r->election_count; i++)
+        good = rows_execute(
+            s->db, sqlite3_mprintf(of_election, cause, record->cause_names[record->causes[i]],
+                                   election_fault, link_election_to_fault(record, i), id,
+                                   r->elections[i].number));
+    for (uint32_t i = 0; good && i < r->outage_count; i++)
+        good = rows_execute(s->db, sqlite3_mprintf(of_outage, outage_fault,
+                                                   link_outage_to_fault(record, i), id,
+                                                   r->outages[i].number));
+    return good;
 }
 
 bool store_causes(struct store *s, const struct run_record *record, int64_t id,
                   struct failure *failure)
 {
-    static const char sql[] = "UPDATE election SET %s = %Q WHERE run_id = %lld AND number = %u";
     sim_assert(s->in_transaction);
-    bool good = s->cause_column != NULL || find_cause_column(s);
-    for (uint32_t i = 0; good && record->causes != NULL && i < record->result.election_count; i++)
-        good = rows_execute(
-            s->db, sqlite3_mprintf(sql, s->cause_column, record->cause_names[record->causes[i]],
-                                   (long long) id, record->result.elections[i].number));
+    if (record->causes == NULL)
+        return true;
+    const bool good = (s->names != NULL || find_names(s)) && update_causes(s, record, id);
     return good || fail(s, failure, "writing root causes") || roll_back(s);
 }

@@ -7,6 +7,7 @@
 #include "analysis/store/old_runs.h"
 #include "analysis/store/sweep_plan.h"
 
+struct planned_variants;
 struct store;
 
 /* Opens a database for adding runs, or makes a new file. A database of an earlier version is
@@ -21,15 +22,16 @@ struct store *store_open_alone(const char *path, struct failure *failure);
 bool store_begin(struct store *s, struct failure *failure);
 bool store_commit(struct store *s, struct failure *failure);
 
-/* Writes one run inside a transaction. `id` is the run's number; 0 means the next free one. *given
- * becomes the number; `given` may be NULL. Some rows wait in memory until store_commit(), so that
- * function can report a failure of this one. The run's scenario must not change until
- * store_close(), unless the record owns the scenario. Only a run that had the option
- * `with_candidacies` gets those rows. */
+/* Writes one run inside a transaction. `id` is the run's number; 0 means the next one that is free,
+ * and that no sweep with fixed seeds has planned. *given becomes the number; `given` may be NULL.
+ * Some rows wait in memory until store_commit(), so that function can report a failure of this one.
+ * The run's scenario must not change until store_close(), unless the record owns the scenario. Only
+ * a run that had the option `with_candidacies` gets those rows. */
 bool store_write(struct store *s, const struct run_record *record, int64_t id, int64_t *given,
                  struct failure *failure);
 
-/* Inside a transaction: sets `election.cause` of the stored run `id`, which `record` repeats. */
+/* Inside a transaction: sets `election.cause`, `election.fault` and `outage.fault` of the stored
+ * run `id`, which `record` repeats. */
 bool store_causes(struct store *s, const struct run_record *record, int64_t id,
                   struct failure *failure);
 
@@ -50,6 +52,10 @@ int64_t store_offset(const struct store *s);
 /* Whether the database has no runs, and no sweep has planned any. */
 bool store_is_unused(struct store *s, bool *is_unused, struct failure *failure);
 
+/* After store_resume(): whether an earlier replacement has kept runs that `scope` replaces. */
+bool store_has_kept(struct store *s, const struct sweep_scope *scope, bool *has_kept,
+                    struct failure *failure);
+
 /* Says what store_replace() would do, or why it would refuse; see old_runs.h. The words of
  * *replacement are valid until store_close(). */
 bool store_may_replace(struct store *s, const struct sweep_scope *scope,
@@ -59,8 +65,10 @@ bool store_may_replace(struct store *s, const struct sweep_scope *scope,
 bool store_replace(struct store *s, const struct sweep_scope *scope, struct store *from,
                    struct replacement *replacement, struct failure *failure);
 
-/* Stores what a sweep is going to run; NULL removes the plan. Call it outside a transaction. */
-bool store_plan(struct store *s, const struct sweep_plan *plan, struct failure *failure);
+/* Stores what a sweep is going to run; a `plan` of NULL removes it. `variants` can be NULL, which
+ * leaves the stored ones. Call it outside a transaction. */
+bool store_plan(struct store *s, const struct sweep_plan *plan,
+                const struct planned_variants *variants, struct failure *failure);
 /* All fields become 0 if the database has no plan. */
 bool store_read_plan(struct store *s, struct sweep_plan *plan, struct failure *failure);
 
@@ -75,6 +83,8 @@ void store_set_busy_timeout(struct store *s, int milliseconds);
  * then write the same runs again. */
 bool store_is_locked(const struct store *s);
 
+/* Makes store_close() keep a new file, even without runs. */
+void store_keep(struct store *s);
 /* Closes the database, and rolls an open transaction back. Removes a file that store_open() made if
  * nothing was committed to it, and no other store has it open. NULL is fine. */
 void store_close(struct store *s);

@@ -27,6 +27,16 @@ ends_with 0 sweep two.yaml --each-fault --runs 3 --variant a --replace --json &&
 ends_with 0 sweep two.yaml --runs 1 --variant a --replace --json && is replaced_runs 6
 stores two.db 'SELECT count(*) FROM run' 5
 
+# It also finds the runs of --vary with a section, and spares a variant that is named like a --vary.
+{ cat crash.yaml; echo 'variants: [{name: a}, {name: "a, settle=1s", set: {settle: 1s}}]'; } >like.yaml
+ends_with 0 sweep like.yaml --runs 1
+for _ in 1 2; do
+    ends_with 0 sweep like.yaml --runs 1 --variant a --vary 'raft={pre_vote: true}' --replace --json && is replaced_runs 1
+done
+# --resume does not spare the runs that an earlier replacement has kept.
+ends_with 0 sweep like.yaml --runs 1 --variant a --variant 'a, settle=1s' --vary 'raft={pre_vote: true}' --replace --resume
+stores like.db 'SELECT count(*) FROM run' 2
+
 # ---- merge takes only shards of one sweep ----
 merges() { # STATUS SCENARIO RUNS OPTIONS-OF-SHARD-0 OPTIONS-OF-SHARD-1
     local i options all=("${@:4}")
@@ -38,6 +48,13 @@ merges() { # STATUS SCENARIO RUNS OPTIONS-OF-SHARD-0 OPTIONS-OF-SHARD-1
     ends_with "$1" merge all.db 0.db 1.db
 }
 for runs in 1 3; do merges 2 crash.yaml $runs '--vary cluster.nodes=3,5' '--vary cluster.nodes=5,3'; done
+merges 2 two.yaml 1 '' '--set network.loss=1%'
+merges 2 crash.yaml 1 '--vary cluster.nodes=3,5' '--vary cluster.nodes=3,7'
+ends_with 1 merge first.db 0.db && omits conclave_
+ends_with 2 merge second.db first.db 1.db
+ends_with 0 run crash.yaml --set cluster.nodes=5 --db unplanned.db
+ends_with 2 merge second.db unplanned.db 1.db
+merges 0 crash.yaml 1 '' '' # the second shard has no run
 merges 2 draw.yaml 4 '' '--set cluster.nodes=3'
 merges 0 draw.yaml 4 '--set settle=1s --set network.loss=1%' '--set network.loss=1% --set settle=1s'
 sed 's/6s/7s/' crash.yaml >longer.yaml
@@ -62,8 +79,15 @@ for stored in 2 4 7; do
     for how in --replace --resume; do ends_with 2 sweep two.yaml --runs 4 --variant a --db part.db $how; done
 done
 cp part.db filled.db
-ends_with 0 run two.yaml --variant a --seed 99 --db filled.db
-ends_with 1 compare filled.db --strict
+for seed in 4 99; do
+    ends_with 0 run two.yaml --variant a --seed $seed --db filled.db
+    ends_with 1 compare filled.db --strict
+done
+# --replace must not hide that a shard is missing, or that it has not stored a run yet.
+ends_with 2 sweep two.yaml --runs 1 --variant a --shard 0/2 --db half.db --replace
+sqlite3 half.db 'DELETE FROM run'
+ends_with 2 sweep two.yaml --runs 4 --variant a --shard 0/2 --db half.db --replace
+ends_with 0 sweep two.yaml --runs 4 --variant a --variant 'a, b' --shard 0/2 --db half.db --replace
 ends_with 0 sweep two.yaml --runs 4 --variant 'a, b' --db part.db --replace
 ends_with 0 compare part.db --strict
 
@@ -78,9 +102,10 @@ ends_with 0 sweep crash.yaml --runs 1000 --until 'failover_time.p50 ± 50%' --db
 ends_with 0 compare until.db --strict
 
 # ---- --causes --resume stores the causes of the earlier runs, too ----
-ends_with 0 sweep crash.yaml --runs 2
-ends_with 0 sweep crash.yaml --runs 4 --causes --resume
-ends_with 0 sweep crash.yaml --runs 4 --causes --db causes.db
-stores crash.db 'SELECT cause FROM election' "$(sqlite3 causes.db 'SELECT cause FROM election' | xargs)"
+sed 's/pause: leader/loss: 90%/' crash.yaml >loss.yaml
+ends_with 0 sweep loss.yaml --runs 2
+ends_with 0 sweep loss.yaml --runs 4 --causes --resume
+ends_with 0 sweep loss.yaml --runs 4 --causes --db causes.db
+cmp <(sqlite3 loss.db .dump) <(sqlite3 causes.db .dump) || fail "--resume gives other causes"
 
 refuses 'conclave compare longer.yaml --against crash.yaml' compare crash.yaml longer.yaml

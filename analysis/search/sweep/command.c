@@ -109,6 +109,8 @@ static enum exit_status sweep_into(struct sweep *s, const struct pool_options *o
                         failure_text(&s->run_failure),
                         s->request->causes ? ", or a run is too long for --causes" : "", s->done,
                         s->db);
+    if (is_complete) /* a shard can have no runs, and `merge` still needs its file */
+        store_keep(s->store);
     if (s->old_store == NULL || !is_complete || sweep_replace(s))
         return sweep_verdict(s, end);
     const enum exit_status status = cli_fail_with(&s->failure);

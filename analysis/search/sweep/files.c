@@ -11,6 +11,7 @@
 #include "analysis/base/text.h"
 #include "analysis/search/sweep/sweep.h"
 #include "analysis/store/path.h"
+#include "analysis/store/planned_variants.h"
 
 /* Prepares to add runs to s->store. */
 static bool go_on(struct sweep *s, bool resume, uint64_t *first)
@@ -25,8 +26,9 @@ static bool go_on(struct sweep *s, bool resume, uint64_t *first)
  * sweep: it was new, or the replacement is over. False without a failure: it holds other runs. */
 static bool try_to_go_on(struct sweep *s, uint64_t *first)
 {
-    const bool may_keep_runs = s->scope.variants.count > 0;
-    if (go_on(s, true, first) && *first > 0 && (s->kept == 0 || may_keep_runs))
+    bool has_old_runs;
+    if (go_on(s, true, first) && *first > 0
+        && store_has_kept(s->store, &s->scope, &has_old_runs, &s->failure) && !has_old_runs)
         return true;
     if (s->failure.user)
         failure_clear(&s->failure);
@@ -100,9 +102,9 @@ bool sweep_open(struct sweep *s, uint64_t *first)
 {
     const struct sweep_request *request = s->request;
     const char *path = arena_format(&s->arena, "%s" PATH_NEW_RUNS, s->db);
-    s->scope = (struct sweep_scope){s->plan->scenarios[0], request->plan.variants,
-                                    s->plan->scenarios,    s->plan->variant_count,
-                                    s->plan->shard,        s->plan->shard_count};
+    s->scope = (struct sweep_scope){
+        s->plan->scenarios[0], request->plan.variants, s->plan->scenarios, s->plan->variant_count,
+        s->plan->shard,        s->plan->shard_count,   s->plan->seed_count};
     s->store = store_open_alone(s->db, &s->failure);
     if (s->store == NULL)
         return false;
@@ -117,12 +119,30 @@ bool sweep_open(struct sweep *s, uint64_t *first)
     return !s->failure.set && start_anew(s, path, runs_wait, first);
 }
 
-static bool write_plan(struct sweep *s, const struct sweep_plan *plan)
+static bool write_plan(struct sweep *s, const struct sweep_plan *plan,
+                       const struct planned_variants *variants)
 {
-    while (!store_plan(s->store, plan, &s->failure))
+    while (!store_plan(s->store, plan, variants, &s->failure))
         if (interrupt_came() || !store_queue_can_wait(&s->queue, s->store, s->db))
             return false;
     return true;
+}
+
+static bool identify_variants(struct sweep *s, struct planned_variants *variants)
+{
+    struct database *d = database_open(s->db, &s->failure);
+    if (d == NULL)
+        return false;
+    struct identity_reader reader;
+    identity_open(&reader, d, &s->failure);
+    variants->count = s->plan->variant_count;
+    variants->all = arena_array(&s->arena, variants->count, sizeof *variants->all);
+    bool good = true;
+    for (unsigned v = 0; good && v < variants->count; v++)
+        good = identity_of_scenario(&reader, s->plan->scenarios[v], &s->arena, &variants->all[v]);
+    good = identity_close(&reader) && good;
+    database_close(d);
+    return good;
 }
 
 bool sweep_store_plan(struct sweep *s, enum seed_choice seeds)
@@ -130,12 +150,14 @@ bool sweep_store_plan(struct sweep *s, enum seed_choice seeds)
     const struct plan *plan = s->plan;
     const struct sweep_plan stored
         = {plan->variant_count, plan->seed_first, plan->seed_count, plan->shard_count, seeds};
-    return write_plan(s, &stored);
+    struct planned_variants variants = {0};
+    return (plan->shard_count == 1 || identify_variants(s, &variants))
+           && write_plan(s, &stored, &variants);
 }
 
 bool sweep_drop_plan(struct sweep *s)
 {
-    return write_plan(s, NULL);
+    return write_plan(s, NULL, NULL);
 }
 
 bool sweep_replace(struct sweep *s)
