@@ -5,6 +5,8 @@
 #include "analysis/base/array.h"
 #include "analysis/plot/legend.h"
 #include "analysis/record/labels.h"
+#include "analysis/store/read/figures.h"
+#include "sim/observe/metric_traits.h"
 
 #define NAMED_MAX 3u    /* series in the legend's entry of the ring */
 #define HOLE_SHARE 0.55 /* of the width of a hollow symbol */
@@ -18,7 +20,11 @@ void caveats_add(struct caveats *caveats, const struct plot_run *run)
     caveats->ended_early += run->ended_early;
     caveats->storms += run->storms;
     caveats->split_brain |= run->split_brain;
+    caveats->late_writes = (caveats->late_writes || run->late_writes) && !caveats->split_brain;
     caveats->lost_writes |= run->lost_writes;
+    caveats->stays_down |= run->stays_down;
+    caveats->unmarked_losses |= run->unmarked_losses;
+    caveats->unmeasured_losses |= run->unmeasured_losses;
     caveats->simulated += run->ended_early ? 0 : run->duration;
     caveats->run = run;
 }
@@ -41,6 +47,13 @@ const char *caveats_absence(struct chart *chart, struct caveats caveats, const c
     return caveats.runs > 0 && caveats.ended_early == caveats.runs ? "ended early" : usual;
 }
 
+bool caveats_rule_out(struct caveats caveats, const struct metric_info *metric)
+{
+    const bool needs_workload = metric_stem_is_in(metric->name, "write_outage");
+    return caveats.runs > 0 && metric_is_sampled(metric->name)
+           && (!needs_workload || caveats.run->has_workload);
+}
+
 struct caveats caveats_of_series(const struct plot_runs *runs, unsigned series)
 {
     struct caveats caveats = {0};
@@ -58,6 +71,7 @@ const char *caveats_words(struct chart *chart, struct caveats c)
     } all[] = {{"runs without a leader", c.never_led > 0},
                {LABEL_STORMS, c.storms > 0},
                {LABEL_SPLIT_BRAIN, c.split_brain},
+               {LATE_WRITES_LABEL, c.late_writes},
                {"not fully tested", c.untested > c.never_led}};
     const char *words = "";
     if (caveats_never_led(c))
@@ -74,8 +88,9 @@ void caveats_mark(struct chart *chart, struct chart_panel *panel, struct point_m
     const struct caveats *c = &point.caveats;
     const bool is_untested = c->untested > 0 || c->never_led > 0;
     struct chart_dot dot = {point.x, point.y, .style = RING};
-    if (c->split_brain || c->lost_writes) {
+    if (c->split_brain || c->late_writes || c->lost_writes) {
         marks->split_brain |= c->split_brain;
+        marks->late_writes |= c->late_writes;
         marks->lost_writes |= c->lost_writes;
         marks->ringed_bounds += point.is_bound;
         if (c->run->series < CHART_LOOKS)
@@ -96,8 +111,8 @@ void caveats_count(struct point_marks *marks, struct caveats caveats)
 {
     marks->variants += caveats.runs > 0;
     marks->with_storms += caveats.storms > 0;
-    marks->with_unmarked_losses += caveats.runs > 0 && caveats.run->unmarked_losses;
-    marks->with_unmeasured_losses += caveats.runs > 0 && caveats.run->unmeasured_losses;
+    marks->with_unmarked_losses += caveats.unmarked_losses;
+    marks->with_unmeasured_losses += caveats.unmeasured_losses && !caveats.unmarked_losses;
     marks->without_leader += caveats.never_led > 0;
 }
 
@@ -112,8 +127,10 @@ static const char *either(struct chart *chart, bool has_a, const char *a, bool h
 static const char *ring_text(struct chart *chart, const struct point_marks *m,
                              const struct plot_runs *runs)
 {
-    const char *meaning
-        = either(chart, m->split_brain, LABEL_SPLIT_BRAIN, m->lost_writes, LABEL_LOST_WRITES);
+    const char *writes
+        = either(chart, m->late_writes, LATE_WRITES_LABEL, m->lost_writes, LABEL_LOST_WRITES);
+    const char *meaning = either(chart, m->split_brain, LABEL_SPLIT_BRAIN,
+                                 m->late_writes || m->lost_writes, writes);
     const char *text = meaning;
     unsigned count = 0;
     if (runs == NULL || runs->series_count > CHART_LOOKS)
@@ -127,7 +144,7 @@ static const char *ring_text(struct chart *chart, const struct point_marks *m,
 
 void caveats_explain(struct chart *chart, const struct point_marks *m, const struct plot_runs *runs)
 {
-    if (m->split_brain || m->lost_writes)
+    if (m->split_brain || m->late_writes || m->lost_writes)
         chart_entry(chart, (struct chart_entry){ring_text(chart, m, runs), .point = RING});
     if (m->bound || m->untested) {
         const char *meaning

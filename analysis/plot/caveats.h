@@ -9,7 +9,8 @@
 
 struct caveats {                                             /* of a point, a cell or a series */
     unsigned runs, untested, never_led, ended_early, storms; /* numbers of runs */
-    bool split_brain, lost_writes;
+    /* In some run; see struct plot_run. `late_writes` is false if there is split brain. */
+    bool split_brain, late_writes, lost_writes, stays_down, unmarked_losses, unmeasured_losses;
     double simulated;           /* seconds of the complete runs */
     const struct plot_run *run; /* one of them */
 };
@@ -24,10 +25,16 @@ const struct plot_run *caveats_complete_run(const struct plot_runs *runs, int64_
  * else `usual`. */
 const char *caveats_absence(struct chart *chart, struct caveats caveats, const char *usual);
 
+/* Whether a missing value of the metric means that the runs had no such event, as for a failover.
+ * Otherwise they may not have measured it. */
+bool caveats_rule_out(struct caveats caveats, const struct metric_info *metric);
+
 struct caveats caveats_of_series(const struct plot_runs *runs, unsigned series);
 
 /* "split brain, storms", or "". */
 const char *caveats_words(struct chart *chart, struct caveats caveats);
+
+#define LATE_WRITES_LABEL "late writes"
 
 struct marked_point {
     double x, y;
@@ -37,15 +44,16 @@ struct marked_point {
     double size; /* of its symbol; 1 is the usual one */
 };
 
-struct point_marks {                                /* of a whole chart; all zero at first */
-    bool split_brain, lost_writes, bound, untested; /* a mark has been drawn for this reason */
-    bool has_ring[CHART_LOOKS];                     /* by series */
-    unsigned ringed_bounds; /* points whose ring hides that they are bounds */
+struct point_marks { /* of a whole chart; all zero at first */
+    /* A mark has been drawn for this reason. */
+    bool split_brain, late_writes, lost_writes, bound, untested;
+    bool has_ring[CHART_LOOKS]; /* by series */
+    unsigned ringed_bounds;     /* points whose ring hides that they are bounds */
     unsigned variants, with_storms, without_leader, with_unmarked_losses, with_unmeasured_losses;
 };
 
-/* Gives a point at most one mark: a ring for split brain or lost writes, or else a hollow symbol
- * for a lower bound or an untested value. */
+/* Gives a point at most one mark: a ring for split brain, late writes or lost writes, or else a
+ * hollow symbol for a lower bound or an untested value. */
 void caveats_mark(struct chart *chart, struct chart_panel *panel, struct point_marks *marks,
                   struct marked_point point);
 /* Counts the caveats of a variant that get no mark. */

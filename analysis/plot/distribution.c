@@ -182,6 +182,9 @@ static const char *summary(const struct sample_plot *d, unsigned series, bool is
 {
     const struct lengths *s = &d->samples[series];
     const struct caveats caveats = caveats_of_series(d->runs, series);
+    const struct metric_info *metric = d->subject->metric;
+    if (s->count == 0 && metric != NULL && !caveats_rule_out(caveats, metric))
+        return caveats_absence(d->chart, caveats, "no value");
     if (s->count == 0)
         return caveats_absence(
             d->chart, caveats,
@@ -207,7 +210,7 @@ static void write_rows(const struct sample_plot *d)
                                       .text = summary(d, i, true)};
         if (s->open > 0 || caveats_never_led(caveats))
             rows[i].problem = &colours[COLOUR_OUTAGE];
-        else if (caveats.split_brain)
+        else if (caveats.split_brain || caveats.late_writes)
             rows[i].problem = &colours[COLOUR_SPLIT_BRAIN];
     }
     (void) spread_write(d->chart, d->runs, rows, &d->x, d->subject->style);

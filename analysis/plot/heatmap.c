@@ -45,15 +45,17 @@ static double write_figures(struct chart *chart, const struct points *p,
         const bool led = !caveats_never_led(c), has_colour = cell->count > 0 && led;
         const char *bound = caveats_bound(chart, cell->at_least && led);
         const char *split = sign_if(chart, c.split_brain, "*", "split brain");
+        const char *late = sign_if(chart, c.late_writes, "‡", LATE_WRITES_LABEL);
         const char *storms = sign_if(chart, c.storms > 0 && led, "~", "storms");
         const char *signs
-            = chart_words(chart, "%s%s%s", split, storms,
+            = chart_words(chart, "%s%s%s%s", split, late, storms,
                           sign_if(chart, c.untested > 0 && led, "†", "not fully tested"));
         const struct phrase number = caption_number(cell->estimate, colours->unit);
+        const char *missing = caveats_rule_out(c, p->table.metric) ? "none" : "no value";
         const char *text = chart_words(
             chart, "%s%s%s", bound,
             has_colour ? number.text
-                       : caveats_absence(chart, c, cell->runs > 0 ? "none" : "no run"),
+                       : caveats_absence(chart, c, cell->runs > 0 ? missing : "no run"),
             signs);
         const unsigned column = p->x->place[i % p->x->count], row = p->y->place[i / p->x->count];
         widest = fmax(widest, letters_width(text, strlen(text), false));
@@ -162,8 +164,12 @@ static bool read_axes(const struct plot_runs *runs, const struct plot_request *r
 static bool one_series(struct plot_runs *runs, const struct axis *x, const struct axis *y,
                        struct failure *failure)
 {
-    const char *keys[] = {x->key, y->key};
-    runs_group(runs, keys, 2);
+    const char *keys[] = {x->key, y->key, "algorithm"};
+    /* A system brings its algorithm, unless the user has set that. */
+    bool follows_system = strcmp(x->key, "system") == 0 || strcmp(y->key, "system") == 0;
+    for (unsigned i = 0; i < runs->key_count; i++)
+        follows_system &= strcmp(runs->keys[i].key, "algorithm") != 0;
+    runs_group(runs, keys, follows_system ? 3 : 2);
     return runs->series_count == 1
            || failure_set_user(
                failure,

@@ -35,7 +35,7 @@ static const struct usual_metric {
 /* A brief overlap of leaders during a handover has a time, but is no split brain. */
 static const struct colour *problem_at(const struct points *p, size_t at)
 {
-    if (strcmp(p->table.metric->name, "downtime.total") == 0 && p->caveats[at].run->stays_down)
+    if (strcmp(p->table.metric->name, "downtime.total") == 0 && p->caveats[at].stays_down)
         return &colours[COLOUR_OUTAGE];
     for (const struct usual_metric *u = usual; u < usual + USUAL; u++)
         if (strcmp(u->name, p->table.metric->name) == 0 && p->table.rows[at].estimate > 0)
@@ -138,14 +138,13 @@ static const char *absence_words(const struct points *p, unsigned at)
 {
     if (p->table.rows[at].runs == 0)
         return "not stored";
-    return shows_lost_writes(p) && p->caveats[at].run->unmeasured_losses ? "not measured"
-                                                                         : "no value";
+    return shows_lost_writes(p) && p->caveats[at].unmeasured_losses ? "not measured" : "no value";
 }
 
 /* As in the table, a variant is not less safe than those that cannot show the same problem. */
 static const struct colour *marked_problem_at(const struct points *p, unsigned at)
 {
-    return shows_lost_writes(p) && p->caveats[at].run->unmarked_losses ? NULL : problem_at(p, at);
+    return shows_lost_writes(p) && p->caveats[at].unmarked_losses ? NULL : problem_at(p, at);
 }
 
 static struct spread_row row_of(struct chart *chart, const struct points *p, unsigned at)

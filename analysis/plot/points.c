@@ -118,7 +118,10 @@ struct limit points_limit(const struct points *p, size_t at)
         return (struct limit){.value = NAN};
     const double seconds_per_run = c->simulated / (c->runs - c->ended_early);
     const double scale = worst->per > 0 ? seconds_per_run / worst->per : 1;
-    return (struct limit){worst->limit * scale, worst->text, worst->result};
+    /* The verdict is that of all runs of a group, which a plot can divide by drawn settings. */
+    const bool is_part = c->runs < p->runs->groups->groups[c->run->group].runs;
+    return (struct limit){worst->limit * scale, worst->text,
+                          is_part ? OBJECTIVE_NOT_TESTED : worst->result};
 }
 
 void points_note_runs(struct chart *chart, const struct table *table, const char *point,

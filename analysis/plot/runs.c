@@ -188,6 +188,28 @@ const struct objective_verdicts *runs_objectives(struct database *database,
                                     : objectives_read(database, runs->groups, arena, failure);
 }
 
+static void note_problems_of_group(struct plot_run *run, const struct problems *problems)
+{
+    run->split_brain = problems_have_overlap(problems);
+    run->late_writes = problems_have(problems, PROBLEM_SPLIT_BRAIN) && !run->split_brain;
+    run->lost_writes = problems_have(problems, PROBLEM_LOST_WRITES);
+    run->stays_down = problems_have(problems, PROBLEM_STAYS_DOWN);
+}
+
+/* A plot can divide a group by its drawn settings, and no part must get the problems of another. */
+static void note_own_problems(struct plot_runs *runs, const struct contender *group)
+{
+    for (const struct scores *own = group->runs; own < group->runs + group->run_count; own++) {
+        struct plot_run *run = runs_find(runs, own->run);
+        if (run == NULL)
+            continue;
+        run->split_brain = own->of[SCORE_SPLIT_BRAIN] > 0;
+        run->late_writes = own->of[SCORE_LATE_WRITES] > 0 && !run->split_brain;
+        run->lost_writes = own->of[SCORE_LOST_WRITES] > 0;
+        run->stays_down = own->of[SCORE_STAYS_DOWN] > 0;
+    }
+}
+
 bool runs_find_writers(struct database *database, const struct contenders *all,
                        struct plot_runs *runs, struct failure *failure)
 {
@@ -196,10 +218,12 @@ bool runs_find_writers(struct database *database, const struct contenders *all,
         struct plot_run *run = &runs->runs[i];
         if (run->group == GROUP_NONE)
             continue;
-        run->split_brain = problems_have(&all->all[run->group].problems, PROBLEM_SPLIT_BRAIN);
-        run->lost_writes = problems_have(&all->all[run->group].problems, PROBLEM_LOST_WRITES);
-        run->stays_down = problems_have(&all->all[run->group].problems, PROBLEM_STAYS_DOWN);
+        note_problems_of_group(run, &all->all[run->group].problems);
+        run->has_workload = all->all[run->group].traits.writes;
     }
+    for (uint32_t group = 0; group < runs->groups->count; group++)
+        if (runs->groups->groups[group].drawn)
+            note_own_problems(runs, &all->all[group]);
     struct stored_value value;
     struct selection values = select_values(database, "storms", &value, failure);
     while (selection_next(&values)) {

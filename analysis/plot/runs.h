@@ -28,9 +28,12 @@ struct plot_run {
     struct plot_parameter *parameters;
     unsigned parameter_count;
     uint32_t group; /* the run's group in `compare`; GROUP_NONE for a run that is stored twice */
-    bool split_brain, lost_writes, stays_down; /* in some run of its group */
+    /* The problems of some run of its group; or only its own, if the seeds draw settings.
+     * `late_writes` stands for PROBLEM_SPLIT_BRAIN without an overlap of two leaders. */
+    bool split_brain, late_writes, lost_writes, stays_down;
+    bool has_workload;
     /* If a variant lost writes and another one cannot measure them, these replace `lost_writes`:
-     * its group is of the first kind, or of the second. */
+     * its variant is of the first kind, or of the second. */
     bool unmarked_losses, unmeasured_losses;
     double timeout; /* in s; 0: unknown, equal in all groups, or shown by their names */
     bool untested;  /* see untested_skips() */

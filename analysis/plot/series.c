@@ -49,19 +49,23 @@ const char *series_x_key(const struct series_plot *plot)
 void series_tell_fixed(struct chart *chart, const struct factors *f, const struct contenders *all)
 {
     unsigned unsafe = 0;
+    bool has_only_late_writes = false;
     if (factors_first(f, FACTOR_FIXED) == NULL)
         return;
     for (uint32_t i = 0; all != NULL && i < all->count; i++) {
         const struct problems *problems = &all->all[i].problems;
-        if (!factors_show(f, i))
-            unsafe += problems_have(problems, PROBLEM_SPLIT_BRAIN)
-                      || problems_have(problems, PROBLEM_LOST_WRITES);
+        if (factors_show(f, i))
+            continue;
+        const bool has_two_writers = problems_have(problems, PROBLEM_SPLIT_BRAIN);
+        unsafe += has_two_writers || problems_have(problems, PROBLEM_LOST_WRITES);
+        has_only_late_writes |= has_two_writers && !problems_have_overlap(problems);
     }
     chart->subtitle = chart_words(chart, "Only for %s; --variant selects other values.",
                                   factors_fixed_name(f, &chart->arena));
     if (unsafe > 0)
-        chart->subtitle = chart_words(chart, "%s Not shown: %s with split brain or lost writes.",
-                                      chart->subtitle, phrase_counted(unsafe, "variant").text);
+        chart->subtitle = chart_words(chart, "%s Not shown: %s with split brain%s or lost writes.",
+                                      chart->subtitle, phrase_counted(unsafe, "variant").text,
+                                      has_only_late_writes ? ", " LATE_WRITES_LABEL : "");
 }
 
 /* ---- Facets ---------------------------------------------------------------------------------- */
@@ -176,7 +180,7 @@ static enum chart_log scale_of_durations(struct chart *chart, const struct serie
         return LOG_AUTOMATIC;
     const struct extent x = axis_extent(&plot->x);
     const bool x_needs_log = scale_is_logarithmic(&x, LOG_AUTOMATIC);
-    bool has_pair = false, y_needs_log = false;
+    bool has_pair = false, y_needs_log = false, each_y_needs_log = true;
     for (const struct points *p = all; p < all + plot->metric_count; p++) {
         if (p->table.metric->unit != UNIT_SECONDS)
             continue;
@@ -184,12 +188,13 @@ static enum chart_log scale_of_durations(struct chart *chart, const struct serie
         const struct extent y = extent_of(&(struct curves_panel){chart, plot, .p = p}, &wish);
         has_pair |= y.positive > 0;
         y_needs_log |= scale_is_logarithmic(&y, wish);
+        each_y_needs_log &= scale_is_logarithmic(&y, wish) || y.positive == 0;
     }
     if (!has_pair)
         return LOG_AUTOMATIC;
     /* A range or an overlay can add a 0 to an axis that is linear by itself. */
     if (chart->axes_may_change)
-        return x_needs_log && y_needs_log ? LOG_YES : LOG_NO;
+        return x_needs_log && each_y_needs_log ? LOG_YES : LOG_NO;
     return x.least > 0 && (x_needs_log || y_needs_log) ? LOG_YES : LOG_NO;
 }
 
@@ -345,6 +350,16 @@ static bool is_drawn_anywhere(const struct points *p, unsigned series)
     return false;
 }
 
+/* Why a series has no point. A logarithmic axis can leave out all of its values. */
+static const char *absence_of(const struct curves_panel *c, unsigned series)
+{
+    const char *metric = c->p->table.metric->name;
+    if (is_drawn_anywhere(c->p, series))
+        return chart_words(c->chart, "%s is 0", metric);
+    return caveats_absence(c->chart, caveats_of_series(c->p->runs, series),
+                           chart_words(c->chart, "no value of %s", metric));
+}
+
 static void write_panel(struct curves_panel *c, unsigned place)
 {
     struct chart *chart = c->chart;
@@ -397,10 +412,7 @@ static void write_panel(struct curves_panel *c, unsigned place)
         const bool is_drawn = is_facet ? is_drawn_anywhere(c->p, i) : !isnan(end.y);
         legend[i] = (struct legend_entry){is_drawn, is_named ? NULL : name, look};
         if (!is_drawn)
-            legend[i].text
-                = chart_words(chart, "%s: %s", name,
-                              caveats_absence(chart, caveats_of_series(runs, i),
-                                              chart_words(chart, "no value of %s", metric->name)));
+            legend[i].text = chart_words(chart, "%s: %s", name, absence_of(c, i));
         else if (is_direct && only == NULL)
             chart_add_tag(chart, panel, end);
     }

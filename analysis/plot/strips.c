@@ -14,11 +14,15 @@
 
 /* ---- The runs and the time ------------------------------------------------------------------- */
 
+static int64_t wanted_seed(const struct plot_runs *runs, const struct plot_request *request)
+{
+    return request->has_seed || request->prefers_seed ? request->seed : runs->runs[0].seed;
+}
+
 static bool choose_runs(struct strips *s, struct plot_runs *runs,
                         const struct plot_request *request, unsigned most, struct failure *failure)
 {
-    const int64_t seed
-        = request->has_seed || request->prefers_seed ? request->seed : runs->runs[0].seed;
+    const int64_t seed = wanted_seed(runs, request);
     for (unsigned series = 0; series < runs->series_count && s->run_count < most; series++) {
         const struct plot_run *run = NULL;
         for (const struct plot_run *r = runs->runs; r < runs->runs + runs->count; r++) {
@@ -76,9 +80,11 @@ struct strips *strips_begin(struct database *database, struct plot_runs *runs,
     const struct phrase part
         = phrase_format("; %u of %u variants (--variant)", s->run_count, runs->series_count);
     const char *subject = s->run_count > 1 ? "One simulated run per variant" : "One simulated run";
+    /* Among several runs, those with another seed have it in their names. */
+    const int64_t seed = s->run_count > 1 ? wanted_seed(runs, request) : shown->run->seed;
     if (!s->is_observed)
         chart_note(chart, "%s, seed %lld%s.", runs_max == 1 ? shown->name : subject,
-                   (long long) shown->run->seed, is_part ? part.text : "");
+                   (long long) seed, is_part ? part.text : "");
     for (const struct shown_run *r = shown; r < shown + s->run_count; r++)
         if (r->history.lacks_work)
             chart_note(chart, "A run could not be repeated, so its warm-ups, hangs and wind-downs "

@@ -187,8 +187,9 @@ static void find_points(struct trade *t, struct chart *chart)
         p->x = &t->xs->rows[i];
         p->y = &t->ys->rows[i];
         p->caveats = caveats_of_series(t->runs, i);
+        const bool is_unsafe = p->caveats.split_brain || p->caveats.late_writes;
         const bool may_be_worse
-            = is_bound(p) || p->caveats.untested > 0 || (is_biased && p->caveats.split_brain);
+            = is_bound(p) || p->caveats.untested > 0 || (is_biased && is_unsafe);
         p->competes = is_drawn(p) && !may_be_worse;
     }
     mark_front(t->points, t->count, (uint32_t) (x - metric_infos), (uint32_t) (y - metric_infos));
