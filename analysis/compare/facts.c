@@ -10,6 +10,14 @@ static bool all_have_failure_timeout(const struct contenders *c)
     return true;
 }
 
+static uint64_t count_only_late_runs(const struct contender *c)
+{
+    uint64_t count = 0;
+    for (const struct scores *run = c->runs; run < c->runs + c->run_count; run++)
+        count += run->of[SCORE_LATE_WRITES] > 0 && run->of[SCORE_SPLIT_BRAIN] == 0;
+    return count;
+}
+
 static struct variant_facts facts_of(const struct contender *c, const struct standing *standing,
                                      bool uses_failure_timeout)
 {
@@ -22,6 +30,8 @@ static struct variant_facts facts_of(const struct contender *c, const struct sta
         .conditions = c->fingerprint.conditions,
         .overlap_time = runs * contender_mean(c, SCORE_SPLIT_BRAIN),
         .late_writes = runs * contender_mean(c, SCORE_LATE_WRITES),
+        .late_runs = contender_runs_with(c, SCORE_LATE_WRITES),
+        .only_late_runs = count_only_late_runs(c),
         .counts_lost_writes
         = c->sums.runs > 0 ? c->sums.runs_checking_writes > 0 : c->traits.replicates,
         .defect = standing->defect,

@@ -374,9 +374,8 @@ static struct answer answer_of(struct arena *arena, const struct contenders *gri
         = safety != NULL && (w->has_lucky_winner || all_are_unsafe(grid, w));
     if (w->unsafe > 0 && !headline_explains)
         a.caveats[CAVEAT_NO_STAR] = arena_format(
-            arena,
-            "In %u of %u cases, the best value comes with split brain%s, so it does not count.",
-            w->unsafe, w->conditions, w->has_lucky_winner ? " in some row" : "");
+            arena, "In %u of %u cases, the best value comes with %s%s, so it does not count.",
+            w->unsafe, w->conditions, unsafe_words(v), w->has_lucky_winner ? " in some row" : "");
     if (w->is_fragile)
         a.caveats[CAVEAT_TIMEOUTS] = SHORTER_TIMEOUTS;
     if (w->price_decides)

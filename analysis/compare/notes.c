@@ -100,7 +100,7 @@ static void tell_differences(const struct noting *n)
                                            groups->groups[i].texts[GROUP_VERSION]))
             caveats[CAVEAT_VERSIONS] = SPLIT_BRAIN_RULES_DIFFER;
     caveats[CAVEAT_UNFAIR] = handicaps_sentence(handicaps, groups, n->arena);
-    n->verdict->handicapped = handicaps_subject(handicaps, groups, n->arena);
+    n->verdict->unfairness = handicaps_opening(handicaps, groups, n->arena);
     const char *guards = guards_differences(n->all, groups, n->arena);
     if (guards != NULL)
         caveats[CAVEAT_OTHER_GUARDS]
@@ -128,6 +128,8 @@ static bool favours_variant_without_quorum(const struct noting *n)
 static void find_minor(const struct noting *n)
 {
     bool *is_minor = n->verdict->is_minor;
+    const struct answer *answer = &n->verdict->answer;
+    is_minor[CAVEAT_OWN_FLAW] = answer->reason != NULL && answer->reason_has_own_flaws;
     is_minor[CAVEAT_OTHER_GUARDS] = !guards_matter(n->all);
     is_minor[CAVEAT_FAULTS] = n->all->had_crash && !favours_variant_without_quorum(n);
 }

@@ -6,7 +6,7 @@
 #include "analysis/compare/verdict.h"
 
 /* For a verdict that has its answer. Adds caveats to that, and sets `is_minor`, `untested`,
- * `handicapped` and `text`. `is_of_metric`: the question only asks for the values of a metric. */
+ * `unfairness` and `text`. `is_of_metric`: the question only asks for the values of a metric. */
 void notes_add(struct arena *arena, const struct run_groups *groups, const struct contenders *all,
                bool is_of_metric, struct verdict *verdict);
 

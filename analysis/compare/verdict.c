@@ -262,6 +262,7 @@ static struct answer count_variants(const struct deciding *d, bool can_rank)
     if (is_ranked && (was_asked || best.recommends)) {
         a = best;
         a.summary = NULL;
+        a.reason_has_own_flaws = false;
         a.reason = arena_format(d->arena, "of those that %s, %s",
                                 v->checks.variants_with[CHECK_SKIPPED] > 0 ? "fail none" : "do",
                                 as_clause(d->arena, &best));

@@ -28,7 +28,8 @@ struct variant_facts {
     uint32_t rank;                /* by the judgement; 0 is the best */
     double timeout;               /* `failure_timeout` if all variants have one; else their own */
     uint64_t conditions;          /* equal for variants that meet the same conditions */
-    double overlap_time, late_writes; /* SCORE_SPLIT_BRAIN and SCORE_LATE_WRITES of all runs */
+    double overlap_time, late_writes;   /* SCORE_SPLIT_BRAIN and SCORE_LATE_WRITES of all runs */
+    uint64_t late_runs, only_late_runs; /* with late writes; and those without an overlap */
     bool counts_lost_writes;
     enum defect defect;
     bool has_idle_fault; /* see untested_has_idle_fault() */
@@ -54,7 +55,7 @@ struct verdict {
     struct curves grid;     /* of these; all zero if a list of the variants says more */
     struct curves curves;   /* the grid, if it has only algorithms over one condition or size */
     enum interval_kind interval; /* of verdict_table() */
-    const char *handicapped;     /* see handicaps_subject() */
+    const char *unfairness;      /* see handicaps_opening() */
     /* These have a place for each group. */
     const struct problems *problems;
     const struct problem_sums *sums;

@@ -30,6 +30,16 @@ for key in warm_up wind_down; do
     says 'nothing to choose'
 done
 
+# ---- Nor how the lost time is measured ----
+for values in leader_change_cost=0s,10s workload.interval=10ms,1s; do
+    sweep measure 10 --vary "$values" --json
+    holds "json_type(j, '\$.choice') = 'null'"
+done
+
+# ---- An algorithm that keeps its own timeout may gain from it ----
+sweep own 2 --vary algorithm=raft,ring
+says 'may be unfair' && omits 'unfair to'
+
 # ---- A late write is a count; how late it came is no time with two leaders ----
 unguarded=(--vary 'algorithm=raft,bully,lease' --each-fault --set 'workload={interval: 100ms, duration: 100ms, guard: none}'
     --set duration=20s --set 'faults=[{name: pause, at: 6s, for: 8s, pause: leader}, {name: cut, at: 6s, for: 8s, isolate: leader}, {name: crash, at: 6s, crash: leader}]')
@@ -41,6 +51,18 @@ matches '^\| pause \| [0-9.]+ m?s, [12] late writes?[ ,]' '^\| pause .*split bra
 ends_with 0 sweep s.yaml --runs 6 --db pause.db "${two[@]}" --set 'workload={interval: 100ms, duration: 100ms, guard: none}' \
     --set 'faults=[{at: 4s, for: 6s, pause: leader}]' --json
 omits 'had split brain'
+ends_with 0 compare pause.db --format markdown
+matches '\| split brain \| late writes \|' '^\| raft .*\| none \| 6/6 \| 6/6 \|$'
+omits 'hides outages'
+
+# A lost write does not hide it.
+paused=(--set 'workload={interval: 100ms, duration: 100ms, guard: none}' --set 'faults=[{at: 4s, for: 6s, pause: leader}]')
+sweep alone 6 "${paused[@]}" --json
+holds "json_extract(j, '\$.verdict') LIKE '%stale leader%'"
+sweep signs 6 "${paused[@]}" "${two[@]}" --vary network.loss=0%,1%
+matches '^ +raft +[0-9.]+ m?s@'
+sweep faster 10 "${paused[@]}" --vary failure_timeout=1s,200ms --metric downtime.total
+says 'is lowest' && omits 'hides outages'
 
 # Only Raft can count lost writes.
 ends_with 0 compare late.db --format markdown
@@ -73,6 +95,16 @@ done
 sweep missed 30 --vary algorithm=raft,lease --set network.loss=30% --set faults.0.at=2s --metric failover_time.p50
 in_column=$(grep -oE '[0-9]+/30$' out | awk -F/ '{ sum += $1 } END { print sum }')
 says "no effect in $in_column of 60 runs"
+
+# ---- A change in points also appears as the share to which the tolerance applies ----
+sweep old 5
+sweep new 5 --set failure_timeout=2s
+ends_with 1 compare new.db --against old.db --metric availability --tolerance 1%
+matches 'points, unavailability \+[0-9.]+ %$'
+
+# ---- A note does not repeat the headline ----
+ends_with 0 sweep three-faults --runs 20 --variant raft --variant 'bully with majority' --db three.db
+says 'stale leader' && omits Even
 
 # ---- Notes that cannot change the conclusion are only in JSON and --all ----
 notes=('`workload.guard` differs' 'No partition was tested')

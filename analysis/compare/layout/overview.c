@@ -136,7 +136,7 @@ static unsigned overview_remarks(const struct overview *o, uint32_t group,
 {
     unsigned remarks = at_least ? REMARK(OPEN) : 0;
     if (metric_gains_from_split_brain(metric)
-        && problems_have(&o->verdict->problems[group], PROBLEM_SPLIT_BRAIN))
+        && problems_have_overlap(&o->verdict->problems[group]))
         remarks |= REMARK(SPLIT_BRAIN);
     if (strcmp(metric->name, "availability") == 0
         && problem_start_matters(&o->verdict->sums[group]))

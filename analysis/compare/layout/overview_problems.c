@@ -31,31 +31,12 @@ static struct overview_cell storms(const struct overview *o, uint32_t group)
     return cell;
 }
 
-/* "31 late writes", as the mean of the runs with split brain. */
-static struct phrase late_writes(const struct overview *o, uint32_t group)
-{
-    const uint64_t runs = o->verdict->problems[group].of[PROBLEM_SPLIT_BRAIN].runs;
-    const struct phrase mean = flaws_number(o->verdict->facts[group].late_writes / (double) runs);
-    return phrase_format("%s late write%s", mean.text, strcmp(mean.text, "1") == 0 ? "" : "s");
-}
-
-/* A time cannot be compared with a count, so an overlap beside such a rival gets its count, too. */
-static bool rival_has_only_late_writes(const struct overview *o, uint32_t group)
-{
-    const struct variant_facts *facts = o->verdict->facts;
-    for (uint32_t i = 0; i < o->groups->count; i++)
-        if (facts[i].conditions == facts[group].conditions && facts[i].overlap_time == 0
-            && facts[i].late_writes > 0)
-            return true;
-    return false;
-}
-
-/* A late write of a stale leader is split brain, too, but has no duration. */
+/* PROBLEM_SPLIT_BRAIN also has the runs with only a late write. They get the next column. */
 static struct overview_cell split_brain(const struct overview *o, uint32_t group)
 {
     const struct problems *problems = &o->verdict->problems[group];
     const struct variant_facts *facts = &o->verdict->facts[group];
-    const uint64_t runs = problems->of[PROBLEM_SPLIT_BRAIN].runs;
+    const uint64_t runs = problems->of[PROBLEM_SPLIT_BRAIN].runs - facts->only_late_runs;
     struct overview_cell cell = in_runs(o, group, runs);
     if (facts->overlap_time > 0) {
         cell.detail
@@ -63,11 +44,30 @@ static struct overview_cell split_brain(const struct overview *o, uint32_t group
                            phrase_seconds(facts->overlap_time / (double) problems->runs).text);
         cell.finding.words = arena_format(o->arena, LABEL_SPLIT_BRAIN " %s",
                                           phrase_seconds(facts->overlap_time / (double) runs).text);
-        if (facts->late_writes > 0 && rival_has_only_late_writes(o, group))
-            cell.finding.words
-                = arena_format(o->arena, "%s, %s", cell.finding.words, late_writes(o, group).text);
-    } else if (facts->late_writes > 0) {
-        cell.detail = cell.finding.words = arena_format(o->arena, "%s", late_writes(o, group).text);
+    }
+    return cell;
+}
+
+/* The writes during an overlap only repeat its duration. But a time cannot be compared with a
+ * count, so they are told if a run under the same conditions had nothing but late writes. */
+static bool tells_late_writes(const struct overview *o, uint32_t group)
+{
+    const struct variant_facts *facts = o->verdict->facts;
+    for (uint32_t i = 0; i < o->groups->count; i++)
+        if (facts[i].conditions == facts[group].conditions && facts[i].only_late_runs > 0)
+            return true;
+    return false;
+}
+
+static struct overview_cell late_writes(const struct overview *o, uint32_t group)
+{
+    const struct variant_facts *facts = &o->verdict->facts[group];
+    struct overview_cell cell = in_runs(o, group, facts->late_runs);
+    cell.is_problem = cell.is_problem && tells_late_writes(o, group);
+    if (cell.is_problem) {
+        const struct phrase mean = flaws_number(facts->late_writes / (double) facts->late_runs);
+        cell.detail = cell.finding.words = arena_format(o->arena, "%s late write%s", mean.text,
+                                                        strcmp(mean.text, "1") == 0 ? "" : "s");
     }
     return cell;
 }
@@ -125,6 +125,7 @@ void overview_add_problems(struct overview *o, bool has_usual)
     } kinds[] = {
         {LABEL_STORMS, storms, true, SEVERITY_STORM, "~"},
         {LABEL_SPLIT_BRAIN, split_brain, true, SEVERITY_SPLIT_BRAIN, SIGN_SPLIT_BRAIN},
+        {"late writes", late_writes, false, SEVERITY_SPLIT_BRAIN, "@"},
         {"invariant violated", violations, false, SEVERITY_UNSAFE, "#"},
         {LABEL_LOST_WRITES, lost_writes, false, SEVERITY_UNSAFE, "&"},
         {"stays down", stays_down, false, SEVERITY_STAYS_DOWN, SIGN_STAYS_DOWN},
@@ -150,7 +151,9 @@ void overview_add_problems(struct overview *o, bool has_usual)
             if (cells[i].is_problem)
                 add_finding(o, i, kinds[k].heading, severity, &cells[i]);
         }
-        o->columns[o->column_count - 1].severity = kinds[k].severity;
+        /* A cell has one sign. It must not hide split brain that the rivals' cells show. */
+        o->columns[o->column_count - 1].severity
+            = is_one_sided ? SEVERITY_SPLIT_BRAIN : kinds[k].severity;
         if (occurs)
             o->columns[o->column_count - 1].sign = kinds[k].sign;
     }

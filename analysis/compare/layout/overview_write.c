@@ -374,9 +374,9 @@ static void write_short(FILE *out, const struct overview *whole, bool has_warned
     const unsigned needed = write_values(out, whole);
     if (whole->grid.cells != NULL)
         answer.caveats[CAVEAT_MISSED] = NULL; /* the cells say so */
-    if (has_warned && v->handicapped != NULL)
+    if (has_warned && v->unfairness != NULL)
         answer.caveats[CAVEAT_UNFAIR]
-            = arena_format(whole->arena, UNFAIR_TO "%s: see the warnings.", v->handicapped);
+            = arena_format(whole->arena, "%s: see the warnings.", v->unfairness);
     write_caveats(out, GRID_AS_TEXT, &answer, needed & ~USUAL_REMARKS);
 }
 

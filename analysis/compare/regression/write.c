@@ -260,13 +260,27 @@ static const char *name_of(const struct regression_figure *f, struct arena *aren
     return is_max ? arena_format(arena, "%s, longest per run", f->name) : f->name;
 }
 
+/* Points cannot be compared with the tolerance, which is a share of the old figure. If more is
+ * better, it is a share of what the old figure lacks to 100 %. */
+static const char *ratio_change_text(const struct regression_figure *f, struct arena *arena)
+{
+    const double old = f->values[SIDE_OLD], rise = f->values[SIDE_NEW] - old;
+    const char *points = arena_format(arena, "%+.3g points", 100 * rise);
+    if (f->is_share)
+        return old > 0 ? arena_format(arena, "%s, or %+.1f %%", points, 100 * rise / old) : points;
+    if (old >= 1 || rise == 0)
+        return points;
+    const char *lack = strcmp(f->name, "stability") == 0 ? "instability" : "unavailability";
+    return arena_format(arena, "%s, %s %+.1f %%", points, lack, -100 * rise / (1 - old));
+}
+
 static const char *change_text(const struct regression_figure *f, struct arena *arena)
 {
     const double old = f->values[SIDE_OLD], new = f->values[SIDE_NEW];
     if (f->reason != NULL)
         return f->reason;
     if (f->unit == UNIT_RATIO)
-        return arena_format(arena, "%+.3g points", 100 * (new - old));
+        return ratio_change_text(f, arena);
     if (old != 0)
         return arena_format(arena, "%+.1f %%", 100 * (new - old) / old);
     return new == 0 ? "none" : "from zero";

@@ -9,7 +9,14 @@
 
 /* ---- Fingerprints ---------------------------------------------------------------------------- */
 
-enum part { PART_SETUP, PART_CONDITIONS, PART_NONE };
+enum part {
+    PART_SETUP,
+    PART_CONDITIONS,
+    /* It changes how `lost_time` is measured, so one of its values always seems best. It is a
+     * condition if --vary lists it. Otherwise it may belong to a system or to a named variant. */
+    PART_MEASURE,
+    PART_NONE
+};
 
 /* The first row that matches counts; `*` is any one key. All other keys belong to the setup. */
 static const struct {
@@ -23,6 +30,8 @@ static const struct {
     {"clock", PART_CONDITIONS},
     {"workload.warm_up", PART_CONDITIONS},
     {"workload.wind_down", PART_CONDITIONS},
+    {"workload.interval", PART_MEASURE},
+    {"leader_change_cost", PART_MEASURE},
     {"faults.*.name", PART_NONE},
     {"faults", PART_CONDITIONS},
     {"hiccups", PART_CONDITIONS},
@@ -63,7 +72,8 @@ static enum part part_of(const char *path)
 
 bool is_condition(const char *key)
 {
-    return part_of(key) == PART_CONDITIONS;
+    const enum part part = part_of(key);
+    return part == PART_CONDITIONS || part == PART_MEASURE;
 }
 
 uint64_t setting_hash(const char *key, const char *value)
@@ -72,9 +82,17 @@ uint64_t setting_hash(const char *key, const char *value)
     return (hash ^ hash >> 32) * EVIDENCE_HASH_START; /* or two changes could cancel out */
 }
 
-void fingerprint_add(struct fingerprint *f, const char *key, const char *value)
+static bool names_key(const char *variant, const char *key)
 {
-    const enum part part = part_of(key);
+    const char *at = strstr(variant, key);
+    return at != NULL && at[strlen(key)] == '=';
+}
+
+void fingerprint_add(struct fingerprint *f, const char *variant, const char *key, const char *value)
+{
+    enum part part = part_of(key);
+    if (part == PART_MEASURE)
+        part = names_key(variant, key) ? PART_CONDITIONS : PART_SETUP;
     const uint64_t hash = setting_hash(key, value);
     f->setup += part == PART_SETUP ? hash : 0;
     f->conditions += part == PART_CONDITIONS ? hash : 0;
@@ -106,17 +124,23 @@ void settings_visit(const struct yaml *map, setting_visitor *visitor, void *cont
     visit_tree("", map, visitor, context);
 }
 
+struct fingerprinting {
+    const char *variant;
+    struct fingerprint print;
+};
+
 static void add_setting(void *context, const char *key, const char *value)
 {
-    fingerprint_add(context, key, value);
+    struct fingerprinting *f = context;
+    fingerprint_add(&f->print, f->variant, key, value);
 }
 
-struct fingerprint fingerprint_of(const struct scenario *scenario)
+struct fingerprint fingerprint_of(const struct scenario *scenario, const char *variant)
 {
-    struct fingerprint f = {0};
+    struct fingerprinting f = {.variant = variant};
     if (scenario_tree(scenario) != NULL)
         settings_visit(scenario_tree(scenario), add_setting, &f);
-    return f;
+    return f.print;
 }
 
 /* ---- Variants -------------------------------------------------------------------------------- */

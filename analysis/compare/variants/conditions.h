@@ -6,10 +6,12 @@
 
 #include "analysis/compare/variants/evidence.h"
 
-/* The order of the keys in the file does not matter, and neither do names and comments. */
-struct fingerprint fingerprint_of(const struct scenario *scenario);
+/* The order of the keys in the file does not matter, and neither do names and comments.
+ * `variant` is the name of the run's variant, which shows the keys of --vary. */
+struct fingerprint fingerprint_of(const struct scenario *scenario, const char *variant);
 /* Adds a setting as `--set` writes it, for a scenario that cannot be read completely. */
-void fingerprint_add(struct fingerprint *f, const char *key, const char *value);
+void fingerprint_add(struct fingerprint *f, const char *variant, const char *key,
+                     const char *value);
 
 /* For other fingerprints: sums of such hashes do not depend on the order of the settings. */
 uint64_t setting_hash(const char *key, const char *value);
@@ -20,7 +22,7 @@ void settings_visit(const struct yaml *map, setting_visitor *visitor, void *cont
 /* Whether the key is the pattern, or lies below it. In the pattern, `*` is any one key. */
 bool key_lies_in(const char *path, const char *pattern);
 
-/* Whether the setting, as `--set` names it, is a condition. */
+/* Whether the setting, as `--vary` names it, is a condition. */
 bool is_condition(const char *key);
 
 enum variation {

@@ -6,6 +6,8 @@
 #include "analysis/compare/variants/captions.h"
 #include "scenarios/language/advice/advice.h"
 
+#define UNFAIR "The comparison may be unfair"
+
 static void add_warning(struct handicaps *list, const char *algorithm, uint32_t group,
                         const struct warning *w)
 {
@@ -74,6 +76,15 @@ static const char *subject_of(const struct handicap *h, const struct run_groups 
                         phrase_counted(h->variants - 1, "more variant").text, h->algorithm);
 }
 
+static const char *opening_of(const struct handicap *h, const struct run_groups *groups,
+                              struct arena *arena)
+{
+    /* An algorithm that keeps its own times can gain from them. */
+    if (strcmp(h->kind->name, "unequal_timeouts") == 0)
+        return UNFAIR ", because the timeouts are not equal";
+    return arena_format(arena, UNFAIR " to %s", subject_of(h, groups, arena));
+}
+
 /* The first handicap, or NULL; *count becomes their number. */
 static const struct handicap *first_of(const struct handicaps *list,
                                        const struct run_groups *groups, unsigned *count)
@@ -86,12 +97,12 @@ static const struct handicap *first_of(const struct handicaps *list,
     return first;
 }
 
-const char *handicaps_subject(const struct handicaps *list, const struct run_groups *groups,
+const char *handicaps_opening(const struct handicaps *list, const struct run_groups *groups,
                               struct arena *arena)
 {
     unsigned count;
     const struct handicap *first = first_of(list, groups, &count);
-    return first == NULL ? NULL : arena_format(arena, "%s", subject_of(first, groups, arena));
+    return first == NULL ? NULL : opening_of(first, groups, arena);
 }
 
 const char *handicaps_sentence(const struct handicaps *list, const struct run_groups *groups,
@@ -103,6 +114,6 @@ const char *handicaps_sentence(const struct handicaps *list, const struct run_gr
         return NULL;
     const struct phrase more
         = phrase_format(" (and %s)", phrase_counted(count - 1, "more warning").text);
-    return arena_format(arena, UNFAIR_TO "%s: %s%s.", subject_of(first, groups, arena),
-                        first->words, count > 1 ? more.text : "");
+    return arena_format(arena, "%s: %s%s.", opening_of(first, groups, arena), first->words,
+                        count > 1 ? more.text : "");
 }

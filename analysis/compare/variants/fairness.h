@@ -6,10 +6,10 @@
 #include "analysis/compare/variants/groups.h"
 #include "sim/scenario.h"
 
-#define UNFAIR_TO "The comparison may be unfair to "
+struct advice_kind;
 
 struct handicap { /* one kind of warning about the variants of one algorithm */
-    const void *kind;
+    const struct advice_kind *kind;
     const char *algorithm;
     const char *words; /* about the first of these variants */
     uint32_t group;    /* that variant */
@@ -34,8 +34,8 @@ void handicaps_note_transport(struct handicaps *list, const struct scenario *sce
  * variants have is no handicap. */
 const char *handicaps_sentence(const struct handicaps *list, const struct run_groups *groups,
                                struct arena *arena);
-/* Only the variants that this sentence names: "lease". */
-const char *handicaps_subject(const struct handicaps *list, const struct run_groups *groups,
+/* That sentence without the warning: "The comparison may be unfair to lease". */
+const char *handicaps_opening(const struct handicaps *list, const struct run_groups *groups,
                               struct arena *arena);
 
 #endif

@@ -57,8 +57,10 @@ unsigned flaws_of(const struct contender *c, enum defect defect)
     for (size_t i = 0; i < KIND_COUNT; i++)
         if (kinds[i].score != SCORE_COUNT && contender_runs_with(c, kinds[i].score) > 0)
             flaws |= FLAW(kinds[i].flaw);
-    /* Stale writes are a part of these two problems. */
-    if ((flaws & (FLAW(PROBLEM_SPLIT_BRAIN) | FLAW(PROBLEM_LOST_WRITES))) != 0)
+    /* Stale writes are a part of these two problems, but a late write is worse than a lost one. */
+    const bool are_only_lost = (flaws & FLAW(PROBLEM_LOST_WRITES)) != 0
+                               && contender_runs_with(c, SCORE_LATE_WRITES) == 0;
+    if ((flaws & FLAW(PROBLEM_SPLIT_BRAIN)) != 0 || are_only_lost)
         flaws &= ~FLAW(FLAW_STALE_WRITES);
     if (defect == DEFECT_NO_LEADER && c->problems.down == DOWN_NEVER_LED)
         flaws &= ~FLAW(PROBLEM_STAYS_DOWN);

@@ -140,7 +140,7 @@ struct answer metric_answer(struct arena *arena, const struct table *t,
                                      t->metric->name)};
     struct answer a = words_of(arena, &f, r, groups);
     if (r.finding == FOUND_BEST && metric_gains_from_split_brain(t->metric)
-        && problems_have(&problems[rows[r.best]], PROBLEM_SPLIT_BRAIN))
+        && problems_have_overlap(&problems[rows[r.best]]))
         a.reason = "it had split brain, which hides outages";
     uint32_t missing = 0;
     for (uint32_t i = 0; i < count; i++)

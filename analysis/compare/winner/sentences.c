@@ -220,6 +220,8 @@ static void say_winner(struct telling *t, const struct contender *baseline)
         t->best->name);
     end_headline(t);
     say_difference(t, step, "it");
+    t->answer->reason_has_own_flaws
+        = step != STEP_WORKS && (flaws(t, t->best) & ~flaws_at(step)) == 0;
     if (faster && t->answer->recommends)
         t->answer->caveats[CAVEAT_TIMEOUTS] = SHORTER_TIMEOUTS;
     if (t->judgement->price_decides)
@@ -334,7 +336,8 @@ static void say_only_variant(struct telling *t)
 {
     const struct contender *c = t->best;
     const enum problem_kind worst = problems_worst(&c->problems);
-    if (worst < PROBLEM_OUTAGE && (flaws(t, c) & FLAW(worst)) != 0) {
+    const bool is_flaw = worst < PROBLEM_OUTAGE && (flaws(t, c) & FLAW(worst)) != 0;
+    if (is_flaw || worst == PROBLEM_SPLIT_BRAIN) { /* which can consist of late writes alone */
         problem_write_opening(t->out, &t->contenders->wording, &c->problems, worst);
     } else if (c->sums.storms.runs > 0) {
         SAY(t, "The cluster had an election storm %s, with up to %s",

@@ -44,6 +44,7 @@ struct answer {
     const char *reason;                /* can follow it after a colon; or NULL */
     const char *summary;               /* if there is no winner: a few words for that; else NULL */
     bool recommends;                   /* it advises the best contender without a reservation */
+    bool reason_has_own_flaws;         /* it says all that CAVEAT_OWN_FLAW does */
     const char *caveats[CAVEAT_COUNT]; /* sentences; NULL: does not apply */
 };
 
