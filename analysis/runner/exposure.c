@@ -49,15 +49,40 @@ static void look_at_leader(struct exposure *e, const struct world *w, const stru
     ARRAY_APPEND(NULL, e->losses, e->loss_count, loss);
 }
 
+static bool has_met_write(const struct exposure *e, uint32_t spec)
+{
+    return e->has_met_write != NULL && e->has_met_write[spec];
+}
+
+/* Chaos and hiccups have no entry in the scenario's faults. */
+static void note_write(struct exposure *e, const struct fault_row *f)
+{
+    if (f == NULL || f->spec >= e->scenario->fault_count || has_met_write(e, f->spec))
+        return;
+    if (e->has_met_write == NULL)
+        e->has_met_write = memory_array(e->scenario->fault_count, sizeof *e->has_met_write);
+    e->has_met_write[f->spec] = true;
+    e->met_count++;
+}
+
 static void look_at_write(struct exposure *e, const struct world *w, sim_ns begun)
 {
+    if (e->met_count == e->scenario->fault_count)
+        return;
     uint32_t count;
     const struct fault_row *rows = world_fault_rows(w, &count);
-    for (uint32_t i = count; !e->write_met_fault && i > 0 && count - i < LOOKED_BACK_MAX; i--) {
+    for (uint32_t i = count; i > 0 && count - i < LOOKED_BACK_MAX; i--) {
         const struct fault_row *f = &rows[i - 1];
         const bool goes_on = !f->lasts || f->end <= f->begin || begun <= f->end;
-        e->write_met_fault = f->begin <= begun && goes_on;
+        if (f->begin <= begun && goes_on)
+            note_write(e, f);
     }
+}
+
+static void look_at_sync(struct exposure *e, const struct world *w, const struct record *r)
+{
+    e->write_waited |= r->fault != 0;
+    note_write(e, row_named(w, r->fault));
 }
 
 static void on_record(void *context, const struct world *w, const struct record *r)
@@ -66,7 +91,7 @@ static void on_record(void *context, const struct world *w, const struct record 
     if (r->kind == RECORD_OPERATION)
         look_at_write(e, w, r->value);
     else if (r->kind == RECORD_SYNCED)
-        e->write_waited |= r->fault != 0;
+        look_at_sync(e, w, r);
     else
         look_at_leader(e, w, r);
 }
@@ -106,7 +131,7 @@ struct observer exposure_open(struct exposure *e, const struct scenario *s, bool
         o.interest = INTEREST(LED) | INTEREST(FOLLOWED) | INTEREST(STEPPED_DOWN) | INTEREST(STARTED)
                      | INTEREST(CRASHED) | INTEREST(PAUSED) | INTEREST(RESUMED)
                      | INTEREST(CONNECTIVITY) | INTEREST(MEMBER) | INTEREST_SILENCE;
-    o.interest |= e->watches_writes ? INTEREST(OPERATION) : 0;
+    o.interest |= e->watches_writes || e->watches_stalls ? INTEREST(OPERATION) : 0;
     o.interest |= e->watches_stalls ? INTEREST(SYNCED) : 0;
     return o;
 }
@@ -114,6 +139,7 @@ struct observer exposure_open(struct exposure *e, const struct scenario *s, bool
 void exposure_reset(struct exposure *e)
 {
     free(e->losses);
+    free(e->has_met_write);
     *e = (struct exposure){e->scenario, e->keeps_losses, e->watches_writes,
                            .watches_stalls = e->watches_stalls};
 }
@@ -126,12 +152,29 @@ static bool has_miss(const struct miss_row *rows, uint32_t count, struct fault_e
     return false;
 }
 
+/* A write that met one fault says nothing about another one. */
+static bool is_idle(const struct exposure *e, const struct fault_row *f)
+{
+    if (fault_entry_of(e->scenario, f->spec).list != ENTRY_FAULTS)
+        return false;
+    if (stalls_disk(f->kind))
+        return !e->write_waited || !has_met_write(e, f->spec);
+    return e->watches_writes && !has_met_write(e, f->spec);
+}
+
+static bool has_idle_fault(const struct exposure *e, const struct run_result *r)
+{
+    for (uint32_t i = 0; i < r->fault_count; i++)
+        if (is_idle(e, &r->faults[i]))
+            return true;
+    return false;
+}
+
 static void add_idle_faults(const struct exposure *e, struct run_record *record)
 {
     struct run_result *r = &record->result;
-    const bool all_idle = e->watches_writes && !e->write_met_fault;
-    const bool stalls_idle = e->watches_stalls && !e->write_waited;
-    if ((!all_idle && !stalls_idle) || r->status != WORLD_ENDED)
+    const bool watches = e->watches_writes || e->watches_stalls;
+    if (!watches || r->status != WORLD_ENDED || !has_idle_fault(e, r))
         return;
     struct miss_row *rows
         = memory_array((size_t) r->miss_count + e->scenario->fault_count + 1, sizeof *rows);
@@ -141,8 +184,7 @@ static void add_idle_faults(const struct exposure *e, struct run_record *record)
     for (uint32_t i = 0; i < r->fault_count; i++) {
         const struct fault_row *f = &r->faults[i];
         const struct fault_entry entry = fault_entry_of(e->scenario, f->spec);
-        const bool is_idle = all_idle || stalls_disk(f->kind);
-        if (is_idle && entry.list == ENTRY_FAULTS && !has_miss(rows, r->miss_count, entry))
+        if (is_idle(e, f) && !has_miss(rows, r->miss_count, entry))
             rows[r->miss_count++]
                 = (struct miss_row){entry, f->kind, .reason = MISS_NO_WRITE, .at = f->begin};
     }

@@ -12,7 +12,9 @@ struct exposure {
     struct leader_loss *losses;
     size_t loss_count;
     uint32_t election; /* that the leader of the last loss had won */
-    bool is_lost, write_met_fault, write_waited;
+    bool is_lost, write_waited;
+    bool *has_met_write; /* by entry of `faults`; NULL: none has */
+    uint32_t met_count;
 };
 
 /* `is_stored`: the runs go into a database. The observer has no interest if there is nothing to

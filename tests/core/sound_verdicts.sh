@@ -93,6 +93,13 @@ ends_with 0 run s.yaml --strict
 ends_with 1 run s.yaml --strict --set 'expect=[lost_writes == 0]' && says 'met no write'
 ends_with 1 run s.yaml --strict --set 'expect=[write_outage.max < 1s]' --set 'faults=[]'
 ends_with 0 run s.yaml --strict --set 'expect=[write_outage.max < 6s]' --set 'faults=[]'
+# A write that meets one fault says nothing about another one.
+for kind in pause disk_stall; do
+    scenario 'duration: 9s' 'workload: {interval: 1s, guard: auto}' 'expect: [lost_writes == 0]' \
+        "faults: [{at: 1500ms, for: 1s, $kind: all}, {at: 4300ms, for: 50ms, $kind: all}]"
+    ends_with 1 run s.yaml --strict --json && is 'untested.faults[0].entry' faults.1
+    ends_with 0 run s.yaml --strict --set faults.1.for=1s
+done
 
 # ---- --runs auto ----
 scenario 'duration: 2s' 'faults: [{at: 1s, crash: leader}]' 'objectives: [failover_time.p50 < 200ms]'
