@@ -50,7 +50,8 @@ const struct command threshold_command = {
       "the range in\n"
       "which the threshold lies.\n"
       "The shares exclude runs that tested less than others: a fault had no effect, no leader was "
-      "elected, or the run ended early. Where only these runs change, there is no threshold.",
+      "elected, or the run ended before it decided the condition. Where only these runs change, "
+      "there is no threshold.",
     .example = "conclave threshold lease-fast-clock --variant 'slow holder' --vary "
                "faults.0.to=-400000ppm..0ppm --for 'split_brain_events > 0'",
     .options = OPTIONS(

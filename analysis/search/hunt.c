@@ -16,6 +16,7 @@
 #include "analysis/runner/advise.h"
 #include "analysis/runner/repeat.h"
 #include "analysis/runner/sequence.h"
+#include "analysis/search/condition.h"
 #include "scenarios/language/advice/unmeasured.h"
 #include "scenarios/language/expression/reading.h"
 #include "sim/observe/storms.h"
@@ -109,14 +110,6 @@ static void note_nearest(struct hunt *h, struct match m, const struct run_result
         h->nearest = run;
 }
 
-static bool could_match_later(const struct hunt *h, const struct metric_value *metrics)
-{
-    for (const struct expression_part *part = h->first; part != NULL; part = part->next)
-        if (expression_evaluate(part->expression, metrics) == TRUTH_UNDECIDED)
-            return expression_evaluate(h->expression, metrics) != TRUTH_FALSE;
-    return false;
-}
-
 static bool consume(void *context, uint64_t index, struct run_record *record)
 {
     struct hunt *h = context;
@@ -139,7 +132,9 @@ static bool consume(void *context, uint64_t index, struct run_record *record)
         m.strength = -DBL_MAX;
     note_nearest(h, m, &record->result);
     if (!expression_shows(h->expression, record->result.metrics)) {
-        h->undecided += !m.skips && could_match_later(h, record->result.metrics);
+        const struct search_condition condition = {h->expression, h->first};
+        h->undecided
+            += !m.skips && search_condition_in(condition, &record->result) == TRUTH_UNDECIDED;
         return true;
     }
     h->skipping_matches += m.skips;
@@ -246,10 +241,10 @@ static void print_no_storm_hint(const struct hunt *h)
 }
 
 /* The runs that tested the whole scenario, of the variant that has the fewest. Undecided runs
- * are the likeliest matches, so the others alone are no fair sample. */
+ * and those that ended early are the likeliest matches, so the others alone are no fair sample. */
 static uint64_t bounding_runs(const struct hunt *h)
 {
-    if (h->undecided > 0)
+    if (h->undecided > 0 || h->untested.ended_early > 0)
         return 0;
     uint64_t fewest = UINT64_MAX;
     for (unsigned v = 0; v < h->plan->variant_count; v++)

@@ -11,6 +11,7 @@
 #include "analysis/problems/untested.h"
 #include "analysis/runner/advise.h"
 #include "analysis/runner/batch.h"
+#include "analysis/search/condition.h"
 #include "analysis/search/threshold_range.h"
 #include "analysis/statistics/estimate.h"
 #include "scenarios/language/text/units.h"
@@ -24,20 +25,20 @@
 
 struct tally {
     uint64_t shown, runs;
+    uint64_t undecided; /* beside `runs`; see search_condition_in() */
 };
 
 struct point {
     int64_t value;
     struct tally all;
-    /* By the number of entries that never hit, plus one if the run never had a leader. A run that
-     * ended early, and has not shown the expression by then, is in none of these. */
+    /* By the number of entries that never hit, plus one if the run never had a leader. */
     struct tally by_gaps[GAPS_MAX + 1];
 };
 
 struct search {
     const struct threshold_request *request;
     const struct loaded *loaded;
-    const struct expression *expression;
+    struct search_condition condition;
     struct progress progress;
     struct range range;
     bool any; /* --level any: looks for the first value that shows the expression at all */
@@ -74,12 +75,14 @@ static bool count_run(void *context, const struct run_record *record)
 {
     struct search *s = context;
     const struct untested untested = untested_of(record);
-    const bool shows = expression_shows(s->expression, record->result.metrics);
+    const enum truth truth = search_condition_in(s->condition, &record->result);
+    const bool shows = truth == TRUTH_TRUE;
     const unsigned gaps = asks_for_gaps(s->request->condition) ? 0 : count_gaps(&record->result);
     untested_add(&s->untested, &untested);
     s->running->all.runs++;
     s->running->all.shown += shows;
-    s->running->by_gaps[gaps].runs += shows || untested.ended_early == 0;
+    s->running->by_gaps[gaps].runs += truth != TRUTH_UNDECIDED;
+    s->running->by_gaps[gaps].undecided += truth == TRUTH_UNDECIDED;
     s->running->by_gaps[gaps].shown += shows;
     return true;
 }
@@ -91,6 +94,7 @@ static struct tally tested(const struct search *s, const struct point *p)
     for (unsigned gaps = 0; gaps <= s->usual_gaps; gaps++) {
         sum.runs += p->by_gaps[gaps].runs;
         sum.shown += p->by_gaps[gaps].shown;
+        sum.undecided += p->by_gaps[gaps].undecided;
     }
     return sum;
 }
@@ -183,10 +187,15 @@ static enum exit_status bisect(struct search *s, unsigned *low)
 
 /* ---- The result ------------------------------------------------------------------------------ */
 
+/* An undecided run can belong to either side. */
 static struct estimate interval_of(const struct search *s, const struct point *p)
 {
     const struct tally t = tested(s, p);
-    return t.runs > 0 ? estimate_share(t.shown, t.runs, Z_FIXED) : (struct estimate){.high = 1};
+    if (t.runs == 0)
+        return (struct estimate){.high = 1};
+    const uint64_t runs = t.runs + t.undecided;
+    return (struct estimate){.low = estimate_share(t.shown, runs, Z_FIXED).low,
+                             .high = estimate_share(t.shown + t.undecided, runs, Z_FIXED).high};
 }
 
 /* The side of the whole confidence interval. */
@@ -197,8 +206,9 @@ static enum side sure_side_of(const struct search *s, const struct point *p)
     return is_sure ? side_of(s, p) : SIDE_UNKNOWN;
 }
 
-/* The nearest points whose whole confidence interval is on one side of the level; else the ends. */
-static void find_confidence(const struct search *s, unsigned low, unsigned *from, unsigned *to)
+/* The nearest points whose whole confidence interval is on one side of the level; else the ends.
+ * False: the interval at such an end includes the level, so the threshold can lie beyond it. */
+static bool find_confidence(const struct search *s, unsigned low, unsigned *from, unsigned *to)
 {
     *from = low;
     *to = low + 1;
@@ -207,6 +217,8 @@ static void find_confidence(const struct search *s, unsigned low, unsigned *from
     while (*to + 1 < s->count
            && sure_side_of(s, &s->points[*to]) != side_of(s, &s->points[low + 1]))
         ++*to;
+    return sure_side_of(s, &s->points[*from]) == side_of(s, &s->points[low])
+           && sure_side_of(s, &s->points[*to]) == side_of(s, &s->points[low + 1]);
 }
 
 static bool is_monotone(const struct search *s, unsigned low)
@@ -260,7 +272,7 @@ static void print_text(const struct search *s, unsigned low, const char *express
     unsigned from, to;
     const struct point *p = &s->points[low];
     const bool stops = side_of(s, p) == SIDE_REACHED;
-    find_confidence(s, low, &from, &to);
+    const bool is_confident = find_confidence(s, low, &from, &to);
     text_printf("\n`%s` %s%s between %s = %s and %s%s\n", expression,
                 stops ? "stops holding" : "begins to hold",
                 s->any ? ""
@@ -269,7 +281,10 @@ static void print_text(const struct search *s, unsigned low, const char *express
                              .text,
                 s->range.key, range_setting(&s->range, s->points[from].value).text,
                 range_setting(&s->range, s->points[to].value).text,
-                s->any ? "" : " (95 % confidence)");
+                s->any || !is_confident ? "" : " (95 % confidence)");
+    if (!is_confident)
+        text_line(
+            "The runs cannot rule out a threshold beyond this range. Add seeds, or widen it.");
     if (s->any)
         text_printf(
             "Where it held for no seed, its probability is below %.2g %% (95 %% confidence).\n",
@@ -284,7 +299,7 @@ static void print_json(const struct search *s, unsigned low, const char *express
     char text[UNIT_TEXT_MAX];
     unsigned ends[4] = {low, low + 1};
     static const char *const names[] = {"low", "high", "confident_low", "confident_high"};
-    find_confidence(s, low, &ends[2], &ends[3]);
+    const bool is_confident = find_confidence(s, low, &ends[2], &ends[3]);
     json_begin(&j, NULL, '{');
     json_text(&j, "expression", expression);
     json_text(&j, "key", s->range.key);
@@ -293,6 +308,7 @@ static void print_json(const struct search *s, unsigned low, const char *express
         s->range.kind->write(text, s->points[ends[i]].value);
         json_text(&j, names[i], text);
     }
+    json_bool(&j, "confident", is_confident);
     json_bool(&j, "monotone", is_monotone(s, low));
     json_unsigned(&j, "runs", total_runs(s));
     json_begin(&j, "points", '[');
@@ -346,11 +362,11 @@ static enum exit_status refuse(const struct search *s, unsigned low, const char 
     if (!low_known && !high_known)
         return cli_fail(EXIT_FAILED,
                         "cannot tell whether `%s` has a threshold: at both ends of "
-                        "the range, the runs ended early",
+                        "the range, the runs ended early, or before they decided it",
                         expression);
     return cli_fail(EXIT_FAILED,
                     "found no threshold of `%s`: it stays on one side of the level %s %s = %s, and "
-                    "beyond that value, most runs did not test the scenario",
+                    "beyond that value, most runs did not test the scenario, or ended undecided",
                     expression, low_known ? "up to" : "down to", s->range.key,
                     range_setting(&s->range, p[low_known ? 0 : 1].value).text);
 }
@@ -442,7 +458,8 @@ enum exit_status threshold_find(const struct threshold_request *request)
     struct expression *e = load_expression("--for", text, &status);
     if (e == NULL)
         return status;
-    s.expression = e;
+    struct arena arena = {0};
+    s.condition = (struct search_condition){e, expression_comparisons(&arena, e)};
     status = read_level(request, &s);
     if (status == EXIT_WELL)
         status = range_read(&request->vary, &s.range);
@@ -453,6 +470,7 @@ enum exit_status threshold_find(const struct threshold_request *request)
         load_free(&loaded);
     }
     free(s.range.key);
+    arena_free(&arena);
     expression_free(e);
     return status;
 }

@@ -41,6 +41,23 @@ threshold 0 300ms..2s 'downtime.max > 1s' --set "$always"
 says 'had no target'
 threshold 1 2500ms..10s 'downtime.max > 2s' --set "$always"
 
+short=(s.yaml --set duration=4s --set 'raft={election_timeout: 150ms..300ms, heartbeat_interval: 50ms}' --set faults.0.at=2s)
+# Each crash costs more than 100 ms, also one after which the run ends sooner.
+ends_with 1 threshold "${short[@]}" --runs 8 --vary faults.0.at=2s..3990ms --for 'downtime.max > 100ms'
+# Each crash causes an election, also one that --max-events prevents.
+ends_with 1 threshold "${short[@]}" --runs 8 --vary raft.heartbeat_interval=10ms..50ms --for 'elections < 2' --max-events 700 \
+    --set 'faults=[{every: 1s..1001ms, for: 500ms, crash: leader}]'
+omits '100.00 %'
+# The runs that a limit has ended are those that would match.
+printf '%s\n' 'extends: s.yaml' 'draw: {cluster.nodes: [3, 9]}' >mixed.yaml
+mixed=(hunt mixed.yaml "${short[@]:1}" --runs 20 --for 'messages > 600' --json)
+ends_with 0 "${mixed[@]}"
+ends_with 1 "${mixed[@]}" --max-events 500 && holds "j ->> '\$.tested' > 0 AND j ->> '\$.match_bound' = 1"
+# Three seeds put no end of the range on one side of the level.
+sure=(threshold "${short[@]}" --vary raft.election_timeout=100ms..500ms --for 'downtime.max > 300ms' --json)
+ends_with 0 "${sure[@]}" --runs 3 && holds "j -> '\$.confident' = 'false'"
+ends_with 0 "${sure[@]}" --runs 20 && holds "j -> '\$.confident' = 'true'"
+
 # Without a match, `hunt` names the run that is closest to one, however the condition is written.
 closest() { # condition, variant
     ends_with 1 hunt s.yaml --runs 1 --set 'faults=[{every: 10s, for: 5s, crash: leader}]' --vary duration=29s,59s,99s --for "$1" --json
