@@ -2,6 +2,7 @@
 #include "scenarios/language/samples/samples.h"
 
 #include <criterion/criterion.h>
+#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -212,6 +213,58 @@ Test(samples, prometheus_has_the_unit_in_the_name_of_the_metric)
 #define SERIES(name, more, values)                                                                 \
     "{\"metric\":{\"__name__\":\"" name "\"" more "},\"values\":[" values "]}"
 #define BUCKET(le, values) SERIES("a_seconds_bucket", ",\"le\":\"" le "\"", values)
+
+Test(samples, the_name_of_a_place_is_no_unit)
+{
+    static const struct saved saved[] = {
+        {"a_seconds{region=\"us-east\"} 0.02\na_seconds{region=\"us\"} 0.03\n", "20000 30000"},
+        {"a_seconds{instance=\"ns1:9115\"} 0.02\n", "20000"},
+        {"a{region=\"us\", unit=\"ms\"} 20\n", "20000"},
+        {"Latency (ms) from eu to us\n20\n", "20000"},
+        {"ms to us-east and ns1\n20\n", "20000"},
+    };
+    EXPECT_SAMPLES(saved, NULL, false);
+}
+
+Test(samples, both_formats_of_prometheus_have_the_same_rules)
+{
+    static const struct saved saved[] = {
+        {"a_seconds{phase=\"rtt\"} 0.02\n", "10000"},
+        {ANSWER(SERIES("a_seconds", ",\"phase\":\"rtt\"", "[1,\"0.02\"]")), "10000"},
+        {ANSWER(SERIES("a_seconds", "", "[1,\"0.02\"]") "," SERIES("up", "", "[1,\"1\"]")),
+         "f, line 1: `up` is a different metric from that in the lines above (keep only the lines "
+         "of one metric)"},
+    };
+    EXPECT_SAMPLES(saved, NULL, false);
+}
+
+Test(samples, numbers_of_a_heading_or_of_another_column_are_no_times)
+{
+    static const struct saved saved[] = {
+        {"Latency 2024 (ms)\n20\n", "20000"},
+        {"seq,ms\n1,20\n",
+         "f, line 2: `1,20` has several columns (save only the column with the times)"},
+        {"Latency, ms\n1,20\n", "1200"},
+    };
+    EXPECT_SAMPLES(saved, "ms", false);
+}
+
+Test(samples, a_summary_with_outliers_keeps_its_average_and_deviation)
+{
+    char said[REPORT_MAX];
+    read_text("200 packets transmitted, 200 received, 0% packet loss\n"
+              "rtt min/avg/max/mdev = 0.2/1.0/30/3.0 ms\n",
+              &(struct sample_words){0}, said);
+    double sum = 0, squares = 0;
+    for (char *at = said; *at != '\0';) {
+        const double round_trip = 2 * strtod(at, &at) / 1000;
+        sum += round_trip;
+        squares += round_trip * round_trip;
+    }
+    const double average = sum / 200;
+    cr_expect_float_eq(average, 1.0, 0.01);
+    cr_expect_float_eq(sqrt(squares / 200 - average * average), 3.0, 0.03);
+}
 
 Test(samples, a_histogram_gives_times_inside_its_buckets)
 {

@@ -24,28 +24,60 @@ static bool is_name_letter(char c)
     return is_letter(c) || (unsigned char) c >= 0x80;
 }
 
+/* Takes the next series of letters from the text. It is empty only at the end. */
+static struct slice next_letters(struct slice *rest)
+{
+    size_t length = 0;
+    while (rest->length > 0 && !is_name_letter(rest->text[0]))
+        *rest = behind(*rest, 1);
+    while (length < rest->length && is_name_letter(rest->text[length]))
+        length++;
+    const struct slice word = {rest->text, length};
+    *rest = behind(*rest, length);
+    return word;
+}
+
+static void note_round_trips(struct samples *s, struct slice text)
+{
+    while (text.length > 0) {
+        const struct slice word = next_letters(&text);
+        s->words.round_trips |= is_word(word, "rtt") || is_word(word, "roundtrip");
+    }
+}
+
+/* The unit that the word names; or NULL. Larger units than a second are rather words like `min`. */
+static const char *unit_called(struct slice word)
+{
+    size_t bytes = 0;
+    const char *unit = duration_unit_at(word.text, word.length, &bytes);
+    if (unit == NULL || bytes != word.length)
+        return NULL;
+    return strchr("smun", unit[0]) != NULL && strcmp(unit, "m") != 0 ? unit : NULL;
+}
+
 /* Takes the unit from a heading such as `RTT (ms)` or `probe_duration_seconds`, and notes that the
- * numbers are round trips. Larger units than a second are rather words like `min`. */
+ * numbers are round trips. Names of places look like units, as in `us-east` and `ns1`. So a unit in
+ * brackets wins, and otherwise the last one. */
 static bool read_heading(struct samples *s, struct slice heading)
 {
     const char *unit = NULL;
     struct slice named = {NULL, 0};
+    bool has_brackets = false;
     bool one_name = true; /* any other line could be a secret */
-    for (size_t i = 0; i < heading.length;) {
-        size_t begin = i, bytes = 0;
-        while (i < heading.length && is_name_letter(heading.text[i]))
-            i++;
-        const struct slice word = {heading.text + begin, i - begin};
-        const char *found = duration_unit_at(word.text, word.length, &bytes);
-        if (found != NULL && bytes == word.length && strchr("smun", found[0]) != NULL
-            && strcmp(found, "m") != 0) {
-            unit = found;
-            named = word;
-        }
-        one_name &= i == heading.length || heading.text[i] == '_';
-        s->words.round_trips |= is_word(word, "rtt") || is_word(word, "roundtrip");
-        i += i == begin;
+    for (size_t i = 0; i < heading.length; i++)
+        one_name &= is_name_letter(heading.text[i]) || heading.text[i] == '_';
+    for (struct slice rest = heading; rest.length > 0;) {
+        const struct slice word = next_letters(&rest);
+        const bool begins_name = slice_begins(rest, "-") || begins_with_digit(rest);
+        const bool is_in_brackets = word.text > heading.text && strchr("([", word.text[-1]) != NULL
+                                    && (slice_begins(rest, ")") || slice_begins(rest, "]"));
+        if (unit_called(word) == NULL || begins_name || (has_brackets && !is_in_brackets))
+            continue;
+        unit = unit_called(word);
+        named = word;
+        has_brackets = is_in_brackets;
     }
+    note_round_trips(s, heading);
     if (unit != NULL && s->words.unit != NULL && strcmp(unit, s->words.unit) != 0)
         return refuse_sample(s, one_name ? heading : named, "write the unit only once",
                              "has a different unit than the scenario");
@@ -100,6 +132,44 @@ static bool refuse_total(struct samples *s, struct slice name)
                          "is a counter or a quantile, and has no individual samples");
 }
 
+/* All samples must belong to one metric. */
+static bool take_metric(struct samples *s, struct slice name)
+{
+    const bool is_same = s->metric.text == NULL
+                         || (name.length == s->metric.length
+                             && memcmp(name.text, s->metric.text, name.length) == 0);
+    if (!is_same)
+        return refuse_sample(s, name, "keep only the lines of one metric",
+                             "is a different metric from that in the lines above");
+    s->metric = name;
+    return read_heading(s, name);
+}
+
+/* Only the label `unit` names a unit, because `region="us"` does not mean microseconds. */
+static bool read_label(struct samples *s, struct slice name, struct slice value)
+{
+    note_round_trips(s, value);
+    return !is_word(name, "unit") || read_heading(s, value);
+}
+
+/* `{phase="rtt",unit="ms"}` */
+static bool read_labels(struct samples *s, struct slice rest)
+{
+    for (struct slice value; (value = after(rest, "=\"")).text != NULL;) {
+        struct slice name = {rest.text, rest.length - value.length - 2};
+        while (name.length > 0 && strchr("{, ", name.text[0]) != NULL)
+            name = behind(name, 1);
+        const struct slice next = after(value, "\"");
+        if (next.text == NULL)
+            break;
+        value.length -= next.length + 1;
+        if (!read_label(s, name, value))
+            return false;
+        rest = next;
+    }
+    return true;
+}
+
 bool read_metric(struct samples *s, struct slice line)
 {
     struct slice name = line, value, rest;
@@ -112,13 +182,7 @@ bool read_metric(struct samples *s, struct slice line)
     const struct slice plain = without_labels(name);
     if (has(name, "quantile=") || is_counter(plain))
         return refuse_total(s, plain);
-    if (s->metric.text != NULL
-        && (plain.length != s->metric.length
-            || memcmp(plain.text, s->metric.text, plain.length) != 0))
-        return refuse_sample(s, plain, "keep only the lines of one metric",
-                             "is a different metric from that in the lines above");
-    s->metric = plain;
-    return read_heading(s, name)
+    return take_metric(s, plain) && read_labels(s, behind(name, plain.length))
            && (value.length == 0 || is_lost(value) || add_time(s, value, s->words.unit, &rest));
 }
 
@@ -133,22 +197,30 @@ static bool read_pair_of_json(struct samples *s, const struct yaml *pair)
     return is_lost(text) || add_time(s, text, s->words.unit, &rest);
 }
 
+static struct slice slice_of(const struct yaml *value)
+{
+    return value != NULL && value->kind == YAML_SCALAR ? (struct slice){value->text, value->length}
+                                                       : (struct slice){"", 0};
+}
+
 static bool read_series(struct samples *s, const struct yaml *series)
 {
-    const struct yaml *name = yaml_find(yaml_find(series, "metric", NULL), "__name__", NULL);
+    const struct yaml *labels = yaml_find(series, "metric", NULL);
+    const struct yaml *name = yaml_find(labels, "__name__", NULL);
     const struct yaml *one = yaml_find(series, "value", NULL);
     const struct yaml *many = yaml_find(series, "values", NULL);
-    const struct slice text = name != NULL && name->kind == YAML_SCALAR
-                                  ? (struct slice){name->text, name->length}
-                                  : (struct slice){"", 0};
-    if (is_counter(text) || yaml_find(yaml_find(series, "metric", NULL), "quantile", NULL) != NULL)
+    const struct slice text = slice_of(name);
+    if (is_counter(text) || yaml_find(labels, "quantile", NULL) != NULL)
         return refuse_total(s, text);
-    if (!read_heading(s, text))
+    if (name != NULL && !take_metric(s, text))
         return false;
     if (name == NULL && s->words.unit == NULL && (one != NULL || many != NULL))
         return refuse_sample(s, (struct slice){"metric", 6}, histogram_hint(s, text),
                              "has no name, so its values can be quantiles or rates. If they are "
                              "individual samples, name their unit, as in `empirical(FILE, s)`");
+    for (uint32_t i = 0; labels != NULL && i < labels->count; i++)
+        if (!read_label(s, slice_of(labels->entries[i].key), slice_of(labels->entries[i].value)))
+            return false;
     bool good = one == NULL || read_pair_of_json(s, one);
     for (uint32_t i = 0; good && many != NULL && i < many->count; i++)
         good = read_pair_of_json(s, many->entries[i].value);

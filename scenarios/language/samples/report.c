@@ -1,7 +1,6 @@
 /* The table of `mtr --report`, and the last lines of `ping -q`. They have only a summary of the
  * times, so this file makes samples with the same number, average, deviation, best and worst time.
  */
-#include <math.h>
 #include <stdlib.h>
 
 #include "scenarios/language/samples/tools.h"
@@ -9,6 +8,7 @@
 #include "sim/base/fixed.h"
 
 #define REPORT_SAMPLES_MAX 1000
+#define BISECTIONS 40
 
 /* The columns of a report, from the right. */
 enum column { DEVIATION, WORST, BEST, AVERAGE, LAST, SENT, LOST, COLUMNS };
@@ -59,8 +59,52 @@ static void add_milliseconds(struct samples *s, double milliseconds)
     (void) add_sample(s, (int64_t) (milliseconds * 1e6 + 0.5));
 }
 
-/* The best and the worst time are samples. The others are normal, with the average and the
- * deviation that these two leave for them. */
+/* Times from a normal distribution, cut off at the best and the worst time. */
+struct bell {
+    double z[REPORT_SAMPLES_MAX]; /* quantiles of the standard normal one; z[0] is the farthest */
+    uint32_t count;
+    double best, worst, centre, width;
+};
+
+static double bell_time(const struct bell *b, uint32_t i)
+{
+    const double time = b->centre + b->width * b->z[i];
+    if (time < b->best)
+        return b->best;
+    return time > b->worst ? b->worst : time;
+}
+
+/* Moves the centre until the times have this average. */
+static void fit_centre(struct bell *b, double average)
+{
+    const double reach = b->width * b->z[0];
+    double low = b->best - reach, high = b->worst + reach;
+    for (unsigned step = 0; step < BISECTIONS; step++) {
+        double sum = 0;
+        b->centre = (low + high) / 2;
+        for (uint32_t i = 0; i < b->count; i++)
+            sum += bell_time(b, i);
+        *(sum < average * b->count ? &low : &high) = b->centre;
+    }
+}
+
+/* Cutting off changes the average and the variance, most of all for a few outliers above a low
+ * average. This restores both. If no times can have both, the average wins. */
+static void fit_bell(struct bell *b, double average, double variance)
+{
+    double low = 0, high = (b->worst - b->best) * b->count;
+    for (unsigned step = 0; step < BISECTIONS; step++) {
+        double squares = 0;
+        b->width = (low + high) / 2;
+        fit_centre(b, average);
+        for (uint32_t i = 0; i < b->count; i++)
+            squares += (bell_time(b, i) - average) * (bell_time(b, i) - average);
+        *(squares < variance * b->count ? &low : &high) = b->width;
+    }
+}
+
+/* The best and the worst time are samples. The others have the average and the deviation that these
+ * two leave for them. */
 static void add_samples(struct samples *s, const double figures[COLUMNS], double answers)
 {
     sim_assert(answers >= 0);
@@ -77,15 +121,17 @@ static void add_samples(struct samples *s, const double figures[COLUMNS], double
     const double middle = (count * average - best - worst) / others;
     const double variance
         = (count * squares - best * best - worst * worst) / others - middle * middle;
-    const double deviation = variance > 0 ? sqrt(variance) : 0;
-    add_milliseconds(s, best);
-    add_milliseconds(s, worst);
+    struct bell bell = {.count = others, .best = best, .worst = worst, .centre = middle};
     for (uint32_t i = 0; i < others; i++) {
         const uint64_t share = UINT64_MAX / (2 * (uint64_t) others) * (2 * (uint64_t) i + 1);
-        const double z = (double) fixed_normal(share) / (double) FIXED_ONE;
-        const double time = middle + deviation * z;
-        add_milliseconds(s, time < best ? best : time > worst ? worst : time);
+        bell.z[i] = (double) fixed_normal(share) / (double) FIXED_ONE;
     }
+    if (variance > 0 && best < middle && middle < worst)
+        fit_bell(&bell, middle, variance);
+    add_milliseconds(s, best);
+    add_milliseconds(s, worst);
+    for (uint32_t i = 0; i < others; i++)
+        add_milliseconds(s, bell_time(&bell, i));
 }
 
 bool is_summary(struct slice line)

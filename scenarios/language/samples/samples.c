@@ -197,13 +197,41 @@ struct slice next_line(const char **next, const char *end)
     return trimmed(begin, (size_t) (stop - begin));
 }
 
+/* A heading such as `Run 2` has the form of a metric, too. But then plain times follow it, whereas
+ * promtool writes `@[TIME]` behind its values. */
 static bool has_metric(struct slice text)
 {
     const char *end = text.text + text.length;
-    for (const char *next = text.text; next < end;)
-        if (knows_metric(next_line(&next, end)))
+    bool has_name = false, has_plain_time = false;
+    for (const char *next = text.text; next < end;) {
+        const struct slice line = next_line(&next, end);
+        if (knows_metric(line) && (has(line, "{") || has(line, "=>")))
             return true;
-    return false;
+        has_name |= knows_metric(line);
+        has_plain_time |= begins_with_digit(line) && !has(line, "@[");
+    }
+    return has_name && !has_plain_time;
+}
+
+/* Whether a comma stands directly between two texts, as in `seq,ms` and `1,20`. */
+static bool has_inner_comma(struct slice line)
+{
+    const struct slice rest = after(line, ",");
+    return rest.length > 0 && !is_blank(rest.text[0]) && rest.text[0] != ',';
+}
+
+/* Below a heading that has several columns, a comma is no decimal point. */
+static bool read_row(struct samples *s, struct slice line, bool *has_columns)
+{
+    const bool is_split = has_inner_comma(line);
+    if (*has_columns && is_split && begins_with_digit(line))
+        return refuse_unknown(s, line, "save only the column with the times",
+                              "has several columns");
+    if (!read_cell(s, line))
+        return false;
+    if (s->count == 0)
+        *has_columns = is_split;
+    return true;
 }
 
 static bool is_json(struct slice text)
@@ -217,12 +245,13 @@ bool read_other_samples(struct samples *s, struct slice text)
     if (is_json(inner))
         return read_json_samples(s, inner);
     const bool metrics = has_metric(text);
+    bool has_columns = false;
     const char *end = text.text + text.length;
     for (const char *next = text.text; next < end;) {
         const struct slice line = without_timestamp(next_line(&next, end));
         s->line++;
         if (line.length > 0 && line.text[0] != '#'
-            && !(metrics ? read_metric(s, line) : read_cell(s, line)))
+            && !(metrics ? read_metric(s, line) : read_row(s, line, &has_columns)))
             return false;
     }
     return true;
