@@ -182,3 +182,8 @@ ends_with 0 check calm.yaml --set 'workload={interval: 1s, warm_up: 2s, wind_dow
     --set 'faults=[{when: any leads, while_leading: true, busy: it}]'
 says 'warms up for 2 s' 'working for 3 s' 'after 7 s' 'restart after 10 s' 'while that node leads'
 omits 'delay:'
+
+# The model shows no default of a setting whose option the scenario sets itself.
+ends_with 0 check calm.yaml --set system=etcd --set etcd.election_timeout=8s..9s
+says 'heartbeat-interval 100 ms' 'election_timeout 8s..9s'
+omits 'election-timeout'

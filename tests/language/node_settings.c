@@ -102,3 +102,24 @@ Test(node_settings, mistakes_get_the_nearest_key_as_a_suggestion)
         cr_expect_str_eq(report, table[i].report, "said: %s", report);
     }
 }
+
+#define ETCD_WITH_OWN_TIMEOUT(settings)                                                            \
+    "duration: 30s\nsystem: etcd\netcd: {election_timeout: 8s..9s}\n"                              \
+    "cluster: {nodes: 3, overrides: {n1: {" settings "}}}\n"
+
+static void expect_same_first_node(const char *text, const char *other)
+{
+    struct reading a = read_right(text, NULL, NULL, 0), b = read_right(other, NULL, NULL, 0);
+    cr_expect_arr_eq(a.scenario->configs[0], b.scenario->configs[0],
+                     a.scenario->algorithm->config_size, "%s", text);
+    reading_close(&a);
+    reading_close(&b);
+}
+
+Test(node_settings, an_option_of_the_cluster_yields_only_to_the_setting_that_it_stands_for)
+{
+    expect_same_first_node(ETCD_WITH_OWN_TIMEOUT("etcd.heartbeat-interval: 50"),
+                           ETCD_WITH_OWN_TIMEOUT("etcd.heartbeat_interval: 50ms"));
+    expect_same_first_node(ETCD_WITH_OWN_TIMEOUT("etcd.election-timeout: 2000"),
+                           ETCD_WITH_OWN_TIMEOUT("etcd.election_timeout: 2s..3900ms"));
+}

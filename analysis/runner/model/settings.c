@@ -91,6 +91,15 @@ static bool sets_main_option(const struct scenario *s, const struct setting *set
     return false;
 }
 
+/* Whether the scenario sets the option that this setting stands for by its own name. */
+static bool is_replaced(const struct translation *t, const struct setting *setting)
+{
+    for (uint32_t i = 0; t->section != NULL && i < t->section->count; i++)
+        if (main_setting_of(t, t->section->entries[i].key->text) == setting)
+            return true;
+    return false;
+}
+
 static void add_settings(const struct model *m, struct lists *l, const struct translation *t)
 {
     for (const struct setting *s = t->settings; s < t->settings + t->setting_count; s++) {
@@ -100,7 +109,7 @@ static void add_settings(const struct model *m, struct lists *l, const struct tr
                                                      : TEXT(m, "%lld", (long long) v.number);
         const bool matters = sets_main_option(m->s, s)
                              || (s < t->settings + MAIN_SETTINGS && v.kind == FORMULA_TIME);
-        if (s->given != NULL || (matters && !is_placeholder(value)))
+        if (s->given != NULL || (matters && !is_placeholder(value) && !is_replaced(t, s)))
             add(m, l, v.kind == FORMULA_TIME, s->name, value);
     }
     /* The section also takes the options of the algorithm. */

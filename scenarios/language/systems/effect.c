@@ -54,21 +54,33 @@ static bool find_first(void *context, const char *name, size_t length, struct fo
     return find_setting(t, name, length, value);
 }
 
-const char *setting_name_of(const struct translation *t, const char *option)
+const struct setting *main_setting_of(const struct translation *t, const char *option)
 {
-    if (t == NULL)
-        return option;
     const struct yaml *options = yaml_find(t->system->file, "options", NULL);
     const struct yaml *formula = system_value_of(t->system, yaml_find(options, option, NULL));
-    if (formula == NULL || formula->text[0] != '{' || yaml_find(t->section, option, NULL) != NULL)
-        return option;
+    if (formula == NULL || formula->text[0] != '{')
+        return NULL;
     struct translation own = *t;
     const char *why; /* the closing brace ends the formula */
     own.used = NULL;
     (void) formula_value_of(formula->text + 1, &(struct formula_names){find_first, &own}, &why);
-    return own.used == NULL          ? option
-           : own.used->given != NULL ? own.used->given_name
-                                     : own.used->name;
+    return own.used;
+}
+
+bool cluster_keeps_option(const struct translation *t, const char *option)
+{
+    return yaml_find(t->section, option, NULL) != NULL && setting_called(t, option) == NULL
+           && main_setting_of(t, option) != t->used;
+}
+
+const char *setting_name_of(const struct translation *t, const char *option)
+{
+    if (t == NULL || yaml_find(t->section, option, NULL) != NULL)
+        return option;
+    const struct setting *setting = main_setting_of(t, option);
+    if (setting == NULL)
+        return option;
+    return setting->given != NULL ? setting->given_name : setting->name;
 }
 
 const char *in_setting_names(struct arena *arena, const struct translation *t, const char *text)
@@ -168,6 +180,30 @@ bool remark_effects(struct translation *t)
         t->reader->remarks = remark;
     }
     return !t->reader->arena->failed;
+}
+
+bool remark_node_effects(const struct translation *t)
+{
+    struct arena *arena = t->reader->arena;
+    const struct yaml *options = yaml_find(t->system->file, "options", NULL);
+    struct translation own = *t;
+    own.option_count = options != NULL ? options->count : 0;
+    own.options = arena_array(arena, own.option_count, sizeof *own.options);
+    struct yaml *values = arena_array(arena, own.option_count, sizeof *values);
+    if (own.options == NULL || values == NULL)
+        return false;
+    const struct formula_names names = {find_setting, &own};
+    for (uint32_t i = 0; i < own.option_count; i++) {
+        const char *why;
+        values[i] = *system_value_of(t->system, options->entries[i].value);
+        values[i].text = formula_fill(arena, values[i].text, &names, &why);
+        sim_assert(why == NULL); /* the node's options came from the same formulas */
+        if (values[i].text == NULL)
+            return false;
+        values[i].length = strlen(values[i].text);
+        own.options[i] = (struct yaml_entry){options->entries[i].key, &values[i]};
+    }
+    return remark_effects(&own);
 }
 
 /* ---- Advice of the vendor ------------------------------------------------------------------- */

@@ -150,7 +150,7 @@ static bool translate(struct translation *t, const struct yaml *place, const cha
             complain(t->reader, value, NULL, "%s", why);
         if (text == NULL)
             return false;
-        if (given_only && t->used == NULL)
+        if (given_only && (t->used == NULL || cluster_keeps_option(t, entry->key->text)))
             continue;
         const struct yaml *at = t->used != NULL ? t->used->given : place;
         t->origins[t->option_count] = t->used;
@@ -396,6 +396,8 @@ static const struct yaml *translate_node(struct translation *t, const struct yam
     const struct yaml *options = section != NULL && prefix != NULL
                                      ? translate_section(t, section, node, prefix, true)
                                      : NULL;
+    if (options != NULL && !remark_node_effects(t))
+        return NULL;
     const sim_ns own_keep_alive = options != NULL ? system_keep_alive(t) : 0;
     if (own_keep_alive > *keep_alive)
         *keep_alive = own_keep_alive;

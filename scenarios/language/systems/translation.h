@@ -43,6 +43,13 @@ bool setting_has_value(struct reader *r, const struct setting *setting, const st
 /* The settings of a scenario that names a system; else NULL. */
 const struct translation *scenario_translation(const struct scenario *scenario);
 
+/* The setting that an option of the algorithm stands for: the first one that its formula reads.
+ * NULL: there is none. */
+const struct setting *main_setting_of(const struct translation *translation, const char *option);
+/* While a node is translated, and t->used is its setting that the option's formula reads: whether
+ * the cluster's value stays. An option that the cluster sets by its own name yields only to its
+ * main setting, and not to another one, such as the length of a tick. */
+bool cluster_keeps_option(const struct translation *t, const char *option);
 /* The user's name for an option of the algorithm: the setting that the option comes from, as the
  * scenario spells it; else `option`. `translation` may be NULL. */
 const char *setting_name_of(const struct translation *translation, const char *option);
@@ -84,8 +91,10 @@ bool setting_from_options(struct translation *t, const struct setting *setting,
 /* Adds a remark for each given setting that has another effect than its value: etcd counts only
  * whole ticks. Returns false after a diagnostic, or if there is no memory. */
 bool remark_effects(struct translation *t);
-/* The same for a scenario and its network. Returns the longest round trip between two servers. Does
- * nothing if the scenario names no system. */
+/* The same for the settings of a single node, once they have been translated. */
+bool remark_node_effects(const struct translation *t);
+/* system_judge() for a scenario and its network. Returns the longest round trip between two
+ * servers. Does nothing if the scenario names no system. */
 sim_ns advice_of_vendor(const struct scenario *scenario, const char *key, advice_visitor *visitor,
                         void *context);
 
