@@ -75,8 +75,9 @@ void look_at_restarts(struct look *l)
     const struct scenario *s = l->scenario;
     if (s->fault_count > FAULTS_LOOKED_AT)
         return;
+    const bool stops_at_any_time = s->chaos.faults > 0 || s->workload.watchdog > 0;
     for (uint32_t i = 0; i < s->fault_count; i++) {
-        bool stopped = s->chaos.faults > 0 || !only_starts(&s->faults[i]);
+        bool stopped = stops_at_any_time || !only_starts(&s->faults[i]);
         for (uint32_t k = 0; k < s->fault_count && !stopped; k++)
             stopped = stops_before(s, &s->faults[k], &s->faults[i]);
         if (stopped)
@@ -88,12 +89,32 @@ void look_at_restarts(struct look *l)
     }
 }
 
+static bool is_member_role(const struct selector_item *item)
+{
+    return item->kind == SELECTOR_LEADER || item->kind == SELECTOR_FOLLOWER;
+}
+
+/* Whether a group can have the node for another reason than a member's role. */
 static bool is_in_a_group(const struct scenario *s, const struct groups *g, node_id id)
 {
-    for (uint32_t k = 0; k < g->count; k++)
-        if (names_node(s, &g->listed[k], id))
-            return true;
+    for (const struct selector *group = g->listed; group < g->listed + g->count; group++)
+        for (uint32_t i = 0; i < group->count; i++)
+            if (!is_member_role(&group->items[i])
+                && names_node(s, &(struct selector){&group->items[i], 1}, id))
+                return true;
     return false;
+}
+
+/* Each role takes the place of one member that no group names. */
+static bool leaves_out_a_member(const struct scenario *s, const struct groups *g)
+{
+    uint32_t roles = 0, unnamed = 0;
+    for (const struct selector *group = g->listed; group < g->listed + g->count; group++)
+        for (uint32_t i = 0; i < group->count; i++)
+            roles += is_member_role(&group->items[i]);
+    for (node_id id = 0; id < s->nodes && unnamed <= roles; id++)
+        unnamed += !is_in_a_group(s, g, id);
+    return unnamed > roles;
 }
 
 /* Nodes that are in none of the listed groups form one more group. If that has services but no
@@ -105,13 +126,11 @@ void look_at_groups(struct look *l)
         const struct field *value = &fault_kinds[s->faults[i].kind]->fields[0];
         const struct groups *g = &s->faults[i].arguments.groups;
         if (value->type != FIELD_GROUPS || g->kind != GROUPS_LISTED || g->count < 2
-            || s->services == 0)
+            || s->services == 0 || leaves_out_a_member(s, g))
             continue;
-        for (node_id id = 0; id < s->nodes + s->services; id++) {
+        for (node_id id = s->nodes; id < s->nodes + s->services; id++) {
             if (is_in_a_group(s, g, id))
                 continue;
-            if (id < s->nodes)
-                break;
             tell(l, yaml_find(entry_of(l, i), value->name, NULL),
                  "no node can reach s%u, the service of `%s`, because s%u is in none of these "
                  "groups; add `store` to a group",
@@ -134,11 +153,9 @@ static bool has_fixed_group(const struct scenario *s, const struct groups *g, no
 static const char *member_role_in(const struct groups *g)
 {
     for (const struct selector *group = g->listed; group < g->listed + g->count; group++)
-        for (uint32_t i = 0; i < group->count; i++) {
-            const uint32_t kind = group->items[i].kind;
-            if (kind == SELECTOR_LEADER || kind == SELECTOR_FOLLOWER)
-                return selector_words[kind - SELECTOR_LEADER];
-        }
+        for (uint32_t i = 0; i < group->count; i++)
+            if (is_member_role(&group->items[i]))
+                return selector_words[group->items[i].kind - SELECTOR_LEADER];
     return NULL;
 }
 

@@ -46,13 +46,12 @@ void look_at_health_weights(struct look *l)
 void look_at_health_faults(struct look *l)
 {
     const struct scenario *s = l->scenario;
-    const struct yaml *faults = yaml_find(l->root, "faults", NULL);
     bool checks = false;
     for (node_id id = 0; s->algorithm->health_rule != NULL && id < s->nodes; id++)
         checks = checks || rule_of(s, id).reaction != HEALTH_IGNORED;
-    for (uint32_t i = 0; faults != NULL && i < faults->count && i < s->fault_count; i++) {
+    for (uint32_t i = 0; i < s->fault_count; i++) {
         const struct fault_kind *kind = fault_kinds[s->faults[i].kind];
-        const struct yaml *at = faults->entries[i].value;
+        const struct yaml *at = entry_of(l, i);
         if ((kind->effects & FAULT_SICKENS) == 0)
             continue;
         if (checks)

@@ -29,7 +29,7 @@ static void look_below(struct look *l, const struct yaml *value)
 
 void look_at_ones(struct look *l)
 {
-    static const char *const sections[] = {"cluster", "network", "disk", "faults"};
+    static const char *const sections[] = {"cluster", "network", "disk", "faults", "steps"};
     for (size_t i = 0; i < sizeof sections / sizeof *sections; i++) {
         const struct yaml *section = yaml_find(l->root, sections[i], NULL);
         if (section != NULL)

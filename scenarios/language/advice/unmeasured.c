@@ -5,15 +5,34 @@
 #include <string.h>
 
 #include "scenarios/language/advice/look.h"
-#include "scenarios/language/expression/expression.h"
+#include "scenarios/language/expression/tree.h"
 #include "sim/metrics.h"
 #include "sim/observe/metric_traits.h"
+#include "sim/steps/step.h"
 
 #define METRICS_LOOKED_AT 256
 
 static bool has_workload(const struct scenario *s)
 {
     return s->workload.interval > 0;
+}
+
+static bool has_write_step(const struct scenario *s)
+{
+    for (uint32_t i = 0; i < s->step_count; i++)
+        if (s->steps[i].kind == STEP_WRITE)
+            return true;
+    return false;
+}
+
+static bool has_own_writes(const struct scenario *s)
+{
+    return has_workload(s) || has_write_step(s);
+}
+
+static bool has_any_writes(const struct scenario *s)
+{
+    return scenario_has_load(s) || has_write_step(s);
 }
 
 static bool has_lock(const struct scenario *s)
@@ -34,7 +53,7 @@ static bool reads_back(const struct scenario *s)
 static bool heals(const struct scenario *s)
 {
     for (uint32_t i = 0; i < s->fault_count; i++)
-        if (s->faults[i].has_for || s->faults[i].while_leading
+        if (s->faults[i].has_for || s->faults[i].while_leading || s->faults[i].has_end_step
             || fault_kinds[s->faults[i].kind]->effects == FAULT_STARTS)
             return true;
     return s->settle > 0 || s->chaos.faults > 0 || scenario_has_effect(s, FAULT_HANGS);
@@ -67,7 +86,7 @@ static const struct constant {
     bool (*can_vary)(const struct scenario *s);
     const char *otherwise;
 } constants[] = {
-    CONSTANT("stale_writes", has_workload, "is always 0 without a `workload`"),
+    CONSTANT("stale_writes", has_own_writes, "is always 0 without a `workload`"),
     CONSTANT("hiccup_elections", has_stalls, "is always 0 without `hiccups`"),
     CONSTANT("safety_violations", declares_invariants,
              "counts nothing if the algorithm declares no invariants"),
@@ -89,9 +108,33 @@ const char *constant_reason(unsigned set, const char *metric)
     return NULL;
 }
 
+/* Whether all metrics of the term are in the set. *reason receives the clause of one of them. */
+static bool is_constant(const struct term *t, unsigned set, const char **reason)
+{
+    if (t == NULL)
+        return true;
+    if (t->kind != TERM_METRIC)
+        return is_constant(t->left, set, reason) && is_constant(t->right, set, reason);
+    *reason = constant_reason(set, metric_infos[t->metric].name);
+    return *reason != NULL;
+}
+
+/* The clause for the first comparison that has only metrics of the set; or NULL. A comparison such
+ * as `elections - hiccup_elections < 3` still tests its other metric. */
+static const char *constant_comparison(const struct term *t, unsigned set)
+{
+    const char *reason = NULL;
+    if (t == NULL)
+        return NULL;
+    if (term_compares(t))
+        return is_constant(t, set, &reason) ? reason : NULL;
+    reason = constant_comparison(t->left, set);
+    return reason != NULL ? reason : constant_comparison(t->right, set);
+}
+
 /* Only counts and ratios take part. `failover_time.max >= 0s` asks for a failover, because it is
  * skipped without one. */
-static bool is_tautology(const struct expression *e)
+static bool is_tautology(const struct expression *e, unsigned constant_set)
 {
     struct metric_value ranges[METRICS_LOOKED_AT];
     const uint32_t count = metric_count();
@@ -99,7 +142,9 @@ static bool is_tautology(const struct expression *e)
     for (uint32_t m = 0; m < count; m++) {
         const enum metric_unit unit = metric_infos[m].unit;
         ranges[m] = (struct metric_value){0};
-        if (unit == UNIT_COUNT)
+        if (constant_reason(constant_set, metric_infos[m].name) != NULL)
+            ranges[m] = (struct metric_value){.defined = true};
+        else if (unit == UNIT_COUNT)
             ranges[m] = (struct metric_value){.defined = true, .unbounded = true};
         else if (unit == UNIT_RATIO)
             ranges[m] = (struct metric_value){.defined = true, .hi = 1};
@@ -113,10 +158,11 @@ const char *expectation_cannot_fail(const struct scenario *s, uint32_t expectati
     const struct expectation *e = &s->expectations[expectation];
     if (e->sometimes || e->step != 0)
         return NULL;
-    for (size_t i = 0; i < sizeof constants / sizeof *constants; i++)
-        if (!constants[i].can_vary(s) && expression_has_metric(e->expression, constants[i].metric))
-            return constants[i].otherwise;
-    return is_tautology(e->expression) ? ALWAYS_TRUE : NULL;
+    const unsigned set = scenario_constants(s);
+    const char *reason = constant_comparison(e->expression->root, set);
+    if (reason != NULL)
+        return reason;
+    return is_tautology(e->expression, set) ? ALWAYS_TRUE : NULL;
 }
 
 /* ---- Metrics without a value ----------------------------------------------------------------- */
@@ -126,7 +172,7 @@ static const struct need {
     bool (*is_met)(const struct scenario *s);
     const char *otherwise;
 } needs[] = {
-    {METRIC_NEEDS_LOAD, scenario_has_load, "has no value without a `workload`"},
+    {METRIC_NEEDS_LOAD, has_any_writes, "has no value without a `workload`"},
     {METRIC_NEEDS_CLIENT, scenario_has_client, "has no value without a `client` in a server file"},
     {METRIC_NEEDS_READ_BACK, reads_back, "has no value if the client has no `settle` to read in"},
     {METRIC_NEEDS_LOG, replicates, "has no value with an algorithm that replicates no writes"},
