@@ -9,6 +9,12 @@
 
 /* ---- Election timeout ------------------------------------------------------------------------ */
 
+/* The load by which load_aware lengthens a follower's timeout now, or 0. */
+static uint32_t delaying_load(const struct raft *r, const struct node *self)
+{
+    return load_is_high(&r->config->detector.load, self) ? node_load(self) : 0;
+}
+
 /* The timeout is random, by default from 150 to 300 ms. So one server usually becomes a candidate
  * before the others do (5.2). */
 void raft_reset_election_timer(struct raft *r, struct node *self)
@@ -18,6 +24,7 @@ void raft_reset_election_timer(struct raft *r, struct node *self)
         return;
     }
     r->special->loop.timeout = raft_special_timeout(r, self);
+    r->special->loop.load = delaying_load(r, self);
     /* An estimate may be little longer than a tick. Counted in ticks, it must not become shorter.
      */
     if (detector_adapts(&r->config->detector))
@@ -29,14 +36,22 @@ void raft_reset_election_timer(struct raft *r, struct node *self)
 
 /* The paper does not say when a follower draws its timeout. etcd draws it only when the term or the
  * role changes. So a follower with a short timeout keeps it, and the same follower notices each
- * short silence of the leader. Estimates (phi_accrual, dynatune) change with each heartbeat. */
+ * short silence of the leader. Estimates (phi_accrual, dynatune) change with each heartbeat, and
+ * load_aware needs a new timeout when the load changes. */
+static bool keeps_timeout(const struct raft *r, const struct node *self)
+{
+    if (!r->etcd || detector_adapts(&r->config->detector))
+        return false;
+    return r->role != ROLE_FOLLOWER || r->special->loop.load == delaying_load(r, self);
+}
+
 void raft_restart_election_timer(struct raft *r, struct node *self)
 {
     if (r->timer_runs_on && r->role == ROLE_FOLLOWER) {
         r->heard_at = node_monotonic(self);
         return;
     }
-    if (!r->etcd || detector_adapts(&r->config->detector)) {
+    if (!keeps_timeout(r, self)) {
         raft_reset_election_timer(r, self);
         return;
     }

@@ -92,12 +92,25 @@ void raft_on_operation(void *state, struct node *self, uint64_t operation)
 
 /* ---- Leases ---------------------------------------------------------------------------------- */
 
+void raft_extend_lease_from(struct raft *r, struct node *self, sim_ns sent)
+{
+    const struct raft_config *c = r->config;
+    sim_assert(c->leader_lease);
+    const sim_ns length = leader_lease_length(raft_shortest_timeout(c), c->clock_drift_bound);
+    const sim_ns until = sim_add(sent, length);
+    const bool hands_over = r->handed_over || r->transfer_target != NODE_NONE;
+    if (hands_over || until <= r->lease_until)
+        return;
+    r->lease_until = until;
+    node_view_changed(self);
+}
+
 /* The lease begins when the leader sent the newest broadcast that a quorum has answered (6.4.1). */
 void raft_extend_lease(struct raft *r, struct node *self)
 {
     const struct raft_config *c = r->config;
     sim_assert(r->role == ROLE_LEADER);
-    if (!c->leader_lease || r->handed_over || r->transfer_target != NODE_NONE)
+    if (!c->leader_lease)
         return;
     const struct raft_workspace *w = raft_work(r);
     for (uint32_t age = 0; age < RAFT_ROUNDS && age < w->round; age++) {
@@ -106,15 +119,10 @@ void raft_extend_lease(struct raft *r, struct node *self)
         for (node_id id = 0; id < r->count; id++)
             if (w->peers[id].acked_round >= round)
                 weight += quorum_weight(&c->quorum, self, id);
-        if (weight < w->threshold)
-            continue;
-        sim_ns length = leader_lease_length(raft_shortest_timeout(c), c->clock_drift_bound);
-        sim_ns until = sim_add(w->round_sent[round % RAFT_ROUNDS], length);
-        if (until > r->lease_until) {
-            r->lease_until = until;
-            node_view_changed(self);
+        if (weight >= w->threshold) {
+            raft_extend_lease_from(r, self, w->round_sent[round % RAFT_ROUNDS]);
+            return;
         }
-        return;
     }
 }
 
@@ -195,9 +203,8 @@ void raft_begin_stop(struct raft *r, struct node *self)
     if (streams != NULL && r->stopping)
         return;
     r->stopping = true;
-    const node_id target = streams != NULL ? longest_connected(r, self) : NODE_NONE;
-    const bool is_alone = streams != NULL ? target == NODE_NONE : r->count == 1;
-    if (!r->config->stop_transfers || is_alone) {
+    const node_id target = streams != NULL ? longest_connected(r, self) : best_target(r);
+    if (!r->config->stop_transfers || target == NODE_NONE) {
         raft_step_down(r, self, STEP_DOWN_STOP);
         return;
     }

@@ -142,7 +142,7 @@ enum raft_timer {
 
 #define NEVER_HEARD INT64_MIN
 #define RAFT_COUNTED_MAX 64u
-#define RAFT_ROUNDS 8u
+#define RAFT_ROUNDS 64u /* an answer to an older broadcast extends no lease */
 
 struct raft_durable { /* "persistent state on all servers" */
     uint64_t term;    /* currentTerm */
@@ -155,6 +155,7 @@ struct raft_loop {
     sim_ns tick;      /* time between two ticks; 0: timers do not count ticks */
     sim_ns next_tick; /* on the own monotonic clock */
     sim_ns timeout;   /* the last election timeout that was drawn */
+    uint32_t load;    /* at that draw, in thousandths; 0: not busy, or not load_aware */
     struct raft_countdown {
         uint32_t elapsed, limit; /* in ticks; a limit of 0: not set */
     } countdowns[TIMER_HEARTBEAT + 1];
@@ -322,6 +323,8 @@ void raft_on_operation(void *state, struct node *self, uint64_t operation);
 void raft_check_leadership(struct raft *r, struct node *self);
 /* A follower has answered a new broadcast, so the lease may last longer. */
 void raft_extend_lease(struct raft *r, struct node *self);
+/* With leader_lease: a quorum has answered heartbeats that left at the time `sent` or later. */
+void raft_extend_lease_from(struct raft *r, struct node *self, sim_ns sent);
 /* Hands leadership to `target`. NODE_NONE: to the follower with the longest log. */
 void raft_begin_transfer(struct raft *r, struct node *self, node_id target);
 /* With `successor: longest_connected`: a message of `from` has arrived. */

@@ -112,7 +112,7 @@ void raft_begin_paths(struct raft *r, struct node *self)
         return;
     sim_ns first = sim_add(node_monotonic(self), r->config->heartbeat_interval);
     for (node_id id = 0; id < r->count; id++)
-        paths(r)[id] = (struct raft_path){.due = first};
+        paths(r)[id] = (struct raft_path){.due = first, .answered = NEVER_HEARD};
 }
 
 static sim_ns interval_of(const struct raft *r, const struct raft_path *p)
@@ -160,6 +160,12 @@ static void on_tuned_heartbeat(struct raft *r, struct node *self, node_id from,
 {
     sim_assert(m->term <= r->durable.term);
     struct tuned_heartbeat_response answer = {.term = r->durable.term, .sent = m->sent};
+    if (m->term < r->durable.term && r->config->leader_lease) {
+        /* The sender may lead the new term by now, and would take the usual answer for a grant. */
+        node_send(self, from, APPEND_ENTRIES_RESPONSE,
+                  &(struct append_response){.term = r->durable.term});
+        return;
+    }
     if (m->term < r->durable.term) {
         node_send(self, from, TUNED_HEARTBEAT_RESPONSE, &answer);
         return;
@@ -180,6 +186,25 @@ static void on_tuned_heartbeat(struct raft *r, struct node *self, node_id from,
     node_send(self, from, TUNED_HEARTBEAT_RESPONSE, &answer);
 }
 
+static bool has_quorum_since(const struct raft *r, const struct node *self, sim_ns sent)
+{
+    uint64_t weight = 0;
+    for (node_id id = 0; id < r->count; id++)
+        if (id == r->self || paths(r)[id].answered >= sent)
+            weight += raft_weight(r, self, id);
+    return weight >= raft_work(r)->threshold;
+}
+
+/* Each follower gets its heartbeats at its own times, so there are no rounds to count. */
+static void extend_lease(struct raft *r, struct node *self)
+{
+    for (node_id id = 0; id < r->count; id++) {
+        const sim_ns sent = paths(r)[id].answered;
+        if (sent != NEVER_HEARD && has_quorum_since(r, self, sent))
+            raft_extend_lease_from(r, self, sent);
+    }
+}
+
 /* The answer shows that the follower is alive. So the leader now sends the missing entries (etcd).
  */
 static void on_tuned_response(struct raft *r, struct node *self, node_id from,
@@ -195,6 +220,10 @@ static void on_tuned_response(struct raft *r, struct node *self, node_id from,
     peer->active = true;
     p->round_trip = now > m->sent ? now - m->sent : 1;
     p->interval = m->interval;
+    if (r->config->leader_lease && m->sent > p->answered) {
+        p->answered = m->sent;
+        extend_lease(r, self);
+    }
     if (p->due > sim_add(now, interval_of(r, p))) {
         p->due = sim_add(now, interval_of(r, p));
         arm_beat(r, self);

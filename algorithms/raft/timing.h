@@ -11,6 +11,7 @@ struct raft_path {
     sim_ns due;          /* when the next heartbeat leaves */
     sim_ns interval;     /* time between two heartbeats; 0: the default */
     sim_ns round_trip;   /* latest measurement, until the next heartbeat reports it; 0: none */
+    sim_ns answered;     /* when the newest answered heartbeat left; or NEVER_HEARD */
     uint32_t number;     /* of the last heartbeat */
     uint32_t load;       /* thousandths */
     sim_ns load_until;   /* when that report expires; 0: there is none */

@@ -152,6 +152,55 @@ Test(raft_options, a_leader_lease_runs_from_the_sending_of_the_round_that_was_ac
     rig_destroy(b);
 }
 
+static struct rig *with_lease(const char *option, const char *text)
+{
+    struct rig *b = rig_create(&raft_algorithm, 3);
+    rig_set(b, "leader_lease", "true");
+    rig_set(b, "clock_drift_bound", "0ppm");
+    rig_set(b, option, text);
+    rig_start_all(b);
+    rig_fire(b, 0, TIMER_ELECTION);
+    rig_settle(b);
+    return b;
+}
+
+Test(raft_options, a_round_trip_of_many_heartbeat_intervals_extends_the_lease)
+{
+    struct rig *b = with_lease("heartbeat_interval", "1ms");
+    for (int i = 0; i < 20; i++)
+        rig_fire(b, 0, TIMER_HEARTBEAT);
+    const sim_ns sent = b->now - 19 * MS;
+    rig_receive(b, 0, 1, APPEND_ENTRIES_RESPONSE, struct append_response, .term = 1, .round = 2,
+                .success = true);
+    cr_expect_eq(rig_view(b, 0).lease_until, sent + 150 * MS);
+    rig_destroy(b);
+}
+
+Test(raft_options, the_heartbeats_of_dynatune_extend_the_lease_while_a_quorum_answers)
+{
+    struct rig *b = with_lease("timeouts", "dynatune");
+    rig_isolate(b, 2);
+    rig_run(b, 1 * SECOND);
+    const sim_ns until = rig_view(b, 0).lease_until;
+    cr_expect(until > b->now && until <= b->now + 150 * MS);
+    rig_isolate(b, 1);
+    rig_run(b, 1 * SECOND);
+    cr_expect_eq(rig_view(b, 0).lease_until, until);
+    rig_destroy(b);
+}
+
+Test(raft_options, a_tuned_heartbeat_of_an_older_term_gets_no_answer_that_grants_a_lease)
+{
+    struct rig *b = with_lease("timeouts", "dynatune");
+    const sim_ns until = rig_view(b, 0).lease_until;
+    rig_advance(b, 10 * MS);
+    rig_receive(b, 1, 0, TUNED_HEARTBEAT, struct tuned_heartbeat, .term = 0, .sent = b->now,
+                .number = 1);
+    rig_settle(b);
+    cr_expect_eq(rig_view(b, 0).lease_until, until);
+    rig_destroy(b);
+}
+
 Test(raft_options, a_follower_protects_the_lease_after_a_late_response_has_raised_its_term)
 {
     struct rig *b = started(3, "leader_lease", "true");
