@@ -243,6 +243,26 @@ const struct wait_rule *waits_of(const struct algorithm *algorithm)
     return NULL;
 }
 
+enum option_owner waits_option_owner(const struct algorithm *algorithm, const char *option)
+{
+    static const struct {
+        const struct wait_rule *rules;
+        const char *option;
+        enum option_owner owner;
+    } owners[] = {
+        {lease, "lease_duration", OWNER_HOLDER},
+        {lease, "release_on_cancel", OWNER_HOLDER},
+        {lock, "ttl", OWNER_HOLDER},
+        {lock, "lock_delay", OWNER_HOLDER},
+        {patroni, "ttl", OWNER_STORE},
+    };
+    const struct wait_rule *rules = waits_of(algorithm);
+    for (size_t i = 0; i < sizeof owners / sizeof *owners; i++)
+        if (owners[i].rules == rules && are_equal(owners[i].option, option))
+            return owners[i].owner;
+    return OWNER_WAITER;
+}
+
 const struct giving_up *giving_up_of(const struct algorithm *algorithm)
 {
     static const struct giving_up of_lease

@@ -44,6 +44,14 @@ struct wait_rule {
 /* The rules of an algorithm; NULL for others' code. */
 const struct wait_rule *waits_of(const struct algorithm *algorithm);
 
+/* Whose value of an option decides how long a node waits. */
+enum option_owner {
+    OWNER_WAITER,
+    OWNER_HOLDER, /* it gave its value to the store with the lease or the lock */
+    OWNER_STORE
+};
+enum option_owner waits_option_owner(const struct algorithm *algorithm, const char *option);
+
 /* Names a member's wait with WAIT_STORE_LACKS_LEADER for which no rule holds. */
 #define WAIT_FOR_STORE_LEADER                                                                      \
     "the store had no leader: its servers wait for {store_election_timeout}"

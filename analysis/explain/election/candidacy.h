@@ -30,6 +30,10 @@ void candidacy_find_last_contact(const struct history *h, const struct scenario 
  * of that moment wins one of the takeovers that follow directly. */
 bool candidacy_is_only_restart(const struct run_result *result, const struct explanation *e);
 
+/* If another node has won since the first candidacy, and a partition other than e->fault kept that
+ * from the candidate, this is why the candidate went on. Else DELIVERY_OK. */
+struct delivery_error candidacy_missed_successor(const struct past *p, const struct explanation *e);
+
 /* The step-down of the previous leader for a higher term, between the first candidacy and the win.
  * NULL: there was none. */
 const struct record *candidacy_deposal(const struct history *h, const struct run_result *result,

@@ -116,19 +116,10 @@ static void find_events(const struct past *p, struct explanation *e)
  * began, or other nodes stopped. */
 static const struct record *loss_of_leader(const struct history *h, const struct election_row *row)
 {
-    const uint64_t kinds = INTEREST(CRASHED) | INTEREST(PAUSED) | INTEREST(STEPPED_DOWN);
-    const struct record *other = NULL;
+    const uint64_t kinds = LOSS_KINDS & ~INTEREST(STOPS_WORKING);
     if (row->vacant == TIME_NONE)
         return NULL;
-    for (size_t i = history_since(h, row->vacant); i < h->count && h->records[i].at == row->vacant;
-         i++) {
-        const struct record *r = &h->records[i];
-        bool ended = (kinds >> r->kind & 1) != 0;
-        if (r->kind == RECORD_CONNECTIVITY || (r->node == row->previous_leader && ended))
-            return r;
-        other = ended ? r : other;
-    }
-    return other;
+    return history_loss(h, row->previous_leader, kinds, row->vacant);
 }
 
 /* ---- From events to the cause ---------------------------------------------------------------- */
@@ -373,8 +364,11 @@ static enum root_cause cause_of_spurious(const struct past *p, struct explanatio
     if (e->leadership == NULL)
         return cause_of_unknown_leader(p, e);
     const struct record *end = end_of_leadership(p->history, e);
-    if (end != NULL)
-        return cause_of_end(p, e, end);
+    if (end != NULL) {
+        const enum root_cause cause = cause_of_end(p, e, end);
+        const struct delivery_error t = candidacy_missed_successor(p, e);
+        return cause_of_error(e, &t, cause);
+    }
     if (e->armed == NULL || e->armed->kind != RECORD_STARTED)
         return cause_of_silence(p, e);
     e->fault = fault_behind(p->history, e->armed);
@@ -545,6 +539,13 @@ static void trace_work(const struct run_result *result, struct explanation *e)
         e->cause = ROOT_HANG;
 }
 
+/* The priority decides only the ranks, so the default will do. */
+static bool checks_health(const struct scenario *s, node_id member)
+{
+    return member != NODE_NONE && s->algorithm->health_rule != NULL
+           && s->algorithm->health_rule(s->configs[member], 0).reaction != HEALTH_IGNORED;
+}
+
 struct explanation explain_election(const struct history *h, const struct scenario *s,
                                     const struct run_result *result, const struct election_row *row)
 {
@@ -580,7 +581,7 @@ struct explanation explain_election(const struct history *h, const struct scenar
     }
     if (e.fault == NO_FAULT && (e.cause == ROOT_TRANSFER || e.cause == ROOT_STOP))
         e.fault = fault_behind_command(&past, &e);
-    if (e.fault == NO_FAULT && row->previous_leader != NODE_NONE)
+    if (e.fault == NO_FAULT && checks_health(s, row->previous_leader))
         e.fault = fault_on(result, row->previous_leader, FAULT_SICKENS, row->started);
     if (e.cause != ROOT_TAKEOVER && fault_does(result, e.fault, FAULT_STALLS))
         e.cause = ROOT_DISK;

@@ -120,6 +120,9 @@ enum root_cause cause_of_isolation(const struct run_result *result, uint32_t fau
 uint32_t leaderships_begun(const struct run_result *result, sim_ns at);
 /* The newest leader just before this time, as the selector `leader` has it; or NODE_NONE. */
 node_id leader_before(const struct run_result *result, sim_ns at);
+/* The node that won last before this time, even if it no longer leads; or NODE_NONE. Its lease or
+ * lock is the one that others wait for. */
+node_id holder_before(const struct run_result *result, sim_ns at);
 /* The leadership of the election's previous leader, or NULL. */
 const struct leadership_row *leadership_before(const struct run_result *result,
                                                const struct election_row *row);

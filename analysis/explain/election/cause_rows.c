@@ -51,6 +51,12 @@ node_id leader_before(const struct run_result *result, sim_ns at)
     return NODE_NONE;
 }
 
+node_id holder_before(const struct run_result *result, sim_ns at)
+{
+    const uint32_t count = leaderships_begun(result, at);
+    return count == 0 ? NODE_NONE : result->leaderships[count - 1].node;
+}
+
 const struct leadership_row *leadership_before(const struct run_result *result,
                                                const struct election_row *row)
 {

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/base/phrase.h"
+#include "analysis/explain/outage/wait_words.h"
 #include "analysis/record/member_words.h"
 #include "analysis/record/phrase_node.h"
 #include "analysis/record/work.h"
@@ -256,7 +257,9 @@ static void put_timer(struct writer *t)
             = strncmp(words.event, "{node} ", strlen("{node} ")) == 0 ? strlen("{node}") : 0;
         if (subject > 0)
             fputs(actor(t, timer->node).text, t->out);
-        own_words_put(t->out, s, timer->node, words.event + subject);
+        const node_id holder = holder_before(&t->record->result, timer->at);
+        own_words_put(t->out, s, wait_owner(s, words.event, timer->node, holder),
+                      words.event + subject);
         return;
     }
     own_words_put(t->out, s, timer->node,

@@ -199,9 +199,18 @@ void headline_cause(FILE *out, const struct run_record *record, enum root_cause 
 
 /* ---- The settings ---------------------------------------------------------------------------- */
 
-/* Whether the candidate waited for a silent leader for about as long as `silence` says. */
-static bool waited_for_silence(const struct scenario *s, const struct explanation *e)
+/* The node whose options decide how long the candidate waits for a silent leader. */
+static node_id owner_of_silence(const struct run_record *record, const struct explanation *e)
 {
+    const struct scenario *s = record->scenario;
+    return wait_owner(s, own_words(s)->silence, e->candidate,
+                      holder_before(&record->result, e->timer->at));
+}
+
+/* Whether the candidate waited for a silent leader for about as long as `silence` says. */
+static bool waited_for_silence(const struct run_record *record, const struct explanation *e)
+{
+    const struct scenario *s = record->scenario;
     const unsigned of_silence = 1u << ROOT_CRASH | 1u << ROOT_PAUSE | 1u << ROOT_PARTITION
                                 | 1u << ROOT_LOSS | 1u << ROOT_DELAY | 1u << ROOT_TIMEOUT
                                 | 1u << ROOT_DISK | 1u << ROOT_WATCHDOG;
@@ -209,7 +218,8 @@ static bool waited_for_silence(const struct scenario *s, const struct explanatio
     if (text == NULL || e->timer == NULL || e->armed == NULL || e->leader == NODE_NONE
         || e->leader == e->candidate || !own_words_of_timer(s, e->timer->detail).detects)
         return false;
-    const sim_ns timeout = own_words_time(s, e->candidate, text), lost = e->election->vacant;
+    const sim_ns timeout = own_words_time(s, owner_of_silence(record, e), text);
+    const sim_ns lost = e->election->vacant;
     if (timeout == 0)
         return false;
     /* The first tick can come at once. A store counts from the last renewal before the loss. */
@@ -221,11 +231,15 @@ static bool waited_for_silence(const struct scenario *s, const struct explanatio
 
 /* The node measured its wait with its own clock, so the real wait can differ from the setting. */
 static void put_drift(FILE *out, const char *before, const struct history *h,
-                      const struct run_record *record, const struct record *timer)
+                      const struct run_record *record, const struct explanation *e)
 {
+    const struct record *timer = e->timer;
     const struct record *drift
         = history_last_change(h, timer->node, INTEREST(CLOCK_DRIFTED), timer->at);
     if (drift == NULL || fault_of(drift) == NO_FAULT)
+        return;
+    const bool was_corrected = drift->value == 0 && drift->at <= e->armed->at;
+    if (was_corrected)
         return;
     fputs(before, out);
     own_words_put(out, record->scenario, timer->node,
@@ -287,7 +301,7 @@ void headline_settings(FILE *out, const char *before, const struct history *h,
                        const struct run_record *record, const struct explanation *e)
 {
     const struct scenario *s = record->scenario;
-    const bool waited = waited_for_silence(s, e);
+    const bool waited = waited_for_silence(record, e);
     const struct timed_incident *end = lock_end_before(h, &record->result, e->election);
     const bool ends_first = end != NULL && e->gave_up != NULL && end->at < e->gave_up->at;
     if (ends_first)
@@ -311,7 +325,7 @@ void headline_settings(FILE *out, const char *before, const struct history *h,
                              : "A majority of the store's servers had lost their data.");
     } else if (waited) {
         fputs(before, out);
-        wait_put(out, s, e->candidate, own_words(s)->silence);
-        put_drift(out, before, h, record, e->timer);
+        wait_put(out, s, owner_of_silence(record, e), own_words(s)->silence);
+        put_drift(out, before, h, record, e);
     }
 }

@@ -130,7 +130,8 @@ void client_bugs_print(FILE *out, const struct scenario *s, const struct client_
             continue;
         fprintf(out, "%s (`%s`). ", kinds[kind].flaw, kinds[kind].option);
         lock_incident_print(out, s, &bug->first.what);
-        fprintf(out, " at %s%s.", phrase_instant(bug->first.at).text, kinds[kind].sequel);
+        fprintf(out, " %s %s%s.", bug->first.is_overdue ? "before the store returned at" : "at",
+                phrase_instant(bug->first.at).text, kinds[kind].sequel);
         if (bug->count > 1)
             fprintf(out, " The run has %s such cases.", phrase_count(bug->count).text);
         fputc('\n', out);

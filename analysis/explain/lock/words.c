@@ -107,8 +107,9 @@ void lock_end_print(FILE *out, const char *before, const struct history *h,
     fputc('.', out);
     const struct timed_incident *unused = unused_lock_after(h, end);
     if (unused != NULL)
-        fprintf(out, " The store then granted a request that %s abandoned. That lock ended at %s.",
-                phrase_node(s, unused->what.holder).text, phrase_instant(unused->at).text);
+        fprintf(out, " The store then granted a request that %s abandoned. That lock ended %s %s.",
+                phrase_node(s, unused->what.holder).text, unused->is_overdue ? "before" : "at",
+                phrase_instant(unused->at).text);
 }
 
 void lock_add_stale_holder(struct chain *chain, const struct history *h, const struct scenario *s,

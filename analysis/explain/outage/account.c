@@ -55,7 +55,7 @@ static void add_node(struct outage_part *part, node_id node)
 
 /* Nodes with different options wait for different times, so they share no part. */
 static bool have_one_name(const struct scenario *s, const struct outage_part *part,
-                          const struct outage_part *piece, node_id node)
+                          const struct outage_part *piece)
 {
     if (part->kind != piece->kind || part->fault != piece->fault)
         return false;
@@ -66,7 +66,8 @@ static bool have_one_name(const struct scenario *s, const struct outage_part *pa
     const bool is_same_wait = part->words == piece->words && part->timer == piece->timer
                               && part->is_after_candidacy == piece->is_after_candidacy;
     return is_same_wait
-           && memcmp(s->configs[part->nodes[0]], s->configs[node], s->algorithm->config_size) == 0;
+           && memcmp(s->configs[part->owner], s->configs[piece->owner], s->algorithm->config_size)
+                  == 0;
 }
 
 /* Adds the time to the part with the name of `piece`. Nodes can be NODE_NONE. */
@@ -79,8 +80,7 @@ static void book(struct accountant *a, struct outage_part piece, struct sim_rang
         return;
     if (account->other_count > 0 && piece.kind != PART_UNTIL_FAULT)
         piece.fault = NO_FAULT; /* else each occurrence of a fault would take a row */
-    while (i < account->count
-           && !have_one_name(a->record->scenario, &account->parts[i], &piece, node))
+    while (i < account->count && !have_one_name(a->record->scenario, &account->parts[i], &piece))
         i++;
     piece.begin = time.min;
     if (i == account->count)
@@ -150,11 +150,24 @@ static sim_ns *total_of(const struct accountant *a, sim_ns *totals, const struct
     return &totals[2 * (size_t) r->detail + (r->at > a->first_candidacy)];
 }
 
+/* `words` can be NULL. */
+static struct outage_part piece_of_wait(const struct scenario *s, const struct timer_wait *wait,
+                                        const char *words)
+{
+    struct outage_part piece = piece_of(PART_WAIT, NO_FAULT);
+    piece.words = words;
+    piece.timer = wait->timer;
+    piece.owner = words == NULL ? wait->node : wait_owner(s, words, wait->node, wait->holder);
+    piece.is_after_candidacy = (wait->facts & WAIT_AFTER_CANDIDACY) != 0;
+    return piece;
+}
+
 static struct outage_part name_wait(const struct accountant *a, sim_ns *totals,
                                     const struct record *set, const struct record *fired)
 {
     const bool is_after = fired->at > a->first_candidacy;
     struct timer_wait wait = {.node = fired->node,
+                              .holder = holder_before(&a->record->result, fired->at),
                               .timer = fired->detail,
                               .facts = a->facts | fired->flags,
                               .length = fired->at - set->at,
@@ -166,11 +179,7 @@ static struct outage_part name_wait(const struct accountant *a, sim_ns *totals,
     wait.facts |= candidacy_in(a->history, set) != NULL ? WAIT_SET_BY_CANDIDACY : 0;
     const struct scenario *s = a->record->scenario;
     const bool is_cut_short = a->store_was_wiped && own_words_of_timer(s, wait.timer).detects;
-    return (struct outage_part){.kind = PART_WAIT,
-                                .fault = NO_FAULT,
-                                .words = is_cut_short ? NULL : wait_text(s, &wait),
-                                .timer = wait.timer,
-                                .is_after_candidacy = is_after};
+    return piece_of_wait(s, &wait, is_cut_short ? NULL : wait_text(s, &wait));
 }
 
 static uint32_t if_blamed(const struct accountant *a, const struct record *r)
@@ -446,11 +455,12 @@ static bool book_if_named(struct accountant *a, const struct history *h, const s
         = is_alone ? a->period.min : outage_begin_of_repeats(h, fired, a->period.min);
     const struct timer_wait wait
         = {.node = fired->node,
+           .holder = holder_before(&a->record->result, fired->at),
            .timer = fired->detail,
            .facts = fired->flags | WAIT_STALLS_WRITES | (is_alone ? WAIT_ALONE_SENDS : 0),
            .total = fired->at - begin};
-    struct outage_part piece = {.kind = PART_WAIT, .fault = NO_FAULT, .timer = wait.timer};
-    piece.words = wait_text(a->record->scenario, &wait);
+    const struct scenario *s = a->record->scenario;
+    const struct outage_part piece = piece_of_wait(s, &wait, wait_text(s, &wait));
     if (piece.words == NULL)
         return false;
     *time = (struct sim_range){begin, fired->at};

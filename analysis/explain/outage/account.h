@@ -44,6 +44,7 @@ struct outage_part {
     uint32_t fault;                /* a row of the result, or NO_FAULT */
     const char *words;             /* of wait_text() or quorum_loss_reason(); or NULL */
     uint32_t timer;                /* of PART_WAIT */
+    node_id owner;                 /* of PART_WAIT: see wait_owner() */
     bool is_after_candidacy;       /* of PART_WAIT */
     const char *what;              /* the part in words */
     const char *setting;           /* that decides its length, or NULL */

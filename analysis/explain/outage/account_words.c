@@ -47,7 +47,7 @@ static void put_wait(FILE *out, const struct scenario *s, const struct outage_pa
         put_nodes(out, s, part);
         fputc(' ', out);
     }
-    wait_put(out, s, part->nodes[0], part->words + (has_subject ? strlen(SUBJECT) : 0));
+    wait_put(out, s, part->owner, part->words + (has_subject ? strlen(SUBJECT) : 0));
 }
 
 /* The words before a part's nodes, and after them. */

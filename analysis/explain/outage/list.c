@@ -104,9 +104,6 @@ uint32_t outage_behind_writes(const struct run_record *record, const struct outa
 
 uint32_t outage_first_fault(const struct history *h, const struct outage *outage)
 {
-    const uint64_t kinds = INTEREST(CRASHED) | INTEREST(PAUSED) | INTEREST(STEPPED_DOWN)
-                           | INTEREST(CONNECTIVITY) | INTEREST(STOPS_WORKING);
-    const struct record *r
-        = history_first(h, NODE_NONE, kinds, (struct sim_range){outage->begin, outage->begin});
+    const struct record *r = history_loss(h, NODE_NONE, LOSS_KINDS, outage->begin);
     return r != NULL ? fault_behind(h, r) : NO_FAULT;
 }

@@ -1,7 +1,9 @@
 #include "analysis/explain/outage/obstacles.h"
 
 #include "analysis/base/phrase.h"
+#include "analysis/explain/election/cause.h"
 #include "analysis/explain/outage/followed.h"
+#include "analysis/explain/outage/wait_words.h"
 #include "analysis/explain/past/replay.h"
 #include "analysis/record/phrase_node.h"
 #include "analysis/runner/summary/own_words.h"
@@ -20,7 +22,8 @@ struct obstacles {
     const char *reasons[NAMED_MAX];
     node_id followed[NAMED_MAX]; /* {node} in a reason */
     uint32_t awake[PART_COUNT], hindered[PART_COUNT];
-    node_id stale; /* of followed_leader_now() */
+    node_id stale;  /* of followed_leader_now() */
+    node_id holder; /* of holder_before() */
 };
 
 static void ask(void *context, const struct world *w)
@@ -87,14 +90,17 @@ static void print_group(FILE *out, const struct obstacles *o, const struct scena
         }
     wording_put(out, &s->wording, could_not[o->parts[first]]);
     const node_id named = o->followed[first] != NODE_NONE ? o->followed[first] : first;
-    own_words_put(out, s, named, o->reasons[first]);
+    own_words_put(out, s, wait_owner(s, o->reasons[first], named, o->holder), o->reasons[first]);
     fputc('.', out);
 }
 
 bool obstacles_print(FILE *out, const struct run_record *record, sim_ns at, struct failure *failure)
 {
     const struct scenario *s = record->scenario;
-    struct obstacles o = {.at = at, .count = s->nodes + s->services, .stale = NODE_NONE};
+    struct obstacles o = {.at = at,
+                          .count = s->nodes + s->services,
+                          .stale = NODE_NONE,
+                          .holder = holder_before(&record->result, at)};
     if (o.count > NAMED_MAX)
         return true;
     if (!replay_inspect(record, at, ask, &o, failure))

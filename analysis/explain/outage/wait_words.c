@@ -26,6 +26,26 @@ static const struct field *next_option(const struct algorithm *a, const char **t
     return NULL;
 }
 
+static node_id owner_of(const struct scenario *s, const struct field *option, node_id waiter,
+                        node_id holder)
+{
+    switch (waits_option_owner(s->algorithm, option->name)) {
+    case OWNER_WAITER:
+        return waiter;
+    case OWNER_HOLDER:
+        return holder != NODE_NONE ? holder : waiter;
+    case OWNER_STORE:
+        return s->services > 0 ? s->nodes : waiter;
+    }
+    sim_unreachable();
+}
+
+node_id wait_owner(const struct scenario *s, const char *text, node_id waiter, node_id holder)
+{
+    const struct field *option = next_option(s->algorithm, &text);
+    return option == NULL ? waiter : owner_of(s, option, waiter, holder);
+}
+
 /* The upper end of a range; 1 for what is no number. */
 static double most_of(const struct field *option, const void *config)
 {
@@ -59,13 +79,14 @@ static bool length_fits(const struct scenario *s, const struct wait_rule *rule,
                         const struct timer_wait *wait)
 {
     const char *text = rule->text;
+    const node_id owner = wait_owner(s, text, wait->node, wait->holder);
     double most = 1;
     for (const struct field *option; (option = next_option(s->algorithm, &text)) != NULL;)
-        most *= most_of(option, s->configs[wait->node]);
+        most *= most_of(option, s->configs[owner]);
     if (most == 0 || (rule->least == 0 && rule->most == 0))
         return most != 0;
     const sim_ns length = rule->repeats ? wait->total : wait->length;
-    const double least = (double) own_words_time(s, wait->node, rule->text);
+    const double least = (double) own_words_time(s, owner, rule->text);
     return (double) length * 100 >= least * rule->least
            && (rule->most == 0 || (double) length * 100 <= most * rule->most);
 }
@@ -82,7 +103,7 @@ static bool holds(const struct scenario *s, const struct wait_rule *rule,
         const struct field *option
             = option_named(s->algorithm, rule->only_if, strlen(rule->only_if));
         sim_assert(option != NULL);
-        if (most_of(option, s->configs[wait->node]) == 0)
+        if (most_of(option, s->configs[owner_of(s, option, wait->node, wait->holder)]) == 0)
             return false;
     }
     return length_fits(s, rule, wait);

@@ -10,6 +10,7 @@
 
 struct timer_wait {
     node_id node;
+    node_id holder; /* see holder_before() */
     uint32_t timer;
     uint32_t facts; /* set of enum wait_fact */
     sim_ns length;  /* from the setting of the timer, which can be before the outage */
@@ -19,6 +20,8 @@ struct timer_wait {
 /* A text of sim/words.h that says what the node waited for. NULL: that is not known. */
 const char *wait_text(const struct scenario *s, const struct timer_wait *wait);
 
+/* The node whose options such a text names. `holder` is that of holder_before(). */
+node_id wait_owner(const struct scenario *s, const char *text, node_id waiter, node_id holder);
 /* Writes such a text, with the name and the value of each setting. */
 void wait_put(FILE *out, const struct scenario *s, node_id node, const char *text);
 

@@ -32,10 +32,15 @@ static void drop_older_half(struct history *h)
     h->skipped = true;
 }
 
+static bool newest_leader_is_usable(const struct world *w)
+{
+    const node_id leader = world_newest_leader(w);
+    return leader != NODE_NONE && world_is_usable(w, leader);
+}
+
 static void on_record(void *context, const struct world *w, const struct record *r)
 {
     struct history *h = context;
-    (void) w;
     if (h->too_many || (h->to > 0 && r->at > h->to))
         return;
     if ((LASTING_CHANGES >> r->kind & 1) != 0)
@@ -47,8 +52,11 @@ static void on_record(void *context, const struct world *w, const struct record 
     if (h->recent_max > 0 && h->count >= h->recent_max)
         drop_older_half(h);
     h->too_many = h->count == h->capacity && h->count >= HISTORY_RECORDS_MAX;
-    if (!h->too_many)
-        keep(&h->records, &h->count, &h->capacity, r);
+    if (h->too_many)
+        return;
+    keep(&h->records, &h->count, &h->capacity, r);
+    if ((LOSS_KINDS >> r->kind & 1) != 0)
+        h->records[h->count - 1].value = newest_leader_is_usable(w);
 }
 
 /* Only now is it known which stalls keep their rows. */
@@ -154,6 +162,29 @@ const struct record *history_last_change(const struct history *h, node_id node, 
         return kept == NULL ? r : kept;
     }
     return NULL;
+}
+
+const struct record *history_loss(const struct history *h, node_id leader, uint64_t kinds,
+                                  sim_ns at)
+{
+    sim_assert((kinds & ~LOSS_KINDS) == 0);
+    const struct record *decisive = NULL;
+    for (size_t i = history_since(h, at); i < h->count && h->records[i].at == at; i++) {
+        const struct record *r = &h->records[i];
+        if ((kinds >> r->kind & 1) == 0)
+            continue;
+        if (leader != NODE_NONE && r->node == leader)
+            return r;
+        const bool is_harmless = r->value != 0;
+        if (decisive == NULL && !is_harmless)
+            decisive = r;
+        if (decisive != NULL && decisive->kind == RECORD_CONNECTIVITY)
+            break; /* the leader was isolated before anything happened to its process */
+    }
+    if (decisive != NULL)
+        return decisive;
+    /* Fencing can reject a leader that is usable otherwise. */
+    return history_first(h, NODE_NONE, kinds, (struct sim_range){at, at});
 }
 
 bool history_is_from_kernel(const struct history *h, const struct record *sent)

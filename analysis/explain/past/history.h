@@ -21,6 +21,12 @@
 /* Records whose effect can last for any time. */
 #define LASTING_CHANGES (PROCESS_CHANGES | INTEREST(CLOCK_DRIFTED))
 
+/* Records that can make a leader unusable. In a history, their `value` is 1 if the newest leader
+ * was still usable afterwards, and else 0. */
+#define LOSS_KINDS                                                                                 \
+    (INTEREST(CRASHED) | INTEREST(PAUSED) | INTEREST(STEPPED_DOWN) | INTEREST(CONNECTIVITY)        \
+     | INTEREST(STOPS_WORKING))
+
 /* All zero is an empty history of the whole run. */
 struct history {
     struct record *records; /* in order; bodies are NULL */
@@ -58,6 +64,11 @@ const struct record *history_last(const struct history *h, node_id node, uint64_
 /* The node's last change of these `kinds` of LASTING_CHANGES, no later than `at`; or NULL. */
 const struct record *history_last_change(const struct history *h, node_id node, uint64_t kinds,
                                          sim_ns at);
+/* Of the records of these kinds at one instant, the one with which the leader was lost: its own, or
+ * else the first that left it unusable. `leader` can be NODE_NONE. NULL: there is no such record.
+ * `kinds` is a subset of LOSS_KINDS. */
+const struct record *history_loss(const struct history *h, node_id leader, uint64_t kinds,
+                                  sim_ns at);
 /* Whether the sender's process was paused, or had ended. Only the kernel of a real server sends
  * then. `sent` can be NULL. */
 bool history_is_from_kernel(const struct history *h, const struct record *sent);

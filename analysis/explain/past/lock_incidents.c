@@ -15,6 +15,7 @@ struct search {
     struct record previous;   /* its callback can have changed its node's state */
     struct lock_report store; /* of the store's newest leader */
     node_id store_leader;     /* NODE_NONE: its process has ended */
+    sim_ns serves_since;      /* when that leader started, won or resumed */
 };
 
 static void add(struct search *s, struct lock_incident what)
@@ -23,7 +24,8 @@ static void add(struct search *s, struct lock_incident what)
         s->capacity = 2 * s->capacity + 16;
         s->found.rows = memory_resize(s->found.rows, s->capacity, sizeof *s->found.rows);
     }
-    s->found.rows[s->found.count++] = (struct timed_incident){s->previous.at, what};
+    const bool is_overdue = what.kind == LOCK_ENDS_EXPIRED && s->previous.at == s->serves_since;
+    s->found.rows[s->found.count++] = (struct timed_incident){s->previous.at, what, is_overdue};
 }
 
 static void forget_end(struct lock_incidents *found, uint64_t owner)
@@ -64,8 +66,10 @@ static void look_back(struct search *s, const struct world *w)
         const bool is_deposed = report.store_term < s->store.store_term;
         if (is_deposed)
             return;
-        if (node != s->store_leader || report.store_term != s->store.store_term)
+        if (node != s->store_leader || report.store_term != s->store.store_term) {
+            s->serves_since = s->previous.at;
             compare_stores(s, &report, has_incident);
+        }
         s->store = report;
         s->store_leader = node;
     }
@@ -80,6 +84,8 @@ static void on_record(void *context, const struct world *w, const struct record 
         s->seen[r->node] = 0;
     if (r->kind != RECORD_STARTED || r->node != s->previous.node)
         look_back(s, w);
+    if (r->kind == RECORD_RESUMED && r->node == s->store_leader)
+        s->serves_since = r->at;
     if (r->kind == RECORD_CRASHED && r->node == s->store_leader) {
         s->store_leader = NODE_NONE;
         if (r->detail == CRASH_WIPE) /* the terms may begin anew */

@@ -8,6 +8,7 @@
 struct timed_incident {
     sim_ns at;
     struct lock_incident what;
+    bool is_overdue; /* an expiry that became due while the store did not serve, so before `at` */
 };
 
 struct lock_incidents {

@@ -209,11 +209,32 @@ static bool add_missed_message(struct search *s, node_id old, node_id next, stru
     return true;
 }
 
-static void add_fault_times(struct search *s, uint32_t fault, sim_ns until)
+/* Another pause can keep the node paused, and a pause also ends with its process. */
+static bool add_fault_end(struct search *s, uint32_t fault)
+{
+    const struct run_result *result = &s->record->result;
+    const struct fault_row *f = &result->faults[fault];
+    const struct record *resumed = NULL;
+    if (f->target_count == 1 && fault_does(result, fault, FAULT_PAUSES)) {
+        if (!record_window(s, f->end, f->end))
+            return false;
+        resumed = history_first(&s->history, result->fault_targets[f->target_begin],
+                                INTEREST(RESUMED), (struct sim_range){f->end, f->end});
+    }
+    FILE *out = chain_begin_step(&s->explained->chain);
+    fprintf(out, "%s ended", fault_name(s->record, fault).text);
+    if (resumed != NULL)
+        own_words_put(out, s->record->scenario, resumed->node, ", and {node} resumed");
+    fputc('.', out);
+    chain_insert(&s->explained->chain, f->end, true);
+    return true;
+}
+
+static bool add_fault_times(struct search *s, uint32_t fault, sim_ns until)
 {
     const struct run_result *result = &s->record->result;
     if (fault == NO_FAULT || result->faults[fault].begin > until)
-        return;
+        return true;
     const struct fault_row *f = &result->faults[fault];
     FILE *out = chain_begin_step(&s->explained->chain);
     fprintf(out, "%s %s: ", fault_name(s->record, fault).text,
@@ -221,15 +242,8 @@ static void add_fault_times(struct search *s, uint32_t fault, sim_ns until)
     fault_print_itself(out, s->record, fault);
     fputc('.', out);
     chain_insert(&s->explained->chain, f->begin, true);
-    if (f->end == f->begin || f->end > until || f->end >= result->ended_at)
-        return;
-    out = chain_begin_step(&s->explained->chain);
-    fprintf(out, "%s ended", fault_name(s->record, fault).text);
-    if (f->target_count == 1 && fault_does(result, fault, FAULT_PAUSES))
-        own_words_put(out, s->record->scenario, result->fault_targets[f->target_begin],
-                      ", and {node} resumed");
-    fputc('.', out);
-    chain_insert(&s->explained->chain, f->end, true);
+    const bool shows_end = f->end > f->begin && f->end <= until && f->end < result->ended_at;
+    return !shows_end || add_fault_end(s, fault);
 }
 
 /* Tests the traced fault, and adds a step for each fault that is involved. */
@@ -239,11 +253,10 @@ static bool add_faults(struct search *s, struct symptom symptom, uint32_t traced
     const struct chain *chain = &s->explained->chain;
     const struct blame b = s->explained->blame = blame_find(&x, symptom, traced);
     const sim_ns until = chain->count == 0 ? 0 : chain->steps[chain->count - 1].at;
-    add_fault_times(s, b.fault, until);
-    add_fault_times(s, b.second, until);
-    if (s->takeover_fault != b.fault && s->takeover_fault != b.second)
-        add_fault_times(s, s->takeover_fault, until);
-    return counterfactuals_close(&x, s->failure);
+    const bool is_blamed = s->takeover_fault == b.fault || s->takeover_fault == b.second;
+    return counterfactuals_close(&x, s->failure) && add_fault_times(s, b.fault, until)
+           && add_fault_times(s, b.second, until)
+           && (is_blamed || add_fault_times(s, s->takeover_fault, until));
 }
 
 /* ---- Split brain ----------------------------------------------------------------------------- */
@@ -265,6 +278,17 @@ static void add_waiting_message(struct search *s, node_id old)
     }
 }
 
+/* A wind-down that ended at this instant, unless its node won again; or NULL. */
+static const struct work_row *wind_down_until(const struct run_result *r, sim_ns at)
+{
+    for (uint32_t i = 0; i < r->work_period_count && r->work_periods[i].begin < at; i++) {
+        const struct work_row *p = &r->work_periods[i];
+        if (p->state == WORK_WIND_DOWN && p->end == at && p->end_reason != WORK_END_WIN)
+            return p;
+    }
+    return NULL;
+}
+
 static bool add_overlap_times(struct search *s, const struct overlap_row *row, node_id old,
                               node_id next)
 {
@@ -276,9 +300,12 @@ static bool add_overlap_times(struct search *s, const struct overlap_row *row, n
     const bool is_paused = pause != NULL && pause->kind == RECORD_PAUSED;
     if (is_paused)
         step(s, pause->at, old, "{node} was paused.");
-    const struct work_row *wind_down = add_wind_down(s, old, row->end);
-    const struct work_row *next_wind_down = add_wind_down(s, next, row->end);
-    const bool lacks_role = wind_down != NULL && wind_down->begin <= row->begin;
+    /* A third node can prolong the split brain beyond the old leader's wind-down. */
+    const struct run_result *result = &s->record->result;
+    const struct work_row *first = work_period_at(result, old, WORK_WIND_DOWN, row->begin);
+    const bool lacks_role = first != NULL && first->end > row->begin;
+    (void) add_wind_down(s, old, lacks_role ? first->end : row->end);
+    (void) add_wind_down(s, next, row->end);
     step(s, row->begin, old,
          is_paused
              ? "{node} was still paused, but served clients. The split brain began: both could "
@@ -294,9 +321,8 @@ static bool add_overlap_times(struct search *s, const struct overlap_row *row, n
     }
     if (!record_step_down(s, row->end))
         return false;
-    const struct work_row *last
-        = wind_down != NULL && wind_down->end == row->end ? wind_down : next_wind_down;
-    if (last != NULL && last->end == row->end)
+    const struct work_row *last = wind_down_until(result, row->end);
+    if (last != NULL)
         step(s, row->end, last->node, "{node} stopped working. This ended the split brain.");
     else if (!add_state_change(s, old, row->end, one) && !add_state_change(s, next, row->end, one))
         step(s, row->end, old, "The split brain ended.");
@@ -459,8 +485,7 @@ static bool add_stale_leader(struct search *s, const struct leadership_row *old,
     step(s, next->begin, old->node, "{node} had not stepped down.");
     if (!add_state_change(s, old->node, end, ended) && !add_state_change(s, next->node, end, ended))
         step(s, end, old->node, end < r->ended_at ? "The overlap ended." : "The run ended.");
-    add_fault_times(s, s->takeover_fault, end);
-    return true;
+    return add_fault_times(s, s->takeover_fault, end);
 }
 
 /* The first leader that won while an older one still worked without its role. */
@@ -476,8 +501,7 @@ static bool add_stale_work(struct search *s)
         if (!add_leader(s, leadership_of(r, p->node, p->begin), false)
             || !add_leader(s, next, true))
             return false;
-        add_fault_times(s, s->takeover_fault, p->end);
-        break;
+        return add_fault_times(s, s->takeover_fault, p->end);
     }
     return true;
 }

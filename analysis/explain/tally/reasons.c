@@ -19,13 +19,31 @@ struct search {
 
 /* ---- The nodes behind an election ------------------------------------------------------------ */
 
+/* Whether a cut has one list, is one link, or splits all members in two. In any other cut, a node
+ * that is alone in its list is neither isolated from all others, nor the end of the only link. */
+static bool is_simple_cut(const struct run_record *record, const struct fault_row *row)
+{
+    const node_id *targets = fault_target_nodes(&record->result, row);
+    uint32_t lists = 1, members = 0;
+    for (uint32_t i = 0; i < row->target_count; i++) {
+        lists += targets[i] == NODE_NONE;
+        members += targets[i] < record->scenario->nodes;
+    }
+    const bool is_link = row->target_count == 3; /* two nodes, and the separator */
+    return lists == 1 || (lists == 2 && (is_link || members >= record->scenario->nodes));
+}
+
 /* A fault has one list of nodes, or several with NODE_NONE between them. Takes the node of each of
  * the first two lists that has exactly one. Two such lists are a link. */
-static void take_targets(struct reason *reason, const struct run_result *result)
+static void take_targets(struct reason *reason, const struct run_record *record)
 {
+    const struct run_result *result = &record->result;
     const struct fault_row *row = &result->faults[reason->fault];
     const node_id *targets = fault_target_nodes(result, row);
     node_id alone[2] = {NODE_NONE, NODE_NONE};
+    reason->node = reason->peer = NODE_NONE;
+    if (fault_does(result, reason->fault, FAULT_CUTS) && !is_simple_cut(record, row))
+        return;
     for (uint32_t i = 0, list = 0, count = 0; i < row->target_count && list < 2; i++) {
         bool separates = targets[i] == NODE_NONE;
         count = separates ? 0 : count + 1;
@@ -54,7 +72,7 @@ static void take_nodes(struct reason *reason, const struct explanation *e)
     }
 }
 
-static struct reason reason_of(const struct explanation *e, const struct run_result *result)
+static struct reason reason_of(const struct explanation *e, const struct run_record *record)
 {
     struct reason reason = {.cause = e->cause,
                             .role = e->role,
@@ -62,7 +80,7 @@ static struct reason reason_of(const struct explanation *e, const struct run_res
                             .node = NODE_NONE,
                             .peer = NODE_NONE};
     if (reason.fault != NO_FAULT)
-        take_targets(&reason, result);
+        take_targets(&reason, record);
     else
         take_nodes(&reason, e);
     return reason;
@@ -84,7 +102,7 @@ static void explain_next(struct search *s)
     sim_assert(s->next < result->election_count);
     const struct explanation e
         = explain_election(&s->history, s->record->scenario, result, &result->elections[s->next]);
-    s->reasons[s->next++] = reason_of(&e, result);
+    s->reasons[s->next++] = reason_of(&e, s->record);
     s->due = next_is_due(s);
 }
 
@@ -125,7 +143,7 @@ bool reasons_complete(const struct run_record *record, struct reason *reasons,
         if (r->fault == NO_FAULT
             && blame_election(&x, &record->result.elections[i], &r->cause, &r->fault).fault
                    != NO_FAULT)
-            take_targets(r, &record->result);
+            take_targets(r, record);
     }
     return counterfactuals_close(&x, failure);
 }
