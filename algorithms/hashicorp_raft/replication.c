@@ -123,7 +123,9 @@ void hashicorp_on_response(struct hashicorp_raft *h, struct node *self, node_id 
     struct hashicorp_peer *p = &hashicorp_peers(r)[from];
     if (from != r->self)
         p->contact = node_monotonic(self);
-    if (m->round == 0) {
+    /* A sole voter acknowledges its own first entry before the first round. */
+    const bool answers_heartbeat = m->round == 0 && from != r->self;
+    if (answers_heartbeat) {
         p->heartbeat = next_heartbeat(h, self);
         p->heartbeat_failures = 0;
         p->awaits_heartbeat = false;

@@ -263,3 +263,11 @@ Test(hashicorp_raft, a_second_order_does_not_prolong_a_transfer)
     cr_expect_eq(rig_operation_result(b, 0, 1), 1);
     rig_destroy(b);
 }
+
+/* Until then, it refuses every change of the members. */
+Test(hashicorp_raft, a_single_server_commits_its_first_entry_without_a_client)
+{
+    struct rig *b = led_by_first(1);
+    cr_expect_eq(rig_view(b, 0).commit_index, 1);
+    rig_destroy(b);
+}
