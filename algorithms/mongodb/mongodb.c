@@ -322,8 +322,7 @@ static void on_start(void *state, struct node *self, const void *config, const v
         m->term = m->durable.vote_term;
     for (node_id id = 0; id < m->count; id++) {
         struct mongodb_member *member = &m->members[id];
-        member->asked_at = MONGODB_NEVER;
-        member->heard_at = node_monotonic(self);
+        member->asked_at = member->heard_at = MONGODB_NEVER;
         member->sync_source = NODE_NONE;
     }
     m->fetched = mongodb_last(m);

@@ -111,7 +111,7 @@ struct mongodb_durable {
 /* What a node knows about another member. */
 struct mongodb_member {
     sim_ns asked_at; /* when the present attempt to reach it began; MONGODB_NEVER: there is none */
-    sim_ns heard_at; /* latest sign that it is alive, from itself or from another member */
+    sim_ns heard_at; /* latest sign that it is alive, from it or another member; or MONGODB_NEVER */
     sim_ns denied_until; /* this node does not sync from it before that time */
     sim_ns pinged_at;    /* when the latest heartbeat to it left */
     sim_ns ping;         /* mean round trip of the heartbeats; 0: not known */

@@ -134,10 +134,10 @@ void mongodb_fetch_again(struct mongodb *m, struct node *self)
 _Static_assert(MONGODB_MEMBERS_MAX <= 64, "alive() needs one bit for each member");
 static uint64_t alive(const struct mongodb *m, const struct node *self)
 {
-    sim_ns now = node_monotonic(self);
+    const sim_ns since = node_monotonic(self) - m->config->election_timeout;
     uint64_t bits = UINT64_C(1) << m->self;
     for (node_id id = 0; id < m->count; id++)
-        if (id != m->self && now - m->members[id].heard_at < m->config->election_timeout)
+        if (id != m->self && m->members[id].heard_at > since)
             bits |= UINT64_C(1) << id;
     return bits;
 }

@@ -133,6 +133,19 @@ Test(mongodb_primary, a_primary_without_word_of_a_majority_steps_down_after_the_
     rig_destroy(b);
 }
 
+/* prepareReplSetUpdatePositionCommand() leaves out the members that it has never heard from. */
+Test(mongodb_primary, a_restarted_secondary_does_not_report_dead_members_as_alive)
+{
+    struct rig *b = mongodb_with_primary(5, NULL, NULL);
+    for (node_id id = 1; id < 5; id++)
+        rig_crash(b, id);
+    rig_run(b, 3 * S);
+    rig_start(b, 1);
+    rig_run(b, 7 * S);
+    expect_announced(b, 0, ANNOUNCED_STEP_DOWN, 1, NODE_NONE, STEP_DOWN_LOST_QUORUM);
+    rig_destroy(b);
+}
+
 /* "If primary A can't communicate with node B, but A can communicate with C which can communicate
  * with B, that is okay." But first the fetcher waits 17 s for A, which is time for one dry run. */
 Test(mongodb_primary, a_secondary_out_of_reach_syncs_through_another_and_keeps_quiet)
