@@ -216,7 +216,7 @@ static void on_start(void *state, struct node *self, const void *config, const v
     detector_begin(&f->detector, &f->config->detector, f->config->tick_time / 2, f->room);
     if (durable != NULL) {
         f->durable = *(const struct fle_durable *) durable;
-    } else if (node_monotonic(self) == 0 /* a server whose disk was wiped later has no history */
+    } else if (!node_was_wiped(self) /* a crash before the first sync keeps `initial_zxid` */
                && raft_log_begin(&f->durable.log, &f->config->initial_zxid, f->self)) {
         f->durable.accepted_epoch = f->durable.current_epoch = 1;
         node_persist(self, &f->durable);
