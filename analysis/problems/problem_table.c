@@ -186,8 +186,14 @@ static void say_guard(const struct row_writer *w, const struct problem *h)
 static void say_overlaps(const struct row_writer *w, const struct problem *h)
 {
     const struct phrase longest = phrase_seconds(longest_of(h));
+    /* The times include the delays of late writes, during which no second leader acted. */
     if (!is_single(w))
-        SAY(w, "longest %s%s", longest.text, seed_of(w, h->seed).text);
+        SAY(w, "longest %s%s%s", h->stale_incidents > 0 ? "overlap or late write " : "",
+            longest.text, seed_of(w, h->seed).text);
+    else if (h->stale_incidents > 0)
+        SAY(w, "two leaders could commit in %s; with the delays of late writes, %s in all",
+            phrase_counted(h->count - h->stale_incidents, "period").text,
+            phrase_seconds(h->seconds).text);
     else if (h->count == 1)
         SAY(w, "two leaders could commit for %s, from %s", longest.text, phrase_time(h->at).text);
     else

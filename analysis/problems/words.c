@@ -94,7 +94,10 @@ const char *problem_design(const struct problem *split_brain)
 
 static void say_split_brain(struct speaker *s, const struct problem *h)
 {
+    /* The delays of late writes are a part of `seconds`, but no time with two leaders. */
     const struct phrase mean = phrase_seconds(h->seconds / (double) h->runs);
+    const struct phrase time
+        = h->stale_incidents > 0 ? (struct phrase){""} : phrase_format(" for %s", mean.text);
     char words[WORDING_TEXT_MAX];
     /* Rounded up, so that it is never 0. */
     const struct phrase stale = phrase_counted((h->stale_writes + h->runs - 1) / h->runs, "write");
@@ -107,7 +110,7 @@ static void say_split_brain(struct speaker *s, const struct problem *h)
         say(s, "two leaders could commit for the remaining %s (split brain)",
             phrase_seconds(h->remaining).text);
     else
-        say(s, "two leaders could commit for %s (split brain)%s", mean.text,
+        say(s, "two leaders could commit%s (split brain)%s", time.text,
             h->unfinished > 0 ? ", and still could at the end" : "");
     if (h->by_design)
         say(s, ", because %s", wording_text(words, s->wording, problem_design(h)));

@@ -87,3 +87,9 @@ ends_with 1 run s.yaml --set settle=5s && says '! split brain'
 ends_with 0 run s.yaml --set algorithm=raft --runs 20 --strict
 run "$first, {crash: leader, as: old}, {wait: leader != old}, {wait: 1 timeouts}, {end: old}, {wait: leader == old}]"
 ends_with 0 run s.yaml --runs 20 --strict
+
+# ---- The delay of a late write is no time with two leaders ----
+printf '%s\n' 'duration: 5m' 'system: patroni' 'cluster: {nodes: 2}' 'workload: {interval: 200ms}' 'faults:' \
+    '  - {at: 60s, for: 45s, pause: leader}' '  - {at: 149s, clock_drift: leader, to: -70%}' \
+    '  - {at: 150s, for: 90s, isolate: leader}' >s.yaml
+ends_with 0 run s.yaml && says 'late stale writes: 1' ' in 1 period;' && omits 'could commit for'
