@@ -153,3 +153,8 @@ fails_with kafka.controller.quorum.fetch.timeout.ms=3600000
 # With more loss, this cluster is down instead of having a storm. The advice must not show that as a margin.
 ends_with 0 why s.yaml
 matches 'times as severe +long outages +long outages'
+
+# ---- If some runs never have a leader, and no fix is known, a cluster without a leader still fails ----
+tests 'storms > 0' 'algorithm: raft' 'cluster: {nodes: 3}' 'duration: 20s' 'network: {loss: 90%}'
+passes_with network.loss=0%
+fails_with raft.election_timeout=1h..2h

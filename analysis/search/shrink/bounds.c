@@ -26,6 +26,7 @@ void run_costs_add_run(struct run_costs *costs, const struct run_result *result)
     }
     costs->other_downtime
         = fmax(costs->other_downtime, values[COST_DOWNTIME] - values[COST_FAILOVER]);
+    costs->unavailable = fmax(costs->unavailable, 1 - metric_of_run(result, "uptime")->lo);
 }
 
 void run_costs_add(struct run_costs *costs, const struct run_costs *more)
@@ -35,6 +36,7 @@ void run_costs_add(struct run_costs *costs, const struct run_costs *more)
         costs->is_unknown[i] |= more->is_unknown[i];
     }
     costs->other_downtime = fmax(costs->other_downtime, more->other_downtime);
+    costs->unavailable = fmax(costs->unavailable, more->unavailable);
 }
 
 bool run_costs_are_less_safe(const struct run_costs *costs, const struct run_costs *other)
@@ -135,6 +137,25 @@ static void write_downtime(FILE *out, const struct bounds *b)
             limits_failover(b) ? ", not counting the longest failover" : "");
 }
 
+/* If an outage has no end, the downtime can have no limit. But the uptime is always known. */
+static void write_uptime(FILE *out, const struct bounds *b)
+{
+    const double least = 1 - b->allowed.unavailable;
+    if (b->basis == BOUNDS_FIXES && least <= 0)
+        fputs("  # A cluster without a leader can pass, because the fix has such a run, too.\n",
+              out);
+    else
+        bounds_write_uptime(out, least);
+}
+
+void bounds_write_uptime(FILE *out, double least)
+{
+    fprintf(
+        out,
+        "  - uptime > %d%%   # a cluster without a leader must not pass; half of the worst run\n",
+        (int) (100 * least / 2));
+}
+
 void bounds_write(FILE *out, const struct bounds *b, const char *condition)
 {
     const bool *is_unknown = b->allowed.is_unknown;
@@ -149,6 +170,8 @@ void bounds_write(FILE *out, const struct bounds *b, const char *condition)
     }
     if (!is_unknown[COST_DOWNTIME])
         write_downtime(out, b);
+    else
+        write_uptime(out, b);
     if (limits_failover(b))
         (void) write_limit(out, b, COST_FAILOVER);
     /* The other limits count only from the first leader on. */

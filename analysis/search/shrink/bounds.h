@@ -24,6 +24,7 @@ enum run_cost { COSTS(COST_ENUM) COST_COUNT };
 struct run_costs {
     double worst[COST_COUNT];
     double other_downtime;       /* besides the longest failover */
+    double unavailable;          /* 1 - `uptime` */
     bool is_unknown[COST_COUNT]; /* a run has no value, or only a lower bound */
 };
 
@@ -52,6 +53,10 @@ bool run_costs_lack_failover(const struct run_costs *costs, sim_ns crash_length)
 
 /* The limit for a duration whose worst run takes `worst` seconds. */
 sim_ns bounds_limit(const struct bounds *bounds, enum run_cost cost, double worst);
+
+/* Writes the item of `expect:` that fails a cluster without a leader. `least` is the `uptime` of
+ * the worst run. */
+void bounds_write_uptime(FILE *out, double least);
 
 /* Writes items of `expect:`, each with its reason. The basis is not BOUNDS_NONE. `condition` is the
  * text of the test's own condition. */

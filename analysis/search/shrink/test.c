@@ -55,10 +55,7 @@ static const char *guarded(struct shrink_test *t, const char *text, const struct
         return builder_close(&b);
     }
     if (!is_scripted || sums->uptime_min > 0)
-        fprintf(out,
-                "  - uptime > %d%%   # a cluster without a leader must not pass; half of the worst "
-                "run\n",
-                (int) (100 * sums->uptime_min / 2));
+        bounds_write_uptime(out, sums->uptime_min);
     if (!is_scripted && startup < (double) s->duration / 1e9)
         fprintf(out, "  - startup_time < %s   # nor one that gets its first leader very late\n",
                 exact_time((sim_ns) startup * SECOND).text);
