@@ -229,7 +229,7 @@ static const struct json_key {
     {NULL, "attributions[].of",
      "downtime, storms or a metric that counts elections; condition: `failed_goal` or `problem`"},
     {NULL, "attributions[].kind",
-     "one, together, either, several, no_fault, earlier, chance or untested"},
+     "one, together, either, several, no_fault, idle, earlier, chance or untested"},
     {NULL, "attributions[].causes[]", "index into `causes`, from 0"},
     {NULL, "contributors[].of",
      "what a setting or a condition causes: as in `attributions`, or `story`"},

@@ -14,6 +14,8 @@ const struct topic rule_topics[] = {
      "The downtime, the rounds in storms and the elections can have different causes. JSON has "
      "each under `attributions`:\n\n"
      "  no_fault  At least half remains without any fault.\n"
+     "  idle      The goal also fails without any fault, but so it does in a run in which nothing\n"
+     "            happens, as `elections == 1` does. The faults cause downtime or elections.\n"
      "  earlier   The largest storm began before the faults that made it larger, and also\n"
      "            begins without any fault.\n"
      "  together  Two thirds disappear without any one of several entries, as when two crashes\n"

@@ -26,6 +26,35 @@ ask --json
 is seeds_without_faults 20
 is problem_seeds_without_faults 0
 
+# ---- A fault that missed can take effect once another one is omitted, so the control omits both -------
+raft=('duration: 20s' 'algorithm: raft' 'cluster: {nodes: 3}')
+scenario "${raft[@]}" 'faults: [{at: 5s, for: 10s, crash: all}, {at: 6s, for: 9s, hang: leader}]'
+ask --json
+is 'attributions[0].kind' several
+scenario "${raft[@]}" 'faults: [{at: 5s, crash: all}, {at: 6s, wait_for_leader: true, isolate: all}]'
+ask --json
+is 'attributions[0].kind' several
+
+# ---- A later outage of the counterfactual run is no part of its start ---------------------------------
+scenario "${raft[@]}" 'faults: [{at: 0s, for: 15s, crash: all}, {at: 2s, for: 10s, isolate: all}]'
+ask --outage 0 --json
+is outage.experiment confirmed
+is outage.fault 1
+
+# ---- A goal that an idle run fails does not clear the faults ------------------------------------------
+scenario "${raft[@]}" 'faults: [{every: 4s, for: 1s, crash: leader}]' 'expect: [elections == 1]'
+ask --json
+is 'attributions[0].kind' idle
+ask --json --for 'elections != 1'
+is 'attributions[0].kind' idle
+ask --json --for 'startup_time > 100ms'
+is 'attributions[0].kind' no_fault
+
+# ---- The start does not explain why no write ever succeeded -------------------------------------------
+scenario "${raft[@]}" 'workload: {interval: 100ms, guard: quorum, timeout: 1ms}'
+ask
+omits 'still starting'
+
 # ---- A deaf leader keeps its followers; one that cannot send does not ---------------------------------
 scenario 'duration: 20s' 'algorithm: raft' 'raft: {pre_vote: true}' 'cluster: {nodes: 5}' \
     'faults: [{at: 5s, for: 10s, isolate: leader, direction: in}]'

@@ -330,20 +330,26 @@ void blame_length(struct counterfactuals *x, struct blame *b)
     }
 }
 
+/* Only the time until the first leader counts, and no later outage in the same period. */
+static sim_ns start_within(const struct run_result *r, const struct symptom *start)
+{
+    return r->outages[0].end < start->end ? r->outages[0].end : start->end;
+}
+
 struct blame blame_start(struct counterfactuals *x, struct symptom symptom)
 {
     struct blame b = {.symptom = symptom, .fault = NO_FAULT, .second = NO_FAULT};
     const struct suspects s = suspects_of(&x->record->result, &b, symptom.end - 1);
     const struct run_result *control
         = s.count == 0 ? NULL : counterfactual_result(x, (struct omission){.kind = OMIT_ALL});
-    if (control == NULL || overlap(control, &symptom) > symptom.end / 2) {
+    if (control == NULL || start_within(control, &symptom) > symptom.end / 2) {
         b.outcome = s.count > 0 && control == NULL ? BLAME_UNTESTED : BLAME_NO_FAULTS;
         return b;
     }
     b.outcome = BLAME_SEVERAL;
     for (uint32_t i = 0; i < s.count; i++) {
         const struct run_result *r = without(x, s.faults[i], NO_FAULT);
-        const sim_ns left = r == NULL ? symptom.end : overlap(r, &symptom);
+        const sim_ns left = r == NULL ? symptom.end : start_within(r, &symptom);
         if (left > symptom.end / 2)
             continue;
         if (b.fault == NO_FAULT) {

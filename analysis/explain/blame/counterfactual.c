@@ -14,10 +14,23 @@ void counterfactuals_watch(void (*watch)(void *context, bool is_running), void *
     watcher_context = context;
 }
 
+/* The scenario decides, and not the faults that happened: one that missed or never began can take
+ * effect once another one is omitted. */
+static bool omits_all(const struct scenario *s, struct omission o)
+{
+    if (o.kind == OMIT_ALL)
+        return true;
+    if (fault_entry(s, fault_spec_count(s) - 1) != 0) /* there are several entries */
+        return false;
+    const bool occurs_once = s->fault_count == 1 && !s->faults[0].recurring;
+    return o.kind == OMIT_ENTRIES || occurs_once;
+}
+
 static bool are_same(const struct run_record *record, struct omission a, struct omission b)
 {
-    bool only_one = record->result.fault_count == 1 && record->scenario->hiccup_count == 0;
-    return only_one || (a.kind == b.kind && a.fault == b.fault && a.second == b.second);
+    if (omits_all(record->scenario, a) && omits_all(record->scenario, b))
+        return true;
+    return a.kind == b.kind && a.fault == b.fault && a.second == b.second;
 }
 
 /* Whether both are occurrences of one entry; with `by_time`, also at one instant. */

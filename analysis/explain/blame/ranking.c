@@ -219,9 +219,7 @@ static void test_entries(struct search *s, const struct ranked_entry *entries, u
     if (count == 0)
         return;
     test_entry(s, entries[0]);
-    const struct omission all = count == 1
-                                    ? (struct omission){OMIT_ENTRIES, entries[0].spec, NO_FAULT}
-                                    : (struct omission){.kind = OMIT_ALL};
+    const struct omission all = {.kind = OMIT_ALL};
     s->has_control = cost_without(s, all, &s->control);
     s->control_run = counterfactual_result(&s->runs, all);
     for (uint32_t i = 1; i < count; i++)
@@ -378,6 +376,34 @@ static void check_order(const struct search *s)
                                       .left = s->control.of[MEASURE_STORM_ROUNDS]};
 }
 
+static bool blames_faults(const struct attribution *a)
+{
+    return a->entries != 0 || a->kind == ATTRIBUTION_SEVERAL;
+}
+
+bool ranking_idle_run_has(const struct expression *expression, bool is_unwanted)
+{
+    if (expression == NULL || expression_has_unit(expression, UNIT_RATIO))
+        return false; /* a share, such as the availability, is not 0 in an idle run */
+    struct metric_value *zeros = memory_array(metric_count(), sizeof *zeros);
+    for (uint32_t i = 0; i < metric_count(); i++)
+        zeros[i].defined = true;
+    const bool holds = expression_shows(expression, zeros);
+    free(zeros);
+    return holds == is_unwanted;
+}
+
+/* `elections == 1` fails with four crashes, and without any, but for opposite reasons. */
+static void check_idle(const struct search *s)
+{
+    struct attribution *a = &s->ranking->of[MEASURE_CONDITION];
+    if (a->kind != ATTRIBUTION_NO_FAULT || !s->condition->holds_in_idle_run)
+        return;
+    for (unsigned m = 0; m < MEASURE_COUNT; m++)
+        if (blames_faults(&s->ranking->of[m]))
+            a->kind = ATTRIBUTION_IDLE;
+}
+
 bool ranking_find(const struct run_record *record, const struct ranking_condition *condition,
                   struct ranking *ranking, struct failure *failure)
 {
@@ -397,13 +423,9 @@ bool ranking_find(const struct run_record *record, const struct ranking_conditio
     for (unsigned m = 0; m < MEASURE_COUNT; m++)
         ranking->of[m] = attribute(&s, m);
     check_order(&s);
+    check_idle(&s);
     free(entries);
     return counterfactuals_close(&s.runs, failure);
-}
-
-static bool blames_faults(const struct attribution *a)
-{
-    return a->entries != 0 || a->kind == ATTRIBUTION_SEVERAL;
 }
 
 void ranking_check_chance(struct ranking *ranking, enum measure measure)

@@ -50,6 +50,7 @@ enum attribution_kind {
     ATTRIBUTION_NO_FAULT, /* at least half remains without any fault */
     ATTRIBUTION_EARLIER,  /* the largest storm began before the faults that made it larger */
     ATTRIBUTION_CHANCE,   /* random loss; see ranking_check_chance() */
+    ATTRIBUTION_IDLE,     /* the condition holds without faults, but so it does in any idle run */
     ATTRIBUTION_UNTESTED  /* the counterfactual runs reached their limit */
 };
 
@@ -67,7 +68,8 @@ struct attribution {
 
 static inline bool attribution_needs_no_fault(const struct attribution *a)
 {
-    return a->kind == ATTRIBUTION_NO_FAULT || a->kind == ATTRIBUTION_EARLIER;
+    return a->kind == ATTRIBUTION_NO_FAULT || a->kind == ATTRIBUTION_EARLIER
+           || a->kind == ATTRIBUTION_IDLE;
 }
 
 /* Runs with the following seeds, and without any fault. One seed cannot show that a scenario needs
@@ -98,7 +100,12 @@ struct ranking {
 struct ranking_condition {
     bool (*holds)(const void *context, const struct run_record *record);
     const void *context;
+    bool holds_in_idle_run; /* see ranking_idle_run_has() */
 };
+
+/* Whether a run in which nothing happens has the problem: that the expression holds if
+ * `is_unwanted`, or else that it fails. False if the expression is NULL. */
+bool ranking_idle_run_has(const struct expression *expression, bool is_unwanted);
 
 /* `condition` can be NULL. A scripted test, and a run that a limit has ended, have no ranking.
  * False: *failure says why. */

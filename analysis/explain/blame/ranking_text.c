@@ -215,6 +215,12 @@ static void put_cause_without_fault(const struct writer *t, const struct attribu
         contributors_print(t->out, "", t->record, &a->contributors);
         return;
     }
+    if (a->kind == ATTRIBUTION_IDLE) {
+        fputs("unknown. A run in which nothing happens has this problem, too, so removing the "
+              "faults proves nothing.\n",
+              t->out);
+        return;
+    }
     contributors_print_names(t->out, t->record->scenario, &a->contributors);
     fputs(a->kind == ATTRIBUTION_EARLIER ? " The storm also begins without any fault.\n" : "\n",
           t->out);
@@ -237,6 +243,7 @@ static void put_cause(const struct writer *t, const struct attribution *a, unsig
         return;
     case ATTRIBUTION_NO_FAULT:
     case ATTRIBUTION_EARLIER:
+    case ATTRIBUTION_IDLE:
         put_cause_without_fault(t, a);
         return;
     case ATTRIBUTION_ONE:
@@ -352,6 +359,8 @@ static void put_others(const struct writer *t, uint32_t named)
 
 static bool are_alike(const struct attribution *a, const struct attribution *b)
 {
+    if (a->kind == ATTRIBUTION_IDLE || b->kind == ATTRIBUTION_IDLE)
+        return a == b;
     if (attribution_needs_no_fault(a))
         return attribution_needs_no_fault(b);
     return a->kind == b->kind && a->entries == b->entries;
@@ -462,7 +471,8 @@ void ranking_json(struct json *j, const struct run_record *record, const struct 
         = {[ATTRIBUTION_ONE] = "one",           [ATTRIBUTION_TOGETHER] = "together",
            [ATTRIBUTION_EITHER] = "either",     [ATTRIBUTION_SEVERAL] = "several",
            [ATTRIBUTION_NO_FAULT] = "no_fault", [ATTRIBUTION_UNTESTED] = "untested",
-           [ATTRIBUTION_CHANCE] = "chance",     [ATTRIBUTION_EARLIER] = "earlier"};
+           [ATTRIBUTION_CHANCE] = "chance",     [ATTRIBUTION_EARLIER] = "earlier",
+           [ATTRIBUTION_IDLE] = "idle"};
     json_begin(j, "causes", '[');
     for (uint32_t i = 0; i < ranking->count; i++)
         put_entry_json(j, record, &ranking->entries[i]);

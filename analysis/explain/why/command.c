@@ -297,6 +297,20 @@ static bool explain_stale_leader(const struct answer *a)
     return good;
 }
 
+/* Whether the problem is that no write succeeded. A write outage begins only after a success, and
+ * the start of the cluster would be the wrong explanation. */
+static bool has_no_row_for_outage(const struct answer *a)
+{
+    const struct run_result *r = &a->record->result;
+    const enum subject subject = a->overview->scope.subject;
+    const bool is_asked
+        = a->overview->failed == NULL || (subject_is_outages(subject) && subject != OF_START);
+    const bool had_only_start
+        = r->outage_count == 1 && !r->outages[0].open && r->election_count > 0;
+    return is_asked && had_only_start && r->clients->accepted == 0
+           && problems_end_in_outage(a->record);
+}
+
 /* A run without a safety problem. The text of an outage includes its election, so the text needs
  * only one of them. The JSON always has the released keys of an election. */
 static bool explain_by_default(const struct answer *a)
@@ -309,6 +323,13 @@ static bool explain_by_default(const struct answer *a)
                                   && a->record->result.overlap_count == 0;
     if (reads(a->overview, ABOUT_SPLIT_BRAIN) && has_stale_leader && a->counterfactual == NULL)
         return explain_stale_leader(a);
+    if (has_no_row_for_outage(a) && a->counterfactual == NULL) {
+        fputs("The cluster had a leader, but no write ever succeeded, so `why` has no event to "
+              "trace. "
+              "Compare `workload.timeout` with the time that a write takes.\n",
+              a->out);
+        return true;
+    }
     /* A run without any election has the released exit status 2. Explain its start first. */
     if (a->record->result.election_count == 0) {
         if (!why_outage(a->out, a->record, 0, NO_FAULT, NULL, a->failure))

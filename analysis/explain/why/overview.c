@@ -66,6 +66,17 @@ static bool fails_goal(const void *context, const struct run_record *record)
     return user_goal_fails(&o->goals, o->failed, record);
 }
 
+/* The failed goal, or else the worst problem. */
+static struct ranking_condition condition_of(const struct why_overview *o)
+{
+    if (o->failed == NULL)
+        return (struct ranking_condition){has_problem, &o->table.rows[0],
+                                          .holds_in_idle_run = false};
+    const bool is_unwanted = o->failed->kind == USER_REJECTS;
+    return (struct ranking_condition){fails_goal, o,
+                                      ranking_idle_run_has(o->failed->expression, is_unwanted)};
+}
+
 /* The worst problem that is not one of safety, or TOPIC_COUNT. */
 static enum problem_topic worst_of_availability(const struct problem_table *table)
 {
@@ -153,9 +164,7 @@ bool why_overview_rank(const struct run_record *record, bool is_traced, struct w
     const enum problem_topic topic = worst_of_availability(&o->table);
     const bool needs_condition
         = !is_traced && (o->failed != NULL || is_of_safety(summary_worst_topic(&o->table)));
-    const struct ranking_condition condition
-        = o->failed != NULL ? (struct ranking_condition){fails_goal, o}
-                            : (struct ranking_condition){has_problem, &o->table.rows[0]};
+    const struct ranking_condition condition = condition_of(o);
     if (is_traced && topic == TOPIC_COUNT)
         return true;
     const struct ranking_condition *asked = needs_condition ? &condition : NULL;

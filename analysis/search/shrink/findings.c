@@ -126,6 +126,11 @@ static bool tell_condition_cause(FILE *out, const char *where, const struct goal
     fprintf(out, "Cause in the %s: ", where);
     if (!tell_cause(out, goal, record, ranking, MEASURE_CONDITION, failure))
         return false;
+    if (ranking.of[MEASURE_CONDITION].kind == ATTRIBUTION_IDLE
+        && ranking_cause(&ranking, MEASURE_DOWNTIME) != NULL) {
+        fputs("  Of its downtime: ", out);
+        return tell_cause(out, goal, record, ranking, MEASURE_DOWNTIME, failure);
+    }
     /* `why` names this cause, too. One fault can decide whether there is a storm, and another one
      * how large it is. */
     const struct attribution *rounds = &ranking.of[MEASURE_STORM_ROUNDS];

@@ -125,7 +125,8 @@ static bool is_met(const void *goal, const struct run_record *record)
 
 struct ranking_condition goal_condition(const struct goal *goal)
 {
-    return (struct ranking_condition){is_met, goal};
+    return (struct ranking_condition){
+        is_met, goal, ranking_idle_run_has(goal->expression, goal->kind == GOAL_EXPRESSION)};
 }
 
 bool goal_rank_causes(const struct goal *goal, const struct run_record *record,
