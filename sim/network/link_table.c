@@ -146,6 +146,7 @@ void link_table_reset(struct world *w)
 void link_table_destroy(struct world *w)
 {
     size_t link_count = (size_t) w->total * w->total;
+    silence_close(w);
     memory_release(&w->memory, w->link_class, w->total * sizeof *w->link_class);
     memory_release(&w->memory, w->links,
                    (size_t) w->class_count * w->class_count * sizeof *w->links);

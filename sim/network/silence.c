@@ -19,14 +19,28 @@ static sim_ns election_timeout_of(const struct world *w, node_id node)
                                : a->patience(w->scenario->configs[node], w->node_count);
 }
 
-/* When the first answer is of use, if this fault makes round trips so long. 0 is no fault. */
-static sim_ns first_answer_at(const struct world *w, uint32_t fault, sim_ns round_trip)
+/* When the first answer is of use, if round trips are so long since this time. */
+static sim_ns first_answer_at(const struct world *w, sim_ns since, sim_ns round_trip)
 {
     const struct workload *load = &w->scenario->workload;
     const bool clients_give_up = load->interval > 0 && load->timeout > 0;
     if (clients_give_up && round_trip > load->timeout)
         return SIM_FOREVER;
-    return sim_add(fault == 0 ? 0 : schedule_row(w, fault - 1)->begin, round_trip);
+    return sim_add(since, round_trip);
+}
+
+/* The begin of the newest fault that delays the link; 0 if none does. */
+static sim_ns newest_delay_begin(const struct world *w, node_id from, node_id to)
+{
+    const uint32_t fault = conditions_link_fault(w, from, to);
+    return fault == 0 ? 0 : schedule_row(w, fault - 1)->begin;
+}
+
+static sim_ns late_since(const struct world *w, node_id from, node_id to)
+{
+    const struct late_link *links = w->silence.late_links;
+    return links == NULL ? newest_delay_begin(w, from, to)
+                         : links[(size_t) from * w->total + to].since;
 }
 
 /* Until when the delay makes the link silent, unless a fault changes it; 0: not at all. */
@@ -38,7 +52,7 @@ static sim_ns late_until(const struct world *w, node_id from, node_id to)
     const sim_ns round_trip = sim_add(delay, conditions_least_latency(w, to, from));
     if (w->connections != NULL && round_trip > w->scenario->keep_alive)
         return SIM_FOREVER; /* see connection_lose_if_late() */
-    return first_answer_at(w, conditions_link_fault(w, from, to), sim_times(delay, 2));
+    return first_answer_at(w, late_since(w, from, to), sim_times(delay, 2));
 }
 
 /* The node is deaf at least until then, unless a fault ends; 0: it is not deaf. */
@@ -48,7 +62,7 @@ static sim_ns deaf_until(const struct world *w, node_id node)
         const struct waiting *busy = pool_at(&w->waiting, at);
         const struct active_fault *f = schedule_fault(w, busy->slot);
         const sim_ns delay = inbox_least_delay(f->arguments);
-        const sim_ns until = first_answer_at(w, f->occurrence + 1, delay);
+        const sim_ns until = first_answer_at(w, schedule_row(w, f->occurrence)->begin, delay);
         if (delay > election_timeout_of(w, node) && w->now < until)
             return until;
         at = busy->next;
@@ -130,6 +144,43 @@ static sim_ns jammed_until(const struct world *w, node_id from, node_id to)
     return w->connections != NULL && until > soon(w) ? soon(w) : until;
 }
 
+/* A small change of a long delay leaves no gap that the receiver notices, whichever fault makes it.
+ */
+static void follow_delay(const struct world *w, struct late_link *link, node_id from, node_id to)
+{
+    const sim_ns delay = conditions_least_latency(w, from, to), before = link->delay;
+    const sim_ns timeout = election_timeout_of(w, to);
+    link->delay = delay > timeout ? delay : 0;
+    if (before == 0 || delay - before > timeout)
+        link->since = w->now;
+    else if (before - delay > timeout)
+        link->since = newest_delay_begin(w, from, to);
+}
+
+static size_t late_links_size(const struct world *w)
+{
+    return (size_t) w->total * w->total * sizeof(struct late_link);
+}
+
+static void follow_delays(struct world *w)
+{
+    struct silence *s = &w->silence;
+    if (s->late_links == NULL)
+        s->late_links = memory_zeroed(&w->memory, late_links_size(w));
+    if (s->late_links == NULL) {
+        world_out_of_memory(w);
+        return;
+    }
+    s->has_late_link = false;
+    for (node_id from = 0; from < w->total; from++)
+        for (node_id to = 0; to < w->total; to++) {
+            struct late_link *link = &s->late_links[(size_t) from * w->total + to];
+            if (from != to)
+                follow_delay(w, link, from, to);
+            s->has_late_link |= link->delay != 0;
+        }
+}
+
 /* Returns whether any link is silent. */
 static bool fill_table(struct world *w)
 {
@@ -185,6 +236,11 @@ void silence_open(struct world *w)
             s->shortest_patience = election_timeout_of(w, id);
 }
 
+void silence_close(struct world *w)
+{
+    memory_release(&w->memory, w->silence.late_links, late_links_size(w));
+}
+
 /* The worst values stay until the last fault of their kind has ended. So one fault costs little
  * among many. */
 static void look_at_network(struct world *w)
@@ -200,6 +256,8 @@ static void look_at_network(struct world *w)
         = may_be_late(s) || w->hold_count > 0 || s->of_table.loses_all || s->of_faults.loses_all;
     s->has_changed = false;
     if (w->total <= SILENCE_TABLE_NODES) {
+        if (may_be_late(s) || s->has_late_link)
+            follow_delays(w);
         s->is_possible = (has_cause || s->is_possible) && fill_table(w);
         return;
     }
@@ -223,6 +281,9 @@ void silence_reset(struct world *w)
     w->silence.long_busy_count = 0;
     w->silence.due = SIM_FOREVER;
     w->silence.is_possible = false;
+    if (w->silence.has_late_link)
+        memset(w->silence.late_links, 0, late_links_size(w));
+    w->silence.has_late_link = false;
     memset(w->silence.receivers, 0, sizeof w->silence.receivers);
     look(w);
 }

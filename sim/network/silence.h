@@ -2,7 +2,8 @@
  * - It loses every message, or a fault holds its messages.
  * - Its delay is longer than the receiver's election timeout. The link is silent from the begin of
  *   this delay until a question and its answer can have passed. If clients give up sooner than
- *   that, it is silent for as long as the delay lasts.
+ *   that, it is silent for as long as the delay lasts. See struct late_link for its begin; in a
+ *   large cluster, it begins anew with each fault that delays the link.
  * - Its receiver is deaf: it is `busy`, and handles no message, or each one with such a delay.
  *
  * Observers take a silent link for a cut one: see world_passes(). The network itself never asks
@@ -20,14 +21,22 @@ struct worst_link {
 
 #define SILENCE_TABLE_NODES 64u /* with more nodes, each question looks at its link */
 
+/* A link whose delay is longer than its receiver's election timeout. */
+struct late_link {
+    sim_ns delay; /* 0: the link is not late */
+    sim_ns since; /* the delay has changed by at most such a timeout at a time since then */
+};
+
 struct silence {
     struct worst_link of_table, of_faults;
-    uint32_t slowness;        /* of the slowest node, in thousandths */
-    sim_ns shortest_patience; /* of all nodes */
-    sim_ns due;               /* of the next event that silence_due() handles; or SIM_FOREVER */
-    uint32_t long_busy_count; /* targets of `busy` faults that can make a node deaf */
-    bool is_possible;         /* false: no link is silent */
-    bool has_changed;         /* since the last silence_review() */
+    uint32_t slowness;            /* of the slowest node, in thousandths */
+    sim_ns shortest_patience;     /* of all nodes */
+    sim_ns due;                   /* of the next event that silence_due() handles; or SIM_FOREVER */
+    uint32_t long_busy_count;     /* targets of `busy` faults that can make a node deaf */
+    bool is_possible;             /* false: no link is silent */
+    bool has_changed;             /* since the last silence_review() */
+    bool has_late_link;           /* false: all delays in `late_links` are 0 */
+    struct late_link *late_links; /* by link; NULL before the first one, and in a large cluster */
     uint64_t receivers[SILENCE_TABLE_NODES]; /* by sender: a bit for each silent link */
 };
 
@@ -37,6 +46,7 @@ struct silence {
 
 /* Reads the table of links, which must be complete. */
 void silence_open(struct world *w);
+void silence_close(struct world *w);
 /* A run starts without faults. */
 void silence_reset(struct world *w);
 

@@ -44,6 +44,25 @@ Test(silence, a_delay_cuts_for_one_round_trip_unless_clients_give_up_sooner)
     cr_expect_float_eq(time_down(STUBBORN CLIENTS FAULT("latency: 2s")), 30, 1e-6);
 }
 
+Test(silence, a_delay_that_goes_on_under_another_fault_does_not_cut_again)
+{
+    cr_expect_float_eq(time_down(STUBBORN "faults: [{at: 10s, latency: 2s}, "
+                                          "{at: 30s, slow: all, by: 101%}]\n"),
+                       4, 1e-6);
+    cr_expect_float_eq(time_down(STUBBORN "faults: [{at: 10s, every: 3s, for: 5s, latency: 2s}]\n"),
+                       4, 1e-6);
+}
+
+Test(silence, a_delay_that_returns_or_grows_much_cuts_again)
+{
+    cr_expect_float_eq(time_down(STUBBORN "faults: [{at: 10s, latency: 2s}, "
+                                          "{at: 20s, for: 10s, latency: 1ms}]\n"),
+                       4 + 4, 1e-6);
+    cr_expect_float_eq(time_down(STUBBORN "faults: [{at: 10s, latency: 2s}, "
+                                          "{at: 30s, slow: all, by: 2x}]\n"),
+                       4 + 8, 1e-6);
+}
+
 Test(silence, a_link_stays_cut_while_its_messages_wait_behind_delayed_ones)
 {
 #define JAM "faults: [{at: 10s, for: 5s, latency: 40s}]\n"
