@@ -3,8 +3,10 @@
  * on its machine. Without one, it joins the first of two groups, and reaches all of a bridge or
  * ring. */
 #include "sim/cluster/membership.h"
+#include "sim/cluster/select_list.h"
 #include "sim/faults/fault.h"
 #include "sim/faults/schedule/groups.h"
+#include "sim/faults/schedule/misses.h"
 #include "sim/observer.h"
 #include "sim/scenario.h"
 
@@ -228,7 +230,8 @@ static void begin(struct world *w, struct fault_instance *fault)
     uint32_t members = world_node_count(w);
     node_id of = NODE_NONE;
     clear(&fault->target);
-    select_nodes(w, &g->of, fault->stream, &fault->target);
+    if (!select_list(w, &g->of, fault->stream, &fault->target))
+        misses_note_shortfall(w, schedule_why_nobody(w, &g->of));
     bool named = some_node(&fault->target, &of);
     switch ((enum groups_kind) g->kind) {
     case GROUPS_LISTED:
