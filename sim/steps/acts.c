@@ -2,6 +2,8 @@
 
 #include "sim/cluster/select_list.h"
 
+extern const struct fault_kind duplicate_fault;
+
 #define FIRST_STREAM (UINT64_C(3) << 32) /* between those of the faults and of the stalls */
 #define FIXED_SELECTORS 6u
 
@@ -31,7 +33,8 @@ static bool is_known_before_start(enum selector_kind kind)
 bool acts_can_precede_start(const struct fault_spec *spec)
 {
     const uint32_t of_network = FAULT_CUTS | FAULT_HOLDS | FAULT_LOSES | FAULT_DELAYS;
-    if ((fault_kinds[spec->kind]->effects & of_network) == 0)
+    const struct fault_kind *kind = fault_kinds[spec->kind];
+    if ((kind->effects & of_network) == 0 && kind != &duplicate_fault)
         return false;
     const struct selector *selector;
     for (uint32_t i = 0; (selector = selector_at(&spec->arguments, i)) != NULL; i++)
@@ -77,6 +80,44 @@ static bool selects_nobody(const struct world *w, const struct selector *selecto
     return lacks_random_node(w, selector);
 }
 
+/* No follower is in two groups of a partition, so all groups together can need too many. */
+static bool lacks_follower(const struct world *w, const struct groups *groups)
+{
+    struct node_set taken = {w->steps->words, w->set_words};
+    struct rng stream = acts_stream(w);
+    memset(taken.words, 0, w->set_words * sizeof *taken.words);
+    for (uint32_t i = 0; i < groups->count; i++)
+        for (uint32_t k = 0; k < groups->listed[i].count; k++) {
+            const struct selector one = {&groups->listed[i].items[k], 1};
+            if (one.items->kind == SELECTOR_FOLLOWER && !select_list(w, &one, &stream, &taken)) {
+                w->steps->rows[w->steps->at].empty = *one.items;
+                return true;
+            }
+        }
+    return false;
+}
+
+static bool is_one_node(const struct selector *end)
+{
+    if (end->count != 1)
+        return false;
+    const enum selector_kind kind = end->items->kind;
+    return kind == SELECTOR_NODE || kind == SELECTOR_LEADER || kind == SELECTOR_FOLLOWER
+           || kind == SELECTOR_RANDOM;
+}
+
+/* Whether a random end of the step's `between` finds no node besides the other end. */
+static bool lacks_second_end(const struct world *w, const struct scenario_step *step)
+{
+    if (step->kind != STEP_FAULT)
+        return false;
+    const struct selector *ends = w->scenario->faults[step->fault].arguments.between.ends;
+    if (!is_one_node(&ends[0]) || !is_one_node(&ends[1]))
+        return false;
+    const struct selector_item both[] = {*ends[0].items, *ends[1].items};
+    return lacks_random_node(w, &(struct selector){both, 2});
+}
+
 /* ---- Names ----------------------------------------------------------------------------------- */
 
 /* Whether a selector of the step, which is a STEP_PICK or a STEP_FAULT, lacks a node. */
@@ -89,7 +130,7 @@ static bool lacks_node(const struct world *w, const struct scenario_step *step)
     for (uint32_t i = 0; (selector = selector_at(arguments, i)) != NULL; i++)
         if (selects_nobody(w, selector))
             return true;
-    return false;
+    return lacks_follower(w, &arguments->groups);
 }
 
 /* A network fault can name a node before the nodes start. */
@@ -113,7 +154,7 @@ static void prepare_name(struct world *w, const struct scenario_step *step)
         cursor->nodes[id].view.term = term_of(w, id);
     }
     cursor->prefers_unnamed = true;
-    if (lacks_node(w, step))
+    if (lacks_node(w, step) || lacks_second_end(w, step))
         cursor->prefers_unnamed = false;
 }
 

@@ -265,3 +265,33 @@ Test(steps, each_node_of_a_bridge_reaches_both_halves)
                   "- partition: {bridge: [n4, n5]}\n- campaign: n5\n"
                   "- wait: all.leader == n5\n");
 }
+
+Test(steps, the_ends_of_a_link_and_the_groups_of_a_partition_take_named_nodes_if_they_must)
+{
+    expect_passes(THREE ELECTED "- {pick: follower, as: a}\n"
+                                "- {block: {between: [follower, follower]}, as: b}\n");
+    expect_passes(THREE ELECTED "- {pick: follower, as: a}\n"
+                                "- {partition: [[follower], [follower]], as: b}\n"
+                                "- check: usable_leaders == 0\n");
+}
+
+Test(steps, a_partition_fails_if_too_few_followers_are_left_for_its_groups)
+{
+    expect_end(THREE ELECTED "- crash: follower\n- partition: [[follower], [follower]]\n", 3,
+               STEP_NOBODY);
+}
+
+Test(steps, a_duplication_is_one_of_the_network_faults_that_precede_the_start)
+{
+    expect_passes("cluster: {nodes: 3}\nalgorithm: bully\nsteps:\n"
+                  "- duplicate: 100%\n- isolate: n3\n"
+                  "- {check: not n1 receives from n3, for: 1s}\n");
+}
+
+Test(steps, a_stalled_disk_holds_back_an_answer_in_the_instant_in_which_its_sync_is_due)
+{
+    expect_passes(THREE "campaigns: manual\nnetwork: {latency: 20ms}\ndisk: {sync: 10ms}\n"
+                        "raft: {pre_vote: false, heartbeat_interval: 10ms}\nsteps:\n"
+                        "- campaign: n1\n- wait: leader == n1\n- disk_stall: [n2, n3]\n"
+                        "- {check: n1.commit_index == 0, for: 1s}\n");
+}
