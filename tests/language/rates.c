@@ -114,7 +114,35 @@ Test(rates, a_product_of_hours_and_seconds_gets_the_unit_of_the_other_side)
     expect_true("100% - 1/h * 15m == 75%");
     expect_true("-(1/h * 30m) == -50%");
     expect_true("10/h * 50% == 5/h");
-    expect_true("10/h * 2s == 20");
+    expect_true("10/h * 2s == 20s / 1h");
+}
+
+Test(rates, a_product_of_hours_and_seconds_is_refused_beside_a_number_without_a_unit)
+{
+    static const char *const unclear[]
+        = {"elections_per_hour * 1h < 5", "0.01 < elections_per_hour * downtime.mean",
+           "1 - elections_per_hour * 2s > 99%", "elections_per_hour / messages_per_second > 2 * 3"};
+    for (size_t i = 0; i < COUNT(unclear); i++) {
+        struct diagnostics d = {0};
+        cr_expect_null(parse(unclear[i], &d), "%s", unclear[i]);
+        cr_expect_eq(d.count, 1, "%s", unclear[i]);
+        diagnostics_clear(&d);
+    }
+    expect_true("10/h * 2s > 0");
+    expect_true("10/h * 50% == 5");
+    expect_true("10/s * 2s == 20");
+}
+
+Test(rates, the_reported_value_of_a_rate_times_a_time_is_a_count)
+{
+    struct diagnostics d = {0};
+    struct expression *e = parse("10/h * 2h < 30/h * 1h", &d);
+    double value = 0;
+    cr_assert_not_null(e);
+    cr_expect_eq(expression_evaluate(e, NULL), TRUTH_TRUE);
+    cr_expect(expression_value(e, NULL, &value));
+    cr_expect_eq(value, 20);
+    expression_free(e);
 }
 
 Test(rates, a_time_has_the_same_value_in_every_notation)

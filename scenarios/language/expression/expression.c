@@ -175,6 +175,10 @@ static struct term *join(struct parser *p, size_t at, enum term_kind kind, struc
         fail(p, at, mismatch_hint(a, b), "%s and %s cannot be compared or added",
              dimension_names[a->dimension], dimension_names[b->dimension]);
         return NULL;
+    } else if (term_needs_unit(a, b) || term_needs_unit(b, a)) {
+        fail(p, at, "write a count like `5/h * 1h`, a share like `1%`, or a time like `10s / 1h`",
+             "one side mixes hours and seconds, so the number on the other side needs a unit");
+        return NULL;
     } else if (is_beyond_share(a, b) || is_beyond_share(b, a)) {
         double number = a->kind == TERM_NUMBER ? a->number : b->number;
         char suggestion[64];

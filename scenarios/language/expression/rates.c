@@ -65,6 +65,23 @@ static struct time_powers powers_of(const struct term *t)
     return (struct time_powers){powers.seconds + t->conversions, powers.hours - t->conversions};
 }
 
+static bool mixes_hours_and_seconds(const struct term *t)
+{
+    const struct time_powers powers = powers_of(t);
+    return powers.seconds != 0 && powers.hours != 0;
+}
+
+bool term_needs_unit(const struct term *number, const struct term *product)
+{
+    const bool is_zero = number->kind == TERM_NUMBER && number->number == 0;
+    return number->dimension == DIMENSION_PLAIN && !is_zero && mixes_hours_and_seconds(product);
+}
+
+static bool have_same_dimension(struct time_powers a, struct time_powers b)
+{
+    return a.seconds + a.hours == b.seconds + b.hours;
+}
+
 /* A number without a unit takes that of the product. A quotient with a note keeps the value that
  * the note explains. */
 static void convert_product(struct term *product, const struct term *other)
@@ -72,7 +89,7 @@ static void convert_product(struct term *product, const struct term *other)
     if (other->dimension == DIMENSION_PLAIN || note_on_limit(other, product) != NULL)
         return;
     const struct time_powers from = powers_of(product), to = powers_of(other);
-    if (from.seconds + from.hours == to.seconds + to.hours)
+    if (have_same_dimension(from, to))
         product->conversions += to.seconds - from.seconds;
 }
 
@@ -80,6 +97,10 @@ void terms_align_rates(struct term *a, struct term *b)
 {
     if (!convert_rate(b, a->dimension))
         (void) convert_rate(a, b->dimension);
+    /* Reports show the left side, so `elections_per_hour * 1h` must be a plain count. */
+    if (b->dimension == DIMENSION_UNKNOWN && mixes_hours_and_seconds(a)
+        && have_same_dimension(powers_of(a), powers_of(b)))
+        a->conversions += powers_of(a).hours;
     if (b->dimension == DIMENSION_UNKNOWN)
         convert_product(b, a);
     else if (a->dimension == DIMENSION_UNKNOWN)
