@@ -330,6 +330,8 @@ const struct topic language_topics[] = {
      "A variant or --set can replace a drawn value, but cannot have a `draw`. A base's draw also "
      "wins over the file that extends it; `draw: {network.loss: null}` removes it.\n"
      "\n"
+     "All seeds have the same `expect` and `objectives`, and the same number of `steps`.\n"
+     "\n"
      "`check` tries the draws of some hundred seeds.\n",
      NULL},
     {"faults", "which faults happen, when, to which nodes, and for how long",

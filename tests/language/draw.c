@@ -89,3 +89,26 @@ Test(draw, the_parameters_contain_the_drawn_values_and_repeat_the_scenario)
     scenario_free(s);
     reading_close(&r);
 }
+
+static bool is_accepted(const char *text)
+{
+    char report[REPORT_MAX];
+    report_mistakes(text, strlen(text), NULL, NULL, 0, report);
+    return report[0] == '\0';
+}
+
+Test(draw, a_single_goal_cannot_be_drawn)
+{
+    cr_expect_not(is_accepted(BASE "expect: [elections < 9]\n"
+                                   "draw: {expect.0: [elections < 9, elections == 7]}\n"));
+    cr_expect_not(is_accepted(BASE "objectives: [uptime > 10%]\n"
+                                   "draw: {objectives.0: [uptime > 10%, uptime > 99%]}\n"));
+}
+
+Test(draw, every_seed_has_the_same_number_of_steps)
+{
+    cr_expect(is_accepted(BASE "draw: {steps: [[wait: 1s], [wait: 2s]]}\n"));
+    cr_expect(is_accepted(BASE "steps: [wait: 1s]\ndraw: {steps.0.wait: [1s, 2s]}\n"));
+    cr_expect_not(
+        is_accepted(BASE "draw: {steps: [[wait: 1s], [wait: 1s, check: leaders == 7]]}\n"));
+}

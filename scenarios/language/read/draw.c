@@ -14,9 +14,11 @@ static const char *const fixed[] = {"scenario",   "about",    "seed", "runs",   
 static bool may_be_drawn(struct reader *r, const struct yaml *key)
 {
     for (size_t i = 0; i < sizeof fixed / sizeof *fixed; i++)
-        if (strcmp(key->text, fixed[i]) == 0) {
-            complain(r, key, NULL, "`%s` is the same for every seed and cannot be drawn",
-                     key->text);
+        if (path_is_within(key->text, fixed[i])) {
+            const bool is_goal
+                = strcmp(fixed[i], "expect") == 0 || strcmp(fixed[i], "objectives") == 0;
+            complain(r, key, is_goal ? "list all goals there, or give each variant its own" : NULL,
+                     "`%s` is the same for every seed and cannot be drawn", fixed[i]);
             return false;
         }
     return true;
@@ -52,6 +54,25 @@ static bool read_choices(struct reader *r, const struct yaml *choices)
     return read_frequencies(r, choices);
 }
 
+/* The results of all seeds are added up step by step. */
+static bool keeps_step_count(struct reader *r, struct draw draw)
+{
+    if (strcmp(draw.key->text, "steps") != 0 || draw.choices->kind != YAML_LIST)
+        return true;
+    const uint32_t count = draw.choices->entries[0].value->count;
+    for (uint32_t i = 1; i < draw.choices->count; i++) {
+        const struct yaml *steps = draw.choices->entries[i].value;
+        if (steps->count != count) {
+            complain(r, steps, "give each variant its own `steps`, or add steps like `wait: 0s`",
+                     "every seed must have the same number of steps; the first list has %u, and "
+                     "this one has %u",
+                     count, steps->count);
+            return false;
+        }
+    }
+    return true;
+}
+
 bool read_draws(struct reader *r, struct draws *draws)
 {
     const struct yaml *map = yaml_find(r->root, "draw", NULL);
@@ -69,7 +90,8 @@ bool read_draws(struct reader *r, struct draws *draws)
         const struct draw draw = {map->entries[i].key, map->entries[i].value};
         if (has_bases && yaml_is_empty(draw.choices)) /* it removes the draw of a base */
             continue;
-        good &= may_be_drawn(r, draw.key) && read_choices(r, draw.choices);
+        good &= may_be_drawn(r, draw.key) && read_choices(r, draw.choices)
+                && keeps_step_count(r, draw);
         items[draws->count++] = draw;
     }
     return good;
