@@ -183,3 +183,13 @@ Test(scenario, the_keys_of_a_lock_workload_are_read)
     cr_expect_eq(load->new_leader, NEW_LEADER_GRANTS);
     reading_close(&r);
 }
+
+Test(scenario, a_hiccup_with_together_keeps_each_follower_of_its_list)
+{
+    struct reading r = read_right(
+        BASE "hiccups: [{pause: [follower, follower], together: true, every: 5s, for: 2s}]\n", NULL,
+        NULL, 0);
+    cr_assert_eq(r.scenario->hiccup_count, 1);
+    cr_expect_eq(r.scenario->hiccups[0].fault.arguments.target.count, 2);
+    reading_close(&r);
+}

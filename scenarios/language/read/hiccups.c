@@ -149,7 +149,9 @@ static bool find_machines(struct reader *r, struct entry *e)
     uint32_t used = 0, words = 0;
     for (uint32_t i = 0; i < target->count; i++) {
         const struct selector_item item = target->items[i];
-        if ((words >> item.kind & 1) == 0 && !choose(s, e, item, chosen)) {
+        /* Separate sources with the same word would share a stream, and stall the same node. */
+        const bool is_repeated = !e->together && (words >> item.kind & 1) != 0;
+        if (!is_repeated && !choose(s, e, item, chosen)) {
             items[used] = item;
             e->machines[e->machine_count++] = (struct selector){&items[used++], 1};
         }
