@@ -123,3 +123,21 @@ Test(node_settings, an_option_of_the_cluster_yields_only_to_the_setting_that_it_
     expect_same_first_node(ETCD_WITH_OWN_TIMEOUT("etcd.election-timeout: 2000"),
                            ETCD_WITH_OWN_TIMEOUT("etcd.election_timeout: 2s..3900ms"));
 }
+
+Test(node_settings, an_override_wins_over_the_same_setting_in_the_other_notation)
+{
+    static const struct {
+        const char *text;
+        struct override change;
+    } table[] = {
+        {HEAD "cluster: {nodes: 3, overrides: {n1: {disk: {lie: 0%}, disk.sync: 1ms}}}\n",
+         {"cluster.overrides.n1.disk", "{sync: 5s}"}},
+        {HEAD "cluster: {nodes: 3, overrides: {n1: {disk.sync: 1ms, disk: {sync: 2ms}}}}\n",
+         {"cluster.overrides.n1.disk.sync", "5s"}},
+    };
+    for (size_t i = 0; i < sizeof table / sizeof *table; i++) {
+        struct reading r = read_right(table[i].text, NULL, &table[i].change, 1);
+        cr_expect_eq(r.scenario->machines[0]->disk_sync.a, 5 * SECOND, "%s", table[i].change.key);
+        reading_close(&r);
+    }
+}

@@ -59,6 +59,12 @@ static bool names_system(const char *key, size_t length)
     return true;
 }
 
+/* Whether the part of the key at this depth is a setting of a single node. */
+static bool is_of_single_node(const struct yaml *key, unsigned depth)
+{
+    return depth == 3 && starts_with(key->text, "cluster.overrides.");
+}
+
 /* The number of bytes in the next part of the key. The last part can contain dots if it is an
  * option of a single node (cluster.overrides.n4.raft.pre_vote has four parts), the setting of a
  * system, or an entry of `assumed`. */
@@ -66,7 +72,7 @@ static size_t part_length(const struct yaml *key, size_t from, unsigned depth)
 {
     const char *rest = key->text + from;
     const char *dot = strchr(rest, '.');
-    if (dot == NULL || (depth == 3 && strncmp(key->text, "cluster.overrides.", 18) == 0)
+    if (dot == NULL || is_of_single_node(key, depth)
         || (depth == 1
             && (names_system(key->text, from - 1) || strncmp(key->text, "assumed.", 8) == 0)))
         return key->length - from;
@@ -114,6 +120,20 @@ static bool find_entry(struct reader *r, const struct yaml *node, const struct y
     return false;
 }
 
+/* A node can have a setting in two notations, `disk.sync` and `disk: {sync: …}`, and the later one
+ * counts. So the changed entry moves behind the others of its section. */
+static void let_win(struct yaml_entry *entries, uint32_t count, uint32_t index)
+{
+    const struct yaml_entry changed = entries[index];
+    uint32_t last = index;
+    for (uint32_t i = index + 1; i < count; i++)
+        if (path_is_within(entries[i].key->text, changed.key->text)
+            || path_is_within(changed.key->text, entries[i].key->text))
+            last = i;
+    memmove(&entries[index], &entries[index + 1], (last - index) * sizeof *entries);
+    entries[last] = changed;
+}
+
 /* Returns the tree with the change made below `node`. The new tree shares the unchanged parts with
  * the old one. Returns NULL after a diagnostic. */
 static const struct yaml *graft(struct reader *r, const struct yaml *node,
@@ -153,6 +173,8 @@ static const struct yaml *graft(struct reader *r, const struct yaml *node,
     } else if (last && node->kind == YAML_MAP) {
         entry->key = part;
     }
+    if (is_of_single_node(change->key, depth) && node->kind == YAML_MAP)
+        let_win(entry - index, copy->count, index);
     return copy;
 }
 
