@@ -86,3 +86,12 @@ Test(steps, what_the_algorithm_cannot_show_or_obey_is_refused)
     };
     EXPECT_MISTAKES("vrrp", cases);
 }
+
+Test(steps, without_duration_the_limit_of_repetitions_heeds_until)
+{
+    struct reading r = read_right("cluster: {nodes: 3}\nalgorithm: raft\nsteps: [wait: 1h]\n"
+                                  "faults: [{every: 1us, until: 1ms, for: 1ns, pause: n1}]\n",
+                                  NULL, NULL, 0);
+    cr_expect_eq(r.scenario->fault_count, 1);
+    reading_close(&r);
+}

@@ -1,4 +1,6 @@
 /* Reads `faults:` and `chaos:`. */
+#include "scenarios/language/read/faults.h"
+
 #include <string.h>
 
 #include "scenarios/language/read/condition.h"
@@ -279,8 +281,7 @@ static void check_bounds(struct reader *r, const struct yaml *entry, const struc
                  "`until` must be later than %s", spec->has_first ? "`at`" : "0s");
 }
 
-/* The time in which a recurring fault can begin. */
-static sim_ns span_of(const struct scenario *s, const struct fault_spec *spec)
+sim_ns fault_span(const struct scenario *s, const struct fault_spec *spec)
 {
     const sim_ns end = spec->until > 0 && spec->until < s->duration ? spec->until : s->duration;
     return end > spec->first.min ? end - spec->first.min : 0;
@@ -331,7 +332,7 @@ static void check_times(struct reader *r, const struct yaml *entry, const struct
         complain(r, every, NULL, "`every` must be more than 0s");
     else if (every != NULL && spec->recurring)
         (void) keeps_limit(r, every, LIMIT_REPETITIONS,
-                           (uint64_t) (span_of(r->scenario, spec) / spec->at.min));
+                           (uint64_t) (fault_span(r->scenario, spec) / spec->at.min));
     const sim_ns latest = spec->has_first ? spec->first.max : spec->at.max;
     if (at != NULL && r->scenario->duration > 0 && latest > r->scenario->duration) {
         char begin[UNIT_TEXT_MAX], end[UNIT_TEXT_MAX];
@@ -493,7 +494,7 @@ static void check_restart_loop(struct reader *r, const struct yaml *when,
     const bool is_certain = spec->chance == UINT64_C(1) << 32;
     const sim_ns period = sim_add(spec->lasting.max, 1);
     const bool is_too_often
-        = (uint64_t) (span_of(r->scenario, spec) / period) > limit_infos[LIMIT_REPETITIONS].most;
+        = (uint64_t) (fault_span(r->scenario, spec) / period) > limit_infos[LIMIT_REPETITIONS].most;
     if (restarts && is_certain && is_too_often
         && waits_for_start_of(spec->when, &spec->arguments.target, r->scenario->nodes))
         complain(

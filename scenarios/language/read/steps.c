@@ -6,6 +6,7 @@
 
 #include "scenarios/language/expression/expression.h"
 #include "scenarios/language/read/condition.h"
+#include "scenarios/language/read/faults.h"
 #include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/text_stream.h"
 #include "scenarios/language/text/units.h"
@@ -495,7 +496,7 @@ static void derive_duration(struct reader *r, const struct yaml *list)
         const struct fault_spec *f = &s->faults[i];
         const struct yaml *at = faults->entries[i].value;
         if (f->recurring && f->at.min > 0) /* else it has `when` */
-            (void) keeps_limit(r, at, LIMIT_REPETITIONS, (uint64_t) (s->duration / f->at.min));
+            (void) keeps_limit(r, at, LIMIT_REPETITIONS, (uint64_t) (fault_span(s, f) / f->at.min));
         if ((f->recurring ? f->first.max : f->at.max) > s->duration)
             complain(r, at, "set `duration`, or make the fault a step",
                      "this fault begins after the last step, which ends the run");
