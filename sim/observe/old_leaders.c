@@ -8,10 +8,17 @@ static bool has_store(const struct world *w)
     return w->needs.what == NEEDS_STORE || w->algorithm->serves_without_store;
 }
 
+/* The store of a plain lock may answer before its disk has the grant. */
+static bool keeps_terms_on_disk(const struct world *w, node_id service)
+{
+    return w->nodes[service].has_durable && !w->invariants->assumptions.store_lost
+           && !w->algorithm->only_holds_lock;
+}
+
 bool old_leaders_store_may_repeat_terms(const struct world *w)
 {
     for (node_id id = w->node_count; has_store(w) && id < w->total; id++)
-        if (w->nodes[id].incarnation > 1)
+        if (w->nodes[id].incarnation > 1 && !keeps_terms_on_disk(w, id))
             return true;
     return false;
 }

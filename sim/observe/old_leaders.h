@@ -6,7 +6,8 @@
 
 #include "sim/observer.h"
 
-/* Whether a node of the store has restarted, so that the store may issue a term again. */
+/* Whether a node of the store may have lost data in a restart, so that the store may issue a term
+ * again. */
 bool old_leaders_store_may_repeat_terms(const struct world *w);
 /* Whether the terms in which this node has led mean nothing once it starts without durable state.
  */

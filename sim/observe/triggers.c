@@ -16,6 +16,17 @@ static bool takes_same_place(const struct elections *e, const struct candidacy *
                   < s->algorithm->patience(s->config, s->nodes);
 }
 
+/* A leader that releases a lease or closes its session names no successor. So the candidates only
+ * see a vacant place, and cannot tell a transfer from a timeout. */
+static bool leader_has_yielded(const struct elections *e)
+{
+    const struct leadership_row *rows = e->leaderships.rows;
+    for (uint32_t i = e->leaderships.count; i-- > 0;)
+        if (rows[i].node == e->leader.node)
+            return rows[i].end_reason == LEADERSHIP_TRANSFER;
+    return false; /* memory is out */
+}
+
 /* A candidate that still leads itself takes over from the newest leader. */
 static enum election_trigger usual_trigger(const struct elections *e, const struct candidacy *c)
 {
@@ -26,7 +37,7 @@ static enum election_trigger usual_trigger(const struct elections *e, const stru
         return l->lost_by;
     if (l->unbegun > 0 || c->at <= l->all_begun)
         return TRIGGER_STARTUP;
-    if (c->reason == CAMPAIGN_TRANSFER)
+    if (c->reason == CAMPAIGN_TRANSFER || leader_has_yielded(e))
         return TRIGGER_TRANSFER;
     if (c->reason == CAMPAIGN_TAKEOVER || leaderships_has(&e->leaderships, c->node))
         return TRIGGER_TAKEOVER;

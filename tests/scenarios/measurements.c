@@ -167,6 +167,19 @@ Test(measurements, a_candidate_that_wins_a_past_term_is_not_the_newest_leader)
     cr_expect_leq(metric("stale_writes"), 1);
 }
 
+Test(measurements, a_store_that_restarts_with_its_data_still_orders_the_leaders)
+{
+    run(LEASE "duration: 300s\nworkload: {interval: 500ms, guard: none}\n"
+              "faults: [{at: 3s, for: 100ms, crash: store}, {at: 20s, for: 100s, crash: leader},\n"
+              "  {at: 19s, when: n1 campaigns, for: 50s, pause: it}]\n",
+        1);
+    cr_assert_eq(result->leadership_count, 3);
+    cr_assert_lt(result->leaderships[2].term, result->leaderships[1].term);
+    cr_expect_eq(metric("elections"), 1);
+    cr_expect_eq(result->vacant_since, TIME_NONE);
+    cr_expect_leq(metric("stale_writes"), 2 * metric("split_brain_time") + 1);
+}
+
 Test(measurements, a_former_leader_wins_an_election_after_the_store_has_lost_its_terms)
 {
     run(LEASE "duration: 400s\nworkload: {interval: 1s, guard: none}\n"
@@ -218,6 +231,20 @@ Test(measurements, a_slow_network_does_not_put_a_failover_into_the_start)
     cr_assert_gt(election(2)->vacant, 30 * SECOND);
     cr_expect_neq(election(2)->trigger, TRIGGER_STARTUP);
     cr_expect_eq(metric("elections"), 1);
+}
+
+Test(measurements, a_released_lease_is_a_transfer_during_and_after_the_start)
+{
+#define YIELDS_AT(at)                                                                              \
+    LEASE "duration: 1m\nlease: {load_aware: true}\n"                                              \
+          "faults: [{at: " at ", load: leader, to: 95%}]\n"
+    static const char *const scenarios[] = {YIELDS_AT("1s"), YIELDS_AT("30s")};
+    for (unsigned i = 0; i < sizeof scenarios / sizeof *scenarios; i++) {
+        run(scenarios[i], 1);
+        cr_expect_eq(election(2)->trigger, TRIGGER_TRANSFER, "scenario %u", i);
+        cr_expect_eq(metric("leader_changes"), 1, "scenario %u", i);
+        cr_expect_eq(metric("elections_without_crash"), 0, "scenario %u", i);
+    }
 }
 
 Test(measurements, a_brief_rival_does_not_end_the_first_warm_up)
