@@ -70,15 +70,26 @@ static struct sums sums_of_share(double hits, double runs)
     return (struct sums){hits, runs, hits, hits, runs};
 }
 
-struct estimate estimate_share(uint64_t hits, uint64_t runs, double z)
+static struct estimate rarer_share(uint64_t hits, uint64_t runs, double z)
 {
-    if (hits > runs - hits) { /* the rule suits the rarer outcome */
-        const struct estimate misses = estimate_share(runs - hits, runs, z);
-        return (struct estimate){(double) hits / (double) runs, 1 - misses.high,
-                                 .high = 1 - misses.low};
-    }
     const struct sums s = sums_of_share((double) hits, (double) runs);
     return (struct estimate){s.y / s.m, end_of(s, 0, 1, -z), .high = fmin(end_of(s, 1, 1, z), 1)};
+}
+
+/* The rule suits the rarer outcome, and is too wide towards the other one. So an end on that side
+ * stops at the end of the first count beyond the middle, and one more hit never lowers it. */
+struct estimate estimate_share(uint64_t hits, uint64_t runs, double z)
+{
+    const uint64_t half = runs / 2;
+    if (hits <= half) {
+        struct estimate e = rarer_share(hits, runs, z);
+        e.high = fmin(e.high, 1 - rarer_share(runs - half - 1, runs, z).low);
+        return e;
+    }
+    const struct estimate misses = rarer_share(runs - hits, runs, z);
+    return (struct estimate){(double) hits / (double) runs,
+                             fmax(1 - misses.high, rarer_share(half, runs, z).low),
+                             .high = 1 - misses.low};
 }
 
 static double poisson_cumulative(double mean, uint64_t count)

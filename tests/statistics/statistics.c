@@ -69,6 +69,19 @@ Test(statistics, zeros_do_not_prove_a_mean_or_a_share_of_zero)
     cr_expect_eq(estimate_share(9, 9, Z_FIXED).high, 1);
 }
 
+Test(statistics, one_more_hit_never_lowers_an_end_of_a_share)
+{
+    static const double deviations[] = {Z_FIXED, Z_SEQUENTIAL};
+    for (size_t i = 0; i < sizeof deviations / sizeof *deviations; i++)
+        for (uint64_t runs = 1; runs <= 60; runs++)
+            for (uint64_t hits = 0; hits < runs; hits++) {
+                const struct estimate fewer = estimate_share(hits, runs, deviations[i]);
+                const struct estimate more = estimate_share(hits + 1, runs, deviations[i]);
+                cr_assert(fewer.low <= more.low && fewer.high <= more.high, "%d of %d", (int) hits,
+                          (int) runs);
+            }
+}
+
 Test(statistics, one_more_event_never_lowers_the_upper_end_until_every_run_has_one)
 {
     static const double sizes[] = {0.001, 0.1, 3, 7};
