@@ -258,12 +258,26 @@ static enum exit_status count_variants(const struct variation *all, unsigned cou
     return admit_variants(product, size, count > 0);
 }
 
+/* Each of its seeds would count twice. */
+static enum exit_status refuse_repeated(const struct text_list *variants)
+{
+    struct distinct seen = {0};
+    enum exit_status status = EXIT_WELL;
+    for (unsigned i = 0; status == EXIT_WELL && i < variants->count; i++) {
+        const char *name = variants->texts[i];
+        if (distinct_entry(&seen, name, strlen(name))->value++ > 0)
+            status = cli_fail(EXIT_USAGE, "--variant names `%s` twice", name);
+    }
+    distinct_free(&seen);
+    return status;
+}
+
 static enum exit_status add_variants(const struct plan_request *request,
                                      const struct loaded *loaded, struct plan *plan)
 {
     const struct text_list *vary = &request->vary;
     struct variation *all = arena_array(&plan->arena, vary->count, sizeof *all);
-    enum exit_status status = EXIT_WELL;
+    enum exit_status status = refuse_repeated(&request->variants);
     for (unsigned i = 0; status == EXIT_WELL && i < vary->count; i++)
         status = split(&plan->arena, vary->texts[i], &all[i]);
     for (unsigned i = 0; i < vary->count; i++)

@@ -37,6 +37,7 @@ expect 2 "--vary cannot change the seed" "$conclave" threshold $quick --vary see
 expect 2 "--twin cannot change the seed" "$conclave" why $quick --twin seed=3
 expect 2 "--vary needs KEY=V1,V2" "$conclave" sweep $quick --vary network.loss --db "$work/a.db"
 expect 2 "--vary network.loss has the value 1% twice" "$conclave" sweep $quick --vary network.loss=1%,2%,1% --db "$work/a.db"
+expect 2 "twice" "$conclave" sweep scenarios/adaptive-timeouts.yaml --variant randomized --variant randomized --runs 1 --db "$work/a.db"
 expect 2 "unknown variant" "$conclave" hunt $quick --variant nobody --for 'elections > 3'
 expect 2 "--until" "$conclave" sweep $quick --until "downtime.p99" --db "$work/a.db"
 expect 2 "remove --shard and --resume" "$conclave" sweep $quick --until "downtime.p99 ± 5%" --shard 0/2 --db "$work/a.db"
