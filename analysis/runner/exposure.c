@@ -4,6 +4,7 @@
 
 #include "analysis/base/array.h"
 #include "analysis/base/memory.h"
+#include "analysis/record/fault_target.h"
 #include "scenarios/language/language.h"
 #include "scenarios/language/text/yaml.h"
 #include "sim/engine/vacancy.h"
@@ -85,14 +86,32 @@ static void look_at_sync(struct exposure *e, const struct world *w, const struct
     note_write(e, row_named(w, r->fault));
 }
 
+/* No sync shows a write that still waits when its process or the run ends. */
+static void look_at_disk(struct exposure *e, const struct world *w, node_id node, sim_ns at)
+{
+    const struct stuck_write stuck = {node, at};
+    if (e->watches_stalls && world_disk_is_stalled(w, node)
+        && world_disk_done(w, node) > world_now(w))
+        ARRAY_APPEND(NULL, e->stuck, e->stuck_count, stuck);
+}
+
+static void on_end(void *context, const struct world *w, sim_ns at)
+{
+    struct exposure *e = context;
+    for (node_id node = 0; node < e->scenario->nodes + e->scenario->services; node++)
+        look_at_disk(e, w, node, at);
+}
+
 static void on_record(void *context, const struct world *w, const struct record *r)
 {
     struct exposure *e = context;
+    if (r->kind == RECORD_CRASHED)
+        look_at_disk(e, w, r->node, r->at);
     if (r->kind == RECORD_OPERATION)
         look_at_write(e, w, r->value);
     else if (r->kind == RECORD_SYNCED)
         look_at_sync(e, w, r);
-    else
+    else if (e->keeps_losses)
         look_at_leader(e, w, r);
 }
 
@@ -132,7 +151,8 @@ struct observer exposure_open(struct exposure *e, const struct scenario *s, bool
                      | INTEREST(CRASHED) | INTEREST(PAUSED) | INTEREST(RESUMED)
                      | INTEREST(CONNECTIVITY) | INTEREST(MEMBER) | INTEREST_SILENCE;
     o.interest |= e->watches_writes || e->watches_stalls ? INTEREST(OPERATION) : 0;
-    o.interest |= e->watches_stalls ? INTEREST(SYNCED) : 0;
+    o.interest |= e->watches_stalls ? INTEREST(SYNCED) | INTEREST(CRASHED) : 0;
+    o.on_end = e->watches_stalls ? on_end : NULL;
     return o;
 }
 
@@ -140,14 +160,41 @@ void exposure_reset(struct exposure *e)
 {
     free(e->losses);
     free(e->has_met_write);
+    free(e->stuck);
     *e = (struct exposure){e->scenario, e->keeps_losses, e->watches_writes,
                            .watches_stalls = e->watches_stalls};
 }
 
-static bool has_miss(const struct miss_row *rows, uint32_t count, struct fault_entry entry)
+static bool holds_up(const struct run_result *r, const struct fault_row *f,
+                     struct stuck_write stuck)
+{
+    if (stuck.at < f->begin || (f->lasts && stuck.at > f->end))
+        return false;
+    for (uint32_t i = 0; i < f->target_count; i++)
+        if (fault_target_nodes(r, f)[i] == stuck.node)
+            return true;
+    return false;
+}
+
+static void note_stuck_writes(struct exposure *e, const struct run_result *r)
+{
+    e->write_waited |= e->stuck_count > 0;
+    for (uint32_t i = 0; i < r->fault_count; i++) {
+        const struct fault_row *f = &r->faults[i];
+        if (!stalls_disk(f->kind) || f->spec >= e->scenario->fault_count)
+            continue;
+        for (size_t k = 0; k < e->stuck_count && !has_met_write(e, f->spec); k++)
+            if (holds_up(r, f, e->stuck[k]))
+                note_write(e, f);
+    }
+}
+
+/* The row of an entry that has also hit does not make it untested. */
+static bool is_untested(const struct miss_row *rows, uint32_t count, struct fault_entry entry)
 {
     for (uint32_t i = 0; i < count; i++)
-        if (rows[i].entry.list == entry.list && rows[i].entry.index == entry.index)
+        if (rows[i].entry.list == entry.list && rows[i].entry.index == entry.index
+            && rows[i].hit == 0)
             return true;
     return false;
 }
@@ -184,7 +231,7 @@ static void add_idle_faults(const struct exposure *e, struct run_record *record)
     for (uint32_t i = 0; i < r->fault_count; i++) {
         const struct fault_row *f = &r->faults[i];
         const struct fault_entry entry = fault_entry_of(e->scenario, f->spec);
-        if (is_idle(e, f) && !has_miss(rows, r->miss_count, entry))
+        if (is_idle(e, f) && !is_untested(rows, r->miss_count, entry))
             rows[r->miss_count++]
                 = (struct miss_row){entry, f->kind, .reason = MISS_NO_WRITE, .at = f->begin};
     }
@@ -197,5 +244,6 @@ void exposure_finish(struct exposure *e, struct run_record *record)
     record->losses = e->losses;
     record->loss_count = e->loss_count;
     e->losses = NULL;
+    note_stuck_writes(e, &record->result);
     add_idle_faults(e, record);
 }

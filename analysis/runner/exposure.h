@@ -5,6 +5,11 @@
 
 #include "analysis/record/run_record.h"
 
+struct stuck_write { /* it waited for a stalled disk when its process or the run ended */
+    node_id node;
+    sim_ns at;
+};
+
 struct exposure {
     const struct scenario *scenario;
     bool keeps_losses, watches_writes, watches_stalls;
@@ -15,6 +20,8 @@ struct exposure {
     bool is_lost, write_waited;
     bool *has_met_write; /* by entry of `faults`; NULL: none has */
     uint32_t met_count;
+    struct stuck_write *stuck;
+    size_t stuck_count;
 };
 
 /* `is_stored`: the runs go into a database. The observer has no interest if there is nothing to

@@ -488,5 +488,6 @@ bool run_without_faults(const struct run_record *record, const struct world_opti
     bool ran = make_world(&w, record->scenario, MEMORY_MAX_DEFAULT, NULL, 0)
                && worker_run(&w, record->result.seed, events_max, into);
     world_destroy(w.world);
+    exposure_reset(&w.exposure);
     return ran;
 }

@@ -100,6 +100,20 @@ for kind in pause disk_stall; do
     ends_with 1 run s.yaml --strict --json && is 'untested.faults[0].entry' faults.1
     ends_with 0 run s.yaml --strict --set faults.1.for=1s
 done
+# One occurrence without a target does not excuse the others.
+for kind in pause disk_stall; do
+    scenario 'duration: 4s' 'workload: {interval: 1s, guard: auto}' 'expect: [lost_writes == 0]' \
+        "faults: [{every: 130ms, for: 1ms, $kind: leader}]"
+    ends_with 1 run s.yaml --strict --json && is 'untested.faults[0].reason' no_write
+    ends_with 0 run s.yaml --strict --set workload.interval=10ms
+done
+# A stall has met a write, even if the run or the process ends before the stall does.
+scenario 'duration: 4s' 'workload: {interval: 100ms}' 'faults: [{at: 2s, disk_stall: follower}]'
+ends_with 0 run s.yaml --strict
+ends_with 0 run s.yaml --strict --set 'faults=[{at: 2s, for: 1s, disk_stall: n1}, {at: 2500ms, for: 1s, crash: n1}]'
+ends_with 1 run s.yaml --strict --set workload.interval=3s --set faults.0.at=3500ms
+ends_with 1 run s.yaml --strict --json --set 'faults=[{at: 1s, disk_stall: n1}, {at: 2050ms, for: 1ms, disk_stall: n2}]' &&
+    is 'untested.faults[0].entry' faults.1
 
 # ---- --runs auto ----
 scenario 'duration: 2s' 'faults: [{at: 1s, crash: leader}]' 'objectives: [failover_time.p50 < 200ms]'
