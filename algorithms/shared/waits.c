@@ -98,6 +98,8 @@ static const struct wait_rule kraft[] = {
 static const struct wait_rule lease[] = {
     {"retry", FOR("its next attempt, after {retry_period}"), .with = WAIT_AFTER_HANDOVER,
      .only_if = "release_on_cancel", .repeats = true, .most = 250},
+    {"retry", FOR("its next attempt, after {retry_period}"), .with = WAIT_AFTER_HANDOVER,
+     .only_if = "load_aware", .repeats = true, .most = 250},
     {"retry", LEASE_EXPIRY, .without = WAIT_AFTER_CANDIDACY | WAIT_AFTER_BLOCKAGE | WAIT_LEADS,
      EXPIRY},
     {"retry", LEASE_EXPIRY, .without = WAIT_LEADS, .least = 80, EXPIRY},

@@ -106,3 +106,9 @@ advise --set workload.wind_down=5s
 says workload.guard=fencing
 advise --set workload.wind_down=5s --set lock.stored_as=volatile_key
 omits '[Ff]encing'
+
+# ---- A lease that its busy holder has released does not expire ----
+printf '%s\n' 'algorithm: lease' 'lease: {load_aware: true}' 'cluster: {nodes: 3}' 'duration: 90s' \
+    'faults: [{at: 30s, load: leader, to: 95%}]' >"$work/released.yaml"
+ends_with 0 why "$work/released.yaml" --no-advice --outage 1 --json
+holds "j ->> '\$.outage_parts[0].setting' = 'retry_period'"
