@@ -25,6 +25,7 @@ static void on_ack(struct patroni_member *m, struct node *self, node_id from,
                    const struct lagging_ack *ack)
 {
     sim_assert(m->leads);
+    patroni_streams(m, self)[from].position = ack->position.index;
     if (!m->config->synchronous_mode) {
         lagging_on_ack(m->durable.position, self, m->led, &kinds, patroni_replicas(self), from,
                        ack);
@@ -305,6 +306,13 @@ static bool responds(struct node *self, node_id id)
            && node_monotonic(self) - heard_at <= PATRONI_REPLICATION_PERIOD + PATRONI_ANSWER_MAX;
 }
 
+/* is_failover_possible() */
+static bool can_take_over(const struct patroni_member *m, struct node *self, node_id id)
+{
+    return patroni_may_lead(m, self, id) && responds(self, id)
+           && !patroni_is_lagging(m, patroni_streams(m, self)[id].position);
+}
+
 /* Whether a whole loop has passed without a renewal, as in failsafe_mode. */
 static bool has_lost_store(const struct patroni_member *m, const struct node *self)
 {
@@ -312,8 +320,8 @@ static bool has_lost_store(const struct patroni_member *m, const struct node *se
            > sim_add(m->config->loop_wait, m->config->retry_timeout);
 }
 
-/* `patronictl switchover`. The request passes through the store, and needs a member that responds
- * and may lead: is_failover_possible(). */
+/* `patronictl switchover`. The request passes through the store, and needs a member that can take
+ * over. */
 void patroni_member_switchover(struct patroni_member *m, struct node *self, node_id candidate)
 {
     sim_assert(candidate != m->self);
@@ -322,7 +330,7 @@ void patroni_member_switchover(struct patroni_member *m, struct node *self, node
     bool possible = false;
     for (node_id id = 0; id < m->count; id++)
         possible |= id != m->self && (candidate >= m->count || candidate == id)
-                    && patroni_may_lead(m, self, id) && responds(self, id);
+                    && can_take_over(m, self, id);
     if (!possible)
         return;
     m->candidate = candidate;

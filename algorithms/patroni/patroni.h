@@ -153,9 +153,11 @@ struct patroni_retry { /* the request whose answer a member waits for */
     bool waits_for_watch;
 };
 
-struct patroni_stream { /* what a primary in synchronous_mode knows of a member, also of itself */
-    sim_ns heard_at;    /* 0: it is not connected */
-    uint64_t index;     /* of the primary's last write that is on the member's disk */
+struct patroni_stream { /* what a primary knows of a member, also of itself */
+    uint64_t position;  /* the index in its latest acknowledgement */
+    /* Only in synchronous_mode: */
+    sim_ns heard_at; /* 0: it is not connected */
+    uint64_t index;  /* of the primary's last write that is on the member's disk */
 };
 
 struct patroni_member {
@@ -256,6 +258,8 @@ bool patroni_has_nofailover(const struct patroni_member *m, const struct node *s
 /* See `obstacle` in sim/words.h. */
 const char *patroni_obstacle(const struct patroni_member *m, const struct node *self);
 bool patroni_may_lead(const struct patroni_member *m, const struct node *self, node_id id);
+/* Whether a member with this position exceeds maximum_lag_on_failover. */
+bool patroni_is_lagging(const struct patroni_member *m, uint64_t index);
 void patroni_race(struct patroni_member *m, struct node *self);
 void patroni_ask_failsafe(struct patroni_member *m, struct node *self);
 void patroni_on_status_reply(struct patroni_member *m, struct node *self, node_id from,

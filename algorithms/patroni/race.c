@@ -40,11 +40,18 @@ static void ask_members(struct patroni_member *m, struct node *self, enum patron
 }
 
 /* is_lagging(): compared with what the last leader wrote into the store, once a loop. */
+bool patroni_is_lagging(const struct patroni_member *m, uint64_t index)
+{
+    const uint64_t last = m->cluster.last_index;
+    return last > index && last - index > m->config->maximum_lag_on_failover;
+}
+
+/* After a switchover, its lag keeps no member out of the race
+ * (manual_failover_process_no_leader()). */
 static bool lags(const struct patroni_member *m)
 {
-    uint64_t own = m->durable.position.index, last = m->cluster.last_index;
     sim_assert(!m->leads);
-    return last > own && last - own > m->config->maximum_lag_on_failover;
+    return m->cluster.released_by == NODE_NONE && patroni_is_lagging(m, m->durable.position.index);
 }
 
 const char *patroni_obstacle(const struct patroni_member *m, const struct node *self)
@@ -129,7 +136,7 @@ static bool is_preferred(const struct patroni_member *m, const struct node *self
 }
 
 /* A member that may not lead (`nofailover`) stops nobody. After a switchover, the former leader
- * leaves the key to the others, even if it has more data, and they leave it to the candidate
+ * leaves the key to others within the maximum lag, and they leave it to the candidate
  * (manual_failover_process_no_leader()). A synchronous standby has all acknowledged writes, so
  * it does not wait for its former primary either. */
 static bool goes_first(const struct patroni_member *m, const struct node *self, node_id from,
@@ -140,7 +147,8 @@ static bool goes_first(const struct patroni_member *m, const struct node *self, 
     const bool can_lead = index != PATRONI_NO_POSITION && patroni_may_lead(m, self, from);
     if (!can_lead || from == c->released_by || from == c->sync_leader)
         return false;
-    return index > m->durable.position.index || from == c->candidate || m->self == c->released_by
+    const bool is_successor = m->self == c->released_by && !patroni_is_lagging(m, index);
+    return index > m->durable.position.index || from == c->candidate || is_successor
            || is_preferred(m, self, from, index);
 }
 

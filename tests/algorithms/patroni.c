@@ -313,3 +313,50 @@ Test(patroni, the_only_member_is_a_majority_for_its_writes)
     cr_expect_eq(rig_operation_result(b, 0, 1), 1);
     rig_destroy(b);
 }
+
+/* n1 leads. Both replicas answer, but have missed `writes` writes; three are allowed. */
+static struct rig *with_lagging_replicas(unsigned writes)
+{
+    struct rig *b = cluster();
+    rig_set(b, "maximum_lag_on_failover", "3");
+    rig_start_all(b);
+    rig_run(b, 5 * SECOND);
+    b->cut[0][1] = b->cut[0][2] = true;
+    write(b, 0, writes);
+    return b;
+}
+
+Test(patroni, a_switchover_needs_a_candidate_within_the_maximum_lag)
+{
+    for (unsigned writes = 3; writes <= 4; writes++) {
+        struct rig *b = with_lagging_replicas(writes);
+        rig_run(b, 3 * SECOND); /* the leader tells the store its position */
+        rig_admin(b, 0, ADMIN_TRANSFER, 2);
+        cr_expect_eq(rig_leads(b, 0), writes == 4);
+        rig_destroy(b);
+    }
+}
+
+Test(patroni, after_a_switchover_a_lagging_replica_may_replace_a_failed_candidate)
+{
+    struct rig *b = with_lagging_replicas(4);
+    rig_admin(b, 0, ADMIN_TRANSFER, 2);
+    rig_crash(b, 2);
+    rig_run(b, 1100 * MILLISECOND); /* the leader gives the key back */
+    rig_crash(b, 0);
+    rig_run(b, 10 * SECOND);
+    cr_expect(rig_leads(b, 1));
+    rig_destroy(b);
+}
+
+Test(patroni, after_a_switchover_the_former_leader_does_not_wait_for_a_lagging_replica)
+{
+    struct rig *b = with_lagging_replicas(4);
+    rig_admin(b, 0, ADMIN_TRANSFER, 2);
+    rig_crash(b, 2);
+    rig_heal_all(b);
+    rig_cut(b, 1, STORE);
+    rig_run(b, 10 * SECOND);
+    cr_expect(rig_leads(b, 0));
+    rig_destroy(b);
+}
