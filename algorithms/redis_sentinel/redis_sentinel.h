@@ -97,6 +97,7 @@ struct redis_server {
     uint64_t led;        /* the latest epoch in which it accepted writes */
     bool writable;       /* a master that accepts writes: in Conclave's words, it leads */
     bool unannounced;    /* it was promoted, and no sentinel has told the clients yet */
+    bool requested;      /* an operator asked for its promotion, and it accepts no writes yet */
     bool link_up;        /* of a replica: connected to its master */
     sim_ns link_lost_at; /* SENTINEL_NEVER: has not been connected since it started */
     sim_ns heard_at;     /* of its master */

@@ -33,7 +33,7 @@ static bool has_enough_replicas(const struct redis_server *s, struct node *self)
     return good >= c->min_replicas_to_write;
 }
 
-static void consider_writes(struct redis_server *s, struct node *self, enum campaign_reason reason)
+static void consider_writes(struct redis_server *s, struct node *self)
 {
     uint64_t epoch = s->durable.server.epoch;
     bool writable = is_master(s) && s->exits_by == 0 && has_enough_replicas(s, self);
@@ -43,7 +43,8 @@ static void consider_writes(struct redis_server *s, struct node *self, enum camp
     s->writable = writable;
     if (writable) {
         s->led = epoch;
-        node_campaign(self, epoch, reason);
+        node_campaign(self, epoch, s->requested ? CAMPAIGN_TRANSFER : CAMPAIGN_TIMEOUT);
+        s->requested = false;
         node_lead(self, epoch);
     } else {
         node_step_down(self, epoch, STEP_DOWN_LOST_QUORUM);
@@ -111,7 +112,7 @@ static void on_psync(struct redis_server *s, struct node *self, node_id from,
     /* Without WAIT, only replicationCron() acknowledges, and a shutdown waits for that. */
     if (replicas[from].index > known && !s->config->clients_use_wait)
         s->sent_at = node_monotonic(self);
-    consider_writes(s, self, CAMPAIGN_TIMEOUT);
+    consider_writes(s, self);
 }
 
 /* isReadyToShutdown() */
@@ -149,7 +150,7 @@ void redis_server_on_timer(struct redis_server *s, struct node *self)
     }
     node_set_timer(self, REDIS_TIMER_REPLICATION, REPLICATION_PERIOD);
     if (is_master(s)) {
-        consider_writes(s, self, CAMPAIGN_TIMEOUT);
+        consider_writes(s, self);
         return;
     }
     sim_ns silence = node_monotonic(self) - s->heard_at;
@@ -174,7 +175,7 @@ void redis_server_on_disconnect(struct redis_server *s, struct node *self, node_
 
 /* REPLICAOF NO ONE. Differs from Redis: a master knows the epoch of its promotion. It is the term
  * of its writes, and their fencing token. */
-static void become_master(struct redis_server *s, struct node *self, enum campaign_reason reason)
+static void become_master(struct redis_server *s, struct node *self)
 {
     sim_assert(is_master(s));
     sim_assert(!s->link_up || !s->writable);
@@ -184,7 +185,7 @@ static void become_master(struct redis_server *s, struct node *self, enum campai
         node_lead(self, s->led);
         return;
     }
-    consider_writes(s, self, reason);
+    consider_writes(s, self);
     if (!s->writable)
         node_follow(self, s->durable.server.epoch, NODE_NONE);
 }
@@ -215,11 +216,12 @@ static void on_replicaof(struct redis_server *s, struct node *self, const struct
         return;
     if (!same_master)
         s->unannounced = m->master == s->self;
+    s->requested = m->requested && !s->writable;
     d->master = m->master;
     d->epoch = is_master(s) && m->epoch < s->led ? s->led : m->epoch;
     node_persist(self, &s->durable);
     if (is_master(s))
-        become_master(s, self, m->requested ? CAMPAIGN_TRANSFER : CAMPAIGN_TIMEOUT);
+        become_master(s, self);
     else if (same_master)
         node_follow(self, d->epoch, d->master);
     else
@@ -310,7 +312,7 @@ void redis_server_start(struct redis_server *s, struct node *self,
     s->link_lost_at = SENTINEL_NEVER;
     node_follow(self, s->durable.server.epoch, is_master(s) ? NODE_NONE : s->durable.server.master);
     if (is_master(s))
-        consider_writes(s, self, CAMPAIGN_TIMEOUT);
+        consider_writes(s, self);
     else
         ask_master(s, self, true);
     /* Real servers start at different moments, so their periods differ in phase. */

@@ -391,3 +391,15 @@ Test(redis_sentinel, the_writes_of_a_stale_master_do_not_make_it_the_best_replic
     cr_expect(rig_leads(b, 2));
     rig_destroy(b);
 }
+
+Test(redis_sentinel, a_requested_failover_is_a_transfer_even_if_the_master_waits_for_replicas)
+{
+    struct rig *b = cluster("5s");
+    rig_set(b, "min_replicas_to_write", "1");
+    rig_start_all(b);
+    rig_run(b, 12 * SECOND);
+    rig_admin(b, 0, ADMIN_TRANSFER, NODE_NONE);
+    rig_run(b, 3 * SECOND);
+    expect_announced(b, 1, ANNOUNCED_CAMPAIGN, 2, NODE_NONE, CAMPAIGN_TRANSFER);
+    rig_destroy(b);
+}
