@@ -115,11 +115,13 @@ static bool watches(const struct health_check_state *s, const struct node *self,
            || precedes_in_line(self, id, s->self);
 }
 
-static bool is_dead(const struct health_check_state *s, node_id id)
+/* A check that has just been sent is not missed yet: its answer may be on the way. */
+static bool is_dead(const struct health_check_state *s, const struct node *self, node_id id)
 {
     sim_assert(id < s->count);
     sim_assert(s->config->failures > 0);
-    return s->missed[id] >= s->config->failures;
+    const bool is_pending = node_monotonic(self) - s->checked_at < s->config->check_interval / 2;
+    return s->missed[id] >= (uint64_t) s->config->failures + is_pending;
 }
 
 /* Whether all nodes before this one in the line of succession are dead. */
@@ -127,7 +129,7 @@ static bool is_next(const struct health_check_state *s, const struct node *self)
 {
     sim_assert(s->primary == NODE_NONE);
     for (node_id id = 0; id < s->count; id++)
-        if (id != s->self && precedes_in_line(self, id, s->self) && !is_dead(s, id))
+        if (id != s->self && precedes_in_line(self, id, s->self) && !is_dead(s, self, id))
             return false;
     return true;
 }
@@ -142,6 +144,7 @@ static void send_checks(struct health_check_state *s, struct node *self)
         s->missed[id] += s->missed[id] < UINT32_MAX;
         node_send(self, id, HEALTH_CHECK, &m);
     }
+    s->checked_at = node_monotonic(self);
     node_set_timer(self, HEALTH_TIMER_CHECK, s->config->check_interval);
 }
 
@@ -158,7 +161,7 @@ static void on_timer(void *state, struct node *self, unsigned timer)
 {
     (void) timer;
     struct health_check_state *s = state;
-    if (s->primary != NODE_NONE && s->primary != s->self && is_dead(s, s->primary))
+    if (s->primary != NODE_NONE && s->primary != s->self && is_dead(s, self, s->primary))
         forget_primary(s, self);
     if (s->primary == NODE_NONE) {
         if (s->rounds_without >= s->config->failures && is_next(s, self))
@@ -196,7 +199,7 @@ static void on_check(struct health_check_state *s, struct node *self, node_id fr
 static void on_resigned(struct health_check_state *s, struct node *self, node_id from)
 {
     sim_assert(from != s->self);
-    s->missed[from] = s->config->failures; /* it exits now, so it counts as dead at once */
+    s->missed[from] = UINT32_MAX; /* it exits now, so it counts as dead at once */
     if (s->primary != from)
         return;
     forget_primary(s, self);

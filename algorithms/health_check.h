@@ -37,7 +37,8 @@ struct health_promoted {
 
 struct health_check_state {
     const struct health_check_config *config;
-    uint64_t epoch; /* of the newest promotion that this node knows */
+    uint64_t epoch;    /* of the newest promotion that this node knows */
+    sim_ns checked_at; /* when it sent its latest checks */
     node_id self, primary;
     uint32_t count, rounds_without; /* `rounds_without`: checks since it last knew a primary */
     uint32_t missed[];              /* for each node: checks in a row without an answer */

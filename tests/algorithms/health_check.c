@@ -136,3 +136,18 @@ Test(health_check, a_primary_that_hears_of_a_later_epoch_without_one_goes_on_und
     expect_sent(b, 0, 2, HEALTH_PROMOTED, struct health_promoted, .epoch = 6);
     rig_destroy(b);
 }
+
+Test(health_check, a_check_that_is_on_its_way_is_not_missed_when_the_primary_resigns)
+{
+    struct rig *b = rig_create(&health_check_algorithm, 3);
+    rig_set(b, "failures", "1");
+    rig_start_all(b);
+    checks(b, 5);
+    rig_fire(b, 2, HEALTH_TIMER_CHECK);
+    rig_receive(b, 2, 0, HEALTH_RESIGNED, struct health_promoted, .epoch = 1);
+    expect_role(b, 2, ROLE_FOLLOWER, 1);
+    rig_fire(b, 1, HEALTH_TIMER_CHECK);
+    rig_receive(b, 1, 0, HEALTH_RESIGNED, struct health_promoted, .epoch = 1);
+    expect_role(b, 1, ROLE_LEADER, 2);
+    rig_destroy(b);
+}
