@@ -294,6 +294,15 @@ void global_lead(struct hierarchical *h, struct node *self)
         regional_beat(h, self);
 }
 
+/* Whether this node is one of the members that the leader of its region has reported. */
+static bool is_reported(struct hierarchical *h, struct node *self, sim_ns within)
+{
+    if (h->regional_role == ROLE_LEADER || h->regional_leader == NODE_NONE)
+        return false;
+    const struct hierarchical_peer *relay = peer_of(h, self, h->regional_leader);
+    return relay->members > 1 && is_fresh(self, relay, within);
+}
+
 void global_check_quorum(struct hierarchical *h, struct node *self)
 {
     sim_assert(h->role == ROLE_LEADER);
@@ -301,7 +310,7 @@ void global_check_quorum(struct hierarchical *h, struct node *self)
     sim_ns window = h->config->global_election_timeout.min;
     for (uint32_t region = 0; region <= h->count; region++)
         w.have[region] = 0;
-    w.have[hierarchical_region(h, self, h->self)] = 1;
+    w.have[hierarchical_region(h, self, h->self)] = is_reported(h, self, window) ? 0 : 1;
     for (node_id id = 0; id < h->count; id++)
         if (id != h->self && is_fresh(self, &w.peers[id], window))
             w.have[hierarchical_region(h, self, id)] += w.peers[id].members;
@@ -365,6 +374,10 @@ void global_transfer(struct hierarchical *h, struct node *self, node_id target)
     sim_assert(h->leader == h->self);
     struct global_timeout_now m = {.term = h->durable.term};
     node_id to = target == NODE_NONE ? any_relay(h, self) : target;
+    /* Members pass on only what comes from other regions. */
+    const bool is_member = h->regional_role != ROLE_LEADER && h->regional_leader != NODE_NONE;
+    if (is_member && to != NODE_NONE && hierarchical_is_mate(h, self, to))
+        to = h->regional_leader;
     if (to != NODE_NONE && to != h->self)
         node_send(self, to, GLOBAL_TIMEOUT_NOW, &m);
 }

@@ -387,3 +387,37 @@ Test(hierarchical, options_without_sense_are_refused)
         rig_destroy(b);
     }
 }
+
+/* n1 is the global leader, but n2 has become the leader of their region. */
+static struct rig *led_by_a_mere_member(void)
+{
+    struct rig *b = led();
+    rig_fire(b, 1, HIERARCHICAL_TIMER_REGIONAL);
+    rig_run(b, SECOND);
+    cr_assert_eq(state_of(b, 0)->regional_leader, 1);
+    cr_assert(rig_leads(b, 0));
+    return b;
+}
+
+Test(hierarchical, a_leader_that_its_regional_leader_counts_does_not_count_itself_again)
+{
+    struct rig *b = led_by_a_mere_member();
+    rig_crash(b, 2);
+    for (node_id id = 6; id < 9; id++)
+        rig_crash(b, id);
+    rig_run(b, 2 * SECOND);
+    cr_expect(rig_leads(b, 0), "five of nine");
+    rig_crash(b, 5);
+    rig_run(b, 2 * SECOND);
+    cr_expect_eq(rig_leader_count(b), 0, "four of nine");
+    rig_destroy(b);
+}
+
+Test(hierarchical, a_transfer_within_the_leaders_region_goes_to_the_regional_leader)
+{
+    struct rig *b = led_by_a_mere_member();
+    rig_admin(b, 0, ADMIN_TRANSFER, 2);
+    rig_settle(b);
+    expect_role(b, 1, ROLE_LEADER, 2);
+    rig_destroy(b);
+}
