@@ -243,6 +243,7 @@ void vr_follow(struct vr *v, struct node *self, uint64_t view)
         if (view != v->durable.view) {
             detector_election(&v->detector, self);
             v->durable.view = view;
+            v->asked = false;
             vr_keep_view(v, self);
         }
         v->status = VR_NORMAL;

@@ -206,3 +206,12 @@ Test(viewstamped_replication, a_count_beyond_the_nodes_is_refused)
     cr_expect_str_eq(option, "quorum");
     rig_destroy(b);
 }
+
+Test(viewstamped_replication, a_replica_has_not_voted_in_a_view_that_it_only_follows)
+{
+    struct rig *b = cluster(3);
+    cr_expect_eq(rig_view(b, 2).voted_for, 0);
+    rig_receive(b, 2, 1, VR_COMMIT, struct vr_view, .view = 1);
+    cr_expect_eq(rig_view(b, 2).voted_for, NODE_NONE);
+    rig_destroy(b);
+}
