@@ -304,6 +304,8 @@ static double write_curve(const struct curves_panel *c, unsigned series, unsigne
             ARRAY_APPEND(&c->chart->arena, panel->dots, panel->dot_count, dot);
             end = panel->y.band * (double) INFINITY;
             CHART_ROW(c->chart, x, NAN, NAN, NAN);
+        } else if (c->p->caveats[at].runs > 0) { /* a line would suggest a value here */
+            CHART_ROW(c->chart, x, NAN, NAN, NAN);
         }
     }
     return end;

@@ -119,6 +119,9 @@ static void list_lines(const struct trade *t, const struct axis *axis, struct sc
         if (s->count == before)
             chart_remark(chart, legend_text(chart, t->runs, series, "no value"));
     }
+    if (s->count < t->count)
+        chart_remark(chart, chart_words(chart, "Not shown: %s without a value",
+                                        phrase_counted(t->count - s->count, "variant").text));
     const char *ends = chart_words(chart, "%s to %s", axis->texts[0], axis->texts[axis->count - 1]);
     const char *range = caption_setting(&chart->arena, axis->key, ends);
     chart_remark(chart, chart_words(chart, "Small to large markers: %s", range));

@@ -70,3 +70,22 @@ inside plot.gp says 'bully (seed 5)' 'per variant, seed 1.'
 ends_with 0 sweep isolation.yaml --vary system=etcd,consul --vary cluster.nodes=3,5 --runs 1 --db systems.db
 draws systems.db --kind heatmap --csv cells.csv
 [ "$(grep -cE '"(etcd|consul)"' cells.csv)" = 4 ] || fail "not each variant has a cell" cells.csv
+
+# ---- No line passes over a point without a value ----
+# n1 leads first, then n2, then n3. So the last fault causes an outage, except at 8 s.
+cat >gap.yaml <<'YAML'
+algorithm: bully
+failure_timeout: 200ms
+cluster: {nodes: 4, priorities: {n1: 1, n2: 2, n3: 3}}
+duration: 15s
+faults:
+  - {at: 0s, for: 6s, crash: n2}
+  - {at: 0s, for: 10s, crash: n3}
+  - {at: 4s, for: 1s, pause: [n1, n3]}
+YAML
+ends_with 0 sweep gap.yaml --vary faults.2.at=4s,8s,12s --runs 2 --db gap.db
+draws gap.db --kind sensitivity --metric downtime.max
+inside plot.gp matches '^8[ ,]+NaN'
+ends_with 0 sweep gap.yaml --vary faults.2.at=3s,4s,8s,12s,13s --vary bully.require_majority=false,true --runs 1 --db lines.db
+draws lines.db --kind trade-off --x downtime.max --y messages_per_second
+inside plot.gp says 'Small to large' 'without a value'
