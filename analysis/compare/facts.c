@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "sim/observe/metric_traits.h"
+
 static bool all_have_failure_timeout(const struct contenders *c)
 {
     for (size_t i = 0; i < c->count; i++)
@@ -92,6 +94,24 @@ void facts_gather(struct arena *arena, const struct contenders *all,
     v->facts = facts;
     v->hides_timeouts = hides_timeouts(v, all, uses_failure_timeout);
     sum_up_facts(v, count);
+}
+
+bool facts_show_no_outage(const struct verdict *v, const struct table *t, uint32_t group)
+{
+    const bool lacks_value = t->rows[group].runs > 0 && t->rows[group].count == 0;
+    const bool is_observed
+        = v->problems[group].of_writes || !metric_has_flag(t->metric, METRIC_OF_WRITES);
+    const bool had_leader
+        = v->sums[group].never_led == 0 && v->facts[group].defect != DEFECT_NO_LEADER;
+    return metric_is_outage(t->metric) && lacks_value && is_observed && had_leader;
+}
+
+const bool *facts_outage_free(struct arena *arena, const struct verdict *v, const struct table *t)
+{
+    bool *is_free = arena_array(arena, t->count, sizeof *is_free);
+    for (uint32_t i = 0; i < t->count; i++)
+        is_free[i] = facts_show_no_outage(v, t, i);
+    return is_free;
 }
 
 uint64_t verdict_runs_without_effect(const struct verdict *v, const struct run_groups *groups,

@@ -9,4 +9,11 @@
 void facts_gather(struct arena *arena, const struct contenders *all,
                   const struct judgement *judgement, struct verdict *verdict);
 
+/* Whether the group's row of the table has no value only because its runs had no outage. Runs
+ * without a leader have none either, and so do runs without a workload for write outages. */
+bool facts_show_no_outage(const struct verdict *v, const struct table *table, uint32_t group);
+/* The same for each group. */
+const bool *facts_outage_free(struct arena *arena, const struct verdict *v,
+                              const struct table *table);
+
 #endif

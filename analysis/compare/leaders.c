@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "analysis/compare/facts.h"
 #include "analysis/compare/variants/captions.h"
 #include "analysis/compare/variants/conditions.h"
 #include "analysis/compare/variants/short_names.h"
@@ -391,6 +392,7 @@ struct answer leaders_answer(struct arena *arena, const struct contenders *grid,
                       .groups = arena_array(arena, grid->count, sizeof *s.groups),
                       .names = (const char **) arena_array(arena, grid->count, sizeof *s.names)};
     struct wins w = {.needs_runs = v->needs_runs, .is_unsafe = find_unsafe(arena, grid, v)};
+    const bool *is_outage_free = metric != NULL ? facts_outage_free(arena, v, metric) : NULL;
     for (uint32_t first = 0; first < grid->count; first++) {
         if (taken[first])
             continue;
@@ -407,7 +409,7 @@ struct answer leaders_answer(struct arena *arena, const struct contenders *grid,
         w.conditions++;
         struct slice_winner winner = {0};
         if (metric != NULL)
-            winner.place = metric_winner(metric, s.groups, s.count);
+            winner.place = metric_winner(metric, is_outage_free, s.groups, s.count);
         else
             winner = judge_slice(grid, &s, &w);
         const uint32_t best = winner.place;

@@ -217,7 +217,8 @@ static struct answer rank(const struct deciding *d, const struct candidates *som
 {
     const struct contenders *c = &some->contenders;
     if (d->metric != NULL)
-        return metric_answer(d->arena, d->metric, d->groups, d->verdict->problems, some->groups,
+        return metric_answer(d->arena, d->metric, d->groups, d->verdict->problems,
+                             facts_outage_free(d->arena, d->verdict, d->metric), some->groups,
                              (uint32_t) c->count);
     if (c->count == d->all->count)
         return choose(d, some, d->judgement);

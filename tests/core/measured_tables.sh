@@ -36,6 +36,48 @@ for values in leader_change_cost=0s,10s workload.interval=10ms,1s; do
     holds "json_type(j, '\$.choice') = 'null'"
 done
 
+# ---- Nor the network of one node, or the fault of a step ----
+sweep node 10 --vary cluster.overrides.n1.network.latency=1ms,700ms --json
+holds "json_type(j, '\$.choice') = 'null'"
+sweep steps 10 --set 'faults=[]' --set 'steps=[{wait: 4s}, {pause: all, for: 1s}, {wait: 6s}]' --vary steps.1.for=1s,5s --json
+holds "json_type(j, '\$.choice') = 'null'"
+
+# ---- No outage is shorter than any outage ----
+cat >spared.yaml <<'YAML'
+extends: s.yaml
+algorithm: bully
+faults: [{at: 4s..5s, crash: n3}]
+variants:
+  - {name: quick, set: {cluster.priorities: ascending}}
+  - {name: slow, set: {cluster.priorities: ascending, failure_timeout: 2s}}
+  - {name: spared, set: {cluster.priorities: descending}}
+YAML
+ends_with 0 sweep spared.yaml --runs 10 --vary network.latency=1ms,5ms --db spared.db
+for metric in downtime.max downtime.mean; do
+    ends_with 0 compare spared.db --metric $metric
+    matches '^spared does best'
+done
+
+ends_with 0 compare spared.db --metric downtime.max --variant 'quick, network.latency=1ms' --variant 'spared, network.latency=1ms'
+says 'had no outage'
+
+# ---- Without a leader or a workload, a missing outage is no absent one ----
+sweep never 2 --vary failure_timeout=1s,30s --metric downtime.max
+says 'had no value' && omits 'no outage'
+sweep idle 2 --vary workload.interval=0s,100ms --metric write_outage.max
+says 'had no value' && omits 'no outage'
+sweep idle 2 "${two[@]}" --each-fault --metric write_outage.max \
+    --set 'faults=[{name: crash, at: 4s..5s, crash: leader}, {name: stop, at: 4s..5s, stop: leader}]'
+matches '^ +crash +- +-$'
+
+# ---- Scripts get each digit of the worst seed ----
+seed=9007199254740993
+ends_with 0 run s.yaml --seed $seed --db seed.db
+ends_with 0 compare seed.db --metric downtime.total --json
+holds "json_extract(j, '\$[0].variants[0].worst_seed') = $seed"
+ends_with 0 compare seed.db --metric downtime.total --format csv
+says ",$seed,"
+
 # ---- An algorithm that keeps its own timeout may gain from it ----
 sweep own 2 --vary algorithm=raft,ring
 says 'may be unfair' && omits 'unfair to'
@@ -61,6 +103,8 @@ sweep alone 6 "${paused[@]}" --json
 holds "json_extract(j, '\$.verdict') LIKE '%stale leader%'"
 sweep signs 6 "${paused[@]}" "${two[@]}" --vary network.loss=0%,1%
 matches '^ +raft +[0-9.]+ m?s@'
+ends_with 0 compare signs.db --all
+matches '^ +raft +@[0-9.]+ m?s +@'
 sweep faster 10 "${paused[@]}" --vary failure_timeout=1s,200ms --metric downtime.total
 says 'is lowest' && omits 'hides outages'
 

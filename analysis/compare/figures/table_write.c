@@ -134,6 +134,7 @@ struct number {
     const char *name;
     bool known;
     double value;
+    const uint64_t *seed; /* instead of the value, which would round it */
 };
 
 #define NUMBERS_MAX 28
@@ -146,34 +147,35 @@ static unsigned numbers_of(const struct table *t, const struct table_row *row,
     if (base != NULL && base != row && any)
         d = table_difference(t, row, base);
     const struct number all[] = {
-        {"runs", true, (double) row->runs},
-        {"without", true, (double) row->without},
-        {"censored", t->of_elections, (double) row->censored},
-        {"samples", any, (double) (row->sample_count > 0 ? row->sample_count : row->count)},
-        {"estimate", any, row->estimate},
-        {"low", any && isfinite(row->low), row->low},
-        {"high", any && isfinite(row->high), row->high},
-        {"p50", any, row->p50.value},
-        {"p50_low", any && isfinite(row->p50.low), row->p50.low},
-        {"p50_high", any && isfinite(row->p50.high), row->p50.high},
-        {"p99", any, row->p99.value},
-        {"p99_low", any && isfinite(row->p99.low), row->p99.low},
-        {"p99_high", any && isfinite(row->p99.high), row->p99.high},
-        {"worst", any, row->worst.value},
-        {"worst_seed", any, (double) row->worst.seed},
-        {"worst_run", any, (double) row->worst.run},
-        {"above_zero", any, (double) row->above_zero},
-        {"above_zero_low", any, row->above_zero_share.low},
-        {"above_zero_high", any, row->above_zero_share.high},
-        {"change", d.known, d.mean},
-        {"change_margin", d.known && isfinite(d.margin), d.margin},
-        {"at_least", any, row->at_least},
-        {"p50_at_least", any, row->p50.at_least},
-        {"p99_at_least", any, row->p99.at_least},
-        {"worst_at_least", any, row->worst.open},
-        {"p1", any, row->p1.value},
-        {"p1_low", any && isfinite(row->p1.low), row->p1.low},
-        {"p1_high", any && isfinite(row->p1.high), row->p1.high},
+        {"runs", true, .value = (double) row->runs},
+        {"without", true, .value = (double) row->without},
+        {"censored", t->of_elections, .value = (double) row->censored},
+        {"samples", any,
+         .value = (double) (row->sample_count > 0 ? row->sample_count : row->count)},
+        {"estimate", any, .value = row->estimate},
+        {"low", any && isfinite(row->low), .value = row->low},
+        {"high", any && isfinite(row->high), .value = row->high},
+        {"p50", any, .value = row->p50.value},
+        {"p50_low", any && isfinite(row->p50.low), .value = row->p50.low},
+        {"p50_high", any && isfinite(row->p50.high), .value = row->p50.high},
+        {"p99", any, .value = row->p99.value},
+        {"p99_low", any && isfinite(row->p99.low), .value = row->p99.low},
+        {"p99_high", any && isfinite(row->p99.high), .value = row->p99.high},
+        {"worst", any, .value = row->worst.value},
+        {"worst_seed", any, .seed = &row->worst.seed},
+        {"worst_run", any, .value = (double) row->worst.run},
+        {"above_zero", any, .value = (double) row->above_zero},
+        {"above_zero_low", any, .value = row->above_zero_share.low},
+        {"above_zero_high", any, .value = row->above_zero_share.high},
+        {"change", d.known, .value = d.mean},
+        {"change_margin", d.known && isfinite(d.margin), .value = d.margin},
+        {"at_least", any, .value = row->at_least},
+        {"p50_at_least", any, .value = row->p50.at_least},
+        {"p99_at_least", any, .value = row->p99.at_least},
+        {"worst_at_least", any, .value = row->worst.open},
+        {"p1", any, .value = row->p1.value},
+        {"p1_low", any && isfinite(row->p1.low), .value = row->p1.low},
+        {"p1_high", any && isfinite(row->p1.high), .value = row->p1.high},
     };
     const unsigned count = sizeof all / sizeof *all;
     _Static_assert(sizeof all / sizeof *all <= NUMBERS_MAX, "room for all numbers");
@@ -197,7 +199,10 @@ static void print_csv(const struct table *t, const struct table_row *base, bool 
         csv_text(stdout, name_of(&t->rows[i]));
         for (unsigned k = 0; k < count; k++) {
             putchar(',');
-            csv_number(stdout, numbers[k].known, 12, numbers[k].value);
+            if (numbers[k].known && numbers[k].seed != NULL)
+                printf("%" PRIu64, *numbers[k].seed);
+            else
+                csv_number(stdout, numbers[k].known, 12, numbers[k].value);
         }
         putchar('\n');
     }
@@ -217,7 +222,10 @@ void table_print_json(struct json *j, const struct table *t, const struct table_
         json_begin(j, NULL, '{');
         json_text(j, "variant", t->rows[i].variant);
         for (unsigned k = 0; k < count; k++)
-            json_real(j, numbers[k].name, numbers[k].known, numbers[k].value);
+            if (numbers[k].known && numbers[k].seed != NULL)
+                json_unsigned(j, numbers[k].name, *numbers[k].seed);
+            else
+                json_real(j, numbers[k].name, numbers[k].known, numbers[k].value);
         objectives_put(j, &objectives[i]);
         if (excused[i].known_runs > 0)
             excused_write_json(j, &excused[i]);

@@ -5,12 +5,23 @@
 
 #define VALUES_MAX (GRID_COLUMNS_MAX - 1) /* in one table */
 
+static bool has_only_late_writes(const struct problems *problems)
+{
+    return problems_have(problems, PROBLEM_SPLIT_BRAIN) && !problems_have_overlap(problems);
+}
+
+static bool stays_down(const struct problems *problems)
+{
+    return problems_have(problems, PROBLEM_STAYS_DOWN);
+}
+
 static const struct {
-    enum problem_kind problem;
+    bool (*applies)(const struct problems *problems);
     const char *sign, *note;
 } signs[] = {
-    {PROBLEM_SPLIT_BRAIN, SIGN_SPLIT_BRAIN, "marks split brain."},
-    {PROBLEM_STAYS_DOWN, SIGN_STAYS_DOWN, "marks runs that never recover."},
+    {problems_have_overlap, SIGN_SPLIT_BRAIN, "marks split brain."},
+    {has_only_late_writes, SIGN_LATE_WRITES, "marks late writes."},
+    {stays_down, SIGN_STAYS_DOWN, "marks runs that never recover."},
 };
 #define SIGN_COUNT (sizeof signs / sizeof *signs)
 
@@ -21,7 +32,7 @@ static struct phrase cell_of(const struct table *t, const struct problems *probl
                              ? phrase_format("-")
                              : figure_text(t->metric->unit, row->estimate, row->at_least);
     for (size_t k = 0; k < SIGN_COUNT; k++)
-        if (problems_have(&problems[group], signs[k].problem))
+        if (signs[k].applies(&problems[group]))
             return phrase_format("%s%s", signs[k].sign, cell.text);
     return cell;
 }
@@ -45,14 +56,15 @@ static void add_notes(struct noted_grid *made, const struct verdict *v, const st
 {
     char words[WORDING_TEXT_MAX];
     const char *remark = caption_remark(t->metric);
-    struct problems all = {0};
-    for (size_t i = 0; i < t->count; i++)
-        problems_add(&all, &v->problems[i]);
     if (remark != NULL)
         noted_grid_note(made, "%s", wording_text(words, &t->wording, remark));
-    for (size_t k = 0; k < SIGN_COUNT; k++)
-        if (problems_have(&all, signs[k].problem))
+    for (size_t k = 0; k < SIGN_COUNT; k++) {
+        bool occurs = false;
+        for (size_t i = 0; i < t->count; i++)
+            occurs |= signs[k].applies(&v->problems[i]);
+        if (occurs)
             noted_grid_note(made, "`%s` %s", signs[k].sign, signs[k].note);
+    }
 }
 
 void curve_table_write(FILE *out, struct arena *arena, enum grid_form form, const struct verdict *v,

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
+#include "analysis/compare/facts.h"
 #include "analysis/compare/figures/election_causes.h"
 #include "analysis/compare/layout/overview_columns.h"
 #include "analysis/compare/variants/captions.h"
@@ -197,10 +198,11 @@ static struct overview_cell failure_cell(const struct overview *o, const struct 
     struct overview_cell cell = metric_cell(o, t, group, true);
     const bool is_sum = t->kind == ESTIMATE_MEAN && !t->of_elections && t->metric->less_is_better;
     cell.finding = outage_finding(o, t, group);
-    const bool is_event = metric_is_outage(t->metric) || metric_is_failover(t->metric);
     const bool had_leader = row->runs > 0 && o->verdict->sums[group].never_led == 0;
+    const bool had_no_event
+        = metric_is_failover(t->metric) ? had_leader : facts_show_no_outage(o->verdict, t, group);
     const bool is_zero = is_sum && row->above_zero == 0 && !row->at_least;
-    if (row->count == 0 ? is_event && had_leader : is_zero)
+    if (row->count == 0 ? had_no_event : is_zero)
         cell.value = "none";
     return cell;
 }

@@ -31,6 +31,7 @@ enum cell_remark { /* why a cell needs a line below the table */
 
 #define PIPE_COLUMNS 100 /* the width to aim at if the output has none */
 #define SIGN_SPLIT_BRAIN "!"
+#define SIGN_LATE_WRITES "@"
 #define SIGN_STAYS_DOWN "^"
 
 enum severity {                  /* the worst first */

@@ -125,7 +125,7 @@ void overview_add_problems(struct overview *o, bool has_usual)
     } kinds[] = {
         {LABEL_STORMS, storms, true, SEVERITY_STORM, "~"},
         {LABEL_SPLIT_BRAIN, split_brain, true, SEVERITY_SPLIT_BRAIN, SIGN_SPLIT_BRAIN},
-        {"late writes", late_writes, false, SEVERITY_SPLIT_BRAIN, "@"},
+        {"late writes", late_writes, false, SEVERITY_SPLIT_BRAIN, SIGN_LATE_WRITES},
         {"invariant violated", violations, false, SEVERITY_UNSAFE, "#"},
         {LABEL_LOST_WRITES, lost_writes, false, SEVERITY_UNSAFE, "&"},
         {"stays down", stays_down, false, SEVERITY_STAYS_DOWN, SIGN_STAYS_DOWN},

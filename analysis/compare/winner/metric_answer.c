@@ -7,6 +7,7 @@ struct lineup {
     const struct table *table;
     const uint32_t *rows;
     uint32_t count;
+    const bool *counts_as_zero; /* for each row of the table; or NULL */
 };
 
 /* ---- The decision ---------------------------------------------------------------------------- */
@@ -30,6 +31,12 @@ static const struct table_row *row_at(const struct lineup *f, uint32_t place)
     return &f->table->rows[f->rows[place]];
 }
 
+static bool has_value(const struct lineup *f, uint32_t place)
+{
+    const bool is_zero = f->counts_as_zero != NULL && f->counts_as_zero[f->rows[place]];
+    return row_at(f, place)->count > 0 || is_zero;
+}
+
 static bool is_ahead(const struct lineup *f, uint32_t a, uint32_t b)
 {
     const double x = row_at(f, a)->estimate, y = row_at(f, b)->estimate;
@@ -41,7 +48,7 @@ static uint32_t best_except(const struct lineup *f, uint32_t other)
 {
     uint32_t best = GROUP_NONE;
     for (uint32_t i = 0; i < f->count; i++)
-        if (i != other && row_at(f, i)->count > 0 && (best == GROUP_NONE || is_ahead(f, i, best)))
+        if (i != other && has_value(f, i) && (best == GROUP_NONE || is_ahead(f, i, best)))
             best = i;
     return best;
 }
@@ -69,7 +76,7 @@ static struct placing rank(const struct lineup *f)
     }
     r.finding = compare_rows(f, r.best, r.rival);
     for (uint32_t i = 0; i < f->count; i++) {
-        if (i == r.best || row_at(f, i)->count == 0)
+        if (i == r.best || !has_value(f, i))
             continue;
         if (r.finding == FOUND_BEST && i != r.rival) {
             r.finding = compare_rows(f, r.best, i);
@@ -79,9 +86,10 @@ static struct placing rank(const struct lineup *f)
     return r;
 }
 
-uint32_t metric_winner(const struct table *table, const uint32_t *rows, uint32_t count)
+uint32_t metric_winner(const struct table *table, const bool *counts_as_zero, const uint32_t *rows,
+                       uint32_t count)
 {
-    const struct placing r = rank(&(struct lineup){table, rows, count});
+    const struct placing r = rank(&(struct lineup){table, rows, count, counts_as_zero});
     return r.finding == FOUND_BEST ? r.best : GROUP_NONE;
 }
 
@@ -127,9 +135,9 @@ static struct answer words_of(struct arena *arena, const struct lineup *f, struc
 
 struct answer metric_answer(struct arena *arena, const struct table *t,
                             const struct run_groups *groups, const struct problems *problems,
-                            const uint32_t *rows, uint32_t count)
+                            const bool *is_outage_free, const uint32_t *rows, uint32_t count)
 {
-    const struct lineup f = {t, rows, count};
+    const struct lineup f = {t, rows, count, NULL};
     const struct placing r = rank(&f);
     if (r.finding == FOUND_NOTHING)
         return (struct answer){
@@ -142,14 +150,18 @@ struct answer metric_answer(struct arena *arena, const struct table *t,
     if (r.finding == FOUND_BEST && metric_gains_from_split_brain(t->metric)
         && problems_have_overlap(&problems[rows[r.best]]))
         a.reason = "it had split brain, which hides outages";
-    uint32_t missing = 0;
-    for (uint32_t i = 0; i < count; i++)
-        missing += row_at(&f, i)->count == 0;
-    if (missing == 0)
-        return a;
-    a.headline = arena_format(arena, "%s, but %s had no %s", a.headline,
-                              phrase_counted(missing, "variant").text,
-                              metric_is_outage(t->metric) ? "outage" : "value");
-    a.summary = NULL;
+    uint32_t spared = 0, missing = 0;
+    for (uint32_t i = 0; i < count; i++) {
+        spared += is_outage_free[rows[i]];
+        missing += row_at(&f, i)->count == 0 && !is_outage_free[rows[i]];
+    }
+    if (spared > 0)
+        a.headline = arena_format(arena, "%s, but %s had no outage", a.headline,
+                                  phrase_counted(spared, "variant").text);
+    if (missing > 0)
+        a.headline
+            = arena_format(arena, "%s, %s %s had no value", a.headline, spared > 0 ? "and" : "but",
+                           phrase_counted(missing, "variant").text);
+    a.summary = spared + missing > 0 ? NULL : a.summary;
     return a;
 }
