@@ -16,6 +16,7 @@ const struct topic rule_topics[] = {
      "  no_fault  At least half remains without any fault.\n"
      "  idle      The goal also fails without any fault, but so it does in a run in which nothing\n"
      "            happens, as `elections == 1` does. The faults cause downtime or elections.\n"
+     "            No single omission meets the goal.\n"
      "  earlier   The largest storm began before the faults that made it larger, and also\n"
      "            begins without any fault.\n"
      "  together  Two thirds disappear without any one of several entries, as when two crashes\n"

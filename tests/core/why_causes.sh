@@ -47,8 +47,17 @@ ask --json
 is 'attributions[0].kind' idle
 ask --json --for 'elections != 1'
 is 'attributions[0].kind' idle
+ask --json --for 'elections != 1 or availability < 50%'
+is 'attributions[0].kind' idle
 ask --json --for 'startup_time > 100ms'
 is 'attributions[0].kind' no_fault
+
+# ---- Such a goal has a cause if it holds without one of the faults ------------------------------------
+scenario "${raft[@]}" 'faults: [{at: 4s, crash: follower}, {at: 5s, crash: leader}]' 'expect: [leader_moves >= 1]'
+ask --json
+is 'attributions[0].kind' one
+is 'causes[0].entry' faults.0
+is seeds_without_faults 0
 
 # ---- The start does not explain why no write ever succeeded -------------------------------------------
 scenario "${raft[@]}" 'workload: {interval: 100ms, guard: quorum, timeout: 1ms}'

@@ -283,6 +283,13 @@ static bool are_apart(const struct search *s, uint32_t entries)
     return is_far && !are_direct;
 }
 
+static struct attribution find_needed_with_distance(const struct search *s, enum measure m)
+{
+    struct attribution a = find_needed(s->ranking, m);
+    a.are_apart = are_apart(s, a.entries);
+    return a;
+}
+
 /* The entry that saves the most; or no entry and the control, if none saves anything. */
 static struct attribution find_costliest(const struct search *s, enum measure m)
 {
@@ -333,8 +340,7 @@ static struct attribution attribute(struct search *s, enum measure m)
         return (struct attribution){.kind = ATTRIBUTION_NONE};
     if (s->has_control && !is_most(whole - s->control.of[m], whole))
         return (struct attribution){ATTRIBUTION_NO_FAULT, .left = s->control.of[m]};
-    struct attribution a = find_needed(s->ranking, m);
-    a.are_apart = are_apart(s, a.entries);
+    struct attribution a = find_needed_with_distance(s, m);
     if (a.entries != 0)
         return a;
     a = find_costliest(s, m);
@@ -383,22 +389,32 @@ static bool blames_faults(const struct attribution *a)
 
 bool ranking_idle_run_has(const struct expression *expression, bool is_unwanted)
 {
-    if (expression == NULL || expression_has_unit(expression, UNIT_RATIO))
-        return false; /* a share, such as the availability, is not 0 in an idle run */
-    struct metric_value *zeros = memory_array(metric_count(), sizeof *zeros);
-    for (uint32_t i = 0; i < metric_count(); i++)
-        zeros[i].defined = true;
-    const bool holds = expression_shows(expression, zeros);
-    free(zeros);
+    if (expression == NULL)
+        return false;
+    struct metric_value *idle = memory_array(metric_count(), sizeof *idle);
+    for (uint32_t i = 0; i < metric_count(); i++) {
+        /* A share such as the availability is 1 if nothing happens; all else is 0. */
+        const bool is_full = metric_infos[i].unit == UNIT_RATIO && !metric_infos[i].less_is_better;
+        const double value = is_full ? 1 : 0;
+        idle[i] = (struct metric_value){.defined = true, .lo = value, .hi = value};
+    }
+    const bool holds = expression_shows(expression, idle);
+    free(idle);
     return holds == is_unwanted;
 }
 
-/* `elections == 1` fails with four crashes, and without any, but for opposite reasons. */
+/* `elections == 1` fails with four crashes, and without any, but for opposite reasons. With two
+ * crashes, the runs without one of them show the cause. */
 static void check_idle(const struct search *s)
 {
     struct attribution *a = &s->ranking->of[MEASURE_CONDITION];
     if (a->kind != ATTRIBUTION_NO_FAULT || !s->condition->holds_in_idle_run)
         return;
+    const struct attribution needed = find_needed_with_distance(s, MEASURE_CONDITION);
+    if (needed.entries != 0) {
+        *a = needed;
+        return;
+    }
     for (unsigned m = 0; m < MEASURE_COUNT; m++)
         if (blames_faults(&s->ranking->of[m]))
             a->kind = ATTRIBUTION_IDLE;
@@ -447,7 +463,9 @@ bool ranking_try_other_seeds(const struct run_record *record,
 {
     const bool is_cheap = !runs_program(record->scenario)
                           && record->result.events <= OTHER_SEEDS_EVENTS_MAX / OTHER_SEEDS_MIN;
-    if (!blames_faults(&ranking->of[measure]) || !is_cheap)
+    const bool proves_nothing
+        = measure == MEASURE_CONDITION && condition != NULL && condition->holds_in_idle_run;
+    if (!blames_faults(&ranking->of[measure]) || !is_cheap || proves_nothing)
         return true;
     const int64_t whole = ranking->whole.of[measure];
     struct run_record other = *record;
