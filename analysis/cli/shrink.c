@@ -54,6 +54,7 @@ const struct command shrink_command = {
       "  - repeats a long fault of the network or the disks during that crash, if they still "
       "pass,\n"
       "  - forbids split brain and lost writes, unless these changes have them,\n"
+      "  - with a workload, demands a successful operation in each run, if they have one,\n"
       "  - allows three times their worst downtime, failover time and startup time,\n"
       "  - allows at least 10 s for each, except for the failover if the problem is about safety,\n"
       "  - demands a successor before the crashed leader returns,\n"

@@ -134,6 +134,12 @@ fails_with raft.election_timeout=1h..2h runs=2
 
 is_large_sample || exit 0
 
+# ---- A cluster that has a leader, but accepts no write, fails ----
+tests 'spurious_elections > 0' 'algorithm: raft' 'cluster: {nodes: 3}' 'duration: 6s' 'workload: {interval: 500ms, guard: quorum}' \
+    'faults: [{at: 2s, for: 1s, isolate: follower}]'
+passes_with raft.pre_vote=true
+fails_with raft.pre_vote=true workload.timeout=1ms
+
 # ---- The crash waits for the hang to exceed the limit, also if the timeouts are far shorter ----
 printf '%s\n' 'algorithm: raft' 'raft: {election_timeout: 3s..5s, heartbeat_interval: 1s}' "${hang[@]}" >s.yaml
 ends_with 0 shrink s.yaml --for 'storms > 0' --as-test -o t.yaml --quiet --twin workload.watchdog=80s

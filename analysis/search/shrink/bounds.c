@@ -27,6 +27,8 @@ void run_costs_add_run(struct run_costs *costs, const struct run_result *result)
     costs->other_downtime
         = fmax(costs->other_downtime, values[COST_DOWNTIME] - values[COST_FAILOVER]);
     costs->unavailable = fmax(costs->unavailable, 1 - metric_of_run(result, "uptime")->lo);
+    const struct metric_value *served = metric_of_run(result, "client_availability");
+    costs->lacks_success |= !served->defined || served->lo <= 0;
 }
 
 void run_costs_add(struct run_costs *costs, const struct run_costs *more)
@@ -37,6 +39,7 @@ void run_costs_add(struct run_costs *costs, const struct run_costs *more)
     }
     costs->other_downtime = fmax(costs->other_downtime, more->other_downtime);
     costs->unavailable = fmax(costs->unavailable, more->unavailable);
+    costs->lacks_success |= more->lacks_success;
 }
 
 bool run_costs_are_less_safe(const struct run_costs *costs, const struct run_costs *other)
@@ -156,6 +159,13 @@ void bounds_write_uptime(FILE *out, double least)
         (int) (100 * least / 2));
 }
 
+void bounds_write_success(FILE *out, const struct run_costs *costs)
+{
+    if (!costs->lacks_success)
+        fputs("  - client_availability > 0%   # a cluster that serves no client must not pass\n",
+              out);
+}
+
 void bounds_write(FILE *out, const struct bounds *b, const char *condition)
 {
     const bool *is_unknown = b->allowed.is_unknown;
@@ -177,4 +187,5 @@ void bounds_write(FILE *out, const struct bounds *b, const char *condition)
     /* The other limits count only from the first leader on. */
     if (!is_unknown[COST_STARTUP])
         (void) write_limit(out, b, COST_STARTUP);
+    bounds_write_success(out, &b->allowed);
 }

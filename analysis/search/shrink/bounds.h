@@ -26,6 +26,7 @@ struct run_costs {
     double other_downtime;       /* besides the longest failover */
     double unavailable;          /* 1 - `uptime` */
     bool is_unknown[COST_COUNT]; /* a run has no value, or only a lower bound */
+    bool lacks_success;          /* a run has no successful operation, or no workload */
 };
 
 void run_costs_add_run(struct run_costs *costs, const struct run_result *result);
@@ -57,6 +58,10 @@ sim_ns bounds_limit(const struct bounds *bounds, enum run_cost cost, double wors
 /* Writes the item of `expect:` that fails a cluster without a leader. `least` is the `uptime` of
  * the worst run. */
 void bounds_write_uptime(FILE *out, double least);
+
+/* Writes the item of `expect:` that fails a cluster which serves no client, if all these runs meet
+ * it. Such a cluster can have a usable leader, and loses no writes. */
+void bounds_write_success(FILE *out, const struct run_costs *costs);
 
 /* Writes items of `expect:`, each with its reason. The basis is not BOUNDS_NONE. `condition` is the
  * text of the test's own condition. */
