@@ -54,6 +54,12 @@ static bool fail(const struct merge *m, struct failure *failure)
     return failure_set(failure, "%s: %s", m->output, sqlite3_errmsg(m->db));
 }
 
+/* One database can hold any runs that `run --db` has added, and its copy mixes nothing anew. */
+static bool is_copy(const struct merge *m)
+{
+    return m->count == 1;
+}
+
 /* `difference` is what the input `own` has, unlike `other`; or NULL. */
 static bool admit_difference(const struct merge *m, const char *difference, unsigned own,
                              unsigned other, struct failure *failure)
@@ -326,7 +332,8 @@ static bool admit_run(struct merge *m, unsigned input, int64_t run, struct failu
     struct merged_variant own = {.input = input};
     if (!identity_of_run(reader, run - m->sources[input].shift, &own.identity))
         return false;
-    if (m->variant_count > 0 && !share_scenario_and_build(&own.identity, &m->variants[0].identity))
+    const bool must_match = m->variant_count > 0 && !is_copy(m);
+    if (must_match && !share_scenario_and_build(&own.identity, &m->variants[0].identity))
         return failure_set_user(failure,
                                 "%s: has runs of another scenario or build of the program "
                                 "than the other databases; nothing was written",
@@ -406,7 +413,7 @@ static bool copy_runs(struct merge *m, int64_t *runs, struct failure *failure)
         if (!stored_recordings_copy(m->sources[i].db, m->db)
             || !stored_host_files_copy(m->sources[i].db, m->db))
             return fail(m, failure);
-    return (rows_flush(&m->rows) || fail(m, failure)) && inputs_agree(m, failure)
+    return (rows_flush(&m->rows) || fail(m, failure)) && (is_copy(m) || inputs_agree(m, failure))
            && write_plan(m, failure)
            && (sqlite3_exec(m->db, "COMMIT", NULL, NULL, NULL) == SQLITE_OK || fail(m, failure));
 }

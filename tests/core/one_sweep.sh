@@ -61,6 +61,11 @@ sed 's/6s/7s/' crash.yaml >longer.yaml
 printf '%s\n' 'scenario: Bases' 'extends: crash.yaml' >bases.yaml
 merges 0 bases.yaml 3 '--vary extends=crash.yaml,longer.yaml' '--vary extends=crash.yaml,longer.yaml'
 
+# A single database is copied, whatever runs it holds.
+for file in crash.yaml longer.yaml; do ends_with 0 run $file --db mixed.db; done
+ends_with 0 merge copy.db mixed.db
+cmp <(sqlite3 mixed.db .dump) <(sqlite3 copy.db .dump) || fail "the copy differs"
+
 # ---- An incomplete sweep stays incomplete ----
 ends_with 0 run crash.yaml --db planless.db
 ends_with 0 sweep crash.yaml --runs 4 --shard 1/2 --db odd.db

@@ -23,7 +23,8 @@ static bool refuse(struct sweep *s, const struct named_run *row)
         "%s: run %" PRId64 " (%s%sseed %" PRId64
         ") does not belong to this sweep; --resume needs the same --seeds, "
         "--vary, --variant and --shard (a sweep of one variant may add seeds at "
-        "the end); nothing was written",
+        "the end). If `run --db` added this run, delete its row from the table `run` first; "
+        "nothing was written",
         s->db, row->id, variant, *variant == '\0' ? "" : ", ", row->seed);
     return false;
 }
