@@ -222,8 +222,61 @@ Test(samples, the_name_of_a_place_is_no_unit)
         {"a{region=\"us\", unit=\"ms\"} 20\n", "20000"},
         {"Latency (ms) from eu to us\n20\n", "20000"},
         {"ms to us-east and ns1\n20\n", "20000"},
+        {"Latency ms eu-us\n20\n", "20000"},
     };
     EXPECT_SAMPLES(saved, NULL, false);
+}
+
+Test(samples, a_longer_name_can_have_the_unit)
+{
+    static const struct saved saved[] = {
+        {"latency-ms-p99\n20\n", "20000"},
+        {"latency-us\n20\n", "20"},
+        {"ms-sql latency in us\n20\n", "20"},
+        {"a{units=\"ms\"} 20\n", "20000"},
+        {"a{time_unit=\"ms\",community=\"us\"} 20\n", "20000"},
+    };
+    EXPECT_SAMPLES(saved, NULL, false);
+}
+
+Test(samples, a_query_can_pool_metrics_that_have_the_same_unit)
+{
+    static const struct saved saved[] = {
+        {ANSWER(
+             SERIES("a_seconds", "", "[1,\"0.02\"]") "," SERIES("b_seconds", "", "[1,\"0.03\"]")),
+         "20000 30000"},
+    };
+    EXPECT_SAMPLES(saved, NULL, false);
+}
+
+Test(samples, round_trip_can_be_two_words)
+{
+    static const struct saved saved[] = {
+        {"Round trip (ms)\n20\n", "10000"},
+        {"peer_round_trip_seconds 0.02\n", "10000"},
+        {"Trip (ms)\n20\n", "20000"},
+    };
+    EXPECT_SAMPLES(saved, NULL, false);
+}
+
+Test(samples, a_column_can_report_a_loss_in_words)
+{
+    static const struct saved saved[] = {
+        {"20\nRequest timeout\n30\n", "20000 30000"},
+        {"20\npacket lost\n30\n", "20000 30000"},
+    };
+    EXPECT_SAMPLES(saved, "ms", false);
+}
+
+Test(samples, a_comma_in_quotes_or_brackets_separates_no_columns)
+{
+    static const struct saved saved[] = {
+        {"Latency (Berlin,Paris)\n1,5\n", "1500"},
+        {"\"Latency,ms\"\n1,5\n", "1500"},
+        {"\"seq\",\"ms\"\n1,20\n",
+         "f, line 2: `1,20` has several columns (save only the column with the times)"},
+    };
+    EXPECT_SAMPLES(saved, "ms", false);
 }
 
 Test(samples, both_formats_of_prometheus_have_the_same_rules)

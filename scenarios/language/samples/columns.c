@@ -39,9 +39,12 @@ static struct slice next_letters(struct slice *rest)
 
 static void note_round_trips(struct samples *s, struct slice text)
 {
+    bool follows_round = false;
     while (text.length > 0) {
         const struct slice word = next_letters(&text);
         s->words.round_trips |= is_word(word, "rtt") || is_word(word, "roundtrip");
+        s->words.round_trips |= follows_round && is_word(word, "trip");
+        follows_round = is_word(word, "round");
     }
 }
 
@@ -55,27 +58,45 @@ static const char *unit_called(struct slice word)
     return strchr("smun", unit[0]) != NULL && strcmp(unit, "m") != 0 ? unit : NULL;
 }
 
+/* How clearly a word of a heading names the unit, in rising order. */
+enum unit_rank { RANK_NO_UNIT, RANK_IN_NAME, RANK_ALONE, RANK_IN_BRACKETS };
+
+/* Names of places and hosts look like units, as in `us-east`, `ns1`, `s3` and `eu-us`. But a name
+ * can also have the unit, as in `latency-ms-p99`. `rest` follows the word. */
+static enum unit_rank rank_of(struct slice heading, struct slice word, struct slice rest)
+{
+    if (unit_called(word) == NULL)
+        return RANK_NO_UNIT;
+    const struct slice before = word.text > heading.text ? (struct slice){word.text - 1, 1} : word;
+    const bool is_opened = slice_begins(before, "(") || slice_begins(before, "[");
+    const bool is_closed = slice_begins(rest, ")") || slice_begins(rest, "]");
+    const bool is_continued = slice_begins(rest, "-") || begins_with_digit(rest);
+    const bool begins_places = is_word(word, "us") || is_word(word, "ns") || is_word(word, "s");
+    if (is_opened && is_closed)
+        return RANK_IN_BRACKETS;
+    if (is_continued && begins_places)
+        return RANK_NO_UNIT;
+    return is_continued || slice_begins(before, "-") ? RANK_IN_NAME : RANK_ALONE;
+}
+
 /* Takes the unit from a heading such as `RTT (ms)` or `probe_duration_seconds`, and notes that the
- * numbers are round trips. Names of places look like units, as in `us-east` and `ns1`. So a unit in
- * brackets wins, and otherwise the last one. */
+ * numbers are round trips. The last unit of the highest rank wins. */
 static bool read_heading(struct samples *s, struct slice heading)
 {
     const char *unit = NULL;
     struct slice named = {NULL, 0};
-    bool has_brackets = false;
+    enum unit_rank best = RANK_IN_NAME;
     bool one_name = true; /* any other line could be a secret */
     for (size_t i = 0; i < heading.length; i++)
         one_name &= is_name_letter(heading.text[i]) || heading.text[i] == '_';
     for (struct slice rest = heading; rest.length > 0;) {
         const struct slice word = next_letters(&rest);
-        const bool begins_name = slice_begins(rest, "-") || begins_with_digit(rest);
-        const bool is_in_brackets = word.text > heading.text && strchr("([", word.text[-1]) != NULL
-                                    && (slice_begins(rest, ")") || slice_begins(rest, "]"));
-        if (unit_called(word) == NULL || begins_name || (has_brackets && !is_in_brackets))
+        const enum unit_rank rank = rank_of(heading, word, rest);
+        if (rank < best)
             continue;
         unit = unit_called(word);
         named = word;
-        has_brackets = is_in_brackets;
+        best = rank;
     }
     note_round_trips(s, heading);
     if (unit != NULL && s->words.unit != NULL && strcmp(unit, s->words.unit) != 0)
@@ -132,24 +153,34 @@ static bool refuse_total(struct samples *s, struct slice name)
                          "is a counter or a quantile, and has no individual samples");
 }
 
+static bool is_another_metric(const struct samples *s, struct slice name)
+{
+    return s->metric.text != NULL
+           && (name.length != s->metric.length
+               || memcmp(name.text, s->metric.text, name.length) != 0);
+}
+
 /* All samples must belong to one metric. */
 static bool take_metric(struct samples *s, struct slice name)
 {
-    const bool is_same = s->metric.text == NULL
-                         || (name.length == s->metric.length
-                             && memcmp(name.text, s->metric.text, name.length) == 0);
-    if (!is_same)
+    if (is_another_metric(s, name))
         return refuse_sample(s, name, "keep only the lines of one metric",
                              "is a different metric from that in the lines above");
     s->metric = name;
     return read_heading(s, name);
 }
 
-/* Only the label `unit` names a unit, because `region="us"` does not mean microseconds. */
+/* Only a label such as `unit` or `time_units` names a unit, because `region="us"` does not mean
+ * microseconds. */
 static bool read_label(struct samples *s, struct slice name, struct slice value)
 {
     note_round_trips(s, value);
-    return !is_word(name, "unit") || read_heading(s, value);
+    while (name.length > 0) {
+        const struct slice word = next_letters(&name);
+        if (is_word(word, "unit") || is_word(word, "units"))
+            return read_heading(s, value);
+    }
+    return true;
 }
 
 /* `{phase="rtt",unit="ms"}` */
@@ -203,6 +234,25 @@ static struct slice slice_of(const struct yaml *value)
                                                        : (struct slice){"", 0};
 }
 
+static bool has_unit(struct slice name)
+{
+    while (name.length > 0)
+        if (unit_called(next_letters(&name)) != NULL)
+            return true;
+    return false;
+}
+
+/* Released scenarios may pool the metrics of a query on purpose, so these only get a warning. But
+ * one such as `up` must not get the unit of the others. */
+static bool take_metric_of_query(struct samples *s, struct slice name)
+{
+    if (!is_another_metric(s, name) || has_unit(name) != has_unit(s->metric))
+        return take_metric(s, name);
+    s->metric = name;
+    return read_heading(s, name)
+           && add_sample_remark(s, "the samples come from several metrics; query only one");
+}
+
 static bool read_series(struct samples *s, const struct yaml *series)
 {
     const struct yaml *labels = yaml_find(series, "metric", NULL);
@@ -212,7 +262,7 @@ static bool read_series(struct samples *s, const struct yaml *series)
     const struct slice text = slice_of(name);
     if (is_counter(text) || yaml_find(labels, "quantile", NULL) != NULL)
         return refuse_total(s, text);
-    if (name != NULL && !take_metric(s, text))
+    if (name != NULL && !take_metric_of_query(s, text))
         return false;
     if (name == NULL && s->words.unit == NULL && (one != NULL || many != NULL))
         return refuse_sample(s, (struct slice){"metric", 6}, histogram_hint(s, text),
@@ -281,6 +331,13 @@ static struct slice without_marks(struct slice cell)
     return cell;
 }
 
+/* A line such as `Request timeout` or `packet lost`. */
+static bool reports_loss(struct slice cell)
+{
+    struct slice name, value;
+    return !begins_with_digit(cell) && split_metric(cell, &name, &value) && is_lost(value);
+}
+
 bool read_cell(struct samples *s, struct slice line)
 {
     const struct slice cell = without_marks(line);
@@ -290,6 +347,8 @@ bool read_cell(struct samples *s, struct slice line)
     const bool full_width = cell.length > 2 && memcmp(cell.text, "\xEF\xBC", 2) == 0;
     if (s->count == 0 && is_name_letter(cell.text[0]) && !full_width)
         return read_heading(s, cell);
+    if (reports_loss(cell))
+        return true;
     if (!add_time(s, cell, s->words.unit, &rest))
         return false;
     if (rest.length == 0) {

@@ -67,6 +67,9 @@ sim_ns unit_size(const char *unit);
  * Returns false after a refusal, or if there is no memory. */
 bool add_time(struct samples *s, struct slice text, const char *unit, struct slice *rest);
 bool add_sample(struct samples *s, int64_t time);
+/* Adds a warning about the file. Does nothing if `text` is NULL, or if no scenario names the file.
+ * Returns false if there is no memory. */
+bool add_sample_remark(struct samples *s, const char *text);
 /* Sets s->refusal, and returns false. The message quotes the text. `hint` can be NULL. */
 bool refuse_sample(struct samples *s, struct slice text, const char *hint, const char *what);
 /* The same for a text that could be anything. It is quoted only if it is a short number, or if

@@ -38,9 +38,11 @@ static bool report(struct samples *s, const struct file_mistake *mistake, const 
                             mistake->what);
 }
 
-static bool add_remark(struct samples *s, const char *text)
+bool add_sample_remark(struct samples *s, const char *text)
 {
-    struct remark *remark = text != NULL ? arena_take(s->reader->arena, sizeof *remark) : NULL;
+    if (text == NULL || s->path == NULL)
+        return !s->reader->arena->failed;
+    struct remark *remark = arena_take(s->reader->arena, sizeof *remark);
     if (remark != NULL) {
         *remark
             = (struct remark){.at = s->at,
@@ -92,5 +94,5 @@ bool read_histogram(struct samples *s, struct slice text)
     s->table = times.times;
     s->count = times.count;
     s->words.round_trips |= strstr(metric, "round_trip") != NULL || strstr(metric, "_rtt") != NULL;
-    return add_remark(s, times.doubts[0]) && add_remark(s, times.doubts[1]);
+    return add_sample_remark(s, times.doubts[0]) && add_sample_remark(s, times.doubts[1]);
 }

@@ -213,11 +213,23 @@ static bool has_metric(struct slice text)
     return has_name && !has_plain_time;
 }
 
-/* Whether a comma stands directly between two texts, as in `seq,ms` and `1,20`. */
+/* Whether a comma stands directly between two texts, as in `seq,ms` and `1,20`. One in quotes or
+ * brackets belongs to its cell. */
 static bool has_inner_comma(struct slice line)
 {
-    const struct slice rest = after(line, ",");
-    return rest.length > 0 && !is_blank(rest.text[0]) && rest.text[0] != ',';
+    bool is_quoted = false, is_in_brackets = false;
+    for (size_t i = 0; i + 1 < line.length; i++) {
+        const char c = line.text[i], next = line.text[i + 1];
+        if (c == '"')
+            is_quoted = !is_quoted;
+        else if (c == '(' || c == '[')
+            is_in_brackets = true;
+        else if (c == ')' || c == ']')
+            is_in_brackets = false;
+        else if (c == ',' && !is_quoted && !is_in_brackets)
+            return !is_blank(next) && next != ',';
+    }
+    return false;
 }
 
 /* Below a heading that has several columns, a comma is no decimal point. */
