@@ -111,6 +111,8 @@ uint32_t fault_behind_kill(const struct run_result *result, const struct watchdo
  * this election and after the previous leader had won; or NO_FAULT. */
 uint32_t fault_that_wiped_store(const struct scenario *s, const struct run_result *result,
                                 const struct election_row *row);
+/* The last wipe of the node in this time, or NO_FAULT. */
+uint32_t fault_that_wiped(const struct run_result *result, node_id node, struct sim_range time);
 /* The root cause that describes what a fault does. */
 enum root_cause cause_of_fault(const struct run_result *result, uint32_t fault);
 /* The same for a fault that has isolated the leader, perhaps by loss or delay. */

@@ -87,7 +87,7 @@ uint32_t fault_behind_kill(const struct run_result *result, const struct watchdo
     return pause != NO_FAULT ? pause : fault_on(result, kill->node, FAULT_STALLS, kill->at);
 }
 
-static uint32_t last_wipe(const struct run_result *result, node_id node, struct sim_range time)
+uint32_t fault_that_wiped(const struct run_result *result, node_id node, struct sim_range time)
 {
     for (uint32_t i = result->fault_count; i-- > 0 && result->faults[i].begin >= time.min;)
         if (result->faults[i].begin <= time.max && fault_does(result, i, FAULT_ERASES)
@@ -106,7 +106,7 @@ uint32_t fault_that_wiped_store(const struct scenario *s, const struct run_resul
     const struct sim_range time = {since > previous->begin ? since : previous->begin, row->started};
     uint32_t wiped = 0, last = 0;
     for (node_id server = s->nodes; server < s->nodes + s->services; server++) {
-        const uint32_t wipe = last_wipe(result, server, time);
+        const uint32_t wipe = fault_that_wiped(result, server, time);
         if (wipe == NO_FAULT)
             continue;
         wiped++;

@@ -3,6 +3,7 @@
 #include <inttypes.h>
 
 #include "analysis/base/phrase.h"
+#include "analysis/explain/election/cause.h"
 #include "analysis/explain/past/replay.h"
 #include "analysis/explain/violation/steps.h"
 #include "analysis/record/origins.h"
@@ -31,6 +32,21 @@ static void watch_disk(void *context, const struct world *w, const struct record
     d->finished |= r->at >= d->due && !world_disk_is_stalled(w, d->vote->node);
 }
 
+/* Whether the disk lied about its last sync before the crash, which can have held the vote. */
+static bool last_sync_lied(const struct history *h, const struct record *vote,
+                           const struct record *crash)
+{
+    for (const struct record *r = crash; r > h->records && r->number > vote->cause; r--)
+        if (r->kind == RECORD_SYNCED && r->node == vote->node)
+            return r->flags != 0;
+    return false;
+}
+
+static const char *how_it_ended(const struct record *crash)
+{
+    return crash->detail == CRASH_STOP ? "was shut down" : "crashed";
+}
+
 static bool add_lost_vote(struct search *s, const struct record *vote, const struct record *crash)
 {
     struct durability d = {.vote = vote, .crash = crash, .due = TIME_NONE};
@@ -39,8 +55,15 @@ static bool add_lost_vote(struct search *s, const struct record *vote, const str
     if (!replay_observed(s->record, &observer, s->failure))
         return false;
     const struct phrase node = steps_name(s, vote->node);
-    const char *ended = crash->detail == CRASH_STOP ? "was shut down" : "crashed";
+    const char *ended = how_it_ended(crash);
     s->explained->fault = fault_of(crash);
+    if (d.finished && last_sync_lied(&s->history, vote, crash)) {
+        steps_add(s, crash,
+                  "%s %s. Its disk had acknowledged the last write without persisting it "
+                  "(`disk.lie`).",
+                  node.text, ended);
+        return true;
+    }
     if (d.finished) {
         steps_add(s, crash,
                   "%s %s. Its disk had finished all writes up to the vote. So the vote was never "
@@ -61,6 +84,7 @@ struct memory_of_vote {
     const struct record *vote, *until;
     uint64_t event; /* the number of the node's latest one */
     bool shown, gone;
+    bool is_kept;  /* the view has shown the vote since the node's last crash, and still does */
     bool moved_on; /* to another term, in which the old vote no longer counts */
 };
 
@@ -77,20 +101,42 @@ static void watch_vote(void *context, const struct world *w, const struct record
         m->moved_on = view.term != m->vote->term;
         bool shown = !m->moved_on && view.voted_for == m->vote->peer;
         m->gone = m->shown && !shown;
-        m->shown = shown;
+        m->shown = m->is_kept = shown;
     }
+    if (r->kind == RECORD_CRASHED && r->node == m->vote->node)
+        m->is_kept = false;
     if (!m->gone && r->node == m->vote->node)
         m->event = r->number;
 }
 
-static void set_cause(struct search *s, const struct record *vote, const struct record *second,
+/* False: no wipe can have removed the vote. A wipe also restarts a node that is down. */
+static bool add_wipe(struct search *s, const struct memory_of_vote *m, const struct record *crash)
+{
+    const struct record *start = crash;
+    while ((start = steps_between(RECORD_STARTED, start, m->until)) != NULL) {
+        const uint32_t wipe = fault_that_wiped(&s->record->result, start->node,
+                                               (struct sim_range){start->at, start->at});
+        if (wipe != NO_FAULT) {
+            steps_add(s, start, "%s lost its disk, and with it any vote that it had written.",
+                      steps_name(s, start->node).text);
+            s->explained->fault = wipe;
+            return true;
+        }
+        if (m->gone)
+            break; /* at the first start already, so a later wipe has no part */
+    }
+    return false;
+}
+
+static void set_cause(struct search *s, const struct memory_of_vote *m,
                       const struct record *cleared, const struct record *crash)
 {
+    const struct record *vote = m->vote, *second = m->until;
     const struct record *led = steps_last(s, RECORD_LED, vote->peer, NODE_NONE, &vote->term);
     const struct phrase between
         = cleared != NULL ? phrase_format("cleared its vote when it handled `%s`",
                                           trace_detail_text(s->record->scenario, cleared))
-          : crash != NULL ? phrase_format("restarted")
+          : crash != NULL ? phrase_format("restarted%s", m->is_kept ? ", but kept its vote" : "")
                           : steps_add_news(s, vote, second, led);
     (void) snprintf(s->explained->cause, sizeof s->explained->cause,
                     "%s voted twice in term %" PRIu64 ". In between, it %s.",
@@ -124,10 +170,17 @@ static bool add_two_votes(struct search *s, const struct record *first, const st
               second->term);
     if (cleared != NULL)
         steps_add_input(s, cleared, ", and cleared its vote");
-    set_cause(s, first, second, cleared, crash);
+    set_cause(s, &m, cleared, crash);
     steps_add_cause(s, first);
     steps_add_cause(s, second);
-    return cleared != NULL || crash == NULL || add_lost_vote(s, first, crash);
+    if (cleared != NULL || crash == NULL)
+        return true;
+    if (m.is_kept) {
+        steps_add(s, crash, "%s %s. It still had its vote after the restart.", node.text,
+                  how_it_ended(crash));
+        return true;
+    }
+    return add_wipe(s, &m, crash) || add_lost_vote(s, first, crash);
 }
 
 static bool add_vote_once(struct search *s, const struct violation_row *v)
@@ -179,6 +232,18 @@ static void add_arrivals(struct search *s, const struct record *candidacy, const
     }
 }
 
+/* The history goes on until the end of the instant, so it can have later votes. */
+static bool had_voted_for(const struct history *h, node_id voter, const struct record *led)
+{
+    for (const struct record *r = h->records; r < h->records + h->count; r++) {
+        const bool is_for_winner = r->kind == RECORD_VOTED && r->node == voter
+                                   && r->peer == led->node && r->term == led->term;
+        if (is_for_winner && (r < led || r->cause == led->cause))
+            return true;
+    }
+    return false;
+}
+
 static void add_quorum(struct search *s, node_id leader, uint64_t term)
 {
     const struct record *led = steps_last(s, RECORD_LED, leader, NODE_NONE, &term);
@@ -187,7 +252,7 @@ static void add_quorum(struct search *s, node_id leader, uint64_t term)
     if (led == NULL)
         return;
     for (node_id id = 0; id < nodes; id++)
-        voters += steps_last(s, RECORD_VOTED, id, leader, &term) != NULL;
+        voters += had_voted_for(&s->history, id, led);
     steps_add(s, led,
               "%s became leader of term %" PRIu64 ". %" PRIu32 " of %" PRIu32
               " members had voted for it in this term.",
@@ -235,7 +300,7 @@ static void add_node(struct search *s, node_id node)
                    {RECORD_RESUMED, "resumed"},
                    {RECORD_STEPPED_DOWN, "stepped down"},
                    {RECORD_CLOCK_JUMPED, "had a clock jump"},
-                   {RECORD_CLOCK_DRIFTED, "began to have clock drift"}};
+                   {RECORD_CLOCK_DRIFTED, "had a change of its clock rate"}};
     for (size_t i = 0; i < sizeof changes / sizeof *changes; i++) {
         const struct record *r = steps_last(s, changes[i].kind, node, NODE_NONE, NULL);
         if (r != NULL && (r->kind != RECORD_STARTED || r->at > 0))
