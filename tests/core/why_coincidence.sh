@@ -84,3 +84,8 @@ for fault in kill pause; do
 done
 ask --set 'faults=[{at: 60s, isolate: leader}]'
 says 'expired after ttl (15 s) at'
+
+# ---- The timer that a store sets at its start is not the candidate's ----------------------------------
+scenario 'algorithm: lock' 'duration: 3m' 'cluster: {nodes: 3}' 'faults: [{at: 60s, crash: leader}, {at: 61s, for: 50s, crash: s1}]'
+ask --election 2
+says 's1 had set the timer'

@@ -197,6 +197,8 @@ static void put_armed(struct writer *t)
 {
     const struct record *armed = t->e->armed;
     const bool polls = own_words_of_timer(t->record->scenario, t->e->timer->detail).polls;
+    const bool is_service = armed->node != NODE_NONE && armed->node >= t->record->scenario->nodes;
+    const struct phrase owner = is_service ? name_of(t, armed->node) : phrase_format("The node");
     fputs(". ", t->out);
     if (armed->kind == RECORD_DELIVERED) {
         fprintf(t->out, "%s from %s", message_name(t, armed), name_of(t, armed->peer).text);
@@ -206,10 +208,10 @@ static void put_armed(struct writer *t)
         }
         fputs(polls ? " had last arrived " : " had set the timer ", t->out);
     } else if (armed->kind == RECORD_STARTED) {
-        fputs(polls ? "The node had started " : "The node had set the timer when it started, ",
-              t->out);
+        fprintf(t->out, polls ? "%s had started " : "%s had set the timer when it started, ",
+                owner.text);
     } else {
-        fputs("The node had set the timer ", t->out);
+        fprintf(t->out, "%s had set the timer ", owner.text);
     }
     fprintf(t->out, "%s earlier", phrase_time(t->e->timer->at - armed->at).text);
 }
