@@ -111,13 +111,22 @@ static sim_ns overlap(const struct run_result *r, const struct symptom *s)
     return sum;
 }
 
+/* Whether a healthy leader was lost. That is no part of the start, however early it comes. */
+static bool is_timeout(const struct run_result *r, const struct symptom *of, uint32_t i)
+{
+    if (of->kind == SYMPTOM_ELECTION)
+        return r->elections[i].trigger == TRIGGER_TIMEOUT;
+    return of->kind == SYMPTOM_NO_LEADER
+           && (r->outages[i].cause == OUTAGE_TIMEOUT || r->outages[i].cause == OUTAGE_LEASE);
+}
+
 /* Whether a run has neither the symptom, nor another of its kind once the cluster has started. */
 static bool is_symptom_free(const struct scenario *scenario, const struct run_result *r,
                             const struct symptom *s)
 {
     sim_ns started = sim_add(r->outages[0].end, blame_reach(scenario));
     for (uint32_t i = 0; i < count_of(r, s->kind); i++)
-        if (time_of(r, s, i).min > started)
+        if (time_of(r, s, i).min > started || is_timeout(r, s, i))
             return false;
     return !shows(r, s);
 }
