@@ -635,11 +635,14 @@ const struct version_change version_changes[] = {
      NULL},
     {"0.12.0", "startup_time", NULL,
      "the step-down of a brief rival no longer ends the first leader's warm-up", NULL},
-    TIMES_CHANGED("0.12.0", "write_outage",
-                  "the write outages of slow operations no longer overlap"),
-    {"0.12.0", "write_outage.p95", NULL, "the write outages of slow operations no longer overlap",
+    TIMES_CHANGED(
+        "0.12.0", "write_outage",
+        "the write outages of slow operations no longer overlap, and end with the first success"),
+    {"0.12.0", "write_outage.p95", NULL,
+     "the write outages of slow operations no longer overlap, and end with the first success",
      NULL},
-    {"0.12.0", "write_outage.total", NULL, "the write outages of slow operations no longer overlap",
+    {"0.12.0", "write_outage.total", NULL,
+     "the write outages of slow operations no longer overlap, and end with the first success",
      NULL},
     {"0.12.0", "storms", NULL,
      "the interval of fenced writes no longer counts as an election timeout", NULL},
@@ -668,6 +671,158 @@ const struct version_change version_changes[] = {
     {"0.12.0", NULL, EVERY_ALGORITHM,
      "over TCP, the tests of an idle connection no longer count as retransmissions, which closed "
      "it before a long `keep_alive` had passed",
+     NULL},
+    {"0.12.0", NULL, EVERY_ALGORITHM,
+     "a candidate that wins a past term is not the newest leader, and wins no election; a former "
+     "leader that wins after its store has lost its terms does",
+     NULL},
+    {"0.12.0", NULL, "redis_sentinel",
+     "an old master that returns without data is not the newest leader, and wins no election",
+     NULL},
+    {"0.12.0", "elections", NULL,
+     "on a slow network, late messages no longer put failovers into the start", NULL},
+    {"0.12.0", "uptime", NULL,
+     "it no longer leaves out a `settle` that a failed step has prevented", NULL},
+    {"0.12.0", "disturbances", NULL, "it also counts TCP's retransmissions", NULL},
+    {"0.12.0", NULL, EVERY_ALGORITHM,
+     "an election after a leader has given its leadership away has the trigger `transfer`, also if "
+     "the leader named no successor, and also during the start",
+     NULL},
+    {"0.12.0", NULL, EVERY_ALGORITHM,
+     "over TCP or with `order: fifo`, a message that arrives just when a `pause` ends no longer "
+     "overtakes those that have waited",
+     NULL},
+    {"0.12.0", NULL, EVERY_ALGORITHM,
+     "`{majority: NODES}` and `{bridge: NODES}` apply to all their members; before, only to the "
+     "first one",
+     NULL},
+    {"0.12.0", NULL, EVERY_ALGORITHM,
+     "in steps, `leader` and `any` in an action mean the nodes at that moment; `term_before` is "
+     "missing for a node that was down, and is the initial term before the start; with `as`, "
+     "random selectors take named nodes exactly if too few others are left",
+     NULL},
+    {"0.12.0", "missed_faults", NULL,
+     "over TCP, it also counts a `kill` of a process that stays down anyway", NULL},
+    {"0.12.0", NULL, EVERY_ALGORITHM,
+     "a message that needs a durable write no longer passes a `disk_stall` in the instant in "
+     "which that write is due",
+     NULL},
+    {"0.12.0", NULL, EVERY_ALGORITHM,
+     "`duplicate` at 0s, or at the top of the steps, begins before the nodes start; with `as`, "
+     "the groups of a partition and the ends of `between` take named nodes if too few others are "
+     "left; a step's partition fails if a group lacks its follower",
+     NULL},
+    {"0.12.0", NULL, EVERY_ALGORITHM,
+     "a delay beyond the timeout is an outage from its begin or return; before, it counted from "
+     "the newest `latency` or `slow` on the link",
+     NULL},
+    {"0.12.0", "missed_faults", NULL,
+     "it also counts `{majority: NODES}` and `{bridge: NODES}` if an item finds no node", NULL},
+    {"0.12.0", NULL, "lease",
+     "with `load_aware`, a holder that becomes busy before its first periodic renewal releases the "
+     "lease, too",
+     NULL},
+    {"0.12.0", NULL, "raft", "a crash before the first sync no longer erases `initial_log`", NULL},
+    {"0.12.0", NULL, "raft",
+     "with `leader_lease`, a follower does not count a tick that was due before the last "
+     "heartbeat, and Dynatune's heartbeats and late answers extend the lease",
+     NULL},
+    {"0.12.0", NULL, "raft",
+     "with `rules: etcd` and `load_aware`, a follower draws a new timeout when its load changes",
+     NULL},
+    {"0.12.0", NULL, "raft", "with `stop_transfers`, a leader that is the only voter stops at once",
+     NULL},
+    {"0.12.0", NULL, "zookeeper_recipe",
+     "later elections begin with the notification, like the first; before, they took no time and "
+     "no messages",
+     NULL},
+    {"0.12.0", NULL, "kraft",
+     "a sole voter campaigns as soon as it restarts, and only a successor's first election counts "
+     "as a transfer",
+     NULL},
+    {"0.12.0", NULL, "hierarchical",
+     "a group of one that runs kraft campaigns as soon as it restarts", NULL},
+    {"0.12.0", NULL, "mongodb",
+     "a primary that steps down refuses a transfer, and an earlier transfer no longer cancels the "
+     "handoff of a shutdown",
+     NULL},
+    {"0.12.0", NULL, "hashicorp_raft",
+     "a leader refuses a transfer during another one, and a stopped leader without another voter "
+     "ends at once",
+     NULL},
+    {"0.12.0", NULL, "fast_leader_election",
+     "`leader_connect_delay` is no longer cut to `tick_time`, and the largest limits no longer "
+     "overflow",
+     NULL},
+    {"0.12.0", NULL, "hashicorp_raft",
+     "a sole voter commits its first entry without a write, and so accepts new members", NULL},
+    {"0.12.0", NULL, "hierarchical",
+     "a group of one that runs hashicorp_raft commits its first entry", NULL},
+    {"0.12.0", NULL, "mongodb",
+     "a restarted secondary reports only those members as alive that it has heard of", NULL},
+    {"0.12.0", NULL, "fast_leader_election", "a crash before the first sync keeps `initial_zxid`",
+     NULL},
+    {"0.12.0", NULL, "invitation",
+     "a node that joins a group forgets the coordinators that it has found; after a recovery, it "
+     "waited for them and invited them even if they were down",
+     NULL},
+    {"0.12.0", NULL, "hierarchical",
+     "with `regional_election: invitation`, a node that joins a group forgets the coordinators "
+     "that it has found",
+     NULL},
+    {"0.12.0", NULL, "patroni",
+     "a switchover needs the store and a candidate that responds; a cluster of one commits its "
+     "writes",
+     NULL},
+    {"0.12.0", NULL, "redis_sentinel",
+     "`min_replicas_max_lag: 0s` turns the check off; the writes of a stale master do not count in "
+     "the choice of a replica; a single server commits its writes",
+     NULL},
+    {"0.12.0", NULL, "manual_failover",
+     "a handover is a transfer, not a spurious election; a check that has just been sent is not "
+     "missed yet",
+     NULL},
+    {"0.12.0", NULL, "patroni",
+     "a switchover needs a candidate within `maximum_lag_on_failover`; after it, lagging members "
+     "no "
+     "longer keep the cluster without a leader",
+     NULL},
+    {"0.12.0", NULL, "redis_sentinel",
+     "with `min_replicas_to_write`, a transfer is not a spurious election", NULL},
+    {"0.12.0", NULL, "health_check",
+     "when the primary resigns, a check that has just been sent is not missed yet", NULL},
+    {"0.12.0", NULL, "hierarchical",
+     "a global leader that does not lead its region counts once in its quorum, and can hand over "
+     "within that region",
+     NULL},
+    {"0.12.0", NULL, EVERY_ALGORITHM,
+     "in an expectation, a product of a rate and a time, such as `1/min * 1m`, gets the unit of "
+     "the other side; it was off by a factor of 3600. A time is rounded once",
+     NULL},
+    {"0.12.0", NULL, EVERY_ALGORITHM,
+     "a hiccup with `together` affects a node for each `follower` or `random` of its list; "
+     "--set replaces a node's setting in either notation",
+     NULL},
+    {"0.12.0", NULL, EVERY_ALGORITHM,
+     "`empirical(FILE)` takes no unit from a label or the name of a place, and no time from a "
+     "heading. It halves the round trips in JSON whose label says `rtt`. The samples of a summary "
+     "of ping or mtr have its average and deviation",
+     NULL},
+    {"0.12.0", NULL, EVERY_ALGORITHM,
+     "an option that a system's section sets by its own name also counts for a member that "
+     "overrides another setting of its formula, such as etcd's `heartbeat-interval`",
+     NULL},
+    {"0.12.0", NULL, EVERY_ALGORITHM,
+     "an expectation is not skipped if it compares a constant metric with another one, or tests "
+     "`stale_writes` with the step `write`",
+     NULL},
+    {"0.12.0", NULL, EVERY_ALGORITHM,
+     "stored causes no longer name a harmless fault of the same instant, `unhealthy` without a "
+     "health check, or an old crash for the elections of a partitioned candidate",
+     NULL},
+    {"0.12.0", NULL, EVERY_ALGORITHM,
+     "a cluster that recovers by TCP's keep-alive, or after many split votes, no longer has the "
+     "problem `stays_down`",
      NULL},
     {0},
 };
