@@ -203,7 +203,7 @@ struct invariant_coverage problem_sums_coverage(const struct problem_sums *p)
     return (struct invariant_coverage){p->runs_with_safety > 0, state, p->liveness_time[state]};
 }
 
-static bool skips_quorum(const struct scenario *s)
+bool problems_skip_quorum(const struct scenario *s)
 {
     const struct workload *load = &s->workload;
     const bool guard_decides = load->interval > 0 && load->acknowledged_by == ACKNOWLEDGED_BY_AUTO;
@@ -221,7 +221,7 @@ struct problem_sums problem_sums_with_timeout(const struct run_record *record,
 {
     const struct run_result *r = &record->result;
     struct problem_sums p = {.runs = 1, .lacks_guard = scenario_leaves_guard_out(record->scenario)};
-    p.skips_quorum = skips_quorum(record->scenario);
+    p.skips_quorum = problems_skip_quorum(record->scenario);
     p.ended_early = incidence_of(r->status != WORLD_ENDED, seconds(r->ended_at), r->seed);
     problem_sums_cover(&p, r->coverage);
     p.excused = excused_of(r->invariants, r->seed);

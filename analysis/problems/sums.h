@@ -42,14 +42,17 @@ struct problem_sums {
     bool allows_split_brain, allows_lost_writes;
     bool hides_split_brain; /* `split_brain` has no value in some run */
     bool lacks_guard;       /* see scenario_leaves_guard_out() */
+    bool skips_quorum;      /* see problems_skip_quorum() */
     uint64_t stalls; /* of a leader that stayed the leader; they are downtime, but no outages */
     bool has_stalls; /* a database does not have their number */
     double handover_time; /* two leaders could commit, but too briefly for split brain */
     /* A database does not have these: */
     double warm_up_time, hang_time; /* parts of `downtime` */
     uint64_t watchdog_kills, kills_in_warm_up;
-    bool skips_quorum; /* only the guard keeps the writes from waiting for the algorithm's quorum */
 };
+
+/* Whether only the guard keeps the writes from waiting for the algorithm's quorum. */
+bool problems_skip_quorum(const struct scenario *s);
 
 /* Of one run, in which something happened `count` times. */
 struct incidence incidence_of(uint64_t count, double worst, uint64_t seed);

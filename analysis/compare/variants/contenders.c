@@ -321,6 +321,7 @@ static bool add_run(struct gathering *g, const struct grouped_run *run)
         sums.handover_time = fmax(r.of[READING_SPLIT_BRAIN], 0);
     problem_sums_add(&c->sums, &sums);
     c->sums.lacks_guard = c->traits.guard_left_out;
+    c->sums.skips_quorum = c->traits.skips_quorum;
     struct scores *scores = &c->runs[c->run_count++];
     *scores = scores_from(&r, &problems, &c->traits);
     const struct untested untested = stored_untested_next(&g->untested, run->id);

@@ -190,6 +190,7 @@ struct traits traits_of(const struct scenario *s)
                            .pauses = has_fault_that(FAULT_PAUSES, s),
                            .replicates = scenario_replicates_writes(s) || a->has_client,
                            .guard_left_out = scenario_leaves_guard_out(s),
+                           .skips_quorum = problems_skip_quorum(s),
                            .voids_invariants = voids_invariants(s)};
 }
 

@@ -66,6 +66,7 @@ struct traits {
     bool replicates;    /* the algorithm has a log, so that lost writes can be counted */
     /* The workload has no guard only because the scenario names none: the algorithm has one. */
     bool guard_left_out;
+    bool skips_quorum;     /* see problems_skip_quorum() */
     bool voids_invariants; /* a fault erases a disk, and the algorithm assumes durable storage */
     bool silences;        /* a fault cuts links in other words: by total loss, or by a huge delay */
     bool ends_with_steps; /* so each run has its own length */
