@@ -138,9 +138,21 @@ void untested_add(struct untested *sum, const struct untested *more)
         add_entry(sum, &more->entries[i]);
 }
 
+/* The runs in which an idle entry met no write, or was not selected by its `chance`. */
+static uint64_t runs_without_write(const struct untested *u, const struct missed_entry *idle)
+{
+    uint64_t runs = 0;
+    for (const struct missed_entry *e = u->entries; e < u->entries + u->entry_count; e++)
+        if (e->entry.list == idle->entry.list && e->entry.index == idle->entry.index
+            && e->kind == idle->kind && misses_by_nature(e))
+            runs += e->runs;
+    return runs;
+}
+
 static bool is_mentioned(const struct untested *u, const struct missed_entry *e)
 {
-    return !misses_by_nature(e) || e->runs == u->runs_told;
+    const uint64_t runs = e->is_idle ? runs_without_write(u, e) : e->runs;
+    return !misses_by_nature(e) || runs == u->runs_told;
 }
 
 bool untested_never_hit(const struct untested *u)

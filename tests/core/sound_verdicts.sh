@@ -107,6 +107,11 @@ for kind in pause disk_stall; do
     ends_with 1 run s.yaml --strict --json && is 'untested.faults[0].reason' no_write
     ends_with 0 run s.yaml --strict --set workload.interval=10ms
 done
+# Neither do the runs in which `chance` left the fault out.
+scenario 'duration: 4s' 'workload: {interval: 1s, guard: auto}' 'expect: [lost_writes == 0]' \
+    'faults: [{when: any leads, chance: 50%, for: 1ms, pause: it}]'
+ends_with 1 run s.yaml --strict --runs 10 && says 'met no write'
+ends_with 0 run s.yaml --strict --runs 10 --set faults.0.for=50ms --set workload.interval=10ms
 # A stall has met a write, even if the run or the process ends before the stall does.
 scenario 'duration: 4s' 'workload: {interval: 100ms}' 'faults: [{at: 2s, disk_stall: follower}]'
 ends_with 0 run s.yaml --strict
