@@ -114,3 +114,11 @@ ends_with 0 sweep loss.yaml --runs 4 --causes --db causes.db
 cmp <(sqlite3 loss.db .dump) <(sqlite3 causes.db .dump) || fail "--resume gives other causes"
 
 refuses 'conclave compare longer.yaml --against crash.yaml' compare crash.yaml longer.yaml
+
+# ---- --resume keeps the failures of drawn steps ----
+printf '%s\n' 'algorithm: raft' 'cluster: {nodes: 3}' 'steps: [wait: leaders == 1, check: leaders == 1]' \
+    'draw: {steps.1.check: [leaders == 7, leaders == 1]}' >steps.yaml
+for first in 1 2 3 4; do
+    ends_with 1 sweep steps.yaml --seeds "$first..12" --db "steps$first.db"
+    ends_with 1 sweep steps.yaml --seeds "$first..12" --db "steps$first.db" --resume
+done

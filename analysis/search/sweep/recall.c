@@ -163,12 +163,23 @@ static void take(struct tally *tally, const struct stored_tally *row)
     tally->unmeasured = (uint64_t) row->unmeasured;
 }
 
-/* A step counts only the runs that have reached its end. */
+/* A step counts only the runs that have reached its end. It has a row for each drawn text. */
 static void take_of_step(struct tally *tally, const struct stored_tally *row)
 {
-    *tally = (struct tally){.shown = (uint64_t) row->passed,
-                            .failures = (uint64_t) (row->failed - row->undecided),
-                            .first_failed = (uint64_t) row->first_false};
+    const uint64_t failures = (uint64_t) (row->failed - row->undecided);
+    const uint64_t first = (uint64_t) row->first_false;
+    if (failures > 0 && (tally->failures == 0 || first < tally->first_failed))
+        tally->first_failed = first;
+    tally->shown += (uint64_t) row->passed;
+    tally->failures += failures;
+}
+
+/* Seeds can draw what a step does, so only its beginning counts: "step 2:". */
+static bool is_row_of(const struct stored_tally *row, const struct expectation *e)
+{
+    if (e->step == 0)
+        return strcmp(row->expectation, e->text) == 0;
+    return strncmp(row->expectation, e->text, strcspn(e->text, ":") + 1) == 0;
 }
 
 static void take_of_expectation(struct tally *tally, const struct expectation *e,
@@ -193,7 +204,7 @@ static void recall_tally(struct sweep *s, const struct stored_tally *row)
             s->broken_runs += s->invariants[v].failures;
         }
         for (uint32_t i = 0; i < sc->expectation_count; i++)
-            if (strcmp(row->expectation, sc->expectations[i].text) == 0)
+            if (is_row_of(row, &sc->expectations[i]))
                 take_of_expectation(sweep_tally_of(s, v, i), &sc->expectations[i], row);
     }
 }
