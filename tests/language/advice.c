@@ -334,6 +334,11 @@ Test(advice, a_weighted_quorum_without_weights_gets_a_warning)
                   "4:16: warning: all members have the same weight, so this quorum is a majority");
 }
 
+Test(advice, shuffled_priorities_suit_an_algorithm_that_ignores_them)
+{
+    expect_no_advice("duration: 30s\ncluster: {nodes: 3, priorities: shuffled}\nalgorithm: raft\n");
+}
+
 Test(advice, priorities_without_an_effect_get_a_warning_with_the_reason)
 {
     expect_advice(RANKED "algorithm: kraft\n",

@@ -135,41 +135,6 @@ bool technique_works(const struct look *l, const char *name, char *setting, size
     return false;
 }
 
-static void look_at_priorities(struct look *l)
-{
-    const struct yaml *key = key_of(yaml_find(l->root, "cluster", NULL), "priorities");
-    char setting[ADVICE_SETTING_MAX];
-    const char *why, *name = l->parts[0].algorithm->name;
-    if (key == NULL)
-        return;
-    const struct translation *t = scenario_translation(l->scenario);
-    const char *option = technique_of(technique_find("priorities"), l->parts[0].algorithm).key;
-    const char *version
-        = t != NULL && option != NULL ? system_version_with(t->system, option) : NULL;
-    if (technique_works(l, "priorities", setting, sizeof setting, &why))
-        is_used(l, key);
-    else if (version != NULL)
-        tell_idle(l, key, "no node uses priorities here; they need %s %s", t->system->name,
-                  version);
-    else if (*setting != '\0')
-        tell_idle(l, key, "no node uses priorities here; set %s", setting);
-    else
-        tell_idle(l, key, "`%s` ignores priorities: %s", name, why);
-}
-
-/* With `system:`, a scenario has the system's own numbers, so 0 means what its users expect. */
-static void look_at_priority_0(struct look *l)
-{
-    const struct yaml *map = yaml_find(yaml_find(l->root, "cluster", NULL), "priorities", NULL);
-    const char *instead = l->parts[l->part_count - 1].algorithm->instead_of_priority_0;
-    if (map == NULL || l->scenario->system[0] != '\0' || instead == NULL)
-        return;
-    for (uint32_t i = 0; i < map->count; i++)
-        if (strcmp(map->entries[i].value->text, "0") == 0)
-            tell(l, map->entries[i].value, "with priority 0, %s can lead; %s",
-                 map->entries[i].key->text, instead);
-}
-
 /* `guard: quorum` needs an algorithm that commits writes or elects leaders by a quorum. */
 static void look_at_guard(struct look *l)
 {

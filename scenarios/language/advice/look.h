@@ -75,6 +75,9 @@ void look_at_transport(struct look *l);
 void look_at_unmeasured(struct look *l);
 /* This is in transport.c. */
 void look_at_connections(struct look *l);
+/* These are in priorities.c. */
+void look_at_priorities(struct look *l);
+void look_at_priority_0(struct look *l);
 /* These are in metric_names.c. */
 void look_at_metric_names(struct look *l);
 void look_at_percentiles(struct look *l);
