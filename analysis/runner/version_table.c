@@ -824,5 +824,8 @@ const struct version_change version_changes[] = {
      "a cluster that recovers by TCP's keep-alive, or after many split votes, no longer has the "
      "problem `stays_down`",
      NULL},
+    {"0.12.0", NULL, EVERY_ALGORITHM,
+     "`empirical(FILE)` halves the times if a heading, a metric or a label says `round trip`",
+     NULL},
     {0},
 };
