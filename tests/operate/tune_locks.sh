@@ -16,6 +16,12 @@ redis_lock ["redis_lock.steps_down=at_deadline"]
 postgres_lock ["postgres_lock.idle_session_timeout=10s","postgres_lock.steps_down=at_deadline"]
 END
 
+# A failover of two hours is a problem, although it is the default.
+echo '{system: postgres_lock, cluster: {nodes: 2}, duration: 3m}' >s.yaml
+ends_with 0 tune s.yaml --json
+is ruling choose
+holds "j ->> '\$.set[0]' LIKE 'postgres_lock.idle_session_timeout=%'"
+
 # A TTL of a minute is sensible, and one of an hour is not.
 echo '{algorithm: lock, cluster: {nodes: 2}, duration: 5m}' >s.yaml
 ends_with 0 tune s.yaml --set lock.ttl=1m --json

@@ -259,10 +259,8 @@ static void count_all_runs(const struct running *x)
             cell->counts[SYMPTOM_FIRST_GOAL + i]
                 = count_of_goal(symptom->goal, goal_sample_result(&cell->goals, i), x->job->depth);
     }
-    const double failover = cell_failover(cell);
-    const uint64_t runs = cell->seeds.count, slow = failover > x->counting.slow ? runs : 0;
-    if (x->counting.slow > 0 && isfinite(failover))
-        cell->counts[SYMPTOM_SLOW] = (struct count){runs, slow, slow, failover};
+    if (x->counting.slow > 0)
+        cell_count_slow(cell, x->counting.slow);
 }
 
 static bool has_open_objective(const struct cell *cell, const struct symptoms *symptoms)
@@ -398,4 +396,12 @@ double cell_failover(const struct cell *cell)
         return NAN;
     qsort(cell->outages, count, sizeof *cell->outages, seconds_ascending);
     return cell->outages[count / 2];
+}
+
+void cell_count_slow(struct cell *cell, double limit)
+{
+    const double failover = cell_failover(cell);
+    const uint64_t runs = cell->seeds.count, slow = failover > limit ? runs : 0;
+    if (isfinite(failover))
+        cell->counts[SYMPTOM_SLOW] = (struct count){runs, slow, slow, failover};
 }

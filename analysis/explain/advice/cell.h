@@ -132,6 +132,8 @@ double cell_mean(const struct cell *cell, const struct metric_info *metric);
  * runs, and NAN without runs. A few runs suffice to find a failover that is much too slow. To print
  * one, see row_failover(). */
 double cell_failover(const struct cell *cell);
+/* Sets the count of SYMPTOM_SLOW: all runs fail if that failover exceeds `limit` seconds. */
+void cell_count_slow(struct cell *cell, double limit);
 
 /* ---- excuses.c: what the faults of a run may cost */
 

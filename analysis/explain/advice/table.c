@@ -144,6 +144,9 @@ static bool find_reference(struct advice_table *t, struct failure *failure)
     const double most = (MUCH * MUCH * timeout + warm_up) / 1e9;
     const bool is_failover = failover <= (FAILOVER_TIMEOUTS_MAX * timeout + warm_up) / 1e9;
     t->bench.usual_failover = fmax(timeout / 1e9, is_failover ? fmin(failover, most) : 0);
+    /* Such a recovery is slow, even if the default settings have it. */
+    if (!is_failover)
+        cell_count_slow(t->reference->cells[COLUMN_CRASH][0], MUCH * t->bench.usual_failover);
     return true;
 }
 
