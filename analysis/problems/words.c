@@ -96,8 +96,9 @@ static void say_split_brain(struct speaker *s, const struct problem *h)
 {
     /* The delays of late writes are a part of `seconds`, but no time with two leaders. */
     const struct phrase mean = phrase_seconds(h->seconds / (double) h->runs);
-    const struct phrase time
-        = h->stale_incidents > 0 ? (struct phrase){""} : phrase_format(" for %s", mean.text);
+    struct phrase time = {""};
+    if (h->stale_incidents == 0)
+        time = phrase_format(" for %s", mean.text);
     char words[WORDING_TEXT_MAX];
     /* Rounded up, so that it is never 0. */
     const struct phrase stale = phrase_counted((h->stale_writes + h->runs - 1) / h->runs, "write");
