@@ -9,6 +9,8 @@ from program import Program
 FILES = Path(__file__).resolve().parents[2] / "scenarios" / "systems"
 ALGORITHMS = ("raft", "bully", "lease")
 WITH_STORE = ("curator", "kafka_zookeeper", "kubernetes", "patroni", "lease")
+# Their defaults are no healthy controls: an isolated holder causes split brain, or keeps the lock for hours.
+WITHOUT_CONTROL = ("consul_lock", "etcd_lock", "postgres_lock", "redis_lock")
 
 # What vendors ship for systems with these algorithms: k3s for etcd, and OpenShift for a lease.
 LONGEST_OF_ALGORITHMS = {"raft": "5s", "lease": "270s"}
@@ -145,5 +147,5 @@ def read_system(program: Program, name: str) -> System:
 
 
 def read_systems(program: Program) -> dict[str, System]:
-    names = [system["name"] for system in program.ask("list", "systems")["systems"]]
+    names = [system["name"] for system in program.ask("list", "systems")["systems"] if system["name"] not in WITHOUT_CONTROL]
     return {name: read_system(program, name) for name in [*names, *ALGORITHMS]}
