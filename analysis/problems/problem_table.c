@@ -414,14 +414,6 @@ static void say_work(const struct row_writer *w)
         SAY(w, "; during their warm-up: %s", per_run(w, p->kills_in_warm_up).text);
 }
 
-static void say_open_end(const struct row_writer *w)
-{
-    const sim_ns length = w->problems->longer.last_outage;
-    SAY(w, "\n%s ended during an outage", is_single(w) ? "the run" : "some runs");
-    if (length > 0)
-        SAY(w, ", which lasts %s in a longer run", phrase_time(length).text);
-}
-
 static void write_downtime(struct row_writer *w)
 {
     const struct incidence *marked = &w->sums->marked_outages;
@@ -446,7 +438,7 @@ static void write_downtime(struct row_writer *w)
         SAY(w, "\n");
         problem_write(w->out, w->wording, w->problems, PROBLEM_STAYS_DOWN);
     } else if (all->unfinished > 0) {
-        say_open_end(w);
+        SAY(w, "\n%s ended during an outage", is_single(w) ? "the run" : "some runs");
     }
     if (marked->runs > down->runs && !is_single(w)) {
         SAY(w, "\ntoo long or too frequent ");

@@ -39,10 +39,6 @@ static struct phrase times(uint64_t count, uint64_t runs)
 
 static void say_down(struct speaker *s, const struct problem *h)
 {
-    static const char *const joints[] = {[DOWN_NO_LEADER] = "nor",
-                                         [DOWN_NO_WRITES] = "nor",
-                                         [DOWN_NEVER_LED] = "not even",
-                                         [DOWN_UNSTABLE] = "also"};
     const struct phrase remaining = phrase_seconds(h->remaining);
     const bool keeps_changing = problems_have_many_changes(s->problems);
     if (s->problems->unstable_runs > 0 && !problems_are_unstable(s->problems)) {
@@ -67,11 +63,8 @@ static void say_down(struct speaker *s, const struct problem *h)
         break;
     case DOWN_UNREADABLE:
         say(s, "the healed cluster could not be read until the end of the run");
-        return;
+        break;
     }
-    if (s->problems->longer.length > 0)
-        say(s, ", %s in a longer run of %s", joints[s->problems->down],
-            phrase_time(s->problems->longer.length).text);
 }
 
 void problem_write_prognosis(FILE *out, const struct run_record *record)
