@@ -44,10 +44,20 @@ static struct cut *first_cover(const struct world *w, node_id from, node_id to, 
     return NULL;
 }
 
+/* In `link_cuts`, the counts of holds follow those of cuts. */
+static uint32_t *link_counts(const struct world *w, bool hold)
+{
+    return w->link_cuts + (hold ? (size_t) w->total * w->total : 0);
+}
+
 struct cut *connectivity_hold(const struct world *w, node_id from, node_id to)
 {
     sim_assert(from < w->total);
-    return w->hold_count == 0 || from == to ? NULL : first_cover(w, from, to, true);
+    if (w->hold_count == 0 || from == to)
+        return NULL;
+    if (w->link_cuts != NULL && link_counts(w, true)[(size_t) from * w->total + to] == 0)
+        return NULL;
+    return first_cover(w, from, to, true);
 }
 
 uint32_t connectivity_fault(const struct world *w, node_id from, node_id to)
@@ -143,16 +153,18 @@ uint32_t world_reach(const struct world *w, node_id node)
     return w->link_cuts != NULL ? count_connected(w, node) : count_uncovered(w, node);
 }
 
-/* One cut more, or less, on each link that the cut's sets name. */
+/* One cut or hold more, or less, on each link that the cut's sets name. */
 static void count_links(struct world *w, uint32_t cut, int change)
 {
     sim_assert(change == 1 || change == -1);
     const uint64_t *from = connectivity_words(w, cut), *to = from + w->set_words;
     if (w->link_cuts == NULL)
         return;
+    const struct cut *cuts = w->cuts.items;
+    uint32_t *counts = link_counts(w, cuts[cut].hold);
     for (node_id a = 0; a < w->total; a++)
         for (node_id b = 0; words_have(from, a) && b < w->total; b++)
-            w->link_cuts[(size_t) a * w->total + b] += words_have(to, b) ? (uint32_t) change : 0;
+            counts[(size_t) a * w->total + b] += words_have(to, b) ? (uint32_t) change : 0;
 }
 
 static void note_change(struct world *w, uint32_t occurrence)
@@ -189,10 +201,9 @@ static void add(struct world *w, uint32_t occurrence, const struct node_set *fro
     memcpy(at, from->words, w->set_words * sizeof *at);
     memcpy(at + w->set_words, to->words, w->set_words * sizeof *at);
     network_faults_changed(w);
-    if (hold)
-        return;
     count_links(w, w->cuts.count - 1, +1);
-    note_change(w, occurrence);
+    if (!hold)
+        note_change(w, occurrence);
 }
 
 static void drop_ended(struct world *w)
@@ -222,8 +233,7 @@ static void remove_all(struct world *w, uint32_t occurrence)
     const uint32_t first = connectivity_first(w, occurrence);
     const uint32_t after = connectivity_first(w, occurrence + 1);
     for (uint32_t i = first; i < after; i++) {
-        if (!cuts[i].hold)
-            count_links(w, i, -1);
+        count_links(w, i, -1);
         sim_assert(!cuts[i].ended);
         cuts[i].ended = true;
         w->ended_cut_count++;

@@ -94,7 +94,8 @@ bool link_table_create(struct world *w)
         && (w->last_delivery = memory_zeroed(&w->memory, link_count * sizeof(sim_ns))) == NULL)
         return false;
     if (w->total <= LINK_CUTS_NODES_MAX
-        && (w->link_cuts = memory_zeroed(&w->memory, link_count * sizeof *w->link_cuts)) == NULL)
+        && (w->link_cuts = memory_zeroed(&w->memory, 2 * link_count * sizeof *w->link_cuts))
+               == NULL)
         return false;
     return true;
 }
@@ -131,7 +132,7 @@ void link_table_reset(struct world *w)
     if (w->last_delivery != NULL)
         memset(w->last_delivery, 0, link_count * sizeof(sim_ns));
     if (w->link_cuts != NULL)
-        memset(w->link_cuts, 0, link_count * sizeof *w->link_cuts);
+        memset(w->link_cuts, 0, 2 * link_count * sizeof *w->link_cuts);
     w->last_held_at = TIME_NONE;
     w->cuts.count = w->slows.count = w->filters.count = 0;
     w->cut_count = w->hold_count = w->ended_cut_count = w->ended_slow_count = 0;
@@ -152,6 +153,6 @@ void link_table_destroy(struct world *w)
                    (size_t) w->class_count * w->class_count * sizeof *w->links);
     memory_release(&w->memory, w->burst_bad, link_count);
     memory_release(&w->memory, w->last_delivery, link_count * sizeof(sim_ns));
-    memory_release(&w->memory, w->link_cuts, link_count * sizeof *w->link_cuts);
+    memory_release(&w->memory, w->link_cuts, 2 * link_count * sizeof *w->link_cuts);
     memory_release(&w->memory, w->filters.items, w->filters.capacity * sizeof(struct filter));
 }
