@@ -52,12 +52,7 @@ static uint32_t *link_counts(const struct world *w, bool hold)
 
 struct cut *connectivity_hold(const struct world *w, node_id from, node_id to)
 {
-    sim_assert(from < w->total);
-    if (w->hold_count == 0 || from == to)
-        return NULL;
-    if (w->link_cuts != NULL && link_counts(w, true)[(size_t) from * w->total + to] == 0)
-        return NULL;
-    return first_cover(w, from, to, true);
+    return world_holds(w, from, to) ? first_cover(w, from, to, true) : NULL;
 }
 
 uint32_t connectivity_fault(const struct world *w, node_id from, node_id to)
@@ -68,7 +63,12 @@ uint32_t connectivity_fault(const struct world *w, node_id from, node_id to)
 
 bool world_holds(const struct world *w, node_id from, node_id to)
 {
-    return connectivity_hold(w, from, to) != NULL;
+    sim_assert(from < w->total);
+    if (w->hold_count == 0 || from == to)
+        return false;
+    if (w->link_cuts != NULL)
+        return link_counts(w, true)[(size_t) from * w->total + to] > 0;
+    return first_cover(w, from, to, true) != NULL;
 }
 
 bool world_connected(const struct world *w, node_id from, node_id to)
@@ -225,7 +225,8 @@ static void drop_ended(struct world *w)
     w->ended_cut_count = 0;
 }
 
-/* Cuts that have ended stay until they are half of the list. So one cut costs little among many. */
+/* Cuts that have ended stay until their number reaches the square root of the list's length. That
+ * balances the cost of dropping them against the cost of skipping them in each search. */
 static void remove_all(struct world *w, uint32_t occurrence)
 {
     struct cut *cuts = w->cuts.items;
@@ -243,7 +244,7 @@ static void remove_all(struct world *w, uint32_t occurrence)
     for (uint32_t i = first; i < after; i++)
         if (cuts[i].hold)
             holds_release(w, &cuts[i].held);
-    if (w->ended_cut_count > w->cuts.count / 2)
+    if ((uint64_t) w->ended_cut_count * w->ended_cut_count >= w->cuts.count)
         drop_ended(w);
     network_faults_changed(w);
     if (w->cut_count < before)
