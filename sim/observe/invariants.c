@@ -14,6 +14,16 @@
 
 static const struct ballot no_ballot = {.candidate = NODE_NONE, .receiver = NODE_NONE};
 
+/* An excuse can end, so a violation that counts does not repeat an excused one. */
+static bool repeats(const struct violation_row *row, const struct violation_row *earlier)
+{
+    const bool has_same_nodes
+        = row->node == earlier->node && row->other_node == earlier->other_node;
+    const bool is_covered = earlier->promised || !row->promised;
+    return row->property == earlier->property && row->term == earlier->term && has_same_nodes
+           && is_covered;
+}
+
 static void add_row(struct invariants *i, struct violation_row row)
 {
     sim_assert(row.detail != NULL);
@@ -21,8 +31,7 @@ static void add_row(struct invariants *i, struct violation_row row)
     if (i->rows_of[row.promised] == ROWS_MAX)
         return; /* before the search, which would take long each time */
     for (uint32_t k = i->row_count; k-- > 0;) /* usually, it repeats the last one */
-        if (rows[k].property == row.property && rows[k].node == row.node
-            && rows[k].other_node == row.other_node && rows[k].term == row.term)
+        if (repeats(&row, &rows[k]))
             return;
     if (!memory_reserve(i->memory, &i->rows, &i->row_capacity, sizeof *rows, i->row_count + 1)) {
         i->out_of_memory = true;

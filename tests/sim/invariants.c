@@ -578,6 +578,19 @@ Test(invariants, a_pause_excuses_two_leases_only_while_it_can_be_the_cause)
     cr_expect_eq(lease_broken_after_pause(2, 470 * MS), 1, "of another node");
 }
 
+Test(invariants, an_excused_violation_hides_no_later_one_of_the_same_nodes)
+{
+    init(3, LEASE_EXCLUSIVE);
+    declaring.assumptions = ASSUMES_NO_PAUSE;
+    declaring.patience = short_timeout;
+    toy_fault(&t, "pause", 70 * MS, 20 * MS, 0);
+    TOY_SCRIPT_OF(&t, {100 * MS, 0, TOY_HOLD, 1, 100}, {150 * MS, 1, TOY_HOLD, 1, 100},
+                  {500 * MS, 0, TOY_HOLD, 1, 100}, {550 * MS, 1, TOY_HOLD, 1, 100});
+    toy_run(&t);
+    cr_expect_eq(broken(LEASE_EXCLUSIVE), 1);
+    toy_close(&t);
+}
+
 static uint32_t two_leaders_in_a_partition(uint32_t one_leader_assumes)
 {
     init(3, ONE_LEADER);
