@@ -334,6 +334,17 @@ Test(measurements, uptime_leaves_out_no_settle_that_a_failed_step_has_prevented)
     cr_expect_eq(metric("uptime"), 1);
 }
 
+/* If n3 started while it was still isolated, the others would not hear that it leads. */
+Test(measurements, settle_heals_the_network_before_it_restarts_a_node)
+{
+    run(BULLY "duration: 2s\nsettle: 2s\n"
+              "faults: [{at: 1s, for: 5s, crash: n3}, {at: 1500ms, isolate: n3}]\n",
+        1);
+    const struct election_row *last = election(result->election_count);
+    cr_assert_eq(last->started, 2 * SECOND);
+    cr_expect_leq(last->recognized, last->started + SECOND / 100);
+}
+
 Test(measurements, a_retransmission_is_a_disturbance)
 {
     run(RAFT "duration: 1s\nnetwork: {transport: tcp, loss: 1%}\n", 1);

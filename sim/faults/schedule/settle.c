@@ -137,6 +137,20 @@ static void heal_drifts(struct world *w)
     }
 }
 
+/* Ends either the faults whose end starts a process, or the others. */
+static void heal_faults(struct world *w, bool starts_process)
+{
+    for (uint32_t i = 0; i < w->faults.count; i++) {
+        const struct active_fault *f = schedule_fault(w, i);
+        if (!f->active)
+            continue;
+        const bool stops
+            = (fault_kinds[f->kind]->effects & (FAULT_CRASHES | FAULT_SHUTS_DOWN)) != 0;
+        if (stops == starts_process && (w->core == NULL || always_heals(f) || touches_core(w, i)))
+            schedule_end(w, i);
+    }
+}
+
 void settle_begin(struct world *w)
 {
     sim_assert(!w->settled);
@@ -144,11 +158,9 @@ void settle_begin(struct world *w)
     if (w->core != NULL)
         choose_core(w);
     heal_drifts(w);
-    for (uint32_t i = 0; i < w->faults.count; i++) {
-        const struct active_fault *f = schedule_fault(w, i);
-        if (f->active && (w->core == NULL || always_heals(f) || touches_core(w, i)))
-            schedule_end(w, i);
-    }
+    /* Processes start last, so that their first messages meet a healed network. */
+    heal_faults(w, false);
+    heal_faults(w, true);
     for (node_id id = 0; id < w->total; id++)
         if (world_in_core(w, id) && membership_is_in_use(w, id))
             process_restart(w, id);
