@@ -491,6 +491,8 @@ static void look_at_old_names(struct look *l)
       "the failover time")                                                                         \
     X(uncounted_elections, look_at_spurious, NAMES,                                                \
       "spurious_elections leaves out the elections after pauses and partitions of the leader")     \
+    X(self_comparisons, look_at_self_comparisons, FILE,                                            \
+      "a word such as `all` means the same node on both sides of a comparison")                    \
     X(work_after_release, look_at_release, SPELLING,                                               \
       "`wind_down` is the work that goes on after the release of a lease, not before it")          \
     X(failover_without_work, look_at_failover_tests, FILE,                                         \

@@ -99,6 +99,7 @@ void look_at_cut_faults(struct look *l);
 void look_at_phase(struct look *l);
 void look_at_spurious(struct look *l);
 void look_at_release(struct look *l);
+void look_at_self_comparisons(struct look *l);
 /* These are in unread.c. */
 void look_at_unknown_sections(struct look *l);
 void look_at_sections(struct look *l);

@@ -6,6 +6,7 @@
 #include "scenarios/language/read/reader.h"
 #include "scenarios/language/text/units.h"
 #include "sim/cluster/times.h"
+#include "sim/steps/step.h"
 
 /* ---- The network ----------------------------------------------------------------------------- */
 
@@ -234,4 +235,41 @@ void look_at_release(struct look *l)
              "the runs assume that the work of `wind_down` goes on after the release of the lease. "
              "controller-runtime first waits for its workers, so count only the work that outlasts "
              "this wait");
+}
+
+/* Whether a value reads the same field of the same nodes as `field` does. */
+static bool reads_field(const struct clause *value, const struct clause *field)
+{
+    if (value->kind == CLAUSE_ADD || value->kind == CLAUSE_SUBTRACT)
+        return reads_field(value->left, field) || reads_field(value->right, field);
+    const bool has_same_nodes
+        = value->who.kind == field->who.kind && value->who.index == field->who.index;
+    return value->kind == CLAUSE_FIELD && value->number == field->number && has_same_nodes;
+}
+
+static bool share_field(const struct clause *a, const struct clause *b)
+{
+    if (a->kind == CLAUSE_ADD || a->kind == CLAUSE_SUBTRACT)
+        return share_field(a->left, b) || share_field(a->right, b);
+    return a->kind == CLAUSE_FIELD && reads_field(b, a);
+}
+
+static bool has_self_comparison(const struct clause *c)
+{
+    if (c == NULL)
+        return false;
+    const bool is_comparison = c->kind >= CLAUSE_LESS && c->kind <= CLAUSE_NOT_EQUAL;
+    return is_comparison ? share_field(c->left, c->right)
+                         : has_self_comparison(c->left) || has_self_comparison(c->right);
+}
+
+void look_at_self_comparisons(struct look *l)
+{
+    const struct scenario *s = l->scenario;
+    const struct yaml *steps = yaml_find(l->root, "steps", NULL);
+    for (uint32_t i = 0; steps != NULL && i < steps->count && i < s->step_count; i++)
+        if (has_self_comparison(s->steps[i].condition))
+            tell(l, steps->entries[i].value,
+                 "this compares each node with itself; compare with one node, as in `all.term == "
+                 "leader.term`");
 }
