@@ -42,6 +42,7 @@ static void write_split_brain(struct row *row, const struct problem *h)
 
 /* The details of an outage that lasts to the end. */
 #define WITH_QUORUM "quorum"
+#define WITH_IMPAIRED_QUORUM "long_fault"
 #define WITHOUT_QUORUM "no_quorum"
 
 static bool is_text(const char *detail, const char *text)
@@ -74,6 +75,8 @@ static void write_problem(struct rows *rows, const char *kind, const struct prob
         write_split_brain(&row, h);
     else if (h->same_leader > 0)
         row_copied_text(&row, phrase_format("{" SAME_LEADER "%" PRIu64 "}", h->same_leader).text);
+    else if (h->with_impaired_quorum > 0)
+        row_fixed_text(&row, WITH_IMPAIRED_QUORUM);
     else if (h->with_quorum + h->without_quorum > 0)
         row_fixed_text(&row, h->with_quorum > 0 ? WITH_QUORUM : WITHOUT_QUORUM);
     else
@@ -125,6 +128,7 @@ bool stored_problems_next(struct run_rows *rows, int64_t run, uint64_t seed,
                                    .by_design = row_number(row, BY_DESIGN) != 0,
                                    .keeps_address = number_in(detail, KEEPS_ADDRESS) != 0,
                                    .with_quorum = is_text(detail, WITH_QUORUM),
+                                   .with_impaired_quorum = is_text(detail, WITH_IMPAIRED_QUORUM),
                                    .without_quorum = is_text(detail, WITHOUT_QUORUM),
                                    .same_leader = number_in(detail, SAME_LEADER),
                                    .stale_writes = number_in(detail, STALE_WRITES),
