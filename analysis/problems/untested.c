@@ -115,6 +115,7 @@ struct untested untested_of(const struct run_record *record)
             untested_note_server(&one, kind, r->seed, note->text, note->lines);
     }
     one.configuration = configuration_note_of(record->scenario);
+    drawn_entries_of(&one.drawn, record->scenario);
     return one;
 }
 
@@ -129,6 +130,7 @@ void untested_add(struct untested *sum, const struct untested *more)
     sum->unwritten += more->unwritten;
     sum->unread += more->unread;
     sum->incomplete += more->incomplete;
+    drawn_entries_add(&sum->drawn, &more->drawn);
     server_tally_add(&sum->servers, &more->servers);
     if (configuration_note_exists(&more->configuration)
         && !configuration_note_exists(&sum->configuration))
@@ -152,7 +154,8 @@ static uint64_t runs_without_write(const struct untested *u, const struct missed
 static bool is_mentioned(const struct untested *u, const struct missed_entry *e)
 {
     const uint64_t runs = e->is_idle ? runs_without_write(u, e) : e->runs;
-    return !misses_by_nature(e) || runs == u->runs_told;
+    const uint64_t absent = drawn_entries_runs_without(&u->drawn, e->entry, e->kind);
+    return !misses_by_nature(e) || runs + absent == u->runs_told;
 }
 
 bool untested_never_hit(const struct untested *u)

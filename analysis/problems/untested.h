@@ -8,6 +8,7 @@
 #include "analysis/base/json.h"
 #include "analysis/base/phrase.h"
 #include "analysis/problems/configuration_note.h"
+#include "analysis/problems/drawn_entries.h"
 #include "analysis/problems/server_notes.h"
 #include "analysis/record/run_record.h"
 #include "scenarios/language/text/arena.h"
@@ -38,7 +39,8 @@ struct untested {
     uint64_t incomplete;  /* at least one of these six, other than a missed `chance` */
     struct missed_entry entries[UNTESTED_ENTRIES_MAX];
     uint32_t entry_count;
-    bool has_more_entries;                   /* that found no room */
+    bool has_more_entries; /* that found no room */
+    struct drawn_entries drawn;
     struct server_tally servers;             /* a run with a note also counts as incomplete */
     struct configuration_note configuration; /* of the first run that has one */
 };
@@ -48,7 +50,7 @@ struct untested untested_of(const struct run_record *record);
 void untested_add(struct untested *sum, const struct untested *more);
 
 /* Stalls, `chaos` and faults with `chance` miss by nature, so one run in which they hit has tested
- * them. Returns whether one of them hit in none of the runs. */
+ * them. Returns whether one of them hit in none of the runs that have it. */
 bool untested_never_hit(const struct untested *u);
 /* Whether an entry of `faults` took effect, but met no write in any run. */
 bool untested_has_idle_fault(const struct untested *u);

@@ -178,7 +178,8 @@ static const struct schema_column harm_columns[] = {
      .about
      = "of stays_down: no_leader, no_writes, never_led or restless; of two_writers with "
        "late stale writes or a kept address, and of leader_changes if the same leader won "
-       "again: their counts as JSON; of an unfinished outage: quorum or no_quorum; else NULL"},
+       "again: their counts as JSON; of an unfinished outage: quorum, no_quorum, or long_fault "
+       "if a quorum was up under a fault with more time left than the run took; else NULL"},
 };
 
 static const struct schema_column miss_columns[] = {
@@ -325,6 +326,9 @@ static const struct schema_column scenario_columns[] = {
     {"constant_metrics", COLUMN_INTEGER,
      .about = "metrics that are always 0, as bits: 1 stale_writes, 2 hiccup_elections, "
               "4 safety_violations"},
+    {"drawn_faults", COLUMN_TEXT,
+     .about = "if `draw` changes faults or hiccups, the first entries and their kinds, as in "
+              "faults.0=crash,hiccups.0=pause; else NULL"},
 };
 
 static const struct schema_column invariants_columns[] = {
@@ -402,9 +406,8 @@ const struct schema_table schema_tables[TABLE_COUNT] = {
     [TABLE_CONFIGURATION_NOTE] = {"conclave_configuration_note",
                                   "a row for each run whose extended configuration fails --strict",
                                   COLUMNS(configuration_note_columns), .since = 9, .key = "run_id"},
-    [TABLE_SCENARIO]
-    = {"conclave_scenario", "a row for each run, with what its objectives depend on",
-       COLUMNS(scenario_columns), .since = 10, .key = "run_id"},
+    [TABLE_SCENARIO] = {"conclave_scenario", "a row for each run, with what its verdicts depend on",
+                        COLUMNS(scenario_columns), .since = 10, .key = "run_id"},
     [TABLE_DRAWN]
     = {"conclave_drawn", "a row for each setting whose value the seed drew", COLUMNS(drawn_columns),
        .since = 10, .key = "run_id, key", .without_rowid = true},

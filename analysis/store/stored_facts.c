@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
+#include "analysis/store/stored_untested.h"
 #include "scenarios/language/advice/unmeasured.h"
 #include "scenarios/language/read/graft.h"
 #include "scenarios/language/read/parameters.h"
@@ -45,6 +46,7 @@ void stored_facts_write(struct rows *rows, const struct scenario *s)
     row_integer(&row, facts.timeout);
     row_integer(&row, facts.write_interval);
     row_integer(&row, facts.constants);
+    stored_untested_put_drawn(&row, s);
     (void) row_end(&row);
     for (const char *const *key = scenario_drawn_keys(s); *key != NULL; key++)
         write_text(rows, TABLE_DRAWN, *key);

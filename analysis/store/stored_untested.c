@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/base/builder.h"
 #include "scenarios/language/read/extends.h"
 
 /* The places of the columns in schema_tables[], and in the query of RUN_ROWS_ENDS. */
@@ -57,6 +58,29 @@ void stored_untested_write(struct rows *rows, const struct run_record *record)
     }
 }
 
+/* Ends a list that lacks some entries. */
+#define MORE_ENTRIES "..."
+
+void stored_untested_put_drawn(struct row *row, const struct scenario *scenario)
+{
+    struct drawn_entries drawn = {0};
+    drawn_entries_of(&drawn, scenario);
+    if (drawn.runs == 0) {
+        row_null(row);
+        return;
+    }
+    struct arena arena = {0};
+    struct builder b;
+    FILE *out = builder_open(&b, &arena);
+    for (uint32_t i = 0; i < drawn.count; i++)
+        fprintf(out, "%s%s=%s", i > 0 ? "," : "", untested_entry_name(drawn.all[i].entry).text,
+                fault_kinds[drawn.all[i].kind]->name);
+    if (drawn.is_incomplete)
+        fputs("," MORE_ENTRIES, out);
+    row_copied_text(row, builder_close(&b));
+    arena_free(&arena);
+}
+
 static const char *next_note(struct run_rows *notes, int64_t run)
 {
     const struct database_row *row = run_rows_next(notes, run);
@@ -88,6 +112,7 @@ bool stored_untested_open(struct stored_untested *reader, struct database *d,
            && run_rows_open(&reader->server_notes, d, RUN_ROWS_SERVER_NOTES, NULL, failure)
            && run_rows_open(&reader->configuration_notes, d, RUN_ROWS_CONFIGURATION_NOTES, NULL,
                             failure)
+           && run_rows_open(&reader->drawn_faults, d, RUN_ROWS_DRAWN_FAULTS, NULL, failure)
            && run_rows_open(&reader->misses, d, RUN_ROWS_MISSES, NULL, failure);
 }
 
@@ -110,23 +135,48 @@ static uint32_t kind_named(const char *name)
     return FAULT_KIND_ANY;
 }
 
+/* Reads what untested_entry_name() has written. */
+static bool read_entry(const char *text, struct fault_entry *entry)
+{
+    uint32_t list;
+    if (!find_name(text, entry_list_names, &list))
+        return false;
+    const char *dot = strchr(text, '.');
+    *entry = (struct fault_entry){list, dot == NULL ? 0 : (uint32_t) strtoul(dot + 1, NULL, 10)};
+    return true;
+}
+
+static void note_drawn(struct drawn_entries *one, const char *list)
+{
+    one->runs = 1;
+    for (const char *at = list; *at != '\0'; at += strspn(at, ",")) {
+        const size_t length = strcspn(at, ",");
+        const struct phrase item = phrase_format("%.*s", (int) length, at);
+        const char *sign = strchr(item.text, '=');
+        struct fault_entry entry;
+        if (sign != NULL && read_entry(item.text, &entry))
+            drawn_entries_note(one, entry, kind_named(sign + 1));
+        else
+            one->is_incomplete = true;
+        at += length;
+    }
+}
+
 static void note_row(struct untested *one, const struct database_row *row)
 {
-    const char *entry = row_text(row, ENTRY);
-    uint32_t list, reason;
-    if (!find_name(entry, entry_list_names, &list)
+    struct fault_entry entry;
+    uint32_t reason;
+    if (!read_entry(row_text(row, ENTRY), &entry)
         || !find_name(row_text(row, REASON), fault_miss_names, &reason) || reason == MISS_NONE)
         return;
-    const char *dot = strchr(entry, '.');
     const uint32_t kind = kind_named(row_text(row, KIND));
-    const struct miss_row m
-        = {.entry = {list, dot == NULL ? 0 : (uint32_t) strtoul(dot + 1, NULL, 10)},
-           .kind = kind,
-           .timed = kind != FAULT_KIND_ANY && row_number(row, TIMED) != 0,
-           .reason = reason,
-           .at = row_is_null(row, AT) ? TIME_NONE : row_number(row, AT),
-           .missed = (uint32_t) row_number(row, MISSED),
-           .hit = (uint32_t) row_number(row, HIT)};
+    const struct miss_row m = {.entry = entry,
+                               .kind = kind,
+                               .timed = kind != FAULT_KIND_ANY && row_number(row, TIMED) != 0,
+                               .reason = reason,
+                               .at = row_is_null(row, AT) ? TIME_NONE : row_number(row, AT),
+                               .missed = (uint32_t) row_number(row, MISSED),
+                               .hit = (uint32_t) row_number(row, HIT)};
     untested_note(one, &m);
 }
 
@@ -159,6 +209,9 @@ struct untested stored_untested_next(struct stored_untested *reader, int64_t run
         .unread = has_written && isnan(run_rows_metric(&reader->lost_writes, run).value)});
     while ((row = run_rows_next(&reader->misses, run)) != NULL)
         note_row(&one, row);
+    const char *drawn = next_note(&reader->drawn_faults, run);
+    if (drawn != NULL)
+        note_drawn(&one.drawn, drawn);
     while ((row = run_rows_next(&reader->server_notes, run)) != NULL)
         note_server_row(&one, row);
     const char *note = next_note(&reader->configuration_notes, run);
@@ -176,5 +229,6 @@ bool stored_untested_close(struct stored_untested *reader, struct failure *failu
     good = run_rows_close(&reader->lost_writes, failure) && good;
     good = run_rows_close(&reader->server_notes, failure) && good;
     good = run_rows_close(&reader->configuration_notes, failure) && good;
+    good = run_rows_close(&reader->drawn_faults, failure) && good;
     return run_rows_close(&reader->misses, failure) && good;
 }

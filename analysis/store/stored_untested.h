@@ -9,12 +9,14 @@
 struct document;
 
 void stored_untested_write(struct rows *rows, const struct run_record *record);
+/* Puts the column `drawn_faults` of the table `conclave_scenario`. */
+void stored_untested_put_drawn(struct row *row, const struct scenario *scenario);
 /* Gives the configuration note of a run to the document of its scenario. False with *failure. */
 bool stored_untested_read_note(struct database *d, int64_t run, struct document *document,
                                struct failure *failure);
 
 struct stored_untested {
-    struct run_rows ends, misses, server_notes, configuration_notes;
+    struct run_rows ends, misses, drawn_faults, server_notes, configuration_notes;
     struct run_rows longest_write_outage, failed_steps, acknowledged_writes, lost_writes;
 };
 

@@ -112,6 +112,20 @@ scenario 'duration: 4s' 'workload: {interval: 1s, guard: auto}' 'expect: [lost_w
     'faults: [{when: any leads, chance: 50%, for: 1ms, pause: it}]'
 ends_with 1 run s.yaml --strict --runs 10 && says 'met no write'
 ends_with 0 run s.yaml --strict --runs 10 --set faults.0.for=50ms --set workload.interval=10ms
+# Nor do the runs that have drawn other faults.
+crash='{at: 2s, crash: leader}' stall='{at: 2s, for: 50ms, disk_stall: leader}'
+for draw in "faults: [[$stall], [$crash]]" "faults: [[$stall], []]" "faults: [[$stall], [$crash, $stall]]" \
+    'faults: [[{when: any leads, chance: 0.001%, crash: it}], []]' 'hiccups: [[{pause: all, every: 100h, for: 1s}], []]'; do
+    scenario 'duration: 4s' "draw: {$draw}"
+    rm -f s.db
+    ends_with 1 run s.yaml --strict --runs 10 --db s.db
+    ends_with 1 compare s.db --strict
+done
+# One run in which a drawn fault meets a write has tested it.
+scenario 'duration: 4s' 'workload: {interval: 100ms}' "draw: {faults: [[${stall/2s/1s..2s}], [$crash]]}"
+ends_with 0 sweep s.yaml --strict --runs 20 --db met.db
+rows met.db "SELECT count(*) > 0 FROM conclave_miss WHERE reason = 'no_write'" 1
+ends_with 0 compare met.db --strict
 # A stall has met a write, even if the run or the process ends before the stall does.
 scenario 'duration: 4s' 'workload: {interval: 100ms}' 'faults: [{at: 2s, disk_stall: follower}]'
 ends_with 0 run s.yaml --strict

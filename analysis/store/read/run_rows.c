@@ -36,6 +36,8 @@ static const char *const queries[] = {
     [RUN_ROWS_EXCUSED]
     = "SELECT run_id, excused, violated, assumptions FROM conclave_invariants ORDER BY run_id",
     [RUN_ROWS_MISSES] = "SELECT * FROM conclave_miss ORDER BY run_id",
+    [RUN_ROWS_DRAWN_FAULTS] = ("SELECT run_id, drawn_faults FROM conclave_scenario"
+                               " WHERE drawn_faults IS NOT NULL ORDER BY run_id"),
     [RUN_ROWS_SERVER_NOTES] = ("SELECT run_id, kind, seed, text, lines FROM conclave_server_note"
                                " JOIN run ON run.id = run_id ORDER BY run_id"),
     [RUN_ROWS_CONFIGURATION_NOTES]

@@ -14,6 +14,7 @@ enum run_rows_kind {
     RUN_ROWS_SUMMARY,
     RUN_ROWS_EXCUSED,
     RUN_ROWS_MISSES,
+    RUN_ROWS_DRAWN_FAULTS,
     RUN_ROWS_SERVER_NOTES,
     RUN_ROWS_CONFIGURATION_NOTES,
     RUN_ROWS_FACTS, /* for stored_facts.c */
@@ -25,7 +26,7 @@ enum { RUN_ROWS_DURATION_NS = 1, RUN_ROWS_NODES, RUN_ROWS_LIMITED /* a limit end
 enum { RUN_ROWS_VALUE = 1, RUN_ROWS_AT_LEAST };  /* of a metric */
 enum { RUN_ROWS_BEGIN_NS = 1, RUN_ROWS_END_NS }; /* of an outage; a fault has only the first */
 enum { RUN_ROWS_KIND = 2, RUN_ROWS_HIT };        /* of a fault */
-enum { RUN_ROWS_TEXT = 1 };                      /* of a failed expectation or a note */
+enum { RUN_ROWS_TEXT = 1 }; /* of a failed expectation, a note, or drawn faults */
 
 struct run_metric {
     double value; /* NAN if the run has none */

@@ -1,0 +1,33 @@
+/* If `draw` changes `faults` or `hiccups`, an entry exists only in some runs. This counts them. */
+#ifndef CONCLAVE_PROBLEMS_DRAWN_ENTRIES_H
+#define CONCLAVE_PROBLEMS_DRAWN_ENTRIES_H
+
+#include "sim/result.h"
+
+#define DRAWN_ENTRIES_MAX 32u
+
+struct drawn_entry {
+    struct fault_entry entry;
+    uint32_t kind; /* index into fault_kinds[] */
+    uint64_t runs;
+};
+
+/* All zero: no run has drawn its entries. */
+struct drawn_entries {
+    uint64_t runs; /* that have drawn their entries */
+    struct drawn_entry all[DRAWN_ENTRIES_MAX];
+    uint32_t count;
+    bool is_incomplete; /* some entries found no room */
+};
+
+/* Fills a zeroed `one` with the entries of a single run. */
+void drawn_entries_of(struct drawn_entries *one, const struct scenario *scenario);
+/* Adds an entry to those of a single run, unless it is there. */
+void drawn_entries_note(struct drawn_entries *one, struct fault_entry entry, uint32_t kind);
+void drawn_entries_add(struct drawn_entries *sum, const struct drawn_entries *more);
+
+/* The number of runs that are known to lack this entry. */
+uint64_t drawn_entries_runs_without(const struct drawn_entries *d, struct fault_entry entry,
+                                    uint32_t kind);
+
+#endif
