@@ -13,6 +13,7 @@
 #include "analysis/compare/test_cases.h"
 #include "analysis/compare/variants/gaps.h"
 #include "analysis/compare/verdict.h"
+#include "analysis/store/earlier.h"
 #include "analysis/store/read/kept_values.h"
 #include "analysis/store/stored_invariants.h"
 #include "analysis/store/sweep_plan.h"
@@ -96,27 +97,26 @@ static bool read_table(struct comparison *c, const char *name, struct table *t,
                             : read_for_scripts(c, metric, t, failure);
 }
 
-static bool read_usual(struct comparison *c, const char *name, struct table *t,
-                       struct failure *failure)
+/* What earlier runs may have instead of a usual metric; else `name`. The version of the file does
+ * not tell, because `merge` copies such runs into a file of today. */
+static const char *substitute_of(const struct comparison *c, const char *name)
 {
-    if (!read_table(c, database_usual_metric(c->database, name), t, failure))
-        return false;
-    for (size_t i = 0; i < sizeof substitutes / sizeof *substitutes; i++)
-        if (strcmp(substitutes[i].now, name) == 0 && !table_is_stored(t)) {
-            table_free(t);
-            return read_table(c, substitutes[i].before, t, failure);
-        }
-    return true;
+    for (size_t i = 0; c->is_for_people && i < sizeof substitutes / sizeof *substitutes; i++)
+        if (strcmp(substitutes[i].now, name) == 0)
+            return substitutes[i].before;
+    return earlier_metric_name(name);
 }
 
 /* Reads the table of a metric that the user has named, or else of a usual one. */
 static bool read_shown(struct comparison *c, const char *name, struct table *t,
                        struct failure *failure)
 {
-    if (c->request->metrics.count > 0)
-        return read_table(c, name, t, failure);
-    return c->is_for_people ? read_usual(c, name, t, failure)
-                            : read_table(c, database_usual_metric(c->database, name), t, failure);
+    if (!read_table(c, name, t, failure))
+        return false;
+    if (c->request->metrics.count > 0 || table_is_stored(t))
+        return true;
+    table_free(t);
+    return read_table(c, substitute_of(c, name), t, failure);
 }
 
 static enum exit_status print_one(struct comparison *c, const char *name, bool first)

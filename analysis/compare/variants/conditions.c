@@ -12,8 +12,9 @@
 enum part {
     PART_SETUP,
     PART_CONDITIONS,
-    /* It changes how `lost_time` is measured, so one of its values always seems best. It is a
-     * condition if --vary lists it. Otherwise it may belong to a system or to a named variant. */
+    /* It changes the load, or how `lost_time` is measured, so one of its values always seems best.
+     * It is a condition if --vary lists it. Otherwise it may belong to a system or to a named
+     * variant. */
     PART_MEASURE,
     PART_NONE
 };
@@ -31,6 +32,9 @@ static const struct {
     {"workload.warm_up", PART_CONDITIONS},
     {"workload.wind_down", PART_CONDITIONS},
     {"workload.interval", PART_MEASURE},
+    {"workload.duration", PART_MEASURE},
+    {"workload.clients", PART_MEASURE},
+    {"workload.hold", PART_MEASURE},
     {"leader_change_cost", PART_MEASURE},
     {"faults.*.name", PART_NONE},
     {"faults", PART_CONDITIONS},

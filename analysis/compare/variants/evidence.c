@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "algorithms/lock/lock.h"
+#include "scenarios/language/read/assumed.h"
 #include "scenarios/language/read/describe.h"
 #include "scenarios/language/read/failure_timeout.h"
 #include "scenarios/language/text/yaml.h"
@@ -162,6 +163,28 @@ static sim_ns applied_failure_timeout(const struct scenario *s)
     return applies ? s->failure_timeout : 0;
 }
 
+static bool keeps_own_times(const struct scenario *s)
+{
+    return scenario_provenance(s)->dropped_timeout != NULL
+           || applied_failure_timeout(s) != s->failure_timeout;
+}
+
+static uint64_t model_of(const struct scenario *s)
+{
+    return evidence_mix(EVIDENCE_HASH_START, *s->system != '\0' ? s->system : s->algorithm->name);
+}
+
+bool is_only_faster(const struct contender *a, const struct contender *b)
+{
+    return a->traits.design != 0 && a->traits.design == b->traits.design
+           && a->traits.election_timeout < b->traits.election_timeout;
+}
+
+bool traits_miss_equal_timeouts(const struct traits *a, const struct traits *b)
+{
+    return a->model != b->model && (a->keeps_own_times || b->keeps_own_times);
+}
+
 struct traits traits_of(const struct scenario *s)
 {
     const struct algorithm *a = s->algorithm;
@@ -186,6 +209,8 @@ struct traits traits_of(const struct scenario *s)
                            .store_away = store_away(s),
                            .warm_up = seconds(distribution_upper(&s->workload.warm_up)),
                            .design = design_of(s),
+                           .model = model_of(s),
+                           .keeps_own_times = keeps_own_times(s),
                            .writes = writes,
                            .pauses = has_fault_that(FAULT_PAUSES, s),
                            .replicates = scenario_replicates_writes(s) || a->has_client,

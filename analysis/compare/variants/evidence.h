@@ -56,6 +56,7 @@ struct traits {
     double store_away;  /* the longest fault that takes the whole store away, and then ends */
     double warm_up;     /* the longest that a new leader is expected to need */
     uint64_t design;    /* equal for settings that differ at most in their timeouts; 0: unknown */
+    uint64_t model;     /* equal for the same system, or else the same algorithm; 0: unknown */
     uint32_t guard;     /* enum operation_guard */
     bool knows_guard;   /* the scenario is known, and has this guard with every seed */
     bool writes;        /* there is a workload */
@@ -70,6 +71,7 @@ struct traits {
     bool voids_invariants; /* a fault erases a disk, and the algorithm assumes durable storage */
     bool silences;        /* a fault cuts links in other words: by total loss, or by a huge delay */
     bool ends_with_steps; /* so each run has its own length */
+    bool keeps_own_times; /* the scenario has a `failure_timeout`, which does not set them */
 };
 
 /* Equal numbers mean equal parts of two scenarios; see conditions.h. */
@@ -137,6 +139,10 @@ struct scores scores_from(const struct readings *readings, const struct problems
                           const struct traits *traits);
 
 struct traits traits_of(const struct scenario *scenario);
+/* Whether `a` differs from `b` only by shorter timeouts. */
+bool is_only_faster(const struct contender *a, const struct contender *b);
+/* Whether `failure_timeout` was to give two algorithms or systems equal timeouts, and did not. */
+bool traits_miss_equal_timeouts(const struct traits *a, const struct traits *b);
 /* The scores of a finished run of a scenario with these traits. */
 struct scores scores_of(const struct run_record *record, const struct traits *traits);
 

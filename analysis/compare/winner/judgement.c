@@ -45,12 +45,6 @@ bool is_noticeably_less(double a, double b)
     return a < (1 - JUDGEMENT_TIE) * b;
 }
 
-bool is_only_faster(const struct contender *a, const struct contender *b)
-{
-    return a->traits.design != 0 && a->traits.design == b->traits.design
-           && a->traits.election_timeout < b->traits.election_timeout;
-}
-
 static bool problems_writes(enum score f)
 {
     return f == SCORE_SPLIT_BRAIN || f == SCORE_STALE_WRITES || f == SCORE_LOST_WRITES;
@@ -322,14 +316,42 @@ static void strike_beaten(const struct contest *c, struct entry *from, const str
 }
 
 /* Between sizes only large differences count, so each size also has a contest of its own. */
-static void apply(struct contest *c, const struct criterion *k)
+static void apply(struct contest *c, enum judgement_step first, enum judgement_step last)
 {
-    for (struct entry *from = c->entries, *to = from; from < c->end; from = to) {
-        while (to < c->end && to->contender->traits.nodes == from->contender->traits.nodes)
-            to++;
-        strike_beaten(c, from, to, k);
+    for (const struct criterion *k = criteria; k < CRITERIA_END; k++) {
+        if (k->step < first || k->step > last)
+            continue;
+        for (struct entry *from = c->entries, *to = from; from < c->end; from = to) {
+            while (to < c->end && to->contender->traits.nodes == from->contender->traits.nodes)
+                to++;
+            strike_beaten(c, from, to, k);
+        }
+        strike_beaten(c, c->entries, c->end, k);
     }
-    strike_beaten(c, c->entries, c->end, k);
+}
+
+/* Whether an entry that came as far as the writes protects them better than `e`. */
+static bool is_less_safe(const struct contest *c, const struct entry *e)
+{
+    for (const struct criterion *k = criteria; k < CRITERIA_END; k++)
+        for (const struct entry *rival = c->entries; rival < c->end; rival++)
+            if (k->step == STEP_WRITES && rival->standing.out_at >= STEP_WRITES
+                && beats(c, rival, e, k))
+                return true;
+    return false;
+}
+
+/* The writes have no front runner, because not every entry can count lost ones. So each pair is
+ * compared. Tolerances can add up to a cycle, which shows no entry to be safer. */
+static void strike_less_safe(struct contest *c)
+{
+    for (struct entry *e = c->entries; e < c->end; e++)
+        if (is_left(e) && is_less_safe(c, e))
+            e->standing.out_at = STEP_WRITES;
+    const bool is_cycle = front_runner(c->entries, c->end, SCORE_OUTAGES) == NULL;
+    for (struct entry *e = c->entries; is_cycle && e < c->end; e++)
+        if (e->standing.out_at == STEP_WRITES)
+            e->standing.out_at = STEP_COUNT;
 }
 
 static int by_place(const struct entry *x, const struct entry *y)
@@ -411,14 +433,14 @@ static bool find_doubt(const struct contest *c, bool only_seen, struct judgement
     return false;
 }
 
-/* A winner must itself beat each other one, and not only the one that struck it out. */
+/* A winner must itself beat each other one that works and is not less safe than a third. */
 static void recall_unbeaten(struct contest *c)
 {
     const struct entry *best = c->entries;
     if (c->request->count < 3 || is_left(best + 1))
         return;
     for (struct entry *e = c->entries + 1; e < c->end; e++) {
-        bool is_beaten = e->standing.out_at == STEP_WORKS;
+        bool is_beaten = e->standing.out_at == STEP_WORKS || e->standing.out_at == STEP_WRITES;
         for (const struct criterion *k = criteria; !is_beaten && k < CRITERIA_END; k++)
             is_beaten = beats(c, best, e, k);
         e->standing.out_at = is_beaten ? e->standing.out_at : STEP_COUNT;
@@ -436,8 +458,9 @@ static struct judgement decide(struct contest *c, enum premise premise)
     strike_late(c);
     strike_those_that_stay_down(c);
     strike_those_without_failover(c);
-    for (const struct criterion *k = criteria; k < CRITERIA_END; k++)
-        apply(c, k);
+    apply(c, STEP_PREFERRED, STEP_EXPECTATIONS);
+    strike_less_safe(c);
+    apply(c, STEP_LOST_TIME, STEP_MESSAGES);
     qsort(c->entries, count, sizeof *c->entries, by_rank);
     recall_unbeaten(c);
 
@@ -528,6 +551,21 @@ static bool rests_on_assumed_price(const struct judgement_request *r, const stru
     return j->decision == DECISION_WINNER || j->decision == DECISION_TIE;
 }
 
+/* Timeouts decide the lost time, the messages and most other metrics. */
+static void question_timeouts(const struct judgement_request *r, struct judgement *j)
+{
+    for (size_t i = 0; j->decision == DECISION_WINNER && i < r->count; i++) {
+        const enum judgement_step step = j->standings[i].out_at;
+        if ((step == STEP_PREFERRED || step >= STEP_LOST_TIME)
+            && traits_miss_equal_timeouts(&r->contenders[j->best].traits,
+                                          &r->contenders[i].traits)) {
+            j->decision = DECISION_UNEQUAL;
+            j->rival = i;
+            j->step = step;
+        }
+    }
+}
+
 void judge(const struct judgement_request *request, struct judgement *j)
 {
     sim_assert(request->count > 0);
@@ -545,6 +583,7 @@ void judge(const struct judgement_request *request, struct judgement *j)
     question_guard(&c, j);
     if (has_trade && rests_on_assumed_price(request, j))
         j->decision = DECISION_PRICE;
+    question_timeouts(request, j);
     if (j->decision == DECISION_WINNER) {
         const struct judgement unpriced = decide(&c, WITHOUT_PRICE);
         j->price_decides = winner_of(&unpriced) != j->best;

@@ -40,12 +40,13 @@ struct standing {
 };
 
 enum decision {
-    DECISION_WINNER,    /* `best` beats all others, or is the only contender */
+    DECISION_WINNER,    /* `best` beats all others that no third one beats at the writes */
     DECISION_TIE,       /* `best` and `rival` are as good as each other */
     DECISION_UNDECIDED, /* `best` and `rival` may differ at `step`: the runs are too few */
     DECISION_TRADE,     /* `best` protects the writes better, and `rival` loses far less time */
     DECISION_PRICE,     /* only the assumed price of an election would decide: see `price_trade` */
     DECISION_ASK_GUARD, /* the guard that the scenario of `rival` leaves out would decide */
+    DECISION_UNEQUAL,   /* `best` is faster, but it or `rival` ignores `failure_timeout` */
     DECISION_UNFIT      /* even `best` does not work, or violates an invariant */
 };
 
@@ -79,7 +80,5 @@ void judgement_free(struct judgement *judgement);
 
 /* Whether the figure `a` is less than `b` by more than a tie. */
 bool is_noticeably_less(double a, double b);
-/* Whether `a` differs from `b` only by shorter timeouts. */
-bool is_only_faster(const struct contender *a, const struct contender *b);
 
 #endif

@@ -118,8 +118,11 @@ static void say_both_flaws(struct telling *t, enum judgement_step step)
     if (step == STEP_WORKS)
         return;
     SAY(t, "; %s ", name_of(t, better));
+    const bool only_lost_writes = (flaws(t, worse) & flaws_at(step)) == FLAW(PROBLEM_LOST_WRITES);
     if (fails(t, better, step))
         say_flaws(t, better, flaws_at(step));
+    else if (only_lost_writes && !better->traits.replicates)
+        SAY(t, "cannot measure lost writes");
     else
         SAY(t, "%s", flaws_in_runs(0, better->run_count).text);
 }
@@ -297,6 +300,12 @@ static void say_decision(struct telling *t, const struct contender *baseline)
         SAY(t, "The answer depends on `workload.guard`, which the scenario does not set");
         end_headline(t);
         SAY(t, "without a guard, a stale leader of %s can still commit", name_of(t, t->other));
+        return;
+    case DECISION_UNEQUAL:
+        SAY(t, "The variants cannot be ranked with unequal timeouts");
+        end_headline(t);
+        SAY(t, "`failure_timeout` does not set the times of %s",
+            name_of(t, t->best->traits.keeps_own_times ? t->best : t->other));
         return;
     case DECISION_UNFIT:
         SAY(t, "No variant is a good choice");

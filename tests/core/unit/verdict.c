@@ -116,6 +116,18 @@ Test(verdict, safe_writes_that_more_than_double_the_lost_time_are_a_trade)
          "brain");
 }
 
+Test(verdict, a_variant_without_a_log_does_not_bring_back_one_that_loses_writes)
+{
+    add("sync", 2, 1)->traits.replicates = true;
+    set(add("async", 1.2, 1), SCORE_LOST_WRITES, 30, RUNS)->traits.replicates = true;
+    struct contender *lease = add("lease", 1.9, 1);
+    says("The runs show no relevant difference between sync and lease.");
+    set(lease, SCORE_MESSAGES, 10, RUNS);
+    says("Choose lease");
+    set(lease, SCORE_OUTAGES, 3, RUNS);
+    says("Choose sync");
+}
+
 Test(verdict, an_assumed_price_makes_no_winner_of_the_variant_with_more_downtime)
 {
     add("nervous", 1, 30);
