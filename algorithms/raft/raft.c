@@ -133,14 +133,16 @@ static bool protects_lease(const struct raft *r, const struct node *self, const 
 }
 
 /* In etcd, a candidate of an older term gets no answer. An old leader gets one only if the servers
- * use check-quorum or pre-vote: otherwise the next request for votes tells it the new term. */
+ * use check-quorum or pre-vote: otherwise the next request for votes tells it the new term. A
+ * follower lease blocks that request, too; in etcd, it is a part of check-quorum. */
 static bool ignores_older_term(const struct raft *r, const struct message *m)
 {
     const struct raft_config *c = r->config;
     if (!r->etcd || m->kind == PRE_VOTE || m->kind == STREAM)
         return false;
     bool from_leader = m->kind == APPEND_ENTRIES || m->kind == TUNED_HEARTBEAT;
-    return !from_leader || (!c->check_quorum && c->pre_vote == PRE_VOTE_FALSE);
+    bool needs_answer = c->check_quorum || c->pre_vote != PRE_VOTE_FALSE || has_follower_lease(c);
+    return !from_leader || !needs_answer;
 }
 
 enum vote_mark raft_ignores_request(const void *state, const struct node *self,
