@@ -39,6 +39,13 @@ class Program:
         answer: Json = json.loads(done.stdout)
         return answer
 
+    def accepts(self, scenario: Json) -> bool:
+        done = subprocess.run([self.path, "check", "-"], input=json.dumps(scenario), text=True, capture_output=True,
+                              check=False)
+        if done.returncode not in (0, 2):
+            raise SystemExit(f"conclave check: {done.stderr}{json.dumps(scenario)}")
+        return done.returncode == 0
+
     def run(self, scenario: Json) -> Json:
         return self.ask("run", "-", scenario=scenario)
 
