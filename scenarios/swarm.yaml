@@ -97,7 +97,6 @@ draw:
 
   # With some settings an algorithm does not guarantee that a leader exists at the end. They are drawn less
   # often.
-  raft.rules: {paper: 3, etcd: 1}
   raft.election_timeout: {150ms..300ms: 6, 100ms..400ms: 4, 200ms..400ms: 2, 250ms..250ms: 1}
   raft.timeouts: {randomized: 10, phi_accrual: 6, fixed: 1, dynatune: 1}
   raft.breaker_elections: {0: 3, 4: 1}

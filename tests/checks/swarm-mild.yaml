@@ -32,6 +32,7 @@ draw:
   workload.interval: [100ms]
   workload.guard: [fencing, quorum]
 
+  raft.rules: {paper: 2, etcd: 1}
   raft.leader_lease: [true]
   raft.replication: [true]
   bully.require_majority: [true]
