@@ -76,6 +76,7 @@ Test(warnings, a_group_on_both_sides_of_a_comparison_is_the_same_node)
 {
     expect_warning(CHECKS("all.term == all.term"), "self_comparisons");
     expect_warning(CHECKS("leaders == 1 and not any.term > any.term + 1"), "self_comparisons");
+    expect_warning(CHECKS("all.term - all.term <= 1"), "self_comparisons");
     expect_warning(CHECKS("all.term == leader.term"), NULL);
     expect_warning(CHECKS("all.term <= any.term"), NULL);
     expect_warning(CHECKS("all.last_term <= all.term"), NULL);

@@ -259,8 +259,9 @@ static bool has_self_comparison(const struct clause *c)
     if (c == NULL)
         return false;
     const bool is_comparison = c->kind >= CLAUSE_LESS && c->kind <= CLAUSE_NOT_EQUAL;
-    return is_comparison ? share_field(c->left, c->right)
-                         : has_self_comparison(c->left) || has_self_comparison(c->right);
+    if ((is_comparison || c->kind == CLAUSE_SUBTRACT) && share_field(c->left, c->right))
+        return true;
+    return has_self_comparison(c->left) || has_self_comparison(c->right);
 }
 
 void look_at_self_comparisons(struct look *l)
