@@ -36,6 +36,8 @@ ends_with 0 compare crash.db --prefer downtime.total
 omits Choose
 sweep crash 20 --vary algorithm=raft,ring --set 'expect=[split_brain == 0]'
 chooses_nothing
+sweep crash 20 --vary algorithm=raft,ring --set faults.0.at=1s # Raft has no leader yet
+chooses_nothing
 sweep crash 20 --vary algorithm=raft,bully --set raft.election_timeout=150ms..300ms
 chooses_nothing
 sweep crash 20 --vary algorithm=raft,ring --vary network.latency=1ms,2ms

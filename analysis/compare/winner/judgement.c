@@ -556,7 +556,8 @@ static void question_timeouts(const struct judgement_request *r, struct judgemen
 {
     for (size_t i = 0; j->decision == DECISION_WINNER && i < r->count; i++) {
         const enum judgement_step step = j->standings[i].out_at;
-        if ((step == STEP_PREFERRED || step >= STEP_LOST_TIME)
+        const bool is_late = step == STEP_WORKS && j->standings[i].defect == DEFECT_LATE;
+        if ((is_late || step == STEP_PREFERRED || step >= STEP_LOST_TIME)
             && traits_miss_equal_timeouts(&r->contenders[j->best].traits,
                                           &r->contenders[i].traits)) {
             j->decision = DECISION_UNEQUAL;
