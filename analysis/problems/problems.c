@@ -229,9 +229,8 @@ static void find_outages(struct problems *problems, const struct run_record *rec
         add_period(&problems->of[PROBLEM_OUTAGE], last, from);
     struct problem *outage = &problems->of[PROBLEM_OUTAGE];
     outage->with_quorum = outage->unfinished > 0 && record->final_quorum == QUORUM_PRESENT;
-    outage->with_impaired_quorum
-        = outage->unfinished > 0 && record->final_quorum == QUORUM_IMPAIRED;
     outage->without_quorum = outage->unfinished > 0 && record->final_quorum == QUORUM_LOST;
+    outage->whole = outage->unfinished > 0 ? seconds(record->longer.last_outage) : 0;
     problems->unstable_runs = shows_instability(problems, record) || (down && !last.open);
     if (problems->unstable_runs > 0)
         add_incident(&problems->of[PROBLEM_STAYS_DOWN], r->ended_at, 0, true);
@@ -399,9 +398,9 @@ void problems_add(struct problems *all, const struct problems *more)
         h->longest = fmax(h->longest, m->longest);
         h->unfinished += m->unfinished;
         h->with_quorum += m->with_quorum;
-        h->with_impaired_quorum += m->with_impaired_quorum;
         h->without_quorum += m->without_quorum;
         h->remaining = fmax(h->remaining, m->remaining);
+        h->whole = fmax(h->whole, m->whole);
     }
 }
 

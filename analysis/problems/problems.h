@@ -44,8 +44,9 @@ struct problem {
     uint64_t stale_writes;
     uint64_t stale_incidents; /* so many of `count` are such writes, and no overlap */
     uint64_t same_leader;     /* of PROBLEM_LEADER_CHANGES: so many elected the last winner */
-    /* Of PROBLEM_OUTAGE: so many of `unfinished` have each known enum quorum_state. */
-    uint64_t with_quorum, with_impaired_quorum, without_quorum;
+    /* Of PROBLEM_OUTAGE: so many of `unfinished` are known to have a quorum, and to lack one. */
+    uint64_t with_quorum, without_quorum;
+    double whole; /* of PROBLEM_OUTAGE: the longest unfinished one, as a longer run measured it */
 };
 
 /* How a cluster stays down. DOWN_UNSTABLE: outages keep returning, but the cluster serves between

@@ -27,12 +27,7 @@ struct longer_run {
 };
 
 /* Whether enough connected nodes were up to elect a leader. */
-enum quorum_state {
-    QUORUM_UNKNOWN,
-    QUORUM_PRESENT,
-    QUORUM_IMPAIRED, /* they were, but a fault would have gone on for longer than the whole run */
-    QUORUM_LOST
-};
+enum quorum_state { QUORUM_UNKNOWN, QUORUM_PRESENT, QUORUM_LOST };
 
 enum loss_end {
     LOSS_SUCCEEDED, /* a node won an election, if only the same one after a restart */

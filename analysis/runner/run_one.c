@@ -365,10 +365,9 @@ static enum quorum_state final_quorum(const struct worker *w, const struct run_r
                            && w->scenario->nodes + w->scenario->services <= QUORUM_NODES_MAX;
     if (!can_count || !problems_end_in_outage(record))
         return QUORUM_UNKNOWN;
-    if (!ends_in_short_pause(w->world, &record->result) && quorum_loss_now(w->world).nodes != NULL)
-        return QUORUM_LOST;
-    const sim_ns end = record->result.ended_at;
-    return world_faults_end(w->world) - end > end ? QUORUM_IMPAIRED : QUORUM_PRESENT;
+    if (ends_in_short_pause(w->world, &record->result))
+        return QUORUM_PRESENT;
+    return quorum_loss_now(w->world).nodes == NULL ? QUORUM_PRESENT : QUORUM_LOST;
 }
 
 bool worker_run(struct worker *w, uint64_t seed, uint64_t events_max, struct run_record *record)

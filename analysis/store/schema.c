@@ -178,8 +178,7 @@ static const struct schema_column harm_columns[] = {
      .about
      = "of stays_down: no_leader, no_writes, never_led or restless; of two_writers with "
        "late stale writes or a kept address, and of leader_changes if the same leader won "
-       "again: their counts as JSON; of an unfinished outage: quorum, no_quorum, or long_fault "
-       "if a quorum was up under a fault with more time left than the run took; else NULL"},
+       "again: their counts as JSON; of an unfinished outage: quorum or no_quorum; else NULL"},
 };
 
 static const struct schema_column miss_columns[] = {
@@ -327,7 +326,7 @@ static const struct schema_column scenario_columns[] = {
      .about = "metrics that are always 0, as bits: 1 stale_writes, 2 hiccup_elections, "
               "4 safety_violations"},
     {"drawn_faults", COLUMN_TEXT,
-     .about = "if `draw` changes faults or hiccups, the first entries and their kinds, as in "
+     .about = "if `draw` changes the faults, the first entries and their kinds, as in "
               "faults.0=crash,hiccups.0=pause; else NULL"},
 };
 
@@ -338,6 +337,11 @@ static const struct schema_column invariants_columns[] = {
     {"excused", COLUMN_TEXT, .about = "safety invariants with a broken assumption"},
     {"violated", COLUMN_TEXT, .about = "those of `excused` with a violation that did not count"},
     {"assumptions", COLUMN_TEXT, .about = "the broken assumptions that excused them"},
+};
+
+static const struct schema_column last_outage_columns[] = {
+    RUN_ID,
+    {"whole_ns", COLUMN_INTEGER, .about = "its length in a longer run without new faults"},
 };
 
 static const struct schema_column drawn_columns[] = {
@@ -417,6 +421,9 @@ const struct schema_table schema_tables[TABLE_COUNT] = {
     [TABLE_INVARIANTS]
     = {"conclave_invariants", "a row for each run, with comma-separated lists of names",
        COLUMNS(invariants_columns), .since = 10, .key = "run_id"},
+    [TABLE_LAST_OUTAGE]
+    = {"conclave_last_outage", "a row for each run that ends in an outage which would have ended",
+       COLUMNS(last_outage_columns), .since = 10, .key = "run_id"},
 };
 
 unsigned schema_base_column_count(enum table_id id)

@@ -67,6 +67,7 @@ enum table_id {
     TABLE_DRAWN,
     TABLE_SOMETIMES,
     TABLE_INVARIANTS,
+    TABLE_LAST_OUTAGE,
     TABLE_COUNT
 };
 

@@ -7,8 +7,8 @@
 
 #include "analysis/base/phrase.h"
 
-/* The places of the columns in schema_tables[]. */
-enum { KIND = 1, COUNT, AT, TIME, LONGEST, UNFINISHED, REMAINING, BY_DESIGN, DETAIL };
+/* The places of the columns in the query of RUN_ROWS_PROBLEMS. */
+enum { KIND = 1, COUNT, AT, TIME, LONGEST, UNFINISHED, REMAINING, BY_DESIGN, DETAIL, WHOLE };
 
 static const char *const down_names[] = {[DOWN_NO_LEADER] = "no_leader",
                                          [DOWN_NO_WRITES] = "no_writes",
@@ -42,7 +42,6 @@ static void write_split_brain(struct row *row, const struct problem *h)
 
 /* The details of an outage that lasts to the end. */
 #define WITH_QUORUM "quorum"
-#define WITH_IMPAIRED_QUORUM "long_fault"
 #define WITHOUT_QUORUM "no_quorum"
 
 static bool is_text(const char *detail, const char *text)
@@ -75,8 +74,6 @@ static void write_problem(struct rows *rows, const char *kind, const struct prob
         write_split_brain(&row, h);
     else if (h->same_leader > 0)
         row_copied_text(&row, phrase_format("{" SAME_LEADER "%" PRIu64 "}", h->same_leader).text);
-    else if (h->with_impaired_quorum > 0)
-        row_fixed_text(&row, WITH_IMPAIRED_QUORUM);
     else if (h->with_quorum + h->without_quorum > 0)
         row_fixed_text(&row, h->with_quorum > 0 ? WITH_QUORUM : WITHOUT_QUORUM);
     else
@@ -84,8 +81,18 @@ static void write_problem(struct rows *rows, const char *kind, const struct prob
     row_end(&row);
 }
 
+static void write_last_outage(struct rows *rows, const struct problem *outage)
+{
+    if (outage->whole == 0)
+        return;
+    struct row row = row_begin(rows, TABLE_LAST_OUTAGE);
+    row_integer(&row, nanoseconds(outage->whole));
+    row_end(&row);
+}
+
 void stored_problems_write(struct rows *rows, const struct problems *problems)
 {
+    write_last_outage(rows, &problems->of[PROBLEM_OUTAGE]);
     if (problems_worst(problems) == PROBLEM_COUNT)
         write_problem(rows, "none", &(struct problem){0}, NULL);
     for (unsigned kind = 0; kind < PROBLEM_COUNT; kind++)
@@ -128,8 +135,8 @@ bool stored_problems_next(struct run_rows *rows, int64_t run, uint64_t seed,
                                    .by_design = row_number(row, BY_DESIGN) != 0,
                                    .keeps_address = number_in(detail, KEEPS_ADDRESS) != 0,
                                    .with_quorum = is_text(detail, WITH_QUORUM),
-                                   .with_impaired_quorum = is_text(detail, WITH_IMPAIRED_QUORUM),
                                    .without_quorum = is_text(detail, WITHOUT_QUORUM),
+                                   .whole = kind == PROBLEM_OUTAGE ? row_real(row, WHOLE) / 1e9 : 0,
                                    .same_leader = number_in(detail, SAME_LEADER),
                                    .stale_writes = number_in(detail, STALE_WRITES),
                                    .stale_incidents = number_in(detail, STALE_INCIDENTS)};

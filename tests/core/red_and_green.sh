@@ -30,13 +30,16 @@ ends_with 1 run lost.yaml --runs 40 && says 'quorum lost'
 ends_with 1 sweep lost.yaml --runs 40
 ends_with 1 compare lost.db --strict
 ends_with 0 run lost.yaml --runs 40 --set 'faults.1={every: 3800ms..4200ms, for: 1s, crash: leader}'
-# Here a quorum is up, but the fault will last for longer than any outage that a run can finish.
+# Here a quorum is up, but the outage would last far longer than those that ended.
 write long.yaml "${raft[@]}" 'duration: 10s' 'workload: {interval: 50ms, timeout: 200ms, guard: auto}' 'expect: [write_outage.max < 4s]' \
-    'faults: [{at: 1s, for: 2s, crash: all}, {at: 9s, disk_stall: all}]' 'draw: {faults.1.for: [60ms, 1h]}'
+    'faults: [{at: 1s, for: 2s, crash: all}, {at: 9s, disk_stall: all}]' 'draw: {faults.1.for: [60ms, 10s]}'
 ends_with 1 run long.yaml --runs 10
 ends_with 1 sweep long.yaml --runs 10
 ends_with 1 compare long.db --strict
 ends_with 1 run long.yaml --runs auto
+# A long fault that does no harm changes nothing.
+ends_with 0 run lost.yaml --runs 40 \
+    --set 'faults=[{every: 900ms..1200ms, for: 500ms, crash: leader}, {at: 100ms, for: 1h, latency: 2ms}]'
 # No finished outage is longer than these.
 ends_with 1 run lost.yaml --runs 40 --set 'faults=[{every: 3950ms..4050ms, crash: leader}]'
 

@@ -72,11 +72,13 @@ bool gaps_end_as_usual(const struct untested *u, const struct problems *problems
                        bool is_sequential)
 {
     const struct problem *outage = &problems->of[PROBLEM_OUTAGE];
-    const bool may_have_quorum = outage->without_quorum + outage->with_impaired_quorum == 0;
     const bool has_quorum
-        = is_sequential ? may_have_quorum : outage->with_quorum == outage->unfinished;
+        = is_sequential ? outage->without_quorum == 0 : outage->with_quorum == outage->unfinished;
     const bool will_end = has_quorum && !problems_have(problems, PROBLEM_STAYS_DOWN);
-    return u->runs > 1 && will_end && outage->remaining < outage->longest && !has_other_gaps(u);
+    /* By chance, the last outage can be somewhat longer than all that ended. */
+    const bool is_short
+        = outage->remaining < outage->longest && outage->whole < 2 * outage->longest;
+    return u->runs > 1 && will_end && is_short && !has_other_gaps(u);
 }
 
 void gaps_excuse_open(struct untested *u, const struct problems *problems)

@@ -19,7 +19,8 @@ struct gap {
 const char *gaps_words(struct arena *arena, const struct gap *gaps, size_t count, unsigned topics);
 
 /* Among several runs, some end during an ordinary outage: one that is shorter than a finished one,
- * in the state QUORUM_PRESENT. Returns whether all open outages are such.
+ * and would not have lasted twice as long, while enough connected nodes are up to elect a leader.
+ * Returns whether all open outages are such.
  * Runs before 0.10.0 do not know their quorum, which only `--runs auto` forgives. */
 bool gaps_end_as_usual(const struct untested *untested, const struct problems *problems,
                        bool is_sequential);

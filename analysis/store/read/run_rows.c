@@ -15,7 +15,11 @@ static const char *const queries[] = {
     [RUN_ROWS_FAILED] = "SELECT run_id, text FROM expectation WHERE passed = 0 ORDER BY run_id",
     [RUN_ROWS_OUTAGES] = ("SELECT run_id, begin_ns, end_ns FROM outage"
                           " WHERE number > 0 AND end_ns >= begin_ns ORDER BY run_id"),
-    [RUN_ROWS_PROBLEMS] = "SELECT * FROM harm ORDER BY run_id",
+    [RUN_ROWS_PROBLEMS]
+    = ("SELECT run_id, kind, count, at_ns, time_ns, longest_ns, unfinished, remaining_ns, "
+       "by_design,"
+       " detail, CASE WHEN unfinished > 0 THEN (SELECT whole_ns FROM conclave_last_outage AS l"
+       " WHERE l.run_id = harm.run_id) END FROM harm ORDER BY run_id"),
     /* With max(), SQLite takes the other columns from the row of the largest storm. */
     [RUN_ROWS_SUMMARY]
     = ("SELECT s.run_id, outages, downtime_ns,"
