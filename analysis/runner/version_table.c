@@ -827,6 +827,10 @@ const struct version_change version_changes[] = {
     {"0.12.0", NULL, EVERY_ALGORITHM,
      "`empirical(FILE)` halves the times if a heading, a metric or a label says `round trip`",
      NULL},
+    {"0.12.0", NULL, "raft",
+     "with `rules: etcd` and a follower lease, but neither `check_quorum` nor `pre_vote`, a server "
+     "with a higher term rejoins; it stayed a candidate for ever",
+     NULL},
     {"0.12.0", NULL, EVERY_ALGORITHM, "`settle` heals the network before it restarts a node", NULL},
     {"0.12.0", "safety_violations", NULL,
      "it counts a violation that follows an excused one of the same nodes and term", NULL},
