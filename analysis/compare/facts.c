@@ -37,7 +37,7 @@ static struct variant_facts facts_of(const struct contender *c, const struct sta
         .counts_lost_writes
         = c->sums.runs > 0 ? c->sums.runs_checking_writes > 0 : c->traits.replicates,
         .defect = standing->defect,
-        .has_idle_fault = untested_has_idle_fault(&c->untested)};
+        .idle_runs = untested_idle_runs(&c->untested)};
 }
 
 /* Different timeouts can decide more than the algorithms do. */
@@ -121,7 +121,7 @@ uint64_t verdict_runs_without_effect(const struct verdict *v, const struct run_g
     const uint64_t runs = groups->groups[group].runs;
     if (facts->ended_early == runs)
         return 0;
-    return facts->has_idle_fault ? runs : facts->missed;
+    return facts->idle_runs > facts->missed ? facts->idle_runs : facts->missed;
 }
 
 bool verdict_lacks_downtime(const struct verdict *v, uint32_t count)

@@ -151,7 +151,7 @@ static bool is_sound(const struct verdict *v, uint32_t group)
 /* A variant cannot win under a named failure that never affected it. */
 static bool was_spared(const struct verdict *v, uint32_t group)
 {
-    return curves_are_named(&v->grid) && v->facts[group].has_idle_fault;
+    return curves_are_named(&v->grid) && v->facts[group].idle_runs > 0;
 }
 
 /* The conditions of the grid under which a curve had split brain. */

@@ -32,7 +32,7 @@ struct variant_facts {
     uint64_t late_runs, only_late_runs; /* with late writes; and those without an overlap */
     bool counts_lost_writes;
     enum defect defect;
-    bool has_idle_fault; /* see untested_has_idle_fault() */
+    uint64_t idle_runs; /* see untested_idle_runs() */
 };
 
 struct verdict {

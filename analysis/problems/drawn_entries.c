@@ -35,8 +35,9 @@ void drawn_entries_note(struct drawn_entries *one, struct fault_entry entry, uin
 static bool draws_entries(const struct scenario *s)
 {
     for (const char *const *key = scenario_drawn_keys(s); *key != NULL; key++)
-        if (path_is_within(*key, "faults") || path_is_within(*key, "hiccups"))
-            return true;
+        for (const char *const *list = entry_list_names; *list != NULL; list++)
+            if (path_is_within(*key, *list))
+                return true;
     return false;
 }
 
@@ -46,8 +47,9 @@ void drawn_entries_of(struct drawn_entries *one, const struct scenario *s)
         return;
     one->runs = 1;
     for (uint32_t i = 0; i < s->fault_count; i++)
-        if (s->faults[i].step == 0)
-            drawn_entries_note(one, fault_entry_of(s, i), s->faults[i].kind);
+        drawn_entries_note(one, fault_entry_of(s, i), s->faults[i].kind);
+    if (s->chaos.faults > 0)
+        drawn_entries_note(one, (struct fault_entry){ENTRY_CHAOS, 0}, FAULT_KIND_ANY);
     for (uint32_t i = 0; i < s->hiccup_count; i++) {
         const struct hiccup_source *h = &s->hiccups[i];
         drawn_entries_note(one, (struct fault_entry){ENTRY_HICCUPS, h->entry}, h->fault.kind);
@@ -65,8 +67,7 @@ void drawn_entries_add(struct drawn_entries *sum, const struct drawn_entries *mo
 uint64_t drawn_entries_runs_without(const struct drawn_entries *d, struct fault_entry entry,
                                     uint32_t kind)
 {
-    const bool is_counted = entry.list == ENTRY_FAULTS || entry.list == ENTRY_HICCUPS;
-    if (!is_counted || d->is_incomplete)
+    if (d->is_incomplete)
         return 0;
     const uint32_t place = place_of(d, entry, kind);
     return d->runs - (place < d->count ? d->all[place].runs : 0);

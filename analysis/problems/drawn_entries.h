@@ -1,4 +1,4 @@
-/* If `draw` changes `faults` or `hiccups`, an entry exists only in some runs. This counts them. */
+/* If `draw` changes the faults, an entry exists only in some runs. This counts those runs. */
 #ifndef CONCLAVE_PROBLEMS_DRAWN_ENTRIES_H
 #define CONCLAVE_PROBLEMS_DRAWN_ENTRIES_H
 
@@ -8,7 +8,7 @@
 
 struct drawn_entry {
     struct fault_entry entry;
-    uint32_t kind; /* index into fault_kinds[] */
+    uint32_t kind; /* index into fault_kinds[], or FAULT_KIND_ANY */
     uint64_t runs;
 };
 

@@ -166,12 +166,14 @@ bool untested_never_hit(const struct untested *u)
     return false;
 }
 
-bool untested_has_idle_fault(const struct untested *u)
+uint64_t untested_idle_runs(const struct untested *u)
 {
-    for (uint32_t i = 0; i < u->entry_count; i++)
-        if (u->entries[i].is_idle && is_mentioned(u, &u->entries[i]))
-            return true;
-    return false;
+    uint64_t most = 0;
+    for (const struct missed_entry *e = u->entries; e < u->entries + u->entry_count; e++) {
+        const uint64_t runs = e->is_idle && is_mentioned(u, e) ? runs_without_write(u, e) : 0;
+        most = runs > most ? runs : most;
+    }
+    return most;
 }
 
 bool untested_any(const struct untested *u)

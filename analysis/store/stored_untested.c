@@ -72,9 +72,9 @@ void stored_untested_put_drawn(struct row *row, const struct scenario *scenario)
     struct arena arena = {0};
     struct builder b;
     FILE *out = builder_open(&b, &arena);
-    for (uint32_t i = 0; i < drawn.count; i++)
-        fprintf(out, "%s%s=%s", i > 0 ? "," : "", untested_entry_name(drawn.all[i].entry).text,
-                fault_kinds[drawn.all[i].kind]->name);
+    for (const struct drawn_entry *e = drawn.all; e < drawn.all + drawn.count; e++)
+        fprintf(out, "%s%s=%s", e > drawn.all ? "," : "", untested_entry_name(e->entry).text,
+                e->kind == FAULT_KIND_ANY ? "any" : fault_kinds[e->kind]->name);
     if (drawn.is_incomplete)
         fputs("," MORE_ENTRIES, out);
     row_copied_text(row, builder_close(&b));
@@ -151,8 +151,10 @@ static void note_drawn(struct drawn_entries *one, const char *list)
     one->runs = 1;
     for (const char *at = list; *at != '\0'; at += strspn(at, ",")) {
         const size_t length = strcspn(at, ",");
-        const struct phrase item = phrase_format("%.*s", (int) length, at);
-        const char *sign = strchr(item.text, '=');
+        struct phrase item = phrase_format("%.*s", (int) length, at);
+        char *sign = strchr(item.text, '=');
+        if (sign != NULL)
+            *sign = '\0';
         struct fault_entry entry;
         if (sign != NULL && read_entry(item.text, &entry))
             drawn_entries_note(one, entry, kind_named(sign + 1));
