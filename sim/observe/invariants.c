@@ -17,11 +17,11 @@ static const struct ballot no_ballot = {.candidate = NODE_NONE, .receiver = NODE
 /* An excuse can end, so a violation that counts does not repeat an excused one. */
 static bool repeats(const struct violation_row *row, const struct violation_row *earlier)
 {
+    if (row->term != earlier->term || row->property != earlier->property)
+        return false;
     const bool has_same_nodes
         = row->node == earlier->node && row->other_node == earlier->other_node;
-    const bool is_covered = earlier->promised || !row->promised;
-    return row->property == earlier->property && row->term == earlier->term && has_same_nodes
-           && is_covered;
+    return has_same_nodes && (earlier->promised || !row->promised);
 }
 
 static void add_row(struct invariants *i, struct violation_row row)
