@@ -52,7 +52,7 @@ void untested_add(struct untested *sum, const struct untested *more);
 /* Stalls, `chaos` and faults with `chance` miss by nature, so one run in which they hit has tested
  * them. Returns whether one of them hit in none of the runs that have it. */
 bool untested_never_hit(const struct untested *u);
-/* If an entry of `faults` took effect, but met no write in any run: the runs that have it. Else 0. */
+/* The runs that have an entry of `faults` which took effect, but met no write in any of them. */
 uint64_t untested_idle_runs(const struct untested *u);
 /* Whether anything was not tested. Then --strict gives the exit status 1. */
 bool untested_any(const struct untested *u);
