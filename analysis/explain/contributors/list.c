@@ -116,9 +116,10 @@ static void add_timeout(struct listing *l, const char *name, const struct tune_s
 static void add_narrow_range(struct listing *l)
 {
     struct tune_space space;
-    if (!tune_space_open(&space, l->scenario, NULL, 0, &(struct failure){0}))
-        return;
-    const struct tune_setting *t = tune_timeout(&space);
+    struct failure ignored = {0};
+    const bool has_space = tune_space_open(&space, l->scenario, NULL, 0, &ignored);
+    failure_clear(&ignored);
+    const struct tune_setting *t = has_space ? tune_timeout(&space) : NULL;
     if (t == NULL || t->kind != TUNE_RANGE)
         return;
     const sim_ns width = t->present.max - t->present.min;
