@@ -206,8 +206,8 @@ done
 cat <<MD
 
 Times are in milliseconds; \`open\` means that no election ended. The gap is taken at the published quantiles from p5 to p99. The sampling
-error of a published curve is about 0.043. Of the $((8 * seeds)) checked elections, $unheard are left out, because a new candidate appeared
-before all servers had heard of the winner.
+error of a published curve is about 0.043. An election is left out if a new candidate appears before all servers have heard
+of the winner; that happened in $unheard of the $((8 * seeds)) checked elections.
 
 ## Results
 
