@@ -14,14 +14,10 @@
 
 static const struct ballot no_ballot = {.candidate = NODE_NONE, .receiver = NODE_NONE};
 
-/* An excuse can end, so a violation that counts does not repeat an excused one. */
-static bool repeats(const struct violation_row *row, const struct violation_row *earlier)
+/* An excuse can end, so an excused violation does not stand for a later one that counts. */
+static bool covers(const struct violation_row *earlier, const struct violation_row *later)
 {
-    if (row->term != earlier->term || row->property != earlier->property)
-        return false;
-    const bool has_same_nodes
-        = row->node == earlier->node && row->other_node == earlier->other_node;
-    return has_same_nodes && (earlier->promised || !row->promised);
+    return earlier->promised || !later->promised;
 }
 
 static void add_row(struct invariants *i, struct violation_row row)
@@ -31,7 +27,9 @@ static void add_row(struct invariants *i, struct violation_row row)
     if (i->rows_of[row.promised] == ROWS_MAX)
         return; /* before the search, which would take long each time */
     for (uint32_t k = i->row_count; k-- > 0;) /* usually, it repeats the last one */
-        if (repeats(&row, &rows[k]))
+        if (rows[k].property == row.property && rows[k].node == row.node
+            && rows[k].other_node == row.other_node && rows[k].term == row.term
+            && covers(&rows[k], &row))
             return;
     if (!memory_reserve(i->memory, &i->rows, &i->row_capacity, sizeof *rows, i->row_count + 1)) {
         i->out_of_memory = true;
