@@ -67,11 +67,13 @@ static bool takes_metrics(const struct cli_option *option)
 }
 
 /* The command has accepted the expression, so there is no diagnostic to print. */
-static void note_quotient(const char *text)
+static void note_units(const char *text)
 {
     struct diagnostics d = {0};
     struct expression *e = expression_parse(text, strlen(text), "", 1, 1, text, strlen(text), &d);
     const char *note = e != NULL ? expression_quotient_note(e) : NULL;
+    if (e != NULL && note == NULL)
+        note = expression_conversion_note(e);
     if (note != NULL)
         (void) cli_say("note: `%s`: %s", text, note);
     expression_free(e);
@@ -93,7 +95,7 @@ static void note_misleading_metrics(const struct cli *cli)
             for (const char *note; (note = metric_name_note(text, &given)) != NULL;)
                 (void) cli_say("note: %s", note);
             if (strchr(text, '/') != NULL)
-                note_quotient(text);
+                note_units(text);
         }
     }
 }

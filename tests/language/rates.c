@@ -120,7 +120,7 @@ Test(rates, a_product_of_hours_and_seconds_gets_the_unit_of_the_other_side)
 Test(rates, a_product_of_hours_and_seconds_is_refused_beside_a_number_without_a_unit)
 {
     static const char *const unclear[]
-        = {"elections_per_hour * 1h < 5", "0.01 < elections_per_hour * downtime.mean",
+        = {"elections_per_hour * 1h < 5", "100 < elections_per_hour * 3600s",
            "1 - elections_per_hour * 2s > 99%", "elections_per_hour / messages_per_second > 2 * 3"};
     for (size_t i = 0; i < COUNT(unclear); i++) {
         struct diagnostics d = {0};
@@ -131,6 +131,16 @@ Test(rates, a_product_of_hours_and_seconds_is_refused_beside_a_number_without_a_
     expect_true("10/h * 2s > 0");
     expect_true("10/h * 50% == 5");
     expect_true("10/s * 2s == 20");
+}
+
+Test(rates, a_comparison_with_a_plain_factor_3600_is_not_converted_again)
+{
+    expect_true("60/h * 30s / 3600 == 50%");
+    expect_true("(30/h * 30s + 60/h * 15s) / 3600 == 50%");
+    expect_true("60/h * 30s == 50% * 3600");
+    expect_true("3600 / (6/h) == 10m");
+    expect_true("60/h * 30s / 3600 == 50% and 60/h * 30s == 50%");
+    expect_true("60/h * 30s / 3600s == 0.5/h");
 }
 
 Test(rates, the_reported_value_of_a_rate_times_a_time_is_a_count)

@@ -82,6 +82,7 @@ void look_at_priority_0(struct look *l);
 void look_at_metric_names(struct look *l);
 void look_at_percentiles(struct look *l);
 void look_at_quotients(struct look *l);
+void look_at_conversions(struct look *l);
 /* The first entry of `expect` or `objectives` that names the metric; or NULL. */
 const struct yaml *test_of_metric(const struct yaml *root, const char *metric);
 /* These are in faults.c. */

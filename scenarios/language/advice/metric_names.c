@@ -94,12 +94,22 @@ void look_at_percentiles(struct look *l)
     }
 }
 
-void look_at_quotients(struct look *l)
+static void tell_notes(struct look *l, const char *(*note_of)(const struct expression *expression))
 {
     const struct yaml *expect = yaml_find(l->root, "expect", NULL);
     for (uint32_t i = 0; expect != NULL && i < scenario_expect_count(l->scenario); i++) {
-        const char *note = expression_quotient_note(l->scenario->expectations[i].expression);
+        const char *note = note_of(l->scenario->expectations[i].expression);
         if (note != NULL)
             tell(l, i < expect->count ? expect->entries[i].value : expect, "%s", note);
     }
+}
+
+void look_at_quotients(struct look *l)
+{
+    tell_notes(l, expression_quotient_note);
+}
+
+void look_at_conversions(struct look *l)
+{
+    tell_notes(l, expression_conversion_note);
 }

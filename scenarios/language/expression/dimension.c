@@ -18,16 +18,27 @@ enum dimension dimension_of(enum metric_unit unit)
     return DIMENSION_UNKNOWN;
 }
 
-enum dimension dimension_of_product(const struct term *t)
+static enum dimension dimension_of_product(const struct term *t, bool derives_rates)
 {
     const enum dimension left = t->left->dimension, right = t->right->dimension;
     if (right == DIMENSION_PLAIN)
         return left;
     if (t->kind == TERM_MULTIPLY && left == DIMENSION_PLAIN)
         return right;
-    if (t->kind == TERM_DIVIDE && left == DIMENSION_COUNT && right == DIMENSION_TIME)
-        return DIMENSION_PER_SECOND;
-    return DIMENSION_UNKNOWN;
+    const bool is_rate
+        = t->kind == TERM_DIVIDE && left == DIMENSION_COUNT && right == DIMENSION_TIME;
+    return is_rate && derives_rates ? DIMENSION_PER_SECOND : DIMENSION_UNKNOWN;
+}
+
+enum dimension dimension_of_result(const struct term *t, bool derives_rates)
+{
+    if (term_is_product(t))
+        return dimension_of_product(t, derives_rates);
+    if (t->kind == TERM_NEGATE)
+        return t->left->dimension;
+    if (t->kind == TERM_ADD || t->kind == TERM_SUBTRACT)
+        return t->left->dimension == DIMENSION_PLAIN ? t->right->dimension : t->left->dimension;
+    return DIMENSION_TRUTH;
 }
 
 static bool is_zero(const struct term *t)

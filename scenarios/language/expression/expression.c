@@ -20,7 +20,8 @@ struct parser {
     const char *text;
     size_t length, at;
     unsigned terms, depth;
-    bool failed, is_objective;
+    bool failed;
+    enum dialect dialect;
     struct expression_place place;
     struct diagnostics *diagnostics;
 };
@@ -149,6 +150,42 @@ static const char *mismatch_hint(const struct term *a, const struct term *b)
                                           : NULL;
 }
 
+/* Of a sum or a comparison. */
+static void check_operands(struct parser *p, const struct term *t, bool converts)
+{
+    const struct term *a = t->left, *b = t->right;
+    if (!terms_match(a, b)
+        && !(p->dialect == DIALECT_OBJECTIVE && terms_are_count_and_rate(a, b))) {
+        fail(p, t->at, mismatch_hint(a, b), "%s and %s cannot be compared or added",
+             dimension_names[a->dimension], dimension_names[b->dimension]);
+    } else if (converts && (term_needs_unit(a, b) || term_needs_unit(b, a))) {
+        fail(p, t->at,
+             "write a count like `5/h * 1h`, a share like `1%`, or a time like `10s / 1h`",
+             "one side mixes hours and seconds, so the number on the other side needs a unit");
+    } else if (is_beyond_share(a, b) || is_beyond_share(b, a)) {
+        double number = a->kind == TERM_NUMBER ? a->number : b->number;
+        char suggestion[64];
+        snprintf(suggestion, sizeof suggestion, "did you mean `%g%%`?", number);
+        fail(p, t->at, suggestion, "a share is from 0 to 1, but this number is %g", number);
+    }
+}
+
+/* `converts`: products are converted between hours and seconds. */
+static void resolve_units(struct parser *p, struct term *t, bool converts)
+{
+    if (t == NULL || t->left == NULL)
+        return;
+    resolve_units(p, t->left, converts);
+    resolve_units(p, t->right, converts);
+    if (t->right != NULL && !term_is_product(t)) {
+        terms_align_rates(t->left, t->right);
+        if (converts)
+            terms_align_products(t->left, t->right);
+        check_operands(p, t, converts);
+    }
+    t->dimension = dimension_of_result(t, converts);
+}
+
 static struct term *join(struct parser *p, size_t at, enum term_kind kind, struct term *a,
                          struct term *b)
 {
@@ -164,33 +201,14 @@ static struct term *join(struct parser *p, size_t at, enum term_kind kind, struc
             return NULL;
         }
     }
-    if (kind != TERM_MULTIPLY && kind != TERM_DIVIDE)
-        terms_align_rates(a, b);
-    struct term t = {.kind = kind, .left = a, .right = b};
-    if (logic) {
-        t.dimension = DIMENSION_TRUTH;
-    } else if (kind == TERM_MULTIPLY || kind == TERM_DIVIDE) {
-        t.dimension = dimension_of_product(&t);
-    } else if (!terms_match(a, b) && !(p->is_objective && terms_are_count_and_rate(a, b))) {
-        fail(p, at, mismatch_hint(a, b), "%s and %s cannot be compared or added",
-             dimension_names[a->dimension], dimension_names[b->dimension]);
-        return NULL;
-    } else if (term_needs_unit(a, b) || term_needs_unit(b, a)) {
-        fail(p, at, "write a count like `5/h * 1h`, a share like `1%`, or a time like `10s / 1h`",
-             "one side mixes hours and seconds, so the number on the other side needs a unit");
-        return NULL;
-    } else if (is_beyond_share(a, b) || is_beyond_share(b, a)) {
-        double number = a->kind == TERM_NUMBER ? a->number : b->number;
-        char suggestion[64];
-        snprintf(suggestion, sizeof suggestion, "did you mean `%g%%`?", number);
-        fail(p, at, suggestion, "a share is from 0 to 1, but this number is %g", number);
-        return NULL;
-    } else {
-        t.dimension = a->dimension == DIMENSION_PLAIN ? b->dimension : a->dimension;
+    struct term t = {.kind = kind, .left = a, .right = b, .at = at};
+    t.dimension = dimension_of_result(&t, false);
+    if (term_compares(&t)) { /* only the whole comparison shows who converts */
+        const bool converts = p->dialect != DIALECT_UNCONVERTED && !term_converts_by_hand(&t);
+        p->expression->is_unconverted |= !converts && term_has_hours_and_product(&t);
+        resolve_units(p, &t, converts);
     }
-    if (term_compares(&t))
-        t.dimension = DIMENSION_TRUTH;
-    return new_term(p, t);
+    return p->failed ? NULL : new_term(p, t);
 }
 
 /* ---- Numbers and metrics ------------------------------------------------------------------- */
@@ -209,7 +227,8 @@ static double take_period(struct parser *p)
     const size_t begin = p->at;
     skip_space(p);
     const struct period period = period_at(p->text + p->at, p->length - p->at);
-    const bool is_taken = period.length > 0 && (p->is_objective || !period.is_also_divisor);
+    const bool is_taken
+        = period.length > 0 && (p->dialect == DIALECT_OBJECTIVE || !period.is_also_divisor);
     p->at = is_taken ? p->at + period.bytes : begin;
     return is_taken ? (double) period.length / (double) SECOND : 0;
 }
@@ -302,7 +321,7 @@ static struct term *parse_number(struct parser *p)
     if (unit.dimension == DIMENSION_TIME)
         value /= (double) SECOND;
     const double per = unit.dimension == DIMENSION_TIME ? take_period(p) : unit.per;
-    if (unit.dimension == DIMENSION_TIME && per > 0 && !p->is_objective)
+    if (unit.dimension == DIMENSION_TIME && per > 0 && p->dialect != DIALECT_OBJECTIVE)
         fail(p, begin, NULL, "only `objectives:` can have an error budget");
     const size_t end = p->at;
     if (take_word(p, "per"))
@@ -520,11 +539,11 @@ struct expression *expression_parse(const char *text, size_t length, const char 
                                     size_t line_length, struct diagnostics *diagnostics)
 {
     const struct expression_place place = {file, line_text, line, column, line_length};
-    return expression_parse_at(text, length, place, false, diagnostics);
+    return expression_parse_at(text, length, place, DIALECT_CONDITION, diagnostics);
 }
 
 struct expression *expression_parse_at(const char *text, size_t length,
-                                       struct expression_place place, bool is_objective,
+                                       struct expression_place place, enum dialect dialect,
                                        struct diagnostics *diagnostics)
 {
     struct expression *expression = arena_noted(calloc(1, sizeof *expression));
@@ -536,7 +555,7 @@ struct expression *expression_parse_at(const char *text, size_t length,
                        .text = text,
                        .length = length,
                        .place = place,
-                       .is_objective = is_objective,
+                       .dialect = dialect,
                        .diagnostics = diagnostics};
     expression->root = parse_or(&p);
     skip_space(&p);

@@ -119,7 +119,7 @@ const struct objective_term *objective_parse(struct arena *arena, const struct y
                            diagnostics};
     c.place.line_text = yaml_line(text->source, text->begin, &c.place.line_length);
     struct expression *e
-        = expression_parse_at(text->text, text->length, c.place, true, diagnostics);
+        = expression_parse_at(text->text, text->length, c.place, DIALECT_OBJECTIVE, diagnostics);
     const struct objective_term *root = e != NULL ? convert(&c, e->root, false) : NULL;
     expression_free(e);
     return root;

@@ -54,7 +54,7 @@ static struct time_powers powers_of(const struct term *t)
         return (struct time_powers){seconds, t->dimension == DIMENSION_PER_HOUR ? -1 : 0};
     }
     struct time_powers powers = powers_of(t->left);
-    if (t->kind == TERM_MULTIPLY || t->kind == TERM_DIVIDE) {
+    if (term_is_product(t)) {
         const struct time_powers right = powers_of(t->right);
         const int sign = t->kind == TERM_MULTIPLY ? 1 : -1;
         powers.seconds += sign * right.seconds;
@@ -97,6 +97,10 @@ void terms_align_rates(struct term *a, struct term *b)
 {
     if (!convert_rate(b, a->dimension))
         (void) convert_rate(a, b->dimension);
+}
+
+void terms_align_products(struct term *a, struct term *b)
+{
     /* Reports show the left side, so `elections_per_hour * 1h` must be a plain count. */
     if (b->dimension == DIMENSION_UNKNOWN && mixes_hours_and_seconds(a)
         && have_same_dimension(powers_of(a), powers_of(b)))
@@ -105,6 +109,66 @@ void terms_align_rates(struct term *a, struct term *b)
         convert_product(b, a);
     else if (a->dimension == DIMENSION_UNKNOWN)
         convert_product(a, b);
+}
+
+static bool contains(const struct term *t, bool (*matches)(const struct term *t))
+{
+    return t != NULL && (matches(t) || contains(t->left, matches) || contains(t->right, matches));
+}
+
+static bool is_measured_time(const struct term *t)
+{
+    return t->kind == TERM_METRIC && t->dimension == DIMENSION_TIME;
+}
+
+static bool is_in_seconds_per_hour(const struct term *number, const struct term *product)
+{
+    const struct time_powers powers = powers_of(product);
+    const bool is_rate_times_time = powers.seconds == 1 && powers.hours == -1;
+    return term_needs_unit(number, product) && is_rate_times_time
+           && contains(product, is_measured_time);
+}
+
+static bool is_3600(const struct term *t)
+{
+    return is_number_of(t, DIMENSION_PLAIN) && t->number == 3600;
+}
+
+static bool is_conversion_by_hand(const struct term *t)
+{
+    if (t->right == NULL)
+        return false;
+    if (term_is_product(t))
+        return is_3600(t->left) || is_3600(t->right);
+    return is_in_seconds_per_hour(t->left, t->right) || is_in_seconds_per_hour(t->right, t->left);
+}
+
+bool term_converts_by_hand(const struct term *comparison)
+{
+    return contains(comparison, is_conversion_by_hand);
+}
+
+static bool is_per_hour(const struct term *t)
+{
+    return t->dimension == DIMENSION_PER_HOUR;
+}
+
+static bool is_product_of_units(const struct term *t)
+{
+    return t->dimension == DIMENSION_UNKNOWN;
+}
+
+bool term_has_hours_and_product(const struct term *comparison)
+{
+    return contains(comparison, is_per_hour) && contains(comparison, is_product_of_units);
+}
+
+const char *expression_conversion_note(const struct expression *expression)
+{
+    if (!expression->is_unconverted)
+        return NULL;
+    return "this is computed as written, with times in seconds and rates per hour; Conclave "
+           "converts the units only if the limit has a unit and no factor is 3600";
 }
 
 static const char *note_below(const struct term *t)

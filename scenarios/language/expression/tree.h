@@ -41,15 +41,17 @@ struct term {
     enum dimension dimension;
     double number;
     double per; /* of a number that is written as a rate: the seconds of its unit; otherwise 0 */
-    int conversions; /* its value is multiplied by 3600 to this power; see terms_align_rates() */
+    int conversions; /* its value is multiplied by 3600 to this power; see rates.h */
     uint32_t metric; /* index into metric_infos */
     struct term *left, *right;
+    size_t at;         /* in the text, of an operator with two operands */
     size_t begin, end; /* in the text, of a comparison, `not` and `or` */
 };
 
 struct expression {
     struct arena arena;
-    struct term *root; /* its dimension is DIMENSION_TRUTH */
+    struct term *root;   /* its dimension is DIMENSION_TRUTH */
+    bool is_unconverted; /* see expression_conversion_note() */
 };
 
 static inline bool term_compares(const struct term *t)
@@ -57,9 +59,14 @@ static inline bool term_compares(const struct term *t)
     return t->kind >= TERM_LESS && t->kind <= TERM_NOT_EQUAL;
 }
 
+static inline bool term_is_product(const struct term *t)
+{
+    return t->kind == TERM_MULTIPLY || t->kind == TERM_DIVIDE;
+}
+
 enum dimension dimension_of(enum metric_unit unit);
-/* Of a multiplication or a division. */
-enum dimension dimension_of_product(const struct term *t);
+/* Of an operator, from its operands. With `derives_rates`, a count divided by a time is a rate. */
+enum dimension dimension_of_result(const struct term *t, bool derives_rates);
 /* Whether two numbers measure the same thing, so that they can be compared or added. */
 bool terms_match(const struct term *a, const struct term *b);
 bool terms_are_count_and_rate(const struct term *a, const struct term *b);
@@ -69,9 +76,13 @@ struct expression_place { /* see expression_parse() */
     unsigned line, column;
     size_t line_length;
 };
-/* Only an objective can compare a count with a rate. */
+enum dialect {
+    DIALECT_CONDITION,
+    DIALECT_OBJECTIVE,  /* it can compare a count with a rate */
+    DIALECT_UNCONVERTED /* a condition as up to 0.11.0: products multiply their numbers as written */
+};
 struct expression *expression_parse_at(const char *text, size_t length,
-                                       struct expression_place place, bool is_objective,
+                                       struct expression_place place, enum dialect dialect,
                                        struct diagnostics *diagnostics);
 
 #endif
