@@ -834,5 +834,11 @@ const struct version_change version_changes[] = {
     {"0.12.0", NULL, EVERY_ALGORITHM, "`settle` heals the network before it restarts a node", NULL},
     {"0.12.0", "safety_violations", NULL,
      "it counts a violation that follows an excused one of the same nodes and term", NULL},
+    {"0.13.0", NULL, EVERY_ALGORITHM,
+     "an expectation that converts between hours and seconds by hand is not converted again", NULL},
+    {"0.13.0", NULL, EVERY_ALGORITHM,
+     "`empirical(FILE)` skips a column of row numbers or timestamps, does not halve one-way times, "
+     "and prefers any other unit to `us` in the name of a place",
+     NULL},
     {0},
 };

@@ -49,6 +49,8 @@ const struct distribution_info distribution_infos[DISTRIBUTION_KIND_COUNT] = {
      1,
      {{"file", PARAMETER_FILE}},
      "The file has one duration per line, or is the output of ping, fping, mtr or Prometheus. "
+     "A first column that counts the rows or has timestamps is skipped. If a file is ambiguous, a "
+     "note says what was assumed. "
      "Name the unit of plain numbers once, in a heading of the file or as empirical(FILE, ms). A "
      "latency is half a round trip: Conclave knows the round trips of ping, fping and mtr, and "
      "`rtt` marks others, as in empirical(FILE, ms, rtt). Lost packets are skipped; "

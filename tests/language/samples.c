@@ -33,6 +33,18 @@ static void read_text(const char *text, const struct sample_words *words, char s
     arena_free(&arena);
 }
 
+static bool has_note(const char *text, const char *unit)
+{
+    struct arena arena = {0};
+    struct reader r = {.arena = &arena};
+    struct distribution d = {0};
+    cr_assert(read_samples(&r, NULL, "f", (struct slice){text, strlen(text)},
+                           &(struct sample_words){.unit = unit}, &d));
+    const bool found = r.sample_notes != NULL;
+    arena_free(&arena);
+    return found;
+}
+
 struct saved {
     const char *text, *samples;
 };
@@ -273,8 +285,7 @@ Test(samples, a_comma_in_quotes_or_brackets_separates_no_columns)
     static const struct saved saved[] = {
         {"Latency (Berlin,Paris)\n1,5\n", "1500"},
         {"\"Latency,ms\"\n1,5\n", "1500"},
-        {"\"seq\",\"ms\"\n1,20\n",
-         "f, line 2: `1,20` has several columns (save only the column with the times)"},
+        {"\"seq\",\"ms\"\n1,20\n", "20000"},
     };
     EXPECT_SAMPLES(saved, "ms", false);
 }
@@ -295,8 +306,7 @@ Test(samples, numbers_of_a_heading_or_of_another_column_are_no_times)
 {
     static const struct saved saved[] = {
         {"Latency 2024 (ms)\n20\n", "20000"},
-        {"seq,ms\n1,20\n",
-         "f, line 2: `1,20` has several columns (save only the column with the times)"},
+        {"seq,ms\n1,20\n", "20000"},
         {"Latency, ms\n1,20\n", "1200"},
     };
     EXPECT_SAMPLES(saved, "ms", false);
@@ -371,4 +381,65 @@ Test(samples, a_link_to_a_file_in_the_folder_can_be_read)
     (void) chdir("/");
     (void) snprintf(name, sizeof name, "rm -r %s", folder);
     cr_expect_eq(system(name), 0);
+}
+
+Test(samples, the_times_can_follow_row_numbers_or_timestamps)
+{
+    static const struct saved saved[] = {
+        {"seq,ms\n1,20\n3,21\n", "20000 21000"},
+        {",latency_ms\r\n0,20.5\r\n1,\r\n2,21\r\n", "20500 21000"},
+        {"Nr;RTT (ms)\n1;timeout\n2;20,5\n", "10250"},
+        {"time_s\tlatency_ms\n0.0\t20\n0.5\t\n1.0\t21\n", "20000 21000"},
+        {"\"Time\",\"ms\"\n\"2026-01-31 10:00:00\",\"20,5\"\n", "20500"},
+        {"1767225600,20ms\n1767225600,21ms\n", "20000 21000"},
+        {"10:00:00 20 ms\n10:00:01 21 ms\n", "20000 21000"},
+    };
+    EXPECT_SAMPLES(saved, NULL, false);
+    for (size_t i = 0; i < sizeof saved / sizeof *saved; i++)
+        cr_expect_not(has_note(saved[i].text, NULL), "%s", saved[i].text);
+}
+
+Test(samples, other_tables_are_refused)
+{
+    static const char *const tables[]
+        = {"ms,count\n1,92\n2,5\n3,1\n", "node,latency_ms\n2,20\n1,21\n",
+           "1;20;5\n2;21;5\n3;20;5\n", "20;1\n23;2\n21;3\n"};
+    char said[REPORT_MAX];
+    for (size_t i = 0; i < sizeof tables / sizeof *tables; i++) {
+        read_text(tables[i], &(struct sample_words){.unit = "ms"}, said);
+        cr_expect_not_null(strstr(said, "several columns"), "%s: %s", tables[i], said);
+    }
+}
+
+Test(samples, an_ambiguous_file_gets_the_likelier_reading_and_a_note)
+{
+    static const struct saved saved[] = {
+        {"latency_ms_us_east\n20\n", "20000"},
+        {"latency_ms_us\n20\n", "20000"},
+        {"latency_us_p99\n20\n", "20"},
+        {"latency_east_us\n20\n", "20"},
+        {"one-way latency in ms (round trip / 2)\n20\n", "20000"},
+        {"RTT/2 (ms)\n20\n", "20000"},
+        {"RTT in ms, not one-way\n20\n", "10000"},
+        {"Latenz,ms\n20,5\n21,7\n", "20500 21700"},
+        {"1,20ms\n2,21ms\n3,20ms\n", "20000 20000 21000"},
+        {"ms\n1,2\n2,5\n3,1\n", "1200 2500 3100"},
+        {"ping{field=\"average_response_ms\"} 20\n", "20000"},
+    };
+    EXPECT_SAMPLES(saved, NULL, false);
+    for (size_t i = 0; i < sizeof saved / sizeof *saved; i++)
+        cr_expect(has_note(saved[i].text, NULL), "%s", saved[i].text);
+    cr_expect_not(has_note("latency_ms_us_east\n20\n", "ms"));
+    cr_expect_not(has_note("20,5\n19,7\n21,2\n", "ms"));
+}
+
+Test(samples, a_label_gives_no_unit_to_another_series_and_none_that_can_be_a_place)
+{
+    static const char *const texts[]
+        = {"a{region=\"east_us\"} 20\n", "a{field=\"time_ms\"} 20\na{field=\"packets\"} 5\n"};
+    char said[REPORT_MAX];
+    for (size_t i = 0; i < sizeof texts / sizeof *texts; i++) {
+        read_text(texts[i], &(struct sample_words){0}, said);
+        cr_expect_not_null(strstr(said, "has no unit"), "%s: %s", texts[i], said);
+    }
 }

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "scenarios/language/advice/look.h"
+#include "scenarios/language/read/inputs.h"
 #include "scenarios/language/systems/translation.h"
 
 static const char *const rates[] = {"loss", "duplicate", "lie"};
@@ -70,6 +71,13 @@ void look_at_sizes(struct look *l)
 {
     const struct translation *t = scenario_translation(l->scenario);
     for (const struct remark *note = t != NULL ? t->notes : NULL; note != NULL; note = note->next)
+        tell(l, note->at, "%s", note->text);
+}
+
+void look_at_samples(struct look *l)
+{
+    for (const struct remark *note = scenario_sample_notes(l->scenario); note != NULL;
+         note = note->next)
         tell(l, note->at, "%s", note->text);
 }
 

@@ -49,7 +49,7 @@ struct scenario_owner {
     struct scenario scenario;
     struct arena arena;
     const struct yaml *tree, *written;
-    const struct remark *remarks;
+    const struct remark *remarks, *sample_notes;
     const char *inherited;
     const char *const *drawn_keys;
     const struct translation *translation;

@@ -38,6 +38,7 @@ struct reader {
     const struct bases *bases;              /* of the document; or NULL */
     const struct input_place *places;       /* of the files that were read */
     bool is_misspelt; /* a key or a metric is unknown with any algorithm: see complain_unfit() */
+    const struct remark *sample_notes; /* what was assumed about files of samples */
 };
 
 /* Adds a diagnostic that points at a value. */

@@ -1,9 +1,7 @@
 /* Samples of Prometheus, and columns of numbers such as those of a spreadsheet. */
 #include <string.h>
 
-#include "scenarios/language/samples/lines.h"
-#include "scenarios/language/text/ascii.h"
-#include "scenarios/language/text/units.h"
+#include "scenarios/language/samples/heading.h"
 
 /* How programs write that a packet was lost, or that there is no value. */
 static bool is_lost(struct slice text)
@@ -17,95 +15,6 @@ static bool is_lost(struct slice text)
     return false;
 }
 
-/* ---- Headings ------------------------------------------------------------------------------ */
-
-static bool is_name_letter(char c)
-{
-    return is_letter(c) || (unsigned char) c >= 0x80;
-}
-
-/* Takes the next series of letters from the text. It is empty only at the end. */
-static struct slice next_letters(struct slice *rest)
-{
-    size_t length = 0;
-    while (rest->length > 0 && !is_name_letter(rest->text[0]))
-        *rest = behind(*rest, 1);
-    while (length < rest->length && is_name_letter(rest->text[length]))
-        length++;
-    const struct slice word = {rest->text, length};
-    *rest = behind(*rest, length);
-    return word;
-}
-
-static void note_round_trips(struct samples *s, struct slice text)
-{
-    bool follows_round = false;
-    while (text.length > 0) {
-        const struct slice word = next_letters(&text);
-        s->words.round_trips |= is_word(word, "rtt") || is_word(word, "roundtrip");
-        s->words.round_trips |= follows_round && is_word(word, "trip");
-        follows_round = is_word(word, "round");
-    }
-}
-
-/* The unit that the word names; or NULL. Larger units than a second are rather words like `min`. */
-static const char *unit_called(struct slice word)
-{
-    size_t bytes = 0;
-    const char *unit = duration_unit_at(word.text, word.length, &bytes);
-    if (unit == NULL || bytes != word.length)
-        return NULL;
-    return strchr("smun", unit[0]) != NULL && strcmp(unit, "m") != 0 ? unit : NULL;
-}
-
-/* How clearly a word of a heading names the unit, in rising order. */
-enum unit_rank { RANK_NO_UNIT, RANK_IN_NAME, RANK_ALONE, RANK_IN_BRACKETS };
-
-/* Names of places and hosts look like units, as in `us-east`, `ns1`, `s3` and `eu-us`. But a name
- * can also have the unit, as in `latency-ms-p99`. `rest` follows the word. */
-static enum unit_rank rank_of(struct slice heading, struct slice word, struct slice rest)
-{
-    if (unit_called(word) == NULL)
-        return RANK_NO_UNIT;
-    const struct slice before = word.text > heading.text ? (struct slice){word.text - 1, 1} : word;
-    const bool is_opened = slice_begins(before, "(") || slice_begins(before, "[");
-    const bool is_closed = slice_begins(rest, ")") || slice_begins(rest, "]");
-    const bool is_continued = slice_begins(rest, "-") || begins_with_digit(rest);
-    const bool begins_places = is_word(word, "us") || is_word(word, "ns") || is_word(word, "s");
-    if (is_opened && is_closed)
-        return RANK_IN_BRACKETS;
-    if (is_continued && begins_places)
-        return RANK_NO_UNIT;
-    return is_continued || slice_begins(before, "-") ? RANK_IN_NAME : RANK_ALONE;
-}
-
-/* Takes the unit from a heading such as `RTT (ms)` or `probe_duration_seconds`, and notes that the
- * numbers are round trips. The last unit of the highest rank wins. */
-static bool read_heading(struct samples *s, struct slice heading)
-{
-    const char *unit = NULL;
-    struct slice named = {NULL, 0};
-    enum unit_rank best = RANK_IN_NAME;
-    bool one_name = true; /* any other line could be a secret */
-    for (size_t i = 0; i < heading.length; i++)
-        one_name &= is_name_letter(heading.text[i]) || heading.text[i] == '_';
-    for (struct slice rest = heading; rest.length > 0;) {
-        const struct slice word = next_letters(&rest);
-        const enum unit_rank rank = rank_of(heading, word, rest);
-        if (rank < best)
-            continue;
-        unit = unit_called(word);
-        named = word;
-        best = rank;
-    }
-    note_round_trips(s, heading);
-    if (unit != NULL && s->words.unit != NULL && strcmp(unit, s->words.unit) != 0)
-        return refuse_sample(s, one_name ? heading : named, "write the unit only once",
-                             "has a different unit than the scenario");
-    s->words.unit = unit != NULL ? unit : s->words.unit;
-    return true;
-}
-
 /* ---- Prometheus ---------------------------------------------------------------------------- */
 
 /* Splits `name{labels} VALUE TIME` and promtool's `name{labels} => VALUE @[TIME]`. `value` can be
@@ -113,9 +22,9 @@ static bool read_heading(struct samples *s, struct slice heading)
 static bool split_metric(struct slice line, struct slice *name, struct slice *value)
 {
     size_t length = 0;
-    while (
-        length < line.length
-        && (is_name_letter(line.text[length]) || strchr("_:0123456789", line.text[length]) != NULL))
+    while (length < line.length
+           && (is_heading_letter(line.text[length])
+               || strchr("_:0123456789", line.text[length]) != NULL))
         length++;
     struct slice rest = behind(line, length);
     if (rest.length > 0 && rest.text[0] == '{') {
@@ -170,11 +79,13 @@ static bool take_metric(struct samples *s, struct slice name)
     return read_heading(s, name);
 }
 
-/* Only a label such as `unit` or `time_units` names a unit, because `region="us"` does not mean
- * microseconds. */
+/* A label such as `unit` or `time_units` names the unit. Any other one is only a last resort for its
+ * own series, because `region="us"` does not mean microseconds. */
 static bool read_label(struct samples *s, struct slice name, struct slice value)
 {
     note_round_trips(s, value);
+    if (s->label_unit == NULL)
+        s->label_unit = unit_suffix(value);
     while (name.length > 0) {
         const struct slice word = next_letters(&name);
         if (is_word(word, "unit") || is_word(word, "units"))
@@ -201,31 +112,41 @@ static bool read_labels(struct samples *s, struct slice rest)
     return true;
 }
 
+static bool add_value(struct samples *s, struct slice value)
+{
+    struct slice rest;
+    const bool needs_label = s->words.unit == NULL && s->label_unit != NULL;
+    if (needs_label && s->assumed[ASSUMED_UNIT] == NULL)
+        s->assumed[ASSUMED_UNIT]
+            = arena_format(s->reader->arena,
+                           "the unit is %s, as a label suggests; `empirical(FILE, UNIT)` states it",
+                           s->label_unit);
+    return add_time(s, value, needs_label ? s->label_unit : s->words.unit, &rest);
+}
+
 bool read_metric(struct samples *s, struct slice line)
 {
-    struct slice name = line, value, rest;
-    if (begins_with_digit(line)) { /* promtool writes `VALUE @[TIME]` below the name */
-        value = next_word(&line);
-        return add_time(s, value, s->words.unit, &rest);
-    }
+    struct slice name = line, value;
+    if (begins_with_digit(line)) /* promtool writes `VALUE @[TIME]` below the name */
+        return add_value(s, next_word(&line));
+    s->label_unit = NULL;
     if (!split_metric(line, &name, &value))
         return refuse_unknown(s, line, NULL, "is not a sample");
     const struct slice plain = without_labels(name);
     if (has(name, "quantile=") || is_counter(plain))
         return refuse_total(s, plain);
     return take_metric(s, plain) && read_labels(s, behind(name, plain.length))
-           && (value.length == 0 || is_lost(value) || add_time(s, value, s->words.unit, &rest));
+           && (value.length == 0 || is_lost(value) || add_value(s, value));
 }
 
 /* Adds the second part of [TIME, VALUE]. */
 static bool read_pair_of_json(struct samples *s, const struct yaml *pair)
 {
-    struct slice rest;
     if (pair->kind != YAML_LIST || pair->count != 2 || pair->entries[1].value->kind != YAML_SCALAR)
         return true;
     const struct yaml *value = pair->entries[1].value;
     const struct slice text = {value->text, value->length};
-    return is_lost(text) || add_time(s, text, s->words.unit, &rest);
+    return is_lost(text) || add_value(s, text);
 }
 
 static struct slice slice_of(const struct yaml *value)
@@ -234,19 +155,11 @@ static struct slice slice_of(const struct yaml *value)
                                                        : (struct slice){"", 0};
 }
 
-static bool has_unit(struct slice name)
-{
-    while (name.length > 0)
-        if (unit_called(next_letters(&name)) != NULL)
-            return true;
-    return false;
-}
-
 /* Released scenarios may pool the metrics of a query on purpose, so these only get a warning. But
  * one such as `up` must not get the unit of the others. */
 static bool take_metric_of_query(struct samples *s, struct slice name)
 {
-    if (!is_another_metric(s, name) || has_unit(name) != has_unit(s->metric))
+    if (!is_another_metric(s, name) || mentions_unit(name) != mentions_unit(s->metric))
         return take_metric(s, name);
     s->metric = name;
     return read_heading(s, name)
@@ -268,6 +181,7 @@ static bool read_series(struct samples *s, const struct yaml *series)
         return refuse_sample(s, (struct slice){"metric", 6}, histogram_hint(s, text),
                              "has no name, so its values can be quantiles or rates. If they are "
                              "individual samples, name their unit, as in `empirical(FILE, s)`");
+    s->label_unit = NULL;
     for (uint32_t i = 0; labels != NULL && i < labels->count; i++)
         if (!read_label(s, slice_of(labels->entries[i].key), slice_of(labels->entries[i].value)))
             return false;
@@ -321,8 +235,7 @@ bool read_json_samples(struct samples *s, struct slice text)
 
 /* ---- Columns ------------------------------------------------------------------------------- */
 
-/* Spreadsheets put quotes around a cell, or a separator behind it. */
-static struct slice without_marks(struct slice cell)
+struct slice without_marks(struct slice cell)
 {
     while (cell.length > 0 && strchr(";,\t ", cell.text[cell.length - 1]) != NULL)
         cell.length--;
@@ -345,7 +258,7 @@ bool read_cell(struct samples *s, struct slice line)
     if (cell.length == 0 || is_lost(cell))
         return true;
     const bool full_width = cell.length > 2 && memcmp(cell.text, "\xEF\xBC", 2) == 0;
-    if (s->count == 0 && is_name_letter(cell.text[0]) && !full_width)
+    if (s->count == 0 && is_heading_letter(cell.text[0]) && !full_width)
         return read_heading(s, cell);
     if (reports_loss(cell))
         return true;

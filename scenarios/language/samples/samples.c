@@ -197,6 +197,12 @@ struct slice next_line(const char **next, const char *end)
     return trimmed(begin, (size_t) (stop - begin));
 }
 
+struct slice next_sample_line(const char **next, const char *end)
+{
+    const struct slice line = without_timestamp(next_line(next, end));
+    return slice_begins(line, "#") ? behind(line, line.length) : line;
+}
+
 /* A heading such as `Run 2` has the form of a metric, too. But then plain times follow it, whereas
  * promtool writes `@[TIME]` behind its values. */
 static bool has_metric(struct slice text)
@@ -213,39 +219,6 @@ static bool has_metric(struct slice text)
     return has_name && !has_plain_time;
 }
 
-/* Whether a comma stands directly between two texts, as in `seq,ms` and `1,20`. One in quotes or
- * brackets belongs to its cell. */
-static bool has_inner_comma(struct slice line)
-{
-    bool is_quoted = false, is_in_brackets = false;
-    for (size_t i = 0; i + 1 < line.length; i++) {
-        const char c = line.text[i], next = line.text[i + 1];
-        if (c == '"')
-            is_quoted = !is_quoted;
-        else if (c == '(' || c == '[')
-            is_in_brackets = true;
-        else if (c == ')' || c == ']')
-            is_in_brackets = false;
-        else if (c == ',' && !is_quoted && !is_in_brackets)
-            return !is_blank(next) && next != ',';
-    }
-    return false;
-}
-
-/* Below a heading that has several columns, a comma is no decimal point. */
-static bool read_row(struct samples *s, struct slice line, bool *has_columns)
-{
-    const bool is_split = has_inner_comma(line);
-    if (*has_columns && is_split && begins_with_digit(line))
-        return refuse_unknown(s, line, "save only the column with the times",
-                              "has several columns");
-    if (!read_cell(s, line))
-        return false;
-    if (s->count == 0)
-        *has_columns = is_split;
-    return true;
-}
-
 static bool is_json(struct slice text)
 {
     return slice_begins(text, "{") || slice_begins(without_timestamp(text), "[");
@@ -256,14 +229,13 @@ bool read_other_samples(struct samples *s, struct slice text)
     const struct slice inner = trimmed(text.text, text.length);
     if (is_json(inner))
         return read_json_samples(s, inner);
-    const bool metrics = has_metric(text);
-    bool has_columns = false;
+    if (!has_metric(text))
+        return read_rows(s, text);
     const char *end = text.text + text.length;
     for (const char *next = text.text; next < end;) {
-        const struct slice line = without_timestamp(next_line(&next, end));
+        const struct slice line = next_sample_line(&next, end);
         s->line++;
-        if (line.length > 0 && line.text[0] != '#'
-            && !(metrics ? read_metric(s, line) : read_row(s, line, &has_columns)))
+        if (line.length > 0 && !read_metric(s, line))
             return false;
     }
     return true;
@@ -307,6 +279,26 @@ static bool read_text(struct samples *s, struct slice text)
            && (s->known || read_other_samples(s, text));
 }
 
+/* One note has all assumptions about the file. False if there is no memory. */
+static bool note_assumptions(const struct samples *s)
+{
+    struct reader *r = s->reader;
+    const char *text = NULL;
+    for (size_t i = 0; i < SAMPLE_ASSUMPTIONS; i++) {
+        if (s->assumed[i] == NULL)
+            continue;
+        text = text == NULL
+                   ? arena_format(r->arena, "%.200s: assumed that %s", s->path, s->assumed[i])
+                   : arena_format(r->arena, "%s. Also assumed that %s", text, s->assumed[i]);
+    }
+    struct remark *note = text != NULL ? arena_take(r->arena, sizeof *note) : NULL;
+    if (note != NULL) {
+        *note = (struct remark){s->at, text, r->sample_notes};
+        r->sample_notes = note;
+    }
+    return !r->arena->failed;
+}
+
 bool read_samples(struct reader *r, const struct yaml *at, const char *path, struct slice text,
                   const struct sample_words *words, struct distribution *into)
 {
@@ -324,5 +316,5 @@ bool read_samples(struct reader *r, const struct yaml *at, const char *path, str
     times_sort(s.table, s.count);
     into->table = s.table;
     into->table_count = s.count;
-    return true;
+    return note_assumptions(&s);
 }

@@ -1,0 +1,185 @@
+#include "scenarios/language/samples/heading.h"
+
+#include <string.h>
+
+#include "scenarios/language/text/ascii.h"
+#include "scenarios/language/text/units.h"
+
+/* How clearly a word of a heading names the unit, in rising order. */
+enum unit_rank { RANK_NO_UNIT, RANK_MAYBE_PLACE, RANK_IN_NAME, RANK_ALONE, RANK_IN_BRACKETS };
+
+struct unit_hint {
+    enum unit_rank rank;
+    struct slice word;
+    const char *unit; /* NULL: the heading names none */
+    bool has_rival;   /* another word names another unit */
+};
+
+bool is_heading_letter(char c)
+{
+    return is_letter(c) || (unsigned char) c >= 0x80;
+}
+
+struct slice next_letters(struct slice *rest)
+{
+    size_t length = 0;
+    while (rest->length > 0 && !is_heading_letter(rest->text[0]))
+        *rest = behind(*rest, 1);
+    while (length < rest->length && is_heading_letter(rest->text[length]))
+        length++;
+    const struct slice word = {rest->text, length};
+    *rest = behind(*rest, length);
+    return word;
+}
+
+/* ---- Round trips ----------------------------------------------------------------------------- */
+
+static bool names_round_trip(struct slice previous, struct slice word)
+{
+    const bool is_two_words = is_word(previous, "round") && is_word(word, "trip");
+    return is_two_words || is_word(word, "rtt") || is_word(word, "roundtrip");
+}
+
+static bool names_one_way(struct slice previous, struct slice word)
+{
+    return is_word(word, "oneway") || (is_word(previous, "one") && is_word(word, "way"));
+}
+
+/* `half RTT` and `RTT / 2`, but not `RTT / 2024`. `rest` follows the word. */
+static bool halves(struct slice word, struct slice rest)
+{
+    rest = trimmed(rest.text, rest.length);
+    if (!slice_begins(rest, "/"))
+        return is_word(word, "half");
+    rest = trimmed(rest.text + 1, rest.length - 1);
+    return slice_begins(rest, "2") && !begins_with_digit(behind(rest, 1));
+}
+
+/* The first term names the quantity, and a later one explains it: `one-way (from the RTT)`. */
+void note_round_trips(struct samples *s, struct slice text)
+{
+    bool says_round_trip = false, says_one_way = false, is_one_way = false;
+    for (struct slice previous = {"", 0}; text.length > 0;) {
+        const struct slice word = next_letters(&text);
+        says_round_trip |= names_round_trip(previous, word);
+        says_one_way |= names_one_way(previous, word);
+        is_one_way |= halves(word, text) || (says_one_way && !says_round_trip);
+        previous = word;
+    }
+    s->words.round_trips |= says_round_trip && !is_one_way;
+    if ((says_one_way || is_one_way) && s->words.round_trips)
+        s->assumed[ASSUMED_TRIPS] = "the times are round trips, and halved them, although the "
+                                    "heading also suggests one-way times";
+    else if (is_one_way && says_round_trip)
+        s->assumed[ASSUMED_TRIPS] = "the times are one-way, although the heading also mentions "
+                                    "round trips; to halve them, write `empirical(FILE, rtt)`";
+}
+
+/* ---- Units ----------------------------------------------------------------------------------- */
+
+const char *unit_called(struct slice word)
+{
+    size_t bytes = 0;
+    const char *unit = duration_unit_at(word.text, word.length, &bytes);
+    if (unit == NULL || bytes != word.length)
+        return NULL;
+    return strchr("smun", unit[0]) != NULL && strcmp(unit, "m") != 0 ? unit : NULL;
+}
+
+bool mentions_unit(struct slice text)
+{
+    while (text.length > 0)
+        if (unit_called(next_letters(&text)) != NULL)
+            return true;
+    return false;
+}
+
+/* Names of places and hosts look like units, as in `us-east`, `ns1`, `s3` and `eu-us`. */
+static bool can_be_place(struct slice word)
+{
+    return is_word(word, "us") || is_word(word, "ns") || is_word(word, "s");
+}
+
+static bool precedes_place(struct slice word)
+{
+    static const char *const words[] = {"to", "from", "eu", "east", "west", "central"};
+    for (size_t i = 0; i < sizeof words / sizeof *words; i++)
+        if (is_word(word, words[i]))
+            return true;
+    return false;
+}
+
+const char *unit_suffix(struct slice name)
+{
+    while (has(name, "_"))
+        name = after(name, "_");
+    return can_be_place(name) ? NULL : unit_called(name);
+}
+
+/* A name can also have the unit, as in `latency-ms-p99`. `rest` follows the word. */
+static enum unit_rank rank_of(struct slice heading, struct slice previous, struct slice word,
+                              struct slice rest)
+{
+    if (unit_called(word) == NULL)
+        return RANK_NO_UNIT;
+    const struct slice before = word.text > heading.text ? (struct slice){word.text - 1, 1} : word;
+    const bool is_opened = slice_begins(before, "(") || slice_begins(before, "[");
+    const bool is_closed = slice_begins(rest, ")") || slice_begins(rest, "]");
+    const bool is_continued = slice_begins(rest, "-") || begins_with_digit(rest);
+    if (is_opened && is_closed)
+        return RANK_IN_BRACKETS;
+    if (can_be_place(word) && is_continued)
+        return RANK_NO_UNIT;
+    const bool is_last = next_letters(&rest).length == 0;
+    const bool stands_like_unit = is_word(previous, "in") || (is_last && !precedes_place(previous));
+    if (can_be_place(word) && !stands_like_unit)
+        return RANK_MAYBE_PLACE;
+    return is_continued || slice_begins(before, "-") ? RANK_IN_NAME : RANK_ALONE;
+}
+
+/* Of two units with the same rank, the later one wins, unless it can be a place. */
+static struct unit_hint clearest_unit(struct slice heading)
+{
+    struct unit_hint best = {RANK_NO_UNIT};
+    for (struct slice rest = heading, previous = {"", 0}; rest.length > 0;) {
+        const struct slice word = next_letters(&rest);
+        const enum unit_rank rank = rank_of(heading, previous, word, rest);
+        const char *unit = unit_called(word);
+        previous = word;
+        if (rank == RANK_NO_UNIT)
+            continue;
+        best.has_rival |= best.unit != NULL && strcmp(best.unit, unit) != 0;
+        if (rank > best.rank || (rank == best.rank && !can_be_place(word)))
+            best = (struct unit_hint){rank, word, unit, best.has_rival};
+    }
+    return best;
+}
+
+/* Any other line could be a secret, so no message quotes it. */
+static bool is_one_name(struct slice heading)
+{
+    for (size_t i = 0; i < heading.length; i++)
+        if (!is_heading_letter(heading.text[i]) && heading.text[i] != '_')
+            return false;
+    return true;
+}
+
+bool read_heading(struct samples *s, struct slice heading)
+{
+    note_round_trips(s, heading);
+    const struct unit_hint hint = clearest_unit(heading);
+    if (hint.unit == NULL || (s->words.unit != NULL && strcmp(hint.unit, s->words.unit) == 0))
+        return true;
+    const bool is_clear = hint.rank > RANK_MAYBE_PLACE && !hint.has_rival;
+    if (is_clear && s->words.unit != NULL)
+        return refuse_sample(s, is_one_name(heading) ? heading : hint.word,
+                             "write the unit only once", "has a different unit than the scenario");
+    if (s->words.unit == NULL)
+        s->words.unit = hint.unit;
+    if (!is_clear && s->assumed[ASSUMED_UNIT] == NULL)
+        s->assumed[ASSUMED_UNIT] = arena_format(s->reader->arena,
+                                                "the unit is %s, but the heading is ambiguous; "
+                                                "`empirical(FILE, UNIT)` chooses another one",
+                                                s->words.unit);
+    return true;
+}

@@ -1,0 +1,25 @@
+/* What a heading or the name of a metric says about its numbers: their unit, and whether they are
+ * round trips. */
+#ifndef CONCLAVE_LANGUAGE_SAMPLES_HEADING_H
+#define CONCLAVE_LANGUAGE_SAMPLES_HEADING_H
+
+#include "scenarios/language/samples/lines.h"
+
+/* An ASCII letter, or a byte of a longer UTF-8 character. */
+bool is_heading_letter(char c);
+/* Takes the next series of letters from the text. It is empty only at the end. */
+struct slice next_letters(struct slice *rest);
+/* The unit that the word names; or NULL. Larger units than a second are rather words like `min`. */
+const char *unit_called(struct slice word);
+/* Whether any word of the text can be a unit. */
+bool mentions_unit(struct slice text);
+/* The unit at the end of a name such as `response_ms`, unless it can be a place; or NULL. */
+const char *unit_suffix(struct slice name);
+
+/* Sets s->words from a heading such as `RTT (ms)` or `probe_duration_seconds`, and s->assumed if
+ * its hints conflict. False after a refusal. */
+bool read_heading(struct samples *s, struct slice heading);
+/* The same without the unit. */
+void note_round_trips(struct samples *s, struct slice text);
+
+#endif
