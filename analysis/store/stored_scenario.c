@@ -6,6 +6,7 @@
 #include "analysis/base/memory.h"
 #include "analysis/store/stored_recordings.h"
 #include "scenarios/language/read/sections.h"
+#include "scenarios/language/read/stored.h"
 #include "scenarios/language/read/variants.h"
 #include "scenarios/language/text/yaml_path.h"
 
@@ -21,7 +22,7 @@ static bool open_document(struct database *d, int64_t run, struct stored_scenari
         stored->path = memory_text(database_path(d));
     document_free(stored->document);
     stored->document
-        = document_open(&(struct source){stored->path, text, strlen(text)}, &stored->wrong);
+        = document_open_stored(&(struct source){stored->path, text, strlen(text)}, &stored->wrong);
     return stored->document == NULL || stored_recordings_read(d, run, stored->document, failure);
 }
 

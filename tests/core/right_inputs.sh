@@ -23,3 +23,27 @@ done <<'END'
 1 elections_per_hour * downtime.mean < 3.6
 2 elections_per_hour * 1h > 100
 END
+
+# ---- A stored run keeps the forms that its release accepted ----
+stored_with() { # LINE: old.db has a run whose text ends with the line
+    scenario "faults: [$crash]"
+    rm -f old.db
+    ends_with 0 run s.yaml --db old.db
+    echo "$1" >>s.yaml
+    sqlite3 old.db "UPDATE run SET scenario_text = CAST(readfile('s.yaml') AS TEXT)"
+}
+printf '%s\n' node,latency_ms 2,5 1,5 >columns.txt
+printf '%s\n' 5ms 6ms 'Average 5.5ms' >average.txt
+for line in 'expect: [elections_per_hour * 1h > 100]' 'expect: [elections / 60s < elections_per_hour]' \
+    'network: {latency: empirical(columns.txt)}' 'network: {latency: empirical(average.txt)}'; do
+    stored_with "$line"
+    ends_with 2 run s.yaml
+    ends_with 0 run old.db 1
+done
+for line in $'expect: [elections < 5]\ndraw: {expect.0: [elections < 5, elections < 6]}' \
+    'draw: {steps: [[{wait: 9s}], [{wait: 9s}, {wait: 1s}]]}'; do
+    stored_with "$line"
+    ends_with 0 run old.db 1
+done
+stored_with 'workload: {kind: lock, interval: 1s, clients: 20000}'
+ends_with 1 run old.db 1 && says 'cannot be repeated'

@@ -31,6 +31,7 @@ struct document {
     const struct kept_system *systems;         /* the shipped ones among these */
     const struct input_place *places;          /* borrowed or added: see inputs.h */
     const struct tolerated_section *tolerated; /* see sections.h */
+    bool is_stored;                            /* see stored.h */
     struct bases bases;
     const char *stored_note;      /* see document_set_stored_note() */
     struct extension *extensions; /* the documents that document_extended() has made of it */

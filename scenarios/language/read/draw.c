@@ -14,7 +14,7 @@ static const char *const fixed[] = {"scenario",   "about",    "seed", "runs",   
 static bool may_be_drawn(struct reader *r, const struct yaml *key)
 {
     for (size_t i = 0; i < sizeof fixed / sizeof *fixed; i++)
-        if (path_is_within(key->text, fixed[i])) {
+        if (r->is_stored ? strcmp(key->text, fixed[i]) == 0 : path_is_within(key->text, fixed[i])) {
             const bool is_goal
                 = strcmp(fixed[i], "expect") == 0 || strcmp(fixed[i], "objectives") == 0;
             complain(r, key, is_goal ? "list all goals there, or give each variant its own" : NULL,
@@ -57,7 +57,7 @@ static bool read_choices(struct reader *r, const struct yaml *choices)
 /* The results of all seeds are added up step by step. */
 static bool keeps_step_count(struct reader *r, struct draw draw)
 {
-    if (strcmp(draw.key->text, "steps") != 0 || draw.choices->kind != YAML_LIST)
+    if (r->is_stored || strcmp(draw.key->text, "steps") != 0 || draw.choices->kind != YAML_LIST)
         return true;
     const uint32_t count = draw.choices->entries[0].value->count;
     for (uint32_t i = 1; i < draw.choices->count; i++) {

@@ -1,7 +1,7 @@
 /* Reads the keys at the top level of the document, and checks values that depend on each other. */
 #include <string.h>
 
-#include "scenarios/language/expression/expression.h"
+#include "scenarios/language/expression/tree.h"
 #include "scenarios/language/read/reader.h"
 #include "scenarios/language/systems/translation.h"
 
@@ -27,6 +27,22 @@ void read_nothing(struct reader *r, const struct yaml *value, void *base)
     (void) base;
 }
 
+static struct expression *parse_expectation(struct reader *r, const struct yaml *text)
+{
+    struct expression_place place
+        = {text->source->name, .line = text->line, .column = text->column};
+    place.line_text = yaml_line(text->source, text->begin, &place.line_length);
+    struct diagnostics forgiven = {0};
+    struct expression *e = expression_parse_at(text->text, text->length, place, DIALECT_CONDITION,
+                                               r->is_stored ? &forgiven : r->diagnostics);
+    r->diagnostics->out_of_memory |= forgiven.out_of_memory;
+    diagnostics_clear(&forgiven);
+    if (e == NULL && r->is_stored)
+        e = expression_parse_at(text->text, text->length, place, DIALECT_UNCONVERTED,
+                                r->diagnostics);
+    return e;
+}
+
 static void read_expectation(struct reader *r, const struct yaml *item, struct expectation *into)
 {
     const struct yaml *text = item;
@@ -41,13 +57,10 @@ static void read_expectation(struct reader *r, const struct yaml *item, struct e
     }
     if (!need_scalar(r, text, "an expression"))
         return;
-    size_t line_length;
-    const char *line = yaml_line(text->source, text->begin, &line_length);
     into->text = text->text;
     into->line = text->line;
     into->column = text->column;
-    into->expression = expression_parse(text->text, text->length, text->source->name, text->line,
-                                        text->column, line, line_length, r->diagnostics);
+    into->expression = parse_expectation(r, text);
     r->is_misspelt |= into->expression == NULL;
 }
 

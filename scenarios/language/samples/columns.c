@@ -88,7 +88,7 @@ static bool read_label(struct samples *s, struct slice name, struct slice value)
         s->label_unit = unit_suffix(value);
     while (name.length > 0) {
         const struct slice word = next_letters(&name);
-        if (is_word(word, "unit") || is_word(word, "units"))
+        if (is_word(word, "unit") || is_word(word, "units") || s->is_lenient)
             return read_heading(s, value);
     }
     return true;
@@ -159,7 +159,8 @@ static struct slice slice_of(const struct yaml *value)
  * one such as `up` must not get the unit of the others. */
 static bool take_metric_of_query(struct samples *s, struct slice name)
 {
-    if (!is_another_metric(s, name) || mentions_unit(name) != mentions_unit(s->metric))
+    const bool can_pool = s->is_lenient || mentions_unit(name) == mentions_unit(s->metric);
+    if (!is_another_metric(s, name) || !can_pool)
         return take_metric(s, name);
     s->metric = name;
     return read_heading(s, name)

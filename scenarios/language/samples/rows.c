@@ -204,7 +204,8 @@ static const char *assumption_of(const struct survey *v, bool is_pair)
 bool read_rows(struct samples *s, struct slice text)
 {
     const struct survey v = survey_of(text);
-    const bool is_pair = has_two_columns(&v), has_columns = names_several_columns(&v);
+    const bool is_pair = has_two_columns(&v);
+    const bool has_columns = names_several_columns(&v) && !s->is_lenient;
     s->assumed[ASSUMED_COLUMNS] = assumption_of(&v, is_pair);
     const char *end = text.text + text.length;
     for (const char *next = text.text; next < end;) {

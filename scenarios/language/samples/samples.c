@@ -205,7 +205,7 @@ struct slice next_sample_line(const char **next, const char *end)
 
 /* A heading such as `Run 2` has the form of a metric, too. But then plain times follow it, whereas
  * promtool writes `@[TIME]` behind its values. */
-static bool has_metric(struct slice text)
+static bool has_metric(const struct samples *s, struct slice text)
 {
     const char *end = text.text + text.length;
     bool has_name = false, has_plain_time = false;
@@ -216,7 +216,7 @@ static bool has_metric(struct slice text)
         has_name |= knows_metric(line);
         has_plain_time |= begins_with_digit(line) && !has(line, "@[");
     }
-    return has_name && !has_plain_time;
+    return has_name && (!has_plain_time || s->is_lenient);
 }
 
 static bool is_json(struct slice text)
@@ -229,7 +229,7 @@ bool read_other_samples(struct samples *s, struct slice text)
     const struct slice inner = trimmed(text.text, text.length);
     if (is_json(inner))
         return read_json_samples(s, inner);
-    if (!has_metric(text))
+    if (!has_metric(s, text))
         return read_rows(s, text);
     const char *end = text.text + text.length;
     for (const char *next = text.text; next < end;) {
@@ -303,7 +303,12 @@ bool read_samples(struct reader *r, const struct yaml *at, const char *path, str
                   const struct sample_words *words, struct distribution *into)
 {
     struct samples s = {.reader = r, .at = at, .path = path, .words = *words};
-    const bool good = read_text(&s, text);
+    bool good = read_text(&s, text);
+    if (!good && r->is_stored) {
+        s = (struct samples){
+            .reader = r, .at = at, .path = path, .words = *words, .is_lenient = true};
+        good = read_text(&s, text);
+    }
     if (s.refusal.what != NULL)
         complain(r, at, s.refusal.hint, "%.200s, line %u: %s", path, s.refusal.line,
                  mistake_sentence(r->arena, &s.refusal));
