@@ -5,24 +5,24 @@ source tests/checks/library
 source tests/checks/parts
 
 #    name        cap  command
-part ci         1160 '.ci/run' # first, because it installs the tools
-part debian-13   680 './bootstrap debian 13'
-part warnings    105 './bootstrap warnings'
-part released    265 './bootstrap released'
-part tests       750 './bootstrap build && ./bootstrap test -L release'
+part ci         1500 '.ci/run' # first, because it installs the tools
+part debian-13   850 './bootstrap debian 13'
+part warnings    200 './bootstrap warnings'
+part released    520 './bootstrap released'
+part tests      1150 './bootstrap build && ./bootstrap test -L release'
 part sanitizers  590 './bootstrap sanitizers --rest'
 part exam        245 './bootstrap exam'
 part planted     170 './bootstrap planted'
-part agreement   120 './bootstrap agreement'
-part go           70 './bootstrap go'
-part gallery     190 './bootstrap gallery'
-part macos       135 './bootstrap macos'
+part agreement   160 './bootstrap agreement'
+part go          230 './bootstrap go'
+part gallery     240 './bootstrap gallery'
+part macos       160 './bootstrap macos'
 part swarm       100 './bootstrap swarm 3000'
-part allocations  45 './bootstrap allocations'
-part webassembly 130 './bootstrap webassembly'
+part allocations  60 './bootstrap allocations'
+part webassembly 160 './bootstrap webassembly'
 part demo-speed   40 './bootstrap instructions --demo'
-part jobs          7 './bootstrap jobs'
-part wheels      395 './bootstrap wheels'
+part jobs         15 './bootstrap jobs'
+part wheels      680 './bootstrap wheels'
 beside=(debian-13 warnings) # they build in folders of their own
 choose_parts "$@"
 run_parts

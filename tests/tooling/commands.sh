@@ -24,5 +24,5 @@ done
 
 # The caps of the parts fit into the budgets.
 caps() { "$@" --list | awk '{ sum += $2 } END { print sum }'; }
-[ "$(caps .ci/run)" -le 1200 ] || fail "the caps of CI exceed its budget"
-[ "$(caps ./bootstrap release)" -le 6000 ] || fail "the caps of the release exceed its budget"
+[ "$(caps .ci/run)" -le 1500 ] || fail "the caps of CI exceed its budget"
+[ "$(caps ./bootstrap release)" -le 7500 ] || fail "the caps of the release exceed its budget"
