@@ -90,18 +90,20 @@ static void check_lock(struct reader *r)
 {
     const struct workload *load = &r->scenario->workload;
     const struct yaml *map = yaml_find(r->root, "workload", NULL);
-    if (map == NULL || load->kind != WORKLOAD_LOCK)
+    const bool is_lock = load->kind == WORKLOAD_LOCK;
+    if (map == NULL)
         return;
     const struct yaml *kind = yaml_find(map, "kind", NULL);
     const struct yaml *clients = yaml_find(map, "clients", NULL);
     const struct yaml *lease = yaml_find(map, "lock_lease", NULL);
     char text[LIMIT_TEXT_MAX];
-    if (load->interval == 0)
+    if (is_lock && load->interval == 0)
         complain(r, kind, "write for example `interval: 500ms`",
                  "`kind: lock` needs an `interval` of more than 0s");
-    if (clients != NULL && (load->clients == 0 || load->clients > LOCK_CLIENTS_MAX))
+    const bool lacks_clients = is_lock && load->clients == 0;
+    if (clients != NULL && (lacks_clients || load->clients > LOCK_CLIENTS_MAX))
         complain(r, clients, NULL, "%s", limit_write(text, LIMIT_CLIENTS));
-    if (lease != NULL && load->lock_lease == 0)
+    if (is_lock && lease != NULL && load->lock_lease == 0)
         complain(r, lease, NULL, "`lock_lease` must be more than 0s");
 }
 
