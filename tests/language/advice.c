@@ -295,7 +295,8 @@ Test(advice, a_large_cluster_whose_members_all_send_to_all_gets_a_warning)
     expect_advice("duration: 30s\ncluster: {nodes: 2000}\nalgorithm: bully\n",
                   "2:18: warning: if 2000 members all send to all members, they send 4 million "
                   "messages at a time");
-    expect_no_advice("duration: 30s\ncluster: {nodes: 999}\nalgorithm: bully\n");
+    expect_advice("duration: 30s\ncluster: {nodes: 999}\nalgorithm: bully\n", "note: if 999");
+    expect_no_advice("duration: 30s\ncluster: {nodes: 299}\nalgorithm: bully\n");
     expect_no_advice("duration: 30s\ncluster: {nodes: 2000}\nalgorithm: ring\n");
 }
 

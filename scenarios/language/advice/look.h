@@ -130,6 +130,7 @@ void look_at_vendor(struct look *l);
 void look_at_trial(struct look *l);
 void look_at_lengths(struct look *l);
 void look_at_crowds(struct look *l);
+void look_at_large_clusters(struct look *l);
 void look_at_rivals(struct look *l);
 /* These are in rates.c. */
 void look_at_ones(struct look *l);

@@ -468,6 +468,7 @@ void look_at_trial(struct look *l)
         tell(l, vendor.translation->place, "%s%s", trial, example);
 }
 
+#define LARGE_CLUSTER_NODES 300u /* with Bully, about 28 million events for the file of `init` */
 #define MILLION INT64_C(1000000)
 /* Each time causes several events, and the simulator handles about ten million events a second. */
 #define MANY_TIMES (100 * MILLION)
@@ -507,4 +508,15 @@ void look_at_crowds(struct look *l)
              "if %u members all send to all members, they send %lld million messages at a time; "
              "the run will take minutes or hours, and it fails above 16 million messages at a time",
              s->nodes, (long long) (messages / MILLION));
+}
+
+void look_at_large_clusters(struct look *l)
+{
+    const struct scenario *s = l->scenario;
+    const int64_t messages = (int64_t) s->nodes * s->nodes;
+    if (s->nodes >= LARGE_CLUSTER_NODES && messages < MILLION && s->algorithm->all_to_all)
+        tell(l, yaml_find(yaml_find(l->root, "cluster", NULL), "nodes", NULL),
+             "if %u members all send to all members, they send %lld messages at a time; a run can "
+             "take from seconds to many minutes",
+             s->nodes, (long long) messages);
 }
