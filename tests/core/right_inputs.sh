@@ -47,3 +47,32 @@ for line in $'expect: [elections < 5]\ndraw: {expect.0: [elections < 5, election
 done
 stored_with 'workload: {kind: lock, interval: 1s, clients: 20000}'
 ends_with 1 run old.db 1 && says 'cannot be repeated'
+
+# ---- A fault needs a write only if it could delay one ----
+while read -r status target; do
+    scenario 'workload: {interval: 1s, guard: quorum}' 'expect: [write_outage.max < 5s]' \
+        "faults: [{at: 5s..6s, for: 5s, isolate: leader}, {at: 20.2s, for: 100ms, pause: $target}]"
+    ends_with "$status" run s.yaml --strict --runs 10
+done <<'END'
+0 follower
+0 [follower, follower]
+1 [follower, follower, follower]
+1 leader
+END
+
+# ---- `failover_time` misses a hang only if the hung node can lead ----
+while read -r status hang; do
+    scenario 'workload: {interval: 100ms}' 'expect: [failover_time.max < 2s]' "faults: [$crash, $hang]"
+    ends_with "$status" check s.yaml --strict
+done <<'END'
+0 {at: 20s, for: 2s, hang: follower}
+1 {at: 20s, for: 2s, hang: leader}
+1 {at: 4s, for: 2s, hang: follower}
+1 {at: 2s, hang: follower}
+END
+
+# ---- Sizes ----
+scenario 'workload: {interval: 100ms, clients: 20000}'
+refuses clients run s.yaml
+scenario
+ends_with 0 check s.yaml --strict --set algorithm=bully --set cluster.nodes=300 && says '90000 messages'

@@ -55,3 +55,11 @@ const struct distribution *latency_between(const struct scenario *s, node_id fro
     }
     return &s->network.latency;
 }
+
+bool selects_only_followers(const struct selector *selector)
+{
+    for (uint32_t i = 0; i < selector->count; i++)
+        if (selector->items[i].kind != SELECTOR_FOLLOWER)
+            return false;
+    return selector->count > 0;
+}
