@@ -7,6 +7,7 @@
 #include <strings.h>
 
 #include "scenarios/language/expression/metric_hint.h"
+#include "scenarios/language/expression/operands.h"
 #include "scenarios/language/expression/rates.h"
 #include "scenarios/language/text/arena_failure.h"
 #include "scenarios/language/text/ascii.h"
@@ -129,63 +130,6 @@ static struct term *new_term(struct parser *p, struct term term)
     return t;
 }
 
-static const char *const dimension_names[]
-    = {"a plain number",    "a time",  "a share",  "a count", "a rate per hour",
-       "a rate per second", "a truth", "a product"};
-
-/* Finds 99 where the user meant 99%. Such a comparison would be true for every run, or false for
- * every run. */
-static bool is_beyond_share(const struct term *share, const struct term *number)
-{
-    return share->kind == TERM_METRIC && share->dimension == DIMENSION_RATIO
-           && number->kind == TERM_NUMBER && number->dimension == DIMENSION_PLAIN
-           && number->number > 1;
-}
-
-static const char *mismatch_hint(const struct term *a, const struct term *b)
-{
-    if (a->dimension == DIMENSION_PLAIN || b->dimension == DIMENSION_PLAIN)
-        return "write the number with a unit, such as `1s`";
-    return terms_are_count_and_rate(a, b) ? "only `objectives:` can limit the rate of a count"
-                                          : NULL;
-}
-
-/* Of a sum or a comparison. */
-static void check_operands(struct parser *p, const struct term *t, bool converts)
-{
-    const struct term *a = t->left, *b = t->right;
-    if (!terms_match(a, b)
-        && !(p->dialect == DIALECT_OBJECTIVE && terms_are_count_and_rate(a, b))) {
-        fail(p, t->at, mismatch_hint(a, b), "%s and %s cannot be compared or added",
-             dimension_names[a->dimension], dimension_names[b->dimension]);
-    } else if (converts && (term_needs_unit(a, b) || term_needs_unit(b, a))) {
-        fail(p, t->at,
-             "write a count like `5/h * 1h`, a share like `1%`, or a time like `10s / 1h`",
-             "one side mixes hours and seconds, so the number on the other side needs a unit");
-    } else if (is_beyond_share(a, b) || is_beyond_share(b, a)) {
-        double number = a->kind == TERM_NUMBER ? a->number : b->number;
-        char suggestion[64];
-        snprintf(suggestion, sizeof suggestion, "did you mean `%g%%`?", number);
-        fail(p, t->at, suggestion, "a share is from 0 to 1, but this number is %g", number);
-    }
-}
-
-/* `converts`: products are converted between hours and seconds. */
-static void resolve_units(struct parser *p, struct term *t, bool converts)
-{
-    if (t == NULL || t->left == NULL)
-        return;
-    resolve_units(p, t->left, converts);
-    resolve_units(p, t->right, converts);
-    if (t->right != NULL && !term_is_product(t)) {
-        terms_align_rates(t->left, t->right);
-        if (converts)
-            terms_align_products(t->left, t->right);
-        check_operands(p, t, converts);
-    }
-    t->dimension = dimension_of_result(t, converts);
-}
-
 static struct term *join(struct parser *p, size_t at, enum term_kind kind, struct term *a,
                          struct term *b)
 {
@@ -206,7 +150,9 @@ static struct term *join(struct parser *p, size_t at, enum term_kind kind, struc
     if (term_compares(&t)) { /* only the whole comparison shows who converts */
         const bool converts = p->dialect != DIALECT_UNCONVERTED && !term_converts_by_hand(&t);
         p->expression->is_unconverted |= !converts && term_has_hours_and_product(&t);
-        resolve_units(p, &t, converts);
+        struct operand_mistake m = {0};
+        if (!operands_resolve(&t, p->dialect, converts, &m))
+            fail(p, m.at, m.hint[0] != '\0' ? m.hint : NULL, "%s", m.message);
     }
     return p->failed ? NULL : new_term(p, t);
 }

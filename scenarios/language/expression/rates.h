@@ -7,8 +7,8 @@
 /* If one term is a rate per hour and the other one per second, converts the one that is a number.
  * So `messages_per_second < 600/min` compares with 10. */
 void terms_align_rates(struct term *a, struct term *b);
-/* A product that mixes hours and seconds gets the unit of the other term, so `elections < 10/h * 2h`
- * compares with 20. */
+/* A product that mixes hours and seconds gets the unit of the other term, so `elections < 10/h *
+ * 2h` compares with 20. */
 void terms_align_products(struct term *a, struct term *b);
 /* Whether `number` has no unit although `product` mixes hours and seconds. The 5 of
  * `elections_per_hour * 2s < 5` could be a plain number, or seconds per hour. */

@@ -79,7 +79,7 @@ struct expression_place { /* see expression_parse() */
 enum dialect {
     DIALECT_CONDITION,
     DIALECT_OBJECTIVE,  /* it can compare a count with a rate */
-    DIALECT_UNCONVERTED /* a condition as up to 0.11.0: products multiply their numbers as written */
+    DIALECT_UNCONVERTED /* a condition whose products are computed as written, as in 0.11.0 */
 };
 struct expression *expression_parse_at(const char *text, size_t length,
                                        struct expression_place place, enum dialect dialect,

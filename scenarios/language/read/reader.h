@@ -39,8 +39,7 @@ struct reader {
     const struct input_place *places;       /* of the files that were read */
     bool is_misspelt; /* a key or a metric is unknown with any algorithm: see complain_unfit() */
     const struct remark *sample_notes; /* what was assumed about files of samples */
-    bool
-        is_stored; /* a refusal of a form that a release has accepted must not apply: see stored.h */
+    bool is_stored;                    /* later refusals of a form do not apply: see stored.h */
 };
 
 /* Adds a diagnostic that points at a value. */

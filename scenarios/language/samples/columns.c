@@ -79,8 +79,8 @@ static bool take_metric(struct samples *s, struct slice name)
     return read_heading(s, name);
 }
 
-/* A label such as `unit` or `time_units` names the unit. Any other one is only a last resort for its
- * own series, because `region="us"` does not mean microseconds. */
+/* A label such as `unit` or `time_units` names the unit. Any other one is only a last resort for
+ * its own series, because `region="us"` does not mean microseconds. */
 static bool read_label(struct samples *s, struct slice name, struct slice value)
 {
     note_round_trips(s, value);
