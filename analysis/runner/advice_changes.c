@@ -189,5 +189,8 @@ const struct advice_change advice_changes[] = {
      "the fix of a storm could include a needless timeout or more machines, a long tail of the "
      "latency led to too long a timeout, and a timeout could be verified in runs hardly longer "
      "than itself"},
+    {"0.13.0", "run, sweep, check",
+     "--strict rejected a harmless pause or hang of a follower, the first member of a cluster that "
+     "the others join, and patches and overrides that change no member"},
     {NULL, NULL, NULL},
 };
