@@ -71,6 +71,24 @@ test_of k/op.yaml 'configuration: {ignore: [future]}' && passes
 cp k/op.yaml k/rendered.yaml
 test_of k/rendered.yaml && passes
 
+# ---- A patch passes only if its kind has neither settings nor replicas ----
+manifest p/op.yaml 'name: m, image: op, args: [--leader-elect]'
+write p/port.yaml 'kind: Service' 'metadata: {name: op}'
+write p/both.yaml 'kind: Service' --- 'kind: ConfigMap'
+patched() { write p/kustomization.yaml 'resources: [op.yaml]' "$1"; }
+for base in p p/op.yaml; do
+    test_of $base
+    for change in {patches,patchesJson6902}': [{target: {kind: Service, name: op}, path: x.json}]' \
+        'patches: [{path: ./port.yaml}, {patch: "kind: Ingress"}]' 'patchesStrategicMerge: [port.yaml, "kind: Role"]'; do
+        patched "$change" && passes
+    done
+    for patch in 'path: port.yaml, target: {kind: '{Deployment,ConfigMap,EtcdCluster,'"Service|Deployment"'}'}' \
+        'path: port.yaml, target: {name: op}' 'path: '{both,missing}.yaml 'patch: "kind: Deployment"' 'patch: "["' \
+        'target: {kind: Service}, options: {allowKindChange: true}'; do
+        patched "patches: [{path: port.yaml}, {$patch}]" && is_unread p/kustomization.yaml:2
+    done
+done
+
 # ---- Compose loads .env and an override by itself ----
 service() { echo "  $1: {image: 'etcd:\${TAG:-v3.5.9}', command: 'etcd --name=$2 --initial-cluster=$members --token=\${TOKEN} $3'}"; }
 services() { write "$1" services: "$(for name in a b c; do service $name $name "$2"; done)" '  web: {image: nginx}'; }
@@ -97,6 +115,38 @@ for override in {,docker-}compose.override.{yml,yaml}; do
     write "c/$override" 'services: {a: {environment: {ETCD_ELECTION_TIMEOUT: 30000}}}' && is_unread "$override" 'docker compose config'
     rm "c/$override"
 done
+
+# ---- An override may add a service, but none that can be a member ----
+added() { write c/compose.override.yaml services: '  grafana: {image: grafana/grafana}' "  $1"; }
+added 'd: {image: "prom/prometheus:${TAG}", command: --name=x, volumes: ["./p.yml:/p.yml"]}' && passes
+for change in 'image: '{etcd,own/etcd-ha,'"${IMAGE}"','"${IMAGE:-own/web}"'} 'command: serve' \
+    'image: own, '{'command: etcd','command: sh -c "sleep 1; etcd"','environment: [ETCD_NAME=d]','build: .','extends: a','env_file: d.env'}; do
+    added "d: {$change}" && is_unread compose.override.yaml
+done
+added 'a: {image: own}' && is_unread compose.override.yaml
+sed -i "s/image: 'etcd/image: 'own/" c/compose.yaml
+added 'd: {image: other}' && passes
+added 'd: {image: own}' && is_unread compose.override.yaml
+rm c/compose.override.yaml
+services c/compose.yaml ''
+
+# ---- The first member may list only itself if all others join it, as with kubeadm ----
+pod() { # name, state, members
+    write "pods/$1.yaml" 'kind: Pod' 'metadata: {name: etcd}' \
+        "spec: {containers: [{name: etcd, image: etcd, command: [etcd, --name=$1, ${2:+--initial-cluster-state=$2,} '--initial-cluster=$3']}]}"
+}
+joined() { pod a '' "${members%%,*}" && pod b existing "${members%,*}" && pod c existing "$members"; }
+is_lone() { ends_with 1,2 run test.yaml --strict && says a.yaml:3; }
+for base in pods '[pods/c.yaml, pods/b.yaml, pods/a.yaml]'; do
+    test_of "$base"
+    joined && passes
+done
+joined && pod b new "$members" && pod c '' "$members" && is_lone
+joined && pod c new "$members" && is_lone
+joined && pod b existing "${members#*,}" && is_lone
+joined && pod b existing a=http://other:2380,b=http://b:2380 && is_lone
+joined && pod a existing "${members%%,*}" && is_lone
+joined && pod a '' '' && is_lone
 
 # ---- An override can remove members and flags ----
 test_of '[c/compose.yaml, c/prod.yaml]'

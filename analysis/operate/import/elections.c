@@ -328,15 +328,6 @@ const struct item *elections_suspect(struct cluster *c, const char **system)
     return NULL;
 }
 
-static bool is_similar(const struct profile *profile, const char *image)
-{
-    const struct yaml *images = profile_key(profile, "images");
-    for (uint32_t i = 0; i < images->count; i++)
-        if (strstr(image, or_empty(images->entries[i].value->text)) != NULL)
-            return true;
-    return false;
-}
-
 /* If the user names a system that nothing shows, it is the only container with a similar image. */
 static void place_similar(struct search *s)
 {
@@ -345,7 +336,7 @@ static void place_similar(struct search *s)
     for (const struct process *p = s->c->input.first; p != NULL; p = p->next) {
         const struct item *image = p->absorbed ? NULL : process_item(p, "@image");
         if (image != NULL && p->kind == PROCESS_CONTAINER
-            && is_similar(s->wanted, base_name(image->value))) {
+            && is_similar_image(s->wanted, base_name(image->value))) {
             similar = p;
             count++;
         }

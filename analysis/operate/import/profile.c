@@ -226,6 +226,15 @@ unsigned evidence_for(const struct profile *profile, const struct process *proce
     return profile_finds(profile, "known_by", process, NULL) != NULL ? sum | EVIDENCE_KEY : sum;
 }
 
+bool is_similar_image(const struct profile *profile, const char *image)
+{
+    const struct yaml *images = profile_key(profile, "images");
+    for (uint32_t i = 0; i < images->count; i++)
+        if (strstr(image, or_empty(images->entries[i].value->text)) != NULL)
+            return true;
+    return false;
+}
+
 bool starts_two_programs(const struct profile *profile, const struct process *process)
 {
     unsigned programs = 0;

@@ -47,6 +47,8 @@ const char *item_meaning(struct arena *arena, const struct profile *profile,
 /* The sum of these says how sure it is that a process belongs to the system. Each hint adds 1. */
 enum { EVIDENCE_HINTS = 15, EVIDENCE_IMAGE = 16, EVIDENCE_KEY = 32, EVIDENCE_PROGRAM = 64 };
 unsigned evidence_for(const struct profile *profile, const struct process *process);
+/* Whether the name contains that of one of the system's images. */
+bool is_similar_image(const struct profile *profile, const char *image);
 
 bool starts_two_programs(const struct profile *profile, const struct process *process);
 

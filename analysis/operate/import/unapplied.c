@@ -9,20 +9,31 @@
 #include "analysis/operate/import/unread.h"
 #include "scenarios/language/text/ascii.h"
 
+#define PATCHES_MAX 256u /* of one key; more are not examined */
 #define COMPOSE_FILES_MAX 64u
 #define COMPOSE_REMEDY "extend the output of `docker compose config`"
 
 /* ---- Files beside the input ------------------------------------------------------------------ */
 
-static bool is_input(const struct cluster *c, const struct stat *file)
+static const char *path_beside(struct cluster *c, const struct import_file *file, const char *name)
 {
+    const int folder = (int) (base_name(file->name) - file->name);
+    return arena_format(&c->arena, "%.*s%s", folder, file->name, name);
+}
+
+/* NULL if the input does not have this file. */
+static const struct import_file *input_at(const struct cluster *c, const char *path)
+{
+    struct stat file;
+    if (stat(path, &file) != 0)
+        return NULL;
     for (unsigned i = 0; i < c->input.file_count; i++) {
         struct stat other;
-        if (stat(c->input.files[i]->name, &other) == 0 && other.st_dev == file->st_dev
-            && other.st_ino == file->st_ino)
-            return true;
+        if (stat(c->input.files[i]->name, &other) == 0 && other.st_dev == file.st_dev
+            && other.st_ino == file.st_ino)
+            return c->input.files[i];
     }
-    return false;
+    return NULL;
 }
 
 /* NULL if there is no such file, or if the input has it. The result has no text if it cannot be
@@ -30,11 +41,10 @@ static bool is_input(const struct cluster *c, const struct stat *file)
 static const struct import_file *open_beside(struct cluster *c, const struct import_file *file,
                                              const char *name)
 {
-    const int folder = (int) (base_name(file->name) - file->name);
-    const char *path = arena_format(&c->arena, "%.*s%s", folder, file->name, name);
+    const char *path = path_beside(c, file, name);
     struct stat status;
     const bool exists = stat(path, &status) == 0 && S_ISREG(status.st_mode) && status.st_size > 0;
-    if (!exists || is_input(c, &status) || unread_is_ignored(c, name))
+    if (!exists || input_at(c, path) != NULL || unread_is_ignored(c, name))
         return NULL;
     struct diagnostics ignored = {0};
     struct input own = {.arena = &c->arena, .wrong = &ignored, .notes = &ignored};
@@ -76,7 +86,66 @@ bool is_kustomization(const struct import_file *file)
     return false;
 }
 
-static bool is_harmless_in_kustomization(const struct tree *entry)
+/* These kinds have neither settings nor replicas. Any other one may be an operator's resource, or
+ * a regular expression. */
+static bool has_harmless_kind(const struct tree *resource)
+{
+    static const char kinds[]
+        = "Service Ingress Namespace ServiceAccount Role RoleBinding ClusterRole "
+          "ClusterRoleBinding "
+          "CustomResourceDefinition MutatingWebhookConfiguration ValidatingWebhookConfiguration "
+          "PodDisruptionBudget ServiceMonitor PodMonitor Certificate Issuer";
+    return is_one_of(tree_text(resource, "kind"), kinds);
+}
+
+/* The patch is inline or in a file. NULL if it cannot be read. */
+static const struct tree *documents_of_patch(struct cluster *c,
+                                             const struct import_file *kustomization,
+                                             const struct tree *patch)
+{
+    const bool is_scalar = patch->kind == TREE_SCALAR; /* as in `patchesStrategicMerge` */
+    struct import_file source = {.name = kustomization->name,
+                                 .shown = kustomization->shown,
+                                 .text = tree_text(patch, is_scalar ? "" : "patch")};
+    source.length = strlen(source.text);
+    const char *name = tree_text(patch, is_scalar ? "" : "path");
+    name += starts_with(name, "./") ? 2 : 0;
+    const struct import_file *file = input_at(c, path_beside(c, kustomization, name));
+    if (file == NULL)
+        file = open_beside(c, kustomization, name);
+    if (file != NULL)
+        source = *file;
+    const struct text place = {.input = &c->input, .file = kustomization, .line = patch->word.line};
+    return input_spend(&place, source.length) ? documents_of(c, &source) : NULL;
+}
+
+/* Without a `target`, each document of a patch names the resource that it changes. */
+static bool is_harmless_patch(struct cluster *c, const struct import_file *kustomization,
+                              const struct tree *patch)
+{
+    if (tree_at(patch, "options.allowKindChange") != NULL)
+        return false;
+    if (tree_at(patch, "target") != NULL)
+        return has_harmless_kind(tree_at(patch, "target"));
+    const struct tree *first = tree_first(documents_of_patch(c, kustomization, patch), "");
+    for (const struct tree *document = first; document != NULL; document = document->next)
+        if (!has_harmless_kind(document))
+            return false;
+    return first != NULL;
+}
+
+static bool are_harmless_patches(struct cluster *c, const struct import_file *kustomization,
+                                 const struct tree *patches)
+{
+    unsigned count = 0;
+    for (const struct tree *e = patches->first; e != NULL; e = e->next)
+        if (++count > PATCHES_MAX || !is_harmless_patch(c, kustomization, e))
+            return false;
+    return patches->kind == TREE_LIST;
+}
+
+static bool is_harmless_in_kustomization(struct cluster *c, const struct import_file *file,
+                                         const struct tree *entry)
 {
     static const char keys[]
         = "apiVersion kind metadata resources bases crds images namespace namePrefix nameSuffix "
@@ -84,6 +153,8 @@ static bool is_harmless_in_kustomization(const struct tree *entry)
           "configurations";
     const bool is_empty
         = entry->kind == TREE_SCALAR ? strcmp(entry->word.text, "null") == 0 : entry->first == NULL;
+    if (is_one_of(entry->key, "patches patchesJson6902 patchesStrategicMerge"))
+        return is_empty || are_harmless_patches(c, file, entry);
     if (!is_one_of(entry->key, "configMapGenerator secretGenerator"))
         return is_empty || is_one_of(entry->key, keys);
     /* A new ConfigMap changes none that was read. A member that needs it names a missing file. */
@@ -99,7 +170,7 @@ bool unapplied_has_patch(struct cluster *c, const struct import_file *file)
         return false;
     const struct tree *document = tree_first(documents_of(c, file), "");
     for (const struct tree *e = tree_first(document, ""); e != NULL; e = e->next)
-        if (!is_harmless_in_kustomization(e) && !unread_is_ignored(c, clean_name(e->key)))
+        if (!is_harmless_in_kustomization(c, file, e) && !unread_is_ignored(c, clean_name(e->key)))
             return true;
     return false;
 }
@@ -108,7 +179,7 @@ static void add_patches(struct cluster *c, const struct import_file *file,
                         const struct tree *documents)
 {
     for (const struct tree *e = tree_first(tree_first(documents, ""), ""); e != NULL; e = e->next) {
-        if (is_harmless_in_kustomization(e))
+        if (is_harmless_in_kustomization(c, file, e))
             continue;
         const char *key = clean_name(e->key);
         const char *text = arena_format(&c->arena, "Conclave does not apply Kustomize's `%s`", key);
@@ -184,22 +255,74 @@ static bool is_bystander(const struct cluster *c, const char *service)
     return false;
 }
 
-static bool is_harmless_service(const struct cluster *c, const struct tree *service)
+static bool may_take_part(const struct election *e, const struct process *p)
+{
+    if (evidence_for(e->profile, p) > EVIDENCE_HINTS)
+        return true;
+    const struct item *image = process_item(p, "@image");
+    FOR_EACH_PARTICIPANT (participant, e) {
+        const struct item *its = process_item(&participant->process, "@image");
+        const bool shares_image
+            = image != NULL && its != NULL && strcmp(image->value, its->value) == 0;
+        if (shares_image || strcmp(participant->process.name, p->name) == 0)
+            return true;
+    }
+    return image != NULL && is_similar_image(e->profile, base_name(image->value));
+}
+
+/* Whether neither a variable nor another file decides what the service is. Its tag may vary. */
+static bool is_self_contained(const struct tree *service)
+{
+    for (const struct tree *e = service->first; e != NULL; e = e->next)
+        if (is_one_of(e->key, "build extends env_file"))
+            return false;
+    const char *image = tree_text(service, "image"), *name = base_name(image);
+    const char *tag = name + strcspn(name, ":@");
+    return *image != '\0' && image + strcspn(image, "$") >= tag;
+}
+
+/* Reads the service alone, and looks for signs of the input's elections. */
+static bool is_unrelated(struct cluster *c, const struct import_file *file,
+                         const struct tree *service)
+{
+    if (!is_self_contained(service))
+        return false;
+    struct tree alone = *service;
+    alone.next = NULL;
+    struct tree services = {.kind = TREE_MAP, .key = "services", .first = &alone};
+    const struct tree document = {.kind = TREE_MAP, .key = "", .first = &services};
+    struct diagnostics ignored = {0};
+    struct input own = {.arena = &c->arena, .wrong = &ignored, .notes = &ignored};
+    struct process whole = {.kind = PROCESS_FILE, .name = file->name, .file = file};
+    const struct text text
+        = {.input = &own, .process = &whole, .file = file, .text = "", .line = 1};
+    const bool is_read = read_compose(&text, &document) && input_good(&own);
+    diagnostics_clear(&ignored);
+    for (const struct process *p = own.first; p != NULL; p = p->next)
+        for (const struct election *e = c->elections; e != NULL; e = e->next)
+            if (may_take_part(e, p))
+                return false;
+    return is_read && input_spend(&(struct text){.input = &c->input, .file = file}, own.work);
+}
+
+static bool is_harmless_service(struct cluster *c, const struct import_file *file,
+                                const struct tree *service)
 {
     bool is_harmless = !service->has_tag;
     for (const struct tree *e = service->first; e != NULL; e = e->next)
         is_harmless &= is_one_of(e->key, HARMLESS_SERVICE_KEYS);
-    return is_harmless || is_bystander(c, service->key);
+    return is_harmless || is_bystander(c, service->key) || is_unrelated(c, file, service);
 }
 
-static bool is_harmless_override(const struct cluster *c, const struct tree *documents)
+static bool is_harmless_override(struct cluster *c, const struct import_file *file)
 {
+    const struct tree *documents = documents_of(c, file);
     for (const struct tree *d = tree_first(documents, ""); d != NULL; d = d->next) {
         for (const struct tree *e = d->first; e != NULL; e = e->next)
             if (!is_one_of(e->key, "version name services volumes") && !starts_with(e->key, "x-"))
                 return false;
         for (const struct tree *e = tree_first(d, "services"); e != NULL; e = e->next)
-            if (!is_harmless_service(c, e))
+            if (!is_harmless_service(c, file, e))
                 return false;
     }
     return documents != NULL;
@@ -211,7 +334,7 @@ static void find_override(struct cluster *c, const struct import_file *file, con
     for (const char *const *ending = endings; *ending != NULL; ending++) {
         const char *name = arena_format(&c->arena, "%s.override.%s", stem, *ending);
         const struct import_file *beside = open_beside(c, file, name);
-        if (beside != NULL && !is_harmless_override(c, documents_of(c, beside)))
+        if (beside != NULL && !is_harmless_override(c, beside))
             add_loaded(c, &(struct item){.file = file, .line = 1}, name);
     }
 }
@@ -357,7 +480,7 @@ static void find_listed_files(struct cluster *c, const struct import_file *file)
         at += strlen(name);
         at += *at != '\0';
         const struct import_file *listed = open_beside(c, file, name);
-        if (listed != NULL && !is_harmless_override(c, documents_of(c, listed)))
+        if (listed != NULL && !is_harmless_override(c, listed))
             add_loaded(c, &(struct item){.file = file, .line = 1}, name);
     }
 }

@@ -247,6 +247,47 @@ static void find_optional_member(struct cluster *c)
                                            "it; extend the output of `docker compose config`"});
 }
 
+/* `must_fit` lets only a member that joins a running cluster have its own list. The default of a
+ * variable does not show that it does. */
+static bool joins_running_cluster(const struct profile *profile, const struct process *p)
+{
+    const struct yaml *rules = profile_key(profile, "must_fit");
+    for (uint32_t i = 0; i < rules->count; i++) {
+        const struct yaml *kind = yaml_find(rules->entries[i].value, "kind", NULL);
+        const struct yaml *unless = yaml_find(rules->entries[i].value, "unless", NULL);
+        if (kind == NULL || strcmp(or_empty(kind->text), "membership") != 0)
+            continue;
+        const struct item *item = process_meets(profile, unless, p);
+        if (item != NULL && !item->fallback)
+            return true;
+    }
+    return false;
+}
+
+static bool lists_with_address(const struct member_list *list, const struct listed *entry)
+{
+    const struct listed *found = list_find(list, entry);
+    if (found == NULL || found->member.port != entry->member.port)
+        return false;
+    return strcmp(found->text, entry->text) == 0
+           || is_same_host(found->member.host, entry->member.host);
+}
+
+/* Whether the member starts the cluster alone, and all others join it, as with kubeadm. */
+static bool is_founder(const struct cluster *c, const struct participant *lone)
+{
+    if (lone->listed.count == 0 || joins_running_cluster(&c->profile, &lone->process))
+        return false;
+    FOR_EACH_PARTICIPANT (other, c->election) {
+        if (other == lone || other->role > PARTICIPANT_UNSTATED)
+            continue;
+        if (!joins_running_cluster(&c->profile, &other->process)
+            || !lists_with_address(&other->listed, lone->listed.first))
+            return false;
+    }
+    return true;
+}
+
 /* The runs join all lists of members, which hides a member that is its own quorum. */
 static void find_lone_member(struct cluster *c)
 {
@@ -260,7 +301,9 @@ static void find_lone_member(struct cluster *c)
         has_named_members |= list->count > 1 && *list->first->member.name != '\0';
         const bool has_no_peer
             = list->count == 0 || (list->count == 1 && is_own(c, p, &list->first->member));
-        for (uint32_t i = 0; has_no_peer && i < p->count; i++)
+        if (!has_no_peer || is_founder(c, participant))
+            continue;
+        for (uint32_t i = 0; i < p->count; i++)
             if (profile_lists(&c->profile, "members", p->items[i]))
                 lone = p->items[i];
     }
