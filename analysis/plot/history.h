@@ -66,8 +66,9 @@ bool history_read(struct database *database, const char *path, const struct plot
                   struct arena *arena, struct history *history, struct failure *failure);
 
 /* Adds what a SPAN_OVERLAP of `leaders` was for its node. It is split brain where the lane says so.
- * Elsewhere, the older leader may be stale. */
-void history_add_overlap(const struct history *history, const struct span *part,
+ * Elsewhere, the older leader may be stale. Call it in the order of `leaders`. *lane begins as
+ * history->lane, and loses the spans that are over. */
+void history_add_overlap(const struct history *history, struct spans *lane, const struct span *part,
                          struct arena *arena, struct spans *row);
 
 static inline bool span_is_hatched(enum span_kind kind)

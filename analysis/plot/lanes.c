@@ -75,7 +75,7 @@ static void add_leader_rows(struct strips *s)
 {
     const struct history *history = &s->runs->history;
     struct arena *arena = &s->chart->arena;
-    struct spans rows[ROWS_MAX] = {0};
+    struct spans rows[ROWS_MAX] = {0}, lane = history->lane;
     struct leader *leaders;
     const unsigned count = find_leaders(s, &leaders), own = count > ROWS_MAX ? ROWS_MAX - 1 : count;
     EACH_SPAN (l, history->leaders) {
@@ -85,7 +85,7 @@ static void add_leader_rows(struct strips *s)
         while (row < own && strcmp(leaders[row].node, l->node) != 0)
             row++;
         if (l->kind == SPAN_OVERLAP)
-            history_add_overlap(history, l, arena, &rows[row]);
+            history_add_overlap(history, &lane, l, arena, &rows[row]);
         else
             spans_add(arena, &rows[row], *l);
     }

@@ -49,6 +49,7 @@ static void add_leaders(const struct strips *s, struct rows *rows)
     chart_csv_block(
         chart, s->is_observed ? "row,begin,end,node" : "row,begin,end,term,part,node,part_name",
         NULL);
+    struct spans lane = s->runs->history.lane;
     EACH_SPAN (l, s->runs->history.leaders) {
         if (!strips_show(s, l))
             continue;
@@ -58,7 +59,7 @@ static void add_leaders(const struct strips *s, struct rows *rows)
         }
         struct spans parts = {0};
         if (l->kind == SPAN_OVERLAP)
-            history_add_overlap(&s->runs->history, l, rows->arena, &parts);
+            history_add_overlap(&s->runs->history, &lane, l, rows->arena, &parts);
         else
             add(rows, l->node, *l);
         EACH_SPAN (each, parts)
