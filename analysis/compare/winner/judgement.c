@@ -516,11 +516,11 @@ static bool pays_in_elections(const struct contest *c, const struct entry *a, co
     const double less = a->mean[SCORE_TIME_DOWN], more = b->mean[SCORE_TIME_DOWN];
     const bool sizes_differ = a->contender->traits.nodes != b->contender->traits.nodes;
     const double slight = sizes_differ ? ordinary_failovers(b) : SLIGHT * b->mean[SCORE_OUTAGES];
-    if (a->standing.out_at < STEP_LOST_TIME || is_suspect(c, a, b, k))
-        return false;
     const bool pays_more
         = is_noticeably_less(b->mean[SCORE_OUTAGES] - more, a->mean[SCORE_OUTAGES] - less);
-    return more - less > slight && pays_more && is_clearly_less(c, a, b, SCORE_TIME_DOWN);
+    /* Each pair of entries can come here, so the tests that read all runs are the last ones. */
+    return more - less > slight && pays_more && is_clearly_less(c, a, b, SCORE_TIME_DOWN)
+           && !is_suspect(c, a, b, k);
 }
 
 /* The entries must be in the order of their ranks. False: there is no such trade-off. */
@@ -531,7 +531,7 @@ static bool find_price_trade(const struct contest *c, struct price_trade *trade)
         const struct entry *available = stable;
         for (const struct entry *e = c->entries; e < c->end; e++)
             if (e->mean[SCORE_TIME_DOWN] < available->mean[SCORE_TIME_DOWN]
-                && pays_in_elections(c, e, stable))
+                && e->standing.out_at >= STEP_LOST_TIME && pays_in_elections(c, e, stable))
                 available = e;
         if (available != stable) {
             *trade = (struct price_trade){place_of(c, available), place_of(c, stable)};
