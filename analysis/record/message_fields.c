@@ -88,7 +88,8 @@ bool message_fields_next(struct message_fields *f)
         const struct field *field = &f->kind->fields[f->index++];
         if (field->is_remark)
             continue;
-        (void) snprintf(f->name, sizeof f->name, "%s", field->name);
+        f->name[0] = '\0';
+        strncat(f->name, field->name, sizeof f->name - 1);
         field_write(f->value, sizeof f->value, field, f->body, f->scenario);
         return true;
     }

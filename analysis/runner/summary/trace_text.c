@@ -100,8 +100,12 @@ static void write_body(FILE *out, const struct scenario *s, const struct record 
 {
     const struct message_kind *kind = &s->algorithm->messages[r->detail];
     struct message_fields f = {.scenario = s, .kind = kind, .body = r->body};
-    while (message_fields_next(&f))
-        fprintf(out, " %s=%s", f.name, f.value);
+    while (message_fields_next(&f)) { /* fprintf() is much slower */
+        fputc(' ', out);
+        fputs(f.name, out);
+        fputc('=', out);
+        fputs(f.value, out);
+    }
     char remark[REMARK_MAX];
     if (remark_write(remark, s, r, r->body))
         fprintf(out, " (%s)", remark);
