@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "analysis/problems/words.h"
+#include "analysis/store/read/kept_values.h"
 
 static const char *const metrics[FIGURE_TABLES]
     = {"downtime.mean",    "elections_per_hour", "availability", "effective_split_brain_time",
@@ -136,7 +137,7 @@ bool figures_read(struct sweep *s, struct figures *figures, struct failure *fail
     bool read = d != NULL && sweep_read_groups(s, d, &figures->groups, failure);
     if (read)
         find_variants(figures);
-    read = read && read_answer(s, d, figures, failure);
+    read = read && kept_values_read(d, failure) && read_answer(s, d, figures, failure);
     database_close(d);
     return read;
 }
