@@ -130,6 +130,29 @@ if command -v gnuplot >/dev/null; then
     if [ "${2:-}" = all ]; then query report report @-elections.db -o @.html; fi
 fi
 
+# ---- Plots of a long run with stale leaders: 150 overlaps, and 1500 ----
+stale_leaders() { # seconds, database
+    echo "{duration: $1s, algorithm: raft, cluster: {nodes: 3}, faults: [{every: 1s, for: 500ms, isolate: leader}]}" >stale.yaml
+    "$conclave" run stale.yaml --seed 1 --quiet --db "$2"
+}
+if command -v gnuplot >/dev/null; then
+    stale_leaders 150 small-stale.db
+    stale_leaders 1500 large-stale.db
+    for kind in lanes leadership; do
+        worst_status=0 grows "plot $kind: a long run" plot @-stale.db --kind $kind -o @.svg
+    done
+fi
+
+# ---- Variants that five seeds cannot tell apart: 40, and 400 ----
+close_variants() { # heartbeat intervals, database
+    echo '{duration: 2s, algorithm: raft, cluster: {nodes: 3}, faults: [{at: 800ms..1s, crash: leader}]}' >close.yaml
+    "$conclave" sweep close.yaml --seeds 1..5 --quiet --db "$2" --vary network.latency=1ms,2ms \
+        --vary "raft.heartbeat_interval=$(seq -s, -f %gms 30 $((29 + $1)))" --vary "network.loss=$(seq -s, -f %g%% 0 9)"
+}
+close_variants 2 small-close.db
+close_variants 20 large-close.db
+worst_status=0 grows "compare: close variants" compare @-close.db
+
 # ---- Memory ----
 fits() { # what, status, words of the output, arguments
     local status=0
