@@ -391,6 +391,8 @@ Test(samples, the_times_can_follow_row_numbers_or_timestamps)
         {"Nr;RTT (ms)\n1;timeout\n2;20,5\n", "10250"},
         {"time_s\tlatency_ms\n0.0\t20\n0.5\t\n1.0\t21\n", "20000 21000"},
         {"\"Time\",\"ms\"\n\"2026-01-31 10:00:00\",\"20,5\"\n", "20500"},
+        {"seq,ms\n10,80\n12,81\n11,80\n", "80000 80000 81000"},
+        {"10:00:00 80,5ms\n", "80500"},
         {"1767225600,20ms\n1767225600,21ms\n", "20000 21000"},
         {"10:00:00 20 ms\n10:00:01 21 ms\n", "20000 21000"},
     };
@@ -402,8 +404,8 @@ Test(samples, the_times_can_follow_row_numbers_or_timestamps)
 Test(samples, other_tables_are_refused)
 {
     static const char *const tables[]
-        = {"ms,count\n1,92\n2,5\n3,1\n", "node,latency_ms\n2,20\n1,21\n",
-           "1;20;5\n2;21;5\n3;20;5\n", "20;1\n23;2\n21;3\n"};
+        = {"ms,count\n1,92\n2,5\n3,1\n", "le,n\n100,5\n200,3\n300,1\n",
+           "node,latency_ms\n2,20\n1,21\n", "1;20;5\n2;21;5\n3;20;5\n", "20;1\n23;2\n21;3\n"};
     char said[REPORT_MAX];
     for (size_t i = 0; i < sizeof tables / sizeof *tables; i++) {
         read_text(tables[i], &(struct sample_words){.unit = "ms"}, said);
@@ -421,6 +423,11 @@ Test(samples, an_ambiguous_file_gets_the_likelier_reading_and_a_note)
         {"one-way latency in ms (round trip / 2)\n20\n", "20000"},
         {"RTT/2 (ms)\n20\n", "20000"},
         {"RTT in ms, not one-way\n20\n", "10000"},
+        {"1,80ms\n2,81ms\n3,80ms\n1,80ms\n2,80ms\n", "80000 80000 80000 80000 81000"},
+        {"20,5 ms\n21,3 ms\n22,8 ms\n", "20500 21300 22800"},
+        {"Latenz,ms\n0,9\n1,8\n", "900 1800"},
+        {"Nr;ms\n0;12.500\n", "12500"},
+        {"Time,us\n10:00:00,12\n", "12"},
         {"Latenz,ms\n20,5\n21,7\n", "20500 21700"},
         {"1,20ms\n2,21ms\n3,20ms\n", "20000 20000 21000"},
         {"ms\n1,2\n2,5\n3,1\n", "1200 2500 3100"},

@@ -132,7 +132,7 @@ static enum unit_rank rank_of(struct slice heading, struct slice previous, struc
         return RANK_NO_UNIT;
     const bool is_last = next_letters(&rest).length == 0;
     const bool stands_like_unit = is_word(previous, "in") || (is_last && !precedes_place(previous));
-    if (can_be_place(word) && !stands_like_unit)
+    if (is_word(heading, "us") || (can_be_place(word) && !stands_like_unit))
         return RANK_MAYBE_PLACE;
     return is_continued || slice_begins(before, "-") ? RANK_IN_NAME : RANK_ALONE;
 }

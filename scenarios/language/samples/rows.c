@@ -6,8 +6,10 @@
 #include "scenarios/language/samples/times.h"
 
 #define UNIX_TIME_DIGITS 10u /* at least, since 2001 */
-#define REGULAR_ROWS_MIN 3u  /* two rows always have a regular step */
-#define INDEX_ONE 1000       /* the first column is compared in thousandths */
+/* Without a heading, fewer rows than these can rise by 1 by chance. */
+#define ROWS_FROM_ONE_MIN 3u
+#define ROWS_FROM_ANY_MIN 10u
+#define INDEX_ONE 1000 /* the first column is compared in thousandths */
 
 struct cells {
     struct slice first, second; /* without a separator, `second.text` is NULL */
@@ -19,9 +21,10 @@ struct survey {
     char separator;       /* '\0': each row has one cell */
     uint32_t rows, pairs, timestamps;
     uint32_t decimal_commas; /* pairs that can also be one number, such as `1,20` */
+    uint32_t grouped;        /* second cells whose point can group thousands, as in `1;12.500` */
     /* Of the numbers in the first column: */
-    uint32_t rises, regular_steps;
-    sim_ns start, latest, step;
+    uint32_t rises, steps_of_one;
+    sim_ns start, latest;
 };
 
 /* A separator in quotes or brackets belongs to its cell. */
@@ -48,20 +51,31 @@ static bool is_row(struct slice line)
     return begins_with_digit(slice_begins(line, "\"") ? behind(line, 1) : line);
 }
 
-static char separator_of(struct slice row)
-{
-    for (const char *c = ";\t|, "; *c != '\0'; c++)
-        if (is_row(split(row, *c).second))
-            return *c;
-    return '\0';
-}
-
 static size_t leading_digits(struct slice text)
 {
     size_t count = 0;
     while (begins_with_digit(behind(text, count)))
         count++;
     return count;
+}
+
+/* `10:15:00 80`, if the row `10:15:00 80,5` is split at its decimal comma. */
+static bool ends_with_own_number(struct slice cell)
+{
+    struct slice last = cell;
+    while (has(last, " "))
+        last = after(last, " ");
+    return last.length < cell.length && leading_digits(last) == last.length;
+}
+
+static char separator_of(struct slice row)
+{
+    for (const char *c = ";\t|, "; *c != '\0'; c++) {
+        const struct cells cells = split(row, *c);
+        if (is_row(cells.second) && !ends_with_own_number(cells.first))
+            return *c;
+    }
+    return '\0';
 }
 
 /* `10:15:00`, `2026-01-31`, `1/31/2026`, or Unix time. */
@@ -84,10 +98,8 @@ static void survey_index(struct survey *v, struct slice cell)
         return;
     if (v->rows == 1)
         v->start = index;
-    if (v->rows == 2)
-        v->step = index - v->latest;
     v->rises += v->rows == 1 || index > v->latest;
-    v->regular_steps += v->rows > 1 && index - v->latest == v->step;
+    v->steps_of_one += v->rows > 1 && index - v->latest == INDEX_ONE;
     v->latest = index;
 }
 
@@ -101,6 +113,7 @@ static void survey_row(struct survey *v, struct slice row)
     v->pairs += has_second && !has_third;
     v->timestamps += is_timestamp(cells.first);
     v->decimal_commas += v->separator == ',' && has_decimal_comma(row);
+    v->grouped += v->separator == ';' && leading_digits(after(cells.second, ".")) == 3;
     survey_index(v, cells.first);
 }
 
@@ -130,32 +143,51 @@ static bool has_csv_heading(const struct survey *v)
     return without_marks(second).length > 0 && second.text[-1] == ',';
 }
 
-static bool can_be_index(const struct survey *v)
+/* `words` ends with NULL. */
+static bool has_any_word(struct slice text, const char *const *words)
 {
-    return v->rows > 0 && v->pairs == v->rows && v->rises == v->rows;
+    while (text.length > 0) {
+        const struct slice word = next_letters(&text);
+        for (const char *const *w = words; *w != NULL; w++)
+            if (is_word(word, *w))
+                return true;
+    }
+    return false;
 }
 
+/* The index of a data frame has no name. */
+static bool first_column_is_known(const struct survey *v)
+{
+    static const char *const counters[]
+        = {"seq", "sequence", "n", "i", "no", "nr", "id", "index", "row", NULL};
+    static const char *const clocks[] = {"t", "time", "timestamp", "elapsed", NULL};
+    const struct cells heading = split(v->heading, v->separator);
+    if (v->timestamps == v->rows)
+        return true;
+    if (without_marks(heading.second).length == 0)
+        return false;
+    const bool is_clock
+        = has_any_word(heading.first, clocks) && v->rises == v->rows && v->start == 0;
+    return is_clock || heading.first.length == 0 || has_any_word(heading.first, counters);
+}
+
+/* Lost packets leave gaps, and a new measurement begins anew, so most steps suffice. */
 static bool counts_rows(const struct survey *v)
 {
-    /* Lost packets leave gaps, so most steps suffice. */
-    const bool is_regular = v->rows >= REGULAR_ROWS_MIN && 2 * v->regular_steps >= v->rows;
-    const bool can_be_one_column = v->decimal_commas == v->rows && !has_csv_heading(v);
-    if (can_be_one_column)
-        return can_be_index(v) && is_regular && v->heading.length == 0;
-    const bool names_two_columns
-        = v->separator != ' ' && split(v->heading, v->separator).second.length > 0;
-    return can_be_index(v) && (is_regular || (names_two_columns && v->start <= INDEX_ONE));
+    const uint32_t rows_min = v->start <= INDEX_ONE ? ROWS_FROM_ONE_MIN : ROWS_FROM_ANY_MIN;
+    return v->rows >= rows_min && 3 * v->steps_of_one >= 2 * (v->rows - 1);
 }
 
 static bool has_two_columns(const struct survey *v)
 {
+    static const char *const aggregates[] = {"count", "frequency", "quantile", NULL};
     const struct cells heading = split(v->heading, v->separator);
-    if (v->rows > 0 && v->pairs == v->rows && v->timestamps == v->rows)
-        return true;
-    /* As in the histogram `ms,count`. */
-    const bool first_has_times = heading.second.length > 0 && mentions_unit(heading.first)
-                                 && !mentions_unit(heading.second);
-    return counts_rows(v) && !first_has_times;
+    if (v->rows == 0 || v->pairs < v->rows || has_any_word(heading.second, aggregates))
+        return false;
+    const bool names_one_column = v->heading.length > 0 && !has_csv_heading(v);
+    if (names_one_column && v->decimal_commas == v->rows && v->timestamps == 0)
+        return false;
+    return first_column_is_known(v) || counts_rows(v);
 }
 
 static bool read_second_cell(struct samples *s, const struct survey *v, struct slice line)
@@ -187,17 +219,16 @@ static bool read_only_cell(struct samples *s, struct slice line, bool has_column
 
 static const char *assumption_of(const struct survey *v, bool is_pair)
 {
-    if (is_pair) {
-        const bool is_clear
-            = v->timestamps == v->rows || mentions_unit(split(v->heading, v->separator).second);
-        return is_clear ? NULL
-                        : "the first column counts the rows, and the second has the times; a "
-                          "heading such as `seq,ms` states that";
-    }
-    const bool looks_like_columns = has_csv_heading(v) || (can_be_index(v) && v->rows > 1);
-    if (v->decimal_commas > 0 && looks_like_columns)
-        return "each comma is a decimal comma; if the file has two columns, save only that with "
-               "the times";
+    if (is_pair && !first_column_is_known(v))
+        return "the first column counts the rows, and the second has the times; the heading "
+               "`seq,ms` states that, and the heading `ms` means one column";
+    if (is_pair)
+        return v->grouped == v->rows ? "each point is a decimal point, and groups no thousands"
+                                     : NULL;
+    const bool mostly_rises = v->rows > 1 && 4 * v->rises > 3 * v->rows;
+    if (v->decimal_commas > 0 && (has_csv_heading(v) || mostly_rises || counts_rows(v)))
+        return "each comma is a decimal comma; if the file has two columns, give it a heading such "
+               "as `seq,ms`";
     return NULL;
 }
 
