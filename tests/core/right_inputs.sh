@@ -21,7 +21,9 @@ done <<'END'
 0 elections / 60s < 100/h / 3600
 0 elections_per_hour * downtime.mean < 36
 1 elections_per_hour * downtime.mean < 3.6
+1 elections_per_hour * downtime.mean / 60 / 60 < 0.1%
 2 elections_per_hour * 1h > 100
+2 availability >= 1 - elections_per_hour * downtime.mean
 END
 
 # ---- A stored run keeps the forms that its release accepted ----

@@ -129,23 +129,32 @@ static bool is_in_seconds_per_hour(const struct term *number, const struct term 
            && contains(product, is_measured_time);
 }
 
-static bool is_3600(const struct term *t)
+/* The product of a term's plain factors, or else of its plain divisors. */
+static double plain_part(const struct term *t, bool of_divisors)
 {
-    return is_number_of(t, DIMENSION_PLAIN) && t->number == 3600;
+    if (!term_is_product(t))
+        return is_number_of(t, DIMENSION_PLAIN) && !of_divisors ? t->number : 1;
+    const bool inverts = t->kind == TERM_DIVIDE;
+    return plain_part(t->left, of_divisors) * plain_part(t->right, of_divisors != inverts);
 }
 
-static bool is_conversion_by_hand(const struct term *t)
+static bool scales_by_3600(const struct term *t)
 {
-    if (t->right == NULL)
-        return false;
-    if (term_is_product(t))
-        return is_3600(t->left) || is_3600(t->right);
-    return is_in_seconds_per_hour(t->left, t->right) || is_in_seconds_per_hour(t->right, t->left);
+    return plain_part(t, false) == 3600 || plain_part(t, true) == 3600;
+}
+
+/* Also `* 100 * 3600`, and `/ 60 / 60`. */
+static bool has_factor_3600(const struct term *t)
+{
+    return term_is_product(t)
+           && (scales_by_3600(t) || scales_by_3600(t->left) || scales_by_3600(t->right));
 }
 
 bool term_converts_by_hand(const struct term *comparison)
 {
-    return contains(comparison, is_conversion_by_hand);
+    const struct term *a = comparison->left, *b = comparison->right;
+    return contains(comparison, has_factor_3600) || is_in_seconds_per_hour(a, b)
+           || is_in_seconds_per_hour(b, a);
 }
 
 static bool is_per_hour(const struct term *t)
@@ -167,8 +176,8 @@ const char *expression_conversion_note(const struct expression *expression)
 {
     if (!expression->is_unconverted)
         return NULL;
-    return "this is computed as written, with times in seconds and rates per hour; Conclave "
-           "converts the units only if the limit has a unit and no factor is 3600";
+    return "this is computed as written: times are in seconds, and Conclave does not convert the "
+           "rate per hour";
 }
 
 static const char *note_below(const struct term *t)

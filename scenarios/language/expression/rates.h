@@ -15,7 +15,7 @@ void terms_align_products(struct term *a, struct term *b);
 bool term_needs_unit(const struct term *number, const struct term *product);
 
 /* Whether the author has converted between hours and seconds, so that Conclave must not: there is
- * a plain factor or divisor 3600, or a plain number beside a rate per hour times a measured time.
+ * a plain factor or divisor 3600, or a plain limit for a rate per hour times a measured time.
  * Ask this and the next question before any term is aligned. */
 bool term_converts_by_hand(const struct term *comparison);
 /* Whether a conversion could change the comparison. */
