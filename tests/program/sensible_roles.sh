@@ -13,6 +13,7 @@ pastes() { eval "ends_with $1 $(tail -n 1 "$work/err" | sed 's/^  conclave //') 
 # row TEST RESULT
 row() { holds "(SELECT value ->> 'result' FROM json_each(j, '\$.checkup') WHERE value ->> 'test' = '$1') = '$2'"; }
 no_row_is_ok() { holds "NOT EXISTS (SELECT 1 FROM json_each(j, '\$.checkup') WHERE value ->> 'result' IN ('ok', 'fail'))"; }
+lacks_only_search() { holds "j ->> '\$.not_checked[0]' LIKE 'random faults%' AND json_array_length(j, '\$.not_checked') = 1"; }
 last_line() { tail -n 1 "$work/out" >"$work/last" && inside "$work/last" matches "$@"; }
 # elector SCRIPT: builds that Raft with usual lines, after this edit.
 elector() {
@@ -25,7 +26,7 @@ learning=(--runs 1 --shard 1/2)
 # The followers' line has the words of a claim, but it would leave two leaders.
 fuzzes 0 './greeter {1..3}' --json
 inside my_greeter.yaml matches 'leads: .*I am the leader' 'steps_down: .*I have a new leader'
-row 'crash leader' ok && is 'checkup[7].test' 'slow start' && is not_checked '[]'
+row 'crash leader' ok && is 'checkup[7].test' 'slow start' && lacks_only_search
 holds "j ->> '\$.checkup[2].longest_outage_ns' > 5e8" # the others wait for an isolated leader, too
 refuses 'has other lines than --leads' fuzz --node './greeter {1..3}' --leads 'the leader' # a part of the learned line
 fuzzes 0 './greeter {1..3}' --leads 'a new leader' --json
@@ -82,7 +83,7 @@ fuzzes 2 './elector {0..2}' && says 'may need more nodes' 10.0.0.4
 # ---- A dead peer ----
 
 fuzzes 0 './greeter {1..3} calls'
-matches 'crash leader +note' && last_line '^No bug found.* after a crash, but .* after a kill: n[12] waited 8 s in connect\(\) to n3'
+matches 'crash leader +note' && last_line '^Not checked: random faults.* after a crash, but .* after a kill: n[12] waited 8 s in connect\(\) to n3'
 fuzzes 1 './greeter {1..3} calls-forever' --json
 holds "j ->> '\$.bug.problem' LIKE '%n_ has waited % in connect() to n3'"
 
@@ -90,7 +91,7 @@ holds "j ->> '\$.bug.problem' LIKE '%n_ has waited % in connect() to n3'"
 
 fuzzes 2 './greeter {1..3} speaks-german' && says "--leads 'bin jetzt Chef (endlich' --steps-down 'ordne mich unter'"
 [ ! -e my_greeter.yaml ] || fail 'a file without a leader was written'
-pastes 0 --json && row 'crash leader' ok && is not_checked '[]'
+pastes 0 --json && row 'crash leader' ok && lacks_only_search
 inside my_greeter.yaml says "leads: 'bin jetzt Chef \\(endlich'"
 
 elector 's/"leader"}/"chief"}/; s/if (next != role)/if (next != role || next == CANDIDATE)/'

@@ -49,6 +49,10 @@ struct verdict verdict_of(const struct fuzz_result *r)
                 phrase_format("writes and split brain (no leader finished `workload.warm_up`)"));
     if (r->interrupted)
         add_gap(&v, phrase_format("the rest of the random search"));
+    else if (s->runs == 0)
+        add_gap(&v, phrase_format("random faults (no invariant or liveness property applies)"));
+    else if (s->done.runs == 0 && r->bug_count == 0)
+        add_gap(&v, phrase_format("random faults (this shard has no run)"));
     return v;
 }
 
@@ -67,10 +71,9 @@ static void tell_bugs(const struct fuzz_result *r)
 
 static void tell_pass(const struct fuzz_result *r)
 {
-    const bool has_checkup = r->checkup.row_count > 0, has_search = r->search.done.runs > 0;
-    text_printf("No bug found in %s%s%s. This is no proof.", has_checkup ? "the check-up" : "",
-                has_checkup && has_search ? " and " : "",
-                has_search ? phrase_counted(r->search.done.runs, "random run").text : "");
+    text_printf("No bug found in %s%s. This is no proof.",
+                r->checkup.row_count > 0 ? "the check-up and " : "",
+                phrase_counted(r->search.done.runs, "random run").text);
 }
 
 void verdict_tell(const struct fuzz_result *r)
