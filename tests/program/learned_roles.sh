@@ -14,4 +14,10 @@ learns() { fuzzes "$@" --runs 1 --shard 1/2; }
 fuzzes 0 './greeter {1..3}' && holds "j ->> '\$.not_checked[0]' LIKE 'random faults%'"
 learns 0 './greeter {1..3}' && holds "j ->> '\$.not_checked[0]' LIKE 'random faults%'"
 
+# A text matches the line as it is shown. A pattern with colour codes matches, too.
+coloured='python3 -S vote.py {1..3} colour=32 "leads=on top, term #"'
+fuzzes 0 "$coloured" --leads 'INFO on top' --steps-down 'INFO became follower' --runs 1 && is not_checked '[]'
+inside my_vote.yaml says election_safety
+learns 0 "$coloured" --leads $'INFO\e[0m on top'
+
 echo "only what was tested passes"

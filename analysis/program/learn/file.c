@@ -6,7 +6,6 @@
 #include <strings.h>
 #include <unistd.h>
 
-#include "analysis/base/colour_code.h"
 #include "analysis/base/shell.h"
 #include "analysis/program/process/capture.h"
 #include "analysis/program/server_file/addressing.h"
@@ -279,10 +278,7 @@ const char *file_write_nodes(struct arena *arena, const struct commands *c, cons
 void file_write_example(FILE *out, struct span line, bool is_comment)
 {
     for (size_t i = 0; i < line.length && i < EXAMPLE_MAX; i++) {
-        const size_t colour = colour_code_length(line.text + i, line.length - i);
-        if (colour > 0)
-            i += colour - 1;
-        else if (!is_comment && (line.text[i] & 0x80) != 0)
+        if (!is_comment && (line.text[i] & 0x80) != 0)
             fputc(line.text[i], out);
         else if ((line.text[i] & 0xc0) != 0x80)
             fputc(isprint((unsigned char) line.text[i]) ? line.text[i] : '?', out);

@@ -5,6 +5,7 @@
 #include <pcre2.h>
 #include <string.h>
 
+#include "analysis/base/colour_code.h"
 #include "analysis/base/memory.h"
 #include "analysis/base/phrase.h"
 #include "analysis/record/message_fields.h"
@@ -33,9 +34,11 @@ static void hear_line(void *context, const struct program_note *note)
 {
     struct listener *l = context;
     struct arena *arena = l->probes->arena;
-    const struct span text = {note->value.at, note->value.length};
-    if (note->kind != NOTE_LINE_PRINTED || text.length == 0 || text.length > LINE_LENGTH_MAX)
+    const struct span printed = {note->value.at, note->value.length};
+    if (note->kind != NOTE_LINE_PRINTED || printed.length == 0 || printed.length > LINE_LENGTH_MAX)
         return;
+    char plain[LINE_LENGTH_MAX];
+    const struct span text = {plain, colour_codes_remove(plain, printed.text, printed.length)};
     uint32_t *count = role_words_read(text).end > 0 ? &l->role_line_count : &l->other_line_count;
     if (*count == LINES_MAX)
         return;
@@ -43,6 +46,9 @@ static void hear_line(void *context, const struct program_note *note)
     const struct span copy = {arena_text(arena, text.text, text.length), text.length};
     *line = (struct heard_line){
         .at = note->at, .node = note->node, .text = copy, .words = role_words_read(copy)};
+    if (printed.length > text.length)
+        line->coloured
+            = (struct span){arena_text(arena, printed.text, printed.length), printed.length};
     *l->end = line;
     l->end = &line->next;
     ++*count;
@@ -167,6 +173,17 @@ static void note_match(struct probes *p, unsigned number, struct heard_line *lin
     s->lacks_term |= line->words.term.length == 0;
 }
 
+static bool matches(const pcre2_code *code, struct span text, pcre2_match_data *data)
+{
+    if (text.length == 0)
+        return false;
+    const int found
+        = pcre2_match(code, (PCRE2_SPTR) text.text, text.length, 0, PCRE2_NOTEMPTY, data, NULL);
+    if (found == PCRE2_ERROR_NOMEMORY)
+        memory_is_out();
+    return found >= 0;
+}
+
 /* A pattern can also match the lines of other statements, as it will in the server file. */
 static void match_statement(struct probes *p, unsigned number, pcre2_match_data *data)
 {
@@ -185,11 +202,7 @@ static void match_statement(struct probes *p, unsigned number, pcre2_match_data 
         for (struct heard_line *line = probe->lines; line != NULL; line = line->next) {
             if (line->tried > number)
                 continue;
-            const int found = pcre2_match(code, (PCRE2_SPTR) line->text.text, line->text.length, 0,
-                                          PCRE2_NOTEMPTY, data, NULL);
-            if (found == PCRE2_ERROR_NOMEMORY)
-                memory_is_out();
-            if (found >= 0)
+            if (matches(code, line->text, data) || matches(code, line->coloured, data))
                 note_match(p, number, line);
             line->tried = number + 1;
         }

@@ -50,7 +50,8 @@ struct heard_line {
     struct heard_line *next;
     sim_ns at;
     node_id node;
-    struct span text;
+    struct span text;     /* without colours */
+    struct span coloured; /* as it was printed; empty if that is the same */
     struct role_words words;
     struct statements matches;
     unsigned tried; /* the number of statements that `matches` covers */

@@ -226,7 +226,7 @@ static bool kill_in_turn(struct learning *l, struct suggestions *s)
     return true;
 }
 
-/* The part of a line that says best that a node leads, without numbers, names and colours. */
+/* The part of a line that says best that a node leads, without numbers and names. */
 static const char *plain_claim(struct learning *l, struct span line)
 {
     struct span best = {"", 0};

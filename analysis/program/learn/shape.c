@@ -4,8 +4,6 @@
 #include <string.h>
 #include <strings.h>
 
-#include "analysis/base/colour_code.h"
-
 enum token_kind { TOKEN_WORD, TOKEN_SPACE, TOKEN_VALUE, TOKEN_SIGN };
 
 struct token {
@@ -69,10 +67,7 @@ static struct token wide_at(struct span line, size_t at)
 static struct token token_at(struct span line, size_t at, const struct commands *commands)
 {
     const unsigned char c = byte_at(line, at);
-    const size_t colour = colour_code_length(line.text + at, line.length - at);
     const size_t spaces = count_while(line, at, isspace);
-    if (colour > 0)
-        return (struct token){TOKEN_SPACE, colour, "\\e\\[[\\d;]*\\w"};
     if (spaces > 0)
         return (struct token){TOKEN_SPACE, spaces, spaces == 1 && c == ' ' ? NULL : "\\s+"};
     if (isdigit(c))
@@ -150,7 +145,7 @@ void shape_write_with_term(FILE *out, const char *text, struct span example,
     const char *begin = example.text, *key = words->term_word, *digits = words->term.text;
     while (*begin != '\0' && strncasecmp(begin, text, plain.length) != 0)
         begin++;
-    const char *end = begin + plain.length;
+    const char *end = begin + strnlen(begin, plain.length);
     /* The key is the whole name, so that `term` does not match `lastTerm`. */
     while (key > example.text && (isalnum((unsigned char) key[-1]) || key[-1] == '_'))
         key--;
@@ -186,7 +181,7 @@ struct span shape_next_part(struct span line, size_t *at, const struct commands 
         const struct token t = token_at(line, *at, commands);
         const char *text = line.text + *at;
         *at += t.length;
-        /* A shell cannot take a colour or a tab from the terminal. */
+        /* A shell cannot take a tab from the terminal. */
         const bool is_plain = t.pattern == NULL || (t.kind == TOKEN_SPACE && *text == ' ');
         if (!is_plain && part.length > 0)
             break;

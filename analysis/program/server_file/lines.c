@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/base/colour_code.h"
 #include "analysis/base/memory.h"
 
 #define GROUPS_MAX 64u
@@ -214,12 +215,31 @@ static struct line_event event_of(const struct line_pattern *p, struct span line
     return e;
 }
 
-static int match(const struct line_pattern *pattern, struct span line, pcre2_match_data *data)
+static int match_bytes(const struct line_pattern *pattern, struct span line, pcre2_match_data *data)
 {
     const int groups = pcre2_match(pattern->code, (PCRE2_SPTR) line.text, line.length, 0,
                                    PCRE2_NOTEMPTY, data, NULL);
     if (groups == PCRE2_ERROR_NOMEMORY)
         memory_is_out();
+    return groups;
+}
+
+/* Tries the line as it was printed, and then without colours. The groups are parts of `line`. */
+static int match(const struct line_pattern *pattern, struct span line, pcre2_match_data *data)
+{
+    int groups = match_bytes(pattern, line, data);
+    if (groups > 0 || line.length == 0 || memchr(line.text, '\033', line.length) == NULL)
+        return groups;
+    char *plain = memory_array(line.length, 1);
+    const size_t length = colour_codes_remove(plain, line.text, line.length);
+    groups = match_bytes(pattern, (struct span){plain, length}, data);
+    free(plain);
+    size_t *bounds = pcre2_get_ovector_pointer(data);
+    for (int i = 0; i < groups; i++, bounds += 2)
+        if (bounds[0] < bounds[1]) {
+            bounds[0] = colour_codes_offset(line.text, line.length, bounds[0]);
+            bounds[1] = colour_codes_offset(line.text, line.length, bounds[1] - 1) + 1;
+        }
     return groups;
 }
 
