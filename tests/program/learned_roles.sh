@@ -20,4 +20,10 @@ fuzzes 0 "$coloured" --leads 'INFO on top' --steps-down 'INFO became follower' -
 inside my_vote.yaml says election_safety
 learns 0 "$coloured" --leads $'INFO\e[0m on top'
 
+# These nodes send the number of files in their folder. Neither the server file nor a test changes it.
+fuzzes 1 'python3 -S vote.py {1..3} count=. bug=twice' --runs 9
+is bug.check election_safety && holds "json_array_length(j, '\$.bugs') = 1"
+serves "sh -c ls" 'folder: .'
+ends_with 0,1,2 run ../one.yaml --program trial.yaml --trace - && says vote.py trial.yaml && omits my_vote
+
 echo "only what was tested passes"

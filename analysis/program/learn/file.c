@@ -6,6 +6,7 @@
 #include <strings.h>
 #include <unistd.h>
 
+#include "analysis/base/file_marks.h"
 #include "analysis/base/shell.h"
 #include "analysis/program/process/capture.h"
 #include "analysis/program/server_file/addressing.h"
@@ -90,7 +91,7 @@ const char *file_write_heading(struct arena *arena, const struct commands *c)
 {
     struct builder b;
     FILE *out = builder_open(&b, arena);
-    fputs("# `conclave fuzz --node` wrote this file, and uses it again for these commands:\n", out);
+    fputs(MARK_OF_SERVER_FILE ", and uses it again for these commands:\n", out);
     for (const struct node_command *one = c->of; one < c->of + c->count; one++) {
         fputs("#  ", out);
         for (unsigned i = 0; i < one->count; i++)

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/base/file_marks.h"
 #include "analysis/base/interrupt.h"
 #include "analysis/base/output.h"
 #include "analysis/explain/past/printed.h"
@@ -317,7 +318,7 @@ static bool save_test(struct finding *f, struct arena *arena)
     struct builder b;
     FILE *out = builder_open(&b, arena);
     write_comment(out, f->problem);
-    write_comment(out, arena_format(arena, "Repeat it: %s", f->command));
+    write_comment(out, arena_format(arena, MARK_OF_TEST "%s", f->command));
     if (r->seeds > 0) {
         f->regression_command
             = arena_format(arena, "%s%s --seeds %" PRIu64 "..%" PRIu64, f->command,

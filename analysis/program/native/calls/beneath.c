@@ -5,11 +5,13 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "analysis/base/file_marks.h"
 #include "analysis/program/native/calls/disk.h"
 #include "analysis/program/native/calls/installed.h"
 #include "analysis/program/native/core/gaps.h"
 
 #define PIECE 32768
+#define HEAD_SIZE 4096
 
 /* One name, in the node's root and in the real folder. Nothing here waits. */
 static char own[PATH_MAX], original[PATH_MAX];
@@ -150,10 +152,26 @@ void beneath_release(const struct place *p)
         release_chosen(NULL, NULL);
 }
 
+/* Such files appear between a run and its repetition, which a later command can make. So they are
+ * known by their content. One that another shard is still writing has none yet. */
+static bool is_written_by_fuzz(const char *name)
+{
+    static char head[HEAD_SIZE];
+    if (strstr(name, ".yaml") == NULL && strstr(name, ".yml") == NULL)
+        return false;
+    if (strcmp(strrchr(name, '.'), ".part") == 0)
+        return true;
+    const long fd = real(open, original, O_RDONLY | O_NOFOLLOW);
+    const long length = real(read, fd, head, sizeof head - 1);
+    real(close, fd);
+    head[MAX(length, 0)] = '\0';
+    return strstr(head, MARK_OF_SERVER_FILE) != NULL || strstr(head, "\n# " MARK_OF_TEST) != NULL;
+}
+
 static void list_chosen(const struct dirent64 *e, struct buffer *entries)
 {
     struct stat facts;
-    if (shows_through(&facts))
+    if (shows_through(&facts) && !is_written_by_fuzz(e->d_name))
         buffer_add(entries, e, e->d_reclen);
 }
 
