@@ -5,7 +5,6 @@
 
 #include "analysis/program/server_file/own_lines.h"
 
-#define SAME_WIN SECOND    /* lines so close together tell of one event */
 #define ONE_LEADER_RANK 20 /* more than all other reasons together */
 
 static bool is_of(const struct heard_line *line, const struct statements *set)
@@ -43,19 +42,10 @@ static bool is_hearsay(const struct probes *p, unsigned statement)
     return false;
 }
 
-/* Followers learn of a new leader at the same time. */
-static bool is_printed_together(const struct probe *probe, unsigned statement)
+static bool is_of_successor(const struct probes *p, unsigned statement)
 {
-    const struct heard_line *before = NULL;
-    EACH_LINE(line, probe)
-    {
-        if (!statements_have(&line->matches, statement))
-            continue;
-        if (before != NULL && before->node != line->node && line->at - before->at < SAME_WIN)
-            return true;
-        before = line;
-    }
-    return false;
+    return printing_of_successors(&p->of[PROBE_FAILOVER], statement).count > 0
+           || printing_of_successors(&p->of[PROBE_KILL], statement).count > 0;
 }
 
 /* Whether only a leader can have printed the statement in the calm probe. Several nodes can have
@@ -69,7 +59,7 @@ static bool suits_leader(const struct probes *p, unsigned statement)
         || words->leads == LEADS_SCORE_MAX)
         return true;
     return words->leads == LEADS_SCORE_CLEAR
-           && (words->subject.length > 0 || !is_printed_together(&p->of[PROBE_CALM], statement));
+           && (words->subject.length > 0 || !printing_is_shared(p, &p->of[PROBE_CALM], statement));
 }
 
 /* Whether at most one node still claims to lead at the end of the calm probe. Any later line about
@@ -111,7 +101,7 @@ static bool is_confirmed(const struct probes *p, unsigned statement)
     /* "Elected leader 2" could be hearsay, but only the node with a leader's traffic says it. */
     const bool is_of_hub = p->of[PROBE_CALM].hub != NODE_NONE && words_of(p, statement)->leads > 1
                            && printing_in(p, PROBE_CALM, statement).count == 1;
-    return printing_of_successors(p, statement).count > 0 || (is_clear && has_witness) || is_of_hub;
+    return is_of_successor(p, statement) || (is_clear && has_witness) || is_of_hub;
 }
 
 static unsigned best_statement(const struct probes *p, bool needs_confirmation)
@@ -159,11 +149,41 @@ struct printing choice_guess(const struct probes *p)
     return claims;
 }
 
-/* A node can win in another way than the calm probe's leader, as in Bully. */
+/* Whether the calm probe's leader printed the statement when it won. */
+static bool is_of_first_win(const struct probes *p, unsigned statement)
+{
+    const struct printing claims = choice_guess(p);
+    if (claims.count == 0)
+        return false;
+    const sim_ns won_at = printing_repeats(claims) ? claims.first->at : claims.last->at;
+    const struct printing near = printing_of(&p->of[PROBE_CALM], statement, won_at - SAME_WIN,
+                                             won_at + SAME_WIN, node_bit(claims.last->node));
+    return near.count > 0;
+}
+
+/* Followers notice the loss of their leader together. If they print the first winner's line
+ * together, they all lead. */
+static bool is_about_loss(const struct probes *p, unsigned statement)
+{
+    const bool is_shared = printing_is_shared(p, &p->of[PROBE_FAILOVER], statement)
+                           || printing_is_shared(p, &p->of[PROBE_KILL], statement);
+    return is_shared && !is_of_first_win(p, statement);
+}
+
+/* A node can win in another way than the calm probe's leader, as in Bully, and so print another
+ * line, or only some of that leader's lines. */
+static bool resembles_win(const struct probes *p, unsigned statement)
+{
+    const int score = words_of(p, statement)->leads;
+    if (score < LEADS_SCORE_CLEAR || !suits_leader(p, statement)
+        || !leaves_one_leader(p, statement))
+        return false;
+    return score == LEADS_SCORE_MAX || is_of_first_win(p, statement);
+}
+
 static bool is_other_win(const struct probes *p, unsigned statement)
 {
-    return words_of(p, statement)->leads == LEADS_SCORE_MAX && suits_leader(p, statement)
-           && leaves_one_leader(p, statement);
+    return resembles_win(p, statement) && !is_about_loss(p, statement);
 }
 
 bool choice_sees_failover(const struct probes *p)
@@ -172,7 +192,7 @@ bool choice_sees_failover(const struct probes *p)
         const bool may_lead = statements_exist(&p->given_leads)
                                   ? statements_have(&p->given_leads, i)
                                   : is_other_win(p, i) || rank_of(p, i) > 0;
-        if (may_lead && printing_of_successors(p, i).count > 0)
+        if (may_lead && is_of_successor(p, i))
             return true;
     }
     return false;
@@ -192,8 +212,13 @@ static bool is_told(const struct probe *probe, const struct heard_line *claim,
 
 static bool adds_leader(const struct probes *p, unsigned statement, const struct statements *leads)
 {
-    const struct heard_line *successor = printing_of_successors(p, statement).first;
-    return successor != NULL && !is_told(&p->of[PROBE_FAILOVER], successor, leads);
+    EACH_LOSS(loss, p)
+    {
+        const struct heard_line *successor = printing_of_successors(loss, statement).first;
+        if (successor != NULL && !is_told(loss, successor, leads))
+            return true;
+    }
+    return false;
 }
 
 static uint64_t term_of(const struct heard_line *line)
@@ -220,31 +245,43 @@ static bool confuses_terms(const struct choice *c, const struct probes *p)
     return false;
 }
 
+uint32_t choice_winners(const struct choice *c, const struct probes *p, enum probe_kind kind)
+{
+    const struct probe *probe = &p->of[kind];
+    uint32_t winners = 0;
+    EACH_LINE(line, probe)
+    {
+        if (line->at >= probe->isolated_at && line->at < probe->healed_at
+            && is_claim(p, line, &c->leads))
+            winners |= node_bit(line->node);
+    }
+    return winners;
+}
+
 static void judge_leaders(struct choice *c, const struct probes *p)
 {
-    const struct probe *f = &p->of[PROBE_FAILOVER];
-    const struct heard_line *former = NULL;
     bool has_grown = false, lacks_term = false;
-    EACH_LINE(line, f)
+    EACH_LOSS(loss, p)
     {
-        if (!is_claim(p, line, &c->leads) || line->at >= f->healed_at)
-            continue;
-        lacks_term |= line->words.term.length == 0;
-        if (line->at < f->isolated_at) {
-            former = line;
-        } else if (line->node != f->isolated) {
-            has_grown |= former != NULL && term_of(line) > term_of(former);
-            c->has_successor = true;
+        const struct heard_line *former = NULL;
+        EACH_LINE(line, loss)
+        {
+            if (!is_claim(p, line, &c->leads) || line->at >= loss->healed_at)
+                continue;
+            lacks_term |= line->words.term.length == 0;
+            if (line->at < loss->isolated_at) {
+                former = line;
+            } else if (line->node != loss->isolated) {
+                has_grown |= former != NULL && term_of(line) > term_of(former);
+                c->has_successor = true;
+            }
         }
     }
-    EACH_LINE(line, &p->of[PROBE_APART])
-    {
-        c->needs_nobody |= is_claim(p, line, &c->leads) && line->at < p->of[PROBE_APART].healed_at;
-    }
+    c->needs_nobody = p->quorum == QUORUM_NOT_NEEDED;
     /* No words vouch for a given text, and followers would print it with their leader's term. */
     for (unsigned i = 0; i < p->patterns.count; i++)
         lacks_term
-            |= statements_have(&p->given_leads, i) && is_printed_together(&p->of[PROBE_CALM], i);
+            |= statements_have(&p->given_leads, i) && printing_is_shared(p, &p->of[PROBE_CALM], i);
     lacks_term |= statements_exist(&p->given_leads) && confuses_terms(c, p);
     /* Without a quorum, two sides of a partition can rightly choose the same term. */
     c->has_terms = has_grown && !lacks_term && !c->needs_nobody;
@@ -365,6 +402,30 @@ static void choose_steps_down(struct choice *c, const struct probes *p)
         }
 }
 
+/* A pattern `ignore` would hide such a line from the other patterns. */
+static bool shares_line_with_role(const struct choice *c, const struct probes *p,
+                                  unsigned statement)
+{
+    for (const struct probe *probe = p->of; probe < p->of + PROBE_COUNT; probe++) {
+        EACH_LINE(line, probe)
+        {
+            const bool shows_role
+                = is_of(line, &c->leads) || is_of(line, &c->steps_down) || is_of(line, &c->stands);
+            if (shows_role && statements_have(&line->matches, statement))
+                return true;
+        }
+    }
+    return false;
+}
+
+/* Otherwise each run would take these lines for the claim of a leader that no pattern shows. */
+static void choose_ignored(struct choice *c, const struct probes *p)
+{
+    for (unsigned i = 0; i < p->patterns.count; i++)
+        if (resembles_win(p, i) && is_about_loss(p, i) && !shares_line_with_role(c, p, i))
+            statements_add(&c->ignored, i);
+}
+
 /* ---- Given texts ----------------------------------------------------------------------------- */
 
 /* Each failover would seem to end with the first candidacy. */
@@ -399,15 +460,16 @@ static const struct heard_line *find_given_step_down(const struct probes *p,
 static const struct heard_line *find_missed_successor(const struct probes *p,
                                                       const struct heard_line *claim)
 {
-    const struct probe *f = &p->of[PROBE_FAILOVER];
-    EACH_LINE(line, f)
+    EACH_LOSS(loss, p)
     {
-        if (line->at < f->isolated_at || line->at >= f->healed_at || line->node == f->isolated
-            || is_of(line, &p->given_steps_down))
-            continue;
-        if (is_of(line, &claim->matches)
-            || own_lines_shape(line->text) == own_lines_shape(claim->text))
-            return line;
+        EACH_LINE(line, loss)
+        {
+            if (!printing_follows_loss(loss, line) || is_of(line, &p->given_steps_down))
+                continue;
+            if (is_of(line, &claim->matches)
+                || own_lines_shape(line->text) == own_lines_shape(claim->text))
+                return line;
+        }
     }
     return NULL;
 }
@@ -446,6 +508,7 @@ struct choice choice_make(const struct probes *p)
     choose_stands(&c, p);
     if (!statements_exist(&p->given_steps_down))
         choose_steps_down(&c, p);
+    choose_ignored(&c, p);
     return c;
 }
 
@@ -465,9 +528,9 @@ struct choice choice_without_winner(const struct probes *p)
 const struct heard_line *choice_only_successor(const struct probes *p)
 {
     for (unsigned i = 0; i < p->patterns.count; i++) {
-        const struct printing after = printing_of_successors(p, i);
-        const bool is_own = __builtin_popcount(after.nodes) == 1
-                            || !is_printed_together(&p->of[PROBE_FAILOVER], i);
+        const struct printing after = printing_of_successors(&p->of[PROBE_KILL], i);
+        const bool is_own
+            = __builtin_popcount(after.nodes) == 1 || !printing_is_shared(p, &p->of[PROBE_KILL], i);
         if (words_of(p, i)->leads >= LEADS_SCORE_CLEAR && after.count > 0 && is_own
             && printing_in(p, PROBE_CALM, i).count == 0)
             return after.first;

@@ -7,10 +7,11 @@
 
 struct choice {
     struct statements leads, steps_down, stands;
-    bool has_no_winner; /* then `leads` has only what is given */
-    bool has_terms;     /* each statement of `leads` has one, and it grew at the failover */
-    bool needs_nobody;  /* a node led while all were isolated */
-    bool has_successor; /* of the isolated leader */
+    struct statements ignored; /* they have the words of a win, but followers print them */
+    bool has_no_winner;        /* then `leads` has only what is given */
+    bool has_terms;            /* each statement of `leads` has one, and it grew at the failover */
+    bool needs_nobody;         /* see enum quorum */
+    bool has_successor;        /* of the isolated or killed leader */
 };
 
 /* Why the probes speak against the texts of --leads. */
@@ -21,10 +22,12 @@ struct objection {
 
 /* After the calm probe: its lines of the given statements of a leader, or of the likeliest one. */
 struct printing choice_guess(const struct probes *p);
-/* Whether another node has claimed to lead while the leader was isolated. */
+/* Whether another node has claimed to lead while the leader was lost. */
 bool choice_sees_failover(const struct probes *p);
 /* After all probes. `leads` is empty if they have confirmed no statement. */
 struct choice choice_make(const struct probes *p);
+/* A bit for each node that has claimed the lead in a probe, between its fault and its heal. */
+uint32_t choice_winners(const struct choice *c, const struct probes *p, enum probe_kind kind);
 struct objection choice_object(const struct probes *p);
 /* Whether a further statement would end a leadership, and still leave the cluster a leader. */
 bool choice_may_step_down(const struct choice *c, const struct probes *p, unsigned statement);

@@ -327,13 +327,15 @@ static void write_statements(FILE *out, const struct probes *p, const struct cho
     const struct {
         enum line_kind kind;
         const struct statements *set;
-    } events[]
-        = {{LINE_STANDS, &c->stands}, {LINE_LEADS, &c->leads}, {LINE_STEPS_DOWN, &c->steps_down}};
+    } events[] = {{LINE_STANDS, &c->stands},
+                  {LINE_LEADS, &c->leads},
+                  {LINE_STEPS_DOWN, &c->steps_down},
+                  {LINE_IGNORE, &c->ignored}};
     for (size_t k = 0; k < sizeof events / sizeof *events; k++)
         for (unsigned i = 0; i < p->patterns.count; i++)
             if (statements_have(events[k].set, i)) {
                 fprintf(out, "  %s%s: ", is_file ? "- " : "", line_kinds[events[k].kind].key);
-                write_statement(out, p, i, c->has_terms, is_file);
+                write_statement(out, p, i, c->has_terms && events[k].kind != LINE_IGNORE, is_file);
             }
 }
 

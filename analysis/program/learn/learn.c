@@ -150,6 +150,13 @@ static bool load_existing(struct learning *l)
 
 /* ---- Answers --------------------------------------------------------------------------------- */
 
+static const char *const quorums[] = {
+    [QUORUM_NEEDED] = "a majority, because no node won without its peers",
+    [QUORUM_AFTER_FOUNDER]
+    = "a majority, because only one node won without its peers, as a founder does",
+    [QUORUM_NOT_NEEDED] = "no quorum, because a node that is no founder won without its peers",
+};
+
 static void tell_assumptions(FILE *out, struct learning *l, const struct choice *c)
 {
     const bool is_given = l->request->leads.count + l->request->steps_down.count > 0;
@@ -169,10 +176,7 @@ static void tell_assumptions(FILE *out, struct learning *l, const struct choice 
                 l->path);
         return;
     }
-    fputs(c->needs_nobody
-              ? "  A leader needs no quorum, because a node led while all were isolated.\n"
-              : "  A leader needs a majority, because no node led while all were isolated.\n",
-          out);
+    fprintf(out, "  A leader needs %s.\n", quorums[l->probes.quorum]);
     if (c->has_terms)
         fputs("  Each term has at most one leader (`election_safety`).\n", out);
     else if (!c->needs_nobody)

@@ -88,6 +88,48 @@ static bool probe_step_down(struct learning *l, const struct choice *c)
     return !statements_exist(&c->stands) || probes_run(p, PROBE_APART, &plan, &l->failure);
 }
 
+static bool kill_at(struct learning *l, node_id victim, sim_ns at)
+{
+    const sim_ns end = at + longer(at);
+    const struct probe plan = {end, victim, at, end, .restarted_at = end};
+    return probes_run(&l->probes, PROBE_KILL, &plan, &l->failure);
+}
+
+/* Kills the peers of a node at a time. Adds it to *winners if it then claims the lead. */
+static bool leave_alone(struct learning *l, const struct choice *c, node_id node, sim_ns at,
+                        uint32_t *winners)
+{
+    const struct probe *kill = &l->probes.of[PROBE_KILL];
+    const sim_ns end = at + kill->length - kill->isolated_at;
+    const struct probe plan = {end, node, at, end, .restarted_at = end};
+    if (!probes_run(&l->probes, PROBE_ALONE, &plan, &l->failure))
+        return false;
+    *winners |= choice_winners(c, &l->probes, PROBE_ALONE) & node_bit(node);
+    return true;
+}
+
+/* A leader needs no quorum if a node that is no founder wins alone. Isolation does not always show
+ * that, because connect() can block. Nor does a start, at which nodes can wait for each other. */
+static bool probe_quorum(struct learning *l, const struct choice *c)
+{
+    struct probes *p = &l->probes;
+    uint32_t at_start = choice_winners(c, p, PROBE_APART), later = 0;
+    for (node_id id = l->commands.count; id-- > 0 && __builtin_popcount(at_start) < 2;)
+        if ((at_start & node_bit(id)) == 0 && !leave_alone(l, c, id, 0, &at_start))
+            return false;
+    const bool are_several = __builtin_popcount(at_start) > 1;
+    const uint32_t successors = choice_winners(c, p, PROBE_KILL);
+    if (!are_several && successors != 0
+        && !leave_alone(l, c, (node_id) __builtin_ctz(successors), p->of[PROBE_KILL].isolated_at,
+                        &later))
+        return false;
+    if (are_several || later != 0)
+        p->quorum = QUORUM_NOT_NEEDED;
+    else
+        p->quorum = at_start != 0 ? QUORUM_AFTER_FOUNDER : QUORUM_NEEDED;
+    return true;
+}
+
 bool learning_probe_faults(struct learning *l)
 {
     struct probes *p = &l->probes;
@@ -96,6 +138,7 @@ bool learning_probe_faults(struct learning *l)
     const sim_ns longest = p->of[PROBE_CALM].length;
     const sim_ns calm = length_for(claimed_at) < longest ? length_for(claimed_at) : longest;
     sim_ns length = calm;
+    p->of[PROBE_KILL] = (struct probe){0}; /* it was for another guess */
     for (;; length *= LENGTH_FACTOR) {
         /* TCP's backoff can take as long after the heal as the isolation did. */
         const sim_ns end = calm + length * 5 / 2;
@@ -108,10 +151,15 @@ bool learning_probe_faults(struct learning *l)
     const struct probe apart = {length, .healed_at = length, .restarted_at = length};
     if (!probes_run(p, PROBE_APART, &apart, &l->failure))
         return false;
-    const struct choice c = choice_make(p);
-    /* Many programs notice only a connection that is refused. */
+    /* Many programs notice only a connection that is closed or refused. */
+    if (!kill_at(l, guess.last->node, calm))
+        return false;
+    struct choice c = choice_make(p);
     if (!statements_exist(&c.leads))
-        return statements_exist(&p->given_leads) || learning_probe_kill(l, guess.last->node);
+        return true;
+    if (!probe_quorum(l, &c))
+        return false;
+    c = choice_make(p);
     return statements_exist(&c.steps_down) || probe_step_down(l, &c);
 }
 
@@ -119,7 +167,5 @@ bool learning_probe_kill(struct learning *l, node_id victim)
 {
     const struct heard_line *claim = choice_guess(&l->probes).first;
     const sim_ns calm = length_for(claim != NULL ? claim->at : l->probes.of[PROBE_CALM].talks_from);
-    const sim_ns end = calm + longer(calm);
-    const struct probe plan = {end, victim, calm, end, .restarted_at = end, .kills = true};
-    return probes_run(&l->probes, PROBE_FAILOVER, &plan, &l->failure);
+    return kill_at(l, victim, calm);
 }

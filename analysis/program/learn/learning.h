@@ -21,7 +21,7 @@ struct learning {
 bool learning_probe_calm(struct learning *l);
 /* Runs the other probes, for the leader that choice_guess() has found. */
 bool learning_probe_faults(struct learning *l);
-/* Replaces PROBE_FAILOVER by one that kills a node. */
+/* Runs PROBE_KILL. */
 bool learning_probe_kill(struct learning *l, node_id victim);
 
 bool learning_has_ended_early(const struct learning *l);

@@ -37,11 +37,25 @@ struct ranked {
 
 /* ---- The leader ------------------------------------------------------------------------------ */
 
+/* Several nodes print it together, and either the leader does not, or they go on and on. */
+static bool is_of_followers(const struct probes *p, unsigned statement)
+{
+    const struct probe *calm = &p->of[PROBE_CALM];
+    const struct printing printing = printing_in(p, PROBE_CALM, statement);
+    const bool lacks_hub = calm->hub != NODE_NONE && (printing.nodes & node_bit(calm->hub)) == 0;
+    return printing_is_shared(p, calm, statement) && (lacks_hub || printing_repeats(printing));
+}
+
 bool parts_show_failover(const struct probes *p, unsigned statement)
 {
-    const uint32_t former = node_bit(p->of[PROBE_FAILOVER].isolated);
-    return (printing_in(p, PROBE_CALM, statement).nodes & former) != 0
-           && __builtin_popcount(printing_of_successors(p, statement).nodes) == 1;
+    const uint32_t printers = printing_in(p, PROBE_CALM, statement).nodes;
+    EACH_LOSS(loss, p)
+    {
+        if ((printers & node_bit(loss->isolated)) != 0
+            && __builtin_popcount(printing_of_successors(loss, statement).nodes) == 1)
+            return !is_of_followers(p, statement);
+    }
+    return false;
 }
 
 /* Each reason outweighs all later ones. */

@@ -8,7 +8,7 @@
 /* Writes the likeliest statements of a leader, each for another line and the best one first.
  * Returns their number. */
 unsigned parts_of_leader(struct probes *p, unsigned *best, unsigned most);
-/* Whether one other node has printed the statement instead of the isolated leader. */
+/* Whether one other node has printed the statement instead of the lost leader. */
 bool parts_show_failover(const struct probes *p, unsigned statement);
 /* The likeliest statement of a leader that steps down; or NO_STATEMENT. */
 unsigned parts_of_step_down(struct probes *p, const struct choice *c);

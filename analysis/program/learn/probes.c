@@ -88,11 +88,26 @@ static const char *clock_offset(const struct probes *p)
     return p->seed % 2 == 0 ? "0s..24h" : "0s..100ms";
 }
 
+static const char *victims_of(const struct probes *p, enum probe_kind kind)
+{
+    const node_id chosen = p->of[kind].isolated;
+    if (kind != PROBE_ALONE)
+        return kind == PROBE_APART ? "all" : arena_format(p->arena, "n%u", chosen + 1u);
+    struct builder b;
+    FILE *out = builder_open(&b, p->arena);
+    unsigned count = 0;
+    for (node_id id = 0; id < p->commands->count; id++)
+        if (id != chosen)
+            fprintf(out, "%sn%u", count++ == 0 ? "[" : ", ", id + 1u);
+    fputc(']', out);
+    return builder_close(&b);
+}
+
 static const char *scenario_of(const struct probes *p, enum probe_kind kind)
 {
     const struct probe *probe = &p->of[kind];
-    const struct phrase victim
-        = kind == PROBE_APART ? phrase_format("all") : phrase_format("n%u", probe->isolated + 1u);
+    const char *victims = victims_of(p, kind);
+    const bool kills = kind == PROBE_KILL || kind == PROBE_ALONE;
     struct builder b;
     FILE *out = builder_open(&b, p->arena);
     fprintf(out,
@@ -102,13 +117,13 @@ static const char *scenario_of(const struct probes *p, enum probe_kind kind)
     if (kind == PROBE_CALM)
         return builder_close(&b);
     fprintf(out, "faults:\n  - {at: %" PRId64 "ns, %s: %s", probe->isolated_at,
-            probe->kills ? "kill" : "isolate", victim.text);
+            kills ? "kill" : "isolate", victims);
     if (probe->healed_at < probe->length)
         fprintf(out, ", for: %" PRId64 "ns", probe->healed_at - probe->isolated_at);
     fputs("}\n", out);
     if (probe->restarted_at < probe->length)
         fprintf(out, "  - {at: %" PRId64 "ns, for: 1ms, crash: %s}\n", probe->restarted_at,
-                victim.text);
+                victims);
     return builder_close(&b);
 }
 
@@ -270,10 +285,31 @@ struct printing printing_in(const struct probes *p, enum probe_kind kind, unsign
     return printing_of(&p->of[kind], statement, 0, end, ALL_NODES);
 }
 
-struct printing printing_of_successors(const struct probes *p, unsigned statement)
+struct printing printing_of_successors(const struct probe *loss, unsigned statement)
 {
-    const struct probe *f = &p->of[PROBE_FAILOVER];
-    return printing_of(f, statement, f->isolated_at, f->healed_at, ~node_bit(f->isolated));
+    return printing_of(loss, statement, loss->isolated_at, loss->healed_at,
+                       ~node_bit(loss->isolated));
+}
+
+bool printing_follows_loss(const struct probe *loss, const struct heard_line *line)
+{
+    return line->at >= loss->isolated_at && line->at < loss->healed_at
+           && line->node != loss->isolated;
+}
+
+bool printing_is_shared(const struct probes *p, const struct probe *probe, unsigned statement)
+{
+    const struct heard_line *before = NULL;
+    EACH_LINE(line, probe)
+    {
+        const bool counts = probe == &p->of[PROBE_CALM] || printing_follows_loss(probe, line);
+        if (!counts || !statements_have(&line->matches, statement))
+            continue;
+        if (before != NULL && before->node != line->node && line->at - before->at < SAME_WIN)
+            return true;
+        before = line;
+    }
+    return false;
 }
 
 bool printing_repeats(struct printing printing)

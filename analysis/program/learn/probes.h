@@ -10,11 +10,14 @@
 #define STATEMENTS_MAX 512u
 #define NO_STATEMENT STATEMENTS_MAX
 #define ALL_NODES UINT32_MAX
+#define SAME_WIN SECOND /* lines so close together tell of one event */
 
 enum probe_kind {
     PROBE_CALM,
-    PROBE_FAILOVER, /* the leader is isolated, and then healed; or killed */
+    PROBE_FAILOVER, /* the leader is isolated, and then healed */
+    PROBE_KILL,     /* the leader is killed */
     PROBE_APART,    /* all nodes are isolated from the start */
+    PROBE_ALONE,    /* all nodes but one are killed, so they refuse its connections */
     PROBE_COUNT
 };
 
@@ -60,13 +63,17 @@ struct heard_line {
 #define EACH_LINE(line, probe)                                                                     \
     for (const struct heard_line *line = (probe)->lines; (line) != NULL; (line) = (line)->next)
 
+/* The probes in which the cluster loses its leader. */
+#define EACH_LOSS(loss, p)                                                                         \
+    for (const struct probe *loss = &(p)->of[PROBE_FAILOVER]; (loss) <= &(p)->of[PROBE_KILL];      \
+         (loss)++)
+
 /* A time of `length` or more means never. PROBE_CALM needs only the length. */
 struct probe {
     sim_ns length;
-    node_id isolated; /* of PROBE_FAILOVER, like `restarted_at` and `kills` */
+    node_id isolated; /* the leader that is lost, or the node that is left alone */
     sim_ns isolated_at, healed_at;
     sim_ns restarted_at;
-    bool kills; /* instead of the isolation */
 
     struct heard_line *lines; /* in order */
     node_id hub;              /* all others talked only to it at the end; or NODE_NONE */
@@ -81,6 +88,13 @@ struct statement {
     bool lacks_term;                  /* in any of its lines */
 };
 
+/* Which nodes win without their peers. */
+enum quorum {
+    QUORUM_NEEDED,        /* none */
+    QUORUM_AFTER_FOUNDER, /* exactly one, and only at its start */
+    QUORUM_NOT_NEEDED
+};
+
 /* Set the first five members, and zero the others. */
 struct probes {
     struct arena *arena;
@@ -92,6 +106,7 @@ struct probes {
     struct distinct patterns; /* by the number of their statement */
     struct statement statements[STATEMENTS_MAX];
     struct statements given_leads, given_steps_down;
+    enum quorum quorum;
 };
 
 /* Replaces a probe by a run with the times of `plan`. False: *failure says why. */
@@ -118,8 +133,13 @@ struct printing printing_of(const struct probe *probe, unsigned statement, sim_n
                             uint32_t nodes);
 /* Of all nodes: in the whole calm probe, or in another one until its heal. */
 struct printing printing_in(const struct probes *p, enum probe_kind kind, unsigned statement);
-/* Of the other nodes, while the leader was isolated. */
-struct printing printing_of_successors(const struct probes *p, unsigned statement);
+/* Of the other nodes, while the leader was lost. */
+struct printing printing_of_successors(const struct probe *loss, unsigned statement);
+/* Whether another node has printed the line while the leader was lost. */
+bool printing_follows_loss(const struct probe *loss, const struct heard_line *line);
+/* Whether several nodes print it at the same time, as followers do: in the whole calm probe, or
+ * while the leader was lost. */
+bool printing_is_shared(const struct probes *p, const struct probe *probe, unsigned statement);
 /* Whether it belongs to a loop, and not to a change of role. */
 bool printing_repeats(struct printing printing);
 /* Whether an isolated node prints the statement again and again, as a candidate does. */

@@ -245,7 +245,7 @@ static const char *plain_claim(struct learning *l, struct span line)
 static void tell_silent_leader(struct learning *l, const struct heard_line *successor)
 {
     const char *claim = plain_claim(l, successor->text);
-    const node_id first = l->probes.of[PROBE_FAILOVER].isolated;
+    const node_id first = l->probes.of[PROBE_KILL].isolated;
     (void) cli_say("no node claimed the lead at the start, but after n%u was killed, n%u printed:",
                    first + 1u, successor->node + 1u);
     quote(text_err(), successor);

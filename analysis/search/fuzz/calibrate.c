@@ -480,7 +480,10 @@ static bool find_messages(struct target *t, struct failure *failure)
 static bool check_cluster(struct target *t, struct probe *apart, struct failure *failure)
 {
     const bool needs_votes = target_can(t, NEEDS_VOTES);
-    if (needs_votes && !check_bootstrap(t, apart, failure))
+    /* Without terms, a learned server file declares a quorum, but no invariant. */
+    const bool has_quorum
+        = needs_votes || (t->has_fixed_size && needs_of(t->base).what == NEEDS_MAJORITY);
+    if (has_quorum && !check_bootstrap(t, apart, failure))
         return false;
     /* Nodes that are not told the members, and join nobody, count on a majority of three. */
     const bool knows_size
