@@ -76,9 +76,10 @@ struct server_notes {
     enum server_obstacle obstacle;
     char hostname[SERVER_NAME_SIZE]; /* a value of that key for OBSTACLE_NAME; or "" */
     char log_files[SERVER_MEMBERS_MAX][SERVER_NAME_SIZE]; /* the likeliest of each member; or "" */
-    bool has_no_winner;          /* lines and traffic show only elections that fail */
-    bool lists_own_lines;        /* SERVER_UNMATCHED has lines that only one node printed */
-    bool has_unmatched_claim;    /* one of these says that its node leads */
+    char second_file[SERVER_NAME_SIZE]; /* the next one to which n1 appends; or "" */
+    bool has_no_winner;                 /* lines and traffic show only elections that fail */
+    bool lists_own_lines;               /* SERVER_UNMATCHED has lines that only one node printed */
+    bool has_unmatched_claim;           /* one of these says that its node leads */
     bool has_doubtful_step_down; /* a leader followed an unknown {peer}, which may be itself */
     uint32_t exited_node;        /* these two are of SERVER_EXITED */
     int64_t exited_at;

@@ -45,4 +45,7 @@ beats='python3 -S vote.py {1..3} "beat=appended 5 Term=# LeaderCommit=#" stands=
 learns 2 "$beats colour=32 'leads=lead 5 Term=#'" && says "--leads 'INFO lead'"
 learns 2 "$beats leads=" && says "--leads 'LEADER TEXT'"
 
+# Either of two files can be the log.
+learns 2 'python3 -S vote.py {1..3} log=node' && says state1 node1.log
+
 echo "only what was tested passes"

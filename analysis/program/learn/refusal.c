@@ -302,7 +302,13 @@ static enum exit_status refuse_lines(struct learning *l)
     if (s.count == 0 && *log != '\0') {
         (void) cli_say(
             "no line of the output shows which node leads, but n1 appends to the file %s", log);
-        propose(l, "If that is its log, this command redirects it to the output",
+        const char *second = p->of[PROBE_CALM].notes.second_file;
+        if (*second != '\0')
+            fprintf(text_err(),
+                    "It also appends to %s. If that is its log, change the names below.\n", second);
+        propose(l,
+                arena_format(&l->arena, "If %s is its log, this command redirects it to the output",
+                             log),
                 &(struct proposal){.shows_log_files = true});
         return EXIT_USAGE;
     }

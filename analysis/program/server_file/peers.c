@@ -46,6 +46,17 @@ static void note_port(struct peers *p, node_id node, uint32_t port)
         p->missed_ports[p->missed_port_count++] = (struct missed_port){port, node};
 }
 
+/* Most programs open their log before their data. */
+static void note_appended_file(struct peers *p, node_id node, const char name[SERVER_NAME_SIZE])
+{
+    if (strlen(name) + 1 == SERVER_NAME_SIZE || strcmp(name, p->log_files[node]) == 0)
+        return;
+    if (*p->log_files[node] == '\0')
+        memcpy(p->log_files[node], name, SERVER_NAME_SIZE);
+    else if (node == 0 && *p->second_file == '\0')
+        memcpy(p->second_file, name, SERVER_NAME_SIZE);
+}
+
 void peers_watch_line(struct hosting *h, struct span line)
 {
     struct peers *p = &h->peers;
@@ -55,9 +66,7 @@ void peers_watch_line(struct hosting *h, struct span line)
     if (read_sign(line, KERNEL_LINE KERNEL_SIGN_PORT, value)) {
         note_port(p, h->turn.node, (uint32_t) strtoul(value, NULL, 10));
     } else if (read_sign(line, KERNEL_LINE KERNEL_SIGN_LOG, value)) {
-        /* A program opens its log before its data. */
-        if (*p->log_files[h->turn.node] == '\0' && strlen(value) + 1 < sizeof value)
-            memcpy(p->log_files[h->turn.node], value, sizeof value);
+        note_appended_file(p, h->turn.node, value);
     } else if (read_sign(line, KERNEL_LINE KERNEL_SIGN_ADDRESS, value)) {
         memcpy(p->unknown_address, value, sizeof value);
     } else if (read_sign(line, KERNEL_LINE KERNEL_SIGN_TERMINAL, value) && !p->reads_terminal) {
@@ -206,6 +215,7 @@ void peers_judge(const struct hosting *h, struct server_notes *notes)
     notes->open_wait = longest_open_wait(h);
     notes->obstacle = peers_obstacle(h);
     memcpy(notes->log_files, h->peers.log_files, sizeof notes->log_files);
+    memcpy(notes->second_file, h->peers.second_file, sizeof notes->second_file);
     write_hostname(h, notes->hostname);
     find_absent_peer(h, notes->absent_peer);
 }

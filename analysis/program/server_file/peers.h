@@ -22,6 +22,7 @@ struct peers {
     char unknown_name[SERVER_NAME_SIZE];    /* the likeliest one of a member; or "" */
     char unknown_address[SERVER_NAME_SIZE]; /* or "" */
     char log_files[CONDUCT_NODES_MAX][SERVER_NAME_SIZE];
+    char second_file[SERVER_NAME_SIZE];
     node_id asker, reader; /* of that name, and of the terminal */
     bool reads_terminal;
 };
