@@ -175,7 +175,7 @@ static void find_silent_leader(const struct hosting *h, char text[SERVER_LINE_SI
         (void) snprintf(
             text, SERVER_LINE_SIZE,
             "n%u has heard from the leader n%u, and shows no heartbeats of its own, but "
-            "no line says that it stepped down",
+            "no line says that it stepped down; it may also hang",
             silent + 1u, leader_heard_by(h, silent) + 1u);
 }
 
