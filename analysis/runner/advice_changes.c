@@ -192,5 +192,8 @@ const struct advice_change advice_changes[] = {
     {"0.13.0", "run, sweep, check",
      "--strict rejected a harmless pause or hang of a follower, the first member of a cluster that "
      "the others join, and patches and overrides that change no member"},
+    {"0.13.0", "fuzz",
+     "it said `No bug found` without a search. --node could take a Raft with a founding node for "
+     "Bully, and a line of followers for a win. Delete such server files, and learn them again"},
     {NULL, NULL, NULL},
 };
