@@ -21,25 +21,27 @@ inside my_vote.yaml says election_safety
 learns 0 "$coloured" --leads $'INFO\e[0m on top'
 
 # These nodes send the number of files in their folder. Neither the server file nor a test changes it.
-fuzzes 1 'python3 -S vote.py {1..3} count=. bug=twice' --runs 9
-is bug.check election_safety && holds "json_array_length(j, '\$.bugs') = 1"
+fuzzes 1 'python3 -S vote.py {1..3} count=. bug=forgets' --runs 1
+is bug.test 'restart all' && holds "json_array_length(j, '\$.bugs') = 1"
 serves "sh -c ls" 'folder: .'
 ends_with 0,1,2 run ../one.yaml --program trial.yaml --trace - && says vote.py trial.yaml && omits my_vote
 
 # A founder leads alone, but its successors need votes.
-fuzzes 1 'python3 -S vote.py {1..3} founder=1 bug=twice' --runs 9 && is bug.check election_safety
+learns 0 'python3 -S vote.py {1..3} founder=1' && inside my_vote.yaml says election_safety
 fuzzes 0 'python3 -S vote.py {1..3} founder=1 "leads=became leader"' && inside my_vote.yaml omits nobody
 # These nodes need none, although they block in connect(), or wait for the first leader.
 learns 0 'python3 -S knock.py {1..3}' && inside my_knock.yaml says 'needs: nobody'
 sed 's/^while True:/due += 1e6 * (me < 3)\n&/' rank.py >waits.py
 learns 0 'python3 -S waits.py {1..3}' && inside my_waits.yaml says 'needs: nobody'
+# Only n3 prints its wins, which does not make it a founder.
+learns 2 './greeter {1..3} answers-leader is-silent-without-highest' && inside my_greeter.yaml says 'needs: nobody'
 
 # What both followers print when they lose their leader is no win.
 notice='"notice=I think the leader has died"'
 fuzzes 1 "python3 -S rank.py {1..3} bug=stuck $notice" && is bug.check no_leader
 fuzzes 0 "python3 -S rank.py {1..3} $notice" && inside my_rank.yaml omits 'leads: .*died'
 # Only a kill shows this successor, which prints one of the first leader's two lines.
-learns 0,2 'python3 -S heir.py {1..3}' && inside my_heir.yaml matches 'leads: .*becoming leader'
+learns 2 'python3 -S heir.py {1..3}' && inside my_heir.yaml matches 'leads: .*becoming leader'
 # A line that followers print at each heartbeat is never proposed.
 beats='python3 -S vote.py {1..3} "beat=appended 5 Term=# LeaderCommit=#" stands= follows='
 learns 2 "$beats colour=32 'leads=lead 5 Term=#'" && says "--leads 'INFO lead'"

@@ -277,7 +277,7 @@ static void judge_leaders(struct choice *c, const struct probes *p)
             }
         }
     }
-    c->needs_nobody = p->quorum == QUORUM_NOT_NEEDED;
+    c->needs_nobody = p->quorum == QUORUM_NOT_NEEDED || p->quorum == QUORUM_UNCLEAR;
     /* No words vouch for a given text, and followers would print it with their leader's term. */
     for (unsigned i = 0; i < p->patterns.count; i++)
         lacks_term

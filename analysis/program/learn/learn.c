@@ -154,6 +154,8 @@ static const char *const quorums[] = {
     [QUORUM_NEEDED] = "a majority, because no node won without its peers",
     [QUORUM_AFTER_FOUNDER]
     = "a majority, because only one node won without its peers, as a founder does",
+    [QUORUM_UNCLEAR]
+    = "no quorum, because a node won without its peers, and no failover showed what others need",
     [QUORUM_NOT_NEEDED] = "no quorum, because a node that is no founder won without its peers",
 };
 

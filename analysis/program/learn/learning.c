@@ -125,8 +125,10 @@ static bool probe_quorum(struct learning *l, const struct choice *c)
         return false;
     if (are_several || later != 0)
         p->quorum = QUORUM_NOT_NEEDED;
+    else if (at_start == 0)
+        p->quorum = QUORUM_NEEDED;
     else
-        p->quorum = at_start != 0 ? QUORUM_AFTER_FOUNDER : QUORUM_NEEDED;
+        p->quorum = c->has_successor ? QUORUM_AFTER_FOUNDER : QUORUM_UNCLEAR;
     return true;
 }
 

@@ -92,6 +92,7 @@ struct statement {
 enum quorum {
     QUORUM_NEEDED,        /* none */
     QUORUM_AFTER_FOUNDER, /* exactly one, and only at its start */
+    QUORUM_UNCLEAR,       /* the same, but the log has never shown the win of another node */
     QUORUM_NOT_NEEDED
 };
 

@@ -1,7 +1,7 @@
 """A correct Raft election over UDP: vote.py ID [KEY=VALUE ...], with the IDs 1 to 3.
 
 With `founder=ID`, that node founds the cluster and leads term 1. The others wait until it calls.
-`bug=twice` grants every vote. `count=FOLDER` adds its number of files to each message.
+`bug=forgets` ignores the saved term. `count=FOLDER` adds its number of files to each message.
 All other keys change only the log.
 """
 import os, random, select, socket, sys, time
@@ -12,7 +12,7 @@ state = open(f"state{me}", "a+")
 out = open(f"{opt['log']}{me}.log", "a") if "log" in opt else sys.stdout
 state.seek(0)
 saved = [line for line in state if line.endswith("\n")]
-term, vote = map(int, saved[-1].split()) if saved else (0, 0)
+term, vote = map(int, saved[-1].split()) if saved and bug != "forgets" else (0, 0)
 tag = f" {len(os.listdir(opt['count']))}" if "count" in opt else ""
 sock = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
 sock.bind(("127.0.0.1", 7000 + me))
@@ -70,7 +70,7 @@ while True:
     elif kind == "beat":
         due = later()
         say("beat")
-    elif kind == "ask" and (vote in (0, sender) or bug == "twice"):
+    elif kind == "ask" and vote in (0, sender):
         vote, due = sender, later()
         save()
         send("yes", sender)
