@@ -20,11 +20,12 @@ fuzzes 0 "$coloured" --leads 'INFO on top' --steps-down 'INFO became follower' -
 inside my_vote.yaml says election_safety
 learns 0 "$coloured" --leads $'INFO\e[0m on top'
 
-# These nodes send the number of files in their folder. Neither the server file nor a test changes it.
-fuzzes 1 'python3 -S vote.py {1..3} count=. bug=forgets' --runs 1
+# These nodes send the number of files in their folder. No file that `fuzz` writes changes it.
+fuzzes 1 'python3 -S vote.py {1..3} count=. bug=forgets' --runs 1 --junit my_vote.xml
 is bug.test 'restart all' && holds "json_array_length(j, '\$.bugs') = 1"
+echo '<testsuite name="mine"/>' >other.xml
 serves "sh -c ls" 'folder: .'
-ends_with 0,1,2 run ../one.yaml --program trial.yaml --trace - && says vote.py trial.yaml && omits my_vote
+ends_with 0,1,2 run ../one.yaml --program trial.yaml --trace - && says vote.py trial.yaml other.xml && omits my_vote
 
 # A founder leads alone, but its successors need votes.
 learns 0 'python3 -S vote.py {1..3} founder=1' && inside my_vote.yaml says election_safety

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/base/file_marks.h"
 #include "analysis/base/json.h"
 #include "analysis/base/junit.h"
 #include "analysis/base/text.h"
@@ -438,6 +439,6 @@ void fuzz_write_junit(const struct fuzz_result *r, FILE *out)
         c.skipped = builder_close(&b);
     }
     junit_add(&tests, c);
-    junit_write(&tests, "conclave fuzz", out);
+    junit_write(&tests, MARK_OF_JUNIT, out);
     arena_free(&arena);
 }

@@ -157,7 +157,8 @@ void beneath_release(const struct place *p)
 static bool is_written_by_fuzz(const char *name)
 {
     static char head[HEAD_SIZE];
-    if (strstr(name, ".yaml") == NULL && strstr(name, ".yml") == NULL)
+    const bool is_yaml = strstr(name, ".yaml") != NULL || strstr(name, ".yml") != NULL;
+    if (!is_yaml && strstr(name, ".xml") == NULL)
         return false;
     if (strcmp(strrchr(name, '.'), ".part") == 0)
         return true;
@@ -165,6 +166,8 @@ static bool is_written_by_fuzz(const char *name)
     const long length = real(read, fd, head, sizeof head - 1);
     real(close, fd);
     head[MAX(length, 0)] = '\0';
+    if (!is_yaml)
+        return strstr(head, "<testsuite name=\"" MARK_OF_JUNIT "\"") != NULL;
     return strstr(head, MARK_OF_SERVER_FILE) != NULL || strstr(head, "\n# " MARK_OF_TEST) != NULL;
 }
 

@@ -16,7 +16,7 @@ void beneath_copy(struct place *p);
 /* Before the name of an own place goes away: copies all below it, and hides the real name. */
 void beneath_release(const struct place *p);
 /* Adds a struct dirent64 for each name that only the real folder has in this own folder,
- * except for the server files and tests that `fuzz` has written. */
+ * except for the server files, tests and JUnit files that `fuzz` has written. */
 void beneath_list(const char *name, struct buffer *entries);
 
 #endif
