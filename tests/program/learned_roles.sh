@@ -34,6 +34,10 @@ fuzzes 0 'python3 -S vote.py {1..3} founder=1 "leads=became leader"' && inside m
 learns 0 'python3 -S knock.py {1..3}' && inside my_knock.yaml says 'needs: nobody'
 sed 's/^while True:/due += 1e6 * (me < 3)\n&/' rank.py >waits.py
 learns 0 'python3 -S waits.py {1..3}' && inside my_waits.yaml says 'needs: nobody'
+# A Raft that wins without votes looks the same, so the answer names the check that is off.
+sed 's/send("ask", \*peers)/send("yes", me)/' vote.py >alone.py
+ends_with 0 fuzz --jobs 1 --program-timeout 120s --node 'python3 -S alone.py {1..3}' --runs 1 --shard 1/2
+says election_safety
 # Only n3 prints its wins, which does not make it a founder.
 learns 2 './greeter {1..3} answers-leader is-silent-without-highest' && inside my_greeter.yaml says 'needs: nobody'
 

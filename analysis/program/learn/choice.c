@@ -284,7 +284,9 @@ static void judge_leaders(struct choice *c, const struct probes *p)
             |= statements_have(&p->given_leads, i) && printing_is_shared(p, &p->of[PROBE_CALM], i);
     lacks_term |= statements_exist(&p->given_leads) && confuses_terms(c, p);
     /* Without a quorum, two sides of a partition can rightly choose the same term. */
-    c->has_terms = has_grown && !lacks_term && !c->needs_nobody;
+    const bool shows_terms = has_grown && !lacks_term;
+    c->has_terms = shows_terms && !c->needs_nobody;
+    c->ignores_terms = shows_terms && c->needs_nobody;
 }
 
 /* ---- The other roles ------------------------------------------------------------------------- */

@@ -10,6 +10,7 @@ struct choice {
     struct statements ignored; /* they have the words of a win, but followers print them */
     bool has_no_winner;        /* then `leads` has only what is given */
     bool has_terms;            /* each statement of `leads` has one, and it grew at the failover */
+    bool ignores_terms;        /* only `needs_nobody` speaks against `has_terms` */
     bool needs_nobody;         /* see enum quorum */
     bool has_successor;        /* of the isolated or killed leader */
 };

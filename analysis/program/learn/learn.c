@@ -181,6 +181,11 @@ static void tell_assumptions(FILE *out, struct learning *l, const struct choice 
     fprintf(out, "  A leader needs %s.\n", quorums[l->probes.quorum]);
     if (c->has_terms)
         fputs("  Each term has at most one leader (`election_safety`).\n", out);
+    else if (c->ignores_terms)
+        fputs("  So two leaders in one term are not looked for. In Raft, that win is a bug: delete "
+              "`needs`,\n  write {term} for the term in `leads`, and add `election_safety` to "
+              "`invariants`.\n",
+              out);
     else if (!c->needs_nobody)
         fprintf(out, "  Two leaders in one term cannot be found, because %s.\n",
                 c->has_successor ? "the leader's line has no term that grows"
