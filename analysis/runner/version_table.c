@@ -840,5 +840,12 @@ const struct version_change version_changes[] = {
      "`empirical(FILE)` skips a column of row numbers or timestamps, does not halve one-way times, "
      "and prefers any other unit to `us` in the name of a place",
      NULL},
+    {"0.13.0", NULL, EVERY_ALGORITHM,
+     "a leader's brief return ends neither its failover nor, if it needs a quorum, the outage, and "
+     "the election is not spurious; a leader is not usable while fencing rejects its token",
+     NULL},
+    {"0.13.0", "failover_time.max", NULL,
+     "a limit is undecided if a leader was away for longer, and the others could have replaced it",
+     NULL},
     {0},
 };

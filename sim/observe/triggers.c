@@ -98,6 +98,8 @@ enum outage_cause elections_outage_cause(const struct elections *e, const struct
 {
     if (r->kind == RECORD_STEPPED_DOWN)
         return cause_of_step_down(e, r);
+    if (r->kind == RECORD_OPERATION || r->kind == RECORD_LOCK) /* it fences an older leader */
+        return e->leader.lost ? (enum outage_cause) e->leader.lost_by : OUTAGE_TIMEOUT;
     if (r->kind == RECORD_MEMBER)
         return OUTAGE_MEMBERS;
     if (r->node != NODE_NONE && r->node >= e->scenario->nodes)

@@ -67,6 +67,9 @@ names network.loss
 # ---- The words agree with the trace -------------------------------------------------------------------
 scenario raft 3 30s 'faults: [{at: 5s, for: 5s, partition: [[n1], [n2], [n3]]}]'
 ask --outage 1
+summary_has 'won election 2' # the old leader's return is brief
+scenario raft 3 30s 'faults: [{at: 5s, for: 5s, partition: [[n1], [n2], [n3]]}, {at: 10001ms, crash: leader}]'
+ask --outage 1
 summary_has 'An election began'
 scenario raft 3 20s 'faults: [{at: 5s, for: 3s, latency: 400ms, from: leader, to: all}]'
 ends_with 0 why s.yaml --no-advice

@@ -435,7 +435,8 @@ static void print_outcome(FILE *out, const struct run_record *record, const stru
     sim_unreachable();
 }
 
-static void print_share(FILE *out, const struct run_record *record, const struct blame *b)
+static void print_share(FILE *out, const struct run_record *record, const struct blame *b,
+                        uint32_t known)
 {
     const sim_ns length = b->symptom.end - b->symptom.begin;
     if (b->share == length)
@@ -446,7 +447,10 @@ static void print_share(FILE *out, const struct run_record *record, const struct
         fprintf(out, " A %sfault added %s, or %.0f %% of the outage (",
                 b->fault == NO_FAULT ? "" : "second ", phrase_time(b->share).text,
                 100.0 * (double) b->share / (double) length);
-    fault_print(out, record, b->second);
+    if (b->second == known)
+        fputs(fault_occurrence_name(record, known).text, out);
+    else
+        fault_print(out, record, b->second);
     fputs(").", out);
     if (b->share < length)
         fprintf(out, " Without it, %s remain.", phrase_time(length - b->share).text);
@@ -462,13 +466,15 @@ static void print_share(FILE *out, const struct run_record *record, const struct
 void blame_print(FILE *out, const char *before, const struct run_record *record,
                  const struct blame *b, uint32_t known)
 {
-    const bool is_known = b->outcome == BLAME_CONFIRMED && b->fault == known;
+    const bool is_mostly_known
+        = b->second == known && b->share > (b->symptom.end - b->symptom.begin) / 2;
+    const bool is_known = b->outcome == BLAME_CONFIRMED && (b->fault == known || is_mostly_known);
     if (b->outcome != BLAME_NO_FAULTS && !is_known) {
         fputs(before, out);
         print_outcome(out, record, b);
     }
     if (b->share > 0)
-        print_share(out, record, b);
+        print_share(out, record, b, known);
 }
 
 void fault_json(struct json *j, const char *key, uint32_t fault)

@@ -411,16 +411,6 @@ static void put_delivery_error(struct search *s, node_id leader, const struct ou
 
 static bool explain_writes(struct search *s, const struct outage *outage)
 {
-    struct fenced_leader fenced;
-    if (!fenced_leader_find(s->record, (struct sim_range){outage->begin, outage->end}, &fenced,
-                            s->failure))
-        return false;
-    if (fenced.node != NODE_NONE) {
-        test_fault(s, NO_FAULT);
-        fputs(" Cause: ", s->out);
-        fenced_leader_print(s->out, s->record->scenario, &fenced);
-        return true;
-    }
     const struct outage without_leader
         = outage_of(s->record, outage_behind_writes(s->record, outage));
     if (without_leader.number > 0) {
@@ -445,6 +435,25 @@ static bool explain_writes(struct search *s, const struct outage *outage)
 }
 
 /* ---- Both ------------------------------------------------------------------------------------ */
+
+static bool put_cause(struct search *s, const struct outage *outage)
+{
+    struct fenced_leader fenced;
+    if (!fenced_leader_find(s->record, (struct sim_range){outage->begin, outage->end}, &fenced,
+                            s->failure))
+        return false;
+    if (fenced.is_cause) {
+        test_fault(s, NO_FAULT);
+        fputs(" Cause: ", s->out);
+    } else if (!(outage->kind == OUTAGE_OF_LEADER ? explain_leader : explain_writes)(s, outage)) {
+        return false;
+    } else if (fenced.node != NODE_NONE) {
+        fputs(" Meanwhile, ", s->out);
+    }
+    if (fenced.node != NODE_NONE)
+        fenced_leader_print(s->out, s->record->scenario, &fenced);
+    return true;
+}
 
 static void put_heading(struct search *s, const struct outage *outage)
 {
@@ -571,8 +580,7 @@ bool outage_explain(const struct run_record *record, uint32_t number, uint32_t k
                        .failure = failure};
     s.out = builder_open(&summary, &explained->chain.arena);
     put_heading(&s, &outage);
-    bool good = (outage.kind == OUTAGE_OF_LEADER ? explain_leader : explain_writes)(&s, &outage);
-    good = good && put_end(&s);
+    bool good = put_cause(&s, &outage) && put_end(&s);
     good = counterfactuals_close(&s.runs, failure) && good;
     explained->summary = builder_close(&summary);
     history_clear(&s.history);

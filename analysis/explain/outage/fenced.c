@@ -10,7 +10,7 @@ struct search {
     struct sim_range outage;
     node_id newest;
     uint64_t accepted;
-    uint64_t writes, fenced_writes; /* during the outage */
+    uint64_t writes, fenced_writes; /* during the outage: all, and those of the newest leader */
     struct fenced_leader last;
 };
 
@@ -27,16 +27,17 @@ static void on_record(void *context, const struct world *w, const struct record 
     if (r->at < s->outage.min || r->at >= s->outage.max)
         return;
     s->writes++;
-    if (r->detail == OPERATION_REJECTED && r->node == s->newest && r->term < s->accepted) {
-        s->fenced_writes++;
-        s->last = (struct fenced_leader){r->node, r->term, s->accepted};
+    if (r->detail == OPERATION_REJECTED && r->term < s->accepted) {
+        s->fenced_writes += r->node == s->newest;
+        if (r->node == s->newest || s->fenced_writes == 0)
+            s->last = (struct fenced_leader){r->node, r->term, .accepted = s->accepted};
     }
 }
 
 bool fenced_leader_find(const struct run_record *record, struct sim_range outage,
                         struct fenced_leader *found, struct failure *failure)
 {
-    struct search s = {outage, .newest = NODE_NONE};
+    struct search s = {outage, .newest = NODE_NONE, .last.node = NODE_NONE};
     const struct observer observer
         = {&s, INTEREST(LED) | INTEREST(OPERATION), .on_record = on_record};
     *found = (struct fenced_leader){.node = NODE_NONE};
@@ -44,8 +45,8 @@ bool fenced_leader_find(const struct run_record *record, struct sim_range outage
         return true;
     if (!replay_observed(record, &observer, failure))
         return false;
-    if (2 * s.fenced_writes > s.writes)
-        *found = s.last;
+    *found = s.last;
+    found->is_cause = 2 * s.fenced_writes > s.writes;
     return true;
 }
 
