@@ -847,5 +847,8 @@ const struct version_change version_changes[] = {
     {"0.13.0", "failover_time.max", NULL,
      "a limit is undecided if a leader was away for longer, and the others could have replaced it",
      NULL},
+    {"0.13.0", NULL, EVERY_ALGORITHM,
+     "in one instant, faults end before others begin, and a node whose crash ends starts last",
+     NULL},
     {0},
 };
