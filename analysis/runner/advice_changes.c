@@ -195,5 +195,7 @@ const struct advice_change advice_changes[] = {
     {"0.13.0", "fuzz",
      "it said `No bug found` without a search. --node could take a Raft with a founding node for "
      "Bully, and a line of followers for a win. Delete such server files, and learn them again"},
+    {"0.13.0", "why, tune, review",
+     "a shorter timeout could count as the fix of a storm that it only cut into pieces"},
     {NULL, NULL, NULL},
 };

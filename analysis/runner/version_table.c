@@ -850,5 +850,13 @@ const struct version_change version_changes[] = {
     {"0.13.0", NULL, EVERY_ALGORITHM,
      "in one instant, faults end before others begin, and a node whose crash ends starts last",
      NULL},
+    {"0.13.0", "storms", NULL,
+     "after a won round, no gap ends a storm until a leader is usable; a crash of the store or of "
+     "followers excuses no round",
+     NULL},
+    {"0.13.0", "election_rounds", NULL,
+     "a late candidate in a term that has just been won adds no round", NULL},
+    {"0.13.0", "split_votes", NULL,
+     "a late candidate in a term that has just been won adds no round", NULL},
     {0},
 };

@@ -14,3 +14,8 @@ says 'nobody replaced it'
 
 # ---- `why` names fencing ----
 ends_with 0 why fenced-holder.yaml --outage 2 --no-advice && says 'fencing rejected'
+
+# ---- `hunt` gives a storm the same size as `run` ----
+ends_with 0 run store-restarts.yaml && says '16 rounds'
+ends_with 0 hunt store-restarts.yaml --for 'storms > 0' --runs 1 && says '16 rounds'
+ends_with 1 hunt store-restarts.yaml --for 'storms > 1' --runs 1 && says '16 rounds'
