@@ -9,18 +9,18 @@ about: |
 
       variant               detection   downtime   spurious    availability
                              (median)   (median)   elections
-      randomized               342 ms     353 ms      1.6         97.2 %
-      phi accrual              157 ms     166 ms      3.9         96.2 %
-      phi of 4                 139 ms     148 ms      4.8         96.0 %
-      phi, pause of 300ms      537 ms     547 ms      1.3         97.1 %
-      dynatune                  13 ms     340 ms      8.0         96.0 %
-      randomized as etcd       354 ms     359 ms      1.2         97.0 %
+      randomized               342 ms     354 ms      1.5         97.2 %
+      phi accrual              158 ms     167 ms      3.6         96.2 %
+      phi of 4                 139 ms     148 ms      4.3         96.0 %
+      phi, pause of 300ms      537 ms     549 ms      1.1         97.1 %
+      dynatune                  13 ms     358 ms      3.4         96.1 %
+      randomized as etcd       354 ms     360 ms      1.2         97.0 %
       phi accrual as etcd      163 ms     170 ms      1.1         97.3 %
-      dynatune as etcd          18 ms     354 ms      0.9         97.3 %
+      dynatune as etcd          19 ms     363 ms      0.9         97.2 %
 
     - Adaptive timeouts detect a crash sooner. Dynatune's detection time is 96 % shorter; its
-      paper reports 80 % on etcd. On the fast network, Dynatune's median downtime is 18
-      ms instead of 309 ms.
+      paper reports 80 % on etcd. On the fast network, Dynatune's median downtime is 19
+      ms instead of 310 ms.
     - When the network suddenly degrades, the learnt timeouts are too short. Followers then
       start elections against a healthy leader.
     - The variants `as etcd` use etcd's pre-vote and check_quorum. With these options a false

@@ -858,5 +858,8 @@ const struct version_change version_changes[] = {
      "a late candidate in a term that has just been won adds no round", NULL},
     {"0.13.0", "split_votes", NULL,
      "a late candidate in a term that has just been won adds no round", NULL},
+    {"0.13.0", NULL, "raft",
+     "Dynatune counts a new heartbeat interval from the last heartbeat; it deposed healthy leaders",
+     NULL},
     {0},
 };

@@ -72,9 +72,6 @@ def won_since(result: Json, begin: int) -> list[Json]:
 
 def handover(cluster: Cluster) -> Iterator[Check]:
     """If a leader gives way, on request or under load, the next election is a transfer, and none is spurious."""
-    # Dynatune's timeouts last only a few round trips. It deposes leaders without any fault, so no such cluster is healthy.
-    if cluster.options.get("timeouts") == "dynatune":
-        return
     requests: list[Json] = [{"transfer": "follower"}]
     if cluster.options.get("load_aware"):
         requests.append({"load": "leader", "to": "95%"})
