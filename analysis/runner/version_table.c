@@ -861,5 +861,14 @@ const struct version_change version_changes[] = {
     {"0.13.0", NULL, "raft",
      "Dynatune counts a new heartbeat interval from the last heartbeat; it deposed healthy leaders",
      NULL},
+    {"0.13.0", NULL, EVERY_ALGORITHM,
+     "a delay in one direction counts once in a round trip; a random `from` or `to` is never the "
+     "other end of the link",
+     NULL},
+    {"0.13.0", NULL, EVERY_ALGORITHM,
+     "liveness is checked after a healed drift; with `heal: core`, a remaining loss or latency "
+     "excuses it as a partial partition does",
+     NULL},
+    {"0.13.0", NULL, "bully", "a lasting drift of more than 1 % excuses liveness", NULL},
     {0},
 };

@@ -52,7 +52,7 @@ static sim_ns late_until(const struct world *w, node_id from, node_id to)
     const sim_ns round_trip = sim_add(delay, conditions_least_latency(w, to, from));
     if (w->connections != NULL && round_trip > w->scenario->keep_alive)
         return SIM_FOREVER; /* see connection_lose_if_late() */
-    return first_answer_at(w, late_since(w, from, to), sim_times(delay, 2));
+    return first_answer_at(w, late_since(w, from, to), round_trip);
 }
 
 /* The node is deaf at least until then, unless a fault ends; 0: it is not deaf. */

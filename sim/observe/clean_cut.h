@@ -11,7 +11,7 @@ bool are_joined(const struct world *w, node_id a, node_id b);
  * that are with it are with each other. `total` counts services, too. */
 bool clean_cut(const struct world *w, uint32_t members, uint32_t total);
 
-/* No member outside of the core is slow while it is with another, or joined with one in one
+/* No member outside of the core has a slow or lossy link to another, or joined with one in one
  * direction alone. */
 bool links_are_whole(const struct world *w, uint32_t members);
 
