@@ -870,5 +870,11 @@ const struct version_change version_changes[] = {
      "excuses it as a partial partition does",
      NULL},
     {"0.13.0", NULL, "bully", "a lasting drift of more than 1 % excuses liveness", NULL},
+    {"0.13.0", "lost_writes", NULL,
+     "an old leader that returns empty loses only its own new writes while the newest leader still "
+     "leads",
+     NULL},
+    {"0.13.0", "leader_moves", NULL,
+     "without votes, it counts an older leader that outbids the newer one", NULL},
     {0},
 };

@@ -149,6 +149,8 @@ static void check_writes(struct invariants *i, const struct world *w, node_id no
      * may have fetched other entries in the same callback. */
     if (now->last_index - last->index > 1)
         before = (struct log_position){now->last_index - 1, now->term};
+    if (writes_note_sidelined(&i->writes, w, node, now->term))
+        return;
     if (writes_is_later(&i->writes, now->term))
         i->writes.leader = node;
     if (writes_lead(&i->writes, now->term, before) > 0)
@@ -159,7 +161,9 @@ static void on_operation(struct invariants *i, const struct record *r)
 {
     if (r->entry == NULL || r->detail != OPERATION_ACCEPTED || clients_gave_up(i->scenario, r))
         return;
-    if (!writes_acknowledge(&i->writes, *r->entry))
+    const bool is_sidelined = r->node == i->writes.sidelined;
+    i->writes.lost += is_sidelined;
+    if (is_sidelined || !writes_acknowledge(&i->writes, *r->entry))
         report_lost_writes(i, r->at, r->node, r->entry->term);
 }
 

@@ -18,3 +18,9 @@ void unelected_begin(struct elections *e, const struct record *led, bool announc
     const uint32_t election = wins_late ? 0 : leaderships_last_election(&e->leaderships, led->node);
     leaderships_begin_elected(&e->leaderships, led, election);
 }
+
+bool unelected_has_outbid(const struct world *w, node_id leader, node_id rival)
+{
+    return world_newest_leader(w) == leader
+           && world_view(w, leader).term > world_view(w, rival).term;
+}

@@ -8,7 +8,7 @@ struct run { /* writes in consecutive entries of one term */
 
 void writes_open(struct writes *w, const struct sim_memory *memory)
 {
-    *w = (struct writes){.memory = memory};
+    *w = (struct writes){.memory = memory, .sidelined = NODE_NONE};
     log_chain_open(&w->chain, memory);
 }
 
@@ -19,6 +19,7 @@ void writes_reset(struct writes *w)
     w->newest = (struct log_position){0};
     w->lost = w->noted = 0;
     w->loss_count = 0;
+    w->sidelined = NODE_NONE;
     w->knows_the_log = w->out_of_memory = w->may_begin_anew = w->has_loss_row = false;
 }
 
@@ -112,6 +113,27 @@ void writes_forget_terms(struct writes *w)
 bool writes_is_later(const struct writes *w, uint64_t term)
 {
     return term > w->newest.term || w->may_begin_anew;
+}
+
+static bool is_sidelined(const struct writes *w, const struct world *world, node_id leader,
+                         uint64_t term)
+{
+    const bool is_older = w->may_begin_anew && term < w->newest.term;
+    if (!is_older || leader == w->leader || !world_is_running(world, w->leader))
+        return false;
+    const struct node_view newest = world_view(world, w->leader);
+    const bool still_leads = newest.role == ROLE_LEADER && newest.term >= w->newest.term;
+    return still_leads && world_is_followed(world, w->leader);
+}
+
+bool writes_note_sidelined(struct writes *w, const struct world *world, node_id leader,
+                           uint64_t term)
+{
+    if (is_sidelined(w, world, leader, term))
+        w->sidelined = leader;
+    else if (w->sidelined == leader)
+        w->sidelined = NODE_NONE;
+    return w->sidelined == leader;
 }
 
 uint64_t writes_lead(struct writes *w, uint64_t term, struct log_position before)

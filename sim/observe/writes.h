@@ -7,6 +7,7 @@
 #define CONCLAVE_SIM_WRITES_H
 
 #include "sim/observe/log_chain.h"
+#include "sim/observer.h"
 #include "sim/result.h"
 
 struct writes {
@@ -23,6 +24,7 @@ struct writes {
     bool out_of_memory;
     bool may_begin_anew; /* a node has lost its disk since `newest` */
     bool has_loss_row;   /* the last of `losses` is that of the newest leader */
+    node_id sidelined;   /* the last such leader of writes_note_sidelined(), or NODE_NONE */
 };
 
 void writes_open(struct writes *w, const struct sim_memory *memory);
@@ -37,6 +39,10 @@ void writes_forget_terms(struct writes *w);
 /* Whether a leader of `term` that has its first own entry now comes after the newest leader. Terms
  * say so, unless nodes have forgotten them. */
 bool writes_is_later(const struct writes *w, uint64_t term);
+/* Whether such a leader has forgotten its terms, while the newest leader still leads. It then
+ * replaces no log, and its own writes are lost. */
+bool writes_note_sidelined(struct writes *w, const struct world *world, node_id leader,
+                           uint64_t term);
 /* The leader of `term` has its first own entry, behind a log that ended at `before`. If only the
  * index is known, before.term is `term`. Returns how many acknowledged writes this log lacks. */
 uint64_t writes_lead(struct writes *w, uint64_t term, struct log_position before);
