@@ -69,7 +69,7 @@ static const struct field options[] = {
                 "Raft thesis, 4.2.3; etcd raft.go"),
     FIELD(struct raft_config, leader_lease, FIELD_BOOL, "false",
           "each heartbeat that a quorum acknowledges gives the leader a lease: until it ends, "
-          "there is no other leader",
+          "there is no other leader. It starts no write to an outside resource without a lease",
           "Raft thesis, 6.4.1"),
     FIELD(struct raft_config, clock_drift_bound, FIELD_DRIFT, "1000ppm",
           "how much faster one clock may run than another; makes leases shorter",

@@ -28,7 +28,8 @@ const struct field vr_options[VR_OPTIONS] = {
     DETECTOR_OPTIONS(struct vr_config, detector),
     FIELD(struct vr_config, leader_lease, FIELD_BOOL, "false",
           "each Commit that a quorum acknowledges gives the primary a lease; the replicas that "
-          "acknowledged it join no view change before the lease ends",
+          "acknowledged it join no view change before the lease ends. The primary starts no write "
+          "to an outside resource without a lease",
           "VR Revisited, section 6.3"),
     FIELD(struct vr_config, clock_drift_bound, FIELD_DRIFT, "1000ppm",
           "how much faster one clock may run than another; makes leases shorter",

@@ -876,5 +876,13 @@ const struct version_change version_changes[] = {
      NULL},
     {"0.13.0", "leader_moves", NULL,
      "without votes, it counts an older leader that outbids the newer one", NULL},
+    {"0.13.0", NULL, "raft",
+     "with `leader_lease` and `acknowledged_by: resource`, a leader starts no write without a "
+     "lease",
+     NULL},
+    {"0.13.0", NULL, "viewstamped_replication",
+     "with `leader_lease` and `acknowledged_by: resource`, a leader starts no write without a "
+     "lease",
+     NULL},
     {0},
 };

@@ -1,5 +1,6 @@
 /* What faults do to the clocks of a node. */
 #include "sim/engine/world_state.h"
+#include "sim/workload/leader_lease.h"
 
 void process_jump_clock(struct world *w, node_id node, sim_ns by)
 {
@@ -36,6 +37,7 @@ void process_set_drift(struct world *w, node_id node, int64_t drift_ppb)
                        .fault = w->fault,
                        .value = drift_ppb};
     world_record(w, &r);
+    leader_lease_review(w, node);
     for (uint32_t i = 0; i < w->timer_count; i++) {
         struct timer *t = w->timers[i] == NULL ? NULL : &w->timers[i][node];
         if (t == NULL || t->deadline == SIM_FOREVER || t->deadline <= w->now)

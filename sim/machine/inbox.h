@@ -3,10 +3,10 @@
 #ifndef CONCLAVE_SIM_INBOX_H
 #define CONCLAVE_SIM_INBOX_H
 
-#include "sim/workload/watchdog.h"
+#include "sim/workload/leader_lease.h"
 
 /* Plus a slot of world.late_messages: the slot of an EVENT_REQUESTS that is for inbox_due(). */
-#define SLOT_OF_INBOX (SLOT_OF_WATCHDOG + NODES_MAX)
+#define SLOT_OF_INBOX (SLOT_OF_LEASE + NODES_MAX)
 
 /* An event cannot be taken back, so the slot stays taken until the last one has come. */
 struct late_message {

@@ -3,6 +3,7 @@
 #include "sim/base/apart.h"
 #include "sim/machine/health.h"
 #include "sim/observe/collector.h"
+#include "sim/workload/leader_lease.h"
 #include "sim/workload/watchdog.h"
 
 struct work {
@@ -124,7 +125,8 @@ static void give_up_role(struct world *w, node_id member, enum work_end why)
 {
     const struct workload *load = &w->scenario->workload;
     struct work *work = &w->work[member];
-    if (work->state == WORK_ACTIVE && !workload_asks_majority(load)) {
+    const bool works = work->state == WORK_ACTIVE && !leader_lease_is_missing(w, member);
+    if (works && !workload_asks_majority(load)) {
         work->wound_down_at = draw_end(w, member, RNG_WIND_DOWN, &load->wind_down);
         if (work->wound_down_at > w->now && work->grace_over_at > w->now) {
             wake_at(w, member, work->wound_down_at);
@@ -202,6 +204,8 @@ APART void work_due(struct world *w, node_id member)
 
 bool work_create(struct world *w)
 {
+    if (!leader_lease_create(w))
+        return false;
     if (!scenario_separates_work(w->scenario))
         return true;
     w->work = memory_zeroed(&w->memory, w->node_count * sizeof *w->work);
@@ -210,6 +214,7 @@ bool work_create(struct world *w)
 
 void work_reset(struct world *w)
 {
+    leader_lease_reset(w);
     if (w->work == NULL)
         return;
     for (node_id id = 0; id < w->node_count; id++)
@@ -237,6 +242,7 @@ void work_put_result(struct world *w, struct run_result *result)
 
 void work_destroy(struct world *w)
 {
+    leader_lease_destroy(w);
     watchdog_destroy(w);
     memory_release(&w->memory, w->work, w->node_count * sizeof *w->work);
     memory_release(&w->memory, w->work_rows.items, w->work_rows.capacity * sizeof(struct work_row));

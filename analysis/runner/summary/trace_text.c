@@ -55,8 +55,12 @@ const char *trace_detail_text(const struct scenario *s, const struct record *r)
     case RECORD_LOCK:
         return lock_words[r->detail];
     case RECORD_WORKS:
+        if (r->detail == WORK_ACTIVE)
+            return "under its lease";
         return r->detail == WORK_HANG ? "after its hang" : "after its warm-up";
     case RECORD_STOPS_WORKING:
+        if (r->detail == WORK_ACTIVE)
+            return "because its lease has ended";
         return r->detail == WORK_HANG ? "because it hangs" : "after its wind-down";
     case RECORD_WATCHDOG:
         return watchdog_words[r->detail];
