@@ -74,7 +74,7 @@ void problem_write_prognosis(FILE *out, const struct run_record *record)
         fprintf(out, " It stays down in a longer run of %s, too.",
                 phrase_time(longer->length).text);
     else if (longer->last_outage > 0)
-        fprintf(out, " In a longer run, this outage ends after %s%s.",
+        fprintf(out, " In a longer run without new faults, this outage ends after %s%s.",
                 phrase_time(longer->last_outage).text,
                 record->prognosis == PROGNOSIS_UNSTABLE ? ", but the cluster fails again" : "");
 }

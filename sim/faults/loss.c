@@ -3,7 +3,8 @@
 
 static const struct field fields[] = {
     FIELD_NAMED("loss", struct fault_arguments, rate, FIELD_RATE, NULL,
-                "probability that a message is lost", NULL),
+                "probability that a message is lost; with `only`, it adds to all other losses",
+                NULL),
     FAULT_LINKS,
     FAULT_ONLY,
 };
@@ -26,7 +27,8 @@ static void end(struct world *w, struct fault_instance *fault)
 
 const struct fault_kind loss_fault = {
     .name = "loss",
-    .about = "the network loses each message with this probability, whatever `network.loss` says",
+    .about = "the network loses each message with this probability; without `only`, it replaces "
+             "`network.loss`",
     .example = "{at: 21s, for: 2s, loss: 30%}",
     .words = "{loss} of {messages} are lost",
     .fields = fields,

@@ -52,6 +52,6 @@ faults: [{at: 20s..25s, crash: leader}]
 YAML
 says 'the run ended during an outage' run lossy.yaml
 lacks 'stays down|keep returning|keeps changing'
-says 'In a longer run, this outage ends after [0-9.]+ s, but the cluster fails again' why lossy.yaml --no-advice
+says 'In a longer run without new faults, this outage ends after [0-9.]+ s, but the cluster fails again' why lossy.yaml --no-advice
 
 says 'the cluster stays down' run deaf.yaml --set 'faults=[{at: 1s, crash: [n1, n2]}]'

@@ -9,7 +9,9 @@
 #include "analysis/problems/untested.h"
 #include "analysis/record/labels.h"
 #include "analysis/runner/summary/fault_words.h"
+#include "scenarios/language/language.h"
 #include "scenarios/language/read/describe.h"
+#include "scenarios/language/read/reader.h"
 #include "scenarios/language/text/wording.h"
 
 #define NAMED_MAX 3u  /* entries in one cause */
@@ -102,6 +104,20 @@ static void put_fault(const struct writer *t, const struct ranked_entry *e)
     }
 }
 
+/* Without its action, a target such as `it` says nothing. */
+static void put_action(const struct writer *t, const struct ranked_entry *e)
+{
+    const struct scenario *s = t->record->scenario;
+    if (e->spec >= s->fault_count || s->faults[e->spec].when == NULL)
+        return;
+    const struct yaml *entry = fault_in_tree(scenario_tree(s), s, e->spec);
+    const struct yaml *action = yaml_find(entry, "when", NULL);
+    if (action != NULL && action->kind == YAML_SCALAR)
+        fprintf(t->out, " when `%s`", action->text);
+    else
+        fputs(" after the actions of its `when`", t->out);
+}
+
 static void put_entry(const struct writer *t, const struct ranked_entry *e)
 {
     const struct fault_entry entry = fault_entry_of(t->record->scenario, e->spec);
@@ -112,6 +128,7 @@ static void put_entry(const struct writer *t, const struct ranked_entry *e)
     }
     put_fault(t, e);
     if (e->fault_count > 1) {
+        put_action(t, e);
         fprintf(t->out, " (%s times, %s)", phrase_count(e->fault_count).text, name.text);
         return;
     }

@@ -53,7 +53,7 @@ void step_down_print(FILE *out, const struct history *h, const struct run_record
         reason = of_lock;
     else if (gave_up && timed_out && own_words(s)->gave_up != NULL)
         reason = own_words(s)->gave_up;
-    else if (r->detail == STEP_DOWN_HIGHER_TERM && !own_words_have_terms(s))
+    else if (r->detail == STEP_DOWN_HIGHER_TERM && !own_words_yield_to_terms(s))
         reason = "it learned of another leader";
     else if (r->detail == STEP_DOWN_STOP && removal_of(&record->result, r->node, r->at) != NULL)
         reason = "it was removed";

@@ -54,13 +54,15 @@ static void add_node(struct outage_part *part, node_id node)
 }
 
 /* Nodes with different options wait for different times, so they share no part. */
-static bool have_one_name(const struct scenario *s, const struct outage_part *part,
+static bool have_one_name(const struct run_record *record, const struct outage_part *part,
                           const struct outage_part *piece)
 {
+    const struct scenario *s = record->scenario;
+    if (part->kind == PART_NO_QUORUM && piece->kind == PART_NO_QUORUM)
+        return outage_faults_share_entry(record, part->fault, piece->fault)
+               && strcmp(part->words, piece->words) == 0;
     if (part->kind != piece->kind || part->fault != piece->fault)
         return false;
-    if (part->kind == PART_NO_QUORUM)
-        return strcmp(part->words, piece->words) == 0;
     if (part->kind != PART_WAIT)
         return true;
     const bool is_same_wait = part->words == piece->words && part->timer == piece->timer
@@ -80,7 +82,7 @@ static void book(struct accountant *a, struct outage_part piece, struct sim_rang
         return;
     if (account->other_count > 0 && piece.kind != PART_UNTIL_FAULT)
         piece.fault = NO_FAULT; /* else each occurrence of a fault would take a row */
-    while (i < account->count && !have_one_name(a->record->scenario, &account->parts[i], &piece))
+    while (i < account->count && !have_one_name(a->record, &account->parts[i], &piece))
         i++;
     piece.begin = time.min;
     if (i == account->count)
@@ -89,6 +91,7 @@ static void book(struct accountant *a, struct outage_part piece, struct sim_rang
     part->begin = time.min < part->begin ? time.min : part->begin;
     part->duration += time.max - time.min;
     part->pieces++;
+    part->has_more_faults |= part->fault != piece.fault;
     add_node(part, node);
     add_node(part, peer);
 }
@@ -266,11 +269,12 @@ static void walk(struct accountant *a, const struct record *last)
     sim_ns *totals = memory_array(2 * (size_t) a->record->scenario->algorithm->timer_count + 1,
                                   sizeof(sim_ns));
     for (const struct record *r = last; r != NULL && r->at > a->period.min;
-         r = outage_step_back(h, r))
+         r = outage_cause_of(a->record, h, r))
         if (r->kind == RECORD_TIMER_FIRED)
-            *total_of(a, totals, r) += r->at - time_between(a, outage_step_back(h, r), r).min;
+            *total_of(a, totals, r)
+                += r->at - time_between(a, outage_cause_of(a->record, h, r), r).min;
     for (const struct record *r = last, *earlier; r != NULL && r->at > a->period.min; r = earlier) {
-        earlier = outage_step_back(h, r);
+        earlier = outage_cause_of(a->record, h, r);
         if (earlier == NULL)
             book_origin(a, r);
         else if (earlier->at < r->at)
@@ -281,24 +285,13 @@ static void walk(struct accountant *a, const struct record *last)
 
 /* ---- The periods of an outage ---------------------------------------------------------------- */
 
-/* The event that made a leader usable. The likeliest kinds come first. */
-static const struct record *recovery_at(const struct history *h, sim_ns at)
-{
-    static const uint64_t kinds[]
-        = {INTEREST(LED), FAULT_EVENTS, INTEREST(FOLLOWED) | INTEREST(MEMBER), INTEREST_ALL};
-    const struct record *r = NULL;
-    for (size_t i = 0; r == NULL && i < sizeof kinds / sizeof *kinds; i++)
-        r = history_last(h, NODE_NONE, kinds[i], (struct sim_range){at, at});
-    return r;
-}
-
 /* Without a recovery, the period's last candidacy ends the walk. */
 static void book_waits(struct accountant *a, struct sim_range period, bool recovers)
 {
     if (period.max <= period.min)
         return;
     const struct record *first = history_first(a->history, NODE_NONE, CANDIDACIES, period);
-    const struct record *last = recovers ? recovery_at(a->history, period.max)
+    const struct record *last = recovers ? outage_recovery_at(a->history, period.max)
                                          : history_last(a->history, NODE_NONE, CANDIDACIES, period);
     a->period = period;
     a->first_candidacy = first == NULL ? SIM_FOREVER : first->at;

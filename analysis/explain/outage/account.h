@@ -42,6 +42,7 @@ struct outage_part {
     node_id nodes[PART_NODES_MAX]; /* in order */
     uint32_t node_count;           /* above PART_NODES_MAX: there are more */
     uint32_t fault;                /* a row of the result, or NO_FAULT */
+    bool has_more_faults;          /* of PART_NO_QUORUM: other occurrences of the same entry */
     const char *words;             /* of wait_text() or quorum_loss_reason(); or NULL */
     uint32_t timer;                /* of PART_WAIT */
     node_id owner;                 /* of PART_WAIT: see wait_owner() */

@@ -100,7 +100,9 @@ static void put_part(FILE *out, const struct run_record *record, const struct ou
     case PART_NO_QUORUM:
         wording_put(out, &s->wording, "no usable leader was possible: ");
         wording_put(out, &s->wording, part->words);
-        if (part->fault != NO_FAULT)
+        if (part->has_more_faults)
+            fprintf(out, ", repeatedly after %s", fault_name(record, part->fault).text);
+        else if (part->fault != NO_FAULT)
             fprintf(out, ", after %s", fault_occurrence_name(record, part->fault).text);
         return;
     default:

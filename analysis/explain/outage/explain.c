@@ -151,10 +151,10 @@ static bool explain_by_election(struct search *s, const struct outage *outage,
     headline_return(s->out, " ", &s->history, s->record, &e);
     headline_split_brain(s->out, " ", s->record, row);
     const sim_ns before = row->started - outage->begin;
-    if (before > (outage->end - outage->begin) / 2
-        && before > blame_timeout(s->record->scenario) / 2) {
+    const bool is_late = before > (outage->end - outage->begin) / 2
+                         && before > blame_timeout(s->record->scenario) / 2;
+    if (is_late && !outage_has_win_before(row, outage))
         fprintf(s->out, " The election began only after %s.", phrase_time(before).text);
-    }
     chain_add_election(&s->into->chain, &s->history, s->record, &e);
     return true;
 }

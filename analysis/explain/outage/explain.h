@@ -57,4 +57,7 @@ bool outage_explain(const struct run_record *record, uint32_t number, uint32_t k
                     struct outage_explained *explained, struct failure *failure);
 void outage_explained_clear(struct outage_explained *explained);
 
+/* Whether an election before this one was won during the outage. */
+bool outage_has_win_before(const struct election_row *row, const struct outage *outage);
+
 #endif

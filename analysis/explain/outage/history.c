@@ -8,6 +8,7 @@
 #include "analysis/explain/past/replay.h"
 #include "sim/engine/inspect.h"
 #include "sim/faults/schedule/hiccups.h"
+#include "sim/steps/condition.h"
 
 #define RECORDS_MAX 130000u /* 10 MB */
 
@@ -158,6 +159,34 @@ const struct record *outage_step_back(const struct history *h, const struct reco
     return (FAULT_EVENTS >> r->kind & 1) == 0 && r > h->records && r[-1].at == r->at ? r - 1 : NULL;
 }
 
+/* NULL unless the fault is of an entry of `faults`. */
+static const struct fault_spec *entry_of(const struct run_record *record, uint32_t fault)
+{
+    if (fault == NO_FAULT)
+        return NULL;
+    const uint32_t spec = record->result.faults[fault].spec;
+    return spec < record->scenario->fault_count ? &record->scenario->faults[spec] : NULL;
+}
+
+const struct record *outage_cause_of(const struct run_record *record, const struct history *h,
+                                     const struct record *r)
+{
+    const struct record *cause = outage_step_back(h, r);
+    if (cause != NULL || r->kind != RECORD_FAULT_BEGAN)
+        return cause;
+    const struct fault_spec *entry = entry_of(record, fault_of(r));
+    if (entry == NULL || entry->when == NULL)
+        return NULL;
+    const struct sim_range action = {r->at - 1, r->at - 1};
+    return history_last(h, NODE_NONE, condition_interest(entry->when), action);
+}
+
+bool outage_faults_share_entry(const struct run_record *record, uint32_t one, uint32_t other)
+{
+    const struct fault_spec *entry = entry_of(record, one);
+    return one == other || (entry != NULL && entry == entry_of(record, other));
+}
+
 bool outage_timer_sends_alone(const struct history *h, const struct record *fired, node_id peer,
                               sim_ns since)
 {
@@ -183,4 +212,15 @@ sim_ns outage_begin_of_repeats(const struct history *h, const struct record *fir
         begin = set == NULL ? h->from : set->at;
     }
     return begin > since ? begin : since;
+}
+
+/* The likeliest kinds come first. */
+const struct record *outage_recovery_at(const struct history *h, sim_ns at)
+{
+    static const uint64_t kinds[]
+        = {INTEREST(LED), FAULT_EVENTS, INTEREST(FOLLOWED) | INTEREST(MEMBER), INTEREST_ALL};
+    const struct record *r = NULL;
+    for (size_t i = 0; r == NULL && i < sizeof kinds / sizeof *kinds; i++)
+        r = history_last(h, NODE_NONE, kinds[i], (struct sim_range){at, at});
+    return r;
 }

@@ -41,4 +41,12 @@ bool outage_timer_sends_alone(const struct history *h, const struct record *fire
 /* From when on, but not before `since`, the causes of `fired` pass through no other timer. */
 sim_ns outage_begin_of_repeats(const struct history *h, const struct record *fired, sim_ns since);
 
+/* As outage_step_back(), but from the begin of a fault with `when`, it goes on to its action. */
+const struct record *outage_cause_of(const struct run_record *record, const struct history *h,
+                                     const struct record *r);
+/* Whether two faults are the same, or of the same entry of `faults`. Each can be NO_FAULT. */
+bool outage_faults_share_entry(const struct run_record *record, uint32_t one, uint32_t other);
+/* The event that made a leader usable at this time; or NULL. */
+const struct record *outage_recovery_at(const struct history *h, sim_ns at);
+
 #endif

@@ -107,3 +107,11 @@ uint32_t outage_first_fault(const struct history *h, const struct outage *outage
     const struct record *r = history_loss(h, NODE_NONE, LOSS_KINDS, outage->begin);
     return r != NULL ? fault_behind(h, r) : NO_FAULT;
 }
+
+bool outage_has_win_before(const struct election_row *row, const struct outage *outage)
+{
+    while (row->number > 1)
+        if ((--row)->outcome == ELECTION_WON)
+            return row->decided > outage->begin;
+    return false;
+}

@@ -170,9 +170,12 @@ static bool cuts_one_way(const struct run_record *record, const struct fault_row
 static const char *missing(const struct selector *selector)
 {
     static const char *const words[] = {
-        [SELECTOR_LEADER] = "there was no leader", [SELECTOR_FOLLOWER] = "there was no follower",
-        [SELECTOR_RANDOM] = "no node was running", [SELECTOR_CRASHED] = "no node was down",
-        [SELECTOR_SPARE] = "no spare was left",    [SELECTOR_LEARNER] = "there was no learner",
+        [SELECTOR_LEADER] = "there was no acting leader",
+        [SELECTOR_FOLLOWER] = "there was no follower",
+        [SELECTOR_RANDOM] = "no node was running",
+        [SELECTOR_CRASHED] = "no node was down",
+        [SELECTOR_SPARE] = "no spare was left",
+        [SELECTOR_LEARNER] = "there was no learner",
     };
     uint32_t kind = selector->count == 1 ? selector->items[0].kind : UINT32_MAX;
     return kind < sizeof words / sizeof *words ? words[kind] : NULL;

@@ -79,7 +79,7 @@ static const char *reason_words(const struct scenario *s, enum leadership_end re
     case LEADERSHIP_HIGHER_TERM:
         if (own_words_hide_step_down(s, STEP_DOWN_HIGHER_TERM))
             return "reason unknown";
-        return own_words_have_terms(s) ? "saw a newer term" : "saw another leader";
+        return own_words_yield_to_terms(s) ? "saw a newer term" : "saw another leader";
     case LEADERSHIP_LOST_QUORUM:
         return own_words_hide_step_down(s, STEP_DOWN_LOST_QUORUM) ? "reason unknown"
                                                                   : "lost quorum";

@@ -7,6 +7,7 @@
 #include "scenarios/language/read/describe.h"
 #include "scenarios/language/systems/translation.h"
 #include "scenarios/language/text/wording.h"
+#include "sim/cluster/needs.h"
 
 #define PIECE_MAX 256
 
@@ -32,6 +33,12 @@ bool own_words_have_terms(const struct scenario *s)
 {
     return !own_words(s)->without_terms || s->wording.own[WORDING_TERM][0] != '\0'
            || s->workload.guard == GUARD_FENCING;
+}
+
+bool own_words_yield_to_terms(const struct scenario *s)
+{
+    const bool is_without_votes = needs_of(s).what == NEEDS_NOBODY && s->services == 0;
+    return own_words_have_terms(s) && !is_without_votes;
 }
 
 bool own_words_hide_step_down(const struct scenario *s, enum step_down_reason reason)

@@ -14,6 +14,8 @@ struct timer_words own_words_of_timer(const struct scenario *s, uint32_t timer);
 
 /* Whether texts may speak of terms and votes. Terms that serve as fencing tokens always count. */
 bool own_words_have_terms(const struct scenario *s);
+/* Whether STEP_DOWN_HIGHER_TERM means what it says. Without votes, a leader yields to a rank. */
+bool own_words_yield_to_terms(const struct scenario *s);
 /* Whether this reason is only a guess, because the log lines of a server have no terms. */
 bool own_words_hide_step_down(const struct scenario *s, enum step_down_reason reason);
 /* Writes `before` and "term 3", or nothing if there are no terms. */

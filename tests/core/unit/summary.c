@@ -114,11 +114,11 @@ Test(summary, a_fault_that_hit_nobody_says_so_and_why)
         1);
     char *text = summary_of(&f.record);
     static const char *const lines[] = {
-        "fault: crash: no node (there was no leader)\n",
+        "fault: crash: no node (there was no acting leader)\n",
         "fault: block: no node (both sides were the same node)\n",
-        "fault: hold: no node (there was no leader)\n",
+        "fault: hold: no node (there was no acting leader)\n",
         "fault: restart: no node (no node was down)\n",
-        "fault: partition: no node (there was no leader)\n",
+        "fault: partition: no node (there was no acting leader)\n",
         "fault: loss until 1.006 s\n",
         "fault: block n1 | n2 (one way) until 1.007 s\n",
     };
