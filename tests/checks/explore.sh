@@ -14,6 +14,7 @@ randomised=(
     'outages    20    python3 -B tests/witnesses/outages.py build/conclave SEEDS'
     'rows       3     python3 -B tests/witnesses/rows.py build/conclave SEEDS'
     'laws       100   python3 -B tests/witnesses/laws.py build/conclave SEEDS'
+    'recount    100   python3 -B tests/witnesses/recount.py build/conclave SEEDS'
     'handovers  20    python3 -B tests/witnesses/handovers.py build/conclave SEEDS'
     'extends    300   python3 -B tests/witnesses/extends.py build/conclave SEEDS'
     'ways       20    python3 -B tests/witnesses/ways.py build/conclave SEEDS'
