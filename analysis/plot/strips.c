@@ -185,9 +185,10 @@ void strips_add_lane(struct strips *s, const struct history *history, const char
     const char *sums = is_busy ? sum_words(s->chart, time, count) : NULL;
     if (s->has_names_above) {
         strips_add_text(s, is_busy ? chart_words(s->chart, "%s: %s", name, sums) : name, name);
-        strips_add(s, (struct strip){.height = 1.8, .spans = lane});
+        strips_add(s, (struct strip){.height = 1.8, .spans = lane, .has_total = is_busy});
     } else {
-        strips_add(s, (struct strip){name, s->run_count > 8 ? 1.5 : 2.4, .spans = lane});
+        strips_add(s, (struct strip){name, s->run_count > 8 ? 1.5 : 2.4, .spans = lane,
+                                     .has_total = is_busy});
     }
     if (count[SPAN_STORM] > 0)
         strips_add(s, (struct strip){.height = 1.2, .spans = history->storms});

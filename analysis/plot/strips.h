@@ -24,6 +24,7 @@ struct strip {
     double least, most;               /* its scale, for bars and curves; both 0: none */
     const struct strip_curve *curves; /* the last one is what several of the others share */
     unsigned curve_count;
+    bool has_total; /* a line of text sums up its outages, so groups of them need no label */
 };
 
 struct shown_run {

@@ -265,12 +265,13 @@ static bool label_beside(struct pen *p, const struct span *span, struct phrase *
         longest = is_apart || longest == NULL || is_longer(other, longest) ? other : longest;
         end = other->end;
     }
-    *text
-        = begin == span->begin && end == span->end
-              ? phrase_format("%s", span->brief)
-              : phrase_format("%s%s", phrase_seconds(sum).text, end - begin > near ? " total" : "");
+    const bool is_alone = begin == span->begin && end == span->end;
+    *text = is_alone ? phrase_format("%s", span->brief)
+                     : phrase_format("%s%s", phrase_seconds(sum).text,
+                                     end - begin > near ? " total" : "");
     const double width = width_of(p, text->text), gap = (WIDTH_MIN + LABEL_GAP) / p->across;
-    if (longest != span)
+    const bool is_partial_sum = p->strip->has_total && span->kind == SPAN_OUTAGE && !is_alone;
+    if (longest != span || is_partial_sum)
         return true;
     const bool is_below = p->columns > 0;
     double at = is_below ? fmin(x_of(p->s, begin), 1 - width) : x_of(p->s, end) + gap;
