@@ -1,5 +1,6 @@
 """client.py redis|postgres|consul PORT LOCK TTL: waits for a lock, prints "holds", and keeps the lock until SIGTERM."""
 import json
+import os
 import signal
 import sys
 import time
@@ -8,13 +9,14 @@ from contextlib import closing
 from http.client import HTTPConnection
 from typing import Any
 
-HOST = "127.0.0.1"
+HOST = os.environ.get("LOCK_STORE", "127.0.0.1")
+INTERVAL_WITHOUT_TTL = 2  # seconds
 
 
 def hold(renew: Callable[[], object], ttl: int) -> None:
     signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGTERM])
     print("holds", flush=True)
-    while signal.sigtimedwait([signal.SIGTERM], ttl / 3) is None:
+    while signal.sigtimedwait([signal.SIGTERM], ttl / 3 or INTERVAL_WITHOUT_TTL) is None:
         renew()
 
 

@@ -92,6 +92,17 @@ class Redis(Store):
         self.launch(server, ["redis-server", file, "--bind", HOST, "--port", str(self.port), "--save", ""], executable=REDIS)
 
 
+def create_database(folder: str, name: str) -> dict[str, Any]:
+    """Returns the options of Popen with which its server must run."""
+    user: dict[str, Any] = {}
+    if os.getuid() == 0:  # PostgreSQL refuses to run as root
+        shutil.chown(folder, "postgres", "postgres")
+        user = {"user": "postgres", "group": "postgres", "extra_groups": []}
+    subprocess.run([postgresql_programs() + "/initdb", "--auth=trust", "--username=postgres", "--no-locale", name],
+                   cwd=folder, stdout=subprocess.DEVNULL, check=True, **user)
+    return user
+
+
 class Postgres(Store):
     name = "postgres"
     ttl = 6
@@ -99,14 +110,8 @@ class Postgres(Store):
     ready = "ready to accept connections"
 
     def start(self, server: str) -> None:
-        user: dict[str, Any] = {}
-        if os.getuid() == 0:  # PostgreSQL refuses to run as root
-            shutil.chown(self.folder, "postgres", "postgres")
-            user = {"user": "postgres", "group": "postgres", "extra_groups": []}
-        programs = postgresql_programs()
-        subprocess.run([programs + "/initdb", "--auth=trust", "--username=postgres", "--no-locale", server],
-                       cwd=self.folder, stdout=subprocess.DEVNULL, check=True, **user)
-        self.launch(server, [programs + "/postgres", "-D", server, "-h", HOST, "-p", str(self.port), "-k", "",
+        user = create_database(self.folder, server)
+        self.launch(server, [postgresql_programs() + "/postgres", "-D", server, "-h", HOST, "-p", str(self.port), "-k", "",
                              "-N", str(CONNECTIONS_MAX)], **user)
 
     def close(self) -> None:
