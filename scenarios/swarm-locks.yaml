@@ -56,6 +56,12 @@ draw:
   lock.renewal_checks_owner: {true: 11, false: 1}
   lock.release_checks_owner: {true: 11, false: 1}
   lock.store: [single, replicated]
+  lock.queue: {false: 3, true: 1}
+  lock.changes_server: {when_unanswered: 4, when_disconnected: 1, never: 1}
+  lock.holder_watches: {false: 3, true: 1}
+  lock.watch_timeout: [100ms..2s]
+  lock.failover_restarts_delay: [true, false]
+  lock.answer_deadline: {0s: 7, 900ms..1100ms: 1}
 
 expect:
   - safety_violations == 0

@@ -46,7 +46,11 @@ static void send_request(const struct lock_client *c, struct node *self, enum lo
         .lock_delay = config->lock_delay,
         .checks_owner
         = kind == RELEASE_LOCK ? config->release_checks_owner : config->renewal_checks_owner,
+        .client = node_self(self),
         .watches = config->watch,
+        .holder_watches = config->holder_watches,
+        .queues = config->queue && node_may_campaign(self),
+        .stays = lock_stays_with_server(config),
     };
     node_send(self, c->server, kind, &request);
 }
@@ -91,7 +95,7 @@ static void ask(struct lock_client *c, struct node *self)
     const enum lock_message kind = present_request(c, self);
     if (kind == ACQUIRE_LOCK && has_deadline(c) && abandon_if_overdue(c, self))
         return;
-    if (c->unanswered)
+    if (c->unanswered && !lock_stays_with_server(c->config))
         try_next_server(c, self);
     c->unanswered = true;
     c->redirected = false;
@@ -153,12 +157,19 @@ static void lead(struct lock_client *c, struct node *self, const struct lock_ans
     node_lead(self, answer->token);
 }
 
-/* The store's TTL began at some time after the request was sent. So the client's times count from
+/* The store's TTL began at some time after the request was sent. So a safe deadline counts from
  * the sending, and not from the answer. */
+static sim_ns time_to_deadline(const struct lock_client *c, struct node *self, sim_ns age)
+{
+    if (lock_counts_from_answer(c->config))
+        return node_random_range(self, c->config->answer_deadline);
+    return lock_renew_deadline(c->config) - age;
+}
+
 static void on_granted(struct lock_client *c, struct node *self, const struct lock_answer *answer)
 {
     const sim_ns age = node_monotonic(self) - answer->sent;
-    const sim_ns left = lock_renew_deadline(c->config) - age;
+    const sim_ns left = time_to_deadline(c, self, age);
     const bool is_too_late = has_deadline(c) && left <= 0;
     if (is_too_late || answer->sent < c->confirmed)
         return;
@@ -229,30 +240,46 @@ static void on_answer(struct lock_client *c, struct node *self, const struct mes
         keep_waiting(c, self, answer);
 }
 
-static void on_freed(struct lock_client *c, struct node *self, node_id server)
+static void on_freed(struct lock_client *c, struct node *self, const struct message *m)
 {
+    const struct lock_freed *freed = m->body;
+    if (leads(c) && c->config->holder_watches && freed->token == c->view.term) {
+        lose(c, self, LOCK_QUITS_NOTIFIED);
+        return;
+    }
     const bool waits = !leads(c) && !c->exiting;
     if (!waits || !c->config->watch)
         return;
     c->was_refused = false;
-    stay_with_server(c, server);
+    stay_with_server(c, m->from);
     ask(c, self);
 }
 
 /* ---- Events -------------------------------------------------------------------------------- */
 
+static uint32_t first_server(const struct lock_config *config, struct node *self)
+{
+    if (!lock_stays_with_server(config))
+        return 0;
+    if (config->changes_server == CHANGES_NEVER)
+        return node_self(self) % node_service_count(self);
+    return (uint32_t) node_random(self, node_service_count(self));
+}
+
 void lock_client_start(struct lock_client *c, struct node *self, const struct lock_config *config)
 {
     c->config = config;
     c->view.leader = c->view.voted_for = NODE_NONE;
-    c->server = node_count(self);
+    c->server = node_count(self) + first_server(config, self);
     begin_attempt(c, self);
 }
 
 void lock_client_on_message(struct lock_client *c, struct node *self, const struct message *m)
 {
+    if (m->from != c->server && lock_stays_with_server(c->config))
+        return;
     if (m->kind == LOCK_FREED)
-        on_freed(c, self, m->from);
+        on_freed(c, self, m);
     else
         on_answer(c, self, m);
 }
@@ -277,6 +304,8 @@ void lock_client_on_disconnect(struct lock_client *c, struct node *self, node_id
     const bool was_watching = c->config->watch && !leads(c) && !c->unanswered;
     if (was_watching)
         retry_later(c, self);
+    if (lock_stays_with_server(c->config) && c->config->changes_server == CHANGES_WHEN_DISCONNECTED)
+        try_next_server(c, self);
     on_error(c, self, LOCK_QUITS_AT_CONNECTION_ERROR);
 }
 

@@ -16,9 +16,10 @@ enum lock_incident_kind {
     /* The client `holder` stepped down: */
     LOCK_QUITS_AT_DEADLINE,
     LOCK_QUITS_REFUSED,             /* the store refused its renewal */
+    LOCK_QUITS_NOTIFIED,            /* its watch showed that the lock had ended */
     LOCK_QUITS_DISCONNECTED,        /* the connection that held its lock had closed */
     LOCK_QUITS_AT_CONNECTION_ERROR, /* at the first error: a closed or refused connection */
-    LOCK_QUITS_AT_STORE_ERROR,      /* at the first error: the store had no leader */
+    LOCK_QUITS_AT_STORE_ERROR,      /* at the first error: the store had lost its leader */
     /* The client `holder` could have noticed its loss, and leads on. */
     LOCK_LOSS_IGNORED,
     /* The client `holder` gave up an unanswered request, which the store may still grant. */

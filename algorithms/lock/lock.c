@@ -35,6 +35,8 @@ sim_ns lock_renew_interval(const void *config)
 sim_ns lock_renew_deadline(const void *config)
 {
     const struct lock_config *c = config;
+    if (lock_counts_from_answer(c))
+        return c->answer_deadline.max;
     return c->renew_deadline > 0 ? c->renew_deadline : base_time(c) / 10 * 9;
 }
 
@@ -65,7 +67,9 @@ static sim_ns expires_after(const void *config)
 static sim_ns gives_up_after(const void *config)
 {
     const struct lock_config *c = config;
-    return c->steps_down == STEPS_DOWN_AT_DEADLINE ? lock_renew_deadline(c) : SIM_FOREVER;
+    if (c->steps_down != STEPS_DOWN_AT_DEADLINE)
+        return SIM_FOREVER;
+    return lock_counts_from_answer(c) ? c->answer_deadline.min : lock_renew_deadline(c);
 }
 
 static size_t lock_state_size(const void *config, unsigned nodes)
@@ -88,6 +92,9 @@ static const char *lock_check(const void *config, unsigned nodes, const char **o
     *option = "ttl";
     if (c->ttl > 0 && c->ttl < MILLISECOND)
         return "must be at least 1ms, or 0s for a lock that never expires";
+    *option = "answer_deadline";
+    if (c->answer_deadline.max > 0 && c->answer_deadline.min < MILLISECOND)
+        return "must be at least 1ms, or 0s for none";
     *option = "store";
     if (c->stored_as == STORED_AS_VOLATILE_KEY && c->store == STORE_REPLICATED)
         return "must be single with `stored_as: volatile_key`";
@@ -95,14 +102,18 @@ static const char *lock_check(const void *config, unsigned nodes, const char **o
                               c->store_heartbeat_interval, option);
 }
 
-/* Even if the holder's clock is slow, and the store's is fast. */
+/* Even if the holder's clock is slow, and the store's is fast. An answer can be late by any
+ * time. */
 static bool stops_before_successor(const struct lock_config *c)
 {
     const sim_ns margin = free_after(c) / (SECOND / DRIFT_BOUND_PPB / 2) + 1;
-    return c->ttl == 0 || lock_renew_deadline(c) <= free_after(c) - margin;
+    if (c->ttl == 0)
+        return true;
+    return !lock_counts_from_answer(c) && lock_renew_deadline(c) <= free_after(c) - margin;
 }
 
-/* A key depends on the store's wall clock, and a connection can close at any time. */
+/* A key depends on the store's wall clock, and a connection can close at any time. Clients that
+ * stay with a failed server never get the lock. */
 static uint32_t lock_promises_with(const void *config, unsigned nodes)
 {
     const struct lock_config *c = config;
@@ -114,7 +125,7 @@ static uint32_t lock_promises_with(const void *config, unsigned nodes)
     const bool expires_reliably = c->ttl > 0 && !lock_is_key(c);
     const sim_ns interval = lock_renew_interval(c);
     const bool renews_in_time = interval < expires_after(c) && interval < gives_up_after(c);
-    if (expires_reliably && renews_in_time)
+    if (expires_reliably && renews_in_time && !lock_stays_with_server(c))
         invariants |= EVENTUAL_LEADER;
     if (c->stored_as == STORED_AS_SESSION && stops_before_successor(c))
         invariants |= LEASE_EXCLUSIVE;
@@ -134,15 +145,16 @@ static sim_ns lock_election_timeout(const void *config, unsigned nodes)
 }
 
 /* The lock of a failed holder must expire, and so must one that a late request has taken. A waiter
- * can miss the notification, and then try each node of the store. */
+ * can miss the notification, and then try each node of the store. In a queue, each failed waiter
+ * has its turn. */
 static sim_ns lock_liveness_bound(const void *config, unsigned nodes)
 {
     const struct lock_config *c = config;
-    (void) nodes;
+    const unsigned rounds = c->queue ? 3 + nodes : 3;
     const sim_ns search = sim_times(lock_retry_interval(c), lock_services(c));
     const sim_ns round = sim_add(sim_add(free_after(c), lock_renew_interval(c)), search);
     const sim_ns store = sim_times(c->store_election_timeout.max, lock_services(c) == 1 ? 0 : 10);
-    return sim_add(sim_add(store, lock_renew_deadline(c)), sim_times(round, 3));
+    return sim_add(sim_add(store, lock_renew_deadline(c)), sim_times(round, rounds));
 }
 
 /* ---- Callbacks ----------------------------------------------------------------------------- */
@@ -245,6 +257,8 @@ struct lock_report lock_report_of(const void *state)
 static const char *const stored_as_words[] = {"session", "key", "volatile_key", "connection", NULL};
 static const char *const steps_down_words[]
     = {"at_deadline", "at_first_error", "when_refused", "never", NULL};
+static const char *const changes_server_words[]
+    = {"when_unanswered", "when_disconnected", "never", NULL};
 
 static const struct field options[] = {
     FIELD(struct lock_config, ttl, FIELD_DURATION, "15s",
@@ -253,8 +267,8 @@ static const struct field options[] = {
           "time between two renewals; 0: a third of ttl, or 5s without one", NULL),
     FIELD(struct lock_config, renew_deadline, FIELD_DURATION, "0s",
           "how long the holder leads after sending its last good renewal; a waiter abandons an "
-          "unanswered request after it, too; only with `steps_down: at_deadline`; 0: 90 % of ttl, "
-          "or 13.5s without one",
+          "unanswered request after it, too; only with `steps_down: at_deadline`; 0: "
+          "answer_deadline if that is set, else 90 % of ttl, or 13.5s without one",
           NULL),
     FIELD(struct lock_config, retry_interval, FIELD_DURATION, "0s",
           "time until a refused or unanswered request is repeated; 0: a tenth of ttl, or 1.5s "
@@ -279,6 +293,31 @@ static const struct field options[] = {
     FIELD(struct lock_config, release_checks_owner, FIELD_BOOL, "true",
           "false: a holder that steps down deletes anybody's lock", NULL),
     OBJECT_STORE_OPTIONS(struct lock_config),
+    FIELD(struct lock_config, answer_deadline, FIELD_RANGE, "0s",
+          "a deadline that counts from the answer to the last good renewal, and so is unsafe; a "
+          "renew_deadline replaces it; 0: none",
+          "etcd: lessor.recvKeepAlive"),
+    FIELD(struct lock_config, queue, FIELD_BOOL, "false",
+          "the first waiter gets a free lock, even if it has failed; it leaves the queue when its "
+          "connection closes",
+          NULL),
+    FIELD_WORDS(struct lock_config, changes_server, FIELD_CHOICE, "when_unanswered",
+                changes_server_words,
+                "when a client leaves its server of a replicated store; when_unanswered: after "
+                "retry_interval, and it follows the store's leader; when_disconnected: it begins "
+                "with a random one; never: n1 uses s1, n2 uses s2, and so on; not with `stored_as: "
+                "connection`",
+                NULL),
+    FIELD(struct lock_config, holder_watches, FIELD_BOOL, "false",
+          "the store tells the holder when its lock ends", "Consul: Lock.monitorLock"),
+    FIELD(struct lock_config, watch_timeout, FIELD_RANGE, "10s..40s",
+          "time until a holder's watch fails that its server has forwarded to a leader that fell "
+          "silent",
+          "Consul: yamux pings every 30 s, and waits for 10 s"),
+    FIELD(struct lock_config, failover_restarts_delay, FIELD_BOOL, "true",
+          "a new leader of the store begins lock_delay anew; false: each server counts it from "
+          "when it learns of the lock's end",
+          NULL),
 };
 
 static const struct field acquire_fields[] = {
@@ -330,6 +369,8 @@ static const char *const timers[] = {
     [LOCK_TIMER_DELAY] = "lock delay",
     [LOCK_TIMER_STORE_ELECTION] = "store election",
     [LOCK_TIMER_STORE_HEARTBEAT] = "store heartbeat",
+    [LOCK_TIMER_HALF_OPEN] = "half-open connection",
+    [LOCK_TIMER_WATCH] = "watch",
 };
 _Static_assert(sizeof timers / sizeof *timers == LOCK_TIMER_COUNT, "each timer has a name");
 _Static_assert(sizeof messages / sizeof *messages == LOCK_MESSAGE_COUNT, "each has a row");
@@ -342,7 +383,15 @@ static sim_ns holder_acts_for(const void *config)
     return c->steps_down == STEPS_DOWN_AT_DEADLINE && c->ttl > 0 ? lock_renew_deadline(c) : 0;
 }
 
+static sim_ns acts_after_answer_for(const void *config)
+{
+    return lock_counts_from_answer(config) ? holder_acts_for(config) : 0;
+}
+
 static const struct timing_advice timing[] = {
+    {.rule = TIMING_LEASE,
+     .time = {.option = "answer_deadline", .derived = acts_after_answer_for},
+     .limit = {.option = "ttl", .derived = free_after}},
     {.rule = TIMING_LEASE,
      .time = {.option = "renew_deadline", .derived = holder_acts_for},
      .limit = {.option = "ttl", .derived = free_after}},
@@ -370,6 +419,10 @@ static const struct timer_words timer_words[] = {
      .event = "the store freed the lock after {lock_delay}",
      .detects = true,
      .polls = true},
+    {.timer = "half-open connection",
+     .event = "TCP closed the half-open connection that held the lock",
+     .detects = true,
+     .polls = true},
     {.timer = "retry", .event = "{node} asked for the lock", .detects = true, .polls = true},
     {.timer = NULL},
 };
@@ -390,7 +443,7 @@ const struct algorithm lock_algorithm = {
     = "The member that holds a lock in a store leads, and renews the lock. The store expires "
       "it after ttl; with `lease`, the other candidates measure that time. The fencing "
       "token is the number of acquisitions. The defaults guarantee lease_exclusive, and "
-      "options add the classic mistakes of clients. Queues of waiters, Redlock and "
+      "options add the classic mistakes of clients. Health checks, Redlock and "
       "asynchronous replicas are missing. For locks that a leader grants to its clients, "
       "see distributed_lock (technique).",
     .origin = "etcd, Consul, Redis",

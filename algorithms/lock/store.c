@@ -93,16 +93,49 @@ static void restart_time(struct lock_store *s, struct node *self)
     arm_timer(s, self);
 }
 
-/* The notification only makes the waiters ask, so it need not wait for the commit. */
+static void note_delay(struct lock_store *s, const struct node *self)
+{
+    const struct stored_lock *lock = &s->durable.lock;
+    const bool is_known = s->delay.token == lock->token && s->delay.revoked_in == lock->revoked_in;
+    if (lock->delayed && !is_known)
+        s->delay = (struct seen_delay){lock->token, lock->revoked_in, node_monotonic(self)};
+}
+
+static void assign(struct stored_lock *lock, const struct lock_request *request)
+{
+    lock->holder = request->client;
+    lock->owner = request->owner;
+    lock->token++;
+    lock->ttl = request->ttl;
+    lock->lock_delay = request->lock_delay;
+}
+
+static void notify_clients(struct node *self, const struct lock_freed *freed)
+{
+    for (node_id id = 0; id < node_count(self); id++)
+        node_send(self, id, LOCK_FREED, freed);
+}
+
+/* The notification only makes waiters ask and a holder stop, so it need not wait for the commit. */
 static void vacate(struct lock_store *s, struct node *self, bool delayed)
 {
     struct stored_lock *lock = &s->durable.lock;
+    const struct lock_freed freed = {lock->token};
     lock->holder = NODE_NONE;
     lock->delayed = delayed;
+    lock->revoked_in = s->durable.ballot.term;
+    s->is_half_open = false;
+    note_delay(s, self);
+    if (!delayed && s->queue.count > 0) {
+        assign(lock, &s->queue.requests[0]);
+        lock_queue_leave(&s->queue, lock->holder);
+    }
     restart_time(s, self);
     save(s, self);
-    for (node_id id = 0; lock->watched && id < node_count(self); id++)
-        node_send(self, id, LOCK_FREED, &(struct lock_freed){lock->token});
+    if (lock->watched)
+        notify_clients(self, &freed);
+    if (lock->watched && lock->relayed)
+        replica_send_to_others(self, LOCK_FREED, &freed, false);
 }
 
 /* The holder may not know yet. The lock delay gives it time to notice. */
@@ -123,13 +156,23 @@ static void expire_if_due(struct lock_store *s, struct node *self)
         revoke_lock(s, self, LOCK_ENDS_EXPIRED);
 }
 
+static void continue_delay(struct lock_store *s, struct node *self)
+{
+    s->durable.lock.until = sim_add(s->delay.since, s->durable.lock.lock_delay);
+    arm_timer(s, self);
+}
+
 /* After a restart or a failover of the store. */
 static void take_over(struct lock_store *s, struct node *self)
 {
+    s->queue.count = 0;
+    s->is_half_open = false;
     if (lock_is_key(s->config))
         arm_timer(s, self);
     else if (s->config->stored_as == STORED_AS_CONNECTION && is_held(&s->durable.lock))
         revoke_lock(s, self, LOCK_ENDS_LOST);
+    else if (s->durable.lock.delayed && !s->config->failover_restarts_delay)
+        continue_delay(s, self);
     else
         restart_time(s, self); /* `until` is a time on another clock */
 }
@@ -137,41 +180,33 @@ static void take_over(struct lock_store *s, struct node *self)
 /* ---- Requests ------------------------------------------------------------------------------ */
 
 /* A repeated request succeeds again, because its first answer may be lost. */
-static bool acquire(struct lock_store *s, struct node *self, node_id from,
-                    const struct lock_request *request)
+static bool acquire(struct lock_store *s, struct node *self, const struct lock_request *request)
 {
     struct stored_lock *lock = &s->durable.lock;
     if (lock->delayed)
         return false;
-    if (!is_held(lock)) {
-        lock->holder = from;
-        lock->owner = request->owner;
-        lock->token++;
-        lock->ttl = request->ttl;
-        lock->lock_delay = request->lock_delay;
-    }
+    if (!is_held(lock))
+        assign(lock, request);
     if (lock->owner != request->owner)
         return false;
     restart_time(s, self);
     return true;
 }
 
-static bool renew(struct lock_store *s, struct node *self, node_id from,
-                  const struct lock_request *request)
+static bool renew(struct lock_store *s, struct node *self, const struct lock_request *request)
 {
     const struct stored_lock *lock = &s->durable.lock;
     /* A late copy of its Acquire can give an owner the lock again, under another token. */
     const bool owns = lock->owner == request->owner && lock->token == request->token;
     if (!is_held(lock) || (request->checks_owner && !owns))
         return false;
-    if (from != lock->holder)
-        note(s, LOCK_RENEWED_BY_OTHER, from);
+    if (request->client != lock->holder)
+        note(s, LOCK_RENEWED_BY_OTHER, request->client);
     restart_time(s, self);
     return true;
 }
 
-static bool release(struct lock_store *s, struct node *self, node_id from,
-                    const struct lock_request *request)
+static bool release(struct lock_store *s, struct node *self, const struct lock_request *request)
 {
     const struct stored_lock *lock = &s->durable.lock;
     const bool owns = lock->owner == request->owner;
@@ -180,7 +215,7 @@ static bool release(struct lock_store *s, struct node *self, node_id from,
     if (owns)
         note(s, LOCK_ENDS_RELEASED, NODE_NONE);
     else
-        note(s, LOCK_ENDS_DELETED, from);
+        note(s, LOCK_ENDS_DELETED, request->client);
     vacate(s, self, false);
     return true;
 }
@@ -188,15 +223,20 @@ static bool release(struct lock_store *s, struct node *self, node_id from,
 /* Returns the kind of the answer. */
 static enum lock_message apply(struct lock_store *s, struct node *self, const struct message *m)
 {
-    bool granted;
-    if (m->kind == ACQUIRE_LOCK)
-        granted = acquire(s, self, m->from, m->body);
-    else if (m->kind == RENEW_LOCK)
-        granted = renew(s, self, m->from, m->body);
-    else if (m->kind == RELEASE_LOCK)
-        granted = release(s, self, m->from, m->body);
-    else
+    const struct lock_request *request = m->body;
+    if (m->kind == READ_LOCK)
         return LOCK_ANSWER_HOLDER;
+    bool granted;
+    if (s->is_half_open)
+        granted = false;
+    else if (m->kind == ACQUIRE_LOCK)
+        granted = acquire(s, self, request);
+    else if (m->kind == RENEW_LOCK)
+        granted = renew(s, self, request);
+    else
+        granted = release(s, self, request);
+    if (!granted && m->kind == ACQUIRE_LOCK && request->queues)
+        lock_queue_join(&s->queue, request);
     return granted ? LOCK_ANSWER_GRANTED : LOCK_ANSWER_REFUSED;
 }
 
@@ -226,6 +266,21 @@ static void reply_when_safe(struct lock_store *s, struct node *self, node_id cli
     send_reply(self, client, reply, hears_quorum(s, self));
 }
 
+/* A request is forwarded only once, so that it cannot go in circles. */
+static void refer_to_leader(const struct lock_store *s, struct node *self, const struct message *m,
+                            struct lock_answer *answer)
+{
+    const struct lock_request *request = m->body;
+    const node_id leader = s->shared.raft.leader;
+    const bool may_forward = request->stays && m->from == request->client;
+    if (may_forward && leader != NODE_NONE) {
+        node_send(self, leader, m->kind, request);
+        return;
+    }
+    answer->redirect = request->stays ? NODE_NONE : leader;
+    node_send(self, m->from, LOCK_ANSWER_UNAVAILABLE, answer);
+}
+
 static void serve(struct lock_store *s, struct node *self, const struct message *m)
 {
     const struct lock_request *request = m->body;
@@ -233,17 +288,19 @@ static void serve(struct lock_store *s, struct node *self, const struct message 
     struct reply reply = {.answer = {.owner = request->owner,
                                      .sent = request->sent,
                                      .request = m->kind,
+                                     .client = request->client,
+                                     .holder_watches = request->holder_watches,
                                      .holder = NODE_NONE,
                                      .redirect = NODE_NONE}};
     if (!decides(s)) {
-        reply.answer.redirect = s->shared.raft.leader;
-        node_send(self, m->from, LOCK_ANSWER_UNAVAILABLE, &reply.answer);
+        refer_to_leader(s, self, m, &reply.answer);
         return;
     }
     expire_if_due(s, self); /* a pause or a jump of the clock can make the timer late */
     if (!s->is_alone && !object_store_accepts(&s->shared, 1))
         return;
-    lock->watched |= request->watches;
+    lock->watched |= request->watches || request->holder_watches;
+    lock->relayed |= request->stays;
     reply.kind = apply(s, self, m);
     reply.answer.token = lock->token;
     reply.answer.holder = lock->holder;
@@ -290,8 +347,17 @@ void lock_store_start(struct lock_store *s, struct node *self, const struct lock
                                       .election_timeout = config->store_election_timeout,
                                       .heartbeat_interval = config->store_heartbeat_interval};
     replica_init(&s->shared.raft, self, &s->durable.ballot);
+    note_delay(s, self);
     if (s->is_alone)
         take_over(s, self);
+}
+
+/* The expiry on a deposed leader never commits. */
+static void pass_notification_on(const struct lock_store *s, struct node *self,
+                                 const struct message *m)
+{
+    if (m->from == s->shared.raft.leader)
+        notify_clients(self, m->body);
 }
 
 void lock_store_on_message(struct lock_store *s, struct node *self, const struct message *m)
@@ -300,13 +366,24 @@ void lock_store_on_message(struct lock_store *s, struct node *self, const struct
         s->heard_at[replica_number(self, m->from)] = node_monotonic(self);
     if (m->kind <= READ_LOCK)
         serve(s, self, m);
+    else if (m->kind <= LOCK_ANSWER_UNAVAILABLE)
+        lock_relay_on_answer(&s->relay, self, m);
+    else if (m->kind == LOCK_FREED)
+        pass_notification_on(s, self, m);
     else
         object_store_on_message(&s->shared, self, m);
+    note_delay(s, self);
+    lock_relay_check_leader(&s->relay, self, s->shared.raft.leader, s->config->watch_timeout);
 }
 
 void lock_store_on_timer(struct lock_store *s, struct node *self, enum lock_timer timer)
 {
-    if (timer != LOCK_TIMER_EXPIRY && timer != LOCK_TIMER_DELAY) {
+    if (timer == LOCK_TIMER_WATCH) {
+        lock_relay_lose_peer(&s->relay, self, s->relay.upstream);
+    } else if (timer == LOCK_TIMER_HALF_OPEN) {
+        if (s->is_half_open && decides(s))
+            revoke_lock(s, self, LOCK_ENDS_DISCONNECTED);
+    } else if (timer != LOCK_TIMER_EXPIRY && timer != LOCK_TIMER_DELAY) {
         object_store_on_timer(&s->shared, self, timer);
     } else if (decides(s)) {
         expire_if_due(s, self);
@@ -316,9 +393,17 @@ void lock_store_on_timer(struct lock_store *s, struct node *self, enum lock_time
 
 void lock_store_on_disconnect(struct lock_store *s, struct node *self, node_id peer)
 {
+    lock_queue_leave(&s->queue, peer);
+    lock_relay_lose_peer(&s->relay, self, peer);
     const bool held_lock
         = s->config->stored_as == STORED_AS_CONNECTION && peer == s->durable.lock.holder;
-    if (held_lock && decides(s))
+    if (!held_lock || !decides(s) || s->is_half_open)
+        return;
+    const sim_ns left = node_half_open_left(self, peer);
+    s->is_half_open = left > 0;
+    if (s->is_half_open)
+        node_set_timer(self, LOCK_TIMER_HALF_OPEN, left);
+    else
         revoke_lock(s, self, LOCK_ENDS_DISCONNECTED);
 }
 

@@ -124,6 +124,11 @@ static const struct wait_rule lock[] = {
     {"retry", "{node} polled for the lock", .without = WAIT_LEADS | WAIT_STORE_LACKS_LEADER},
     {"renewal", FOR("its next renewal"), .least = 0},
     {"renew deadline", FOR("its renew deadline"), .least = 0},
+    {"half-open connection", "a half-open connection kept the lock until TCP closed it",
+     .least = 0},
+    {"watch", FOR("an answer of the store's old leader"), .least = 0},
+    /* The causes of a failover of the store go back along its old leader's heartbeats. */
+    {"store heartbeat", "the lock did not pass on before the store's failover", .least = 0},
     STORE_ELECTION,
     END,
 };

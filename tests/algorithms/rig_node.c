@@ -235,6 +235,13 @@ bool node_is_connecting(const struct node *n, node_id peer)
     return false;
 }
 
+sim_ns node_half_open_left(const struct node *n, node_id peer)
+{
+    (void) n;
+    (void) peer;
+    return 0;
+}
+
 sim_ns node_sync_left(const struct node *n)
 {
     return n->sync_left;

@@ -90,6 +90,7 @@ printf 'system: etcd_lock\ncluster: {nodes: 3}\nduration: 5m\n' >etcd.yaml
 is_clean etcd.yaml --set etcd_lock.TTL=10 && says note: 'two holders'
 ends_with 0 check etcd.yaml --set etcd_lock.renew_deadline=70s && says warning:
 refuses 'at least 1ms' check lock.yaml --set lock.ttl=5ns
+refuses 'at least 1ms' check lock.yaml --set lock.answer_deadline=0s..1s
 refuses 'must be single' check lock.yaml --set 'lock={stored_as: volatile_key, store: replicated}'
 refuses 'whole cluster' check lock.yaml --set cluster.overrides.n1.lock.stored_as=connection
 printf 'system: redis_lock\nredis_lock: {stored_as: key}\ncluster: {nodes: 3}\nduration: 5m\n' >redis.yaml

@@ -18,10 +18,12 @@ static const struct {
     [LOCK_RENEWED_BY_OTHER] = {.event = " renewed the lock of {node}"},
     [LOCK_QUITS_AT_DEADLINE] = {STEPPED_DOWN, "no renewal had succeeded before its deadline"},
     [LOCK_QUITS_REFUSED] = {STEPPED_DOWN, "the store refused its renewal"},
+    [LOCK_QUITS_NOTIFIED] = {STEPPED_DOWN, "its watch showed that the lock had ended"},
     [LOCK_QUITS_DISCONNECTED] = {STEPPED_DOWN, "the connection that held its lock had closed"},
     [LOCK_QUITS_AT_CONNECTION_ERROR]
     = {STEPPED_DOWN, "of its first error, a closed connection to the store"},
-    [LOCK_QUITS_AT_STORE_ERROR] = {STEPPED_DOWN, "of its first error, during the store's election"},
+    [LOCK_QUITS_AT_STORE_ERROR]
+    = {STEPPED_DOWN, "of its first error, after the store had lost its leader"},
     [LOCK_LOSS_IGNORED] = {.event = "{node} ignored the loss of its lock"},
     [LOCK_REQUEST_ABANDONED] = {.event = "{node} abandoned its request for the lock"},
 };

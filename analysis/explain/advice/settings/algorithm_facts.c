@@ -75,15 +75,20 @@ const struct algorithm_bug algorithm_bugs[] = {
 };
 
 static const char *const facts[] = {
+    "answer_deadline",
     "arbiters",
+    "changes_server",
     "check_data_directory",
     "clients_use_wait",
     "drift_bound",
     "enforce_deadline",
     "exit_delay",
+    "failover_restarts_delay",
     "handling_time",
+    "holder_watches",
     "initial_log",
     "initial_zxid",
+    "queue",
     "reaction_time",
     "region_size",
     "repeat_begin_epoch",
@@ -101,6 +106,7 @@ static const char *const facts[] = {
     "tick_interval",
     "version",
     "wait_for_disk",
+    "watch_timeout",
     "whole_seconds",
 };
 
