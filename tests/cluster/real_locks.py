@@ -4,9 +4,12 @@ import sys
 import unittest
 from functools import cache
 from pathlib import Path
+from statistics import mean
 
 CLUSTERS = Path(__file__).resolve().parents[2] / "results/clusters"
 sys.path[:0] = [str(CLUSTERS / "locks"), str(CLUSTERS)]
+from case_comparison import happened, measured_case, predict_case  # noqa: E402
+from cases import CASES  # noqa: E402
 from comparison import HOLDER_FAULTS, REPEATED, SAMPLES, Experiment, Outcome, agree, predict, read_samples  # noqa: E402
 from stores import STORES  # noqa: E402
 
@@ -41,6 +44,21 @@ class MeanTimeToASuccessor(unittest.TestCase):
 
     def test_does_not_hide_a_lock_without_a_successor(self) -> None:
         self.assertFalse(agree(after(5), after(5, None)))
+
+
+class FaultsOfMachinesAndServers(unittest.TestCase):
+    def test_holders_stop_and_successors_begin_as_often_and_within_the_predicted_range(self) -> None:
+        """README.md has the reasons for the times that differ."""
+        differ = {("consul-lost-follower", "successor"), ("postgres-reboot", "successor")}
+        for name in CASES:
+            real = measured_case(name)
+            for event, measured, predicted in zip(real._fields, real, predict_case(os.environ["CONCLAVE"], name, 90)):
+                with self.subTest(case=name, event=event):
+                    seen, expected = happened(measured), happened(predicted)
+                    self.assertAlmostEqual(len(seen) / len(measured), len(expected) / len(predicted), delta=0.2)
+                    if seen:
+                        is_in_range = min(expected) - 0.5 <= mean(seen) <= max(expected) + 0.5
+                        self.assertEqual(is_in_range, (name, event) not in differ)
 
 
 if __name__ == "__main__":

@@ -48,7 +48,8 @@ FAULTS = {
     "store_restart": Fault("store restart", RESTART),
     "store_failover": Fault("store failover", FAILOVER, REPLICATED),
     "kill_then_store_restart": Fault("killed, then store restart", KILL_FIRST + RESTART),
-    "kill_then_store_failover": Fault("killed, then store failover", KILL_FIRST + FAILOVER, REPLICATED),
+    # Each real waiter reached a surviving server. With two waiters, one of Consul's does.
+    "kill_then_store_failover": Fault("killed, then store failover", KILL_FIRST + FAILOVER, REPLICATED + ", cluster.nodes: 3"),
 }
 
 # From the first fault until the next leadership, and for how long the old holder went on after that.
