@@ -170,6 +170,12 @@ Test(kafka, the_handling_time_puts_the_candidates_out_of_step)
     cr_expect_gt(mean_of(kill, "split_votes", "kafka.handling_time", "0s"), 0.7);
 }
 
+/* Real controllers split about a third of their votes. Followers in step would split over half. */
+Test(kafka, the_follower_that_times_out_later_often_wins_without_a_rival)
+{
+    cr_expect_lt(mean_of("[{at: 20s..24s, kill: leader}]", "split_votes", NULL, NULL), 0.45);
+}
+
 /* The old connection would repeat its lost packet only 25 s after the partition began. */
 Test(kafka, after_a_timeout_a_new_connection_does_not_wait_for_the_old_one)
 {

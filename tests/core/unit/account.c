@@ -97,7 +97,7 @@ static void write_doubled(const struct scenario *s, const char *name, char key[T
 static sim_ns outage_of_seeds(const struct scenario *s)
 {
     sim_ns sum = 0;
-    for (uint64_t seed = 1; seed <= 6; seed++) {
+    for (uint64_t seed = 1; seed <= 20; seed++) {
         struct run_record record = {0};
         cr_assert(run_once(s, seed, EVENTS_MAX_DEFAULT, NULL, &record, &(struct failure){0}));
         const struct outage outage = longest_outage(&record.result);
