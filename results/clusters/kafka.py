@@ -39,6 +39,12 @@ log.dirs={self.path(server)}
     def start(self, server: str) -> None:
         self.launch_java(server, self.profiles[0], "kafka.Kafka", self.path(server + ".properties"))
 
+    def trial(self, action: str) -> list[float | None]:
+        """A new Java process is slow in its first election. So after a restart, one election passes unmeasured."""
+        if self.faults and self.faults[-1][1] in ("kill", "stop"):
+            super().trial("freeze")
+        return list(super().trial(action))
+
     def quorum(self, server: str) -> tuple[int, list[int]] | None:
         """The high watermark, and where the log of each voter ends. None if the server does not lead."""
         with socket.create_connection((self.addresses[server], PORT), 2) as connection:

@@ -10,12 +10,12 @@ from statistics import mean, variance
 from core import CUT, read_trials, undisturbed
 from distance import quantile
 from series import ROOT, Series, run, times_of
-from systems import cluster_of
+from systems import KRAFT_WARM, cluster_of
 
 PREDICTIONS = ROOT / "results/clusters/kafka-predicted.csv"
 ABRUPT = ("kill", "freeze", CUT)
 SPLIT_ABOVE = 2300  # ms; a failover takes at most 2.1 s without a split vote, and at least 2.5 s with one
-TOLERANCE = 0.15  # of a median
+BLIND_TOLERANCE, TOLERANCE = 0.15, 0.1  # of a median
 ROUND_TRIP = 0.589 + 0.963  # ms; the mean in scenarios/clusters/kafka.yaml
 IDLE = 610  # seconds after which Kafka has closed its idle connections
 Z = 1.96
@@ -61,13 +61,13 @@ def groups(times: list[float]) -> dict[str, list[float]]:
             "all": times}
 
 
-def median_cell(predicted: float, times: list[float]) -> str:
+def median_cell(predicted: float, times: list[float], tolerance: float) -> str:
     """The 95 % interval lies between two of the sorted times, whatever their distribution."""
     if not times:
         return f"{predicted:.0f} / none"
     reach = Z / 2 / math.sqrt(len(times))
     low, median, high = (quantile(times, min(1, 0.5 + offset)) for offset in (-reach, 0, reach + 1 / len(times)))
-    return cell(f"{predicted:.0f} / {median:.0f} ({low:.0f}–{high:.0f})", abs(predicted / median - 1) <= TOLERANCE)
+    return cell(f"{predicted:.0f} / {median:.0f} ({low:.0f}–{high:.0f})", abs(predicted / median - 1) <= tolerance)
 
 
 def cell(text: str, is_right: bool) -> str:
@@ -85,8 +85,22 @@ def blind_test() -> str:
                 low, high = interval_of_share(times)
                 measured, is_right = share_in_words(times), low <= share <= high
             cells = [blind["version"], str(len(times)), cell(f"{100 * share:.0f} % / {measured}", is_right),
-                     *(median_cell(float(blind[name]), own) for name, own in groups(times).items())]
+                     *(median_cell(float(blind[name]), own, BLIND_TOLERANCE) for name, own in groups(times).items())]
             rows.append(f"| {' | '.join(cells)} |")
+    return "\n".join(rows)
+
+
+def warm_test(conclave: str) -> str:
+    """The rows that compare today's model with the trials in which no process was new."""
+    model = run(Series(KRAFT_WARM, 0, 500, ABRUPT, start=IDLE), "system: kafka 4.1", [conclave])
+    rows = []
+    for title, actions in {"killed": ("kill",), "frozen": ("freeze",), "isolated": (CUT,), "all three": ABRUPT}.items():
+        real = [trial["leader"] for trial in trials_of(KRAFT_WARM) if trial["action"] in actions]
+        predicted = times_of(model, *actions)
+        share, (low, high) = share_of_splits(predicted), interval_of_share(real)
+        medians = [median_cell(quantile(groups(predicted)[name], 0.5), groups(real)[name], TOLERANCE) for name in ("quick", "split")]
+        cells = [title, str(len(real)), cell(f"{100 * share:.0f} % / {share_in_words(real)}", low <= share <= high), *medians]
+        rows.append(f"| {' | '.join(cells)} |")
     return "\n".join(rows)
 
 

@@ -11,7 +11,8 @@ TESTS = {"redis_sentinel-at-once": "redis_sentinel.AtOnce", "zookeeper-at-once":
          "etcd-writes": "etcd.Writes"}
 LOSS = {"etcd-loss": "etcd_loss.ShortTimes", "etcd-loss-defaults": "etcd_loss.DefaultTimes"}
 KRAFT = {f"kafka-4.{minor}-{kind.lower()}": f"kafka.{kind}4{minor}" for minor in (0, 1) for kind in ("Settled", "Memory", "Disk")}
-EVERY = {**SYSTEMS, **PREDICTED_FIRST, **TESTS, **LOSS, **KRAFT}
+KRAFT_WARM = "kafka-4.1-warm"  # the only series in which an election has passed after each restart
+EVERY = {**SYSTEMS, **PREDICTED_FIRST, **TESTS, **LOSS, **KRAFT, KRAFT_WARM: "kafka.Settled41"}
 
 
 def cluster_of(name):

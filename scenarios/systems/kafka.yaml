@@ -57,7 +57,7 @@ network: {transport: tcp, keep_alive: 35s} # Kafka's own timeouts, of up to 30 s
 
 outage_stops: metadata changes
 crash_error: "The p50 is uncertain, so plan with the p99: differences of a few milliseconds decide whether the vote splits.
-  About half of the votes split, so for real Kafka, the predicted median was up to 53 % too long, or 26 % too short."
+  The median jumps with the share of split votes, so for real Kafka, the predicted one was up to 31 % too short."
 leader_change_cost:
   time: 1s
   because: standby controllers have the metadata in memory, so brokers only have to find the new controller

@@ -210,7 +210,7 @@ class Readme(unittest.TestCase):
         self.assertIn(re.findall(r"Killed, frozen.* at most (\d+ % off)", self.page)[0], self.readme)
 
     def test_and_kafkas_file_have_the_error_of_kraft(self) -> None:
-        error = re.findall(r"For Kafka with KRaft, it is up to (\d+ % too long)", self.page)[0]
+        error = re.findall(r"For Kafka with KRaft, the median is up to (\d+ % too short)", self.page)[0]
         self.assertIn(error, self.readme)
         self.assertIn(error, (self.root / "scenarios/systems/kafka.yaml").read_text(encoding="utf8"))
 
