@@ -884,5 +884,19 @@ const struct version_change version_changes[] = {
      "with `leader_lease` and `acknowledged_by: resource`, a leader starts no write without a "
      "lease",
      NULL},
+    {"0.13.0", NULL, "kraft",
+     "`handling_time` also delays the answer to a fetch, so fewer votes split", NULL},
+    {"0.13.0", NULL, EVERY_ALGORITHM,
+     "TCP gives up a message to a lost machine after 15 retransmissions, even if `keep_alive` is "
+     "longer",
+     NULL},
+    {"0.13.0", NULL, "lock",
+     "with `stored_as: connection`, a new connection of the holder's machine does not free the "
+     "lock",
+     NULL},
+    {"0.13.0", NULL, "lock",
+     "the systems follow their real clients: see the options `changes_server`, `queue`, "
+     "`answer_deadline`, `holder_watches` and `failover_restarts_delay`",
+     NULL},
     {0},
 };
