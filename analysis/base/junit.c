@@ -32,58 +32,6 @@ void junit_add(struct junit *tests, struct junit_case c)
     ARRAY_APPEND(tests->arena, tests->cases, tests->count, c);
 }
 
-void junit_make_strict(struct junit *tests)
-{
-    for (size_t i = 0; i < tests->count; i++)
-        judge(&tests->cases[i], true);
-}
-
-static const char *copy_text(struct arena *arena, const char *text)
-{
-    return text == NULL ? NULL : arena_format(arena, "%s", text);
-}
-
-static struct junit_case copy_case(struct arena *arena, const struct junit_case *c)
-{
-    return (struct junit_case){.classname = copy_text(arena, c->classname),
-                               .name = copy_text(arena, c->name),
-                               .failure = copy_text(arena, c->failure),
-                               .skipped = copy_text(arena, c->skipped),
-                               .detail = copy_text(arena, c->detail),
-                               .command = copy_text(arena, c->command),
-                               .seconds = c->seconds,
-                               .is_undecided = c->is_undecided};
-}
-
-struct junit_case *junit_find(const struct junit *tests, const char *name)
-{
-    for (size_t i = 0; i < tests->count; i++)
-        if (strcmp(tests->cases[i].name, name) == 0)
-            return &tests->cases[i];
-    return NULL;
-}
-
-static int weight_of(const struct junit_case *c)
-{
-    return c->failure != NULL ? 2 : c->skipped == NULL;
-}
-
-void junit_merge(struct junit *tests, const struct junit *run)
-{
-    for (size_t i = 0; i < run->count; i++) {
-        const struct junit_case *c = &run->cases[i];
-        struct junit_case *known = junit_find(tests, c->name);
-        if (known == NULL) {
-            junit_add(tests, copy_case(tests->arena, c));
-            continue;
-        }
-        const double seconds = known->seconds + c->seconds;
-        if (weight_of(c) > weight_of(known))
-            *known = copy_case(tests->arena, c);
-        known->seconds = seconds;
-    }
-}
-
 static void put_case(FILE *out, const struct junit_case *c)
 {
     fputs("    <testcase classname=\"", out);

@@ -29,14 +29,6 @@ struct junit {
 };
 
 void junit_add(struct junit *tests, struct junit_case c);
-/* Adds the cases of one more run of the same tests, and copies their texts. Of the cases with one
- * name, the first failure stays, or else a passed one. Their times add up. */
-void junit_merge(struct junit *tests, const struct junit *run);
-
-/* The first case of this name, or NULL. */
-struct junit_case *junit_find(const struct junit *tests, const char *name);
-/* Fails the cases without a result, as if `strict` had been set before they were added. */
-void junit_make_strict(struct junit *tests);
 
 /* A file with one suite. */
 void junit_write(const struct junit *tests, const char *suite, FILE *out);

@@ -3,7 +3,7 @@
 
 #include "analysis/base/output.h"
 #include "analysis/cli/requests.h"
-#include "analysis/compare/test_cases.h"
+#include "analysis/compare/judge/test_cases.h"
 #include "analysis/playground/web_page.h"
 #include "analysis/report/report.h"
 

@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_COMPARE_VERDICT_H
 #define CONCLAVE_COMPARE_VERDICT_H
 
-#include "analysis/compare/objectives/checks.h"
+#include "analysis/compare/judge/checks.h"
 #include "analysis/compare/variants/curves.h"
 #include "analysis/compare/variants/early_ends.h"
 #include "analysis/compare/winner/sentences.h"

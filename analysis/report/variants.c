@@ -3,7 +3,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/compare/objectives/checks.h"
+#include "analysis/compare/judge/checks.h"
 #include "analysis/compare/winner/flaws.h"
 #include "analysis/record/labels.h"
 #include "analysis/report/report.h"

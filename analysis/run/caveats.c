@@ -136,8 +136,7 @@ const char *caveats_lines(struct arena *arena, struct caveats caveats, const cha
     return builder_close(&b);
 }
 
-void caveats_describe(struct junit *tests, size_t index, struct caveats caveats)
+const char *caveats_text(struct arena *arena, struct caveats caveats)
 {
-    if (index < tests->count && caveats_exist(caveats))
-        tests->cases[index].output = caveats_lines(tests->arena, caveats, "");
+    return caveats_exist(caveats) ? caveats_lines(arena, caveats, "") : NULL;
 }

@@ -2,7 +2,6 @@
 #ifndef CONCLAVE_RUN_CAVEATS_H
 #define CONCLAVE_RUN_CAVEATS_H
 
-#include "analysis/base/junit.h"
 #include "analysis/problems/problem_table.h"
 
 struct caveats {
@@ -25,7 +24,7 @@ const char *caveats_join_notes(struct arena *arena, const char *notes, const cha
 bool caveats_exist(struct caveats caveats);
 /* All of them as whole lines, each of which begins with `before`. */
 const char *caveats_lines(struct arena *arena, struct caveats caveats, const char *before);
-/* Adds them as the output of the case with this index. */
-void caveats_describe(struct junit *tests, size_t index, struct caveats caveats);
+/* The same for JSON and JUnit; NULL if there are none. */
+const char *caveats_text(struct arena *arena, struct caveats caveats);
 
 #endif

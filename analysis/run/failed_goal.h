@@ -8,16 +8,16 @@
 #ifndef CONCLAVE_RUN_FAILED_GOAL_H
 #define CONCLAVE_RUN_FAILED_GOAL_H
 
+#include "analysis/compare/judge/checks.h"
 #include "analysis/compare/objectives/objectives.h"
 #include "analysis/runner/pool.h"
-#include "analysis/runner/summary/tally.h"
 
 #define FAILED_GOALS_EXPLAINED 8u /* of one scenario or sweep; more get no cause */
 
 struct failed_goal {  /* no text is NULL */
     const char *text; /* as written */
     bool is_objective;
-    uint32_t expectation; /* otherwise its index */
+    uint32_t expectation; /* otherwise its index, after failed_goal_measure() */
     const char *value; /* of an expectation: in the run of `seed`. Of an objective: its evidence */
     const char *runs;  /* "in 3 of 50 runs"; "" for an objective, and for a single run */
     const char *hint;  /* ends the first line; or "" */
@@ -31,7 +31,7 @@ struct failed_goal {  /* no text is NULL */
 
 /* An expectation that the run of this seed did not pass. */
 struct failed_goal failed_expectation(struct arena *arena, const struct scenario *scenario,
-                                      uint32_t index, uint64_t seed);
+                                      const char *text, uint64_t seed);
 /* Sets its `runs`. */
 void failed_goal_count(struct arena *arena, const struct tally *tally, struct failed_goal *goal);
 struct failed_goal failed_objective(struct arena *arena, const struct scenario *scenario,

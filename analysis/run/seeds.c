@@ -4,8 +4,8 @@
 
 #include "analysis/base/interrupt.h"
 #include "analysis/base/progress.h"
+#include "analysis/run/case.h"
 #include "analysis/run/distributions.h"
-#include "analysis/run/judge.h"
 #include "analysis/run/sequence.h"
 #include "analysis/runner/pool.h"
 #include "analysis/store/queue.h"
@@ -152,11 +152,11 @@ bool suite_run_seeds(struct suite *s, const struct scenario *scenario, struct se
         failure_clear(&s->failure);
         tell_interrupted(&w);
     } else if (!s->failure.set) {
-        const struct judge_style style = {palette_for(suite_stream(s)), s->report.is_single};
+        const struct case_style style = {palette_for(suite_stream(s)), s->report.is_single};
         if (is_storing(s))
             run_note_other_texts(s->run->db);
         c->distributions = distributions_rows(&w.distributions, &c->distribution_count);
-        (void) judge_case(&w.sums, style, c, &s->failure);
+        (void) case_describe(&w.sums, style, c, &s->failure);
     }
     distributions_close(&w.distributions);
     run_sums_close(&w.sums);

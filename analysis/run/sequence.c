@@ -4,18 +4,18 @@
 
 bool sequence_doubles(struct run_sums *sums)
 {
-    const uint64_t runs = sums->untested.runs, most = sequence_events_max(sums->scenario);
+    const uint64_t runs = sums->ledger->runs, most = sequence_events_max(sums->scenario);
     const enum sequence_limit limit = sequence_limit_of(runs, 2 * sums->events, most);
     if (runs < SEQUENCE_FIRST_LOOK && limit == SEQUENCE_GOES_ON)
         return true;
     struct arena arena = {0};
-    const struct objective_verdicts verdicts = objectives_judge(&arena, &sums->objectives);
-    const struct sequence_state state = {
-        .runs = runs,
-        .has_failed = run_sums_have_failed(sums) || objectives_worst(&verdicts) == OBJECTIVE_FAIL,
-        .is_undecided = objectives_need_runs(&verdicts),
-        /* Without any goal, the runs look for a violated invariant. */
-        .has_expectations = sums->scenario->expectation_count > 0 || verdicts.count == 0};
+    const struct checks checks = run_sums_judge(sums, &arena);
+    const struct sequence_state state
+        = {.runs = runs,
+           .has_failed = checks.variants->has_failed,
+           .is_undecided = objectives_need_runs(checks.objectives),
+           /* Without any goal, the runs look for a violated invariant. */
+           .has_expectations = checks.expectation_count > 0 || !checks.has_objectives};
     arena_free(&arena);
     return sequence_goes_on(sequence_need_of(state), limit, runs, most);
 }

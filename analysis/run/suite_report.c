@@ -274,7 +274,7 @@ static void put_runs(struct json *j, struct arena *arena, const struct suite_cas
         failed_goal_put(j, &c->goals[i]);
     json_end(j, ']');
     json_real(j, "failure_bound", c->bounding_runs > 0, share_ruled_out(c->bounding_runs));
-    json_text(j, "caveats", or_null(caveats_lines(arena, c->caveats, "")));
+    json_text(j, "caveats", caveats_text(arena, c->caveats));
 }
 
 static const char *detail_with_goals(const struct suite_case *c, struct arena *arena)

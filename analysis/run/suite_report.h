@@ -44,6 +44,7 @@ struct suite_case {
     const char *untested, *heading, *expectations, *objective_lines;
     const char *goal_lines, *plain_goal_lines; /* the latter have no colours */
     struct objective_verdicts objectives;
+    struct checks checks; /* the verdict, if it ran */
     struct problem_table summary;
     const struct problem_row *distributions; /* further rows of a whole summary */
     size_t distribution_count;

@@ -1,8 +1,10 @@
 """Draws scenarios, and checks that every way to their verdict gives the same values and verdicts.
 
-The ways are `run`, `sweep`, merged shards, a resumed sweep, and `compare` of a database whose input files are gone.
+The ways are `run`, `sweep`, merged shards, a resumed sweep, and `compare` and `report` of a database whose input files are gone.
 """
+import html
 import json
+import re
 import shlex
 import shutil
 import sqlite3
@@ -33,6 +35,8 @@ OBJECTIVES = ["failover_time.p50 < 20ms", "failover_time.mean < 5s", "elections 
               "availability > 10%", "messages_per_second < 100", "stale_writes < 100/h", "downtime.total < 3s"]
 EXPECTATIONS = ["elections <= 1", "elections < 50", "downtime.max < 250ms", "availability > 50%", "failover_time.max < 3s"]
 SOMETIMES = [{"sometimes": "elections >= 1"}, {"sometimes": "downtime.max > 300ms"}]
+SOMETIMES += [{"sometimes": "elections <= 1"}]  # another variant can expect the same text of each run
+STEPS = [{"check": "n1.role != leader"}, {"wait": "100ms"}, {"check": "leaders == 1"}, {"wait": "20ms"}]
 
 
 # ---- Drawing ----
@@ -54,6 +58,10 @@ def draw_goals(rng: Random, chance: float, expectations: list[Any]) -> Json:
     return {key: rng.sample(goals, rng.randint(1, 2)) for key, goals in kinds.items() if rng.random() < chance}
 
 
+def draw_steps(rng: Random) -> list[Json]:
+    return [{"wait": "leaders == 1"}, *rng.sample(STEPS, rng.randint(1, 3))]
+
+
 def as_yaml(value: Any) -> str:
     return json.dumps(value).replace('"', "")
 
@@ -64,14 +72,15 @@ def as_file(scenario: Json) -> str:
 
 def draw_study(rng: Random) -> Study:
     variants = rng.choice([[""], ["a", "b"]])
-    # A sweep judges `sometimes` over all variants together, and `run` sees only one of them.
-    expectations = [*EXPECTATIONS, *(SOMETIMES if len(variants) == 1 else [])]
+    expectations = [*EXPECTATIONS, *SOMETIMES]
     base: Json = {"duration": "4s", "settle": rng.choice(SETTINGS["settle"]), "algorithm": "raft", "cluster": {"nodes": 3},
                   "network": {"latency": rng.choice(SETTINGS["network.latency"])},
                   "faults": [{"at": "1s", "for": "1s", rng.choice(["crash", "pause", "isolate"]): "leader"}]}
     own: Json = {"scenario": "Ways"} | draw_goals(rng, 0.7, expectations)
     if rng.random() < 0.6:
         own["draw"] = {key: SETTINGS[key] for key in rng.sample(list(SETTINGS), rng.randint(1, 2))}
+    if rng.random() < 0.3:
+        own["steps"] = draw_steps(rng)
     if len(variants) > 1:
         own["variants"] = [{"name": name, "set": draw_settings(rng) | draw_goals(rng, 0.2, expectations)} for name in variants]
     files = {"inputs/near.txt": "1ms\n2ms\n3ms\n", "inputs/far.txt": "5ms\n9ms\n20ms\n"}
@@ -120,8 +129,10 @@ class Trial:
     def judge(self, *arguments: str) -> Verdict:
         done = self.call(*arguments, "--strict", "--json", "--junit=cases.xml")
         cases = ElementTree.parse(self.folder / "cases.xml").iter("testcase")
-        goals = {(c.attrib["classname"], c.attrib["name"]): c.find("failure") is None
-                 for c in cases if set(c.attrib["name"]) & set("<>")}
+        goals: dict[tuple[str, str], bool] = {}
+        for case in cases:
+            key = (case.attrib["classname"], case.attrib["name"])
+            goals[key] = goals.get(key, True) and case.find("failure") is None
         return Verdict(done.returncode, goals, json.loads(done.stdout))
 
     def sql(self, database: str, statement: str) -> list[Any]:
@@ -171,6 +182,21 @@ def resumed_sweep_agrees(t: Trial, swept: Verdict, stored: int) -> None:
         same(f"`{key}` after --resume", value, resumed.answer[key])
 
 
+def report_agrees(t: Trial, swept: Verdict) -> None:
+    same("status of report", swept.status, t.call("report", "sweep.db", "--strict", "-o", "report.html").returncode)
+    rows = re.findall(r"(sometimes: )?<code>([^<]*)</code></t[dh]>\s*<td[^>]*><strong>(\w+)</strong>",
+                      (t.folder / "report.html").read_text().partition("<summary><h2>Expectations")[2])
+    found = {(html.unescape(text), bool(sometimes)): word == "FAIL" for sometimes, text, word in rows}
+    expected = {(e["text"], e["sometimes"]): e["outcome"] == "failed" for e in swept.answer["expectations"]}
+    for variant in swept.answer["variants"]:
+        # If one list has a text with and without `sometimes`, the database has only the stronger goal.
+        own = {(e["text"], e["sometimes"]) for e in variant["expectations"]}
+        for text in {text for text, sometimes in own if (text, not sometimes) in own}:
+            expected.pop((text, True), None)
+            found.pop((text, True), None)
+    same("failed rows of report", expected, found)
+
+
 def moved_databases_agree(t: Trial, swept: Verdict, rng: Random) -> None:
     before = t.judge("compare", "sweep.db", *METRICS)
     rows = before.answer[0]["variants"]
@@ -206,6 +232,7 @@ def status_of_all_ways(program: Program, seed: int) -> int | None:
             run_agrees(t, swept)
             shards_merge(t, rng.randint(2, 3))
             resumed_sweep_agrees(t, swept, rng.randrange(1, study.run_count))
+            report_agrees(t, swept)
             moved_databases_agree(t, swept, rng)
         except Disagreement as disagreement:
             print(f"seed {seed}: {disagreement}", *(f"---- {name}\n{text}" for name, text in study.files.items()),

@@ -4,7 +4,7 @@
 
 #include "analysis/base/output.h"
 #include "analysis/base/text.h"
-#include "analysis/compare/test_cases.h"
+#include "analysis/compare/judge/test_cases.h"
 #include "analysis/store/sweep_plan.h"
 
 static bool is_same_file(const char *a, const char *b)

@@ -4,7 +4,6 @@
 
 #include <stdio.h>
 
-#include "analysis/base/junit.h"
 #include "analysis/problems/untested.h"
 #include "analysis/runner/run_one.h"
 #include "analysis/runner/summary/endings.h"
@@ -27,8 +26,6 @@ void summary_print_json(const struct run_record *record, const struct endings *e
 void summary_put_json(struct json *j, const struct run_record *record,
                       const struct endings *endings, bool passed);
 
-/* Whether the run passes. With `strict`, it must also have tested everything. */
-bool summary_passes(const struct run_record *record, bool strict);
 /* Why the run has failed, as a clause; NULL unless run_record_failed(). */
 const char *summary_failure(struct arena *arena, const struct run_record *record);
 /* Prints the last line of a command that fails. */
@@ -37,12 +34,6 @@ void summary_print_reason(FILE *out, const char *reason);
  * that the user has not seen yet. */
 void summary_print_strict(const struct run_record *record, unsigned topics, struct arena *arena,
                           FILE *out);
-
-/* JUnit's test cases: one for the invariants of the algorithm, and one for each step and
- * expectation. `untested` gets one, too. `command` repeats the run. They borrow texts from the
- * scenario. */
-struct junit summary_junit(const struct run_record *record, const struct untested *untested,
-                           const char *command, bool strict, struct arena *arena);
 
 /* The reason why the run could not decide this expectation, and what to do about it. */
 const char *summary_undecided_text(const struct run_record *record, uint32_t expectation);

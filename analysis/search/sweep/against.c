@@ -6,7 +6,7 @@
 #include "analysis/base/interrupt.h"
 #include "analysis/base/leftovers.h"
 #include "analysis/base/text.h"
-#include "analysis/compare/objectives/checks.h"
+#include "analysis/compare/judge/checks.h"
 #include "analysis/run/caveats.h"
 #include "analysis/runner/advise.h"
 #include "analysis/runner/sequence.h"
@@ -55,9 +55,10 @@ static bool look(const struct regression_request *request, uint64_t seeds, enum 
 {
     struct regression r;
     struct checks checks;
+    const struct check_rules rules = {.is_shard = true};
     const bool good = regression_read(&r, request, failure)
                       && checks_read(r.databases[SIDE_NEW], &r.groups[SIDE_NEW],
-                                     &r.contenders[SIDE_NEW], true, &r.arena, &checks, failure);
+                                     &r.contenders[SIDE_NEW], rules, &r.arena, &checks, failure);
     const bool has_failed
         = !good || r.shifts[SHIFT_WORSE] > 0 || checks.variants_with[CHECK_FAILED] > 0;
     /* "No regression" is an expectation, too: that no rare failure is new. */

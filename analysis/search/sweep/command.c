@@ -145,15 +145,9 @@ bool sweep_begin(struct sweep *s, const struct sweep_request *request, const str
     s->options = request->pool;
     s->options.causes = request->causes ? &root_cause_finder : NULL;
     s->options.tells_of_pauses = s->options.finds_prognoses = s->options.with_candidacies = true;
+    s->ledgers = arena_array(&s->arena, count, sizeof *s->ledgers);
     for (unsigned v = 0; v < count; v++)
-        if (plan->scenarios[v]->expectation_count > s->width)
-            s->width = plan->scenarios[v]->expectation_count;
-    s->tallies = arena_array(&s->arena, count * ((size_t) s->width + 1), sizeof *s->tallies);
-    s->invariants = arena_array(&s->arena, count, sizeof *s->invariants);
-    s->gaps = arena_array(&s->arena, count, sizeof *s->gaps);
-    for (unsigned v = 0; v < count; v++)
-        s->gaps[v].variant = plan->names[v];
-    s->took = arena_array(&s->arena, count, sizeof *s->took);
+        s->ledgers[v].arena = &s->arena;
     s->shares = arena_array(&s->arena, count, sizeof *s->shares);
     s->causes = request->causes ? arena_array(&s->arena, count, sizeof *s->causes) : NULL;
     const bool is_ready
@@ -169,6 +163,8 @@ void sweep_end(struct sweep *s, bool has_begun)
     store_queue_close(&s->queue);
     sweep_close(s, has_begun);
     failure_clear(&s->run_failure);
+    for (unsigned v = 0; s->ledgers != NULL && v < s->plan->variant_count; v++)
+        ledger_close(&s->ledgers[v]);
     arena_free(&s->arena);
 }
 

@@ -73,7 +73,7 @@ bool sweep_read_groups(struct sweep *s, struct database *d, struct run_groups *g
         return groups_read(d, NULL, groups, failure);
     const char **wanted = arena_array(&s->arena, s->plan->variant_count + 1, sizeof *wanted);
     for (unsigned v = 0, count = 0; v < s->plan->variant_count; v++)
-        if (s->invariants[v].shown + s->invariants[v].failures > 0)
+        if (s->ledgers[v].runs > 0)
             wanted[count++] = s->plan->names[v];
     return groups_read(d, wanted, groups, failure);
 }
@@ -105,8 +105,6 @@ static bool read_answer(const struct sweep *s, struct database *d, struct figure
             continue;
         problems_add(&figures->problems[variant], &v->problems[i]);
         problem_sums_add(&figures->sums[variant], &v->sums[i]);
-        if (s->request->is_sequential)
-            gaps_excuse(&s->gaps[variant].untested, &v->problems[i]);
         struct objective_verdicts *own = &figures->objectives[variant];
         if (objectives_worst(&v->checks.objectives[i]) >= objectives_worst(own))
             *own = v->checks.objectives[i];

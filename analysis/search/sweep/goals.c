@@ -5,50 +5,73 @@
 #include "analysis/base/array.h"
 #include "analysis/base/text.h"
 #include "analysis/runner/sequence.h"
+#include "scenarios/language/advice/unmeasured.h"
 
 bool sweep_goals_need_figures(const struct sweep *s)
 {
-    bool has_open_outage = false;
-    for (unsigned v = 0; v < s->plan->variant_count; v++)
-        has_open_outage |= s->gaps[v].untested.open > 0;
+    bool has_open_outage = false, has_goals = false;
+    for (unsigned v = 0; v < s->plan->variant_count; v++) {
+        has_open_outage |= s->ledgers[v].untested.open > 0;
+        has_goals |= s->ledgers[v].goal_count > 0;
+    }
     if (s->excused_runs > 0 || s->before > 0) /* only the database knows the earlier runs */
         return true;
-    if (s->width > 0)
+    if (has_goals)
         return has_open_outage || s->unsafe_runs > 0;
     return has_open_outage && s->request->strict;
 }
 
-static void excuse_group(struct sweep *s, const struct checks *checks, uint32_t group,
-                         unsigned variant)
+static const char *why_always_true(const struct scenario *sc, const struct ledger_goal *goal)
 {
-    const struct scenario *scenario = s->plan->scenarios[variant];
-    for (size_t k = 0; k < checks->expectation_count; k++) {
-        const struct checked_expectation *e = &checks->expectations[k];
-        for (uint32_t i = 0; e->of[group].is_excused && i < scenario->expectation_count; i++) {
-            const struct expectation *own = &scenario->expectations[i];
-            /* Otherwise the variant has more groups, such as runs of another version. */
-            const bool has_all = sweep_tally_of(s, variant, i)->failures == e->of[group].undecided;
-            if (!own->sometimes && has_all && strcmp(own->text, e->text) == 0)
-                sweep_excuse(s, variant, i);
-        }
-    }
+    for (uint32_t i = 0; goal->tally.unmeasured > 0 && i < sc->expectation_count; i++)
+        if (!sc->expectations[i].sometimes && strcmp(sc->expectations[i].text, goal->text) == 0)
+            return expectation_cannot_fail(sc, i);
+    return NULL;
 }
 
-static void add_failed_goals(struct sweep *s, const struct figures *figures, unsigned v)
+void sweep_judge(struct sweep *s, const struct figures *figures)
+{
+    for (unsigned v = 0; v < s->plan->variant_count; v++) {
+        const struct scenario *sc = s->plan->scenarios[v];
+        struct ledger *own = &s->ledgers[v];
+        for (uint32_t i = 0; own->runs == 0 && i < sc->expectation_count; i++)
+            (void) ledger_goal(own, sc->expectations[i].text, sc->expectations[i].sometimes);
+        for (size_t i = 0; i < own->goal_count; i++)
+            own->goals[i].cannot_fail = why_always_true(sc, &own->goals[i]);
+        const bool is_auto = s->request->is_sequential;
+        /* Only the database knows how the runs before --resume ended. */
+        for (uint32_t g = 0; g < figures->verdict.checks.variant_count; g++) {
+            const struct ledger *stored = figures->verdict.checks.variants[g].ledger;
+            for (size_t i = 0; figures->variants[g] == v && i < stored->goal_count; i++)
+                if (stored->goals[i].kind == EXPECTED_ALWAYS)
+                    ledger_goal(own, stored->goals[i].text, false)->tally.cut_off
+                        = stored->goals[i].tally.cut_off;
+        }
+        own->ends_as_usual = gaps_end_as_usual(&own->untested, &figures->problems[v], is_auto);
+        (is_auto ? gaps_excuse : gaps_excuse_open)(&own->untested, &figures->problems[v]);
+    }
+    const struct check_rules rules = {s->request->strict, .is_shard = s->plan->shard_count > 1};
+    s->checks
+        = checks_judge(&s->arena, s->ledgers, figures->objectives, s->plan->variant_count, rules);
+}
+
+static void add_failed_goals(struct sweep *s, unsigned v)
 {
     const struct scenario *scenario = s->plan->scenarios[v];
-    const struct objective_verdicts *objectives = &figures->objectives[v];
+    const struct objective_verdicts *objectives = &s->checks.objectives[v];
     /* What a failed step or a limit has cut short has no cause of its own. */
-    const bool may_be_cut_short = scenario->step_count > 0 || s->gaps[v].untested.ended_early > 0;
-    for (uint32_t i = 0; i < scenario_expect_count(scenario); i++) {
-        const struct tally *tally = sweep_tally_of(s, v, i);
-        if (scenario->expectations[i].sometimes || tally->failures == 0
+    const bool may_be_cut_short
+        = scenario->step_count > 0 || s->ledgers[v].untested.ended_early > 0;
+    for (size_t i = 0; i < s->ledgers[v].goal_count; i++) {
+        const struct checked_goal *goal = &s->checks.variants[v].goals[i];
+        const struct tally *tally = &goal->tally;
+        if (goal->kind != EXPECTED_ALWAYS || !checked_goal_blames_runs(goal)
             || (may_be_cut_short && tally->undecided > 0))
             continue;
         struct sweep_goal own
-            = {v, failed_expectation(&s->arena, scenario, i, tally->first_failed)};
+            = {v, failed_expectation(&s->arena, scenario, goal->text, tally->first_seed)};
         failed_goal_count(&s->arena, tally, &own.goal);
-        if (tally->failures > 1) /* unlike `run`, a sweep does not know the worst one */
+        if (tally_unmet(tally) > 1) /* unlike `run`, a sweep does not know the worst one */
             own.goal.runs = arena_format(&s->arena, "%s (the first is shown)", own.goal.runs);
         ARRAY_APPEND(&s->arena, s->failed_goals, s->failed_goal_count, own);
     }
@@ -67,17 +90,11 @@ static bool prints_causes(const struct sweep *s)
     return !s->request->json && (s->plan->variant_count == 1 || s->request->quiet);
 }
 
-bool sweep_goals_judge(struct sweep *s, const struct figures *figures, struct failure *failure)
+bool sweep_goals_explain(struct sweep *s, struct failure *failure)
 {
-    for (uint32_t group = 0; group < figures->groups.count; group++)
-        if (figures->variants[group] != GROUP_NONE)
-            excuse_group(s, &figures->verdict.checks, group, figures->variants[group]);
-    for (unsigned v = 0; v < s->plan->variant_count; v++) {
-        if (!s->request->is_sequential) /* figures_read() has done more for those */
-            gaps_excuse_open(&s->gaps[v].untested, &figures->problems[v]);
+    for (unsigned v = 0; v < s->plan->variant_count; v++)
         if (prints_causes(s) || s->request->junit != NULL)
-            add_failed_goals(s, figures, v);
-    }
+            add_failed_goals(s, v);
     for (size_t i = 0; i < s->failed_goal_count && i < FAILED_GOALS_EXPLAINED; i++) {
         struct sweep_goal *own = &s->failed_goals[i];
         if (!failed_goal_repeat(&s->arena, s->plan->scenarios[own->variant], &s->options,
@@ -89,23 +106,10 @@ bool sweep_goals_judge(struct sweep *s, const struct figures *figures, struct fa
 
 struct caveats sweep_caveats(struct sweep *s, const struct figures *figures, unsigned variant)
 {
-    struct problem_table table = {.runs = s->invariants[variant].shown};
+    struct problem_table table = {.runs = s->ledgers[variant].runs};
     if (figures->problems[variant].runs > 0)
         table = figures_summary(figures, variant);
     return caveats_of(&s->arena, s->plan->scenarios[variant], &table);
-}
-
-uint64_t sweep_bounding_runs(const struct sweep *s)
-{
-    uint64_t fewest = UINT64_MAX;
-    for (unsigned v = 0; v < s->plan->variant_count; v++)
-        for (uint32_t i = 0; i < s->plan->scenarios[v]->expectation_count; i++) {
-            const struct tally *tally = sweep_tally_of(s, v, i);
-            const uint64_t runs = tally->failures > 0 ? 0 : tally->shown;
-            if (!s->plan->scenarios[v]->expectations[i].sometimes && runs < fewest)
-                fewest = runs;
-        }
-    return fewest == UINT64_MAX ? 0 : fewest;
 }
 
 void sweep_print_causes(const struct sweep *s)
@@ -141,7 +145,7 @@ static void print_caveats(struct sweep *s, const struct figures *figures)
 
 void sweep_print_pass(struct sweep *s, const struct figures *figures)
 {
-    const uint64_t runs = sweep_bounding_runs(s);
+    const uint64_t runs = s->checks.bounding_runs;
     const struct palette p = palette_for(text_out());
     (void) fflush(text_out());
     print_caveats(s, figures);

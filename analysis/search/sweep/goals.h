@@ -7,15 +7,12 @@
 
 /* Whether the figures could excuse a run, or show a caveat. */
 bool sweep_goals_need_figures(const struct sweep *s);
-/* Excuses the runs that ended during an ordinary outage, and then explains the failed goals. Call
- * it after sweep_add_up(), and after figures_read() if that is needed. False with *failure. */
-bool sweep_goals_judge(struct sweep *s, const struct figures *figures, struct failure *failure);
+/* Sets s->checks. Call it after the last run, and after figures_read() if that is needed. */
+void sweep_judge(struct sweep *s, const struct figures *figures);
+/* Then finds the causes of the failed goals. False with *failure. */
+bool sweep_goals_explain(struct sweep *s, struct failure *failure);
 
 struct caveats sweep_caveats(struct sweep *s, const struct figures *figures, unsigned variant);
-/* The fewest runs of a variant that passed an expectation. 0: one did not pass, or there is none
- * that each run must pass. */
-uint64_t sweep_bounding_runs(const struct sweep *s);
-
 void sweep_print_causes(const struct sweep *s);
 /* Prints the caveats of a sweep that passes, and its bound. */
 void sweep_print_pass(struct sweep *s, const struct figures *figures);

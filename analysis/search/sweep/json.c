@@ -1,20 +1,15 @@
 /* The result of a sweep as JSON. */
 #include "analysis/search/sweep/goals.h"
 
-static uint64_t runs_of(const struct tally *tally)
-{
-    return tally->shown + tally->failures + tally->excused;
-}
-
 /* The lowest seed that failed, and the command that repeats its run; null if no run failed. */
 static void add_first(const struct sweep *s, struct json *j, unsigned variant,
                       const struct tally *tally, const char *seed_key, const char *command_key)
 {
     struct arena arena = {0};
     const char *command = NULL;
-    if (tally != NULL && tally->failures > 0) {
-        command = sweep_repeat(s, &arena, variant, tally->first_failed);
-        json_unsigned(j, seed_key, tally->first_failed);
+    if (tally != NULL && tally_unmet(tally) > 0) {
+        command = sweep_repeat(s, &arena, variant, tally->first_seed);
+        json_unsigned(j, seed_key, tally->first_seed);
         json_text(j, command_key, command);
     } else {
         json_text(j, seed_key, NULL);
@@ -23,32 +18,14 @@ static void add_first(const struct sweep *s, struct json *j, unsigned variant,
     arena_free(&arena);
 }
 
-static void begin_expectation(struct json *j, const struct expectation *e, const char *outcome,
-                              const struct tally *tally)
-{
-    json_begin(j, NULL, '{');
-    json_text(j, "text", e->text);
-    json_bool(j, "sometimes", e->sometimes);
-    json_text(j, "outcome", outcome);
-    json_unsigned(j, "passed_runs", tally->shown);
-    json_unsigned(j, "runs", runs_of(tally));
-    json_unsigned(j, "undecided_runs", tally->undecided + tally->excused);
-    json_unsigned(j, "unmeasured_runs", tally->unmeasured);
-}
-
 static void add_expectations(const struct sweep *s, struct json *j)
 {
     json_begin(j, "expectations", '[');
-    for (unsigned v = 0; v < s->plan->variant_count; v++)
-        for (uint32_t i = 0; i < s->plan->scenarios[v]->expectation_count; i++) {
-            const struct judged *judged = sweep_judge(s, v, i);
-            if (judged == NULL)
-                continue;
-            begin_expectation(j, &s->plan->scenarios[v]->expectations[i],
-                              judged->good ? "passed" : (judged->open ? "open" : "failed"),
-                              &judged->all);
-            json_end(j, '}');
-        }
+    for (size_t i = 0; i < s->checks.expectation_count; i++) {
+        json_begin(j, NULL, '{');
+        checked_goal_put(j, &s->checks.expectations[i].all);
+        json_end(j, '}');
+    }
     json_end(j, ']');
 }
 
@@ -56,13 +33,12 @@ static void add_expectations(const struct sweep *s, struct json *j)
 static void add_variant_expectations(const struct sweep *s, struct json *j, unsigned v)
 {
     json_begin(j, "expectations", '[');
-    for (uint32_t i = 0; i < s->plan->scenarios[v]->expectation_count; i++) {
-        const struct expectation *e = &s->plan->scenarios[v]->expectations[i];
-        const struct tally *tally = sweep_tally_of(s, v, i);
-        bool shown = e->sometimes ? tally->shown > 0 : tally->failures == 0;
-        const char *not_shown = e->sometimes && !sweep_fails(s, v, i) ? "open" : "failed";
-        begin_expectation(j, e, shown ? "passed" : not_shown, tally);
-        add_first(s, j, v, e->sometimes ? NULL : tally, "first_failed_seed", "command");
+    for (size_t i = 0; i < s->ledgers[v].goal_count; i++) {
+        const struct checked_goal *goal = &s->checks.variants[v].goals[i];
+        json_begin(j, NULL, '{');
+        checked_goal_put(j, goal);
+        add_first(s, j, v, checked_goal_blames_runs(goal) ? &goal->tally : NULL,
+                  "first_failed_seed", "command");
         json_end(j, '}');
     }
     json_end(j, ']');
@@ -73,10 +49,10 @@ static void add_variant(const struct sweep *s, const struct figures *figures, st
 {
     json_begin(j, NULL, '{');
     json_text(j, "variant", s->plan->names[v]);
-    json_unsigned(j, "runs", runs_of(&s->invariants[v]));
-    json_unsigned(j, "broken_runs", s->invariants[v].failures);
-    add_first(s, j, v, &s->invariants[v], "first_broken_seed", "broken_command");
-    untested_put(j, &s->gaps[v].untested);
+    json_unsigned(j, "runs", s->ledgers[v].runs);
+    json_unsigned(j, "broken_runs", s->ledgers[v].invariants.tally.failed);
+    add_first(s, j, v, &s->ledgers[v].invariants.tally, "first_broken_seed", "broken_command");
+    untested_put(j, &s->ledgers[v].untested);
     const struct problem_table table
         = figures->problems[v].runs > 0 ? figures_summary(figures, v) : (struct problem_table){0};
     problem_table_write_json(j, &table);
@@ -104,7 +80,7 @@ void sweep_print_json(const struct sweep *s, const struct figures *figures, bool
     json_unsigned(&j, "limited_runs", s->limited_runs);
     json_unsigned(&j, "replaced_runs", s->replaced);
     json_bool(&j, "passed", passed);
-    const uint64_t bounding = passed ? sweep_bounding_runs(s) : 0;
+    const uint64_t bounding = passed ? s->checks.bounding_runs : 0;
     json_real(&j, "failure_bound", bounding > 0, share_ruled_out(bounding));
     json_text(&j, "verdict", figures->verdict.text);
     json_text(&j, "choice", figures->choice);

@@ -89,7 +89,7 @@ static bool recall_run(struct sweep *s, const struct named_run *row, struct reca
     const struct untested untested = stored_untested_next(&r->untested, row->id);
     if (!check_configuration(s, row->id, &untested.configuration, sc))
         return false;
-    untested_add(&s->gaps[variant].untested, &untested);
+    untested_add(&s->ledgers[variant].untested, &untested);
     return check_identity(s, r, row->id, variant);
 }
 
@@ -154,59 +154,52 @@ static bool recall_inputs(struct sweep *s, const struct stored_inputs *row)
     return !s->failure.set;
 }
 
-static void take(struct tally *tally, const struct stored_tally *row)
+static bool is_recalled(const struct sweep *s, int64_t run)
 {
-    tally->shown = (uint64_t) row->passed;
-    tally->failures = (uint64_t) row->failed;
-    tally->first_failed = (uint64_t) row->first_failed;
-    tally->undecided = (uint64_t) row->undecided;
-    tally->unmeasured = (uint64_t) row->unmeasured;
+    return run > s->offset && (uint64_t) (run - s->offset - 1) <= s->recalled;
 }
 
-/* A step counts only the runs that have reached its end. It has a row for each drawn text. */
-static void take_of_step(struct tally *tally, const struct stored_tally *row)
+static unsigned variant_of(const struct sweep *s, int64_t run)
 {
-    const uint64_t failures = (uint64_t) (row->failed - row->undecided);
-    const uint64_t first = (uint64_t) row->first_false;
-    if (failures > 0 && (tally->failures == 0 || first < tally->first_failed))
-        tally->first_failed = first;
-    tally->shown += (uint64_t) row->passed;
-    tally->failures += failures;
+    return plan_variant(s->plan, (uint64_t) (run - s->offset - 1));
 }
 
-/* Seeds can draw what a step does, so only its beginning counts: "step 2:". */
-static bool is_row_of(const struct stored_tally *row, const struct expectation *e)
+/* The rows do not mark a `sometimes` whose text the list also has without it. */
+static bool is_unmarked_sometimes(const struct scenario *sc, uint32_t place, const char *text)
 {
-    if (e->step == 0)
-        return strcmp(row->expectation, e->text) == 0;
-    return strncmp(row->expectation, e->text, strcspn(e->text, ":") + 1) == 0;
+    const struct expectation *all = sc->expectations;
+    if (place >= sc->expectation_count || !all[place].sometimes
+        || strcmp(all[place].text, text) != 0)
+        return false;
+    for (uint32_t i = 0; i < sc->expectation_count; i++)
+        if (!all[i].sometimes && strcmp(all[i].text, text) == 0)
+            return true;
+    return false;
 }
 
-static void take_of_expectation(struct tally *tally, const struct expectation *e,
-                                const struct stored_tally *row)
+static bool recall_outcomes(struct sweep *s, struct database *d)
 {
-    (e->step != 0 ? take_of_step : take)(tally, row);
-    if (e->sometimes) { /* the row can be that of the same text without `sometimes` */
-        tally->shown -= tally->unmeasured;
-        tally->failures += tally->unmeasured;
-        tally->unmeasured = 0;
-    }
-}
-
-static void recall_tally(struct sweep *s, const struct stored_tally *row)
-{
-    for (unsigned v = 0; v < s->plan->variant_count; v++) {
-        const struct scenario *sc = s->plan->scenarios[v];
-        if (strcmp(row->variant, s->plan->names[v]) != 0)
-            continue;
-        if (*row->expectation == '\0') {
-            take(&s->invariants[v], row);
-            s->broken_runs += s->invariants[v].failures;
+    struct stored_ending ending;
+    struct selection rows = select_endings(d, &ending, &s->failure);
+    while (selection_next(&rows))
+        if (is_recalled(s, ending.run)) {
+            (void) ledger_add_ending(&s->ledgers[variant_of(s, ending.run)], &ending);
+            s->broken_runs += ending.broken;
         }
-        for (uint32_t i = 0; i < sc->expectation_count; i++)
-            if (is_row_of(row, &sc->expectations[i]))
-                take_of_expectation(sweep_tally_of(s, v, i), &sc->expectations[i], row);
+    if (!selection_close(&rows))
+        return false;
+    struct stored_expectation row;
+    rows = select_expectations(d, &row, &s->failure);
+    uint32_t place = 0;
+    for (int64_t last = 0; selection_next(&rows); last = row.run) {
+        place = row.run == last ? place + 1 : 0;
+        if (!is_recalled(s, row.run))
+            continue;
+        const unsigned v = variant_of(s, row.run);
+        row.sometimes |= is_unmarked_sometimes(s->plan->scenarios[v], place, row.text);
+        ledger_add_row(&s->ledgers[v], &row);
     }
+    return selection_close(&rows);
 }
 
 bool sweep_recall(struct sweep *s)
@@ -222,13 +215,7 @@ bool sweep_recall(struct sweep *s)
     struct selection inputs = select_inputs(d, &input, &s->failure);
     while (good && selection_next(&inputs))
         good = recall_inputs(s, &input);
-    good = selection_close(&inputs) && good;
-
-    struct stored_tally tally;
-    struct selection tallies = select_tallies(d, &tally, &s->failure);
-    while (good && selection_next(&tallies))
-        recall_tally(s, &tally);
-    good = selection_close(&tallies) && good;
+    good = selection_close(&inputs) && good && recall_outcomes(s, d);
     database_close(d);
     return good;
 }
@@ -238,10 +225,8 @@ void sweep_recall_forget(struct sweep *s)
     s->offset = 0;
     s->before = s->kept = s->limited_runs = s->broken_runs = 0;
     for (unsigned v = 0; v < s->plan->variant_count; v++) {
-        s->invariants[v] = (struct tally){0};
-        s->gaps[v].untested = (struct untested){0};
-        for (uint32_t i = 0; i < s->width; i++)
-            *sweep_tally_of(s, v, i) = (struct tally){0};
+        ledger_close(&s->ledgers[v]);
+        s->ledgers[v] = (struct ledger){.arena = &s->arena};
     }
 }
 
@@ -263,7 +248,7 @@ static enum pool_end repeat_stored_runs(struct sweep *s, const struct pool_optio
     enum pool_end end = POOL_DONE;
     for (unsigned v = 0; end == POOL_DONE && v < s->plan->variant_count; v++) {
         again.first = v * s->plan->seed_count;
-        again.end = again.first + s->invariants[v].shown + s->invariants[v].failures;
+        again.end = again.first + s->ledgers[v].runs;
         end = again.first < again.end ? pool_run(s->plan, &again, add_causes, s, &s->run_failure)
                                       : POOL_DONE;
     }

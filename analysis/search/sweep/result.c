@@ -10,7 +10,6 @@
 #include "analysis/runner/summary/heading.h"
 #include "analysis/runner/summary/summary.h"
 #include "analysis/search/sweep/goals.h"
-#include "scenarios/language/advice/unmeasured.h"
 #include "scenarios/language/read/objectives.h"
 
 /* Prints how many runs of a variant failed, and the command that repeats the first of them. */
@@ -18,115 +17,84 @@ static void print_wrong(const struct sweep *s, unsigned variant, const char *how
                         const struct tally *tally)
 {
     const char *name = s->plan->names[variant];
-    if (tally->failures == 0)
+    if (tally_unmet(tally) == 0)
         return;
     struct arena arena = {0};
-    const char *command = sweep_repeat(s, &arena, variant, tally->first_failed);
-    const uint64_t failed = tally->failures - tally->undecided;
+    const char *command = sweep_repeat(s, &arena, variant, tally->first_seed);
+    const uint64_t failed = tally->failed;
     text_printf("        %s%s%s in %" PRIu64 " of %" PRIu64, name, *name == '\0' ? "" : ": ",
                 failed > 0 ? how : "undecided", failed > 0 ? failed : tally->undecided,
-                tally->shown + tally->failures);
+                tally_judged(tally));
     if (failed > 0 && tally->undecided > 0)
         text_printf(", undecided in %" PRIu64, tally->undecided);
     text_printf(", first: %s\n", command);
     arena_free(&arena);
 }
 
-/* Why the variant skips this expectation; NULL if it does not, or lacks it. */
-static const char *skipped_by(const struct sweep *s, unsigned variant, const struct judged *judged)
-{
-    const struct tally *tally = sweep_tally_like(s, variant, judged);
-    return tally == NULL
-               ? NULL
-               : sweep_skips(s, variant, (uint32_t) (tally - sweep_tally_of(s, variant, 0)));
-}
-
-static bool is_skipped(const struct sweep *s, const struct judged *judged)
-{
-    for (unsigned v = 0; v < s->plan->variant_count; v++)
-        if (skipped_by(s, v, judged) != NULL)
-            return true;
-    return false;
-}
-
 /* Prints an expectation's verdict, and the variants that failed or skipped it. */
-static void print_judged(const struct sweep *s, const struct expectation *e,
-                         const struct judged *judged)
+static void print_judged(const struct sweep *s, const struct checked_expectation *e)
 {
-    const bool is_empty = judged->all.unmeasured == judged->all.shown && is_skipped(s, judged);
-    const char *passed = is_empty ? "SKIP" : "PASS", *failed = judged->open ? "OPEN" : "FAIL";
-    tally_print(text_out(), palette_for(text_out()), judged->good ? passed : failed, e->sometimes,
-                e->text, judged->all);
-    const char *always = expectation_cannot_fail(s->plan->scenarios[judged->first / s->width],
-                                                 (uint32_t) (judged->first % s->width));
-    if (is_empty && always != NULL)
-        text_printf("        %s\n", always);
+    const bool names_skips = e->all.result != CHECK_SKIPPED && !s->checks.rules.is_shard;
+    checked_goal_print(text_out(), palette_for(text_out()), &e->all, s->checks.rules);
+    if (e->all.result == CHECK_SKIPPED && e->all.kind == EXPECTED_ALWAYS)
+        text_printf("        %s\n", e->all.skipped);
     for (unsigned v = 0; v < s->plan->variant_count; v++) {
-        const struct tally *tally = sweep_tally_like(s, v, judged);
-        const char *skipped = is_empty ? NULL : skipped_by(s, v, judged);
-        if (skipped != NULL)
-            text_printf("        %s: %s\n", s->plan->names[v], skipped);
-        else if (tally != NULL && !e->sometimes)
-            print_wrong(s, v, "failed", tally);
+        const struct checked_goal *own = e->of[v];
+        if (own != NULL && own->result == CHECK_SKIPPED && names_skips)
+            text_printf("        %s: %s\n", s->plan->names[v], own->skipped);
+        else if (own != NULL && checked_goal_blames_runs(own))
+            print_wrong(s, v, "failed", &own->tally);
     }
 }
 
 /* Prints the invariant violations, if there are any. */
 static void print_invariants(const struct sweep *s)
 {
-    struct tally all = {0};
-    for (unsigned v = 0; v < s->plan->variant_count; v++) {
-        all.shown += s->invariants[v].shown;
-        all.failures += s->invariants[v].failures;
-    }
-    if (all.failures == 0)
+    if (s->checks.invariants.result != CHECK_FAILED)
         return;
-    tally_print(text_out(), palette_for(text_out()), "FAIL", false, "invariants", all);
+    checked_goal_print(text_out(), palette_for(text_out()), &s->checks.invariants, s->checks.rules);
     for (unsigned v = 0; v < s->plan->variant_count; v++)
-        print_wrong(s, v, "violated", &s->invariants[v]);
+        print_wrong(s, v, "violated", &s->ledgers[v].invariants.tally);
 }
 
-/* `quiet`: only those that failed. */
+static bool needs_decided_goals(const struct sweep *s)
+{
+    return s->checks.rules.strict && !s->checks.rules.is_shard;
+}
+
+/* `quiet`: only those that fail the sweep, or that another shard must show. */
 static void print_expectations(const struct sweep *s, bool quiet)
 {
+    const enum check_result failing = needs_decided_goals(s) ? CHECK_SKIPPED : CHECK_UNDECIDED;
     print_invariants(s);
-    for (unsigned v = 0; v < s->plan->variant_count; v++)
-        for (uint32_t i = 0; i < s->plan->scenarios[v]->expectation_count; i++) {
-            const struct judged *judged = sweep_judge(s, v, i);
-            if (judged == NULL)
-                continue;
-            if (!quiet || !judged->good || (s->request->strict && is_skipped(s, judged)))
-                print_judged(s, &s->plan->scenarios[v]->expectations[i], judged);
-        }
+    for (size_t i = 0; i < s->checks.expectation_count; i++) {
+        const struct checked_expectation *e = &s->checks.expectations[i];
+        const bool is_unshown = e->all.kind == EXPECTED_SOMETIMES && e->all.result != CHECK_PASSED;
+        if (!quiet || e->worst >= failing || is_unshown)
+            print_judged(s, e);
+    }
 }
 
 /* With --strict, says why the sweep fails. `said`: the topics that the output has already. */
 static void print_untested(struct sweep *s, unsigned said)
 {
-    bool any = false;
-    for (unsigned v = 0; v < s->plan->variant_count; v++)
-        any |= untested_any(&s->gaps[v].untested);
-    if (!s->request->strict || !any)
+    if (!s->request->strict || !s->checks.has_gaps)
         return;
-    const char *words
-        = gaps_words(&s->arena, s->gaps, s->plan->variant_count, UNTESTED_ALL & ~said);
+    struct gap *gaps = arena_array(&s->arena, s->plan->variant_count, sizeof *gaps);
+    for (unsigned v = 0; v < s->plan->variant_count; v++)
+        gaps[v] = (struct gap){s->plan->names[v], s->ledgers[v].untested};
+    const char *words = gaps_words(&s->arena, gaps, s->plan->variant_count, UNTESTED_ALL & ~said);
     const struct palette p = palette_for(text_out());
     text_printf("  %sFAIL%s  --strict: the runs did not test everything\n", p.bad, p.plain);
     if (*words != '\0')
         text_print(words, 8, 92);
 }
 
-/* A shard has too few runs by design; `compare --strict` judges the merged ones. */
-static bool needs_decided_objectives(const struct sweep *s)
-{
-    return s->request->strict && s->plan->shard_count == 1;
-}
-
 /* `quiet`: only those that fail the sweep. */
 static void print_objectives(struct sweep *s, const struct figures *figures, bool quiet)
 {
     const enum objective_result failing
-        = needs_decided_objectives(s) ? OBJECTIVE_TOO_FEW_RUNS : OBJECTIVE_FAIL;
+        = needs_decided_goals(s) ? OBJECTIVE_TOO_FEW_RUNS : OBJECTIVE_FAIL;
     const enum objective_result from = quiet ? failing : OBJECTIVE_PASS;
     for (unsigned v = 0; v < s->plan->variant_count; v++) {
         const struct objective_verdicts *own = &figures->objectives[v];
@@ -151,11 +119,15 @@ static void print_scripted_opening(const struct sweep *s)
 {
     uint64_t runs = 0, failed = 0, passed = 0;
     for (unsigned v = 0; v < s->plan->variant_count; v++) {
-        const struct scenario *sc = s->plan->scenarios[v];
-        runs += s->invariants[v].shown + s->invariants[v].failures;
-        passed += sweep_tally_of(s, v, sc->expectation_count - 1)->shown;
-        for (uint32_t i = scenario_expect_count(sc); i < sc->expectation_count; i++)
-            failed += sweep_tally_of(s, v, i)->failures;
+        const struct ledger *own = &s->ledgers[v];
+        uint64_t unfinished = 0;
+        for (size_t i = 0; i < own->goal_count; i++) {
+            const struct tally *t = &own->goals[i].tally;
+            failed += own->goals[i].kind == EXPECTED_STEP ? t->failed : 0;
+            unfinished = t->unreached > unfinished ? t->unreached : unfinished;
+        }
+        runs += own->runs;
+        passed += own->runs - unfinished;
     }
     text_printf("%s in %" PRIu64 " of %s", failed > 0 ? "A step failed" : "All steps passed",
                 failed > 0 ? failed : passed, phrase_counted(runs, "run").text);
@@ -208,7 +180,8 @@ static void print_next_step(const struct sweep *s, bool has_grid)
 
 static bool has_expectation_lines(const struct sweep *s)
 {
-    return s->width > 0 || s->broken_runs > 0 || (s->request->strict && sweep_is_untested(s));
+    return s->checks.expectation_count > 0 || s->broken_runs > 0
+           || (s->request->strict && s->checks.is_untested);
 }
 
 /* A single variant has nothing to be compared with, so it gets the summary of `run`. */
@@ -238,16 +211,16 @@ static void print_first_failure(struct sweep *s)
     const struct tally *first = NULL;
     unsigned variant = 0;
     for (unsigned v = 0; first == NULL && v < s->plan->variant_count; v++) {
-        const struct scenario *sc = s->plan->scenarios[v];
+        const struct checked_variant *own = &s->checks.variants[v];
         variant = v;
-        first = s->invariants[v].failures > 0 ? &s->invariants[v] : NULL;
-        for (uint32_t i = 0; first == NULL && i < sc->expectation_count; i++)
-            if (!sc->expectations[i].sometimes && sweep_fails(s, v, i))
-                first = sweep_tally_of(s, v, i);
+        first = own->ledger->invariants.tally.failed > 0 ? &own->ledger->invariants.tally : NULL;
+        for (size_t i = 0; first == NULL && i < own->ledger->goal_count; i++)
+            if (checked_goal_blames_runs(&own->goals[i]))
+                first = &own->goals[i].tally;
     }
     if (first != NULL)
         text_printf("First failed run: %s\n",
-                    sweep_repeat(s, &s->arena, variant, first->first_failed));
+                    sweep_repeat(s, &s->arena, variant, first->first_seed));
 }
 
 static void print_variants(struct sweep *s, const struct figures *figures)
@@ -302,26 +275,10 @@ static bool needs_figures(struct sweep *s)
 }
 
 /* Why the sweep fails; or NULL. */
-static const char *failure_of(struct sweep *s, const struct figures *figures)
+static const char *failure_of(const struct sweep *s)
 {
-    if (s->broken_runs > 0)
-        return "an invariant was violated";
-    if (s->limited_runs > 0)
-        return "runs ended early";
-    for (unsigned v = 0; v < s->plan->variant_count; v++)
-        for (uint32_t i = 0; i < s->plan->scenarios[v]->expectation_count; i++) {
-            const struct expectation *e = &s->plan->scenarios[v]->expectations[i];
-            const struct judged *judged = sweep_judge(s, v, i);
-            if (judged != NULL && !judged->good && !judged->open)
-                return arena_format(&s->arena, "`%s` did not hold in %s run", e->text,
-                                    e->sometimes ? "any" : "every");
-        }
-    const char *objective = checks_objective_failure(
-        &s->arena, figures->objectives, s->plan->variant_count, needs_decided_objectives(s));
-    if (objective != NULL)
-        return objective;
-    if (s->request->strict && sweep_is_untested(s))
-        return "--strict: not everything was tested";
+    if (s->checks.failure != NULL)
+        return s->checks.failure;
     return s->until == NULL || until_reached(s->until)
                ? NULL
                : "the interval of --until is still too wide";
@@ -355,7 +312,7 @@ static void tell_running(const struct sweep *s)
                 plural(s->done, "run", "runs"), phrase_seconds(took).text, speed.text, s->db);
     uint64_t stuck = 0; /* the answer tells of these */
     for (unsigned v = 0; v < s->plan->variant_count; v++)
-        stuck += server_tally_ended_early(&s->gaps[v].untested.servers);
+        stuck += server_tally_ended_early(&s->ledgers[v].untested.servers);
     if (s->limited_runs > stuck)
         fprintf(text_err(), "%" PRIu64 " runs ended early at --max-events\n",
                 s->limited_runs - stuck);
@@ -387,11 +344,11 @@ enum exit_status sweep_verdict(struct sweep *s, enum pool_end end)
     }
     struct figures figures;
     struct failure failure = {0};
-    sweep_add_up(s);
     figures_init(s, &figures);
-    const bool read = (!needs_figures(s) || figures_read(s, &figures, &failure))
-                      && sweep_goals_judge(s, &figures, &failure);
-    const char *reason = failure_of(s, &figures);
+    bool read = !needs_figures(s) || figures_read(s, &figures, &failure);
+    sweep_judge(s, &figures);
+    read = read && sweep_goals_explain(s, &failure);
+    const char *reason = failure_of(s);
     const bool passed = reason == NULL;
     const enum exit_status written
         = write_junit(s, &figures, read ? NULL : "the stored runs could not be read");
@@ -413,13 +370,9 @@ enum exit_status sweep_verdict(struct sweep *s, enum pool_end end)
 static void print_certain_failures(const struct sweep *s)
 {
     print_invariants(s);
-    for (unsigned v = 0; v < s->plan->variant_count; v++)
-        for (uint32_t i = 0; i < s->plan->scenarios[v]->expectation_count; i++) {
-            const struct expectation *e = &s->plan->scenarios[v]->expectations[i];
-            const struct judged *judged = sweep_judge(s, v, i);
-            if (judged != NULL && !e->sometimes && judged->all.failures > 0)
-                print_judged(s, e, judged);
-        }
+    for (size_t i = 0; i < s->checks.expectation_count; i++)
+        if (checked_goal_blames_runs(&s->checks.expectations[i].all))
+            print_judged(s, &s->checks.expectations[i]);
 }
 
 /* The metrics come from the database, so only the expectations are left. */
@@ -429,8 +382,8 @@ enum exit_status sweep_verdict_unstored(struct sweep *s, bool is_complete)
     (void) cli_say("%" PRIu64 " of %" PRIu64 " finished runs are stored",
                    s->before + s->queue.stored, s->before + s->done);
     struct figures none;
-    sweep_add_up(s);
     figures_init(s, &none);
+    sweep_judge(s, &none);
     none.verdict.text = "Not all runs could be stored, so metrics and objectives are missing.";
     (void) write_junit(s, &none, none.verdict.text);
     if (s->request->json) {

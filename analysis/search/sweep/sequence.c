@@ -43,7 +43,7 @@ enum pool_end sweep_extend(struct sweep *s, uint64_t seeds)
         struct seed_share *own = &s->shares[v];
         struct pool_options options = s->options;
         own->wanted = own->is_decided ? own->wanted : seeds;
-        const uint64_t stored = s->invariants[v].shown + s->invariants[v].failures;
+        const uint64_t stored = s->ledgers[v].runs;
         options.first = v * s->plan->seed_count + stored;
         options.end = v * s->plan->seed_count + own->wanted;
         if (options.first < options.end)

@@ -1,17 +1,17 @@
 /* The state of `conclave sweep`, and its parts: command.c runs the plan, and sequence.c that of
  * `--runs auto`; files.c opens the database and replaces its runs; recall.c reads the runs that are
- * already in the database; tally.c counts each finished run; expectations.c judges the
- * expectations, and goals.c explains them; result.c prints the result, json.c prints it as JSON,
+ * already in the database; tally.c counts each finished run; goals.c explains the
+ * verdict; result.c prints the result, json.c prints it as JSON,
  * and junit.c as JUnit XML. */
 #ifndef CONCLAVE_SEARCH_SWEEP_SWEEP_H
 #define CONCLAVE_SEARCH_SWEEP_SWEEP_H
 
 #include "analysis/base/progress.h"
+#include "analysis/compare/judge/checks.h"
 #include "analysis/compare/variants/gaps.h"
 #include "analysis/explain/tally/causes.h"
 #include "analysis/run/failed_goal.h"
 #include "analysis/runner/pool.h"
-#include "analysis/runner/summary/tally.h"
 #include "analysis/search/sweep/command.h"
 #include "analysis/search/sweep/until.h"
 #include "analysis/store/queue.h"
@@ -53,16 +53,11 @@ struct sweep {
     uint64_t excused_runs; /* of this process, with an excused invariant */
     struct progress progress;
     struct store_queue queue;
-    struct tally *tallies;    /* for each variant `width` tallies, one for each expectation */
-    uint32_t width;           /* the largest number of expectations of a variant */
-    uint32_t *judged_as;      /* for each tally: the index of its expectation in `judged` */
-    struct judged *judged;    /* for each different expectation; see sweep_add_up() */
-    struct tally *invariants; /* for each variant: runs that kept all invariants, or violated one */
-    struct gap *gaps;         /* for each variant: what its runs did not test */
-    double *took;             /* for each variant: seconds that its runs took */
+    struct ledger *ledgers;          /* for each variant */
+    struct checks checks;            /* the verdict; see sweep_judge() */
     struct cause_tally *causes;      /* for each variant; or NULL */
     struct until *until;             /* or NULL */
-    struct sweep_goal *failed_goals; /* see sweep_goals_judge() */
+    struct sweep_goal *failed_goals; /* see sweep_goals_explain() */
     size_t failed_goal_count;
 };
 
@@ -83,10 +78,9 @@ enum pool_end sweep_run_sequence(struct sweep *s);
 bool sweep_read_groups(struct sweep *s, struct database *d, struct run_groups *groups,
                        struct failure *failure);
 
-struct tally *sweep_tally_of(const struct sweep *s, size_t variant, uint32_t i);
 /* Counts a run that has just ended. */
 void sweep_count(struct sweep *s, unsigned variant, const struct run_record *record);
-/* The command that repeats a run, with the limit of events if that ended runs of the variant. */
+/* See ledger_repeat(). */
 const char *sweep_repeat(const struct sweep *s, struct arena *arena, unsigned variant,
                          uint64_t seed);
 
@@ -111,31 +105,6 @@ void sweep_recall_forget(struct sweep *s);
 /* With --causes and --resume, repeats the stored runs to find the root causes of their elections,
  * and stores them. POOL_STOPPED comes with s->failure. */
 enum pool_end sweep_recall_causes(struct sweep *s, const struct pool_options *options);
-
-/* The result of an expectation over all variants that have it. */
-struct judged {
-    struct tally all;
-    size_t first; /* its first tally */
-    bool good;
-    bool open; /* a `sometimes` that this shard does not show; another shard may show it */
-};
-/* Adds up the runs of each expectation. Call it after the last run, before the next functions. */
-void sweep_add_up(struct sweep *s);
-/* Calls tally_excuse() for the variant's expectation `i`, and judges that again. */
-void sweep_excuse(struct sweep *s, unsigned variant, uint32_t i);
-/* The variant's tally of this expectation, or NULL if the variant does not have it. */
-const struct tally *sweep_tally_like(const struct sweep *s, unsigned variant,
-                                     const struct judged *judged);
-/* The result of expectation `i` of a variant. NULL if the same expectation stands before, in this
- * or in an earlier variant. */
-const struct judged *sweep_judge(const struct sweep *s, unsigned variant, uint32_t i);
-/* Whether a variant fails its expectation `i`. `sometimes` is judged over all variants together. */
-bool sweep_fails(const struct sweep *s, unsigned variant, uint32_t i);
-/* Why the variant's runs say nothing about its expectation `i`, although it does not fail; or NULL.
- */
-const char *sweep_skips(const struct sweep *s, unsigned variant, uint32_t i);
-/* Whether a run was incomplete, or a variant skips an expectation. */
-bool sweep_is_untested(const struct sweep *s);
 
 /* Prints the result, and returns the exit status. */
 enum exit_status sweep_verdict(struct sweep *s, enum pool_end end);

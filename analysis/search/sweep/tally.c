@@ -1,5 +1,4 @@
 /* Counts each finished run of a sweep. */
-#include <inttypes.h>
 
 #include "analysis/runner/repeat.h"
 #include "analysis/search/sweep/sweep.h"
@@ -7,18 +6,11 @@
 
 #define TOLD 10u /* so many runs with a violation are printed at once, with their command */
 
-struct tally *sweep_tally_of(const struct sweep *s, size_t variant, uint32_t i)
-{
-    return &s->tallies[variant * s->width + i];
-}
-
 const char *sweep_repeat(const struct sweep *s, struct arena *arena, unsigned variant,
                          uint64_t seed)
 {
-    const char *command = repeat_command(arena, s->plan->scenarios[variant], seed);
-    if (s->limited_runs == 0 || s->gaps[variant].untested.ended_early == 0)
-        return command;
-    return arena_format(arena, "%s --max-events %" PRIu64, command, s->request->pool.events_max);
+    return ledger_repeat(arena, &s->ledgers[variant], s->plan->scenarios[variant], seed,
+                         s->request->pool.events_max);
 }
 
 static void tell_broken(const struct sweep *s, unsigned variant, const struct run_record *record)
@@ -35,12 +27,9 @@ static void tell_broken(const struct sweep *s, unsigned variant, const struct ru
 
 void sweep_count(struct sweep *s, unsigned variant, const struct run_record *record)
 {
-    const struct scenario *sc = record->scenario;
-    uint64_t seed = record->result.seed;
     bool kept = run_record_broken(record) == 0;
     s->done++;
     s->events += record->result.events;
-    s->took[variant] += record->took;
     s->failed_runs += run_record_failed(record);
     s->limited_runs += record->result.status == WORLD_EVENT_LIMIT
                        || record->result.status >= WORLD_PROGRAM_TIMEOUT;
@@ -50,11 +39,7 @@ void sweep_count(struct sweep *s, unsigned variant, const struct run_record *rec
     s->excused_runs += record->result.invariants.excused != 0;
     if (!kept && s->broken_runs++ < TOLD)
         tell_broken(s, variant, record);
-    tally_add(&s->invariants[variant], kept ? TRUTH_TRUE : TRUTH_FALSE, seed);
     if (s->causes != NULL)
         cause_tally_add(&s->causes[variant], record);
-    const struct untested untested = untested_of(record);
-    untested_add(&s->gaps[variant].untested, &untested);
-    for (uint32_t i = 0; i < sc->expectation_count; i++)
-        tally_add_expectation(sweep_tally_of(s, variant, i), record, i);
+    (void) ledger_add(&s->ledgers[variant], record);
 }

@@ -249,38 +249,25 @@ struct selection select_expectations(struct database *d, struct stored_expectati
                                      struct failure *failure)
 {
     selected_columns columns
-        = {INTO(&row->run, "run_id"), INTO(&row->seed, "seed"), INTO(&row->text, "text"),
-           INTO(&row->passed, "passed"), INTO(&row->undecided, "passed IS NULL")};
+        = {INTO(&row->run, "run_id"),
+           INTO(&row->seed, "seed"),
+           INTO(&row->text, "text"),
+           INTO(&row->passed, "passed"),
+           INTO(&row->undecided, "passed IS NULL"),
+           INTO(&row->measured, "measured IS NOT 0"),
+           INTO(&row->sometimes, "EXISTS (SELECT 1 FROM conclave_sometimes AS s"
+                                 " WHERE s.run_id = run.id AND s.text = expectation.text)"),
+           INTO(&row->knows_kind, "run.id IN (SELECT run_id FROM conclave_scenario)")};
     return selection_open(d, columns, ALL_RUNS, failure,
                           "run CROSS JOIN expectation ON run.id = run_id ORDER BY run.id");
 }
 
-/* If a scenario has the same expectation twice, once with `sometimes`, each run has two equal rows;
- * DISTINCT removes one. */
-struct selection select_tallies(struct database *d, struct stored_tally *row,
+struct selection select_endings(struct database *d, struct stored_ending *row,
                                 struct failure *failure)
 {
     selected_columns columns
-        = {INTO(&row->variant, "variant"),
-           INTO(&row->expectation, "text"),
-           INTO(&row->passed, "sum(passed IS 1)"),
-           INTO(&row->failed, "sum(passed IS NOT 1)"),
-           INTO(&row->undecided, "sum(passed IS NULL)"),
-           INTO(&row->unmeasured, "sum(passed IS 1 AND measured IS 0)"),
-           INTO(&row->first_failed, "ifnull(min(CASE WHEN passed IS NOT 1 THEN seed END), 0)"),
-           INTO(&row->first_false, "ifnull(min(CASE WHEN passed IS 0 THEN seed END), 0)")};
-    return selection_open(
-        d, columns, ALL_RUNS, failure,
-        "(SELECT DISTINCT run_id, text, passed, measured FROM expectation UNION ALL"
-        " SELECT id, NULL, id NOT IN (SELECT run_id FROM violation), 1 FROM run)"
-        " CROSS JOIN run ON run_id = id GROUP BY variant, text");
-}
-
-struct selection select_unmeasured(struct database *d, struct stored_unmeasured *row,
-                                   struct failure *failure)
-{
-    selected_columns columns = {INTO(&row->run, "run_id"), INTO(&row->text, "text")};
-    return selection_open(d, columns, ALL_RUNS, failure,
-                          "(SELECT DISTINCT run_id, text FROM expectation"
-                          " WHERE passed = 1 AND measured = 0)");
+        = {INTO(&row->run, "id"), INTO(&row->seed, "seed"),
+           INTO(&row->broken, "id IN (SELECT run_id FROM violation)"),
+           INTO(&row->limited, "outcome NOT IN ('completed', 'observed', 'broken_rule')")};
+    return selection_open(d, columns, ALL_RUNS, failure, "run");
 }

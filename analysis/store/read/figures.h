@@ -68,29 +68,21 @@ struct selection select_metrics(struct database *d, int64_t run, struct stored_f
 struct stored_expectation {
     int64_t run, seed;
     const char *text;
-    bool passed, undecided;
+    bool passed, undecided, measured;
+    bool sometimes;  /* false if the run also has this text without `sometimes` */
+    bool knows_kind; /* runs before schema 10 do not record `sometimes` */
 };
 /* By run, and then in the scenario's order. */
 struct selection select_expectations(struct database *d, struct stored_expectation *row,
                                      struct failure *failure);
 
-struct stored_tally {
-    const char *variant;
-    const char *expectation;           /* "": the invariants of the algorithm */
-    int64_t passed, failed, undecided; /* runs; `failed` includes `undecided` */
-    int64_t unmeasured;                /* runs that passed, but had nothing to measure */
-    int64_t first_failed;              /* the lowest seed, or 0 */
-    int64_t first_false;               /* as `first_failed`, but without the undecided runs */
+struct stored_ending {
+    int64_t run, seed;
+    bool broken;  /* it violated an invariant */
+    bool limited; /* see run_record_is_complete() */
 };
-/* A row for the invariants of each variant, and one for each of its expectations. */
-struct selection select_tallies(struct database *d, struct stored_tally *row,
+/* A row for each run. */
+struct selection select_endings(struct database *d, struct stored_ending *row,
                                 struct failure *failure);
-
-struct stored_unmeasured { /* an expectation that passed for lack of a value */
-    int64_t run;
-    const char *text;
-};
-struct selection select_unmeasured(struct database *d, struct stored_unmeasured *row,
-                                   struct failure *failure);
 
 #endif

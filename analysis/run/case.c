@@ -1,0 +1,216 @@
+#include "analysis/run/case.h"
+
+#include <inttypes.h>
+
+#include "analysis/base/array.h"
+#include "analysis/base/builder.h"
+#include "analysis/compare/judge/test_cases.h"
+#include "analysis/compare/variants/gaps.h"
+#include "analysis/runner/repeat.h"
+#include "analysis/runner/summary/heading.h"
+
+static const char *repeat_all(const struct run_sums *sums, const struct suite_case *c)
+{
+    struct builder b;
+    FILE *out = builder_open(&b, sums->arena);
+    repeat_write(out, &(struct repeat){.scenario = sums->scenario});
+    fprintf(out, " --seeds %" PRIu64 "..%" PRIu64 "%s", c->seeds.first,
+            c->seeds.first + c->runs - 1, sums->request->strict ? " --strict" : "");
+    return builder_close(&b);
+}
+
+/* No single run is to blame, so the command repeats all of them. */
+static void blame_all(const struct run_sums *sums, const char *detail, const char *reason,
+                      struct suite_case *c)
+{
+    if (*c->command != '\0')
+        return;
+    c->detail = detail;
+    c->reason = reason;
+    c->command = c->detail_command = repeat_all(sums, c);
+}
+
+/* ---- Runs and expectations ------------------------------------------------------------------- */
+
+static void add_failed_runs(const struct failed_runs *f, struct suite_case *c)
+{
+    if (f->count == 0)
+        return;
+    if (c->failed_runs == 0)
+        c->command = f->command;
+    if (f->detail != NULL && *c->detail == '\0') {
+        c->detail = f->detail;
+        c->reason = f->reason;
+        c->detail_command = f->detail_command;
+    }
+    c->failed_runs += f->count;
+    c->setup_failures += f->setup_failures;
+}
+
+/* Why --strict fails, although no single run is to blame. */
+static const char *strict_lines(struct arena *arena, const struct checked_variant *v)
+{
+    const struct untested *untested = &v->ledger->untested;
+    if (untested->incomplete > 0)
+        return arena_format(arena, "--strict: %s\n", untested_words(arena, untested, UNTESTED_ALL));
+    struct builder b;
+    FILE *out = builder_open(&b, arena);
+    const struct phrase runs = phrase_counted(untested->runs, "run");
+    if (configuration_note_exists(&untested->configuration))
+        fprintf(out, "--strict: %s\n", untested->configuration.text);
+    if (untested_never_hit(untested))
+        fprintf(out, "--strict: %s\n", untested_words(arena, untested, UNTESTED_MISSES));
+    for (size_t i = 0; i < v->ledger->goal_count; i++) {
+        const struct checked_goal *goal = &v->goals[i];
+        if (goal->result == CHECK_SKIPPED && goal->kind == EXPECTED_SOMETIMES)
+            fprintf(out, "--strict: `sometimes: %s` held in none of %s.\n", goal->text, runs.text);
+        else if (goal->result == CHECK_SKIPPED)
+            fprintf(out, "--strict: none of %s tested `%s`: %s.\n", runs.text, goal->text,
+                    goal->skipped);
+    }
+    return builder_close(&b);
+}
+
+/* A single seed rarely shows a `sometimes`, so that is no news. */
+static const char *untested_lines(struct arena *arena, const struct checked_variant *v)
+{
+    const char *lines = untested_words(arena, &v->ledger->untested,
+                                       UNTESTED_MISSES | UNTESTED_ENDED_EARLY | UNTESTED_CLIENT);
+    for (size_t i = 0; v->ledger->runs > 1 && i < v->ledger->goal_count; i++)
+        if (v->goals[i].kind == EXPECTED_SOMETIMES && v->goals[i].result == CHECK_SKIPPED)
+            lines = arena_format(arena,
+                                 "%s%sNo run showed `sometimes: %s`. `sweep` fails for that; "
+                                 "`run` does so only with --strict.",
+                                 lines, *lines == '\0' ? "" : "\n", v->goals[i].text);
+    return lines;
+}
+
+/* A failed expectation becomes a struct failed_goal, and a step gets a line only if it fails. */
+static void describe_goals(const struct run_sums *sums, struct case_style style,
+                           struct suite_case *c)
+{
+    struct builder b;
+    FILE *out = builder_open(&b, sums->arena);
+    for (size_t i = 0; i < sums->ledger->goal_count; i++) {
+        const struct checked_goal *goal = &c->checks.variants->goals[i];
+        const bool has_failed = checked_goal_blames_runs(goal);
+        if (goal->kind == EXPECTED_STEP ? has_failed : style.shows_all && !has_failed)
+            checked_goal_print(out, style.palette, goal, c->checks.rules);
+        if (has_failed && sums->worst[i].exists) {
+            failed_goal_count(sums->arena, &goal->tally, &sums->worst[i].goal);
+            ARRAY_APPEND(sums->arena, c->goals, c->goal_count, sums->worst[i].goal);
+        }
+    }
+    c->expectations = builder_close(&b);
+}
+
+/* ---- Objectives ------------------------------------------------------------------------------ */
+
+static void describe_objectives(const struct run_sums *sums, struct case_style style,
+                                struct suite_case *c)
+{
+    struct arena *arena = sums->arena;
+    struct objective_verdicts others = {0};
+    c->objectives = *c->checks.objectives;
+    for (size_t i = 0; i < c->objectives.count; i++) {
+        const struct objective_verdict *v = &c->objectives.all[i];
+        if (v->result == OBJECTIVE_FAIL)
+            ARRAY_APPEND(arena, c->goals, c->goal_count,
+                         failed_objective(arena, sums->scenario, v));
+        else
+            ARRAY_APPEND(arena, others.all, others.count, *v);
+    }
+    const enum objective_result worst = objectives_worst(&c->objectives);
+    const bool strict = sums->request->strict;
+    c->was_stopped = sums->is_auto && c->checks.variants->has_failed;
+    enum objective_result shown = OBJECTIVE_PASS;
+    if (!style.shows_all && c->goal_count > 0)
+        shown = c->was_stopped ? OBJECTIVE_NOT_TESTED : OBJECTIVE_TOO_FEW_RUNS;
+    struct builder b;
+    objectives_print(builder_open(&b, arena), style.palette, arena, &others, shown);
+    c->objective_lines = builder_close(&b);
+    if (objective_fails(worst, strict))
+        blame_all(sums, worst == OBJECTIVE_FAIL ? "" : "--strict: an objective is undecided.\n",
+                  checks_objective_failure(arena, &c->objectives, 1, strict), c);
+}
+
+/* ---- The case -------------------------------------------------------------------------------- */
+
+static void make_tests(const struct run_sums *sums, struct suite_case *c)
+{
+    const struct scenario *s = sums->scenario;
+    const struct case_texts texts = {
+        .classname = arena_format(sums->arena, "%s", *s->variant == '\0' ? s->title : s->variant),
+        .caveats = caveats_text(sums->arena, c->caveats),
+        .command = repeat_all(sums, c),
+        .gap_command = sums->gap_command,
+        .scenario = s,
+        .events_max = sums->request->events_max};
+    c->tests = (struct junit){sums->arena, .strict = sums->request->strict};
+    test_cases_add(&c->tests, &c->checks, 0, &texts);
+    /* An objective that lacks runs only because another goal has failed is no second failure. */
+    c->tests.strict &= !c->was_stopped;
+    objectives_add_cases(&c->tests, &c->objectives, texts.classname, texts.command);
+    for (size_t i = 0; i < c->goal_count; i++)
+        failed_goal_describe(&c->tests, 0, &c->goals[i]);
+}
+
+static bool explain_goals(const struct run_sums *sums, struct case_style style,
+                          struct suite_case *c, struct failure *failure)
+{
+    const struct pool_options limits
+        = {.events_max = sums->request->events_max, .memory_max = sums->request->memory_max};
+    struct arena *arena = sums->arena;
+    c->goal_lines = c->plain_goal_lines = "";
+    for (size_t i = 0; i < c->goal_count; i++) {
+        if (!c->goals[i].has_seed)
+            c->goals[i].command = repeat_all(sums, c);
+        if (i < FAILED_GOALS_EXPLAINED
+            && !failed_goal_repeat(arena, sums->scenario, &limits, &c->goals[i], failure))
+            return false;
+        c->goal_lines = arena_format(arena, "%s%s", c->goal_lines,
+                                     failed_goal_lines(arena, style.palette, c->goals, i));
+        c->plain_goal_lines = arena_format(arena, "%s%s", c->plain_goal_lines,
+                                           failed_goal_lines(arena, palette(false), c->goals, i));
+    }
+    return true;
+}
+
+bool case_describe(struct run_sums *sums, struct case_style style, struct suite_case *c,
+                   struct failure *failure)
+{
+    struct arena *arena = sums->arena;
+    const struct scenario *scenario = sums->scenario;
+    (sums->is_auto ? gaps_excuse : gaps_excuse_open)(&sums->ledger->untested, &sums->problems);
+    c->checks = run_sums_judge(sums, arena);
+    c->outcome = c->checks.failure == NULL ? SUITE_PASSED : SUITE_FAILED;
+    describe_goals(sums, style, c);
+    add_failed_runs(&sums->failed, c);
+    const bool is_rejected = sums->request->strict && c->checks.is_untested;
+    if (c->goal_count > 0
+        || (is_rejected && (sums->is_single_run || sums->ledger->untested.incomplete > 0)))
+        add_failed_runs(&sums->doubtful, c);
+    if (is_rejected)
+        blame_all(sums, strict_lines(arena, c->checks.variants), STRICT_REASON, c);
+    describe_objectives(sums, style, c);
+
+    struct builder b;
+    heading_print(builder_open(&b, arena), scenario, c->runs, c->seeds.first,
+                  c->seeds.first + c->runs - 1);
+    c->heading = builder_close(&b);
+    c->summary = problem_table_of(arena, &scenario->wording, &sums->problems, &sums->summary);
+    c->untested = untested_lines(arena, c->checks.variants);
+    c->has_goals = suite_has_checks(scenario) || c->objectives.count > 0;
+    c->caveats = caveats_of_invariants(arena, &c->summary.excused);
+    if (c->outcome == SUITE_PASSED) {
+        c->detail = c->untested;
+        c->caveats = caveats_of(arena, scenario, &c->summary);
+        c->bounding_runs
+            = c->runs > 1 || scenario_expect_count(scenario) > 0 ? c->checks.bounding_runs : 0;
+    }
+    if (!explain_goals(sums, style, c, failure))
+        return false;
+    if (sums->request->junit != NULL)
+        make_tests(sums, c);
+    return true;
+}
