@@ -77,6 +77,9 @@ static void tell_untested(const struct noting *n)
             n->arena, most == least ? "%.*s" : "%.*s Most affected: %s.",
             (int) strcspn(missed, "\n"), missed, n->groups->groups[most].spoken_name);
     v->answer.caveats[CAVEAT_ENDED_EARLY] = v->ends.words;
+    const unsigned topic = sum.tails.too_short > 0 ? UNTESTED_TOO_SHORT : UNTESTED_LATE;
+    const char *tail = gaps_words(n->arena, gaps, c->count, topic);
+    v->answer.caveats[CAVEAT_TAIL] = *tail == '\0' ? NULL : tail;
     const char *configuration = gaps_words(n->arena, gaps, c->count, UNTESTED_CONFIGURATION);
     v->answer.caveats[CAVEAT_CONFIGURATION] = *configuration == '\0' ? NULL : configuration;
 }

@@ -175,8 +175,8 @@ const char *caveats_bound(struct chart *chart, bool at_least)
 
 const char *caveats_reasons(struct chart *chart, const struct untested *untested)
 {
-    /* Neither of these explains why a chart lacks data. */
-    const unsigned unrelated = UNTESTED_OPEN | UNTESTED_CONFIGURATION;
+    /* None of these explains why a chart lacks data. */
+    const unsigned unrelated = UNTESTED_OPEN | UNTESTED_TOO_SHORT | UNTESTED_CONFIGURATION;
     const char *lines = untested_words(&chart->arena, untested, UNTESTED_ALL & ~unrelated);
     struct builder b;
     FILE *out = builder_open(&b, &chart->arena);

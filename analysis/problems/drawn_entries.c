@@ -1,14 +1,25 @@
 #include "analysis/problems/drawn_entries.h"
 
+#include <string.h>
+
+#include "analysis/base/builder.h"
+#include "analysis/base/phrase.h"
 #include "scenarios/language/read/parameters.h"
 #include "scenarios/language/text/yaml_path.h"
+#include "sim/base/rng.h"
+
+static bool is_at(const struct drawn_entry *e, struct fault_entry entry)
+{
+    return e->entry.list == entry.list && e->entry.index == entry.index;
+}
 
 /* Returns d->count if there is none. */
-static uint32_t place_of(const struct drawn_entries *d, struct fault_entry entry, uint32_t kind)
+static uint32_t place_of(const struct drawn_entries *d, struct drawn_entry wanted)
 {
     for (uint32_t i = 0; i < d->count; i++) {
         const struct drawn_entry *e = &d->all[i];
-        if (e->entry.list == entry.list && e->entry.index == entry.index && e->kind == kind)
+        if (is_at(e, wanted.entry) && e->kind == wanted.kind
+            && e->alternative == wanted.alternative)
             return i;
     }
     return d->count;
@@ -16,7 +27,7 @@ static uint32_t place_of(const struct drawn_entries *d, struct fault_entry entry
 
 static void add_entry(struct drawn_entries *d, struct drawn_entry more)
 {
-    const uint32_t place = place_of(d, more.entry, more.kind);
+    const uint32_t place = place_of(d, more);
     if (place < d->count)
         d->all[place].runs += more.runs;
     else if (d->count < DRAWN_ENTRIES_MAX)
@@ -28,8 +39,42 @@ static void add_entry(struct drawn_entries *d, struct drawn_entry more)
 void drawn_entries_note(struct drawn_entries *one, struct fault_entry entry, uint32_t kind)
 {
     sim_assert(one->runs == 1);
-    if (place_of(one, entry, kind) == one->count)
-        add_entry(one, (struct drawn_entry){entry, kind, .runs = 1});
+    const struct drawn_entry new = {entry, kind, .runs = 1};
+    if (place_of(one, new) == one->count)
+        add_entry(one, new);
+}
+
+const char *drawn_entry_text(struct arena *arena, const struct scenario *s,
+                             struct fault_entry entry)
+{
+    const char *list = entry_list_names[entry.list];
+    const struct phrase path = phrase_format("%s.%u", list, entry.index);
+    bool is_drawn = false;
+    for (const char *const *key = scenario_drawn_keys(s); *key != NULL; key++)
+        is_drawn |= path_is_within(path.text, *key);
+    const struct yaml *value = is_drawn ? yaml_find(scenario_tree(s), list, NULL) : NULL;
+    if (value == NULL)
+        return NULL;
+    if (value->kind == YAML_LIST && entry.index < value->count)
+        value = value->entries[entry.index].value;
+    struct builder b;
+    yaml_write(builder_open(&b, arena), value);
+    return builder_close(&b);
+}
+
+void drawn_entries_name(struct drawn_entries *one, struct fault_entry entry, const char *text)
+{
+    for (uint32_t i = 0; text != NULL && i < one->count; i++)
+        if (is_at(&one->all[i], entry))
+            one->all[i].alternative = rng_key(text, strlen(text));
+}
+
+uint64_t drawn_entries_alternative(const struct drawn_entries *one, struct fault_entry entry)
+{
+    for (uint32_t i = 0; i < one->count; i++)
+        if (is_at(&one->all[i], entry))
+            return one->all[i].alternative;
+    return 0;
 }
 
 static bool draws_entries(const struct scenario *s)
@@ -54,6 +99,10 @@ void drawn_entries_of(struct drawn_entries *one, const struct scenario *s)
         const struct hiccup_source *h = &s->hiccups[i];
         drawn_entries_note(one, (struct fault_entry){ENTRY_HICCUPS, h->entry}, h->fault.kind);
     }
+    struct arena arena = {0};
+    for (uint32_t i = 0; i < one->count; i++)
+        drawn_entries_name(one, one->all[i].entry, drawn_entry_text(&arena, s, one->all[i].entry));
+    arena_free(&arena);
 }
 
 void drawn_entries_add(struct drawn_entries *sum, const struct drawn_entries *more)
@@ -64,11 +113,10 @@ void drawn_entries_add(struct drawn_entries *sum, const struct drawn_entries *mo
         add_entry(sum, more->all[i]);
 }
 
-uint64_t drawn_entries_runs_without(const struct drawn_entries *d, struct fault_entry entry,
-                                    uint32_t kind)
+uint64_t drawn_entries_runs_without(const struct drawn_entries *d, struct drawn_entry entry)
 {
     if (d->is_incomplete)
         return 0;
-    const uint32_t place = place_of(d, entry, kind);
+    const uint32_t place = place_of(d, entry);
     return d->runs - (place < d->count ? d->all[place].runs : 0);
 }

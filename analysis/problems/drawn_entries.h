@@ -2,6 +2,7 @@
 #ifndef CONCLAVE_PROBLEMS_DRAWN_ENTRIES_H
 #define CONCLAVE_PROBLEMS_DRAWN_ENTRIES_H
 
+#include "scenarios/language/text/arena.h"
 #include "sim/result.h"
 
 #define DRAWN_ENTRIES_MAX 32u
@@ -10,6 +11,7 @@ struct drawn_entry {
     struct fault_entry entry;
     uint32_t kind; /* index into fault_kinds[], or FAULT_KIND_ANY */
     uint64_t runs;
+    uint64_t alternative; /* a hash of drawn_entry_text(); or 0 */
 };
 
 /* All zero: no run has drawn its entries. */
@@ -26,8 +28,15 @@ void drawn_entries_of(struct drawn_entries *one, const struct scenario *scenario
 void drawn_entries_note(struct drawn_entries *one, struct fault_entry entry, uint32_t kind);
 void drawn_entries_add(struct drawn_entries *sum, const struct drawn_entries *more);
 
-/* The number of runs that are known to lack this entry. */
-uint64_t drawn_entries_runs_without(const struct drawn_entries *d, struct fault_entry entry,
-                                    uint32_t kind);
+/* The entry as YAML, if the seed has drawn it as a whole, or its list; else NULL. Each such
+ * alternative is a fault of its own. */
+const char *drawn_entry_text(struct arena *arena, const struct scenario *s,
+                             struct fault_entry entry);
+/* Gives that text to an entry of a single run. */
+void drawn_entries_name(struct drawn_entries *one, struct fault_entry entry, const char *text);
+uint64_t drawn_entries_alternative(const struct drawn_entries *one, struct fault_entry entry);
+
+/* The number of runs that are known to lack this entry. Its `runs` do not matter. */
+uint64_t drawn_entries_runs_without(const struct drawn_entries *d, struct drawn_entry entry);
 
 #endif

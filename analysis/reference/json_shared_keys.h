@@ -53,13 +53,18 @@
     {NULL, "harms[].restless_runs", "of stays_down: runs that serve between outages; else 0"}
 /* `at` is "", or the path of the object that has the key "untested", with its dot. */
 #define UNTESTED_KEYS(at) \
-    {NULL, at "untested.runs", "number of runs that are counted in any of the next four keys"}, \
+    {NULL, at "untested.runs", "runs with any gap below; of many runs, 0 if all are tolerated"}, \
     {NULL, at "untested.missed", "runs in which an entry of `faults` or `steps` had no effect"}, \
     {NULL, at "untested.open", "runs that ended during an outage or a write outage"}, \
     {NULL, at "untested.ended_early", "runs stopped by a limit or an illegal call"}, \
     {NULL, at "untested.never_led", "runs that never had a usable leader"}, \
     {NULL, at "untested.unwritten", "runs in which no write of a `client` was acknowledged"}, \
     {NULL, at "untested.unread", "runs in which a `client` did not read all its writes back"}, \
+    {NULL, at "untested.recovered", "of `open`: the outage ends in the tail"}, \
+    {NULL, at "untested.too_short", "runs that fail an expectation of safety in the tail"}, \
+    {NULL, at "untested.needed_seconds", "a run of this length shows these failures; or null"}, \
+    {NULL, at "untested.late_fault", "runs that may end before the effects of a fault"}, \
+    {NULL, at "untested.ended_by_settle", "runs with a long outage that lasted until `settle`"}, \
     {NULL, at "untested.faults[].entry", "an entry without effect, such as faults.0 or chaos"}, \
     {NULL, at "untested.faults[].kind", "kind of its faults, or null"}, \
     {NULL, at "untested.faults[].reason", "as in the table conclave_miss of a database"}, \

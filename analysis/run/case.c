@@ -5,7 +5,6 @@
 #include "analysis/base/array.h"
 #include "analysis/base/builder.h"
 #include "analysis/compare/judge/test_cases.h"
-#include "analysis/compare/variants/gaps.h"
 #include "analysis/runner/repeat.h"
 #include "analysis/runner/summary/heading.h"
 
@@ -51,7 +50,7 @@ static void add_failed_runs(const struct failed_runs *f, struct suite_case *c)
 static const char *strict_lines(struct arena *arena, const struct checked_variant *v)
 {
     const struct untested *untested = &v->ledger->untested;
-    if (untested->incomplete > 0)
+    if (untested_is_incomplete(untested))
         return arena_format(arena, "--strict: %s\n", untested_words(arena, untested, UNTESTED_ALL));
     struct builder b;
     FILE *out = builder_open(&b, arena);
@@ -74,8 +73,9 @@ static const char *strict_lines(struct arena *arena, const struct checked_varian
 /* A single seed rarely shows a `sometimes`, so that is no news. */
 static const char *untested_lines(struct arena *arena, const struct checked_variant *v)
 {
-    const char *lines = untested_words(arena, &v->ledger->untested,
-                                       UNTESTED_MISSES | UNTESTED_ENDED_EARLY | UNTESTED_CLIENT);
+    const char *lines
+        = untested_words(arena, &v->ledger->untested,
+                         UNTESTED_MISSES | UNTESTED_ENDED_EARLY | UNTESTED_CLIENT | UNTESTED_TAIL);
     for (size_t i = 0; v->ledger->runs > 1 && i < v->ledger->goal_count; i++)
         if (v->goals[i].kind == EXPECTED_SOMETIMES && v->goals[i].result == CHECK_SKIPPED)
             lines = arena_format(arena,
@@ -181,14 +181,12 @@ bool case_describe(struct run_sums *sums, struct case_style style, struct suite_
 {
     struct arena *arena = sums->arena;
     const struct scenario *scenario = sums->scenario;
-    (sums->is_auto ? gaps_excuse : gaps_excuse_open)(&sums->ledger->untested, &sums->problems);
     c->checks = run_sums_judge(sums, arena);
     c->outcome = c->checks.failure == NULL ? SUITE_PASSED : SUITE_FAILED;
     describe_goals(sums, style, c);
     add_failed_runs(&sums->failed, c);
     const bool is_rejected = sums->request->strict && c->checks.is_untested;
-    if (c->goal_count > 0
-        || (is_rejected && (sums->is_single_run || sums->ledger->untested.incomplete > 0)))
+    if (is_rejected && (sums->is_single_run || untested_misses_too_often(&sums->ledger->untested)))
         add_failed_runs(&sums->doubtful, c);
     if (is_rejected)
         blame_all(sums, strict_lines(arena, c->checks.variants), STRICT_REASON, c);
@@ -212,5 +210,8 @@ bool case_describe(struct run_sums *sums, struct case_style style, struct suite_
         return false;
     if (sums->request->junit != NULL)
         make_tests(sums, c);
+    if (sums->request->quiet && c->outcome == SUITE_PASSED)
+        c->caveats.notes = caveats_join_notes(arena, c->caveats.notes,
+                                              caveats_tail_notes(arena, &sums->ledger->untested));
     return true;
 }

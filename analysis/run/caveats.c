@@ -78,6 +78,12 @@ struct caveats caveats_of_bases(struct arena *arena, const struct scenario *s)
                             NULL};
 }
 
+const char *caveats_tail_notes(struct arena *arena, const struct untested *untested)
+{
+    const char *lines = untested_words(arena, untested, UNTESTED_TAIL);
+    return caveats_lines(arena, (struct caveats){"", lines, NULL}, "note: ");
+}
+
 const char *caveats_join_notes(struct arena *arena, const char *notes, const char *more)
 {
     return strstr(notes, more) != NULL ? notes : arena_format(arena, "%s%s", notes, more);

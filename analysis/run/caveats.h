@@ -3,6 +3,7 @@
 #define CONCLAVE_RUN_CAVEATS_H
 
 #include "analysis/problems/problem_table.h"
+#include "analysis/problems/untested.h"
 
 struct caveats {
     /* "split brain in 708 of 1024 runs, which no goal covers"; or "". */
@@ -19,6 +20,8 @@ struct caveats caveats_of(struct arena *arena, const struct scenario *scenario,
 struct caveats caveats_of_invariants(struct arena *arena, const struct excused *excused);
 /* Those of its notes that say what the runs lack of a configuration among the bases. */
 struct caveats caveats_of_bases(struct arena *arena, const struct scenario *scenario);
+/* What the tails have shown, as notes. Only --quiet lacks them otherwise. */
+const char *caveats_tail_notes(struct arena *arena, const struct untested *untested);
 /* The notes of several variants: `more` is appended unless `notes` has it already. */
 const char *caveats_join_notes(struct arena *arena, const char *notes, const char *more);
 bool caveats_exist(struct caveats caveats);

@@ -80,7 +80,7 @@ static void run_seeds(struct seed_work *w)
     w->options = (struct pool_options){.events_max = s->run->events_max,
                                        .memory_max = s->run->memory_max,
                                        .with_candidacies = s->run->db != NULL,
-                                       .finds_prognoses = true,
+                                       .finds_tails = true,
                                        .progress
                                        = is_one_run && !w->progress.hidden ? &w->progress : NULL};
     const struct pool_work work = {run_seed,

@@ -197,5 +197,12 @@ const struct advice_change advice_changes[] = {
      "Bully, and a line of followers for a win. Delete such server files, and learn them again"},
     {"0.13.0", "why, tune, review",
      "a shorter timeout could count as the fix of a storm that it only cut into pieces"},
+    {"0.13.0", "run, sweep, compare, report",
+     "an outage at the end of a run was compared with other outages, and not with the limit. "
+     "--strict passed a test that ended just before a split brain, and a drawn fault that never "
+     "happened"},
+    {"0.13.0", "compare, report",
+     "the steps after a failed one failed, too, and a `sometimes` could pass through an "
+     "expectation of another variant"},
     {NULL, NULL, NULL},
 };

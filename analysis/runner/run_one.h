@@ -65,8 +65,11 @@ void worker_lend(struct worker *worker);
 struct worker *worker_create_waiting(const struct scenario *scenario, uint64_t memory_max,
                                      sim_ns calm);
 /* Sets the prognosis of a finished run. If the run ends with a problem, this repeats it, and waits.
- * problems_of() needs the prognosis to tell that a cluster stays down. False: *failure says why. */
+ * problems_of() needs the prognosis to tell that a cluster stays down. It also decides the
+ * expectations that an open outage has left undecided. False: *failure says why. */
 bool run_find_prognosis(struct run_record *record, struct failure *failure);
+/* The same, and all else that a verdict needs: see tail.h. */
+bool run_find_tail(struct run_record *record, struct failure *failure);
 
 /* Runs one seed with a new worker. `observer` can be NULL. False: *failure says why. */
 bool run_once(const struct scenario *scenario, uint64_t seed, uint64_t events_max,

@@ -17,6 +17,7 @@ bool stored_untested_read_note(struct database *d, int64_t run, struct document 
 
 struct stored_untested {
     struct run_rows ends, misses, drawn_faults, server_notes, configuration_notes;
+    struct run_rows alternatives, tails, outage_lengths;
     struct run_rows longest_write_outage, failed_steps, acknowledged_writes, lost_writes;
 };
 

@@ -66,12 +66,7 @@ static void take_goals(struct arena *arena, struct checks *c, struct distinct *p
     v->goals = arena_array(arena, v->ledger->goal_count, sizeof *v->goals);
     for (size_t i = 0; i < v->ledger->goal_count; i++) {
         const struct ledger_goal *goal = &v->ledger->goals[i];
-        struct tally t = goal->tally;
-        const bool others_pass = goal->kind == EXPECTED_ALWAYS && t.passed > 0;
-        if (v->ledger->ends_as_usual && others_pass && t.cut_off == tally_unmet(&t)) {
-            t.excused = t.undecided;
-            t.undecided = 0;
-        }
+        const struct tally t = goal->tally;
         sim_assert(tally_judged(&t) + t.unreached + t.excused == goal->runs);
         v->goals[i] = (struct checked_goal){goal->text, goal->kind, .tally = t};
         struct checked_expectation *shared = shared_goal(arena, c, places, goal);

@@ -69,7 +69,11 @@ struct checks {
 struct checks checks_judge(struct arena *arena, const struct ledger *ledgers,
                            const struct objective_verdicts *objectives, uint32_t count,
                            struct check_rules rules);
-/* The same for the groups of a database. False with *failure. */
+/* A ledger for each group of a database, in the arena. NULL with *failure. */
+struct ledger *ledgers_read(struct database *database, const struct run_groups *groups,
+                            const struct contenders *contenders, struct arena *arena,
+                            struct failure *failure);
+/* Judges the groups of a database. False with *failure. */
 bool checks_read(struct database *database, const struct run_groups *groups,
                  const struct contenders *contenders, struct check_rules rules, struct arena *arena,
                  struct checks *checks, struct failure *failure);

@@ -88,8 +88,6 @@ struct untested ledger_add(struct ledger *ledger, const struct run_record *recor
         const struct expectation *e = &record->scenario->expectations[i];
         const struct expectation_outcome *o = &record->expectations[i];
         struct ledger_goal *goal = ledger_goal(ledger, e->text, e->sometimes);
-        goal->tally.cut_off
-            += untested.open > 0 && o->truth == TRUTH_UNDECIDED && goal->last_run != ending.run;
         if (o->truth == TRUTH_TRUE && !o->measured && ledger->keeps_details)
             goal->cannot_fail = untested_cannot_fail(record, i);
         if (!count(goal, (struct outcome){o->truth, o->measured, seed, ending.run}) || e->step == 0)

@@ -13,9 +13,9 @@ enum expected_kind { EXPECTED_ALWAYS, EXPECTED_SOMETIMES, EXPECTED_STEP, EXPECTE
 struct tally {
     uint64_t passed, failed, undecided;
     uint64_t unreached;  /* they ended before this step did */
-    uint64_t excused;    /* see gaps_end_as_usual() */
+    uint64_t excused;    /* see gaps_excuse_earlier() */
     uint64_t unmeasured; /* of those that passed: they had nothing to measure */
-    uint64_t cut_off;    /* of the undecided ones: they ended during an outage */
+    uint64_t cut_off;    /* for that: stored runs that are undecided, and end in an outage */
     uint64_t first_seed; /* the lowest one that failed or is undecided */
     int64_t first_run;   /* its id, if it comes from a database */
 };
@@ -53,7 +53,6 @@ struct ledger {
     struct ledger_goal *goals; /* in the order of their first runs */
     size_t goal_count;
     struct untested untested;
-    bool ends_as_usual; /* the caller sets it; see gaps_end_as_usual() */
     struct distinct places[EXPECTED_KINDS];
 };
 

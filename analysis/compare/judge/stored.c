@@ -2,7 +2,6 @@
 #include <stdlib.h>
 
 #include "analysis/compare/judge/checks.h"
-#include "analysis/compare/variants/gaps.h"
 
 static bool ends_in_outage(const struct contender *own, int64_t seed)
 {
@@ -41,22 +40,41 @@ static bool read_rows(struct database *database, const struct run_groups *groups
     return selection_close(&rows);
 }
 
+/* See gaps_excuse_earlier(). Another run must have passed the expectation. */
+static void excuse_earlier_runs(struct ledger *ledger)
+{
+    for (size_t i = 0; ledger->untested.is_open_excused && i < ledger->goal_count; i++) {
+        struct tally *t = &ledger->goals[i].tally;
+        if (ledger->goals[i].kind == EXPECTED_ALWAYS && t->passed > 0
+            && t->cut_off == tally_unmet(t)) {
+            t->excused = t->undecided;
+            t->undecided = 0;
+        }
+    }
+}
+
+struct ledger *ledgers_read(struct database *database, const struct run_groups *groups,
+                            const struct contenders *contenders, struct arena *arena,
+                            struct failure *failure)
+{
+    struct ledger *ledgers = arena_array(arena, (size_t) groups->count + 1, sizeof *ledgers);
+    for (uint32_t i = 0; i < groups->count; i++)
+        ledgers[i] = (struct ledger){arena, .untested = contenders->all[i].untested};
+    const bool good = read_rows(database, groups, contenders, ledgers, failure);
+    for (uint32_t i = 0; i < groups->count; i++) {
+        excuse_earlier_runs(&ledgers[i]);
+        ledger_close(&ledgers[i]);
+    }
+    return good ? ledgers : NULL;
+}
+
 bool checks_read(struct database *database, const struct run_groups *groups,
                  const struct contenders *contenders, struct check_rules rules, struct arena *arena,
                  struct checks *checks, struct failure *failure)
 {
     const struct objective_verdicts *objectives = objectives_read(database, groups, arena, failure);
-    struct ledger *ledgers = arena_array(arena, (size_t) groups->count + 1, sizeof *ledgers);
-    for (uint32_t i = 0; i < groups->count; i++) {
-        const struct contender *own = &contenders->all[i];
-        ledgers[i] = (struct ledger){arena, .untested = own->untested};
-        ledgers[i].ends_as_usual
-            = gaps_end_as_usual(&own->untested, &own->problems, contenders->z == Z_SEQUENTIAL);
-    }
-    const bool good
-        = objectives != NULL && read_rows(database, groups, contenders, ledgers, failure);
-    for (uint32_t i = 0; i < groups->count; i++)
-        ledger_close(&ledgers[i]);
-    *checks = checks_judge(arena, ledgers, objectives, good ? groups->count : 0, rules);
-    return good;
+    const struct ledger *ledgers
+        = objectives != NULL ? ledgers_read(database, groups, contenders, arena, failure) : NULL;
+    *checks = checks_judge(arena, ledgers, objectives, ledgers != NULL ? groups->count : 0, rules);
+    return ledgers != NULL;
 }

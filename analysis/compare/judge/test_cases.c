@@ -50,7 +50,10 @@ void test_cases_add(struct junit *tests, const struct checks *checks, uint32_t v
     if (v->has_gaps && !are_gaps_last)
         add_gaps(tests, u, texts);
     struct junit_case c = case_of(ledger, texts, "promises of the algorithm");
+    const char *notes = untested_words(tests->arena, u, UNTESTED_LATE);
     c.output = texts->caveats;
+    if (*notes != '\0')
+        c.output = arena_format(tests->arena, "%s\n%s", notes, c.output != NULL ? c.output : "");
     if (ledger->invariants.tally.failed > 0) {
         blame_runs(tests->arena, ledger, &ledger->invariants, texts, &c);
         c.failure = "an invariant was violated";

@@ -46,8 +46,6 @@ void checked_goal_print(FILE *out, struct palette p, const struct checked_goal *
         fprintf(out, ", %" PRIu64 " undecided", t->undecided);
     if (t->unmeasured > 0 && tally_unmet(t) == 0)
         fprintf(out, "; %" PRIu64 " had nothing to measure", t->unmeasured);
-    if (t->excused > 0)
-        fprintf(out, "; %" PRIu64 " more ended during an ordinary outage", t->excused);
     fputs(")\n", out);
 }
 
@@ -59,7 +57,7 @@ void checked_goal_put(struct json *j, const struct checked_goal *goal)
     json_bool(j, "sometimes", goal->kind == EXPECTED_SOMETIMES);
     json_text(j, "outcome", is_open(goal) ? "open" : outcome);
     json_unsigned(j, "passed_runs", t->passed);
-    json_unsigned(j, "runs", tally_judged(t) + t->excused);
-    json_unsigned(j, "undecided_runs", t->undecided + t->excused);
+    json_unsigned(j, "runs", tally_judged(t));
+    json_unsigned(j, "undecided_runs", t->undecided);
     json_unsigned(j, "unmeasured_runs", t->unmeasured);
 }

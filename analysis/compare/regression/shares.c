@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
+#include "analysis/compare/judge/checks.h"
 #include "analysis/compare/regression/regression.h"
 #include "analysis/store/read/figures.h"
 
@@ -132,14 +133,29 @@ static struct unmet *find_unmet(struct regression *r, struct unmet_list *list, u
     return &list->all[place->number];
 }
 
+/* Not if the runs are excused, or did not reach the step. */
+static bool counts_undecided(const struct ledger *ledger, const char *text)
+{
+    for (size_t i = 0; i < ledger->goal_count; i++)
+        if (ledger->goals[i].tally.undecided > 0 && strcmp(ledger->goals[i].text, text) == 0)
+            return true;
+    return false;
+}
+
 static bool read_unmet(struct regression *r, enum regression_side side, struct unmet_list *list,
                        struct failure *failure)
 {
+    const struct ledger *ledgers = ledgers_read(r->databases[side], &r->groups[side],
+                                                &r->contenders[side], &r->arena, failure);
+    if (ledgers == NULL)
+        return false;
     struct stored_expectation row;
     struct selection rows = select_expectations(r->databases[side], &row, failure);
     while (selection_next(&rows)) {
         const uint32_t group = row.passed ? GROUP_NONE : groups_of(&r->groups[side], row.run);
         if (group == GROUP_NONE || !contenders_is_binding(&r->contenders[side], group, row.text))
+            continue;
+        if (row.undecided && !counts_undecided(&ledgers[group], row.text))
             continue;
         const struct contender *c = &r->contenders[side].all[group];
         const struct scores *run = bsearch(&(struct scores){.seed = (uint64_t) row.seed}, c->runs,

@@ -399,8 +399,8 @@ bool contenders_read(struct database *database, const struct run_groups *groups,
         if (into->all[i].runs != NULL)
             qsort(into->all[i].runs, into->all[i].run_count, sizeof(struct scores), scores_by_seed);
     for (size_t i = 0; good && i < into->count; i++)
-        (into->z == Z_SEQUENTIAL ? gaps_excuse : gaps_excuse_open)(&into->all[i].untested,
-                                                                   &into->all[i].problems);
+        gaps_excuse_earlier(&into->all[i].untested, &into->all[i].problems,
+                            into->z == Z_SEQUENTIAL);
     into->has_own_price = good;
     for (size_t i = 0; good && i < into->count; i++)
         into->has_own_price &= into->facts[i].priced;

@@ -494,7 +494,7 @@ static enum exit_status explain(const struct why_request *request, struct run_re
     const struct answer a = {request,   record, counterfactual, events_max, &options,
                              &overview, j,      &failure,       text_out()};
     const bool is_plain = !request->json && !is_narrowed(request);
-    bool good = run_find_prognosis(record, &failure) && find_overview(&a);
+    bool good = run_find_tail(record, &failure) && find_overview(&a);
     const bool explains
         = good && (request->json || why_logs_print(text_out(), record) || !is_plain);
     if (explains && !request->json)

@@ -93,9 +93,20 @@ struct goal goal_of(const struct run_record *record)
             return (struct goal){.kind = GOAL_EXPECTATION,
                                  .text = e->text,
                                  .expression = e->expression,
-                                 .truth = truth};
+                                 .truth = truth,
+                                 .is_from_tail = record->expectations[i].is_from_tail};
     }
     return (struct goal){.kind = GOAL_NONE};
+}
+
+/* A counterfactual run has no tail, so there an open outage stands for one that is too long. */
+static bool fails_alike(const struct goal *goal, const struct run_record *record)
+{
+    struct run_result judged = record->result;
+    judged.metrics = run_record_judged(record);
+    const enum truth truth = expression_judge(goal->expression, &judged);
+    const bool lacks_tail = goal->is_from_tail && record->prognosis == PROGNOSIS_UNKNOWN;
+    return truth == goal->truth || (lacks_tail && truth == TRUTH_UNDECIDED);
 }
 
 bool goal_met(const struct goal *goal, const struct run_record *record)
@@ -111,7 +122,7 @@ bool goal_met(const struct goal *goal, const struct run_record *record)
     case GOAL_VIOLATION:
         return goal_violation(record, goal->property) != NULL;
     case GOAL_EXPECTATION:
-        return expression_judge(goal->expression, &record->result) == goal->truth;
+        return fails_alike(goal, record);
     case GOAL_NONE:
         return false;
     }

@@ -40,6 +40,7 @@ struct goal {
     const char *text;                    /* of the expression or expectation; borrowed */
     uint32_t property;                   /* of the violation */
     enum truth truth;                    /* of the expectation */
+    bool is_from_tail;                   /* see struct expectation_outcome */
     struct failed_step end;              /* of the original run; no other step may fail */
 };
 

@@ -117,6 +117,14 @@ static void show_progress(void *shrinker, const struct world *world)
                      s->runs, 100 - 100 * s->budget->left / s->budget->total);
 }
 
+/* Otherwise a smaller run could end in an outage with which `run` passes. */
+static bool needs_tail(const struct goal *goal, const struct run_record *record)
+{
+    const bool is_open = goal->is_from_tail || goal->truth == TRUTH_UNDECIDED;
+    return goal->kind == GOAL_EXPECTATION && is_open
+           && expression_judge(goal->expression, &record->result) == TRUTH_UNDECIDED;
+}
+
 static bool shows(struct shrinker *s, const struct scenario *scenario, struct run_record *record)
 {
     const uint64_t twice = 2 * s->original_events;
@@ -126,8 +134,13 @@ static bool shows(struct shrinker *s, const struct scenario *scenario, struct ru
     struct worker *worker = worker_create_with(scenario, &options);
     if (worker != NULL)
         worker_watch(worker, show_progress, s);
-    const bool has_run = worker != NULL && worker_run(worker, s->sketch.seed, events_max, record);
+    bool has_run = worker != NULL && worker_run(worker, s->sketch.seed, events_max, record);
     worker_free(worker);
+    if (has_run && needs_tail(&s->goal, record)) {
+        struct failure ignored = {0}; /* `has_failed` stands for it */
+        has_run = run_find_prognosis(record, &ignored);
+        failure_clear(&ignored);
+    }
     if (interrupt_came()) /* the signal may have ended a program of this run */
         return false;
     s->has_failed |= !has_run;

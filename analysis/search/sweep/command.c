@@ -144,7 +144,7 @@ bool sweep_begin(struct sweep *s, const struct sweep_request *request, const str
     s->db = db;
     s->options = request->pool;
     s->options.causes = request->causes ? &root_cause_finder : NULL;
-    s->options.tells_of_pauses = s->options.finds_prognoses = s->options.with_candidacies = true;
+    s->options.tells_of_pauses = s->options.finds_tails = s->options.with_candidacies = true;
     s->ledgers = arena_array(&s->arena, count, sizeof *s->ledgers);
     for (unsigned v = 0; v < count; v++)
         s->ledgers[v].arena = &s->arena;

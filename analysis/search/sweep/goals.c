@@ -9,16 +9,11 @@
 
 bool sweep_goals_need_figures(const struct sweep *s)
 {
-    bool has_open_outage = false, has_goals = false;
-    for (unsigned v = 0; v < s->plan->variant_count; v++) {
-        has_open_outage |= s->ledgers[v].untested.open > 0;
+    bool has_goals = false;
+    for (unsigned v = 0; v < s->plan->variant_count; v++)
         has_goals |= s->ledgers[v].goal_count > 0;
-    }
-    if (s->excused_runs > 0 || s->before > 0) /* only the database knows the earlier runs */
-        return true;
-    if (has_goals)
-        return has_open_outage || s->unsafe_runs > 0;
-    return has_open_outage && s->request->strict;
+    /* Only the database knows the earlier runs. */
+    return s->excused_runs > 0 || s->before > 0 || (has_goals && s->unsafe_runs > 0);
 }
 
 static const char *why_always_true(const struct scenario *sc, const struct ledger_goal *goal)
@@ -38,17 +33,6 @@ void sweep_judge(struct sweep *s, const struct figures *figures)
             (void) ledger_goal(own, sc->expectations[i].text, sc->expectations[i].sometimes);
         for (size_t i = 0; i < own->goal_count; i++)
             own->goals[i].cannot_fail = why_always_true(sc, &own->goals[i]);
-        const bool is_auto = s->request->is_sequential;
-        /* Only the database knows how the runs before --resume ended. */
-        for (uint32_t g = 0; g < figures->verdict.checks.variant_count; g++) {
-            const struct ledger *stored = figures->verdict.checks.variants[g].ledger;
-            for (size_t i = 0; figures->variants[g] == v && i < stored->goal_count; i++)
-                if (stored->goals[i].kind == EXPECTED_ALWAYS)
-                    ledger_goal(own, stored->goals[i].text, false)->tally.cut_off
-                        = stored->goals[i].tally.cut_off;
-        }
-        own->ends_as_usual = gaps_end_as_usual(&own->untested, &figures->problems[v], is_auto);
-        (is_auto ? gaps_excuse : gaps_excuse_open)(&own->untested, &figures->problems[v]);
     }
     const struct check_rules rules = {s->request->strict, .is_shard = s->plan->shard_count > 1};
     s->checks
@@ -135,7 +119,7 @@ static void print_caveats(struct sweep *s, const struct figures *figures)
             own.excused = NULL;
         }
         notes = caveats_join_notes(&s->arena, notes, own.notes);
-        own.notes = "";
+        own.notes = s->request->quiet ? caveats_tail_notes(&s->arena, &s->ledgers[v].untested) : "";
         const char *before = *name != '\0' ? arena_format(&s->arena, "%s: ", name) : "conclave: ";
         if (prints_causes(s))
             fputs(caveats_lines(&s->arena, own, before), text_err());

@@ -5,7 +5,7 @@
 #include "analysis/run/caveats.h"
 #include "analysis/search/sweep/figures.h"
 
-/* Whether the figures could excuse a run, or show a caveat. */
+/* Whether the figures could show a caveat. */
 bool sweep_goals_need_figures(const struct sweep *s);
 /* Sets s->checks. Call it after the last run, and after figures_read() if that is needed. */
 void sweep_judge(struct sweep *s, const struct figures *figures);

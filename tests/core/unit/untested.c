@@ -58,9 +58,9 @@ Test(untested, records_and_the_database_tell_the_same)
     expect_words(HEAD "faults: [{at: 5ms, crash: leader}]\n",
                  "The crash at 5 ms had no target in 4 of 4 runs, because no leader existed yet. "
                  "Crash it later, or add `wait_for_leader: true`.");
-    expect_words(HEAD "faults: [{at: 1s, crash: all}]\n",
-                 "An outage lasted to the end in 4 of 4 runs, so its length is only a lower bound. "
-                 "Unless the cluster stays down, increase `duration`, or set `settle`.");
+    expect_words(
+        HEAD "faults: [{at: 1s, crash: all}]\n",
+        "An outage lasted to the end in 4 of 4 runs, so its length is only a lower bound.");
     expect_words(HEAD "raft: {election_timeout: 10s}\n",
                  "The cluster never had a usable leader in 4 of 4 runs, so no failover was tested. "
                  "Check the timeouts, or increase `duration`.");
