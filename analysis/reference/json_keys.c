@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#define UNDECIDED "whether no goal failed, but an objective has too few runs or is not tested"
 #define FAILURE_BOUND "95 % upper bound of the share of runs that fail an expectation; or null"
 
 /* `[]` stands for each element of a list, and NAME for a key that is the name of something. */
@@ -31,6 +32,7 @@ static const struct json_key {
     {NULL, "runs_dropped", "only if --trace made one run instead of the scenario's `runs`"},
     {NULL, "trace_hash", "16 hexadecimal digits; equal hashes mean equal runs"},
     {NULL, "passed", "whether all expectations passed"},
+    {NULL, "undecided", UNDECIDED},
     STORED_RUN_KEYS,
     PROBLEM_KEYS,
     SUMMARY_KEYS(""),
@@ -38,6 +40,7 @@ static const struct json_key {
     UNTESTED_KEYS(""),
     SUITE_KEYS,
     SUMMARY_KEYS("scenarios[]."),
+    {NULL, "scenarios[].undecided", UNDECIDED},
     {NULL, "scenarios[].failed_goals[].text", "an expectation or objective that failed"},
     {NULL, "scenarios[].failed_goals[].metric", "the metric that fails it, or null"},
     {NULL, "scenarios[].failed_goals[].seed", "of its worst run, or null"},
@@ -120,6 +123,7 @@ static const struct json_key {
     {NULL, "failure_bound", FAILURE_BOUND},
     {NULL, "replaced_runs", "earlier runs that --replace deleted"},
     {NULL, "passed", "whether all expectations passed"},
+    {NULL, "undecided", UNDECIDED},
     {NULL, "verdict", "which variant to choose, as a sentence: see `conclave describe verdict`"},
     {NULL, "choice",
      "name of the variant that wins; null for a tie or a trade-off, or if conditions differ"},

@@ -162,7 +162,8 @@ static bool add_case(struct suite *s, struct suite_case c, enum exit_status stat
         return false;
     s->report.counts[c.outcome]++;
     const bool is_failure = c.outcome != SUITE_PASSED && (c.outcome != SUITE_SKIPPED || s->strict);
-    const bool is_shown = !s->quiet || is_failure || caveats_exist(c.caveats);
+    const bool is_shown
+        = !s->quiet || is_failure || c.checks.is_undecided || caveats_exist(c.caveats);
     if (!s->json && !is_only_error && is_shown) {
         suite_print_case(&s->report, suite_stream(s));
         (void) fflush(text_out());

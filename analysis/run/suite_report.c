@@ -53,6 +53,18 @@ static bool could_not_set_up(const struct suite_case *c)
     return c->failed_runs > 0 && c->setup_failures == c->failed_runs;
 }
 
+static bool is_undecided(const struct suite_case *c)
+{
+    return c->outcome == SUITE_PASSED && c->checks.is_undecided;
+}
+
+static const char *mark_of(const struct suite_case *c)
+{
+    if (is_undecided(c))
+        return "UNDECIDED";
+    return could_not_set_up(c) ? "SETUP" : outcomes[c->outcome].mark;
+}
+
 static const char *verb_of(const struct suite_case *c)
 {
     return could_not_set_up(c) ? "could not set up" : "failed";
@@ -102,7 +114,7 @@ static void print_without_failure(const struct suite_case *c, FILE *out)
         print_unjudged(c, out);
         return;
     }
-    if (objectives_worst(&c->objectives) != OBJECTIVE_PASS)
+    if (is_undecided(c))
         fprintf(out, "%sUNDECIDED%s: an objective, after %s; --strict fails for that", p.doubt,
                 p.plain, runs.text);
     else
@@ -172,8 +184,7 @@ void suite_print_case(const struct suite_report *r, FILE *out)
     }
     print_folder(r, out);
     fputs("  ", out);
-    palette_put_verdict(out, palette_for(out),
-                        could_not_set_up(c) ? "SETUP" : outcomes[c->outcome].mark, 6);
+    palette_put_verdict(out, palette_for(out), mark_of(c), 6);
     fprintf(out, " %s", c->title);
     if (has_own_failure(c) && c->failed_runs > 0 && c->runs > 1)
         fprintf(out, " (%s in %" PRIu64 " of %" PRIu64 " runs)", verb_of(c), c->failed_runs,
@@ -183,8 +194,10 @@ void suite_print_case(const struct suite_report *r, FILE *out)
     print_lines(c->caveats.notes, INDENT, out);
     if (c->caveats.excused != NULL)
         print_lines(c->caveats.excused, INDENT, out);
-    if (r->is_quiet && c->outcome == SUITE_PASSED)
+    if (r->is_quiet && c->outcome == SUITE_PASSED) {
+        print_lines(is_undecided(c) ? c->objective_lines : "", INDENT, out);
         return;
+    }
     if (c->goal_count > 0) {
         print_lines(c->goal_lines, INDENT, out);
         print_lines(has_own_failure(c) ? "" : c->untested, INDENT, out);
@@ -203,20 +216,26 @@ void suite_print_total(const struct suite_report *r, FILE *out)
 {
     const char *between = ":";
     uint64_t runs = 0;
-    size_t not_set_up = 0;
+    size_t not_set_up = 0, undecided = 0;
     if (has_whole_summary(r))
         return;
     for (size_t i = 0; i < r->count; i++) {
         runs += r->cases[i].runs;
         not_set_up += could_not_set_up(&r->cases[i]);
+        undecided += is_undecided(&r->cases[i]);
     }
     fprintf(out, "\n%s", phrase_counted(r->count, "scenario").text);
     for (unsigned i = 0; i < SUITE_OUTCOME_COUNT; i++) {
-        const size_t count = r->counts[i] - (i == SUITE_FAILED ? not_set_up : 0);
+        const size_t count = r->counts[i] - (i == SUITE_FAILED ? not_set_up : 0)
+                             - (i == SUITE_PASSED ? undecided : 0);
         if (count > 0) {
             fprintf(out, "%s %zu %s", between, count, outcomes[i].counted);
             between = ",";
         }
+    }
+    if (undecided > 0) {
+        fprintf(out, "%s %zu undecided", between, undecided);
+        between = ",";
     }
     if (not_set_up > 0)
         fprintf(out, "%s %zu could not set up", between, not_set_up);
@@ -268,6 +287,7 @@ static const char *or_null(const char *text)
 
 static void put_runs(struct json *j, struct arena *arena, const struct suite_case *c)
 {
+    json_bool(j, "undecided", c->checks.is_undecided);
     problem_table_write_json(j, &c->summary);
     json_begin(j, "failed_goals", '[');
     for (size_t i = 0; i < c->goal_count; i++)

@@ -159,6 +159,16 @@ static uint64_t bounding_runs_of(const struct checks *c)
     return fewest == UINT64_MAX ? 0 : fewest;
 }
 
+static bool is_undecided(const struct checks *c)
+{
+    bool has_failed = c->variants_with[CHECK_FAILED] > 0, is_open = false;
+    for (uint32_t i = 0; i < c->variant_count; i++) {
+        has_failed |= c->variants[i].has_failed;
+        is_open |= objectives_worst(&c->objectives[i]) != OBJECTIVE_PASS;
+    }
+    return is_open && !has_failed;
+}
+
 struct checks checks_judge(struct arena *arena, const struct ledger *ledgers,
                            const struct objective_verdicts *objectives, uint32_t count,
                            struct check_rules rules)
@@ -177,6 +187,7 @@ struct checks checks_judge(struct arena *arena, const struct ledger *ledgers,
         distinct_free(&places[kind]);
     c.invariants.result = c.invariants.tally.failed > 0 ? CHECK_FAILED : CHECK_PASSED;
     c.failure = failure_of(arena, &c);
+    c.is_undecided = is_undecided(&c);
     c.bounding_runs = c.failure == NULL ? bounding_runs_of(&c) : 0;
     return c;
 }

@@ -60,6 +60,7 @@ struct checks {
     struct checked_goal invariants;
     bool has_objectives, has_gaps, is_untested; /* some variant */
     const char *failure; /* why the exit status is 1, as a clause; NULL: it is 0 */
+    bool is_undecided;   /* nothing has failed but --strict, and an objective has not passed */
     /* Without a failure: the fewest runs of a variant that passed a goal which each run must pass.
      * Otherwise, or without such a goal, 0. */
     uint64_t bounding_runs;

@@ -133,7 +133,11 @@ void sweep_print_pass(struct sweep *s, const struct figures *figures)
     const struct palette p = palette_for(text_out());
     (void) fflush(text_out());
     print_caveats(s, figures);
-    if (runs > 1 && !s->request->quiet && s->plan->shard_count == 1)
+    if (s->request->quiet || s->checks.rules.is_shard)
+        return;
+    if (s->checks.is_undecided)
+        text_printf("%sUNDECIDED%s: an objective; --strict fails for that\n", p.doubt, p.plain);
+    else if (runs > 1)
         text_printf("%sPASS%s: %s%s fail an expectation\n", p.good, p.plain,
                     sequence_bound_words(runs).text,
                     s->plan->variant_count > 1 ? " of each variant" : "");

@@ -80,6 +80,7 @@ void sweep_print_json(const struct sweep *s, const struct figures *figures, bool
     json_unsigned(&j, "limited_runs", s->limited_runs);
     json_unsigned(&j, "replaced_runs", s->replaced);
     json_bool(&j, "passed", passed);
+    json_bool(&j, "undecided", s->checks.is_undecided);
     const uint64_t bounding = passed ? s->checks.bounding_runs : 0;
     json_real(&j, "failure_bound", bounding > 0, share_ruled_out(bounding));
     json_text(&j, "verdict", figures->verdict.text);
