@@ -97,18 +97,17 @@ static bool is_accepted(const char *text)
     return report[0] == '\0';
 }
 
-Test(draw, a_single_goal_cannot_be_drawn)
+Test(draw, an_expectation_can_be_drawn_but_no_objective)
 {
-    cr_expect_not(is_accepted(BASE "expect: [elections < 9]\n"
-                                   "draw: {expect.0: [elections < 9, elections == 7]}\n"));
+    cr_expect(is_accepted(BASE "expect: [elections < 9]\n"
+                               "draw: {expect.0: [elections < 9, elections == 7]}\n"));
     cr_expect_not(is_accepted(BASE "objectives: [uptime > 10%]\n"
                                    "draw: {objectives.0: [uptime > 10%, uptime > 99%]}\n"));
 }
 
-Test(draw, every_seed_has_the_same_number_of_steps)
+Test(draw, seeds_can_have_different_numbers_of_steps)
 {
     cr_expect(is_accepted(BASE "draw: {steps: [[wait: 1s], [wait: 2s]]}\n"));
     cr_expect(is_accepted(BASE "steps: [wait: 1s]\ndraw: {steps.0.wait: [1s, 2s]}\n"));
-    cr_expect_not(
-        is_accepted(BASE "draw: {steps: [[wait: 1s], [wait: 1s, check: leaders == 7]]}\n"));
+    cr_expect(is_accepted(BASE "draw: {steps: [[wait: 1s], [wait: 1s, check: leaders == 7]]}\n"));
 }

@@ -33,7 +33,8 @@ SETTINGS: dict[str, list[Any]] = {
 }
 OBJECTIVES = ["failover_time.p50 < 20ms", "failover_time.mean < 5s", "elections < 600/h", "elections < 90000/h",
               "availability > 10%", "messages_per_second < 100", "stale_writes < 100/h", "downtime.total < 3s"]
-EXPECTATIONS = ["elections <= 1", "elections < 50", "downtime.max < 250ms", "availability > 50%", "failover_time.max < 3s"]
+EXPECTATIONS = ["elections <= 1", "elections < 50", "downtime.max < 250ms", "availability > 50%", "failover_time.max < 3s",
+                "split_brain == 0"]
 SOMETIMES = [{"sometimes": "elections >= 1"}, {"sometimes": "downtime.max > 300ms"}]
 SOMETIMES += [{"sometimes": "elections <= 1"}]  # another variant can expect the same text of each run
 STEPS = [{"check": "n1.role != leader"}, {"wait": "100ms"}, {"check": "leaders == 1"}, {"wait": "20ms"}]
@@ -75,12 +76,16 @@ def draw_study(rng: Random) -> Study:
     expectations = [*EXPECTATIONS, *SOMETIMES]
     base: Json = {"duration": "4s", "settle": rng.choice(SETTINGS["settle"]), "algorithm": "raft", "cluster": {"nodes": 3},
                   "network": {"latency": rng.choice(SETTINGS["network.latency"])},
-                  "faults": [{"at": "1s", "for": "1s", rng.choice(["crash", "pause", "isolate"]): "leader"}]}
+                  "faults": [{"at": rng.choice(["1s", "3s..3990ms"]), "for": "1s", rng.choice(["crash", "pause", "isolate"]): "leader"}]}
     own: Json = {"scenario": "Ways"} | draw_goals(rng, 0.7, expectations)
     if rng.random() < 0.6:
         own["draw"] = {key: SETTINGS[key] for key in rng.sample(list(SETTINGS), rng.randint(1, 2))}
     if rng.random() < 0.3:
         own["steps"] = draw_steps(rng)
+        if rng.random() < 0.5:
+            own.setdefault("draw", {})["steps"] = [draw_steps(rng), draw_steps(rng)]
+    if "expect" in own and rng.random() < 0.3:
+        own.setdefault("draw", {})["expect.0"] = rng.sample(EXPECTATIONS, 2)
     if len(variants) > 1:
         own["variants"] = [{"name": name, "set": draw_settings(rng) | draw_goals(rng, 0.2, expectations)} for name in variants]
     files = {"inputs/near.txt": "1ms\n2ms\n3ms\n", "inputs/far.txt": "5ms\n9ms\n20ms\n"}

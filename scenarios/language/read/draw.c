@@ -11,10 +11,17 @@
 static const char *const fixed[] = {"scenario",   "about",    "seed", "runs",    "expect",
                                     "objectives", "variants", "draw", "extends", "configuration"};
 
+/* An entry of `expect` can be drawn. A stored run stays readable with a part of any of these. */
+static bool is_fixed(const struct reader *r, const char *path, const char *key)
+{
+    const bool allows_parts = r->is_stored || strcmp(key, "expect") == 0;
+    return allows_parts ? strcmp(path, key) == 0 : path_is_within(path, key);
+}
+
 static bool may_be_drawn(struct reader *r, const struct yaml *key)
 {
     for (size_t i = 0; i < sizeof fixed / sizeof *fixed; i++)
-        if (r->is_stored ? strcmp(key->text, fixed[i]) == 0 : path_is_within(key->text, fixed[i])) {
+        if (is_fixed(r, key->text, fixed[i])) {
             const bool is_goal
                 = strcmp(fixed[i], "expect") == 0 || strcmp(fixed[i], "objectives") == 0;
             complain(r, key, is_goal ? "list all goals there, or give each variant its own" : NULL,
@@ -54,25 +61,6 @@ static bool read_choices(struct reader *r, const struct yaml *choices)
     return read_frequencies(r, choices);
 }
 
-/* The results of all seeds are added up step by step. */
-static bool keeps_step_count(struct reader *r, struct draw draw)
-{
-    if (r->is_stored || strcmp(draw.key->text, "steps") != 0 || draw.choices->kind != YAML_LIST)
-        return true;
-    const uint32_t count = draw.choices->entries[0].value->count;
-    for (uint32_t i = 1; i < draw.choices->count; i++) {
-        const struct yaml *steps = draw.choices->entries[i].value;
-        if (steps->count != count) {
-            complain(r, steps, "give each variant its own `steps`, or add steps like `wait: 0s`",
-                     "every seed must have the same number of steps; the first list has %u, and "
-                     "this one has %u",
-                     count, steps->count);
-            return false;
-        }
-    }
-    return true;
-}
-
 bool read_draws(struct reader *r, struct draws *draws)
 {
     const struct yaml *map = yaml_find(r->root, "draw", NULL);
@@ -90,8 +78,7 @@ bool read_draws(struct reader *r, struct draws *draws)
         const struct draw draw = {map->entries[i].key, map->entries[i].value};
         if (has_bases && yaml_is_empty(draw.choices)) /* it removes the draw of a base */
             continue;
-        good &= may_be_drawn(r, draw.key) && read_choices(r, draw.choices)
-                && keeps_step_count(r, draw);
+        good &= may_be_drawn(r, draw.key) && read_choices(r, draw.choices);
         items[draws->count++] = draw;
     }
     return good;
