@@ -51,11 +51,10 @@ static bool check_metrics(const struct run_request *request, struct failure *fai
 {
     const struct text_list *names = &request->metrics;
     uint32_t metric;
-    if (names->count > 0 && (request->json || request->quiet))
+    if (names->count > 0 && request->quiet && !request->json)
         return failure_set_user(failure,
-                                "--metric adds a line to the summary, and %s prints none; add "
-                                "--db, and use `conclave compare DB --metric METRIC`",
-                                request->json ? "--json" : "--quiet");
+                                "--metric adds a line to the summary, and --quiet prints none; add "
+                                "--db, and use `conclave compare DB --metric METRIC`");
     for (unsigned i = 0; i < names->count; i++)
         if (!metric_named(names->texts[i], strlen(names->texts[i]), &metric, failure))
             return false;

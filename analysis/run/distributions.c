@@ -14,6 +14,7 @@ struct summed_metric {
     const struct metric_info *metric;
     bool is_asked;
     struct table_row row;
+    size_t open; /* samples that the end of their run cut off */
 };
 
 static const struct metric_info *metric_of(const char *name)
@@ -50,6 +51,13 @@ struct distributions distributions_open(struct arena *arena, const struct run_re
 {
     struct distributions d = {.arena = arena};
     add_metric(&d, metric_of(USUAL_METRIC), false);
+    /* The other rows of the summary have these numbers only as text. */
+    static const char *const of_summary[] = {"downtime.total",     "downtime.mean",
+                                             "availability",       "elections",
+                                             "write_outage.total", "effective_split_brain_time",
+                                             "lost_writes",        "storms"};
+    for (size_t i = 0; request->json && i < sizeof of_summary / sizeof *of_summary; i++)
+        add_metric(&d, metric_of(of_summary[i]), true);
     for (unsigned i = 0; i < request->metrics.count; i++)
         add_metric(&d, metric_of(request->metrics.texts[i]), true);
     for (uint32_t i = 0; request->all && i < metric_count(); i++)
@@ -74,20 +82,17 @@ static const char *sample_words(const struct distributions *d, const struct summ
 {
     const struct table_row *row = &one->row;
     const struct phrase runs = phrase_counted(d->runs, "run");
-    size_t open = 0;
     if (row->sample_count == 0)
         return row->count < d->runs
                    ? arena_format(d->arena, "; in %zu of %s", row->count, runs.text)
                    : "";
-    for (size_t i = 0; i < row->sample_count; i++)
-        open += row->samples[i].open;
     const char *noun = metric_is_failover(one->metric) ? "failover" : "sample";
     const char *words = arena_format(d->arena, "; %s in %s",
                                      phrase_counted(row->sample_count, noun).text, runs.text);
-    if (open == 0)
+    if (one->open == 0)
         return words;
     return arena_format(d->arena, "%s, of which %zu did not finish before the run ended", words,
-                        open);
+                        one->open);
 }
 
 static const char *text_of(const struct distributions *d, const struct summed_metric *one)
@@ -123,6 +128,8 @@ const struct problem_row *distributions_rows(struct distributions *d, size_t *co
         struct summed_metric *one = &d->all[i];
         const struct table table = {one->metric, metric_estimate(one->metric), .z = Z_FIXED};
         table_row_compute(&table, &one->row);
+        for (size_t k = 0; k < one->row.sample_count; k++)
+            one->open += one->row.samples[k].open;
         if (!one->is_asked && one->row.count == 0)
             continue;
         const char *family = arena_format(d->arena, "%s", label_of_family(one->metric).text);
@@ -134,8 +141,38 @@ const struct problem_row *distributions_rows(struct distributions *d, size_t *co
     return rows;
 }
 
+void distributions_put(struct json *j, const struct distributions *d)
+{
+    json_begin(j, "distributions", '[');
+    for (size_t i = 0; i < d->count; i++) {
+        const struct table_row *row = &d->all[i].row;
+        const bool has_value = row->count > 0;
+        if (i > 0 && d->all[i].metric == d->all[0].metric) /* --metric names the usual one */
+            continue;
+        json_begin(j, NULL, '{');
+        json_text(j, "metric", d->all[i].metric->name);
+        json_real(j, "estimate", has_value, row->estimate);
+        json_bool(j, "at_least", row->at_least);
+        json_real(j, "p1", has_value, row->p1.value);
+        json_real(j, "p50", has_value, row->p50.value);
+        json_real(j, "p99", has_value, row->p99.value);
+        json_real(j, "worst", has_value, row->worst.value);
+        if (has_value)
+            json_unsigned(j, "worst_seed", row->worst.seed);
+        else
+            json_text(j, "worst_seed", NULL);
+        json_unsigned(j, "runs", row->count);
+        json_unsigned(j, "samples", row->sample_count);
+        json_unsigned(j, "open_samples", d->all[i].open);
+        json_end(j, '}');
+    }
+    json_end(j, ']');
+}
+
 void distributions_close(struct distributions *d)
 {
-    for (size_t i = 0; i < d->count; i++)
-        table_row_free(&d->all[i].row);
+    for (size_t i = 0; i < d->count; i++) {
+        struct table_row lists = d->all[i].row; /* the numbers stay */
+        table_row_free(&lists);
+    }
 }

@@ -22,6 +22,8 @@ void distributions_add(struct distributions *d, const struct run_record *record)
 /* Call it once, after the last run. The rows live in the arena. The failover time has none if no
  * run had a failover. */
 const struct problem_row *distributions_rows(struct distributions *d, size_t *count);
+/* Writes their numbers as the key "distributions". It also works after distributions_close(). */
+void distributions_put(struct json *j, const struct distributions *d);
 void distributions_close(struct distributions *d);
 
 #endif

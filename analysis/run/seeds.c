@@ -133,7 +133,7 @@ bool suite_run_seeds(struct suite *s, const struct scenario *scenario, struct se
     w.sums = (struct run_sums){&s->arena, s->run, scenario, seeds.is_auto,
                                .is_single_run = seeds.count == 1};
     run_sums_open(&w.sums);
-    if (s->report.is_single && !s->json)
+    if (s->report.is_single || s->json)
         w.distributions = distributions_open(&s->arena, s->run);
     if (!fits_in_memory(s, scenario, c->file))
         return false;
@@ -156,6 +156,7 @@ bool suite_run_seeds(struct suite *s, const struct scenario *scenario, struct se
         if (is_storing(s))
             run_note_other_texts(s->run->db);
         c->distributions = distributions_rows(&w.distributions, &c->distribution_count);
+        c->figures = w.distributions;
         (void) case_describe(&w.sums, style, c, &s->failure);
     }
     distributions_close(&w.distributions);

@@ -9,6 +9,7 @@
 #include "analysis/compare/objectives/objectives.h"
 #include "analysis/problems/problem_table.h"
 #include "analysis/run/caveats.h"
+#include "analysis/run/distributions.h"
 #include "analysis/run/failed_goal.h"
 #include "scenarios/language/text/arena.h"
 
@@ -48,7 +49,8 @@ struct suite_case {
     struct problem_table summary;
     const struct problem_row *distributions; /* further rows of a whole summary */
     size_t distribution_count;
-    struct junit tests; /* of all its runs; empty without --junit, or if it did not run */
+    struct distributions figures; /* of these rows */
+    struct junit tests;           /* of all its runs; empty without --junit, or if it did not run */
     struct check_diagnostics *diagnostics; /* of `check --json`; otherwise NULL */
 };
 
