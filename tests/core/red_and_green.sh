@@ -16,19 +16,20 @@ ends_with 0 run never.yaml --json && is 'scenarios[0].runs' 4096
 ends_with 0 compare never.yaml --against never.yaml --json && is 'variants[0].new_runs' 4096
 ends_with 1 hunt never.yaml --runs 100 --for 'elections > 0' --json && holds "j ->> '\$.match_bound' BETWEEN 0.029 AND 0.03"
 
-# ---- An ordinary outage at the end of a run is no failure ----
+# ---- An outage at the end of a run is compared with the limit ----
 write open.yaml "${raft[@]}" 'duration: 4s' 'faults: [{every: 900ms..1200ms, for: 500ms, crash: leader}]' 'expect: [downtime.max < 2s]'
-ends_with 0 run open.yaml --runs 40 --strict --junit r.xml && says 'ended during an ordinary outage' && inside r.xml omits '<failure'
+ends_with 0 run open.yaml --runs 40 --strict --junit r.xml && inside r.xml omits '<failure'
 ends_with 0 sweep open.yaml --runs 40 --strict --json --junit r.xml && inside r.xml omits '<failure'
-holds "j ->> '\$.expectations[0].undecided_runs' > 0 AND j ->> '\$.expectations[0].runs' = 40"
+holds "j ->> '\$.expectations[0].passed_runs' = 40 AND j ->> '\$.variants[0].untested.recovered' > 0"
 ends_with 0 sweep open.yaml --runs 40 --strict --quiet --resume
 ends_with 0 compare open.db --strict
-# These outages are short, too, and they would end. But no quorum is up.
+# No quorum is up at the end, but it returns in time.
 write lost.yaml "${raft[@]}" 'duration: 4s' 'expect: [downtime.max < 2s]' \
     'faults: [{at: 1s, for: 1s, crash: all}, {every: 3800ms..4200ms, for: 1s, crash: majority}]'
-ends_with 1 run lost.yaml --runs 40 && says 'quorum lost'
-ends_with 1 sweep lost.yaml --runs 40
-ends_with 1 compare lost.db --strict
+ends_with 0 run lost.yaml --runs 40
+ends_with 0 sweep lost.yaml --runs 40
+ends_with 1 compare lost.db --strict && says 'did not happen' # in half of the runs
+ends_with 1 run lost.yaml --runs 40 --set faults.1.for=3s && says 'quorum lost'
 ends_with 0 run lost.yaml --runs 40 --set 'faults.1={every: 3800ms..4200ms, for: 1s, crash: leader}'
 # Here a quorum is up, but the outage would last far longer than those that ended.
 write long.yaml "${raft[@]}" 'duration: 10s' 'workload: {interval: 50ms, timeout: 200ms, guard: auto}' 'expect: [write_outage.max < 4s]' \
@@ -40,8 +41,8 @@ ends_with 1 run long.yaml --runs auto
 # A long fault that does no harm changes nothing.
 ends_with 0 run lost.yaml --runs 40 \
     --set 'faults=[{every: 900ms..1200ms, for: 500ms, crash: leader}, {at: 100ms, for: 1h, latency: 2ms}]'
-# No finished outage is longer than these.
-ends_with 1 run lost.yaml --runs 40 --set 'faults=[{every: 3950ms..4050ms, crash: leader}]'
+# No finished outage is longer than these, but they keep the limit.
+ends_with 0 run lost.yaml --runs 40 --set 'faults=[{every: 3950ms..4050ms, crash: leader}]'
 
 # ---- `uptime` leaves out the start and `settle` ----
 write calm.yaml "${raft[@]}" 'duration: 4s' 'settle: 2s'
@@ -114,4 +115,4 @@ ends_with 0 run split.yaml --runs 3 --quiet --set 'expect=[stale_writes < 1000]'
 write fixed.yaml 'system: patroni' 'cluster: {nodes: 3}' 'duration: 2m' 'faults: [{at: 60s, crash: leader}]' 'expect: [failover_time.max < 40s]'
 ends_with 0 run fixed.yaml --runs 2 --quiet && says 'at: 60s..90s'
 ends_with 0 sweep fixed.yaml --runs 2 --quiet && says 'at: 60s..90s'
-ends_with 0 run fixed.yaml --runs 2 --quiet --set faults.0.at=40s..70s && omits .
+ends_with 0 run fixed.yaml --runs 2 --quiet --set faults.0.at=40s..70s --set duration=3m && omits .

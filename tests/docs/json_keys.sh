@@ -16,6 +16,7 @@ printed() {
 printed run quickstart --set runs=2 --trace /dev/null
 printed run quickstart --set network.loss=1% --set 'objectives=[availability > 50%]'
 printed run quickstart --set faults.0.at=1ms
+printed run quickstart --set faults.0.at=1ms --runs 2
 printed run quickstart --set 'faults=[{at: 1s, wipe: n1}]'
 printed run quickstart --set 'faults=[{at: 1s, wipe: n1}]' --runs 2
 printed sweep quickstart --set 'faults=[{at: 1s, wipe: n1}]' --runs 2 --db wiped.db

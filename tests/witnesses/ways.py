@@ -237,7 +237,8 @@ def status_of_all_ways(program: Program, seed: int) -> int | None:
             run_agrees(t, swept)
             shards_merge(t, rng.randint(2, 3))
             resumed_sweep_agrees(t, swept, rng.randrange(1, study.run_count))
-            report_agrees(t, swept)
+            if shutil.which("gnuplot"):
+                report_agrees(t, swept)
             moved_databases_agree(t, swept, rng)
         except Disagreement as disagreement:
             print(f"seed {seed}: {disagreement}", *(f"---- {name}\n{text}" for name, text in study.files.items()),
