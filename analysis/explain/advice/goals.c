@@ -133,6 +133,25 @@ static struct objective_verdict verdict_of_run(const struct user_goals *goals,
                               : (struct objective_verdict){.result = OBJECTIVE_NOT_TESTED};
 }
 
+/* An expectation sees the end of an open outage, as it does in `run`. */
+static const struct metric_value *metrics_for(const struct user_goal *goal,
+                                              const struct run_record *record)
+{
+    return goal->kind == USER_EXPECTS ? run_record_judged(record) : record->result.metrics;
+}
+
+static enum truth truth_of(const struct user_goal *goal, const struct run_record *record)
+{
+    if (goal->kind == USER_REJECTS)
+        return expression_shows(goal->expression, record->result.metrics) ? TRUTH_FALSE
+                                                                          : TRUTH_TRUE;
+    if (goal->expression == NULL)
+        return record->expectations[goal->index].truth;
+    struct run_result judged = record->result;
+    judged.metrics = metrics_for(goal, record);
+    return expression_judge(goal->expression, &judged);
+}
+
 bool user_goal_fails(const struct user_goals *goals, const struct user_goal *goal,
                      const struct run_record *record)
 {
@@ -140,9 +159,7 @@ bool user_goal_fails(const struct user_goals *goals, const struct user_goal *goa
     case USER_REJECTS:
         return expression_shows(goal->expression, record->result.metrics);
     case USER_EXPECTS:
-        return (goal->expression != NULL ? expression_judge(goal->expression, &record->result)
-                                         : record->expectations[goal->index].truth)
-               != TRUTH_TRUE;
+        return truth_of(goal, record) != TRUTH_TRUE;
     case USER_REQUIRES: /* undecided only says that a fault came just before the end */
         return expression_evaluate(goal->expression, record->result.metrics) == TRUTH_FALSE;
     case USER_OBJECTIVE:
@@ -161,26 +178,17 @@ struct phrase user_goal_value(const struct user_goals *goals, const struct user_
         return objective_value(&verdict);
     }
     return goal->expression != NULL
-                   && expression_value(goal->expression, record->result.metrics, &value)
+                   && expression_value(goal->expression, metrics_for(goal, record), &value)
                ? phrase_value(goal->expression, value)
                : phrase_format("-");
 }
 
 /* ---- Runs ------------------------------------------------------------------------------------ */
 
-static enum truth truth_of(const struct user_goal *goal, const struct run_record *record)
-{
-    if (goal->kind == USER_REJECTS)
-        return expression_shows(goal->expression, record->result.metrics) ? TRUTH_FALSE
-                                                                          : TRUTH_TRUE;
-    return goal->expression != NULL ? expression_judge(goal->expression, &record->result)
-                                    : record->expectations[goal->index].truth;
-}
-
 static void add_run(struct goal_result *r, const struct user_goal *goal,
                     const struct run_record *record)
 {
-    const struct metric_value *metrics = record->result.metrics;
+    const struct metric_value *metrics = metrics_for(goal, record);
     const enum truth truth = truth_of(goal, record);
     double margin;
     r->runs++;

@@ -159,15 +159,27 @@ static bool is_near(const struct run_record *record, const struct outage *o,
            || ranked_entry_overlap(cause, record, (struct sim_range){o->begin, o->end}) > 0;
 }
 
+/* The open outage counts with its whole length if that fails an expectation. */
+static sim_ns length_of(const struct run_record *record, const struct outage *o)
+{
+    bool fails = false;
+    for (uint32_t i = 0; i < record->scenario->expectation_count; i++)
+        fails
+            |= record->expectations[i].is_from_tail && record->expectations[i].truth == TRUTH_FALSE;
+    const bool is_whole
+        = fails && o->end == record->result.ended_at && record->longer.last_outage > 0;
+    return is_whole ? record->longer.last_outage : o->end - o->begin;
+}
+
 static uint32_t longest_near(const struct scope *scope, const struct ranked_entry *cause)
 {
     uint32_t number = NO_OUTAGE;
     sim_ns longest = 0;
     for (uint32_t i = 0; i < outage_total(scope->record); i++) {
         const struct outage o = outage_of(scope->record, i);
-        if (o.end - o.begin > longest && scope_has_outage(scope, &o)
-            && is_near(scope->record, &o, cause)) {
-            longest = o.end - o.begin;
+        const sim_ns length = length_of(scope->record, &o);
+        if (length > longest && scope_has_outage(scope, &o) && is_near(scope->record, &o, cause)) {
+            longest = length;
             number = i;
         }
     }
@@ -195,7 +207,7 @@ uint32_t why_main_outage(const struct scope *scope, const struct ranked_entry *c
     sim_ns longest = -1;
     for (uint32_t i = outage_start_failed(record) ? 0 : 1; i < outage_total(record); i++) {
         const struct outage o = outage_of(record, i);
-        const sim_ns length = o.end - o.begin;
+        const sim_ns length = length_of(record, &o);
         const bool is_long = !has_election || length > usual_length(record, &o);
         if (is_long && length > longest && scope_has_outage(scope, &o)
             && is_near(record, &o, cause)) {

@@ -338,6 +338,8 @@ void goal_tell(FILE *out, const struct goal *goal, const struct run_record *reco
                                           : "%s cannot be decided",
             goal->text);
     double value;
-    if (expression_value(goal->expression, record->result.metrics, &value))
+    const struct metric_value *metrics
+        = goal->is_from_tail ? run_record_judged(record) : record->result.metrics;
+    if (expression_value(goal->expression, metrics, &value))
         fprintf(out, " (the left side is %s)", phrase_value(goal->expression, value).text);
 }
