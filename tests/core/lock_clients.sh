@@ -53,3 +53,6 @@ gives consul_lock 'store: replicated, failover_restarts_delay: true' "$failover"
 isolation='{at: 60s..75s, for: 45s, isolate: leader}'
 gives etcd_lock 'TTL: 15' "$isolation" 'sometimes: split_brain > 0' --set network.latency=70ms
 gives etcd_lock 'TTL: 15, renew_deadline: 15s' "$isolation" 'split_brain == 0' --set network.latency=70ms
+
+# ---- With etcd, too, a deadline of 0s is 90 % of the TTL ----
+gives etcd_lock 'TTL: 15, renew_deadline: 0s' "$isolation" 'split_brain == 0' --set network.latency=70ms
