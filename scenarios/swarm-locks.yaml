@@ -46,7 +46,7 @@ draw:
 
   lock.ttl: {1s: 6, 2s: 3, 0s: 1}
   # 999ms is just short enough for lease_exclusive with a TTL of 1s.
-  lock.renew_deadline: {0s: 7, 1ns: 1, 999ms: 8, 1400ms: 4}
+  lock.renew_deadline: {0s: 2, 999ms: 2, 1400ms: 1}
   lock.renew_interval: [300ms, 600ms]
   lock.retry_interval: [50ms, 200ms]
   lock.lock_delay: {0s: 2, 500ms: 1}
@@ -61,7 +61,7 @@ draw:
   lock.holder_watches: {false: 3, true: 1}
   lock.watch_timeout: [100ms..2s]
   lock.failover_restarts_delay: [true, false]
-  lock.answer_deadline: [900ms..1100ms]
+  lock.answer_deadline: {0s: 7, 900ms..1100ms: 1}
 
 expect:
   - safety_violations == 0

@@ -267,8 +267,8 @@ static const struct field options[] = {
           "time between two renewals; 0: a third of ttl, or 5s without one", NULL),
     FIELD(struct lock_config, renew_deadline, FIELD_DURATION, "0s",
           "how long the holder leads after sending its last good renewal; a waiter abandons an "
-          "unanswered request after it, too; only with `steps_down: at_deadline`; 0: 90 % of ttl, "
-          "or 13.5s without one",
+          "unanswered request after it, too; only with `steps_down: at_deadline`; 0: "
+          "answer_deadline if that is set, else 90 % of ttl, or 13.5s without one",
           NULL),
     FIELD(struct lock_config, retry_interval, FIELD_DURATION, "0s",
           "time until a refused or unanswered request is repeated; 0: a tenth of ttl, or 1.5s "
@@ -294,8 +294,8 @@ static const struct field options[] = {
           "false: a holder that steps down deletes anybody's lock", NULL),
     OBJECT_STORE_OPTIONS(struct lock_config),
     FIELD(struct lock_config, answer_deadline, FIELD_RANGE, "0s",
-          "a deadline that counts from the answer to the last good renewal, and so is unsafe; "
-          "only with `renew_deadline: 1ns`; 0: none",
+          "a deadline that counts from the answer to the last good renewal, and so is unsafe; a "
+          "renew_deadline replaces it; 0: none",
           "etcd: lessor.recvKeepAlive"),
     FIELD(struct lock_config, queue, FIELD_BOOL, "false",
           "the first waiter gets a free lock, even if it has failed; it leaves the queue when its "

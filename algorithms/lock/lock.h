@@ -40,12 +40,9 @@ static inline bool lock_is_key(const struct lock_config *config)
     return config->stored_as == STORED_AS_KEY || config->stored_as == STORED_AS_VOLATILE_KEY;
 }
 
-/* The `renew_deadline` that selects `answer_deadline`. 0 already means 90 % of the TTL. */
-enum { LOCK_NO_OWN_DEADLINE = 1 };
-
 static inline bool lock_counts_from_answer(const struct lock_config *config)
 {
-    return config->renew_deadline == LOCK_NO_OWN_DEADLINE && config->answer_deadline.max > 0;
+    return config->renew_deadline == 0 && config->answer_deadline.max > 0;
 }
 
 /* A lock in a connection needs that connection to be with the store's leader. */

@@ -67,6 +67,13 @@ const struct setting *main_setting_of(const struct translation *t, const char *o
     return own.used;
 }
 
+bool option_is_replaced(const struct translation *t, const char *option)
+{
+    const struct yaml *by
+        = yaml_find(yaml_find(t->system->file, "replaced_by", NULL), option, NULL);
+    return by != NULL && by->kind == YAML_SCALAR && yaml_find(t->section, by->text, NULL) != NULL;
+}
+
 bool cluster_keeps_option(const struct translation *t, const char *option)
 {
     return yaml_find(t->section, option, NULL) != NULL && setting_called(t, option) == NULL

@@ -483,6 +483,8 @@ const struct system_key system_file_keys[] = {
      NULL},
     {"settings", SHAPE_SETTINGS, "the system's settings, by their names", setting_keys},
     {"options", SHAPE_VALUES, "the options of the algorithm. {…} is a formula", NULL},
+    {"replaced_by", SHAPE_VALUES,
+     "{A: B} leaves the entry A of `options` out if the scenario sets the option B", NULL},
     {"always_on", SHAPE_TEXTS, "options of the algorithm that no scenario may set to false", NULL},
     {"network", SHAPE_VALUES,
      "keys of `network:` that the system needs. {…} is a formula, which also knows the options "

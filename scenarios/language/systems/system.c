@@ -150,6 +150,8 @@ static bool translate(struct translation *t, const struct yaml *place, const cha
             complain(t->reader, value, NULL, "%s", why);
         if (text == NULL)
             return false;
+        if (option_is_replaced(t, entry->key->text))
+            continue;
         if (given_only && (t->used == NULL || cluster_keeps_option(t, entry->key->text)))
             continue;
         const struct yaml *at = t->used != NULL ? t->used->given : place;

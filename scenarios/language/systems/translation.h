@@ -50,6 +50,8 @@ const struct setting *main_setting_of(const struct translation *translation, con
  * the cluster's value stays. An option that the cluster sets by its own name yields only to its
  * main setting, and not to another one, such as the length of a tick. */
 bool cluster_keeps_option(const struct translation *t, const char *option);
+/* Whether the scenario sets the option that the system's `replaced_by` names for this one. */
+bool option_is_replaced(const struct translation *t, const char *option);
 /* The user's name for an option of the algorithm: the setting that the option comes from, as the
  * scenario spells it; else `option`. `translation` may be NULL. */
 const char *setting_name_of(const struct translation *translation, const char *option);
