@@ -29,6 +29,8 @@ struct world_options {
     /* Computes no trace hash, which saves about a tenth of the time. The run is the same. */
     bool without_hash;
     bool with_candidacies; /* the result has a row for each candidacy. The run is the same. */
+    /* An entry of `faults` whose `for` is at least `duration` lasts through the overtime. */
+    bool keeps_endless_faults;
 };
 
 /* Makes a world for a scenario, ready to run with the scenario's own seed. NULL when memory is out.
