@@ -49,10 +49,10 @@ const char *drawn_entry_text(struct arena *arena, const struct scenario *s,
 {
     const char *list = entry_list_names[entry.list];
     const struct phrase path = phrase_format("%s.%u", list, entry.index);
-    bool is_drawn = false;
+    const struct yaml *value = NULL;
     for (const char *const *key = scenario_drawn_keys(s); *key != NULL; key++)
-        is_drawn |= path_is_within(path.text, *key);
-    const struct yaml *value = is_drawn ? yaml_find(scenario_tree(s), list, NULL) : NULL;
+        if (path_is_within(path.text, *key))
+            value = scenario_drawn_value(s, *key);
     if (value == NULL)
         return NULL;
     if (value->kind == YAML_LIST && entry.index < value->count)

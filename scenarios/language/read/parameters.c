@@ -170,3 +170,12 @@ const char *const *scenario_drawn_keys(const struct scenario *scenario)
 {
     return ((const struct scenario_owner *) scenario)->drawn_keys;
 }
+
+const struct yaml *scenario_drawn_value(const struct scenario *scenario, const char *key)
+{
+    const struct scenario_owner *owner = (const struct scenario_owner *) scenario;
+    for (uint32_t i = 0; i < owner->drawn_change_count; i++)
+        if (strcmp(owner->changes.items[i].key->text, key) == 0)
+            return owner->changes.items[i].value;
+    return NULL;
+}

@@ -26,5 +26,7 @@ void note_drawn_keys(struct reader *r, const struct change *changes, uint32_t ch
 /* The keys of scenario->parameters whose values the seed has drawn, and then NULL. A key that a
  * variant or an override sets is not among them. The scenario owns the list. */
 const char *const *scenario_drawn_keys(const struct scenario *scenario);
+/* What the seed has drawn for the key, before any other change; or NULL. */
+const struct yaml *scenario_drawn_value(const struct scenario *scenario, const char *key);
 
 #endif
