@@ -7,12 +7,15 @@ static sim_ns longer(sim_ns a, sim_ns b)
     return a > b ? a : b;
 }
 
-struct tails tails_of(const struct tail *tail, sim_ns longest, sim_ns remaining)
+struct tails tails_of(const struct tail *tail, sim_ns longest, sim_ns remaining, sim_ns whole)
 {
+    /* Among outages of one kind, the last can be the longest by chance, but hardly twice as
+     * long. */
+    const sim_ns cut = longer(remaining, whole / 2);
     struct tails one = {.recovered = tail->recovers,
                         .down = tail->has_outage && !tail->recovers,
                         .longest_ended = longest,
-                        .longest_cut = tail->cuts_goals ? remaining : 0,
+                        .longest_cut = tail->cuts_goals ? cut : 0,
                         .late = tail->has_late_fault,
                         .late_entry = tail->late_entry,
                         .late_by = tail->late_by,
@@ -107,6 +110,6 @@ const char *tails_outage_words(const struct tails *t)
         return " The cluster does not recover in a longer run, either.";
     if (tails_cut_goals(t))
         return " Totals, shares, counts and objectives see only a part of the longest outage; "
-               "`settle` gives it time to end.";
+               "give the last fault an earlier `at` or `until`, so that its outage ends in time.";
     return "";
 }

@@ -11,7 +11,8 @@
 struct tails {
     uint64_t recovered, down; /* of those that end in an outage */
     sim_ns longest_ended;     /* of all outages that ended within their run */
-    sim_ns longest_cut;       /* of the others, if a goal sees only that part */
+    /* of the others, if a goal sees only a part; at least half of the whole */
+    sim_ns longest_cut;
     uint64_t too_short;
     sim_ns needed;        /* the most of these */
     struct phrase broken; /* in that run */
@@ -22,8 +23,9 @@ struct tails {
     sim_ns longest_unsettled;
 };
 
-/* Of one run, with the lengths of its longest finished outage and of its open one. */
-struct tails tails_of(const struct tail *tail, sim_ns longest, sim_ns remaining);
+/* Of one run, with the lengths of its longest finished outage and of its open one: up to the end of
+ * the run, and in whole. */
+struct tails tails_of(const struct tail *tail, sim_ns longest, sim_ns remaining, sim_ns whole);
 void tails_add(struct tails *sum, const struct tails *more);
 /* Whether a goal sees only a part of the longest outage of all runs. */
 bool tails_cut_goals(const struct tails *t);
