@@ -212,7 +212,8 @@ static bool print_curves(struct comparison *c, const struct verdict *verdict, co
 /* The metric of a table that has room for few. */
 static const char *usual_downtime(const struct comparison *c)
 {
-    return verdict_lacks_downtime(&c->verdict, c->groups.count) ? "availability" : "downtime.total";
+    return verdict_lacks_downtime(&c->verdict, c->groups.count) ? "availability"
+                                                                : c->verdict.outage_metric;
 }
 
 /* What --all adds before the tables of the metrics. */
@@ -234,7 +235,7 @@ static enum exit_status print_latex(struct comparison *c)
     const char *const few[] = {"lost_time", usual_downtime(c), "downtime.mean", "leader_moves"};
     const struct compare_request *r = c->request;
     struct failure failure = {0};
-    const char *const downtime = usual_downtime(c);
+    const char *const downtime = r->prefer != NULL ? r->prefer : usual_downtime(c);
     struct text_list metrics = r->metrics;
     const char *const messages[] = {"messages_per_election", "messages_per_second"};
     if (metrics.count == 0 && verdict_shows_messages(&c->verdict, c->groups.count))

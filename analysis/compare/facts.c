@@ -4,6 +4,8 @@
 
 #include "sim/observe/metric_traits.h"
 
+#define WRITES_GAP 1.0 /* s per run; a smaller excess of write outages is not shown */
+
 static bool all_have_failure_timeout(const struct contenders *c)
 {
     for (size_t i = 0; i < c->count; i++)
@@ -69,6 +71,29 @@ static void sum_up_facts(struct verdict *v, size_t count)
     v->measures_losses_unequally = loses_writes && !all_count_losses;
 }
 
+/* Downtime hides writes that fail under a usable leader, as with a stalled disk. */
+static bool writes_suffer_more(const struct contenders *all)
+{
+    for (const struct contender *c = all->all; c < all->all + all->count; c++) {
+        const struct problems *h = &c->problems;
+        const bool is_known = h->of_writes && c->sums.runs == h->runs;
+        if (is_known
+            && problems_time_down(h) > 2 * c->sums.downtime + WRITES_GAP * (double) h->runs)
+            return true;
+    }
+    return false;
+}
+
+/* The writes during an overlap only repeat its duration. But a time cannot be compared with a
+ * count, so they are shown if a run under the same conditions had nothing but late writes. */
+static bool shows_late_writes(const struct variant_facts *facts, size_t count, size_t group)
+{
+    for (size_t i = 0; facts[group].late_runs > 0 && i < count; i++)
+        if (facts[i].conditions == facts[group].conditions && facts[i].only_late_runs > 0)
+            return true;
+    return false;
+}
+
 void facts_gather(struct arena *arena, const struct contenders *all,
                   const struct judgement *judgement, struct verdict *v)
 {
@@ -89,6 +114,9 @@ void facts_gather(struct arena *arena, const struct contenders *all,
         sums[i] = c->sums;
         facts[i] = facts_of(c, &judgement->standings[i], uses_failure_timeout);
     }
+    for (size_t i = 0; i < count; i++)
+        facts[i].shows_late_writes = shows_late_writes(facts, count, i);
+    v->shows_write_outage = contenders_write_outside(all) || writes_suffer_more(all);
     v->problems = problems;
     v->sums = sums;
     v->facts = facts;
@@ -130,6 +158,23 @@ bool verdict_lacks_downtime(const struct verdict *v, uint32_t count)
         if (problem_sums_lack_downtime(&v->sums[i]))
             return true;
     return false;
+}
+
+bool verdict_has_old_runs(const struct verdict *v, uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i++)
+        if (v->sums[i].runs == 0)
+            return true;
+    return false;
+}
+
+const char *facts_outage_metric(const struct verdict *v, uint32_t count)
+{
+    /* Words in a cell can say that a run had no leader. */
+    const bool has_words = curves_are_named(&v->grid) || v->grid.has_blocks;
+    if (has_words ? verdict_has_old_runs(v, count) : verdict_lacks_downtime(v, count))
+        return "availability";
+    return v->shows_write_outage ? "write_outage.total" : "downtime.total";
 }
 
 bool verdict_hides_lost_writes(const struct verdict *v, uint32_t count, uint32_t group)

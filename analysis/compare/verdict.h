@@ -30,6 +30,7 @@ struct variant_facts {
     uint64_t conditions;          /* equal for variants that meet the same conditions */
     double overlap_time, late_writes;   /* SCORE_SPLIT_BRAIN and SCORE_LATE_WRITES of all runs */
     uint64_t late_runs, only_late_runs; /* with late writes; and those without an overlap */
+    bool shows_late_writes;             /* its cell has their mark */
     bool counts_lost_writes;
     enum defect defect;
     uint64_t idle_runs; /* see untested_idle_runs() */
@@ -49,6 +50,9 @@ struct verdict {
     bool has_no_downtime;        /* in any run */
     bool hides_timeouts;         /* they differ, and the names of the variants do not show it */
     bool measures_losses_unequally; /* a variant lost writes, and another one cannot count them */
+    bool shows_write_outage;        /* it says more than the downtime */
+    const char *outage_metric;      /* what a grid shows unless the user names a metric */
+    const char *best_words;         /* what `is_best` marks: "lowest downtime" */
     struct checks checks;
     struct early_ends ends;
     struct factors factors; /* with the roles of the question's view */
@@ -60,9 +64,10 @@ struct verdict {
     const struct problems *problems;
     const struct problem_sums *sums;
     const struct variant_facts *facts;
-    bool *is_best;    /* in a grid: under its conditions */
-    bool *is_top;     /* without a winner: no other variant clearly beats it */
-    bool *needs_runs; /* to decide one of its objectives, or whether it wins */
+    const uint32_t *first_rival; /* equal for rivals; NULL unless the answer describes a grid */
+    bool *is_best;               /* it has a star in the first table of that grid */
+    bool *is_top;                /* without a winner: no other variant clearly beats it */
+    bool *needs_runs;            /* to decide one of its objectives, or whether it wins */
 };
 
 /* The result lives in the arena, and borrows from the groups. False with *failure. */
@@ -82,10 +87,6 @@ bool verdict_fix_factor(struct verdict *verdict, const struct run_groups *groups
 /* "20 runs each", or "70 runs in all". */
 struct phrase verdict_runs(const struct run_groups *groups);
 
-/* Whether the group had split brain, and one of `others` had none. It then gets no star. */
-bool verdict_is_less_safe(const struct verdict *verdict, uint32_t group, const uint32_t *others,
-                          uint32_t count);
-
 /* The runs of a group in which a fault had no effect. */
 uint64_t verdict_runs_without_effect(const struct verdict *verdict, const struct run_groups *groups,
                                      uint32_t group);
@@ -101,6 +102,9 @@ bool verdict_shows_messages(const struct verdict *verdict, uint32_t count);
 /* Whether some runs of the `count` groups have no downtime: they never had a leader, or they are of
  * an early version. Availability then stands in for it, although that includes the start. */
 bool verdict_lacks_downtime(const struct verdict *verdict, uint32_t count);
+
+/* Whether some runs are from before 0.7.0, and so have no sums. */
+bool verdict_has_old_runs(const struct verdict *verdict, uint32_t count);
 
 /* As table_read(), for people: without the runs that ended early. */
 bool verdict_table(struct database *database, const struct verdict *verdict,

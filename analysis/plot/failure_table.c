@@ -60,7 +60,7 @@ static struct tile tile_of(struct chart *chart, const struct overview *o, uint32
 {
     const struct cell_findings f = overview_findings(o, group);
     const enum severity worst = f.count > 0 ? f.all[0].severity : SEVERITY_DOUBT;
-    const char *value = unbroken(chart, o->grid.cells[group].value);
+    const char *value = unbroken(chart, overview_named_value(o, group));
     struct tile tile = {.colour = &colours[severities[worst].colour]};
     unsigned i = 0;
     for (; i < f.count && f.all[i].severity != SEVERITY_DOUBT; i++)
@@ -114,6 +114,9 @@ static void explain(struct chart *chart, const struct overview *o,
     }
     if (strcmp(o->grid_label, LABEL_DOWNTIME) == 0)
         chart_caution(chart, chart_words(chart, "Downtime: the time without a usable leader"));
+    const char *star = overview_star_legend(o);
+    if (*star != '\0')
+        chart_caution(chart, star);
     /* Entries of a legend have no full stop. */
     for (unsigned i = 0, count = overview_grid_remarks(o, remarks); i < count; i++)
         chart_caution(chart, chart_words(chart, "%.*s", (int) strlen(remarks[i]) - 1, remarks[i]));

@@ -95,8 +95,11 @@ struct scale scale_of_metric(struct chart *chart, const struct extent *e,
     const char *remark = caption_remark(metric);
     if (remark != NULL)
         chart_note(chart, "%s", wording_text(words, &chart->wording, remark));
-    return scale_make(chart, e, metric->unit,
-                      wording_text(words, &chart->wording, caption_metric(metric).text), wish);
+    const bool has_start = strcmp(metric->name, "availability") == 0;
+    const struct phrase caption
+        = phrase_format("%s%s", caption_metric(metric).text, has_start ? " with start-up" : "");
+    return scale_make(chart, e, metric->unit, wording_text(words, &chart->wording, caption.text),
+                      wish);
 }
 
 const char *scale_heading(const struct scale *scale, struct chart_axis *axis)

@@ -73,11 +73,12 @@ bool report_plot(struct report *r, const char *kind, const char *caption, int64_
 bool report_curve_picture(struct report *r, const struct verdict *v)
 {
     const bool lacks_downtime = verdict_lacks_downtime(v, r->groups.count);
-    const char *const metric = lacks_downtime ? "availability" : "downtime.total";
+    const char *const metric = lacks_downtime ? "availability" : v->outage_metric;
     return write_plot(
         r, "sensitivity",
-        lacks_downtime ? "Availability of each algorithm; higher is better."
-                       : "Downtime of each algorithm; lower is better.",
+        lacks_downtime          ? "Availability of each algorithm; higher is better."
+        : v->shows_write_outage ? "Write outage of each algorithm; lower is better."
+                                : "Downtime of each algorithm; lower is better.",
         (struct plot_request){.x = r->curves.key, .metrics = &metric, .metric_count = 1});
 }
 

@@ -25,6 +25,7 @@ struct column_tables {
     bool replaced[COLUMN_COUNT];     /* by a better figure that the runs have */
     const struct problems *problems; /* of each variant; borrowed */
     const struct checks *checks;     /* borrowed */
+    const uint32_t *first_rival;     /* borrowed; NULL: all variants are rivals */
     uint64_t *untested; /* the runs of each variant that skipped something; in the report's arena */
     double usual_untested; /* the lowest share of such runs in any variant */
 };
@@ -100,7 +101,8 @@ static void count_untested(struct report *r, struct column_tables *tables)
 /* False: the report has failed. Free the tables in any case. */
 static bool columns_read(struct report *r, struct column_tables *tables)
 {
-    *tables = (struct column_tables){.problems = r->problems, .checks = r->checks};
+    *tables = (struct column_tables){
+        .problems = r->problems, .checks = r->checks, .first_rival = r->first_rival};
     struct early_ends ends;
     count_untested(r, tables);
     bool good = early_ends_read(r->database, &r->groups, &r->arena, &ends, r->failure);
@@ -170,7 +172,7 @@ static bool columns_better(const struct column_tables *tables, size_t figure, si
 
 /* ---- The tables ------------------------------------------------------------------------------ */
 
-/* Returns "best" or "worst" if the row is as good or as bad as any row of the table; else NULL. A
+/* Returns "best" or "worst" if the row is as good or as bad as any of its rivals; else NULL. A
  * difference that may be chance gets no mark. A biased figure is no yardstick for the others,
  * and can only be the worst. But no figure is called the best beside a better one. */
 static const char *mark_of(const struct column_tables *tables, size_t figure, size_t row)
@@ -180,7 +182,9 @@ static const char *mark_of(const struct column_tables *tables, size_t figure, si
     size_t best = row, worst = row;
     bool beaten = false;
     for (size_t i = 0; i < t->count; i++) {
-        if (!columns_known(tables, figure, i))
+        const bool is_rival
+            = tables->first_rival == NULL || tables->first_rival[i] == tables->first_rival[row];
+        if (!is_rival || !columns_known(tables, figure, i))
             continue;
         const bool looks_better = sign * t->rows[i].estimate < sign * t->rows[row].estimate;
         beaten |= columns_better(tables, figure, i, row)
@@ -324,17 +328,18 @@ bool report_variants(struct report *r)
         }
         fputs("<h3>Safety and costs</h3>\n", r->out);
         write_table(r, &tables, "Safety and costs of each variant", PART_PROBLEMS);
-        fputs("<p class=\"note\">Lost time is a score: the time without a usable leader or without "
-              "successful writes, "
-              "plus an assumed cost for each election. So it can exceed the length of the run. "
-              "Availability "
-              "includes the start; outages do not. The mean outage is never marked best or worst, "
-              "because a storm's "
-              "many short outages lower it. Split brain hides outages, so such a variant is never "
-              "best in downtime.</p>\n"
-              "<p class=\"note\">Click a heading to sort the table. The small numbers are 95 % "
-              "confidence intervals",
-              r->out);
+        fputs(
+            "<p class=\"note\">Lost time is a score: the time without a usable leader or without "
+            "successful writes, "
+            "plus an assumed cost for each election. So it can exceed the length of the run. "
+            "Availability "
+            "includes the start; outages do not. The mean outage is never marked best or worst, "
+            "because a storm's "
+            "many short outages lower it. Split brain hides outages, so such a variant is never "
+            "best in downtime. In a grid, these marks compare the rivals under one condition.</p>\n"
+            "<p class=\"note\">Click a heading to sort the table. The small numbers are 95 % "
+            "confidence intervals",
+            r->out);
         fputs(r->view.interval == INTERVAL_STANDARD
                   ? ", for means by Student's t. "
                   : ", which allow for one bad run that was not drawn. ",

@@ -204,5 +204,8 @@ const struct advice_change advice_changes[] = {
     {"0.13.0", "compare, report",
      "the steps after a failed one failed, too, and a `sometimes` could pass through an "
      "expectation of another variant"},
+    {"0.13.0", "sweep, compare, report",
+     "a star could mark a number that a rival beat, and a headline could praise the only variant "
+     "with split brain. A `campaign` that began the first election counted as a missed fault"},
     {NULL, NULL, NULL},
 };

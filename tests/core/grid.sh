@@ -19,19 +19,19 @@ END
 ends_with 0 sweep loss.yaml --vary algorithm=raft,bully,lease --vary network.loss=0%,5%,10%,15%,20%,25%,30% --runs 10 \
     --set lease.whole_seconds=true
 [ "$(cat out err | wc -w)" -le 200 ] || fail "more than 200 words"
-matches '^  Packet loss +0% +5% .* 30%$' '^  raft .* s\*' '^  bully .* s!' '^  \* best, .*! split brain'
-says 'may be unfair to lease' 'compare loss.db --all'
+matches '^  Packet loss +0% +5% .* 30%$' '^  bully +[0-9.]+ s\*' '^  bully .* s!' '^  \* clearly lowest without split brain, .*! split brain'
+says 'may be unfair to lease' 'plot loss.db -o loss.svg'
 omits '^.{101}' ' $' 'k/n' 'hides outages' '^ +\^$'
 [ "$(cat out err | grep -c 'two leaders may act\|use TCP')" = 2 ] || fail "not each warning once"
 
 ends_with 0 compare loss.db --all
-says 'k/n: in k of n runs' 'Split brain hides outages' 'best: beats' 'a holder that loses the store' 'use TCP'
+says 'k/n: in k of n runs' 'Split brain hides outages' 'among the rivals' 'a holder that loses the store' 'use TCP'
 matches '^  lease, 30% loss .* [0-9]+/10'
 
 # Bully has the least downtime under loss, but only Raft has no split brain.
 ends_with 0 compare loss.db --metric downtime.total
-omits '^  (bully|lease), [0-9]+% loss +\*' 'bully does best'
-says 'the best value comes with split brain'
+omits '^  lease, [0-9]+% loss +\*' '^  bully, [1-9][0-9]*% loss +\*'
+says 'Split brain: bully in 6 of 7 cases, lease in 7'
 
 # The plot says what would mislead. With --no-notes, that goes to the caption.
 if installed gnuplot; then

@@ -40,7 +40,7 @@ matches '^Messages per election$' '^bully$' '^viewstamped_replication$'
 ends_with 0 plot paper.db --kind messages --metric messages_per_election -o - --format gp
 [ "$(awk '/^look/ { print $3 % 8 }' out | sort -u | wc -l)" = 5 ] || fail "two algorithms have one look"
 draw --kind sensitivity --metric availability --metric downtime.mean
-matches '^Availability \(%\)$' '^100$' '^Mean outage \(s\)$' '^0.1$' '^Number of nodes$'
+matches '^Availability with start-up' '^100$' '^Mean outage \(s\)$' '^0.1$' '^Number of nodes$'
 omits 110
 [ "$(grep -c '^lease$' out)" = 1 ] || fail "not one legend"
 ends_with 0 plot paper.db --kind sensitivity --terminal
@@ -115,7 +115,7 @@ refuses 'one --y-label for each --metric' plot paper.db --kind sensitivity --met
 # ---- A grid gets curves ----
 ends_with 0 sweep paper.yaml --vary algorithm=raft,ring,viewstamped_replication --vary network.loss=20%,0%,5% --seeds 1..10 --db loss.db \
     --set leader_change_cost=1s
-matches '^  viewstamped_replication +[0-9]+ ms +[0-9]+ ms\* '
+matches '^  raft +[0-9]+ ms\* ' '^  viewstamped_replication +[0-9]+ ms +[0-9]+ ms '
 omits 's\*[~!]* +[0-9]+ ms$' # no star in the last column
 omits 'algorithm=' unfair
 ends_with 0 compare loss.db --metric lost_time --all
@@ -123,10 +123,10 @@ matches '^  Packet loss +0% +5% +20%$' '^  raft( +[0-9.]+ s){3}$'
 ends_with 0 compare paper.db --all
 matches '^  ring, 25 nodes .* [0-9]+/[0-9]+$'
 ends_with 0 compare paper.db --prefer lost_time
-says ' in lost_time '
+says 'Lost time per run'
 ends_with 0 report loss.db -o page.html
 sed '/<\/header>/q' page.html >top.html
-inside top.html matches '<figure>' 'data-label="best"' '>raft, 5% loss</th>'
+inside top.html matches '<figure>' 'data-label="lowest downtime"' '>raft, 5% loss</th>'
 [ "$(sed '/<details class="folded">/q' page.html | grep -c 'Which election rounds')" = 0 ] || fail "a variant's strip is not folded away"
 
 # ---- The CSV of `sensitivity` has a series for each algorithm; `--x algorithm` gives the form of 0.4.0 ----

@@ -78,17 +78,17 @@ cell=$(downtimes 'one, raft.pre_vote=false, raft.check_quorum=false')
 equal 'only some runs have downtime' "$(sqlite3 faults.db "SELECT min(v) = 0 AND max(v) > 0 FROM $cell")" 1
 matches "^  one +$(sqlite3 faults.db "SELECT printf('%.3g', avg(v)) FROM $cell") ms"
 
-# ---- Split brain in one row counts for the whole variant, but not for other settings of its algorithm ----
+# ---- The headline counts the cells with split brain, and these get no star ----
 crash=(s.yaml --set 'faults=[{at: 1s..2s, crash: leader}]' --set failure_timeout=200ms --vary 'algorithm=raft,bully')
 ends_with 0 sweep "${crash[@]}" --runs 40 --vary network.loss=0%,50% --vary cluster.nodes=3,5 --metric downtime.total --db lucky.db
-matches '^  3 +0% .* ms$' 'split brain in some row'
-omits '\*$' 'bully does best'
+matches '^  3 +0% .* ms$' '^Split brain: bully in 2 of 4 cases'
+omits '50% .*\*' 'bully does best'
 two=(s.yaml --runs 3 --each-fault --vary 'algorithm=raft,bully' --set duration=9s
     --set 'faults=[{at: 4s, for: 500ms, isolate: leader}, {at: 4s, crash: leader}]')
 ends_with 0 sweep "${two[@]}" --vary failure_timeout=200ms,300ms --db short.db
-says 'Only raft had no split brain under any of the 2 conditions'
+says 'Split brain: bully in 2 of 4 cases ('
 ends_with 0 sweep "${two[@]}" --vary failure_timeout=200ms,1s --db long.db
-says '1 of the 4 variants had split brain'
+says 'Split brain: bully in 1 of 4 cases ('
 ends_with 0 compare short.db --interval standard
 says '0 s ± 0 s, split brain'
 draws short.db --x variant

@@ -116,7 +116,7 @@ cmp "$work/whole.out" "$work/resumed.out" || fail "figures: by --resume" "$work/
     || fail "figures: no row of the first variant" "$work/whole.out"
 variants=$(sqlite3 "$work/whole.db" 'SELECT count(DISTINCT variant) FROM run')
 [ "$(grep -c '^  .* [0-9.]* s  .* none$' "$work/whole.out")" = "$variants" ] || fail "figures: not a row a variant" "$work/whole.out"
-[ "$(tail -1 "$work/whole.out")" = "Next: conclave compare runs.db" ] || fail "figures: no next step" "$work/whole.out"
+[ "$(tail -1 "$work/whole.out")" = "Next: conclave plot runs.db -o runs.svg" ] || fail "figures: no next step" "$work/whole.out"
 # These figures equal those of `compare`.
 outputs=("$work/json.out") # for `is` and `json`
 sweep json "${figures[@]}" --json

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/base/latex_text.h"
+#include "analysis/compare/leaders.h"
 #include "analysis/compare/variants/captions.h"
 #include "analysis/compare/winner/flaws.h"
 
@@ -25,7 +26,7 @@ enum mark {
 };
 
 static const char *const mark_notes[MARK_COUNT] = {
-    [MARK_BEST] = "Best under this condition.",
+    [MARK_BEST] = "Clearly best under this condition, without split brain.",
     [MARK_VIOLATION] = "An invariant was violated.",
     [MARK_SPLIT_BRAIN] = "Split brain occurred.",
     [MARK_LATE_WRITES] = "A replaced leader committed late writes.",
@@ -46,6 +47,7 @@ struct printing {
     struct arena *arena;
     const struct verdict *verdict;
     const struct latex_request *request;
+    const bool **stars;     /* by table and group */
     char signs[MARK_COUNT]; /* 0: no value has this mark */
 };
 
@@ -125,14 +127,13 @@ static bool has_mark(const struct printing *p, const struct table *t, uint32_t g
     const bool is_distorted = metric_gains_from_split_brain(t->metric);
     switch (mark) {
     case MARK_BEST:
-        return is_first && v->is_best[group];
+        return p->stars[t - p->request->tables][group];
     case MARK_VIOLATION:
         return is_first && problems_have(problems, PROBLEM_VIOLATION);
     case MARK_SPLIT_BRAIN:
         return (is_first || is_distorted) && problems_have_overlap(problems);
     case MARK_LATE_WRITES:
-        return is_first && problems_have(problems, PROBLEM_SPLIT_BRAIN)
-               && !problems_have_overlap(problems);
+        return is_first && v->facts[group].shows_late_writes;
     case MARK_LOST_WRITES:
         return is_first && problems_have(problems, PROBLEM_LOST_WRITES);
     case MARK_LOSSES_UNKNOWN:
@@ -444,6 +445,9 @@ void latex_print(FILE *out, struct arena *arena, const struct latex_request *r)
     struct printing p = {.out = out, .arena = arena, .verdict = r->verdict, .request = r};
     const struct wording *wording = &r->groups->wording;
     char words[WORDING_TEXT_MAX];
+    p.stars = (const bool **) arena_array(arena, r->count, sizeof *p.stars);
+    for (unsigned i = 0; i < r->count; i++)
+        p.stars[i] = leaders_stars(arena, r->verdict, &r->tables[i]);
     assign_signs(&p);
     put_comment(out, comment_of(&p));
     const unsigned columns = put_values(&p, r->tables, r->count, r->baseline);

@@ -48,22 +48,11 @@ static struct overview_cell split_brain(const struct overview *o, uint32_t group
     return cell;
 }
 
-/* The writes during an overlap only repeat its duration. But a time cannot be compared with a
- * count, so they are told if a run under the same conditions had nothing but late writes. */
-static bool tells_late_writes(const struct overview *o, uint32_t group)
-{
-    const struct variant_facts *facts = o->verdict->facts;
-    for (uint32_t i = 0; i < o->groups->count; i++)
-        if (facts[i].conditions == facts[group].conditions && facts[i].only_late_runs > 0)
-            return true;
-    return false;
-}
-
 static struct overview_cell late_writes(const struct overview *o, uint32_t group)
 {
     const struct variant_facts *facts = &o->verdict->facts[group];
     struct overview_cell cell = in_runs(o, group, facts->late_runs);
-    cell.is_problem = cell.is_problem && tells_late_writes(o, group);
+    cell.is_problem = facts->shows_late_writes;
     if (cell.is_problem) {
         const struct phrase mean = flaws_number(facts->late_writes / (double) facts->late_runs);
         cell.detail = cell.finding.words = arena_format(o->arena, "%s late write%s", mean.text,
@@ -151,9 +140,6 @@ void overview_add_problems(struct overview *o, bool has_usual)
             if (cells[i].is_problem)
                 add_finding(o, i, kinds[k].heading, severity, &cells[i]);
         }
-        /* A cell has one sign. It must not hide split brain that the rivals' cells show. */
-        o->columns[o->column_count - 1].severity
-            = is_one_sided ? SEVERITY_SPLIT_BRAIN : kinds[k].severity;
         if (occurs)
             o->columns[o->column_count - 1].sign = kinds[k].sign;
     }

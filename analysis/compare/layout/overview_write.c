@@ -21,6 +21,7 @@ static const char *const remarks[REMARK_COUNT] = {
     [REMARK_STUDENT] = "±: the 95 % confidence interval of a mean, by Student's t.",
     [REMARK_OPEN] = "≥ is a lower bound: a run ended first.",
     [REMARK_FEW_SAMPLES] = "With fewer than 100 samples, p99 is the longest one.",
+    [REMARK_SOME_RUNS] = "(k/n): only k of n runs had an outage; the mean is of all n.",
     [REMARK_UNDECIDED] = "too few runs: the limit lies within the 95 % interval; use --runs auto.",
     [REMARK_NOT_TESTED] = "not tested: no run had anything to measure.",
     [REMARK_OBSTACLE] = "not tested: more runs do not help; `run` tells why.",
@@ -30,7 +31,8 @@ static const char *const remarks[REMARK_COUNT] = {
     [REMARK_UNEQUAL_LOGS]
     = "Lost writes are not measured for the variants without a replicated log.",
     [REMARK_NOT_STORED] = "n/a: the version that made these runs did not measure this.",
-    [REMARK_BEST] = "best: beats the other variants under the same conditions.",
+    [REMARK_BEST]
+    = "*: clearly the best value among the rivals without split brain, under one condition.",
     [REMARK_TOP] = "top: no other variant is clearly better.",
     [REMARK_PER_RUN] = "k/n: in k of n runs. Counts are means per run.",
 };
@@ -364,8 +366,10 @@ static void write_short(FILE *out, const struct overview *whole, bool has_warned
     if (has_warned)
         answer.caveats[CAVEAT_TRANSPORT] = NULL;
     if (is_plain_curve(whole, &answer)) {
-        (void) write_values(out, whole);
+        const unsigned needed = write_values(out, whole);
         fputc('\n', out);
+        if ((needed & REMARK(SOME_RUNS)) != 0)
+            write_line(out, GRID_AS_TEXT, "", remarks[REMARK_SOME_RUNS], "");
         write_line(out, GRID_AS_TEXT, "", v->summary, "");
         return;
     }
@@ -390,6 +394,13 @@ static bool fits_screen(const struct overview *o, bool has_warned)
     for (const char *at = builder_close(&b); *at != '\0'; at++)
         lines += *at == '\n';
     return lines <= SCREEN_LINES;
+}
+
+bool overview_exceeds_screen(const struct overview *whole)
+{
+    return overview_has_series_columns(whole)
+           && factors_first(&whole->verdict->factors, FACTOR_PANEL) != NULL
+           && !fits_screen(whole, true);
 }
 
 void overview_write_short(FILE *out, const struct overview *whole, bool has_warned)

@@ -51,7 +51,9 @@ const char *caption_remark(const struct metric_info *metric)
 {
     if (strcmp(metric->name, "lost_time") == 0)
         return "Lost time is the time without service, plus an assumed cost for each election.";
-    return strcmp(metric->name, "availability") == 0 ? "Availability includes the start." : NULL;
+    return strcmp(metric->name, "availability") == 0
+               ? "Availability includes the start; uptime does not."
+               : NULL;
 }
 
 /* ---- Settings -------------------------------------------------------------------------------- */

@@ -258,14 +258,17 @@ static bool find_problems(struct gathering *g, const struct grouped_run *run,
 
 static void add_fault(struct gathering *g, const struct database_row *row, struct readings *r)
 {
-    const char *kind = row_text(row, RUN_ROWS_KIND);
-    readings_add_fault(r, row_number(row, RUN_ROWS_BEGIN_NS));
-    if (kind == NULL || row_number(row, RUN_ROWS_HIT) == 0)
+    const char *name = row_text(row, RUN_ROWS_KIND);
+    const struct fault_kind *kind = NULL;
+    for (uint32_t i = 0; name != NULL && kind == NULL && fault_kinds[i] != NULL; i++)
+        if (strcmp(fault_kinds[i]->name, name) == 0)
+            kind = fault_kinds[i];
+    readings_add_fault(r, kind, row_number(row, RUN_ROWS_BEGIN_NS));
+    if (name == NULL || row_number(row, RUN_ROWS_HIT) == 0)
         return;
     g->any_fault = true;
-    for (uint32_t i = 0; fault_kinds[i] != NULL; i++)
-        if (strcmp(fault_kinds[i]->name, kind) == 0)
-            g->effects |= fault_kinds[i]->effects;
+    if (kind != NULL)
+        g->effects |= kind->effects;
 }
 
 /* Every algorithm claims to survive crashes, and partitions tell them apart. */
@@ -435,4 +438,16 @@ void contenders_free(struct contenders *c)
     arena_free(&c->handicaps.arena);
     arena_free(&c->arena);
     *c = (struct contenders){0};
+}
+
+bool contenders_write_outside(const struct contenders *contenders)
+{
+    bool some_do = false;
+    for (size_t i = 0; i < contenders->count; i++) {
+        const struct contender *c = &contenders->all[i];
+        if (!c->traits.writes || c->sums.runs_timing_writes + c->sums.never_led == 0)
+            return false;
+        some_do |= c->traits.writes_outside;
+    }
+    return some_do;
 }

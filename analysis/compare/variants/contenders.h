@@ -70,4 +70,8 @@ bool contenders_comes_before(const struct contenders *contenders, uint32_t group
 /* The order of a contender's runs, for qsort() and bsearch(). */
 int scores_by_seed(const void *a, const void *b);
 
+/* Whether some leaders write to a resource outside, and all variants measure write outages. An
+ * isolated leader then still works, but `downtime` credits only some algorithms for that. */
+bool contenders_write_outside(const struct contenders *contenders);
+
 #endif

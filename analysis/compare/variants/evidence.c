@@ -212,6 +212,7 @@ struct traits traits_of(const struct scenario *s)
                            .model = model_of(s),
                            .keeps_own_times = keeps_own_times(s),
                            .writes = writes,
+                           .writes_outside = workload_writes_outside(&s->workload),
                            .pauses = has_fault_that(FAULT_PAUSES, s),
                            .replicates = scenario_replicates_writes(s) || a->has_client,
                            .guard_left_out = scenario_leaves_guard_out(s),
@@ -226,12 +227,14 @@ double reading(const struct readings *r, enum reading_id id)
     return isnan(r->of[id]) ? 0 : r->of[id];
 }
 
-void readings_add_fault(struct readings *r, sim_ns begin)
+void readings_add_fault(struct readings *r, const struct fault_kind *kind, sim_ns begin)
 {
     if (begin == 0) /* a condition of the start, which no variant meets with a leader */
         return;
+    /* A campaign needs no leader: it can begin the first election. */
+    const bool is_campaign = kind != NULL && (kind->needs & OBEYS_CAMPAIGN) != 0;
     r->faults++;
-    r->missed_faults += seconds(begin) < r->of[READING_STARTUP];
+    r->missed_faults += !is_campaign && seconds(begin) < r->of[READING_STARTUP];
 }
 
 /* Lost time leaves out the start, so a late start would look like a gain. */
@@ -293,7 +296,7 @@ static struct readings readings_of(const struct run_record *record)
         r.of[i] = value->defined ? value->lo : (double) NAN;
     }
     for (uint32_t i = 0; i < result->fault_count; i++)
-        readings_add_fault(&r, result->faults[i].begin);
+        readings_add_fault(&r, fault_kinds[result->faults[i].kind], result->faults[i].begin);
     for (uint32_t i = 0; i < record->scenario->expectation_count; i++)
         r.failed_expectations += !record->scenario->expectations[i].sometimes
                                  && record->expectations[i].truth == TRUTH_FALSE;

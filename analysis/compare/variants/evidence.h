@@ -50,21 +50,22 @@ struct traits {
     double duration;    /* of a run */
     double election_timeout; /* how long a node waits for a silent leader; 0: unknown */
     double failure_timeout;  /* if it sets the times of the algorithm; else 0 */
-    double handover;    /* two leaders that overlap no longer than this are only handing over */
-    double interval;    /* between two writes; 0: there are none */
-    double change_cost; /* leader_change_cost */
-    double store_away;  /* the longest fault that takes the whole store away, and then ends */
-    double warm_up;     /* the longest that a new leader is expected to need */
-    uint64_t design;    /* equal for settings that differ at most in their timeouts; 0: unknown */
-    uint64_t model;     /* equal for the same system, or else the same algorithm; 0: unknown */
-    uint32_t guard;     /* enum operation_guard */
-    bool knows_guard;   /* the scenario is known, and has this guard with every seed */
-    bool writes;        /* there is a workload */
-    bool pauses;        /* a fault pauses processes */
-    bool asynchronous;  /* the leader alone acknowledges them */
-    bool needs_nobody;  /* a node can lead without any other */
-    bool fenced;        /* its guard is fencing */
-    bool replicates;    /* the algorithm has a log, so that lost writes can be counted */
+    double handover;     /* two leaders that overlap no longer than this are only handing over */
+    double interval;     /* between two writes; 0: there are none */
+    double change_cost;  /* leader_change_cost */
+    double store_away;   /* the longest fault that takes the whole store away, and then ends */
+    double warm_up;      /* the longest that a new leader is expected to need */
+    uint64_t design;     /* equal for settings that differ at most in their timeouts; 0: unknown */
+    uint64_t model;      /* equal for the same system, or else the same algorithm; 0: unknown */
+    uint32_t guard;      /* enum operation_guard */
+    bool knows_guard;    /* the scenario is known, and has this guard with every seed */
+    bool writes;         /* there is a workload */
+    bool writes_outside; /* see workload_writes_outside() */
+    bool pauses;         /* a fault pauses processes */
+    bool asynchronous;   /* the leader alone acknowledges them */
+    bool needs_nobody;   /* a node can lead without any other */
+    bool fenced;         /* its guard is fencing */
+    bool replicates;     /* the algorithm has a log, so that lost writes can be counted */
     /* The workload has no guard only because the scenario names none: the algorithm has one. */
     bool guard_left_out;
     bool skips_quorum;     /* see problems_skip_quorum() */
@@ -133,8 +134,9 @@ struct readings {
 };
 /* The value, or 0 if the run has none. */
 double reading(const struct readings *readings, enum reading_id id);
-/* Counts a fault that began at this time. READING_STARTUP must have its value. */
-void readings_add_fault(struct readings *readings, sim_ns begin);
+/* Counts a fault that began at this time. An unknown `kind` is NULL. READING_STARTUP must have its
+ * value. */
+void readings_add_fault(struct readings *readings, const struct fault_kind *kind, sim_ns begin);
 struct scores scores_from(const struct readings *readings, const struct problems *problems,
                           const struct traits *traits);
 

@@ -99,8 +99,7 @@ static void say_defect(FILE *out, const struct contenders *all, const struct con
             SAY("did not recover from an outage in the remaining %s",
                 phrase_seconds(outage->remaining).text);
         else
-            SAY(c->traits.writes ? "has write outages of up to %s" : "has outages of up to %s",
-                phrase_seconds(outage->longest).text);
+            SAY("has outages of up to %s", phrase_seconds(outage->longest).text);
         return;
     case DEFECT_STAYS_DOWN:
     case DEFECT_NONE:
@@ -198,7 +197,7 @@ void flaws_write_losses(FILE *out, const struct contenders *all, const struct co
                                            : contender_mean(c, SCORE_OUTAGES))
                       .text);
     if (!briefly)
-        SAY(c->traits.writes ? " without writes" : " of downtime");
+        SAY(c->traits.writes ? " without a leader or writes" : " of downtime");
     SAY(briefly ? " and %s change%s" : " and %s leader change%s", changes.text,
         strcmp(changes.text, "1") == 0 ? "" : "s");
     if (strcmp(elections.text, changes.text) != 0)

@@ -1,6 +1,7 @@
 /* The end of a sweep: the result as text, the JUnit file, and the exit status. */
 #include <inttypes.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "analysis/base/output.h"
 #include "analysis/base/phrase.h"
@@ -165,17 +166,25 @@ static void print_scripted_test(struct sweep *s, const struct figures *figures)
     problem_table_print_hints(text_out(), &with_hints, 0);
 }
 
-/* `has_grid`: only --all has the other metrics. */
-static void print_next_step(const struct sweep *s, bool has_grid)
+/* `compare` would repeat the table, unless that has left out rows. */
+static void print_next_step(struct sweep *s, const struct overview *overview)
 {
     if (s->plan->shard_count > 1) {
         text_printf("\nNext: conclave merge OUT DB... joins the %" PRIu64 " shards\n",
                     s->plan->shard_count);
         return;
     }
-    fputs("\nNext: conclave compare", text_out());
+    const bool has_more = overview_exceeds_screen(overview);
+    text_printf("\nNext: conclave %s", has_more ? "compare" : "plot");
     shell_put_path(text_out(), s->db);
-    fputs(has_grid ? " --all\n" : "\n", text_out());
+    fputs(has_more ? " --all" : " -o", text_out());
+    if (!has_more) {
+        const char *dot = strrchr(s->db, '.');
+        const bool has_extension = dot != NULL && strcmp(dot, ".db") == 0;
+        const size_t stem = has_extension ? (size_t) (dot - s->db) : strlen(s->db);
+        shell_put_path(text_out(), arena_format(&s->arena, "%.*s.svg", (int) stem, s->db));
+    }
+    text_line("");
 }
 
 static bool has_expectation_lines(const struct sweep *s)
@@ -261,7 +270,7 @@ static void print_text(struct sweep *s, const struct figures *figures, bool has_
     if (s->until != NULL)
         until_tell(s->until, s->plan->names, text_out());
     if (!quiet && (!is_scripted || s->plan->shard_count > 1))
-        print_next_step(s, figures->overview.grid.cells != NULL);
+        print_next_step(s, &figures->overview);
 }
 
 static bool needs_figures(struct sweep *s)

@@ -1,0 +1,38 @@
+#!/usr/bin/env bash
+# stars.sh CONCLAVE: the marks and the headline of a grid follow from its numbers.
+source "$(dirname "$0")/../library"
+needs python3
+export LC_ALL=C.UTF-8
+cd "$work"
+
+cat >crash.yaml <<'END'
+algorithm: raft
+cluster: {nodes: 5}
+duration: 40s
+failure_timeout: 1s
+faults:
+  - {at: 12s..14s, for: 10s, wait_for_leader: true, crash: leader}
+END
+python3 -B "$root/tests/core/stars.py" "$conclave" 12
+
+# A campaign that begins the first election is not missed. Each metric has its own stars, in LaTeX too.
+cat >initiator.yaml <<'END'
+algorithm: bully
+cluster: {nodes: 8}
+duration: 5s
+network: {latency: 1ms}
+campaigns: manual
+faults:
+  - {at: 1s, campaign: all}
+END
+ends_with 0 sweep initiator.yaml --vary algorithm=bully,ring --vary cluster.nodes=8,32 --runs 10
+matches '^  ring +23\* +95\*' '^  bully +70 /s\*' '^Next: conclave plot initiator.db -o initiator.svg$'
+omits 'late'
+ends_with 0 compare initiator.db --format latex
+matches '^ring & .23[^&]*\*' '^bully & .70[^&]*\*'
+
+# Writes to a resource go on during an isolation. A cell says how many runs had an outage.
+ends_with 0 sweep six-failures --vary algorithm=raft,lease --each-fault --runs 8
+runs=$(sqlite3 six-failures.db "SELECT sum(value > 0) FROM run JOIN metric ON run_id = id
+    WHERE name = 'write_outage.total' AND variant = 'dc2 loses power, algorithm=raft'")
+matches '^Total write outage per run' "^  dc2 loses power +[0-9.]+ m?s \($runs/8\)"
