@@ -1,14 +1,15 @@
-/* conclave plot: draws the runs of a database. */
+/* conclave plot: draws the runs of a database, or one run of a scenario. */
 #include <string.h>
 
 #include "analysis/base/output.h"
 #include "analysis/base/phrase.h"
 #include "analysis/cli/requests.h"
 #include "analysis/plot/command.h"
+#include "analysis/plot/input.h"
 #include "scenarios/language/diagnostic.h"
 
 static const struct cli_option option_kind
-    = {"--kind", VALUE_TEXT, FILE_NONE, "KIND", "default: overview; see `conclave list plots`"};
+    = {"--kind", VALUE_TEXT, FILE_NONE, "KIND", "default: by the runs; see `conclave list plots`"};
 static const struct cli_option option_style
     = {"--style", VALUE_TEXT, FILE_NONE, "STYLE",
        "of a distribution: box (default), histogram, cdf, tail (up to 8 curves)"};
@@ -166,13 +167,14 @@ static enum exit_status refuse_unused(const struct plot_kind *kind,
     return EXIT_WELL;
 }
 
-static enum exit_status refuse_looks(const struct cli *cli, const struct plot_kind *kind)
+static enum exit_status refuse_looks(const struct cli *cli, const struct plot_kind *kind,
+                                     bool is_scenario)
 {
     const struct {
         const struct cli_option *option;
         bool taken;
     } looks[] = {{&option_x_range, kind->has_scales || kind->over_time},
-                 {&option_seed, kind->over_time},
+                 {&option_seed, kind->over_time || is_scenario},
                  {&option_y_range, kind->has_scales || kind == plot_find("storm")},
                  {&option_overlay, kind->has_scales},
                  {&option_style, kind->takes_style},
@@ -188,7 +190,7 @@ static enum exit_status refuse_looks(const struct cli *cli, const struct plot_ki
     return EXIT_WELL;
 }
 
-static enum exit_status draw(const struct cli *cli, const struct plot_kind *kind,
+static enum exit_status draw(const struct cli *cli, const char *db, const struct plot_kind *kind,
                              struct plot_request request, const struct plot_outputs *to)
 {
     const char *path = cli_text(cli, &option_overlay);
@@ -197,17 +199,47 @@ static enum exit_status draw(const struct cli *cli, const struct plot_kind *kind
     struct overlay overlay = {0};
     request.overlay = path != NULL ? &overlay : NULL;
     const enum exit_status status = path == NULL || overlay_read(path, &arena, &overlay, &failure)
-                                        ? plot_to_files(cli->arguments[0], kind, request, to)
+                                        ? plot_to_files(db, kind, request, to)
                                         : cli_fail_with(&failure);
     arena_free(&arena);
     return status;
 }
 
-static enum exit_status run(struct cli *cli)
+/* These options are about the panels of metrics, or would mean something else over time. */
+static bool asks_for_panels(const struct cli *cli)
 {
-    const char *name = cli_text(cli, &option_kind);
-    if (name == NULL)
-        name = cli_given(cli, &option_run) ? "leadership" : "overview";
+    const struct cli_option *const options[]
+        = {&option_metric,  &option_series, &option_x_axis,  &option_y_axis, &option_interval,
+           &option_overlay, &option_log,    &option_y_range, &option_label};
+    for (size_t i = 0; i < sizeof options / sizeof options[0]; i++)
+        if (cli_given(cli, options[i]))
+            return true;
+    return false;
+}
+
+static const char *choose_kind(const struct cli *cli, const struct plot_input *input)
+{
+    const uint64_t *seed = cli_number(cli, &option_seed);
+    const bool names_run = seed != NULL || input->folder != NULL;
+    if (cli_given(cli, &option_kind))
+        return cli_text(cli, &option_kind);
+    if (cli_given(cli, &option_run))
+        return "leadership";
+    if (cli_given(cli, &option_style))
+        return "distribution";
+    /* Scripts read the same CSV from a database, however many runs it has. */
+    const bool keeps_overview = asks_for_panels(cli) || cli_given(cli, &option_csv);
+    if (names_run ? cli_given(cli, &option_metric) : keeps_overview)
+        return "overview";
+    const char *kind = plot_kind_over_time(input->db, seed);
+    if (kind != NULL)
+        return kind;
+    return names_run ? "lanes" : "overview";
+}
+
+static enum exit_status plot(const struct cli *cli, const struct plot_input *input)
+{
+    const char *name = choose_kind(cli, input);
     const struct plot_kind *kind = plot_find(name);
     struct plot_outputs to
         = {.csv = cli_text(cli, &option_csv), .terminal = cli_given(cli, &option_terminal)};
@@ -236,20 +268,36 @@ static enum exit_status run(struct cli *cli)
         return cli_fail(EXIT_USAGE, "--run selects a single run; remove --seed");
     status = read_looks(cli, &request, &to);
     status = status == EXIT_WELL ? refuse_unused(kind, &request) : status;
-    status = status == EXIT_WELL ? refuse_looks(cli, kind) : status;
-    return status == EXIT_WELL ? draw(cli, kind, request, &to) : status;
+    status = status == EXIT_WELL ? refuse_looks(cli, kind, input->folder != NULL) : status;
+    return status == EXIT_WELL ? draw(cli, input->db, kind, request, &to) : status;
+}
+
+static enum exit_status run(struct cli *cli)
+{
+    struct plot_input input = {.db = cli->arguments[0]};
+    enum exit_status status = EXIT_WELL;
+    if (!cli_given(cli, &option_run) && plot_input_is_scenario(input.db))
+        status = plot_input_run(&input, cli_load_request(cli), cli_list(cli, &option_variant));
+    else if (cli_given(cli, &option_set))
+        status = cli_fail(EXIT_USAGE, "--set needs a scenario; --variant selects stored runs");
+    if (status == EXIT_WELL)
+        status = plot(cli, &input);
+    plot_input_free(&input);
+    return status;
 }
 
 const struct command plot_command = {
     .name = "plot",
-    .arguments = "DB",
+    .arguments = "DB|SCENARIO",
     .arguments_min = 1,
     .arguments_max = 1,
-    .first_argument = FILE_READ,
-    .about = "plot the runs of a database (--kind) as SVG, PNG or PDF",
+    .first_argument = FILE_SCENARIO,
+    .about = "plot stored runs, or a run of a scenario, as SVG, PNG or PDF",
     .details
     = "`conclave list plots` shows all kinds. The extension of -o selects the format; -o NAME.gp\n"
       "writes the gnuplot program with its data, for you to edit.\n"
+      "A scenario, a single stored run or --seed gives a plot over time, --style a distribution,\n"
+      "and anything else the overview. The run of a scenario is not stored.\n"
       "--variant, repeatable, selects variants by the names that `conclave compare` prints,\n"
       "or by a part of these names: --variant raft.\n"
       "A plot fits one column of a paper, 8.5 cm. An axis is logarithmic if its values are\n"
@@ -274,7 +322,7 @@ const struct command plot_command = {
         TAKES(option_y_axis), TAKES(option_interval), TAKES(option_title), TAKES(option_x_label),
         TAKES(option_y_label), TAKES(option_x_range), TAKES(option_y_range), TAKES(option_label),
         TAKES(option_overlay), TAKES(option_log), TAKES(option_style), TAKES(option_size),
-        TAKES(option_no_notes),
+        TAKES(option_no_notes), TAKES(option_set),
         TAKES_AS(option_seed, "N", "seed for a plot over time; default: that of the first run"),
         TAKES_AS(option_run, "ID", "draw only this run of the database; short form: DB ID"),
         TAKES_AS(option_format, "FORMAT", "svg, png or pdf; default: by the extension of -o"),

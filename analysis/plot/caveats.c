@@ -11,6 +11,7 @@
 #define NAMED_MAX 3u    /* series in the legend's entry of the ring */
 #define HOLE_SHARE 0.55 /* of the width of a hollow symbol */
 #define RING "linecolor rgb black linewidth 1 pointtype ring pointsize 2 * dot"
+#define DIAMOND "linecolor rgb black linewidth 1 pointtype diamond pointsize 2.4 * dot"
 
 void caveats_add(struct caveats *caveats, const struct plot_run *run)
 {
@@ -88,7 +89,13 @@ void caveats_mark(struct chart *chart, struct chart_panel *panel, struct point_m
     const struct caveats *c = &point.caveats;
     const bool is_untested = c->untested > 0 || c->never_led > 0;
     struct chart_dot dot = {point.x, point.y, .style = RING};
-    if (c->split_brain || c->late_writes || c->lost_writes) {
+    const bool has_ring = c->split_brain || c->late_writes || c->lost_writes;
+    if (c->storms > 0 && !has_ring) {
+        const struct chart_dot diamond = {point.x, point.y, .style = DIAMOND};
+        ARRAY_APPEND(&chart->arena, panel->dots, panel->dot_count, diamond);
+        marks->storms = true;
+    }
+    if (has_ring) {
         marks->split_brain |= c->split_brain;
         marks->late_writes |= c->late_writes;
         marks->lost_writes |= c->lost_writes;
@@ -146,6 +153,8 @@ void caveats_explain(struct chart *chart, const struct point_marks *m, const str
 {
     if (m->split_brain || m->late_writes || m->lost_writes)
         chart_entry(chart, (struct chart_entry){ring_text(chart, m, runs), .point = RING});
+    if (m->storms)
+        chart_entry(chart, (struct chart_entry){LABEL_STORMS, .point = DIAMOND});
     if (m->bound || m->untested) {
         const char *meaning
             = either(chart, m->bound, "a lower bound", m->untested, "not fully tested");

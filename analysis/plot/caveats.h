@@ -46,14 +46,14 @@ struct marked_point {
 
 struct point_marks { /* of a whole chart; all zero at first */
     /* A mark has been drawn for this reason. */
-    bool split_brain, late_writes, lost_writes, bound, untested;
+    bool split_brain, late_writes, lost_writes, bound, untested, storms;
     bool has_ring[CHART_LOOKS]; /* by series */
     unsigned ringed_bounds;     /* points whose ring hides that they are bounds */
     unsigned variants, with_storms, without_leader, with_unmarked_losses, with_unmeasured_losses;
 };
 
-/* Gives a point at most one mark: a ring for split brain, late writes or lost writes, or else a
- * hollow symbol for a lower bound or an untested value. */
+/* Gives a point a ring for split brain, late writes or lost writes. Without one, it gets a diamond
+ * for storms, and a hollow symbol for a lower bound or an untested value. */
 void caveats_mark(struct chart *chart, struct chart_panel *panel, struct point_marks *marks,
                   struct marked_point point);
 /* Counts the caveats of a variant that get no mark. */

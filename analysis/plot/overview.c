@@ -12,6 +12,7 @@
 
 #define ROW_PANELS 5u /* only objectives and problems get further panels */
 #define CURVE_PANELS 4u
+#define WRITE_OUTAGE "write_outage.total"
 
 /* In the order of their panels. The table of `compare` has the same. */
 static const struct usual_metric {
@@ -24,7 +25,7 @@ static const struct usual_metric {
     {"lost_writes", &colours[COLOUR_VIOLATION]},
     {"safety_violations", &colours[COLOUR_VIOLATION]},
     {"storms", &colours[COLOUR_STORM]},
-    {"write_outage.total", NULL},
+    {WRITE_OUTAGE, NULL},
     {"leader_changes", NULL},
     {"messages_per_second", NULL}, /* must be the last one */
 };
@@ -85,6 +86,18 @@ static const char *shown_for(const struct plot_runs *runs, const char *metric)
     return metric;
 }
 
+/* It takes the place of no other metric, because scripts read their rows. */
+static void add_write_outage(struct series_plot *plot, unsigned undrawn)
+{
+    const uint32_t metric = metric_find(WRITE_OUTAGE, strlen(WRITE_OUTAGE));
+    const unsigned place = plot->metric_count;
+    add_metric(plot, metric);
+    if (undrawn > 0 && plot->metric_count > place) { /* the undrawn metric stays last */
+        plot->metrics[place] = plot->metrics[place - 1];
+        plot->metrics[place - 1] = metric;
+    }
+}
+
 /* As in the table, messages are shown only if nothing else tells the variants apart. Scripts read
  * the CSV, so they stay among the metrics: *undrawn becomes 1 if the last one gets no panel. */
 static bool choose_metrics(struct database *database, struct series_plot *plot, unsigned most,
@@ -118,6 +131,8 @@ static bool choose_metrics(struct database *database, struct series_plot *plot, 
         *undrawn = i == USUAL - 1 && others_differ ? plot->metric_count - before : 0;
         counts[ranks[i]]--;
     }
+    if (contenders_write_outside(plot->runs->contenders))
+        add_write_outage(plot, *undrawn);
     return true;
 }
 
@@ -262,7 +277,8 @@ static bool is_study(const struct factors *f)
 static void choose_study_metrics(struct series_plot *plot)
 {
     const unsigned most = CHART_FACETS_MAX / factors_levels(&plot->factors, FACTOR_PANEL);
-    const char *name = "downtime.total";
+    const char *name
+        = contenders_write_outside(plot->runs->contenders) ? WRITE_OUTAGE : "downtime.total";
     for (uint32_t g = 0; g < plot->runs->groups->count; g++)
         if (problem_sums_lack_downtime(&plot->runs->contenders->all[g].sums))
             name = "availability";

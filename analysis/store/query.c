@@ -291,3 +291,13 @@ bool row_is_null(const struct database_row *row, int column)
 {
     return sqlite3_column_type(row->statement, column) == SQLITE_NULL;
 }
+
+bool database_has_one_run(struct database *d)
+{
+    struct failure ignored = {0};
+    struct database_cursor *runs = cursor_open(d, "SELECT id FROM run LIMIT 2", &ignored);
+    unsigned count = 0;
+    while (runs != NULL && cursor_next(runs))
+        count++;
+    return cursor_close(runs, &ignored) && count == 1;
+}

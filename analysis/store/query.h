@@ -19,7 +19,8 @@ struct database *database_open(const char *path, struct failure *failure);
 struct database *database_open_any(const char *path, struct failure *failure);
 const char *database_path(const struct database *d); /* as it was opened */
 bool database_is_observed(const struct database *d);
-void database_close(struct database *d); /* NULL is fine */
+bool database_has_one_run(struct database *d); /* false after an error, too */
+void database_close(struct database *d);       /* NULL is fine */
 /* The metric that a command shows if the user names none. It is `name`, except that a database of
  * an earlier version may have the nearest figure under another name. */
 const char *database_usual_metric(const struct database *d, const char *name);

@@ -71,7 +71,7 @@ has 2 '^0 100$'
 
 printf '%s\n' 'system: etcd' 'duration: 5s' 'cluster: {nodes: 3}' >etcd.yaml
 ends_with 0 run etcd.yaml --db etcd.db
-draws etcd.db
+draws etcd.db --kind overview
 says '"etcd"'
 
 # ---- Distributions ----
@@ -95,7 +95,7 @@ for style in cdf:25 tail:75; do
     equal "$style" "$(awk -v share="${style#*:}" 'NF == 2 && $2 == share { printf "%.3f", $1 }' out)" "$(failover 3)"
 done
 refuses 'not `violin`' plot s.db --kind distribution --style violin --terminal
-refuses 'takes no --style' plot s.db --style box --terminal
+refuses 'takes no --style' plot s.db --kind overview --style box --terminal
 refuses 'takes no --run' plot s.db --kind overview --run 1 --terminal
 
 # ---- Curves; Raft elects nobody at 400 ms ----
