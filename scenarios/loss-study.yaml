@@ -19,7 +19,7 @@ failure_timeout: 5s
 leader_change_cost: 0s   # only downtime counts
 raft: {pre_vote: true, check_quorum: true}
 bully: {takeover: false}   # as in the others, a node that returns leaves the leader alone
-workload: {guard: none}
+workload: {guard: none, acknowledged_by: resource}
 
 faults:
   - {at: 60s..70s, wait_for_leader: true, crash: leader}
