@@ -140,7 +140,7 @@ static enum unit_rank rank_of(struct slice heading, struct slice previous, struc
 /* Of two units with the same rank, the later one wins, unless it can be a place. */
 static struct unit_hint clearest_unit(struct slice heading)
 {
-    struct unit_hint best = {RANK_NO_UNIT};
+    struct unit_hint best = {.rank = RANK_NO_UNIT};
     for (struct slice rest = heading, previous = {"", 0}; rest.length > 0;) {
         const struct slice word = next_letters(&rest);
         const enum unit_rank rank = rank_of(heading, previous, word, rest);
