@@ -235,10 +235,12 @@ static enum exit_status print_latex(struct comparison *c)
     const char *const few[] = {"lost_time", usual_downtime(c), "downtime.mean", "leader_moves"};
     const struct compare_request *r = c->request;
     struct failure failure = {0};
-    const char *const downtime = r->prefer != NULL ? r->prefer : usual_downtime(c);
+    const char *const downtime = usual_downtime(c);
     struct text_list metrics = r->metrics;
     const char *const messages[] = {"messages_per_election", "messages_per_second"};
-    if (metrics.count == 0 && verdict_shows_messages(&c->verdict, c->groups.count))
+    if (metrics.count == 0 && r->prefer != NULL && c->verdict.grid.count > 0)
+        metrics = (struct text_list){&r->prefer, 1};
+    else if (metrics.count == 0 && verdict_shows_messages(&c->verdict, c->groups.count))
         metrics = (struct text_list){messages, sizeof messages / sizeof *messages};
     else if (metrics.count == 0 && latex_has_blocks(&c->verdict, r->baseline))
         metrics = (struct text_list){&downtime, 1};

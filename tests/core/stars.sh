@@ -36,3 +36,12 @@ ends_with 0 sweep six-failures --vary algorithm=raft,lease --each-fault --runs 8
 runs=$(sqlite3 six-failures.db "SELECT sum(value > 0) FROM run JOIN metric ON run_id = id
     WHERE name = 'write_outage.total' AND variant = 'dc2 loses power, algorithm=raft'")
 matches '^Total write outage per run' "^  dc2 loses power +[0-9.]+ m?s \($runs/8\)"
+ends_with 0 compare six-failures.db --format latex
+matches "^dc2 loses power & [^&]*\($runs/8\)" 'footnotesize \(k/n\)'
+
+# LaTeX shows the metric whose stars the headline counts.
+ends_with 0 sweep crash.yaml --vary algorithm=raft,lease,bully --vary cluster.nodes=3..23 --runs 10
+for db in crash.db initiator.db; do
+    ends_with 0 compare "$db" --prefer availability --format latex
+    matches 'multicolumn.*\{Availability'
+done

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/base/latex_text.h"
+#include "analysis/compare/layout/overview.h"
 #include "analysis/compare/leaders.h"
 #include "analysis/compare/variants/captions.h"
 #include "analysis/compare/winner/flaws.h"
@@ -190,6 +191,22 @@ static void put_marks(const struct printing *p, const struct table *t, uint32_t 
         fprintf(p->out, count <= 2 ? "\\rlap{$^{\\mathrm{%s}}$}" : "{}^{\\mathrm{%s}}", signs);
 }
 
+/* As in text, only a table of named conditions has these. NULL: the value has none. */
+static const char *share_of(const struct printing *p, const struct table *t, uint32_t group)
+{
+    return curves_are_named(&p->verdict->grid) ? overview_outage_share(p->arena, t, group) : NULL;
+}
+
+static bool has_shares(const struct printing *p)
+{
+    const struct latex_request *r = p->request;
+    for (const struct table *t = r->tables; t < r->tables + r->count; t++)
+        for (uint32_t group = 0; group < r->groups->count; group++)
+            if (share_of(p, t, group) != NULL)
+                return true;
+    return false;
+}
+
 static void put_figure(const struct printing *p, const struct table *t, uint32_t group)
 {
     const struct table_row *row = &t->rows[group];
@@ -207,6 +224,9 @@ static void put_figure(const struct printing *p, const struct table *t, uint32_t
         put_mean(p->out, e, unit);
     else
         put_with_ends(p->out, e, unit);
+    const char *share = share_of(p, t, group);
+    if (share != NULL)
+        fprintf(p->out, "\\mbox{%s}", share);
     put_marks(p, t, group);
     fputc('$', p->out);
 }
@@ -454,6 +474,8 @@ void latex_print(FILE *out, struct arena *arena, const struct latex_request *r)
     put_runs(&p, columns);
     put_methods(&p, columns);
     put_timeouts(&p, columns);
+    if (has_shares(&p))
+        put_note(out, columns, "", OUTAGE_SHARE_NOTE);
     for (const struct table *t = r->tables; t < r->tables + r->count; t++)
         if (caption_remark(t->metric) != NULL)
             put_note(out, columns, "", wording_text(words, wording, caption_remark(t->metric)));
