@@ -314,7 +314,7 @@ static bool write_verdict(struct report *r)
     r->problems = v->problems;
     r->sums = v->sums;
     r->checks = &v->checks;
-    r->first_rival = v->first_rival;
+    r->verdict = v;
     r->curves = v->curves;
     r->source->runs.objectives = v->checks.objectives;
     for (uint32_t i = 0; i < r->groups.count; i++)

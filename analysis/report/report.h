@@ -33,7 +33,7 @@ struct report {
     const struct plot_source *shown_source;
     const struct problem_sums *sums; /* as `problems` */
     const struct problems *problems; /* of each of these variants; report_answer() reads them */
-    const uint32_t *first_rival;     /* of the verdict; or NULL */
+    const struct verdict *verdict;   /* about all variants, also those that are not shown */
     const struct checks *checks;     /* report_answer() reads them */
     bool has_overview;               /* the page begins with what the plot `overview` shows */
     struct curves curves;            /* of all variants; report_answer() finds them */

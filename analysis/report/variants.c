@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/compare/judge/checks.h"
+#include "analysis/compare/leaders.h"
 #include "analysis/compare/winner/flaws.h"
 #include "analysis/record/labels.h"
 #include "analysis/report/report.h"
@@ -25,7 +26,8 @@ struct column_tables {
     bool replaced[COLUMN_COUNT];     /* by a better figure that the runs have */
     const struct problems *problems; /* of each variant; borrowed */
     const struct checks *checks;     /* borrowed */
-    const uint32_t *first_rival;     /* borrowed; NULL: all variants are rivals */
+    const bool *stars[COLUMN_COUNT]; /* NULL unless the variants form a grid */
+    uint32_t *places;   /* of each shown variant among all, as in `checks` and `stars` */
     uint64_t *untested; /* the runs of each variant that skipped something; in the report's arena */
     double usual_untested; /* the lowest share of such runs in any variant */
 };
@@ -72,12 +74,13 @@ static void leave_out_handovers(struct report *r, struct table *t)
 }
 
 /* Without a workload, `stale_writes` is 0 even during split brain. The table then has no value. */
-static bool leave_out_unwritten(struct report *r, struct table *stale)
+static bool leave_out_unwritten(struct report *r, const struct run_groups *groups,
+                                struct table *stale)
 {
     static const char name[] = "client_availability";
     struct table served = {0};
     const bool good = table_read(r->database, &metric_infos[metric_find(name, strlen(name))],
-                                 &r->groups, &served, r->failure);
+                                 groups, &served, r->failure);
     for (size_t i = 0; good && i < stale->count; i++)
         if (served.rows[i].count == 0 && stale->rows[i].estimate == 0)
             stale->rows[i].count = 0;
@@ -98,22 +101,54 @@ static void count_untested(struct report *r, struct column_tables *tables)
             tables->usual_untested, (double) tables->untested[i] / (double) groups->groups[i].runs);
 }
 
+static uint32_t *find_places(struct report *r)
+{
+    uint32_t *places = arena_array(&r->arena, r->groups.count, sizeof *places);
+    const struct run_groups *all = &r->verdict->ends.complete;
+    for (uint32_t i = 0; i < r->groups.count; i++)
+        for (uint32_t place = 0; place < all->count; place++)
+            if (strcmp(all->groups[place].name, r->groups.groups[i].name) == 0)
+                places[i] = place;
+    return places;
+}
+
+static bool read_column(struct report *r, const struct run_groups *groups, size_t figure,
+                        struct table *t)
+{
+    const char *name = columns[figure].metric;
+    if (!table_read(r->database, &metric_infos[metric_find(name, strlen(name))], groups, t,
+                    r->failure))
+        return false;
+    if (strcmp(name, "effective_split_brain_time") == 0)
+        leave_out_handovers(r, t);
+    return strcmp(name, "stale_writes") != 0 || leave_out_unwritten(r, groups, t);
+}
+
+/* Rivals that the page leaves out compete, too. */
+static bool read_stars(struct report *r, struct column_tables *tables, size_t figure)
+{
+    struct table whole = {0};
+    const bool shows_all = r->shown == NULL;
+    const bool good = shows_all || read_column(r, &r->verdict->ends.complete, figure, &whole);
+    if (good)
+        tables->stars[figure]
+            = leaders_stars(&r->arena, r->verdict, shows_all ? &tables->of[figure] : &whole);
+    table_free(&whole);
+    return good;
+}
+
 /* False: the report has failed. Free the tables in any case. */
 static bool columns_read(struct report *r, struct column_tables *tables)
 {
     *tables = (struct column_tables){
-        .problems = r->problems, .checks = r->checks, .first_rival = r->first_rival};
+        .problems = r->problems, .checks = r->checks, .places = find_places(r)};
     struct early_ends ends;
     count_untested(r, tables);
     bool good = early_ends_read(r->database, &r->groups, &r->arena, &ends, r->failure);
     for (size_t i = 0; good && i < COLUMN_COUNT; i++) {
-        const uint32_t metric = metric_find(columns[i].metric, strlen(columns[i].metric));
-        good = table_read(r->database, &metric_infos[metric], &ends.complete, &tables->of[i],
-                          r->failure);
-        if (good && strcmp(columns[i].metric, "effective_split_brain_time") == 0)
-            leave_out_handovers(r, &tables->of[i]);
-        if (good && strcmp(columns[i].metric, "stale_writes") == 0)
-            good = leave_out_unwritten(r, &tables->of[i]);
+        good = read_column(r, &ends.complete, i, &tables->of[i]);
+        if (good && r->verdict->first_rival != NULL)
+            good = read_stars(r, tables, i);
         if (good)
             table_set_intervals(&tables->of[i], r->view.interval);
         /* It includes the start, so it only stands in for the column before it, in older runs. */
@@ -172,19 +207,17 @@ static bool columns_better(const struct column_tables *tables, size_t figure, si
 
 /* ---- The tables ------------------------------------------------------------------------------ */
 
-/* Returns "best" or "worst" if the row is as good or as bad as any of its rivals; else NULL. A
+/* Returns "best" or "worst" if the row is as good or as bad as any row of the list; else NULL. A
  * difference that may be chance gets no mark. A biased figure is no yardstick for the others,
  * and can only be the worst. But no figure is called the best beside a better one. */
-static const char *mark_of(const struct column_tables *tables, size_t figure, size_t row)
+static const char *mark_in_list(const struct column_tables *tables, size_t figure, size_t row)
 {
     const struct table *t = &tables->of[figure];
     const double sign = t->metric->less_is_better ? 1 : -1;
     size_t best = row, worst = row;
     bool beaten = false;
     for (size_t i = 0; i < t->count; i++) {
-        const bool is_rival
-            = tables->first_rival == NULL || tables->first_rival[i] == tables->first_rival[row];
-        if (!is_rival || !columns_known(tables, figure, i))
+        if (!columns_known(tables, figure, i))
             continue;
         const bool looks_better = sign * t->rows[i].estimate < sign * t->rows[row].estimate;
         beaten |= columns_better(tables, figure, i, row)
@@ -201,9 +234,17 @@ static const char *mark_of(const struct column_tables *tables, size_t figure, si
         return NULL;
     if (is_worst)
         return "worst";
-    const bool competes = checks_admit(tables->checks, (uint32_t) row)
+    const bool competes = checks_admit(tables->checks, tables->places[row])
                           && columns_bias(tables, figure, row) == BIAS_NONE;
     return competes && !beaten ? "best" : NULL;
+}
+
+static const char *mark_of(const struct column_tables *tables, size_t figure, size_t row)
+{
+    const bool *stars = tables->stars[figure];
+    if (stars == NULL)
+        return mark_in_list(tables, figure, row);
+    return columns[figure].is_ranked && stars[tables->places[row]] ? "best" : NULL;
 }
 
 static struct phrase per_run(const struct problems *h, uint64_t count, const char *noun)
@@ -328,18 +369,18 @@ bool report_variants(struct report *r)
         }
         fputs("<h3>Safety and costs</h3>\n", r->out);
         write_table(r, &tables, "Safety and costs of each variant", PART_PROBLEMS);
-        fputs(
-            "<p class=\"note\">Lost time is a score: the time without a usable leader or without "
-            "successful writes, "
-            "plus an assumed cost for each election. So it can exceed the length of the run. "
-            "Availability "
-            "includes the start; outages do not. The mean outage is never marked best or worst, "
-            "because a storm's "
-            "many short outages lower it. Split brain hides outages, so such a variant is never "
-            "best in downtime. In a grid, these marks compare the rivals under one condition.</p>\n"
-            "<p class=\"note\">Click a heading to sort the table. The small numbers are 95 % "
-            "confidence intervals",
-            r->out);
+        fputs("<p class=\"note\">Lost time is a score: the time without a usable leader or without "
+              "successful writes, "
+              "plus an assumed cost for each election. So it can exceed the length of the run. "
+              "Availability "
+              "includes the start; outages do not. The mean outage is never marked best or worst, "
+              "because a storm's "
+              "many short outages lower it. Split brain hides outages, so such a variant is never "
+              "best in downtime. In a grid, only the clearly best rival under each condition has a "
+              "mark.</p>\n"
+              "<p class=\"note\">Click a heading to sort the table. The small numbers are 95 % "
+              "confidence intervals",
+              r->out);
         fputs(r->view.interval == INTERVAL_STANDARD
                   ? ", for means by Student's t. "
                   : ", which allow for one bad run that was not drawn. ",

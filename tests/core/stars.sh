@@ -45,3 +45,12 @@ for db in crash.db initiator.db; do
     ends_with 0 compare "$db" --prefer availability --format latex
     matches 'multicolumn.*\{Availability'
 done
+
+# The report calls those cells best that have a star, even if it shows only some of the variants.
+ends_with 0 report crash.db -o crash.html
+grep 'data-label="lost time"' crash.html >rows
+[ "$(wc -l <rows)" -lt 63 ] || fail "the report shows all variants"
+names() { grep -oE '(raft|lease|bully), [0-9]+ nodes' | sort -u; }
+stars=$("$conclave" compare crash.db --metric availability | grep -F '*' | names | grep -Fxf <(names <rows))
+best=$(grep 'data-label="availability"[^>]*class="best"' rows | names)
+[ "$best" = "$stars" ] || fail "the best are $best, but the stars are at $stars"
