@@ -4,6 +4,7 @@
 
 #include "scenarios/language/samples/heading.h"
 #include "scenarios/language/samples/times.h"
+#include "scenarios/language/text/ascii.h"
 
 #define UNIX_TIME_DIGITS 10u /* at least, since 2001 */
 /* Without a heading, fewer rows than these can rise by 1 by chance. */
@@ -54,7 +55,7 @@ static bool is_row(struct slice line)
 static size_t leading_digits(struct slice text)
 {
     size_t count = 0;
-    while (begins_with_digit(behind(text, count)))
+    while (count < text.length && is_digit(text.text[count]))
         count++;
     return count;
 }
