@@ -291,6 +291,9 @@ void complain_no_option(struct reader *r, const struct yaml *at, const char *nam
         names_add(&names, fields[i].name);
     const char *hint = ours != NULL ? arena_format(r->arena, "the name in Conclave is `%s`", ours)
                                     : did_you_mean(r, name, strlen(name), &names);
+    for (uint32_t i = 0; i < count; i++)
+        if (word_of_idea(fields[i].name, name) != NULL)
+            hint = word_of_idea(fields[i].name, name);
     if (hint == NULL && algorithm != NULL && fields == algorithm->options)
         hint = place_of_key(r, name);
     r->is_misspelt = true;

@@ -6,11 +6,13 @@
 #include "algorithms/shared/other_names.h"
 
 enum word_kind {
-    WORD_VALUE,   /* a value of the option `where`; `ours`: a sentence */
-    WORD_OPTION,  /* `ours`: name of the option in Conclave */
-    WORD_NEAR,    /* a setting without a model; `ours`: the option that comes nearest */
-    WORD_KEY,     /* a key in the section `where`; `ours`: its name in Conclave */
-    WORD_IDEA,    /* the same, but no key takes its value; `ours`: a sentence */
+    WORD_VALUE,  /* a value of the option `where`; `ours`: a sentence */
+    WORD_OPTION, /* `ours`: name of the option in Conclave */
+    WORD_NEAR,   /* a setting without a model; `ours`: the option that comes nearest */
+    WORD_KEY,    /* a key in the section `where`; `ours`: its name in Conclave */
+    /* the same, but no key takes its value, or it stands beside the option `where`; `ours`: a
+     * sentence */
+    WORD_IDEA,
     WORD_RTT,     /* a key in the section `where` whose value is twice that of `ours` */
     WORD_METRIC,  /* `ours`: a sentence */
     WORD_TARGET,  /* `ours`: a selector */
@@ -28,6 +30,8 @@ enum word_kind {
     "normal(5ms, 2ms)`"
 #define THROTTLE                                                                                   \
     "a CPU limit pauses the process in each period: write `{every: 100ms, for: 90ms, pause: n1}`"
+#define DRIFT "that is a fault: write `faults: [{at: 0s, clock_drift: n1, to: 1%}]`"
+#define OTHERS "the nodes that a `partition` does not list form one more group: write `[[n1, n2]]`"
 #define FLAP "repeat a partition: write `{every: 10s, for: 2s, isolate: n3}`"
 
 static const struct {
@@ -57,6 +61,11 @@ static const struct {
     {WORD_OPTION, "electiontimeout", NULL, "lease_duration"},
     {WORD_OPTION, "heartbeatinterval", NULL, "commit_interval"},
     {WORD_OPTION, "heartbeatinterval", NULL, "heartbeat_delay"},
+    {WORD_OPTION, "timeout", NULL, "election_timeout"},
+    {WORD_OPTION, "timeout", NULL, "detection_timeout"},
+    {WORD_OPTION, "timeout", NULL, "view_change_timeout"},
+    {WORD_OPTION, "timeout", NULL, "session_timeout"},
+    {WORD_OPTION, "timeout", NULL, "lease_duration"},
     {WORD_OPTION, "ttl", NULL, "lease_duration"},
     {WORD_OPTION, "ttl", NULL, "session_timeout"},
     {WORD_OPTION, "renewinterval", NULL, "retry_period"},
@@ -76,6 +85,8 @@ static const struct {
     {WORD_KEY, "events", "", "faults"},
     {WORD_KEY, "assert", "", "expect"},
     {WORD_KEY, "checks", "", "expect"},
+    {WORD_KEY, "thresholds", "", "expect"},
+    {WORD_KEY, "timeout", "", "failure_timeout"},
     {WORD_KEY, "preset", "", "system"},
     {WORD_KEY, "protocol", "", "algorithm"},
     {WORD_KEY, "size", "cluster", "nodes"},
@@ -102,6 +113,13 @@ static const struct {
     {WORD_IDEA, "algorithms", "",
      "write `algorithm: raft`; to compare several, run: conclave sweep FILE --vary "
      "algorithm=raft,bully"},
+    {WORD_IDEA, "clockdrift", "", DRIFT},
+    {WORD_IDEA, "clockdrift", "cluster", DRIFT},
+    {WORD_IDEA, "clockdrift", "network", DRIFT},
+    {WORD_IDEA, "renew", "retry_period",
+     "`retry_period` is the time between renewals; `renew_deadline` is how long they may fail"},
+    {WORD_IDEA, "rest", "nodes", OTHERS},
+    {WORD_IDEA, "others", "nodes", OTHERS},
     {WORD_IDEA, "jitter", "network", JITTER},
     {WORD_IDEA, "jitter", "faults", JITTER},
     {WORD_IDEA, "flap", "faults", FLAP},
@@ -136,6 +154,12 @@ static const struct {
     {WORD_COMMAND, "validate", NULL, "check"},
     {WORD_COMMAND, "lint", NULL, "check"},
 
+    {WORD_FLAG, "n", "run", "--runs"},
+    {WORD_FLAG, "exportjson", "run", "--json"},
+    {WORD_FLAG, "n", "sweep", "--runs"},
+    {WORD_FLAG, "exportjson", "sweep", "--json"},
+    {WORD_FLAG, "n", "hunt", "--runs"},
+    {WORD_FLAG, "exportjson", "hunt", "--json"},
     {WORD_FLAG, "worst", "hunt", "--strongest"},
 
     {WORD_PAGE, "adaptive", NULL, "raft.timeouts"},
