@@ -122,13 +122,23 @@ void text_fit(FILE *out, const char *text, int columns)
 {
     while (*text != '\0') {
         const size_t length = strcspn(text, "\n");
-        if (width_of(text, length) <= columns || text[strspn(text, " 0123456789")] == '|')
+        const bool is_source = text[strspn(text, " 0123456789")] == '|';
+        if (width_of(text, length) <= columns || is_source || starts_with(text, "Next: conclave "))
             fprintf(out, "%.*s", (int) length, text);
         else
             break_line(out, text, text + length, columns);
         text += length;
         if (*text == '\n')
             fputc(*text++, out);
+    }
+}
+
+void text_indent(FILE *out, const char *text, int indent)
+{
+    for (text += strspn(text, "\n"); *text != '\0'; text += strspn(text, "\n")) {
+        const int length = (int) strcspn(text, "\n");
+        fprintf(out, "%*s%.*s\n", indent, "", length, text);
+        text += length;
     }
 }
 

@@ -15,6 +15,8 @@ int text_width(const char *text);
 /* Writes lines, and breaks those that are wider than `columns`. The rest of a broken line continues
  * below the line's last column; two spaces separate columns. Quoted source ("12 | …") stays. */
 void text_fit(FILE *out, const char *text, int columns);
+/* Writes the lines that are not empty, each after so many spaces. */
+void text_indent(FILE *out, const char *text, int indent);
 
 /* ---- The terminal ---------------------------------------------------------------------------- */
 

@@ -17,9 +17,8 @@ static enum exit_status run_suite(const struct cli *cli, struct run_request requ
     if (request.trace != NULL)
         return cli_fail(EXIT_USAGE,
                         "--trace needs a single run: one scenario, and no --runs or --seeds");
-    if ((request.all || request.metrics.count > 0) && suite_is_meant(arguments))
-        return cli_fail(EXIT_USAGE, "%s needs a single scenario",
-                        request.all ? "--all" : "--metric");
+    if (request.metrics.count > 0 && suite_is_meant(arguments))
+        return cli_fail(EXIT_USAGE, "--metric needs a single scenario");
     if (seeds->given && request.load.seed != NULL)
         return cli_fail(EXIT_USAGE, "use either --seed or --seeds, not both");
     if (seeds->last - seeds->number >= limit_infos[LIMIT_RUNS].most) {
@@ -106,12 +105,10 @@ const struct command run_command = {
     = "SCENARIO is a file, - for standard input, or the name of a shipped scenario.\n"
       "DB N repeats run N of a database. With --set, --seed, --seeds or --runs, it makes new runs "
       "of that run's scenario and settings.\n"
-      "The output begins with a summary (`conclave describe summary`). The main metrics and the "
-      "expectations follow. --all adds the other metrics and a table of the elections. With "
-      "--runs, "
-      "--seeds or the scenario's `runs`, the summary covers all runs, and names the worst seeds. "
-      "It has the distribution of the failover time, of each --metric, or with --all of all "
-      "metrics.\n"
+      "The output has the events, the main metrics, the checks and the result "
+      "(`conclave describe summary`). With --runs, --seeds or the scenario's `runs`, it covers all "
+      "runs, and names the worst seeds. --all appends the other events and metrics, the elections "
+      "and the steps.\n"
       "--strict also fails a run in which a fault had no target or no effect, that never had a "
       "leader, that stays down, or that ends too early. `conclave describe extends` has the "
       "reasons that "
@@ -129,7 +126,7 @@ const struct command run_command = {
         TAKES(option_jobs), TAKES(option_set), TAKES(option_variant), TAKES(option_db),
         TAKES(option_max_events), TAKES(option_max_memory), TAKES(option_json), TAKES(option_quiet),
         TAKES(option_all),
-        TAKES_AS(option_metric, "METRIC", "with many runs: also show its distribution; repeatable"),
+        TAKES_AS(option_metric, "METRIC", "also show this metric, or its distribution; repeatable"),
         TAKES(option_junit), TAKES(option_strict), TAKES(option_trace), TAKES_PLUGINS),
     .chooses_runs = true,
     .has_verdicts = true,

@@ -30,7 +30,8 @@ const struct command shrink_command = {
     .about = "reduce a failing run to a minimal scenario",
     .details
     = "Writes a smaller scenario that shows the same problem as the run with --seed. The problem\n"
-      "is the condition --for, or else the first violation, failed step or failed expectation.\n"
+      "is the condition --for, or else the first violation, failed step or failed expectation,\n"
+      "or else the worst warning of `run`.\n"
       "It removes faults, nodes, time and settings, and rounds values. It keeps\n"
       "  - the main cause of the elections, or the effect of the fault that causes the problem,\n"
       "  - for a condition, the end of each fault; and no fault moves before the first leader,\n"

@@ -32,6 +32,7 @@ static enum exit_status run(struct cli *cli)
         .violation = cli_number(cli, &option_violation),
         .unwanted = cli_text(cli, &option_condition),
         .skips_advice = cli_given(cli, &option_no_advice),
+        .all = cli_given(cli, &option_all),
         .json = cli_given(cli, &option_json),
     };
     return why_explain(&request);
@@ -46,7 +47,7 @@ const struct command why_command = {
     .about = "find the root cause of a run's worst problem",
     .details
     = "Begins with a failed expectation or objective, or with the problem that --for names. Then\n"
-      "come the problems that the summary of `run` marks, the worst first: a violation,\n"
+      "come the problems of which `run` warns, the worst first: a violation,\n"
       "split brain, lost writes, election storms, downtime and leader changes. It repeats the run\n"
       "without each entry of the scenario's faults, and ranks the entries by the downtime that\n"
       "their removal saves. Then it traces one election or outage back through the messages and\n"
@@ -63,6 +64,7 @@ const struct command why_command = {
         TAKES_AS(option_run, "ID", "explain this run of the database; short form: DB ID"),
         TAKES_AS(option_condition, "EXPRESSION",
                  "the problem to explain, for example 'downtime.max > 1s'"),
+        TAKES_AS(option_all, NULL, "append the causal chain, all causes and all stress tests"),
         TAKES(option_twin), TAKES(option_outage), TAKES(option_violation), TAKES(option_no_advice),
         TAKES_AS(option_election, "N", "explain the N-th election of the run"), TAKES_PLUGINS),
     .run = run,

@@ -142,7 +142,7 @@ static void tell_overlaps(const struct run_result *r, struct json *j)
     json_end(j, ']');
 }
 
-/* The warnings that `conclave check` prints, and the text of `conclave run --all`. */
+/* The warnings that `conclave check` prints, and the sections that `conclave run --all` appends. */
 static void tell_texts(struct arena *arena, const struct playground *p, struct json *j)
 {
     struct builder b;
@@ -151,7 +151,7 @@ static void tell_texts(struct arena *arena, const struct playground *p, struct j
     advice_print(&list, builder_open(&b, arena));
     advice_clear(&list);
     json_text(j, "warnings", builder_close(&b));
-    summary_print(&p->record, &p->endings, false, builder_open(&b, arena));
+    summary_print(&p->record, &p->endings, builder_open(&b, arena));
     json_text(j, "summary", builder_close(&b));
 }
 

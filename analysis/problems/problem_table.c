@@ -15,6 +15,8 @@
 const char *const problem_keys[] = {PROBLEM_TOPICS(KEY)};
 const char *const problem_labels[] = {PROBLEM_TOPICS(LABEL)};
 
+#define HIDDEN_STEP_DOWNS "the log does not show every step-down"
+#define ADD_WORKLOAD "add `workload: {interval: 100ms, guard: auto}`"
 #define START_SHARE_MIN 0.1 /* of the downtime; a shorter start hardly changes the availability */
 
 struct row_writer {
@@ -86,7 +88,7 @@ static const char *none(const struct row_writer *w)
 
 /* ---- Safety ---------------------------------------------------------------------------------- */
 
-static void say_obstacle(const struct row_writer *w, enum liveness_state state)
+static struct phrase obstacle_words(const struct row_writer *w, enum liveness_state state)
 {
     static const char *const obstacles[LIVENESS_STATE_COUNT]
         = {[LIVENESS_NO_SETTLE] = "it needs `settle`",
@@ -97,15 +99,15 @@ static void say_obstacle(const struct row_writer *w, enum liveness_state state)
            [LIVENESS_EXCUSED] = "the faults broke an assumption of the algorithm"};
     const sim_ns time = w->sums->liveness_time[state];
     if (state == LIVENESS_TOO_SHORT)
-        SAY(w, "it needs `settle: %.0fs`", ceil((double) time / 1e9));
-    else if (state == LIVENESS_SLOW)
-        SAY(w, "latency plus disk sync is too long, up to %s", phrase_time(time).text);
-    else
-        SAY(w, "%s", obstacles[state]);
+        return phrase_format("it needs `settle: %.0fs`", ceil((double) time / 1e9));
+    if (state == LIVENESS_SLOW)
+        return phrase_format("latency plus disk sync is too long, up to %s",
+                             phrase_time(time).text);
+    return phrase_format("%s", obstacles[state]);
 }
 
 /* Names the most frequent obstacle from `first` on. */
-static void say_unchecked_liveness(const struct row_writer *w, enum liveness_state first)
+static void say_unchecked_liveness(struct row_writer *w, enum liveness_state first)
 {
     const uint64_t *runs = w->sums->liveness;
     enum liveness_state usual = first;
@@ -116,13 +118,16 @@ static void say_unchecked_liveness(const struct row_writer *w, enum liveness_sta
     }
     if (unchecked == 0)
         return;
-    SAY(w, "; liveness not checked");
-    if (unchecked < w->problems->runs) {
-        SAY(w, " ");
-        say_runs(w, unchecked);
-    }
-    SAY(w, runs[usual] < unchecked ? "; most often, " : ": ");
-    say_obstacle(w, usual);
+    struct phrase share = {""};
+    if (unchecked < w->problems->runs)
+        share = phrase_format(" in %s of %s", phrase_count(unchecked).text,
+                              phrase_counted(w->problems->runs, "run").text);
+    const bool has_others = runs[usual] < unchecked;
+    const struct phrase obstacle = obstacle_words(w, usual);
+    SAY(w, "; liveness not checked%s%s%s", share.text, has_others ? "; most often, " : ": ",
+        obstacle.text);
+    w->row.unchecked = arena_format(w->arena, "liveness%s (%s%s)", share.text,
+                                    has_others ? "most often, " : "", obstacle.text);
 }
 
 static bool may_end_without_leader(const struct row_writer *w)
@@ -147,8 +152,10 @@ static void say_coverage(struct row_writer *w)
     } else {
         SAY(w, "%s", no_safety);
         say_unchecked_liveness(w, LIVENESS_NO_SETTLE);
-        if (p->liveness[LIVENESS_NO_SETTLE] == p->runs && !may_end_without_leader(w))
+        if (p->liveness[LIVENESS_NO_SETTLE] == p->runs && !may_end_without_leader(w)) {
             w->row.brief = no_safety;
+            w->row.unchecked = NULL;
+        }
     }
 }
 
@@ -231,7 +238,8 @@ static void write_split_brain(struct row_writer *w)
     } else if (locks->runs > 0) {
         mark(w, locks->runs, locks->seed);
     } else if (w->sums->hides_split_brain) {
-        SAY(w, "not measured, because the log does not show every step-down");
+        SAY(w, "not measured, because " HIDDEN_STEP_DOWNS);
+        w->row.unchecked = LABEL_SPLIT_BRAIN " (" HIDDEN_STEP_DOWNS ")";
     } else if (w->sums->stale_leader_time > 0) {
         SAY(w, "none; a stale leader acted for %s, but could not commit",
             time_per_run(w, w->sums->stale_leader_time).text);
@@ -347,7 +355,10 @@ static void say_availability(const struct row_writer *w)
 static void say_outages(const struct row_writer *w)
 {
     const struct problem_sums *p = w->sums;
-    if (p->outages.runs == 0)
+    const bool has_led_for_no_time = p->availability == 0 && p->never_led < p->runs;
+    if (p->outages.runs == 0 && has_led_for_no_time)
+        SAY(w, "not measured: each leadership ended in the instant in which it began");
+    else if (p->outages.runs == 0)
         SAY(w, p->availability == 0 ? "never had a usable leader" : "none after the start");
     else
         SAY(w, "%s%s%s%s", bound_of(w, 0),
@@ -384,12 +395,14 @@ static void say_time_down(const struct row_writer *w, const char *what)
               all->remaining + down->remaining > 0);
 }
 
-static void say_writes(const struct row_writer *w)
+static void say_writes(struct row_writer *w)
 {
     const struct problem_sums *p = w->sums;
     if (!w->problems->of_writes) {
-        if (p->has_degradation)
-            SAY(w, "\nwrites were not measured; add `workload: {interval: 100ms, guard: auto}`");
+        if (p->has_degradation) {
+            SAY(w, "\nwrites were not measured; " ADD_WORKLOAD);
+            w->row.unchecked = "writes (" ADD_WORKLOAD ")";
+        }
     } else if (p->runs_timing_writes < p->runs) {
         if (problems_time_down(w->problems) > 0)
             say_time_down(w, "\nno successful write for");
@@ -433,7 +446,12 @@ static void write_downtime(struct row_writer *w)
         SAY(w, "no outage that ended");
     if (is_measured)
         say_writes(w);
-    say_work(w);
+    struct builder b;
+    struct row_writer of_work = *w;
+    of_work.out = builder_open(&b, w->arena);
+    say_work(&of_work);
+    w->row.work = builder_close(&b);
+    fputs(w->row.work, w->out);
     if (down->runs > 0) {
         SAY(w, "\n");
         problem_write(w->out, w->wording, w->problems, PROBLEM_STAYS_DOWN);
@@ -507,7 +525,8 @@ struct problem_table problem_table_of(struct arena *arena, const struct wording 
                                       const struct problem_sums *sums)
 {
     sim_assert(problems->runs > 0);
-    struct problem_table table = {.runs = problems->runs, .excused = sums->excused};
+    struct problem_table table
+        = {.runs = problems->runs, .excused = sums->excused, .problems = *problems, .sums = *sums};
     const bool measures_writes
         = sums->runs_checking_writes > 0 || problems_have(problems, PROBLEM_LOST_WRITES);
     for (unsigned topic = 0; topic < TOPIC_COUNT; topic++) {

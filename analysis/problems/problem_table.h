@@ -34,6 +34,8 @@ struct problem_row {
     const char *missing_expectation;
     /* `text` without a remark that cannot change the conclusion; NULL if it has none. */
     const char *brief;
+    const char *unchecked; /* what the runs did not check, and why: "liveness (…)"; or NULL */
+    const char *work;      /* of downtime: the lines of `text` about warm-ups and hangs */
 };
 
 struct problem_table {
@@ -41,6 +43,8 @@ struct problem_table {
     struct problem_row rows[TOPIC_COUNT]; /* the problems first */
     unsigned count, problem_count;        /* lost writes have a row only if they were measured */
     struct excused excused;               /* the row of invariants has it in words */
+    struct problems problems;             /* from which the rows were made, as is the next one */
+    struct problem_sums sums;
 };
 
 /* Both summaries are of the same runs; but `sums` lacks those that 0.6.0 or earlier stored. The
@@ -54,14 +58,12 @@ struct problem_table problem_table_of_run(struct arena *arena, const struct run_
 
 struct problem_style {
     int indent;
-    bool only_problems;
     bool all_remarks; /* see problem_row.brief */
 };
 void problem_table_print(FILE *out, const struct problem_table *table, struct problem_style style);
-/* Prints further rows below the table. They line up with it, unless their labels are longer. */
-void problem_table_print_more(FILE *out, const struct problem_table *table,
-                              const struct problem_row *rows, size_t count,
-                              struct problem_style style);
+/* Prints rows that belong to no table. */
+void problem_rows_print(FILE *out, const struct problem_row *rows, size_t count,
+                        struct problem_style style);
 /* Prints a line for each missing expectation. */
 void problem_table_print_hints(FILE *out, const struct problem_table *table, int indent);
 /* That line, with backquotes around code. The row must lack an expectation. */

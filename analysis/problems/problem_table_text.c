@@ -33,29 +33,20 @@ static void print_row(FILE *out, const struct problem_row *row, int label_width,
     }
 }
 
-static int widest_label(const struct problem_row *rows, size_t count, int least)
+void problem_rows_print(FILE *out, const struct problem_row *rows, size_t count,
+                        struct problem_style style)
 {
-    int width = least;
+    int width = 0;
     for (size_t i = 0; i < count; i++)
         if ((int) strlen(rows[i].label) > width)
             width = (int) strlen(rows[i].label);
-    return width;
-}
-
-void problem_table_print_more(FILE *out, const struct problem_table *table,
-                              const struct problem_row *rows, size_t count,
-                              struct problem_style style)
-{
-    const int width = widest_label(rows, count, widest_label(table->rows, table->count, 0));
     for (size_t i = 0; i < count; i++)
         print_row(out, &rows[i], width + LABEL_GAP, style);
 }
 
 void problem_table_print(FILE *out, const struct problem_table *table, struct problem_style style)
 {
-    const int width = widest_label(table->rows, table->count, 0);
-    for (unsigned i = 0; i < (style.only_problems ? table->problem_count : table->count); i++)
-        print_row(out, &table->rows[i], width + LABEL_GAP, style);
+    problem_rows_print(out, table->rows, table->count, style);
 }
 
 const char *problem_hint(char text[PROBLEM_HINT_MAX], const struct problem_row *row)

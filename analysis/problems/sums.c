@@ -9,11 +9,9 @@
 #include "sim/metrics.h"
 #include "sim/observe/storms.h"
 
-/* `conclave describe summary` states these limits. */
+/* `conclave describe summary` states these limits, and those of the header. */
 #define OUTAGE_TIMEOUTS_MAX 3
 #define OUTAGE_MARGIN SECOND
-#define OUTAGE_SHARE_MAX 0.05 /* of the run */
-#define FLAPPING_ELECTIONS 10 /* in the run, and in each of its hours on average */
 
 static double seconds(sim_ns time)
 {
@@ -134,6 +132,8 @@ static void mark_downtime(struct problem_sums *p, const struct run_record *recor
     const bool adds_up = problems_time_down(problems) - problems_longest_failover(record)
                          > OUTAGE_SHARE_MAX * full_length(record);
     const bool stays_down = down->runs > 0 || result_never_led(r);
+    p->outage_limit = is_long ? limit : 0;
+    p->outages_add_up = adds_up && !is_long;
     const uint64_t count = all->count + down->count + p->slow_starts.count;
     if (is_long || adds_up || stays_down || p->slow_starts.runs > 0) /* stalls may leave no count */
         p->marked_outages
@@ -186,6 +186,15 @@ static void find_allowed(struct problem_sums *p, const struct run_record *record
     p->allows_split_brain
         = problems_have(problems, PROBLEM_SPLIT_BRAIN) && !fails_for(record, of_split_brain);
     p->allows_lost_writes = p->lost_writes.runs > 0 && !fails_for(record, of_lost_writes);
+}
+
+/* Users expect that of any lease in a store, also if its defaults do not promise it. */
+static bool lacks_exclusive_lease(const struct scenario *s)
+{
+    const struct algorithm *a = s->algorithm;
+    const bool has_lease = (a->promises & LEASE_EXCLUSIVE) != 0 || s->services > 0;
+    return has_lease && a->promises_with != NULL
+           && (a->promises_with(s->config, s->nodes) & LEASE_EXCLUSIVE) == 0;
 }
 
 void problem_sums_cover(struct problem_sums *p, struct invariant_coverage coverage)
@@ -245,6 +254,8 @@ struct problem_sums problem_sums_with_timeout(const struct run_record *record,
     p.double_grants = counted(metric_of_run(r, "double_grants")->lo, r->seed);
     p.runs_checking_writes = metric_of_run(r, "lost_writes")->defined;
     p.lost_writes = counted(metric_of_run(r, "lost_writes")->lo, r->seed);
+    p.stale_writes = counted(metric_of_run(r, "stale_writes")->lo, r->seed);
+    p.lacks_exclusive_lease = lacks_exclusive_lease(record->scenario);
     find_allowed(&p, record, problems);
     return p;
 }
@@ -278,6 +289,12 @@ void problem_sums_add(struct problem_sums *all, const struct problem_sums *more)
     (void) add(&all->ended_early, &more->ended_early);
     (void) add(&all->double_grants, &more->double_grants);
     (void) add(&all->lost_writes, &more->lost_writes);
+    (void) add(&all->stale_writes, &more->stale_writes);
+    if (all->outage_limit == 0
+        || (more->outage_limit > 0 && more->outage_limit < all->outage_limit))
+        all->outage_limit = more->outage_limit;
+    all->outages_add_up |= more->outages_add_up;
+    all->lacks_exclusive_lease |= more->lacks_exclusive_lease;
     all->never_led += more->never_led;
     all->downtime += more->downtime;
     all->availability += more->availability;

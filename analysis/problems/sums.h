@@ -6,6 +6,9 @@
 #include "analysis/problems/excused.h"
 #include "analysis/problems/problems.h"
 
+#define OUTAGE_SHARE_MAX 0.05 /* of the run */
+#define FLAPPING_ELECTIONS 10 /* in the run, and in each of its hours on average */
+
 /* Something that happened in some runs. */
 struct incidence {
     uint64_t runs, count; /* count: in all runs together */
@@ -49,6 +52,10 @@ struct problem_sums {
     /* A database does not have these: */
     double warm_up_time, hang_time; /* parts of `downtime` */
     uint64_t watchdog_kills, kills_in_warm_up;
+    double outage_limit; /* the lowest one that an outage has exceeded; or 0 */
+    bool outages_add_up; /* in a run without such an outage, to more than OUTAGE_SHARE_MAX */
+    struct incidence stale_writes; /* worst: their number */
+    bool lacks_exclusive_lease;    /* the algorithm promises that only with other settings */
 };
 
 /* Whether only the guard keeps the writes from waiting for the algorithm's quorum. */

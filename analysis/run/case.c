@@ -5,6 +5,7 @@
 #include "analysis/base/array.h"
 #include "analysis/base/builder.h"
 #include "analysis/compare/judge/test_cases.h"
+#include "analysis/run/screen.h"
 #include "analysis/runner/repeat.h"
 #include "analysis/runner/summary/heading.h"
 
@@ -19,13 +20,11 @@ static const char *repeat_all(const struct run_sums *sums, const struct suite_ca
 }
 
 /* No single run is to blame, so the command repeats all of them. */
-static void blame_all(const struct run_sums *sums, const char *detail, const char *reason,
-                      struct suite_case *c)
+static void blame_all(const struct run_sums *sums, const char *detail, struct suite_case *c)
 {
     if (*c->command != '\0')
         return;
     c->detail = detail;
-    c->reason = reason;
     c->command = c->detail_command = repeat_all(sums, c);
 }
 
@@ -39,7 +38,6 @@ static void add_failed_runs(const struct failed_runs *f, struct suite_case *c)
         c->command = f->command;
     if (f->detail != NULL && *c->detail == '\0') {
         c->detail = f->detail;
-        c->reason = f->reason;
         c->detail_command = f->detail_command;
     }
     c->failed_runs += f->count;
@@ -85,53 +83,34 @@ static const char *untested_lines(struct arena *arena, const struct checked_vari
     return lines;
 }
 
-/* A failed expectation becomes a struct failed_goal, and a step gets a line only if it fails. */
-static void describe_goals(const struct run_sums *sums, struct case_style style,
-                           struct suite_case *c)
+static void describe_goals(const struct run_sums *sums, struct suite_case *c)
 {
-    struct builder b;
-    FILE *out = builder_open(&b, sums->arena);
     for (size_t i = 0; i < sums->ledger->goal_count; i++) {
         const struct checked_goal *goal = &c->checks.variants->goals[i];
-        const bool has_failed = checked_goal_blames_runs(goal);
-        if (goal->kind == EXPECTED_STEP ? has_failed : style.shows_all && !has_failed)
-            checked_goal_print(out, style.palette, goal, c->checks.rules);
-        if (has_failed && sums->worst[i].exists) {
+        if (checked_goal_blames_runs(goal) && sums->worst[i].exists) {
             failed_goal_count(sums->arena, &goal->tally, &sums->worst[i].goal);
             ARRAY_APPEND(sums->arena, c->goals, c->goal_count, sums->worst[i].goal);
         }
     }
-    c->expectations = builder_close(&b);
 }
 
 /* ---- Objectives ------------------------------------------------------------------------------ */
 
-static void describe_objectives(const struct run_sums *sums, struct case_style style,
-                                struct suite_case *c)
+static void describe_objectives(const struct run_sums *sums, struct suite_case *c)
 {
     struct arena *arena = sums->arena;
-    struct objective_verdicts others = {0};
     c->objectives = *c->checks.objectives;
     for (size_t i = 0; i < c->objectives.count; i++) {
         const struct objective_verdict *v = &c->objectives.all[i];
         if (v->result == OBJECTIVE_FAIL)
             ARRAY_APPEND(arena, c->goals, c->goal_count,
                          failed_objective(arena, sums->scenario, v));
-        else
-            ARRAY_APPEND(arena, others.all, others.count, *v);
     }
     const enum objective_result worst = objectives_worst(&c->objectives);
     const bool strict = sums->request->strict;
     c->was_stopped = sums->is_auto && c->checks.variants->has_failed;
-    enum objective_result shown = OBJECTIVE_PASS;
-    if (!style.shows_all && c->goal_count > 0)
-        shown = c->was_stopped ? OBJECTIVE_NOT_TESTED : OBJECTIVE_TOO_FEW_RUNS;
-    struct builder b;
-    objectives_print(builder_open(&b, arena), style.palette, arena, &others, shown);
-    c->objective_lines = builder_close(&b);
     if (objective_fails(worst, strict))
-        blame_all(sums, worst == OBJECTIVE_FAIL ? "" : "--strict: an objective is undecided.\n",
-                  checks_objective_failure(arena, &c->objectives, 1, strict), c);
+        blame_all(sums, worst == OBJECTIVE_FAIL ? "" : "--strict: an objective is undecided.\n", c);
 }
 
 /* ---- The case -------------------------------------------------------------------------------- */
@@ -155,59 +134,69 @@ static void make_tests(const struct run_sums *sums, struct suite_case *c)
         failed_goal_describe(&c->tests, 0, &c->goals[i]);
 }
 
-static bool explain_goals(const struct run_sums *sums, struct case_style style,
-                          struct suite_case *c, struct failure *failure)
+static bool explain_goals(const struct run_sums *sums, struct suite_case *c,
+                          struct failure *failure)
 {
     const struct pool_options limits
         = {.events_max = sums->request->events_max, .memory_max = sums->request->memory_max};
     struct arena *arena = sums->arena;
-    c->goal_lines = c->plain_goal_lines = "";
+    c->goal_lines = "";
     for (size_t i = 0; i < c->goal_count; i++) {
         if (!c->goals[i].has_seed)
             c->goals[i].command = repeat_all(sums, c);
         if (i < FAILED_GOALS_EXPLAINED
             && !failed_goal_repeat(arena, sums->scenario, &limits, &c->goals[i], failure))
             return false;
-        c->goal_lines = arena_format(arena, "%s%s", c->goal_lines,
-                                     failed_goal_lines(arena, style.palette, c->goals, i));
-        c->plain_goal_lines = arena_format(arena, "%s%s", c->plain_goal_lines,
-                                           failed_goal_lines(arena, palette(false), c->goals, i));
+        c->goal_lines
+            = arena_format(arena, "%s%s", c->goal_lines, failed_goal_lines(arena, c->goals, i));
     }
     return true;
 }
 
-bool case_describe(struct run_sums *sums, struct case_style style, struct suite_case *c,
+bool case_describe(struct run_sums *sums, bool is_brief, struct suite_case *c,
                    struct failure *failure)
 {
     struct arena *arena = sums->arena;
     const struct scenario *scenario = sums->scenario;
     c->checks = run_sums_judge(sums, arena);
     c->outcome = c->checks.failure == NULL ? SUITE_PASSED : SUITE_FAILED;
-    describe_goals(sums, style, c);
+    describe_goals(sums, c);
     add_failed_runs(&sums->failed, c);
     const bool is_rejected = sums->request->strict && c->checks.is_untested;
     if (is_rejected && (sums->is_single_run || untested_misses_too_often(&sums->ledger->untested)))
         add_failed_runs(&sums->doubtful, c);
     if (is_rejected)
-        blame_all(sums, strict_lines(arena, c->checks.variants), STRICT_REASON, c);
-    describe_objectives(sums, style, c);
+        blame_all(sums, strict_lines(arena, c->checks.variants), c);
+    describe_objectives(sums, c);
 
     struct builder b;
     heading_print(builder_open(&b, arena), scenario, c->runs, c->seeds.first,
                   c->seeds.first + c->runs - 1);
-    c->heading = builder_close(&b);
+    c->summary_heading = builder_close(&b);
+    c->heading = screen_heading(arena, scenario,
+                                scenario->ends_with_steps ? TIME_NONE : scenario_end(scenario),
+                                c->seeds.first, c->runs);
     c->summary = problem_table_of(arena, &scenario->wording, &sums->problems, &sums->summary);
-    c->untested = untested_lines(arena, c->checks.variants);
-    c->has_goals = suite_has_checks(scenario) || c->objectives.count > 0;
     c->caveats = caveats_of_invariants(arena, &c->summary.excused);
     if (c->outcome == SUITE_PASSED) {
-        c->detail = c->untested;
+        c->detail = untested_lines(arena, c->checks.variants);
         c->caveats = caveats_of(arena, scenario, &c->summary);
         c->bounding_runs
             = c->runs > 1 || scenario_expect_count(scenario) > 0 ? c->checks.bounding_runs : 0;
     }
-    if (!explain_goals(sums, style, c, failure))
+    if (!explain_goals(sums, c, failure))
         return false;
+    const struct verdict_input input = {scenario,
+                                        &c->checks,
+                                        &c->summary,
+                                        c->caveats.notes,
+                                        is_brief,
+                                        .goals = c->goals,
+                                        .goal_count = c->goal_count,
+                                        .incidents = c->detail,
+                                        .command = c->detail_command,
+                                        .was_stopped = c->was_stopped};
+    c->verdict = run_verdict_of(arena, &input);
     if (sums->request->junit != NULL)
         make_tests(sums, c);
     if (sums->request->quiet && c->outcome == SUITE_PASSED)

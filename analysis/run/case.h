@@ -5,14 +5,9 @@
 #include "analysis/run/suite_report.h"
 #include "analysis/run/sums.h"
 
-struct case_style {
-    struct palette palette;
-    bool shows_all; /* also the expectations that passed */
-};
-
 /* There must be a run, and the case must have its `seeds`. It repeats the worst run of each failed
- * goal. False with *failure. */
-bool case_describe(struct run_sums *sums, struct case_style style, struct suite_case *c,
+ * goal. `is_brief`: see struct verdict_input. False with *failure. */
+bool case_describe(struct run_sums *sums, bool is_brief, struct suite_case *c,
                    struct failure *failure);
 
 #endif

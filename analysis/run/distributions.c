@@ -4,15 +4,21 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
+#include "analysis/base/grid.h"
+#include "analysis/base/text.h"
 #include "analysis/problems/untested.h"
 #include "analysis/store/read/figures.h"
 #include "sim/observe/metric_traits.h"
 
 #define USUAL_METRIC "failover_time.p50"
 
+#define P99_RUNS_MIN 100u
+
+enum place { IN_TABLE, BELOW_TABLE /* for --metric */, IN_SECTION /* of --all */ };
+
 struct summed_metric {
     const struct metric_info *metric;
-    bool is_asked;
+    enum place place;
     struct table_row row;
     size_t open; /* samples that the end of their run cut off */
 };
@@ -24,12 +30,12 @@ static const struct metric_info *metric_of(const char *name)
     return &metric_infos[index];
 }
 
-static void add_metric(struct distributions *d, const struct metric_info *metric, bool is_asked)
+static void add_metric(struct distributions *d, const struct metric_info *metric, enum place place)
 {
     for (size_t i = 0; i < d->count; i++)
-        if (d->all[i].metric == metric && d->all[i].is_asked)
+        if (d->all[i].metric == metric && d->all[i].place != IN_TABLE)
             return;
-    const struct summed_metric new = {metric, .is_asked = is_asked};
+    const struct summed_metric new = {metric, .place = place};
     ARRAY_APPEND(d->arena, d->all, d->count, new);
 }
 
@@ -47,22 +53,27 @@ static bool is_in_line_of_mean(const struct metric_info *metric)
            && metric_find(mean.text, strlen(mean.text)) < metric_count();
 }
 
-struct distributions distributions_open(struct arena *arena, const struct run_request *request)
+struct distributions distributions_open(struct arena *arena, const struct run_request *request,
+                                        const struct scenario *scenario)
 {
-    struct distributions d = {.arena = arena};
-    add_metric(&d, metric_of(USUAL_METRIC), false);
+    struct distributions d = {.arena = arena, .has_table = !scenario->ends_with_steps};
+    add_metric(&d, metric_of(USUAL_METRIC), IN_TABLE);
+    static const char *const of_table[]
+        = {"downtime.max", "downtime.total", "write_outage.max", "stale_writes", "leader_changes"};
+    for (size_t i = 0; !request->json && i < sizeof of_table / sizeof *of_table; i++)
+        add_metric(&d, metric_of(of_table[i]), IN_TABLE);
     /* The other rows of the summary have these numbers only as text. */
     static const char *const of_summary[] = {"downtime.total",     "downtime.mean",
                                              "availability",       "elections",
                                              "write_outage.total", "effective_split_brain_time",
                                              "lost_writes",        "storms"};
     for (size_t i = 0; request->json && i < sizeof of_summary / sizeof *of_summary; i++)
-        add_metric(&d, metric_of(of_summary[i]), true);
+        add_metric(&d, metric_of(of_summary[i]), IN_SECTION);
     for (unsigned i = 0; i < request->metrics.count; i++)
-        add_metric(&d, metric_of(request->metrics.texts[i]), true);
+        add_metric(&d, metric_of(request->metrics.texts[i]), BELOW_TABLE);
     for (uint32_t i = 0; request->all && i < metric_count(); i++)
         if (!is_in_line_of_mean(&metric_infos[i]))
-            add_metric(&d, &metric_infos[i], true);
+            add_metric(&d, &metric_infos[i], IN_SECTION);
     return d;
 }
 
@@ -120,25 +131,81 @@ static const char *text_of(const struct distributions *d, const struct summed_me
     return builder_close(&b);
 }
 
-const struct problem_row *distributions_rows(struct distributions *d, size_t *count)
+void distributions_compute(struct distributions *d)
 {
-    struct problem_row *rows = NULL;
-    size_t added = 0;
     for (size_t i = 0; i < d->count; i++) {
         struct summed_metric *one = &d->all[i];
         const struct table table = {one->metric, metric_estimate(one->metric), .z = Z_FIXED};
         table_row_compute(&table, &one->row);
         for (size_t k = 0; k < one->row.sample_count; k++)
             one->open += one->row.samples[k].open;
-        if (!one->is_asked && one->row.count == 0)
-            continue;
-        const char *family = arena_format(d->arena, "%s", label_of_family(one->metric).text);
-        const struct problem_row row
-            = {.label = one->is_asked ? one->metric->name : family, .text = text_of(d, one)};
-        ARRAY_APPEND(d->arena, rows, added, row);
     }
-    *count = added;
-    return rows;
+}
+
+/* False: there are none. */
+static bool print_lines(FILE *out, const struct distributions *d, enum place place)
+{
+    struct problem_row *rows = NULL;
+    size_t count = 0;
+    for (size_t i = 0; i < d->count; i++) {
+        const struct summed_metric *one = &d->all[i];
+        if (one->place == place)
+            ARRAY_APPEND(d->arena, rows, count,
+                         (struct problem_row){.label = one->metric->name, .text = text_of(d, one)});
+    }
+    problem_rows_print(out, rows, count, (struct problem_style){0});
+    return count > 0;
+}
+
+/* The longest outage stands between the failover time and the downtime, and often repeats one. */
+static bool is_news(const struct summed_metric *one)
+{
+    const double worst = one->row.worst.value;
+    if (one->place != IN_TABLE || one->row.count == 0)
+        return false;
+    if (one->metric == metric_of("downtime.max"))
+        return !figures_alike(worst, one[-1].row.worst.value)
+               && !figures_alike(worst, one[1].row.worst.value);
+    return one->metric != metric_of("stale_writes") || worst > 0;
+}
+
+static void add_row(struct grid *g, const struct summed_metric *one)
+{
+    const struct table_row *row = &one->row;
+    const enum metric_unit unit = one->metric->unit;
+    const struct phrase none = {""};
+    const char *name
+        = one->metric == metric_of("leader_changes") ? "leader_changes" : one->metric->name;
+    GRID_ROW(
+        g, metric_is_failover(one->metric) ? metric_stem(one->metric) : name,
+        figure_text(unit, row->p50.value, row->p50.at_least).text,
+        (row->count >= P99_RUNS_MIN ? figure_text(unit, row->p99.value, row->p99.at_least) : none)
+            .text,
+        figure_text(unit, row->worst.value, row->worst.open).text,
+        (row->worst.value > row->p50.value ? phrase_format("%" PRIu64, row->worst.seed) : none)
+            .text);
+}
+
+void distributions_print(FILE *out, const struct distributions *d)
+{
+    struct grid g = {.arena = d->arena, .alignment = "lrrrr", .heading_count = 1};
+    GRID_ROW(&g, "", "median", "p99", "worst", "seed");
+    const size_t headings = g.cell_count;
+    for (size_t i = 0; d->has_table && i < d->count; i++)
+        if (is_news(&d->all[i]))
+            add_row(&g, &d->all[i]);
+    if (g.cell_count > headings) {
+        grid_write_text(out, &g, text_columns());
+        fputc('\n', out);
+    }
+    if (print_lines(out, d, BELOW_TABLE))
+        fputc('\n', out);
+}
+
+void distributions_print_all(FILE *out, const struct distributions *d)
+{
+    fputs(d->count > 0 ? "\nMetrics\n" : "", out);
+    (void) print_lines(out, d, IN_SECTION);
 }
 
 void distributions_put(struct json *j, const struct distributions *d)

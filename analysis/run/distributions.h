@@ -9,20 +9,24 @@
 
 struct distributions { /* all zero: there are none, and the functions do nothing */
     struct arena *arena;
-    bool has_idle_leaders;
-    /* in some run, a leader warmed up or hung */ /* it remembers a failure */
+    bool has_table;        /* a scripted test has none */
+    bool has_idle_leaders; /* in some run, a leader warmed up or hung */
     struct summed_metric *all;
     size_t count;
     uint64_t runs; /* that did not end early */
 };
 
-/* For the failover time, and the request's `metrics`, which must be known, or its `all`. */
-struct distributions distributions_open(struct arena *arena, const struct run_request *request);
+/* For the usual metrics, and the request's `metrics`, which must be known, or its `all`. */
+struct distributions distributions_open(struct arena *arena, const struct run_request *request,
+                                        const struct scenario *scenario);
 void distributions_add(struct distributions *d, const struct run_record *record);
-/* Call it once, after the last run. The rows live in the arena. The failover time has none if no
- * run had a failover. */
-const struct problem_row *distributions_rows(struct distributions *d, size_t *count);
-/* Writes their numbers as the key "distributions". It also works after distributions_close(). */
+/* Call it once, after the last run. The next three then also work after distributions_close(). */
+void distributions_compute(struct distributions *d);
+/* Prints the table of the usual metrics, and the lines of --metric; each before an empty line. */
+void distributions_print(FILE *out, const struct distributions *d);
+/* Prints the section of --all. */
+void distributions_print_all(FILE *out, const struct distributions *d);
+/* Writes their numbers as the key "distributions". */
 void distributions_put(struct json *j, const struct distributions *d);
 void distributions_close(struct distributions *d);
 

@@ -4,7 +4,7 @@
  *           60 s of 62 s without a leader: the lease had to expire …
  *           conclave why tests/node-crash.yaml --seed 1
  *
- * The terminal and JUnit get the same texts, which live in the arena. */
+ * The checks, JSON and JUnit share these texts, which live in the arena. */
 #ifndef CONCLAVE_RUN_FAILED_GOAL_H
 #define CONCLAVE_RUN_FAILED_GOAL_H
 
@@ -25,6 +25,7 @@ struct failed_goal {  /* no text is NULL */
     size_t brief_length; /* of the start of `cause`, which other goals can share */
     const char *command; /* explains the run of `seed`; without one, the caller can set it */
     bool has_seed;
+    bool lacks_election; /* in the run of `seed`, after failed_goal_measure() */
     uint64_t seed;
     const struct metric_info *metric; /* that fails it; NULL: not known yet */
 };
@@ -51,9 +52,10 @@ bool failed_goal_repeat(struct arena *arena, const struct scenario *scenario,
 
 /* The first line, without "FAIL". */
 const char *failed_goal_headline(struct arena *arena, const struct failed_goal *goal);
-/* All lines of goals[index]. They do not repeat the cause of an earlier goal. */
-const char *failed_goal_lines(struct arena *arena, struct palette p,
-                              const struct failed_goal *goals, size_t index);
+/* The cause of goals[index], which does not repeat that of an earlier goal. */
+const char *failed_goal_cause(struct arena *arena, const struct failed_goal *goals, size_t index);
+/* All lines of that goal, for the key "detail". */
+const char *failed_goal_lines(struct arena *arena, const struct failed_goal *goals, size_t index);
 /* Gives these texts to the goal's failed case, among those from the index `first` on. */
 void failed_goal_describe(struct junit *tests, size_t first, const struct failed_goal *goal);
 /* Writes it as an entry of a list. */

@@ -11,7 +11,7 @@ struct run_request {
     uint64_t events_max, memory_max;
     unsigned jobs;                  /* threads for the seeds of a suite */
     const char *db, *junit, *trace; /* files to write, or NULL */
-    struct text_list metrics;       /* known names, for the summary of many runs */
+    struct text_list metrics;       /* known names, which the screen also shows */
     bool json, quiet, all;
     bool is_sequential;     /* --runs auto, for a suite */
     bool leaves_seeds_open; /* so the scenario's `runs` counts */

@@ -134,7 +134,7 @@ bool suite_run_seeds(struct suite *s, const struct scenario *scenario, struct se
                                .is_single_run = seeds.count == 1};
     run_sums_open(&w.sums);
     if (s->report.is_single || s->json)
-        w.distributions = distributions_open(&s->arena, s->run);
+        w.distributions = distributions_open(&s->arena, s->run, scenario);
     if (!fits_in_memory(s, scenario, c->file))
         return false;
     if (is_storing(s)) {
@@ -152,12 +152,11 @@ bool suite_run_seeds(struct suite *s, const struct scenario *scenario, struct se
         failure_clear(&s->failure);
         tell_interrupted(&w);
     } else if (!s->failure.set) {
-        const struct case_style style = {palette_for(suite_stream(s)), s->report.is_single};
         if (is_storing(s))
             run_note_other_texts(s->run->db);
-        c->distributions = distributions_rows(&w.distributions, &c->distribution_count);
+        distributions_compute(&w.distributions);
         c->figures = w.distributions;
-        (void) case_describe(&w.sums, style, c, &s->failure);
+        (void) case_describe(&w.sums, !s->report.is_single, c, &s->failure);
     }
     distributions_close(&w.distributions);
     run_sums_close(&w.sums);

@@ -7,12 +7,16 @@
 #include "analysis/base/text.h"
 #include "analysis/run/seeds.h"
 #include "analysis/run/suite_files.h"
+#include "analysis/run/suite_text.h"
 #include "analysis/runner/advise.h"
 #include "analysis/runner/load_stored.h"
+#include "analysis/runner/next.h"
 #include "analysis/runner/repeat.h"
 #include "analysis/statistics/decision.h"
 #include "scenarios/language/read/runs.h"
 #include "scenarios/language/read/variants.h"
+
+#define NAME_WIDTH_MAX 58 /* a longer file does not push the other results to the right */
 
 /* ---- Scenarios that cannot run --------------------------------------------------------------- */
 
@@ -54,8 +58,10 @@ static void note_variants(struct suite *s, const struct scenario *scenario, unsi
     fprintf(out,
             "Only the base scenario ran. To run its %s: ", phrase_counted(count, "variant").text);
     repeat_write(out, &(struct repeat){scenario, .command = "sweep"});
-    fprintf(out, "%s%s", *c->detail == '\0' ? "" : "\n", c->detail);
-    c->detail = builder_close(&b);
+    const char *note = builder_close(&b);
+    c->detail = arena_format(&s->arena, "%s%s%s", note, *c->detail == '\0' ? "" : "\n", c->detail);
+    if (c->verdict.list.arena != NULL)
+        check_list_add_text(&c->verdict.list, MARK_NOTE, note);
 }
 
 bool suite_takes_runs(const struct run_request *request, const struct scenario *scenario)
@@ -126,10 +132,8 @@ static enum exit_status check_file(struct suite *s, const struct loaded *loaded,
     const enum exit_status status = check_loaded(s->check, loaded, found, &warnings);
     if (warnings > 0)
         c->detail = arena_format(&s->arena, "%s", phrase_counted(warnings, "warning").text);
-    if (warnings > 0 && s->strict) {
+    if (warnings > 0 && s->strict)
         c->outcome = SUITE_FAILED;
-        c->reason = "--strict: it has warnings";
-    }
     return status;
 }
 
@@ -165,7 +169,7 @@ static bool add_case(struct suite *s, struct suite_case c, enum exit_status stat
     const bool is_shown
         = !s->quiet || is_failure || c.checks.is_undecided || caveats_exist(c.caveats);
     if (!s->json && !is_only_error && is_shown) {
-        suite_print_case(&s->report, suite_stream(s));
+        suite_print_case(&s->report, &s->arena, suite_stream(s));
         (void) fflush(text_out());
     }
     return true;
@@ -198,17 +202,9 @@ static bool write_junit(struct suite *s)
     return output_close(&junit, true, &s->failure);
 }
 
-static enum exit_status conclude(struct suite *s)
+static enum exit_status status_of(const struct suite *s)
 {
     const size_t *counts = s->report.counts;
-    const bool is_only_error = s->is_one_file && counts[SUITE_WRONG] > 0;
-    if (s->json)
-        suite_print_json(&s->report, &s->arena, stdout);
-    else if (!s->quiet && !is_only_error)
-        suite_print_total(&s->report, text_out());
-    if (!s->json && !s->quiet && counts[SUITE_WRONG] == 0)
-        suite_print_reason(&s->report, &s->arena, text_out());
-    (void) fflush(text_out());
     if (counts[SUITE_WRONG] > 0)
         return EXIT_USAGE;
     if (counts[SUITE_FAILED] > 0)
@@ -220,6 +216,22 @@ static enum exit_status conclude(struct suite *s)
     return EXIT_WELL;
 }
 
+static void conclude(struct suite *s, enum exit_status status)
+{
+    const bool is_only_error = s->is_one_file && s->report.counts[SUITE_WRONG] > 0;
+    if (s->json) {
+        suite_print_json(&s->report, &s->arena, stdout);
+    } else if (s->quiet && s->report.counts[SUITE_FAILED] > 0) {
+        suite_print_next(&s->report, &s->arena, text_err());
+    } else if (!s->quiet && !is_only_error) {
+        suite_print_result(&s->report, &s->arena, status, text_out());
+        suite_print_next(&s->report, &s->arena, text_out());
+        if (s->run != NULL && s->run->all)
+            suite_print_sections(&s->report, &s->arena, text_out());
+    }
+    (void) fflush(text_out());
+}
+
 /* `good`: all files were taken. */
 static enum exit_status finish(struct suite *s, bool good)
 {
@@ -227,11 +239,13 @@ static enum exit_status finish(struct suite *s, bool good)
     if (good && s->junit != NULL)
         (void) write_junit(s);
     if (good)
-        status = conclude(s);
+        status = status_of(s);
     if (s->db_has_failed)
         status = EXIT_MACHINE;
     if (s->failure.set)
         status = cli_fail_with(&s->failure);
+    if (good)
+        conclude(s, status);
     suite_report_clear(&s->report);
     arena_free(&s->arena);
     return status;
@@ -244,6 +258,11 @@ static enum exit_status take_all(struct suite *s, struct text_list arguments)
     if (good)
         s->report.base_count
             = suite_drop_bases(&s->arena, s->run != NULL ? &s->run->load : &s->check->load, &files);
+    for (size_t i = 0; good && i < files.count; i++) {
+        const int width = text_width(next_name(&s->arena, files.paths[i]));
+        if (width > s->report.name_width && width <= NAME_WIDTH_MAX)
+            s->report.name_width = width;
+    }
     for (size_t i = 0; good && i < files.count; i++)
         good = take_file(s, files.paths[i]);
     return finish(s, good);
@@ -254,8 +273,6 @@ static struct suite suite_of(const struct run_request *request, bool is_one_file
     return (struct suite){.run = request,
                           .is_one_file = is_one_file,
                           .report.is_single = is_one_file && !request->quiet,
-                          .report.is_quiet = request->quiet,
-                          .report.all_remarks = request->all,
                           .junit = request->junit,
                           .json = request->json,
                           .quiet = request->quiet,

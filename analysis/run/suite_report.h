@@ -1,4 +1,4 @@
-/* What became of the scenarios of a suite, as text, JSON and JUnit's XML. */
+/* What became of the scenarios of a suite, as JSON and JUnit's XML. suite_text.h has the text. */
 #ifndef CONCLAVE_RUN_SUITE_REPORT_H
 #define CONCLAVE_RUN_SUITE_REPORT_H
 
@@ -11,6 +11,7 @@
 #include "analysis/run/caveats.h"
 #include "analysis/run/distributions.h"
 #include "analysis/run/failed_goal.h"
+#include "analysis/run/verdict.h"
 #include "scenarios/language/text/arena.h"
 
 struct check_diagnostics;
@@ -31,26 +32,22 @@ struct suite_case {
     /* Lines that say why it did not pass, besides its goals; or what a passed one left untested. */
     const char *detail;
     const char *detail_command; /* repeats what a failure's `detail` tells; or "" */
-    const char *reason;         /* that failure as one clause; else NULL */
     const char *command;        /* repeats the first failure */
     uint64_t runs, failed_runs; /* the runs can also fail together, although none has failed */
     uint64_t setup_failures;    /* failed runs that say nothing about the test's rule */
-    bool has_goals;             /* an objective, or suite_has_checks() */
     bool was_stopped;           /* a failure has ended `auto` */
     struct failed_goal *goals;
     size_t goal_count;
     struct caveats caveats;
     uint64_t bounding_runs; /* of a passed one: so many runs passed each expectation; or 0 */
-    /* For the text, if it ran. Each is empty, or has whole lines. */
-    const char *untested, *heading, *expectations, *objective_lines;
-    const char *goal_lines, *plain_goal_lines; /* the latter have no colours */
+    const char *heading, *summary_heading; /* of the screen, and of the section of --all */
+    const char *goal_lines;                /* for JSON */
+    struct run_verdict verdict;
     struct objective_verdicts objectives;
     struct checks checks; /* the verdict, if it ran */
     struct problem_table summary;
-    const struct problem_row *distributions; /* further rows of a whole summary */
-    size_t distribution_count;
-    struct distributions figures; /* of these rows */
-    struct junit tests;           /* of all its runs; empty without --junit, or if it did not run */
+    struct distributions figures;
+    struct junit tests; /* of all its runs; empty without --junit, or if it did not run */
     struct check_diagnostics *diagnostics; /* of `check --json`; otherwise NULL */
 };
 
@@ -61,9 +58,8 @@ bool suite_has_checks(const struct scenario *s);
 struct suite_report {
     struct suite_case *cases;
     size_t count;
-    bool is_single;   /* one scenario with several seeds, which gets the whole summary */
-    bool is_quiet;    /* a passed case shows only its caveats */
-    bool all_remarks; /* in that summary; see problem_row.brief */
+    bool is_single; /* one scenario with several seeds, which gets a whole screen */
+    int name_width; /* of the longest file */
     size_t counts[SUITE_OUTCOME_COUNT];
     size_t base_count;    /* files that did not run, because they are only bases */
     bool has_diagnostics; /* the cases keep theirs */
@@ -75,11 +71,6 @@ void suite_add_case(struct suite_report *r, struct arena *arena, struct suite_ca
 /* Frees what is not in the arena. */
 void suite_report_clear(struct suite_report *r);
 
-/* Prints the newest case, under the name of its folder. */
-void suite_print_case(const struct suite_report *r, FILE *out);
-void suite_print_total(const struct suite_report *r, FILE *out);
-/* The last line: the first failed scenario, or else the bound that all runs have reached. */
-void suite_print_reason(const struct suite_report *r, struct arena *arena, FILE *out);
 void suite_print_json(const struct suite_report *r, struct arena *arena, FILE *out);
 /* Each scenario is one test suite. With `strict`, a skipped one fails. */
 void suite_print_junit(const struct suite_report *r, struct arena *arena, bool strict, FILE *out);

@@ -5,15 +5,14 @@
 #include "analysis/base/status.h"
 #include "analysis/record/origins.h"
 
-struct phrase sequence_bound_words(uint64_t runs)
+static struct phrase bound_of(uint64_t runs)
 {
     const double percent = 100 * share_ruled_out(runs);
     int decimals = 0;
     double scale = 1;
     for (; percent * scale < 10; decimals++) /* two digits, rounded up */
         scale *= 10;
-    return phrase_format("with 95 %% confidence, fewer than %.*f %% of all runs", decimals,
-                         ceil(percent * scale - 1e-9) / scale);
+    return phrase_format("%.*f %%", decimals, ceil(percent * scale - 1e-9) / scale);
 }
 
 uint64_t sequence_events_max(const struct scenario *scenario)
@@ -49,4 +48,14 @@ bool sequence_goes_on(enum sequence_need need, enum sequence_limit limit, uint64
                        phrase_count(events_max).text, phrase_counted(seeds, "seed").text,
                        SEQUENCE_RARE_RUNS);
     return false;
+}
+
+struct phrase sequence_bound_words(uint64_t runs)
+{
+    return phrase_format("with 95 %% confidence, fewer than %s of all runs", bound_of(runs).text);
+}
+
+struct phrase sequence_rate_words(uint64_t runs)
+{
+    return phrase_format("failure rate is below %s (95 %% confidence)", bound_of(runs).text);
 }

@@ -8,6 +8,8 @@
 
 /* "with 95 % confidence, fewer than 0.074 % of all runs", if none of so many runs has an event. */
 struct phrase sequence_bound_words(uint64_t runs);
+/* The same bound: "failure rate is below 0.75 % (95 % confidence)". */
+struct phrase sequence_rate_words(uint64_t runs);
 
 /* For all runs together. An event of a program costs far more than one of an algorithm. */
 uint64_t sequence_events_max(const struct scenario *scenario);

@@ -156,15 +156,15 @@ def check_plot(q: Inquiry, runs: list[Any], kind: str, columns: dict[str, str], 
 
 def words_of_one_run_agree(q: Inquiry) -> None:
     runs = [q.json("run").data]
-    check_words(q, runs, q.ask("run", FILE))
-    why = q.ask("why", FILE, "--no-advice")
+    check_words(q, runs, q.ask("run", FILE, "--all"))
+    why = q.ask("why", FILE, "--all", "--no-advice")
     # Differences come from other runs.
     check_words(q, runs, why, re.split(r"^ *Also\b", why.text, flags=re.M)[0])
 
 
 def words_of_many_runs_agree(q: Inquiry) -> None:
     runs = [q.json("run", "--seed", str(seed)).data for seed in range(1, RUNS + 1)]
-    check_words(q, runs, q.ask("run", FILE, "--runs", str(RUNS)))
+    check_words(q, runs, q.ask("run", FILE, "--all", "--runs", str(RUNS)))
     # This cost changes no run, so both variants have the same figures.
     check_words(q, runs, q.ask("sweep", FILE, "--seeds", f"1..{RUNS}", "--jobs", "1",
                                "--vary", "leader_change_cost=1s,2s", "--db", "words.db"))

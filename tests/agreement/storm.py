@@ -14,7 +14,7 @@ def main() -> int:
     with tempfile.TemporaryDirectory() as folder:
         q = Inquiry(str(Path(sys.argv[1]).resolve()), Path(folder), Cluster(1, [], [], {}, {}, set(), SCENARIO))
         (q.folder / FILE).write_text(q.cluster.text(), encoding="utf-8")
-        check_words(q, [q.json("run").data], q.ask("run", FILE))
+        check_words(q, [q.json("run").data], q.ask("run", FILE, "--all"))
         words_of_many_runs_agree(q)
     for command in ("run", "sweep", "compare", "report"):
         q.expect(f"{command} shows the storms", f"{command} counts the runs with `storms`" in q.checked, "it does not")

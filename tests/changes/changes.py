@@ -111,8 +111,8 @@ class Case:
         counts["figures repeated"] += 1
 
     def check_text(self, row: Any, as_written: Any, counts: Counter[str]) -> None:
-        text = self.ask("why")
-        fix = re.search(r"^(Fix|Trade|Helps) +(--set .*)\n\n(.*)\n(.*)\n(.*)\n(.*)", text, re.M)
+        text = self.ask("why", "--all")
+        fix = re.search(r"^(Fix|Trade|Helps) +(--set .*)\n(.*)\n(.*)\n(.*)\n(.*)", text, re.M)
         assert fix and shlex.split(fix[2])[1::2] == row["set"], f"the text lacks {row['set']}"
         assert fix[1] in LABELS[row["verdict"]], f"the text has {fix[1]} for the verdict {row['verdict']}"
         if fix[1] == "Fix" and row["verdict"] != "fix":
@@ -130,7 +130,7 @@ class Case:
     def check_unfinished(self, figure: Any) -> None:
         first, last = map(int, figure["seeds"].split(".."))
         options = [w for s in figure["set"] for w in ("--set", s)]
-        texts = [self.ask("run", "--seed", str(seed), *options) for seed in range(first, last + 1)]
+        texts = [self.ask("run", "--all", "--seed", str(seed), *options) for seed in range(first, last + 1)]
         down = sum(bool(re.search("during an outage|stays down|never|≥", text)) for text in texts)
         assert 2 * down > len(texts), f"only {down} runs are unfinished for {figure}"
 

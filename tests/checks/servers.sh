@@ -18,7 +18,7 @@ conclave=$PWD/build/conclave programs=$PWD/build-go
 
 breaks() { # promise, scenario, server, then options
     local said
-    said=$("$conclave" run "$go_servers/$2.yaml" --program "$programs/$3.yaml" "${@:4}" 2>&1) || true
+    said=$("$conclave" run "$go_servers/$2.yaml" --program "$programs/$3.yaml" --all "${@:4}" 2>&1) || true
     grep -q "$1" <<<"$said" || die "$3 keeps its promise $1: ${*:2}"
 }
 

@@ -49,7 +49,7 @@ ends_with 0 run stories/bully/ --junit inside.xml
 diff <(grep -o ' \(class\)\?name="[^"]*"' inside.xml) <(grep -o ' \(class\)\?name="[^"]*"' files.xml)
 mkdir scenarios/stories/bully
 cp scenarios/mine.yaml scenarios/stories/bully
-ends_with 0 run stories/bully --junit both.xml && says scenarios/mine
+in_full 0 run stories/bully --junit both.xml && says scenarios/mine
 [ "$(grep -c '<testcase' both.xml)" -gt "$(grep -c '<testcase' inside.xml)" ] || fail "a user's folder hides the shipped group"
 
 # ---- Other files are named ----

@@ -109,6 +109,6 @@ cat >steps.yaml <<'END'
 {algorithm: bully, cluster: {nodes: 3}, steps: [{wait: all.leader == leader}, {isolate: leader}, {wait: 5s}]}
 END
 ends_with 0 sweep steps.yaml --runs 3
-says 'All steps passed in 3 of 3 runs.' 'No expectation forbids split brain'
-matches '^  ! split brain +in 3 of 3 runs'
+says 'All steps passed in 3 of 3 runs.' 'add `split_brain == 0`'
+matches '^WARN  split_brain +in 3 of 3 runs'
 omits 'invariants'

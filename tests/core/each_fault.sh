@@ -24,7 +24,7 @@ sed 's/name: [a-z0-9 ]*, //' three.yaml >unnamed.yaml
 [ "$(hash_of three.yaml)" = "$(hash_of unnamed.yaml)" ] || fail "a name changes the trace hash"
 ends_with 0 check three.yaml
 says '"leader cut off"'
-ends_with 0 run three.yaml --db one.db
+in_full 0 run three.yaml --db one.db
 says 'fault "leader crashes"'
 ends_with 0 plot one.db --kind lanes --terminal
 says 'leader crashes' 'n1 down'

@@ -20,7 +20,7 @@ ends_with 0 run wipe.yaml --runs 5 --json --strict
 has runs 5 && has first_seed 1
 line=$(row text | tail -1) numbers=$(row excused)
 tells() { # STATUS ARGUMENT…
-    ends_with "$@" --junit tests.xml
+    in_full "$@" --junit tests.xml
     says "$line"
     omits 'none violated'
     inside tests.xml says "$line"

@@ -3,7 +3,7 @@
 source "$(dirname "$0")/../library"
 cd "$work"
 scenario() { printf '%s\n' 'duration: 30s' 'cluster: {nodes: 3}' "$@" >cluster.yaml; }
-call() { ends_with 0 "$@"; }
+call() { in_full 0 "$@"; }
 
 # A disk stall gets a warning only if no write waits for it.
 stall='faults: [{at: 10s, for: 5s, disk_stall: leader}]'

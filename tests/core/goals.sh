@@ -9,8 +9,8 @@ write plain.yaml "${crash[@]}"
 write slow.yaml "${crash[@]}" 'expect: [downtime.max < 10s]'
 
 # A failed expectation is the problem, and the printed options pass, also with other seeds.
-ends_with 0 why slow.yaml
-matches '^FAIL +downtime.max < 10s: ' '^ +Outage 1' '^Fix +--set kubernetes.leader-elect-lease-duration=' '^Cost .*shorter stalls'
+in_full 0 why slow.yaml
+matches '^Problem +downtime.max < 10s fails: ' '^ +Outage 1' '^Fix +--set kubernetes.leader-elect-lease-duration=' '^Cost .*shorter stalls'
 read -ra options < <(sed -n 's/^Fix *//p' out)
 ends_with 0 run slow.yaml --seeds 5001..5100 "${options[@]}"
 
@@ -25,11 +25,11 @@ refuses '--for names the problem' why plain.yaml --for 'elections > 0' --outage 
 # A stored run that is beyond an objective.
 ends_with 0,1 run plain.yaml --set 'objectives=[downtime.p50 < 10s]' --db runs.db
 ends_with 0 why runs.db 1
-matches '^FAIL +downtime.p50 < 10s: .* in this run'
+matches '^Problem +downtime.p50 < 10s fails: .* in this run'
 
 # The explanation is of what failed, and not of the outage.
 write stale.yaml 'cluster: {nodes: 3}' 'algorithm: raft' 'duration: 3s' 'faults: [{at: 1s, isolate: leader}]' 'expect: [split_brain_time == 0s]'
-ends_with 0 why stale.yaml
+in_full 0 why stale.yaml
 matches 'had not stepped down' && omits 'Outage 1'
 
 # A scenario can expect its problem. It gets the fix, which then fails that expectation.
@@ -75,4 +75,4 @@ ends_with 0 review overlap.yaml && says 'restart one member at a time'
 
 # For a failed objective, `run` names the seed to ask about.
 ends_with 1 run plain.yaml --set 'objectives=[downtime.p50 < 10s]' --runs 30
-matches '^ +conclave why plain.yaml --seed [0-9]+ '
+matches '^Next: conclave why plain.yaml --seed [0-9]+ '

@@ -59,19 +59,18 @@ said=$(paste -sd ' ' out | sed -n 's/.*split brain[^(]*(\([^)]*\) per run).*/\1/
 ends_with 0 report split.db -o split.html
 inside split.html matches "data-label=\"split-brain time\"[^/]*<b>${said:?}</b>"
 
-# ---- The last line of a failure ----
-ends_in() { [ "$(tail -n 1 out)" = "$1" ] || fail "the last line is not: $1"; }
+# ---- The result of a failure ----
 mkdir suite
 echo '{duration: 5s, cluster: {nodes: 3}, algorithm: raft, expect: [availability < 1%], variants: [{name: a}, {name: b}]}' >suite/a.yaml
 echo '{duration: 5s, cluster: {nodes: 3}, algorithm: raft, objectives: [availability < 1%]}' >suite/b.yaml
 ends_with 1 run suite/a.yaml
-ends_in 'FAIL: `availability < 1%` did not hold'
+matches '^FAIL  availability < 1%' '^Result: FAILED'
 ends_with 1 run suite/b.yaml --set objectives=[] --max-events 10
-ends_in 'FAIL: the run ended early'
+matches '^FAIL  The run ended early' '^Result: FAILED'
 ends_with 1 run suite --strict
-ends_in 'FAIL: suite/a.yaml (and 1 more)'
+matches '^Result: FAILED; 2 files failed' '^Next: conclave why suite/a.yaml'
 ends_with 1 run suite/b.yaml suite/a.yaml --strict
-matches '^FAIL: suite/b.yaml: .*availability < 1%'
+matches '^suite/b.yaml .* FAIL$' '^  UNDECIDED +availability < 1%'
 
 # A skipped expectation has the reason that the user can act on.
 ends_with 0 run loss.yaml --set duration=1m --set 'workload={interval: 20s, guard: auto}' --set 'faults=[{at: 21s, crash: leader}]' \

@@ -4,7 +4,7 @@ source "$(dirname "$0")/../library"
 cd "$root/tests/core/known_results"
 for file in *.yaml; do
     ends_with 0 run "$file"
-    omits UNDECIDED
+    omits 'UNDECIDED|undecided'
 done
 
 # ---- A leader that nobody replaced leaves a shorter limit undecided ----
@@ -22,10 +22,10 @@ ends_with 1 hunt store-restarts.yaml --for 'storms > 1' --runs 2 && matches 'lar
 
 # ---- Bully's leader yields to a rank, not to a term ----
 ends_with 0 why bully-turns.yaml --set workload.guard=none --no-advice && says 'another leader'
-ends_with 0 run bully-turns.yaml && omits 'newer term'
+in_full 0 run bully-turns.yaml && omits 'newer term'
 
 # ---- `why` follows a fault with `when` to its action, and gives the entry one row ----
-ends_with 0 why successor-hangs.yaml --no-advice && says 'session had to expire'
-ends_with 0 why blocked-winners.yaml --no-advice
+in_full 0 why successor-hangs.yaml --no-advice && says 'session had to expire'
+in_full 0 why blocked-winners.yaml --no-advice
 says 'any leads' 'without new faults' && omits 'began only after'
-[ "$(grep -c 'was possible' "$work/out")" = 1 ] || fail "one entry should have one row"
+[ "$(sed '1,/^Details$/d' "$work/out" | grep -c 'was possible')" = 1 ] || fail "one entry should have one row"

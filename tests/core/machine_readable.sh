@@ -58,13 +58,13 @@ commands() { # one in each line
     local name
     for name in "${names[@]}"; do
         "$conclave" hunt "it's a \\ folder/=names.yaml" --variant "$name" --for 'elections < 9' --seeds 1..1 --set "expect=['elections > 1']" \
-            | sed -n 's/^Repeat the strongest match: //p'
+            | sed -n 's/^Next: //p'
     done
 }
 commands >commands
 [ "$(wc -l <commands)" = ${#names[@]} ] || fail "not one command for each variant" commands
 for name in "${names[@]}"; do
-    printf "<run><it's a \\ folder/=names.yaml><--seed><1><--variant><%s><--set><expect=['elections > 1']>\n" "$name"
+    printf "<why><it's a \\ folder/=names.yaml><--seed><1><--variant><%s><--set><expect=['elections > 1']><--for><elections < 9>\n" "$name"
 done >meant
 for shell in bash zsh fish; do
     command -v $shell >log || { echo "$shell is not installed, so nothing tries it"; continue; }

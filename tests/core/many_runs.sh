@@ -65,8 +65,8 @@ ends_with 0,1 run suite/b --variant large && omits 'Only the base'
 
 # ---- Only runs that met a goal, or had no problem, end with PASS ----
 printf '%s\n' 'duration: 20s' 'algorithm: raft' 'cluster: {nodes: 3}' 'faults: [{at: 1s, crash: [n1, n2]}]' >down.yaml
-ends_with 0 run down.yaml --runs 3 && says '3 of 3 runs had a problem' && omits PASS
-ends_with 0 run down.yaml --runs 3 --set 'expect=[split_brain == 0]' && says 'PASS: 3 runs'
-ends_with 0 run down.yaml --runs 3 --set 'faults=[]' && says 'PASS: 3 runs'
-ends_with 0 run quickstart --runs 2 --set 'objectives=[failover_time.p99 < 2s]' && says 'UNDECIDED: an objective' && omits 'PASS:'
+ends_with 0 run down.yaml --runs 3 && says 'Result: NO EXPECTATIONS, but' && omits PASS
+ends_with 0 run down.yaml --runs 3 --set 'expect=[split_brain == 0]' && says 'Result: PASSED, but'
+ends_with 0 run down.yaml --runs 3 --set 'faults=[]' && matches '^Result: NO EXPECTATIONS$'
+ends_with 0 run quickstart --runs 2 --set 'objectives=[failover_time.p99 < 2s]' && says 'Result: UNDECIDED'
 ends_with 2 run down.yaml --runs atuo && says 'a whole number or `auto`'

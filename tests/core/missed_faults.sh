@@ -42,12 +42,12 @@ hits '{at: 2s, forget_leader: follower}'
 hits '{at: 2s, transfer: n1}, {at: 4s, transfer: n1}'
 hits '{at: 1s, crash: n5}, {at: 2s, for: 1s, crash: [n4, n5]}'
 
-# The miss stands first. Only --strict makes it a failure.
+# The miss is on the screen. Only --strict makes it a failure.
 scenario raft '{at: 1ms, crash: leader}'
 sentence='The crash at 1 ms had no target, because no leader existed yet. Crash it later, or add `wait_for_leader: true`.'
 for command in run why; do
     ends_with 0 $command s.yaml
-    [ "$(head -1 out)" = "$sentence" ] || fail "$command does not begin with the miss"
+    says "$sentence"
 done
 ends_with 1 run s.yaml --strict --quiet
 says "$sentence"

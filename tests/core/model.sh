@@ -58,10 +58,10 @@ says 'us: n3 n4 and the store s1' '2 groups for 45 s: n1 n2 | n3 n4 n5 and the s
 ends_with 0 check "${placed[@]}" --set lease.store=replicated
 says 'us: n3 n4 and the store nodes s1 s3' 'witness: the store node s2'
 ends_with 0 run "${placed[@]}" --set algorithm=raft
-omits warning
+omits warning:
 for algorithm in raft lease; do
     ends_with 0 run calm.yaml --set algorithm=$algorithm --set 'faults=[{at: 5s, for: 30s, partition: [[n1, store], [n2, n3]]}]'
-    omits warning
+    omits warning:
 done
 refuses '`raft` has no store' check calm.yaml --set 'faults=[{at: 5s, crash: store}]'
 refuses '`raft` has no store' check calm.yaml --set 'faults=[{at: 5s, partition: [store, [n1, n2]]}]'
@@ -69,7 +69,7 @@ ends_with 0 check calm.yaml --set 'cluster.regions={store: [n1]}' --set 'faults=
 says 'n1 crashes for 1 s'
 
 # `at` is the first occurrence, and none begins at `until`.
-begins() { "$conclave" run calm.yaml --set "faults=[$1]" | awk '$3 == "fault:" { printf "%d ", $1 }'; }
+begins() { "$conclave" run calm.yaml --set "faults=[$1]" --all | awk '$3 == "fault:" { printf "%d ", $1 }'; }
 [ "$(begins '{every: 5s, at: 12s, until: 27s, for: 1s, pause: n1}')" = '12 17 22 ' ] || fail "every: wrong times"
 [ "$(begins '{every: 5s, until: 11s, for: 1s, pause: n1}')" = '5 10 ' ] || fail "until: wrong times"
 [ "$(begins '{every: 10s, for: 1s, crash: n1}, {when: n1 starts, at: 15s, until: 40s, for: 1ms, pause: n2}')" = \
@@ -131,12 +131,12 @@ modelled '' 'TCP; no packet loss' --set network.transport=tcp
 modelled '' 'in the direction from n1 to n2, 5 % are lost' --set 'network.links=[{from: n1, to: n2, loss: 5%}]'
 
 # The summary names what its figures include.
-ends_with 0 run calm.yaml --set raft.election_timeout=1s..2s --set 'hiccups=[{pause: all, every: 10s, for: 100ms}]' \
+in_full 0 run calm.yaml --set raft.election_timeout=1s..2s --set 'hiccups=[{pause: all, every: 10s, for: 100ms}]' \
     --set 'faults=[{at: 30s, for: 5s, crash: leader}]' --db stalls.db
 matches 'downtime .* in 1 outage and [0-9]+ stalls'
 ends_with 0 report stalls.db -o stalls.html
 inside stalls.html says 'in 1 outage and some stalls'
-ends_with 0 run calm.yaml --set algorithm=bully --set 'faults=[{at: 30s, for: 5s, crash: leader}]'
+in_full 0 run calm.yaml --set algorithm=bully --set 'faults=[{at: 30s, for: 5s, crash: leader}]'
 matches 'split brain +none; handover overlaps took [0-9.]+ ms'
 overlaps=$(grep -o 'handover overlaps took [0-9.]* ms' out)
 ends_with 0 sweep calm.yaml --set algorithm=bully --set 'faults=[{at: 30s, for: 5s, crash: leader}]' --seed 1 --db handover.db

@@ -21,8 +21,8 @@ grep -q "closest value .* ms, with seed $(seed_of DESC)\.$" out || fail "$(cat o
 grep -q "closest value .* with seed $(seed_of ASC)$" out || fail "$(cat out)"
 "$conclave" hunt s.yaml --seeds 1..30 --for 'downtime.max > 1ms' --limit 1 >out
 grep -q -- --strongest out || fail "$(cat out)"
-"$conclave" hunt s.yaml --seeds 1..30 --for 'downtime.max > 1ms' --limit 1 --strongest >out
-[ "$(awk '$1 == "seed" { print $2 }' out)" = "$(seed_of DESC)" ] || fail "$(cat out)"
+"$conclave" hunt s.yaml --seeds 1..30 --for 'downtime.max > 1ms' --limit 1 --strongest --json >out
+is 'matches[0].seed' "$(seed_of DESC)"
 
 echo 'variants: [{name: a}, {name: b, set: {algorithm: bully}}]' >>s.yaml
 "$conclave" run s.yaml >out

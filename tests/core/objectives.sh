@@ -26,7 +26,7 @@ judges() { # VERDICT OBJECTIVE RUNS [OPTION…]
     ends_with $status run s.yaml --runs "${@:3}" --json && is 'scenarios[0].objectives[0].verdict' "$1"
 }
 judges too_few_runs 'failover_time.p99 < 1.9s' 365
-ends_with 1 run s.yaml --runs 365 --strict --junit r.xml && says '365 samples; needs up to 366 runs: use --runs auto' '--seeds 1..365 --strict'
+in_full 1 run s.yaml --runs 365 --strict --junit r.xml && says '365 samples; needs up to 366 runs: use --runs auto' '--seeds 1..365 --strict'
 inside r.xml says 'objective: failover_time.p99 &lt; 1.9s' '<failure'
 judges passed 'failover_time.p99 < 1.9s' 366 --strict
 judges failed 'failover_time.p50 < 100ms' 30 && is 'scenarios[0].failed_runs' 0
@@ -64,10 +64,10 @@ judges failed 'failover_time.mean < 1s' 30 --set 'faults=[{at: 1s, crash: leader
 judges passed 'failover_time.mean < 300ms' 400 --set faults.0.at=2s..3s
 judges failed 'failover_time.p50 < 1s' 3 --set network.loss=100%
 judges not_tested 'failover_time.p50 < 1s' 3 --set 'faults=[]'
-ends_with 0,1 run s.yaml --runs 30 --max-events 150 && matches 'not tested .* ended early'
+ends_with 0,1 run s.yaml --runs 30 --max-events 150 && matches 'not tested: .* ended early'
 
 # ---- A single run ----
-ends_with 0 run s.yaml --junit r.xml && matches 'too few runs +failover_time.p50' && inside r.xml says '<skipped'
+ends_with 0 run s.yaml --junit r.xml && matches '^UNDECIDED +failover_time.p50' 'too few runs' && inside r.xml says '<skipped'
 ends_with 1 run s.yaml --strict --json && is passed 0 && is 'objectives[0].samples' 1
 ends_with 1 run s.yaml --set network.loss=100% --quiet && says '1 of 1 run never had a leader'
 echo 'no database' >junk.db
@@ -75,9 +75,9 @@ refuses junk.db run s.yaml --db junk.db --trace - && inside out omits .
 
 # ---- What only all runs together leave untested is no failure of the last one ----
 scenario ''
-ends_with 1 run s.yaml --runs 20 --strict --set 'expect=[sometimes: storms > 0]'
-says 'held in none of 20 runs' && omits 'failed in'
-ends_with 1 run s.yaml --runs 5 --strict --set 'faults=[{when: any votes, chance: 0.01%, crash: it}]' && omits 'failed in'
+ends_with 1 run s.yaml --runs 20 --strict --set 'expect=[sometimes: storms > 0]' --json
+says 'held in none of 20 runs' && is 'scenarios[0].failed_runs' 0
+ends_with 1 run s.yaml --runs 5 --strict --set 'faults=[{when: any votes, chance: 0.01%, crash: it}]' --json && is 'scenarios[0].failed_runs' 0
 
 # ---- `compare --against` has the percentiles of `compare` ----
 ends_with 0 sweep s.yaml --runs 1000 --db old.db --set raft.election_timeout=200ms..400ms

@@ -19,7 +19,7 @@ judges passed 'downtime.total < 1h/day' --set 'faults=[]'
 # A cluster that stays down uses up any budget.
 judges failed 'downtime.total < 23h/day' --set 'faults=[{at: 1s, crash: [n1, n2]}]' --set duration=4s
 ends_with 1 run s.yaml --runs 40 --set 'objectives=[downtime.total < 5m/30d, elections < 1/year, elections < 90/min]'
-matches 'FAIL .*: [0-9.]+ (h|days)/30d, 95 % interval [0-9.]+ (h|days)/30d' ': 10512000/year,' 'PASS .*\(20/min,'
+matches 'FAIL .* is [0-9.]+ (h|days)/30d \(95 % interval [0-9.]+ (h|days)/30d' ' is 10512000/year ' 'PASS .* is 20/min '
 ends_with 0 check s.yaml --set 'expect=[downtime.total < 5m/30d]' && says 'divides two times'
 ends_with 0,1 hunt s.yaml --runs 1 --for 'downtime.total > 5m/30d' && says 'divides two times'
 

@@ -15,10 +15,10 @@ outside=(--set workload.acknowledged_by=resource)
 # By default the writes enter Raft's log, which loses them. The hint names both choices.
 for guard in none fencing; do
     ends_with 0 run s.yaml --set "workload.guard=$guard"
-    says '! lost writes' 'guard: auto' 'acknowledged_by: resource'
+    says 'WARN  lost_writes' 'guard: auto' 'acknowledged_by: resource'
 done
 
 # No quorum guards the resource, so nothing may advise one.
-ends_with 0 run s.yaml "${outside[@]}" && says '! split brain'
+in_full 0 run s.yaml "${outside[@]}" && says 'WARN  split_brain'
 omits 'lost writes' 'guard: auto'
-ends_with 0 run s.yaml "${outside[@]}" --set workload.guard=fencing && omits '! split brain'
+ends_with 0 run s.yaml "${outside[@]}" --set workload.guard=fencing --json && is metrics.split_brain 0

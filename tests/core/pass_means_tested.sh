@@ -21,7 +21,7 @@ sweep 1 gate missed "${late[@]}"; cases missed 1 1
 [[ $(head -1 out) == 'The crash at 1 s had no target in 20 of 20 runs'* ]] || fail "the miss is not first"
 ends_with 0 compare missed.db; matches '^The crash at 1 s had no target'; omits 'has 0 s'
 ends_with 0 compare missed.db --json; inside err says 'had no target'
-ends_with 1 run gate.yaml "${late[@]}" --junit run.xml; matches 'UNDECIDED'; cases run 1 1
+ends_with 1 run gate.yaml "${late[@]}" --junit run.xml; matches '^FAIL .* undecided'; cases run 1 1
 compare 1 missed good --metric downtime.max; matches 'WORSE +runs_with_missed_fault' 'downtime.max, .* none '; omits '^  better'
 # The repair of such a scenario is no regression.
 compare 0 good missed; says 'the old runs had no failover to measure'
@@ -45,7 +45,7 @@ sweep 0 gate empty "${vacuous[@]}"; matches 'SKIP +failover'; cases empty 0 2
 sweep 1 gate empty "${vacuous[@]}" --resume --strict; cases empty 2 0
 ends_with 0 run gate.yaml "${vacuous[@]}" --junit run.xml; cases run 0 2
 ends_with 1 run gate.yaml "${vacuous[@]}" --strict --json; says '"passed": false'
-ends_with 1 run gate.yaml gate.yaml "${vacuous[@]}" --strict; says 'nothing to measure'
+in_full 1 run gate.yaml gate.yaml "${vacuous[@]}" --strict; says 'nothing to measure'
 sweep 1 gate empty "${vacuous[@]}" --resume --strict --json; says '"passed": false'
 
 # `sometimes` names the variants that never showed it.

@@ -10,7 +10,7 @@ raft=('algorithm: raft' 'cluster: {nodes: 3}')
 write never.yaml 'algorithm: raft' 'cluster: {nodes: 1}' 'duration: 400ms' 'runs: auto' 'expect: [elections == 0]'
 ends_with 0 sweep never.yaml --json && is runs 4096 && holds "j ->> '\$.failure_bound' BETWEEN 0.0007 AND 0.001"
 ends_with 0 run never.yaml --set 'objectives=[availability > 1%]'
-[[ $(tail -1 out) == PASS*'0.074 %'* ]] || fail 'the last line has no bound'
+[[ $(tail -1 out) == 'Result: PASSED'*'0.074 %'* ]] || fail 'the last line has no bound'
 ends_with 1 run never.yaml --set 'expect=[elections == 1]' --json && is 'scenarios[0].runs' 256
 ends_with 0 run never.yaml --json && is 'scenarios[0].runs' 4096
 ends_with 0 compare never.yaml --against never.yaml --json && is 'variants[0].new_runs' 4096
@@ -107,11 +107,11 @@ ends_with 1 run tests --runs auto --strict --set 'objectives=[failover_time.p99 
 write split.yaml 'algorithm: bully' 'cluster: {nodes: 3}' 'duration: 3s' 'faults: [{at: 1s..1500ms, for: 1s, isolate: leader}]' 'expect: [storms == 0]'
 for command in 'run --runs 3' 'sweep --runs 3' run; do
     # shellcheck disable=SC2086
-    ends_with 0 $command split.yaml --quiet --junit r.xml && says 'split brain' 'no goal covers'
+    ends_with 0 $command split.yaml --quiet --junit r.xml && matches 'add `split_brain == 0`|split brain.*no goal covers'
     inside r.xml matches '<system-out>.*split brain'
 done
 ends_with 0 run split.yaml --runs 3 --quiet --set 'expect=[split_brain < 5]' && omits .
-ends_with 0 run split.yaml --runs 3 --quiet --set 'expect=[stale_writes < 1000]' --set 'workload={interval: 100ms}' && says 'split brain' 'no goal covers'
+ends_with 0 run split.yaml --runs 3 --quiet --set 'expect=[stale_writes < 1000]' --set 'workload={interval: 100ms}' && matches 'add `split_brain == 0`|split brain.*no goal covers'
 write fixed.yaml 'system: patroni' 'cluster: {nodes: 3}' 'duration: 2m' 'faults: [{at: 60s, crash: leader}]' 'expect: [failover_time.max < 40s]'
 ends_with 0 run fixed.yaml --runs 2 --quiet && says 'at: 60s..90s'
 ends_with 0 sweep fixed.yaml --runs 2 --quiet && says 'at: 60s..90s'

@@ -62,7 +62,7 @@ grep -q "version $version+00000000 of the program, this is $version+$build" err 
 # A run keeps the words that its system's file had, and `why` says which settings the file has changed since.
 printf 'system: own\nalgorithm: raft\nterms: {leader: chief}\nsettings: {beat: {unit: ms, default: 100}}\noptions: {heartbeat_interval: "{beat}"}\n' >own.yaml
 printf 'duration: 10s\ncluster: {nodes: 3}\nsystem: ./own.yaml\nfaults: [{at: 5s, crash: leader}]\n' >system.yaml
-"$conclave" run system.yaml --db system.db >out 2>err || fail "a system in a file does not run"
+"$conclave" run system.yaml --all --db system.db >out 2>err || fail "a system in a file does not run"
 grep -q 'is the chief, term 1$' out || fail "run does not use the words of the system"
 sed -i 's/chief/boss/; s/default: 100/default: 50/' own.yaml
 ends_with 0 replay system.db 1

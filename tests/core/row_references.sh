@@ -47,11 +47,11 @@ gives 'SELECT region FROM conclave_regional_leader WHERE end_ns = 1e10 ORDER BY 
 # A node that wins again has not changed the leader.
 printf '%s\n' 'duration: 10s' 'cluster: {nodes: 3, overrides: {n1: {raft.election_timeout: 200ms}}}' 'algorithm: raft' \
     'raft: {election_timeout: 2s..3s}' 'faults: [{at: 3s, for: 100ms, crash: leader}]' >s.yaml
-ends_with 0 run s.yaml
+in_full 0 run s.yaml
 matches 'leader changes +none; re-elections of the same leader: 1'
 
 # `why` says why the first candidate lost.
 printf '%s\n' 'duration: 2s' 'algorithm: raft' 'raft: {initial_log: [1, 3, 3]}' 'network: {latency: 10ms}' 'cluster:' '  nodes: 3' \
     '  overrides: {n1: {raft.election_timeout: 150ms}, n2: {raft.election_timeout: 155ms}, n3: {raft.election_timeout: 300ms}}' >s.yaml
-ends_with 0 why s.yaml
+in_full 0 why s.yaml
 says 'n3 refused its vote to n1: the log of n3 was newer'

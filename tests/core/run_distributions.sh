@@ -10,15 +10,16 @@ ends_with 0 run s.yaml --runs 30 --db s.db --metric availability
 failovers="FROM run JOIN metric ON run_id = id AND name = 'failover_time.max' AND value > 0"
 count=$(sqlite3 s.db "SELECT count(*) $failovers")
 median=$(sqlite3 s.db "SELECT printf('%.0f', 1000 * value) $failovers ORDER BY value LIMIT 1 OFFSET ($count - 1) / 2")
-worst=$(sqlite3 s.db "SELECT printf('%.0f ms .seed %d.', 1000 * max(value), seed) $failovers")
+worst=$(sqlite3 s.db "SELECT printf('%.0f ms +%d', 1000 * max(value), seed) $failovers")
 [ "$count" -lt 30 ] || fail "every run has a failover"
-matches "failover time +p50 $median ms, .* max $worst; $count failovers in 30 runs" '^ +availability +mean .* min '
+matches "failover_time +$median ms +$worst$" '^ +availability +mean .* min '
 omits scenario_text messages_per_second
+ends_with 0 run s.yaml --runs 30 --json && is 'scenarios[0].distributions[0].samples' "$count"
 
 ends_with 0 run s.yaml --set runs=3 --all
 matches '^ +messages_per_second +mean '
 refuses '`availability`' run s.yaml --runs 2 --metric availabilty
-refuses '--runs' run s.yaml --metric availability
+ends_with 0 run s.yaml --metric availability && matches '^  availability +[0-9.]+ %$'
 refuses '--metric' run s.yaml s.yaml --metric availability
 
 ends_with 0 run s.yaml --seed 31 --db s.db

@@ -28,8 +28,8 @@ over=$cases/last-outage-over-limit.yaml
 all_end_with 1 "$over" --seeds 355..374 && is 'scenarios[0].failed_goals[0].seed' 365
 ends_with 1 run "$over" --seed 365 --json && is 'expectations[0].outcome' failed
 holds "j ->> '\$.expectations[0].value' > 5 AND j ->> '\$.metrics.\"downtime.max\"' < 5"
-ends_with 0 why "$over" --seed 365 && says 'downtime.max < 5s: 6.2 s' 'Outage 3'
-ends_with 0 why "$over" --seed 365 --set 'expect=[downtime.max < 7s]' && omits FAIL
+in_full 0 why "$over" --seed 365 && says 'downtime.max < 5s fails: it is 6.2 s' 'Outage 3'
+ends_with 0 why "$over" --seed 365 --set 'expect=[downtime.max < 7s]' --json && is failed_goal ''
 ends_with 0 shrink "$over" --seed 365 -o small.yaml
 ends_with 1 run small.yaml --json
 

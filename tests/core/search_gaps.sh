@@ -18,7 +18,7 @@ says 'tested the whole scenario: 4 of 4; among the others: 4 of 4' '(not fully t
 ends_with 1 "${hunt[@]}" --strict --json
 is matched 8 && is matched_tested 4 && is untested.missed 4
 ends_with 0 hunt s.yaml --seeds 1..4 --for 'downtime.max > 1ms' --strict
-matches '^  seed [0-9]+ +[0-9.]+ m?s$'
+matches '^ +[0-9]+ +[0-9.]+ m?s$'
 ends_with 1 hunt s.yaml --seeds 1..4 --for 'downtime.max > 1ms' --max-events 20 --quiet
 says 'ended early in 4 of 4 runs'
 

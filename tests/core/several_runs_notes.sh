@@ -16,7 +16,7 @@ for other in '' '--runs 2 --set algorithm=raft' '--runs 2 --set faults=[{at:\ 30
     # shellcheck disable=SC2162 # a backslash protects a blank
     read -a options <<<"$other"
     ends_with 0 run phase.yaml "${options[@]}"
-    omits 'note:'
+    omits 'note:|^NOTE'
 done
 
 echo 'variants: [{name: small, set: {cluster.nodes: 2}}]' >>phase.yaml

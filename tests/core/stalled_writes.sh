@@ -40,10 +40,10 @@ steps crash 45s >down.yaml
 ends_with 0 run down.yaml
 says 'stays down'
 ends_with 0 run down.yaml --runs 2
-says 'stays down' 'had a problem'
+says 'stays down' 'NO EXPECTATIONS'
 steps crash 45s '- wait: leaders == 0' >meant.yaml
 ends_with 0 run meant.yaml --runs 2
-says 'PASS: 2 runs'
+says 'Result: PASSED'
 # Waiting helps if the last fault ends.
 steps crash 45s | sed 's/as: dead/for: 2m/' >returns.yaml
 ends_with 0 run returns.yaml

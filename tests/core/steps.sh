@@ -22,10 +22,10 @@ steps:
 END
 
 ends_with 0 run story.yaml --set raft.pre_vote=true --strict
-says 'All 9 steps passed'
+says 'PASS  9 steps'
 
 ends_with 1 run story.yaml --quiet --junit run.xml --db run.db
-matches '^story.yaml:12: at [0-9.]+ s, .check: first.role == leader, for: 1s. failed: the condition became false' \
+matches '^ +story.yaml:12: at [0-9.]+ s, .check: first.role == leader, for: 1s. failed: the condition became false' \
     '^ +n1 +[a-z]+ +[0-9]+' '^ +n2 ' '^ +n3 '
 inside run.xml says 'tests="10"' 'failures="1"' 'name="step 8: check: first.role == leader, for: 1s"' 'story.yaml:12' '<skipped'
 [ "$(sqlite3 run.db "SELECT group_concat(coalesce(passed, '-'), '') FROM expectation")" = 11111110- ] || fail "the rows of the steps"
@@ -46,7 +46,7 @@ omits 'Choose'
 ends_with 0 hunt story.yaml --seeds 1..5 --for 'failed_steps > 0'
 ends_with 1 hunt story.yaml --seeds 1..5 --for 'failed_steps > 0' --set raft.pre_vote=true
 
-ends_with 0 why story.yaml
+in_full 0 why story.yaml
 says 'story.yaml:12' 'step 7: end: away' 'stepped down' 'The step passes without step 4'
 omits 'passes without step 3'
 

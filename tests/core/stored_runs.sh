@@ -47,7 +47,7 @@ refuses 'use --seed' run r.db 1 --set seed=3
 refuses 'pre_vote' run r.db 1 --set raft.pre_vot=true
 cp s.yaml 1
 ends_with 0 run s.yaml 1
-says '2 scenarios'
+says '2 files'
 rm 1
 
 # ---- The same run gets no warning, also from another version ----

@@ -5,7 +5,8 @@ cd "$work"
 
 # says PATTERN ARGUMENT…: the command's output has the pattern.
 says() {
-    "$conclave" "${@:2}" >out 2>&1 || true
+    in_full 0,1,2 "${@:2}"
+    cat err >>out
     grep -qE -- "$1" out || fail "conclave ${*:2} does not say '$1': $(cat out)"
 }
 lacks() { ! grep -qE -- "$1" out || fail "the output says '$1': $(cat out)"; }
@@ -19,7 +20,7 @@ raft: {election_timeout: 300ms..600ms, heartbeat_interval: 100ms}
 network: {latency: 5ms}
 faults: [{at: 1s, isolate: n3, direction: in}]
 YAML
-says '^  ! election storms' run deaf.yaml
+says '^WARN  storms' run deaf.yaml
 lacks 'stays down|remaining|higher_term'
 says 'isolate n3 \(cannot receive\) until' run deaf.yaml
 says 'needless_elections also counts elections without a winner' run deaf.yaml

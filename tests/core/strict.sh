@@ -100,30 +100,30 @@ cannot_fail 'stale_writes == 0' 'is always 0 without a `workload`'
 ends_with 1 run s.yaml --set workload.interval=100ms && matches 'FAIL +stale_writes'
 
 scenario 'duration: 2s' 'expect: [sometimes: elections > 3]'
-ends_with 0 run s.yaml --runs 3 && says 'No run showed `sometimes: elections > 3`. `sweep` fails for that'
+ends_with 0 run s.yaml --runs 3 && says 'SKIP  sometimes: elections > 3' '`sweep` fails for that'
 ends_with 1 run s.yaml --runs 3 --strict
 # No run shows both of these, but each is shown.
 scenario 'duration: 2s' 'expect: [sometimes: startup_time < 190ms, sometimes: startup_time > 190ms]'
-ends_with 0 run s.yaml --runs 20 --strict && omits 'No run showed'
+ends_with 0 run s.yaml --runs 20 --strict --json && is 'scenarios[0].detail' ''
 
 # ---- Liveness that was not checked is no failure, but the summary says why ----
 scenario 'duration: 1s'
 unchecked() { # TEXT OPTION…
-    ends_with 0 run s.yaml --strict "${@:2}" && says "none violated; liveness not checked: $1"
+    ends_with 0 run s.yaml --strict "${@:2}" && says "not checked: liveness ($1"
     ends_with 0 sweep s.yaml --runs 2 --jobs 1 --db s.db --replace "${@:2}" && says "liveness not checked: $1"
 }
 unchecked 'it needs `settle: 8s`' --set settle=5s
 unchecked 'latency plus disk sync is too long' --set settle=30s --set 'disk.sync=exponential(5ms)'
 unchecked 'the network loses' --set settle=30s --set network.loss=5%
-ends_with 0 run swarm-members --seed 58 && says 'liveness not checked: the faults broke an assumption' # no `settle` is enough
+ends_with 0 run swarm-members --seed 58 && says 'not checked: liveness (the faults broke an assumption' # no `settle` is enough
 ends_with 0 run s.yaml --set settle=8s --set 'expect=[liveness_checks > 0]' && omits 'not checked'
-ends_with 0 run s.yaml && says 'none violated' && omits liveness
+in_full 0 run s.yaml && says 'none violated' && omits liveness
 # Without `settle`, the remark matters only if the run ends without a usable leader.
 needs_settle='no safety invariant declared; liveness not checked: it needs `settle`'
 ends_with 0 run s.yaml --set algorithm=bully && omits liveness
 ends_with 0 run s.yaml --set algorithm=bully --all && says "$needs_settle"
 ends_with 0 run s.yaml --set algorithm=bully --json && says "$needs_settle"
-ends_with 0 run s.yaml --set algorithm=bully --set 'faults=[{at: 990ms, crash: leader}]' && says "$needs_settle"
+in_full 0 run s.yaml --set algorithm=bully --set 'faults=[{at: 990ms, crash: leader}]' && says "$needs_settle"
 
 # ---- Steps without `duration` are the same test, whatever the timeouts ----
 steps '{isolate: leader, as: first}, {wait: leader != first, within: 10s}'

@@ -37,5 +37,5 @@ ends_with 0 run s.yaml --db seed.db
 
 scenario s.yaml 'faults: [{at: 10ms, crash: leader}]'
 ends_with 1 run s.yaml --runs 2 --strict
-read -ra repeat < <(sed -n 's/.*Repeat.*: conclave //p' out)
+read -ra repeat < <(sed -n 's/^Next: conclave //p' out)
 ends_with 1 "${repeat[@]}"

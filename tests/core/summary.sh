@@ -6,9 +6,7 @@ cp "$root"/tests/core/summary/*.yaml "$work"
 cd "$work"
 marks() { # TOPICS ARGUMENT…: exactly these rows are problems, and they come first
     ends_with 0,1 run "${@:2}" --json
-    local marked
-    marked=$(query "SELECT group_concat(value ->> 'topic', ' ') FROM answer, json_each(j, '\$.summary') WHERE value ->> 'problem_runs'")
-    [ "$marked" = "$1" ] || fail "the problems are '$marked', not '$1'"
+    warns_of "$1"
     [ -z "$1" ] || is 'summary[0].topic' "${1%% *}"
 }
 calm=(quickstart --set 'expect=[]')
@@ -24,33 +22,34 @@ marks downtime "${calm[@]}" --set 'faults=[{at: 2s, for: 10s, disk_stall: all}]'
 marks downtime "${calm[@]}" --set 'faults=[{at: 0s, crash: majority}]' && says 'the start took 30.3 s'
 marks '' "${calm[@]}" --set 'faults=[]' --set raft.pre_vote=true --set 'hiccups=[{pause: leader, every: 9s, for: 1s}]'
 marks leader_changes "${calm[@]}" --set 'faults=[]' --set raft.pre_vote=true --set 'hiccups=[{pause: leader, every: 20s, for: 1s}]' --set duration=5m
-ends_with 1 run quorum-count --variant 'count 2' && matches '^  ! invariants +[0-9]+ violations, the first at'
+ends_with 1 run quorum-count --variant 'count 2' && matches '^FAIL  invariants +[0-9]+ violations, the first at'
 # Raft's stale leader cannot commit.
-ends_with 0 run quickstart --set 'expect=[split_brain == 0, split_brain_events > 0]'
+in_full 0 run quickstart --set 'expect=[split_brain == 0, split_brain_events > 0]'
 says 'a stale leader acted for'
 
 # ---- Lost writes have a row only where they can be measured ----
-ends_with 0 run rare.yaml && omits 'lost writes'
-ends_with 0 run quickstart && matches '^    lost writes +none'
+ends_with 0 run rare.yaml --json && omits '"topic": "lost_writes"'
+in_full 0 run quickstart && matches '^    lost writes +none'
 lossy=(split.yaml --set workload.interval=1s)
-ends_with 0 run "${lossy[@]}" && matches '^  ! lost writes' && says 'add `lost_writes == 0`' 'add `split_brain == 0`'
-ends_with 1 run "${lossy[@]}" --set 'expect=[lost_writes == 0, split_brain == 0]' && omits 'No expectation'
+ends_with 0 run "${lossy[@]}" && matches '^WARN  lost_writes' && says 'add `lost_writes == 0`' 'add `split_brain == 0`'
+ends_with 1 run "${lossy[@]}" --set 'expect=[lost_writes == 0, split_brain == 0]' --json
+is 'summary[0].missing_expectation' '' && is 'summary[1].missing_expectation' ''
 
 # ---- Many runs ----
 ends_with 0 run split.yaml --runs 20 --strict
-says '20 runs (seeds 1..20)' 'add `split_brain == 0`'
-matches '^  ! split brain +in 20 of 20 runs; longest 100 s \(seed 12\)'
-ends_with 0 run rare.yaml --seeds 100 --strict && says '1 run (seed 100)' '--runs 100'
-ends_with 1 run rare.yaml --runs 100 && says 'downtime.max < 300ms: 377 ms, in 3 of 100 runs'
+says 'seeds 1..20' 'add `split_brain == 0`'
+matches '^WARN  split_brain +in 20 of 20 runs; longest 100 s \(seed 12\)'
+ends_with 0 run rare.yaml --seeds 100 --strict && says ', seed 100' '--runs 100'
+ends_with 1 run rare.yaml --runs 100 && says 'downtime.max < 300ms  violated in 3 of 100 runs (seed 5: 377 ms)'
 ends_with 1 run rare.yaml --runs 20 --set 'expect=[elections == 0, downtime.max < 300ms]'
-matches 'elections == 0: .*, in 20 of 20 runs' 'downtime.max < 300ms: .*, in 1 of 20 runs'
+matches 'elections == 0 +violated in 20 of 20 runs' 'downtime.max < 300ms +violated in 1 of 20 runs'
 refuses 'either --runs or --seeds' run rare.yaml --runs 2 --seeds 1..2
 refuses 'either --runs or --seed' sweep rare.yaml --runs 2 --seed 1
 refuses 'above 0' hunt rare.yaml --runs 0 --for 'elections > 0'
 
 # A suite shows the marked rows only.
 ends_with 0 run split.yaml quickstart --runs 2
-matches '^ +! split brain +in 2 of 2 runs' && omits 'invariants|downtime' && says '(4 runs)'
+matches '^ +WARN  split_brain +in 2 of 2 runs' && omits 'invariant|downtime'
 
 # A sweep reads its summary from the database, and so does the report.
 for scenario in storm split x3-samewins; do

@@ -6,8 +6,10 @@ cd "$work"
 run() { # KEYS ARGUMENT…: of three nodes
     echo "{cluster: {nodes: 3}, $1}" >s.yaml
     rm -f s.db
-    ends_with 0,1,3 run s.yaml --db s.db "${@:2}"
+    ends_with 0,1,3 run s.yaml "${@:2}" --json && cp out run.json
+    in_full 0,1,3 run s.yaml --db s.db "${@:2}"
 }
+marks() { inside run.json warns_of "$1"; }
 both_say() {
     says "$@"
     ends_with 0 report s.db -o -
@@ -17,12 +19,12 @@ raft='algorithm: raft, duration: 60s'
 
 # ---- One ordinary failover is no problem, even in a short run or with rare writes ----
 run 'algorithm: raft, duration: 3s, faults: [{at: 1s, crash: leader}]'
-omits '  ! ' && both_say '% (including start-up)'
+marks '' && both_say '% (including start-up)'
 says '<details class="folded"><summary><h2>Common alert rules' '<strong>ALERT' && omits 'class="(alert|problem)"'
 run "$raft, workload: {interval: 10s, guard: auto}, faults: [{at: 19990ms, crash: leader}]"
-omits '  ! ' && says 'write outage 10 s'
+marks '' && says 'write outage 10 s'
 run 'system: keepalived, duration: 60s, network: {latency: 1ms..5ms}, faults: [{at: 20s..22s, crash: leader}]' --runs 20
-omits '  ! '
+marks ''
 
 # ---- Outages are long, or add up ----
 run "$raft, faults: [{at: 5s, for: 2s, crash: all}]"
@@ -30,16 +32,16 @@ says '! downtime'
 run 'algorithm: lease, duration: 3m, faults: [{at: 60s, for: 20s, crash: store}]'
 says '! downtime'
 run "$raft, faults: [{every: 10s, for: 100ms, crash: leader}]"
-omits '  ! '
+marks ''
 run "$raft, faults: [{every: 600ms, for: 100ms, crash: leader}]"
-says '! downtime' && omits '! leader changes'
+inside run.json is 'summary[#-1].topic' leader_changes && inside run.json is 'summary[#-1].problem_runs' 0 && says 'WARN  downtime'
 ends_with 0 tune s.yaml --set cluster.nodes=5 --json
 holds "j ->> 'ruling' <> 'keep' AND j ->> '\$.findings[0].harm' = 'outage'"
 
 # ---- The leader flaps from ten elections without a crash on, at ten an hour ----
 pauses='algorithm: raft, faults: [{every: 8s, for: 1s, pause: leader}]'
 run "$pauses, duration: 80s"
-omits '  ! ' # nor is the start the tenth round of a storm
+marks '' # nor is the start the tenth round of a storm
 run "$pauses, duration: 88s"
 matches '! election storms +from 8\.' && says '! leader changes' && both_say 'elections without a crash: 10'
 run 'algorithm: lease, duration: 2h, faults: [{every: 10m, for: 25s, pause: leader}]'
@@ -49,7 +51,7 @@ says '! election storms' '! leader changes' && both_say 'spurious elections: '
 # Takeovers count, too: here the preferred node returns after each crash.
 loop='algorithm: bully, faults: [{every: 2s, for: 1s, crash: n3}]'
 run "$loop, duration: 20s"
-omits '  ! '
+marks ''
 run "$loop, duration: 22s"
 says '! leader changes' 'conclave why' && both_say 'flapping: 10'
 
@@ -66,9 +68,9 @@ matches 'write outage ≥ 41[.0-9]* s per run' && both_say 'write outage ≥ 41'
 run "$raft, workload: {interval: 100ms}, faults: [{at: 5s, for: 5s, isolate: leader}]"
 says '! split brain' '! lost writes' && both_say 'because workload.guard is none; write `guard: auto`'
 ends_with 0 check s.yaml --strict && says 'note: workload.guard is none'
-ends_with 0 run s.yaml --set workload.guard=none && says '! split brain' && omits 'because workload.guard'
-[ "$(grep -c 'guard: auto' out)" = 1 ] || fail "a written guard gets a hint only for lost writes" out
-ends_with 0 run s.yaml --set algorithm=bully && says '! split brain' && omits 'guard: auto'
+in_full 0 run s.yaml --set workload.guard=none && says '! split brain' && omits 'because workload.guard'
+[ "$(sed '/^Result/q' out | grep -c 'guard: auto')" = 1 ] || fail "a written guard gets a hint only for lost writes" out
+in_full 0 run s.yaml --set algorithm=bully && says '! split brain' && omits 'guard: auto'
 ends_with 0 sweep s.yaml --set workload.guard=auto --vary algorithm=raft,bully --seeds 1..2 --db auto.db
 [ "$(sqlite3 auto.db "SELECT DISTINCT algorithm FROM run JOIN metric ON run_id = id
     WHERE metric.name = 'split_brain' AND value > 0")" = bully ] || fail "auto is not each algorithm's own guard"
@@ -82,8 +84,8 @@ both_say 'availability unknown: the run ended early'
 # ---- Steps do not end on a hidden split brain ----
 first='algorithm: bully, expect: [split_brain == 0], steps: [{wait: all.leader == leader}'
 run "$first, {isolate: leader, as: old}, {wait: leader != old}]"
-ends_with 1 run s.yaml && says '! split brain'
-ends_with 1 run s.yaml --set settle=5s && says '! split brain'
+in_full 1 run s.yaml && says '! split brain'
+in_full 1 run s.yaml --set settle=5s && says '! split brain'
 ends_with 0 run s.yaml --set algorithm=raft --runs 20 --strict
 run "$first, {crash: leader, as: old}, {wait: leader != old}, {wait: 1 timeouts}, {end: old}, {wait: leader == old}]"
 ends_with 0 run s.yaml --runs 20 --strict

@@ -52,7 +52,7 @@ done
 sometimes=("$conclave" sweep scenarios/quickstart.yaml --set 'expect=[{sometimes: split_votes >= 3}]' --db "$work/some.db")
 "${sometimes[@]}" --seeds 15..15 > "$work/log" 2>&1
 "${sometimes[@]}" --seeds 15..30 --resume > "$work/one" 2> "$work/log" || fail "resume: forgot what was shown" "$work/one"
-grep -q "PASS  sometimes: split_votes >= 3   (true in 1 of 16 runs)" "$work/one" || { cat "$work/one"; exit 1; }
+grep -q "PASS  sometimes: split_votes >= 3  *true in 1 of 16 runs" "$work/one" || { cat "$work/one"; exit 1; }
 
 if "$conclave" merge "$work/twice.db" "$work"/shard{0,0}.db 2> "$work/log"; then fail "merged a run twice"; fi
 [ ! -e "$work/twice.db" ] || fail "left a half-merged file"
@@ -162,7 +162,7 @@ matches '^  a +PASS +0 s ' '^  b +PASS +PASS +FAIL 7/7 '
 if "$conclave" plot "$work/one.db" --kind downtime -o "$work/p.SVG" --csv /nowhere/p.csv 2> "$work/log"; then exit 1; fi
 [ ! -e "$work/p.SVG" ] || fail "plot: left a picture"
 
-ends_with 0 run swarm --runs 3 && says "in the first of 3 runs"
+ends_with 0 run swarm --runs 3 && says "in the first of the seeds 1..3"
 
 # The drawn settings depend only on the seed, and not on jobs, replay or shrink.
 drawn=("$conclave" sweep swarm --seeds 1..60 --quiet)
@@ -187,5 +187,5 @@ seed=$(sqlite3 "$work/drawn1.db" "SELECT min(seed) FROM run JOIN metric ON run_i
 command=$(sed -n 's/^[a-z_]* violated: conclave //p' "$work/log" | head -1)
 [ -n "$command" ] || fail "no command for a broken promise" "$work/log"
 if eval "'$conclave' $command" > "$work/log" 2>&1; then fail "the command breaks nothing"; fi
-grep -q "Violations" "$work/log" || { cat "$work/log"; exit 1; }
+grep -q "^FAIL  invariants" "$work/log" || { cat "$work/log"; exit 1; }
 echo "drawn runs are their seeds' own"

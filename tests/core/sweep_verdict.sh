@@ -99,7 +99,7 @@ grep -q "        plain, old, network.latency=1ms, network.loss=0%: failed in [0-
     "$work/failed.out" || fail "failed: not the first seed, $first" "$work/failed.out"
 # A broken promise has its own line in the result.
 sweep whole "${broken[@]}" --quiet
-grep -A1 'FAIL  invariants   (' "$work/whole.out" | grep -q '  raft.quorum=2: violated in [0-9]* of 30, first: conclave run' \
+grep -A1 '^FAIL  invariants  ' "$work/whole.out" | grep -q '  raft.quorum=2: violated in [0-9]* of 30, first: conclave run' \
     || fail "broken: no line of it" "$work/whole.out"
 [ "$(grep -c 'FAIL  invariants' "$work/resumed.out")" = 0 ] || fail "kept promises are told" "$work/resumed.out"
 echo "what failed comes with its command"

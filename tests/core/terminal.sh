@@ -5,35 +5,32 @@ cd "$root"
 export LC_ALL=C.UTF-8
 unset COLUMNS
 
-begins() { # pattern of the first line, options
+prints() { # PATTERN OPTION…
     "$conclave" run quickstart "${@:2}" >"$work/said" 2>/dev/null || [ $? = 1 ]
-    head -1 "$work/said" | grep -qE "$1" || fail "no \`$1' in: $(head -1 "$work/said")"
+    inside "$work/said" matches "$1"
 }
-shows() { # PATTERN ARGUMENT…: a line of the summary, which stands above the timeline
-    begins . "${@:2}"
-    sed '/^What happened/,$d' "$work/said" | grep -qE "$1" || fail "no \`$1' in the summary" "$work/said"
-}
-shows '^    downtime +[0-9]+ ms in 3 outages, longest'
+shows() { prints "$@" --all; }
+prints '^  downtime.total +[0-9]+ ms'
 ! grep -q term_growth "$work/said" || fail "the short summary has a minor metric"
-shows '^    leader changes +none' --set 'faults=[]' --set 'expect=[1 < 2*term_growth]'
+prints '^  leader_changes +0' --set 'faults=[]' --set 'expect=[1 < 2*term_growth]'
 grep -q '^  term_growth ' "$work/said" || fail "the metric of an expectation is missing"
-shows '^    downtime +none after the start' --set 'faults=[]' --all
+shows '^    downtime +none after the start' --set 'faults=[]'
 grep -q '^  term_growth ' "$work/said" || fail "--all lacks a metric"
 ! grep -q ' -$' "$work/said" || fail "a figure without a value is shown"
 shows 'stays down: it never had a usable leader' --set network.loss=100% --set settle=0s --set 'faults=[]'
-begins '^The crash at 5 s had no target' --set network.loss=100% --set settle=0s
+shows '^WARN  The crash at 5 s had no target' --set network.loss=100% --set settle=0s
 grep -q 'stays down: it never had a usable leader' "$work/said" || fail "the misses hide the answer"
 shows '^  ! downtime +never had a usable leader' --set duration=10ms --set 'faults=[]' --set settle=0s
-shows 'the run ended during an outage' --set 'faults=[{at: 5s, crash: leader}]' --set duration=5001ms --set settle=0s
+prints 'the run ended during an outage' --set 'faults=[{at: 5s, crash: leader}]' --set duration=5001ms --set settle=0s
 shows 'stays down: it did not recover in the remaining' --set 'faults=[{at: 5s, crash: all}]' --set settle=0s
 shows '^  ! split brain +two leaders could commit' --set algorithm=bully --set workload.guard=none
-begins '^The run ended early' --max-events 500
+prints '^FAIL  The run ended early' --max-events 500
 ! grep -q 'begin sooner' "$work/said" || fail "a fault is blamed for the limit"
 
 # Only a command for copying and quoted source may be longer.
 fits() {
     COLUMNS=80 "$conclave" "$@" >"$work/said" 2>&1 || [ $? = 1 ] || fail "$*: $(cat "$work/said")"
-    ! grep -vE '^ *(conclave |[0-9]* \|)' "$work/said" | grep -E '^.{81}' || fail "too wide: $*"
+    ! grep -vE '^ *((Next: )?conclave |[0-9]* \|)' "$work/said" | grep -E '^.{81}' || fail "too wide: $*"
 }
 fits run quickstart --all
 fits sweep quickstart --seeds 1..3 --vary raft.pre_vote=false,true --set 'expect=[elections < 1]' --db "$work/a.db"

@@ -2,7 +2,7 @@
 # why.sh CONCLAVE: `why` names the true cause in the user's words, and explains broken promises.
 source "$(dirname "$0")/../library"
 cd "$work"
-ask() { ends_with 0,1 "$@"; }
+ask() { in_full 0,1 "$@"; }
 explain() { ask why "$@" --no-advice; }
 # why ARGUMENT…: asks for the facts. The JSON also has the steps of the story.
 why() { explain "$@" --json; }
@@ -95,7 +95,7 @@ says 'A round trip takes up to 6 s'
 why s.yaml --set 'faults=[{at: 0s, for: 20s, crash: [n1, n2]}]'
 explains 0 1 confirmed
 never=(s.yaml --set 'faults=[{at: 0s, crash: n1}, {at: 0s, isolate: n2}]')
-ends_with 2 why "${never[@]}"
+in_full 2 why "${never[@]}"
 matches '`faults.0`: crash' '`faults.1`: isolate' 'there was no quorum: 1 of 3 members was up' 'the run has no election'
 ask sweep "${never[@]}" --seeds 1..2 --jobs 1 --causes --db never.db
 matches '2 runs never had a usable leader'
@@ -292,8 +292,8 @@ while IFS='`' read -r _ mistake _ promise _ words _; do
     seed=$(sed -n '/ violated: /{s/.*--seed \([0-9]*\).*/\1/p;q}' out err)
     run=("${mine[@]}" --set "votes.mistake=$mistake" --seed "$seed")
     ask why "${run[@]}"
-    matches "^Violation 1 of .* $promise " "$words"
-    [ "$(cat err out | sed '/^--violation N/q' | wc -l)" -le 14 ] || fail "the explanation is too long"
+    matches "^Problem  Violation 1 of .* $promise " "$words"
+    [ "$(cat err out | sed '/^$/q' | wc -l)" -le 14 ] || fail "the explanation is too long"
     found=$((found + 1))
 done < <(grep -E '^\| `[a-z_]+`.*\| `(vote_once|leader_has_quorum)` \|' "$root/algorithms/README.md")
 [ "$found" = 5 ] || fail "algorithms/README.md lists $found mistakes"

@@ -3,7 +3,7 @@
 source "$(dirname "$0")/../library"
 cd "$work"
 scenario() { printf '%s\n' "$@" >s.yaml; }
-ask() { ends_with 0 why s.yaml --no-advice "$@"; }
+ask() { in_full 0 why s.yaml --no-advice "$@"; }
 # has LIST FIELD TEXT, lacks LIST FIELD TEXT: whether this field of an element of the list contains the text.
 count() { echo "(SELECT count(*) FROM json_each(j, '\$.$1') WHERE instr(value ->> '$2', '$3'))"; }
 has() { holds "$(count "$@") > 0"; }

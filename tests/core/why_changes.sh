@@ -22,7 +22,7 @@ why raft-two-faults.yaml
 sets raft.pre_vote=true
 is 'cures[0].tried' 1
 passes 'needless_elections == 0' raft-two-faults.yaml
-ends_with 0 run "$root/scenarios/latency-storm.yaml" --seeds 1..5
+in_full 0 run "$root/scenarios/latency-storm.yaml" --seeds 1..5
 matches 'election storms .*; 1.2 per run$'
 
 # Timeouts grow from the user's values, in the user's words, and the answer has the slower failover.
@@ -60,7 +60,7 @@ omits 'arrived too late' # a message of the start is no part of the chain
 # With five nodes, `crash: n3` only hits a follower. The answer names the problem that the advice is about.
 why bully-takeover.yaml
 verdict fix && is 'changes[0].set' '["bully.takeover=false"]'
-ends_with 0 why bully-takeover.yaml
+in_full 0 why bully-takeover.yaml
 matches '^(Run)? +Leader changes: 18'
 
 # One lucky seed does not show that nothing helps.
@@ -98,7 +98,7 @@ ends_with 0,1 run "${rare[@]}" --runs 600 --json
 seed=$(json 'scenarios[0].summary[0].worst_seed')
 why "${rare[@]}" --seed "$seed"
 no_rows rare
-ends_with 0 why "${rare[@]}" --seed "$seed"
+in_full 0 why "${rare[@]}" --seed "$seed"
 matches '^Unsure +[0-9] of 200 runs' && omits '^(Fix|Keep)'
 
 # The verdict on a frequent problem is none on the rare split brain of this run.

@@ -72,7 +72,7 @@ scenario raft 3 30s 'faults: [{at: 5s, for: 5s, partition: [[n1], [n2], [n3]]}, 
 ask --outage 1
 summary_has 'An election began'
 scenario raft 3 20s 'faults: [{at: 5s, for: 3s, latency: 400ms, from: leader, to: all}]'
-ends_with 0 why s.yaml --no-advice
+in_full 0 why s.yaml --no-advice
 omits '800 ms'
 scenario lease 3 5m 'lease: {retry_period: 5s, release_on_cancel: true}' 'network: {transport: tcp}' 'workload: {interval: 1s}' \
     'faults: [{at: 60s, wipe: store}]'

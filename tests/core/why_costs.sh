@@ -2,7 +2,7 @@
 # why_costs.sh CONCLAVE: `why` begins with the worst problem of `run`, and ranks faults by cost. `shrink` names the same cause.
 source "$(dirname "$0")/../library"
 cd "$work"
-ask() { ends_with 0,1 "$@"; }
+ask() { in_full 0,1 "$@"; }
 scenario() { printf '%s\n' "cluster: {nodes: $1}" "duration: $2" "${@:3}" >s.yaml; }
 begins() { [[ $(sed -n '1s/^Problem *//p' out) =~ $1 ]] || fail "the first problem does not match: $1"; }
 # attributes MEASURE KIND CAUSES
@@ -34,7 +34,7 @@ is cause delay
 is 'storm.groups[0].cause' partition
 rounds=$(json 'storms[1].rounds')
 ask why s.yaml --no-advice
-begins "^Election storms: 2, the largest from 4[0-9.]* s to .*: $rounds rounds"
+begins "^2 election storms, the largest for .*, from 4[0-9.]* s: $rounds rounds"
 matches '^Cause +latency .*`faults.1`.* a round trip takes up to 500 ms' '^ +Also: isolate n3 \(9 times, `faults.0`\) adds .* elections' \
     '^ +Outage .*`faults.1`'
 ask why s.yaml --no-advice --election 2
@@ -119,7 +119,7 @@ holds "json_array_length(j, '\$.causes') = 20 AND j ->> '\$.untested_causes' > 0
 scenario 2 2m 'system: keepalived' 'faults: [{at: 20s, for: 20s, isolate: leader}, {at: 1m, crash: all}]'
 agrees_with_run split_brain
 ask why s.yaml --no-advice
-begins '^Split brain: '
+begins '^split brain: '
 matches 'stays down' '^ +What caused the downtime: crash'
 
 # ---- A dead member leaves a lossy cluster no spare vote -----------------------------------------------

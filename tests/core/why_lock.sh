@@ -57,7 +57,7 @@ waits_for store_election_timeout
 waits_for ttl
 waits_for lock_delay
 omits 'in time'
-ends_with 0 run s.yaml
+in_full 0 run s.yaml
 omits 'lease expired'
 ask --set 'faults=[{at: 60s, kill: store}]'
 omits 'in time'

@@ -2,7 +2,7 @@
 # why_rounds.sh CONCLAVE: `why` says why rounds failed, or what happened instead, and says each thing once.
 source "$(dirname "$0")/../library"
 cd "$work"
-ask() { ends_with 0,1 why s.yaml --no-advice "$@"; }
+ask() { in_full 0,1 why s.yaml --no-advice "$@"; }
 scenario() { printf '%s\n' "$@" >s.yaml; }
 
 # ---- Each reason in each model. Nodes campaign only on command, so the answer is known. ----
@@ -60,17 +60,17 @@ omits 'did not resign'
 cp "$root/scenarios/latency-storm.yaml" s.yaml
 for seed in 1 5; do
     COLUMNS=100 ask --seed $seed
-    [ "$(wc -l <out)" -le 22 ] || fail 'the explanation has more than 22 lines'
+    [ "$(sed '/^Details$/q' out | wc -l)" -le 22 ] || fail 'the explanation has more than 22 lines'
     matches '^ +5[0-9.]+ s  no election succeeded while the fault lasted \(`faults.0`\)$'
     omits '.{101}' '[Ff]ault [0-9]' '[0-9]\.[0-9]{4,} s'
-    read -r rounds won < <(sed -nE 's/^Problem *Election storm .*: ([0-9]+) rounds, ([0-9]+) won.*/\1 \2/p' out)
+    read -r rounds won < <(sed -nE 's/^Problem *election storm .*: ([0-9]+) rounds, ([0-9]+) won.*/\1 \2/p' out)
     matches "^ +$((rounds - won)) of $rounds rounds failed: the votes took longer than the timeout \(3[0-9]{2}\).*\.$"
 done
 
 # ---- Harmless faults do not hide the election from the summary of `run` ----
 scenario 'system: mongodb' 'cluster: {nodes: 3}' 'duration: 30m' 'faults: [{every: 1m, for: 1s, isolate: follower}, {at: 1500s, crash: leader}]'
 ends_with 0 run s.yaml
-matches '^What happened \(skipping 2. faults without an outage\)' 'fault: crash' 'is the primary, term 2'
+matches '…  2. faults' '1500.000 s  crash' '15[0-9.]+ s  n. is the primary'
 
 # ---- A plug-in that reports no votes: its double voter is found, and no voter is blamed for a miscount ----
 sed '/node_vote(/d; s/\.promises = .*/.promises = ELECTION_SAFETY,/' "$root/tests/plugin/votes.c" >silent.c

@@ -8,7 +8,7 @@ has_client() { # BEFORE AFTER [LINE…]
     serves "[sh, -c, 'echo I lead; exec sleep 1000']" 'client: {command: "sh ${here}/client.sh"}' "${@:3}"
 }
 promises() { sed -i 's/^promises: .*/promises: [writes_survive]/' trial.yaml; }
-checks() { ends_with "$1" "$2" settles.yaml --program trial.yaml --program-timeout 120s "${@:3}"; } # STATUS COMMAND [OPTION…]
+checks() { in_full "$1" "$2" settles.yaml --program trial.yaml --program-timeout 120s "${@:3}"; } # STATUS COMMAND [OPTION…]
 sed 's/settle: 0s/settle: 20s/' one.yaml >settles.yaml
 writes='sleep 1; echo tried 1; echo acknowledged 1 by 10.0.0.1:80 in term 7; echo tried 2; echo tried 3; echo found 3 servers
     sleep 2; echo tried 4; echo acknowledged 4; echo acknowledged 3'
@@ -21,7 +21,7 @@ says 'The client found all 3 acknowledged writes.'
 has_client "$writes" 'echo found 2; echo found 4; echo done'
 promises
 checks 1 run --db lost.db
-matches '^The cluster lost 2 of 3 acknowledged writes' 'writes_survive'
+matches '^WARN  The cluster lost 2 of 3 acknowledged writes' 'writes_survive'
 [ "$(sqlite3 lost.db "SELECT value FROM metric WHERE name = 'lost_writes'")" = 2.0 ] || fail 'the database lacks the loss'
 checks 0 why
 says 'n1 acknowledged write 1 in term 7, the first of the lost writes.' \
@@ -32,7 +32,7 @@ is_untested() { # BEFORE AFTER TEXT [OPTION…]
     has_client "$1" "$2"
     promises
     checks 1 run --strict "${@:4}"
-    head -1 out | grep -qF "$3" || fail "the first line lacks: $3"
+    grep -m 1 ^WARN out | grep -qF "$3" || fail "the first warning lacks: $3"
     ! grep -q '^ *lost_writes\|writes_survive' out || fail 'a client that did not finish has lost writes'
 }
 is_untested "$writes" 'echo found 1; sleep 1000' 'The healed cluster could not be read: in 10 s, the client found 1 of 3' --db unread.db

@@ -25,8 +25,8 @@ omits /proc/7
 [ "$(grep -c semget out)" = 1 ] || fail 'a refusal is listed twice'
 
 runs_script <<<'cat /sys/class/net/eth0/speed; sleep 0.1; echo "cannot be run as root"; sleep 0.1; exit 1'
-ends_with 1 run "${trial[@]}"
-[[ $(head -n 1 out) = 'A program did not start: n1 exited at its start with status 1'* ]] || fail 'the answer begins otherwise'
+in_full 1 run "${trial[@]}"
+[[ $(grep -m 1 ^WARN out) = 'WARN  A program did not start: n1 exited at its start with status 1'* ]] || fail 'the answer begins otherwise'
 says '| cannot be run as root' 'such as `user: postgres`' '- the path /sys/class/net/eth0/speed' && omits legal_calls
 ends_with 1 sweep "${trial[@]}" --seeds 1..2 --db starts.db && says 'A program did not start in 2 of 2 runs' && omits max-events
 [ "$(sqlite3 starts.db 'SELECT DISTINCT outcome FROM run; SELECT count(*) FROM violation' | paste -sd' ')" = 'not_started 0' ] \
@@ -102,7 +102,7 @@ tries 0 --set 'faults=[{at: 500ms, for: 3s, crash: all}]' --set cluster.nodes=2 
 matches '^2\..* client prints conclave: setup has succeeded' && omits 'n[12] prints conclave: setup' 'I lead +4' 'never succeeded' 'of the client'
 serves 'sleep 99' 'setup: {command: "sh ${here}/setup.sh 0", environment: {WORD: try}}'
 ends_with 1 run "${trial[@]}" --strict
-[[ $(head -n 1 out) = 'The command `setup` never succeeded: 10 attempts failed, the last one with status 1'* ]] \
+[[ $(grep -m 1 ^WARN out) = 'WARN  The command `setup` never succeeded: 10 attempts failed, the last one with status 1'* ]] \
     || fail 'the answer does not begin with the setup'
 says '| I lead try 10'
 ends_with 1 run "${trial[@]}" --strict --json && is 'untested.servers[0].kind' setup && is metrics.elections 0
@@ -110,7 +110,7 @@ runs_script 'setup: sh ${here}/setup.sh 2' "client: {command: [sh, -c, 'echo the
 tries 0 && matches '^1\..* prints the client starts' && omits 'n[12] prints conclave: setup'
 serves 'sleep 99' 'setup: "false"' 'client: {command: sleep 99}'
 ends_with 0 run "${trial[@]}" --set settle=2s
-[[ $(head -n 1 out) = 'The command `setup` never succeeded'* ]] || fail 'with a client, the answer does not begin with the setup'
+[[ $(grep -m 1 ^WARN out) = 'WARN  The command `setup` never succeeded'* ]] || fail 'with a client, the answer does not begin with the setup'
 
 # ---- Shipped files ----
 serves 'echo ${bin}/../lib'

@@ -3,7 +3,8 @@
 source "$(dirname "$0")/library"
 runs_script() { serves 'sh start.sh' "files: {start.sh: '$1'}" "${@:2}"; } # TEXT [LINE…]
 trial=(one.yaml --program trial.yaml --program-timeout 120s)
-begins_with() { [[ $(head -n 1 out) = "$1"* ]] || fail "the answer does not begin with: $1"; }
+# In `run`, that is the first warning.
+begins_with() { [[ $(head -n 1 out) = "$1"* || $(grep -m 1 ^WARN out) = "WARN  $1"* ]] || fail "the answer does not begin with: $1"; }
 
 # ---- A server ends by itself ----
 dies='echo I lead; sleep 1; seq 20; sleep 1; printf "no\\033more lease"; exit 3'
@@ -33,7 +34,7 @@ ends_with 0 run "${trial[@]}" --set 'faults=[{at: 2s, for: 1s, stop: n1}]' --str
 # ---- Patterns ----
 runs_script 'echo I am the leader; sleep 99'
 for command in run why; do
-    ends_with 0,2 $command "${trial[@]}"
+    in_full 0,2 $command "${trial[@]}"
     begins_with 'Conclave saw no leader: no line matched the pattern `leads: ^I lead` of trial.yaml'
     omits 'not a fault'
 done
@@ -47,7 +48,7 @@ sed -i 's/^logs.*/logs: [leads: I lead, steps_down: stepped down]/' trial.yaml
 ends_with 1 run "${trial[@]}" --strict
 begins_with 'A pattern seems misspelled: no line matched `steps_down: stepped down`, but a server printed `Stepping down`'
 sed -i 's/^logs: ./&ignore: Stepping, /' trial.yaml
-ends_with 0 run "${trial[@]}" --strict && says 'none declared, so none checked'
+in_full 0 run "${trial[@]}" --strict && says 'none declared, so none checked'
 ends_with 1 run "${trial[@]}" --strict --set 'expect=[safety_violations == 0]' && says 'declares no invariants'
 sed -i 's/^logs.*/logs: hashicorp/' trial.yaml
 refuses 'consul, ' run "${trial[@]}"
@@ -58,8 +59,8 @@ elects() { # TERM [SED_SCRIPT]
     sed -i "s/^logs: ./&stands: 'term {term}', steps_down: resigns, /; s/^promises.*/invariants: [election_safety]/; ${2:-}" trial.yaml
 }
 apart=(run "${trial[@]}" --set cluster.nodes=3 --set 'faults=[{at: 0s, isolate: all}]' --set 'expect=[split_brain == 0]')
-elects '7${number}' /^needs/d && ends_with 0 "${apart[@]}" && says 'n2 leads, term 72'
-elects '7${number}' && ends_with 1 "${apart[@]}" && omits election_safety
+elects '7${number}' /^needs/d && in_full 0 "${apart[@]}" && says 'n2 leads, term 72'
+elects '7${number}' && in_full 1 "${apart[@]}" && omits election_safety
 elects 7 /^needs/d && ends_with 1 "${apart[@]}" && says election_safety
 runs_script 'echo looking; sleep 1; echo I lead 1; sleep 99'
 sed -i "s/^logs.*/logs: [stands: looking, leads: 'I lead {term}']/; s/^promises.*/invariants: [election_safety]/" trial.yaml
@@ -69,14 +70,14 @@ for event in steps_down term; do elects 7 s/stands/$event/ && refuses "stands: '
 # ---- A server may wait for TCP's timeouts, however short its own is ----
 runs_script 'echo I lead; sleep 2; echo I resign; sleep 260; echo I lead; sleep 9999' 'options: {timeout: 200ms}' 'patience: timeout'
 sed -i 's/^logs.*/logs: [leads: I lead, steps_down: I resign]/' trial.yaml
-ends_with 0 run "${trial[@]}" && omits 'stays down' 'keeps changing' 'keep returning'
+in_full 0 run "${trial[@]}" && omits 'stays down' 'keeps changing' 'keep returning'
 says 'n1 stopped leading (reason unknown)' # the lines have no terms
 sed -i 's/sleep 260/sleep 2600/; s/steps_down:/lost_quorum:/' trial.yaml
 ends_with 0 run "${trial[@]}" && says 'n1 stopped leading (lost quorum)' && matches 'stays down|keeps changing|keep returning'
 
 # ---- A busy loop ----
 runs_script 'echo I lead; sleep 2; while :; do :; done'
-ends_with 1 run one.yaml --program trial.yaml --program-timeout 1s
+in_full 1 run one.yaml --program trial.yaml --program-timeout 1s
 begins_with 'A server did not answer'
 says 'ended early: program_timeout' 'spins in' '__libc_start_main' && omits legal_calls 'max-events'
 

@@ -6,7 +6,7 @@ source "$(dirname "$0")/library"
 explains() {
     printf '%s\n' 'name: trial' 'command: python3 -I -S ${here}/voter.py ${index} ${nodes:${address}} '"$1" \
         'invariants: [election_safety]' 'logs: [leads: "I lead term {term}"]' >trial.yaml
-    ends_with 0 why one.yaml --program trial.yaml --program-timeout 120s --set "cluster.nodes=$2" --set "faults=[$3]"
+    in_full 0 why one.yaml --program trial.yaml --program-timeout 120s --set "cluster.nodes=$2" --set "faults=[$3]"
 }
 
 explains forgets 3 '{at: 0s, for: 2s, isolate: n3}, {at: 2s, isolate: n1}'
@@ -27,6 +27,6 @@ sed 's/self\.vote\b/self.choice/g; s/^\( *\)self.voters: .*/&\n\1self.choice = N
 twice=(why one.yaml --set algorithm=my_raft --set cluster.nodes=3 --set duration=4s
     --set 'faults=[{at: 0s, for: 2s, crash: n3}, {at: 1s, for: 1s, crash: follower}, {at: 1s, crash: leader}]')
 ends_with 0 "${twice[@]}" --program 'python3 tells.py'
-matches '^Cause: n[12] voted twice in term 1\. In between, it restarted'
+matches '^Cause +n[12] voted twice in term 1\. In between, it restarted'
 ends_with 0 "${twice[@]}" --program 'python3 silent.py'
-matches '^Cause: n[12] answered n[12] and then .* In between, it restarted' 'received RequestVote term=1 from the candidate'
+matches '^Cause +n[12] answered n[12] and then .* In between, it restarted' 'received RequestVote term=1 from the candidate'

@@ -91,7 +91,7 @@ for command in run 'run --quiet' 'run --runs 2' 'run --runs 2 --quiet' 'run kept
     inside r.xml matches '<failure message=.*consul.yaml:4'
 done
 manifest 15s
-ends_with 0 run tests --strict --quiet && omits note
+ends_with 0 run tests --strict --quiet && omits 'note|NOTE'
 
 # ---- A cluster that may not form or fail over is a caveat, and fails --strict ----
 write paused.yml 'scope: main' 'name: a' 'etcd3: {hosts: "e1:2379"}' 'bootstrap:' '  dcs:' '    ttl: 30' '    pause: true'
@@ -101,7 +101,7 @@ for place in paused.yml:7 forced.yml:3 zoo.cfg:4; do
     write open.yaml "extends: ${place%:*}" 'cluster: {nodes: 3}' 'duration: 1m' 'expect: [split_brain == 0]'
     for command in run 'run --runs 2 --quiet' 'run kept.yaml --quiet' 'sweep --runs 2 --quiet' 'compare --against open.yaml --runs 5'; do
         # shellcheck disable=SC2086
-        rm -f open.db && ends_with 0 $command open.yaml && matches "note: $place: .*\?"
+        rm -f open.db && ends_with 0 $command open.yaml && matches "(note:|NOTE) +$place: .*\?"
         # shellcheck disable=SC2086
         rm -f open.db && ends_with 1 $command open.yaml --strict --junit r.xml && inside r.xml matches "<failure message=.*$place"
     done
@@ -117,34 +117,34 @@ for place in paused.yml:7 forced.yml:3 zoo.cfg:4; do
     ends_with 0 run open.yaml --junit r.xml && inside r.xml matches "<skipped message=.*$place"
     # The answer also covers later questions, so these stay visible.
     echo 'observed: {question: ""}' >>open.yaml
-    ends_with 0 run open.yaml --strict --quiet && matches "note: $place: .*\?"
+    ends_with 0 run open.yaml --strict --quiet && matches "(note:|NOTE) +$place: .*\?"
 done
 write open.yaml 'extends: case.yml' 'cluster: {nodes: 3}' 'duration: 1m' 'expect: [stale_writes == 0]'
 for change in 'false true' 'true false'; do
     sed "s/true/${change% *}/" paused.yml >case.yml && rm -f open.db && ends_with 0 sweep open.yaml --runs 2 --quiet
     sed "s/true/${change#* }/" paused.yml >case.yml && ends_with 2 sweep open.yaml --runs 2 --resume --strict
 done
-cp paused.yml case.yml && ends_with 1 run open.yaml --runs 3 --strict --quiet && says case.yml:7 && says 'tested `stale_writes'
+cp paused.yml case.yml && ends_with 1 run open.yaml --runs 3 --strict --quiet && says case.yml:7 && says 'SKIP  stale_writes'
 for start in a ab; do # a long question is cut between two characters, and leaves room for the remedy
     ends_with 1 run open.yaml --strict --json --set "observed.question=$start$(printf 'é%.0s' {1..1200})"
     says 'é… Correct this' 'ignore: [pause]'
 done
 ends_with 0 import paused.yml --nodes 3 -o imported.yaml
-ends_with 0 run imported.yaml --strict --quiet && matches 'note: .*paused.yml:7'
+ends_with 0 run imported.yaml --strict --quiet && matches '(note:|NOTE) +.*paused.yml:7'
 ends_with 0 review forced.yml --nodes 3 --json && is 'verdicts[0].verdict' cannot_tell
 write open.yaml 'extends: case.yml' 'cluster: {nodes: 3}' 'duration: 1m' 'expect: [split_brain == 0]'
 for word in True yes On; do
     sed "s/true/$word/" paused.yml >case.yml && ends_with 1 run open.yaml --strict && says case.yml:7
 done
 for word in False no 0; do
-    sed "s/true/$word/" forced.yml >case.yml && ends_with 0 run open.yaml --strict --quiet && omits note
+    sed "s/true/$word/" forced.yml >case.yml && ends_with 0 run open.yaml --strict --quiet && omits 'note|NOTE'
 done
 mkdir redis
 write redis/replica.conf 'port 6379' 'protected-mode no' 'replicaof 10.0.0.1 6379' 'replica-priority 0'
 write redis/sentinel.conf 'port 26379' 'sentinel monitor m 10.0.0.1 6379 2'
 ends_with 1 run open.yaml --set extends=redis --strict && says replica.conf:4
 write local.yml 'name: a' 'initial-cluster: a=http://127.0.0.1:1380,b=http://127.0.0.1:2380,c=http://127.0.0.1:3380'
-ends_with 0 run open.yaml --set extends=local.yml --quiet && matches 'note: local.yml:2: .*loopback'
+ends_with 0 run open.yaml --set extends=local.yml --quiet && matches '(note:|NOTE) +local.yml:2: .*loopback'
 rm members/link.yml
 for name in a b c; do echo "initial-cluster-token: $name" >>"members/$name.yml"; done
 ends_with 0 run folder.yaml

@@ -162,14 +162,14 @@ recommends_nothing() {
     says "${@:2}"
 }
 recommends_nothing lease.yaml 'recommends no value' 'raise the timeouts' 'conclave logs --config'
-ends_with 0 why lease.yaml
+in_full 0 why lease.yaml
 omits 'lease-duration [0-9]'
 tell second-master-keep -o rival.yaml
 says 'heard from a second master'
 omits 'only one'
 tell lost-leader-keep -o lost.yaml
 says 'stopped following 3333cccc4444dddd' 'too short to show that the cluster is stable'
-ends_with 0 why lost.yaml
+in_full 0 why lost.yaml
 says 'does not reproduce'
 omits 'Election 1'
 

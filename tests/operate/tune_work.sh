@@ -43,5 +43,5 @@ echo '{algorithm: lease, lease: {retry_period: 5s}, cluster: {nodes: 3}, duratio
   faults: [{at: 60s..70s, hang: leader}]}' >s.yaml
 ends_with 0 why s.yaml
 seed=$(sed -n 's/^Remains .*(seed \([0-9]*\))$/\1/p' out)
-ends_with 0 run s.yaml --set workload.watchdog=20s --seed "$seed"
+in_full 0 run s.yaml --set workload.watchdog=20s --seed "$seed"
 says '! downtime'

@@ -19,7 +19,7 @@ awk '/^```sh$/ { inside = 1; next } /^```$/ { inside = 0 } inside' "$root/algori
     | sed "s|cmake --install build |cmake --install '$build' |; s|^cc |${CC:-cc} ${CONSUMER_FLAGS:-} |" > commands
 grep -q "conclave replay" commands || fail "no commands in algorithms/README.md"
 PREFIX=$work/prefix bash -euo pipefail commands > said 2> "$work/err" || fail "a command of algorithms/README.md fails"
-for words in "Lowest node alive (algorithm: lowest)" "run 1 is the same" "Hierarchical election, 5 nodes"; do
+for words in "Lowest node alive (algorithm: lowest)" "run 1 is the same" "hierarchical, 5 nodes"; do
     grep -qF "$words" said || fail "the commands of algorithms/README.md do not say '$words'"
 done
 conclave=$work/prefix/bin/conclave

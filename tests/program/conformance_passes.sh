@@ -33,11 +33,11 @@ ends_with 0 run commands.yaml --program 'python3 commands.py'
 if installed node; then ends_with 0 run commands.yaml --program 'node commands.js'; fi
 refuses 'cannot hand its leadership over' run stories/raft/transfer --program 'python3 my_raft.py'
 printf 'duration: 3s\nalgorithm: raft\ncluster: {nodes: 3}\nfaults: [{at: 2s, stop: leader}]\n' >stop.yaml
-ends_with 0 run stop.yaml --program 'python3 reference_raft.py' && says 'stopped leading' # it takes commands, but not `stop`
+in_full 0 run stop.yaml --program 'python3 reference_raft.py' && says 'stopped leading' # it takes commands, but not `stop`
 
 # ---- A precondition that fails is no broken rule ----
 ends_with 1 run stories/raft/{first-leader,leader-crash} --program 'python3 idle.py raft'
-says 'FAIL A cluster elects' 'SETUP After a crash' 'could not set up: at' '2 scenarios: 1 failed, 1 could not set up'
+says 'FAIL A cluster elects' 'SETUP After a crash' 'could not set up: at' '1 file failed, 1 could not set up'
 printf 'algorithm: raft\ncluster: {nodes: 3}\nsteps: [given: all.leader == leader, write: follower]\n' >follower.yaml
 ends_with 1 run follower.yaml --json && is failed_step.reason no_leader && is failed_step.setup 1
 
@@ -117,7 +117,7 @@ story 'is skipped' 'wait: leaders == 1' 'requires: [store]' >suite/deep/b.yml
 story 'fails <here>' 'check: leaders == 1' >fails.yaml
 echo wrong >suite/.hidden/c.yaml
 ln -s .. suite/deep/loop
-ends_with 0 run suite --db suite.db && says '2 scenarios: 1 passed, 1 skipped' 'needs no store'
+ends_with 0 run suite --db suite.db && says '1 file passed, 1 skipped' 'needs no store'
 [ "$(sqlite3 suite.db 'SELECT count(*) FROM run')" = 1 ] || fail 'the run is not stored'
 ends_with 1 run suite --strict
 ends_with 1 check suite --strict

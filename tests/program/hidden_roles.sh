@@ -14,9 +14,9 @@ printf 'duration: 40s\ncluster: {nodes: 3}\nalgorithm: trial\nfaults: [{at: 5s, 
 
 builds 's/if (next != role)/if (next != role \&\& role != LEADER)/' 'leads: "leader {term}"' "$steps_down"
 fuzzes 0 && says 'no line says that it stepped down' Inconclusive 'has neither ${nodes}'
-ends_with 1 run isolate.yaml --program trial.yaml --strict && says 'The log seems to hide a step-down' 'not measured, because'
+in_full 1 run isolate.yaml --program trial.yaml --strict && says 'The log seems to hide a step-down' 'not measured, because'
 sed -i /steps_down/d trial.yaml
-ends_with 0 run isolate.yaml --program trial.yaml --db hidden.db && says 'not measured, because' && omits 'could commit'
+in_full 0 run isolate.yaml --program trial.yaml --db hidden.db && says 'not measured, because' && omits 'could commit'
 ends_with 0 report hidden.db --program trial.yaml -o hidden.html && inside hidden.html says 'not measured, because'
 
 # This leader ignores its successor, and goes on with its heartbeats.
@@ -35,5 +35,5 @@ fuzzes 2 && says 'which no pattern `leads` matches' 'according to the log' && om
 builds '' 'leads: "chief {term}"'
 fuzzes 2 && says 'Only one node printed each of these lines: | leader 1'
 builds 's/"leader"}/"elected leader in term"}/' 'leads: "chief {term}"'
-ends_with 0 run isolate.yaml --program trial.yaml --set 'faults=[]' && says '| elected leader in term 1' && omits 'stays down' 'keeps changing' 'keep returning'
+in_full 0 run isolate.yaml --program trial.yaml --set 'faults=[]' && says '| elected leader in term 1' && omits 'stays down' 'keeps changing' 'keep returning'
 echo "hidden roles raise no alarm"

@@ -84,9 +84,9 @@ static inline bool checked_goal_blames_runs(const struct checked_goal *goal)
 {
     return goal->kind != EXPECTED_SOMETIMES && goal->result >= CHECK_UNDECIDED;
 }
-/* Prints a line such as "  FAIL  downtime.max < 1s   (3 of 100 runs failed)". */
-void checked_goal_print(FILE *out, struct palette p, const struct checked_goal *goal,
-                        struct check_rules rules);
+/* Its mark, its text, and a value such as "violated in 3 of 100 runs". */
+struct check_line checked_goal_line(struct arena *arena, const struct checked_goal *goal,
+                                    struct check_rules rules);
 /* Writes its text, outcome and counts into an open object. */
 void checked_goal_put(struct json *j, const struct checked_goal *goal);
 

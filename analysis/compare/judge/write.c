@@ -8,45 +8,52 @@ static bool is_open(const struct checked_goal *goal)
     return goal->kind == EXPECTED_SOMETIMES && goal->result == CHECK_SKIPPED;
 }
 
-static const char *word_of(const struct checked_goal *goal, struct check_rules rules)
+static struct phrase unmet_words(const struct tally *t)
 {
-    if (goal->result == CHECK_SKIPPED)
-        return rules.is_shard && is_open(goal) ? "OPEN" : "SKIP";
-    return goal->result == CHECK_PASSED ? "PASS" : "FAIL";
+    const uint64_t runs = tally_judged(t);
+    const char *verb = t->failed > 0 ? "violated" : "undecided";
+    if (runs == 1)
+        return phrase_format("%s", verb);
+    const struct phrase words = phrase_format("%s in %" PRIu64 " of %" PRIu64 " runs", verb,
+                                              t->failed > 0 ? t->failed : t->undecided, runs);
+    if (t->failed == 0 || t->undecided == 0)
+        return words;
+    return phrase_format("%s, undecided in %" PRIu64, words.text, t->undecided);
 }
 
-/* The counts say what they count: runs that passed, or runs that did not. */
-void checked_goal_print(FILE *out, struct palette p, const struct checked_goal *goal,
-                        struct check_rules rules)
+static struct phrase tally_words(const struct checked_goal *goal)
 {
     const struct tally *t = &goal->tally;
-    const bool sometimes = goal->kind == EXPECTED_SOMETIMES;
-    const uint64_t runs = tally_judged(t);
-    fputs("  ", out);
-    palette_put_verdict(out, p, word_of(goal, rules), 5);
-    fprintf(out, " %s%s   (", sometimes ? "sometimes: " : "", goal->text);
-    const struct phrase of = phrase_format("of %" PRIu64 " runs", runs);
-    if (runs == 1 && sometimes)
-        fprintf(out, "%s in the only run", t->passed > 0 ? "true" : "not shown");
-    else if (runs == 1 && t->undecided > 0)
-        fputs("the only run is undecided", out);
-    else if (runs == 1)
-        fprintf(out, "the only run %s", t->passed > 0 ? "passed" : "failed");
-    else if (sometimes)
-        fprintf(out, "true in %" PRIu64 " %s", t->passed, of.text);
-    else if (runs == 0)
-        fprintf(out, "no run reached it");
-    else if (tally_unmet(t) == 0)
-        fprintf(out, "%" PRIu64 " %s passed", t->passed, of.text);
-    else if (t->failed == 0)
-        fprintf(out, "%" PRIu64 " %s undecided", t->undecided, of.text);
-    else
-        fprintf(out, "%" PRIu64 " %s failed", t->failed, of.text);
-    if (!sometimes && t->failed > 0 && t->undecided > 0)
-        fprintf(out, ", %" PRIu64 " undecided", t->undecided);
-    if (t->unmeasured > 0 && tally_unmet(t) == 0)
-        fprintf(out, "; %" PRIu64 " had nothing to measure", t->unmeasured);
-    fputs(")\n", out);
+    const struct phrase runs = phrase_counted(tally_judged(t) + t->unreached, "run");
+    if (goal->kind == EXPECTED_SOMETIMES)
+        return phrase_format("true in %" PRIu64 " of %s", t->passed, runs.text);
+    if (tally_unmet(t) > 0)
+        return unmet_words(t);
+    if (t->unmeasured > 0)
+        return phrase_format("in %s; %" PRIu64 " had nothing to measure",
+                             phrase_counted(t->passed - t->unmeasured, "run").text, t->unmeasured);
+    if (t->unreached > 0)
+        return phrase_format("in the %" PRIu64 " of %s that reached it", t->passed, runs.text);
+    return phrase_format("in %s%s", t->passed > 1 ? "all " : "", runs.text);
+}
+
+/* An expectation that a run leaves undecided gives the exit status 1, so its mark is FAIL. */
+struct check_line checked_goal_line(struct arena *arena, const struct checked_goal *goal,
+                                    struct check_rules rules)
+{
+    static const enum check_mark marks[] = {[CHECK_PASSED] = MARK_PASS,
+                                            [CHECK_SKIPPED] = MARK_SKIP,
+                                            [CHECK_UNDECIDED] = MARK_FAIL,
+                                            [CHECK_FAILED] = MARK_FAIL};
+    struct check_line line = {marks[goal->result], goal->text,
+                              .value = arena_format(arena, "%s", tally_words(goal).text)};
+    if (goal->kind == EXPECTED_SOMETIMES)
+        line.subject = arena_format(arena, "sometimes: %s", goal->text);
+    else if (goal->result == CHECK_SKIPPED)
+        line.value = goal->skipped;
+    if (is_open(goal) && rules.is_shard)
+        line.details = "another shard must show it";
+    return line;
 }
 
 void checked_goal_put(struct json *j, const struct checked_goal *goal)

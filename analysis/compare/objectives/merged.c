@@ -18,7 +18,9 @@ static bool print_verdicts(struct database *database, const struct run_groups *g
             continue;
         const char *name = groups->groups[i].name;
         fprintf(out, "Objectives%s%s:\n", *name == '\0' ? "" : " of ", name);
-        objectives_print(out, palette_for(out), arena, &all[i], OBJECTIVE_PASS);
+        struct check_list list = {.arena = arena};
+        objectives_add_lines(&list, &all[i], OBJECTIVE_PASS);
+        check_list_print(out, &list, 2);
         all_pass &= objectives_worst(&all[i]) == OBJECTIVE_PASS;
     }
     if (!all_pass) {

@@ -3,6 +3,7 @@
 #ifndef CONCLAVE_COMPARE_OBJECTIVES_H
 #define CONCLAVE_COMPARE_OBJECTIVES_H
 
+#include "analysis/base/check_list.h"
 #include "analysis/base/json.h"
 #include "analysis/base/junit.h"
 #include "analysis/base/palette.h"
@@ -67,9 +68,10 @@ struct phrase objective_value(const struct objective_verdict *verdict);
 const char *objective_evidence(struct arena *arena, const struct objective_verdict *verdict);
 /* The end of that text, if `uptime` meets the limit that `availability` misses. */
 struct phrase objective_uptime_words(double uptime);
-/* An indented line for each objective whose result is `from` or worse. */
-void objectives_print(FILE *out, struct palette p, struct arena *arena,
-                      const struct objective_verdicts *verdicts, enum objective_result from);
+struct check_line objective_line(struct arena *arena, const struct objective_verdict *verdict);
+/* Adds each objective whose result is `from` or worse. */
+void objectives_add_lines(struct check_list *list, const struct objective_verdicts *verdicts,
+                          enum objective_result from);
 /* Writes the key "objectives". */
 void objectives_put(struct json *j, const struct objective_verdicts *verdicts);
 const char *objective_case_name(struct arena *arena, const char *text);

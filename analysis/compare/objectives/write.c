@@ -11,11 +11,12 @@
 
 static const struct {
     const char *word, *key;
+    enum check_mark mark;
 } results[] = {
-    [OBJECTIVE_PASS] = {"PASS", "passed"},
-    [OBJECTIVE_TOO_FEW_RUNS] = {"too few runs", "too_few_runs"},
-    [OBJECTIVE_NOT_TESTED] = {"not tested", "not_tested"},
-    [OBJECTIVE_FAIL] = {"FAIL", "failed"},
+    [OBJECTIVE_PASS] = {"PASS", "passed", MARK_PASS},
+    [OBJECTIVE_TOO_FEW_RUNS] = {"too few runs", "too_few_runs", MARK_UNDECIDED},
+    [OBJECTIVE_NOT_TESTED] = {"not tested", "not_tested", MARK_UNDECIDED},
+    [OBJECTIVE_FAIL] = {"FAIL", "failed", MARK_FAIL},
 };
 
 const char *objective_result_word(enum objective_result result)
@@ -97,7 +98,8 @@ static struct phrase caveat_of(const struct objective_verdict *v)
     return phrase_format("; use --runs auto");
 }
 
-const char *objective_evidence(struct arena *arena, const struct objective_verdict *v)
+/* Why no figure decides the objective; or NULL. */
+static const char *lack_of_figure(struct arena *arena, const struct objective_verdict *v)
 {
     const struct phrase runs = phrase_counted(v->runs, "run");
     if (v->never_led > 0)
@@ -116,6 +118,15 @@ const char *objective_evidence(struct arena *arena, const struct objective_verdi
 
     if (v->samples == 0)
         return arena_format(arena, "no sample of %s in %s", v->metric->name, runs.text);
+    return NULL;
+}
+
+const char *objective_evidence(struct arena *arena, const struct objective_verdict *v)
+{
+    const char *lack = lack_of_figure(arena, v);
+    if (lack != NULL)
+        return lack;
+    const struct phrase runs = phrase_counted(v->runs, "run");
     const struct phrase interval = interval_text(v);
     const struct phrase counted
         = metric_estimate(v->metric) == ESTIMATE_QUANTILE ? phrase_counted(v->samples, "sample")
@@ -127,22 +138,31 @@ const char *objective_evidence(struct arena *arena, const struct objective_verdi
                         counted.text, caveat_of(v).text);
 }
 
-void objectives_print(FILE *out, struct palette p, struct arena *arena,
-                      const struct objective_verdicts *verdicts, enum objective_result from)
+struct check_line objective_line(struct arena *arena, const struct objective_verdict *v)
 {
-    size_t width = 0;
-    for (size_t i = 0; i < verdicts->count; i++) {
-        const size_t length = strlen(results[verdicts->all[i].result].word);
-        width = verdicts->all[i].result >= from && length > width ? length : width;
+    struct check_line line = {results[v->result].mark, v->text, .value = lack_of_figure(arena, v)};
+    const char *word = line.mark == MARK_UNDECIDED ? results[v->result].word : "";
+    if (line.value != NULL) {
+        line.value = arena_format(arena, "%s%s%s", word, *word != '\0' ? ": " : "", line.value);
+        return line;
     }
-    for (size_t i = 0; i < verdicts->count; i++) {
-        const struct objective_verdict *v = &verdicts->all[i];
-        if (v->result < from)
-            continue;
-        fputs("  ", out);
-        palette_put_verdict(out, p, results[v->result].word, (int) width);
-        fprintf(out, "  %s   (%s)\n", v->text, objective_evidence(arena, v));
-    }
+    line.value = arena_format(arena, "is %s", objective_value(v).text);
+    if (v->is_joined)
+        line.value = arena_format(arena, "%s %s", v->metric->name, line.value);
+    if (*interval_text(v).text != '\0')
+        line.value
+            = arena_format(arena, "%s (95 %% interval %s)", line.value, interval_text(v).text);
+    line.details = arena_format(arena, "%s%s", word, caveat_of(v).text);
+    line.details += strspn(line.details, "; ");
+    return line;
+}
+
+void objectives_add_lines(struct check_list *list, const struct objective_verdicts *verdicts,
+                          enum objective_result from)
+{
+    for (size_t i = 0; i < verdicts->count; i++)
+        if (verdicts->all[i].result >= from)
+            check_list_add(list, objective_line(list->arena, &verdicts->all[i]));
 }
 
 void objectives_put(struct json *j, const struct objective_verdicts *verdicts)

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "analysis/base/memory.h"
+#include "analysis/base/text.h"
 #include "analysis/explain/advice/json.h"
 #include "analysis/explain/advice/print.h"
 #include "analysis/explain/advice/testbed/crash.h"
@@ -236,7 +237,7 @@ static struct advice_lines lines_of(struct run_advice *a, bool has_grid)
 {
     struct advice_table *t = &a->table;
     const struct scenario *s = t->bench.scenario;
-    struct advice_lines lines = {.count = 0};
+    struct advice_lines lines = {.is_brief = true};
     sim_assert(a->has_table);
     if (misses_problem_of_run(a))
         advice_add_line(&lines, "Unsure", rarity_words(a));
@@ -269,6 +270,22 @@ void run_advice_print(FILE *out, struct run_advice *a)
     const struct advice_lines lines = lines_of(a, true);
     fputc('\n', out);
     advice_print_lines(out, &lines);
+}
+
+void run_advice_print_tests(FILE *out, struct run_advice *a)
+{
+    struct advice_lines lines = {.is_brief = false};
+    if (run_advice_row(a) == NULL)
+        return;
+    add_grid(&lines, &a->table);
+    fputs("\nStress tests\n", out);
+    grid_write_text(out, &lines.grid, text_columns());
+}
+
+const char *run_advice_options(struct run_advice *a)
+{
+    const struct row *row = run_advice_row(a);
+    return row != NULL ? changes_options(&a->table, &row->changes) : NULL;
 }
 
 const char *run_advice_sentences(struct run_advice *a)

@@ -6,6 +6,7 @@
 #include "analysis/base/json.h"
 #include "analysis/explain/advice/goals.h"
 
+#define LABEL_WIDTH 9         /* with the two spaces after the longest label */
 #define MANY_LEADER_CHANGES 5 /* in a run are a problem, even without a mark of the summary */
 
 struct run_advice;
@@ -31,6 +32,11 @@ void run_advice_print(FILE *out, struct run_advice *advice);
 /* The same without the table, as sentences for a document, which the advice owns. NULL if there is
  * no advice, or if it is to keep the settings. */
 const char *run_advice_sentences(struct run_advice *advice);
+
+/* Writes the section of --all with the whole table; nothing without a change. */
+void run_advice_print_tests(FILE *out, struct run_advice *advice);
+/* The change as "--set …", which the advice owns; or NULL. */
+const char *run_advice_options(struct run_advice *advice);
 
 /* Writes the keys "changes", "changes_tried" and "cures". */
 void run_advice_write_json(struct json *j, struct run_advice *advice);

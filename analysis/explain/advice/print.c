@@ -308,10 +308,25 @@ void advice_print_ahead(FILE *out, struct advice_lines *lines)
     (void) fflush(stdout);
 }
 
+/* A table that has no room there begins at the margin. Its headings are as wide as any row. */
+static void print_below_label(FILE *out, const struct grid *grid)
+{
+    const int indent = LABEL_WIDTH - 2;
+    struct builder b;
+    grid_write_text(builder_open(&b, grid->arena), grid, INT_MAX);
+    const char *text = builder_close(&b);
+    if ((int) strcspn(text, "\n") + indent <= text_columns())
+        text_indent(out, text, indent);
+    else
+        grid_write_text(out, grid, text_columns());
+}
+
 void advice_print_lines(FILE *out, const struct advice_lines *lines)
 {
     print_lines(out, lines, lines->printed, lines->before_grid);
-    if (lines->grid.cell_count > 0) {
+    if (lines->grid.cell_count > 0 && lines->is_brief) {
+        print_below_label(out, &lines->grid);
+    } else if (lines->grid.cell_count > 0) {
         fputc('\n', out);
         grid_write_text(out, &lines->grid, text_columns());
         fputs(lines->before_grid < lines->count ? "\n" : "", out);

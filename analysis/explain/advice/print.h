@@ -14,9 +14,9 @@
 #define CONCLAVE_EXPLAIN_ADVICE_PRINT_H
 
 #include "analysis/base/grid.h"
+#include "analysis/explain/advice/of_run.h"
 #include "analysis/explain/advice/words.h"
 
-#define LABEL_WIDTH 9 /* with the two spaces after the longest label */
 #define ADVICE_LINES_MAX 24u
 #define SHOWN_ROWS_MAX 5u
 
@@ -28,6 +28,8 @@ struct advice_lines {
     unsigned count;
     unsigned before_grid; /* so many lines stand above the table */
     unsigned printed;     /* by advice_print_ahead() */
+    /* the table omits the stress tests that the choice passes, except the more severe faults */
+    bool is_brief;
     struct grid grid;
 };
 

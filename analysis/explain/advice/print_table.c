@@ -15,6 +15,7 @@ struct shown {
     struct grid *grid;
     struct row *const *rows;
     unsigned count;
+    bool is_brief;
 };
 
 /* ---- The settings ---------------------------------------------------------------------------- */
@@ -94,14 +95,25 @@ static bool is_masked(const struct advice_table *t, const struct row *row, unsig
                               rule_count(t, row, column, SYMPTOM_LONG_OUTAGE));
 }
 
-static void add_counts(const struct shown *s, unsigned column, unsigned symptom)
+static void add_cells(const struct shown *s, unsigned column, unsigned symptom)
 {
-    grid_add(s->grid, "  %s", s->table->columns[column].name);
     for (unsigned i = 0; i < s->count; i++)
         if (is_masked(s->table, s->rows[i], column, symptom))
             grid_add(s->grid, "%s", symptom_words(s->table, column, SYMPTOM_LONG_OUTAGE));
         else
             grid_add(s->grid, "%s", count_words(s->table, s->rows[i], column, symptom).text);
+}
+
+static void add_counts(const struct shown *s, unsigned column, unsigned symptom)
+{
+    grid_add(s->grid, "  %s", s->table->columns[column].name);
+    add_cells(s, column, symptom);
+}
+
+static void add_stress_test(const struct shown *s, unsigned column, unsigned symptom)
+{
+    if (!s->is_brief || rule_count(s->table, s->table->choice, column, symptom).failing > 0)
+        add_counts(s, column, symptom);
 }
 
 /* Only if other settings than the present ones have the symptom. */
@@ -128,7 +140,7 @@ static void add_margin(const struct shown *s, const struct finding *f)
         return;
     /* The crash itself causes an election and an outage, so those say nothing there. */
     if (f->symptom == SYMPTOM_STORM || f->symptom < SYMPTOM_STAYS_DOWN)
-        add_counts(s, COLUMN_MEANWHILE, f->symptom);
+        add_stress_test(s, COLUMN_MEANWHILE, f->symptom);
     if (f->symptom != SYMPTOM_STORM)
         add_failed_failovers(s, SYMPTOM_STORM);
     add_failed_failovers(s, SYMPTOM_NO_SUCCESSOR);
@@ -149,11 +161,16 @@ static void add_problems(const struct shown *s)
         if (!is_shown)
             continue;
         symptoms[count++] = f->symptom;
-        GRID_ROW(s->grid, title_of(t, f));
-        add_counts(s, f->column, f->symptom);
+        if (s->is_brief && f->column == COLUMN_WRITTEN) {
+            grid_add(s->grid, "%s", title_of(t, f));
+            add_cells(s, f->column, f->symptom);
+        } else {
+            GRID_ROW(s->grid, title_of(t, f));
+            add_counts(s, f->column, f->symptom);
+        }
         if (f->column == COLUMN_WRITTEN
             && rule_count(t, t->choice, COLUMN_EXTENDED, f->symptom).runs > 0)
-            add_counts(s, COLUMN_EXTENDED, f->symptom);
+            add_stress_test(s, COLUMN_EXTENDED, f->symptom);
         if (f == worst)
             add_margin(s, f);
     }
@@ -162,7 +179,7 @@ static void add_problems(const struct shown *s)
 void advice_add_grid(struct advice_lines *lines, struct advice_table *t, struct row *const *rows,
                      unsigned row_count, const struct figure_line *figures, unsigned figure_count)
 {
-    const struct shown s = {t, &lines->grid, rows, row_count};
+    const struct shown s = {t, &lines->grid, rows, row_count, lines->is_brief};
     sim_assert(row_count <= SHOWN_ROWS_MAX);
     *s.grid = (struct grid){.arena = &t->arena,
                             .alignment = arena_format(&t->arena, "l%.*s", (int) row_count, "lllll"),

@@ -1,6 +1,7 @@
 #include "analysis/explain/blame/ranking_text.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 #include "analysis/base/phrase.h"
 #include "analysis/explain/blame/blame.h"
@@ -21,6 +22,7 @@ struct writer {
     FILE *out;
     const struct run_record *record;
     const struct ranking *ranking;
+    bool is_brief; /* one further entry, and no effect beside the end of the problem */
 };
 
 static bool has(uint32_t set, uint32_t member)
@@ -282,6 +284,12 @@ static void put_cause(const struct writer *t, const struct attribution *a, unsig
         break;
     }
     put_remarks(t, a);
+    if (t->is_brief) {
+        fputc('\n', t->out);
+        without += strspn(without, " ");
+    }
+    if (t->is_brief && has(measures, MEASURE_CONDITION))
+        measures = MEASURE_BIT(MEASURE_CONDITION);
     for (unsigned m = 0, shown = 0; m < MEASURE_COUNT; m++)
         if (has(measures, m)) {
             fputs(shown++ == 0 ? without : ", and ", t->out);
@@ -298,7 +306,8 @@ static void put_cause(const struct writer *t, const struct attribution *a, unsig
 void ranking_print_cause(FILE *out, const struct run_record *record, const struct ranking *ranking,
                          enum measure measure)
 {
-    put_cause(&(struct writer){out, record, ranking}, &ranking->of[measure], MEASURE_BIT(measure));
+    put_cause(&(struct writer){out, record, ranking, false}, &ranking->of[measure],
+              MEASURE_BIT(measure));
 }
 
 static void put_label(const struct writer *t, unsigned measures)
@@ -361,12 +370,12 @@ static void put_others(const struct writer *t, uint32_t named)
         const bool has_cost = adds_downtime(t, e) || adds_elections(e);
         if (has(named, i) || !has_cost)
             continue;
-        if (shown++ < OTHERS_MAX)
+        if (shown++ < (t->is_brief ? 1 : OTHERS_MAX))
             put_other(t, e);
         else
             rest++;
     }
-    if (rest > 0)
+    if (rest > 0 && !t->is_brief)
         fprintf(t->out, "--json lists %s with a smaller cost.\n",
                 phrase_counted(rest, "more fault").text);
     if (r->untested > 0)
@@ -414,10 +423,9 @@ static void put_whole_cause(const struct writer *t, const struct attribution *a,
     }
 }
 
-void ranking_print(FILE *out, const struct run_record *record, const struct ranking *ranking,
-                   unsigned measures, bool names_measures)
+static void put_ranking(struct writer t, unsigned measures, bool names_measures)
 {
-    const struct writer t = {out, record, ranking};
+    const struct ranking *ranking = t.ranking;
     uint32_t named = 0;
     const bool has_faults = ranking->count + ranking->untested > 0;
     const struct other_seeds *other = &ranking->other_seeds;
@@ -453,6 +461,18 @@ void ranking_print(FILE *out, const struct run_record *record, const struct rank
     /* The costs of the entries would include what only chance has changed. */
     if (!is_by_chance)
         put_others(&t, named);
+}
+
+void ranking_print(FILE *out, const struct run_record *record, const struct ranking *ranking,
+                   unsigned measures, bool names_measures)
+{
+    put_ranking((struct writer){out, record, ranking, false}, measures, names_measures);
+}
+
+void ranking_print_brief(FILE *out, const struct run_record *record, const struct ranking *ranking,
+                         unsigned measures)
+{
+    put_ranking((struct writer){out, record, ranking, true}, measures, false);
 }
 
 /* ---- JSON ------------------------------------------------------------------------------------ */

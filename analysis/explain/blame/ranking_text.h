@@ -12,6 +12,9 @@
  * `names_measures` is set. Writes nothing if the run has neither faults nor contributors. */
 void ranking_print(FILE *out, const struct run_record *record, const struct ranking *ranking,
                    unsigned measures, bool names_measures);
+/* The same for a screen, with only the costliest of the other entries. */
+void ranking_print_brief(FILE *out, const struct run_record *record, const struct ranking *ranking,
+                         unsigned measures);
 /* Writes the rest of such a line after its label. The measure must have an attribution. */
 void ranking_print_cause(FILE *out, const struct run_record *record, const struct ranking *ranking,
                          enum measure measure);

@@ -2,6 +2,7 @@
 #include "analysis/explain/why/command.h"
 
 #include "analysis/base/builder.h"
+#include "analysis/base/check_list.h"
 #include "analysis/base/json.h"
 #include "analysis/base/progress.h"
 #include "analysis/base/text.h"
@@ -13,74 +14,15 @@
 #include "analysis/explain/why/outage.h"
 #include "analysis/explain/why/overview.h"
 #include "analysis/explain/why/print.h"
-#include "analysis/explain/why/section.h"
 #include "analysis/explain/why/step.h"
+#include "analysis/explain/why/topic.h"
 #include "analysis/explain/why/violation.h"
 #include "analysis/problems/problems.h"
 #include "analysis/runner/advise.h"
 #include "analysis/runner/load.h"
+#include "analysis/runner/next.h"
 #include "analysis/runner/stored_repeat.h"
 #include "sim/observe/metric_traits.h"
-#include "sim/steps/step.h"
-
-/* ---- The topic ------------------------------------------------------------------------------- */
-
-enum why_topic {
-    WHY_ASKED_PART,  /* --election or --outage */
-    WHY_FAILED_STEP, /* of the scenario's `steps:` */
-    WHY_VIOLATION,   /* --violation, or the first violation */
-    WHY_SAFETY,      /* split brain or lost writes, step by step */
-    WHY_AVAILABILITY /* the main outage or election */
-};
-
-/* Whether the failed goal reads a metric about one of these subjects. */
-static bool reads(const struct why_overview *o, unsigned subjects)
-{
-    return (user_goal_traits(&o->goals, o->failed).subject & subjects) != 0;
-}
-
-/* What WHY_SAFETY explains: PROBLEM_SPLIT_BRAIN, PROBLEM_LOST_WRITES, or PROBLEM_COUNT for neither.
- * A real client's lost writes have happened, whereas split brain only allows them. */
-static enum problem_kind safety_problem(const struct run_record *record,
-                                        const struct why_overview *o)
-{
-    const struct problems problems = problems_of(record, 0);
-    if (o->failed != NULL) {
-        const bool is_of_two = reads(o, ABOUT_SPLIT_BRAIN | ABOUT_STALE_OWNERS);
-        if (reads(o, ABOUT_LOST_WRITES) && problems_have(&problems, PROBLEM_LOST_WRITES))
-            return PROBLEM_LOST_WRITES;
-        return is_of_two && problems_have(&problems, PROBLEM_SPLIT_BRAIN) ? PROBLEM_SPLIT_BRAIN
-                                                                          : PROBLEM_COUNT;
-    }
-    if (scenario_has_client(record->scenario) && record->result.lost_writes > 0
-        && problems_have(&problems, PROBLEM_LOST_WRITES))
-        return PROBLEM_LOST_WRITES;
-    if (problems_have(&problems, PROBLEM_SPLIT_BRAIN))
-        return PROBLEM_SPLIT_BRAIN;
-    return problems_have(&problems, PROBLEM_LOST_WRITES) ? PROBLEM_LOST_WRITES : PROBLEM_COUNT;
-}
-
-/* The first rule that applies decides. Problems have the order of the summary. */
-static enum why_topic topic_of(const struct why_request *request, const struct run_record *record,
-                               const struct why_overview *o)
-{
-    if (request->outage != NULL || request->election != NULL)
-        return WHY_ASKED_PART;
-    if (request->violation != NULL)
-        return WHY_VIOLATION;
-    if (steps_failed(&record->result) != NULL
-        && (request->unwanted == NULL || reads(o, ABOUT_STEPS)))
-        return WHY_FAILED_STEP;
-    if (run_record_broken(record) > 0 && (request->unwanted == NULL || reads(o, ABOUT_VIOLATIONS)))
-        return WHY_VIOLATION;
-    return safety_problem(record, o) != PROBLEM_COUNT ? WHY_SAFETY : WHY_AVAILABILITY;
-}
-
-/* Whether the user gave --election, --outage or --violation. */
-static bool is_narrowed(const struct why_request *request)
-{
-    return request->election != NULL || request->outage != NULL || request->violation != NULL;
-}
 
 /* ---- The answer ------------------------------------------------------------------------------ */
 
@@ -93,7 +35,8 @@ struct answer {
     struct why_overview *overview;
     struct json *json; /* NULL: the answer is text */
     struct failure *failure;
-    FILE *out; /* of the text about an election, an outage or a safety problem */
+    FILE *out;                 /* of the text about an election, an outage or a safety problem */
+    struct why_screen *screen; /* NULL for JSON, and for a part that the user has chosen */
 };
 
 static bool compare_with(const struct answer *a)
@@ -128,7 +71,7 @@ static uint32_t find_outage(const struct answer *a)
         const struct scope whole_run = scope_of(a->record, OF_NOTHING);
         return why_main_outage(&whole_run, NULL);
     }
-    if (reads(o, ABOUT_ANY_ELECTIONS) && !is_of_outages)
+    if (why_reads(o, ABOUT_ANY_ELECTIONS) && !is_of_outages)
         return NO_OUTAGE;
     const uint32_t number = why_main_outage(&o->scope, o->focus);
     if (number != NO_OUTAGE) {
@@ -173,26 +116,27 @@ static bool shows_breakdown(const struct why_overview *overview, const struct br
     return breakdown->main != NULL && (overview->focus == NULL || has_several_effects);
 }
 
-/* Only the explanation of the worst problem ends with a fix. */
-static bool print_fix(const struct answer *a, struct prevention *prevention)
+/* Only the explanation of the worst problem has a fix. */
+static bool put_fix(const struct answer *a, struct prevention *prevention)
 {
     *prevention = (struct prevention){.prevented = 0};
-    if (is_narrowed(a->request) || a->request->skips_advice)
+    if (why_is_narrowed(a->request) || a->request->skips_advice)
         return true;
     struct run_advice *advice = run_advice_find(a->record, &a->overview->options, a->failure);
     if (advice == NULL)
         return false;
-    bool good = true;
-    if (a->json != NULL) {
-        struct scenario *fixed = run_advice_apply(advice);
-        run_advice_write_json(a->json, advice);
-        good = fixed == NULL || prevention_find(a->record, fixed, prevention, a->failure);
-        scenario_free(fixed);
-    } else {
-        run_advice_print(text_out(), advice);
-    }
+    struct scenario *fixed = run_advice_apply(advice);
+    run_advice_write_json(a->json, advice);
+    const bool good = fixed == NULL || prevention_find(a->record, fixed, prevention, a->failure);
+    scenario_free(fixed);
     run_advice_close(advice);
     return good;
+}
+
+/* For sentences that have no shorter form. */
+static FILE *how_of(const struct answer *a)
+{
+    return why_section(a->screen, SECTION_HOW);
 }
 
 /* A safety problem, which is explained step by step. At most one member is not NULL. */
@@ -210,16 +154,17 @@ static void print_safety(const struct answer *a, const struct safety_explained *
     why_safety_print(a->out, a->record, safety, NULL);
     if (contributors->keeps_faults)
         contributors_print(a->out, CONTRIBUTORS_LABEL, a->record, contributors);
+    why_screen_add_safety(a->screen, safety);
     why_overview_print_further(a->out, a->record, a->overview);
 }
 
 static void print_steps(const struct answer *a, struct steps steps)
 {
     const struct why_overview *overview = a->overview;
-    if (a->json != NULL && !is_narrowed(a->request))
+    if (a->json != NULL && !why_is_narrowed(a->request))
         why_overview_json(a->json, a->record, overview);
     if (steps.violation != NULL)
-        why_violation_print(a->record, &overview->table, steps.violation, a->json);
+        why_violation_print(a->screen, a->record, &overview->table, steps.violation, a->json);
     if (steps.safety != NULL && a->json != NULL)
         why_safety_print(a->out, a->record, steps.safety, a->json);
     else if (steps.safety != NULL)
@@ -232,7 +177,7 @@ static bool election_as_json(const struct answer *a, struct steps steps,
     struct prevention prevention;
     json_begin(a->json, NULL, '{');
     print_steps(a, steps);
-    if (!print_fix(a, &prevention)) /* the breakdown needs it */
+    if (!put_fix(a, &prevention)) /* the breakdown needs it */
         return false;
     if (a->request->election != NULL)
         account_json(a->json, &found->account);
@@ -259,6 +204,8 @@ static bool election_as_text(const struct answer *a, struct steps steps,
     if (shows_breakdown(a->overview, &found->breakdown))
         why_breakdown_print(a->out, a->record, &found->breakdown);
     why_print_election(a->out, a->record, found, a->overview->known);
+    if (a->screen != NULL)
+        why_election_to_screen(a->screen, found);
     return true;
 }
 
@@ -290,8 +237,8 @@ static bool explain_stale_leader(const struct answer *a)
     if (good) {
         fputs("The old leader could not commit, so this is no split brain.\n"
               "Steps, earliest first\n",
-              a->out);
-        chain_print_steps(a->out, &chain);
+              how_of(a));
+        chain_print_steps(how_of(a), &chain);
     }
     chain_clear(&chain);
     return good;
@@ -319,27 +266,28 @@ static bool explain_by_default(const struct answer *a)
     if (a->json != NULL)
         return explain_one_election(a, (struct steps){0});
     why_overview_print_causes(a->out, a->record, a->overview);
+    why_screen_add_causes(a->screen);
     const bool has_stale_leader = metric_of_run(&a->record->result, "split_brain_time")->lo > 0
                                   && a->record->result.overlap_count == 0;
-    if (reads(a->overview, ABOUT_SPLIT_BRAIN) && has_stale_leader && a->counterfactual == NULL)
+    if (why_reads(a->overview, ABOUT_SPLIT_BRAIN) && has_stale_leader && a->counterfactual == NULL)
         return explain_stale_leader(a);
     if (has_no_row_for_outage(a) && a->counterfactual == NULL) {
         fputs("The cluster had a leader, but no write ever succeeded, so `why` has no event to "
               "trace. "
               "Compare `workload.timeout` with the time that a write takes.\n",
-              a->out);
+              how_of(a));
         return true;
     }
     /* A run without any election has the released exit status 2. Explain its start first. */
     if (a->record->result.election_count == 0) {
-        if (!why_outage(a->out, a->record, 0, NO_FAULT, NULL, a->failure))
+        if (!why_outage(a->out, a->screen, a->record, 0, NO_FAULT, NULL, a->failure))
             return false;
     } else if (a->counterfactual == NULL) {
         outage = find_outage(a);
     }
     if (outage == NO_OUTAGE)
         return explain_one_election(a, (struct steps){0});
-    return why_outage(a->out, a->record, outage, a->overview->known, NULL, a->failure)
+    return why_outage(a->out, a->screen, a->record, outage, a->overview->known, NULL, a->failure)
            && explain_other_outages(a, outage);
 }
 
@@ -355,11 +303,12 @@ static bool explain_steps(const struct answer *a, struct steps steps)
     print_steps(a, steps);
     if (a->json != NULL) {
         why_common_json(a->record, a->json);
-        if (!print_fix(a, &(struct prevention){0}))
+        if (!put_fix(a, &(struct prevention){0}))
             return false;
         json_end(a->json, '}');
     } else if (!asked && steps.violation != NULL) {
-        text_line("\n--violation N, --election N and --outage N explain other parts of the run.");
+        fputs("--violation N, --election N and --outage N explain other parts of the run.\n",
+              a->out);
     }
     return true;
 }
@@ -368,8 +317,9 @@ static bool explain_steps(const struct answer *a, struct steps steps)
 static bool explain_part(const struct answer *a)
 {
     const uint64_t *outage = a->request->outage;
-    if (outage != NULL ? !why_outage(a->out, a->record, *outage, NO_FAULT, a->json, a->failure)
-                       : !explain_one_election(a, (struct steps){0}) || !print_twin(a))
+    if (outage != NULL
+            ? !why_outage(a->out, a->screen, a->record, *outage, NO_FAULT, a->json, a->failure)
+            : !explain_one_election(a, (struct steps){0}) || !print_twin(a))
         return false;
     const bool is_final = outage != NULL && why_outage_is_final(a->record, *outage);
     if (a->json == NULL)
@@ -382,10 +332,11 @@ static bool explain_failed_step(const struct answer *a)
 {
     struct why_violation violation;
     const bool is_broken = run_record_broken(a->record) > 0;
+    const bool is_twin_in_json = a->json != NULL && a->counterfactual != NULL;
     if ((is_broken && !why_violation_find(a->record, 1, &violation, a->failure))
-        || !why_step(a->record, &a->overview->table, is_broken ? &violation : NULL, a->json,
-                     a->failure)
-        || (a->counterfactual != NULL && !compare_with(a)))
+        || !why_step(a->screen, a->record, &a->overview->table, is_broken ? &violation : NULL,
+                     a->json, a->failure)
+        || (is_twin_in_json && !compare_with(a)))
         return false;
     if (a->json != NULL)
         json_end(a->json, '}');
@@ -404,7 +355,7 @@ static bool explain_safety(const struct answer *a)
 {
     struct safety_explained safety;
     const bool good
-        = safety_explain(a->record, safety_problem(a->record, a->overview), &safety, a->failure)
+        = safety_explain(a->record, why_safety_problem(a->record, a->overview), &safety, a->failure)
           && why_overview_find_contributors(a->record, &safety, a->overview, a->failure)
           && explain_steps(a, (struct steps){.safety = &safety});
     chain_clear(&safety.chain);
@@ -413,7 +364,7 @@ static bool explain_safety(const struct answer *a)
 
 static bool explain_run(const struct answer *a)
 {
-    switch (topic_of(a->request, a->record, a->overview)) {
+    switch (why_topic_of(a->request, a->record, a->overview)) {
     case WHY_ASKED_PART:
         return explain_part(a);
     case WHY_FAILED_STEP:
@@ -428,52 +379,67 @@ static bool explain_run(const struct answer *a)
     sim_unreachable();
 }
 
-/* The problems, and then their cause. The latter is printed also if it ends with a failure. */
-static bool explain_in_sections(const struct answer *a)
+static const char *next_of(const struct answer *a, struct run_advice *advice)
 {
-    struct builder lines;
-    struct answer inside = *a;
-    why_overview_print_problems(a->record, a->overview);
-    inside.out = builder_open(&lines, &a->overview->arena);
-    const bool good = explain_run(&inside);
-    section_print("Cause", &lines);
-    return good;
+    struct arena *arena = &a->overview->arena;
+    const char *fix = advice != NULL ? run_advice_options(advice) : NULL;
+    if (fix != NULL)
+        return next_command(arena, "run", a->record->scenario, a->request->load.seed, fix);
+    return a->screen->has_problem ? NULL : next_more_seeds(arena, a->record->scenario);
 }
 
-/* Remarks about what the run has not tested. */
-static void print_remarks(const struct answer *a, const char *before, const char *after)
+static bool print_fix(const struct answer *a, struct run_advice **advice)
 {
-    why_print_misses(a->record, before, after, &a->overview->arena);
-    why_print_hidden_stall(a->record, before, after);
-}
-
-/* The answer without an option, as text. Remarks come first only if there is no problem. */
-static bool explain_all(const struct answer *a)
-{
-    const struct problems problems = problems_of(a->record, 0);
-    const bool is_uneventful
-        = problems_worst(&problems) == PROBLEM_COUNT && a->overview->failed == NULL;
-    const enum why_topic topic = topic_of(a->request, a->record, a->overview);
-    const bool has_sections = topic == WHY_SAFETY || topic == WHY_AVAILABILITY;
-    if (is_uneventful)
-        print_remarks(a, "", "\n");
-    const bool good = (has_sections ? explain_in_sections(a) : explain_run(a))
-                      && (topic == WHY_FAILED_STEP || print_twin(a));
-    if (!is_uneventful)
-        print_remarks(a, "\n", "");
     /* The search for a fix takes seconds. text_out() only passes its lines on to stdout. */
     (void) fflush(text_out());
     (void) fflush(stdout);
-    return good && print_fix(a, &(struct prevention){0});
+    if (!a->request->skips_advice) {
+        *advice = run_advice_find(a->record, &a->overview->options, a->failure);
+        if (*advice == NULL)
+            return false;
+        run_advice_print(text_out(), *advice);
+    }
+    check_print_next(text_out(), next_of(a, *advice));
+    return true;
+}
+
+/* The answer without an option, as text. It is printed also if it ends with a failure. */
+static bool explain_on_screen(struct answer a)
+{
+    const struct why_request *request = a.request;
+    const enum why_topic topic = why_topic_of(request, a.record, a.overview);
+    struct why_screen screen;
+    struct run_advice *advice = NULL;
+    why_screen_open(&screen, a.record, a.overview);
+    a.screen = &screen;
+    a.out = why_section(&screen, SECTION_DETAILS);
+    if (topic == WHY_SAFETY || topic == WHY_AVAILABILITY) {
+        why_screen_add_problems(&screen, request->load.seed != NULL || request->load.run != NULL);
+        why_overview_print_problems(a.out, a.record, a.overview);
+    }
+    bool good = explain_run(&a);
+    const char *details = why_screen_print(&screen);
+    good = good && print_twin(&a);
+    why_print_misses(a.record, "\n", "", &a.overview->arena);
+    why_print_hidden_stall(a.record, "\n", "");
+    good = good && print_fix(&a, &advice);
+    if (request->all || a.counterfactual != NULL) {
+        text_line("\nDetails");
+        text_indent(text_out(), details, 2);
+    }
+    if (request->all && advice != NULL)
+        run_advice_print_tests(text_out(), advice);
+    run_advice_close(advice);
+    return good;
 }
 
 static bool find_overview(const struct answer *a)
 {
     if (!why_overview_find(a->record, a->options, a->overview, a->failure))
         return false;
-    if (is_narrowed(a->request))
+    if (why_is_narrowed(a->request))
         a->overview->failed = NULL;
-    const enum why_topic topic = topic_of(a->request, a->record, a->overview);
+    const enum why_topic topic = why_topic_of(a->request, a->record, a->overview);
     const bool needs_ranking = topic == WHY_SAFETY || topic == WHY_AVAILABILITY;
     return !needs_ranking
            || why_overview_rank(a->record, topic == WHY_SAFETY, a->overview, a->failure);
@@ -492,15 +458,15 @@ static enum exit_status explain(const struct why_request *request, struct run_re
         return status;
     const struct goal_options options = {.unwanted = unwanted, .unwanted_text = request->unwanted};
     const struct answer a = {request,   record, counterfactual, events_max, &options,
-                             &overview, j,      &failure,       text_out()};
-    const bool is_plain = !request->json && !is_narrowed(request);
+                             &overview, j,      &failure,       text_out(), NULL};
+    const bool is_plain = !request->json && !why_is_narrowed(request);
     bool good = run_find_tail(record, &failure) && find_overview(&a);
     const bool explains
         = good && (request->json || why_logs_print(text_out(), record) || !is_plain);
     if (explains && !request->json)
         why_print_untested(record);
     if (explains)
-        good = is_plain ? explain_all(&a) : explain_run(&a);
+        good = is_plain ? explain_on_screen(a) : explain_run(&a);
     if (explains && !request->json && !is_plain)
         why_print_misses(record, "\n", "", &overview.arena);
     why_overview_clear(&overview);

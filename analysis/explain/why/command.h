@@ -15,6 +15,7 @@ struct why_request {
     const char *unwanted;      /* --for; or NULL */
     bool skips_advice;
     bool json;
+    bool all; /* append the details to the screen */
 };
 
 /* Repeats the run, and prints the explanation. */

@@ -59,8 +59,8 @@ static void print_json(struct json *j, struct outage outage, const struct outage
     account_json(j, &e->account);
 }
 
-bool why_outage(FILE *out, const struct run_record *record, uint64_t number, uint32_t known,
-                struct json *j, struct failure *failure)
+bool why_outage(FILE *out, struct why_screen *screen, const struct run_record *record,
+                uint64_t number, uint32_t known, struct json *j, struct failure *failure)
 {
     struct outage_explained explained;
     struct printed printed;
@@ -72,7 +72,9 @@ bool why_outage(FILE *out, const struct run_record *record, uint64_t number, uin
         print_text(out, record, &explained);
         good = printed_find(record, (struct sim_range){outage.begin, outage.end}, PRINTED_ALL_NODES,
                             &printed, failure);
-        printed_print(out, record, &printed);
+        printed_print(screen != NULL ? why_section(screen, SECTION_LOG) : out, record, &printed);
+        if (screen != NULL)
+            why_screen_add_outage(screen, explained.summary, &explained.account);
     } else if (good) {
         json_begin(j, NULL, '{');
         print_json(j, outage, &explained);

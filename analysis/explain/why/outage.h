@@ -5,15 +5,16 @@
 #include "analysis/base/failure.h"
 #include "analysis/base/json.h"
 #include "analysis/explain/blame/ranking.h"
+#include "analysis/explain/why/screen.h"
 #include "analysis/explain/why/subject.h"
 
 #define NO_OUTAGE UINT32_MAX
 
 /* Explains an outage and prints the result: as a JSON object if `j` is not NULL, else as text.
  * False: *failure says why. If there is no such outage, *failure lists all outages.
- * `known`: see blame_print(). */
-bool why_outage(FILE *out, const struct run_record *record, uint64_t number, uint32_t known,
-                struct json *j, struct failure *failure);
+ * `known`: see blame_print(). `screen` gets the short form, and can be NULL. */
+bool why_outage(FILE *out, struct why_screen *screen, const struct run_record *record,
+                uint64_t number, uint32_t known, struct json *j, struct failure *failure);
 /* The same for an outage that exists, to be followed by more text or members. */
 bool why_outage_before_more(FILE *out, const struct run_record *record, uint32_t number,
                             struct json *j, struct failure *failure);

@@ -4,7 +4,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/base/builder.h"
 #include "analysis/base/memory.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
@@ -13,7 +12,6 @@
 #include "analysis/explain/contributors/text.h"
 #include "analysis/explain/election/cause.h"
 #include "analysis/explain/tally/reasons.h"
-#include "analysis/explain/why/section.h"
 #include "sim/observe/metric_traits.h"
 
 static bool is_of_safety(enum problem_topic topic)
@@ -210,8 +208,13 @@ bool why_overview_rank(const struct run_record *record, bool is_traced, struct w
 
 /* ---- Output ---------------------------------------------------------------------------------- */
 
-static void print_uneventful(FILE *out, const struct run_result *result)
+bool why_overview_print_uneventful(FILE *out, const struct run_record *record)
 {
+    const struct run_result *result = &record->result;
+    const struct problems problems = problems_of(record, 0);
+    if (problems_worst(&problems) != PROBLEM_COUNT
+        || result->election_count != elections_of_start(result))
+        return false;
     uint32_t hits = 0;
     for (uint32_t i = 0; i < result->fault_count; i++)
         hits += result->faults[i].miss == MISS_NONE;
@@ -219,6 +222,7 @@ static void print_uneventful(FILE *out, const struct run_result *result)
     if (hits > 0)
         fprintf(out, ", despite %s", phrase_counted(hits, "fault").text);
     fputs(".\n", out);
+    return true;
 }
 
 static void print_without_problem(FILE *out, const struct run_record *record,
@@ -226,11 +230,6 @@ static void print_without_problem(FILE *out, const struct run_record *record,
 {
     const struct run_result *result = &record->result;
     const struct problems problems = problems_of(record, 0);
-    if (problems_worst(&problems) == PROBLEM_COUNT
-        && result->election_count == elections_of_start(result)) {
-        print_uneventful(out, result);
-        return;
-    }
     const struct problem_row *row = problems_unmarked_row(&o->table, &problems);
     problem_print(out, row, result);
     if (row->topic != TOPIC_LEADER_CHANGES
@@ -238,45 +237,13 @@ static void print_without_problem(FILE *out, const struct run_record *record,
         problem_print(out, summary_row_of(&o->table, TOPIC_LEADER_CHANGES), result);
 }
 
-static void print_failed_goals(FILE *out, const struct run_record *record,
-                               const struct why_overview *o)
+void why_overview_print_problems(FILE *out, const struct run_record *record,
+                                 const struct why_overview *o)
 {
-    for (const struct user_goal *g = o->goals.all; g < o->goals.all + o->goals.count; g++) {
-        if (!user_goal_fails(&o->goals, g, record))
-            continue;
-        const struct phrase value = user_goal_value(&o->goals, g, record);
-        if (g->kind == USER_EXPECTS && record->expectations[g->index].truth == TRUTH_UNDECIDED)
-            fprintf(out, "%s: undecided\n", g->text);
-        else if (strcmp(value.text, "-") == 0)
-            fprintf(out, "%s\n", g->text);
-        else
-            fprintf(out, "%s: %s%s\n", g->text, value.text,
-                    g->kind == USER_OBJECTIVE ? " in this run" : "");
-    }
-}
-
-/* Whether the line of the failed goal already has the count that this row would repeat. */
-static bool repeats_goal(const struct why_overview *o, const struct problem_row *row)
-{
-    return row->topic == TOPIC_LEADER_CHANGES
-           && (user_goal_traits(&o->goals, o->failed).subject & ABOUT_ANY_ELECTIONS) != 0;
-}
-
-void why_overview_print_problems(const struct run_record *record, struct why_overview *o)
-{
-    struct builder lines;
-    FILE *out = builder_open(&lines, &o->arena);
-    const bool is_marked = o->failed != NULL || o->table.problem_count > 0;
-    print_failed_goals(out, record, o);
     for (unsigned i = 0; i < o->table.problem_count; i++)
-        if (!repeats_goal(o, &o->table.rows[i]))
-            problem_print(out, &o->table.rows[i], &record->result);
-    if (!is_marked)
+        problem_print(out, &o->table.rows[i], &record->result);
+    if (o->failed == NULL && o->table.problem_count == 0)
         print_without_problem(out, record, o);
-    section_print(o->failed != NULL ? "FAIL" : is_marked ? "Problem" : "Run", &lines);
-    struct builder bugs;
-    client_bugs_print(builder_open(&bugs, &o->arena), record->scenario, &o->bugs);
-    section_print("Bug", &bugs);
 }
 
 void why_overview_print_causes(FILE *out, const struct run_record *record,

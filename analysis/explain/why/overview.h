@@ -42,8 +42,11 @@ bool why_overview_find_contributors(const struct run_record *record,
                                     struct why_overview *overview, struct failure *failure);
 void why_overview_clear(struct why_overview *overview);
 
-/* Prints the goals that the run fails, its problems with the worst first, and the clients' bugs. */
-void why_overview_print_problems(const struct run_record *record, struct why_overview *overview);
+/* Writes a sentence if nothing happened after the start, and returns whether it did so. */
+bool why_overview_print_uneventful(FILE *out, const struct run_record *record);
+/* Writes the problems with all their figures, the worst first. */
+void why_overview_print_problems(FILE *out, const struct run_record *record,
+                                 const struct why_overview *overview);
 /* Writes the causes of these problems, and their mechanism. */
 void why_overview_print_causes(FILE *out, const struct run_record *record,
                                const struct why_overview *overview);

@@ -1,6 +1,7 @@
 #include "analysis/explain/why/print.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 #include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
@@ -47,6 +48,18 @@ void why_print_election(FILE *out, const struct run_record *record,
     if (found->explanation.incomplete)
         fputs("  earlier causes are beyond the history that `why` keeps\n", out);
     printed_print(out, record, &found->printed);
+}
+
+void why_election_to_screen(struct why_screen *screen, const struct why_election *found)
+{
+    struct builder b;
+    print_heading(builder_open(&b, &screen->overview->arena), screen->record, &found->history,
+                  &found->explanation, screen->has_problem ? screen->overview->known : NO_FAULT);
+    const char *story = builder_close(&b);
+    if (!screen->has_problem) /* the parts of the outage name the timeout */
+        story = arena_text(&screen->overview->arena, story, strcspn(story, "\n"));
+    why_screen_add_outage(screen, story, &found->account);
+    printed_print(why_section(screen, SECTION_LOG), screen->record, &found->printed);
 }
 
 static void put_row(const struct run_record *record, const struct election_row *row)
@@ -194,17 +207,22 @@ void why_breakdown_json(struct json *j, const struct run_record *record,
 
 /* ---- Split brain and lost writes ------------------------------------------------------------- */
 
+void why_print_guard(FILE *out, const struct run_record *record)
+{
+    fprintf(out,
+            "With `guard: %s`, the workload counts a write before a quorum has it. With "
+            "`guard: quorum`, this run loses none. If the writes go to a resource outside the "
+            "cluster, write `acknowledged_by: resource` instead.\n",
+            operation_guard_names[record->scenario->workload.guard]);
+}
+
 static void print_safety(FILE *out, const struct run_record *record,
                          const struct safety_explained *explained)
 {
     const uint64_t count = problems_of(record, 0).of[explained->problem].count;
     const char *noun = explained->problem == PROBLEM_SPLIT_BRAIN ? "split brain" : "lost writes";
     if (explained->is_due_to_guard)
-        fprintf(out,
-                "With `guard: %s`, the workload counts a write before a quorum has it. With "
-                "`guard: quorum`, this run loses none. If the writes go to a resource outside the "
-                "cluster, write `acknowledged_by: resource` instead.",
-                operation_guard_names[record->scenario->workload.guard]);
+        why_print_guard(out, record);
     if (count > 1)
         fprintf(out, "\nSteps to the %s (the worst of %s), earliest first\n", noun,
                 phrase_counted(count, "case").text);

@@ -15,6 +15,7 @@
 #include "analysis/runner/summary/steps.h"
 #include "analysis/runner/summary/trace_text.h"
 
+#define SHOWN_MAX 6u /* of the lines, without --all */
 #define LINES_MAX 30u
 #define NEEDED_MAX 3u
 #define NO_RECORD UINT64_MAX
@@ -169,23 +170,33 @@ static uint64_t first_line(const struct events *e)
     return e->count > LINES_MAX ? e->count - LINES_MAX : 0;
 }
 
-static void print_text(FILE *out, const struct events *e, const struct needed *needed)
+static void print_lines(FILE *out, const struct events *e, uint64_t first, int width)
 {
     const struct step_row *failed = steps_failed(&e->record->result);
-    steps_print_failure(out, e->record);
-    fputs("\nWhat led to it, earliest first\n", out);
-    if (first_line(e) > 0)
-        fprintf(out, "  … %s before these\n", phrase_counted(first_line(e), "line").text);
-    for (uint64_t i = first_line(e); i < e->count; i++)
-        fprintf(out, "  %12.6f s  %s\n", (double) e->lines[i % LINES_MAX].at / 1e9,
+    if (first > 0)
+        fprintf(out, "… %s before these\n", phrase_counted(first, "line").text);
+    for (uint64_t i = first; i < e->count; i++)
+        fprintf(out, "%*.6f s  %s\n", width, (double) e->lines[i % LINES_MAX].at / 1e9,
                 e->lines[i % LINES_MAX].text);
-    fprintf(out, "  %12.6f s  step %td failed\n", (double) failed->end / 1e9,
+    fprintf(out, "%*.6f s  step %td failed\n", width, (double) failed->end / 1e9,
             failed - e->record->result.steps + 1);
+}
+
+static void add_to_screen(struct why_screen *screen, const struct events *e,
+                          const struct needed *needed)
+{
+    FILE *cause = why_section(screen, SECTION_CAUSE),
+         *details = why_section(screen, SECTION_DETAILS);
     for (uint32_t i = 0; i < needed->count; i++) {
-        fputs(i == 0 ? "\nThe step passes without " : "It also passes without ", out);
-        fault_print(out, e->record, needed->faults[i]);
-        fputs(".\n", out);
+        fputs(i == 0 ? "The step passes without " : "It also passes without ", cause);
+        fault_print(cause, e->record, needed->faults[i]);
+        fputs(".\n", cause);
     }
+    if (!screen->has_how)
+        print_lines(why_section(screen, SECTION_HOW), e,
+                    e->count > SHOWN_MAX ? e->count - SHOWN_MAX : 0, 0);
+    fputs("What led to the failed step, earliest first\n", details);
+    print_lines(details, e, first_line(e), 14);
 }
 
 static void put_json(struct json *j, const struct events *e, const struct needed *needed)
@@ -205,8 +216,9 @@ static void put_json(struct json *j, const struct events *e, const struct needed
     json_end(j, ']');
 }
 
-bool why_step(const struct run_record *record, const struct problem_table *summary,
-              const struct why_violation *violation, struct json *j, struct failure *failure)
+bool why_step(struct why_screen *screen, const struct run_record *record,
+              const struct problem_table *summary, const struct why_violation *violation,
+              struct json *j, struct failure *failure)
 {
     struct events e = {.record = record, .input.number = NO_RECORD, .shown_input = NO_RECORD};
     const struct observer observer
@@ -222,7 +234,7 @@ bool why_step(const struct run_record *record, const struct problem_table *summa
         put_json(j, &e, &needed);
         why_common_json(record, j);
         if (violation != NULL)
-            why_violation_print(record, summary, violation, j);
+            why_violation_print(NULL, record, summary, violation, j);
         return true;
     }
     struct printed printed;
@@ -230,11 +242,14 @@ bool why_step(const struct run_record *record, const struct problem_table *summa
     if (!printed_find(record, (struct sim_range){from, steps_failed(&record->result)->end},
                       PRINTED_ALL_NODES, &printed, failure))
         return false;
-    print_text(text_out(), &e, &needed);
-    printed_print(text_out(), record, &printed);
-    if (violation != NULL) {
-        text_line("");
-        why_violation_print(record, summary, violation, NULL);
-    }
+    FILE *problem = why_section(screen, SECTION_PROBLEM);
+    steps_write_failure_line(problem, record);
+    fputc('\n', problem);
+    steps_write_nodes(problem, record, "");
+    if (violation != NULL)
+        why_violation_print(screen, record, summary, violation, NULL);
+    add_to_screen(screen, &e, &needed);
+    printed_print(why_section(screen, violation != NULL ? SECTION_DETAILS : SECTION_LOG), record,
+                  &printed);
     return true;
 }

@@ -6,9 +6,10 @@
 #include "analysis/explain/why/violation.h"
 #include "analysis/runner/run_one.h"
 
-/* Explains the run's failed step: as text, or as an object of `j` that the caller ends. `violation`
- * follows the step, and can be NULL. False: *failure says why. */
-bool why_step(const struct run_record *record, const struct problem_table *summary,
-              const struct why_violation *violation, struct json *j, struct failure *failure);
+/* Explains the run's failed step: on the screen, or as an object of `j` that the caller ends.
+ * `violation` follows the step, and can be NULL. False: *failure says why. */
+bool why_step(struct why_screen *screen, const struct run_record *record,
+              const struct problem_table *summary, const struct why_violation *violation,
+              struct json *j, struct failure *failure);
 
 #endif

@@ -48,8 +48,8 @@ bool why_violation_find(const struct run_record *record, uint64_t number, struct
     return counterfactuals_close(&x, failure);
 }
 
-static void print_text(FILE *out, const struct run_record *record,
-                       const struct problem_table *summary, const struct why_violation *v)
+static void print_problem(FILE *out, const struct run_record *record,
+                          const struct problem_table *summary, const struct why_violation *v)
 {
     const struct violation_explained *explained = &v->explained;
     fprintf(out, "Violation %" PRIu64 " of %" PRIu32 ": %s was violated at %.6f s: ", v->number,
@@ -62,6 +62,30 @@ static void print_text(FILE *out, const struct run_record *record,
         if (summary->rows[i].topic == TOPIC_SPLIT_BRAIN
             || summary->rows[i].topic == TOPIC_LOST_WRITES)
             problem_print(out, &summary->rows[i], &record->result);
+}
+
+static void add_to_screen(struct why_screen *screen, const struct why_violation *v)
+{
+    const struct violation_explained *explained = &v->explained;
+    print_problem(why_section(screen, SECTION_PROBLEM), screen->record, &screen->overview->table,
+                  v);
+    if (explained->cause[0] != '\0')
+        fprintf(why_section(screen, SECTION_CAUSE), "%s\n", explained->cause);
+    if (v->blame.outcome == BLAME_CONFIRMED)
+        fputs("A fault exposed the bug: ", why_section(screen, SECTION_CAUSE));
+    why_screen_add_blame(screen, &v->blame);
+    for (uint32_t i = 0; i < explained->step_count; i++)
+        fprintf(why_section(screen, SECTION_HOW), "%.6f s  %s\n",
+                (double) explained->steps[i].at / 1e9, explained->steps[i].text);
+    screen->has_how = explained->step_count > 0;
+    printed_print(why_section(screen, SECTION_LOG), screen->record, &v->printed);
+}
+
+static void print_text(FILE *out, const struct run_record *record,
+                       const struct problem_table *summary, const struct why_violation *v)
+{
+    const struct violation_explained *explained = &v->explained;
+    print_problem(out, record, summary, v);
     if (explained->cause[0] != '\0')
         fprintf(out, "Cause: %s\n", explained->cause);
     if (explained->step_count > 0)
@@ -81,11 +105,15 @@ static void print_text(FILE *out, const struct run_record *record,
     fputc('\n', out);
 }
 
-void why_violation_print(const struct run_record *record, const struct problem_table *summary,
-                         const struct why_violation *v, struct json *j)
+void why_violation_print(struct why_screen *screen, const struct run_record *record,
+                         const struct problem_table *summary, const struct why_violation *v,
+                         struct json *j)
 {
     if (j == NULL) {
-        print_text(text_out(), record, summary, v);
+        if (screen != NULL)
+            add_to_screen(screen, v);
+        print_text(screen != NULL ? why_section(screen, SECTION_DETAILS) : text_out(), record,
+                   summary, v);
         return;
     }
     json_begin(j, "violation", '{');

@@ -6,6 +6,7 @@
 #include "analysis/explain/blame/problem_text.h"
 #include "analysis/explain/past/printed.h"
 #include "analysis/explain/violation/explain.h"
+#include "analysis/explain/why/screen.h"
 
 struct why_violation {
     uint64_t number; /* from 1 */
@@ -18,8 +19,9 @@ struct why_violation {
 bool why_violation_find(const struct run_record *record, uint64_t number, struct why_violation *v,
                         struct failure *failure);
 /* Prints the member `violation` of a JSON object if `j` is not NULL, else text, which also names
- * the other safety problems. */
-void why_violation_print(const struct run_record *record, const struct problem_table *summary,
-                         const struct why_violation *v, struct json *j);
+ * the other safety problems. The text goes to `screen`, unless that is NULL. */
+void why_violation_print(struct why_screen *screen, const struct run_record *record,
+                         const struct problem_table *summary, const struct why_violation *v,
+                         struct json *j);
 
 #endif

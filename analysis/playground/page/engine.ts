@@ -71,7 +71,7 @@ export interface Told {
   words: { leader: string; follower: string; term: string; leads: string; service: string; lease: string }; // what the system calls them
   warnings: string; // as `conclave check` prints them
   happenings: { at_ns: number; text: string; leader: string | null }[]; // who becomes leader here
-  summary: string; // what `conclave run --all` prints
+  summary: string; // what `conclave run --all` appends
   run: RunResult;
 }
 

@@ -160,7 +160,7 @@ export function showFigures(host: HTMLElement, scene: Scene): void {
   const wishes = element("ul", "expectations");
   for (const line of section(summary, "Expectations")) {
     const [verdict = "", ...rest] = line.split(/\s{2,}/);
-    const item = element("li", verdict === "PASS" || verdict === "shown" ? "good" : "bad");
+    const item = element("li", verdict === "PASS" ? "good" : "bad");
     item.append(element("b", "", verdict), ` ${rest.join(" ")}`);
     wishes.append(item);
   }

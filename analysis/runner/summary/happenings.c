@@ -17,32 +17,8 @@
 #include "sim/cluster/times.h"
 
 #define LINES_MAX 40u
-#define BRIEF_LINES_MAX 12u
 #define QUIET_TIMEOUTS 4   /* after its end, a fault can still cause an election */
 #define GROUP_LINES_MAX 8u /* more regional leaders would hide the leaders of the cluster */
-
-enum happening_kind {
-    FAULT_BEGAN,
-    PROCESS_ENDED,
-    MEMBER_CHANGED,
-    LEADERSHIP_ENDED,
-    STORM_BEGAN,
-    GROUP_LED,
-    LEADERSHIP_BEGAN,
-    LEADERSHIP_WENT_ON,
-    WORK_PERIOD_ENDED,
-    WORK_HUNG,
-    REQUEST_ANSWERED,
-    STEP_ENDED /* only for the playground: the summary has a section for the steps */
-};
-
-struct happening {
-    sim_ns at;
-    enum happening_kind kind;
-    uint32_t index;
-    sim_ns since; /* of LEADERSHIP_ENDED: when the node began to lead, perhaps in an earlier term */
-    uint32_t turn; /* within its instant; see order_by_steps() */
-};
 
 static int by_time(const void *a, const void *b)
 {
@@ -110,8 +86,8 @@ static void print_work(const struct run_record *record, const struct happening *
         fprintf(out, " stopped working, after a wind-down of %s", length.text);
 }
 
-static void write_words(const struct run_record *record, const struct endings *endings,
-                        const struct happening *h, FILE *out)
+void happening_write(const struct run_record *record, const struct endings *endings,
+                     const struct happening *h, FILE *out)
 {
     const struct run_result *r = &record->result;
     if (h->kind == FAULT_BEGAN) {
@@ -167,7 +143,7 @@ static void print_one(const struct run_record *record, const struct endings *end
                       const struct happening *h, FILE *out)
 {
     fprintf(out, "  %12s  ", phrase_instant(h->at).text);
-    write_words(record, endings, h, out);
+    happening_write(record, endings, h, out);
     fputc('\n', out);
 }
 
@@ -275,9 +251,8 @@ static void order_by_steps(const struct run_record *record, struct happening *al
     }
 }
 
-/* All events, sorted. */
-static struct happening *list(struct arena *arena, const struct run_record *record,
-                              const struct endings *endings, bool with_steps, uint32_t *count)
+struct happening *happenings_list(struct arena *arena, const struct run_record *record,
+                                  const struct endings *endings, bool with_steps, uint32_t *count)
 {
     const struct run_result *r = &record->result;
     size_t room = (size_t) r->fault_count + 2 * (size_t) r->leadership_count + r->member_event_count
@@ -300,13 +275,13 @@ void happenings_write_json(struct arena *arena, struct json *j, const struct run
                            const struct endings *endings)
 {
     uint32_t count = 0;
-    struct happening *all = list(arena, record, endings, true, &count);
+    struct happening *all = happenings_list(arena, record, endings, true, &count);
     json_begin(j, "happenings", '[');
     for (uint32_t i = 0; i < count; i++) {
         const struct happening *h = &all[i];
         const bool begins = h->kind == LEADERSHIP_BEGAN || h->kind == LEADERSHIP_WENT_ON;
         struct builder b;
-        write_words(record, endings, h, builder_open(&b, arena));
+        happening_write(record, endings, h, builder_open(&b, arena));
         json_begin(j, NULL, '{');
         json_number(j, "at_ns", h->at);
         json_text(j, "text", builder_close(&b));
@@ -362,17 +337,17 @@ static uint32_t skip_quiet_faults(const struct run_record *record, struct happen
 }
 
 void happenings_print(struct arena *arena, const struct run_record *record,
-                      const struct endings *endings, bool brief, FILE *out)
+                      const struct endings *endings, FILE *out)
 {
-    const uint32_t most = brief ? BRIEF_LINES_MAX : LINES_MAX;
+    const uint32_t most = LINES_MAX;
     uint32_t count = 0;
-    struct happening *all = list(arena, record, endings, false, &count);
+    struct happening *all = happenings_list(arena, record, endings, false, &count);
     if (all == NULL)
         return;
     const uint32_t whole = count;
     if (count > most)
         count = skip_quiet_faults(record, all, count, most);
-    fputs("\nWhat happened", out);
+    fputs("\nEvents", out);
     if (count < whole)
         fprintf(out, " (skipping %s without an outage)",
                 phrase_counted(whole - count, "fault").text);

@@ -10,7 +10,5 @@
  * runs (seeds 1..20)". The second line gets no newline. */
 void heading_print(FILE *out, const struct scenario *scenario, uint64_t runs, uint64_t seed_first,
                    uint64_t seed_last);
-/* Prints a line that says how far a run of a scenario with steps has come. */
-void heading_print_steps(FILE *out, const struct run_record *record);
 
 #endif

@@ -190,9 +190,6 @@ void steps_print(FILE *out, const struct run_record *record, struct palette colo
                     failed ? "FAIL" : "PASS", colours.plain, phrase_instant(row->end).text);
         fprintf(out, "  %s\n", step_of(record, row)->text);
     }
-    if (steps_failed(r) != NULL)
-        fputc('\n', out);
-    steps_print_failure(out, record);
 }
 
 static void put_number(struct json *j, const char *key, bool exists, uint64_t number)

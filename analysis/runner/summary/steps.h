@@ -27,7 +27,7 @@ void steps_put_failure(struct json *j, const struct run_record *record);
 
 /* These do nothing if the scenario has no steps. */
 
-/* The section of the summary: every step with its time, and then the failure. */
+/* The section of the summary: every step with its time. */
 void steps_print(FILE *out, const struct run_record *record, struct palette colours);
 /* Only the failure, if there is one. */
 void steps_print_failure(FILE *out, const struct run_record *record);

@@ -9,6 +9,7 @@
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
 #include "analysis/explain/blame/problem_text.h"
+#include "analysis/problems/problem_checks.h"
 #include "analysis/runner/advise.h"
 #include "analysis/runner/load.h"
 #include "analysis/runner/repeat.h"
@@ -190,6 +191,40 @@ static enum exit_status refuse_without_goal(const struct run_record *record)
     return status;
 }
 
+/* The worst warning of `run` as a condition; or NULL. */
+static const char *condition_of_warning(struct arena *arena, const struct run_record *record)
+{
+    const struct problem_table table = problem_table_of_run(arena, record);
+    if (table.problem_count == 0)
+        return NULL;
+    const char *metric
+        = problem_check(arena, &record->scenario->wording, &table, table.rows).subject;
+    if (table.rows[0].topic != TOPIC_DOWNTIME) /* a single election is no flapping */
+        return strcmp(metric, "elections") == 0 ? NULL : arena_format(arena, "%s > 0", metric);
+    if (table.sums.outage_limit == 0)
+        return NULL;
+    return arena_format(arena, "%s > %.0fms",
+                        table.sums.outages.worst > table.sums.outage_limit ? "downtime.max"
+                                                                           : "write_outage.max",
+                        1000 * table.sums.outage_limit);
+}
+
+/* For a run that fails nothing. Sets *text, and returns its expression for the caller to free; or
+ * NULL. */
+static struct expression *keep_warning(struct shrink_job *j, const char **text)
+{
+    enum exit_status status = EXIT_WELL;
+    *text = condition_of_warning(&j->arena, &j->first);
+    struct expression *e = *text != NULL ? load_expression("--for", *text, &status) : NULL;
+    if (e == NULL || !expression_shows(e, j->first.result.metrics)) {
+        expression_free(e);
+        return NULL;
+    }
+    if (!j->request->quiet)
+        (void) cli_say("note: keeping the run's worst problem, as with --for '%s'", *text);
+    return e;
+}
+
 /* The goal is the expression of --for, or else whatever is wrong with the run. */
 static enum exit_status choose_goal(const struct shrink_request *request,
                                     const struct expression *expression,
@@ -258,10 +293,17 @@ static enum exit_status shrink_run(struct shrink_job j, const struct expression 
     const bool has_run
         = run_once(j.scenario, j.seed, EVENTS_MAX_DEFAULT, NULL, &j.first, &j.failure)
           && run_find_prognosis(&j.first, &j.failure);
-    enum exit_status status = has_run ? choose_goal(request, expression, &j.first, j.seed, &j.goal)
-                                      : cli_fail_with(&j.failure);
+    struct shrink_request completed = *request;
+    struct expression *warning = NULL;
+    if (has_run && expression == NULL && goal_of(&j.first).kind == GOAL_NONE)
+        expression = warning = keep_warning(&j, &completed.condition);
+    j.request = &completed;
+    enum exit_status status = has_run
+                                  ? choose_goal(j.request, expression, &j.first, j.seed, &j.goal)
+                                  : cli_fail_with(&j.failure);
     if (status == EXIT_WELL)
         status = shrink_goal(&j);
+    expression_free(warning);
     run_record_free(&j.first);
     arena_free(&j.arena);
     return status;

@@ -130,15 +130,15 @@ static void print_caveats(struct sweep *s, const struct figures *figures)
 void sweep_print_pass(struct sweep *s, const struct figures *figures)
 {
     const uint64_t runs = s->checks.bounding_runs;
-    const struct palette p = palette_for(text_out());
     (void) fflush(text_out());
     print_caveats(s, figures);
     if (s->request->quiet || s->checks.rules.is_shard)
         return;
     if (s->checks.is_undecided)
-        text_printf("%sUNDECIDED%s: an objective; --strict fails for that\n", p.doubt, p.plain);
+        check_print_result(text_out(), MARK_UNDECIDED, "UNDECIDED", "; --strict fails for that");
     else if (runs > 1)
-        text_printf("%sPASS%s: %s%s fail an expectation\n", p.good, p.plain,
-                    sequence_bound_words(runs).text,
-                    s->plan->variant_count > 1 ? " of each variant" : "");
+        check_print_result(text_out(), MARK_PASS, "PASSED",
+                           arena_format(&s->arena, "; %s %s",
+                                        s->plan->variant_count > 1 ? "each variant's" : "the",
+                                        sequence_rate_words(runs).text));
 }

@@ -9,103 +9,9 @@
 #include "analysis/base/shell.h"
 #include "analysis/base/text.h"
 #include "analysis/runner/summary/heading.h"
-#include "analysis/runner/summary/summary.h"
+#include "analysis/search/sweep/check_lines.h"
 #include "analysis/search/sweep/goals.h"
 #include "scenarios/language/read/objectives.h"
-
-/* Prints how many runs of a variant failed, and the command that repeats the first of them. */
-static void print_wrong(const struct sweep *s, unsigned variant, const char *how,
-                        const struct tally *tally)
-{
-    const char *name = s->plan->names[variant];
-    if (tally_unmet(tally) == 0)
-        return;
-    struct arena arena = {0};
-    const char *command = sweep_repeat(s, &arena, variant, tally->first_seed);
-    const uint64_t failed = tally->failed;
-    text_printf("        %s%s%s in %" PRIu64 " of %" PRIu64, name, *name == '\0' ? "" : ": ",
-                failed > 0 ? how : "undecided", failed > 0 ? failed : tally->undecided,
-                tally_judged(tally));
-    if (failed > 0 && tally->undecided > 0)
-        text_printf(", undecided in %" PRIu64, tally->undecided);
-    text_printf(", first: %s\n", command);
-    arena_free(&arena);
-}
-
-/* Prints an expectation's verdict, and the variants that failed or skipped it. */
-static void print_judged(const struct sweep *s, const struct checked_expectation *e)
-{
-    const bool names_skips = e->all.result != CHECK_SKIPPED && !s->checks.rules.is_shard;
-    checked_goal_print(text_out(), palette_for(text_out()), &e->all, s->checks.rules);
-    if (e->all.result == CHECK_SKIPPED && e->all.kind == EXPECTED_ALWAYS)
-        text_printf("        %s\n", e->all.skipped);
-    for (unsigned v = 0; v < s->plan->variant_count; v++) {
-        const struct checked_goal *own = e->of[v];
-        if (own != NULL && own->result == CHECK_SKIPPED && names_skips)
-            text_printf("        %s: %s\n", s->plan->names[v], own->skipped);
-        else if (own != NULL && checked_goal_blames_runs(own))
-            print_wrong(s, v, "failed", &own->tally);
-    }
-}
-
-/* Prints the invariant violations, if there are any. */
-static void print_invariants(const struct sweep *s)
-{
-    if (s->checks.invariants.result != CHECK_FAILED)
-        return;
-    checked_goal_print(text_out(), palette_for(text_out()), &s->checks.invariants, s->checks.rules);
-    for (unsigned v = 0; v < s->plan->variant_count; v++)
-        print_wrong(s, v, "violated", &s->ledgers[v].invariants.tally);
-}
-
-static bool needs_decided_goals(const struct sweep *s)
-{
-    return s->checks.rules.strict && !s->checks.rules.is_shard;
-}
-
-/* `quiet`: only those that fail the sweep, or that another shard must show. */
-static void print_expectations(const struct sweep *s, bool quiet)
-{
-    const enum check_result failing = needs_decided_goals(s) ? CHECK_SKIPPED : CHECK_UNDECIDED;
-    print_invariants(s);
-    for (size_t i = 0; i < s->checks.expectation_count; i++) {
-        const struct checked_expectation *e = &s->checks.expectations[i];
-        const bool is_unshown = e->all.kind == EXPECTED_SOMETIMES && e->all.result != CHECK_PASSED;
-        if (!quiet || e->worst >= failing || is_unshown)
-            print_judged(s, e);
-    }
-}
-
-/* With --strict, says why the sweep fails. `said`: the topics that the output has already. */
-static void print_untested(struct sweep *s, unsigned said)
-{
-    if (!s->request->strict || !s->checks.has_gaps)
-        return;
-    struct gap *gaps = arena_array(&s->arena, s->plan->variant_count, sizeof *gaps);
-    for (unsigned v = 0; v < s->plan->variant_count; v++)
-        gaps[v] = (struct gap){s->plan->names[v], s->ledgers[v].untested};
-    const char *words = gaps_words(&s->arena, gaps, s->plan->variant_count, UNTESTED_ALL & ~said);
-    const struct palette p = palette_for(text_out());
-    text_printf("  %sFAIL%s  --strict: the runs did not test everything\n", p.bad, p.plain);
-    if (*words != '\0')
-        text_print(words, 8, 92);
-}
-
-/* `quiet`: only those that fail the sweep. */
-static void print_objectives(struct sweep *s, const struct figures *figures, bool quiet)
-{
-    const enum objective_result failing
-        = needs_decided_goals(s) ? OBJECTIVE_TOO_FEW_RUNS : OBJECTIVE_FAIL;
-    const enum objective_result from = quiet ? failing : OBJECTIVE_PASS;
-    for (unsigned v = 0; v < s->plan->variant_count; v++) {
-        const struct objective_verdicts *own = &figures->objectives[v];
-        if (own->count == 0 || objectives_worst(own) < from)
-            continue;
-        if (s->plan->variant_count > 1)
-            text_printf("%s:\n", s->plan->names[v]);
-        objectives_print(text_out(), palette_for(text_out()), &s->arena, own, from);
-    }
-}
 
 /* Runs that end with their steps have different lengths, so their figures rank nothing. */
 static bool is_scripted_test(const struct sweep *s)
@@ -142,28 +48,13 @@ static void print_scripted_opening(const struct sweep *s)
 static void print_scripted_test(struct sweep *s, const struct figures *figures)
 {
     print_scripted_opening(s);
-    struct problem_table with_hints = {0};
     for (unsigned v = 0; v < s->plan->variant_count; v++) {
         if (figures->problems[v].runs == 0)
             continue;
         const struct problem_table table = figures_summary(figures, v);
-        const char *excused = excused_words(&s->arena, &table.excused);
-        if (table.problem_count == 0 && excused == NULL)
-            continue;
-        if (s->plan->variant_count > 1)
-            text_printf("%s:\n", s->plan->names[v]);
-        else
-            with_hints = table;
-        problem_table_print(text_out(), &table,
-                            (struct problem_style){.indent = 2, .only_problems = true});
-        if (excused != NULL)
-            text_printf("    %s\n", excused);
-        text_line("");
+        sweep_print_problems(s, v, &table);
     }
-    print_expectations(s, false);
-    print_objectives(s, figures, false);
-    print_untested(s, 0);
-    problem_table_print_hints(text_out(), &with_hints, 0);
+    sweep_print_checks(s, false, 0);
 }
 
 /* `compare` would repeat the table, unless that has left out rows. */
@@ -208,9 +99,7 @@ static void print_one_variant(struct sweep *s, const struct figures *figures)
     problem_table_print(text_out(), &table, (struct problem_style){.indent = 2});
     if (has_expectation_lines(s) || figures->objectives[0].count > 0)
         text_line("");
-    print_expectations(s, false);
-    print_objectives(s, figures, false);
-    print_untested(s, GAPS_FIRST);
+    sweep_print_checks(s, false, GAPS_FIRST);
     problem_table_print_hints(text_out(), &table, 0);
 }
 
@@ -244,7 +133,7 @@ static void print_variants(struct sweep *s, const struct figures *figures)
         text_printf("No runs of %s.\n",
                     phrase_counted(s->plan->variant_count - rows, "more variant").text);
     print_first_failure(s);
-    print_untested(s, GAPS_FIRST);
+    sweep_print_gaps(s, GAPS_FIRST);
 }
 
 /* The expectations are printed even if the figures could not be read. The results of --causes and
@@ -254,9 +143,7 @@ static void print_text(struct sweep *s, const struct figures *figures, bool has_
     const bool quiet = s->request->quiet, is_scripted = is_scripted_test(s);
     const bool has_summaries = s->request->metrics.count == 0;
     if (quiet || !has_figures) {
-        print_expectations(s, quiet);
-        print_untested(s, 0);
-        print_objectives(s, figures, quiet);
+        sweep_print_checks(s, quiet, 0);
     } else if (is_scripted && has_summaries) {
         print_scripted_test(s, figures);
     } else if (s->plan->variant_count == 1 && figures->problems[0].runs > 0 && has_summaries) {
@@ -368,20 +255,12 @@ enum exit_status sweep_verdict(struct sweep *s, enum pool_end end)
     if (passed && read && !s->request->json)
         sweep_print_pass(s, &figures);
     if (!passed && !s->request->json)
-        summary_print_reason(text_out(), reason);
+        check_print_result(text_out(), MARK_FAIL, "FAILED",
+                           arena_format(&s->arena, "; %s", reason));
     figures_free(&figures);
     if (!read)
         return cli_fail_with(&failure);
     return written == EXIT_WELL && !passed ? EXIT_FAILED : written;
-}
-
-/* More runs could change every other verdict. */
-static void print_certain_failures(const struct sweep *s)
-{
-    print_invariants(s);
-    for (size_t i = 0; i < s->checks.expectation_count; i++)
-        if (checked_goal_blames_runs(&s->checks.expectations[i].all))
-            print_judged(s, &s->checks.expectations[i]);
 }
 
 /* The metrics come from the database, so only the expectations are left. */
@@ -398,10 +277,9 @@ enum exit_status sweep_verdict_unstored(struct sweep *s, bool is_complete)
     if (s->request->json) {
         sweep_print_json(s, &none, false, stdout);
     } else if (is_complete) {
-        print_expectations(s, s->request->quiet);
-        print_untested(s, 0);
+        sweep_print_checks(s, s->request->quiet, 0);
     } else {
-        print_certain_failures(s);
+        sweep_print_certain_failures(s);
     }
     return status;
 }

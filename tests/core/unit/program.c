@@ -55,8 +55,8 @@ static void expect_says(const char *arguments, int status, const char *words)
 
 Test(program, a_run_in_which_all_is_well_exits_with_0_and_shows_its_parts)
 {
-    expect_says("run " QUICK, 0, "What happened");
-    expect_says("run " QUICK, 0, "trace hash");
+    expect_says("run " QUICK, 0, " leads");
+    expect_says("run " QUICK, 0, ", hash ");
     expect_says("check " QUICK, 0, "No errors.");
     expect_says("run - < " QUICK, 0, "PASS");
     expect_says("--version", 0, "conclave ");
@@ -76,7 +76,7 @@ Test(program, a_failed_expectation_exits_with_1_and_is_said_even_when_quiet)
     expect_says(arguments, 1, "FAIL");
     char *db = path_in(folder, "fail.db");
     (void) snprintf(arguments, sizeof arguments, "sweep %s --quiet --seeds 1..3 --db %s", path, db);
-    expect_says(arguments, 1, "FAIL  term_growth > 1000   (3 of 3 runs failed)");
+    expect_says(arguments, 1, "FAIL  term_growth > 1000  violated in 3 of 3 runs");
     free(db);
     free(path);
     remove_folder(folder);
@@ -407,9 +407,9 @@ Test(program, options_that_show_or_store_a_run_do_not_change_it)
     static char said[SAID_MAX];
     char hash[32], arguments[256], *folder = make_folder(), *path = path_in(folder, "runs.db");
     cr_assert_eq(conclave("run " QUICK, said), 0);
-    const char *at = strstr(said, "trace hash ");
+    const char *at = strstr(said, ", hash ");
     cr_assert_not_null(at);
-    (void) snprintf(hash, sizeof hash, "%.16s", at + strlen("trace hash "));
+    (void) snprintf(hash, sizeof hash, "%.16s", at + strlen(", hash "));
     expect_says("run " QUICK " --json", 0, hash);
     expect_says("run " QUICK " --trace /dev/null", 0, hash);
     (void) snprintf(arguments, sizeof arguments, "run " QUICK " --db %s", path);

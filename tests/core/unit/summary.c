@@ -7,50 +7,15 @@
 #include "analysis/runner/repeat.h"
 #include "tests/core/unit/finished.h"
 
-static const char failing[]
-    = "scenario: Steady\nduration: 2s\ncluster: {nodes: 3}\nalgorithm: raft\n"
-      "expect:\n  - safety_violations == 0\n  - term_growth > 1000\n";
-
 static char *summary_of(const struct run_record *record)
 {
     char *text = NULL;
     size_t size = 0;
     FILE *out = open_memstream(&text, &size);
     cr_assert_not_null(out);
-    summary_print(record, NULL, false, out);
+    summary_print(record, NULL, out);
     cr_assert_eq(fclose(out), 0);
     return text;
-}
-
-Test(summary, failures_alone_leave_out_what_passed)
-{
-    struct finished f = finish_run(failing, 1);
-    char *text = NULL;
-    size_t size = 0;
-    FILE *out = open_memstream(&text, &size);
-    summary_print_failures(&f.record, out);
-    (void) fclose(out);
-    cr_expect_not_null(strstr(text, "FAIL"));
-    cr_expect_not_null(strstr(text, "term_growth > 1000"));
-    cr_expect_null(strstr(text, "safety_violations"));
-    cr_expect(run_record_failed(&f.record));
-    free(text);
-    finished_close(&f);
-}
-
-Test(summary, colour_is_only_there_when_asked_for)
-{
-    struct finished f = finish_run(failing, 1);
-    for (int colour = 0; colour <= 1; colour++) {
-        char *text = NULL;
-        size_t size = 0;
-        FILE *out = open_memstream(&text, &size);
-        summary_print(&f.record, NULL, colour, out);
-        (void) fclose(out);
-        cr_expect_eq(strchr(text, '\033') != NULL, colour);
-        free(text);
-    }
-    finished_close(&f);
 }
 
 Test(summary, a_run_is_told_in_the_words_of_its_system)
@@ -156,12 +121,14 @@ Test(summary, metrics_that_do_not_apply_are_left_out_and_others_have_units)
     static const char *const absent[]
         = {"lock",          "double_grant",    "stale_writes", "client_availability",
            "recovery_time", "between_regions", "wide_area",    "liveness_checks",
-           " \n",           "(is 0."};
+           " \n",           " is 0."};
     for (size_t i = 0; i < sizeof absent / sizeof *absent; i++)
         cr_expect_null(strstr(metrics, absent[i]), "%s in %s", absent[i], metrics);
     cr_expect_not_null(strstr(metrics, "effective_split_brain_time"));
-    cr_expect_not_null(strstr(metrics, " %)\n"), "%s", metrics);
-    cr_expect_not_null(strstr(metrics, " ms)\n"), "%s", metrics);
+    const char *goals = strstr(metrics, "\nExpectations\n");
+    cr_assert_not_null(goals);
+    cr_expect_not_null(strstr(goals, " %\n"), "%s", metrics);
+    cr_expect_not_null(strstr(goals, " ms\n"), "%s", metrics);
     free(text);
     finished_close(&f);
 }
@@ -209,7 +176,7 @@ Test(summary, a_process_that_ends_by_itself_is_told_and_one_that_was_stopped_is_
     size_t size = 0;
     FILE *out = open_memstream(&text, &size);
     cr_assert_not_null(out);
-    summary_print(&f.record, &e, false, out);
+    summary_print(&f.record, &e, out);
     cr_assert_eq(fclose(out), 0);
     cr_expect_not_null(strstr(text, "n1's process ended: "), "%s", text);
     cr_expect_not_null(strstr(text, "n2's process ended by itself\n"), "%s", text);

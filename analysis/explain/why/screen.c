@@ -1,0 +1,222 @@
+#include "analysis/explain/why/screen.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "analysis/base/palette.h"
+#include "analysis/base/text.h"
+#include "analysis/explain/advice/of_run.h"
+#include "analysis/explain/blame/ranking_text.h"
+#include "analysis/explain/contributors/text.h"
+#include "analysis/explain/why/print.h"
+#include "analysis/problems/problem_checks.h"
+#include "scenarios/language/text/ascii.h"
+#include "scenarios/language/text/wording.h"
+#include "sim/observe/storms.h"
+
+#define EXPLAINED_SHARE 0.9 /* of an outage; smaller parts are left to --all */
+
+static double leader_changes(const struct run_record *record)
+{
+    return metric_of_run(&record->result, "leader_moves")->lo;
+}
+
+void why_screen_open(struct why_screen *s, const struct run_record *record, struct why_overview *o)
+{
+    *s = (struct why_screen){.record = record, .overview = o};
+    s->has_problem = o->failed != NULL || o->table.problem_count > 0 || run_record_failed(record)
+                     || leader_changes(record) >= MANY_LEADER_CHANGES;
+    for (unsigned i = 0; i < SECTION_COUNT; i++)
+        (void) builder_open(&s->sections[i], &o->arena);
+}
+
+static bool is_empty(struct why_screen *s, enum why_section section)
+{
+    return ftell(why_section(s, section)) == 0;
+}
+
+/* ---- Problem --------------------------------------------------------------------------------- */
+
+static void write_goal(FILE *out, const struct why_screen *s, const struct user_goal *g)
+{
+    const struct phrase value = user_goal_value(&s->overview->goals, g, s->record);
+    if (g->kind == USER_EXPECTS && s->record->expectations[g->index].truth == TRUTH_UNDECIDED) {
+        fprintf(out, "%s is undecided\n", g->text);
+        return;
+    }
+    fprintf(out, "%s%s", g->text, g->kind == USER_REJECTS ? "" : " fails");
+    if (strcmp(value.text, "-") != 0)
+        fprintf(out, ": it is %s%s", value.text, g->kind == USER_OBJECTIVE ? " in this run" : "");
+    fputc('\n', out);
+}
+
+static void write_row(FILE *out, struct why_screen *s, const struct problem_row *row)
+{
+    struct why_overview *o = s->overview;
+    const struct storm_row *storm = &o->table.sums.largest_storm;
+    const struct check_line line
+        = problem_check(&o->arena, &s->record->scenario->wording, &o->table, row);
+    const bool is_first = is_empty(s, SECTION_PROBLEM);
+    fputs(is_first ? "" : "also: ", out);
+    if (row->topic == TOPIC_STORMS) {
+        const uint64_t count = o->table.sums.storms.count;
+        fputs(count > 1 ? phrase_format("%" PRIu64 " election storms, the largest", count).text
+                        : "election storm",
+              out);
+        fprintf(out, " for %s, from %s: %s, %" PRIu32 " won\n",
+                phrase_time(storm->end - storm->begin).text, phrase_time(storm->begin).text,
+                phrase_counted(storm->rounds, "round").text, storm->won);
+    } else if (row->topic < TOPIC_STORMS) {
+        fprintf(out, "%s: %s\n", row->label, row->text);
+    } else {
+        fprintf(out, "%s: %s\n%s\n", line.subject, line.value,
+                is_first && line.details != NULL ? line.details : "");
+    }
+}
+
+static void write_no_problem(FILE *out, struct why_screen *s, bool is_chosen)
+{
+    const struct run_result *r = &s->record->result;
+    const struct problem_table *table = &s->overview->table;
+    fprintf(out, "none with seed %" PRIu64 "%s%s\n", r->seed,
+            is_chosen ? "" : ", the only one tried",
+            scenario_expect_count(s->record->scenario) > 0 ? "; no expectation fails" : "");
+    if (problem_has_only_stale_writes(table))
+        fprintf(out, "It has %s, which --for 'stale_writes > 0' explains.\n",
+                phrase_counted(table->sums.stale_writes.count, "stale write").text);
+    const bool is_open = problems_end_in_outage(s->record);
+    if (table->sums.outages.runs > 0)
+        fprintf(out, "The longest outage took %s%s.\n",
+                phrase_seconds(table->sums.outages.worst).text,
+                is_open ? "; the run ended during an outage" : "");
+    s->has_how = why_overview_print_uneventful(out, s->record);
+}
+
+void why_screen_add_problems(struct why_screen *s, bool is_chosen)
+{
+    const struct why_overview *o = s->overview;
+    FILE *out = why_section(s, SECTION_PROBLEM);
+    for (const struct user_goal *g = o->goals.all; g < o->goals.all + o->goals.count; g++)
+        if (user_goal_fails(&o->goals, g, s->record))
+            write_goal(out, s, g);
+    for (unsigned i = 0; i < o->table.problem_count; i++)
+        write_row(out, s, &o->table.rows[i]);
+    if (!s->has_problem)
+        write_no_problem(out, s, is_chosen);
+    else if (is_empty(s, SECTION_PROBLEM) && !run_record_is_complete(s->record))
+        fputs("the run ended early\n", out);
+    else if (is_empty(s, SECTION_PROBLEM))
+        wording_print(out, &s->record->scenario->wording, "%.0f leader changes\n",
+                      leader_changes(s->record));
+    client_bugs_print(why_section(s, SECTION_BUG), s->record->scenario, &o->bugs);
+}
+
+/* ---- Cause and How --------------------------------------------------------------------------- */
+
+void why_screen_add_causes(struct why_screen *s)
+{
+    const struct why_overview *o = s->overview;
+    struct mechanism m = o->mechanism;
+    if (s->has_problem)
+        ranking_print_brief(why_section(s, SECTION_CAUSE), s->record, &o->ranking, o->measures);
+    const bool is_of_storm = o->scope.subject == OF_STORM;
+    if (!is_of_storm && m.rounds + m.pre_votes < STORM_ROUNDS_MIN)
+        m.rounds = m.pre_votes = 0;
+    mechanism_print(why_section(s, SECTION_HOW), s->record, &m);
+    const bool most_rounds_fail = 2 * m.rounds > o->table.sums.largest_storm.rounds;
+    s->has_how |= is_of_storm && most_rounds_fail && !is_empty(s, SECTION_CAUSE);
+}
+
+static int longest_first(const void *a, const void *b)
+{
+    const struct outage_part *x = a, *y = b;
+    if (x->duration != y->duration)
+        return x->duration > y->duration ? -1 : 1;
+    return (x->begin > y->begin) - (x->begin < y->begin);
+}
+
+void why_screen_add_outage(struct why_screen *s, const char *story, const struct account *account)
+{
+    if (s->has_how)
+        return;
+    s->has_how = true;
+    FILE *out = why_section(s, SECTION_HOW);
+    struct outage_part *parts = arena_array(&s->overview->arena, account->count + 1, sizeof *parts);
+    size_t count = 0;
+    sim_ns whole = 0, told = 0;
+    for (size_t i = 0; i < account->count; i++) {
+        whole += account->parts[i].duration;
+        if (account->parts[i].kind != PART_REST && account->parts[i].kind != PART_UNDECIDED)
+            parts[count++] = account->parts[i];
+    }
+    qsort(parts, count, sizeof *parts, longest_first);
+    if (is_empty(s, SECTION_CAUSE))
+        fprintf(why_section(s, SECTION_CAUSE), "%s\n", story);
+    else if (count == 0 || subject_is_elections(s->overview->scope.subject))
+        fprintf(out, "%s\n", story);
+    if (subject_is_elections(s->overview->scope.subject))
+        return; /* the problem is that it happened, and not how long it took */
+    for (size_t i = 0; i < count && (double) told < EXPLAINED_SHARE * (double) whole; i++) {
+        fprintf(out, "%s of %s: %s\n", phrase_time(parts[i].duration).text, phrase_time(whole).text,
+                parts[i].what);
+        told += parts[i].duration;
+    }
+}
+
+void why_screen_add_blame(struct why_screen *s, const struct blame *blame)
+{
+    FILE *out = why_section(s, SECTION_CAUSE);
+    if (blame->outcome == BLAME_CONFIRMED) {
+        fault_print_itself(out, s->record, blame->fault);
+        fault_print_aside(out, s->record, blame->fault, blame->fault);
+        fputs("\nWithout it, this does not happen.\n", out);
+    } else {
+        blame_print(out, "", s->record, blame, NO_FAULT);
+        fputs(is_empty(s, SECTION_CAUSE) ? "" : "\n", out);
+    }
+}
+
+void why_screen_add_safety(struct why_screen *s, const struct safety_explained *safety)
+{
+    const struct contributor_findings *contributors = &s->overview->of_safety;
+    FILE *cause = why_section(s, SECTION_CAUSE), *how = why_section(s, SECTION_HOW);
+    if (safety->is_due_to_guard)
+        why_print_guard(cause, s->record);
+    if (!contributors->keeps_faults)
+        contributors_print(cause, "", s->record, contributors);
+    why_screen_add_blame(s, &safety->blame);
+    if (contributors->keeps_faults)
+        contributors_print(cause, CONTRIBUTORS_LABEL, s->record, contributors);
+    const bool has_fault = safety->blame.outcome == BLAME_CONFIRMED;
+    const sim_ns from = has_fault ? s->record->result.faults[safety->blame.fault].begin : -1;
+    for (size_t i = 0; i < safety->chain.count; i++) {
+        const struct chain_step *step = &safety->chain.steps[i];
+        const bool is_cause
+            = step->at == from
+              && starts_with(step->text, fault_name(s->record, safety->blame.fault).text);
+        if (step->at >= from && !is_cause)
+            fprintf(how, "%s  %s\n", phrase_instant(step->at).text, step->text);
+    }
+    s->has_how = true;
+}
+
+/* Without a problem, nothing has a cause, so all lines continue the first section. */
+const char *why_screen_print(struct why_screen *s)
+{
+    static const char *const labels[SECTION_DETAILS] = {"Problem", "Bug", "Cause", "How", "Log"};
+    const struct palette p = palette_for(text_out());
+    for (unsigned i = 0; i < SECTION_DETAILS; i++) {
+        const char *label
+            = s->has_problem || (i != SECTION_CAUSE && i != SECTION_HOW) ? labels[i] : "";
+        const char *line = builder_close(&s->sections[i]);
+        line += strspn(line, "\n");
+        const int length = (int) strcspn(line, "\n");
+        const bool is_bad = s->has_problem && i == SECTION_PROBLEM;
+        if (length > 0)
+            text_printf("%s%s%s%*s%.*s\n", is_bad ? p.bad : "", label, is_bad ? p.plain : "",
+                        LABEL_WIDTH - text_width(label), "", length, line);
+        text_indent(text_out(), line + length, LABEL_WIDTH);
+    }
+    return builder_close(&s->sections[SECTION_DETAILS]);
+}

@@ -1,0 +1,167 @@
+#include "analysis/run/screen.h"
+
+#include <inttypes.h>
+#include <limits.h>
+#include <string.h>
+
+#include "analysis/base/builder.h"
+#include "analysis/base/grid.h"
+#include "analysis/base/text.h"
+#include "analysis/run/events.h"
+#include "analysis/runner/next.h"
+#include "scenarios/language/text/ascii.h"
+
+#define SCREEN_LINES 24
+#define SCREEN_COLUMNS 80
+#define FRAME_LINES 5 /* Result, Next, and three empty ones */
+#define EVENT_LINES_MIN 5
+#define EVENT_LINES_MAX 9
+
+const char *screen_heading(struct arena *arena, const struct scenario *s, sim_ns length,
+                           uint64_t first_seed, uint64_t runs)
+{
+    struct builder b;
+    FILE *out = builder_open(&b, arena);
+    fputs(strcmp(s->file, "-") == 0 ? s->title : next_name(arena, s->file), out);
+    if (*s->variant != '\0')
+        fprintf(out, " [%s]", s->variant);
+    fprintf(out, ": %s, %s", *s->system != '\0' ? s->system : s->algorithm->name,
+            phrase_counted(scenario_first_members(s), "node").text);
+    if (length != TIME_NONE)
+        fprintf(out, ", %s", phrase_time(length).text);
+    if (runs == 1)
+        fprintf(out, ", seed %" PRIu64, first_seed);
+    else /* with `draw`, other seeds can have another algorithm and size */
+        fprintf(out, "%s seeds %" PRIu64 "..%" PRIu64,
+                scenario_draws(s) ? " in the first of the" : ",", first_seed,
+                first_seed + runs - 1);
+    return builder_close(&b);
+}
+
+/* ---- Metrics --------------------------------------------------------------------------------- */
+
+/* Whether a check has the metric's value: its warning, or a goal that compares only this metric. */
+static bool is_in_checks(const struct check_list *list, const char *name)
+{
+    for (size_t i = 0; i < list->count; i++) {
+        const struct check_line *line = &list->lines[i];
+        if (!starts_with(line->subject, name) || line->value == NULL)
+            continue;
+        const char *rest = line->subject + strlen(name);
+        if (*rest == '\0' || (strspn(rest, " <=>") > 1 && starts_with(line->value, "is ")))
+            return true;
+    }
+    return false;
+}
+
+static bool are_alike(const struct run_result *r, const char *a, const char *b)
+{
+    return figures_alike(metric_of_run(r, a)->lo, metric_of_run(r, b)->lo);
+}
+
+static bool is_news(const struct run_screen *s, const char *name)
+{
+    const struct run_result *r = &s->record->result;
+    if (!metric_of_run(r, name)->defined || is_in_checks(&s->verdict->list, name))
+        return false;
+    for (unsigned i = 0; i < s->metrics.count; i++)
+        if (metric_of_run(r, s->metrics.texts[i]) == metric_of_run(r, name))
+            return false;
+    if (strcmp(name, "downtime.max") == 0)
+        return !are_alike(r, name, "failover_time.max") && !are_alike(r, name, "downtime.total");
+    if (strcmp(name, "write_outage.max") == 0)
+        return !is_in_checks(&s->verdict->list, "write_outage.total")
+               || !are_alike(r, name, "write_outage.total");
+    return strcmp(name, "stale_writes") != 0 || metric_of_run(r, name)->lo > 0;
+}
+
+static void add_metric(struct grid *g, const struct run_result *r, const char *name)
+{
+    const uint32_t i = metric_find(name, strlen(name));
+    GRID_ROW(g, name, phrase_metric_value(metric_infos[i].unit, &r->metrics[i]).text);
+}
+
+static bool has_row(const struct grid *g, const char *name)
+{
+    for (size_t i = 0; i < g->cell_count; i += 2)
+        if (metric_find(g->cells[i].text, strlen(g->cells[i].text))
+            == metric_find(name, strlen(name)))
+            return true;
+    return false;
+}
+
+/* A check shows only the left side of its comparison. */
+static bool is_hidden_in_failure(const struct run_screen *s, const char *name)
+{
+    const struct scenario *scenario = s->record->scenario;
+    for (uint32_t i = 0; i < scenario_expect_count(scenario); i++) {
+        const struct expectation *e = &scenario->expectations[i];
+        const bool fails = !e->sometimes && s->record->expectations[i].truth == TRUTH_FALSE;
+        if (fails && strstr(e->text, name) != NULL && expression_has_metric(e->expression, name))
+            return is_news(s, name);
+    }
+    return false;
+}
+
+/* A scripted test makes its outages on purpose, so their lengths say nothing. */
+static void print_metrics(FILE *out, struct arena *arena, const struct run_screen *s)
+{
+    static const char *const usual[] = {"failover_time.max", "downtime.max", "downtime.total",
+                                        "write_outage.max",  "stale_writes", "leader_changes"};
+    struct grid g = {.arena = arena, .alignment = "ll"};
+    for (size_t i = 0; i < sizeof usual / sizeof *usual; i++)
+        if (!s->record->scenario->ends_with_steps && is_news(s, usual[i]))
+            add_metric(&g, &s->record->result, usual[i]);
+    for (uint32_t i = 0; i < metric_count(); i++)
+        if (is_hidden_in_failure(s, metric_infos[i].name) && !has_row(&g, metric_infos[i].name))
+            add_metric(&g, &s->record->result, metric_infos[i].name);
+    for (unsigned i = 0; i < s->metrics.count; i++)
+        add_metric(&g, &s->record->result, s->metrics.texts[i]);
+    if (g.cell_count == 0)
+        return;
+    grid_write_text(out, &g, INT_MAX);
+    fputc('\n', out);
+}
+
+/* ---- The screen ------------------------------------------------------------------------------ */
+
+static void print_body(FILE *out, struct arena *arena, const struct run_screen *s)
+{
+    print_metrics(out, arena, s);
+    check_list_print(out, &s->verdict->list, 0);
+}
+
+/* The events get the lines that the rest leaves on a standard screen, whatever the real one is. */
+static unsigned lines_for_events(struct arena *arena, const struct run_screen *s,
+                                 const char *heading)
+{
+    struct builder whole, fitted;
+    FILE *out = builder_open(&whole, arena);
+    fputs(heading, out);
+    print_body(out, arena, s);
+    text_fit(builder_open(&fitted, arena), builder_close(&whole), SCREEN_COLUMNS);
+    unsigned left = SCREEN_LINES - FRAME_LINES;
+    for (const char *c = builder_close(&fitted); *c != '\0' && left > EVENT_LINES_MIN; c++)
+        left -= *c == '\n';
+    return left < EVENT_LINES_MAX ? left : EVENT_LINES_MAX;
+}
+
+void screen_print(FILE *out, struct arena *arena, const struct run_screen *s)
+{
+    const struct run_record *record = s->record;
+    const struct check_list *list = &s->verdict->list;
+    const char *heading = arena_format(
+        arena, "%s, hash %016" PRIx64 "\n",
+        screen_heading(arena, record->scenario, record->result.ended_at, record->result.seed, 1),
+        run_record_hash(record));
+    fprintf(out, "%s\n", heading);
+    events_print(out, record, s->endings, s->table, lines_for_events(arena, s, heading));
+    fputc('\n', out);
+    print_body(out, arena, s);
+    fputc('\n', out);
+    run_verdict_print_result(out, s->verdict, s->status);
+    const char *next = check_list_next(list);
+    if (next == NULL && list->marked[MARK_FAIL] + list->marked[MARK_WARN] == 0)
+        next = next_more_seeds(arena, record->scenario);
+    check_print_next(out, next);
+}

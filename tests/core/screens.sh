@@ -1,0 +1,51 @@
+#!/usr/bin/env bash
+# screens.sh CONCLAVE: the layout of `run` and `why`.
+source "$(dirname "$0")/../library"
+cd "$work"
+scenario() { echo "{cluster: {nodes: 3}, $1}" >s.yaml; }
+
+# ---- A screen fits, and --all only appends ----
+for command in 'run quickstart' 'run latency-storm' 'run quickstart --runs 3' 'run stories/lease' 'why quickstart' 'why latency-storm --no-advice'; do
+    read -ra words <<<"$command"
+    COLUMNS=80 ends_with 0 "${words[@]}" && cp out screen
+    [ "$(wc -l <screen)" -le 24 ] || fail 'the screen is too long'
+    COLUMNS=80 ends_with 0 "${words[@]}" --all
+    [[ $(cat out) == "$(cat screen)"?* ]] || fail '--all does not append to the screen'
+done
+
+# ---- Folded events keep the fault, the incident and its end. Next has the name, wherever the file is ----
+CONCLAVE_SCENARIOS=$root/scenarios ends_with 0 run latency-storm
+matches '…  ' ' 60.000 s  latency' ' s  election storm' ' 12[0-9.]+ s  n. leads' '^Next: conclave why latency-storm --seed 1$'
+[ "$(grep -c ^WARN out)" = 3 ] || fail 'not one warning for each problem'
+ends_with 0 run latency-storm --json && warns_of 'storms downtime leader_changes'
+
+# ---- A run says what it has not shown ----
+scenario 'algorithm: lease, duration: 2m, lease: {lease_duration: 10s}, faults: [{at: 30s, for: 15s, pause: leader}]'
+ends_with 0 run s.yaml && matches '^WARN  split_brain' '^SKIP .*lease_exclusive' '^OK    no storm$'
+ends_with 0 run stories/lease/holder-crashes --all && matches 'downtime +not measured'
+ends_with 0 why quickstart && says 'the only one tried' 'Next: conclave run quickstart --runs 100'
+
+# ---- Without --for, `shrink` keeps the worst warning ----
+ends_with 0 shrink s.yaml -o small.yaml && ends_with 0 run small.yaml --json && is metrics.split_brain 1
+
+# ---- Stale writes get a warning without split brain, too ----
+scenario 'algorithm: raft, duration: 9s, raft: {leader_lease: true}, faults: [{at: 5s..6s, for: 3s, isolate: leader}],
+    workload: {interval: 20ms, duration: 100ms, acknowledged_by: resource}'
+ends_with 0 run s.yaml --runs 20 && matches '^WARN  stale_writes' '^OK .*split brain'
+
+# ---- --quiet is silent about a pass, but not about an undecided objective ----
+scenario 'algorithm: raft, duration: 3s, faults: [{at: 1s..2s, crash: leader}], objectives: [failover_time.p99 < 2s]'
+ends_with 0 run s.yaml --quiet && matches ^UNDECIDED
+ends_with 0 sweep s.yaml --runs 2 --quiet && matches ^UNDECIDED
+ends_with 0 run s.yaml --quiet --set 'objectives=[]' && omits .
+
+# ---- A hint leads to a key that does what was meant ----
+hints() { scenario "duration: 9s, $2" && refuses "$1" run s.yaml; }
+hints '`failure_timeout: 500ms`' 'algorithm: bully, timeout: 500ms'
+hints '`detection_timeout`' 'algorithm: bully, bully: {timeout: 1s}'
+hints '`retry_period`' 'algorithm: lease, lease: {renew: 3s}'
+hints '`expect: ' 'algorithm: raft, thresholds: [storms == 0]'
+hints 'faults: [' 'algorithm: raft, clock_drift: 1%'
+hints 'one more group' 'algorithm: raft, faults: [{at: 1s, partition: [[n1], rest]}]'
+refuses '`--runs`' run quickstart -n 3
+refuses '`--json`' run quickstart --export-json
