@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "analysis/base/phrase_goal.h"
 #include "analysis/statistics/decision.h"
 #include "scenarios/language/expression/reading.h"
 
@@ -172,15 +173,12 @@ bool user_goal_fails(const struct user_goals *goals, const struct user_goal *goa
 struct phrase user_goal_value(const struct user_goals *goals, const struct user_goal *goal,
                               const struct run_record *record)
 {
-    double value;
     if (goal->kind == USER_OBJECTIVE) {
         const struct objective_verdict verdict = verdict_of_run(goals, goal, record);
         return objective_value(&verdict);
     }
-    return goal->expression != NULL
-                   && expression_value(goal->expression, metrics_for(goal, record), &value)
-               ? phrase_value(goal->expression, value)
-               : phrase_format("-");
+    return goal->expression != NULL ? phrase_goal_value(goal->expression, metrics_for(goal, record))
+                                    : phrase_format("-");
 }
 
 /* ---- Runs ------------------------------------------------------------------------------------ */

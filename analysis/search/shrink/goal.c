@@ -4,6 +4,7 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
+#include "analysis/base/phrase_goal.h"
 #include "analysis/record/labels.h"
 #include "analysis/record/phrase_node.h"
 #include "analysis/runner/summary/steps.h"
@@ -341,5 +342,5 @@ void goal_tell(FILE *out, const struct goal *goal, const struct run_record *reco
     const struct metric_value *metrics
         = goal->is_from_tail ? run_record_judged(record) : record->result.metrics;
     if (expression_value(goal->expression, metrics, &value))
-        fprintf(out, " (the left side is %s)", phrase_value(goal->expression, value).text);
+        fprintf(out, " (the left side is %s)", phrase_goal_value(goal->expression, metrics).text);
 }
