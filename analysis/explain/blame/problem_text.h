@@ -1,4 +1,4 @@
-/* The rows of the summary of `run` as sentences, so that `why` and `shrink` name the same problems
+/* The rows of the summary of `run` as sentences, so that `why` names the same problems
  * with the same values. */
 #ifndef CONCLAVE_EXPLAIN_BLAME_PROBLEM_TEXT_H
 #define CONCLAVE_EXPLAIN_BLAME_PROBLEM_TEXT_H

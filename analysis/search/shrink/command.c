@@ -8,7 +8,6 @@
 #include "analysis/base/output.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
-#include "analysis/explain/blame/problem_text.h"
 #include "analysis/problems/problem_checks.h"
 #include "analysis/runner/advise.h"
 #include "analysis/runner/load.h"
@@ -178,7 +177,7 @@ static enum exit_status refuse_without_goal(const struct run_record *record)
     FILE *out = builder_open(&b, &arena);
     if (table.problem_count > 0) {
         fputs(". Its worst problem:\n", out);
-        problem_print(out, &table.rows[0], &record->result);
+        findings_tell_worst(out, &record->scenario->wording, &table);
     }
     const char *line = builder_close(&b);
     const char *worst = arena_format(&arena, "%.*s", (int) (b.size > 0 ? b.size - 1 : 0), line);

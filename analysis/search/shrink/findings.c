@@ -8,18 +8,32 @@
 #include "analysis/explain/blame/problem_text.h"
 #include "analysis/explain/blame/ranking_text.h"
 #include "analysis/explain/tally/breakdown.h"
+#include "analysis/problems/problem_checks.h"
 #include "analysis/runner/repeat.h"
 
 /* ---- The worst problem ----------------------------------------------------------------------- */
 
-static void tell_worst(FILE *out, const char *where, const struct problem_table *table,
-                       const struct run_record *record)
+void findings_tell_worst(FILE *out, const struct wording *wording,
+                         const struct problem_table *table)
 {
-    const struct problems problems = problems_of(record, 0);
-    const bool is_marked = table->problem_count > 0;
-    fprintf(out, "%s of the %s:\n  ", is_marked ? "Worst problem" : "Result", where);
-    problem_print(out, is_marked ? &table->rows[0] : problems_unmarked_row(table, &problems),
-                  &record->result);
+    struct arena arena = {0};
+    struct check_list list = {.arena = &arena};
+    if (table->problem_count > 0) {
+        check_list_add(&list, problem_check(&arena, wording, table, &table->rows[0]));
+    } else {
+        const struct problem_row *row = problems_unmarked_row(table, &table->problems);
+        check_list_add_text(&list, MARK_NOTE,
+                            arena_format(&arena, "%s: %s", row->label, row->text));
+    }
+    check_list_print(out, &list, 2);
+    arena_free(&arena);
+}
+
+static void tell_worst(FILE *out, const char *where, const struct problem_table *table,
+                       const struct wording *wording)
+{
+    fprintf(out, "%s of the %s:\n", table->problem_count > 0 ? "Worst problem" : "Result", where);
+    findings_tell_worst(out, wording, table);
 }
 
 static void tell_problems(FILE *out, const struct run_record *small,
@@ -32,9 +46,9 @@ static void tell_problems(FILE *out, const struct run_record *small,
     const struct problem_table now
         = problem_table_of(&arena, &original->scenario->wording, &problems, &sums);
     const struct problem_table before = problem_table_of_run(&arena, original);
-    tell_worst(out, "small scenario", &now, small);
+    tell_worst(out, "small scenario", &now, &original->scenario->wording);
     if (summary_worst_topic(&now) != summary_worst_topic(&before))
-        tell_worst(out, "original run", &before, original);
+        tell_worst(out, "original run", &before, &original->scenario->wording);
     arena_free(&arena);
 }
 
