@@ -344,12 +344,13 @@ bool problem_start_matters(const struct problem_sums *p)
 static void say_availability(const struct row_writer *w)
 {
     const struct problem_sums *p = w->sums;
+    const bool lacks_only_start = p->downtime == 0 && p->startup_time > 0;
     SAY(w, "; " LABEL_AVAILABILITY " ");
     if (p->ended_early.runs > 0)
         say_early_end(w);
     else
         SAY(w, "%s%s", phrase_metric(UNIT_RATIO, p->availability / (double) p->runs).text,
-            problem_start_matters(p) ? " (including start-up)" : "");
+            lacks_only_start || problem_start_matters(p) ? " (including start-up)" : "");
 }
 
 static void say_outages(const struct row_writer *w)
