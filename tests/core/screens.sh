@@ -25,7 +25,19 @@ ends_with 0 run s.yaml && matches '^WARN  split_brain' '^SKIP .*lease_exclusive'
 ends_with 0 run stories/lease/holder-crashes --all && matches 'downtime +not measured'
 ends_with 0 why quickstart && says 'the only one tried' 'Next: conclave run quickstart --runs 100'
 
+# ---- A value that the end of the run has cut off is a lower bound, and no other value is ----
+scenario 'algorithm: raft, duration: 9s, faults: [{at: 2s, crash: leader}, {at: 5s, crash: leader}], expect: [failover_time.max < 2s, startup_time < 2s]'
+ends_with 1 run s.yaml && matches '^FAIL .* is >= 4 s$' '^PASS .* is [0-9]+ ms$'
+ends_with 0 why s.yaml --no-advice && says 'it is >= 4 s' 'In one of the outages'
+ends_with 0 shrink s.yaml && says 'the left side is >= ' && matches '^  WARN  downtime.total'
+
+# ---- `why` repeats --for as typed, and counts the rounds of an outage that took several timeouts ----
+scenario 'algorithm: raft, duration: 30s, network: {latency: 1ms..5ms, loss: 2%}, faults: [{at: 10s, for: 5s, crash: leader}]'
+ends_with 0 why s.yaml --seed 941 --no-advice --for 'failover_time.max > 600ms'
+matches '^Problem  failover_time.max > 600ms holds' '^How +2 rounds failed' && omits 'In one of the outages'
+
 # ---- Without --for, `shrink` keeps the worst warning ----
+scenario 'algorithm: lease, duration: 2m, lease: {lease_duration: 10s}, faults: [{at: 30s, for: 15s, pause: leader}]'
 ends_with 0 shrink s.yaml -o small.yaml && ends_with 0 run small.yaml --json && is metrics.split_brain 1
 
 # ---- Stale writes get a warning without split brain, too ----

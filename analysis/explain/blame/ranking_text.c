@@ -181,10 +181,11 @@ static void put_remarks(const struct writer *t, const struct attribution *a)
 
 /* ---- Causes ---------------------------------------------------------------------------------- */
 
+/* With a load, the measure is the union of the downtime and the write outages. */
 static const char *downtime_noun(const struct writer *t)
 {
     if (scenario_has_load(t->record->scenario))
-        return "time without writes";
+        return "time without service";
     const bool has_start = t->ranking->includes_start || result_never_led(&t->record->result);
     return has_start ? "time without a leader" : LABEL_DOWNTIME;
 }
@@ -349,7 +350,7 @@ static void put_other(const struct writer *t, const struct ranked_entry *e)
     fputs(" adds ", t->out);
     if (saved[MEASURE_DOWNTIME] > 0)
         fprintf(t->out, "%s %s%s", phrase_time(saved[MEASURE_DOWNTIME]).text,
-                scenario_has_load(t->record->scenario) ? "without writes" : "of " LABEL_DOWNTIME,
+                scenario_has_load(t->record->scenario) ? "without service" : "of " LABEL_DOWNTIME,
                 adds_elections(e) ? " and " : "");
     if (adds_elections(e))
         fputs(phrase_counted((uint64_t) saved[MEASURE_ELECTIONS], "election").text, t->out);

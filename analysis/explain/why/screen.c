@@ -45,7 +45,11 @@ static void write_goal(FILE *out, const struct why_screen *s, const struct user_
         fprintf(out, "%s is undecided\n", g->text);
         return;
     }
-    fprintf(out, "%s%s", g->text, g->kind == USER_REJECTS ? "" : " fails");
+    if (g->kind == USER_REJECTS) /* the goal is the negation of what the user has typed */
+        fprintf(out, "%.*s holds", (int) (strlen(g->text) - strlen("not ()")),
+                g->text + strlen("not ("));
+    else
+        fprintf(out, "%s fails", g->text);
     if (strcmp(value.text, "-") != 0)
         fprintf(out, ": it is %s%s", value.text, g->kind == USER_OBJECTIVE ? " in this run" : "");
     fputc('\n', out);
@@ -121,7 +125,9 @@ void why_screen_add_causes(struct why_screen *s)
     if (s->has_problem)
         ranking_print_brief(why_section(s, SECTION_CAUSE), s->record, &o->ranking, o->measures);
     const bool is_of_storm = o->scope.subject == OF_STORM;
-    if (!is_of_storm && m.rounds + m.pre_votes < STORM_ROUNDS_MIN)
+    /* A few failed rounds explain why one outage took several timeouts. */
+    const bool is_of_one_outage = s->has_problem && o->table.sums.outages.count == 1;
+    if (!is_of_storm && !is_of_one_outage && m.rounds + m.pre_votes < STORM_ROUNDS_MIN)
         m.rounds = m.pre_votes = 0;
     mechanism_print(why_section(s, SECTION_HOW), s->record, &m);
     const bool most_rounds_fail = 2 * m.rounds > o->table.sums.largest_storm.rounds;
@@ -151,12 +157,17 @@ void why_screen_add_outage(struct why_screen *s, const char *story, const struct
             parts[count++] = account->parts[i];
     }
     qsort(parts, count, sizeof *parts, longest_first);
+    /* One election of many can have another fault behind it than their number has. */
+    const bool is_example = s->has_problem && subject_is_elections(s->overview->scope.subject)
+                            && metric_of_run(&s->record->result, "elections")->lo > 1;
     if (is_empty(s, SECTION_CAUSE))
         fprintf(why_section(s, SECTION_CAUSE), "%s\n", story);
     else if (count == 0 || subject_is_elections(s->overview->scope.subject))
-        fprintf(out, "%s\n", story);
+        fprintf(out, "%s%s\n", is_example ? "For example: " : "", story);
     if (subject_is_elections(s->overview->scope.subject))
         return; /* the problem is that it happened, and not how long it took */
+    if (count > 0 && s->has_problem && s->overview->table.sums.outages.count > 1)
+        fputs("In one of the outages:\n", out);
     for (size_t i = 0; i < count && (double) told < EXPLAINED_SHARE * (double) whole; i++) {
         fprintf(out, "%s of %s: %s\n", phrase_time(parts[i].duration).text, phrase_time(whole).text,
                 parts[i].what);

@@ -57,7 +57,7 @@ static const struct {
 
 const struct algorithm_remedy algorithm_remedies[] = {
     {"bully", "quorum_lease", "always", "with short timeouts, lost messages cause more downtime"},
-    {"lease", "request_timeout", "2s", "a request to a slow store fails after that time"},
+    {"lease", "request_timeout", "2s", "a request to a slow store fails after the request timeout"},
     {"vrrp", "track_script", "true", "a spurious failure of the script causes a failover"},
     {"patroni", "synchronous_mode", "true", "each write waits for a standby"},
     {"redis_sentinel", "min_replicas_to_write", "1", "a master without a replica refuses writes"},
