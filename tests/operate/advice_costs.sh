@@ -6,7 +6,7 @@ cd "$work"
 # The present settings have no leader in the short trials, and recover from a crash only by luck.
 echo '{algorithm: raft, raft: {election_timeout: 150ms..151ms}, cluster: {nodes: 5}, network: {latency: 7ms..8ms},
   duration: 30s, faults: [{at: 15s..16s, crash: leader}]}' >s.yaml
-ends_with 0 why s.yaml --seed 1
+in_full 0 why s.yaml --seed 1
 says 'raft.election_timeout=150ms..300ms'
 omits 'follower isolated' 'no recovery'
 

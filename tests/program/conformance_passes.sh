@@ -122,11 +122,11 @@ ends_with 0 run suite --db suite.db && says '1 file passed, 1 skipped' 'needs no
 ends_with 1 run suite --strict
 ends_with 1 check suite --strict
 ends_with 1 run suite/deep && says 'nothing was tested'
-ends_with 1 run suite fails.yaml --seeds 4..5 --junit all.xml && says 'failed in 2 of 2 runs' 'conclave run fails.yaml --seed 4'
+ends_with 1 run suite fails.yaml --seeds 4..5 --junit all.xml && says 'step 1 in 2 of 2 runs' 'conclave why fails.yaml --seed 4'
 inside all.xml says 'name="passes" tests="2" failures="0"' 'name="is skipped" tests="1"' 'skipped="1"' 'name="step 1: wait: leaders == 1"'
 inside all.xml says 'name="fails &lt;here&gt;" tests="2" failures="1"' 'fails.yaml:5' 'fails.yaml --seed 4'
 story 'needs luck' 'wait: leaders == 1, check: leader != n1, wait: 1ms' >luck.yaml
-ends_with 1 run luck.yaml --seeds 1..20 --junit luck.xml && omits 'failed in 20 of'
+ends_with 1 run luck.yaml --seeds 1..20 --junit luck.xml && matches '^FAIL +step 2 in 1?[0-9] of 20 runs'
 inside luck.xml says 'tests="4" failures="1"' 'skipped="0"'
 ends_with 2 run suite/.hidden/c.yaml missing.yaml suite --json && is outcomes.wrong 2 && is outcomes.passed 1
 ends_with 1 run suite --max-events 2 && says 'a.yaml --seed 1 --max-events 2'
