@@ -70,6 +70,6 @@ while IFS= read -r command; do
     [ $status -le 1 ] || fail "status $status: $command"
     [ ${#has_run[@]} -ge 40 ] || commands_in out err >>waiting
 done <waiting
-for verb in run why compare replay timeline; do
+for verb in run why plot replay timeline; do
     grep -q "^conclave $verb " waiting || fail "no command prints \`$verb\`" waiting
 done

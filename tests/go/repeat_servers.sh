@@ -19,6 +19,6 @@ for file in "${files[@]}"; do
     sweep "$file" 3 conclave
     diff 1.txt 3.txt >out || fail "$file: the same seed gives another run"
     conclave run "$scenario" --program "$file" --seed "$seeds" >out 2>err || [ $? = 1 ] || fail "the run of $file failed"
-    says "trace hash $(tail -n 1 1.txt)"
+    says ", hash $(tail -n 1 1.txt)"
     echo "${file##*/}: all $seeds seeds repeat"
 done

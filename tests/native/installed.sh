@@ -14,7 +14,7 @@ for name in os.listdir(sys.path[0]):
 print("I lead at", time.monotonic_ns())
 time.sleep(99)
 END
-shown() { grep -E 'prints|trace hash' out; }
+shown() { grep -E 'prints|, hash ' out; }
 serves 'python3 -S ${here}/modules/main.py'
 tries 0 && says 'I lead at' && shown >before
 touch modules/unrelated_{1..1500}.py

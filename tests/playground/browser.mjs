@@ -40,7 +40,7 @@ export function shell(command) {
 }
 
 export function hashOf(output) {
-  return /trace hash ([0-9a-f]{16})/.exec(output)?.[1];
+  return /, hash ([0-9a-f]{16})/.exec(output)?.[1];
 }
 
 let files = 0;

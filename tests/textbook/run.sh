@@ -26,7 +26,7 @@ for name in raft bully lease; do
 done
 
 # n5 leads alone from 15 to 20 s, and never announces itself again. n4 leads before and after that.
-ends_with 1 run quickstart --plugin ./bully.so --set algorithm=textbook_bully --db bully.db
+ends_with 1 run quickstart --plugin ./bully.so --set algorithm=textbook_bully --db bully.db --all
 says 'saw another leader'
 periods=$(sqlite3 bully.db "SELECT printf('%.1f-%.1f', begin_ns / 1e9, end_ns / 1e9) FROM conclave_split_brain ORDER BY begin_ns" | xargs)
 [ "$periods" = '12.0-15.0 20.0-22.0' ] || fail "wrong periods of split brain: $periods"
