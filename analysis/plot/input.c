@@ -22,6 +22,7 @@ bool plot_input_is_scenario(const char *path)
     struct database *database = database_open_any(path, &ignored);
     const bool is_database = database != NULL;
     database_close(database);
+    failure_clear(&ignored);
     return !is_database;
 }
 
