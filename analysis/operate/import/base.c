@@ -218,8 +218,8 @@ static const char *notes_of(const struct reading *g, const struct cluster *c, bo
 {
     struct builder b;
     FILE *out = builder_open(&b, g->r->arena);
-    for (const struct unread *u = c->unread; u < c->unread + c->unread_count; u++) {
-        write_unread(out, u);
+    for (size_t i = 0; i < c->unread_count; i++) {
+        write_unread(out, &c->unread[i]);
         fputc('\n', out);
     }
     for (unsigned i = 0; i < g->notes.count; i++) {

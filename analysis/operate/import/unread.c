@@ -377,7 +377,8 @@ const char *unread_remedy(struct cluster *c)
 {
     const struct configuration_rules *now = c->request.rules;
     struct configuration_rules rules = *now;
-    for (const struct unread *u = c->unread; u < c->unread + c->unread_count; u++) {
+    for (size_t i = 0; i < c->unread_count; i++) {
+        const struct unread *u = &c->unread[i];
         if (renderer_of(c, u->item->file) != NULL)
             return render_words(c, u->item->file);
         if (u->setting != NULL && rules.read_count < CONFIGURATION_ENTRIES_MAX)
