@@ -41,6 +41,8 @@ prints run --variant '-x y' --runs 2 --set 'faults.0.at=900 ms' --junit written 
 prints run --json -- "$file" "$file"
 cp "./$file" "./${db%.db}.yaml"
 prints sweep --runs 2 "./${db%.db}.yaml"
+prints sweep --runs 1 --vary algorithm=raft,bully,lease --vary cluster.nodes=3..7 --vary network.latency=1ms,2ms,3ms,4ms \
+    --vary network.loss=0%,1%,2%,3% --set 'expect=[]' --db='-many rows.db' quickstart
 prints hunt --runs 2 --for 'elections > 0' -- "$file"
 prints shrink --for 'messages > 0' -o '-small one.yaml' -- "$file"
 # `why` prints its fix as options, and `run` takes them for the same scenario or stored run.
@@ -70,6 +72,6 @@ while IFS= read -r command; do
     [ $status -le 1 ] || fail "status $status: $command"
     [ ${#has_run[@]} -ge 40 ] || commands_in out err >>waiting
 done <waiting
-for verb in run why plot replay timeline; do
+for verb in run why compare plot replay timeline; do
     grep -q "^conclave $verb " waiting || fail "no command prints \`$verb\`" waiting
 done
