@@ -42,13 +42,7 @@ static void put_runs(struct json *j, struct arena *arena, const struct suite_cas
     problem_table_write_json(j, &c->summary);
     distributions_put(j, &c->figures);
     untested_put(j, &c->checks.variants->ledger->untested);
-    json_begin(j, "expectations", '[');
-    for (size_t i = 0; i < c->checks.expectation_count; i++) {
-        json_begin(j, NULL, '{');
-        checked_goal_put(j, &c->checks.expectations[i].all);
-        json_end(j, '}');
-    }
-    json_end(j, ']');
+    checks_put_expectations(j, &c->checks);
     json_begin(j, "failed_goals", '[');
     for (size_t i = 0; i < c->goal_count; i++)
         failed_goal_put(j, &c->goals[i]);

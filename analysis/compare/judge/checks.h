@@ -89,6 +89,8 @@ struct check_line checked_goal_line(struct arena *arena, const struct checked_go
                                     struct check_rules rules);
 /* Writes its text, outcome and counts into an open object. */
 void checked_goal_put(struct json *j, const struct checked_goal *goal);
+/* Writes the list `expectations`, with such an object for each, over all variants. */
+void checks_put_expectations(struct json *j, const struct checks *checks);
 
 /* What `--runs auto` still needs for the checks of a variant with so many runs. */
 enum sequence_need checks_need(const struct checks *checks, uint32_t group, uint64_t runs);

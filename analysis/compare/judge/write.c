@@ -68,3 +68,14 @@ void checked_goal_put(struct json *j, const struct checked_goal *goal)
     json_unsigned(j, "undecided_runs", t->undecided);
     json_unsigned(j, "unmeasured_runs", t->unmeasured);
 }
+
+void checks_put_expectations(struct json *j, const struct checks *checks)
+{
+    json_begin(j, "expectations", '[');
+    for (size_t i = 0; i < checks->expectation_count; i++) {
+        json_begin(j, NULL, '{');
+        checked_goal_put(j, &checks->expectations[i].all);
+        json_end(j, '}');
+    }
+    json_end(j, ']');
+}

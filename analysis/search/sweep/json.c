@@ -18,17 +18,6 @@ static void add_first(const struct sweep *s, struct json *j, unsigned variant,
     arena_free(&arena);
 }
 
-static void add_expectations(const struct sweep *s, struct json *j)
-{
-    json_begin(j, "expectations", '[');
-    for (size_t i = 0; i < s->checks.expectation_count; i++) {
-        json_begin(j, NULL, '{');
-        checked_goal_put(j, &s->checks.expectations[i].all);
-        json_end(j, '}');
-    }
-    json_end(j, ']');
-}
-
 /* `sometimes` has no first failed seed: a single run cannot fail it. */
 static void add_variant_expectations(const struct sweep *s, struct json *j, unsigned v)
 {
@@ -86,7 +75,7 @@ void sweep_print_json(const struct sweep *s, const struct figures *figures, bool
     json_text(&j, "verdict", figures->verdict.text);
     json_text(&j, "choice", figures->choice);
     figures_write_problems(figures, &j);
-    add_expectations(s, &j);
+    checks_put_expectations(&j, &s->checks);
     json_begin(&j, "variants", '[');
     for (unsigned v = 0; v < s->plan->variant_count; v++)
         add_variant(s, figures, &j, v);
