@@ -18,6 +18,15 @@ is ruling cannot_tell
 ends_with 1 survive s.yaml --set 'faults=[]' --require 'lost_writes == 0'
 matches '^Risk +split brain'
 
+# An alternative that the runs measure decides a goal, but only if it is true.
+echo '{system: kubernetes, duration: 1m, cluster: {nodes: 2}}' >quiet.yaml
+ends_with 0 tune quiet.yaml --require 'elections < 5 or lost_writes == 0' --json
+is ruling keep
+ends_with 1 tune quiet.yaml --require 'elections < 5 and lost_writes == 0' --json
+is ruling cannot_tell
+ends_with 1 tune quiet.yaml --require 'elections > 500 or lost_writes == 0' --json
+is ruling cannot_tell
+
 # Writes that the adviser adds must not break a limit on messages.
 echo '{algorithm: raft, cluster: {nodes: 3}, duration: 30s, expect: [messages_per_second < 100, lost_writes == 0]}' >messages.yaml
 ends_with 0 tune messages.yaml --json

@@ -100,8 +100,8 @@ struct metric_traits user_goal_traits(const struct user_goals *goals, const stru
     return all;
 }
 
-static const char *why_unmeasurable(const struct user_goals *goals, const struct user_goal *goal,
-                                    const struct scenario *s)
+static const char *why_valueless(const struct user_goals *goals, const struct user_goal *goal,
+                                 const struct scenario *s)
 {
     for (const struct metric_info *m = metric_infos; m < metric_infos + metric_count(); m++) {
         const char *reason = reads(goals, goal, m) ? valueless_reason(s, m->name) : NULL;
@@ -126,16 +126,8 @@ void user_goals_fit(struct user_goals *g, const struct scenario *s)
     struct scenario *writing = writes.count > 0 ? change_apply(s, &writes) : NULL;
     g->need_writes = writing != NULL;
     for (struct user_goal *goal = g->all; goal < g->all + g->count; goal++)
-        goal->unmeasurable = why_unmeasurable(g, goal, writing != NULL ? writing : s);
+        goal->valueless = why_valueless(g, goal, writing != NULL ? writing : s);
     scenario_free(writing);
-}
-
-bool user_goals_are_measurable(const struct user_goals *g)
-{
-    for (const struct user_goal *goal = g->all; goal < g->all + g->count; goal++)
-        if (goal->unmeasurable != NULL)
-            return false;
-    return true;
 }
 
 static struct goal_result result_of_verdict(const struct objective *objective,
@@ -156,6 +148,7 @@ static struct goal_result result_of_verdict(const struct objective *objective,
         r.is_beyond |= !limit_holds(
             (struct limit_of_values){v->limit, b->is_upper, b->is_inclusive}, v->figure.value);
     r.failed = r.state == GOAL_FAILS ? r.runs : 0;
+    r.unproven = r.state == GOAL_UNTESTED ? r.runs : 0;
     return r;
 }
 
@@ -255,6 +248,12 @@ static bool fails_with_one_more_election(const struct user_goal *goal,
     return fails;
 }
 
+/* Whether the metrics that have a value make the goal true, as A does in `A or B`. */
+static bool is_proven(const struct user_goal *goal, const struct metric_value *metrics)
+{
+    return goal->kind != USER_REJECTS && expression_shows(goal->expression, metrics);
+}
+
 static void add_run(struct goal_result *r, const struct user_goal *goal,
                     const struct run_record *record)
 {
@@ -267,9 +266,10 @@ static void add_run(struct goal_result *r, const struct user_goal *goal,
     r->runs++;
     r->failed += truth == TRUTH_FALSE;
     r->undecided += truth == TRUTH_UNDECIDED;
+    r->unproven += goal->valueless != NULL && !is_proven(goal, metrics);
     /* A fault just before the end leaves a run undecided. That must not be true of most runs. */
     r->state = 2 * r->undecided > r->runs ? GOAL_OPEN : GOAL_HOLDS;
-    if (goal->unmeasurable != NULL)
+    if (r->unproven > 0)
         r->state = GOAL_UNTESTED;
     if (r->failed > 0)
         r->state = GOAL_FAILS;

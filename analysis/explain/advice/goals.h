@@ -19,8 +19,8 @@ struct user_goal {
     const struct expression *expression; /* NULL for a step or an objective */
     uint32_t index;                      /* among the goals of its kind */
     bool needs_problem; /* an expectation that a perfect run fails; see rule_expects_problem() */
-    /* Why no run of the scenario can measure it, as a clause; or NULL. */
-    const char *unmeasurable;
+    /* Why one of its metrics has a value in no run of the scenario, as a clause; or NULL. */
+    const char *valueless;
 };
 
 /* The goals of the command line. All are optional and borrowed. */
@@ -43,10 +43,8 @@ struct user_goals {
 /* `sometimes:` is no goal, because no run fails for it. */
 struct user_goals user_goals_of(const struct scenario *scenario, const struct goal_options *options,
                                 struct arena *arena);
-/* Finds out what the runs of this scenario can measure: sets `need_writes` and `unmeasurable`. */
+/* Finds out what the runs of this scenario can measure: sets `need_writes` and `valueless`. */
 void user_goals_fit(struct user_goals *goals, const struct scenario *scenario);
-/* Whether more runs could measure each goal. */
-bool user_goals_are_measurable(const struct user_goals *goals);
 /* Whether the run fails the goal. It fails an objective if its own value is beyond the limit. The
  * record can be of a changed scenario. */
 bool user_goal_fails(const struct user_goals *goals, const struct user_goal *goal,
@@ -65,6 +63,7 @@ struct goal_result {
     enum goal_state state;
     uint64_t runs, failed; /* an objective fails in all runs, or in none */
     uint64_t undecided;    /* runs that ended too early to tell */
+    uint64_t unproven;     /* runs whose outcome depends on the goal's valueless metric */
     uint64_t measured;     /* runs that had something to measure */
     bool has_value;
     double worst, margin; /* see expression_value() and expression_margin() */

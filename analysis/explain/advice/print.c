@@ -99,9 +99,9 @@ static const char *open_goal(struct advice_table *t, const struct row *row)
     for (unsigned i = 0; i < goals->count; i++) {
         unsigned column;
         const struct goal_result r = rule_goal_result(t, row, i, &column);
-        if (goals->all[i].unmeasurable != NULL && r.failed == 0)
-            return arena_format(&t->arena, "%s was not measured: %s", goals->all[i].text,
-                                goals->all[i].unmeasurable);
+        const char *reason = rule_why_unmeasured(t, row, i);
+        if (reason != NULL && r.failed == 0)
+            return arena_format(&t->arena, "%s was not measured: %s", goals->all[i].text, reason);
         if (r.state == GOAL_OPEN)
             return arena_format(&t->arena, "%s is undecided after %s", goals->all[i].text,
                                 phrase_counted(r.runs, "run").text);

@@ -54,6 +54,23 @@ struct goal_result rule_goal_result(const struct advice_table *t, const struct r
     return *column == COLUMN_CRASH ? crash : written;
 }
 
+const char *rule_why_unmeasured(const struct advice_table *t, const struct row *row, unsigned goal)
+{
+    const struct goal_result written = goal_result_in(t, row, COLUMN_WRITTEN, goal);
+    const struct goal_result crash = goal_result_in(t, row, COLUMN_CRASH, goal);
+    const bool is_untested = (written.state == GOAL_UNTESTED && crash.runs == 0)
+                             || written.unproven + crash.unproven > 0;
+    return is_untested ? t->bench.symptoms.goals.all[goal].valueless : NULL;
+}
+
+bool rule_measures_goals(const struct advice_table *t)
+{
+    for (unsigned i = 0; i < t->bench.symptoms.goals.count; i++)
+        if (rule_why_unmeasured(t, t->present, i) != NULL)
+            return false;
+    return true;
+}
+
 /* Aim: luck neither fixes a problem, nor decides between two rows. */
 static bool is_too_rare(struct count count)
 {

@@ -66,6 +66,11 @@ struct count rule_count(const struct advice_table *table, const struct row *row,
  * which it comes closest to that. */
 struct goal_result rule_goal_result(const struct advice_table *table, const struct row *row,
                                     unsigned goal, unsigned *column);
+/* Why more runs of the row could not decide the goal, as a clause; or NULL. */
+const char *rule_why_unmeasured(const struct advice_table *table, const struct row *row,
+                                unsigned goal);
+/* Whether that is NULL for each goal with the present settings. */
+bool rule_measures_goals(const struct advice_table *table);
 
 /* Whether so many runs with a symptom are a problem. */
 bool rule_is_failing(const struct symptom *symptom, struct count count);

@@ -147,7 +147,7 @@ static bool has_open_goal(const struct advice_table *t)
             || rule_count(t, t->present, COLUMN_CRASH, symptom).touched > 0)
             return true;
     }
-    return !user_goals_are_measurable(&t->bench.symptoms.goals);
+    return !rule_measures_goals(t);
 }
 
 /* The search cannot test a fix for it, but a goal is met only if no run fails it. */

@@ -44,8 +44,8 @@ struct goal_options requirements_as_goals(const struct requirements *required)
 static bool fails_requirement(const struct advice_table *t)
 {
     const struct user_goals *goals = &t->bench.symptoms.goals;
-    for (const struct user_goal *goal = goals->all; goal < goals->all + goals->count; goal++)
-        if (goal->kind == USER_REQUIRES && goal->unmeasurable != NULL)
+    for (unsigned i = 0; i < goals->count; i++)
+        if (goals->all[i].kind == USER_REQUIRES && rule_why_unmeasured(t, t->present, i) != NULL)
             return true;
     for (const struct finding *f = t->findings; f < t->findings + t->finding_count; f++)
         if (symptom_of(t, f)->goal != NULL && symptom_of(t, f)->goal->kind == USER_REQUIRES)

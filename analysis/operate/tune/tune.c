@@ -37,7 +37,8 @@ bool tune_fails_options(const struct advice_table *t, const struct row *row)
         const struct symptom *s = &symptoms->all[i];
         const bool is_option
             = s->goal != NULL ? s->goal->kind != USER_EXPECTS : s->rank == RANK_GOAL;
-        if (is_option && s->goal != NULL && s->goal->unmeasurable != NULL)
+        const bool is_goal = s->goal != NULL;
+        if (is_option && is_goal && rule_why_unmeasured(t, row, i - SYMPTOM_FIRST_GOAL) != NULL)
             return true;
         for (unsigned column = 0; column < t->column_count && is_option; column++) {
             const struct count count = rule_count(t, row, column, i);
@@ -148,8 +149,7 @@ bool tune_make(struct tune *t, const struct adviser_request *request, bool shows
     adviser_add_additions(&t->lines, a);
     if (!tune_try_other_faults(t, failure) || !find_harms(t, failure))
         return false;
-    const bool lacks_runs = table->verdict == ADVICE_CANNOT_TELL
-                            && user_goals_are_measurable(&table->bench.symptoms.goals);
+    const bool lacks_runs = table->verdict == ADVICE_CANNOT_TELL && rule_measures_goals(table);
     if (a->budget.untried != 0 || lacks_runs)
         advice_add_line(&t->lines, "Untried",
                         table->fidelity <= FIDELITY_OTHER_COUNTS
