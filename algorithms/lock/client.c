@@ -64,7 +64,7 @@ static void begin_attempt(struct lock_client *c, struct node *self)
 }
 
 /* Otherwise a waiter that can send but not receive would keep the lock for ever. If the store has
- * granted the abandoned request, nobody leads until the lock expires. */
+ * granted the abandoned request, nobody leads until the lock expires, or its connection ends. */
 static bool abandon_if_overdue(struct lock_client *c, struct node *self)
 {
     const sim_ns now = node_monotonic(self);
@@ -73,6 +73,8 @@ static bool abandon_if_overdue(struct lock_client *c, struct node *self)
     if (now - c->asks_since < lock_renew_deadline(c->config))
         return false;
     note(c, self, LOCK_REQUEST_ABANDONED);
+    if (c->config->stored_as == STORED_AS_CONNECTION)
+        node_disconnect(self, c->server);
     begin_attempt(c, self);
     return true;
 }

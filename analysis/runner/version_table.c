@@ -915,6 +915,9 @@ const struct version_change version_changes[] = {
      "the systems follow their real clients: see the options `changes_server`, `queue`, "
      "`answer_deadline`, `holder_watches` and `failover_restarts_delay`",
      NULL},
+    {"0.13.0", NULL, "lock",
+     "with `stored_as: connection`, a waiter that abandons its request closes the connection",
+     NULL},
     {"0.13.0", "messages_per_election", NULL,
      "it is a lower bound if the run ends while a message of the last election is in flight", NULL},
     {"0.13.0", "messages_per_reelection", NULL,

@@ -27,6 +27,11 @@ gives postgres_lock '' "$(first_waiter kill)" 'downtime.max < 1s'
 gives postgres_lock 'queue: false' "$(first_waiter crash)" 'downtime.max < 1s'
 gives postgres_lock '' '{every: 2s, for: 1s, kill: leader}' 'downtime.max < 1s' --set cluster.nodes=40
 
+# ---- A waiter that abandons its request closes the connection, so that it cannot keep the lock ----
+for fault in 'for: 30s, isolate: n2' 'for: 15s, pause: store' 'for: 11s, block: {from: store, to: n2}'; do
+    gives postgres_lock 'steps_down: at_deadline' "$in_order, {at: 39s, $fault}, {at: 40s, for: 1s, kill: n1}" 'downtime.max < 1m'
+done
+
 # ---- A client stays with its server ----
 for fault in pause crash; do
     gives etcd_lock 'store: replicated' "{at: 60s, $fault: s2}" 'sometimes: elections > 0, sometimes: elections == 0'
