@@ -29,3 +29,10 @@ END
     gives 'split_brain > 0' "$isolation" --set "$algorithm.leader_lease=false"
     gives 'split_brain_time > 10s' "$isolation" --set workload.acknowledged_by=majority
 done
+
+# A leader that is a quorum by itself renews its lease without an answer, however it times its heartbeats.
+for timeouts in randomized dynatune; do
+    echo "{algorithm: raft, raft: {leader_lease: true, quorum: weighted, timeouts: $timeouts}, duration: 20s,
+      cluster: {nodes: 3, weights: {n1: 3}}, workload: {interval: 50ms, acknowledged_by: resource}}" >lease.yaml
+    gives 'downtime.total < 3s' '{at: 5s, crash: [n2, n3]}'
+done
