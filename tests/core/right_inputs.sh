@@ -22,6 +22,11 @@ done <<'END'
 0 elections_per_hour * downtime.mean < 36
 1 elections_per_hour * downtime.mean < 3.6
 1 elections_per_hour * downtime.mean / 60 / 60 < 0.1%
+1 elections_per_hour / 3600 < 0.01/s
+0 elections_per_hour / 3600 < 0.02/s
+0 messages_per_second * 3600 < 1000000/h
+1 messages_per_second * 3600 < 1000/h
+0 messages_per_second < 1000000/h / 3600
 2 elections_per_hour * 1h > 100
 2 availability >= 1 - elections_per_hour * downtime.mean
 END

@@ -149,7 +149,7 @@ static struct term *join(struct parser *p, size_t at, enum term_kind kind, struc
     t.dimension = dimension_of_result(&t, false);
     if (term_compares(&t)) { /* only the whole comparison shows who converts */
         const bool converts = p->dialect != DIALECT_UNCONVERTED && !term_converts_by_hand(&t);
-        p->expression->is_unconverted |= !converts && term_has_hours_and_product(&t);
+        p->expression->is_unconverted |= !converts && term_has_hours(&t);
         struct operand_mistake m = {0};
         if (!operands_resolve(&t, p->dialect, converts, &m))
             fail(p, m.at, m.hint[0] != '\0' ? m.hint : NULL, "%s", m.message);

@@ -93,12 +93,6 @@ static void convert_product(struct term *product, const struct term *other)
         product->conversions += to.seconds - from.seconds;
 }
 
-void terms_align_rates(struct term *a, struct term *b)
-{
-    if (!convert_rate(b, a->dimension))
-        (void) convert_rate(a, b->dimension);
-}
-
 void terms_align_products(struct term *a, struct term *b)
 {
     /* Reports show the left side, so `elections_per_hour * 1h` must be a plain count. */
@@ -157,19 +151,34 @@ bool term_converts_by_hand(const struct term *comparison)
            || is_in_seconds_per_hour(b, a);
 }
 
+/* `elections_per_hour / 3600` is a rate per second if it is compared with one. */
+static bool take_converted_rate(struct term *product, enum dimension to)
+{
+    const bool is_divided = product->dimension == DIMENSION_PER_HOUR && to == DIMENSION_PER_SECOND
+                            && plain_part(product, true) == 3600;
+    const bool is_multiplied = product->dimension == DIMENSION_PER_SECOND
+                               && to == DIMENSION_PER_HOUR && plain_part(product, false) == 3600;
+    if (is_divided || is_multiplied)
+        product->dimension = to;
+    return is_divided || is_multiplied;
+}
+
+void terms_align_rates(struct term *a, struct term *b)
+{
+    if (take_converted_rate(a, b->dimension) || take_converted_rate(b, a->dimension))
+        return;
+    if (!convert_rate(b, a->dimension))
+        (void) convert_rate(a, b->dimension);
+}
+
 static bool is_per_hour(const struct term *t)
 {
     return t->dimension == DIMENSION_PER_HOUR;
 }
 
-static bool is_product_of_units(const struct term *t)
+bool term_has_hours(const struct term *comparison)
 {
-    return t->dimension == DIMENSION_UNKNOWN;
-}
-
-bool term_has_hours_and_product(const struct term *comparison)
-{
-    return contains(comparison, is_per_hour) && contains(comparison, is_product_of_units);
+    return contains(comparison, is_per_hour);
 }
 
 const char *expression_conversion_note(const struct expression *expression)

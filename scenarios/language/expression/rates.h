@@ -5,7 +5,8 @@
 #include "scenarios/language/expression/tree.h"
 
 /* If one term is a rate per hour and the other one per second, converts the one that is a number.
- * So `messages_per_second < 600/min` compares with 10. */
+ * So `messages_per_second < 600/min` compares with 10. A term that the author has converted with
+ * 3600 only takes the unit of the other one. */
 void terms_align_rates(struct term *a, struct term *b);
 /* A product that mixes hours and seconds gets the unit of the other term, so `elections < 10/h *
  * 2h` compares with 20. */
@@ -18,8 +19,8 @@ bool term_needs_unit(const struct term *number, const struct term *product);
  * a plain factor or divisor 3600, or a plain limit for a rate per hour times a measured time.
  * Ask this and the next question before any term is aligned. */
 bool term_converts_by_hand(const struct term *comparison);
-/* Whether a conversion could change the comparison. */
-bool term_has_hours_and_product(const struct term *comparison);
+/* Whether the comparison has a rate per hour, so that a conversion could change it. */
+bool term_has_hours(const struct term *comparison);
 /* A constant sentence if such a comparison was not converted; or NULL. */
 const char *expression_conversion_note(const struct expression *expression);
 
