@@ -383,6 +383,17 @@ Test(samples, a_link_to_a_file_in_the_folder_can_be_read)
     cr_expect_eq(system(name), 0);
 }
 
+Test(samples, the_counts_of_a_histogram_are_no_times)
+{
+    static const char *const files[]
+        = {"latency_ms,requests\n1,50\n2,300\n3,20\n4,5\n", "ms,packets\n1,50\n2,300\n3,20\n4,5\n"};
+    char said[REPORT_MAX];
+    for (size_t i = 0; i < sizeof files / sizeof *files; i++) {
+        read_text(files[i], &(struct sample_words){.unit = "ms"}, said);
+        cr_expect_not_null(strstr(said, "several columns"), "%s", said);
+    }
+}
+
 Test(samples, the_times_can_follow_row_numbers_or_timestamps)
 {
     static const struct saved saved[] = {

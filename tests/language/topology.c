@@ -167,6 +167,7 @@ Test(topology, a_list_of_edges_is_the_same_however_it_is_saved)
         "4\n1 2\n2 3\n2 4\n",
         "Graph 1\nNode 1,Node 2\n1,2\n2,3\n2,4\n",
         "4 3\n0 1\n1 2\n1 3\n",
+        "Edges from exercise 2\n\"source\",\"target\",\"id\"\n1,2,0\n2,3,1\n2,4,2\n",
         "4 2\n1 2\n2 3\n", /* the first line is an edge, because only it has node 4 */
     };
     for (size_t i = 0; i < sizeof files / sizeof *files; i++)
@@ -209,6 +210,9 @@ Test(topology, a_mistake_in_a_list_of_edges_has_its_file_and_line)
         {"5 6\n# apart\n7 8\n", "g, line 3: the graph is not connected"},
         {"n1,n2\n0,1\n1,3\n2,3\n", "g, line 2: the file mixes"},
         {"4 3\n1 2\n2 3\n2 4\n", "g, line 1: this may be an edge"},
+        {",source,target\n0,0,1\n1,0,3\n2,1,2\n3,2,3\n", "g, line 1: the first column"},
+        {"\"\",\"from\",\"to\"\n1,1,2\n2,1,4\n3,2,3\n4,3,4\n", "g, line 1: the first column"},
+        {"Id;Source;Target\n0;0;1\n1;0;3\n2;1;2\n3;2;3\n", "g, line 1: the first column"},
     };
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
         expect_refusal(ASKED(4, "edges(g)", cases[i][0]), cases[i][1]);

@@ -283,6 +283,17 @@ static bool is_heading_of_edges(const struct cursor *c)
     return !begins_with_digit && !read_label(first, &number) && !read_label(word_at(c, 1), &number);
 }
 
+/* Data frames write an index without a name. Its numbers would pass for the first ends. */
+static bool has_index_column(const struct cursor *c)
+{
+    size_t at = 0;
+    while (at < c->line.length && c->line.text[at] == '"')
+        at++;
+    const bool is_unnamed
+        = at < c->line.length && (c->line.text[at] == ',' || c->line.text[at] == ';');
+    return is_unnamed || is_word(word_at(c, 2), "target") || is_word(word_at(c, 2), "to");
+}
+
 /* Whether the line has the numbers of the nodes and of the lines that follow. */
 static bool has_counts(const struct cursor *c, uint64_t counts[2])
 {
@@ -340,8 +351,14 @@ const struct topology *graph_read_edges(struct graph *g, const char *path, struc
         = {.all = arena_array(g->reader->arena, g->node_count, sizeof *labels.all)};
     if (labels.all == NULL || !open_text(&c, g, path, text))
         return NULL;
-    while (has_line(&c) && is_heading_of_edges(&c))
-        advance(&c);
+    struct cursor heading = {.line = {"", 0}};
+    for (; has_line(&c) && is_heading_of_edges(&c); advance(&c))
+        heading = c;
+    if (has_index_column(&heading)) {
+        refuse(&heading, "remove it; in pandas, pass `index=False`",
+               "the first column is no end of an edge");
+        return NULL;
+    }
     if (!find_labels(&c, &labels))
         return NULL;
     if (labels.count == g->node_count)

@@ -188,7 +188,8 @@ static bool has_two_columns(const struct survey *v)
     const bool names_one_column = v->heading.length > 0 && !has_csv_heading(v);
     if (names_one_column && v->decimal_commas == v->rows && v->timestamps == 0)
         return false;
-    return first_column_is_known(v) || counts_rows(v);
+    const bool is_histogram = mentions_unit(heading.first) && !mentions_unit(heading.second);
+    return first_column_is_known(v) || (counts_rows(v) && !is_histogram);
 }
 
 static bool read_second_cell(struct samples *s, const struct survey *v, struct slice line)
