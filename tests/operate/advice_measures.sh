@@ -32,6 +32,9 @@ echo '{algorithm: raft, cluster: {nodes: 3}, duration: 30s, expect: [messages_pe
 ends_with 0 tune messages.yaml --json
 is ruling cannot_tell
 
+# The trials of `survive` write in any case.
+ends_with 0 survive messages.yaml --set 'expect=[]' --require 'lost_writes == 0' --require 'messages < 1000000'
+
 # Without fencing, a holder's deadline is safe only for writes that take no time.
 ends_with 0 tune s.yaml --set 'faults=[]' --set workload.interval=1s --json
 holds "j -> 'assumptions' LIKE '%workload.duration%'"
@@ -70,3 +73,32 @@ echo '{algorithm: raft, raft: {check_quorum: false}, duration: 10s, cluster: {no
 ends_with 0 tune s.yaml
 says 'check_quorum=true'
 omits 'times as severe'
+
+# A timeout that leaves no time for any election meets no goal on elections.
+raft='algorithm: raft, cluster: {nodes: 3}, duration: 10s'
+echo "{$raft, raft: {pre_vote: true, check_quorum: true, election_timeout: 1s..2s}, network: {latency: 40ms}}" >s.yaml
+ends_with 1 tune s.yaml --require 'election_time.max < 60ms' --json
+is ruling no_cure
+
+# Nothing happens that these goals could measure, or their metric is always 0. Without an outage, a limit on outages is met.
+echo "{$raft, raft: {pre_vote: true, check_quorum: true}}" >s.yaml
+for goal in 'detection_time.max < 100ms' 'messages_per_reelection < 1' 'hiccup_elections == 0'; do
+    ends_with 1 tune s.yaml --require "$goal" --json
+    is ruling cannot_tell
+done
+ends_with 1 tune s.yaml --require 'stale_writes == 0' --require 'messages < 100000' --json
+is ruling cannot_tell
+for goal in 'downtime.max < 5s' 'failover_time.max < 5s' 'elections - hiccup_elections < 3' 'stale_writes == 0'; do
+    ends_with 0 tune s.yaml --require "$goal" --json
+    is ruling keep
+done
+
+# The runs end before the outage can reach the limit of --for.
+echo '{system: kubernetes, cluster: {nodes: 3}, duration: 1m, faults: [{at: 50s, crash: leader}]}' >s.yaml
+ends_with 1 tune s.yaml --for 'downtime.max > 12s' --json
+is ruling cannot_tell
+
+# A TTL that outlasts the isolation does not help a failover that is too slow already.
+echo '{system: consul_lock, cluster: {nodes: 3}, duration: 200s, faults: [{at: 60s, isolate: leader, for: 60s}]}' >s.yaml
+ends_with 1 tune s.yaml --require 'failover_time.max < 20s'
+omits 'SessionTTL=([2-9][0-9]|[0-9]{3})'

@@ -66,8 +66,9 @@ struct user_goals user_goals_of(const struct scenario *s, const struct goal_opti
         if (!s->expectations[i].sometimes)
             add_expectation(&g, &s->expectations[i], i);
     for (uint32_t i = 0; i < options->required_count; i++)
-        g.all[g.count++] = (struct user_goal){USER_REQUIRES, options->required_texts[i],
-                                              options->required[i], .index = i};
+        g.all[g.count++]
+            = (struct user_goal){USER_REQUIRES, options->required_texts[i], options->required[i],
+                                 .index = i, .allows_writes = options->is_required_with_writes};
     for (uint32_t i = 0; i < g.objectives.count; i++)
         g.all[g.count++] = (struct user_goal){USER_OBJECTIVE, g.objectives.all[i].text, .index = i};
     return g;
@@ -111,6 +112,16 @@ static const char *why_valueless(const struct user_goals *goals, const struct us
     return NULL;
 }
 
+static void find_obstacle(const struct user_goals *goals, struct user_goal *goal,
+                          const struct scenario *s)
+{
+    goal->obstacle
+        = goal->expression != NULL ? expression_constant_reason(s, goal->expression) : NULL;
+    goal->is_constant = goal->obstacle != NULL;
+    if (!goal->is_constant)
+        goal->obstacle = why_valueless(goals, goal, s);
+}
+
 void user_goals_fit(struct user_goals *g, const struct scenario *s)
 {
     struct fix_changes writes = {0};
@@ -118,7 +129,7 @@ void user_goals_fit(struct user_goals *g, const struct scenario *s)
     for (const struct user_goal *goal = g->all; goal < g->all + g->count; goal++) {
         const struct metric_traits traits = user_goal_traits(g, goal);
         g->need_writes |= (traits.flags & METRIC_TESTS_WORKLOAD) != 0;
-        counts_messages |= (traits.subject & ABOUT_MESSAGES) != 0;
+        counts_messages |= (traits.subject & ABOUT_MESSAGES) != 0 && !goal->allows_writes;
     }
     g->need_writes &= s->workload.interval == 0 && !scenario_has_client(s) && !counts_messages;
     if (g->need_writes)
@@ -126,7 +137,7 @@ void user_goals_fit(struct user_goals *g, const struct scenario *s)
     struct scenario *writing = writes.count > 0 ? change_apply(s, &writes) : NULL;
     g->need_writes = writing != NULL;
     for (struct user_goal *goal = g->all; goal < g->all + g->count; goal++)
-        goal->valueless = why_valueless(g, goal, writing != NULL ? writing : s);
+        find_obstacle(g, goal, writing != NULL ? writing : s);
     scenario_free(writing);
 }
 
@@ -148,7 +159,6 @@ static struct goal_result result_of_verdict(const struct objective *objective,
         r.is_beyond |= !limit_holds(
             (struct limit_of_values){v->limit, b->is_upper, b->is_inclusive}, v->figure.value);
     r.failed = r.state == GOAL_FAILS ? r.runs : 0;
-    r.unproven = r.state == GOAL_UNTESTED ? r.runs : 0;
     return r;
 }
 
@@ -171,11 +181,18 @@ static const struct metric_value *metrics_for(const struct user_goal *goal,
     return goal->kind == USER_EXPECTS ? run_record_judged(record) : record->result.metrics;
 }
 
+static enum truth truth_of_absence(const struct expression *unwanted,
+                                   const struct metric_value *metrics)
+{
+    if (expression_shows(unwanted, metrics))
+        return TRUTH_FALSE;
+    return expression_evaluate(unwanted, metrics) == TRUTH_UNDECIDED ? TRUTH_UNDECIDED : TRUTH_TRUE;
+}
+
 static enum truth truth_of(const struct user_goal *goal, const struct run_record *record)
 {
     if (goal->kind == USER_REJECTS)
-        return expression_shows(goal->expression, record->result.metrics) ? TRUTH_FALSE
-                                                                          : TRUTH_TRUE;
+        return truth_of_absence(goal->expression, record->result.metrics);
     if (goal->expression == NULL)
         return record->expectations[goal->index].truth;
     struct run_result judged = record->result;
@@ -248,10 +265,27 @@ static bool fails_with_one_more_election(const struct user_goal *goal,
     return fails;
 }
 
-/* Whether the metrics that have a value make the goal true, as A does in `A or B`. */
-static bool is_proven(const struct user_goal *goal, const struct metric_value *metrics)
+/* For a goal that holds in the run. The rule is that of `run --strict`. What --for rejects is also
+ * absent if the run has nothing of its kind. */
+static bool is_vacuous(const struct user_goal *goal, const struct run_record *record)
 {
-    return goal->kind != USER_REJECTS && expression_shows(goal->expression, metrics);
+    if (goal->is_constant || goal->kind == USER_REJECTS || goal->expression == NULL)
+        return goal->obstacle != NULL;
+    struct run_result judged = record->result;
+    judged.metrics = metrics_for(goal, record);
+    return !expression_is_measured(goal->expression, &judged);
+}
+
+static enum goal_state state_of(const struct goal_result *r, const struct user_goal *goal)
+{
+    if (r->failed > 0)
+        return GOAL_FAILS;
+    if (goal->obstacle != NULL && r->vacuous > 0)
+        return GOAL_UNTESTED;
+    /* A fault just before the end leaves a run undecided. That must not be true of most runs. */
+    if (2 * r->undecided > r->runs)
+        return GOAL_OPEN;
+    return r->vacuous + r->undecided == r->runs ? GOAL_UNTESTED : GOAL_HOLDS;
 }
 
 static void add_run(struct goal_result *r, const struct user_goal *goal,
@@ -266,13 +300,8 @@ static void add_run(struct goal_result *r, const struct user_goal *goal,
     r->runs++;
     r->failed += truth == TRUTH_FALSE;
     r->undecided += truth == TRUTH_UNDECIDED;
-    r->unproven += goal->valueless != NULL && !is_proven(goal, metrics);
-    /* A fault just before the end leaves a run undecided. That must not be true of most runs. */
-    r->state = 2 * r->undecided > r->runs ? GOAL_OPEN : GOAL_HOLDS;
-    if (r->unproven > 0)
-        r->state = GOAL_UNTESTED;
-    if (r->failed > 0)
-        r->state = GOAL_FAILS;
+    r->vacuous += truth == TRUTH_TRUE && is_vacuous(goal, record);
+    r->state = state_of(r, goal);
     if (goal->expression == NULL || !expression_margin(goal->expression, metrics, &margin))
         return;
     r->measured++;

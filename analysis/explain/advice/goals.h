@@ -18,9 +18,11 @@ struct user_goal {
     const char *text;                    /* what must hold */
     const struct expression *expression; /* NULL for a step or an objective */
     uint32_t index;                      /* among the goals of its kind */
+    bool allows_writes;                  /* it must hold with writes, even if it counts messages */
     bool needs_problem; /* an expectation that a perfect run fails; see rule_expects_problem() */
-    /* Why one of its metrics has a value in no run of the scenario, as a clause; or NULL. */
-    const char *valueless;
+    /* Why no run of the scenario can measure one of its comparisons, as a clause; or NULL. */
+    const char *obstacle;
+    bool is_constant; /* that comparison has a value, but always the same one */
 };
 
 /* The goals of the command line. All are optional and borrowed. */
@@ -30,6 +32,7 @@ struct goal_options {
     struct expression *const *required;
     const char *const *required_texts;
     unsigned required_count;
+    bool is_required_with_writes; /* the command also judges `required` in trials that write */
 };
 
 struct user_goals {
@@ -43,7 +46,7 @@ struct user_goals {
 /* `sometimes:` is no goal, because no run fails for it. */
 struct user_goals user_goals_of(const struct scenario *scenario, const struct goal_options *options,
                                 struct arena *arena);
-/* Finds out what the runs of this scenario can measure: sets `need_writes` and `valueless`. */
+/* Finds out what the runs of this scenario can measure: sets `need_writes` and each obstacle. */
 void user_goals_fit(struct user_goals *goals, const struct scenario *scenario);
 /* Whether the run fails the goal. It fails an objective if its own value is beyond the limit. The
  * record can be of a changed scenario. */
@@ -55,7 +58,8 @@ struct metric_traits user_goal_traits(const struct user_goals *goals, const stru
 struct phrase user_goal_value(const struct user_goals *goals, const struct user_goal *goal,
                               const struct run_record *record);
 
-/* GOAL_OPEN: most runs ended too early to tell, or an objective needs more of them. */
+/* GOAL_UNTESTED: no run has measured it, or its obstacle has decided a run.
+ * GOAL_OPEN: most runs ended too early to tell, or an objective needs more of them. */
 enum goal_state { GOAL_UNTESTED, GOAL_HOLDS, GOAL_OPEN, GOAL_FAILS };
 
 /* What some runs show about one goal. */
@@ -63,7 +67,7 @@ struct goal_result {
     enum goal_state state;
     uint64_t runs, failed; /* an objective fails in all runs, or in none */
     uint64_t undecided;    /* runs that ended too early to tell */
-    uint64_t unproven;     /* runs whose outcome depends on the goal's valueless metric */
+    uint64_t vacuous;      /* runs in which it holds only because they did not measure it */
     uint64_t measured;     /* runs that had something to measure */
     bool has_value;
     double worst, margin; /* see expression_value() and expression_margin() */

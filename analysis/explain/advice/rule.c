@@ -58,9 +58,13 @@ const char *rule_why_unmeasured(const struct advice_table *t, const struct row *
 {
     const struct goal_result written = goal_result_in(t, row, COLUMN_WRITTEN, goal);
     const struct goal_result crash = goal_result_in(t, row, COLUMN_CRASH, goal);
-    const bool is_untested = (written.state == GOAL_UNTESTED && crash.runs == 0)
-                             || written.unproven + crash.unproven > 0;
-    return is_untested ? t->bench.symptoms.goals.all[goal].valueless : NULL;
+    const char *obstacle = t->bench.symptoms.goals.all[goal].obstacle;
+    if (written.state != GOAL_UNTESTED)
+        return NULL;
+    if (obstacle != NULL)
+        return obstacle;
+    const bool is_left_to_crash = crash.state != GOAL_UNTESTED;
+    return written.runs == 0 || is_left_to_crash ? NULL : "no run had anything to measure";
 }
 
 bool rule_measures_goals(const struct advice_table *t)
@@ -286,12 +290,15 @@ uint64_t rule_set_aside(const struct advice_table *t)
 /* ---- What a row does to them ----------------------------------------------------------------- */
 
 /* Aim: no overfitting. A longer timeout gets no credit for hiding a grave problem until the fault
- * is over. If the problem needs no fault, there is nothing to outlast. */
+ * is over, nor for hiding a failover that a crash shows to be too slow. If the problem needs no
+ * fault, there is nothing to outlast. */
 bool rule_doubts_timeouts(const struct advice_table *t, const struct row *row,
                           const struct finding *f)
 {
     const struct column *column = &t->columns[f->column];
-    if (!column_varies_scenario(column) || symptom_of(t, f)->rank > RANK_DOWN)
+    const struct symptom *s = symptom_of(t, f);
+    const bool is_too_slow = s->is_of_failover && fails(t, t->present, COLUMN_CRASH, f->symptom);
+    if (!column_varies_scenario(column) || (s->rank > RANK_DOWN && !is_too_slow))
         return false;
     const struct count calm = rule_count(t, t->present, COLUMN_CALM, f->symptom);
     return row_waits_longer(row) && MUCH * calm.amount < present_count(t, f).amount

@@ -281,8 +281,9 @@ enum exit_status tune_scenario(const struct tune_command_request *request)
     if (status == EXIT_WELL) {
         struct adviser_request asked = request->advice;
         asked.table.progress = &progress;
-        asked.table.goals
-            = (struct goal_options){unwanted, text, required.list, required.texts, required.count};
+        asked.table.goals = (struct goal_options){unwanted, text, .required = required.list,
+                                                  .required_texts = required.texts,
+                                                  .required_count = required.count};
         status = load_and_search(t, request, asked);
     }
     expression_free(unwanted);

@@ -158,17 +158,21 @@ static bool is_tautology(const struct expression *e, unsigned constant_set)
     return expression_shows(e, ranges);
 }
 
+const char *expression_constant_reason(const struct scenario *s, const struct expression *e)
+{
+    return constant_comparison(e->root, scenario_constants(s));
+}
+
 const char *expectation_cannot_fail(const struct scenario *s, uint32_t expectation)
 {
     sim_assert(expectation < s->expectation_count);
     const struct expectation *e = &s->expectations[expectation];
     if (e->sometimes || e->step != 0)
         return NULL;
-    const unsigned set = scenario_constants(s);
-    const char *reason = constant_comparison(e->expression->root, set);
+    const char *reason = expression_constant_reason(s, e->expression);
     if (reason != NULL)
         return reason;
-    return is_tautology(e->expression, set) ? ALWAYS_TRUE : NULL;
+    return is_tautology(e->expression, scenario_constants(s)) ? ALWAYS_TRUE : NULL;
 }
 
 /* ---- Metrics without a value ----------------------------------------------------------------- */

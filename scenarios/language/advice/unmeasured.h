@@ -10,6 +10,9 @@
  * `sometimes`. */
 const char *expectation_cannot_fail(const struct scenario *s, uint32_t expectation);
 
+/* The same clause for the first comparison that reads only metrics which are always 0; or NULL. */
+const char *expression_constant_reason(const struct scenario *s, const struct expression *e);
+
 /* The set of metrics that are 0 in every run of the scenario. `&` intersects two sets. */
 unsigned scenario_constants(const struct scenario *s);
 #define CONSTANTS_ALL (~0u)
