@@ -100,8 +100,21 @@ void distributions_add(struct distributions *d, const struct run_record *record)
         table_row_add(&one->row, one->metric, record, (int64_t) d->runs);
 }
 
-static void count_open(struct summed_metric *one)
+/* A row of the table does not say what its samples are. So `downtime.max` is one value per run. */
+static void rank_by_run(struct table_row *row)
 {
+    struct ranks ranking;
+    ranks_make(&ranking, row->values, NULL, row->count);
+    row->p50 = estimate_percentile(&ranking, 0.5, Z_FIXED);
+    row->p99 = estimate_percentile(&ranking, 0.99, Z_FIXED);
+    ranks_free(&ranking);
+}
+
+static void finish_row(struct summed_metric *one)
+{
+    const bool is_maximum = metric_estimate(one->metric) == ESTIMATE_MAX;
+    if (one->place == IN_TABLE && is_maximum && one->row.count > 0)
+        rank_by_run(&one->row);
     for (size_t i = 0; i < one->row.sample_count; i++)
         one->open += one->row.samples[i].open;
     for (size_t i = 0; i < one->row.count; i++)
@@ -117,7 +130,7 @@ bool distributions_read(struct distributions *d, struct database *database, tabl
         read = table_read_by(database, one->metric, 1, place, context, &table, failure);
         if (read) {
             one->row = table.rows[0];
-            count_open(one);
+            finish_row(one);
         }
         table_free(&table); /* the numbers stay */
     }
@@ -171,7 +184,7 @@ void distributions_compute(struct distributions *d)
         struct summed_metric *one = &d->all[i];
         const struct table table = {one->metric, metric_estimate(one->metric), .z = Z_FIXED};
         table_row_compute(&table, &one->row);
-        count_open(one);
+        finish_row(one);
     }
 }
 

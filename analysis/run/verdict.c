@@ -12,6 +12,7 @@
 #include "analysis/runner/next.h"
 #include "analysis/runner/sequence.h"
 #include "analysis/runner/summary/summary.h"
+#include "scenarios/language/expression/reading.h"
 #include "scenarios/language/text/ascii.h"
 
 #define PASSES_MAX 4u     /* more are only counted */
@@ -81,6 +82,7 @@ static void take_value_of_run(const struct making *m, const struct checked_goal 
                               struct check_line *line)
 {
     const struct run_record *record = m->in->record;
+    bool has_parts = false;
     for (uint32_t i = 0; i < scenario_expect_count(record->scenario); i++) {
         const struct expectation *e = &record->scenario->expectations[i];
         if (e->sometimes != (goal->kind == EXPECTED_SOMETIMES) || strcmp(e->text, goal->text) != 0)
@@ -88,8 +90,9 @@ static void take_value_of_run(const struct making *m, const struct checked_goal 
         const struct check_line own = summary_expectation(m->arena, record, i);
         line->value = own.value;
         line->details = own.details;
+        has_parts = expression_comparisons(m->arena, e->expression)->next != NULL;
     }
-    if (goal->result == CHECK_FAILED && *line->value == '\0') { /* it has `and` or `or` */
+    if (goal->result == CHECK_FAILED && (has_parts || *line->value == '\0')) {
         struct failed_goal failed
             = failed_expectation(m->arena, record->scenario, goal->text, record->result.seed);
         failed_goal_measure(m->arena, record, &failed);

@@ -32,6 +32,19 @@ ends_with 1 run s.yaml --runs 2 && matches '^  downtime.total +≥ 4.* ≥ 4'
 ends_with 0 why s.yaml --no-advice && says 'it is ≥ 4 s' 'In one of the outages'
 ends_with 0 shrink s.yaml && says 'the left side is ≥ ' && matches '^  WARN  downtime.total'
 
+scenario 'algorithm: raft, duration: 10s, raft: {election_timeout: 1s..2s}, faults: [{at: 9.5s, crash: leader}]'
+ends_with 0 why s.yaml --no-advice && says 'at least 500 ms'
+
+# ---- The median of a maximum is over the runs, and not over their outages ----
+scenario 'algorithm: raft, duration: 30s, workload: {interval: 50ms},
+    faults: [{at: 4s, for: 1s, crash: leader}, {at: 8s, for: 1s, crash: leader}, {at: 15s, for: 8s, pause: all}]'
+ends_with 0 run s.yaml --runs 5 && matches '^  write_outage.max +8'
+ends_with 0 sweep s.yaml --runs 5 --db maximum.db && matches '^  write_outage.max +8'
+
+# ---- A failed expectation shows the value of the comparison that fails ----
+scenario 'algorithm: raft, duration: 9s, faults: [{at: 2s, crash: leader}], expect: [failover_time.max < 2s and elections == 0]'
+ends_with 1 run s.yaml && matches '^FAIL .* elections is 1$'
+
 # ---- `why` repeats --for as typed, and counts the rounds of an outage that took several timeouts ----
 scenario 'algorithm: raft, duration: 30s, network: {latency: 1ms..5ms, loss: 2%}, faults: [{at: 10s, for: 5s, crash: leader}]'
 ends_with 0 why s.yaml --seed 941 --no-advice --for 'failover_time.max > 600ms'

@@ -67,7 +67,7 @@ static void write_no_problem(FILE *out, struct why_screen *s, bool is_chosen)
                 phrase_counted(table->sums.stale_writes.count, "stale write").text);
     const bool is_open = problems_end_in_outage(s->record);
     if (table->sums.outages.runs > 0)
-        fprintf(out, "The longest outage took %s%s.\n",
+        fprintf(out, "The longest outage took %s%s%s.\n", is_open ? "at least " : "",
                 phrase_seconds(table->sums.outages.worst).text,
                 is_open ? "; the run ended during an outage" : "");
     s->has_how = why_overview_print_uneventful(out, s->record);
