@@ -292,21 +292,10 @@ static void write_violations(struct rows *rows, const struct run_record *record)
     }
 }
 
-/* Readers know an expectation only by its text, so a run's rows with one text must agree. Without a
- * value, a `sometimes` is false, but the same text without `sometimes` is not. */
-static const struct expectation_outcome *stored_outcome(const struct run_record *record, uint32_t i)
-{
-    const struct expectation *all = record->scenario->expectations;
-    for (uint32_t k = 0; all[i].sometimes && k < record->scenario->expectation_count; k++)
-        if (!all[k].sometimes && strcmp(all[k].text, all[i].text) == 0)
-            return &record->expectations[k];
-    return &record->expectations[i];
-}
-
 static void write_expectations(struct rows *rows, const struct run_record *record)
 {
     for (uint32_t i = 0; i < record->scenario->expectation_count; i++) {
-        const struct expectation_outcome *e = stored_outcome(record, i);
+        const struct expectation_outcome *e = run_record_outcome(record, i);
         struct row row = row_begin(rows, TABLE_EXPECTATION);
         row_copied_text(&row, record->scenario->expectations[i].text);
         if (e->has_value)

@@ -50,3 +50,18 @@ for metric in failover_time.p50 messages; do
     holds "(SELECT abs(value ->> 'estimate' - $estimate) < 1e-9 FROM json_each(j, '\$.scenarios[0].distributions')
         WHERE value ->> 'metric' = '$metric')"
 done
+
+# ---- A `sometimes` has one verdict, whether its runs are fresh or stored ----
+scenario 'duration: 6s' 'faults: [{at: 5.95s, crash: leader}]' 'expect: [failover_time.max < 2s, sometimes: failover_time.max < 2s]'
+ends_with 0 run s.yaml --runs 5
+ends_with 0 sweep s.yaml --runs 5
+ends_with 0 sweep s.yaml --runs 5 --resume
+
+# ---- The failed step is the reason, and not the expectation that it leaves undecided ----
+scenario 'steps: [{wait: leaders == 1}, {crash: all}, {wait: leaders == 1}]' 'expect: [downtime.max < 500s]'
+ends_with 1 sweep s.yaml --runs 3 --vary cluster.nodes=3,5 && omits '500s` did not hold'
+
+# ---- A test that fails just after its end bounds no failure rate ----
+scenario 'duration: 10s' 'faults: [{at: 9.99s, isolate: leader}]' 'expect: [split_brain == 0]'
+ends_with 0 run s.yaml --set algorithm=bully --runs 20 --json && holds "j ->> '\$.scenarios[0].failure_bound' IS NULL"
+ends_with 0 run s.yaml --set algorithm=bully --set 'faults=[]' --runs 20 --json && holds "j ->> '\$.scenarios[0].failure_bound' > 0"

@@ -125,6 +125,16 @@ static void judge_variant(struct arena *arena, struct checks *c, struct distinct
     c->is_untested |= v->is_untested;
 }
 
+/* A failed step leaves the expectations undecided, and is their reason. NULL without a goal. */
+static const struct checked_goal *worst_goal(const struct checks *c)
+{
+    const struct checked_goal *worst = NULL;
+    for (size_t i = 0; i < c->expectation_count; i++)
+        if (worst == NULL || c->expectations[i].all.result > worst->result)
+            worst = &c->expectations[i].all;
+    return worst;
+}
+
 static const char *failure_of(struct arena *arena, const struct checks *c)
 {
     if (c->invariants.result == CHECK_FAILED)
@@ -132,12 +142,10 @@ static const char *failure_of(struct arena *arena, const struct checks *c)
     for (uint32_t i = 0; i < c->variant_count; i++)
         if (c->variants[i].ledger->limited > 0)
             return "runs ended early";
-    for (size_t i = 0; i < c->expectation_count; i++) {
-        const struct checked_goal *goal = &c->expectations[i].all;
-        if (goal->result >= CHECK_UNDECIDED)
-            return arena_format(arena, "`%s` did not hold in %s run", goal->text,
-                                goal->kind == EXPECTED_SOMETIMES ? "any" : "every");
-    }
+    const struct checked_goal *worst = worst_goal(c);
+    if (worst != NULL && worst->result >= CHECK_UNDECIDED)
+        return arena_format(arena, "`%s` did not hold in %s run", worst->text,
+                            worst->kind == EXPECTED_SOMETIMES ? "any" : "every");
     for (size_t i = 0; i < c->expectation_count; i++)
         if (c->expectations[i].all.tally.unreached > 0)
             return "runs ended before their last step";
@@ -152,10 +160,13 @@ static const char *failure_of(struct arena *arena, const struct checks *c)
 static uint64_t bounding_runs_of(const struct checks *c)
 {
     uint64_t fewest = UINT64_MAX;
-    for (const struct checked_variant *v = c->variants; v < c->variants + c->variant_count; v++)
+    for (const struct checked_variant *v = c->variants; v < c->variants + c->variant_count; v++) {
+        if (v->ledger->untested.tails.too_short > 0)
+            return 0; /* an expectation is known to fail after the end */
         for (size_t i = 0; i < v->ledger->goal_count; i++)
             if (v->goals[i].kind != EXPECTED_SOMETIMES && v->goals[i].tally.passed < fewest)
                 fewest = v->goals[i].tally.passed;
+    }
     return fewest == UINT64_MAX ? 0 : fewest;
 }
 
