@@ -320,6 +320,12 @@ const struct advice_change advice_changes[] = {
      "unsafe with Consul's health checks. The advice could shorten ZooKeeper's tickTime or "
      "Consul's LockDelay without a goal, and name a lock_delay for PostgreSQL, which has none. "
      "Ask again"},
+    {"0.13.0", "why, tune, review, survive",
+     "a goal passed if no run had anything to measure, and --for if the runs ended too early. A "
+     "timeout that allowed no election could count as a fix"},
+    {"0.13.0", "run, sweep, compare",
+     "a variant that often had no leader could win by a metric. A failed expectation with `and` "
+     "could show the value of the part that holds"},
     {"0.13.0", "survive, tune",
      "trials ended before TCP gave up, so a leader seemed to survive. The downtime per year left "
      "out the processes that share the leader's machine"},

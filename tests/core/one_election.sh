@@ -114,3 +114,14 @@ draws sizes.db --metric election_messages --overlay formula.csv && says 'n log n
 # The campaign that begins the election is no fault, so `why` can blame the crash.
 ends_with 0 why count-echo --set 'faults=[{at: 1ms, campaign: n1}, {at: 3ms, crash: n7}]' --no-advice --json
 is 'attributions[0].kind' one && is 'causes[0].kind' crash
+
+# Failed elections are cheap, so a variant that often elects nobody does not win.
+ends_with 0 sweep manual.yaml --set cluster.nodes=5 --set 'network={loss: 30%}' --set faults.0.campaign=n1 \
+    --vary algorithm=raft,bully --runs 20 --db lossy.db
+says 'cannot be ranked' 'never had a leader'
+
+# An isolated leader of Bully causes no downtime, but its writes stop. That is a failover, also on a named graph.
+echo '{algorithm: bully, cluster: {nodes: 3}, network: {topology: complete}, duration: 10s,
+  workload: {interval: 100ms, guard: fencing}, faults: [{at: 3s..4s, for: 5s, isolate: leader}]}' >isolated.yaml
+sweeps isolated.db isolated.yaml --vary failure_timeout=200ms,3s
+omits election_messages

@@ -26,7 +26,8 @@ static bool is_of_one_election(const struct contenders *all)
 {
     bool is_suited = false;
     for (const struct contender *c = all->all; c < all->all + all->count; c++) {
-        if (!c->traits.has_convergence || c->sums.downtime > 0)
+        const bool has_lost_leader = c->sums.downtime > 0 || c->sums.write_outage > 0;
+        if (!c->traits.has_convergence || has_lost_leader)
             return false;
         is_suited |= c->traits.suits_election;
     }
