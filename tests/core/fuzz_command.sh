@@ -62,6 +62,8 @@ first=$(json runs)
 ends_with 0 fuzz "${votes[@]}" --runs 42 --shard 1/2 --json
 is runs $((42 - first))
 checks_up ''
+ends_with 0 fuzz "${votes[@]}" --runs 4 --shard 5/8 --junit empty.xml
+says 'this shard has no run' && inside empty.xml says 'this shard has no run'
 
 # Pre-vote and check-quorum remove both notes. Two nodes cannot lose one.
 ends_with 0 fuzz --set algorithm=raft --set raft.pre_vote=true --set raft.check_quorum=true --runs 8 --json

@@ -303,7 +303,8 @@ void fuzz_tell(const struct fuzz_result *r, bool quiet)
                     phrase_count(r->unsupported.suspect.run).text, r->unsupported.problem,
                     r->unsupported.command);
     const bool has_tested = done->runs > 0 || r->checkup.row_count == TEST_COUNT;
-    const bool has_verdict = has_tested || r->bug_count > 0 || r->interrupted;
+    const bool is_shard = r->search.shard > 0; /* it has no check-up, and can have no run */
+    const bool has_verdict = has_tested || is_shard || r->bug_count > 0 || r->interrupted;
     const bool is_told = has_new_bug && r->bug_count == 1; /* its report is the last one */
     if (quiet || is_told || !has_verdict)
         return;
@@ -429,6 +430,8 @@ void fuzz_write_junit(const struct fuzz_result *r, FILE *out)
         c.command = f->command;
     } else if (!r->interrupted && r->search.runs == 0) {
         c.skipped = "the search could only have found crashes";
+    } else if (!r->interrupted && r->search.done.runs == 0) {
+        c.skipped = "this shard has no run";
     } else if (r->interrupted || r->search.done.led == 0) {
         c.skipped = r->interrupted ? "the search was interrupted" : "no run had a leader";
     } else if (!verdict_has_checked(&r->search)) {
