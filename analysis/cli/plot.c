@@ -299,7 +299,7 @@ const struct command plot_command = {
       "A scenario, a single stored run or --seed gives a plot over time, --style a distribution,\n"
       "and anything else the overview. The run of a scenario is not stored.\n"
       "--variant, repeatable, selects variants by the names that `conclave compare` prints,\n"
-      "or by a part of these names: --variant raft.\n"
+      "or by a part of these names: --variant raft. A scenario needs whole names.\n"
       "A plot fits one column of a paper, 8.5 cm. An axis is logarithmic if its values are\n"
       "positive and span more than a factor of 30. In a heatmap, --log y sets the colour scale.\n"
       "`overview`, `sensitivity`, `messages` and `heatmap` draw a panel for each --metric.\n"

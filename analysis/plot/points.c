@@ -131,11 +131,18 @@ struct point_bar points_bar(const struct table_row *row)
     return (struct point_bar){row->low, row->high};
 }
 
+void points_note_constants(struct chart *chart, const struct table *table)
+{
+    for (const struct table_row *row = table->rows; row < table->rows + table->count; row++)
+        if (row->runs > 0 && table_row_is_constant(row))
+            chart_note(chart, "A point has no bar if " ALL_RUNS_AGREE ".");
+}
+
 void points_note_runs(struct chart *chart, const struct table *table, const char *point,
                       bool with_bars)
 {
     uint64_t least = UINT64_MAX, most = 0, open = 0;
-    bool some = false, all = true, agree = false, lacks_values = false;
+    bool some = false, all = true, lacks_values = false;
     for (const struct table_row *row = table->rows; row < table->rows + table->count; row++) {
         if (row->runs == 0)
             continue;
@@ -146,7 +153,6 @@ void points_note_runs(struct chart *chart, const struct table *table, const char
         least = runs < least ? runs : least;
         most = runs > most ? runs : most;
         open += table->of_elections ? row->censored : 0;
-        agree |= table_row_is_constant(row);
         if (row->count == 0 || table_row_is_constant(row))
             continue;
         some = some || (isfinite(row->low) && isfinite(row->high));
@@ -163,8 +169,8 @@ void points_note_runs(struct chart *chart, const struct table *table, const char
         chart_note(chart, "Bars of means: 95\u00a0%% Student's t.");
     else if (with_bars && some)
         chart_note(chart, "Bars: 95\u00a0%% confidence intervals.");
-    if (with_bars && agree)
-        chart_note(chart, "A point has no bar if " ALL_RUNS_AGREE ".");
+    if (with_bars)
+        points_note_constants(chart, table);
     if (with_bars && !all)
         chart_note(chart, "Points with too few values have no bar.");
     if (open > 0)

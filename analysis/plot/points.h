@@ -55,6 +55,8 @@ struct point_bar points_bar(const struct table_row *row);
 /* Notes how many runs a point has, and what its bars mean. */
 void points_note_runs(struct chart *chart, const struct table *table, const char *point,
                       bool with_bars);
+/* Only the note on rows whose runs all agree, for the second axis of such points. */
+void points_note_constants(struct chart *chart, const struct table *table);
 /* Writes the cells estimate, low, high and runs. */
 void points_write_estimate(struct chart *chart, const struct table_row *row);
 /* Counts the variants whose leaders were lost both through faults and without one. The second kind

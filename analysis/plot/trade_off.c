@@ -214,6 +214,7 @@ static bool write_chart(struct trade *t, struct chart *chart, struct failure *fa
     chart_note(chart, "The %s %s is better.", y->less_is_better ? "lower" : "upper",
                x->less_is_better ? "left" : "right");
     points_note_runs(chart, t->xs, "point", true);
+    points_note_constants(chart, t->ys);
     struct axis axis;
     struct scatter s = {.points = arena_array(&chart->arena, t->count, sizeof *s.points)};
     s.x = scale_of(t->xs, &xs, t->request->x_log, chart);

@@ -148,3 +148,9 @@ draws lines.db --kind trade-off
 says 'series = 9' '"Small to large markers: 0% to 4% loss"'
 draws lines.db --kind distribution
 equal 'the colours of three algorithms' "$(awk 'NF == 7 && $1 == 1 { print $7 }' out | sort -u | wc -l)" 3
+
+# A point of a trade-off can lack the bar of one axis only.
+echo '{algorithm: raft, cluster: {nodes: 3}, duration: 10s, faults: [{at: 3s..4s, crash: leader}]}' >crash.yaml
+ends_with 0 sweep crash.yaml --vary raft.election_timeout=300ms..600ms,1s..2s --runs 5 --db crash.db
+draws crash.db --kind trade-off --metric downtime.total --metric leader_changes
+says 'all runs agree'
