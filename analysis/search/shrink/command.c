@@ -119,18 +119,20 @@ static void write_comments(FILE *out, const char *lines)
     }
 }
 
-/* The first line of a test that does not follow the user's scenario; else "". */
+/* The first line of a test, on the edits of the user's scenario that it does not follow. */
 static const char *copy_remark(struct shrink_job *j)
 {
-    if (!j->request->as_test || j->is_extension)
+    if (!j->request->as_test)
         return "";
+    if (j->is_extension)
+        return "This test follows the settings of the original scenario, but not its faults.\n";
     const char *begin = "This test is a copy, so edits of the original scenario do not change it.";
     if (j->obstacle != NULL)
         return arena_format(&j->arena, "%s It cannot extend that scenario: %s.\n", begin,
                             j->obstacle);
     const bool could_extend = is_test_for_condition(j) && written_has_folder(j->scenario->file);
     return arena_format(&j->arena, "%s%s\n", begin,
-                        could_extend ? " For a test that follows them, add --extend." : "");
+                        could_extend ? " For a test that follows its settings, add --extend." : "");
 }
 
 static const char *file_of(struct shrink_job *j, const char *remarks)
