@@ -16,7 +16,7 @@
       "use only this variant; repeatable if the command compares variants")                        \
     X(db, "--db", VALUE_TEXT, FILE_DATABASE, "FILE", "store the results in this SQLite database")  \
     X(jobs, "--jobs", VALUE_NUMBER, FILE_NONE, "N",                                                \
-      "number of worker threads; default: one for each core")                                      \
+      "number of worker threads; default: one for each usable core")                               \
     X(shard, "--shard", VALUE_SHARD, FILE_NONE, "I/N",                                             \
       "do only part I of N of the runs; I counts from 0")                                          \
     X(condition, "--for", VALUE_TEXT, FILE_NONE, "EXPRESSION",                                     \
