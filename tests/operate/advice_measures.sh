@@ -32,8 +32,9 @@ echo '{algorithm: raft, cluster: {nodes: 3}, duration: 30s, expect: [messages_pe
 ends_with 0 tune messages.yaml --json
 is ruling cannot_tell
 
-# The trials of `survive` write in any case.
-ends_with 0 survive messages.yaml --set 'expect=[]' --require 'lost_writes == 0' --require 'messages < 1000000'
+# The trials of `survive` have writes and failures in any case.
+ends_with 0 survive messages.yaml --set 'expect=[]' --require 'lost_writes == 0' --require 'messages < 1000000' \
+    --require 'detection_time.max < 5s' --set cluster.nodes=5 --set raft.check_quorum=true
 
 # Without fencing, a holder's deadline is safe only for writes that take no time.
 ends_with 0 tune s.yaml --set 'faults=[]' --set workload.interval=1s --json

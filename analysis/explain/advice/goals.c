@@ -68,7 +68,7 @@ struct user_goals user_goals_of(const struct scenario *s, const struct goal_opti
     for (uint32_t i = 0; i < options->required_count; i++)
         g.all[g.count++]
             = (struct user_goal){USER_REQUIRES, options->required_texts[i], options->required[i],
-                                 .index = i, .allows_writes = options->is_required_with_writes};
+                                 .index = i, .is_surveyed = options->is_surveyed};
     for (uint32_t i = 0; i < g.objectives.count; i++)
         g.all[g.count++] = (struct user_goal){USER_OBJECTIVE, g.objectives.all[i].text, .index = i};
     return g;
@@ -129,7 +129,7 @@ void user_goals_fit(struct user_goals *g, const struct scenario *s)
     for (const struct user_goal *goal = g->all; goal < g->all + g->count; goal++) {
         const struct metric_traits traits = user_goal_traits(g, goal);
         g->need_writes |= (traits.flags & METRIC_TESTS_WORKLOAD) != 0;
-        counts_messages |= (traits.subject & ABOUT_MESSAGES) != 0 && !goal->allows_writes;
+        counts_messages |= (traits.subject & ABOUT_MESSAGES) != 0 && !goal->is_surveyed;
     }
     g->need_writes &= s->workload.interval == 0 && !scenario_has_client(s) && !counts_messages;
     if (g->need_writes)

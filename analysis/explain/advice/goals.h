@@ -18,7 +18,7 @@ struct user_goal {
     const char *text;                    /* what must hold */
     const struct expression *expression; /* NULL for a step or an objective */
     uint32_t index;                      /* among the goals of its kind */
-    bool allows_writes;                  /* it must hold with writes, even if it counts messages */
+    bool is_surveyed;                    /* see goal_options */
     bool needs_problem; /* an expectation that a perfect run fails; see rule_expects_problem() */
     /* Why no run of the scenario can measure one of its comparisons, as a clause; or NULL. */
     const char *obstacle;
@@ -32,7 +32,7 @@ struct goal_options {
     struct expression *const *required;
     const char *const *required_texts;
     unsigned required_count;
-    bool is_required_with_writes; /* the command also judges `required` in trials that write */
+    bool is_surveyed; /* the command also judges `required` in trials with writes and failures */
 };
 
 struct user_goals {

@@ -58,13 +58,13 @@ const char *rule_why_unmeasured(const struct advice_table *t, const struct row *
 {
     const struct goal_result written = goal_result_in(t, row, COLUMN_WRITTEN, goal);
     const struct goal_result crash = goal_result_in(t, row, COLUMN_CRASH, goal);
-    const char *obstacle = t->bench.symptoms.goals.all[goal].obstacle;
+    const struct user_goal *g = &t->bench.symptoms.goals.all[goal];
     if (written.state != GOAL_UNTESTED)
         return NULL;
-    if (obstacle != NULL)
-        return obstacle;
-    const bool is_left_to_crash = crash.state != GOAL_UNTESTED;
-    return written.runs == 0 || is_left_to_crash ? NULL : "no run had anything to measure";
+    if (g->obstacle != NULL)
+        return g->obstacle;
+    const bool has_other_trials = crash.state != GOAL_UNTESTED || g->is_surveyed;
+    return written.runs == 0 || has_other_trials ? NULL : "no run had anything to measure";
 }
 
 bool rule_measures_goals(const struct advice_table *t)

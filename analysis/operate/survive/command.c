@@ -38,7 +38,7 @@ struct goal_options requirements_as_goals(const struct requirements *required)
     return (struct goal_options){.required = required->list,
                                  .required_texts = required->texts,
                                  .required_count = required->count,
-                                 .is_required_with_writes = true};
+                                 .is_surveyed = true};
 }
 
 /* The adviser tries --require on more crashes than the survey does. */
