@@ -308,6 +308,7 @@ Test(samples, numbers_of_a_heading_or_of_another_column_are_no_times)
         {"Latency 2024 (ms)\n20\n", "20000"},
         {"seq,ms\n1,20\n", "20000"},
         {"Latency, ms\n1,20\n", "1200"},
+        {"second,latency\n1,20\n2,21\n3,22\n4,23\n", "20000 21000 22000 23000"},
     };
     EXPECT_SAMPLES(saved, "ms", false);
 }
@@ -386,7 +387,8 @@ Test(samples, a_link_to_a_file_in_the_folder_can_be_read)
 Test(samples, the_counts_of_a_histogram_are_no_times)
 {
     static const char *const files[]
-        = {"latency_ms,requests\n1,50\n2,300\n3,20\n4,5\n", "ms,packets\n1,50\n2,300\n3,20\n4,5\n"};
+        = {"latency_ms,requests\n1,50\n2,300\n3,20\n4,5\n", "ms,packets\n1,50\n2,300\n3,20\n4,5\n",
+           "time_ms,requests\n0,50\n1,300\n2,20\n3,5\n"};
     char said[REPORT_MAX];
     for (size_t i = 0; i < sizeof files / sizeof *files; i++) {
         read_text(files[i], &(struct sample_words){.unit = "ms"}, said);

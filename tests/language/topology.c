@@ -174,6 +174,21 @@ Test(topology, a_list_of_edges_is_the_same_however_it_is_saved)
         cr_expect_str_eq(edges_of(ASKED(4, "edges(g)", files[i])), "1-2 2-3 2-4", "%s", files[i]);
 }
 
+Test(topology, a_ring_with_weights_has_no_index_column)
+{
+#define RING_WITH_WEIGHTS "0,1,2\n1,2,3\n2,3,1\n3,0,2\n"
+    static const char *const files[] = {
+        RING_WITH_WEIGHTS,
+        "4 4\n" RING_WITH_WEIGHTS,
+        "source,target,weight\n" RING_WITH_WEIGHTS,
+        "Source ID,Target ID,Weight\n" RING_WITH_WEIGHTS,
+        "From node,To node\n0,1\n1,2\n2,3\n3,0\n",
+    };
+    for (size_t i = 0; i < sizeof files / sizeof *files; i++)
+        cr_expect_str_eq(edges_of(ASKED(4, "edges(g)", files[i])), "1-2 1-4 2-3 3-4", "%s",
+                         files[i]);
+}
+
 Test(topology, a_matrix_is_the_same_however_it_is_saved)
 {
     static const char *const files[] = {
@@ -212,6 +227,8 @@ Test(topology, a_mistake_in_a_list_of_edges_has_its_file_and_line)
         {"4 3\n1 2\n2 3\n2 4\n", "g, line 1: this may be an edge"},
         {",source,target\n0,0,1\n1,0,3\n2,1,2\n3,2,3\n", "g, line 1: the first column"},
         {"\"\",\"from\",\"to\"\n1,1,2\n2,1,4\n3,2,3\n4,3,4\n", "g, line 1: the first column"},
+        {"\tsource\ttarget\n0\t0\t1\n1\t0\t3\n2\t1\t2\n3\t2\t3\n", "g, line 1: the first column"},
+        {",0,1\n0,0,1\n1,0,3\n2,1,2\n3,2,3\n", "g, line 1: the first column"},
         {"Id;Source;Target\n0;0;1\n1;0;3\n2;1;2\n3;2;3\n", "g, line 1: the first column"},
     };
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)

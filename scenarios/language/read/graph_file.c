@@ -283,17 +283,6 @@ static bool is_heading_of_edges(const struct cursor *c)
     return !begins_with_digit && !read_label(first, &number) && !read_label(word_at(c, 1), &number);
 }
 
-/* Data frames write an index without a name. Its numbers would pass for the first ends. */
-static bool has_index_column(const struct cursor *c)
-{
-    size_t at = 0;
-    while (at < c->line.length && c->line.text[at] == '"')
-        at++;
-    const bool is_unnamed
-        = at < c->line.length && (c->line.text[at] == ',' || c->line.text[at] == ';');
-    return is_unnamed || is_word(word_at(c, 2), "target") || is_word(word_at(c, 2), "to");
-}
-
 /* Whether the line has the numbers of the nodes and of the lines that follow. */
 static bool has_counts(const struct cursor *c, uint64_t counts[2])
 {
@@ -324,6 +313,38 @@ static bool find_labels(struct cursor *c, struct labels *labels)
     return true;
 }
 
+/* Whether these lines have three columns, of which the first counts them. */
+static bool has_numbered_rows(struct cursor c)
+{
+    uint64_t first = 0, number = 0, count = 0;
+    for (; has_line(&c); advance(&c), count++) {
+        if (word_count(&c) != 3 || !read_whole(word_at(&c, 0), &number))
+            return false;
+        first = count == 0 ? number : first;
+        if (number != first + count)
+            return false;
+    }
+    return count > 1;
+}
+
+/* The index of a data frame would pass for the first ends, and the second ends for weights. A ring
+ * with weights has the same rows, so the heading decides: it lacks that column, or names it so. */
+static bool check_no_index(struct cursor c)
+{
+    struct cursor heading = {.line = {"", 0}};
+    for (; has_line(&c) && (is_heading_of_edges(&c) || word_count(&c) == 2); advance(&c))
+        heading = c;
+    uint64_t counts[2];
+    const bool lacks_name = word_count(&heading) == 2 && !has_counts(&heading, counts);
+    const struct slice name = word_at(&heading, 0);
+    const bool is_index = is_word(name, "id") || is_word(name, "index") || is_word(name, "edge");
+    const bool names_index = word_count(&heading) == 3 && is_index;
+    if (!(lacks_name || names_index) || !has_numbered_rows(c))
+        return true;
+    return refuse(&heading, "remove that column; if this line is a title, begin it with `#`",
+                  "the first column seems to number the edges");
+}
+
 static const struct topology *connect_labels(struct cursor c, const struct labels *labels)
 {
     for (; has_line(&c); advance(&c)) {
@@ -349,16 +370,10 @@ const struct topology *graph_read_edges(struct graph *g, const char *path, struc
     struct cursor c;
     struct labels labels
         = {.all = arena_array(g->reader->arena, g->node_count, sizeof *labels.all)};
-    if (labels.all == NULL || !open_text(&c, g, path, text))
+    if (labels.all == NULL || !open_text(&c, g, path, text) || !check_no_index(c))
         return NULL;
-    struct cursor heading = {.line = {"", 0}};
-    for (; has_line(&c) && is_heading_of_edges(&c); advance(&c))
-        heading = c;
-    if (has_index_column(&heading)) {
-        refuse(&heading, "remove it; in pandas, pass `index=False`",
-               "the first column is no end of an edge");
-        return NULL;
-    }
+    while (has_line(&c) && is_heading_of_edges(&c))
+        advance(&c);
     if (!find_labels(&c, &labels))
         return NULL;
     if (labels.count == g->node_count)

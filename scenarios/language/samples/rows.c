@@ -179,17 +179,25 @@ static bool counts_rows(const struct survey *v)
     return v->rows >= rows_min && 3 * v->steps_of_one >= 2 * (v->rows - 1);
 }
 
-static bool has_two_columns(const struct survey *v)
+/* Its buckets can rise like row numbers, or like a clock. */
+static bool is_histogram(const struct survey *v)
 {
     static const char *const aggregates[] = {"count", "frequency", "quantile", NULL};
+    static const char *const times[] = {"latency", "delay", "rtt", "ping", "duration", NULL};
     const struct cells heading = split(v->heading, v->separator);
-    if (v->rows == 0 || v->pairs < v->rows || has_any_word(heading.second, aggregates))
+    const bool has_times = mentions_unit(heading.second) || has_any_word(heading.second, times);
+    const bool has_buckets = mentions_unit(heading.first) && v->timestamps < v->rows;
+    return has_any_word(heading.second, aggregates) || (has_buckets && !has_times);
+}
+
+static bool has_two_columns(const struct survey *v)
+{
+    if (v->rows == 0 || v->pairs < v->rows || is_histogram(v))
         return false;
     const bool names_one_column = v->heading.length > 0 && !has_csv_heading(v);
     if (names_one_column && v->decimal_commas == v->rows && v->timestamps == 0)
         return false;
-    const bool is_histogram = mentions_unit(heading.first) && !mentions_unit(heading.second);
-    return first_column_is_known(v) || (counts_rows(v) && !is_histogram);
+    return first_column_is_known(v) || counts_rows(v);
 }
 
 static bool read_second_cell(struct samples *s, const struct survey *v, struct slice line)
