@@ -192,7 +192,8 @@ void distributions_compute(struct distributions *d)
 static bool print_lines(FILE *out, const struct distributions *d, enum place place)
 {
     struct grid g = {.arena = d->arena, .alignment = "ll"};
-    for (const struct summed_metric *one = d->all; one < d->all + d->count; one++) {
+    for (size_t i = 0; i < d->count; i++) {
+        const struct summed_metric *one = &d->all[i];
         if (one->place != place)
             continue;
         GRID_ROW(&g, one->metric->name, text_of(d, one));
