@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 HERE = Path(__file__).resolve().parent
-sys.path.append(str(HERE.parent / "clusters"))
+sys.path.insert(0, str(HERE.parent / "clusters"))
 
 from series import network_of, scenario_of, sweep
 from systems import cluster_of
