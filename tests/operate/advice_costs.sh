@@ -29,3 +29,9 @@ echo '{system: postgres_lock, postgres_lock: {steps_down: never}, cluster: {node
 ends_with 0,1 survive s.yaml
 says 'with the fix, it does not survive the loss of the store' 'no recovery (the loss of the store)' 'a partition of at least'
 omits 'any length' 'no limit'
+
+# With more VRRP routers, more of them take over at once after a crash.
+echo '{system: keepalived, cluster: {nodes: 3}, duration: 77445ms, workload: {interval: 403ms}, expect: [stale_writes == 0],
+  faults: [{every: 16134ms..22588ms, until: 54857ms, for: 6454ms..9681ms, crash: leader}]}' >s.yaml
+ends_with 0,1 tune s.yaml
+says cluster.nodes=5 'the mean number of leader changes rises'

@@ -130,6 +130,9 @@ void cell_take_problems(struct cell *cell, const struct problems *problems);
 /* The mean seconds without service in a run; NAN without runs. */
 double cell_downtime(const struct cell *cell);
 
+/* The mean number in a run; NAN without runs. */
+double cell_leader_changes(const struct cell *cell);
+
 /* Of the runs that have a value; NAN if none has. */
 double cell_mean(const struct cell *cell, const struct metric_info *metric);
 

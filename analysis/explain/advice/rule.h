@@ -149,6 +149,10 @@ bool rule_is_marked(const struct row *row, enum problem_topic topic);
 bool rule_adds_downtime(const struct advice_table *table, const struct row *row,
                         const struct row *before);
 
+/* The same for leader changes, unless they clearly shorten the downtime. */
+bool rule_adds_leader_changes(const struct advice_table *table, const struct row *row,
+                              const struct row *before);
+
 /* Whether the row, which adds one move to `before` against this finding, is worth its cost. */
 bool rule_allows_addition(const struct advice_table *table, const struct finding *finding,
                           const struct row *row, const struct row *before);

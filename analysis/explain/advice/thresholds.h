@@ -55,7 +55,7 @@
 /* Two values of a metric within this factor are a tie. */
 #define TIE_FACTOR 1.25
 
-/* The advice names a rise of the downtime by this factor as a cost. */
+/* The advice names a rise of the downtime or the leader changes by this factor as a cost. */
 #define COST_FACTOR 1.1
 
 /* A sensible timeout lasts at least this many mean round trips. */

@@ -21,6 +21,16 @@ bool rule_adds_downtime(const struct advice_table *t, const struct row *row,
     return is > COST_FACTOR * was && (is - was > t->bench.usual_failover || becomes_problem);
 }
 
+/* Leader changes that clearly shorten the downtime replace failed leaders, and are no cost. */
+bool rule_adds_leader_changes(const struct advice_table *t, const struct row *row,
+                              const struct row *before)
+{
+    const double is = cell_leader_changes(row_cell(row, COLUMN_WRITTEN));
+    const double was = cell_leader_changes(row_cell(before, COLUMN_WRITTEN));
+    const bool has_grown = is > COST_FACTOR * was && is - was > 1;
+    return has_grown && !rule_adds_downtime(t, before, row);
+}
+
 static bool is_helped(const struct advice_table *t, const struct row_judgement *j,
                       const struct finding *f)
 {

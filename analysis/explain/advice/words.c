@@ -261,6 +261,17 @@ static const char *grown_downtime(struct advice_table *t, const struct row *row,
                         phrase_estimate(is, ROUND_NEAREST).text);
 }
 
+static const char *grown_leader_changes(struct advice_table *t, const struct row *row,
+                                        const struct row *before)
+{
+    const double is = cell_leader_changes(row_cell(row, COLUMN_WRITTEN));
+    const double was = cell_leader_changes(row_cell(before, COLUMN_WRITTEN));
+    if (!rule_adds_leader_changes(t, row, before))
+        return "";
+    return arena_format(&t->arena, "the mean number of leader changes rises from %s to %s",
+                        phrase_number(was).text, phrase_number(is).text);
+}
+
 const char *row_cost(struct advice_table *t, const struct row *row, const struct row *before)
 {
     const char *list = "";
@@ -278,7 +289,8 @@ const char *row_cost(struct advice_table *t, const struct row *row, const struct
         list = joined(t, list, "; ", table_worded(t, "shorter stalls depose the leader"));
     list = joined(t, list, "; ", new_problems(t, row, before));
     list = joined(t, list, "; ", grown_problems(t, row, before));
-    return joined(t, list, "; ", grown_downtime(t, row, before));
+    list = joined(t, list, "; ", grown_downtime(t, row, before));
+    return joined(t, list, "; ", grown_leader_changes(t, row, before));
 }
 
 /* "" if the symptom has no size that people know. */
