@@ -18,7 +18,7 @@ CAUSES: dict[tuple[str, ...], str] = {
     ("consul partition outage",): "**Consul** dials a new connection for each vote request; the model waits for its only one.",
     ("kafka partition outage",): "**Kafka, partition:** real controllers connect each direction on its own.",
     ("kafka pause outage",): "**Kafka, pause:** the program computes in no time, so it splits more votes than the model and real clusters.",
-    ("kube_scheduler partition outage", "kube_scheduler rollouts changes", "zookeeper partition changes", "consul partition changes"):
+    ("kube_scheduler partition outage", "zookeeper partition changes"):
         "In the other italic cells, the program's runs scatter around the model's median.",
 }
 
