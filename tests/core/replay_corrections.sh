@@ -14,7 +14,7 @@ ends_with 1 replay old.db 8
 says 'as did later versions' 'version 0.12.0 changed a rule of `lease`: `settle` heals `clock_drift`'
 
 # The other columns still count, and so do messages that were stored after their last correction.
-sqlite3 old.db "UPDATE run SET version = '0.13.0' WHERE id = 1"
+sqlite3 old.db "UPDATE run SET version = '0.14.0' WHERE id = 1"
 sqlite3 old.db 'UPDATE election SET candidates = 9 WHERE run_id = 7; UPDATE election SET messages = 999 WHERE run_id = 1'
 ends_with 1 replay old.db 7
 says '9 candidates'
