@@ -133,7 +133,7 @@ Test(rates, a_product_of_hours_and_seconds_is_refused_beside_a_number_without_a_
     expect_true("10/s * 2s == 20");
 }
 
-Test(rates, a_comparison_with_a_plain_factor_3600_is_not_converted_again)
+Test(rates, a_comparison_that_3600_converts_is_not_converted_again)
 {
     expect_true("60/h * 30s / 3600 == 50%");
     expect_true("(30/h * 30s + 60/h * 15s) / 3600 == 50%");
@@ -141,6 +141,16 @@ Test(rates, a_comparison_with_a_plain_factor_3600_is_not_converted_again)
     expect_true("3600 / (6/h) == 10m");
     expect_true("60/h * 30s / 3600 == 50% and 60/h * 30s == 50%");
     expect_true("60/h * 30s / 3600s == 0.5/h");
+}
+
+Test(rates, a_3600_that_goes_against_the_conversion_is_an_ordinary_number)
+{
+    expect_true("5/h * 3600 * 1s == 5/s * 1s");
+    expect_true("5/s * 1s == 60 * 60 * 1s * 5/h");
+    expect_true("5 / (3600 * 1s) == 5/h");
+    expect_true("1s / (1/h) / 3600 == 1s * 1s");
+    expect_true("1/h * 30m + 1800s / 1s / 3600 == 100%");
+    expect_true("5/h * (3600 * 1s) / 3600 == 5/s * 1s");
 }
 
 Test(rates, the_reported_value_of_a_rate_times_a_time_is_a_count)

@@ -132,22 +132,43 @@ static double plain_part(const struct term *t, bool of_divisors)
     return plain_part(t->left, of_divisors) * plain_part(t->right, of_divisors != inverts);
 }
 
-static bool scales_by_3600(const struct term *t)
+/* Whether 3600 multiplies a part of the term, or else divides one. `* 100 * 3600` and `/ 60 / 60`
+ * count, too. */
+static bool scales_by_3600(const struct term *t, bool divides)
 {
-    return plain_part(t, false) == 3600 || plain_part(t, true) == 3600;
+    if (t == NULL)
+        return false;
+    const bool divides_right = divides != (t->kind == TERM_DIVIDE);
+    const bool scales_here = term_is_product(t)
+                             && (plain_part(t, divides) == 3600
+                                 || plain_part(t->left, divides) == 3600
+                                 || plain_part(t->right, divides_right) == 3600);
+    return scales_here || scales_by_3600(t->left, divides)
+           || scales_by_3600(t->right, divides_right);
 }
 
-/* Also `* 100 * 3600`, and `/ 60 / 60`. */
-static bool has_factor_3600(const struct term *t)
+/* Whether a 3600 in `t` does what the conversion would do. It divides a term that is per hour, or
+ * multiplies the other one. In `5/h * 3600 * 1s`, it is only a number of seconds. */
+static bool converts_for(const struct term *t, const struct term *other)
 {
-    return term_is_product(t)
-           && (scales_by_3600(t) || scales_by_3600(t->left) || scales_by_3600(t->right));
+    if (t->kind == TERM_ADD || t->kind == TERM_SUBTRACT)
+        return converts_for(t->left, other) || converts_for(t->right, other);
+    const int own = powers_of(t).hours, others = powers_of(other).hours;
+    const int hours = own == others ? own : own - others;
+    return hours != 0 && scales_by_3600(t, hours < 0);
+}
+
+/* Of a sum or a comparison. */
+static bool has_converted_operand(const struct term *t)
+{
+    return t->right != NULL && !term_is_product(t)
+           && (converts_for(t->left, t->right) || converts_for(t->right, t->left));
 }
 
 bool term_converts_by_hand(const struct term *comparison)
 {
     const struct term *a = comparison->left, *b = comparison->right;
-    return contains(comparison, has_factor_3600) || is_in_seconds_per_hour(a, b)
+    return contains(comparison, has_converted_operand) || is_in_seconds_per_hour(a, b)
            || is_in_seconds_per_hour(b, a);
 }
 

@@ -15,9 +15,9 @@ void terms_align_products(struct term *a, struct term *b);
  * `elections_per_hour * 2s < 5` could be a plain number, or seconds per hour. */
 bool term_needs_unit(const struct term *number, const struct term *product);
 
-/* Whether the author has converted between hours and seconds, so that Conclave must not: there is
- * a plain factor or divisor 3600, or a plain limit for a rate per hour times a measured time.
- * Ask this and the next question before any term is aligned. */
+/* Whether the author has converted between hours and seconds, so that Conclave must not: a plain
+ * 3600 divides the side that is per hour or multiplies the other side, or a rate per hour times a
+ * measured time has a plain limit. Ask this and the next question before any term is aligned. */
 bool term_converts_by_hand(const struct term *comparison);
 /* Whether the comparison has a rate per hour, so that a conversion could change it. */
 bool term_has_hours(const struct term *comparison);
