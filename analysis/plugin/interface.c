@@ -1,6 +1,7 @@
 /* Finds out whether a compiled plug-in fits this program. A plug-in contains the declarations of
  * the headers that it was built with (sim/interface.h). The program compares those that the plug-in
  * uses with its own. */
+#include <dlfcn.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -10,7 +11,6 @@
 #include "scenarios/language/text/ascii.h"
 #include "sim/plugin.h"
 
-#define NAME_MAX_LENGTH 64
 #define DECLARATIONS_MAX 256u
 
 static const char *const own[] = {CONCLAVE_DECLARATIONS};
@@ -18,7 +18,7 @@ static const char *const own[] = {CONCLAVE_DECLARATIONS};
 /* ---- Declarations ---------------------------------------------------------------------------- */
 
 /* Writes the name that a declaration gives: `struct field`, `enum role`, `node_id`, `node_send`. */
-static void name_of(const char *declaration, char name[NAME_MAX_LENGTH])
+static void name_of(const char *declaration, char name[PLUGIN_NAME_MAX])
 {
     size_t end = strcspn(declaration, "{(@"), begin = 0;
     while (end > 0 && declaration[end - 1] == ' ')
@@ -26,13 +26,13 @@ static void name_of(const char *declaration, char name[NAME_MAX_LENGTH])
     if (declaration[strcspn(declaration, "{(@")] != '{') /* the last word; else all words */
         for (begin = end; begin > 0 && is_in_identifier(declaration[begin - 1]);)
             begin--;
-    (void) snprintf(name, NAME_MAX_LENGTH, "%.*s", (int) (end - begin), declaration + begin);
+    (void) snprintf(name, PLUGIN_NAME_MAX, "%.*s", (int) (end - begin), declaration + begin);
 }
 
 static const char *find(const char *const *declarations, const char *wanted)
 {
     for (; *declarations != NULL; declarations++) {
-        char name[NAME_MAX_LENGTH];
+        char name[PLUGIN_NAME_MAX];
         name_of(*declarations, name);
         if (strcmp(name, wanted) == 0)
             return *declarations;
@@ -114,7 +114,7 @@ static bool is_root(const char *name)
 /* The name of a declaration that has changed, among the used ones and all that these mention. NULL:
  * there is none. */
 static const char *first_change(const char *const *theirs, bool used[DECLARATIONS_MAX],
-                                char changed[NAME_MAX_LENGTH])
+                                char changed[PLUGIN_NAME_MAX])
 {
     for (bool more = true; more;) {
         more = false;
@@ -154,7 +154,7 @@ bool plugin_fits(const struct conclave_plugin *plugin, const struct library_file
                  const char *path, struct failure *failure)
 {
     bool used[DECLARATIONS_MAX] = {false};
-    char changed[NAME_MAX_LENGTH];
+    char changed[PLUGIN_NAME_MAX];
     const char *const *theirs = plugin->declarations;
     for (size_t i = 0; i < DECLARATIONS_MAX && theirs[i] != NULL; i++) {
         name_of(theirs[i], changed);
@@ -175,4 +175,17 @@ bool plugin_fits(const struct conclave_plugin *plugin, const struct library_file
     }
     return first_change(theirs, used, changed) == NULL
            || tell_change(plugin, path, changed, failure);
+}
+
+bool plugin_defines_later_name(const struct conclave_plugin *plugin, void *library,
+                               char name[PLUGIN_NAME_MAX])
+{
+    for (const char *const *declaration = own; *declaration != NULL; declaration++) {
+        name_of(*declaration, name);
+        const bool is_later
+            = starts_with(name, "node_") && find(plugin->declarations, name) == NULL;
+        if (is_later && dlsym(library, name) != NULL)
+            return true;
+    }
+    return false;
 }

@@ -1,4 +1,5 @@
 /* Loads plug-ins with dlopen(), and explains its errors. */
+#define _GNU_SOURCE /* for RTLD_DEEPBIND */
 #include <dlfcn.h>
 #include <errno.h>
 #include <stdio.h>
@@ -12,6 +13,10 @@
 #include "scenarios/language/text/digest.h"
 #include "scenarios/language/text/limits.h"
 #include "sim/plugin.h"
+
+#ifndef RTLD_DEEPBIND
+#define RTLD_DEEPBIND 0 /* on macOS, a library always calls its own functions */
+#endif
 
 /* The files of added algorithms. Written only at the start of the program. */
 static struct plugin_origin origins[PLUGIN_ALGORITHMS_MAX];
@@ -41,14 +46,15 @@ static bool refuse(struct failure *failure, const char *path, const char *name, 
 }
 
 /* The dynamic linker looks in the current folder only if the path contains a slash. */
-static void *open_library(const char *path)
+static void *open_library(const char *path, int flags)
 {
+    flags |= RTLD_NOW | RTLD_LOCAL;
     if (strchr(path, '/') != NULL)
-        return dlopen(path, RTLD_NOW | RTLD_LOCAL);
+        return dlopen(path, flags);
     size_t length = strlen(path);
     char *here = memory_array(length + 3, 1);
     (void) snprintf(here, length + 3, "./%s", path);
-    void *library = dlopen(here, RTLD_NOW | RTLD_LOCAL);
+    void *library = dlopen(here, flags);
     free(here);
     return library;
 }
@@ -70,18 +76,19 @@ static bool explain_error(const char *path, struct failure *failure)
                             error);
 }
 
-static const struct conclave_plugin *find_plugin(const char *path, struct failure *failure)
+static const struct conclave_plugin *find_plugin(const char *path, int flags, void **library,
+                                                 struct failure *failure)
 {
-    void *library = access(path, R_OK) == 0 ? open_library(path) : NULL;
-    if (library == NULL && access(path, R_OK) != 0) {
+    if (access(path, R_OK) != 0) {
         (void) failure_set_user(failure, "%s: %s", path, strerror(errno));
         return NULL;
     }
-    if (library == NULL) {
+    *library = open_library(path, flags);
+    if (*library == NULL) {
         (void) explain_error(path, failure);
         return NULL;
     }
-    const struct conclave_plugin *plugin = dlsym(library, "conclave_plugin");
+    const struct conclave_plugin *plugin = dlsym(*library, "conclave_plugin");
     if (plugin == NULL)
         (void) failure_set_user(failure,
                                 "%s: this shared library is not a Conclave plug-in: it has no "
@@ -105,6 +112,27 @@ static bool fits(const struct conclave_plugin *plugin, const struct library_file
         return false;
     return (plugin->algorithms != NULL && plugin->algorithms[0] != NULL)
            || failure_set_user(failure, "%s: this plug-in has no algorithm", path);
+}
+
+/* A plug-in can have a function whose name a later release took, and the dynamic linker prefers the
+ * program's. Only such a plug-in is loaded again with RTLD_DEEPBIND, because that flag also
+ * bypasses sanitizers, and would select a copy of the engine that was linked into the plug-in. */
+static bool bind_own_functions(const struct conclave_plugin **plugin, void *library,
+                               const char *path, struct failure *failure)
+{
+    char name[PLUGIN_NAME_MAX];
+    if (!plugin_defines_later_name(*plugin, library, name))
+        return true;
+    const bool has_engine = dlsym(library, "node_self") != NULL;
+    (void) dlclose(library);
+    const bool stays_loaded = open_library(path, RTLD_NOLOAD) != NULL;
+    if (has_engine || stays_loaded)
+        return failure_set_user(failure,
+                                "%s: it defines `%s`, which is now a function of Conclave; rename "
+                                "it, because names that begin with `node_` are reserved",
+                                path, name);
+    *plugin = find_plugin(path, RTLD_DEEPBIND, &library, failure);
+    return *plugin != NULL;
 }
 
 bool plugin_add(const struct plugin_origin *origin, struct failure *failure)
@@ -139,9 +167,11 @@ bool plugin_load(const char *path, struct failure *failure)
     struct plugin_origin origin = {.file = path};
     struct digest state;
     struct library_file file = {0};
-    const struct conclave_plugin *plugin = find_plugin(path, failure);
-    bool good
-        = plugin != NULL && read_file(path, &file, failure) && fits(plugin, &file, path, failure);
+    void *library = NULL;
+    const struct conclave_plugin *plugin = find_plugin(path, 0, &library, failure);
+    bool good = plugin != NULL && read_file(path, &file, failure)
+                && fits(plugin, &file, path, failure)
+                && bind_own_functions(&plugin, library, path, failure);
     if (good) {
         digest_begin(&state);
         digest_add(&state, file.bytes, file.size);

@@ -30,4 +30,10 @@ struct library_file {
 bool plugin_fits(const struct conclave_plugin *plugin, const struct library_file *file,
                  const char *path, struct failure *failure);
 
+#define PLUGIN_NAME_MAX 64 /* bytes for the name of a declaration */
+/* Whether the plug-in, which dlopen() returned as `library`, defines a name that Conclave's headers
+ * have declared only since it was built. If so, `name` is the first one. */
+bool plugin_defines_later_name(const struct conclave_plugin *plugin, void *library,
+                               char name[PLUGIN_NAME_MAX]);
+
 #endif

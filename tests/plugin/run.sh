@@ -142,6 +142,19 @@ changed 'struct node_view' algorithm.h 's/^    uint64_t last_index, last_term;/ 
 changed 'enum role' algorithm.h 's/ROLE_CANDIDATE, ROLE_LEADER/ROLE_LEADER, ROLE_CANDIDATE/'
 changed 'sim_ns' time.h 's/typedef int64_t sim_ns/typedef __int128 sim_ns/'
 changed 'node_set_timer' algorithm.h 's/void node_set_timer(struct node \*n, unsigned timer, sim_ns after);/void node_set_timer(struct node *n, unsigned timer, sim_ns after, ...);/'
+
+# A plug-in calls its own function, even if a later release has taken the name. Sanitizers do not allow that binding.
+if [[ ${CONSUMER_FLAGS:-} != *-fsanitize* ]]; then
+    built_with algorithm.h '/^unsigned node_diameter(/d'
+    sed 's/node_count(self)/node_diameter(self)/; /^#include/a unsigned node_diameter(struct node *n) { return node_count(n); }' \
+        "$here/lowest.c" >own.c
+    ${CC:-cc} -std=c17 -shared -fPIC -I"$work/other" own.c -o own.so
+    [ "$(hash_with own.so)" = "$(hash_with lowest.so)" ] || fail "the plug-in does not call its own node_diameter()"
+    # That binding would also select a copy of the engine.
+    echo 'unsigned node_self(void) { return 0; }' >engine.c
+    ${CC:-cc} -std=c17 -shared -fPIC -I"$work/other" own.c engine.c -o own.so
+    expect "it defines \`node_diameter\`" "$conclave" list algorithms --plugin own.so
+fi
 printf '#include "sim/plugin.h"\n#if CONCLAVE_VERSION_NUMBER < 200\n#error "old"\n#endif\n' >version.c
 ${CC:-cc} -std=c17 -fsyntax-only -I"$work/prefix/include/conclave" version.c || fail "#if cannot test the version"
 
