@@ -15,9 +15,29 @@ static bool reaches(const struct world *w, node_id a, node_id b)
     return is_up(w, a) && is_up(w, b) && world_passes_both_ways(w, a, b);
 }
 
-/* The most nodes from `first` to before `end` that one of them reaches, itself included. */
-static uint32_t most_together(const struct world *w, node_id first, node_id end)
+static bool has_member_up(const struct world *w)
 {
+    for (node_id id = 0; id < world_scenario(w)->nodes; id++)
+        if (is_up(w, id))
+            return true;
+    return false;
+}
+
+/* The most members that one of them reaches, itself included. */
+static uint32_t most_members_together(const struct world *w)
+{
+    uint32_t most = 0;
+    for (node_id id = 0; id < world_scenario(w)->nodes; id++) {
+        const uint32_t count = world_reach(w, id);
+        most = count > most ? count : most;
+    }
+    return most;
+}
+
+/* The same for the services. */
+static uint32_t most_services_together(const struct world *w)
+{
+    const node_id first = world_scenario(w)->nodes, end = first + world_scenario(w)->services;
     uint32_t most = 0;
     for (node_id a = first; a < end; a++) {
         uint32_t count = 0;
@@ -95,7 +115,7 @@ static bool lacks_services(struct quorum_loss *q, const struct world *w)
     if (services == NULL)
         return false;
     q->all = scenario->services;
-    q->together = most_together(w, scenario->nodes, scenario->nodes + q->all);
+    q->together = most_services_together(w);
     if (q->together > q->all / 2) {
         if (is_store || q->together >= own_words_time(scenario, 0, "{quorum}"))
             return false;
@@ -158,22 +178,22 @@ static void count(struct quorum_loss *q, const struct world *w)
         count_voters(q, w);
         return;
     }
-    const uint32_t together = most_together(w, 0, scenario->nodes);
-    if (together > 0 && (lacks_services(q, w) || needs.what == NEEDS_STORE))
+    const bool is_any_up = has_member_up(w);
+    if (is_any_up && (lacks_services(q, w) || needs.what == NEEDS_STORE))
         return;
-    for (node_id id = 0; together > 0 && id < scenario->nodes; id++)
+    for (node_id id = 0; is_any_up && id < scenario->nodes; id++)
         if (world_can_lead(w, id))
             return;
     q->nodes = "members";
     q->all = scenario->nodes;
-    q->together = together;
+    q->together = most_members_together(w);
     q->needed = needs.count;
     q->lack = needs.what == NEEDS_COUNT    ? LACK_OF_COUNT
               : needs.what == NEEDS_GROUPS ? LACK_OF_GROUPS
                                            : LACK_OF_MAJORITY;
-    if (together > 0 && needs.what == NEEDS_WEIGHT)
+    if (is_any_up && needs.what == NEEDS_WEIGHT)
         count_weights(q, w);
-    if (together == 0)
+    if (!is_any_up)
         count_given_up(q, w);
 }
 

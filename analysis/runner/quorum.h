@@ -39,8 +39,8 @@ struct quorum_loss {
     sim_ns pruned_at;
 };
 
-/* For the present instant of a run, without `at` and the pruned nodes. It takes time in proportion
- * to the square of the number of nodes. */
+/* For the present instant of a run, without `at` and the pruned nodes. If a partition leaves no
+ * quorum, the time grows with the square of the number of nodes. */
 struct quorum_loss quorum_loss_now(const struct world *w);
 
 #endif

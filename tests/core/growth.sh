@@ -80,6 +80,17 @@ matrix 200 >rtt.csv
 "$conclave" import --system etcd --nodes 200 --ping rtt.csv -o rtt.yaml --quiet
 [ "$(grep -c 'between:' rtt.yaml)" -ge 19900 ] || { echo "import leaves out pairs of 200 nodes"; failed=1; }
 
+# ---- Nodes of a graph: 200, and 2000 ----
+graph() { # nodes, faults
+    echo "{duration: 5s, algorithm: echo, cluster: {nodes: $1}, network: {latency: 1ms, topology: grid},
+           campaigns: manual, faults: [{at: 1ms, campaign: n1}, $2]}"
+}
+for fault in campaign isolate; do
+    graph 200 "{at: 1ms, $fault: n7}" >small.yaml
+    graph 2000 "{at: 1ms, $fault: n7}" >large.yaml
+    worst_status=0 grows "why: nodes of a graph, $fault" why @.yaml --no-advice
+done
+
 # ---- Variants: 30, and 300 ----
 variants() { # number
     awk -v count="$1" 'BEGIN {

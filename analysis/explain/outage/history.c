@@ -19,8 +19,9 @@ struct watcher {
     struct outage_history *found;
     struct observer history;
     struct sim_range outage;
-    sim_ns changed_at; /* the last change that count_nodes() has not seen in full; or TIME_NONE */
-    uint32_t fault;    /* as in a record: the last one behind a change */
+    sim_ns changed_at;   /* the last change that count_nodes() has not seen in full; or TIME_NONE */
+    uint32_t fault;      /* as in a record: the last one behind a change */
+    bool follows_change; /* the last record was a change */
 };
 
 static struct blockage *open_blockage(const struct outage_history *found)
@@ -64,6 +65,9 @@ static void count_nodes(struct watcher *t, const struct world *w, sim_ns at)
 static void watch_quorum(struct watcher *t, const struct world *w, const struct record *r)
 {
     const bool is_change = (CHANGES >> r->kind & 1) != 0;
+    /* A large cluster has thousands of other records in one instant. */
+    const bool has_news = is_change || t->follows_change || r->at > t->changed_at;
+    t->follows_change = is_change;
     if (is_change) {
         t->fault = r->fault != 0 || r->at > t->changed_at ? r->fault : t->fault;
         t->changed_at = r->at;
@@ -72,7 +76,7 @@ static void watch_quorum(struct watcher *t, const struct world *w, const struct 
         return;
     const bool may_catch_up = world_scenario(w)->members_change && r->kind == RECORD_DELIVERED
                               && open_blockage(t->found) != NULL;
-    if (t->changed_at != TIME_NONE)
+    if (t->changed_at != TIME_NONE && has_news)
         count_nodes(t, w, t->changed_at);
     else if (may_catch_up)
         count_nodes(t, w, r->at);
