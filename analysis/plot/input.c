@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #include "analysis/base/interrupt.h"
 #include "analysis/base/leftovers.h"
@@ -11,19 +12,12 @@
 
 bool plot_input_is_scenario(const char *path)
 {
-    char *shipped = load_find_shipped(path);
+    struct stat status;
+    if (stat(path, &status) == 0) /* reading a pipe here would lose its text */
+        return !S_ISREG(status.st_mode) || (status.st_size > 0 && !load_is_database(path));
+    /* `-`, a shipped scenario, or a missing file, whose name only selects the error message. */
     const char *dot = strrchr(path, '.');
-    const bool is_yaml = dot != NULL && (strcmp(dot, ".yaml") == 0 || strcmp(dot, ".yml") == 0);
-    const bool has_such_name = shipped != NULL || is_yaml;
-    free(shipped);
-    if (!has_such_name)
-        return false;
-    struct failure ignored = {0};
-    struct database *database = database_open_any(path, &ignored);
-    const bool is_database = database != NULL;
-    database_close(database);
-    failure_clear(&ignored);
-    return !is_database;
+    return dot == NULL || strcmp(dot, ".db") != 0;
 }
 
 static bool make_folder(struct plot_input *input, struct failure *failure)
@@ -54,13 +48,13 @@ static bool store_run(struct plot_input *input, const struct run_record *record,
     return stored;
 }
 
-static enum exit_status run_variant(struct plot_input *input, const struct load_request *request)
+static enum exit_status run_variant(struct plot_input *input, const struct load_request *request,
+                                    const struct loaded *loaded, const char *variant)
 {
     struct failure failure = {0};
     struct run_record record = {0};
-    struct loaded loaded;
     enum exit_status status;
-    struct scenario *scenario = load_asked(request, &loaded, &status);
+    struct scenario *scenario = load_scenario(request, loaded, variant, NULL, 0, &status);
     if (scenario != NULL) {
         const uint64_t seed = load_seed(request, scenario);
         const bool good = run_once(scenario, seed, EVENTS_MAX_DEFAULT, NULL, &record, &failure)
@@ -70,18 +64,19 @@ static enum exit_status run_variant(struct plot_input *input, const struct load_
     }
     run_record_free(&record);
     scenario_free(scenario);
-    load_free(&loaded);
     return status;
 }
 
 enum exit_status plot_input_run(struct plot_input *input, struct load_request request,
                                 struct text_list variants)
 {
-    enum exit_status status = variants.count == 0 ? run_variant(input, &request) : EXIT_WELL;
-    for (unsigned i = 0; status == EXIT_WELL && !interrupt_came() && i < variants.count; i++) {
-        request.variant = variants.texts[i];
-        status = run_variant(input, &request);
-    }
+    struct loaded loaded; /* only once, because a pipe cannot be read again */
+    enum exit_status status = load_document(request.path, &loaded);
+    if (status == EXIT_WELL && variants.count == 0)
+        status = run_variant(input, &request, &loaded, request.variant);
+    for (unsigned i = 0; status == EXIT_WELL && !interrupt_came() && i < variants.count; i++)
+        status = run_variant(input, &request, &loaded, variants.texts[i]);
+    load_free(&loaded);
     return status;
 }
 

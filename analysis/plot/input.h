@@ -11,7 +11,7 @@ struct plot_input {
     struct arena arena;
 };
 
-/* Whether the path names a YAML file or a shipped scenario, and no database. */
+/* Whether the path names anything but a database. The content of a file decides, not its name. */
 bool plot_input_is_scenario(const char *path);
 /* Runs one seed of each variant, or else of the scenario itself, into a temporary database. Errors
  * go to standard error. Call plot_input_free() in any case. */

@@ -103,10 +103,23 @@ static enum exit_status read_text(const char *path, struct loaded *loaded)
 }
 
 /* Every SQLite file begins with these bytes, including the zero byte. */
-static bool is_database(const struct loaded *loaded)
+static const char database_magic[] = "SQLite format 3";
+
+static bool is_database(const char *bytes, size_t length)
 {
-    static const char magic[] = "SQLite format 3";
-    return loaded->source.length >= sizeof magic && memcmp(loaded->text, magic, sizeof magic) == 0;
+    return length >= sizeof database_magic
+           && memcmp(bytes, database_magic, sizeof database_magic) == 0;
+}
+
+bool load_is_database(const char *path)
+{
+    char start[sizeof database_magic];
+    FILE *file = fopen(path, "rb");
+    if (file == NULL)
+        return false;
+    const size_t length = fread(start, 1, sizeof start, file);
+    (void) fclose(file);
+    return is_database(start, length);
 }
 
 static enum exit_status no_scenario(const char *path)
@@ -132,7 +145,7 @@ enum exit_status load_read(const char *path, struct loaded *loaded)
     loaded->path = load_find_shipped(path);
     const char *name = loaded->path == NULL ? path : loaded->path;
     enum exit_status status = read_text(name, loaded);
-    if (status == EXIT_WELL && is_database(loaded))
+    if (status == EXIT_WELL && is_database(loaded->text, loaded->source.length))
         status = no_scenario(name);
     loaded->source.name = name;
     loaded->source.text = loaded->text;

@@ -91,6 +91,9 @@ void load_changes_free(struct override *changes, unsigned count);
  * else the caller owns the path. */
 char *load_find_shipped(const char *name);
 
+/* Whether the regular file begins like an SQLite database. False if it cannot be read. */
+bool load_is_database(const char *path);
+
 /* FOLDER/NAMESUFFIX. The caller owns the text. */
 char *load_join(const char *folder, const char *name, const char *suffix);
 

@@ -23,6 +23,18 @@ ends_with 0 run latency-storm --seed 5 --db one.db --quiet
 draws storm one.db
 cmp -s default.gp scenario.gp || fail "the stored run looks different"
 
+# The content of a file decides whether it is a scenario, not its name.
+echo '{"duration": "2s", "algorithm": "raft", "cluster": {"nodes": 3}, "variants": [{"name": "a"}, {"name": "b"}]}' >s.json
+ends_with 0 plot s.json --variant a --variant b --title same -o json.gp
+for name in S.YAML no-ending text.db - /dev/stdin; do
+    [[ $name = - || $name = /* ]] || cp s.json "$name"
+    ends_with 0 plot "$name" --variant a --variant b --title same -o other.gp < <(cat s.json)
+    cmp -s json.gp other.gp || fail "$name gives another plot"
+done
+cp one.db stored.yaml
+draws storm stored.yaml
+refuses 'did you mean `quickstart`' plot quickstrat -o none.gp
+
 draws overview one.db --csv one.csv
 draws overview one.db --metric availability
 inside default.gp says 'start-up'
