@@ -5,6 +5,8 @@
 #include <criterion/criterion.h>
 #include <sched.h>
 #include <signal.h>
+#include <stdatomic.h>
+#include <time.h>
 
 #include "analysis/base/builder.h"
 #include "analysis/base/interrupt.h"
@@ -72,6 +74,34 @@ Test(batch, the_failure_of_the_earliest_task_counts_with_any_number_of_jobs)
         cr_assert_str_eq(failure_text(&failure), "5");
         failure_clear(&failure);
     }
+}
+
+static bool count_produced(void *context, uint64_t number, struct pool_job *job)
+{
+    (void) number;
+    (void) job;
+    atomic_fetch_add((atomic_uint *) context, 1);
+    return true;
+}
+
+/* The pause lets the threads run as far ahead as they may. */
+static bool end_at_the_tenth(void *context, uint64_t number, struct run_record *record)
+{
+    (void) context;
+    (void) record;
+    (void) nanosleep(&(struct timespec){.tv_nsec = 2000000}, NULL);
+    return number < 9;
+}
+
+Test(batch, work_that_ends_early_wastes_fewer_runs_than_it_needs)
+{
+    struct failure failure = {0};
+    atomic_uint produced = 0;
+    const struct pool_work work = {count_produced, end_at_the_tenth, &produced,
+                                   .end = 5000,    .threads = 2,     .may_end_early = true};
+    cr_assert(pool_work(&work, &failure));
+    cr_expect_geq(atomic_load(&produced), 10);
+    cr_expect_lt(atomic_load(&produced), 20);
 }
 
 static void expect_interrupted(bool good, struct failure *failure)
