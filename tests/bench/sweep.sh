@@ -51,6 +51,18 @@ for _ in 1 2 3; do
     short=$(least "$short" "$(microseconds sweep_on 0 1 1..20000 "$work/short.yaml")")
 done
 awk -v t="$short" 'BEGIN { printf "one-second runs: %.1f us each, stored\n", t / 20000 }'
+
+# Without --quiet, a sweep also computes its summary.
+with_summary() {
+    rm -f "$work/summary.db"
+    taskset -c 0 "$conclave" sweep "$work/short.yaml" --seeds 1..20000 --jobs 1 --db "$work/summary.db" &>> "$work/log"
+}
+summed=999999999999
+for _ in 1 2 3; do
+    summed=$(least "$summed" "$(microseconds with_summary)")
+done
+awk -v t="$summed" -v quiet="$short" 'BEGIN { printf "the same with the summary: %.1f us each, %.2fx\n", t / 20000, t / quiet }'
+
 # peak SCENARIO ARGUMENTS…: prints the largest memory of a sweep in KiB, as Linux reports it.
 peak() {
     "$conclave" sweep "$@" --quiet --db "$work/memory.db" 2> "$work/log" &

@@ -189,3 +189,16 @@ command=$(sed -n 's/^[a-z_]* violated: conclave //p' "$work/log" | head -1)
 if eval "'$conclave' $command" > "$work/log" 2>&1; then fail "the command breaks nothing"; fi
 grep -q "^FAIL  invariants" "$work/log" || { cat "$work/log"; exit 1; }
 echo "drawn runs are their seeds' own"
+
+# A new sweep takes its summary from the records, and a resumed one from the database. Both give the same answer.
+printf '%s\n' 'duration: 4s' 'algorithm: raft' 'cluster: {nodes: 3}' 'network: {loss: 10%}' \
+    'faults: [{at: 1s..3900ms, crash: leader}]' >"$work/summary.yaml"
+for options in '' '--max-events 250' '--vary raft.pre_vote=false,true' '--metric downtime.max' '--shard 1/2'; do
+    rm -f "$work/summary.db"
+    read -ra words <<<"$options"
+    ends_with 0,1 sweep "$work/summary.yaml" --runs 120 --db "$work/summary.db" "${words[@]}"
+    says downtime
+    mv "$work/out" "$work/from-records"
+    ends_with 0,1 sweep "$work/summary.yaml" --runs 120 --db "$work/summary.db" "${words[@]}" --resume
+    diff "$work/from-records" "$work/out" || fail "the summary differs with '$options'"
+done

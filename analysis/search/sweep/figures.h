@@ -31,6 +31,8 @@ void figures_init(struct sweep *s, struct figures *figures);
 /* Then reads all runs of the sweep's database. False with *failure. Call figures_free() in any
  * case. */
 bool figures_read(struct sweep *s, struct figures *figures, struct failure *failure);
+/* Whether the summary has the table of `run`, in place of a comparison. */
+bool figures_have_distributions(const struct sweep *s);
 void figures_free(struct figures *figures);
 
 /* Writes members of a JSON object, in base units; null if the variant has nothing to measure. */
