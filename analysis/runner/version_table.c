@@ -932,5 +932,9 @@ const struct version_change version_changes[] = {
      NULL},
     {"0.13.0", NULL, EVERY_PROGRAM,
      "the patterns of a server file also match a line without its colour codes", NULL},
+    {"0.14.0", NULL, EVERY_ALGORITHM,
+     "in an expectation, 3600 converts only if it divides the side that is per hour, or multiplies "
+     "the other side; `5/h * 3600 * 1s` is 5 again",
+     NULL},
     {0},
 };
