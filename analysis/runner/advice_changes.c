@@ -329,5 +329,8 @@ const struct advice_change advice_changes[] = {
     {"0.13.0", "survive, tune",
      "trials ended before TCP gave up, so a leader seemed to survive. The downtime per year left "
      "out the processes that share the leader's machine"},
+    {"0.14.0", "run, sweep",
+     "with 0.13.0, a test could pass although it exceeded a limit such as `5/h * 3600 * 1s`. Run "
+     "it again"},
     {NULL, NULL, NULL},
 };
