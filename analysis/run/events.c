@@ -179,8 +179,10 @@ static void write_event(FILE *out, const struct events *e, const struct listed_e
     } else if (event->kind == EVENT_FAULT) {
         write_fault(out, e->record, &r->faults[h->index]);
     } else if (event->kind == EVENT_LEADER) {
-        wording_print(out, &s->wording, "%s leads",
-                      phrase_node(s, r->leaderships[h->index].node).text);
+        const node_id leader = r->leaderships[h->index].node;
+        wording_print(out, &s->wording, "%s leads", phrase_node(s, leader).text);
+        if (s->graph_labels != NULL)
+            fprintf(out, " (%s in the graph's file)", s->graph_labels[leader]);
     } else if (event->kind == EVENT_STORM) {
         const struct storm_row *storm = &r->storms[h->index];
         fprintf(out, "election storm for %s: %s, %s won",

@@ -936,5 +936,11 @@ const struct version_change version_changes[] = {
      "in an expectation, 3600 converts only if it divides the side that is per hour, or multiplies "
      "the other side; `5/h * 3600 * 1s` is 5 again",
      NULL},
+    {"0.14.0", NULL, EVERY_ALGORITHM,
+     "`empirical(FILE)` takes no unit from an interval in its heading, halves round trips unless "
+     "`half` belongs to them, and keeps the decimal commas of a short, sorted column",
+     NULL},
+    {"0.14.0", NULL, EVERY_ALGORITHM,
+     "`edges(FILE)` takes the columns that its heading names, and skips no damaged edge", NULL},
     {0},
 };

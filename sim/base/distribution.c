@@ -49,8 +49,10 @@ const struct distribution_info distribution_infos[DISTRIBUTION_KIND_COUNT] = {
      1,
      {{"file", PARAMETER_FILE}},
      "The file has one duration per line, or is the output of ping, fping, mtr or Prometheus. "
-     "A first column that counts the rows or has timestamps is skipped. If a file is ambiguous, a "
-     "note says what was assumed. "
+     "In a table, the heading names the column with the times, as in `seq,host,latency_ms`. "
+     "Without a heading, a first column of timestamps or row numbers is skipped. In under 20 rows "
+     "like `1,25`, the numbers must rise by exactly 1, and no value may have a unit; otherwise "
+     "the commas are decimal. A note says what was skipped or assumed. "
      "Name the unit of plain numbers once, in a heading of the file or as empirical(FILE, ms). A "
      "latency is half a round trip: Conclave knows the round trips of ping, fping and mtr, and "
      "`rtt` marks others, as in empirical(FILE, ms, rtt). Lost packets are skipped; "

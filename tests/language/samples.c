@@ -40,7 +40,7 @@ static bool has_note(const char *text, const char *unit)
     struct distribution d = {0};
     cr_assert(read_samples(&r, NULL, "f", (struct slice){text, strlen(text)},
                            &(struct sample_words){.unit = unit}, &d));
-    const bool found = r.sample_notes != NULL;
+    const bool found = r.file_notes != NULL;
     arena_free(&arena);
     return found;
 }
@@ -177,8 +177,8 @@ Test(samples, a_heading_or_the_scenario_names_the_unit_once)
          "f, line 2: `1   234` has a space between two digits; write 1500, or 5..10 for a range"},
         {"ms\n1.2\nslow\n", "f, line 3: `slow` is not a number"},
         {"\r\n \n1ms\nslow\n", "f, line 4: `slow` is not a number"},
-        {"ms\n1.2;7\n", "f, line 2: `1.2;7` has several columns (save only the column with the "
-                        "times)"},
+        {"ms\n1.2;7\n", "f, line 2: `1.2;7` has several columns (name the column with the times "
+                        "in a heading, as in `seq,latency_ms`)"},
         {"ms\n1,234\n",
          "f, line 2: `1,234` has a comma that could be a decimal point or could group thousands; "
          "write 1.5 or 1500"},
@@ -400,25 +400,116 @@ Test(samples, the_times_can_follow_row_numbers_or_timestamps)
 {
     static const struct saved saved[] = {
         {"seq,ms\n1,20\n3,21\n", "20000 21000"},
-        {",latency_ms\r\n0,20.5\r\n1,\r\n2,21\r\n", "20500 21000"},
-        {"Nr;RTT (ms)\n1;timeout\n2;20,5\n", "10250"},
-        {"time_s\tlatency_ms\n0.0\t20\n0.5\t\n1.0\t21\n", "20000 21000"},
+        {"seq, ms\n1,20\n", "20000"},
+        {"#,ms\n1,20ms\n3,21ms\n", "20000 21000"},
+        {"# seq,ms\n1,20ms\n3,21ms\n", "20000 21000"},
+        {",latency_ms\r\n0,20.5\r\n2,21\r\n", "20500 21000"},
+        {"\tlatency_ms\n7\t20\n2\t21\n", "20000 21000"},
+        {"Nr;RTT (ms)\n2;20,5\n", "10250"},
+        {"time_s\tlatency_ms\n0.0\t20\n1.0\t21\n", "20000 21000"},
         {"\"Time\",\"ms\"\n\"2026-01-31 10:00:00\",\"20,5\"\n", "20500"},
         {"seq,ms\n10,80\n12,81\n11,80\n", "80000 80000 81000"},
-        {"10:00:00 80,5ms\n", "80500"},
-        {"1767225600,20ms\n1767225600,21ms\n", "20000 21000"},
-        {"10:00:00 20 ms\n10:00:01 21 ms\n", "20000 21000"},
     };
     EXPECT_SAMPLES(saved, NULL, false);
     for (size_t i = 0; i < sizeof saved / sizeof *saved; i++)
         cr_expect_not(has_note(saved[i].text, NULL), "%s", saved[i].text);
 }
 
+Test(samples, whatever_is_skipped_gets_a_note)
+{
+    static const struct saved saved[] = {
+        {",latency_ms\r\n0,20.5\r\n1,\r\n2,21\r\n", "20500 21000"},
+        {"Nr;RTT (ms)\n1;timeout\n2;20,5\n", "10250"},
+        {"time_s\tlatency_ms\n0.0\t20\n0.5\t\n1.0\t21\n", "20000 21000"},
+        {"#N/A\n20ms\n", "20000"},
+        {"time,host,ms\n2026-01-31 10:00:00,a,NaN\n2026-01-31 10:00:01,a,20\n", "20000"},
+        {"NaN\n20ms\n", "20000"},
+        {"Measured on Monday\nms\n20\n", "20000"},
+        {"10:00:00 80,5ms\n", "80500"},
+        {"1767225600,20ms\n1767225600,21ms\n", "20000 21000"},
+        {"10:00:00 20 ms\n10:00:01 21 ms\n", "20000 21000"},
+        {"node,latency_ms\n2,20\n1,21\n", "20000 21000"},
+        {"host,rtt_ms,ttl\ndb1,20,64\ndb2,NaN,64\n", "10000"},
+        {"time_s;host;Latency (us)\n0;a;20,5\n1;b;21\n", "20.5 21"},
+        {"seq latency_ms ttl\n1 20 64\n", "20000"},
+        {"latency_ms,host\n21,a\n20,b\n", "20000 21000"},
+    };
+    EXPECT_SAMPLES(saved, NULL, false);
+    for (size_t i = 0; i < sizeof saved / sizeof *saved; i++)
+        cr_expect(has_note(saved[i].text, NULL), "%s", saved[i].text);
+}
+
+Test(samples, row_numbers_without_times_are_no_samples)
+{
+    static const struct saved saved[] = {
+        {"seq,latency_ms\n1,\n2,\n3,\n", "f has no samples; write one duration per line"},
+        {"seq\tlatency_ms\n1\t\n2\t\n", "f has no samples; write one duration per line"},
+        {"seq;ms\n1;NaN\n2;timeout\n", "f has no samples; write one duration per line"},
+        {"Latency (ms),\n1,\n2,\n", "1000 2000"},
+    };
+    EXPECT_SAMPLES(saved, NULL, false);
+}
+
+Test(samples, without_a_heading_a_short_file_has_row_numbers_only_if_they_leave_no_doubt)
+{
+    static const struct saved saved[] = {
+        {"1,25\n2,10\n3,40\n4,75\n12,5\n", "1250 2100 3400 4750 12500"},
+        {"0,5 ms\n1,2 ms\n2,4 ms\n", "500 1200 2400"},
+        {"1,20\n2,21\n3,20\n", "20000 20000 21000"},
+        /* These commas and semicolons cannot be decimal. */
+        {"1,20.5\n2,21.5\n3,20.5\n5,22.5\n", "20500 20500 21500 22500"},
+        {"1;20ms\n2;21ms\n3;20ms\n5;22ms\n", "20000 20000 21000 22000"},
+    };
+    EXPECT_SAMPLES(saved, "ms", false);
+}
+
+Test(samples, lost_packets_leave_gaps_in_the_row_numbers_of_a_long_file)
+{
+    char text[256] = "", said[REPORT_MAX];
+    for (unsigned row = 1; row <= 25; row++)
+        if (row != 7)
+            (void) sprintf(text + strlen(text), "%u,80\n", row);
+    read_text(text, &(struct sample_words){.unit = "ms"}, said);
+    cr_expect_eq(strtod(said, NULL), 80000, "%s", said);
+}
+
+Test(samples, the_unit_of_the_times_wins_over_that_of_an_interval_or_a_name)
+{
+    static const struct saved saved[] = {
+        {"Probe every 100 ms: latency in us\n20\n", "20"},
+        {"probe_500ms_interval_latency_us\n20\n", "20"},
+        {"probe_500ms_us\n20\n", "20"},
+        {"MS Teams latency s\n2\n", "2e+06"},
+        {"latency in ms, probed every 1 s\n20\n", "20000"},
+        {"Latency in US, ms\n20\n", "20000"},
+        {"p99 ms\n20\n", "20000"},
+    };
+    EXPECT_SAMPLES(saved, NULL, false);
+}
+
+Test(samples, only_a_half_of_the_round_trip_means_one_way_times)
+{
+    static const struct saved saved[] = {
+        {"RTT (ms) every half hour\n20\n", "10000"},
+        {"RTT ms, half-hourly\n20\n", "10000"},
+        {"RTT ms, site A / 2nd floor\n20\n", "10000"},
+        {"RTT ms, racks 1/2\n20\n", "10000"},
+        {"half of the round trip time (ms)\n20\n", "20000"},
+        {"half_rtt_ms\n20\n", "20000"},
+        {"rtt_half_ms\n20\n", "20000"},
+        {"RTT (ms) / 2\n20\n", "20000"},
+    };
+    EXPECT_SAMPLES(saved, NULL, false);
+}
+
 Test(samples, other_tables_are_refused)
 {
-    static const char *const tables[]
-        = {"ms,count\n1,92\n2,5\n3,1\n", "le,n\n100,5\n200,3\n300,1\n",
-           "node,latency_ms\n2,20\n1,21\n", "1;20;5\n2;21;5\n3;20;5\n", "20;1\n23;2\n21;3\n"};
+    static const char *const tables[] = {"ms,count\n1,92\n2,5\n3,1\n",
+                                         "le,n\n100,5\n200,3\n300,1\n",
+                                         "percentile,latency_ms\n50,20\n99,21\n",
+                                         "seq,min_ms,max_ms\n1,20,21\n",
+                                         "1;20;5\n2;21;5\n3;20;5\n",
+                                         "20;1\n23;2\n21;3\n"};
     char said[REPORT_MAX];
     for (size_t i = 0; i < sizeof tables / sizeof *tables; i++) {
         read_text(tables[i], &(struct sample_words){.unit = "ms"}, said);
@@ -436,13 +527,13 @@ Test(samples, an_ambiguous_file_gets_the_likelier_reading_and_a_note)
         {"one-way latency in ms (round trip / 2)\n20\n", "20000"},
         {"RTT/2 (ms)\n20\n", "20000"},
         {"RTT in ms, not one-way\n20\n", "10000"},
-        {"1,80ms\n2,81ms\n3,80ms\n1,80ms\n2,80ms\n", "80000 80000 80000 80000 81000"},
+        {"1,80ms\n2,81ms\n3,80ms\n1,80ms\n2,80ms\n", "1800 1800 2800 2810 3800"},
         {"20,5 ms\n21,3 ms\n22,8 ms\n", "20500 21300 22800"},
         {"Latenz,ms\n0,9\n1,8\n", "900 1800"},
         {"Nr;ms\n0;12.500\n", "12500"},
         {"Time,us\n10:00:00,12\n", "12"},
         {"Latenz,ms\n20,5\n21,7\n", "20500 21700"},
-        {"1,20ms\n2,21ms\n3,20ms\n", "20000 20000 21000"},
+        {"1,20ms\n2,21ms\n3,20ms\n", "1200 2210 3200"},
         {"ms\n1,2\n2,5\n3,1\n", "1200 2500 3100"},
         {"ping{field=\"average_response_ms\"} 20\n", "20000"},
     };

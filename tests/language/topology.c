@@ -30,7 +30,7 @@ static void add_algorithms(void)
 TestSuite(topology, .init = add_algorithms);
 
 struct asked {
-    unsigned nodes;
+    unsigned nodes; /* 0: the scenario has no `cluster` */
     const char *topology;
     const char *file;      /* the text of the file `g`; or NULL */
     const char *algorithm; /* NULL: flood */
@@ -46,12 +46,12 @@ static const struct scenario *scenario_of(struct asked a)
 {
     static struct reading kept[2048];
     static unsigned count;
-    char text[512];
-    (void) snprintf(
-        text, sizeof text,
-        "duration: 1s\ncluster: {nodes: %u%s}\nalgorithm: %s\nnetwork:\n  topology: %s\n", a.nodes,
-        a.cluster != NULL ? a.cluster : "", a.algorithm != NULL ? a.algorithm : "flood",
-        a.topology);
+    char text[512], cluster[128] = "";
+    if (a.nodes > 0)
+        (void) snprintf(cluster, sizeof cluster, "cluster: {nodes: %u%s}\n", a.nodes,
+                        a.cluster != NULL ? a.cluster : "");
+    (void) snprintf(text, sizeof text, "duration: 1s\n%salgorithm: %s\nnetwork:\n  topology: %s\n",
+                    cluster, a.algorithm != NULL ? a.algorithm : "flood", a.topology);
     struct diagnostics diagnostics = {0};
     cr_assert_lt(count, sizeof kept / sizeof *kept);
     struct reading *r = &kept[count++];
@@ -80,7 +80,8 @@ static const char *edges_of(struct asked a)
 {
     const struct topology *t = graph_of(a);
     size_t used = 0;
-    for (node_id from = 0; from < a.nodes; from++)
+    const uint32_t count = a.nodes > 0 ? a.nodes : scenario_of(a)->nodes;
+    for (node_id from = 0; from < count; from++)
         for (uint32_t i = t->first[from]; i < t->first[from + 1]; i++) {
             const node_id to = t->neighbours[i];
             cr_assert(topology_has_edge(t, to, from));
@@ -189,6 +190,97 @@ Test(topology, a_ring_with_weights_has_no_index_column)
                          files[i]);
 }
 
+Test(topology, a_heading_that_names_the_ends_selects_their_columns)
+{
+    static const char *const files[] = {
+        "No,From,To\n1,1,2\n2,1,4\n3,2,3\n4,3,4\n",
+        "#,from,to\n1,1,2\n2,1,4\n3,2,3\n4,3,4\n",
+        "Edge #;From node;To node\n1;1;2\n2;1;4\n3;2;3\n4;3;4\n",
+        ",source,target\n0,0,1\n2,1,2\n3,2,3\n1,0,3\n",
+        ",a,b\n0,0,1\n2,1,2\n3,2,3\n1,0,3\n",
+        "\"\",\"from\",\"to\"\n1,1,2\n2,1,4\n3,2,3\n4,3,4\n",
+        "\tsource\ttarget\n0\t0\t1\n1\t0\t3\n2\t1\t2\n3\t2\t3\n",
+        "weight,source,target\n1,1,2\n1,2,3\n1,3,4\n1,4,1\n",
+        "# weight u v\n1 1 2\n1 2 3\n1 3 4\n1 4 1\n",
+        "No From To\n1 n1 n2\n2 n1 n4\n3 n2 n3\n4 n3 n4\n",
+        "# u -> v\n1 2 9\n2 3 9\n3 4 9\n4 1 9\n",
+        "Source,Target,Type,Label\n1,2,Undirected,\n1,4,Undirected,a b\n2,3,Undirected,\n3,4,,\n",
+        "Label,Source,Target\nfirst,1,2\nsecond,1,4\nthird,2,3\nlast,3,4\n",
+        "| from | to |\n| --- | --- |\n| 1 | 2 |\n| 1 | 4 |\n| 2 | 3 |\n| 3 | 4 |\n",
+        "from,to\n1.0,2.0\n1.0,4.0\n2.0,3.0\n3.0,4.0\n",
+        "% sym unweighted\n% 4 4 4\n1 2\n2 3\n3 4\n4 1\n",
+    };
+    for (size_t i = 0; i < sizeof files / sizeof *files; i++)
+        cr_expect_str_eq(edges_of(ASKED(4, "edges(g)", files[i])), "1-2 1-4 2-3 3-4", "%s",
+                         files[i]);
+}
+
+Test(topology, an_adjacency_list_is_the_same_however_it_is_saved)
+{
+    static const char *const files[] = {
+        "1 2\n2 1 3 4\n3 2\n4 2\n",
+        "# networkx\n0 1\n1 2 3\n2\n3\n",
+        "Exercise 2\nn1: n2\nn2: n3, n4\n",
+        "4\n0 -> 1\n1->2,3\n",
+        "2: [1, 3, 4]\r\n",
+        "node,neighbours\n2,\"1,3,4\"\n",
+        "2\t1,3,4\n",
+    };
+    for (size_t i = 0; i < sizeof files / sizeof *files; i++)
+        cr_expect_str_eq(edges_of(ASKED(4, "adjacency(g)", files[i])), "1-2 2-3 2-4", "%s",
+                         files[i]);
+    expect_refusal(ASKED(3, "adjacency(g)", "0 1 1\n1 0 0\n1 0 0\n"), "g, line 3: line 2 begins");
+    expect_refusal(ASKED(3, "adjacency(g)", "1 2\n2 x\n"), "g, line 2: expected a node");
+}
+
+Test(topology, a_file_gives_the_size_of_the_cluster)
+{
+    cr_expect_str_eq(edges_of(ASKED(0, "edges(g)", "4 3\n0 1\n1 2\n1 3\n")), "1-2 2-3 2-4");
+    cr_expect_str_eq(edges_of(ASKED(0, "adjacency(g)", "2 1 3 4\n")), "1-2 2-3 2-4");
+    cr_expect_str_eq(edges_of(ASKED(0, "matrix(g)", "7 9\n0 1\n1 0\n")), "1-2");
+    expect_refusal(ASKED(0, "edges(g)", "1 2\n3\n"), "g, line 2");
+    expect_refusal(ASKED(0, "ring"), "missing key `cluster.nodes`");
+}
+
+Test(topology, whatever_is_skipped_renumbered_or_assumed_gets_a_note)
+{
+    static const char *const noted[] = {
+        "1 2 3\n2 1 3\n3 1 2\n",
+        "n0 n1\nn1 n2\n",
+        "3\n1 2\n2 3\n",
+        "1 2\n2 1\n2 3\n",
+        "A line\nfrom to\n1 2\n2 3\n",
+        "id,from,to\n7,1,2\n9,2,3\n",
+    };
+    for (size_t i = 0; i < sizeof noted / sizeof *noted; i++)
+        cr_expect_not_null(scenario_file_notes(scenario_of(ASKED(0, "edges(g)", noted[i]))), "%s",
+                           noted[i]);
+    cr_expect_null(scenario_file_notes(scenario_of(ASKED(0, "edges(g)", "from,to\n1,2\n2,3\n"))));
+}
+
+Test(topology, renumbered_nodes_keep_their_labels)
+{
+    cr_expect_str_eq(scenario_of(ASKED(3, "edges(g)", "10 70\n70 30\n"))->graph_labels[2], "70");
+    cr_expect_str_eq(scenario_of(ASKED(2, "matrix(g)", "90 17\n0 1\n1 0\n"))->graph_labels[0],
+                     "90");
+    cr_expect_null(scenario_of(ASKED(3, "edges(g)", "1 3\n3 2\n"))->graph_labels);
+}
+
+Test(topology, a_format_that_is_not_read_is_named)
+{
+    static const char *const cases[][2] = {
+        {"graph [\n node [ id 1 ]\n node [ id 2 ]\n edge [ source 1 target 2 ]\n]\n", "format GML"},
+        {"<?xml version='1.0'?>\n<graphml>\n<node id=\"1\"/>\n</graphml>\n", "format GraphML"},
+        {"graph G {\n  1 -- 2;\n}\n", "format DOT"},
+        {"strict graph {\n1;\n2;\n1 -- 2;\n}\n", "format DOT"},
+        {"digraph {\n  1 -> 2;\n  2 -> 1;\n}\n", "format DOT"},
+    };
+    static const char *const forms[] = {"edges(g)", "adjacency(g)", "matrix(g)"};
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
+        for (size_t k = 0; k < sizeof forms / sizeof *forms; k++)
+            expect_refusal(ASKED(2, forms[k], cases[i][0]), cases[i][1]);
+}
+
 Test(topology, a_matrix_is_the_same_however_it_is_saved)
 {
     static const char *const files[] = {
@@ -219,17 +311,22 @@ Test(topology, a_mistake_in_a_list_of_edges_has_its_file_and_line)
         {"0 1\r\n2\r\n", "g, line 2: expected two nodes"},
         {"0 1\n1 2 3 4\n", "g, line 2: expected two nodes"},
         {"0 1\n1 2 far\n", "g, line 2: expected a weight"},
-        {"0 1\n1 2\n2 3\n3 7\n", "g, line 4: with `7`"},
+        {"0 1\n1 2\n2 3\n3 7\n", "g has 5 nodes"},
         {"0 1\n1 2\n", "g has 3 nodes"},
         {"a b\nb c\nc d\n", "g has no line with an edge"},
         {"5 6\n# apart\n7 8\n", "g, line 3: the graph is not connected"},
         {"n1,n2\n0,1\n1,3\n2,3\n", "g, line 2: the file mixes"},
         {"4 3\n1 2\n2 3\n2 4\n", "g, line 1: this may be an edge"},
-        {",source,target\n0,0,1\n1,0,3\n2,1,2\n3,2,3\n", "g, line 1: the first column"},
-        {"\"\",\"from\",\"to\"\n1,1,2\n2,1,4\n3,2,3\n4,3,4\n", "g, line 1: the first column"},
-        {"\tsource\ttarget\n0\t0\t1\n1\t0\t3\n2\t1\t2\n3\t2\t3\n", "g, line 1: the first column"},
+        {"from,to\nNaN,2\n1,2\n2,3\n3,4\n", "g, line 2: expected a node like 7 or n7 in column 1"},
+        {"from to\nabc 2\n1 2\n2 3\n3 4\n", "g, line 2: expected a node"},
+        {"from,to\n1,2\n#REF!,2\n2,3\n3,4\n", "g, line 3: expected a node"},
+        {"NaN,2\n1,2\n2,3\n3,4\n", "g, line 1: expected a node"},
+        {"no,from,to\n1,1,2\n2,,3\n", "g, line 3: expected a node like 7 or n7 in column 2, which"},
+        {"1 2\n2 3.5\n", "g, line 2: expected a node"},
+        {"5\n1 2\n2 3\n3 4\n", "g, line 1: expected two nodes, or their number"},
+        {"source target\n0 0 1\n1 0 3\n2 1 2\n3 2 3\n", "g, line 1: the first column"},
         {",0,1\n0,0,1\n1,0,3\n2,1,2\n3,2,3\n", "g, line 1: the first column"},
-        {"Id;Source;Target\n0;0;1\n1;0;3\n2;1;2\n3;2;3\n", "g, line 1: the first column"},
+        {"Nr;Von;Nach\n0;0;1\n1;0;3\n2;1;2\n3;2;3\n", "g, line 1: the first column"},
     };
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
         expect_refusal(ASKED(4, "edges(g)", cases[i][0]), cases[i][1]);
@@ -242,7 +339,7 @@ Test(topology, a_mistake_in_a_matrix_has_its_file_and_line)
         {"0 1 1\n1 0\n1 0 0\n", "g, line 2: this row has 2 columns"},
         {"0 1 1\n1 0 inf\n1 inf 0\n", "g, line 2: expected a number in column 3"},
         {"O 1 1\n1 0 0\n1 0 0\n", "g, line 1: expected a number in column 1"},
-        {"4\n0 1 1 1\n", "g, line 1: the graph has 4 nodes"},
+        {"2\n0 1\n1 0\n", "g has 2 nodes"},
         {"0 1 1\n1 0 0\n", "g has 2 rows"},
         {"0 1 1\n0 1 1\n1 0 0\n1 0 0\n", "g, line 1: n2 and n3 have the same identifier"},
         {"3\n0 1 0\n1 0 0\n0 0 0\n", "g, line 4: the graph is not connected"},

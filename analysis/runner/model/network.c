@@ -265,6 +265,19 @@ static void write_messages(struct model *m)
 
 /* ---- Topology -------------------------------------------------------------------------------- */
 
+#define LABELS_SHOWN_MAX 8u
+
+/* Of many labels, it shows the first ones and the last. */
+static void write_labels(struct model *m, const char *const *labels)
+{
+    const node_id last = m->s->nodes - 1;
+    const char *text = "";
+    for (node_id id = 0; id < last && id + 1 < LABELS_SHOWN_MAX; id++)
+        text = TEXT(m, "%sn%u = %s, ", text, id + 1, labels[id]);
+    model_line(m, "in the file, %s%sn%u = %s", text, last >= LABELS_SHOWN_MAX ? "…, " : "",
+               last + 1, labels[last]);
+}
+
 static void write_topology(struct model *m)
 {
     const struct scenario *s = m->s;
@@ -282,6 +295,8 @@ static void write_topology(struct model *m)
     }
     model_line(m, "%s: %s, diameter %u", s->topology_name, phrase_counted(edges, "edge").text,
                diameter);
+    if (s->graph_labels != NULL)
+        write_labels(m, s->graph_labels);
 }
 
 void model_network(struct model *m)

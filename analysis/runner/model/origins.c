@@ -13,7 +13,7 @@ struct origins {
 
 static const char *place_of(const struct model *m, const struct yaml *value)
 {
-    const bool has_lines = value->line > 0 && strcmp(value->source->name, "--set") != 0;
+    const bool has_lines = value->line > 0 && !yaml_is_from_set(value);
     return has_lines ? TEXT(m, "%s:%u", value->source->name, value->line) : value->source->name;
 }
 

@@ -76,7 +76,7 @@ void look_at_sizes(struct look *l)
 
 void look_at_samples(struct look *l)
 {
-    for (const struct remark *note = scenario_sample_notes(l->scenario); note != NULL;
+    for (const struct remark *note = scenario_file_notes(l->scenario); note != NULL;
          note = note->next)
         tell(l, note->at, "%s", note->text);
 }

@@ -191,8 +191,7 @@ static bool apply(struct reader *r, const struct change *change)
         return false;
     }
     /* The document has this base already: see document_extended(). */
-    if (strcmp(change->key->text, "extends") == 0
-        && strcmp(change->key->source->name, "--set") == 0)
+    if (strcmp(change->key->text, "extends") == 0 && yaml_is_from_set(change->key))
         return true;
     const struct yaml *root = graft(r, r->root, change, 0, 0);
     if (root != NULL)

@@ -5,14 +5,32 @@
 #include "scenarios/language/read/graph.h"
 #include "scenarios/language/samples/samples.h"
 
-/* Both take the file's path, for messages, and its text. They return NULL after a diagnostic, which
- * names the line, or if there is no memory. */
+struct graph_file {
+    /* The caller sets these. */
+    struct graph graph; /* `reader` and `at`; the file gives `node_count` */
+    const char *path;   /* for messages */
+    struct slice text;  /* from plain_text() */
+    /* `cluster.nodes`, or 0. It only decides whether a first line such as `4 3` is an edge. */
+    uint32_t expected_count;
 
-/* Each line has two labels, and optionally a weight. */
-const struct topology *graph_read_edges(struct graph *g, const char *path, struct slice text);
-/* An adjacency matrix. If it has a line of identifiers, they go to `identifiers`, by member, unless
- * that is NULL. */
-const struct topology *graph_read_matrix(struct graph *g, const char *path, struct slice text,
-                                         int32_t *identifiers);
+    /* A file of the wrong kind can hold secrets. So messages quote nothing before a right line. */
+    bool may_quote;
+    int32_t *identifiers; /* by member, if a matrix has a line of them; or NULL */
+    const char **labels;  /* see scenario.graph_labels */
+};
+
+/* graph_text.c: false, after a diagnostic with a conversion, for GML, GraphML and DOT. */
+bool graph_check_format(const struct graph_file *f);
+
+/* Returns NULL after a diagnostic, which names the line, or if there is no memory. Whatever it
+ * skips, renumbers or assumes gets a note. */
+typedef const struct topology *graph_reader(struct graph_file *f);
+
+/* graph_lists.c: each line has two labels, and optionally a weight; or a heading names the ends. */
+graph_reader graph_read_edges;
+/* graph_lists.c: each line has the label of a node, and those of its neighbours. */
+graph_reader graph_read_adjacency;
+/* graph_matrix.c: an adjacency matrix. */
+graph_reader graph_read_matrix;
 
 #endif

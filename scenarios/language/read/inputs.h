@@ -37,7 +37,7 @@ const struct input_place *use_input_copy(struct reader *r, const char *path);
 typedef const char *input_watcher(const char *path, struct arena *arena);
 void inputs_watch(input_watcher *watcher);
 
-/* What the reader has assumed about ambiguous files of samples. The scenario owns the list. */
-const struct remark *scenario_sample_notes(const struct scenario *scenario);
+/* What was skipped or assumed in files of samples and graphs. The scenario owns the list. */
+const struct remark *scenario_file_notes(const struct scenario *scenario);
 
 #endif

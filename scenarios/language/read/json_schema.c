@@ -350,7 +350,10 @@ void language_write_schema(FILE *out)
           "\"additionalProperties\": false,\n"
           "\"patternProperties\": {\"" YAML_ANCHOR_KEY_PATTERN "\": "
           "{\"description\": \"only holds YAML anchors\"}},\n"
-          "\"if\": {\"required\": [\"extends\"]}, \"else\": {\"required\": [\"cluster\"], "
+          "\"if\": {\"required\": [\"extends\"]}, \"else\": {"
+          "\"allOf\": [{\"if\": {\"required\": [\"network\"], \"properties\": "
+          "{\"network\": {\"required\": [\"topology\"]}}}, "
+          "\"else\": {\"required\": [\"cluster\"]}}], "
           "\"if\": {\"required\": [\"steps\"]}, \"else\": {\"required\": [\"duration\"]}, "
           "\"anyOf\": "
           "[{\"required\": [\"algorithm\"]}, {\"required\": [\"system\"]}]}, \"properties\": {\n",

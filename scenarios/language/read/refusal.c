@@ -8,7 +8,7 @@
 const char *range_hint(struct reader *r, const struct yaml *value, const char *why)
 {
     const char *override = value->source->text, *dots = strstr(value->text, "..");
-    if (why != number_is_range || strcmp(value->source->name, "--set") != 0 || dots == NULL)
+    if (why != number_is_range || !yaml_is_from_set(value) || dots == NULL)
         return NULL;
     const size_t key_length = strcspn(override, "=");
     if (value->begin != key_length + 1)

@@ -3,8 +3,16 @@
 
 #include "scenarios/language/samples/heading.h"
 
-/* How programs write that a packet was lost, or that there is no value. */
-static bool is_lost(struct slice text)
+bool begins_with_error_value(struct slice text)
+{
+    static const char *const errors[] = {"#N/A", "#DIV/0!", "#VALUE!", "#REF!", "#NUM!", "#NAME?"};
+    for (size_t i = 0; i < sizeof errors / sizeof *errors; i++)
+        if (slice_begins(text, errors[i]))
+            return true;
+    return false;
+}
+
+bool is_lost(struct slice text)
 {
     static const char *const words[]
         = {"-",    "*",    "?",    "nan", "n/a",  "na",      "null",
@@ -12,7 +20,7 @@ static bool is_lost(struct slice text)
     for (size_t i = 0; i < sizeof words / sizeof *words; i++)
         if (is_word(text, words[i]))
             return true;
-    return false;
+    return begins_with_error_value(text);
 }
 
 /* ---- Prometheus ---------------------------------------------------------------------------- */
@@ -252,17 +260,13 @@ static bool reports_loss(struct slice cell)
     return !begins_with_digit(cell) && split_metric(cell, &name, &value) && is_lost(value);
 }
 
-bool read_cell(struct samples *s, struct slice line)
+bool read_value(struct samples *s, struct slice cell)
 {
-    const struct slice cell = without_marks(line);
     struct slice rest;
-    if (cell.length == 0 || is_lost(cell))
+    if (cell.length == 0 || is_lost(cell) || reports_loss(cell)) {
+        s->lost_count++;
         return true;
-    const bool full_width = cell.length > 2 && memcmp(cell.text, "\xEF\xBC", 2) == 0;
-    if (s->count == 0 && is_heading_letter(cell.text[0]) && !full_width)
-        return read_heading(s, cell);
-    if (reports_loss(cell))
-        return true;
+    }
     if (!add_time(s, cell, s->words.unit, &rest))
         return false;
     if (rest.length == 0) {
@@ -270,7 +274,16 @@ bool read_cell(struct samples *s, struct slice line)
         return true;
     }
     if (strchr(";,\t\"|", rest.text[0]) != NULL)
-        return refuse_unknown(s, cell, "save only the column with the times",
-                              "has several columns");
+        return refuse_unknown(s, cell, SEVERAL_COLUMNS_HINT, "has several columns");
     return refuse_unknown(s, cell, NULL, "has the wrong unit; write one of ns us ms s m h d");
+}
+
+bool read_cell(struct samples *s, struct slice line)
+{
+    const struct slice cell = without_marks(line);
+    if (cell.length == 0)
+        return true;
+    const bool is_full_width = slice_begins(cell, "\xEF\xBC"); /* digits of East Asian keyboards */
+    const bool is_text = is_heading_letter(cell.text[0]) && !is_full_width && !is_lost(cell);
+    return s->count == 0 && is_text ? read_heading(s, cell) : read_value(s, cell);
 }

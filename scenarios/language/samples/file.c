@@ -111,11 +111,26 @@ static const char *folder_of(struct reader *r, const char *file)
     return slash == file ? "/" : arena_text(r->arena, file, (size_t) (slash - file));
 }
 
+static bool exists_beside(struct reader *r, const char *owner, const char *path)
+{
+    const char *folder = folder_of(r, owner);
+    const char *joined = folder != NULL ? arena_format(r->arena, "%s/%s", folder, path) : NULL;
+    return joined != NULL && access(joined, F_OK) == 0;
+}
+
+/* The file in whose folder the path lies. Whoever types a path behind `--set` can also mean the
+ * current folder, above all for a shipped scenario. */
+static const char *owner_of(struct reader *r, const struct yaml *at, const char *path)
+{
+    static const char here[] = "./";
+    const char *owner = input_owner(r, at, path);
+    const bool is_typed = yaml_is_from_set(at) && !r->is_stored;
+    return is_typed && !exists_beside(r, owner, path) && exists_beside(r, here, path) ? here
+                                                                                      : owner;
+}
+
 bool read_input_file(struct reader *r, const struct yaml *at, const char *path, struct slice *text)
 {
-    const char *owner = input_owner(r, at, path), *folder = folder_of(r, owner);
-    if (folder == NULL)
-        return false;
     if (!path_is_inside(path)) {
         complain(r, at, NULL,
                  "cannot read `%.200s`: the file must be inside the scenario's folder, and its "
@@ -128,13 +143,20 @@ bool read_input_file(struct reader *r, const struct yaml *at, const char *path, 
         *text = (struct slice){copy->text, copy->length};
         return true;
     }
-    const char *why = NULL;
+    const char *owner = owner_of(r, at, path), *folder = folder_of(r, owner), *why = NULL;
+    if (folder == NULL)
+        return false;
     int file = open_inside(r, folder, path, &why);
     text->text = file >= 0 ? read_all(r->arena, file, &text->length, &why) : NULL;
     if (file >= 0)
         close(file);
     if (text->text == NULL) {
-        complain(r, at, NULL, "cannot read `%.200s`: %s", path, why);
+        const bool is_elsewhere = strcmp(folder, ".") != 0 && !exists_beside(r, owner, path);
+        complain(r, at,
+                 is_elsewhere
+                     ? arena_format(r->arena, "put it into the scenario's folder, %.200s", folder)
+                     : NULL,
+                 "cannot read `%.200s`: %s", path, why);
         return false;
     }
     const struct input_place place = {path, owner, text->text, .length = text->length};

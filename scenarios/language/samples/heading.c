@@ -6,7 +6,15 @@
 #include "scenarios/language/text/units.h"
 
 /* How clearly a word of a heading names the unit, in rising order. */
-enum unit_rank { RANK_NO_UNIT, RANK_MAYBE_PLACE, RANK_IN_NAME, RANK_ALONE, RANK_IN_BRACKETS };
+enum unit_rank {
+    RANK_NO_UNIT,
+    RANK_OF_AMOUNT,   /* every 100 ms */
+    RANK_MAYBE_PLACE, /* from us to eu */
+    RANK_IN_NAME,     /* ms-sql */
+    RANK_ALONE,       /* ms between racks */
+    RANK_OF_QUANTITY, /* latency ms; in ms */
+    RANK_IN_BRACKETS, /* (ms) */
+};
 
 struct unit_hint {
     enum unit_rank rank;
@@ -32,6 +40,23 @@ struct slice next_letters(struct slice *rest)
     return word;
 }
 
+bool has_any_word(struct slice text, const char *const *words)
+{
+    while (text.length > 0) {
+        const struct slice word = next_letters(&text);
+        for (const char *const *w = words; *w != NULL; w++)
+            if (is_word(word, *w))
+                return true;
+    }
+    return false;
+}
+
+bool names_latency(struct slice text)
+{
+    static const char *const words[] = {"latency", "delay", "rtt", "ping", "duration", NULL};
+    return has_any_word(text, words);
+}
+
 /* ---- Round trips ----------------------------------------------------------------------------- */
 
 static bool names_round_trip(struct slice previous, struct slice word)
@@ -45,32 +70,67 @@ static bool names_one_way(struct slice previous, struct slice word)
     return is_word(word, "oneway") || (is_word(previous, "one") && is_word(word, "way"));
 }
 
-/* `half RTT` and `RTT / 2`, but not `RTT / 2024`. `rest` follows the word. */
-static bool halves(struct slice word, struct slice rest)
+/* A word that can stand between the name of a round trip and its `half` or `/2`. */
+static bool is_filler(struct slice word)
 {
-    rest = trimmed(rest.text, rest.length);
-    if (!slice_begins(rest, "/"))
-        return is_word(word, "half");
-    rest = trimmed(rest.text + 1, rest.length - 1);
-    return slice_begins(rest, "2") && !begins_with_digit(behind(rest, 1));
+    static const char *const words[] = {"the",   "of",   "a",        "in",   "time",    "times",
+                                        "round", "each", "measured", "mean", "average", NULL};
+    return has_any_word(word, words) || names_latency(word) || unit_called(word) != NULL;
 }
 
-/* The first term names the quantity, and a later one explains it: `one-way (from the RTT)`. */
+/* `/2` and `) / 2`, but not `/ 2024` and `/ 2nd`. `rest` follows a word. */
+static bool divides_by_two(struct slice rest)
+{
+    while (rest.length > 0 && strchr(" )]", rest.text[0]) != NULL)
+        rest = behind(rest, 1);
+    if (!slice_begins(rest, "/"))
+        return false;
+    rest = trimmed(rest.text + 1, rest.length - 1);
+    const bool is_continued
+        = rest.length > 1 && (is_digit(rest.text[1]) || is_heading_letter(rest.text[1]));
+    return slice_begins(rest, "2") && !is_continued;
+}
+
+/* What a heading says about round trips. */
+struct trip_hints {
+    bool says_round_trip, says_one_way, says_half;
+    bool is_one_way; /* the verdict */
+};
+
+/* The first term names the quantity, and a later one explains it: `one-way (from the RTT)`. A half
+ * counts only beside the round trip: `half the RTT` and `RTT (half)`, but not `RTT each half hour`.
+ */
+static struct trip_hints trip_hints_of(struct slice text)
+{
+    struct trip_hints h = {0};
+    bool follows_trip = false, follows_half = false, ends_with_half = false;
+    for (struct slice previous = {"", 0}, word; (word = next_letters(&text)).length > 0;
+         previous = word) {
+        const bool is_trip = names_round_trip(previous, word), is_half = is_word(word, "half");
+        const bool is_divided = divides_by_two(text);
+        h.says_round_trip |= is_trip;
+        h.says_one_way |= names_one_way(previous, word);
+        h.says_half |= is_half || is_divided;
+        h.is_one_way |= (h.says_one_way && !h.says_round_trip) || (is_trip && follows_half);
+        if (is_trip || !is_filler(word)) {
+            ends_with_half = is_half && follows_trip;
+            follows_trip = is_trip;
+            follows_half = is_half;
+        }
+        h.is_one_way |= follows_trip && is_divided;
+    }
+    h.is_one_way |= ends_with_half;
+    return h;
+}
+
 void note_round_trips(struct samples *s, struct slice text)
 {
-    bool says_round_trip = false, says_one_way = false, is_one_way = false;
-    for (struct slice previous = {"", 0}; text.length > 0;) {
-        const struct slice word = next_letters(&text);
-        says_round_trip |= names_round_trip(previous, word);
-        says_one_way |= names_one_way(previous, word);
-        is_one_way |= halves(word, text) || (says_one_way && !says_round_trip);
-        previous = word;
-    }
-    s->words.round_trips |= says_round_trip && !is_one_way;
-    if ((says_one_way || is_one_way) && s->words.round_trips)
+    const struct trip_hints h = trip_hints_of(text);
+    s->words.round_trips |= h.says_round_trip && !h.is_one_way;
+    if ((h.says_one_way || h.says_half) && s->words.round_trips)
         s->assumed[ASSUMED_TRIPS] = "the times are round trips, and halved them, although the "
-                                    "heading also suggests one-way times";
-    else if (is_one_way && says_round_trip)
+                                    "heading could also mean one-way times";
+    else if (h.is_one_way && h.says_round_trip)
         s->assumed[ASSUMED_TRIPS] = "the times are one-way, although the heading also mentions "
                                     "round trips; to halve them, write `empirical(FILE, rtt)`";
 }
@@ -116,6 +176,18 @@ const char *unit_suffix(struct slice name)
     return can_be_place(name) ? NULL : unit_called(name);
 }
 
+/* `100 ms` and `500ms`, but not `p99 ms`. */
+static bool follows_number(struct slice heading, struct slice word)
+{
+    const char *end = word.text;
+    if (end > heading.text && end[-1] == ' ')
+        end--;
+    const char *start = end;
+    while (start > heading.text && is_digit(start[-1]))
+        start--;
+    return start < end && (start == heading.text || !is_heading_letter(start[-1]));
+}
+
 /* A name can also have the unit, as in `latency-ms-p99`. `rest` follows the word. */
 static enum unit_rank rank_of(struct slice heading, struct slice previous, struct slice word,
                               struct slice rest)
@@ -130,11 +202,16 @@ static enum unit_rank rank_of(struct slice heading, struct slice previous, struc
         return RANK_IN_BRACKETS;
     if (can_be_place(word) && is_continued)
         return RANK_NO_UNIT;
+    if (follows_number(heading, word))
+        return RANK_OF_AMOUNT;
     const bool is_last = next_letters(&rest).length == 0;
     const bool stands_like_unit = is_word(previous, "in") || (is_last && !precedes_place(previous));
     if (is_word(heading, "us") || (can_be_place(word) && !stands_like_unit))
         return RANK_MAYBE_PLACE;
-    return is_continued || slice_begins(before, "-") ? RANK_IN_NAME : RANK_ALONE;
+    if (is_continued || slice_begins(before, "-"))
+        return RANK_IN_NAME;
+    const bool follows_quantity = is_word(previous, "in") || names_latency(previous);
+    return follows_quantity && (is_last || !can_be_place(word)) ? RANK_OF_QUANTITY : RANK_ALONE;
 }
 
 /* Of two units with the same rank, the later one wins, unless it can be a place. */

@@ -9,10 +9,14 @@
 bool is_heading_letter(char c);
 /* Takes the next series of letters from the text. It is empty only at the end. */
 struct slice next_letters(struct slice *rest);
+/* Whether one of the text's words is in the list, in any case. The list ends with NULL. */
+bool has_any_word(struct slice text, const char *const *words);
 /* The unit that the word names; or NULL. Larger units than a second are rather words like `min`. */
 const char *unit_called(struct slice word);
 /* Whether any word of the text can be a unit. */
 bool mentions_unit(struct slice text);
+/* Whether any word of the text is one like `latency` or `RTT`. */
+bool names_latency(struct slice text);
 /* The unit at the end of a name such as `response_ms`, unless it can be a place; or NULL. */
 const char *unit_suffix(struct slice name);
 

@@ -6,7 +6,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "scenarios/language/samples/lines.h"
+#include "scenarios/language/samples/table.h"
 #include "scenarios/language/samples/times.h"
 #include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/characters.h"
@@ -279,23 +279,18 @@ static bool read_text(struct samples *s, struct slice text)
            && (s->known || read_other_samples(s, text));
 }
 
-/* One note has all assumptions about the file. False if there is no memory. */
+/* False if there is no memory. */
 static bool note_assumptions(const struct samples *s)
 {
     struct reader *r = s->reader;
-    const char *text = NULL;
-    for (size_t i = 0; i < SAMPLE_ASSUMPTIONS; i++) {
-        if (s->assumed[i] == NULL)
-            continue;
-        text = text == NULL
-                   ? arena_format(r->arena, "%.200s: assumed that %s", s->path, s->assumed[i])
-                   : arena_format(r->arena, "%s. Also assumed that %s", text, s->assumed[i]);
-    }
-    struct remark *note = text != NULL ? arena_take(r->arena, sizeof *note) : NULL;
-    if (note != NULL) {
-        *note = (struct remark){s->at, text, r->sample_notes};
-        r->sample_notes = note;
-    }
+    if (s->titles != NULL)
+        note_about_file(r, s->at, s->path, "%s", s->titles);
+    for (size_t i = 0; i < SAMPLE_ASSUMPTIONS; i++)
+        if (s->assumed[i] != NULL)
+            note_about_file(r, s->at, s->path, "assumed that %s", s->assumed[i]);
+    if (s->lost_count > 0)
+        note_about_file(r, s->at, s->path, "skipped %u of %u samples, which have no time",
+                        s->lost_count, s->lost_count + s->count);
     return !r->arena->failed;
 }
 

@@ -46,6 +46,8 @@ const struct yaml *yaml_without(struct arena *arena, const struct yaml *map, con
 
 /* Whether the value is missing, as in `key:`. */
 bool yaml_is_empty(const struct yaml *value);
+/* Whether the value comes from `--set` or `--vary`, and not from a file. False for NULL. */
+bool yaml_is_from_set(const struct yaml *value);
 
 /* Writes the value on one line in flow style, with quotes where they are needed. It reads back as
  * the same value. */

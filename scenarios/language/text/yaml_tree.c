@@ -53,3 +53,8 @@ const struct yaml *yaml_without(struct arena *arena, const struct yaml *map, con
             entries[copy->count++] = map->entries[i];
     return copy;
 }
+
+bool yaml_is_from_set(const struct yaml *value)
+{
+    return value != NULL && strcmp(value->source->name, "--set") == 0;
+}
