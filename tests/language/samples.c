@@ -421,6 +421,8 @@ Test(samples, whatever_is_skipped_gets_a_note)
         {",latency_ms\r\n0,20.5\r\n1,\r\n2,21\r\n", "20500 21000"},
         {"Nr;RTT (ms)\n1;timeout\n2;20,5\n", "10250"},
         {"time_s\tlatency_ms\n0.0\t20\n0.5\t\n1.0\t21\n", "20000 21000"},
+        {"RTT in ms, site A\nseq,value\n1,20\n2,22\n", "10000 11000"},
+        {"probe,ms\n1,20\n2,22\n3,19\n5,25\n", "19000 20000 22000 25000"},
         {"#N/A\n20ms\n", "20000"},
         {"time,host,ms\n2026-01-31 10:00:00,a,NaN\n2026-01-31 10:00:01,a,20\n", "20000"},
         {"NaN\n20ms\n", "20000"},
@@ -482,6 +484,7 @@ Test(samples, the_unit_of_the_times_wins_over_that_of_an_interval_or_a_name)
         {"MS Teams latency s\n2\n", "2e+06"},
         {"latency in ms, probed every 1 s\n20\n", "20000"},
         {"Latency in US, ms\n20\n", "20000"},
+        {"Antwortzeit [\xB5s]\n20\n", "20"},
         {"p99 ms\n20\n", "20000"},
     };
     EXPECT_SAMPLES(saved, NULL, false);
@@ -495,6 +498,11 @@ Test(samples, only_a_half_of_the_round_trip_means_one_way_times)
         {"RTT ms, site A / 2nd floor\n20\n", "10000"},
         {"RTT ms, racks 1/2\n20\n", "10000"},
         {"half of the round trip time (ms)\n20\n", "20000"},
+        {"half-hour RTT (ms)\n20\n", "10000"},
+        {"RTT in ms for half of the hosts\n20\n", "10000"},
+        {"RTT_avg/2 ms\n20\n", "20000"},
+        {"half median RTT (ms)\n20\n", "20000"},
+        {"RTT to Paris / 2 (ms)\n20\n", "20000"},
         {"half_rtt_ms\n20\n", "20000"},
         {"rtt_half_ms\n20\n", "20000"},
         {"RTT (ms) / 2\n20\n", "20000"},

@@ -181,6 +181,11 @@ Test(topology, a_ring_with_weights_has_no_index_column)
     static const char *const files[] = {
         RING_WITH_WEIGHTS,
         "4 4\n" RING_WITH_WEIGHTS,
+        "# format: u v\n" RING_WITH_WEIGHTS,
+        "row,col,value\n" RING_WITH_WEIGHTS,
+        "node_id,neighbor_id,cost\n" RING_WITH_WEIGHTS,
+        "source,neighbor,cost to neighbor\n" RING_WITH_WEIGHTS,
+        "# edges from to\n0 1 2\n1 2 3\n2 3 1\n3 0 2\n",
         "source,target,weight\n" RING_WITH_WEIGHTS,
         "Source ID,Target ID,Weight\n" RING_WITH_WEIGHTS,
         "From node,To node\n0,1\n1,2\n2,3\n3,0\n",
@@ -203,6 +208,8 @@ Test(topology, a_heading_that_names_the_ends_selects_their_columns)
         "weight,source,target\n1,1,2\n1,2,3\n1,3,4\n1,4,1\n",
         "# weight u v\n1 1 2\n1 2 3\n1 3 4\n1 4 1\n",
         "No From To\n1 n1 n2\n2 n1 n4\n3 n2 n3\n4 n3 n4\n",
+        "4\nfrom to\n1 2\n1 4\n2 3\n3 4\n",
+        "4\nNo,From,To\n1,1,2\n2,1,4\n3,2,3\n4,3,4\n",
         "# u -> v\n1 2 9\n2 3 9\n3 4 9\n4 1 9\n",
         "Source,Target,Type,Label\n1,2,Undirected,\n1,4,Undirected,a b\n2,3,Undirected,\n3,4,,\n",
         "Label,Source,Target\nfirst,1,2\nsecond,1,4\nthird,2,3\nlast,3,4\n",
@@ -222,6 +229,7 @@ Test(topology, an_adjacency_list_is_the_same_however_it_is_saved)
         "# networkx\n0 1\n1 2 3\n2\n3\n",
         "Exercise 2\nn1: n2\nn2: n3, n4\n",
         "4\n0 -> 1\n1->2,3\n",
+        "2: {1, 3, 4}\n",
         "2: [1, 3, 4]\r\n",
         "node,neighbours\n2,\"1,3,4\"\n",
         "2\t1,3,4\n",
@@ -239,6 +247,10 @@ Test(topology, a_file_gives_the_size_of_the_cluster)
     cr_expect_str_eq(edges_of(ASKED(0, "adjacency(g)", "2 1 3 4\n")), "1-2 2-3 2-4");
     cr_expect_str_eq(edges_of(ASKED(0, "matrix(g)", "7 9\n0 1\n1 0\n")), "1-2");
     expect_refusal(ASKED(0, "edges(g)", "1 2\n3\n"), "g, line 2");
+    expect_refusal(ASKED(0, "edges(g)", "0,0,1\n1,0,2\n2,0,3\n3,1,2\n4,1,3\n"), "number the edges");
+    cr_expect_str_eq(edges_of(ASKED(0, "edges(g)", "1 2 1\n2 3 1\n3 1 1\n")), "1-2 1-3 2-3");
+    cr_expect_str_eq(edges_of(ASKED(4, "edges(g)", "1 0 1\n2 0 1\n3 0 1\n")), "1-2 1-3 1-4");
+    cr_expect_str_eq(edges_of(ASKED(4, "edges(g)", "3 2\n0 1\n1 2\n")), "1-2 2-3 3-4");
     expect_refusal(ASKED(0, "ring"), "missing key `cluster.nodes`");
 }
 

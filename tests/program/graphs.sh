@@ -52,7 +52,7 @@ ends_with 0 replay graph.db 1 --program 'python3 floodmax.py'
 
 # ---- A file gives the size, also to a test in a suite, and to a shipped scenario from the current folder ----
 printf '%s\n' '10: 20 70' '20: 30' '30: 70' >square.txt
-printf '%s\n' '1 2' '2 3' '3 1' >triangle.txt
+printf '%s\n' '3 3' '0 1' '1 2' '2 0' >triangle.txt
 mkdir sized
 cp square.txt sized
 printf '%s\n' 'algorithm: echo' 'duration: 1s' 'network: {topology: adjacency(square.txt)}' 'expect: [election_messages < 1]' >sized/fails.yaml
@@ -60,6 +60,7 @@ sed 's/< 1/> 1/' sized/fails.yaml >sized/passes.yaml
 ends_with 1 run sized
 ends_with 0 run sized/passes.yaml --strict && says 'n4 leads (70'
 ends_with 0 sweep count-echo --vary 'network.topology=adjacency(square.txt),edges(triangle.txt)' --runs 1 --db sizes.db
+says 'note: square.txt' 'note: triangle.txt'
 [ "$(sqlite3 sizes.db 'SELECT nodes FROM run ORDER BY id' | xargs)" = '4 3' ] || fail "the files do not give the sizes"
 ends_with 2 run count-echo --set cluster.nodes=5 --set 'network.topology=edges(triangle.txt)'
 rm square.txt triangle.txt

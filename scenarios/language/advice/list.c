@@ -27,12 +27,14 @@ static bool has_same_key(const char *a, const char *b)
 }
 
 /* Each --set is line 1 of its own text KEY=VALUE, so only the key tells two of them apart. */
-static bool is_at(const struct advice *a, const struct yaml *at)
+static bool is_at(const struct look *l, const struct advice *a, const struct yaml *at)
 {
     if (a->line != at->line || a->column != at->column || strcmp(a->file, at->source->name) != 0)
         return false;
-    return strcmp(a->file, "--set") != 0 || a->line > 1
-           || has_same_key(a->line_text, at->source->text);
+    if (strcmp(a->file, "--set") != 0 || a->line > 1)
+        return true;
+    return l->is_about_value ? strcmp(a->line_text, at->source->text) == 0
+                             : has_same_key(a->line_text, at->source->text);
 }
 
 static struct advice *advice_at(struct look *l, const struct yaml *at)
@@ -40,7 +42,7 @@ static struct advice *advice_at(struct look *l, const struct yaml *at)
     const char *file = at->source->name;
     for (size_t i = 0; i < l->list->count; i++) {
         struct advice *a = &l->list->items[i];
-        if (a->kind == l->kind && is_at(a, at))
+        if (a->kind == l->kind && is_at(l, a, at))
             return a;
     }
     struct advice *grown

@@ -76,9 +76,11 @@ void look_at_sizes(struct look *l)
 
 void look_at_samples(struct look *l)
 {
+    l->is_about_value = true;
     for (const struct remark *note = scenario_file_notes(l->scenario); note != NULL;
          note = note->next)
         tell(l, note->at, "%s", note->text);
+    l->is_about_value = false;
 }
 
 void look_at_rules(struct look *l)

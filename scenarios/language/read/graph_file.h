@@ -10,7 +10,7 @@ struct graph_file {
     struct graph graph; /* `reader` and `at`; the file gives `node_count` */
     const char *path;   /* for messages */
     struct slice text;  /* from plain_text() */
-    /* `cluster.nodes`, or 0. It only decides whether a first line such as `4 3` is an edge. */
+    /* `cluster.nodes`, or 0. It only decides between two readings of an ambiguous list. */
     uint32_t expected_count;
 
     /* A file of the wrong kind can hold secrets. So messages quote nothing before a right line. */

@@ -134,7 +134,20 @@ static bool is_row(struct slice line)
     return begins_with_digit(first) || is_label(first, &number) || is_label(second, &number);
 }
 
-/* SNAP's files have `FromNodeId` and `ToNodeId`. */
+static bool is_one_of(struct slice word, const char *const *words)
+{
+    while (*words != NULL && !is_word(word, *words))
+        words++;
+    return *words != NULL;
+}
+
+static bool names_index(struct slice name)
+{
+    static const char *const indexes[] = {"id", "index", "edge", "no", "no.", "nr", "nr.", NULL};
+    return is_one_of(name, indexes);
+}
+
+/* A name begins with the word: `To node`, but not `cost to node`. SNAP writes `FromNodeId`. */
 static bool find_ends(struct slice names, char separator, uint32_t into[2])
 {
     static const char *const sources[] = {"from", "source", "src", "u", "fromnodeid", NULL};
@@ -142,9 +155,10 @@ static bool find_ends(struct slice names, char separator, uint32_t into[2])
         = {"to", "target", "dst", "dest", "destination", "v", "tonodeid", NULL};
     bool found[2] = {false, false};
     for (uint32_t column = 0; names.text != NULL; column++) {
-        const struct slice name = table_take_cell(&names, separator);
+        struct slice name = table_take_cell(&names, separator);
+        const struct slice word = next_letters(&name);
         for (unsigned end = 0; end < 2; end++)
-            if (!found[end] && has_any_word(name, end == 0 ? sources : targets)) {
+            if (!found[end] && is_one_of(word, end == 0 ? sources : targets)) {
                 found[end] = true;
                 into[end] = column;
             }
@@ -160,6 +174,14 @@ static bool names_columns(struct slice line, char separator)
 
 static const struct table_kind table_of_list = {graph_content, is_row, names_columns};
 
+/* `u -> v` and `edges from to` describe two columns, but `weight u v` names three. */
+static bool is_phrase(struct slice names, const uint32_t ends[2])
+{
+    const struct slice first = graph_word(names, 0);
+    const bool begins_with_name = ends[0] == 0 || names_index(first) || is_word(first, "weight");
+    return !begins_with_name || ends[1] != ends[0] + 1;
+}
+
 /* A comment such as `# source target weight` serves as a heading, but only if it fits exactly. So
  * does a heading between blanks, because a title has blanks, too. */
 static bool select_ends(struct list *l)
@@ -173,7 +195,7 @@ static bool select_ends(struct list *l)
     if (!fits || count < 3)
         return false;
     if (find_ends(names, t->separator, l->ends))
-        return t->separator != ' ' || l->ends[1] == l->ends[0] + 1; /* not `u -> v` */
+        return t->separator != ' ' || !is_phrase(names, l->ends);
     /* The index of a data frame has no name. */
     l->ends[0] = 1;
     l->ends[1] = 2;
@@ -181,35 +203,50 @@ static bool select_ends(struct list *l)
            && table_cell(t->first_row.text, t->separator, 0).length > 0;
 }
 
-/* Whether the rows have three columns, of which the first counts them. */
-static bool has_numbered_rows(struct table_line row)
+/* Three columns, of which the first counts the rows. */
+struct numbered_rows {
+    uint32_t count; /* 0 if the rows have another form */
+    uint64_t last;
+    uint64_t largest; /* of the other columns; UINT64_MAX if one has no label */
+};
+
+static struct numbered_rows numbered_rows_of(struct table_line row)
 {
-    uint64_t first = 0, number = 0, count = 0;
-    for (; table_has_line(&row); table_advance(&row), count++) {
-        if (graph_word_count(row.text) != 3 || !graph_read_whole(graph_word(row.text, 0), &number))
-            return false;
-        first = count == 0 ? number : first;
-        if (number != first + count)
-            return false;
+    struct numbered_rows rows = {0};
+    for (; table_has_line(&row); table_advance(&row), rows.count++) {
+        uint64_t number;
+        if (graph_word_count(row.text) != 3 || !graph_read_whole(graph_word(row.text, 0), &number)
+            || (rows.count > 0 && number != rows.last + 1))
+            return (struct numbered_rows){0};
+        rows.last = number;
+        for (uint32_t column = 1; column < 3; column++) {
+            if (!is_label(graph_word(row.text, column), &number))
+                number = UINT64_MAX;
+            rows.largest = number > rows.largest ? number : rows.largest;
+        }
     }
-    return count > 1;
+    return rows;
 }
 
 /* An index would pass for the first ends, and the second ends for weights. A ring with weights has
- * the same rows, so the line above them decides: it lacks that column, or calls it an index. */
+ * the same rows, so more must speak for an index: the line above lacks that column or calls it one,
+ * or the rows outnumber the other labels and `cluster.nodes` does not confirm that many nodes. */
 static bool check_no_index(const struct list *l, struct table_line row)
 {
-    static const char *const indexes[] = {"id", "index", "edge", "no", "nr", "row", NULL};
     struct table_line above = l->table.heading;
     if (graph_word_count(row.text) == 2) { /* `,0,1` */
         above = row;
         table_advance(&row);
     }
-    const uint32_t count = graph_word_count(above.text);
-    const bool names_index = count == 3 && has_any_word(graph_word(above.text, 0), indexes);
-    if (!(count == 2 || names_index) || !has_numbered_rows(row))
+    const struct numbered_rows rows = numbered_rows_of(row);
+    const uint32_t count = graph_word_count(above.text), expected = l->file->expected_count;
+    const bool has_index = count == 3 && names_index(graph_word(above.text, 0));
+    const bool is_confirmed = expected == rows.count || expected == rows.count + 1;
+    const bool outnumbers = count == 0 && rows.last > rows.largest && !is_confirmed;
+    if (rows.count < 2 || l->file->graph.reader->is_stored
+        || !(count == 2 || has_index || outnumbers))
         return true;
-    return graph_refuse(l->file, above.number,
+    return graph_refuse(l->file, count > 0 ? above.number : row.number,
                         "write the heading `no,from,to` if it does, or else `from,to,weight`",
                         "the first column seems to number the edges");
 }
@@ -301,13 +338,33 @@ static bool visit_rows(struct list *l, struct table_line row, label_visitor *vis
 static bool has_counts(const struct list *l, const struct table_line *line, uint64_t counts[2])
 {
     const uint32_t words = graph_word_count(line->text), below = table_lines_left(*line) - 1;
-    const uint32_t expected = l->file->expected_count;
     if (below == 0 || !graph_read_whole(graph_word(line->text, 0), &counts[0]))
         return false;
     const bool has_edge_count = l->read_row == read_edge && words == 2
                                 && graph_read_whole(graph_word(line->text, 1), &counts[1])
                                 && counts[1] == below;
-    return words == 1 || (has_edge_count && (expected == 0 || expected == counts[0]));
+    return words == 1 || has_edge_count;
+}
+
+/* Whether the line, as an edge, adds the nodes that `cluster.nodes` has beyond the other lines. */
+static bool completes_cluster(const struct list *l, const uint64_t counts[2])
+{
+    uint32_t added = is_known(l, counts[0]) ? 0 : 1;
+    if (counts[1] != counts[0] && !is_known(l, counts[1]))
+        added++;
+    return counts[1] != 0 && added > 0 && l->label_count + added == l->file->expected_count;
+}
+
+/* The heading can also stand below the size. */
+static bool take_heading(struct list *l, struct table_line *line)
+{
+    l->table.heading = *line;
+    table_advance(line);
+    l->table.first_row = *line;
+    if (l->read_row != read_edge)
+        return true;
+    l->has_named_ends = select_ends(l);
+    return l->has_named_ends || check_no_index(l, *line);
 }
 
 /* Collects the labels, and leaves *row on the first line with edges. A first line with counts
@@ -322,13 +379,16 @@ static bool find_labels(struct list *l, struct table_line *row)
     if (!may_be_size)
         return visit_rows(l, *row, add_label);
     struct table_line below = *row;
+    l->file->may_quote |= counts[1] != 0;
     table_advance(&below);
+    if (counts[1] == 0 && !is_row(below.text) && !take_heading(l, &below))
+        return false;
     if (!visit_rows(l, below, add_label))
         return false;
     if (l->label_count != counts[0] && is_of_edges && counts[1] == 0)
         return graph_refuse(l->file, row->number, NULL,
                             "expected two nodes, or their number, which is %u", l->label_count);
-    if (l->label_count != counts[0])
+    if (l->label_count != counts[0] || completes_cluster(l, counts))
         return visit_rows(l, *row, add_label);
     const bool may_be_edge = counts[1] != 0 && !l->have_prefix && counts[0] != counts[1]
                              && is_known(l, counts[0]) && is_known(l, counts[1]);

@@ -15,12 +15,13 @@ static bool is_separator(char c)
     return c != '\0' && strchr(" \t,;|\"", c) != NULL;
 }
 
-/* In the heading `Edge #,From,To`, it begins none. */
+/* The heading `Edge #,From,To` has no comment, and neither has the row `0: {1, 4}`. */
 static bool begins_comment(struct slice rest)
 {
     const bool ends_name = slice_begins(rest, "#,") || slice_begins(rest, "#;");
     const bool has_hash = slice_begins(rest, "#") && !ends_name && !begins_with_error_value(rest);
-    return has_hash || slice_begins(rest, "{");
+    const bool has_attributes = slice_begins(rest, "{") && !begins_with_digit(behind(rest, 1));
+    return has_hash || has_attributes;
 }
 
 struct slice graph_content(struct slice line)
@@ -42,7 +43,7 @@ struct graph_words graph_words_of(struct slice line)
 /* The bytes of the separator that stands at this place; 0 if there is none. */
 static size_t separator_at(const struct graph_words *words, size_t at)
 {
-    static const char *const list_marks[] = {":", "[", "]", "->", "→"};
+    static const char *const list_marks[] = {":", "[", "]", "{", "}", "->", "→"};
     const struct slice rest = behind(words->rest, at);
     for (size_t i = 0; words->has_list_marks && i < sizeof list_marks / sizeof *list_marks; i++)
         if (slice_begins(rest, list_marks[i]))

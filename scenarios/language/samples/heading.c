@@ -70,12 +70,19 @@ static bool names_one_way(struct slice previous, struct slice word)
     return is_word(word, "oneway") || (is_word(previous, "one") && is_word(word, "way"));
 }
 
-/* A word that can stand between the name of a round trip and its `half` or `/2`. */
-static bool is_filler(struct slice word)
+/* `half hour` and `half duplex` are about something else. `rest` follows the word. */
+static bool is_bare_half(struct slice word, struct slice rest)
 {
-    static const char *const words[] = {"the",   "of",   "a",        "in",   "time",    "times",
-                                        "round", "each", "measured", "mean", "average", NULL};
-    return has_any_word(word, words) || names_latency(word) || unit_called(word) != NULL;
+    static const char *const others[]
+        = {"second", "minute", "hour", "hourly", "day", "year", "duplex", NULL};
+    return is_word(word, "half") && !has_any_word(next_letters(&rest), others);
+}
+
+/* Whether the text from `begin` to the word has punctuation that ends a phrase. */
+static bool begins_phrase(const char *begin, struct slice word)
+{
+    const struct slice gap = {begin, (size_t) (word.text - begin)};
+    return has(gap, ",") || has(gap, ";") || has(gap, ":");
 }
 
 /* `/2` and `) / 2`, but not `/ 2024` and `/ 2nd`. `rest` follows a word. */
@@ -98,26 +105,29 @@ struct trip_hints {
 };
 
 /* The first term names the quantity, and a later one explains it: `one-way (from the RTT)`. A half
- * counts only beside the round trip: `half the RTT` and `RTT (half)`, but not `RTT each half hour`.
- */
+ * counts only in the phrase of the round trip: `half the RTT` and `RTT (half)`, but not
+ * `RTT, site A / 2` and `RTT for half of the hosts`. */
 static struct trip_hints trip_hints_of(struct slice text)
 {
     struct trip_hints h = {0};
-    bool follows_trip = false, follows_half = false, ends_with_half = false;
-    for (struct slice previous = {"", 0}, word; (word = next_letters(&text)).length > 0;
+    bool has_trip = false, has_half = false; /* in this phrase */
+    bool ends_with_half = false;
+    for (struct slice previous = {text.text, 0}, word; (word = next_letters(&text)).length > 0;
          previous = word) {
-        const bool is_trip = names_round_trip(previous, word), is_half = is_word(word, "half");
+        const bool is_unit = unit_called(word) != NULL || is_word(word, "in");
+        if (begins_phrase(previous.text, word) && !is_unit)
+            has_trip = has_half = false;
+        const bool is_trip = names_round_trip(previous, word), is_half = is_bare_half(word, text);
         const bool is_divided = divides_by_two(text);
+        has_trip |= is_trip;
+        has_half |= is_half;
         h.says_round_trip |= is_trip;
         h.says_one_way |= names_one_way(previous, word);
         h.says_half |= is_half || is_divided;
-        h.is_one_way |= (h.says_one_way && !h.says_round_trip) || (is_trip && follows_half);
-        if (is_trip || !is_filler(word)) {
-            ends_with_half = is_half && follows_trip;
-            follows_trip = is_trip;
-            follows_half = is_half;
-        }
-        h.is_one_way |= follows_trip && is_divided;
+        h.is_one_way |= h.says_one_way && !h.says_round_trip;
+        h.is_one_way |= (is_trip && has_half) || (has_trip && is_divided);
+        if (!is_unit)
+            ends_with_half = is_half && h.says_round_trip;
     }
     h.is_one_way |= ends_with_half;
     return h;
@@ -139,6 +149,8 @@ void note_round_trips(struct samples *s, struct slice text)
 
 const char *unit_called(struct slice word)
 {
+    if (is_word(word, "\xB5s")) /* µs in Windows-1252 */
+        return "us";
     size_t bytes = 0;
     const char *unit = duration_unit_at(word.text, word.length, &bytes);
     if (unit == NULL || bytes != word.length)
@@ -247,7 +259,7 @@ bool read_heading(struct samples *s, struct slice heading)
     const struct unit_hint hint = clearest_unit(heading);
     if (hint.unit == NULL || (s->words.unit != NULL && strcmp(hint.unit, s->words.unit) == 0))
         return true;
-    const bool is_clear = hint.rank > RANK_MAYBE_PLACE && !hint.has_rival;
+    const bool is_clear = hint.rank > RANK_IN_NAME && !hint.has_rival;
     if (is_clear && s->words.unit != NULL)
         return refuse_sample(s, is_one_name(heading) ? heading : hint.word,
                              "write the unit only once", "has a different unit than the scenario");

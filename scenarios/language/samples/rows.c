@@ -205,7 +205,7 @@ static bool counts_rows(const struct survey *v)
     const uint32_t rows_min = v->start <= INDEX_ONE ? ROWS_FROM_ONE_MIN : ROWS_FROM_ANY_MIN;
     if (v->rows < rows_min)
         return false;
-    const bool can_be_decimal = v->decimal_commas == v->rows && !names_several_columns(v);
+    const bool can_be_decimal = v->decimal_commas == v->rows && !has_csv_heading(v);
     if (can_be_decimal && v->rows < ROWS_WITH_GAPS_MIN)
         return v->steps_of_one == v->rows - 1 && v->units == 0;
     return 3 * v->steps_of_one >= 2 * (v->rows - 1);

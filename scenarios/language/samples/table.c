@@ -3,6 +3,7 @@
 #include <stdarg.h>
 #include <string.h>
 
+#include "scenarios/language/samples/heading.h"
 #include "scenarios/language/text/ascii.h"
 
 /* A file with decimal commas has one of the others, so the comma is the last one. */
@@ -149,21 +150,22 @@ static char separator_of(const struct text_table *t)
 
 /* ---- The heading ----------------------------------------------------------------------------- */
 
-/* The heading is the last line above the rows, unless only an earlier one names the columns. */
+static bool has_letter(struct slice line)
+{
+    return next_letters(&line).length > 0;
+}
+
+/* The heading is the last line above the rows, apart from a rule such as `---`. */
 static void find_heading(struct text_table *t)
 {
-    char separator = '\0'; /* of a heading that names the columns */
     struct table_line line = t->first_line;
     for (; table_has_line(&line) && !line.kind->is_row(line.text); table_advance(&line)) {
-        if (separator != '\0' && has_value(line.text, separator))
+        const char separator = separator_of_heading(t->heading.text);
+        if (line.kind->names_columns(t->heading.text, separator) && has_value(line.text, separator))
             break;
-        const char own = separator_of_heading(line.text);
-        const bool names_columns = line.kind->names_columns(line.text, own);
         t->title_count += table_has_line(&t->heading);
-        if (names_columns || separator == '\0')
+        if (has_letter(line.text) || !table_has_line(&t->heading))
             t->heading = line;
-        if (names_columns)
-            separator = own;
     }
     t->first_row = line;
 }
