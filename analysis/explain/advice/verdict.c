@@ -1,6 +1,7 @@
 /* Labels the row that the rule has chosen. A label never changes the choice. */
 #include "analysis/explain/advice/rule_parts.h"
 #include "analysis/explain/advice/thresholds.h"
+#include "scenarios/language/advice/advice.h"
 #include "scenarios/language/systems/system.h"
 
 bool rule_is_marked(const struct row *row, enum problem_topic topic)
@@ -188,5 +189,6 @@ enum advice_verdict rule_verdict(const struct advice_table *t)
     if (t->choice != t->present)
         return is_trade(t) ? ADVICE_TRADE : ADVICE_CHANGE;
     is_unsure |= budget->untried != 0 || rule_findings(t, STANDING_RARE) != 0;
+    is_unsure |= advice_broken_bound(t->bench.scenario).option != NULL;
     return is_unsure || has_open_goal(t) ? ADVICE_CANNOT_TELL : ADVICE_KEEP;
 }
