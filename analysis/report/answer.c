@@ -179,24 +179,54 @@ static void write_reason(struct report *r, const struct verdict *v)
     fputs("</details>\n", r->out);
 }
 
-/* Of too many variants, keeps the first one, the one with the worst run, and the best ones. Those
- * that pass their checks are better than all others. */
+#define ROWS_PER_ALGORITHM 3u /* at least, as far as the report has room */
+
+/* All variants, the best first. Those that pass their checks are better than all others. */
+static const uint32_t *variants_by_merit(struct report *r, const struct verdict *v)
+{
+    const uint32_t count = r->groups.count;
+    uint32_t *by_rank = arena_array(&r->arena, count, sizeof *by_rank);
+    uint32_t *sorted = arena_array(&r->arena, count, sizeof *sorted), *next = sorted;
+    for (uint32_t i = 0; i < count; i++)
+        by_rank[v->facts[i].rank] = i;
+    for (enum check_result result = CHECK_PASSED; result <= CHECK_FAILED; result++)
+        for (uint32_t i = 0; i < count; i++)
+            if (v->checks.results[by_rank[i]] == result)
+                *next++ = by_rank[i];
+    sim_assert(next == sorted + count);
+    return sorted;
+}
+
+static uint32_t count_same_algorithm(const struct run_groups *g, const uint32_t *some,
+                                     uint32_t count, uint32_t variant)
+{
+    uint32_t same = 0;
+    for (uint32_t i = 0; i < count; i++)
+        same += g->groups[some[i]].texts[GROUP_ALGORITHM]
+                == g->groups[variant].texts[GROUP_ALGORITHM];
+    return same;
+}
+
+/* Of too many variants, keeps the first one, the one with the worst run, the best ones of each
+ * algorithm, and then the best of the rest. */
 static void choose_variants(struct report *r, const struct verdict *v)
 {
     const uint32_t count = r->groups.count;
     if (count <= REPORT_VARIANTS_MAX)
         return;
+    const uint32_t *sorted = variants_by_merit(r, v);
     bool *chosen = arena_array(&r->arena, count, sizeof *chosen);
-    uint32_t *by_rank = arena_array(&r->arena, count, sizeof *by_rank);
-    for (uint32_t i = 0; i < count; i++)
-        by_rank[v->facts[i].rank] = i;
-    uint32_t room = REPORT_VARIANTS_MAX - 2;
-    for (enum check_result result = CHECK_PASSED; result <= CHECK_FAILED; result++)
-        for (uint32_t i = 0; room > 0 && i < count; i++)
-            if (v->checks.results[by_rank[i]] == result) {
-                chosen[by_rank[i]] = true;
-                room--;
+    uint32_t best[REPORT_VARIANTS_MAX - 2], taken = 0;
+    for (uint32_t round = 1; round <= ROWS_PER_ALGORITHM + 1; round++)
+        for (uint32_t i = 0; i < count && taken < sizeof best / sizeof *best; i++) {
+            const uint32_t variant = sorted[i];
+            const bool has_turn = round > ROWS_PER_ALGORITHM
+                                  || count_same_algorithm(&r->groups, best, taken, variant) < round;
+            if (has_turn && !chosen[variant]) {
+                chosen[variant] = true;
+                best[taken++] = variant;
             }
+        }
     chosen[0] = chosen[report_worst_variant(r)] = true;
     r->shown = chosen;
     r->causes.count = 0;

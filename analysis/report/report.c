@@ -240,7 +240,8 @@ static bool read_few(struct report *r, struct few *few)
     r->shown_source = &few->source;
     fprintf(r->out,
             "<p class=\"note\">To stay readable, this report shows %" PRIu32 " of the %" PRIu32
-            " variants: the first one, the best ones, and the one with the worst run. Expectations "
+            " variants: the first one, the best ones of each algorithm, and the one with the worst "
+            "run. Expectations "
             "and alerts are those of all variants. This command lists all variants: ",
             few->groups.count, r->groups.count);
     begin_command(r, r->out, "compare");

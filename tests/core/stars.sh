@@ -56,6 +56,9 @@ ends_with 0 report crash.db -o crash.html
 grep 'data-label="lost time"' crash.html >rows
 [ "$(wc -l <rows)" -lt 63 ] || fail "the report shows all variants"
 names() { grep -oE '(raft|lease|bully), [0-9]+ nodes' | sort -u; }
+for algorithm in raft lease bully; do
+    [ "$(names <rows | grep -c "^$algorithm,")" -ge 3 ] || fail "the report has too few rows of $algorithm"
+done
 stars=$("$conclave" compare crash.db --metric availability | grep -F '*' | names | grep -Fxf <(names <rows))
 best=$(grep 'data-label="availability"[^>]*class="best"' rows | names)
 [ "$best" = "$stars" ] || fail "the best are $best, but the stars are at $stars"
