@@ -332,5 +332,11 @@ const struct advice_change advice_changes[] = {
     {"0.14.0", "run, sweep",
      "with 0.13.0, a test could pass although it exceeded a limit such as `5/h * 3600 * 1s`. Run "
      "it again"},
+    {"0.14.0", "sweep, compare, report",
+     "an algorithm could be chosen for its shorter timeout, for fewer messages than another "
+     "algorithm, or although the latency exceeded `message_delay`. A shorter timeout was "
+     "recommended if its variant came first"},
+    {"0.14.0", "why, tune, review, survive",
+     "the advice was to keep the settings, although the latency exceeded `message_delay`"},
     {NULL, NULL, NULL},
 };
