@@ -4,14 +4,13 @@
 
 #include <string.h>
 
-#define SHORTEST (50 * MILLISECOND)
 _Static_assert(GROUPS_MAJORITY == GROUPS_BRIDGE + 3, "draw_groups() draws one of four");
 
 /* From 50 ms to 12.8 s, which is shorter and longer than usual timeouts. Each doubling is equally
  * likely. */
 static struct sim_range draw_lasting(struct rng *r)
 {
-    sim_ns least = SHORTEST << rng_below(r, 8);
+    sim_ns least = CHAOS_SHORTEST << rng_below(r, CHAOS_DOUBLINGS);
     sim_ns lasting = rng_between(r, least, 2 * least);
     return (struct sim_range){lasting, lasting};
 }

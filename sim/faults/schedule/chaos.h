@@ -5,6 +5,10 @@
 #include "sim/scenario.h"
 
 #define CHAOS_ITEMS 4 /* selector items that one drawn fault may need */
+/* Without `for`, a fault lasts from the shortest time to the longest. */
+#define CHAOS_SHORTEST (50 * MILLISECOND)
+#define CHAOS_DOUBLINGS 8
+#define CHAOS_LONGEST (CHAOS_SHORTEST << CHAOS_DOUBLINGS)
 
 /* How many faults this seed has: `faults`, or half to all of them where it draws a subset. */
 uint32_t chaos_count(const struct scenario *s, uint64_t seed);
