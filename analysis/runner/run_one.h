@@ -70,6 +70,8 @@ struct worker *worker_create_waiting(const struct scenario *scenario, uint64_t m
 bool run_find_prognosis(struct run_record *record, struct failure *failure);
 /* The same, and all else that a verdict needs: see tail.h. */
 bool run_find_tail(struct run_record *record, struct failure *failure);
+/* The same, but it checks safety in the tail also if no expectation asks for that. */
+bool run_find_unsafe_tail(struct run_record *record, struct failure *failure);
 
 /* Runs one seed with a new worker. `observer` can be NULL. False: *failure says why. */
 bool run_once(const struct scenario *scenario, uint64_t seed, uint64_t events_max,
