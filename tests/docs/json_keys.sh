@@ -36,6 +36,7 @@ printed compare runs.db
 printed compare runs.db --against runs.db
 printed sweep quickstart --seeds 1..2 --set faults.0.at=1ms --db missed.db
 printed compare missed.db --against missed.db
+printed compare quickstart --against quickstart --runs 2 --set network.loss=1%
 printed why quickstart --twin raft.pre_vote=true
 printed why quickstart --set network.loss=40%
 printed why quickstart --outage 1

@@ -2,6 +2,7 @@
 
 #include <sys/stat.h>
 
+#include "analysis/base/check_list.h"
 #include "analysis/base/output.h"
 #include "analysis/base/text.h"
 #include "analysis/compare/judge/test_cases.h"
@@ -58,7 +59,10 @@ static enum exit_status answer(struct regression *r, const struct against_output
         regression_write_json(r, test_cases_failure(&tests) == NULL, arena, stdout);
     else
         regression_write_text(r, to->markdown, arena, to->markdown ? stdout : text_out());
-    return is_written ? test_cases_status(&tests) : cli_fail_with(failure);
+    const enum exit_status status = is_written ? test_cases_status(&tests) : cli_fail_with(failure);
+    if (!to->json && !to->markdown)
+        check_print_next(text_out(), regression_next(r, arena));
+    return status;
 }
 
 enum exit_status compare_against(const struct regression_request *request,

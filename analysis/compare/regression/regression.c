@@ -13,13 +13,14 @@
 #include "analysis/store/stored_overlap.h"
 #include "sim/observe/metric_traits.h"
 
-/* `downtime.mean` is not among them: it grows if a change removes the short outages. */
+/* In the order of the output: safety, then what users measure themselves. `downtime.mean` is not
+ * among them: it grows if a change removes the short outages. */
 static const char *const usual[] = {"safety_violations",   "effective_split_brain_time",
                                     "stale_writes",        "lost_writes",
-                                    "double_grants",       "lost_time",
-                                    "availability",        "downtime.max",
-                                    "client_availability", "write_outage.max",
-                                    "elections",           "needless_elections"};
+                                    "double_grants",       "downtime.max",
+                                    "write_outage.max",    "availability",
+                                    "client_availability", "elections",
+                                    "needless_elections",  "lost_time"};
 #define USUAL_COUNT ((unsigned) (sizeof usual / sizeof *usual))
 
 /* ---- Reading --------------------------------------------------------------------------------- */
@@ -337,7 +338,7 @@ static bool note_runs(struct regression *r, struct regression_variant *v, struct
                 = contender_runs_with(regression_contender(r, v, side), SCORE_NO_LEADER);
     const struct gap gap = {v->label, regression_contender(r, v, SIDE_NEW)->untested};
     v->untested = untested_any(&gap.untested) ? gaps_words(&r->arena, &gap, 1, UNTESTED_ALL) : "";
-    return regression_compare_trials(r, v, failure);
+    return regression_find_changes(r, v, failure) && regression_compare_trials(r, v, failure);
 }
 
 static bool judge_all(struct regression *r, struct failure *failure)

@@ -1,5 +1,6 @@
 /* Compares new runs with old ones: what got better, and what got worse? match.c pairs the variants,
- * trial.c checks that they met the same trial, and regression.c and shares.c judge them. */
+ * changes.c lists their changed settings, trial.c checks that they met the same trial, and
+ * regression.c and shares.c judge them. */
 #ifndef CONCLAVE_COMPARE_REGRESSION_H
 #define CONCLAVE_COMPARE_REGRESSION_H
 
@@ -43,6 +44,12 @@ struct regression_figure {
     double open[SIDE_COUNT];    /* share of the runs whose value is only a lower bound */
     bool is_absent[SIDE_COUNT]; /* no run had such an outage, and the test took that for 0 */
     bool is_share;              /* of the runs, and no metric */
+    bool is_of_expectation;     /* the share of runs that fail one */
+    bool is_after_end;          /* the share of runs that are unsafe by the end of their tail */
+    /* The share of runs that end in an outage. The test has compared `lengths` instead: the mean of
+     * each run's longest outage, simulated to its end. */
+    bool is_by_length;
+    double lengths[SIDE_COUNT];
 
     struct figure_change change;
     enum shift shift;
@@ -58,6 +65,18 @@ struct regression_runs {
     bool has_clients;
 };
 
+/* A setting, with its key as for --set; or an input file, with its digests. */
+struct regression_change {
+    const char *key;
+    const char *values[SIDE_COUNT]; /* NULL: that side does not set it */
+};
+
+/* What decides how a run of the new scenario can be made longer. */
+struct regression_schedule {
+    sim_ns duration, settle;
+    bool has_chaos;
+};
+
 struct regression_variant {
     const char *label; /* scenario and variant, without control characters */
     struct regression_runs runs[SIDE_COUNT];
@@ -67,6 +86,11 @@ struct regression_variant {
     const char *difference; /* between the trials, as "`faults` and `workload`"; or NULL */
     bool has_lost_faults;   /* the new scenario has other faults, and fewer of them */
     bool is_biased;         /* more of the new runs than before did not test everything */
+
+    bool knows_changes; /* both scenarios can be rebuilt; otherwise the rest is zero */
+    struct regression_change *changes;
+    unsigned change_count;
+    struct regression_schedule schedule;
 };
 
 struct regression {
@@ -100,6 +124,9 @@ bool regression_is_undecided(const struct regression *r);
 
 /* Makes `variants` and `successors` from the groups. */
 bool regression_match(struct regression *r, struct failure *failure);
+/* Sets the variant's `changes` and `schedule`. */
+bool regression_find_changes(struct regression *r, struct regression_variant *v,
+                             struct failure *failure);
 /* Sets the variant's `difference` and `has_lost_faults`. */
 bool regression_compare_trials(struct regression *r, struct regression_variant *v,
                                struct failure *failure);
@@ -119,9 +146,18 @@ void regression_decide(struct regression_figure *f, enum shift shift, const char
 
 /* ---- The result ------------------------------------------------------------------------------ */
 
+/* Whether every variant has this change. */
+bool regression_all_have(const struct regression *r, const struct regression_change *c);
+/* The command for a figure that has a `worst_run`. */
+const char *regression_repeat(const struct regression *r, const struct regression_variant *v,
+                              const struct regression_figure *f, struct arena *arena);
+
 /* The writers keep their texts in the arena. */
 void regression_write_text(const struct regression *r, bool markdown, struct arena *arena,
                            FILE *out);
+/* The command that repeats the worst run of the first figure that is worse, or else unclear; or
+ * NULL. */
+const char *regression_next(const struct regression *r, struct arena *arena);
 void regression_write_json(const struct regression *r, bool passed, struct arena *arena, FILE *out);
 /* Adds a test case for each figure. */
 void regression_add_cases(const struct regression *r, struct junit *tests);
