@@ -338,5 +338,9 @@ const struct advice_change advice_changes[] = {
      "recommended if its variant came first"},
     {"0.14.0", "why, tune, review, survive",
      "the advice was to keep the settings, although the latency exceeded `message_delay`"},
+    {"0.14.0", "compare --against",
+     "two scenarios passed if split brain began only after the end of the new runs. A change "
+     "within the tolerance failed if more runs ended in an outage, and a longer outage passed if "
+     "the end of every run cut it off"},
     {NULL, NULL, NULL},
 };
