@@ -16,7 +16,7 @@ bool facts_show_no_outage(const struct verdict *v, const struct table *table, ui
 const bool *facts_outage_free(struct arena *arena, const struct verdict *v,
                               const struct table *table);
 
-/* The value of verdict.outage_metric, once the verdict has its grid. */
+/* The value of verdict.outage_metric. */
 const char *facts_outage_metric(const struct verdict *v, uint32_t count);
 
 #endif

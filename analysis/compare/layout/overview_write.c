@@ -38,7 +38,7 @@ static const char *const remarks[REMARK_COUNT] = {
 };
 
 /* `describe verdict` has these, too. */
-#define USUAL_REMARKS (REMARK(SPLIT_BRAIN) | REMARK(START) | REMARK(BEST) | REMARK(PER_RUN))
+#define USUAL_REMARKS (REMARK(SPLIT_BRAIN) | REMARK(BEST) | REMARK(PER_RUN))
 
 static unsigned remarks_of(const struct overview *o, const struct overview_column *columns,
                            size_t count)
@@ -368,6 +368,8 @@ static void write_short(FILE *out, const struct overview *whole, bool has_warned
     if (is_plain_curve(whole, &answer)) {
         const unsigned needed = write_values(out, whole);
         fputc('\n', out);
+        if ((needed & REMARK(START)) != 0)
+            write_line(out, GRID_AS_TEXT, "", remarks[REMARK_START], "");
         if ((needed & REMARK(SOME_RUNS)) != 0)
             write_line(out, GRID_AS_TEXT, "", remarks[REMARK_SOME_RUNS], "");
         write_line(out, GRID_AS_TEXT, "", v->summary, "");

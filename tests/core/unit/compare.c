@@ -159,26 +159,36 @@ Test(compare, wanted_variants_leave_the_others_out_and_an_unknown_one_is_the_use
     database_close(d);
 }
 
-static void expect_interval(const char *name, const char *sql, double low, double high)
+static struct estimate interval_of(const char *name, const char *sql)
 {
     struct database *d = plot_database(sql);
     struct run_groups groups = read_groups(d, NULL);
     struct table t;
     struct failure failure = {0};
     cr_assert(table_read(d, &metric_infos[metric_find(name, strlen(name))], &groups, &t, &failure));
-    cr_expect_eq(t.rows[0].low, low, "%s: %g", name, t.rows[0].low);
-    cr_expect_eq(t.rows[0].high, high, "%s: %g", name, t.rows[0].high);
+    const struct estimate e = {t.rows[0].estimate, t.rows[0].low, .high = t.rows[0].high};
     table_free(&t);
     groups_free(&groups);
     database_close(d);
+    return e;
 }
+
+#define TWO_RUNS ROW(1, "A", "t", "", "raft", 1, "{}") ROW(2, "A", "t", "", "raft", 2, "{}")
 
 Test(compare, an_interval_ends_where_the_metric_does)
 {
-    expect_interval("availability",
-                    ROW(1, "A", "t", "", "raft", 1, "{}") ROW(2, "A", "t", "", "raft", 2, "{}")
-                        METRIC(1, "availability", 1) METRIC(2, "availability", 1),
-                    0, 1);
+    const struct estimate e = interval_of("availability", TWO_RUNS METRIC(1, "availability", 1)
+                                                              METRIC(2, "availability", 0.1));
+    cr_expect_eq(e.low, 0);
+    cr_expect_leq(e.high, 1);
+}
+
+Test(compare, an_interval_assumes_no_outage_if_no_run_had_one)
+{
+    const struct estimate e = interval_of("availability", TWO_RUNS METRIC(1, "availability", 1)
+                                                              METRIC(2, "availability", 1));
+    cr_expect_eq(e.low, 1);
+    cr_expect_eq(e.high, 1);
 }
 
 Test(compare, a_picture_and_the_table_have_the_same_figure)
