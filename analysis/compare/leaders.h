@@ -6,7 +6,7 @@
 
 #include "analysis/compare/verdict.h"
 
-/* Sets the rivals and the stars of the verdict, and counts the marks. `t` is the first table. */
+/* Sets the rivals, the stars and the headlines of the verdict. `t` is the first table. */
 struct answer leaders_answer(struct arena *arena, const struct table *t, struct verdict *v);
 /* For each group, whether it has a star in this table. Without rivals, none has. */
 bool *leaders_stars(struct arena *arena, const struct verdict *v, const struct table *t);

@@ -334,7 +334,8 @@ static const char *bound_of(const struct row_writer *w, double length)
     return open > 0 && open > length - 1e-9 ? "≥ " : "";
 }
 
-bool problem_start_matters(const struct problem_sums *p)
+/* Whether the text must say that the availability includes the start. */
+static bool start_matters(const struct problem_sums *p)
 {
     return p->downtime > 0 && p->startup_time > START_SHARE_MIN * p->downtime;
 }
@@ -348,7 +349,7 @@ static void say_availability(const struct row_writer *w)
         say_early_end(w);
     else
         SAY(w, "%s%s", phrase_metric(UNIT_RATIO, p->availability / (double) p->runs).text,
-            lacks_only_start || problem_start_matters(p) ? " (including start-up)" : "");
+            lacks_only_start || start_matters(p) ? " (including start-up)" : "");
 }
 
 static void say_outages(const struct row_writer *w)

@@ -65,7 +65,4 @@ void problem_table_write_json(struct json *j, const struct problem_table *table)
 /* Writes the key "storms". */
 void problem_write_storms_json(struct json *j, const struct run_result *result);
 
-/* Whether a text must say that the availability includes the start. */
-bool problem_start_matters(const struct problem_sums *p);
-
 #endif

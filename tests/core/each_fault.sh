@@ -48,7 +48,7 @@ omits '2 times'
 
 # ---- The table ----
 ends_with 0 sweep three.yaml --vary algorithm=raft,bully --each-fault --runs 8
-matches '^Split brain: bully in 1 of 3 cases ' '^ +raft +bully$' '^  leader cut off .* none, split brain [0-9.]+ s$' 'quorum for raft; none for bully'
+matches '^Split brain: +bully under "leader cut off"$' '^ +raft +bully$' '^  leader cut off .* none, split brain [0-9.]+ s$' 'quorum for raft; none for bully'
 # n1 leads only in some runs. The cell has the mean of all runs.
 read -r hurt mean < <(sqlite3 -separator ' ' three.db "SELECT sum(value > 0), avg(value) FROM run JOIN metric ON id = run_id
     WHERE variant = 'n1 down, algorithm=raft' AND name = 'downtime.total'")
@@ -65,7 +65,7 @@ id=$(sqlite3 three.db "SELECT min(id) FROM run WHERE variant = 'n1 down, algorit
 ends_with 0 compare three.db --format markdown
 matches '^\| condition \| raft \| bully \|$' '^\| leader cut off \|.*split brain'
 ends_with 0 compare three.db --metric leader_changes
-matches '^Leader changes per run:$' '^  leader crashes +1'
+matches '^Leader changes per run \([0-9]+ runs each\):$' '^  leader crashes +1'
 ends_with 1 sweep three.yaml --vary algorithm=raft,bully --each-fault --runs 2 --db goals.db --metric failover_time.max \
     --set 'expect=[split_brain == 0]' --set 'faults.0.crash=[n1, n2]' --set faults.0.for=1h
 matches '^  leader crashes +≥ ' 'still down at the end' 'fails split_brain == 0' '^three.yaml:7:[0-9]+: note: a fixed time'
@@ -77,10 +77,10 @@ matches '^  crash \[n1, n2\] +15 s, stays down +none'
 with late '{name: late quorum, at: 0s, for: 18700ms, crash: [n1, n2]}' '{name: no quorum, at: 0s, crash: [n1, n2]}' '{name: cut, at: 5s, isolate: leader}'
 ends_with 0 sweep late.yaml --vary algorithm=raft,bully --each-fault --runs 10
 matches '^  late quorum +none, no leader in [1-9] runs? ' '^  no quorum +no leader, stays down '
-says 'Split brain: bully in 1 of 3' 'Stays down: raft in 1 of 3'
+matches '^Split brain: +bully under "[^"]*"$' '^Stays down: +raft under "[^"]*"$'
 
 ends_with 0 sweep three.yaml --set algorithm=bully --each-fault --runs 2 --db single.db
-matches '^Split brain in 1 of 3 cases' '^ +bully$' '^  leader cut off +none, split brain'
+matches '^Split brain: +under "leader cut off"$' '^ +bully$' '^  leader cut off +none, split brain'
 
 # Named variants that differ in conditions give the same table.
 { cat base.yaml && echo 'variants: [{name: calm}, {name: lossy, set: {network.loss: 5%}}]'; } >named.yaml

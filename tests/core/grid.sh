@@ -31,7 +31,7 @@ matches '^  lease, 30% loss .* [0-9]+/10'
 # Bully has the least downtime under loss, but only Raft has no split brain.
 ends_with 0 compare loss.db --metric downtime.total
 omits '^  lease, [0-9]+% loss +\*' '^  bully, [1-9][0-9]*% loss +\*'
-says 'Split brain: bully in 6 of 7 cases, lease in 7'
+matches '^Split brain: +bully with 5% to 30% loss$' '^ +lease in all cases$'
 
 # The plot says what would mislead. With --no-notes, that goes to the caption.
 if installed gnuplot; then

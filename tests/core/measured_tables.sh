@@ -19,7 +19,7 @@ YAML
 sweep timeouts 20 "${two[@]}" --vary failure_timeout=1s,200ms --json
 holds "json_type(j, '\$.choice') = 'null'"
 ends_with 0 compare timeouts.db
-says 'of 2 cases' && omits 'longest timeout'
+says 'bully with failure_timeout=200ms' && omits 'longest timeout'
 sweep timeouts 20 "${two[@]}" --vary failure_timeout=1s,200ms --set 'expect=[split_brain == 0]' --json
 holds "json_type(j, '\$.choice') = 'null'"
 
@@ -55,7 +55,7 @@ YAML
 ends_with 0 sweep spared.yaml --runs 10 --vary network.latency=1ms,5ms --db spared.db
 for metric in downtime.max downtime.mean; do
     ends_with 0 compare spared.db --metric $metric
-    matches '^Clearly lowest .*: spared in 2 of 2'
+    matches '^Lowest .*: +spared in all cases$'
 done
 
 ends_with 0 compare spared.db --metric downtime.max --variant 'quick, network.latency=1ms' --variant 'spared, network.latency=1ms'
@@ -86,7 +86,7 @@ says 'may be unfair' && omits 'unfair to'
 unguarded=(--vary 'algorithm=raft,bully,lease' --each-fault --set 'workload={interval: 100ms, duration: 100ms, guard: none}'
     --set duration=20s --set 'faults=[{name: pause, at: 6s, for: 8s, pause: leader}, {name: cut, at: 6s, for: 8s, isolate: leader}, {name: crash, at: 6s, crash: leader}]')
 sweep late 6 "${unguarded[@]}"
-says 'Split brain: raft in 1 of 3 cases, bully in 1, lease in 1' 'Late writes: raft in 1 of 3, bully in 1, lease in 1'
+matches '^Split brain: +raft and bully under "[^"]*"$' '^ +lease under "[^"]*"$' '^Late writes: +raft, bully and lease under "[^"]*"$'
 ends_with 0 compare late.db --format markdown
 matches '^\| pause \| [0-9.]+ m?s, [12] late writes?[ ,]' '^\| pause .*split brain [0-9]+ ms, [0-9]+ late writes'
 ends_with 0 sweep s.yaml --runs 6 --db pause.db "${two[@]}" --set 'workload={interval: 100ms, duration: 100ms, guard: none}' \
@@ -103,7 +103,7 @@ holds "json_extract(j, '\$.verdict') LIKE '%stale leader%'"
 sweep signs 6 "${paused[@]}" "${two[@]}" --vary network.loss=0%,1%
 matches '^ +raft +[0-9.]+ m?s@'
 ends_with 0 compare signs.db --all
-matches '^ +raft +@[0-9.]+ m?s +@'
+matches '^ +raft +&@[0-9.]+ m?s +&@'
 sweep faster 10 "${paused[@]}" --vary failure_timeout=1s,200ms --metric downtime.total
 says 'is lowest' && omits 'hides outages'
 
@@ -122,7 +122,7 @@ ends_with 0 compare late.db --format latex
 says 'late writes.}' 'writes were lost.}' 'not measured' 'Fay'
 sweep rare 10 "${two[@]}" --set 'faults=[{at: 4s, crash: n1}]'
 ends_with 0 compare rare.db --format latex --metric downtime.total
-matches '^bully & \$0\\ \[0, [0-9.]+\]'
+matches '^raft & \$[0-9.]+\\ \[[0-9.]+, [0-9.]+\]' '^bully & \$0\\rlap' 'All runs agree'
 ends_with 0 compare timeouts.db --format latex --metric downtime.total --interval standard
 says '\mathrm{*}}$Clearly best' Student && omits Fay
 

@@ -121,7 +121,7 @@ ends_with 0 sweep manual.yaml --set cluster.nodes=5 --set 'network={loss: 30%}' 
 says 'cannot be ranked' 'never had a leader'
 ends_with 0 sweep manual.yaml --set algorithm=raft --set 'network={loss: 30%}' --set faults.0.campaign=n1 \
     --vary raft.pre_vote=true,false --vary cluster.nodes=5,7 --runs 40 --db lossy-grid.db
-omits 'Clearly lowest'
+omits '^(Least|Lowest|Fewest) '
 
 # An isolated leader of Bully causes no downtime, but its writes stop. That is a failover, also on a named graph.
 echo '{algorithm: bully, cluster: {nodes: 3}, network: {topology: complete}, duration: 10s,

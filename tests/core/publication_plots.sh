@@ -70,11 +70,11 @@ ends_with 0 plot paper.db --kind sensitivity -o - --format gp
 omits 'head filled' Arrows
 ends_with 0 sweep paper.yaml --set 'faults=[{at: 1s..19s, crash: leader}]' --set raft.election_timeout=1s..9s --set settle=0s \
     --vary algorithm=raft,bully --vary cluster.nodes=3,5 --vary network.loss=0%,1% --seeds 1..2 --db few.db
-# Two runs without an outage leave room for a long one.
-ends_with 0 sweep paper.yaml --set 'faults=[{at: 1s..19s, crash: leader}]' --set settle=0s \
+# Student's t for two unequal runs gives a very long interval.
+ends_with 0 sweep paper.yaml --set 'faults=[{at: 1s..19s, crash: leader}]' --set settle=0s --set raft.election_timeout=200ms..3s \
     --vary cluster.nodes=3,5 --vary faults.0.crash=leader,follower --seeds 1..2 --db wide.db
 for kind in sensitivity trade-off; do
-    ends_with 0 plot wide.db --kind $kind -o - --format gp --no-notes
+    ends_with 0 plot wide.db --kind $kind --interval standard -o - --format gp --no-notes
     says 'head filled' 'Arrows: the interval continues beyond the axis.'
 done
 
@@ -119,7 +119,7 @@ matches '^  raft +[0-9]+ ms\* ' '^  viewstamped_replication +[0-9]+ ms +[0-9]+ m
 omits 's\*[~!]* +[0-9]+ ms$' # no star in the last column
 omits 'algorithm=' unfair
 ends_with 0 compare loss.db --metric lost_time --all
-matches '^  Packet loss +0% +5% +20%$' '^  raft( +[0-9.]+ s){3}$'
+matches '^  Packet loss +0% +5% +20%$' '^  raft( +[0-9.]+ s){2} +~[0-9.]+ s$'
 ends_with 0 compare paper.db --all
 matches '^  ring, 25 nodes .* [0-9]+/[0-9]+$'
 ends_with 0 compare paper.db --prefer lost_time

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 RIVALS = ["algorithm=raft,bully,lease", "raft.pre_vote=false,true", "failure_timeout=300ms,1s,2s,4s"]
 CONDITIONS = ["network.loss=0%,10%,30%", "network.loss=0%,20%", "network.latency=1ms,80ms"]
 METRICS: list[list[str]] = [[], ["downtime.total", "messages_per_reelection"], ["availability", "leader_changes"]]
-HEADLINE_WORDS = {"*": "Clearly", "!": "Split brain", "~": "Storms", "^": "Stays down"}
+LABELS = {"*": "Least|Highest", "!": "Split brain", "~": "Election storms", "^": "Stays down"}
 UNITS = {"us": 1e-6, "ms": 1e-3, "min": 60}
 
 
@@ -46,12 +46,36 @@ def check_stars(cells: list[Cell], is_more_better: bool) -> None:
                 assert set(star.signs) - set(other.signs) == {"*"}, f"{star} has a problem that {other} lacks"
 
 
+def cells_named(entry: str, cells: list[Cell]) -> list[Cell]:
+    """The cells of an entry such as "raft and bully with faults.0.for=10s and 0% to 30% loss"."""
+    words = re.findall(r"[\w.%]+", entry)
+    named = [cell for cell in cells if cell.rival in words]
+    for factor in range(2):
+        labels = list(dict.fromkeys(cell.condition[factor] for cell in cells))
+        values = [label.split("=")[-1].split()[0] for label in labels]
+        places = [i for i, value in enumerate(values) if value in words]
+        if places and f"{values[places[0]]} to " in entry:
+            places = list(range(places[0], places[-1] + 1))
+        named = [cell for cell in named if not places or labels.index(cell.condition[factor]) in places]
+    return named
+
+
 def check_headline(headline: str, cells: list[Cell]) -> None:
-    for sign, words in HEADLINE_WORDS.items():
-        sentence = "".join(part for part in headline.split(". ") if part.startswith(words))
-        said = {name: int(count) for name, count in re.findall(r"(\w+) in (\d+)", sentence)}
-        marked = Counter(cell.rival for cell in cells if sign in cell.signs)
-        assert said == marked, f"the headline counts {said} for {sign}, and the table has {marked}"
+    for sign, label in LABELS.items():
+        marked = [cell for cell in cells if sign in cell.signs]
+        line = re.search(rf"^- \*\*(?:{label}).*:\*\* (.*)", headline, re.MULTILINE)
+        if sign == "*" and len({cell.rival for cell in marked}) > 1:
+            assert not line, "the stars of several variants have a line"
+            continue
+        covered = []
+        for entry in line[1].split("; ") if line and line[1] != "none" else []:
+            named = cells_named(entry, cells)
+            share = sum(cell in marked for cell in named) / len(named)
+            gaps = re.search("in (most|some) cases", entry)
+            expected = None if share == 1 else "most" if share > 0.5 else "some"
+            assert share > 0 and (gaps and gaps[1]) == expected, f"{entry}: {share} of these cells have {sign}"
+            covered += named
+        assert all(cell in covered for cell in marked), f"the lines omit a cell with {sign}"
 
 
 def check_sweep(conclave: str, seed: int) -> str:
@@ -70,7 +94,7 @@ def check_sweep(conclave: str, seed: int) -> str:
     for title, table in zip(titles, tables):
         check_stars(cells_of(table, are_rivals_columns), title.startswith("Availability"))
     first = cells_of(tables[0], are_rivals_columns)
-    check_headline(headline.strip("*"), first)
+    check_headline(headline, first)
     return "".join(cell.signs for cell in first)
 
 

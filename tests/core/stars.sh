@@ -44,7 +44,7 @@ matches '^Total write outage per run' "^  dc2 loses power +[0-9.]+ m?s \($runs/8
 ends_with 0 compare six-failures.db --format latex
 matches "^dc2 loses power & [^&]*\($runs/8\)" 'footnotesize \(k/n\)'
 
-# LaTeX shows the metric whose stars the headline counts.
+# LaTeX shows the metric whose stars the headline names.
 ends_with 0 sweep crash.yaml --vary algorithm=raft,lease,bully --vary cluster.nodes=3..23 --runs 10
 for db in crash.db initiator.db; do
     ends_with 0 compare "$db" --prefer availability --format latex

@@ -81,16 +81,16 @@ matches "^  one +$(sqlite3 faults.db "SELECT printf('%.3g', avg(v)) FROM $cell")
 # ---- The headline counts the cells with split brain, and these get no star ----
 crash=(s.yaml --set 'faults=[{at: 1s..2s, crash: leader}]' --set failure_timeout=200ms --vary 'algorithm=raft,bully')
 ends_with 0 sweep "${crash[@]}" --runs 40 --vary network.loss=0%,50% --vary cluster.nodes=3,5 --metric downtime.total --db lucky.db
-matches '^  3 +0% .* ms$' '^Split brain: bully in 2 of 4 cases'
+matches '^  3 +0% .* ms$' '^Split brain: +bully with 50% loss$'
 omits '50% .*\*' 'bully does best'
 two=(s.yaml --runs 3 --each-fault --vary 'algorithm=raft,bully' --set duration=9s
     --set 'faults=[{at: 4s, for: 500ms, isolate: leader}, {at: 4s, crash: leader}]')
 ends_with 0 sweep "${two[@]}" --vary failure_timeout=200ms,300ms --db short.db
-says 'Split brain: bully in 2 of 4 cases ('
+matches '^Split brain: +bully under "[^"]*"$'
 ends_with 0 sweep "${two[@]}" --vary failure_timeout=200ms,1s --db long.db
-says 'Split brain: bully in 1 of 4 cases ('
+matches '^Split brain: +bully under "[^"]*" with failure_timeout=200ms$'
 ends_with 0 compare short.db --interval standard
-says '0 s ± 0 s, split brain'
+says 'none (all runs agree), split brain'
 draws short.db --x variant
 
 # ---- Runs without a leader have no downtime, and must not vanish ----

@@ -15,9 +15,12 @@ enum mark {
     MARK_VIOLATION,
     MARK_SPLIT_BRAIN,
     MARK_LATE_WRITES,
+    MARK_DOUBLE_GRANTS,
+    MARK_STALE_WRITES,
     MARK_LOST_WRITES,
     MARK_LOSSES_UNKNOWN,
     MARK_NO_LEADER,
+    MARK_UNSTABLE,
     MARK_STORM,
     MARK_FAILED,
     MARK_NO_EFFECT,
@@ -31,9 +34,12 @@ static const char *const mark_notes[MARK_COUNT] = {
     [MARK_VIOLATION] = "An invariant was violated.",
     [MARK_SPLIT_BRAIN] = "Split brain occurred.",
     [MARK_LATE_WRITES] = "A replaced leader committed late writes.",
+    [MARK_DOUBLE_GRANTS] = "Two clients held the lock at once.",
+    [MARK_STALE_WRITES] = "Stale writes were accepted.",
     [MARK_LOST_WRITES] = "Acknowledged writes were lost.",
     [MARK_LOSSES_UNKNOWN] = "Lost writes are not measured without a log.",
     [MARK_NO_LEADER] = "Some runs never had a leader.",
+    [MARK_UNSTABLE] = "Outages kept returning.",
     [MARK_STORM] = "An election storm occurred.",
     [MARK_FAILED] = "An objective or an expectation failed.",
     [MARK_NO_EFFECT] = "A fault had no effect in some runs.",
@@ -135,8 +141,14 @@ static bool has_mark(const struct printing *p, const struct table *t, uint32_t g
         return (is_first || is_distorted) && problems_have_overlap(problems);
     case MARK_LATE_WRITES:
         return is_first && v->facts[group].shows_late_writes;
+    case MARK_DOUBLE_GRANTS:
+        return is_first && marks_runs(v, group, FAILURE_DOUBLE_GRANTS) > 0;
+    case MARK_STALE_WRITES:
+        return is_first && marks_runs(v, group, FAILURE_STALE_WRITES) > 0;
+    case MARK_UNSTABLE:
+        return is_first && marks_runs(v, group, FAILURE_UNSTABLE) > 0;
     case MARK_LOST_WRITES:
-        return is_first && problems_have(problems, PROBLEM_LOST_WRITES);
+        return is_first && marks_runs(v, group, FAILURE_LOST_WRITES) > 0;
     case MARK_LOSSES_UNKNOWN:
         return is_first && verdict_hides_lost_writes(v, p->request->groups->count, group);
     case MARK_NO_LEADER:

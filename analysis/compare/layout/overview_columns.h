@@ -9,7 +9,7 @@ struct overview_cell *overview_add(struct overview *o, const char *heading, enum
 /* The runs of the group that did not end early. */
 uint64_t overview_complete_runs(const struct overview *o, uint32_t group);
 /* " in 3 runs"; "" if these are all runs. It also names `all`, unless each group has so many runs,
- * as the sentence above the table says. */
+ * as the text above the table says. */
 struct phrase overview_some_runs(const struct overview *o, uint64_t some, uint64_t all);
 
 /* No choice of objectives or metrics hides a problem. `has_usual`: the table has the usual metrics,

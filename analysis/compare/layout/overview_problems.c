@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/compare/layout/overview_columns.h"
+#include "analysis/compare/marks.h"
 #include "analysis/compare/winner/flaws.h"
 #include "analysis/record/labels.h"
 
@@ -19,79 +20,71 @@ static struct overview_cell in_runs(const struct overview *o, uint32_t group, ui
                                   .is_problem = true, .runs = some};
 }
 
-static struct overview_cell storms(const struct overview *o, uint32_t group)
+static void describe_storms(const struct overview *o, uint32_t group, struct overview_cell *cell)
 {
     const struct problem_sums *p = &o->verdict->sums[group];
     if (p->runs < o->groups->groups[group].runs)
-        return (struct overview_cell){"n/a", .order = (double) NAN, .remarks = REMARK(NOT_STORED)};
-    struct overview_cell cell = in_runs(o, group, p->storms.runs);
-    if (cell.is_problem)
-        cell.detail = arena_format(o->arena, "up to %s",
-                                   phrase_counted((uint64_t) p->storms.worst, "round").text);
-    return cell;
+        *cell = (struct overview_cell){"n/a", .order = (double) NAN, .remarks = REMARK(NOT_STORED)};
+    if (cell->is_problem)
+        cell->detail = arena_format(o->arena, "up to %s",
+                                    phrase_counted((uint64_t) p->storms.worst, "round").text);
 }
 
-/* PROBLEM_SPLIT_BRAIN also has the runs with only a late write. They get the next column. */
-static struct overview_cell split_brain(const struct overview *o, uint32_t group)
+static void describe_split_brain(const struct overview *o, uint32_t group,
+                                 struct overview_cell *cell)
 {
-    const struct problems *problems = &o->verdict->problems[group];
-    const struct variant_facts *facts = &o->verdict->facts[group];
-    const uint64_t runs = problems->of[PROBLEM_SPLIT_BRAIN].runs - facts->only_late_runs;
-    struct overview_cell cell = in_runs(o, group, runs);
-    if (facts->overlap_time > 0) {
-        cell.detail
-            = arena_format(o->arena, "%s per run",
-                           phrase_seconds(facts->overlap_time / (double) problems->runs).text);
-        cell.finding.words = arena_format(o->arena, LABEL_SPLIT_BRAIN " %s",
-                                          phrase_seconds(facts->overlap_time / (double) runs).text);
-    }
-    return cell;
+    const double time = o->verdict->facts[group].overlap_time;
+    const double all_runs = (double) o->verdict->problems[group].runs;
+    if (time == 0)
+        return;
+    cell->detail = arena_format(o->arena, "%s per run", phrase_seconds(time / all_runs).text);
+    cell->finding.words = arena_format(o->arena, LABEL_SPLIT_BRAIN " %s",
+                                       phrase_seconds(time / (double) cell->runs).text);
 }
 
-static struct overview_cell late_writes(const struct overview *o, uint32_t group)
+/* Late writes without a mark must not read "none". */
+static void describe_late_writes(const struct overview *o, uint32_t group,
+                                 struct overview_cell *cell)
 {
     const struct variant_facts *facts = &o->verdict->facts[group];
-    struct overview_cell cell = in_runs(o, group, facts->late_runs);
-    cell.is_problem = facts->shows_late_writes;
-    if (cell.is_problem) {
-        const struct phrase mean = flaws_number(facts->late_writes / (double) facts->late_runs);
-        cell.detail = cell.finding.words = arena_format(o->arena, "%s late write%s", mean.text,
-                                                        strcmp(mean.text, "1") == 0 ? "" : "s");
+    if (!cell->is_problem) {
+        *cell = in_runs(o, group, facts->late_runs);
+        cell->is_problem = false;
+        return;
     }
-    return cell;
+    const struct phrase mean = flaws_number(facts->late_writes / (double) facts->late_runs);
+    cell->detail = cell->finding.words = arena_format(o->arena, "%s late write%s", mean.text,
+                                                      strcmp(mean.text, "1") == 0 ? "" : "s");
 }
 
-static struct overview_cell violations(const struct overview *o, uint32_t group)
+static void describe_lost_writes(const struct overview *o, uint32_t group,
+                                 struct overview_cell *cell)
 {
-    return in_runs(o, group, o->verdict->problems[group].of[PROBLEM_VIOLATION].runs);
-}
-
-static struct overview_cell lost_writes(const struct overview *o, uint32_t group)
-{
-    const uint64_t losing = o->verdict->problems[group].of[PROBLEM_LOST_WRITES].runs;
-    if (losing > 0 || o->verdict->facts[group].counts_lost_writes)
-        return in_runs(o, group, losing);
-    struct overview_cell cell = {"n/a", .order = (double) NAN, .remarks = REMARK(NO_LOG)};
+    if (cell->is_problem || o->verdict->facts[group].counts_lost_writes)
+        return;
+    *cell = (struct overview_cell){"n/a", .order = (double) NAN, .remarks = REMARK(NO_LOG)};
     if (verdict_hides_lost_writes(o->verdict, o->groups->count, group))
-        cell.finding = (struct cell_finding){LABEL_LOST_WRITES " not measured", SEVERITY_DOUBT};
-    return cell;
+        cell->finding = (struct cell_finding){LABEL_LOST_WRITES " not measured", SEVERITY_DOUBT};
 }
 
-static struct overview_cell stays_down(const struct overview *o, uint32_t group)
-{
-    const struct problems *h = &o->verdict->problems[group];
-    return in_runs(o, group, flaws_stay_down(h) ? h->of[PROBLEM_STAYS_DOWN].runs : 0);
-}
-
-static struct overview_cell missed(const struct overview *o, uint32_t group)
-{
-    return in_runs(o, group, verdict_runs_without_effect(o->verdict, o->groups, group));
-}
-
-static struct overview_cell ended_early(const struct overview *o, uint32_t group)
-{
-    return in_runs(o, group, o->verdict->facts[group].ended_early);
-}
+static const struct {
+    enum failure_mark mark;
+    enum severity severity;
+    /* Adds details to the cell, or replaces it; or NULL. */
+    void (*describe)(const struct overview *o, uint32_t group, struct overview_cell *cell);
+} failure_columns[] = {
+    {FAILURE_STORMS, SEVERITY_STORM, describe_storms},
+    {FAILURE_SPLIT_BRAIN, SEVERITY_SPLIT_BRAIN, describe_split_brain},
+    {FAILURE_LATE_WRITES, SEVERITY_SPLIT_BRAIN, describe_late_writes},
+    {FAILURE_DOUBLE_GRANTS, SEVERITY_SPLIT_BRAIN, NULL},
+    {FAILURE_STALE_WRITES, SEVERITY_SPLIT_BRAIN, NULL},
+    {FAILURE_VIOLATION, SEVERITY_UNSAFE, NULL},
+    {FAILURE_LOST_WRITES, SEVERITY_UNSAFE, describe_lost_writes},
+    {FAILURE_STAYS_DOWN, SEVERITY_STAYS_DOWN, NULL},
+    {FAILURE_UNSTABLE, SEVERITY_STAYS_DOWN, NULL},
+};
+_Static_assert(sizeof failure_columns / sizeof *failure_columns == FAILURE_MARK_COUNT,
+               "each failure has a column");
 
 /* The cell can already have better words than its heading. */
 static void add_finding(const struct overview *o, uint32_t group, const char *heading,
@@ -103,46 +96,51 @@ static void add_finding(const struct overview *o, uint32_t group, const char *he
         = (struct cell_finding){arena_format(o->arena, "%s%s", words, runs.text), severity};
 }
 
+/* Adds a column of the cells if one has a problem, or if the column `is_usual`. */
+static void add_column(struct overview *o, struct overview_column column, enum severity severity,
+                       bool is_usual)
+{
+    bool occurs = false;
+    for (uint32_t i = 0; i < o->row_count; i++) {
+        occurs |= column.cells[i].is_problem;
+        if (column.cells[i].is_problem)
+            add_finding(o, i, column.heading, severity, &column.cells[i]);
+    }
+    if (!occurs && !is_usual)
+        return;
+    memcpy(overview_add(o, column.heading, occurs ? column.need : NEED_ALL_CLEAR), column.cells,
+           o->row_count * sizeof *column.cells);
+    o->columns[o->column_count - 1].sign = occurs ? column.sign : NULL;
+}
+
 void overview_add_problems(struct overview *o, bool has_usual)
 {
-    static const struct {
-        const char *heading;
-        struct overview_cell (*cell)(const struct overview *o, uint32_t group);
-        bool is_usual; /* shown even if no variant has the problem */
-        enum severity severity;
-        const char *sign;
-    } kinds[] = {
-        {LABEL_STORMS, storms, true, SEVERITY_STORM, "~"},
-        {LABEL_SPLIT_BRAIN, split_brain, true, SEVERITY_SPLIT_BRAIN, SIGN_SPLIT_BRAIN},
-        {"late writes", late_writes, false, SEVERITY_SPLIT_BRAIN, SIGN_LATE_WRITES},
-        {"invariant violated", violations, false, SEVERITY_UNSAFE, "#"},
-        {LABEL_LOST_WRITES, lost_writes, false, SEVERITY_UNSAFE, "&"},
-        {"stays down", stays_down, false, SEVERITY_STAYS_DOWN, SIGN_STAYS_DOWN},
-        {"fault had no effect", missed, false, SEVERITY_DOUBT, "?"},
-        {"ended early", ended_early, false, SEVERITY_DOUBT, NULL},
-    };
-    for (size_t k = 0; k < sizeof kinds / sizeof *kinds; k++) {
-        bool occurs = false;
-        for (uint32_t i = 0; !occurs && i < o->row_count; i++)
-            occurs = kinds[k].cell(o, i).is_problem;
-        const bool is_of_operations = kinds[k].cell == storms;
-        const bool is_relevant = !is_of_operations || o->verdict->study.kind != STUDY_OF_ELECTION;
-        if (!occurs && !(has_usual && kinds[k].is_usual && is_relevant))
-            continue;
-        /* Faults without effect also have a line below the table. */
-        const enum column_need need = kinds[k].cell == missed ? NEED_CONTEXT : NEED_ALWAYS;
-        struct overview_cell *cells
-            = overview_add(o, kinds[k].heading, occurs ? need : NEED_ALL_CLEAR);
-        /* A variant is not less safe than those that cannot show the same problem. */
-        const bool is_one_sided
-            = kinds[k].cell == lost_writes && o->verdict->measures_losses_unequally;
-        const enum severity severity = is_one_sided ? SEVERITY_DOUBT : kinds[k].severity;
+    const struct verdict *v = o->verdict;
+    struct overview_cell *cells = arena_array(o->arena, o->row_count, sizeof *cells);
+    for (size_t k = 0; k < FAILURE_MARK_COUNT; k++) {
+        const enum failure_mark mark = failure_columns[k].mark;
         for (uint32_t i = 0; i < o->row_count; i++) {
-            cells[i] = kinds[k].cell(o, i);
-            if (cells[i].is_problem)
-                add_finding(o, i, kinds[k].heading, severity, &cells[i]);
+            cells[i] = in_runs(o, i, marks_runs(v, i, mark));
+            if (failure_columns[k].describe != NULL)
+                failure_columns[k].describe(o, i, &cells[i]);
         }
-        if (occurs)
-            o->columns[o->column_count - 1].sign = kinds[k].sign;
+        const bool is_usual = mark == FAILURE_SPLIT_BRAIN
+                              || (mark == FAILURE_STORMS && v->study.kind != STUDY_OF_ELECTION);
+        /* A variant is not less safe than those that cannot show the same problem. */
+        const bool is_one_sided = mark == FAILURE_LOST_WRITES && v->measures_losses_unequally;
+        const struct overview_column column
+            = {mark_words[mark].heading, NEED_ALWAYS, cells, .sign = mark_words[mark].sign};
+        add_column(o, column, is_one_sided ? SEVERITY_DOUBT : failure_columns[k].severity,
+                   has_usual && is_usual);
     }
+
+    /* Faults without effect also have a line below the table. */
+    for (uint32_t i = 0; i < o->row_count; i++)
+        cells[i] = in_runs(o, i, verdict_runs_without_effect(v, o->groups, i));
+    add_column(o, (struct overview_column){"fault had no effect", NEED_CONTEXT, cells, .sign = "?"},
+               SEVERITY_DOUBT, false);
+    for (uint32_t i = 0; i < o->row_count; i++)
+        cells[i] = in_runs(o, i, v->facts[i].ended_early);
+    add_column(o, (struct overview_column){"ended early", NEED_ALWAYS, .cells = cells},
+               SEVERITY_DOUBT, false);
 }

@@ -292,9 +292,41 @@ static void write_line(FILE *out, enum grid_form form, const char *before, const
     fputc('\n', out);
 }
 
+static void write_headlines(FILE *out, const struct overview *o, enum grid_form form)
+{
+    const struct headlines *h = &o->verdict->headlines;
+    int width = 0;
+    for (unsigned i = 0; i < h->count; i++)
+        width = larger(width, text_width(h->all[i].label) + 1 + GAP);
+    for (const struct headline *line = h->all; line < h->all + h->count; line++) {
+        const char *label = arena_format(o->arena, "%s:", line->label);
+        if (form == GRID_AS_MARKDOWN) {
+            write_line(out, form, arena_format(o->arena, "- **%s** ", label),
+                       headline_joined(o->arena, line), "");
+            continue;
+        }
+        for (unsigned i = 0; i < line->count; i++)
+            write_line(
+                out, form, "",
+                arena_format(o->arena, "%-*s%s", width, i == 0 ? label : "", line->entries[i]), "");
+    }
+}
+
+/* The headlines if there are any, and else the sentence. */
+static void write_answer(FILE *out, const struct overview *o, enum grid_form form)
+{
+    if (o->verdict->headlines.count > 0)
+        write_headlines(out, o, form);
+    else
+        write_line(out, form, "**", o->verdict->sentence, "**");
+}
+
 /* Returns the remarks of the columns that it has room for. */
 static unsigned write_columns(FILE *out, const struct overview *whole, enum grid_form form)
 {
+    if (whole->verdict->headlines.count > 0)
+        fprintf(out, "Variants (%s):\n%s", verdict_runs(whole->groups).text,
+                form == GRID_AS_MARKDOWN ? "\n" : "");
     const int width = text_columns() == INT_MAX ? PIPE_COLUMNS : text_columns();
     const struct overview o = form == GRID_AS_TEXT ? fitted(whole, width) : *whole;
     const bool wraps
@@ -326,7 +358,7 @@ static void write_caveats(FILE *out, enum grid_form form, const struct answer *a
 void overview_write(FILE *out, const struct overview *whole, enum grid_form form)
 {
     const struct answer answer = shown_answer(whole);
-    write_line(out, form, "**", whole->verdict->sentence, "**");
+    write_answer(out, whole, form);
     if (!overview_has_series_columns(whole)) {
         write_caveats(out, form, &answer, write_table(out, whole, form));
         return;
@@ -375,7 +407,7 @@ static void write_short(FILE *out, const struct overview *whole, bool has_warned
         write_line(out, GRID_AS_TEXT, "", v->summary, "");
         return;
     }
-    write_line(out, GRID_AS_TEXT, "", v->sentence, "");
+    write_answer(out, whole, GRID_AS_TEXT);
     fputc('\n', out);
     const unsigned needed = write_values(out, whole);
     if (whole->grid.cells != NULL)
