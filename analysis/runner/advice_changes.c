@@ -342,5 +342,10 @@ const struct advice_change advice_changes[] = {
      "two scenarios passed if split brain began only after the end of the new runs. A change "
      "within the tolerance failed if more runs ended in an outage, and a longer outage passed if "
      "the end of every run cut it off"},
+    {"0.14.0", "sweep, compare, plot, report",
+     "tables omitted double grants and stale writes under a lock. One variant without a leader "
+     "changed a grid's metric to availability, and so its stars. The interval of a total time or "
+     "an availability assumed an outage as long as a run; in JSON and CSV, `high` is now 0 if no "
+     "run had downtime"},
     {NULL, NULL, NULL},
 };
