@@ -12,7 +12,7 @@ logs:
   - warns: '\b(?:warning|errors?|fail(?:s|ed|ure)|cannot|could not|unable to|timed out|exceeded|denied|invalid|(?:un)?expected|slow|too (?:long|many)|killed)\b'
   - message: '(?:"(?:msg|@?message)": ?|\bmsg=)"(?<value>(?:\\.|[^"\\])*+)'
   - secret: '(?:pass(?:word|wd|phrase)?|pwd|secret|token|credentials?|(?<![a-z])key|(?:api|access|private|secret)key|encrypt|auth(?:orization)?|cookie|signature)s?(?:\\?["''])? ?(?:=>?|:) ?(?<value>\\"(?:(?!\\").)*(?:\\")?|"(?:\\.|[^"])*"?|''[^'']*''?|\[[^\]]*\]?|(?:Bearer |Basic )?(?:="[^"]*"|\S)+)'
-  - secret: '(?:requirepass|masterauth|auth_pass|sentinel-pass|\bbearer|--[\w-]*(?:password|token|secret)|(?:password|identified by)(?= +["''])) +(?<value>"[^"]*"?|''[^'']*''?|[^\s,.]\S*)'
+  - secret: '(?:requirepass|masterauth|primaryauth|auth_pass|sentinel-pass|\bbearer|--[\w-]*(?:password|token|secret)|(?:password|identified by)(?= +["''])) +(?<value>"[^"]*"?|''[^'']*''?|[^\s,.]\S*)'
   - secret: '\bauth-pass +(?<value>.+)'
   - secret: '://[^/\s:@]*:(?<value>[^\s"]+)@'
   - secret: '(?<![\w+])(?<value>(?=[\w+]*\d)(?=[\w+]*[a-z])[\w+]{24,}=*)'

@@ -63,11 +63,11 @@ logs:
   - about_members: '\d:S .*(?:MASTER|PRIMARY|master|primary)'
   - exits: 'Failed listening on port|FATAL CONFIG FILE ERROR|Exiting\.\.\.'
   - {error: 'Unable to AUTH to (?:MASTER|PRIMARY)', kind: auth, says: used a password that the master rejects,
-     hint: "masterauth must be the master's requirepass, on every server."}
+     hint: "masterauth (in Valkey, primaryauth) must be the master's requirepass, on every server."}
   - {error: 'aborted replication with an error: NOAUTH', kind: auth, says: had no password for the master,
-     hint: "masterauth must be the master's requirepass, on every server."}
+     hint: "masterauth (in Valkey, primaryauth) must be the master's requirepass, on every server."}
   - {error: 'PSYNC from (?:master|primary): -NOAUTH', kind: auth, says: had no password for the master,
-     hint: "masterauth must be the master's requirepass, on every server."}
+     hint: "masterauth (in Valkey, primaryauth) must be the master's requirepass, on every server."}
   - {error: 'running in protected mode', kind: address, says: "found a server in protected mode, which accepts only local connections",
      hint: "Set a password, or disable protected-mode."}
   - {error: 'Sentinel config file \S+ is not writable', kind: disk, says: could not write sentinel.conf}

@@ -286,10 +286,10 @@ import:
     - {different: [sentinel.myid], kind: identity, provided: these are the files of different sentinels}
     - {equal: [sentinel.monitor], as_address: true, say: the master's address, kind: membership,
       provided: these files are from the same moment}
-    - equal: [masterauth, sentinel.auth-pass]
+    - equal: [masterauth, primaryauth, sentinel.auth-pass]
       default: {"requirepass & !sentinel.* & !sentinel & !@image": ""}
-      unless: [masteruser, sentinel.auth-user]
-      say: the password with which members authenticate to the master (`masterauth`, `auth-pass`)
+      unless: [masteruser, primaryuser, sentinel.auth-user]
+      say: the password with which members authenticate to the master (`masterauth` or `primaryauth`, `auth-pass`)
       kind: auth
     - {equal: [REDIS_PASSWORD, VALKEY_PASSWORD], say: the password of the Redis servers, kind: auth, unless: "@image=*-sentinel"}
     - equal: ["requirepass & !sentinel.* & !sentinel & !@image", sentinel.auth-pass]
@@ -299,7 +299,7 @@ import:
       kind: auth
     - {not_loopback: [bind], kind: address, unless: ["@image", include]}
     - {not_loopback: [sentinel.monitor], say: "`sentinel monitor`", kind: address}
-    - local_if: ["protected-mode=yes & !requirepass & !masterauth & !user & !aclfile & !include & !@image & !sentinel.*"]
+    - local_if: ["protected-mode=yes & !requirepass & !masterauth & !primaryauth & !user & !aclfile & !include & !@image & !sentinel.*"]
       provided: this is Valkey, or Redis 7 or newer
       say: "`protected-mode` without a password"
       kind: address
@@ -311,6 +311,7 @@ import:
     replica-priority: {default: 100, does: "sentinels prefer the lowest number, and never promote a replica with priority 0"}
     slave-priority: {default: 100, does: "sentinels prefer the lowest number, and never promote a replica with priority 0"}
     master-reboot-down-after-period: {default: 0, does: a master that is loading its data after a restart is considered down}
+    primary-reboot-down-after-period: {default: 0, does: a master that is loading its data after a restart is considered down}
     resolve-hostnames: {default: "no", does: a name that does not resolve can prevent a failover}
     shutdown-timeout: {default: 10, does: a master that shuts down waits this long for its replicas}
     save: {if: "save= & !appendonly=yes", does: "a master that restarts before a failover is empty, and empties its replicas"}

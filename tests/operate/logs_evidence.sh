@@ -87,6 +87,7 @@ postgres://replicator:hunter2@192.0.2.1/db
 Authorization: Basic hunter2
 --client-token hunter2
 masterauth hunter2
+primaryauth hunter2
 auth-pass shop hunter2
 ALTER ROLE a PASSWORD 'hunter2'
 hvs.CAESIhunter2Fq9s8d7f6g5h4j3k2l1
