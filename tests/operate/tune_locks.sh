@@ -35,3 +35,10 @@ echo '{algorithm: lock, lock: {stored_as: key}, network: {transport: tcp}, durat
   faults: [{at: 60s..70s, for: 30s, pause: leader}]}' >s.yaml
 ends_with 0 tune s.yaml --json
 is set '["cluster.overrides={}"]'
+
+# The lines for api.LockOptions are Go: a string and a time.Duration.
+echo '{system: consul_lock, cluster: {nodes: 2}, duration: 3m, faults: [{at: 60s..70s, kill: leader}],
+  expect: [downtime.max < 26s]}' >s.yaml
+ends_with 0 tune s.yaml
+says 'SessionTTL: "10s",'
+says 'LockDelay: 5 * time.Second,'

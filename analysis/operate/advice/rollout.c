@@ -16,9 +16,13 @@ struct writing {
 };
 
 /* Puts the name and the value of a setting in the place of {name} and {value}. */
-static void write_each(const char *pattern, const char *name, const char *value, FILE *out)
+static void write_each(const struct yaml *change, const char *name, const char *value, FILE *out)
 {
     static const char name_word[] = "{name}", value_word[] = "{value}";
+    const struct yaml *each = yaml_find(change, "each", NULL);
+    const bool is_by_setting = each != NULL && each->kind == YAML_MAP;
+    const char *pattern
+        = is_by_setting ? yaml_text_or(each, name, "") : yaml_text_or(change, "each", "");
     while (*pattern != '\0') {
         if (strncmp(pattern, name_word, sizeof name_word - 1) == 0) {
             fputs(name, out);
@@ -43,7 +47,7 @@ static void write_kept(const struct yaml *change, const struct tune_setting *s, 
         (void) snprintf(value, sizeof value, "%.15g",
                         factor * (double) s->present.min / (double) s->unit);
         fputs(between, out);
-        write_each(yaml_text_or(change, "each", ""), kept->entries[i].key->text, value, out);
+        write_each(change, kept->entries[i].key->text, value, out);
     }
 }
 
@@ -84,8 +88,7 @@ static void write_lines(const struct writing *w, FILE *out)
             continue;
         fputs(first ? "" : between, out);
         char bytes[UNIT_TEXT_MAX];
-        write_each(yaml_text_or(w->change, "each", ""), s->name,
-                   for_system(s, new_value(w, s), bytes), out);
+        write_each(w->change, s->name, for_system(s, new_value(w, s), bytes), out);
         const bool shrinks = strtod(new_value(w, s), NULL) < strtod(s->written, NULL);
         if (s->kind == TUNE_UNITS && shrinks && s->of_default <= 1)
             write_kept(w->change, s, between, out);
