@@ -62,6 +62,7 @@ draw:
   lock.watch_timeout: [100ms..2s]
   lock.failover_restarts_delay: [true, false]
   lock.answer_deadline: {0s: 7, 900ms..1100ms: 1}
+  lock.forward_timeout: [0s, 700ms]
 
 expect:
   - safety_violations == 0

@@ -318,6 +318,11 @@ static const struct field options[] = {
           "a new leader of the store begins lock_delay anew; false: each server counts it from "
           "when it learns of the lock's end",
           NULL),
+    FIELD(struct lock_config, forward_timeout, FIELD_DURATION, "0s",
+          "how long a server waits for the answer to a renewal that it has forwarded, even if the "
+          "store elects another leader; the holder's later renewals are lost meanwhile; 0: it "
+          "forwards each renewal at once",
+          "etcd: EtcdServer.LeaseRenew, LeaseServer.leaseKeepAlive"),
 };
 
 static const struct field acquire_fields[] = {

@@ -28,6 +28,7 @@ struct lock_config {
     uint32_t store, store_nodes;
     struct sim_range store_election_timeout;
     sim_ns store_heartbeat_interval;
+    sim_ns forward_timeout;
 };
 
 /* The times in force with a struct lock_config. Each is positive. */

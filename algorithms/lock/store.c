@@ -267,14 +267,14 @@ static void reply_when_safe(struct lock_store *s, struct node *self, node_id cli
 }
 
 /* A request is forwarded only once, so that it cannot go in circles. */
-static void refer_to_leader(const struct lock_store *s, struct node *self, const struct message *m,
+static void refer_to_leader(struct lock_store *s, struct node *self, const struct message *m,
                             struct lock_answer *answer)
 {
     const struct lock_request *request = m->body;
     const node_id leader = s->shared.raft.leader;
     const bool may_forward = request->stays && m->from == request->client;
     if (may_forward && leader != NODE_NONE) {
-        node_send(self, leader, m->kind, request);
+        lock_relay_forward(&s->relay, self, m, leader);
         return;
     }
     answer->redirect = request->stays ? NODE_NONE : leader;
@@ -292,6 +292,8 @@ static void serve(struct lock_store *s, struct node *self, const struct message 
                                      .holder_watches = request->holder_watches,
                                      .holder = NODE_NONE,
                                      .redirect = NODE_NONE}};
+    if (lock_relay_blocks(&s->relay, m, s->config->forward_timeout))
+        return;
     if (!decides(s)) {
         refer_to_leader(s, self, m, &reply.answer);
         return;

@@ -40,6 +40,20 @@ gives etcd_lock 'store: replicated' '{at: 60s, kill: s2}' 'elections == 0'
 gives consul_lock 'store: replicated' "$in_order, {at: 60s, crash: s1}" 'split_brain_time > 1m'
 gives consul_lock 'store: replicated' '{at: 60s, stop: leader}' 'downtime.max < 200ms'
 
+# ---- A renewal that etcd has forwarded to a frozen leader blocks the later ones ----
+on_follower() { # TTL, fault, expectations, then more arguments
+    gives etcd_lock "TTL: $1, store: replicated, changes_server: never" "$in_order, {at: 60s..75s, $2: s2}" "$3" \
+        --set cluster.overrides.s2.etcd_lock.store_election_timeout=500ms..600ms "${@:4}"
+}
+on_follower 5 pause 'sometimes: elections > 0, sometimes: elections == 0'
+on_follower 10 crash 'sometimes: elections > 0, sometimes: elections == 0'
+# That also holds if the holder's server wins the election.
+on_follower 5 pause 'sometimes: elections > 0' --set cluster.overrides.s3.etcd_lock.store_election_timeout=5s..6s
+on_follower 15 pause 'elections == 0'
+on_follower 5 kill 'elections == 0'
+on_follower 10 'for: 3s, pause' 'elections == 0'
+on_follower 5 pause 'elections == 0' --set etcd_lock.forward_timeout=0s
+
 # ---- Consul's holder watches its key, through its server ----
 for store in single replicated; do
     gives consul_lock "store: $store" '{at: 60s, for: 1m, block: {from: leader, to: store}}' 'elections == 1, split_brain == 0'

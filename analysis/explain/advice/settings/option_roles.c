@@ -13,6 +13,7 @@ static const char *const facts[] = {
     "enforce_deadline",
     "exit_delay",
     "failover_restarts_delay",
+    "forward_timeout",
     "handling_time",
     "holder_watches",
     "initial_log",
