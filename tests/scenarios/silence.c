@@ -131,7 +131,7 @@ Test(voided, a_crash_voids_no_invariant_of_raft)
     running_close(&r);
 }
 
-/* Linux needs 2 h 11 min. The limit of 15 retransmissions would end the tests after 15 minutes. */
+/* Linux needs 2 h 11 min. The limit of retransmissions would end the tests after 15 minutes. */
 Test(silence, tests_of_an_idle_connection_go_on_for_the_whole_keep_alive_time)
 {
     running_open(&r,
@@ -141,4 +141,24 @@ Test(silence, tests_of_an_idle_connection_go_on_for_the_whole_keep_alive_time)
     running_run(&r, 1);
     cr_expect_float_eq(running_metric(&r, "downtime.max"), 7875, 60);
     running_close(&r);
+}
+
+/* The holder's next query leaves within 5 s. Linux then gives up at the first timeout after
+ * 924.6 s, and two timeouts are at most 122 s apart. */
+Test(silence, retransmissions_end_after_a_time_whatever_the_round_trip)
+{
+    static const char *const latencies[] = {"1ms", "150ms", "600ms"};
+    for (unsigned i = 0; i < sizeof latencies / sizeof *latencies; i++) {
+        char text[256];
+        (void) snprintf(text, sizeof text,
+                        "duration: 30m\ncluster: {nodes: 2}\nsystem: postgres_lock\n"
+                        "network: {latency: %s}\n"
+                        "faults: [{at: 45s, isolate: leader}, {at: 45s, for: 1s, kill: store}]\n",
+                        latencies[i]);
+        running_open(&r, text, NULL, 0);
+        running_run(&r, 1);
+        const double seconds = running_metric(&r, "split_brain_time");
+        cr_expect(seconds > 915 && seconds < 1055, "%s: %f s", latencies[i], seconds);
+        running_close(&r);
+    }
 }
