@@ -73,3 +73,9 @@ Test(wording, a_word_that_could_be_a_format_or_markup_is_refused)
         cr_expect(!wording_set(&w, WORDING_LEADER, wrong[i]), "%s", wrong[i]);
     cr_expect_eq(w.own[WORDING_LEADER][0], '\0');
 }
+
+Test(wording, the_leader_of_the_store_is_not_the_leader_of_the_system)
+{
+    expect_text(wording_of("holder", "term"), "the leader and the store's leader",
+                "the holder and the store's leader");
+}

@@ -99,6 +99,14 @@ static size_t take_piece(const struct wording *w, const char *text, bool begins,
     return 1;
 }
 
+/* The store has an election of its own, which the system's words do not describe. */
+static bool belongs_to_store(const char *before, size_t length)
+{
+    static const char owner[] = "store's ";
+    const size_t size = sizeof owner - 1;
+    return length >= size && memcmp(before + length - size, owner, size) == 0;
+}
+
 const char *wording_text(char buffer[WORDING_TEXT_MAX], const struct wording *w, const char *text)
 {
     size_t used = 0;
@@ -111,7 +119,8 @@ const char *wording_text(char buffer[WORDING_TEXT_MAX], const struct wording *w,
         char piece[PIECE_MAX];
         is_name ^= *text == '`';
         const char last = text[0];
-        const size_t length = take_piece(w, text, begins && !is_name, piece);
+        const bool stays = is_name || belongs_to_store(buffer, used);
+        const size_t length = take_piece(w, text, begins && !stays, piece);
         begins = length == 1 && !is_in_word(last);
         sim_assert(used + strlen(piece) < WORDING_TEXT_MAX);
         (void) strcpy(buffer + used, piece);
