@@ -18,7 +18,8 @@ settings:
     unit: ms
     default: 2000
   controller.quorum.election.backoff.max.ms:
-    about: maximum backoff after a lost election, up to version 4.0
+    about: the successors of a leader that resigns wait for up to half of this time. Up to version 4.0, it is also the maximum backoff
+      after a lost election
     unit: ms
     default: 1000
   controller.quorum.request.timeout.ms:

@@ -234,6 +234,7 @@ import:
   left_out:
     feature-gates: {if: "feature-gates=*ControllerManagerReleaseLeaderElectionLockOnExit=true*", does: the holder releases its lease when it exits}
     CoordinatedLeaderElection: {if: "feature-gates=*CoordinatedLeaderElection=true*", does: the API server chooses the holder}
+    LeaderElectionRecovery: {if: "feature-gates=*LeaderElectionRecovery=true*", does: "a holder that misses its deadline does not exit, but blocks its writes and can resume"}
     enable-leader-migration: {default: false, does: some controllers need a second lease}
 
 covers: the lease, its renewal and its release, and one API server or a replicated store behind it. In the trials of `survive`, a

@@ -128,6 +128,11 @@ for stalls in stalls-quoted semicolons tabs; do
     printf 'kind,start_unix,length_ms\nfsync,1798168091.5228,115.7\n' | diff - s-stalls.csv
 done
 
+# A gate that changes the election is named.
+echo 'args: [--leader-elect=true, --feature-gates=LeaderElectionRecovery=true]' >gate.yaml
+take gate.yaml --nodes 3
+matches 'LeaderElectionRecovery +left out'
+
 # The file of one member stands for those of the others, which have the same name.
 cd "$work"
 mkdir first
