@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # clusters [SYSTEM…]: measure how fast real clusters replace a leader; takes two hours
-# Compares the measurements with predictions; see results/clusters. `locks` stands for the locks of four stores, and takes five minutes.
+# Compares the measurements with predictions; see results/clusters. `locks` stands for the locks of four stores, and takes eight minutes.
 # MongoDB, Consul, Vault and Kubernetes come from PATH; conda-forge has them. Kafka and Curator come from Maven Central.
 source tests/checks/library
 
@@ -21,6 +21,7 @@ if $locks; then
     need "etcd-client:locks" "python3-redis:locks" "python3-psycopg2:locks" "iproute2:locks" "nftables:locks"
     results/clusters/locks/measure
     results/clusters/locks/measure-cases
+    results/clusters/locks/measure-frozen-leader
 fi
 build_for_speed build
 if $clusters; then results/clusters/make; fi
