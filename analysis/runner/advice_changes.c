@@ -347,5 +347,10 @@ const struct advice_change advice_changes[] = {
      "changed a grid's metric to availability, and so its stars. The interval of a total time or "
      "an availability assumed an outage as long as a run; in JSON and CSV, `high` is now 0 if no "
      "run had downtime"},
+    {"0.14.0", "why, tune, review, survive",
+     "the advice named Consul's LockIndex as a fencing token, although it can go back to 1, and "
+     "did not say that PostgreSQL's idle_session_timeout needs autocommit. It could choose a TTL "
+     "below 15 s for etcd_lock, which a frozen leader of etcd can outlast"},
+    {"0.14.0", "import, review", "a Valkey cluster with `primaryauth` was called misconfigured"},
     {NULL, NULL, NULL},
 };

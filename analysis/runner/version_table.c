@@ -942,5 +942,13 @@ const struct version_change version_changes[] = {
      NULL},
     {"0.14.0", NULL, EVERY_ALGORITHM,
      "`edges(FILE)` takes the columns that its heading names, and skips no damaged edge", NULL},
+    {"0.14.0", NULL, "lock",
+     "with `etcd_lock`, a renewal that a server has forwarded to a silent leader blocks the later "
+     "ones for 7 s; `forward_timeout: 0s` is the old rule",
+     NULL},
+    {"0.14.0", NULL, EVERY_ALGORITHM,
+     "TCP gives up at the first timeout after 924.6 s of retransmissions, and no longer counts 15 "
+     "of them",
+     NULL},
     {0},
 };
