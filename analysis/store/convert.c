@@ -5,8 +5,9 @@
 #include <string.h>
 
 #include "analysis/store/earlier.h"
-#include "analysis/store/election_view.h"
 #include "analysis/store/meaning.h"
+#include "analysis/store/parameter_view.h"
+#include "analysis/store/views.h"
 
 #define NEW_TABLE "conclave_converted" /* a table's name while the old one still exists */
 
@@ -424,6 +425,46 @@ static bool add_columns(struct conversion *c, const struct list *uses)
     return good;
 }
 
+/* ---- Our views ------------------------------------------------------------------------------- */
+
+static bool drop_views(struct conversion *c, const struct list *views)
+{
+    bool good = true;
+    for (int i = 0; good && i < views->count; i++) {
+        good = execute(c, subject_at(views, i),
+                       sqlite3_mprintf("DROP VIEW \"%w\"", text_at(views, i)));
+        if (strcmp(text_at(views, i), PARAMETER_VIEW) == 0)
+            c->names.is_parameter_view_taken = false;
+    }
+    return good;
+}
+
+/* Gives all views today's definition. SQLite drops the user's triggers together with a view. */
+static bool rebuild_views(struct conversion *c)
+{
+    char *ours = sqlite3_mprintf("SELECT name FROM main.sqlite_schema WHERE type = 'view' AND"
+                                 " (name = 'origin' OR name NOT IN (SELECT name FROM (%s)"
+                                 " WHERE type = 'view'))",
+                                 c->additions);
+    struct list views = {0}, triggers = {0};
+    bool good = read_list(c, &views,
+                          sqlite3_mprintf("SELECT 'view `' || name || '`', name FROM (%s)", ours))
+                && read_list(c, &triggers,
+                             sqlite3_mprintf("SELECT " SUBJECT ", sql FROM main.sqlite_schema"
+                                             " WHERE type = 'trigger' AND name <> 'origin_insert'"
+                                             " AND lower(tbl_name) IN (%s) ORDER BY rowid",
+                                             ours))
+                && drop_views(c, &views) && execute(c, "schema", views_sql(&c->names));
+    for (int i = 0; good && i < triggers.count; i++)
+        good = define(c, subject_at(&triggers, i), text_at(&triggers, i));
+    sqlite3_free_table(views.cells);
+    sqlite3_free_table(triggers.cells);
+    sqlite3_free(ours);
+    return good;
+}
+
+/* ---- The whole file -------------------------------------------------------------------------- */
+
 static void note_other_columns(const struct conversion *c, enum table_id id)
 {
     const struct schema_table *table = &schema_tables[id];
@@ -457,9 +498,7 @@ bool convert_file(struct sqlite3 *db, int version, const char *path, struct fail
     struct list uses = {0};
     const bool good = check_names(&c) && read_uses(&c, &uses)
                       && (version > STORE_VERSION_COMPACT ? add_tables(&c) : rebuild(&c, &uses))
-                      && add_columns(&c, &uses)
-                      && execute(&c, "schema", election_view_sql(&c.names))
-                      && check_uses(&c, &uses);
+                      && add_columns(&c, &uses) && rebuild_views(&c) && check_uses(&c, &uses);
     sqlite3_free_table(uses.cells);
     if (good)
         note_other_names(&c);

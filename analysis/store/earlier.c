@@ -159,7 +159,7 @@ char *earlier_views_sql(int version, const struct names *names)
 
 char *earlier_additions_sql(int version, const struct names *names)
 {
-    char *view = parameter_view_sql();
+    char *is_parameter_view = parameter_view_condition_sql();
     sqlite3_str *sql = sqlite3_str_new(NULL);
     sqlite3_str_appendall(sql, "SELECT type, name, tbl_name, sql FROM main.sqlite_schema"
                                " WHERE name NOT GLOB 'sqlite_*' AND type || ' ' || name NOT IN (");
@@ -171,7 +171,7 @@ char *earlier_additions_sql(int version, const struct names *names)
                               "origin_insert', 'table recording_text', 'table conclave_host_file'");
     if (version >= ELECTION_VIEW_SINCE)
         sqlite3_str_appendall(sql, ", 'view " ELECTION_VIEW "'");
-    if (version >= 8)
+    if (version >= METRIC_VIEW_SINCE)
         sqlite3_str_appendall(sql, ", 'view " METRIC_VIEW "'");
     if (version >= 4)
         sqlite3_str_appendall(sql,
@@ -186,7 +186,7 @@ char *earlier_additions_sql(int version, const struct names *names)
         if (is_table && (table->key == NULL || (version == 1 && i == TABLE_ELECTION)))
             sqlite3_str_appendf(sql, ", 'index %s'", names->index[i]);
     }
-    sqlite3_str_appendf(sql, ") AND sql <> %Q ORDER BY rowid", view);
-    sqlite3_free(view);
+    sqlite3_str_appendf(sql, ") AND NOT %s ORDER BY rowid", is_parameter_view);
+    sqlite3_free(is_parameter_view);
     return sqlite3_str_finish(sql);
 }

@@ -13,7 +13,7 @@ from() { # RELEASE SQL [FILE]
 store() { "$conclave" run quickstart --db x.db >out 2>err; }
 convert() {
     store || fail "no conversion"
-    gives 'PRAGMA user_version; PRAGMA integrity_check; PRAGMA foreign_key_check' $'11\nok'
+    gives 'PRAGMA user_version; PRAGMA integrity_check; PRAGMA foreign_key_check' $'12\nok'
 }
 details=(origin election leadership fault traffic outage violation expectation metric)
 
@@ -60,6 +60,28 @@ convert
 everything x.db | cmp - before
 everything merged.db | cmp - before
 gives 'SELECT variants * seeds FROM sweep' 12
+
+# A conversion gives the views the definition of a new file. They keep their rows and columns, and the user's triggers.
+"$conclave" run quickstart --db fresh.db >out
+definitions="SELECT sql FROM sqlite_schema WHERE type = 'view' ORDER BY name"
+from 0.13.0 "UPDATE run SET parameters = json_object('a', '5%', 'b', '-1.5s', 'c', '150..300ms', 'd', '1ms .. 2 s', 'e', '1.2.3',
+        'f', 'say \"x\" \\ y', 'g', '', 'h', '3.', 'i', '12µs', 'j', '[1, 2]') WHERE id = 1;
+    CREATE TRIGGER keep INSTEAD OF DELETE ON Parameter_Value BEGIN SELECT 1; END;
+    CREATE TRIGGER keep_origin INSTEAD OF DELETE ON origin BEGIN SELECT 1; END" sweep.db
+last=$(sql 'SELECT max(id) FROM run')
+views() {
+    for view in origin parameter_value conclave_election conclave_metric; do
+        sqlite3 -bail -header -quote x.db "SELECT * FROM $view WHERE run_id <= $last" | sort
+    done
+}
+views >before
+convert
+views | cmp - before
+sqlite3 x.db "$definitions" | cmp - <(sqlite3 fresh.db "$definitions")
+sql 'DELETE FROM origin'
+gives "SELECT count(*) FROM sqlite_schema WHERE name IN ('keep', 'keep_origin')" 2
+# DuckDB cannot parse these forms, and one such view keeps it from listing any table.
+if sqlite3 fresh.db "$definitions" | grep -E 'NOT GLOB|CROSS JOIN \w+ ON|[^S] NOT NULL'; then fail "a view is not for DuckDB"; fi
 
 # A conversion keeps what the user added. Triggers fire only for the new run.
 mine="CREATE TABLE seen (what PRIMARY KEY, run REFERENCES run (id) ON DELETE CASCADE); INSERT INTO seen VALUES ('mine', 1);
