@@ -134,10 +134,11 @@ static bool began_in_window(const struct timeline *t, const struct record *deliv
     return sending != NULL && sending->record.at >= t->from;
 }
 
-/* Writes a slice of one nanosecond, because an arrow can only begin or end at a slice. `phase`
- * NULL: there is no arrow. */
+/* Writes a slice of one nanosecond, because an arrow can only begin or end at a slice. The slice
+ * itself names its arrow: a separate flow event would attach to any slice of that nanosecond.
+ * `direction` NULL: there is no arrow. */
 static void write_end_of_arrow(struct perfetto *p, const struct timeline_record *r,
-                               const char *phase, uint64_t id)
+                               const char *direction, uint64_t id)
 {
     const struct record *record = &r->record;
     const char *name = trace_detail_text(p->t->scenario, record);
@@ -145,14 +146,9 @@ static void write_end_of_arrow(struct perfetto *p, const struct timeline_record 
     fprintf(p->out, ",\"cat\":\"%s\"", record_texts[record->kind]);
     put_time(p->out, "ts", record->at);
     fputs(",\"dur\":0.001", p->out);
+    if (direction != NULL)
+        fprintf(p->out, ",\"bind_id\":\"0x%" PRIx64 "\",\"%s\":true", id, direction);
     write_fields(p, r);
-    fputc('}', p->out);
-    if (phase == NULL)
-        return;
-    begin_event(p, phase, PROCESS_NODES, message_track(record->node), name);
-    fprintf(p->out, ",\"cat\":\"message\",\"id\":%" PRIu64 "%s", id,
-            *phase == 'f' ? ",\"bp\":\"e\"" : "");
-    put_time(p->out, "ts", record->at);
     fputc('}', p->out);
 }
 
@@ -180,10 +176,10 @@ static void write_record(struct perfetto *p, const struct timeline_record *r)
         return;
     switch (record->kind) {
     case RECORD_SENT:
-        write_end_of_arrow(p, r, "s", record->number);
+        write_end_of_arrow(p, r, "flow_out", record->number);
         return;
     case RECORD_DELIVERED:
-        write_end_of_arrow(p, r, began_in_window(p->t, record) ? "f" : NULL, record->cause);
+        write_end_of_arrow(p, r, began_in_window(p->t, record) ? "flow_in" : NULL, record->cause);
         return;
     case RECORD_SYNCED:
     case RECORD_DUPLICATED:

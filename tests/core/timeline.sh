@@ -13,9 +13,10 @@ expect() { # WHAT GIVEN WANTED
 "${timeline[@]}" --election 2 -o "$work/trace.json"
 expect "valid JSON" "$(sqlite3 :memory: "SELECT json_valid(readfile('$work/trace.json'))")" 1
 expect "tracks of five nodes" "$(one "SELECT count(*) FROM event WHERE value ->> 'name' = 'thread_name'")" 10
-expect "arrows that end without a beginning" "$(one "SELECT count(*) FROM event AS e WHERE value ->> 'ph' = 'f' AND NOT EXISTS
-    (SELECT 1 FROM event WHERE value ->> 'ph' = 's' AND value ->> 'id' = e.value ->> 'id' AND value ->> 'ts' <= e.value ->> 'ts')")" 0
-expect "arrows" "$(one "SELECT count(*) > 20 FROM event WHERE value ->> 'ph' = 'f'")" 1
+expect "arrows that do not begin at their message" "$(one "SELECT count(*) FROM event AS e WHERE value ->> 'flow_in' AND 1 <>
+    (SELECT count(*) FROM event WHERE value ->> 'flow_out' AND value ->> 'bind_id' = e.value ->> 'bind_id' AND value ->> 'ts' <= e.value ->> 'ts'
+    AND value ->> 'name' = e.value ->> 'name' AND value ->> '\$.args.peer' = 'n' || (e.value ->> 'tid' / 2))")" 0
+expect "arrows" "$(one "SELECT count(*) > 20 FROM event WHERE value ->> 'flow_in'")" 1
 expect "elections" "$(one "SELECT count(*) FROM event WHERE value ->> 'cat' = 'election'")" 2
 expect "roles that overlap" "$(one "SELECT count(*) FROM event AS a JOIN event AS b ON a.value ->> 'tid' = b.value ->> 'tid'
     WHERE a.value ->> 'cat' = 'role' AND b.value ->> 'cat' = 'role' AND a.rowid < b.rowid
