@@ -126,6 +126,11 @@ matches '^raft & \$[0-9.]+\\ \[[0-9.]+, [0-9.]+\]' '^bully & \$0\\rlap' 'All run
 ends_with 0 compare timeouts.db --format latex --metric downtime.total --interval standard
 says '\mathrm{*}}$Clearly best' Student && omits Fay
 
+# Columns that would be wider than the page are folded, and a change stays beside its value.
+ends_with 0 compare rare.db --format latex --baseline algorithm=raft --metric downtime.total --metric downtime.mean --metric availability --metric messages
+[ "$(grep -c '^Variant & .*Mean change' out)" -gt 1 ] || fail "the table is not folded" out
+[ "$(grep -o 'Mean change' out | wc -l)" = 4 ] || fail "a column is missing" out
+
 # ---- Without downtime, the table has the messages. A constant has no interval. ----
 sweep calm 4 --set 'faults=[]' "${two[@]}" --vary cluster.nodes=3,5
 matches '^Messages per election' '^No variant had downtime' && omits ' 0 s'

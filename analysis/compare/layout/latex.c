@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/base/latex_text.h"
+#include "analysis/compare/layout/latex_sheet.h"
 #include "analysis/compare/layout/overview.h"
 #include "analysis/compare/leaders.h"
 #include "analysis/compare/variants/captions.h"
@@ -191,7 +192,7 @@ static void assign_signs(struct printing *p)
             p->signs[mark] = letter++;
 }
 
-static void put_marks(const struct printing *p, const struct table *t, uint32_t group)
+static void put_marks(FILE *out, const struct printing *p, const struct table *t, uint32_t group)
 {
     char signs[MARK_COUNT + 1] = "";
     size_t count = 0;
@@ -200,7 +201,7 @@ static void put_marks(const struct printing *p, const struct table *t, uint32_t 
             signs[count++] = p->signs[mark];
     /* The values stay in line if their marks fit between the columns. */
     if (count > 0)
-        fprintf(p->out, count <= 2 ? "\\rlap{$^{\\mathrm{%s}}$}" : "{}^{\\mathrm{%s}}", signs);
+        fprintf(out, count <= 2 ? "\\rlap{$^{\\mathrm{%s}}$}" : "{}^{\\mathrm{%s}}", signs);
 }
 
 /* As in text, only a table of named conditions has these. NULL: the value has none. */
@@ -219,142 +220,129 @@ static bool has_shares(const struct printing *p)
     return false;
 }
 
-static void put_figure(const struct printing *p, const struct table *t, uint32_t group)
+static void add_figure(struct sheet *sheet, const struct printing *p, const struct table *t,
+                       uint32_t group)
 {
     const struct table_row *row = &t->rows[group];
     const struct caption_unit unit = unit_of(t);
     const struct estimate e = {row->estimate, row->low, row->high, row->at_least};
     const bool lacks_interval = t->kind == ESTIMATE_MAX || row->high <= 0;
-    fputs(" & $", p->out);
+    FILE *out = sheet_begin_cell(sheet);
+    fputc('$', out);
     if (row->count == 0)
-        fputs("\\mbox{--}", p->out);
+        fputs("\\mbox{--}", out);
     else if (row->at_least)
-        fprintf(p->out, "\\geq %s", caption_number(row->estimate, unit).text);
+        fprintf(out, "\\geq %s", caption_number(row->estimate, unit).text);
     else if (lacks_interval || table_row_is_constant(row))
-        fputs(caption_number(row->estimate, unit).text, p->out);
+        fputs(caption_number(row->estimate, unit).text, out);
     else if (t->kind == ESTIMATE_MEAN)
-        put_mean(p->out, e, unit);
+        put_mean(out, e, unit);
     else
-        put_with_ends(p->out, e, unit);
+        put_with_ends(out, e, unit);
     const char *share = share_of(p, t, group);
     if (share != NULL)
-        fprintf(p->out, "\\mbox{%s}", share);
-    put_marks(p, t, group);
-    fputc('$', p->out);
+        fprintf(out, "\\mbox{%s}", share);
+    put_marks(out, p, t, group);
+    fputc('$', out);
+    sheet_end_cell(sheet);
 }
 
-static void put_change(const struct printing *p, const struct table *t, size_t index,
+static void add_change(struct sheet *sheet, const struct table *t, size_t index,
                        const struct table_row *base)
 {
     const struct difference d = table_difference(t, &t->rows[index], base);
-    fputs(" &", p->out);
-    if (!d.known || isinf(d.margin) || base == &t->rows[index])
-        return;
-    fputs(d.mean > 0 ? " $+" : " $", p->out);
-    put_mean(p->out, (struct estimate){d.mean, d.low, d.high, false}, unit_of(t));
-    fputc('$', p->out);
+    FILE *out = sheet_begin_cell(sheet);
+    if (d.known && !isinf(d.margin) && base != &t->rows[index]) {
+        fputs(d.mean > 0 ? "$+" : "$", out);
+        put_mean(out, (struct estimate){d.mean, d.low, d.high, false}, unit_of(t));
+        fputc('$', out);
+    }
+    sheet_end_cell(sheet);
 }
 
 /* ---- Tables ---------------------------------------------------------------------------------- */
 
-static void begin_table(FILE *out, unsigned labels, unsigned figures)
-{
-    fputs("\\begin{tabular}{", out);
-    for (unsigned i = 0; i < labels; i++)
-        fputc('l', out);
-    for (unsigned i = 0; i < figures; i++)
-        fputc('r', out);
-    fputs("}\n\\hline\n", out);
-}
-
-static void put_across(FILE *out, unsigned columns, char alignment, const char *text)
-{
-    fprintf(out, "\\multicolumn{%u}{%c}{", columns, alignment);
-    latex_put_text(out, text);
-    fputs("} \\\\\n", out);
-}
-
 /* A heading has two lines, so that the table stays narrow. */
-static void put_heading(const struct printing *p, const char *text)
+static void add_heading(struct sheet *sheet, const char *text)
 {
     const char *space = strchr(text + strlen(text) / 3, ' ');
-    fputs(" & \\shortstack[r]{\\strut ", p->out);
+    FILE *out = sheet_begin_cell(sheet);
+    fputs("\\shortstack[r]{\\strut ", out);
     if (space != NULL) {
-        latex_put_text(p->out, arena_format(p->arena, "%.*s", (int) (space - text), text));
-        fputs("\\\\\\strut ", p->out);
+        latex_put_text(out, arena_format(sheet->arena, "%.*s", (int) (space - text), text));
+        fputs("\\\\\\strut ", out);
     }
-    latex_put_text(p->out, space != NULL ? space + 1 : text);
-    fputc('}', p->out);
+    latex_put_text(out, space != NULL ? space + 1 : text);
+    fputc('}', out);
+    sheet_end_cell(sheet);
 }
 
 static unsigned put_variants(const struct printing *p, const struct table *tables, unsigned count,
                              const char *baseline)
 {
-    const unsigned figures = baseline != NULL ? 2 * count : count;
-    begin_table(p->out, 1, figures);
-    latex_put_text(p->out, strcmp(tables->heading, "variant") == 0 ? "Variant" : tables->heading);
+    const unsigned per_metric = baseline != NULL ? 2 : 1;
+    struct sheet sheet
+        = {p->arena, .labels = 1, .values = per_metric * count, .together = per_metric};
+    sheet_add_text(&sheet, strcmp(tables->heading, "variant") == 0 ? "Variant" : tables->heading);
     for (unsigned k = 0; k < count; k++) {
-        put_heading(p, heading_of(p, &tables[k]));
+        add_heading(&sheet, heading_of(p, &tables[k]));
         if (baseline != NULL)
-            put_heading(p, "Mean change per run");
+            add_heading(&sheet, "Mean change per run");
     }
-    fputs(" \\\\\n\\hline\n", p->out);
+    sheet_add_rule(&sheet);
     for (uint32_t i = 0; i < tables[0].count; i++) {
         const char *name = tables[0].rows[i].short_name;
-        latex_put_text(p->out, *name == '\0' ? "(all)" : caption_variant(p->arena, name));
+        sheet_add_text(&sheet, *name == '\0' ? "(all)" : caption_variant(p->arena, name));
         for (unsigned k = 0; k < count; k++) {
-            put_figure(p, &tables[k], i);
+            add_figure(&sheet, p, &tables[k], i);
             if (baseline != NULL)
-                put_change(p, &tables[k], i, table_find(&tables[k], baseline));
+                add_change(&sheet, &tables[k], i, table_find(&tables[k], baseline));
         }
-        fputs(" \\\\\n", p->out);
     }
-    fputs("\\hline\n", p->out);
-    return figures + 1;
+    sheet_add_rule(&sheet);
+    return sheet_print(p->out, &sheet);
 }
 
 static unsigned put_curves(const struct printing *p, const struct table *tables, unsigned count)
 {
     const struct curves *c = &p->verdict->grid;
-    begin_table(p->out, 1, c->value_count);
-    latex_put_text(p->out, caption_key(p->arena, c->key));
-    for (unsigned at = 0; at < c->value_count; at++) {
-        fputs(" & ", p->out);
-        latex_put_text(p->out, c->values[at]);
-    }
-    fputs(" \\\\\n\\hline\n", p->out);
+    struct sheet sheet = {p->arena, .labels = 1, .values = c->value_count, .together = 1};
+    sheet_add_text(&sheet, caption_key(p->arena, c->key));
+    for (unsigned at = 0; at < c->value_count; at++)
+        sheet_add_text(&sheet, c->values[at]);
+    sheet_add_rule(&sheet);
     for (const struct table *t = tables; t < tables + count; t++) {
-        fputs(" & ", p->out);
-        put_across(p->out, c->value_count, 'c', heading_of(p, t));
+        sheet_add_title(&sheet, heading_of(p, t));
         for (unsigned i = 0; i < c->count; i++) {
-            latex_put_text(p->out, c->names[i]);
+            sheet_add_text(&sheet, c->names[i]);
             for (unsigned at = 0; at < c->value_count; at++)
-                put_figure(p, t, curves_group(c, i, at));
-            fputs(" \\\\\n", p->out);
+                add_figure(&sheet, p, t, curves_group(c, i, at));
         }
-        fputs("\\hline\n", p->out);
+        sheet_add_rule(&sheet);
     }
-    return c->value_count + 1;
+    return sheet_print(p->out, &sheet);
 }
 
 /* Each setting of a series has a line of its heading. */
-static void put_series_name(const struct printing *p, unsigned curve)
+static void add_series_name(struct sheet *sheet, const struct printing *p, unsigned curve)
 {
     const struct factors *f = &p->verdict->factors;
     const uint32_t group = curves_group(&p->verdict->grid, curve, 0);
     const char *before = "\\shortstack[r]{\\strut ";
     if (factors_count(f, FACTOR_SERIES) < 2) {
-        latex_put_text(p->out, p->verdict->grid.names[curve]);
+        sheet_add_text(sheet, p->verdict->grid.names[curve]);
         return;
     }
+    FILE *out = sheet_begin_cell(sheet);
     for (const struct factor *one = f->all; one < f->all + f->count; one++) {
         if (one->role != FACTOR_SERIES)
             continue;
-        fputs(before, p->out);
-        latex_put_text(p->out, factor_caption(one, one->of_group[group], p->arena));
+        fputs(before, out);
+        latex_put_text(out, factor_caption(one, one->of_group[group], p->arena));
         before = "\\\\\\strut ";
     }
-    fputc('}', p->out);
+    fputc('}', out);
+    sheet_end_cell(sheet);
 }
 
 static unsigned put_blocks(const struct printing *p, const struct table *tables, unsigned count)
@@ -362,32 +350,23 @@ static unsigned put_blocks(const struct printing *p, const struct table *tables,
     const struct curves *c = &p->verdict->grid;
     const struct factor *labels[FACTORS_MAX];
     const unsigned label_count = factors_of_rows(&p->verdict->factors, labels);
-    begin_table(p->out, label_count, c->count);
-    for (unsigned k = 0; k < label_count; k++) {
-        fputs(k > 0 ? " & " : "", p->out);
-        latex_put_text(p->out, caption_key(p->arena, labels[k]->key));
-    }
-    for (unsigned i = 0; i < c->count; i++) {
-        fputs(" & ", p->out);
-        put_series_name(p, i);
-    }
-    fputs(" \\\\\n\\hline\n", p->out);
+    struct sheet sheet = {p->arena, .labels = label_count, .values = c->count, .together = 1};
+    for (unsigned k = 0; k < label_count; k++)
+        sheet_add_text(&sheet, caption_key(p->arena, labels[k]->key));
+    for (unsigned i = 0; i < c->count; i++)
+        add_series_name(&sheet, p, i);
+    sheet_add_rule(&sheet);
     for (const struct table *t = tables; t < tables + count; t++) {
-        for (unsigned k = 0; k < label_count; k++)
-            fputs(" & ", p->out);
-        put_across(p->out, c->count, 'c', heading_of(p, t));
+        sheet_add_title(&sheet, heading_of(p, t));
         for (unsigned at = 0; at < c->value_count; at++) {
-            for (unsigned k = 0; k < label_count; k++) {
-                fputs(k > 0 ? " & " : "", p->out);
-                latex_put_text(p->out, curves_row_label(c, labels[k], at));
-            }
+            for (unsigned k = 0; k < label_count; k++)
+                sheet_add_text(&sheet, curves_row_label(c, labels[k], at));
             for (unsigned i = 0; i < c->count; i++)
-                put_figure(p, t, curves_group(c, i, at));
-            fputs(" \\\\\n", p->out);
+                add_figure(&sheet, p, t, curves_group(c, i, at));
         }
-        fputs("\\hline\n", p->out);
+        sheet_add_rule(&sheet);
     }
-    return label_count + c->count;
+    return sheet_print(p->out, &sheet);
 }
 
 bool latex_has_blocks(const struct verdict *verdict, const char *baseline)
@@ -407,13 +386,6 @@ static unsigned put_values(const struct printing *p, const struct table *tables,
     return put_variants(p, tables, count, baseline);
 }
 
-static void put_note(FILE *out, unsigned columns, const char *sign, const char *text)
-{
-    fprintf(out, "\\multicolumn{%u}{l}{\\footnotesize %s", columns, sign);
-    latex_put_text(out, text);
-    fputs("} \\\\\n", out);
-}
-
 static void put_runs(const struct printing *p, unsigned columns)
 {
     const struct table *t = p->request->tables;
@@ -422,7 +394,7 @@ static void put_runs(const struct printing *p, unsigned columns)
         least = t->rows[i].runs < least ? t->rows[i].runs : least;
         most = t->rows[i].runs > most ? t->rows[i].runs : most;
     }
-    put_note(
+    sheet_print_note(
         p->out, columns, "",
         arena_format(p->arena, "%s%s each, with 95 %% confidence intervals.",
                      least < most ? phrase_format("%s to ", phrase_count(least).text).text : "",
@@ -439,13 +411,15 @@ static void put_methods(const struct printing *p, unsigned columns)
         has_percentiles |= t->kind == ESTIMATE_QUANTILE;
     }
     if (has_means && p->verdict->interval == INTERVAL_STANDARD)
-        put_note(p->out, columns, "",
-                 r->baseline == NULL ? "Intervals of means: Student's t."
-                                     : "Intervals of means, but not of changes: Student's t.");
+        sheet_print_note(p->out, columns, "",
+                         r->baseline == NULL
+                             ? "Intervals of means: Student's t."
+                             : "Intervals of means, but not of changes: Student's t.");
     else if (has_means)
-        put_note(p->out, columns, "", "Intervals of means: Fay-Feuer, with one unseen bad run.");
+        sheet_print_note(p->out, columns, "",
+                         "Intervals of means: Fay-Feuer, with one unseen bad run.");
     if (has_percentiles)
-        put_note(p->out, columns, "", "Intervals of percentiles: Woodruff.");
+        sheet_print_note(p->out, columns, "", "Intervals of percentiles: Woodruff.");
 }
 
 static void put_timeouts(const struct printing *p, unsigned columns)
@@ -457,9 +431,9 @@ static void put_timeouts(const struct printing *p, unsigned columns)
         most = fmax(most, own);
     }
     if (p->verdict->hides_timeouts && least < most)
-        put_note(p->out, columns, "",
-                 arena_format(p->arena, "The timeouts differ: %s to %s.",
-                              phrase_seconds(least).text, phrase_seconds(most).text));
+        sheet_print_note(p->out, columns, "",
+                         arena_format(p->arena, "The timeouts differ: %s to %s.",
+                                      phrase_seconds(least).text, phrase_seconds(most).text));
 }
 
 static const char *comment_of(const struct printing *p)
@@ -487,13 +461,14 @@ void latex_print(FILE *out, struct arena *arena, const struct latex_request *r)
     put_methods(&p, columns);
     put_timeouts(&p, columns);
     if (has_shares(&p))
-        put_note(out, columns, "", OUTAGE_SHARE_NOTE);
+        sheet_print_note(out, columns, "", OUTAGE_SHARE_NOTE);
     for (const struct table *t = r->tables; t < r->tables + r->count; t++)
         if (caption_remark(t->metric) != NULL)
-            put_note(out, columns, "", wording_text(words, wording, caption_remark(t->metric)));
+            sheet_print_note(out, columns, "",
+                             wording_text(words, wording, caption_remark(t->metric)));
     for (enum mark mark = 0; mark < MARK_COUNT; mark++)
         if (p.signs[mark] != 0)
-            put_note(out, columns, arena_format(arena, "$^{\\mathrm{%c}}$", p.signs[mark]),
-                     wording_text(words, wording, mark_notes[mark]));
+            sheet_print_note(out, columns, arena_format(arena, "$^{\\mathrm{%c}}$", p.signs[mark]),
+                             wording_text(words, wording, mark_notes[mark]));
     fputs("\\end{tabular}\n", out);
 }
