@@ -95,3 +95,15 @@ Test(pasted, a_redirection_at_the_start_of_a_line_is_no_quote)
     expect_lines(&i, "election-timeout: 3000");
     imported_free(&i);
 }
+
+Test(pasted, a_script_that_writes_a_manifest_needs_no_first_line)
+{
+    struct imported i = import_text(
+        "x",
+        "export NS=ops\ncat > pod.yaml << EOF\napiVersion: v1\nkind: Pod\nspec:\n  containers:\n"
+        "  - name: kube-scheduler\n"
+        "    command: [kube-scheduler, --leader-elect-lease-duration=30s]\nEOF\n",
+        (struct import_request){.nodes = 2});
+    expect_lines(&i, "system: kubernetes", "duration: 30s");
+    imported_free(&i);
+}

@@ -45,6 +45,26 @@ Test(ping, hosts_become_links_of_the_member_that_asked)
     imported_free(&i);
 }
 
+Test(ping, a_ping_of_the_member_to_itself_is_left_out)
+{
+    struct imported i
+        = import_measured("10.0.0.1 : 2.0 2.0\n10.0.0.2 : 0.02 0.02\n10.0.0.3 : 180 180\n");
+    expect_lines(&i, "[n2, n1], latency: 1ms}", "[n2, n3], latency: 90ms}");
+    expect_notes(&i, "`10.0.0.2` seems to be the member that sent the pings");
+    imported_free(&i);
+    i = import_measured("10.0.0.1 : 0.02 0.02\n10.0.0.2 : 8.0 8.0\n");
+    expect_lines(&i, "latency: 4ms  ");
+    cr_expect_null(strstr(i.scenario, "links:"));
+    imported_free(&i);
+}
+
+Test(ping, pings_from_a_distant_machine_name_no_link)
+{
+    struct imported i = import_measured("10.0.0.1 : 20 20\n10.0.0.2 : 22 22\n10.0.0.3 : 180 180\n");
+    expect_notes(&i, "cannot tell which links");
+    imported_free(&i);
+}
+
 Test(ping, fping_and_mtr_are_read_too)
 {
     struct imported i
@@ -90,6 +110,14 @@ Test(ping, a_table_of_sites_gives_each_pair_its_latency)
         ("| rtt | a | b | c |\n|---|---|---|---|\n| a | 0.4 | 80 | - |\n| b | 80 | 0.4 | 120 |\n"
          "| c | 160 | 120 | 0.4 |\n"),
         "a b 80ms\nb c 120ms\na c 160ms\na a 0.4ms\n",
+        ("Latency in 2024\n\n| Round trip (ms) | **a** | `b` | c | far away "
+         "|\n|---|:-:|---|---|---|\n"
+         "| **a** | 0.4 | **80** | — | 9 |\n| _b_ | 80 | 0.4 | 120 | 9 |\n| c | 160 | 120 | 0.4 | "
+         "9 |\n"
+         "\nTable 1, measured 3 times\n"),
+        "Our sites\nsite,a,b,c\na,0.4,80,\nb,80,0.4,120\nc,160,120,0.4\nMeasured on Monday\n",
+        ("Our sites\n| from | to | rtt |\n|---|---|---|\n| a | b | 80 |\n| b | c | 120 |\n"
+         "| a | c | 160 |\n| a | a | 0.4 |\n"),
     };
     for (size_t k = 0; k < sizeof tables / sizeof *tables; k++) {
         struct imported i = import_measured(tables[k]);

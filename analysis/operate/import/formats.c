@@ -15,7 +15,8 @@ struct looks {
     unsigned keys; /* key: value */
     unsigned redis, routers, writes, others;
     bool first_is_key;
-    char first; /* outside comments */
+    bool is_script; /* a here-document begins before any key */
+    char first;     /* outside comments */
 };
 
 static void look_at(struct looks *looks, const char *line, size_t length)
@@ -31,6 +32,8 @@ static void look_at(struct looks *looks, const char *line, size_t length)
     const bool key = size > 0 && (line[size - 1] == ':' || strcmp(word, "-") == 0);
     const bool argument = strchr("={\r\n", line[size + strspn(line + size, " \t")]) == NULL;
     looks->first_is_key |= key && looks->keys + looks->others == 0;
+    for (size_t i = 0; !key && looks->keys == 0 && i + 1 < length; i++)
+        looks->is_script |= starts_with(line + i, "<<");
     looks->keys += key;
     looks->others += !key;
     looks->redis
@@ -128,7 +131,8 @@ void read_any(const struct text *given)
         rest.searched = true;
         const bool is_mostly_keys
             = looks.keys > looks.others || (looks.first_is_key && 4 * looks.keys > looks.others);
-        if (documents == NULL && !script && is_mostly_keys && before == text->input->process_count)
+        const bool may_be_yaml = is_mostly_keys && !script && !looks.is_script;
+        if (documents == NULL && may_be_yaml && before == text->input->process_count)
             report_invalid_yaml(text);
         else
             read_lines(&rest);

@@ -8,6 +8,7 @@
 #include "analysis/operate/import/ping.h"
 #include "analysis/operate/import/tree.h"
 #include "scenarios/language/samples/times.h"
+#include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/units.h"
 
 /* ---- Between sites --------------------------------------------------------------------------- */
@@ -16,9 +17,12 @@
  * by blanks, commas, semicolons or bars. Other files can look like such a table and hold secrets,
  * so errors quote no cell. */
 
+#define TITLE_LINES_MAX 20u
+
 struct row {
     const char **cells;
     unsigned count, line;
+    char mark; /* between its cells */
 };
 
 /* Splits a line. Commas and bars separate empty cells, too; blanks do not. */
@@ -33,18 +37,19 @@ static void take_row(struct arena *arena, const char **next, const char *end, st
     const char *choice = "|;\t, "; /* the blank if the line has none of the others */
     while (*choice != ' ' && strchr(line, *choice) == NULL)
         choice++;
-    const char mark = *choice;
+    const char mark = row->mark = *choice;
+    const char *padding = mark == '|' ? " \t\"*_`" : " \""; /* with Markdown's emphasis */
     size_t room = 1;
     for (const char *c = line; *c != '\0'; c++)
         room += *c == mark;
     row->cells = arena_array(arena, room, sizeof *row->cells);
     for (char *c = line + strspn(line, mark == '|' ? " |" : " ");;) {
         const char marks[] = {mark, '\r', '\0'};
-        char *cell = c + strspn(c, " \"");
+        char *cell = c + strspn(c, padding);
         c = cell + strcspn(cell, marks);
         const bool last = *c == '\0' || *c == '\r';
         *c = '\0';
-        for (char *tail = c; tail > cell && strchr(" \"", tail[-1]) != NULL; tail--)
+        for (char *tail = c; tail > cell && strchr(padding, tail[-1]) != NULL; tail--)
             tail[-1] = '\0';
         if (*cell != '\0' || mark != ' ')
             row->cells[row->count++] = cell;
@@ -65,7 +70,7 @@ static bool is_time(const char *cell)
 
 static bool is_empty(const char *cell)
 {
-    return *cell == '\0' || strcmp(cell, "-") == 0 || strcmp(cell, "x") == 0;
+    return *cell == '\0' || is_one_of(cell, "- x – —");
 }
 
 /* Whether the row is only a line of a Markdown table: |---|---| */
@@ -131,8 +136,9 @@ static enum table_form form_of(const struct row *first, const struct row *second
         = second->count == 3 && is_time(second->cells[2]) && !is_time(second->cells[1]);
     if (begins_with_names && (is_time(first->cells[2]) || second_is_pair))
         return PAIRS;
+    const char *no_name = first->mark == '|' ? "=" : " =(";
     for (unsigned i = 0; i < first->count; i++)
-        if (is_time(first->cells[i]) || (i > 0 && strpbrk(first->cells[i], " =(") != NULL))
+        if (is_time(first->cells[i]) || (i > 0 && strpbrk(first->cells[i], no_name) != NULL))
             return NO_TABLE;
     const bool fits = second->count == first->count || second->count == first->count + 1;
     if (first->count < 2 || !fits || is_time(second->cells[0]))
@@ -143,35 +149,77 @@ static enum table_form form_of(const struct row *first, const struct row *second
     return MATRIX;
 }
 
+/* The lines of a file, and the one that is read next. */
+struct cursor {
+    const char *next, *end;
+    unsigned line; /* the one before `next` */
+};
+
+/* The next row that is no empty line, comment or ruler. False at the end. */
+static bool next_row(struct arena *arena, struct cursor *at, struct row *row)
+{
+    while (at->next < at->end) {
+        row->line = at->line++;
+        take_row(arena, &at->next, at->end, row);
+        if (row->count > 0 && *row->cells[0] != '#' && !is_ruler(row))
+            return true;
+    }
+    row->count = 0;
+    return false;
+}
+
+/* Whether the row is text beside a table whose cells have this mark between them. */
+static bool is_caption(const struct row *row, char mark)
+{
+    bool has_only_times = row->count > 1;
+    for (unsigned i = 1; i < row->count; i++)
+        has_only_times &= is_time(row->cells[i]) || is_empty(row->cells[i]);
+    return row->mark != mark && (mark == '|' || !has_only_times);
+}
+
+/* Finds the first two rows of a table, and leaves `at` behind them. A matrix can stand below a
+ * title. Pairs need bars for that, because a line of any text can look like a pair. */
+static enum table_form find_table(struct arena *arena, struct cursor *at, struct row *first,
+                                  struct row *second)
+{
+    (void) next_row(arena, at, first);
+    for (unsigned skipped = 0; first->count > 0 && skipped <= TITLE_LINES_MAX; skipped++) {
+        (void) next_row(arena, at, second);
+        const enum table_form form = form_of(first, second);
+        const bool has_bars = first->mark == '|';
+        const bool is_title = !has_bars && second->count > 0 && second->mark == '|';
+        const bool is_distinct = has_bars || (form == MATRIX && first->mark == second->mark);
+        if (form != NO_TABLE && !is_title && (skipped == 0 || is_distinct))
+            return form;
+        *first = *second;
+    }
+    return NO_TABLE;
+}
+
+static bool add_pair(struct reader *r, struct measurements *m, const struct row *row)
+{
+    return row->count < 3 || !is_time(row->cells[2])
+           || add_time(r, m, row->cells[0], row->cells[1], row->cells[2], row->line);
+}
+
 /* Whether the file is a table of sites; if so, reads it. *good is false after a diagnostic. */
 static bool read_site_table(struct reader *reader, const struct import_file *file,
                             struct measurements *into, bool *good)
 {
-    const char *next = file->text, *end = file->text + file->length;
+    struct cursor at = {file->text, file->text + file->length, 0};
     struct row first = {.count = 0}, row = {.count = 0};
-    *good = true;
-    while (next < end && (first.count == 0 || *first.cells[0] == '#'))
-        take_row(reader->arena, &next, end, &first);
-    row.line = first.line;
-    while (next < end && (row.count == 0 || is_ruler(&row)))
-        take_row(reader->arena, &next, end, &row);
-    const enum table_form form = form_of(&first, &row);
+    const enum table_form form = find_table(reader->arena, &at, &first, &row);
     if (form == NO_TABLE)
         return false;
+    const char mark = row.mark;
     into->table = true;
-    if (form == PAIRS && is_time(first.cells[2]))
-        *good = add_time(reader, into, first.cells[0], first.cells[1], first.cells[2], first.line);
-    for (;;) {
-        if (*good && row.count > 0 && *row.cells[0] != '#' && !is_ruler(&row))
-            *good
-                = form == MATRIX ? add_row(reader, into, &first, &row)
-                  : row.count < 3 || !is_time(row.cells[2])
-                      ? true
-                      : add_time(reader, into, row.cells[0], row.cells[1], row.cells[2], row.line);
-        if (!*good || next >= end)
-            return true;
-        take_row(reader->arena, &next, end, &row);
-    }
+    *good = form == MATRIX || add_pair(reader, into, &first);
+    for (; *good && row.count > 0; (void) next_row(reader->arena, &at, &row))
+        if (form == PAIRS)
+            *good = add_pair(reader, into, &row);
+        else if (!is_caption(&row, mark))
+            *good = add_row(reader, into, &first, &row);
+    return true;
 }
 
 /* ---- From one machine ------------------------------------------------------------------------ */

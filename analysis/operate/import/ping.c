@@ -16,6 +16,9 @@
 #define PINGS_ENOUGH 100u
 #define TIMES_SHORT 24u /* so many different times fit a few lines */
 #define GUESSED_NODES_MAX 32u
+/* One-way latencies of a ping to the own machine. Windows shows no round trip below 1 ms. */
+#define LOOPBACK_USUAL (50 * MICROSECOND)
+#define LOOPBACK_MAX (500 * MICROSECOND)
 
 /* ---- Values -------------------------------------------------------------------------------- */
 
@@ -176,6 +179,35 @@ static int64_t median_of(const struct measured *one)
     return one->times[one->count / 2];
 }
 
+static struct measured *nearest_of(const struct measurements *m)
+{
+    struct measured *nearest = &m->list[0];
+    for (uint32_t i = 0; i < m->count; i++)
+        nearest = median_of(&m->list[i]) < median_of(nearest) ? &m->list[i] : nearest;
+    return nearest;
+}
+
+/* A loop over the members also pings the one that runs it. That is the nearest one, if all members
+ * answered, or if the configuration is its own. */
+static void drop_own_ping(struct cluster *c, struct measurements *m)
+{
+    struct measured *nearest = nearest_of(m);
+    const uint32_t node = find_member(c, nearest);
+    if (m->count < 2 || node == c->nodes.count)
+        return;
+    const bool has_all = m->count == c->nodes.count;
+    const bool is_configured = c->config_count == 1 && c->configs[0].node == node;
+    const bool is_own = (has_all && median_of(nearest) <= LOOPBACK_MAX)
+                        || (is_configured && median_of(nearest) <= LOOPBACK_USUAL);
+    if (!is_own)
+        return;
+    cluster_note(c, &(struct item){.file = m->file, .line = nearest->line},
+                 "`%.60s` seems to be the member that sent the pings, so its times are left out",
+                 nearest->to);
+    m->count--;
+    memmove(nearest, nearest + 1, (size_t) (m->list + m->count - nearest) * sizeof *nearest);
+}
+
 /* The member that asked is the only one that was not asked. Between two others, the latency lies
  * between the difference and the sum of their own; the greater of the two is the middle. */
 static void match_hosts(struct cluster *c, struct measurements *m, struct ping *into)
@@ -183,6 +215,7 @@ static void match_hosts(struct cluster *c, struct measurements *m, struct ping *
     const uint32_t nodes = c->nodes.count;
     const struct measured **to = arena_array(&c->arena, nodes + 1, sizeof(struct measured *));
     keep_members(c, m);
+    drop_own_ping(c, m);
     describe_all(&c->arena, m, &into->all);
     uint32_t own = 0, unasked = 0;
     for (uint32_t i = 0; i < m->count; i++)
@@ -199,9 +232,7 @@ static void match_hosts(struct cluster *c, struct measurements *m, struct ping *
                      "ping all other members from one member, by the names in the configuration");
     if (unasked != 1 || nodes < 3)
         return;
-    const struct measured *nearest = &m->list[0];
-    for (uint32_t i = 0; i < m->count; i++)
-        nearest = median_of(&m->list[i]) < median_of(nearest) ? &m->list[i] : nearest;
+    const struct measured *nearest = nearest_of(m);
     if (nodes <= GUESSED_NODES_MAX)
         describe(&c->arena, nearest->times, nearest->count, nearest->lost, &into->all);
     for (uint32_t i = 0; i < nodes; i++)
