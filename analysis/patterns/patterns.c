@@ -47,6 +47,9 @@ const struct log_key log_keys[] = {
     {"kind", LOG_KEY_OF_PATTERN, 0, "beside `error`: the kind of misconfiguration; see below"},
     {"says", LOG_KEY_OF_PATTERN, 0,
      "beside `error`: what happened to the writer, in the past tense: `ran out of disk space`"},
+    {"succession", LOG_KEY_OF_PATTERN, 0,
+     "beside `leads`: `true` if only a standby that takes over writes the line. Beside `leaves`: "
+     "`true` if the leader has said that it gives up"},
     {"in_rollouts", LOG_KEY_OF_PATTERN, 0,
      "beside `error`: `true` if a rollout causes it for a moment. It then counts only if it goes "
      "on"},
@@ -189,6 +192,12 @@ static const char *text_of(const struct yaml *entry, const char *key)
     return value != NULL ? value->text : NULL;
 }
 
+static bool is_true(const struct yaml *entry, const char *key)
+{
+    const char *text = text_of(entry, key);
+    return text != NULL && strcmp(text, "true") == 0;
+}
+
 static enum log_refusal read_refusal(struct reader *r, const struct yaml *entry)
 {
     const struct yaml *value = yaml_find(entry, "reason", NULL);
@@ -209,9 +218,8 @@ static void read_error(struct reader *r, const struct yaml *entry, struct patter
 {
     const struct yaml *kind = yaml_find(entry, "kind", NULL);
     struct mistake mistake = {0};
-    const char *in_rollouts = text_of(entry, "in_rollouts");
     into->says = text_of(entry, "says");
-    into->in_rollouts = in_rollouts != NULL && strcmp(in_rollouts, "true") == 0;
+    into->in_rollouts = is_true(entry, "in_rollouts");
     if (kind == NULL || into->says == NULL)
         complain(r, entry, NULL, "an error needs the keys `kind` and `says`");
     else
@@ -236,6 +244,7 @@ static bool add_pattern(struct patterns *p, struct reader *r, const struct yaml 
                                            .by_observer = text_of(entry, "by") != NULL,
                                            .refusal = read_refusal(r, entry),
                                            .hint = text_of(entry, "hint"),
+                                           .succession = is_true(entry, "succession"),
                                            .two_lines = then != NULL};
     if (kind == LINE_ERROR)
         read_error(r, entry, &p->list[p->count - 1]);

@@ -208,6 +208,7 @@ struct pattern {
     const char *says;          /* of LINE_ERROR: what happened to the writer, in the past tense */
     const char *hint;          /* a sentence about the fix; or NULL */
     bool in_rollouts;          /* of LINE_ERROR: healthy clusters have it for a moment */
+    bool succession;           /* of LINE_LEADS, LINE_LEAVES: another member has led before */
     bool two_lines;            /* counts only if patterns_continue() accepts the next line */
 };
 

@@ -586,6 +586,8 @@ static const struct json_key {
     {NULL, "fit.changes_max", "most changes, or null"},
     {NULL, "fit.lower_bounds", "stalls whose length comes from their election"},
     {NULL, "fit.left_out", "changes for which the scenario has no fault"},
+    {NULL, "fit.assumes_size", "whether the number of members is a guess"},
+    {NULL, "fit.assumes_timeouts", "whether the timeouts are defaults or fitted"},
 
     {"review", "warnings", "number of warnings about the settings; all keys of survive follow"},
     MISTAKE_KEYS,

@@ -6,6 +6,8 @@ logs:
   - interval: 200ms * max(raft_multiplier, 1)
   - lease_timeout: 500ms * max(raft_multiplier, 1)
   - {bring: "the log of each server, at log level info: `journalctl -u consul`", patience: 30s, quiet_transfer: true, names_lost_leader: true}
+  # The time exceeds the leader's lease, which is at least 1 s with any other multiplier.
+  - {setting: 'failed to contact(?:: server-id=\S+ time=| \S+ in )[5-9]\d\d(?:\.\d+)?ms', name: raft_multiplier, value: 1}
   - names: 'agent\.server'
   - names: '\] consul[:.]'
   - names: '^Node name: ''{my_name}'''
@@ -41,6 +43,8 @@ logs:
   - serves: 'entering leader state'
   - serves: '(?:raft: |"@message":")pipelining replication'
   - returns: 'pipelining replication to peer (?:\{Voter \S+ )?{peer}'
+  - misses: 'failed to contact: server-id=(?<value>[\w.:-]+) time={length}'
+  - misses: 'Failed to contact (?<value>[\w.:-]+) in {length}'
   - lost_quorum: 'failed to contact quorum of nodes, stepping down'
   - {outbid: 'peer has newer term, stopping replication(?:.*(?:\{(?:Voter|Nonvoter) \S+ |"Address":"){peer})?', then: 'entering follower state'}
   - {outbid: 'peer (?:\{\w+ \S+ )?{peer}\}? has newer term, stopping replication', then: 'entering follower state'}

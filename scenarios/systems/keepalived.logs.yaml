@@ -13,6 +13,7 @@ logs:
   - serves: '\({group}\):? Received advert (?:from \S+ )?with lower priority'
   - serves: '\({group}\):? Received lower prio advert'
   - times_out: '\({group}\):? Receive advertisement timeout'
+  - {leaves: '\({group}\):? Backup received priority 0 advert', succession: true}
   - takeover: '\({group}\):? received lower priority .* discarding'
   - takeover: '\({group}\):? forcing a new MASTER election'
   - yields: '\({group}\):? (?:Master )?received advert (?:from \S+ )?with (?:higher|same) priority'

@@ -6,6 +6,8 @@ logs:
   - interval: 200ms * max(raft_multiplier, 1)
   - lease_timeout: 500ms * max(raft_multiplier, 1)
   - {bring: "the log of each server, at log level info: `journalctl -u nomad`", patience: 15s, quiet_transfer: true, names_lost_leader: true}
+  # The time exceeds the leader's lease, which is at least 1 s with any other multiplier.
+  - {setting: 'failed to contact(?:: server-id=\S+ time=| \S+ in )[5-9]\d\d(?:\.\d+)?ms', name: raft_multiplier, value: 1}
   - names: 'nomad\.raft'
   - names: '\] +nomad: '
   - member: 'nomad: adding server:? (?:name=|server=")?{peer_name}\.[\w-]+ (?:addr=|\(Addr: ){peer}'

@@ -12,7 +12,8 @@ logs:
   - {setting: 'Assigning synchronous standby status to', name: synchronous_mode, value: true}
   - {setting: 'Disabled synchronous replication', name: synchronous_mode, value: false}
   - starts: 'trying to bootstrap a new cluster'
-  - leads: 'promoted self to (?:a standby )?leader by acquiring session lock'
+  - {leads: 'promoted self to leader by acquiring session lock', succession: true}
+  - leads: 'promoted self to a standby leader by acquiring session lock'
   - leads: 'acquired session lock as a leader'
   - leads: 'initialized a new cluster'
   - serves: 'no action\. +I am (?:\({my_name}\),? )?the (?:standby )?leader with the lock'

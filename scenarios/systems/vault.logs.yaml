@@ -7,6 +7,8 @@ logs:
   - lease_timeout: 500ms * max(performance_multiplier, 1)
   - bring: "the log of each server with integrated storage, at log level info: `journalctl -u vault`"
   - {patience: 30s, quiet_transfer: true, names_lost_leader: true}
+  # The time exceeds the leader's lease, which is at least 1 s with any other multiplier.
+  - {setting: 'failed to contact(?:: server-id=\S+ time=| \S+ in )[5-9]\d\d(?:\.\d+)?ms', name: performance_multiplier, value: 1}
   - names: 'storage\.raft'
   - names: 'creating Raft.*LocalID:\W+{my_name}'
   - starts: 'proxy environment\W.*http_proxy'

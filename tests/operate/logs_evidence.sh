@@ -248,3 +248,31 @@ says 'only one leader'
 recommends_nothing calm40.yaml 'fewer than 30 election timeouts'
 ends_with 0 tune calm50.yaml --json
 is ruling keep
+
+# ---- The log of a standby shows its takeover, but a start is no leader change ------------------------
+ends_with 0 logs "$root/tests/logs/rules/farewell.log" --json
+is changes 1
+quotes 'priority 0'
+echo '2026-03-12 09:30:21,000 INFO: promoted self to leader by acquiring session lock' >promoted.log
+ends_with 0 logs promoted.log --json
+is changes 1
+sed 's/08:10:01/09:30:17/' "$root/tests/logs/rules/standby.log" >started.log
+ends_with 0 logs started.log --json
+is changes 0
+
+# ---- The followers that a leader missed limit its lease and the size of the cluster ------------------
+missed() { # TIME
+    for id in a b c; do
+        echo "2024-03-05T14:02:31.101Z [WARN]  agent.server.raft: failed to contact: server-id=$id-1 time=$1"
+    done >missed.log
+    echo '2024-03-05T14:02:31.140Z [WARN]  agent.server.raft: failed to contact quorum of nodes, stepping down' >>missed.log
+    ends_with 0 logs missed.log -o "missed-$1.yaml" --json "${@:2}"
+}
+missed 500.2ms
+is fit.assumes_size 1
+is fit.assumes_timeouts 0
+inside missed-500.2ms.yaml says 'nodes: 5' 'at least 4' 'raft_multiplier: 1'
+missed 1.002s --nodes 4
+is fit.assumes_size 0
+is fit.assumes_timeouts 1
+inside missed-1.002s.yaml says 'nodes: 4' 'raft_multiplier: 2'

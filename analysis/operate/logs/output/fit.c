@@ -136,6 +136,21 @@ enum fit_verdict fit_verdict(const struct log_timeline *t, const struct fit *fit
 
 /* ---- Words ----------------------------------------------------------------------------------- */
 
+static bool assumes_timeouts(const struct fit *fit)
+{
+    return fit->defaults || fit->fitted != NULL;
+}
+
+/* A scenario with a wrong size or wrong timeouts can match the logs, too. */
+static const char *condition_of(const struct fit *fit)
+{
+    if (fit->guessed_size && assumes_timeouts(fit))
+        return ", with an assumed cluster size and assumed timeouts";
+    if (fit->guessed_size)
+        return ", with an assumed cluster size";
+    return assumes_timeouts(fit) ? ", with assumed timeouts" : "";
+}
+
 struct sentence fit_describe(const struct log_timeline *t, const struct fit *fit)
 {
     static const char *const differences[FIT_VERDICT_COUNT]
@@ -161,8 +176,8 @@ struct sentence fit_describe(const struct log_timeline *t, const struct fit *fit
     else if (is_uneventful && !t->leaderless)
         say(&text, t, "The logs show no leader change or outage that a scenario could reproduce.");
     else
-        say(&text, t, "The scenario reproduces the incident in %u of %s.", runs->same,
-            phrase_counted(runs->seeds, "run").text);
+        say(&text, t, "The scenario reproduces the incident in %u of %s%s.", runs->same,
+            phrase_counted(runs->seeds, "run").text, condition_of(fit));
     if (runs->seeds > 0 && verdict != FIT_MISTAKE && t->changes + runs->most > 0)
         say(&text, t, "Leader changes plus re-elections: %u in the logs, %u%s simulated (%s).",
             t->changes, runs->least,
@@ -203,7 +218,7 @@ void fit_print(FILE *out, const struct log_timeline *t, const struct fit *fit, c
         fprintf(out, "The scenario has no fault for %s; see its comments.\n",
                 phrase_counted(fit->left_out, "election").text);
     const bool is_tunable = verdict == FIT_SAME || verdict == FIT_UNTRIED;
-    if (fit->defaults || fit->fitted != NULL)
+    if (assumes_timeouts(fit))
         fprintf(out,
                 "The logs do not show the timeouts. `tune` recommends no value until you give "
                 "--config%s",
@@ -231,5 +246,7 @@ void fit_json(struct json *j, const struct log_timeline *t, const struct fit *fi
     json_real(j, "changes_max", runs->seeds > 0, runs->most);
     json_number(j, "lower_bounds", fit->guessed);
     json_number(j, "left_out", fit->left_out);
+    json_bool(j, "assumes_size", fit->guessed_size);
+    json_bool(j, "assumes_timeouts", assumes_timeouts(fit));
     json_end(j, '}');
 }

@@ -30,6 +30,7 @@ struct fit {
     uint32_t guessed;   /* stalls whose length is an estimate */
     uint32_t left_out;  /* changes for which the scenario has no fault */
     bool defaults;      /* neither the logs nor --config gave all timeouts */
+    bool guessed_size;  /* neither the logs, --config nor --nodes gave all members */
     bool no_pre_vote;   /* guessed from the behaviour */
     const char *fitted; /* the guessed value of the timeline's timeout; or NULL */
     const char *fix;    /* a sentence; NULL: none was sought, or none was found */

@@ -12,6 +12,7 @@
 #include "scenarios/language/systems/translation.h"
 
 #define SETTINGS_MAX 32u
+#define MISSED_MAX 16u
 
 static const char *const recorded_of[INJECTION_RECORDINGS] = {"leader", "store"};
 
@@ -272,6 +273,32 @@ static bool try_cluster(struct writer *w, const struct cluster_request *request)
     return w->cluster != NULL && make_draft(w);
 }
 
+/* The most followers that a leader named by their ids before it lost quorum. No other line need
+ * link these ids to members, so the timeline does not count them. */
+static uint32_t count_missed_followers(const struct log_events *log)
+{
+    uint32_t most = 0;
+    for (const struct log_event *loss = log->events; loss < log->events_end; loss++) {
+        if (loss->kind != LINE_LOST_QUORUM)
+            continue;
+        name_id ids[MISSED_MAX];
+        uint32_t count = 0;
+        const struct log_event *end = log_seek(log, loss->at + 1);
+        for (const struct log_event *e = log_seek(log, loss->at - log->system->max_gap); e < end;
+             e++) {
+            if (e->kind != LINE_MISSES || e->who != loss->who || e->parts[PART_VALUE] == 0)
+                continue;
+            uint32_t i = 0;
+            while (i < count && ids[i] != e->parts[PART_VALUE])
+                i++;
+            if (i == count && count < MISSED_MAX)
+                ids[count++] = e->parts[PART_VALUE];
+        }
+        most = count > most ? count : most;
+    }
+    return most;
+}
+
 /* The first draft has no faults. It shows the timeouts, on which the stalls depend. */
 static bool make_first_draft(struct writer *w)
 {
@@ -289,6 +316,13 @@ static bool make_first_draft(struct writer *w)
     w->nodes_origin = guess ? "a guess; give --nodes" : "as many as the logs show";
     w->nodes_guessed = guess || t->log->listed < t->log->candidates;
     request.nodes = guess ? 3 : members;
+    const uint32_t least = count_missed_followers(t->log) + 1;
+    if (least > request.nodes) {
+        request.nodes = least | 1; /* clusters usually have an odd size */
+        w->nodes_origin = arena_format(w->arena, "a guess: at least %u; give --nodes", least);
+        w->nodes_guessed = true;
+    }
+    w->fit->guessed_size = w->nodes_guessed;
     return try_cluster(w, &request);
 }
 

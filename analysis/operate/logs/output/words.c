@@ -213,6 +213,10 @@ struct sentence words_event(const struct log_timeline *t, const struct log_event
         kind = kind == LINE_FOLLOWS ? LINE_SERVES : LINE_HAD_LED;
     const bool only_won = kind == LINE_LEADS && t->log->winners_can_fail;
     const char *says = only_won ? "won an election" : line_kinds[kind].says;
+    if (kind == LINE_MISSES && e->peer == 0)
+        says = "did not hear from a follower";
+    if (kind == LINE_LEAVES && log_pattern(t->log, e)->succession)
+        says = "was told that @ gave up";
     struct sentence s = said(t, "%s %s", t->members[e->who].title, about(t, says, e->peer).text);
     if (log_pattern(t->log, e)->refusal != REFUSAL_NONE && kind != LINE_TIMES_OUT)
         say_on(&s, t, ": %s", words_refusal(t, e).text);

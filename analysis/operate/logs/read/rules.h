@@ -26,6 +26,7 @@
     X(lost_leader, "a line about the loss of a leader shows who led")                              \
     X(founder, "a member that starts as leader is the first leader, once another line agrees")     \
     X(resumption, "a leader that restarts as leader before a failover leads again")                \
+    X(standby, "a standby that takes over is a leader change, even if no line names the old one")  \
     X(renewal, "a leader that reacquires its lease while it serves is no leader change")           \
     X(failed_victory, "a winner that finds too few followers has not led")                         \
     X(retraction, "a stale leader that resumes, and briefly claims to lead, has not led")          \
@@ -47,6 +48,7 @@
     X(disruption, "the old leader stepped down while a follower raised its term again and again")  \
     X(stale_candidate, "a candidate with an older log raised the term before others timed out")    \
     X(step_down, "the old leader stepped down before anybody timed out")                           \
+    X(farewell, "the old leader told a standby that it gave up")                                   \
     X(silence, "the winner, or a majority, had a leader and timed out")
 
 #define OUTAGE_RULES(X)                                                                            \

@@ -235,12 +235,19 @@ static bool step_down(struct leadership *c)
            && conclude(c, LOG_CAUSE_RESIGNED, LOGGED, c->loss);
 }
 
+static bool farewell(struct leadership *c)
+{
+    const struct log_event *e = recent(c, KIND(LEAVES), ANYONE);
+    return e != NULL && log_pattern(c->log, e)->succession
+           && conclude(c, LOG_CAUSE_RESIGNED, LOGGED, e);
+}
+
 /* Members also time out if they never had a leader. */
 static bool may_have_had_no_leader(const struct leadership *c, const struct log_event *e)
 {
     const bool names_lost = c->log->system->names_lost;
     if (c->predecessor == 0)
-        return names_lost || (c->old == NULL && c->term <= 1);
+        return names_lost || (c->old == NULL && c->term <= 1 && !c->was_standby);
     const struct log_event *start = LAST(c, KIND(STARTS), e->who, c->old->at, e->at);
     if (!names_lost || start == NULL || LAST(c, KIND(LEAVES), e->who, start->at, c->at) != NULL)
         return false;

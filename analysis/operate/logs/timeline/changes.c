@@ -1,6 +1,9 @@
 /* Finds when each leader change began, and from when the cluster had no leader. */
 #include "analysis/operate/logs/timeline/parts.h"
 
+/* Times `patience`, which a timeout that is not the default can exceed. */
+#define STANDBY_GAPS 4
+
 static bool has(const struct leadership *c, uint64_t kinds, name_id who, sim_ns from)
 {
     return FIRST(c, kinds, who, from, c->at) != NULL;
@@ -227,7 +230,8 @@ static void find_vacancy(const struct log_timeline *t, struct leadership *c)
     } else if (c->timed) {
         const bool may_lead_on
             = t->system->slow_stop && c->at - begin > LINE_DELAY && USES(t->log, slow_stop);
-        c->vacant_late = c->cause == LOG_CAUSE_STOP ? may_lead_on : c->cause != LOG_CAUSE_OUTBID;
+        const bool is_sudden = c->cause == LOG_CAUSE_OUTBID || c->rule == RULE_farewell;
+        c->vacant_late = c->cause == LOG_CAUSE_STOP ? may_lead_on : !is_sudden;
         c->vacant = c->vacant_late && begin >= c->at ? TIME_NONE : begin;
     }
 }
@@ -369,6 +373,20 @@ static void explain_ending(struct log_timeline *t, struct leadership *c)
     t->sole_reporter = rests_on_search && c->most_stay ? c->decisive->who : 0;
 }
 
+/* Without a quorum to wait for, a standby that has no leader takes over after one timeout. So one
+ * that waited much longer had a leader. */
+static bool was_standby(const struct leadership *c)
+{
+    if (c->old != NULL || !event_is(c->shown, KIND(LEADS)))
+        return false;
+    if (log_pattern(c->log, c->shown)->succession)
+        return true;
+    const struct log_event *role
+        = log_last(c->log, ENDING_KINDS, c->member, 0, c->log->begin, c->at - MOMENT);
+    return !c->log->needs_majority && event_is(role, KIND(STEPS_DOWN))
+           && c->at - role->at > STANDBY_GAPS * c->log->system->max_gap;
+}
+
 /* A winner may have to catch up or to sync first, and clients may ask voters for its name. */
 static sim_ns readiness(const struct leadership *c)
 {
@@ -385,6 +403,7 @@ void changes_explain(struct log_timeline *t)
 {
     for (struct leadership *c = t->leaderships; c <= t->ending; c++) {
         c->decisive = c->shown;
+        c->was_standby = USES(t->log, standby) && was_standby(c);
         c->predecessor = c->old != NULL ? c->old->member : 0;
         c->loss = c->old != NULL ? c->old->end : NULL;
         c->onset = t->clocks_differ ? c->at : find_begin(c);

@@ -71,6 +71,7 @@ struct leadership {
     bool timed;       /* the lines show when the outage ended, and no leader came between */
     bool proven;      /* a majority, or the store, had no leader */
     bool most_stay;   /* at the end: by their own logs, most voters still lead or follow */
+    bool was_standby; /* of the first leader: its own lines show that another one led before */
     bool is_seamless; /* the old leader never left, so there was no outage */
     struct outage outage;
 
@@ -211,7 +212,7 @@ const char *timeline_setting(const struct log_timeline *t, const char *name);
 static inline bool is_leader_change(const struct leadership *c)
 {
     const bool has_cause = c->cause != LOG_CAUSE_STARTUP && c->cause != LOG_CAUSE_UNKNOWN;
-    return c->old != NULL || (c->exact && has_cause);
+    return c->old != NULL || (c->exact && has_cause) || c->was_standby;
 }
 /* True for a master that restarted before anybody replaced it. It had no election. */
 static inline bool is_leader_restart(const struct leadership *c)

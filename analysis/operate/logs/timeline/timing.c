@@ -165,6 +165,23 @@ static void add_wait(struct waits *w, const struct leadership *c, sim_ns roundin
     w->count++;
 }
 
+/* A leader reports a follower only after a silence that is longer than its lease. TIME_NONE: no
+ * line has such a time. */
+static sim_ns shortest_silence(const struct log_events *log)
+{
+    sim_ns shortest = TIME_NONE;
+    for (const struct log_event *e = log->events; e < log->events_end; e++)
+        if (e->kind == LINE_MISSES && e->number > 0)
+            shortest = earlier(shortest, e->number);
+    return shortest;
+}
+
+static void lower_most(struct timing *timing, int64_t most)
+{
+    if (timing->most == 0 || most < timing->most)
+        timing->most = most;
+}
+
 static void fitted_timeout(struct timing *timing, struct settings *all)
 {
     const struct log_timeline *t = all->timeline;
@@ -177,9 +194,11 @@ static void fitted_timeout(struct timing *timing, struct settings *all)
         add_wait(&w, c, rounding);
     if (w.after_sign > 0)
         timing->most = solve(all, system->timeout_min, 0, w.after_sign);
-    const int64_t most = w.after_end > 0 ? solve(all, system->timeout_min, 2, w.after_end) : 0;
-    if (most > 0 && (timing->most == 0 || most < timing->most))
-        timing->most = most;
+    if (w.after_end > 0)
+        lower_most(timing, solve(all, system->timeout_min, 2, w.after_end));
+    const sim_ns silence = shortest_silence(t->log);
+    if (silence != TIME_NONE && system->lease_timeout != NULL)
+        lower_most(timing, solve(all, system->lease_timeout, 0, silence));
     if (w.longest_after_end > 0)
         timing->least = solve(all, system->timeout_max, 0, w.longest_after_end);
     if (timing->least > timing->most) /* the settings changed, or a line misleads */
