@@ -352,5 +352,11 @@ const struct advice_change advice_changes[] = {
      "did not say that PostgreSQL's idle_session_timeout needs autocommit. It could choose a TTL "
      "below 15 s for etcd_lock, which a frozen leader of etcd can outlast"},
     {"0.14.0", "import, review", "a Valkey cluster with `primaryauth` was called misconfigured"},
+    {"0.14.0", "import, review, tune, survive",
+     "if --ping also had a ping of the member to itself, all links got the same times, which "
+     "could hide a distant member. Import again"},
+    {"0.14.0", "logs",
+     "the log of a standby that took over showed no leader change. For Consul, Nomad and Vault, "
+     "the scenario could have fewer members and longer timeouts than the leader's log allows"},
     {NULL, NULL, NULL},
 };
