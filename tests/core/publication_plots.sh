@@ -167,7 +167,8 @@ inside page.html says 'but the comparison may be unfair.</p>' '<dt>Set</dt><dd><
 inside page.html omits Unset 'data-label="availability"[^/]*/b> <i>best'
 ends_with 0 compare homework.db --format latex
 says '{[}1] \textbackslash{}input\{x\} 5\% \& \$\_\#\textasciicircum{}\textasciitilde{} \textbackslash{}end\{tabular\} & $'
-matches '^% .*unfair' '^raft( & \$[0-9.]+\\ \[[0-9.]+, [0-9.]+\]\$){3} & \$1\\rlap[^&]*\\\\$'
+matches '^% .*unfair' '^raft & \$1\\rlap[^&]*\\\\$'
+[ "$(grep -cE '^raft & \$[0-9.]+\\ \[[0-9.]+, [0-9.]+\]\$ ' out)" = 3 ] || fail "the long name does not fold the table" out
 [ "$(grep -v '^%' out | grep -cE '\\(end|input)\{')" = 1 ] || fail "a name became a command"
 ends_with 0 compare loss.db --format latex --metric downtime.mean
 says 'Packet loss & 0\% & 5\% & 20\% \\' '{Mean outage (ms)}' 'viewstamped\_replication & $'
