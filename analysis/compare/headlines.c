@@ -172,7 +172,7 @@ static const char **conditions_of_all(const struct grid_cells *g, const bool *ma
 static const char *take_variants(const struct grid_cells *g, const char **conditions,
                                  unsigned first)
 {
-    const char *shared = conditions[first], *names[NAMED_MAX];
+    const char *shared = conditions[first], *names[NAMED_MAX] = {0};
     unsigned count = 0;
     for (unsigned i = first; i < g->variant_count; i++) {
         if (conditions[i] == NULL || strcmp(conditions[i], shared) != 0)
