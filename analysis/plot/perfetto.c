@@ -148,6 +148,8 @@ static void write_end_of_arrow(struct perfetto *p, const struct timeline_record 
     fputs(",\"dur\":0.001", p->out);
     if (direction != NULL)
         fprintf(p->out, ",\"bind_id\":\"0x%" PRIx64 "\",\"%s\":true", id, direction);
+    if (direction != NULL && record->kind == RECORD_DELIVERED)
+        fputs(",\"bp\":\"e\"", p->out); /* the arrow ends at this slice, not at the next one */
     write_fields(p, r);
     fputc('}', p->out);
 }

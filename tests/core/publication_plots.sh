@@ -171,7 +171,7 @@ matches '^% .*unfair' '^raft & \$1\\rlap[^&]*\\\\$'
 [ "$(grep -cE '^raft & \$[0-9.]+\\ \[[0-9.]+, [0-9.]+\]\$ ' out)" = 3 ] || fail "the long name does not fold the table" out
 [ "$(grep -v '^%' out | grep -cE '\\(end|input)\{')" = 1 ] || fail "a name became a command"
 ends_with 0 compare loss.db --format latex --metric downtime.mean
-says 'Packet loss & 0\% & 5\% & 20\% \\' '{Mean outage (ms)}' 'viewstamped\_replication & $'
+says 'Packet loss & 0\% & 5\% \\' 'Packet loss & 20\% \\' '{Mean outage (ms)}' 'viewstamped\_replication & $'
 refuses 'with --against, --format takes text or markdown' compare loss.db --against loss.db --format latex
 
 # ---- A storm serves between its elections, so it does not stay down ----
