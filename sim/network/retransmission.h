@@ -12,13 +12,15 @@
 
 #include "sim/time.h"
 
-/* Linux, include/net/tcp.h: TCP_RTO_MIN, TCP_TIMEOUT_INIT, TCP_RTO_MAX. */
+/* Linux, include/net/tcp.h: TCP_RTO_MIN, TCP_TIMEOUT_INIT, TCP_RTO_MAX, TCP_RETR2. */
 #define RETRANSMISSION_MIN (200 * MILLISECOND)
 #define RETRANSMISSION_OF_OPENING SECOND
 #define RETRANSMISSION_MAX (120 * SECOND)
+#define RETRANSMISSIONS 15u
 /* Linux gives up at the first timeout that comes this long after the first retransmission. It is
- * the time of 15 (TCP_RETR2) with the least timeout, whatever the real one (tcp_model_timeout). */
-#define RETRANSMISSIONS_END (1023 * RETRANSMISSION_MIN + 6 * RETRANSMISSION_MAX)
+ * the time of all RETRANSMISSIONS with the least timeout, which doubles nine times, whatever the
+ * real timeout is (tcp_model_timeout). */
+#define RETRANSMISSIONS_END (1023 * RETRANSMISSION_MIN + (RETRANSMISSIONS - 9) * RETRANSMISSION_MAX)
 /* The coarsest step of the timer wheel that RETRANSMISSION_MAX reaches. */
 #define RETRANSMISSION_PHASES (2048 * MILLISECOND)
 
