@@ -11,6 +11,7 @@ sys.path[:0] = [str(CLUSTERS / "locks"), str(CLUSTERS)]
 from case_comparison import happened, measured_case, predict_case  # noqa: E402
 from cases import CASES  # noqa: E402
 from comparison import HOLDER_FAULTS, REPEATED, SAMPLES, Experiment, Outcome, agree, predict, read_samples  # noqa: E402
+from frozen_leader import TTLS, measured_stops, predict_stops  # noqa: E402
 from stores import STORES  # noqa: E402
 
 
@@ -59,6 +60,16 @@ class FaultsOfMachinesAndServers(unittest.TestCase):
                     if seen:
                         is_in_range = min(expected) - 0.5 <= mean(seen) <= max(expected) + 0.5
                         self.assertEqual(is_in_range, (name, event) not in differ)
+
+    def test_a_frozen_leader_of_etcd_stops_as_many_holders_on_its_followers_and_as_soon(self) -> None:
+        for ttl in TTLS:
+            with self.subTest(ttl=ttl):
+                measured, predicted = measured_stops(ttl), predict_stops(os.environ["CONCLAVE"], ttl, 200)
+                seen, expected = happened(measured), happened(predicted)
+                self.assertAlmostEqual(len(seen) / len(measured), len(expected) / len(predicted), delta=0.2)
+                self.assertEqual(bool(seen), bool(expected))
+                if seen:
+                    self.assertAlmostEqual(mean(seen), mean(expected), delta=1)
 
 
 if __name__ == "__main__":
