@@ -3,13 +3,13 @@
 source "$(dirname "$0")/../library"
 cd "$work"
 
-# Runs that never had a leader have no downtime, so the default plot shows the availability.
+# Runs that never had a leader have no downtime, and the plot says how many runs remain.
 printf '%s\n' 'duration: 30s' 'algorithm: lease' 'cluster: {nodes: 5}' 'faults: [{at: 5s, for: 4s, crash: leader}]' >lossy.yaml
 for sizes in --vary=cluster.nodes=3,5 --set=cluster.nodes=5; do
     ends_with 0 sweep lossy.yaml --vary network.loss=0%,30%,70% $sizes --runs 20 --replace
     ends_with 0 plot lossy.db -o lossy.gp
-    inside lossy.gp matches 'label.*Availability'
-    inside lossy.gp omits 'label.*Downtime'
+    inside lossy.gp matches 'label.*Downtime'
+    inside lossy.gp matches ' to 20 runs per point'
 done
 measured=$(sqlite3 lossy.db "SELECT count(value) FROM metric JOIN run ON id = run_id WHERE name = 'downtime.total' AND variant LIKE '%70%'")
 ends_with 0 plot lossy.db --metric downtime.total -o lossy.gp
