@@ -40,10 +40,26 @@ write cut.yaml 'system: kubernetes' 'cluster: {nodes: 2}' 'duration: 1m' 'faults
 against 1 cut.yaml cut.yaml 20 "$longer=60s"
 figure runs_with_open_outage old 1
 figure runs_with_open_outage result "'worse'"
+says "Regression: the mean of each run's longest outage went"
 # A cluster that stays down has no whole outage.
 against 1 late.yaml late.yaml 20 --set 'faults.0.crash=all'
 figure runs_with_open_outage result "'worse'"
 figure runs_with_open_outage reason NULL
+# A longer outage that ends within the run is left to the metrics that the user chose.
+write two.yaml 'algorithm: raft' 'failure_timeout: 1s' 'cluster: {nodes: 3}' 'duration: 60s' \
+    'faults: [{at: 10s, for: 10s, crash: all}, {at: 58s..59s, crash: leader}]'
+against 0 two.yaml two.yaml 100 --set faults.0.for=15s --metric safety_violations
+against 1 two.yaml two.yaml 100 --set faults.0.for=15s --metric downtime.max
+against 0 late.yaml late.yaml 100 "$longer=30s" --set duration=4m --metric safety_violations
+figure runs_with_open_outage new 0
+
+# ---- A regression that buys safety says so ----
+write split.yaml 'algorithm: bully' 'cluster: {nodes: 5}' 'duration: 60s' 'bully: {require_majority: false}' \
+    'failure_timeout: 2s' 'network: {transport: tcp, latency: 1ms..5ms}' \
+    'workload: {interval: 100ms, guard: none}' 'faults: [{at: 10s..15s, for: 20s, isolate: leader}]'
+against 1 split.yaml split.yaml 20 --set bully.require_majority=true
+holds "j ->> 'verdict' LIKE 'Regression: %, but % split brain fell from 100.00 _ to 0.00 _. Of %'"
+against 1 cut.yaml cut.yaml 20 "$longer=60s" && omits 'fell from'
 
 # ---- Notes on cut faults ----
 notes() { ends_with 0 check "${@:2}" --strict && says "$1"; }

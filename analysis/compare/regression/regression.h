@@ -46,6 +46,7 @@ struct regression_figure {
     bool is_share;              /* of the runs, and no metric */
     bool is_of_expectation;     /* the share of runs that fail one */
     bool is_after_end;          /* the share of runs that are unsafe by the end of their tail */
+    const char *problem;        /* of a share: the safety problem of these runs; or NULL */
     /* The share of runs that end in an outage. The test has compared `lengths` instead: the mean of
      * each run's longest outage, simulated to its end. */
     bool is_by_length;
