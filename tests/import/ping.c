@@ -109,6 +109,11 @@ Test(ping, a_table_of_sites_gives_each_pair_its_latency)
         "site,a,b,c\na,0.4,80,\nb,80,0.4,120\nc,160,120,0.4\n",
         ("| rtt | a | b | c |\n|---|---|---|---|\n| a | 0.4 | 80 | - |\n| b | 80 | 0.4 | 120 |\n"
          "| c | 160 | 120 | 0.4 |\n"),
+        "a b c\na 0.4 80 -\nb 80 0.4 120 # slow, via VPN\nc 160 - 0.4\n",
+        "site a b c\na 0.4 80 -\nb 80 0.4 120 # slow\nc 160 - 0.4\nMeasured in May\n",
+        ",a,b,c\na,0.4,80,\nb,80,0.4,120\nc,160,120,0.4\nMeasured in May, by ops\n",
+        "Round trips\nfrom,to,rtt\na,b,80\nb,c,120\na,c,160\na,a,0.4\n",
+        "a b c\na 0.4 80 -\nb 80 0.4 120,0\nc 160 - 0.4\n",
         "a b 80ms\nb c 120ms\na c 160ms\na a 0.4ms\n",
         ("Latency in 2024\n\n| Round trip (ms) | **a** | `b` | c | far away "
          "|\n|---|:-:|---|---|---|\n"
@@ -125,6 +130,24 @@ Test(ping, a_table_of_sites_gives_each_pair_its_latency)
                      "latency: 80ms}");
         imported_free(&i);
     }
+}
+
+Test(ping, a_row_that_cannot_be_read_is_not_taken_for_a_caption)
+{
+    static const char *const tables[]
+        = {"a b c\na - 12 75\nb 12 - slow, 94\n", "a b c\na - 12 75\nb slow - slow\n",
+           "a b c\na - 12 75\nn2 slow - 94\n"};
+    for (size_t k = 0; k < sizeof tables / sizeof *tables; k++) {
+        struct imported i = import_measured(tables[k]);
+        expect_refused(&i, "rtt.txt:3: ");
+    }
+}
+
+Test(ping, a_member_that_is_pinged_by_address_and_by_name_counts_once)
+{
+    struct imported i = import_measured("10.0.0.2 : 0.4 0.4\n10.0.0.3 : 80 80\nc : 80 80\n");
+    expect_lines(&i, "[n1, n2], latency: 200us}", "[n1, n3], latency: 40ms}");
+    imported_free(&i);
 }
 
 Test(ping, a_site_with_several_members_is_a_region)

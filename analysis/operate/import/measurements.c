@@ -25,8 +25,10 @@ struct row {
     char mark; /* between its cells */
 };
 
-/* Splits a line. Commas and bars separate empty cells, too; blanks do not. */
-static void take_row(struct arena *arena, const char **next, const char *end, struct row *row)
+/* Splits a line. Commas and bars separate empty cells, too; blanks do not. `preferred` is the mark
+ * of the table, or 0 while that is unknown. */
+static void take_row(struct arena *arena, const char **next, const char *end, char preferred,
+                     struct row *row)
 {
     const char *stop = memchr(*next, '\n', (size_t) (end - *next));
     stop = stop != NULL ? stop : end;
@@ -37,7 +39,8 @@ static void take_row(struct arena *arena, const char **next, const char *end, st
     const char *choice = "|;\t, "; /* the blank if the line has none of the others */
     while (*choice != ' ' && strchr(line, *choice) == NULL)
         choice++;
-    const char mark = row->mark = *choice;
+    const bool has_preferred = preferred != '\0' && strchr(line, preferred) != NULL;
+    const char mark = row->mark = *(has_preferred ? &preferred : choice);
     const char *padding = mark == '|' ? " \t\"*_`" : " \""; /* with Markdown's emphasis */
     size_t room = 1;
     for (const char *c = line; *c != '\0'; c++)
@@ -102,11 +105,10 @@ static bool add_time(struct reader *r, struct measurements *m, const char *from,
     return true;
 }
 
-/* The first row names the columns. Its first cell can be a title, or be missing. */
+/* The first row names the columns. Its first cell can be a title; `shift` is 1 if it is missing. */
 static bool add_row(struct reader *r, struct measurements *m, const struct row *head,
-                    const struct row *row)
+                    const struct row *row, unsigned shift)
 {
-    const unsigned shift = head->count == row->count || is_empty(head->cells[0]) ? 0 : 1;
     for (unsigned i = 1; i < row->count; i++) {
         if (is_empty(row->cells[i]) || i < shift || i - shift >= head->count)
             continue;
@@ -153,6 +155,7 @@ static enum table_form form_of(const struct row *first, const struct row *second
 struct cursor {
     const char *next, *end;
     unsigned line; /* the one before `next` */
+    char mark;     /* of the table; 0 until it is found */
 };
 
 /* The next row that is no empty line, comment or ruler. False at the end. */
@@ -160,7 +163,7 @@ static bool next_row(struct arena *arena, struct cursor *at, struct row *row)
 {
     while (at->next < at->end) {
         row->line = at->line++;
-        take_row(arena, &at->next, at->end, row);
+        take_row(arena, &at->next, at->end, at->mark, row);
         if (row->count > 0 && *row->cells[0] != '#' && !is_ruler(row))
             return true;
     }
@@ -168,17 +171,25 @@ static bool next_row(struct arena *arena, struct cursor *at, struct row *row)
     return false;
 }
 
-/* Whether the row is text beside a table whose cells have this mark between them. */
-static bool is_caption(const struct row *row, char mark)
+/* Whether the row is text below a table: it has no time, and begins with no column's name. */
+static bool is_caption(const struct row *head, const struct row *row)
 {
-    bool has_only_times = row->count > 1;
-    for (unsigned i = 1; i < row->count; i++)
-        has_only_times &= is_time(row->cells[i]) || is_empty(row->cells[i]);
-    return row->mark != mark && (mark == '|' || !has_only_times);
+    unsigned times = 0, words = 0;
+    for (unsigned i = 1; i < row->count; i++) {
+        times += is_time(row->cells[i]);
+        words += !is_time(row->cells[i]) && !is_empty(row->cells[i]);
+    }
+    /* A line with other marks than the table can be a sentence with a number. */
+    if (times > 0 && (row->mark == head->mark || (words == 0 && head->mark != '|')))
+        return false;
+    for (unsigned i = 0; i < head->count; i++)
+        if (strcmp(head->cells[i], row->cells[0]) == 0)
+            return false;
+    return true;
 }
 
 /* Finds the first two rows of a table, and leaves `at` behind them. A matrix can stand below a
- * title. Pairs need bars for that, because a line of any text can look like a pair. */
+ * title. Pairs need bars or a header for that, because a line of any text can look like a pair. */
 static enum table_form find_table(struct arena *arena, struct cursor *at, struct row *first,
                                   struct row *second)
 {
@@ -188,7 +199,8 @@ static enum table_form find_table(struct arena *arena, struct cursor *at, struct
         const enum table_form form = form_of(first, second);
         const bool has_bars = first->mark == '|';
         const bool is_title = !has_bars && second->count > 0 && second->mark == '|';
-        const bool is_distinct = has_bars || (form == MATRIX && first->mark == second->mark);
+        const bool has_header = form == MATRIX || (form == PAIRS && !is_time(first->cells[2]));
+        const bool is_distinct = has_bars || (has_header && first->mark == second->mark);
         if (form != NO_TABLE && !is_title && (skipped == 0 || is_distinct))
             return form;
         *first = *second;
@@ -206,19 +218,21 @@ static bool add_pair(struct reader *r, struct measurements *m, const struct row 
 static bool read_site_table(struct reader *reader, const struct import_file *file,
                             struct measurements *into, bool *good)
 {
-    struct cursor at = {file->text, file->text + file->length, 0};
+    struct cursor at = {file->text, file->text + file->length, 0, '\0'};
     struct row first = {.count = 0}, row = {.count = 0};
     const enum table_form form = find_table(reader->arena, &at, &first, &row);
     if (form == NO_TABLE)
         return false;
-    const char mark = row.mark;
+    const unsigned shift = first.count == row.count || is_empty(first.cells[0]) ? 0 : 1;
+    if (form == MATRIX)
+        at.mark = first.mark = row.mark;
     into->table = true;
     *good = form == MATRIX || add_pair(reader, into, &first);
     for (; *good && row.count > 0; (void) next_row(reader->arena, &at, &row))
         if (form == PAIRS)
             *good = add_pair(reader, into, &row);
-        else if (!is_caption(&row, mark))
-            *good = add_row(reader, into, &first, &row);
+        else if (!is_caption(&first, &row))
+            *good = add_row(reader, into, &first, &row, shift);
     return true;
 }
 

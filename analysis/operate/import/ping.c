@@ -187,6 +187,18 @@ static struct measured *nearest_of(const struct measurements *m)
     return nearest;
 }
 
+static bool has_all_members(const struct cluster *c, const struct measurements *m)
+{
+    for (uint32_t node = 0; node < c->nodes.count; node++) {
+        uint32_t i = 0;
+        while (i < m->count && find_member(c, &m->list[i]) != node)
+            i++;
+        if (i == m->count)
+            return false;
+    }
+    return true;
+}
+
 /* A loop over the members also pings the one that runs it. That is the nearest one, if all members
  * answered, or if the configuration is its own. */
 static void drop_own_ping(struct cluster *c, struct measurements *m)
@@ -195,9 +207,8 @@ static void drop_own_ping(struct cluster *c, struct measurements *m)
     const uint32_t node = find_member(c, nearest);
     if (m->count < 2 || node == c->nodes.count)
         return;
-    const bool has_all = m->count == c->nodes.count;
     const bool is_configured = c->config_count == 1 && c->configs[0].node == node;
-    const bool is_own = (has_all && median_of(nearest) <= LOOPBACK_MAX)
+    const bool is_own = (median_of(nearest) <= LOOPBACK_MAX && has_all_members(c, m))
                         || (is_configured && median_of(nearest) <= LOOPBACK_USUAL);
     if (!is_own)
         return;
