@@ -253,6 +253,9 @@ is ruling keep
 ends_with 0 logs "$root/tests/logs/rules/farewell.log" --json
 is changes 1
 quotes 'priority 0'
+ends_with 0 logs "$root/tests/logs/rules/farewell.log" -o farewell.yaml --json
+is fit.verdict same
+inside farewell.yaml says 'stop: leader'
 echo '2026-03-12 09:30:21,000 INFO: promoted self to leader by acquiring session lock' >promoted.log
 ends_with 0 logs promoted.log --json
 is changes 1

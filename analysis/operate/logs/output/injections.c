@@ -194,8 +194,11 @@ static struct injection loss_of_leader(const struct injections *found, const str
 static void add_change(struct injections *found, const struct log_timeline *t,
                        const struct leadership *c)
 {
-    struct injection i
-        = {INJECTION_FAULT, injection_faults[c->cause], .at = c->noticed, .evidence = c->decisive};
+    /* A leader that tells a standby that it gives up has most likely been stopped. */
+    const bool assumes_stop = c->rule == RULE_farewell;
+    const enum log_cause cause = assumes_stop ? LOG_CAUSE_STOP : c->cause;
+    struct injection i = {INJECTION_FAULT, injection_faults[cause], .at = c->noticed,
+                          .evidence = c->decisive, .guess = assumes_stop ? "kind" : NULL};
     const bool is_planned = c->cause == LOG_CAUSE_TRANSFER || c->cause == LOG_CAUSE_REMOVED;
     if (c->possible != 0)
         i = stall_of(found, t, c);
@@ -205,7 +208,7 @@ static void add_change(struct injections *found, const struct log_timeline *t,
         i = (struct injection){INJECTION_LEADER, NULL,
                                STALL_WAKE,       c->stall->at - c->stall->number,
                                c->stall->number, .evidence = c->stall};
-    else if (!found->accepted[c->cause])
+    else if (!found->accepted[cause])
         i = (struct injection){INJECTION_LEFT_OUT, log_causes[c->cause], .at = c->at,
                                .evidence = c->decisive};
     else if (!is_planned && c->old != NULL)
