@@ -10,7 +10,9 @@
 #define POINTS_PER_CM (72 / 2.54)
 #define PAPER_FONT 7.0 /* pt; DejaVu Sans is then as large as 8 pt of Times */
 #define COLUMN (8.5 * POINTS_PER_CM / PAPER_FONT) /* in em */
-#define PIPE_COLUMNS 100                          /* if the output has no width */
+#define NARROW_POINTS (8.51 * POINTS_PER_CM)      /* less has the narrow layout */
+#define NARROW_PIXELS 600
+#define PIPE_COLUMNS 100 /* if the output has no width */
 #define TERMINAL_COLUMNS_MAX 240
 #define USUAL_EMS 55 /* the width of a large picture whose size is given in pixels */
 #define FEW_EMS 40   /* a phone of 390 pixels then shows letters of nearly 10 pixels */
@@ -103,6 +105,17 @@ static double font_for(const struct chart *chart, struct canvas_size size)
     return fmax(fmin(size.width / COLUMN, fmax(14, size.width / ems)), 9);
 }
 
+/* A sheet of the given size, for letters of `font` in the unit of that size. */
+static struct sheet sheet_for(struct canvas_size size, double font)
+{
+    const double points = size.in_points ? font : font / media[MEDIUM_SVG].per_point;
+    return (struct sheet){.width = size.width / font,
+                          .height = size.height / font,
+                          .is_narrow = size.in_points ? size.width < NARROW_POINTS
+                                                      : size.width < NARROW_PIXELS,
+                          .has_small_type = points * SHEET_SMALL >= PAPER_FONT};
+}
+
 struct canvas canvas_make(const struct chart *chart, enum canvas_medium medium,
                           struct canvas_size size)
 {
@@ -114,12 +127,13 @@ struct canvas canvas_make(const struct chart *chart, enum canvas_medium medium,
     }
     if (size.width == 0) {
         c.font *= chart->wide && medium != MEDIUM_PDF ? 0.75 : 1;
-        c.frame = grow(chart, (struct sheet){.width = chart->wide ? 2 * COLUMN : COLUMN});
+        c.frame = grow(chart, (struct sheet){.width = chart->wide ? 2 * COLUMN : COLUMN,
+                                             .is_narrow = !chart->wide});
         return c;
     }
     if (size.font > 0) {
         c.font = size.font;
-        c.frame = grow(chart, (struct sheet){.width = size.width / size.font});
+        c.frame = grow(chart, sheet_for((struct canvas_size){.width = size.width}, size.font));
         return c;
     }
     const double unit = size.in_points         ? media[medium].per_point
@@ -129,8 +143,11 @@ struct canvas canvas_make(const struct chart *chart, enum canvas_medium medium,
         c.shrunk = pow(0.97, round);
         const double font = font_for(chart, size) * c.shrunk;
         c.font = font * unit;
-        c.frame = frame_make(
-            chart, (struct sheet){.width = size.width / font, .height = size.height / font});
+        struct sheet sheet = sheet_for(size, font);
+        c.frame = frame_make(chart, sheet);
+        sheet.is_short = c.frame.lacks_height > 0; /* fewer words are better than smaller ones */
+        if (sheet.is_short)
+            c.frame = frame_make(chart, sheet);
         if (c.frame.lacks_width <= 0 && c.frame.lacks_height <= 0)
             break;
     }
@@ -145,7 +162,8 @@ void canvas_write(const struct canvas *c, FILE *out)
 {
     const double width = c->frame.sheet.width * c->font, height = c->frame.sheet.height * c->font;
     const double line = 0.07 * c->font;
-    fprintf(out, "bold = '%s'\n", media[c->medium].bold);
+    fprintf(out, "bold = '%s'\nfont_size = %.2f\n", media[c->medium].bold,
+            c->medium == MEDIUM_SVG ? c->font : 10);
     switch (c->medium) {
     case MEDIUM_SVG:
         fprintf(out,

@@ -26,8 +26,8 @@ struct canvas {
 struct canvas canvas_make(const struct chart *chart, enum canvas_medium medium,
                           struct canvas_size size);
 
-/* Writes `set terminal`, and two variables: `dot`, the point size that suits the letters, and
- * `bold`, the name of the bold font. */
+/* Writes `set terminal`, and three variables: `dot`, the point size that suits the letters;
+ * `bold`, the name of the bold font; and `font_size`, in gnuplot's unit. */
 void canvas_write(const struct canvas *canvas, FILE *out);
 
 #endif

@@ -116,22 +116,22 @@ struct chart {
     struct builder program_builder, csv_builder;
     const char *program_text, *csv_text; /* after chart_finish() */
     size_t program_size, csv_size;
-    FILE *program, *csv;  /* NULL after chart_finish() */
-    struct arena arena;   /* for the texts of the chart and of its plot */
-    bool in_csv;          /* rows go to the CSV until the next chart_block() */
-    bool has_caveats;     /* the CSV has the columns of chart_caveat_cells() */
-    bool has_columns;     /* the CSV has its header */
-    unsigned column;      /* of the open row */
-    const char *empty;    /* the reason why there is nothing to draw, or NULL */
-    const char *warning;  /* how the plot differs from the request, or NULL */
-    const char *unfair;   /* see handicaps_sentence(); it is not drawn */
-    const char *missing;  /* see missing_runs_read() */
-    const char *title;    /* or NULL */
-    const char *subtitle; /* what the picture leaves out; or NULL */
+    FILE *program, *csv;        /* NULL after chart_finish() */
+    struct arena arena;         /* for the texts of the chart and of its plot */
+    bool in_csv;                /* rows go to the CSV until the next chart_block() */
+    bool has_caveats;           /* the CSV has the columns of chart_caveat_cells() */
+    bool has_columns;           /* the CSV has its header */
+    unsigned column;            /* of the open row */
+    const char *empty;          /* the reason why there is nothing to draw, or NULL */
+    const char *warning;        /* how the plot differs from the request, or NULL */
+    const char *unfair;         /* see handicaps_sentence(); it is not drawn */
+    const char *missing;        /* see missing_runs_read() */
+    const char *title;          /* or NULL */
+    const char *faults, *setup; /* sentences below the title, from setup.h; or NULL */
+    const char *subtitle;       /* what the picture leaves out; or NULL */
     enum interval_kind interval;
     const char *notes;          /* sentences, of which the first are drawn; or NULL */
     const char *legend_heading; /* what the names of the variants leave out; or NULL */
-    bool heading_is_title;      /* the legend names the variants, so the heading belongs to it */
     const char *as_text;        /* what a terminal shows in place of the picture; or NULL */
     struct chart_entry *legend;
     unsigned legend_count;
@@ -175,7 +175,7 @@ void chart_note(struct chart *chart, const char *format, ...) __attribute__((for
  * chart. */
 void chart_entry(struct chart *chart, struct chart_entry entry);
 void chart_remark(struct chart *chart, const char *text); /* an entry without a sample */
-/* A note that must not fall off the line of notes, and so has its own, below the legend. */
+/* A note, without its full stop, that the footer has even if it lacks room for the others. */
 void chart_caution(struct chart *chart, const char *text);
 /* Makes ordinary notes of these entries. */
 void chart_move_cautions(struct chart *chart);

@@ -1,5 +1,7 @@
 #include "analysis/plot/colours.h"
 
+#include <math.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "sim/algorithm.h"
@@ -26,13 +28,35 @@ const struct colour colours[COLOUR_COUNT] = {
     [COLOUR_VIOLATION] = {"violation", "#C00000", "#FFFFFF", "#FF6B6B", "#000000", '!'},
 };
 
-/* Okabe and Ito's colours, which colour-blind people tell apart. Their orange means split brain, so
- * an olive takes its place. */
+/* The first three are Okabe and Ito's, which colour-blind people tell apart. All are dark enough
+ * for a name on white paper. Orange is left to split brain, and black to means and limits. */
 const char *colour_of_look(unsigned look)
 {
     static const char *const series[COLOUR_SERIES]
-        = {"#0072B2", "#D55E00", "#009E73", "#CC79A7", "#000000", "#999933", "#56B4E9", "#777777"};
+        = {"#0072B2", "#D55E00", "#009E73", "#B5589A", "#5B47A8", "#8A8A25", "#8C510A", "#3D9FD6"};
     return series[look % COLOUR_SERIES];
+}
+
+struct shade colour_mix(const char *colour, double share)
+{
+    const unsigned long rgb = strtoul(colour + 1, NULL, 16);
+    const double other = share > 0 ? 255 : 0;
+    unsigned mixed = 0;
+    for (unsigned shift = 0; shift < 24; shift += 8) {
+        const double own = (double) (rgb >> shift & 0xff);
+        mixed |= (unsigned) lround(own + (other - own) * fabs(share)) << shift;
+    }
+    struct shade shade;
+    (void) snprintf(shade.text, sizeof shade.text, "#%06X", mixed & 0xffffff);
+    return shade;
+}
+
+struct shade colour_shade(unsigned look, unsigned index, unsigned count)
+{
+    /* The first of two variants keeps the algorithm's own colour. */
+    const double lightest = count > 2 ? 0.4 : 0, darkest = count > 2 ? -0.65 : -0.55;
+    const double place = count > 1 ? (double) index / (count - 1) : 0;
+    return colour_mix(colour_of_look(look), lightest + (darkest - lightest) * place);
 }
 
 /* Black is left to timers and votes, and the leader's blue comes last. */

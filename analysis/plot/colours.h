@@ -5,6 +5,13 @@
 
 #include <stdio.h>
 
+/* Of texts and rules, on white paper. */
+#define COLOUR_INK "#1B1F24"
+#define COLOUR_QUIET "#59636E" /* subtitles, footers and the numbers of axes */
+#define COLOUR_FAINT "#8B949E"
+#define COLOUR_GRID "#E3E6EA"
+#define COLOUR_ALARM "#A3341B" /* words about a failure */
+
 enum colour_meaning {
     /* the cluster */
     COLOUR_AVAILABLE, /* it has one usable leader */
@@ -23,8 +30,8 @@ enum colour_meaning {
     COLOUR_PRE_CANDIDATE,
     COLOUR_FOLLOWER,
     COLOUR_MANY_STATES, /* too short to draw each */
-    COLOUR_TARGET, /* a node with a fault */
-    COLOUR_EXPIRED, /* the lease in a store */
+    COLOUR_TARGET,      /* a node with a fault */
+    COLOUR_EXPIRED,     /* the lease in a store */
     /* lines */
     COLOUR_OBJECTIVE,
     COLOUR_VIOLATION,
@@ -43,6 +50,13 @@ extern const struct colour colours[COLOUR_COUNT];
  * COLOUR_SERIES looks, and its dashes and points tell it from the others in grey. */
 #define COLOUR_SERIES 8u
 const char *colour_of_look(unsigned look);
+struct shade {
+    char text[8]; /* "#RRGGBB" */
+};
+/* The colour of a look for variant `index` of the `count` that share it: from light to dark. */
+struct shade colour_shade(unsigned look, unsigned index, unsigned count);
+/* A colour "#RRGGBB" with a share of white (up to 1), or of black (down to -1). */
+struct shade colour_mix(const char *colour, double share);
 /* Of a kind of message, in a timeline. */
 const char *colour_of_message(unsigned kind);
 /* The look that a built-in algorithm has in every plot. -1: it is not built in. */

@@ -3,12 +3,15 @@
 #include <math.h>
 #include <string.h>
 
+#include "analysis/plot/colours.h"
 #include "sim/assert.h"
 
 #define PANEL_WIDTH 22.0  /* panels stand side by side if each gets so much */
 #define SHARED_WIDTH 10.5 /* the same for panels that share their names, without these */
 #define COLUMNS_MAX 8u    /* of the legend */
-#define FACET_NOTE_LINES 10u
+#define NOTE_LINES 10u
+#define TITLE_SIZE 1.2
+#define NARROW_TITLE_SIZE 1.08
 #define LEGEND_SHARE 0.2 /* of the height, if the chart limits it */
 #define COLUMN_GAP 1.2
 
@@ -88,33 +91,12 @@ static double write_columns(const struct sheet *s, const struct chart *chart, un
     return height;
 }
 
-static struct lines wrap_notes(const struct sheet *s, const struct chart *chart)
-{
-    const unsigned most = chart->facet_columns > 0 ? FACET_NOTE_LINES : 1;
-    struct lines lines = letters_wrap(chart->notes, s->width - 2 * SHEET_EDGE, most + 1, s->cells);
-    lines.count = lines.count < most ? lines.count : most;
-    lines.cut = false;
-    return lines;
-}
-
-struct line frame_notes(const struct sheet *s, const struct chart *chart)
-{
-    const struct lines lines = wrap_notes(s, chart);
-    if (lines.count == 0)
-        return (struct line){"", 0};
-    const struct line *last = &lines.all[lines.count - 1];
-    struct line line = {chart->notes, (size_t) (last->text - chart->notes) + last->length};
-    while (line.length > 0
-           && !(line.text[line.length - 1] == '.' && strchr(" ", line.text[line.length]) != NULL))
-        line.length--;
-    return line;
-}
-
 /* The fewest rows with which the legend fits into `room`. Sets its width. */
 static unsigned count_rows(const struct sheet *s, const struct chart *chart, double room,
                            double *width)
 {
-    const struct sheet measure = {NULL, s->width, s->height, s->cells};
+    struct sheet measure = *s;
+    measure.out = NULL;
     const unsigned count = count_entries(chart);
     unsigned rows = (count + COLUMNS_MAX - 1) / COLUMNS_MAX;
     for (;; rows++) {
@@ -124,75 +106,100 @@ static unsigned count_rows(const struct sheet *s, const struct chart *chart, dou
     }
 }
 
-/* A title stands at the left of the entries, or else flush left above them. In the middle below an
- * axis, it would read as a second label of that axis. Returns the height. */
+/* The heading stands at the left of the entries, or else above them. Returns the height. */
 static double write_legend(const struct sheet *s, const struct chart *chart, double top)
 {
     const double room = s->width - 2 * SHEET_EDGE;
-    const struct lines heading = letters_wrap(chart->legend_heading, room, 4, s->cells);
-    const bool is_title = chart->heading_is_title && heading.count > 0;
-    double width = 0, height = 0, indent = 0;
-    if (!is_title)
-        height = sheet_put_lines(s, &heading, s->width / 2, top, "center textcolor rgb '#444444'");
+    const char *heading = chart->legend_heading != NULL ? chart->legend_heading : "";
+    const struct type quiet = {.colour = COLOUR_QUIET};
+    double height = sheet_put_paragraph(s, heading, quiet, SHEET_EDGE, top, room);
     if (count_entries(chart) == 0)
         return height;
+    double width = 0, indent = 0;
     const unsigned rows = count_rows(s, chart, room, &width);
-    const bool is_beside = is_title && heading.width + COLUMN_GAP + width <= room;
-    indent = is_beside ? heading.width + COLUMN_GAP : 0;
-    const double left = is_title && !is_beside ? SHEET_EDGE : (s->width - indent - width) / 2;
-    if (is_title) {
-        const double own = sheet_put_lines(s, &heading, left, top + sheet_gap(s),
-                                           "left textcolor rgb '#444444'");
-        height = sheet_gap(s) + (is_beside ? 0 : own);
+    const double beside = sheet_text_width(s, heading, quiet) + COLUMN_GAP;
+    if (*heading != '\0' && beside + width <= room) {
+        indent = beside;
+        height = 0;
     }
-    return height + write_columns(s, chart, rows, left + indent, top + height, &width)
+    return height + write_columns(s, chart, rows, SHEET_EDGE + indent, top + height, &width)
            + sheet_gap(s);
 }
 
-/* In the legend, their long lines would force all entries into one column. Returns the height. */
-static double write_cautions(const struct sheet *s, const struct chart *chart, double top)
+/* ---- The heading and the footer -------------------------------------------------------------- */
+
+double frame_heading(const struct sheet *s, const struct chart *chart)
 {
-    double height = 0;
+    const double room = s->width - 2 * SHEET_EDGE;
+    const struct type title = {s->is_narrow ? NARROW_TITLE_SIZE : TITLE_SIZE, .is_bold = true};
+    const struct type quiet = {.colour = COLOUR_QUIET};
+    const bool has_title = chart->title != NULL && *chart->title != '\0';
+    const bool has_setup = has_title && !s->is_short;
+    const char *const below[]
+        = {has_setup ? chart->faults : NULL, has_setup ? chart->setup : NULL, chart->subtitle};
+    const double top = 1.5 * sheet_gap(s);
+    double y = top + sheet_put_paragraph(s, chart->title, title, SHEET_EDGE, top, room);
+    y += has_title ? sheet_gap(s) / 2 : 0;
+    for (size_t i = 0; i < sizeof below / sizeof *below; i++)
+        y += sheet_put_paragraph(s, below[i], quiet, SHEET_EDGE, y, room);
+    return y > top ? y + 2 * sheet_gap(s) : sheet_gap(s) / 2;
+}
+
+struct line frame_notes(const struct sheet *s, const struct chart *chart)
+{
+    const unsigned most = s->is_short ? 1 : NOTE_LINES;
+    const double room = (s->width - 2 * SHEET_EDGE) / sheet_small(s);
+    const struct lines lines = letters_wrap(chart->notes, room, most + 1, s->cells);
+    if (lines.count == 0)
+        return (struct line){"", 0};
+    const struct line *last = &lines.all[(lines.count < most ? lines.count : most) - 1];
+    struct line line = {chart->notes, (size_t) (last->text - chart->notes) + last->length};
+    while (line.length > 0
+           && !(line.text[line.length - 1] == '.' && strchr(" ", line.text[line.length]) != NULL))
+        line.length--;
+    return line;
+}
+
+double frame_footer(const struct sheet *s, const struct chart *chart, double top)
+{
+    const struct type type = {sheet_small(s), .colour = COLOUR_QUIET};
+    const double room = s->width - 2 * SHEET_EDGE;
+    struct arena arena = {0};
+    const struct line notes = frame_notes(s, chart);
+    const char *text = arena_format(&arena, "%.*s", (int) notes.length, notes.text);
+    double y = top;
     for (unsigned i = 0; i < chart->legend_count; i++) {
         if (!chart->legend[i].is_note)
             continue;
-        const struct lines text
-            = letters_wrap(chart->legend[i].text, s->width - 2 * SHEET_EDGE, 6, s->cells);
-        height += sheet_put_lines(s, &text, SHEET_EDGE, top + height, "left");
+        const char *caution = arena_format(&arena, "%s.", chart->legend[i].text);
+        const char *both = arena_format(&arena, "%s %s", text, caution);
+        const bool joins_line = *text != '\0' && sheet_text_width(s, both, type) <= room;
+        if (!joins_line)
+            y += sheet_put_paragraph(s, text, type, SHEET_EDGE, y, room);
+        text = joins_line ? both : caution;
     }
-    return height;
-}
-
-/* Writes the notes, and the legend unless it stands above facets. Returns their height. */
-static double write_below(const struct sheet *s, const struct chart *chart, double top)
-{
-    double height = chart->facet_columns > 0 ? 0 : write_legend(s, chart, top);
-    height += write_cautions(s, chart, top + height);
-    const struct line drawn = frame_notes(s, chart);
-    const char *end = drawn.text + drawn.length;
-    struct lines notes = wrap_notes(s, chart);
-    while (notes.count > 0 && notes.all[notes.count - 1].text >= end)
-        notes.count--;
-    if (notes.count > 0)
-        notes.all[notes.count - 1].length = (size_t) (end - notes.all[notes.count - 1].text);
-    height += sheet_put_lines(s, &notes, SHEET_EDGE, top + height, "left textcolor rgb '#444444'");
-    return height + sheet_gap(s) / 2;
+    y += sheet_put_paragraph(s, text, type, SHEET_EDGE, y, room);
+    arena_free(&arena);
+    return y - top + sheet_gap(s);
 }
 
 /* ---- The whole ------------------------------------------------------------------------------- */
 
+/* The legend stands above facets, and below other panels. Both return their height. */
 static double write_above(const struct sheet *s, const struct chart *chart)
 {
-    const struct lines title = letters_wrap(chart->title, s->width - 2 * SHEET_EDGE, 4, s->cells);
-    const struct lines subtitle
-        = letters_wrap(chart->subtitle, s->width - 2 * SHEET_EDGE, 4, s->cells);
-    double height = sheet_put_lines(s, &title, s->width / 2, sheet_gap(s), "center");
-    height += sheet_put_lines(s, &subtitle, s->width / 2, sheet_gap(s) + height,
-                              "center textcolor rgb '#444444'");
-    height += (height > 0 ? 2.5 : 0.5) * sheet_gap(s);
-    if (chart->facet_columns > 0)
-        height += write_legend(s, chart, height) + sheet_gap(s);
-    return height;
+    const double height = frame_heading(s, chart);
+    if (chart->facet_columns == 0)
+        return height;
+    return height + write_legend(s, chart, height) + sheet_gap(s);
+}
+
+static double write_below(const struct sheet *s, const struct chart *chart, double top)
+{
+    const double height
+        = sheet_gap(s)
+          + (chart->facet_columns > 0 ? 0 : write_legend(s, chart, top + sheet_gap(s)));
+    return height + frame_footer(s, chart, top + height);
 }
 
 /* The panels that stand in one line if there is room. */

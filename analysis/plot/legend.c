@@ -200,6 +200,24 @@ unsigned legend_look(const struct plot_runs *runs, unsigned series)
     return look;
 }
 
+struct shade legend_colour(const struct plot_runs *runs, unsigned series)
+{
+    const struct plot_run *own = runs->firsts[series];
+    const struct plot_run *same = runs->whole != NULL ? runs_find(runs->whole, own->id) : NULL;
+    if (same != NULL && same->series < runs->whole->series_count) { /* --variant keeps the shades */
+        runs = runs->whole;
+        series = same->series;
+    }
+    const unsigned look = legend_look_of_run(runs, own);
+    unsigned index = 0, count = 0;
+    for (unsigned i = 0; i < runs->series_count; i++) {
+        const bool shares = legend_look_of_run(runs, runs->firsts[i]) == look;
+        index += shares && i < series;
+        count += shares;
+    }
+    return colour_shade(look, index, count);
+}
+
 const char *legend_style(struct chart *chart, unsigned look)
 {
     return arena_format(&chart->arena, "linetype %u", look + 1);
@@ -230,7 +248,6 @@ void legend_write(struct chart *chart, const struct plot_runs *runs,
         if (!entries[i].drawn || entries[i].text == NULL)
             continue;
         legend_add(chart, entries[i].text, entries[i].look, with_lines);
-        chart->heading_is_title = true;
     }
     for (unsigned i = 0; i < runs->series_count; i++)
         if (!entries[i].drawn && ++undrawn <= UNDRAWN_MAX)

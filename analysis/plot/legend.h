@@ -4,6 +4,7 @@
 #define CONCLAVE_PLOT_LEGEND_H
 
 #include "analysis/plot/chart.h"
+#include "analysis/plot/colours.h"
 #include "analysis/plot/runs.h"
 
 /* The user's own name (--label), or else a short one. It lives in the chart. A label VARIANT=TEXT
@@ -34,6 +35,8 @@ bool legend_names_are_short(struct chart *chart, const struct plot_runs *runs);
 unsigned legend_look_of_run(const struct plot_runs *runs, const struct plot_run *run);
 /* That look for the first series of each algorithm; the others get other shapes or colours. */
 unsigned legend_look(const struct plot_runs *runs, unsigned series);
+/* The colour of the series: that of its algorithm, or a shade of it if several series have it. */
+struct shade legend_colour(const struct plot_runs *runs, unsigned series);
 /* gnuplot's words for a look; and for the line of an objective, which gets an entry. */
 const char *legend_style(struct chart *chart, unsigned look);
 const char *legend_objective(struct chart *chart, const char *text);

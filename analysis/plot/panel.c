@@ -89,7 +89,7 @@ double panel_least_width(const struct chart_panel *p)
 double panel_least_height(const struct sheet *s, const struct chart_panel *p, double width)
 {
     if (p->tiles != NULL)
-        return tiles_write(&(struct sheet){NULL, width, 1, s->cells}, p->tiles, 0, 0);
+        return tiles_write(&(struct sheet){.width = width, .cells = s->cells}, p->tiles, 0, 0);
     double least = 0;
     for (unsigned i = 0; i < p->tag_count; i++)
         least += p->tags[i].place == TAG_MARGIN ? SHEET_LINE : 0;
@@ -314,7 +314,7 @@ static double marks_height(const struct sheet *s, const struct chart_panel *p,
 
 void panel_margins(const struct sheet *s, const struct chart_panel *p, struct panel_box *box)
 {
-    const struct sheet measure = {NULL, s->width, s->height, s->cells};
+    const struct sheet measure = {.width = s->width, .height = s->height, .cells = s->cells};
     if (p->tiles != NULL) {
         box->right = SHEET_EDGE;
         box->bottom = 2 * sheet_gap(s);

@@ -11,6 +11,7 @@
 #include "analysis/plot/frame.h"
 #include "analysis/plot/gnuplot.h"
 #include "analysis/plot/legend.h"
+#include "analysis/plot/setup.h"
 #include "analysis/plot/strips.h"
 #include "analysis/store/read/kept_values.h"
 #include "analysis/store/stored_wording.h"
@@ -161,12 +162,12 @@ static bool build_chart(const struct plot_kind *kind, struct database *database,
         explain_emptiness(chart, runs);
     if (chart->title == NULL && runs->count > 0)
         chart->title = chart_words(chart, "%s", runs_title(runs));
+    if (good && chart->empty == NULL && !is_observed && !kind->over_time)
+        good = setup_describe(database, runs, !request->one_run, chart, failure);
     take_texts(chart, request);
     if (good && chart->empty == NULL)
         good = names_check_labels(chart, runs, failure)
                && (kind->over_time || wishes_apply(chart, request, failure));
-    if (chart->facet_columns > 0) /* these have room for several lines of notes */
-        chart_move_cautions(chart);
     note_clipped_bars(chart);
     return good;
 }

@@ -4,10 +4,12 @@
 #include <string.h>
 
 #include "analysis/plot/chart.h"
+#include "analysis/plot/colours.h"
 #include "scenarios/language/text/ascii.h"
 #include "sim/assert.h"
 
 #define ITEM_BYTES 14u
+#define BOLD_WIDTH 1.13 /* of bold letters, relative to regular ones */
 
 static bool continues_character(char byte)
 {
@@ -113,4 +115,55 @@ double sheet_put_lines(const struct sheet *s, const struct lines *lines, double 
         sheet_put_line(s, lines->all[i], lines->cut && i + 1 == lines->count, x,
                        top + (i + 0.5) * SHEET_LINE, how);
     return lines->count * SHEET_LINE;
+}
+
+/* ---- Types ----------------------------------------------------------------------------------- */
+
+double sheet_small(const struct sheet *s)
+{
+    return s->has_small_type ? SHEET_SMALL : 1;
+}
+
+/* A terminal has only one type. */
+static double size_of(const struct sheet *s, struct type type)
+{
+    return s->cells || type.size == 0 ? 1 : type.size;
+}
+
+static double stretch_of(const struct sheet *s, struct type type)
+{
+    return size_of(s, type) * (type.is_bold && !s->cells ? BOLD_WIDTH : 1);
+}
+
+/* canvas_write() defines `bold` and `font_size`. */
+static struct phrase words_of(const struct sheet *s, struct type type, const char *align)
+{
+    if (s->cells)
+        return phrase_format("%s", align);
+    return phrase_format("%s font %ssprintf(',%%.1f', %.2f * font_size) tc rgb '%s'", align,
+                         type.is_bold ? "bold." : "", size_of(s, type),
+                         type.colour != NULL ? type.colour : COLOUR_INK);
+}
+
+double sheet_text_width(const struct sheet *s, const char *text, struct type type)
+{
+    return letters_width(text, strlen(text), s->cells) * stretch_of(s, type);
+}
+
+void sheet_put_text(const struct sheet *s, const char *text, struct type type, double x, double y,
+                    const char *align)
+{
+    sheet_put_line(s, (struct line){text, strlen(text)}, false, x, y,
+                   words_of(s, type, align).text);
+}
+
+double sheet_put_paragraph(const struct sheet *s, const char *text, struct type type, double x,
+                           double top, double width)
+{
+    const struct lines lines = letters_wrap(text, width / stretch_of(s, type), LINES_MAX, s->cells);
+    const double step = SHEET_LINE * size_of(s, type);
+    for (unsigned i = 0; i < lines.count; i++)
+        sheet_put_line(s, lines.all[i], lines.cut && i + 1 == lines.count, x,
+                       top + (i + 0.5) * step, words_of(s, type, "left").text);
+    return lines.count * step;
 }

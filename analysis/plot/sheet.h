@@ -31,13 +31,37 @@ struct lines {
 struct lines letters_wrap(const char *text, double width, unsigned most, bool cells);
 
 #define SHEET_LINE 1.25 /* from one line of text to the next */
-#define SHEET_EDGE 0.4  /* stays empty at the left and the right */
+#define SHEET_EDGE 0.6  /* stays empty at the left and the right */
 
 struct sheet {
     FILE *out; /* takes gnuplot's commands; NULL: only measure */
     double width, height;
-    bool cells; /* it is a terminal, where all heights are whole lines */
+    bool cells;          /* it is a terminal, where all heights are whole lines */
+    bool is_narrow;      /* at most 8.5 cm, or below 600 pixels: panels stand below each other */
+    bool has_small_type; /* SHEET_SMALL still gives at least 7 pt */
+    bool is_short;       /* its given height leaves no room for the set-up and for many notes */
 };
+
+#define SHEET_SMALL 0.87 /* the size of the type of footers and glosses */
+
+/* The look of a text. All zero is the usual one. */
+struct type {
+    double size;        /* relative to the sheet's font; 0: 1 */
+    const char *colour; /* "#RRGGBB"; NULL: COLOUR_INK */
+    bool is_bold;
+};
+
+/* SHEET_SMALL, or 1 where that would be illegible. */
+double sheet_small(const struct sheet *s);
+/* The width of a text in this type. */
+double sheet_text_width(const struct sheet *s, const char *text, struct type type);
+/* Writes one line. `y` is its middle; `align` is "left", "center" or "right". */
+void sheet_put_text(const struct sheet *s, const char *text, struct type type, double x, double y,
+                    const char *align);
+/* Writes a text flush left, in as many lines of `width` as it needs. Returns their height. NULL is
+ * an empty text. */
+double sheet_put_paragraph(const struct sheet *s, const char *text, struct type type, double x,
+                           double top, double width);
 
 /* A little room between two parts. */
 double sheet_gap(const struct sheet *s);

@@ -13,5 +13,5 @@ if (GPVAL_TERM eq "dumb") {
              linecolor rgb variable fillstyle solid 0.45 border, \
          $marks using (only(0)):4:($7 + 0x60000000) with points pointtype 7 pointsize 0.55 * dot \
              linecolor rgb variable, \
-         $marks using (only(2)):($4 - $5):(0):($5 + $6) with vectors nohead linetype 5
+         $marks using (only(2)):($4 - $5):(0):($5 + $6) with vectors nohead linetype 1 linecolor rgb black linewidth 1.2
 }

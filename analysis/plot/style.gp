@@ -2,8 +2,7 @@
 # Each curve also has its own dashes and shape, so that a picture can be read in grey.
 # Conclave has placed the axes, the title and the legend; a script draws only the data.
 set encoding utf8
-blue = colours[1]; vermillion = colours[2]; green = colours[3]; purple = colours[4]
-black = colours[5]; olive = colours[6]; sky = colours[7]; grey = colours[8]
+black = '#1B1F24'; grey = '#777777'
 # All shapes are filled, because a hollow one marks a lower bound. A terminal shows shapes as letters.
 array shapes[6] = [7, 5, 9, 13, 15, 11]
 has_letters = GPVAL_TERM eq "dumb"
@@ -12,14 +11,14 @@ ring = has_letters ? 26 : 6
 diamond = has_letters ? 24 : 12
 outline = has_letters ? 25 : 4
 hollow(n) = has_letters ? outline : shape(n)
-set linetype 1 linecolor rgb blue       linewidth 1.6 dashtype solid        pointtype shape(1) pointsize dot
-set linetype 2 linecolor rgb vermillion linewidth 1.6 dashtype (8,4)        pointtype shape(2) pointsize dot
-set linetype 3 linecolor rgb green      linewidth 1.6 dashtype (2,3)        pointtype shape(3) pointsize dot
-set linetype 4 linecolor rgb purple     linewidth 1.6 dashtype (8,3,2,3)    pointtype shape(4) pointsize dot
-set linetype 5 linecolor rgb black      linewidth 1.2 dashtype solid        pointtype shape(5) pointsize dot
-set linetype 6 linecolor rgb olive      linewidth 1.6 dashtype (4,4)        pointtype shape(6) pointsize dot
-set linetype 7 linecolor rgb sky        linewidth 1.6 dashtype (14,4)       pointtype shape(7) pointsize dot
-set linetype 8 linecolor rgb grey       linewidth 1.6 dashtype (6,3,2,3,2,3) pointtype shape(8) pointsize dot
+set linetype 1 linecolor rgb colours[1] linewidth 1.6 dashtype solid        pointtype shape(1) pointsize dot
+set linetype 2 linecolor rgb colours[2] linewidth 1.6 dashtype (8,4)        pointtype shape(2) pointsize dot
+set linetype 3 linecolor rgb colours[3] linewidth 1.6 dashtype (2,3)        pointtype shape(3) pointsize dot
+set linetype 4 linecolor rgb colours[4] linewidth 1.6 dashtype (8,3,2,3)    pointtype shape(4) pointsize dot
+set linetype 5 linecolor rgb colours[5] linewidth 1.6 dashtype (12,3,2,3)   pointtype shape(5) pointsize dot
+set linetype 6 linecolor rgb colours[6] linewidth 1.6 dashtype (4,4)        pointtype shape(6) pointsize dot
+set linetype 7 linecolor rgb colours[7] linewidth 1.6 dashtype (14,4)       pointtype shape(7) pointsize dot
+set linetype 8 linecolor rgb colours[8] linewidth 1.6 dashtype (6,3,2,3,2,3) pointtype shape(8) pointsize dot
 do for [i = 8:23] {
     set linetype i + 1 linecolor rgb colours[i % 8 + 1] linewidth 1.6 dashtype i / 8 + 1 \
         pointtype shape(i + 1) pointsize dot

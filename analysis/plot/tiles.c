@@ -116,7 +116,7 @@ static double write_all(const struct sheet *s, const struct tiles *t, double top
 
 double tiles_write(const struct sheet *s, const struct tiles *t, double top, double height)
 {
-    const struct sheet measure = {NULL, s->width, s->height, s->cells};
+    const struct sheet measure = {.width = s->width, .height = s->height, .cells = s->cells};
     const double least = write_all(&measure, t, 0, 0);
     return write_all(s, t, top, fmax(height - least, 0) / t->rows);
 }

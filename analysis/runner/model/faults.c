@@ -13,6 +13,7 @@
 #define FAULTS_MAX 8u
 #define HICCUPS_MAX 4u
 #define GROUPS_MAX 12u
+#define BRIEF_FAULTS_MAX 3u /* a brief only counts more */
 
 /* ---- What happens ---------------------------------------------------------------------------- */
 
@@ -315,6 +316,12 @@ static sim_ns end_of(const struct scenario *s, const struct fault_spec *f)
     return f->until > 0 && f->until < s->duration ? f->until : s->duration;
 }
 
+static const char *gap_of(const struct model *m, const struct fault_spec *f)
+{
+    return f->gaps != NULL ? TEXT(m, "%s on average", phrase_time(f->at.min).text)
+                           : TEXT(m, "%s", model_range(f->at).text);
+}
+
 static const char *how_often(const struct model *m, const struct fault_spec *f)
 {
     const struct scenario *s = m->s;
@@ -324,8 +331,7 @@ static const char *how_often(const struct model *m, const struct fault_spec *f)
     const bool is_exact = has_fixed_gap && first.min == first.max;
     const double gaps = ((double) end - middle(first)) / middle(f->at);
     const double count = fmax(is_exact ? ceil(gaps) : round(gaps + 0.5), 0);
-    const char *every = f->gaps != NULL ? TEXT(m, "%s on average", phrase_time(f->at.min).text)
-                                        : TEXT(m, "%s", model_range(f->at).text);
+    const char *every = gap_of(m, f);
     if (s->ends_with_steps)
         return TEXT(m, "every %s", every);
     return TEXT(m, "%s, every %s",
@@ -409,6 +415,15 @@ static void write_hiccups(struct model *m)
         model_line(m, "and %u more", count - HICCUPS_MAX);
 }
 
+static const char *chaos_amount(const struct model *m)
+{
+    const struct chaos *chaos = &m->s->chaos;
+    return TEXT(m, "%s%s%s", chaos->subset ? "up to " : "",
+                phrase_counted(chaos->faults, "random fault").text,
+                chaos->lasting == CHAOS_RANGE ? TEXT(m, " of %s", model_range(chaos->range).text)
+                                              : "");
+}
+
 static void write_chaos(struct model *m)
 {
     const struct chaos *chaos = &m->s->chaos;
@@ -417,11 +432,7 @@ static void write_chaos(struct model *m)
         kinds = model_join(m, kinds, ", ", fault_kinds[chaos->kinds[i]]->name);
     m->label = "chaos";
     if (chaos->faults > 0)
-        model_line(m, "%s%s%s: %s", chaos->subset ? "up to " : "",
-                   phrase_counted(chaos->faults, "random fault").text,
-                   chaos->lasting == CHAOS_RANGE ? TEXT(m, " of %s", model_range(chaos->range).text)
-                                                 : "",
-                   kinds);
+        model_line(m, "%s: %s", chaos_amount(m), kinds);
 }
 
 void model_faults(struct model *m)
@@ -435,4 +446,35 @@ void model_faults(struct model *m)
     m->label = "steps";
     if (m->s->step_count > 0)
         model_line(m, "%u, with %s", m->s->step_count, phrase_counted(faults, "fault").text);
+}
+
+/* ---- In brief -------------------------------------------------------------------------------- */
+
+static const char *fault_briefly(const struct model *m, const struct fault_spec *f, bool with_times)
+{
+    const bool has_length = with_times && (f->has_for || f->while_leading);
+    const char *what = what_happens(m, f, has_length ? length_of(m, f) : "");
+    if (strcmp(fault_kinds[f->kind]->name, "partition") == 0) /* its words are only its groups */
+        what = TEXT(m, "a partition (%s)", what);
+    if (!f->recurring)
+        return what;
+    if (!with_times || f->when != NULL)
+        return TEXT(m, "%s, repeatedly", what);
+    return TEXT(m, "%s, every %s", what, gap_of(m, f));
+}
+
+const char *model_faults_briefly(const struct model *m, bool with_times)
+{
+    const struct scenario *s = m->s;
+    const char *text = "";
+    if (s->fault_count > BRIEF_FAULTS_MAX)
+        text = TEXT(m, "%u faults", s->fault_count);
+    for (uint32_t i = 0; i < s->fault_count && s->fault_count <= BRIEF_FAULTS_MAX; i++) {
+        const struct fault_spec *f = &s->faults[i];
+        const bool follows = i > 0 && !f->recurring && !f[-1].recurring && f->at.min > f[-1].at.max;
+        text = model_join(m, text, follows ? ", then " : "; ", fault_briefly(m, f, with_times));
+    }
+    if (s->chaos.faults > 0)
+        text = model_join(m, text, "; ", chaos_amount(m));
+    return s->hiccup_count > 0 ? model_join(m, text, "; ", "hiccups") : text;
 }

@@ -282,3 +282,30 @@ const char *model_text(struct arena *arena, const struct scenario *scenario)
     text_fit(builder_open(&fitted, arena), text, MODEL_COLUMNS);
     return builder_close(&fitted);
 }
+
+/* ---- In brief -------------------------------------------------------------------------------- */
+
+static const char *latency_briefly(const struct model *m)
+{
+    for (uint32_t i = 0; i < m->s->link_count; i++)
+        if (m->s->links[i].conditions.has_latency)
+            return "";
+    return TEXT(m, "latency %s", model_distribution(m, &m->s->network.latency));
+}
+
+struct model_brief model_brief(struct arena *arena, const struct scenario *s)
+{
+    const struct model m = {s, scenario_tree(s), .arena = arena};
+    const bool has_timeout = model_has_failure_timeout(&m);
+    return (struct model_brief){
+        .faults = model_faults_briefly(&m, true),
+        .untimed_faults = model_faults_briefly(&m, false),
+        .facts
+        = {[FACT_DESIGN] = TEXT(&m, "%s", *s->system != '\0' ? s->system : s->algorithm->title),
+           [FACT_NODES] = TEXT(&m, "%s", phrase_counted(scenario_first_members(s), "node").text),
+           [FACT_TIMEOUT]
+           = has_timeout ? TEXT(&m, "timeout %s", model_time(s->failure_timeout).text) : "",
+           [FACT_LATENCY] = latency_briefly(&m),
+           [FACT_LOSS] = model_loss_briefly(&m)},
+        .duration = s->ends_with_steps ? "" : TEXT(&m, "%s", model_time(s->duration).text)};
+}

@@ -10,4 +10,23 @@
  * names from the user, so print it through text_out(), or escape it. */
 const char *model_text(struct arena *arena, const struct scenario *scenario);
 
+/* The parts of a brief, in the order in which a sentence lists them. */
+enum model_fact {
+    FACT_DESIGN,  /* the system, or else the algorithm */
+    FACT_NODES,   /* "5 nodes" */
+    FACT_TIMEOUT, /* "timeout 1 s" */
+    FACT_LATENCY, /* "latency 1..5 ms", if all links have it */
+    FACT_LOSS,    /* "2 % loss" */
+    FACT_COUNT
+};
+
+/* The same model in a few words, for the subtitle of a plot. "": there is nothing to say. */
+struct model_brief {
+    const char *faults;         /* "the leader crashes for 30 s, then n2 pauses for 1 s" */
+    const char *untimed_faults; /* the same without their lengths and intervals */
+    const char *facts[FACT_COUNT];
+    const char *duration; /* of a run */
+};
+struct model_brief model_brief(struct arena *arena, const struct scenario *scenario);
+
 #endif

@@ -263,6 +263,19 @@ static void write_messages(struct model *m)
         model_line(m, "and %u more", count - LOSSES_MAX);
 }
 
+const char *model_loss_briefly(const struct model *m)
+{
+    const struct scenario *s = m->s;
+    for (uint32_t i = 0; i < s->link_count; i++) {
+        const struct link_conditions *own = &s->links[i].conditions;
+        if (own->has_burst || (own->has_loss && own->loss != s->network.loss))
+            return "loss that depends on the link";
+    }
+    if (s->network.has_burst)
+        return "loss in bursts";
+    return s->network.loss > 0 ? TEXT(m, "%s loss", model_rate(s->network.loss).text) : "";
+}
+
 /* ---- Topology -------------------------------------------------------------------------------- */
 
 #define LABELS_SHOWN_MAX 8u

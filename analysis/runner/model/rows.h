@@ -61,4 +61,10 @@ void model_settings(struct model *m);
 void model_faults(struct model *m);
 void model_origins(struct model *m);
 
+/* Whether `failure_timeout` sets the timeout of the algorithm. */
+bool model_has_failure_timeout(const struct model *m);
+/* For model_brief(): all faults in one clause, and the packet loss; "" for none. */
+const char *model_faults_briefly(const struct model *m, bool with_times);
+const char *model_loss_briefly(const struct model *m);
+
 #endif

@@ -135,6 +135,13 @@ static void write_overrides(struct model *m, const struct translation *t)
     }
 }
 
+bool model_has_failure_timeout(const struct model *m)
+{
+    const struct algorithm *a = m->s->algorithm;
+    return a->scaled_times != NULL
+           && failure_timeout_behind(m->root, a, a->scaled_times->option) != NULL;
+}
+
 void model_settings(struct model *m)
 {
     const struct scenario *s = m->s;
@@ -153,8 +160,7 @@ void model_settings(struct model *m)
             add_options(m, &l, guest->algorithm, guest->config);
     }
     const struct scaled_time *scaled = s->algorithm->scaled_times;
-    const bool is_scaled
-        = scaled != NULL && failure_timeout_behind(m->root, s->algorithm, scaled->option) != NULL;
+    const bool is_scaled = model_has_failure_timeout(m);
     m->label = "times";
     model_line(m, "%s%s", l.times,
                is_scaled ? TEXT(m, " (from " FAILURE_TIMEOUT_KEY " %s)",

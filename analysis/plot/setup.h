@@ -1,0 +1,15 @@
+/* The subtitle of a plot: its faults and its set-up, in the words of `conclave check`. It states
+ * only what all runs have in common; the axes and the names show the rest. */
+#ifndef CONCLAVE_PLOT_SETUP_H
+#define CONCLAVE_PLOT_SETUP_H
+
+#include "analysis/plot/chart.h"
+#include "analysis/plot/runs.h"
+
+/* Sets chart->faults and chart->setup, unless a scenario cannot be rebuilt. `shown` are the runs in
+ * the picture, at least one. With `counts_runs`, it also says how many runs each variant has.
+ * False: *failure says why. */
+bool setup_describe(struct database *database, const struct plot_runs *shown, bool counts_runs,
+                    struct chart *chart, struct failure *failure);
+
+#endif
