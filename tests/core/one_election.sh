@@ -45,6 +45,8 @@ says 'convergence_rounds'
 omits 'owntime'
 ends_with 0 compare sizes.db --format latex
 says 'lection messages' 'onvergence rounds'
+ends_with 0 compare sizes.db --json
+holds "j ->> '\$[0].metric' = 'downtime.mean' AND j ->> '\$[#-3].metric' = 'election_messages' AND j ->> '\$[#-1].metric' = 'convergence_time'"
 ends_with 0 plot sizes.db --csv sizes.csv
 [ "$(csv_metrics sizes.csv)" = "messages_per_second ${costs[*]}" ] || fail "the CSV has $(csv_metrics sizes.csv)"
 draws sizes.db
@@ -82,6 +84,7 @@ says 'Election messages' 'Split brain'
 sweeps failover.db manual.yaml --vary algorithm=bully,ring --set "$failover"
 says downtime
 omits convergence
+ends_with 0 compare failover.db --json && omits convergence
 sqlite3 list.db "DELETE FROM metric WHERE name LIKE 'convergence%' OR name = 'election_messages'"
 ends_with 0 compare list.db
 says downtime

@@ -50,6 +50,24 @@ ends_with 0 run one.yaml "${flooding[@]}" --db graph.db
 rm petersen.txt
 ends_with 0 replay graph.db 1 --program 'python3 floodmax.py'
 
+# ---- A study of one election is recognised without its program ----
+is_study() { # DB
+    ends_with 0 compare "$1" && says convergence rounds && omits downtime
+    ends_with 0 compare "$1" --json && says '"election_messages"' '"convergence_rounds"'
+    ends_with 0 plot "$1" --csv - && says convergence_rounds
+}
+flood=(--program 'python3 floodmax.py' --set cluster.nodes=4 --runs 1)
+ends_with 0 sweep one.yaml "${flood[@]}" --vary network.topology=line,star --db shapes.db
+is_study shapes.db
+sed 's/latency: 1ms/&, topology: ring/' one.yaml >written.yaml
+ends_with 0 sweep written.yaml "${flood[@]}" --vary network.latency=1ms,2ms --db written.db
+is_study written.db
+ends_with 0 sweep one.yaml "${flood[@]}" --vary network.latency=1ms,2ms --db plain.db
+ends_with 0 compare plain.db && omits convergence
+# Runs with services have no values of convergence.
+sqlite3 shapes.db "UPDATE metric SET value = NULL WHERE name LIKE 'convergence%'"
+ends_with 0 compare shapes.db && omits convergence
+
 # ---- A file gives the size, also to a test in a suite, and to a shipped scenario from the current folder ----
 printf '%s\n' '10: 20 70' '20: 30' '30: 70' >square.txt
 printf '%s\n' '3 3' '0 1' '1 2' '2 0' >triangle.txt

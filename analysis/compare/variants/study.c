@@ -3,6 +3,9 @@
 #include <string.h>
 
 #include "analysis/compare/variants/contenders.h"
+#include "analysis/store/stored_scenario.h"
+#include "scenarios/language/read/graft.h"
+#include "scenarios/language/read/variants.h"
 #include "sim/observe/convergence.h"
 
 #define ROUNDS "convergence_rounds"
@@ -22,12 +25,31 @@ bool study_suits_election(const struct scenario *s)
     return (scenario_has_topology(s) || s->campaigns == CAMPAIGNS_MANUAL) && convergence_applies(s);
 }
 
+static const struct yaml *stored_value(struct stored_scenario *stored, const char *key)
+{
+    struct stored_run *run = &stored->run;
+    struct reader r = {.arena = &run->arena,
+                       .diagnostics = &stored->wrong,
+                       .root = document_tree(stored->document)};
+    return overridden_value(&r, key, run->overrides, run->override_count);
+}
+
+bool study_text_suits_election(struct stored_scenario *stored)
+{
+    if (stored->document == NULL)
+        return false;
+    const struct yaml *campaigns = stored_value(stored, "campaigns");
+    if (campaigns != NULL && campaigns->kind == YAML_SCALAR
+        && strcmp(campaigns->text, "manual") == 0)
+        return true;
+    return yaml_find(stored_value(stored, "network"), "topology", NULL) != NULL;
+}
+
 static bool is_of_one_election(const struct contenders *all)
 {
     bool is_suited = false;
     for (const struct contender *c = all->all; c < all->all + all->count; c++) {
-        const bool has_lost_leader = c->sums.downtime > 0 || c->sums.write_outage > 0;
-        if (!c->traits.has_convergence || has_lost_leader)
+        if (c->sums.downtime > 0 || c->sums.write_outage > 0)
             return false;
         is_suited |= c->traits.suits_election;
     }
@@ -43,22 +65,32 @@ static bool has_no_downtime(const struct contenders *all)
     return true;
 }
 
-/* Runs before 0.13.0 lack the metrics, so they keep their tables. False with *failure. */
-static bool read_election(struct database *database, const struct run_groups *groups,
-                          struct study *into, struct failure *failure)
+static bool read_metric(struct database *database, const struct run_groups *groups,
+                        const char *name, struct table *into, struct failure *failure)
 {
-    struct table rounds = {0};
-    const bool good = table_read(database, &metric_infos[metric_find(ROUNDS, strlen(ROUNDS))],
-                                 groups, &rounds, failure);
-    bool is_stored = good, has_rounds = false;
-    for (size_t i = 0; good && i < rounds.count; i++) {
-        is_stored &= rounds.rows[i].runs > 0;
+    return table_read(database, &metric_infos[metric_find(name, strlen(name))], groups, into,
+                      failure);
+}
+
+/* Runs before 0.13.0 lack the metrics, so they keep their tables. So do runs with services, which
+ * have no values: that tells them apart if their scenario is unknown. False with *failure. */
+static bool read_election(struct database *database, const struct run_groups *groups,
+                          const struct contenders *all, struct study *into, struct failure *failure)
+{
+    struct table times = {0}, rounds = {0};
+    const bool good = read_metric(database, groups, "convergence_time", &times, failure)
+                      && read_metric(database, groups, ROUNDS, &rounds, failure);
+    bool is_measured = good, has_rounds = false;
+    for (size_t i = 0; good && i < times.count; i++) {
+        const bool applies = all->all[i].traits.has_convergence || times.rows[i].count > 0;
+        is_measured &= times.rows[i].runs > 0 && applies;
         has_rounds |= rounds.rows[i].count > 0;
     }
+    table_free(&times);
     table_free(&rounds);
-    if (is_stored && has_rounds)
+    if (is_measured && has_rounds)
         *into = (struct study){STUDY_OF_ELECTION, LIST(with_rounds)};
-    else if (is_stored)
+    else if (is_measured)
         *into = (struct study){STUDY_OF_ELECTION, LIST(without_rounds)};
     return good;
 }
@@ -69,5 +101,5 @@ bool study_read(struct database *database, const struct run_groups *groups,
     *into = (struct study){0};
     if (all->count > 1 && has_no_downtime(all))
         *into = (struct study){STUDY_OF_MESSAGES, LIST(messages)};
-    return !is_of_one_election(all) || read_election(database, groups, into, failure);
+    return !is_of_one_election(all) || read_election(database, groups, all, into, failure);
 }

@@ -21,9 +21,13 @@ struct study { /* all zero: of outages */
 };
 
 struct contenders;
+struct stored_scenario;
 
 /* Whether the scenario has a topology or `campaigns: manual`, and no services. */
 bool study_suits_election(const struct scenario *s);
+/* For a stored scenario that cannot be rebuilt, as without its program: whether its text and its
+ * settings have a topology or `campaigns: manual`. */
+bool study_text_suits_election(struct stored_scenario *stored);
 /* The metrics of one election. */
 extern const struct text_list study_election_metrics;
 
