@@ -66,12 +66,60 @@ static void print_exit_statuses(FILE *out)
         out);
 }
 
-static void print_overview(void)
+#define INTRODUCTION                                                                               \
+    "Conclave is a deterministic discrete-event simulator for leader election.\n\n"                \
+    "Usage: conclave COMMAND [ARGUMENT…] [OPTION…]\n"
+
+/* The commands of the four uses, in the order of their use. The first of each has the heading. */
+static const struct {
+    const char *name, *use;
+} core[] = {
+    {"init", "Run a scenario:"},
+    {"run", NULL},
+    {"hunt", "Reproduce a storm from its seed:"},
+    {"why", NULL},
+    {"sweep", "Compare algorithms:"},
+    {"compare", NULL},
+    {"plot", NULL},
+    {"check", "Test in CI, with `conclave run FOLDER`:"},
+    {"fuzz", NULL},
+};
+
+static bool is_core(const struct command *command)
+{
+    for (size_t i = 0; i < sizeof core / sizeof *core; i++)
+        if (strcmp(core[i].name, command->name) == 0)
+            return true;
+    return false;
+}
+
+/* Fits 24 lines of 80 columns, the prompt included. */
+static void print_core(void)
+{
+    text_line(INTRODUCTION);
+    for (size_t i = 0; i < sizeof core / sizeof *core; i++) {
+        if (core[i].use != NULL)
+            text_line(core[i].use);
+        text_print_beside(phrase_format("  %s", core[i].name).text,
+                          command_find(core[i].name)->about, 11, 69);
+    }
+    struct arena arena = {0};
+    const char *others = "";
+    for (const struct command *const *c = commands; *c != NULL; c++)
+        if (!is_core(*c))
+            others
+                = arena_format(&arena, "%s%s%s", others, *others == '\0' ? "" : ", ", (*c)->name);
+    text_line("");
+    text_print_beside("Others:", others, 11, 69);
+    text_line("First run: conclave run quickstart\n"
+              "More:      conclave help COMMAND, or conclave help --all");
+    arena_free(&arena);
+}
+
+static void print_all(void)
 {
     FILE *out = text_out();
-    fputs("Conclave is a deterministic discrete-event simulator for leader election.\n\n"
-          "Usage: conclave COMMAND [ARGUMENT…] [OPTION…]\n",
-          out);
+    fputs(INTRODUCTION, out);
     for (unsigned i = 0; commands[i] != NULL; i++) {
         if (i == 0 || strcmp(command_groups[i], command_groups[i - 1]) != 0)
             fprintf(out, "\n%s\n", command_groups[i]);
@@ -99,10 +147,12 @@ static enum exit_status run(struct cli *cli)
         return EXIT_USAGE;
     if (format->given && strcmp(format->text, "man") == 0)
         manual_print(command, stdout);
-    else if (command == NULL)
-        print_overview();
-    else
+    else if (command != NULL)
         command_print_help(command);
+    else if (cli_given(cli, &option_all))
+        print_all();
+    else
+        print_core();
     return EXIT_WELL;
 }
 
@@ -110,10 +160,11 @@ const struct command help_command = {
     .name = "help",
     .arguments = "[COMMAND]",
     .arguments_max = 1,
-    .about = "list all commands, or explain one",
+    .about = "list the commands, or explain one",
     .example = "conclave help run",
     .options
-    = OPTIONS(TAKES_AS(option_format, "FORMAT", "text or man, a manual page; default text")),
+    = OPTIONS(TAKES_AS(option_all, NULL, "describe all commands, and the exit statuses"),
+              TAKES_AS(option_format, "FORMAT", "text or man, a manual page; default text")),
     .run = run,
 };
 

@@ -61,7 +61,7 @@ status=$(cat "$work/status")
 [ "$status" = 141 ] || fail "a trace for nobody: status $status" "$work/err"
 [ ! -s "$work/err" ] || { cat "$work/err"; exit 1; }
 
-"$conclave" help | sed -n 's/^  conclave \([a-z]*\) .*/\1/p' | sort >"$work/commands"
+"$conclave" help --all | sed -n 's/^  conclave \([a-z]*\) .*/\1/p' | sort >"$work/commands"
 sort -u "$work/tried" | comm -23 "$work/commands" - >"$work/untried"
 [ ! -s "$work/untried" ] || fail "commands that nothing tries:" "$work/untried"
 echo "every command ends quietly"

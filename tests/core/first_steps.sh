@@ -24,8 +24,15 @@ ends_with 3 init missing/a.yaml && says 'No such file'
 
 # ---- The help ----
 ends_with 0 -h && says 'deterministic discrete-event simulator for leader election'
-first=$(sed -n '/^Common commands/,/^$/s/^  conclave \([a-z]*\) .*/\1/p' out | xargs)
-[ "$first" = 'init run why sweep compare plot fuzz review' ] || fail "the common commands are: $first"
+[ "$(wc -l <out)" -lt 24 ] && [ "$(wc -L <out)" -le 80 ] || fail "the help and a prompt do not fit one screen"
+first=$(sed -n 's/^  \([a-z]\+\) .*/\1/p' out | xargs)
+[ "$first" = 'init run hunt why sweep compare plot check fuzz' ] || fail "the main commands are: $first"
+mv out short.txt
+ends_with 0 help --all && says 'Exit status'
+for command in $("$conclave" completion words -- '' | cut -f1); do
+    grep -qw "$command" short.txt || fail "the help does not name $command"
+    matches "^  conclave $command "
+done
 ends_with 0 help run && cp out help.txt
 ends_with 0 run -h && cmp out help.txt
 refuses 'name a stored run by its id' replay a.db --seed 7

@@ -43,4 +43,5 @@ for name in raft etcd sweep language json database changes; do fits describe $na
 fits describe changes --all
 fits describe
 fits help
+fits help --all
 [ -z "$(grep ':$' "$work/said" | sort | uniq -d)" ] || fail "a group of the help appears twice"
