@@ -16,6 +16,7 @@ enum file_standing {
     UNDECIDED,
     PASSED,
     WARNED,
+    WITHOUT_GOALS,
     SKIPPED,
     STANDINGS
 };
@@ -29,6 +30,7 @@ static const struct {
     [UNDECIDED] = {"UNDECIDED", "undecided"},
     [WARNED] = {"WARN", "of them with warnings"},
     [PASSED] = {"PASS", "passed"},
+    [WITHOUT_GOALS] = {"NO EXPECTATIONS", "without expectations"},
     [SKIPPED] = {"SKIP", "skipped"},
 };
 
@@ -40,6 +42,8 @@ static enum file_standing standing_of(const struct suite_case *c)
         return c->outcome == SUITE_WRONG ? WITH_ERRORS : SKIPPED;
     if (c->checks.is_undecided)
         return UNDECIDED;
+    if (c->runs > 0 && !c->verdict.has_goals) /* `check` runs nothing */
+        return WITHOUT_GOALS;
     return c->verdict.list.marked[MARK_WARN] > 0 ? WARNED : PASSED;
 }
 
@@ -132,6 +136,8 @@ void suite_print_result(const struct suite_report *r, struct arena *arena, enum 
         check_print_result(out, MARK_FAIL, "FAILED", rest);
     else if (counts[UNDECIDED] > 0)
         check_print_result(out, MARK_UNDECIDED, "UNDECIDED", rest);
+    else if (counts[PASSED] == 0 && counts[WITHOUT_GOALS] > 0)
+        check_print_result(out, MARK_NOTE, "NO EXPECTATIONS", rest);
     else
         check_print_result(out, counts[WARNED] > 0 ? MARK_WARN : MARK_PASS, "PASSED", rest);
 }
