@@ -1,6 +1,7 @@
 #include "analysis/run/events.h"
 
 #include <math.h>
+#include <string.h>
 
 #include "analysis/base/array.h"
 #include "analysis/base/text.h"
@@ -9,6 +10,8 @@
 #include "analysis/runner/summary/fault_words.h"
 #include "analysis/runner/summary/happenings.h"
 #include "scenarios/language/text/wording.h"
+#include "sim/assert.h"
+#include "sim/cluster/times.h"
 #include "sim/steps/step.h"
 
 #define NO_EVENT SIZE_MAX
@@ -29,6 +32,7 @@ struct listed_event {
     enum event_kind kind;
     const struct happening *happening; /* or, for a split brain, the next one */
     const struct overlap_row *overlap;
+    sim_ns stale; /* of a step-down: see stale_time() */
     bool is_shown;
 };
 
@@ -59,10 +63,35 @@ static enum event_kind kind_of(const struct happening *h)
     }
 }
 
-/* A storm hides all leaders but the one that outlasts it. A crash or a successor implies a
- * step-down. */
-static bool is_news(const struct run_result *r, const struct happening *h, sim_ns storm_end)
+static bool has_split_brain(const struct run_result *r, const struct leadership_row *l)
 {
+    for (const struct overlap_row *o = r->overlaps; o < r->overlaps + r->overlap_count; o++) {
+        const bool takes_part = o->older == l->node || o->newer == l->node;
+        if (o->is_split_brain && takes_part && o->begin < l->end && o->end > l->begin)
+            return true;
+    }
+    return false;
+}
+
+/* For how long a leader kept its role after its successor had won. 0 if that was only a handover,
+ * or if the leader was not stale: it could commit, or it became the newest leader again. */
+static sim_ns stale_time(const struct run_record *record, uint32_t index)
+{
+    const struct run_result *r = &record->result;
+    const struct leadership_row *l = &r->leaderships[index];
+    if (index + 1 == r->leadership_count || l->end - l[1].begin <= times_handover(record->scenario))
+        return 0;
+    for (uint32_t i = 0; i < r->comeback_count; i++)
+        if (r->comebacks[i] >= l[1].begin && r->comebacks[i] < l->end)
+            return 0;
+    return l[1].term < l->term || has_split_brain(r, l) ? 0 : l->end - l[1].begin;
+}
+
+/* A storm hides all leaders but the one that outlasts it. A crash or a handover implies a
+ * step-down. */
+static bool is_news(const struct run_record *record, const struct happening *h, sim_ns storm_end)
+{
+    const struct run_result *r = &record->result;
     if (h->kind != LEADERSHIP_BEGAN && h->kind != LEADERSHIP_ENDED)
         return h->kind != LEADERSHIP_WENT_ON;
     const struct leadership_row *l = &r->leaderships[h->index];
@@ -70,8 +99,10 @@ static bool is_news(const struct run_result *r, const struct happening *h, sim_n
         return false;
     if (h->kind == LEADERSHIP_BEGAN || work_kill_at(r, l->node, l->end) != NULL)
         return true;
+    if (l->end_reason == LEADERSHIP_CRASH || l->end_reason == LEADERSHIP_STOP)
+        return false;
     const bool has_successor = h->index + 1 < r->leadership_count && l[1].begin <= l->end;
-    return !has_successor && l->end_reason != LEADERSHIP_CRASH && l->end_reason != LEADERSHIP_STOP;
+    return !has_successor || stale_time(record, h->index) > 0;
 }
 
 static void gather(struct events *e)
@@ -88,16 +119,37 @@ static void gather(struct events *e)
                 ARRAY_APPEND(&e->arena, e->all, e->count,
                              (struct listed_event){row->begin, EVENT_SPLIT_BRAIN, .overlap = row});
         }
-        if (i == count || !is_news(r, &all[i], storm_end))
+        if (i == count || !is_news(e->record, &all[i], storm_end))
             continue;
         if (all[i].kind == STORM_BEGAN)
             storm_end = r->storms[all[i].index].end;
+        const sim_ns stale
+            = all[i].kind == LEADERSHIP_ENDED ? stale_time(e->record, all[i].index) : 0;
         ARRAY_APPEND(&e->arena, e->all, e->count,
-                     (struct listed_event){at, kind_of(&all[i]), .happening = &all[i]});
+                     (struct listed_event){at, kind_of(&all[i]), &all[i], .stale = stale});
     }
 }
 
 /* ---- Which events get a line ----------------------------------------------------------------- */
+
+/* The step-down of a stale leader must not hide a fault or a leader. So these get only the spare
+ * lines, and the longest come first. If the list folds anyway, they compete like other events. */
+static void drop_surplus_step_downs(struct events *e)
+{
+    size_t others = 0;
+    for (size_t i = 0; i < e->count; i++)
+        others += e->all[i].stale == 0;
+    while (others <= e->lines_max && e->count > e->lines_max) {
+        size_t shortest = NO_EVENT;
+        for (size_t i = 0; i < e->count; i++)
+            if (e->all[i].stale > 0
+                && (shortest == NO_EVENT || e->all[i].stale < e->all[shortest].stale))
+                shortest = i;
+        sim_assert(shortest != NO_EVENT);
+        e->count--;
+        memmove(&e->all[shortest], &e->all[shortest + 1], (e->count - shortest) * sizeof *e->all);
+    }
+}
 
 static struct sim_range worst_incident(const struct run_result *r, const struct problem_table *t)
 {
@@ -190,6 +242,8 @@ static void write_event(FILE *out, const struct events *e, const struct listed_e
                 phrase_counted(storm->rounds, "round").text, phrase_count(storm->won).text);
     } else {
         happening_write(e->record, e->endings, h, out);
+        if (event->stale > 0)
+            fprintf(out, ", stale for %s", phrase_time(event->stale).text);
     }
 }
 
@@ -215,6 +269,7 @@ void events_print(FILE *out, const struct run_record *record, const struct endin
 {
     struct events e = {.record = record, .endings = endings, .lines_max = lines_max};
     gather(&e);
+    drop_surplus_step_downs(&e);
     const bool folds = e.count > lines_max;
     if (folds)
         choose(&e, worst_incident(&record->result, table));

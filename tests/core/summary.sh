@@ -69,3 +69,10 @@ ends_with 0 report storm.db -o storm.html
 inside storm.html matches 'data-topic="storms" class="problem".*in 3 of 3 runs'
 ends_with 0 report "$root/tests/released/0.6.0/sweep.db" -o old.html
 inside old.html says 'not measured'
+
+# ---- The screen has the step-down of a stale leader, but not that of a handover or a split brain ----
+printf '%s\n' 'algorithm: raft' 'cluster: {nodes: 3}' 'duration: 10s' 'faults: [{at: 2s, for: 5s, isolate: leader}]' >stale.yaml
+ends_with 0 run stale.yaml && matches 'stopped leading .*, stale for 4\.[0-9]+ s$'
+ends_with 0 run stale.yaml --set 'faults=[{at: 2s, campaign: follower}]' && omits 'stopped leading.*stale'
+ends_with 0 run stale.yaml --set algorithm=bully && says 'split brain of' && omits 'stale for'
+ends_with 0 run quickstart && says isolate pause && omits 'other event'
