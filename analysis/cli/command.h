@@ -116,6 +116,10 @@ bool cli_given(const struct cli *cli, const struct cli_option *option);
 bool cli_runs_are_auto(const struct cli *cli);
 const char *cli_text(const struct cli *cli, const struct cli_option *option);
 
+/* Replaces each --metric that names a distribution, such as `failover_time`, with its median, and
+ * with its p99 if `with_tail`. */
+void cli_expand_metrics(struct cli *cli, bool with_tail);
+
 /* Claims all files that the command line names (see claims.h). Fails after a message if an output
  * is also an input or another output, is a configuration, or cannot be written. */
 enum exit_status cli_claim_files(const struct cli *cli);

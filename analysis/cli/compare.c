@@ -128,6 +128,7 @@ static void suggest_against(const struct cli *cli)
 
 static enum exit_status run(struct cli *cli)
 {
+    cli_expand_metrics(cli, true);
     enum table_form form;
     struct view view;
     if (!form_of(cli, &form) || !cli_read_view(cli, obstacle_to_view(cli, form), &view))

@@ -10,6 +10,7 @@
 #include "scenarios/language/diagnostic.h"
 #include "scenarios/language/text/units.h"
 #include "scenarios/language/text/words.h"
+#include "sim/metrics.h"
 
 #define DEFINE_OPTION(name, ...) const struct cli_option option_##name = {__VA_ARGS__};
 SHARED_OPTIONS(DEFINE_OPTION)
@@ -217,6 +218,21 @@ static void append_each(struct arena *arena, struct option_value *value, const c
         text += length;
         if (text[strspn(text, ", ")] == '\0')
             return;
+    }
+}
+
+void cli_expand_metrics(struct cli *cli, bool with_tail)
+{
+    struct option_value *value = value_of(cli, &option_metric);
+    const struct option_value typed = *value;
+    value->texts = NULL;
+    value->count = 0;
+    for (unsigned i = 0; i < typed.count; i++) {
+        const char *median = arena_format(&cli->arena, "%s.p50", typed.texts[i]);
+        const bool is_distribution = metric_find(median, strlen(median)) != UINT32_MAX;
+        append(&cli->arena, value, is_distribution ? median : typed.texts[i]);
+        if (is_distribution && with_tail)
+            append(&cli->arena, value, arena_format(&cli->arena, "%s.p99", typed.texts[i]));
     }
 }
 

@@ -237,7 +237,7 @@ static const char *choose_kind(const struct cli *cli, const struct plot_input *i
     return names_run ? "lanes" : "overview";
 }
 
-static enum exit_status plot(const struct cli *cli, const struct plot_input *input)
+static enum exit_status plot(struct cli *cli, const struct plot_input *input)
 {
     const char *name = choose_kind(cli, input);
     const struct plot_kind *kind = plot_find(name);
@@ -245,6 +245,8 @@ static enum exit_status plot(const struct cli *cli, const struct plot_input *inp
         = {.csv = cli_text(cli, &option_csv), .terminal = cli_given(cli, &option_terminal)};
     if (kind == NULL)
         return unknown_kind(name);
+    if (kind->metrics_max > 1) /* the other kinds draw a whole distribution */
+        cli_expand_metrics(cli, kind->in_panels);
     enum exit_status status = choose_format(cli, &to.picture, &to.format);
     if (status != EXIT_WELL)
         return status;

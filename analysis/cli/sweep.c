@@ -25,6 +25,7 @@ static const struct cli_option option_each_fault
 
 static enum exit_status run(struct cli *cli)
 {
+    cli_expand_metrics(cli, true);
     if (!cli_check_jobs(cli))
         return EXIT_USAGE;
     struct sweep_request request = {

@@ -53,7 +53,7 @@ const struct command threshold_command = {
       "elected, or the run ended before it decided the condition. Where only these runs change, "
       "there is no threshold.",
     .example = "conclave threshold lease-fast-clock --variant 'slow holder' --vary "
-               "faults.0.to=-400000ppm..0ppm --for 'split_brain_events > 0'",
+               "faults.0.to=-400000ppm..0ppm --for 'leader_overlaps > 0'",
     .options = OPTIONS(
         TAKES_AS(option_seeds, "A..B", "seeds for each value; default 1..200"), TAKES(option_runs),
         TAKES(option_set),

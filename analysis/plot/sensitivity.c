@@ -4,6 +4,7 @@
 
 #include "analysis/plot/points.h"
 #include "analysis/plot/series.h"
+#include "sim/observe/metric_aliases.h"
 
 /* If `drawn` is not NULL, it has the plotted values, for the last columns. */
 static void write_csv(struct chart *chart, const struct points *p, const struct table *drawn)
@@ -72,7 +73,7 @@ static bool add_metric(struct database *database, struct series_plot *plot, cons
     if (good && !has_value(drawn, plot->has_guides))
         (void) chart_empty(chart,
                            plot->has_guides ? "%s is 0 in all runs" : "no run has a value of %s",
-                           drawn->metric->name);
+                           metric_printed_name(drawn->metric->name));
     table_free(&other.table);
     table_free(&named.table);
     return good;

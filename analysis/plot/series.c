@@ -6,6 +6,7 @@
 #include "analysis/base/array.h"
 #include "analysis/plot/legend.h"
 #include "analysis/plot/scale.h"
+#include "sim/observe/metric_aliases.h"
 #include "sim/observe/metric_traits.h"
 
 #define COLUMNS_MAX 4u /* of facets, on a page */
@@ -350,7 +351,7 @@ static void write_limits(const struct curves_panel *c)
     }
     if (undecided > 0)
         chart_remark(c->chart, chart_words(c->chart, "too few runs to judge %s at %s",
-                                           c->p->table.metric->name,
+                                           metric_printed_name(c->p->table.metric->name),
                                            phrase_counted(undecided, "point").text));
 }
 
@@ -378,7 +379,7 @@ static bool is_drawn_anywhere(const struct points *p, unsigned series)
 /* Why a series has no point. A logarithmic axis can leave out all of its values. */
 static const char *absence_of(const struct curves_panel *c, unsigned series)
 {
-    const char *metric = c->p->table.metric->name;
+    const char *metric = metric_printed_name(c->p->table.metric->name);
     if (is_drawn_anywhere(c->p, series))
         return chart_words(c->chart, "%s is 0", metric);
     return caveats_absence(c->chart, caveats_of_series(c->p->runs, series),

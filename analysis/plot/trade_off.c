@@ -8,6 +8,7 @@
 #include "analysis/plot/plot.h"
 #include "analysis/plot/points.h"
 #include "analysis/plot/scatter.h"
+#include "sim/observe/metric_aliases.h"
 
 #define DEFAULT_Y "needless_elections"
 #define SECOND_Y "messages_per_second" /* if no variant has spurious elections */
@@ -143,9 +144,9 @@ static void name_undrawn(const struct trade *t, struct chart *chart)
 {
     for (unsigned i = 0; i < t->count; i++) {
         const struct table *lacking = t->points[i].x->count > 0 ? t->ys : t->xs;
-        const char *why
-            = caveats_absence(chart, caveats_of_series(t->runs, i),
-                              chart_words(chart, "no value of %s", lacking->metric->name));
+        const char *why = caveats_absence(
+            chart, caveats_of_series(t->runs, i),
+            chart_words(chart, "no value of %s", metric_printed_name(lacking->metric->name)));
         if (!is_drawn(&t->points[i]))
             chart_remark(chart, legend_text(chart, t->runs, i, why));
     }

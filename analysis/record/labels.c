@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "sim/assert.h"
+#include "sim/observe/metric_aliases.h"
 #include "sim/observe/metric_traits.h"
 
 const struct headline_metric headline_metrics[] = {
@@ -31,8 +32,6 @@ static const struct {
     {"downtime", "outage"},
     {"reelection_time", "re-election time"},
     {"split_votes", "failed rounds"},
-    {"split_brain_events", "overlaps of leaders"},
-    {"split_brain_time", "overlap time of leaders"},
     {"effective_split_brain_time", "split brain and handover overlaps"},
     {"needless_candidacies", "candidacies in vain"},
     {"double_grant_time", "time with two lock holders"},
@@ -49,7 +48,7 @@ static const char *own_label(const struct metric_info *metric)
 
 struct phrase label_of_family(const struct metric_info *metric)
 {
-    struct phrase name = phrase_format("%s", metric_stem(metric));
+    struct phrase name = phrase_format("%s", metric_printed_name(metric_stem(metric)));
     const struct phrase pattern = phrase_format("%s.*", name.text);
     for (size_t i = 0; i < sizeof others / sizeof *others; i++)
         if (strcmp(others[i].name, name.text) == 0)

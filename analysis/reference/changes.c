@@ -7,6 +7,7 @@
 #include "analysis/reference/topics.h"
 #include "analysis/runner/version_changes.h"
 #include "scenarios/language/systems/system.h"
+#include "sim/observe/metric_aliases.h"
 
 /* Changes with the same explanation are one entry: their names, then the explanation. */
 static void print_changes_of(const char *version)
@@ -22,7 +23,7 @@ static void print_changes_of(const char *version)
     for (const struct version_change *c = version_changes; c->version != NULL; c++) {
         if (strcmp(c->version, version) != 0)
             continue;
-        const char *name = c->metric != NULL ? c->metric : c->algorithm;
+        const char *name = c->metric != NULL ? metric_printed_name(c->metric) : c->algorithm;
         const bool is_last = c[1].version == NULL || strcmp(c[1].what, c->what) != 0;
         column += text_printf("%s%s", column == 0 ? "  " : ", ",
                               strcmp(name, EVERY_ALGORITHM) == 0 ? "all algorithms" : name);

@@ -25,6 +25,7 @@
 #include "scenarios/language/text/words.h"
 #include "sim/guest.h"
 #include "sim/metrics.h"
+#include "sim/observe/metric_aliases.h"
 #include "sim/observe/metric_traits.h"
 #include "sim/observe/properties.h"
 
@@ -211,11 +212,14 @@ static void describe_metric(const struct metric_info *m)
 {
     static const char *const units[]
         = {"seconds", "a count", "a share of 1", "per hour", "per second"};
-    text_printf("%s (metric, %s, %s is better)\n\n", m->name, units[m->unit],
+    text_printf("%s (metric, %s, %s is better)\n\n", metric_printed_name(m->name), units[m->unit],
                 m->less_is_better ? "less" : "more");
     text_print_sentence(m->about);
     text_line("");
     text_print(m->definition, 0, 94);
+    if (strcmp(metric_printed_name(m->name), m->name) != 0)
+        text_printf("\nJSON, CSV and the table `metric` call it `%s`. You can write either name.\n",
+                    m->name);
 }
 
 static void describe_property(const struct property_info *p)
@@ -371,7 +375,7 @@ static const char *nearest_of_all(const char *name)
     for (unsigned i = 0; i < DISTRIBUTION_KIND_COUNT; i++)
         names[count++] = distribution_infos[i].name;
     for (uint32_t i = 0; i < metric_count() && count < 230; i++)
-        names[count++] = metric_infos[i].name;
+        names[count++] = metric_printed_name(metric_infos[i].name);
     for (const struct property_info *p = property_infos; p->name != NULL; p++)
         names[count++] = p->name;
     for (unsigned i = 0; topic_at(i) != NULL && count < 250; i++)

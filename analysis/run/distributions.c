@@ -10,6 +10,7 @@
 #include "analysis/compare/variants/study.h"
 #include "analysis/problems/untested.h"
 #include "analysis/store/read/figures.h"
+#include "sim/observe/metric_aliases.h"
 #include "sim/observe/metric_traits.h"
 
 #define USUAL_METRIC "failover_time.p50"
@@ -188,15 +189,24 @@ void distributions_compute(struct distributions *d)
     }
 }
 
+/* The line of `failover_time.p50` also has `failover_time.p99`. */
+static bool share_a_line(const struct summed_metric *a, const struct summed_metric *b)
+{
+    return a->place == b->place && is_listed(a->metric) && is_listed(b->metric)
+           && metric_has_family(a->metric, metric_traits_of(b->metric).family);
+}
+
 /* False: there are none. */
 static bool print_lines(FILE *out, const struct distributions *d, enum place place)
 {
     struct grid g = {.arena = d->arena, .alignment = "ll"};
     for (size_t i = 0; i < d->count; i++) {
         const struct summed_metric *one = &d->all[i];
-        if (one->place != place)
+        if (one->place != place || (i > 0 && share_a_line(one - 1, one)))
             continue;
-        GRID_ROW(&g, one->metric->name, text_of(d, one));
+        const bool is_shared = i + 1 < d->count && share_a_line(one, one + 1);
+        GRID_ROW(&g, is_shared ? metric_stem(one->metric) : metric_printed_name(one->metric->name),
+                 text_of(d, one));
         if (d->has_idle_leaders && metric_is_failover(one->metric) && one->row.count > 0)
             GRID_ROW(&g, "", "until the next win; only the downtime includes warm-ups and hangs");
     }
@@ -223,8 +233,7 @@ static void add_row(struct grid *g, const struct summed_metric *one)
 {
     const struct table_row *row = &one->row;
     const enum metric_unit unit = one->metric->unit;
-    const char *name
-        = one->metric == metric_of("leader_changes") ? "leader_changes" : one->metric->name;
+    const char *name = metric_printed_name(one->metric->name);
     /* A total is exact for its run, but an outage that goes on makes it a lower bound, too. */
     const size_t cut_off = one->metric == metric_of("downtime.total") ? one[-1].open_runs : 0;
     const struct phrase p99

@@ -11,6 +11,7 @@
 #include "analysis/run/events.h"
 #include "analysis/runner/next.h"
 #include "scenarios/language/text/ascii.h"
+#include "sim/observe/metric_aliases.h"
 
 #define SCREEN_LINES 24
 #define SCREEN_COLUMNS 80
@@ -51,11 +52,13 @@ const char *screen_heading(struct arena *arena, const struct scenario *s, uint64
 /* Whether a check has the metric's value: its warning, or a goal that compares only this metric. */
 static bool is_in_checks(const struct check_list *list, const char *name)
 {
+    const uint32_t metric = metric_find(name, strlen(name));
     for (size_t i = 0; i < list->count; i++) {
         const struct check_line *line = &list->lines[i];
-        if (!starts_with(line->subject, name) || line->value == NULL)
+        const size_t length = strcspn(line->subject, " <=>");
+        if (line->value == NULL || metric_find(line->subject, length) != metric)
             continue;
-        const char *rest = line->subject + strlen(name);
+        const char *rest = line->subject + length;
         if (*rest == '\0' || (strspn(rest, " <=>") > 1 && starts_with(line->value, "is ")))
             return true;
     }
@@ -91,7 +94,8 @@ static bool is_news(const struct run_screen *s, const char *name)
 static void add_metric(struct grid *g, const struct run_result *r, const char *name)
 {
     const uint32_t i = metric_find(name, strlen(name));
-    GRID_ROW(g, name, phrase_metric_value(metric_infos[i].unit, &r->metrics[i]).text);
+    GRID_ROW(g, metric_printed_name(name),
+             phrase_metric_value(metric_infos[i].unit, &r->metrics[i]).text);
 }
 
 static bool has_row(const struct grid *g, const char *name)
@@ -110,7 +114,9 @@ static bool is_hidden_in_failure(const struct run_screen *s, const char *name)
     for (uint32_t i = 0; i < scenario_expect_count(scenario); i++) {
         const struct expectation *e = &scenario->expectations[i];
         const bool fails = !e->sometimes && s->record->expectations[i].truth == TRUTH_FALSE;
-        if (fails && strstr(e->text, name) != NULL && expression_has_metric(e->expression, name))
+        const bool is_named
+            = strstr(e->text, name) != NULL || strstr(e->text, metric_printed_name(name)) != NULL;
+        if (fails && is_named && expression_has_metric(e->expression, name))
             return is_news(s, name);
     }
     return false;

@@ -62,6 +62,7 @@ everything merged.db | cmp - before
 gives 'SELECT variants * seeds FROM sweep' 12
 
 # A conversion gives the views the definition of a new file. They keep their rows and columns, and the user's triggers.
+# conclave_metric also gains the rows of two new names.
 "$conclave" run quickstart --db fresh.db >out
 definitions="SELECT sql FROM sqlite_schema WHERE type = 'view' ORDER BY name"
 from 0.13.0 "UPDATE run SET parameters = json_object('a', '5%', 'b', '-1.5s', 'c', '150..300ms', 'd', '1ms .. 2 s', 'e', '1.2.3',
@@ -70,13 +71,14 @@ from 0.13.0 "UPDATE run SET parameters = json_object('a', '5%', 'b', '-1.5s', 'c
     CREATE TRIGGER keep_origin INSTEAD OF DELETE ON origin BEGIN SELECT 1; END" sweep.db
 last=$(sql 'SELECT max(id) FROM run')
 views() {
-    for view in origin parameter_value conclave_election conclave_metric; do
+    for view in origin parameter_value conclave_election "(SELECT * FROM conclave_metric WHERE name NOT GLOB 'leader_overlap*')"; do
         sqlite3 -bail -header -quote x.db "SELECT * FROM $view WHERE run_id <= $last" | sort
     done
 }
 views >before
 convert
 views | cmp - before
+gives "SELECT count(*) FROM conclave_metric WHERE run_id <= $last AND name IN ('leader_overlaps', 'leader_overlap_time')" $((2 * last))
 sqlite3 x.db "$definitions" | cmp - <(sqlite3 fresh.db "$definitions")
 sql 'DELETE FROM origin'
 gives "SELECT count(*) FROM sqlite_schema WHERE name IN ('keep', 'keep_origin')" 2

@@ -23,7 +23,7 @@ YAML
 says '^WARN  storms' run deaf.yaml
 lacks 'stays down|remaining|higher_term'
 says 'isolate n3 \(cannot receive\) until' run deaf.yaml
-says 'needless_elections also counts elections without a winner' run deaf.yaml
+says 'spurious_elections also counts elections without a winner' run deaf.yaml
 says '"restless_runs": ?1' run deaf.yaml --json
 says 'happened because n3 could send but not receive' why deaf.yaml --no-advice
 lacks 'stays down'

@@ -11,6 +11,7 @@
 #include "analysis/compare/winner/flaws.h"
 #include "analysis/runner/version_changes.h"
 #include "analysis/store/stored_overlap.h"
+#include "sim/observe/metric_aliases.h"
 #include "sim/observe/metric_traits.h"
 
 /* In the order of the output: safety, then what users measure themselves. `downtime.mean` is not
@@ -165,7 +166,7 @@ static bool judge_metric(const struct pairing *p, struct failure *failure)
             return failure_set_user(failure,
                                     "%s: the version that made these runs did not measure `%s`; "
                                     "repeat the runs, or name another metric",
-                                    r->request.paths[side], p->metric->name);
+                                    r->request.paths[side], metric_printed_name(p->metric->name));
     }
     if (named || has_figure(p, SIDE_OLD))
         regression_add(p->regression, p->variant, figure_of(p));

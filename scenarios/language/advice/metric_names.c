@@ -28,10 +28,16 @@ static bool begins_a_word(const char *text, const char *prefix)
     return false;
 }
 
+/* Another name of the same metric does not mislead. */
+static bool is_written(const char *text, const char *stem)
+{
+    return metric_stem_is_in(text, stem) && begins_a_word(text, stem);
+}
+
 const char *metric_name_note(const char *text, unsigned *given)
 {
     for (unsigned i = 0; i < sizeof misleading / sizeof *misleading; i++)
-        if ((*given >> i & 1) == 0 && metric_stem_is_in(text, misleading[i].stem)) {
+        if ((*given >> i & 1) == 0 && is_written(text, misleading[i].stem)) {
             *given |= 1u << i;
             return misleading[i].note;
         }
