@@ -39,7 +39,7 @@ struct grid {
     bool aligns_markdown;    /* Markdown obeys `alignment`, too */
     bool sortable;           /* HTML: the headings are buttons, for the page's script */
     /* HTML: the first cell of a row is its heading, and the other cells carry the headings of their
-     * columns. A narrow screen can then show the row as a card. */
+     * columns as `data-label`. */
     bool labelled;
 };
 

@@ -64,14 +64,14 @@ const struct command report_command = {
     .arguments_max = 1,
     .first_argument = FILE_READ,
     .about = "write an HTML report with a recommendation, plots and tables",
-    .details = "The report begins with the sentence and the table of `compare`; "
-               "a single variant gets the summary of `run`, and a study with several factors its "
-               "panels. It then shows elections over time, "
-               "outage durations, each variant's metrics, the expectations, the alerts, more "
-               "plots, the worst run with a space-time diagram, and the commands that reproduce "
-               "the runs. It is one file, and needs no network. A failed objective gives status 1, "
-               "after the report is written.\n\n"
-               "This command needs gnuplot.",
+    .details
+    = "The report begins with the answer of `compare`, the default plot of `plot`, and the "
+      "table of `compare`; a single variant gets the summary of `run`. Folded sections "
+      "have the expectations, the worst run with its lanes and a space-time diagram, all "
+      "metrics with more plots and alerts, and the commands that repeat "
+      "the runs. It is one file, and needs no network. A failed objective gives status 1, "
+      "after the report is written.\n\n"
+      "This command needs gnuplot.",
     .example = "conclave report results.db -o report.html",
     .options = OPTIONS(
         TAKES_AS(option_output, "FILE", "write the report to this HTML file"), TAKES(option_series),

@@ -225,7 +225,7 @@ bool report_alerts(struct report *r)
         return true;
     struct grid g = {.arena = &r->arena, .alignment = "lll", .heading_count = 1};
     GRID_ROW(&g, "alert", "state", "variants that raise it");
-    report_section(r, "Common alert rules that would have fired", false);
+    fputs("<h3>Common alert rules that would have fired</h3>\n", r->out);
     wording_put(
         r->out, &r->groups.wording,
         "<p>These thresholds ignore the cluster's timeouts, so an ordinary failover can exceed "
@@ -239,7 +239,7 @@ bool report_alerts(struct report *r)
     write_version_note(r);
     fputs("<p class=\"note\">Each injected crash, kill, stop or transfer explains one election. Of "
           "the other elections, one an hour is allowed, or one in a shorter run. The metric "
-          "“elections per hour” counts all elections.</p>\n</details>\n",
+          "“elections per hour” counts all elections.</p>\n",
           r->out);
     return true;
 }

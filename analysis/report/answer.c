@@ -1,4 +1,4 @@
-/* The report's beginning: the title, the answer, the lanes and the table. */
+/* The report's beginning: the title, and the answer, default plot and table of the terminal. */
 #include <inttypes.h>
 #include <string.h>
 
@@ -71,14 +71,44 @@ static void write_size(struct report *r)
     fputs(".</p>\n", r->out);
 }
 
-static void write_sentence(struct report *r, const struct verdict *v)
+static void write_headlines(struct report *r, const struct headlines *h)
 {
-    report_element(r->out, "<p class=\"lead\">", v->answer.headline, "");
-    if (v->untested != NULL)
-        fputs("; the runs did not test everything", r->out);
+    fputs("<dl class=\"lead\">\n", r->out);
+    for (const struct headline *line = h->all; line < h->all + h->count; line++) {
+        fprintf(r->out, "<dt%s>%s</dt>", line->is_failure ? " class=\"problem\"" : "",
+                report_text(r, line->label));
+        for (unsigned i = 0; i < line->count; i++)
+            fprintf(r->out, "<dd>%s</dd>", report_text(r, line->entries[i]));
+        fputc('\n', r->out);
+    }
+    fputs("</dl>\n", r->out);
+}
+
+/* The whole answer of `tune` has many paragraphs, so it follows the table. */
+static void write_lead(struct report *r, const struct overview *o)
+{
+    const struct verdict *v = o->verdict;
+    if (v->is_advice)
+        report_element(r->out, "<p class=\"lead\">", v->answer.headline, ".</p>\n");
+    else if (v->headlines.count > 0)
+        write_headlines(r, &v->headlines);
+    else
+        report_element(r->out, "<p class=\"lead\">", overview_sentence(o), "</p>\n");
+}
+
+/* The plot stands between the answer and the notes, so the gravest ones are announced above it. */
+static void write_doubt(struct report *r, bool has_table)
+{
+    const struct verdict *v = r->verdict;
+    const char *doubt = NULL;
+    if (!has_table)
+        doubt = v->untested;
+    else if (v->untested != NULL)
+        doubt = "The runs did not test everything; see the table and its notes.";
     else if (v->answer.caveats[CAVEAT_UNFAIR] != NULL)
-        fputs(", but the comparison may be unfair", r->out);
-    fputs(".</p>\n", r->out);
+        doubt = "The comparison may be unfair; see the notes below the table.";
+    if (doubt != NULL)
+        report_element(r->out, "<p class=\"doubt\">", doubt, "</p>\n");
 }
 
 #define RIVALS_MAX 2u /* with more, the choice is compared with the first one only */
@@ -164,16 +194,14 @@ static void write_choice(struct report *r, uint32_t choice)
 }
 
 /* Advice has settings that the table lacks, so it is open. */
-static void write_reason(struct report *r, const struct verdict *v)
+static void write_recommendation(struct report *r, const struct verdict *v)
 {
     const bool has_choice = v->decision == VERDICT_CHOOSE && v->curves.count == 0;
-    if (!v->is_advice && v->answer.reason == NULL && !has_choice)
+    if (!v->is_advice && !has_choice)
         return;
-    report_section(r, "The answer in detail", v->is_advice);
+    report_section(r, "Settings to change", v->is_advice);
     for (const char *rest = v->sentence; v->is_advice && *rest != '\0';)
         rest = write_paragraph(r->out, rest);
-    if (!v->is_advice && v->answer.reason != NULL)
-        report_element(r->out, "<p>Reason: ", v->answer.reason, ".</p>\n");
     if (has_choice)
         write_choice(r, v->choice);
     fputs("</details>\n", r->out);
@@ -269,73 +297,47 @@ static void write_summary(struct report *r, uint32_t group)
     fputs("</table>\n", r->out);
 }
 
-static void write_summaries(struct report *r)
+bool report_summaries(struct report *r)
 {
-    report_section(r, "Summary of each variant, with the worst seeds", false);
-    fputs("<div class=\"summaries\">\n", r->out);
+    if (r->groups.count == 1) /* the page begins with it */
+        return true;
+    fputs("<h3>Summary of each variant, with the worst seeds</h3>\n<div class=\"summaries\">\n",
+          r->out);
     for (uint32_t i = 0; i < r->groups.count; i++)
         if (r->shown == NULL || r->shown[i])
             write_summary(r, i);
-    fputs("</div></details>\n", r->out);
+    fputs("</div>\n", r->out);
+    return true;
 }
 
-#define TABLE_ROWS_MAX 100u /* beyond that, the first table has only the chosen variants */
+#define TABLE_ROWS_MAX 100u /* a longer list has only the chosen variants, also in its plot */
 
-static void write_caveats(struct report *r, const struct overview *o)
+static bool is_long_list(const struct overview *o)
 {
-    const char *lines[CAVEAT_COUNT + REMARK_COUNT];
-    const unsigned count = overview_caveats(o, lines);
-    for (unsigned i = 0; i < count; i++)
-        report_element(r->out, i == 0 ? "<ul class=\"note\">\n<li>" : "<li>", lines[i],
-                       i + 1 == count ? "</li>\n</ul>\n" : "</li>\n");
+    return o->grid.cells == NULL && o->row_count > TABLE_ROWS_MAX;
 }
 
-/* Panels or a named grid say more than the lanes of one seed, so they come first. */
-static bool write_lanes_and_table(struct report *r, const struct verdict *v)
+static void write_table(struct report *r, const struct overview *whole)
 {
-    if (r->groups.count == 1 && !v->checks.has_objectives) { /* its summary says more */
-        const bool good = report_lanes(r, v);
-        if (v->untested != NULL)
-            report_element(r->out, "<p class=\"doubt\">", v->untested, "</p>\n");
-        return good;
-    }
-    struct overview o;
-    if (!overview_read(r->database, &r->groups, v, (struct text_list){0}, NULL, &r->arena, &o,
-                       r->failure))
-        return false;
-    const bool has_panels = v->grid.has_blocks
-                            || (v->study.kind == STUDY_OF_ELECTION && !overview_has_named_grid(&o));
-    r->has_overview = overview_has_named_grid(&o) || has_panels;
-    if (has_panels && !report_panels(r))
-        return false;
-    if (overview_has_series_columns(&o)) {
-        struct verdict shown = *v;
-        bool can_shrink = true;
-        o.verdict = &shown;
-        while (can_shrink && shown.grid.value_count > TABLE_ROWS_MAX)
-            can_shrink = verdict_fix_factor(&shown, &r->groups, &r->arena);
-        const char *fixed = factors_fixed_name(&shown.factors, &r->arena);
-        if (*fixed != '\0')
-            report_element(r->out, "<p class=\"note\">The table is only for ", fixed,
-                           "; <code>compare --all</code> has the rest.</p>\n");
-        overview_write_grid(r->out, &o, GRID_AS_HTML);
-        write_caveats(r, &o);
-        return report_lanes(r, v);
-    }
-    if (!has_panels && !report_lanes(r, v))
-        return false;
-    if (o.row_count > TABLE_ROWS_MAX) {
+    struct overview o = *whole;
+    struct verdict shown = *o.verdict;
+    o.verdict = &shown;
+    bool can_shrink = overview_has_series_columns(&o);
+    while (can_shrink && shown.grid.value_count > TABLE_ROWS_MAX)
+        can_shrink = verdict_fix_factor(&shown, &r->groups, &r->arena);
+    if (is_long_list(whole)) {
         o.row_count = 0;
         for (uint32_t i = 0; i < r->groups.count; i++)
             if (r->shown[o.rows[i]])
                 o.rows[o.row_count++] = o.rows[i];
     }
-    overview_write_html(r->out, &o);
-    write_caveats(r, &o);
-    return !has_panels || report_lanes(r, v);
+    const struct overview_notes notes = overview_write_html(r->out, &o);
+    for (unsigned i = 0; i < notes.count; i++)
+        report_element(r->out, i == 0 ? "<ul class=\"note\">\n<li>" : "<li>", notes.lines[i],
+                       i + 1 == notes.count ? "</li>\n</ul>\n" : "</li>\n");
 }
 
-static bool write_verdict(struct report *r)
+bool report_judge(struct report *r)
 {
     struct verdict *v = arena_array(&r->arena, 1, sizeof *v);
     if (!verdict_judge(r->database, &r->groups, &r->source->contenders,
@@ -345,7 +347,6 @@ static bool write_verdict(struct report *r)
     r->sums = v->sums;
     r->checks = &v->checks;
     r->verdict = v;
-    r->curves = v->curves;
     r->source->runs.objectives = v->checks.objectives;
     for (uint32_t i = 0; i < r->groups.count; i++)
         if (objectives_worst(&v->checks.objectives[i]) > r->objectives)
@@ -353,31 +354,39 @@ static bool write_verdict(struct report *r)
     if (!election_causes_read(r->database, &v->ends.complete, &r->arena, &r->causes, r->failure))
         return false;
     choose_variants(r, v);
-    write_title(r);
-    write_sentence(r, v);
-    if (!write_lanes_and_table(r, v))
-        return false;
-    if (r->groups.count == 1)
-        write_summary(r, 0);
-    const bool good = v->curves.count == 0 || report_curve_picture(r, v);
-    fputs("</header>\n", r->out);
-    write_reason(r, v);
-    return good;
+    return true;
 }
 
 bool report_answer(struct report *r)
 {
-    if (!write_verdict(r))
+    const struct verdict *v = r->verdict;
+    struct overview o;
+    if (!overview_read(r->database, &r->groups, v, (struct text_list){0}, NULL, &r->arena, &o,
+                       r->failure))
         return false;
-    if (r->groups.count > 1)
-        write_summaries(r);
+    write_title(r);
+    write_lead(r, &o);
+    const bool has_table = r->groups.count > 1 || v->checks.has_objectives;
+    write_doubt(r, has_table);
+    if (!report_default_plot(r, is_long_list(&o) ? r->shown_source : r->source))
+        return false;
+    if (has_table)
+        write_table(r, &o);
+    if (r->groups.count == 1)
+        write_summary(r, 0);
+    fputs("</header>\n", r->out);
+    write_recommendation(r, v);
+    return true;
+}
+
+bool report_about(struct report *r)
+{
     const char *text = r->groups.groups[0].texts[GROUP_SCENARIO_TEXT];
     bool several = false;
     for (uint32_t i = 0; i < r->groups.count; i++)
         several = several || r->groups.groups[i].texts[GROUP_SCENARIO_TEXT] != text;
-    report_section(r, "About this scenario", false);
+    fputs("<h3>About this scenario</h3>\n", r->out);
     bool good = several || write_about(r);
     write_size(r);
-    fputs("</details>\n", r->out);
     return good;
 }

@@ -71,7 +71,7 @@ static void write_scenarios(struct report *r)
 bool report_origin(struct report *r)
 {
     FILE *out = r->out;
-    report_section(r, "How to reproduce these runs", false);
+    fputs("<h3>How to reproduce these runs</h3>\n", out);
     fputs("<p>The scenario, its settings and the seed determine a run completely. ", out);
     report_repeat(r, out, "replay", 1, NULL);
     fputs(" repeats the first run and compares its trace hash, elections and metrics with this "
@@ -87,6 +87,6 @@ bool report_origin(struct report *r)
         fprintf(out, "%" PRId64 " %" PRId64 " %s\n", run.id, run.seed, run.trace_hash);
     if (r->groups.run_count > HASHES_MAX)
         fputs("… The database has those of all runs: SELECT id, seed, trace_hash FROM run", out);
-    fputs("</pre></details>\n</details>\n", out);
+    fputs("</pre></details>\n", out);
     return selection_close(&runs);
 }

@@ -220,7 +220,7 @@ struct few { /* the variants that the page shows */
     struct problems *problems;
 };
 
-/* Reads the variants that report_answer() has chosen, and says so. */
+/* Reads the variants that report_judge() has chosen. */
 static bool read_few(struct report *r, struct few *few)
 {
     if (r->shown == NULL)
@@ -238,6 +238,13 @@ static bool read_few(struct report *r, struct few *few)
         few->problems[i] = few->source.contenders.all[i].problems;
     few->source.whole = &r->source->runs;
     r->shown_source = &few->source;
+    return true;
+}
+
+static void write_few_note(struct report *r, const struct few *few)
+{
+    if (r->shown == NULL)
+        return;
     fprintf(r->out,
             "<p class=\"note\">To stay readable, this report shows %" PRIu32 " of the %" PRIu32
             " variants: the first one, the best ones of each algorithm, and the one with the worst "
@@ -246,7 +253,6 @@ static bool read_few(struct report *r, struct few *few)
             few->groups.count, r->groups.count);
     begin_command(r, r->out, "compare");
     fputs("</code></p>\n", r->out);
-    return true;
 }
 
 /* Writes a section about the chosen variants, if there are any, and else about all variants. */
@@ -264,16 +270,41 @@ static bool write_section(struct report *r, bool (*section)(struct report *), co
     return written;
 }
 
-static bool report_simulated(struct report *r)
-{
-    static const struct {
+#define FOLD_PARTS_MAX 4u
+
+/* What follows the answer and the expectations. */
+static const struct fold {
+    const char *title;
+    struct {
         bool (*write)(struct report *);
         bool of_all; /* says something about all variants, however many there are */
-    } sections[] = {
-        {report_expectations, true}, {report_worst_run, false}, {report_elections, true},
-        {report_variants, false},    {report_pictures, false},  {report_alerts, true},
-        {report_origin, false},      {report_player, false},
-    };
+    } parts[FOLD_PARTS_MAX];
+} folds[] = {
+    {"The worst run",
+     {{report_worst_problem, true},
+      {report_lanes, true},
+      {report_worst_details, false},
+      {report_elections, true}}},
+    {"All metrics, and more plots",
+     {{report_summaries, true},
+      {report_variants, false},
+      {report_pictures, false},
+      {report_alerts, true}}},
+    {"Repeat these runs", {{report_about, true}, {report_origin, false}}},
+};
+
+static bool write_fold(struct report *r, const struct fold *fold, const struct few *few)
+{
+    bool good = true;
+    report_section(r, fold->title, false);
+    for (size_t i = 0; good && i < FOLD_PARTS_MAX && fold->parts[i].write != NULL; i++)
+        good = write_section(r, fold->parts[i].write, fold->parts[i].of_all ? NULL : few);
+    fputs("</details>\n", r->out);
+    return good;
+}
+
+static bool report_simulated(struct report *r)
+{
     const struct run_groups all = r->groups; /* write_section() changes those of the report */
     struct plot_source source = {.whole = NULL};
     struct few few = {0};
@@ -282,9 +313,13 @@ static bool report_simulated(struct report *r)
                 && plot_source_read(r->database, &all, false, &source, r->failure);
     if (good)
         report_read_writer_times(r);
-    good = good && report_answer(r) && read_few(r, &few);
-    for (size_t i = 0; good && i < sizeof sections / sizeof *sections; i++)
-        good = write_section(r, sections[i].write, sections[i].of_all ? NULL : &few);
+    good = good && report_judge(r) && read_few(r, &few);
+    good = good && report_answer(r) && report_expectations(r);
+    if (good)
+        write_few_note(r, &few);
+    for (size_t i = 0; good && i < sizeof folds / sizeof *folds; i++)
+        good = write_fold(r, &folds[i], &few);
+    good = good && report_player(r);
     r->shown_source = r->source = NULL;
     plot_source_free(&few.source);
     plot_source_free(&source);

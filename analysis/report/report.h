@@ -1,6 +1,6 @@
-/* One HTML page about a database. The page begins with the scenario's title, the answer in one
- * sentence, the lanes and the table. The rest is folded. The page needs no network and no other
- * file. */
+/* One HTML page about a database. The page begins with the scenario's title, the answer of
+ * `compare`, the default plot and the table of `compare`. The rest is folded. The page needs no
+ * network and no other file. */
 #ifndef CONCLAVE_REPORT_H
 #define CONCLAVE_REPORT_H
 
@@ -32,17 +32,15 @@ struct report {
     struct plot_source *source;
     const struct plot_source *shown_source;
     const struct problem_sums *sums; /* as `problems` */
-    const struct problems *problems; /* of each of these variants; report_answer() reads them */
+    const struct problems *problems; /* of each of these variants; report_judge() reads them */
     const struct verdict *verdict;   /* about all variants, also those that are not shown */
-    const struct checks *checks;     /* report_answer() reads them */
-    bool has_overview;               /* the page begins with what the plot `overview` shows */
-    struct curves curves;            /* of all variants; report_answer() finds them */
-    /* report_answer() chooses the variants that the page shows: `shown` has a place for each group,
+    const struct checks *checks;     /* report_judge() reads them */
+    /* report_judge() chooses the variants that the page shows: `shown` has a place for each group,
      * or is NULL for all of them. `causes` has a row for each chosen one. */
     const bool *shown;
     const char **sample; /* the names of those with a lane, up to NULL; NULL: all */
     struct election_causes causes;
-    enum objective_result objectives;       /* the worst of all variants; report_answer() sets it */
+    enum objective_result objectives;       /* the worst of all variants; report_judge() sets it */
     const struct writer_time *writer_times; /* of all runs, by id; see report_writer_time() */
     size_t writer_time_count;
     size_t picture_bytes;            /* of the pictures so far */
@@ -59,22 +57,24 @@ bool report_write(struct report *report);
 
 /* ---- Sections of the page, in order. False: report->failure or report->arena has failed. ----- */
 
-/* A part of the answer: the lanes of the worst seed. Of many variants, it chooses a sample. */
-bool report_lanes(struct report *r, const struct verdict *v);
-/* Another part, for curves: their plot. */
-bool report_curve_picture(struct report *r, const struct verdict *v);
-/* The same for a grid with blocks: its panels. */
-bool report_panels(struct report *r);
-bool report_answer(struct report *report);       /* which variant to choose; what was simulated */
-bool report_elections(struct report *report);    /* over time, for the runs of the lanes */
+/* Writes nothing: finds the verdict, and chooses the variants to show. */
+bool report_judge(struct report *report);
+bool report_answer(struct report *report); /* the first screen, and the settings to change */
+/* A part of the answer: what `plot` draws without options. */
+bool report_default_plot(struct report *report, const struct plot_source *source);
+bool report_worst_problem(struct report *report); /* names the worst run */
+bool report_lanes(struct report *report); /* of its seed; of many variants, it chooses a sample */
+bool report_worst_details(struct report *report); /* that seed for each variant */
+bool report_elections(struct report *report);     /* over time, for the runs of the lanes */
+bool report_summaries(struct report *report);
 bool report_variants(struct report *report);     /* compares the figures; marks best and worst */
 bool report_expectations(struct report *report); /* which expectations pass, by variant */
 bool report_alerts(struct report *report);       /* limits of the leader-election pattern */
 bool report_pictures(struct report *report);
-bool report_worst_run(struct report *report); /* the same seed for each variant */
 /* The variant with the worst problem, for the other sections. */
 uint32_t report_worst_variant(const struct report *report);
 int64_t report_worst_seed(const struct report *report);
+bool report_about(struct report *report);  /* what was simulated */
 bool report_origin(struct report *report); /* scenario, parameters, version, trace hashes */
 
 /* Repeats the run, and draws its worst split brain, or else the election of its longest outage. */

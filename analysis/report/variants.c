@@ -357,7 +357,7 @@ bool report_variants(struct report *r)
     struct column_tables tables;
     const bool read = columns_read(r, &tables);
     if (read) {
-        report_section(r, "Metrics by variant", false);
+        fputs("<h3>Metrics by variant</h3>\n", r->out);
         write_table(r, &tables, "Downtime of each variant", PART_DOWNTIME);
         fputs("<h3>Elections</h3>\n", r->out);
         write_table(r, &tables, "Elections of each variant", PART_ELECTIONS);
@@ -385,7 +385,7 @@ bool report_variants(struct report *r)
                   ? ", for means by Student's t. "
                   : ", which allow for one bad run that was not drawn. ",
               r->out);
-        fputs("≥ marks a lower bound: a run ended first.</p>\n</details>\n", r->out);
+        fputs("≥ marks a lower bound: a run ended first.</p>\n", r->out);
     }
     for (size_t i = 0; i < COLUMN_COUNT; i++)
         table_free(&tables.of[i]);

@@ -47,8 +47,10 @@ static bool write_details(struct report *r, uint32_t group, int64_t run, bool op
     return good;
 }
 
-static bool write_all_details(struct report *r, uint32_t worst, int64_t seed)
+bool report_worst_details(struct report *r)
 {
+    const uint32_t worst = report_worst_variant(r);
+    const int64_t seed = report_worst_seed(r);
     bool good = true, are_all_drawn = true;
     const size_t before = r->picture_bytes;
     for (uint32_t i = 0; good && i < r->groups.count; i++) {
@@ -115,18 +117,15 @@ int64_t report_worst_seed(const struct report *r)
     return (int64_t) (kind == PROBLEM_COUNT ? r->groups.runs[0].seed : problems->of[kind].seed);
 }
 
-bool report_worst_run(struct report *r)
+bool report_worst_problem(struct report *r)
 {
     const uint32_t worst = report_worst_variant(r);
     const enum problem_kind kind = problems_worst(&r->problems[worst]);
-    report_section(r, "The worst run", false);
     fprintf(r->out, "<p>Seed %" PRId64 ". ", report_worst_seed(r));
     if (kind == PROBLEM_COUNT)
         wording_put(r->out, &r->groups.wording, "No run had an outage or a leader change.");
     else
         write_problem(r, worst, kind);
     fputs("</p>\n", r->out);
-    const bool good = write_all_details(r, worst, report_worst_seed(r));
-    fputs("</details>\n", r->out);
-    return good;
+    return true;
 }

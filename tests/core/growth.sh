@@ -109,7 +109,7 @@ if command -v gnuplot >/dev/null; then
     if [ "${2:-}" = all ]; then grows "report: variants" report @.db -o @.html; fi
     "$conclave" report large.db -o large.html
     grep -q 'this report shows [0-9]* of the 300 variants' large.html || { echo "the report does not say what it leaves out"; failed=1; }
-    [ "$(sed -n '/<h2>Elections over time/{n;s/.*base64,\([^"]*\)".*/\1/p}' large.html | base64 -d | grep -c ' won after')" -le 40 ] || { echo "a picture of the report has more than 40 rows"; failed=1; }
+    [ "$(sed -n '/<h3>Elections over time/{n;s/.*base64,\([^"]*\)".*/\1/p}' large.html | base64 -d | grep -c ' won after')" -le 40 ] || { echo "a picture of the report has more than 40 rows"; failed=1; }
 fi
 
 # ---- Elections in two runs: 300, and 3000 ----

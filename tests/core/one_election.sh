@@ -56,7 +56,7 @@ draws sizes.db --kind messages
 says 'Election messages' 'n log n'
 if installed gnuplot; then
     ends_with 0 report sizes.db -o -
-    says 'election messages' 'convergence rounds'
+    says 'class="caption">Election messages' 'class="caption">Convergence rounds'
     omits 'alert rules' 'Downtime of each algorithm'
 fi
 

@@ -126,7 +126,7 @@ ends_with 0 compare paper.db --prefer lost_time
 says 'Lost time per run'
 ends_with 0 report loss.db -o page.html
 sed '/<\/header>/q' page.html >top.html
-inside top.html matches '<figure>' 'data-label="lowest downtime"' '>raft, 5% loss</th>'
+inside top.html matches '<figure>' 'class="caption">Downtime per run' '>raft</th>.*data-label="5%"'
 [ "$(sed '/<details class="folded">/q' page.html | grep -c 'Which election rounds')" = 0 ] || fail "a variant's strip is not folded away"
 
 # ---- The CSV of `sensitivity` has a series for each algorithm; `--x algorithm` gives the form of 0.4.0 ----
@@ -163,8 +163,13 @@ says 'The comparison may be unfair to' 'is shorter than the latency'
 ends_with 0 compare homework.db
 inside out says 'The comparison may be unfair to' 'is shorter than the latency' '(and 1 more warning)'
 ends_with 0 report homework.db -o page.html
-inside page.html says 'but the comparison may be unfair.</p>' '<dt>Set</dt><dd><code>algorithm=raft' 'data-topic="split_brain" class="problem"' 'without a leader or writes, plus the assumed cost of'
-inside page.html omits Unset 'data-label="availability"[^/]*/b> <i>best'
+inside page.html says '<p class="doubt">The comparison may be unfair' 'data-topic="split_brain" class="problem"' 'without a leader or writes, plus the assumed cost of'
+inside page.html omits 'data-label="availability"[^/]*/b> <i>best'
+sed '/name: lease/d; s/partition: .*\]\]/isolate: leader/' homework.yaml >pair.yaml
+ends_with 0 sweep pair.yaml --seeds 1..10 --set failure_timeout=1s --db pair.db
+ends_with 0 report pair.db -o page.html
+inside page.html says '<dt>Set</dt><dd><code>algorithm=raft'
+inside page.html omits Unset
 ends_with 0 compare homework.db --format latex
 says '{[}1] \textbackslash{}input\{x\} 5\% \& \$\_\#\textasciicircum{}\textasciitilde{} \textbackslash{}end\{tabular\} & $'
 matches '^% .*unfair' '^raft & \$1\\rlap[^&]*\\\\$'

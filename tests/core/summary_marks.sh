@@ -20,7 +20,7 @@ raft='algorithm: raft, duration: 60s'
 # ---- One ordinary failover is no problem, even in a short run or with rare writes ----
 run 'algorithm: raft, duration: 3s, faults: [{at: 1s, crash: leader}]'
 marks '' && both_say '% (including start-up)'
-says '<details class="folded"><summary><h2>Common alert rules' '<strong>ALERT' && omits 'class="(alert|problem)"'
+says '<h3>Common alert rules' '<strong>ALERT' && omits 'class="(alert|problem)"'
 run "$raft, workload: {interval: 10s, guard: auto}, faults: [{at: 19990ms, crash: leader}]"
 marks '' && says 'write outage 10 s'
 run 'system: keepalived, duration: 60s, network: {latency: 1ms..5ms}, faults: [{at: 20s..22s, crash: leader}]' --runs 20

@@ -16,22 +16,46 @@ if grep -qE "<script>alert|<img src=x|https?://[^w]" "$work/page.html"; then fai
 "$conclave" report "$work/it's.db" > "$work/again.html"
 cmp "$work/page.html" "$work/again.html"
 
-# The page begins with the title, the first clause of `compare`, the lanes and the table. The rest is folded.
-sentence=$("$conclave" compare "$work/it's.db" --all | sed '/^$/,$d' | tr '\n' ' ' | sed "s/ $//; s/ (20 runs each)//; s/[.:] .*/./; s/&/\&amp;/g; s/</\&lt;/g; s/>/\&gt;/g; s/'/\&#39;/g")
-[ "$(sed -n '/<main>/,$p' "$work/page.html" | sed -n 4p)" = "<p class=\"lead\">$sentence</p>" ] || fail "the page does not begin with: $sentence"
-[ "$(sed -n '/<header>/,/<\/header>/p' "$work/page.html" | grep -oE '<(h1|figure|table|details)' | tr -d '\n')" = '<h1<figure<table' ]
+# The page begins with the title, the sentence of `compare`, the default plot and the table. The rest is folded.
+equal() { [ -n "$2" ] && [ "$2" = "$3" ] || fail "$1: ${2//$'\n'/ } is not ${3//$'\n'/ }"; }
+first_screen() { sed -n '/<header>/,/<\/header>/p' "$1"; }
+# The words of a page or a text, one on each line.
+words() { sed -E 's/<\/?(i|mark|code)>//g; s/<[^>]*>/ /g; s/&lt;/</g; s/&gt;/>/g; s/&quot;/"/g' | tr -d '`:' | tr -s ' \n' '\n' | sed '/^$/d'; }
+text_words() { tr -d '`:' | tr -s ' \n' '\n' | sed '/^$/d'; }
+picture() { first_screen "$1" | sed -n "s/.* $2=\"[^,]*base64,\([^\"]*\)\".*/\1/p" | base64 -d; } # PAGE ATTRIBUTE
+equal 'the sentence' "$(grep '<p class="lead">' "$work/page.html" | words)" "$("$conclave" compare "$work/it's.db" | tail -1 | text_words)"
+[ "$(first_screen "$work/page.html" | grep -oE '<(h1|figure|table|details)' | tr -d '\n')" = '<h1<figure<table' ]
 if grep '<h2>' "$work/page.html" | grep -v '<details class="folded"><summary>'; then fail "a section is not folded"; fi
-[[ $(grep -o "<h2>[^<]*" "$work/page.html" | tr -d '\n') == *"<h2>Expectations<h2>The worst run<h2>Elections over time<h2>Metrics by variant<h2>More plots<h2>Common alert"*"<h2>How to reproduce these runs" ]]
+[[ $(grep -o "<h2>[^<]*" "$work/page.html" | tr -d '\n') == *"<h2>Expectations<h2>The worst run<h2>All metrics, and more plots<h2>Repeat these runs" ]]
 grep -q "<p>This is a first scenario to run" "$work/page.html" || fail "the page does not say what the scenario is about"
 
-# The answer in detail has the settings to change. A name may contain a colon.
+# Above and below the plot, a grid has exactly the words of the terminal. The plot has a wide and a narrow form.
+echo '{duration: 20s, cluster: {nodes: 3}, algorithm: raft, faults: [{at: 5s, for: 5s, isolate: leader}]}' > "$work/cut.yaml"
+for factors in network.latency=1ms,5ms,9ms 'network.latency=1ms,5ms --vary cluster.nodes=3,5'; do
+    read -ra more <<< "$factors"
+    "$conclave" sweep "$work/cut.yaml" --runs 5 --vary algorithm=raft,bully --vary "${more[@]}" --quiet --replace --db "$work/cut.db"
+    "$conclave" report "$work/cut.db" -o "$work/cut.html"
+    equal "the first screen of $factors" "$(first_screen "$work/cut.html" | grep -v '<h1>\|<figure>' | words)" "$("$conclave" compare "$work/cut.db" | text_words)"
+    inside "$work/cut.html" says '<dt class="problem">Split brain</dt><dd>bully' '!</i></mark>'
+done
+width() { picture "$work/cut.html" "$1" | sed -n 's/.*viewBox="0 0 \([0-9]*\).*/\1/p' | sed -n 1p; }
+equal 'the widths of the plot' "$(width src) $(width srcset)" '1000 358'
+
+# Names stay text in the lines above a grid, and in its rows.
+sed 's/}$/, variants: [{name: "<u>a"}, {name: "<s>b", set: {algorithm: bully}}]}/' "$work/cut.yaml" > "$work/names.yaml"
+"$conclave" sweep "$work/names.yaml" --runs 2 --vary network.latency=1ms,5ms,9ms --quiet --db "$work/names.db"
+"$conclave" report "$work/names.db" -o "$work/names.html"
+inside "$work/names.html" says '<dd>&lt;s&gt;b' '<th scope="row">&lt;u&gt;a'
+inside "$work/names.html" omits '<[us]>'
+
+# The sentence has its reason, and a section has the settings to change. A name may contain a colon.
 "$conclave" sweep - --seeds 1..10 --quiet --db "$work/choice.db" <<'END'
 {duration: 20s, cluster: {nodes: 3}, algorithm: raft, leader_change_cost: 1s, faults: [{every: 1s, for: 100ms, pause: leader}, {at: 18.5s, crash: leader}], variants: [
   {name: hasty, set: {raft.election_timeout: 40ms..80ms, raft.heartbeat_interval: 20ms, raft.pre_vote: true}},
   {name: "b: calm", set: {raft.election_timeout: 500ms..600ms, raft.pre_vote: true}}]}
 END
 top=$("$conclave" report "$work/choice.db" | sed -n '/<header>/,/<\/dl>/p')
-[[ $top == *">Choose b: calm.</p>"*Set*=500ms..600ms*Unset*heartbeat_interval* && $top != *pre_vote* ]] \
+[[ $top == *">Choose b: calm"?*"leader change"*"</p>"*"<figure>"*Set*=500ms..600ms*Unset*heartbeat_interval* && $top != *pre_vote* ]] \
     || fail "the page begins with: $top"
 [[ $top == *'data-label="leader changes"'* && $top == *'data-label="failover'* ]] || fail "the table lacks the gain or the cost of the choice: $(grep -o 'data-label="[^"]*' <<< "$top")"
 
@@ -46,7 +70,7 @@ grep -q "FAIL in 3 of 3 runs, first seed 1: <code>conclave why .* --run 1</code>
 # Every variant has a row of elections, even if it has nothing to show there.
 "$conclave" sweep scenarios/quickstart.yaml --seeds 1..5 --set 'expect=[]' --vary 'faults=[],[{at: 5s, crash: leader}]' --quiet --db "$work/calm.db" 2> "$work/log"
 "$conclave" report "$work/calm.db" -o "$work/calm.html"
-elections() { sed -n '/<h2>Elections over time/{n;s/.*base64,\([^"]*\)".*/\1/p}' "$1" | base64 -d; }
+elections() { sed -n '/<h3>Elections over time/{n;s/.*base64,\([^"]*\)".*/\1/p}' "$1" | base64 -d; }
 [[ $(elections "$work/calm.html") == *" 0 won after"*" 1 won after"* ]] || fail "a variant without elections is left out"
 "$conclave" sweep scenarios/quickstart.yaml --seeds 1..2 --vary network.loss=0%,1%,2%,3%,4%,5%,6%,7%,8%,9%,10%,11% --quiet --db "$work/many.db" > "$work/log" 2>&1 || true
 "$conclave" report "$work/many.db" -o "$work/many.html"
@@ -98,10 +122,10 @@ if grep -E '(longest|median|worst value|up to|all runs:) 37 s' "$work/down.html"
 
 # The worst run is that with the longest outage. Each variant is shown with its seed.
 worst=$(sqlite3 "$work/many.db" "SELECT seed FROM run JOIN metric ON run.id = run_id WHERE name = 'downtime.max' ORDER BY value DESC LIMIT 1")
-shown=$(sed -n '/<h2>The worst run/,/<h2>Elections over/p' "$work/many.html" | sed -n 's/.*conclave replay [^ ]* \([0-9]*\)<.*/\1/p' | paste -sd ,)
+shown=$(sed -n '/<h2>The worst run/,/<h3>Elections over/p' "$work/many.html" | sed -n 's/.*conclave replay [^ ]* \([0-9]*\)<.*/\1/p' | paste -sd ,)
 [ "$(sqlite3 "$work/many.db" "SELECT count(*), min(seed), max(seed) FROM run WHERE id IN ($shown)")" = "12|$worst|$worst" ] || fail "the runs $shown do not have the seed $worst"
 
-lanes=$(grep -m1 '<figure>' "$work/many.html")
+lanes=$(sed -n '/<h2>The worst run/,$p' "$work/many.html" | sed -n '/<figure>/{p;q}' || true)
 [[ $lanes == *" of the 12 variants"* && $(sed 's/.*base64,\([^"]*\)".*/\1/' <<< "$lanes" | base64 -d) == *", seed $worst."* ]] || fail "the lanes are not those of seed $worst"
 
 "$conclave" sweep latency-storm --runs 60 --set duration=130s --vary raft.election_timeout=150ms..300ms,200ms..400ms --vary cluster.nodes=3,5,7,9 \
@@ -169,7 +193,7 @@ window.addEventListener("load", () => {
   for (const one of document.querySelectorAll("details")) one.open = true;
   say("fits", document.documentElement.scrollWidth <= document.documentElement.clientWidth);
   const scrolls = (one) => one.scrollWidth > one.clientWidth && /auto|scroll/.test(getComputedStyle(one).overflowX);
-  say("still", ![...document.querySelectorAll("*")].some(scrolls));
+  say("still", ![...document.querySelectorAll(":not(.wide)")].some(scrolls)); // only tables may
   say("narrow", document.documentElement.clientWidth <= 390);
 });
 END
@@ -192,4 +216,4 @@ for check in ascends turns opens alts two fits still narrow whole; do
 done
 if grep "CONSOLE" "$work/console"; then fail "words on the console"; fi
 
-echo "the page loads, sorts, opens, fits 390 pixels without scrolling sideways, and shows its first tables whole in 1200"
+echo "the page loads, sorts, opens, fits 390 pixels with only its tables scrolling sideways, and shows its first tables whole in 1200"

@@ -65,26 +65,16 @@ static struct answer shown_answer(const struct overview *o)
     return answer;
 }
 
-static unsigned lines_of(const struct answer *answer, unsigned needed,
-                         const char *lines[CAVEAT_COUNT + REMARK_COUNT])
+static struct overview_notes notes_of(const struct answer *answer, unsigned needed)
 {
-    unsigned count = 0;
+    struct overview_notes notes = {.count = 0};
     for (unsigned i = 0; i < CAVEAT_COUNT; i++)
         if (answer->caveats[i] != NULL)
-            lines[count++] = answer->caveats[i];
+            notes.lines[notes.count++] = answer->caveats[i];
     for (unsigned i = 0; i < REMARK_COUNT; i++)
         if ((needed >> i & 1) != 0)
-            lines[count++] = remarks[i];
-    return count;
-}
-
-unsigned overview_caveats(const struct overview *o, const char *lines[CAVEAT_COUNT + REMARK_COUNT])
-{
-    const unsigned needed = overview_has_series_columns(o)
-                                ? remarks_of_grid(o)
-                                : remarks_of(o, o->columns, o->column_count);
-    const struct answer answer = shown_answer(o);
-    return lines_of(&answer, needed, lines);
+            notes.lines[notes.count++] = remarks[i];
+    return notes;
 }
 
 unsigned overview_grid_remarks(const struct overview *o, const char *lines[REMARK_COUNT])
@@ -257,12 +247,6 @@ static void write_part(FILE *out, const struct overview *o, size_t first, enum g
         grid_write_text(out, &g, text_columns());
 }
 
-void overview_write_html(FILE *out, const struct overview *o)
-{
-    for (size_t first = 0; first < o->column_count; first += PART_COLUMNS)
-        write_part(out, o, first, GRID_AS_HTML, false);
-}
-
 /* Context goes column by column, from the right. Intervals go together: one alone would mislead. */
 static struct overview fitted(const struct overview *whole, int width)
 {
@@ -325,10 +309,11 @@ static void write_answer(FILE *out, const struct overview *o, enum grid_form for
 static unsigned write_columns(FILE *out, const struct overview *whole, enum grid_form form)
 {
     if (whole->verdict->headlines.count > 0)
-        fprintf(out, "Variants (%s):\n%s", verdict_runs(whole->groups).text,
-                form == GRID_AS_MARKDOWN ? "\n" : "");
-    const int width = text_columns() == INT_MAX ? PIPE_COLUMNS : text_columns();
-    const struct overview o = form == GRID_AS_TEXT ? fitted(whole, width) : *whole;
+        overview_write_title(out, form,
+                             phrase_format("Variants (%s)", verdict_runs(whole->groups).text).text);
+    const bool has_width = form == GRID_AS_TEXT && text_columns() != INT_MAX;
+    const int width = has_width ? text_columns() : PIPE_COLUMNS;
+    const struct overview o = form == GRID_AS_MARKDOWN ? *whole : fitted(whole, width);
     const bool wraps
         = form == GRID_AS_TEXT && table_width(&o, false) > text_columns_up_to(NOTED_COLUMNS);
     for (size_t first = 0; first < o.column_count; first += PART_COLUMNS) {
@@ -345,14 +330,18 @@ static unsigned write_table(FILE *out, const struct overview *whole, enum grid_f
     return write_columns(out, whole, form);
 }
 
+static void write_notes(FILE *out, enum grid_form form, const struct overview_notes *notes)
+{
+    fputs(notes->count > 0 ? "\n" : "", out);
+    for (unsigned i = 0; i < notes->count; i++)
+        write_line(out, form, "- ", notes->lines[i], "");
+}
+
 static void write_caveats(FILE *out, enum grid_form form, const struct answer *answer,
                           unsigned needed)
 {
-    const char *lines[CAVEAT_COUNT + REMARK_COUNT];
-    const unsigned count = lines_of(answer, needed, lines);
-    fputs(count > 0 ? "\n" : "", out);
-    for (unsigned i = 0; i < count; i++)
-        write_line(out, form, "- ", lines[i], "");
+    const struct overview_notes notes = notes_of(answer, needed);
+    write_notes(out, form, &notes);
 }
 
 void overview_write(FILE *out, const struct overview *whole, enum grid_form form)
@@ -382,13 +371,30 @@ static bool is_plain_curve(const struct overview *o, const struct answer *answer
     return is_plain;
 }
 
-/* Writes the grid if there is one, and else the table. Returns the remarks about what it shows. */
-static unsigned write_values(FILE *out, const struct overview *o)
+/* Writes the grid if there is one, and else the table. Returns the notes of the short text. */
+static struct overview_notes write_values(FILE *out, const struct overview *o, enum grid_form form,
+                                          struct answer answer)
 {
-    if (o->grid.cells == NULL)
-        return write_columns(out, o, GRID_AS_TEXT);
-    overview_write_grid(out, o, GRID_AS_TEXT);
-    return remarks_of_grid(o);
+    const bool has_grid = o->grid.cells != NULL;
+    if (has_grid)
+        overview_write_grid(out, o, form);
+    const unsigned needed = has_grid ? remarks_of_grid(o) : write_columns(out, o, form);
+    if (is_plain_curve(o, &answer))
+        return notes_of(&(struct answer){0}, needed & (REMARK(START) | REMARK(SOME_RUNS)));
+    if (has_grid)
+        answer.caveats[CAVEAT_MISSED] = NULL; /* the cells say so */
+    return notes_of(&answer, needed & ~USUAL_REMARKS);
+}
+
+const char *overview_sentence(const struct overview *o)
+{
+    const struct answer answer = shown_answer(o);
+    return is_plain_curve(o, &answer) ? o->verdict->summary : o->verdict->sentence;
+}
+
+struct overview_notes overview_write_html(FILE *out, const struct overview *o)
+{
+    return write_values(out, o, GRID_AS_HTML, shown_answer(o));
 }
 
 static void write_short(FILE *out, const struct overview *whole, bool has_warned)
@@ -398,24 +404,20 @@ static void write_short(FILE *out, const struct overview *whole, bool has_warned
     if (has_warned)
         answer.caveats[CAVEAT_TRANSPORT] = NULL;
     if (is_plain_curve(whole, &answer)) {
-        const unsigned needed = write_values(out, whole);
+        const struct overview_notes notes = write_values(out, whole, GRID_AS_TEXT, answer);
         fputc('\n', out);
-        if ((needed & REMARK(START)) != 0)
-            write_line(out, GRID_AS_TEXT, "", remarks[REMARK_START], "");
-        if ((needed & REMARK(SOME_RUNS)) != 0)
-            write_line(out, GRID_AS_TEXT, "", remarks[REMARK_SOME_RUNS], "");
+        for (unsigned i = 0; i < notes.count; i++)
+            write_line(out, GRID_AS_TEXT, "", notes.lines[i], "");
         write_line(out, GRID_AS_TEXT, "", v->summary, "");
         return;
     }
-    write_answer(out, whole, GRID_AS_TEXT);
-    fputc('\n', out);
-    const unsigned needed = write_values(out, whole);
-    if (whole->grid.cells != NULL)
-        answer.caveats[CAVEAT_MISSED] = NULL; /* the cells say so */
     if (has_warned && v->unfairness != NULL)
         answer.caveats[CAVEAT_UNFAIR]
             = arena_format(whole->arena, "%s: see the warnings.", v->unfairness);
-    write_caveats(out, GRID_AS_TEXT, &answer, needed & ~USUAL_REMARKS);
+    write_answer(out, whole, GRID_AS_TEXT);
+    fputc('\n', out);
+    const struct overview_notes notes = write_values(out, whole, GRID_AS_TEXT, answer);
+    write_notes(out, GRID_AS_TEXT, &notes);
 }
 
 static bool fits_screen(const struct overview *o, bool has_warned)
