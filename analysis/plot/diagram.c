@@ -521,7 +521,20 @@ static void draw_title(const struct drawing *d)
     (void) snprintf(title, sizeof title, "%.600s%s%.300s, %.60s, seed %" PRIu64, s->title,
                     *s->variant != '\0' ? ", " : "", s->variant,
                     *s->system != '\0' ? s->system : s->algorithm->name, d->run->result.seed);
-    drawing_put_text(d, (int64_t) 10 * LEFT, 20, title, (struct lettering){.size = 15});
+    drawing_put_text(d, (int64_t) 10 * LEFT, 20, title,
+                     (struct lettering){.size = 15, .bold = true});
+}
+
+/* Ends the window soon after its last event, if more than a third of it would be empty. */
+static void drop_empty_end(struct timeline *t)
+{
+    if (!t->may_end_early || t->too_many || t->count == 0)
+        return;
+    const sim_ns last = t->records[t->count - 1].record.at, used = last - t->from;
+    if (used <= 0 || t->to - last <= used / 2)
+        return;
+    t->to = last + used / 6;
+    t->focus.max = t->focus.max < t->to ? t->focus.max : t->to;
 }
 
 void timeline_paint(FILE *out, const struct painter *painter, const struct timeline *t,
@@ -536,6 +549,7 @@ void timeline_paint(FILE *out, const struct painter *painter, const struct timel
            .lanes = t->shows_few ? TIMELINE_LANES_FEW : scenario_node_total(run->scenario),
            .width = t->width > 0 ? t->width : WIDTH,
            .measures = true};
+    drop_empty_end(&focused);
     if (events_choose(&d))
         focused.focus = d.part;
     d.zoom = drawing_zoom(&focused);

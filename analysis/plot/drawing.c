@@ -144,17 +144,19 @@ static sim_ns tick_of(sim_ns span, int marks)
     return tick;
 }
 
-/* A time in seconds, without zeros at the end. All times have the same unit, so that they
- * are easy to compare. */
-static struct phrase tick_text(sim_ns at)
+/* A time without zeros at the end. All times of a window have the same unit, so that they are easy
+ * to compare: milliseconds if it ends within the first second. */
+static struct phrase tick_text(const struct drawing *d, sim_ns at)
 {
-    char fraction[12];
-    (void) snprintf(fraction, sizeof fraction, ".%09" PRId64, at % SECOND);
+    const bool in_seconds = d->t->to >= SECOND;
+    const sim_ns unit = in_seconds ? SECOND : MILLISECOND;
+    char fraction[24];
+    (void) snprintf(fraction, sizeof fraction, ".%09" PRId64, at % unit * (SECOND / unit));
     size_t length = 10;
     while (length > 1 && fraction[length - 1] == '0')
         length--;
     fraction[length == 1 ? 0 : length] = '\0';
-    return phrase_format("%" PRId64 "%s s", at / SECOND, fraction);
+    return phrase_format("%" PRId64 "%s %s", at / unit, fraction, in_seconds ? "s" : "ms");
 }
 
 /* The marks of a part that has one scale. None is nearer than `room` to the part's ends. */
@@ -170,7 +172,7 @@ static void draw_ticks(const struct drawing *d, sim_ns from, sim_ns to, int64_t 
     for (sim_ns at = (from + tick - 1) / tick * tick; at <= to; at += tick) {
         if (drawing_x(d, at) - left < room || right - drawing_x(d, at) < room)
             continue;
-        const struct phrase label = tick_text(at);
+        const struct phrase label = tick_text(d, at);
         const char *text = label.text;
         const double begin = (double) drawing_x(d, at) - line->letter * (double) strlen(text) / 2;
         struct name_lines with = *line;

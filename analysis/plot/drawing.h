@@ -15,7 +15,7 @@
 #define TOP 74
 #define LANE 84
 
-#define TEXT_COLOUR "#222222"
+#define TEXT_COLOUR COLOUR_INK
 
 struct drawing {
     FILE *out;

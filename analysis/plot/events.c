@@ -117,11 +117,35 @@ static bool has_word(const char *name, const char *word)
 
 static bool names_candidate(const struct message_fields *f)
 {
-    static const char *const names[] = {"id", "candidate", "leader"};
+    static const char *const names[] = {"id", "candidate", "leader", "initiator"};
     for (size_t i = 0; i < sizeof names / sizeof *names; i++)
         if (strcmp(f->name, names[i]) == 0)
             return strcmp(f->value, "-") != 0;
     return false;
+}
+
+static unsigned count_fields(const struct scenario *s, const struct message_kind *kind,
+                             const void *body)
+{
+    unsigned count = 0;
+    for (struct message_fields f = {.scenario = s, .kind = kind, .body = body};
+         message_fields_next(&f);)
+        count++;
+    return count;
+}
+
+/* A program chooses the names of its fields, so its values decide: the name of a node, or else the
+ * only value. A term alone would read as an id. */
+static bool labels_program(const struct message_fields *f)
+{
+    if (f->kind->fields != json_message_fields)
+        return false;
+    const bool is_node = f->value[0] == 'n' && f->value[1] != '\0'
+                         && f->value[1 + strspn(f->value + 1, "0123456789")] == '\0';
+    const bool is_empty = strcmp(f->value, "null") == 0;
+    return is_node
+           || (!is_empty && !has_word(f->name, "term")
+               && count_fields(f->scenario, f->kind, f->body) == 1);
 }
 
 /* The names of the message and of its fields decide, so plug-ins and programs have notes, too.
@@ -132,6 +156,7 @@ static struct message_note message_note(const struct scenario *s, const struct m
     /* A store also grants things, but these are no votes. */
     const bool votes = has_word(kind->name, "vote") || has_word(kind->name, "ballot");
     struct message_note note = {0};
+    bool is_named = false; /* the name of a field has decided */
     struct message_fields f = {.scenario = s, .kind = kind, .body = body};
     while ((votes || kind->for_election) && message_fields_next(&f)) {
         const bool answers = votes && has_word(f.name, "granted");
@@ -140,7 +165,10 @@ static struct message_note message_note(const struct scenario *s, const struct m
         if (answers && strcmp(f.value, "false") == 0)
             return (struct message_note){.text = "refused", .refuses = true};
         const size_t length = strlen(f.value);
-        if (note.text[0] == '\0' && names_candidate(&f) && length < sizeof note.text)
+        if (length >= sizeof note.text || is_named)
+            continue;
+        is_named = names_candidate(&f);
+        if (is_named || (note.text[0] == '\0' && labels_program(&f)))
             memcpy(note.text, f.value, length + 1);
     }
     return note;

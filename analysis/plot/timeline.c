@@ -288,6 +288,7 @@ bool timeline_choose_election(struct timeline *t, const struct run_record *run, 
         timeline_around_election(&run->result, row, &e, &t->from, &t->to);
     if (known && row->decided != TIME_NONE)
         t->focus = focus_of(row, &e);
+    t->may_end_early = known && row->decided != TIME_NONE; /* else the gap is an outage */
     history_clear(&h);
     return known;
 }

@@ -72,6 +72,7 @@ static bool choose_window(const struct timeline_request *request, const struct r
         return false;
     if (request->from != NULL || request->to != NULL)
         t->focus = (struct sim_range){0, 0};
+    t->may_end_early &= request->to == NULL;
     if (!read_instant("--from", request->from, from, failure)
         || !read_instant("--to", request->to, to, failure))
         return false;

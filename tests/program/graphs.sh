@@ -26,6 +26,10 @@ printf '%s %s {}\n' 0 1 0 4 0 5 1 2 1 6 2 3 2 7 3 4 3 8 4 9 5 7 5 8 6 8 6 9 7 9 
 floodmax 'edges(petersen.txt)' 10 15 2
 elects 'python3 floodmax.py' 9 n4 '' --set 'network.topology=random(3)' --set 'cluster.priorities={n4: 2, n2: 2}' "${unruly[@]}"
 
+# A timeline labels the messages of a program with the nodes that they name.
+ends_with 0 timeline one.yaml --program 'python3 floodmax.py' --set network.topology=line -o t.svg
+[ "$(grep -o '>n8</text>' t.svg | wc -l)" -gt 8 ] || fail "the messages with n8 have no labels" t.svg
+
 # ---- Franklin takes 2n messages in each phase, and n for the announcement ----
 for n in 2 5 16; do
     elects 'python3 franklin.py' $n "n$n" "election_messages == $((5 * n))" --set network.topology=ring
