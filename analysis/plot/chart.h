@@ -135,6 +135,7 @@ struct chart {
     const char *as_text;        /* what a terminal shows in place of the picture; or NULL */
     struct chart_entry *legend;
     unsigned legend_count;
+    const char *shades[CHART_LOOKS]; /* "#RRGGBB" replaces the colour of a look; or NULL */
     struct chart_panel panels[CHART_PANELS_MAX];
     unsigned panel_count;
     /* If each panel shows another metric: that of the open panel. The CSV then has a column

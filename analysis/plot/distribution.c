@@ -18,7 +18,7 @@
 #include "analysis/store/read/figures.h"
 
 #define POINTS_MAX 1000u   /* of a curve in the CSV */
-#define DRAWN_MAX 1200u    /* of all curves in the picture */
+#define DRAWN_MAX 600u     /* steps of all curves in the picture; each has two corners */
 #define LETTER_SHARE 0.022 /* of the axis, in a plot of the usual size */
 
 extern const char distribution_gp[];
@@ -258,8 +258,19 @@ static void write_marks(const struct sample_plot *d, struct chart_panel *panel, 
     if (s->open > 0)
         chart_tag(d->chart, panel, scale_value(&d->x, lengths_at(s, 1).value),
                   height_of(d, 100 * ended), text_at(d, s, 1).text);
-    if (ended > 0 && legend_names_are_short(d->chart, d->runs))
+    if (ended > 0)
         write_name(d, panel, series, ended);
+}
+
+/* Writes both corners of each step. With `steps`, gnuplot 5.4 begins the dashes anew at each. */
+static void write_steps(const struct sample_plot *d, struct walk *w)
+{
+    for (double before = 0; walk_next(w); before = w->share) {
+        const double x = scale_value(&d->x, w->time);
+        if (w->share != before)
+            CHART_ROW(d->chart, x, height_of(d, before));
+        CHART_ROW(d->chart, x, height_of(d, w->share));
+    }
 }
 
 static void write_curves(const struct sample_plot *d)
@@ -277,8 +288,7 @@ static void write_curves(const struct sample_plot *d)
         struct walk w = {&d->samples[i], is_tail, .most = DRAWN_MAX / d->runs->series_count};
         if (w.s->count > 0 && (is_tail || w.s->open == w.s->count))
             CHART_ROW(chart, panel->x.from, height_of(d, 0));
-        while (walk_next(&w))
-            CHART_ROW(chart, scale_value(&d->x, w.time), height_of(d, w.share));
+        write_steps(d, &w);
         if (d->samples[i].count == 0) /* gnuplot does not count an index without rows */
             CHART_ROW(chart, NAN, NAN);
         chart_series_end(chart);
@@ -287,6 +297,7 @@ static void write_curves(const struct sample_plot *d)
                                           legend_look(d->runs, i)};
     }
     chart_block_end(chart);
+    legend_use_shades(chart, d->runs);
     legend_write(chart, d->runs, legend, true);
     chart->limits_legend = true;
     for (unsigned i = 0; i < d->runs->series_count; i++)

@@ -110,8 +110,7 @@ void fairness_note_guards(struct chart *chart, const struct plot_runs *runs)
         return;
     const char *guards = guards_words(runs->contenders, runs->groups, &chart->arena);
     if (guards != NULL)
-        chart_caution(
-            chart, chart_words(chart, "Guard against stale leaders (workload.guard): %s", guards));
+        chart_caution(chart, chart_words(chart, "Guard against stale leaders: %s", guards));
     if (guards_hide_late_writes(runs->contenders, runs->groups))
         chart_caution(chart, LATE_WRITES_NOTE);
 }

@@ -326,6 +326,10 @@ struct frame frame_make(const struct chart *chart, struct sheet sheet)
 
 void frame_write(const struct frame *frame)
 {
+    for (unsigned look = 0; look < CHART_LOOKS; look++)
+        if (frame->chart->shades[look] != NULL)
+            fprintf(frame->sheet.out, "set linetype %u linecolor rgb '%s'\n", look + 1,
+                    frame->chart->shades[look]);
     (void) write_above(&frame->sheet, frame->chart);
     (void) write_below(&frame->sheet, frame->chart, frame->legend_top);
 }

@@ -244,11 +244,26 @@ static void remove_date(char *picture, size_t size)
                 picture[k] = "20000101000000"[(k - i - length) % 14];
 }
 
+/* In an SVG, gnuplot's diamond is a turned square, and so 1.4 times as wide as in other formats.
+ * The square has its own stroke, so the scale can take the place of that attribute. */
+static void shrink_diamonds(char *picture, size_t size)
+{
+    static const char turned[] = "id='gpPt11' stroke='currentColor' transform='rotate(45)'";
+    static const char shrunk[] = "id='gpPt11' transform='rotate(45) scale(0.75)'          ";
+    _Static_assert(sizeof turned == sizeof shrunk, "the picture keeps its size");
+    for (size_t i = 0; i + sizeof turned <= size; i++)
+        if (memcmp(picture + i, turned, sizeof turned - 1) == 0) {
+            memcpy(picture + i, shrunk, sizeof shrunk - 1);
+            return;
+        }
+}
+
 static bool hand_over(struct received *picture, FILE *to, struct failure *failure)
 {
     if (picture->size == 0)
         return failure_set(failure, "gnuplot ended without a plot");
     remove_date(picture->bytes, picture->size);
+    shrink_diamonds(picture->bytes, picture->size);
     return fwrite(picture->bytes, 1, picture->size, to) == picture->size
            || errno == EPIPE /* the reader of a pipe has left, as in `… | head` */
            || failure_set(failure, "writing the plot: %s", strerror(errno));

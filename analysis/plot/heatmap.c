@@ -30,7 +30,7 @@ static void write_csv(struct chart *chart, const struct points *p)
 static const char *sign_if(struct chart *chart, bool applies, const char *sign, const char *words)
 {
     if (applies)
-        chart_remark(chart, chart_words(chart, "%s %s", sign, words));
+        chart_caution(chart, chart_words(chart, "%s %s", sign, words));
     return applies ? sign : "";
 }
 

@@ -9,15 +9,18 @@ set cbrange [least:most]
 if (logarithmic) { set logscale cb }
 set cbtics scale 0.3 offset -0.7, 0
 set colorbox vertical user origin graph 1.03, 0 size screen em, graph 1 noborder
-if (written) { unset colorbox }
+if (written || has_letters) { unset colorbox }
 unset grid
 unset border
 set style fill solid 1 noborder
+# A terminal has no shades, and the signs of its boxes would read as marks.
+cell(x) = has_letters ? NaN : x
+if (has_letters) { unset xtics; unset ytics }
 place(v) = logarithmic ? log(1.0 * v / least) / log(1.0 * most / least) : (v - least) / (1.0 * most - least)
 ink(v) = (less_is_better ? place(v) : 1 - place(v)) > 0.62 ? 0xffffff : 0x000000
-plot $figures using 1:2:($1 - 0.485):($1 + 0.485):($2 - 0.475):($2 + 0.475):3 \
+plot $figures using (cell($1)):2:($1 - 0.485):($1 + 0.485):($2 - 0.475):($2 + 0.475):3 \
          with boxxyerror fillcolor palette, \
-     $figures using ($6 > 0 ? $1 : NaN):2:($1 - 0.485):($1 + 0.485):($2 - 0.475):($2 + 0.475) \
+     $figures using ($6 > 0 ? cell($1) : NaN):2:($1 - 0.485):($1 + 0.485):($2 - 0.475):($2 + 0.475) \
          with boxxyerror fillcolor rgb outage_colour, \
-     $figures using 1:2:(strcol(written ? 4 : 5)):(valid(3) ? ink($3) : $6 > 0 ? 0xffffff : 0x555555) \
+     $figures using 1:2:(strcol(written || has_letters ? 4 : 5)):(valid(3) ? ink($3) : $6 > 0 ? 0xffffff : 0x555555) \
          with labels textcolor rgb variable

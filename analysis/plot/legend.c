@@ -33,7 +33,7 @@ static const char *own_text_in_any_form(struct chart *chart, const char *name)
 {
     const char *value = strchr(name, '=');
     const char *const forms[]
-        = {name, caption_variant(&chart->arena, name),
+        = {name, caption_variant(&chart->arena, name), name_in_words(&chart->arena, name, ""),
            arena_format(&chart->arena, "algorithm=%s", name), value != NULL ? value + 1 : ""};
     const char *text = NULL;
     for (size_t i = 0; text == NULL && i < sizeof forms / sizeof *forms; i++)
@@ -70,7 +70,7 @@ static const char *with_own_parts(struct chart *chart, const char *name)
 const char *names_own_or_given(struct chart *chart, const char *name)
 {
     const char *whole = own_text_in_any_form(chart, name);
-    return whole != NULL ? whole : with_own_parts(chart, name);
+    return whole != NULL ? whole : name_in_words(&chart->arena, with_own_parts(chart, name), "");
 }
 
 /* "raft, Raft with pre-vote" needs no first part. */
@@ -96,11 +96,10 @@ static const char *label_of(const struct plot_runs *runs, unsigned series)
     return has_system ? run->system : runs->labels[series];
 }
 
-const char *names_of_series(struct chart *chart, const struct plot_runs *runs, unsigned series)
+/* The name with its keys. *heading gets what the long names share, if they are long. */
+static const char *short_name(struct chart *chart, const struct plot_runs *runs, unsigned series,
+                              const char **heading)
 {
-    const char *own = chart->own_label_count > 0 ? own_name(chart, runs, series) : NULL;
-    if (own != NULL)
-        return own;
     const char **names
         = (const char **) arena_array(&chart->arena, runs->series_count, sizeof *names);
     bool are_long = false;
@@ -112,8 +111,49 @@ const char *names_of_series(struct chart *chart, const struct plot_runs *runs, u
         are_long = are_long || strlen(names[i]) > SHORT_MAX;
     }
     if (are_long)
-        chart->legend_heading = names_shorten(&chart->arena, names, runs->series_count);
+        *heading = names_shorten(&chart->arena, names, runs->series_count);
     return names[series];
+}
+
+const char *names_for_csv(struct chart *chart, const struct plot_runs *runs, unsigned series)
+{
+    const char *own = chart->own_label_count > 0 ? own_name(chart, runs, series) : NULL, *heading;
+    return own != NULL ? own : short_name(chart, runs, series, &heading);
+}
+
+/* A heading can end with the key of the names, or with only its section. */
+static const char *heading_in_words(struct arena *arena, const struct plot_runs *runs,
+                                    const char *heading, const char *design)
+{
+    const char *comma = strrchr(heading, ','), *last = comma != NULL ? comma + 2 : heading;
+    const size_t length = strlen(last);
+    const char *before
+        = arena_format(arena, "%.*s", comma != NULL ? (int) (comma - heading) : 0, heading);
+    for (const struct plot_key *k = runs->keys; k < runs->keys + runs->key_count; k++) {
+        if (length == 0 || strncmp(k->key, last, length) != 0
+            || strchr(".", k->key[length]) == NULL)
+            continue;
+        before = name_in_words(arena, before, design);
+        if (strcmp(last, design) == 0)
+            return before;
+        return arena_format(arena, "%s%s%s", before, *before != '\0' ? ", " : "",
+                            caption_key(arena, last));
+    }
+    return name_in_words(arena, heading, design);
+}
+
+const char *names_of_series(struct chart *chart, const struct plot_runs *runs, unsigned series)
+{
+    const char *own = chart->own_label_count > 0 ? own_name(chart, runs, series) : NULL;
+    if (own != NULL)
+        return own;
+    /* The subtitle names the only algorithm, so the settings need not repeat it. */
+    const struct plot_run *run = runs->firsts[series];
+    const char *design = runs->several_algorithms ? "" : run->algorithm;
+    const char *heading = NULL, *name = short_name(chart, runs, series, &heading);
+    if (heading != NULL)
+        chart->legend_heading = heading_in_words(&chart->arena, runs, heading, design);
+    return name_in_words(&chart->arena, name, design);
 }
 
 static bool fail_unused(struct chart *chart, const struct plot_runs *runs, const char *given,
@@ -216,6 +256,12 @@ struct shade legend_colour(const struct plot_runs *runs, unsigned series)
         count += shares;
     }
     return colour_shade(look, index, count);
+}
+
+void legend_use_shades(struct chart *chart, const struct plot_runs *runs)
+{
+    for (unsigned i = 0; i < runs->series_count && runs->series_count <= CHART_LOOKS; i++)
+        chart->shades[legend_look(runs, i)] = chart_words(chart, "%s", legend_colour(runs, i).text);
 }
 
 const char *legend_style(struct chart *chart, unsigned look)

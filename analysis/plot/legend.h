@@ -7,10 +7,13 @@
 #include "analysis/plot/colours.h"
 #include "analysis/plot/runs.h"
 
-/* The user's own name (--label), or else a short one. It lives in the chart. A label VARIANT=TEXT
+/* The user's own name (--label), or else a short one in words. It lives in the chart. A label VARIANT=TEXT
  * replaces a whole name, or a part of it between commas. What long names share becomes the heading
  * of the chart's legend. */
 const char *names_of_series(struct chart *chart, const struct plot_runs *runs, unsigned series);
+
+/* The same with the keys of its settings, which scripts can rely on. */
+const char *names_for_csv(struct chart *chart, const struct plot_runs *runs, unsigned series);
 
 /* The same for a name that is no series' own, such as that of a row in a table. */
 const char *names_own_or_given(struct chart *chart, const char *name);
@@ -37,6 +40,8 @@ unsigned legend_look_of_run(const struct plot_runs *runs, const struct plot_run 
 unsigned legend_look(const struct plot_runs *runs, unsigned series);
 /* The colour of the series: that of its algorithm, or a shade of it if several series have it. */
 struct shade legend_colour(const struct plot_runs *runs, unsigned series);
+/* Gives the look of each series that colour in this chart. */
+void legend_use_shades(struct chart *chart, const struct plot_runs *runs);
 /* gnuplot's words for a look; and for the line of an objective, which gets an entry. */
 const char *legend_style(struct chart *chart, unsigned look);
 const char *legend_objective(struct chart *chart, const char *text);

@@ -7,7 +7,8 @@
 #include "analysis/plot/scale.h"
 #include "sim/assert.h"
 
-#define NAME_BYTES 24u /* a longer name stands in the legend, and not at its point */
+#define NAME_BYTES 24u  /* a longer name stands in the legend, and not at its point */
+#define NAME_LIFT 0.045 /* as a share of the axis */
 #define FRONT "linecolor rgb '#aaaaaa' linewidth 3" /* as in trade-off.gp */
 
 /* On the axis. Without a whole interval, both ends lie at the estimate. */
@@ -87,10 +88,31 @@ static void write_numbers(struct chart *chart, struct chart_panel *panel, const 
     }
 }
 
+/* The name stands a little higher than its point, or lower at the top, clear of the error bar. */
+static void write_name(struct chart *chart, struct chart_panel *panel, const struct scatter *s,
+                       const struct scatter_point *p)
+{
+    const double place = ticks_place(&panel->y, scale_value(&s->y, p->y.estimate));
+    const double y
+        = ticks_value(&panel->y, place + (place + NAME_LIFT < 1 ? NAME_LIFT : -NAME_LIFT));
+    chart_add_tag(chart, panel,
+                  (struct chart_tag){scale_value(&s->x, p->x.estimate), y, p->name, TAG_BESIDE,
+                                     legend_style(chart, p->look)});
+}
+
+static unsigned count_lines(const struct scatter *s)
+{
+    unsigned count = 0;
+    for (unsigned i = 0; i < s->count; i++)
+        count += i == 0 || s->points[i - 1].look != s->points[i].look;
+    return count;
+}
+
 void scatter_write(struct chart *chart, const struct scatter *s)
 {
     struct chart_panel *panel = chart_panel(chart);
     const bool numbered = !s->joined && needs_numbers(s);
+    const bool are_many = s->joined && count_lines(s) > CHART_COLOURS;
     unsigned series = 0;
     panel->x = s->x.axis;
     panel->y = s->y.axis;
@@ -98,14 +120,11 @@ void scatter_write(struct chart *chart, const struct scatter *s)
     fprintf(chart->program, "array look[%u]\n", s->count);
     for (unsigned i = 0; i < s->count; i++) {
         const struct scatter_point *p = &s->points[i];
-        if (s->joined && i > 0 && p[-1].look == p->look)
-            continue;
+        if (s->joined && i + 1 < s->count && p[1].look == p->look)
+            continue; /* a line has its name at its last point */
         fprintf(chart->program, "look[%u] = %u\n", ++series, p->look + 1);
-        if (!s->joined && !numbered && strlen(p->name) <= NAME_BYTES)
-            chart_add_tag(chart, panel,
-                          (struct chart_tag){scale_value(&s->x, p->x.estimate),
-                                             scale_value(&s->y, p->y.estimate), p->name, TAG_BESIDE,
-                                             legend_style(chart, p->look)});
+        if (!numbered && !are_many && strlen(p->name) <= NAME_BYTES)
+            write_name(chart, panel, s, p);
         else
             legend_add(chart, numbered ? chart_words(chart, "%u: %s", i + 1, p->name) : p->name,
                        p->look, s->joined);

@@ -6,6 +6,7 @@
 #include "analysis/base/array.h"
 #include "analysis/plot/legend.h"
 #include "analysis/plot/plot.h"
+#include "analysis/plot/setup.h"
 
 #define FAULT_NAMES_MAX 8u
 #define RECURRING_MAX 3u   /* names of faults that recur; each needs a row */
@@ -33,13 +34,16 @@ static bool choose_runs(struct strips *s, struct plot_runs *runs,
         }
         if (run == NULL)
             continue;
-        const char *name = names_of_series(s->chart, runs, series);
+        const char *remarks = "";
         if (run->seed != seed && !request->one_run)
-            name = chart_words(s->chart, "%s (seed %lld)", name, (long long) run->seed);
+            remarks = chart_words(s->chart, " (seed %lld)", (long long) run->seed);
         if (run->ended_early)
-            name = chart_words(s->chart, "%s (ended early, at %s)", name,
-                               phrase_seconds(run->duration).text);
-        s->runs[s->run_count++] = (struct shown_run){run, .name = name};
+            remarks = chart_words(s->chart, "%s (ended early, at %s)", remarks,
+                                  phrase_seconds(run->duration).text);
+        s->runs[s->run_count++] = (struct shown_run){
+            run,
+            .name = chart_words(s->chart, "%s%s", names_of_series(s->chart, runs, series), remarks),
+            .label = chart_words(s->chart, "%s%s", names_for_csv(s->chart, runs, series), remarks)};
         s->to = fmax(s->to, run->duration);
     }
     return s->run_count > 0
@@ -60,6 +64,19 @@ static bool choose_time(struct strips *s, const char *range, struct failure *fai
     return true;
 }
 
+static bool describe_setup(struct database *database, const struct strips *s,
+                           const struct plot_runs *runs, struct failure *failure)
+{
+    struct plot_runs shown
+        = {.runs = arena_array(&s->chart->arena, s->run_count, sizeof *shown.runs),
+           .count = s->run_count,
+           .groups = runs->groups,
+           .contenders = runs->contenders};
+    for (unsigned i = 0; i < s->run_count; i++)
+        shown.runs[i] = *s->runs[i].run;
+    return s->is_observed || setup_describe(database, &shown, false, s->chart, failure);
+}
+
 struct strips *strips_begin(struct database *database, struct plot_runs *runs,
                             const struct plot_request *request, unsigned runs_max,
                             struct chart *chart, struct failure *failure)
@@ -69,7 +86,8 @@ struct strips *strips_begin(struct database *database, struct plot_runs *runs,
     runs_group(runs, NULL, 0);
     *s = (struct strips){chart, shown, .is_observed = database_is_observed(database)};
     if (!choose_runs(s, runs, request, runs_max, failure)
-        || !choose_time(s, request->x_range, failure))
+        || !choose_time(s, request->x_range, failure)
+        || !describe_setup(database, s, runs, failure))
         return NULL;
     for (struct shown_run *r = shown; r < shown + s->run_count; r++)
         if (!history_read(database, request->path, r->run, &chart->arena, &r->history, failure))

@@ -29,7 +29,7 @@ struct strip {
 
 struct shown_run {
     const struct plot_run *run;
-    const char *name;
+    const char *name, *label; /* in the picture, and in the CSV */
     struct history history;
 };
 

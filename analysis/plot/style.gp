@@ -24,9 +24,9 @@ do for [i = 8:23] {
         pointtype shape(i + 1) pointsize dot
 }
 set linetype cycle 24
-set border 3 linewidth 1 linecolor rgb '#444444'
-set tics nomirror out textcolor rgb black
-set grid xtics ytics linetype 1 linecolor rgb '#e6e6e6' linewidth 0.6 dashtype solid
+set border 3 linewidth 1 linecolor rgb '#8B949E'
+set tics nomirror out textcolor rgb '#59636E'
+set grid xtics ytics linetype 1 linecolor rgb '#E3E6EA' linewidth 0.6 dashtype solid
 if (GPVAL_TERM eq "dumb") unset grid
 if (GPVAL_TERM ne "dumb") set xtics offset 0, 0.3
 set errorbars 0.5

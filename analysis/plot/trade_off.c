@@ -122,11 +122,13 @@ static void list_lines(const struct trade *t, const struct axis *axis, struct sc
             chart_remark(chart, legend_text(chart, t->runs, series, "no value"));
     }
     if (s->count < t->count)
-        chart_remark(chart, chart_words(chart, "Not shown: %s without a value",
-                                        phrase_counted(t->count - s->count, "variant").text));
-    const char *ends = chart_words(chart, "%s to %s", axis->texts[0], axis->texts[axis->count - 1]);
-    const char *range = caption_setting(&chart->arena, axis->key, ends);
-    chart_remark(chart, chart_words(chart, "Small to large markers: %s", range));
+        chart_caution(chart, chart_words(chart, "Not shown: %s without a value",
+                                         phrase_counted(t->count - s->count, "variant").text));
+    struct arena *arena = &chart->arena;
+    const char *ends = chart_words(chart, "%s to %s", caption_values(arena, axis->texts[0]),
+                                   caption_values(arena, axis->texts[axis->count - 1]));
+    chart_caution(chart, chart_words(chart, "Small to large markers: %s",
+                                     caption_in_words(arena, axis->key, ends)));
 }
 
 static void list_points(const struct trade *t, struct scatter *s, struct chart *chart)
@@ -146,7 +148,7 @@ static void name_undrawn(const struct trade *t, struct chart *chart)
         const struct table *lacking = t->points[i].x->count > 0 ? t->ys : t->xs;
         const char *why = caveats_absence(
             chart, caveats_of_series(t->runs, i),
-            chart_words(chart, "no value of %s", metric_printed_name(lacking->metric->name)));
+            chart_words(chart, "no value of “%s”", caption_metric(lacking->metric).text));
         if (!is_drawn(&t->points[i]))
             chart_remark(chart, legend_text(chart, t->runs, i, why));
     }
@@ -231,6 +233,7 @@ static bool write_chart(struct trade *t, struct chart *chart, struct failure *fa
     else
         list_points(t, &s, chart);
 
+    legend_use_shades(chart, t->runs);
     scatter_write(chart, &s);
     tag_caveats(t, &axis, &s, chart);
     if (!s.joined)

@@ -92,7 +92,7 @@ says 'writes gp into `wrong.svg`'
 inside wrong.svg says '16 outages per variant'
 for style in cdf:25 tail:75; do
     draws s.db --kind distribution --style "${style%:*}" --variant raft
-    equal "$style" "$(awk -v share="${style#*:}" 'NF == 2 && $2 == share { printf "%.3f", $1 }' out)" "$(failover 3)"
+    equal "$style" "$(awk -v share="${style#*:}" 'NF == 2 && $2 == share { printf "%.3f", $1; exit }' out)" "$(failover 3)"
 done
 refuses 'not `violin`' plot s.db --kind distribution --style violin --terminal
 refuses 'takes no --style' plot s.db --kind overview --style box --terminal
@@ -145,7 +145,7 @@ draws many.db --kind distribution --metric startup_time --style cdf
 has 1201 '^[0-9.]\+ [0-9.]\+$'
 ends_with 0 sweep s.yaml --vary algorithm=raft,bully,viewstamped_replication --vary cluster.nodes=3,4,5 --vary network.loss=0%,1%,2%,3%,4% --seed 1 --db lines.db
 draws lines.db --kind trade-off
-says 'series = 9' '"Small to large markers: 0% to 4% loss"'
+says 'series = 9' 'Small to large markers: 0% to 4% loss.'
 draws lines.db --kind distribution
 equal 'the colours of three algorithms' "$(awk 'NF == 7 && $1 == 1 { print $7 }' out | sort -u | wc -l)" 3
 

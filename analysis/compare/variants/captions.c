@@ -2,6 +2,7 @@
 
 #include <ctype.h>
 #include <math.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "analysis/record/labels.h"
@@ -77,18 +78,55 @@ static const struct known_key *find_key(const char *key, size_t length)
     return NULL;
 }
 
+/* The field's terms for the parts of keys that are no words. */
+static const char *words_of_part(struct arena *arena, const char *part)
+{
+    static const char *const terms[][2] = {
+        {"pre_vote", "PreVote"}, {"check_quorum", "CheckQuorum"}, {"for", "length"},
+        {"at", "start"},         {"every", "interval"},           {"until", "end"},
+    };
+    const char *dot = strrchr(part, '.'), *last = dot != NULL ? dot + 1 : part;
+    const int before = (int) (last - part);
+    for (size_t i = 0; i < sizeof terms / sizeof *terms; i++)
+        if (strcmp(last, terms[i][0]) == 0)
+            last = terms[i][1];
+    struct phrase words = phrase_format("%.*s%s", before, part, last);
+    put_spaces(words.text);
+    return arena_format(arena, "%s", words.text);
+}
+
+/* A number in a key is the index of an entry, as in `network.links.0.loss`: "loss of link 1". */
+static const char *words_of_key(struct arena *arena, const char *key)
+{
+    const char *list = key;
+    for (const char *dot = strchr(key, '.'); dot != NULL; dot = strchr(dot + 1, '.')) {
+        const char *after = dot + 1 + strspn(dot + 1, "0123456789");
+        const bool is_index = after > dot + 1 && (*after == '.' || *after == '\0');
+        if (!is_index) {
+            list = dot + 1;
+            continue;
+        }
+        const int length = (int) (dot - list);
+        const bool has_plain_plural = length > 2 && dot[-1] == 's' && dot[-2] != 'e';
+        const char *entry
+            = arena_format(arena, has_plain_plural ? "%.*s %lu" : "%.*s, entry %lu",
+                           length - has_plain_plural, list, strtoul(dot + 1, NULL, 10) + 1);
+        if (*after == '\0')
+            return entry;
+        return arena_format(arena, "%s of %s", words_of_part(arena, after + 1), entry);
+    }
+    return words_of_part(arena, key);
+}
+
 const char *caption_key(struct arena *arena, const char *key)
 {
     const struct known_key *known = find_key(key, strlen(key));
     if (known != NULL)
         return known->caption;
-    struct phrase words = phrase_format("%s", key);
-    /* A path with a number, such as faults.0.for, makes no words. */
-    if (strlen(words.text) != strspn(key, "abcdefghijklmnopqrstuvwxyz_.") || key[0] == '\0'
-        || strlen(words.text) < strlen(key))
-        return key;
-    put_spaces(words.text);
-    return arena_format(arena, "%c%s", toupper((unsigned char) key[0]), words.text + 1);
+    const char *words = words_of_key(arena, key);
+    if (*words == '\0')
+        return words;
+    return arena_format(arena, "%c%s", toupper((unsigned char) words[0]), words + 1);
 }
 
 const char *caption_noun(const char *key)
@@ -127,6 +165,48 @@ const char *caption_variant(struct arena *arena, const char *name)
         name += length + gap;
     }
     return builder_close(&b);
+}
+
+/* The length of the number at the begin of the text, and in *unit that of its unit of time. */
+static size_t number_length(const char *text, size_t *unit)
+{
+    size_t length = strspn(text, "0123456789");
+    if (length > 0 && text[length] == '.' && isdigit((unsigned char) text[length + 1]))
+        length += 1 + strspn(text + length + 1, "0123456789");
+    *unit = length > 0 ? strspn(text + length, "numsihd") : 0;
+    return length;
+}
+
+const char *caption_values(struct arena *arena, const char *values)
+{
+    if (strcmp(values, "true") == 0 || strcmp(values, "false") == 0)
+        return *values == 't' ? "on" : "off";
+    size_t unit, last_unit;
+    const size_t first = number_length(values, &unit);
+    const char *rest = values + first + unit;
+    if (unit > 0 && *rest == '\0')
+        return arena_format(arena, "%.*s %s", (int) first, values, values + first);
+    if (unit == 0 || strncmp(rest, "..", 2) != 0)
+        return values;
+    const size_t last = number_length(rest + 2, &last_unit);
+    const char *name = rest + 2 + last;
+    if (last_unit == 0 || name[last_unit] != '\0')
+        return values;
+    if (unit == last_unit && strncmp(values + first, name, unit) == 0)
+        return arena_format(arena, "%.*s–%.*s %s", (int) first, values, (int) last, rest + 2, name);
+    return arena_format(arena, "%.*s %.*s–%.*s %s", (int) first, values, (int) unit, values + first,
+                        (int) last, rest + 2, name);
+}
+
+const char *caption_in_words(struct arena *arena, const char *key, const char *values)
+{
+    const char *spaced = caption_values(arena, values);
+    if (find_key(key, strlen(key)) != NULL)
+        return caption_setting(arena, key, spaced);
+    const char *words = words_of_key(arena, key);
+    const bool ends_with_number
+        = *words != '\0' && isdigit((unsigned char) words[strlen(words) - 1]);
+    return arena_format(arena, ends_with_number ? "%s: %s" : "%s %s", words, spaced);
 }
 
 /* ---- Units ----------------------------------------------------------------------------------- */

@@ -8,7 +8,7 @@
 
 /* "Mean outage" for `downtime.mean`. */
 struct phrase caption_metric(const struct metric_info *metric);
-/* "Packet loss" for `network.loss`. */
+/* "Packet loss" for `network.loss`; "Length of fault 1" for `faults.0.for`. */
 const char *caption_key(struct arena *arena, const char *key);
 /* "loss" for `network.loss`; the key itself if it has no such word. */
 const char *caption_noun(const char *key);
@@ -17,6 +17,11 @@ const char *caption_noun(const char *key);
 const char *caption_setting(struct arena *arena, const char *key, const char *values);
 /* The name of a variant with its settings in such words: "raft, 5 nodes". */
 const char *caption_variant(struct arena *arena, const char *name);
+/* For pictures, which show no keys: as caption_setting(), but any setting gets words, such as
+ * "PreVote on" and "election timeout 150–300 ms". */
+const char *caption_in_words(struct arena *arena, const char *key, const char *values);
+/* Only the values: "on" for "true", and "150–300 ms" for "150ms..300ms". */
+const char *caption_values(struct arena *arena, const char *values);
 
 /* Multiply values in the base unit by `factor` to get them in this unit. */
 struct caption_unit {

@@ -83,6 +83,27 @@ const char *name_next_key(struct arena *arena, const char **name)
     return NULL;
 }
 
+const char *name_in_words(struct arena *arena, const char *name, const char *known)
+{
+    const size_t section = strlen(known);
+    const char *text = "";
+    for (const char *part = name; *part != '\0'; part = next_part(part)) {
+        const size_t length = part_length(part), key = key_length(part);
+        const char *words = joined(arena, "", part + key, length - key);
+        const bool is_known
+            = section < key && strncmp(part, known, section) == 0 && part[section] == '.';
+        const size_t skipped = is_known ? section + 1 : 0;
+        /* A single letter is a symbol, as in a variant that its user has called "f=1". */
+        if (key > 2)
+            words = caption_in_words(arena, joined(arena, "", part + skipped, key - 1 - skipped),
+                                     words);
+        else
+            words = caption_values(arena, joined(arena, "", part, length));
+        text = joined(arena, text, words, strlen(words));
+    }
+    return text;
+}
+
 static const char *find_setting(const char *name, const char *key)
 {
     const size_t length = strlen(key);

@@ -26,6 +26,10 @@ const char *name_next_key(struct arena *arena, const char **name);
 bool names_take_setting(struct arena *arena, const char **names, size_t count, const char *key,
                         const char **values);
 
+/* The name with words in place of its settings, for a picture: "PreVote on, 5 nodes". Keys lose the
+ * section `known`, such as "raft", which can be "". */
+const char *name_in_words(struct arena *arena, const char *name, const char *known);
+
 /* Whether each part of the name is a setting, such as "network.loss=1%". */
 bool names_are_settings(const char *name);
 /* Whether a sentence can use the short name without its heading: "2" and "true" say nothing. */

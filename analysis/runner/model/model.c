@@ -303,6 +303,8 @@ struct model_brief model_brief(struct arena *arena, const struct scenario *s)
         .facts
         = {[FACT_DESIGN] = TEXT(&m, "%s", *s->system != '\0' ? s->system : s->algorithm->title),
            [FACT_NODES] = TEXT(&m, "%s", phrase_counted(scenario_first_members(s), "node").text),
+           [FACT_TOPOLOGY]
+           = scenario_has_topology(s) ? TEXT(&m, "topology %s", s->topology_name) : "",
            [FACT_TIMEOUT]
            = has_timeout ? TEXT(&m, "timeout %s", model_time(s->failure_timeout).text) : "",
            [FACT_LATENCY] = latency_briefly(&m),

@@ -12,11 +12,12 @@ const char *model_text(struct arena *arena, const struct scenario *scenario);
 
 /* The parts of a brief, in the order in which a sentence lists them. */
 enum model_fact {
-    FACT_DESIGN,  /* the system, or else the algorithm */
-    FACT_NODES,   /* "5 nodes" */
-    FACT_TIMEOUT, /* "timeout 1 s" */
-    FACT_LATENCY, /* "latency 1..5 ms", if all links have it */
-    FACT_LOSS,    /* "2 % loss" */
+    FACT_DESIGN,   /* the system, or else the algorithm */
+    FACT_NODES,    /* "5 nodes" */
+    FACT_TOPOLOGY, /* "topology ring" */
+    FACT_TIMEOUT,  /* "timeout 1 s" */
+    FACT_LATENCY,  /* "latency 1..5 ms", if all links have it */
+    FACT_LOSS,     /* "2 % loss" */
     FACT_COUNT
 };
 
