@@ -96,7 +96,7 @@ noted 'write `between: [a, b]`' 'network.links=[{from: a, to: b, latency: 9ms}]'
     'network.links=[{from: a, to: b, latency: 9ms}, {from: b, to: a, latency: 7ms}]' "${regions[@]}"
 noted 'no link sets a latency' 'network.latency=1ms' "$both" "${regions[@]}"
 noted 'write `partition: [[n1, n2]]`' 'faults=[{at: 5s, partition: [n1, n2]}]' 'faults=[{at: 5s, partition: [n1, n2, n3]}]'
-noted 'write `duration: 65s`' 'faults=[{at: 55s, for: 10s, pause: n1}]' 'faults=[{at: 45s..55s, for: 10s, pause: n1}]'
+noted 'write `duration: 66s`' 'faults=[{at: 55s, for: 10s, pause: n1}]' 'faults=[{at: 45s..55s, for: 10s, pause: n1}]'
 noted 'test `elections_without_crash`' 'faults=[{at: 5s, for: 1s, pause: leader}]' \
     'faults=[{at: 5s, for: 1s, isolate: follower}]' --set 'expect=[spurious_elections == 0]'
 ends_with 0 check calm.yaml --set 'faults=[{at: 5s, load: leader, to: 90%}]'
