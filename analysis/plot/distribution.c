@@ -265,11 +265,13 @@ static void write_marks(const struct sample_plot *d, struct chart_panel *panel, 
 /* Writes both corners of each step. With `steps`, gnuplot 5.4 begins the dashes anew at each. */
 static void write_steps(const struct sample_plot *d, struct walk *w)
 {
-    for (double before = 0; walk_next(w); before = w->share) {
+    double before = 0;
+    while (walk_next(w)) {
         const double x = scale_value(&d->x, w->time);
         if (w->share != before)
             CHART_ROW(d->chart, x, height_of(d, before));
         CHART_ROW(d->chart, x, height_of(d, w->share));
+        before = w->share;
     }
 }
 

@@ -63,7 +63,7 @@ struct frame {
 /* A sheet with the height 0 gets the height that suits the chart. */
 struct frame frame_make(const struct chart *chart, struct sheet sheet);
 
-/* Writes gnuplot's commands for the colours of the looks, the heading, the legend and the footer. */
+/* Writes gnuplot's commands for the shades, the heading, the legend and the footer. */
 void frame_write(const struct frame *frame);
 
 #endif

@@ -7,9 +7,9 @@
 #include "analysis/plot/colours.h"
 #include "analysis/plot/runs.h"
 
-/* The user's own name (--label), or else a short one in words. It lives in the chart. A label VARIANT=TEXT
- * replaces a whole name, or a part of it between commas. What long names share becomes the heading
- * of the chart's legend. */
+/* The user's own name (--label), or else a short one in words. It lives in the chart. A label
+ * VARIANT=TEXT replaces a whole name, or a part of it between commas. What long names share becomes
+ * the heading of the chart's legend. */
 const char *names_of_series(struct chart *chart, const struct plot_runs *runs, unsigned series);
 
 /* The same with the keys of its settings, which scripts can rely on. */

@@ -117,23 +117,26 @@ static void collect_keys(struct plot_runs *runs)
         }
 }
 
-/* There are more algorithms than colours. One without a colour of its own takes a free one. */
+/* There are more algorithms than colours. One without a colour of its own takes a free one, and so
+ * does each further system with the same algorithm. */
 static void assign_colours(struct plot_runs *runs)
 {
     const char *owners[COLOUR_SERIES] = {0};
     for (unsigned i = 0; i < 2 * runs->count; i++) {
         struct plot_run *run = &runs->runs[i % runs->count];
-        if (run > runs->runs && run->algorithm == run[-1].algorithm) {
+        if (run > runs->runs && run->algorithm == run[-1].algorithm
+            && run->system == run[-1].system) {
             run->colour = run[-1].colour;
             continue;
         }
         const unsigned look = (unsigned) colour_look_of_algorithm(run->algorithm);
+        const char *design = *run->system != '\0' ? run->system : run->algorithm;
         const bool must_wait = look >= COLOUR_SERIES && i < runs->count;
         for (unsigned k = 0; k <= COLOUR_SERIES && !must_wait; k++) {
             run->colour = (look % COLOUR_SERIES + k) % COLOUR_SERIES;
             if (owners[run->colour] == NULL)
-                owners[run->colour] = run->algorithm;
-            if (strcmp(owners[run->colour], run->algorithm) == 0)
+                owners[run->colour] = design;
+            if (strcmp(owners[run->colour], design) == 0)
                 break;
         }
     }

@@ -111,6 +111,13 @@ static const char *runs_clause(struct arena *arena, const struct common *c)
     return c->variants > 1 ? arena_format(arena, "%s per variant", text) : text;
 }
 
+static const char *with_item(struct arena *arena, const char *list, const char *item)
+{
+    if (item == NULL || *item == '\0')
+        return list;
+    return arena_format(arena, "%s%s%s", list, *list != '\0' ? ", " : "", item);
+}
+
 bool setup_describe(struct database *database, const struct plot_runs *shown, bool counts_runs,
                     struct chart *chart, struct failure *failure)
 {
@@ -121,14 +128,10 @@ bool setup_describe(struct database *database, const struct plot_runs *shown, bo
     if (c.is_unknown)
         return true;
     const char *list = "";
-    for (unsigned i = 0; i <= FACT_COUNT; i++) {
-        const bool is_last = i == FACT_COUNT;
-        if (is_last ? !counts_runs : c.is_drawn)
-            continue;
-        const char *fact = is_last ? runs_clause(arena, &c) : c.brief.facts[i];
-        if (fact != NULL && *fact != '\0')
-            list = arena_format(arena, "%s%s%s", list, *list != '\0' ? ", " : "", fact);
-    }
+    for (unsigned i = 0; i < FACT_COUNT && !c.is_drawn; i++)
+        list = with_item(arena, list, c.brief.facts[i]);
+    if (counts_runs)
+        list = with_item(arena, list, runs_clause(arena, &c));
     chart->faults = sentence(arena, capitalised(arena, faults_clause(&c, shown)));
     chart->setup = *list != '\0' ? sentence(arena, list) : NULL;
     return true;

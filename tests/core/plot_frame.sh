@@ -33,6 +33,12 @@ inside texts omits 'pauses' 'Raft'
 draws s.db --kind downtime
 inside plot.gp says "set linetype 1 linecolor rgb '#0072B2'" "set linetype 2 linecolor rgb '#003350'"
 
+# ---- Systems have their own colours, also if they share an algorithm ----
+ends_with 0 sweep four-locks --runs 1 --quiet --db locks.db
+draws locks.db --kind downtime
+grep -o "^set linetype [0-9]* linecolor rgb '#.*'$" plot.gp >shades
+inside shades matches "'#D55E00'" "'#009E73'"
+
 # ---- Packet loss is a fault ----
 sweeps --set 'faults=[]' --vary network.loss=0%,5%
 draws s.db --kind election-time
