@@ -109,7 +109,7 @@ noted 'write `at: 10s..10.5s`' 'faults=[{at: 10s, every: 100ms, until: 11s, for:
 for algorithm in ring hirschberg_sinclair viewstamped_replication; do
     noted 'write `at: 10s..' 'faults=[{at: 10s, crash: leader}]' 'faults=[{at: 10s..11s, crash: leader}]' --set algorithm="$algorithm"
 done
-noted 'write `duration: 130s`' 'faults=[{at: 50s, for: 20s, rolling_restart: all}]' 'faults=[{at: 5s, for: 5s, rolling_restart: all}]'
+noted 'write `duration: 131s`' 'faults=[{at: 50s, for: 20s, rolling_restart: all}]' 'faults=[{at: 5s, for: 5s, rolling_restart: all}]'
 ends_with 0 check calm.yaml --set cluster.nodes=200 --set "faults=[{at: 5s, partition: [$(printf 'n%d,' {101..126})]}]"
 says 'double the brackets'
 
