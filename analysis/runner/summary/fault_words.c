@@ -178,6 +178,7 @@ static const char *missing(const struct selector *selector)
         [SELECTOR_LEARNER] = "there was no learner",
         [SELECTOR_HIGHEST] = "no node was running",
         [SELECTOR_LOWEST] = "no node was running",
+        [SELECTOR_LEADER_REGION] = "there was no acting leader",
     };
     uint32_t kind = selector->count == 1 ? selector->items[0].kind : UINT32_MAX;
     return kind < sizeof words / sizeof *words ? words[kind] : NULL;

@@ -18,12 +18,26 @@ bool is_fixed_item(const struct selector_item *item)
            || item->kind == SELECTOR_STORE;
 }
 
+static uint32_t most_members_in_a_region(const struct scenario *s)
+{
+    uint32_t most = 1;
+    for (const struct region *r = s->regions; r < s->regions + s->region_count; r++) {
+        uint32_t members = 0;
+        for (uint32_t i = 0; i < r->count; i++)
+            members += r->nodes[i] < s->nodes;
+        most = members > most ? members : most;
+    }
+    return most;
+}
+
 static uint32_t item_size(const struct scenario *s, const struct selector_item *item)
 {
     const uint32_t members = scenario_first_members(s);
     switch (item->kind) {
     case SELECTOR_REGION:
         return s->regions[item->index].count;
+    case SELECTOR_LEADER_REGION:
+        return most_members_in_a_region(s);
     case SELECTOR_STORE:
         return s->services;
     case SELECTOR_ALL:

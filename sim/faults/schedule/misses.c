@@ -45,9 +45,12 @@ enum fault_miss schedule_without_leader(const struct world *w)
 
 enum fault_miss schedule_why_nobody(const struct world *w, const struct selector *selector)
 {
-    for (uint32_t i = 0; i < selector->count; i++)
-        if (selector->items[i].kind == SELECTOR_LEADER && select_leader(w) == NODE_NONE)
+    for (uint32_t i = 0; i < selector->count; i++) {
+        const uint32_t kind = selector->items[i].kind;
+        const bool needs_leader = kind == SELECTOR_LEADER || kind == SELECTOR_LEADER_REGION;
+        if (needs_leader && select_leader(w) == NODE_NONE)
             return schedule_without_leader(w);
+    }
     return MISS_NOBODY;
 }
 
