@@ -118,6 +118,7 @@ static const struct json_key {
     {NULL, "unused_patterns[]", "patterns of a server file that matched no line: event, pattern"},
     {NULL, "metrics.METRIC",
      "value of each metric, in its base unit; null if there was nothing to measure"},
+    {NULL, "at_least[]", "metric whose value is only a lower bound, because the run ended"},
     {NULL, "steps[].line", "line of the step in the scenario; only with `steps`"},
     {NULL, "steps[].text", "the step as written"},
     {NULL, "steps[].outcome", "passed, failed, not reached, or unfinished"},

@@ -65,6 +65,9 @@
     "ends that of the majority. An election has the time and the trigger of its own side's loss"
 #define RINGS_TAKE_TIMEOUT                                                                         \
     "`failure_timeout` sets its times; before, it kept its own if --set or --vary chose it"
+#define SILENT_WINNER                                                                              \
+    "if the winner announces nothing and nothing is pending, the value is exact, and no longer a " \
+    "lower bound"
 #define FULL_LOG "writes resume after 24 leaders in a row have committed nothing"
 #define STORE_ANSWERS                                                                              \
     "messages from services to members count, too, and so does the read before a lease is taken"
@@ -950,5 +953,8 @@ const struct version_change version_changes[] = {
      "TCP gives up at the first timeout after 924.6 s of retransmissions, and no longer counts 15 "
      "of them",
      NULL},
+    {"0.14.0", "convergence_time", NULL, SILENT_WINNER, NULL},
+    {"0.14.0", "convergence_rounds", NULL, SILENT_WINNER, NULL},
+    {"0.14.0", "election_messages", NULL, SILENT_WINNER, NULL},
     {0},
 };

@@ -11,6 +11,12 @@ const char *world_obstacle(const struct world *w, node_id node);
 /* During a record CAMPAIGNED: what the algorithm's `candidacy_age` says, in true time; or 0. */
 sim_ns world_candidacy_age(const struct world *w, node_id node);
 
+/* Whether no message, timer, write or paused node is pending, so that only a fault or the workload
+ * could make a node act again. It looks at all nodes. */
+bool world_is_idle(const struct world *w);
+/* Whether any message of the run was lost, also because its receiver was down. */
+bool world_has_lost_messages(const struct world *w);
+
 /* The algorithm's state on a running node. */
 const void *world_node_state(const struct world *w, node_id node);
 

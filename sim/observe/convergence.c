@@ -2,6 +2,7 @@
 
 #include "sim/base/apart.h"
 #include "sim/cluster/membership.h"
+#include "sim/engine/inspect.h"
 #include "sim/observe/elections_state.h"
 
 bool convergence_applies(const struct scenario *s)
@@ -58,14 +59,32 @@ void convergence_look(struct elections *e, const struct world *w, const struct r
     const bool campaigns = r->kind == RECORD_PRE_CAMPAIGNED || r->kind == RECORD_CAMPAIGNED;
     if (c->begin == TIME_NONE && (campaigns || r->kind == RECORD_LED))
         c->begin = r->at;
+    if (r->kind == RECORD_LED)
+        c->won = r->at;
     const bool have_all_begun = e->leader.unbegun == 0;
     if (!campaigns && have_all_begun && e->leaderships.open_count == 1)
         end_if_all_follow(e, w, r);
 }
 
-void convergence_finish(struct elections *e)
+/* Only at the end of the run is it certain that no announcement follows. One that was lost, or that
+ * reached only some members, is a failure to converge. */
+static bool winner_stays_silent(const struct elections *e, const struct world *w)
+{
+    if (e->leaderships.open_count != 1 || !world_is_idle(w) || world_has_lost_messages(w))
+        return false;
+    for (node_id id = 0; id < e->scenario->nodes; id++) {
+        const bool is_other = world_is_running(w, id) && !leaderships_has(&e->leaderships, id);
+        if (is_other && world_view(w, id).leader != NODE_NONE)
+            return false;
+    }
+    return true;
+}
+
+void convergence_finish(struct elections *e, const struct world *w)
 {
     struct convergence *c = &e->convergence;
+    if (c->is_awaited && c->begin != TIME_NONE && winner_stays_silent(e, w))
+        c->end = c->won;
     const sim_ns message_at = e->rows.early_message_at;
     if (message_at != TIME_NONE && (c->begin == TIME_NONE || message_at < c->begin))
         c->begin = message_at;

@@ -1,6 +1,6 @@
 /* The first election of a run, as a textbook measures it: from its first candidacy, election
  * message or win until one member leads and all running members follow it. Terms, links and later
- * elections do not matter. */
+ * elections do not matter. If the winner announces nothing, the election ends with its win. */
 #ifndef CONCLAVE_SIM_CONVERGENCE_H
 #define CONCLAVE_SIM_CONVERGENCE_H
 
@@ -11,6 +11,7 @@ struct elections;
 
 struct convergence {
     sim_ns begin, end; /* or TIME_NONE */
+    sim_ns won;        /* the latest win */
     node_id straggler; /* the last member that was seen not to follow the leader */
     bool is_awaited;   /* it applies, and has not ended */
 };
@@ -25,6 +26,6 @@ void convergence_reset(struct convergence *c, const struct scenario *s);
 /* Call it after the observer of elections has taken the record, while it `is_awaited`. */
 void convergence_look(struct elections *e, const struct world *w, const struct record *r);
 /* The run ends. */
-void convergence_finish(struct elections *e);
+void convergence_finish(struct elections *e, const struct world *w);
 
 #endif

@@ -169,3 +169,43 @@ ends_with 0 run one.yaml --program 'python3 announces.py' --strict --set campaig
     --set 'faults=[{at: 1ms, campaign: n1}, {at: 1s, crash: leader}, {at: 1001ms, campaign: n1}]' \
     --set 'expect=[agreement_time > 51ms, agreement_time < 53ms]'
 [ "$(sqlite3 early.db 'SELECT count(recognized_ns) FROM election')" = 2 ] || fail "an election was not recognized"
+
+# ---- An election ends with the win if the winner announces nothing ----
+cat >silent.py <<'PYTHON'
+import conclave
+
+
+class Lcr(conclave.Node):
+    def on_start(self, stored):
+        self.next = self.nodes[(self.nodes.index(self.id) + 1) % len(self.nodes)]
+        self.role = "candidate"
+        self.send(self.next, "Probe", self.rank)
+
+    def on_message(self, sender, kind, body):
+        if body > self.rank:
+            self.role = "follower"
+            self.send(self.next, "Probe", body)
+        elif body == self.rank:
+            self.role, self.leader = "leader", self.id  # wins
+
+
+conclave.run(Lcr, name="lcr", messages=["Probe"], needs="nobody", knows=["ranks", "topology"], invariants=["highest_leads"])
+PYTHON
+lcr() { ends_with "$1" run one.yaml --program "python3 $2" --set cluster.priorities=descending --json "${@:3}"; }
+is_open() { holds "instr(j ->> '\$.at_least', '\"$1\"') > 0"; }
+lcr 0 silent.py --set 'expect=[election_messages == 36, convergence_rounds == 8]'
+lcr 0 silent.py --set duration=3ms && is_open election_messages
+sed 's/  # wins/; self.set_timer(60, self.on_start)/' silent.py >waits.py
+lcr 0 waits.py && is_open convergence_rounds
+sed 's/self.role = "follower"/self.role, self.leader = "follower", sender/' silent.py >misled.py
+lcr 0 misled.py && is_open convergence_rounds
+
+# ---- Without a timeout, the final state decides about liveness ----
+sed 's/body > self.rank/body < self.rank/' silent.py >low.py
+lcr 1 low.py && is 'violations[0].property' highest_leads
+sed 's/highest_leads/eventual_agreement/' silent.py >agrees.py
+lcr 1 agrees.py && is 'violations[0].property' eventual_agreement
+sed 's/highest_leads/eventual_leader/; s/body == self.rank/False/' silent.py >nobody.py
+lcr 1 nobody.py && is 'violations[0].property' eventual_leader
+lcr 0 nobody.py --set duration=3ms
+lcr 0 nobody.py --set network.loss=50%

@@ -156,6 +156,11 @@ static void add_metrics(struct json *j, const struct run_record *record)
         json_real(j, metric_infos[i].name, record->result.metrics[i].defined,
                   record->result.metrics[i].lo);
     json_end(j, '}');
+    json_begin(j, "at_least", '['); /* the metrics whose value is only a lower bound */
+    for (uint32_t i = 0; i < metric_count(); i++)
+        if (record->result.metrics[i].defined && record->result.metrics[i].unbounded)
+            json_text(j, NULL, metric_infos[i].name);
+    json_end(j, ']');
 }
 
 static void add_expectations(struct json *j, const struct run_record *record)
