@@ -4,7 +4,8 @@
 #include "analysis/search/sweep/command.h"
 
 static const struct cli_option option_resume
-    = {"--resume", VALUE_FLAG, FILE_NONE, NULL, "continue an interrupted sweep"};
+    = {"--resume", VALUE_FLAG, FILE_NONE, NULL,
+       "continue an interrupted sweep, or add seeds to a finished one"};
 static const struct cli_option option_replace
     = {"--replace", VALUE_FLAG, FILE_NONE, NULL,
        "delete the earlier runs when the new ones are complete"};
@@ -30,6 +31,7 @@ static enum exit_status run(struct cli *cli)
         return EXIT_USAGE;
     struct sweep_request request = {
         .plan = cli_plan_request(cli, cli_given(cli, &option_until) ? UNTIL_SEEDS : SEEDS),
+        .files = {cli->arguments, cli->argument_count},
         .pool = cli_pool_options(cli),
         .db = cli_text(cli, &option_db),
         .junit = cli_text(cli, &option_junit),
@@ -54,10 +56,11 @@ static enum exit_status run(struct cli *cli)
 
 const struct command sweep_command = {
     .name = "sweep",
-    .arguments = "SCENARIO",
+    .arguments = "SCENARIO...",
     .arguments_min = 1,
-    .arguments_max = 1,
+    .arguments_max = ARGUMENTS_MAX,
     .first_argument = FILE_SCENARIO,
+    .other_arguments = FILE_SCENARIO,
     .about = "run many seeds and variants on all cores",
     .details
     = "Runs seeds 1..100 (or --runs, --seeds, or the scenario's `runs`) of every variant and of "
@@ -66,6 +69,8 @@ const struct command sweep_command = {
       "describe verdict`) and a table of downtime, failover time, leader changes, storms and "
       "split brain. Each failed expectation comes with a command that reproduces its first "
       "failure.\n\n"
+      "Each of several files is a variant, named like the file. All variants run the same seeds, "
+      "and the first file names the database.\n\n"
       "With --each-fault, the table has a row for each failure, and a column for each algorithm or "
       "setting. The network, `hiccups`, `chaos` and `steps` stay in all rows. An entry without a "
       "`name` that needs another one, such as a `restart`, stays with it. A cell has the mean "
@@ -75,7 +80,8 @@ const struct command sweep_command = {
       "keys, too. Blocks that exceed 50 lines are left to `compare --all`.\n\n"
       "The runs are stored in --db, or else in a database named after the scenario: storm.db for "
       "storm.yaml, storm.shard1.db for shard 1. The database must be new. With --resume, it must "
-      "hold the first runs of the same sweep. With --replace, it may hold runs of this scenario, "
+      "hold the first runs or seeds of the same sweep. With --replace, it may hold runs of this "
+      "scenario, "
       "also of an earlier revision. They are deleted only when the new runs are complete; with "
       "--variant, the other variants are kept.\n\n"
       "The result does not depend on jobs, shards or interruptions. In a Slurm array or an indexed "

@@ -153,13 +153,13 @@ static enum exit_status refuse_replaced(struct arena *arena, const struct variat
 }
 
 /* The name of a variant: "pre-vote", "network.loss=1%", or "pre-vote, leader crashes,
- * network.loss=1%". `variant` and `failure` can be NULL. */
-static char *name_of(struct arena *arena, const char *variant, const char *failure,
-                     const struct override *more, unsigned count)
+ * network.loss=1%". `label`, `variant` and `failure` can be NULL. */
+static char *name_of(struct arena *arena, const char *label, const char *variant,
+                     const char *failure, const struct override *more, unsigned count)
 {
     struct builder b;
     FILE *out = builder_open(&b, arena);
-    const char *const parts[] = {variant, failure}, *comma = "";
+    const char *const parts[] = {label, variant, failure}, *comma = "";
     for (size_t i = 0; i < sizeof parts / sizeof *parts; i++)
         if (parts[i] != NULL) {
             fprintf(out, "%s%s", comma, parts[i]);
@@ -176,8 +176,8 @@ static enum exit_status add_variant(const struct plan_request *request, const st
                                     struct override *more, unsigned count, struct plan *plan)
 {
     enum exit_status status;
-    char *name
-        = name_of(&plan->arena, variant, failure != NULL ? failure->name : NULL, more, count);
+    char *name = name_of(&plan->arena, request->label, variant,
+                         failure != NULL ? failure->name : NULL, more, count);
     unsigned name_count = plan->variant_count;
     ARRAY_APPEND(&plan->arena, plan->names, name_count, name);
     ARRAY_APPEND(&plan->arena, plan->scenarios, plan->variant_count, NULL);
@@ -216,7 +216,7 @@ static enum exit_status add_failures(const struct plan_request *request,
     if (whole == NULL)
         return status;
     ARRAY_APPEND(&plan->arena, plan->undivided, plan->undivided_count, whole);
-    whole->variant = name_of(&plan->arena, variant, NULL, more, count);
+    whole->variant = name_of(&plan->arena, request->label, variant, NULL, more, count);
     status = each_fault_divide(whole, &plan->arena, &failures);
     if (status == EXIT_WELL)
         status = admit_variants((uint64_t) plan->variant_count + failures.count,
@@ -366,17 +366,26 @@ enum exit_status plan_choose_shard(const struct plan_request *request, struct pl
     return EXIT_WELL;
 }
 
+enum exit_status plan_add_file(const struct plan_request *request, const struct loaded *loaded,
+                               struct plan *plan)
+{
+    char text[LIMIT_TEXT_MAX];
+    enum exit_status status = add_variants(request, loaded, plan);
+    if (status == EXIT_WELL)
+        status = admit_variants(plan->variant_count, 0, false);
+    if (status == EXIT_WELL
+        && plan->seed_count > limit_infos[LIMIT_RUNS].most / plan->variant_count)
+        status = cli_fail(EXIT_USAGE, "%s", limit_write(text, LIMIT_RUNS));
+    return status;
+}
+
 enum exit_status plan_make(const struct plan_request *request, const struct loaded *loaded,
                            struct plan *plan)
 {
     *plan = (struct plan){.seed_first = request->seed_first, .seed_count = request->seed_count};
     enum exit_status status = plan_choose_shard(request, plan);
     if (status == EXIT_WELL)
-        status = add_variants(request, loaded, plan);
-    char text[LIMIT_TEXT_MAX];
-    if (status == EXIT_WELL
-        && plan->seed_count > limit_infos[LIMIT_RUNS].most / plan->variant_count)
-        status = cli_fail(EXIT_USAGE, "%s", limit_write(text, LIMIT_RUNS));
+        status = plan_add_file(request, loaded, plan);
     if (status != EXIT_WELL)
         plan_free(plan);
     return status;

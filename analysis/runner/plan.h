@@ -26,11 +26,15 @@ struct plan_request {
     uint64_t seed_first, seed_count;
     uint64_t shard, shard_count; /* shard_count 0: the environment of an array job decides */
     bool each_fault;             /* each variant becomes one for each failure; see each_fault.h */
+    const char *label; /* of one of several files: it begins the names of the variants; or NULL */
 };
 
 /* Errors go to standard error. */
 enum exit_status plan_make(const struct plan_request *request, const struct loaded *loaded,
                            struct plan *plan);
+/* Adds the variants of one more file. The caller frees the plan, also after an error. */
+enum exit_status plan_add_file(const struct plan_request *request, const struct loaded *loaded,
+                               struct plan *plan);
 void plan_free(struct plan *plan);
 /* Sets only the shard: from --shard, or from the environment of a Slurm array or an indexed
  * Kubernetes job. */

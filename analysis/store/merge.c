@@ -292,14 +292,20 @@ static unsigned find_next(const struct merge *m, int64_t *run, unsigned *twice)
     return first;
 }
 
-/* Only `--vary extends=…` gives the variants of one sweep different texts. */
-static bool share_scenario_and_build(const struct variant_identity *a,
-                                     const struct variant_identity *b)
+/* Several files and `--vary extends=…` give the variants of one sweep different texts. If each
+ * shard has all variants, it is enough that each variant has the same text in all shards. */
+static bool share_scenario_and_build(const struct merge *m, const struct variant_identity *a,
+                                     const struct variant_identity *b, bool is_of_sweep)
 {
+    const struct sweep_plan *plan = &m->missing.plan;
+    const bool is_checked_by_variant = is_of_sweep && plan->shard_count > 1
+                                       && plan->seed_count >= plan->shard_count
+                                       && strcmp(a->variant, b->variant) != 0;
     const bool vary_base
         = strstr(a->variant, "extends=") != NULL && strstr(b->variant, "extends=") != NULL;
     return strcmp(a->version, b->version) == 0
-           && (vary_base || strcmp(a->scenario_text, b->scenario_text) == 0);
+           && (vary_base || is_checked_by_variant
+               || strcmp(a->scenario_text, b->scenario_text) == 0);
 }
 
 static bool is_same_variant(struct merge *m, const struct merged_variant *own,
@@ -332,14 +338,18 @@ static bool admit_run(struct merge *m, unsigned input, int64_t run, struct failu
     struct merged_variant own = {.input = input};
     if (!identity_of_run(reader, run - m->sources[input].shift, &own.identity))
         return false;
+    const bool is_kept = run <= m->offset;
+    const bool is_planned
+        = !is_kept && sweep_plan_has(&m->missing.plan, run - m->offset, reader->row.seed);
     const bool must_match = m->variant_count > 0 && !is_copy(m);
-    if (must_match && !share_scenario_and_build(&own.identity, &m->variants[0].identity))
+    if (must_match
+        && !share_scenario_and_build(m, &own.identity, &m->variants[0].identity,
+                                     is_kept || is_planned))
         return failure_set_user(failure,
                                 "%s: has runs of another scenario or build of the program "
                                 "than the other databases; nothing was written",
                                 m->inputs[input]);
-    const bool is_kept = run <= m->offset;
-    if (!is_kept && sweep_plan_has(&m->missing.plan, run - m->offset, reader->row.seed)) {
+    if (is_planned) {
         own.place = (uint64_t) (run - m->offset - 1) / m->missing.plan.seed_count + 1;
         missing_pass(&m->missing, run - m->offset);
     }

@@ -2,7 +2,8 @@
  * begin above all earlier numbers, so that no row of a user's table joins to another run.
  *
  * The n-th run of the sweep has the number `offset + n`. Runs up to the offset belong to the
- * variants that --replace has kept. The private table exists only if the offset is not 0. */
+ * variants that --replace has kept, or to the seeds after which --resume has added more. The
+ * private table exists only if the offset is not 0. */
 #ifndef CONCLAVE_STORE_NUMBERING_H
 #define CONCLAVE_STORE_NUMBERING_H
 

@@ -81,6 +81,16 @@ static const char *own_names(const struct old_runs *old)
     return values_of(old->arena, names, scope->count);
 }
 
+static const char *own_titles(const struct old_runs *old)
+{
+    const struct sweep_scope *scope = old->scope;
+    const char **titles = (const char **) arena_array(old->arena, scope->count + 1, sizeof *titles);
+    for (unsigned i = 0; i < scope->count; i++)
+        titles[i] = scope->all[i]->title;
+    titles[scope->count] = scope->scenario->title;
+    return values_of(old->arena, titles, scope->count + 1);
+}
+
 /* The texts of the sweep's scenarios, as a list for SQL. Those of one document are one pointer. */
 static const char *own_texts(const struct old_runs *old)
 {
@@ -243,8 +253,8 @@ static bool find_stranger(const struct old_runs *old, const char *condition, con
 static bool are_of_this_scenario(const struct old_runs *old)
 {
     struct answer other, observed;
-    if (!ask(old, &other, "SELECT scenario FROM run WHERE scenario <> %Q LIMIT 1",
-             old->scope->scenario->title)
+    if (!ask(old, &other, "SELECT scenario FROM run WHERE NOT ifnull(scenario IN (%s), 0) LIMIT 1",
+             own_titles(old))
         || !ask(old, &observed, IS_OBSERVED_SQL))
         return false;
     if (other.found)
@@ -368,10 +378,11 @@ bool old_runs_allow_more(const struct old_runs *old, bool resume)
                                 "file. %s",
                                 old->path, stranger, advice);
     return failure_set_user(old->failure,
-                            "%s: already holds %s %s of this scenario; continue with --resume, or "
+                            "%s: already holds %s %s of this scenario; %s"
                             "choose another file with --db. %s",
                             old->path, runs.texts[0],
-                            plural((uint64_t) runs.numbers[0], "run", "runs"), advice);
+                            plural((uint64_t) runs.numbers[0], "run", "runs"),
+                            old->scope->can_resume ? "continue with --resume, or " : "", advice);
 }
 
 bool old_runs_allow_replacement(const struct old_runs *old, struct replacement *replacement)

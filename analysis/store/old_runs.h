@@ -17,11 +17,12 @@ struct sqlite3;
 struct sweep_scope {
     const struct scenario *scenario;
     struct text_list variants;
-    /* Of all variants, or none. With `--vary extends=…`, their texts differ. */
+    /* Of all variants, or none. With several files or `--vary extends=…`, their texts differ. */
     struct scenario *const *all;
     unsigned count;
     uint64_t shard, shard_count;
     uint64_t seed_count;
+    bool can_resume; /* the same command would be accepted with --resume */
 };
 
 struct old_runs {

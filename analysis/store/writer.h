@@ -69,6 +69,9 @@ bool store_replace(struct store *s, const struct sweep_scope *scope, struct stor
  * leaves the stored ones. Call it outside a transaction. */
 bool store_plan(struct store *s, const struct sweep_plan *plan,
                 const struct planned_variants *variants, struct failure *failure);
+/* The same for the next seeds of a complete sweep. Their numbers begin above `offset`. */
+bool store_next_plan(struct store *s, const struct sweep_plan *plan, int64_t offset,
+                     struct failure *failure);
 /* All fields become 0 if the database has no plan. */
 bool store_read_plan(struct store *s, struct sweep_plan *plan, struct failure *failure);
 

@@ -64,7 +64,7 @@ refused() { # WORDS ARGUMENT…: with --resume, on a copy of a sweep of 2 varian
     rm "$work/runs.db"
 }
 sweep own "$root/scenarios/quickstart.yaml" --seeds 1..8 --vary raft.pre_vote=false,true
-refused "run 9 (raft.pre_vote=true, seed 1) does not belong to this sweep" --seeds 1..9 --vary raft.pre_vote=false,true
+refused "run 8 (raft.pre_vote=false, seed 8) does not belong to this sweep" --seeds 1..7 --vary raft.pre_vote=false,true
 refused "run 1 (raft.pre_vote=false, seed 1) does not belong" --seeds 2..9 --vary raft.pre_vote=false,true
 refused "run 1 (raft.pre_vote=false, seed 1)" --seeds 1..8 --vary raft.pre_vote=true,false
 refused "run 1 has the settings" --seeds 1..8 --vary raft.pre_vote=false,true --set network.loss=1%

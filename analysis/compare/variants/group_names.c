@@ -10,6 +10,7 @@
  * their names. */
 struct naming {
     struct run_groups *groups;
+    bool omits_scenario;
     struct distinct scenarios; /* a title and a text; `value` is the number of the text */
     struct distinct kins;      /* `value` is the number of groups */
     struct distinct lines;     /* a kin, a kind and a line; `value` is the number of groups */
@@ -71,7 +72,7 @@ static void count(struct naming *n)
         const char *title = g->groups[i].texts[GROUP_SCENARIO];
         const struct distinct_text *of_title = distinct_entry(&g->titles, title, strlen(title));
         const struct distinct_text *kin = kin_of(n, &g->groups[i]);
-        if (of_title->value == 1)
+        if (of_title->value == 1 || n->omits_scenario)
             g->groups[i].text_number = 0;
         if (kin->value > 1)
             count_lines(n, &g->groups[i], kin->number);
@@ -126,7 +127,8 @@ static void name_group(struct naming *n, struct run_group *own, struct arena *ar
     put_lines(out, n, own, GROUP_VERSION);
     own->origin = builder_close(&b);
     out = builder_open(&b, arena);
-    put_scenario(out, n->groups, own);
+    if (!n->omits_scenario)
+        put_scenario(out, n->groups, own);
     put_part(out, own->texts[GROUP_VARIANT], strlen(own->texts[GROUP_VARIANT]));
     put_lines(out, n, own, GROUP_ALGORITHM);
     put_lines(out, n, own, GROUP_SETTINGS);
@@ -136,9 +138,9 @@ static void name_group(struct naming *n, struct run_group *own, struct arena *ar
     own->name = builder_close(&b);
 }
 
-void groups_name(struct run_groups *g)
+void groups_name(struct run_groups *g, bool are_of_one_sweep)
 {
-    struct naming n = {.groups = g};
+    struct naming n = {.groups = g, .omits_scenario = are_of_one_sweep};
     count(&n);
     for (uint32_t i = 0; i < g->count; i++)
         name_group(&n, &g->groups[i], &g->arena);

@@ -8,6 +8,7 @@
 #include "analysis/base/memory.h"
 #include "analysis/store/identity.h"
 #include "analysis/store/stored_wording.h"
+#include "analysis/store/sweep_plan.h"
 #include "scenarios/language/diagnostic.h"
 #include "scenarios/language/text/ascii.h"
 
@@ -313,14 +314,27 @@ static void remove_proofs(struct run_groups *g)
 
 /* ---- The groups ------------------------------------------------------------------------------ */
 
+static bool have_distinct_variants(const struct run_groups *g)
+{
+    struct distinct seen = {0};
+    bool are_distinct = true;
+    for (uint32_t i = 0; are_distinct && i < g->count; i++) {
+        const char *name = g->groups[i].texts[GROUP_VARIANT];
+        are_distinct = *name != '\0' && distinct_entry(&seen, name, strlen(name))->value++ == 0;
+    }
+    distinct_free(&seen);
+    return are_distinct;
+}
+
 bool groups_read(struct database *database, const char *const *wanted, struct run_groups *g,
                  struct failure *failure)
 {
     *g = (struct run_groups){0};
-    if (!read_runs(database, g, failure))
+    struct sweep_plan plan;
+    if (!read_runs(database, g, failure) || !sweep_plan_of(database, &plan, failure))
         return false;
     remove_duplicates(g);
-    groups_name(g);
+    groups_name(g, plan.variant_count == g->count && have_distinct_variants(g));
     const bool chooses = wanted != NULL && *wanted != NULL && g->count > 0;
     if (!chooses)
         remove_proofs(g);

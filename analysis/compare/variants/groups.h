@@ -88,8 +88,9 @@ bool groups_differ_in_algorithm(const struct run_groups *groups);
  * another title begins in the same way. In bytes. */
 size_t groups_title_length(const struct run_groups *groups, const char *title);
 
-/* For groups_read(): sets `name`, `origin` and `text_number` of all groups. */
-void groups_name(struct run_groups *groups);
+/* For groups_read(): sets `name`, `origin` and `text_number` of all groups. The variants of one
+ * sweep have distinct names, so these leave out the scenario. */
+void groups_name(struct run_groups *groups, bool are_of_one_sweep);
 /* The same for the short names and `shared`, when the groups are chosen. */
 void groups_shorten(struct run_groups *groups);
 

@@ -7,6 +7,7 @@
 
 struct sweep_request {
     struct plan_request plan;
+    struct text_list files; /* the scenarios; they stand for `plan.load.path` */
     struct pool_options pool;
     const char *db;           /* NULL: named after the scenario */
     const char *junit;        /* a file, or NULL */

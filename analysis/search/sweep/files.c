@@ -22,6 +22,16 @@ static bool go_on(struct sweep *s, bool resume, uint64_t *first)
     return (*first == 0 && s->offset == 0) || sweep_recall(s);
 }
 
+/* Whether the same command with --resume would be accepted. Failures show again afterwards. */
+static bool could_resume(struct sweep *s)
+{
+    uint64_t first;
+    const bool could = s->until == NULL && go_on(s, true, &first);
+    failure_clear(&s->failure);
+    sweep_recall_forget(s);
+    return could;
+}
+
 /* With --replace --resume and no waiting runs, the database itself may hold the first runs of this
  * sweep: it was new, or the replacement is over. False without a failure: it holds other runs. */
 static bool try_to_go_on(struct sweep *s, uint64_t *first)
@@ -91,6 +101,7 @@ static bool start_anew(struct sweep *s, const char *path, bool runs_wait, uint64
         && !(store_may_replace(s->store, &s->scope, &s->replacement, &s->failure)
              && store_is_unused(s->store, &is_direct, &s->failure)))
         return false;
+    s->scope.can_resume = is_direct && !runs_wait && could_resume(s);
     if (is_direct && !go_on(s, false, first))
         return false;
     if (runs_wait && !remove_new_runs(s, path))
@@ -103,8 +114,8 @@ bool sweep_open(struct sweep *s, uint64_t *first)
     const struct sweep_request *request = s->request;
     const char *path = arena_format(&s->arena, "%s" PATH_NEW_RUNS, s->db);
     s->scope = (struct sweep_scope){
-        s->plan->scenarios[0], request->plan.variants, s->plan->scenarios, s->plan->variant_count,
-        s->plan->shard,        s->plan->shard_count,   s->plan->seed_count};
+        s->plan->scenarios[0], request->plan.variants, s->plan->scenarios,  s->plan->variant_count,
+        s->plan->shard,        s->plan->shard_count,   s->plan->seed_count, .can_resume = false};
     s->store = store_open_alone(s->db, &s->failure);
     if (s->store == NULL)
         return false;
@@ -147,12 +158,31 @@ static bool identify_variants(struct sweep *s, struct planned_variants *variants
 
 bool sweep_store_plan(struct sweep *s, enum seed_choice seeds)
 {
-    const struct plan *plan = s->plan;
+    const struct plan *plan = &s->part;
     const struct sweep_plan stored
         = {plan->variant_count, plan->seed_first, plan->seed_count, plan->shard_count, seeds};
     struct planned_variants variants = {0};
     return (plan->shard_count == 1 || identify_variants(s, &variants))
            && write_plan(s, &stored, &variants);
+}
+
+uint64_t sweep_later_seeds(const struct sweep *s)
+{
+    return s->plan->seed_count - (s->part.seed_first - s->plan->seed_first) - s->part.seed_count;
+}
+
+bool sweep_next_part(struct sweep *s)
+{
+    const struct sweep_plan next = {s->part.variant_count, s->part.seed_first + s->part.seed_count,
+                                    sweep_later_seeds(s), 1, SEEDS_FIXED};
+    const int64_t offset = s->offset + (int64_t) plan_run_count(&s->part);
+    while (!store_next_plan(s->store, &next, offset, &s->failure))
+        if (interrupt_came() || !store_queue_can_wait(&s->queue, s->store, s->db))
+            return false;
+    s->offset = offset;
+    s->part.seed_first = next.seed_first;
+    s->part.seed_count = next.seed_count;
+    return true;
 }
 
 bool sweep_drop_plan(struct sweep *s)

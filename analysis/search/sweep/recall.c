@@ -1,7 +1,9 @@
 /* Continues a sweep: reads the runs that its database already holds. */
 #include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
 
+#include "analysis/base/array.h"
 #include "analysis/search/sweep/sweep.h"
 #include "analysis/store/identity.h"
 #include "analysis/store/inputs.h"
@@ -10,33 +12,28 @@
 #include "analysis/store/stored_untested.h"
 
 struct recall {
+    struct sweep_plan stored;
+    uint64_t count;          /* of the part's runs so far */
+    uint64_t *earlier_seeds; /* for each variant: its runs before the part so far */
     struct stored_untested untested;
     struct identity_reader identities;
     struct variant_identity *planned; /* for each variant */
 };
 
-static bool refuse(struct sweep *s, const struct named_run *row)
+#define REMEDY "nothing was written (use --replace, or give --db another file)"
+
+static bool refuse(struct sweep *s, const struct named_run *row, const struct recall *r)
 {
     const char *variant = row->variant;
-    (void) failure_set_user(
+    const bool is_added
+        = row->id > s->offset && !sweep_plan_has(&r->stored, row->id - s->offset, row->seed);
+    return failure_set_user(
         &s->failure,
-        "%s: run %" PRId64 " (%s%sseed %" PRId64
-        ") does not belong to this sweep; --resume needs the same --seeds, "
-        "--vary, --variant and --shard (a sweep of one variant may add seeds at "
-        "the end). If `run --db` added this run, delete its row from the table `run` first; "
-        "nothing was written",
-        s->db, row->id, variant, *variant == '\0' ? "" : ", ", row->seed);
-    return false;
-}
-
-/* A run that --replace has kept must be of another variant, or the sweep would store it twice. */
-static bool recall_kept_run(struct sweep *s, const struct named_run *row)
-{
-    s->kept++;
-    for (unsigned v = 0; v < s->plan->variant_count; v++)
-        if (strcmp(row->variant, s->plan->names[v]) == 0)
-            return refuse(s, row);
-    return true;
+        "%s: run %" PRId64 " (%s%sseed %" PRId64 ") does not belong to this sweep; %s; " REMEDY,
+        s->db, row->id, variant, *variant == '\0' ? "" : ", ", row->seed,
+        is_added ? "if `run --db` added it, delete its row from the table `run` first"
+                 : "--resume needs the same variants, first seed and --shard, and all stored "
+                   "seeds. With several variants, it adds seeds only without --shard");
 }
 
 /* A stored scenario lacks the settings without a model, so it does not show such a change. */
@@ -49,8 +46,7 @@ static bool check_configuration(struct sweep *s, int64_t run,
         return true;
     return failure_set_user(&s->failure,
                             "%s: the extended configuration has changed since run %" PRId64
-                            ", and --resume needs the same; "
-                            "nothing was written (use --replace, or give --db another file)",
+                            ", and --resume needs the same; " REMEDY,
                             s->db, run);
 }
 
@@ -62,41 +58,72 @@ static bool check_identity(struct sweep *s, struct recall *r, int64_t run, unsig
     const char *difference = identity_difference(&s->arena, &stored, &r->planned[variant]);
     return difference == NULL
            || failure_set_user(&s->failure,
-                               "%s: run %" PRId64
-                               " has %s; --resume needs the same --set; nothing was written",
+                               "%s: run %" PRId64 " has %s; --resume needs the same --set; " REMEDY,
                                s->db, run, difference);
+}
+
+static bool count_run(struct sweep *s, const struct named_run *row, struct recall *r,
+                      unsigned variant)
+{
+    s->before++;
+    s->limited_runs += row->limited;
+    const struct untested untested = stored_untested_next(&r->untested, row->id);
+    if (!check_configuration(s, row->id, &untested.configuration, s->plan->scenarios[variant]))
+        return false;
+    untested_add(&s->ledgers[variant].untested, &untested);
+    return check_identity(s, r, row->id, variant);
+}
+
+static uint64_t seeds_before_part(const struct sweep *s)
+{
+    return s->part.seed_first - s->plan->seed_first;
+}
+
+/* A run up to the offset is of a variant that --replace has kept, or of a seed before the part. */
+static bool recall_earlier_run(struct sweep *s, const struct named_run *row, struct recall *r)
+{
+    unsigned v = 0;
+    while (v < s->plan->variant_count && strcmp(row->variant, s->plan->names[v]) != 0)
+        v++;
+    if (v == s->plan->variant_count) {
+        s->kept++;
+        return true;
+    }
+    const uint64_t place = r->earlier_seeds[v]++;
+    if (place >= seeds_before_part(s) || (uint64_t) row->seed != s->plan->seed_first + place)
+        return refuse(s, row, r);
+    const struct earlier_run run = {row->id, v * s->plan->seed_count + place};
+    ARRAY_APPEND(&s->arena, s->earlier, s->earlier_count, run);
+    return count_run(s, row, r, v);
 }
 
 /* Runs are stored in the order of their numbers, without gaps. */
 static bool recall_run(struct sweep *s, const struct named_run *row, struct recall *r)
 {
     if (row->id <= s->offset)
-        return recall_kept_run(s, row);
-    uint64_t index = plan_mine(s->plan, s->before++);
+        return recall_earlier_run(s, row, r);
+    const struct plan *part = &s->part;
+    uint64_t index = plan_mine(part, r->count++);
     /* With `--runs auto`, a variant can end after any seed. */
     const uint64_t own = (uint64_t) (row->id - s->offset - 1);
     if (s->request->is_sequential)
-        index = own % s->plan->seed_count == 0 ? own : s->recalled + 1;
+        index = own % part->seed_count == 0 ? own : s->recalled + 1;
     s->recalled = index;
-    s->limited_runs += row->limited;
-    if (index >= plan_run_count(s->plan) || row->id - s->offset != (int64_t) index + 1)
-        return refuse(s, row);
-    unsigned variant = plan_variant(s->plan, index);
-    const struct scenario *sc = s->plan->scenarios[variant];
-    if (strcmp(row->variant, s->plan->names[variant]) != 0
-        || row->seed != (int64_t) plan_seed(s->plan, index))
-        return refuse(s, row);
-    const struct untested untested = stored_untested_next(&r->untested, row->id);
-    if (!check_configuration(s, row->id, &untested.configuration, sc))
-        return false;
-    untested_add(&s->ledgers[variant].untested, &untested);
-    return check_identity(s, r, row->id, variant);
+    if (index >= plan_run_count(part) || own != index)
+        return refuse(s, row, r);
+    const unsigned variant = plan_variant(part, index);
+    if (strcmp(row->variant, part->names[variant]) != 0
+        || row->seed != (int64_t) plan_seed(part, index))
+        return refuse(s, row, r);
+    return count_run(s, row, r, variant);
 }
 
-static bool recall_runs(struct sweep *s, struct database *d)
+static bool recall_runs(struct sweep *s, struct database *d, const struct sweep_plan *stored)
 {
     struct recall r
-        = {.planned = arena_array(&s->arena, s->plan->variant_count, sizeof *r.planned)};
+        = {.stored = *stored,
+           .earlier_seeds = arena_array(&s->arena, s->plan->variant_count, sizeof *r.earlier_seeds),
+           .planned = arena_array(&s->arena, s->plan->variant_count, sizeof *r.planned)};
     identity_open(&r.identities, d, &s->failure);
     bool good = stored_untested_open(&r.untested, d, &s->failure);
     for (unsigned v = 0; good && v < s->plan->variant_count; v++)
@@ -115,9 +142,8 @@ static bool check_seed_choice(struct sweep *s, const struct sweep_plan *before)
     if (before->variant_count == 0 || sweep_plan_is_auto(before) == s->request->is_sequential)
         return true;
     return failure_set_user(
-        &s->failure,
-        "%s: its sweep ran %s --runs auto, and --resume needs the same; nothing was written", s->db,
-        s->request->is_sequential ? "without" : "with");
+        &s->failure, "%s: its sweep ran %s --runs auto, and --resume needs the same; " REMEDY,
+        s->db, s->request->is_sequential ? "without" : "with");
 }
 
 /* Without the variants that have not begun, the database would look complete. */
@@ -127,16 +153,69 @@ static bool check_variant_count(struct sweep *s, const struct sweep_plan *before
            || failure_set_user(&s->failure,
                                "%s: its sweep has %" PRIu64
                                " variants, and this one has %u; --resume needs the same --vary and "
-                               "--variant; nothing was written",
+                               "--variant; " REMEDY,
                                s->db, before->variant_count, s->plan->variant_count);
+}
+
+/* The stored plan becomes the part if the sweep has all its seeds. A single variant needs no parts,
+ * because more seeds do not change its numbers. A replacement is always one part. */
+static void choose_part(struct sweep *s, const struct sweep_plan *stored)
+{
+    const struct plan *plan = s->plan;
+    const bool has_fixed_seeds = stored->seeds == SEEDS_FIXED && !s->request->is_sequential;
+    const bool is_unsharded = stored->shard_count == 1 && plan->shard_count == 1;
+    const bool replaces = s->request->replace || s->old_store != NULL;
+    const bool has_same_variants = stored->variant_count == plan->variant_count;
+    const bool has_its_seeds
+        = stored->seed_count > 0 && stored->seed_count <= plan->seed_count
+          && stored->seed_first >= plan->seed_first
+          && stored->seed_first - plan->seed_first <= plan->seed_count - stored->seed_count;
+    if (replaces || plan->variant_count == 1 || !has_same_variants)
+        return;
+    if (has_fixed_seeds && is_unsharded && has_its_seeds) {
+        s->part.seed_first = stored->seed_first;
+        s->part.seed_count = stored->seed_count;
+    }
+}
+
+static bool check_earlier_count(struct sweep *s)
+{
+    return s->earlier_count == seeds_before_part(s) * s->plan->variant_count
+           || failure_set_user(&s->failure,
+                               "%s: lacks runs before seed %" PRIu64
+                               ", and --resume adds only later seeds; " REMEDY,
+                               s->db, s->part.seed_first);
+}
+
+static int compare_ids(const void *id, const void *run)
+{
+    const int64_t a = *(const int64_t *) id, b = ((const struct earlier_run *) run)->id;
+    return (a > b) - (a < b);
+}
+
+/* Finds the index of a stored run in the whole plan. False: the run is not of this sweep. */
+static bool find_index(const struct sweep *s, int64_t run, uint64_t *index)
+{
+    if (run > s->offset) {
+        const uint64_t own = (uint64_t) (run - s->offset - 1);
+        *index = plan_variant(&s->part, own) * s->plan->seed_count + seeds_before_part(s)
+                 + own % s->part.seed_count;
+        return own <= s->recalled;
+    }
+    const struct earlier_run *found
+        = s->earlier_count == 0
+              ? NULL
+              : bsearch(&run, s->earlier, s->earlier_count, sizeof *s->earlier, compare_ids);
+    *index = found != NULL ? found->index : 0;
+    return found != NULL;
 }
 
 /* Checks one run for each set of files that the runs of a variant used. */
 static bool recall_inputs(struct sweep *s, const struct stored_inputs *row)
 {
-    if (row->run <= s->offset)
+    uint64_t index;
+    if (!find_index(s, row->run, &index))
         return true;
-    uint64_t index = (uint64_t) (row->run - s->offset) - 1;
     struct diagnostics wrong = {0};
     struct scenario *now = scenario_of_seed(s->plan->scenarios[plan_variant(s->plan, index)],
                                             plan_seed(s->plan, index), &wrong);
@@ -154,16 +233,6 @@ static bool recall_inputs(struct sweep *s, const struct stored_inputs *row)
     return !s->failure.set;
 }
 
-static bool is_recalled(const struct sweep *s, int64_t run)
-{
-    return run > s->offset && (uint64_t) (run - s->offset - 1) <= s->recalled;
-}
-
-static unsigned variant_of(const struct sweep *s, int64_t run)
-{
-    return plan_variant(s->plan, (uint64_t) (run - s->offset - 1));
-}
-
 /* The rows do not mark a `sometimes` whose text the list also has without it. */
 static bool is_unmarked_sometimes(const struct scenario *sc, uint32_t place, const char *text)
 {
@@ -179,11 +248,12 @@ static bool is_unmarked_sometimes(const struct scenario *sc, uint32_t place, con
 
 static bool recall_outcomes(struct sweep *s, struct database *d)
 {
+    uint64_t index;
     struct stored_ending ending;
     struct selection rows = select_endings(d, &ending, &s->failure);
     while (selection_next(&rows))
-        if (is_recalled(s, ending.run)) {
-            (void) ledger_add_ending(&s->ledgers[variant_of(s, ending.run)], &ending);
+        if (find_index(s, ending.run, &index)) {
+            (void) ledger_add_ending(&s->ledgers[plan_variant(s->plan, index)], &ending);
             s->broken_runs += ending.broken;
         }
     if (!selection_close(&rows))
@@ -193,9 +263,9 @@ static bool recall_outcomes(struct sweep *s, struct database *d)
     uint32_t place = 0;
     for (int64_t last = 0; selection_next(&rows); last = row.run) {
         place = row.run == last ? place + 1 : 0;
-        if (!is_recalled(s, row.run))
+        if (!find_index(s, row.run, &index))
             continue;
-        const unsigned v = variant_of(s, row.run);
+        const unsigned v = plan_variant(s->plan, index);
         row.sometimes |= is_unmarked_sometimes(s->plan->scenarios[v], place, row.text);
         ledger_add_row(&s->ledgers[v], &row);
     }
@@ -208,8 +278,10 @@ bool sweep_recall(struct sweep *s)
     if (d == NULL)
         return false;
     struct sweep_plan plan;
-    bool good = sweep_plan_of(d, &plan, &s->failure) && check_seed_choice(s, &plan)
-                && recall_runs(s, d) && check_variant_count(s, &plan);
+    bool good = sweep_plan_of(d, &plan, &s->failure) && check_seed_choice(s, &plan);
+    choose_part(s, &plan);
+    good = good && recall_runs(s, d, &plan) && check_variant_count(s, &plan)
+           && check_earlier_count(s);
 
     struct stored_inputs input;
     struct selection inputs = select_inputs(d, &input, &s->failure);
@@ -223,6 +295,10 @@ bool sweep_recall(struct sweep *s)
 void sweep_recall_forget(struct sweep *s)
 {
     s->offset = 0;
+    s->part = *s->plan;
+    s->earlier = NULL;
+    s->earlier_count = 0;
+    s->recalled = 0;
     s->before = s->kept = s->limited_runs = s->broken_runs = 0;
     for (unsigned v = 0; v < s->plan->variant_count; v++) {
         ledger_close(&s->ledgers[v]);
@@ -230,26 +306,49 @@ void sweep_recall_forget(struct sweep *s)
     }
 }
 
+struct repetition {
+    struct sweep *sweep;
+    const int64_t *earlier_ids; /* by variant, then by seed */
+};
+
 static bool add_causes(void *context, uint64_t index, struct run_record *record)
 {
-    struct sweep *s = context;
-    cause_tally_add(&s->causes[plan_variant(s->plan, index)], record);
-    return store_causes(s->store, record, s->offset + (int64_t) index + 1, &s->failure);
+    const struct repetition *r = context;
+    struct sweep *s = r->sweep;
+    const unsigned v = plan_variant(s->plan, index);
+    const uint64_t place = index % s->plan->seed_count, before = seeds_before_part(s);
+    const int64_t id = place < before
+                           ? r->earlier_ids[v * before + place]
+                           : s->offset + (int64_t) (v * s->part.seed_count + place - before) + 1;
+    cause_tally_add(&s->causes[v], record);
+    return store_causes(s->store, record, id, &s->failure);
 }
 
+static const int64_t *earlier_ids_of(struct sweep *s)
+{
+    int64_t *ids = arena_array(&s->arena, s->earlier_count + 1, sizeof *ids);
+    for (size_t i = 0; i < s->earlier_count; i++) {
+        const uint64_t index = s->earlier[i].index, place = index % s->plan->seed_count;
+        ids[plan_variant(s->plan, index) * seeds_before_part(s) + place] = s->earlier[i].id;
+    }
+    return ids;
+}
+
+/* Without shards, the stored runs are the first seeds of each variant. */
 static enum pool_end repeat_stored_runs(struct sweep *s, const struct pool_options *options)
 {
+    struct repetition r = {s, earlier_ids_of(s)};
     struct pool_options again = *options;
     again.first = 0;
     again.tells_of_pauses = false;
     again.end = options->first;
-    if (!s->request->is_sequential)
-        return pool_run(s->plan, &again, add_causes, s, &s->run_failure);
+    if (s->plan->shard_count > 1)
+        return pool_run(s->plan, &again, add_causes, &r, &s->run_failure);
     enum pool_end end = POOL_DONE;
     for (unsigned v = 0; end == POOL_DONE && v < s->plan->variant_count; v++) {
         again.first = v * s->plan->seed_count;
         again.end = again.first + s->ledgers[v].runs;
-        end = again.first < again.end ? pool_run(s->plan, &again, add_causes, s, &s->run_failure)
+        end = again.first < again.end ? pool_run(s->plan, &again, add_causes, &r, &s->run_failure)
                                       : POOL_DONE;
     }
     return end;
@@ -257,7 +356,7 @@ static enum pool_end repeat_stored_runs(struct sweep *s, const struct pool_optio
 
 enum pool_end sweep_recall_causes(struct sweep *s, const struct pool_options *options)
 {
-    if (s->causes == NULL || options->first == 0)
+    if (s->causes == NULL || s->before == 0)
         return POOL_DONE;
     if (!s->request->quiet)
         fprintf(stderr, "repeating %" PRIu64 " stored runs to find their root causes\n", s->before);

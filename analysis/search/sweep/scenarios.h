@@ -1,0 +1,29 @@
+/* The scenario files of a sweep. Each of several files is a variant, named like the file. */
+#ifndef CONCLAVE_SEARCH_SWEEP_SCENARIOS_H
+#define CONCLAVE_SEARCH_SWEEP_SCENARIOS_H
+
+#include "analysis/search/sweep/command.h"
+
+struct swept_file {
+    struct plan_request request;
+    struct loaded loaded;
+    unsigned end; /* of its scenarios in the plan; with --each-fault, of the undivided ones */
+};
+
+struct swept_files {
+    struct swept_file *all;
+    unsigned count;
+    struct plan plan;
+    struct arena arena;
+};
+
+/* Reads the files, and makes their plan. Errors go to standard error. Call swept_files_close() in
+ * any case. */
+enum exit_status swept_files_open(const struct sweep_request *request, struct swept_files *files);
+void swept_files_close(struct swept_files *files);
+/* Prints the warnings and notes of each file. */
+void swept_files_advise(const struct swept_files *files, bool quiet);
+/* "storm" for "scenarios/storm.yaml". */
+const char *swept_file_stem(struct arena *arena, const char *path);
+
+#endif
