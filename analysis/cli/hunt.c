@@ -43,6 +43,7 @@ const struct command hunt_command = {
     = "Runs seeds 1..10000 (or --seeds) until 10 runs (or --limit) match the condition --for.\n"
       "Without a match, it names the closest run, relative to the limits: `and` counts its\n"
       "farthest comparison, and `or` its closest. For `storms`, the rounds break a tie.\n"
+      "--strongest ranks matches for `storms` by the rounds of their largest storm.\n"
       "Runs are counted separately if a fault had no effect, no leader was elected, or they ended "
       "early.\n"
       "The number of jobs does not change the matches.\n"

@@ -126,9 +126,26 @@ static bool names_format(const struct command *command, const char *text, size_t
     return false;
 }
 
+/* For --algorithm and --algorithms, which are a key of the scenario. NULL: there is no advice. */
+static const char *advice_on_algorithm(const struct command *command, const char *option)
+{
+    const bool is_one = strcmp(option, "--algorithm") == 0;
+    if (!is_one && strcmp(option, "--algorithms") != 0)
+        return NULL;
+    if (is_one && command->first_argument == FILE_SCENARIO)
+        return "write --set algorithm=NAME; `conclave list algorithms` has the names";
+    return "to compare algorithms: conclave sweep SCENARIO --vary algorithm=raft,bully,lease";
+}
+
 static bool fail_option(struct cli *cli, const char *text, size_t length)
 {
     const struct command *command = cli->command;
+    const char *advice = advice_on_algorithm(command, arena_text(&cli->arena, text, length));
+    if (advice != NULL) {
+        cli_fail(EXIT_USAGE, "`conclave %s` has no option %.*s; %s", command->name, (int) length,
+                 text, advice);
+        return false;
+    }
     if (names_format(command, text, length)) {
         cli_fail(EXIT_USAGE, "`conclave %s` has no option %.*s; write --format %.*s", command->name,
                  (int) length, text, (int) length - 2, text + 2);
@@ -359,6 +376,12 @@ const struct command *command_named(const char *name)
     }
     if (command != NULL)
         return command;
+    const char *suffix = strrchr(name, '.');
+    if (suffix != NULL && (strcmp(suffix, ".yaml") == 0 || strcmp(suffix, ".yml") == 0)) {
+        cli_fail(EXIT_USAGE, "unknown command `%s`; to run this scenario: conclave run %s", name,
+                 name);
+        return NULL;
+    }
     struct arena arena = {0};
     const char **names = NULL;
     size_t known = 0;

@@ -358,5 +358,8 @@ const struct advice_change advice_changes[] = {
     {"0.14.0", "logs",
      "the log of a standby that took over showed no leader change. For Consul, Nomad and Vault, "
      "the scenario could have fewer members and longer timeouts than the leader's log allows"},
+    {"0.14.0", "hunt",
+     "--strongest ranked storms by their number instead of their rounds, so a mild run could come "
+     "first"},
     {NULL, NULL, NULL},
 };
