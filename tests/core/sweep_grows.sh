@@ -9,7 +9,7 @@ rows() { sqlite3 "$1" "SELECT ${2:-variant, seed, trace_hash} FROM run WHERE ${3
 causes() { sqlite3 "$1" 'SELECT variant, seed, number, cause FROM run JOIN election ON id = run_id ORDER BY 1, 2, 3'; }
 
 # ---- More seeds give the result of one larger sweep, and stored runs keep their ids ----
-sweep=(sweep before.yaml --vary algorithm=raft,bully,lease --set 'expect=[split_votes == 0]' --db s.db)
+sweep=(sweep before.yaml --vary 'algorithm=raft,bully,lease' --set 'expect=[split_votes == 0]' --db s.db)
 ends_with 0,1 "${sweep[@]}" --runs 9 --causes && cp out whole.out && mv s.db whole.db
 ends_with 0,1 "${sweep[@]}" --runs 3
 rows s.db 'id, trace_hash' >first

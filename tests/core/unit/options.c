@@ -75,7 +75,7 @@ Test(options, wrong_values_are_refused, .init = cr_redirect_stderr)
     cr_expect_null(PARSE("sweep", "a.yaml", "--seeds", "9..3"));
     cr_expect_null(PARSE("sweep", "a.yaml", "--shard", "4/4"));
     cr_expect_null(PARSE("run"));
-    cr_expect_null(PARSE("sweep", "a.yaml", "b.yaml"));
+    cr_expect_null(PARSE("hunt", "a.yaml", "b.yaml"));
 }
 
 Test(options, a_mistyped_option_is_answered_with_the_nearest, .init = cr_redirect_stderr)
