@@ -218,6 +218,16 @@ static void write_fault(FILE *out, const struct run_record *record, const struct
         fprintf(out, " (\"%s\")", name);
 }
 
+/* The only election is complete, although no quorum has recognised its winner. */
+static bool has_silent_winner(const struct run_result *r)
+{
+    static const char name[] = "convergence_time";
+    const struct metric_value *time = &r->metrics[metric_find(name, strlen(name))];
+    const bool has_converged = time->defined && !metric_is_open(time);
+    return has_converged && r->election_count == 1 && r->elections[0].recognized == TIME_NONE
+           && r->elections[0].agreed == TIME_NONE;
+}
+
 static void write_event(FILE *out, const struct events *e, const struct listed_event *event)
 {
     const struct scenario *s = e->record->scenario;
@@ -235,6 +245,8 @@ static void write_event(FILE *out, const struct events *e, const struct listed_e
         wording_print(out, &s->wording, "%s leads", phrase_node(s, leader).text);
         if (s->graph_labels != NULL)
             fprintf(out, " (%s in the graph's file)", s->graph_labels[leader]);
+        if (has_silent_winner(r))
+            fputs(", but no other node sets `leader`", out);
     } else if (event->kind == EVENT_STORM) {
         const struct storm_row *storm = &r->storms[h->index];
         fprintf(out, "election storm for %s: %s, %s won",

@@ -194,6 +194,8 @@ PYTHON
 lcr() { ends_with "$1" run one.yaml --program "python3 $2" --set cluster.priorities=descending --json "${@:3}"; }
 is_open() { holds "instr(j ->> '\$.at_least', '\"$1\"') > 0"; }
 lcr 0 silent.py --set 'expect=[election_messages == 36, convergence_rounds == 8]'
+ends_with 0 run one.yaml --program 'python3 silent.py' && says 'no other node sets'
+ends_with 0 run count-echo && omits 'no other node sets'
 lcr 0 silent.py --set duration=3ms && is_open election_messages
 sed 's/  # wins/; self.set_timer(60, self.on_start)/' silent.py >waits.py
 lcr 0 waits.py && is_open convergence_rounds
