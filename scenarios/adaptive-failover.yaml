@@ -2,7 +2,7 @@ scenario: "Adaptive timeouts shorten the failover of MongoDB, KRaft and ZooKeepe
 about: |
   This scenario compares the usual timeouts of three systems with phi accrual. Phi accrual
   learns from the heartbeats how long a silence is normal. Look at `downtime` and
-  `needless_elections`.
+  `spurious_elections`.
 
   The leader crashes at 60 s. From 120 s to 180 s the network loses 5 % of all messages.
 
@@ -58,6 +58,6 @@ variants:
 expect:
   - safety_violations == 0
   - availability > 85%
-  - needless_elections <= 3
+  - spurious_elections <= 3
   - sometimes: downtime.mean > 9s
   - sometimes: downtime.mean < 2s

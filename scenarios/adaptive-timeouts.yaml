@@ -2,7 +2,7 @@ scenario: Election timeouts that adapt to the network
 about: |
   This scenario compares randomized election timeouts with two methods that learn the timeout
   from the network: phi accrual and Dynatune. Look at `detection_time`, `downtime` and
-  `needless_elections`.
+  `spurious_elections`.
 
   The leader crashes three times: at 30 s, 90 s and 150 s. Between 60 s and 120 s the network
   is bad: the median latency rises from 3 ms to 150 ms, and a fifth of all messages is lost.
@@ -73,5 +73,5 @@ expect:
   - safety_violations == 0
   - availability > 90%
   - sometimes: detection_time.p50 < 20ms
-  - sometimes: needless_elections > 5
-  - sometimes: needless_elections == 0
+  - sometimes: spurious_elections > 5
+  - sometimes: spurious_elections == 0

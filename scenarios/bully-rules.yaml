@@ -1,7 +1,7 @@
 scenario: "Bully: the textbooks' rules and the paper's"
 about: |
   This scenario compares two algorithms that both have the name Bully. Look at `election_time` and
-  `split_brain_time`.
+  `leader_overlap_time`.
 
   In the textbooks, a server leads as soon as no higher server has answered. In the paper
   (Garcia-Molina 1982), it then calls the lower servers one at a time: first to halt them, then to
@@ -43,12 +43,12 @@ variants:
   - name: textbooks, paused
     set:
       faults: [{at: 20s, for: 1s, pause: leader}]
-      expect: [safety_violations == 0, split_brain_time < 200ms]
+      expect: [safety_violations == 0, leader_overlap_time < 200ms]
   - name: paper, paused
     set:
       bully.rules: paper
       faults: [{at: 20s, for: 1s, pause: leader}]
-      expect: [safety_violations == 0, split_brain_time > 40s]
+      expect: [safety_violations == 0, leader_overlap_time > 40s]
 
 expect:
   - safety_violations == 0

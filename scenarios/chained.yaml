@@ -1,7 +1,7 @@
 scenario: "Partial connectivity: a chain of three"
 about: |
   This scenario shows spurious elections in a chain of three servers. Look at
-  `needless_elections`.
+  `spurious_elections`.
 
   The leader n1 and n3 lose their link to each other. n2 still reaches both, so n1 still has a
   majority (n1 and n2).
@@ -40,5 +40,5 @@ variants:
 
 expect:
   - safety_violations == 0
-  - sometimes: needless_elections >= 2
-  - sometimes: needless_elections == 0
+  - sometimes: spurious_elections >= 2
+  - sometimes: spurious_elections == 0

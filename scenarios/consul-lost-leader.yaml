@@ -37,11 +37,11 @@ faults:
 
 variants:
   - name: nomad
-    set: {expect: [safety_violations == 0, split_brain_time == 0s, failover_time.mean > 1.7s, failover_time.max < 4s]}
+    set: {expect: [safety_violations == 0, leader_overlap_time == 0s, failover_time.mean > 1.7s, failover_time.max < 4s]}
   - name: consul
     set:
       hashicorp_raft: {heartbeat_timeout: 5s, election_timeout: 5s, leader_lease_timeout: 2500ms}
-      expect: [safety_violations == 0, split_brain_time == 0s, failover_time.mean > 8s, failover_time.max < 20s]
+      expect: [safety_violations == 0, leader_overlap_time == 0s, failover_time.mean > 8s, failover_time.max < 20s]
   - name: paper
     set: {algorithm: raft, expect: [safety_violations == 0, failover_time.mean < 1.5s]}
 

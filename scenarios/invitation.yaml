@@ -1,7 +1,7 @@
 scenario: "Invitation: groups separate in a partition and merge afterwards"
 about: |
   This scenario compares the Invitation algorithm with Bully. Both are by Garcia-Molina
-  (1982). Look at `split_brain_time`, `downtime` and `needless_elections`.
+  (1982). Look at `leader_overlap_time`, `downtime` and `spurious_elections`.
 
   Invitation assumes no limit on message delays. Servers form groups, and the members of a
   group agree on its coordinator. Coordinators look for each other and invite the others to
@@ -56,7 +56,7 @@ variants:
 
 expect:
   - safety_violations == 0
-  - sometimes: split_brain_time > 10s
-  - sometimes: split_brain_time < 400ms
-  - sometimes: needless_elections > 50
+  - sometimes: leader_overlap_time > 10s
+  - sometimes: leader_overlap_time < 400ms
+  - sometimes: spurious_elections > 50
   - sometimes: availability < 61%

@@ -1,7 +1,7 @@
 scenario: A Kafka controller wakes up after another controller was elected
 about: |
   This scenario shows what a paused or isolated controller can still write, and how fencing
-  stops these writes. Look at `stale_writes` and `split_brain_time`.
+  stops these writes. Look at `stale_writes` and `leader_overlap_time`.
 
   The controller's process pauses for 25 s, for example for a garbage collection. Its
   ZooKeeper session ends after 18 s. ZooKeeper deletes /controller, another broker becomes the
@@ -46,12 +46,12 @@ faults:
 
 variants:
   - name: no guard
-    set: {workload.guard: none, expect: [safety_violations == 0, split_brain_time < 2100ms, stale_writes > 0]}
+    set: {workload.guard: none, expect: [safety_violations == 0, leader_overlap_time < 2100ms, stale_writes > 0]}
   - name: fencing
-    set: {workload.guard: fencing, expect: [safety_violations == 0, split_brain_time < 2100ms, stale_writes == 0]}
+    set: {workload.guard: fencing, expect: [safety_violations == 0, leader_overlap_time < 2100ms, stale_writes == 0]}
   - name: brokers
     # `check` warns of it. Here the brokers check each write, and most of them know the newest epoch.
-    set: {workload.guard: quorum, expect: [safety_violations == 0, split_brain_time < 2100ms, stale_writes == 0]}
+    set: {workload.guard: quorum, expect: [safety_violations == 0, leader_overlap_time < 2100ms, stale_writes == 0]}
   - name: cut off, no guard
     set:
       workload.guard: none
@@ -61,13 +61,13 @@ variants:
     set:
       workload.guard: fencing
       faults: [{at: 20s..26s, for: 25s, isolate: leader}]
-      expect: [safety_violations == 0, split_brain_time > 5s, effective_split_brain_time < 300ms, stale_writes <= 3]
+      expect: [safety_violations == 0, leader_overlap_time > 5s, effective_split_brain_time < 300ms, stale_writes <= 3]
   - name: cut off, stops
     set:
       workload.guard: none
       kafka_controller.on_disconnect: stop
       faults: [{at: 20s..26s, for: 25s, isolate: leader}]
-      expect: [safety_violations == 0, split_brain_events == 0, stale_writes == 0]
+      expect: [safety_violations == 0, leader_overlaps == 0, stale_writes == 0]
 
 expect:
   - safety_violations == 0

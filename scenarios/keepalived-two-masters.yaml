@@ -1,7 +1,7 @@
 scenario: "keepalived: an address on two machines"
 about: |
   This scenario shows when two routers have the address that keepalived (VRRP) manages. Look at
-  `split_brain_time` and `failover_time`.
+  `leader_overlap_time` and `failover_time`.
 
   The address belongs to the machine, not to the process. So it stays where it is if keepalived
   dies or freezes, and the machine keeps answering for it. A backup hears no advertisements and
@@ -39,25 +39,25 @@ faults:
 
 variants:
   - name: killed
-    set: {expect: [safety_violations == 0, split_brain_time > 2m, failover_time.max < 4s]}
+    set: {expect: [safety_violations == 0, leader_overlap_time > 2m, failover_time.max < 4s]}
   - name: frozen
     set:
       faults: [{every: 60s..61s, for: 20s, pause: leader}]
-      expect: [safety_violations == 0, split_brain_time > 2m, failover_time.max < 4s]
+      expect: [safety_violations == 0, leader_overlap_time > 2m, failover_time.max < 4s]
   - name: cut off
     set:
       faults: [{every: 60s..61s, for: 20s, isolate: leader}]
-      expect: [safety_violations == 0, split_brain_time > 2m, failover_time.max < 4s]
+      expect: [safety_violations == 0, leader_overlap_time > 2m, failover_time.max < 4s]
   - name: stopped
     set:
       faults: [{every: 60s..61s, for: 20s, stop: leader}]
-      expect: [safety_violations == 0, split_brain_time < 10ms, failover_time.max < 1s]
+      expect: [safety_violations == 0, leader_overlap_time < 10ms, failover_time.max < 1s]
   - name: a fifth lost
     set:
       duration: 10h
       network.loss: 20%
       faults: []
-      expect: [safety_violations == 0, needless_elections > 100]
+      expect: [safety_violations == 0, spurious_elections > 100]
 
 expect:
   - safety_violations == 0

@@ -1,7 +1,7 @@
 scenario: "KRaft: a voter returns, the leader crashes, the leader shuts down"
 about: |
   This scenario shows how Kafka's controllers (KRaft, KIP-595) react to six faults. Look at
-  `downtime`, `needless_elections` and `split_votes`.
+  `downtime`, `spurious_elections` and `split_votes`.
 
   In KRaft, followers fetch from the leader. A follower starts an election after 2 s without a
   successful fetch. A leader resigns after 3 s without fetches from a majority.
@@ -48,12 +48,12 @@ variants:
     set:
       faults: [{at: 3s, transfer: n1}, {every: 20s, for: 10s, isolate: n5}]
       kraft.pre_vote_after_resignation: true
-      expect: [safety_violations == 0, needless_elections == 0, availability > 99%]
+      expect: [safety_violations == 0, spurious_elections == 0, availability > 99%]
   - name: returning, without pre-vote
     set:
       faults: [{at: 3s, transfer: n1}, {every: 20s, for: 10s, isolate: n5}]
       kraft.pre_vote: false
-      expect: [safety_violations == 0, needless_elections >= 7, availability < 97%]
+      expect: [safety_violations == 0, spurious_elections >= 7, availability < 97%]
   - name: crash
     set:
       faults: [{every: 20s, for: 10s, crash: leader}]

@@ -1,6 +1,6 @@
 scenario: A lease holder with a slow or a fast clock
 about: |
-  This scenario shows how a slow clock causes two lease holders. Look at `split_brain_time`
+  This scenario shows how a slow clock causes two lease holders. Look at `leader_overlap_time`
   and `stale_writes`.
 
   Two clocks measure a lease. The holder stops 12 s after its last renewal, by its own clock
@@ -44,6 +44,6 @@ variants:
 
 expect:
   - safety_violations == 0
-  - sometimes: split_brain_events >= 1
+  - sometimes: leader_overlaps >= 1
   - sometimes: stale_writes > 0
-  - sometimes: split_brain_events == 0
+  - sometimes: leader_overlaps == 0

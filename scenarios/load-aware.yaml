@@ -1,7 +1,7 @@
 scenario: A busy leader hands over its leadership
 about: |
   This scenario compares a leader that hands over when it is busy with a leader that does not.
-  Look at `needless_elections` and `client_availability`.
+  Look at `spurious_elections` and `client_availability`.
 
   n1 leads, and its load rises to 95 %. Two seconds later, everything that n1 sends and writes
   takes 100 times as long, for 20 s. The same happens later to n2 and n3 together.
@@ -55,19 +55,19 @@ faults:
 variants:
   - name: blind
     set:
-      expect: [safety_violations == 0, {sometimes: needless_elections > 10}]
+      expect: [safety_violations == 0, {sometimes: spurious_elections > 10}]
   - {name: load-aware, set: {raft.load_aware: true}}
   - name: pre-vote
     set:
       raft.pre_vote: true
-      expect: [safety_violations == 0, needless_elections <= 3]
+      expect: [safety_violations == 0, spurious_elections <= 3]
   - name: load-aware and pre-vote
     set:
       raft.load_aware: true
       raft.pre_vote: true
-      expect: [safety_violations == 0, needless_elections == 0]
+      expect: [safety_violations == 0, spurious_elections == 0]
 
 expect:
   - safety_violations == 0
   - client_availability > 97%
-  - sometimes: needless_elections == 0
+  - sometimes: spurious_elections == 0

@@ -42,7 +42,7 @@ variants:
   - name: bully
     set: {algorithm: bully, expect: [safety_violations == 0, downtime.max < 1s, effective_split_brain_time > 50m]}
   - name: raft
-    set: {algorithm: raft, workload.guard: quorum, expect: [safety_violations == 0, downtime.max < 2s, split_brain_time > 50m,
+    set: {algorithm: raft, workload.guard: quorum, expect: [safety_violations == 0, downtime.max < 2s, leader_overlap_time > 50m,
           effective_split_brain_time == 0s, stale_writes == 0]}
 
 expect:

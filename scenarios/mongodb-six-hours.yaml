@@ -2,7 +2,7 @@ scenario: "127 elections in six hours, with MongoDB's own algorithm"
 about: |
   This scenario tests the report of a MongoDB cluster that had 127 elections in six hours
   because of short partitions. No primary source for this report is known. Look at
-  `elections` and `needless_elections`.
+  `elections` and `spurious_elections`.
 
   About every 170 s, one of three members is isolated. MongoDB's defaults apply: heartbeats
   every 2 s, election timeouts of 10 to 11.5 s, and a dry run before each election.
@@ -47,7 +47,7 @@ variants:
   - name: no dry run
     set:
       mongodb.dry_run: false
-      expect: [safety_violations == 0, needless_elections > 20]
+      expect: [safety_violations == 0, spurious_elections > 20]
   - name: outages of 5 s
     set:
       faults: [{every: 165s..175s, for: 5s, isolate: random}]
@@ -55,6 +55,6 @@ variants:
 
 expect:
   - safety_violations == 0
-  - needless_elections == 0
+  - spurious_elections == 0
   - elections >= 20
   - elections <= 60

@@ -2,7 +2,7 @@ scenario: "Partial connectivity: ballot leader election in six partly broken net
 about: |
   This scenario shows how Omni-Paxos' ballot leader election (Ng, Haridi, Carbone, EuroSys
   2023) reacts to networks in which only some links work. Look at `downtime`,
-  `needless_elections` and `split_brain_time`.
+  `spurious_elections` and `leader_overlap_time`.
 
   A server that hears from a majority is a candidate, and the candidate with the highest
   ballot leads. So a server that reaches a majority leads within four rounds, even if it is
@@ -54,34 +54,34 @@ variants:
   - name: quorum-loss
     set:
       faults: [{at: 10s, for: 60s, block: {from: [n2, n3, n4, n5], to: [n2, n3, n4, n5]}}]
-      expect: [safety_violations == 0, downtime.max <= 2s, client_availability > 95%, split_brain_time < 1s, stale_writes == 0]
+      expect: [safety_violations == 0, downtime.max <= 2s, client_availability > 95%, leader_overlap_time < 1s, stale_writes == 0]
   - name: constrained
     set:
       faults:
         - {at: 9700ms, for: 60300ms, block: {from: [n1, n5], to: [n1, n5]}}
         - {at: 10s, for: 60s, block: {from: [n2, n3, n4, n5], to: [n2, n3, n4, n5]}}
-      expect: [safety_violations == 0, downtime.max <= 2s, availability > 95%, split_brain_time > 30s,
+      expect: [safety_violations == 0, downtime.max <= 2s, availability > 95%, leader_overlap_time > 30s,
                effective_split_brain_time == 0s, stale_writes == 0]
   - name: chained
     set:
       faults: [{at: 10s, for: 60s, block: {from: [n4, n5], to: [n4, n5]}}]
-      expect: [safety_violations == 0, elections == 1, availability > 99%, split_brain_time > 30s,
+      expect: [safety_violations == 0, elections == 1, availability > 99%, leader_overlap_time > 30s,
                effective_split_brain_time == 0s, stale_writes == 0]
   - name: lossy
     set:
       network.loss: 1%
-      expect: [safety_violations == 0, needless_elections >= 5, availability > 95%]
+      expect: [safety_violations == 0, spurious_elections >= 5, availability > 95%]
   - name: straggler
     set:
       faults: [{at: 10s, for: 60s, slow: n5, by: 100x}]
-      expect: [safety_violations == 0, needless_elections >= 5]
+      expect: [safety_violations == 0, spurious_elections >= 5]
   - name: circle
     set:
       faults:
         - {at: 10s, for: 60s, block: {from: n3, to: n4}}
         - {at: 10s, for: 60s, block: {from: n4, to: n5}}
         - {at: 10s, for: 60s, block: {from: n5, to: n3}}
-      expect: [safety_violations == 0, needless_elections >= 5]
+      expect: [safety_violations == 0, spurious_elections >= 5]
   - name: chained, omnipaxos 0.2.2
     set:
       ballot_leader_election.takeover: agreed

@@ -1,7 +1,7 @@
 scenario: What can go wrong with each kind of quorum
 about: |
   This scenario shows the risk of each value of `raft.quorum`. Look at `safety_violations`,
-  `split_brain_time` and `availability`.
+  `leader_overlap_time` and `availability`.
 
   Five servers get three faults: a partition separates two servers from three before the first
   election, the leader crashes, and n5 crashes.
@@ -51,18 +51,18 @@ variants:
     set:
       # Two such quorums need not overlap, so `check` warns of it.
       raft.quorum: 2
-      expect: [safety_violations > 0, split_brain_time > 5s, stale_writes > 0]
+      expect: [safety_violations > 0, leader_overlap_time > 5s, stale_writes > 0]
   - name: all
     set:
       raft.quorum: all
-      expect: [safety_violations == 0, split_brain_time == 0, availability < 60%]
+      expect: [safety_violations == 0, leader_overlap_time == 0, availability < 60%]
   - name: weighted, n5 heavy
     set:
       raft.quorum: weighted
       cluster.weights: {n5: 4}
-      expect: [safety_violations == 0, split_brain_time == 0, availability < 90%]
+      expect: [safety_violations == 0, leader_overlap_time == 0, availability < 90%]
 
 expect:
   - safety_violations == 0
-  - split_brain_time < 1s
+  - leader_overlap_time < 1s
   - availability > 98%

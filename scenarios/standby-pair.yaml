@@ -70,13 +70,13 @@ variants:
     set:
       network.loss: 20%
       faults: []
-      expect: [safety_violations == 0, needless_elections > 80, stale_writes > 80]
+      expect: [safety_violations == 0, spurious_elections > 80, stale_writes > 80]
   - name: a fifth lost, an operator
     set:
       algorithm: manual_failover
       network.loss: 20%
       faults: []
-      expect: [safety_violations == 0, needless_elections <= 2]
+      expect: [safety_violations == 0, spurious_elections <= 2]
 
 expect:
   - safety_violations == 0

@@ -68,12 +68,12 @@ variants:
     set:
       workload: {interval: 250ms, guard: none, duration: "uniform(50ms, 200ms)"}
       faults: [{every: 28s..30s, for: 12s, pause: leader}]
-      expect: [safety_violations == 0, elections >= 9, split_brain_events == 0, stale_writes >= 1]
+      expect: [safety_violations == 0, elections >= 9, leader_overlaps == 0, stale_writes >= 1]
   - name: paused, fencing
     set:
       workload: {interval: 250ms, guard: fencing, duration: "uniform(50ms, 200ms)"}
       faults: [{every: 28s..30s, for: 12s, pause: leader}]
-      expect: [safety_violations == 0, elections >= 9, split_brain_events == 0, stale_writes <= 1]
+      expect: [safety_violations == 0, elections >= 9, leader_overlaps == 0, stale_writes <= 1]
 
 expect:
   - safety_violations == 0
