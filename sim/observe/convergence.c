@@ -66,8 +66,7 @@ void convergence_look(struct elections *e, const struct world *w, const struct r
         end_if_all_follow(e, w, r);
 }
 
-/* Only at the end of the run is it certain that no announcement follows. One that was lost, or that
- * reached only some members, is a failure to converge. */
+/* An announcement that was lost, or that reached only some members, is a failure to converge. */
 static bool winner_stays_silent(const struct elections *e, const struct world *w)
 {
     if (e->leaderships.open_count != 1 || !world_is_idle(w) || world_has_lost_messages(w))
@@ -80,11 +79,19 @@ static bool winner_stays_silent(const struct elections *e, const struct world *w
     return true;
 }
 
+void convergence_end_if_silent(struct elections *e, const struct world *w)
+{
+    struct convergence *c = &e->convergence;
+    if (c->is_awaited && c->begin != TIME_NONE && winner_stays_silent(e, w)) {
+        c->end = c->won;
+        c->is_awaited = false;
+    }
+}
+
 void convergence_finish(struct elections *e, const struct world *w)
 {
     struct convergence *c = &e->convergence;
-    if (c->is_awaited && c->begin != TIME_NONE && winner_stays_silent(e, w))
-        c->end = c->won;
+    convergence_end_if_silent(e, w);
     const sim_ns message_at = e->rows.early_message_at;
     if (message_at != TIME_NONE && (c->begin == TIME_NONE || message_at < c->begin))
         c->begin = message_at;

@@ -25,6 +25,9 @@ sim_ns convergence_round_time(const struct scenario *s);
 void convergence_reset(struct convergence *c, const struct scenario *s);
 /* Call it after the observer of elections has taken the record, while it `is_awaited`. */
 void convergence_look(struct elections *e, const struct world *w, const struct record *r);
+/* Call it before a fault takes effect, which can cause a later election. No callback may be
+ * running, because it could still announce the winner. */
+void convergence_end_if_silent(struct elections *e, const struct world *w);
 /* The run ends. */
 void convergence_finish(struct elections *e, const struct world *w);
 

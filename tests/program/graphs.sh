@@ -196,6 +196,11 @@ is_open() { holds "instr(j ->> '\$.at_least', '\"$1\"') > 0"; }
 lcr 0 silent.py --set 'expect=[election_messages == 36, convergence_rounds == 8]'
 ends_with 0 run one.yaml --program 'python3 silent.py' && says 'no other node sets'
 ends_with 0 run count-echo && omits 'no other node sets'
+restart='faults=[{at: 1s, crash: leader, for: 1s}]'
+lcr 0 silent.py --set "$restart" --set 'expect=[convergence_rounds == 8]'
+# The lowest node claims to lead, until the first probe deposes it.
+sed 's/self.role = "candidate"/self.role = "leader" if self.id == self.nodes[-1] else "candidate"/' silent.py >hasty.py
+lcr 0 hasty.py --set "$restart" --set 'expect=[convergence_rounds == 8]'
 lcr 0 silent.py --set duration=3ms && is_open election_messages
 sed 's/  # wins/; self.set_timer(60, self.on_start)/' silent.py >waits.py
 lcr 0 waits.py && is_open convergence_rounds
