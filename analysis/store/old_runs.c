@@ -183,7 +183,7 @@ static const char *difference_words(struct arena *arena, const char *stored, con
 static bool describe(const struct old_runs *old, const char *condition, int64_t *count,
                      const char **words)
 {
-    struct answer all, shown;
+    struct answer all, shown, titles;
     if (!ask(old, &all,
              "SELECT count(*), min(seed), max(seed), group_concat(DISTINCT version),"
              " count(DISTINCT variant) FROM run WHERE %s",
@@ -191,13 +191,17 @@ static bool describe(const struct old_runs *old, const char *condition, int64_t 
         || !ask(old, &shown,
                 "SELECT group_concat('`' || variant || '`', ', '), count(*) FROM (SELECT variant"
                 " FROM run WHERE variant <> '' AND %s GROUP BY variant ORDER BY min(id) LIMIT %d)",
-                condition, VARIANTS_SHOWN))
+                condition, VARIANTS_SHOWN)
+        || !ask(old, &titles,
+                "SELECT group_concat(scenario, '` and `') FROM (SELECT scenario FROM run WHERE %s"
+                " GROUP BY scenario ORDER BY min(id))",
+                condition))
         return false;
     *count = all.numbers[0];
     struct builder b;
     FILE *out = builder_open(&b, old->arena);
     fprintf(out, "%" PRId64 " %s of `%s`", *count, plural((uint64_t) *count, "run", "runs"),
-            old->scope->scenario->title);
+            *count > 0 ? titles.texts[0] : old->scope->scenario->title);
     if (*count > 0) {
         fprintf(out, " (seeds %s..%s; ", all.texts[1], all.texts[2]);
         if (shown.numbers[1] > 0) {
@@ -215,20 +219,36 @@ static bool describe(const struct old_runs *old, const char *condition, int64_t 
 
 /* ---- Checks ---------------------------------------------------------------------------------- */
 
+/* The present text of a stored run's file: that of its variant, or else that of its title. */
+static const char *present_text(const struct sweep_scope *scope, const char *title,
+                                const char *variant)
+{
+    const struct scenario *found = scope->scenario;
+    for (unsigned i = 0; i < scope->count; i++) {
+        const struct scenario *own = scope->all[i];
+        const bool is_better
+            = strcmp(found->title, title) != 0 || strcmp(own->variant, variant) == 0;
+        if (is_better && strcmp(own->title, title) == 0)
+            found = own;
+    }
+    return found->text;
+}
+
 /* Looks for a run of another text or build, which cannot share a database with the sweep's runs.
  * *words completes "runs of …", or becomes NULL if there is no such run. The text comes first,
  * because it can tell two clusters apart. */
 static bool find_stranger(const struct old_runs *old, const char *condition, const char **words)
 {
-    const char *text = old->scope->scenario->text;
     struct answer schema, run;
     *words = NULL;
     const char *texts = own_texts(old);
     if (!ask(old, &run,
-             "SELECT scenario_text FROM run WHERE scenario_text NOT IN (%s) AND %s LIMIT 1", texts,
-             condition))
+             "SELECT scenario_text, scenario, variant FROM run"
+             " WHERE scenario_text NOT IN (%s) AND %s LIMIT 1",
+             texts, condition))
         return false;
     if (run.found) {
+        const char *text = present_text(old->scope, run.texts[1], run.texts[2]);
         *words = arena_format(old->arena, "a scenario with the same title but another text: %s",
                               difference_words(old->arena, run.texts[0], text));
         return true;

@@ -35,6 +35,23 @@ done
 ends_with 0,1 "${sweep[@]}" --seeds 5..6 --replace
 refuses 'lacks runs before seed 5' "${sweep[@]}" --runs 6 --resume
 
+refuses '--seeds 5..8 --resume' "${sweep[@]}" --seeds 7..8 --resume
+ends_with 0,1 "${sweep[@]}" --seeds 5..8 --resume
+{ cat before.yaml; echo 'variants: [{name: p}, {name: q, set: {duration: 2s}}]'; } >pq.yaml
+ends_with 0 sweep pq.yaml --runs 3
+ends_with 0 sweep pq.yaml --runs 5 --resume
+refuses '--runs 7 --resume' sweep pq.yaml --seeds 6..7 --resume
+ends_with 0 sweep pq.yaml --runs 5 --replace --variant p
+refuses 'kept it from an earlier sweep' sweep pq.yaml --runs 7 --resume
+ends_with 0 sweep pq.yaml --runs 7 --resume --variant p
+
+# ---- The largest number of runs counts for all files, the default included ----
+{ cat before.yaml; echo 'runs: 5'; } >five.yaml
+ends_with 0 sweep before.yaml five.yaml --db most.db && says 'differ in `runs`'
+[ "$(rows most.db | wc -l)" = 200 ] || fail "a file has fewer runs than alone"
+ends_with 0 sweep five.yaml && omits 'differ in `runs`'
+[ "$(rows five.db | wc -l)" = 5 ] || fail "the default overrides the file"
+
 # ---- Each file has the runs that it has alone, in any order ----
 ends_with 0 sweep before.yaml after.yaml --runs 2
 ends_with 0 sweep before.yaml after.yaml --runs 4 --resume
@@ -53,6 +70,8 @@ for shard in 0 1; do ends_with 0 sweep before.yaml after.yaml --runs 4 --shard $
 ends_with 0 merge shards.db before.shard{0,1}.db
 cmp <(rows shards.db) <(rows after.db) || fail "shards give other runs"
 echo '# edited' >>after.yaml
+refuses 'line 7 is missing there, and `# edited` in your file' sweep before.yaml after.yaml --db after.db
+says '8 runs of `after.yaml` and `before.yaml`'
 ends_with 0 sweep before.yaml after.yaml --runs 4 --shard 1/2 --db edited.db
 ends_with 2 merge mixed.db before.shard0.db edited.db
 refuses twice sweep before.yaml before.yaml

@@ -22,18 +22,48 @@ struct recall {
 
 #define REMEDY "nothing was written (use --replace, or give --db another file)"
 
+/* Whether the sweep names later seeds of the stored variants, but not the seed of this run. */
+static bool omits_first_seeds(const struct sweep *s, const struct named_run *row,
+                              const struct sweep_plan *stored)
+{
+    const struct plan *plan = s->plan;
+    const bool is_unsharded = stored->shard_count == 1 && plan->shard_count == 1;
+    const bool has_same_variants
+        = stored->variant_count == plan->variant_count && strcmp(row->variant, plan->names[0]) == 0;
+    const bool ends_later
+        = plan->seed_first + plan->seed_count > stored->seed_first + stored->seed_count;
+    const bool can_grow = is_unsharded && has_same_variants && stored->seeds == SEEDS_FIXED;
+    return can_grow && ends_later && (uint64_t) row->seed < plan->seed_first;
+}
+
+static const char *reason_to_refuse(struct sweep *s, const struct named_run *row,
+                                    const struct sweep_plan *stored)
+{
+    const bool is_earlier = row->id <= s->offset;
+    if (!is_earlier && !sweep_plan_has(stored, row->id - s->offset, row->seed))
+        return "if `run --db` added it, delete its row from the table `run` first";
+    /* Without --replace, the earlier runs have only seeds before those of the stored plan. */
+    if (is_earlier && stored->variant_count > 0 && (uint64_t) row->seed >= stored->seed_first)
+        return "`--replace --variant` kept it from an earlier sweep, and --resume continues only "
+               "the variants that were replaced";
+    if (!omits_first_seeds(s, row, stored))
+        return "--resume needs the same variants, first seed and --shard, and all stored seeds. "
+               "With several variants, it adds seeds only without --shard";
+    const uint64_t last = s->plan->seed_first + s->plan->seed_count - 1;
+    const char *option
+        = row->seed == 1 ? "--runs " : arena_format(&s->arena, "--seeds %" PRId64 "..", row->seed);
+    return arena_format(
+        &s->arena, "to add seeds, name the stored ones, too: %s%" PRIu64 " --resume", option, last);
+}
+
 static bool refuse(struct sweep *s, const struct named_run *row, const struct recall *r)
 {
     const char *variant = row->variant;
-    const bool is_added
-        = row->id > s->offset && !sweep_plan_has(&r->stored, row->id - s->offset, row->seed);
-    return failure_set_user(
-        &s->failure,
-        "%s: run %" PRId64 " (%s%sseed %" PRId64 ") does not belong to this sweep; %s; " REMEDY,
-        s->db, row->id, variant, *variant == '\0' ? "" : ", ", row->seed,
-        is_added ? "if `run --db` added it, delete its row from the table `run` first"
-                 : "--resume needs the same variants, first seed and --shard, and all stored "
-                   "seeds. With several variants, it adds seeds only without --shard");
+    return failure_set_user(&s->failure,
+                            "%s: run %" PRId64 " (%s%sseed %" PRId64
+                            ") does not belong to this sweep; %s; " REMEDY,
+                            s->db, row->id, variant, *variant == '\0' ? "" : ", ", row->seed,
+                            reason_to_refuse(s, row, &r->stored));
 }
 
 /* A stored scenario lacks the settings without a model, so it does not show such a change. */
