@@ -137,10 +137,24 @@ static const char *advice_on_algorithm(const struct command *command, const char
     return "to compare algorithms: conclave sweep SCENARIO --vary algorithm=raft,bully,lease";
 }
 
+/* For an option that is a key of the scenario. NULL: there is no advice. */
+static const char *advice_on_key(struct cli *cli, const char *option)
+{
+    static const struct {
+        const char *option, *change;
+    } keys[] = {{"--nodes", "cluster.nodes=7"}, {"--duration", "duration=30s"}};
+    const char *set = option_set.spelling;
+    const bool takes_set = command_option(cli->command, set, strlen(set)) != NULL;
+    for (size_t i = 0; takes_set && i < sizeof keys / sizeof *keys; i++)
+        if (strcmp(option, keys[i].option) == 0)
+            return arena_format(&cli->arena, "write for example --set %s", keys[i].change);
+    return advice_on_algorithm(cli->command, option);
+}
+
 static bool fail_option(struct cli *cli, const char *text, size_t length)
 {
     const struct command *command = cli->command;
-    const char *advice = advice_on_algorithm(command, arena_text(&cli->arena, text, length));
+    const char *advice = advice_on_key(cli, arena_text(&cli->arena, text, length));
     if (advice != NULL) {
         cli_fail(EXIT_USAGE, "`conclave %s` has no option %.*s; %s", command->name, (int) length,
                  text, advice);

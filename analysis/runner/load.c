@@ -260,6 +260,21 @@ bool load_keeps_seeds(const char *option, const struct override *changes, unsign
     return true;
 }
 
+/* A suggestion that offers --set offers the option that the user has typed. */
+static void suggest_option(struct diagnostic *d, const char *option)
+{
+    static const char offer[] = ", or --set ";
+    const char *at = d->suggestion == NULL ? NULL : strstr(d->suggestion, offer);
+    if (at == NULL)
+        return;
+    struct arena arena = {0};
+    const char *text = arena_format(&arena, "%.*s, or %s %s", (int) (at - d->suggestion),
+                                    d->suggestion, option, at + strlen(offer));
+    free(d->suggestion);
+    d->suggestion = memory_text(text);
+    arena_free(&arena);
+}
+
 void load_name_changes(const char *option, const struct override *changes, unsigned count,
                        struct diagnostics *wrong)
 {
@@ -275,6 +290,7 @@ void load_name_changes(const char *option, const struct override *changes, unsig
         if (changed && strcmp(d->file, "--set") == 0) {
             free(d->file);
             d->file = memory_text(option);
+            suggest_option(d, option);
         }
     }
 }

@@ -84,6 +84,8 @@ static void list_stems(struct stems *s)
  * another metric: `stale_reads` is not `stale_writes`. */
 static const char *stem_meant(const struct stems *s, const char *word)
 {
+    if (is_same_word(word, "outage")) /* as tables head one period of downtime */
+        return "downtime";
     const char *longer = NULL;
     size_t longer_count = 0;
     for (size_t i = 0; i < s->count; i++) {
