@@ -257,6 +257,7 @@ static enum exit_status plot(struct cli *cli, const struct plot_input *input)
                                    .metric_count = cli_get(cli, &option_metric)->count,
                                    .series = view.series,
                                    .interval = view.interval,
+                                   .has_interval = view.has_interval,
                                    .x = view.x,
                                    .y = cli_text(cli, &option_y_axis),
                                    .variants = cli_get(cli, &option_variant)->texts,
@@ -302,8 +303,8 @@ const struct command plot_command = {
       "and anything else the overview. The run of a scenario is not stored.\n"
       "--variant, repeatable, selects variants by the names that `conclave compare` prints,\n"
       "or by a part of these names: --variant raft. A scenario needs whole names.\n"
-      "A plot fits one column of a paper, 8.5 cm. An axis is logarithmic if its values are\n"
-      "positive and span more than a factor of 30. In a heatmap, --log y sets the colour scale.\n"
+      "--size 8.5cm fits one column of a paper. An axis is logarithmic if its values are\n"
+      "positive and span a wide range. In a heatmap, --log y sets the colour scale.\n"
       "`overview`, `sensitivity`, `messages` and `heatmap` draw a panel for each --metric.\n"
       "The first three have a curve for each value of --series over --x, and up to 16 panels for\n"
       "the other varied keys.\n"

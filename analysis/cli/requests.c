@@ -92,7 +92,8 @@ bool cli_read_view(const struct cli *cli, const char *obstacle, struct view *vie
         }
     const char *interval = cli_text(cli, &option_interval);
     *view = (struct view){.series = cli_text(cli, &option_series),
-                          .x = cli_text(cli, &option_x_axis)};
+                          .x = cli_text(cli, &option_x_axis),
+                          .has_interval = interval != NULL};
     if (interval == NULL || strcmp(interval, "conservative") == 0)
         return true;
     if (strcmp(interval, "standard") != 0) {

@@ -16,6 +16,8 @@ bool facts_show_no_outage(const struct verdict *v, const struct table *table, ui
 const bool *facts_outage_free(struct arena *arena, const struct verdict *v,
                               const struct table *table);
 
+/* Whether the write outage says more than the downtime. */
+bool facts_prefer_write_outage(const struct contenders *all);
 /* The value of verdict.outage_metric. */
 const char *facts_outage_metric(const struct verdict *v, uint32_t count);
 

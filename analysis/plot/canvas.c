@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "analysis/base/text.h"
+#include "analysis/plot/board/board.h"
 
 #define POINTS_PER_CM (72 / 2.54)
 #define PAPER_FONT 7.0 /* pt; DejaVu Sans is then as large as 8 pt of Times */
@@ -116,6 +117,13 @@ static struct sheet sheet_for(struct canvas_size size, double font)
                           .has_small_type = points * SHEET_SMALL >= PAPER_FONT};
 }
 
+static double usual_width(const struct chart *chart)
+{
+    if (chart->panels->board != NULL)
+        return fmin(fmax(board_usual_width(chart->panels->board), COLUMN), 2 * COLUMN);
+    return chart->wide ? 2 * COLUMN : COLUMN;
+}
+
 struct canvas canvas_make(const struct chart *chart, enum canvas_medium medium,
                           struct canvas_size size)
 {
@@ -126,9 +134,9 @@ struct canvas canvas_make(const struct chart *chart, enum canvas_medium medium,
         return c;
     }
     if (size.width == 0) {
-        c.font *= chart->wide && medium != MEDIUM_PDF ? 0.75 : 1;
-        c.frame = grow(chart, (struct sheet){.width = chart->wide ? 2 * COLUMN : COLUMN,
-                                             .is_narrow = !chart->wide});
+        const double width = usual_width(chart);
+        c.font *= chart->wide && medium != MEDIUM_PDF ? fmin(fmax(USUAL_EMS / width, 0.75), 1) : 1;
+        c.frame = grow(chart, (struct sheet){.width = width, .is_narrow = width <= COLUMN});
         return c;
     }
     if (size.font > 0) {

@@ -93,7 +93,7 @@ struct chart_panel {
     struct chart_bar *bars; /* the script draws them; one that leaves the axes gets an arrowhead */
     unsigned bar_count;
     const char *metric;        /* the name of what the y axis shows; or NULL */
-    const struct tiles *tiles; /* the panel is this table, and has no axes; or NULL */
+    const struct board *board; /* the panel is this, and has no axes of its own; or NULL */
 };
 
 struct chart_entry { /* of the legend */
@@ -132,7 +132,6 @@ struct chart {
     enum interval_kind interval;
     const char *notes;          /* sentences, of which the first are drawn; or NULL */
     const char *legend_heading; /* what the names of the variants leave out; or NULL */
-    const char *as_text;        /* what a terminal shows in place of the picture; or NULL */
     struct chart_entry *legend;
     unsigned legend_count;
     const char *shades[CHART_LOOKS]; /* "#RRGGBB" replaces the colour of a look; or NULL */

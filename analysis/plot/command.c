@@ -169,7 +169,7 @@ static enum exit_status show(const struct plot_kind *kind, struct chart *chart,
     }
     if (!write_all(kind, chart, to, &failure))
         return cli_fail_with(&failure);
-    if (to->picture != NULL || (to->terminal && !kind->over_time && chart->as_text == NULL))
+    if (to->picture != NULL || (to->terminal && !kind->over_time))
         say_what_lacks_room(chart,
                             to->picture != NULL ? &to->format : plot_format_find("terminal"));
     return EXIT_WELL;

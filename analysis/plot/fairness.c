@@ -119,8 +119,6 @@ void fairness_note(struct chart *chart, const struct plot_runs *runs)
 {
     if (is_of_election(runs))
         return;
-    const bool is_table = chart->panels->tiles != NULL; /* its headings have the timeouts */
     chart->unfair = handicaps_sentence(&runs->contenders->handicaps, runs->groups, &chart->arena);
-    if (!is_table)
-        fairness_note_timeouts(chart, runs);
+    fairness_note_timeouts(chart, runs);
 }

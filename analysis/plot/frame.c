@@ -260,8 +260,8 @@ static double place_panels(struct frame *f, unsigned columns)
         box->x = box->column == 0 ? 0 : box[-1].x + box[-1].width;
         box->y = box->column == 0 ? bottom + (i > 0) * 2 * sheet_gap(&f->sheet) : box[-1].y;
         bottom = fmax(bottom, box->y + box->top + box->inner + box->bottom);
-        f->lacks_width
-            = fmax(f->lacks_width, columns * (panel_least_width(&chart->panels[i]) - across));
+        f->lacks_width = fmax(f->lacks_width,
+                              columns * (panel_least_width(&f->sheet, &chart->panels[i]) - across));
     }
     for (unsigned i = 0; i < chart->panel_count; i += chart_facets(chart)) {
         const struct panel_box *last = &f->boxes[i + chart_facets(chart) - 1];
@@ -303,7 +303,7 @@ struct frame frame_make(const struct chart *chart, struct sheet sheet)
         least = fmax(least, panel_least_height(&sheet, &chart->panels[i], f.boxes[i].name_room));
         inner = fmax(inner, fmax(least, chart->panels[i].height));
     }
-    if (sheet.cells)
+    if (sheet.cells && chart->panels->board == NULL)
         inner = ceil(1.5 * inner / SHEET_LINE) * SHEET_LINE;
     /* The margins depend a little on the height, so a given height needs a few rounds. */
     double height = 0;

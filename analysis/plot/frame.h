@@ -41,7 +41,7 @@ double panel_left(const struct sheet *s, const struct chart_panel *p, const stru
 void panel_margins(const struct sheet *s, const struct chart_panel *p, struct panel_box *box);
 
 /* What the panel needs between its margins, so that no texts touch. */
-double panel_least_width(const struct chart_panel *p);
+double panel_least_width(const struct sheet *s, const struct chart_panel *p);
 double panel_least_height(const struct sheet *s, const struct chart_panel *p, double width);
 
 /* Writes gnuplot's commands for everything but the data. */

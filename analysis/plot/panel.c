@@ -3,9 +3,9 @@
 #include <math.h>
 #include <string.h>
 
+#include "analysis/plot/board/board.h"
 #include "analysis/plot/frame.h"
 #include "analysis/plot/scale.h"
-#include "analysis/plot/tiles.h"
 
 #define TICK_ROOM 1.1   /* from an axis to its numbers */
 #define NAME_WIDTH 24.0 /* a longer name below an axis is cut */
@@ -79,17 +79,17 @@ static struct column_names column_names(const struct sheet *s, const struct char
     return (struct column_names){90, widest + 0.3, 0};
 }
 
-double panel_least_width(const struct chart_panel *p)
+double panel_least_width(const struct sheet *s, const struct chart_panel *p)
 {
-    if (p->tiles != NULL)
-        return tiles_least_width(p->tiles);
+    if (p->board != NULL)
+        return board_least_width(p->board, s) - 2 * SHEET_EDGE;
     return fmax(p->least_width, p->x.kind == MARKS_NAMES ? 1.2 * fabs(p->x.to - p->x.from) : 0);
 }
 
 double panel_least_height(const struct sheet *s, const struct chart_panel *p, double width)
 {
-    if (p->tiles != NULL)
-        return tiles_write(&(struct sheet){.width = width, .cells = s->cells}, p->tiles, 0, 0);
+    if (p->board != NULL)
+        return board_height(p->board, s);
     double least = 0;
     for (unsigned i = 0; i < p->tag_count; i++)
         least += p->tags[i].place == TAG_MARGIN ? SHEET_LINE : 0;
@@ -279,7 +279,7 @@ static struct lines row_heading(const struct sheet *s, const struct chart_panel 
 double panel_left(const struct sheet *s, const struct chart_panel *p, const struct panel_box *box)
 {
     double widest = 0, overhang = 0;
-    if (p->tiles != NULL)
+    if (p->board != NULL)
         return SHEET_EDGE;
     if (box->hides_y_marks)
         return 2 * SHEET_EDGE;
@@ -315,9 +315,9 @@ static double marks_height(const struct sheet *s, const struct chart_panel *p,
 void panel_margins(const struct sheet *s, const struct chart_panel *p, struct panel_box *box)
 {
     const struct sheet measure = {.width = s->width, .height = s->height, .cells = s->cells};
-    if (p->tiles != NULL) {
+    if (p->board != NULL) {
         box->right = SHEET_EDGE;
-        box->bottom = 2 * sheet_gap(s);
+        box->bottom = sheet_gap(s);
         return;
     }
     box->right = SHEET_EDGE + p->right + 0.2 + write_margin(&measure, p, box);
@@ -447,8 +447,8 @@ void panel_write(const struct sheet *s, const struct chart_panel *p, const struc
             (box->x + box->left) / s->width, (box->x + box->left + inner_width(box)) / s->width);
     fprintf(s->out, "set tmargin at screen %.4f\nset bmargin at screen %.4f\n", 1 - top / s->height,
             1 - bottom / s->height);
-    if (p->tiles != NULL) {
-        (void) tiles_write(s, p->tiles, top, box->inner);
+    if (p->board != NULL) {
+        board_write(p->board, s, top, box->inner);
         return;
     }
     fprintf(s->out, "across = %.2f # the width between the axes, in em\n", inner_width(box));

@@ -165,9 +165,10 @@ static bool build_chart(const struct plot_kind *kind, struct database *database,
     if (good && chart->empty == NULL && !is_observed && !kind->over_time)
         good = setup_describe(database, runs, !request->one_run, chart, failure);
     take_texts(chart, request);
+    const bool has_own_axes = kind->over_time || chart->panels->board != NULL;
     if (good && chart->empty == NULL)
         good = names_check_labels(chart, runs, failure)
-               && (kind->over_time || wishes_apply(chart, request, failure));
+               && (has_own_axes || wishes_apply(chart, request, failure));
     note_clipped_bars(chart);
     return good;
 }
@@ -256,12 +257,13 @@ void plot_write_program(const struct plot_kind *kind, const struct chart *chart,
 {
     struct canvas canvas = canvas_make(chart, format->medium, format->size);
     struct frame *frame = &canvas.frame;
+    const bool is_multiplot = chart->panel_count > 1 || chart->panels->board != NULL;
     frame->sheet.out = out;
     fprintf(out, "# A `%s` plot by Conclave. To draw it: gnuplot THIS_FILE > plot.svg\n\n",
             kind->name);
     canvas_write(&canvas, out);
     colours_write_gnuplot(out);
-    fprintf(out, "\n%s\n%s", style_gp, chart->panel_count > 1 ? "set multiplot\n" : "");
+    fprintf(out, "\n%s\n%s", style_gp, is_multiplot ? "set multiplot\n" : "");
     fputs(chart->axes_may_change ? "set clip two\n" : "", out);
     frame_write(frame);
     for (unsigned i = 0; i < chart->panel_count; i++) {
@@ -275,7 +277,7 @@ void plot_write_program(const struct plot_kind *kind, const struct chart *chart,
         fwrite(chart->program_text + begin, 1, end - begin, out);
         fprintf(out, "\n%s", chart->script != NULL ? chart->script : kind->script);
     }
-    fputs(chart->panel_count > 1 ? "unset multiplot\n" : "", out);
+    fputs(is_multiplot ? "unset multiplot\n" : "", out);
 }
 
 bool plot_draw(const struct plot_kind *kind, const struct chart *chart,
@@ -283,10 +285,6 @@ bool plot_draw(const struct plot_kind *kind, const struct chart *chart,
 {
     if (chart->strips != NULL && format->medium == MEDIUM_TERMINAL) {
         strips_print(chart, out);
-        return true;
-    }
-    if (chart->as_text != NULL && format->medium == MEDIUM_TERMINAL) {
-        fputs(chart->as_text, text_out());
         return true;
     }
     struct arena arena = {0};

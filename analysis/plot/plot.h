@@ -18,6 +18,7 @@ struct plot_request {
     const char *x, *y;  /* --x and --y, or NULL */
     const char *series; /* --series, or NULL */
     enum interval_kind interval;
+    bool has_interval; /* as in struct view */
     const char *const *variants; /* --variant, ended by NULL; NULL: all */
     bool one_run;                /* --run is given */
     int64_t run;                 /* the id after --run */

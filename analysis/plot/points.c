@@ -52,7 +52,7 @@ uint32_t points_index(const struct points *p, unsigned series, unsigned x, unsig
     return (series * ys + y) * count_of(p->x) + x;
 }
 
-static uint32_t place_of(const struct points *p, const struct plot_run *run)
+uint32_t points_place(const struct points *p, const struct plot_run *run)
 {
     const unsigned x = p->x == NULL ? 0 : axis_find(p->x, run);
     if (p->facets != NULL) {
@@ -70,7 +70,7 @@ static uint32_t place_complete(const void *context, int64_t id)
 {
     const struct points *p = context;
     const struct plot_run *run = caveats_complete_run(p->runs, id);
-    return run == NULL ? GROUP_NONE : place_of(p, run);
+    return run == NULL ? GROUP_NONE : points_place(p, run);
 }
 
 bool points_read(struct database *database, struct points *p, uint32_t metric, struct chart *chart,
@@ -79,7 +79,7 @@ bool points_read(struct database *database, struct points *p, uint32_t metric, s
     const uint32_t count = points_index(p, p->runs->series_count, 0, 0);
     p->caveats = arena_array(&chart->arena, count, sizeof *p->caveats);
     for (unsigned i = 0; i < p->runs->count; i++) {
-        const uint32_t at = place_of(p, &p->runs->runs[i]);
+        const uint32_t at = points_place(p, &p->runs->runs[i]);
         if (at < count)
             caveats_add(&p->caveats[at], &p->runs->runs[i]);
     }

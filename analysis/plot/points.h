@@ -33,6 +33,8 @@ struct points {
 bool points_read(struct database *database, struct points *p, uint32_t metric, struct chart *chart,
                  struct failure *failure);
 uint32_t points_index(const struct points *p, unsigned series, unsigned x, unsigned y);
+/* The index of the run's point; GROUP_NONE if it has none. */
+uint32_t points_place(const struct points *p, const struct plot_run *run);
 
 /* Whether the point shows "no leader" instead of a value that is missing or would look good. */
 bool points_lack_leader(const struct points *p, size_t at);

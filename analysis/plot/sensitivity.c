@@ -2,8 +2,7 @@
  * the size of the cluster. */
 #include <string.h>
 
-#include "analysis/plot/points.h"
-#include "analysis/plot/series.h"
+#include "analysis/plot/board/reading.h"
 #include "sim/observe/metric_aliases.h"
 
 /* If `drawn` is not NULL, it has the plotted values, for the last columns. */
@@ -44,35 +43,35 @@ static bool has_value(const struct table *table, bool above_zero)
 /* Without a name, `messages` leaves out the start if a run has a re-election, and follows the table
  * in a study of one election. Scripts read the CSV, so the data must not choose the metric of its
  * first columns. */
-static bool add_metric(struct database *database, struct series_plot *plot, const char *name,
+static bool add_metric(struct database *database, struct board_plan *plan, const char *name,
                        bool is_one_of_many, struct chart *chart, struct failure *failure)
 {
-    struct points named = {plot->runs, .x = &plot->x}, other = named;
-    const bool chooses = plot->has_guides && name == NULL;
+    struct points named = {plan->runs, .x = &plan->x}, other = named;
+    const bool chooses = plan->has_guides && name == NULL;
     uint32_t metric;
     bool has_later = false;
-    bool good = metric_choose(database, plot->runs, chooses ? "messages_per_election" : name,
+    bool good = metric_choose(database, plan->runs, chooses ? "messages_per_election" : name,
                               &metric, failure)
                 && points_read(database, &named, metric, chart, failure);
-    const struct study *study = &plot->runs->contenders->study;
+    const struct study *study = &plan->runs->contenders->study;
     const bool is_of_election = chooses && study->kind == STUDY_OF_ELECTION;
     if (good && chooses && !is_of_election)
-        good = metric_has_reelections(database, plot->runs, &has_later, failure);
+        good = metric_has_reelections(database, plan->runs, &has_later, failure);
     const char *better = is_of_election ? study->costs.texts[0] : "messages_per_reelection";
     if (good && (has_later || is_of_election))
-        good = metric_choose(database, plot->runs, better, &metric, failure)
+        good = metric_choose(database, plan->runs, better, &metric, failure)
                && points_read(database, &other, metric, chart, failure);
     const struct table *drawn = has_value(&other.table, true) ? &other.table : &named.table;
     if (chooses && drawn == &named.table)
         chart_note(chart, "The start of each run is included.");
     if (good) {
         chart->panel_metric = is_one_of_many ? drawn->metric : NULL;
-        plot->metrics[plot->metric_count++] = (uint32_t) (drawn->metric - metric_infos);
-        write_csv(chart, &named, plot->has_guides ? drawn : NULL);
+        plan->metrics[plan->metric_count++] = (uint32_t) (drawn->metric - metric_infos);
+        write_csv(chart, &named, plan->has_guides ? drawn : NULL);
     }
-    if (good && !has_value(drawn, plot->has_guides))
+    if (good && !has_value(drawn, plan->has_guides))
         (void) chart_empty(chart,
-                           plot->has_guides ? "%s is 0 in all runs" : "no run has a value of %s",
+                           plan->has_guides ? "%s is 0 in all runs" : "no run has a value of %s",
                            metric_printed_name(drawn->metric->name));
     table_free(&other.table);
     table_free(&named.table);
@@ -91,66 +90,66 @@ static bool needs_one_panel(const struct plot_request *request)
 }
 
 /* Replaces the x axis of the CSV by that of the factors, if they have one. */
-static bool arrange(struct series_plot *plot, const struct plot_request *request,
+static bool arrange(struct board_plan *plan, const struct plot_request *request,
                     struct failure *failure)
 {
     /* A script that gives a range or a label must not get them on another setting. */
     const bool describes_x
         = request->series == NULL && (request->x_range != NULL || request->x_label != NULL);
     const bool keeps_x
-        = plot->has_guides || request->x != NULL || needs_one_panel(request) || describes_x;
-    if (!keeps_x && !series_assign(plot, request, NULL, failure))
+        = plan->has_guides || request->x != NULL || needs_one_panel(request) || describes_x;
+    if (!keeps_x && !plan_assign(plan, request, NULL, failure))
         return false;
-    if (series_x_key(plot) != NULL)
-        return axis_read_varied(&plot->x, plot->runs, series_x_key(plot), failure);
-    return needs_one_panel(request) || series_assign(plot, request, plot->x.key, failure);
+    if (plan_x_key(plan) != NULL)
+        return axis_read_varied(&plan->x, plan->runs, plan_x_key(plan), failure);
+    return needs_one_panel(request) || plan_assign(plan, request, plan->x.key, failure);
 }
 
-static bool build(struct database *database, struct series_plot *plot,
+static bool build(struct database *database, struct board_plan *plan,
                   const struct plot_request *request, struct chart *chart, struct failure *failure)
 {
     const unsigned count = request->metric_count;
-    runs_group(plot->runs, &plot->x.key, 1);
+    runs_group(plan->runs, &plan->x.key, 1);
     bool good = true;
     for (unsigned i = 0; good && (i == 0 || i < count); i++)
-        good = add_metric(database, plot, count > 0 ? request->metrics[i] : NULL, count > 1, chart,
+        good = add_metric(database, plan, count > 0 ? request->metrics[i] : NULL, count > 1, chart,
                           failure);
     if (!good || chart->empty != NULL)
         return good;
-    plot->objectives = runs_objectives(database, plot->runs, &chart->arena, failure);
-    if (plot->objectives == NULL)
+    plan->objectives = runs_objectives(database, plan->runs, &chart->arena, failure);
+    if (plan->objectives == NULL)
         return false;
-    return arrange(plot, request, failure) && series_draw(database, plot, chart, failure);
+    return arrange(plan, request, failure) && board_read(database, plan, request, chart, failure);
 }
 
 static bool build_sensitivity(struct database *database, struct plot_runs *runs,
                               const struct plot_request *request, struct chart *chart,
                               struct failure *failure)
 {
-    struct series_plot plot = {runs, .x_log = request->x_log, .y_log = request->y_log};
+    struct board_plan plan = {runs, .x_log = request->x_log, .y_log = request->y_log};
     const char *keys[2];
     /* Scripts read the CSV, so its x stays the first key after the algorithm. */
     const bool skips_first = runs_varied(runs, keys, 2) == 2 && strcmp(keys[0], "algorithm") == 0;
     const char *key = varied_key(runs, request->x, skips_first, "sensitivity", failure);
-    return key != NULL && axis_read_varied(&plot.x, runs, key, failure)
-           && build(database, &plot, request, chart, failure);
+    return key != NULL && axis_read_varied(&plan.x, runs, key, failure)
+           && build(database, &plan, request, chart, failure);
 }
 
 static bool build_messages(struct database *database, struct plot_runs *runs,
                            const struct plot_request *request, struct chart *chart,
                            struct failure *failure)
 {
-    struct series_plot plot
+    struct board_plan plan
         = {runs, .x_log = request->x_log == LOG_NO ? LOG_NO : LOG_YES,
            .y_log = request->y_log == LOG_NO ? LOG_NO : LOG_YES, .has_guides = true};
-    axis_read(&plot.x, runs, NULL);
-    if (plot.x.count == 1)
+    axis_read(&plan.x, runs, NULL);
+    if (plan.x.count == 1)
         return chart_empty(chart,
                            "all clusters have %.0f nodes; simulate other sizes with `conclave "
                            "sweep … --vary cluster.nodes=3,5,9`",
-                           plot.x.at[0]);
-    return axis_read_varied(&plot.x, runs, NULL, failure)
-           && build(database, &plot, request, chart, failure);
+                           plan.x.at[0]);
+    return axis_read_varied(&plan.x, runs, NULL, failure)
+           && build(database, &plan, request, chart, failure);
 }
 
 const struct plot_kind sensitivity_plot = {

@@ -35,12 +35,12 @@ matches '^Split brain: +bully with 5% to 30% loss$' '^ +lease in all cases$'
 
 # The plot says what would mislead. With --no-notes, that goes to the caption.
 if installed gnuplot; then
-    ends_with 0 plot loss.db -o loss.svg
+    ends_with 0 plot loss.db --metric failover_time.p50 -o loss.svg
     omits 'too few values'
     inside err says 'may be unfair to lease'
     inside loss.svg omits 'unfair' 'conclave compare'
     inside loss.svg matches 'mixes faults with spurious timeouts in [1-9] variants'
-    ends_with 0 plot loss.db --no-notes -o bare.svg
+    ends_with 0 plot loss.db --metric failover_time.p50 --no-notes -o bare.svg
     says 'mixes faults with spurious timeouts'
     inside bare.svg omits 'mixes faults'
 fi

@@ -17,6 +17,7 @@ costs=(election_messages convergence_rounds convergence_time)
 
 # sweeps DB ARGUMENT…: stores five runs of each variant.
 sweeps() { ends_with 0 sweep "${@:2}" --runs 5 --db "$1"; }
+n_log_n='n log\342\202\202 n'
 draws() { ends_with 0 plot "$@" -o - --format gp; }
 csv_metrics() { awk -F, 'NR > 1 { print $(NF - 2) }' "$1" | uniq | xargs; }
 
@@ -49,11 +50,11 @@ ends_with 0 compare sizes.db --json
 holds "j ->> '\$[0].metric' = 'downtime.mean' AND j ->> '\$[#-3].metric' = 'election_messages' AND j ->> '\$[#-1].metric' = 'convergence_time'"
 ends_with 0 plot sizes.db --csv sizes.csv
 [ "$(csv_metrics sizes.csv)" = "messages_per_second ${costs[*]}" ] || fail "the CSV has $(csv_metrics sizes.csv)"
-draws sizes.db
-says 'Election messages' 'Convergence rounds' 'Convergence time' 'n log n'
+draws sizes.db --x cluster.nodes
+says 'Election messages' 'Convergence rounds' 'Convergence time' "$n_log_n"
 omits 'owntime' 'Unequal timeouts'
 draws sizes.db --kind messages
-says 'Election messages' 'n log n'
+says 'Election messages' "$n_log_n"
 if installed gnuplot; then
     ends_with 0 report sizes.db -o -
     says 'class="caption">Election messages' 'class="caption">Convergence rounds'
@@ -97,11 +98,11 @@ says 'Messages per election'
 ends_with 0 plot rings.db --csv rings.csv
 [ "$(csv_metrics rings.csv)" = "messages_per_second messages_per_election" ] || fail "the CSV has $(csv_metrics rings.csv)"
 draws rings.db
-says 'Messages per election'
-omits 'owntime'
+says 'Messages per election' 'No run had any downtime'
+omits '"Downtime"'
 
 # Exact counts have no bars, and counts that vary have some.
-bars() { awk '/^\$points/ { on = 1; next } /^END_OF_DATA/ { on = 0 } on && NF == 4 && $4 != "NaN" && $4 > $3' out | wc -l; }
+bars() { awk '/^\$curve/ { on = 1; next } /^END_OF_DATA/ { on = 0 } on && NF == 4 && $4 != "NaN" && $4 > $3' out | wc -l; }
 draws rings.db --kind messages
 [ "$(bars)" = 0 ] || fail "counts on which all runs agree have bars"
 sweeps shuffled.db rings.yaml --set cluster.priorities=shuffled --vary cluster.nodes=16,32
@@ -110,9 +111,9 @@ draws shuffled.db --kind messages
 
 # A count of messages over the size has the guides, also for a small range of sizes, and beside an overlay.
 sweeps small.db rings.yaml --vary cluster.nodes=4,8,16
-draws small.db && says 'n log n'
+draws small.db && says "$n_log_n"
 printf 'x,y\n4,11\n16,47\n' >formula.csv
-draws sizes.db --metric election_messages --overlay formula.csv && says 'n log n'
+draws sizes.db --metric election_messages --overlay formula.csv && says "$n_log_n"
 
 # The campaign that begins the election is no fault, so `why` can blame the crash.
 ends_with 0 why count-echo --set 'faults=[{at: 1ms, campaign: n1}, {at: 3ms, crash: n7}]' --no-advice --json

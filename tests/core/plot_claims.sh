@@ -20,7 +20,7 @@ YAML
 ends_with 0 sweep pause.yaml --vary algorithm=raft,bully --vary cluster.nodes=3,5 --runs 2 --db late.db
 for kind in overview sensitivity downtime trade-off heatmap; do
     draws late.db --kind $kind
-    inside plot.gp says 'late writes'
+    inside plot.gp matches '[Ll]ate writes'
     inside plot.gp omits '^set label.*split brain'
 done
 
@@ -45,9 +45,9 @@ inside plot.gp says '"no value"'
 ends_with 0 sweep isolation.yaml --vary algorithm=raft,bully --vary failure_timeout=200ms,20s --runs 2 --db zero.db
 both=(--kind sensitivity --metric failover_time.p50 --metric effective_split_brain_time)
 draws zero.db "${both[@]}" --y-range 10ms..50s --y-range 0s..40s
-inside plot.gp omits '^set logscale'
+inside plot.gp omits '^set logscale y'
 draws zero.db "${both[@]}" --x-range 100ms..30s --log xy
-inside plot.gp says 'raft: effective_split_brain_time is 0'
+inside plot.gp says 'the logarithmic axis leaves out 2 values of 0'
 
 # ---- A drawn value gets neither the problems nor the verdict of another one ----
 cat isolation.yaml - >drawn.yaml <<'YAML'
@@ -85,7 +85,8 @@ faults:
 YAML
 ends_with 0 sweep gap.yaml --vary faults.2.at=4s,8s,12s --runs 2 --db gap.db
 draws gap.db --kind sensitivity --metric downtime.max
-inside plot.gp matches '^8[ ,]+NaN'
+[ "$(sed -n '/^.solid1 <</,/^END/p' plot.gp | wc -l)" = 2 ] || fail "a line passes over the gap" plot.gp
+inside plot.gp matches '^4 [0-9.]+ ' '^12 [0-9.]+ ' 'no value in 2 of 6 runs'
 ends_with 0 sweep gap.yaml --vary faults.2.at=3s,4s,8s,12s,13s --vary bully.require_majority=false,true --runs 1 --db lines.db
 draws lines.db --kind trade-off --x downtime.max --y messages_per_second
 inside plot.gp says 'Small to large' 'without a value'

@@ -15,14 +15,15 @@ draws() { # options of plot; the gnuplot program is in plot.gp
     ends_with 0 plot "$@" -o plot.gp
 }
 
-# ---- Two durations have the same scale, unless the user chooses ----
-ends_with 0 sweep crash.yaml "${all[@]}" --vary failure_timeout=1s,2s,20s --db timeouts.db
+# ---- A logarithmic y axis takes x along, unless the user chooses ----
+ends_with 0 sweep crash.yaml "${all[@]}" --vary failure_timeout=1s,2s,30s --db timeouts.db
 draws timeouts.db --kind sensitivity
 inside plot.gp matches '^set logscale x' '^set logscale y'
-draws timeouts.db --kind sensitivity --x-range 0s..30s
+draws timeouts.db --kind sensitivity --x-range 0s..30s --y-range 0s..40s
 inside plot.gp omits '^set logscale'
 draws timeouts.db --kind sensitivity --log y
-inside plot.gp matches '^unset logscale x' '^set logscale y'
+inside plot.gp matches '^set logscale y'
+inside plot.gp omits '^set logscale x'
 
 # ---- Unequal timeouts are named; those that one `failure_timeout` sets are equal ----
 inside plot.gp omits 'Unequal timeouts'
@@ -69,21 +70,20 @@ faults:
 YAML
 ends_with 0 sweep writes.yaml "${all[@]}" --each-fault --db fenced.db
 draws fenced.db --size 830
-inside plot.gp says 'lost writes not measured'
-inside plot.gp omits 'unsafe: a violated'
+inside plot.gp says '"Lost writes"' '"not measured"'
 ends_with 0 sweep writes.yaml "${all[@]}" --vary cluster.nodes=3,5 --db sizes.db
 draws sizes.db --kind sensitivity
-inside plot.gp says 'Lost writes in 2 of 6 variants; not measured in 4'
-inside plot.gp omits 'pointtype ring'
+inside plot.gp says '"Lost writes"' 'Lost writes were not measured in all variants'
 draws sizes.db --kind sensitivity --variant raft
-inside plot.gp says 'pointtype ring'
+inside plot.gp says '"Lost writes"'
+inside plot.gp omits 'not measured'
 draws sizes.db --variant cluster.nodes=3
 inside plot.gp says '"not measured"'
 
 # ---- A late write without an overlap is a count, as in the table ----
 ends_with 0 sweep writes.yaml "${all[@]}" --each-fault --set workload.guard=none --db late.db
 draws late.db --size 1200 --variant raft --variant lease
-inside plot.gp matches '^set label "[12].302.240late writes?"' # the paused Raft leader
+inside plot.gp matches '^set label "[12] writes?"' # the paused Raft leader
 
 # ---- Bold text in an SVG has the fonts of the other text ----
 if installed gnuplot; then

@@ -46,7 +46,7 @@ draws distribution many.db --metric failover_time --style cdf
 draws overview many.db --csv many.csv
 inside many.csv says downtime.total write_outage.total
 
-# A point with storms has a mark.
+# Storms have a panel.
 ends_with 0,1 sweep quickstart --vary raft.pre_vote=false,true --vary network.loss=0%,30% --runs 3 --db loss.db --quiet
 draws overview loss.db
-inside default.gp says 'pointtype diamond'
+inside default.gp says '"Election storms"'

@@ -20,8 +20,8 @@ says 'The crash at 5 s had no target in 16 of 24 runs, because no leader existed
 [ "$(grep -c '"no leader" "" 1$' out)" = 2 ] && [ "$(grep -c '†" "†" 0$' out)" = 2 ] || fail "the cells lack their marks"
 inside cells.csv matches 'at_least,untested_runs$' '"1s..2s",0,0$' '"6s..9s",0,4$'
 draws late.db --kind sensitivity --x cluster.nodes
-says '"hollow: not fully tested"' '"no leader"' 'no target in 16 of 24 runs'
-[ "$(grep -c ' at [35], .*hollow(2)' out)" = 2 ] && [ "$(grep -c ' at [35], graph .* linetype 3 ' out)" = 2 ] || fail "the points lack their marks"
+says ': not fully tested' '"no leader"' 'no target in 16 of 24 runs'
+[ "$(grep -c '^set label ".*342.200.240"' out)" = 2 ] && [ "$(grep -c 'point pointtype 2 ' out)" = 2 ] || fail "the points lack their marks"
 draws late.db --kind downtime
 says '(not fully tested): none in' 'no target in 16 of 24 runs'
 draws late.db --kind trade-off --csv points.csv
@@ -37,7 +37,7 @@ ends_with 0 sweep s.yaml --vary cluster.nodes=2,3 --seeds 1..4 --db down.db
 draws down.db --kind downtime
 says "p50 $at_least 7 s"
 draws down.db --kind sensitivity --metric downtime.max --csv longest.csv
-matches ' at 2, 7 .*hollow' 'a lower bound'
+says "set label \"$at_least\"" 'a lower bound'
 inside longest.csv matches '^1,2,7,.*,1,0$' '^1,3,.*,0,0$'
 
 needs gnuplot

@@ -16,6 +16,8 @@ has() { [ "$(grep -c -- "$2" out)" = "$1" ] || fail "not $1 lines with $2"; }
 equal() { [ -n "$2" ] && [ "$2" = "$3" ] || fail "$1: $2 is not $3"; }
 # marks SHAPE COLUMN: of the first row of the panel; see spread.gp
 marks() { awk -v shape="$1" -v column="$2" 'NF == 7 && $1 == shape && $4 < 1.5 { printf "%.3f\n", $column }' out; }
+# first BLOCK: the values of the first such block of data, in ms
+first() { awk -v name="\$$1" '$1 == name { on = 1; next } on && /^END/ { exit } on { printf "%.3f\n", 1000 * $1 }' out; }
 of_raft() { sqlite3 s.db "SELECT printf('%.3f', $1) FROM run JOIN $2 AND run_id = id AND algorithm = 'raft' $3"; }
 downtime="metric ON name = 'downtime.total'"
 failover() { of_raft '(decided_ns - vacant_ns) / 1e6' "election ON election.outcome = 'won' AND vacant_ns > 0" "ORDER BY decided_ns - vacant_ns LIMIT 1 OFFSET $1"; }
@@ -23,15 +25,15 @@ failover() { of_raft '(decided_ns - vacant_ns) / 1e6' "election ON election.outc
 # ---- Rows ----
 ends_with 0 sweep s.yaml --vary algorithm=raft,bully --seeds 1..8
 draws s.db
-says '"Median failover time"' '"Split brain and' 'overlaps per run'
-omits Storms Messages
-has 1 '"(split brain)"'
+says '"Downtime"' '"Split brain"' '"all runs"'
+omits storms Messages
+has 1 '"but split brain"'
 draws s.db --metric downtime.total --variant raft --csv s.csv
-equal dots "$(marks 0 2)" "$(of_raft '1000 * value' "$downtime" 'ORDER BY value')"
-equal mean "$(marks 2 2)" "$(of_raft '1000 * avg(value)' "$downtime" '')"
-equal CSV "$(awk -F, 'NR == 2 { printf "%.3f", 1000 * $2 }' s.csv)" "$(marks 2 2)"
+equal dots "$(first dots)" "$(of_raft '1000 * value' "$downtime" 'ORDER BY value')"
+equal mean "$(first means | head -1)" "$(of_raft '1000 * avg(value)' "$downtime" '')"
+equal CSV "$(awk -F, 'NR == 2 { printf "%.3f", 1000 * $2 }' s.csv)" "$(first means | head -1)"
 draws s.db --metric failover_time.p50
-equal 'the median of all 16 failovers' "$(marks 2 2)" "$(failover 7)"
+equal 'the median of all 16 failovers' "$(first means | head -1)" "$(failover 7)"
 
 draws s.db --metric lost_writes
 has 2 '"no value"'
@@ -40,18 +42,18 @@ equal 'the order of --vary' "$(order)" '"raft" "bully"'
 draws s.db --variant bully --variant raft
 equal 'the order of --variant' "$(order)" '"bully" "raft"'
 draws s.db --kind sensitivity --metric availability
-equal 'the points with split brain' "$(sed -n 's/.* at \([0-9]\), .*pointtype ring.*/\1/p' out)" 2
+says '"Split brain"' 'Hollow: '
 
 ends_with 1 sweep s.yaml --vary algorithm=raft,bully --seeds 1..8 --set 'objectives=["downtime.total < 250ms"]' --db goal.db
 draws goal.db
-has 2 '^set arrow from 250, .*objective'
+has 1 'nohead back .*objective' # the time of bully is not drawn
 has 1 ' FAIL"'
 draws goal.db --kind sensitivity --metric downtime.total
-has 1 '"FAIL" .* linetype 1 '
+has 1 'point pointtype 6 '
 says '"objective: downtime.total < 250ms"'
 ends_with 0 sweep s.yaml --vary cluster.nodes=3,5 --seeds 1..2 --set 'objectives=["failover_time.p90 < 9s"]' --db few.db
-draws few.db --metric failover_time.p90
-says '"too few runs to judge' 'with too few values have no bar'
+draws few.db --metric failover_time.p90 --x cluster.nodes
+says 'too few runs to judge' 'with too few values have no interval'
 refuses 'have different units; choose panels with --metric' plot s.db --x-range 10ms..1s --terminal
 refuses 'have different units; choose panels with --metric' plot s.db --x-range 1..60 --terminal
 
@@ -65,7 +67,7 @@ says "\"${figure:?}\""
 # All variants stay down, and so do not differ.
 ends_with 0 sweep s.yaml --set 'faults=[{at: 2s, crash: all}]' --vary raft.pre_vote=true,false --seed 1 --db down.db
 draws down.db
-says '"Downtime per run"' 'a lower bound'
+says '"Downtime"' '"Stays down"' 'a lower bound'
 draws down.db --kind distribution --style tail
 has 2 '^0 100$'
 
@@ -101,12 +103,12 @@ refuses 'takes no --run' plot s.db --kind overview --run 1 --terminal
 # ---- Curves; Raft elects nobody at 400 ms ----
 ends_with 0 sweep s.yaml --vary algorithm=raft,bully --vary cluster.nodes=3,5 --vary network.latency=1ms,9ms,400ms --seeds 1..2 --db grid.db
 draws grid.db --metric failover_time.p50
-has 2 '^series = 2$'
+has 2 '^# failover_time.p50'
 has 2 '"no leader"'
-has 2 'at 400, graph .* linetype 1 '
+has 2 'point pointtype 2 .*#0072B2'
 says '"3 nodes"' '"5 nodes"'
 inside out says 'had no target'
-says '"split brain: bully"'
+says '"Split brain"' '"bully only'
 one=(grid.db --kind sensitivity --x network.latency --metric failover_time.p50 --variant '3 nodes' --log none)
 draws "${one[@]}"
 range=$(grep yrange out)
@@ -114,29 +116,30 @@ printf '%s\n' x,y 9ms,100ms 9ms,110ms >points.csv
 draws "${one[@]}" --overlay points.csv
 equal 'the axis with an overlay' "$(grep yrange out)" "$range"
 draws "${one[@]}" --y-range 0s..760ms
-matches 'yrange \[0:1(000)?\]' # the band lies above the range
+says 'yrange [0:0.76]' 'no leader' # the band lies above the range
 looks() { awk '/^look/ { print $3 }' out | paste -sd ' '; }
 draws grid.db --kind downtime --variant '1ms latency'
 equal 'two shapes in the colour of each algorithm' "$(looks)" '1 9 2 10'
 draws grid.db --variant '3 nodes' --y algorithm --metric availability
-equal 'the colours of panels' "$(looks)" '1 2'
+curves() { sed -n 's/.*solid[0-9]* with.*\(#[0-9A-F]*\).*/\1/p' out | sort -u | paste -sd ' '; }
+equal 'the colours of facets' "$(curves)" '#0072B2 #D55E00'
 omits '"all"'
 draws grid.db --kind distribution --style tail
 inside err says 'curves become boxes'
 ends_with 0 plot grid.db --kind messages --variant '1ms latency' -o guides.svg
-equal 'the two dashed guides and their keys' "$(grep -c "170)' stroke-dasharray" guides.svg)" 4
+inside guides.svg says '>n<' '>n log₂ n<' '>n²<'
 draws grid.db --variant 'bully, 5 nodes'
-says 'look[1] = 2'
+equal 'the colour of bully' "$(curves)" '#D55E00'
 draws grid.db --variant 'raft, 400ms latency, 3 nodes'
-says '"no leader"'
+says '"never elects a leader"'
 ends_with 0 plot grid.db --metric availability --metric storms --variant '3 nodes' -o grid.svg
-inside grid.svg says '100 %'
+inside grid.svg says '100%'
 
 # ---- Many runs and variants ----
 ends_with 0 sweep s.yaml --set duration=1s --set 'faults=[]' --seeds 1..1300 --db many.db
 draws many.db --metric startup_time
-equal 'the budget of dots' "$(marks 0 2 | wc -l)" 600
-says 'A row shows 600 runs'
+equal 'the budget of dots' "$(first dots | wc -l)" 200
+says 'A row shows 200 runs'
 ends_with 0 sweep s.yaml --vary "network.latency=$(seq -f %gms -s, 61)" --seed 1 --db rows.db
 draws rows.db --kind distribution
 says 'The first 60 of 61 variants'

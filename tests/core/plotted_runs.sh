@@ -3,17 +3,17 @@
 source "$(dirname "$0")/../library"
 cd "$work"
 
-# Runs that never had a leader have no downtime, and the plot says how many runs remain.
+# Runs that never had a leader have no downtime, and the plot says how many these are.
 printf '%s\n' 'duration: 30s' 'algorithm: lease' 'cluster: {nodes: 5}' 'faults: [{at: 5s, for: 4s, crash: leader}]' >lossy.yaml
 for sizes in --vary=cluster.nodes=3,5 --set=cluster.nodes=5; do
     ends_with 0 sweep lossy.yaml --vary network.loss=0%,30%,70% $sizes --runs 20 --replace
     ends_with 0 plot lossy.db -o lossy.gp
     inside lossy.gp matches 'label.*Downtime'
-    inside lossy.gp matches ' to 20 runs per point'
+    inside lossy.gp matches 'Downtime: no value in [0-9]+ of '
 done
-measured=$(sqlite3 lossy.db "SELECT count(value) FROM metric JOIN run ON id = run_id WHERE name = 'downtime.total' AND variant LIKE '%70%'")
+missing=$(sqlite3 lossy.db "SELECT count(*) - count(value) FROM metric WHERE name = 'downtime.total'")
 ends_with 0 plot lossy.db --metric downtime.total -o lossy.gp
-inside lossy.gp says "$measured to 20 runs per point"
+inside lossy.gp says "no value in $missing of"
 
 # A failure of --each-fault is one curve, also if the axis changes its entry.
 printf '%s\n' 'duration: 6s' 'algorithm: raft' 'cluster: {nodes: 3}' \

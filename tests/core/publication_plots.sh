@@ -28,7 +28,7 @@ for text in x.parse("picture.svg").findall(".//{*}text"): print("".join(text.ite
 # ---- The usual picture ----
 for kind in heatmap sensitivity trade-off; do
     draw --kind $kind
-    matches '^raft$' '^bully$' '^ring' '^viewstamped_replication$' '^lease$' '^Lost time per run \(s\)$'
+    matches '^raft$' '^bully$' '^ring' '^viewstamped_replication$' '^lease$' '^Lost time per run( \(s\))?$'
     omits cluster.nodes lost_time
 done
 matches '^Messages per second$' # nobody has needless elections
@@ -36,15 +36,15 @@ draw --kind messages
 matches '^Messages per re-election$'
 draw --kind messages --metric messages_per_election
 matches '^Messages per election$' '^bully$' '^viewstamped_replication$'
-# These two curves overlap, so each needs its own colour, dashes and shape.
+# These two curves overlap, so each needs its own colour.
 ends_with 0 plot paper.db --kind messages --metric messages_per_election -o - --format gp
-[ "$(awk '/^look/ { print $3 % 8 }' out | sort -u | wc -l)" = 5 ] || fail "two algorithms have one look"
+[ "$(awk '/^ *.solid[0-9] with/ { print $NF == "\\" ? $(NF - 1) : $NF }' out | tr -d , | sort -u | wc -l)" = 5 ] || fail "two algorithms have one look"
 draw --kind sensitivity --metric availability --metric downtime.mean
-matches '^Availability with start-up' '^100$' '^Mean outage \(s\)$' '^0.1$' '^Number of nodes$'
+matches '^Availability$' 'start-up' '^100%$' '^Mean outage$' '^100 ms$' '^Number of nodes'
 omits 110
 [ "$(grep -c '^lease$' out)" = 1 ] || fail "not one legend"
 ends_with 0 plot paper.db --kind sensitivity --terminal
-says 'Lost time per run (s)' viewstamped_replication
+says 'Lost time per run' viewstamped_replication
 
 # ---- The plot is the same with --csv, which has the plotted values in its last columns ----
 for kind in messages trade-off election-time; do
@@ -65,18 +65,18 @@ same trade-off 15-18 5-8 --y messages_per_second
 same election-time 1-3 1-3 --metric election_time
 same election-time 6-7 2-3 --metric reelection_time
 
-# ---- An error bar that leaves the axis ends in an arrow ----
+# ---- An interval that leaves the axis says so ----
 ends_with 0 plot paper.db --kind sensitivity -o - --format gp
-omits 'head filled' Arrows
+omits 'continues beyond'
 ends_with 0 sweep paper.yaml --set 'faults=[{at: 1s..19s, crash: leader}]' --set raft.election_timeout=1s..9s --set settle=0s \
     --vary algorithm=raft,bully --vary cluster.nodes=3,5 --vary network.loss=0%,1% --seeds 1..2 --db few.db
 # Student's t for two unequal runs gives a very long interval.
 ends_with 0 sweep paper.yaml --set 'faults=[{at: 1s..19s, crash: leader}]' --set settle=0s --set raft.election_timeout=200ms..3s \
     --vary cluster.nodes=3,5 --vary faults.0.crash=leader,follower --seeds 1..2 --db wide.db
-for kind in sensitivity trade-off; do
-    ends_with 0 plot wide.db --kind $kind --interval standard -o - --format gp --no-notes
-    says 'head filled' 'Arrows: the interval continues beyond the axis.'
-done
+ends_with 0 plot wide.db --kind trade-off --interval standard -o - --format gp --no-notes
+says 'head filled' 'Arrows: the interval continues beyond the axis.'
+ends_with 0 plot wide.db --kind sensitivity -o - --format gp --no-notes
+says 'An interval that reaches the edge continues beyond it.'
 
 # ---- --variant takes the names that a plot uses ----
 heatmap=(plot few.db --kind heatmap --x cluster.nodes --y network.loss --csv -)
@@ -90,7 +90,7 @@ refuses 'no variant is called `raf`' "${heatmap[@]}" --variant raf
 # ---- Options ----
 # shellcheck disable=SC2016 # the signs are the point
 odd='$1 `touch owned` @a "b" &#x <i> ]]> 5%d x_1^{2} \n'
-draw --kind sensitivity --title "$odd" --x-label "x $odd" --y-label '`touch owned`' --size 1000x500
+draw --kind sensitivity --variant raft --title "$odd" --x-label "x $odd" --y-label '`touch owned`' --size 1000x500
 for text in "$odd" "x $odd" '`touch owned`'; do grep -qxF -- "$text" out || fail "not as typed: $text"; done
 [ ! -e owned ] || fail "a label became a command"
 grep -q 'width="1000" height="500"' picture.svg || fail "another size" picture.svg
@@ -102,7 +102,7 @@ grep -q 'MediaBox \[ 0 0 25[12] 14[34] \]' picture.pdf || fail "the PDF does not
 grep -qF '/CreationDate (D:20000101000000' picture.pdf || fail "the PDF has the time at which it was drawn"
 for axes in x y xy none; do
     ends_with 0 plot paper.db --kind sensitivity --log $axes -o picture.gp
-    [ "$(sed -n 's/^set logscale //p' picture.gp | tr -d '\n')" = "${axes/none/}" ] || fail "--log $axes" picture.gp
+    [ "$(sed -n 's/^set logscale //p' picture.gp | sort -u | tr -d '\n')" = "${axes/none/}" ] || fail "--log $axes" picture.gp
 done
 ends_with 0 plot paper.db --kind downtime --size 8.5cmx5cm -o picture.svg
 says 'warning: the font is reduced to'

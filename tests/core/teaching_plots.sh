@@ -16,10 +16,12 @@ ends_with 0 replay ring.db "$(sqlite3 ring.db "SELECT max(id) $shuffled")"
 plot=(plot ring.db --kind messages -o - --format gp)
 printf '\xef\xbb\xbflabel, x,y\r\n"Chang, ""Roberts""",4,12.3\r\n\r\nother,32,500\r\n' >paper.csv
 ends_with 0 "${plot[@]}" --overlay paper.csv --label hirschberg_sinclair=H=S --y-range 10..1000
-says 'series = 12' 'H=S, ' 'Chang, \042Roberts' 'at 4, 12.3 point' 'at 32, 500 point' 'set yrange [10:1000]'
+says '$curve12 ' 'H=S, ' 'Chang, \042Roberts' 'set yrange [10:1000]'
+overlaid() { grep -c 'point linecolor rgb black' out; } # the legend has two samples
+[ "$(overlaid)" = 4 ] || fail "not both points of the overlay"
 omits 'label "hirschberg'
 ends_with 0 "${plot[@]}" --overlay paper.csv --x-range 2..16
-omits 'at 32, 500'
+[ "$(overlaid)" = 3 ] || fail "a point lies outside the range"
 
 # Each form of a file gives the same plot.
 printf 'x,y,label\n4,12.5,A\n8,30,B\n' >plain.csv
@@ -39,7 +41,7 @@ Table 3\n\n"x","y","label"\n4,"12,5",A,\n8,30,B\n
 END
 times=(plot ring.db --kind sensitivity --x network.latency --metric startup_time -o - --format gp)
 ends_with 0 "${times[@]}" --x-range 0..3ms --y-range 5ms..0.1s
-says 'set xrange [0:3]' 'set yrange [5:100]'
+says 'set xrange [0:3]' 'set yrange [0.005:0.1]'
 
 refuses 'a time with its unit' "${times[@]}" --y-range 0..500
 refuses 'paper.csv:2:22: expected a time' "${times[@]}" --overlay paper.csv

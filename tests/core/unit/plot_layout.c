@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/plot/board/board.h"
 #include "analysis/plot/scale.h"
 #include "tests/core/unit/store_filled.h"
 
@@ -112,41 +113,45 @@ Test(plot_layout, each_curve_is_named_at_its_end_even_if_another_one_hides_it)
     struct database *d = plot_database(POINT(1, "a", 1, 5) POINT(2, "a", 2, 9) POINT(
         3, "b", 1, 9) POINT(4, "b", 2, 5) POINT(5, "c", 1, 5.01) POINT(6, "c", 2, 9));
     struct chart chart = plot_chart("sensitivity", d, &(struct plot_request){0});
-    const struct chart_tag *tags = chart.panels[0].tags;
-    cr_assert_eq(chart.panels[0].tag_count, 3);
-    cr_expect(*tags[0].text == 'a' && tags[0].y == 9);
-    cr_expect(*tags[2].text == 'c' && tags[2].y == 9);
-    cr_expect_str_eq(chart.panels[0].y.label, "Lost time per run (s)");
+    struct builder b;
+    plot_write_program(plot_find("sensitivity"), &chart, plot_format_find("gp"),
+                       builder_open(&b, &chart.arena));
+    const char *program = builder_close(&b);
+    const char *a = strstr(program, "label \"a\""), *c = strstr(program, "label \"c\"");
+    cr_assert(a != NULL && c != NULL);
+    cr_expect_neq(strtod(strstr(a, ", screen ") + 9, NULL),
+                  strtod(strstr(c, ", screen ") + 9, NULL));
+    cr_expect_str_eq(chart.panels->board->panels->title, "Lost time per run");
     chart_free(&chart);
     database_close(d);
 }
 
-Test(plot_layout, an_axis_is_logarithmic_if_only_that_keeps_two_curves_apart)
+Test(plot_layout, an_axis_is_logarithmic_if_its_values_span_more_than_twentyfold)
 {
     struct database *d = plot_database(POINT(1, "a", 1, 1) POINT(2, "a", 2, 1) POINT(3, "b", 1, 1.2)
-                                           POINT(4, "b", 2, 20));
+                                           POINT(4, "b", 2, 21));
     struct chart chart = plot_chart("sensitivity", d, &(struct plot_request){0});
-    cr_expect(chart.panels[0].y.logarithmic);
+    cr_expect(chart.panels->board->panels->is_logarithmic);
     chart_free(&chart);
     database_close(d);
 }
 
-Test(plot_layout, several_metrics_have_a_panel_each_and_share_one_legend)
+Test(plot_layout, several_metrics_have_a_panel_each_which_stand_side_by_side_unless_narrow)
 {
     static const char *const metrics[] = {"lost_time", "elections"};
     struct database *d = plot_database(POINT(1, "a", 1, 5) POINT(2, "a", 2, 9) POINT(3, "b", 1, 9));
     struct chart chart = plot_chart("sensitivity", d,
                                     &(struct plot_request){.metrics = metrics, .metric_count = 2});
-    cr_expect(chart.panel_count == 2 && chart.legend_count == 2);
+    cr_expect(chart.panels->board->panel_count == 2);
     cr_expect_str_eq(chart.csv_text,
                      "series,x,estimate,low,high,runs,value,label,metric,at_least,untested_runs\n"
                      "1,1,5,,,1,\"1\",\"a\",lost_time,0,0\n1,2,9,,,1,\"2\",\"a\",lost_time,0,0\n"
                      "2,1,9,,,1,\"1\",\"b\",lost_time,0,0\n1,1,1,,,1,\"1\",\"a\",elections,0,0\n"
                      "1,2,2,,,1,\"2\",\"a\",elections,0,0\n2,1,3,,,1,\"1\",\"b\",elections,0,0\n");
-    struct canvas canvas = canvas_make(&chart, MEDIUM_PDF, (struct canvas_size){0});
-    cr_expect(canvas.frame.boxes[1].x == 0 && canvas.frame.boxes[1].y > 10, "in one column");
+    struct canvas canvas = canvas_make(&chart, MEDIUM_PDF, (struct canvas_size){240, 0, true, 0});
+    cr_expect(canvas.frame.sheet.height > 30 && canvas.font == 7, "in one column");
     canvas = canvas_make(&chart, MEDIUM_PDF, (struct canvas_size){500, 200, true, 0});
-    cr_expect(canvas.frame.boxes[1].x > 20 && canvas.shrunk == 1, "side by side");
+    cr_expect(canvas.frame.sheet.height < 30 && canvas.shrunk == 1, "side by side");
     canvas = canvas_make(&chart, MEDIUM_PDF, (struct canvas_size){240, 100, true, 0});
     cr_expect(canvas.shrunk < 0.85 && canvas.frame.lacks_height == 0, "with smaller letters");
     chart_free(&chart);

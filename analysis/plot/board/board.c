@@ -1,0 +1,106 @@
+#include "analysis/plot/board/board.h"
+
+#include <math.h>
+
+#include "analysis/plot/board/layout.h"
+
+#define STRETCH_MAX 64.0
+
+const char *const board_guide_names[BOARD_GUIDES] = {"n", "n log₂ n", "n²"};
+
+double board_guide(unsigned guide, double n)
+{
+    const double heights[BOARD_GUIDES] = {n, n * log2(fmax(n, 2)), n * n};
+    return heights[guide];
+}
+
+unsigned board_cell_count(const struct board *b)
+{
+    return b->series_count * b->facet_count * b->x_count;
+}
+
+/* In the order of points_index(). */
+struct board_cell *board_cell(const struct board *b, const struct board_panel *p, unsigned facet,
+                              unsigned series, unsigned x)
+{
+    return &p->cells[(series * b->facet_count + facet) * b->x_count + x];
+}
+
+const char *board_colour(const struct board *b, unsigned facet, unsigned series)
+{
+    return b->facets[facet].colour != NULL ? b->facets[facet].colour : b->series[series].colour;
+}
+
+bool cell_has_value(const struct board_cell *cell)
+{
+    return cell->state == CELL_PLAIN || cell->state == CELL_FLATTERED;
+}
+
+bool board_shows(const struct board *b, const struct board_panel *p, unsigned facet,
+                 unsigned series)
+{
+    for (unsigned x = 0; x < b->x_count; x++) {
+        const struct board_cell *cell = board_cell(b, p, facet, series, x);
+        if (p->metric != NULL ? cell->state != CELL_ABSENT : cell->value > 0)
+            return true;
+    }
+    return false;
+}
+
+bool board_shows_facet(const struct board *b, const struct board_panel *p, unsigned facet)
+{
+    for (unsigned series = 0; series < b->series_count; series++)
+        if (board_shows(b, p, facet, series))
+            return true;
+    return false;
+}
+
+double board_usual_width(const struct board *b)
+{
+    return b->has_curves ? curves_usual_width(b) : rows_usual_width(b);
+}
+
+double board_least_width(const struct board *b, const struct sheet *s)
+{
+    return b->has_curves ? curves_least_width(b, s) : rows_least_width(b, s);
+}
+
+static double write_form(const struct board *b, const struct sheet *s, double top, double stretch)
+{
+    return b->has_curves ? curves_write(b, s, top, stretch) : rows_write(b, s, top, stretch);
+}
+
+static double height_at(const struct board *b, const struct sheet *s, double stretch)
+{
+    struct sheet measure = *s;
+    measure.out = NULL;
+    return write_form(b, &measure, 0, stretch);
+}
+
+double board_height(const struct board *b, const struct sheet *s)
+{
+    return height_at(b, s, s->height > 0 ? 0 : 1);
+}
+
+/* The largest one with which the board fits. */
+static double stretch_for(const struct board *b, const struct sheet *s, double height)
+{
+    double fits = 0, exceeds = STRETCH_MAX;
+    if (s->cells || fabs(height_at(b, s, 1) - height) < 0.01)
+        return 1;
+    while (exceeds - fits > 0.005) {
+        const double middle = (fits + exceeds) / 2;
+        if (height_at(b, s, middle) <= height)
+            fits = middle;
+        else
+            exceeds = middle;
+    }
+    return fits;
+}
+
+void board_write(const struct board *b, const struct sheet *s, double top, double height)
+{
+    fputs("unset border; unset tics; unset grid; set key off noautotitle; set clip two\n", s->out);
+    (void) write_form(b, s, top, stretch_for(b, s, height));
+    fputs("unset logscale; plot [0:1] [0:1] NaN # draws the remaining texts\n", s->out);
+}

@@ -1,0 +1,106 @@
+/* A board is the body of the plots `overview`, `sensitivity` and `messages`: panels that show the
+ * same variants, as rows or as curves. It has all values and words, but no size. reading.h makes
+ * it, and rows.c and curves.c lay it out for the width of a sheet. All of it lives in the chart. */
+#ifndef CONCLAVE_PLOT_BOARD_H
+#define CONCLAVE_PLOT_BOARD_H
+
+#include "analysis/plot/chart.h"
+#include "analysis/plot/sheet.h"
+
+#define BOARD_PANELS_MAX 20u /* for the metrics, and for every kind of failure */
+#define BOARD_GUIDES 3u
+
+enum cell_state {
+    CELL_ABSENT,    /* there is no such variant */
+    CELL_EMPTY,     /* its runs have no value; `text` says why */
+    CELL_NO_LEADER, /* none of its runs elected a leader */
+    CELL_PLAIN,
+    CELL_FLATTERED /* it had split brain, and no rival without that beats its value */
+};
+
+/* What a panel shows of one variant. Values are in the base unit. */
+struct board_cell {
+    enum cell_state state;
+    double value, low, high; /* with its interval; NAN unless it is plain or flattered */
+    const double *dots;      /* the values of its runs, ascending; only in rows */
+    unsigned dot_count;
+    const char *text;   /* "1.13 s", "16 of 40" */
+    const char *detail; /* "for 600 ms"; or "" */
+    const char *sign;   /* beside its point: "≥" for a bound, "†" if it is not fully tested */
+    double limit;       /* of an objective; or NAN */
+    const char *limit_style;
+    bool fails; /* that objective */
+};
+
+struct board_point { /* of an overlay; in rows, `x` is the value, and `y` counts the rows from 1 */
+    double x, y;
+    const char *style;
+};
+
+struct board_range { /* the user's; both 0: the data choose it */
+    double from, to;
+};
+
+struct board_panel {
+    const char *title, *gloss;
+    const struct metric_info *metric; /* NULL: it shows the share of the runs with a failure */
+    struct board_cell *cells;         /* see board_cell() */
+    bool is_logarithmic;
+    bool has_guides; /* for growth with n, n log n and n² */
+    struct board_range range;
+    struct board_point *overlay;
+    unsigned overlay_count;
+};
+
+struct board_series {
+    const char *name;   /* "" for the only curve */
+    const char *colour; /* "#RRGGBB" */
+};
+
+struct board_facet {     /* or a block of rows */
+    const char *heading; /* "" for the only one */
+    const char *colour;  /* of all its series; or NULL */
+};
+
+struct board {
+    bool has_curves;
+    struct board_panel panels[BOARD_PANELS_MAX];
+    unsigned panel_count;
+    struct board_series *series; /* the curves of a facet, or the rows of a block */
+    unsigned series_count;
+    const char *series_heading; /* what their names leave out; or NULL */
+    struct board_facet *facets;
+    unsigned facet_count;
+    unsigned facet_columns; /* so many successive facets differ only in one factor */
+    struct chart_axis x;    /* of curves, with a mark for each value; rows have only a label */
+    unsigned x_count;       /* 1 for rows */
+    bool joins_points;      /* something lies between two values of x */
+    const char *no_leader;  /* these words, as the system says them */
+    double timeout;         /* its place on an axis of fault lengths; or 0 */
+};
+
+unsigned board_cell_count(const struct board *b);
+struct board_cell *board_cell(const struct board *b, const struct board_panel *p, unsigned facet,
+                              unsigned series, unsigned x);
+const char *board_colour(const struct board *b, unsigned facet, unsigned series);
+bool cell_has_value(const struct board_cell *cell);
+/* Whether the panel has anything to show of a series in a facet: a failure needs a run. */
+bool board_shows(const struct board *b, const struct board_panel *p, unsigned facet,
+                 unsigned series);
+bool board_shows_facet(const struct board *b, const struct board_panel *p, unsigned facet);
+
+/* The height of a guide at n. */
+double board_guide(unsigned guide, double n);
+extern const char *const board_guide_names[BOARD_GUIDES];
+
+/* ---- Layout; lengths are those of sheet.h ---------------------------------------------------- */
+
+/* The width that suits the board, and the least one at which no texts touch. */
+double board_usual_width(const struct board *b);
+double board_least_width(const struct board *b, const struct sheet *s);
+/* Its usual height; or its least one if the sheet has a height. */
+double board_height(const struct board *b, const struct sheet *s);
+/* Writes gnuplot's commands for a multiplot. */
+void board_write(const struct board *b, const struct sheet *s, double top, double height);
+
+#endif

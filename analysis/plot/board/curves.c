@@ -1,0 +1,320 @@
+/* Lays a board out as curves. Without facets, the first panel stands left of the others. With
+ * facets, each panel is a grid. On a narrow sheet, everything stands below each other. */
+#include <math.h>
+#include <string.h>
+
+#include "analysis/plot/board/layout.h"
+
+#define WIDE 62.0        /* the usual width of curves that stand side by side */
+#define FACET_WIDTH 14.0 /* the least one, with the texts at the ends */
+#define AXIS_MIN 7.0     /* the least length of an x axis */
+#define COLUMN_GAP 1.4
+#define NAMED_MAX 6u    /* more curves get a key */
+#define NAME_WIDTH 7.0  /* so do longer names */
+#define NAME_BYTES 20u  /* a remark has no room for a longer name */
+#define HEADING_GAP 1.0 /* the highest number of the y axis reaches into it */
+#define TICK_PITCH 1.8  /* the least distance of two numbers of a y axis */
+
+struct page {
+    const struct board *board;
+    const struct sheet *sheet;
+    double stretch;
+    bool names_curves;
+};
+
+static bool names_curves(const struct board *b, const struct sheet *s)
+{
+    bool are_short = b->series_heading == NULL && b->series_count <= NAMED_MAX;
+    for (unsigned i = 0; i < b->series_count; i++)
+        are_short &= pen_width(s, b->series[i].name, TYPE_LEFT) <= NAME_WIDTH;
+    return are_short && b->facet_count == 1 && b->joins_points;
+}
+
+static double write_key(const struct page *g, double top)
+{
+    const struct board *b = g->board;
+    const struct sheet *s = g->sheet;
+    const double room = s->width - 2 * SHEET_EDGE, indent = s->cells ? 1.8 : 1.2;
+    const bool is_needed = !g->names_curves || s->cells;
+    if (!is_needed || *b->series->name == '\0')
+        return top;
+    top += pen_paragraph(s, SHEET_EDGE, top, room, b->series_heading, COLOUR_QUIET, TYPE_LEFT);
+    double x = 0, height = 0;
+    for (unsigned i = 0; i < b->series_count; i++) {
+        const struct board_series *series = &b->series[i];
+        const double width = indent + pen_width(s, series->name, TYPE_BOLD);
+        if (x > 0 && x + width > room) {
+            top += height;
+            x = 0;
+        }
+        pen_marker(s, SHEET_EDGE + x + 0.4, top + SHEET_LINE / 2, i, 0.9, series->colour);
+        height = pen_paragraph(s, SHEET_EDGE + x + indent, top, room - indent, series->name,
+                               series->colour, TYPE_BOLD);
+        x += width + 1.4;
+    }
+    return top + height + pen_space(s, 0.7);
+}
+
+/* Says whose curves a failure has, if some are missing. */
+static struct phrase remark_on(const struct board *b, const struct board_panel *p)
+{
+    unsigned count = 0, with = 0, without = 0;
+    if (p->metric != NULL)
+        return phrase_format("%s", p->is_logarithmic ? "log scale" : "");
+    for (unsigned series = 0; series < b->series_count; series++) {
+        bool occurs = false;
+        for (unsigned facet = 0; facet < b->facet_count; facet++)
+            occurs |= board_shows(b, p, facet, series);
+        count += occurs;
+        *(occurs ? &with : &without) = series;
+    }
+    if (count == b->series_count)
+        return phrase_format("%s", "");
+    if (count == 1 && strlen(b->series[with].name) <= NAME_BYTES)
+        return phrase_format("%s only", b->series[with].name);
+    if (count + 1 == b->series_count && strlen(b->series[without].name) <= NAME_BYTES)
+        return phrase_format("none for %s", b->series[without].name);
+    return phrase_format("in %u of %u curves", count, b->series_count);
+}
+
+static struct facet facet_of(const struct page *g, const struct board_panel *p, unsigned index)
+{
+    return (struct facet){g->board,
+                          g->sheet,
+                          p,
+                          index,
+                          .names_x = true,
+                          .names_y = true,
+                          .names_curves = g->names_curves};
+}
+
+static struct ruler ruler_for(const struct page *g, const struct board_panel *p, unsigned first,
+                              unsigned count, double height)
+{
+    const struct extent extent = ruler_extent(g->board, p, first, count);
+    const double most = p->metric != NULL ? 5 + p->is_logarithmic : 2 + 2 * (height > 10);
+    return ruler_make(p, &extent, (unsigned) fmin(height / TICK_PITCH + 0.2, most));
+}
+
+struct gutters {
+    double left, right; /* for the numbers of the y axis, and for the texts at the ends */
+};
+
+/* Of panels that stand above each other, with any of the rulers that they may get. */
+static struct gutters gutters_of(const struct page *g, const struct board_panel *panels,
+                                 unsigned count)
+{
+    struct gutters most = {0};
+    for (const struct board_panel *p = panels; p < panels + count; p++)
+        for (unsigned index = 0; index < g->board->facet_count; index++) {
+            const struct facet f = facet_of(g, p, index);
+            const struct extent extent = ruler_extent(g->board, p, index, 1);
+            for (unsigned steps = 2; steps <= 6; steps++) {
+                const struct ruler y = ruler_make(p, &extent, steps);
+                for (unsigned i = 0; i < y.count; i++)
+                    most.left
+                        = fmax(most.left, pen_width(g->sheet, y.ticks[i].label.text, 0) + 0.6);
+            }
+            most.right = fmax(most.right, facet_end_width(&f));
+        }
+    return most;
+}
+
+static double x_numbers_height(const struct page *g, double left, double right)
+{
+    struct sheet measure = *g->sheet;
+    measure.out = NULL;
+    return facet_write_x(g->board, &measure, left, right, 0);
+}
+
+/* Centres the label below the axis, as far as the column allows. Returns its height. */
+static double write_x_label(const struct page *g, struct area column, double middle, double top)
+{
+    const char *label = g->board->x.label;
+    const double room = column.right - column.left;
+    const double half = fmin(pen_width(g->sheet, label, TYPE_LEFT), room) / 2;
+    return pen_paragraph(g->sheet, fmin(fmax(middle, column.left + half), column.right - half), top,
+                         room, label, COLOUR_QUIET, TYPE_CENTRE);
+}
+
+/* ---- Without facets -------------------------------------------------------------------------- */
+
+/* Writes panels below each other, each with axes of this height. Returns the bottom. */
+static double write_stack(const struct page *g, const struct board_panel *panels, unsigned count,
+                          struct area column, double height)
+{
+    const struct sheet *s = g->sheet;
+    const struct gutters gutters = gutters_of(g, panels, count);
+    const double left = column.left + gutters.left, right = column.right - gutters.right;
+    double y = column.top;
+    for (const struct board_panel *p = panels; p < panels + count; p++) {
+        struct facet f = facet_of(g, p, 0);
+        const bool is_minor = p->metric == NULL && panels->metric != NULL;
+        const double own
+            = pen_space(s, fmax(is_minor ? 0.6 * height : height, facet_least_height(&f)));
+        y += p > panels ? pen_space(s, 0.9) : 0;
+        y += pen_heading(s, column.left, y, column.right - column.left, p,
+                         remark_on(g->board, p).text);
+        y += s->cells ? SHEET_LINE / 2 : HEADING_GAP;
+        f.area = (struct area){left, y, right, y + own};
+        f.y = ruler_for(g, p, 0, 1, own);
+        facet_write(&f);
+        y += own + x_numbers_height(g, left, right) - (s->cells ? SHEET_LINE / 2 : 0);
+    }
+    return y + write_x_label(g, column, (left + right) / 2, y);
+}
+
+static double write_stacks(const struct page *g, double top)
+{
+    const struct board *b = g->board;
+    const double width = g->sheet->width, middle = width / 2;
+    const struct area whole = {SHEET_EDGE, top, .right = width - SHEET_EDGE};
+    const struct gutters gutters = gutters_of(g, b->panels, b->panel_count);
+    const bool has_room = middle - COLUMN_GAP - gutters.left - gutters.right >= AXIS_MIN;
+    if (b->panel_count == 1 || g->sheet->is_narrow || !has_room)
+        return write_stack(g, b->panels, b->panel_count, whole,
+                           g->stretch * (b->panel_count == 1 ? 14 : 10));
+    /* Up to three panels, the first one has its column to itself. */
+    const unsigned first = b->panel_count <= 3 ? 1 : b->panel_count / 2;
+    const unsigned rest = b->panel_count - first;
+    const struct area left = {whole.left, top, .right = middle - COLUMN_GAP / 2};
+    const struct area right = {middle + COLUMN_GAP / 2, top, .right = whole.right};
+    const double height = g->stretch * (rest == 1 ? 15 : 6.5);
+    const double bottom = write_stack(g, b->panels + first, rest, right, height);
+
+    /* The left column grows to the same length. */
+    struct sheet measure = *g->sheet;
+    measure.out = NULL;
+    const struct page trial = {b, &measure, g->stretch, g->names_curves};
+    const double ample = 100, end = write_stack(&trial, b->panels, first, left, ample);
+    const double rate = (write_stack(&trial, b->panels, first, left, 2 * ample) - end) / ample;
+    return fmax(bottom, write_stack(g, b->panels, first, left, ample + (bottom - end) / rate));
+}
+
+/* ---- With facets ----------------------------------------------------------------------------- */
+
+struct grid {
+    const struct board_panel *panel;
+    struct gutters gutters;
+    unsigned columns, rows;
+    double pitch; /* of the columns */
+};
+
+static struct grid grid_of(const struct page *g)
+{
+    const struct board *b = g->board;
+    struct grid grid = {.gutters = gutters_of(g, b->panels, b->panel_count)};
+    const double room = g->sheet->width - 2 * SHEET_EDGE - grid.gutters.left + COLUMN_GAP;
+    const double least = fmax(FACET_WIDTH, grid.gutters.right + COLUMN_GAP + AXIS_MIN);
+    const double fit = g->sheet->is_narrow ? 1 : fmax(floor(room / least), 1);
+    grid.columns = (unsigned) ceil(b->facet_columns / ceil(b->facet_columns / fit));
+    grid.rows = (b->facet_count + grid.columns - 1) / grid.columns;
+    grid.pitch = room / grid.columns;
+    return grid;
+}
+
+static bool has_row(const struct board *b, const struct grid *grid, unsigned row)
+{
+    for (unsigned i = row * grid->columns; i < (row + 1) * grid->columns && i < b->facet_count; i++)
+        if (board_shows_facet(b, grid->panel, i))
+            return true;
+    return false;
+}
+
+/* Each row of a metric has the scale that fits its data. Returns the bottom. */
+static double write_grid_row(const struct page *g, const struct grid *grid, unsigned row,
+                             bool is_last, double top)
+{
+    const struct board *b = g->board;
+    const struct sheet *s = g->sheet;
+    const struct board_panel *p = grid->panel;
+    const unsigned first = row * grid->columns;
+    const unsigned count = (unsigned) fmin(grid->columns, b->facet_count - first);
+    const double left = SHEET_EDGE + grid->gutters.left, room = grid->pitch - COLUMN_GAP;
+    const double length = room - grid->gutters.right;
+    double headings = 0, height = g->stretch * (p->metric != NULL ? 7 : 3.6);
+    height *= grid->rows == 1 ? 1.6 : 1;
+    for (unsigned i = 0; i < count; i++) {
+        const struct facet f = facet_of(g, p, first + i);
+        headings
+            = fmax(headings, pen_paragraph(s, left + i * grid->pitch, top, room,
+                                           b->facets[first + i].heading, COLOUR_INK, TYPE_LEFT));
+        height = fmax(height, facet_least_height(&f));
+    }
+    top += headings + (s->cells ? SHEET_LINE / 2 : 0.7);
+    height = pen_space(s, height);
+    const struct ruler y = p->metric != NULL ? ruler_for(g, p, first, count, height)
+                                             : ruler_for(g, p, 0, b->facet_count, height);
+    for (unsigned i = 0; i < count; i++) {
+        struct facet f = facet_of(g, p, first + i);
+        const double x = left + i * grid->pitch;
+        f.area = (struct area){x, top, x + length, top + height};
+        f.y = y;
+        f.names_x = is_last || first + i + grid->columns >= b->facet_count;
+        f.names_y = i == 0;
+        facet_write(&f);
+        if (!board_shows_facet(b, p, first + i))
+            pen_text(s, x + length / 2, top + 0.3 * height, "none", COLOUR_FAINT, TYPE_CENTRE);
+    }
+    const bool has_numbers = is_last || first + count + grid->columns > b->facet_count;
+    const double numbers = has_numbers ? x_numbers_height(g, left, left + length) : 0;
+    return top + height + numbers + (s->cells ? SHEET_LINE / 2 : is_last ? 0 : 1);
+}
+
+static double write_grid(const struct page *g, const struct grid *grid, double top)
+{
+    const struct board *b = g->board;
+    const struct sheet *s = g->sheet;
+    const struct area whole = {SHEET_EDGE, top, s->width - SHEET_EDGE, top};
+    unsigned shown = 0, last = 0;
+    for (unsigned row = 0; row < grid->rows; row++)
+        if (has_row(b, grid, row)) {
+            shown++;
+            last = row;
+        }
+    const struct phrase own = remark_on(b, grid->panel);
+    const char *more = shown < grid->rows ? "none in other cases" : "";
+    if (grid->panel->metric != NULL && grid->panel->range.to == 0 && shown > 1)
+        more = "each row has its own scale";
+    const bool has_both = *own.text != '\0' && *more != '\0';
+    pen_rule(s, whole, COLOUR_FAINT);
+    top += pen_space(s, 0.4);
+    top += pen_heading(s, whole.left, top, whole.right - whole.left, grid->panel,
+                       phrase_format("%s%s%s", own.text, has_both ? "; " : "", more).text);
+    top += pen_space(s, 0.5);
+    for (unsigned row = 0; row < grid->rows; row++)
+        if (has_row(b, grid, row))
+            top = write_grid_row(g, grid, row, row == last, top);
+    const double middle = (whole.left + grid->gutters.left + whole.right - grid->gutters.right) / 2;
+    return top + write_x_label(g, whole, middle, top);
+}
+
+/* ---- The whole ------------------------------------------------------------------------------- */
+
+double curves_usual_width(const struct board *b)
+{
+    if (b->facet_count == 1 && b->panel_count == 1)
+        return 0; /* one column */
+    return b->facet_columns > 3 ? WIDE + FACET_WIDTH : WIDE;
+}
+
+double curves_least_width(const struct board *b, const struct sheet *s)
+{
+    const struct page g = {b, s, 1, names_curves(b, s)};
+    const struct gutters gutters = gutters_of(&g, b->panels, b->panel_count);
+    return 2 * SHEET_EDGE + gutters.left + AXIS_MIN + gutters.right;
+}
+
+double curves_write(const struct board *b, const struct sheet *s, double top, double stretch)
+{
+    const struct page g = {b, s, s->cells ? 1.5 : stretch, names_curves(b, s)};
+    top = write_key(&g, top);
+    if (b->facet_count == 1)
+        return write_stacks(&g, top);
+    struct grid grid = grid_of(&g);
+    for (unsigned i = 0; i < b->panel_count; i++) {
+        grid.panel = &b->panels[i];
+        top = write_grid(&g, &grid, top + (i > 0 ? pen_space(s, 0.7) : 0));
+    }
+    return top;
+}

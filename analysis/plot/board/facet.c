@@ -1,0 +1,472 @@
+/* Draws the curves of one panel in one facet, with their axes and the texts at their ends. */
+#include <math.h>
+#include <string.h>
+
+#include "analysis/plot/board/layout.h"
+
+#define ENDS_MAX 8u     /* with more curves, the ends have no texts */
+#define END_GAP 1.0     /* from the axes to these texts */
+#define BAND_LINE 1.7   /* for each series without a leader */
+#define NUMBER_LINES 2u /* below the x axis; a number that finds no room is left out */
+#define NAME_LINES 12u  /* the same for names */
+#define NAME_WIDTH 15.0 /* a longer name is cut */
+#define COVERING 0.12   /* nearer markers hide each other */
+#define NAMES_DODGE 0.6 /* of the distance of two names, for the points of all series */
+
+static const struct board_cell *cell_at(const struct facet *f, unsigned series, unsigned x)
+{
+    return board_cell(f->board, f->panel, f->index, series, x);
+}
+
+static struct ruler x_ruler(const struct board *b)
+{
+    return (struct ruler){b->x.from, b->x.to, .is_logarithmic = b->x.logarithmic};
+}
+
+static double x_of(const struct facet *f, double at)
+{
+    return f->area.left + ticks_place(&f->board->x, at) * (f->area.right - f->area.left);
+}
+
+static double y_of(const struct facet *f, double value)
+{
+    return f->area.bottom
+           - ruler_place(&f->y, ruler_clip(&f->y, value)) * (f->area.bottom - f->area.top);
+}
+
+static bool is_on_x(const struct board *b, double at)
+{
+    const double place = ticks_place(&b->x, at);
+    return place > -1e-6 && place < 1 + 1e-6;
+}
+
+/* No line joins names, so their points stand beside each other. */
+static double place_of(const struct board *b, unsigned series, unsigned x)
+{
+    const double offset = (series + 0.5) / b->series_count - 0.5;
+    return b->x.marks[x].at + (b->joins_points ? 0 : NAMES_DODGE * offset);
+}
+
+/* A logarithmic axis has none for 0. */
+static bool has_place(const struct facet *f, unsigned series, unsigned x)
+{
+    const struct board_cell *cell = cell_at(f, series, x);
+    const bool has_x = f->board->x.marks[x].at > 0 || !f->board->x.logarithmic;
+    const bool has_y = cell->value > 0 || !f->panel->is_logarithmic;
+    return cell_has_value(cell) && has_x && has_y;
+}
+
+static bool is_drawn(const struct facet *f, unsigned series, unsigned x)
+{
+    return has_place(f, series, x) && is_on_x(f->board, place_of(f->board, series, x));
+}
+
+/* ---- The texts at the ends ------------------------------------------------------------------- */
+
+struct end {
+    const char *name, *text, *below; /* each can be "" */
+    const char *colour;
+    bool is_flattered;
+    double x, value; /* of its point */
+    double y;        /* of its first line */
+};
+
+struct ends {
+    struct end all[ENDS_MAX + BOARD_GUIDES];
+    unsigned count;
+};
+
+/* A curve that stops early gets only its name, because a value would seem to be the last one. */
+static struct end end_of(const struct facet *f, unsigned series, unsigned x, bool is_last)
+{
+    const struct board_cell *cell = cell_at(f, series, x);
+    const struct board_series *s = &f->board->series[series];
+    const bool is_failure = f->panel->metric == NULL;
+    struct end end = {f->names_curves ? s->name : "",
+                      "",
+                      "",
+                      board_colour(f->board, f->index, series),
+                      .x = place_of(f->board, series, x),
+                      .value = cell->value};
+    if (!is_last || (is_failure && cell->value == 0))
+        return end;
+    end.text = cell->text;
+    end.is_flattered = cell->state == CELL_FLATTERED;
+    if (f->names_curves)
+        end.below = is_failure || end.is_flattered ? cell->detail : "";
+    else if (is_failure && *cell->detail != '\0') /* the axis has its share */
+        end.text = cell->detail;
+    return end;
+}
+
+static bool has_ends(const struct board *b)
+{
+    return b->joins_points && b->series_count <= ENDS_MAX;
+}
+
+static struct ends find_ends(const struct facet *f)
+{
+    const struct board *b = f->board;
+    struct ends ends = {.count = 0};
+    unsigned last = b->x_count - 1;
+    while (last > 0 && !is_on_x(b, b->x.marks[last].at))
+        last--;
+    for (unsigned series = 0; has_ends(b) && series < b->series_count; series++) {
+        unsigned x = last + 1;
+        while (x > 0 && !is_drawn(f, series, x - 1))
+            x--;
+        if (x == 0 || !board_shows(b, f->panel, f->index, series))
+            continue;
+        const struct end end = end_of(f, series, x - 1, x - 1 == last);
+        if (*end.name != '\0' || *end.text != '\0')
+            ends.all[ends.count++] = end;
+    }
+    const double n = b->x.marks[last].at;
+    for (unsigned guide = 0; f->panel->has_guides && guide < BOARD_GUIDES; guide++)
+        ends.all[ends.count++] = (struct end){
+            "", board_guide_names[guide], "", COLOUR_QUIET, .x = n, .value = board_guide(guide, n)};
+    return ends;
+}
+
+static double end_height(const struct end *end)
+{
+    return *end->below != '\0' ? 2 * SHEET_LINE : SHEET_LINE;
+}
+
+static double name_width(const struct facet *f, const struct end *end)
+{
+    return *end->name != '\0' ? pen_width(f->sheet, end->name, TYPE_BOLD) + 0.6 : 0;
+}
+
+/* Without the words "but split brain", a flattered value stands in brackets. */
+static struct phrase value_words(const struct end *end)
+{
+    return phrase_format(end->is_flattered && *end->below == '\0' ? "(%s)" : "%s", end->text);
+}
+
+double facet_end_width(const struct facet *f)
+{
+    const struct ends ends = find_ends(f);
+    double width = 0;
+    for (const struct end *end = ends.all; end < ends.all + ends.count; end++) {
+        width = fmax(width, name_width(f, end) + pen_width(f->sheet, value_words(end).text, 0));
+        width = fmax(width, pen_width(f->sheet, end->below, end->is_flattered ? TYPE_BOLD : 0));
+    }
+    return width + END_GAP;
+}
+
+/* Keeps their order, and moves them apart evenly, but not beyond the axes. */
+static void spread_ends(const struct facet *f, struct ends *ends)
+{
+    struct end *all = ends->all;
+    for (unsigned i = 0; i < ends->count; i++) {
+        struct end end = all[i];
+        unsigned at = i;
+        end.y = y_of(f, end.value);
+        for (; at > 0 && all[at - 1].y > end.y; at--)
+            all[at] = all[at - 1];
+        all[at] = end;
+    }
+    for (unsigned round = 0; round < 50; round++)
+        for (unsigned i = 1; i < ends->count; i++) {
+            const double push = fmax(all[i - 1].y + end_height(&all[i - 1]) - all[i].y, 0) / 2;
+            all[i - 1].y = fmax(all[i - 1].y - push, f->area.top);
+            all[i].y += push;
+        }
+    double limit = f->area.bottom + SHEET_LINE;
+    for (unsigned i = ends->count; i-- > 0;)
+        limit = all[i].y = fmin(all[i].y, limit - end_height(&all[i]));
+}
+
+static void write_ends(const struct facet *f)
+{
+    const struct sheet *s = f->sheet;
+    const double x = f->area.right + END_GAP;
+    struct ends ends = find_ends(f);
+    spread_ends(f, &ends);
+    for (const struct end *end = ends.all; end < ends.all + ends.count; end++) {
+        const double from = x_of(f, end->x) + 0.5, y = y_of(f, end->value);
+        const struct area leader = {from, y, x - 0.2, end->y};
+        const bool stops_early = *end->text == '\0' && from < f->area.right - 2;
+        if (stops_early && !s->cells) /* a solid line would continue the curve */
+            pen_line(s, leader, "linewidth 0.8 dashtype (1,6) linecolor rgb '" COLOUR_FAINT "'");
+        else if (fabs(end->y - y) > 0.2)
+            pen_rule(s, leader, colour_mix(end->colour, 0.5).text);
+        const bool has_alarm = end->is_flattered && *end->below != '\0';
+        pen_text(s, x, end->y, end->name, end->colour, TYPE_BOLD);
+        pen_text(s, x + name_width(f, end), end->y, value_words(end).text,
+                 has_alarm ? COLOUR_FAINT : end->colour, TYPE_LEFT);
+        pen_text(s, x, end->y + SHEET_LINE, end->below, has_alarm ? COLOUR_ALARM : end->colour,
+                 has_alarm ? TYPE_BOLD : TYPE_LEFT);
+    }
+}
+
+/* ---- Points without a leader ----------------------------------------------------------------- */
+
+/* In any facet, so that the axes of neighbours are equally long. */
+static bool has_band(const struct facet *f, unsigned series)
+{
+    const struct board *b = f->board;
+    for (unsigned at = 0; f->panel == b->panels && at < b->facet_count * b->x_count; at++)
+        if (board_cell(b, f->panel, at / b->x_count, series, at % b->x_count)->state
+            == CELL_NO_LEADER)
+            return true;
+    return false;
+}
+
+double facet_least_height(const struct facet *f)
+{
+    const struct ends ends = find_ends(f);
+    double height = 0;
+    for (unsigned i = 0; i < ends.count; i++)
+        height += end_height(&ends.all[i]);
+    height = fmax(height - SHEET_LINE, f->panel->metric != NULL ? 4 : 3);
+    for (unsigned series = 0; series < f->board->series_count; series++)
+        height += has_band(f, series) ? BAND_LINE : 0;
+    return height;
+}
+
+/* They stand apart from the axis, and no line joins them. */
+static void write_band(const struct facet *f, unsigned series, double y)
+{
+    const struct board *b = f->board;
+    const struct board_series *own = &b->series[series];
+    double left = INFINITY, right = 0;
+    for (unsigned x = 0; x < b->x_count; x++) {
+        if (cell_at(f, series, x)->state != CELL_NO_LEADER || !is_on_x(b, b->x.marks[x].at))
+            continue;
+        const double at = x_of(f, b->x.marks[x].at);
+        pen_point(f->sheet, at, y,
+                  phrase_format("pointtype %s pointsize 0.9 * dot linewidth 1.5 linecolor rgb '%s'",
+                                f->sheet->cells ? "'x'" : "2", own->colour)
+                      .text);
+        left = fmin(left, at - 0.7);
+        right = fmax(right, at + 0.7);
+    }
+    if (left > right)
+        return;
+    pen_box(f->sheet, (struct area){left, y - 0.6, right, y + 0.6}, PEN_TINT);
+    const struct phrase named = phrase_format("%s: %s", own->name, b->no_leader);
+    const double room = left - 0.4 - f->area.left;
+    const bool has_name = f->names_curves && *own->name != '\0'
+                          && pen_width(f->sheet, named.text, TYPE_BOLD) <= room;
+    if (pen_width(f->sheet, b->no_leader, TYPE_BOLD) <= room)
+        pen_text(f->sheet, left - 0.4, y, has_name ? named.text : b->no_leader, own->colour,
+                 TYPE_BOLD | TYPE_RIGHT);
+    else
+        pen_text(f->sheet, right + 0.2, y, b->no_leader, own->colour, TYPE_BOLD);
+}
+
+/* ---- Axes ------------------------------------------------------------------------------------ */
+
+/* The user's range or overlay has round numbers in place of the varied values. */
+static void choose_x_ticks(const struct board *b, double length, struct ticks *ticks)
+{
+    if (b->x.kind == MARKS_ROUND) {
+        ticks_choose(ticks, &b->x, length, false);
+        return;
+    }
+    ticks->count = b->x_count;
+    for (unsigned i = 0; i < b->x_count; i++) {
+        const struct chart_mark *mark = &b->x.marks[i];
+        const struct lines name = letters_wrap(mark->text, NAME_WIDTH, 1, false);
+        const unsigned at = b->x.kind == MARKS_NAMES ? (unsigned) mark->at - 1 : i;
+        ticks->all[at] = (struct tick){mark->at, phrase_format("%.*s%s", (int) name.all->length,
+                                                               mark->text, name.cut ? "…" : "")};
+    }
+}
+
+double facet_write_x(const struct board *b, const struct sheet *s, double left, double right,
+                     double top)
+{
+    const unsigned most = b->x.kind == MARKS_NAMES ? NAME_LINES : NUMBER_LINES;
+    const double gap = s->cells ? SHEET_LINE / 2 : 0.35;
+    double free_from[NAME_LINES] = {0}, height = 0;
+    struct ticks ticks;
+    choose_x_ticks(b, right - left, &ticks);
+    for (const struct tick *t = ticks.all; t < ticks.all + ticks.count; t++) {
+        if (!is_on_x(b, t->at) || *t->label.text == '\0')
+            continue;
+        const double x = left + ticks_place(&b->x, t->at) * (right - left);
+        const double half = pen_width(s, t->label.text, TYPE_LEFT) / 2;
+        const double middle = fmin(fmax(x, half), s->width - half);
+        unsigned line = 0;
+        while (line < most && middle - half < free_from[line])
+            line++;
+        const bool leads_down = line == 1 && b->x.kind != MARKS_NAMES && x > free_from[0] - 0.6;
+        pen_rule(s, (struct area){x, top, x, top + 0.3 + leads_down * SHEET_LINE}, COLOUR_FAINT);
+        if (line == most)
+            continue;
+        free_from[line] = middle + half + 0.6;
+        pen_text(s, middle, top + gap + (line + 0.5) * SHEET_LINE, t->label.text, COLOUR_QUIET,
+                 TYPE_CENTRE);
+        height = fmax(height, (line + 1) * SHEET_LINE);
+    }
+    return pen_space(s, gap + height);
+}
+
+static void write_axes(const struct facet *f)
+{
+    const struct sheet *s = f->sheet;
+    const struct area a = f->area;
+    if (f->panel->metric == NULL)
+        pen_box(s, a, PEN_TINT);
+    for (const struct tick *t = f->y.ticks; t < f->y.ticks + f->y.count; t++) {
+        const double y = y_of(f, t->at);
+        pen_rule(s, (struct area){a.left, y, a.right, y}, COLOUR_GRID);
+        if (f->names_y)
+            pen_text(s, a.left - 0.5, y, t->label.text, COLOUR_QUIET, TYPE_RIGHT);
+    }
+    pen_rule(s, (struct area){a.left, a.bottom, a.right, a.bottom}, COLOUR_FAINT);
+    if (f->names_x)
+        (void) facet_write_x(f->board, s, a.left, a.right, a.bottom);
+    if (f->board->timeout > 0 && is_on_x(f->board, f->board->timeout)) {
+        const double x = x_of(f, f->board->timeout);
+        pen_line(s, (struct area){x, a.top, x, a.bottom},
+                 "dashtype (3,6) linecolor rgb '" COLOUR_QUIET "'");
+    }
+}
+
+static void write_limits(const struct facet *f)
+{
+    double last = NAN;
+    for (unsigned at = 0; at < f->board->series_count * f->board->x_count; at++) {
+        const struct board_cell *cell = cell_at(f, at / f->board->x_count, at % f->board->x_count);
+        if (cell->limit == last || !ruler_holds(&f->y, cell->limit))
+            continue;
+        last = cell->limit;
+        pen_line(f->sheet, (struct area){f->area.left, y_of(f, last), f->area.right, y_of(f, last)},
+                 cell->limit_style);
+    }
+}
+
+/* ---- Data ------------------------------------------------------------------------------------ */
+
+/* A marker grows if later ones cover it, so that it shows around them. */
+static double marker_size(const struct facet *f, unsigned series, unsigned x)
+{
+    const double y = y_of(f, cell_at(f, series, x)->value);
+    unsigned covers = 0;
+    for (unsigned other = series + 1; other < f->board->series_count; other++)
+        covers += f->board->joins_points && is_drawn(f, other, x)
+                  && fabs(y_of(f, cell_at(f, other, x)->value) - y) < COVERING;
+    return (f->board->facet_count > 1 ? 0.72 : 0.85) * (1 + 0.22 * fmin(covers, 3));
+}
+
+static void write_markers(const struct facet *f, unsigned series)
+{
+    const struct sheet *s = f->sheet;
+    const char *colour = board_colour(f->board, f->index, series);
+    for (unsigned i = 0; i < f->board->x_count; i++) {
+        const struct board_cell *cell = cell_at(f, series, i);
+        const bool is_none = f->panel->metric == NULL && cell->value == 0;
+        if (!is_drawn(f, series, i) || !ruler_holds(&f->y, cell->value) || is_none)
+            continue;
+        const double x = x_of(f, place_of(f->board, series, i)), y = y_of(f, cell->value);
+        const double size = marker_size(f, series, i);
+        const bool is_hollow = cell->state == CELL_FLATTERED && !s->cells;
+        if (!f->board->joins_points)
+            pen_rule(s, (struct area){x, y_of(f, cell->high), x, y_of(f, cell->low)}, colour);
+        if (i + 1 < f->board->x_count || !has_ends(f->board)) /* else the text at its end has it */
+            pen_text(s, x + 0.5, y - 0.5, cell->sign, colour, TYPE_LEFT);
+        if (cell->fails)
+            pen_point(s, x, y, "pointtype 6 pointsize 1.9 * dot linecolor rgb '" COLOUR_ALARM "'");
+        pen_marker(s, x, y, series, is_hollow ? 1.12 * size : size, colour);
+        if (is_hollow)
+            pen_marker(s, x, y, series, 0.55 * size, "#FFFFFF");
+    }
+}
+
+/* A band would suggest a value where the runs have none, so such a point leaves a gap. */
+static void write_points(const struct facet *f, unsigned series)
+{
+    FILE *out = f->sheet->out;
+    fprintf(out, "$curve%u << END_OF_DATA\n", series + 1);
+    for (unsigned x = 0; x < f->board->x_count; x++) {
+        const struct board_cell *cell = cell_at(f, series, x);
+        if (has_place(f, series, x))
+            fprintf(out, "%.9g %.9g %.9g %.9g\n", place_of(f->board, series, x), cell->value,
+                    ruler_clip(&f->y, cell->low), ruler_clip(&f->y, cell->high));
+        else if (cell->state != CELL_ABSENT)
+            fputc('\n', out);
+    }
+    fputs("END_OF_DATA\n", out);
+}
+
+/* The line to a flattered point is dashed. */
+static void write_lines(const struct facet *f, unsigned series, bool are_dashed)
+{
+    FILE *out = f->sheet->out;
+    const struct chart_mark *marks = f->board->x.marks;
+    fprintf(out, "$%s%u << END_OF_DATA\n", are_dashed ? "dashed" : "solid", series + 1);
+    for (unsigned x = 1, before = 0; x < f->board->x_count; x++) {
+        const struct board_cell *cell = cell_at(f, series, x);
+        if (cell->state == CELL_ABSENT)
+            continue;
+        const bool is_joined = has_place(f, series, before) && has_place(f, series, x);
+        if (is_joined && (cell->state == CELL_FLATTERED) == are_dashed)
+            fprintf(out, "%.9g %.9g\n%.9g %.9g\n\n", marks[before].at,
+                    cell_at(f, series, before)->value, marks[x].at, cell->value);
+        before = x;
+    }
+    fputs("END_OF_DATA\n", out);
+}
+
+static void write_plot(const struct facet *f)
+{
+    FILE *out = f->sheet->out;
+    const struct board *b = f->board;
+    const struct ruler x = x_ruler(b);
+    const double weight = b->facet_count > 1 ? 1.6 : 2;
+    unsigned shown[CHART_LOOKS], count = 0;
+    for (unsigned series = 0; series < b->series_count && count < CHART_LOOKS; series++)
+        if (board_shows(b, f->panel, f->index, series))
+            shown[count++] = series;
+    fprintf(out, "# %s: x, value, low, high\n",
+            f->panel->metric != NULL ? f->panel->metric->name : "share of the runs");
+    for (unsigned i = 0; i < count; i++) {
+        write_points(f, shown[i]);
+        write_lines(f, shown[i], false);
+        write_lines(f, shown[i], true);
+    }
+    pen_begin_plot(f->sheet, f->area, &x, &f->y);
+    for (unsigned i = 0; b->joins_points && !f->sheet->cells && i < count; i++)
+        fprintf(out,
+                ", \\\n    $curve%u using 1:3:4 with filledcurves fillstyle transparent solid 0.16 "
+                "noborder fillcolor rgb '%s'",
+                shown[i] + 1, board_colour(b, f->index, shown[i]));
+    static const char *const guides[BOARD_GUIDES]
+        = {"x", "x * log(x > 2 ? x : 2) / log(2)", "x**2"};
+    for (unsigned i = 0; f->panel->has_guides && i < BOARD_GUIDES; i++)
+        fprintf(out, ", \\\n    %s linewidth 1.1 dashtype (6,6) linecolor rgb '" COLOUR_FAINT "'",
+                guides[i]);
+    for (unsigned i = 0; b->joins_points && i < 2 * count; i++)
+        fprintf(out,
+                ", \\\n    $%s%u with lines linetype 1 linewidth %g dashtype %s linecolor rgb '%s'",
+                i % 2 == 0 ? "solid" : "dashed", shown[i / 2] + 1, weight,
+                i % 2 == 0 ? "solid" : "(4,5)", board_colour(b, f->index, shown[i / 2]));
+    pen_end_plot(f->sheet);
+}
+
+void facet_write(const struct facet *whole)
+{
+    struct facet f = *whole;
+    const struct board *b = f.board;
+    if (f.sheet->out == NULL)
+        return;
+    for (unsigned series = 0; series < b->series_count; series++)
+        if (has_band(&f, series)) {
+            write_band(&f, series, f.area.top + 0.2);
+            f.area.top += BAND_LINE;
+        }
+    write_axes(&f);
+    write_limits(&f);
+    for (unsigned series = 0; series < b->series_count; series++)
+        write_markers(&f, series);
+    for (const struct board_point *p = f.panel->overlay;
+         p < f.panel->overlay + f.panel->overlay_count; p++)
+        if (is_on_x(b, p->x) && ruler_holds(&f.y, p->y))
+            pen_point(f.sheet, x_of(&f, p->x), y_of(&f, p->y), p->style);
+    write_ends(&f);
+    write_plot(&f);
+}

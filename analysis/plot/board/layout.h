@@ -1,0 +1,37 @@
+/* The two forms of a board. `stretch` scales the room for the data: 1 is the usual one, and 0 the
+ * least one. The functions that write return the bottom, and only measure if the sheet does. */
+#ifndef CONCLAVE_PLOT_BOARD_LAYOUT_H
+#define CONCLAVE_PLOT_BOARD_LAYOUT_H
+
+#include "analysis/plot/board/pen.h"
+
+double rows_usual_width(const struct board *b);
+double rows_least_width(const struct board *b, const struct sheet *s);
+double rows_write(const struct board *b, const struct sheet *s, double top, double stretch);
+
+double curves_usual_width(const struct board *b);
+double curves_least_width(const struct board *b, const struct sheet *s);
+double curves_write(const struct board *b, const struct sheet *s, double top, double stretch);
+
+/* ---- The curves of one panel and facet: facet.c ---------------------------------------------- */
+
+struct facet {
+    const struct board *board;
+    const struct sheet *sheet;
+    const struct board_panel *panel;
+    unsigned index;
+    struct area area; /* between the axes, with the band for "no leader" */
+    struct ruler y;
+    bool names_x, names_y; /* the axis has its numbers */
+    bool names_curves;     /* else a key does */
+};
+
+/* The room that the texts right of the curves need. */
+double facet_end_width(const struct facet *f);
+double facet_least_height(const struct facet *f);
+/* Writes the values below an x axis from `left` to `right`. Returns their height. */
+double facet_write_x(const struct board *b, const struct sheet *s, double left, double right,
+                     double top);
+void facet_write(const struct facet *f);
+
+#endif

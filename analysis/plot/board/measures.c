@@ -1,0 +1,292 @@
+/* The panels of metrics. Their values are those of the tables of `compare`. */
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "analysis/compare/winner/flaws.h"
+#include "analysis/plot/board/reading.h"
+#include "analysis/plot/legend.h"
+#include "sim/observe/metric_aliases.h"
+#include "sim/observe/metric_traits.h"
+
+#define DOTS_MAX 200u     /* of a row */
+#define ALL_DOTS 3000u    /* of a panel */
+#define VISIBLE_BAND 0.02 /* of the highest value */
+
+/* Any other metric has its caption, and no gloss. */
+static const struct {
+    const char *metric, *title, *gloss;
+} headings[] = {
+    {"downtime.total", "Downtime", "time without a usable leader, per run"},
+    {"write_outage.total", "Write outage", "time without a successful write, per run"},
+    {"failover_time.mean", "Failover time", "from one leader to the next"},
+    {"availability", "Availability", "share of the time with a usable leader, with start-up"},
+    {"leader_moves", "Leader changes", "per run"},
+    {"messages_per_reelection", "Messages per re-election", "without heartbeats"},
+    {"messages_per_second", "Messages per second", "of all nodes"},
+    {"election_messages", "Election messages", "until all follow one leader"},
+    {"convergence_rounds", "Convergence rounds", "until all follow one leader"},
+    {"convergence_time", "Convergence time", "until all follow one leader"},
+};
+
+bool measure_read(const struct board_reading *r, uint32_t metric, struct points *p)
+{
+    const struct board_plan *plan = r->plan;
+    *p = (struct points){plan->runs, plan->x.count > 0 ? &plan->x : NULL,
+                         .objectives = plan->objectives, .facets = &plan->factors};
+    if (!points_read(r->database, p, metric, r->chart, r->failure))
+        return false;
+    if (!r->request->has_interval)
+        table_set_intervals(&p->table, INTERVAL_STANDARD);
+    return true;
+}
+
+static const char *system_words(struct chart *chart, const char *text)
+{
+    char words[WORDING_TEXT_MAX];
+    return chart_words(chart, "%s", wording_text(words, &chart->wording, text));
+}
+
+static void give_heading(struct chart *chart, struct board_panel *panel)
+{
+    panel->title = system_words(chart, caption_metric(panel->metric).text);
+    panel->gloss = "";
+    for (size_t i = 0; i < sizeof headings / sizeof *headings; i++)
+        if (strcmp(headings[i].metric, panel->metric->name) == 0) {
+            panel->title = system_words(chart, headings[i].title);
+            panel->gloss = system_words(chart, headings[i].gloss);
+        }
+    if (*panel->gloss == '\0' && caption_remark(panel->metric) != NULL)
+        chart_note(chart, "%s", system_words(chart, caption_remark(panel->metric)));
+}
+
+/* ---- Cells ----------------------------------------------------------------------------------- */
+
+static uint64_t count_open(const struct table_row *row)
+{
+    uint64_t open = 0;
+    for (size_t i = 0; i < row->count; i++)
+        open += row->values[i].open;
+    return open;
+}
+
+/* Under recurring faults, the end of a run often cuts off an ordinary outage. The footer counts
+ * such runs; a mean is marked only if most of its runs are among them. */
+static bool is_bound(const struct table *t, const struct table_row *row)
+{
+    return row->at_least && (t->kind != ESTIMATE_MEAN || 2 * count_open(row) > row->count);
+}
+
+static struct phrase value_words(const struct table *t, const struct table_row *row)
+{
+    const enum metric_unit unit = t->metric->unit;
+    struct table_row shown = *row;
+    shown.at_least = is_bound(t, row);
+    if (unit == UNIT_SECONDS || unit == UNIT_RATIO)
+        return table_figure_text(t, &shown);
+    return phrase_format("%s%s", shown.at_least ? "≥ " : "", flaws_number(row->estimate).text);
+}
+
+/* Evenly by rank, with both extremes. */
+static void take_dots(const struct board_reading *r, const struct table_row *row,
+                      struct board_cell *cell)
+{
+    struct arena *arena = &r->chart->arena;
+    const size_t most = (size_t) fmin(fmax(ALL_DOTS / board_cell_count(r->board), 20), DOTS_MAX);
+    double *dots = arena_array(arena, row->count, sizeof *dots);
+    for (size_t i = 0; i < row->count; i++)
+        dots[i] = row->values[i].value;
+    qsort(dots, row->count, sizeof *dots, seconds_ascending);
+    size_t count = row->count < most ? row->count : most;
+    if (dots[0] == dots[row->count - 1])
+        count = 1;
+    else if (count < row->count)
+        chart_note(r->chart, "A row shows %zu runs, evenly by rank, with both extremes.", most);
+    for (size_t i = 1; i < count; i++)
+        dots[i] = dots[(uint64_t) i * (row->count - 1) / (count - 1)];
+    cell->dots = dots;
+    cell->dot_count = (unsigned) count;
+}
+
+static void take_interval(const struct table *t, const struct table_row *row,
+                          struct board_cell *cell)
+{
+    const struct point_bar bar = points_bar(row);
+    /* Open values leave no upper end. The band is then that of the values as far as they went. */
+    const bool is_mirrored = t->interval == INTERVAL_STANDARD && row->count > 1 && isinf(bar.high);
+    const double high = is_mirrored ? 2 * row->estimate - bar.low : bar.high;
+    const bool is_known = isfinite(bar.low) && isfinite(high);
+    cell->low = is_known ? bar.low : row->estimate;
+    cell->high = is_known ? high : row->estimate;
+}
+
+static const char *absence_words(const struct points *p, size_t at)
+{
+    if (p->table.rows[at].runs == 0)
+        return "not stored";
+    const bool counts_losses = strcmp(p->table.metric->name, "lost_writes") == 0;
+    return counts_losses && p->caveats[at].unmeasured_losses ? "not measured" : "no value";
+}
+
+static struct board_cell cell_of(const struct board_reading *r, const struct points *p, size_t at)
+{
+    struct chart *chart = r->chart;
+    const struct table_row *row = &p->table.rows[at];
+    const struct limit limit = points_limit(p, at);
+    struct board_cell cell
+        = {CELL_ABSENT, NAN, NAN, NAN, .text = "", .detail = "", .sign = "", limit.value};
+    if (p->caveats[at].runs == 0)
+        return cell;
+    if (!isnan(limit.value))
+        cell.limit_style = legend_objective(chart, limit.text);
+    if (limit.result == OBJECTIVE_TOO_FEW_RUNS)
+        chart_note(chart, "Some variants have too few runs to judge %s.",
+                   metric_printed_name(p->table.metric->name));
+    if (!points_have_value(p, at)) {
+        const bool says_it_first = points_lack_leader(p, at) && r->board->panel_count == 0;
+        cell.state = points_lack_leader(p, at) ? CELL_NO_LEADER : CELL_EMPTY;
+        cell.text = says_it_first ? chart_words(chart, "never elects a leader")
+                                  : caveats_absence(chart, p->caveats[at], absence_words(p, at));
+        return cell;
+    }
+    cell.state = CELL_PLAIN;
+    cell.value = row->estimate;
+    cell.fails = limit.result == OBJECTIVE_FAIL;
+    const char *doubt = p->caveats[at].untested > p->caveats[at].never_led ? "†" : "";
+    cell.text = chart_words(chart, "%s%s%s", value_words(&p->table, row).text, doubt,
+                            cell.fails ? " FAIL" : "");
+    cell.sign = chart_words(chart, "%s%s", is_bound(&p->table, row) ? "≥" : "", doubt);
+    if (*doubt != '\0')
+        chart_caution(chart, "†: not fully tested");
+    take_interval(&p->table, row, &cell);
+    if (!r->board->has_curves)
+        take_dots(r, row, &cell);
+    const bool some_had_none = row->above_zero > 0 && row->above_zero < row->count;
+    if (some_had_none && metric_has_statistic(p->table.metric, STATISTIC_TOTAL))
+        cell.detail = chart_words(chart, "0 s in %zu of %zu", row->count - (size_t) row->above_zero,
+                                  row->count);
+    return cell;
+}
+
+/* A second leader serves where a safe cluster has an outage, so its time can look best. */
+static bool is_flattered(const struct board_reading *r, const struct board_panel *p, size_t at)
+{
+    const struct board *b = r->board;
+    const size_t stride = (size_t) b->facet_count * b->x_count;
+    const double sign = p->metric->less_is_better ? 1 : -1;
+    if (!r->caveats[at].split_brain || !cell_has_value(&p->cells[at]))
+        return false;
+    for (size_t rival = at % stride; rival < board_cell_count(b); rival += stride)
+        if (!r->caveats[rival].split_brain
+            && sign * p->cells[rival].value < sign * p->cells[at].value)
+            return false;
+    return metric_gains_from_split_brain(p->metric);
+}
+
+/* ---- Notes ----------------------------------------------------------------------------------- */
+
+static void note_rows(struct chart *chart, const struct table *t)
+{
+    chart_note(chart, "Dots: runs.");
+    if (t->kind == ESTIMATE_MEAN)
+        chart_note(chart, "Black lines and numbers: means of all runs.");
+    else
+        chart_note(chart, "Percentiles and maxima are those of all runs together.");
+}
+
+static void note_curves(const struct board_reading *r, const struct board_panel *p,
+                        const struct table *t)
+{
+    const struct board *b = r->board;
+    const char *marks = b->joins_points ? "Bands" : "Bars";
+    double highest = 0, widest = 0;
+    bool lacks_interval = false;
+    for (size_t i = 0; i < t->count; i++) {
+        highest = fmax(highest, p->cells[i].value);
+        widest = fmax(widest, p->cells[i].high - p->cells[i].low);
+        lacks_interval |= t->rows[i].count > 1 && !table_row_is_constant(&t->rows[i])
+                          && p->cells[i].low == p->cells[i].high;
+    }
+    const bool is_visible = widest > (t->metric->unit == UNIT_RATIO ? 0 : VISIBLE_BAND * highest);
+    if (widest > 0 && t->kind == ESTIMATE_MEAN)
+        chart_note(r->chart, "Points: means.");
+    if (is_visible && t->interval == INTERVAL_STANDARD)
+        chart_note(r->chart, "%s of means: 95\u00a0%% Student's t.", marks);
+    else if (is_visible)
+        chart_note(r->chart, "%s: 95\u00a0%% confidence intervals.", marks);
+    if (lacks_interval)
+        chart_note(r->chart, "Points with too few values have no interval.");
+    for (size_t i = 0; i < t->count; i++) {
+        if (p->cells[i].high > SCALE_BAR_SPAN * highest)
+            chart_note(r->chart, "An interval that reaches the edge continues beyond it.");
+        if (p->cells[i].fails)
+            chart_caution(r->chart, "Ring: the objective fails");
+        if (p->cells[i].state == CELL_FLATTERED)
+            chart_caution(r->chart,
+                          "Hollow: a good value, but with split brain, which hides outages");
+    }
+}
+
+static uint64_t count_unfinished_runs(const struct board_reading *r)
+{
+    uint64_t count = 0;
+    for (unsigned i = 0; i < r->plan->runs->count; i++)
+        count += r->places[i] != GROUP_NONE && r->scores[i]->of[SCORE_OPEN] > 0
+                 && !r->plan->runs->runs[i].never_led;
+    return count;
+}
+
+static void note_gaps(const struct board_reading *r, const struct board_panel *p,
+                      const struct points *points)
+{
+    struct chart *chart = r->chart;
+    const struct table *t = &points->table;
+    uint64_t runs = 0, open = 0, without = 0;
+    for (size_t i = 0; i < t->count; i++) {
+        if (p->cells[i].state == CELL_NO_LEADER)
+            continue;
+        runs += t->rows[i].runs;
+        open += t->of_elections ? t->rows[i].censored : 0;
+        without += t->of_elections && t->rows[i].count > 0 ? 0 : t->rows[i].runs - t->rows[i].count;
+        if (cell_has_value(&p->cells[i]) && is_bound(t, &t->rows[i]))
+            chart_caution(chart, "≥: a lower bound");
+    }
+    const bool sums_outages = metric_has_family(t->metric, FAMILY_DOWNTIME | FAMILY_WRITE_OUTAGE)
+                              && metric_has_statistic(t->metric, STATISTIC_TOTAL);
+    const uint64_t unfinished = sums_outages ? count_unfinished_runs(r) : 0;
+    if (unfinished > 0)
+        chart_caution(chart,
+                      chart_words(chart,
+                                  "%s of %s ended during an outage, so their time is a lower bound",
+                                  phrase_count(unfinished).text, phrase_counted(runs, "run").text));
+    if (open > 0)
+        chart_note(chart, "%s: %s did not end within a run.", p->title, phrase_count(open).text);
+    if (without > 0)
+        chart_caution(chart,
+                      chart_words(chart, "%s: no value in %s of %s", p->title,
+                                  phrase_count(without).text, phrase_counted(runs, "run").text));
+    points_remark_on_failovers(chart, points);
+}
+
+struct board_panel *measure_add(const struct board_reading *r, const struct points *p)
+{
+    struct board *b = r->board;
+    struct board_panel panel = {.metric = p->table.metric};
+    sim_assert(b->panel_count < BOARD_PANELS_MAX);
+    panel.cells = arena_array(&r->chart->arena, p->table.count, sizeof *panel.cells);
+    for (size_t i = 0; i < p->table.count; i++)
+        panel.cells[i] = cell_of(r, p, i);
+    for (size_t i = 0; i < p->table.count; i++)
+        if (is_flattered(r, &panel, i)) {
+            panel.cells[i].state = CELL_FLATTERED;
+            panel.cells[i].detail = "but split brain";
+        }
+    give_heading(r->chart, &panel);
+    if (b->has_curves)
+        note_curves(r, &panel, &p->table);
+    else
+        note_rows(r->chart, &p->table);
+    note_gaps(r, &panel, p);
+    b->panels[b->panel_count] = panel;
+    return &b->panels[b->panel_count++];
+}

@@ -1,0 +1,205 @@
+/* Chooses the panels of a board: the time without service, each failure that occurred, the metrics
+ * of the objectives, and then what else tells the variants apart. The user's metrics replace all
+ * but the failures. */
+#include <math.h>
+#include <string.h>
+
+#include "analysis/compare/facts.h"
+#include "analysis/plot/board/reading.h"
+
+#define FILLED_PANELS 3u /* further ones are only for failures and objectives */
+#define DIFFERENCE 1.5   /* a smaller ratio is not worth a panel */
+#define COUNT_MIN 2.0    /* smaller counts differ by that ratio too easily */
+
+struct span {
+    double least, most; /* of a metric's values; `least` is infinite if there is none */
+    bool lacks_leader;
+};
+
+static struct span span_of(const struct points *p)
+{
+    struct span span = {INFINITY, 0, false};
+    for (size_t i = 0; i < p->table.count; i++) {
+        span.lacks_leader |= points_lack_leader(p, i);
+        if (!points_have_value(p, i))
+            continue;
+        span.least = fmin(span.least, p->table.rows[i].estimate);
+        span.most = fmax(span.most, p->table.rows[i].estimate);
+    }
+    return span;
+}
+
+static uint32_t metric_of(const char *name)
+{
+    return metric_find(name, strlen(name));
+}
+
+/* ---- Whether a metric is worth a panel ------------------------------------------------------- */
+
+typedef bool panel_test(const struct board_reading *r, const struct points *p);
+
+static bool always(const struct board_reading *r, const struct points *p)
+{
+    (void) r;
+    (void) p;
+    return true;
+}
+
+static bool differs(const struct board_reading *r, const struct points *p)
+{
+    const struct span span = span_of(p);
+    const double floor = p->table.metric->unit == UNIT_SECONDS ? 0 : COUNT_MIN;
+    (void) r;
+    return span.most > 0 && span.most >= DIFFERENCE * fmax(span.least, floor);
+}
+
+static bool has_outages(const struct board_reading *r, const struct points *p)
+{
+    const struct span span = span_of(p);
+    if (span.most > 0 || span.lacks_leader)
+        return true;
+    if (isinf(span.least))
+        return false;
+    const bool is_of_writes = strcmp(p->table.metric->name, "write_outage.total") == 0;
+    chart_note(r->chart, "No run had %s.", is_of_writes ? "a write outage" : "any downtime");
+    return false;
+}
+
+/* With one outage in a run, its length is the first panel again. */
+static bool outages_repeat(const struct board_reading *r, const struct points *p)
+{
+    const struct board_panel *total = r->board->panels;
+    bool repeat
+        = r->board->panel_count > 0 && total->metric != NULL && total->metric->unit == UNIT_SECONDS;
+    for (size_t i = 0; repeat && i < p->table.count; i++)
+        repeat = total->cells[i].state == CELL_ABSENT
+                 || (points_have_value(p, i)
+                     && total->cells[i].value >= DIFFERENCE * p->table.rows[i].estimate);
+    return repeat;
+}
+
+/* An election that always takes as long needs only a sentence. */
+static bool election_differs(const struct board_reading *r, const struct points *p)
+{
+    const struct span span = span_of(p);
+    if (p->table.metric->unit != UNIT_SECONDS || span.most >= DIFFERENCE * span.least)
+        return true;
+    if (isinf(span.least))
+        return false;
+    const struct phrase least = phrase_seconds(span.least), most = phrase_seconds(span.most);
+    if (strcmp(least.text, most.text) == 0)
+        chart_note(r->chart, "The election takes %s.", least.text);
+    else
+        chart_note(r->chart, "The election takes %s to %s.", least.text, most.text);
+    return false;
+}
+
+/* ---- Adding ---------------------------------------------------------------------------------- */
+
+static unsigned count_metrics(const struct board *b)
+{
+    unsigned count = 0;
+    for (unsigned i = 0; i < b->panel_count; i++)
+        count += b->panels[i].metric != NULL;
+    return count;
+}
+
+static bool has_metric(const struct board *b, uint32_t metric)
+{
+    for (unsigned i = 0; i < b->panel_count; i++)
+        if (b->panels[i].metric == &metric_infos[metric])
+            return true;
+    return false;
+}
+
+/* False with r->failure. */
+static bool add_if(const struct board_reading *r, uint32_t metric, panel_test *test)
+{
+    struct points p;
+    const bool is_chosen = r->plan->metric_count == 0;
+    if (is_chosen && (has_metric(r->board, metric) || count_metrics(r->board) == PLOT_METRICS_MAX))
+        return true;
+    const bool good = measure_read(r, metric, &p);
+    if (good && test(r, &p))
+        measure_add(r, &p);
+    table_free(&p.table);
+    return good;
+}
+
+/* As in the table, the availability stands in for runs from before 0.7.0. */
+static const char *outage_metric(const struct contenders *all)
+{
+    for (size_t i = 0; i < all->count; i++)
+        if (all->all[i].sums.runs == 0)
+            return "availability";
+    return facts_prefer_write_outage(all) ? "write_outage.total" : "downtime.total";
+}
+
+static bool add_first(const struct board_reading *r)
+{
+    const struct contenders *all = r->plan->runs->contenders;
+    bool good = true;
+    for (unsigned i = 0; good && i < r->plan->metric_count; i++)
+        good = add_if(r, r->plan->metrics[i], always);
+    if (r->plan->metric_count > 0)
+        return good;
+    if (all->study.kind != STUDY_OF_ELECTION)
+        good = add_if(r, metric_of(outage_metric(all)), has_outages);
+    panel_test *test = all->study.kind == STUDY_OF_ELECTION ? election_differs : differs;
+    for (unsigned i = 0; good && i < all->study.costs.count; i++)
+        good = add_if(r, metric_of(all->study.costs.texts[i]), test);
+    return good;
+}
+
+/* The metrics of the objectives and of the overlay. */
+static bool add_wanted(const struct board_reading *r)
+{
+    const struct objective_verdicts *objectives = r->plan->objectives;
+    const struct overlay *overlay = r->request->overlay;
+    bool good = true;
+    for (uint32_t group = 0; group < r->plan->runs->groups->count; group++)
+        for (size_t i = 0; good && i < objectives[group].count; i++)
+            good = add_if(r, (uint32_t) (objectives[group].all[i].metric - metric_infos), always);
+    for (unsigned i = 0; good && overlay != NULL && i < overlay->count; i++) {
+        const char *name = overlay->points[i].cells[OVERLAY_METRIC].text;
+        if (name != NULL && metric_of(name) != UINT32_MAX)
+            good = add_if(r, metric_of(name), always);
+    }
+    return good;
+}
+
+/* The messages of a cluster that fails say little, unless the study is one of sizes. */
+static bool add_further(const struct board_reading *r, bool has_failures)
+{
+    const struct board *b = r->board;
+    const bool varies_size = factors_find(&r->plan->factors, "cluster.nodes") != NULL;
+    const char *const costs[] = {"leader_moves", "messages_per_reelection", "messages_per_second"};
+    const size_t cost_count = has_failures && !varies_size ? 1 : sizeof costs / sizeof *costs;
+    bool good = b->panel_count >= FILLED_PANELS
+                || add_if(r, metric_of("failover_time.mean"), outages_repeat);
+    const unsigned before = b->panel_count;
+    for (size_t i = 0; good && i < cost_count; i++)
+        if (b->panel_count == before && before < FILLED_PANELS)
+            good = add_if(r, metric_of(costs[i]), differs);
+    return good;
+}
+
+bool panels_choose(const struct board_reading *r)
+{
+    const struct board *b = r->board;
+    if (!add_first(r))
+        return false;
+    bool has_failures = false;
+    for (unsigned i = 0; i < board_cell_count(b); i++)
+        has_failures |= r->caveats[i].never_led > 0;
+    const unsigned before = b->panel_count;
+    failures_add(r);
+    has_failures |= b->panel_count > before;
+    if (r->plan->metric_count > 0)
+        return true;
+    const bool is_grid = b->has_curves && b->facet_count > 1;
+    const bool is_complete = is_grid || r->plan->runs->contenders->study.kind != STUDY_OF_OUTAGES;
+    if (!add_wanted(r) || (!is_complete && !add_further(r, has_failures)))
+        return false;
+    return count_metrics(b) > 0 || add_if(r, metric_of("messages_per_second"), always);
+}

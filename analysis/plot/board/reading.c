@@ -1,0 +1,347 @@
+#include "analysis/plot/board/reading.h"
+
+#include <limits.h>
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "analysis/plot/board/ruler.h"
+#include "analysis/plot/legend.h"
+#include "scenarios/language/text/ascii.h"
+#include "sim/observe/metric_traits.h"
+
+#define LOG_SPAN 20   /* positive values that span more than this factor get a logarithmic axis */
+#define SHADES_MAX 6u /* more shades of one colour cannot be told apart */
+
+/* ---- Series and facets ----------------------------------------------------------------------- */
+
+static const struct scores **find_scores(const struct plot_runs *runs, struct arena *arena)
+{
+    const struct contenders *groups = runs->contenders;
+    const struct scores **all
+        = (const struct scores **) arena_array(arena, runs->count, sizeof *all);
+    for (const struct contender *c = groups->all; c < groups->all + groups->count; c++)
+        for (const struct scores *own = c->runs; own < c->runs + c->run_count; own++) {
+            const struct plot_run *run = runs_find(runs, own->run);
+            if (run != NULL)
+                all[run - runs->runs] = own;
+        }
+    return all;
+}
+
+static void place_runs(struct board_reading *r)
+{
+    const struct board_plan *plan = r->plan;
+    const struct plot_runs *runs = plan->runs;
+    const struct points grid
+        = {runs, plan->x.count > 0 ? &plan->x : NULL, .facets = &plan->factors};
+    struct arena *arena = &r->chart->arena;
+    uint32_t *places = arena_array(arena, runs->count, sizeof *places);
+    struct caveats *caveats = arena_array(arena, board_cell_count(r->board), sizeof *caveats);
+    unsigned without = 0;
+    for (unsigned i = 0; i < runs->count; i++) {
+        places[i] = points_place(&grid, &runs->runs[i]);
+        if (places[i] != GROUP_NONE)
+            caveats_add(&caveats[places[i]], &runs->runs[i]);
+        without += grid.x != NULL && axis_find(grid.x, &runs->runs[i]) == grid.x->count;
+    }
+    if (without > 0)
+        chart_note(r->chart, "Left out: %s without %s.", phrase_counted(without, "run").text,
+                   plan->x.key);
+    r->places = places;
+    r->scores = find_scores(runs, arena);
+    r->caveats = caveats;
+}
+
+static const char *colour_of_series(const struct board_reading *r, unsigned series)
+{
+    const struct plot_runs *runs = r->plan->runs;
+    const unsigned look = legend_look_of_run(runs, runs->firsts[series]);
+    unsigned shades = 0;
+    for (unsigned i = 0; i < runs->series_count; i++)
+        shades += legend_look_of_run(runs, runs->firsts[i]) == look;
+    if (!r->board->has_curves || shades == 1) /* its name tells a row from the others */
+        return colour_of_look(look);
+    if (shades > SHADES_MAX)
+        return colour_of_look(legend_look(runs, series));
+    return chart_words(r->chart, "%s", legend_colour(runs, series).text);
+}
+
+static void name_series(const struct board_reading *r)
+{
+    struct board *b = r->board;
+    struct chart *chart = r->chart;
+    b->series = arena_array(&chart->arena, b->series_count, sizeof *b->series);
+    for (unsigned i = 0; i < b->series_count; i++) {
+        const char *name = names_of_series(chart, r->plan->runs, i);
+        const bool is_alone = b->has_curves && b->series_count == 1 && chart->own_label_count == 0;
+        b->series[i] = (struct board_series){
+            is_alone ? "" : arena_format(&chart->arena, "%s", name), colour_of_series(r, i)};
+    }
+    const bool has_heading = chart->legend_heading != NULL && *chart->legend_heading != '\0';
+    b->series_heading = has_heading ? chart->legend_heading : NULL;
+    chart->legend_heading = NULL;
+}
+
+/* If the facets differ in their algorithm, and no key has the colours, each takes its own. */
+static void name_facets(const struct board_reading *r)
+{
+    struct board *b = r->board;
+    const struct factors *f = &r->plan->factors;
+    struct arena *arena = &r->chart->arena;
+    b->facets = arena_array(arena, b->facet_count, sizeof *b->facets);
+    bool has_designs = false;
+    for (const struct factor *one = f->all; one < f->all + f->count; one++)
+        if (one->role == FACTOR_PANEL) {
+            b->facet_columns = one->count;
+            has_designs |= factor_is_design(one);
+        }
+    if (b->facet_columns > 4 || factors_count(f, FACTOR_PANEL) < 2)
+        b->facet_columns = b->facet_count;
+    for (unsigned i = 0; i < b->facet_count; i++)
+        b->facets[i].heading
+            = names_own_or_given(r->chart, factors_level_name(f, FACTOR_PANEL, i, arena));
+    if (!has_designs || (b->has_curves && b->series_count > 1))
+        return;
+    for (unsigned i = 0; i < board_cell_count(b); i++)
+        if (r->caveats[i].runs > 0)
+            b->facets[i / b->x_count % b->facet_count].colour
+                = colour_of_look(legend_look_of_run(r->plan->runs, r->caveats[i].run));
+}
+
+/* The subtitle has this, but an empty title removes it. */
+static void note_runs(const struct board_reading *r)
+{
+    unsigned least = UINT_MAX, most = 0;
+    for (const struct caveats *c = r->caveats; c < r->caveats + board_cell_count(r->board); c++) {
+        least = c->runs > 0 && c->runs < least ? c->runs : least;
+        most = c->runs > most ? c->runs : most;
+    }
+    chart_note(r->chart, "%s%s per %s.", least < most ? phrase_format("%u to ", least).text : "",
+               phrase_counted(most, "run").text, r->board->has_curves ? "point" : "row");
+}
+
+static bool has_room(const struct board_reading *r)
+{
+    const struct board *b = r->board;
+    if (!b->has_curves || b->series_count <= CHART_LOOKS)
+        return true;
+    return failure_set_user(r->failure,
+                            "one plot shows at most %u curves, but there are %u; choose variants "
+                            "with --variant NAME, which can be repeated, or use a heatmap for two "
+                            "varied parameters",
+                            CHART_LOOKS, b->series_count);
+}
+
+static bool is_empty(const struct board *b)
+{
+    for (const struct board_panel *p = b->panels; p < b->panels + b->panel_count; p++)
+        for (unsigned i = 0; i < board_cell_count(b); i++)
+            if (p->cells[i].state != CELL_ABSENT && p->cells[i].state != CELL_EMPTY)
+                return false;
+    return true;
+}
+
+/* ---- Scales ---------------------------------------------------------------------------------- */
+
+static bool is_wide(const struct extent *e)
+{
+    return e->least > 0 && e->most > LOG_SPAN * e->least;
+}
+
+static bool has_guides(const struct board_reading *r, const struct board_panel *p)
+{
+    const struct board_plan *plan = r->plan;
+    const bool counts_messages
+        = metric_traits_of(p->metric).subject == ABOUT_MESSAGES && p->metric->unit == UNIT_COUNT;
+    const bool is_over_size = r->board->has_curves && strcmp(plan->x.key, "cluster.nodes") == 0;
+    const bool is_subject = plan->metric_count > 0 || p == r->board->panels;
+    const bool shows_growth = counts_messages && is_over_size && is_subject;
+    return plan->has_guides || (shows_growth && plan->y_log != LOG_NO);
+}
+
+/* Whether the user's range or overlay has a 0 for this axis, so that it must stay linear. */
+static bool needs_zero(const struct plot_request *request, enum overlay_column axis)
+{
+    const struct overlay *overlay = request->overlay;
+    bool needs
+        = axis == OVERLAY_X && request->x_range != NULL && strtod(request->x_range, NULL) == 0;
+    for (unsigned i = 0; axis == OVERLAY_Y && i < request->y_range_count; i++)
+        needs |= strtod(request->y_ranges[i], NULL) == 0;
+    for (unsigned i = 0; overlay != NULL && i < overlay->count; i++)
+        needs |= strtod(overlay->points[i].cells[axis].text, NULL) == 0;
+    return needs;
+}
+
+static void choose_scale(const struct board_reading *r, struct board_panel *p)
+{
+    const struct board *b = r->board;
+    const struct extent e = ruler_extent(b, p, 0, b->facet_count);
+    const enum chart_log wish = b->has_curves ? r->plan->y_log : r->plan->x_log;
+    p->has_guides = has_guides(r, p);
+    const bool shows_growth = p->has_guides && e.least > 0;
+    const bool has_zero = needs_zero(r->request, b->has_curves ? OVERLAY_Y : OVERLAY_X);
+    if (wish == LOG_AUTOMATIC)
+        p->is_logarithmic = (is_wide(&e) || shows_growth) && !has_zero;
+    else
+        p->is_logarithmic = wish == LOG_YES && e.positive > 0;
+    if (p->is_logarithmic && e.positive < e.count)
+        chart_note(r->chart, "%s: the logarithmic axis leaves out %s of 0.", p->title,
+                   phrase_counted(e.count - e.positive, "value").text);
+}
+
+/* A fault that is shorter than the timeout deposes nobody. 0: the variants have no common one. */
+static double timeout_on_x(const struct board_plan *plan)
+{
+    const struct contenders *all = plan->runs->contenders;
+    const char *last = strrchr(plan->x.key, '.');
+    const double timeout = all->all->traits.failure_timeout;
+    if (!starts_with(plan->x.key, "faults.") || strcmp(last, ".for") != 0
+        || plan->x.kind != VALUES_DURATIONS)
+        return 0;
+    for (size_t i = 0; i < all->count; i++)
+        if (all->all[i].traits.failure_timeout != timeout)
+            return 0;
+    return timeout > plan->x.at[0] && timeout < plan->x.at[plan->x.count - 1] ? timeout : 0;
+}
+
+/* A power of x is a straight line only if both axes are logarithmic. */
+static void make_x_axis(const struct board_reading *r)
+{
+    struct board *b = r->board;
+    const struct board_plan *plan = r->plan;
+    const struct extent e = axis_extent(&plan->x);
+    bool is_logarithmic = is_wide(&e);
+    for (unsigned i = 0; i < b->panel_count; i++)
+        is_logarithmic |= b->panels[i].is_logarithmic && e.least > 0;
+    const enum chart_log usual
+        = is_logarithmic && !needs_zero(r->request, OVERLAY_X) ? LOG_YES : LOG_NO;
+    b->x = axis_to_scale(&plan->x, r->chart, plan->x_log != LOG_AUTOMATIC ? plan->x_log : usual);
+    if (b->panels->has_guides)
+        b->x.label = "Number of nodes n";
+    if (b->x.logarithmic)
+        b->x.label = chart_words(r->chart, "%s, log\u00a0scale", b->x.label);
+    b->timeout = timeout_on_x(plan) * b->x.factor;
+    if (b->timeout > 0)
+        chart_note(r->chart, "Dotted line: the timeout.");
+}
+
+/* ---- The user's ranges, overlay and labels --------------------------------------------------- */
+
+static struct chart_axis axis_of_values(const struct board_panel *p)
+{
+    const enum metric_unit unit = p->metric->unit;
+    return (struct chart_axis){
+        .logarithmic = p->is_logarithmic, .unit = unit, .factor = unit == UNIT_RATIO ? 100 : 1};
+}
+
+static struct chart_axis axis_of_rows(const struct board_reading *r)
+{
+    const struct board *b = r->board;
+    struct chart_axis axis = chart_names(board_cell_count(b), true);
+    for (unsigned at = 0; at < board_cell_count(b); at++) {
+        const unsigned facet = at / b->series_count, series = at % b->series_count;
+        if (board_cell(b, b->panels, facet, series, 0)->state != CELL_ABSENT)
+            chart_mark(r->chart, &axis, axis.mark_count + 1, b->series[series].name);
+    }
+    return axis;
+}
+
+static void take_wishes(const struct board_reading *r, const struct chart_panel *wished,
+                        struct board_panel *p)
+{
+    struct board *b = r->board;
+    const struct chart_axis *values = b->has_curves ? &wished->y : &wished->x;
+    if (b->has_curves ? r->request->y_range_count > 0 : r->request->x_range != NULL)
+        p->range = (struct board_range){values->from / values->factor, values->to / values->factor};
+    p->overlay = arena_array(&r->chart->arena, wished->dot_count, sizeof *p->overlay);
+    p->overlay_count = wished->dot_count;
+    for (unsigned i = 0; i < wished->dot_count; i++) {
+        const struct chart_dot *dot = &wished->dots[i];
+        p->overlay[i] = (struct board_point){dot->x, dot->y, dot->style};
+        *(b->has_curves ? &p->overlay[i].y : &p->overlay[i].x) /= values->factor;
+    }
+    if (!b->has_curves || wished->x.kind != MARKS_ROUND)
+        return;
+    const bool is_given = r->request->x_range != NULL;
+    b->x.from = is_given ? wished->x.from : fmin(b->x.from, wished->x.from);
+    b->x.to = is_given ? wished->x.to : fmax(b->x.to, wished->x.to);
+    b->x.kind = MARKS_ROUND;
+}
+
+/* wishes_apply() reads them into the axes of ordinary panels, so each metric gets one for now. */
+static bool apply_wishes(const struct board_reading *r)
+{
+    struct board *b = r->board;
+    struct chart *chart = r->chart;
+    const struct plot_request *request = r->request;
+    struct board_panel *of_metrics[BOARD_PANELS_MAX];
+    unsigned count = 0;
+    for (struct board_panel *p = b->panels; p < b->panels + b->panel_count; p++) {
+        if (p->metric == NULL)
+            continue;
+        struct chart_panel *wished = chart_panel(chart);
+        wished->metric = p->metric->name;
+        wished->x = b->has_curves ? b->x : axis_of_values(p);
+        wished->y = b->has_curves ? axis_of_values(p) : axis_of_rows(r);
+        if (b->has_curves && request->y_label_count > 0) {
+            p->title = request->y_labels[count % request->y_label_count];
+            p->gloss = "";
+        }
+        of_metrics[count++] = p;
+    }
+    const bool good = wishes_apply(chart, request, r->failure);
+    for (unsigned i = 0; good && i < count; i++)
+        take_wishes(r, &chart->panels[i], of_metrics[i]);
+    chart->panel_count = 0;
+    if (request->x_label != NULL)
+        b->x.label = request->x_label;
+    if (!b->has_curves && request->y_label_count > 0)
+        b->series_heading = request->y_labels[0];
+    return good;
+}
+
+/* ---- The whole ------------------------------------------------------------------------------- */
+
+bool board_read(struct database *database, struct board_plan *plan,
+                const struct plot_request *request, struct chart *chart, struct failure *failure)
+{
+    struct board *b = arena_array(&chart->arena, 1, sizeof *b);
+    struct board_reading r = {database, plan, request, chart, failure, .board = b};
+    b->has_curves = plan->x.count > 0;
+    if (b->has_curves && plan->x_log == LOG_YES && plan->x.kind >= VALUES_RANGES)
+        return failure_set_user(failure,
+                                "the values of %s are no numbers, so their axis cannot be "
+                                "logarithmic; use --log y or none",
+                                plan->x.key);
+    plan_group(plan, chart);
+    b->series_count = plan->runs->series_count;
+    b->facet_count = factors_levels(&plan->factors, FACTOR_PANEL);
+    b->x_count = b->has_curves ? plan->x.count : 1;
+    b->joins_points = plan->x.kind != VALUES_NAMES;
+    b->no_leader = chart_words(chart, "no leader");
+    if (!has_room(&r))
+        return false;
+    place_runs(&r);
+    if (request->title != NULL && *request->title == '\0')
+        note_runs(&r);
+    name_series(&r);
+    name_facets(&r);
+    if (!panels_choose(&r))
+        return false;
+    if (plan->metric_count == 0 && is_empty(b))
+        return chart_empty(chart, "no run has a headline metric");
+    for (struct board_panel *p = b->panels; p < b->panels + b->panel_count; p++)
+        if (p->metric != NULL)
+            choose_scale(&r, p);
+    if (b->has_curves)
+        make_x_axis(&r);
+    if (!apply_wishes(&r))
+        return false;
+    struct chart_panel *panel = chart_panel(chart);
+    panel->board = b;
+    panel->height = 0;
+    chart->script = "";
+    chart->wide = b->panel_count > 1 || b->facet_count > 1;
+    return true;
+}

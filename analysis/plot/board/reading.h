@@ -1,0 +1,38 @@
+/* Makes a board from the runs of a database. */
+#ifndef CONCLAVE_PLOT_BOARD_READING_H
+#define CONCLAVE_PLOT_BOARD_READING_H
+
+#include "analysis/plot/board/board.h"
+#include "analysis/plot/board/plan.h"
+
+/* Gives the chart its only panel, which is the board, and its notes. False: *failure says why. */
+bool board_read(struct database *database, struct board_plan *plan,
+                const struct plot_request *request, struct chart *chart, struct failure *failure);
+
+/* ---- Its parts ------------------------------------------------------------------------------- */
+
+struct board_reading {
+    struct database *database;
+    const struct board_plan *plan;
+    const struct plot_request *request;
+    struct chart *chart;
+    struct failure *failure;
+    struct board *board;
+    const uint32_t *places;        /* the cell of each of the plan's runs; or GROUP_NONE */
+    const struct scores **scores;  /* of each of these runs */
+    const struct caveats *caveats; /* of each cell */
+};
+
+/* panels.c: chooses the panels, and notes what needs none. False with r->failure. */
+bool panels_choose(const struct board_reading *r);
+
+/* measures.c: reads a metric. Call table_free() in any case. False with r->failure. */
+bool measure_read(const struct board_reading *r, uint32_t metric, struct points *p);
+/* Appends the panel of such points, with its notes. */
+struct board_panel *measure_add(const struct board_reading *r, const struct points *p);
+
+/* failures.c: appends a panel for each kind of failure that occurred. The first panel must be
+ * there, if the board gets one for a metric. */
+void failures_add(const struct board_reading *r);
+
+#endif

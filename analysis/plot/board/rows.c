@@ -1,0 +1,409 @@
+/* Lays a board out as rows: the names at the left, and as many panels beside them as fit. Further
+ * panels repeat the rows below. */
+#include <math.h>
+#include <string.h>
+
+#include "analysis/plot/board/layout.h"
+
+#define PANEL_GAP 1.5
+#define WORD_GAP 0.6
+#define PIE_ROOM 1.5
+#define AXIS_MIN 9.0    /* "but split brain" has room */
+#define AXIS_SPARE 8.0  /* the first axis is so much longer if the board chooses its width */
+#define NAME_SHARE 0.33 /* of the sheet; longer names get more lines */
+#define NAME_WIDTH 17.0
+#define FEW_ROWS 6u   /* so many get more room */
+#define MANY_ROWS 12u /* more have their numbers at the top, too */
+#define CROWD 0.02    /* of the axis: nearer dots spread across their row */
+
+struct column { /* of a panel */
+    const struct board_panel *panel;
+    double before, after; /* the widths of the texts on both sides of its axis */
+    double left, width;
+};
+
+struct table_part { /* the panels that stand side by side */
+    const struct board *board;
+    const struct sheet *sheet;
+    struct column columns[BOARD_PANELS_MAX];
+    unsigned count;
+    double names;   /* their width */
+    double pitch;   /* of the rows */
+    unsigned rows;  /* of the whole board */
+    bool is_shaded; /* the names have different colours */
+};
+
+/* ---- Widths ---------------------------------------------------------------------------------- */
+
+static const char *heading_of(const struct board *b, unsigned facet)
+{
+    if (*b->facets[facet].heading == '\0' && b->series_heading != NULL)
+        return b->series_heading;
+    return b->facets[facet].heading;
+}
+
+static unsigned name_type(const struct board *b)
+{
+    return *heading_of(b, 0) == '\0' ? TYPE_BOLD : TYPE_LEFT;
+}
+
+static double names_width(const struct board *b, const struct sheet *s)
+{
+    double width = 0;
+    for (unsigned i = 0; i < b->series_count; i++)
+        width = fmax(width, pen_width(s, b->series[i].name, name_type(b)));
+    return fmin(width, fmin(NAME_SHARE * s->width, NAME_WIDTH));
+}
+
+/* With its least width. */
+static struct column column_of(const struct board *b, const struct sheet *s,
+                               const struct board_panel *p)
+{
+    struct column c = {.panel = p};
+    for (const struct board_cell *cell = p->cells; cell < p->cells + board_cell_count(b); cell++) {
+        if (cell->state == CELL_ABSENT || (p->metric != NULL && !cell_has_value(cell)))
+            continue;
+        const bool is_bold = cell->fails || (p->metric == NULL && cell->value > 0);
+        c.before = fmax(c.before, pen_width(s, cell->text, is_bold ? TYPE_BOLD : 0) + WORD_GAP);
+        if (cell->state != CELL_FLATTERED)
+            c.after = fmax(c.after, pen_width(s, cell->detail, TYPE_LEFT));
+    }
+    if (p->metric != NULL) {
+        c.after = fmax(c.after + WORD_GAP, 1.6); /* the last number of the axis overhangs */
+        c.width = c.before + AXIS_MIN + c.after;
+    } else {
+        c.width = fmax(PIE_ROOM + c.before + c.after, pen_width(s, p->title, TYPE_BOLD));
+        c.width = fmax(c.width, pen_width(s, p->gloss, TYPE_LEFT) / 3 + 2);
+    }
+    return c;
+}
+
+double rows_least_width(const struct board *b, const struct sheet *s)
+{
+    double widest = 0;
+    for (unsigned i = 0; i < b->panel_count; i++)
+        widest = fmax(widest, column_of(b, s, &b->panels[i]).width);
+    return 2 * SHEET_EDGE + names_width(b, s) + 1 + widest;
+}
+
+double rows_usual_width(const struct board *b)
+{
+    const struct sheet s = {.width = NAME_WIDTH / NAME_SHARE};
+    double width = 2 * SHEET_EDGE + names_width(b, &s) + 1 - PANEL_GAP + AXIS_SPARE;
+    for (unsigned i = 0; i < b->panel_count; i++)
+        width += column_of(b, &s, &b->panels[i]).width + PANEL_GAP;
+    return width;
+}
+
+/* Takes the panels from `first` on that fit. The first axis gets most of the spare room. */
+static void fill_part(struct table_part *t, unsigned first)
+{
+    const double left = SHEET_EDGE + t->names + 1;
+    double spare = t->sheet->width - SHEET_EDGE - left + PANEL_GAP, claims = 0;
+    for (t->count = 0; first + t->count < t->board->panel_count; t->count++) {
+        const struct column c = column_of(t->board, t->sheet, &t->board->panels[first + t->count]);
+        if (t->count > 0 && c.width + PANEL_GAP > spare)
+            break;
+        t->columns[t->count] = c;
+        spare -= c.width + PANEL_GAP;
+    }
+    double claim[BOARD_PANELS_MAX];
+    for (unsigned i = 0; i < t->count; i++) {
+        claim[i] = t->columns[i].panel->metric == NULL ? 0.5 : i == 0 ? 3 : 2;
+        claims += claim[i];
+    }
+    for (struct column *c = t->columns; c < t->columns + t->count; c++) {
+        c->width += spare * claim[c - t->columns] / claims;
+        c->left = c == t->columns ? left : c[-1].left + c[-1].width + PANEL_GAP;
+    }
+}
+
+/* ---- Heights --------------------------------------------------------------------------------- */
+
+/* Failures that stand alone leave out the blocks in which they did not occur. */
+static bool has_block(const struct table_part *t, unsigned facet)
+{
+    for (unsigned i = 0; i < t->count; i++)
+        if (board_shows_facet(t->board, t->columns[i].panel, facet))
+            return true;
+    return false;
+}
+
+static double heading_height(const struct table_part *t, unsigned facet)
+{
+    const double text = pen_paragraph_height(t->sheet, t->sheet->width - 2 * SHEET_EDGE,
+                                             heading_of(t->board, facet), TYPE_BOLD);
+    return text > 0 ? text + pen_space(t->sheet, 0.45) : 0;
+}
+
+struct row { /* all zero: before the first one */
+    unsigned facet, series, number;
+    bool begins_block;
+    double top, bottom; /* from the top of the first block */
+};
+
+/* Moves on to the next row of a variant that exists. False: there is none. */
+static bool next_row(const struct table_part *t, struct row *row)
+{
+    const struct board *b = t->board;
+    const unsigned first = row->number == 0 ? 0 : row->facet * b->series_count + row->series + 1;
+    for (unsigned at = first; at < b->facet_count * b->series_count; at++) {
+        const unsigned facet = at / b->series_count, series = at % b->series_count;
+        if (board_cell(b, b->panels, facet, series, 0)->state == CELL_ABSENT)
+            continue;
+        const bool begins_block = row->number == 0 || facet != row->facet;
+        if (begins_block && !has_block(t, facet))
+            continue;
+        double top = row->bottom;
+        if (begins_block)
+            top += heading_height(t, facet) + (row->number > 0 ? pen_space(t->sheet, 0.4) : 0);
+        const double name
+            = pen_paragraph_height(t->sheet, t->names, b->series[series].name, name_type(b));
+        const double height = fmax(t->pitch, name + pen_space(t->sheet, 0.2));
+        *row = (struct row){facet, series, row->number + 1, begins_block, top, top + height};
+        return true;
+    }
+    return false;
+}
+
+/* A terminal has no line between two lines. */
+static double middle_of(const struct table_part *t, const struct row *row)
+{
+    return t->sheet->cells ? row->top + SHEET_LINE / 2 : (row->top + row->bottom) / 2;
+}
+
+/* ---- Drawing --------------------------------------------------------------------------------- */
+
+static void write_names(const struct table_part *t, double top)
+{
+    const struct board *b = t->board;
+    const struct sheet *s = t->sheet;
+    for (struct row row = {0}; next_row(t, &row);) {
+        const struct board_series *series = &b->series[row.series];
+        const double heading = row.begins_block ? heading_height(t, row.facet) : 0;
+        const double y = top + row.top - heading;
+        if (heading > 0) {
+            pen_rule(s, (struct area){SHEET_EDGE, y, s->width - SHEET_EDGE, y}, COLOUR_FAINT);
+            (void) pen_paragraph(s, SHEET_EDGE, y + pen_space(s, 0.35), s->width - 2 * SHEET_EDGE,
+                                 heading_of(b, row.facet), COLOUR_INK, TYPE_BOLD);
+        }
+        const double height = pen_paragraph_height(s, t->names, series->name, name_type(b));
+        (void) pen_paragraph(s, SHEET_EDGE, top + (row.top + row.bottom - height) / 2, t->names,
+                             series->name, t->is_shaded ? series->colour : COLOUR_INK,
+                             name_type(b));
+    }
+}
+
+static void write_failure(const struct table_part *t, const struct column *c, double top)
+{
+    const struct sheet *s = t->sheet;
+    for (struct row row = {0}; next_row(t, &row);) {
+        const struct board_cell *cell = board_cell(t->board, c->panel, row.facet, row.series, 0);
+        const double y = top + middle_of(t, &row), x = c->left + PIE_ROOM;
+        if (cell->value > 0) {
+            pen_pie(s, c->left + 0.55, y, cell->value,
+                    board_colour(t->board, row.facet, row.series));
+            pen_text(s, x, y, cell->text, COLOUR_ALARM, TYPE_BOLD);
+            pen_text(s, x + c->before, y, cell->detail, COLOUR_INK, TYPE_LEFT);
+        } else {
+            pen_text(s, x, y, cell->text, COLOUR_FAINT, TYPE_LEFT);
+        }
+    }
+}
+
+struct row_axis {
+    const struct board_panel *panel;
+    struct area area;
+    struct ruler ruler;
+};
+
+static double x_of(const struct row_axis *a, double value)
+{
+    return a->area.left + ruler_place(&a->ruler, value) * (a->area.right - a->area.left);
+}
+
+static bool have_room(const struct sheet *s, const struct row_axis *a)
+{
+    for (const struct tick *t = a->ruler.ticks + 1; t < a->ruler.ticks + a->ruler.count; t++) {
+        const double texts = pen_width(s, t->label.text, 0) + pen_width(s, t[-1].label.text, 0);
+        if (x_of(a, t->at) - x_of(a, t[-1].at) < texts / 2 + 0.8)
+            return false;
+    }
+    return true;
+}
+
+static double half_height(const struct table_part *t)
+{
+    return fmin(0.32 * t->pitch, 0.9);
+}
+
+/* The texts of a row, and the marks that are no data. */
+static void write_row(const struct table_part *t, const struct row_axis *a, const struct row *row)
+{
+    const struct sheet *s = t->sheet;
+    const struct board_cell *cell = board_cell(t->board, a->panel, row->facet, row->series, 0);
+    const double left = a->area.left, y = a->area.top + middle_of(t, row), half = half_height(t);
+    const double top = a->area.top + row->top, bottom = a->area.top + row->bottom;
+    const char *colour = cell->state == CELL_PLAIN ? COLOUR_INK : COLOUR_FAINT;
+    pen_text(s, left - WORD_GAP, y, cell->text, cell->fails ? COLOUR_ALARM : colour,
+             TYPE_RIGHT | (cell->fails ? TYPE_BOLD : 0));
+    if (cell->state == CELL_FLATTERED) {
+        pen_text(s, left, y, cell->detail, COLOUR_ALARM, TYPE_BOLD);
+        return;
+    }
+    pen_text(s, a->area.right + WORD_GAP, y, cell->detail, COLOUR_QUIET, TYPE_LEFT);
+    for (unsigned i = 0; i < a->ruler.count; i++) {
+        const double x = x_of(a, a->ruler.ticks[i].at);
+        pen_rule(s, (struct area){x, top, x, bottom}, COLOUR_GRID);
+    }
+    if (a->ruler.from == 0 && cell->value > 0)
+        pen_box(
+            s, (struct area){left, y - half, x_of(a, ruler_clip(&a->ruler, cell->value)), y + half},
+            colour_mix(board_colour(t->board, row->facet, row->series), PEN_PALE).text);
+    if (ruler_holds(&a->ruler, cell->limit))
+        pen_line(s, (struct area){x_of(a, cell->limit), top, x_of(a, cell->limit), bottom},
+                 cell->limit_style);
+    for (const struct board_point *p = a->panel->overlay;
+         p < a->panel->overlay + a->panel->overlay_count; p++)
+        if (p->y == row->number && ruler_holds(&a->ruler, p->x))
+            pen_point(s, x_of(a, p->x), y, p->style);
+}
+
+/* From -0.5 to 0.5. A dot stays in the middle of its row unless it has neighbours. */
+static double spread_of(const struct ruler *r, const struct board_cell *cell, unsigned dot)
+{
+    const double own = ruler_place(r, cell->dots[dot]);
+    const unsigned enough = 12;
+    unsigned near = 0;
+    for (unsigned i = dot > enough ? dot - enough : 0; i <= dot + enough && i < cell->dot_count;
+         i++)
+        near += i != dot && fabs(ruler_place(r, cell->dots[i]) - own) < CROWD;
+    return (fmod(0.618034 * dot, 1) - 0.5) * pow(fmin((double) near / enough, 1), 0.6);
+}
+
+static void write_data(const struct table_part *t, const struct row_axis *a)
+{
+    FILE *out = t->sheet->out;
+    const double half = t->sheet->cells ? 0 : half_height(t);
+    fprintf(out, "# %s: value, place, size, colour\n$dots << END_OF_DATA\n",
+            a->panel->metric->name);
+    for (struct row row = {0}; next_row(t, &row);) {
+        const struct board_cell *cell = board_cell(t->board, a->panel, row.facet, row.series, 0);
+        const bool is_alone = cell->dot_count == 1;
+        for (unsigned i = 0; cell->state == CELL_PLAIN && i < cell->dot_count; i++)
+            fprintf(out, "%.9g %.2f %.2f 0x%s%s\n", cell->dots[i],
+                    middle_of(t, &row) + 1.7 * half * spread_of(&a->ruler, cell, i),
+                    is_alone ? 0.8 : 0.42, is_alone ? "00" : "70",
+                    board_colour(t->board, row.facet, row.series) + 1);
+    }
+    fputs("END_OF_DATA\n$means << END_OF_DATA\n", out);
+    for (struct row row = {0}; next_row(t, &row);) {
+        const struct board_cell *cell = board_cell(t->board, a->panel, row.facet, row.series, 0);
+        if (cell->state == CELL_PLAIN)
+            fprintf(out, "%.9g %.2f\n", cell->value, middle_of(t, &row));
+    }
+    fputs("END_OF_DATA\n", out);
+    pen_begin_plot(t->sheet, a->area, &a->ruler,
+                   &(struct ruler){.from = a->area.bottom - a->area.top});
+    if (t->sheet->cells)
+        fputs(", $dots with points pointtype '.', $means with points pointtype '|'", out);
+    else
+        fprintf(out,
+                ", $dots using 1:2:($3 * dot):4 with points pointtype 7 pointsize variable "
+                "linewidth 0.1 linecolor rgb variable, \\\n"
+                "    $means using 1:($2 - %.2f):(0):(%.2f) with vectors nohead linewidth 1.6 "
+                "dashtype solid "
+                "linecolor rgb '" COLOUR_INK "'",
+                half + 0.08, 2 * half + 0.16);
+    pen_end_plot(t->sheet);
+}
+
+static void write_metric(const struct table_part *t, const struct column *c, double top,
+                         double bottom)
+{
+    const struct board *b = t->board;
+    const struct sheet *s = t->sheet;
+    const struct extent extent = ruler_extent(b, c->panel, 0, b->facet_count);
+    struct row_axis a
+        = {c->panel, .area = {c->left + c->before, top, c->left + c->width - c->after, bottom}};
+    unsigned steps = 5;
+    do
+        a.ruler = ruler_make(c->panel, &extent, steps--);
+    while (steps >= 2 && !have_room(s, &a));
+    const double heading_end = SHEET_EDGE + pen_width(s, heading_of(b, 0), TYPE_BOLD) + 1;
+    const bool repeats_numbers
+        = t->rows > MANY_ROWS && heading_height(t, 0) > 0 && heading_end < a.area.left;
+    for (unsigned i = 0; extent.count > 0 && i < a.ruler.count; i++) {
+        const struct tick *tick = &a.ruler.ticks[i];
+        const double x = x_of(&a, tick->at), y = pen_space(s, 0.3) + SHEET_LINE / 2;
+        pen_text(s, x, bottom + y, tick->label.text, COLOUR_QUIET, TYPE_CENTRE);
+        if (repeats_numbers)
+            pen_text(s, x, top + y, tick->label.text, COLOUR_QUIET, TYPE_CENTRE);
+    }
+    for (struct row row = {0}; next_row(t, &row);) {
+        const struct board_cell *cell = board_cell(b, c->panel, row.facet, row.series, 0);
+        const bool is_alarm = cell->state == CELL_NO_LEADER && c->panel == b->panels;
+        if (cell_has_value(cell))
+            write_row(t, &a, &row);
+        else
+            pen_text(s, c->left, top + middle_of(t, &row), cell->text,
+                     is_alarm ? COLOUR_ALARM : COLOUR_FAINT, is_alarm ? TYPE_BOLD : TYPE_LEFT);
+    }
+    write_data(t, &a);
+}
+
+static const char *remark_on(const struct table_part *t, const struct board_panel *p)
+{
+    for (unsigned facet = 0; p->metric == NULL && facet < t->board->facet_count; facet++)
+        if (!has_block(t, facet))
+            return "none in other cases";
+    return p->is_logarithmic ? "log scale" : "";
+}
+
+static double write_part(const struct table_part *t, double top)
+{
+    const struct sheet *s = t->sheet;
+    double headings = 0, label = 0;
+    bool has_axis = false;
+    for (const struct column *c = t->columns; c < t->columns + t->count; c++)
+        headings = fmax(headings,
+                        pen_heading(s, c->left, top, c->width, c->panel, remark_on(t, c->panel)));
+    top += headings + pen_space(s, 0.4);
+    struct row last = {0};
+    while (next_row(t, &last))
+        continue;
+    const double bottom = top + last.bottom, numbers = pen_space(s, 0.3) + SHEET_LINE;
+    if (s->out != NULL)
+        write_names(t, top);
+    for (const struct column *c = t->columns; c < t->columns + t->count; c++) {
+        if (c->panel->metric == NULL) {
+            write_failure(t, c, top);
+            continue;
+        }
+        has_axis = true;
+        if (s->out != NULL)
+            write_metric(t, c, top, bottom);
+        label = fmax(label, pen_paragraph(s, c->left + c->width / 2, bottom + numbers, c->width,
+                                          t->board->x.label, COLOUR_QUIET, TYPE_CENTRE));
+    }
+    return bottom + (has_axis ? numbers + label : 0);
+}
+
+double rows_write(const struct board *b, const struct sheet *s, double top, double stretch)
+{
+    struct table_part t = {b, s, .names = names_width(b, s)};
+    for (unsigned i = 0; i < board_cell_count(b); i++)
+        t.rows += b->panels->cells[i].state != CELL_ABSENT;
+    for (unsigned i = 0; i < b->series_count; i++)
+        t.is_shaded |= strcmp(b->series[i].colour, b->series->colour) != 0;
+    const double air = t.rows <= FEW_ROWS ? 1.1 : 0.3;
+    t.pitch = SHEET_LINE + (s->cells ? 0 : stretch * air);
+    if (b->facet_count > 1)
+        top += pen_paragraph(s, SHEET_EDGE, top, s->width - 2 * SHEET_EDGE, b->series_heading,
+                             COLOUR_QUIET, TYPE_LEFT);
+    for (unsigned first = 0; first < b->panel_count; first += t.count) {
+        fill_part(&t, first);
+        top = write_part(&t, top + (first > 0 ? pen_space(s, 1) : 0));
+    }
+    return top;
+}

@@ -1,0 +1,153 @@
+#include "analysis/plot/board/ruler.h"
+
+#include <math.h>
+
+#define SLACK 1e-9 /* for the rounding of a value that lies on a tick */
+
+static void add_cell(struct extent *e, const struct board *b, const struct board_cell *cell)
+{
+    extent_add(e, cell->limit, NAN, NAN);
+    if (b->has_curves) {
+        extent_add(e, cell->value, NAN, cell->high);
+    } else if (cell->state == CELL_PLAIN) {
+        extent_add(e, cell->value, NAN, NAN);
+        for (unsigned i = 0; i < cell->dot_count; i++)
+            extent_add(e, cell->dots[i], NAN, NAN);
+    }
+}
+
+struct extent ruler_extent(const struct board *b, const struct board_panel *p, unsigned first,
+                           unsigned count)
+{
+    struct extent e = {0};
+    for (unsigned facet = first; facet < first + count && facet < b->facet_count; facet++)
+        for (unsigned series = 0; series < b->series_count; series++)
+            for (unsigned x = 0; x < b->x_count; x++)
+                add_cell(&e, b, board_cell(b, p, facet, series, x));
+    for (unsigned i = 0; i < p->overlay_count; i++)
+        extent_add(&e, b->has_curves ? p->overlay[i].y : p->overlay[i].x, NAN, NAN);
+    for (unsigned x = 0; p->has_guides && x < b->x_count; x++)
+        for (unsigned guide = 0; guide < BOARD_GUIDES; guide++)
+            extent_add(&e, board_guide(guide, b->x.marks[x].at), NAN, NAN);
+    return e;
+}
+
+/* `like` chooses the unit, so that the ticks of a linear scale share one. */
+static void add_tick(struct ruler *r, enum metric_unit unit, double at, double like)
+{
+    const struct caption_unit u = caption_unit(unit, like);
+    const char *space = unit == UNIT_SECONDS ? " " : "";
+    if (r->count < RULER_TICKS_MAX)
+        r->ticks[r->count++]
+            = (struct tick){at, at == 0 ? phrase_format("0")
+                                        : phrase_format("%.9g%s%s", at * u.factor, space, u.name)};
+}
+
+/* The step whose multiples enclose the values most tightly; of two such steps, the smaller one. */
+static double linear_step(double low, double high, unsigned steps, bool is_share)
+{
+    const double digits[] = {1, 2, is_share ? 2.5 : 3, 5};
+    const int power = (int) floor(log10((high - low) / steps));
+    double best = high - low, least_span = INFINITY;
+    for (int exponent = power; exponent <= power + 2; exponent++)
+        for (size_t i = 0; i < sizeof digits / sizeof *digits; i++) {
+            const double step = digits[i] * pow(10, exponent);
+            const double count = ceil(high / step - SLACK) - floor(low / step + SLACK);
+            if (count <= steps && count * step < least_span * (1 - SLACK)) {
+                best = step;
+                least_span = count * step;
+            }
+        }
+    return best;
+}
+
+static struct ruler linear(enum metric_unit unit, double low, double high, unsigned steps)
+{
+    const double step = linear_step(low, high, steps, unit == UNIT_RATIO);
+    const double first = floor(low / step + SLACK), last = ceil(high / step - SLACK);
+    struct ruler r = {first * step, .to = last * step};
+    for (unsigned i = 0; i <= (unsigned) (last - first); i++)
+        add_tick(&r, unit, (first + i) * step, r.to);
+    return r;
+}
+
+/* The ticks of a logarithmic scale, from the densest to the sparsest. */
+static const struct pattern {
+    double digits[3];
+    int count, decades;
+} patterns[] = {{{1, 2, 5}, 3, 1}, {{1, 3}, 2, 1}, {{1}, 1, 1}, {{1}, 1, 2},
+                {{1}, 1, 3},       {{1}, 1, 6},    {{1}, 1, 15}};
+#define PATTERNS (sizeof patterns / sizeof *patterns)
+#define LEAST_EXPONENT (-30)
+
+static double tick_of(const struct pattern *p, int index)
+{
+    const int exponent = LEAST_EXPONENT + index / p->count * p->decades;
+    return p->digits[index % p->count] * pow(10, exponent);
+}
+
+static struct ruler logarithmic(enum metric_unit unit, double low, double high, unsigned steps)
+{
+    const struct pattern *p = patterns;
+    int first, last;
+    for (;; p++) {
+        for (first = 0; tick_of(p, first + 1) <= low * (1 + SLACK);)
+            first++;
+        for (last = first + 1; tick_of(p, last) < high * (1 - SLACK);)
+            last++;
+        if (last - first <= (int) steps || p + 1 == patterns + PATTERNS)
+            break;
+    }
+    struct ruler r = {tick_of(p, first), tick_of(p, last), .is_logarithmic = true};
+    for (int i = first; i <= last; i++)
+        add_tick(&r, unit, tick_of(p, i), tick_of(p, i) * (1 + SLACK));
+    return r;
+}
+
+static struct ruler within(enum metric_unit unit, const struct board_panel *p, unsigned steps)
+{
+    const struct board_range range = p->range;
+    const bool has_decades = p->is_logarithmic && range.to >= 5 * range.from;
+    const struct ruler around = has_decades ? logarithmic(unit, range.from, range.to, steps + 1)
+                                            : linear(unit, range.from, range.to, steps + 1);
+    struct ruler r = {range.from, range.to, .is_logarithmic = p->is_logarithmic};
+    for (unsigned i = 0; i < around.count; i++)
+        if (ruler_holds(&r, around.ticks[i].at))
+            r.ticks[r.count++] = around.ticks[i];
+    return r;
+}
+
+struct ruler ruler_make(const struct board_panel *p, const struct extent *e, unsigned steps)
+{
+    const enum metric_unit unit = p->metric != NULL ? p->metric->unit : UNIT_RATIO;
+    steps = steps < 2 ? 2 : steps;
+    if (p->range.to > 0)
+        return within(unit, p, steps);
+    if (p->metric == NULL)
+        return linear(unit, 0, e->high > 0 ? e->high : 1, steps);
+    /* The wide interval of a few runs must not squeeze the curves. */
+    const double high = fmin(e->high, SCALE_BAR_SPAN * e->most);
+    if (p->is_logarithmic && e->positive > 0)
+        return logarithmic(unit, e->least_positive, high, steps);
+    if (unit == UNIT_RATIO)
+        return linear(unit, e->least < 1 - 1e-7 ? e->least : 0.99, 1, steps);
+    return linear(unit, 0, high > 0 ? high : 1, steps);
+}
+
+double ruler_place(const struct ruler *r, double value)
+{
+    if (r->is_logarithmic)
+        return log(value / r->from) / log(r->to / r->from);
+    return (value - r->from) / (r->to - r->from);
+}
+
+bool ruler_holds(const struct ruler *r, double value)
+{
+    const double place = ruler_place(r, value);
+    return place > -1e-6 && place < 1 + 1e-6;
+}
+
+double ruler_clip(const struct ruler *r, double value)
+{
+    return fmin(fmax(value, r->from), r->to);
+}

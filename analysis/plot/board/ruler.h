@@ -1,0 +1,30 @@
+/* The scale of a board's values. Its first and last tick enclose the data. */
+#ifndef CONCLAVE_PLOT_BOARD_RULER_H
+#define CONCLAVE_PLOT_BOARD_RULER_H
+
+#include "analysis/plot/board/board.h"
+#include "analysis/plot/scale.h"
+
+#define RULER_TICKS_MAX 12u
+
+struct ruler {
+    double from, to;
+    bool is_logarithmic;
+    struct tick ticks[RULER_TICKS_MAX];
+    unsigned count;
+};
+
+/* All that a panel draws in `count` facets from `first` on. */
+struct extent ruler_extent(const struct board *b, const struct board_panel *p, unsigned first,
+                           unsigned count);
+/* Has at most `steps` steps, but at least two. A linear one begins at 0, unless the metric is a
+ * share. The panel's own range replaces the extent. */
+struct ruler ruler_make(const struct board_panel *p, const struct extent *e, unsigned steps);
+
+/* 0 at `from`, and 1 at `to`. */
+double ruler_place(const struct ruler *r, double value);
+bool ruler_holds(const struct ruler *r, double value);
+/* The nearest value that it holds. */
+double ruler_clip(const struct ruler *r, double value);
+
+#endif
