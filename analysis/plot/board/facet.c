@@ -4,7 +4,8 @@
 
 #include "analysis/plot/board/layout.h"
 
-#define ENDS_MAX 8u     /* with more curves, the ends have no texts */
+#define ENDS_MAX 8u /* with more curves, the ends have no texts */
+#define FEW_POINTS 12u
 #define END_GAP 1.0     /* from the axes to these texts */
 #define BAND_LINE 1.7   /* for each series without a leader */
 #define NUMBER_LINES 2u /* below the x axis; a number that finds no room is left out */
@@ -259,7 +260,6 @@ static void write_band(const struct facet *f, unsigned series, double y)
 
 /* ---- Axes ------------------------------------------------------------------------------------ */
 
-/* The user's range or overlay has round numbers in place of the varied values. */
 static void choose_x_ticks(const struct board *b, double length, struct ticks *ticks)
 {
     if (b->x.kind == MARKS_ROUND) {
@@ -350,7 +350,8 @@ static double marker_size(const struct facet *f, unsigned series, unsigned x)
     for (unsigned other = series + 1; other < f->board->series_count; other++)
         covers += f->board->joins_points && is_drawn(f, other, x)
                   && fabs(y_of(f, cell_at(f, other, x)->value) - y) < COVERING;
-    return (f->board->facet_count > 1 ? 0.72 : 0.85) * (1 + 0.22 * fmin(covers, 3));
+    const bool is_crowded = f->board->facet_count > 1 || f->board->x_count > FEW_POINTS;
+    return (is_crowded ? 0.7 : 0.85) * (1 + 0.22 * fmin(covers, 3));
 }
 
 static void write_markers(const struct facet *f, unsigned series)

@@ -9,8 +9,9 @@
 #include "sim/observe/metric_aliases.h"
 #include "sim/observe/metric_traits.h"
 
-#define DOTS_MAX 200u     /* of a row */
-#define ALL_DOTS 3000u    /* of a panel */
+#define DOTS_MAX 200u  /* of a row */
+#define ALL_DOTS 3000u /* of a panel */
+#define OPEN_SHARE 0.1
 #define VISIBLE_BAND 0.02 /* of the highest value */
 
 /* Any other metric has its caption, and no gloss. */
@@ -62,19 +63,25 @@ static void give_heading(struct chart *chart, struct board_panel *panel)
 
 /* ---- Cells ----------------------------------------------------------------------------------- */
 
-static uint64_t count_open(const struct table_row *row)
+/* Of the row's elections, or else of its runs. */
+static uint64_t count_open(const struct table *t, const struct table_row *row)
 {
     uint64_t open = 0;
     for (size_t i = 0; i < row->count; i++)
         open += row->values[i].open;
-    return open;
+    return t->of_elections ? row->censored : open;
 }
 
-/* Under recurring faults, the end of a run often cuts off an ordinary outage. The footer counts
- * such runs; a mean is marked only if most of its runs are among them. */
+/* Under recurring faults, the end of a run cuts off a few ordinary outages, which the footer
+ * counts. They make a value a bound only if they are more than a tenth of the values above it. */
 static bool is_bound(const struct table *t, const struct table_row *row)
 {
-    return row->at_least && (t->kind != ESTIMATE_MEAN || 2 * count_open(row) > row->count);
+    double above = t->kind == ESTIMATE_MEAN ? 0.5 : 0;
+    if (t->kind == ESTIMATE_QUANTILE)
+        above = 1 - metric_share(t->metric);
+    const double all = (double) (t->of_elections ? row->sample_count : row->count);
+    const double open = (double) count_open(t, row);
+    return row->at_least && (open == 0 || open > OPEN_SHARE * above * all);
 }
 
 static struct phrase value_words(const struct table *t, const struct table_row *row)
@@ -246,7 +253,7 @@ static void note_gaps(const struct board_reading *r, const struct board_panel *p
         if (p->cells[i].state == CELL_NO_LEADER)
             continue;
         runs += t->rows[i].runs;
-        open += t->of_elections ? t->rows[i].censored : 0;
+        open += count_open(t, &t->rows[i]);
         without += t->of_elections && t->rows[i].count > 0 ? 0 : t->rows[i].runs - t->rows[i].count;
         if (cell_has_value(&p->cells[i]) && is_bound(t, &t->rows[i]))
             chart_caution(chart, "≥: a lower bound");
@@ -259,7 +266,7 @@ static void note_gaps(const struct board_reading *r, const struct board_panel *p
                       chart_words(chart,
                                   "%s of %s ended during an outage, so their time is a lower bound",
                                   phrase_count(unfinished).text, phrase_counted(runs, "run").text));
-    if (open > 0)
+    if (open > 0 && unfinished == 0)
         chart_note(chart, "%s: %s did not end within a run.", p->title, phrase_count(open).text);
     if (without > 0)
         chart_caution(chart,

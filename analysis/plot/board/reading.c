@@ -10,8 +10,10 @@
 #include "scenarios/language/text/ascii.h"
 #include "sim/observe/metric_traits.h"
 
-#define LOG_SPAN 20   /* positive values that span more than this factor get a logarithmic axis */
-#define SHADES_MAX 6u /* more shades of one colour cannot be told apart */
+#define LOG_SPAN 20 /* positive values that span more than this factor get a logarithmic axis */
+#define LABELLED_MAX 12u /* more values of x get round numbers instead */
+#define NEUTRAL_LOOK 4u  /* none of the three usual algorithms has it */
+#define SHADES_MAX 6u    /* more shades of one colour cannot be told apart */
 
 /* ---- Series and facets ----------------------------------------------------------------------- */
 
@@ -64,6 +66,10 @@ static const char *colour_of_series(const struct board_reading *r, unsigned seri
         return colour_of_look(look);
     if (shades > SHADES_MAX)
         return colour_of_look(legend_look(runs, series));
+    const struct factor *design = factors_find(&r->plan->factors, "algorithm");
+    if (design != NULL && design->role != FACTOR_SERIES) /* each curve has several algorithms */
+        return chart_words(r->chart, "%s",
+                           colour_shade(NEUTRAL_LOOK, series, runs->series_count).text);
     return chart_words(r->chart, "%s", legend_colour(runs, series).text);
 }
 
@@ -217,6 +223,8 @@ static void make_x_axis(const struct board_reading *r)
     const enum chart_log usual
         = is_logarithmic && !needs_zero(r->request, OVERLAY_X) ? LOG_YES : LOG_NO;
     b->x = axis_to_scale(&plan->x, r->chart, plan->x_log != LOG_AUTOMATIC ? plan->x_log : usual);
+    if (b->x.kind == MARKS_VALUES && b->x_count > LABELLED_MAX)
+        b->x.kind = MARKS_ROUND;
     if (b->panels->has_guides)
         b->x.label = "Number of nodes n";
     if (b->x.logarithmic)
