@@ -119,11 +119,6 @@ struct chart_panel *chart_panel(struct chart *chart)
     return panel;
 }
 
-unsigned chart_facets(const struct chart *chart)
-{
-    return chart->facet_columns > 0 ? chart->row_length : 1;
-}
-
 void chart_add_tag(struct chart *chart, struct chart_panel *panel, struct chart_tag tag)
 {
     ARRAY_APPEND(&chart->arena, panel->tags, panel->tag_count, tag);

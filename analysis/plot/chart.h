@@ -16,11 +16,9 @@
 #include "scenarios/language/text/wording.h"
 #include "sim/metrics.h"
 
-#define CHART_COLOURS 8u     /* of style.gp */
-#define CHART_LOOKS 24u      /* beyond its colours, style.gp combines them with other shapes */
-#define CHART_FACETS_MAX 16u /* panels of one metric */
-#define CHART_PANELS_MAX 96u
-#define CHART_BAND 0.24 /* the share of an axis that its band takes */
+#define CHART_COLOURS 8u /* of style.gp */
+#define CHART_LOOKS 24u  /* beyond its colours, style.gp combines them with other shapes */
+#define CHART_PANELS_MAX 6u
 
 struct chart_mark {
     double at;
@@ -46,16 +44,13 @@ struct chart_axis {
     enum metric_unit unit; /* of an axis with numbers, for the user's ranges and points */
     double factor;         /* from the base unit to places on the axis */
     const char *unit_name; /* follows each number; or NULL */
-    int band; /* 1: the top has a band for failures instead of numbers; -1: the bottom */
-    const char *band_text;
 };
 
 enum tag_place {
     TAG_ABOVE,
     TAG_ON,     /* x NAN: in the middle of the panel */
     TAG_BESIDE, /* at the right if there is room */
-    TAG_LEFT,
-    TAG_MARGIN /* right of the panel, with a marker; an infinite y means the band */
+    TAG_LEFT
 };
 
 /* A short text that belongs to a place. */
@@ -70,7 +65,6 @@ struct chart_tag {
 struct chart_dot {
     double x, y;
     const char *style; /* in gnuplot's words */
-    bool in_band;
 };
 
 /* Half of an error bar: from the estimate to one end of its interval. */
@@ -80,9 +74,8 @@ struct chart_bar {
 
 /* The script runs once for each panel. Lengths are in em, the size of the font. */
 struct chart_panel {
-    size_t begin;            /* of its part of the program */
-    const char *heading;     /* or NULL */
-    const char *row_heading; /* at the right, for its whole row of panels; or NULL */
+    size_t begin;        /* of its part of the program */
+    const char *heading; /* or NULL */
     struct chart_axis x, y;
     double height, least_height, least_width; /* between the axes */
     double right;                             /* room for what the script draws there */
@@ -140,10 +133,6 @@ struct chart {
     /* If each panel shows another metric: that of the open panel. The CSV then has a column
      * `metric`, and the panels can stand side by side. Otherwise NULL. */
     const struct metric_info *panel_metric;
-    unsigned row_length; /* so many panels share the names or the label of a y axis; or 0 */
-    /* If not 0, each `row_length` panels are the facets of one metric. They share both axes, and
-     * stand in so many columns. */
-    unsigned facet_columns;
     const struct strips *strips; /* of a plot over time; or NULL */
     bool limits_legend;          /* unless its height is given, the panel grows with the legend */
     bool wide;                   /* it is made for a screen or a whole page, not for one column */
@@ -182,8 +171,6 @@ void chart_move_cautions(struct chart *chart);
 
 /* Begins a panel of the usual height, before its numbers and blocks are written. */
 struct chart_panel *chart_panel(struct chart *chart);
-/* The number of successive panels that show the same metric on the same axes. */
-unsigned chart_facets(const struct chart *chart);
 /* Adds a tag at a point, unless the text is empty or the point has no place. */
 void chart_tag(struct chart *chart, struct chart_panel *panel, double x, double y,
                const char *text);

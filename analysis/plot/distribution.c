@@ -202,16 +202,8 @@ static void write_rows(const struct sample_plot *d)
     struct spread_row rows[SPREAD_ROWS_MAX];
     for (unsigned i = 0; i < spread_row_count(d->chart, d->runs); i++) {
         const struct lengths *s = &d->samples[i];
-        const struct caveats caveats = caveats_of_series(d->runs, i);
-        rows[i] = (struct spread_row){s->ranking.sorted,
-                                      s->count,
-                                      lengths_at(s, 0.5).value,
-                                      {.value = NAN},
+        rows[i] = (struct spread_row){s->ranking.sorted, s->count, lengths_at(s, 0.5).value,
                                       .text = summary(d, i, true)};
-        if (s->open > 0 || caveats_never_led(caveats))
-            rows[i].problem = &colours[COLOUR_OUTAGE];
-        else if (caveats.split_brain || caveats.late_writes)
-            rows[i].problem = &colours[COLOUR_SPLIT_BRAIN];
     }
     (void) spread_write(d->chart, d->runs, rows, &d->x, d->subject->style);
 }

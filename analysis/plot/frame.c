@@ -6,9 +6,8 @@
 #include "analysis/plot/colours.h"
 #include "sim/assert.h"
 
-#define PANEL_WIDTH 22.0  /* panels stand side by side if each gets so much */
-#define SHARED_WIDTH 10.5 /* the same for panels that share their names, without these */
-#define COLUMNS_MAX 8u    /* of the legend */
+#define PANEL_WIDTH 22.0 /* panels stand side by side if each gets so much */
+#define COLUMNS_MAX 8u   /* of the legend */
 #define NOTE_LINES 10u
 #define TITLE_SIZE 1.2
 #define NARROW_TITLE_SIZE 1.08
@@ -185,43 +184,18 @@ double frame_footer(const struct sheet *s, const struct chart *chart, double top
 
 /* ---- The whole ------------------------------------------------------------------------------- */
 
-/* The legend stands above facets, and below other panels. Both return their height. */
-static double write_above(const struct sheet *s, const struct chart *chart)
-{
-    const double height = frame_heading(s, chart);
-    if (chart->facet_columns == 0)
-        return height;
-    return height + write_legend(s, chart, height) + sheet_gap(s);
-}
-
+/* Returns the height of the legend and the footer. */
 static double write_below(const struct sheet *s, const struct chart *chart, double top)
 {
-    const double height
-        = sheet_gap(s)
-          + (chart->facet_columns > 0 ? 0 : write_legend(s, chart, top + sheet_gap(s)));
+    const double height = sheet_gap(s) + write_legend(s, chart, top + sheet_gap(s));
     return height + frame_footer(s, chart, top + height);
-}
-
-/* The panels that stand in one line if there is room. */
-static unsigned row_length(const struct chart *chart)
-{
-    return chart->row_length > 0 ? chart->row_length : chart->panel_count;
 }
 
 static unsigned count_columns(const struct frame *f)
 {
-    const struct chart *chart = f->chart;
-    if (chart->facet_columns > 0)
-        return chart->facet_columns;
-    const bool has_names = chart->panels->y.kind == MARKS_NAMES;
-    const struct panel_box whole
-        = {.width = f->sheet.width, .name_room = f->sheet.width, .inner = 10};
-    double fit = f->sheet.width / PANEL_WIDTH;
-    if (chart->row_length > 0)
-        fit = (f->sheet.width - panel_left(&f->sheet, chart->panels, &whole))
-              / (SHARED_WIDTH + (has_names ? 0 : 4.5));
-    const double lines = ceil(row_length(chart) / fmax(floor(fit), 1));
-    return chart->panel_metric == NULL ? 1 : (unsigned) ceil(row_length(chart) / lines);
+    const double count = f->chart->panel_count;
+    const double lines = ceil(count / fmax(floor(f->sheet.width / PANEL_WIDTH), 1));
+    return f->chart->panel_metric == NULL ? 1 : (unsigned) ceil(count / lines);
 }
 
 /* Sets the margins, and returns what they leave for each panel between its axes. Panels above each
@@ -251,7 +225,7 @@ static double align_panels(struct frame *f, unsigned columns)
 static double place_panels(struct frame *f, unsigned columns)
 {
     const struct chart *chart = f->chart;
-    double bottom = write_above(&f->sheet, chart);
+    double bottom = frame_heading(&f->sheet, chart);
     (void) align_panels(f, columns); /* the margins depend on the widths that this finds */
     const double across = align_panels(f, columns);
     f->lacks_width = 0;
@@ -263,22 +237,8 @@ static double place_panels(struct frame *f, unsigned columns)
         f->lacks_width = fmax(f->lacks_width,
                               columns * (panel_least_width(&f->sheet, &chart->panels[i]) - across));
     }
-    for (unsigned i = 0; i < chart->panel_count; i += chart_facets(chart)) {
-        const struct panel_box *last = &f->boxes[i + chart_facets(chart) - 1];
-        f->boxes[i].facets_bottom = last->y + last->top + last->inner;
-    }
     f->legend_top = bottom;
     return bottom + write_below(&f->sheet, chart, bottom);
-}
-
-static void share_axes(const struct chart *chart, unsigned facet, struct panel_box *box)
-{
-    const unsigned count = chart_facets(chart), columns = chart->facet_columns;
-    box->facet_rows = (count + columns - 1) / columns;
-    box->hides_left = facet > 0;
-    box->hides_y_marks = box->column > 0;
-    box->hides_x_marks = facet + columns < count;
-    box->hides_x_label = facet + 1 < count;
 }
 
 struct frame frame_make(const struct chart *chart, struct sheet sheet)
@@ -290,15 +250,9 @@ struct frame frame_make(const struct chart *chart, struct sheet sheet)
     unsigned rows = 0;
     double least = 0, inner = 0;
     for (unsigned i = 0; i < chart->panel_count; i++) {
-        const unsigned column = i % row_length(chart) % columns;
-        const bool shares = chart->row_length > 0, is_last = column + 1 == columns;
-        f.boxes[i] = (struct panel_box){.width = sheet.width / columns,
-                                        .name_room = sheet.width / (shares ? 1 : columns),
-                                        .column = column,
-                                        .hides_left = shares && column > 0,
-                                        .hides_right = shares && !is_last};
-        if (chart->facet_columns > 0)
-            share_axes(chart, i % chart_facets(chart), &f.boxes[i]);
+        const unsigned column = i % columns;
+        f.boxes[i] = (struct panel_box){
+            .width = sheet.width / columns, .name_room = sheet.width / columns, .column = column};
         rows += column == 0;
         least = fmax(least, panel_least_height(&sheet, &chart->panels[i], f.boxes[i].name_room));
         inner = fmax(inner, fmax(least, chart->panels[i].height));
@@ -330,6 +284,6 @@ void frame_write(const struct frame *frame)
         if (frame->chart->shades[look] != NULL)
             fprintf(frame->sheet.out, "set linetype %u linecolor rgb '%s'\n", look + 1,
                     frame->chart->shades[look]);
-    (void) write_above(&frame->sheet, frame->chart);
+    (void) frame_heading(&frame->sheet, frame->chart);
     (void) write_below(&frame->sheet, frame->chart, frame->legend_top);
 }

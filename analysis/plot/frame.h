@@ -28,11 +28,6 @@ struct panel_box {
     double inner;                    /* the height between the margins */
     double name_room;                /* the width of which the names of rows may take a share */
     unsigned column;
-    bool hides_left, hides_right; /* a neighbour shows the names on this side */
-    /* Facets show their axes only at the left and the bottom, and each label once. */
-    bool hides_x_marks, hides_y_marks, hides_x_label;
-    unsigned facet_rows;  /* of its metric; 0: it is no facet */
-    double facets_bottom; /* where the lowest y axis of its metric ends */
 };
 
 /* The left margin that the panel needs. Reads `width` and `inner`. */

@@ -181,7 +181,6 @@ bool names_check_labels(struct chart *chart, const struct plot_runs *runs, struc
 
 /* ---- Entries and looks ----------------------------------------------------------------------- */
 
-#define SHORT_NAME 8.0 /* em */
 #define UNDRAWN_MAX 8u /* further series without a value are only counted */
 
 const char *legend_text(struct chart *chart, const struct plot_runs *runs, unsigned series,
@@ -192,14 +191,6 @@ const char *legend_text(struct chart *chart, const struct plot_runs *runs, unsig
     if (*caveats != '\0' && (remark == NULL || strcmp(remark, caveats) != 0))
         name = chart_words(chart, "%s (%s)", name, caveats);
     return remark == NULL ? name : chart_words(chart, "%s: %s", name, remark);
-}
-
-bool legend_names_are_short(struct chart *chart, const struct plot_runs *runs)
-{
-    bool are_short = runs->series_count <= CHART_COLOURS;
-    for (unsigned i = 0; are_short && i < runs->series_count; i++)
-        are_short = !letters_wrap(names_of_series(chart, runs, i), SHORT_NAME, 1, false).cut;
-    return are_short;
 }
 
 unsigned legend_look_of_run(const struct plot_runs *runs, const struct plot_run *run)

@@ -31,8 +31,6 @@ struct legend_entry { /* of a series */
  * NULL. */
 const char *legend_text(struct chart *chart, const struct plot_runs *runs, unsigned series,
                         const char *remark);
-/* Whether the names have room beside their curves. */
-bool legend_names_are_short(struct chart *chart, const struct plot_runs *runs);
 
 /* The look of the run's algorithm. */
 unsigned legend_look_of_run(const struct plot_runs *runs, const struct plot_run *run);

@@ -28,20 +28,13 @@ static double width_of(const struct sheet *s, const char *text)
 
 static double clipped_place(const struct chart_axis *axis, double value)
 {
-    return fmin(fmax(ticks_place(axis, value), (axis->band < 0) * CHART_BAND),
-                1 - (axis->band > 0) * CHART_BAND);
+    return fmin(fmax(ticks_place(axis, value), 0), 1);
 }
 
 /* The user's ranges can leave a place out. */
 static bool is_on(const struct chart_axis *axis, double value)
 {
     return fabs(ticks_place(axis, value) - clipped_place(axis, value)) < 1e-9;
-}
-
-/* `depth` is 0 at the band's inner edge, and 1 at the panel's edge. */
-static double band_place(const struct chart_panel *p, double depth)
-{
-    return 0.5 + p->y.band * (0.5 - CHART_BAND * (1 - depth));
 }
 
 /* ---- Names ----------------------------------------------------------------------------------- */
@@ -90,10 +83,7 @@ double panel_least_height(const struct sheet *s, const struct chart_panel *p, do
 {
     if (p->board != NULL)
         return board_height(p->board, s);
-    double least = 0;
-    for (unsigned i = 0; i < p->tag_count; i++)
-        least += p->tags[i].place == TAG_MARGIN ? SHEET_LINE : 0;
-    least = fmax(least, p->y.band != 0 ? 2.2 / CHART_BAND : p->least_height);
+    double least = p->least_height;
     for (unsigned i = 0; p->y.kind == MARKS_NAMES && i < p->y.mark_count; i++) {
         const unsigned lines = row_name(s, p->y.marks[i].text, width).count
                                + row_name(s, p->y.marks[i].remark, width).count;
@@ -126,45 +116,6 @@ static void write_leader_line(const struct sheet *s, double x, double from, doub
             sheet_place(s, x, from).text, sheet_place(s, x, to).text);
 }
 
-/* The names of curves keep the order of their ends, and move apart as little as they must. Returns
- * the width that they need. */
-static double write_margin(const struct sheet *s, const struct chart_panel *p,
-                           const struct panel_box *box)
-{
-    struct {
-        const struct chart_tag *tag;
-        double y;
-    } all[CHART_COLOURS] = {0};
-    unsigned count = 0;
-    double width = 0, limit = box->inner;
-    for (unsigned i = 0; i < p->tag_count && count < CHART_COLOURS && !box->hides_right; i++) {
-        const struct chart_tag *tag = &p->tags[i];
-        if (tag->place != TAG_MARGIN)
-            continue;
-        const double y = (1 - (isinf(tag->y) ? band_place(p, 0.3) : clipped_place(&p->y, tag->y)))
-                         * box->inner;
-        unsigned at = count++;
-        for (; at > 0 && all[at - 1].y > y; at--)
-            all[at] = all[at - 1];
-        all[at].tag = tag;
-        all[at].y = y;
-    }
-    for (unsigned i = 1; i < count; i++)
-        all[i].y = fmax(all[i].y, all[i - 1].y + SHEET_LINE);
-    while (count-- > 0) {
-        const struct chart_tag *tag = all[count].tag;
-        const double x = box->x + box->left + inner_width(box) + 0.5, y = fmin(all[count].y, limit);
-        const double end = width_of(s, tag->text) + 0.7;
-        sheet_put_line(s, (struct line){tag->text, strlen(tag->text)}, false, x,
-                       box->y + box->top + y, phrase_format("left textcolor %s", tag->style).text);
-        sheet_put_line(s, (struct line){"", 0}, false, x + end, box->y + box->top + y,
-                       phrase_format("point %s pointsize 0.7 * dot", tag->style).text);
-        width = fmax(width, end + 1);
-        limit = y - SHEET_LINE;
-    }
-    return width;
-}
-
 /* Each tag moves up until it is free. Returns the height that the tags need above the panel. */
 static double write_tags(const struct sheet *s, const struct chart_panel *p,
                          const struct panel_box *box)
@@ -176,7 +127,7 @@ static double write_tags(const struct sheet *s, const struct chart_panel *p,
         const struct chart_tag *tag = &p->tags[i];
         const bool is_inside
             = tag->place == TAG_ON || (is_on(&p->x, tag->x) && is_on(&p->y, tag->y));
-        if (tag->place == TAG_MARGIN || !is_inside)
+        if (!is_inside)
             continue;
         const struct lines text = letters_wrap(tag->text, inner_width(box), 1, s->cells);
         const double x
@@ -247,33 +198,12 @@ static void write_arrowheads(const struct sheet *s, const struct chart_panel *p)
 static struct lines y_label(const struct sheet *s, const struct chart_panel *p,
                             const struct panel_box *box)
 {
-    const double height = box->inner * fmax(box->facet_rows, 1) + 1;
-    return letters_wrap(box->hides_left ? NULL : p->y.label, s->cells ? box->width : height,
-                        LABEL_LINES, s->cells);
+    return letters_wrap(p->y.label, s->cells ? box->width : box->inner + 1, LABEL_LINES, s->cells);
 }
 
 static struct lines across(const struct sheet *s, const char *text, const struct panel_box *box)
 {
-    if (box->facet_rows > 0)
-        return letters_wrap(text, inner_width(box) + SHEET_EDGE, 2 * LABEL_LINES, s->cells);
-    return letters_wrap(text, box->width - (box->hides_left ? 1 : 2) * SHEET_EDGE, LABEL_LINES,
-                        s->cells);
-}
-
-static struct lines x_label(const struct sheet *s, const struct chart_panel *p,
-                            const struct panel_box *box)
-{
-    if (box->facet_rows == 0)
-        return across(s, p->x.label, box);
-    return letters_wrap(box->hides_x_label ? NULL : p->x.label, s->width - 2 * SHEET_EDGE,
-                        LABEL_LINES, s->cells);
-}
-
-/* It is turned, except in a terminal. */
-static struct lines row_heading(const struct sheet *s, const struct chart_panel *p,
-                                const struct panel_box *box)
-{
-    return letters_wrap(p->row_heading, box->inner + 1, LABEL_LINES, s->cells);
+    return letters_wrap(text, box->width - 2 * SHEET_EDGE, LABEL_LINES, s->cells);
 }
 
 double panel_left(const struct sheet *s, const struct chart_panel *p, const struct panel_box *box)
@@ -281,10 +211,8 @@ double panel_left(const struct sheet *s, const struct chart_panel *p, const stru
     double widest = 0, overhang = 0;
     if (p->board != NULL)
         return SHEET_EDGE;
-    if (box->hides_y_marks)
-        return 2 * SHEET_EDGE;
     if (p->y.kind == MARKS_NAMES) {
-        for (unsigned i = 0; i < p->y.mark_count && !box->hides_left; i++)
+        for (unsigned i = 0; i < p->y.mark_count; i++)
             widest = fmax(widest, fmax(row_name(s, p->y.marks[i].text, box->name_room).width,
                                        row_name(s, p->y.marks[i].remark, box->name_room).width)
                                       - 0.6);
@@ -305,8 +233,6 @@ double panel_left(const struct sheet *s, const struct chart_panel *p, const stru
 static double marks_height(const struct sheet *s, const struct chart_panel *p,
                            const struct panel_box *box)
 {
-    if (box->hides_x_marks)
-        return s->cells ? SHEET_LINE : 0;
     if (p->x.kind == MARKS_NAMES)
         return column_names(s, &p->x, inner_width(box)).height + sheet_gap(s);
     return SHEET_LINE + (s->cells ? SHEET_LINE : 0.6);
@@ -320,10 +246,7 @@ void panel_margins(const struct sheet *s, const struct chart_panel *p, struct pa
         box->bottom = sheet_gap(s);
         return;
     }
-    box->right = SHEET_EDGE + p->right + 0.2 + write_margin(&measure, p, box);
-    const struct lines side = row_heading(s, p, box);
-    if (side.count > 0)
-        box->right += s->cells ? side.width + 1 : side.count * SHEET_LINE;
+    box->right = SHEET_EDGE + p->right + 0.2;
     if (p->x.kind != MARKS_NAMES) {
         struct ticks ticks;
         ticks_choose(&ticks, &p->x, inner_width(box), false);
@@ -336,13 +259,13 @@ void panel_margins(const struct sheet *s, const struct chart_panel *p, struct pa
         = across(s, p->heading, box).count + (s->cells ? y_label(s, p, box).count : 0);
     box->top = 0;
     box->top = lines * SHEET_LINE + fmax(write_tags(&measure, p, box), 1.5 * sheet_gap(s));
-    box->bottom = marks_height(s, p, box) + x_label(s, p, box).count * SHEET_LINE + sheet_gap(s);
+    box->bottom
+        = marks_height(s, p, box) + across(s, p->x.label, box).count * SHEET_LINE + sheet_gap(s);
 }
 
 /* ---- Writing --------------------------------------------------------------------------------- */
 
-static void write_axis(FILE *out, char name, const struct chart_axis *axis, double length,
-                       bool hides_numbers)
+static void write_axis(FILE *out, char name, const struct chart_axis *axis, double length)
 {
     struct ticks ticks;
     fprintf(out, "%sset logscale %c\nset %crange [%.12g:%.12g]\nset %ctics ",
@@ -356,9 +279,6 @@ static void write_axis(FILE *out, char name, const struct chart_axis *axis, doub
         return;
     }
     ticks_choose(&ticks, axis, length, name == 'y');
-    for (unsigned i = 0; hides_numbers && i < ticks.count; i++)
-        if (*ticks.all[i].label.text != '\0') /* a tick without a text would lose its grid line */
-            ticks.all[i].label = phrase_format(" ");
     ticks_write(out, &ticks);
     fputs(" scale 0.5, 0.25\n", out);
 }
@@ -367,7 +287,7 @@ static void write_names(const struct sheet *s, const struct chart_panel *p,
                         const struct panel_box *box)
 {
     const double left = box->x + box->left, bottom = box->y + box->top + box->inner;
-    for (unsigned i = 0; p->y.kind == MARKS_NAMES && i < p->y.mark_count && !box->hides_left; i++) {
+    for (unsigned i = 0; p->y.kind == MARKS_NAMES && i < p->y.mark_count; i++) {
         const struct lines name = row_name(s, p->y.marks[i].text, box->name_room);
         const struct lines remark = row_name(s, p->y.marks[i].remark, box->name_room);
         double y = bottom - ticks_place(&p->y, p->y.marks[i].at) * box->inner
@@ -375,7 +295,7 @@ static void write_names(const struct sheet *s, const struct chart_panel *p,
         y += sheet_put_lines(s, &name, left - 0.5, y, "right");
         (void) sheet_put_lines(s, &remark, left - 0.5, y, "right textcolor rgb violation_colour");
     }
-    if (p->x.kind != MARKS_NAMES || box->hides_x_marks)
+    if (p->x.kind != MARKS_NAMES)
         return;
     const int angle = column_names(s, &p->x, inner_width(box)).angle;
     const struct phrase how = phrase_format(angle == 0 ? "center" : "right rotate by %d", angle);
@@ -399,45 +319,10 @@ static void write_across(const struct sheet *s, const char *text, const struct p
 
 static void write_dots(const struct sheet *s, const struct chart_panel *p)
 {
-    double failed = NAN;
-    for (unsigned i = 0; i < p->dot_count; i++) {
-        const struct chart_dot *dot = &p->dots[i];
-        if (dot->in_band && is_on(&p->x, dot->x)) {
-            fprintf(s->out,
-                    "set label \"\" at %.9g, graph %.3f point %s pointsize 1.3 * dot front\n",
-                    dot->x, band_place(p, 0.28), dot->style);
-            failed = ticks_place(&p->x, dot->x);
-        } else if (is_on(&p->x, dot->x) && is_on(&p->y, dot->y)) {
+    for (const struct chart_dot *dot = p->dots; dot < p->dots + p->dot_count; dot++)
+        if (is_on(&p->x, dot->x) && is_on(&p->y, dot->y))
             fprintf(s->out, "set label \"\" at %.9g, %.9g point %s front\n", dot->x, dot->y,
                     dot->style);
-        }
-    }
-    if (isnan(failed))
-        return;
-    if (!s->cells)
-        fprintf(s->out,
-                "set object rectangle from graph 0, %.3f to graph 1, %.3f front fillcolor rgb "
-                "outage_colour fillstyle solid 0.25 noborder\n",
-                band_place(p, 0), band_place(p, 1));
-    fputs("set label ", s->out);
-    chart_quote(s->out, p->y.band_text, strlen(p->y.band_text));
-    fprintf(s->out, " at graph %.3f, %.3f %s textcolor rgb outage_colour front\n",
-            failed + (failed > 0.5 ? 0.02 : -0.02), band_place(p, 0.74),
-            failed > 0.5 ? "right" : "left");
-}
-
-static void write_facet_labels(const struct sheet *s, const struct chart_panel *p,
-                               const struct panel_box *box)
-{
-    const struct lines label = x_label(s, p, box), side = row_heading(s, p, box);
-    const double bottom = box->y + box->top + box->inner, middle = bottom - box->inner / 2;
-    const double right = box->x + box->left + inner_width(box);
-    (void) sheet_put_lines(s, &label, s->width / 2, bottom + marks_height(s, p, box), "center");
-    if (s->cells)
-        (void) sheet_put_lines(s, &side, right + 1, middle, "left");
-    for (unsigned i = 0; !s->cells && i < side.count; i++)
-        sheet_put_line(s, side.all[i], side.cut && i + 1 == side.count,
-                       right + (side.count - i - 0.2) * SHEET_LINE, middle, "center rotate by -90");
 }
 
 void panel_write(const struct sheet *s, const struct chart_panel *p, const struct panel_box *box)
@@ -453,23 +338,19 @@ void panel_write(const struct sheet *s, const struct chart_panel *p, const struc
     }
     fprintf(s->out, "across = %.2f # the width between the axes, in em\n", inner_width(box));
     fprintf(s->out, "em = %.5f # as a share of the plot's width\n", 1 / s->width);
-    write_axis(s->out, 'x', &p->x, inner_width(box), box->hides_x_marks);
-    write_axis(s->out, 'y', &p->y, box->inner, box->hides_y_marks);
+    write_axis(s->out, 'x', &p->x, inner_width(box));
+    write_axis(s->out, 'y', &p->y, box->inner);
     write_names(s, p, box);
     write_dots(s, p);
-    (void) write_margin(s, p, box);
     write_arrowheads(s, p);
     (void) write_tags(s, p, box);
     write_across(s, p->heading, box, box->y);
-    if (box->facet_rows > 0)
-        write_facet_labels(s, p, box);
-    else
-        write_across(s, p->x.label, box, bottom + marks_height(s, p, box));
+    write_across(s, p->x.label, box, bottom + marks_height(s, p, box));
     const struct lines label = y_label(s, p, box);
     if (s->cells)
         (void) sheet_put_lines(s, &label, box->x + 1, top - label.count * SHEET_LINE, "left");
     for (unsigned i = 0; !s->cells && i < label.count; i++)
         sheet_put_line(s, label.all[i], label.cut && i + 1 == label.count,
-                       box->x + SHEET_EDGE + (i + 0.45) * SHEET_LINE,
-                       (top + box->facets_bottom) / 2, "center rotate by 90");
+                       box->x + SHEET_EDGE + (i + 0.45) * SHEET_LINE, (top + bottom) / 2,
+                       "center rotate by 90");
 }

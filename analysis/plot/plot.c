@@ -53,10 +53,10 @@ static void take_texts(struct chart *chart, const struct plot_request *request)
         chart->title = request->title;
     for (unsigned i = 0; i < chart->panel_count; i++) {
         struct chart_panel *p = &chart->panels[i];
-        if (request->x_label != NULL && (p->x.label != NULL || chart->row_length > 0))
+        if (request->x_label != NULL && p->x.label != NULL)
             p->x.label = request->x_label;
         if (request->y_label_count > 0)
-            p->y.label = request->y_labels[i / chart_facets(chart) % request->y_label_count];
+            p->y.label = request->y_labels[i % request->y_label_count];
     }
 }
 

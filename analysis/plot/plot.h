@@ -9,7 +9,7 @@
 
 #define PLOT_METRICS_MAX 6u
 
-enum plot_style { STYLE_BOX, STYLE_HISTOGRAM, STYLE_CDF, STYLE_TAIL, STYLE_DOTS };
+enum plot_style { STYLE_BOX, STYLE_HISTOGRAM, STYLE_CDF, STYLE_TAIL };
 
 struct plot_request {
     enum plot_style style;      /* of the plot `distribution` */
@@ -18,7 +18,7 @@ struct plot_request {
     const char *x, *y;  /* --x and --y, or NULL */
     const char *series; /* --series, or NULL */
     enum interval_kind interval;
-    bool has_interval; /* as in struct view */
+    bool has_interval;           /* as in struct view */
     const char *const *variants; /* --variant, ended by NULL; NULL: all */
     bool one_run;                /* --run is given */
     int64_t run;                 /* the id after --run */
@@ -92,7 +92,7 @@ bool plot_draw(const struct plot_kind *kind, const struct chart *chart,
 /* ---- The ranges and the overlay of a request: wishes.c --------------------------------------- */
 
 /* Changes a finished chart as the user wishes: the points of an overlay, and the ranges of the
- * axes. Then extends each axis by its band, which must hold no values. False: a value does not fit
+ * axes. False: a value does not fit
  * its axis, and *failure says why. */
 bool wishes_apply(struct chart *chart, const struct plot_request *request, struct failure *failure);
 

@@ -158,15 +158,13 @@ static double width_of(const struct tick *tick)
 static void add_tick(const struct choice *c, double at, struct phrase label)
 {
     const double place = ticks_place(c->axis, at);
-    const double from = c->axis->band < 0 ? CHART_BAND : 0,
-                 to = c->axis->band > 0 ? 1 - CHART_BAND : 1;
     if (c->axis->unit_name != NULL && *label.text != '\0' && at != c->axis->zero) {
         const double seconds = at / c->axis->factor;
         const bool is_brief = c->axis->logarithmic && c->axis->unit == UNIT_SECONDS && seconds < 1;
         label = is_brief ? phrase_seconds(seconds)
                          : phrase_format("%s %s", label.text, c->axis->unit_name);
     }
-    if (place > from - 1e-9 && place < to + 1e-9 && c->ticks->count < TICKS_MAX)
+    if (place > -1e-9 && place < 1 + 1e-9 && c->ticks->count < TICKS_MAX)
         c->ticks->all[c->ticks->count++] = (struct tick){at, label};
 }
 

@@ -7,13 +7,12 @@
 #include "analysis/plot/legend.h"
 #include "analysis/plot/scale.h"
 
-#define DOTS_MAX 600u /* of a panel */
 #define BINS 40u
 #define BELOW 0.2 /* of a row: the marks stand below its middle, and their text above */
 
 extern const char spread_gp[];
 
-enum { SHAPE_DOT, SHAPE_BOX, SHAPE_POOLED }; /* as in spread.gp */
+enum { SHAPE_BOX = 1, SHAPE_POOLED }; /* as in spread.gp */
 
 struct row_writing {
     struct chart *chart;
@@ -37,19 +36,6 @@ static double x_at(const struct row_writing *w, double share)
 {
     const size_t rank = (size_t) fmax(ceil(share * (double) w->row->count), 1);
     return scale_value(w->scale, w->row->sorted[rank - 1].value);
-}
-
-static void write_dots(const struct row_writing *w, size_t most)
-{
-    const size_t all = w->row->count, count = all < most ? all : most;
-    for (size_t i = 0; i < count; i++) {
-        const size_t rank = count == all ? i : (size_t) ((uint64_t) i * (all - 1) / (count - 1));
-        const double x = scale_value(w->scale, w->row->sorted[rank].value);
-        const double jitter = fmod(0.5 + 0.618034 * (double) i, 1) - 0.5;
-        CHART_ROW(w->chart, SHAPE_DOT, x, x, w->y + 0.24 * jitter, 0, 0, w->colour);
-    }
-    if (count < all)
-        chart_note(w->chart, "A row shows %zu runs, evenly by rank, with both extremes.", most);
 }
 
 static void write_box(const struct row_writing *w)
@@ -88,23 +74,6 @@ static void write_histogram(const struct row_writing *w)
     chart_note(w->chart, "Each row is scaled to its highest bar.");
 }
 
-static void write_background(struct chart *chart, const struct spread_row *row,
-                             const struct scale *scale, unsigned y)
-{
-    const double limit = scale_value(scale, row->limit.value);
-    if (row->problem != NULL || y % 2 == 1)
-        fprintf(chart->program,
-                "if (GPVAL_TERM ne 'dumb') set object rectangle from graph 0, first %g to graph 1, "
-                "first %g "
-                "%s fillcolor rgb '%s' fillstyle solid %g noborder\n",
-                y - 0.49, y + 0.49, row->count == 0 ? "front" : "behind",
-                (row->problem != NULL ? row->problem : &colours[COLOUR_FAULT])->fill,
-                row->problem != NULL && row->count == 0 ? 1 : 0.3);
-    if (!isnan(limit))
-        fprintf(chart->program, "set arrow from %.9g, %g to %.9g, %g nohead %s\n", limit, y - 0.07,
-                limit, y + 0.5, legend_objective(chart, row->limit.text));
-}
-
 struct chart_panel *spread_write(struct chart *chart, const struct plot_runs *runs,
                                  const struct spread_row *rows, const struct scale *scale,
                                  enum plot_style style)
@@ -118,8 +87,6 @@ struct chart_panel *spread_write(struct chart *chart, const struct plot_runs *ru
     panel->y = chart_names(count, true);
     panel->least_height = (has_bins ? 4 : 2.5) * count;
     panel->height = (count > CHART_COLOURS ? 1 : 1.4) * panel->least_height;
-    for (unsigned i = 0; i < count; i++)
-        write_background(chart, &rows[i], scale, i + 1);
     chart_block(chart, "marks");
     for (unsigned i = 0; i < count; i++) {
         const struct spread_row *row = &rows[i];
@@ -136,9 +103,8 @@ struct chart_panel *spread_write(struct chart *chart, const struct plot_runs *ru
             panel->y.marks[i].remark = chart_words(chart, "(%s)", warning);
         if (row->count == 0)
             tag = (struct chart_tag){NAN, i + 1, row->text, TAG_ON,
-                                     row->problem != NULL ? "rgb outage_text" : "rgb grey"};
-        else if (style == STYLE_DOTS)
-            write_dots(&w, DOTS_MAX / count);
+                                     caveats_never_led(caveats) ? "rgb '" COLOUR_ALARM "'"
+                                                                : "rgb grey"};
         else if (has_bins)
             write_histogram(&w);
         else

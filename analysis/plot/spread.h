@@ -1,4 +1,4 @@
-/* A panel with a row for each series, which shows its values as dots, a box or a histogram. */
+/* A panel with a row for each series, which shows its values as a box or a histogram. */
 #ifndef CONCLAVE_PLOT_SPREAD_H
 #define CONCLAVE_PLOT_SPREAD_H
 
@@ -12,10 +12,8 @@
 struct spread_row {
     const struct run_value *sorted; /* ascending; borrowed */
     size_t count;
-    double pooled; /* the marked value; NAN: none */
-    struct limit limit;
-    const char *text;             /* of the marked value; without values, why there are none */
-    const struct colour *problem; /* tints the row; or NULL */
+    double pooled;    /* the marked value; NAN: none */
+    const char *text; /* of the marked value; without values, why there are none */
 };
 
 /* The number of series that get a row. Notes if there are more. */

@@ -104,7 +104,7 @@ static const char *style_of(struct laying *l, const struct overlay_cell *cell)
 static struct chart_panel *panel_of(const struct laying *l, const struct overlay_cell *metric)
 {
     struct chart *chart = l->chart;
-    if (metric->text == NULL && chart->panel_count == chart_facets(chart))
+    if (metric->text == NULL && chart->panel_count == 1)
         return chart->panels;
     if (metric->text == NULL) {
         (void) failure_set_user(l->failure,
@@ -152,12 +152,10 @@ static bool lay_over(struct chart *chart, const struct overlay *overlay, struct 
         struct chart_dot dot = {.style = style_of(&l, &cells[OVERLAY_LABEL])};
         if (panel == NULL || dot.style == NULL)
             return false;
-        for (struct chart_panel *p = panel; p < panel + chart_facets(chart); p++) {
-            if (!take_place(&l, &cells[OVERLAY_X], &p->x, &dot.x)
-                || !take_place(&l, &cells[OVERLAY_Y], &p->y, &dot.y))
-                return false;
-            ARRAY_APPEND(&chart->arena, p->dots, p->dot_count, dot);
-        }
+        if (!take_place(&l, &cells[OVERLAY_X], &panel->x, &dot.x)
+            || !take_place(&l, &cells[OVERLAY_Y], &panel->y, &dot.y))
+            return false;
+        ARRAY_APPEND(&chart->arena, panel->dots, panel->dot_count, dot);
     }
     return true;
 }
@@ -214,16 +212,10 @@ bool wishes_apply(struct chart *chart, const struct plot_request *request, struc
     for (unsigned i = 0; good && i < chart->panel_count; i++) {
         struct chart_panel *p = &chart->panels[i];
         const unsigned count = request->y_range_count;
-        good
-            = (request->x_range == NULL
-               || wishes_set_range(chart, &p->x, 'x', request->x_range, failure))
-              && (count == 0
-                  || wishes_set_range(chart, &p->y, 'y',
-                                      request->y_ranges[i / chart_facets(chart) % count], failure));
-        if (p->y.band > 0)
-            p->y.to = ticks_value(&p->y, 1 / (1 - CHART_BAND));
-        else if (p->y.band < 0)
-            p->y.from = ticks_value(&p->y, 1 - 1 / (1 - CHART_BAND));
+        good = (request->x_range == NULL
+                || wishes_set_range(chart, &p->x, 'x', request->x_range, failure))
+               && (count == 0
+                   || wishes_set_range(chart, &p->y, 'y', request->y_ranges[i % count], failure));
     }
     return good;
 }

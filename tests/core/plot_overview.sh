@@ -83,7 +83,7 @@ equal p75 "$(marks 1 3 | tail -1)" "$(failover 11)"
 equal 'rows of the CSV' "$(grep -c raft all.csv)" 16
 draws s.db --kind distribution --metric leader_changes --style histogram
 equal 'the only bin' "$(marks 1 2) $(marks 1 3)" '1.500 2.500'
-has 1 "rectangle .*'#E69F00'"
+has 1 '"(split brain)"'
 draws s.db --kind distribution --style histogram --log none --x-range 0s..200ms
 equal 'the width of a bin in a range' "$(paste <(marks 1 2) <(marks 1 3) | awk '{ print $2 - $1 }' | sort -u)" 5
 draws s.db --kind distribution --style histogram --log none --x-range 0s..10ms
@@ -157,3 +157,45 @@ echo '{algorithm: raft, cluster: {nodes: 3}, duration: 10s, faults: [{at: 3s..4s
 ends_with 0 sweep crash.yaml --vary raft.election_timeout=300ms..600ms,1s..2s --runs 5 --db crash.db
 draws crash.db --kind trade-off --metric downtime.total --metric leader_changes
 says 'all runs agree'
+
+# ---- The panels that the data choose ----
+panels() { sed -n 's/^# \([a-z_.]*\): \(x\|value\), .*/\1/p' out | sort -u | paste -sd ' '; }
+three=(--vary 'algorithm=raft,bully,lease' --set failure_timeout=300ms --runs 6)
+ends_with 0 sweep crash.yaml "${three[@]}" --vary cluster.nodes=3,5,15 --db sizes.db
+draws sizes.db
+equal 'a study of sizes' "$(panels)" 'downtime.total messages_per_reelection'
+says "Student" 'No run had split brain'
+draws sizes.db --interval conservative
+omits Student
+widths() { sed -n 's/^set lmargin at screen \([0-9.]*\);.*/\1/p' out | sort -u | wc -l; }
+equal 'columns of a wide plot' "$(widths)" 2
+for narrow in 599 8.5cm; do
+    draws sizes.db --size $narrow
+    equal "columns at $narrow" "$(widths)" 1
+done
+
+# The end of a run cuts off a few of the recurring outages, which is no failure.
+ends_with 0 sweep crash.yaml "${three[@]}" --set duration=60s --set 'faults=[{every: 2s..3s, for: 1s, crash: leader}]' --db recurring.db
+draws recurring.db
+matches '^# downtime.total' '^# failover_time.mean' 'ended during an outage'
+omits '"Stays down"' '342.211.245' # no lower bound
+
+# A study of one election has curves over the size, also with named variants.
+ends_with 0 sweep count-bully --vary algorithm=bully,ring --vary cluster.nodes=4,8,16 --runs 1 --db count.db
+draws count.db
+matches '^# election_messages: x' '^set logscale x' '^set logscale y'
+
+# `--vary algorithm` gives named variants the same runs.
+cat s.yaml - >named.yaml <<'YAML'
+variants: [{name: plain}, {name: same, set: {algorithm: bully}}, {name: raft with pre-vote, set: {raft.pre_vote: true}}]
+YAML
+ends_with 0 sweep named.yaml --vary algorithm=raft,bully --runs 2 --db named.db
+draws named.db
+equal 'rows that differ' "$(first means | wc -l)" 3
+says '"raft with pre-vote"' 'drawn once'
+
+ends_with 0 sweep crash.yaml --set duration=4s --vary "network.latency=$(seq -f 1ms..%gms -s, 2 122)" --seed 1 --db long.db
+draws long.db
+equal 'the limit of rows' "$(first means | wc -l)" 120
+says 'Only the first 120 of 121 rows'
+omits 'No run had split brain'

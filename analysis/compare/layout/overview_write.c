@@ -77,16 +77,6 @@ static struct overview_notes notes_of(const struct answer *answer, unsigned need
     return notes;
 }
 
-unsigned overview_grid_remarks(const struct overview *o, const char *lines[REMARK_COUNT])
-{
-    unsigned count = 0;
-    const unsigned needed = remarks_of(o, &o->grid, 1) & ~USUAL_REMARKS;
-    for (unsigned i = 0; i < REMARK_COUNT; i++)
-        if ((needed >> i & 1) != 0)
-            lines[count++] = remarks[i];
-    return count;
-}
-
 /* ---- Cells ----------------------------------------------------------------------------------- */
 
 static int larger(int a, int b)

@@ -280,7 +280,7 @@ double facet_write_x(const struct board *b, const struct sheet *s, double left, 
                      double top)
 {
     const unsigned most = b->x.kind == MARKS_NAMES ? NAME_LINES : NUMBER_LINES;
-    const double gap = s->cells ? SHEET_LINE / 2 : 0.35;
+    const double gap = s->cells ? SHEET_LINE / 2 : 0.5;
     double free_from[NAME_LINES] = {0}, height = 0;
     struct ticks ticks;
     choose_x_ticks(b, right - left, &ticks);

@@ -189,7 +189,7 @@ void failures_add(const struct board_reading *r)
             chart_caution(r->chart, chart_words(r->chart, "%s: in the same runs as “%s”",
                                                 title_of(kind), title_of(alike)));
     }
-    const bool shows_all = factors_first(&r->plan->factors, FACTOR_FIXED) == NULL;
+    const bool shows_all = r->chart->subtitle == NULL;
     const bool can_split = runs->contenders->study.kind != STUDY_OF_ELECTION;
     /* The metric `split_brain` also counts a late write. */
     const bool had_some = occurs(all, runs->count, FAILURE_SPLIT_BRAIN)

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #define CURVE_VALUES_MIN 3u /* two points show no shape */
+#define FACETS_MAX 16u
 #define ROWS_MAX 120u
 
 bool plan_assign(struct board_plan *plan, const struct plot_request *request, const char *x,
@@ -17,11 +18,11 @@ bool plan_assign(struct board_plan *plan, const struct plot_request *request, co
     if (!factors_check(f, &view, failure))
         return false;
     const struct factor *y = factors_find(f, request->y);
-    if (y != NULL && (y->count > CHART_FACETS_MAX || y->role != FACTOR_PANEL))
+    if (y != NULL && (y->count > FACETS_MAX || y->role != FACTOR_PANEL))
         return failure_set_user(
             failure,
             "--y takes a parameter that has at most %u values and is not on the x axis, not `%s`",
-            CHART_FACETS_MAX, y->key);
+            FACETS_MAX, y->key);
     plan->kept = request->y;
     return true;
 }
@@ -220,11 +221,24 @@ static void tell_fixed(struct chart *chart, const struct factors *f, const struc
                                       has_only_late_writes ? ", " LATE_WRITES_LABEL : "");
 }
 
+/* Only one factor, or the settings that the seeds draw, can give so many. */
+static void drop_last_rows(struct plot_runs *runs, struct chart *chart)
+{
+    unsigned kept = 0;
+    for (unsigned i = 0; i < runs->count; i++)
+        if (runs->runs[i].series < ROWS_MAX)
+            runs->runs[kept++] = runs->runs[i];
+    chart->subtitle
+        = chart_words(chart, "Only the first %u of %u rows; the others may have failures, too.",
+                      ROWS_MAX, runs->series_count);
+    runs->count = kept;
+}
+
 static bool has_room(const struct board_plan *plan)
 {
     const unsigned facets = factors_levels(&plan->factors, FACTOR_PANEL);
     if (plan->x.count > 0)
-        return facets <= CHART_FACETS_MAX;
+        return facets <= FACETS_MAX;
     return facets * factors_levels(&plan->factors, FACTOR_SERIES) <= ROWS_MAX;
 }
 
@@ -245,6 +259,10 @@ void plan_group(struct board_plan *plan, struct chart *chart)
         drop_groups(runs, repeats);
     }
     runs_group_by_roles(runs, f, key);
+    if (plan->x.count == 0 && runs->series_count > ROWS_MAX) {
+        drop_last_rows(runs, chart);
+        runs_group_by_roles(runs, f, key);
+    }
     for (unsigned i = 0; repeats != NULL && i < runs->series_count; i++)
         runs->labels[i] = factors_level_name(
             f, FACTOR_SERIES, factors_level_of(f, FACTOR_SERIES, runs->firsts[i]->group),
