@@ -191,7 +191,8 @@ variants: [{name: plain}, {name: same, set: {algorithm: bully}}, {name: raft wit
 YAML
 ends_with 0 sweep named.yaml --vary algorithm=raft,bully --runs 2 --db named.db
 draws named.db
-equal 'rows that differ' "$(first means | wc -l)" 3
+equal 'the rows of raft' "$(first means | wc -l)" 2
+has 1 '"but split brain"'
 says '"raft with pre-vote"' 'drawn once'
 
 ends_with 0 sweep crash.yaml --set duration=4s --vary "network.latency=$(seq -f 1ms..%gms -s, 2 122)" --seed 1 --db long.db

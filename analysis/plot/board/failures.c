@@ -14,15 +14,15 @@ static const struct kind {
     const char *noun;  /* of its size; "": that is a time; NULL: it has none */
     const char *title; /* NULL: that of its mark */
 } kinds[KIND_COUNT] = {
-    [FAILURE_VIOLATION] = {"runs that violated an invariant"},
-    [FAILURE_SPLIT_BRAIN] = {"runs in which two leaders could commit", ""},
-    [FAILURE_LATE_WRITES] = {"runs in which a replaced leader wrote", "write"},
-    [FAILURE_DOUBLE_GRANTS] = {"runs in which two clients held the lock", "grant"},
-    [FAILURE_STALE_WRITES] = {"runs with a stale write", "write"},
-    [FAILURE_LOST_WRITES] = {"runs that lost an acknowledged write", "write"},
-    [FAILURE_STAYS_DOWN] = {"runs that never elect or never recover"},
-    [FAILURE_UNSTABLE] = {"runs in which outages keep returning"},
-    [FAILURE_STORMS] = {"runs with 10 or more election rounds in a row"},
+    [FAILURE_VIOLATION] = {.gloss = "runs that violated an invariant"},
+    [FAILURE_SPLIT_BRAIN] = {"runs in which two leaders could commit", .noun = ""},
+    [FAILURE_LATE_WRITES] = {"runs in which a replaced leader wrote", .noun = "write"},
+    [FAILURE_DOUBLE_GRANTS] = {"runs in which two clients held the lock", .noun = "grant"},
+    [FAILURE_STALE_WRITES] = {"runs with a stale write", .noun = "write"},
+    [FAILURE_LOST_WRITES] = {"runs that lost an acknowledged write", .noun = "write"},
+    [FAILURE_STAYS_DOWN] = {.gloss = "runs that never elect or never recover"},
+    [FAILURE_UNSTABLE] = {.gloss = "runs in which outages keep returning"},
+    [FAILURE_STORMS] = {.gloss = "runs with 10 or more election rounds in a row"},
     [ENDED_EARLY] = {"runs that gave no values", .title = "Ended early"},
     [FAILED_TEST] = {"runs that failed an expectation", .title = "Failed tests"},
 };
@@ -110,8 +110,10 @@ static struct board_cell cell_of(const struct board_reading *r, unsigned kind, s
     const struct estimate share = estimate_share(t.hits, runs, r->plan->runs->contenders->z);
     cell.state = CELL_PLAIN;
     cell.value = (double) t.hits / runs;
-    cell.low = runs > 1 ? share.low : cell.value;
-    cell.high = runs > 1 ? share.high : cell.value;
+    /* A band would make a failure that never occurred look as if it had. */
+    const bool has_band = runs > 1 && t.hits > 0;
+    cell.low = has_band ? share.low : cell.value;
+    cell.high = has_band ? share.high : cell.value;
     if (t.hits == 0)
         return cell;
     cell.text = t.hits == runs ? "all runs" : chart_words(r->chart, "%u of %u", t.hits, runs);

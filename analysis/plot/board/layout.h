@@ -32,6 +32,6 @@ double facet_least_height(const struct facet *f);
 /* Writes the values below an x axis from `left` to `right`. Returns their height. */
 double facet_write_x(const struct board *b, const struct sheet *s, double left, double right,
                      double top);
-void facet_write(const struct facet *f);
+void facet_write(const struct facet *whole);
 
 #endif

@@ -9,8 +9,8 @@
 #include "sim/observe/metric_aliases.h"
 #include "sim/observe/metric_traits.h"
 
-#define DOTS_MAX 200u  /* of a row */
-#define ALL_DOTS 3000u /* of a panel */
+#define DOTS_MAX 200u   /* of a row */
+#define ALL_DOTS 3000.0 /* of a panel */
 #define OPEN_SHARE 0.1
 #define VISIBLE_BAND 0.02 /* of the highest value */
 

@@ -107,7 +107,7 @@ static void fill_part(struct table_part *t, unsigned first)
         t->columns[t->count] = c;
         spare -= c.width + PANEL_GAP;
     }
-    double claim[BOARD_PANELS_MAX];
+    double claim[BOARD_PANELS_MAX] = {0};
     for (unsigned i = 0; i < t->count; i++) {
         claim[i] = t->columns[i].panel->metric == NULL ? 0.5 : i == 0 ? 3 : 2;
         claims += claim[i];
