@@ -1,7 +1,7 @@
 scenario: A lease holder with a slow or a fast clock
 about: |
-  This scenario shows how a slow clock causes two lease holders. Look at `leader_overlap_time`
-  and `stale_writes`.
+  This scenario shows how a slow clock, its default, causes two lease holders; the variant
+  `fast holder` is safe. Look at `leader_overlap_time` and `stale_writes`.
 
   Two clocks measure a lease. The holder stops 12 s after its last renewal, by its own clock
   (renew deadline 10 s and retry period 2 s). The rival may take the lease 15 s after it last

@@ -342,7 +342,7 @@ static const struct json_key {
     {NULL, "story.fault", "number of the fault that caused its worst case, or null"},
     {NULL, "story.setting", "the setting that the lost writes are due to; or null"},
     {NULL, "story.experiment", "as `experiment`"},
-    {NULL, "story.second_fault", "as `second_fault`"},
+    {NULL, "story.second_fault", "as `second_fault`; with `confirmed`: another one that is needed"},
     {NULL, "story.steps[].at_ns", "when"},
     {NULL, "story.steps[].text", "one step, earliest first"},
     {NULL, "outage.number", "with --outage, or if an outage stands out: its number"},

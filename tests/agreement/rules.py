@@ -126,6 +126,34 @@ def causes_come_first(q: Inquiry) -> None:
                 expect_before(f"\"{step['text']}\"", step["at_ns"], following["at_ns"], why)
 
 
+# ---- Needed faults ----
+
+SAFETY_METRICS = {"two_writers": "split_brain", "lost_writes": "lost_writes"}
+ENTRY = re.compile(r"`faults\.(\d+)`")
+SAME_ENTRIES = "why, shrink and a failed goal of run name the same entries"
+
+
+def entries_in(text: str) -> set[int]:
+    return {int(number) for number in ENTRY.findall(text)}
+
+
+def needed_entries_agree(q: Inquiry) -> set[int]:
+    """Returns the entries. Of several incidents, `why` explains only the worst, and `shrink` all."""
+    story = q.json("why").data.get("story")
+    if not story or story["experiment"] != "confirmed" or q.json("run").harms()[story["harm"]]["count"] > 1:
+        return set()
+    metric = SAFETY_METRICS[story["harm"]]
+    why = q.ask("why", FILE, "--no-advice")
+    shrink = q.ask("shrink", FILE, "--for", f"{metric} > 0")
+    run = q.ask("run", FILE, "--seeds", f"{q.cluster.seed}..{q.cluster.seed + 1}", "--set", f"expect=[{metric} == 0]")
+    needed = entries_in(why.text.partition("\nCause")[2].partition("\n")[0])
+    of_shrink = entries_in((shrink.text + shrink.errors).partition("Cause in the original run")[2].partition("\n")[0])
+    # Unless `run` adds a cause, it is that of the election.
+    of_run = entries_in(run.text.rpartition(" Cause: ")[2])
+    q.expect(SAME_ENTRIES, needed == of_shrink == of_run, f"they name {needed}, {of_shrink} and {of_run}", why, shrink, run)
+    return needed
+
+
 # ---- Counts ----
 
 QUORUM_LOSS = re.compile(r"(\d+) of (\d+) ([a-z ]+?) (?:(?:was|were) up and connected|available(?! with the data))")
@@ -273,4 +301,4 @@ def why_and_tune_agree(q: Inquiry) -> None:
 QUICK = (harms_agree, databases_agree, grave_harms_are_told_alike, causes_come_first, counts_of_why_are_true,
          words_of_one_run_agree, words_of_many_runs_agree)
 SLOW = (counts_of_survive_are_true, printed_commands_show_their_rows, alike_parts_get_alike_verdicts,
-        survive_and_tune_agree, why_and_tune_agree, trials_have_words_of_their_own)
+        survive_and_tune_agree, why_and_tune_agree, trials_have_words_of_their_own, needed_entries_agree)

@@ -12,5 +12,6 @@ if [ $# -gt 0 ]; then
 else
     for seeds in 1..20 352..352 391..391; do agree $seeds; done
     python3 -B tests/agreement/storm.py "$PWD/build/conclave"
+    python3 -B tests/agreement/needed.py "$PWD/build/conclave"
     python3 -B tests/agreement/failover.py "$PWD/build/conclave"
 fi

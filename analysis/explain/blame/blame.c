@@ -473,8 +473,13 @@ void blame_print(FILE *out, const char *before, const struct run_record *record,
         fputs(before, out);
         print_outcome(out, record, b);
     }
-    if (b->share > 0)
+    if (b->share > 0) {
         print_share(out, record, b, known);
+    } else if (b->outcome == BLAME_CONFIRMED && b->second != NO_FAULT) {
+        fputs(" It also needs a second fault (", out);
+        fault_print(out, record, b->second);
+        fputs(").", out);
+    }
 }
 
 void fault_json(struct json *j, const char *key, uint32_t fault)

@@ -39,11 +39,12 @@ enum blame_outcome {
 struct blame {
     struct symptom symptom;
     enum blame_outcome outcome;
-    uint32_t fault;  /* a row of the result, or NO_FAULT */
-    uint32_t second; /* see BLAME_EITHER; else a fault that made an outage longer; or NO_FAULT */
-    sim_ns left;     /* the part of an outage that stays without `fault` */
-    sim_ns share;    /* the part that disappears without `second` */
-    bool stuck; /* no timeout could have ended the outage, so `share` is not random variation */
+    uint32_t fault; /* a row of the result, or NO_FAULT */
+    /* See BLAME_EITHER; else a fault that made an outage longer, or is also needed; or NO_FAULT. */
+    uint32_t second;
+    sim_ns left;  /* the part of an outage that stays without `fault` */
+    sim_ns share; /* the part that disappears without `second` */
+    bool stuck;   /* no timeout could have ended the outage, so `share` is not random variation */
 };
 
 /* Tests the fault that the causal chain points at. If that is NO_FAULT, or if the symptom remains

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "analysis/base/memory.h"
+#include "analysis/explain/blame/needed.h"
 #include "analysis/explain/outage/explain.h"
 #include "analysis/problems/sums.h"
 #include "analysis/record/labels.h"
@@ -234,23 +235,6 @@ static bool is_most(int64_t part, int64_t whole)
     return part > whole / 2;
 }
 
-/* The entries without which two thirds disappear. Omitting a fault also changes who leads later, so
- * a remote entry counts only if there is no other. */
-static struct attribution find_needed(const struct ranking *r, enum measure m)
-{
-    struct attribution found[2] = {{.entries = 0}, {.entries = 0}};
-    for (uint32_t i = 0; i < r->count; i++) {
-        struct attribution *a = &found[r->entries[i].is_remote];
-        const int64_t left = r->whole.of[m] - r->entries[i].saved.of[m];
-        if (left > r->whole.of[m] / 3)
-            continue;
-        a->kind = a->entries == 0 ? ATTRIBUTION_ONE : ATTRIBUTION_TOGETHER;
-        a->entries |= 1u << i;
-        a->left = left > a->left ? left : a->left;
-    }
-    return found[found[0].entries == 0];
-}
-
 static bool are_near(const struct run_record *record, const struct ranked_entry *a,
                      const struct ranked_entry *b)
 {
@@ -283,10 +267,42 @@ static bool are_apart(const struct search *s, uint32_t entries)
     return is_far && !are_direct;
 }
 
-static struct attribution find_needed_with_distance(const struct search *s, enum measure m)
+/* The begin of the last fault before the condition without whose entry it does not hold; or 0. */
+static sim_ns trigger_time(const struct search *s)
 {
-    struct attribution a = find_needed(s->ranking, m);
-    a.are_apart = are_apart(s, a.entries);
+    const struct run_record *record = s->runs.record;
+    const struct run_result *r = &record->result;
+    sim_ns last = 0;
+    for (uint32_t i = 0; i < r->fault_count && r->faults[i].begin <= s->condition->begins_at; i++)
+        for (const struct ranked_entry *e = s->ranking->entries;
+             e < s->ranking->entries + s->ranking->count; e++)
+            if (e->saved.of[MEASURE_CONDITION] > 0 && ranked_entry_has(e, record, i))
+                last = r->faults[i].begin;
+    return last;
+}
+
+static struct attribution find_needed(const struct search *s, enum measure m)
+{
+    const struct ranking *r = s->ranking;
+    const bool is_timed = m == MEASURE_CONDITION && s->condition->begins_at > 0;
+    const sim_ns trigger = is_timed ? trigger_time(s) : 0;
+    struct removal removals[RANKED_MAX] = {0};
+    for (uint32_t i = 0; i < r->count; i++) {
+        const struct ranked_entry *e = &r->entries[i];
+        removals[i] = (struct removal){
+            (double) r->whole.of[m], (double) (r->whole.of[m] - e->saved.of[m]), .is_tested = true,
+            .is_remote
+            = is_timed ? entry_was_over(s->runs.record, e->spec, trigger) : e->is_remote};
+    }
+    struct attribution a = {.entries = needed_faults(removals, r->count)};
+    for (uint32_t i = 0; i < r->count; i++) {
+        if ((a.entries >> i & 1) == 0)
+            continue;
+        const int64_t left = r->whole.of[m] - r->entries[i].saved.of[m];
+        a.kind = a.kind == ATTRIBUTION_NONE ? ATTRIBUTION_ONE : ATTRIBUTION_TOGETHER;
+        a.left = left > a.left ? left : a.left;
+    }
+    a.are_apart = !is_timed && are_apart(s, a.entries);
     return a;
 }
 
@@ -340,7 +356,7 @@ static struct attribution attribute(struct search *s, enum measure m)
         return (struct attribution){.kind = ATTRIBUTION_NONE};
     if (s->has_control && !is_most(whole - s->control.of[m], whole))
         return (struct attribution){ATTRIBUTION_NO_FAULT, .left = s->control.of[m]};
-    struct attribution a = find_needed_with_distance(s, m);
+    struct attribution a = find_needed(s, m);
     if (a.entries != 0)
         return a;
     a = find_costliest(s, m);
@@ -410,7 +426,7 @@ static void check_idle(const struct search *s)
     struct attribution *a = &s->ranking->of[MEASURE_CONDITION];
     if (a->kind != ATTRIBUTION_NO_FAULT || !s->condition->holds_in_idle_run)
         return;
-    const struct attribution needed = find_needed_with_distance(s, MEASURE_CONDITION);
+    const struct attribution needed = find_needed(s, MEASURE_CONDITION);
     if (needed.entries != 0) {
         *a = needed;
         return;
@@ -442,6 +458,30 @@ bool ranking_find(const struct run_record *record, const struct ranking_conditio
     check_idle(&s);
     free(entries);
     return counterfactuals_close(&s.runs, failure);
+}
+
+static bool has_problem(const void *kind, const struct run_record *record)
+{
+    const struct problems problems = problems_of(record, 0);
+    return problems_have(&problems, *(const enum problem_kind *) kind);
+}
+
+bool ranking_find_of_safety(const struct run_record *record, enum problem_kind kind,
+                            struct ranking *ranking, struct failure *failure)
+{
+    const struct ranking_condition condition
+        = {has_problem, &kind, .begins_at = problems_of(record, 0).of[kind].at};
+    return ranking_find(record, &condition, ranking, failure);
+}
+
+bool ranking_blames(const struct ranking *ranking, enum measure measure,
+                    const struct run_record *record, uint32_t fault)
+{
+    for (uint32_t i = 0; i < ranking->count; i++)
+        if ((ranking->of[measure].entries >> i & 1) != 0
+            && ranked_entry_has(&ranking->entries[i], record, fault))
+            return true;
+    return false;
 }
 
 void ranking_check_chance(struct ranking *ranking, enum measure measure)

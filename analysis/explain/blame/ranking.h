@@ -5,6 +5,7 @@
 
 #include "analysis/explain/blame/counterfactual.h"
 #include "analysis/explain/contributors/find.h"
+#include "analysis/problems/problems.h"
 
 /* The remaining counterfactual runs omit all faults, or pairs of entries. */
 #define RANKED_MAX (COUNTERFACTUALS_MAX - 4)
@@ -101,6 +102,9 @@ struct ranking_condition {
     bool (*holds)(const void *context, const struct run_record *record);
     const void *context;
     bool holds_in_idle_run; /* see ranking_idle_run_has() */
+    /* Of the worst case of split brain or lost writes; else 0. An entry is then remote if it was
+     * over when the last needed fault before this time began. */
+    sim_ns begins_at;
 };
 
 /* Whether a run in which nothing happens has the problem: that the expression holds if
@@ -111,6 +115,12 @@ bool ranking_idle_run_has(const struct expression *expression, bool is_unwanted)
  * False: *failure says why. */
 bool ranking_find(const struct run_record *record, const struct ranking_condition *condition,
                   struct ranking *ranking, struct failure *failure);
+/* As ranking_find(), with the condition that the run has split brain, or lost writes. */
+bool ranking_find_of_safety(const struct run_record *record, enum problem_kind kind,
+                            struct ranking *ranking, struct failure *failure);
+/* Whether the measure is attributed to the entry of this row, which can be NO_FAULT. */
+bool ranking_blames(const struct ranking *ranking, enum measure measure,
+                    const struct run_record *record, uint32_t fault);
 /* For a count of elections of which most were traced to random loss, and to no fault. Omitting any
  * fault changes which messages are lost, so the faults keep the blame for this measure and for the
  * condition only if the count falls by more than chance explains. */

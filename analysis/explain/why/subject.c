@@ -66,6 +66,13 @@ enum subject subject_of_topic(const struct run_record *record, enum problem_topi
     sim_unreachable();
 }
 
+enum problem_kind subject_safety_problem(enum subject subject)
+{
+    if (subject == OF_SPLIT_BRAIN)
+        return PROBLEM_SPLIT_BRAIN;
+    return subject == OF_LOST_WRITES ? PROBLEM_LOST_WRITES : PROBLEM_COUNT;
+}
+
 bool subject_is_outages(enum subject subject)
 {
     return subject >= OF_START && subject <= OF_OUTAGE;

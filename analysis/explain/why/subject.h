@@ -30,6 +30,8 @@ enum subject subject_of_goal(const struct user_goals *goals, const struct user_g
 /* The reason for which the run's summary has marked this topic. TOPIC_COUNT gives OF_NOTHING. */
 enum subject subject_of_topic(const struct run_record *record, enum problem_topic topic);
 
+/* PROBLEM_COUNT unless the subject is split brain or lost writes. */
+enum problem_kind subject_safety_problem(enum subject subject);
 bool subject_is_outages(enum subject subject);
 bool subject_is_elections(enum subject subject);
 

@@ -2,6 +2,7 @@
 #include "analysis/operate/advice/adviser.h"
 
 #include "analysis/explain/advice/thresholds.h"
+#include "analysis/explain/blame/needed.h"
 
 #define BLAMED_MAX 3 /* a longer list is no more useful than "the faults" */
 
@@ -49,8 +50,9 @@ static bool is_evident(const struct cell *cell, unsigned symptom)
     return count.failing >= EVIDENCE_RUNS || 2 * count.failing > count.runs;
 }
 
-/* Adds the bits to *blamed if most of the finding goes without them. */
-static bool try_without(struct omissions *x, const struct finding *f, uint8_t bits, uint8_t *blamed)
+/* Leaves *removal untested if too few runs show the finding. */
+static bool try_without(struct omissions *x, const struct finding *f, uint8_t bits,
+                        struct removal *removal)
 {
     /* Both cells have the same seeds, and enough of them must show the problem. */
     struct cell *const *present = x->adviser->table.present->cells[f->column];
@@ -61,22 +63,25 @@ static bool try_without(struct omissions *x, const struct finding *f, uint8_t bi
         return false;
     const struct count now = present[is_fresh]->counts[f->symptom];
     const struct count left = x->cells[is_fresh][bits]->counts[f->symptom];
-    if (left.runs > 0 && (left.failing == 0 || MUCH * left.amount <= now.amount))
-        *blamed |= bits;
+    *removal = (struct removal){now.amount, left.failing == 0 ? 0 : left.amount,
+                                .is_tested = left.runs > 0};
     return true;
 }
 
 /* Either the problem needs each of some groups, or each group causes a part of it. */
 static bool blame(struct omissions *x, const struct finding *f, uint8_t *blamed)
 {
-    uint8_t together = 0;
-    if (!try_without(x, f, x->groups, &together))
+    struct removal all = {0}, each[FAULT_GROUPS_MAX] = {0};
+    if (!try_without(x, f, x->groups, &all))
         return false;
-    for (unsigned i = 0; i < FAULT_GROUPS_MAX && together != 0; i++)
-        if ((x->groups >> i & 1) != 0 && !try_without(x, f, (uint8_t) (1u << i), blamed))
+    if (needed_faults(&all, 1) == 0)
+        return true;
+    for (unsigned i = 0; i < FAULT_GROUPS_MAX; i++)
+        if ((x->groups >> i & 1) != 0 && !try_without(x, f, (uint8_t) (1u << i), &each[i]))
             return false;
+    *blamed = (uint8_t) needed_faults(each, FAULT_GROUPS_MAX);
     if (*blamed == 0)
-        *blamed = together;
+        *blamed = x->groups;
     if (__builtin_popcount(*blamed) > BLAMED_MAX)
         *blamed = 0;
     return true;

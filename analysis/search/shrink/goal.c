@@ -5,6 +5,7 @@
 #include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/phrase_goal.h"
+#include "analysis/explain/why/subject.h"
 #include "analysis/record/labels.h"
 #include "analysis/record/phrase_node.h"
 #include "analysis/runner/summary/steps.h"
@@ -138,13 +139,32 @@ static bool is_met(const void *goal, const struct run_record *record)
 struct ranking_condition goal_condition(const struct goal *goal)
 {
     return (struct ranking_condition){
-        is_met, goal, ranking_idle_run_has(goal->expression, goal->kind == GOAL_EXPRESSION)};
+        is_met, goal,
+        .holds_in_idle_run = ranking_idle_run_has(goal->expression, goal->kind == GOAL_EXPRESSION)};
+}
+
+/* The safety problem that all metrics of the goal are about; else PROBLEM_COUNT. */
+static enum problem_kind safety_problem_of(const struct goal *goal)
+{
+    enum problem_kind found = PROBLEM_COUNT;
+    for (uint32_t i = 0; goal->expression != NULL && i < metric_count(); i++) {
+        if (!expression_has_metric(goal->expression, metric_infos[i].name))
+            continue;
+        const enum problem_kind own = subject_safety_problem(subject_of_metric(&metric_infos[i]));
+        if (own == PROBLEM_COUNT || (found != PROBLEM_COUNT && found != own))
+            return PROBLEM_COUNT;
+        found = own;
+    }
+    return found;
 }
 
 bool goal_rank_causes(const struct goal *goal, const struct run_record *record,
                       struct ranking *ranking, struct failure *failure)
 {
-    const struct ranking_condition condition = goal_condition(goal);
+    struct ranking_condition condition = goal_condition(goal);
+    const enum problem_kind problem = safety_problem_of(goal);
+    if (problem != PROBLEM_COUNT)
+        condition.begins_at = problems_of(record, 0).of[problem].at;
     return ranking_find(record, &condition, ranking, failure);
 }
 

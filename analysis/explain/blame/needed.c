@@ -1,0 +1,45 @@
+#include "analysis/explain/blame/needed.h"
+
+#include "analysis/explain/blame/blame.h"
+
+uint32_t needed_faults(const struct removal *removals, uint32_t count)
+{
+    uint32_t near = 0, remote = 0;
+    for (uint32_t i = 0; i < count; i++) {
+        const struct removal *r = &removals[i];
+        if (!r->is_tested || 3 * r->left > r->whole)
+            continue;
+        if (r->is_remote)
+            remote |= 1u << i;
+        else
+            near |= 1u << i;
+    }
+    return near != 0 ? near : remote;
+}
+
+/* The cluster takes a timeout to recover from a fault. One without an end, such as a clock's drift
+ * or a wipe, leaves a state behind; a restart and a transfer leave none. */
+static bool is_in_force(const struct run_record *record, uint32_t fault, sim_ns at)
+{
+    const struct fault_kind *kind = fault_kinds[record->result.faults[fault].kind];
+    const bool stays = kind->duration == FAULT_INSTANT
+                       && !fault_does(&record->result, fault, FAULT_HANDS_OVER)
+                       && kind->effects != FAULT_STARTS;
+    return stays
+           || sim_add(fault_end(&record->result, fault), blame_timeout(record->scenario)) >= at;
+}
+
+bool entry_was_over(const struct run_record *record, uint32_t entry, sim_ns at)
+{
+    const struct run_result *r = &record->result;
+    bool had_begun = false;
+    for (uint32_t i = 0; i < r->fault_count && r->faults[i].begin <= at; i++) {
+        if (r->faults[i].miss != MISS_NONE
+            || fault_entry(record->scenario, r->faults[i].spec) != entry)
+            continue;
+        if (is_in_force(record, i, at))
+            return false;
+        had_begun = true;
+    }
+    return had_begun;
+}
