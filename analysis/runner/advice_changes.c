@@ -361,5 +361,8 @@ const struct advice_change advice_changes[] = {
     {"0.14.0", "hunt",
      "--strongest ranked storms by their number instead of their rounds, so a mild run could come "
      "first"},
+    {"0.14.0", "why, run, shrink",
+     "for split brain or lost writes that need several faults, `why` and `run` named only one, and "
+     "`shrink` also named faults that had long ended"},
     {NULL, NULL, NULL},
 };
