@@ -281,10 +281,25 @@ static double spread_of(const struct ruler *r, const struct board_cell *cell, un
     return (fmod(0.618034 * dot, 1) - 0.5) * pow(fmin((double) near / enough, 1), 0.6);
 }
 
+/* In a terminal, gnuplot would round data to other lines than texts. */
+static void write_letters(const struct table_part *t, const struct row_axis *a)
+{
+    for (struct row row = {0}; next_row(t, &row);) {
+        const struct board_cell *cell = board_cell(t->board, a->panel, row.facet, row.series, 0);
+        for (unsigned i = 0; cell->state == CELL_PLAIN && i <= cell->dot_count; i++) {
+            const bool is_mean = i == cell->dot_count;
+            const double value = is_mean ? cell->value : cell->dots[i];
+            if (ruler_holds(&a->ruler, value))
+                pen_text(t->sheet, x_of(a, value), a->area.top + middle_of(t, &row),
+                         is_mean ? "|" : ".", COLOUR_INK, TYPE_LEFT);
+        }
+    }
+}
+
 static void write_data(const struct table_part *t, const struct row_axis *a)
 {
     FILE *out = t->sheet->out;
-    const double half = t->sheet->cells ? 0 : half_height(t);
+    const double half = half_height(t);
     fprintf(out, "# %s: value, place, size, colour\n$dots << END_OF_DATA\n",
             a->panel->metric->name);
     for (struct row row = {0}; next_row(t, &row);) {
@@ -305,16 +320,13 @@ static void write_data(const struct table_part *t, const struct row_axis *a)
     fputs("END_OF_DATA\n", out);
     pen_begin_plot(t->sheet, a->area, &a->ruler,
                    &(struct ruler){.from = a->area.bottom - a->area.top});
-    if (t->sheet->cells)
-        fputs(", $dots with points pointtype '.', $means with points pointtype '|'", out);
-    else
-        fprintf(out,
-                ", $dots using 1:2:($3 * dot):4 with points pointtype 7 pointsize variable "
-                "linewidth 0.1 linecolor rgb variable, \\\n"
-                "    $means using 1:($2 - %.2f):(0):(%.2f) with vectors nohead linewidth 1.6 "
-                "dashtype solid "
-                "linecolor rgb '" COLOUR_INK "'",
-                half + 0.08, 2 * half + 0.16);
+    fprintf(out,
+            ", $dots using 1:2:($3 * dot):4 with points pointtype 7 pointsize variable "
+            "linewidth 0.1 linecolor rgb variable, \\\n"
+            "    $means using 1:($2 - %.2f):(0):(%.2f) with vectors nohead linewidth 1.6 "
+            "dashtype solid "
+            "linecolor rgb '" COLOUR_INK "'",
+            half + 0.08, 2 * half + 0.16);
     pen_end_plot(t->sheet);
 }
 
@@ -349,7 +361,10 @@ static void write_metric(const struct table_part *t, const struct column *c, dou
             pen_text(s, c->left, top + middle_of(t, &row), cell->text,
                      is_alarm ? COLOUR_ALARM : COLOUR_FAINT, is_alarm ? TYPE_BOLD : TYPE_LEFT);
     }
-    write_data(t, &a);
+    if (s->cells)
+        write_letters(t, &a);
+    else
+        write_data(t, &a);
 }
 
 static const char *remark_on(const struct table_part *t, const struct board_panel *p)
