@@ -16,6 +16,7 @@
 #include "analysis/store/read/kept_values.h"
 #include "analysis/store/stored_wording.h"
 #include "analysis/store/sweep_plan.h"
+#include "scenarios/language/text/ascii.h"
 
 /* Made at build time from the files of this folder. */
 extern const char style_gp[];
@@ -280,6 +281,25 @@ void plot_write_program(const struct plot_kind *kind, const struct chart *chart,
     fputs(is_multiplot ? "unset multiplot\n" : "", out);
 }
 
+/* gnuplot gives each character one cell, so a wide one would push blanks into the next line. */
+static bool draw_in_terminal(const char *program, size_t size, FILE *out, struct failure *failure)
+{
+    struct arena arena = {0};
+    struct builder b;
+    const bool good = gnuplot_draw(program, size, builder_open(&b, &arena), failure);
+    for (const char *rest = builder_close(&b); good && *rest != '\0'; rest = line_after(rest)) {
+        rest += *rest == '\f';
+        const char *line = arena_format(&arena, "%.*s", (int) strcspn(rest, "\n"), rest);
+        int length = (int) strlen(line);
+        const bool is_ascii_only = text_width(line) == length;
+        while (!is_ascii_only && length > 0 && line[length - 1] == ' ')
+            length--;
+        fprintf(out, "%.*s\n", length, line);
+    }
+    arena_free(&arena);
+    return good;
+}
+
 bool plot_draw(const struct plot_kind *kind, const struct chart *chart,
                const struct plot_format *format, FILE *out, struct failure *failure)
 {
@@ -291,9 +311,13 @@ bool plot_draw(const struct plot_kind *kind, const struct chart *chart,
     struct builder b;
     plot_write_program(kind, chart, format, builder_open(&b, &arena));
     const char *program = builder_close(&b);
-    const bool good = format->is_program || gnuplot_draw(program, b.size, out, failure);
+    bool good = true;
     if (format->is_program)
         fwrite(program, 1, b.size, out); /* closing the file reports an error */
+    else if (format->medium == MEDIUM_TERMINAL)
+        good = draw_in_terminal(program, b.size, out, failure);
+    else
+        good = gnuplot_draw(program, b.size, out, failure);
     arena_free(&arena);
     return good;
 }
