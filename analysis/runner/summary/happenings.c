@@ -60,8 +60,9 @@ static const char *reason_words(const struct scenario *s, enum leadership_end re
         return own_words_hide_step_down(s, STEP_DOWN_LOST_QUORUM) ? "reason unknown"
                                                                   : "lost quorum";
     case LEADERSHIP_LEASE_EXPIRED:
-        /* Such a holder also steps down after an error or a refusal. */
-        return s->algorithm == &lock_algorithm ? "gave up the lock" : "lease expired";
+        /* The holder of a lock also steps down after an error or a refusal. That of a lease gives
+         * up at its renew deadline, which can be long before the lease expires. */
+        return s->algorithm == &lock_algorithm ? "gave up the lock" : "could not renew in time";
     case LEADERSHIP_TRANSFER:
     case LEADERSHIP_STOP:
     case LEADERSHIP_CRASH:
