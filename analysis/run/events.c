@@ -209,11 +209,8 @@ static void choose(struct events *e, struct sim_range incident)
 static void write_fault(FILE *out, const struct run_record *record, const struct fault_row *f)
 {
     const char *name = scenario_fault_name(record->scenario, f->spec);
-    if (fault_words_write(out, record, f)) {
-        fputs(fault_words_value(record->scenario, fault_kinds[f->kind]->name, f->spec).text, out);
-        if (f->end > f->begin && f->end < record->result.ended_at)
-            fprintf(out, " for %s", phrase_time(f->end - f->begin).text);
-    }
+    if (fault_words_write(out, record, f) && f->end > f->begin && f->end < record->result.ended_at)
+        fprintf(out, " for %s", phrase_time(f->end - f->begin).text);
     if (name != NULL)
         fprintf(out, " (\"%s\")", name);
 }

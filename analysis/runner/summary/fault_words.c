@@ -101,18 +101,33 @@ bool fault_named_has_value(const char *name)
     return kind->fields->type == FIELD_DISTRIBUTION || kind->fields->type == FIELD_RATE;
 }
 
-struct phrase fault_words_value(const struct scenario *scenario, const char *kind, int64_t entry)
+static struct phrase value_words(const struct scenario *scenario, const struct field *field,
+                                 const struct fault_arguments *arguments)
 {
     char text[64], low[16], high[16], low_unit[4], unit[4];
-    const bool is_listed = scenario != NULL && entry >= 0 && entry < scenario->fault_count;
-    if (!is_listed || !fault_named_has_value(kind))
-        return (struct phrase){0};
-    field_write(text, sizeof text, kind_named(kind)->fields, &scenario->faults[entry].arguments,
-                scenario);
+    field_write(text, sizeof text, field, arguments, scenario);
     if (sscanf(text, "uniform(%15[0-9.]%3[a-z], %15[0-9.]%3[a-z])", low, low_unit, high, unit) != 4)
         return phrase_format(" %s", text);
     return strcmp(low_unit, unit) == 0 ? phrase_format(" %s..%s %s", low, high, unit)
                                        : phrase_format(" %s %s..%s %s", low, low_unit, high, unit);
+}
+
+struct phrase fault_words_value(const struct scenario *scenario, const char *kind, int64_t entry)
+{
+    const bool is_listed = scenario != NULL && entry >= 0 && entry < scenario->fault_count;
+    if (!is_listed || !fault_named_has_value(kind))
+        return (struct phrase){0};
+    return value_words(scenario, kind_named(kind)->fields, &scenario->faults[entry].arguments);
+}
+
+const struct field *fault_size_field(const struct fault_kind *kind)
+{
+    if (fault_named_has_value(kind->name))
+        return kind->fields;
+    for (const struct field *f = kind->fields; f < kind->fields + kind->field_count; f++)
+        if (f->type == FIELD_DRIFT || f->type == FIELD_SIGNED || f->type == FIELD_FACTOR)
+            return f;
+    return NULL;
 }
 
 /* Room for a fault of `chaos:`, which each seed draws anew. */
@@ -205,10 +220,15 @@ static const char *why_no_node(const struct run_record *record, const struct fau
     return NULL;
 }
 
-static void write_only(FILE *out, const struct run_record *record, const struct fault_row *fault)
+static void write_arguments(FILE *out, const struct run_record *record,
+                            const struct fault_row *fault)
 {
     struct drawn_fault drawn;
-    const struct message_names *only = &arguments_of(record, fault, &drawn)->only;
+    const struct fault_arguments *arguments = arguments_of(record, fault, &drawn);
+    const struct field *size = fault_size_field(fault_kinds[fault->kind]);
+    const struct message_names *only = &arguments->only;
+    if (size != NULL)
+        fputs(value_words(record->scenario, size, arguments).text, out);
     for (uint32_t i = 0; i < only->count; i++)
         fprintf(out, "%s%s", i == 0 ? " (only " : ", ", only->names[i]);
     fputs(only->count > 0 ? ")" : "", out);
@@ -244,6 +264,6 @@ bool fault_words_write(FILE *out, const struct run_record *record, const struct 
         fputs(fault_words_direction(direction), out);
     else if (cuts_one_way(record, fault, &hit))
         fputs(" (one way)", out);
-    write_only(out, record, fault);
+    write_arguments(out, record, fault);
     return true;
 }
