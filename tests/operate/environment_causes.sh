@@ -26,7 +26,7 @@ scenario '{duration: 30s, algorithm: bully, bully: {require_majority: true}, clu
 ask tune "$work/a.yaml"
 never_drops_quorum() { holds "j ->> 'ruling' <> 'choose' OR j -> 'set' NOT LIKE '%require_majority%'"; }
 never_drops_quorum
-blames 'n2 and n3 crash' outage
+blames 'n2 n3 crash' outage
 ask review "$work/a.yaml"
 avoids require_majority
 for option in --prefer=availability '--require=availability > 90%'; do

@@ -7,7 +7,7 @@ source "$(dirname "$0")/helpers/environment_causes"
 scenario '{duration: 2m, system: etcd, etcd: {pre-vote: false}, cluster: {nodes: 3}, network: {latency: 1ms}, workload: {interval: 200ms, guard: auto},' \
     'faults: [{every: 37s, for: 12s, isolate: follower}, {every: 55s, for: 2500ms, disk_stall: leader}]}'
 ask tune "$work/a.yaml"
-blames 'a follower is isolated'
+blames 'a random follower is isolated'
 blames 'disk%stalls'
 advises etcd.pre-vote=true etcd.election-timeout
 
@@ -33,14 +33,14 @@ holds "j ->> '\$.verdicts[0].headline' LIKE '%n3%'"
 ask review keepalived-firewall.yaml
 is 'findings[0].harm' two_writers
 is 'findings[0].cured' 0
-blames 'messages from n1 do not reach n2' two_writers
+blames 'messages from n1 to n2 are dropped' two_writers
 advises vrrp_script.weight=0
 
 # So does split brain after a single fault that names no machine.
 scenario '{duration: 1m, system: keepalived, cluster: {nodes: 2}, faults: [{at: 10s, for: 30s, block: {from: leader, to: follower}}]}'
 ask review "$work/a.yaml"
 is 'findings[0].harm' two_writers
-blames 'messages from the master do not reach a backup' two_writers
+blames 'messages from the master to a random backup are dropped' two_writers
 advises track_script
 
 # Slow disks and a lossy network are causes, although they are no faults.

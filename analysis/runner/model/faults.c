@@ -3,6 +3,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "analysis/runner/model/model.h"
 #include "analysis/runner/model/rows.h"
 #include "analysis/runner/summary/fault_words.h"
 #include "scenarios/language/read/describe.h"
@@ -199,6 +200,7 @@ static const char *what_happens(const struct model *m, const struct fault_spec *
         return TEXT(m, "`%s` has no target", t.kind->name);
     if (t.kind->words == NULL)
         return TEXT(m, "%s (%s)%s", t.kind->name, other_fields(&t), length);
+    (void) model_selector(m, &f->arguments.target, &t.is_plural); /* a noun can come before it */
     for (const char *at = t.kind->words; *at != '\0';) {
         const size_t plain = strcspn(at, "{[");
         const char *part = plain > 0    ? model_worded(m, TEXT(m, "%.*s", (int) plain, at))
@@ -450,12 +452,23 @@ void model_faults(struct model *m)
 
 /* ---- In brief -------------------------------------------------------------------------------- */
 
+static const char *clause_of(const struct model *m, const struct fault_spec *f, const char *length)
+{
+    const char *what = what_happens(m, f, length);
+    const bool has_only_groups = strcmp(fault_kinds[f->kind]->name, "partition") == 0;
+    return has_only_groups ? TEXT(m, "a partition (%s)", what) : what;
+}
+
+const char *model_fault(struct arena *arena, const struct scenario *scenario,
+                        const struct fault_spec *fault)
+{
+    return clause_of(&(struct model){scenario, scenario_tree(scenario), .arena = arena}, fault, "");
+}
+
 static const char *fault_briefly(const struct model *m, const struct fault_spec *f, bool with_times)
 {
     const bool has_length = with_times && (f->has_for || f->while_leading);
-    const char *what = what_happens(m, f, has_length ? length_of(m, f) : "");
-    if (strcmp(fault_kinds[f->kind]->name, "partition") == 0) /* its words are only its groups */
-        what = TEXT(m, "a partition (%s)", what);
+    const char *what = clause_of(m, f, has_length ? length_of(m, f) : "");
     if (!f->recurring)
         return what;
     if (!with_times || f->when != NULL)

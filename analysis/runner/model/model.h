@@ -10,6 +10,10 @@
  * names from the user, so print it through text_out(), or escape it. */
 const char *model_text(struct arena *arena, const struct scenario *scenario);
 
+/* What an entry does, without its times: "the leader crashes". The text lives in the arena. */
+const char *model_fault(struct arena *arena, const struct scenario *scenario,
+                        const struct fault_spec *fault);
+
 /* The parts of a brief, in the order in which a sentence lists them. */
 enum model_fact {
     FACT_DESIGN,   /* the system, or else the algorithm */
