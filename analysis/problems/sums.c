@@ -4,6 +4,7 @@
 
 #include "analysis/record/labels.h"
 #include "analysis/record/work.h"
+#include "scenarios/language/advice/advice.h"
 #include "sim/cluster/times.h"
 #include "sim/faults/fault.h"
 #include "sim/metrics.h"
@@ -216,7 +217,7 @@ bool problems_skip_quorum(const struct scenario *s)
 {
     const struct workload *load = &s->workload;
     const bool guard_decides = load->interval > 0 && load->acknowledged_by == ACKNOWLEDGED_BY_AUTO;
-    return guard_decides && load->guard != GUARD_QUORUM && scenario_auto_guard(s) == GUARD_QUORUM;
+    return guard_decides && load->guard != GUARD_QUORUM && advice_guard(s) == GUARD_QUORUM;
 }
 
 struct problem_sums problem_sums_of(const struct run_record *record,
@@ -229,7 +230,7 @@ struct problem_sums problem_sums_with_timeout(const struct run_record *record,
                                               const struct problems *problems, sim_ns timeout)
 {
     const struct run_result *r = &record->result;
-    struct problem_sums p = {.runs = 1, .lacks_guard = scenario_leaves_guard_out(record->scenario)};
+    struct problem_sums p = {.runs = 1, .lacks_guard = advice_misses_guard(record->scenario)};
     p.skips_quorum = problems_skip_quorum(record->scenario);
     p.ended_early = incidence_of(r->status != WORLD_ENDED, seconds(r->ended_at), r->seed);
     problem_sums_cover(&p, r->coverage);

@@ -1,6 +1,7 @@
 #include "analysis/explain/advice/settings/writes.h"
 
 #include "analysis/base/builder.h"
+#include "scenarios/language/advice/advice.h"
 #include "sim/cluster/times.h"
 
 #define SYNCS_APART 2 /* else the writes pile up, and all of them fail */
@@ -22,7 +23,7 @@ sim_ns writes_allowed_interval(const struct scenario *scenario, sim_ns interval)
 void writes_add(struct fix_changes *changes, const struct scenario *scenario, sim_ns interval,
                 struct arena *arena)
 {
-    const uint32_t guard = scenario_auto_guard(scenario);
+    const uint32_t guard = advice_guard(scenario);
     if (scenario->workload.kind != WORKLOAD_OPERATIONS)
         return;
     interval = writes_allowed_interval(scenario, interval);
