@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/record/origins.h"
+#include "scenarios/language/read/catalog.h"
 #include "scenarios/language/read/describe.h"
 #include "scenarios/language/systems/translation.h"
 #include "scenarios/language/text/wording.h"
@@ -191,4 +192,14 @@ sim_ns own_words_time(const struct scenario *s, node_id node, const char *text)
             return SIM_FOREVER;
     }
     return product;
+}
+
+const char *own_words_of_zero(const struct scenario *s, const char *key, const char *value)
+{
+    const char *name = strrchr(key, '.');
+    const struct field *option
+        = name != NULL ? catalog_option(s->algorithm, name + 1, strlen(name + 1)) : NULL;
+    const bool is_zero = *value == '0' && strpbrk(value, "123456789") == NULL;
+    const char *meaning = option != NULL && is_zero ? strstr(option->about, "; 0") : NULL;
+    return meaning != NULL && strstr(meaning, ": ") != NULL ? strstr(meaning, ": ") + 2 : NULL;
 }

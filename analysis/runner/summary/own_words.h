@@ -28,6 +28,9 @@ sim_ns own_words_time(const struct scenario *s, node_id node, const char *text);
 
 /* The setting from which the scenario's system computes an option of its algorithm; or NULL. */
 const struct setting *own_words_setting(const struct scenario *s, const char *option);
+/* What the option of `key` ("raft.candidate_timeout") means by this value, if it is a zero with a
+ * special meaning: "as long as election_timeout". Else NULL. */
+const char *own_words_of_zero(const struct scenario *s, const char *key, const char *value);
 /* The first later version of the system in which an option can have this value; or NULL. */
 const char *own_words_upgrade(const struct scenario *s, const char *option, const char *value);
 
