@@ -403,12 +403,9 @@ static void print_outcome(FILE *out, const struct run_record *record, const stru
             fprintf(out, "this %s does not happen.", noun);
         return;
     case BLAME_EITHER:
-        fprintf(
-            out,
-            "Without %s, the %s still happens. It disappears if a second fault is omitted, too (",
-            fault_occurrence_name(record, b->fault).text, noun);
         fault_print(out, record, b->second);
-        fputs(").", out);
+        fprintf(out, ". With it, the %s happens even without %s; without both, it does not.", noun,
+                fault_occurrence_name(record, b->fault).text);
         return;
     case BLAME_UNCONFIRMED:
         fprintf(
