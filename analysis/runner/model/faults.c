@@ -159,6 +159,8 @@ static const char *fill(struct sentence *t, const char *name)
             return choice_of(t->m, name + size + 1, *(const uint32_t *) value);
         if (f->type == FIELD_NODES)
             return model_selector(t->m, value, &t->is_plural);
+        if (f->type == FIELD_DRIFT)
+            return TEXT(t->m, "%s", fault_words_drift(t->arguments->drift).text);
         if (f->type != FIELD_GROUPS)
             return model_value(t->m, f, t->arguments);
         const char *groups = groups_text(t->m, value, t->length);
@@ -455,7 +457,8 @@ void model_faults(struct model *m)
 static const char *clause_of(const struct model *m, const struct fault_spec *f, const char *length)
 {
     const char *what = what_happens(m, f, length);
-    const bool has_only_groups = strcmp(fault_kinds[f->kind]->name, "partition") == 0;
+    const struct fault_kind *kind = fault_kinds[f->kind];
+    const bool has_only_groups = kind->field_count > 0 && kind->fields->type == FIELD_GROUPS;
     return has_only_groups ? TEXT(m, "a partition (%s)", what) : what;
 }
 

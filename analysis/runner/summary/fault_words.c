@@ -1,5 +1,6 @@
 #include "analysis/runner/summary/fault_words.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "analysis/record/fault_target.h"
@@ -101,10 +102,19 @@ bool fault_named_has_value(const char *name)
     return kind->fields->type == FIELD_DISTRIBUTION || kind->fields->type == FIELD_RATE;
 }
 
+struct phrase fault_words_drift(int64_t drift)
+{
+    const bool is_small = llabs(drift) < 1000000;
+    return is_small ? phrase_format("%+g ppm", (double) drift / 1e3)
+                    : phrase_format("%+g %%", (double) drift / 1e7);
+}
+
 static struct phrase value_words(const struct scenario *scenario, const struct field *field,
                                  const struct fault_arguments *arguments)
 {
     char text[64], low[16], high[16], low_unit[4], unit[4];
+    if (field->type == FIELD_DRIFT)
+        return phrase_format(" %s", fault_words_drift(arguments->drift).text);
     field_write(text, sizeof text, field, arguments, scenario);
     if (sscanf(text, "uniform(%15[0-9.]%3[a-z], %15[0-9.]%3[a-z])", low, low_unit, high, unit) != 4)
         return phrase_format(" %s", text);
