@@ -159,8 +159,6 @@ static const char *fill(struct sentence *t, const char *name)
             return choice_of(t->m, name + size + 1, *(const uint32_t *) value);
         if (f->type == FIELD_NODES)
             return model_selector(t->m, value, &t->is_plural);
-        if (f->type == FIELD_DRIFT)
-            return TEXT(t->m, "%s", fault_words_drift(t->arguments->drift).text);
         if (f->type != FIELD_GROUPS)
             return model_value(t->m, f, t->arguments);
         const char *groups = groups_text(t->m, value, t->length);

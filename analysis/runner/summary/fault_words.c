@@ -1,9 +1,9 @@
 #include "analysis/runner/summary/fault_words.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "analysis/record/fault_target.h"
+#include "analysis/runner/model/rows.h"
 #include "scenarios/language/read/describe.h"
 #include "scenarios/language/text/wording.h"
 #include "sim/faults/schedule/chaos.h"
@@ -102,32 +102,18 @@ bool fault_named_has_value(const char *name)
     return kind->fields->type == FIELD_DISTRIBUTION || kind->fields->type == FIELD_RATE;
 }
 
-struct phrase fault_words_drift(int64_t drift)
-{
-    const bool is_small = llabs(drift) < 1000000;
-    return is_small ? phrase_format("%+g ppm", (double) drift / 1e3)
-                    : phrase_format("%+g %%", (double) drift / 1e7);
-}
-
-static struct phrase value_words(const struct scenario *scenario, const struct field *field,
-                                 const struct fault_arguments *arguments)
+struct phrase fault_words_value(const struct scenario *scenario, const char *kind, int64_t entry)
 {
     char text[64], low[16], high[16], low_unit[4], unit[4];
-    if (field->type == FIELD_DRIFT)
-        return phrase_format(" %s", fault_words_drift(arguments->drift).text);
-    field_write(text, sizeof text, field, arguments, scenario);
+    const bool is_listed = scenario != NULL && entry >= 0 && entry < scenario->fault_count;
+    if (!is_listed || !fault_named_has_value(kind))
+        return (struct phrase){0};
+    field_write(text, sizeof text, kind_named(kind)->fields, &scenario->faults[entry].arguments,
+                scenario);
     if (sscanf(text, "uniform(%15[0-9.]%3[a-z], %15[0-9.]%3[a-z])", low, low_unit, high, unit) != 4)
         return phrase_format(" %s", text);
     return strcmp(low_unit, unit) == 0 ? phrase_format(" %s..%s %s", low, high, unit)
                                        : phrase_format(" %s %s..%s %s", low, low_unit, high, unit);
-}
-
-struct phrase fault_words_value(const struct scenario *scenario, const char *kind, int64_t entry)
-{
-    const bool is_listed = scenario != NULL && entry >= 0 && entry < scenario->fault_count;
-    if (!is_listed || !fault_named_has_value(kind))
-        return (struct phrase){0};
-    return value_words(scenario, kind_named(kind)->fields, &scenario->faults[entry].arguments);
 }
 
 const struct field *fault_size_field(const struct fault_kind *kind)
@@ -237,8 +223,12 @@ static void write_arguments(FILE *out, const struct run_record *record,
     const struct fault_arguments *arguments = arguments_of(record, fault, &drawn);
     const struct field *size = fault_size_field(fault_kinds[fault->kind]);
     const struct message_names *only = &arguments->only;
-    if (size != NULL)
-        fputs(value_words(record->scenario, size, arguments).text, out);
+    if (size != NULL) {
+        struct arena arena = {0};
+        const struct model m = {record->scenario, .arena = &arena};
+        fprintf(out, " %s", model_value(&m, size, arguments));
+        arena_free(&arena);
+    }
     for (uint32_t i = 0; i < only->count; i++)
         fprintf(out, "%s%s", i == 0 ? " (only " : ", ", only->names[i]);
     fputs(only->count > 0 ? ")" : "", out);

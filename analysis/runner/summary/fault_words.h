@@ -20,8 +20,6 @@ void fault_words_short(char *text, size_t size, const char *kind, const char *ta
  * adds the reason: "crash: no node (there was no leader)". A cut in one direction says so: "isolate
  * n3 (cannot receive)". False: the fault needs a node, but hit none. */
 bool fault_words_write(FILE *out, const struct run_record *record, const struct fault_row *fault);
-/* "-40 %" or "+200 ppm" for parts of 10^9. */
-struct phrase fault_words_drift(int64_t drift);
 /* The field with the rate, latency, offset or factor of such a fault; or NULL. */
 const struct field *fault_size_field(const struct fault_kind *kind);
 /* Whether the value of this kind is a quantity, as that of `loss` or `latency`. */

@@ -84,7 +84,7 @@ Test(summary, a_fault_that_hit_nobody_says_so_and_why)
         "fault: hold: no node (there was no acting leader)\n",
         "fault: restart: no node (no node was down)\n",
         "fault: partition: no node (there was no acting leader)\n",
-        "fault: loss until 1.006 s\n",
+        "fault: loss 1 % until 1.006 s\n",
         "fault: block n1 | n2 (one way) until 1.007 s\n",
     };
     for (size_t i = 0; i < sizeof lines / sizeof *lines; i++)
