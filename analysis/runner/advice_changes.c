@@ -364,5 +364,9 @@ const struct advice_change advice_changes[] = {
     {"0.14.0", "why, run, shrink",
      "for split brain or lost writes that need several faults, `why` and `run` named only one, and "
      "`shrink` also named faults that had long ended"},
+    {"0.14.0", "why, tune, review, survive",
+     "for Raft with `replication: false`, the advice recommended a quorum guard, which no write "
+     "can "
+     "pass, and could report no recovery after a crash"},
     {NULL, NULL, NULL},
 };
