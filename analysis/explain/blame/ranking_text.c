@@ -95,7 +95,8 @@ static void put_fault(const struct writer *t, const struct ranked_entry *e)
     const struct fault_row *first = &t->record->result.faults[e->first_fault];
     const bool has_targets = first->target_count > 0 && keeps_its_targets(t->record, e);
     const bool has_value = e->spec < s->fault_count && kind->field_count > 0 && !kind->value_is_map;
-    if (has_targets) {
+    const bool is_on_all_links = first->target_count == 0 && fault_named_has_value(kind->name);
+    if (has_targets || is_on_all_links) {
         (void) fault_words_write(t->out, t->record, first);
     } else if (has_value) {
         char value[96];
