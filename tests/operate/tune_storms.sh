@@ -32,18 +32,18 @@ ends_with 0 tune s.yaml --json
 is ruling trade
 holds "j -> 'cures' LIKE '%election-timeout%' AND NOT j ->> '\$.findings[0].cured'"
 
-# The tail of the latency does not move the sensible range.
+# Runs decide how short the timeout may be, but a longer one is no reason for a change.
 echo '{algorithm: raft, cluster: {nodes: 5}, duration: 30s, network: {latency: "lognormal(110ms, 0.4)"}}' >s.yaml
 ends_with 0 tune s.yaml --set raft.election_timeout=1s..2s --json
 is ruling keep
 ends_with 0 why s.yaml --json
-is 'changes[0].set' '["raft.election_timeout=2s..4s"]'
+is 'changes[0].set' '["raft.election_timeout=400ms..800ms"]'
 
 # The latency lasts, so a long lease gets a longer run, also beside a fault that occurs once.
 echo '{algorithm: lease, cluster: {nodes: 3}, duration: 2m, network: {latency: "lognormal(300ms, 1.5)"},
   faults: [{at: 5s, for: 100ms, pause: n3}]}' >s.yaml
 ends_with 0 tune s.yaml --for 'elections > 0'
-says 'in a run of ten timeouts'
+says 'in a longer run'
 
 # With more loss, the runs end during an outage. That is no sign of a stable service.
 echo '{algorithm: lease, cluster: {nodes: 5}, duration: 2m, network: {loss: 30%}}' >s.yaml

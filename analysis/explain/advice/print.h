@@ -17,7 +17,7 @@
 #include "analysis/explain/advice/of_run.h"
 #include "analysis/explain/advice/words.h"
 
-#define ADVICE_LINES_MAX 24u
+#define ADVICE_LINES_MAX (24u + RIVALS_MAX)
 #define SHOWN_ROWS_MAX 5u
 
 /* All zero: no lines, and no table. */

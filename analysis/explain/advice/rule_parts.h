@@ -44,4 +44,8 @@ static inline double mean_of(const struct row *row, unsigned column, const char 
     return cell_mean(row_cell(row, column), &metric_infos[metric_find(metric, strlen(metric))]);
 }
 
+/* Whether the symptom counts against the row if the leader crashes during the faults. */
+bool rule_counts_meanwhile(const struct advice_table *table, const struct row *row,
+                           unsigned symptom);
+
 #endif

@@ -1,0 +1,62 @@
+#!/usr/bin/env bash
+# advice_smallest.sh CONCLAVE: a fix is no larger than needed, and removes its problem instead of postponing it.
+source "$(dirname "$0")/../library"
+cd "$work"
+
+# fix_is KEY=VALUE,…: the settings of the best fix.
+fix_is() {
+    holds "(SELECT group_concat((value ->> 'key') || '=' || (value ->> 'value')) FROM json_each(j, '\$.cures[0].settings')) = '$1'"
+}
+
+# Slow links need no timeout of five round trips, and `needed` has the trial that the next shorter one fails.
+echo '{algorithm: raft, cluster: {nodes: 3}, duration: 2m, network: {latency: 70ms..110ms, loss: 0.5%}}' >s.yaml
+ends_with 0 why s.yaml --seed 3 --json
+fix_is raft.election_timeout=300ms..600ms
+is 'cures[0].needed[0].set' '["raft.election_timeout=200ms..400ms"]'
+is 'cures[0].needed[0].trial' 'with faults 1.5 times as severe'
+
+# A dependent setting that still fits stays as it is.
+echo '{system: kubernetes, cluster: {nodes: 3}, duration: 5m, faults: [{every: 50s..70s, for: 2s..5s, isolate: leader}],
+  kubernetes: {leader-elect-lease-duration: 4s, leader-elect-renew-deadline: 3s, leader-elect-retry-period: 1s}}' >s.yaml
+ends_with 0 why s.yaml
+says 'leader-elect-lease-duration=15 --set kubernetes.leader-elect-renew-deadline=10'
+omits retry-period=
+
+# An automatic default is printed as its value.
+echo '{algorithm: raft, cluster: {nodes: 5}, duration: 1m, raft: {election_timeout: 150ms..160ms, candidate_timeout: 200ms},
+  network: {latency: 10ms}, faults: [{at: 20s..22s, crash: leader}]}' >s.yaml
+ends_with 0 why s.yaml --json
+fix_is raft.candidate_timeout=150ms..300ms,raft.election_timeout=150ms..300ms
+
+# The end of the run does not shorten the more severe pause.
+echo '{system: etcd, cluster: {nodes: 3}, duration: 40s, faults: [{at: 37600ms, for: 2300ms, pause: leader}],
+  expect: [leader_changes == 0]}' >s.yaml
+ends_with 0 why s.yaml --json
+fix_is etcd.election-timeout=4000
+
+# No lease helps against an isolation that never ends.
+echo '{system: kubernetes, duration: 100s, cluster: {nodes: 2}, faults: [{at: 60s..70s, isolate: leader}],
+  workload: {interval: 1s, guard: fencing}, expect: [elections_without_crash == 0]}' >s.yaml
+ends_with 0 tune s.yaml --json
+is ruling no_cure
+holds "json_array_length(j, '\$.cures') = 0"
+
+# `Remains` names a symptom that returns with more severe faults, even if a run has it only once.
+echo '{system: mongodb, mongodb: {electionTimeoutMillis: 2000, heartbeatIntervalMillis: 500}, cluster: {nodes: 3},
+  duration: 5m, faults: [{every: 50s..70s, for: 2s..4s, pause: leader}]}' >s.yaml
+ends_with 0 why s.yaml
+matches '^Remains .*election with faults 1.5 times as severe'
+
+# The present settings have the split brain of an isolated leader as often, so it is no cost.
+echo '{algorithm: raft, duration: 5m, cluster: {nodes: 3}, workload: {interval: 100ms, acknowledged_by: resource},
+  raft: {election_timeout: 30s..32s, heartbeat_interval: 10s, check_quorum: true, follower_lease: false},
+  faults: [{at: 100s, for: 100s, block: {between: [leader, follower]}}]}' >s.yaml
+ends_with 0 why s.yaml --json
+fix_is raft.pre_vote=true
+holds "j ->> '\$.cures[0].cost' NOT LIKE '%split brain%'"
+
+# A safety problem that was not asked about adds nothing to the fix, but `review` has its change.
+ends_with 0 why quorum-count --variant 'count 2' --json
+fix_is raft.quorum=majority,raft.pre_vote=true
+ends_with 1 review quorum-count --variant 'count 2'
+matches '^Then .*workload.guard=quorum'
