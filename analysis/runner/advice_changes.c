@@ -368,5 +368,8 @@ const struct advice_change advice_changes[] = {
      "for Raft with `replication: false`, the advice recommended a quorum guard, which no write "
      "can "
      "pass, and could report no recovery after a crash"},
+    {"0.14.0", "why, tune, review, survive",
+     "a fix could have a longer timeout or more changes than needed, or only postpone its problem "
+     "until after the end of the run. The end of the run also shortened the more severe faults"},
     {NULL, NULL, NULL},
 };
