@@ -48,7 +48,7 @@ kubernetes: {request_timeout: 10s}
 faults: [{at: 1m..70s, for: 30s, busy: store, only: UpdateLease, first: 1}]
 END
 ends_with 0,1 why renewal.yaml
-says 'request_timeout=0s' 'means: half of'
+says 'request_timeout=5s' 'the default `0s` (half of'
 
 # Without `faults.1`, this split brain is as long as before.
 cat >return.yaml <<'END'
