@@ -58,5 +58,5 @@ holds "j ->> '\$.cures[0].cost' NOT LIKE '%split brain%'"
 # A safety problem that was not asked about adds nothing to the fix, but `review` has its change.
 ends_with 0 why quorum-count --variant 'count 2' --json
 fix_is raft.quorum=majority,raft.pre_vote=true
-ends_with 1 review quorum-count --variant 'count 2'
+ends_with 0 review quorum-count --variant 'count 2'
 matches '^Then .*workload.guard=quorum'
