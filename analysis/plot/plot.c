@@ -5,6 +5,7 @@
 
 #include "analysis/base/array.h"
 #include "analysis/base/text.h"
+#include "analysis/plot/board/board.h"
 #include "analysis/plot/caveats.h"
 #include "analysis/plot/colours.h"
 #include "analysis/plot/fairness.h"
@@ -163,8 +164,10 @@ static bool build_chart(const struct plot_kind *kind, struct database *database,
         explain_emptiness(chart, runs);
     if (chart->title == NULL && runs->count > 0)
         chart->title = chart_words(chart, "%s", runs_title(runs));
+    const struct board *board = chart->panels->board;
+    const bool counts_runs = !request->one_run && (board == NULL || !board->divides_variants);
     if (good && chart->empty == NULL && !is_observed && !kind->over_time)
-        good = setup_describe(database, runs, !request->one_run, chart, failure);
+        good = setup_describe(database, runs, counts_runs, chart, failure);
     take_texts(chart, request);
     const bool has_own_axes = kind->over_time || chart->panels->board != NULL;
     if (good && chart->empty == NULL)

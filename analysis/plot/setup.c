@@ -132,6 +132,10 @@ bool setup_describe(struct database *database, const struct plot_runs *shown, bo
         list = with_item(arena, list, c.brief.facts[i]);
     if (counts_runs)
         list = with_item(arena, list, runs_clause(arena, &c));
+    const char *design = c.is_drawn ? NULL : c.brief.facts[FACT_DESIGN];
+    const bool begins_with_name = design != NULL && *design != '\0'; /* such as "etcd" */
+    if (*list != '\0' && !begins_with_name)
+        list = capitalised(arena, list);
     chart->faults = sentence(arena, capitalised(arena, faults_clause(&c, shown)));
     chart->setup = *list != '\0' ? sentence(arena, list) : NULL;
     return true;

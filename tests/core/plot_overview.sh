@@ -200,3 +200,55 @@ draws long.db
 equal 'the limit of rows' "$(first means | wc -l)" 120
 says 'Only the first 120 of 121 rows'
 omits 'No run had split brain'
+
+# ---- No statement is false, and no verdict is missing ----
+cat s.yaml - >part.yaml <<'YAML'
+variants: [{name: r3, set: {cluster.nodes: 3}}, {name: r5, set: {cluster.nodes: 5}}, {name: b, set: {algorithm: bully}}]
+YAML
+ends_with 0 sweep part.yaml --runs 2 --db part.db
+draws part.db --x cluster.nodes --size 2000
+says 'Left out: 2 runs' 'split brain occurred there'
+omits 'No run had split brain' 'without cluster.nodes'
+
+# One of these runs has a stale write that is not late. The late ones of the others count, too.
+cat >stale.yaml <<'YAML'
+duration: 50s
+cluster: {nodes: 3, priorities: shuffled}
+network: {transport: tcp, latency: 1ms..5ms}
+algorithm: bully
+failure_timeout: 2s
+workload: {interval: 100ms, guard: none, acknowledged_by: resource}
+faults:
+  - {name: crash, at: 10s..12s, for: 8s, wait_for_leader: true, crash: leader}
+  - {name: pause, at: 20s..22s, for: 8s, wait_for_leader: true, pause: leader}
+  - {name: isolation, at: 32s..34s, for: 8s, wait_for_leader: true, isolate: leader}
+YAML
+ends_with 0 sweep stale.yaml --each-fault --runs 8 --db stale.db
+draws stale.db
+says '"Stale writes"' '"1 of 8"'
+has 2 '"all runs"'
+ends_with 0 plot stale.db --terminal
+matches 'all runs +for'
+
+cat s.yaml - >goals.yaml <<'YAML'
+objectives: [uptime > 99.9%, failover_time.p99 < 10s]
+YAML
+ends_with 1 sweep goals.yaml --runs 8 --db goals.db
+draws goals.db --metric failover_time.p99 --size 2000
+matches 'uptime > 99.9%.* fails' 's \?"'
+
+# Wilson's interval for 8 of 8 begins at 67.6 %.
+ends_with 0 sweep s.yaml --vary algorithm=raft,bully --vary cluster.nodes=3,5,7 --vary network.latency=1ms,2ms --runs 8 --db shares.db
+draws shares.db
+matches '^3 1 0\.67559[0-9]* 1$'
+
+draws shares.db --y algorithm --series network.latency --size 390
+says 'unaffected cases are left out'
+draws part.db
+says '"Latency 1'
+
+cat s.yaml - >drawn.yaml <<<'draw: {network.loss: [0%, 1%, 2%]}'
+ends_with 0 sweep drawn.yaml --vary algorithm=raft,bully --runs 12 --db drawn.db
+draws drawn.db --x network.loss
+says 'runs per point'
+omits 'per variant'

@@ -76,6 +76,8 @@ struct board {
     unsigned x_count;       /* 1 for rows */
     bool joins_points;      /* something lies between two values of x */
     const char *no_leader;  /* these words, as the system says them */
+    bool omits_runs;        /* some of the chosen runs are in no cell */
+    bool divides_variants;  /* a cell has only a part of a variant's runs */
     double timeout;         /* its place on an axis of fault lengths; or 0 */
 };
 

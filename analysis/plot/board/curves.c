@@ -273,7 +273,7 @@ static double write_grid(const struct page *g, const struct grid *grid, double t
             last = row;
         }
     const struct phrase own = remark_on(b, grid->panel);
-    const char *more = shown < grid->rows ? "none in other cases" : "";
+    const char *more = shown < grid->rows ? "unaffected cases are left out" : "";
     if (grid->panel->metric != NULL && grid->panel->range.to == 0 && shown > 1)
         more = "each row has its own scale";
     const bool has_both = *own.text != '\0' && *more != '\0';

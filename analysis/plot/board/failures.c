@@ -6,6 +6,8 @@
 #include "analysis/compare/winner/flaws.h"
 #include "analysis/plot/board/reading.h"
 
+#define Z_95 1.959964
+
 /* Besides the marks of the tables. */
 enum { ENDED_EARLY = FAILURE_MARK_COUNT, FAILED_TEST, KIND_COUNT };
 
@@ -30,6 +32,8 @@ _Static_assert(KIND_COUNT + PLOT_METRICS_MAX + 3 <= BOARD_PANELS_MAX, "each kind
 
 struct run_failures {
     double sizes[KIND_COUNT]; /* 0: the run did not have it */
+    /* Another panel tells of it. So it needs no panel, but counts if other runs need one. */
+    bool is_told[KIND_COUNT];
 };
 
 static const char *title_of(unsigned kind)
@@ -37,27 +41,30 @@ static const char *title_of(unsigned kind)
     return kinds[kind].title != NULL ? kinds[kind].title : mark_words[kind].label;
 }
 
-/* As marks_runs() counts them. */
+/* Those that no other panel tells of are the ones that marks_runs() counts. */
 static struct run_failures failures_of(const struct plot_run *run, const struct scores *scores,
                                        const struct contender *group)
 {
     const double *of = scores->of;
     const bool is_down = of[SCORE_STAYS_DOWN] > 0;
     const bool stays_down = run->never_led || (is_down && flaws_stay_down(&group->problems));
-    return (struct run_failures){{
-        [FAILURE_VIOLATION] = of[SCORE_BROKEN],
-        [FAILURE_SPLIT_BRAIN] = of[SCORE_SPLIT_BRAIN],
-        [FAILURE_LATE_WRITES] = of[SCORE_LATE_WRITES],
-        [FAILURE_DOUBLE_GRANTS] = of[SCORE_DOUBLE_GRANTS],
-        [FAILURE_STALE_WRITES]
-        = fmax(of[SCORE_STALE_WRITES] - of[SCORE_LATE_WRITES] - of[SCORE_LOST_WRITES], 0),
-        [FAILURE_LOST_WRITES] = of[SCORE_LOST_WRITES],
-        [FAILURE_STAYS_DOWN] = stays_down,
-        [FAILURE_UNSTABLE] = is_down && !stays_down && group->sums.storms.runs == 0,
-        [FAILURE_STORMS] = run->storms,
-        [ENDED_EARLY] = run->ended_early,
-        [FAILED_TEST] = of[SCORE_FAILED],
-    }};
+    struct run_failures failures = {.sizes = {
+                                        [FAILURE_VIOLATION] = of[SCORE_BROKEN],
+                                        [FAILURE_SPLIT_BRAIN] = of[SCORE_SPLIT_BRAIN],
+                                        [FAILURE_LATE_WRITES] = of[SCORE_LATE_WRITES],
+                                        [FAILURE_DOUBLE_GRANTS] = of[SCORE_DOUBLE_GRANTS],
+                                        [FAILURE_STALE_WRITES] = of[SCORE_STALE_WRITES],
+                                        [FAILURE_LOST_WRITES] = of[SCORE_LOST_WRITES],
+                                        [FAILURE_STAYS_DOWN] = stays_down,
+                                        [FAILURE_UNSTABLE] = is_down && !stays_down,
+                                        [FAILURE_STORMS] = run->storms,
+                                        [ENDED_EARLY] = run->ended_early,
+                                        [FAILED_TEST] = of[SCORE_FAILED],
+                                    }};
+    failures.is_told[FAILURE_STALE_WRITES]
+        = of[SCORE_STALE_WRITES] <= of[SCORE_LATE_WRITES] + of[SCORE_LOST_WRITES];
+    failures.is_told[FAILURE_UNSTABLE] = group->sums.storms.runs > 0;
+    return failures;
 }
 
 /* For each of the plan's runs. One that is not on the board has none. */
@@ -72,7 +79,7 @@ static const struct run_failures *read_failures(const struct board_reading *r)
             continue;
         all[i] = failures_of(run, r->scores[i], &runs->contenders->all[run->group]);
         if (b->panel_count > 0 && b->panels->cells[r->places[i]].state == CELL_NO_LEADER)
-            all[i].sizes[FAILURE_STAYS_DOWN] = 0; /* the first panel says so */
+            all[i].is_told[FAILURE_STAYS_DOWN] = true;
     }
     return all;
 }
@@ -93,6 +100,13 @@ struct tally {
     double size;
 };
 
+/* An end of Wilson's score interval: the lower one for a negative z. */
+static double wilson_end(double hits, double runs, double z)
+{
+    const double spread = z * sqrt(hits * (runs - hits) / runs + z * z / 4);
+    return fmin((hits + z * z / 2 + spread) / (runs + z * z), 1);
+}
+
 static struct board_cell cell_of(const struct board_reading *r, unsigned kind, struct tally t,
                                  const struct caveats *caveats)
 {
@@ -107,13 +121,12 @@ static struct board_cell cell_of(const struct board_reading *r, unsigned kind, s
         cell.text = "not measured";
         return cell;
     }
-    const struct estimate share = estimate_share(t.hits, runs, r->plan->runs->contenders->z);
     cell.state = CELL_PLAIN;
     cell.value = (double) t.hits / runs;
     /* A band would make a failure that never occurred look as if it had. */
     const bool has_band = runs > 1 && t.hits > 0;
-    cell.low = has_band ? share.low : cell.value;
-    cell.high = has_band ? share.high : cell.value;
+    cell.low = has_band ? wilson_end(t.hits, runs, -Z_95) : cell.value;
+    cell.high = has_band ? wilson_end(t.hits, runs, Z_95) : cell.value;
     if (t.hits == 0)
         return cell;
     cell.text = t.hits == runs ? "all runs" : chart_words(r->chart, "%u of %u", t.hits, runs);
@@ -153,7 +166,7 @@ static void add_panel(const struct board_reading *r, const struct run_failures *
 static bool occurs(const struct run_failures *all, unsigned count, unsigned kind)
 {
     for (unsigned i = 0; i < count; i++)
-        if (all[i].sizes[kind] > 0)
+        if (all[i].sizes[kind] > 0 && !all[i].is_told[kind])
             return true;
     return false;
 }
@@ -165,7 +178,7 @@ static unsigned first_alike(const struct run_failures *all, unsigned count, unsi
         unsigned i = 0;
         while (i < count && (all[i].sizes[other] > 0) == (all[i].sizes[kind] > 0))
             i++;
-        if (i == count)
+        if (i == count && occurs(all, count, other))
             return other;
     }
     return kind;
@@ -191,11 +204,10 @@ void failures_add(const struct board_reading *r)
             chart_caution(r->chart, chart_words(r->chart, "%s: in the same runs as “%s”",
                                                 title_of(kind), title_of(alike)));
     }
-    const bool shows_all = r->chart->subtitle == NULL;
     const bool can_split = runs->contenders->study.kind != STUDY_OF_ELECTION;
     /* The metric `split_brain` also counts a late write. */
     const bool had_some = occurs(all, runs->count, FAILURE_SPLIT_BRAIN)
                           || occurs(all, runs->count, FAILURE_LATE_WRITES);
-    if (shows_all && can_split && !had_some)
+    if (!r->board->omits_runs && can_split && !had_some)
         chart_note(r->chart, "No run had split brain.");
 }

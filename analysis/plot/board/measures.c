@@ -6,7 +6,6 @@
 #include "analysis/compare/winner/flaws.h"
 #include "analysis/plot/board/reading.h"
 #include "analysis/plot/legend.h"
-#include "sim/observe/metric_aliases.h"
 #include "sim/observe/metric_traits.h"
 
 #define DOTS_MAX 200u   /* of a row */
@@ -146,9 +145,8 @@ static struct board_cell cell_of(const struct board_reading *r, const struct poi
         return cell;
     if (!isnan(limit.value))
         cell.limit_style = legend_objective(chart, limit.text);
-    if (limit.result == OBJECTIVE_TOO_FEW_RUNS)
-        chart_note(chart, "Some variants have too few runs to judge %s.",
-                   metric_printed_name(p->table.metric->name));
+    const bool is_undecided
+        = limit.result == OBJECTIVE_TOO_FEW_RUNS || limit.result == OBJECTIVE_NOT_TESTED;
     if (!points_have_value(p, at)) {
         const bool says_it_first = points_lack_leader(p, at) && r->board->panel_count == 0;
         cell.state = points_lack_leader(p, at) ? CELL_NO_LEADER : CELL_EMPTY;
@@ -160,9 +158,14 @@ static struct board_cell cell_of(const struct board_reading *r, const struct poi
     cell.value = row->estimate;
     cell.fails = limit.result == OBJECTIVE_FAIL;
     const char *doubt = p->caveats[at].untested > p->caveats[at].never_led ? "†" : "";
-    cell.text = chart_words(chart, "%s%s%s", value_words(&p->table, row).text, doubt,
-                            cell.fails ? " FAIL" : "");
-    cell.sign = chart_words(chart, "%s%s", is_bound(&p->table, row) ? "≥" : "", doubt);
+    const char *verdict = cell.fails ? " FAIL" : is_undecided ? " ?" : "";
+    cell.text = chart_words(chart, "%s%s%s", value_words(&p->table, row).text, doubt, verdict);
+    cell.sign = chart_words(chart, "%s%s%s", is_bound(&p->table, row) ? "≥" : "", doubt,
+                            is_undecided ? "?" : "");
+    if (is_undecided)
+        chart_caution(chart, limit.result == OBJECTIVE_TOO_FEW_RUNS
+                                 ? "?: too few runs to judge the objective"
+                                 : "?: the objective has no verdict");
     if (*doubt != '\0')
         chart_caution(chart, "†: not fully tested");
     take_interval(&p->table, row, &cell);

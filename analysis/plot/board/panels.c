@@ -61,7 +61,8 @@ static bool has_outages(const struct board_reading *r, const struct points *p)
     if (isinf(span.least))
         return false;
     const bool is_of_writes = strcmp(p->table.metric->name, "write_outage.total") == 0;
-    chart_note(r->chart, "No run had %s.", is_of_writes ? "a write outage" : "any downtime");
+    chart_note(r->chart, "No run %shad %s.", r->board->omits_runs ? "in this plot " : "",
+               is_of_writes ? "a write outage" : "any downtime");
     return false;
 }
 
@@ -184,7 +185,7 @@ static bool add_further(const struct board_reading *r, bool has_failures)
     return good;
 }
 
-bool panels_choose(const struct board_reading *r)
+static bool add_panels(const struct board_reading *r)
 {
     const struct board *b = r->board;
     if (!add_first(r))
@@ -202,4 +203,50 @@ bool panels_choose(const struct board_reading *r)
     if (!add_wanted(r) || (!is_complete && !add_further(r, has_failures)))
         return false;
     return count_metrics(b) > 0 || add_if(r, metric_of("messages_per_second"), always);
+}
+
+/* Of all variants, also those that the plot leaves out. */
+static unsigned count_verdicts(const struct board_plan *plan, const char *objective,
+                               enum objective_result result)
+{
+    unsigned count = 0;
+    for (uint32_t group = 0; group < plan->runs->groups->count; group++)
+        for (size_t i = 0; i < plan->objectives[group].count; i++) {
+            const struct objective_verdict *v = &plan->objectives[group].all[i];
+            count += v->result == result && strcmp(v->text, objective) == 0;
+        }
+    return count;
+}
+
+static void tell_objective(const struct board_reading *r, const char *objective)
+{
+    const unsigned failed = count_verdicts(r->plan, objective, OBJECTIVE_FAIL);
+    const unsigned undecided = count_verdicts(r->plan, objective, OBJECTIVE_TOO_FEW_RUNS)
+                               + count_verdicts(r->plan, objective, OBJECTIVE_NOT_TESTED);
+    chart_caution(r->chart,
+                  chart_words(r->chart, "The objective “%s” %s in %u of %s", objective,
+                              failed > 0 ? "fails" : "is undecided",
+                              failed > 0 ? failed : undecided,
+                              phrase_counted(r->plan->runs->groups->count, "variant").text));
+}
+
+/* An objective can lack a panel, and a cell with a part of a variant has no verdict. */
+static void tell_other_objectives(const struct board_reading *r)
+{
+    const struct objective_verdicts *all = r->plan->objectives;
+    for (uint32_t group = 0; all != NULL && group < r->plan->runs->groups->count; group++)
+        for (size_t i = 0; i < all[group].count; i++) {
+            const struct objective_verdict *v = &all[group].all[i];
+            const bool has_panel = has_metric(r->board, (uint32_t) (v->metric - metric_infos));
+            if (v->result != OBJECTIVE_PASS && (!has_panel || r->board->divides_variants))
+                tell_objective(r, v->text);
+        }
+}
+
+bool panels_choose(const struct board_reading *r)
+{
+    if (!add_panels(r))
+        return false;
+    tell_other_objectives(r);
+    return true;
 }

@@ -40,16 +40,24 @@ static void place_runs(struct board_reading *r)
     struct arena *arena = &r->chart->arena;
     uint32_t *places = arena_array(arena, runs->count, sizeof *places);
     struct caveats *caveats = arena_array(arena, board_cell_count(r->board), sizeof *caveats);
-    unsigned without = 0;
+    struct caveats without = {0};
     for (unsigned i = 0; i < runs->count; i++) {
         places[i] = points_place(&grid, &runs->runs[i]);
         if (places[i] != GROUP_NONE)
             caveats_add(&caveats[places[i]], &runs->runs[i]);
-        without += grid.x != NULL && axis_find(grid.x, &runs->runs[i]) == grid.x->count;
+        if (grid.x != NULL && axis_find(grid.x, &runs->runs[i]) == grid.x->count)
+            caveats_add(&without, &runs->runs[i]);
     }
-    if (without > 0)
-        chart_note(r->chart, "Left out: %s without %s.", phrase_counted(without, "run").text,
-                   plan->x.key);
+    if (without.runs > 0)
+        chart_caution(r->chart,
+                      chart_words(r->chart, "Left out: %s whose variant does not set “%s”%s",
+                                  phrase_counted(without.runs, "run").text,
+                                  caption_key(arena, plan->x.key),
+                                  without.split_brain ? "; split brain occurred there" : ""));
+    r->board->omits_runs = without.runs > 0 || r->chart->subtitle != NULL;
+    for (const struct caveats *c = caveats; c < caveats + board_cell_count(r->board); c++)
+        r->board->divides_variants
+            |= c->runs > 0 && c->runs < runs->groups->groups[c->run->group].runs;
     r->places = places;
     r->scores = find_scores(runs, arena);
     r->caveats = caveats;
@@ -115,7 +123,7 @@ static void name_facets(const struct board_reading *r)
                 = colour_of_look(legend_look_of_run(r->plan->runs, r->caveats[i].run));
 }
 
-/* The subtitle has this, but an empty title removes it. */
+/* Instead of the subtitle, which counts whole variants, and which an empty title removes. */
 static void note_runs(const struct board_reading *r)
 {
     unsigned least = UINT_MAX, most = 0;
@@ -331,7 +339,7 @@ bool board_read(struct database *database, struct board_plan *plan,
     if (!has_room(&r))
         return false;
     place_runs(&r);
-    if (request->title != NULL && *request->title == '\0')
+    if (b->divides_variants || (request->title != NULL && *request->title == '\0'))
         note_runs(&r);
     name_series(&r);
     name_facets(&r);

@@ -72,6 +72,8 @@ static struct column column_of(const struct board *b, const struct sheet *s,
         c.after = fmax(c.after + WORD_GAP, 1.6); /* the last number of the axis overhangs */
         c.width = c.before + AXIS_MIN + c.after;
     } else {
+        if (s->cells) /* rounding to its columns can swallow the gap */
+            c.before += pen_width(s, " ", TYPE_LEFT);
         c.width = fmax(PIE_ROOM + c.before + c.after, pen_width(s, p->title, TYPE_BOLD));
         c.width = fmax(c.width, pen_width(s, p->gloss, TYPE_LEFT) / 3 + 2);
     }
@@ -371,7 +373,7 @@ static const char *remark_on(const struct table_part *t, const struct board_pane
 {
     for (unsigned facet = 0; p->metric == NULL && facet < t->board->facet_count; facet++)
         if (!has_block(t, facet))
-            return "none in other cases";
+            return "unaffected cases are left out";
     return p->is_logarithmic ? "log scale" : "";
 }
 
