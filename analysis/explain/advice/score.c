@@ -141,8 +141,11 @@ static void score_new(const struct advice_table *t, const struct row *row, enum 
             const bool is_grave = is_serious(t, row, column, symptom);
             /* A row that fixes nothing may add nothing. */
             score->is_out |= worst == RANK_COUNT || is_forbidden(t, symptom);
-            /* Aim: do not trade one problem for another that is as bad. */
-            if (is_grave && rank <= worst)
+            /* Aim: do not trade one problem for another that is as bad. Of two fixes for safety,
+             * the one that still recovers from a single failure wins. */
+            const bool costs_recovery
+                = symptom == SYMPTOM_STAYS_DOWN && !t->columns[column].is_double;
+            if ((is_grave && rank <= worst) || costs_recovery)
                 score->asked[rank] += GRADE_REMAINS;
             price = fmax(price, is_grave ? MUCH : 1);
         }
