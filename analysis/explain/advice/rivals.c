@@ -19,10 +19,12 @@ static bool is_worse(const struct advice_table *t, const struct row *row, unsign
             && rule_grade(t, row, f, false) > rule_grade(t, t->choice, f, false))
             return true;
     }
-    if (by_traces)
-        return (column == COLUMN_WRITTEN || is_margin) && chosen.runs > 0
-               && (is_asked || t->bench.symptoms.all[symptom].rank == RANK_ELECTIONS)
+    if (by_traces) {
+        const bool is_measured = (column == COLUMN_WRITTEN || is_margin) && chosen.runs > 0;
+        const bool counts = is_asked || t->bench.symptoms.all[symptom].rank == RANK_ELECTIONS;
+        return is_measured && counts
                && share_of(own.touched, own) > share_of(chosen.touched, chosen);
+    }
     if (is_margin)
         return is_asked && fails(t, row, column, symptom) && chosen.runs > 0 && chosen.failing == 0;
     return rule_is_new(t, row, column, symptom) && !rule_is_new(t, t->choice, column, symptom);
