@@ -319,10 +319,12 @@ static void write_across(const struct sheet *s, const char *text, const struct p
 
 static void write_dots(const struct sheet *s, const struct chart_panel *p)
 {
-    for (const struct chart_dot *dot = p->dots; dot < p->dots + p->dot_count; dot++)
+    for (size_t i = 0; i < p->dot_count; i++) {
+        const struct chart_dot *dot = &p->dots[i];
         if (is_on(&p->x, dot->x) && is_on(&p->y, dot->y))
             fprintf(s->out, "set label \"\" at %.9g, %.9g point %s front\n", dot->x, dot->y,
                     dot->style);
+    }
 }
 
 void panel_write(const struct sheet *s, const struct chart_panel *p, const struct panel_box *box)
