@@ -65,7 +65,8 @@ static enum event_kind kind_of(const struct happening *h)
 
 static bool has_split_brain(const struct run_result *r, const struct leadership_row *l)
 {
-    for (const struct overlap_row *o = r->overlaps; o < r->overlaps + r->overlap_count; o++) {
+    for (uint32_t i = 0; i < r->overlap_count; i++) {
+        const struct overlap_row *o = &r->overlaps[i];
         const bool takes_part = o->older == l->node || o->newer == l->node;
         if (o->is_split_brain && takes_part && o->begin < l->end && o->end > l->begin)
             return true;

@@ -464,10 +464,11 @@ void facet_write(const struct facet *whole)
     write_limits(&f);
     for (unsigned series = 0; series < b->series_count; series++)
         write_markers(&f, series);
-    for (const struct board_point *p = f.panel->overlay;
-         p < f.panel->overlay + f.panel->overlay_count; p++)
+    for (size_t i = 0; i < f.panel->overlay_count; i++) {
+        const struct board_point *p = &f.panel->overlay[i];
         if (is_on_x(b, p->x) && ruler_holds(&f.y, p->y))
             pen_point(f.sheet, x_of(&f, p->x), y_of(&f, p->y), p->style);
+    }
     write_ends(&f);
     write_plot(&f);
 }

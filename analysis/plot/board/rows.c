@@ -265,10 +265,11 @@ static void write_row(const struct table_part *t, const struct row_axis *a, cons
     if (ruler_holds(&a->ruler, cell->limit))
         pen_line(s, (struct area){x_of(a, cell->limit), top, x_of(a, cell->limit), bottom},
                  cell->limit_style);
-    for (const struct board_point *p = a->panel->overlay;
-         p < a->panel->overlay + a->panel->overlay_count; p++)
+    for (size_t i = 0; i < a->panel->overlay_count; i++) {
+        const struct board_point *p = &a->panel->overlay[i];
         if (p->y == row->number && ruler_holds(&a->ruler, p->x))
             pen_point(s, x_of(a, p->x), y, p->style);
+    }
 }
 
 /* From -0.5 to 0.5. A dot stays in the middle of its row unless it has neighbours. */

@@ -120,9 +120,11 @@ const struct field *fault_size_field(const struct fault_kind *kind)
 {
     if (fault_named_has_value(kind->name))
         return kind->fields;
-    for (const struct field *f = kind->fields; f < kind->fields + kind->field_count; f++)
+    for (uint32_t i = 0; i < kind->field_count; i++) {
+        const struct field *f = &kind->fields[i];
         if (f->type == FIELD_DRIFT || f->type == FIELD_SIGNED || f->type == FIELD_FACTOR)
             return f;
+    }
     return NULL;
 }
 

@@ -21,7 +21,8 @@ bool is_fixed_item(const struct selector_item *item)
 static uint32_t most_members_in_a_region(const struct scenario *s)
 {
     uint32_t most = 1;
-    for (const struct region *r = s->regions; r < s->regions + s->region_count; r++) {
+    for (uint32_t region = 0; region < s->region_count; region++) {
+        const struct region *r = &s->regions[region];
         uint32_t members = 0;
         for (uint32_t i = 0; i < r->count; i++)
             members += r->nodes[i] < s->nodes;
