@@ -115,7 +115,14 @@ static bool exists_beside(struct reader *r, const char *owner, const char *path)
 {
     const char *folder = folder_of(r, owner);
     const char *joined = folder != NULL ? arena_format(r->arena, "%s/%s", folder, path) : NULL;
-    return joined != NULL && access(joined, F_OK) == 0;
+    if (joined == NULL)
+        return false;
+    /* The playground's file system has no access() or stat(). */
+    const int file = open(joined, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
+    if (file < 0)
+        return errno != ENOENT;
+    close(file);
+    return true;
 }
 
 /* The file in whose folder the path lies. Whoever types a path behind `--set` can also mean the
