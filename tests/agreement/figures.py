@@ -21,7 +21,7 @@ WORDS = {
     "write_outage.max": ("longest write outage", r"\twrite outage [^;\t]*longest #"),
     "availability": ("availability", "(?<![a-z] )(?<!_)availability #"),
     "leader_moves": (CHANGES, r"(?<!\d )" + CHANGES + r"\t#", "# " + CHANGES),
-    "needless_elections": ("spurious elections", "spurious elections: #", "# spurious"),
+    "needless_elections": ("spurious elections", "spurious elections: #", r"# spurious\b"),
     "elections_without_crash": ("elections without a crash", "elections without a crash: #"),
     "failover_time.p50": ("failover (?:time )?p50", "failover (?:time )?p50 (?:is )?#"),
     "failover_time.p99": ("failover (?:time )?p99", "failover (?:time )?p99 (?:is )?#"),
