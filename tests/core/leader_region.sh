@@ -18,4 +18,10 @@ is_like 'leader_region: [n1, n2], us: [n3, n4, n5]' 'crash: leader_region' '[n1,
 
 scenario 'eu: [n1, n2, n3], us: [n4, n5]' '1ms, crash: leader_region'
 ends_with 0 run s.yaml --set algorithm=raft --json && holds "j ->> '\$.metrics.missed_faults' = 1"
+for guess in 'action: isolate, region: leader' 'isolate: {region: leader}' 'partition: [{region: leader}]'; do
+    scenario 'eu: [n1, n2, n3], us: [n4, n5]' "3s, $guess" && refuses leader_region check s.yaml
+done
+scenario 'eu: [n1, n2, n3], us: [n4, n5]' '3s, action: partition, region: leader'
+refuses 'partition: [[leader_region]]' check s.yaml
+is_like 'eu: [n1, n2, n3], us: [n4, n5]' 'partition: [[leader_region]]' us
 refuses 'needs regions' run quickstart --set 'faults=[{at: 1s, crash: leader_region}]'

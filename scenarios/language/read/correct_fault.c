@@ -108,6 +108,21 @@ static const struct fault_kind *kind_called(const char *word)
     return is_known ? fault_kinds[index] : NULL;
 }
 
+/* Turns `region: leader` into a target. For a partition it is a group, which stays together. */
+static const struct yaml *with_leader_region(struct reader *r, const struct yaml *entry,
+                                             const struct fault_kind *kind)
+{
+    if (kind == NULL || !names_leader_region(entry) || find_any(entry, target_keys) != NULL)
+        return entry;
+    const struct yaml *target = yaml_as_text(r->arena, entry, "leader_region");
+    if (kind->fields[0].type == FIELD_GROUPS) {
+        const struct yaml *empty = yaml_as_empty(r->arena, entry, YAML_LIST);
+        target = yaml_with(r->arena, empty, NULL, yaml_with(r->arena, empty, NULL, target));
+    }
+    return yaml_with(r->arena, yaml_dropping(r->arena, entry, "region"),
+                     yaml_as_text(r->arena, entry, "target"), target);
+}
+
 /* The entry in Conclave's form; NULL if it says too little for that. */
 static const struct yaml *rewritten(struct reader *r, const struct yaml *entry,
                                     const struct yaml_entry *type)
@@ -192,7 +207,8 @@ const struct yaml *correct_fault(struct reader *r, const struct yaml *list, uint
     }
     if (!has_type)
         return entry;
-    const struct yaml *meant = rewritten(r, entry, type);
+    const struct yaml *meant
+        = rewritten(r, with_leader_region(r, entry, kind_called(type->value->text)), type);
     complain(r, type->key,
              meant != NULL ? arena_format(r->arena, "write this entry as `%s`",
                                           yaml_for_hint(r->arena, meant))

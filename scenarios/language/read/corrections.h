@@ -12,6 +12,9 @@ bool correct_keys(struct reader *r);
 /* The entry of `faults:` to read in place of this one; NULL if there is nothing left to read. */
 const struct yaml *correct_fault(struct reader *r, const struct yaml *list, uint32_t index);
 
+/* Whether this is a mapping with `region: leader`, which stands for `leader_region`. */
+bool names_leader_region(const struct yaml *map);
+
 /* The following functions report nothing, and return NULL if they have no answer. */
 
 /* The selector for a word that is none: n3 for 3, `store` for `apiserver`. */
