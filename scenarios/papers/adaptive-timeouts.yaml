@@ -2,7 +2,7 @@ scenario: "Adaptive timeouts: detection time and needless elections"
 about: |
   This scenario tests two methods that learn the election timeout from the network: phi
   accrual (Hayashibara and others, SRDS 2004) and Dynatune (Shiozaki and Nakamura, arXiv
-  2507.15154). Look at `detection_time` and `needless_elections`.
+  2507.15154). Look at `detection_time` and `spurious_elections`.
 
   The scenario itself uses etcd's fixed range of 1 to 2 s. Choose a method with `--set
   raft.timeouts=phi_accrual` or `--set raft.timeouts=dynatune`.

@@ -1,7 +1,7 @@
 scenario: "client-go: how different may the rates of two clocks be?"
 about: |
   This scenario finds out when a slow clock causes two lease holders in Kubernetes' client-go.
-  Look at `split_brain_time`. `conclave threshold` finds the clock rate from which two holders
+  Look at `leader_overlap_time`. `conclave threshold` finds the clock rate from which two holders
   exist.
 
   The holder is isolated from the API server. Either the clock of the holder is slow, or the

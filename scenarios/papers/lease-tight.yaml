@@ -1,7 +1,7 @@
 scenario: "Leases and clock rates: when may a lease be granted again?"
 about: |
   This scenario tests the exact limit at which two holders of a lease become possible. Look at
-  `split_brain_time`: it is 0 with `8.18181 s`, and more than 0 with `8.19 s`.
+  `leader_overlap_time`: it is 0 with `8.18181 s`, and more than 0 with `8.19 s`.
 
   The clocks may differ from true time by e = 10 %, and the lease lasts L = 10 s. The lease is
   safe exactly if its holder stops after D <= L (1 - e) / (1 + e) = 8.18181 s. The holder's

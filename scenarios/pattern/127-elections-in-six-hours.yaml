@@ -8,7 +8,7 @@ about: |
 
   Seeds: 1..12
 
-  Metrics: elections needless_elections downtime.mean downtime.max availability
+  Metrics: elections spurious_elections downtime.mean downtime.max availability
 
   A member is isolated for 10 to 15 s every 170 s, which is 127 times in six hours. The election
   timeout is 10 to 11.5 s.
@@ -32,13 +32,13 @@ faults:
 
 variants:
   - name: any member, 10-15 s
-    set: {expect: [safety_violations == 0, elections >= 25, elections <= 60, needless_elections == 0]}
+    set: {expect: [safety_violations == 0, elections >= 25, elections <= 60, spurious_elections == 0]}
   - name: the primary, 10-15 s
     set:
       faults: [{every: 165s..175s, for: 10s..15s, isolate: leader}]
       expect: [safety_violations == 0, elections >= 120, elections <= 127, downtime.p90 < 12s, downtime.max < 30s]
   - name: any member, without dry run
-    set: {mongodb.dry_run: false, expect: [safety_violations == 0, elections >= 90, needless_elections > 50]}
+    set: {mongodb.dry_run: false, expect: [safety_violations == 0, elections >= 90, spurious_elections > 50]}
   - name: the primary, 5 s
     set:
       faults: [{every: 165s..175s, for: 5s, isolate: leader}]

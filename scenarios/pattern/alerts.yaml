@@ -8,7 +8,7 @@ about: |
 
   Seeds: 1..4
 
-  Metrics: elections_per_hour election_time.max downtime.max availability split_brain_events effective_split_brain_time stale_writes
+  Metrics: elections_per_hour election_time.max downtime.max availability leader_overlaps effective_split_brain_time stale_writes
 
   Each variant runs for one day with one kind of fault.
     - The alert on split brain fires both for Raft's stale leader, which cannot commit, and for
@@ -32,7 +32,7 @@ faults:
 
 variants:
   - name: raft, a minute's cut
-    set: {expect: [safety_violations == 0, split_brain_events >= 1, effective_split_brain_time == 0s, downtime.max < 10s]}
+    set: {expect: [safety_violations == 0, leader_overlaps >= 1, effective_split_brain_time == 0s, downtime.max < 10s]}
   - name: raft, a leader that restarts every ten minutes
     set:
       faults: [{every: 10m, for: 10s, crash: leader}]
@@ -42,7 +42,7 @@ variants:
       algorithm: bully
       workload.guard: none
       faults: [{at: 12h, for: 1h, isolate: leader}]
-      expect: [safety_violations == 0, split_brain_events >= 1, effective_split_brain_time > 59m, elections_per_hour < 1]
+      expect: [safety_violations == 0, leader_overlaps >= 1, effective_split_brain_time > 59m, elections_per_hour < 1]
   - name: an operator, one crash
     set:
       algorithm: manual_failover
@@ -50,11 +50,11 @@ variants:
       workload.guard: none
       faults: [{at: 12h, for: 2h, crash: leader}]
       expect: [safety_violations == 0, elections_per_hour < 1, election_time.max < 10s, availability >= 95%,
-               split_brain_events == 0, downtime.max > 65m]
+               leader_overlaps == 0, downtime.max > 65m]
   - name: lease, one crash
     set:
       algorithm: lease
       workload.guard: fencing
       faults: [{at: 12h, for: 1m, crash: leader}]
       expect: [safety_violations == 0, elections_per_hour < 1, election_time.max < 10s, availability >= 95%,
-               split_brain_events == 0, downtime.max > 10s]
+               leader_overlaps == 0, downtime.max > 10s]

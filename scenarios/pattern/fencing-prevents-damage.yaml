@@ -8,14 +8,14 @@ about: |
 
   Seeds: 1..12
 
-  Metrics: split_brain_events stale_writes client_availability
+  Metrics: leader_overlaps stale_writes client_availability
 
   The holder of a lease is paused in the middle of a write, for longer than the lease.
     - Without a guard, the resource accepts about twenty stale writes per pause. client-go's
       holder sees that it has lost the lease, but acts as leader until its renew deadline of 10 s
       has passed.
     - With fencing, the resource rejects these writes. The stale leader remains, and
-      `split_brain_events` counts it.
+      `leader_overlaps` counts it.
     - A stale write that arrives before the new leader's first write is still accepted, but the
       order of the writes stays correct.
 duration: 1h
@@ -30,5 +30,5 @@ faults:
   - {every: 100s..140s, for: 40s, pause: leader}
 
 variants:
-  - {name: no guard, set: {expect: [safety_violations == 0, stale_writes > 0, split_brain_events > 0]}}
-  - {name: fencing, set: {workload.guard: fencing, expect: [safety_violations == 0, stale_writes == 0, split_brain_events > 0]}}
+  - {name: no guard, set: {expect: [safety_violations == 0, stale_writes > 0, leader_overlaps > 0]}}
+  - {name: fencing, set: {workload.guard: fencing, expect: [safety_violations == 0, stale_writes == 0, leader_overlaps > 0]}}

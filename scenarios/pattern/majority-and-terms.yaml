@@ -8,10 +8,10 @@ about: |
 
   Seeds: 1..12
 
-  Metrics: split_brain_time effective_split_brain_time stale_writes
+  Metrics: leader_overlap_time effective_split_brain_time stale_writes
 
   The leader is repeatedly isolated for 20 s.
-    - Raft has a stale leader (`split_brain_time`) until that leader learns of the newer term, or
+    - Raft has a stale leader (`leader_overlap_time`) until that leader learns of the newer term, or
       until check-quorum makes it step down.
     - Bully has split brain during the whole isolation.
     - With a quorum, Bully has split brain for a fraction of a second per isolation, because the
@@ -32,9 +32,9 @@ faults:
 
 variants:
   - name: raft
-    set: {expect: [safety_violations == 0, split_brain_time > 7m, effective_split_brain_time == 0s, stale_writes == 0]}
+    set: {expect: [safety_violations == 0, leader_overlap_time > 7m, effective_split_brain_time == 0s, stale_writes == 0]}
   - name: raft with check-quorum
-    set: {raft.check_quorum: true, expect: [safety_violations == 0, split_brain_time < 4s, effective_split_brain_time == 0s, stale_writes == 0]}
+    set: {raft.check_quorum: true, expect: [safety_violations == 0, leader_overlap_time < 4s, effective_split_brain_time == 0s, stale_writes == 0]}
   - name: bully
     set: {algorithm: bully, workload.guard: none, expect: [safety_violations == 0, effective_split_brain_time > 7m, stale_writes > 2000]}
   - name: bully that requires a majority

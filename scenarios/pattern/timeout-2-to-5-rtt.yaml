@@ -8,7 +8,7 @@ about: |
 
   Seeds: 1..12
 
-  Metrics: downtime.mean downtime.p99 split_votes needless_elections
+  Metrics: downtime.mean downtime.p99 split_votes spurious_elections
 
   A round trip takes 70 ms. Timeouts are drawn from T to 2T, with two heartbeats per T. The
   variants are named after T.
@@ -31,31 +31,31 @@ faults:
 variants:
   - name: 1 round trip
     set: {raft.election_timeout: 70ms..140ms, raft.heartbeat_interval: 35ms,
-          expect: [safety_violations == 0, downtime.mean > 280ms, split_votes > 100, needless_elections > 5]}
+          expect: [safety_violations == 0, downtime.mean > 280ms, split_votes > 100, spurious_elections > 5]}
   - name: 2 round trips
     set: {raft.election_timeout: 140ms..280ms, raft.heartbeat_interval: 70ms,
-          expect: [safety_violations == 0, downtime.mean > 280ms, downtime.mean < 370ms, split_votes < 60, needless_elections == 0]}
+          expect: [safety_violations == 0, downtime.mean > 280ms, downtime.mean < 370ms, split_votes < 60, spurious_elections == 0]}
   - name: 5 round trips
     set: {raft.election_timeout: 350ms..700ms, raft.heartbeat_interval: 175ms,
-          expect: [safety_violations == 0, downtime.mean > 420ms, downtime.mean < 560ms, split_votes < 20, needless_elections == 0]}
+          expect: [safety_violations == 0, downtime.mean > 420ms, downtime.mean < 560ms, split_votes < 20, spurious_elections == 0]}
   - name: 10 round trips
     set: {raft.election_timeout: 700ms..1400ms, raft.heartbeat_interval: 350ms,
-          expect: [safety_violations == 0, downtime.mean > 700ms, downtime.mean < 1s, needless_elections == 0]}
+          expect: [safety_violations == 0, downtime.mean > 700ms, downtime.mean < 1s, spurious_elections == 0]}
   - name: 20 round trips
     set: {raft.election_timeout: 1400ms..2800ms, raft.heartbeat_interval: 700ms,
-          expect: [safety_violations == 0, downtime.mean > 1300ms, needless_elections == 0]}
+          expect: [safety_violations == 0, downtime.mean > 1300ms, spurious_elections == 0]}
   - name: 70 to 210 round trips, the 5 to 15 s that are typical
     set: {raft.election_timeout: 5s..15s, raft.heartbeat_interval: 2500ms,
-          expect: [safety_violations == 0, downtime.mean > 5s, needless_elections == 0]}
+          expect: [safety_violations == 0, downtime.mean > 5s, spurious_elections == 0]}
   - name: 2 round trips, 2 % lost and a long tail
     set: {raft.election_timeout: 140ms..280ms, raft.heartbeat_interval: 70ms, network.loss: 2%,
-          network.latency: "lognormal(35ms, 0.4)", expect: [safety_violations == 0, needless_elections > 90]}
+          network.latency: "lognormal(35ms, 0.4)", expect: [safety_violations == 0, spurious_elections > 90]}
   - name: 5 round trips, 2 % lost and a long tail
     set: {raft.election_timeout: 350ms..700ms, raft.heartbeat_interval: 175ms, network.loss: 2%,
-          network.latency: "lognormal(35ms, 0.4)", expect: [safety_violations == 0, needless_elections > 10, needless_elections < 50]}
+          network.latency: "lognormal(35ms, 0.4)", expect: [safety_violations == 0, spurious_elections > 10, spurious_elections < 50]}
   - name: 10 round trips, 2 % lost and a long tail
     set: {raft.election_timeout: 700ms..1400ms, raft.heartbeat_interval: 350ms, network.loss: 2%,
-          network.latency: "lognormal(35ms, 0.4)", expect: [safety_violations == 0, needless_elections > 0, needless_elections < 17]}
+          network.latency: "lognormal(35ms, 0.4)", expect: [safety_violations == 0, spurious_elections > 0, spurious_elections < 17]}
   - name: 10 round trips, the same, five heartbeats a timeout
     set: {raft.election_timeout: 700ms..1400ms, raft.heartbeat_interval: 140ms, network.loss: 2%,
-          network.latency: "lognormal(35ms, 0.4)", expect: [safety_violations == 0, needless_elections <= 3]}
+          network.latency: "lognormal(35ms, 0.4)", expect: [safety_violations == 0, spurious_elections <= 3]}

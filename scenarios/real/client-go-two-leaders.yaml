@@ -1,7 +1,7 @@
 scenario: "client-go: two leaders after one lost answer and a partition"
 about: |
   client-go's defaults allow split brain without a pause or clock drift. Look at
-  `split_brain_time`: most seeds have two leaders, for up to 2 s.
+  `leader_overlap_time`: most seeds have two leaders, for up to 2 s.
 
   The answer to one renewal is lost. The holder repeats the write 5 s later, with the same renew
   time, so the others count their 15 s from the first write. The holder is then isolated, and
@@ -18,4 +18,4 @@ faults:
   - {at: 9s, for: 2s, isolate: leader, direction: in}
   - {at: 16s, isolate: leader}
 expect:
-  - split_brain_time < 2100ms
+  - leader_overlap_time < 2100ms

@@ -1,7 +1,7 @@
 scenario: A Kubernetes leader gives back a lease that another leader holds
 about: |
   This scenario shows a bug in the leader election of Kubernetes' client-go 0.34. Look at
-  `split_brain_time`:
+  `leader_overlap_time`:
 
       conclave run scenarios/real/kubernetes-lease-released-late.yaml --seed 183
 
@@ -37,8 +37,8 @@ expect:
 variants:
   - name: released late
     set:
-      expect: [safety_violations == 0, {sometimes: split_brain_time > 10s}]
+      expect: [safety_violations == 0, {sometimes: leader_overlap_time > 10s}]
   - name: not released
     set:
       lease.release_on_cancel: false
-      expect: [safety_violations == 0, split_brain_time == 0s]
+      expect: [safety_violations == 0, leader_overlap_time == 0s]

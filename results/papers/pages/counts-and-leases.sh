@@ -99,7 +99,7 @@ for e in 1 5 10 20; do
     middle=$(calc "($bound - 1) * 1000" %.0f) # the holder stops renew_deadline + 1 s after its last renewal
     "$conclave" threshold "$tight" --vary "lease.renew_deadline=$((middle - 500))ms..$((middle + 500))ms" \
         --set "faults.1.to=-${e}0000ppm" --set "faults.2.to=${e}0000ppm" \
-        --for 'split_brain_events > 0' --level any --seeds 1..40 --json >"$work/threshold"
+        --for 'leader_overlaps > 0' --level any --seeds 1..40 --json >"$work/threshold"
     first=$(awk '/"confident_high":/ { gsub(/[^0-9]/, ""); print 1 + $0 / 1000 }' "$work/threshold")
     echo "$e $bound $first" >>"$work/rates"
     [ $e != 10 ] || found=$first
@@ -111,7 +111,7 @@ check LEASE-delay "D = 8.19 s, 10 ms one way: longest overlap in 40 runs" 0 0 "$
 : >"$work/delays"
 for delay in 10 50 100; do
     "$conclave" threshold "$tight" --vary "lease.renew_deadline=7000ms..8000ms" --set "network.latency=${delay}ms" \
-        --for 'split_brain_events > 0' --level any --seeds 1..40 --json >"$work/threshold"
+        --for 'leader_overlaps > 0' --level any --seeds 1..40 --json >"$work/threshold"
     first=$(awk '/"confident_high":/ { gsub(/[^0-9]/, ""); print 1 + $0 / 1000 }' "$work/threshold")
     echo "$delay $first" >>"$work/delays"
     check LEASE-delay "e = 10 %, $delay ms one way: first overlap, not before the bound" 8.1818 least "$first" s
@@ -165,7 +165,7 @@ Delays are constant. The ring runs every order of 3 to 6 nodes up to rotation, a
     conclave sweep scenarios/papers/bully-counts.yaml --seeds 1..1
     conclave run scenarios/papers/ring-counts.yaml --set 'cluster.priorities={n1: 3, n2: 2, n3: 1}'
     conclave threshold scenarios/papers/lease-tight.yaml --vary lease.renew_deadline=6682ms..7682ms \
-        --for 'split_brain_events > 0' --level any --seeds 1..40
+        --for 'leader_overlaps > 0' --level any --seeds 1..40
 
 ![Messages](counts.svg)
 

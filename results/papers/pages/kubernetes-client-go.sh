@@ -92,7 +92,7 @@ check K8S-rel "released: mean takeover" 1.675 "$(calc "4 * $(standard_error "$wo
 # seeds one is nearly sure (95 %) within x = 1.6 retry * sqrt(6 / 4000) of the bound, and none below it.
 : >"$work/rates"
 while IFS='|' read -r variant lease deadline retry range; do
-    "$conclave" threshold "$rates" --variant "$variant" --vary "faults.0.to=$range" --for 'split_brain_events > 0' \
+    "$conclave" threshold "$rates" --variant "$variant" --vary "faults.0.to=$range" --for 'leader_overlaps > 0' \
         --level any --seeds 1..4000 --json >"$work/threshold"
     awk -v variant="$variant" -v lease="$lease" -v deadline="$deadline" -v retry="$retry" '
         /"confident_low":/ { gsub(/[^-0-9]/, ""); low = $0 }
@@ -152,7 +152,7 @@ releases the lease, 5000 times each. The API server answers at once, so only cli
 
     conclave sweep scenarios/papers/kubernetes-client-go.yaml --variant 1 --seeds 1..20000
     conclave threshold scenarios/papers/kubernetes-clock-rate.yaml --variant '15/10/2 slow holder' \
-        --vary faults.0.to=-400000ppm..0ppm --for 'split_brain_events > 0' --level any --seeds 1..4000
+        --vary faults.0.to=-400000ppm..0ppm --for 'leader_overlaps > 0' --level any --seeds 1..4000
 
 ![Failover](kubernetes-failover.svg)
 

@@ -4,4 +4,4 @@ settle: 0s
 cluster: {nodes: 3}
 algorithm: raft # --program takes its place
 network: {latency: "uniform(1ms, 3ms)"}
-expect: [split_brain_time < 30s]
+expect: [leader_overlap_time < 30s]
