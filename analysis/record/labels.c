@@ -4,7 +4,6 @@
 
 #include "sim/assert.h"
 #include "sim/observe/metric_aliases.h"
-#include "sim/observe/metric_traits.h"
 
 const struct headline_metric headline_metrics[] = {
     {"failover_time.*", LABEL_FAILOVER_TIME, "from the loss of a leader to the next"},
@@ -25,57 +24,23 @@ const struct headline_metric headline_metrics[] = {
     {NULL, NULL, NULL},
 };
 
-/* The other metrics and families whose names are not their words. */
-static const struct {
-    const char *name, *label;
-} others[] = {
-    {"downtime", "outage"},
-    {"reelection_time", "re-election time"},
-    {"split_votes", "failed rounds"},
-    {"effective_split_brain_time", "split brain and handover overlaps"},
-    {"needless_candidacies", "candidacies in vain"},
-    {"double_grant_time", "time with two lock holders"},
-};
-
-/* The headline word of exactly this metric, or NULL. */
-static const char *own_label(const struct metric_info *metric)
+static struct phrase with_spaces(struct phrase words)
 {
-    for (const struct headline_metric *h = headline_metrics; h->name != NULL; h++)
-        if (metric_find(h->name, strlen(h->name)) == (uint32_t) (metric - metric_infos))
-            return h->label;
-    return NULL;
+    for (char *gap = words.text; (gap = strchr(gap, '_')) != NULL;)
+        *gap = ' ';
+    return words;
 }
 
 struct phrase label_of_family(const struct metric_info *metric)
 {
-    struct phrase name = phrase_format("%s", metric_printed_name(metric_stem(metric)));
-    const struct phrase pattern = phrase_format("%s.*", name.text);
-    for (size_t i = 0; i < sizeof others / sizeof *others; i++)
-        if (strcmp(others[i].name, name.text) == 0)
-            return phrase_format("%s", others[i].label);
-    for (const struct headline_metric *h = headline_metrics; h->name != NULL; h++)
-        if (strcmp(h->name, pattern.text) == 0)
-            return phrase_format("%s", h->label);
-    const char *own = own_label(metric);
-    if (own != NULL)
-        return phrase_format("%s", own);
-    for (char *gap = name.text; (gap = strchr(gap, '_')) != NULL;)
-        *gap = ' ';
-    return name;
+    return with_spaces(phrase_format("%s", metric_family_label(metric)));
 }
 
 struct phrase label_of_metric(const struct metric_info *metric)
 {
-    const char *own = own_label(metric), *statistic = metric_statistic_name(metric);
-    if (own != NULL)
-        return phrase_format("%s", own);
-    const struct phrase family = label_of_family(metric);
-    if (statistic == NULL)
-        return family;
-    if (metric_has_statistic(metric, STATISTIC_PERCENTILES))
-        return phrase_format("%s %s", family.text, statistic);
-    return phrase_format(
-        "%s %s", metric_has_statistic(metric, STATISTIC_MAX) ? "longest" : statistic, family.text);
+    const struct metric_label label = metric_label_of(metric);
+    return with_spaces(label.second == NULL ? phrase_format("%s", label.first)
+                                            : phrase_format("%s %s", label.first, label.second));
 }
 
 const struct metric_value *metric_of_run(const struct run_result *result, const char *name)

@@ -287,10 +287,11 @@ static enum exit_status describe_scenario(const char *name, bool json)
 /* `downtime` finds downtime.mean, the first metric of that family. */
 static uint32_t find_metric(const char *name)
 {
-    size_t length = strlen(name);
-    uint32_t found = metric_find(name, length);
-    for (uint32_t i = 0; i < metric_count() && found == UINT32_MAX; i++)
-        if (strcmp(metric_stem(&metric_infos[i]), name) == 0)
+    const struct phrase median = phrase_format("%s.p50", name);
+    const uint32_t member = metric_find(median.text, strlen(median.text));
+    uint32_t found = metric_find(name, strlen(name));
+    for (uint32_t i = 0; member != UINT32_MAX && found == UINT32_MAX; i++)
+        if (strcmp(metric_stem(&metric_infos[i]), metric_stem(&metric_infos[member])) == 0)
             found = i;
     return found;
 }

@@ -1,4 +1,5 @@
-/* Other names that metric_find() accepts. Databases and JSON have only those of metric_infos. */
+/* Other names that metric_find() accepts: aliases, and the labels that tables print. Databases and
+ * JSON have only the names of metric_infos. */
 #ifndef CONCLAVE_SIM_METRIC_ALIASES_H
 #define CONCLAVE_SIM_METRIC_ALIASES_H
 
@@ -10,5 +11,19 @@ const char *metric_typed_name(uint32_t n);
 /* The one name that text for people has for the metric with this name: "leader_changes" for
  * "leader_moves". metric_find() accepts it. Any other text is returned as it is. */
 const char *metric_printed_name(const char *name);
+
+/* The words for a metric in a table. They are printed with a space between the parts, and for each
+ * underscore. `second` can be NULL. No two metrics have the same label. */
+struct metric_label {
+    const char *first, *second;
+};
+struct metric_label metric_label_of(const struct metric_info *metric);
+/* The words without the statistic: "outage" for downtime.p99. */
+const char *metric_family_label(const struct metric_info *metric);
+
+/* The metric with the longest name or label at the beginning of `text`, or UINT32_MAX. Sets *used
+ * to the length of that name, or else of the first word. A label may have `_` or `.` for a space.
+ * The label `downtime` is not found, because it is also the name of a family. */
+uint32_t metric_find_at(const char *text, size_t length, size_t *used);
 
 #endif

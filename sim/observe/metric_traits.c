@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "sim/assert.h"
+#include "sim/observe/metric_aliases.h"
 #include "sim/observe/metric_table.h"
 
 #define INDEX(id, name, unit, less, about, definition) INDEX_##id,
@@ -51,20 +52,12 @@ static const struct statistic *statistic_of(const struct metric_info *metric)
     return s;
 }
 
-static bool is_in_name(char c)
-{
-    const bool is_letter = c >= 'a' && c <= 'z', is_digit = c >= '0' && c <= '9';
-    return is_letter || is_digit || c == '_' || c == '.';
-}
-
 /* Moves `text` behind the next name of a metric. NULL at its end. */
 static const struct metric_info *next_metric(const char **text)
 {
-    while (**text != '\0') {
-        size_t length = 0;
-        while (is_in_name((*text)[length]))
-            length++;
-        const uint32_t found = length > 0 ? metric_find(*text, length) : UINT32_MAX;
+    for (const char *end = *text + strlen(*text); *text < end;) {
+        size_t length;
+        const uint32_t found = metric_find_at(*text, (size_t) (end - *text), &length);
         *text += length > 0 ? length : 1;
         if (found != UINT32_MAX)
             return &metric_infos[found];

@@ -10,6 +10,7 @@
 #include "analysis/record/phrase_node.h"
 #include "analysis/runner/summary/steps.h"
 #include "scenarios/language/expression/reading.h"
+#include "sim/observe/metric_aliases.h"
 #include "sim/observe/metric_traits.h"
 #include "sim/observe/properties.h"
 
@@ -342,8 +343,9 @@ static const struct opposite {
 /* Whether the text is `COUNT > 0`, with its sign at `sign`. */
 static bool is_count_above_zero(const char *text, const char *sign)
 {
-    const uint32_t metric = metric_find(text, strcspn(text, " >"));
-    const char *after_name = text + strcspn(text, " >");
+    size_t length;
+    const uint32_t metric = metric_find_at(text, strlen(text), &length);
+    const char *after_name = text + length;
     const bool is_count = metric != UINT32_MAX && metric_infos[metric].unit == UNIT_COUNT;
     return is_count && after_name + strspn(after_name, " ") == sign
            && strcmp(sign + 1 + strspn(sign + 1, " "), "0") == 0;

@@ -15,6 +15,7 @@
 #include "scenarios/language/text/decimal.h"
 #include "scenarios/language/text/limits.h"
 #include "scenarios/language/text/periods.h"
+#include "sim/observe/metric_aliases.h"
 
 struct parser {
     struct expression *expression;
@@ -292,10 +293,10 @@ static void fail_unknown_metric(struct parser *p, size_t length)
 
 static struct term *parse_metric(struct parser *p)
 {
-    size_t length = word_length(p);
-    uint32_t metric = metric_find(p->text + p->at, length);
+    size_t length;
+    const uint32_t metric = metric_find_at(p->text + p->at, p->length - p->at, &length);
     if (metric == UINT32_MAX) {
-        fail_unknown_metric(p, length);
+        fail_unknown_metric(p, word_length(p));
         return NULL;
     }
     p->at += length;
