@@ -29,6 +29,15 @@ inside texts says 'Raft, 3 nodes, timeout 300 ms'
 draws s.db --kind downtime --title ''
 inside texts omits 'pauses' 'Raft'
 
+# ---- Many faults are listed once each, by their names if they have any ----
+sweeps --set 'faults=[{at: 1s, for: 1s, pause: leader}, {at: 2s, for: 2s, pause: leader}, {at: 3s, crash: n1}, {at: 4s, crash: n2, name: power cut}]'
+draws s.db --kind lanes
+inside texts says '4 faults: the leader pauses; n1 crashes; power cut. '
+sweeps --set "faults=[$(printf '{at: 1s, for: 1s, pause: n1, name: f%s},' 1 2 3 4 5 6 7)]"
+draws s.db --kind lanes
+inside texts says '7 faults: f1; f2; f3; f4; f5; f6; and others. '
+sweeps --vary cluster.nodes=3,5
+
 # ---- Variants of one algorithm are shades of its colour ----
 draws s.db --kind downtime
 inside plot.gp says "set linetype 1 linecolor rgb '#0072B2'" "set linetype 2 linecolor rgb '#003350'"

@@ -14,7 +14,8 @@
 #define FAULTS_MAX 8u
 #define HICCUPS_MAX 4u
 #define GROUPS_MAX 12u
-#define BRIEF_FAULTS_MAX 3u /* a brief only counts more */
+#define BRIEF_FAULTS_MAX 3u /* a brief lists more without their times */
+#define BRIEF_KINDS_MAX 6u  /* in that list */
 
 /* ---- What happens ---------------------------------------------------------------------------- */
 
@@ -477,17 +478,42 @@ static const char *fault_briefly(const struct model *m, const struct fault_spec 
     return TEXT(m, "%s, every %s", what, gap_of(m, f));
 }
 
-const char *model_faults_briefly(const struct model *m, bool with_times)
+static const char *few_faults(const struct model *m, bool with_times)
 {
-    const struct scenario *s = m->s;
     const char *text = "";
-    if (s->fault_count > BRIEF_FAULTS_MAX)
-        text = TEXT(m, "%u faults", s->fault_count);
-    for (uint32_t i = 0; i < s->fault_count && s->fault_count <= BRIEF_FAULTS_MAX; i++) {
-        const struct fault_spec *f = &s->faults[i];
+    for (uint32_t i = 0; i < m->s->fault_count; i++) {
+        const struct fault_spec *f = &m->s->faults[i];
         const bool follows = i > 0 && !f->recurring && !f[-1].recurring && f->at.min > f[-1].at.max;
         text = model_join(m, text, follows ? ", then " : "; ", fault_briefly(m, f, with_times));
     }
+    return text;
+}
+
+/* "5 faults: the leader crashes; n2 pauses". Each stands once, and by its name if it has one. */
+static const char *many_faults(const struct model *m)
+{
+    const char **kinds = (const char **) arena_array(m->arena, m->s->fault_count, sizeof *kinds);
+    const char *text = "";
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < m->s->fault_count; i++) {
+        const struct fault_spec *f = &m->s->faults[i];
+        kinds[count] = f->name != NULL ? f->name : fault_briefly(m, f, false);
+        uint32_t first = 0;
+        while (strcmp(kinds[first], kinds[count]) != 0)
+            first++;
+        count += first == count;
+    }
+    for (uint32_t i = 0; i < count && i < BRIEF_KINDS_MAX; i++)
+        text = model_join(m, text, "; ", kinds[i]);
+    return TEXT(m, "%u faults: %s%s", m->s->fault_count, text,
+                count > BRIEF_KINDS_MAX ? "; and others" : "");
+}
+
+const char *model_faults_briefly(const struct model *m, bool with_times)
+{
+    const struct scenario *s = m->s;
+    const char *text
+        = s->fault_count > BRIEF_FAULTS_MAX ? many_faults(m) : few_faults(m, with_times);
     if (s->chaos.faults > 0)
         text = model_join(m, text, "; ", chaos_amount(m));
     return s->hiccup_count > 0 ? model_join(m, text, "; ", "hiccups") : text;
