@@ -16,6 +16,8 @@
 #include "sim/observe/properties.h"
 
 #define WIDTH 1200 /* the usual width, in pixels */
+#define TOP 74     /* holds the title and the names of faults */
+#define SUBTITLE_LINE 17
 
 static const struct {
     const char *name;
@@ -311,7 +313,7 @@ static void name_fault(const struct drawing *d, const struct fault_row *f,
 static void draw_faults(const struct drawing *d, bool names)
 {
     const struct run_result *r = &d->run->result;
-    const int bottom = TOP + (int) d->lanes * LANE;
+    const int bottom = d->top + (int) d->lanes * LANE;
     struct name_lines lines = drawing_lines(d, NAME_LINES_MAX);
     struct drawing_span merged = {0};
     int budget = d->width / 8;
@@ -323,7 +325,7 @@ static void draw_faults(const struct drawing *d, bool names)
         char name[FAULT_NAME_MAX];
         name_fault(d, f, name);
         const struct name_place place = name_lines_place(&lines, (double) x + 30, strlen(name));
-        const int y = place.line < 0 ? TOP : TOP - 8 - 15 * place.line;
+        const int y = place.line < 0 ? d->top : d->top - 8 - 15 * place.line;
         const bool moved = place.from < (double) x;
         if (names && place.line >= 0)
             drawing_put_text(
@@ -356,7 +358,7 @@ static void draw_violation(const struct drawing *d, const struct violation_row *
         xml_escape(d->out, v->detail);
         drawing_end_tooltip(d);
     }
-    drawing_put_line(d, x, TOP, x, TOP + (int) d->lanes * LANE, ink);
+    drawing_put_line(d, x, d->top, x, d->top + (int) d->lanes * LANE, ink);
     if (v->node != NODE_NONE)
         drawing_put_circle(d, x, y, 12, ink);
     const struct name_place place = name_lines_place(lines, (double) x + 80, strlen(name));
@@ -457,20 +459,12 @@ static bool shows_work(const struct drawing *d, enum work_state state)
     return false;
 }
 
-static bool shows_votes(const struct drawing *d)
-{
-    for (size_t i = 0; i < d->t->count; i++)
-        if (d->t->records[i].record.kind == RECORD_VOTED
-            && d->t->records[i].record.at >= d->t->from)
-            return true;
-    return false;
-}
-
 /* Returns the vertical position of the legend's last line. */
 static int draw_legend(const struct drawing *d)
 {
     const struct algorithm *a = d->run->scenario->algorithm;
-    int x = LEFT, y = TOP + (int) d->lanes * LANE + 40 + round_rows_height(d) + step_rows_height(d);
+    int x = LEFT,
+        y = d->top + (int) d->lanes * LANE + 40 + round_rows_height(d) + step_rows_height(d);
     char name[WORDING_TEXT_MAX];
     for (enum role role = ROLE_FOLLOWER; role <= ROLE_LEADER; role++)
         if (shows_role(d, role))
@@ -479,10 +473,12 @@ static int draw_legend(const struct drawing *d)
     for (enum work_state state = WORK_WARM_UP; state <= WORK_WIND_DOWN; state++)
         if (shows_work(d, state))
             put_legend_item(d, &x, &y, SYMBOL_WORK, state, work_styles[state].legend);
-    if (shows_votes(d))
+    if (events_have(d, RECORD_VOTED))
         put_legend_item(d, &x, &y, SYMBOL_VOTE, 0, "vote");
-    put_legend_item(d, &x, &y, SYMBOL_TIMER, 0, "timer fired");
-    put_legend_item(d, &x, &y, SYMBOL_CROSS, 0, "lost");
+    if (events_have(d, RECORD_TIMER_FIRED) || events_have(d, RECORD_DISCONNECTED))
+        put_legend_item(d, &x, &y, SYMBOL_TIMER, 0, "timer fired");
+    if (events_have(d, RECORD_LOST))
+        put_legend_item(d, &x, &y, SYMBOL_CROSS, 0, "lost");
     if (round_rows_have_failures(d))
         put_legend_item(d, &x, &y, SYMBOL_BAND, COLOUR_FAILED, "failed round");
     if (round_rows_have_split_brain(d))
@@ -518,11 +514,13 @@ static void draw_title(const struct drawing *d)
 {
     const struct scenario *s = d->run->scenario;
     char title[1024]; /* more than the picture has room for */
-    (void) snprintf(title, sizeof title, "%.600s%s%.300s, %.60s, seed %" PRIu64, s->title,
-                    *s->variant != '\0' ? ", " : "", s->variant,
-                    *s->system != '\0' ? s->system : s->algorithm->name, d->run->result.seed);
+    (void) snprintf(title, sizeof title, "%.600s%s%.300s, seed %" PRIu64, s->title,
+                    *s->variant != '\0' ? ", " : "", s->variant, d->run->result.seed);
     drawing_put_text(d, (int64_t) 10 * LEFT, 20, title,
                      (struct lettering){.size = 15, .bold = true});
+    for (unsigned i = 0; i < d->t->subtitle_count; i++)
+        drawing_put_text(d, (int64_t) 10 * LEFT, 22 + (int) (i + 1) * SUBTITLE_LINE,
+                         d->t->subtitle[i], (struct lettering){COLOUR_QUIET, .size = 13});
 }
 
 /* Ends the window soon after its last event, if more than a third of it would be empty. */
@@ -548,6 +546,7 @@ void timeline_paint(FILE *out, const struct painter *painter, const struct timel
            .run = run,
            .lanes = t->shows_few ? TIMELINE_LANES_FEW : scenario_node_total(run->scenario),
            .width = t->width > 0 ? t->width : WIDTH,
+           .top = TOP + (int) t->subtitle_count * SUBTITLE_LINE,
            .measures = true};
     drop_empty_end(&focused);
     if (events_choose(&d))
@@ -558,7 +557,7 @@ void timeline_paint(FILE *out, const struct painter *painter, const struct timel
     painter->begin(out, d.width, height);
     if (t->width == 0)
         draw_title(&d);
-    const int below_axis = TOP + (int) d.lanes * LANE + 28;
+    const int below_axis = d.top + (int) d.lanes * LANE + 28;
     draw_faults(&d, false);
     draw_faults(&d, true);
     round_rows_draw(&d, below_axis);

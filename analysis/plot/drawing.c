@@ -50,7 +50,7 @@ bool drawing_next_span(const struct drawing *d, sim_ns begin, sim_ns end, struct
 
 int drawing_y(const struct drawing *d, node_id node)
 {
-    return TOP + LANE / 2 + timeline_lane(d->t, node) * LANE;
+    return d->top + LANE / 2 + timeline_lane(d->t, node) * LANE;
 }
 
 struct name_lines drawing_lines(const struct drawing *d, int count)
@@ -163,7 +163,7 @@ static struct phrase tick_text(const struct drawing *d, sim_ns at)
 static void draw_ticks(const struct drawing *d, sim_ns from, sim_ns to, int64_t room,
                        struct name_lines *line)
 {
-    const int bottom = TOP + (int) d->lanes * LANE;
+    const int bottom = d->top + (int) d->lanes * LANE;
     const int64_t left = drawing_x(d, from), right = drawing_x(d, to);
     const int marks = room > 0          ? (int) ((right - left) / 1100) + 1
                       : d->width < 1000 ? d->width / 110
@@ -180,7 +180,7 @@ static void draw_ticks(const struct drawing *d, sim_ns from, sim_ns to, int64_t 
         if (place.line < 0 || place.from < begin)
             continue;
         *line = with;
-        drawing_put_box(d, drawing_x(d, at) - 5, TOP, 10, bottom - TOP,
+        drawing_put_box(d, drawing_x(d, at) - 5, d->top, 10, bottom - d->top,
                         (struct ink){.fill = "#DDDDDD"});
         drawing_put_text(d, drawing_x(d, at), bottom + 16, text,
                          (struct lettering){.anchor = ANCHOR_MIDDLE});
@@ -198,11 +198,11 @@ void drawing_put_axis(const struct drawing *d)
         return;
     }
     const int64_t x = drawing_x(d, t->focus.min);
-    drawing_put_box(d, x, TOP, drawing_x(d, t->focus.max) - x, (int) d->lanes * LANE,
+    drawing_put_box(d, x, d->top, drawing_x(d, t->focus.max) - x, (int) d->lanes * LANE,
                     (struct ink){.stroke = TEXT_COLOUR, .dashed = true});
     const struct phrase words = phrase_format(d->width < 600 ? "%s" : "these %s are magnified",
                                               phrase_time(t->focus.max - t->focus.min).text);
-    drawing_put_text(d, x + 70, TOP + 16, words.text, (struct lettering){0});
+    drawing_put_text(d, x + 70, d->top + 16, words.text, (struct lettering){0});
     draw_ticks(d, t->from, t->focus.min, HALF_LABEL, &line);
     draw_ticks(d, t->focus.min, t->focus.max, HALF_LABEL, &line);
     draw_ticks(d, t->focus.max, t->to, HALF_LABEL, &line);

@@ -12,7 +12,6 @@
 /* The margins, and the height of a lane, in pixels. */
 #define LEFT 60
 #define RIGHT 36
-#define TOP 74
 #define LANE 84
 
 #define TEXT_COLOUR COLOUR_INK
@@ -26,9 +25,9 @@ struct drawing {
     bool without_heartbeats;
     size_t first, after;   /* the records whose events are drawn */
     struct sim_range part; /* their times, if others are left out; or zeros */
-    int width;
-    int64_t zoom;  /* how many times the focus is magnified; 1: not at all */
-    bool measures; /* only compute the size of the legend, and write nothing */
+    int width, top;        /* of the picture, and of its first lane */
+    int64_t zoom;          /* how many times the focus is magnified; 1: not at all */
+    bool measures;         /* only compute the size of the legend, and write nothing */
 };
 
 /* A narrow focus gets about half of the picture. */
@@ -93,6 +92,8 @@ void drawing_put_axis(const struct drawing *d);
 /* Chooses at most one event for each pixel of the width: all, those of elections, or a part of
  * these. True: that part is small, and should be magnified. */
 bool events_choose(struct drawing *d);
+/* Whether a chosen event, or message, is of this kind. */
+bool events_have(const struct drawing *d, enum record_kind kind);
 bool events_have_message(const struct drawing *d, uint32_t kind);
 void events_draw(const struct drawing *d);
 

@@ -413,6 +413,14 @@ bool events_choose(struct drawing *d)
     return is_crowded;
 }
 
+bool events_have(const struct drawing *d, enum record_kind kind)
+{
+    for (size_t i = d->first; i < d->after; i++)
+        if (d->t->records[i].record.kind == kind && is_drawn(d, i))
+            return true;
+    return false;
+}
+
 bool events_have_message(const struct drawing *d, uint32_t kind)
 {
     for (size_t i = d->first; i < d->after; i++)

@@ -77,7 +77,7 @@ void round_rows_draw(const struct drawing *d, int top)
             && draw_bar(d, &row, o->begin, o->end,
                         phrase_format("split brain for %s%s", o->open ? "at least " : "",
                                       phrase_time(o->end - o->begin).text)))
-            drawing_put_box(d, row.span.x, TOP, row.span.end - row.span.x - GAP,
+            drawing_put_box(d, row.span.x, d->top, row.span.end - row.span.x - GAP,
                             (int) d->lanes * LANE,
                             (struct ink){colours[row.meaning].fill, .transparency = 0.7});
     }

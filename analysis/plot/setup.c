@@ -13,6 +13,7 @@ struct common {
     uint64_t fewest_runs, most_runs;
     bool has_loss;   /* some variant loses packets */
     bool is_drawn;   /* so one seed does not stand for the others */
+    bool are_lone;   /* each variant has one of the faults */
     bool is_unknown; /* a scenario could not be rebuilt */
 };
 
@@ -87,7 +88,7 @@ static const char *capitalised(struct arena *arena, const char *clause)
     return arena_format(arena, "%c%s", toupper((unsigned char) clause[0]), clause + 1);
 }
 
-static const char *faults_clause(const struct common *c, const struct plot_runs *runs)
+static const char *faults_clause(const struct common *c)
 {
     if (c->is_drawn)
         return "each seed draws its own settings";
@@ -96,8 +97,7 @@ static const char *faults_clause(const struct common *c, const struct plot_runs 
         return shared;
     if (shared != NULL)
         return c->has_loss ? "packet loss is the only fault" : "no faults";
-    const bool are_lone = runs->contenders != NULL && runs->contenders->are_lone_failures;
-    return are_lone ? "each run has one failure" : "the faults differ between the variants";
+    return c->are_lone ? "each run has one failure" : "the faults differ between the variants";
 }
 
 /* "100 runs of 60 s per variant" */
@@ -118,25 +118,40 @@ static const char *with_item(struct arena *arena, const char *list, const char *
     return arena_format(arena, "%s%s%s", list, *list != '\0' ? ", " : "", item);
 }
 
-bool setup_describe(struct database *database, const struct plot_runs *shown, bool counts_runs,
-                    struct chart *chart, struct failure *failure)
+static struct setup describe(struct arena *arena, const struct common *c, bool counts_runs)
 {
-    struct arena *arena = &chart->arena;
-    struct common c = {0};
-    if (!read_common(database, shown, arena, &c, failure))
-        return false;
-    if (c.is_unknown)
-        return true;
     const char *list = "";
-    for (unsigned i = 0; i < FACT_COUNT && !c.is_drawn; i++)
-        list = with_item(arena, list, c.brief.facts[i]);
+    for (unsigned i = 0; i < FACT_COUNT && !c->is_drawn; i++)
+        list = with_item(arena, list, c->brief.facts[i]);
     if (counts_runs)
-        list = with_item(arena, list, runs_clause(arena, &c));
-    const char *design = c.is_drawn ? NULL : c.brief.facts[FACT_DESIGN];
+        list = with_item(arena, list, runs_clause(arena, c));
+    const char *design = c->is_drawn ? NULL : c->brief.facts[FACT_DESIGN];
     const bool begins_with_name = design != NULL && *design != '\0'; /* such as "etcd" */
     if (*list != '\0' && !begins_with_name)
         list = capitalised(arena, list);
-    chart->faults = sentence(arena, capitalised(arena, faults_clause(&c, shown)));
-    chart->setup = *list != '\0' ? sentence(arena, list) : NULL;
+    return (struct setup){sentence(arena, capitalised(arena, faults_clause(c))),
+                          *list != '\0' ? sentence(arena, list) : NULL};
+}
+
+bool setup_describe(struct database *database, const struct plot_runs *shown, bool counts_runs,
+                    struct chart *chart, struct failure *failure)
+{
+    struct common c
+        = {.are_lone = shown->contenders != NULL && shown->contenders->are_lone_failures};
+    if (!read_common(database, shown, &chart->arena, &c, failure))
+        return false;
+    if (c.is_unknown)
+        return true;
+    const struct setup setup = describe(&chart->arena, &c, counts_runs);
+    chart->faults = setup.faults;
+    chart->setup = setup.facts;
     return true;
+}
+
+struct setup setup_of_scenario(struct arena *arena, const struct scenario *scenario)
+{
+    struct common c = {0};
+    const struct model_brief brief = model_brief(arena, scenario);
+    add_variant(&c, &brief, 1);
+    return describe(arena, &c, false);
 }

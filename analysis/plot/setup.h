@@ -12,4 +12,11 @@
 bool setup_describe(struct database *database, const struct plot_runs *shown, bool counts_runs,
                     struct chart *chart, struct failure *failure);
 
+struct setup {
+    const char *faults, *facts; /* sentences; `facts` can be NULL */
+};
+
+/* The same for one run of this scenario. The sentences live in the arena. */
+struct setup setup_of_scenario(struct arena *arena, const struct scenario *scenario);
+
 #endif

@@ -82,7 +82,7 @@ static void draw_step(const struct drawing *d, uint32_t index, int y)
                     (struct ink){failed ? red.stroke : fill, .transparency = failed ? 0.77 : 0});
     put_label(d, label_of(d, index).text, x, end, y, failed ? red.stroke : TEXT_COLOUR);
     if (failed && until <= d->t->to) {
-        drawing_put_line(d, end, TOP, end, TOP + (int) d->lanes * LANE, red);
+        drawing_put_line(d, end, d->top, end, d->top + (int) d->lanes * LANE, red);
         drawing_put_line(d, end, y - 2, end, y + 16, red);
     }
     drawing_end_group(d);

@@ -39,6 +39,8 @@ struct timeline {
     /* the width in pixels of a picture for a web page, which has no title and larger letters; 0:
      * a picture of the usual size with a title */
     int width;
+    const char *const *subtitle; /* its lines, below that title; borrowed */
+    unsigned subtitle_count;
     bool may_end_early;     /* nobody has asked for `to`, so a picture leaves out an empty end */
     struct sim_range focus; /* the picture magnifies this part if it is narrow; or zeros */
 };

@@ -3,12 +3,15 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "analysis/base/array.h"
 #include "analysis/base/builder.h"
 #include "analysis/base/output.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
 #include "analysis/explain/violation/explain.h"
 #include "analysis/plot/gnuplot.h"
+#include "analysis/plot/setup.h"
+#include "analysis/plot/sheet.h"
 #include "analysis/plot/timeline.h"
 #include "analysis/runner/load.h"
 #include "analysis/runner/run_one.h"
@@ -17,6 +20,8 @@
 
 #define STEPS_WITHIN (60 * SECOND) /* earlier steps would make the last ones too narrow to see */
 #define CHAIN_RECORDS_MAX (TIMELINE_RECORDS_MAX / 25)
+#define SUBTITLE_WIDTH 84.0 /* in em */
+#define SUBTITLE_LINES 3u   /* of each sentence */
 
 static bool read_instant(const char *option, const char *text, sim_ns *at, struct failure *failure)
 {
@@ -89,6 +94,22 @@ static bool choose_window(const struct timeline_request *request, const struct r
     return true;
 }
 
+static void add_subtitle(struct timeline *t, struct arena *arena)
+{
+    const struct setup setup = setup_of_scenario(arena, t->scenario);
+    const char *const sentences[] = {setup.faults, setup.facts};
+    const char **all = NULL;
+    for (size_t i = 0; i < sizeof sentences / sizeof *sentences; i++) {
+        const struct lines lines
+            = letters_wrap(sentences[i], SUBTITLE_WIDTH, SUBTITLE_LINES, false);
+        for (unsigned k = 0; k < lines.count; k++)
+            ARRAY_APPEND(arena, all, t->subtitle_count,
+                         arena_format(arena, "%.*s%s", (int) lines.all[k].length, lines.all[k].text,
+                                      lines.cut && k + 1 == lines.count ? "…" : ""));
+    }
+    t->subtitle = all;
+}
+
 static bool write_with_gnuplot(FILE *out, const struct painter *painter, const struct timeline *t,
                                const struct run_record *record, struct failure *failure)
 {
@@ -133,10 +154,13 @@ static enum exit_status draw(const struct timeline_request *request,
     struct run_record second = {0};
     struct timeline t = {.scenario = scenario};
     struct observer observer = timeline_observer(&t);
+    struct arena arena = {0};
+    add_subtitle(&t, &arena);
     bool drawn = choose_window(request, first, &t, &failure)
                  && run_once(scenario, first->result.seed, events_max, &observer, &second, &failure)
                  && timeline_gathered(&t, &failure) && write(request, &t, &second, &failure);
     timeline_clear(&t);
+    arena_free(&arena);
     run_record_free(&second);
     return drawn ? EXIT_WELL : cli_fail_with(&failure);
 }

@@ -67,11 +67,15 @@ inside texts says 'The leader pauses. '
 draws s.db --kind lanes --csv lanes.csv
 inside lanes.csv says 'faults.0.for=1s, raft.pre_vote=false'
 
+# ---- A timeline has the same subtitle ----
+ends_with 0 timeline s.yaml -o t.svg
+inside t.svg says '>A pause, seed 1<' '>The leader pauses for 1 s.<' '>Raft, 3 nodes, timeout 300 ms, latency 2 ms.<' '>timer fired<'
+
 # ---- A timeline ends near its last message, and labels the messages ----
 printf '%s\n' 'duration: 1s' 'algorithm: echo' 'cluster: {nodes: 6}' 'network: {latency: 1ms, topology: ring}' >echo.yaml
 ends_with 0 timeline echo.yaml -o t.svg
 inside t.svg says '>10 ms<'
-inside t.svg omits '>15 ms<' '>20 ms<'
+inside t.svg omits '>15 ms<' '>20 ms<' '>timer fired<' '>lost<'
 [ "$(grep -o '>n6</text>' t.svg | wc -l)" -gt 6 ] || fail "the waves of n6 have no labels" t.svg
 ends_with 0 timeline echo.yaml --to 30ms -o t.svg
 inside t.svg says '>30 ms<'
