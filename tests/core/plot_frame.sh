@@ -67,6 +67,14 @@ inside texts says 'The leader pauses. '
 draws s.db --kind lanes --csv lanes.csv
 inside lanes.csv says 'faults.0.for=1s, raft.pre_vote=false'
 
+# ---- gnuplot has nothing to remark ----
+sweeps --vary algorithm=raft,lease --vary cluster.nodes=3,5,7
+for kind in overview sensitivity messages distribution downtime heatmap trade-off lanes terms; do
+    draws s.db --kind $kind
+    gnuplot plot.gp >plot.svg 2>remarks
+    inside remarks omits 'warning'
+done
+
 # ---- A timeline has the same subtitle ----
 ends_with 0 timeline s.yaml -o t.svg
 inside t.svg says '>A pause, seed 1<' '>The leader pauses for 1 s.<' '>Raft, 3 nodes, timeout 300 ms, latency 2 ms.<' '>timer fired<'

@@ -394,23 +394,27 @@ static void write_points(const struct facet *f, unsigned series)
     fputs("END_OF_DATA\n", out);
 }
 
-/* The line to a flattered point is dashed. */
-static void write_lines(const struct facet *f, unsigned series, bool are_dashed)
+/* The line to a flattered point is dashed. False: there is no such line. */
+static bool write_lines(const struct facet *f, unsigned series, bool are_dashed)
 {
     FILE *out = f->sheet->out;
     const struct chart_mark *marks = f->board->x.marks;
+    bool has_lines = false;
     fprintf(out, "$%s%u << END_OF_DATA\n", are_dashed ? "dashed" : "solid", series + 1);
     for (unsigned x = 1, before = 0; x < f->board->x_count; x++) {
         const struct board_cell *cell = cell_at(f, series, x);
         if (cell->state == CELL_ABSENT)
             continue;
         const bool is_joined = has_place(f, series, before) && has_place(f, series, x);
-        if (is_joined && (cell->state == CELL_FLATTERED) == are_dashed)
+        if (is_joined && (cell->state == CELL_FLATTERED) == are_dashed) {
+            has_lines = true;
             fprintf(out, "%.9g %.9g\n%.9g %.9g\n\n", marks[before].at,
                     cell_at(f, series, before)->value, marks[x].at, cell->value);
+        }
         before = x;
     }
     fputs("END_OF_DATA\n", out);
+    return has_lines;
 }
 
 static void write_plot(const struct facet *f)
@@ -420,6 +424,7 @@ static void write_plot(const struct facet *f)
     const struct ruler x = x_ruler(b);
     const double weight = b->facet_count > 1 ? 1.6 : 2;
     unsigned shown[CHART_LOOKS], count = 0;
+    bool has_lines[CHART_LOOKS][2]; /* gnuplot warns of an empty block */
     for (unsigned series = 0; series < b->series_count && count < CHART_LOOKS; series++)
         if (board_shows(b, f->panel, f->index, series))
             shown[count++] = series;
@@ -427,8 +432,8 @@ static void write_plot(const struct facet *f)
             f->panel->metric != NULL ? f->panel->metric->name : "share of the runs");
     for (unsigned i = 0; i < count; i++) {
         write_points(f, shown[i]);
-        write_lines(f, shown[i], false);
-        write_lines(f, shown[i], true);
+        has_lines[i][0] = write_lines(f, shown[i], false);
+        has_lines[i][1] = write_lines(f, shown[i], true);
     }
     pen_begin_plot(f->sheet, f->area, &x, &f->y);
     for (unsigned i = 0; b->joins_points && !f->sheet->cells && i < count; i++)
@@ -442,7 +447,9 @@ static void write_plot(const struct facet *f)
         fprintf(out, ", \\\n    %s linewidth 1.1 dashtype (6,6) linecolor rgb '" COLOUR_FAINT "'",
                 guides[i]);
     for (unsigned i = 0; b->joins_points && i < 2 * count; i++)
-        fprintf(out,
+        if (has_lines[i / 2][i % 2])
+            fprintf(
+                out,
                 ", \\\n    $%s%u with lines linetype 1 linewidth %g dashtype %s linecolor rgb '%s'",
                 i % 2 == 0 ? "solid" : "dashed", shown[i / 2] + 1, weight,
                 i % 2 == 0 ? "solid" : "(4,5)", board_colour(b, f->index, shown[i / 2]));
