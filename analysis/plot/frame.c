@@ -133,9 +133,8 @@ double frame_heading(const struct sheet *s, const struct chart *chart)
     const struct type title = {s->is_narrow ? NARROW_TITLE_SIZE : TITLE_SIZE, .is_bold = true};
     const struct type quiet = {.colour = COLOUR_QUIET};
     const bool has_title = chart->title != NULL && *chart->title != '\0';
-    const bool has_setup = has_title && !s->is_short;
     const char *const below[]
-        = {has_setup ? chart->faults : NULL, has_setup ? chart->setup : NULL, chart->subtitle};
+        = {s->is_short ? NULL : chart->faults, s->is_short ? NULL : chart->setup, chart->subtitle};
     const double top = 1.5 * sheet_gap(s);
     double y = top + sheet_put_paragraph(s, chart->title, title, SHEET_EDGE, top, room);
     y += has_title ? sheet_gap(s) / 2 : 0;

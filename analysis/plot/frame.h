@@ -11,8 +11,8 @@
 
 /* Both write only if the sheet has an `out`, so the same call measures and draws. */
 
-/* Writes the title at the top left. Below it stand chart->faults and chart->setup, unless the title
- * is empty, and chart->subtitle. Returns the place at which the data can begin. */
+/* Writes the title at the top left. Below it stand chart->faults and chart->setup, unless the sheet
+ * is short, and chart->subtitle. Returns the place at which the data can begin. */
 double frame_heading(const struct sheet *s, const struct chart *chart);
 /* Writes the footer from `top` down: the sentences of chart_note(), and then those of
  * chart_caution(). Returns its height, with the picture's lower margin. */

@@ -53,6 +53,8 @@ static void take_texts(struct chart *chart, const struct plot_request *request)
 {
     if (request->title != NULL)
         chart->title = request->title;
+    if (request->title != NULL && *request->title == '\0')
+        chart->faults = chart->setup = NULL;
     for (unsigned i = 0; i < chart->panel_count; i++) {
         struct chart_panel *p = &chart->panels[i];
         if (request->x_label != NULL && p->x.label != NULL)

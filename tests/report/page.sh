@@ -39,6 +39,7 @@ for factors in network.latency=1ms,5ms,9ms 'network.latency=1ms,5ms --vary clust
     inside "$work/cut.html" says '<dt class="problem">Split brain</dt><dd>bully' '!</i></mark>'
 done
 width() { picture "$work/cut.html" "$1" | sed -n 's/.*viewBox="0 0 \([0-9]*\).*/\1/p' | sed -n 1p; }
+[[ $(picture "$work/cut.html" src) == *'The leader is isolated for 5 s.'* ]] || fail "the plot has no subtitle"
 equal 'the widths of the plot' "$(width src) $(width srcset)" '1000 358'
 
 # Names stay text in the lines above a grid, and in its rows.
@@ -193,27 +194,34 @@ window.addEventListener("load", () => {
   for (const one of document.querySelectorAll("details")) one.open = true;
   say("fits", document.documentElement.scrollWidth <= document.documentElement.clientWidth);
   const scrolls = (one) => one.scrollWidth > one.clientWidth && /auto|scroll/.test(getComputedStyle(one).overflowX);
-  say("still", ![...document.querySelectorAll(":not(.wide)")].some(scrolls)); // only tables may
+  say("still", ![...document.querySelectorAll("*")].some(scrolls));
   say("narrow", document.documentElement.clientWidth <= 390);
 });
 END
 sed "/<\/body>/e printf '<script>'; cat '$work/driver.js'; printf '</script>'" "$work/page.html" > "$work/driven.html"
+# The usual table, of seven columns, fits a phone as it is, without cards.
+"$conclave" sweep "$work/cut.yaml" --runs 5 --set failure_timeout=1s --set 'faults=[{at: 5s, crash: leader}]' --vary algorithm=raft,bully --quiet --db "$work/rivals.db"
+"$conclave" report "$work/rivals.db" -o "$work/rivals.html"
 cat > "$work/frame.html" << 'END'
 <!doctype html><title>frame</title><iframe id="f" src="driven.html" style="width:390px;height:800px;border:0"></iframe>
 <iframe id="g" src="page.html" style="width:1200px;height:800px;border:0"></iframe>
+<iframe id="h" src="rivals.html" style="width:390px;height:800px;border:0"></iframe>
 <script>document.getElementById("f").onload = () => setTimeout(() => {
+  const usual = document.getElementById("h").contentDocument.querySelector("header .wide");
+  const isTable = getComputedStyle(usual.firstElementChild).display === "table" && usual.scrollWidth <= usual.clientWidth;
   for (const one of document.getElementById("g").contentDocument.querySelectorAll("details")) one.open = true;
   const wide = [...document.getElementById("g").contentDocument.querySelectorAll(".wide")];
   const whole = wide.length > 3 && wide.every((one) => one.querySelector(".sortable") === null || one.scrollWidth <= one.clientWidth);
-  document.title = document.getElementById("f").contentDocument.title + (whole ? " whole=yes" : " whole=NO");
+  document.title = document.getElementById("f").contentDocument.title + (whole ? " whole=yes" : " whole=NO")
+    + (isTable ? " table=yes" : " table=NO");
 }, 1500);</script>
 END
 "$browser" --headless --no-sandbox --disable-gpu --disable-background-networking --allow-file-access-from-files --enable-logging=stderr \
     --virtual-time-budget=20000 --dump-dom "file://$work/frame.html" > "$work/dom.html" 2> "$work/console"
 title=$(sed -n 's/.*<title>\(driven:[^<]*\)<.*/\1/p' "$work/dom.html")
-for check in ascends turns opens alts two fits still narrow whole; do
+for check in ascends turns opens alts two fits still narrow whole table; do
     case "$title" in *"$check=yes"*) ;; *) echo "failed: $check ($title)"; exit 1 ;; esac
 done
 if grep "CONSOLE" "$work/console"; then fail "words on the console"; fi
 
-echo "the page loads, sorts, opens, fits 390 pixels with only its tables scrolling sideways, and shows its first tables whole in 1200"
+echo "the page loads, sorts, opens, fits 390 pixels without scrolling sideways, and shows its first tables whole in 1200"
