@@ -112,23 +112,14 @@ struct chart_panel *chart_panel(struct chart *chart)
     sim_assert(chart->panel_count < CHART_PANELS_MAX);
     const long at = ftell(chart->program);
     struct chart_panel *panel = &chart->panels[chart->panel_count++];
-    *panel = (struct chart_panel){.begin = at > 0 ? (size_t) at : 0,
-                                  .height = chart->panel_metric != NULL ? 12 : 15,
-                                  .least_height = 6,
-                                  .least_width = 10};
+    *panel = (struct chart_panel){
+        .begin = at > 0 ? (size_t) at : 0, .height = 15, .least_height = 6, .least_width = 10};
     return panel;
 }
 
 void chart_add_tag(struct chart *chart, struct chart_panel *panel, struct chart_tag tag)
 {
     ARRAY_APPEND(&chart->arena, panel->tags, panel->tag_count, tag);
-}
-
-void chart_tag(struct chart *chart, struct chart_panel *panel, double x, double y, const char *text)
-{
-    if (*text != '\0' && !isnan(x) && !isnan(y))
-        chart_add_tag(chart, panel,
-                      (struct chart_tag){x, y, .text = chart_words(chart, "%s", text)});
 }
 
 void chart_bar(struct chart *chart, struct chart_panel *panel, struct chart_bar bar)

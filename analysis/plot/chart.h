@@ -29,7 +29,7 @@ struct chart_mark {
 enum chart_marks {
     MARKS_ROUND,  /* round numbers, as many as fit */
     MARKS_WHOLE,  /* the same, without fractions */
-    MARKS_VALUES, /* the given numbers; one without room has no text */
+    MARKS_VALUES, /* the given numbers; only on a board */
     MARKS_NAMES   /* the given names, 1 apart; each has its text */
 };
 
@@ -171,9 +171,6 @@ void chart_move_cautions(struct chart *chart);
 
 /* Begins a panel of the usual height, before its numbers and blocks are written. */
 struct chart_panel *chart_panel(struct chart *chart);
-/* Adds a tag at a point, unless the text is empty or the point has no place. */
-void chart_tag(struct chart *chart, struct chart_panel *panel, double x, double y,
-               const char *text);
 void chart_add_tag(struct chart *chart, struct chart_panel *panel, struct chart_tag tag);
 /* Records half of an error bar, unless it lacks a coordinate. */
 void chart_bar(struct chart *chart, struct chart_panel *panel, struct chart_bar bar);

@@ -248,8 +248,10 @@ static void write_marks(const struct sample_plot *d, struct chart_panel *panel, 
                   marked[k] <= ended && is_shown(s, marked[k]) ? height_of(d, 100 * marked[k])
                                                                : (double) NAN);
     if (s->open > 0)
-        chart_tag(d->chart, panel, scale_value(&d->x, lengths_at(s, 1).value),
-                  height_of(d, 100 * ended), text_at(d, s, 1).text);
+        chart_add_tag(d->chart, panel,
+                      (struct chart_tag){
+                          scale_value(&d->x, lengths_at(s, 1).value), height_of(d, 100 * ended),
+                          .text = chart_words(d->chart, "%s", text_at(d, s, 1).text)});
     if (ended > 0)
         write_name(d, panel, series, ended);
 }
@@ -267,11 +269,32 @@ static void write_steps(const struct sample_plot *d, struct walk *w)
     }
 }
 
+/* Also writes `series` and look[1…series] for the script. Series without a curve come last. */
+static void write_legend(const struct sample_plot *d)
+{
+    struct chart *chart = d->chart;
+    const struct plot_runs *runs = d->runs;
+    legend_use_shades(chart, runs);
+    chart->limits_legend = true;
+    fprintf(chart->program, "series = %u\narray look[series]\n", runs->series_count);
+    for (unsigned i = 0; i < runs->series_count; i++) {
+        const char *style = legend_style(chart, legend_look(runs, i));
+        fprintf(chart->program, "look[%u] = %u\n", i + 1, legend_look(runs, i) + 1);
+        if (d->samples[i].count > 0)
+            chart_entry(chart, (struct chart_entry){
+                                   legend_text(chart, runs, i, summary(d, i, false)), .line = style,
+                                   .point = style,
+                                   .brief = legend_text(chart, runs, i, summary(d, i, true))});
+    }
+    for (unsigned i = 0; i < runs->series_count; i++)
+        if (d->samples[i].count == 0)
+            chart_remark(chart, legend_text(chart, runs, i, summary(d, i, false)));
+}
+
 static void write_curves(const struct sample_plot *d)
 {
     struct chart *chart = d->chart;
     struct chart_panel *panel = chart_panel(chart);
-    struct legend_entry legend[CHART_COLOURS];
     const bool is_tail = d->subject->style == STYLE_TAIL;
     chart->script = distribution_gp;
     panel->x = d->x.axis;
@@ -286,18 +309,9 @@ static void write_curves(const struct sample_plot *d)
         if (d->samples[i].count == 0) /* gnuplot does not count an index without rows */
             CHART_ROW(chart, NAN, NAN);
         chart_series_end(chart);
-        legend[i] = (struct legend_entry){d->samples[i].count > 0,
-                                          legend_text(chart, d->runs, i, summary(d, i, false)),
-                                          legend_look(d->runs, i)};
     }
     chart_block_end(chart);
-    legend_use_shades(chart, d->runs);
-    legend_write(chart, d->runs, legend, true);
-    chart->limits_legend = true;
-    for (unsigned i = 0; i < d->runs->series_count; i++)
-        for (unsigned k = 0; k < chart->legend_count; k++)
-            if (chart->legend[k].text == legend[i].text)
-                chart->legend[k].brief = legend_text(chart, d->runs, i, summary(d, i, true));
+    write_legend(d);
     chart_block(chart, "marks");
     for (unsigned i = 0; i < d->runs->series_count; i++)
         if (d->samples[i].count > 0)

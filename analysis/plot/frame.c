@@ -127,7 +127,8 @@ static double write_legend(const struct sheet *s, const struct chart *chart, dou
 
 /* ---- The heading and the footer -------------------------------------------------------------- */
 
-double frame_heading(const struct sheet *s, const struct chart *chart)
+/* Returns the place at which the data can begin. */
+static double write_heading(const struct sheet *s, const struct chart *chart)
 {
     const double room = s->width - 2 * SHEET_EDGE;
     const struct type title = {s->is_narrow ? NARROW_TITLE_SIZE : TITLE_SIZE, .is_bold = true};
@@ -158,7 +159,8 @@ struct line frame_notes(const struct sheet *s, const struct chart *chart)
     return line;
 }
 
-double frame_footer(const struct sheet *s, const struct chart *chart, double top)
+/* The notes, and then the cautions. Returns their height, with the picture's lower margin. */
+static double write_footer(const struct sheet *s, const struct chart *chart, double top)
 {
     const struct type type = {sheet_small(s), .colour = COLOUR_QUIET};
     const double room = s->width - 2 * SHEET_EDGE;
@@ -187,7 +189,7 @@ double frame_footer(const struct sheet *s, const struct chart *chart, double top
 static double write_below(const struct sheet *s, const struct chart *chart, double top)
 {
     const double height = sheet_gap(s) + write_legend(s, chart, top + sheet_gap(s));
-    return height + frame_footer(s, chart, top + height);
+    return height + write_footer(s, chart, top + height);
 }
 
 static unsigned count_columns(const struct frame *f)
@@ -224,7 +226,7 @@ static double align_panels(struct frame *f, unsigned columns)
 static double place_panels(struct frame *f, unsigned columns)
 {
     const struct chart *chart = f->chart;
-    double bottom = frame_heading(&f->sheet, chart);
+    double bottom = write_heading(&f->sheet, chart);
     (void) align_panels(f, columns); /* the margins depend on the widths that this finds */
     const double across = align_panels(f, columns);
     f->lacks_width = 0;
@@ -283,6 +285,6 @@ void frame_write(const struct frame *frame)
         if (frame->chart->shades[look] != NULL)
             fprintf(frame->sheet.out, "set linetype %u linecolor rgb '%s'\n", look + 1,
                     frame->chart->shades[look]);
-    (void) frame_heading(&frame->sheet, frame->chart);
+    (void) write_heading(&frame->sheet, frame->chart);
     (void) write_below(&frame->sheet, frame->chart, frame->legend_top);
 }

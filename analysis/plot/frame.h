@@ -7,16 +7,6 @@
 #include "analysis/plot/chart.h"
 #include "analysis/plot/sheet.h"
 
-/* ---- What all kinds share -------------------------------------------------------------------- */
-
-/* Both write only if the sheet has an `out`, so the same call measures and draws. */
-
-/* Writes the title at the top left. Below it stand chart->faults and chart->setup, unless the sheet
- * is short, and chart->subtitle. Returns the place at which the data can begin. */
-double frame_heading(const struct sheet *s, const struct chart *chart);
-/* Writes the footer from `top` down: the sentences of chart_note(), and then those of
- * chart_caution(). Returns its height, with the picture's lower margin. */
-double frame_footer(const struct sheet *s, const struct chart *chart, double top);
 /* The first sentences of the notes, which fit into the footer. Only these are drawn. */
 struct line frame_notes(const struct sheet *sheet, const struct chart *chart);
 

@@ -181,8 +181,6 @@ bool names_check_labels(struct chart *chart, const struct plot_runs *runs, struc
 
 /* ---- Entries and looks ----------------------------------------------------------------------- */
 
-#define UNDRAWN_MAX 8u /* further series without a value are only counted */
-
 const char *legend_text(struct chart *chart, const struct plot_runs *runs, unsigned series,
                         const char *remark)
 {
@@ -266,30 +264,4 @@ const char *legend_objective(struct chart *chart, const char *text)
     chart_entry(chart,
                 (struct chart_entry){chart_words(chart, "objective: %s", text), .line = line});
     return line;
-}
-
-void legend_add(struct chart *chart, const char *text, unsigned look, bool with_line)
-{
-    const char *style = legend_style(chart, look);
-    chart_entry(chart,
-                (struct chart_entry){text, .line = with_line ? style : NULL, .point = style});
-}
-
-void legend_write(struct chart *chart, const struct plot_runs *runs,
-                  const struct legend_entry *entries, bool with_lines)
-{
-    unsigned undrawn = 0;
-    fprintf(chart->program, "series = %u\narray look[series]\n", runs->series_count);
-    for (unsigned i = 0; i < runs->series_count; i++) {
-        fprintf(chart->program, "look[%u] = %u\n", i + 1, entries[i].look + 1);
-        if (!entries[i].drawn || entries[i].text == NULL)
-            continue;
-        legend_add(chart, entries[i].text, entries[i].look, with_lines);
-    }
-    for (unsigned i = 0; i < runs->series_count; i++)
-        if (!entries[i].drawn && ++undrawn <= UNDRAWN_MAX)
-            chart_remark(chart, entries[i].text);
-    if (undrawn > UNDRAWN_MAX)
-        chart_remark(chart,
-                     chart_words(chart, "and %u more without a value", undrawn - UNDRAWN_MAX));
 }

@@ -21,12 +21,6 @@ const char *names_own_or_given(struct chart *chart, const char *name);
 /* Call this when the chart is complete. False: a label has named nothing, and *failure says so. */
 bool names_check_labels(struct chart *chart, const struct plot_runs *runs, struct failure *failure);
 
-struct legend_entry { /* of a series */
-    bool drawn;
-    const char *text; /* NULL: the curve has a label instead */
-    unsigned look;
-};
-
 /* Returns the name of a series of one variant, with its caveats and the remark, which can be
  * NULL. */
 const char *legend_text(struct chart *chart, const struct plot_runs *runs, unsigned series,
@@ -43,12 +37,5 @@ void legend_use_shades(struct chart *chart, const struct plot_runs *runs);
 /* gnuplot's words for a look; and for the line of an objective, which gets an entry. */
 const char *legend_style(struct chart *chart, unsigned look);
 const char *legend_objective(struct chart *chart, const char *text);
-
-/* Adds an entry with the colour and the shape of a look, which counts from 0. */
-void legend_add(struct chart *chart, const char *text, unsigned look, bool with_line);
-
-/* Adds the entries, the drawn ones first. Writes their number `series`, and look[1…series]. */
-void legend_write(struct chart *chart, const struct plot_runs *runs,
-                  const struct legend_entry *entries, bool with_lines);
 
 #endif

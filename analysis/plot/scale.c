@@ -243,20 +243,6 @@ static void choose_logarithmic(const struct choice *c)
         choose_linear(c);
 }
 
-/* The first and the last value keep their labels. */
-static void choose_values(const struct choice *c)
-{
-    struct ticks *t = c->ticks;
-    for (unsigned i = 0; i < c->axis->mark_count; i++)
-        add_tick(c, c->axis->marks[i].at, phrase_format("%s", c->axis->marks[i].text));
-    for (unsigned i = 1, last = 0; i + 1 < t->count; i++)
-        if (are_apart(c, &t->all[last], &t->all[i], 0.3)
-            && are_apart(c, &t->all[i], &t->all[t->count - 1], 0.3))
-            last = i;
-        else
-            t->all[i].label.text[0] = '\0';
-}
-
 /* The gap after the label 0 shows that it is no part of the scale. */
 static void add_zero(const struct choice *c)
 {
@@ -275,9 +261,7 @@ void ticks_choose(struct ticks *ticks, const struct chart_axis *axis, double len
     const struct choice c = {ticks, axis, length, upright};
     ticks->count = 0;
     ticks->widest = 0;
-    if (axis->kind == MARKS_VALUES)
-        choose_values(&c);
-    else if (axis->logarithmic)
+    if (axis->logarithmic)
         choose_logarithmic(&c);
     else
         choose_linear(&c);

@@ -65,7 +65,7 @@ struct ticks {
     double widest; /* label, in em */
 };
 
-/* For an axis without names. `length` is in em. No two labels touch. */
+/* For an axis of round numbers. `length` is in em. No two labels touch. */
 void ticks_choose(struct ticks *ticks, const struct chart_axis *axis, double length, bool upright);
 
 /* Writes the list for gnuplot's `set xtics`, with its brackets. */

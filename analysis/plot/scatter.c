@@ -100,6 +100,14 @@ static void write_name(struct chart *chart, struct chart_panel *panel, const str
                                      legend_style(chart, p->look)});
 }
 
+static void write_entry(struct chart *chart, const struct scatter *s, const struct scatter_point *p,
+                        const char *text)
+{
+    const char *style = legend_style(chart, p->look);
+    chart_entry(chart,
+                (struct chart_entry){text, .line = s->joined ? style : NULL, .point = style});
+}
+
 static unsigned count_lines(const struct scatter *s)
 {
     unsigned count = 0;
@@ -126,8 +134,8 @@ void scatter_write(struct chart *chart, const struct scatter *s)
         if (!numbered && !are_many && strlen(p->name) <= NAME_BYTES)
             write_name(chart, panel, s, p);
         else
-            legend_add(chart, numbered ? chart_words(chart, "%u: %s", i + 1, p->name) : p->name,
-                       p->look, s->joined);
+            write_entry(chart, s, p,
+                        numbered ? chart_words(chart, "%u: %s", i + 1, p->name) : p->name);
     }
     chart_number(chart, "series", series);
     chart_block(chart, "points");
