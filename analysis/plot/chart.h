@@ -24,6 +24,7 @@ struct chart_mark {
     double at;
     const char *text;
     const char *remark; /* a warning below the name of a row; or NULL */
+    const char *colour; /* of that name, "#RRGGBB"; NULL: COLOUR_INK */
 };
 
 enum chart_marks {

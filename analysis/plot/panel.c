@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/plot/board/board.h"
+#include "analysis/plot/colours.h"
 #include "analysis/plot/frame.h"
 #include "analysis/plot/scale.h"
 
@@ -292,7 +293,9 @@ static void write_names(const struct sheet *s, const struct chart_panel *p,
         const struct lines remark = row_name(s, p->y.marks[i].remark, box->name_room);
         double y = bottom - ticks_place(&p->y, p->y.marks[i].at) * box->inner
                    - (name.count + remark.count) * SHEET_LINE / 2;
-        y += sheet_put_lines(s, &name, left - 0.5, y, "right");
+        const char *colour = p->y.marks[i].colour != NULL ? p->y.marks[i].colour : COLOUR_INK;
+        y += sheet_put_lines(s, &name, left - 0.5, y,
+                             phrase_format("right textcolor rgb '%s'", colour).text);
         (void) sheet_put_lines(s, &remark, left - 0.5, y, "right textcolor rgb violation_colour");
     }
     if (p->x.kind != MARKS_NAMES)

@@ -171,9 +171,11 @@ static void add_tick(const struct choice *c, double at, struct phrase label)
 /* The number with the decimals that multiples of `step` need. */
 static struct phrase number(double value, double step)
 {
+    if (value == 0)
+        return phrase_format("0");
     if (fabs(value) >= 1e7)
         return phrase_format("%.7g", value);
-    return phrase_format("%.*f", (int) fmax(-floor(log10(step) + 1e-9), 0), value + 0.0);
+    return phrase_format("%.*f", (int) fmax(-floor(log10(step) + 1e-9), 0), value);
 }
 
 static bool are_apart(const struct choice *c, const struct tick *a, const struct tick *b,

@@ -79,7 +79,6 @@ struct chart_panel *spread_write(struct chart *chart, const struct plot_runs *ru
                                  enum plot_style style)
 {
     const unsigned count = spread_row_count(chart, runs);
-    const bool by_algorithm = runs->several_algorithms || runs->series_count > CHART_COLOURS;
     const bool has_bins = style == STYLE_HISTOGRAM;
     struct chart_panel *panel = chart_panel(chart);
     chart->script = spread_gp;
@@ -91,15 +90,15 @@ struct chart_panel *spread_write(struct chart *chart, const struct plot_runs *ru
     for (unsigned i = 0; i < count; i++) {
         const struct spread_row *row = &rows[i];
         const struct caveats caveats = caveats_of_series(runs, i);
-        const unsigned look
-            = by_algorithm ? legend_look_of_run(runs, caveats.run) : legend_look(runs, i);
-        const struct row_writing w = {chart, scale, row, i + 1 + BELOW,
-                                      (double) strtol(colour_of_look(look) + 1, NULL, 16)};
+        const char *colour = colour_of_look(legend_look_of_run(runs, caveats.run));
+        const struct row_writing w
+            = {chart, scale, row, i + 1 + BELOW, (double) strtol(colour + 1, NULL, 16)};
         const double x = scale_value(scale, row->pooled);
         struct chart_tag tag = {x, i + (has_bins ? 0.67 : 0.76), row->text, .place = TAG_ON};
         chart_mark(chart, &panel->y, i + 1, names_of_series(chart, runs, i));
         const char *warning = caveats_words(chart, caveats);
-        if (*warning != '\0' && panel->y.mark_count == i + 1)
+        panel->y.marks[i].colour = runs->several_algorithms ? colour : NULL;
+        if (*warning != '\0')
             panel->y.marks[i].remark = chart_words(chart, "(%s)", warning);
         if (row->count == 0)
             tag = (struct chart_tag){NAN, i + 1, row->text, TAG_ON,

@@ -42,6 +42,9 @@ sweeps --vary cluster.nodes=3,5
 draws s.db --kind downtime
 inside plot.gp says "set linetype 1 linecolor rgb '#0072B2'" "set linetype 2 linecolor rgb '#003350'"
 
+draws s.db --kind distribution
+[ "$(sed -n '/^.marks <</,/^END/s/^1 .* //p' plot.gp | sort -u)" = $((0x0072B2)) ] || fail "the boxes of Raft are not blue" plot.gp
+
 # ---- Systems have their own colours, also if they share an algorithm ----
 ends_with 0 sweep four-locks --runs 1 --quiet --db locks.db
 draws locks.db --kind downtime
