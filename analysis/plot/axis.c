@@ -77,7 +77,7 @@ static void add_marks(const struct axis *axis, struct chart *chart, struct chart
             = phrase_format("%.*g", axis->kind == VALUES_RATES ? 4 : 9, axis->at[i] * unit.factor);
         chart_mark(chart, into,
                    into->kind == MARKS_NAMES ? axis->place[i] : axis->at[i] * unit.factor,
-                   axis->kind >= VALUES_RANGES ? caption_values(&chart->arena, axis->texts[i])
+                   axis->kind >= VALUES_RANGES ? caption_name(&chart->arena, axis->texts[i])
                                                : number.text);
     }
 }

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
+#include "analysis/compare/variants/captions.h"
 #include "analysis/compare/variants/guards.h"
 #include "analysis/compare/verdict.h"
 
@@ -90,8 +91,9 @@ void fairness_note_timeouts(struct chart *chart, const struct plot_runs *runs)
         differ |= strcmp(range_words(all[i]).text, range_words(all[0]).text) != 0;
         whole.least = fmin(whole.least, all[i].least);
         whole.most = fmax(whole.most, all[i].most);
-        list = arena_format(&chart->arena, "%s%s%s %s", list, i > 0 ? ", " : "", all[i].name,
-                            range_words(all[i]).text);
+        list
+            = arena_format(&chart->arena, "%s%s%s %s", list, i > 0 ? ", " : "",
+                           caption_algorithm(&chart->arena, all[i].name), range_words(all[i]).text);
     }
     if (differ)
         chart_caution(chart, chart_words(chart, "Unequal timeouts: %s",

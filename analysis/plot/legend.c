@@ -67,10 +67,18 @@ static const char *with_own_parts(struct chart *chart, const char *name)
     return builder_close(&b);
 }
 
-const char *names_own_or_given(struct chart *chart, const char *name)
+/* The subtitle names the only algorithm, so the settings need not repeat it. */
+static const char *only_design(const struct plot_runs *runs)
+{
+    return runs->several_algorithms ? "" : runs->runs->algorithm;
+}
+
+const char *names_own_or_given(struct chart *chart, const struct plot_runs *runs, const char *name)
 {
     const char *whole = own_text_in_any_form(chart, name);
-    return whole != NULL ? whole : name_in_words(&chart->arena, with_own_parts(chart, name), "");
+    return whole != NULL
+               ? whole
+               : name_in_words(&chart->arena, with_own_parts(chart, name), only_design(runs));
 }
 
 /* "raft, Raft with pre-vote" needs no first part. */
@@ -147,9 +155,7 @@ const char *names_of_series(struct chart *chart, const struct plot_runs *runs, u
     const char *own = chart->own_label_count > 0 ? own_name(chart, runs, series) : NULL;
     if (own != NULL)
         return own;
-    /* The subtitle names the only algorithm, so the settings need not repeat it. */
-    const struct plot_run *run = runs->firsts[series];
-    const char *design = runs->several_algorithms ? "" : run->algorithm;
+    const char *design = only_design(runs);
     const char *heading = NULL, *name = short_name(chart, runs, series, &heading);
     if (heading != NULL)
         chart->legend_heading = heading_in_words(&chart->arena, runs, heading, design);
@@ -261,7 +267,8 @@ const char *legend_style(struct chart *chart, unsigned look)
 const char *legend_objective(struct chart *chart, const char *text)
 {
     static const char line[] = "linecolor rgb objective_colour linewidth 1.2 dashtype (4,3)";
-    chart_entry(chart,
-                (struct chart_entry){chart_words(chart, "objective: %s", text), .line = line});
+    chart_entry(chart, (struct chart_entry){chart_words(chart, "objective: %s",
+                                                        caption_objective(&chart->arena, text)),
+                                            .line = line});
     return line;
 }

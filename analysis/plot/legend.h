@@ -16,7 +16,7 @@ const char *names_of_series(struct chart *chart, const struct plot_runs *runs, u
 const char *names_for_csv(struct chart *chart, const struct plot_runs *runs, unsigned series);
 
 /* The same for a name that is no series' own, such as that of a row in a table. */
-const char *names_own_or_given(struct chart *chart, const char *name);
+const char *names_own_or_given(struct chart *chart, const struct plot_runs *runs, const char *name);
 
 /* Call this when the chart is complete. False: a label has named nothing, and *failure says so. */
 bool names_check_labels(struct chart *chart, const struct plot_runs *runs, struct failure *failure);

@@ -56,7 +56,7 @@ objectives: ['downtime.total < 1ms']
 YAML
 ends_with 1 sweep drawn.yaml --runs 20 --db drawn.db
 draws drawn.db --kind downtime
-inside plot.gp says 'bully (split brain)' 'raft: p50'
+inside plot.gp says 'Bully (split brain)' 'Raft: p50'
 draws drawn.db
 inside plot.gp omits '"0 s FAIL"'
 
@@ -64,7 +64,7 @@ inside plot.gp omits '"0 s FAIL"'
 ends_with 0 run isolation.yaml --seed 1 --db seeds.db
 ends_with 0 run isolation.yaml --seed 5 --set algorithm=bully --db seeds.db
 draws seeds.db --kind lanes --variant bully --variant raft
-inside plot.gp says 'bully (seed 5)' 'per variant, seed 1.'
+inside plot.gp says 'Bully (seed 5)' 'per variant, seed 1.'
 
 # ---- A heatmap takes systems with different algorithms ----
 ends_with 0 sweep isolation.yaml --vary system=etcd,consul --vary cluster.nodes=3,5 --runs 1 --db systems.db

@@ -14,7 +14,7 @@ boxes() { grep " 0x$(sed -n "s/.*\b$1_rgb = 0x\([0-9A-F]*\).*/\1/p" drawn.gp)$" 
 
 ends_with 0 sweep three-algorithms --runs 2 --db three.db
 ends_with 0 plot three.db --kind lanes --seed 2 --csv drawn.csv -o drawn.gp --terminal
-matches 'crash leader +isolate leader +pause leader$' '^ bully .*▒▒▒' '^ lease .*███'
+matches 'crash leader +isolate leader +pause leader$' '^ Bully .*▒▒▒' '^ Lease .*███'
 has_spans three.db outage 'outage WHERE number > 0'
 has_spans three.db split_brain 'conclave_split_brain WHERE 1'
 has_spans three.db fault 'fault WHERE 1'

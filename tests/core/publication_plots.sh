@@ -28,23 +28,23 @@ for text in x.parse("picture.svg").findall(".//{*}text"): print("".join(text.ite
 # ---- The usual picture ----
 for kind in heatmap sensitivity trade-off; do
     draw --kind $kind
-    matches '^raft$' '^bully$' '^ring' '^viewstamped_replication$' '^lease$' '^Lost time per run( \(s\))?$'
+    matches '^Raft$' '^Bully$' '^Ring' '^Viewstamped Replication$' '^Lease$' '^Lost time per run( \(s\))?$'
     omits cluster.nodes lost_time
 done
 matches '^Messages per second$' # nobody has needless elections
 draw --kind messages
 matches '^Messages per re-election$'
 draw --kind messages --metric messages_per_election
-matches '^Messages per election$' '^bully$' '^viewstamped_replication$'
+matches '^Messages per election$' '^Bully$' '^Viewstamped Replication$'
 # These two curves overlap, so each needs its own colour.
 ends_with 0 plot paper.db --kind messages --metric messages_per_election -o - --format gp
 [ "$(awk '/^ *.solid[0-9] with/ { print $NF == "\\" ? $(NF - 1) : $NF }' out | tr -d , | sort -u | wc -l)" = 5 ] || fail "two algorithms have one look"
 draw --kind sensitivity --metric availability --metric downtime.mean
 matches '^Availability$' 'start-up' '^100%$' '^Mean outage$' '^100 ms$' '^Number of nodes'
 omits 110
-[ "$(grep -c '^lease$' out)" = 1 ] || fail "not one legend"
+[ "$(grep -c '^Lease$' out)" = 1 ] || fail "not one legend"
 ends_with 0 plot paper.db --kind sensitivity --terminal
-says 'Lost time per run' viewstamped_replication
+says 'Lost time per run' 'Viewstamped Replication'
 
 # ---- The plot is the same with --csv, which has the plotted values in its last columns ----
 for kind in messages trade-off election-time; do

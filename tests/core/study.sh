@@ -43,8 +43,8 @@ equal 'the bar' "$(awk -F, '/=0%, raft, .*=1ms, .*=5"/ { print int(1000 * ($7 - 
 for kind in overview:4 sensitivity:4 messages:6; do
     draws s.db --kind "${kind%:*}"
     has $((2 * ${kind#*:})) '^.curve2 <<' # bully has a curve in each facet, and split brain
-    has 1 '"bully"'
-    says '"Split brain"' '"bully only'
+    has 1 '"Bully"'
+    says '"Split brain"' '"Bully only'
 done
 draws s.db
 # The first row is that of 0% loss, and the second column that of 5 nodes.

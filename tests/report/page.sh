@@ -81,7 +81,7 @@ elections() { sed -n '/<h3>Elections over time/{n;s/.*base64,\([^"]*\)".*/\1/p}'
 "$conclave" sweep - --seeds 1 --vary algorithm=raft,bully,ring --vary cluster.nodes=3,5 --vary network.loss=0%,100% --quiet --db "$work/grid.db" > "$work/log" 2>&1 \
     <<< '{duration: 5s, cluster: {nodes: 3}, algorithm: raft}' || true
 "$conclave" report "$work/grid.db" -o "$work/grid.html"
-[ "$(elections "$work/grid.html" | grep -oE '(raft|bully|ring), .* 100% loss' | cut -d, -f1 | sort -u | wc -l)" = 3 ] || fail "the sample hides an algorithm's failure"
+[ "$(elections "$work/grid.html" | grep -oE '(Raft|Bully|Ring), .* 100% loss' | cut -d, -f1 | sort -u | wc -l)" = 3 ] || fail "the sample hides an algorithm's failure"
 
 # Only a difference that the runs show is marked.
 marks() { # LATENCIES

@@ -7,7 +7,11 @@
 
 #include "analysis/record/labels.h"
 #include "scenarios/language/expression/objective.h"
+#include "sim/algorithm.h"
 #include "sim/observe/metric_traits.h"
+
+#define TITLE_BYTES 23u /* a longer title of an algorithm is a description */
+#define KEY_LETTERS "abcdefghijklmnopqrstuvwxyz_"
 
 /* "split_votes" becomes "split votes". */
 static void put_spaces(char *text)
@@ -82,8 +86,13 @@ static const struct known_key *find_key(const char *key, size_t length)
 static const char *words_of_part(struct arena *arena, const char *part)
 {
     static const char *const terms[][2] = {
-        {"pre_vote", "PreVote"}, {"check_quorum", "CheckQuorum"}, {"for", "length"},
-        {"at", "start"},         {"every", "interval"},           {"until", "end"},
+        {"pre_vote", "PreVote"},
+        {"check_quorum", "CheckQuorum"},
+        {"for", "length"},
+        {"at", "start"},
+        {"every", "interval"},
+        {"until", "end"},
+        {"hirschberg_sinclair", "Hirschberg–Sinclair"},
     };
     const char *dot = strrchr(part, '.'), *last = dot != NULL ? dot + 1 : part;
     const int before = (int) (last - part);
@@ -198,15 +207,70 @@ const char *caption_values(struct arena *arena, const char *values)
                         (int) last, rest + 2, name);
 }
 
+const char *caption_algorithm(struct arena *arena, const char *name)
+{
+    for (const struct algorithm *const *a = algorithms; *a != NULL; a++) {
+        if (strcmp((*a)->name, name) != 0)
+            continue;
+        const bool has_short_title = (*a)->title != NULL && strlen((*a)->title) <= TITLE_BYTES;
+        return has_short_title ? (*a)->title : caption_key(arena, name);
+    }
+    return name;
+}
+
+const char *caption_name(struct arena *arena, const char *name)
+{
+    const size_t length = strcspn(name, " ");
+    const char *first = arena_format(arena, "%.*s", (int) length, name);
+    if (isdigit((unsigned char) *name) || name[length] == '\0')
+        first = caption_values(arena, first);
+    return arena_format(arena, "%s%s", caption_algorithm(arena, first), name + length);
+}
+
+/* A choice tells its subject without these sections: "guard: fencing". */
+static const char *without_section(const char *key)
+{
+    static const char *const sections[] = {"cluster.", "network.", "workload."};
+    for (size_t i = 0; i < sizeof sections / sizeof *sections; i++)
+        if (strncmp(key, sections[i], strlen(sections[i])) == 0)
+            return strchr(key, '.') == strrchr(key, '.') ? key + strlen(sections[i]) : key;
+    return key;
+}
+
 const char *caption_in_words(struct arena *arena, const char *key, const char *values)
 {
     const char *spaced = caption_values(arena, values);
     if (find_key(key, strlen(key)) != NULL)
         return caption_setting(arena, key, spaced);
+    const bool is_choice = spaced == values && values[strspn(values, KEY_LETTERS)] == '\0';
+    if (is_choice) {
+        struct phrase choice = phrase_format("%s", values);
+        put_spaces(choice.text);
+        return arena_format(arena, "%s: %s", words_of_key(arena, without_section(key)),
+                            choice.text);
+    }
     const char *words = words_of_key(arena, key);
     const bool ends_with_number
         = *words != '\0' && isdigit((unsigned char) words[strlen(words) - 1]);
     return arena_format(arena, ends_with_number ? "%s: %s" : "%s %s", words, spaced);
+}
+
+const char *caption_objective(struct arena *arena, const char *text)
+{
+    struct builder b;
+    FILE *out = builder_open(&b, arena);
+    while (*text != '\0') {
+        const size_t length = strspn(text, KEY_LETTERS ".0123456789");
+        const uint32_t metric = length > 0 ? metric_find(text, length) : UINT32_MAX;
+        if (length == 0)
+            fputc(*text++, out);
+        else if (metric != UINT32_MAX)
+            fputs(label_of_metric(&metric_infos[metric]).text, out);
+        else
+            fputs(caption_values(arena, arena_format(arena, "%.*s", (int) length, text)), out);
+        text += length;
+    }
+    return builder_close(&b);
 }
 
 /* ---- Units ----------------------------------------------------------------------------------- */

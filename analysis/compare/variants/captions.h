@@ -20,6 +20,12 @@ const char *caption_variant(struct arena *arena, const char *name);
 /* For pictures, which show no keys: as caption_setting(), but any setting gets words, such as
  * "PreVote on" and "election timeout 150–300 ms". */
 const char *caption_in_words(struct arena *arena, const char *key, const char *values);
+/* "Raft" for `raft`. Any other name stays. */
+const char *caption_algorithm(struct arena *arena, const char *name);
+/* For a part of a name that is no setting: "Bully with majority", "1 ms latency". */
+const char *caption_name(struct arena *arena, const char *name);
+/* "failover time p90 < 1 s" for `failover_time.p90 < 1s`. */
+const char *caption_objective(struct arena *arena, const char *text);
 /* Only the values: "on" for "true", and "150–300 ms" for "150ms..300ms". */
 const char *caption_values(struct arena *arena, const char *values);
 

@@ -4,6 +4,7 @@
 
 #include "analysis/compare/variants/captions.h"
 #include "analysis/compare/variants/curves.h"
+#include "analysis/compare/variants/short_names.h"
 
 #define NAMED_MAX 3u /* for each guard */
 
@@ -61,8 +62,7 @@ static const char *holders_of(const struct contenders *c, const char *const *nam
     return text;
 }
 
-const char *guards_differences(const struct contenders *c, const struct run_groups *groups,
-                               struct arena *arena)
+static bool need_telling(const struct contenders *c)
 {
     bool differ = false, are_named = true, are_known = true;
     for (size_t i = 0; i < c->count; i++) {
@@ -70,9 +70,13 @@ const char *guards_differences(const struct contenders *c, const struct run_grou
         are_named &= strstr(c->all[i].name, "workload.guard=") != NULL;
         are_known &= c->all[i].traits.knows_guard;
     }
-    if (!differ || are_named || !are_known)
-        return NULL;
-    const char *const *names = names_of(c, groups, arena), *list = "";
+    return differ && !are_named && are_known;
+}
+
+static const char *list_guards(const struct contenders *c, const char *const *names,
+                               struct arena *arena)
+{
+    const char *list = "";
     for (uint32_t guard = GUARD_QUORUM + 1; guard-- > 0;) {
         const char *holders = holders_of(c, names, guard, arena);
         if (*holders != '\0')
@@ -80,6 +84,12 @@ const char *guards_differences(const struct contenders *c, const struct run_grou
                                 operation_guard_names[guard], holders);
     }
     return list;
+}
+
+const char *guards_differences(const struct contenders *c, const struct run_groups *groups,
+                               struct arena *arena)
+{
+    return need_telling(c) ? list_guards(c, names_of(c, groups, arena), arena) : NULL;
 }
 
 bool guards_matter(const struct contenders *c)
@@ -95,7 +105,19 @@ bool guards_matter(const struct contenders *c)
 const char *guards_words(const struct contenders *c, const struct run_groups *groups,
                          struct arena *arena)
 {
-    return guards_matter(c) ? guards_differences(c, groups, arena) : NULL;
+    if (!guards_matter(c) || !need_telling(c))
+        return NULL;
+    const char **names = names_of(c, groups, arena);
+    struct distinct unguarded = {0};
+    for (size_t i = 0; i < c->count; i++)
+        if (c->all[i].traits.guard == GUARD_NONE)
+            (void) distinct_entry(&unguarded, names[i], strlen(names[i]));
+    for (size_t i = 0; i < c->count; i++) {
+        const bool is_other = c->all[i].traits.guard == GUARD_NONE && unguarded.count >= NAMED_MAX;
+        names[i] = is_other ? "the others" : name_in_words(arena, names[i], "");
+    }
+    distinct_free(&unguarded);
+    return list_guards(c, names, arena);
 }
 
 static bool algorithm_has_split_brain(const struct contenders *c, const struct run_groups *groups,

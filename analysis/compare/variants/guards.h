@@ -11,7 +11,7 @@ const char *guards_differences(const struct contenders *contenders, const struct
                                struct arena *arena);
 /* Whether a variant had what a guard decides: split brain, stale writes or lost writes. */
 bool guards_matter(const struct contenders *contenders);
-/* guards_differences() if guards_matter(); else NULL. */
+/* For pictures: guards_differences() with names in words, if guards_matter(); else NULL. */
 const char *guards_words(const struct contenders *contenders, const struct run_groups *groups,
                          struct arena *arena);
 

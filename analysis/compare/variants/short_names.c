@@ -98,7 +98,7 @@ const char *name_in_words(struct arena *arena, const char *name, const char *kno
             words = caption_in_words(arena, joined(arena, "", part + skipped, key - 1 - skipped),
                                      words);
         else
-            words = caption_values(arena, joined(arena, "", part, length));
+            words = caption_name(arena, joined(arena, "", part, length));
         text = joined(arena, text, words, strlen(words));
     }
     return text;

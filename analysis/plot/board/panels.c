@@ -224,7 +224,7 @@ static void tell_objective(const struct board_reading *r, const char *objective)
     const unsigned undecided = count_verdicts(r->plan, objective, OBJECTIVE_TOO_FEW_RUNS)
                                + count_verdicts(r->plan, objective, OBJECTIVE_NOT_TESTED);
     chart_caution(r->chart,
-                  chart_words(r->chart, "The objective “%s” %s in %u of %s", objective,
+                  chart_words(r->chart, "The objective “%s” %s in %u of %s", caption_objective(&r->chart->arena, objective),
                               failed > 0 ? "fails" : "is undecided",
                               failed > 0 ? failed : undecided,
                               phrase_counted(r->plan->runs->groups->count, "variant").text));

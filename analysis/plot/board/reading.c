@@ -1,5 +1,6 @@
 #include "analysis/plot/board/reading.h"
 
+#include <ctype.h>
 #include <limits.h>
 #include <math.h>
 #include <stdlib.h>
@@ -97,6 +98,14 @@ static void name_series(const struct board_reading *r)
     chart->legend_heading = NULL;
 }
 
+/* A first word such as "eu" or "dc1" is the name of a place. */
+static const char *capitalised(struct arena *arena, const char *text)
+{
+    const size_t letters = strspn(text, "abcdefghijklmnopqrstuvwxyz");
+    const bool is_word = letters > 2 && strchr(" ,:", text[letters]) != NULL;
+    return is_word ? arena_format(arena, "%c%s", toupper((unsigned char) *text), text + 1) : text;
+}
+
 /* If the facets differ in their algorithm, and no key has the colours, each takes its own. */
 static void name_facets(const struct board_reading *r)
 {
@@ -112,9 +121,14 @@ static void name_facets(const struct board_reading *r)
         }
     if (b->facet_columns > 4 || factors_count(f, FACTOR_PANEL) < 2)
         b->facet_columns = b->facet_count;
-    for (unsigned i = 0; i < b->facet_count; i++)
-        b->facets[i].heading
-            = names_own_or_given(r->chart, factors_level_name(f, FACTOR_PANEL, i, arena));
+    const struct factor *first = factors_first(f, FACTOR_PANEL);
+    const bool begins_with_name = first != NULL && first->competes && !first->is_setting;
+    const bool keeps_case = has_designs || begins_with_name || r->chart->own_label_count > 0;
+    for (unsigned i = 0; i < b->facet_count; i++) {
+        const char *name = names_own_or_given(r->chart, r->plan->runs,
+                                              factors_level_name(f, FACTOR_PANEL, i, arena));
+        b->facets[i].heading = keeps_case ? name : capitalised(arena, name);
+    }
     if (!has_designs || (b->has_curves && b->series_count > 1))
         return;
     for (unsigned i = 0; i < board_cell_count(b); i++)
