@@ -76,7 +76,8 @@ static void note_untested(const struct plot_kind *kind, struct chart *chart,
                           const struct plot_runs *runs)
 {
     const uint64_t early = runs->untested.ended_early;
-    if (untested_skips(&runs->untested) && !kind->over_time)
+    const bool is_shown = chart->panels->board != NULL && chart->panels->board->shows_untested;
+    if (untested_skips(&runs->untested) && !kind->over_time && !is_shown)
         chart_note(chart, "%s.", caveats_reasons(chart, &runs->untested));
     if (early == 0 || kind->over_time)
         return;

@@ -37,12 +37,12 @@ equal 'the median of all 16 failovers' "$(first means | head -1)" "$(failover 7)
 
 draws s.db --metric lost_writes
 has 2 '"no value"'
-order() { grep -o '"raft"\|"bully"' out | paste -sd ' '; }
-equal 'the order of --vary' "$(order)" '"raft" "bully"'
+order() { grep -o '"Raft"\|"Bully"' out | paste -sd ' '; }
+equal 'the order of --vary' "$(order)" '"Raft" "Bully"'
 draws s.db --variant bully --variant raft
-equal 'the order of --variant' "$(order)" '"bully" "raft"'
+equal 'the order of --variant' "$(order)" '"Bully" "Raft"'
 draws s.db --kind sensitivity --metric availability
-says '"Split brain"' 'Hollow: '
+says '"Split brain"' 'Hollow or in brackets'
 
 ends_with 1 sweep s.yaml --vary algorithm=raft,bully --seeds 1..8 --set 'objectives=["downtime.total < 250ms"]' --db goal.db
 draws goal.db
@@ -50,7 +50,7 @@ has 1 'nohead back .*objective' # the time of bully is not drawn
 has 1 ' FAIL"'
 draws goal.db --kind sensitivity --metric downtime.total
 has 1 'point pointtype 6 '
-says '"objective: downtime.total < 250ms"'
+says '"objective: downtime < 250 ms"'
 ends_with 0 sweep s.yaml --vary cluster.nodes=3,5 --seeds 1..2 --set 'objectives=["failover_time.p90 < 9s"]' --db few.db
 draws few.db --metric failover_time.p90 --x cluster.nodes
 says 'too few runs to judge' 'with too few values have no interval'
@@ -104,11 +104,11 @@ refuses 'takes no --run' plot s.db --kind overview --run 1 --terminal
 ends_with 0 sweep s.yaml --vary algorithm=raft,bully --vary cluster.nodes=3,5 --vary network.latency=1ms,9ms,400ms --seeds 1..2 --db grid.db
 draws grid.db --metric failover_time.p50
 has 2 '^# failover_time.p50'
-has 2 '"no leader"'
+has 2 '"never elects a leader"'
 has 2 'point pointtype 2 .*#0072B2'
 says '"3 nodes"' '"5 nodes"'
-inside out says 'had no target'
-says '"Split brain"' '"bully only'
+omits 'had no target' # the band says it
+says '"Split brain"' '"Bully only'
 one=(grid.db --kind sensitivity --x network.latency --metric failover_time.p50 --variant '3 nodes' --log none)
 draws "${one[@]}"
 range=$(grep yrange out)
@@ -116,7 +116,7 @@ printf '%s\n' x,y 9ms,100ms 9ms,110ms >points.csv
 draws "${one[@]}" --overlay points.csv
 equal 'the axis with an overlay' "$(grep yrange out)" "$range"
 draws "${one[@]}" --y-range 0s..760ms
-says 'yrange [0:0.76]' 'no leader' # the band lies above the range
+says 'yrange [0:0.76]' 'never elects a leader' # the band lies above the range
 looks() { awk '/^look/ { print $3 }' out | paste -sd ' '; }
 draws grid.db --kind downtime --variant '1ms latency'
 equal 'two shapes in the colour of each algorithm' "$(looks)" '1 9 2 10'
@@ -193,7 +193,7 @@ ends_with 0 sweep named.yaml --vary algorithm=raft,bully --runs 2 --db named.db
 draws named.db
 equal 'the rows of raft' "$(first means | wc -l)" 2
 has 1 '"but split brain"'
-says '"raft with pre-vote"' 'drawn once'
+says '"Raft with pre-vote"' 'drawn once'
 
 ends_with 0 sweep crash.yaml --set duration=4s --vary "network.latency=$(seq -f 1ms..%gms -s, 2 122)" --seed 1 --db long.db
 draws long.db
@@ -252,3 +252,46 @@ ends_with 0 sweep drawn.yaml --vary algorithm=raft,bully --runs 12 --db drawn.db
 draws drawn.db --x network.loss
 says 'runs per point'
 omits 'per variant'
+
+# ---- Words ----
+ends_with 0 sweep crash.yaml --set workload.interval=100ms --vary workload.guard=none,fencing --vary raft.pre_vote=false,true --vary raft.check_quorum=false,true --runs 2 --db words.db
+draws words.db
+says '"Guard: none, PreVote off"' '"CheckQuorum on"'
+ends_with 0 sweep s.yaml --vary algorithm=raft,bully,ring,hirschberg_sinclair --vary network.latency=1ms,2ms --runs 2 --db titles.db
+ends_with 0 plot titles.db -o titles.svg
+inside titles.svg says '>Hirschberg–Sinclair<' '>1 ms latency<' 'quorum for Raft; none for the others'
+inside titles.svg omits hirschberg_sinclair
+draws goals.db
+omits 'objective: failover_time'
+
+# A fault without a target needs its note, unless the picture says that nobody was elected.
+ends_with 0 sweep crash.yaml --set 'faults=[{at: 1ms, crash: leader}]' --vary network.latency=1ms,400ms --runs 2 --db missed.db
+draws missed.db --size 2000
+says 'never elects a leader' 'had no target'
+
+# ---- Whiskers, order and length of rows ----
+whiskers() { grep -c 'heads size' out || true; }
+draws recurring.db --metric downtime.total
+equal 'whiskers without --interval' "$(whiskers)" 0
+draws recurring.db --metric downtime.total --interval standard
+equal 'whiskers with --interval' "$(whiskers)" 3
+says Whiskers Student
+ends_with 0 plot recurring.db --metric downtime.total --interval standard --terminal
+matches '^ Raft .*\[.*\|.*\]'
+
+sed 's/}$/, draw: {network.latency: [20ms, 500us, 3ms]}}/' crash.yaml >random.yaml
+ends_with 0 sweep random.yaml --runs 12 --db random.db
+draws random.db --metric downtime.total
+equal 'the order of drawn rows' "$(grep -o '"[0-9]* [mu]s latency' out | cut -c2- | cut -d' ' -f1 | paste -sd ' ')" '500 3 20'
+
+draws long.db --metric downtime.total
+has 2 '^set label "0" ' # many rows have the numbers of their axis at both ends
+draws titles.db --metric downtime.total --size 390
+says 'none in other rows'
+has 2 '"Raft"' # only for its downtime at each latency
+
+# ---- Curves that lie close together ----
+ends_with 0 sweep crash.yaml --vary raft.pre_vote=false,true --vary raft.check_quorum=false,true --vary network.loss=0%,1%,2% --set 'objectives=["failover_time.p99 < 9s"]' --runs 2 --db four.db
+draws four.db --metric failover_time.p99
+equal 'four variants of one algorithm' "$(curves)" '#0072B2 #009E73 #B5589A #D55E00'
+equal 'places of the signs' "$(grep -o '^set label "?" at screen [0-9.]*, screen [0-9.]*' out | sort -u | wc -l)" 8

@@ -45,6 +45,9 @@ struct board_panel {
     const char *title, *gloss;
     const struct metric_info *metric; /* NULL: it shows the share of the runs with a failure */
     struct board_cell *cells;         /* see board_cell() */
+    bool shows_means;                 /* and not percentiles or maxima */
+    bool uses_student;                /* for its intervals */
+    bool lacks_interval;              /* a cell has too few values for one */
     bool is_logarithmic;
     bool has_guides; /* for growth with n, n log n and n² */
     struct board_range range;
@@ -75,10 +78,12 @@ struct board {
     struct chart_axis x;    /* of curves, with a mark for each value; rows have only a label */
     unsigned x_count;       /* 1 for rows */
     bool joins_points;      /* something lies between two values of x */
-    const char *no_leader;  /* these words, as the system says them */
-    bool omits_runs;        /* some of the chosen runs are in no cell */
-    bool divides_variants;  /* a cell has only a part of a variant's runs */
-    double timeout;         /* its place on an axis of fault lengths; or 0 */
+    bool shows_intervals;   /* curves always do, and rows for --interval */
+    const char *no_leader, *never_elects; /* the short and the long words for CELL_NO_LEADER */
+    bool shows_untested;   /* such cells have all runs that did not test the scenario */
+    bool omits_runs;       /* some of the chosen runs are in no cell */
+    bool divides_variants; /* a cell has only a part of a variant's runs */
+    double timeout;        /* its place on an axis of fault lengths; or 0 */
 };
 
 unsigned board_cell_count(const struct board *b);

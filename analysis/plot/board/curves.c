@@ -11,7 +11,7 @@
 #define COLUMN_GAP 1.4
 #define NAMED_MAX 6u    /* more curves get a key */
 #define NAME_WIDTH 7.0  /* so do longer names */
-#define NAME_BYTES 20u  /* a remark has no room for a longer name */
+#define NAMES_BYTES 24u /* a remark has no room for more */
 #define HEADING_GAP 1.0 /* the highest number of the y axis reaches into it */
 #define TICK_PITCH 1.8  /* the least distance of two numbers of a y axis */
 
@@ -20,6 +20,7 @@ struct page {
     const struct sheet *sheet;
     double stretch;
     bool names_curves;
+    double heading; /* the least height of the first one of a column */
 };
 
 static bool names_curves(const struct board *b, const struct sheet *s)
@@ -55,25 +56,33 @@ static double write_key(const struct page *g, double top)
     return top + height + pen_space(s, 0.7);
 }
 
+static bool has_curve(const struct board *b, const struct board_panel *p, unsigned series)
+{
+    for (unsigned facet = 0; facet < b->facet_count; facet++)
+        if (board_shows(b, p, facet, series))
+            return true;
+    return false;
+}
+
 /* Says whose curves a failure has, if some are missing. */
 static struct phrase remark_on(const struct board *b, const struct board_panel *p)
 {
-    unsigned count = 0, with = 0, without = 0;
     if (p->metric != NULL)
         return phrase_format("%s", p->is_logarithmic ? "log scale" : "");
+    struct phrase with = {""}, without = {""};
+    unsigned count = 0;
     for (unsigned series = 0; series < b->series_count; series++) {
-        bool occurs = false;
-        for (unsigned facet = 0; facet < b->facet_count; facet++)
-            occurs |= board_shows(b, p, facet, series);
-        count += occurs;
-        *(occurs ? &with : &without) = series;
+        struct phrase *list = has_curve(b, p, series) ? &with : &without;
+        *list = phrase_format("%s%s%s", list->text, *list->text != '\0' ? ", " : "",
+                              b->series[series].name);
+        count += list == &with;
     }
     if (count == b->series_count)
         return phrase_format("%s", "");
-    if (count == 1 && strlen(b->series[with].name) <= NAME_BYTES)
-        return phrase_format("%s only", b->series[with].name);
-    if (count + 1 == b->series_count && strlen(b->series[without].name) <= NAME_BYTES)
-        return phrase_format("none for %s", b->series[without].name);
+    if (strlen(with.text) <= NAMES_BYTES && 2 * count <= b->series_count)
+        return phrase_format("%s only", with.text);
+    if (strlen(without.text) <= NAMES_BYTES)
+        return phrase_format("none for %s", without.text);
     return phrase_format("in %u of %u curves", count, b->series_count);
 }
 
@@ -139,6 +148,13 @@ static double write_x_label(const struct page *g, struct area column, double mid
 
 /* ---- Without facets -------------------------------------------------------------------------- */
 
+static double write_heading(const struct page *g, const struct board_panel *p, struct area column,
+                            double top)
+{
+    return pen_heading(g->sheet, column.left, top, column.right - column.left, p,
+                       remark_on(g->board, p).text);
+}
+
 /* Writes panels below each other, each with axes of this height. Returns the bottom. */
 static double write_stack(const struct page *g, const struct board_panel *panels, unsigned count,
                           struct area column, double height)
@@ -153,13 +169,14 @@ static double write_stack(const struct page *g, const struct board_panel *panels
         const double own
             = pen_space(s, fmax(is_minor ? 0.6 * height : height, facet_least_height(&f)));
         y += p > panels ? pen_space(s, 0.9) : 0;
-        y += pen_heading(s, column.left, y, column.right - column.left, p,
-                         remark_on(g->board, p).text);
+        y += fmax(write_heading(g, p, column, y), p == panels ? g->heading : 0);
         y += s->cells ? SHEET_LINE / 2 : HEADING_GAP;
         f.area = (struct area){left, y, right, y + own};
         f.y = ruler_for(g, p, 0, 1, own);
+        f.names_x = !s->is_short || p + 1 == panels + count;
         facet_write(&f);
-        y += own + x_numbers_height(g, left, right) - (s->cells ? SHEET_LINE / 2 : 0);
+        y += own + (f.names_x ? x_numbers_height(g, left, right) : 0);
+        y -= s->cells ? SHEET_LINE / 2 : 0;
     }
     return y + write_x_label(g, column, (left + right) / 2, y);
 }
@@ -180,15 +197,17 @@ static double write_stacks(const struct page *g, double top)
     const struct area left = {whole.left, top, .right = middle - COLUMN_GAP / 2};
     const struct area right = {middle + COLUMN_GAP / 2, top, .right = whole.right};
     const double height = g->stretch * (rest == 1 ? 15 : 6.5);
-    const double bottom = write_stack(g, b->panels + first, rest, right, height);
-
-    /* The left column grows to the same length. */
     struct sheet measure = *g->sheet;
     measure.out = NULL;
-    const struct page trial = {b, &measure, g->stretch, g->names_curves};
+    struct page trial = {b, &measure, g->stretch, g->names_curves, 0}, page = *g;
+    page.heading = trial.heading = fmax(write_heading(&trial, b->panels, left, top),
+                                        write_heading(&trial, b->panels + first, right, top));
+    const double bottom = write_stack(&page, b->panels + first, rest, right, height);
+
+    /* The left column grows to the same length. */
     const double ample = 100, end = write_stack(&trial, b->panels, first, left, ample);
     const double rate = (write_stack(&trial, b->panels, first, left, 2 * ample) - end) / ample;
-    return fmax(bottom, write_stack(g, b->panels, first, left, ample + (bottom - end) / rate));
+    return fmax(bottom, write_stack(&page, b->panels, first, left, ample + (bottom - end) / rate));
 }
 
 /* ---- With facets ----------------------------------------------------------------------------- */
@@ -300,14 +319,14 @@ double curves_usual_width(const struct board *b)
 
 double curves_least_width(const struct board *b, const struct sheet *s)
 {
-    const struct page g = {b, s, 1, names_curves(b, s)};
+    const struct page g = {b, s, 1, names_curves(b, s), 0};
     const struct gutters gutters = gutters_of(&g, b->panels, b->panel_count);
     return 2 * SHEET_EDGE + gutters.left + AXIS_MIN + gutters.right;
 }
 
 double curves_write(const struct board *b, const struct sheet *s, double top, double stretch)
 {
-    const struct page g = {b, s, s->cells ? 1.5 : stretch, names_curves(b, s)};
+    const struct page g = {b, s, s->cells ? 1.5 : stretch, names_curves(b, s), 0};
     top = write_key(&g, top);
     if (b->facet_count == 1)
         return write_stacks(&g, top);

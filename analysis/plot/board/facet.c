@@ -12,6 +12,7 @@
 #define NAME_LINES 12u  /* the same for names */
 #define NAME_WIDTH 15.0 /* a longer name is cut */
 #define COVERING 0.12   /* nearer markers hide each other */
+#define SIGN_RISE 1.05  /* from a point to the middle of its sign */
 #define NAMES_DODGE 0.6 /* of the distance of two names, for the points of all series */
 
 static const struct board_cell *cell_at(const struct facet *f, unsigned series, unsigned x)
@@ -247,15 +248,19 @@ static void write_band(const struct facet *f, unsigned series, double y)
     if (left > right)
         return;
     pen_box(f->sheet, (struct area){left, y - 0.6, right, y + 0.6}, PEN_TINT);
-    const struct phrase named = phrase_format("%s: %s", own->name, b->no_leader);
     const double room = left - 0.4 - f->area.left;
-    const bool has_name = f->names_curves && *own->name != '\0'
-                          && pen_width(f->sheet, named.text, TYPE_BOLD) <= room;
-    if (pen_width(f->sheet, b->no_leader, TYPE_BOLD) <= room)
-        pen_text(f->sheet, left - 0.4, y, has_name ? named.text : b->no_leader, own->colour,
-                 TYPE_BOLD | TYPE_RIGHT);
-    else
-        pen_text(f->sheet, right + 0.2, y, b->no_leader, own->colour, TYPE_BOLD);
+    const char *name = f->names_curves ? own->name : "";
+    const struct phrase choices[] = {
+        phrase_format("%s%s%s", name, *name != '\0' ? " " : "", b->never_elects),
+        phrase_format("%s%s%s", name, *name != '\0' ? ": " : "", b->no_leader),
+        phrase_format("%s", b->no_leader),
+    };
+    for (size_t i = 0; i < sizeof choices / sizeof *choices; i++)
+        if (pen_width(f->sheet, choices[i].text, TYPE_BOLD) <= room) {
+            pen_text(f->sheet, left - 0.4, y, choices[i].text, own->colour, TYPE_BOLD | TYPE_RIGHT);
+            return;
+        }
+    pen_text(f->sheet, right + 0.2, y, b->no_leader, own->colour, TYPE_BOLD);
 }
 
 /* ---- Axes ------------------------------------------------------------------------------------ */
@@ -324,6 +329,9 @@ static void write_axes(const struct facet *f)
         const double x = x_of(f, f->board->timeout);
         pen_line(s, (struct area){x, a.top, x, a.bottom},
                  "dashtype (3,6) linecolor rgb '" COLOUR_QUIET "'");
+        const bool has_room = x + 0.3 + pen_width(s, "timeout", TYPE_LEFT) <= a.right;
+        pen_text(s, has_room ? x + 0.3 : x - 0.3, a.bottom - 0.8, "timeout", COLOUR_QUIET,
+                 has_room ? TYPE_LEFT : TYPE_RIGHT);
     }
 }
 
@@ -354,6 +362,38 @@ static double marker_size(const struct facet *f, unsigned series, unsigned x)
     return (is_crowded ? 0.7 : 0.85) * (1 + 0.22 * fmin(covers, 3));
 }
 
+/* The top of the points at this x that leave no room for a sign between them. */
+static double top_of_cluster(const struct facet *f, unsigned series, unsigned x)
+{
+    double top = y_of(f, cell_at(f, series, x)->value), before = INFINITY;
+    while (f->board->joins_points && top < before) {
+        before = top;
+        for (unsigned other = 0; other < f->board->series_count; other++) {
+            const double y = y_of(f, cell_at(f, other, x)->value);
+            if (is_drawn(f, other, x) && y < top && y > top - SIGN_RISE - SHEET_LINE / 2)
+                top = y;
+        }
+    }
+    return top;
+}
+
+/* The signs of a cluster stand side by side above it. */
+static void write_sign(const struct facet *f, unsigned series, unsigned x)
+{
+    const double top = top_of_cluster(f, series, x);
+    double before = 0, all = 0;
+    for (unsigned other = 0; other < f->board->series_count; other++) {
+        const bool is_near = f->board->joins_points || other == series;
+        if (!is_near || !is_drawn(f, other, x) || top_of_cluster(f, other, x) != top)
+            continue;
+        before = other == series ? all : before;
+        all += pen_width(f->sheet, cell_at(f, other, x)->sign, TYPE_LEFT);
+    }
+    const double left = fmax(x_of(f, place_of(f->board, series, x)) - all / 2, f->area.left);
+    pen_text(f->sheet, left + before, top - SIGN_RISE, cell_at(f, series, x)->sign,
+             board_colour(f->board, f->index, series), TYPE_LEFT);
+}
+
 static void write_markers(const struct facet *f, unsigned series)
 {
     const struct sheet *s = f->sheet;
@@ -368,8 +408,9 @@ static void write_markers(const struct facet *f, unsigned series)
         const bool is_hollow = cell->state == CELL_FLATTERED && !s->cells;
         if (!f->board->joins_points)
             pen_rule(s, (struct area){x, y_of(f, cell->high), x, y_of(f, cell->low)}, colour);
-        if (i + 1 < f->board->x_count || !has_ends(f->board)) /* else the text at its end has it */
-            pen_text(s, x + 0.5, y - 0.5, cell->sign, colour, TYPE_LEFT);
+        const bool has_end = i + 1 == f->board->x_count && has_ends(f->board); /* with its sign */
+        if (*cell->sign != '\0' && !has_end)
+            write_sign(f, series, i);
         if (cell->fails)
             pen_point(s, x, y, "pointtype 6 pointsize 1.9 * dot linecolor rgb '" COLOUR_ALARM "'");
         pen_marker(s, x, y, series, is_hollow ? 1.12 * size : size, colour);

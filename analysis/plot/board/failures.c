@@ -24,7 +24,7 @@ static const struct kind {
     [FAILURE_LOST_WRITES] = {"runs that lost an acknowledged write", .noun = "write"},
     [FAILURE_STAYS_DOWN] = {.gloss = "runs that never elect or never recover"},
     [FAILURE_UNSTABLE] = {.gloss = "runs in which outages keep returning"},
-    [FAILURE_STORMS] = {.gloss = "runs with 10 or more election rounds in a row"},
+    [FAILURE_STORMS] = {.gloss = "runs with 10+ rounds in a row"},
     [ENDED_EARLY] = {"runs that gave no values", .title = "Ended early"},
     [FAILED_TEST] = {"runs that failed an expectation", .title = "Failed tests"},
 };
@@ -131,11 +131,6 @@ static struct board_cell cell_of(const struct board_reading *r, unsigned kind, s
         return cell;
     cell.text = t.hits == runs ? "all runs" : chart_words(r->chart, "%u of %u", t.hits, runs);
     cell.detail = size_words(r->chart, &kinds[kind], t.size / t.hits);
-    if (r->board->has_curves && runs > 1)
-        chart_note(r->chart, "%s of shares: 95\u00a0%% Wilson.",
-                   r->board->joins_points ? "Bands" : "Bars");
-    if (t.hits < runs && *cell.detail != '\0')
-        chart_note(r->chart, "Size of a failure: mean of the runs that had it.");
     return cell;
 }
 
@@ -190,7 +185,7 @@ static bool can_be_sentence(unsigned kind)
     return kind == FAILURE_LATE_WRITES || kind == FAILURE_STALE_WRITES || kind == FAILED_TEST;
 }
 
-void failures_add(const struct board_reading *r)
+bool failures_add(const struct board_reading *r)
 {
     const struct plot_runs *runs = r->plan->runs;
     const struct run_failures *all = read_failures(r);
@@ -208,6 +203,5 @@ void failures_add(const struct board_reading *r)
     /* The metric `split_brain` also counts a late write. */
     const bool had_some = occurs(all, runs->count, FAILURE_SPLIT_BRAIN)
                           || occurs(all, runs->count, FAILURE_LATE_WRITES);
-    if (!r->board->omits_runs && can_split && !had_some)
-        chart_note(r->chart, "No run had split brain.");
+    return !r->board->omits_runs && can_split && !had_some;
 }

@@ -11,7 +11,6 @@
 #define DOTS_MAX 200u   /* of a row */
 #define ALL_DOTS 3000.0 /* of a panel */
 #define OPEN_SHARE 0.1
-#define VISIBLE_BAND 0.02 /* of the highest value */
 
 /* Any other metric has its caption, and no gloss. */
 static const struct {
@@ -150,7 +149,7 @@ static struct board_cell cell_of(const struct board_reading *r, const struct poi
     if (!points_have_value(p, at)) {
         const bool says_it_first = points_lack_leader(p, at) && r->board->panel_count == 0;
         cell.state = points_lack_leader(p, at) ? CELL_NO_LEADER : CELL_EMPTY;
-        cell.text = says_it_first ? chart_words(chart, "never elects a leader")
+        cell.text = says_it_first ? r->board->never_elects
                                   : caveats_absence(chart, p->caveats[at], absence_words(p, at));
         return cell;
     }
@@ -195,46 +194,19 @@ static bool is_flattered(const struct board_reading *r, const struct board_panel
 
 /* ---- Notes ----------------------------------------------------------------------------------- */
 
-static void note_rows(struct chart *chart, const struct table *t)
+static bool lacks_interval(const struct board_panel *p, const struct table *t)
 {
-    chart_note(chart, "Dots: runs.");
-    if (t->kind == ESTIMATE_MEAN)
-        chart_note(chart, "Black lines and numbers: means of all runs.");
-    else
-        chart_note(chart, "Percentiles and maxima are those of all runs together.");
+    for (size_t i = 0; i < t->count; i++)
+        if (t->rows[i].count > 1 && !table_row_is_constant(&t->rows[i])
+            && p->cells[i].low == p->cells[i].high)
+            return true;
+    return false;
 }
 
-static void note_curves(const struct board_reading *r, const struct board_panel *p,
-                        const struct table *t)
+static bool sums_outages(const struct metric_info *metric)
 {
-    const struct board *b = r->board;
-    const char *marks = b->joins_points ? "Bands" : "Bars";
-    double highest = 0, widest = 0;
-    bool lacks_interval = false;
-    for (size_t i = 0; i < t->count; i++) {
-        highest = fmax(highest, p->cells[i].value);
-        widest = fmax(widest, p->cells[i].high - p->cells[i].low);
-        lacks_interval |= t->rows[i].count > 1 && !table_row_is_constant(&t->rows[i])
-                          && p->cells[i].low == p->cells[i].high;
-    }
-    const bool is_visible = widest > (t->metric->unit == UNIT_RATIO ? 0 : VISIBLE_BAND * highest);
-    if (widest > 0 && t->kind == ESTIMATE_MEAN)
-        chart_note(r->chart, "Points: means.");
-    if (is_visible && t->interval == INTERVAL_STANDARD)
-        chart_note(r->chart, "%s of means: 95\u00a0%% Student's t.", marks);
-    else if (is_visible)
-        chart_note(r->chart, "%s: 95\u00a0%% confidence intervals.", marks);
-    if (lacks_interval)
-        chart_note(r->chart, "Points with too few values have no interval.");
-    for (size_t i = 0; i < t->count; i++) {
-        if (p->cells[i].high > SCALE_BAR_SPAN * highest)
-            chart_note(r->chart, "An interval that reaches the edge continues beyond it.");
-        if (p->cells[i].fails)
-            chart_caution(r->chart, "Ring: the objective fails");
-        if (p->cells[i].state == CELL_FLATTERED)
-            chart_caution(r->chart,
-                          "Hollow: a good value, but with split brain, which hides outages");
-    }
+    return metric != NULL && metric_has_family(metric, FAMILY_DOWNTIME | FAMILY_WRITE_OUTAGE)
+           && metric_has_statistic(metric, STATISTIC_TOTAL);
 }
 
 static uint64_t count_unfinished_runs(const struct board_reading *r)
@@ -261,15 +233,15 @@ static void note_gaps(const struct board_reading *r, const struct board_panel *p
         if (cell_has_value(&p->cells[i]) && is_bound(t, &t->rows[i]))
             chart_caution(chart, "≥: a lower bound");
     }
-    const bool sums_outages = metric_has_family(t->metric, FAMILY_DOWNTIME | FAMILY_WRITE_OUTAGE)
-                              && metric_has_statistic(t->metric, STATISTIC_TOTAL);
-    const uint64_t unfinished = sums_outages ? count_unfinished_runs(r) : 0;
-    if (unfinished > 0)
+    const uint64_t unfinished = count_unfinished_runs(r);
+    const bool is_told
+        = unfinished > 0 && (sums_outages(t->metric) || sums_outages(r->board->panels->metric));
+    if (unfinished > 0 && sums_outages(t->metric))
         chart_caution(chart,
                       chart_words(chart,
                                   "%s of %s ended during an outage, so their time is a lower bound",
                                   phrase_count(unfinished).text, phrase_counted(runs, "run").text));
-    if (open > 0 && unfinished == 0)
+    if (open > 0 && !is_told)
         chart_note(chart, "%s: %s did not end within a run.", p->title, phrase_count(open).text);
     if (without > 0)
         chart_caution(chart,
@@ -281,7 +253,9 @@ static void note_gaps(const struct board_reading *r, const struct board_panel *p
 struct board_panel *measure_add(const struct board_reading *r, const struct points *p)
 {
     struct board *b = r->board;
-    struct board_panel panel = {.metric = p->table.metric};
+    struct board_panel panel = {.metric = p->table.metric,
+                                .shows_means = p->table.kind == ESTIMATE_MEAN,
+                                .uses_student = p->table.interval == INTERVAL_STANDARD};
     sim_assert(b->panel_count < BOARD_PANELS_MAX);
     panel.cells = arena_array(&r->chart->arena, p->table.count, sizeof *panel.cells);
     for (size_t i = 0; i < p->table.count; i++)
@@ -291,11 +265,8 @@ struct board_panel *measure_add(const struct board_reading *r, const struct poin
             panel.cells[i].state = CELL_FLATTERED;
             panel.cells[i].detail = "but split brain";
         }
+    panel.lacks_interval = lacks_interval(&panel, &p->table);
     give_heading(r->chart, &panel);
-    if (b->has_curves)
-        note_curves(r, &panel, &p->table);
-    else
-        note_rows(r->chart, &p->table);
     note_gaps(r, &panel, p);
     b->panels[b->panel_count] = panel;
     return &b->panels[b->panel_count++];

@@ -185,7 +185,7 @@ static bool add_further(const struct board_reading *r, bool has_failures)
     return good;
 }
 
-static bool add_panels(const struct board_reading *r)
+static bool add_panels(const struct board_reading *r, bool *is_safe)
 {
     const struct board *b = r->board;
     if (!add_first(r))
@@ -194,7 +194,7 @@ static bool add_panels(const struct board_reading *r)
     for (unsigned i = 0; i < board_cell_count(b); i++)
         has_failures |= r->caveats[i].never_led > 0;
     const unsigned before = b->panel_count;
-    failures_add(r);
+    *is_safe = failures_add(r);
     has_failures |= b->panel_count > before;
     if (r->plan->metric_count > 0)
         return true;
@@ -224,7 +224,8 @@ static void tell_objective(const struct board_reading *r, const char *objective)
     const unsigned undecided = count_verdicts(r->plan, objective, OBJECTIVE_TOO_FEW_RUNS)
                                + count_verdicts(r->plan, objective, OBJECTIVE_NOT_TESTED);
     chart_caution(r->chart,
-                  chart_words(r->chart, "The objective “%s” %s in %u of %s", caption_objective(&r->chart->arena, objective),
+                  chart_words(r->chart, "The objective “%s” %s in %u of %s",
+                              caption_objective(&r->chart->arena, objective),
                               failed > 0 ? "fails" : "is undecided",
                               failed > 0 ? failed : undecided,
                               phrase_counted(r->plan->runs->groups->count, "variant").text));
@@ -245,8 +246,12 @@ static void tell_other_objectives(const struct board_reading *r)
 
 bool panels_choose(const struct board_reading *r)
 {
-    if (!add_panels(r))
+    bool is_safe;
+    if (!add_panels(r, &is_safe))
         return false;
+    key_write(r->board, r->chart);
+    if (is_safe)
+        chart_note(r->chart, "No run had split brain.");
     tell_other_objectives(r);
     return true;
 }

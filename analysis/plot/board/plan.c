@@ -234,6 +234,45 @@ static void drop_last_rows(struct plot_runs *runs, struct chart *chart)
     runs->count = kept;
 }
 
+static bool comes_before(const struct axis *axis, const struct plot_run *a,
+                         const struct plot_run *b)
+{
+    return axis_find(axis, a) < axis_find(axis, b);
+}
+
+/* The rows of drawn settings would have the order of their seeds. A stable sort by each key, from
+ * the last one to the first one, gives them that of their values. */
+static void sort_drawn_rows(struct plot_runs *runs)
+{
+    unsigned *order = arena_array(&runs->arena, runs->series_count, sizeof *order);
+    for (unsigned i = 0; i < runs->series_count; i++)
+        order[i] = i;
+    for (unsigned k = runs->key_count; k-- > 0;) {
+        struct axis axis;
+        axis_read(&axis, runs, runs->keys[k].key);
+        for (unsigned i = 1; i < runs->series_count; i++) {
+            const unsigned own = order[i];
+            unsigned at = i;
+            for (; at > 0 && comes_before(&axis, runs->firsts[own], runs->firsts[order[at - 1]]);
+                 at--)
+                order[at] = order[at - 1];
+            order[at] = own;
+        }
+    }
+    unsigned *places = arena_array(&runs->arena, runs->series_count, sizeof *places);
+    const char **labels
+        = (const char **) arena_array(&runs->arena, runs->series_count, sizeof *labels);
+    for (unsigned i = 0; i < runs->series_count; i++) {
+        places[order[i]] = i;
+        labels[i] = runs->labels[order[i]];
+    }
+    runs->labels = labels;
+    for (unsigned i = runs->count; i-- > 0;) {
+        runs->runs[i].series = places[runs->runs[i].series];
+        runs->firsts[runs->runs[i].series] = &runs->runs[i];
+    }
+}
+
 static bool has_room(const struct board_plan *plan)
 {
     const unsigned facets = factors_levels(&plan->factors, FACTOR_PANEL);
@@ -263,6 +302,8 @@ void plan_group(struct board_plan *plan, struct chart *chart)
         drop_last_rows(runs, chart);
         runs_group_by_roles(runs, f, key);
     }
+    if (plan->x.count == 0 && runs->groups->count == 1 && runs->groups->groups->drawn)
+        sort_drawn_rows(runs);
     for (unsigned i = 0; repeats != NULL && i < runs->series_count; i++)
         runs->labels[i] = factors_level_name(
             f, FACTOR_SERIES, factors_level_of(f, FACTOR_SERIES, runs->firsts[i]->group),

@@ -6,15 +6,17 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/compare/variants/short_names.h"
 #include "analysis/plot/board/ruler.h"
 #include "analysis/plot/legend.h"
 #include "scenarios/language/text/ascii.h"
 #include "sim/observe/metric_traits.h"
 
 #define LOG_SPAN 20 /* positive values that span more than this factor get a logarithmic axis */
-#define LABELLED_MAX 12u /* more values of x get round numbers instead */
-#define NEUTRAL_LOOK 4u  /* none of the three usual algorithms has it */
-#define SHADES_MAX 6u    /* more shades of one colour cannot be told apart */
+#define LABELLED_MAX 12u   /* more values of x get round numbers instead */
+#define NEUTRAL_LOOK 4u    /* none of the three usual algorithms has it */
+#define SHADES_MAX 6u      /* more shades of one colour cannot be told apart */
+#define LONE_SHADES_MAX 3u /* the same if no other algorithm needs the other colours */
 
 /* ---- Series and facets ----------------------------------------------------------------------- */
 
@@ -73,7 +75,7 @@ static const char *colour_of_series(const struct board_reading *r, unsigned seri
         shades += legend_look_of_run(runs, runs->firsts[i]) == look;
     if (!r->board->has_curves || shades == 1) /* its name tells a row from the others */
         return colour_of_look(look);
-    if (shades > SHADES_MAX)
+    if (shades > (shades == runs->series_count ? LONE_SHADES_MAX : SHADES_MAX))
         return colour_of_look(legend_look(runs, series));
     const struct factor *design = factors_find(&r->plan->factors, "algorithm");
     if (design != NULL && design->role != FACTOR_SERIES) /* each curve has several algorithms */
@@ -86,16 +88,19 @@ static void name_series(const struct board_reading *r)
 {
     struct board *b = r->board;
     struct chart *chart = r->chart;
-    b->series = arena_array(&chart->arena, b->series_count, sizeof *b->series);
-    for (unsigned i = 0; i < b->series_count; i++) {
-        const char *name = names_of_series(chart, r->plan->runs, i);
-        const bool is_alone = b->has_curves && b->series_count == 1 && chart->own_label_count == 0;
-        b->series[i] = (struct board_series){
-            is_alone ? "" : arena_format(&chart->arena, "%s", name), colour_of_series(r, i)};
-    }
-    const bool has_heading = chart->legend_heading != NULL && *chart->legend_heading != '\0';
-    b->series_heading = has_heading ? chart->legend_heading : NULL;
+    const char **names = (const char **) arena_array(&chart->arena, b->series_count, sizeof *names);
+    for (unsigned i = 0; i < b->series_count; i++)
+        names[i] = arena_format(&chart->arena, "%s", names_of_series(chart, r->plan->runs, i));
+    const char *heading = chart->legend_heading != NULL ? chart->legend_heading : "";
+    const bool has_free_names = chart->own_label_count == 0;
+    if (*heading == '\0' && has_free_names && !b->has_curves && b->series_count > 1)
+        heading = names_take_common(&chart->arena, names, b->series_count);
+    b->series_heading = *heading != '\0' ? heading : NULL;
     chart->legend_heading = NULL;
+    const bool is_alone = b->has_curves && b->series_count == 1 && has_free_names;
+    b->series = arena_array(&chart->arena, b->series_count, sizeof *b->series);
+    for (unsigned i = 0; i < b->series_count; i++)
+        b->series[i] = (struct board_series){is_alone ? "" : names[i], colour_of_series(r, i)};
 }
 
 /* A first word such as "eu" or "dc1" is the name of a place. */
@@ -168,6 +173,15 @@ static bool is_empty(const struct board *b)
             if (p->cells[i].state != CELL_ABSENT && p->cells[i].state != CELL_EMPTY)
                 return false;
     return true;
+}
+
+static bool shows_untested(const struct board_reading *r)
+{
+    const struct board *b = r->board;
+    for (unsigned i = 0; i < board_cell_count(b); i++)
+        if (r->caveats[i].untested > 0 && b->panels->cells[i].state != CELL_NO_LEADER)
+            return false;
+    return !b->omits_runs && r->plan->runs->untested.never_led > 0;
 }
 
 /* ---- Scales ---------------------------------------------------------------------------------- */
@@ -252,8 +266,6 @@ static void make_x_axis(const struct board_reading *r)
     if (b->x.logarithmic)
         b->x.label = chart_words(r->chart, "%s, log\u00a0scale", b->x.label);
     b->timeout = timeout_on_x(plan) * b->x.factor;
-    if (b->timeout > 0)
-        chart_note(r->chart, "Dotted line: the timeout.");
 }
 
 /* ---- The user's ranges, overlay and labels --------------------------------------------------- */
@@ -349,7 +361,9 @@ bool board_read(struct database *database, struct board_plan *plan,
     b->facet_count = factors_levels(&plan->factors, FACTOR_PANEL);
     b->x_count = b->has_curves ? plan->x.count : 1;
     b->joins_points = plan->x.kind != VALUES_NAMES;
+    b->shows_intervals = b->has_curves || request->has_interval;
     b->no_leader = chart_words(chart, "no leader");
+    b->never_elects = chart_words(chart, "never elects a leader");
     if (!has_room(&r))
         return false;
     place_runs(&r);
@@ -361,6 +375,7 @@ bool board_read(struct database *database, struct board_plan *plan,
         return false;
     if (plan->metric_count == 0 && is_empty(b))
         return chart_empty(chart, "no run has a headline metric");
+    b->shows_untested = shows_untested(&r);
     for (struct board_panel *p = b->panels; p < b->panels + b->panel_count; p++)
         if (p->metric != NULL)
             choose_scale(&r, p);

@@ -32,7 +32,11 @@ bool measure_read(const struct board_reading *r, uint32_t metric, struct points 
 struct board_panel *measure_add(const struct board_reading *r, const struct points *p);
 
 /* failures.c: appends a panel for each kind of failure that occurred. The first panel must be
- * there, if the board gets one for a metric. */
-void failures_add(const struct board_reading *r);
+ * there, if the board gets one for a metric. Returns whether split brain was possible, but did
+ * not occur. */
+bool failures_add(const struct board_reading *r);
+
+/* key.c: explains the marks of the finished panels in the footer. */
+void key_write(const struct board *b, struct chart *chart);
 
 #endif

@@ -122,11 +122,12 @@ static void fill_part(struct table_part *t, unsigned first)
 
 /* ---- Heights --------------------------------------------------------------------------------- */
 
-/* Failures that stand alone leave out the blocks in which they did not occur. */
-static bool has_block(const struct table_part *t, unsigned facet)
+/* Failures that stand alone leave out the rows in which they are known not to have occurred. */
+static bool has_row(const struct table_part *t, unsigned facet, unsigned series)
 {
-    for (unsigned i = 0; i < t->count; i++)
-        if (board_shows_facet(t->board, t->columns[i].panel, facet))
+    for (const struct column *c = t->columns; c < t->columns + t->count; c++)
+        if (board_shows(t->board, c->panel, facet, series)
+            || board_cell(t->board, c->panel, facet, series, 0)->state == CELL_EMPTY)
             return true;
     return false;
 }
@@ -144,18 +145,16 @@ struct row { /* all zero: before the first one */
     double top, bottom; /* from the top of the first block */
 };
 
-/* Moves on to the next row of a variant that exists. False: there is none. */
+/* Moves on to the next row. False: there is none. */
 static bool next_row(const struct table_part *t, struct row *row)
 {
     const struct board *b = t->board;
     const unsigned first = row->number == 0 ? 0 : row->facet * b->series_count + row->series + 1;
     for (unsigned at = first; at < b->facet_count * b->series_count; at++) {
         const unsigned facet = at / b->series_count, series = at % b->series_count;
-        if (board_cell(b, b->panels, facet, series, 0)->state == CELL_ABSENT)
+        if (!has_row(t, facet, series))
             continue;
         const bool begins_block = row->number == 0 || facet != row->facet;
-        if (begins_block && !has_block(t, facet))
-            continue;
         double top = row->bottom;
         if (begins_block)
             top += heading_height(t, facet) + (row->number > 0 ? pen_space(t->sheet, 0.4) : 0);
@@ -239,6 +238,19 @@ static double half_height(const struct table_part *t)
     return fmin(0.32 * t->pitch, 0.9);
 }
 
+static bool has_whisker(const struct table_part *t, const struct board_cell *cell)
+{
+    return t->board->shows_intervals && cell->high > cell->low;
+}
+
+static void write_whisker(const struct sheet *s, double left, double right, double y)
+{
+    fprintf(s->out,
+            "set arrow from %s to %s heads size screen %.5f, 90 front linewidth 1.1 "
+            "linecolor rgb '" COLOUR_INK "'\n",
+            sheet_place(s, left, y).text, sheet_place(s, right, y).text, 0.25 / s->width);
+}
+
 /* The texts of a row, and the marks that are no data. */
 static void write_row(const struct table_part *t, const struct row_axis *a, const struct row *row)
 {
@@ -262,6 +274,9 @@ static void write_row(const struct table_part *t, const struct row_axis *a, cons
         pen_box(
             s, (struct area){left, y - half, x_of(a, ruler_clip(&a->ruler, cell->value)), y + half},
             colour_mix(board_colour(t->board, row->facet, row->series), PEN_PALE).text);
+    if (has_whisker(t, cell) && !s->cells)
+        write_whisker(s, x_of(a, ruler_clip(&a->ruler, cell->low)),
+                      x_of(a, ruler_clip(&a->ruler, cell->high)), y);
     if (ruler_holds(&a->ruler, cell->limit))
         pen_line(s, (struct area){x_of(a, cell->limit), top, x_of(a, cell->limit), bottom},
                  cell->limit_style);
@@ -284,18 +299,28 @@ static double spread_of(const struct ruler *r, const struct board_cell *cell, un
     return (fmod(0.618034 * dot, 1) - 0.5) * pow(fmin((double) near / enough, 1), 0.6);
 }
 
+static void write_letter(const struct table_part *t, const struct row_axis *a,
+                         const struct row *row, double value, const char *letter)
+{
+    if (ruler_holds(&a->ruler, value))
+        pen_text(t->sheet, x_of(a, value), a->area.top + middle_of(t, row), letter, COLOUR_INK,
+                 TYPE_LEFT);
+}
+
 /* In a terminal, gnuplot would round data to other lines than texts. */
 static void write_letters(const struct table_part *t, const struct row_axis *a)
 {
     for (struct row row = {0}; next_row(t, &row);) {
         const struct board_cell *cell = board_cell(t->board, a->panel, row.facet, row.series, 0);
-        for (unsigned i = 0; cell->state == CELL_PLAIN && i <= cell->dot_count; i++) {
-            const bool is_mean = i == cell->dot_count;
-            const double value = is_mean ? cell->value : cell->dots[i];
-            if (ruler_holds(&a->ruler, value))
-                pen_text(t->sheet, x_of(a, value), a->area.top + middle_of(t, &row),
-                         is_mean ? "|" : ".", COLOUR_INK, TYPE_LEFT);
+        if (cell->state != CELL_PLAIN)
+            continue;
+        for (unsigned i = 0; i < cell->dot_count; i++)
+            write_letter(t, a, &row, cell->dots[i], ".");
+        if (has_whisker(t, cell)) {
+            write_letter(t, a, &row, cell->low, "[");
+            write_letter(t, a, &row, cell->high, "]");
         }
+        write_letter(t, a, &row, cell->value, "|");
     }
 }
 
@@ -345,15 +370,12 @@ static void write_metric(const struct table_part *t, const struct column *c, dou
     do
         a.ruler = ruler_make(c->panel, &extent, steps--);
     while (steps >= 2 && !have_room(s, &a));
-    const double heading_end = SHEET_EDGE + pen_width(s, heading_of(b, 0), TYPE_BOLD) + 1;
-    const bool repeats_numbers
-        = t->rows > MANY_ROWS && heading_height(t, 0) > 0 && heading_end < a.area.left;
     for (unsigned i = 0; extent.count > 0 && i < a.ruler.count; i++) {
         const struct tick *tick = &a.ruler.ticks[i];
         const double x = x_of(&a, tick->at), y = pen_space(s, 0.3) + SHEET_LINE / 2;
         pen_text(s, x, bottom + y, tick->label.text, COLOUR_QUIET, TYPE_CENTRE);
-        if (repeats_numbers)
-            pen_text(s, x, top + y, tick->label.text, COLOUR_QUIET, TYPE_CENTRE);
+        if (t->rows > MANY_ROWS)
+            pen_text(s, x, top - y, tick->label.text, COLOUR_QUIET, TYPE_CENTRE);
     }
     for (struct row row = {0}; next_row(t, &row);) {
         const struct board_cell *cell = board_cell(b, c->panel, row.facet, row.series, 0);
@@ -370,26 +392,23 @@ static void write_metric(const struct table_part *t, const struct column *c, dou
         write_data(t, &a);
 }
 
-static const char *remark_on(const struct table_part *t, const struct board_panel *p)
-{
-    for (unsigned facet = 0; p->metric == NULL && facet < t->board->facet_count; facet++)
-        if (!has_block(t, facet))
-            return "unaffected cases are left out";
-    return p->is_logarithmic ? "log scale" : "";
-}
-
 static double write_part(const struct table_part *t, double top)
 {
     const struct sheet *s = t->sheet;
     double headings = 0, label = 0;
     bool has_axis = false;
-    for (const struct column *c = t->columns; c < t->columns + t->count; c++)
-        headings = fmax(headings,
-                        pen_heading(s, c->left, top, c->width, c->panel, remark_on(t, c->panel)));
-    top += headings + pen_space(s, 0.4);
     struct row last = {0};
     while (next_row(t, &last))
         continue;
+    for (const struct column *c = t->columns; c < t->columns + t->count; c++) {
+        const char *remark = c->panel->is_logarithmic ? "log scale" : "";
+        if (last.number < t->rows)
+            remark = "none in other rows";
+        const bool has_numbers = c->panel->metric != NULL && t->rows > MANY_ROWS;
+        headings = fmax(headings, pen_heading(s, c->left, top, c->width, c->panel, remark)
+                                      + (has_numbers ? pen_space(s, 0.2) + SHEET_LINE : 0));
+    }
+    top += headings + pen_space(s, 0.4);
     const double bottom = top + last.bottom, numbers = pen_space(s, 0.3) + SHEET_LINE;
     if (s->out != NULL)
         write_names(t, top);

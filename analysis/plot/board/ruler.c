@@ -10,7 +10,7 @@ static void add_cell(struct extent *e, const struct board *b, const struct board
     if (b->has_curves) {
         extent_add(e, cell->value, NAN, cell->high);
     } else if (cell->state == CELL_PLAIN) {
-        extent_add(e, cell->value, NAN, NAN);
+        extent_add(e, cell->value, NAN, b->shows_intervals ? cell->high : (double) NAN);
         for (unsigned i = 0; i < cell->dot_count; i++)
             extent_add(e, cell->dots[i], NAN, NAN);
     }
@@ -53,7 +53,8 @@ static double linear_step(double low, double high, unsigned steps, bool is_share
         for (size_t i = 0; i < sizeof digits / sizeof *digits; i++) {
             const double step = digits[i] * pow(10, exponent);
             const double count = ceil(high / step - SLACK) - floor(low / step + SLACK);
-            if (count <= steps && count * step < least_span * (1 - SLACK)) {
+            const bool fits = count <= steps && (count >= 2 || low > 0);
+            if (fits && count * step < least_span * (1 - SLACK)) {
                 best = step;
                 least_span = count * step;
             }
@@ -86,15 +87,21 @@ static double tick_of(const struct pattern *p, int index)
     return p->digits[index % p->count] * pow(10, exponent);
 }
 
+/* The indices of the ticks that enclose the values. */
+static void enclose(const struct pattern *p, double low, double high, int *first, int *last)
+{
+    for (*first = 0; tick_of(p, *first + 1) <= low * (1 + SLACK);)
+        ++*first;
+    for (*last = *first + 1; tick_of(p, *last) < high * (1 - SLACK);)
+        ++*last;
+}
+
 static struct ruler logarithmic(enum metric_unit unit, double low, double high, unsigned steps)
 {
     const struct pattern *p = patterns;
     int first, last;
     for (;; p++) {
-        for (first = 0; tick_of(p, first + 1) <= low * (1 + SLACK);)
-            first++;
-        for (last = first + 1; tick_of(p, last) < high * (1 - SLACK);)
-            last++;
+        enclose(p, low, high, &first, &last);
         if (last - first <= (int) steps || p + 1 == patterns + PATTERNS)
             break;
     }
@@ -104,17 +111,42 @@ static struct ruler logarithmic(enum metric_unit unit, double low, double high, 
     return r;
 }
 
+/* With those of its ticks that remain. */
+static struct ruler cut(const struct ruler *whole, double from, double to, bool is_logarithmic)
+{
+    struct ruler r = {from, to, .is_logarithmic = is_logarithmic};
+    for (unsigned i = 0; i < whole->count; i++)
+        if (ruler_holds(&r, whole->ticks[i].at))
+            r.ticks[r.count++] = whole->ticks[i];
+    return r;
+}
+
+/* Sparse ticks could add a decade at each end. So the densest ones give the ends, and the ticks are
+ * the densest ones that have room between them. */
+static struct ruler tight_logarithmic(enum metric_unit unit, double low, double high,
+                                      unsigned steps)
+{
+    int first, last;
+    enclose(patterns, low, high, &first, &last);
+    for (unsigned more = 2;; more--) {
+        const struct ruler whole = logarithmic(unit, low, high, steps + more);
+        const struct ruler r = cut(&whole, fmax(tick_of(patterns, first), whole.from),
+                                   fmin(tick_of(patterns, last), whole.to), true);
+        const double kept = log(r.to / r.from) / log(whole.to / whole.from);
+        if (r.count >= 2 && kept * (whole.count - 1) < steps + 0.9)
+            return r;
+        if (more == 0)
+            return whole;
+    }
+}
+
 static struct ruler within(enum metric_unit unit, const struct board_panel *p, unsigned steps)
 {
     const struct board_range range = p->range;
     const bool has_decades = p->is_logarithmic && range.to >= 5 * range.from;
     const struct ruler around = has_decades ? logarithmic(unit, range.from, range.to, steps + 1)
                                             : linear(unit, range.from, range.to, steps + 1);
-    struct ruler r = {range.from, range.to, .is_logarithmic = p->is_logarithmic};
-    for (unsigned i = 0; i < around.count; i++)
-        if (ruler_holds(&r, around.ticks[i].at))
-            r.ticks[r.count++] = around.ticks[i];
-    return r;
+    return cut(&around, range.from, range.to, p->is_logarithmic);
 }
 
 struct ruler ruler_make(const struct board_panel *p, const struct extent *e, unsigned steps)
@@ -128,7 +160,7 @@ struct ruler ruler_make(const struct board_panel *p, const struct extent *e, uns
     /* The wide interval of a few runs must not squeeze the curves. */
     const double high = fmin(e->high, SCALE_BAR_SPAN * e->most);
     if (p->is_logarithmic && e->positive > 0)
-        return logarithmic(unit, e->least_positive, high, steps);
+        return tight_logarithmic(unit, e->least_positive, high, steps);
     if (unit == UNIT_RATIO)
         return linear(unit, e->least < 1 - 1e-7 ? e->least : 0.99, 1, steps);
     return linear(unit, 0, high > 0 ? high : 1, steps);

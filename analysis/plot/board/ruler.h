@@ -1,4 +1,4 @@
-/* The scale of a board's values. Its first and last tick enclose the data. */
+/* The scale of a board's values. Its ends are round numbers that enclose the data. */
 #ifndef CONCLAVE_PLOT_BOARD_RULER_H
 #define CONCLAVE_PLOT_BOARD_RULER_H
 

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/plot/board/board.h"
+#include "analysis/plot/board/ruler.h"
 #include "analysis/plot/scale.h"
 #include "tests/core/unit/store_filled.h"
 
@@ -62,6 +62,22 @@ Test(plot_layout, every_axis_has_two_different_numbers_whatever_its_range)
                 }
             cr_assert_geq(labels, 2, "%g to %g", least, most);
         }
+}
+
+Test(plot_layout, a_logarithmic_ruler_wastes_no_decade_and_keeps_its_numbers_apart)
+{
+    const struct board_panel panel
+        = {.metric = &metric_infos[metric_find("lost_time", 9)], .is_logarithmic = true};
+    for (unsigned i = 0; i < 200; i++) {
+        const unsigned steps = 3 + i % 4;
+        struct extent e = {0};
+        extent_add(&e, 0.01 * pow(1.07, i), NAN, NAN);
+        extent_add(&e, e.least * (21 + 3 * i), NAN, NAN);
+        const struct ruler r = ruler_make(&panel, &e, steps);
+        cr_assert(ruler_holds(&r, e.least) && ruler_holds(&r, e.most), "case %u", i);
+        cr_assert(r.from >= e.least / 2.5 && r.to <= 2.5 * e.most, "case %u", i);
+        cr_assert(r.count >= 2 && r.count <= steps + 1, "case %u", i);
+    }
 }
 
 Test(plot_layout, a_text_breaks_at_spaces_and_never_inside_a_character)

@@ -1,0 +1,84 @@
+/* Explains the marks of a board in its footer: each one once, and only if it is drawn. */
+#include <math.h>
+
+#include "analysis/plot/board/reading.h"
+#include "analysis/plot/scale.h"
+
+#define VISIBLE_BAND 0.02 /* of the highest value */
+
+struct drawn {
+    bool means, percentiles;
+    bool student, conservative, wilson; /* intervals */
+    bool cut_interval, missing_interval;
+    bool zeros, sizes, ring, hollow;
+};
+
+static void look_at_metric(const struct board *b, const struct board_panel *p, struct drawn *d)
+{
+    double highest = 0, widest = 0, highest_end = 0;
+    for (const struct board_cell *cell = p->cells; cell < p->cells + board_cell_count(b); cell++) {
+        highest = fmax(highest, cell->value);
+        highest_end = fmax(highest_end, cell->high);
+        widest = fmax(widest, cell->high - cell->low);
+        d->zeros |= cell->state == CELL_PLAIN && *cell->detail != '\0';
+        d->ring |= cell->fails;
+        d->hollow |= cell->state == CELL_FLATTERED;
+    }
+    const bool is_visible = widest > (p->metric->unit == UNIT_RATIO ? 0 : VISIBLE_BAND * highest);
+    d->means |= p->shows_means && (widest > 0 || !b->has_curves);
+    d->percentiles |= !p->shows_means;
+    d->student |= is_visible && p->uses_student;
+    d->conservative |= is_visible && !p->uses_student;
+    d->missing_interval |= p->lacks_interval;
+    d->cut_interval |= highest_end > SCALE_BAR_SPAN * highest;
+}
+
+static void look_at_failure(const struct board *b, const struct board_panel *p, struct drawn *d)
+{
+    for (const struct board_cell *cell = p->cells; cell < p->cells + board_cell_count(b); cell++) {
+        d->wilson |= b->has_curves && cell->high > cell->low;
+        d->sizes |= cell->value < 1 && *cell->detail != '\0';
+    }
+}
+
+static void explain_intervals(const struct board *b, const struct drawn *d, struct chart *chart)
+{
+    const char *marks = b->has_curves && b->joins_points ? "Bands" : "Whiskers";
+    const char *method = d->student ? "Student's t" : "confidence intervals";
+    if (d->student && d->conservative)
+        method = "confidence intervals, Student's t for means";
+    if (d->student || d->conservative)
+        chart_note(chart, "%s: 95\u00a0%% %s%s.", marks, method,
+                   d->wilson ? "; Wilson for shares" : "");
+    else if (d->wilson)
+        chart_note(chart, "%s: 95\u00a0%% Wilson.", marks);
+    if (d->missing_interval)
+        chart_note(chart, "%s with too few values have no interval.",
+                   b->has_curves ? "Points" : "Rows");
+    if (d->cut_interval)
+        chart_note(chart, "An interval that reaches the edge continues beyond it.");
+}
+
+void key_write(const struct board *b, struct chart *chart)
+{
+    struct drawn d = {0};
+    for (const struct board_panel *p = b->panels; p < b->panels + b->panel_count; p++)
+        (p->metric != NULL ? look_at_metric : look_at_failure)(b, p, &d);
+    if (!b->has_curves && (d.means || d.percentiles))
+        chart_note(chart, "Dots: runs.");
+    if (d.means && b->has_curves)
+        chart_note(chart, "Points: means.");
+    else if (d.means)
+        chart_note(chart, "Black lines: means%s.",
+                   d.zeros ? " of all runs, also those with 0 s" : "");
+    if (d.percentiles && !b->has_curves)
+        chart_note(chart, "Percentiles and maxima: of all runs together.");
+    if (b->shows_intervals)
+        explain_intervals(b, &d, chart);
+    if (d.sizes)
+        chart_note(chart, "Failure sizes: means of affected runs.");
+    if (d.ring && b->has_curves)
+        chart_caution(chart, "Ring: the objective fails");
+    if (d.hollow && b->has_curves)
+        chart_caution(chart, "Hollow or in brackets: with split brain, which hides outages");
+}
