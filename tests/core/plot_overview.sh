@@ -290,6 +290,10 @@ draws titles.db --metric downtime.total --size 390
 says 'none in other rows'
 has 2 '"Raft"' # only for its downtime at each latency
 
+ends_with 0 sweep crash.yaml --vary 'network.latency=uniform(1ms,5ms),exponential(20ms)' --vary raft.heartbeat_interval=20ms,50ms --runs 2 --db corner.db
+ends_with 0 plot corner.db --terminal
+matches '^ Network latency +time without'
+
 # ---- Curves that lie close together ----
 ends_with 0 sweep crash.yaml --vary raft.pre_vote=false,true --vary raft.check_quorum=false,true --vary network.loss=0%,1%,2% --set 'objectives=["failover_time.p99 < 9s"]' --runs 2 --db four.db
 draws four.db --metric failover_time.p99

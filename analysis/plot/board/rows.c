@@ -60,8 +60,11 @@ static struct column column_of(const struct board *b, const struct sheet *s,
                                const struct board_panel *p)
 {
     struct column c = {.panel = p};
+    double absence = 0; /* the width of the words in place of a value */
     for (const struct board_cell *cell = p->cells; cell < p->cells + board_cell_count(b); cell++) {
-        if (cell->state == CELL_ABSENT || (p->metric != NULL && !cell_has_value(cell)))
+        if (cell->state == CELL_EMPTY)
+            absence = fmax(absence, pen_width(s, cell->text, TYPE_LEFT));
+        if (!cell_has_value(cell))
             continue;
         const bool is_bold = cell->fails || (p->metric == NULL && cell->value > 0);
         c.before = fmax(c.before, pen_width(s, cell->text, is_bold ? TYPE_BOLD : 0) + WORD_GAP);
@@ -74,7 +77,8 @@ static struct column column_of(const struct board *b, const struct sheet *s,
     } else {
         if (s->cells) /* rounding to its columns can swallow the gap */
             c.before += pen_width(s, " ", TYPE_LEFT);
-        c.width = fmax(PIE_ROOM + c.before + c.after, pen_width(s, p->title, TYPE_BOLD));
+        c.width
+            = fmax(PIE_ROOM + fmax(c.before + c.after, absence), pen_width(s, p->title, TYPE_BOLD));
         c.width = fmax(c.width, pen_width(s, p->gloss, TYPE_LEFT) / 3 + 2);
     }
     return c;
@@ -392,6 +396,14 @@ static void write_metric(const struct table_part *t, const struct column *c, dou
         write_data(t, &a);
 }
 
+/* Whether the heading of the names has room above them, beside the headings of the panels. */
+static bool has_corner(const struct table_part *t)
+{
+    const char *heading = t->board->series_heading;
+    return t->board->facet_count > 1 && heading != NULL
+           && pen_width(t->sheet, heading, TYPE_LEFT) <= t->names;
+}
+
 static double write_part(const struct table_part *t, double top)
 {
     const struct sheet *s = t->sheet;
@@ -408,6 +420,9 @@ static double write_part(const struct table_part *t, double top)
         headings = fmax(headings, pen_heading(s, c->left, top, c->width, c->panel, remark)
                                       + (has_numbers ? pen_space(s, 0.2) + SHEET_LINE : 0));
     }
+    if (has_corner(t))
+        pen_text(s, SHEET_EDGE, top + headings - SHEET_LINE / 2, t->board->series_heading,
+                 COLOUR_QUIET, TYPE_LEFT);
     top += headings + pen_space(s, 0.4);
     const double bottom = top + last.bottom, numbers = pen_space(s, 0.3) + SHEET_LINE;
     if (s->out != NULL)
@@ -435,7 +450,7 @@ double rows_write(const struct board *b, const struct sheet *s, double top, doub
         t.is_shaded |= strcmp(b->series[i].colour, b->series->colour) != 0;
     const double air = t.rows <= FEW_ROWS ? 1.1 : 0.3;
     t.pitch = SHEET_LINE + (s->cells ? 0 : stretch * air);
-    if (b->facet_count > 1)
+    if (b->facet_count > 1 && !has_corner(&t))
         top += pen_paragraph(s, SHEET_EDGE, top, s->width - 2 * SHEET_EDGE, b->series_heading,
                              COLOUR_QUIET, TYPE_LEFT);
     for (unsigned first = 0; first < b->panel_count; first += t.count) {
