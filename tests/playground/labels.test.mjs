@@ -34,7 +34,7 @@ test("no labels of a picture collide, with crowded faults, late times, members a
     ['plot "$WORK/crowded.db" --kind leadership', /^(?=.*isolate n4).*partition/s],
     ['plot "$WORK/crowded.db" --kind terms --size 390', /crash/],
     ...["downtime", "heatmap", "sensitivity", "lanes", "storm", "messages", "trade-off"].map((kind) =>
-      [`plot "$WORK/grid.db" --kind ${kind}`, /viewstamped_replication/]),
+      [`plot "$WORK/grid.db" --kind ${kind}`, /Viewstamped Replication/]),
     ['plot "$WORK/grid.db" --kind sensitivity --metric lost_time --metric availability --size 17cmx6cm', /Availability/],
   ];
   const file = `${process.env.WORK}/picture.svg`;
