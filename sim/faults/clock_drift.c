@@ -25,5 +25,6 @@ const struct fault_kind clock_drift_fault = {
     .duration = FAULT_INSTANT,
     .aliases = aliases,
     .begin = begin,
+    .effects = FAULT_SKEWS,
     .noun = "clock drift",
 };

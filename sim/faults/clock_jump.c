@@ -26,5 +26,6 @@ const struct fault_kind clock_jump_fault = {
     .aliases = aliases,
     .in_chaos = true,
     .begin = begin,
+    .effects = FAULT_SKEWS,
     .noun = "clock jump",
 };

@@ -107,9 +107,13 @@ enum fault_effect {
     FAULT_ERASES = 1 << 14,    /* disks lose what was durable */
     FAULT_HANGS
     = 1 << 15, /* members do no work and fail their health checks, but keep their roles */
-    FAULT_DEFERS = 1 << 16 /* messages arrive, but wait until their receiver handles them */
+    FAULT_DEFERS = 1 << 16, /* messages arrive, but wait until their receiver handles them */
+    FAULT_SKEWS = 1 << 17,  /* clocks have another rate or offset from now on */
+    FAULT_LOADS = 1 << 18   /* machines report another load from now on */
 };
 #define FAULT_CHANGES_MEMBERS (FAULT_ADDS | FAULT_PROMOTES | FAULT_REMOVES)
+/* Sets a value of a machine. That is complete at once, and the value stays. */
+#define FAULT_ADJUSTS (FAULT_SKEWS | FAULT_LOADS)
 
 struct fault_kind {
     const char *name; /* the key in a scenario: `crash:` */
@@ -143,13 +147,14 @@ struct fault_kind {
     const char *technique, *unanswered;
     const char *noun; /* as in "the isolation at 5 s"; NULL: the name is a noun */
     uint32_t needs;   /* set of enum obedience: what an algorithm must declare to obey the fault */
-    /* What happens, for `conclave check`: "{crash} [crashes|crash]". NULL: its name and value.
+    /* What happens, for all commands: "{crash} [crashes|crash]". NULL: its name and value.
      *
      *     {FIELD}       the field's value; {CHOICE:a|b} has a text for each choice
      *     {messages}    the messages that FAULT_LINKS, or `from` and `to`, and `only` select
      *     [one|many]    by the number of nodes in the selector before it
      *
-     * Other fields follow in parentheses if they differ from their defaults. */
+     * Other fields follow in parentheses if they differ from their defaults, and then a time such
+     * as "at 5 s" or "for 3 s". */
     const char *words;
     const char *instead; /* with `unanswered`: what to write for such algorithms; or NULL */
 };

@@ -22,6 +22,7 @@ const struct fault_kind load_fault = {
     .field_count = sizeof fields / sizeof *fields,
     .duration = FAULT_INSTANT,
     .begin = begin,
+    .effects = FAULT_LOADS,
     .technique = "load_aware",
     .unanswered = "ignores the load",
     .instead = "for a blocked thread write `pause`, and for starved requests "

@@ -17,16 +17,12 @@ uint32_t needed_faults(const struct removal *removals, uint32_t count)
     return near != 0 ? near : remote;
 }
 
-/* The cluster takes a timeout to recover from a fault. One without an end, such as a clock's drift
- * or a wipe, leaves a state behind; a restart and a transfer leave none. */
+/* The cluster takes a timeout to recover from a fault. Some effects outlast their fault. */
 static bool is_in_force(const struct run_record *record, uint32_t fault, sim_ns at)
 {
-    const struct fault_kind *kind = fault_kinds[record->result.faults[fault].kind];
-    const bool stays = kind->duration == FAULT_INSTANT
-                       && !fault_does(&record->result, fault, FAULT_HANDS_OVER)
-                       && kind->effects != FAULT_STARTS;
-    return stays
-           || sim_add(fault_end(&record->result, fault), blame_timeout(record->scenario)) >= at;
+    const struct run_result *r = &record->result;
+    return fault_does(r, fault, FAULT_ADJUSTS | FAULT_ERASES | FAULT_CHANGES_MEMBERS)
+           || sim_add(fault_end(r, fault), blame_timeout(record->scenario)) >= at;
 }
 
 bool entry_was_over(const struct run_record *record, uint32_t entry, sim_ns at)

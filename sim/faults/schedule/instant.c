@@ -67,12 +67,14 @@ struct last_begins {
 
 static uint32_t *last_begin_like(struct last_begins *last, const struct fault_kind *kind)
 {
+    /* An adjustment ranks like a fault without effects, which keeps old traces. */
+    const uint32_t effects = kind->effects & ~(uint32_t) FAULT_ADJUSTS;
     uint32_t i = 0;
-    while (i < last->count && last->by_effects[i].effects != kind->effects)
+    while (i < last->count && last->by_effects[i].effects != effects)
         i++;
     sim_assert(i < EFFECTS_MAX);
     if (i == last->count)
-        last->by_effects[last->count++] = (struct last_begin){kind->effects, 0};
+        last->by_effects[last->count++] = (struct last_begin){effects, 0};
     return &last->by_effects[i].rank;
 }
 

@@ -316,7 +316,8 @@ static bool is_same_instant(sim_ns begin, sim_ns end)
 static bool had_no_time(const struct world *w, const struct fault_row *row)
 {
     const struct fault_kind *kind = fault_kinds[row->kind];
-    const bool needs_time = kind->effects != 0 && (kind->effects & FAULT_STARTS) == 0;
+    const bool needs_time
+        = (kind->effects & ~(uint32_t) FAULT_ADJUSTS) != 0 && (kind->effects & FAULT_STARTS) == 0;
     if (row->was_felt)
         return false;
     if (kind->duration == FAULT_LASTING)
