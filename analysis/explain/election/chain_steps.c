@@ -386,7 +386,7 @@ void missed_message_print(FILE *out, const struct history *h, const struct run_r
     struct writer writer = {.history = h, .record = record, .out = out}, *t = &writer;
     const struct record *sent = message.sent, *end = message.end;
     const sim_ns waited = wait_for_disk(t, sent, end);
-    fprintf(out, "%s from %s to %s", message_name(t, sent), name_of(t, sent->node).text,
+    fprintf(out, "%s's %s message to %s", name_of(t, sent->node).text, message_name(t, sent),
             name_of(t, sent->peer).text);
     if (waited > 0) {
         fprintf(out, " waited %s", phrase_time(waited).text);
