@@ -79,6 +79,9 @@ static bool are_alike(const struct fault_group *a, const struct fault_group *b)
         return false;
     if (a->kind != GROUP_FAULT)
         return are_close(a->size, b->size);
+    /* A repair of the named nodes would not remove a fault that selects its target by role. */
+    if ((a->named == 0) != (b->named == 0))
+        return false;
     /* Logs give each stall of a machine an entry of its own, and each has another length. */
     const bool both_end = isfinite(a->size) && isfinite(b->size);
     const bool is_same_again = both_end && a->gap + b->gap == 0 && have_same_place(a, b);
