@@ -19,7 +19,7 @@ const struct fault_kind clock_jump_fault = {
     .about
     = "moves the wall clock of the targets; timers run on the monotonic clock and do not notice",
     .example = "{at: 25s, clock_jump: n2, by: -5s}",
-    .words = "the wall clock of {clock_jump} jumps by {by}; timers do not notice",
+    .words = "the wall [clock|clocks] of {clock_jump} [jumps|jump] by {by} (timers do not notice)",
     .fields = fields,
     .field_count = sizeof fields / sizeof *fields,
     .duration = FAULT_INSTANT,

@@ -15,7 +15,7 @@ done
 
 # ---- Folded events keep the fault, the incident and its end. Next has the name, wherever the file is ----
 CONCLAVE_SCENARIOS=$root/scenarios ends_with 0 run latency-storm
-matches '…  ' ' 60.000 s  latency' ' s  election storm' ' 12[0-9.]+ s  n. leads' '^  downtime.max +59' '^Next: conclave why latency-storm --seed 1$'
+matches '…  ' ' 60.000 s  all messages take' ' s  election storm' ' 12[0-9.]+ s  n. leads' '^  downtime.max +59' '^Next: conclave why latency-storm --seed 1$'
 [ "$(grep -c ^WARN out)" = 3 ] || fail 'not one warning for each problem'
 ends_with 0 run latency-storm --json && warns_of 'storms downtime leader_changes'
 

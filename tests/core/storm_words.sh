@@ -22,16 +22,16 @@ faults: [{at: 1s, isolate: n3, direction: in}]
 YAML
 says '^WARN  storms' run deaf.yaml
 lacks 'stays down|remaining|higher_term'
-says 'isolate n3 \(cannot receive\) until' run deaf.yaml
+says 'n3 is isolated \(incoming messages are dropped' run deaf.yaml
 says 'spurious_elections also counts elections without a winner' run deaf.yaml
 says '"restless_runs": ?1' run deaf.yaml --json
 says 'happened because n3 could send but not receive' why deaf.yaml --no-advice
 lacks 'stays down'
-says 'isolate n3 \(cannot send\)' run deaf.yaml --set faults.0.direction=out
+says 'n3 is isolated \(outgoing messages are dropped' run deaf.yaml --set faults.0.direction=out
 "$conclave" timeline deaf.yaml -o deaf.svg >out
 grep -qF '>isolate n3 (cannot receive)</text>' deaf.svg || fail 'the label in the timeline lacks the direction'
-says 'block n1 \| n2 n3 \(one way\)' run deaf.yaml --set 'faults=[{at: 1s, block: {from: n1, to: [n2, n3]}}]'
-says 'block n1 n2 \| n1 n2 until' run deaf.yaml --set 'faults=[{at: 1s, block: {from: [n1, n2], to: [n1, n2]}}]'
+says 'from n1 to n2 n3 are dropped \(one way\)' run deaf.yaml --set 'faults=[{at: 1s, block: {from: n1, to: [n2, n3]}}]'
+says 'from n1 n2 to n1 n2 are dropped for' run deaf.yaml --set 'faults=[{at: 1s, block: {from: [n1, n2], to: [n1, n2]}}]'
 
 # The first leader change has another cause than the storm.
 says '^ +Election [0-9]+ happened because n3 could send but not receive \(`faults.1`' why deaf.yaml --no-advice \

@@ -20,7 +20,7 @@ ask --json
 is 'attributions[0].kind' one
 holds "j ->> '\$.problem_seeds_without_faults' > j ->> '\$.seeds_without_faults' / 2"
 ask
-matches '^Cause +the network.s latency.* round trip' 'this seed: crash'
+matches '^Cause +the network.s latency.* round trip' 'this seed: n. crashes'
 scenario 'duration: 20s' 'algorithm: raft' 'cluster: {nodes: 3}' 'faults: [{at: 9s, crash: leader}]' 'expect: [elections == 0]'
 ask --json
 is seeds_without_faults 20

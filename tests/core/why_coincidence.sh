@@ -38,9 +38,9 @@ blames ''
 # ---- A clock whose drift has ended measures the timeout correctly -------------------------------------
 scenario "${raft[@]}" 'faults: [{at: 1s, clock_drift: all, to: 5%}, {at: 2s, clock_drift: all, to: 0%}, {at: 3s, crash: leader}]'
 ask --election 2
-omits clock_drift
+omits 'to drift'
 ask --election 2 --set faults.1.to=-5%
-says clock_drift
+says 'to drift by -5 %'
 
 # ---- Four groups are not one link ---------------------------------------------------------------------
 scenario 'algorithm: raft' 'duration: 20s' 'cluster: {nodes: 5}' \

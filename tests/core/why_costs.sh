@@ -35,14 +35,14 @@ is 'storm.groups[0].cause' partition
 rounds=$(json 'storms[1].rounds')
 ask why s.yaml --no-advice
 begins "^2 election storms, the largest for .*, from 4[0-9.]* s: $rounds rounds"
-matches '^Cause +latency .*`faults.1`.* a round trip takes up to 500 ms' '^ +Also: isolate n3 \(9 times, `faults.0`\) adds .* elections' \
+matches '^Cause +all messages take .*`faults.1`.* a round trip takes up to 500 ms' '^ +Also: n3 is isolated \(9 times, `faults.0`\), which adds .* elections' \
     '^ +Outage .*`faults.1`'
 ask why s.yaml --no-advice --election 2
 matches '^([0-9]+ )?election storm'
 
 for condition in 'downtime.max > 10s' 'storms > 0'; do
     ends_with 0 shrink s.yaml --for "$condition" -o small.yaml
-    matches '^Cause in the original run: latency' '^Cause in the small scenario: latency'
+    matches '^Cause in the original run: all messages take' '^Cause in the small scenario: all messages take'
     inside small.yaml omits '^ .*isolate'
     ends_with 0 run small.yaml --json
     is 'summary[0].topic' storms
@@ -71,7 +71,7 @@ agrees_with_run storms
 attributes downtime one '[0]'
 attributes storms one '[1]'
 ask why s.yaml --no-advice
-matches '^ +What caused the downtime: crash' '^Cause +of the storm: latency'
+matches '^ +What caused the downtime: [^(]* crash' '^Cause +of the storm: all messages take'
 
 # ---- Two faults ---------------------------------------------------------------------------------------
 scenario 3 1m 'algorithm: raft' 'faults: [{at: 10s, for: 30s, crash: n1}, {at: 15s, for: 30s, crash: n2}, {at: 2s, for: 1s, duplicate: 9%}]'
@@ -79,7 +79,7 @@ agrees_with_run downtime
 attributes downtime together '[0,1]'
 is 'causes[2].kind' duplicate
 ask why s.yaml --no-advice
-matches '^Cause +a combination of 2 faults: crash n.*, and crash n'
+matches '^Cause +a combination of 2 faults: n. crashes.*, and n. crashes'
 omits 'duplicate|far apart'
 # A member stays removed, and each of two crashes causes its own election. So neither cause is in doubt.
 scenario 3 2m 'system: etcd' 'faults: [{at: 10s, remove_member: leader}, {at: 60s, crash: follower}]'
@@ -120,12 +120,12 @@ scenario 2 2m 'system: keepalived' 'faults: [{at: 20s, for: 20s, isolate: leader
 agrees_with_run split_brain
 ask why s.yaml --no-advice
 begins '^split brain: '
-matches 'stays down' '^ +What caused the downtime: crash'
+matches 'stays down' '^ +What caused the downtime: [^(]* crash'
 
 # ---- A dead member leaves a lossy cluster no spare vote -----------------------------------------------
 scenario 3 20m 'system: mongodb' 'faults: [{at: 1m, crash: n3}, {at: 2m, for: 15m, loss: 55%}]'
 ask why s.yaml --no-advice
-says 'crash n3 at 60 s' 'n3 was down, so a quorum needed every running member'
+says 'n3 crashes at 60 s' 'n3 was down, so a quorum needed every running member'
 
 # ---- Progress -----------------------------------------------------------------------------------------
 # It shows only after a second, so the scenario arrives late.
@@ -143,4 +143,4 @@ scenario 5 4m 'algorithm: raft' 'raft: {election_timeout: 300ms..400ms, heartbea
 ask why s.yaml --no-advice --json
 holds "j ->> '\$.causes[2].entry' = 'faults.2' AND j ->> '\$.causes[2].elections' > 0"
 ask why s.yaml --no-advice
-omits 'Also: crash n2'
+omits 'Also: n2 crashes'

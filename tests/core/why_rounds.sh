@@ -70,7 +70,7 @@ done
 # ---- Harmless faults do not hide the election from the summary of `run` ----
 scenario 'system: mongodb' 'cluster: {nodes: 3}' 'duration: 30m' 'faults: [{every: 1m, for: 1s, isolate: follower}, {at: 1500s, crash: leader}]'
 ends_with 0 run s.yaml
-matches '…  2. faults' '1500.000 s  crash' '15[0-9.]+ s  n. is the primary'
+matches '…  2. faults' '1500.000 s  n. crashes' '15[0-9.]+ s  n. is the primary'
 
 # ---- A plug-in that reports no votes: its double voter is found, and no voter is blamed for a miscount ----
 sed '/node_vote(/d; s/\.promises = .*/.promises = ELECTION_SAFETY,/' "$root/tests/plugin/votes.c" >silent.c

@@ -103,6 +103,6 @@ promises
 checks 0 run --strict --set cluster.nodes=2 --set 'expect=[client_availability > 90%, lost_writes == 0]' \
     --set 'faults=[{at: 1s, for: 2s, isolate: n1}, {at: 3s, for: 3s, partition: [[n1], [n2]]}, {at: 6s, block: {from: all, to: n1}}]'
 checks 0 why --set cluster.nodes=2 --set 'faults=[{at: 2s, for: 1s, pause: n2}, {at: 5s, for: 1s, kill: n1}]'
-says 'The client does not say which node did. At that time, n1 led.' '`faults.1`: kill n1' 'n1 won election 2' \
+says 'The client does not say which node did. At that time, n1 led.' '`faults.1`: the process of n1 is killed' 'n1 won election 2' \
     'without `faults.1`, this loss does not happen'
 echo 'clients find what is lost'

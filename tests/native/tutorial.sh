@@ -3,4 +3,4 @@
 source "$(dirname "$0")/library"
 needs_example etcd
 bash "$root/tests/go/tutorial.sh" "$conclave" "$root/analysis/manual/program-unchanged.md" \
-    'crash n1 for 10 s' 'became leader of term 3' 'became leader at term'
+    'n1 crashes for 10 s' 'became leader of term 3' 'became leader at term'

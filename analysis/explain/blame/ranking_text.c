@@ -9,10 +9,8 @@
 #include "analysis/explain/election/chain.h"
 #include "analysis/problems/untested.h"
 #include "analysis/record/labels.h"
+#include "analysis/runner/model/model.h"
 #include "analysis/runner/summary/fault_words.h"
-#include "scenarios/language/language.h"
-#include "scenarios/language/read/describe.h"
-#include "scenarios/language/read/reader.h"
 #include "scenarios/language/text/wording.h"
 
 #define NAMED_MAX 3u  /* entries in one cause */
@@ -86,39 +84,20 @@ static bool keeps_its_targets(const struct run_record *record, const struct rank
     return true;
 }
 
-/* Names the nodes if they never change; else writes the entry's own value: "isolate n3", "isolate
- * follower", "loss 55%". */
+/* Names the nodes if they never change: "n3 is isolated"; else "a random follower is isolated". */
 static void put_fault(const struct writer *t, const struct ranked_entry *e)
 {
     const struct scenario *s = t->record->scenario;
-    const struct fault_kind *kind = kind_of(t->record, e);
     const struct fault_row *first = &t->record->result.faults[e->first_fault];
-    const bool has_targets = first->target_count > 0 && keeps_its_targets(t->record, e);
-    const bool has_value = e->spec < s->fault_count && kind->field_count > 0 && !kind->value_is_map;
-    const bool is_on_all_links = first->target_count == 0 && fault_named_has_value(kind->name);
-    if (has_targets || is_on_all_links) {
+    const bool keeps_nodes = first->miss == MISS_NONE && keeps_its_targets(t->record, e);
+    struct arena arena = {0};
+    if (e->fault_count > 1)
+        fputs(model_fault_trigger(&arena, s, e->spec), t->out);
+    if (keeps_nodes || e->spec >= s->fault_count)
         (void) fault_words_write(t->out, t->record, first);
-    } else if (has_value) {
-        char value[96];
-        field_write(value, sizeof value, &kind->fields[0], &s->faults[e->spec].arguments, s);
-        fprintf(t->out, "%s %s", kind->name, value);
-    } else {
-        fputs(kind->name, t->out);
-    }
-}
-
-/* Without its action, a target such as `it` says nothing. */
-static void put_action(const struct writer *t, const struct ranked_entry *e)
-{
-    const struct scenario *s = t->record->scenario;
-    if (e->spec >= s->fault_count || s->faults[e->spec].when == NULL)
-        return;
-    const struct yaml *entry = fault_in_tree(scenario_tree(s), s, e->spec);
-    const struct yaml *action = yaml_find(entry, "when", NULL);
-    if (action != NULL && action->kind == YAML_SCALAR)
-        fprintf(t->out, " when `%s`", action->text);
     else
-        fputs(" after the actions of its `when`", t->out);
+        fputs(model_fault(&arena, s, &s->faults[e->spec], false), t->out);
+    arena_free(&arena);
 }
 
 static void put_entry(const struct writer *t, const struct ranked_entry *e)
@@ -131,7 +110,6 @@ static void put_entry(const struct writer *t, const struct ranked_entry *e)
     }
     put_fault(t, e);
     if (e->fault_count > 1) {
-        put_action(t, e);
         fprintf(t->out, " (%s times, %s)", phrase_count(e->fault_count).text, name.text);
         return;
     }
@@ -280,7 +258,7 @@ static void put_cause(const struct writer *t, const struct attribution *a, unsig
         without = " Removing only one of them is not enough. Without both, ";
         break;
     case ATTRIBUTION_SEVERAL:
-        fputs(a->entries != 0 ? "several faults. The costliest is " : "several faults", t->out);
+        fputs(a->entries != 0 ? "several faults. The costliest: " : "several faults", t->out);
         put_entries(t, a->entries, "");
         without = a->entries != 0 ? without : " Without all of them, ";
         break;
@@ -349,7 +327,7 @@ static void put_other(const struct writer *t, const struct ranked_entry *e)
     const int64_t *saved = e->saved.of;
     fputs("Also: ", t->out);
     put_entry(t, e);
-    fputs(" adds ", t->out);
+    fputs(", which adds ", t->out);
     if (saved[MEASURE_DOWNTIME] > 0)
         fprintf(t->out, "%s %s%s", phrase_time(saved[MEASURE_DOWNTIME]).text,
                 scenario_has_load(t->record->scenario) ? "without service" : "of " LABEL_DOWNTIME,

@@ -135,9 +135,12 @@ void fault_print_itself(FILE *out, const struct run_record *record, uint32_t row
 
 void fault_print_time(FILE *out, const struct fault_row *f)
 {
+    /* "Shuts down from 5 s to 9 s" would be the time of the shutdown, and not the downtime. */
+    const bool is_downtime
+        = (fault_kinds[f->kind]->effects & (FAULT_CRASHES | FAULT_SHUTS_DOWN)) != 0;
     if (f->end <= f->begin)
         fprintf(out, " at %s", short_instant(f->begin).text);
-    else if (f->end - f->begin < MILLISECOND)
+    else if (is_downtime || f->end - f->begin < MILLISECOND)
         fprintf(out, " at %s for %s", short_instant(f->begin).text,
                 phrase_time(f->end - f->begin).text);
     else

@@ -57,7 +57,7 @@ struct phrase fault_entry_name(const struct scenario *s, uint32_t spec);
 struct phrase fault_name(const struct run_record *record, uint32_t row);
 /* The same with its time, if the entry recurs. */
 struct phrase fault_occurrence_name(const struct run_record *record, uint32_t row);
-/* Writes its name and what it did: "`faults.1`: isolate n3 from 4 s to 6 s". */
+/* Writes its name and what it did: "`faults.1`: n3 is isolated from 4 s to 6 s". */
 void fault_print(FILE *out, const struct run_record *record, uint32_t row);
 /* The same in parentheses, after a blank; nothing for NO_FAULT, and only the name for `known`. */
 void fault_print_aside(FILE *out, const struct run_record *record, uint32_t row, uint32_t known);

@@ -86,6 +86,9 @@ static const char *groups_text(const struct model *m, const struct groups *g, co
     case GROUPS_LISTED:
         return listed_groups(m, g, length);
     case GROUPS_BRIDGE:
+        if (m->is_in_run)
+            return TEXT(m, "%s | %s; only %s reaches both", model_selector(m, &g->listed[0], NULL),
+                        model_selector(m, &g->listed[1], NULL), of);
         return TEXT(m, "2 random halves%s; only %s reaches both", length, of);
     case GROUPS_RING:
         return TEXT(m, "a ring%s: each member reaches only its two neighbours", length);
@@ -131,12 +134,12 @@ struct sentence {
     bool is_plural;
 };
 
-/* The text number `index` of "a|b|c", which ends at `}` or `]`. */
+/* The text number `index` of "a|b|c", which ends at `}`. */
 static const char *choice_of(const struct model *m, const char *choices, uint32_t index)
 {
-    for (; index > 0 && choices[strcspn(choices, "|}]")] == '|'; index--)
+    for (; index > 0 && choices[strcspn(choices, "|}")] == '|'; index--)
         choices += strcspn(choices, "|") + 1;
-    return TEXT(m, "%.*s", (int) strcspn(choices, "|}]"), choices);
+    return TEXT(m, "%.*s", (int) strcspn(choices, "|}"), choices);
 }
 
 static bool selects_messages(const struct field *f)
@@ -170,17 +173,46 @@ static const char *fill(struct sentence *t, const char *name)
     return messages_text(t->m, t->arguments);
 }
 
+/* Fills in fault_kind.words, or a part of it. */
+static const char *filled(struct sentence *t, const char *words)
+{
+    const struct model *m = t->m;
+    const char *text = "";
+    for (const char *at = words; *at != '\0';) {
+        const char *part;
+        if (*at == '{') {
+            part = fill(t, at + 1);
+            at += strcspn(at, "}") + 1;
+        } else if (*at == '[') {
+            /* Both are filled in, so that a field of only one does not follow in parentheses. */
+            const int bar = (int) strcspn(at, "|"), end = (int) strcspn(at, "]");
+            const char *one = filled(t, TEXT(m, "%.*s", bar - 1, at + 1));
+            const char *many = filled(t, TEXT(m, "%.*s", end - bar - 1, at + bar + 1));
+            part = t->is_plural ? many : one;
+            at += end + 1;
+        } else {
+            const int plain = (int) strcspn(at, "{[");
+            part = model_worded(m, TEXT(m, "%.*s", plain, at));
+            at += plain;
+        }
+        text = TEXT(m, "%s%s", text, part);
+    }
+    return text;
+}
+
 static const char *other_fields(const struct sentence *t)
 {
     const char *text = "";
     for (uint32_t i = 0; i < t->kind->field_count; i++) {
         const struct field *f = &t->kind->fields[i];
         char value[256];
+        if ((t->said >> i & 1) != 0)
+            continue;
         field_write(value, sizeof value, f, t->arguments, t->m->s);
         const bool is_unset
             = *value == '\0' || strcmp(value, "[]") == 0 || strcmp(value, "[[], []]") == 0;
         const bool is_default = f->default_text != NULL && strcmp(value, f->default_text) == 0;
-        if ((t->said >> i & 1) == 0 && !is_unset && !is_default)
+        if (!is_unset && !is_default)
             text = model_join(t->m, text, ", ", TEXT(t->m, "%s: %s", f->name, value));
     }
     return text;
@@ -191,26 +223,45 @@ static bool selects_no_node(const struct scenario *s, const struct selector *sel
     return selector->count > 0 && selector_size(s, selector) == 0;
 }
 
+static bool has_fixed_links(const struct fault_arguments *a)
+{
+    const struct selector all[]
+        = {a->target, a->from, a->to, a->between.ends[0], a->between.ends[1]};
+    for (size_t i = 0; i < sizeof all / sizeof *all; i++)
+        for (uint32_t k = 0; k < all[i].count; k++)
+            if (!is_fixed_item(&all[i].items[k]))
+                return false;
+    return true;
+}
+
+/* Two nodes that are on both sides lose both directions. */
+static bool is_one_way(const struct scenario *s, const struct fault_arguments *a)
+{
+    const node_id end = a->from.count > 0 && has_fixed_links(a) ? s->nodes + s->services : 0;
+    unsigned shared = 0;
+    for (node_id id = 0; id < end && shared < 2; id++)
+        shared += names_node(s, &a->from, id) && names_node(s, &a->to, id);
+    return a->from.count > 0 && shared < 2;
+}
+
+static const char *words_of(const struct model *m, const struct fault_kind *kind)
+{
+    if (kind->words != NULL)
+        return kind->words;
+    const bool has_value = kind->field_count > 0 && !kind->value_is_map;
+    return has_value ? TEXT(m, "%s {%s}", kind->name, kind->fields->name) : kind->name;
+}
+
 static const char *what_happens(const struct model *m, const struct fault_spec *f,
                                 const char *length)
 {
     struct sentence t = {m, fault_kinds[f->kind], &f->arguments, .length = length};
-    const char *text = "";
     if (selects_no_node(m->s, &f->arguments.target) || selects_no_node(m->s, &f->arguments.from)
         || selects_no_node(m->s, &f->arguments.to))
         return TEXT(m, "`%s` has no target", t.kind->name);
-    if (t.kind->words == NULL)
-        return TEXT(m, "%s (%s)%s", t.kind->name, other_fields(&t), length);
     (void) model_selector(m, &f->arguments.target, &t.is_plural); /* a noun can come before it */
-    for (const char *at = t.kind->words; *at != '\0';) {
-        const size_t plain = strcspn(at, "{[");
-        const char *part = plain > 0    ? model_worded(m, TEXT(m, "%.*s", (int) plain, at))
-                           : *at == '{' ? fill(&t, at + 1)
-                                        : choice_of(m, at + 1, t.is_plural);
-        text = TEXT(m, "%s%s", text, part);
-        at += plain > 0 ? plain : strcspn(at, "}]") + 1;
-    }
-    if (t.kind->effects == FAULT_CUTS && f->arguments.from.count > 0)
+    const char *text = filled(&t, words_of(m, t.kind));
+    if (t.kind->effects == FAULT_CUTS && is_one_way(m->s, &f->arguments))
         text = TEXT(m, "%s (one way)", text);
     const char *others = other_fields(&t);
     return TEXT(m, *others != '\0' ? "%s%s (%s)" : "%s%s%s", text, t.length, others);
@@ -224,17 +275,6 @@ static bool is_stage(const struct fault_spec *f)
     const bool has_end = f->has_for || f->while_leading || f->has_end_step;
     return !has_end && f->arguments.only.count == 0
            && fault_named_has_value(fault_kinds[f->kind]->name);
-}
-
-static bool has_fixed_links(const struct fault_arguments *a)
-{
-    const struct selector all[]
-        = {a->target, a->from, a->to, a->between.ends[0], a->between.ends[1]};
-    for (size_t i = 0; i < sizeof all / sizeof *all; i++)
-        for (uint32_t k = 0; k < all[i].count; k++)
-            if (!is_fixed_item(&all[i].items[k]))
-                return false;
-    return true;
 }
 
 static bool has_one_time(const struct fault_spec *f)
@@ -462,9 +502,19 @@ static const char *clause_of(const struct model *m, const struct fault_spec *f, 
 }
 
 const char *model_fault(struct arena *arena, const struct scenario *scenario,
-                        const struct fault_spec *fault)
+                        const struct fault_spec *fault, bool is_in_run)
 {
-    return clause_of(&(struct model){scenario, scenario_tree(scenario), .arena = arena}, fault, "");
+    return clause_of(&(struct model){scenario, .arena = arena, .is_in_run = is_in_run}, fault, "");
+}
+
+const char *model_fault_trigger(struct arena *arena, const struct scenario *scenario,
+                                uint32_t entry)
+{
+    if (entry >= scenario->fault_count || scenario->faults[entry].when == NULL)
+        return "";
+    const struct model m = {scenario, scenario_tree(scenario), .arena = arena};
+    const struct yaml *action = yaml_find(fault_in_tree(m.root, scenario, entry), "when", NULL);
+    return action != NULL ? TEXT(&m, "whenever %s, ", model_yaml(&m, action)) : "";
 }
 
 static const char *fault_briefly(const struct model *m, const struct fault_spec *f, bool with_times)
@@ -473,7 +523,10 @@ static const char *fault_briefly(const struct model *m, const struct fault_spec 
     const char *what = clause_of(m, f, has_length ? length_of(m, f) : "");
     if (!f->recurring)
         return what;
-    if (!with_times || f->when != NULL)
+    if (f->when != NULL)
+        return TEXT(m, "%s%s", model_fault_trigger(m->arena, m->s, (uint32_t) (f - m->s->faults)),
+                    what);
+    if (!with_times)
         return TEXT(m, "%s, repeatedly", what);
     return TEXT(m, "%s, every %s", what, gap_of(m, f));
 }

@@ -264,7 +264,8 @@ static void write_variants(struct model *m)
 const char *model_text(struct arena *arena, const struct scenario *scenario)
 {
     struct builder rows, fitted;
-    struct model m = {scenario, scenario_tree(scenario), arena, builder_open(&rows, arena), ""};
+    struct model m
+        = {scenario, scenario_tree(scenario), arena, builder_open(&rows, arena), .label = ""};
     write_heading(&m);
     write_nodes(&m);
     write_leader(&m);

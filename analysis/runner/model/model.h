@@ -10,9 +10,15 @@
  * names from the user, so print it through text_out(), or escape it. */
 const char *model_text(struct arena *arena, const struct scenario *scenario);
 
-/* What an entry does, without its times: "the leader crashes". The text lives in the arena. */
+/* What a fault does, without its times: "the leader crashes". All commands describe a fault with
+ * these words, which are fault_kind.words. `is_in_run`: the arguments name the nodes that one
+ * occurrence hit. The text lives in the arena. */
 const char *model_fault(struct arena *arena, const struct scenario *scenario,
-                        const struct fault_spec *fault);
+                        const struct fault_spec *fault, bool is_in_run);
+/* What stands before these words for this entry of `faults:`, so that "that node" has a meaning:
+ * "whenever any leads, ". "" if the entry has no `when`. */
+const char *model_fault_trigger(struct arena *arena, const struct scenario *scenario,
+                                uint32_t entry);
 
 /* The parts of a brief, in the order in which a sentence lists them. */
 enum model_fact {

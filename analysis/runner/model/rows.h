@@ -18,6 +18,7 @@ struct model {
     struct arena *arena;
     FILE *out;
     const char *label; /* of the next line; model_line() uses it up */
+    bool is_in_run;    /* a spare may have become a member by then, so no node is called one */
 };
 
 #define TEXT(m, ...) arena_format((m)->arena, __VA_ARGS__)

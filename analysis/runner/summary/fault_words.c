@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "analysis/record/fault_target.h"
-#include "analysis/runner/model/rows.h"
+#include "analysis/runner/model/model.h"
 #include "scenarios/language/read/describe.h"
 #include "scenarios/language/text/wording.h"
 #include "sim/faults/schedule/chaos.h"
@@ -116,18 +116,6 @@ struct phrase fault_words_value(const struct scenario *scenario, const char *kin
                                        : phrase_format(" %s %s..%s %s", low, low_unit, high, unit);
 }
 
-const struct field *fault_size_field(const struct fault_kind *kind)
-{
-    if (fault_named_has_value(kind->name))
-        return kind->fields;
-    for (uint32_t i = 0; i < kind->field_count; i++) {
-        const struct field *f = &kind->fields[i];
-        if (f->type == FIELD_DRIFT || f->type == FIELD_SIGNED || f->type == FIELD_FACTOR)
-            return f;
-    }
-    return NULL;
-}
-
 /* Room for a fault of `chaos:`, which each seed draws anew. */
 struct drawn_fault {
     struct fault_spec spec;
@@ -154,28 +142,6 @@ enum fault_direction fault_direction_of(const struct run_record *record,
     if (!has_field(fault_kinds[fault->kind], offsetof(struct fault_arguments, direction)))
         return DIRECTION_BOTH;
     return (enum fault_direction) arguments_of(record, fault, &drawn)->direction;
-}
-
-/* Two nodes that are on both sides of a `block` lose both directions. Each side is sorted. */
-static bool cuts_one_way(const struct run_record *record, const struct fault_row *fault,
-                         const struct sides *hit)
-{
-    struct drawn_fault drawn;
-    const struct fault_kind *kind = fault_kinds[fault->kind];
-    if (!is_directed(kind) || (kind->effects & FAULT_CUTS) == 0 || !hit->second)
-        return false;
-    if (arguments_of(record, fault, &drawn)->between.ends[0].count > 0)
-        return false;
-    const node_id *from = fault_target_nodes(&record->result, fault),
-                  *to = from + hit->count[0] + 1;
-    uint32_t shared = 0;
-    for (uint32_t i = 0, k = 0; i < hit->count[0] && k < hit->count[1];) {
-        const node_id a = from[i], b = to[k];
-        shared += a == b;
-        i += a <= b;
-        k += b <= a;
-    }
-    return shared < 2;
 }
 
 /* ---- Why no node ----------------------------------------------------------------------------- */
@@ -218,22 +184,49 @@ static const char *why_no_node(const struct run_record *record, const struct fau
     return NULL;
 }
 
-static void write_arguments(FILE *out, const struct run_record *record,
-                            const struct fault_row *fault)
+/* ---- One occurrence -------------------------------------------------------------------------- */
+
+/* The nodes that the fault hit, with a selector for each side. There is at least one side. */
+static struct groups sides_of(struct arena *arena, const struct run_result *result,
+                              const struct fault_row *fault)
 {
-    struct drawn_fault drawn;
-    const struct fault_arguments *arguments = arguments_of(record, fault, &drawn);
-    const struct field *size = fault_size_field(fault_kinds[fault->kind]);
-    const struct message_names *only = &arguments->only;
-    if (size != NULL) {
-        struct arena arena = {0};
-        const struct model m = {record->scenario, .arena = &arena};
-        fprintf(out, " %s", model_value(&m, size, arguments));
-        arena_free(&arena);
+    const node_id *targets = fault_target_nodes(result, fault);
+    struct selector_item *items = arena_array(arena, fault->target_count + 1, sizeof *items);
+    struct selector *sides = arena_array(arena, fault->target_count + 1, sizeof *sides);
+    uint32_t last = 0;
+    sides[0].items = items;
+    for (uint32_t i = 0; i < fault->target_count; i++) {
+        if (targets[i] == NODE_NONE) {
+            sides[++last].items = &items[i + 1];
+            continue;
+        }
+        items[i] = (struct selector_item){.kind = SELECTOR_NODE, .index = targets[i]};
+        sides[last].count++;
     }
-    for (uint32_t i = 0; i < only->count; i++)
-        fprintf(out, "%s%s", i == 0 ? " (only " : ", ", only->names[i]);
-    fputs(only->count > 0 ? ")" : "", out);
+    return (struct groups){GROUPS_LISTED, last + 1, .listed = sides};
+}
+
+/* Replaces the selectors of the arguments by the nodes that they have selected. */
+static void name_nodes(struct arena *arena, struct fault_arguments *a, struct groups hit)
+{
+    const struct selector *sides = hit.listed;
+    const bool is_partition = a->groups.kind != GROUPS_LISTED || a->groups.count > 0;
+    if (a->groups.kind == GROUPS_BRIDGE) {
+        sim_assert(hit.count == 3); /* the bridge stands between the halves */
+        struct selector *halves = arena_array(arena, 2, sizeof *halves);
+        halves[0] = sides[0];
+        halves[1] = sides[2];
+        a->groups = (struct groups){GROUPS_BRIDGE, 2, halves, .of = sides[1]};
+    } else if (is_partition) {
+        a->groups = a->groups.kind == GROUPS_RING ? a->groups : hit;
+    } else if (hit.count == 2 && a->between.ends[0].count > 0) {
+        a->between = (struct selector_pair){{sides[0], sides[1]}};
+    } else if (hit.count == 2 && a->from.count > 0) {
+        a->from = sides[0];
+        a->to = sides[1];
+    } else if (a->target.count > 0) {
+        a->target = sides[0];
+    }
 }
 
 bool fault_words_write(FILE *out, const struct run_record *record, const struct fault_row *fault)
@@ -247,10 +240,9 @@ bool fault_words_write(FILE *out, const struct run_record *record, const struct 
             write_node(name, id, record->scenario->nodes);
         take_target(&hit, name, strlen(name));
     }
-    fputs(kind->name, out);
     if (hits_no_node(kind, &hit)) {
         const char *why = why_no_node(record, fault);
-        fputs(": no node", out);
+        fprintf(out, "%s had no target", kind->name);
         if (why != NULL) {
             fputs(" (", out);
             wording_put(out, &record->scenario->wording, why);
@@ -258,14 +250,12 @@ bool fault_words_write(FILE *out, const struct run_record *record, const struct 
         }
         return false;
     }
-    if (fault->target_count > 0)
-        fputc(' ', out);
-    fault_target_write(out, record, fault);
-    const enum fault_direction direction = fault_direction_of(record, fault);
-    if (direction != DIRECTION_BOTH)
-        fputs(fault_words_direction(direction), out);
-    else if (cuts_one_way(record, fault, &hit))
-        fputs(" (one way)", out);
-    write_arguments(out, record, fault);
+    struct arena arena = {0};
+    struct drawn_fault drawn;
+    struct fault_spec spec
+        = {.kind = fault->kind, .arguments = *arguments_of(record, fault, &drawn)};
+    name_nodes(&arena, &spec.arguments, sides_of(&arena, &record->result, fault));
+    fputs(model_fault(&arena, record->scenario, &spec, true), out);
+    arena_free(&arena);
     return true;
 }

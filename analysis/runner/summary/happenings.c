@@ -40,7 +40,8 @@ static void print_fault(const struct run_record *record, const struct fault_row 
     else
         fputs(scenario_hiccup(record->scenario, f->spec) != NULL ? "hiccup: " : "fault: ", out);
     if (fault_words_write(out, record, f) && f->end > f->begin)
-        fprintf(out, " until %s", phrase_instant(f->end).text);
+        fprintf(out, " for %s, until %s", phrase_time(f->end - f->begin).text,
+                phrase_instant(f->end).text);
 }
 
 static void print_ending(const struct run_record *record, const struct ending *e, FILE *out)

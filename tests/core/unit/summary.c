@@ -79,13 +79,13 @@ Test(summary, a_fault_that_hit_nobody_says_so_and_why)
         1);
     char *text = summary_of(&f.record);
     static const char *const lines[] = {
-        "fault: crash: no node (there was no acting leader)\n",
-        "fault: block: no node (both sides were the same node)\n",
-        "fault: hold: no node (there was no acting leader)\n",
-        "fault: restart: no node (no node was down)\n",
-        "fault: partition: no node (there was no acting leader)\n",
-        "fault: loss 1 % until 1.006 s\n",
-        "fault: block n1 | n2 (one way) until 1.007 s\n",
+        "fault: crash had no target (there was no acting leader)\n",
+        "fault: block had no target (both sides were the same node)\n",
+        "fault: hold had no target (there was no acting leader)\n",
+        "fault: restart had no target (no node was down)\n",
+        "fault: partition had no target (there was no acting leader)\n",
+        "fault: 1 % of all messages are lost for 1 s, until 1.006 s\n",
+        "fault: all messages from n1 to n2 are dropped (one way) for 1 s, until 1.007 s\n",
     };
     for (size_t i = 0; i < sizeof lines / sizeof *lines; i++)
         cr_expect_not_null(strstr(text, lines[i]), "no `%s` in %s", lines[i], text);
@@ -101,8 +101,8 @@ Test(summary, a_drawn_fault_that_hit_nobody_says_so_too)
                                        "chaos: {faults: 30, kinds: [crash, block]}\n",
                                        seed);
         char *text = summary_of(&f.record);
-        cr_expect_null(strstr(text, "  until"), "%s", text);
-        said += strstr(text, ": no node (") != NULL;
+        cr_expect_null(strstr(text, "fault:  "), "%s", text);
+        said += strstr(text, " had no target (") != NULL;
         free(text);
         finished_close(&f);
     }
