@@ -371,5 +371,8 @@ const struct advice_change advice_changes[] = {
     {"0.14.0", "why, tune, review, survive",
      "a fix could have a longer timeout or more changes than needed, or only postpone its problem "
      "until after the end of the run. The end of the run also shortened the more severe faults"},
+    {"0.14.0", "tune, review",
+     "of several similar faults, the cause could name only one, such as the pauses of n1 for those "
+     "of n1 and of the leader"},
     {NULL, NULL, NULL},
 };
