@@ -33,6 +33,16 @@ cause() { ends_with 1 run test.yaml --json "$@" && json 'scenarios[0].failed_goa
 cause && says config.yaml:5 && omits election_timeout
 cause --set 'faults=[{at: 40s, for: 3s, pause: leader}]' && says config.yaml:4 && omits pre_vote
 cause --set 'faults=[{at: 40s, crash: leader}]' && omits config.yaml
+# A longer timeout that only moves the election past the end, or past the next crash, is no cure.
+cause --set 'faults=[{at: 80s, crash: leader}]' && omits config.yaml
+cause --set 'faults=[{every: 12s, for: 4s, crash: leader}]' && omits config.yaml
+# Defaults are suspects, too, and so is a switch that removes only a part of the problem.
+cause --set 'faults=[{at: 40s, for: 500ms, pause: leader}]' --set 'raft={}' && says 'raft.election_timeout: 150ms..300ms'
+cause --set 'raft={}' && says raft.pre_vote && omits election_timeout
+cause --set 'faults=[{at: 10s, for: 1s, crash: leader}, {at: 20s, for: 1s, crash: leader}, {at: 40s, for: 5s, isolate: follower}]' --set 'raft={}' &&
+    says raft.pre_vote
+# In a script, a switch needs the agreement of other seeds, too.
+cause --set 'faults=[]' --set 'steps=[{wait: 10s}, {isolate: follower, for: 5s}, {wait: 20s}]' && says config.yaml:5
 
 isolation=(--set 'faults=[{at: 10s, for: 10s, isolate: leader}]' --set workload.interval=100ms)
 cause "${isolation[@]}" --set 'expect=[split_brain == 0]' && matches '^workload.guard.*guard: auto' && omits election_timeout

@@ -115,6 +115,13 @@ ask --json
 is 'harms[0].harm' lost_writes
 is 'harms[0].by_design' 0
 is story.setting workload.guard
+# Also if the run leaves no time for other seeds, if it needs no fault, and for any guard below a quorum.
+for change in duration=6h workload.guard=fencing workload.wind_down=1s; do
+    ask --json --for 'lost_writes > 0' --set raft={} --set $change
+    is story.setting workload.guard
+done
+ask --json --for 'lost_writes > 0' --set raft={} --set 'faults=[]' --set network.loss=30%
+is story.setting workload.guard
 scenario 'system: redis_sentinel' 'cluster: {nodes: 3}' 'workload: {interval: 100ms}' 'duration: 2m' \
     'faults: [{at: 20s, for: 60s, isolate: leader}]' 'expect: [lost_writes == 0]'
 ask --json

@@ -36,7 +36,9 @@ names network.links.0.loss
 scenario raft '3, overrides: {n1: {disk: {sync: 400ms}}, n2: {disk.sync: 400ms}}' 20s
 ask
 names cluster.overrides.n1.disk.sync cluster.overrides.n2.disk.sync
-summary_has 'the disks are too slow'
+summary_has 'slow disks'
+ask --outage 0 --set 'steps=[{wait: 10s}]' # other seeds prove nothing in a script, but the start points at the disks
+summary_has 'slow disks'
 scenario lease 3 20m 'workload: {interval: 1s, guard: fencing, warm_up: 28s..45s, watchdog: 30s}'
 ask
 names workload.watchdog workload.warm_up

@@ -44,13 +44,20 @@ void contributors_print_names(FILE *out, const struct scenario *scenario,
     fputc('.', out);
 }
 
+struct phrase contributors_effect(const struct contributor_finding *f)
+{
+    const char *decrease
+        = f->mostly_gone == f->improved ? "falls to a third or less" : "is smaller";
+    return phrase_format("the problem %s in %" PRIu32 " of %s",
+                         f->gone == f->improved ? "disappears" : decrease, f->improved,
+                         phrase_counted(f->seeds, "affected run").text);
+}
+
 static void put_evidence(FILE *out, const struct contributor_finding *f, bool omits_faults)
 {
     for (unsigned i = 0; i < f->contributors.count; i++)
         fprintf(out, " %s %s", i > 0 ? "and" : "With", f->contributors.all[i].without);
-    fprintf(out, ", the problem %s in %" PRIu32 " of %s%s.",
-            f->gone == f->improved ? "disappears" : "falls to a third or less", f->improved,
-            phrase_counted(f->seeds, "affected run").text, omits_faults ? " without faults" : "");
+    fprintf(out, ", %s%s.", contributors_effect(f).text, omits_faults ? " without faults" : "");
 }
 
 static void put_remarks(FILE *out, const struct scenario *s,

@@ -5,6 +5,7 @@
 #include <stdio.h>
 
 #include "analysis/base/json.h"
+#include "analysis/base/phrase.h"
 #include "analysis/explain/contributors/find.h"
 
 /* Begins the line of a contributor that causes the problem only with the cause above it. */
@@ -14,6 +15,8 @@
  * If nothing was found, it says so. */
 void contributors_print_names(FILE *out, const struct scenario *scenario,
                               const struct contributor_findings *found);
+/* "the problem disappears in 8 of 8 affected runs" */
+struct phrase contributors_effect(const struct contributor_finding *finding);
 /* Writes a line with the evidence for each finding; the first begins with `label`. */
 void contributors_print(FILE *out, const char *label, const struct run_record *record,
                         const struct contributor_findings *found);

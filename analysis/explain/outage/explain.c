@@ -19,9 +19,10 @@
 #include "analysis/record/phrase_node.h"
 #include "analysis/record/work.h"
 #include "analysis/runner/summary/own_words.h"
-#include "scenarios/language/language.h"
 #include "scenarios/language/text/wording.h"
 #include "sim/cluster/times.h"
+
+#define SYNCS_PER_TIMEOUT 20 /* disks that do no more are slow */
 
 #define LATE_MESSAGES "messages arrived late"
 
@@ -169,52 +170,6 @@ static void put_round_trip(struct search *s)
             phrase_time(round_trip).text, phrase_time(blame_timeout(scenario)).text);
 }
 
-/* Repeats the run with disks that take no time. Sets *start to the time until its first leader if
- * the start has then not failed; else to TIME_NONE. */
-static bool try_fast_disks(struct search *s, sim_ns *start)
-{
-    *start = TIME_NONE;
-    const struct contributor_list contributors
-        = contributors_list(&s->into->chain.arena, s->record->scenario);
-    const struct contributor *disks = contributor_of_root(&contributors, ROOT_DISK);
-    if (disks == NULL)
-        return true;
-    struct diagnostics ignored = {0};
-    struct scenario *fast
-        = scenario_changed(s->record->scenario, disks->changes.all, disks->changes.count, &ignored);
-    struct run_record there = {0};
-    const bool good = fast == NULL
-                      || run_once(fast, s->record->result.seed,
-                                  s->record->result.events + COUNTERFACTUAL_EVENTS_MAX / 4, NULL,
-                                  &there, s->failure);
-    /* Changing the disks also shifts a program's random timeouts. If a sync is far shorter than an
-     * election, a faster start is only random variation. */
-    const sim_ns noticeable = sim_times(scenario_disk_upper(s->record->scenario), 20);
-    if (good && there.result.outage_count > 0 && !outage_start_failed(&there)
-        && there.result.outages[0].end <= noticeable
-        && there.result.outages[0].end <= s->record->result.outages[0].end / 2)
-        *start = there.result.outages[0].end;
-    run_record_free(&there);
-    scenario_free(fast);
-    diagnostics_clear(&ignored);
-    return good;
-}
-
-static void put_slow_disks(struct search *s, sim_ns start)
-{
-    const struct scenario *scenario = s->record->scenario;
-    fprintf(s->out,
-            " Cause: the disks are too slow for the timeout. A write to the disk takes up to %s",
-            phrase_time(scenario_disk_upper(scenario)).text);
-    if (scenario->algorithm->patience != NULL)
-        fprintf(s->out, ", and the timeout is at most %s",
-                phrase_time(blame_timeout(scenario)).text);
-    fprintf(
-        s->out,
-        ". A counterfactual run confirms the cause: with instant disk writes, the start takes %s.",
-        phrase_time(start).text);
-}
-
 static bool is_unmatched(const struct run_record *record)
 {
     return record->server_notes != NULL && record->server_notes->of[SERVER_UNMATCHED].count > 0;
@@ -230,24 +185,22 @@ static int64_t failed_start_time(const void *original, const struct run_record *
 /* Writes the cause of a start that failed without a fault. */
 static bool put_contributors_of_start(struct search *s)
 {
-    sim_ns fast_start;
-    if (!try_fast_disks(s, &fast_start))
-        return false;
-    if (fast_start != TIME_NONE) {
-        put_slow_disks(s, fast_start);
-        return true;
-    }
     if (is_unmatched(s->record)) {
         fputs(" Cause: unknown, because the pattern for a leader has never matched.", s->out);
         return true;
     }
     struct contributor_findings found;
+    const struct scenario *scenario = s->record->scenario;
+    /* If a sync is far shorter than the timeout, a faster start without it is likely to be luck. */
+    const bool has_slow_disks
+        = sim_times(scenario_disk_upper(scenario), SYNCS_PER_TIMEOUT) >= blame_timeout(scenario);
     const struct contributor_question question
-        = {failed_start_time, s->record->scenario, .keeps_faults = false};
+        = {failed_start_time, scenario, .keeps_faults = false,
+           .evident = has_slow_disks ? CONTRIBUTOR_DISKS : CONTRIBUTOR_OTHER};
     if (!contributors_find(&s->into->chain.arena, s->record, question, &found, s->failure))
         return false;
     fputs(" Cause: ", s->out);
-    contributors_print_names(s->out, s->record->scenario, &found);
+    contributors_print_names(s->out, scenario, &found);
     if (found.count == 0)
         fputs(" `conclave check` warns of settings that do not fit.", s->out);
     return true;

@@ -10,11 +10,9 @@
 #include "analysis/explain/past/replay.h"
 #include "analysis/explain/safety/client_loss.h"
 #include "analysis/explain/safety/lost_writes.h"
-#include "analysis/record/origins.h"
 #include "analysis/record/work.h"
 #include "analysis/runner/summary/own_words.h"
 #include "analysis/runner/summary/trace_text.h"
-#include "scenarios/language/language.h"
 
 struct search {
     const struct run_record *record;
@@ -400,31 +398,6 @@ static bool add_acknowledged(struct search *s, const struct write_loss_row *row,
     return lost->node == row->leader || add_missed_message(s, lost->node, row->leader, time, fault);
 }
 
-/* Tests whether the writes were lost only because the workload does not wait for the quorum that
- * the algorithm has by its design. */
-static bool try_quorum_guard(struct search *s)
-{
-    const struct scenario *scenario = s->record->scenario;
-    const bool skips_quorum = scenario_auto_guard(scenario) == GUARD_QUORUM
-                              && !workload_asks_majority(&scenario->workload);
-    if (!skips_quorum || plugin_origin_of(scenario) != NULL)
-        return true;
-    struct diagnostics ignored = {0};
-    struct scenario *guarded
-        = scenario_changed(scenario, &(struct override){"workload.guard", "quorum"}, 1, &ignored);
-    struct run_record there = {0};
-    const bool good = guarded == NULL
-                      || run_once(guarded, s->record->result.seed,
-                                  s->record->result.events + COUNTERFACTUAL_EVENTS_MAX / 4, NULL,
-                                  &there, s->failure);
-    s->explained->is_due_to_guard = good && guarded != NULL && run_record_is_complete(&there)
-                                    && there.result.lost_writes == 0;
-    run_record_free(&there);
-    scenario_free(guarded);
-    diagnostics_clear(&ignored);
-    return good;
-}
-
 static bool add_lost_writes(struct search *s, const struct write_loss_row *row)
 {
     struct lost_writes lost;
@@ -441,7 +414,7 @@ static bool add_lost_writes(struct search *s, const struct write_loss_row *row)
     const sim_ns reach = blame_reach(s->record->scenario);
     const struct symptom symptom = {SYMPTOM_LOST_WRITES, row->at > reach ? row->at - reach : 0,
                                     sim_add(row->at, reach), row->at, NULL};
-    return add_faults(s, symptom, traced) && try_quorum_guard(s);
+    return add_faults(s, symptom, traced);
 }
 
 /* `at` is the begin of an incident of the problem. */

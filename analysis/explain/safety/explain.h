@@ -10,7 +10,7 @@ struct safety_explained {
     enum problem_kind problem;
     struct chain chain; /* earliest first */
     struct blame blame;
-    bool is_due_to_guard; /* of lost writes: with the guard `quorum`, the same run loses none */
+    bool is_due_to_guard; /* of lost writes: see why_overview_find_contributors() */
 };
 
 /* Explains the run's worst case of PROBLEM_SPLIT_BRAIN or PROBLEM_LOST_WRITES, which must exist.

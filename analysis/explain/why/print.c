@@ -241,22 +241,11 @@ void why_breakdown_json(struct json *j, const struct run_record *record,
 
 /* ---- Split brain and lost writes ------------------------------------------------------------- */
 
-void why_print_guard(FILE *out, const struct run_record *record)
-{
-    fprintf(out,
-            "With `guard: %s`, the workload counts a write before a quorum has it. With "
-            "`guard: quorum`, this run loses none. If the writes go to a resource outside the "
-            "cluster, write `acknowledged_by: resource` instead.\n",
-            operation_guard_names[record->scenario->workload.guard]);
-}
-
 static void print_safety(FILE *out, const struct run_record *record,
                          const struct safety_explained *explained)
 {
     const uint64_t count = problems_of(record, 0).of[explained->problem].count;
     const char *noun = explained->problem == PROBLEM_SPLIT_BRAIN ? "split brain" : "lost writes";
-    if (explained->is_due_to_guard)
-        why_print_guard(out, record);
     if (count > 1)
         fprintf(out, "\nSteps to the %s (the worst of %s), earliest first\n", noun,
                 phrase_counted(count, "case").text);

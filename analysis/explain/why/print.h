@@ -19,8 +19,6 @@ void why_print_election(FILE *out, const struct run_record *record,
                         const struct why_election *found, uint32_t known);
 /* Its short form. */
 void why_election_to_screen(struct why_screen *screen, const struct why_election *found);
-/* Writes a line that blames the guard for lost writes. */
-void why_print_guard(FILE *out, const struct run_record *record);
 /* `changes` are the values of --twin. */
 void why_print_counterfactual(const struct run_record *here, const struct election_diff *diff,
                               const struct text_list *changes);

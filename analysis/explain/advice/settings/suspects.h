@@ -8,5 +8,7 @@
  * protects, equal settings on all members, and the algorithm's own guard for the writes. The list's
  * arena owns everything. */
 void suspects_list(struct remedies *list, const struct scenario *scenario);
+/* Whether the workload's guard is weaker than the algorithm's own. */
+bool suspects_have_guard(const struct scenario *scenario);
 
 #endif
