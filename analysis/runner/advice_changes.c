@@ -374,5 +374,10 @@ const struct advice_change advice_changes[] = {
     {"0.14.0", "tune, review",
      "of several similar faults, the cause could name only one, such as the pauses of n1 for those "
      "of n1 and of the leader"},
+    {"0.14.0", "why, run",
+     "a timeout was blamed for the election after a crash, if a longer one only moved it past the "
+     "end of the run"},
+    {"0.14.0", "why, tune",
+     "for a replicated log that loses writes with `guard: fencing`, the advice found no fix"},
     {NULL, NULL, NULL},
 };
