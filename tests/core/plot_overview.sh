@@ -42,11 +42,11 @@ equal 'the order of --vary' "$(order)" '"Raft" "Bully"'
 draws s.db --variant bully --variant raft
 equal 'the order of --variant' "$(order)" '"Bully" "Raft"'
 draws s.db --kind sensitivity --metric availability
-says '"Split brain"' 'Hollow or in brackets'
+says '"Split brain"' 'Hollow: '
 
 ends_with 1 sweep s.yaml --vary algorithm=raft,bully --seeds 1..8 --set 'objectives=["downtime.total < 250ms"]' --db goal.db
 draws goal.db
-has 1 'nohead back .*objective' # the time of bully is not drawn
+has 1 'nohead back .*objective' # it would cross the words "but split brain"
 has 1 ' FAIL"'
 draws goal.db --kind sensitivity --metric downtime.total
 has 1 'point pointtype 6 '
@@ -191,7 +191,7 @@ variants: [{name: plain}, {name: same, set: {algorithm: bully}}, {name: raft wit
 YAML
 ends_with 0 sweep named.yaml --vary algorithm=raft,bully --runs 2 --db named.db
 draws named.db
-equal 'the rows of raft' "$(first means | wc -l)" 2
+equal 'two rows of raft, and one of bully' "$(first means | wc -l)" 3
 has 1 '"but split brain"'
 says '"Raft with pre-vote"' 'drawn once'
 
@@ -299,3 +299,23 @@ ends_with 0 sweep crash.yaml --vary raft.pre_vote=false,true --vary raft.check_q
 draws four.db --metric failover_time.p99
 equal 'four variants of one algorithm' "$(curves)" '#0072B2 #009E73 #B5589A #D55E00'
 equal 'places of the signs' "$(grep -o '^set label "?" at screen [0-9.]*, screen [0-9.]*' out | sort -u | wc -l)" 8
+
+# ---- False results ----
+draws s.db --metric downtime.total
+equal 'the rows with a mean, also that with split brain' "$(first means | wc -l)" 2
+cat >lost.yaml <<'YAML'
+duration: 90s
+cluster: {nodes: 3}
+system: patroni
+workload: {interval: 500ms}
+faults: [{at: 30s, isolate: leader}]
+YAML
+ends_with 0 sweep lost.yaml --vary system=etcd,patroni --runs 2 --db lost.db
+draws lost.db --metric write_outage.total
+has 1 '"but lost writes"'
+draws lost.db --metric downtime.total
+omits 'but lost writes'
+draws s.db --kind sensitivity --metric availability
+omits brackets
+draws shares.db --size 2000
+matches 'Hollow or in brackets' '^set label "\([0-9]'

@@ -36,6 +36,11 @@ bool cell_has_value(const struct board_cell *cell)
     return cell->state == CELL_PLAIN || cell->state == CELL_FLATTERED;
 }
 
+bool board_has_ends(const struct board *b)
+{
+    return b->has_curves && b->joins_points && b->series_count <= BOARD_ENDS_MAX;
+}
+
 bool board_shows(const struct board *b, const struct board_panel *p, unsigned facet,
                  unsigned series)
 {

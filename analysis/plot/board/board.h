@@ -9,13 +9,17 @@
 
 #define BOARD_PANELS_MAX 20u /* for the metrics, and for every kind of failure */
 #define BOARD_GUIDES 3u
+#define BOARD_ENDS_MAX 8u /* with more curves, the ends have no texts */
+
+#define BUT_SPLIT_BRAIN "but split brain"
+#define BUT_LOST_WRITES "but lost writes"
 
 enum cell_state {
     CELL_ABSENT,    /* there is no such variant */
     CELL_EMPTY,     /* its runs have no value; `text` says why */
     CELL_NO_LEADER, /* none of its runs elected a leader */
     CELL_PLAIN,
-    CELL_FLATTERED /* it had split brain, and no rival without that beats its value */
+    CELL_FLATTERED /* a failure makes its value look better; `detail` says which */
 };
 
 /* What a panel shows of one variant. Values are in the base unit. */
@@ -91,6 +95,8 @@ struct board_cell *board_cell(const struct board *b, const struct board_panel *p
                               unsigned series, unsigned x);
 const char *board_colour(const struct board *b, unsigned facet, unsigned series);
 bool cell_has_value(const struct board_cell *cell);
+/* Whether its curves have texts at their ends. */
+bool board_has_ends(const struct board *b);
 /* Whether the panel has anything to show of a series in a facet: a failure needs a run. */
 bool board_shows(const struct board *b, const struct board_panel *p, unsigned facet,
                  unsigned series);

@@ -4,7 +4,6 @@
 
 #include "analysis/plot/board/layout.h"
 
-#define ENDS_MAX 8u /* with more curves, the ends have no texts */
 #define FEW_POINTS 12u
 #define END_GAP 1.0     /* from the axes to these texts */
 #define BAND_LINE 1.7   /* for each series without a leader */
@@ -74,7 +73,7 @@ struct end {
 };
 
 struct ends {
-    struct end all[ENDS_MAX + BOARD_GUIDES];
+    struct end all[BOARD_ENDS_MAX + BOARD_GUIDES];
     unsigned count;
 };
 
@@ -101,11 +100,6 @@ static struct end end_of(const struct facet *f, unsigned series, unsigned x, boo
     return end;
 }
 
-static bool has_ends(const struct board *b)
-{
-    return b->joins_points && b->series_count <= ENDS_MAX;
-}
-
 static struct ends find_ends(const struct facet *f)
 {
     const struct board *b = f->board;
@@ -113,7 +107,7 @@ static struct ends find_ends(const struct facet *f)
     unsigned last = b->x_count - 1;
     while (last > 0 && !is_on_x(b, b->x.marks[last].at))
         last--;
-    for (unsigned series = 0; has_ends(b) && series < b->series_count; series++) {
+    for (unsigned series = 0; board_has_ends(b) && series < b->series_count; series++) {
         unsigned x = last + 1;
         while (x > 0 && !is_drawn(f, series, x - 1))
             x--;
@@ -140,10 +134,9 @@ static double name_width(const struct facet *f, const struct end *end)
     return *end->name != '\0' ? pen_width(f->sheet, end->name, TYPE_BOLD) + 0.6 : 0;
 }
 
-/* Without the words "but split brain", a flattered value stands in brackets. */
 static struct phrase value_words(const struct end *end)
 {
-    return phrase_format(end->is_flattered && *end->below == '\0' ? "(%s)" : "%s", end->text);
+    return phrase_format(end->is_flattered ? "(%s)" : "%s", end->text);
 }
 
 double facet_end_width(const struct facet *f)
@@ -408,7 +401,8 @@ static void write_markers(const struct facet *f, unsigned series)
         const bool is_hollow = cell->state == CELL_FLATTERED && !s->cells;
         if (!f->board->joins_points)
             pen_rule(s, (struct area){x, y_of(f, cell->high), x, y_of(f, cell->low)}, colour);
-        const bool has_end = i + 1 == f->board->x_count && has_ends(f->board); /* with its sign */
+        const bool has_end
+            = i + 1 == f->board->x_count && board_has_ends(f->board); /* with its sign */
         if (*cell->sign != '\0' && !has_end)
             write_sign(f, series, i);
         if (cell->fails)

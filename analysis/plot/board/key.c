@@ -1,5 +1,6 @@
 /* Explains the marks of a board in its footer: each one once, and only if it is drawn. */
 #include <math.h>
+#include <string.h>
 
 #include "analysis/plot/board/reading.h"
 #include "analysis/plot/scale.h"
@@ -10,8 +11,15 @@ struct drawn {
     bool means, percentiles;
     bool student, conservative, wilson; /* intervals */
     bool cut_interval, missing_interval;
-    bool zeros, sizes, ring, hollow;
+    bool zeros, sizes, ring;
+    bool split_brain, lost_writes, brackets; /* of flattered cells */
 };
+
+static bool is_end(const struct board *b, const struct board_panel *p,
+                   const struct board_cell *cell)
+{
+    return board_has_ends(b) && (size_t) (cell - p->cells + 1) % b->x_count == 0;
+}
 
 static void look_at_metric(const struct board *b, const struct board_panel *p, struct drawn *d)
 {
@@ -22,7 +30,9 @@ static void look_at_metric(const struct board *b, const struct board_panel *p, s
         widest = fmax(widest, cell->high - cell->low);
         d->zeros |= cell->state == CELL_PLAIN && *cell->detail != '\0';
         d->ring |= cell->fails;
-        d->hollow |= cell->state == CELL_FLATTERED;
+        d->split_brain |= strcmp(cell->detail, BUT_SPLIT_BRAIN) == 0;
+        d->lost_writes |= strcmp(cell->detail, BUT_LOST_WRITES) == 0;
+        d->brackets |= cell->state == CELL_FLATTERED && is_end(b, p, cell);
     }
     const bool is_visible = widest > (p->metric->unit == UNIT_RATIO ? 0 : VISIBLE_BAND * highest);
     d->means |= p->shows_means && (widest > 0 || !b->has_curves);
@@ -37,7 +47,8 @@ static void look_at_failure(const struct board *b, const struct board_panel *p, 
 {
     for (const struct board_cell *cell = p->cells; cell < p->cells + board_cell_count(b); cell++) {
         d->wilson |= b->has_curves && cell->high > cell->low;
-        d->sizes |= cell->value < 1 && *cell->detail != '\0';
+        const bool has_text = !b->has_curves || is_end(b, p, cell);
+        d->sizes |= has_text && cell->value < 1 && *cell->detail != '\0';
     }
 }
 
@@ -79,6 +90,10 @@ void key_write(const struct board *b, struct chart *chart)
         chart_note(chart, "Failure sizes: means of affected runs.");
     if (d.ring && b->has_curves)
         chart_caution(chart, "Ring: the objective fails");
-    if (d.hollow && b->has_curves)
-        chart_caution(chart, "Hollow or in brackets: with split brain, which hides outages");
+    const char *marks = d.brackets ? "Hollow or in brackets" : "Hollow";
+    if (d.split_brain && b->has_curves)
+        chart_caution(chart,
+                      chart_words(chart, "%s: with split brain, which hides outages", marks));
+    if (d.lost_writes && b->has_curves)
+        chart_caution(chart, chart_words(chart, "%s: lost writes count as successful", marks));
 }

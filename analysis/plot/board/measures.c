@@ -17,7 +17,8 @@ static const struct {
     const char *metric, *title, *gloss;
 } headings[] = {
     {"downtime.total", "Downtime", "time without a usable leader, per run"},
-    {"write_outage.total", "Write outage", "time without a successful write, per run"},
+    {"write_outage.total", "Write outage",
+     "time in which writes fail, even with a leader, per run"},
     {"failover_time.mean", "Failover time", "from one leader to the next"},
     {"availability", "Availability", "share of the time with a usable leader, with start-up"},
     {"leader_moves", "Leader changes", "per run"},
@@ -178,18 +179,38 @@ static struct board_cell cell_of(const struct board_reading *r, const struct poi
 }
 
 /* A second leader serves where a safe cluster has an outage, so its time can look best. */
-static bool is_flattered(const struct board_reading *r, const struct board_panel *p, size_t at)
+static bool gains_from_split_brain(const struct board_reading *r, const struct board_panel *p,
+                                   size_t at)
 {
     const struct board *b = r->board;
     const size_t stride = (size_t) b->facet_count * b->x_count;
     const double sign = p->metric->less_is_better ? 1 : -1;
-    if (!r->caveats[at].split_brain || !cell_has_value(&p->cells[at]))
+    if (!r->caveats[at].split_brain)
         return false;
     for (size_t rival = at % stride; rival < board_cell_count(b); rival += stride)
         if (!r->caveats[rival].split_brain
             && sign * p->cells[rival].value < sign * p->cells[at].value)
             return false;
     return metric_gains_from_split_brain(p->metric);
+}
+
+/* A write that is lost later has counted as a success, whatever the rivals do. */
+static bool gains_from_lost_writes(const struct caveats *c, const struct metric_info *metric)
+{
+    const bool counts_successes
+        = metric_gains_from_split_brain(metric) && metric_has_flag(metric, METRIC_OF_WRITES);
+    return counts_successes && (c->lost_writes || c->unmarked_losses);
+}
+
+static void mark_flattered(const struct board_reading *r, const struct board_panel *p, size_t at)
+{
+    struct board_cell *cell = &p->cells[at];
+    const bool has_two_leaders = gains_from_split_brain(r, p, at);
+    if (cell_has_value(cell)
+        && (has_two_leaders || gains_from_lost_writes(&r->caveats[at], p->metric))) {
+        cell->state = CELL_FLATTERED;
+        cell->detail = has_two_leaders ? BUT_SPLIT_BRAIN : BUT_LOST_WRITES;
+    }
 }
 
 /* ---- Notes ----------------------------------------------------------------------------------- */
@@ -261,10 +282,7 @@ struct board_panel *measure_add(const struct board_reading *r, const struct poin
     for (size_t i = 0; i < p->table.count; i++)
         panel.cells[i] = cell_of(r, p, i);
     for (size_t i = 0; i < p->table.count; i++)
-        if (is_flattered(r, &panel, i)) {
-            panel.cells[i].state = CELL_FLATTERED;
-            panel.cells[i].detail = "but split brain";
-        }
+        mark_flattered(r, &panel, i);
     panel.lacks_interval = lacks_interval(&panel, &p->table);
     give_heading(r->chart, &panel);
     note_gaps(r, &panel, p);

@@ -8,7 +8,8 @@
 #define PANEL_GAP 1.5
 #define WORD_GAP 0.6
 #define PIE_ROOM 1.5
-#define AXIS_MIN 9.0    /* "but split brain" has room */
+#define AXIS_MIN 9.0
+#define STEPS_MAX 5u
 #define AXIS_SPARE 8.0  /* the first axis is so much longer if the board chooses its width */
 #define NAME_SHARE 0.33 /* of the sheet; longer names get more lines */
 #define NAME_WIDTH 17.0
@@ -55,6 +56,26 @@ static double names_width(const struct board *b, const struct sheet *s)
     return fmin(width, fmin(NAME_SHARE * s->width, NAME_WIDTH));
 }
 
+/* The value of the last mark of a row. */
+static double last_mark(const struct board *b, const struct board_cell *cell)
+{
+    const double value = b->shows_intervals ? cell->high : cell->value;
+    return fmax(value, cell->dots[cell->dot_count - 1]);
+}
+
+/* The words of a flattered cell follow its marks. So far can they reach beyond the axis. */
+static double overhang_of(const struct board *b, const struct sheet *s, const struct board_panel *p,
+                          const struct board_cell *cell)
+{
+    const struct extent extent = ruler_extent(b, p, 0, b->facet_count);
+    double place = 0;
+    for (unsigned steps = 2; steps <= STEPS_MAX; steps++) {
+        const struct ruler ruler = ruler_make(p, &extent, steps);
+        place = fmax(place, ruler_place(&ruler, ruler_clip(&ruler, last_mark(b, cell))));
+    }
+    return pen_width(s, cell->detail, TYPE_BOLD) - (1 - place) * AXIS_MIN;
+}
+
 /* With its least width. */
 static struct column column_of(const struct board *b, const struct sheet *s,
                                const struct board_panel *p)
@@ -68,8 +89,9 @@ static struct column column_of(const struct board *b, const struct sheet *s,
             continue;
         const bool is_bold = cell->fails || (p->metric == NULL && cell->value > 0);
         c.before = fmax(c.before, pen_width(s, cell->text, is_bold ? TYPE_BOLD : 0) + WORD_GAP);
-        if (cell->state != CELL_FLATTERED)
-            c.after = fmax(c.after, pen_width(s, cell->detail, TYPE_LEFT));
+        c.after
+            = fmax(c.after, cell->state == CELL_FLATTERED ? overhang_of(b, s, p, cell)
+                                                          : pen_width(s, cell->detail, TYPE_LEFT));
     }
     if (p->metric != NULL) {
         c.after = fmax(c.after + WORD_GAP, 1.6); /* the last number of the axis overhangs */
@@ -255,6 +277,13 @@ static void write_whisker(const struct sheet *s, double left, double right, doub
             sheet_place(s, left, y).text, sheet_place(s, right, y).text, 0.25 / s->width);
 }
 
+static const char *colour_of(const struct table_part *t, const struct row *row,
+                             const struct board_cell *cell)
+{
+    return cell->state == CELL_PLAIN ? board_colour(t->board, row->facet, row->series)
+                                     : COLOUR_FAINT;
+}
+
 /* The texts of a row, and the marks that are no data. */
 static void write_row(const struct table_part *t, const struct row_axis *a, const struct row *row)
 {
@@ -265,23 +294,26 @@ static void write_row(const struct table_part *t, const struct row_axis *a, cons
     const char *colour = cell->state == CELL_PLAIN ? COLOUR_INK : COLOUR_FAINT;
     pen_text(s, left - WORD_GAP, y, cell->text, cell->fails ? COLOUR_ALARM : colour,
              TYPE_RIGHT | (cell->fails ? TYPE_BOLD : 0));
+    double end = a->area.right; /* of the grid; the detail follows it */
     if (cell->state == CELL_FLATTERED) {
-        pen_text(s, left, y, cell->detail, COLOUR_ALARM, TYPE_BOLD);
-        return;
+        end = x_of(a, ruler_clip(&a->ruler, last_mark(t->board, cell)));
+        pen_text(s, end + WORD_GAP, y, cell->detail, COLOUR_ALARM, TYPE_BOLD);
+    } else {
+        pen_text(s, end + WORD_GAP, y, cell->detail, COLOUR_QUIET, TYPE_LEFT);
     }
-    pen_text(s, a->area.right + WORD_GAP, y, cell->detail, COLOUR_QUIET, TYPE_LEFT);
     for (unsigned i = 0; i < a->ruler.count; i++) {
         const double x = x_of(a, a->ruler.ticks[i].at);
-        pen_rule(s, (struct area){x, top, x, bottom}, COLOUR_GRID);
+        if (x < end + WORD_GAP / 2)
+            pen_rule(s, (struct area){x, top, x, bottom}, COLOUR_GRID);
     }
     if (a->ruler.from == 0 && cell->value > 0)
         pen_box(
             s, (struct area){left, y - half, x_of(a, ruler_clip(&a->ruler, cell->value)), y + half},
-            colour_mix(board_colour(t->board, row->facet, row->series), PEN_PALE).text);
+            colour_mix(colour_of(t, row, cell), PEN_PALE).text);
     if (has_whisker(t, cell) && !s->cells)
         write_whisker(s, x_of(a, ruler_clip(&a->ruler, cell->low)),
                       x_of(a, ruler_clip(&a->ruler, cell->high)), y);
-    if (ruler_holds(&a->ruler, cell->limit))
+    if (ruler_holds(&a->ruler, cell->limit) && x_of(a, cell->limit) < end + WORD_GAP / 2)
         pen_line(s, (struct area){x_of(a, cell->limit), top, x_of(a, cell->limit), bottom},
                  cell->limit_style);
     for (size_t i = 0; i < a->panel->overlay_count; i++) {
@@ -316,7 +348,7 @@ static void write_letters(const struct table_part *t, const struct row_axis *a)
 {
     for (struct row row = {0}; next_row(t, &row);) {
         const struct board_cell *cell = board_cell(t->board, a->panel, row.facet, row.series, 0);
-        if (cell->state != CELL_PLAIN)
+        if (!cell_has_value(cell))
             continue;
         for (unsigned i = 0; i < cell->dot_count; i++)
             write_letter(t, a, &row, cell->dots[i], ".");
@@ -337,16 +369,15 @@ static void write_data(const struct table_part *t, const struct row_axis *a)
     for (struct row row = {0}; next_row(t, &row);) {
         const struct board_cell *cell = board_cell(t->board, a->panel, row.facet, row.series, 0);
         const bool is_alone = cell->dot_count == 1;
-        for (unsigned i = 0; cell->state == CELL_PLAIN && i < cell->dot_count; i++)
+        for (unsigned i = 0; i < cell->dot_count; i++)
             fprintf(out, "%.9g %.2f %.2f 0x%s%s\n", cell->dots[i],
                     middle_of(t, &row) + 1.7 * half * spread_of(&a->ruler, cell, i),
-                    is_alone ? 0.8 : 0.42, is_alone ? "00" : "70",
-                    board_colour(t->board, row.facet, row.series) + 1);
+                    is_alone ? 0.8 : 0.42, is_alone ? "00" : "70", colour_of(t, &row, cell) + 1);
     }
     fputs("END_OF_DATA\n$means << END_OF_DATA\n", out);
     for (struct row row = {0}; next_row(t, &row);) {
         const struct board_cell *cell = board_cell(t->board, a->panel, row.facet, row.series, 0);
-        if (cell->state == CELL_PLAIN)
+        if (cell_has_value(cell))
             fprintf(out, "%.9g %.2f\n", cell->value, middle_of(t, &row));
     }
     fputs("END_OF_DATA\n", out);
@@ -370,7 +401,7 @@ static void write_metric(const struct table_part *t, const struct column *c, dou
     const struct extent extent = ruler_extent(b, c->panel, 0, b->facet_count);
     struct row_axis a
         = {c->panel, .area = {c->left + c->before, top, c->left + c->width - c->after, bottom}};
-    unsigned steps = 5;
+    unsigned steps = STEPS_MAX;
     do
         a.ruler = ruler_make(c->panel, &extent, steps--);
     while (steps >= 2 && !have_room(s, &a));

@@ -9,7 +9,7 @@ static void add_cell(struct extent *e, const struct board *b, const struct board
     extent_add(e, cell->limit, NAN, NAN);
     if (b->has_curves) {
         extent_add(e, cell->value, NAN, cell->high);
-    } else if (cell->state == CELL_PLAIN) {
+    } else if (cell_has_value(cell)) {
         extent_add(e, cell->value, NAN, b->shows_intervals ? cell->high : (double) NAN);
         for (unsigned i = 0; i < cell->dot_count; i++)
             extent_add(e, cell->dots[i], NAN, NAN);
