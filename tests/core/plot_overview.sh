@@ -210,7 +210,7 @@ draws part.db --x cluster.nodes --size 2000
 says 'Left out: 2 runs' 'split brain occurred there'
 omits 'No run had split brain' 'without cluster.nodes'
 
-# One of these runs has a stale write that is not late. The late ones of the others count, too.
+# One of these runs has a stale write that is not late. As in the table, only that one counts.
 cat >stale.yaml <<'YAML'
 duration: 50s
 cluster: {nodes: 3, priorities: shuffled}
@@ -226,7 +226,7 @@ YAML
 ends_with 0 sweep stale.yaml --each-fault --runs 8 --db stale.db
 draws stale.db
 says '"Stale writes"' '"1 of 8"'
-has 2 '"all runs"'
+has 1 '"all runs"'
 ends_with 0 plot stale.db --terminal
 matches 'all runs +for'
 
@@ -319,3 +319,25 @@ draws s.db --kind sensitivity --metric availability
 omits brackets
 draws shares.db --size 2000
 matches 'Hollow or in brackets' '^set label "\([0-9]'
+
+# ---- Each panel adds something ----
+cat >rounds.yaml <<'YAML'
+duration: 1s
+cluster: {nodes: 4}
+network: {latency: 2ms}
+algorithm: ring
+campaigns: manual
+faults: [{at: 1ms, campaign: all}]
+YAML
+ends_with 0 sweep rounds.yaml --vary cluster.nodes=4,8,16 --runs 1 --db rounds.db
+draws rounds.db --size 2000
+equal 'a time that repeats the rounds' "$(panels)" 'convergence_rounds election_messages'
+says 'A round takes 2' 'of the whole run'
+ends_with 0 sweep rounds.yaml --vary cluster.nodes=4,8,16 --vary network.latency=1ms,2ms --runs 1 --db delays.db
+draws delays.db
+matches '^# convergence_time'
+ends_with 0 sweep crash.yaml --set 'faults=[{at: 3s, for: 1s, pause: leader}]' --vary failure_timeout=200ms,2s --runs 3 --db stall.db
+draws stall.db
+equal 'only one variant fails over' "$(panels)" 'downtime.total leader_moves'
+draws recurring.db --metric failover_time.mean --size 2000
+matches 'cut short [0-9]+ of [0-9]+ measurements'

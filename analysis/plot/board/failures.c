@@ -20,7 +20,7 @@ static const struct kind {
     [FAILURE_SPLIT_BRAIN] = {"runs in which two leaders could commit", .noun = ""},
     [FAILURE_LATE_WRITES] = {"runs in which a replaced leader wrote", .noun = "write"},
     [FAILURE_DOUBLE_GRANTS] = {"runs in which two clients held the lock", .noun = "grant"},
-    [FAILURE_STALE_WRITES] = {"runs with a stale write", .noun = "write"},
+    [FAILURE_STALE_WRITES] = {"runs with one that was neither late nor lost", .noun = "write"},
     [FAILURE_LOST_WRITES] = {"runs that lost an acknowledged write", .noun = "write"},
     [FAILURE_STAYS_DOWN] = {.gloss = "runs that never elect or never recover"},
     [FAILURE_UNSTABLE] = {.gloss = "runs in which outages keep returning"},
@@ -48,21 +48,21 @@ static struct run_failures failures_of(const struct plot_run *run, const struct 
     const double *of = scores->of;
     const bool is_down = of[SCORE_STAYS_DOWN] > 0;
     const bool stays_down = run->never_led || (is_down && flaws_stay_down(&group->problems));
-    struct run_failures failures = {.sizes = {
-                                        [FAILURE_VIOLATION] = of[SCORE_BROKEN],
-                                        [FAILURE_SPLIT_BRAIN] = of[SCORE_SPLIT_BRAIN],
-                                        [FAILURE_LATE_WRITES] = of[SCORE_LATE_WRITES],
-                                        [FAILURE_DOUBLE_GRANTS] = of[SCORE_DOUBLE_GRANTS],
-                                        [FAILURE_STALE_WRITES] = of[SCORE_STALE_WRITES],
-                                        [FAILURE_LOST_WRITES] = of[SCORE_LOST_WRITES],
-                                        [FAILURE_STAYS_DOWN] = stays_down,
-                                        [FAILURE_UNSTABLE] = is_down && !stays_down,
-                                        [FAILURE_STORMS] = run->storms,
-                                        [ENDED_EARLY] = run->ended_early,
-                                        [FAILED_TEST] = of[SCORE_FAILED],
-                                    }};
-    failures.is_told[FAILURE_STALE_WRITES]
-        = of[SCORE_STALE_WRITES] <= of[SCORE_LATE_WRITES] + of[SCORE_LOST_WRITES];
+    const double in_other_panels = of[SCORE_LATE_WRITES] + of[SCORE_LOST_WRITES];
+    struct run_failures failures
+        = {.sizes = {
+               [FAILURE_VIOLATION] = of[SCORE_BROKEN],
+               [FAILURE_SPLIT_BRAIN] = of[SCORE_SPLIT_BRAIN],
+               [FAILURE_LATE_WRITES] = of[SCORE_LATE_WRITES],
+               [FAILURE_DOUBLE_GRANTS] = of[SCORE_DOUBLE_GRANTS],
+               [FAILURE_STALE_WRITES] = fmax(of[SCORE_STALE_WRITES] - in_other_panels, 0),
+               [FAILURE_LOST_WRITES] = of[SCORE_LOST_WRITES],
+               [FAILURE_STAYS_DOWN] = stays_down,
+               [FAILURE_UNSTABLE] = is_down && !stays_down,
+               [FAILURE_STORMS] = run->storms,
+               [ENDED_EARLY] = run->ended_early,
+               [FAILED_TEST] = of[SCORE_FAILED],
+           }};
     failures.is_told[FAILURE_UNSTABLE] = group->sums.storms.runs > 0;
     return failures;
 }

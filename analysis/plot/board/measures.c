@@ -21,10 +21,10 @@ static const struct {
      "time in which writes fail, even with a leader, per run"},
     {"failover_time.mean", "Failover time", "from one leader to the next"},
     {"availability", "Availability", "share of the time with a usable leader, with start-up"},
-    {"leader_moves", "Leader changes", "per run"},
+    {"leader_moves", "Leader changes", "per run; 0: no failover"},
     {"messages_per_reelection", "Messages per re-election", "without heartbeats"},
     {"messages_per_second", "Messages per second", "of all nodes"},
-    {"election_messages", "Election messages", "until all follow one leader"},
+    {"election_messages", "Election messages", "of the whole run, without heartbeats"},
     {"convergence_rounds", "Convergence rounds", "until all follow one leader"},
     {"convergence_time", "Convergence time", "until all follow one leader"},
 };
@@ -244,11 +244,12 @@ static void note_gaps(const struct board_reading *r, const struct board_panel *p
 {
     struct chart *chart = r->chart;
     const struct table *t = &points->table;
-    uint64_t runs = 0, open = 0, without = 0;
+    uint64_t runs = 0, values = 0, open = 0, without = 0;
     for (size_t i = 0; i < t->count; i++) {
         if (p->cells[i].state == CELL_NO_LEADER)
             continue;
         runs += t->rows[i].runs;
+        values += t->of_elections ? t->rows[i].sample_count : t->rows[i].count;
         open += count_open(t, &t->rows[i]);
         without += t->of_elections && t->rows[i].count > 0 ? 0 : t->rows[i].runs - t->rows[i].count;
         if (cell_has_value(&p->cells[i]) && is_bound(t, &t->rows[i]))
@@ -263,7 +264,8 @@ static void note_gaps(const struct board_reading *r, const struct board_panel *p
                                   "%s of %s ended during an outage, so their time is a lower bound",
                                   phrase_count(unfinished).text, phrase_counted(runs, "run").text));
     if (open > 0 && !is_told)
-        chart_note(chart, "%s: %s did not end within a run.", p->title, phrase_count(open).text);
+        chart_note(chart, "%s: the end of the run cut short %s of %s.", p->title,
+                   phrase_count(open).text, phrase_counted(values, "measurement").text);
     if (without > 0)
         chart_caution(chart,
                       chart_words(chart, "%s: no value in %s of %s", p->title,

@@ -49,8 +49,9 @@ static bool differs(const struct board_reading *r, const struct points *p)
 {
     const struct span span = span_of(p);
     const double floor = p->table.metric->unit == UNIT_SECONDS ? 0 : COUNT_MIN;
+    const bool is_all_or_none = span.least == 0 && span.most >= 1;
     (void) r;
-    return span.most > 0 && span.most >= DIFFERENCE * fmax(span.least, floor);
+    return is_all_or_none || (span.most > 0 && span.most >= DIFFERENCE * fmax(span.least, floor));
 }
 
 static bool has_outages(const struct board_reading *r, const struct points *p)
@@ -79,12 +80,36 @@ static bool outages_repeat(const struct board_reading *r, const struct points *p
     return repeat;
 }
 
-/* An election that always takes as long needs only a sentence. */
+/* The time of a round, if the last panel has the rounds and the time is the same in all; or 0. */
+static double common_round(const struct board *b, const struct points *p)
+{
+    const struct board_panel *rounds = b->panel_count > 0 ? &b->panels[b->panel_count - 1] : NULL;
+    double first = 0;
+    if (rounds == NULL || strcmp(rounds->metric->name, "convergence_rounds") != 0)
+        return 0;
+    for (size_t i = 0; i < p->table.count; i++) {
+        if (!points_have_value(p, i) || p->table.rows[i].estimate == 0)
+            continue;
+        const double own = p->table.rows[i].estimate / rounds->cells[i].value;
+        first = first == 0 ? own : first;
+        if (isnan(own) || fabs(own / first - 1) > 1e-6)
+            return 0;
+    }
+    return first;
+}
+
+/* A time that only repeats the rounds, or that is always the same, needs only a sentence. */
 static bool election_differs(const struct board_reading *r, const struct points *p)
 {
     const struct span span = span_of(p);
-    if (p->table.metric->unit != UNIT_SECONDS || span.most >= DIFFERENCE * span.least)
+    if (p->table.metric->unit != UNIT_SECONDS)
         return true;
+    if (span.most >= DIFFERENCE * span.least) {
+        const double round_time = common_round(r->board, p);
+        if (round_time > 0)
+            chart_note(r->chart, "A round takes %s.", phrase_seconds(round_time).text);
+        return round_time == 0;
+    }
     if (isinf(span.least))
         return false;
     const struct phrase least = phrase_seconds(span.least), most = phrase_seconds(span.most);
