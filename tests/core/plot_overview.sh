@@ -341,3 +341,12 @@ draws stall.db
 equal 'only one variant fails over' "$(panels)" 'downtime.total leader_moves'
 draws recurring.db --metric failover_time.mean --size 2000
 matches 'cut short [0-9]+ of [0-9]+ measurements'
+
+# ---- Objectives ----
+ends_with 0 sweep crash.yaml --vary network.loss=0%,10%,20% --set 'objectives=["elections < 36000/h", "failover_time.p90 < 9s"]' --runs 4 --db rate.db
+draws rate.db --size 2000
+says 'equals 100 per run' 'Percentiles and maxima' 'Other points: means'
+draws rate.db --metric elections --interval conservative
+bands=$(grep '^[0-9. ]*$' out)
+draws rate.db --metric elections
+equal 'the bands of an objective' "$(grep '^[0-9. ]*$' out)" "$bands"

@@ -370,7 +370,7 @@ static double top_of_cluster(const struct facet *f, unsigned series, unsigned x)
     return top;
 }
 
-/* The signs of a cluster stand side by side above it. */
+/* The signs of a cluster stand side by side above it, and above a limit that would cross them. */
 static void write_sign(const struct facet *f, unsigned series, unsigned x)
 {
     const double top = top_of_cluster(f, series, x);
@@ -383,7 +383,11 @@ static void write_sign(const struct facet *f, unsigned series, unsigned x)
         all += pen_width(f->sheet, cell_at(f, other, x)->sign, TYPE_LEFT);
     }
     const double left = fmax(x_of(f, place_of(f->board, series, x)) - all / 2, f->area.left);
-    pen_text(f->sheet, left + before, top - SIGN_RISE, cell_at(f, series, x)->sign,
+    const double limit = cell_at(f, series, x)->limit;
+    double y = top - SIGN_RISE;
+    if (ruler_holds(&f->y, limit) && fabs(y_of(f, limit) - y) < SHEET_LINE / 2)
+        y = y_of(f, limit) - SHEET_LINE / 2;
+    pen_text(f->sheet, left + before, y, cell_at(f, series, x)->sign,
              board_colour(f->board, f->index, series), TYPE_LEFT);
 }
 

@@ -57,7 +57,7 @@ static void explain_intervals(const struct board *b, const struct drawn *d, stru
     const char *marks = b->has_curves && b->joins_points ? "Bands" : "Whiskers";
     const char *method = d->student ? "Student's t" : "confidence intervals";
     if (d->student && d->conservative)
-        method = "confidence intervals, Student's t for means";
+        method = "confidence intervals, Student's t for means without an objective";
     if (d->student || d->conservative)
         chart_note(chart, "%s: 95\u00a0%% %s%s.", marks, method,
                    d->wilson ? "; Wilson for shares" : "");
@@ -77,13 +77,13 @@ void key_write(const struct board *b, struct chart *chart)
         (p->metric != NULL ? look_at_metric : look_at_failure)(b, p, &d);
     if (!b->has_curves && (d.means || d.percentiles))
         chart_note(chart, "Dots: runs.");
-    if (d.means && b->has_curves)
-        chart_note(chart, "Points: means.");
-    else if (d.means)
-        chart_note(chart, "Black lines: means%s.",
-                   d.zeros ? " of all runs, also those with 0 s" : "");
-    if (d.percentiles && !b->has_curves)
+    if (d.percentiles)
         chart_note(chart, "Percentiles and maxima: of all runs together.");
+    if (d.means && b->has_curves)
+        chart_note(chart, "%s: means.", d.percentiles ? "Other points" : "Points");
+    else if (d.means)
+        chart_note(chart, "%s lines: means%s.", d.percentiles ? "Other black" : "Black",
+                   d.zeros ? " of all runs, also those with 0 s" : "");
     if (b->shows_intervals)
         explain_intervals(b, &d, chart);
     if (d.sizes)

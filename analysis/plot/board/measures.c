@@ -29,6 +29,16 @@ static const struct {
     {"convergence_time", "Convergence time", "until all follow one leader"},
 };
 
+/* The first objective for the metric; or NULL. */
+static const struct objective_verdict *objective_of(const struct points *p)
+{
+    for (uint32_t group = 0; p->objectives != NULL && group < p->runs->groups->count; group++)
+        for (size_t i = 0; i < p->objectives[group].count; i++)
+            if (p->objectives[group].all[i].metric == p->table.metric)
+                return &p->objectives[group].all[i];
+    return NULL;
+}
+
 bool measure_read(const struct board_reading *r, uint32_t metric, struct points *p)
 {
     const struct board_plan *plan = r->plan;
@@ -36,7 +46,8 @@ bool measure_read(const struct board_reading *r, uint32_t metric, struct points 
                          .objectives = plan->objectives, .facets = &plan->factors};
     if (!points_read(r->database, p, metric, r->chart, r->failure))
         return false;
-    if (!r->request->has_interval)
+    /* A narrower interval than that of the verdict would seem to contradict it. */
+    if (!r->request->has_interval && objective_of(p) == NULL)
         table_set_intervals(&p->table, INTERVAL_STANDARD);
     return true;
 }
@@ -273,6 +284,26 @@ static void note_gaps(const struct board_reading *r, const struct board_panel *p
     points_remark_on_failovers(chart, points);
 }
 
+/* The axis counts per run, also if the objective is a rate. */
+static void explain_rate(const struct board_reading *r, struct board_panel *panel,
+                         const struct points *p)
+{
+    const struct objective_verdict *objective = objective_of(p);
+    double least = INFINITY, most = 0;
+    if (objective == NULL || objective->per == 0)
+        return;
+    for (size_t i = 0; i < p->table.count; i++) {
+        least = fmin(least, panel->cells[i].limit);
+        most = fmax(most, panel->cells[i].limit);
+    }
+    if (isinf(least))
+        return;
+    const struct phrase from = flaws_number(least), to = flaws_number(most);
+    const struct phrase limit
+        = strcmp(from.text, to.text) == 0 ? to : phrase_format("%s to %s", from.text, to.text);
+    panel->gloss = chart_words(r->chart, "the objective's rate equals %s per run", limit.text);
+}
+
 struct board_panel *measure_add(const struct board_reading *r, const struct points *p)
 {
     struct board *b = r->board;
@@ -287,6 +318,7 @@ struct board_panel *measure_add(const struct board_reading *r, const struct poin
         mark_flattered(r, &panel, i);
     panel.lacks_interval = lacks_interval(&panel, &p->table);
     give_heading(r->chart, &panel);
+    explain_rate(r, &panel, p);
     note_gaps(r, &panel, p);
     b->panels[b->panel_count] = panel;
     return &b->panels[b->panel_count++];
