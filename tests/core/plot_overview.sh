@@ -350,3 +350,15 @@ draws rate.db --metric elections --interval conservative
 bands=$(grep '^[0-9. ]*$' out)
 draws rate.db --metric elections
 equal 'the bands of an objective' "$(grep '^[0-9. ]*$' out)" "$bands"
+
+# ---- Blocks and grids ----
+ends_with 0 sweep lost.yaml --vary patroni.failsafe_mode=false,true --vary patroni.synchronous_mode=false,true --seed 1 --db switches.db
+draws switches.db
+omits 'label "off"' 'label "on"'
+matches 'ynchronous.* off"'
+ends_with 0 sweep s.yaml --vary algorithm=raft,bully --vary cluster.nodes=3,4,5,6 --vary network.loss=0%,1%,2%,3%,4% --seed 1 --db columns.db
+draws columns.db
+equal 'columns of a grid' "$(widths)" 4
+omits brackets 'label "for '
+draws columns.db --size 8.5cm
+equal 'columns of a narrow grid' "$(widths)" 2

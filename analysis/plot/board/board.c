@@ -38,7 +38,9 @@ bool cell_has_value(const struct board_cell *cell)
 
 bool board_has_ends(const struct board *b)
 {
-    return b->has_curves && b->joins_points && b->series_count <= BOARD_ENDS_MAX;
+    /* In four columns, they would take as much room as the curves. */
+    const bool has_room = b->series_count <= BOARD_ENDS_MAX && b->facet_columns != 4;
+    return b->has_curves && b->joins_points && has_room;
 }
 
 bool board_shows(const struct board *b, const struct board_panel *p, unsigned facet,

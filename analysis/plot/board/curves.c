@@ -1,5 +1,5 @@
 /* Lays a board out as curves. Without facets, the first panel stands left of the others. With
- * facets, each panel is a grid. On a narrow sheet, everything stands below each other. */
+ * facets, each panel is a grid. On a narrow sheet, the panels stand below each other. */
 #include <math.h>
 #include <string.h>
 
@@ -225,7 +225,7 @@ static struct grid grid_of(const struct page *g)
     struct grid grid = {.gutters = gutters_of(g, b->panels, b->panel_count)};
     const double room = g->sheet->width - 2 * SHEET_EDGE - grid.gutters.left + COLUMN_GAP;
     const double least = fmax(FACET_WIDTH, grid.gutters.right + COLUMN_GAP + AXIS_MIN);
-    const double fit = g->sheet->is_narrow ? 1 : fmax(floor(room / least), 1);
+    const double fit = fmax(floor(room / least), 1);
     grid.columns = (unsigned) ceil(b->facet_columns / ceil(b->facet_columns / fit));
     grid.rows = (b->facet_count + grid.columns - 1) / grid.columns;
     grid.pitch = room / grid.columns;
@@ -314,7 +314,7 @@ double curves_usual_width(const struct board *b)
 {
     if (b->facet_count == 1 && b->panel_count == 1)
         return 0; /* one column */
-    return b->facet_columns > 3 ? WIDE + FACET_WIDTH : WIDE;
+    return b->facet_columns > 4 ? WIDE + FACET_WIDTH : WIDE;
 }
 
 double curves_least_width(const struct board *b, const struct sheet *s)

@@ -84,6 +84,24 @@ static const char *colour_of_series(const struct board_reading *r, unsigned seri
     return chart_words(r->chart, "%s", legend_colour(runs, series).text);
 }
 
+/* Below the heading of a block, a row "off" would seem to repeat that heading's setting. */
+static bool name_switches(const struct board_reading *r, const char **names)
+{
+    const struct factors *f = &r->plan->factors;
+    const struct board *b = r->board;
+    if (b->has_curves || b->facet_count == 1 || factors_levels(f, FACTOR_SERIES) != b->series_count)
+        return false;
+    for (unsigned i = 0; i < b->series_count; i++)
+        if (strcmp(names[i], "on") != 0 && strcmp(names[i], "off") != 0)
+            return false;
+    for (unsigned i = 0; i < b->series_count; i++) {
+        const unsigned level = factors_level_of(f, FACTOR_SERIES, r->plan->runs->firsts[i]->group);
+        names[i] = names_own_or_given(
+            r->chart, r->plan->runs, factors_level_name(f, FACTOR_SERIES, level, &r->chart->arena));
+    }
+    return true;
+}
+
 static void name_series(const struct board_reading *r)
 {
     struct board *b = r->board;
@@ -95,6 +113,8 @@ static void name_series(const struct board_reading *r)
     const bool has_free_names = chart->own_label_count == 0;
     if (*heading == '\0' && has_free_names && !b->has_curves && b->series_count > 1)
         heading = names_take_common(&chart->arena, names, b->series_count);
+    if (has_free_names && name_switches(r, names))
+        heading = "";
     b->series_heading = *heading != '\0' ? heading : NULL;
     chart->legend_heading = NULL;
     const bool is_alone = b->has_curves && b->series_count == 1 && has_free_names;
