@@ -52,7 +52,7 @@ draws goal.db --kind sensitivity --metric downtime.total
 has 1 'point pointtype 6 '
 says '"objective: downtime < 250 ms"'
 ends_with 0 sweep s.yaml --vary cluster.nodes=3,5 --seeds 1..2 --set 'objectives=["failover_time.p90 < 9s"]' --db few.db
-draws few.db --metric failover_time.p90 --x cluster.nodes
+draws few.db --metric failover_time.p90 --x cluster.nodes --size 2000
 says 'too few runs to judge' 'with too few values have no interval'
 refuses 'have different units; choose panels with --metric' plot s.db --x-range 10ms..1s --terminal
 refuses 'have different units; choose panels with --metric' plot s.db --x-range 1..60 --terminal
@@ -339,6 +339,8 @@ matches '^# convergence_time'
 ends_with 0 sweep crash.yaml --set 'faults=[{at: 3s, for: 1s, pause: leader}]' --vary failure_timeout=200ms,2s --runs 3 --db stall.db
 draws stall.db
 equal 'only one variant fails over' "$(panels)" 'downtime.total leader_moves'
+draws stall.db --interval standard --size 2000
+omits 'too few values'
 draws recurring.db --metric failover_time.mean --size 2000
 matches 'cut short [0-9]+ of [0-9]+ measurements'
 

@@ -225,7 +225,7 @@ static struct grid grid_of(const struct page *g)
     struct grid grid = {.gutters = gutters_of(g, b->panels, b->panel_count)};
     const double room = g->sheet->width - 2 * SHEET_EDGE - grid.gutters.left + COLUMN_GAP;
     const double least = fmax(FACET_WIDTH, grid.gutters.right + COLUMN_GAP + AXIS_MIN);
-    const double fit = fmax(floor(room / least), 1);
+    const double fit = g->sheet->is_narrow && board_has_ends(b) ? 1 : fmax(floor(room / least), 1);
     grid.columns = (unsigned) ceil(b->facet_columns / ceil(b->facet_columns / fit));
     grid.rows = (b->facet_count + grid.columns - 1) / grid.columns;
     grid.pitch = room / grid.columns;

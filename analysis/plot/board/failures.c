@@ -20,7 +20,8 @@ static const struct kind {
     [FAILURE_SPLIT_BRAIN] = {"runs in which two leaders could commit", .noun = ""},
     [FAILURE_LATE_WRITES] = {"runs in which a replaced leader wrote", .noun = "write"},
     [FAILURE_DOUBLE_GRANTS] = {"runs in which two clients held the lock", .noun = "grant"},
-    [FAILURE_STALE_WRITES] = {"runs with one that was neither late nor lost", .noun = "write"},
+    [FAILURE_STALE_WRITES]
+    = {"runs with a stale write, not counting late or lost ones", .noun = "write"},
     [FAILURE_LOST_WRITES] = {"runs that lost an acknowledged write", .noun = "write"},
     [FAILURE_STAYS_DOWN] = {.gloss = "runs that never elect or never recover"},
     [FAILURE_UNSTABLE] = {.gloss = "runs in which outages keep returning"},

@@ -228,10 +228,12 @@ static void mark_flattered(const struct board_reading *r, const struct board_pan
 
 static bool lacks_interval(const struct board_panel *p, const struct table *t)
 {
-    for (size_t i = 0; i < t->count; i++)
-        if (t->rows[i].count > 1 && !table_row_is_constant(&t->rows[i])
-            && p->cells[i].low == p->cells[i].high)
+    for (size_t i = 0; i < t->count; i++) {
+        const struct point_bar bar = points_bar(&t->rows[i]);
+        const bool is_unknown = !isfinite(bar.low) || !isfinite(bar.high);
+        if (t->rows[i].count > 1 && is_unknown && p->cells[i].low == p->cells[i].high)
             return true;
+    }
     return false;
 }
 

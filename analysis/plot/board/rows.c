@@ -63,6 +63,12 @@ static double last_mark(const struct board *b, const struct board_cell *cell)
     return fmax(value, cell->dots[cell->dot_count - 1]);
 }
 
+/* In a terminal, the last mark fills a column. */
+static double mark_room(const struct sheet *s)
+{
+    return s->cells ? pen_width(s, " ", TYPE_LEFT) : 0;
+}
+
 /* The words of a flattered cell follow its marks. So far can they reach beyond the axis. */
 static double overhang_of(const struct board *b, const struct sheet *s, const struct board_panel *p,
                           const struct board_cell *cell)
@@ -73,7 +79,7 @@ static double overhang_of(const struct board *b, const struct sheet *s, const st
         const struct ruler ruler = ruler_make(p, &extent, steps);
         place = fmax(place, ruler_place(&ruler, ruler_clip(&ruler, last_mark(b, cell))));
     }
-    return pen_width(s, cell->detail, TYPE_BOLD) - (1 - place) * AXIS_MIN;
+    return mark_room(s) + pen_width(s, cell->detail, TYPE_BOLD) - (1 - place) * AXIS_MIN;
 }
 
 /* With its least width. */
@@ -297,7 +303,7 @@ static void write_row(const struct table_part *t, const struct row_axis *a, cons
     double end = a->area.right; /* of the grid; the detail follows it */
     if (cell->state == CELL_FLATTERED) {
         end = x_of(a, ruler_clip(&a->ruler, last_mark(t->board, cell)));
-        pen_text(s, end + WORD_GAP, y, cell->detail, COLOUR_ALARM, TYPE_BOLD);
+        pen_text(s, end + mark_room(s) + WORD_GAP, y, cell->detail, COLOUR_ALARM, TYPE_BOLD);
     } else {
         pen_text(s, end + WORD_GAP, y, cell->detail, COLOUR_QUIET, TYPE_LEFT);
     }
