@@ -1,5 +1,6 @@
 # README.md explains this format.
 system: consul
+title: Consul
 about: service discovery with a key-value store
 versions: ["1.19", "1.20", "1.22"]
 algorithm: hashicorp_raft

@@ -1,5 +1,6 @@
 # README.md explains this format.
 system: curator
+title: Curator
 about: Java library whose LeaderLatch elects a leader through ZooKeeper
 algorithm: zookeeper_recipe
 

@@ -1,5 +1,6 @@
 # README.md explains this format.
 system: etcd
+title: etcd
 about: distributed key-value store behind Kubernetes, Patroni and others
 versions: ["3.4", "3.5", "3.5.30", "3.6", "3.6.11", "3.7"]
 algorithm: raft

@@ -1,5 +1,6 @@
 # README.md explains this format.
 system: kafka
+title: Kafka
 about: event streaming platform; its KRaft quorum elects the active controller
 versions: ["3.3", "3.7", "3.9", "4.0", "4.1", "4.2", "4.3"]
 default_version: "4.1"

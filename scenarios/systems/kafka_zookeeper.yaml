@@ -1,5 +1,6 @@
 # README.md explains this format.
 system: kafka_zookeeper
+title: Kafka with ZooKeeper
 about: Kafka up to version 3.9 with ZooKeeper, through which its brokers elect a controller
 versions: ["2.4", "2.5", "3.9"]
 algorithm: kafka_controller

@@ -1,5 +1,6 @@
 # README.md explains this format.
 system: keepalived
+title: Keepalived
 about: VRRP daemon that fails a virtual IP address over between routers or servers
 algorithm: vrrp
 terms: {leader: master, follower: backup}

@@ -1,5 +1,6 @@
 # README.md explains this format.
 system: kubernetes
+title: Kubernetes
 other_names: [k8s, client-go, controller-runtime, kube-scheduler, kube-controller-manager]
 about: Kubernetes components and operators that elect a leader with a Lease
 algorithm: lease

@@ -1,5 +1,6 @@
 # README.md explains this format.
 system: mongodb
+title: MongoDB
 other_names: [mongo, mongod]
 about: document database; the members of a replica set elect a primary
 algorithm: mongodb

@@ -1,5 +1,6 @@
 # README.md explains this format.
 system: nomad
+title: Nomad
 about: workload orchestrator for containers and other jobs
 versions: ["1.8", "1.9", "2.0"]
 algorithm: hashicorp_raft

@@ -1,5 +1,6 @@
 # README.md explains this format.
 system: patroni
+title: Patroni
 other_names: [postgres, postgresql]
 about: high availability for PostgreSQL, with a leader key in a store (DCS) such as etcd
 versions: ["3.0.2", "3.0.3", "3.2", "4.1"]

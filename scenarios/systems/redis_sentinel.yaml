@@ -1,5 +1,6 @@
 # README.md explains this format.
 system: redis_sentinel
+title: Redis Sentinel
 other_names: [redis, sentinel, valkey]
 about: sentinels monitor a Redis master, and promote a replica when it is down
 algorithm: redis_sentinel

@@ -1,5 +1,6 @@
 # README.md explains this format.
 system: vault
+title: Vault
 about: secrets manager, here with integrated storage (Raft)
 versions: ["1.17", "1.18", "1.21", "2.0"]
 algorithm: hashicorp_raft

@@ -1,5 +1,6 @@
 # README.md explains this format.
 system: zookeeper
+title: ZooKeeper
 other_names: [zk]
 about: coordination service whose ensemble elects a leader; for its clients, see curator
 algorithm: fast_leader_election

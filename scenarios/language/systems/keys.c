@@ -464,6 +464,7 @@ static const struct system_key metrics_keys[] = {
 
 const struct system_key system_file_keys[] = {
     {"system", SHAPE_TEXT, "the name of the system. The file has the same name", NULL},
+    {"title", SHAPE_TEXT, "for a system that Conclave contains: its name in plots", NULL},
     {"about", SHAPE_TEXT, "what the system is", NULL},
     {"other_names", SHAPE_TEXTS, "aliases of the system", NULL},
     {"versions", SHAPE_TEXTS,
