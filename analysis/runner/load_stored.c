@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "algorithms/shared/facts.h"
+#include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
 #include "analysis/runner/run_one.h"
 #include "analysis/store/stored_untested.h"
@@ -51,6 +52,21 @@ static bool lacks_algorithm(const char *name, const char *inputs)
     return found == NULL || (facts_of(found)->yields_name && strstr(inputs, "\"plug-in ") != NULL);
 }
 
+/* A report loads several runs of an algorithm, and one message is enough. */
+static enum exit_status fail_without_algorithm(int64_t id, const char *name)
+{
+    static struct phrase said;
+    if (strcmp(said.text, name) == 0)
+        return EXIT_USAGE;
+    said = phrase_format("%s", name);
+    return cli_fail(EXIT_USAGE,
+                    "run %" PRId64
+                    " needs the algorithm `%s`, which this program does not have; load "
+                    "the plug-in with --plugin FILE.so, start your code with --program "
+                    "COMMAND, or use a program that was built with the algorithm",
+                    id, name);
+}
+
 /* `seed` is NULL for that of the run. */
 static enum exit_status load(const char *path, int64_t id, const uint64_t *seed,
                              struct loaded_run *loaded)
@@ -67,12 +83,7 @@ static enum exit_status load(const char *path, int64_t id, const uint64_t *seed,
     if (!read)
         return cli_fail_with(&failure);
     if (lacks_algorithm(loaded->original.run.algorithm, loaded->original.run.inputs))
-        return cli_fail(EXIT_USAGE,
-                        "run %" PRId64
-                        " needs the algorithm `%s`, which this program does not have; load "
-                        "the plug-in with --plugin FILE.so, start your code with --program "
-                        "COMMAND, or use a program that was built with the algorithm",
-                        id, loaded->original.run.algorithm);
+        return fail_without_algorithm(id, loaded->original.run.algorithm);
     loaded->seed = seed != NULL ? *seed : loaded->original.run.seed;
     loaded->is_changed = loaded->seed != loaded->original.run.seed;
     loaded->scenario = loaded->original.scenario;

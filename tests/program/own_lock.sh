@@ -11,6 +11,10 @@ for name in redis_lock echo lock; do
     refuses 'needs the algorithm' replay $name.db 1
     ends_with 0 check mine.yaml "${mine[@]}" --set 'faults=[{at: 5s, crash: leader}]' --json && is diagnostics '[]'
 done
+if installed gnuplot; then # a report loads the run several times
+    "$conclave" report lock.db -o lock.html 2>report.err
+    [ "$(grep -c 'needs the algorithm' report.err)" = 1 ] || fail "report must ask for the program once: $(cat report.err)"
+fi
 
 ends_with 0 describe lock --all && says Measured 'releases the lock'
 ends_with 0 describe lock --all "${mine[@]}" && omits Measured 'releases the lock'
