@@ -1,5 +1,6 @@
 #include "analysis/base/grid.h"
 
+#include <ctype.h>
 #include <stdbool.h>
 #include <string.h>
 
@@ -143,6 +144,19 @@ static void write_between(FILE *out, const char *before, const char *text, const
     fputs(after, out);
 }
 
+/* A setting such as `raft.pre_vote=true` has no space at which a narrow column could wrap it. */
+static void write_settings(FILE *out, struct arena *arena, const char *text)
+{
+    fputc('>', out);
+    while (*text != '\0') {
+        size_t length = strcspn(text, ".=");
+        length += text[length] != '\0';
+        xml_escape(out, arena_format(arena, "%.*s", (int) length, text));
+        text += length;
+        fputs(isalpha((unsigned char) *text) ? "<wbr>" : "", out);
+    }
+}
+
 static void write_html_cell(FILE *out, const struct grid *g, size_t row, unsigned column)
 {
     const struct grid_cell *cell = &g->cells[row * column_count(g) + column];
@@ -158,6 +172,8 @@ static void write_html_cell(FILE *out, const struct grid *g, size_t row, unsigne
         fprintf(out, ">%s", cell->markup);
     else if (g->sortable && of_column)
         write_between(out, "><button type=\"button\">", cell->text, "</button>");
+    else if (of_column && cell->text != NULL && strchr(cell->text, '=') != NULL)
+        write_settings(out, g->arena, cell->text);
     else
         write_between(out, cell->bold ? "><b>" : ">", cell->text, cell->bold ? "</b>" : "");
     write_between(out, " <i>", cell->mark, "</i>");
