@@ -14,6 +14,9 @@ void axis_read(struct axis *axis, const struct plot_runs *runs, const char *key)
 {
     const struct plot_run *firsts[AXIS_VALUES_MAX] = {0};
     *axis = (struct axis){.key = key != NULL ? key : "cluster.nodes", .of_sizes = key == NULL};
+    for (unsigned i = 0; i < runs->key_count; i++)
+        if (strcmp(runs->keys[i].key, axis->key) == 0)
+            axis->caption = runs->keys[i].caption;
     for (const struct plot_run *run = NULL; (run = runs_next(runs, run)) != NULL;) {
         if (text_of(axis, run) == NULL || axis_find(axis, run) < axis->count)
             continue;
@@ -64,13 +67,21 @@ static enum metric_unit unit_of(const struct axis *axis)
     return axis->kind == VALUES_RATES ? UNIT_RATIO : UNIT_COUNT;
 }
 
+static const char *caption_of(const struct axis *axis, struct arena *arena)
+{
+    return axis->caption != NULL ? arena_format(arena, "%s", axis->caption)
+                                 : caption_key(arena, axis->key);
+}
+
 /* Numbers share one unit, which stands in the label. */
 static void add_marks(const struct axis *axis, struct chart *chart, struct chart_axis *into)
 {
-    const struct caption_unit unit = caption_unit(unit_of(axis), axis->at[axis->count - 1]);
+    struct caption_unit unit = caption_unit(unit_of(axis), axis->at[axis->count - 1]);
+    if (axis->kind == VALUES_COUNTS)
+        unit.name = caption_plain_unit(&chart->arena, axis->key);
     into->unit = unit_of(axis);
     into->factor = unit.factor;
-    into->label = caption_with_unit(&chart->arena, caption_key(&chart->arena, axis->key), unit);
+    into->label = caption_with_unit(&chart->arena, caption_of(axis, &chart->arena), unit);
     for (unsigned i = 0; i < axis->count; i++) {
         /* A rate is a multiple of 2^-32, so its later digits are not the user's. */
         const struct phrase number
@@ -117,7 +128,7 @@ struct chart_axis axis_to_scale(const struct axis *axis, struct chart *chart, en
     made.to *= made.factor;
     if (made.logarithmic && e.positive < e.count)
         chart_note(chart, "%s: the logarithmic axis leaves out 0.",
-                   caption_key(&chart->arena, axis->key));
+                   caption_of(axis, &chart->arena));
     return made;
 }
 

@@ -11,6 +11,7 @@
 
 struct axis {
     const char *key;
+    const char *caption;                /* see struct plot_key */
     const char *texts[AXIS_VALUES_MAX]; /* distinct, ascending; borrowed from the runs */
     double at[AXIS_VALUES_MAX];         /* the numbers, or 1, 2, 3 … for ranges and names */
     unsigned place[AXIS_VALUES_MAX];    /* from 1; names are drawn in the order of their runs */

@@ -7,6 +7,7 @@
 #include "analysis/compare/variants/captions.h"
 #include "analysis/compare/variants/guards.h"
 #include "analysis/compare/verdict.h"
+#include "analysis/store/stored_scenario.h"
 
 #define NAMED_MAX 5u /* more designs get only the range of their timeouts */
 
@@ -26,7 +27,24 @@ static bool needs_verdict(const struct contenders *c)
     return false;
 }
 
-bool fairness_read(struct database *database, struct plot_runs *runs, struct failure *failure)
+/* A variant whose seeds draw settings has no timeout of its own, but each of its runs has one. */
+static bool read_drawn_timeouts(struct database *database, struct plot_runs *runs,
+                                struct failure *failure)
+{
+    struct stored_scenario stored = {0};
+    bool good = true;
+    for (struct plot_run *run = runs->runs; good && run < runs->runs + runs->count; run++) {
+        good = stored_scenario_rebuild(database, run->id, (struct rebuilding){0}, &stored, failure);
+        if (stored.scenario == NULL)
+            continue;
+        const struct traits t = traits_of(stored.scenario);
+        run->timeout = t.failure_timeout > 0 ? t.failure_timeout : t.election_timeout;
+    }
+    stored_scenario_free(&stored);
+    return good;
+}
+
+static bool read_verdict(struct database *database, struct plot_runs *runs, struct failure *failure)
 {
     struct verdict v;
     if (!needs_verdict(runs->contenders))
@@ -44,6 +62,17 @@ bool fairness_read(struct database *database, struct plot_runs *runs, struct fai
         run->lost_writes = false;
     }
     return true;
+}
+
+bool fairness_read(struct database *database, struct plot_runs *runs, struct failure *failure)
+{
+    const struct contenders *c = runs->contenders;
+    bool compares_drawn = false;
+    for (size_t i = 1; i < c->count; i++)
+        compares_drawn
+            |= runs->groups->groups[i].drawn && c->all[i].traits.model != c->all->traits.model;
+    return read_verdict(database, runs, failure)
+           && (!compares_drawn || read_drawn_timeouts(database, runs, failure));
 }
 
 struct design {

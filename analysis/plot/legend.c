@@ -67,9 +67,14 @@ static const char *with_own_parts(struct chart *chart, const char *name)
     return builder_close(&b);
 }
 
-/* The subtitle names the only algorithm, so the settings need not repeat it. */
+/* The subtitle names the only system or algorithm, so the settings need not repeat it. */
 static const char *only_design(const struct plot_runs *runs)
 {
+    bool has_one_system = *runs->runs->system != '\0';
+    for (unsigned i = 1; has_one_system && i < runs->count; i++)
+        has_one_system = strcmp(runs->runs[i].system, runs->runs->system) == 0;
+    if (has_one_system)
+        return runs->runs->system;
     return runs->several_algorithms ? "" : runs->runs->algorithm;
 }
 
@@ -104,15 +109,27 @@ static const char *label_of(const struct plot_runs *runs, unsigned series)
     return has_system ? run->system : runs->labels[series];
 }
 
+/* The variants of compared files have the names of these, so their titles add nothing. */
+static const char *label_in_picture(const struct plot_runs *runs, unsigned series)
+{
+    const char *label = label_of(runs, series), *title = runs->firsts[series]->scenario;
+    if (!runs_compare_files(runs))
+        return label;
+    const size_t length = groups_title_length(runs->groups, title);
+    const bool has_title
+        = strncmp(label, title, length) == 0 && strncmp(label + length, ", ", 2) == 0;
+    return has_title ? label + length + 2 : label;
+}
+
 /* The name with its keys. *heading gets what the long names share, if they are long. */
 static const char *short_name(struct chart *chart, const struct plot_runs *runs, unsigned series,
-                              const char **heading)
+                              bool is_drawn, const char **heading)
 {
     const char **names
         = (const char **) arena_array(&chart->arena, runs->series_count, sizeof *names);
     bool are_long = false;
     for (unsigned i = 0; i < runs->series_count; i++) {
-        const char *label = label_of(runs, i);
+        const char *label = is_drawn ? label_in_picture(runs, i) : label_of(runs, i);
         names[i] = caption_variant(
             &chart->arena, chart->own_label_count > 0 ? with_own_parts(chart, label) : label);
         names[i] = runs->several_algorithms ? without_repetition(names[i]) : names[i];
@@ -126,7 +143,7 @@ static const char *short_name(struct chart *chart, const struct plot_runs *runs,
 const char *names_for_csv(struct chart *chart, const struct plot_runs *runs, unsigned series)
 {
     const char *own = chart->own_label_count > 0 ? own_name(chart, runs, series) : NULL, *heading;
-    return own != NULL ? own : short_name(chart, runs, series, &heading);
+    return own != NULL ? own : short_name(chart, runs, series, false, &heading);
 }
 
 /* A heading can end with the key of the names, or with only its section. */
@@ -156,7 +173,7 @@ const char *names_of_series(struct chart *chart, const struct plot_runs *runs, u
     if (own != NULL)
         return own;
     const char *design = only_design(runs);
-    const char *heading = NULL, *name = short_name(chart, runs, series, &heading);
+    const char *heading = NULL, *name = short_name(chart, runs, series, true, &heading);
     if (heading != NULL)
         chart->legend_heading = heading_in_words(&chart->arena, runs, heading, design);
     return name_in_words(&chart->arena, name, design);

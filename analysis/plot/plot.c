@@ -166,7 +166,7 @@ static bool build_chart(const struct plot_kind *kind, struct database *database,
     if (good && chart->empty != NULL && !request->one_run)
         explain_emptiness(chart, runs);
     if (chart->title == NULL && runs->count > 0)
-        chart->title = chart_words(chart, "%s", runs_title(runs));
+        chart->title = chart_words(chart, "%s", runs_title(runs, &chart->arena));
     const struct board *board = chart->panels->board;
     const bool counts_runs = !request->one_run && (board == NULL || !board->divides_variants);
     if (good && chart->empty == NULL && !is_observed && !kind->over_time)
@@ -228,7 +228,8 @@ bool plot_build(const struct plot_kind *kind, struct database *database,
                 && (request->source != NULL || read_source(database, request, &own, failure));
     if (good) {
         copy_runs(source, request, &runs, &whole);
-        good = build_chart(kind, database, request, &runs, chart, failure);
+        good = setup_name_faults(database, &runs, failure)
+               && build_chart(kind, database, request, &runs, chart, failure);
     }
     runs_free(&runs);
     runs_free(&whole);

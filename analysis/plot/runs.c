@@ -532,7 +532,28 @@ struct plot_run *runs_next(const struct plot_runs *runs, const struct plot_run *
     return NULL;
 }
 
-const char *runs_title(const struct plot_runs *runs)
+bool runs_compare_files(const struct plot_runs *runs)
 {
-    return runs->several_scenarios ? "Several scenarios" : runs->runs[0].scenario;
+    const struct run_group *first = runs->groups->groups;
+    return runs->several_scenarios && strcmp(first->name, first->texts[GROUP_VARIANT]) == 0;
+}
+
+/* A scenario without a title has the name of its file, which its variant repeats. */
+static bool is_file_name(const char *title)
+{
+    const char *dot = strrchr(title, '.');
+    return dot != NULL && (strcmp(dot, ".yaml") == 0 || strcmp(dot, ".yml") == 0);
+}
+
+const char *runs_title(const struct plot_runs *runs, struct arena *arena)
+{
+    const struct distinct *titles = &runs->groups->titles;
+    if (!runs->several_scenarios)
+        return runs->runs[0].scenario;
+    if (!runs_compare_files(runs) || titles->count != 2)
+        return "Several scenarios";
+    const char *first = titles->texts[0].text, *second = titles->texts[1].text;
+    if (is_file_name(first) != is_file_name(second))
+        return is_file_name(first) ? second : first;
+    return arena_format(arena, "%s vs. %s", first, second);
 }

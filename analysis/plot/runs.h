@@ -45,6 +45,7 @@ struct plot_run {
 struct plot_key {
     const char *key; /* borrowed from a run */
     bool differs, swept, everywhere;
+    const char *caption; /* if the scenario has better words than caption_key(); or NULL */
 };
 
 struct plot_runs {
@@ -110,7 +111,11 @@ const char *runs_parameter(const struct plot_run *run, const char *key);
  * first. Returns the number of keys, which are borrowed. */
 unsigned runs_varied(const struct plot_runs *runs, const char **keys, unsigned max);
 
-/* The title of the scenario, or "Several scenarios". */
-const char *runs_title(const struct plot_runs *runs);
+/* Whether the runs have several scenarios, and their variants are named after them: those of
+ * `sweep before.yaml after.yaml`. */
+bool runs_compare_files(const struct plot_runs *runs);
+
+/* The title of the scenario; "A vs. B" for two compared files; or "Several scenarios". */
+const char *runs_title(const struct plot_runs *runs, struct arena *arena);
 
 #endif

@@ -1,20 +1,33 @@
 #include "analysis/plot/setup.h"
 
 #include <ctype.h>
+#include <stdlib.h>
 #include <string.h>
 
+#include "analysis/compare/regression/regression.h"
+#include "analysis/compare/variants/captions.h"
+#include "analysis/compare/variants/conditions.h"
+#include "analysis/compare/variants/short_names.h"
+#include "analysis/plot/axis.h"
+#include "analysis/plot/legend.h"
 #include "analysis/runner/model/model.h"
 #include "analysis/store/stored_scenario.h"
+#include "scenarios/language/text/ascii.h"
+#include "scenarios/language/text/yaml.h"
+
+#define LISTED_MAX 4u   /* drawn or changed settings */
+#define VALUE_BYTES 24u /* a longer value is a list or a mapping */
 
 /* What the variants have in common. A text in which they differ is NULL. */
 struct common {
     struct model_brief brief;
     unsigned variants;
     uint64_t fewest_runs, most_runs;
-    bool has_loss;   /* some variant loses packets */
-    bool is_drawn;   /* so one seed does not stand for the others */
-    bool are_lone;   /* each variant has one of the faults */
-    bool is_unknown; /* a scenario could not be rebuilt */
+    const char *draws; /* see list_draws() */
+    bool has_loss;     /* some variant loses packets */
+    bool is_drawn;     /* so one seed does not stand for the others */
+    bool are_lone;     /* each variant has one of the faults */
+    bool is_unknown;   /* a scenario could not be rebuilt */
 };
 
 static void keep_if_same(const char **common, const char *own)
@@ -55,6 +68,7 @@ static bool read_common(struct database *database, const struct plot_runs *runs,
         if (!good || c->is_unknown)
             break;
         const struct run_group *group = run->group == GROUP_NONE ? NULL : &runs->groups->groups[at];
+        stored.scenario->wording = runs->groups->wording; /* "primary" makes no other fault */
         const struct model_brief own = model_brief(arena, stored.scenario);
         add_variant(c, &own, group != NULL ? group->runs : 1);
         c->is_drawn |= group != NULL && group->drawn && runs->count > 1;
@@ -88,16 +102,17 @@ static const char *capitalised(struct arena *arena, const char *clause)
     return arena_format(arena, "%c%s", toupper((unsigned char) clause[0]), clause + 1);
 }
 
+/* NULL: they differ, which the names of the variants show. */
 static const char *faults_clause(const struct common *c)
 {
-    if (c->is_drawn)
-        return "each seed draws its own settings";
     const char *shared = c->brief.faults != NULL ? c->brief.faults : c->brief.untimed_faults;
+    if (c->is_drawn && c->draws == NULL)
+        return "each seed draws its own settings";
     if (shared != NULL && *shared != '\0')
         return shared;
-    if (shared != NULL)
+    if (shared != NULL && !c->is_drawn)
         return c->has_loss ? "packet loss is the only fault" : "no faults";
-    return c->are_lone ? "each run has one failure" : "the faults differ between the variants";
+    return c->are_lone ? "each run has one failure" : NULL;
 }
 
 /* "100 runs of 60 s per variant" */
@@ -118,20 +133,117 @@ static const char *with_item(struct arena *arena, const char *list, const char *
     return arena_format(arena, "%s%s%s", list, *list != '\0' ? ", " : "", item);
 }
 
-static struct setup describe(struct arena *arena, const struct common *c, bool counts_runs)
+static bool is_drawn_key(const struct plot_runs *runs, const char *key)
+{
+    const struct plot_run *run = runs->runs;
+    while (run < runs->runs + runs->count && runs_parameter(run, key) == NULL)
+        run++;
+    if (run == runs->runs + runs->count || run->group == GROUP_NONE)
+        return false;
+    const char *line = runs->groups->groups[run->group].texts[GROUP_SETTINGS];
+    while (*line != '\0' && !(starts_with(line, key) && line[strlen(key)] == '='))
+        line = line_after(line);
+    return *line == '\0';
+}
+
+static bool sets_faults(const char *key)
+{
+    return key_lies_in(key, "faults") || key_lies_in(key, "chaos") || key_lies_in(key, "hiccups");
+}
+
+/* "3..7 nodes, 1–80 ms latency": the values that the runs drew. NULL if they are too many, are no
+ * numbers, or change the faults. */
+static const char *list_draws(struct arena *arena, const struct plot_runs *runs)
 {
     const char *list = "";
-    for (unsigned i = 0; i < FACT_COUNT && !c->is_drawn; i++)
-        list = with_item(arena, list, c->brief.facts[i]);
+    unsigned count = 0;
+    for (unsigned i = 0; i < runs->key_count; i++) {
+        const char *key = runs->keys[i].key;
+        struct axis axis;
+        if (!is_drawn_key(runs, key))
+            continue;
+        axis_read(&axis, runs, key);
+        const bool has_range = axis.kind < VALUES_RANGES && !axis.overflow;
+        if (++count > LISTED_MAX || sets_faults(key) || !has_range)
+            return NULL;
+        const char *values = axis.count == 1 ? axis.texts[0]
+                                             : arena_format(arena, "%s..%s", axis.texts[0],
+                                                            axis.texts[axis.count - 1]);
+        list = with_item(arena, list, caption_in_words(arena, key, values));
+    }
+    return count > 0 ? list : NULL;
+}
+
+static struct setup describe(struct arena *arena, const struct common *c, bool counts_runs)
+{
+    const char *design = c->is_drawn ? NULL : c->brief.facts[FACT_DESIGN];
+    const char *list = "", *faults = faults_clause(c);
+    for (unsigned i = 0; i < FACT_COUNT && !c->is_drawn; i++) {
+        const bool is_name = i == FACT_DESIGN && design != NULL;
+        list = with_item(arena, list,
+                         is_name ? caption_algorithm(arena, design) : c->brief.facts[i]);
+    }
+    if (c->draws != NULL)
+        list = arena_format(arena, "each seed draws its settings (%s)", c->draws);
     if (counts_runs)
         list = with_item(arena, list, runs_clause(arena, c));
-    const char *design = c->is_drawn ? NULL : c->brief.facts[FACT_DESIGN];
     const bool begins_with_name = design != NULL && *design != '\0'; /* such as "etcd" */
     if (*list != '\0' && !begins_with_name)
         list = capitalised(arena, list);
-    return (struct setup){sentence(arena, capitalised(arena, faults_clause(c))),
+    return (struct setup){faults != NULL ? sentence(arena, capitalised(arena, faults)) : NULL,
                           *list != '\0' ? sentence(arena, list) : NULL};
 }
+
+/* ---- Two compared files ---------------------------------------------------------------------- */
+
+/* "lease duration 6 s, retry period 1 s": the second scenario's values where it differs. */
+static const char *list_changes(struct arena *arena, const struct scenario *old,
+                                const struct scenario *new)
+{
+    struct regression_variant v = {0};
+    regression_list_changes(arena, old, new, &v);
+    const char *list = "";
+    for (unsigned i = 0; i < v.change_count && i < LISTED_MAX; i++) {
+        const char *value = v.changes[i].values[SIDE_NEW];
+        value = value == NULL ? "unset" : value;
+        const char *setting = arena_format(arena, "%s=%s", v.changes[i].key,
+                                           strlen(value) <= VALUE_BYTES ? value : "changed");
+        list = with_item(arena, list,
+                         name_in_words(arena, caption_variant(arena, setting), new->system));
+    }
+    if (v.change_count > LISTED_MAX)
+        list = arena_format(arena, "%s and %u more", list, v.change_count - LISTED_MAX);
+    return list;
+}
+
+static bool describe_changes(struct database *database, const struct plot_runs *shown,
+                             struct chart *chart, struct failure *failure)
+{
+    const struct plot_run *first = shown->runs, *last = &shown->runs[shown->count - 1];
+    const struct run_group *groups = shown->groups->groups;
+    const bool has_two_texts
+        = shown->groups->count == 2
+          && groups[0].texts[GROUP_SCENARIO_TEXT] != groups[1].texts[GROUP_SCENARIO_TEXT];
+    if (!has_two_texts || first->group != 0 || last->group != 1)
+        return true;
+    struct stored_scenario old = {0}, new = {0};
+    const bool good
+        = stored_scenario_rebuild(database, first->id, (struct rebuilding){0}, &old, failure)
+          && stored_scenario_rebuild(database, last->id, (struct rebuilding){0}, &new, failure);
+    struct arena *arena = &chart->arena;
+    const bool are_known = good && old.scenario != NULL && new.scenario != NULL;
+    const char *list = are_known ? list_changes(arena, old.scenario, new.scenario) : "";
+    if (*list != '\0')
+        chart->setup = arena_format(
+            arena, "%s%sChanged in “%s”: %s", chart->setup != NULL ? chart->setup : "",
+            chart->setup != NULL ? " " : "", names_own_or_given(chart, shown, groups[1].name),
+            sentence(arena, list));
+    stored_scenario_free(&old);
+    stored_scenario_free(&new);
+    return good;
+}
+
+/* ---- The subtitle ---------------------------------------------------------------------------- */
 
 bool setup_describe(struct database *database, const struct plot_runs *shown, bool counts_runs,
                     struct chart *chart, struct failure *failure)
@@ -142,10 +254,11 @@ bool setup_describe(struct database *database, const struct plot_runs *shown, bo
         return false;
     if (c.is_unknown)
         return true;
+    c.draws = c.is_drawn ? list_draws(&chart->arena, shown) : NULL;
     const struct setup setup = describe(&chart->arena, &c, counts_runs);
     chart->faults = setup.faults;
     chart->setup = setup.facts;
-    return true;
+    return describe_changes(database, shown, chart, failure);
 }
 
 struct setup setup_of_scenario(struct arena *arena, const struct scenario *scenario)
@@ -154,4 +267,54 @@ struct setup setup_of_scenario(struct arena *arena, const struct scenario *scena
     const struct model_brief brief = model_brief(arena, scenario);
     add_variant(&c, &brief, 1);
     return describe(arena, &c, false);
+}
+
+/* ---- The fault on an axis -------------------------------------------------------------------- */
+
+/* The kind of the fault in a key such as `faults.0.for`; "" if another fault has the same kind. */
+static const char *kind_in_key(const struct scenario *s, const char *key)
+{
+    const struct yaml *entries = yaml_find(scenario_tree(s), "faults", NULL);
+    const unsigned long index = strtoul(key + strlen("faults."), NULL, 10);
+    if (entries == NULL || entries->count != s->fault_count || index >= s->fault_count)
+        return "";
+    for (uint32_t i = 0; i < s->fault_count; i++)
+        if (i != index && s->faults[i].kind == s->faults[index].kind)
+            return "";
+    return fault_kinds[s->faults[index].kind]->name;
+}
+
+static bool name_fault(struct database *database, struct plot_runs *runs, struct plot_key *k,
+                       struct failure *failure)
+{
+    struct stored_scenario stored = {0};
+    const char *common = NULL, *field = strrchr(k->key, '.') + 1;
+    bool good = true;
+    for (const struct plot_run *run = runs->runs; good && run < runs->runs + runs->count; run++) {
+        if (run > runs->runs && run->group == run[-1].group)
+            continue;
+        good = stored_scenario_rebuild(database, run->id, (struct rebuilding){0}, &stored, failure);
+        /* --each-fault replaces the list, so the index is no longer that of the key. */
+        const bool is_known = stored.scenario != NULL && runs_parameter(run, "faults") == NULL;
+        const char *own = is_known ? kind_in_key(stored.scenario, k->key) : "";
+        common = common == NULL || strcmp(common, own) == 0 ? own : "";
+    }
+    stored_scenario_free(&stored);
+    struct arena *arena = &runs->arena;
+    if (common != NULL && *common != '\0' && strcmp(common, field) != 0)
+        k->caption
+            = caption_key(arena, arena_format(arena, "%s.%s", caption_key(arena, common), field));
+    return good;
+}
+
+bool setup_name_faults(struct database *database, struct plot_runs *runs, struct failure *failure)
+{
+    for (unsigned i = 0; i < runs->key_count; i++) {
+        struct plot_key *k = &runs->keys[i];
+        const bool is_field
+            = starts_with(k->key, "faults.") && strchr(k->key + strlen("faults."), '.') != NULL;
+        if (k->swept && is_field && !name_fault(database, runs, k, failure))
+            return false;
+    }
+    return true;
 }

@@ -12,6 +12,10 @@
 bool setup_describe(struct database *database, const struct plot_runs *shown, bool counts_runs,
                     struct chart *chart, struct failure *failure);
 
+/* Gives varied keys such as `faults.0.for` the caption "Pause length", if that names one fault in
+ * all variants. False: *failure says why. */
+bool setup_name_faults(struct database *database, struct plot_runs *runs, struct failure *failure);
+
 struct setup {
     const char *faults, *facts; /* sentences; `facts` can be NULL */
 };

@@ -49,7 +49,8 @@ double letters_width(const char *text, size_t length, bool cells)
 static bool precedes_unit(const char *text, size_t at)
 {
     const bool follows_digit = at > 0 && is_digit(text[at - 1]);
-    return follows_digit && (starts_with(text + at, " s ") || starts_with(text + at, " ms "));
+    const char *unit = text + at + 1 + (text[at + 1] == 'm');
+    return follows_digit && *unit == 's' && strchr(" ,;.", unit[1]) != NULL;
 }
 
 /* The length of the first line, which has at least one character. */

@@ -92,8 +92,8 @@ struct strips *strips_begin(struct database *database, struct plot_runs *runs,
     for (struct shown_run *r = shown; r < shown + s->run_count; r++)
         if (!history_read(database, request->path, r->run, &chart->arena, &r->history, failure))
             return NULL;
-    chart->title
-        = chart_words(chart, "%s", s->run_count > 1 ? runs_title(runs) : shown->run->scenario);
+    chart->title = chart_words(
+        chart, "%s", s->run_count > 1 ? runs_title(runs, &chart->arena) : shown->run->scenario);
     const bool is_part = !request->one_run && s->run_count < runs->series_count;
     const struct phrase part
         = phrase_format("; %u of %u variants (--variant)", s->run_count, runs->series_count);

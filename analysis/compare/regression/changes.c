@@ -123,12 +123,18 @@ static void compare_inputs(struct regression *r, struct regression_variant *v)
     }
 }
 
+void regression_list_changes(struct arena *arena, const struct scenario *old,
+                             const struct scenario *new, struct regression_variant *v)
+{
+    const struct yaml *before = scenario_written_tree(old), *now = scenario_written_tree(new);
+    struct walk w = {arena, v, {yaml_find(before, "draw", NULL), yaml_find(now, "draw", NULL)}};
+    compare_values(&w, "", before, now);
+}
+
 static void compare_scenarios(struct regression *r, struct regression_variant *v,
                               const struct scenario *old, const struct scenario *new)
 {
-    const struct yaml *before = scenario_written_tree(old), *now = scenario_written_tree(new);
-    struct walk w = {&r->arena, v, {yaml_find(before, "draw", NULL), yaml_find(now, "draw", NULL)}};
-    compare_values(&w, "", before, now);
+    regression_list_changes(&r->arena, old, new, v);
     compare_inputs(r, v);
     v->knows_changes = true;
     v->schedule = (struct regression_schedule){new->duration, new->settle, new->chaos.faults > 0};

@@ -125,6 +125,9 @@ bool regression_is_undecided(const struct regression *r);
 
 /* Makes `variants` and `successors` from the groups. */
 bool regression_match(struct regression *r, struct failure *failure);
+/* Appends the settings in which two scenarios differ to the variant's `changes`. */
+void regression_list_changes(struct arena *arena, const struct scenario *old,
+                             const struct scenario *new, struct regression_variant *v);
 /* Sets the variant's `changes` and `schedule`. */
 bool regression_find_changes(struct regression *r, struct regression_variant *v,
                              struct failure *failure);

@@ -7,6 +7,7 @@
 
 #include "analysis/record/labels.h"
 #include "scenarios/language/expression/objective.h"
+#include "scenarios/language/systems/system.h"
 #include "sim/algorithm.h"
 #include "sim/observe/metric_traits.h"
 
@@ -61,6 +62,45 @@ const char *caption_remark(const struct metric_info *metric)
                : NULL;
 }
 
+/* ---- Systems --------------------------------------------------------------------------------- */
+
+/* The file of the shipped system with which a key or a name begins; or NULL. */
+static const struct yaml *system_file(struct arena *arena, const char *key)
+{
+    const size_t length = strcspn(key, ".");
+    if (!system_exists(key, length))
+        return NULL;
+    struct diagnostics wrong = {0};
+    struct reader r = {.arena = arena, .diagnostics = &wrong};
+    struct system system;
+    const bool good = system_read_shipped(&r, arena_text(arena, key, length), &system);
+    diagnostics_clear(&wrong);
+    return good ? system.file : NULL;
+}
+
+/* The same system's title; or NULL. */
+static const char *system_title(struct arena *arena, const char *key)
+{
+    struct arena scratch = {0};
+    const struct yaml *title = yaml_find(system_file(&scratch, key), "title", NULL);
+    const char *text = title != NULL ? arena_format(arena, "%s", title->text) : NULL;
+    arena_free(&scratch);
+    return text;
+}
+
+const char *caption_plain_unit(struct arena *arena, const char *key)
+{
+    const char *dot = strchr(key, '.');
+    if (dot == NULL)
+        return "";
+    struct arena scratch = {0};
+    const struct yaml *settings = yaml_find(system_file(&scratch, key), "settings", NULL);
+    const struct yaml *unit = yaml_find(yaml_find(settings, dot + 1, NULL), "unit", NULL);
+    const char *text = unit != NULL ? arena_format(arena, "%s", unit->text) : "";
+    arena_free(&scratch);
+    return text;
+}
+
 /* ---- Settings -------------------------------------------------------------------------------- */
 
 static const struct known_key {
@@ -86,13 +126,10 @@ static const struct known_key *find_key(const char *key, size_t length)
 static const char *words_of_part(struct arena *arena, const char *part)
 {
     static const char *const terms[][2] = {
-        {"pre_vote", "PreVote"},
-        {"check_quorum", "CheckQuorum"},
-        {"for", "length"},
-        {"at", "start"},
-        {"every", "interval"},
-        {"until", "end"},
-        {"hirschberg_sinclair", "Hirschberg–Sinclair"},
+        {"pre_vote", "PreVote"},  {"check_quorum", "CheckQuorum"},
+        {"for", "length"},        {"at", "start"},
+        {"every", "interval"},    {"until", "end"},
+        {"isolate", "isolation"}, {"hirschberg_sinclair", "Hirschberg–Sinclair"},
     };
     const char *dot = strrchr(part, '.'), *last = dot != NULL ? dot + 1 : part;
     const int before = (int) (last - part);
@@ -107,7 +144,10 @@ static const char *words_of_part(struct arena *arena, const char *part)
 /* A number in a key is the index of an entry, as in `network.links.0.loss`: "loss of link 1". */
 static const char *words_of_key(struct arena *arena, const char *key)
 {
-    const char *list = key;
+    const char *list = key, *section_end = strchr(key, '.');
+    const char *system = section_end != NULL ? system_title(arena, key) : NULL;
+    if (system != NULL)
+        return arena_format(arena, "%s %s", system, words_of_key(arena, section_end + 1));
     for (const char *dot = strchr(key, '.'); dot != NULL; dot = strchr(dot + 1, '.')) {
         const char *after = dot + 1 + strspn(dot + 1, "0123456789");
         const bool is_index = after > dot + 1 && (*after == '.' || *after == '\0');
@@ -133,8 +173,8 @@ const char *caption_key(struct arena *arena, const char *key)
     if (known != NULL)
         return known->caption;
     const char *words = words_of_key(arena, key);
-    if (*words == '\0')
-        return words;
+    if (*words == '\0' || system_exists(key, strcspn(key, "."))) /* "etcd" keeps its case */
+        return strchr(key, '.') != NULL ? words : caption_algorithm(arena, key);
     return arena_format(arena, "%c%s", toupper((unsigned char) words[0]), words + 1);
 }
 
@@ -209,6 +249,9 @@ const char *caption_values(struct arena *arena, const char *values)
 
 const char *caption_algorithm(struct arena *arena, const char *name)
 {
+    const char *system = strchr(name, '.') == NULL ? system_title(arena, name) : NULL;
+    if (system != NULL)
+        return system;
     for (const struct algorithm *const *a = algorithms; *a != NULL; a++) {
         if (strcmp((*a)->name, name) != 0)
             continue;
@@ -239,6 +282,8 @@ static const char *without_section(const char *key)
 
 const char *caption_in_words(struct arena *arena, const char *key, const char *values)
 {
+    if (strcmp(key, "system") == 0)
+        return caption_name(arena, values);
     const char *spaced = caption_values(arena, values);
     if (find_key(key, strlen(key)) != NULL)
         return caption_setting(arena, key, spaced);

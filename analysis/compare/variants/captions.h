@@ -10,6 +10,8 @@
 struct phrase caption_metric(const struct metric_info *metric);
 /* "Packet loss" for `network.loss`; "Length of fault 1" for `faults.0.for`. */
 const char *caption_key(struct arena *arena, const char *key);
+/* The unit of a plain number in a shipped system's setting, such as "ms"; or "". */
+const char *caption_plain_unit(struct arena *arena, const char *key);
 /* "loss" for `network.loss`; the key itself if it has no such word. */
 const char *caption_noun(const char *key);
 /* "5 nodes" for `cluster.nodes` and "5", and "KEY=VALUES" if the key has no such words. `values`
@@ -20,7 +22,7 @@ const char *caption_variant(struct arena *arena, const char *name);
 /* For pictures, which show no keys: as caption_setting(), but any setting gets words, such as
  * "PreVote on" and "election timeout 150–300 ms". */
 const char *caption_in_words(struct arena *arena, const char *key, const char *values);
-/* "Raft" for `raft`. Any other name stays. */
+/* "Raft" for `raft`, and "ZooKeeper" for the system `zookeeper`. Any other name stays. */
 const char *caption_algorithm(struct arena *arena, const char *name);
 /* For a part of a name that is no setting: "Bully with majority", "1 ms latency". */
 const char *caption_name(struct arena *arena, const char *name);

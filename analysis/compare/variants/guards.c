@@ -8,26 +8,40 @@
 
 #define NAMED_MAX 3u /* for each guard */
 
-/* A name for each group. Groups with different guards have different ones. */
+/* Whether groups with the same name have the same guard. */
+static bool names_tell(const struct contenders *c, const char *const *names)
+{
+    struct distinct guards = {0};
+    bool tell = true;
+    for (size_t i = 0; i < c->count; i++) {
+        struct distinct_text *first = distinct_entry(&guards, names[i], strlen(names[i]));
+        if (first->value == 0)
+            first->value = c->all[i].traits.guard + 1;
+        tell &= first->value == c->all[i].traits.guard + 1;
+    }
+    distinct_free(&guards);
+    return tell;
+}
+
+/* A name for each group. Groups with different guards have different ones. The varied setting that
+ * decides the guard is the shortest such name, and the reader knows it from the rows. */
 static const char **names_of(const struct contenders *c, const struct run_groups *groups,
                              struct arena *arena)
 {
     const char **names = (const char **) arena_array(arena, groups->count, sizeof *names);
-    struct distinct guards = {0}; /* by algorithm */
-    bool algorithm_tells = true;
-    for (uint32_t i = 0; i < groups->count; i++) {
-        names[i] = groups->groups[i].texts[GROUP_ALGORITHM];
-        struct distinct_text *first = distinct_entry(&guards, names[i], strlen(names[i]));
-        if (first->value == 0)
-            first->value = c->all[i].traits.guard + 1;
-        algorithm_tells &= first->value == c->all[i].traits.guard + 1;
+    const struct factors factors = factors_assign(groups, c, &(struct view){0}, arena);
+    for (const struct factor *one = factors.all; one < factors.all + factors.count; one++) {
+        for (uint32_t i = 0; i < groups->count; i++)
+            names[i] = factor_caption(one, one->of_group[i], arena);
+        if (one->is_setting && names_tell(c, names))
+            return names;
     }
-    distinct_free(&guards);
-    if (algorithm_tells)
+    for (uint32_t i = 0; i < groups->count; i++)
+        names[i] = groups->groups[i].texts[GROUP_ALGORITHM];
+    if (names_tell(c, names))
         return names;
     for (uint32_t i = 0; i < groups->count; i++)
         names[i] = caption_variant(arena, groups->groups[i].name);
-    const struct factors factors = factors_assign(groups, c, &(struct view){0}, arena);
     const struct curves grid = curves_of(&factors, groups, arena);
     for (unsigned i = 0; i < grid.count * grid.value_count; i++) {
         const uint32_t first = curves_group(&grid, i / grid.value_count, 0);

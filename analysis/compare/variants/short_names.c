@@ -93,6 +93,9 @@ const char *name_in_words(struct arena *arena, const char *name, const char *kno
         const bool is_known
             = section < key && strncmp(part, known, section) == 0 && part[section] == '.';
         const size_t skipped = is_known ? section + 1 : 0;
+        if (key > 0 && *words != '\0' && words[strspn(words, "0123456789")] == '\0')
+            words = arena_format(arena, "%s%s", words,
+                                 caption_plain_unit(arena, joined(arena, "", part, key - 1)));
         /* A single letter is a symbol, as in a variant that its user has called "f=1". */
         if (key > 2)
             words = caption_in_words(arena, joined(arena, "", part + skipped, key - 1 - skipped),
