@@ -424,6 +424,29 @@ static const struct move *way_back(const struct advice_table *t)
     return NULL;
 }
 
+static bool is_switch(const struct move *move)
+{
+    return move->is_switch;
+}
+
+/* Aim: a longer timeout only hides a symptom that it keeps in a standard failure. A switch that
+ * removes both takes its place, even a costly one such as an upgrade. It is no addition. */
+static bool replace_timeouts(struct search *s, struct row **best)
+{
+    const struct row *before = *best;
+    const uint64_t others = s->aim.others, hidden = rule_hidden_by(s->table, before);
+    if (hidden == 0)
+        return true;
+    s->aim.others |= hidden;
+    list_stages(s);
+    begin(s, *best);
+    add_successors(s, row_keeping(s->table, before, moves_that(before, is_not_longer)), is_switch);
+    const bool good = find_best(s, best);
+    s->aim.others = others;
+    list_stages(s);
+    return good && (*best == before || improve(s, best));
+}
+
 /* Aim: a margin is a larger value, and no reason for another switch. */
 static bool round_up(struct search *s, struct row **best)
 {
@@ -450,7 +473,7 @@ static bool try_pairs(struct search *s, struct row **best)
     add_dependent_pairs(s, back != NULL ? row_with(s->table, start, back) : start);
     if (!find_best(s, best) || (*best != start && !improve(s, best)) || !shorten_two(s, best))
         return false;
-    return *best == start || round_up(s, best);
+    return *best == start || (replace_timeouts(s, best) && round_up(s, best));
 }
 
 static bool try_one_more(struct search *s, struct row **best)
