@@ -40,6 +40,16 @@ echo '{system: kubernetes, duration: 100s, cluster: {nodes: 2}, faults: [{at: 60
 ends_with 0 tune s.yaml --json
 is ruling no_cure
 holds "json_array_length(j, '\$.cures') = 0"
+# Nor does it help beside harmless faults that recur, or if the isolation itself may recur.
+isolation='{at: 60s..70s, isolate: leader}'
+for faults in "$isolation, {every: 20s..30s, for: 10ms, pause: follower}" "$isolation, {every: 1h, for: 10ms, pause: follower}" \
+    '{every: 60s..70s, for: 1h, isolate: leader}'; do
+    ends_with 0 tune s.yaml --set "faults=[$faults]" --json
+    is ruling no_cure
+done
+# The later faults of a longer run do not count against a goal.
+ends_with 0 tune s.yaml --set 'faults=[{every: 30s..40s, for: 12s, isolate: leader}, {at: 95s, crash: follower}]' --json
+is ruling choose
 
 # `Remains` names a symptom that returns with more severe faults, even if a run has it only once.
 echo '{system: mongodb, mongodb: {electionTimeoutMillis: 2000, heartbeatIntervalMillis: 500}, cluster: {nodes: 3},

@@ -31,7 +31,6 @@ struct cell {
     uint64_t unled_runs;     /* in which every fault began before the first leader */
     uint64_t unexcused_runs; /* with clearly long outages, but no failover that had to be */
     bool lacks_store;        /* a run stays down because the store has lost its quorum */
-    bool only_completes;     /* the runs are longer than written, but have no further faults */
     uint64_t digest;      /* of the first runs: it differs if a change has had any effect on them */
     struct count *counts; /* by symptom */
     struct problems problems;

@@ -13,6 +13,7 @@ enum {
     COLUMN_LONGER,    /* the same with longer faults, latencies and losses */
     COLUMN_MEANWHILE, /* the same with a crash of the leader; see meanwhile.h */
     COLUMN_EXTENDED,  /* the same for longer, if a row's timeout needs that; else it has no runs */
+    COLUMN_COMPLETED, /* likewise, but no fault begins after the written end */
     COLUMN_CALM,      /* the same without faults */
     COLUMN_CRASH,     /* the first standard failure; the others follow */
 };

@@ -71,6 +71,8 @@ static void add_stages_of_question(struct search *s, enum depth depth)
             add_stage(s, column, depth == DEPTH_VERIFY ? DEPTH_SAMPLE : depth);
     if (needs_margin && depth >= DEPTH_SAMPLE && rule_worst_problem(t) != NULL)
         add_stage(s, COLUMN_EXTENDED, depth);
+    if (depth >= DEPTH_SAMPLE)
+        add_stage(s, COLUMN_COMPLETED, depth);
 }
 
 /* Each other column gets as many runs as the present settings needed there. */
