@@ -2,45 +2,80 @@
 #include "analysis/explain/advice/rows.h"
 #include "analysis/explain/advice/rule_parts.h"
 
-/* Only what the score compares counts. With `by_traces`, that is what rounds a value up. */
-static bool is_worse(const struct advice_table *t, const struct row *row, unsigned column,
-                     unsigned symptom, bool by_traces)
+/* Why a row loses against the choice, in the order in which score_is_better() asks. */
+enum objection {
+    OBJECTION_FORBIDDEN,
+    OBJECTION_PROBLEM,
+    OBJECTION_MARGIN,
+    OBJECTION_WARNING,
+    OBJECTION_SIDE_EFFECT,
+    OBJECTION_TRACE, /* what rounds a value up */
+    OBJECTION_NONE
+};
+
+static bool lacks_margin(const struct advice_table *t, const struct row *row, unsigned column,
+                         unsigned symptom)
 {
-    const bool is_margin = column >= COLUMN_LONGER && column <= COLUMN_EXTENDED;
-    const struct count own = rule_count(t, row, column, symptom);
-    const struct count chosen = rule_count(t, t->choice, column, symptom);
-    const uint64_t asked = rule_findings(t, STANDING_ASKED) & ~rule_set_aside(t);
-    bool is_asked = column == COLUMN_MEANWHILE && rule_counts_meanwhile(t, row, symptom);
-    EACH_FINDING (f, t) {
-        if (f->symptom != symptom || (column != COLUMN_CHECK && (asked & bit_of(t, f)) == 0))
-            continue;
-        is_asked = true;
-        if (f->column == column
-            && rule_grade(t, row, f, false) > rule_grade(t, t->choice, f, false))
+    const struct margin margin = rule_margin(t, row);
+    for (unsigned i = 0; i < margin.failure_count; i++)
+        if (margin.failures[i].column == column && margin.failures[i].symptom == symptom)
             return true;
-    }
-    if (by_traces) {
-        const bool is_measured = (column == COLUMN_WRITTEN || is_margin) && chosen.runs > 0;
-        const bool counts = is_asked || t->bench.symptoms.all[symptom].rank == RANK_ELECTIONS;
-        return is_measured && counts
-               && share_of(own.touched, own) > share_of(chosen.touched, chosen);
-    }
-    if (is_margin)
-        return is_asked && fails(t, row, column, symptom) && chosen.runs > 0 && chosen.failing == 0;
-    return rule_is_new(t, row, column, symptom) && !rule_is_new(t, t->choice, column, symptom);
+    return false;
 }
 
-/* A failed run says more than a warning, so COLUMN_CHECK comes last. */
+static bool has_more_traces(const struct advice_table *t, const struct row *row, unsigned column,
+                            unsigned symptom)
+{
+    const struct count own = rule_count(t, row, column, symptom);
+    const struct count chosen = rule_count(t, t->choice, column, symptom);
+    const bool is_measured = column >= COLUMN_WRITTEN && column <= COLUMN_EXTENDED;
+    return is_measured && chosen.runs > 0
+           && share_of(own.touched, own) > share_of(chosen.touched, chosen);
+}
+
+static enum objection objection_to(const struct advice_table *t, const struct row *row,
+                                   unsigned column, unsigned symptom)
+{
+    const enum rank rank = t->bench.symptoms.all[symptom].rank;
+    if (rule_is_new(t, row, column, symptom) && !rule_is_new(t, t->choice, column, symptom)) {
+        if (rule_is_forbidden(t, symptom))
+            return OBJECTION_FORBIDDEN;
+        return rank == RANK_DOWN ? OBJECTION_PROBLEM : OBJECTION_SIDE_EFFECT;
+    }
+    const uint64_t asked = rule_findings(t, STANDING_ASKED) & ~rule_set_aside(t);
+    bool counts = column == COLUMN_MEANWHILE && rule_counts_meanwhile(t, row, symptom);
+    EACH_FINDING (f, t) {
+        const bool is_asked = (asked & bit_of(t, f)) != 0;
+        if (f->symptom != symptom || (f->column != COLUMN_CHECK && !is_asked))
+            continue;
+        counts = true;
+        const unsigned trial = rule_only_postpones(t, row, f) ? COLUMN_COMPLETED : f->column;
+        if (trial == column && rule_grade(t, row, f, false) > rule_grade(t, t->choice, f, false))
+            return is_asked && column != COLUMN_CHECK ? OBJECTION_PROBLEM : OBJECTION_WARNING;
+    }
+    if (lacks_margin(t, row, column, symptom) && !lacks_margin(t, t->choice, column, symptom))
+        return OBJECTION_MARGIN;
+    counts |= rank == RANK_ELECTIONS;
+    return counts && has_more_traces(t, row, column, symptom) ? OBJECTION_TRACE : OBJECTION_NONE;
+}
+
+/* The first objection decides, and within it the worst symptom. */
 static struct rival judged(const struct advice_table *t, struct rival r)
 {
-    for (unsigned by_traces = 0; by_traces < 2; by_traces++)
-        for (unsigned k = 1; k <= t->column_count; k++) {
-            r.column = k % t->column_count;
-            for (r.symptom = 0; r.symptom < t->bench.symptoms.count; r.symptom++)
-                if (is_worse(t, r.row, r.column, r.symptom, by_traces))
-                    return r;
-        }
+    const struct symptom *symptoms = t->bench.symptoms.all;
+    enum objection decisive = OBJECTION_NONE;
     r.column = COLUMNS_MAX;
+    for (unsigned column = 0; column < t->column_count; column++)
+        for (unsigned symptom = 0; symptom < t->bench.symptoms.count; symptom++) {
+            const enum objection own = objection_to(t, r.row, column, symptom);
+            const bool is_worse
+                = own == decisive && symptoms[symptom].rank < symptoms[r.symptom].rank;
+            if (own == OBJECTION_NONE || (own >= decisive && !is_worse))
+                continue;
+            decisive = own;
+            r.column = column;
+            r.symptom = symptom;
+        }
     return r;
 }
 

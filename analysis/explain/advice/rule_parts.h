@@ -44,6 +44,9 @@ static inline double mean_of(const struct row *row, unsigned column, const char 
     return cell_mean(row_cell(row, column), &metric_infos[metric_find(metric, strlen(metric))]);
 }
 
+/* Whether a row is out if it adds the symptom. */
+bool rule_is_forbidden(const struct advice_table *table, unsigned symptom);
+
 /* Whether the symptom counts against the row if the leader crashes during the faults. */
 bool rule_counts_meanwhile(const struct advice_table *table, const struct row *row,
                            unsigned symptom);

@@ -39,7 +39,7 @@ static bool comes_with_failover(const struct advice_table *t, const struct row *
 }
 
 /* Aim: a fix brings no warning, breaks no goal, and costs no safety. */
-static bool is_forbidden(const struct advice_table *t, unsigned symptom)
+bool rule_is_forbidden(const struct advice_table *t, unsigned symptom)
 {
     const enum rank rank = t->bench.symptoms.all[symptom].rank;
     return rank == RANK_SAFETY || rank == RANK_GOAL
@@ -140,7 +140,7 @@ static void score_new(const struct advice_table *t, const struct row *row, enum 
             const enum rank rank = t->bench.symptoms.all[symptom].rank;
             const bool is_grave = is_serious(t, row, column, symptom);
             /* A row that fixes nothing may add nothing. */
-            score->is_out |= worst == RANK_COUNT || is_forbidden(t, symptom);
+            score->is_out |= worst == RANK_COUNT || rule_is_forbidden(t, symptom);
             /* Aim: do not trade one problem for another that is as bad. Of two fixes for safety,
              * the one that still recovers from a single failure wins. */
             const bool costs_recovery
