@@ -70,3 +70,16 @@ ends_with 0 why quorum-count --variant 'count 2' --json
 fix_is raft.quorum=majority,raft.pre_vote=true
 ends_with 0 review quorum-count --variant 'count 2'
 matches '^Then .*workload.guard=quorum'
+
+# A fix that works around a setting names it, and the trial that fails if it is only undone.
+echo '{system: mongodb, mongodb: {arbiters: 1}, duration: 3m, cluster: {nodes: 3, priorities: {n1: 1, n2: 0}},
+  workload: {interval: 250ms}}' >s.yaml
+ends_with 0 tune s.yaml
+matches '^Cause +priority 0 on n2$' '^Needed +with only equal priorities: lost writes'
+echo '{algorithm: raft, duration: 1m, cluster: {nodes: 3, overrides: {n3: {raft.election_timeout: 500ms..1s}}},
+  raft: {election_timeout: 3s..6s, heartbeat_interval: 100ms, pre_vote: true, check_quorum: true},
+  network: {latency: 1ms, links: [{between: [n3, n1], latency: 600ms}, {between: [n3, n2], latency: 600ms}]}}' >s.yaml
+ends_with 0 why s.yaml --json
+fix_is cluster.nodes=5
+is 'cures[0].needed[0].set' '["cluster.overrides={}"]'
+is 'cures[0].needed[0].trial' 'leader crash'

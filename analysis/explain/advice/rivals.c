@@ -94,7 +94,12 @@ unsigned rule_rivals(struct advice_table *t, struct rival rivals[RIVALS_MAX])
                 = judged(t, (struct rival){row_keeping(t, choice, ~(1u << i)), .move = move});
         if (shorter != NULL)
             rivals[count++]
-                = judged(t, (struct rival){row_with(t, choice, shorter), move, .shorter = shorter});
+                = judged(t, (struct rival){row_with(t, choice, shorter), move, .instead = shorter});
+    }
+    if (t->undone != NULL) {
+        rivals[count] = judged(
+            t, (struct rival){t->undone, choice->moves[0], .instead = t->undone->moves[0]});
+        count += rivals[count].column < COLUMNS_MAX;
     }
     return count;
 }

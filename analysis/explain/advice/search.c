@@ -529,3 +529,39 @@ bool search_one_more(struct advice_table *t, struct aim aim, struct allowance al
 {
     return search_with(try_one_more, &(struct search){t, aim, allowance, .failure = failure}, best);
 }
+
+/* ---- A setting that the choice leaves -------------------------------------------------------- */
+
+static bool undoes_setting(const struct row *row)
+{
+    for (unsigned i = 0; i < row->move_count; i++)
+        if (row->moves[i]->remedy.replaced.count > 0)
+            return true;
+    return false;
+}
+
+/* Aim: if the fix works around a setting, users learn of it, and why it is not simply undone. */
+bool search_undone(struct advice_table *t, struct failure *failure)
+{
+    const uint64_t asked = rule_findings(t, STANDING_ASKED);
+    if (asked == 0 || t->choice == t->present || undoes_setting(t->choice))
+        return true;
+    const struct finding *worst = &t->findings[__builtin_ctzll(asked)];
+    for (const struct move *m = t->moves; m < t->moves + t->move_count && t->undone == NULL; m++) {
+        if (!m->is_switch || m->remedy.replaced.count == 0 || budget_is_spent(t->bench.budget))
+            continue;
+        struct row *row = row_with(t, t->present, m);
+        bool removes = row != t->present;
+        for (enum depth depth = DEPTH_SCREEN; depth <= DEPTH_SAMPLE && removes; depth++) {
+            if (!table_fill(t, row, worst->column, depth, failure))
+                return false;
+            removes = rule_grade(t, row, worst, false) == GRADE_GONE;
+        }
+        t->undone = removes ? row : NULL;
+    }
+    for (unsigned column = 0; t->undone != NULL && column < t->column_count; column++)
+        if (row_has_depth(t->present, column, DEPTH_SCREEN)
+            && !table_fill(t, t->undone, column, DEPTH_SCREEN, failure))
+            return false;
+    return true;
+}

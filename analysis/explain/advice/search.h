@@ -28,4 +28,7 @@ bool search_steps(struct advice_table *table, struct aim aim, struct allowance a
 bool search_one_more(struct advice_table *table, struct aim aim, struct allowance allowance,
                      struct row **best, struct failure *failure);
 
+/* Sets table->undone, after the choice. */
+bool search_undone(struct advice_table *table, struct failure *failure);
+
 #endif

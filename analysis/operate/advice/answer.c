@@ -55,7 +55,10 @@ static struct fix_changes bugs_of(const struct advice_table *t)
 
 static const char *suspects_words(struct advice_table *t)
 {
-    const struct move present = {.remedy.changes = suspects_of(t->choice)};
+    const uint64_t asked = rule_findings(t, STANDING_ASKED);
+    const bool explains_all = t->undone != NULL && (asked & ~rule_judge(t, t->undone).fixed) == 0;
+    const struct row *row = explains_all ? t->undone : t->choice;
+    const struct move present = {.remedy.changes = suspects_of(row)};
     return move_name(t, &present);
 }
 
