@@ -38,6 +38,13 @@ ends_with 0 check logless.yaml
 omits 'without replication' 'guard: auto'
 ends_with 0,1 why logless.yaml
 says 'workload.guard=fencing' && omits 'guard: auto' 'no recovery'
+ends_with 0 run logless.yaml --runs 5 --db logless.db
+ends_with 0 compare logless.db
+says 'split brain' && omits 'guard: auto'
+# The writes that `fuzz` adds must be able to commit, or they could not show a split brain.
+echo '{algorithm: raft, cluster: {nodes: 3}, duration: 30s, raft: {replication: false}}' >idle.yaml
+ends_with 0 fuzz idle.yaml --runs 50
+ends_with 1 fuzz idle.yaml --runs 50 --set 'expect=[split_brain == 0]'
 
 # A zero that selects a derived timeout comes with its meaning.
 cat >renewal.yaml <<'END'
