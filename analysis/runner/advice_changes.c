@@ -379,5 +379,8 @@ const struct advice_change advice_changes[] = {
      "end of the run"},
     {"0.14.0", "why, tune",
      "for a replicated log that loses writes with `guard: fencing`, the advice found no fix"},
+    {"0.14.0", "fuzz, compare",
+     "for Raft with `replication: false`, `fuzz` added writes that could never commit, and so "
+     "found no split brain. `compare` recommended a quorum guard, which no write can pass"},
     {NULL, NULL, NULL},
 };
