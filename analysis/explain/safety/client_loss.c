@@ -205,7 +205,8 @@ bool client_loss_explain(const struct run_record *record, const struct write_los
     struct writer t = {record, loss, first, first, explained, &explained->chain, .shown = 0};
     for (uint64_t count = 1; count < loss->count; count += client_write_is_missing(t.last))
         t.last++;
-    *explained = (struct safety_explained){.problem = PROBLEM_LOST_WRITES};
+    *explained
+        = (struct safety_explained){.problem = PROBLEM_LOST_WRITES, .takeover_fault = NO_FAULT};
     if (!blame(&t, failure))
         return false;
     add_faults(&t);

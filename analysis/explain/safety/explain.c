@@ -19,7 +19,6 @@ struct search {
     struct failure *failure;
     struct safety_explained *explained;
     struct history history;
-    uint32_t takeover_fault; /* behind the election of the new leader, or NO_FAULT */
 };
 
 /* ---- Steps ----------------------------------------------------------------------------------- */
@@ -107,7 +106,7 @@ static bool add_leader(struct search *s, const struct leadership_row *leadership
     if (with_reason) {
         e.gave_up = NULL; /* that has its own step, at its own time */
         headline_settings(out, " ", &s->history, s->record, &e);
-        s->takeover_fault = e.fault;
+        s->explained->takeover_fault = e.fault;
     }
     chain_insert(&s->explained->chain, leadership->begin, false);
     const struct work_row *warm_up
@@ -196,7 +195,8 @@ static bool add_missed_message(struct search *s, node_id old, node_id next, stru
     struct delivery_error t = delivery_between(&past, old, next, time.min, to);
     if (!concerns(&t, old, to)) {
         t = delivery_between(&past, old, NODE_NONE, time.min, to);
-        if (!concerns(&t, old, to) || t.fault == NO_FAULT || t.fault != s->takeover_fault)
+        if (!concerns(&t, old, to) || t.fault == NO_FAULT
+            || t.fault != s->explained->takeover_fault)
             return true;
     }
     FILE *out = chain_begin_step(&s->explained->chain);
@@ -244,17 +244,22 @@ static bool add_fault_times(struct search *s, uint32_t fault, sim_ns until)
     return !shows_end || add_fault_end(s, fault);
 }
 
+static sim_ns last_step_time(const struct chain *chain)
+{
+    return chain->count == 0 ? 0 : chain->steps[chain->count - 1].at;
+}
+
 /* Tests the traced fault, and adds a step for each fault that is involved. */
 static bool add_faults(struct search *s, struct symptom symptom, uint32_t traced)
 {
     struct counterfactuals x = {.record = s->record};
-    const struct chain *chain = &s->explained->chain;
     const struct blame b = s->explained->blame = blame_find(&x, symptom, traced);
-    const sim_ns until = chain->count == 0 ? 0 : chain->steps[chain->count - 1].at;
-    const bool is_blamed = s->takeover_fault == b.fault || s->takeover_fault == b.second;
+    const sim_ns until = last_step_time(&s->explained->chain);
+    const uint32_t takeover = s->explained->takeover_fault;
+    const bool is_blamed = takeover == b.fault || takeover == b.second;
     return counterfactuals_close(&x, s->failure) && add_fault_times(s, b.fault, until)
            && add_fault_times(s, b.second, until)
-           && (is_blamed || add_fault_times(s, s->takeover_fault, until));
+           && (is_blamed || add_fault_times(s, takeover, until));
 }
 
 /* ---- Split brain ----------------------------------------------------------------------------- */
@@ -343,7 +348,8 @@ static bool add_overlap(struct search *s, const struct overlap_row *row)
            && add_missed_message(s, old->node, next->node,
                                  (struct sim_range){row->begin, row->end - 1}, &of_message)
            && add_faults(s, symptom,
-                         s->takeover_fault != NO_FAULT ? s->takeover_fault : of_message);
+                         s->explained->takeover_fault != NO_FAULT ? s->explained->takeover_fault
+                                                                  : of_message);
 }
 
 static bool add_stale_writes(struct search *s, const struct stale_write_row *row)
@@ -367,7 +373,7 @@ static bool add_stale_writes(struct search *s, const struct stale_write_row *row
     chain_insert(&s->explained->chain, row->end, false);
     const struct symptom symptom
         = {SYMPTOM_STALE_WRITES, row->begin, row->end, row->begin, s->record->scenario};
-    return add_faults(s, symptom, s->takeover_fault);
+    return add_faults(s, symptom, s->explained->takeover_fault);
 }
 
 /* ---- Lost writes ----------------------------------------------------------------------------- */
@@ -406,7 +412,7 @@ static bool add_lost_writes(struct search *s, const struct write_loss_row *row)
     if (!lost_writes_find(s->record, row, &lost, s->failure)
         || !add_leader(s, leadership_of(&s->record->result, row->leader, row->at), true))
         return false;
-    uint32_t traced = s->takeover_fault;
+    uint32_t traced = s->explained->takeover_fault;
     if (lost.node != NODE_NONE && !add_acknowledged(s, row, &lost, &traced))
         return false;
     step(s, row->at, row->leader, "The log of the leader {node} lacked acknowledged writes.");
@@ -438,10 +444,21 @@ bool safety_explain(const struct run_record *record, enum problem_kind problem,
                     struct safety_explained *explained, struct failure *failure)
 {
     const struct problems problems = problems_of(record, 0);
-    struct search s = {record, failure, explained, .takeover_fault = NO_FAULT};
+    struct search s = {record, failure, .explained = explained};
     sim_assert(problems_have(&problems, problem));
-    *explained = (struct safety_explained){.problem = problem};
+    *explained = (struct safety_explained){.problem = problem, .takeover_fault = NO_FAULT};
     const bool good = add_incident(&s, problem, problems.of[problem].at);
+    history_clear(&s.history);
+    return good;
+}
+
+bool safety_blame_second(const struct run_record *record, struct safety_explained *explained,
+                         uint32_t fault, struct failure *failure)
+{
+    struct search s = {record, failure, .explained = explained};
+    const bool has_step = fault == explained->blame.second || fault == explained->takeover_fault;
+    explained->blame.second = fault;
+    const bool good = has_step || add_fault_times(&s, fault, last_step_time(&explained->chain));
     history_clear(&s.history);
     return good;
 }
@@ -458,7 +475,7 @@ static bool add_stale_leader(struct search *s, const struct leadership_row *old,
     step(s, next->begin, old->node, "{node} had not stepped down.");
     if (!add_state_change(s, old->node, end, ended) && !add_state_change(s, next->node, end, ended))
         step(s, end, old->node, end < r->ended_at ? "The overlap ended." : "The run ended.");
-    return add_fault_times(s, s->takeover_fault, end);
+    return add_fault_times(s, s->explained->takeover_fault, end);
 }
 
 /* The first leader that won while an older one still worked without its role. */
@@ -474,7 +491,7 @@ static bool add_stale_work(struct search *s)
         if (!add_leader(s, leadership_of(r, p->node, p->begin), false)
             || !add_leader(s, next, true))
             return false;
-        return add_fault_times(s, s->takeover_fault, p->end);
+        return add_fault_times(s, s->explained->takeover_fault, p->end);
     }
     return true;
 }
@@ -484,8 +501,9 @@ bool safety_explain_stale_leader(const struct run_record *record, struct chain *
 {
     const struct leadership_row *all = record->result.leaderships, *old = NULL, *next = NULL;
     const uint32_t count = record->result.leadership_count;
-    struct safety_explained explained = {.problem = PROBLEM_SPLIT_BRAIN};
-    struct search s = {record, failure, &explained, .takeover_fault = NO_FAULT};
+    struct safety_explained explained
+        = {.problem = PROBLEM_SPLIT_BRAIN, .takeover_fault = NO_FAULT};
+    struct search s = {record, failure, .explained = &explained};
     sim_ns longest = 0;
     for (uint32_t i = 0; i < count; i++)
         for (uint32_t k = i + 1; k < count && all[k].begin < all[i].end; k++) {
