@@ -109,16 +109,24 @@ static const char *label_of(const struct plot_runs *runs, unsigned series)
     return has_system ? run->system : runs->labels[series];
 }
 
-/* The variants of compared files have the names of these, so their titles add nothing. */
+static const char *without_first(const char *label, const char *part, size_t length)
+{
+    const bool has_part
+        = strncmp(label, part, length) == 0 && strncmp(label + length, ", ", 2) == 0;
+    return has_part ? label + length + 2 : label;
+}
+
+/* The name of a compared file implies its title, and that of a system implies its algorithm. */
 static const char *label_in_picture(const struct plot_runs *runs, unsigned series)
 {
-    const char *label = label_of(runs, series), *title = runs->firsts[series]->scenario;
-    if (!runs_compare_files(runs))
-        return label;
-    const size_t length = groups_title_length(runs->groups, title);
-    const bool has_title
-        = strncmp(label, title, length) == 0 && strncmp(label + length, ", ", 2) == 0;
-    return has_title ? label + length + 2 : label;
+    const struct plot_run *run = runs->firsts[series];
+    const char *label = label_of(runs, series);
+    if (runs_compare_files(runs))
+        label
+            = without_first(label, run->scenario, groups_title_length(runs->groups, run->scenario));
+    if (strstr(label, "system=") != NULL)
+        label = without_first(label, run->algorithm, strlen(run->algorithm));
+    return label;
 }
 
 /* The name with its keys. *heading gets what the long names share, if they are long. */

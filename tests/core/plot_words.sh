@@ -28,6 +28,9 @@ inside plot.gp omits 'after\.yaml' 'Several scenarios'
 plots before.yaml --vary system=etcd,zookeeper,patroni --set 'faults=[{at: 20s, isolate: leader, for: 45s}]'
 inside plot.gp says '"ZooKeeper"' 'quorum for etcd and ZooKeeper; none for Patroni' 'The leader is'
 inside plot.gp omits zookeeper
+ends_with 0 plot runs.db --kind lanes -o plot.gp
+inside plot.gp says '"ZooKeeper"'
+inside plot.gp omits 'Fast leader election'
 
 # ---- The note on guards names only the setting that decides them ----
 plots before.yaml --set system=patroni --set 'faults=[{at: 20s, isolate: leader, for: 45s}]' \
