@@ -1,13 +1,6 @@
 /* Faults with `only`. A filter acts when a message is sent, as a cut or a hold does. */
-#include <string.h>
-
+#include "sim/base/names.h"
 #include "sim/network/holds.h"
-
-static bool same(const char *a, const char *b)
-{
-    const size_t length = strlen(a);
-    return strlen(b) == length && memcmp(a, b, length) == 0;
-}
 
 bool message_is_named(const struct algorithm *a, uint32_t kind, const char *name)
 {
@@ -15,9 +8,10 @@ bool message_is_named(const struct algorithm *a, uint32_t kind, const char *name
     const struct message_kind *m = &a->messages[kind];
     for (const struct message_alias *other = a->aliases; other != NULL && other->alias != NULL;
          other++)
-        if (same(other->alias, name) && same(other->name, m->name))
+        if (names_equal(other->alias, name) && names_equal(other->name, m->name))
             return true;
-    return same(name, m->name) || same(name, m->for_election ? "election" : "heartbeats");
+    return names_equal(name, m->name)
+           || names_equal(name, m->for_election ? "election" : "heartbeats");
 }
 
 bool filters_begin(struct world *w, const struct fault_instance *fault, enum fault_effect effect)

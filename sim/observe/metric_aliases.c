@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "sim/base/names.h"
 #include "sim/observe/metric_table.h"
 #include "sim/observe/metric_traits.h"
 
@@ -75,7 +76,7 @@ static const char *printed_alias(uint32_t metric)
 static const char *listed_label(const char *name)
 {
     for (size_t i = 0; i < sizeof labels / sizeof *labels; i++)
-        if (strcmp(labels[i].name, name) == 0)
+        if (names_equal(labels[i].name, name))
             return labels[i].label;
     return NULL;
 }
@@ -130,7 +131,7 @@ static size_t label_length(const struct metric_info *metric, const char *text, s
     if (!take_words(text, length, &at, label.first))
         return 0;
     const bool names_family = label.second == NULL && metric_statistic_name(metric) != NULL
-                              && strcmp(label.first, metric_stem(metric)) == 0;
+                              && names_equal(label.first, metric_stem(metric));
     if (names_family)
         return 0;
     if (label.second != NULL

@@ -1,5 +1,7 @@
 #include "sim/workload/leader_lease.h"
 
+#include "sim/base/names.h"
+
 struct leader_lease {
     bool is_needed;
     bool is_held;  /* at the last review */
@@ -7,21 +9,12 @@ struct leader_lease {
     sim_ns due_at; /* of the next review, if that is in the future */
 };
 
-/* The engine may not call strcmp(). */
-static bool is_named(const struct field *option, const char *name)
-{
-    size_t i = 0;
-    while (name[i] != '\0' && name[i] == option->name[i])
-        i++;
-    return name[i] == option->name[i];
-}
-
 static bool has_option(const struct scenario *s, node_id member)
 {
     const struct algorithm *a = s->algorithm;
     const char *config = s->configs == NULL ? s->config : s->configs[member];
     for (uint32_t i = 0; i < a->option_count; i++)
-        if (a->options[i].type == FIELD_BOOL && is_named(&a->options[i], "leader_lease"))
+        if (a->options[i].type == FIELD_BOOL && names_equal(a->options[i].name, "leader_lease"))
             return *(const bool *) (config + a->options[i].offset);
     return false;
 }

@@ -1,0 +1,14 @@
+/* Compares names without strcmp(), which the engine may not call; see tests/tidy/objects.sh. */
+#ifndef CONCLAVE_SIM_BASE_NAMES_H
+#define CONCLAVE_SIM_BASE_NAMES_H
+
+#include <stdbool.h>
+#include <string.h>
+
+static inline bool names_equal(const char *a, const char *b)
+{
+    const size_t length = strlen(a);
+    return strlen(b) == length && memcmp(a, b, length) == 0;
+}
+
+#endif
