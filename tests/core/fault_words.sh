@@ -15,7 +15,7 @@ done
 faults '{at: 1s, for: 1s, partition: [[n1], [n3]]}, {at: 3s, for: 1s, partition: {bridge: n2}},' \
     '{at: 5s, for: 1s, rolling_restart: [n3]}, {at: 7s, for: 1s, loss: 10%, between: [highest, lowest]}'
 ends_with 0,1 run s.yaml --all
-says '3 groups: n1 | n3 | n2' 'only n2 reaches both' 'n3 restarts for 1 s' '10 % of all messages between n3 and n1 are lost'
+says '3 groups: n1 | n3 | n2' 'joined only by n2' 'n3 restarts for 1 s' '10 % of all messages between n3 and n1 are lost'
 
 # ---- "That node" comes after the action that selects it ----
 faults '{when: any leads, for: 1300ms, pause: it}'

@@ -87,9 +87,9 @@ static const char *groups_text(const struct model *m, const struct groups *g, co
         return listed_groups(m, g, length);
     case GROUPS_BRIDGE:
         if (m->is_in_run)
-            return TEXT(m, "%s | %s; only %s reaches both", model_selector(m, &g->listed[0], NULL),
+            return TEXT(m, "%s | %s, joined only by %s", model_selector(m, &g->listed[0], NULL),
                         model_selector(m, &g->listed[1], NULL), of);
-        return TEXT(m, "2 random halves%s; only %s reaches both", length, of);
+        return TEXT(m, "2 random halves%s, joined only by %s", length, of);
     case GROUPS_RING:
         return TEXT(m, "a ring%s: each member reaches only its two neighbours", length);
     case GROUPS_HALVES:
