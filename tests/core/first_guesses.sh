@@ -9,8 +9,8 @@ refuses '--set algorithm=' run s.yaml --algorithm bully
 refuses '--set cluster.nodes=7' run s.yaml --nodes 7
 refuses '--set duration=30s' run s.yaml --duration 30s
 refuses 'or --vary cluster.nodes=' sweep s.yaml --vary nodes=3,5
-refuses '`downtime` has the statistics' run s.yaml --metric outage
-refuses '`downtime.p99`' run s.yaml --metric outage.p99
+ends_with 0 run s.yaml --metric outage && says downtime.p50 downtime.p99
+ends_with 0 run s.yaml --metric outage.p99 && says downtime.p99 && omits downtime.p50
 refuses '--vary algorithm=' compare s.yaml --algorithms raft,bully
 refuses 'expect: [failover_time' run s.yaml --set 'expect={max_failover: 2s}'
 refuses 'expect: [failover_time' run s.yaml --set 'expect=[{max_failover: 2s}]'

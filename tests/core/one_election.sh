@@ -51,8 +51,8 @@ holds "j ->> '\$[0].metric' = 'downtime.mean' AND j ->> '\$[#-3].metric' = 'elec
 ends_with 0 plot sizes.db --csv sizes.csv
 [ "$(csv_metrics sizes.csv)" = "messages_per_second ${costs[*]}" ] || fail "the CSV has $(csv_metrics sizes.csv)"
 draws sizes.db --x cluster.nodes
-says 'Election messages' 'Convergence rounds' 'Convergence time' "$n_log_n"
-omits 'owntime' 'Unequal timeouts'
+says 'Election messages' 'Convergence rounds' 'A round takes 1 ms' "$n_log_n"
+omits 'Convergence time' 'owntime' 'Unequal timeouts'
 draws sizes.db --kind messages
 says 'Election messages' "$n_log_n"
 if installed gnuplot; then

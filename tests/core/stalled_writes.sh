@@ -33,7 +33,7 @@ steps() {
 }
 steps stop 25s >reboot.yaml
 ends_with 0 why reboot.yaml --no-advice
-says 'also needed a second fault' 'step 3: stop'
+says 'also needed a second fault' 'step 3: n3 shuts down'
 
 # Autopilot has removed the first follower, so the quorum is lost for good.
 steps crash 45s >down.yaml
