@@ -248,6 +248,20 @@ static void put_drift(FILE *out, const char *before, const struct history *h,
     fputs(").", out);
 }
 
+/* A node that stepped down before the election can have won another one since. */
+static void put_other_leader(FILE *out, const struct run_record *record,
+                             const struct election_row *row, node_id node, sim_ns at)
+{
+    const struct run_result *r = &record->result;
+    const char *text = "{node} stayed leader, too.";
+    for (uint32_t i = 0; i < r->leadership_count && r->leaderships[i].begin <= at; i++)
+        if (r->leaderships[i].node == node && r->leaderships[i].begin >= row->started)
+            text = "Meanwhile, {node} had become leader, too.";
+    if (work_period_at(r, node, WORK_WIND_DOWN, at) != NULL)
+        text = "{node} had given up its role, but still worked (`workload.wind_down`).";
+    own_words_put(out, record->scenario, node, text);
+}
+
 void headline_split_brain(FILE *out, const char *before, const struct run_record *record,
                           const struct election_row *row)
 {
@@ -261,11 +275,7 @@ void headline_split_brain(FILE *out, const char *before, const struct run_record
             continue;
         is_split = true;
         fputs(before, out);
-        const node_id old = o->older == row->winner ? o->newer : o->older;
-        own_words_put(out, record->scenario, old,
-                      work_period_at(&record->result, old, WORK_WIND_DOWN, o->begin) != NULL
-                          ? "{node} had given up its role, but still worked (`workload.wind_down`)."
-                          : "{node} stayed leader, too.");
+        put_other_leader(out, record, row, o->older == row->winner ? o->newer : o->older, o->begin);
         fprintf(out, " This split brain lasted until %s.",
                 o->open ? "the run ended" : phrase_instant(o->end).text);
     }
