@@ -57,6 +57,7 @@ struct adviser {
     node_id slow_member;
     struct fault_groups faults;
     uint8_t blamed[FINDINGS_MAX]; /* by finding: the fault groups without which it mostly goes */
+    bool outlasts_repair; /* a problem in question stays without the defects that it is blamed on */
     struct figures rows[SHOWN_ROWS_MAX]; /* the present one is the first */
     unsigned row_count;
     struct row *nearest; /* to --ride-out, if the choice fails that; or NULL. It is shown, too. */

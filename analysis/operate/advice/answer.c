@@ -62,6 +62,38 @@ static const char *suspects_words(struct advice_table *t)
     return move_name(t, &present);
 }
 
+/* The groups behind the failed goals, or else behind the worst problem. `why` begins there, too. */
+static uint8_t main_cause(const struct adviser *a)
+{
+    const struct advice_table *t = &a->table;
+    const uint64_t shown = findings_distinct(t);
+    uint8_t of_goals = 0, of_worst = 0;
+    for (unsigned i = 0; i < t->finding_count; i++) {
+        const uint8_t blamed = (shown & FINDING_BIT(i)) != 0 ? a->blamed[i] : 0;
+        of_goals |= symptom_of(t, &t->findings[i])->goal != NULL ? blamed : 0;
+        of_worst = of_worst != 0 ? of_worst : blamed;
+    }
+    return of_goals != 0 ? of_goals : of_worst;
+}
+
+/* A fault that only another problem needs stands beside that problem. */
+static void add_blamed_faults(struct advice_lines *lines, struct adviser *a)
+{
+    struct advice_table *t = &a->table;
+    uint8_t named = main_cause(a);
+    advice_add_line(lines, "Cause", faults_words(a, named, true));
+    for (unsigned i = 0; i < t->finding_count; i++) {
+        const struct finding *f = &t->findings[i];
+        if (f->standing != STANDING_ASKED || (a->blamed[i] & ~named) == 0)
+            continue;
+        advice_add_line(lines, "Cause",
+                        arena_format(&t->arena, "only for %s: %s",
+                                     finding_words(t, f->column, f->symptom),
+                                     faults_words(a, a->blamed[i] & ~named, true)));
+        named |= a->blamed[i];
+    }
+}
+
 static void add_causes(struct advice_lines *lines, struct adviser *a)
 {
     struct advice_table *t = &a->table;
@@ -72,7 +104,7 @@ static void add_causes(struct advice_lines *lines, struct adviser *a)
     const struct move bugs = {.remedy.changes = bugs_of(t)};
     if (blamed != 0) {
         advice_add_line(lines, "Cause", move_name(t, &bugs));
-        advice_add_line(lines, "Cause", faults_words(a, blamed, true));
+        add_blamed_faults(lines, a);
     }
     /* A watchdog ends leaderships by itself, like a fault. */
     if (blamed == 0 || fix_changes_value(&t->choice->changes, "workload.watchdog") != NULL)
@@ -89,7 +121,10 @@ static void add_causes(struct advice_lines *lines, struct adviser *a)
     struct builder b;
     if (defects == 0)
         return;
-    faults_write_repairs(builder_open(&b, &t->arena), &a->faults, defects, a->scenario);
+    FILE *out = builder_open(&b, &t->arena);
+    faults_write_repairs(out, &a->faults, defects, a->scenario);
+    if (a->outlasts_repair)
+        fputs("; that alone does not remove the problem", out);
     advice_add_line(lines, "Repair", builder_close(&b));
 }
 

@@ -68,6 +68,22 @@ static bool try_without(struct omissions *x, const struct finding *f, uint8_t bi
     return true;
 }
 
+/* Leaves the groups that the problem needs as a whole. */
+static bool drop_harmless(struct omissions *x, const struct finding *f, uint8_t *groups)
+{
+    for (unsigned i = 0; i < FAULT_GROUPS_MAX; i++) {
+        const uint8_t others = *groups & (uint8_t) ~(1u << i);
+        struct removal removal = {0};
+        if (others == *groups || others == 0)
+            continue;
+        if (!try_without(x, f, others, &removal))
+            return false;
+        if (needed_faults(&removal, 1) != 0)
+            *groups = others;
+    }
+    return true;
+}
+
 /* Either the problem needs each of some groups, or each group causes a part of it. */
 static bool blame(struct omissions *x, const struct finding *f, uint8_t *blamed)
 {
@@ -80,10 +96,28 @@ static bool blame(struct omissions *x, const struct finding *f, uint8_t *blamed)
         if ((x->groups >> i & 1) != 0 && !try_without(x, f, (uint8_t) (1u << i), &each[i]))
             return false;
     *blamed = (uint8_t) needed_faults(each, FAULT_GROUPS_MAX);
-    if (*blamed == 0)
+    if (*blamed == 0) {
         *blamed = x->groups;
+        if (!drop_harmless(x, f, blamed))
+            return false;
+    }
     if (__builtin_popcount(*blamed) > BLAMED_MAX)
         *blamed = 0;
+    return true;
+}
+
+/* The defects can be only a part of the cause, so that their repair is not enough. */
+static bool try_repair(struct omissions *x, const struct finding *f, uint8_t blamed)
+{
+    struct adviser *a = x->adviser;
+    const uint8_t defects = faults_defects(&a->faults, a->scenario) & x->groups;
+    const bool is_partial = (blamed & defects) != 0 && (blamed & ~defects) != 0;
+    struct removal repair = {0};
+    if (f->standing != STANDING_ASKED || !is_partial)
+        return true;
+    if (!try_without(x, f, defects, &repair))
+        return false;
+    a->outlasts_repair |= repair.is_tested && needed_faults(&repair, 1) == 0;
     return true;
 }
 
@@ -106,7 +140,7 @@ static bool blame_column(struct adviser *a, unsigned column, uint8_t groups, boo
         const bool has_runs = f->symptom != SYMPTOM_TOO_BUSY;
         const bool matters = f->standing != STANDING_NORMAL || column == COLUMN_WRITTEN;
         if (f->column == column && matters && has_runs && can_wait(t, i) == late)
-            good = blame(&x, f, &a->blamed[i]);
+            good = blame(&x, f, &a->blamed[i]) && try_repair(&x, f, a->blamed[i]);
     }
     for (unsigned fresh = 0; fresh < 2; fresh++)
         for (unsigned bits = 0; bits < 1u << FAULT_GROUPS_MAX; bits++)
