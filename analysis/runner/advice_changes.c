@@ -382,5 +382,11 @@ const struct advice_change advice_changes[] = {
     {"0.14.0", "fuzz, compare",
      "for Raft with `replication: false`, `fuzz` added writes that could never commit, and so "
      "found no split brain. `compare` recommended a quorum guard, which no write can pass"},
+    {"0.14.0", "tune, review",
+     "the cause could include a harmless fault, or one that only a rarer problem needs. A repair "
+     "that removes only a part of the cause did not say so"},
+    {"0.14.0", "run",
+     "for a failed expectation about outages or elections, it could omit a fault that the failure "
+     "needs"},
     {NULL, NULL, NULL},
 };
