@@ -47,6 +47,11 @@ for faults in "$isolation, {every: 20s..30s, for: 10ms, pause: follower}" "$isol
     ends_with 0 tune s.yaml --set "faults=[$faults]" --json
     is ruling no_cure
 done
+# Nor does it help if the isolation recurs often, and lasts beyond the end of the run or until the next one.
+for fault in '{every: 20s, for: 1h, isolate: leader}' '{every: 5s, for: 10s, isolate: leader}'; do
+    ends_with 0 tune s.yaml --set "faults=[$fault]" --set 'expect=[leader_changes == 0]' --json
+    is ruling no_cure
+done
 # The later faults of a longer run do not count against a goal.
 ends_with 0 tune s.yaml --set 'faults=[{every: 30s..40s, for: 12s, isolate: leader}, {at: 95s, crash: follower}]' --json
 is ruling choose
