@@ -62,6 +62,12 @@ echo '{system: mongodb, mongodb: {electionTimeoutMillis: 2000, heartbeatInterval
 ends_with 0 why s.yaml
 matches '^Remains .*election with faults 1.5 times as severe'
 
+# It also names a limit on outages that the fix meets only with the faults as written.
+echo '{system: consul, consul: {raft_multiplier: 1}, cluster: {nodes: 3}, duration: 2m, expect: [downtime.max < 5s],
+  faults: [{at: 20s, for: 50s, crash: follower}, {at: 30s, for: 25s, latency: 400ms..700ms}]}' >s.yaml
+ends_with 0 tune s.yaml --vary consul.raft_multiplier=1..3
+matches '^Remains +downtime.max < 5s fails with faults 1.5 times as severe, in'
+
 # The present settings have the split brain of an isolated leader as often, so it is no cost.
 echo '{algorithm: raft, duration: 5m, cluster: {nodes: 3}, workload: {interval: 100ms, acknowledged_by: resource},
   raft: {election_timeout: 30s..32s, heartbeat_interval: 10s, check_quorum: true, follower_lease: false},
