@@ -68,6 +68,12 @@ echo '{system: consul, consul: {raft_multiplier: 1}, cluster: {nodes: 3}, durati
 ends_with 0 tune s.yaml --vary consul.raft_multiplier=1..3
 matches '^Remains +downtime.max < 5s fails with faults 1.5 times as severe, in'
 
+# Without a fix, a goal is said to fail, and a value at the end of its range has untried ones above it.
+echo '{system: keepalived, cluster: {nodes: 3}, duration: 150s, workload: {interval: 200ms},
+  faults: [{at: 15s, for: 2s, pause: follower}, {at: 30s, for: 60s, loss: 35%}], expect: [split_brain == 0]}' >s.yaml
+ends_with 0 why s.yaml
+matches '^No fix .* meets split_brain == 0 without' '^Remains +split_brain == 0 fails, if' 'down_timer_adverts above 10'
+
 # The present settings have the split brain of an isolated leader as often, so it is no cost.
 echo '{algorithm: raft, duration: 5m, cluster: {nodes: 3}, workload: {interval: 100ms, acknowledged_by: resource},
   raft: {election_timeout: 30s..32s, heartbeat_interval: 10s, check_quorum: true, follower_lease: false},
