@@ -336,7 +336,9 @@ static const struct json_key {
     {NULL, "cures[].removes[]", "problem that the fix reduces by half or more"},
     {NULL, "cures[].remains[]", "problem that remains with the fix"},
     {NULL, "cures[].tried", "false: the budget ended before its runs with new seeds"},
-    {NULL, "cures[].needed[].set[]", "the chosen fix without a change, or with a shorter value"},
+    {NULL, "cures[].needed[].set[]",
+     "the chosen fix without a change, or with a shorter value; or only a setting undone that the "
+     "fix works around"},
     {NULL, "cures[].needed[].trial", "the trial that fails with that; or null"},
     {NULL, "cures[].needed[].text", "the same in words"},
     {NULL, "cures[].cost", "drawbacks of the fix, as text"},
@@ -474,7 +476,9 @@ static const struct json_key {
     {NULL, "cures[].removes[]", "problem that the fix reduces by half or more"},
     {NULL, "cures[].remains[]", "problem that remains with the fix"},
     {NULL, "cures[].tried", "false: the budget ended before its runs with new seeds"},
-    {NULL, "cures[].needed[].set[]", "the chosen fix without a change, or with a shorter value"},
+    {NULL, "cures[].needed[].set[]",
+     "the chosen fix without a change, or with a shorter value; or only a setting undone that the "
+     "fix works around"},
     {NULL, "cures[].needed[].trial", "the trial that fails with that; or null"},
     {NULL, "cures[].needed[].text", "the same in words"},
     {NULL, "cures[].cost", "drawbacks of the fix, as text"},
@@ -706,7 +710,8 @@ static const struct json_key {
     {NULL, "failures[].cures[].remains[]", "problem that remains with the fix"},
     {NULL, "failures[].cures[].tried", "false: the budget ended before its runs with new seeds"},
     {NULL, "failures[].cures[].needed[].set[]",
-     "the chosen fix without a change, or with a shorter value"},
+     "the chosen fix without a change, or with a shorter value; or only a setting undone that the "
+     "fix works around"},
     {NULL, "failures[].cures[].needed[].trial", "the trial that fails with that; or null"},
     {NULL, "failures[].cures[].needed[].text", "the same in words"},
     {NULL, "failures[].cures[].cost", "drawbacks of the fix, as text"},
