@@ -6,7 +6,7 @@
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
 #include "analysis/cli/command.h"
-#include "analysis/compare/objectives/merged.h"
+#include "analysis/verdict/merged.h"
 
 static enum exit_status run(struct cli *cli)
 {

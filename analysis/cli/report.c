@@ -3,9 +3,9 @@
 
 #include "analysis/base/output.h"
 #include "analysis/cli/requests.h"
-#include "analysis/compare/judge/test_cases.h"
 #include "analysis/playground/web_page.h"
 #include "analysis/report/report.h"
+#include "analysis/verdict/test_cases.h"
 
 static const struct cli_option option_playground
     = {"--playground", VALUE_FLAG, FILE_NONE, NULL,

@@ -4,8 +4,8 @@
 #define CONCLAVE_CLI_REQUESTS_H
 
 #include "analysis/cli/command.h"
-#include "analysis/compare/variants/view.h"
 #include "analysis/runner/pool.h"
+#include "analysis/variants/view.h"
 
 struct text_list cli_list(const struct cli *cli, const struct cli_option *option);
 /* NULL: the option is not given. */

@@ -4,10 +4,10 @@
 
 #include "analysis/base/output.h"
 #include "analysis/cli/requests.h"
-#include "analysis/compare/figures/table.h"
 #include "analysis/run/run.h"
 #include "analysis/run/suite.h"
 #include "analysis/run/suite_files.h"
+#include "analysis/variants/table.h"
 #include "scenarios/language/text/limits.h"
 
 static enum exit_status run_suite(const struct cli *cli, struct run_request request,

@@ -4,7 +4,7 @@
 
 #include "analysis/base/status.h"
 #include "analysis/base/text_list.h"
-#include "analysis/compare/figures/table_write.h"
+#include "analysis/compare/layout/table_write.h"
 
 struct compare_request {
     const char *db;

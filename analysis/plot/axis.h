@@ -2,10 +2,10 @@
 #ifndef CONCLAVE_PLOT_AXIS_H
 #define CONCLAVE_PLOT_AXIS_H
 
-#include "analysis/compare/variants/setting_values.h"
 #include "analysis/plot/chart.h"
 #include "analysis/plot/runs.h"
 #include "analysis/plot/scale.h"
+#include "analysis/variants/setting_values.h"
 
 #define AXIS_VALUES_MAX 200u
 

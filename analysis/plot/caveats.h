@@ -3,9 +3,9 @@
 #ifndef CONCLAVE_PLOT_CAVEATS_H
 #define CONCLAVE_PLOT_CAVEATS_H
 
-#include "analysis/compare/figures/table.h"
 #include "analysis/plot/chart.h"
 #include "analysis/plot/runs.h"
+#include "analysis/variants/table.h"
 
 struct caveats {                                             /* of a point, a cell or a series */
     unsigned runs, untested, never_led, ended_early, storms; /* numbers of runs */

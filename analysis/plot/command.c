@@ -5,10 +5,10 @@
 #include "analysis/base/array.h"
 #include "analysis/base/output.h"
 #include "analysis/base/phrase.h"
-#include "analysis/compare/variants/captions.h"
-#include "analysis/compare/variants/groups.h"
 #include "analysis/store/query.h"
 #include "analysis/store/sweep_plan.h"
+#include "analysis/variants/captions.h"
+#include "analysis/variants/groups.h"
 
 /* Resolves the names of --variant. A legend leaves out the settings that are on an axis, so its
  * names are only parts of the variants' names: `raft` for `algorithm=raft, cluster.nodes=3`. */

@@ -4,10 +4,10 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
-#include "analysis/compare/variants/captions.h"
-#include "analysis/compare/variants/guards.h"
-#include "analysis/compare/verdict.h"
+#include "analysis/compare/answer/verdict.h"
 #include "analysis/store/stored_scenario.h"
+#include "analysis/variants/captions.h"
+#include "analysis/variants/guards.h"
 
 #define NAMED_MAX 5u /* more designs get only the range of their timeouts */
 

@@ -3,10 +3,10 @@
 #include <string.h>
 #include <strings.h>
 
-#include "analysis/compare/variants/captions.h"
-#include "analysis/compare/variants/short_names.h"
 #include "analysis/plot/caveats.h"
 #include "analysis/plot/sheet.h"
+#include "analysis/variants/captions.h"
+#include "analysis/variants/short_names.h"
 #include "scenarios/language/diagnostic.h"
 
 #define SUGGESTIONS_MAX 64u

@@ -3,9 +3,9 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/compare/figures/table.h"
-#include "analysis/compare/variants/captions.h"
 #include "analysis/store/read/figures.h"
+#include "analysis/variants/captions.h"
+#include "analysis/variants/table.h"
 
 #define MIXED_SHARE 0.1 /* fewer failovers of another kind hardly move a median */
 

@@ -7,10 +7,10 @@
 #include <stdint.h>
 
 #include "analysis/base/phrase.h"
-#include "analysis/compare/objectives/objectives.h"
-#include "analysis/compare/variants/factors.h"
 #include "analysis/problems/untested.h"
 #include "analysis/store/query.h"
+#include "analysis/variants/factors.h"
+#include "analysis/verdict/objectives.h"
 #include "scenarios/language/text/arena.h"
 
 struct plot_parameter {

@@ -3,8 +3,8 @@
 #define CONCLAVE_PLOT_SCALE_H
 
 #include "analysis/base/phrase.h"
-#include "analysis/compare/variants/captions.h"
 #include "analysis/plot/chart.h"
+#include "analysis/variants/captions.h"
 
 /* Values that are all positive and span more than this factor get a logarithmic axis. */
 #define SCALE_LOG_SPAN 30

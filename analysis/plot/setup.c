@@ -5,13 +5,13 @@
 #include <string.h>
 
 #include "analysis/compare/regression/regression.h"
-#include "analysis/compare/variants/captions.h"
-#include "analysis/compare/variants/conditions.h"
-#include "analysis/compare/variants/short_names.h"
 #include "analysis/plot/axis.h"
 #include "analysis/plot/legend.h"
 #include "analysis/runner/model/model.h"
 #include "analysis/store/stored_scenario.h"
+#include "analysis/variants/captions.h"
+#include "analysis/variants/conditions.h"
+#include "analysis/variants/short_names.h"
 #include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/yaml.h"
 

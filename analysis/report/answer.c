@@ -4,7 +4,7 @@
 
 #include "analysis/base/json.h"
 #include "analysis/base/phrase.h"
-#include "analysis/compare/verdict.h"
+#include "analysis/compare/answer/verdict.h"
 #include "analysis/problems/problem_checks.h"
 #include "analysis/report/report.h"
 #include "analysis/runner/load_stored.h"

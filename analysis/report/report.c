@@ -6,11 +6,11 @@
 
 #include "analysis/base/json.h"
 #include "analysis/base/shell.h"
-#include "analysis/compare/variants/contenders.h"
 #include "analysis/plot/colours.h"
 #include "analysis/record/origins.h"
 #include "analysis/store/read/events.h"
 #include "analysis/store/read/kept_values.h"
+#include "analysis/variants/contenders.h"
 #include "sim/assert.h"
 
 extern const char page_css[], page_js[]; /* page.css and page.js, by the build */

@@ -9,7 +9,7 @@
 #include "analysis/base/builder.h"
 #include "analysis/base/failure.h"
 #include "analysis/base/grid.h"
-#include "analysis/compare/figures/election_causes.h"
+#include "analysis/compare/layout/election_causes.h"
 #include "analysis/compare/layout/overview.h"
 #include "analysis/plot/source.h"
 #include "analysis/problems/problem_table.h"

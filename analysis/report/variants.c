@@ -3,12 +3,12 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/compare/judge/checks.h"
-#include "analysis/compare/leaders.h"
+#include "analysis/compare/answer/leaders.h"
 #include "analysis/compare/winner/flaws.h"
 #include "analysis/record/labels.h"
 #include "analysis/report/report.h"
 #include "analysis/statistics/estimate.h"
+#include "analysis/verdict/checks.h"
 
 /* The figures by which the report compares variants. */
 enum column_part { PART_DOWNTIME, PART_ELECTIONS, PART_PROBLEMS }; /* a table each */

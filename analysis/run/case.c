@@ -4,10 +4,10 @@
 
 #include "analysis/base/array.h"
 #include "analysis/base/builder.h"
-#include "analysis/compare/judge/test_cases.h"
 #include "analysis/run/screen.h"
 #include "analysis/runner/repeat.h"
 #include "analysis/runner/summary/summary.h"
+#include "analysis/verdict/test_cases.h"
 
 static const char *repeat_all(const struct run_sums *sums, const struct suite_case *c)
 {

@@ -7,9 +7,9 @@
 #include "analysis/base/array.h"
 #include "analysis/base/grid.h"
 #include "analysis/base/text.h"
-#include "analysis/compare/variants/study.h"
 #include "analysis/problems/untested.h"
 #include "analysis/store/read/figures.h"
+#include "analysis/variants/study.h"
 #include "sim/observe/metric_aliases.h"
 #include "sim/observe/metric_traits.h"
 

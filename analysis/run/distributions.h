@@ -4,8 +4,8 @@
 #define CONCLAVE_RUN_DISTRIBUTIONS_H
 
 #include "analysis/base/json.h"
-#include "analysis/compare/figures/table.h"
 #include "analysis/run/run.h"
+#include "analysis/variants/table.h"
 
 struct distributions { /* all zero: there are none, and the functions do nothing */
     struct arena *arena;

@@ -8,9 +8,9 @@
 #ifndef CONCLAVE_RUN_FAILED_GOAL_H
 #define CONCLAVE_RUN_FAILED_GOAL_H
 
-#include "analysis/compare/judge/checks.h"
-#include "analysis/compare/objectives/objectives.h"
 #include "analysis/runner/pool.h"
+#include "analysis/verdict/checks.h"
+#include "analysis/verdict/objectives.h"
 
 #define FAILED_GOALS_EXPLAINED 8u /* of one scenario or sweep; more get no cause */
 

@@ -7,9 +7,9 @@
 #include "analysis/base/builder.h"
 #include "analysis/base/grid.h"
 #include "analysis/base/text.h"
-#include "analysis/compare/variants/study.h"
 #include "analysis/run/events.h"
 #include "analysis/runner/next.h"
+#include "analysis/variants/study.h"
 #include "scenarios/language/text/ascii.h"
 #include "sim/observe/metric_aliases.h"
 

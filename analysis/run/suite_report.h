@@ -6,12 +6,12 @@
 #include <stdint.h>
 #include <stdio.h>
 
-#include "analysis/compare/objectives/objectives.h"
 #include "analysis/problems/problem_table.h"
 #include "analysis/run/caveats.h"
 #include "analysis/run/distributions.h"
 #include "analysis/run/failed_goal.h"
 #include "analysis/run/verdict.h"
+#include "analysis/verdict/objectives.h"
 #include "scenarios/language/text/arena.h"
 
 struct check_diagnostics;

@@ -29,6 +29,8 @@ layers=(
     'problems'
     'store plugin'
     'runner'
+    'variants'
+    'verdict'
     'compare'
     'explain'
     'run'

@@ -4,11 +4,11 @@
 #include <string.h>
 
 #include "analysis/base/latex_text.h"
+#include "analysis/compare/answer/leaders.h"
 #include "analysis/compare/layout/latex_sheet.h"
 #include "analysis/compare/layout/overview.h"
-#include "analysis/compare/leaders.h"
-#include "analysis/compare/variants/captions.h"
 #include "analysis/compare/winner/flaws.h"
+#include "analysis/variants/captions.h"
 
 /* What a superscript can say about a value. The first one is a star; the others get letters. */
 enum mark {

@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_COMPARE_LATEX_H
 #define CONCLAVE_COMPARE_LATEX_H
 
-#include "analysis/compare/verdict.h"
+#include "analysis/compare/answer/verdict.h"
 
 struct latex_request {
     const struct verdict *verdict;

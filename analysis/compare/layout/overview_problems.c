@@ -3,8 +3,8 @@
 #include <math.h>
 #include <string.h>
 
+#include "analysis/compare/answer/marks.h"
 #include "analysis/compare/layout/overview_columns.h"
-#include "analysis/compare/marks.h"
 #include "analysis/compare/winner/flaws.h"
 #include "analysis/record/labels.h"
 

@@ -5,8 +5,8 @@
 #include "analysis/base/check_list.h"
 #include "analysis/base/output.h"
 #include "analysis/base/text.h"
-#include "analysis/compare/judge/test_cases.h"
 #include "analysis/store/sweep_plan.h"
+#include "analysis/verdict/test_cases.h"
 
 static bool is_same_file(const char *a, const char *b)
 {

@@ -5,12 +5,12 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
-#include "analysis/compare/figures/table.h"
-#include "analysis/compare/objectives/objectives.h"
-#include "analysis/compare/variants/gaps.h"
 #include "analysis/compare/winner/flaws.h"
 #include "analysis/runner/version_changes.h"
 #include "analysis/store/stored_overlap.h"
+#include "analysis/variants/gaps.h"
+#include "analysis/variants/table.h"
+#include "analysis/verdict/objectives.h"
 #include "sim/observe/metric_aliases.h"
 #include "sim/observe/metric_traits.h"
 

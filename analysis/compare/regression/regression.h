@@ -6,7 +6,7 @@
 
 #include "analysis/base/junit.h"
 #include "analysis/base/text_list.h"
-#include "analysis/compare/variants/contenders.h"
+#include "analysis/variants/contenders.h"
 #include "scenarios/language/text/arena.h"
 #include "sim/metrics.h"
 

@@ -3,9 +3,9 @@
 #include <string.h>
 
 #include "analysis/compare/regression/regression.h"
-#include "analysis/compare/variants/conditions.h"
 #include "analysis/store/read/run_rows.h"
 #include "analysis/store/stored_run.h"
+#include "analysis/variants/conditions.h"
 #include "scenarios/language/text/yaml.h"
 
 /* The first row that matches a key counts. A row without words is a choice of the user. */

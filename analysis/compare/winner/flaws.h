@@ -2,8 +2,8 @@
 #ifndef CONCLAVE_COMPARE_FLAWS_H
 #define CONCLAVE_COMPARE_FLAWS_H
 
-#include "analysis/compare/variants/contenders.h"
 #include "analysis/compare/winner/judgement.h"
+#include "analysis/variants/contenders.h"
 
 #define VOID_INVARIANTS                                                                            \
     "The algorithm assumes durable storage, so no violation counts after a disk is wiped."

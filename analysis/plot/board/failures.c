@@ -2,7 +2,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/compare/marks.h"
+#include "analysis/compare/answer/marks.h"
 #include "analysis/compare/winner/flaws.h"
 #include "analysis/plot/board/reading.h"
 

@@ -4,7 +4,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/compare/facts.h"
+#include "analysis/compare/answer/facts.h"
 #include "analysis/plot/board/reading.h"
 
 #define FILLED_PANELS 3u /* further ones are only for failures and objectives */

@@ -6,9 +6,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/compare/variants/short_names.h"
 #include "analysis/plot/board/ruler.h"
 #include "analysis/plot/legend.h"
+#include "analysis/variants/short_names.h"
 #include "scenarios/language/text/ascii.h"
 #include "sim/observe/metric_traits.h"
 

@@ -2,8 +2,8 @@
 #ifndef CONCLAVE_SEARCH_SWEEP_COMMAND_H
 #define CONCLAVE_SEARCH_SWEEP_COMMAND_H
 
-#include "analysis/compare/variants/view.h"
 #include "analysis/runner/pool.h"
+#include "analysis/variants/view.h"
 
 struct sweep_request {
     struct plan_request plan;

@@ -1,7 +1,7 @@
 /* A sweep as JUnit test cases: one for each expectation and objective of each variant, one for its
  * invariants, and one for what its runs did not test. */
-#include "analysis/compare/judge/test_cases.h"
 #include "analysis/search/sweep/goals.h"
+#include "analysis/verdict/test_cases.h"
 
 static void add_variant(struct sweep *s, const struct figures *figures, unsigned v,
                         struct junit *tests)

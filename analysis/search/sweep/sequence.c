@@ -1,7 +1,7 @@
 /* `--runs auto`: doubles the seeds of the variants that are not decided. Each step depends only on
  * the stored runs of the steps before it, so neither jobs nor interruptions change the result. */
+#include "analysis/compare/answer/verdict.h"
 #include "analysis/runner/sequence.h"
-#include "analysis/compare/verdict.h"
 #include "analysis/search/sweep/sweep.h"
 #include "analysis/store/read/runs.h"
 

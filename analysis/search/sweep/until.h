@@ -6,8 +6,8 @@
 
 #include "analysis/base/failure.h"
 #include "analysis/base/json.h"
-#include "analysis/compare/figures/table.h"
 #include "analysis/runner/run_one.h"
+#include "analysis/variants/table.h"
 
 struct until {
     const struct metric_info *metric;

@@ -1,5 +1,5 @@
 /* An entry of `objectives:`. It is an expression whose comparisons each set a limit for one metric.
- * A simulation never reads it; analysis/compare/objectives judges it over many runs. */
+ * A simulation never reads it; analysis/verdict judges it over many runs. */
 #ifndef CONCLAVE_LANGUAGE_OBJECTIVE_H
 #define CONCLAVE_LANGUAGE_OBJECTIVE_H
 

@@ -3,7 +3,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/compare/figures/table.h"
+#include "analysis/variants/table.h"
 #include "tests/core/unit/store_filled.h"
 
 #define ROW(id, scenario, text, variant, algorithm, seed, parameters)                              \

@@ -10,9 +10,9 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "analysis/compare/variants/groups.h"
 #include "analysis/store/query.h"
 #include "analysis/store/writer.h"
+#include "analysis/variants/groups.h"
 #include "tests/checks/sample.h"
 #include "tests/core/unit/finished.h"
 

@@ -2,8 +2,8 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "analysis/compare/variants/earlier_problems.h"
 #include "analysis/compare/winner/sentences.h"
+#include "analysis/variants/earlier_problems.h"
 
 #define VARIANTS_MAX 6
 #define RUNS 100

@@ -4,10 +4,10 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/base/memory.h"
-#include "analysis/compare/variants/evidence.h"
 #include "analysis/explain/advice/settings/remedies.h"
 #include "analysis/explain/advice/settings/work.h"
 #include "analysis/explain/advice/testbed/starts.h"
+#include "analysis/variants/evidence.h"
 #include "scenarios/language/language.h"
 #include "scenarios/language/text/units.h"
 #include "sim/cluster/times.h"

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 #include "analysis/base/memory.h"
-#include "analysis/compare/variants/evidence.h"
+#include "analysis/variants/evidence.h"
 #include "sim/network/retransmission.h"
 
 #define LONGEST_TIMEOUTS 12 /* longer stalls are extrapolated from this length */

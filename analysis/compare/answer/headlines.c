@@ -1,0 +1,309 @@
+#include "analysis/compare/answer/headlines.h"
+
+#include <string.h>
+
+#include "analysis/compare/answer/verdict.h"
+#include "analysis/variants/captions.h"
+
+#define NAMED_MAX 4u /* variants in one entry */
+#define RANGE_MIN 3u /* so many adjacent numbers become a range */
+
+/* A variant is one of the rivals, with a cell for each combination of the conditions. */
+struct grid_cells {
+    struct arena *arena;
+    uint32_t count;
+    struct factors factors; /* the series are the variants */
+    unsigned variant_count;
+    unsigned *variant_of;                         /* by cell */
+    const struct factor *conditions[FACTORS_MAX]; /* in the order of the table's labels */
+    unsigned condition_count;
+};
+
+/* "a, b and c", with `last` before the last one. */
+static const char *listed(struct arena *arena, const char *const *texts, unsigned count,
+                          const char *last)
+{
+    const char *list = count > 0 ? texts[0] : "";
+    for (unsigned i = 1; i < count; i++)
+        list = arena_format(arena, "%s%s%s", list, i + 1 == count ? last : ", ", texts[i]);
+    return list;
+}
+
+static const char **new_texts(struct arena *arena, unsigned count)
+{
+    return (const char **) arena_array(arena, count, sizeof(const char *));
+}
+
+/* ---- The conditions of one variant's marks --------------------------------------------------- */
+
+/* The values of one factor at which a variant has a mark. */
+struct value_set {
+    const struct factor *factor;
+    bool *has; /* by value */
+    unsigned count;
+    unsigned lacking, last_lacking; /* of the other values at which the variant ran */
+};
+
+static struct value_set marked_values(const struct grid_cells *g, const struct factor *factor,
+                                      unsigned variant, const bool *marked)
+{
+    struct value_set set = {factor, .has = arena_array(g->arena, factor->count, sizeof *set.has)};
+    bool *ran = arena_array(g->arena, factor->count, sizeof *ran);
+    for (uint32_t i = 0; i < g->count; i++) {
+        if (g->variant_of[i] != variant)
+            continue;
+        ran[factor->of_group[i]] = true;
+        set.has[factor->of_group[i]] |= marked[i];
+    }
+    for (unsigned value = 0; value < factor->count; value++) {
+        set.count += set.has[value];
+        if (ran[value] && !set.has[value]) {
+            set.lacking++;
+            set.last_lacking = value;
+        }
+    }
+    return set;
+}
+
+static bool has_names(const struct factor *factor)
+{
+    return !factor->is_setting || factor->kind == VALUES_NAMES;
+}
+
+/* `5% to 30% loss`, or `"leader pauses" and "leader crashes"`. */
+static const char *values_text(struct arena *arena, const struct factor *factor, const bool *has)
+{
+    const char **parts = new_texts(arena, factor->count);
+    unsigned count = 0;
+    for (unsigned first = 0; first < factor->count; first++) {
+        unsigned end = first;
+        while (end < factor->count && has[end])
+            end++;
+        if (end - first >= RANGE_MIN && !has_names(factor)) {
+            parts[count++]
+                = arena_format(arena, "%s to %s", factor->values[first], factor->values[end - 1]);
+            first = end;
+        } else if (has[first]) {
+            parts[count++]
+                = arena_format(arena, factor->is_setting ? "%s" : "\"%s\"", factor->values[first]);
+        }
+    }
+    if (!factor->is_setting)
+        return listed(arena, parts, count, " and ");
+    const char *values = listed(arena, parts, count, " or ");
+    return factor_is_design(factor) ? values : caption_setting(arena, factor->key, values);
+}
+
+static const char *preposition_of(const struct factor *factor)
+{
+    return factor->is_setting ? "with" : "under";
+}
+
+/* `under "leader pauses"`, for the one value that the set lacks. */
+static const char *exception_text(struct arena *arena, const struct value_set *set)
+{
+    bool *only = arena_array(arena, set->factor->count, sizeof *only);
+    only[set->last_lacking] = true;
+    return arena_format(arena, "%s %s", preposition_of(set->factor),
+                        values_text(arena, set->factor, only));
+}
+
+/* "" if every combination of the sets' values has the mark. */
+static const char *gaps_text(const struct grid_cells *g, const struct value_set *sets,
+                             unsigned variant, const bool *marked)
+{
+    uint32_t named = 0, with_mark = 0;
+    for (uint32_t i = 0; i < g->count; i++) {
+        bool is_named = g->variant_of[i] == variant;
+        for (unsigned k = 0; k < g->condition_count; k++)
+            is_named &= sets[k].has[sets[k].factor->of_group[i]];
+        named += is_named;
+        with_mark += is_named && marked[i];
+    }
+    if (with_mark == named)
+        return "";
+    return 2 * with_mark > named ? " in most cases" : " in some cases";
+}
+
+/* What follows the name of a variant that has the mark, such as " with 3 to 9 nodes". */
+static const char *conditions_text(const struct grid_cells *g, unsigned variant, const bool *marked)
+{
+    struct arena *arena = g->arena;
+    struct value_set sets[FACTORS_MAX];
+    const char *settings[FACTORS_MAX], *exceptions[FACTORS_MAX], *names = "";
+    unsigned setting_count = 0, exception_count = 0;
+    for (unsigned k = 0; k < g->condition_count; k++) {
+        const struct factor *factor = g->conditions[k];
+        sets[k] = marked_values(g, factor, variant, marked);
+        if (sets[k].lacking == 0)
+            continue;
+        const char *values = values_text(arena, factor, sets[k].has);
+        if (has_names(factor) && sets[k].lacking == 1 && sets[k].count > 1)
+            exceptions[exception_count++] = exception_text(arena, &sets[k]);
+        else if (factor->is_setting)
+            settings[setting_count++] = values;
+        else
+            names = arena_format(arena, "%s under %s", names, values);
+    }
+    const char *text = arena_format(arena, "%s%s", gaps_text(g, sets, variant, marked), names);
+    if (setting_count > 0)
+        text = arena_format(arena, "%s with %s", text,
+                            listed(arena, settings, setting_count, " and "));
+    const bool has_subject = *text != '\0' || g->variant_count > 1;
+    if (exception_count > 0)
+        return arena_format(arena, "%s, except %s", has_subject ? text : " in all cases",
+                            listed(arena, exceptions, exception_count, " or "));
+    return *text == '\0' && g->condition_count > 0 ? " in all cases" : text;
+}
+
+/* ---- Lines ----------------------------------------------------------------------------------- */
+
+/* By variant; NULL for those without the mark. */
+static const char **conditions_of_all(const struct grid_cells *g, const bool *marked)
+{
+    const char **texts = new_texts(g->arena, g->variant_count);
+    for (uint32_t i = 0; i < g->count; i++)
+        if (marked[i] && texts[g->variant_of[i]] == NULL)
+            texts[g->variant_of[i]] = conditions_text(g, g->variant_of[i], marked);
+    return texts;
+}
+
+/* Names the variants that have the conditions of `first`, and takes them out of `conditions`. */
+static const char *take_variants(const struct grid_cells *g, const char **conditions,
+                                 unsigned first)
+{
+    const char *shared = conditions[first], *names[NAMED_MAX] = {0};
+    unsigned count = 0;
+    for (unsigned i = first; i < g->variant_count; i++) {
+        if (conditions[i] == NULL || strcmp(conditions[i], shared) != 0)
+            continue;
+        conditions[i] = NULL;
+        if (count < NAMED_MAX) {
+            const char *name = factors_level_name(&g->factors, FACTOR_SERIES, i, g->arena);
+            names[count] = arena_format(g->arena, strchr(name, ',') ? "\"%s\"" : "%s", name);
+        }
+        count++;
+    }
+    if (count <= NAMED_MAX)
+        return listed(g->arena, names, count, " and ");
+    if (count == g->variant_count)
+        return "all variants";
+    names[NAMED_MAX - 1] = "others";
+    return listed(g->arena, names, NAMED_MAX, " and ");
+}
+
+/* It has no entries if no cell is marked. */
+static struct headline line_of(const struct grid_cells *g, const char *label, const bool *marked)
+{
+    struct headline line = {.label = label};
+    const char **conditions = conditions_of_all(g, marked);
+    for (unsigned i = 0; i < g->variant_count; i++) {
+        const char *own = conditions[i];
+        if (own == NULL)
+            continue;
+        if (line.count == HEADLINE_ENTRIES_MAX) {
+            line.entries[line.count - 1] = "further variants; see the table";
+            break;
+        }
+        const char *entry = arena_format(g->arena, "%s%s", take_variants(g, conditions, i), own);
+        line.entries[line.count++] = entry + strspn(entry, " "); /* a sole variant has no name */
+    }
+    return line;
+}
+
+static const char *no_split_brain(const struct verdict *v, uint32_t count)
+{
+    uint32_t hidden = 0;
+    for (uint32_t i = 0; i < count; i++)
+        hidden += v->sums[i].hides_split_brain;
+    if (hidden == 0)
+        return "none";
+    return hidden == count ? "not measured" : "none where measured";
+}
+
+static struct headline failure_line(const struct grid_cells *g, const struct verdict *v,
+                                    enum failure_mark mark)
+{
+    bool *marked = arena_array(g->arena, g->count, sizeof *marked);
+    for (uint32_t i = 0; i < g->count; i++)
+        marked[i] = marks_runs(v, i, mark) > 0;
+    struct headline line = line_of(g, mark_words[mark].label, marked);
+    line.is_failure = line.count > 0;
+    if (mark == FAILURE_LOST_WRITES && v->measures_losses_unequally)
+        line.label = "Lost writes, where measured";
+    if (mark == FAILURE_SPLIT_BRAIN && line.count == 0)
+        line.entries[line.count++] = no_split_brain(v, g->count);
+    return line;
+}
+
+static unsigned count_marked_variants(const struct grid_cells *g, const bool *marked)
+{
+    bool *is_counted = arena_array(g->arena, g->variant_count, sizeof *is_counted);
+    unsigned count = 0;
+    for (uint32_t i = 0; i < g->count; i++) {
+        count += marked[i] && !is_counted[g->variant_of[i]];
+        is_counted[g->variant_of[i]] |= marked[i];
+    }
+    return count;
+}
+
+/* The result borrows from `factors`. */
+static struct grid_cells cells_of(struct arena *arena, const struct factors *factors,
+                                  uint32_t count)
+{
+    struct grid_cells g
+        = {arena, count, *factors, .variant_of = arena_array(arena, count, sizeof *g.variant_of)};
+    const struct factor *x = factors_first(factors, FACTOR_X);
+    for (unsigned i = 0; i < factors->count; i++) {
+        const struct factor *factor = &factors->all[i];
+        const bool is_condition = !factor_separates_rivals(factors, factor);
+        g.factors.all[i].role = is_condition ? FACTOR_PANEL : FACTOR_SERIES;
+        if (is_condition && factor != x)
+            g.conditions[g.condition_count++] = factor;
+    }
+    if (x != NULL && !factor_separates_rivals(factors, x))
+        g.conditions[g.condition_count++] = x;
+    for (uint32_t i = 0; i < count; i++) {
+        g.variant_of[i] = factors_level_of(&g.factors, FACTOR_SERIES, i);
+        if (g.variant_of[i] >= g.variant_count)
+            g.variant_count = g.variant_of[i] + 1;
+    }
+    return g;
+}
+
+struct headlines headlines_find(struct arena *arena, const struct verdict *v, uint32_t group_count,
+                                const char *star_label)
+{
+    const struct grid_cells g = cells_of(arena, &v->factors, group_count);
+    struct headlines lines = {.count = 0};
+    bool has_failure = false;
+    for (enum failure_mark mark = 0; mark < FAILURE_MARK_COUNT; mark++) {
+        const struct headline line = failure_line(&g, v, mark);
+        has_failure |= line.is_failure;
+        if (line.count > 0)
+            lines.all[lines.count++] = line;
+    }
+    const unsigned starred = count_marked_variants(&g, v->is_best);
+    if (starred == 1)
+        lines.all[lines.count++] = line_of(&g, star_label, v->is_best);
+    if (starred == 0 && !has_failure)
+        lines.count = 0;
+    return lines;
+}
+
+const char *headline_joined(struct arena *arena, const struct headline *line)
+{
+    const char *text = line->entries[0];
+    for (unsigned i = 1; i < line->count; i++)
+        text = arena_format(arena, "%s; %s", text, line->entries[i]);
+    return text;
+}
+
+const char *headlines_sentence(struct arena *arena, const struct headlines *lines)
+{
+    const char *text = "";
+    for (unsigned i = 0; i < lines->count; i++)
+        text = arena_format(arena, "%s%s%s: %s", text, i > 0 ? ". " : "", lines->all[i].label,
+                            headline_joined(arena, &lines->all[i]));
+    return text;
+}

@@ -1,0 +1,36 @@
+/* The lines above a grid: for each mark of its cells, which variants have it, and under which
+ * conditions. They count nothing. Text, Markdown and the report lay out the same lines. */
+#ifndef CONCLAVE_COMPARE_ANSWER_HEADLINES_H
+#define CONCLAVE_COMPARE_ANSWER_HEADLINES_H
+
+#include "analysis/compare/answer/marks.h"
+#include "scenarios/language/text/arena.h"
+
+#define HEADLINE_ENTRIES_MAX 5u /* the last one then stands for all further variants */
+
+struct headline {
+    const char *label; /* "Split brain" */
+    bool is_failure;   /* false for the stars, and for "Split brain: none" */
+    /* Such as `raft and bully with 5% to 30% loss`, in the order of the table. These are plain
+     * texts with users' names in them. There is at least one. */
+    const char *entries[HEADLINE_ENTRIES_MAX];
+    unsigned count;
+};
+
+/* The failures, worst first; split brain has a line even if no run had it. Then the stars, if one
+ * variant has them all. A grid without any failure or star has no lines. */
+struct headlines {
+    struct headline all[FAILURE_MARK_COUNT + 1];
+    unsigned count;
+};
+
+/* Needs the verdict's facts, factors and `is_best`. All texts live in the arena. */
+struct headlines headlines_find(struct arena *arena, const struct verdict *verdict,
+                                uint32_t group_count, const char *star_label);
+
+/* The entries of a line, with semicolons between them. */
+const char *headline_joined(struct arena *arena, const struct headline *line);
+/* All lines as sentences, without the last full stop. */
+const char *headlines_sentence(struct arena *arena, const struct headlines *lines);
+
+#endif

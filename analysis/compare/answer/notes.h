@@ -1,0 +1,13 @@
+/* The caveats of a verdict that concern the whole comparison, and the decision which of them a
+ * reader needs. */
+#ifndef CONCLAVE_COMPARE_ANSWER_NOTES_H
+#define CONCLAVE_COMPARE_ANSWER_NOTES_H
+
+#include "analysis/compare/answer/verdict.h"
+
+/* For a verdict that has its answer. Adds caveats to that, and sets `is_minor`, `untested`,
+ * `unfairness` and `text`. `is_of_metric`: the question only asks for the values of a metric. */
+void notes_add(struct arena *arena, const struct run_groups *groups, const struct contenders *all,
+               bool is_of_metric, struct verdict *verdict);
+
+#endif

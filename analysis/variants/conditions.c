@@ -1,0 +1,205 @@
+#include "analysis/variants/conditions.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "analysis/compare/winner/judgement.h"
+#include "scenarios/language/language.h"
+#include "scenarios/language/text/yaml.h"
+
+/* ---- Fingerprints ---------------------------------------------------------------------------- */
+
+enum part {
+    PART_SETUP,
+    PART_CONDITIONS,
+    /* It changes the load, or how `lost_time` is measured, so one of its values always seems best.
+     * It is a condition if --vary lists it. Otherwise it may belong to a system or to a named
+     * variant. */
+    PART_MEASURE,
+    PART_NONE
+};
+
+/* The first row that matches counts; `*` is any one key. All other keys belong to the setup. */
+static const struct {
+    const char *path;
+    enum part part;
+} parts[] = {
+    {"network.transport", PART_SETUP},
+    {"network.keep_alive", PART_SETUP},
+    {"network", PART_CONDITIONS},
+    {"disk", PART_CONDITIONS},
+    {"clock", PART_CONDITIONS},
+    {"workload.warm_up", PART_CONDITIONS},
+    {"workload.wind_down", PART_CONDITIONS},
+    {"workload.interval", PART_MEASURE},
+    {"workload.duration", PART_MEASURE},
+    {"workload.clients", PART_MEASURE},
+    {"workload.hold", PART_MEASURE},
+    {"leader_change_cost", PART_MEASURE},
+    {"faults.*.name", PART_NONE},
+    {"faults", PART_CONDITIONS},
+    {"steps", PART_CONDITIONS},
+    {"hiccups", PART_CONDITIONS},
+    {"chaos", PART_CONDITIONS},
+    {"heal", PART_CONDITIONS},
+    {"settle", PART_CONDITIONS},
+    {"cluster.overrides.*.network", PART_CONDITIONS},
+    {"cluster.overrides.*.disk", PART_CONDITIONS},
+    {"cluster.overrides.*.clock", PART_CONDITIONS},
+    {"scenario", PART_NONE},
+    {"about", PART_NONE},
+    {"seed", PART_NONE},
+    {"runs", PART_NONE},
+    {"duration", PART_NONE},
+    {"expect", PART_NONE},
+    {"objectives", PART_NONE},
+    {"variants", PART_NONE},
+    {"assumed", PART_NONE},
+    {"observed", PART_NONE},
+};
+
+bool key_lies_in(const char *path, const char *pattern)
+{
+    for (; *pattern != '\0'; pattern++)
+        if (*pattern == '*')
+            path += strcspn(path, ".");
+        else if (*path++ != *pattern)
+            return false;
+    return *path == '\0' || *path == '.';
+}
+
+static enum part part_of(const char *path)
+{
+    for (size_t i = 0; i < sizeof parts / sizeof *parts; i++)
+        if (key_lies_in(path, parts[i].path))
+            return parts[i].part;
+    return PART_SETUP;
+}
+
+bool is_condition(const char *key)
+{
+    const enum part part = part_of(key);
+    return part == PART_CONDITIONS || part == PART_MEASURE;
+}
+
+uint64_t setting_hash(const char *key, const char *value)
+{
+    const uint64_t hash = evidence_mix(evidence_mix(EVIDENCE_HASH_START, key), value);
+    return (hash ^ hash >> 32) * EVIDENCE_HASH_START; /* or two changes could cancel out */
+}
+
+static bool names_key(const char *variant, const char *key)
+{
+    const char *at = strstr(variant, key);
+    return at != NULL && at[strlen(key)] == '=';
+}
+
+void fingerprint_add(struct fingerprint *f, const char *variant, const char *key, const char *value)
+{
+    enum part part = part_of(key);
+    if (part == PART_MEASURE)
+        part = names_key(variant, key) ? PART_CONDITIONS : PART_SETUP;
+    const uint64_t hash = setting_hash(key, value);
+    f->setup += part == PART_SETUP ? hash : 0;
+    f->conditions += part == PART_CONDITIONS ? hash : 0;
+}
+
+static void visit_tree(const char *path, const struct yaml *value, setting_visitor *visitor,
+                       void *context)
+{
+    if (part_of(path) == PART_NONE)
+        return; /* each variant would else walk through all variants */
+    if (value->kind == YAML_SCALAR) {
+        visitor(context, path, value->text);
+        return;
+    }
+    for (uint32_t i = 0; i < value->count; i++) {
+        const struct yaml *key = value->entries[i].key;
+        char inner[256];
+        if (key != NULL)
+            (void) snprintf(inner, sizeof inner, "%s%s%s", path, *path == '\0' ? "" : ".",
+                            key->text);
+        else
+            (void) snprintf(inner, sizeof inner, "%s.%u", path, i);
+        visit_tree(inner, value->entries[i].value, visitor, context);
+    }
+}
+
+void settings_visit(const struct yaml *map, setting_visitor *visitor, void *context)
+{
+    visit_tree("", map, visitor, context);
+}
+
+struct fingerprinting {
+    const char *variant;
+    struct fingerprint print;
+};
+
+static void add_setting(void *context, const char *key, const char *value)
+{
+    struct fingerprinting *f = context;
+    fingerprint_add(&f->print, f->variant, key, value);
+}
+
+struct fingerprint fingerprint_of(const struct scenario *scenario, const char *variant)
+{
+    struct fingerprinting f = {.variant = variant};
+    if (scenario_tree(scenario) != NULL)
+        settings_visit(scenario_tree(scenario), add_setting, &f);
+    return f.print;
+}
+
+/* ---- Variants -------------------------------------------------------------------------------- */
+
+enum variation variation_of(const struct contender *all, size_t count)
+{
+    bool setups = false, conditions = false;
+    for (size_t i = 1; i < count; i++) {
+        setups |= all[i].fingerprint.setup != all[0].fingerprint.setup;
+        conditions |= all[i].fingerprint.conditions != all[0].fingerprint.conditions;
+    }
+    if (!conditions || !setups)
+        return conditions ? VARIES_CONDITIONS : VARIES_SETUP;
+    for (size_t i = 1; i < count; i++)
+        for (size_t k = 0; k < i; k++)
+            if (all[i].fingerprint.conditions == all[k].fingerprint.conditions)
+                return VARIES_GRID;
+    return VARIES_BOTH;
+}
+
+static struct observation lost_time_at(const void *context, size_t i)
+{
+    const struct contender *c = context;
+    const struct scores *run = &c->runs[i];
+    const double price = c->traits.change_cost * run->of[SCORE_CHANGES];
+    return (struct observation){run->seed, run->of[SCORE_OUTAGES] + price, 1};
+}
+
+static struct figure figure_of(const struct contender *c, bool prefers)
+{
+    return prefers ? c->preferred.figure : (struct figure){.runs = {lost_time_at, c, c->run_count}};
+}
+
+static double severity_of(const struct contender *c, bool prefers)
+{
+    return prefers ? c->preferred.value : contender_lost_time(c);
+}
+
+struct condition_effect condition_effect_of(const struct contender *all, size_t count, bool prefers,
+                                            double z)
+{
+    struct condition_effect e = {0};
+    sim_assert(count > 1);
+    double least = severity_of(all, prefers), most = least;
+    for (size_t i = 1; i < count; i++) {
+        const double own = severity_of(&all[i], prefers);
+        e.mildest = own < least ? i : e.mildest;
+        e.harshest = own >= most ? i : e.harshest;
+        least = fmin(least, own);
+        most = fmax(most, own);
+    }
+    const struct figure mild = figure_of(&all[e.mildest], prefers),
+                        harsh = figure_of(&all[e.harshest], prefers);
+    e.clear = change_of(&harsh, &mild, prefers ? 0 : JUDGEMENT_TIE, z).ruling == RULING_FAIL;
+    return e;
+}

@@ -1,0 +1,77 @@
+/* Reads the evidence about all variants from a database of any version. */
+#ifndef CONCLAVE_VARIANTS_CONTENDERS_H
+#define CONCLAVE_VARIANTS_CONTENDERS_H
+
+#include "analysis/compare/winner/judgement.h"
+#include "analysis/variants/evidence.h"
+#include "analysis/variants/fairness.h"
+#include "analysis/variants/study.h"
+#include "analysis/variants/table.h"
+#include "scenarios/language/language.h"
+
+/* The first expectation that a variant failed. */
+struct failed_expectation {
+    char *text; /* or NULL */
+    size_t runs;
+};
+
+/* What one run left untested. */
+struct run_gaps {
+    bool skips; /* see untested_skips() */
+    bool never_led, ended_early;
+};
+
+struct run_gaps run_gaps_of(const struct untested *one);
+
+struct group_facts;
+
+struct contenders {
+    struct contender *all;             /* one for each group; they borrow its name */
+    struct failed_expectation *failed; /* one for each group */
+    size_t count;
+    const struct metric_info *preferred; /* or NULL */
+    struct table preferred_table;
+    double z;         /* of all intervals */
+    uint64_t limited; /* runs that a limit of events or memory ended */
+    struct wording wording;
+    struct handicaps handicaps;    /* none if all groups have the same algorithm */
+    bool had_crash, had_partition; /* such a fault took effect in some run */
+    bool differ_in_algorithm;
+    bool have_heading;         /* their short names leave out a key or a setting */
+    bool are_lone_failures;    /* all groups come from --each-fault */
+    bool has_own_price;        /* every scenario sets leader_change_cost */
+    struct group_facts *facts; /* one for each group */
+    struct untested untested;  /* of all runs */
+    struct run_gaps *run_gaps; /* one for each run of the groups, in their order */
+    struct study study;
+    struct arena arena;
+};
+
+/* `prefer` is the name of a metric, or NULL. False with *failure. Call contenders_free() in any
+ * case. */
+bool contenders_read(struct database *database, const struct run_groups *groups, const char *prefer,
+                     struct contenders *contenders, struct failure *failure);
+void contenders_free(struct contenders *contenders);
+
+/* Whether the runs of two groups differ in their length by more than a tie. */
+bool contenders_differ_in_duration(const struct contenders *contenders);
+
+/* The request to judge `count` of these contenders. */
+struct judgement_request contenders_request(const struct contenders *contenders,
+                                            const struct contender *some, size_t count);
+
+/* Whether each run of the group must meet an expectation with this text. */
+bool contenders_is_binding(const struct contenders *contenders, uint32_t group,
+                           const char *expectation);
+
+/* The order of the scenario's file. That of the groups can differ, after `sweep --replace`. */
+bool contenders_comes_before(const struct contenders *contenders, uint32_t group, uint32_t other);
+
+/* The order of a contender's runs, for qsort() and bsearch(). */
+int scores_by_seed(const void *a, const void *b);
+
+/* Whether some leaders write to a resource outside, and all variants measure write outages. An
+ * isolated leader then still works, but `downtime` credits only some algorithms for that. */
+bool contenders_write_outside(const struct contenders *contenders);
+
+#endif

@@ -1,0 +1,107 @@
+/* The one judge of objectives, expectations, steps and invariants. Text, JSON, JUnit, HTML and the
+ * exit status only read its verdict, which is a `struct checks`. */
+#ifndef CONCLAVE_VERDICT_CHECKS_H
+#define CONCLAVE_VERDICT_CHECKS_H
+
+#include "analysis/variants/contenders.h"
+#include "analysis/verdict/ledger.h"
+#include "analysis/verdict/objectives.h"
+
+#define OBJECTIVES_UNMET "not every variant meets its objectives"
+#define STRICT_REASON "--strict: not everything was tested"
+
+/* From the best to the worst. */
+enum check_result {
+    CHECK_PASSED,
+    CHECK_SKIPPED,   /* an expectation had nothing to measure */
+    CHECK_UNDECIDED, /* the runs were too few or too short */
+    CHECK_FAILED
+};
+
+/* All that differs between the commands. */
+struct check_rules {
+    bool strict;
+    bool is_shard;      /* other runs may yet show, measure or decide a goal */
+    bool skips_unshown; /* a `sometimes` that no run shows is skipped, and does not fail */
+};
+
+struct checked_goal { /* an expectation or a step */
+    const char *text;
+    enum expected_kind kind;
+    struct tally tally;
+    enum check_result result;
+    const char *skipped; /* with CHECK_SKIPPED: why, as a clause; else NULL */
+    bool is_cut_short;   /* it is undecided only in runs that ended at a failed step */
+};
+
+struct checked_variant {
+    const struct ledger *ledger;
+    struct checked_goal *goals; /* one for each goal of the ledger */
+    bool has_failed;            /* whatever more runs would show, and also without --strict */
+    bool has_gaps;              /* see untested_any() */
+    bool is_untested;           /* it has gaps, or skips a goal */
+};
+
+struct checked_expectation {
+    struct checked_goal all; /* over all variants; it is skipped only if all of them skip it */
+    const struct checked_goal **of; /* by variant; NULL if that lacks it */
+    enum check_result worst;
+};
+
+struct checks {
+    struct check_rules rules;
+    uint32_t variant_count;
+    struct checked_variant *variants;
+    const struct objective_verdicts *objectives; /* by variant */
+    enum check_result *results;                  /* by variant: its worst one */
+    uint32_t variants_with[CHECK_FAILED + 1];
+    struct checked_expectation *expectations; /* in the order of their first runs */
+    size_t expectation_count;
+    struct checked_goal invariants;
+    bool has_objectives, has_gaps, is_untested; /* some variant */
+    const char *failure; /* why the exit status is 1, as a clause; NULL: it is 0 */
+    bool is_undecided;   /* nothing has failed but --strict, and an objective has not passed */
+    /* Without a failure: the fewest runs of a variant that passed a goal which each run must pass.
+     * Otherwise, or without such a goal, 0. */
+    uint64_t bounding_runs;
+};
+
+/* Judges `count` variants. The verdict lives in the arena, and borrows both arrays. */
+struct checks checks_judge(struct arena *arena, const struct ledger *ledgers,
+                           const struct objective_verdicts *objectives, uint32_t count,
+                           struct check_rules rules);
+/* A ledger for each group of a database, in the arena. NULL with *failure. */
+struct ledger *ledgers_read(struct database *database, const struct run_groups *groups,
+                            const struct contenders *contenders, struct arena *arena,
+                            struct failure *failure);
+/* Judges the groups of a database. False with *failure. */
+bool checks_read(struct database *database, const struct run_groups *groups,
+                 const struct contenders *contenders, struct check_rules rules, struct arena *arena,
+                 struct checks *checks, struct failure *failure);
+
+/* Whether single runs are to blame for the goal, so that it has a first seed. */
+static inline bool checked_goal_blames_runs(const struct checked_goal *goal)
+{
+    return goal->kind != EXPECTED_SOMETIMES && goal->result >= CHECK_UNDECIDED;
+}
+/* Its mark, its text, and a value such as "violated in 3 of 100 runs". */
+struct check_line checked_goal_line(struct arena *arena, const struct checked_goal *goal,
+                                    struct check_rules rules);
+/* Writes its text, outcome and counts into an open object. */
+void checked_goal_put(struct json *j, const struct checked_goal *goal);
+/* Writes the list `expectations`, with such an object for each, over all variants. */
+void checks_put_expectations(struct json *j, const struct checks *checks);
+
+/* What `--runs auto` still needs for the checks of a variant with so many runs. */
+enum sequence_need checks_need(const struct checks *checks, uint32_t group, uint64_t runs);
+/* Whether the variant may be called the best one. */
+bool checks_admit(const struct checks *checks, uint32_t group);
+/* "1 of 3 variants meets all objectives" */
+const char *checks_words(struct arena *arena, const struct checks *checks, uint32_t variants);
+/* The first objective of one of `count` variants that gives the exit status 1, as a reason for
+ * that; or NULL. */
+const char *checks_objective_failure(struct arena *arena,
+                                     const struct objective_verdicts *objectives, uint32_t count,
+                                     bool strict);
+
+#endif

@@ -1,0 +1,46 @@
+/* What the judge of objectives knows about the runs of a variant. It comes from a database
+ * (objectives_read()), or from runs as they finish:
+ *
+ *     struct objective_runs runs = {.objectives = scenario_objectives(arena, scenario)};
+ *     objective_runs_add(&runs, record); …
+ *     const struct objective_verdicts verdicts = objectives_judge(arena, &runs);
+ *     objective_runs_free(&runs);
+ */
+#ifndef CONCLAVE_VERDICT_OBJECTIVE_RUNS_H
+#define CONCLAVE_VERDICT_OBJECTIVE_RUNS_H
+
+#include "analysis/record/run_record.h"
+#include "analysis/verdict/objectives.h"
+#include "scenarios/language/read/objectives.h"
+
+struct objective_runs {
+    struct objectives objectives;
+    struct objective_row {
+        struct table_row whole;
+        struct table_row before_settle; /* only values; none if the runs do not show them */
+    } * rows;                           /* by metric */
+    bool is_sequential, is_shard;
+    bool lacks_facts;               /* of some run: see stored_facts.h */
+    sim_ns write_interval, timeout; /* the longest of all runs; 0: none, or unknown */
+    double settle_seconds;          /* of all runs */
+    uint64_t count, never_led, ended_early;
+    double seconds;     /* simulated by all runs */
+    unsigned constants; /* scenario_constants() of all runs */
+    int64_t *down;      /* the runs in which the cluster stays down, ascending */
+    size_t down_count;
+};
+
+/* The record needs its prognosis: see run_find_prognosis(). */
+void objective_runs_add(struct objective_runs *runs, const struct run_record *record);
+void objective_runs_free(struct objective_runs *runs);
+
+/* For an objective on `availability`, the runs also have `uptime`. Otherwise this is NULL. */
+const struct metric_info *objective_metric_without_start(const struct metric_info *metric);
+
+/* For an objective on write outages: the runs in which all writes failed. Otherwise 0. */
+uint64_t objective_runs_never_wrote(const struct objective_runs *runs, uint32_t metric);
+
+/* The verdicts borrow the texts of the objectives. */
+struct objective_verdicts objectives_judge(struct arena *arena, const struct objective_runs *runs);
+
+#endif

@@ -1,0 +1,130 @@
+#include "analysis/verdict/test_cases.h"
+
+#include <inttypes.h>
+
+#include "analysis/base/text.h"
+#include "analysis/store/sweep_plan.h"
+
+/* All cases of a variant share its runs, so each gets the same part of their time. CI servers add
+ * them up. */
+static struct junit_case case_of(const struct ledger *ledger, const struct case_texts *texts,
+                                 const char *name)
+{
+    return (struct junit_case){texts->classname, name, .command = texts->command,
+                               .seconds = ledger->seconds / (double) (ledger->goal_count + 1)};
+}
+
+static void blame_runs(struct arena *arena, const struct ledger *ledger,
+                       const struct ledger_goal *goal, const struct case_texts *texts,
+                       struct junit_case *c)
+{
+    const struct tally *t = &goal->tally;
+    const char *counts
+        = arena_format(arena, "%" PRIu64 " of %s failed, %" PRIu64 " undecided", t->failed,
+                       phrase_counted(tally_judged(t), "run").text, t->undecided);
+    c->failure = goal->failure != NULL ? goal->failure : counts;
+    c->detail = arena_format(arena, "%s%s, first with seed %" PRIu64,
+                             goal->detail != NULL ? goal->detail : "", counts, t->first_seed);
+    if (texts->scenario != NULL)
+        c->command
+            = ledger_repeat(arena, ledger, texts->scenario, t->first_seed, texts->events_max);
+}
+
+static void add_gaps(struct junit *tests, const struct untested *u, const struct case_texts *texts)
+{
+    const char *words = untested_words(tests->arena, u, UNTESTED_ALL);
+    const char *command = texts->gap_command != NULL ? texts->gap_command : texts->command;
+    junit_add(tests, (struct junit_case){texts->classname, JUNIT_UNTESTED,
+                                         .failure = u->ended_early > 0 ? words : NULL,
+                                         .skipped = words, .command = command});
+}
+
+void test_cases_add(struct junit *tests, const struct checks *checks, uint32_t variant,
+                    const struct case_texts *texts)
+{
+    const struct checked_variant *v = &checks->variants[variant];
+    const struct ledger *ledger = v->ledger;
+    const struct untested *u = &ledger->untested;
+    /* An outage that has failed a goal is the news, and not that it lasted to the end. */
+    const bool are_gaps_last = v->has_failed && u->open > 0 && u->missed + u->ended_early == 0;
+    if (v->has_gaps && !are_gaps_last)
+        add_gaps(tests, u, texts);
+    struct junit_case c = case_of(ledger, texts, "promises of the algorithm");
+    const char *notes = untested_words(tests->arena, u, UNTESTED_LATE);
+    c.output = texts->caveats;
+    if (*notes != '\0')
+        c.output = arena_format(tests->arena, "%s\n%s", notes, c.output != NULL ? c.output : "");
+    if (ledger->invariants.tally.failed > 0) {
+        blame_runs(tests->arena, ledger, &ledger->invariants, texts, &c);
+        c.failure = "an invariant was violated";
+    }
+    junit_add(tests, c);
+    for (size_t i = 0; i < ledger->goal_count; i++) {
+        const struct checked_goal *goal = &v->goals[i];
+        c = case_of(ledger, texts, goal->text);
+        if (goal->is_cut_short) /* that is no second failure */
+            c.skipped = goal->tally.passed > 0 ? NULL : "the run ended at a step that failed";
+        else if (checked_goal_blames_runs(goal))
+            blame_runs(tests->arena, ledger, &ledger->goals[i], texts, &c);
+        else if (goal->result == CHECK_FAILED)
+            c.failure = "no run showed it";
+        else if (!checks->rules.is_shard)
+            c.skipped = goal->skipped;
+        junit_add(tests, c);
+    }
+    if (v->has_gaps && are_gaps_last)
+        add_gaps(tests, u, texts);
+}
+
+bool test_cases_read(struct database *database, const struct run_groups *groups,
+                     struct junit *tests, struct failure *failure)
+{
+    struct contenders all;
+    struct checks checks;
+    const struct check_rules rules = {.strict = tests->strict};
+    const char *missing = NULL;
+    sim_assert(groups->count > 0);
+    const bool good = contenders_read(database, groups, NULL, &all, failure)
+                      && checks_read(database, groups, &all, rules, tests->arena, &checks, failure)
+                      && missing_runs_read(database, tests->arena, &missing, failure);
+    if (missing != NULL)
+        junit_add(tests, (struct junit_case){groups->groups[0].texts[GROUP_SCENARIO],
+                                             SWEEP_COMPLETE_CASE, .skipped = missing});
+    for (uint32_t i = 0; good && i < groups->count; i++) {
+        const struct run_group *g = &groups->groups[i];
+        const struct case_texts texts
+            = {*g->name != '\0' ? g->name : g->texts[GROUP_SCENARIO],
+               .caveats = excused_words(tests->arena, &all.all[i].sums.excused)};
+        test_cases_add(tests, &checks, i, &texts);
+        objectives_add_cases(tests, &checks.objectives[i], texts.classname, NULL);
+    }
+    contenders_free(&all);
+    return good;
+}
+
+const struct junit_case *test_cases_failure(const struct junit *tests)
+{
+    const struct junit_case *undecided = NULL;
+    for (size_t i = 0; i < tests->count; i++) {
+        const struct junit_case *c = &tests->cases[i];
+        if (c->failure != NULL && !c->is_undecided)
+            return c;
+        if (c->is_undecided && undecided == NULL)
+            undecided = c;
+    }
+    return undecided;
+}
+
+enum exit_status test_cases_status(const struct junit *tests)
+{
+    const struct junit_case *c = test_cases_failure(tests);
+    (void) fflush(text_out());
+    (void) fflush(stdout);
+    if (c == NULL)
+        return EXIT_WELL;
+    if (c->is_undecided)
+        return cli_fail(EXIT_FAILED, "--strict: %s leaves the check `%s` undecided: %s",
+                        c->classname, c->name, c->failure);
+    return cli_fail(EXIT_FAILED, "%s%s fails the check `%s`: %s", tests->strict ? "--strict: " : "",
+                    c->classname, c->name, c->failure);
+}
