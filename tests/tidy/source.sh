@@ -19,7 +19,7 @@ column_limit=100
 chain_limits=(
     'analysis/operate/\(advice\|review\|survive\|tune\)/:11'
     'analysis/operate/import/:11'
-    'analysis/explain/:29'
+    'analysis/\(adviser\|explain\|settings\)/:29'
     ':194'
 )
 # The folders of analysis/. Each includes only itself and the folders of the lines above it.
@@ -31,7 +31,8 @@ layers=(
     'runner'
     'variants'
     'verdict'
-    'compare'
+    'compare settings'
+    'adviser'
     'explain'
     'run'
     'search'
@@ -219,7 +220,7 @@ report "no folder of the layout" < <(
     find analysis -mindepth 1 -maxdepth 1 -type d -printf '%f\n' | grep -vxFf <(tr ' ' '\n' <<<"jobs manual ${layers[*]}") \
         | sed 's|^|analysis/|' || true)
 # A second judge of changes would soon disagree with the first.
-report "all advice comes from the table and the rule of analysis/explain/advice" < <(
+report "all advice comes from the table and the rule of analysis/adviser" < <(
     for folder in analysis/explain/changes analysis/operate/advice/{fix,findings}; do
         [ ! -e "$folder" ] || printf '%s\n' "$folder"
     done)

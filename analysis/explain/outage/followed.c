@@ -3,9 +3,9 @@
 #include <string.h>
 
 #include "analysis/base/phrase.h"
-#include "analysis/explain/blame/switches.h"
 #include "analysis/explain/past/replay.h"
 #include "analysis/record/phrase_node.h"
+#include "analysis/settings/switches.h"
 #include "scenarios/language/text/wording.h"
 #include "sim/cluster/needs.h"
 #include "sim/cluster/times.h"

@@ -5,9 +5,9 @@
 
 #include <stdio.h>
 
-#include "analysis/explain/blame/switches.h"
 #include "analysis/explain/tally/reasons.h"
 #include "analysis/runner/run_one.h"
+#include "analysis/settings/switches.h"
 
 #define BREAKDOWN_ELECTIONS_MIN 5u /* after the start, with or without a winner */
 

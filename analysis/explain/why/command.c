@@ -1,12 +1,12 @@
 /* Loads the run, chooses the problem to explain, tests its causes, and prints text or JSON. */
 #include "analysis/explain/why/command.h"
 
+#include "analysis/adviser/of_run.h"
 #include "analysis/base/builder.h"
 #include "analysis/base/check_list.h"
 #include "analysis/base/json.h"
 #include "analysis/base/progress.h"
 #include "analysis/base/text.h"
-#include "analysis/explain/advice/of_run.h"
 #include "analysis/explain/contributors/text.h"
 #include "analysis/explain/outage/explain.h"
 #include "analysis/explain/why/election.h"

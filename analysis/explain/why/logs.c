@@ -1,6 +1,6 @@
 #include "analysis/explain/why/logs.h"
 
-#include "analysis/explain/advice/guards.h"
+#include "analysis/adviser/guards.h"
 #include "analysis/runner/assumptions.h"
 #include "scenarios/language/text/wording.h"
 

@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_EXPLAIN_WHY_SUBJECT_H
 #define CONCLAVE_EXPLAIN_WHY_SUBJECT_H
 
-#include "analysis/explain/advice/goals.h"
+#include "analysis/adviser/goals.h"
 #include "analysis/explain/outage/explain.h"
 #include "analysis/problems/problem_table.h"
 

@@ -1,6 +1,6 @@
 #include "analysis/operate/advice/adviser.h"
 
-#include "analysis/explain/advice/thresholds.h"
+#include "analysis/adviser/thresholds.h"
 #include "scenarios/language/read/assumed.h"
 
 void adviser_open(struct adviser *a, const struct adviser_request *request)

@@ -1,4 +1,4 @@
-/* The advice of `tune`, `review` and `survive`. It is the table of explain/advice, with the columns
+/* The advice of `tune`, `review` and `survive`. It is the table of adviser, with the columns
  * that need a testbed, the causes of its findings, and figures for the rows that a command shows.
  *
  *     adviser_open(&adviser, &request);
@@ -13,10 +13,10 @@
 #ifndef CONCLAVE_OPERATE_ADVICE_ADVISER_H
 #define CONCLAVE_OPERATE_ADVICE_ADVISER_H
 
-#include "analysis/explain/advice/json.h"
-#include "analysis/explain/advice/print.h"
-#include "analysis/explain/advice/testbed/cache.h"
-#include "analysis/explain/advice/testbed/crash.h"
+#include "analysis/adviser/json.h"
+#include "analysis/adviser/print.h"
+#include "analysis/adviser/testbed/cache.h"
+#include "analysis/adviser/testbed/crash.h"
 #include "analysis/operate/advice/faults/groups.h"
 #include "analysis/operate/advice/tolerance.h"
 #include "analysis/operate/advice/year/stalls.h"

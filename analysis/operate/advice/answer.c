@@ -4,8 +4,8 @@
 #include <math.h>
 #include <string.h>
 
+#include "analysis/adviser/candidates.h"
 #include "analysis/base/builder.h"
-#include "analysis/explain/advice/rows.h"
 #include "analysis/operate/advice/faults/words.h"
 #include "analysis/record/labels.h"
 #include "analysis/record/observed.h"

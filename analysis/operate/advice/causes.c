@@ -1,7 +1,7 @@
 /* Finds the fault groups that cause a finding, by running the scenario without some of them. */
 #include "analysis/operate/advice/adviser.h"
 
-#include "analysis/explain/advice/thresholds.h"
+#include "analysis/adviser/thresholds.h"
 #include "analysis/explain/blame/needed.h"
 
 #define BLAMED_MAX 3 /* a longer list is no more useful than "the faults" */

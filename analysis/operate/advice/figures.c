@@ -4,8 +4,8 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/explain/advice/rows.h"
-#include "analysis/explain/advice/thresholds.h"
+#include "analysis/adviser/candidates.h"
+#include "analysis/adviser/thresholds.h"
 #include "analysis/operate/advice/year/stall_year.h"
 #include "scenarios/language/systems/translation.h"
 

@@ -4,7 +4,7 @@
 
 #include <stdio.h>
 
-#include "analysis/explain/advice/table.h"
+#include "analysis/adviser/table.h"
 
 /* The format of the sentence for a step's `meanwhile`. */
 #define ROLLOUT_MEANWHILE "During the rollout, %s."

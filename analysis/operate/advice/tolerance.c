@@ -1,5 +1,5 @@
+#include "analysis/adviser/testbed/cache.h"
 #include "analysis/operate/advice/tolerance.h"
-#include "analysis/explain/advice/testbed/cache.h"
 
 #include <inttypes.h>
 #include <math.h>

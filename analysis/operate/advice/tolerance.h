@@ -5,7 +5,7 @@
 #ifndef CONCLAVE_OPERATE_ADVICE_TOLERANCE_H
 #define CONCLAVE_OPERATE_ADVICE_TOLERANCE_H
 
-#include "analysis/explain/advice/testbed/testbed.h"
+#include "analysis/adviser/testbed/testbed.h"
 
 struct tolerance {
     /* INFINITY: the longest stall caused no problem, or there is no store. */

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
-#include "analysis/explain/advice/settings/remedies.h"
+#include "analysis/settings/fixes.h"
 #include "scenarios/language/systems/translation.h"
 
 #define SCRAPES_MIN 2u       /* one failed scrape must not fire a rule */

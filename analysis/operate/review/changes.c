@@ -1,7 +1,7 @@
 #include "analysis/operate/review/changes.h"
 
+#include "analysis/adviser/candidates.h"
 #include "analysis/base/builder.h"
-#include "analysis/explain/advice/rows.h"
 #include "analysis/operate/advice/answer.h"
 #include "analysis/operate/review/review.h"
 

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/explain/advice/rows.h"
+#include "analysis/adviser/candidates.h"
 #include "analysis/operate/review/review.h"
 #include "scenarios/language/advice/advice.h"
 #include "scenarios/language/read/assumed.h"

@@ -2,8 +2,8 @@
 #include <inttypes.h>
 #include <math.h>
 
+#include "analysis/adviser/thresholds.h"
 #include "analysis/base/builder.h"
-#include "analysis/explain/advice/thresholds.h"
 #include "analysis/operate/survive/answer.h"
 
 #define LEAST_AMOUNT 1e-3 /* in seconds; a violation has no length */

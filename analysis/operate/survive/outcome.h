@@ -2,8 +2,8 @@
 #ifndef CONCLAVE_SURVIVE_OUTCOME_H
 #define CONCLAVE_SURVIVE_OUTCOME_H
 
+#include "analysis/adviser/testbed/trial.h"
 #include "analysis/base/phrase.h"
-#include "analysis/explain/advice/testbed/trial.h"
 
 /* X(NAME, word in JSON, words): from the best to the worst, in the order of the problems. */
 #define OUTCOME_KINDS(X)                                                                           \

@@ -2,12 +2,12 @@
 
 #include <string.h>
 
+#include "analysis/adviser/testbed/requirements.h"
 #include "analysis/base/builder.h"
 #include "analysis/base/interrupt.h"
 #include "analysis/base/output.h"
 #include "analysis/base/shell.h"
 #include "analysis/base/text.h"
-#include "analysis/explain/advice/testbed/requirements.h"
 #include "analysis/plot/plot.h"
 #include "analysis/runner/advise.h"
 #include "analysis/runner/repeat.h"

@@ -1,7 +1,7 @@
 /* What `tune --db` stores. The experiments of the search differ between settings, so their runs
  * cannot stand side by side. Runs of the whole scenario can, and `replay` and `why` repeat them. */
-#include "analysis/explain/advice/settings/remedies.h"
 #include "analysis/operate/tune/tune.h"
+#include "analysis/settings/fixes.h"
 #include "analysis/store/stored_advice.h"
 
 #define SEEDS 20u

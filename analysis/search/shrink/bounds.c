@@ -2,9 +2,9 @@
 
 #include <math.h>
 
-#include "analysis/explain/advice/settings/remedies.h"
-#include "analysis/explain/advice/thresholds.h"
+#include "analysis/adviser/thresholds.h"
 #include "analysis/record/labels.h"
+#include "analysis/settings/fixes.h"
 #include "sim/assert.h"
 #include "sim/observe/metric_traits.h"
 

@@ -2,10 +2,10 @@
 
 #include <string.h>
 
+#include "analysis/adviser/meanwhile.h"
+#include "analysis/adviser/thresholds.h"
 #include "analysis/base/builder.h"
-#include "analysis/explain/advice/meanwhile.h"
-#include "analysis/explain/advice/settings/remedies.h"
-#include "analysis/explain/advice/thresholds.h"
+#include "analysis/settings/fixes.h"
 #include "scenarios/language/text/yaml.h"
 #include "sim/assert.h"
 #include "sim/cluster/needs.h"

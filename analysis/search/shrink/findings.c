@@ -2,9 +2,9 @@
 
 #include <stdlib.h>
 
+#include "analysis/adviser/of_run.h"
 #include "analysis/base/memory.h"
 #include "analysis/base/shell.h"
-#include "analysis/explain/advice/of_run.h"
 #include "analysis/explain/blame/ranking_text.h"
 #include "analysis/explain/tally/breakdown.h"
 #include "analysis/problems/problem_checks.h"

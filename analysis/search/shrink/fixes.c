@@ -2,8 +2,8 @@
 
 #include <math.h>
 
-#include "analysis/explain/advice/settings/ladders.h"
 #include "analysis/search/shrink/crash.h"
+#include "analysis/settings/value_ranges.h"
 #include "sim/cluster/times.h"
 
 #define FAILOVER_TIMEOUTS 2 /* with a second election round */

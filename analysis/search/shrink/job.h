@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_SEARCH_SHRINK_JOB_H
 #define CONCLAVE_SEARCH_SHRINK_JOB_H
 
-#include "analysis/explain/advice/of_run.h"
+#include "analysis/adviser/of_run.h"
 #include "analysis/search/shrink/command.h"
 #include "analysis/search/shrink/shrink.h"
 #include "analysis/search/shrink/trial.h"

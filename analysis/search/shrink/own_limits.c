@@ -2,9 +2,9 @@
 
 #include <string.h>
 
+#include "analysis/adviser/goals.h"
 #include "analysis/base/array.h"
 #include "analysis/base/builder.h"
-#include "analysis/explain/advice/goals.h"
 #include "analysis/search/shrink/goal.h"
 #include "scenarios/language/read/objectives.h"
 #include "scenarios/language/text/yaml.h"

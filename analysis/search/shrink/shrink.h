@@ -6,9 +6,9 @@
 #ifndef CONCLAVE_SEARCH_SHRINK_SHRINK_H
 #define CONCLAVE_SEARCH_SHRINK_SHRINK_H
 
+#include "analysis/adviser/testbed/budget.h"
 #include "analysis/base/failure.h"
 #include "analysis/base/progress.h"
-#include "analysis/explain/advice/budget.h"
 #include "analysis/search/shrink/goal.h"
 #include "analysis/search/shrink/likeness.h"
 #include "analysis/search/shrink/written.h"

@@ -9,9 +9,9 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/base/interrupt.h"
-#include "analysis/explain/advice/settings/remedies.h"
 #include "analysis/search/shrink/extension.h"
 #include "analysis/search/shrink/fixes.h"
+#include "analysis/settings/fixes.h"
 #include "analysis/statistics/decision.h"
 #include "scenarios/language/text/yaml.h"
 #include "sim/cluster/times.h"

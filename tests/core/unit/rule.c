@@ -1,10 +1,10 @@
 /* The rule of the advice, on cells that no run has filled. */
-#include "analysis/explain/advice/rule.h"
+#include "analysis/adviser/rule.h"
 
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "analysis/explain/advice/thresholds.h"
+#include "analysis/adviser/thresholds.h"
 #include "scenarios/language/language.h"
 
 #define GOAL SYMPTOM_FIRST_GOAL

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/explain/advice/settings/space.h"
+#include "analysis/settings/space.h"
 #include "scenarios/language/systems/system.h"
 
 /* The default of the setting to which the range applies, in its unit. */

@@ -1,8 +1,8 @@
-#include "analysis/explain/advice/budget.h"
+#include "analysis/adviser/testbed/budget.h"
 
 #include <criterion/criterion.h>
 
-#include "analysis/explain/advice/testbed/testbed.h"
+#include "analysis/adviser/testbed/testbed.h"
 
 static bool spend_half(void *context, const struct testbed *testbed, size_t number,
                        struct failure *failure)

@@ -1,8 +1,8 @@
-#include "analysis/explain/advice/testbed/crash.h"
+#include "analysis/adviser/testbed/crash.h"
 
 #include <criterion/criterion.h>
 
-#include "analysis/explain/advice/testbed/cache.h"
+#include "analysis/adviser/testbed/cache.h"
 #include "analysis/operate/advice/tolerance.h"
 #include "scenarios/language/language.h"
 #include "scenarios/language/systems/system.h"

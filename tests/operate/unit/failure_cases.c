@@ -1,8 +1,8 @@
 /* The failures that trials bring upon a cluster. */
 #include <criterion/criterion.h>
 
+#include "analysis/adviser/testbed/cases.h"
 #include "analysis/base/builder.h"
-#include "analysis/explain/advice/testbed/cases.h"
 #include "tests/core/unit/finished.h"
 
 /* `expected` has the targets of the cases of this kind, each with a blank behind it. For

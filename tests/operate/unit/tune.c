@@ -2,9 +2,9 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/explain/advice/settings/ladders.h"
 #include "analysis/operate/advice/tolerance.h"
 #include "analysis/operate/advice/year/year.h"
+#include "analysis/settings/value_ranges.h"
 #include "scenarios/language/read/catalog.h"
 #include "scenarios/language/systems/translation.h"
 

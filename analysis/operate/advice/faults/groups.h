@@ -4,7 +4,7 @@
 #ifndef CONCLAVE_ADVICE_FAULTS_GROUPS_H
 #define CONCLAVE_ADVICE_FAULTS_GROUPS_H
 
-#include "analysis/explain/advice/settings/remedies.h"
+#include "analysis/settings/fixes.h"
 #include "scenarios/language/text/arena.h"
 #include "sim/scenario.h"
 

@@ -3,7 +3,7 @@
 #ifndef CONCLAVE_OPERATE_ADVICE_YEAR_STALLS_H
 #define CONCLAVE_OPERATE_ADVICE_YEAR_STALLS_H
 
-#include "analysis/explain/advice/testbed/testbed.h"
+#include "analysis/adviser/testbed/testbed.h"
 #include "scenarios/language/text/arena.h"
 
 #define YEAR_SECONDS (365 * 24 * 3600.0)

@@ -3,7 +3,7 @@
 #ifndef CONCLAVE_OPERATE_ADVICE_YEAR_YEAR_H
 #define CONCLAVE_OPERATE_ADVICE_YEAR_YEAR_H
 
-#include "analysis/explain/advice/testbed/crash.h"
+#include "analysis/adviser/testbed/crash.h"
 #include "analysis/operate/advice/year/stall_year.h"
 #include "analysis/statistics/estimate.h"
 

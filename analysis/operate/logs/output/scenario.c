@@ -2,9 +2,9 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "analysis/adviser/of_run.h"
 #include "analysis/base/builder.h"
 #include "analysis/base/output.h"
-#include "analysis/explain/advice/of_run.h"
 #include "analysis/operate/import/side_files.h"
 #include "analysis/operate/import/write.h"
 #include "analysis/operate/logs/output/words.h"

@@ -1,0 +1,361 @@
+#include "analysis/adviser/candidates.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "analysis/adviser/testbed/work.h"
+#include "analysis/adviser/thresholds.h"
+#include "analysis/base/array.h"
+#include "analysis/record/origins.h"
+#include "analysis/settings/layouts.h"
+#include "analysis/settings/suspects.h"
+#include "sim/assert.h"
+#include "sim/cluster/times.h"
+
+/* ---- Moves ----------------------------------------------------------------------------------- */
+
+static bool sets(const struct remedy *r, const char *key)
+{
+    return fix_changes_value(&r->changes, key) != NULL;
+}
+
+static bool is_layout(const struct remedy *r)
+{
+    return r->kind == REMEDY_GROWS || sets(r, "cluster.regions") || sets(r, "cluster.machines");
+}
+
+/* Aim: a setting on which other things depend moves only if no other one helps, or if its value is
+ * the mistake. */
+static void note_side_effects(const struct ladders *l, struct move *move)
+{
+    for (const struct ladder *one = l->all; one < l->all + l->count; one++) {
+        if (!sets(&move->remedy, one->setting.key))
+            continue;
+        const struct tune_setting *setting = tune_setting_of(&l->space, one->setting.key);
+        const bool is_sensible = one->present >= one->low && one->present <= one->high;
+        move->is_last_resort |= setting != NULL && setting->is_on_request && is_sensible;
+        if (move->remedy.cost == NULL)
+            move->remedy.cost = one->cost;
+    }
+}
+
+/* A remedy without changes waits for the settings to which it applies. */
+static void add_move(struct advice_table *t, struct move move)
+{
+    const bool has_changes = move.remedy.changes.count > 0;
+    note_side_effects(&t->bench.ladders, &move);
+    bool is_new = has_changes || move.remedy.recipe != RECIPE_NONE;
+    for (size_t i = 0; i < t->move_count && is_new && has_changes; i++)
+        is_new = !fix_changes_are_equal(&t->moves[i].remedy.changes, &move.remedy.changes);
+    if (is_new)
+        ARRAY_APPEND(&t->arena, t->moves, t->move_count, move);
+}
+
+static bool may_try(const struct advice_table *t, const struct remedy *r)
+{
+    const struct ladders *ladders = &t->bench.ladders;
+    const struct plugin_origin *origin = plugin_origin_of(t->bench.scenario);
+    /* A program's own files may list the members, and a server has its own clients. */
+    const bool is_program = origin != NULL && origin->program != NULL;
+    if (is_program && (is_layout(r) || (origin->is_server && sets(r, "workload.guard"))))
+        return false;
+    const bool is_rung
+        = ladders->count > 0 && !ladders->all[0].is_off && sets(r, ladders->all[0].setting.key);
+    return !is_rung;
+}
+
+/* Aim: the smallest step. New code, a new version or a lost protection costs more than a
+ * setting, and new members cost more than moving one. */
+static struct move move_of(const struct remedy *r)
+{
+    const bool needs_code = sets(r, "workload.guard") && r->kind != REMEDY_RESTORES;
+    const bool is_costly = needs_code || sets(r, "system") || r->kind == REMEDY_WEAKENS;
+    const double price = sets(r, "cluster.nodes") ? TIE_FACTOR : 1;
+    return (struct move){*r, is_costly ? MUCH : price,
+                         .is_heavy = is_layout(r) || r->kind == REMEDY_WEAKENS,
+                         .is_switch = !is_layout(r)};
+}
+
+/* The price is that of a rung; see rung_of(). */
+static void add_watchdogs(struct advice_table *t)
+{
+    const struct scenario *s = t->bench.scenario;
+    const double usual = (double) work_usual_watchdog(s);
+    double rungs[LADDER_RUNGS_MAX];
+    const unsigned count
+        = ladder_rungs(&(struct ladder){0}, usual / TIE_FACTOR, MUCH * usual, rungs);
+    for (unsigned i = 0; i < count; i++)
+        add_move(t, (struct move){work_watchdog_remedy(s, (sim_ns) rungs[i], &t->arena),
+                                  1 + fabs(log2(rungs[i] / usual)), .is_switch = true});
+}
+
+bool moves_list(struct advice_table *t, struct failure *failure)
+{
+    const struct scenario *s = t->bench.scenario;
+    struct remedies list = {.arena = &t->arena};
+    remedies_add_corrections(&list, s);
+    suspects_list(&list, s);
+    if (!remedies_read(&list, s, &t->bench.ladders.space, failure))
+        return false;
+    layouts_list(&list, s);
+    for (const struct remedy *r = list.first; r != NULL; r = r->next)
+        if (may_try(t, r))
+            add_move(t, move_of(r));
+    add_watchdogs(t);
+    return true;
+}
+
+/* Aim: the smallest step. The price is one for the move, and one for each doubling or halving. */
+static struct move rung_of(struct advice_table *t, const struct ladder *ladder, double size)
+{
+    const struct ladders *l = &t->bench.ladders;
+    const bool is_main = ladder == l->all;
+    const double start = is_main ? l->start : ladder->present;
+    return (struct move){ladder_remedy(l, ladder, size, start != ladder->present, &t->arena),
+                         1 + (start > 0 ? fabs(log2(size / start)) : 0),
+                         ladder,
+                         size,
+                         .is_main = is_main,
+                         .is_longer = size > ladder->present && !ladder->is_off,
+                         .is_default = size == ladder->standard};
+}
+
+/* Whether the move makes the timeout shorter than both the present settings and the reference. */
+static bool shortens_timeout(const struct advice_table *t, const struct move *move)
+{
+    struct scenario *s = change_apply(t->bench.scenario, &move->remedy.changes);
+    const bool shortens = s != NULL && times_timeout(s) < t->present->pace.timeout
+                          && times_timeout(s) < t->reference->pace.timeout;
+    scenario_free(s);
+    return shortens;
+}
+
+static void add_ladder(struct advice_table *t, const struct ladder *ladder, double low, double high,
+                       bool may_shorten)
+{
+    double rungs[LADDER_RUNGS_MAX];
+    const unsigned count = ladder_rungs(ladder, low, high, rungs);
+    for (unsigned i = 0; i < count; i++) {
+        const struct move rung = rung_of(t, ladder, rungs[i]);
+        if (may_shorten || rung.is_longer || !shortens_timeout(t, &rung))
+            add_move(t, rung);
+    }
+}
+
+static void add_main_ladder(struct advice_table *t, struct reach reach)
+{
+    const struct ladders *l = &t->bench.ladders;
+    const struct ladder *main = &l->all[0];
+    double low = reach.is_short ? main->low / MUCH : main->low, high = main->high;
+    if (!reach.is_shorter && !ladders_is_absurd(l, main->present))
+        low = main->present;
+    /* A timeout that is off tolerates every stall, so --ride-out only fails once it is on. */
+    if (reach.is_longer || (main->is_off && t->request.stall > 0))
+        high = MUCH * fmax(high, MUCH * (double) t->request.stall / l->unit_time);
+    add_move(t, rung_of(t, main, l->start));
+    add_ladder(t, main, low, high, true);
+}
+
+/* Aim: runs cannot show that real machines allow a shorter timeout, or that users bear a much
+ * longer one. So only the user's own demands take the timeout there, whichever setting moves it. */
+void moves_add_rungs(struct advice_table *t, struct reach reach)
+{
+    const struct ladders *l = &t->bench.ladders;
+    if (l->is_limited)
+        t->move_count = 0;
+    for (const struct ladder *one = l->all; one < l->all + l->count; one++) {
+        const struct sim_range limits = one->setting.limits;
+        if (l->is_limited)
+            add_ladder(t, one, (double) limits.min, (double) limits.max, true);
+        else if (one == l->all)
+            add_main_ladder(t, reach);
+        else
+            add_ladder(t, one, one->low, one->high, reach.is_shorter);
+    }
+}
+
+/* ---- Rows ------------------------------------------------------------------------------------ */
+
+/* Whether none of the moves comes from row_altered(). */
+static bool are_advice(const struct move *const *moves, unsigned count)
+{
+    for (unsigned i = 0; i < count; i++)
+        if (moves[i]->ladder == NULL && !moves[i]->is_switch && !moves[i]->is_heavy)
+            return false;
+    return true;
+}
+
+/* False: the list is full. */
+static bool add_changes(struct fix_changes *changes, const struct move *move)
+{
+    for (unsigned i = 0; i < move->remedy.changes.count; i++)
+        if (!fix_changes_add(changes, move->remedy.changes.list[i]))
+            return false;
+    return true;
+}
+
+static const struct move *copy_of(struct advice_table *t, struct move move)
+{
+    struct move *kept = arena_take(&t->arena, sizeof *kept);
+    *kept = move;
+    return kept;
+}
+
+/* The move as its recipe makes it after the other changes. NULL: it does not apply there, or would
+ * undo one of them. */
+static const struct move *move_after(struct advice_table *t, const struct move *move,
+                                     const struct fix_changes *others)
+{
+    struct scenario *candidate = change_apply(t->bench.scenario, others);
+    if (candidate == NULL)
+        return NULL;
+    const struct remedy r = remedy_for(&move->remedy, candidate, &t->arena);
+    scenario_free(candidate);
+    if (r.changes.count == 0 || fix_changes_share_keys(&r.changes, others) || !may_try(t, &r))
+        return NULL;
+    struct move computed = move_of(&r);
+    note_side_effects(&t->bench.ladders, &computed);
+    return copy_of(t, computed);
+}
+
+/* Aim: a remedy fits its candidate. One with a recipe is computed from the settings that the fixed
+ * moves and the earlier recipes give. Returns the number of moves that apply. */
+static unsigned compute_moves(struct advice_table *t, const struct move *const *moves,
+                              unsigned count, const struct move **computed)
+{
+    struct fix_changes others = {0};
+    unsigned kept = 0;
+    for (unsigned i = 0; i < count; i++)
+        if (moves[i]->remedy.recipe == RECIPE_NONE)
+            (void) add_changes(&others, moves[i]);
+    for (unsigned i = 0; i < count; i++) {
+        const bool is_fixed = moves[i]->remedy.recipe == RECIPE_NONE;
+        const struct move *move = is_fixed ? moves[i] : move_after(t, moves[i], &others);
+        if (move == NULL)
+            continue;
+        if (!is_fixed)
+            (void) add_changes(&others, move);
+        computed[kept++] = move;
+    }
+    return kept;
+}
+
+/* Rows with the same changes are one row, so that they share their cells. */
+static struct row *row_of(struct advice_table *t, const struct move *const *listed,
+                          unsigned listed_count)
+{
+    const struct move *moves[ROW_MOVES_MAX];
+    struct fix_changes changes = {0};
+    if (listed_count > ROW_MOVES_MAX)
+        return t->present;
+    const unsigned count = compute_moves(t, listed, listed_count, moves);
+    for (unsigned i = 0; i < count; i++)
+        if (!add_changes(&changes, moves[i]))
+            return t->present;
+    struct row **at = &t->present;
+    while (*at != NULL && !fix_changes_are_equal(&(*at)->changes, &changes))
+        at = &(*at)->next;
+    if (*at == NULL) {
+        *at = arena_take(&t->arena, sizeof **at);
+        **at = (struct row){.move_count = count, .changes = changes};
+        memcpy((*at)->moves, moves, count * sizeof(const struct move *));
+    }
+    /* Only real moves have a name, a cost and steps, so the reference takes them over. */
+    if (!are_advice((*at)->moves, (*at)->move_count) && are_advice(moves, count)) {
+        (*at)->move_count = count;
+        memcpy((*at)->moves, moves, count * sizeof(const struct move *));
+    }
+    return *at;
+}
+
+static bool replaces(const struct move *move, const struct move *old)
+{
+    if (move->ladder != NULL || old->ladder != NULL)
+        return move->ladder == old->ladder;
+    return fix_changes_share_keys(&move->remedy.changes, &old->remedy.changes);
+}
+
+struct row *row_with(struct advice_table *t, const struct row *row, const struct move *move)
+{
+    const struct move *moves[ROW_MOVES_MAX + 1];
+    unsigned count = 0;
+    for (unsigned i = 0; i < row->move_count; i++)
+        if (!replaces(move, row->moves[i]))
+            moves[count++] = row->moves[i];
+    moves[count++] = move;
+    return row_of(t, moves, count);
+}
+
+struct row *row_keeping(struct advice_table *t, const struct row *row, unsigned kept)
+{
+    const struct move *moves[ROW_MOVES_MAX];
+    unsigned count = 0;
+    for (unsigned i = 0; i < row->move_count; i++)
+        if ((kept >> i & 1) != 0)
+            moves[count++] = row->moves[i];
+    return row_of(t, moves, count);
+}
+
+struct row *row_altered(struct advice_table *t, const struct row *row,
+                        const struct fix_changes *changes)
+{
+    /* Its price keeps it from being chosen in the place of a row with the same changes. */
+    return row_with(t, row,
+                    copy_of(t, (struct move){{.changes = *changes}, .price = changes->count}));
+}
+
+struct row *row_scaled(struct advice_table *t, const struct row *row, double factor)
+{
+    const struct ladders *l = &t->bench.ladders;
+    const double own = row->pace.size, wanted = own * factor;
+    double rungs[LADDER_RUNGS_MAX], nearest = 0;
+    if (l->count == 0 || own == 0)
+        return NULL;
+    const unsigned count = ladder_rungs(l->all, wanted / 2, wanted * 2, rungs);
+    for (unsigned i = 0; i < count; i++)
+        if (rungs[i] != own
+            && (nearest == 0 || fabs(log(rungs[i] / wanted)) < fabs(log(nearest / wanted))))
+            nearest = rungs[i];
+    return nearest > 0 ? row_with(t, row, copy_of(t, rung_of(t, l->all, nearest))) : NULL;
+}
+
+struct row *row_of_reference(struct advice_table *t)
+{
+    const struct ladders *l = &t->bench.ladders;
+    struct remedy timing = {0};
+    struct fix_changes all = {0};
+    for (const struct move *m = t->moves; m < t->moves + t->move_count; m++)
+        for (unsigned i = 0; m->remedy.kind == REMEDY_RESTORES && i < m->remedy.changes.count; i++)
+            (void) fix_changes_add(&all, m->remedy.changes.list[i]);
+    if (l->count > 0)
+        timing = ladder_remedy(l, l->all, l->start, true, &t->arena);
+    /* A setting that follows the timeout is right if its default would not be. */
+    for (const struct ladder *one = l->all + 1; one < l->all + l->count; one++)
+        if (one->share_high > 0 && fix_changes_value(&all, one->setting.key) != NULL)
+            fix_changes_set(&all, one->setting.key, one->setting.written);
+    for (unsigned i = 0; i < timing.changes.count; i++)
+        (void) fix_changes_add(&all, timing.changes.list[i]);
+    return row_altered(t, t->present, &all);
+}
+
+bool row_waits_longer(const struct row *row)
+{
+    for (unsigned i = 0; i < row->move_count; i++)
+        if (row->moves[i]->is_longer)
+            return true;
+    return false;
+}
+
+bool row_changes_remedy(struct advice_table *t, const struct row *row, const struct move *move)
+{
+    const struct move *after = move_after(t, move, &row->changes);
+    return after != NULL && !fix_changes_are_equal(&after->remedy.changes, &move->remedy.changes);
+}
+
+bool row_has_move(const struct row *row, const struct move *move)
+{
+    for (unsigned i = 0; i < row->move_count; i++)
+        if (fix_changes_are_equal(&row->moves[i]->remedy.changes, &move->remedy.changes))
+            return true;
+    return false;
+}

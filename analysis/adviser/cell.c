@@ -1,0 +1,440 @@
+#include "analysis/adviser/cell.h"
+
+#include <math.h>
+#include <stdlib.h>
+
+#include "analysis/adviser/testbed/trial.h"
+#include "analysis/adviser/thresholds.h"
+#include "analysis/statistics/decision.h"
+#include "analysis/statistics/estimate.h"
+#include "sim/assert.h"
+#include "sim/cluster/times.h"
+#include "sim/observe/storms.h"
+
+#define TRACE 1e-9 /* the amount of a problem that took no time */
+
+/* The events of a cell, in units of its share of the budget. An objective can need thousands of
+ * runs, and the runs of a standard failure are short. */
+static const double event_shares[]
+    = {[DEPTH_GLANCE] = 0.01, [DEPTH_SCREEN] = 0.075, [DEPTH_SAMPLE] = 0.4, [DEPTH_VERIFY] = 1.25};
+#define OBJECTIVE_SHARES 8
+#define FAILURE_SHARE 0.15
+
+struct running {
+    const struct cell_job *job;
+    struct counting counting;
+    uint64_t events_max; /* of the cell; a batch's own limit leaves out the continued runs */
+};
+
+struct cell *cell_create(const struct bench *bench)
+{
+    struct cell *cell = arena_take(bench->arena, sizeof *cell);
+    cell->counts = arena_array(bench->arena, bench->symptoms.capacity, sizeof *cell->counts);
+    return cell;
+}
+
+void cell_close(struct cell *cell)
+{
+    goal_sample_free(&cell->goals);
+}
+
+void cell_reset(struct cell *cell, const struct bench *bench)
+{
+    const enum depth depth = cell->depth;
+    cell_close(cell);
+    *cell = *cell_create(bench);
+    cell->depth = depth;
+}
+
+/* ---- One run --------------------------------------------------------------------------------- */
+
+void count_add(struct count *count, double amount)
+{
+    count->runs++;
+    count->failing += amount > 0;
+    count->touched += amount > 0;
+    count->amount += (amount - count->amount) / (double) count->runs;
+}
+
+/* The same, but the run has only a trace of the symptom, unless it `fails`. */
+static void count_add_trace(struct count *count, double amount, bool fails)
+{
+    count_add(count, amount);
+    count->failing -= amount > 0 && !fails;
+}
+
+void cell_take_problems(struct cell *cell, const struct problems *problems)
+{
+    static const enum problem_kind kinds[] = {[SYMPTOM_VIOLATION] = PROBLEM_VIOLATION,
+                                              [SYMPTOM_SPLIT_BRAIN] = PROBLEM_SPLIT_BRAIN,
+                                              [SYMPTOM_LOST_WRITES] = PROBLEM_LOST_WRITES,
+                                              [SYMPTOM_STAYS_DOWN] = PROBLEM_STAYS_DOWN};
+    const struct problem_sizes sizes = problem_sizes_of(problems);
+    cell->problems = *problems;
+    for (unsigned i = 0; i < sizeof kinds / sizeof *kinds; i++) {
+        const uint64_t failing = problems->of[kinds[i]].runs;
+        const double amount = failing > 0 ? fmax(sizes.of[kinds[i]], TRACE) : 0;
+        cell->counts[i] = (struct count){problems->runs, failing, failing, .amount = amount};
+    }
+}
+
+static double longest_outage(const struct problems *problems)
+{
+    return fmax(problems->of[PROBLEM_OUTAGE].longest, problems->of[PROBLEM_OUTAGE].remaining);
+}
+
+/* A leader is away for long if even the default timeout would replace it. */
+static sim_ns long_time_of(const struct ladders *l)
+{
+    const double standard = l->count > 0 ? l->all[0].standard * l->unit_time : 0;
+    return (sim_ns) fmax(standard, LONG_TIME);
+}
+
+/* The start is no outage, unless faults have made it longer than `slow` seconds. */
+static double delay_of_start(const struct run_result *r, double slow)
+{
+    const bool is_disturbed = faults_precede_leaders(r) && r->leadership_count > 0;
+    const double start = is_disturbed ? (double) r->leaderships[0].begin / 1e9 : 0;
+    return start > slow ? start : 0;
+}
+
+/* In seconds. Crashes excuse their failovers, unless they recur so often that these add up. */
+static double downtime_allowed(const struct running *x, const struct run_record *record,
+                               struct election_causes causes)
+{
+    const double duration = (double) record->scenario->duration / 1e9;
+    const double failover = MARGIN_FACTOR * x->job->bench->usual_failover;
+    return LOST_SHARE * x->counting.stretch * duration + failover * (double) causes.excused
+           + fmin(failover * (double) causes.repeated,
+                  fmax(OFTEN_SHARE * duration, MUCH * failover))
+           + causes.store_outage;
+}
+
+/* A successor that needs several timeouts is a trace of the problem: its elections often fail. */
+static void count_successor(const struct running *x, const struct run_record *record)
+{
+    const struct run_result *r = &record->result;
+    const sim_ns crash = x->counting.crash_at;
+    uint32_t next = 0;
+    while (next < r->leadership_count && r->leaderships[next].begin < crash)
+        next++;
+    const sim_ns won = next < r->leadership_count ? r->leaderships[next].begin : SIM_FOREVER;
+    const bool is_missing = won >= record->scenario->duration;
+    const bool is_late = (double) (won - crash) > MUCH * (double) x->job->pace->timeout;
+    count_add_trace(&x->job->cell->counts[SYMPTOM_NO_SUCCESSOR], is_missing || is_late, is_missing);
+}
+
+static bool count_storm(void *count, const struct storm_row *storm)
+{
+    (void) storm;
+    ++*(uint32_t *) count;
+    return true;
+}
+
+/* A shorter timeout has a shorter gap, which would only cut the same series into pieces. */
+static uint32_t storms_of(const struct bench *bench, const struct run_record *record)
+{
+    uint32_t count = record->result.storm_count;
+    if (count == 0)
+        (void) storms_each(record->scenario, &record->result, times_timeout(bench->scenario),
+                           count_storm, &count);
+    return count;
+}
+
+static void count_scenario(const struct running *x, const struct run_record *record,
+                           const struct problems *problems)
+{
+    const struct bench *bench = x->job->bench;
+    struct count *counts = x->job->cell->counts;
+    const struct election_causes causes
+        = election_causes_of(record, long_time_of(&bench->ladders), x->counting.stretch);
+    count_add(&counts[SYMPTOM_STORM], storms_of(bench, record));
+    count_add(&counts[SYMPTOM_STORE], (double) causes.of_store);
+    if (x->counting.crash_at > 0)
+        count_successor(x, record);
+
+    /* Aim: elect only if the leader is gone. One more election in a run is normal, unless the store
+     * caused it. */
+    count_add_trace(&counts[SYMPTOM_AVOIDABLE], (double) causes.avoidable,
+                    causes.avoidable > 1 || causes.of_stalls > 0);
+
+    /* Aim: never say "keep" if the service often stops for long, or for much of the time. */
+    const double slow = MUCH * bench->usual_failover, start = delay_of_start(&record->result, slow);
+    const double total = problems_time_down(problems) + start;
+    const double allowed = downtime_allowed(x, record, causes);
+    const bool is_long
+        = fmax(longest_outage(problems), start) > fmax(LONG_TIME / 1e9, slow) + causes.store_outage;
+    struct count *outages = &counts[SYMPTOM_LONG_OUTAGE];
+    outages->runs++;
+    outages->touched += is_long || total > allowed;
+    outages->amount += (total - outages->amount) / (double) outages->runs;
+    /* A failover is long now and then. Without one, a clear excess counts even if it is rare. */
+    x->job->cell->unexcused_runs
+        += (is_long || total > MARGIN_FACTOR * allowed) && causes.excused + causes.repeated == 0;
+    const bool is_often = (double) outages->touched > OFTEN_SHARE * (double) outages->runs;
+    outages->failing = is_often ? outages->touched : x->job->cell->unexcused_runs;
+}
+
+static void note_summary(const struct running *x, const struct run_record *record)
+{
+    struct cell *cell = x->job->cell;
+    struct bench *bench = x->job->bench;
+    struct arena arena = {0};
+    const struct problem_table summary = problem_table_of_run(&arena, record);
+    for (unsigned i = 0; i < summary.problem_count; i++) {
+        const enum problem_topic topic = summary.rows[i].topic;
+        if (cell->marks[topic] == 0)
+            cell->marked_seeds[topic] = record->result.seed;
+        cell->marks[topic]++;
+    }
+    arena_free(&arena);
+    const node_id leader = named_leader_before(&record->result, bench->named.at);
+    cell->leader = cell->problems.runs == 0 || leader == cell->leader ? leader : NODE_NONE;
+}
+
+static uint64_t faults_met_by(const struct run_record *record)
+{
+    uint64_t bits = 0;
+    for (uint32_t i = 0; i < record->result.fault_count; i++) {
+        const uint32_t entry = record->result.faults[i].spec;
+        if (entry < record->scenario->fault_count && entry < FAULT_BITS)
+            bits |= UINT64_C(1) << entry;
+    }
+    return bits;
+}
+
+static uint64_t digest_with(uint64_t digest, const struct run_record *record,
+                            const struct problems *problems)
+{
+    const uint64_t prime = 1000003;
+    for (unsigned kind = 0; kind < PROBLEM_COUNT; kind++)
+        digest = digest * prime + problems->of[kind].count;
+    return digest * prime + record->result.events;
+}
+
+static bool add_run(void *context, const struct run_record *record)
+{
+    const struct running *x = context;
+    struct bench *bench = x->job->bench;
+    struct cell *cell = x->job->cell;
+    if (!budget_overdraw(bench->budget, record, x->job->failure))
+        return false;
+    bench->runs++;
+    cell->events += budget_cost_of(record);
+    count_add(&cell->counts[SYMPTOM_TOO_BUSY], !run_record_is_complete(record));
+    if (!run_record_is_complete(record))
+        return false;
+
+    cell->seconds += (double) record->result.ended_at / 1e9;
+    cell->unled_runs += faults_precede_leaders(&record->result);
+    struct problems all = cell->problems;
+    const struct problems own = problems_of(record, 0);
+    cell->lacks_store |= problems_have(&own, PROBLEM_STAYS_DOWN) && record->has_lost_store;
+    count_add(&cell->counts[SYMPTOM_SPURIOUS],
+              metric_of_run(&record->result, "needless_elections")->lo);
+    if (x->counting.is_scenario) {
+        count_scenario(x, record, &own);
+        note_summary(x, record);
+        cell->faults_met |= faults_met_by(record);
+    } else {
+        const double outage = fmax(longest_outage(&own), (double) own.longer.last_outage / 1e9);
+        cell->outages[cell->seeds.count]
+            = problems_have(&own, PROBLEM_STAYS_DOWN) ? (double) INFINITY : outage;
+    }
+    if (x->counting.is_blip)
+        count_add(&cell->counts[SYMPTOM_AVOIDABLE], (double) own.of[PROBLEM_LEADER_CHANGES].count);
+    if (x->counting.is_scenario || x->counting.has_goals)
+        goal_sample_add(&cell->goals, &bench->symptoms.goals, record);
+    for (uint32_t i = 0; i < metric_count(); i++) {
+        cell->metrics[i].sum
+            += record->result.metrics[i].defined ? record->result.metrics[i].lo : 0;
+        cell->metrics[i].runs += record->result.metrics[i].defined;
+    }
+    if (cell->seeds.count < SCREEN_RUNS)
+        cell->digest = digest_with(cell->digest, record, &own);
+    problems_add(&all, &own);
+    cell_take_problems(cell, &all);
+    cell->seeds.count++;
+    return cell->events < x->events_max;
+}
+
+/* ---- All runs -------------------------------------------------------------------------------- */
+
+/* An objective goes by its estimate, once there are more than a few runs. */
+static struct count count_of_goal(const struct symptom *s, struct goal_result r, enum depth depth)
+{
+    if (s->goal->kind == USER_OBJECTIVE) {
+        const bool fails = depth <= DEPTH_SCREEN ? r.state == GOAL_FAILS : r.is_beyond;
+        const bool is_close = depth == DEPTH_VERIFY && r.state == GOAL_OPEN;
+        const uint64_t failing = fails ? r.runs : 0, touched = is_close ? r.runs : failing;
+        return (struct count){r.runs, failing, touched, .amount = r.has_value ? r.worst : fails};
+    }
+    /* Runs without a failover say nothing about a goal on it. The crash of the leader does. */
+    const bool is_open = r.state == GOAL_OPEN && (r.measured > 0 || !s->is_of_failover);
+    return (struct count){r.runs, r.failed, is_open ? r.undecided : r.failed,
+                          (double) r.failed / fmax((double) r.runs, 1), is_open};
+}
+
+static void count_all_runs(const struct running *x)
+{
+    const struct symptoms *symptoms = &x->job->bench->symptoms;
+    struct cell *cell = x->job->cell;
+    goal_sample_judge(&cell->goals, &symptoms->goals);
+    for (unsigned i = 0; i < symptoms->goals.count; i++) {
+        const struct symptom *symptom = &symptoms->all[SYMPTOM_FIRST_GOAL + i];
+        if (x->counting.is_scenario || (x->counting.has_goals && symptom->is_of_failover))
+            cell->counts[SYMPTOM_FIRST_GOAL + i]
+                = count_of_goal(symptom, goal_sample_result(&cell->goals, i), x->job->depth);
+    }
+    if (x->counting.slow > 0)
+        cell_count_slow(cell, x->counting.slow);
+}
+
+static bool has_open_objective(const struct cell *cell, const struct symptoms *symptoms)
+{
+    for (unsigned i = 0; i < symptoms->goals.count; i++)
+        if (symptoms->goals.all[i].kind == USER_OBJECTIVE
+            && cell->counts[SYMPTOM_FIRST_GOAL + i].runs > 0
+            && goal_sample_result(&cell->goals, i).state == GOAL_OPEN)
+            return true;
+    return false;
+}
+
+uint64_t cell_run_events(const struct budget *budget)
+{
+    return budget->total / CELL_SHARES / 2;
+}
+
+static bool run_up_to(struct running *x, const struct scenario *s, uint64_t runs, double shares)
+{
+    struct bench *bench = x->job->bench;
+    struct cell *cell = x->job->cell;
+    const uint64_t events = (uint64_t) (shares * (double) bench->budget->total / CELL_SHARES);
+    if (cell->seeds.count >= runs || cell->events >= events
+        || cell->counts[SYMPTOM_TOO_BUSY].failing > 0)
+        return true;
+    double *outages
+        = x->counting.is_scenario ? NULL : arena_array(bench->arena, runs, sizeof(double));
+    for (uint64_t i = 0; outages != NULL && i < cell->seeds.count; i++)
+        outages[i] = cell->outages[i];
+    cell->outages = outages;
+    x->events_max = events;
+    /* Threads take time to start, and a glance often ends with its first run. */
+    const bool is_long
+        = runs > SCREEN_RUNS || (x->counting.is_scenario && x->job->depth > DEPTH_GLANCE);
+    struct batch batch = {s,
+                          {cell->seeds.first + cell->seeds.count, runs - cell->seeds.count},
+                          is_long ? bench->jobs : 1,
+                          cell_run_events(bench->budget),
+                          budget_memory_max(s),
+                          events - cell->events,
+                          .without_hash = true,
+                          .keeps_draw = true,
+                          .finds_prognoses = true};
+    return batch_run(&batch, add_run, x, x->job->failure) && !x->job->failure->set;
+}
+
+/* A large cluster or a program has a smaller budget, and --budget gives a larger one. */
+static uint64_t runs_of(enum depth depth, const struct budget *budget)
+{
+    const double factor = budget_factor(budget);
+    switch (depth) {
+    case DEPTH_NONE:
+    case DEPTH_GLANCE:
+    case DEPTH_SCREEN:
+        return SCREEN_RUNS;
+    case DEPTH_SAMPLE:
+        return (uint64_t) fmax(SCREEN_RUNS, SAMPLE_RUNS * fmin(factor, 1));
+    case DEPTH_VERIFY:
+        return (uint64_t) fmax(SCREEN_RUNS, VERIFY_RUNS * factor);
+    }
+    sim_unreachable();
+}
+
+struct scenario *cell_scenario(const struct cell_job *job, const struct fix_changes *changes)
+{
+    struct scenario *s = change_apply(job->scenario, changes);
+    if (s != NULL && job->alter != NULL)
+        job->alter(job->alter_context, s);
+    return s;
+}
+
+bool cell_run(const struct cell_job *job, const struct scenario *s, struct counting counting)
+{
+    struct running x = {job, .counting = counting};
+    struct cell *cell = job->cell;
+    const struct symptoms *symptoms = &job->bench->symptoms;
+    uint64_t runs = runs_of(job->depth, job->bench->budget);
+    double shares = event_shares[job->depth] * (counting.is_scenario ? 1 : FAILURE_SHARE);
+    if (cell->metrics == NULL)
+        cell->metrics = arena_array(job->bench->arena, metric_count(), sizeof *cell->metrics);
+    cell->seeds.first = job->depth == DEPTH_VERIFY ? FRESH_SEED : 1;
+    cell->goals.objective_runs.is_sequential = job->depth == DEPTH_VERIFY;
+    for (;;) {
+        const uint64_t before = cell->seeds.count;
+        if (!run_up_to(&x, s, runs, shares))
+            return false;
+        count_all_runs(&x);
+        /* The runs double as with `--runs auto`. */
+        runs = runs < SEQUENCE_FIRST_LOOK ? SEQUENCE_FIRST_LOOK : 2 * runs;
+        shares = OBJECTIVE_SHARES;
+        const bool can_go_on = cell->seeds.count > before && runs <= SEQUENCE_RUNS_MAX;
+        if (job->depth != DEPTH_VERIFY || !can_go_on || !has_open_objective(cell, symptoms))
+            return true;
+    }
+}
+
+bool cell_run_trial(const struct cell_job *job, const struct trial *trial, struct counting counting)
+{
+    job->cell->set = trial_changes(trial, job->scenario, job->bench->arena);
+    if (job->scenario->expectation_count > 0)
+        fix_changes_set(&job->cell->set, "expect", "[]");
+    struct scenario *s = cell_scenario(job, &job->cell->set);
+    const bool good = s == NULL || cell_run(job, s, counting);
+    scenario_free(s);
+    return good;
+}
+
+void cell_forget_goals(const struct cell_job *job)
+{
+    for (unsigned i = 0; i < job->bench->symptoms.goals.count; i++)
+        job->cell->counts[SYMPTOM_FIRST_GOAL + i] = (struct count){0};
+}
+
+/* ---- Values ---------------------------------------------------------------------------------- */
+
+double cell_downtime(const struct cell *cell)
+{
+    const struct problems *all = &cell->problems;
+    return all->runs > 0 ? problems_time_down(all) / (double) all->runs : (double) NAN;
+}
+
+double cell_leader_changes(const struct cell *cell)
+{
+    static const char name[] = "leader_moves";
+    return cell_mean(cell, &metric_infos[metric_find(name, sizeof name - 1)]);
+}
+
+double cell_mean(const struct cell *cell, const struct metric_info *metric)
+{
+    const struct metric_sum *all
+        = cell->metrics != NULL ? &cell->metrics[metric - metric_infos] : NULL;
+    return all != NULL && all->runs > 0 ? all->sum / (double) all->runs : (double) NAN;
+}
+
+double cell_failover(const struct cell *cell)
+{
+    const uint64_t count = cell->outages != NULL ? cell->seeds.count : 0;
+    if (count == 0)
+        return NAN;
+    qsort(cell->outages, count, sizeof *cell->outages, seconds_ascending);
+    return cell->outages[count / 2];
+}
+
+void cell_count_slow(struct cell *cell, double limit)
+{
+    const double failover = cell_failover(cell);
+    const uint64_t runs = cell->seeds.count, slow = failover > limit ? runs : 0;
+    if (isfinite(failover))
+        cell->counts[SYMPTOM_SLOW] = (struct count){runs, slow, slow, .amount = failover};
+}

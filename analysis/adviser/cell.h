@@ -1,0 +1,170 @@
+/* What the runs of one row have shown in one column. */
+#ifndef CONCLAVE_ADVISER_CELL_H
+#define CONCLAVE_ADVISER_CELL_H
+
+#include "analysis/adviser/named_leader.h"
+#include "analysis/adviser/symptoms.h"
+#include "analysis/adviser/testbed/budget.h"
+#include "analysis/problems/problem_table.h"
+#include "analysis/settings/value_ranges.h"
+
+#define FAULT_BITS 64u
+
+/* Each depth continues the one before it, but DEPTH_VERIFY has a cell of its own, with fresh seeds.
+ * Only the variations of the scenario get DEPTH_GLANCE, because their runs are long. */
+enum depth { DEPTH_NONE, DEPTH_GLANCE, DEPTH_SCREEN, DEPTH_SAMPLE, DEPTH_VERIFY };
+
+/* One symptom in one cell. All zero: not measured. */
+struct count {
+    uint64_t runs;
+    uint64_t failing; /* runs that have it */
+    uint64_t touched; /* runs that have at least a trace of it, or leave it undecided */
+    double amount;    /* its mean size in a run; only amounts of one symptom can be compared */
+    bool is_open;     /* of a goal: no run fails it, but the runs do not show that it holds */
+};
+
+struct cell {
+    enum depth depth;
+    struct seeds seeds;      /* of its runs */
+    uint64_t events;         /* that they have cost */
+    double seconds;          /* that they have simulated */
+    uint64_t unled_runs;     /* in which every fault began before the first leader */
+    uint64_t unexcused_runs; /* with clearly long outages, but no failover that had to be */
+    bool lacks_store;        /* a run stays down because the store has lost its quorum */
+    uint64_t digest;      /* of the first runs: it differs if a change has had any effect on them */
+    struct count *counts; /* by symptom */
+    struct problems problems;
+    struct goal_sample goals;
+    struct fix_changes set; /* with which `run` repeats the runs, besides the row's changes */
+    double *outages;        /* of a standard failure: the longest one of each run */
+    struct metric_sum {
+        double sum;
+        uint64_t runs; /* that have a value */
+    } * metrics;       /* by metric */
+    /* Of the scenario and its variations: */
+    uint64_t marks[TOPIC_COUNT];        /* runs with this mark of the summary */
+    uint64_t marked_seeds[TOPIC_COUNT]; /* of the first such run */
+    uint64_t faults_met; /* bits for the first FAULT_BITS entries of `faults` that any run had */
+    node_id leader;      /* of all runs at bench.named.at; NODE_NONE: they differ */
+};
+
+/* The times of a row. The standard failures are timed by them, so that no timeout outlasts one. */
+struct pace {
+    sim_ns timeout;  /* see times_timeout() */
+    sim_ns settled;  /* by this time the start is over; 0: not measured yet */
+    double size;     /* of the main timeout; see ladders_timeout() */
+    sim_ns overtime; /* that the crash of the leader needs to decide the goals */
+};
+
+/* What all cells of a table share. */
+struct bench {
+    const struct scenario *scenario; /* with the present settings */
+    struct symptoms symptoms;
+    struct ladders ladders;
+    struct budget *budget;
+    unsigned jobs;
+    double usual_failover;     /* of the reference, in seconds; 0 while it is measured */
+    sim_ns duration;           /* of the scenario; less if the budget allows no whole run */
+    struct named_leader named; /* in the first run of the present settings */
+    uint64_t runs;             /* so far */
+    struct arena *arena;
+};
+
+/* The order to bring a cell to a depth. */
+struct cell_job {
+    struct bench *bench;
+    const struct scenario *scenario; /* with the row's changes */
+    struct pace *pace;
+    struct cell *cell;
+    enum depth depth;
+    struct failure *failure;
+    /* See cell_scenario(); or NULL. */
+    void (*alter)(const void *context, struct scenario *scenario);
+    const void *alter_context;
+};
+
+/* Which symptoms a column counts, besides safety, staying down and spurious elections. */
+struct counting {
+    bool is_scenario; /* outages, storms and avoidable elections, and all goals */
+    bool has_goals;   /* without `is_scenario`: the goals on the failover */
+    double slow;      /* above 0: a longer median outage, in seconds, is a slow failover */
+    double stretch;   /* with `is_scenario`: the faults last this many times as long as written */
+    sim_ns crash_at;  /* with `is_scenario`, above 0: somebody must win after this time */
+    bool is_blip;     /* without `is_scenario`: each election is an avoidable one */
+};
+
+/* Close it before the bench's arena ends. */
+struct cell *cell_create(const struct bench *bench);
+void cell_close(struct cell *cell);
+/* Drops its runs. */
+void cell_reset(struct cell *cell, const struct bench *bench);
+
+/* The job's scenario with the changes of a column, and then those of job->alter. The caller owns
+ * it; see change_apply(). */
+struct scenario *cell_scenario(const struct cell_job *job, const struct fix_changes *changes);
+
+/* Runs the next seeds of this scenario, as many as the depth asks for and a cell can afford. False:
+ * *job->failure says why. */
+bool cell_run(const struct cell_job *job, const struct scenario *scenario,
+              struct counting counting);
+
+/* The same for a trial of the job's scenario; see testbed/trial.h. The cell gets no runs if the
+ * cluster lacks the fault, as a server lacks a health check. */
+struct trial;
+bool cell_run_trial(const struct cell_job *job, const struct trial *trial,
+                    struct counting counting);
+
+/* For a column whose runs are not those that the user's goals are meant for. */
+void cell_forget_goals(const struct cell_job *job);
+
+/* The most events of a single run. */
+uint64_t cell_run_events(const struct budget *budget);
+
+/* Adds one run with this amount of the symptom; 0: it does not have it. */
+void count_add(struct count *count, double amount);
+
+/* Counts safety and staying down in the runs of *problems, which become the cell's. For a column
+ * that makes its own runs. */
+void cell_take_problems(struct cell *cell, const struct problems *problems);
+
+/* The mean seconds without service in a run; NAN without runs. */
+double cell_downtime(const struct cell *cell);
+
+/* The mean number in a run; NAN without runs. */
+double cell_leader_changes(const struct cell *cell);
+
+/* Of the runs that have a value; NAN if none has. */
+double cell_mean(const struct cell *cell, const struct metric_info *metric);
+
+/* The median outage of a standard failure, in seconds; INFINITY if the cluster stays down in most
+ * runs, and NAN without runs. A few runs suffice to find a failover that is much too slow. To print
+ * one, see row_failover(). */
+double cell_failover(const struct cell *cell);
+/* Sets the count of SYMPTOM_SLOW: all runs fail if that failover exceeds `limit` seconds. */
+void cell_count_slow(struct cell *cell, double limit);
+
+/* ---- excuses.c: what the faults of a run may cost */
+
+struct election_causes {
+    uint64_t avoidable;  /* elections whose leader had neither ended nor was away for long */
+    uint64_t of_stalls;  /* of these: after recurring faults of the store */
+    uint64_t of_store;   /* apart from these: after an outage of the store that happens once */
+    uint64_t excused;    /* after a fault that happens once; they may cost a failover */
+    uint64_t repeated;   /* the same after recurring crashes */
+    double store_outage; /* seconds of those outages of the store */
+};
+
+/* A leader that is away for `long_time` counts as gone. For `stretch`, see struct counting. */
+struct election_causes election_causes_of(const struct run_record *record, sim_ns long_time,
+                                          double stretch);
+
+/* Whether the run has faults, and all of them began before anybody led. */
+bool faults_precede_leaders(const struct run_result *result);
+
+/* Whether a link of the scenario loses messages all the time. */
+bool scenario_loses_messages(const struct scenario *scenario);
+
+/* Whether a fault or a stall of the scenario ends within this time. */
+bool scenario_has_fault_within(const struct scenario *scenario, double time);
+
+#endif

@@ -1,0 +1,115 @@
+/* Says how the runs of a scenario differ from what the real cluster showed (`observed:`). */
+#include "analysis/adviser/words.h"
+
+#include "analysis/adviser/candidates.h"
+#include "analysis/base/builder.h"
+#include "analysis/problems/mistake.h"
+#include "analysis/record/observed.h"
+#include "sim/assert.h"
+
+static const struct observed *logs_of(const struct advice_table *t)
+{
+    return &scenario_provenance(t->bench.scenario)->observed;
+}
+
+static void write_differences(FILE *out, const struct advice_table *t)
+{
+    const struct wording *words = &t->bench.scenario->wording;
+    const struct observed *logs = logs_of(t);
+    const struct problem_sizes mean
+        = problem_sizes_of(&row_cell(t->present, COLUMN_WRITTEN)->problems);
+    wording_print(out, words, "leader changes: %s instead of %u",
+                  phrase_number(mean.of[PROBLEM_LEADER_CHANGES]).text, logs->changes);
+    if (logs->no_leader > 0)
+        wording_print(out, words, "; %s without a leader instead of %s or more",
+                      phrase_estimate(mean.of[PROBLEM_OUTAGE], ROUND_NEAREST).text,
+                      phrase_estimate((double) logs->no_leader / 1e9, ROUND_DOWN).text);
+    if (logs->two_leaders > 0)
+        wording_print(out, words, "; %s with two leaders instead of %s",
+                      phrase_estimate(mean.of[PROBLEM_SPLIT_BRAIN], ROUND_NEAREST).text,
+                      phrase_estimate((double) logs->two_leaders / 1e9, ROUND_NEAREST).text);
+}
+
+static void write_mistakes(FILE *out, const struct mistakes *mistakes)
+{
+    fputs("no timeout fixes a misconfiguration: ", out);
+    for (uint32_t i = 0; i < mistakes->count; i++) {
+        fputs(i > 0 ? " Also, " : "", out);
+        mistake_write(out, &mistakes->list[i]);
+    }
+    fputs(" Correct that, delete `observed` from the scenario, and rerun this command", out);
+}
+
+/* The direction of the withheld recommendation, without its values. */
+static void write_direction(FILE *out, const struct row *row)
+{
+    const char *before = ". With the assumed settings and faults, this would help: ";
+    for (unsigned i = 0; i < row->move_count; i++, before = ", and ") {
+        fputs(before, out);
+        if (row->moves[i]->is_longer)
+            fputs("raise the timeouts, unless the real fault lasted longer", out);
+        else
+            change_write_direction(out, &row->moves[i]->remedy.changes.list[0]);
+    }
+}
+
+static void write_guess(FILE *out, const struct advice_table *t)
+{
+    const char *unexplained = logs_of(t)->unexplained;
+    const bool lacks_settings
+        = change_rests_on_guess(t->bench.scenario, &t->bench.ladders.space, NULL, false);
+    const bool is_unexplained = unexplained != NULL && !lacks_settings;
+    if (is_unexplained)
+        fprintf(out, "%s So Conclave recommends no value", unexplained);
+    else
+        fputs("the present settings are only assumed, so Conclave recommends no value", out);
+    if (!is_unexplained && !t->is_for_document)
+        fprintf(out, " until you give their configuration to `conclave %s`",
+                logs_of(t)->has_changes ? "logs --config" : "import");
+    if (t->withheld != NULL)
+        write_direction(out, t->withheld);
+}
+
+static void write_fidelity(FILE *out, const struct advice_table *t)
+{
+    const struct observed *logs = logs_of(t);
+    switch (t->fidelity) {
+    case FIDELITY_FULL:
+        return;
+    case FIDELITY_OTHER_COUNTS:
+        fputs("this scenario has the same kind of problem as your logs, but other counts (", out);
+        write_differences(out, t);
+        fputs("), so the gain can differ", out);
+        return;
+    case FIDELITY_ASSUMED:
+        write_guess(out, t);
+        return;
+    case FIDELITY_OTHER_KINDS:
+        fputs("this scenario does not reproduce your logs (", out);
+        write_differences(out, t);
+        fputs("), so Conclave recommends no value", out);
+        return;
+    case FIDELITY_OTHER_ENDING:
+        wording_put(out, &t->bench.scenario->wording,
+                    "this scenario does not reproduce your logs: they end without a known "
+                    "leader, and its runs end with one. So Conclave recommends no value");
+        return;
+    case FIDELITY_OTHER_FAILOVER:
+        fprintf(out,
+                "this scenario does not reproduce your logs: their failovers failed for a reason "
+                "that no run has (%s). So Conclave recommends no value",
+                logs->failed_failover);
+        return;
+    case FIDELITY_MISCONFIGURED:
+        write_mistakes(out, &logs->mistakes);
+        return;
+    }
+    sim_unreachable();
+}
+
+const char *fidelity_words(struct advice_table *t)
+{
+    struct builder b;
+    write_fidelity(builder_open(&b, &t->arena), t);
+    return builder_close(&b);
+}

@@ -1,0 +1,123 @@
+#include "analysis/adviser/json.h"
+
+#include "analysis/base/builder.h"
+
+void changes_write_set(struct json *j, struct advice_table *t, const struct fix_changes *changes)
+{
+    for (const struct override *o = changes->list; o < changes->list + changes->count; o++)
+        json_text(j, NULL, arena_format(&t->arena, "%s=%s", o->key, o->value));
+}
+
+void row_write_goals(struct json *j, const struct advice_table *t, const struct row *row)
+{
+    const struct user_goals *goals = &t->bench.symptoms.goals;
+    json_begin(j, "goals", '[');
+    for (unsigned i = 0; i < goals->count; i++) {
+        unsigned column;
+        const struct goal_result result = rule_goal_result(t, row, i, &column);
+        json_begin(j, NULL, '{');
+        json_text(j, "goal", goals->all[i].text);
+        json_bool(j, "met", result.state == GOAL_HOLDS);
+        json_unsigned(j, "runs", result.runs);
+        json_end(j, '}');
+    }
+    json_end(j, ']');
+}
+
+static uint32_t bit_of(enum problem_kind kind)
+{
+    return kind < PROBLEM_COUNT ? PROBLEM_BIT(kind) : 0;
+}
+
+static uint32_t row_problems_removed(const struct advice_table *t, const struct row *row)
+{
+    uint32_t bits = 0;
+    for (const struct finding *f = t->findings; f < t->findings + t->finding_count; f++) {
+        const double before = rule_count(t, t->present, f->column, f->symptom).amount;
+        const bool is_halved = symptom_of(t, f)->goal != NULL
+                               || 2 * rule_count(t, row, f->column, f->symptom).amount <= before;
+        const bool is_measured
+            = f->column != COLUMN_CHECK && row_has_depth(row, f->column, DEPTH_SAMPLE);
+        if (is_measured && is_halved && rule_grade(t, row, f, true) < GRADE_REMAINS)
+            bits |= bit_of(symptom_of(t, f)->problem);
+    }
+    return bits;
+}
+
+static uint32_t problems_in(const struct row *row, unsigned column)
+{
+    uint32_t bits = 0;
+    for (unsigned fresh = 0; fresh < 2; fresh++) {
+        const struct cell *cell = row->cells[column][fresh];
+        for (unsigned kind = 0; cell != NULL && kind < PROBLEM_COUNT; kind++)
+            bits |= problems_have(&cell->problems, kind) ? bit_of(kind) : 0;
+    }
+    return bits;
+}
+
+static uint32_t row_problems_left(const struct advice_table *t, const struct row *row,
+                                  unsigned column)
+{
+    uint32_t bits = problems_in(row, column) | problems_in(row, COLUMN_WRITTEN);
+    for (const struct finding *f = t->findings; f < t->findings + t->finding_count; f++)
+        if (f->standing != STANDING_NORMAL && rule_grade(t, row, f, true) != GRADE_GONE)
+            bits |= bit_of(symptom_of(t, f)->problem);
+    return bits;
+}
+
+static void write_problems(struct json *j, const char *key, uint32_t bits)
+{
+    json_begin(j, key, '[');
+    for (unsigned kind = 0; kind < PROBLEM_COUNT; kind++)
+        if ((bits & PROBLEM_BIT(kind)) != 0)
+            json_text(j, NULL, problem_kind_keys[kind]);
+    json_end(j, ']');
+}
+
+void row_write_remains(struct json *j, const struct advice_table *t, const struct row *row,
+                       unsigned column)
+{
+    write_problems(j, "remains", row_problems_left(t, row, column));
+    bool is_verified = false;
+    for (unsigned i = COLUMN_WRITTEN; i < t->column_count; i++)
+        is_verified |= row_has_depth(row, i, DEPTH_VERIFY);
+    json_bool(j, "tried", is_verified);
+}
+
+const char *row_source(const struct row *row, unsigned first)
+{
+    for (unsigned i = first; i < row->move_count; i++)
+        if (row->moves[i]->remedy.source != NULL)
+            return row->moves[i]->remedy.source;
+    return NULL;
+}
+
+static void write_needs(struct json *j, struct advice_table *t)
+{
+    struct rival rivals[RIVALS_MAX];
+    const unsigned count = rule_rivals(t, rivals);
+    json_begin(j, "needed", '[');
+    for (const struct rival *r = rivals; r < rivals + count; r++) {
+        json_begin(j, NULL, '{');
+        json_begin(j, "set", '[');
+        changes_write_set(j, t, &r->row->changes);
+        json_end(j, ']');
+        json_text(j, "trial", r->column < COLUMNS_MAX ? t->columns[r->column].name : NULL);
+        json_text(j, "text", rival_words(t, r));
+        json_end(j, '}');
+    }
+    json_end(j, ']');
+}
+
+void row_write_cure(struct json *j, struct advice_table *t, const struct row *row, unsigned column)
+{
+    json_begin(j, NULL, '{');
+    fix_changes_write_json(j, &row->changes);
+    write_problems(j, "removes", row_problems_removed(t, row));
+    row_write_remains(j, t, row, column);
+    json_text(j, "cost", row_cost(t, row, t->present));
+    json_text(j, "source", row_source(row, 0));
+    if (row == t->choice)
+        write_needs(j, t);
+    json_end(j, '}');
+}

@@ -1,0 +1,28 @@
+/* The parts of a table that several commands write as JSON. analysis/reference/json_keys.c explains
+ * the keys. */
+#ifndef CONCLAVE_ADVISER_JSON_H
+#define CONCLAVE_ADVISER_JSON_H
+
+#include "analysis/adviser/words.h"
+#include "analysis/base/json.h"
+
+/* Writes KEY=VALUE for each change into the open list. */
+void changes_write_set(struct json *j, struct advice_table *table,
+                       const struct fix_changes *changes);
+
+/* Writes the list "goals". */
+void row_write_goals(struct json *j, const struct advice_table *table, const struct row *row);
+
+/* Writes the keys "remains", which includes the problems of the scenario and the column, and
+ * "tried". */
+void row_write_remains(struct json *j, const struct advice_table *table, const struct row *row,
+                       unsigned column);
+
+/* Adds an entry for the row to an open list "cures". */
+void row_write_cure(struct json *j, struct advice_table *table, const struct row *row,
+                    unsigned column);
+
+/* Who recommends the first of the moves from `first` on that has a source; or NULL. */
+const char *row_source(const struct row *row, unsigned first);
+
+#endif

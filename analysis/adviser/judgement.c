@@ -1,0 +1,155 @@
+/* The one answer to "did this change help?". Labels, JSON keys and vetoes are mappings of it. */
+#include "analysis/adviser/rule_parts.h"
+#include "analysis/adviser/thresholds.h"
+#include "sim/assert.h"
+
+/* ---- The margin ------------------------------------------------------------------------------ */
+
+/* Longer faults make longer outages with any settings, so a limit on time can have no margin. */
+static bool grows_with_faults(const struct advice_table *t, const struct finding *f)
+{
+    const enum problem_kind problem = symptom_of(t, f)->problem;
+    const bool is_of_time = problem == PROBLEM_OUTAGE && f->symptom != SYMPTOM_STORM;
+    return is_of_time || problem == PROBLEM_COUNT;
+}
+
+static bool is_asked_of_scenario(const struct advice_table *t, const struct finding *f)
+{
+    return f->standing == STANDING_ASKED && column_varies_scenario(&t->columns[f->column]);
+}
+
+static bool needs_margin(const struct advice_table *t, const struct finding *f)
+{
+    return is_asked_of_scenario(t, f) && !grows_with_faults(t, f);
+}
+
+/* The user also learns of a goal that can have no margin, although it does not decide the fix. */
+static bool reports_margin(const struct advice_table *t, const struct finding *f)
+{
+    return symptom_of(t, f)->goal != NULL ? is_asked_of_scenario(t, f) : needs_margin(t, f);
+}
+
+const struct finding *rule_worst_problem(const struct advice_table *t)
+{
+    const struct finding *worst = NULL;
+    EACH_FINDING (f, t) {
+        if (!needs_margin(t, f))
+            continue;
+        /* The kinds of elections are equally bad, so the most frequent one counts. */
+        const bool is_as_bad = worst != NULL && symptom_of(t, worst)->rank == RANK_ELECTIONS
+                               && f->column == worst->column;
+        if (worst == NULL
+            || (is_as_bad && present_count(t, f).failing > present_count(t, worst).failing))
+            worst = f;
+    }
+    return worst;
+}
+
+/* Aim: a fix holds when a failover is needed. That failover is no problem, and neither is what any
+ * crash of the leader costs, such as the writes of an asynchronous replica. */
+bool rule_counts_meanwhile(const struct advice_table *t, const struct row *row, unsigned symptom)
+{
+    if (t->bench.symptoms.all[symptom].rank != RANK_SAFETY)
+        return symptom == SYMPTOM_STORM || symptom == SYMPTOM_NO_SUCCESSOR;
+    const bool is_by_design
+        = symptom == SYMPTOM_LOST_WRITES
+          && row_cell(row, COLUMN_MEANWHILE)->problems.of[PROBLEM_LOST_WRITES].by_design;
+    return !is_by_design && !fails(t, t->reference, COLUMN_CRASH, symptom);
+}
+
+/* The worst symptom that the row removes only because the scenario ends early; or NULL. */
+static const struct finding *postponed(const struct advice_table *t, const struct row *row)
+{
+    const uint64_t question = rule_findings(t, STANDING_ASKED) & ~rule_set_aside(t);
+    EACH_FINDING (f, t) {
+        const bool is_removed = (question & bit_of(t, f)) != 0 && f->column == COLUMN_WRITTEN
+                                && !fails(t, row, COLUMN_WRITTEN, f->symptom);
+        if (is_removed && fails(t, row, COLUMN_EXTENDED, f->symptom))
+            return f;
+    }
+    return NULL;
+}
+
+struct margin rule_margin(const struct advice_table *t, const struct row *row)
+{
+    const struct finding *worst = rule_worst_problem(t);
+    struct margin margin = {.failure_count = 0};
+    if (worst != NULL && fails_with_any_leader(t, row, COLUMN_LONGER, worst->symptom))
+        margin.failures[margin.failure_count++]
+            = (struct finding){COLUMN_LONGER, .symptom = worst->symptom};
+    for (unsigned symptom = 0; symptom < SYMPTOM_FIRST_GOAL; symptom++)
+        if (rule_counts_meanwhile(t, row, symptom)
+            && rule_count(t, row, COLUMN_MEANWHILE, symptom).failing > 0) {
+            margin.failures[margin.failure_count++]
+                = (struct finding){COLUMN_MEANWHILE, .symptom = symptom};
+            break;
+        }
+    const struct finding *late = postponed(t, row);
+    if (late != NULL)
+        margin.failures[margin.failure_count++]
+            = (struct finding){COLUMN_EXTENDED, .symptom = late->symptom};
+    return margin;
+}
+
+uint64_t rule_returning(const struct advice_table *t, const struct row *row)
+{
+    const struct count written = rule_count(t, row, COLUMN_WRITTEN, SYMPTOM_AVOIDABLE);
+    const struct count severe = rule_count(t, row, COLUMN_LONGER, SYMPTOM_AVOIDABLE);
+    const bool elects_again
+        = share_of(severe.touched, severe) > MUCH * share_of(written.touched, written);
+    uint64_t returning = 0;
+    EACH_FINDING (f, t) {
+        if (!reports_margin(t, f) || fails(t, row, COLUMN_WRITTEN, f->symptom))
+            continue;
+        if (fails_with_any_leader(t, row, COLUMN_LONGER, f->symptom)
+            || (f->symptom == SYMPTOM_AVOIDABLE && elects_again))
+            returning |= bit_of(t, f);
+    }
+    return returning;
+}
+
+/* ---- The judgement --------------------------------------------------------------------------- */
+
+static void judge_finding(const struct advice_table *t, const struct row *row,
+                          const struct finding *f, struct row_judgement *j)
+{
+    const unsigned grade = rule_grade(t, row, f, false);
+    const uint64_t bit = bit_of(t, f);
+    if (grade == GRADE_GONE)
+        j->gone |= bit;
+    else if (grade < GRADE_REMAINS)
+        j->reduced |= bit;
+    else
+        j->unchanged |= bit;
+    if (grade != GRADE_GONE && rule_grade(t, row, f, true) == GRADE_GONE)
+        j->outlasted |= bit;
+    const bool is_enough
+        = symptom_is_demand(symptom_of(t, f)) ? grade == GRADE_GONE : grade < GRADE_REMAINS;
+    if (is_enough)
+        j->fixed |= bit;
+}
+
+struct row_judgement rule_judge(const struct advice_table *t, const struct row *row)
+{
+    struct row_judgement j = {0};
+    EACH_FINDING (f, t)
+        judge_finding(t, row, f, &j);
+    for (unsigned column = 0; column < t->column_count; column++)
+        for (unsigned symptom = 0; symptom < t->bench.symptoms.count; symptom++)
+            if (rule_is_new(t, row, column, symptom)) {
+                j.new_in[symptom < SYMPTOM_FIRST_GOAL ? symptom : SYMPTOM_FIRST_GOAL]
+                    |= COLUMN_BIT(column);
+                j.has_new = true;
+            }
+    return j;
+}
+
+uint64_t row_judgement_adds(const struct row_judgement *own, const struct row_judgement *base,
+                            unsigned last)
+{
+    uint64_t columns = 0;
+    sim_assert(last <= SYMPTOM_FIRST_GOAL);
+    for (unsigned symptom = 0; symptom <= last; symptom++)
+        columns |= own->new_in[symptom] & ~base->new_in[symptom];
+    return columns;
+}

@@ -1,0 +1,445 @@
+#include "analysis/adviser/of_run.h"
+
+#include <inttypes.h>
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "analysis/adviser/json.h"
+#include "analysis/adviser/print.h"
+#include "analysis/adviser/testbed/crash.h"
+#include "analysis/adviser/thresholds.h"
+#include "analysis/base/memory.h"
+#include "analysis/base/text.h"
+#include "analysis/record/origins.h"
+#include "sim/assert.h"
+
+#define UNMARKED_REST 0.1   /* of the elections may remain with a fix, if the run has no mark */
+#define CRASH_PROBE "crash" /* the name of COLUMN_CRASH in JSON */
+
+struct run_advice {
+    bool has_table;  /* false: the run has no problem, or there is nothing to change */
+    bool is_brief;   /* a program is slow, so its search gets only one share of the budget */
+    bool fails_goal; /* the run does */
+    enum problem_topic mark; /* the run's worst one; TOPIC_COUNT: it has none */
+    struct budget budget;
+    struct advice_table table;
+    struct crash crash_now, crash_of_choice;
+};
+
+/* The metric that measures each topic of the summary. */
+static const char *const topic_metrics[TOPIC_COUNT + 1]
+    = {[TOPIC_INVARIANTS] = "safety_violations",
+       [TOPIC_SPLIT_BRAIN] = "effective_split_brain_time",
+       [TOPIC_LOST_WRITES] = "lost_writes",
+       [TOPIC_STORMS] = "storms",
+       [TOPIC_DOWNTIME] = "downtime.total",
+       [TOPIC_LEADER_CHANGES] = "elections",
+       [TOPIC_COUNT] = "elections"};
+
+/* ---- The table ------------------------------------------------------------------------------- */
+
+/* The advice stands without this value, so a scenario that cannot run the trials is no failure. */
+static bool measure_crash(struct run_advice *a, struct row *row, struct crash *crash,
+                          struct failure *failure)
+{
+    struct scenario *s = change_require(a->table.bench.scenario, &row->changes, failure);
+    if (s == NULL)
+        return false;
+    struct testbed testbed;
+    const bool good = testbed_open(&testbed, s, a->table.bench.jobs, &a->budget, failure)
+                      && crash_measure(&testbed, crash, failure);
+    testbed_close(&testbed);
+    scenario_free(s);
+    row->crash = crash;
+    if (!good && (failure->is_over_budget || failure->user))
+        failure_clear(failure);
+    return !failure->set;
+}
+
+/* Only the rows whose outage is printed get a sample. */
+static bool measure_crashes(struct run_advice *a, struct failure *failure)
+{
+    struct advice_table *t = &a->table;
+    const bool has_choice = t->choice != t->present;
+    if (!has_choice && rule_count(t, t->present, COLUMN_CRASH, SYMPTOM_SLOW).failing == 0)
+        return true;
+    a->budget.kept = 0;
+    return measure_crash(a, t->present, &a->crash_now, failure)
+           && (!has_choice || measure_crash(a, t->choice, &a->crash_of_choice, failure));
+}
+
+static bool find(struct run_advice *a, const struct scenario *s, const struct goal_options *goals,
+                 struct failure *failure)
+{
+    const struct plugin_origin *origin = plugin_origin_of(s);
+    const bool is_scripted = s->step_count > 0 || s->campaigns == CAMPAIGNS_MANUAL;
+    /* Each run of a server takes seconds, and a table needs hundreds. */
+    const bool is_server = origin != NULL && origin->is_server;
+    if (is_scripted || is_server || scenario_draws(s))
+        return true;
+    a->budget = budget_of(s, 0);
+    a->is_brief = origin != NULL && origin->program != NULL;
+    a->budget.kept = a->budget.total / KEPT_SHARES * (a->is_brief ? KEPT_SHARES - 1 : 1);
+    if (!table_open(&a->table, &(struct table_request){s, &a->budget, .goals = *goals}, failure))
+        return false;
+    a->has_table = a->table.move_count + a->table.bench.ladders.count > 0;
+    return !a->has_table
+           || ((table_choose(&a->table, failure) && table_sample_margins(&a->table, failure))
+               && measure_crashes(a, failure));
+}
+
+static struct run_advice *create(const struct scenario *s, const struct goal_options *goals,
+                                 bool has_problem, struct failure *failure)
+{
+    struct run_advice *a = memory_array(1, sizeof *a);
+    a->mark = TOPIC_COUNT;
+    if (!has_problem || find(a, s, goals, failure))
+        return a;
+    run_advice_close(a);
+    return NULL;
+}
+
+struct run_advice *run_advice_find_for(const struct scenario *s, struct failure *failure)
+{
+    return create(s, &(struct goal_options){0}, true, failure);
+}
+
+struct run_advice *run_advice_find(const struct run_record *record,
+                                   const struct goal_options *options, struct failure *failure)
+{
+    struct arena arena = {0};
+    const struct problem_table summary = problem_table_of_run(&arena, record);
+    const struct user_goals goals = user_goals_of(record->scenario, options, &arena);
+    bool has_problem = summary.problem_count > 0
+                       || metric_of_run(&record->result, "leader_moves")->lo >= MANY_LEADER_CHANGES;
+    bool fails_goal = false;
+    for (unsigned i = 0; i < goals.count; i++)
+        fails_goal |= user_goal_fails(&goals, &goals.all[i], record);
+    has_problem |= fails_goal;
+    const bool is_whole = record->result.status == WORLD_ENDED;
+    struct run_advice *a = create(record->scenario, options, has_problem && is_whole, failure);
+    if (a != NULL)
+        a->fails_goal = fails_goal;
+    if (a != NULL && summary.problem_count > 0)
+        a->mark = summary.rows[0].topic;
+    arena_free(&arena);
+    return a;
+}
+
+void run_advice_close(struct run_advice *a)
+{
+    if (a == NULL)
+        return;
+    table_close(&a->table);
+    free(a);
+}
+
+/* The row that the advice names; or NULL. */
+static const struct row *run_advice_row(const struct run_advice *a)
+{
+    return a->has_table && a->table.choice != a->table.present ? a->table.choice : NULL;
+}
+
+struct scenario *run_advice_apply(struct run_advice *a)
+{
+    const struct row *row = run_advice_row(a);
+    return row != NULL ? change_apply(a->table.bench.scenario, &row->changes) : NULL;
+}
+
+/* Whether the run's mark is too rare in other runs to be a finding. */
+static bool has_rare_mark(const struct run_advice *a)
+{
+    const struct cell *cell = row_cell(a->table.present, COLUMN_WRITTEN);
+    return a->mark != TOPIC_COUNT
+           && (double) cell->marks[a->mark] <= NOISE_SHARE * (double) cell->problems.runs;
+}
+
+/* Whether the advice cannot be about the problem that the explanation begins with. */
+static bool misses_problem_of_run(const struct run_advice *a)
+{
+    return has_rare_mark(a) && (!a->fails_goal || a->table.verdict == ADVICE_KEEP);
+}
+
+static double mean_of(const struct cell *cell, const char *metric)
+{
+    return cell_mean(cell, &metric_infos[metric_find(metric, strlen(metric))]);
+}
+
+static bool has_goal_that(enum goal_state state, const struct advice_table *t,
+                          const struct row *row)
+{
+    unsigned column;
+    for (unsigned i = 0; i < t->bench.symptoms.goals.count; i++)
+        if (rule_goal_result(t, row, i, &column).state == state
+            && !rule_expects_problem(t, SYMPTOM_FIRST_GOAL + i))
+            return true;
+    return false;
+}
+
+static bool removes_problem_of_run(const struct run_advice *a)
+{
+    const struct cell *with = row_cell(a->table.choice, COLUMN_WRITTEN);
+    const struct cell *now = row_cell(a->table.present, COLUMN_WRITTEN);
+    if (a->mark != TOPIC_COUNT)
+        return with->marks[a->mark] == 0 && !has_rare_mark(a);
+    return mean_of(with, "elections") <= UNMARKED_REST * mean_of(now, "elections");
+}
+
+/* ---- Text ------------------------------------------------------------------------------------ */
+
+static void add_grid(struct advice_lines *lines, struct advice_table *t)
+{
+    struct row *const rows[] = {t->present, t->choice};
+    struct figure_line failover = {.label = crash_outage_label(t)};
+    for (unsigned i = 0; i < 2; i++)
+        failover.cells[i] = crash_median_phrase(rows[i]->crash);
+    advice_add_grid(lines, t, rows, 2, &failover, 1);
+}
+
+static const char *rarity_words(struct run_advice *a)
+{
+    const struct cell *cell = row_cell(a->table.present, COLUMN_WRITTEN);
+    return arena_format(&a->table.arena,
+                        "%" PRIu64 " of %" PRIu64 " runs have this problem, too few to test a fix",
+                        cell->marks[a->mark], cell->problems.runs);
+}
+
+/* A change can remove each finding, and yet leave a part of the run's own problem. */
+static void add_rest(struct advice_lines *lines, struct run_advice *a)
+{
+    struct advice_table *t = &a->table;
+    bool is_named = false;
+    for (unsigned i = 0; i < lines->count; i++)
+        is_named |= strcmp(lines->all[i].label, "Remains") == 0;
+    if (is_named || has_goal_that(GOAL_FAILS, t, t->present) || removes_problem_of_run(a))
+        return;
+    const struct cell *with = row_cell(t->choice, COLUMN_WRITTEN);
+    const struct cell *now = row_cell(t->present, COLUMN_WRITTEN);
+    if (a->mark == TOPIC_COUNT)
+        advice_add_line(lines, "Remains",
+                        arena_format(&t->arena, "elections, %.1f per run instead of %.1f",
+                                     mean_of(with, "elections"), mean_of(now, "elections")));
+    else if (with->marks[a->mark] > 0)
+        advice_add_line(lines, "Remains", advice_mark_words(t, a->mark));
+}
+
+/* If not, the advice is about another problem than the explanation above it, and must name it. */
+static bool is_about_scenario(const struct advice_table *t)
+{
+    for (const struct finding *f = t->findings; f < t->findings + t->finding_count; f++)
+        if (f->standing == STANDING_ASKED && f->column == COLUMN_WRITTEN)
+            return true;
+    return false;
+}
+
+static struct advice_lines lines_of(struct run_advice *a, bool has_grid)
+{
+    struct advice_table *t = &a->table;
+    const struct scenario *s = t->bench.scenario;
+    struct advice_lines lines = {.is_brief = true};
+    sim_assert(a->has_table);
+    if (misses_problem_of_run(a))
+        advice_add_line(&lines, "Unsure", rarity_words(a));
+    else if (t->verdict == ADVICE_KEEP && a->fails_goal)
+        advice_add_line(&lines, "Unsure", "too few other runs fail this goal to test a fix");
+    const bool is_about_run = is_about_scenario(t) && !misses_problem_of_run(a);
+    if (t->verdict == ADVICE_KEEP ? lines.count == 0 : !is_about_run)
+        advice_add_verdict(&lines, t);
+    advice_add_fix(&lines, t);
+    if (has_grid && run_advice_row(a) != NULL)
+        add_grid(&lines, t);
+    if (t->verdict != ADVICE_KEEP)
+        advice_add_caveats(&lines, t);
+    if (t->verdict == ADVICE_CHANGE)
+        add_rest(&lines, a);
+    if (budget_left_out(&a->budget, PART_FIXES))
+        advice_add_line(&lines, "Untried",
+                        a->is_brief ? "`conclave tune` tries more changes"
+                                    : "`conclave tune --budget 10d` tries more changes");
+    if (has_grid && (s->hiccup_count > 0 || s->machines != NULL))
+        advice_add_line(&lines, "Untried",
+                        "rare stalls and slow leaders; `conclave tune` tests them");
+    return lines;
+}
+
+void run_advice_print(FILE *out, struct run_advice *a)
+{
+    if (!a->has_table)
+        return;
+    const struct advice_lines lines = lines_of(a, true);
+    fputc('\n', out);
+    advice_print_lines(out, &lines);
+}
+
+void run_advice_print_tests(FILE *out, struct run_advice *a)
+{
+    struct advice_lines lines = {.is_brief = false};
+    if (run_advice_row(a) == NULL)
+        return;
+    add_grid(&lines, &a->table);
+    fputs("\nStress tests\n", out);
+    grid_write_text(out, &lines.grid, text_columns());
+}
+
+const char *run_advice_options(struct run_advice *a)
+{
+    const struct row *row = run_advice_row(a);
+    return row != NULL ? changes_options(&a->table, &row->changes) : NULL;
+}
+
+const char *run_advice_sentences(struct run_advice *a)
+{
+    if (!a->has_table || a->table.verdict == ADVICE_KEEP)
+        return NULL;
+    a->table.is_for_document = true;
+    const struct advice_lines lines = lines_of(a, false);
+    return advice_sentences(&a->table, &lines, 0, lines.count, " ");
+}
+
+/* ---- JSON ------------------------------------------------------------------------------------ */
+
+/* The goal that a run without a mark fails, and other runs too; or NULL. */
+static const struct finding *unmarked_goal(const struct run_advice *a)
+{
+    const struct advice_table *t = &a->table;
+    for (const struct finding *f = t->findings; f < t->findings + t->finding_count; f++)
+        if (a->mark == TOPIC_COUNT && a->fails_goal && f->column == COLUMN_WRITTEN
+            && symptom_of(t, f)->goal != NULL)
+            return f;
+    return NULL;
+}
+
+static const char *metric_of_problem(const struct run_advice *a)
+{
+    static const enum problem_topic topics[PROBLEM_COUNT + 1]
+        = {[PROBLEM_VIOLATION] = TOPIC_INVARIANTS,
+           [PROBLEM_STAYS_DOWN] = TOPIC_DOWNTIME,
+           [PROBLEM_SPLIT_BRAIN] = TOPIC_SPLIT_BRAIN,
+           [PROBLEM_LOST_WRITES] = TOPIC_LOST_WRITES,
+           [PROBLEM_OUTAGE] = TOPIC_DOWNTIME,
+           [PROBLEM_LEADER_CHANGES] = TOPIC_LEADER_CHANGES,
+           [PROBLEM_COUNT] = TOPIC_COUNT};
+    const struct finding *goal = unmarked_goal(a);
+    return topic_metrics[goal != NULL ? topics[symptom_of(&a->table, goal)->problem] : a->mark];
+}
+
+static void put_seeds(struct json *j, struct seeds seeds)
+{
+    const struct phrase text
+        = phrase_format("%" PRIu64 "..%" PRIu64, seeds.first, seeds.first + seeds.count - 1);
+    json_text(j, "seeds", seeds.count > 0 ? text.text : NULL);
+}
+
+static void put_figure(struct json *j, struct advice_table *t, const struct row *row,
+                       unsigned column, const char *metric)
+{
+    const struct cell *cell = row_cell(row, column);
+    const double mean = mean_of(cell, metric);
+    const bool is_finished = column != COLUMN_CRASH || isfinite(cell_failover(cell));
+    json_begin(j, NULL, '{');
+    json_text(j, "metric", metric);
+    json_real(j, "mean", is_finished && isfinite(mean), mean);
+    json_text(j, "probe", column == COLUMN_CRASH ? CRASH_PROBE : NULL);
+    put_seeds(j, cell->seeds);
+    json_begin(j, "set", '[');
+    changes_write_set(j, t, &row->changes);
+    changes_write_set(j, t, &cell->set);
+    if (column == COLUMN_WRITTEN && t->bench.duration < t->bench.scenario->duration)
+        json_text(j, NULL, phrase_format("duration=%s", exact_time(t->bench.duration).text).text);
+    json_end(j, ']');
+    json_end(j, '}');
+}
+
+static void put_figures(struct json *j, const char *key, struct run_advice *a,
+                        const struct row *row)
+{
+    json_begin(j, key, '[');
+    if (run_advice_row(a) != NULL) {
+        put_figure(j, &a->table, row, COLUMN_WRITTEN, metric_of_problem(a));
+        put_figure(j, &a->table, row, COLUMN_CRASH, "failover_time.mean");
+    }
+    json_end(j, ']');
+}
+
+/* A fix meets the goals that failed. Without such goals, it must remove the run's own problem. */
+static const char *label_of_choice(struct run_advice *a)
+{
+    struct advice_table *t = &a->table;
+    if (has_goal_that(GOAL_FAILS, t, t->choice))
+        return "nearest";
+    if (t->verdict == ADVICE_TRADE)
+        return "trade_off";
+    if (t->verdict != ADVICE_CHANGE)
+        return "helps";
+    if (has_goal_that(GOAL_FAILS, t, t->present))
+        return has_goal_that(GOAL_OPEN, t, t->choice) ? "helps" : "fix";
+    const uint64_t question = rule_findings(t, STANDING_ASKED) & ~rule_beside_storm(t);
+    const uint64_t left = question & ~rule_judge(t, t->choice).gone;
+    return left == 0 && removes_problem_of_run(a) ? "fix" : "helps";
+}
+
+static const char *outcome_of(const struct run_advice *a)
+{
+    const struct advice_table *t = &a->table;
+    if (!a->has_table)
+        return "not_tried";
+    if (t->fidelity > FIDELITY_OTHER_COUNTS)
+        return t->fidelity == FIDELITY_ASSUMED ? "guessed" : "other_incident";
+    if (misses_problem_of_run(a) && run_advice_row(a) == NULL)
+        return "rare";
+    if (rule_findings(t, STANDING_ASKED) != 0)
+        return "judged";
+    const bool is_rare = rule_findings(t, STANDING_RARE) != 0 || a->fails_goal;
+    return is_rare ? "rare" : "not_tried";
+}
+
+static uint64_t runs_with_problem(const struct run_advice *a, const struct cell *cell)
+{
+    const struct finding *goal = unmarked_goal(a);
+    if (goal != NULL)
+        return cell->counts[goal->symptom].failing;
+    return a->mark != TOPIC_COUNT ? cell->marks[a->mark]
+                                  : cell->problems.of[PROBLEM_LEADER_CHANGES].runs;
+}
+
+static void put_tried(struct json *j, struct run_advice *a)
+{
+    static const struct row none;
+    const struct row *present = a->has_table ? a->table.present : &none;
+    const struct cell *cell = row_cell(present, COLUMN_WRITTEN);
+    const bool is_marked = a->mark != TOPIC_COUNT;
+    json_begin(j, "changes_tried", '{');
+    json_text(j, "outcome", outcome_of(a));
+    json_unsigned(j, "count", a->has_table ? table_rows_tried(&a->table) : 0);
+    put_seeds(j, cell->seeds);
+    json_text(j, "mark", is_marked ? problem_keys[a->mark] : NULL);
+    json_text(j, "metric", is_marked || a->has_table ? metric_of_problem(a) : NULL);
+    json_unsigned(j, "problem_runs", runs_with_problem(a, cell));
+    json_unsigned(j, "events", a->budget.spent);
+    put_figures(j, "as_written", a, present);
+    json_end(j, '}');
+}
+
+void run_advice_write_json(struct json *j, struct run_advice *a)
+{
+    struct advice_table *t = &a->table;
+    const struct row *row = run_advice_row(a);
+    json_begin(j, "changes", '[');
+    if (row != NULL) {
+        json_begin(j, NULL, '{');
+        json_begin(j, "set", '[');
+        changes_write_set(j, t, &row->changes);
+        json_end(j, ']');
+        json_text(j, "verdict", label_of_choice(a));
+        put_figures(j, "figures", a, row);
+        row_write_goals(j, t, row);
+        json_end(j, '}');
+    }
+    json_end(j, ']');
+    put_tried(j, a);
+    json_begin(j, "cures", '[');
+    if (row != NULL && !has_goal_that(GOAL_FAILS, t, row))
+        row_write_cure(j, t, row, COLUMN_WRITTEN);
+    json_end(j, ']');
+}

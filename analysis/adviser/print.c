@@ -1,0 +1,455 @@
+#include "analysis/adviser/print.h"
+
+#include <inttypes.h>
+#include <limits.h>
+#include <math.h>
+#include <string.h>
+
+#include "analysis/adviser/candidates.h"
+#include "analysis/adviser/thresholds.h"
+#include "analysis/base/builder.h"
+#include "analysis/base/palette.h"
+#include "analysis/base/text.h"
+#include "scenarios/language/advice/advice.h"
+#include "sim/assert.h"
+#include "sim/faults/fault.h"
+
+void advice_add_line(struct advice_lines *lines, const char *label, const char *text)
+{
+    if (*text != '\0' && lines->count < ADVICE_LINES_MAX)
+        lines->all[lines->count++] = (struct advice_line){label, text};
+    if (lines->grid.cell_count == 0)
+        lines->before_grid = lines->count;
+}
+
+/* ---- The verdict ----------------------------------------------------------------------------- */
+
+static uint64_t runs_of(const struct row *row, unsigned column)
+{
+    uint64_t runs = 0;
+    for (unsigned fresh = 0; fresh < 2; fresh++)
+        runs += row->cells[column][fresh] != NULL ? row->cells[column][fresh]->problems.runs : 0;
+    return runs;
+}
+
+static const char *what_was_tested(struct advice_table *t)
+{
+    unsigned failures = 0;
+    for (unsigned column = COLUMN_CRASH; column < t->column_count; column++)
+        failures += t->columns[column].role != ROLE_OWN && runs_of(t->present, column) > 0;
+    return arena_format(&t->arena, "%s and %s",
+                        phrase_counted(runs_of(t->present, COLUMN_WRITTEN), "run").text,
+                        phrase_counted(failures, "standard failure").text);
+}
+
+static const char *const mark_words[TOPIC_COUNT]
+    = {[TOPIC_INVARIANTS] = "an invariant violation",
+       [TOPIC_SPLIT_BRAIN] = "split brain",
+       [TOPIC_LOST_WRITES] = "lost writes",
+       [TOPIC_STORMS] = "an election storm",
+       [TOPIC_DOWNTIME] = "so much downtime that `conclave run` reports it as a problem",
+       [TOPIC_LEADER_CHANGES] = "leader changes that `conclave run` reports as a problem"};
+
+const char *advice_mark_words(struct advice_table *t, enum problem_topic topic)
+{
+    const struct cell *cell = row_cell(t->choice, COLUMN_WRITTEN);
+    return arena_format(&t->arena, "%" PRIu64 " of %" PRIu64 " runs %s %s (seed %" PRIu64 ")",
+                        cell->marks[topic], cell->problems.runs,
+                        cell->marks[topic] == 1 ? "has" : "have",
+                        table_worded(t, mark_words[topic]), cell->marked_seeds[topic]);
+}
+
+/* The summary of `run` is stricter than the advice, so it can mark what is no finding. Names the
+ * choice's first mark that is new, or else its first one that the present settings have too. */
+static const char *marks_words(struct advice_table *t, bool is_new)
+{
+    for (unsigned topic = 0; topic < TOPIC_COUNT; topic++)
+        if (rule_is_marked(t->choice, topic) && rule_is_marked(t->present, topic) != is_new)
+            return advice_mark_words(t, topic);
+    return "";
+}
+
+void advice_add_verdict(struct advice_lines *lines, struct advice_table *t)
+{
+    const uint64_t asked = findings_distinct(t);
+    uint64_t goals = 0;
+    for (unsigned i = 0; i < t->finding_count; i++)
+        goals |= symptom_of(t, &t->findings[i])->goal != NULL ? asked & FINDING_BIT(i) : 0;
+    advice_add_line(lines, "FAIL", findings_words(t, goals));
+    advice_add_line(lines, "Problem", findings_words(t, asked & ~goals));
+    if (t->verdict == ADVICE_CANNOT_TELL && t->choice == t->present)
+        advice_add_line(lines, "Risk", findings_words(t, rule_risks(t) & ~asked));
+    if (t->verdict != ADVICE_KEEP)
+        return;
+    const char *marks = marks_words(t, false), *risks = findings_words(t, rule_risks(t));
+    const bool is_clean = *marks == '\0' && *risks == '\0';
+    advice_add_line(
+        lines, "Keep",
+        arena_format(&t->arena, "the settings: %s %s", what_was_tested(t),
+                     is_clean ? "give no reason to change them" : "show no misconfiguration"));
+    advice_add_line(lines, "Risk", marks);
+    advice_add_line(lines, "Risk", risks);
+}
+
+/* ---- The fix --------------------------------------------------------------------------------- */
+
+/* The first goal that the row's runs leave undecided; NULL if there is none. */
+static const char *open_goal(struct advice_table *t, const struct row *row)
+{
+    const struct user_goals *goals = &t->bench.symptoms.goals;
+    for (unsigned i = 0; i < goals->count; i++) {
+        unsigned column;
+        const struct goal_result r = rule_goal_result(t, row, i, &column);
+        const char *reason = rule_why_unmeasured(t, row, i);
+        if (reason != NULL && r.failed == 0)
+            return arena_format(&t->arena, "%s was not measured: %s", goals->all[i].text, reason);
+        if (r.state == GOAL_OPEN)
+            return arena_format(&t->arena, "%s is undecided after %s", goals->all[i].text,
+                                phrase_counted(r.runs, "run").text);
+        if (r.undecided > 0 && r.failed == 0)
+            return arena_format(&t->arena,
+                                "%s failed in no run, but %" PRIu64 " of %" PRIu64
+                                " runs ended too early to tell",
+                                goals->all[i].text, r.undecided, r.runs);
+    }
+    return NULL;
+}
+
+static const struct finding *first_rare(const struct advice_table *t)
+{
+    for (const struct finding *f = t->findings; f < t->findings + t->finding_count; f++)
+        if (f->standing == STANDING_RARE)
+            return f;
+    return NULL;
+}
+
+static const char *rare_words(struct advice_table *t, const struct finding *f)
+{
+    return arena_format(&t->arena, "%s: only %s runs fail, too few to test a fix",
+                        finding_words(t, f->column, f->symptom),
+                        count_words(t, t->present, f->column, f->symptom).text);
+}
+
+static const char *reason_of_doubt(struct advice_table *t)
+{
+    const char *open = open_goal(t, t->present);
+    if (t->fidelity > FIDELITY_OTHER_COUNTS)
+        return fidelity_words(t);
+    if (first_rare(t) != NULL)
+        return rare_words(t, first_rare(t));
+    if (open != NULL)
+        return open;
+    const struct broken_bound bound = advice_broken_bound(t->bench.scenario);
+    if (bound.option == NULL || t->choice != t->present || rule_unmet(t) != 0)
+        return "the search reached its limit of simulated events";
+    return arena_format(&t->arena,
+                        "%u %% of the messages on a link take longer than `%s`; try --set %s.%s=%s",
+                        bound.percent, bound.option, t->bench.scenario->algorithm->name,
+                        bound.option, exact_time(bound.needed).text);
+}
+
+static bool is_postponed(const struct advice_table *t, uint64_t findings)
+{
+    for (const struct row *row = t->present; row != NULL; row = row->next)
+        for (unsigned i = 0; i < t->finding_count; i++)
+            if ((findings & FINDING_BIT(i)) != 0 && rule_only_postpones(t, row, &t->findings[i]))
+                return true;
+    return false;
+}
+
+/* A goal names what should hold, so it cannot stand in a list of problems. */
+static const char *unmet_words(struct advice_table *t, uint64_t unmet)
+{
+    if (unmet == rule_findings(t, STANDING_ASKED))
+        return "fixes this";
+    uint64_t goals = 0;
+    for (unsigned i = 0; i < t->finding_count; i++)
+        goals |= symptom_of(t, &t->findings[i])->goal != NULL ? unmet & FINDING_BIT(i) : 0;
+    return goals != 0 ? arena_format(&t->arena, "meets %s", findings_words(t, goals))
+                      : arena_format(&t->arena, "fixes %s", findings_words(t, unmet));
+}
+
+static const char *lack_of_fix(struct advice_table *t)
+{
+    const uint64_t unmet = rule_unmet(t);
+    if (t->fidelity == FIDELITY_MISCONFIGURED)
+        return fidelity_words(t);
+    const char *timeouts = "";
+    for (const struct row *row = t->present; row != NULL; row = row->next)
+        if (row->controls[CONTROL_TIMEOUTS] != NULL)
+            timeouts = "; a timeout that only outlasts the faults is no fix";
+    if (is_postponed(t, unmet))
+        timeouts = "; a longer timeout only postpones it until after the end of the run";
+    return arena_format(&t->arena, "none of %s tried %s without a new problem%s",
+                        phrase_counted(table_rows_tried(t), "change").text, unmet_words(t, unmet),
+                        timeouts);
+}
+
+void advice_add_fix(struct advice_lines *lines, struct advice_table *t)
+{
+    const char *options = changes_options(t, &t->choice->changes);
+    switch (t->verdict) {
+    case ADVICE_KEEP:
+        return;
+    case ADVICE_CHANGE:
+        advice_add_line(lines, "Fix", options);
+        return;
+    case ADVICE_TRADE:
+        advice_add_line(lines, "Trade", options);
+        return;
+    case ADVICE_NO_FIX:
+        advice_add_line(lines, "No fix", lack_of_fix(t));
+        advice_add_line(lines, "Helps", options);
+        return;
+    case ADVICE_CANNOT_TELL:
+        advice_add_line(lines, "Unsure", reason_of_doubt(t));
+        advice_add_line(lines, "Helps", options);
+        return;
+    case ADVICE_VERDICT_COUNT:
+        break;
+    }
+    sim_unreachable();
+}
+
+/* ---- Caveats --------------------------------------------------------------------------------- */
+
+static bool waits_out_faults(const struct advice_table *t)
+{
+    const bool is_slower
+        = row_waits_longer(t->choice) && rule_adds_downtime(t, t->choice, t->present);
+    return t->verdict == ADVICE_TRADE && is_slower && has_any_fault(t->bench.scenario);
+}
+
+/* Aim: the user sees why no smaller change will do. */
+static void add_needs(struct advice_lines *lines, struct advice_table *t)
+{
+    struct rival rivals[RIVALS_MAX];
+    const unsigned count = rule_rivals(t, rivals);
+    for (unsigned i = 0; i < count; i++)
+        advice_add_line(lines, "Needed", rival_words(t, &rivals[i]));
+}
+
+static const char *untried_words(struct advice_table *t)
+{
+    const struct bench *bench = &t->bench;
+    const char *list = "";
+    for (unsigned part = 0; part < PART_COUNT; part++) {
+        const char *words = budget_part_words[part];
+        if (part == PART_SCENARIO && bench->duration < bench->scenario->duration)
+            words = arena_format(&t->arena, "the scenario after %s",
+                                 phrase_time(bench->duration).text);
+        if (budget_left_out(bench->budget, part))
+            list = arena_format(&t->arena, "%s%s%s", list, *list != '\0' ? ", " : "", words);
+    }
+    return list;
+}
+
+/* A fault with `when` can wait for an action that the choice prevents. */
+static const char *avoided_fault(struct advice_table *t)
+{
+    const struct scenario *s = t->bench.scenario;
+    const uint64_t avoided = row_cell(t->present, COLUMN_WRITTEN)->faults_met
+                             & ~row_cell(t->choice, COLUMN_WRITTEN)->faults_met;
+    for (unsigned i = 0; i < s->fault_count && i < FAULT_BITS; i++)
+        if ((avoided >> i & 1) != 0 && s->faults[i].when != NULL)
+            return arena_format(&t->arena,
+                                "the recovery from `faults.%u` (%s): with the change, that fault "
+                                "never happens in your scenario",
+                                i, fault_kinds[s->faults[i].kind]->name);
+    return "";
+}
+
+static const char *prompt_stop_words(struct advice_table *t)
+{
+    const struct finding *f = rule_worst_problem(t);
+    if (t->prompt_stop == NULL || rule_grade(t, t->prompt_stop, f, false) == GRADE_REMAINS)
+        return "";
+    return arena_format(
+        &t->arena,
+        "stop the work, or exit, as soon as the role is lost. With %s alone: %s%s in %s runs",
+        changes_options(t, &t->prompt_stop->changes), finding_words(t, f->column, f->symptom),
+        symptom_of(t, f)->goal != NULL ? " fails" : "",
+        count_words(t, t->prompt_stop, f->column, f->symptom).text);
+}
+
+static const char *added_writes(struct advice_table *t)
+{
+    if (!t->bench.symptoms.goals.need_writes)
+        return "";
+    return arena_format(&t->arena, "a goal reads writes, so the scenario ran with %s",
+                        changes_options(t, &row_cell(t->present, COLUMN_WRITTEN)->set));
+}
+
+static bool leaves_unmet(const struct advice_table *t, unsigned symptom)
+{
+    const uint64_t unmet = rule_unmet(t);
+    for (unsigned i = 0; i < t->finding_count; i++)
+        if ((unmet & FINDING_BIT(i)) != 0 && t->findings[i].symptom == symptom)
+            return true;
+    return false;
+}
+
+/* A warning or a limit rules a row out before its first run. */
+static bool has_been_run(const struct advice_table *t, const struct row *row)
+{
+    for (unsigned column = COLUMN_WRITTEN; column < t->column_count; column++)
+        if (row_has_depth(row, column, DEPTH_GLANCE))
+            return row->is_tried;
+    return false;
+}
+
+/* The search moves the timeout only so far; see struct reach. */
+const char *advice_longer_timeouts(struct advice_table *t)
+{
+    const struct ladders *l = &t->bench.ladders;
+    if (l->count == 0)
+        return "longer timeouts";
+    double longest = l->all->present;
+    for (const struct row *row = t->present; row != NULL; row = row->next)
+        if (has_been_run(t, row) && !rule_evades_faults(t, row))
+            longest = fmax(longest, row->pace.size);
+    const struct tune_setting *setting = &l->all->setting;
+    const bool needs_goal = !l->is_limited && !t->reach.is_longer && leaves_unmet(t, SYMPTOM_STORM);
+    return arena_format(&t->arena, "longer timeouts (%s above %s); `tune %s` tries them",
+                        setting->name, ladder_text(l->all, longest).text,
+                        needs_goal ? "--for 'storms > 0'"
+                                   : arena_format(&t->arena, "--vary %s=FROM..TO", setting->key));
+}
+
+/* The search moves each other setting only to the end of its sensible range. */
+static void add_untried_values(struct advice_lines *lines, struct advice_table *t)
+{
+    for (unsigned i = 0; i < t->choice->move_count && !t->bench.ladders.is_limited; i++) {
+        const struct move *m = t->choice->moves[i];
+        if (m->is_longer && !m->is_main && m->size == m->ladder->high)
+            advice_add_line(
+                lines, "Untried",
+                arena_format(&t->arena, "%s above %s; `tune --vary %s=FROM..TO` tries such values",
+                             m->ladder->setting.name, ladder_text(m->ladder, m->size).text,
+                             m->ladder->setting.key));
+    }
+}
+
+static void add_untried_timeouts(struct advice_lines *lines, struct advice_table *t)
+{
+    const struct ladders *l = &t->bench.ladders;
+    /* No search has run for a misconfiguration. */
+    if (t->verdict != ADVICE_NO_FIX || t->fidelity == FIDELITY_MISCONFIGURED)
+        return;
+    if (!is_postponed(t, rule_unmet(t)))
+        advice_add_line(lines, "Untried", advice_longer_timeouts(t));
+    add_untried_values(lines, t);
+    const bool could_shorten = l->count > 0 && !l->is_limited && !t->reach.is_shorter;
+    if (could_shorten && leaves_unmet(t, SYMPTOM_LONG_OUTAGE))
+        advice_add_line(lines, "Untried",
+                        "shorter timeouts; `tune --prefer downtime.total` tries them");
+}
+
+/* Aim: a rare split brain is never left out. `Unsure` or `Remains` may have named it. */
+static void add_rare_risks(struct advice_lines *lines, struct advice_table *t)
+{
+    const uint64_t gone = rule_judge(t, t->choice).gone;
+    for (const struct finding *f = t->findings; f < t->findings + t->finding_count; f++) {
+        const bool is_doubt = t->verdict == ADVICE_CANNOT_TELL && f == first_rare(t)
+                              && t->fidelity <= FIDELITY_OTHER_COUNTS;
+        const bool remains = t->choice != t->present && (gone & FINDING_BIT(f - t->findings)) == 0;
+        if (f->standing == STANDING_RARE && !is_doubt && !remains)
+            advice_add_line(lines, "Risk", rare_words(t, f));
+    }
+}
+
+void advice_add_caveats(struct advice_lines *lines, struct advice_table *t)
+{
+    const bool has_change = t->choice != t->present;
+    const char *remains = row_remains(t, t->choice), *open = open_goal(t, t->choice);
+    if (!t->is_for_document)
+        add_needs(lines, t);
+    advice_add_line(lines, "Cost", row_cost(t, t->choice, t->present));
+    if (has_change && *remains == '\0' && !rule_judge(t, t->choice).has_new) {
+        advice_add_line(lines, "Cost", marks_words(t, true));
+        remains = marks_words(t, false);
+    }
+    if (has_change)
+        advice_add_line(lines, "Remains", remains);
+    else if (t->verdict != ADVICE_KEEP)
+        advice_add_line(lines, "Also", findings_words(t, rule_findings(t, STANDING_OTHER)));
+    if (has_change)
+        advice_add_line(lines, "Remains", row_margin_words(t, t->choice));
+    add_rare_risks(lines, t);
+    if (open != NULL && (has_change || t->verdict != ADVICE_CANNOT_TELL))
+        advice_add_line(lines, "Also", open);
+    advice_add_line(lines, "Also", added_writes(t));
+    if (t->fidelity == FIDELITY_OTHER_COUNTS)
+        advice_add_line(lines, "Also", fidelity_words(t));
+    if (waits_out_faults(t))
+        advice_add_line(lines, "Repair",
+                        "remove the cause if you can; this change only waits out the faults");
+    advice_add_line(lines, "Repair", prompt_stop_words(t));
+    advice_add_line(lines, "Untried", avoided_fault(t));
+    advice_add_line(lines, "Untried", untried_words(t));
+    add_untried_timeouts(lines, t);
+}
+
+/* ---- Output ---------------------------------------------------------------------------------- */
+
+static void print_lines(FILE *out, const struct advice_lines *lines, unsigned first, unsigned end)
+{
+    for (const struct advice_line *line = lines->all + first; line < lines->all + end; line++) {
+        const bool repeats = line > lines->all + first && strcmp(line[-1].label, line->label) == 0;
+        /* People copy options, and text_out() would break their line. */
+        const bool is_options = strncmp(line->text, "--set ", strlen("--set ")) == 0;
+        FILE *to = is_options && out == text_out() ? stdout : out;
+        if (strcmp(line->label, "FAIL") == 0)
+            palette_put_verdict(to, palette_for(to), line->label, LABEL_WIDTH);
+        else
+            fprintf(to, "%-*s", LABEL_WIDTH, repeats ? "" : line->label);
+        fprintf(to, "%s\n", line->text);
+    }
+}
+
+void advice_print_ahead(FILE *out, struct advice_lines *lines)
+{
+    print_lines(out, lines, lines->printed, lines->before_grid);
+    lines->printed = lines->before_grid;
+    (void) fflush(out);
+    (void) fflush(stdout);
+}
+
+/* A table that has no room there begins at the margin. Its headings are as wide as any row. */
+static void print_below_label(FILE *out, const struct grid *grid)
+{
+    const int indent = LABEL_WIDTH - 2;
+    struct builder b;
+    grid_write_text(builder_open(&b, grid->arena), grid, INT_MAX);
+    const char *text = builder_close(&b);
+    if ((int) strcspn(text, "\n") + indent <= text_columns())
+        text_indent(out, text, indent);
+    else
+        grid_write_text(out, grid, text_columns());
+}
+
+void advice_print_lines(FILE *out, const struct advice_lines *lines)
+{
+    print_lines(out, lines, lines->printed, lines->before_grid);
+    if (lines->grid.cell_count > 0 && lines->is_brief) {
+        print_below_label(out, &lines->grid);
+    } else if (lines->grid.cell_count > 0) {
+        fputc('\n', out);
+        grid_write_text(out, &lines->grid, text_columns());
+        fputs(lines->before_grid < lines->count ? "\n" : "", out);
+    }
+    print_lines(out, lines, lines->before_grid, lines->count);
+}
+
+const char *advice_sentences(struct advice_table *t, const struct advice_lines *lines,
+                             unsigned first, unsigned end, const char *between)
+{
+    struct builder b;
+    FILE *out = builder_open(&b, &t->arena);
+    for (unsigned i = first; i < end; i++) {
+        const char *label = lines->all[i].label;
+        fprintf(out, "%s%s%s %s.", i > first ? between : "", label,
+                strcmp(label, "Keep") == 0 ? "" : ":", lines->all[i].text);
+    }
+    return builder_close(&b);
+}

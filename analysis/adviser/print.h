@@ -1,0 +1,73 @@
+/* The one layout of all advice: labelled lines, and a table between them. The table's arena owns
+ * all texts.
+ *
+ *     FAIL     split_brain == 0
+ *     Cause    …
+ *     Fix      --set workload.guard=fencing
+ *                                              now         with the fix
+ *       runs that fail split_brain == 0
+ *         in your scenario                     200 of 200  0 of 200
+ *       write outage after a crash (median)    16 s        16 s
+ *     Cost     …
+ */
+#ifndef CONCLAVE_ADVISER_PRINT_H
+#define CONCLAVE_ADVISER_PRINT_H
+
+#include "analysis/adviser/of_run.h"
+#include "analysis/adviser/words.h"
+#include "analysis/base/grid.h"
+
+#define ADVICE_LINES_MAX (24u + RIVALS_MAX)
+#define SHOWN_ROWS_MAX 5u
+
+/* All zero: no lines, and no table. */
+struct advice_lines {
+    struct advice_line {
+        const char *label, *text; /* the text has no last full stop, and no line break */
+    } all[ADVICE_LINES_MAX];
+    unsigned count;
+    unsigned before_grid; /* so many lines stand above the table */
+    unsigned printed;     /* by advice_print_ahead() */
+    /* the table omits the stress tests that the choice passes, except the more severe faults */
+    bool is_brief;
+    struct grid grid;
+};
+
+/* A value that a command has measured itself. */
+struct figure_line {
+    const char *label;
+    struct phrase cells[SHOWN_ROWS_MAX]; /* by row */
+};
+
+/* Adds nothing for an empty text. */
+void advice_add_line(struct advice_lines *lines, const char *label, const char *text);
+
+/* What is wrong, or that nothing is. */
+void advice_add_verdict(struct advice_lines *lines, struct advice_table *table);
+/* What to change, or why Conclave names no change. */
+void advice_add_fix(struct advice_lines *lines, struct advice_table *table);
+/* The table of these rows: their problems, and then the figures. */
+void advice_add_grid(struct advice_lines *lines, struct advice_table *table,
+                     struct row *const *rows, unsigned row_count, const struct figure_line *figures,
+                     unsigned figure_count);
+/* What the choice costs and leaves, and what was not tried. */
+void advice_add_caveats(struct advice_lines *lines, struct advice_table *table);
+
+/* How many runs of the choice have this mark of the summary, and the seed of the first. */
+const char *advice_mark_words(struct advice_table *table, enum problem_topic topic);
+
+/* `out` is text_out(), or a stream of a builder. */
+void advice_print_lines(FILE *out, const struct advice_lines *lines);
+
+/* Prints and flushes the lines so far, while the table is still being measured.
+ * advice_print_lines() then prints the rest. */
+void advice_print_ahead(FILE *out, struct advice_lines *lines);
+
+/* The lines from `first` to before `end` as sentences, "Fix: …. Cost: ….", with `between` them. */
+const char *advice_sentences(struct advice_table *table, const struct advice_lines *lines,
+                             unsigned first, unsigned end, const char *between);
+
+/* What `Untried` says beside each "No fix": the longer timeouts that no row had. */
+const char *advice_longer_timeouts(struct advice_table *table);
+
+#endif

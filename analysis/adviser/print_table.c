@@ -1,0 +1,197 @@
+/* The printed table: a column for each set of settings, and a line for each measured value. */
+#include "analysis/adviser/print.h"
+
+#include <string.h>
+
+#include "analysis/base/text.h"
+#include "sim/assert.h"
+
+#define PROBLEMS_MAX 3u
+#define VALUE_WIDTH_MAX                                                                            \
+    16 /* a longer value, such as a layout, stands only in the line of the fix */
+
+struct shown {
+    struct advice_table *table;
+    struct grid *grid;
+    struct row *const *rows;
+    unsigned count;
+    bool is_brief;
+};
+
+/* ---- The settings ---------------------------------------------------------------------------- */
+
+static const char *heading_of(const struct advice_table *t, const struct row *row)
+{
+    if (row == t->present)
+        return "now";
+    if (row == t->choice)
+        return t->verdict == ADVICE_CHANGE ? "with the fix" : "with the change";
+    return "alternative";
+}
+
+static void add_setting(const struct shown *s, const char *key)
+{
+    const struct scenario *scenario = s->table->bench.scenario;
+    const char *own = setting_of_owner(scenario, key), *name = own != NULL ? own : key;
+    struct tune_setting now;
+    const bool is_known = tune_setting_read(&now, scenario, name) && *now.written != '\0';
+    const bool is_derived = is_known && now.kind == TUNE_DURATION && now.present.min == 0;
+    grid_add(s->grid, "%s", name);
+    for (unsigned i = 0; i < s->count; i++) {
+        const char *value = fix_changes_value(&s->rows[i]->changes, key);
+        if (value == NULL)
+            grid_add(s->grid, "%s", is_known && !is_derived ? now.written : "unchanged");
+        else
+            grid_add(s->grid, "%s", text_width(value) <= VALUE_WIDTH_MAX ? value : "changed");
+    }
+}
+
+/* A column stands for exactly what was measured, so each setting that any of them changes gets a
+ * line. The line of the fix has those of the choice. */
+static void add_settings(const struct shown *s)
+{
+    struct fix_changes all = {0};
+    bool has_alternative = false;
+    for (unsigned i = 0; i < s->count; i++) {
+        const struct row *row = s->rows[i];
+        has_alternative |= row != s->table->present && row != s->table->choice;
+        for (unsigned k = 0; k < row->changes.count; k++)
+            (void) fix_changes_add(&all, row->changes.list[k]);
+    }
+    for (unsigned k = 0; k < all.count && has_alternative; k++)
+        add_setting(s, all.list[k].key);
+}
+
+/* ---- The problems ---------------------------------------------------------------------------- */
+
+static const char *title_of(struct advice_table *t, const struct finding *f)
+{
+    const struct user_goal *goal = symptom_of(t, f)->goal;
+    const char *words = symptom_words(t, f->column, f->symptom);
+    const bool is_objective = goal != NULL && goal->kind == USER_OBJECTIVE;
+    if (is_objective || f->symptom == SYMPTOM_SLOW || t->columns[f->column].words != NULL)
+        return words;
+    if (goal != NULL)
+        return arena_format(&t->arena, "runs that fail %s", words);
+    const bool is_singular = f->symptom == SYMPTOM_STORM || f->symptom == SYMPTOM_STORE
+                             || f->symptom == SYMPTOM_VIOLATION;
+    return arena_format(&t->arena, "runs with %s%s", is_singular ? "an " : "", words);
+}
+
+/* More severe faults can keep a cluster down for so long that it has no storm, and that a run
+ * cannot tell whether it would recover. Neither shows a margin. */
+static bool is_masked(const struct advice_table *t, const struct row *row, unsigned column,
+                      unsigned symptom)
+{
+    const struct symptom *all = t->bench.symptoms.all;
+    const bool counts_elections = symptom == SYMPTOM_STORM || all[symptom].rank == RANK_ELECTIONS;
+    const bool can_be_masked = counts_elections || symptom == SYMPTOM_STAYS_DOWN;
+    if (column != COLUMN_LONGER || !can_be_masked)
+        return false;
+    const bool has_vanished = rule_count(t, t->present, column, symptom).failing == 0
+                              && rule_count(t, row, column, symptom).failing == 0;
+    return has_vanished
+           && rule_is_failing(&all[SYMPTOM_LONG_OUTAGE],
+                              rule_count(t, row, column, SYMPTOM_LONG_OUTAGE));
+}
+
+static void add_cells(const struct shown *s, unsigned column, unsigned symptom)
+{
+    for (unsigned i = 0; i < s->count; i++)
+        if (is_masked(s->table, s->rows[i], column, symptom))
+            grid_add(s->grid, "%s", symptom_words(s->table, column, SYMPTOM_LONG_OUTAGE));
+        else
+            grid_add(s->grid, "%s", count_words(s->table, s->rows[i], column, symptom).text);
+}
+
+static void add_counts(const struct shown *s, unsigned column, unsigned symptom)
+{
+    grid_add(s->grid, "  %s", s->table->columns[column].name);
+    add_cells(s, column, symptom);
+}
+
+static void add_stress_test(const struct shown *s, unsigned column, unsigned symptom)
+{
+    if (!s->is_brief || rule_count(s->table, s->table->choice, column, symptom).failing > 0)
+        add_counts(s, column, symptom);
+}
+
+/* Only if other settings than the present ones have the symptom. */
+static void add_failed_failovers(const struct shown *s, unsigned symptom)
+{
+    bool occurs = false;
+    for (unsigned i = 0; i < s->count; i++)
+        occurs |= s->rows[i] != s->table->present
+                  && rule_count(s->table, s->rows[i], COLUMN_MEANWHILE, symptom).failing > 0;
+    if (!occurs)
+        return;
+    GRID_ROW(s->grid, title_of(s->table, &(struct finding){COLUMN_MEANWHILE, .symptom = symptom}));
+    add_counts(s, COLUMN_MEANWHILE, symptom);
+}
+
+static void add_margin(const struct shown *s, const struct finding *f)
+{
+    const struct advice_table *t = s->table;
+    if (t->choice == t->present || !column_varies_scenario(&t->columns[f->column]))
+        return;
+    if (rule_count(t, t->choice, COLUMN_LONGER, f->symptom).runs > 0)
+        add_counts(s, COLUMN_LONGER, f->symptom);
+    if (rule_count(t, t->choice, COLUMN_MEANWHILE, SYMPTOM_STORM).runs == 0)
+        return;
+    /* The crash itself causes an election and an outage, so those say nothing there. */
+    if (f->symptom == SYMPTOM_STORM || f->symptom < SYMPTOM_STAYS_DOWN)
+        add_stress_test(s, COLUMN_MEANWHILE, f->symptom);
+    if (f->symptom != SYMPTOM_STORM)
+        add_failed_failovers(s, SYMPTOM_STORM);
+    add_failed_failovers(s, SYMPTOM_NO_SUCCESSOR);
+}
+
+/* Each symptom that was asked about appears once. The worst one also shows its margin. */
+static void add_problems(const struct shown *s)
+{
+    struct advice_table *t = s->table;
+    const struct finding *worst = rule_worst_problem(t);
+    const uint64_t asked = findings_distinct(t);
+    unsigned symptoms[PROBLEMS_MAX], count = 0;
+    for (unsigned i = 0; i < t->finding_count && count < PROBLEMS_MAX; i++) {
+        const struct finding *f = &t->findings[i];
+        bool is_shown = (asked & FINDING_BIT(i)) != 0 && f->column != COLUMN_CHECK;
+        for (unsigned k = 0; k < count; k++)
+            is_shown &= symptoms[k] != f->symptom;
+        if (!is_shown)
+            continue;
+        symptoms[count++] = f->symptom;
+        if (s->is_brief && f->column == COLUMN_WRITTEN) {
+            grid_add(s->grid, "%s", title_of(t, f));
+            add_cells(s, f->column, f->symptom);
+        } else {
+            GRID_ROW(s->grid, title_of(t, f));
+            add_counts(s, f->column, f->symptom);
+        }
+        if (f->column == COLUMN_WRITTEN
+            && rule_count(t, t->choice, COLUMN_EXTENDED, f->symptom).runs > 0)
+            add_stress_test(s, COLUMN_EXTENDED, f->symptom);
+        if (f == worst)
+            add_margin(s, f);
+    }
+}
+
+void advice_add_grid(struct advice_lines *lines, struct advice_table *t, struct row *const *rows,
+                     unsigned row_count, const struct figure_line *figures, unsigned figure_count)
+{
+    const struct shown s = {t, &lines->grid, rows, row_count, lines->is_brief};
+    sim_assert(row_count <= SHOWN_ROWS_MAX);
+    *s.grid = (struct grid){.arena = &t->arena,
+                            .alignment = arena_format(&t->arena, "l%.*s", (int) row_count, "lllll"),
+                            .heading_count = 1};
+    grid_add(s.grid, "%s", "");
+    for (unsigned i = 0; i < row_count; i++)
+        grid_add(s.grid, "%s", heading_of(t, rows[i]));
+    add_settings(&s);
+    add_problems(&s);
+    for (const struct figure_line *line = figures; line < figures + figure_count; line++) {
+        grid_add(s.grid, "%s", line->label);
+        for (unsigned i = 0; i < row_count; i++)
+            grid_add(s.grid, "%s", line->cells[i].text);
+    }
+}

@@ -1,0 +1,436 @@
+#include "analysis/adviser/rule.h"
+
+#include <math.h>
+
+#include "analysis/adviser/candidates.h"
+#include "analysis/adviser/rule_parts.h"
+#include "analysis/adviser/thresholds.h"
+#include "analysis/statistics/estimate.h"
+#include "sim/assert.h"
+
+/* ---- Counts ---------------------------------------------------------------------------------- */
+
+static struct count count_in(const struct cell *cell, unsigned symptom)
+{
+    const struct count count = cell != NULL ? cell->counts[symptom] : (struct count){0};
+    sim_assert(count.failing <= count.runs);
+    return count;
+}
+
+struct count rule_count(const struct advice_table *t, const struct row *row, unsigned column,
+                        unsigned symptom)
+{
+    const struct symptom *s = &t->bench.symptoms.all[symptom];
+    const struct count first = count_in(row->cells[column][0], symptom);
+    const struct count fresh = count_in(row->cells[column][1], symptom);
+    const bool is_objective = s->goal != NULL && s->goal->kind == USER_OBJECTIVE;
+    const bool has_witness = symptom_is_strict(s) && !is_objective && first.failing > 0;
+    return fresh.runs == 0 || (has_witness && fresh.failing == 0) ? first : fresh;
+}
+
+static struct goal_result goal_result_in(const struct advice_table *t, const struct row *row,
+                                         unsigned column, unsigned goal)
+{
+    const struct count count = rule_count(t, row, column, SYMPTOM_FIRST_GOAL + goal);
+    const struct cell *cell = row_cell(row, column);
+    if (count.runs == 0)
+        return (struct goal_result){0};
+    /* rule_count() prefers the first runs if only they have the problem. */
+    const struct cell *first = row->cells[column][0];
+    const bool is_of_first = first != NULL && count.runs != cell->goals.runs;
+    return goal_sample_result(is_of_first ? &first->goals : &cell->goals, goal);
+}
+
+struct goal_result rule_goal_result(const struct advice_table *t, const struct row *row,
+                                    unsigned goal, unsigned *column)
+{
+    const struct goal_result written = goal_result_in(t, row, COLUMN_WRITTEN, goal);
+    const struct goal_result crash = goal_result_in(t, row, COLUMN_CRASH, goal);
+    const bool is_empty = written.measured == 0 || written.state == GOAL_UNTESTED;
+    const bool is_closer = written.state == GOAL_HOLDS && crash.margin < written.margin;
+    const bool says_more
+        = crash.state == GOAL_FAILS || ((is_empty || is_closer) && crash.measured > 0);
+    *column = written.state != GOAL_FAILS && says_more ? COLUMN_CRASH : COLUMN_WRITTEN;
+    return *column == COLUMN_CRASH ? crash : written;
+}
+
+const char *rule_why_unmeasured(const struct advice_table *t, const struct row *row, unsigned goal)
+{
+    const struct goal_result written = goal_result_in(t, row, COLUMN_WRITTEN, goal);
+    const struct goal_result crash = goal_result_in(t, row, COLUMN_CRASH, goal);
+    const struct user_goal *g = &t->bench.symptoms.goals.all[goal];
+    if (written.state != GOAL_UNTESTED)
+        return NULL;
+    if (g->obstacle != NULL)
+        return g->obstacle;
+    const bool has_other_trials = crash.state != GOAL_UNTESTED || g->is_surveyed;
+    return written.runs == 0 || has_other_trials ? NULL : "no run had anything to measure";
+}
+
+bool rule_measures_goals(const struct advice_table *t)
+{
+    for (unsigned i = 0; i < t->bench.symptoms.goals.count; i++)
+        if (rule_why_unmeasured(t, t->present, i) != NULL)
+            return false;
+    return true;
+}
+
+/* Aim: luck neither fixes a problem, nor decides between two rows. */
+static bool is_too_rare(struct count count)
+{
+    return count.failing < EVIDENCE_RUNS && share_of(count.failing, count) < OFTEN_SHARE;
+}
+
+bool rule_is_failing(const struct symptom *symptom, struct count count)
+{
+    if (symptom_is_strict(symptom))
+        return count.failing > 0;
+    const bool is_chance = symptom->rank != RANK_DOWN && is_too_rare(count);
+    return share_of(count.failing, count) > NOISE_SHARE && !is_chance;
+}
+
+/* ---- The problems of the present settings ---------------------------------------------------- */
+
+/* Aim: a scenario that demonstrates a problem gets its fix. What holds only because of the faults,
+ * such as `storms > 0`, is no limit that a row must keep. */
+bool rule_expects_problem(const struct advice_table *t, unsigned symptom)
+{
+    const struct user_goal *goal = t->bench.symptoms.all[symptom].goal;
+    if (goal == NULL || goal->kind != USER_EXPECTS || fails(t, t->present, COLUMN_WRITTEN, symptom))
+        return false;
+    /* A calm run passes `downtime.max > 3s`, because it has no outage to measure. */
+    return goal->needs_problem || fails(t, t->present, COLUMN_CALM, symptom);
+}
+
+/* A cluster that only flaps has leaders, and needs no less protection to get one. */
+bool rule_is_halted(const struct advice_table *t, const struct finding *f)
+{
+    return f->symptom == SYMPTOM_STAYS_DOWN
+           && !problems_are_unstable(&row_cell(t->present, f->column)->problems);
+}
+
+/* Aim: safety first. A leader without its store must stop, and no cluster has to survive two
+ * failures at once. */
+bool rule_blocks_failover(const struct advice_table *t, const struct finding *f)
+{
+    return rule_is_halted(t, f) && !t->columns[f->column].is_double
+           && !row_cell(t->present, f->column)->lacks_store;
+}
+
+bool rule_never_works(const struct advice_table *t, const struct row *row)
+{
+    const struct count calm = rule_count(t, row, COLUMN_CALM, SYMPTOM_STAYS_DOWN);
+    return calm.runs > 0 && calm.failing == calm.runs;
+}
+
+/* Whether the user has limits on the failover, and the crashes of the leader meet them all. */
+static bool is_fast_enough(const struct advice_table *t)
+{
+    bool has_limit = false;
+    for (unsigned i = SYMPTOM_FIRST_GOAL; i < t->bench.symptoms.count; i++) {
+        if (!t->bench.symptoms.all[i].is_of_failover || rule_expects_problem(t, i))
+            continue;
+        const struct count count = rule_count(t, t->present, COLUMN_CRASH, i);
+        if (count.runs == 0 || count.touched > 0)
+            return false;
+        has_limit = true;
+    }
+    return has_limit;
+}
+
+/* Aim: no alarm for a healthy cluster. What the reference suffers in a standard failure is normal.
+ * That never excuses staying down after one failure, a slow failover after a crash, or spurious
+ * elections that the scenario has too: a longer timeout would hide them, where a switch removes
+ * them. */
+static bool is_by_design(const struct advice_table *t, const struct finding *f)
+{
+    const struct column *column = &t->columns[f->column];
+    const struct symptom *s = symptom_of(t, f);
+    if (f->column == COLUMN_CHECK && (s->kind == NULL || s->basis != BASIS_MAKERS))
+        return s->is_remark;
+    if (column->role != ROLE_STANDARD || s->goal != NULL)
+        return column->role == ROLE_REMARK;
+    if (f->symptom == SYMPTOM_STAYS_DOWN && !column->is_double)
+        return false;
+    if (f->symptom == SYMPTOM_SLOW && f->column == COLUMN_CRASH)
+        return is_fast_enough(t);
+    if (f->symptom == SYMPTOM_SPURIOUS && fails(t, t->present, COLUMN_WRITTEN, f->symptom))
+        return false;
+    const struct count own = present_count(t, f);
+    const struct count usual = rule_count(t, t->reference, f->column, f->symptom);
+    const double noise = s->rank == RANK_SAFETY ? 0 : NOISE_SHARE;
+    return s->is_remark
+           || share_of(own.failing, own) <= MUCH * fmax(share_of(usual.failing, usual), noise);
+}
+
+/* Whether only the adviser's own limits make it a problem, and the faults may be to blame. */
+static bool is_default_goal(unsigned symptom)
+{
+    return symptom == SYMPTOM_LONG_OUTAGE || symptom == SYMPTOM_AVOIDABLE
+           || symptom == SYMPTOM_STORE;
+}
+
+/* A limit on outages also says which elections matter, but not the other way round. */
+static bool replaces_limits(const struct symptom *goal, unsigned symptom)
+{
+    const unsigned outages
+        = ABOUT_FAILOVER | ABOUT_WRITE_OUTAGES | ABOUT_ANY_OUTAGE | ABOUT_OUTAGES;
+    const unsigned elections = ABOUT_STORMS | ABOUT_LEADER_CHANGES | ABOUT_ANY_ELECTIONS;
+    const unsigned subjects = symptom == SYMPTOM_LONG_OUTAGE ? outages : outages | elections;
+    return goal->rank == RANK_GOAL && (goal->subjects & subjects) != 0;
+}
+
+/* Aim: the user decides. A goal that fails, or one on the same subject, says which outages and
+ * elections matter. */
+static bool is_accepted(const struct advice_table *t, unsigned symptom)
+{
+    const struct symptoms *all = &t->bench.symptoms;
+    if (!is_default_goal(symptom))
+        return false;
+    for (unsigned i = SYMPTOM_FIRST_GOAL; i < SYMPTOM_FIRST_GOAL + all->goals.count; i++)
+        if ((replaces_limits(&all->all[i], symptom) && !rule_expects_problem(t, i))
+            || fails(t, t->present, COLUMN_WRITTEN, i))
+            return true;
+    return false;
+}
+
+static enum finding_standing standing_of(const struct advice_table *t, const struct finding *f)
+{
+    if (is_by_design(t, f) || is_accepted(t, f->symptom))
+        return STANDING_NORMAL;
+    if (!is_too_rare(present_count(t, f)))
+        return STANDING_OTHER;
+    return symptom_is_strict(symptom_of(t, f)) ? STANDING_RARE : STANDING_NORMAL;
+}
+
+bool rule_is_own(const struct advice_table *t, const struct finding *f)
+{
+    const struct symptom *s = symptom_of(t, f);
+    return t->columns[f->column].role == ROLE_OWN || symptom_is_demand(s);
+}
+
+/* Aim: answer the user's question first. Other problems get no heavy move in the choice, unless the
+ * loss of one machine stops the cluster. */
+static void find_question(struct advice_table *t)
+{
+    bool has_own = false;
+    EACH_FINDING (f, t)
+        has_own |= f->standing == STANDING_OTHER && rule_is_own(t, f);
+    for (struct finding *f = t->findings; f < t->findings + t->finding_count; f++) {
+        const bool is_fragile = f->symptom == SYMPTOM_STAYS_DOWN && !t->columns[f->column].is_site;
+        if (f->standing == STANDING_OTHER && (!has_own || rule_is_own(t, f) || is_fragile))
+            f->standing = STANDING_ASKED;
+    }
+}
+
+static void list_of_column(struct advice_table *t, unsigned column, enum rank rank)
+{
+    const struct symptoms *symptoms = &t->bench.symptoms;
+    /* The goals come first in their rank, because they are the user's own words. */
+    for (unsigned k = 0; k < symptoms->count && t->finding_count < FINDINGS_MAX; k++) {
+        struct finding f = {column, .symptom = (k + SYMPTOM_FIRST_GOAL) % symptoms->count};
+        if (symptoms->all[f.symptom].rank != rank || !fails(t, t->present, column, f.symptom))
+            continue;
+        f.standing = standing_of(t, &f);
+        t->findings[t->finding_count++] = f;
+    }
+}
+
+void rule_list_unsafe(struct advice_table *t, unsigned column)
+{
+    list_of_column(t, column, RANK_SAFETY);
+}
+
+void rule_list_findings(struct advice_table *t, bool late)
+{
+    for (enum rank rank = 0; rank < RANK_COUNT; rank++)
+        for (unsigned column = 0; column < t->column_count; column++)
+            if (t->columns[column].is_late == late && t->columns[column].role != ROLE_EVIDENCE)
+                list_of_column(t, column, rank);
+    if (!late)
+        find_question(t);
+}
+
+uint64_t rule_findings(const struct advice_table *t, enum finding_standing standing)
+{
+    uint64_t bits = 0;
+    EACH_FINDING (f, t)
+        bits |= f->standing == standing ? bit_of(t, f) : 0;
+    return bits;
+}
+
+/* Aim: a storm gets the smallest change that ends it, as if that were the user's goal. */
+uint64_t rule_beside_storm(const struct advice_table *t)
+{
+    if (!fails(t, t->present, COLUMN_WRITTEN, SYMPTOM_STORM))
+        return 0;
+    uint64_t lesser = 0;
+    EACH_FINDING (f, t) {
+        const enum rank rank = symptom_of(t, f)->rank;
+        const bool is_of_service = rank == RANK_SERVICE || rank == RANK_ELECTIONS;
+        const bool is_lesser = column_varies_scenario(&t->columns[f->column])
+                                   ? is_default_goal(f->symptom)
+                                   : is_of_service && f->standing == STANDING_OTHER;
+        lesser |= is_lesser ? bit_of(t, f) : 0;
+    }
+    return lesser;
+}
+
+/* Aim: a fix for safety comes without a trade. Where the faults cause long outages, fewer elections
+ * would mean waiting even longer for the leader. */
+uint64_t rule_set_aside(const struct advice_table *t)
+{
+    bool is_unsafe = false, is_down_long = false;
+    uint64_t elections = 0;
+    EACH_FINDING (f, t) {
+        const bool is_of_scenario = f->standing == STANDING_ASKED && f->column == COLUMN_WRITTEN;
+        is_unsafe |= is_of_scenario && symptom_of(t, f)->rank == RANK_SAFETY;
+        is_down_long |= is_of_scenario && f->symptom == SYMPTOM_LONG_OUTAGE;
+        elections |= symptom_of(t, f)->rank == RANK_ELECTIONS ? bit_of(t, f) : 0;
+    }
+    return rule_beside_storm(t) | (is_unsafe && is_down_long ? elections : 0);
+}
+
+/* ---- What a row does to them ----------------------------------------------------------------- */
+
+/* Aim: no overfitting. A longer timeout gets no credit for hiding a grave problem until the fault
+ * is over, nor for hiding a failover that a crash shows to be too slow. If the problem needs no
+ * fault, there is nothing to outlast. */
+bool rule_doubts_timeouts(const struct advice_table *t, const struct row *row,
+                          const struct finding *f)
+{
+    const struct column *column = &t->columns[f->column];
+    const struct symptom *s = symptom_of(t, f);
+    const bool is_too_slow = s->is_of_failover && fails(t, t->present, COLUMN_CRASH, f->symptom);
+    if (!column_varies_scenario(column) || (s->rank > RANK_DOWN && !is_too_slow))
+        return false;
+    const struct count calm = rule_count(t, t->present, COLUMN_CALM, f->symptom);
+    return row_waits_longer(row) && MUCH * calm.amount < present_count(t, f).amount
+           && scenario_has_fault_within(t->bench.scenario, MUCH * (double) row->pace.timeout);
+}
+
+uint64_t rule_hidden_by(const struct advice_table *t, const struct row *row)
+{
+    uint64_t hidden = 0;
+    EACH_FINDING (f, t) {
+        if (f->standing != STANDING_ASKED || f->column != COLUMN_WRITTEN)
+            continue;
+        EACH_FINDING (same, t)
+            if (same->standing == STANDING_OTHER && same->symptom == f->symptom
+                && rule_grade(t, row, same, false) == GRADE_REMAINS)
+                hidden |= bit_of(t, same);
+    }
+    return row_waits_longer(row) ? hidden : 0;
+}
+
+bool rule_only_postpones(const struct advice_table *t, const struct row *row,
+                         const struct finding *f)
+{
+    /* What accumulates in any run, such as messages, is larger in a longer one. */
+    const bool accumulates = symptom_of(t, f)->problem == PROBLEM_COUNT;
+    if (f->column != COLUMN_WRITTEN || accumulates)
+        return false;
+    const struct count written = rule_count(t, row, COLUMN_WRITTEN, f->symptom);
+    const struct count complete = rule_count(t, row, COLUMN_COMPLETED, f->symptom);
+    return rule_is_failing(symptom_of(t, f), complete)
+           && share_of(complete.failing, complete) > share_of(written.failing, written);
+}
+
+/* Aim: only large differences count. A cluster that stays down less often still stays down. */
+static unsigned own_grade(const struct advice_table *t, const struct row *row,
+                          const struct finding *f)
+{
+    const struct symptom *s = symptom_of(t, f);
+    const unsigned column = rule_only_postpones(t, row, f) ? COLUMN_COMPLETED : f->column;
+    const struct count count = rule_count(t, row, column, f->symptom);
+    if (row->is_refused || fails(t, row, f->column, SYMPTOM_TOO_BUSY) || count.is_open)
+        return GRADE_REMAINS;
+    const double before = present_count(t, f).amount;
+    /* Aim: no fix by slipping under a threshold. */
+    const bool has_threshold = f->symptom == SYMPTOM_LONG_OUTAGE || f->symptom == SYMPTOM_SLOW;
+    if (!rule_is_failing(s, count))
+        return has_threshold && TIE_FACTOR * count.amount > before ? GRADE_REMAINS : GRADE_GONE;
+    const double thirds = log(before / count.amount) / log(MUCH);
+    if (s->rank == RANK_DOWN || !(thirds >= 1))
+        return GRADE_REMAINS;
+    return GRADE_REMAINS - 2 - (unsigned) fmin(thirds, MUCH);
+}
+
+bool rule_only_moves_leader(const struct advice_table *t, const struct row *row,
+                            const struct finding *f)
+{
+    const struct row *renamed = row->controls[CONTROL_LEADER];
+    return renamed != NULL && column_varies_scenario(&t->columns[f->column])
+           && own_grade(t, renamed, f) > own_grade(t, row, f);
+}
+
+unsigned rule_grade(const struct advice_table *t, const struct row *row, const struct finding *f,
+                    bool accepts_outlasting)
+{
+    const struct row *shorter = row->controls[CONTROL_TIMEOUTS];
+    double grade = own_grade(t, row, f);
+    if (shorter != NULL && !accepts_outlasting && rule_doubts_timeouts(t, row, f))
+        grade = fmax(grade, own_grade(t, shorter, f));
+    if (rule_only_moves_leader(t, row, f))
+        grade = fmax(grade, own_grade(t, row->controls[CONTROL_LEADER], f));
+    return (unsigned) grade;
+}
+
+/* ---- What a row adds ------------------------------------------------------------------------- */
+
+/* Whether most runs had no leader yet when their faults began. */
+static bool misses_faults(const struct row *row, unsigned column)
+{
+    const struct cell *cell = row_cell(row, column);
+    return 2 * cell->unled_runs > cell->problems.runs;
+}
+
+bool rule_evades_faults(const struct advice_table *t, const struct row *row)
+{
+    return misses_faults(row, COLUMN_WRITTEN) && !misses_faults(t->present, COLUMN_WRITTEN);
+}
+
+bool rule_is_new(const struct advice_table *t, const struct row *row, unsigned column,
+                 unsigned symptom)
+{
+    const struct symptom *s = &t->bench.symptoms.all[symptom];
+    if (t->columns[column].role == ROLE_EVIDENCE || s->is_remark || is_accepted(t, symptom))
+        return false;
+    if (rule_expects_problem(t, symptom))
+        return false;
+    /* A slow failover is no loss where there was none. */
+    if (symptom == SYMPTOM_SLOW && fails(t, t->present, column, SYMPTOM_STAYS_DOWN))
+        return false;
+    /* Runs of absurd settings show nothing, so the reference stands in for them. */
+    const bool is_masked
+        = t->present->cells[column][0] == NULL || fails(t, t->present, column, SYMPTOM_TOO_BUSY);
+    const struct row *before = is_masked ? t->reference : t->present;
+    /* A trial without a leader to depose has not shown that the leader would stay. */
+    const bool is_standard = t->columns[column].role == ROLE_STANDARD;
+    if (s->rank == RANK_ELECTIONS && is_standard && misses_faults(before, column))
+        return false;
+    const struct count own = rule_count(t, row, column, symptom);
+    const struct count now = rule_count(t, before, column, symptom);
+    /* A goal that held must be shown to hold. */
+    if (own.is_open)
+        return !now.is_open && !rule_is_failing(s, now);
+    if (!rule_is_failing(s, own) || !rule_is_failing(s, now))
+        return rule_is_failing(s, own);
+    return estimate_share(own.failing, own.runs, Z_FIXED).low
+           > estimate_share(now.failing, now.runs, Z_FIXED).high;
+}
+
+bool rule_lacks_failover(const struct advice_table *t, unsigned column)
+{
+    EACH_FINDING (f, t) {
+        const bool is_down_here
+            = f->column == column && rule_is_halted(t, f) && !t->columns[column].is_double;
+        const bool is_blocked
+            = rule_blocks_failover(t, f) || is_down_here || f->symptom == SYMPTOM_TOO_BUSY;
+        const bool is_poor = f->symptom == SYMPTOM_SLOW
+                             || (f->symptom == SYMPTOM_SPURIOUS && f->column == COLUMN_CRASH);
+        if (f->standing != STANDING_NORMAL && (is_blocked || is_poor))
+            return true;
+    }
+    return false;
+}

@@ -1,0 +1,54 @@
+/* What the files behind rule.h share. */
+#ifndef CONCLAVE_ADVISER_RULE_PARTS_H
+#define CONCLAVE_ADVISER_RULE_PARTS_H
+
+#include <string.h>
+
+#include "analysis/adviser/rule.h"
+
+#define EACH_FINDING(f, t)                                                                         \
+    for (const struct finding *f = (t)->findings; f < (t)->findings + (t)->finding_count; f++)
+
+static inline uint64_t bit_of(const struct advice_table *t, const struct finding *f)
+{
+    return FINDING_BIT(f - t->findings);
+}
+
+static inline double share_of(uint64_t hits, struct count count)
+{
+    return count.runs > 0 ? (double) hits / (double) count.runs : 0;
+}
+
+static inline struct count present_count(const struct advice_table *t, const struct finding *f)
+{
+    return rule_count(t, t->present, f->column, f->symptom);
+}
+
+static inline bool fails(const struct advice_table *t, const struct row *row, unsigned column,
+                         unsigned symptom)
+{
+    return rule_is_failing(&t->bench.symptoms.all[symptom], rule_count(t, row, column, symptom));
+}
+
+/* The same, or the row fails if the faults name its own leader; see CONTROL_LEADER. */
+static inline bool fails_with_any_leader(const struct advice_table *t, const struct row *row,
+                                         unsigned column, unsigned symptom)
+{
+    const struct row *renamed = row->controls[CONTROL_LEADER];
+    return fails(t, row, column, symptom)
+           || (renamed != NULL && fails(t, renamed, column, symptom));
+}
+
+static inline double mean_of(const struct row *row, unsigned column, const char *metric)
+{
+    return cell_mean(row_cell(row, column), &metric_infos[metric_find(metric, strlen(metric))]);
+}
+
+/* Whether a row is out if it adds the symptom. */
+bool rule_is_forbidden(const struct advice_table *table, unsigned symptom);
+
+/* Whether the symptom counts against the row if the leader crashes during the faults. */
+bool rule_counts_meanwhile(const struct advice_table *table, const struct row *row,
+                           unsigned symptom);
+
+#endif

@@ -1,0 +1,181 @@
+/* The table from which every command takes its advice. A row is a set of settings, a column is a
+ * trial, and a cell counts the runs that have each symptom. All rows get the same seeds. The table
+ * is sparse, and does not depend on the machine or the number of jobs.
+ *
+ *     struct advice_table table;
+ *     if (table_open(&table, &request, failure) && table_choose(&table, failure))
+ *         … table.verdict, table.choice, table.findings …        // print.h, json.h
+ *     table_close(&table);
+ *
+ * Columns measure (columns.h), rows.h lists the rows, and only rule.h compares them. */
+#ifndef CONCLAVE_ADVISER_TABLE_H
+#define CONCLAVE_ADVISER_TABLE_H
+
+#include "analysis/adviser/columns.h"
+#include "analysis/adviser/guards.h"
+
+#define ROW_MOVES_MAX 6u
+#define FINDINGS_MAX 64u /* a set of findings is a uint64_t */
+#define ADDITIONS_MAX 4u
+
+/* One thing that a user can change. */
+struct move {
+    struct remedy remedy;
+    double price;
+    const struct ladder *ladder; /* of which it is a rung; or NULL */
+    double size;                 /* of that rung */
+    bool is_main;                /* that ladder is the one of the main timeout */
+    bool is_longer;              /* that rung is above the present value */
+    bool is_default;             /* that rung is the default value */
+    bool is_heavy;               /* it needs or moves machines, or gives up a protection */
+    bool is_last_resort;         /* it moves a sensible value of `tunable_on_request` */
+    bool is_switch;              /* it is neither a rung nor a layout */
+};
+
+/* How far the main timeout may move. */
+struct reach {
+    bool is_longer;  /* beyond its sensible range */
+    bool is_shorter; /* below its present value */
+    bool is_short;   /* below its sensible range */
+};
+
+/* Rows that must agree with a row before it gets the credit for a fix. */
+enum control {
+    CONTROL_TIMEOUTS, /* without its longer timeouts, which may only outlast the faults */
+    CONTROL_LEADER,   /* with faults that name its leader; see named_leader.h */
+    CONTROL_COUNT
+};
+
+struct row {
+    const struct move *moves[ROW_MOVES_MAX]; /* later ones win */
+    unsigned move_count;
+    struct fix_changes changes; /* of all moves */
+    bool is_refused;            /* the scenario does not accept them */
+    bool is_tried;              /* by a search; other rows are controls, or only shown */
+    struct pace pace;
+    const struct crash *crash; /* of a row that is printed, after the choice; borrowed, or NULL */
+    /* By column. The second one has the fresh seeds. NULL: not measured. */
+    struct cell *cells[COLUMNS_MAX][2];
+    struct row *controls[CONTROL_COUNT]; /* NULL: none is needed */
+    struct row *reference;               /* the defaults, adapted to this row; or NULL */
+    struct row *next;
+};
+
+/* What a finding means for the advice. */
+enum finding_standing {
+    STANDING_ASKED,  /* the choice is about it */
+    STANDING_OTHER,  /* a problem, but not what the user asked about */
+    STANDING_RARE,   /* too few runs have it to test a fix */
+    STANDING_NORMAL, /* a well-configured cluster has it too, or the user's goals accept it */
+};
+
+/* A symptom that the present settings have in a column. */
+struct finding {
+    unsigned column, symptom;
+    enum finding_standing standing;
+    const struct row *fix; /* the first of the choice and the additions that helps; or NULL */
+};
+
+/* X(NAME, key of `ruling` in JSON) */
+#define VERDICTS(X)                                                                                \
+    X(KEEP, "keep")                                                                                \
+    X(CHANGE, "choose")                                                                            \
+    X(TRADE, "trade")                                                                              \
+    X(NO_FIX, "no_cure")                                                                           \
+    X(CANNOT_TELL, "cannot_tell")
+
+#define VERDICT_ENUM(name, key) ADVICE_##name,
+enum advice_verdict { VERDICTS(VERDICT_ENUM) ADVICE_VERDICT_COUNT };
+#undef VERDICT_ENUM
+
+extern const char *const advice_verdict_keys[ADVICE_VERDICT_COUNT];
+
+/* A further move, for a finding that the choice leaves. */
+struct addition {
+    const struct row *row; /* the choice, the earlier additions, and `move` */
+    const struct move *move;
+    const struct row *before; /* the same without `move` */
+    const struct finding *finding;
+    bool only_outlasts; /* it is a longer timeout against a safety problem, and so no fix */
+    bool is_optional;   /* the user must decide: it is no fix, or its finding needs none */
+};
+
+/* Only the first two are needed. All pointers must outlive the table. */
+struct table_request {
+    const struct scenario *scenario; /* without `steps` */
+    struct budget *budget;           /* its size also decides how many runs a cell gets */
+    struct goal_options goals;
+    const struct metric_info *preferred; /* --prefer */
+    const char *const *limits;           /* --vary */
+    unsigned limit_count;
+    sim_ns stall;      /* --ride-out: timeouts may outlast it. The caller adds the column. */
+    bool skips_normal; /* table_add_moves() offers nothing for the normal findings */
+    unsigned jobs;
+    struct progress *progress;
+};
+
+/* It must not move. */
+struct advice_table {
+    /* Results of table_choose(). */
+    enum advice_verdict verdict;
+    struct row *present;
+    struct row *choice; /* `present` if no row helps. With ADVICE_NO_FIX, it only helps. */
+    struct finding findings[FINDINGS_MAX]; /* the worst first, but those of late columns last */
+    unsigned finding_count;
+    enum fidelity fidelity;
+    const struct row *withheld; /* the choice, if it rests on assumed settings; or NULL */
+    struct row *prompt_stop;    /* `present` without its wind-down, if it is unsafe; or NULL */
+    /* It removes the worst finding by undoing a setting that the choice leaves; or NULL. */
+    struct row *undone;
+    /* Results of table_add_moves(). */
+    struct addition additions[ADDITIONS_MAX];
+    unsigned addition_count;
+
+    bool is_for_document; /* its reader has no terminal, so the words name no command */
+
+    struct table_request request;
+    struct bench bench;
+    struct column columns[COLUMNS_MAX];
+    unsigned column_count;
+    struct row *reference; /* the defaults, with the user's timeout and protections */
+    struct move *moves;
+    size_t move_count;
+    struct reach reach;
+    unsigned preferred_column;
+    struct arena arena; /* owns the rows */
+};
+
+/* These functions return false if *failure says why. Call table_close() in any case. */
+
+/* Lists the columns. It runs only what their times depend on. */
+bool table_open(struct advice_table *table, const struct table_request *request,
+                struct failure *failure);
+/* Finds the problems of the present settings, and the best row. */
+bool table_choose(struct advice_table *table, struct failure *failure);
+/* Afterwards: runs the present settings in the columns of the margin. Only the printed table needs
+ * these runs, so the answer does not wait for them. */
+bool table_sample_margins(struct advice_table *table, struct failure *failure);
+/* The same, and takes in the late columns, and looks for one more move for each finding that the
+ * choice leaves, also for the normal ones. It never changes the choice. */
+bool table_add_moves(struct advice_table *table, struct failure *failure);
+void table_close(struct advice_table *table);
+
+/* Adds a copy, and returns its index; COLUMNS_MAX if the table is full. */
+unsigned table_add_column(struct advice_table *table, const struct column *column);
+
+/* Gives the cell its runs, unless it has them, or the row is refused. */
+bool table_fill(struct advice_table *table, struct row *row, unsigned column, enum depth depth,
+                struct failure *failure);
+
+/* The cell with the fresh seeds, or else the other one. Without any runs, it is all zero. */
+const struct cell *row_cell(const struct row *row, unsigned column);
+bool row_has_depth(const struct row *row, unsigned column, enum depth depth);
+
+/* The median write outage after a crash, as every command prints it; see testbed/crash.h. In
+ * seconds. INFINITY: the cluster stays down. NAN: the row has no sample. */
+double row_failover(const struct row *row);
+
+/* The number of other rows that were tried. */
+unsigned table_rows_tried(const struct advice_table *table);
+
+#endif

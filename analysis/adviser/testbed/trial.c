@@ -1,0 +1,311 @@
+#include "analysis/adviser/testbed/trial.h"
+
+#include <inttypes.h>
+#include <math.h>
+
+#include "analysis/adviser/testbed/work.h"
+#include "analysis/base/builder.h"
+#include "analysis/explain/election/cause.h"
+#include "analysis/runner/repeat.h"
+#include "scenarios/language/language.h"
+#include "scenarios/language/text/units.h"
+#include "sim/members.h"
+
+#define WINDOW_TIMEOUTS 6
+#define CALM_TIMEOUTS 4
+#define PARSE_EVENTS 1500 /* the cost of parsing a scenario, in events */
+
+static sim_ns rounded(sim_ns timeout, sim_ns time)
+{
+    sim_ns grain = 1;
+    while (grain * 1000 < timeout)
+        grain *= 10;
+    return (time + grain - 1) / grain * grain;
+}
+
+sim_ns trial_round(const struct testbed *testbed, sim_ns time)
+{
+    return rounded(testbed->timeout, time);
+}
+
+/* A write that hangs counts as failed only after its timeout. */
+static sim_ns window_of(const struct scenario *s, sim_ns timeout)
+{
+    return rounded(timeout,
+                   sim_add(WINDOW_TIMEOUTS * timeout + work_warm_up(s), s->workload.timeout));
+}
+
+sim_ns trial_window(const struct testbed *testbed)
+{
+    return window_of(testbed->source, testbed->timeout);
+}
+
+sim_ns trial_interval(const struct testbed *testbed)
+{
+    return trial_round(testbed, testbed->interval);
+}
+
+static sim_ns at_least_a_period(const struct testbed *testbed, sim_ns time)
+{
+    return testbed->source->services > 0 && time < SERVICE_PERIOD ? SERVICE_PERIOD : time;
+}
+
+sim_ns trial_calm(const struct testbed *testbed)
+{
+    return trial_round(testbed, at_least_a_period(testbed, CALM_TIMEOUTS * testbed->timeout));
+}
+
+sim_ns trial_silence(const struct scenario *s)
+{
+    if (s->transport != TRANSPORT_TCP || !cluster_has_store(s))
+        return 0;
+    /* An idle connection is tested after one keep-alive, and closed after another. */
+    const sim_ns timeout = times_timeout(s);
+    return rounded(timeout, sim_add(sim_times(s->keep_alive, 2), timeout));
+}
+
+struct trial trial_plan(const struct testbed *testbed, const char *setup, sim_ns ready,
+                        uint64_t seed, unsigned repeat)
+{
+    /* No stream of the run has this seed, so the phase is independent of the run. */
+    struct rng stream = rng_stream(~seed, RNG_LINK, repeat, 0);
+    const uint64_t phase
+        = rng_below(&stream, (uint64_t) at_least_a_period(testbed, testbed->timeout));
+    return (struct trial){.setup = setup,
+                          .seed = seed,
+                          .ready = ready,
+                          .at = trial_round(testbed, ready + (sim_ns) phase),
+                          .window = trial_round(testbed, 1)};
+}
+
+struct trial trial_of_leader(const struct testbed *testbed, sim_ns ready, const char *fault,
+                             sim_ns length, uint64_t seed)
+{
+    struct trial trial = trial_plan(testbed, "", ready, seed, 0);
+    /* The fault begins a little after the trial starts to measure, because it also fails the writes
+     * that are in flight. */
+    const sim_ns delay = trial_round(testbed, testbed->timeout / 2);
+    const sim_ns at = trial.at + delay;
+    const sim_ns away = length > 0 ? length : case_restart_time(testbed->source);
+    trial.fault = (struct trial_fault){fault, {at, at}, {away, away}};
+    trial.window = trial_round(testbed, delay + length + testbed->timeout);
+    return trial;
+}
+
+/* ---- The scenario ---------------------------------------------------------------------------- */
+
+/* A window can end before the last fault: a replacement adds its new member later, and a cluster
+ * can stay down from the planned step on. */
+static sim_ns end_of(const struct trial *t, const struct scenario *s, sim_ns timeout)
+{
+    const sim_ns end = sim_add(t->at, t->window);
+    const sim_ns last
+        = t->failure != NULL ? case_last_fault_at(t->failure, t->ready, t->at) : t->at;
+    return end >= last ? end : rounded(timeout, sim_add(last, window_of(s, timeout)));
+}
+
+static struct phrase range_text(struct sim_range range)
+{
+    if (range.min == range.max)
+        return exact_time(range.min);
+    return phrase_format("%s..%s", exact_time(range.min).text, exact_time(range.max).text);
+}
+
+/* Returns what must precede the next entry. */
+static const char *write_fault(FILE *out, const char *separator, const struct trial_fault *f)
+{
+    if (f->what == NULL)
+        return separator;
+    fprintf(out, "%s{at: %s, %s", separator, range_text(f->at).text, f->what);
+    if (f->lasting.max > 0)
+        fprintf(out, ", for: %s", range_text(f->lasting).text);
+    fputc('}', out);
+    return ", ";
+}
+
+static const char *faults_of(const struct trial *t, const struct scenario *s, struct arena *arena)
+{
+    const char *setup = t->setup != NULL ? t->setup : "";
+    struct builder b;
+    FILE *out = builder_open(&b, arena);
+    fprintf(out, "[%s", setup);
+    const char *separator = write_fault(out, *setup != '\0' ? ", " : "", &t->preparation);
+    separator = write_fault(out, separator, &t->fault);
+    if (t->failure != NULL) {
+        fputs(separator, out);
+        case_write_faults(out, s, t->failure, t->ready, t->at);
+    }
+    fputc(']', out);
+    return builder_close(&b);
+}
+
+/* Rarer writes of the same length would hardly ever be in flight when the leader pauses. */
+static void keep_share_in_flight(struct fix_changes *c, const struct scenario *s, sim_ns interval,
+                                 struct arena *arena)
+{
+    const struct workload *load = &s->workload;
+    if (load->kind != WORKLOAD_OPERATIONS || load->interval == 0)
+        return;
+    const double own = (double) distribution_upper(&load->duration);
+    const double share = fmin(own / (double) load->interval, 1);
+    const double length = share * (double) writes_allowed_interval(s, interval);
+    if (length <= own)
+        return;
+    fix_changes_set(c, "workload.duration",
+                    arena_format(arena, "%s", exact_time((sim_ns) length).text));
+    if (load->timeout > 0)
+        fix_changes_set(
+            c, "workload.timeout",
+            arena_format(arena, "%s", exact_time(sim_add(load->timeout, (sim_ns) length)).text));
+}
+
+struct fix_changes trial_changes(const struct trial *t, const struct scenario *s,
+                                 struct arena *arena)
+{
+    const sim_ns timeout = times_timeout(s);
+    const char *duration = arena_format(arena, "%s", exact_time(end_of(t, s, timeout)).text);
+    struct fix_changes c = {{{"faults", faults_of(t, s, arena)}, {"duration", duration}}, 2};
+    if (t->load == LOAD_LIGHT || t->load == LOAD_SPARSE || t->load == LOAD_BUSY) {
+        const unsigned rate = t->load == LOAD_LIGHT ? WRITES_TO_MEASURE : WRITES_TO_DETECT;
+        const sim_ns interval = rounded(timeout, writes_interval(s, rate));
+        writes_add(&c, s, interval, arena);
+        if (t->load == LOAD_BUSY)
+            keep_share_in_flight(&c, s, interval, arena);
+    } else if (t->load == LOAD_IDLE && s->workload.interval > 0) {
+        writes_add(&c, s, 0, arena);
+    }
+    if (t->failure != NULL && t->failure->kind == CASE_REPLACEMENT && s->spares == 0)
+        fix_changes_set(&c, "cluster.spares", "1");
+    if (!t->keeps_stalls)
+        fix_changes_calm(&c, s);
+    return c;
+}
+
+const char *trial_command(struct arena *arena, const struct testbed *testbed,
+                          const struct trial *trial, const char *path)
+{
+    const struct fix_changes c = trial_changes(trial, testbed->source, arena);
+    struct builder b;
+    repeat_write(builder_open(&b, arena),
+                 &(struct repeat){testbed->source, path, .seed = &trial->seed, c.list, c.count});
+    return builder_close(&b);
+}
+
+struct scenario *trial_scenario(const struct testbed *testbed, const struct trial *trial,
+                                struct failure *failure)
+{
+    struct arena arena = {0};
+    const struct fix_changes c = trial_changes(trial, testbed->source, &arena);
+    struct diagnostics wrong = {0};
+    struct scenario *s = scenario_changed(testbed->source, c.list, c.count, &wrong);
+    if (s == NULL)
+        failure_set_user(failure, "the scenario cannot run with the faults %s: %s", c.list[0].value,
+                         wrong.items[0].message);
+    diagnostics_clear(&wrong);
+    arena_free(&arena);
+    return s;
+}
+
+/* ---- The run --------------------------------------------------------------------------------- */
+
+static bool check_end(const struct run_record *record, struct failure *failure)
+{
+    return record->result.status == WORLD_ENDED
+           || failure_set_user(failure,
+                               "a trial with seed %" PRIu64 " did not reach its end (%s); "
+                               "try the scenario with `conclave sweep` first",
+                               record->result.seed, world_status_names[record->result.status]);
+}
+
+/* A failure also fails the writes in flight, so their outage begins earlier. If it happens during
+ * the failover of a planned step, all of that outage counts, as in `run`. */
+static sim_ns problems_begin(const struct trial *trial, const struct run_record *record)
+{
+    const struct scenario *s = record->scenario;
+    const struct run_result *r = &record->result;
+    const sim_ns way = sim_add(times_handover(s), s->workload.interval),
+                 most = times_timeout(s) / 2;
+    if (trial->failure == NULL)
+        return trial->at;
+    sim_ns begin = trial->at;
+    for (uint32_t i = 1; i < r->outage_count; i++)
+        if (r->outages[i].begin < begin && r->outages[i].end > begin && !r->outages[i].open)
+            begin = r->outages[i].begin;
+    return begin - (way < most ? way : most);
+}
+
+bool trial_observe(const struct trial *trial, const struct run_record *record,
+                   const struct requirements *required, struct trial_result *result,
+                   struct failure *failure)
+{
+    const struct run_result *r = &record->result;
+    if (!check_end(record, failure))
+        return false;
+    *result = (struct trial_result){
+        .trial = *trial,
+        .problems = problems_of(record, problems_begin(trial, record)),
+        .leader = leader_before(r, trial->at),
+        .ends_with_leader = leader_before(r, r->ended_at) != NODE_NONE,
+        .spare_votes = r->member_event_count > 0
+                       && member_is_in(r->member_events[r->member_event_count - 1].set.voters,
+                                       scenario_first_members(record->scenario)),
+        .breaks_requirement = required != NULL && !requirements_are_met(required, record)};
+    return true;
+}
+
+/* `calm`: see trial_wait(); 0: the run ends with its window. */
+static bool run_trial(const struct testbed *testbed, const struct trial *trial, sim_ns calm,
+                      struct run_record *record, struct failure *failure)
+{
+    *record = (struct run_record){0};
+    if (!budget_spend(testbed->budget, PARSE_EVENTS, failure))
+        return false;
+    struct scenario *s = trial_scenario(testbed, trial, failure);
+    if (s == NULL)
+        return false;
+    const uint64_t memory = budget_memory_max(s);
+    const struct worker_options options
+        = {memory, .calm = calm > 0 ? &calm : NULL, .without_hash = true};
+    struct worker *worker = worker_create_with(s, &options);
+    const bool ran = worker != NULL
+                     && worker_run(worker, trial->seed, budget_events_max(testbed->budget), record);
+    worker_free(worker);
+    record->drawn = s;
+    return ran ? budget_charge(testbed->budget, record, failure) && check_end(record, failure)
+               : run_failed(failure);
+}
+
+bool trial_simulate(const struct testbed *testbed, const struct trial *trial,
+                    struct run_record *record, struct failure *failure)
+{
+    return run_trial(testbed, trial, 0, record, failure);
+}
+
+/* The printed command can have a shorter duration, because `conclave run` extends it by itself. */
+static sim_ns window_to_show(const struct testbed *testbed, const struct trial_result *result,
+                             sim_ns end)
+{
+    const sim_ns enough = result->problems.of[PROBLEM_STAYS_DOWN].at + trial_window(testbed);
+    const bool shortens = problems_worst(&result->problems) == PROBLEM_STAYS_DOWN && enough < end;
+    return trial_round(testbed, (shortens ? enough : end) - result->trial.at);
+}
+
+bool trial_wait(const struct testbed *testbed, const struct trial *trial, sim_ns calm,
+                const struct requirements *required, struct trial_result *result,
+                struct failure *failure)
+{
+    struct run_record record;
+    sim_assert(calm > 0);
+    const bool good = run_trial(testbed, trial, calm, &record, failure)
+                      && trial_observe(trial, &record, required, result, failure);
+    if (good)
+        result->trial.window = window_to_show(testbed, result, record.result.ended_at);
+    run_record_free(&record);
+    return good;
+}
+
+double trial_outage(const struct trial_result *result)
+{
+    const struct problem *h = &result->problems.of[PROBLEM_OUTAGE];
+    return fmax(h->longest, h->remaining);
+}

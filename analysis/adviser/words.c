@@ -1,0 +1,449 @@
+#include "analysis/adviser/words.h"
+
+#include <inttypes.h>
+#include <math.h>
+#include <string.h>
+
+#include "analysis/adviser/candidates.h"
+#include "analysis/adviser/thresholds.h"
+#include "analysis/base/builder.h"
+#include "analysis/base/shell.h"
+#include "analysis/record/labels.h"
+#include "scenarios/language/systems/translation.h"
+
+#define CLAUSES_MAX 3u /* of a list of findings; JSON has them all */
+
+const char *table_worded(struct advice_table *t, const char *text)
+{
+    struct builder b;
+    wording_put(builder_open(&b, &t->arena), &t->bench.scenario->wording, text);
+    return builder_close(&b);
+}
+
+/* Adds a clause to a list. */
+static const char *joined(struct advice_table *t, const char *list, const char *between,
+                          const char *clause)
+{
+    if (*clause == '\0' || strstr(list, clause) != NULL)
+        return list;
+    return arena_format(&t->arena, "%s%s%s", list, *list != '\0' ? between : "", clause);
+}
+
+/* ---- Findings -------------------------------------------------------------------------------- */
+
+static const char *range_words(struct advice_table *t)
+{
+    const struct ladder *main = t->bench.ladders.all;
+    const bool is_common = ladders_is_absurd(&t->bench.ladders, main->present);
+    return arena_format(&t->arena, "%s timeout (%s) is outside the usual %s to %s",
+                        is_common ? "the" : "a member's", main->setting.name,
+                        ladder_text(main, main->low).text, ladder_text(main, main->high).text);
+}
+
+const char *symptom_words(struct advice_table *t, unsigned column, unsigned symptom)
+{
+    const struct symptom *s = &t->bench.symptoms.all[symptom];
+    if (symptom == SYMPTOM_RANGE)
+        return range_words(t);
+    if (symptom == SYMPTOM_STAYS_DOWN
+        && problems_are_unstable(&row_cell(t->present, column)->problems))
+        return "no stable service";
+    return symptom < SYMPTOM_FIRST_GOAL ? table_worded(t, s->words) : s->words;
+}
+
+const char *finding_words(struct advice_table *t, unsigned column, unsigned symptom)
+{
+    const char *words = symptom_words(t, column, symptom);
+    if (column == COLUMN_CHECK || column == COLUMN_WRITTEN)
+        return words;
+    return arena_format(&t->arena, "%s (%s)", words, t->columns[column].name);
+}
+
+/* Whether an earlier one of the findings has the same symptom. */
+static bool is_repeated(const struct advice_table *t, uint64_t findings, unsigned index)
+{
+    for (unsigned i = 0; i < index; i++)
+        if ((findings & FINDING_BIT(i)) != 0
+            && t->findings[i].symptom == t->findings[index].symptom)
+            return true;
+    return false;
+}
+
+const char *findings_words(struct advice_table *t, uint64_t findings)
+{
+    const char *list = "";
+    for (unsigned i = 0, count = 0; i < t->finding_count && count < CLAUSES_MAX; i++) {
+        const struct finding *f = &t->findings[i];
+        if ((findings & FINDING_BIT(i)) == 0 || is_repeated(t, findings, i))
+            continue;
+        list = joined(t, list, "; ", finding_words(t, f->column, f->symptom));
+        count++;
+    }
+    return list;
+}
+
+/* Whether `other` is the same problem in the same column, and shows it better. */
+static bool stands_for(const struct advice_table *t, const struct finding *other,
+                       const struct finding *f)
+{
+    const struct symptom *s = symptom_of(t, f);
+    const bool has_twins = s->goal == NULL && s->problem != PROBLEM_COUNT;
+    const bool is_twin = other->column == f->column && symptom_of(t, other)->problem == s->problem;
+    if (!has_twins || !is_twin || other->standing != STANDING_ASKED || f == rule_worst_problem(t))
+        return false;
+    const uint64_t own = rule_count(t, t->present, f->column, f->symptom).failing;
+    const uint64_t others = rule_count(t, t->present, f->column, other->symptom).failing;
+    return others > own || (others == own && other < f);
+}
+
+uint64_t findings_distinct(const struct advice_table *t)
+{
+    uint64_t distinct = rule_findings(t, STANDING_ASKED);
+    for (unsigned i = 0; i < t->finding_count; i++)
+        for (unsigned k = 0; k < t->finding_count; k++)
+            distinct
+                &= stands_for(t, &t->findings[k], &t->findings[i]) ? ~FINDING_BIT(i) : distinct;
+    return distinct;
+}
+
+const char *noun_of_trial_outage(const struct scenario *scenario)
+{
+    const bool stops_writes = scenario->workload.kind == WORKLOAD_OPERATIONS
+                              && yaml_text_of(system_file_of(scenario), "outage_stops") == NULL;
+    return stops_writes ? LABEL_WRITE_OUTAGE : "interruption";
+}
+
+const char *crash_outage_label(struct advice_table *t)
+{
+    return arena_format(&t->arena, "%s after a crash (median)",
+                        noun_of_trial_outage(t->bench.scenario));
+}
+
+/* The search has only estimated the outage after a crash. */
+static double amount_of(const struct advice_table *t, const struct row *row, unsigned column,
+                        unsigned symptom)
+{
+    const bool has_sample
+        = column == COLUMN_CRASH && symptom == SYMPTOM_SLOW && isfinite(row_failover(row));
+    return has_sample ? row_failover(row) : rule_count(t, row, column, symptom).amount;
+}
+
+struct phrase count_words(const struct advice_table *t, const struct row *row, unsigned column,
+                          unsigned symptom)
+{
+    const struct symptoms *symptoms = &t->bench.symptoms;
+    const struct user_goal *goal = symptoms->all[symptom].goal;
+    const struct count count = rule_count(t, row, column, symptom);
+    if (count.runs == 0)
+        return phrase_format("-");
+    if (count.is_open)
+        return phrase_format("undecided in %" PRIu64 " of %" PRIu64, count.touched, count.runs);
+    if (t->columns[column].words != NULL)
+        return t->columns[column].words(count);
+    if (symptom == SYMPTOM_SLOW)
+        return phrase_estimate(amount_of(t, row, column, symptom), ROUND_NEAREST);
+    if (goal == NULL || goal->kind != USER_OBJECTIVE)
+        return phrase_format("%" PRIu64 " of %" PRIu64, count.failing, count.runs);
+    const struct phrase value = goal_sample_value(&row_cell(row, column)->goals, &symptoms->goals,
+                                                  symptom - SYMPTOM_FIRST_GOAL);
+    return phrase_format("%s in %" PRIu64, value.text, count.runs);
+}
+
+/* ---- Rows ------------------------------------------------------------------------------------ */
+
+const char *move_name(struct advice_table *t, const struct move *move)
+{
+    const struct fix_changes *changes = &move->remedy.changes;
+    const char *list = "";
+    if (move->remedy.name != NULL)
+        return move->remedy.name;
+    for (const struct override *o = changes->list; o < changes->list + changes->count; o++) {
+        const char *name = strcmp(o->key, "system") != 0 ? name_in_key(o->key) : "";
+        list = joined(t, list, ", ",
+                      arena_format(&t->arena, "%s%s%s", name, *name != '\0' ? " " : "", o->value));
+    }
+    return list;
+}
+
+const char *row_name(struct advice_table *t, const struct row *row)
+{
+    const char *list = row == t->present ? "now" : "";
+    for (unsigned i = 0; i < row->move_count; i++)
+        list = joined(t, list, ", ", move_name(t, row->moves[i]));
+    return list;
+}
+
+const char *changes_options(struct advice_table *t, const struct fix_changes *changes)
+{
+    struct builder b;
+    FILE *out = builder_open(&b, &t->arena);
+    for (const struct override *o = changes->list; o < changes->list + changes->count; o++) {
+        fputs(" --set", out);
+        shell_put_setting(out, o->key, o->value);
+    }
+    const char *options = builder_close(&b);
+    return options + (*options == ' ');
+}
+
+/* The scenario may not state its version, or may have a model of settings that came later. */
+static const char *needed_version(struct advice_table *t, const struct override *change)
+{
+    const struct scenario *s = t->bench.scenario;
+    const struct translation *system = scenario_translation(s);
+    const struct setting *setting
+        = system != NULL ? setting_called(system, name_in_key(change->key)) : NULL;
+    const char *since = setting != NULL ? yaml_text_of(setting->spec, "since") : NULL;
+    if (since == NULL || system_compare_versions(stated_version(s), since) >= 0)
+        return "";
+    return arena_format(&t->arena, "it needs version %s or later", since);
+}
+
+static const char *new_problems(struct advice_table *t, const struct row *row,
+                                const struct row *before)
+{
+    const char *list = "";
+    for (unsigned symptom = 0; symptom < t->bench.symptoms.count; symptom++) {
+        unsigned column = 0;
+        while (column < t->column_count && !rule_is_new(t, row, column, symptom))
+            column++;
+        /* Each table shows the failover. */
+        if (column == t->column_count || symptom == SYMPTOM_SLOW
+            || rule_is_new(t, before, column, symptom))
+            continue;
+        const struct phrase runs = count_words(t, row, column, symptom);
+        const char *verb = t->bench.symptoms.all[symptom].goal != NULL ? " fails" : "";
+        list = joined(t, list, "; ",
+                      symptom == SYMPTOM_RANGE
+                          ? "the timeout is outside the usual range"
+                          : arena_format(&t->arena, "%s%s in %s runs",
+                                         finding_words(t, column, symptom), verb, runs.text));
+    }
+    return list;
+}
+
+/* A longer timeout also lengthens the split brain, or the lost writes, that the cluster had. */
+static const char *grown_problems(struct advice_table *t, const struct row *row,
+                                  const struct row *before)
+{
+    const char *list = "";
+    uint64_t grown = 0;
+    for (unsigned i = 0; i < t->finding_count; i++) {
+        const struct finding *f = &t->findings[i];
+        const double is = rule_count(t, row, f->column, f->symptom).amount;
+        const struct count was = rule_count(t, before, f->column, f->symptom);
+        const bool is_time = f->symptom == SYMPTOM_SPLIT_BRAIN || f->symptom == SYMPTOM_LOST_WRITES;
+        /* A trial lasts longer with a longer timeout, and so does a problem that ends with it. */
+        const bool lasts_with_trial = is > (double) row->pace.timeout / 1e9 * MARGIN_FACTOR
+                                      && t->columns[f->column].role != ROLE_OWN;
+        const bool has_grown = was.failing >= EVIDENCE_RUNS && is > MARGIN_FACTOR * was.amount;
+        if (!is_time || lasts_with_trial || !has_grown)
+            continue;
+        grown |= FINDING_BIT(i);
+        if (!is_repeated(t, grown, i))
+            list = joined(t, list, "; ",
+                          arena_format(&t->arena, "%s: %s instead of %s",
+                                       finding_words(t, f->column, f->symptom),
+                                       phrase_estimate(is, ROUND_NEAREST).text,
+                                       phrase_estimate(was.amount, ROUND_NEAREST).text));
+    }
+    return list;
+}
+
+static const char *grown_downtime(struct advice_table *t, const struct row *row,
+                                  const struct row *before)
+{
+    const double is = cell_downtime(row_cell(row, COLUMN_WRITTEN));
+    const double was = cell_downtime(row_cell(before, COLUMN_WRITTEN));
+    if (!rule_adds_downtime(t, row, before))
+        return "";
+    return arena_format(&t->arena, "the mean downtime of a run rises from %s to %s",
+                        phrase_estimate(was, ROUND_NEAREST).text,
+                        phrase_estimate(is, ROUND_NEAREST).text);
+}
+
+static const char *grown_leader_changes(struct advice_table *t, const struct row *row,
+                                        const struct row *before)
+{
+    const double is = cell_leader_changes(row_cell(row, COLUMN_WRITTEN));
+    const double was = cell_leader_changes(row_cell(before, COLUMN_WRITTEN));
+    if (!rule_adds_leader_changes(t, row, before))
+        return "";
+    return arena_format(&t->arena, "the mean number of leader changes rises from %s to %s",
+                        phrase_number(was).text, phrase_number(is).text);
+}
+
+const char *row_cost(struct advice_table *t, const struct row *row, const struct row *before)
+{
+    const char *list = "";
+    for (unsigned i = 0; i < row->move_count; i++) {
+        if (row_has_move(before, row->moves[i]))
+            continue;
+        const struct remedy *r = &row->moves[i]->remedy;
+        if (r->kind == REMEDY_GROWS)
+            list = joined(t, list, "; ", arena_format(&t->arena, "it needs %s", r->name));
+        list = joined(t, list, "; ", r->cost != NULL ? r->cost : "");
+        for (unsigned k = 0; k < r->changes.count; k++)
+            list = joined(t, list, "; ", needed_version(t, &r->changes.list[k]));
+    }
+    if (row->pace.timeout < before->pace.timeout && !t->bench.ladders.all[0].is_off)
+        list = joined(t, list, "; ", table_worded(t, "shorter stalls depose the leader"));
+    list = joined(t, list, "; ", new_problems(t, row, before));
+    list = joined(t, list, "; ", grown_problems(t, row, before));
+    list = joined(t, list, "; ", grown_downtime(t, row, before));
+    return joined(t, list, "; ", grown_leader_changes(t, row, before));
+}
+
+/* "" if the symptom has no size that people know. */
+static struct phrase amount_words(unsigned symptom, double amount)
+{
+    switch (symptom) {
+    case SYMPTOM_LONG_OUTAGE:
+    case SYMPTOM_SLOW:
+        return phrase_estimate(amount, ROUND_NEAREST);
+    case SYMPTOM_STORM:
+    case SYMPTOM_SPURIOUS:
+    case SYMPTOM_AVOIDABLE:
+        return phrase_number(amount);
+    default:
+        return (struct phrase){""};
+    }
+}
+
+/* What follows the first value of amount_words(). */
+static const char *amount_unit(unsigned symptom)
+{
+    if (symptom == SYMPTOM_SLOW)
+        return "";
+    return symptom == SYMPTOM_LONG_OUTAGE ? " of downtime per run" : " per run";
+}
+
+/* In seconds; 0 if the column makes its own runs. */
+static double mean_length(const struct row *row, unsigned column)
+{
+    const struct cell *cell = row_cell(row, column);
+    return cell->seconds / fmax((double) cell->problems.runs, 1);
+}
+
+/* Compares the finding's size with the present one; "" if they are equal. A trial lasts longer with
+ * a longer timeout, so its totals are given with their times. */
+static const char *comparison_words(struct advice_table *t, const struct row *row,
+                                    const struct finding *f)
+{
+    const struct phrase is = amount_words(f->symptom, amount_of(t, row, f->column, f->symptom));
+    const struct phrase was
+        = amount_words(f->symptom, amount_of(t, t->present, f->column, f->symptom));
+    const double length = mean_length(row, f->column), before = mean_length(t->present, f->column);
+    if (strcmp(is.text, was.text) == 0)
+        return "";
+    if (f->symptom == SYMPTOM_SLOW || fmax(length, before) <= TIE_FACTOR * fmin(length, before))
+        return arena_format(&t->arena, ", %s%s instead of %s", is.text, amount_unit(f->symptom),
+                            was.text);
+    return arena_format(&t->arena, ", %s in %s instead of %s in %s", is.text,
+                        phrase_estimate(length, ROUND_NEAREST).text, was.text,
+                        phrase_estimate(before, ROUND_NEAREST).text);
+}
+
+/* A mean would make a rare, long split brain look harmless. */
+static const char *failure_words(struct advice_table *t, const struct row *row,
+                                 const struct finding *f)
+{
+    const struct symptom *s = symptom_of(t, f);
+    const char *words = finding_words(t, f->column, f->symptom);
+    const struct phrase runs = count_words(t, row, f->column, f->symptom);
+    if (s->goal != NULL)
+        return arena_format(&t->arena, "%s still fails (%s runs)", words, runs.text);
+    const struct problem *p = &row_cell(row, f->column)->problems.of[s->problem];
+    const double longest = fmax(p->longest, p->remaining);
+    return arena_format(&t->arena, "%s in %s runs%s%s", words, runs.text,
+                        longest > 0 ? ", up to " : "",
+                        longest > 0 ? phrase_estimate(longest, ROUND_UP).text : "");
+}
+
+const char *row_remains(struct advice_table *t, const struct row *row)
+{
+    const char *list = "";
+    const struct row_judgement judged = rule_judge(t, row);
+    uint64_t left = 0;
+    for (unsigned i = 0, count = 0; i < t->finding_count && count < CLAUSES_MAX; i++) {
+        const struct finding *f = &t->findings[i];
+        if (f->standing == STANDING_NORMAL || (judged.gone & FINDING_BIT(i)) != 0)
+            continue;
+        left |= FINDING_BIT(i);
+        if (is_repeated(t, left, i))
+            continue;
+        const char *words = finding_words(t, f->column, f->symptom);
+        const char *verb = symptom_of(t, f)->goal != NULL ? " fails" : "";
+        if ((judged.outlasted & FINDING_BIT(i)) != 0)
+            words = arena_format(&t->arena, "%s%s, if the faults outlast the timeout", words, verb);
+        else if (rule_only_postpones(t, row, f))
+            words = arena_format(&t->arena, "%s%s, after the end of the run", words, verb);
+        else if (rule_only_moves_leader(t, row, f))
+            words = arena_format(&t->arena, "%s%s, if the faults hit the member that then leads",
+                                 words, verb);
+        else if (symptom_of(t, f)->goal != NULL || symptom_of(t, f)->rank == RANK_SAFETY)
+            words = failure_words(t, row, f);
+        else
+            words = arena_format(&t->arena, "%s%s", words, comparison_words(t, row, f));
+        list = joined(t, list, "; ", words);
+        count++;
+    }
+    return list;
+}
+
+/* "spurious elections with faults 1.5 times as severe, in 5 of 40 runs". */
+static const char *relapse_words(struct advice_table *t, const struct row *row, unsigned column,
+                                 unsigned symptom)
+{
+    const struct symptom *s = &t->bench.symptoms.all[symptom];
+    const struct count count = rule_count(t, row, column, symptom);
+    if (symptom == SYMPTOM_AVOIDABLE && count.touched > 0 && !rule_is_failing(s, count))
+        return arena_format(&t->arena,
+                            "an occasional election %s, in %" PRIu64 " of %" PRIu64 " runs",
+                            t->columns[column].name, count.touched, count.runs);
+    return arena_format(&t->arena, "%s%s %s, in %s runs", symptom_words(t, column, symptom),
+                        s->goal != NULL ? " fails" : "", t->columns[column].name,
+                        count_words(t, row, column, symptom).text);
+}
+
+const char *row_margin_words(struct advice_table *t, const struct row *row)
+{
+    const struct margin margin = rule_margin(t, row);
+    const uint64_t returning = rule_returning(t, row);
+    const char *list = "";
+    for (unsigned i = 0; i < t->finding_count; i++)
+        if ((returning & FINDING_BIT(i)) != 0)
+            list = joined(t, list, "; ",
+                          relapse_words(t, row, COLUMN_LONGER, t->findings[i].symptom));
+    for (const struct finding *f = margin.failures; f < margin.failures + margin.failure_count; f++)
+        if (!rule_is_failing(symptom_of(t, f), rule_count(t, row, COLUMN_WRITTEN, f->symptom)))
+            list = joined(t, list, "; ", relapse_words(t, row, f->column, f->symptom));
+    return list;
+}
+
+static const char *objection_words(struct advice_table *t, const struct rival *r)
+{
+    if (r->row->is_refused)
+        return "the settings are invalid";
+    if (r->column == COLUMNS_MAX && r->move->remedy.corrects_bug)
+        return "the bug remains";
+    if (r->column == COLUMNS_MAX)
+        return row_has_depth(r->row, COLUMN_WRITTEN, DEPTH_GLANCE) ? "no trial has failed"
+                                                                   : "not tried";
+    const char *words = finding_words(t, r->column, r->symptom);
+    const struct count count = rule_count(t, r->row, r->column, r->symptom);
+    /* The words of a warning have the values of the first row that had it. */
+    if (r->column == COLUMN_CHECK)
+        return arena_format(&t->arena, "a warning like \"%s\"", words);
+    if (count.touched == 0)
+        return arena_format(&t->arena, "%s in another trial", words);
+    return arena_format(&t->arena, "%s%s in %" PRIu64 " of %s", words,
+                        t->bench.symptoms.all[r->symptom].goal != NULL ? " fails" : "",
+                        count.touched, phrase_counted(count.runs, "run").text);
+}
+
+const char *rival_words(struct advice_table *t, const struct rival *r)
+{
+    return arena_format(&t->arena, "%s %s: %s", r->instead != NULL ? "with only" : "without",
+                        move_name(t, r->instead != NULL ? r->instead : r->move),
+                        objection_words(t, r));
+}

@@ -1,0 +1,53 @@
+/* Puts the parts of a table into words, in the system's own terms. A clause has no capital and no
+ * full stop. The table's arena owns all texts. */
+#ifndef CONCLAVE_ADVISER_WORDS_H
+#define CONCLAVE_ADVISER_WORDS_H
+
+#include "analysis/adviser/rule.h"
+
+/* A text of the program, in the system's own words. */
+const char *table_worded(struct advice_table *table, const char *text);
+
+/* "split brain", or the text of a goal. */
+const char *symptom_words(struct advice_table *table, unsigned column, unsigned symptom);
+/* "split brain (leader isolated)"; of the scenario as written, only the symptom. */
+const char *finding_words(struct advice_table *table, unsigned column, unsigned symptom);
+/* The first three of these findings, each symptom once, with semicolons between them. */
+const char *findings_words(struct advice_table *table, uint64_t findings);
+
+/* The findings that were asked about, but only one for each problem in a column. */
+uint64_t findings_distinct(const struct advice_table *table);
+
+/* What a trial measures: "write outage", or "interruption" if the leader's work is something else
+ * than writes. */
+const char *noun_of_trial_outage(const struct scenario *scenario);
+/* "write outage after a crash (median)". */
+const char *crash_outage_label(struct advice_table *table);
+
+/* A cell: "3 of 40", or the estimate of an objective. "-" if it is not measured. */
+struct phrase count_words(const struct advice_table *table, const struct row *row, unsigned column,
+                          unsigned symptom);
+
+/* What a move changes: "pre-vote true". */
+const char *move_name(struct advice_table *table, const struct move *move);
+/* What a row changes; "now" for the present one. */
+const char *row_name(struct advice_table *table, const struct row *row);
+/* "--set etcd.pre-vote=true", quoted for a shell. */
+const char *changes_options(struct advice_table *table, const struct fix_changes *changes);
+
+/* The drawbacks of the new moves, and the problems that are new or clearly larger than with
+ * `before`, as clauses with semicolons between them; or "". */
+const char *row_cost(struct advice_table *table, const struct row *row, const struct row *before);
+/* The problems of the present settings that the row leaves, with their sizes; or "". */
+const char *row_remains(struct advice_table *table, const struct row *row);
+
+/* Where the row fails one step away from the scenario; or "". */
+const char *row_margin_words(struct advice_table *table, const struct row *row);
+
+/* "without pre_vote true: spurious elections in 3 of 4 runs". */
+const char *rival_words(struct advice_table *table, const struct rival *rival);
+
+/* fidelity.c: why the logs allow no advice, or only one with a caveat, in sentences; or "". */
+const char *fidelity_words(struct advice_table *table);
+
+#endif
