@@ -7,7 +7,7 @@
 #include "analysis/base/memory.h"
 #include "analysis/explain/election/diff.h"
 #include "analysis/explain/election/explain.h"
-#include "analysis/explain/rounds/refusals.h"
+#include "analysis/explain/outage/refusals.h"
 #include "analysis/plot/timeline.h"
 #include "analysis/record/phrase_node.h"
 #include "analysis/runner/summary/happenings.h"

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "analysis/base/phrase.h"
-#include "analysis/explain/outage/wait_words.h"
+#include "analysis/explain/election/wait_words.h"
 #include "analysis/record/member_words.h"
 #include "analysis/record/phrase_node.h"
 #include "analysis/record/work.h"

@@ -2,8 +2,8 @@
 
 #include "analysis/base/phrase.h"
 #include "analysis/explain/election/chain.h"
+#include "analysis/explain/election/wait_words.h"
 #include "analysis/explain/lock/words.h"
-#include "analysis/explain/outage/wait_words.h"
 #include "analysis/problems/problems.h"
 #include "analysis/record/phrase_node.h"
 #include "analysis/record/work.h"

@@ -6,11 +6,11 @@
 #include "analysis/base/array.h"
 #include "analysis/base/memory.h"
 #include "analysis/explain/election/candidacy.h"
+#include "analysis/explain/election/wait_words.h"
 #include "analysis/explain/outage/blockers.h"
 #include "analysis/explain/outage/explain.h"
 #include "analysis/explain/outage/history.h"
 #include "analysis/explain/outage/storm_rounds.h"
-#include "analysis/explain/outage/wait_words.h"
 #include "analysis/record/work.h"
 #include "analysis/runner/summary/own_words.h"
 

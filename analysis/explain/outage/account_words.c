@@ -3,8 +3,8 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/explain/election/chain.h"
+#include "analysis/explain/election/wait_words.h"
 #include "analysis/explain/outage/account.h"
-#include "analysis/explain/outage/wait_words.h"
 #include "analysis/record/phrase_node.h"
 #include "scenarios/language/text/wording.h"
 

@@ -2,8 +2,8 @@
 
 #include "analysis/base/phrase.h"
 #include "analysis/explain/election/cause.h"
+#include "analysis/explain/election/wait_words.h"
 #include "analysis/explain/outage/followed.h"
-#include "analysis/explain/outage/wait_words.h"
 #include "analysis/explain/past/replay.h"
 #include "analysis/record/phrase_node.h"
 #include "analysis/runner/summary/own_words.h"

@@ -5,7 +5,7 @@
 
 #include <stdio.h>
 
-#include "analysis/explain/tally/reasons.h"
+#include "analysis/explain/blame/reasons.h"
 #include "analysis/runner/run_one.h"
 #include "analysis/settings/switches.h"
 

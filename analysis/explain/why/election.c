@@ -7,7 +7,7 @@
 #include "analysis/base/memory.h"
 #include "analysis/base/phrase.h"
 #include "analysis/explain/outage/obstacles.h"
-#include "analysis/explain/rounds/refusals.h"
+#include "analysis/explain/outage/refusals.h"
 #include "analysis/record/origins.h"
 
 /* A preferred member may take over soon after the start. The faults matter more. */

@@ -3,12 +3,12 @@
 #define CONCLAVE_EXPLAIN_WHY_ELECTION_H
 
 #include "analysis/explain/blame/blame.h"
-#include "analysis/explain/blame/ranking.h"
 #include "analysis/explain/election/chain.h"
 #include "analysis/explain/election/explain.h"
 #include "analysis/explain/outage/account.h"
 #include "analysis/explain/outage/quorum_loss.h"
 #include "analysis/explain/past/printed.h"
+#include "analysis/explain/ranking/ranking.h"
 #include "analysis/explain/tally/breakdown.h"
 #include "analysis/explain/why/subject.h"
 

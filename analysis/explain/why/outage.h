@@ -4,7 +4,7 @@
 
 #include "analysis/base/failure.h"
 #include "analysis/base/json.h"
-#include "analysis/explain/blame/ranking.h"
+#include "analysis/explain/ranking/ranking.h"
 #include "analysis/explain/why/screen.h"
 #include "analysis/explain/why/subject.h"
 

@@ -5,7 +5,7 @@
 #include "analysis/adviser/of_run.h"
 #include "analysis/base/memory.h"
 #include "analysis/base/shell.h"
-#include "analysis/explain/blame/ranking_text.h"
+#include "analysis/explain/ranking/text.h"
 #include "analysis/explain/tally/breakdown.h"
 #include "analysis/problems/problem_checks.h"
 #include "analysis/problems/problem_table.h"

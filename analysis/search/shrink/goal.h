@@ -4,7 +4,7 @@
 
 #include <stdio.h>
 
-#include "analysis/explain/blame/ranking.h"
+#include "analysis/explain/ranking/ranking.h"
 #include "analysis/record/run_record.h"
 #include "scenarios/language/text/arena.h"
 #include "sim/steps/step.h"

@@ -4,8 +4,8 @@
 
 #include "analysis/base/memory.h"
 #include "analysis/compare/winner/judgement.h"
-#include "analysis/explain/blame/ranking.h"
-#include "analysis/explain/tally/reasons.h"
+#include "analysis/explain/blame/reasons.h"
+#include "analysis/explain/ranking/ranking.h"
 
 #define EVENTS_MAX UINT64_C(1000000000)
 

@@ -1,5 +1,5 @@
 /* Which refused votes `why` reports, and with which reasons. */
-#include "analysis/explain/rounds/refusals.h"
+#include "analysis/explain/outage/refusals.h"
 
 #include <criterion/criterion.h>
 #include <string.h>

@@ -1,4 +1,4 @@
-#include "analysis/explain/blame/needed.h"
+#include "analysis/explain/ranking/needed.h"
 
 #include "analysis/explain/blame/blame.h"
 

@@ -1,4 +1,4 @@
-#include "analysis/explain/outage/wait_words.h"
+#include "analysis/explain/election/wait_words.h"
 
 #include <string.h>
 

@@ -1,4 +1,4 @@
-#include "analysis/explain/blame/ranking_text.h"
+#include "analysis/explain/ranking/text.h"
 
 #include <inttypes.h>
 #include <string.h>

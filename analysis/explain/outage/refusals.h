@@ -1,7 +1,7 @@
 /* Why an election took more than one round, or why its first candidate lost: the votes that were
  * refused, with the voters' reasons. */
-#ifndef CONCLAVE_EXPLAIN_ROUNDS_REFUSALS_H
-#define CONCLAVE_EXPLAIN_ROUNDS_REFUSALS_H
+#ifndef CONCLAVE_EXPLAIN_OUTAGE_REFUSALS_H
+#define CONCLAVE_EXPLAIN_OUTAGE_REFUSALS_H
 
 #include "analysis/base/failure.h"
 #include "analysis/explain/election/chain.h"

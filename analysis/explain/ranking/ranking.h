@@ -1,7 +1,7 @@
 /* Ranks the entries of a scenario's faults by their cost in one run, with a counterfactual run for
  * each. `why` and `shrink` name causes from this; ranking_text.h has the output. */
-#ifndef CONCLAVE_EXPLAIN_BLAME_RANKING_H
-#define CONCLAVE_EXPLAIN_BLAME_RANKING_H
+#ifndef CONCLAVE_EXPLAIN_RANKING_RANKING_H
+#define CONCLAVE_EXPLAIN_RANKING_RANKING_H
 
 #include "analysis/explain/blame/counterfactual.h"
 #include "analysis/explain/contributors/find.h"

@@ -1,6 +1,6 @@
 /* The root causes of all elections of a run, found in a single replay. */
-#ifndef CONCLAVE_EXPLAIN_TALLY_REASONS_H
-#define CONCLAVE_EXPLAIN_TALLY_REASONS_H
+#ifndef CONCLAVE_EXPLAIN_BLAME_REASONS_H
+#define CONCLAVE_EXPLAIN_BLAME_REASONS_H
 
 #include "analysis/base/failure.h"
 #include "analysis/explain/election/cause.h"

@@ -1,8 +1,8 @@
 /* Decides which faults a problem needs, for `why`, `shrink`, `tune` and a failed goal of `run`.
  * A fault is needed if two thirds of the problem disappear without it. But omitting a fault also
  * changes who leads later, so a remote fault counts only if no other one is needed. */
-#ifndef CONCLAVE_EXPLAIN_BLAME_NEEDED_H
-#define CONCLAVE_EXPLAIN_BLAME_NEEDED_H
+#ifndef CONCLAVE_EXPLAIN_RANKING_NEEDED_H
+#define CONCLAVE_EXPLAIN_RANKING_NEEDED_H
 
 #include "analysis/record/run_record.h"
 

@@ -1,7 +1,7 @@
 /* Names the setting behind a timer's wait, by the rules of algorithms/shared/waits.h. Others' code
  * has only the rule of its `silence` (sim/words.h). */
-#ifndef CONCLAVE_EXPLAIN_OUTAGE_WAIT_WORDS_H
-#define CONCLAVE_EXPLAIN_OUTAGE_WAIT_WORDS_H
+#ifndef CONCLAVE_EXPLAIN_ELECTION_WAIT_WORDS_H
+#define CONCLAVE_EXPLAIN_ELECTION_WAIT_WORDS_H
 
 #include <stdio.h>
 

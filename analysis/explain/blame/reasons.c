@@ -1,4 +1,4 @@
-#include "analysis/explain/tally/reasons.h"
+#include "analysis/explain/blame/reasons.h"
 
 #include "analysis/explain/blame/blame.h"
 #include "analysis/explain/past/replay.h"

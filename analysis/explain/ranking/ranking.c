@@ -1,11 +1,11 @@
-#include "analysis/explain/blame/ranking.h"
+#include "analysis/explain/ranking/ranking.h"
 
 #include <math.h>
 #include <stdlib.h>
 
 #include "analysis/base/memory.h"
-#include "analysis/explain/blame/needed.h"
 #include "analysis/explain/outage/explain.h"
+#include "analysis/explain/ranking/needed.h"
 #include "analysis/problems/sums.h"
 #include "analysis/record/labels.h"
 #include "analysis/record/origins.h"

@@ -1,11 +1,11 @@
 /* Writes a ranking of faults as sentences and as JSON. Runs nothing. */
-#ifndef CONCLAVE_EXPLAIN_BLAME_RANKING_TEXT_H
-#define CONCLAVE_EXPLAIN_BLAME_RANKING_TEXT_H
+#ifndef CONCLAVE_EXPLAIN_RANKING_TEXT_H
+#define CONCLAVE_EXPLAIN_RANKING_TEXT_H
 
 #include <stdio.h>
 
 #include "analysis/base/json.h"
-#include "analysis/explain/blame/ranking.h"
+#include "analysis/explain/ranking/ranking.h"
 
 /* Writes a line with the cause of each of these measures, and then the cost of the other entries.
  * Measures with the same cause share a line. If all do, it does not name them, unless

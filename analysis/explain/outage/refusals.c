@@ -1,4 +1,4 @@
-#include "analysis/explain/rounds/refusals.h"
+#include "analysis/explain/outage/refusals.h"
 
 #include <inttypes.h>
 
