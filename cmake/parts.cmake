@@ -14,7 +14,7 @@ function(conclave_objects name)
     set(rarely_run ${ARGN})
     list(FILTER rarely_run INCLUDE REGEX
       "/analysis/(adviser|cli|compare|explain|playground|plot|reference|report|search|settings|variants|verdict|operate/(advice|cli|import|review|survive|tune))/")
-    list(FILTER rarely_run EXCLUDE REGEX "/explain/past/history\\.c$") # it sees every record
+    list(FILTER rarely_run EXCLUDE REGEX "/explain/history/history\\.c$") # it sees every record
     set_property(SOURCE ${rarely_run} APPEND PROPERTY COMPILE_OPTIONS $<$<CONFIG:Release>:-O0>)
   endif()
 endfunction()

@@ -7,7 +7,7 @@
 #include "analysis/compare/regression/regression.h"
 #include "analysis/plot/axis.h"
 #include "analysis/plot/legend.h"
-#include "analysis/runner/model/model.h"
+#include "analysis/runner/scenario_text/model.h"
 #include "analysis/store/stored_scenario.h"
 #include "analysis/variants/captions.h"
 #include "analysis/variants/conditions.h"

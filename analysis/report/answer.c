@@ -8,7 +8,7 @@
 #include "analysis/problems/problem_checks.h"
 #include "analysis/report/report.h"
 #include "analysis/runner/load_stored.h"
-#include "analysis/runner/model/model.h"
+#include "analysis/runner/scenario_text/model.h"
 #include "scenarios/language/text/ascii.h"
 
 /* Writes a paragraph, and returns the text after the paragraph. Indented lines, such as tables and

@@ -7,10 +7,10 @@
 #include "analysis/base/memory.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
-#include "analysis/runner/advise.h"
 #include "analysis/runner/load.h"
-#include "analysis/runner/model/model.h"
 #include "analysis/runner/not_scenario.h"
+#include "analysis/runner/scenario_text/model.h"
+#include "analysis/runner/warnings.h"
 #include "scenarios/language/read/variants.h"
 
 #define SEEDS 300u

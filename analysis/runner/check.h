@@ -3,8 +3,8 @@
 #define CONCLAVE_RUNNER_CHECK_H
 
 #include "analysis/base/json.h"
-#include "analysis/runner/advise.h"
 #include "analysis/runner/load.h"
+#include "analysis/runner/warnings.h"
 
 struct check_request {
     struct load_request load;

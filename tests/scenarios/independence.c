@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/explain/past/history.h"
+#include "analysis/explain/history/history.h"
 #include "analysis/plot/timeline.h"
 #include "analysis/runner/summary/trace_text.h"
 #include "sim/world.h"

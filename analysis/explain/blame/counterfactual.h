@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_EXPLAIN_BLAME_COUNTERFACTUAL_H
 #define CONCLAVE_EXPLAIN_BLAME_COUNTERFACTUAL_H
 
-#include "analysis/explain/past/faults.h"
+#include "analysis/explain/history/faults.h"
 #include "analysis/runner/run_one.h"
 
 #define COUNTERFACTUALS_MAX 24u

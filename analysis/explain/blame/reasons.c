@@ -1,7 +1,7 @@
 #include "analysis/explain/blame/reasons.h"
 
 #include "analysis/explain/blame/blame.h"
-#include "analysis/explain/past/replay.h"
+#include "analysis/explain/history/replay.h"
 #include "analysis/record/fault_target.h"
 
 /* So many records cover several minutes of a large cluster, and hours of a small one. Causes that

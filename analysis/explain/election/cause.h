@@ -3,7 +3,7 @@
 #ifndef CONCLAVE_EXPLAIN_ELECTION_CAUSE_H
 #define CONCLAVE_EXPLAIN_ELECTION_CAUSE_H
 
-#include "analysis/explain/past/delivery.h"
+#include "analysis/explain/history/delivery.h"
 
 /* X(NAME, name for users, explanation): all root causes. */
 #define ROOT_CAUSES(X)                                                                             \

@@ -1,6 +1,6 @@
 #include "analysis/explain/election/explain.h"
 
-#include "analysis/explain/past/replay.h"
+#include "analysis/explain/history/replay.h"
 
 /* An election can fail round after round for hours. Of the time after its horizon, the causal chain
  * shows only the winning votes and the old leader's step-down. */

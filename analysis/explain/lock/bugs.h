@@ -3,7 +3,7 @@
 #define CONCLAVE_EXPLAIN_LOCK_BUGS_H
 
 #include "analysis/base/json.h"
-#include "analysis/explain/past/lock_incidents.h"
+#include "analysis/explain/history/lock_incidents.h"
 
 #define CLIENT_BUG_KINDS 6u
 

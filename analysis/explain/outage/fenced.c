@@ -2,8 +2,8 @@
 
 #include <inttypes.h>
 
+#include "analysis/explain/history/replay.h"
 #include "analysis/explain/lock/words.h"
-#include "analysis/explain/past/replay.h"
 #include "analysis/record/phrase_node.h"
 
 struct search {

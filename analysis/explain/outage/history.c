@@ -5,7 +5,7 @@
 #include "algorithms/shared/waits.h"
 #include "analysis/base/array.h"
 #include "analysis/explain/blame/blame.h"
-#include "analysis/explain/past/replay.h"
+#include "analysis/explain/history/replay.h"
 #include "sim/engine/inspect.h"
 #include "sim/faults/schedule/hiccups.h"
 #include "sim/steps/condition.h"

@@ -3,8 +3,8 @@
 #ifndef CONCLAVE_EXPLAIN_OUTAGE_HISTORY_H
 #define CONCLAVE_EXPLAIN_OUTAGE_HISTORY_H
 
+#include "analysis/explain/history/faults.h"
 #include "analysis/explain/outage/quorum_loss.h"
-#include "analysis/explain/past/faults.h"
 #include "scenarios/language/text/arena.h"
 
 /* A part of such a period, with one quorum_loss_reason(). */

@@ -3,7 +3,7 @@
 #include <inttypes.h>
 
 #include "analysis/explain/election/cause.h"
-#include "analysis/explain/past/replay.h"
+#include "analysis/explain/history/replay.h"
 #include "analysis/record/member_words.h"
 #include "analysis/runner/summary/own_words.h"
 #include "sim/cluster/membership.h"

@@ -3,7 +3,7 @@
 #include <inttypes.h>
 
 #include "analysis/base/phrase.h"
-#include "analysis/explain/past/replay.h"
+#include "analysis/explain/history/replay.h"
 #include "analysis/runner/summary/remark.h"
 #include "sim/cluster/times.h"
 

@@ -9,7 +9,7 @@
 #include "analysis/explain/election/chain.h"
 #include "analysis/problems/untested.h"
 #include "analysis/record/labels.h"
-#include "analysis/runner/model/model.h"
+#include "analysis/runner/scenario_text/model.h"
 #include "analysis/runner/summary/fault_words.h"
 #include "scenarios/language/text/wording.h"
 

@@ -4,7 +4,7 @@
 
 #include "analysis/base/array.h"
 #include "analysis/base/memory.h"
-#include "analysis/explain/past/replay.h"
+#include "analysis/explain/history/replay.h"
 #include "analysis/record/origins.h"
 #include "analysis/runner/summary/own_words.h"
 #include "sim/cluster/membership.h"

@@ -2,8 +2,8 @@
 
 #include <stdlib.h>
 
+#include "analysis/explain/history/replay.h"
 #include "analysis/explain/outage/explain.h"
-#include "analysis/explain/past/replay.h"
 #include "analysis/problems/problems.h"
 #include "analysis/record/phrase_node.h"
 #include "scenarios/language/text/wording.h"

@@ -3,7 +3,7 @@
 #include <inttypes.h>
 
 #include "analysis/base/phrase.h"
-#include "analysis/explain/past/replay.h"
+#include "analysis/explain/history/replay.h"
 #include "analysis/record/phrase_node.h"
 #include "analysis/runner/summary/own_words.h"
 

@@ -2,7 +2,7 @@
  * the last ones of earlier terms, if one leader has acknowledged all of these in one term. */
 #include "analysis/explain/safety/lost_writes.h"
 
-#include "analysis/explain/past/replay.h"
+#include "analysis/explain/history/replay.h"
 
 struct count {
     const struct write_loss_row *row;

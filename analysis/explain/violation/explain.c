@@ -4,7 +4,7 @@
 
 #include "analysis/base/phrase.h"
 #include "analysis/explain/election/cause.h"
-#include "analysis/explain/past/replay.h"
+#include "analysis/explain/history/replay.h"
 #include "analysis/explain/violation/steps.h"
 #include "analysis/record/origins.h"
 #include "analysis/runner/summary/trace_text.h"

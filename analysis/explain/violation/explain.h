@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_EXPLAIN_VIOLATION_EXPLAIN_H
 #define CONCLAVE_EXPLAIN_VIOLATION_EXPLAIN_H
 
-#include "analysis/explain/past/faults.h"
+#include "analysis/explain/history/faults.h"
 #include "analysis/runner/run_one.h"
 
 #define VIOLATION_STEPS_MAX 32u

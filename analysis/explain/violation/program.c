@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "analysis/explain/election/chain.h"
-#include "analysis/explain/past/replay.h"
+#include "analysis/explain/history/replay.h"
 #include "analysis/record/program_notes.h"
 #include "analysis/runner/summary/trace_text.h"
 

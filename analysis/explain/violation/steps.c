@@ -4,7 +4,7 @@
 #include <stdarg.h>
 #include <string.h>
 
-#include "analysis/explain/past/replay.h"
+#include "analysis/explain/history/replay.h"
 #include "analysis/record/message_fields.h"
 #include "analysis/record/phrase_node.h"
 #include "analysis/runner/summary/own_words.h"

@@ -3,7 +3,7 @@
 #define CONCLAVE_EXPLAIN_VIOLATION_STEPS_H
 
 #include "analysis/base/phrase.h"
-#include "analysis/explain/past/packets.h"
+#include "analysis/explain/history/packets.h"
 #include "analysis/explain/violation/explain.h"
 
 struct search {

@@ -7,7 +7,7 @@
 #include <strings.h>
 
 #include "analysis/base/memory.h"
-#include "analysis/explain/past/replay.h"
+#include "analysis/explain/history/replay.h"
 #include "analysis/record/message_fields.h"
 #include "sim/cluster/needs.h"
 

@@ -19,10 +19,10 @@
 #include "analysis/explain/why/violation.h"
 #include "analysis/problems/problem_checks.h"
 #include "analysis/problems/problems.h"
-#include "analysis/runner/advise.h"
 #include "analysis/runner/load.h"
 #include "analysis/runner/next.h"
 #include "analysis/runner/stored_repeat.h"
+#include "analysis/runner/warnings.h"
 #include "sim/observe/metric_traits.h"
 
 /* ---- The answer ------------------------------------------------------------------------------ */

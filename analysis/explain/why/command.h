@@ -3,7 +3,7 @@
 #define CONCLAVE_EXPLAIN_WHY_COMMAND_H
 
 #include "analysis/base/json.h"
-#include "analysis/explain/tally/breakdown.h"
+#include "analysis/explain/cause_counts/breakdown.h"
 #include "analysis/record/run_record.h"
 #include "analysis/runner/load.h"
 

@@ -3,13 +3,13 @@
 #define CONCLAVE_EXPLAIN_WHY_ELECTION_H
 
 #include "analysis/explain/blame/blame.h"
+#include "analysis/explain/cause_counts/breakdown.h"
 #include "analysis/explain/election/chain.h"
 #include "analysis/explain/election/explain.h"
+#include "analysis/explain/history/printed.h"
 #include "analysis/explain/outage/account.h"
 #include "analysis/explain/outage/quorum_loss.h"
-#include "analysis/explain/past/printed.h"
 #include "analysis/explain/ranking/ranking.h"
-#include "analysis/explain/tally/breakdown.h"
 #include "analysis/explain/why/subject.h"
 
 struct why_election {

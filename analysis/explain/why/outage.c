@@ -4,10 +4,10 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
+#include "analysis/explain/cause_counts/breakdown.h"
+#include "analysis/explain/history/printed.h"
 #include "analysis/explain/outage/explain.h"
 #include "analysis/explain/outage/others.h"
-#include "analysis/explain/past/printed.h"
-#include "analysis/explain/tally/breakdown.h"
 #include "analysis/explain/why/print.h"
 #include "scenarios/language/text/wording.h"
 

@@ -3,9 +3,9 @@
 #define CONCLAVE_EXPLAIN_WHY_PRINT_H
 
 #include "analysis/base/json.h"
+#include "analysis/explain/cause_counts/breakdown.h"
 #include "analysis/explain/election/diff.h"
 #include "analysis/explain/safety/explain.h"
-#include "analysis/explain/tally/breakdown.h"
 #include "analysis/explain/why/election.h"
 #include "analysis/explain/why/screen.h"
 #include "analysis/runner/load.h"

@@ -3,7 +3,7 @@
 #define CONCLAVE_EXPLAIN_WHY_VIOLATION_H
 
 #include "analysis/explain/blame/blame.h"
-#include "analysis/explain/past/printed.h"
+#include "analysis/explain/history/printed.h"
 #include "analysis/explain/violation/explain.h"
 #include "analysis/explain/why/screen.h"
 #include "analysis/problems/problem_table.h"

@@ -4,7 +4,7 @@
 #include "analysis/base/interrupt.h"
 #include "analysis/base/output.h"
 #include "analysis/base/text.h"
-#include "analysis/runner/advise.h"
+#include "analysis/runner/warnings.h"
 
 /* Beyond these, the trials would take hours. */
 #define PROCESSES_MAX 200u

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "analysis/record/fault_target.h"
-#include "analysis/runner/model/model.h"
+#include "analysis/runner/scenario_text/model.h"
 #include "scenarios/language/read/describe.h"
 #include "scenarios/language/text/wording.h"
 #include "sim/faults/schedule/chaos.h"

@@ -7,7 +7,7 @@
 #include "analysis/base/file_marks.h"
 #include "analysis/base/interrupt.h"
 #include "analysis/base/output.h"
-#include "analysis/explain/past/printed.h"
+#include "analysis/explain/history/printed.h"
 #include "analysis/explain/violation/explain.h"
 #include "analysis/problems/server_notes.h"
 #include "analysis/record/phrase_node.h"

@@ -9,9 +9,9 @@
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
 #include "analysis/problems/problem_checks.h"
-#include "analysis/runner/advise.h"
 #include "analysis/runner/load.h"
 #include "analysis/runner/repeat.h"
+#include "analysis/runner/warnings.h"
 #include "analysis/search/shrink/findings.h"
 #include "analysis/search/shrink/job.h"
 

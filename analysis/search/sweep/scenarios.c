@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "analysis/runner/advise.h"
+#include "analysis/runner/warnings.h"
 #include "scenarios/language/read/extends.h"
 #include "scenarios/language/read/variants.h"
 #include "scenarios/language/text/yaml_path.h"

@@ -3,9 +3,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/explain/cause_counts/finder.h"
 #include "analysis/explain/election/explain.h"
 #include "analysis/explain/outage/explain.h"
-#include "analysis/explain/tally/finder.h"
 #include "analysis/runner/summary/own_words.h"
 #include "scenarios/language/systems/system.h"
 #include "tests/checks/sample.h"

@@ -1,5 +1,5 @@
 /* What `conclave why` says about a run with many elections. */
-#include "analysis/explain/tally/breakdown.h"
+#include "analysis/explain/cause_counts/breakdown.h"
 
 #include <criterion/criterion.h>
 #include <stdlib.h>

@@ -1,4 +1,4 @@
-#include "analysis/explain/past/lock_incidents.h"
+#include "analysis/explain/history/lock_incidents.h"
 
 #include <criterion/criterion.h>
 #include <stdio.h>

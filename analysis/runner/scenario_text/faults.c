@@ -1,0 +1,573 @@
+/* The rows `faults`, `hiccups`, `chaos` and `steps`. Each kind of fault has its own words: see
+ * fault_kind.words. */
+#include <math.h>
+#include <string.h>
+
+#include "analysis/runner/scenario_text/model.h"
+#include "analysis/runner/scenario_text/rows.h"
+#include "analysis/runner/summary/fault_words.h"
+#include "scenarios/language/read/describe.h"
+#include "scenarios/language/read/links.h"
+#include "scenarios/language/read/reader.h"
+#include "sim/steps/step.h"
+
+#define FAULTS_MAX 8u
+#define HICCUPS_MAX 4u
+#define GROUPS_MAX 12u
+#define BRIEF_FAULTS_MAX 3u /* a brief lists more without their times */
+#define BRIEF_KINDS_MAX 6u  /* in that list */
+
+/* ---- What happens ---------------------------------------------------------------------------- */
+
+/* Takes the nodes that the group names out of `is_left`. Adds to `drawn` how many more nodes of
+ * each class its words select. */
+static void take_group(const struct model *m, const struct selector *group, bool *is_left,
+                       unsigned drawn[CLASS_COUNT])
+{
+    const struct scenario *s = m->s;
+    for (const struct selector_item *item = group->items; item < group->items + group->count;
+         item++) {
+        const struct selector one = {item, 1};
+        if (item->kind == SELECTOR_NODE)
+            is_left[item->index] = false;
+        else if (is_fixed_item(item))
+            for (node_id id = 0; id < s->nodes + s->services; id++)
+                is_left[id] = is_left[id] && !names_node(s, &one, id);
+        else if (item->kind == SELECTOR_STORE_LEADER)
+            drawn[CLASS_SERVICE]++;
+        else
+            drawn[item->kind == SELECTOR_SPARE ? CLASS_SPARE : CLASS_MEMBER]
+                += selector_size(s, &one);
+    }
+}
+
+/* The nodes that no group selects; "" if there are none. */
+static const char *rest_of(const struct model *m, bool *is_left, const unsigned drawn[CLASS_COUNT])
+{
+    const node_id end = m->s->nodes + m->s->services;
+    unsigned left[CLASS_COUNT] = {0};
+    bool is_exact = true;
+    for (node_id id = 0; id < end; id++)
+        left[model_class(m, id)] += is_left[id];
+    for (node_id id = 0; id < end; id++) {
+        const enum node_class own = model_class(m, id);
+        is_left[id] = is_left[id] && left[own] > drawn[own];
+        is_exact &= !is_left[id] || drawn[own] == 0;
+    }
+    return TEXT(m, "%s%s", is_exact ? "" : "the rest of ", model_nodes(m, is_left));
+}
+
+static const char *listed_groups(const struct model *m, const struct groups *g, const char *length)
+{
+    const struct scenario *s = m->s;
+    bool *is_left = arena_array(m->arena, s->nodes + s->services, sizeof *is_left);
+    const char *text = "";
+    unsigned count = 0, drawn[CLASS_COUNT] = {0};
+    for (node_id id = 0; id < s->nodes + s->services; id++)
+        is_left[id] = true;
+    for (const struct selector *group = g->listed; group < g->listed + g->count; group++) {
+        take_group(m, group, is_left, drawn);
+        if (selector_size(s, group) > 0 && count++ <= GROUPS_MAX)
+            text = model_join(m, text, " | ",
+                              count > GROUPS_MAX ? "…" : model_selector(m, group, NULL));
+    }
+    const char *rest = rest_of(m, is_left, drawn);
+    count += *rest != '\0';
+    if (count < 2)
+        return "nothing is partitioned: all nodes are in one group";
+    return TEXT(m, "%u groups%s: %s", count, length, model_join(m, text, " | ", rest));
+}
+
+static const char *groups_text(const struct model *m, const struct groups *g, const char *length)
+{
+    const char *of = model_selector(m, &g->of, NULL);
+    const char *services = m->s->services > 0 ? TEXT(m, " with %s", model_services(m)) : "";
+    switch ((enum groups_kind) g->kind) {
+    case GROUPS_LISTED:
+        return listed_groups(m, g, length);
+    case GROUPS_BRIDGE:
+        if (m->is_in_run)
+            return TEXT(m, "%s | %s, joined only by %s", model_selector(m, &g->listed[0], NULL),
+                        model_selector(m, &g->listed[1], NULL), of);
+        return TEXT(m, "2 random halves%s, joined only by %s", length, of);
+    case GROUPS_RING:
+        return TEXT(m, "a ring%s: each member reaches only its two neighbours", length);
+    case GROUPS_HALVES:
+        return TEXT(m, "2 groups%s: a random half%s | the rest", length, services);
+    case GROUPS_MAJORITY:
+        return TEXT(m, "2 groups%s: a random majority%s%s | the rest", length,
+                    g->of.count > 0 ? TEXT(m, " around %s", of) : "", services);
+    }
+    sim_unreachable();
+}
+
+static const char *message_names(const struct model *m, const struct message_names *only)
+{
+    const char *text = "";
+    for (uint32_t i = 0; i < only->count; i++)
+        text = model_join(m, text, ", ", only->names[i]);
+    return text;
+}
+
+static const char *messages_text(const struct model *m, const struct fault_arguments *a)
+{
+    const char *which = a->only.count > 0 ? TEXT(m, "the messages (%s)", message_names(m, &a->only))
+                                          : "all messages";
+    if (a->between.ends[0].count > 0)
+        return TEXT(m, "%s between %s and %s", which, model_selector(m, &a->between.ends[0], NULL),
+                    model_selector(m, &a->between.ends[1], NULL));
+    if (a->from.count > 0)
+        return TEXT(m, "%s from %s to %s", which, model_selector(m, &a->from, NULL),
+                    model_selector(m, &a->to, NULL));
+    return a->target.count > 0
+               ? TEXT(m, "%s from and to %s", which, model_selector(m, &a->target, NULL))
+               : which;
+}
+
+/* A sentence that is being filled in. */
+struct sentence {
+    const struct model *m;
+    const struct fault_kind *kind;
+    const struct fault_arguments *arguments;
+    const char *length; /* " for 5 s"; "" once it has its place */
+    uint64_t said;      /* a bit for each field */
+    bool is_plural;
+};
+
+/* The text number `index` of "a|b|c", which ends at `}`. */
+static const char *choice_of(const struct model *m, const char *choices, uint32_t index)
+{
+    for (; index > 0 && choices[strcspn(choices, "|}")] == '|'; index--)
+        choices += strcspn(choices, "|") + 1;
+    return TEXT(m, "%.*s", (int) strcspn(choices, "|}"), choices);
+}
+
+static bool selects_messages(const struct field *f)
+{
+    return f->type == FIELD_NODES || f->type == FIELD_PAIR || f->type == FIELD_MESSAGES;
+}
+
+/* `name` points behind an opening brace. */
+static const char *fill(struct sentence *t, const char *name)
+{
+    const size_t size = strcspn(name, ":}");
+    const bool is_messages = strncmp(name, "messages}", size + 1) == 0;
+    for (uint32_t i = 0; i < t->kind->field_count; i++) {
+        const struct field *f = &t->kind->fields[i];
+        const void *value = (const char *) t->arguments + f->offset;
+        const bool is_meant = strlen(f->name) == size && strncmp(f->name, name, size) == 0;
+        t->said |= (uint64_t) (is_meant || (is_messages && selects_messages(f))) << i;
+        if (!is_meant)
+            continue;
+        if (name[size] == ':')
+            return choice_of(t->m, name + size + 1, *(const uint32_t *) value);
+        if (f->type == FIELD_NODES)
+            return model_selector(t->m, value, &t->is_plural);
+        if (f->type != FIELD_GROUPS)
+            return model_value(t->m, f, t->arguments);
+        const char *groups = groups_text(t->m, value, t->length);
+        t->length = "";
+        return groups;
+    }
+    sim_assert(is_messages);
+    return messages_text(t->m, t->arguments);
+}
+
+/* Fills in fault_kind.words, or a part of it. */
+static const char *filled(struct sentence *t, const char *words)
+{
+    const struct model *m = t->m;
+    const char *text = "";
+    for (const char *at = words; *at != '\0';) {
+        const char *part;
+        if (*at == '{') {
+            part = fill(t, at + 1);
+            at += strcspn(at, "}") + 1;
+        } else if (*at == '[') {
+            /* Both are filled in, so that a field of only one does not follow in parentheses. */
+            const int bar = (int) strcspn(at, "|"), end = (int) strcspn(at, "]");
+            const char *one = filled(t, TEXT(m, "%.*s", bar - 1, at + 1));
+            const char *many = filled(t, TEXT(m, "%.*s", end - bar - 1, at + bar + 1));
+            part = t->is_plural ? many : one;
+            at += end + 1;
+        } else {
+            const int plain = (int) strcspn(at, "{[");
+            part = model_worded(m, TEXT(m, "%.*s", plain, at));
+            at += plain;
+        }
+        text = TEXT(m, "%s%s", text, part);
+    }
+    return text;
+}
+
+static const char *other_fields(const struct sentence *t)
+{
+    const char *text = "";
+    for (uint32_t i = 0; i < t->kind->field_count; i++) {
+        const struct field *f = &t->kind->fields[i];
+        char value[256];
+        if ((t->said >> i & 1) != 0)
+            continue;
+        field_write(value, sizeof value, f, t->arguments, t->m->s);
+        const bool is_unset
+            = *value == '\0' || strcmp(value, "[]") == 0 || strcmp(value, "[[], []]") == 0;
+        const bool is_default = f->default_text != NULL && strcmp(value, f->default_text) == 0;
+        if (!is_unset && !is_default)
+            text = model_join(t->m, text, ", ", TEXT(t->m, "%s: %s", f->name, value));
+    }
+    return text;
+}
+
+static bool selects_no_node(const struct scenario *s, const struct selector *selector)
+{
+    return selector->count > 0 && selector_size(s, selector) == 0;
+}
+
+static bool has_fixed_links(const struct fault_arguments *a)
+{
+    const struct selector all[]
+        = {a->target, a->from, a->to, a->between.ends[0], a->between.ends[1]};
+    for (size_t i = 0; i < sizeof all / sizeof *all; i++)
+        for (uint32_t k = 0; k < all[i].count; k++)
+            if (!is_fixed_item(&all[i].items[k]))
+                return false;
+    return true;
+}
+
+/* Two nodes that are on both sides lose both directions. */
+static bool is_one_way(const struct scenario *s, const struct fault_arguments *a)
+{
+    const node_id end = a->from.count > 0 && has_fixed_links(a) ? s->nodes + s->services : 0;
+    unsigned shared = 0;
+    for (node_id id = 0; id < end && shared < 2; id++)
+        shared += names_node(s, &a->from, id) && names_node(s, &a->to, id);
+    return a->from.count > 0 && shared < 2;
+}
+
+static const char *words_of(const struct model *m, const struct fault_kind *kind)
+{
+    if (kind->words != NULL)
+        return kind->words;
+    const bool has_value = kind->field_count > 0 && !kind->value_is_map;
+    return has_value ? TEXT(m, "%s {%s}", kind->name, kind->fields->name) : kind->name;
+}
+
+static const char *what_happens(const struct model *m, const struct fault_spec *f,
+                                const char *length)
+{
+    struct sentence t = {m, fault_kinds[f->kind], &f->arguments, .length = length};
+    if (selects_no_node(m->s, &f->arguments.target) || selects_no_node(m->s, &f->arguments.from)
+        || selects_no_node(m->s, &f->arguments.to))
+        return TEXT(m, "`%s` has no target", t.kind->name);
+    (void) model_selector(m, &f->arguments.target, &t.is_plural); /* a noun can come before it */
+    const char *text = filled(&t, words_of(m, t.kind));
+    if (t.kind->effects == FAULT_CUTS && is_one_way(m->s, &f->arguments))
+        text = TEXT(m, "%s (one way)", text);
+    const char *others = other_fields(&t);
+    return TEXT(m, *others != '\0' ? "%s%s (%s)" : "%s%s%s", text, t.length, others);
+}
+
+/* ---- When, and for how long ------------------------------------------------------------------ */
+
+/* Whether the fault sets a value of links, and has no end of its own. */
+static bool is_stage(const struct fault_spec *f)
+{
+    const bool has_end = f->has_for || f->while_leading || f->has_end_step;
+    return !has_end && f->arguments.only.count == 0
+           && fault_named_has_value(fault_kinds[f->kind]->name);
+}
+
+static bool has_one_time(const struct fault_spec *f)
+{
+    return !f->recurring && f->step == 0 && !f->wait_for_leader;
+}
+
+/* How a later stage ends this fault; NULL if none can. Only a run knows drawn times and nodes, and
+ * whether different selectors name the same links. */
+static const char *stage_length(const struct model *m, const struct fault_spec *f, const char *end)
+{
+    const char *text = NULL;
+    for (uint32_t i = 0; i < m->s->fault_count && is_stage(f); i++) {
+        const struct fault_spec *next = &m->s->faults[i];
+        const bool are_timed = has_one_time(f) && has_one_time(next);
+        const bool is_earlier = are_timed && next->at.max < f->at.min;
+        if (next == f || next->kind != f->kind || !is_stage(next) || is_earlier)
+            continue;
+        const bool follows = are_timed && next->at.min > f->at.max && next->at.max < m->s->duration;
+        const bool has_same_links
+            = has_fixed_links(&f->arguments)
+              && strcmp(messages_text(m, &f->arguments), messages_text(m, &next->arguments)) == 0;
+        if (follows && has_same_links)
+            return " until the next stage (no `for`)";
+        text = TEXT(m, " until %s or a later stage on the same links (no `for`)", end);
+    }
+    return text;
+}
+
+/* What can end a fault that has no `for`. */
+static const char *open_length(const struct model *m, const struct fault_spec *f)
+{
+    const struct fault_kind *kind = fault_kinds[f->kind];
+    const struct scenario *s = m->s;
+    const char *settle = s->settle > 0 ? "`settle`" : "";
+    if ((kind->effects & FAULT_HANGS) != 0)
+        return TEXT(m, " until %s (no `for`)",
+                    model_join(m, settle, " or ", "the end of the process"));
+    if (kind->duration != FAULT_EITHER) {
+        const char *end = s->settle > 0 ? settle : "the end", *of_stage = stage_length(m, f, end);
+        return of_stage != NULL ? of_stage : TEXT(m, " until %s (no `for`)", end);
+    }
+    bool restarts = false;
+    for (uint32_t i = 0; i < s->fault_count; i++)
+        restarts |= fault_kinds[s->faults[i].kind]->effects == FAULT_STARTS;
+    const char *ends = model_join(m, restarts ? "a `restart`" : "", " or ", settle);
+    return TEXT(m, " (no `for`: down until %s)", *ends != '\0' ? ends : "the end");
+}
+
+static const char *length_of(const struct model *m, const struct fault_spec *f)
+{
+    const struct scenario *s = m->s;
+    const enum fault_duration duration = fault_kinds[f->kind]->duration;
+    if (duration == FAULT_INSTANT)
+        return "";
+    const char *leads = f->when != NULL ? " while that node leads"
+                                        : model_worded(m, " while the same leader leads");
+    if (!f->has_for)
+        return f->while_leading ? leads : open_length(m, f);
+    const char *each = f->lengths != NULL ? model_distribution(m, f->lengths)
+                                          : TEXT(m, "%s", model_range(f->lasting).text);
+    if (f->while_leading)
+        return TEXT(m, "%s, for at most %s", leads, each);
+    if (!fault_is_cut_short(s, f))
+        return TEXT(m, duration == FAULT_ONE_BY_ONE ? ", each down for %s" : " for %s", each);
+    const sim_ns latest = f->wait_for_leader ? s->duration : f->at.max;
+    const struct sim_range left = {s->duration - latest, s->duration - f->at.min};
+    if (duration != FAULT_ONE_BY_ONE)
+        return TEXT(m, " for %s, not %s", model_range(left).text, each);
+    return TEXT(m, ", each down for %s; cut short after %s of %s", each, model_range(left).text,
+                model_range(fault_whole_length(s, f)).text);
+}
+
+static double middle(struct sim_range range)
+{
+    return ((double) range.min + (double) range.max) / 2;
+}
+
+/* No occurrence of a recurring fault begins after this time. */
+static sim_ns end_of(const struct scenario *s, const struct fault_spec *f)
+{
+    return f->until > 0 && f->until < s->duration ? f->until : s->duration;
+}
+
+static const char *gap_of(const struct model *m, const struct fault_spec *f)
+{
+    return f->gaps != NULL ? TEXT(m, "%s on average", phrase_time(f->at.min).text)
+                           : TEXT(m, "%s", model_range(f->at).text);
+}
+
+static const char *how_often(const struct model *m, const struct fault_spec *f)
+{
+    const struct scenario *s = m->s;
+    const sim_ns end = end_of(s, f);
+    const struct sim_range first = fault_first_time(f);
+    const bool has_fixed_gap = f->gaps == NULL && f->at.min == f->at.max && !f->wait_for_leader;
+    const bool is_exact = has_fixed_gap && first.min == first.max;
+    const double gaps = ((double) end - middle(first)) / middle(f->at);
+    const double count = fmax(is_exact ? ceil(gaps) : round(gaps + 0.5), 0);
+    const char *every = gap_of(m, f);
+    if (s->ends_with_steps)
+        return TEXT(m, "every %s", every);
+    return TEXT(m, "%s, every %s",
+                count == 0   ? (is_exact || first.min >= end ? "never" : "rarely")
+                : count == 1 ? (is_exact ? "once" : "about once")
+                             : TEXT(m, "%s%s times", is_exact ? "" : "about ",
+                                    phrase_count((uint64_t) count).text),
+                every);
+}
+
+static const char *when_it_begins(const struct model *m, const struct fault_spec *f,
+                                  const struct yaml *entry)
+{
+    const struct yaml *action = yaml_find(entry, "when", NULL);
+    if (!f->recurring)
+        return TEXT(m, "once, at %s", model_range(f->at).text);
+    const char *text
+        = action != NULL ? TEXT(m, "whenever %s", model_yaml(m, action)) : how_often(m, f);
+    if (action != NULL && f->chance < UINT64_C(1) << 32)
+        text = TEXT(m, "%s, with a chance of %s", text, model_rate(f->chance).text);
+    if (f->has_first)
+        text = TEXT(m, "%s from %s", text, model_range(f->first).text);
+    const bool has_end = f->until > 0 || !m->s->ends_with_steps;
+    return has_end ? TEXT(m, "%s until %s", text, model_time(end_of(m->s, f)).text) : text;
+}
+
+/* ---- The rows -------------------------------------------------------------------------------- */
+
+static void write_faults(struct model *m)
+{
+    const struct scenario *s = m->s;
+    struct model_pair pairs[FAULTS_MAX] = {0};
+    unsigned count = 0;
+    for (uint32_t i = 0; i < s->fault_count; i++) {
+        const struct fault_spec *f = &s->faults[i];
+        if (f->step != 0 || count++ >= FAULTS_MAX)
+            continue;
+        const char *what = what_happens(m, f, length_of(m, f));
+        if (f->wait_for_leader)
+            what = TEXT(m, "%s, %s", model_worded(m, "as soon as a leader is usable"), what);
+        pairs[count - 1]
+            = (struct model_pair){when_it_begins(m, f, fault_in_tree(m->root, s, i)),
+                                  f->name != NULL ? TEXT(m, "\"%s\": %s", f->name, what) : what};
+    }
+    m->label = "faults";
+    model_pairs(m, pairs, count < FAULTS_MAX ? count : FAULTS_MAX);
+    if (count > FAULTS_MAX)
+        model_line(m, "and %u more", count - FAULTS_MAX);
+    if (s->fault_count + s->hiccup_count + s->chaos.faults == 0)
+        model_line(m, "none");
+}
+
+/* An entry has a source for each machine and kind. Its first one stands for the others. */
+static void write_hiccups(struct model *m)
+{
+    const struct scenario *s = m->s;
+    struct model_pair pairs[HICCUPS_MAX] = {0};
+    unsigned count = 0;
+    for (uint32_t i = 0, next = 0; i < s->hiccup_count; i = next) {
+        const struct hiccup_source *h = &s->hiccups[i];
+        while (next < s->hiccup_count && s->hiccups[next].entry == h->entry
+               && s->hiccups[next].fault.kind == h->fault.kind)
+            next++;
+        if (count++ >= HICCUPS_MAX)
+            continue;
+        const bool is_recorded = h->recording != NULL;
+        const char *what = what_happens(
+            m, &h->fault,
+            is_recorded ? TEXT(m, " for up to %s", phrase_time(h->fault.lasting.max).text)
+                        : length_of(m, &h->fault));
+        pairs[count - 1] = (struct model_pair){
+            is_recorded ? TEXT(m, "as recorded, %u in %s", h->recording->count,
+                               phrase_time(h->recording->period).text)
+                        : how_often(m, &h->fault),
+            next - i > 1 ? TEXT(m, "%s; likewise %u more, independently", what, next - i - 1)
+                         : what};
+    }
+    m->label = "hiccups";
+    model_pairs(m, pairs, count < HICCUPS_MAX ? count : HICCUPS_MAX);
+    if (count > HICCUPS_MAX)
+        model_line(m, "and %u more", count - HICCUPS_MAX);
+}
+
+static const char *chaos_amount(const struct model *m)
+{
+    const struct chaos *chaos = &m->s->chaos;
+    return TEXT(m, "%s%s%s", chaos->subset ? "up to " : "",
+                phrase_counted(chaos->faults, "random fault").text,
+                chaos->lasting == CHAOS_RANGE ? TEXT(m, " of %s", model_range(chaos->range).text)
+                                              : "");
+}
+
+static void write_chaos(struct model *m)
+{
+    const struct chaos *chaos = &m->s->chaos;
+    const char *kinds = "";
+    for (uint32_t i = 0; i < chaos->kind_count; i++)
+        kinds = model_join(m, kinds, ", ", fault_kinds[chaos->kinds[i]]->name);
+    m->label = "chaos";
+    if (chaos->faults > 0)
+        model_line(m, "%s: %s", chaos_amount(m), kinds);
+}
+
+void model_faults(struct model *m)
+{
+    write_faults(m);
+    write_hiccups(m);
+    write_chaos(m);
+    unsigned faults = 0;
+    for (uint32_t i = 0; i < m->s->step_count; i++)
+        faults += m->s->steps[i].kind == STEP_FAULT;
+    m->label = "steps";
+    if (m->s->step_count > 0)
+        model_line(m, "%u, with %s", m->s->step_count, phrase_counted(faults, "fault").text);
+}
+
+/* ---- In brief -------------------------------------------------------------------------------- */
+
+static const char *clause_of(const struct model *m, const struct fault_spec *f, const char *length)
+{
+    const char *what = what_happens(m, f, length);
+    const struct fault_kind *kind = fault_kinds[f->kind];
+    const bool has_only_groups = kind->field_count > 0 && kind->fields->type == FIELD_GROUPS;
+    return has_only_groups ? TEXT(m, "a partition (%s)", what) : what;
+}
+
+const char *model_fault(struct arena *arena, const struct scenario *scenario,
+                        const struct fault_spec *fault, bool is_in_run)
+{
+    return clause_of(&(struct model){scenario, .arena = arena, .is_in_run = is_in_run}, fault, "");
+}
+
+const char *model_fault_trigger(struct arena *arena, const struct scenario *scenario,
+                                uint32_t entry)
+{
+    if (entry >= scenario->fault_count || scenario->faults[entry].when == NULL)
+        return "";
+    const struct model m = {scenario, scenario_tree(scenario), .arena = arena};
+    const struct yaml *action = yaml_find(fault_in_tree(m.root, scenario, entry), "when", NULL);
+    return action != NULL ? TEXT(&m, "whenever %s, ", model_yaml(&m, action)) : "";
+}
+
+static const char *fault_briefly(const struct model *m, const struct fault_spec *f, bool with_times)
+{
+    const bool has_length = with_times && (f->has_for || f->while_leading);
+    const char *what = clause_of(m, f, has_length ? length_of(m, f) : "");
+    if (!f->recurring)
+        return what;
+    if (f->when != NULL)
+        return TEXT(m, "%s%s", model_fault_trigger(m->arena, m->s, (uint32_t) (f - m->s->faults)),
+                    what);
+    if (!with_times)
+        return TEXT(m, "%s, repeatedly", what);
+    return TEXT(m, "%s, every %s", what, gap_of(m, f));
+}
+
+static const char *few_faults(const struct model *m, bool with_times)
+{
+    const char *text = "";
+    for (uint32_t i = 0; i < m->s->fault_count; i++) {
+        const struct fault_spec *f = &m->s->faults[i];
+        const bool follows = i > 0 && !f->recurring && !f[-1].recurring && f->at.min > f[-1].at.max;
+        text = model_join(m, text, follows ? ", then " : "; ", fault_briefly(m, f, with_times));
+    }
+    return text;
+}
+
+/* "5 faults: the leader crashes; n2 pauses". Each stands once, and by its name if it has one. */
+static const char *many_faults(const struct model *m)
+{
+    const char **kinds = (const char **) arena_array(m->arena, m->s->fault_count, sizeof *kinds);
+    const char *text = "";
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < m->s->fault_count; i++) {
+        const struct fault_spec *f = &m->s->faults[i];
+        kinds[count] = f->name != NULL ? f->name : fault_briefly(m, f, false);
+        uint32_t first = 0;
+        while (strcmp(kinds[first], kinds[count]) != 0)
+            first++;
+        count += first == count;
+    }
+    for (uint32_t i = 0; i < count && i < BRIEF_KINDS_MAX; i++)
+        text = model_join(m, text, "; ", kinds[i]);
+    return TEXT(m, "%u faults: %s%s", m->s->fault_count, text,
+                count > BRIEF_KINDS_MAX ? "; and others" : "");
+}
+
+const char *model_faults_briefly(const struct model *m, bool with_times)
+{
+    const struct scenario *s = m->s;
+    const char *text
+        = s->fault_count > BRIEF_FAULTS_MAX ? many_faults(m) : few_faults(m, with_times);
+    if (s->chaos.faults > 0)
+        text = model_join(m, text, "; ", chaos_amount(m));
+    return s->hiccup_count > 0 ? model_join(m, text, "; ", "hiccups") : text;
+}

@@ -1,0 +1,43 @@
+/* A scenario in words: the model that Conclave has understood. Its values are the effective ones,
+ * so that the author sees a misreading before any run. */
+#ifndef CONCLAVE_RUNNER_SCENARIO_TEXT_MODEL_H
+#define CONCLAVE_RUNNER_SCENARIO_TEXT_MODEL_H
+
+#include "scenarios/language/language.h"
+#include "scenarios/language/text/arena.h"
+
+/* A heading, an empty line, and rows of at most 100 columns. The text lives in the arena. It has
+ * names from the user, so print it through text_out(), or escape it. */
+const char *model_text(struct arena *arena, const struct scenario *scenario);
+
+/* What a fault does, without its times: "the leader crashes". All commands describe a fault with
+ * these words, which are fault_kind.words. `is_in_run`: the arguments name the nodes that one
+ * occurrence hit. The text lives in the arena. */
+const char *model_fault(struct arena *arena, const struct scenario *scenario,
+                        const struct fault_spec *fault, bool is_in_run);
+/* What stands before these words for this entry of `faults:`, so that "that node" has a meaning:
+ * "whenever any leads, ". "" if the entry has no `when`. */
+const char *model_fault_trigger(struct arena *arena, const struct scenario *scenario,
+                                uint32_t entry);
+
+/* The parts of a brief, in the order in which a sentence lists them. */
+enum model_fact {
+    FACT_DESIGN,   /* the system, or else the algorithm */
+    FACT_NODES,    /* "5 nodes" */
+    FACT_TOPOLOGY, /* "topology ring" */
+    FACT_TIMEOUT,  /* "timeout 1 s" */
+    FACT_LATENCY,  /* "latency 1..5 ms", if all links have it */
+    FACT_LOSS,     /* "2 % loss" */
+    FACT_COUNT
+};
+
+/* The same model in a few words, for the subtitle of a plot. "": there is nothing to say. */
+struct model_brief {
+    const char *faults;         /* "the leader crashes for 30 s, then n2 pauses for 1 s" */
+    const char *untimed_faults; /* the same without their lengths and intervals */
+    const char *facts[FACT_COUNT];
+    const char *duration; /* of a run */
+};
+struct model_brief model_brief(struct arena *arena, const struct scenario *scenario);
+
+#endif

@@ -1,0 +1,158 @@
+#include "analysis/runner/warnings.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "analysis/base/builder.h"
+#include "analysis/base/status.h"
+#include "analysis/base/text.h"
+#include "analysis/problems/mistake.h"
+#include "analysis/runner/trial.h"
+#include "scenarios/language/read/assumed.h"
+#include "scenarios/language/systems/translation.h"
+#include "scenarios/language/text/yaml.h"
+
+#define SEEDS 200u /* for scenarios with `draw:`: so many seeds draw every choice */
+
+bool advise_has_draws(const struct scenario *scenario)
+{
+    return yaml_find(scenario_tree(scenario), "draw", NULL) != NULL;
+}
+
+static void add_draws(struct advice_list *list, const struct scenario *scenario)
+{
+    for (uint64_t seed = 1; advise_has_draws(scenario) && seed <= SEEDS; seed++) {
+        struct diagnostics ignored = {0};
+        struct scenario *drawn = scenario_of_seed(scenario, seed, &ignored);
+        if (drawn != NULL)
+            advice_add(list, drawn, false);
+        scenario_free(drawn);
+        diagnostics_clear(&ignored);
+    }
+}
+
+static void add_variants(struct advice_list *list, const struct load_request *request,
+                         const struct loaded *loaded)
+{
+    for (unsigned i = 0; i < document_variant_count(loaded->document); i++) {
+        struct scenario *s
+            = load_if_right(request, loaded, document_variant_name(loaded->document, i));
+        if (s == NULL)
+            continue;
+        advice_add(list, s, false);
+        add_draws(list, s);
+        scenario_free(s);
+    }
+}
+
+/* Pre-vote stops only followers that return with a higher term. So if it helps, they are the cause.
+ * A version without the setting gets no such advice. */
+static void try_pre_vote(const struct scenario *scenario, uint64_t events,
+                         struct advice_trial *trial)
+{
+    const struct translation *system = scenario_translation(scenario);
+    char key[sizeof trial->pre_vote];
+    struct diagnostics ignored = {0};
+    struct advice_trial fixed;
+    if (trial->deposed == 0 || system == NULL)
+        return;
+    write_option_key(key, sizeof key, scenario, "pre_vote");
+    const char *dot = strchr(key, '.');
+    if (dot == NULL || setting_called(system, dot + 1) == NULL)
+        return;
+    struct scenario *with
+        = scenario_changed(scenario, &(struct override){key, "true"}, 1, &ignored);
+    if (with != NULL && trial_run(with, events, &fixed) && fixed.deposed == 0 && fixed.elected > 0)
+        memcpy(trial->pre_vote, key, sizeof key);
+    scenario_free(with);
+    diagnostics_clear(&ignored);
+}
+
+static const struct mistakes *mistakes_of(const struct scenario *scenario)
+{
+    return &scenario_provenance(scenario)->observed.mistakes;
+}
+
+void advise_of_mistakes(FILE *out, const struct scenario *scenario)
+{
+    const struct mistakes *mistakes = mistakes_of(scenario);
+    for (uint32_t i = 0; i < mistakes->count; i++) {
+        fputs("Your cluster is misconfigured: ", out);
+        mistake_write(out, &mistakes->list[i]);
+        fputs(i + 1 < mistakes->count ? "\n"
+                                      : " This answer holds only for the corrected cluster.\n\n",
+              out);
+    }
+}
+
+static void collect_mistakes(const struct scenario *scenario, struct diagnostics *warnings)
+{
+    const struct mistakes *mistakes = mistakes_of(scenario);
+    struct arena arena = {0};
+    for (uint32_t i = 0; i < mistakes->count; i++) {
+        struct builder b;
+        mistake_write(builder_open(&b, &arena), &mistakes->list[i]);
+        diagnostics_add(warnings, scenario->file, 0, 0, NULL, 0, NULL,
+                        "your cluster is misconfigured: %s", builder_close(&b));
+    }
+    arena_free(&arena);
+}
+
+unsigned advise(const struct load_request *request, const struct loaded *loaded,
+                struct scenario *const *scenarios, unsigned count, struct advise_options options)
+{
+    struct advice_list list = {.sums_seeds = !options.is_single_run};
+    const bool quiet = options.quiet;
+    if (quiet && !options.strict && options.found == NULL)
+        return 0;
+    list.skipped
+        = shipped_is_ours(scenario_tree(scenarios[0])->source->name) ? ADVICE_FOR_AUTHOR : 0;
+    if (options.omits_notes)
+        list.skipped |= ADVICE_ON_SPELLING;
+    for (unsigned i = 0; i < count; i++) {
+        struct advice_trial trial;
+        const bool tried = options.tries && trial_is_needed(scenarios[i])
+                           && trial_run(scenarios[i], TRIAL_EVENTS / count, &trial);
+        if (tried)
+            try_pre_vote(scenarios[i], TRIAL_EVENTS / count, &trial);
+        list.trial = tried ? &trial : NULL;
+        advice_add(&list, scenarios[i], true);
+        list.trial = NULL;
+    }
+    for (unsigned i = 0; i < count && advice_may_be_used(&list); i++)
+        add_draws(&list, scenarios[i]);
+    if (advice_may_be_used(&list))
+        add_variants(&list, request, loaded);
+    for (unsigned i = 0; i < options.vary.count; i++)
+        advice_name_option(&list, "--vary", options.vary.texts[i]);
+    if (!quiet) {
+        advise_of_mistakes(text_err(), scenarios[0]);
+        (options.is_brief ? advice_print_briefly : advice_print)(&list, text_err());
+        if (options.names_variants && *scenarios[0]->variant == '\0'
+            && document_variant_count(loaded->document) > 0)
+            (void) cli_say("note: these runs use none of the file's variants; --variant NAME runs "
+                           "one, and `conclave sweep` compares them");
+    }
+    if (options.found != NULL) {
+        collect_mistakes(scenarios[0], &options.found->warnings);
+        advice_collect_apart(&list, &options.found->warnings, &options.found->notes);
+    }
+    /* `import` of version 0.2.0 wrote such stalls, and its scenarios must still pass --strict. */
+    const unsigned warnings = advice_count_without(&list, "idle_stalls");
+    advice_clear(&list);
+    return warnings + mistakes_of(scenarios[0])->count;
+}
+
+void advise_on_answer(struct scenario *const *scenarios, unsigned count, bool uses_faults)
+{
+    struct advice_list list = {.skipped = ADVICE_ON_FILE | (uses_faults ? 0 : ADVICE_ON_FAULTS)};
+    for (unsigned i = 0; i < count; i++)
+        advice_add(&list, scenarios[i], true);
+    for (unsigned i = 0; i < count && advice_may_be_used(&list); i++)
+        add_draws(&list, scenarios[i]);
+    advice_print(&list, text_err());
+    advice_clear(&list);
+    if (count > 0 && scenario_has_client(scenarios[0]))
+        (void) cli_say("these trials are too short for the client to read back, so they find no "
+                       "lost writes; `sweep` and `hunt` do");
+}
