@@ -5,7 +5,7 @@
 
 #include "analysis/adviser/testbed/work.h"
 #include "analysis/base/builder.h"
-#include "analysis/explain/election/cause.h"
+#include "analysis/record/leaderships.h"
 #include "analysis/runner/repeat.h"
 #include "scenarios/language/language.h"
 #include "scenarios/language/text/units.h"

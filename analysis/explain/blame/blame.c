@@ -7,20 +7,10 @@
 #include "analysis/explain/election/chain.h"
 #include "analysis/problems/problems.h"
 #include "analysis/record/observed.h"
+#include "analysis/record/time_scale.h"
 #include "analysis/record/work.h"
 
 #define SUSPECTS_MAX 8u
-#define NEAR_TIMEOUTS 4
-
-sim_ns blame_timeout(const struct scenario *s)
-{
-    return s->algorithm->patience == NULL ? SECOND : s->algorithm->patience(s->config, s->nodes);
-}
-
-sim_ns blame_reach(const struct scenario *scenario)
-{
-    return sim_times(blame_timeout(scenario), NEAR_TIMEOUTS);
-}
 
 /* ---- Symptoms -------------------------------------------------------------------------------- */
 
@@ -124,7 +114,7 @@ static bool is_timeout(const struct run_result *r, const struct symptom *of, uin
 static bool is_symptom_free(const struct scenario *scenario, const struct run_result *r,
                             const struct symptom *s)
 {
-    sim_ns started = sim_add(r->outages[0].end, blame_reach(scenario));
+    sim_ns started = sim_add(r->outages[0].end, time_scale_reach(scenario));
     for (uint32_t i = 0; i < count_of(r, s->kind); i++)
         if (time_of(r, s, i).min > started || is_timeout(r, s, i))
             return false;
@@ -219,7 +209,7 @@ static void find_other_cause(struct counterfactuals *x, struct blame *b)
 {
     const struct run_result *r = &x->record->result;
     const struct suspects s = suspects_of(r, b, b->symptom.end);
-    for (uint32_t i = 0; i < s.count && s.ages[i] <= blame_reach(x->record->scenario); i++) {
+    for (uint32_t i = 0; i < s.count && s.ages[i] <= time_scale_reach(x->record->scenario); i++) {
         if (may_replace(r, b, r->faults[s.faults[i]].begin) && confirm(x, b, s.faults[i]))
             return;
         if (confirm_pair(x, b, b->fault, s.faults[i]))
@@ -315,7 +305,7 @@ void blame_length(struct counterfactuals *x, struct blame *b)
     /* A past fault changes who wins, and which warm-ups are drawn. That is random variation. */
     const struct sim_range time = {b->symptom.begin, b->symptom.end};
     const bool is_mostly_work = work_delay_in(&x->record->result, time) > length / 2;
-    const sim_ns timeout = blame_timeout(x->record->scenario);
+    const sim_ns timeout = time_scale_timeout(x->record->scenario);
     for (uint32_t i = 0; i < s.count; i++) {
         if (is_mostly_work && s.ages[i] > 0)
             continue;
@@ -455,7 +445,7 @@ static void print_share(FILE *out, const struct run_record *record, const struct
         && fault_kinds[record->result.faults[b->second].kind]->duration != FAULT_INSTANT)
         fputs(" That fault had ended before the outage began.", out);
     if (!b->stuck && b->share < length && record->result.faults[b->second].begin < b->symptom.begin
-        && b->share < blame_reach(record->scenario))
+        && b->share < time_scale_reach(record->scenario))
         fputs(" A fault also changes later random timeouts, so this share can be random variation.",
               out);
 }

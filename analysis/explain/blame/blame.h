@@ -72,9 +72,4 @@ void fault_json(struct json *j, const char *key, uint32_t fault);
 /* Writes the members `experiment` and `second_fault`. */
 void blame_json(struct json *j, const struct blame *b);
 
-/* The longest election timeout of the scenario; 1 s if the algorithm declares none. */
-sim_ns blame_timeout(const struct scenario *scenario);
-/* How long the effect of a fault, or a series of split votes, usually lasts. */
-sim_ns blame_reach(const struct scenario *scenario);
-
 #endif

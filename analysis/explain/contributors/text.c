@@ -3,8 +3,8 @@
 #include <inttypes.h>
 
 #include "analysis/base/phrase.h"
-#include "analysis/explain/blame/blame.h"
 #include "analysis/record/origins.h"
+#include "analysis/record/time_scale.h"
 #include "analysis/runner/summary/own_words.h"
 #include "sim/cluster/times.h"
 
@@ -64,10 +64,10 @@ static void put_remarks(FILE *out, const struct scenario *s,
                         const struct contributor_list *contributors)
 {
     const bool is_too_slow
-        = s->algorithm->patience != NULL && times_round_trip(s) > blame_timeout(s);
+        = s->algorithm->patience != NULL && times_round_trip(s) > time_scale_timeout(s);
     if (contributor_of_root(contributors, ROOT_DELAY) != NULL && is_too_slow)
         fprintf(out, " A round trip can take %s, but the timeout is at most %s.",
-                phrase_time(times_round_trip(s)).text, phrase_time(blame_timeout(s)).text);
+                phrase_time(times_round_trip(s)).text, phrase_time(time_scale_timeout(s)).text);
     const bool lacks_tcp = own_words(s)->needs_tcp && s->transport == TRANSPORT_DATAGRAM;
     if (contributor_of_root(contributors, ROOT_LOSS) != NULL && lacks_tcp)
         fputs(" Real clients use TCP, which retransmits: --set network.transport=tcp.", out);

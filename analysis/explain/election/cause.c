@@ -3,6 +3,7 @@
 #include "analysis/explain/election/candidacy.h"
 #include "analysis/explain/election/outcomes.h"
 #include "analysis/explain/history/delivery.h"
+#include "analysis/record/leaderships.h"
 #include "analysis/record/work.h"
 #include "sim/cluster/needs.h"
 

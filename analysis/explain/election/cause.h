@@ -118,13 +118,6 @@ enum root_cause cause_of_fault(const struct run_result *result, uint32_t fault);
 /* The same for a fault that has isolated the leader, perhaps by loss or delay. */
 enum root_cause cause_of_isolation(const struct run_result *result, uint32_t fault);
 
-/* How many leaderships began before this time. They come first. */
-uint32_t leaderships_begun(const struct run_result *result, sim_ns at);
-/* The newest leader just before this time, as the selector `leader` has it; or NODE_NONE. */
-node_id leader_before(const struct run_result *result, sim_ns at);
-/* The node that won last before this time, even if it no longer leads; or NODE_NONE. Its lease or
- * lock is the one that others wait for. */
-node_id holder_before(const struct run_result *result, sim_ns at);
 /* The leadership of the election's previous leader, or NULL. */
 const struct leadership_row *leadership_before(const struct run_result *result,
                                                const struct election_row *row);

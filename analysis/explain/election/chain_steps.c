@@ -5,6 +5,7 @@
 
 #include "analysis/base/phrase.h"
 #include "analysis/explain/election/wait_words.h"
+#include "analysis/record/leaderships.h"
 #include "analysis/record/member_words.h"
 #include "analysis/record/phrase_node.h"
 #include "analysis/record/work.h"

@@ -5,6 +5,7 @@
 #include "analysis/explain/election/wait_words.h"
 #include "analysis/explain/lock/words.h"
 #include "analysis/problems/problems.h"
+#include "analysis/record/leaderships.h"
 #include "analysis/record/phrase_node.h"
 #include "analysis/record/work.h"
 #include "analysis/runner/summary/fault_words.h"

@@ -11,6 +11,8 @@
 #include "analysis/explain/outage/explain.h"
 #include "analysis/explain/outage/history.h"
 #include "analysis/explain/outage/storm_rounds.h"
+#include "analysis/record/leaderships.h"
+#include "analysis/record/time_scale.h"
 #include "analysis/record/work.h"
 #include "analysis/runner/summary/own_words.h"
 
@@ -349,7 +351,7 @@ static struct sim_range hindered_time(const struct accountant *a, const struct o
     const struct sim_range none = {0, 0};
     if (fault == NO_FAULT)
         return none;
-    const sim_ns reach = blame_reach(a->record->scenario), healed = fault_end(result, fault);
+    const sim_ns reach = time_scale_reach(a->record->scenario), healed = fault_end(result, fault);
     const struct record *first
         = history_first(a->history, NODE_NONE, CANDIDACIES, (struct sim_range){from, outage->end});
     if (first == NULL)

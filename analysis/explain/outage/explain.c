@@ -16,7 +16,9 @@
 #include "analysis/explain/outage/work_words.h"
 #include "analysis/problems/server_notes.h"
 #include "analysis/problems/words.h"
+#include "analysis/record/leaderships.h"
 #include "analysis/record/phrase_node.h"
+#include "analysis/record/time_scale.h"
 #include "analysis/record/work.h"
 #include "analysis/runner/summary/own_words.h"
 #include "scenarios/language/text/wording.h"
@@ -153,7 +155,7 @@ static bool explain_by_election(struct search *s, const struct outage *outage,
     headline_split_brain(s->out, " ", s->record, row);
     const sim_ns before = row->started - outage->begin;
     const bool is_late = before > (outage->end - outage->begin) / 2
-                         && before > blame_timeout(s->record->scenario) / 2;
+                         && before > time_scale_timeout(s->record->scenario) / 2;
     if (is_late && !outage_has_win_before(row, outage))
         fprintf(s->out, " The election began only after %s.", phrase_time(before).text);
     chain_add_election(&s->into->chain, &s->history, s->record, &e);
@@ -164,10 +166,10 @@ static void put_round_trip(struct search *s)
 {
     const struct scenario *scenario = s->record->scenario;
     const sim_ns round_trip = sim_times(usual_latency(scenario), 2);
-    if (scenario->algorithm->patience == NULL || round_trip <= blame_timeout(scenario))
+    if (scenario->algorithm->patience == NULL || round_trip <= time_scale_timeout(scenario))
         return;
     fprintf(s->out, " A round trip takes up to %s, but the timeout is at most %s.",
-            phrase_time(round_trip).text, phrase_time(blame_timeout(scenario)).text);
+            phrase_time(round_trip).text, phrase_time(time_scale_timeout(scenario)).text);
 }
 
 static bool is_unmatched(const struct run_record *record)
@@ -179,7 +181,7 @@ static bool is_unmatched(const struct run_record *record)
 static int64_t failed_start_time(const void *original, const struct run_record *record)
 {
     const struct outage_row *start = &record->result.outages[0];
-    return start->open || start->end > blame_reach(original) ? start->end : 0;
+    return start->open || start->end > time_scale_reach(original) ? start->end : 0;
 }
 
 /* Writes the cause of a start that failed without a fault. */
@@ -192,8 +194,8 @@ static bool put_contributors_of_start(struct search *s)
     struct contributor_findings found;
     const struct scenario *scenario = s->record->scenario;
     /* If a sync is far shorter than the timeout, a faster start without it is likely to be luck. */
-    const bool has_slow_disks
-        = sim_times(scenario_disk_upper(scenario), SYNCS_PER_TIMEOUT) >= blame_timeout(scenario);
+    const bool has_slow_disks = sim_times(scenario_disk_upper(scenario), SYNCS_PER_TIMEOUT)
+                                >= time_scale_timeout(scenario);
     const struct contributor_question question
         = {failed_start_time, scenario, .keeps_faults = false,
            .evident = has_slow_disks ? CONTRIBUTOR_DISKS : CONTRIBUTOR_OTHER};
@@ -212,8 +214,8 @@ static bool explain_failed_start(struct search *s, const struct outage *outage)
     const struct blame b = blame_start(&s->runs, outage_symptom(s->record, outage));
     s->into->blame = b;
     s->into->fault = b.fault;
-    const bool too_short
-        = outage->open && outage->end < blame_reach(s->record->scenario) && b.fault == NO_FAULT;
+    const bool too_short = outage->open && outage->end < time_scale_reach(s->record->scenario)
+                           && b.fault == NO_FAULT;
     if (too_short) {
         fputs(" The run may be too short for an election.", s->out);
     } else if (b.outcome == BLAME_NO_FAULTS) {
@@ -271,7 +273,7 @@ static bool explain_leader(struct search *s, const struct outage *outage)
     sim_assert(outage->number < result->outage_count);
     const sim_ns without_work = time_without_work(s, outage);
     const bool won_in_time
-        = without_work > 0 && outage->end - without_work <= blame_reach(s->record->scenario);
+        = without_work > 0 && outage->end - without_work <= time_scale_reach(s->record->scenario);
     if (outage->number == 0 && outage_start_failed(s->record) && !won_in_time)
         return explain_failed_start(s, outage);
     if (row != NULL && !outage_is_resumption(s->record, row))

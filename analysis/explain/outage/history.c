@@ -4,8 +4,8 @@
 
 #include "algorithms/shared/waits.h"
 #include "analysis/base/array.h"
-#include "analysis/explain/blame/blame.h"
 #include "analysis/explain/history/replay.h"
+#include "analysis/record/time_scale.h"
 #include "sim/engine/inspect.h"
 #include "sim/faults/schedule/hiccups.h"
 #include "sim/steps/condition.h"
@@ -121,7 +121,7 @@ bool outage_history_find(const struct run_record *record, struct sim_range outag
                          struct outage_history *found, struct failure *failure)
 {
     /* The first wait has begun before the outage. */
-    const sim_ns reach = blame_reach(record->scenario);
+    const sim_ns reach = time_scale_reach(record->scenario);
     *found
         = (struct outage_history){.history = {.from = outage.min > reach ? outage.min - reach : 0,
                                               .to = sim_add(outage.max, 1),

@@ -1,6 +1,7 @@
 /* Lists the periods without a usable leader and without writes. */
 
 #include "analysis/explain/outage/explain.h"
+#include "analysis/record/time_scale.h"
 #include "analysis/record/work.h"
 #include "analysis/runner/summary/own_words.h"
 #include "sim/cluster/needs.h"
@@ -29,7 +30,7 @@ bool outage_start_failed(const struct run_record *record)
 {
     const struct outage_row *start = &record->result.outages[0];
     const sim_ns with_leader = work_delay_in(&record->result, (struct sim_range){0, start->end});
-    return start->open || start->end - with_leader > blame_reach(record->scenario);
+    return start->open || start->end - with_leader > time_scale_reach(record->scenario);
 }
 
 /* If services elect the leader, the members that it needs are not voters, but replicas. */

@@ -5,6 +5,7 @@
 #include "analysis/explain/election/wait_words.h"
 #include "analysis/explain/history/replay.h"
 #include "analysis/explain/outage/followed.h"
+#include "analysis/record/leaderships.h"
 #include "analysis/record/phrase_node.h"
 #include "analysis/runner/summary/own_words.h"
 #include "scenarios/language/text/wording.h"

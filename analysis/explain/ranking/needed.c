@@ -1,6 +1,6 @@
 #include "analysis/explain/ranking/needed.h"
 
-#include "analysis/explain/blame/blame.h"
+#include "analysis/record/time_scale.h"
 
 uint32_t needed_faults(const struct removal *removals, uint32_t count)
 {
@@ -22,7 +22,7 @@ static bool is_in_force(const struct run_record *record, uint32_t fault, sim_ns 
 {
     const struct run_result *r = &record->result;
     return fault_does(r, fault, FAULT_ADJUSTS | FAULT_ERASES | FAULT_CHANGES_MEMBERS)
-           || sim_add(fault_end(r, fault), blame_timeout(record->scenario)) >= at;
+           || sim_add(fault_end(r, fault), time_scale_timeout(record->scenario)) >= at;
 }
 
 bool entry_was_over(const struct run_record *record, uint32_t entry, sim_ns at)

@@ -9,6 +9,7 @@
 #include "analysis/problems/sums.h"
 #include "analysis/record/labels.h"
 #include "analysis/record/origins.h"
+#include "analysis/record/time_scale.h"
 
 #define RANKED_OF_PROGRAM_MAX 6u /* each costs a run of real processes */
 /* Other seeds are tried only if the events suffice for a few of them. */
@@ -90,7 +91,7 @@ static struct sim_range influence_of(const struct run_record *record, uint32_t f
     const sim_ns end = (fault_kinds[f->kind]->effects & lasting) != 0
                            ? SIM_FOREVER
                            : fault_end(&record->result, fault);
-    return (struct sim_range){f->begin, sim_add(end, blame_reach(record->scenario))};
+    return (struct sim_range){f->begin, sim_add(end, time_scale_reach(record->scenario))};
 }
 
 sim_ns ranked_entry_overlap(const struct ranked_entry *entry, const struct run_record *record,

@@ -36,9 +36,10 @@ struct ranked_entry {
     uint32_t spec;        /* see fault_entry() */
     uint32_t first_fault; /* a row of the result; NO_FAULT if it has only harmless stalls */
     uint32_t fault_count; /* rows that had a target */
-    sim_ns exposure;   /* the downtime during these faults, and within blame_reach() after them */
-    bool is_remote;    /* there were outages, but none near its faults */
-    bool has_election; /* one began during these faults, or within blame_reach() after them */
+    sim_ns
+        exposure;   /* the downtime during these faults, and within time_scale_reach() after them */
+    bool is_remote; /* there were outages, but none near its faults */
+    bool has_election; /* one began during these faults, or within time_scale_reach() after them */
     struct cost saved; /* by the run without it; negative if that run is worse */
 };
 
@@ -145,7 +146,7 @@ const struct ranked_entry *ranking_cause(const struct ranking *ranking, enum mea
 /* Whether this row of the result, which can be NO_FAULT, belongs to the entry. */
 bool ranked_entry_has(const struct ranked_entry *entry, const struct run_record *record,
                       uint32_t fault);
-/* How much of this period lies during a fault of the entry, or within blame_reach() after one. */
+/* How much of this period lies during a fault of the entry, or within time_scale_reach() after one. */
 sim_ns ranked_entry_overlap(const struct ranked_entry *entry, const struct run_record *record,
                             struct sim_range period);
 

@@ -9,6 +9,7 @@
 #include "analysis/explain/election/chain.h"
 #include "analysis/problems/untested.h"
 #include "analysis/record/labels.h"
+#include "analysis/record/time_scale.h"
 #include "analysis/runner/scenario_text/model.h"
 #include "analysis/runner/summary/fault_words.h"
 #include "scenarios/language/text/wording.h"
@@ -145,9 +146,9 @@ static void put_remarks(const struct writer *t, const struct attribution *a)
         if (delay_of(t->record, e).time > delay.time)
             delay = delay_of(t->record, e);
     }
-    if (s->algorithm->patience != NULL && delay.time > blame_timeout(s))
+    if (s->algorithm->patience != NULL && delay.time > time_scale_timeout(s))
         fprintf(t->out, " With that latency, %s takes up to %s, but the timeout is at most %s.",
-                delay.of, phrase_time(delay.time).text, phrase_time(blame_timeout(s)).text);
+                delay.of, phrase_time(delay.time).text, phrase_time(time_scale_timeout(s)).text);
     if (a->are_apart)
         wording_put(t->out, &s->wording,
                     " They are far apart, so an earlier one may only have changed the leader or "
@@ -312,7 +313,7 @@ static void put_label(const struct writer *t, unsigned measures)
 static bool adds_downtime(const struct writer *t, const struct ranked_entry *e)
 {
     const int64_t saved = e->saved.of[MEASURE_DOWNTIME];
-    return saved > blame_timeout(t->record->scenario)
+    return saved > time_scale_timeout(t->record->scenario)
            || saved > t->ranking->whole.of[MEASURE_DOWNTIME] / 20;
 }
 

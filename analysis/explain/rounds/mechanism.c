@@ -6,6 +6,7 @@
 #include "analysis/explain/outage/explain.h"
 #include "analysis/problems/problems.h"
 #include "analysis/record/phrase_node.h"
+#include "analysis/record/time_scale.h"
 #include "scenarios/language/text/wording.h"
 #include "sim/cluster/needs.h"
 
@@ -144,7 +145,7 @@ static int by_count(const void *a, const void *b)
 static void find_stale(const struct run_record *record, struct mechanism *m)
 {
     const struct run_result *r = &record->result;
-    m->stale_time = sim_times(blame_timeout(record->scenario), STALE_TIMEOUTS);
+    m->stale_time = sim_times(time_scale_timeout(record->scenario), STALE_TIMEOUTS);
     for (uint32_t i = 0; i < r->outage_count; i++)
         if (r->outages[i].end - r->outages[i].begin > m->stale_time)
             m->stale_time = r->outages[i].end - r->outages[i].begin;

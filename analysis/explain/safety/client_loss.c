@@ -5,6 +5,7 @@
 #include "analysis/base/phrase.h"
 #include "analysis/explain/history/replay.h"
 #include "analysis/record/phrase_node.h"
+#include "analysis/record/time_scale.h"
 #include "analysis/runner/summary/own_words.h"
 
 #define SHOWN_MAX 7u    /* steps of each kind: faults, elections, and files */
@@ -187,7 +188,7 @@ static uint32_t next_suspect(const struct writer *t, uint32_t previous)
 static bool blame(struct writer *t, struct failure *failure)
 {
     struct counterfactuals x = {.record = t->record};
-    const sim_ns reach = blame_reach(t->record->scenario), first = t->first->acknowledged;
+    const sim_ns reach = time_scale_reach(t->record->scenario), first = t->first->acknowledged;
     const struct symptom symptom
         = {SYMPTOM_LOST_WRITES, first > reach ? first - reach : 0,
            sim_add(t->last->acknowledged, reach), t->record->result.client.ended_at, NULL};

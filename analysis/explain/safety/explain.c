@@ -10,6 +10,7 @@
 #include "analysis/explain/lock/words.h"
 #include "analysis/explain/safety/client_loss.h"
 #include "analysis/explain/safety/lost_writes.h"
+#include "analysis/record/time_scale.h"
 #include "analysis/record/work.h"
 #include "analysis/runner/summary/own_words.h"
 #include "analysis/runner/summary/trace_text.h"
@@ -47,7 +48,7 @@ static bool record_window(struct search *s, sim_ns from, sim_ns to)
 /* The same for a leader's step-down at this time, with the timers that led to it. */
 static bool record_step_down(struct search *s, sim_ns at)
 {
-    const sim_ns reach = blame_reach(s->record->scenario);
+    const sim_ns reach = time_scale_reach(s->record->scenario);
     return record_window(s, at > reach ? at - reach : 0, at);
 }
 
@@ -187,7 +188,7 @@ static bool concerns(const struct delivery_error *t, node_id node, sim_ns until)
 static bool add_missed_message(struct search *s, node_id old, node_id next, struct sim_range time,
                                uint32_t *fault)
 {
-    const sim_ns enough = sim_add(time.min, blame_reach(s->record->scenario));
+    const sim_ns enough = sim_add(time.min, time_scale_reach(s->record->scenario));
     const sim_ns to = time.max < enough ? time.max : enough;
     if (!record_window(s, time.min, sim_add(to, 10 * SECOND)))
         return false;
@@ -417,7 +418,7 @@ static bool add_lost_writes(struct search *s, const struct write_loss_row *row)
         return false;
     step(s, row->at, row->leader, "The log of the leader {node} lacked acknowledged writes.");
     /* Without a fault, the same failover can come a little earlier or later. */
-    const sim_ns reach = blame_reach(s->record->scenario);
+    const sim_ns reach = time_scale_reach(s->record->scenario);
     const struct symptom symptom = {SYMPTOM_LOST_WRITES, row->at > reach ? row->at - reach : 0,
                                     sim_add(row->at, reach), row->at, NULL};
     return add_faults(s, symptom, traced);

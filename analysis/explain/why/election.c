@@ -9,6 +9,7 @@
 #include "analysis/explain/outage/obstacles.h"
 #include "analysis/explain/outage/refusals.h"
 #include "analysis/record/origins.h"
+#include "analysis/record/time_scale.h"
 
 /* A preferred member may take over soon after the start. The faults matter more. */
 static bool is_early_takeover(const struct run_result *result, uint32_t index)
@@ -128,7 +129,7 @@ static bool find_blockage(const struct run_record *record, struct why_election *
         return true;
     const sim_ns begin = outage_begin(&record->result, row->vacant),
                  middle = begin + (end - begin) / 2;
-    if (end - begin <= blame_timeout(record->scenario))
+    if (end - begin <= time_scale_timeout(record->scenario))
         return true;
     if (!quorum_loss_find(record, middle, &found->quorum, failure))
         return false;

@@ -9,6 +9,7 @@
 #include "analysis/explain/outage/explain.h"
 #include "analysis/explain/outage/others.h"
 #include "analysis/explain/why/print.h"
+#include "analysis/record/time_scale.h"
 #include "scenarios/language/text/wording.h"
 
 #define LISTED_MAX 40u
@@ -151,7 +152,7 @@ static bool has_later_election(const struct run_record *record)
 static sim_ns usual_length(const struct run_record *record, const struct outage *o)
 {
     const bool is_stall = o->kind == OUTAGE_OF_WRITES && outage_behind_writes(record, o) == 0;
-    return is_stall ? blame_timeout(record->scenario) : blame_reach(record->scenario);
+    return is_stall ? time_scale_timeout(record->scenario) : time_scale_reach(record->scenario);
 }
 
 static bool is_near(const struct run_record *record, const struct outage *o,

@@ -1,0 +1,15 @@
+/* Who led a finished run at a given time. */
+#ifndef CONCLAVE_RECORD_LEADERSHIPS_H
+#define CONCLAVE_RECORD_LEADERSHIPS_H
+
+#include "sim/result.h"
+
+/* How many leaderships began before this time. They come first. */
+uint32_t leaderships_begun(const struct run_result *result, sim_ns at);
+/* The newest leader just before this time, as the selector `leader` has it; or NODE_NONE. */
+node_id leader_before(const struct run_result *result, sim_ns at);
+/* The node that won last before this time, even if it no longer leads; or NODE_NONE. Its lease or
+ * lock is the one that others wait for. */
+node_id holder_before(const struct run_result *result, sim_ns at);
+
+#endif
