@@ -7,7 +7,7 @@
  *         … table.verdict, table.choice, table.findings …        // print.h, json.h
  *     table_close(&table);
  *
- * Columns measure (columns.h), rows.h lists the rows, and only rule.h compares them. */
+ * Columns measure (columns.h), candidates.h lists the rows, and only rule.h compares them. */
 #ifndef CONCLAVE_ADVISER_TABLE_H
 #define CONCLAVE_ADVISER_TABLE_H
 

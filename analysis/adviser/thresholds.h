@@ -20,7 +20,7 @@
 
 /* ---- What is a problem ----------------------------------------------------------------------- */
 
-/* Only differences by this factor matter: much slower, much less, far below the range. */
+/* Only differences by this factor matter: much slower, or much less. */
 #define MUCH 3.0
 
 /* What happens in at most this share of the runs is noise, unless it concerns safety or a goal. */
@@ -56,12 +56,5 @@
 
 /* The advice names a rise of the downtime or the leader changes by this factor as a cost. */
 #define COST_FACTOR 1.1
-
-/* On slow links, the sensible range reaches up to this many mean round trips. */
-#define ROUND_TRIPS_MAX 10
-
-/* The sensible range as multiples of the default, if no vendor's values are known. */
-#define RANGE_LOW_FACTOR 0.5
-#define RANGE_HIGH_FACTOR 7.0
 
 #endif

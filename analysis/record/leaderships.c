@@ -26,3 +26,14 @@ node_id holder_before(const struct run_result *result, sim_ns at)
     const uint32_t count = leaderships_begun(result, at);
     return count == 0 ? NODE_NONE : result->leaderships[count - 1].node;
 }
+
+const struct leadership_row *leadership_before(const struct run_result *result,
+                                               const struct election_row *row)
+{
+    for (uint32_t i = leaderships_begun(result, row->started); i-- > 0;) {
+        const struct leadership_row *l = &result->leaderships[i];
+        if (l->node == row->previous_leader)
+            return l;
+    }
+    return NULL;
+}

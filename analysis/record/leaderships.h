@@ -12,4 +12,8 @@ node_id leader_before(const struct run_result *result, sim_ns at);
  * lock is the one that others wait for. */
 node_id holder_before(const struct run_result *result, sim_ns at);
 
+/* The leadership of the election's previous leader, or NULL. */
+const struct leadership_row *leadership_before(const struct run_result *result,
+                                               const struct election_row *row);
+
 #endif

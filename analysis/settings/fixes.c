@@ -7,9 +7,7 @@
 #include "algorithms/lock/lock.h"
 #include "algorithms/shared/facts.h"
 #include "algorithms/techniques.h"
-#include "analysis/adviser/testbed/cases.h"
 #include "analysis/base/builder.h"
-#include "analysis/explain/lock/words.h"
 #include "analysis/record/phrase_node.h"
 #include "analysis/settings/layouts.h"
 #include "scenarios/language/read/catalog.h"
@@ -574,4 +572,10 @@ struct remedy remedy_for(const struct remedy *remedy, const struct scenario *can
     r.recipe = RECIPE_ENTRY;
     r.entry = remedy->entry;
     return r;
+}
+
+bool lock_tokens_restart(const struct scenario *s)
+{
+    const struct lock_config *config = s->config;
+    return s->algorithm == &lock_algorithm && config->stored_as == STORED_AS_VOLATILE_KEY;
 }

@@ -117,4 +117,7 @@ const char *yaml_text_or(const struct yaml *map, const char *key, const char *ot
 /* Whether 0 makes the algorithm derive this option from its timeout; see RECIPE_AUTOMATIC. */
 bool option_can_be_automatic(const struct algorithm *algorithm, const char *name);
 
+/* Whether a restart of the store resets the fencing tokens. Fencing is then no fix. */
+bool lock_tokens_restart(const struct scenario *s);
+
 #endif

@@ -245,3 +245,14 @@ void layouts_list(struct remedies *list, const struct scenario *scenario)
         (void) remedies_add(list, &r);
     }
 }
+
+bool node_is_arbiter(const struct scenario *s, node_id id)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < s->algorithm->option_count; i++) {
+        const struct field *option = &s->algorithm->options[i];
+        if (option->type == FIELD_COUNT && strcmp(option->name, "arbiters") == 0)
+            memcpy(&count, (const char *) s->config + option->offset, sizeof count);
+    }
+    return id < s->nodes && s->nodes - id <= count;
+}

@@ -16,4 +16,7 @@ void layouts_move_to_third_site(const struct scenario *scenario, struct arena *a
 void layouts_grow(const struct scenario *scenario, uint32_t members, struct arena *arena,
                   struct remedy *remedy);
 
+/* An arbiter votes, but has no data, and never leads. */
+bool node_is_arbiter(const struct scenario *s, node_id id);
+
 #endif

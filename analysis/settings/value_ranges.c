@@ -6,11 +6,20 @@
 
 #include "algorithms/lock/lock.h"
 #include "algorithms/shared/facts.h"
-#include "analysis/adviser/thresholds.h"
 #include "analysis/base/builder.h"
 #include "analysis/statistics/estimate.h"
 #include "scenarios/language/systems/translation.h"
 #include "sim/assert.h"
+
+/* On slow links, the sensible range reaches up to this many mean round trips. */
+#define ROUND_TRIPS_MAX 10
+
+/* The sensible range as multiples of the default, if no vendor's values are known. */
+#define RANGE_LOW_FACTOR 0.5
+#define RANGE_HIGH_FACTOR 7.0
+
+/* A timeout is absurd if it is below the sensible range by this factor. */
+#define FAR_BELOW_FACTOR 3.0
 
 /* Times a power of ten, these are the values that people write. */
 static const double round_values[] = {1, 1.5, 2, 3, 4, 5, 6, 7, 8};
@@ -218,7 +227,7 @@ double ladders_timeout(const struct ladders *l, const struct scenario *s)
 bool ladders_is_absurd(const struct ladders *l, double timeout)
 {
     sim_assert(l->count > 0);
-    return timeout < l->all[0].low / MUCH || timeout > l->all[0].high;
+    return timeout < l->all[0].low / FAR_BELOW_FACTOR || timeout > l->all[0].high;
 }
 
 bool ladders_have_absurd(const struct ladders *l, const struct scenario *s)

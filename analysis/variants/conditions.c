@@ -3,7 +3,6 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/compare/winner/judgement.h"
 #include "scenarios/language/language.h"
 #include "scenarios/language/text/yaml.h"
 
@@ -200,6 +199,6 @@ struct condition_effect condition_effect_of(const struct contender *all, size_t 
     }
     const struct figure mild = figure_of(&all[e.mildest], prefers),
                         harsh = figure_of(&all[e.harshest], prefers);
-    e.clear = change_of(&harsh, &mild, prefers ? 0 : JUDGEMENT_TIE, z).ruling == RULING_FAIL;
+    e.clear = change_of(&harsh, &mild, prefers ? 0 : EVIDENCE_TIE, z).ruling == RULING_FAIL;
     return e;
 }

@@ -387,16 +387,6 @@ bool contenders_differ_in_duration(const struct contenders *c)
     return false;
 }
 
-struct judgement_request contenders_request(const struct contenders *c,
-                                            const struct contender *some, size_t count)
-{
-    return (struct judgement_request){.contenders = some,
-                                      .count = count,
-                                      .z = c->z,
-                                      .prefers = c->preferred != NULL,
-                                      .has_own_price = c->has_own_price};
-}
-
 void contenders_free(struct contenders *c)
 {
     table_free(&c->preferred_table);

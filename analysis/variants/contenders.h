@@ -2,7 +2,6 @@
 #ifndef CONCLAVE_VARIANTS_CONTENDERS_H
 #define CONCLAVE_VARIANTS_CONTENDERS_H
 
-#include "analysis/compare/winner/judgement.h"
 #include "analysis/variants/evidence.h"
 #include "analysis/variants/fairness.h"
 #include "analysis/variants/study.h"
@@ -55,10 +54,6 @@ void contenders_free(struct contenders *contenders);
 
 /* Whether the runs of two groups differ in their length by more than a tie. */
 bool contenders_differ_in_duration(const struct contenders *contenders);
-
-/* The request to judge `count` of these contenders. */
-struct judgement_request contenders_request(const struct contenders *contenders,
-                                            const struct contender *some, size_t count);
 
 /* Whether each run of the group must meet an expectation with this text. */
 bool contenders_is_binding(const struct contenders *contenders, uint32_t group,

@@ -352,3 +352,8 @@ size_t contender_runs_with(const struct contender *c, enum score score)
         count += c->runs[i].of[score] > 0;
     return count;
 }
+
+bool is_noticeably_less(double a, double b)
+{
+    return a < (1 - EVIDENCE_TIE) * b;
+}

@@ -163,4 +163,8 @@ double contender_lost_time(const struct contender *c);
 /* The number of runs in which the score is above 0. */
 size_t contender_runs_with(const struct contender *c, enum score score);
 
+#define EVIDENCE_TIE 0.10 /* figures that differ by a smaller share are equally good */
+/* Whether the figure `a` is less than `b` by more than a tie. */
+bool is_noticeably_less(double a, double b);
+
 #endif

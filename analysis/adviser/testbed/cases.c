@@ -4,6 +4,7 @@
 
 #include "analysis/record/phrase_node.h"
 #include "analysis/runner/assumptions.h"
+#include "analysis/settings/layouts.h"
 #include "scenarios/language/systems/translation.h"
 #include "scenarios/language/text/units.h"
 #include "scenarios/language/text/yaml.h"
@@ -32,17 +33,6 @@ static bool names(const struct selector *selector, node_id id)
         if (selector->items[i].kind == SELECTOR_NODE && selector->items[i].index == id)
             return true;
     return false;
-}
-
-bool node_is_arbiter(const struct scenario *s, node_id id)
-{
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < s->algorithm->option_count; i++) {
-        const struct field *option = &s->algorithm->options[i];
-        if (option->type == FIELD_COUNT && strcmp(option->name, "arbiters") == 0)
-            memcpy(&count, (const char *) s->config + option->offset, sizeof count);
-    }
-    return id < s->nodes && s->nodes - id <= count;
 }
 
 bool nodes_are_alike(const struct scenario *s, node_id a, node_id b)

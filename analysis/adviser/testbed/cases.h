@@ -60,8 +60,6 @@ struct failure_case {
     struct target first, second; /* `second` only if the kind has words between two targets */
 };
 
-/* An arbiter votes, but has no data, and never leads. */
-bool node_is_arbiter(const struct scenario *s, node_id id);
 /* Whether the scenario gives two nodes the same role, settings, region and links. */
 bool nodes_are_alike(const struct scenario *s, node_id a, node_id b);
 /* Whether the two cases must have the same outcome. `leaders[i]` says whether member i can lead.

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/adviser/testbed/cache.h"
+#include "analysis/settings/layouts.h"
 #include "scenarios/language/text/units.h"
 
 #define SETUP_SEEDS 6u

@@ -7,7 +7,6 @@
 #include "analysis/base/builder.h"
 #include "analysis/base/memory.h"
 #include "analysis/settings/fixes.h"
-#include "analysis/variants/evidence.h"
 #include "scenarios/language/language.h"
 #include "scenarios/language/text/units.h"
 #include "sim/cluster/times.h"

@@ -80,7 +80,11 @@ static const char *find_obstacle(const struct run_groups *groups, const struct c
 
 static void judge_all(const struct contenders *c, struct judgement *judgement)
 {
-    const struct judgement_request request = contenders_request(c, c->all, c->count);
+    const struct judgement_request request = {.contenders = c->all,
+                                              .count = c->count,
+                                              .z = c->z,
+                                              .prefers = c->preferred != NULL,
+                                              .has_own_price = c->has_own_price};
     judge(&request, judgement);
 }
 
@@ -100,7 +104,7 @@ static bool wins_by_missing(const struct contenders *c, const struct judgement *
         return false;
     const double own = contender_mean(&c->all[j->best], SCORE_MISSED_ENTRY);
     for (size_t i = 0; i < c->count; i++)
-        if (own > contender_mean(&c->all[i], SCORE_MISSED_ENTRY) + JUDGEMENT_TIE)
+        if (own > contender_mean(&c->all[i], SCORE_MISSED_ENTRY) + EVIDENCE_TIE)
             return true;
     return false;
 }

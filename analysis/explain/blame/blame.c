@@ -5,6 +5,7 @@
 
 #include "analysis/base/phrase.h"
 #include "analysis/explain/election/chain.h"
+#include "analysis/explain/election/explain.h"
 #include "analysis/problems/problems.h"
 #include "analysis/record/observed.h"
 #include "analysis/record/time_scale.h"
@@ -277,6 +278,17 @@ struct blame blame_election(struct counterfactuals *x, const struct election_row
         *cause = ROOT_FAULT;
     *fault = b.fault;
     return b;
+}
+
+bool explain_and_test(const struct run_record *record, const struct election_row *row,
+                      struct history *h, struct explanation *e, struct blame *blame,
+                      struct failure *failure)
+{
+    struct counterfactuals x = {.record = record};
+    if (!explain_again(record, row, h, e, failure))
+        return false;
+    *blame = blame_election(&x, row, &e->cause, &e->fault);
+    return counterfactuals_close(&x, failure);
 }
 
 /* Whether the blamed fault meets the same leadership at the same time in the other run. */

@@ -55,6 +55,10 @@ bool blame_confirms(struct counterfactuals *x, struct symptom symptom, uint32_t 
 /* As blame_find(), for an election. Corrects *cause and *fault. */
 struct blame blame_election(struct counterfactuals *x, const struct election_row *row,
                             enum root_cause *cause, uint32_t *fault);
+/* As explain_again(), but counterfactual runs test the cause, and correct it in *e. */
+bool explain_and_test(const struct run_record *record, const struct election_row *row,
+                      struct history *h, struct explanation *e, struct blame *blame,
+                      struct failure *failure);
 /* Looks for a second fault without which at least a third of an outage disappears. Random timeouts
  * alone make outages differ, so that part must also exceed half a timeout, or a whole one if the
  * fault had ended before. It needs no minimum if the outage ends when the fault ends. */

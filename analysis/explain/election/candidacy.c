@@ -1,6 +1,7 @@
 #include "analysis/explain/election/candidacy.h"
 
 #include "algorithms/shared/waits.h"
+#include "analysis/record/leaderships.h"
 #include "analysis/runner/summary/own_words.h"
 
 #define STEPS_MAX 100000u /* a longer chain of causes comes from endless failed rounds */

@@ -118,10 +118,6 @@ enum root_cause cause_of_fault(const struct run_result *result, uint32_t fault);
 /* The same for a fault that has isolated the leader, perhaps by loss or delay. */
 enum root_cause cause_of_isolation(const struct run_result *result, uint32_t fault);
 
-/* The leadership of the election's previous leader, or NULL. */
-const struct leadership_row *leadership_before(const struct run_result *result,
-                                               const struct election_row *row);
-
 /* How many elections belong to the start. They come first. */
 uint32_t elections_of_start(const struct run_result *result);
 

@@ -31,17 +31,6 @@ sim_ns election_horizon(const struct run_result *result, const struct election_r
     return horizon < last ? horizon : last;
 }
 
-const struct leadership_row *leadership_before(const struct run_result *result,
-                                               const struct election_row *row)
-{
-    for (uint32_t i = leaderships_begun(result, row->started); i-- > 0;) {
-        const struct leadership_row *l = &result->leaderships[i];
-        if (l->node == row->previous_leader)
-            return l;
-    }
-    return NULL;
-}
-
 const struct member_row *removal_of(const struct run_result *result, node_id node, sim_ns at)
 {
     for (uint32_t i = result->member_event_count; i-- > 0;) {

@@ -1,6 +1,7 @@
 #include "analysis/explain/election/explain.h"
 
 #include "analysis/explain/history/replay.h"
+#include "analysis/record/leaderships.h"
 
 /* An election can fail round after round for hours. Of the time after its horizon, the causal chain
  * shows only the winning votes and the old leader's step-down. */
@@ -45,15 +46,4 @@ bool explain_again(const struct run_record *record, const struct election_row *r
         if (!e->incomplete || h->from == 0 || h->too_many)
             return true;
     }
-}
-
-bool explain_and_test(const struct run_record *record, const struct election_row *row,
-                      struct history *h, struct explanation *e, struct blame *blame,
-                      struct failure *failure)
-{
-    struct counterfactuals x = {.record = record};
-    if (!explain_again(record, row, h, e, failure))
-        return false;
-    *blame = blame_election(&x, row, &e->cause, &e->fault);
-    return counterfactuals_close(&x, failure);
 }

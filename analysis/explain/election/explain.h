@@ -5,17 +5,12 @@
 #define CONCLAVE_EXPLAIN_ELECTION_EXPLAIN_H
 
 #include "analysis/base/failure.h"
-#include "analysis/explain/blame/blame.h"
+#include "analysis/explain/election/cause.h"
 #include "analysis/runner/run_one.h"
 
 /* Fills *h and *e. *e points into *h, so call history_clear(h) last; call it after a failure, too.
  * False: *failure says why. */
 bool explain_again(const struct run_record *record, const struct election_row *row,
                    struct history *h, struct explanation *e, struct failure *failure);
-
-/* The same, but counterfactual runs test the cause, and correct it in *e. */
-bool explain_and_test(const struct run_record *record, const struct election_row *row,
-                      struct history *h, struct explanation *e, struct blame *blame,
-                      struct failure *failure);
 
 #endif

@@ -1,6 +1,7 @@
 #include "analysis/explain/lock/words.h"
 
 #include "algorithms/lock/lock.h"
+#include "analysis/record/leaderships.h"
 #include "analysis/record/phrase_node.h"
 #include "analysis/runner/summary/own_words.h"
 
@@ -112,27 +113,4 @@ void lock_end_print(FILE *out, const char *before, const struct history *h,
         fprintf(out, " The store then granted a request that %s abandoned. That lock ended %s %s.",
                 phrase_node(s, unused->what.holder).text, unused->is_overdue ? "before" : "at",
                 phrase_instant(unused->at).text);
-}
-
-void lock_add_stale_holder(struct chain *chain, const struct history *h, const struct scenario *s,
-                           node_id old, struct sim_range time)
-{
-    for (size_t i = 0; i < h->locks.count && h->locks.rows[i].at <= time.max; i++) {
-        const struct timed_incident *row = &h->locks.rows[i];
-        const bool renews = row->what.kind == LOCK_RENEWED_BY_OTHER && row->what.by == old;
-        const bool ignores = row->what.kind == LOCK_LOSS_IGNORED && row->what.holder == old;
-        if (row->at >= time.min && (renews || ignores)) {
-            FILE *out = chain_begin_step(chain);
-            lock_incident_print(out, s, &row->what);
-            fputc('.', out);
-            chain_insert(chain, row->at, false);
-            return;
-        }
-    }
-}
-
-bool lock_tokens_restart(const struct scenario *s)
-{
-    const struct lock_config *config = s->config;
-    return s->algorithm == &lock_algorithm && config->stored_as == STORED_AS_VOLATILE_KEY;
 }

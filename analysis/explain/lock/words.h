@@ -3,7 +3,9 @@
 #ifndef CONCLAVE_EXPLAIN_LOCK_WORDS_H
 #define CONCLAVE_EXPLAIN_LOCK_WORDS_H
 
-#include "analysis/explain/election/chain.h"
+#include <stdio.h>
+
+#include "analysis/explain/history/history.h"
 
 /* Writes a sentence without its full stop. */
 void lock_incident_print(FILE *out, const struct scenario *s, const struct lock_incident *what);
@@ -18,12 +20,5 @@ const struct timed_incident *lock_end_before(const struct history *h,
 /* Writes `before`, and that as a sentence. Adds a lock that nobody used, if one followed. */
 void lock_end_print(FILE *out, const char *before, const struct history *h,
                     const struct scenario *s, const struct timed_incident *end);
-
-/* Adds the first incident in this period by which the stale holder `old` kept its role. */
-void lock_add_stale_holder(struct chain *chain, const struct history *h, const struct scenario *s,
-                           node_id old, struct sim_range time);
-
-/* Whether a restart of the store resets the fencing tokens. Fencing is then no fix. */
-bool lock_tokens_restart(const struct scenario *s);
 
 #endif

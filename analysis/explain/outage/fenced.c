@@ -3,8 +3,8 @@
 #include <inttypes.h>
 
 #include "analysis/explain/history/replay.h"
-#include "analysis/explain/lock/words.h"
 #include "analysis/record/phrase_node.h"
+#include "analysis/settings/fixes.h"
 
 struct search {
     struct sim_range outage;

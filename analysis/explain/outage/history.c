@@ -4,6 +4,7 @@
 
 #include "algorithms/shared/waits.h"
 #include "analysis/base/array.h"
+#include "analysis/explain/history/delivery.h"
 #include "analysis/explain/history/replay.h"
 #include "analysis/record/time_scale.h"
 #include "sim/engine/inspect.h"

@@ -1,6 +1,7 @@
 /* Lists the periods without a usable leader and without writes. */
 
 #include "analysis/explain/outage/explain.h"
+#include "analysis/record/leaderships.h"
 #include "analysis/record/time_scale.h"
 #include "analysis/record/work.h"
 #include "analysis/runner/summary/own_words.h"

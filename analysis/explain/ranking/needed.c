@@ -1,5 +1,6 @@
 #include "analysis/explain/ranking/needed.h"
 
+#include "analysis/explain/history/faults.h"
 #include "analysis/record/time_scale.h"
 
 uint32_t needed_faults(const struct removal *removals, uint32_t count)

@@ -1,5 +1,5 @@
 /* Ranks the entries of a scenario's faults by their cost in one run, with a counterfactual run for
- * each. `why` and `shrink` name causes from this; ranking_text.h has the output. */
+ * each. `why` and `shrink` name causes from this; text.h has the output. */
 #ifndef CONCLAVE_EXPLAIN_RANKING_RANKING_H
 #define CONCLAVE_EXPLAIN_RANKING_RANKING_H
 
@@ -146,7 +146,8 @@ const struct ranked_entry *ranking_cause(const struct ranking *ranking, enum mea
 /* Whether this row of the result, which can be NO_FAULT, belongs to the entry. */
 bool ranked_entry_has(const struct ranked_entry *entry, const struct run_record *record,
                       uint32_t fault);
-/* How much of this period lies during a fault of the entry, or within time_scale_reach() after one. */
+/* How much of this period lies during a fault of the entry, or within
+ * time_scale_reach() after one. */
 sim_ns ranked_entry_overlap(const struct ranked_entry *entry, const struct run_record *record,
                             struct sim_range period);
 

@@ -14,6 +14,7 @@
 #include "analysis/record/work.h"
 #include "analysis/runner/summary/own_words.h"
 #include "analysis/runner/summary/trace_text.h"
+#include "analysis/settings/fixes.h"
 
 struct search {
     const struct run_record *record;
@@ -293,6 +294,24 @@ static const struct work_row *wind_down_until(const struct run_result *r, sim_ns
     return NULL;
 }
 
+/* Adds the first incident in this period by which the stale holder `old` kept its role. */
+static void add_stale_holder(struct chain *chain, const struct history *h, const struct scenario *s,
+                             node_id old, struct sim_range time)
+{
+    for (size_t i = 0; i < h->locks.count && h->locks.rows[i].at <= time.max; i++) {
+        const struct timed_incident *row = &h->locks.rows[i];
+        const bool renews = row->what.kind == LOCK_RENEWED_BY_OTHER && row->what.by == old;
+        const bool ignores = row->what.kind == LOCK_LOSS_IGNORED && row->what.holder == old;
+        if (row->at >= time.min && (renews || ignores)) {
+            FILE *out = chain_begin_step(chain);
+            lock_incident_print(out, s, &row->what);
+            fputc('.', out);
+            chain_insert(chain, row->at, false);
+            return;
+        }
+    }
+}
+
 static bool add_overlap_times(struct search *s, const struct overlap_row *row, node_id old,
                               node_id next)
 {
@@ -318,7 +337,7 @@ static bool add_overlap_times(struct search *s, const struct overlap_row *row, n
                       : "{node} still acted as leader. The split brain began: both could commit.");
     const struct sim_range led
         = {leadership_of(&s->record->result, old, row->begin)->begin, row->end};
-    lock_add_stale_holder(&s->explained->chain, &s->history, s->record->scenario, old, led);
+    add_stale_holder(&s->explained->chain, &s->history, s->record->scenario, old, led);
     if (row->open) {
         step(s, row->end, old, "The run ended during the split brain.");
         return true;

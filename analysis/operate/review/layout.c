@@ -4,6 +4,7 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/operate/review/page.h"
+#include "analysis/settings/layouts.h"
 #include "scenarios/language/read/reader.h"
 
 #define ARCS_MAX 4u      /* more regions get no lines between them */

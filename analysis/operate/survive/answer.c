@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/base/palette.h"
+#include "analysis/settings/layouts.h"
 #include "scenarios/language/systems/translation.h"
 #include "scenarios/language/text/wording.h"
 
