@@ -44,7 +44,18 @@ layers=(
     'patterns'
     'operate program'
 )
-# The same for the folders of analysis/operate.
+# The same for the folders of analysis/compare, analysis/explain and analysis/operate.
+compare_layers=('winner' 'answer regression' 'layout')
+explain_layers=(
+    'history'
+    'lock'
+    'election'
+    'blame'
+    'contributors safety violation'
+    'outage'
+    'cause_counts ranking rounds'
+    'why'
+)
 operate_layers=('import probe' 'advice' 'survive tune' 'review' 'logs' 'cli')
 
 # tests/released holds sources of earlier releases, which never change.
@@ -105,6 +116,8 @@ upward_includes() {
 }
 report "includes a folder that is not above its own in the layers of analysis" < <(
     upward_includes analysis "${layers[@]}"
+    upward_includes analysis/compare "${compare_layers[@]}"
+    upward_includes analysis/explain "${explain_layers[@]}"
     upward_includes analysis/operate "${operate_layers[@]}")
 mapfile -t core < <(printf '%s\n' "${files[@]}" | grep -vE '^(tests|analysis/(operate|patterns|program))/')
 report "the core needs neither PCRE2 nor zlib" < <(includes '(pcre2|zlib)\.h' "${core[@]}")
@@ -216,9 +229,17 @@ report "neither registered as an algorithm nor in algorithms/shared" < <(
         case $name in README | registry | techniques | shared | textbook) continue ;; esac
         grep -qE "X\($name\)" algorithms/registry.c || printf '%s\n' "$path"
     done)
+# unlisted_folders PARENT LAYER…: prints the folders of PARENT that are in no layer, and so unchecked.
+unlisted_folders() {
+    find "$1" -mindepth 1 -maxdepth 1 -type d -printf '%f\n' | grep -vxFf <(tr ' ' '\n' <<<"${*:2}") \
+        | sed "s|^|$1/|" || true
+}
 report "no folder of the layout" < <(
-    find analysis -mindepth 1 -maxdepth 1 -type d -printf '%f\n' | grep -vxFf <(tr ' ' '\n' <<<"jobs manual ${layers[*]}") \
-        | sed 's|^|analysis/|' || true)
+    unlisted_folders analysis jobs manual "${layers[@]}"
+    unlisted_folders analysis/adviser testbed
+    unlisted_folders analysis/compare "${compare_layers[@]}"
+    unlisted_folders analysis/explain "${explain_layers[@]}"
+    unlisted_folders analysis/operate "${operate_layers[@]}")
 # A second judge of changes would soon disagree with the first.
 report "all advice comes from the table and the rule of analysis/adviser" < <(
     for folder in analysis/explain/changes analysis/operate/advice/{fix,findings}; do
