@@ -28,7 +28,7 @@ await page.locator(".causes").waitFor();
 await page.locator(".server.believer").waitFor();
 await page.screenshot({ path: "results/playground.png" });
 
-execFileSync("build/conclave", ["review", "tests/transcripts/scenarios/patroni-witness.yaml", "-o", file]);
+execFileSync("build/conclave", ["review", "tests/data/transcripts/scenarios/patroni-witness.yaml", "-o", file]);
 await page.setViewportSize({ width: 1000, height: 800 });
 await page.goto(pathToFileURL(file).href);
 const layout = await page.locator("figure").first().boundingBox();

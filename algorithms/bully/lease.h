@@ -5,7 +5,7 @@
  * A node leads only while it holds the grants of a majority.
  *
  * Proof of `one_leader`, for any delays. It assumes durable storage, and that no clock runs faster
- * than another by more than BULLY_DRIFT. tests/mutants/list breaks each step.
+ * than another by more than BULLY_DRIFT. tests/properties/mutants/list breaks each step.
  *
  *  1. A node votes once in a term, so each term has at most one winner. Let A win some term, and
  *     let B be the first to win a later one.

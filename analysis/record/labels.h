@@ -1,5 +1,6 @@
 /* The headline metrics and their words. Text, plots and pages print one of these words only with
- * the value of its metric; any other value gets another word. tests/agreement checks that. */
+ * the value of its metric; any other value gets another word. tests/properties/agreement checks
+ * that. */
 #ifndef CONCLAVE_RECORD_LABELS_H
 #define CONCLAVE_RECORD_LABELS_H
 

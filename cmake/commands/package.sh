@@ -105,5 +105,5 @@ if is_asked aarch64; then
     build_for_arm
     pack $work/aarch64 TGZ
 fi
-python3 -B tests/package/licences.py $out/* >&2 || { rm -rf $out && die "these packages must not be passed on"; }
+python3 -B tests/compatibility/package/licences.py $out/* >&2 || { rm -rf $out && die "these packages must not be passed on"; }
 say "packages: $(echo $out/*)"

@@ -1,4 +1,4 @@
-# What every page uses; read by make and by tests/core/papers.sh, which set:
+# What every page uses; read by make and by tests/cli/models/papers.sh, which set:
 #   conclave   the program          work   a folder for what is thrown away
 #   out        where pages and pictures go
 #   page       its name             checks   the file of its rows

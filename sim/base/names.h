@@ -1,4 +1,4 @@
-/* Compares names without strcmp(), which the engine may not call; see tests/tidy/objects.sh. */
+/* Compares names without strcmp(), which the engine may not call; see the test `pure_line`. */
 #ifndef CONCLAVE_SIM_BASE_NAMES_H
 #define CONCLAVE_SIM_BASE_NAMES_H
 

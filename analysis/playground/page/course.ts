@@ -1,5 +1,5 @@
 // Ten short lessons. Each step asks a question, offers answers, plays a part of a run, and then explains it.
-// tests/playground/lessons.test.mjs checks every explanation against the picture.
+// tests/cli/playground/lessons.test.mjs checks every explanation against the picture.
 import type { Scene } from "./scene";
 import { span } from "./sentences";
 

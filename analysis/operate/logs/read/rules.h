@@ -1,5 +1,5 @@
 /* The rules of all steps, as X(name, sentence). `conclave describe log_rules` lists them. Each one
- * has a small log in tests/logs/rules, whose timeline changes without it. */
+ * has a small log in tests/data/logs/rules, whose timeline changes without it. */
 #ifndef CONCLAVE_LOGS_RULES_H
 #define CONCLAVE_LOGS_RULES_H
 

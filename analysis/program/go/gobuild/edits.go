@@ -2,7 +2,7 @@ package main
 
 import "strings"
 
-// releases lists the releases of Go whose runtime the edits are tested with. tests/go/library
+// releases lists the releases of Go whose runtime the edits are tested with. tests/compatibility/go/library
 // reads this line.
 var releases = []string{"go1.26", "go1.27"}
 

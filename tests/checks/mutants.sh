@@ -1,7 +1,0 @@
-#!/usr/bin/env bash
-# mutants [NAME…]: inject bugs one at a time, and check that random faults find them
-# The bugs and their names are in tests/mutants/list. Without a name, it injects all of them.
-source tests/checks/library
-
-need "${test_packages[@]}"
-bash tests/mutants/run build-mutants "$@"

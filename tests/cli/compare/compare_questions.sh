@@ -1,0 +1,57 @@
+#!/usr/bin/env bash
+# compare_questions.sh CONCLAVE: `compare` answers the question that was asked, and says what it cannot tell.
+source "$(dirname "$0")/../../library"
+cd "$work"
+sweep() { ends_with 0 sweep crash.yaml --db "$1.db" --jobs 1 --seeds "${@:2}"; } # NAME SEEDS ARGUMENT…
+begins() { [[ $(tr '\n' ' ' <out) == "$1"* ]] || fail "the answer does not begin with: $1"; }
+
+cat >crash.yaml <<'YAML'
+duration: 4s
+cluster: {nodes: 5}
+algorithm: raft
+faults: [{at: 2s..2.5s, crash: leader}]
+YAML
+
+# The price of the leader change does not hide that one outage is twice as long.
+sweep two 1..20 --vary algorithm=raft,bully
+begins 'The variants cannot be ranked, because the timeouts differ'
+ends_with 0 compare two.db --metric messages_per_election
+begins 'messages_per_election is lowest with raft ('; omits 'Choose|lost.time'
+ends_with 0 compare two.db --metric recovery_time; begins 'recovery_time has no value in any run ('
+
+# The usual tables leave the start out, and tell leader changes from elections.
+ends_with 0 compare two.db --all; matches '^reelection_time.mean' '^messages_per_reelection' '^leader_changes'; omits '^election_time'
+sweep same 1..2 --set cluster.nodes=3 --set raft.election_timeout=2s..3s --set 'cluster.overrides={n1: {raft.election_timeout: 200ms}}' --set faults.0.for=100ms
+matches '^  leader_changes +0 +0$'
+ends_with 0 report same.db -o - && says 'none; re-elections of the same leader: 1 per run'
+cp "$root/tests/released/0.5.0/sweep.db" old.db
+ends_with 0 compare old.db --all; matches '^election_time.mean' '^elections_per_hour'
+ends_with 0 compare old.db --metric leader_moves; begins 'The version that made these runs did not measure leader_changes ('
+
+# Two writers follow at once, and writes that nobody counted are not 0.
+sweep cut 1..10 --vary algorithm=raft,bully --set 'workload={interval: 50ms, guard: none}' --set 'faults=[{at: 1s, for: 2s, isolate: leader}]'
+matches '^  bully .* n/a$'; says 'lost writes need a replicated log'
+ends_with 0 compare cut.db --metric availability
+begins 'availability is highest with bully'; matches '^  bully .* 10/10 '; says 'it had split brain, which hides outages'
+ends_with 0 compare cut.db --prefer lost_writes; says 'bully has no value for lost_writes'
+
+# Total loss and a huge delay are partitions, too. If all variants are down, the first sentence names more than one.
+for fault in 'loss: 100%' 'latency: 40s' 'slow: all, by: 1000x'; do
+    sweep deaf 1..5 --replace --vary raft.check_quorum=false,true --set duration=40s --set "faults=[{at: 1s, for: 30s, $fault}]"
+    [[ $(tr '\n' ' ' <out) =~ ^No\ variant\ is\ highly\ available[^\;]*outage[^\;]*\;[^\;]*outage.*No\ crash\ was ]] || fail "$fault is no partition"
+done
+
+# Too few runs show no tie.
+sweep few 1..2 --vary cluster.nodes=5,7; says 'No variant is clearly best (2 runs each); try `sweep --runs auto`.'
+ends_with 0 compare few.db --all; begins 'The runs cannot tell which of 5 nodes and 7 nodes is best'
+ends_with 0 compare few.db --metric downtime.mean --all; begins 'The runs cannot tell whether downtime.mean'
+sweep many 1..30 --vary raft.check_quorum=false,true; says 'The runs show no relevant difference'
+
+# What the names share stands once. Scripts still get whole names.
+sweep long 1..10 --vary raft.election_timeout=150ms..300ms,600ms..900ms --vary cluster.nodes=5
+matches '^  5 nodes, ' '^  raft.election_timeout +downtime' '^  600ms..900ms +[0-9.]+ ms '
+ends_with 0 compare long.db --format csv --metric elections; matches '^elections,"raft.election_timeout=600ms..900ms, cluster.nodes=5"'
+
+# Curves are compared at each value.
+sweep grid 1..10 --vary algorithm=raft,bully --vary cluster.nodes=5,9
+ends_with 0 compare grid.db --metric messages_per_election; matches '^Fewest messages per election: +raft in all cases$'

@@ -1,0 +1,124 @@
+#!/usr/bin/env bash
+# fair_choice.sh CONCLAVE: a comparison chooses only between what is safe, equal and a setting.
+source "$(dirname "$0")/../../library"
+cd "$work"
+sweep() { ends_with 0 sweep "$1.yaml" --db "$1.db" --replace --json --runs "${@:2}"; } # NAME RUNS ARGUMENT…
+chooses() { holds "json_extract(j, '\$.choice') = '$1'"; }
+chooses_nothing() { holds "json_type(j, '\$.choice') = 'null'"; }
+
+cat >crash.yaml <<'YAML'
+algorithm: raft
+failure_timeout: 1s
+cluster: {nodes: 3}
+duration: 12s
+faults: [{at: 4s..5s, crash: leader}]
+YAML
+
+# ---- A variant that cannot count lost writes does not bring back one that loses them ----
+cat >logs.yaml <<'YAML'
+extends: crash.yaml
+duration: 15s
+workload: {interval: 100ms, guard: fencing}
+faults: [{at: 5s..6s, isolate: leader, for: 6s}]
+variants:
+  - {name: async, set: {workload.acknowledged_by: leader}}
+  - {name: sync, set: {workload.guard: quorum, workload.acknowledged_by: majority, failure_timeout: 1500ms}}
+  - {name: lease, set: {algorithm: lease, failure_timeout: 1600ms}}
+YAML
+sweep logs 100
+chooses_nothing
+says 'no relevant difference between sync and lease' # as between these two alone
+omits 'lease in none'
+
+# ---- An algorithm that ignores `failure_timeout` neither wins nor loses by speed ----
+sweep crash 20 --vary algorithm=raft,vrrp
+chooses_nothing
+ends_with 0 compare crash.db --prefer downtime.total
+omits Choose
+sweep crash 20 --vary algorithm=raft,vrrp --set 'expect=[split_brain == 0]'
+chooses_nothing
+sweep crash 20 --vary algorithm=raft,vrrp --set faults.0.at=1s # Raft has no leader yet
+chooses_nothing
+sweep crash 20 --vary algorithm=raft,bully --set raft.election_timeout=150ms..300ms
+chooses_nothing
+sweep crash 20 --vary algorithm=raft,vrrp --vary network.latency=1ms,2ms
+omits 'does best'
+
+# It can still lose by safety, and its own times can be compared.
+sweep crash 20 --vary algorithm=raft,vrrp --set 'faults=[{at: 4s, isolate: leader, for: 4s}]' --set leader_change_cost=5s
+chooses algorithm=raft
+sweep crash 20 --set algorithm=vrrp --vary vrrp.down_timer_adverts=2,3
+ends_with 0 compare crash.db --prefer downtime.total
+says 'does best, but'
+
+# ---- Default timeouts do not choose an algorithm, in any order ----
+grep -v failure_timeout crash.yaml >defaults.yaml
+for order in raft,bully bully,raft; do
+    sweep defaults 20 --vary algorithm=$order
+    chooses_nothing
+    says 'bully waits 111 ms, and raft 150 ms' '--set failure_timeout=1s'
+done
+ends_with 0 compare defaults.db --prefer downtime.total
+says 'bully does best, but' && omits Choose
+
+# One variant of the slower algorithm that waits no longer makes the comparison fair.
+cat >matched.yaml <<'YAML'
+extends: crash.yaml
+variants:
+  - {name: slow, set: {failure_timeout: 2s}}
+  - {name: equal}
+  - {name: bully, set: {algorithm: bully}}
+YAML
+sweep matched 100
+chooses bully
+says 'Choose bully'
+
+# Within one algorithm, the shorter timeout is the `choice`, but it is not recommended.
+for order in 1s,2s 2s,1s; do
+    sweep crash 20 --set algorithm=lease --vary failure_timeout=$order
+    chooses failure_timeout=1s
+    says 'shorter stalls would depose' && omits Choose
+done
+
+# ---- Messages break a tie only within one algorithm ----
+sweep crash 20 --set 'faults=[]' --vary algorithm=raft,bully,lease
+chooses_nothing
+sweep defaults 20 --set 'faults=[]' --vary raft.heartbeat_interval=20ms,50ms
+chooses raft.heartbeat_interval=50ms
+
+# ---- A latency above `message_delay` fails nothing, but supports no recommendation ----
+late=(--set network.latency=5ms..15ms)
+ends_with 0 check defaults.yaml --strict --set algorithm=bully "${late[@]}"
+says 'note: `message_delay`' '--set bully.message_delay=15ms'
+ends_with 0 check defaults.yaml --set algorithm=ring --set 'network.links=[{between: [n2, n3], latency: 1ms..12ms}]'
+says '--set ring.message_delay=12ms'
+ends_with 0 check defaults.yaml --set algorithm=bully --set network.latency=1ms..10.02ms # below 1 %
+omits 'upper bound'
+ends_with 0 check crash.yaml --set algorithm=bully --set 'network.latency=exponential(10ms)' # fitted by failure_timeout
+omits 'upper bound'
+sweep defaults 20 "${late[@]}" --vary algorithm=raft,bully
+chooses_nothing
+says 'the latency exceeds `message_delay` of'
+sweep defaults 20 "${late[@]}" --set algorithm=bully --set bully.detection_timeout=1s --set bully.message_delay=15ms
+omits 'upper bound'
+ends_with 0 why defaults.yaml --seed 76 --set algorithm=bully "${late[@]}" --set cluster.nodes=5 --set duration=30s \
+    --set 'faults=[{at: 10s..12s, wait_for_leader: true, crash: leader}]'
+says Unsure '--set bully.message_delay=15ms' && omits Keep
+ends_with 0 tune defaults.yaml --set algorithm=bully "${late[@]}" --json
+says '"cannot_tell"' && omits '"keep"'
+
+# ---- Nobody chooses how long the work takes, or how much of it there is ----
+sweep crash 20 --set workload.interval=100ms --set 'faults=[{at: 4s, pause: leader, for: 4s}]' --vary workload.duration=0s,100ms
+chooses_nothing
+for values in hold=100ms,3s clients=1,4; do
+    sweep crash 2 --set 'workload={kind: lock, interval: 100ms, guard: quorum}' --vary "workload.$values"
+    says 'nothing to choose'
+done
+
+# ---- A copy of a database of 0.1.0 has the same default metrics ----
+cp "$root/tests/released/0.1.0/runs.db" first.db
+ends_with 0 merge copy.db first.db
+for db in first.db copy.db; do
+    ends_with 0 compare $db --json
+    holds "json_extract(j, '\$[0].metric') = 'failover_time.mean'"
+done

@@ -1,0 +1,110 @@
+#!/usr/bin/env bash
+# stored_runs.sh CONCLAVE: every command that repeats a stored run says first if it gets another run, and why.
+source "$(dirname "$0")/../../library"
+needs sqlite3 gnuplot
+cd "$work"
+cat >s.yaml <<'YAML'
+duration: 3s
+cluster: {nodes: 3}
+algorithm: raft
+faults: [{at: 1s, crash: leader}]
+variants: [{name: lossy, set: {network.loss: 2%}}]
+YAML
+first_line() { head -1 "$1" >first && inside first says "${@:2}"; }
+hash_of() { ends_with 0 run "$@" --json && json trace_hash; }
+
+# ---- `run DB N` is the stored run; with changes, it is a new run of its scenario and settings ----
+
+ends_with 0 run s.yaml --variant lossy --seed 7 --db r.db --quiet
+ends_with 0 run r.db 1 --json
+is trace_hash "$(sqlite3 r.db 'SELECT trace_hash FROM run')"
+is scenario s.yaml
+is variant lossy
+is stored_run.differs 0
+for change in '--seed 8' '--seed 7 --set network.loss=30%'; do
+    read -ra words <<<"$change"
+    expected=$(hash_of s.yaml --variant lossy "${words[@]}")
+    ends_with 0 run r.db 1 "${words[@]}" --json
+    is trace_hash "$expected"
+    is stored_run ''
+done
+ends_with 0 run s.yaml --variant lossy --runs 3 --set raft.pre_vote=true --db file.db
+ends_with 0 run r.db 1 --runs 3 --set raft.pre_vote=true --db stored.db
+rows='SELECT scenario, variant, seed, parameters, trace_hash FROM run'
+[ "$(sqlite3 stored.db "$rows")" = "$(sqlite3 file.db "$rows")" ] || fail "other runs than those of the file"
+
+# A run that ended at its limit ends there again.
+ends_with 0,1 run s.yaml --max-events 50 --db limited.db
+ends_with 0,1 run limited.db 1 --json
+is events 50
+is stored_run.differs 0
+
+refuses 'has no run 9' run r.db 9
+refuses 'has no run 9' run r.db 9 --runs 2
+refuses 'conclave run DB N' run r.db
+refuses 'remove --variant' run r.db 1 --variant lossy
+refuses 'use --seed' run r.db 1 --set seed=3
+refuses 'pre_vote' run r.db 1 --set raft.pre_vot=true
+cp s.yaml 1
+ends_with 0 run s.yaml 1
+says '2 files'
+rm 1
+
+# ---- The same run gets no warning, also from another version ----
+
+cat "$root/tests/released/0.7.0/runs.db" >released.db
+for command in 'run r.db 1' 'why r.db 1 --election 1' 'timeline r.db 1 -o t.svg' 'report r.db -o r.html' \
+    'plot r.db 1 --kind terms --csv t.csv' 'timeline released.db 7 -o t.svg'; do
+    read -ra words <<<"$command"
+    ends_with 0 "${words[@]}"
+    omits 'differs'
+done
+
+# ---- A run that an earlier version simulated by other rules ----
+
+ends_with 0 why released.db 6 --election 1
+first_line out 'run 6 differs from the stored run: version 0.7.0 stored it, and 0.8.0 changed a rule of `bully`'
+says 'Corrected in 0.8.0' 'use Conclave 0.7.0' "today's run"
+ends_with 1 replay released.db 6
+says 'use Conclave 0.7.0'
+ends_with 0 plot released.db 6 --kind terms --csv today.csv
+says "today's run"
+inside today.csv matches ',"?n1"?,'
+
+cp r.db old.db
+sqlite3 old.db "UPDATE run SET version = '0.7.0'; UPDATE leadership SET term = term + 1"
+reason='version 0.7.0 stored it, and 0.8.0 changed a rule of `raft`, as did later versions'
+warning="run 1 differs from the stored run: $reason"
+ends_with 1 replay old.db 1
+first_line out "run 1 differs: $reason"
+ends_with 0 run old.db 1
+first_line out "$warning"
+ends_with 0 why old.db 1
+first_line out "$warning"
+ends_with 0 timeline old.db 1
+first_line err "$warning"
+inside out says 'Differs from stored run 1'
+ends_with 0 plot old.db 1 --kind terms --csv t.csv
+first_line err "$warning"
+ends_with 0 report old.db -o r.html
+first_line err "$warning"
+inside r.html says 'a repetition that differs from the stored run' 'version 0.7.0 stored it'
+for command in run why 'why --outage 1'; do
+    read -ra words <<<"$command"
+    ends_with 0 "${words[@]}" old.db 1 --json
+    is stored_run.differs 1
+    is stored_run.reason "$reason"
+done
+
+# ---- Other reasons ----
+
+printf '1ms\n2ms\n' >latencies
+ends_with 0 run s.yaml --set 'network.latency=empirical(latencies)' --db samples.db
+printf '20ms\n40ms\n' >latencies
+sqlite3 samples.db 'DROP TABLE recording_text' # as before schema 10
+ends_with 0 why samples.db 1 --election 1
+first_line out 'a file that the scenario uses has changed'
+
+sqlite3 r.db "UPDATE run SET trace_hash = '0000000000000000'"
+ends_with 0 run r.db 1
+first_line out 'cannot tell why'

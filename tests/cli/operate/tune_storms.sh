@@ -1,0 +1,51 @@
+#!/usr/bin/env bash
+# tune_storms.sh CONCLAVE: a storm gets the smallest change that ends it, and a healthy cluster keeps its settings.
+source "$(dirname "$0")/../../library"
+cd "$work"
+
+echo '{algorithm: raft, cluster: {nodes: 5}, duration: 2m, faults: [{every: 3s..11s, for: 1s, isolate: random}]}' >s.yaml
+ends_with 0 why s.yaml --seed 2 --json
+is 'changes[0].set' '["raft.pre_vote=true"]'
+is 'changes[0].verdict' fix
+
+# The next step avoids the other elections, but adds downtime.
+ends_with 0 tune s.yaml --set raft.pre_vote=true --json
+is ruling trade
+ends_with 0 tune s.yaml --set raft.pre_vote=true --set leader_change_cost=30s --json
+is ruling choose
+
+# A crash of the leader is no reason for more machines.
+echo '{system: etcd 3.4, cluster: {nodes: 3}, duration: 3m,
+  faults: [{every: 10s..15s, for: 4s..6s, isolate: n2}, {at: 90s, for: 8s, crash: leader}]}' >s.yaml
+ends_with 0 tune s.yaml --json
+is set '["etcd.pre-vote=true"]'
+
+# Recovery comes first.
+echo '{algorithm: raft, failure_timeout: 1s, cluster: {nodes: 5}, duration: 2m,
+  faults: [{every: 5s..7s, for: 3s, isolate: follower, until: 90s}, {at: 100s, isolate: leader, direction: in}]}' >s.yaml
+ends_with 0 tune s.yaml --json
+holds "j -> 'set' LIKE '%check_quorum%' AND j -> 'set' LIKE '%pre_vote%' AND json_array_length(j, '\$.set') = 2"
+
+# To wait out the pauses ends the storm, but cures nothing.
+echo '{system: etcd, cluster: {nodes: 3}, duration: 5m, faults: [{every: 8s..20s, for: 500ms..2500ms, pause: leader}]}' >s.yaml
+ends_with 0 tune s.yaml --json
+is ruling trade
+holds "j -> 'cures' LIKE '%election-timeout%' AND NOT j ->> '\$.findings[0].cured'"
+
+# Runs decide how short the timeout may be, but a longer one is no reason for a change.
+echo '{algorithm: raft, cluster: {nodes: 5}, duration: 30s, network: {latency: "lognormal(110ms, 0.4)"}}' >s.yaml
+ends_with 0 tune s.yaml --set raft.election_timeout=1s..2s --json
+is ruling keep
+ends_with 0 why s.yaml --json
+is 'changes[0].set' '["raft.election_timeout=400ms..800ms"]'
+
+# The latency lasts, so a long lease gets a longer run, also beside a fault that occurs once.
+echo '{algorithm: lease, cluster: {nodes: 3}, duration: 2m, network: {latency: "lognormal(300ms, 1.5)"},
+  faults: [{at: 5s, for: 100ms, pause: n3}]}' >s.yaml
+ends_with 0 tune s.yaml --for 'elections > 0'
+says 'in a longer run'
+
+# With more loss, the runs end during an outage. That is no sign of a stable service.
+echo '{algorithm: lease, cluster: {nodes: 5}, duration: 2m, network: {loss: 30%}}' >s.yaml
+ends_with 0 why s.yaml
+matches 'times as severe +long outages +0 of'

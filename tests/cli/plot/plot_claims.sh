@@ -1,0 +1,92 @@
+#!/usr/bin/env bash
+# plot_claims.sh CONCLAVE: the words in a plot are true of the runs that they stand beside.
+source "$(dirname "$0")/../../library"
+cd "$work"
+
+draws() { # options of plot; the gnuplot program is in plot.gp
+    ends_with 0 plot "$@" -o plot.gp
+}
+
+# ---- A late write without an overlap is not called split brain ----
+cat >pause.yaml <<'YAML'
+algorithm: raft
+failure_timeout: 5s
+cluster: {nodes: 3}
+bully: {require_majority: true}
+workload: {interval: 100ms, duration: 100ms, guard: none}
+duration: 100s
+faults: [{at: 60s, for: 20s, pause: leader}]
+YAML
+ends_with 0 sweep pause.yaml --vary algorithm=raft,bully --vary cluster.nodes=3,5 --runs 2 --db late.db
+for kind in overview sensitivity downtime trade-off heatmap; do
+    draws late.db --kind $kind
+    inside plot.gp matches '[Ll]ate writes'
+    inside plot.gp omits '^set label.*split brain'
+done
+
+# ---- What a variant cannot measure is not "none" ----
+for kind in heatmap distribution; do
+    draws late.db --kind $kind --metric lost_writes
+    inside plot.gp says '"no value'
+    inside plot.gp omits '"none'
+done
+cat >isolation.yaml <<'YAML'
+algorithm: raft
+cluster: {nodes: 3}
+duration: 200s
+faults: [{at: 50s, for: 30s, isolate: leader}]
+YAML
+ends_with 0 run isolation.yaml --db clients.db
+ends_with 0 run isolation.yaml --set workload.interval=100ms --set workload.guard=quorum --db clients.db
+draws clients.db --kind distribution --metric write_outage
+inside plot.gp says '"no value"'
+
+# ---- A range does not put values of 0 on a logarithmic axis, and 0 is a value ----
+ends_with 0 sweep isolation.yaml --vary algorithm=raft,bully --vary failure_timeout=200ms,20s --runs 2 --db zero.db
+both=(--kind sensitivity --metric failover_time.p50 --metric effective_split_brain_time)
+draws zero.db "${both[@]}" --y-range 10ms..50s --y-range 0s..40s
+inside plot.gp omits '^set logscale y'
+draws zero.db "${both[@]}" --x-range 100ms..30s --log xy
+inside plot.gp says 'the logarithmic axis leaves out 2 values of 0'
+
+# ---- A drawn value gets neither the problems nor the verdict of another one ----
+cat isolation.yaml - >drawn.yaml <<'YAML'
+draw: {algorithm: [raft, bully]}
+objectives: ['downtime.total < 1ms']
+YAML
+ends_with 1 sweep drawn.yaml --runs 20 --db drawn.db
+draws drawn.db --kind downtime
+inside plot.gp says 'Bully (split brain)' 'Raft: p50'
+draws drawn.db
+inside plot.gp omits '"0 s FAIL"'
+
+# ---- The note names the seed of the lanes that do not name their own ----
+ends_with 0 run isolation.yaml --seed 1 --db seeds.db
+ends_with 0 run isolation.yaml --seed 5 --set algorithm=bully --db seeds.db
+draws seeds.db --kind lanes --variant bully --variant raft
+inside plot.gp says 'Bully (seed 5)' 'per variant, seed 1.'
+
+# ---- A heatmap takes systems with different algorithms ----
+ends_with 0 sweep isolation.yaml --vary system=etcd,consul --vary cluster.nodes=3,5 --runs 1 --db systems.db
+draws systems.db --kind heatmap --csv cells.csv
+[ "$(grep -cE '"(etcd|consul)"' cells.csv)" = 4 ] || fail "not each variant has a cell" cells.csv
+
+# ---- No line passes over a point without a value ----
+# n1 leads first, then n2, then n3. So the last fault causes an outage, except at 8 s.
+cat >gap.yaml <<'YAML'
+algorithm: bully
+failure_timeout: 200ms
+cluster: {nodes: 4, priorities: {n1: 1, n2: 2, n3: 3}}
+duration: 15s
+faults:
+  - {at: 0s, for: 6s, crash: n2}
+  - {at: 0s, for: 10s, crash: n3}
+  - {at: 4s, for: 1s, pause: [n1, n3]}
+YAML
+ends_with 0 sweep gap.yaml --vary faults.2.at=4s,8s,12s --runs 2 --db gap.db
+draws gap.db --kind sensitivity --metric downtime.max
+[ "$(sed -n '/^.solid1 <</,/^END/p' plot.gp | wc -l)" = 2 ] || fail "a line passes over the gap" plot.gp
+inside plot.gp matches '^4 [0-9.]+ ' '^12 [0-9.]+ ' 'no value in 2 of 6 runs'
+ends_with 0 sweep gap.yaml --vary faults.2.at=3s,4s,8s,12s,13s --vary bully.require_majority=false,true --runs 1 --db lines.db
+draws lines.db --kind trade-off --x downtime.max --y messages_per_second
+inside plot.gp says 'Small to large' 'without a value'

@@ -1,0 +1,94 @@
+#!/usr/bin/env bash
+# plot_frame.sh CONCLAVE: all kinds of plots say what was simulated, in words and in the same look.
+source "$(dirname "$0")/../../library"
+cd "$work"
+
+cat >s.yaml <<'YAML'
+scenario: A pause
+algorithm: raft
+cluster: {nodes: 3}
+failure_timeout: 300ms
+network: {latency: 2ms}
+duration: 5s
+faults: [{at: 2s, for: 1s, pause: leader}]
+YAML
+draws() { # options of plot; the gnuplot program is in plot.gp, and its texts are in `texts`
+    ends_with 0 plot "$@" -o plot.gp
+    sed -n 's/^set label "\([^"]*\)".*/\1/p' plot.gp | paste -sd ' ' >texts
+}
+sweeps() { ends_with 0 sweep s.yaml --runs 2 --quiet --replace --db s.db "$@"; }
+
+# ---- The subtitle states what all runs share, and nothing else ----
+sweeps --vary cluster.nodes=3,5
+for kind in distribution downtime election-time trade-off lanes storm; do
+    draws s.db --kind $kind
+    inside texts says 'A pause The leader pauses for 1 s. Raft, timeout 300 ms, latency 2 ms'
+done
+draws s.db --kind leadership
+inside texts says 'Raft, 3 nodes, timeout 300 ms'
+draws s.db --kind downtime --title ''
+inside texts omits 'pauses' 'Raft'
+
+# ---- Many faults are listed once each, by their names if they have any ----
+sweeps --set 'faults=[{at: 1s, for: 1s, pause: leader}, {at: 2s, for: 2s, pause: leader}, {at: 3s, crash: n1}, {at: 4s, crash: n2, name: power cut}]'
+draws s.db --kind lanes
+inside texts says '4 faults: the leader pauses; n1 crashes; power cut. '
+sweeps --set "faults=[$(printf '{at: 1s, for: 1s, pause: n1, name: f%s},' 1 2 3 4 5 6 7)]"
+draws s.db --kind lanes
+inside texts says '7 faults: f1; f2; f3; f4; f5; f6; and others. '
+sweeps --vary cluster.nodes=3,5
+
+# ---- Variants of one algorithm are shades of its colour ----
+draws s.db --kind downtime
+inside plot.gp says "set linetype 1 linecolor rgb '#0072B2'" "set linetype 2 linecolor rgb '#003350'"
+
+draws s.db --kind distribution
+[ "$(sed -n '/^.marks <</,/^END/s/^1 .* //p' plot.gp | sort -u)" = $((0x0072B2)) ] || fail "the boxes of Raft are not blue" plot.gp
+
+# ---- Systems have their own colours, also if they share an algorithm ----
+ends_with 0 sweep four-locks --runs 1 --quiet --db locks.db
+draws locks.db --kind downtime
+grep -o "^set linetype [0-9]* linecolor rgb '#.*'$" plot.gp >shades
+inside shades matches "'#D55E00'" "'#009E73'"
+
+# ---- Packet loss is a fault ----
+sweeps --set 'faults=[]' --vary network.loss=0%,5%
+draws s.db --kind election-time
+inside texts says 'Packet loss is the only fault.'
+draws s.db --kind election-time --variant network.loss=0%
+inside texts says 'No faults.'
+
+# ---- Pictures show no keys, but the CSV keeps them ----
+sweeps --vary faults.0.for=1s,2s --vary raft.pre_vote=false,true
+for kind in distribution downtime election-time heatmap trade-off lanes storm terms leadership; do
+    draws s.db --kind $kind
+    fault='[Ll]ength of fault 1'
+    [ $kind != heatmap ] || fault='Pause length' # on an axis
+    inside texts matches "$fault" 'PreVote'
+    inside texts omits 'faults[.]0' 'pre_vote' '='
+done
+draws s.db --kind downtime
+inside texts says 'The leader pauses. '
+draws s.db --kind lanes --csv lanes.csv
+inside lanes.csv says 'faults.0.for=1s, raft.pre_vote=false'
+
+# ---- gnuplot has nothing to remark ----
+sweeps --vary algorithm=raft,lease --vary cluster.nodes=3,5,7
+for kind in overview sensitivity messages distribution downtime heatmap trade-off lanes terms; do
+    draws s.db --kind $kind
+    gnuplot plot.gp >plot.svg 2>remarks
+    inside remarks omits 'warning'
+done
+
+# ---- A timeline has the same subtitle ----
+ends_with 0 timeline s.yaml -o t.svg
+inside t.svg says '>A pause, seed 1<' '>The leader pauses for 1 s.<' '>Raft, 3 nodes, timeout 300 ms, latency 2 ms.<' '>timer fired<'
+
+# ---- A timeline ends near its last message, and labels the messages ----
+printf '%s\n' 'duration: 1s' 'algorithm: echo' 'cluster: {nodes: 6}' 'network: {latency: 1ms, topology: ring}' >echo.yaml
+ends_with 0 timeline echo.yaml -o t.svg
+inside t.svg says '>10 ms<'
+inside t.svg omits '>15 ms<' '>20 ms<' '>timer fired<' '>lost<'
+[ "$(grep -o '>n6</text>' t.svg | wc -l)" -gt 6 ] || fail "the waves of n6 have no labels" t.svg
+ends_with 0 timeline echo.yaml --to 30ms -o t.svg
+inside t.svg says '>30 ms<'

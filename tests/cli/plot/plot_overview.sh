@@ -1,0 +1,366 @@
+#!/usr/bin/env bash
+# plot_overview.sh CONCLAVE: `overview` and `distribution` draw the values that SQL finds, and show each failure where it occurs.
+source "$(dirname "$0")/../../library"
+needs sqlite3 gnuplot
+cd "$work"
+
+cat >s.yaml <<'YAML'
+duration: 10s
+cluster: {nodes: 3}
+algorithm: raft
+network: {latency: 1ms..5ms}
+faults: [{at: 2s, for: 2s, isolate: leader}, {at: 6s, crash: leader}]
+YAML
+draws() { ends_with 0 plot "$@" -o - --format gp; }
+has() { [ "$(grep -c -- "$2" out)" = "$1" ] || fail "not $1 lines with $2"; }
+equal() { [ -n "$2" ] && [ "$2" = "$3" ] || fail "$1: $2 is not $3"; }
+# marks SHAPE COLUMN: of the first row of the panel; see spread.gp
+marks() { awk -v shape="$1" -v column="$2" 'NF == 7 && $1 == shape && $4 < 1.5 { printf "%.3f\n", $column }' out; }
+# first BLOCK: the values of the first such block of data, in ms
+first() { awk -v name="\$$1" '$1 == name { on = 1; next } on && /^END/ { exit } on { printf "%.3f\n", 1000 * $1 }' out; }
+of_raft() { sqlite3 s.db "SELECT printf('%.3f', $1) FROM run JOIN $2 AND run_id = id AND algorithm = 'raft' $3"; }
+downtime="metric ON name = 'downtime.total'"
+failover() { of_raft '(decided_ns - vacant_ns) / 1e6' "election ON election.outcome = 'won' AND vacant_ns > 0" "ORDER BY decided_ns - vacant_ns LIMIT 1 OFFSET $1"; }
+
+# ---- Rows ----
+ends_with 0 sweep s.yaml --vary algorithm=raft,bully --seeds 1..8
+draws s.db
+says '"Downtime"' '"Split brain"' '"all runs"'
+omits storms Messages
+has 1 '"but split brain"'
+draws s.db --metric downtime.total --variant raft --csv s.csv
+equal dots "$(first dots)" "$(of_raft '1000 * value' "$downtime" 'ORDER BY value')"
+equal mean "$(first means | head -1)" "$(of_raft '1000 * avg(value)' "$downtime" '')"
+equal CSV "$(awk -F, 'NR == 2 { printf "%.3f", 1000 * $2 }' s.csv)" "$(first means | head -1)"
+draws s.db --metric failover_time.p50
+equal 'the median of all 16 failovers' "$(first means | head -1)" "$(failover 7)"
+
+draws s.db --metric lost_writes
+has 2 '"no value"'
+order() { grep -o '"Raft"\|"Bully"' out | paste -sd ' '; }
+equal 'the order of --vary' "$(order)" '"Raft" "Bully"'
+draws s.db --variant bully --variant raft
+equal 'the order of --variant' "$(order)" '"Bully" "Raft"'
+draws s.db --kind sensitivity --metric availability
+says '"Split brain"' 'Hollow: '
+
+ends_with 1 sweep s.yaml --vary algorithm=raft,bully --seeds 1..8 --set 'objectives=["downtime.total < 250ms"]' --db goal.db
+draws goal.db
+has 1 'nohead back .*objective' # it would cross the words "but split brain"
+has 1 ' FAIL"'
+draws goal.db --kind sensitivity --metric downtime.total
+has 1 'point pointtype 6 '
+says '"objective: downtime < 250 ms"'
+ends_with 0 sweep s.yaml --vary cluster.nodes=3,5 --seeds 1..2 --set 'objectives=["failover_time.p90 < 9s"]' --db few.db
+draws few.db --metric failover_time.p90 --x cluster.nodes --size 2000
+says 'too few runs to judge' 'with too few values have no interval'
+refuses 'have different units; choose panels with --metric' plot s.db --x-range 10ms..1s --terminal
+refuses 'have different units; choose panels with --metric' plot s.db --x-range 1..60 --terminal
+
+# The plot has the value of `compare --metric`, which includes handover overlaps.
+ends_with 0 sweep s.yaml --vary algorithm=raft,bully --set network.latency=20ms --seeds 1..8 --db slow.db
+ends_with 0 compare slow.db --metric effective_split_brain_time
+figure=$(awk '$1 == "bully" { print $4, $5 }' out)
+draws slow.db --metric effective_split_brain_time
+says "\"${figure:?}\""
+
+# All variants stay down, and so do not differ.
+ends_with 0 sweep s.yaml --set 'faults=[{at: 2s, crash: all}]' --vary raft.pre_vote=true,false --seed 1 --db down.db
+draws down.db
+says '"Downtime"' '"Stays down"' 'a lower bound'
+draws down.db --kind distribution --style tail
+has 2 '^0 100$'
+
+printf '%s\n' 'system: etcd' 'duration: 5s' 'cluster: {nodes: 3}' >etcd.yaml
+ends_with 0 run etcd.yaml --db etcd.db
+draws etcd.db --kind overview
+says '"etcd"'
+
+# ---- Distributions ----
+draws s.db --kind distribution --csv all.csv
+equal 'minimum, maximum and p25' "$(marks 1 2 | tail -3)" "$(failover 0; failover 15; failover 3)"
+equal p75 "$(marks 1 3 | tail -1)" "$(failover 11)"
+equal 'rows of the CSV' "$(grep -c raft all.csv)" 16
+draws s.db --kind distribution --metric leader_changes --style histogram
+equal 'the only bin' "$(marks 1 2) $(marks 1 3)" '1.500 2.500'
+has 1 '"(split brain)"'
+draws s.db --kind distribution --style histogram --log none --x-range 0s..200ms
+equal 'the width of a bin in a range' "$(paste <(marks 1 2) <(marks 1 3) | awk '{ print $2 - $1 }' | sort -u)" 5
+draws s.db --kind distribution --style histogram --log none --x-range 0s..10ms
+equal 'the bins of values beyond the range' "$(marks 1 2 | wc -l)" 0
+refuses '--kind distribution --style cdf' plot s.db --kind cdf --terminal
+ends_with 0 plot s.db --kind downtime --format gp -o wrong.svg
+says 'writes gp into `wrong.svg`'
+inside wrong.svg says '16 outages per variant'
+for style in cdf:25 tail:75; do
+    draws s.db --kind distribution --style "${style%:*}" --variant raft
+    equal "$style" "$(awk -v share="${style#*:}" 'NF == 2 && $2 == share { printf "%.3f", $1; exit }' out)" "$(failover 3)"
+done
+refuses 'not `violin`' plot s.db --kind distribution --style violin --terminal
+refuses 'takes no --style' plot s.db --kind overview --style box --terminal
+refuses 'takes no --run' plot s.db --kind overview --run 1 --terminal
+
+# ---- Curves; Raft elects nobody at 400 ms ----
+ends_with 0 sweep s.yaml --vary algorithm=raft,bully --vary cluster.nodes=3,5 --vary network.latency=1ms,9ms,400ms --seeds 1..2 --db grid.db
+draws grid.db --metric failover_time.p50
+has 2 '^# failover_time.p50'
+has 2 '"never elects a leader"'
+has 2 'point pointtype 2 .*#0072B2'
+says '"3 nodes"' '"5 nodes"'
+omits 'had no target' # the band says it
+says '"Split brain"' '"Bully only'
+one=(grid.db --kind sensitivity --x network.latency --metric failover_time.p50 --variant '3 nodes' --log none)
+draws "${one[@]}"
+range=$(grep yrange out)
+printf '%s\n' x,y 9ms,100ms 9ms,110ms >points.csv
+draws "${one[@]}" --overlay points.csv
+equal 'the axis with an overlay' "$(grep yrange out)" "$range"
+draws "${one[@]}" --y-range 0s..760ms
+says 'yrange [0:0.76]' 'never elects a leader' # the band lies above the range
+looks() { awk '/^look/ { print $3 }' out | paste -sd ' '; }
+draws grid.db --kind downtime --variant '1ms latency'
+equal 'two shapes in the colour of each algorithm' "$(looks)" '1 9 2 10'
+draws grid.db --variant '3 nodes' --y algorithm --metric availability
+curves() { sed -n 's/.*solid[0-9]* with.*\(#[0-9A-F]*\).*/\1/p' out | sort -u | paste -sd ' '; }
+equal 'the colours of facets' "$(curves)" '#0072B2 #D55E00'
+omits '"all"'
+draws grid.db --kind distribution --style tail
+inside err says 'curves become boxes'
+ends_with 0 plot grid.db --kind messages --variant '1ms latency' -o guides.svg
+inside guides.svg says '>n<' '>n log₂ n<' '>n²<'
+draws grid.db --variant 'bully, 5 nodes'
+equal 'the colour of bully' "$(curves)" '#D55E00'
+draws grid.db --variant 'raft, 400ms latency, 3 nodes'
+says '"never elects a leader"'
+ends_with 0 plot grid.db --metric availability --metric storms --variant '3 nodes' -o grid.svg
+inside grid.svg says '100%'
+
+# ---- Many runs and variants ----
+ends_with 0 sweep s.yaml --set duration=1s --set 'faults=[]' --seeds 1..1300 --db many.db
+draws many.db --metric startup_time
+equal 'the budget of dots' "$(first dots | wc -l)" 200
+says 'A row shows 200 runs'
+ends_with 0 sweep s.yaml --vary "network.latency=$(seq -f %gms -s, 61)" --seed 1 --db rows.db
+draws rows.db --kind distribution
+says 'The first 60 of 61 variants'
+refuses 'at most 16 values' plot rows.db --y network.latency --terminal
+draws many.db --kind distribution --metric startup_time --style cdf
+has 1201 '^[0-9.]\+ [0-9.]\+$'
+ends_with 0 sweep s.yaml --vary algorithm=raft,bully,viewstamped_replication --vary cluster.nodes=3,4,5 --vary network.loss=0%,1%,2%,3%,4% --seed 1 --db lines.db
+draws lines.db --kind trade-off
+says 'series = 9' 'Small to large markers: 0% to 4% loss.'
+draws lines.db --kind distribution
+equal 'the colours of three algorithms' "$(awk 'NF == 7 && $1 == 1 { print $7 }' out | sort -u | wc -l)" 3
+
+# A point of a trade-off can lack the bar of one axis only.
+echo '{algorithm: raft, cluster: {nodes: 3}, duration: 10s, faults: [{at: 3s..4s, crash: leader}]}' >crash.yaml
+ends_with 0 sweep crash.yaml --vary raft.election_timeout=300ms..600ms,1s..2s --runs 5 --db crash.db
+draws crash.db --kind trade-off --metric downtime.total --metric leader_changes
+says 'all runs agree'
+
+# ---- The panels that the data choose ----
+panels() { sed -n 's/^# \([a-z_.]*\): \(x\|value\), .*/\1/p' out | sort -u | paste -sd ' '; }
+three=(--vary 'algorithm=raft,bully,lease' --set failure_timeout=300ms --runs 6)
+ends_with 0 sweep crash.yaml "${three[@]}" --vary cluster.nodes=3,5,15 --db sizes.db
+draws sizes.db
+equal 'a study of sizes' "$(panels)" 'downtime.total messages_per_reelection'
+says "Student" 'No run had split brain'
+draws sizes.db --interval conservative
+omits Student
+widths() { sed -n 's/^set lmargin at screen \([0-9.]*\);.*/\1/p' out | sort -u | wc -l; }
+equal 'columns of a wide plot' "$(widths)" 2
+for narrow in 599 8.5cm; do
+    draws sizes.db --size $narrow
+    equal "columns at $narrow" "$(widths)" 1
+done
+
+# The end of a run cuts off a few of the recurring outages, which is no failure.
+ends_with 0 sweep crash.yaml "${three[@]}" --set duration=60s --set 'faults=[{every: 2s..3s, for: 1s, crash: leader}]' --db recurring.db
+draws recurring.db
+matches '^# downtime.total' '^# failover_time.mean' 'ended during an outage'
+omits '"Stays down"' '342.211.245' # no lower bound
+
+# A study of one election has curves over the size, also with named variants.
+ends_with 0 sweep count-bully --vary algorithm=bully,ring --vary cluster.nodes=4,8,16 --runs 1 --db count.db
+draws count.db
+matches '^# election_messages: x' '^set logscale x' '^set logscale y'
+
+# `--vary algorithm` gives named variants the same runs.
+cat s.yaml - >named.yaml <<'YAML'
+variants: [{name: plain}, {name: same, set: {algorithm: bully}}, {name: raft with pre-vote, set: {raft.pre_vote: true}}]
+YAML
+ends_with 0 sweep named.yaml --vary algorithm=raft,bully --runs 2 --db named.db
+draws named.db
+equal 'two rows of raft, and one of bully' "$(first means | wc -l)" 3
+has 1 '"but split brain"'
+says '"Raft with pre-vote"' 'drawn once'
+
+ends_with 0 sweep crash.yaml --set duration=4s --vary "network.latency=$(seq -f 1ms..%gms -s, 2 122)" --seed 1 --db long.db
+draws long.db
+equal 'the limit of rows' "$(first means | wc -l)" 120
+says 'Only the first 120 of 121 rows'
+omits 'No run had split brain'
+
+# ---- No statement is false, and no verdict is missing ----
+cat s.yaml - >part.yaml <<'YAML'
+variants: [{name: r3, set: {cluster.nodes: 3}}, {name: r5, set: {cluster.nodes: 5}}, {name: b, set: {algorithm: bully}}]
+YAML
+ends_with 0 sweep part.yaml --runs 2 --db part.db
+draws part.db --x cluster.nodes --size 2000
+says 'Left out: 2 runs' 'split brain occurred there'
+omits 'No run had split brain' 'without cluster.nodes'
+
+# One of these runs has a stale write that is not late. As in the table, only that one counts.
+cat >stale.yaml <<'YAML'
+duration: 50s
+cluster: {nodes: 3, priorities: shuffled}
+network: {transport: tcp, latency: 1ms..5ms}
+algorithm: bully
+failure_timeout: 2s
+workload: {interval: 100ms, guard: none, acknowledged_by: resource}
+faults:
+  - {name: crash, at: 10s..12s, for: 8s, wait_for_leader: true, crash: leader}
+  - {name: pause, at: 20s..22s, for: 8s, wait_for_leader: true, pause: leader}
+  - {name: isolation, at: 32s..34s, for: 8s, wait_for_leader: true, isolate: leader}
+YAML
+ends_with 0 sweep stale.yaml --each-fault --runs 8 --db stale.db
+draws stale.db
+says '"Stale writes"' '"1 of 8"'
+has 1 '"all runs"'
+ends_with 0 plot stale.db --terminal
+matches 'all runs +for'
+
+cat s.yaml - >goals.yaml <<'YAML'
+objectives: [uptime > 99.9%, failover_time.p99 < 10s]
+YAML
+ends_with 1 sweep goals.yaml --runs 8 --db goals.db
+draws goals.db --metric failover_time.p99 --size 2000
+matches 'uptime > 99.9%.* fails' 's \?"'
+
+# Wilson's interval for 8 of 8 begins at 67.6 %.
+ends_with 0 sweep s.yaml --vary algorithm=raft,bully --vary cluster.nodes=3,5,7 --vary network.latency=1ms,2ms --runs 8 --db shares.db
+draws shares.db
+matches '^3 1 0\.67559[0-9]* 1$'
+
+draws shares.db --y algorithm --series network.latency --size 390
+says 'unaffected cases are left out'
+draws part.db
+says '"Latency 1'
+
+cat s.yaml - >drawn.yaml <<<'draw: {network.loss: [0%, 1%, 2%]}'
+ends_with 0 sweep drawn.yaml --vary algorithm=raft,bully --runs 12 --db drawn.db
+draws drawn.db --x network.loss
+says 'runs per point'
+omits 'per variant'
+
+# ---- Words ----
+ends_with 0 sweep crash.yaml --set workload.interval=100ms --vary workload.guard=none,fencing --vary raft.pre_vote=false,true --vary raft.check_quorum=false,true --runs 2 --db words.db
+draws words.db
+says '"Guard: none, PreVote off"' '"CheckQuorum on"'
+ends_with 0 sweep s.yaml --vary algorithm=raft,bully,ring,hirschberg_sinclair --vary network.latency=1ms,2ms --runs 2 --db titles.db
+ends_with 0 plot titles.db -o titles.svg
+inside titles.svg says '>Hirschberg–Sinclair<' '>1 ms latency<' 'quorum for Raft; none for the others'
+inside titles.svg omits hirschberg_sinclair
+draws goals.db
+omits 'objective: failover_time'
+
+# A fault without a target needs its note, unless the picture says that nobody was elected.
+ends_with 0 sweep crash.yaml --set 'faults=[{at: 1ms, crash: leader}]' --vary network.latency=1ms,400ms --runs 2 --db missed.db
+draws missed.db --size 2000
+says 'never elects a leader' 'had no target'
+
+# ---- Whiskers, order and length of rows ----
+whiskers() { grep -c 'heads size' out || true; }
+draws recurring.db --metric downtime.total
+equal 'whiskers without --interval' "$(whiskers)" 0
+draws recurring.db --metric downtime.total --interval standard
+equal 'whiskers with --interval' "$(whiskers)" 3
+says Whiskers Student
+ends_with 0 plot recurring.db --metric downtime.total --interval standard --terminal
+matches '^ Raft .*\[.*\|.*\]'
+
+sed 's/}$/, draw: {network.latency: [20ms, 500us, 3ms]}}/' crash.yaml >random.yaml
+ends_with 0 sweep random.yaml --runs 12 --db random.db
+draws random.db --metric downtime.total
+equal 'the order of drawn rows' "$(grep -o '"[0-9]* [mu]s latency' out | cut -c2- | cut -d' ' -f1 | paste -sd ' ')" '500 3 20'
+
+draws long.db --metric downtime.total
+has 2 '^set label "0" ' # many rows have the numbers of their axis at both ends
+draws titles.db --metric downtime.total --size 390
+says 'none in other rows'
+has 2 '"Raft"' # only for its downtime at each latency
+
+ends_with 0 sweep crash.yaml --vary 'network.latency=uniform(1ms,5ms),exponential(20ms)' --vary raft.heartbeat_interval=20ms,50ms --runs 2 --db corner.db
+ends_with 0 plot corner.db --terminal
+matches '^ Network latency +time without'
+
+# ---- Curves that lie close together ----
+ends_with 0 sweep crash.yaml --vary raft.pre_vote=false,true --vary raft.check_quorum=false,true --vary network.loss=0%,1%,2% --set 'objectives=["failover_time.p99 < 9s"]' --runs 2 --db four.db
+draws four.db --metric failover_time.p99
+equal 'four variants of one algorithm' "$(curves)" '#0072B2 #009E73 #B5589A #D55E00'
+equal 'places of the signs' "$(grep -o '^set label "?" at screen [0-9.]*, screen [0-9.]*' out | sort -u | wc -l)" 8
+
+# ---- False results ----
+draws s.db --metric downtime.total
+equal 'the rows with a mean, also that with split brain' "$(first means | wc -l)" 2
+cat >lost.yaml <<'YAML'
+duration: 90s
+cluster: {nodes: 3}
+system: patroni
+workload: {interval: 500ms}
+faults: [{at: 30s, isolate: leader}]
+YAML
+ends_with 0 sweep lost.yaml --vary system=etcd,patroni --runs 2 --db lost.db
+draws lost.db --metric write_outage.total
+has 1 '"but lost writes"'
+draws lost.db --metric downtime.total
+omits 'but lost writes'
+draws s.db --kind sensitivity --metric availability
+omits brackets
+draws shares.db --size 2000
+matches 'Hollow or in brackets' '^set label "\([0-9]'
+
+# ---- Each panel adds something ----
+cat >rounds.yaml <<'YAML'
+duration: 1s
+cluster: {nodes: 4}
+network: {latency: 2ms}
+algorithm: ring
+campaigns: manual
+faults: [{at: 1ms, campaign: all}]
+YAML
+ends_with 0 sweep rounds.yaml --vary cluster.nodes=4,8,16 --runs 1 --db rounds.db
+draws rounds.db --size 2000
+equal 'a time that repeats the rounds' "$(panels)" 'convergence_rounds election_messages'
+says 'A round takes 2' 'of the whole run'
+ends_with 0 sweep rounds.yaml --vary cluster.nodes=4,8,16 --vary network.latency=1ms,2ms --runs 1 --db delays.db
+draws delays.db
+matches '^# convergence_time'
+ends_with 0 sweep crash.yaml --set 'faults=[{at: 3s, for: 1s, pause: leader}]' --vary failure_timeout=200ms,2s --runs 3 --db stall.db
+draws stall.db
+equal 'only one variant fails over' "$(panels)" 'downtime.total leader_moves'
+draws stall.db --interval standard --size 2000
+omits 'too few values'
+draws recurring.db --metric failover_time.mean --size 2000
+matches 'cut short [0-9]+ of [0-9]+ measurements'
+
+# ---- Objectives ----
+ends_with 0 sweep crash.yaml --vary network.loss=0%,10%,20% --set 'objectives=["elections < 36000/h", "failover_time.p90 < 9s"]' --runs 4 --db rate.db
+draws rate.db --size 2000
+says 'equals 100 per run' 'Percentiles and maxima' 'Other points: means'
+draws rate.db --metric elections --interval conservative
+bands=$(grep '^[0-9. ]*$' out)
+draws rate.db --metric elections
+equal 'the bands of an objective' "$(grep '^[0-9. ]*$' out)" "$bands"
+
+# ---- Blocks and grids ----
+ends_with 0 sweep lost.yaml --vary patroni.failsafe_mode=false,true --vary patroni.synchronous_mode=false,true --seed 1 --db switches.db
+draws switches.db
+omits 'label "off"' 'label "on"'
+matches 'ynchronous.* off"'
+ends_with 0 sweep s.yaml --vary algorithm=raft,bully --vary cluster.nodes=3,4,5,6 --vary network.loss=0%,1%,2%,3%,4% --seed 1 --db columns.db
+draws columns.db
+equal 'columns of a grid' "$(widths)" 4
+omits brackets 'label "for '
+draws columns.db --size 8.5cm
+equal 'columns of a narrow grid' "$(widths)" 2

@@ -1,0 +1,60 @@
+#!/usr/bin/env bash
+# plot_words.sh CONCLAVE: a plot names systems, faults and settings as their users do.
+source "$(dirname "$0")/../../library"
+cd "$work"
+
+cat >before.yaml <<'YAML'
+scenario: Our cluster
+system: etcd
+cluster: {nodes: 3}
+duration: 80s
+workload: {interval: 500ms}
+faults: [{at: 20s, pause: leader, for: 45s}]
+YAML
+
+plots() { # arguments of sweep; the gnuplot program is in plot.gp
+    rm -f runs.db
+    ends_with 0 sweep "$@" --runs 2 --quiet --db runs.db
+    ends_with 0 plot runs.db --size 1600 -o plot.gp
+}
+
+# ---- Two files have their names, one title, and the settings that changed ----
+printf 'extends: before.yaml\netcd: {election-timeout: 2000}\n' >after.yaml
+plots before.yaml after.yaml
+inside plot.gp says '"Our cluster"' '"before"' '"after"' 'Changed in' election-timeout '2000 ms.'
+inside plot.gp omits 'after\.yaml' 'Several scenarios'
+
+# ---- Systems have their own spelling, and their words for a leader make no other fault ----
+plots before.yaml --vary system=etcd,zookeeper,patroni --set 'faults=[{at: 20s, isolate: leader, for: 45s}]'
+inside plot.gp says '"ZooKeeper"' 'quorum for etcd and ZooKeeper; none for Patroni' 'The leader is'
+inside plot.gp omits zookeeper
+ends_with 0 plot runs.db --kind lanes -o plot.gp
+inside plot.gp says '"ZooKeeper"'
+inside plot.gp omits 'Fast leader election'
+
+# ---- The note on guards names only the setting that decides them ----
+plots before.yaml --set system=patroni --set 'faults=[{at: 20s, isolate: leader, for: 45s}]' \
+    --vary patroni.failsafe_mode=false,true --vary patroni.synchronous_mode=false,true
+inside plot.gp says 'quorum for Patroni synchronous mode on; none for Patroni synchronous mode off.'
+ends_with 0 sweep before.yaml --set system=patroni --vary patroni.synchronous_mode=false,true --runs 1 --quiet \
+    --set 'faults=[{at: 20s, isolate: leader}, {at: 20s, crash: leader}]' --each-fault --db each.db
+if installed gnuplot; then # a browser can wrap the headings of the table
+    ends_with 0 report each.db -o each.html
+    inside each.html says 'patroni.<wbr>synchronous_mode=<wbr>true'
+fi
+
+# ---- An axis has the unit of a system's setting, and the kind of a fault ----
+plots before.yaml --vary etcd.election-timeout=500,1000,2000
+inside plot.gp says 'etcd election-timeout (ms)'
+plots before.yaml --vary faults.0.for=1s,2s,3s
+inside plot.gp says 'Pause length (s)' 'The leader pauses.'
+plots before.yaml --set 'faults=[{at: 9s, pause: n1, for: 1s}, {at: 30s, pause: n2, for: 1s}]' --vary faults.1.for=1s,2s,3s
+inside plot.gp says 'Length of fault 2'
+
+# ---- Drawn settings hide neither the fault nor unequal timeouts ----
+cat before.yaml - >drawn.yaml <<<'draw: {network.latency: [2ms]}'
+plots drawn.yaml --vary system=etcd,consul
+inside plot.gp says 'The leader pauses for 45 s.' '(2 ms latency)' 'Unequal timeouts: etcd 1.9 s, Consul 10 s'
+cat before.yaml - >drawn.yaml <<<'draw: {faults.0.for: [1s, 2s]}'
+plots drawn.yaml --vary system=etcd,consul
+inside plot.gp omits 'leader pauses'

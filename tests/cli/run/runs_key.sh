@@ -1,0 +1,42 @@
+#!/usr/bin/env bash
+# runs_key.sh CONCLAVE: `runs:` is the default of --runs, and commands for one run keep their seed.
+source "$(dirname "$0")/../../library"
+cd "$work"
+
+scenario() { printf '%s\n' 'algorithm: raft' 'cluster: {nodes: 3}' 'duration: 2s' 'faults: [{at: 1s, crash: leader}]' "$@"; }
+mkdir suite
+scenario 'runs: 7' 'seed: 9' >suite/a.yaml
+scenario 'runs: auto' 'objectives: [failover_time.p50 < 1s]' >suite/b.yaml
+scenario >suite/c.yaml
+
+# ---- run ----
+ends_with 0 run suite/a.yaml --runs 7 --json && mv out asked.json
+ends_with 0 run suite/a.yaml --json --db a.db && cmp out asked.json
+ends_with 0 run - --json <suite/a.yaml && is 'scenarios[0].runs' 7
+ends_with 0 run suite --json && is 'scenarios[0].runs' 7 && is 'scenarios[1].runs' 256 && is 'scenarios[2].runs' 1
+ends_with 0 run suite --runs 2 --json && is 'scenarios[0].runs' 2 && is 'scenarios[1].runs' 2
+ends_with 0 run suite --seed 3 --json && is 'scenarios[0].runs' 1 && is 'scenarios[1].runs' 1
+ends_with 0 run suite/c.yaml --set runs=3 --json && is 'scenarios[0].runs' 3
+
+# ---- One run ----
+ends_with 0 run suite/a.yaml --seed 4 --json && is seed 4
+ends_with 0 run suite/a.yaml --set seed=5 --json && is seed 5
+ends_with 0 run suite/a.yaml --trace trace.txt --json && is seed 9
+ends_with 0 run suite/a.yaml --set runs=null --json && is seed 9
+ends_with 0 run a.db 3 --json && is seed 3
+ends_with 0 shrink suite/a.yaml --for 'elections > 0' -o ticket.yaml && inside ticket.yaml omits '^runs:'
+
+# ---- sweep ----
+ends_with 0 sweep suite/a.yaml --db 1.db --json && is runs 7
+ends_with 0 sweep suite/a.yaml --db 2.db --json --seeds 4..5 && is runs 2
+ends_with 0 sweep suite/b.yaml --db 3.db --json && is runs 256
+ends_with 0 sweep suite/a.yaml --db 4.db --json --shard 0/2 && is runs 4
+ends_with 0 sweep suite/b.yaml --db 5.db --json --shard 0/2 && is runs 50 && says 'ignores `runs: auto`'
+ends_with 0 sweep suite/b.yaml --db 6.db --json --until 'failover_time.mean ± 50%' && is runs 100 && says 'ignores `runs: auto`'
+ends_with 0 sweep suite/a.yaml --db 7.db --json --vary runs=2,3 && is runs 6
+
+# ---- Mistakes ----
+for wrong in 0 -1 Auto '[1]' 1.5; do refuses 'runs' run suite/c.yaml --set "runs=$wrong"; done
+scenario 'draw: {runs: [1, 2]}' >drawn.yaml
+refuses 'cannot be drawn' check drawn.yaml
+ends_with 0 init - && matches '^# runs: auto'

@@ -1,0 +1,32 @@
+#!/usr/bin/env bash
+# several_runs_notes.sh CONCLAVE: notes that concern several runs, the last line of `check`, and the width of lists.
+source "$(dirname "$0")/../../library"
+export LC_ALL=C.UTF-8
+cd "$work"
+
+printf 'duration: 1m\ncluster: {nodes: 3}\nalgorithm: bully\nfailure_timeout: 5s\nfaults: [{at: 30s, crash: leader}]\n' >phase.yaml
+for command in 'check' 'run --runs 2' 'sweep --runs 2 --vary cluster.nodes=3,4 --db phase.db'; do
+    # shellcheck disable=SC2086 # the command has several words
+    ends_with 0 $command phase.yaml
+    [ "$(grep -c 'write `at: 30s..35s`' err)" = 1 ] || fail "the note must come once"
+done
+ends_with 0 check phase.yaml --strict
+says 'No errors, 1 note.'
+for other in '' '--runs 2 --set algorithm=raft' '--runs 2 --set faults=[{at:\ 30s..35s,crash:\ leader}]'; do
+    # shellcheck disable=SC2162 # a backslash protects a blank
+    read -a options <<<"$other"
+    ends_with 0 run phase.yaml "${options[@]}"
+    omits 'note:|^NOTE'
+done
+
+echo 'variants: [{name: small, set: {cluster.nodes: 2}}]' >>phase.yaml
+ends_with 0 run phase.yaml --runs 2
+says "note: these runs use none of the file's variants"
+ends_with 0 run phase.yaml --runs 2 --variant small
+omits 'these runs use none'
+
+ends_with 0 list
+omits '^.{101}'
+ends_with 0 list --all
+omits '^.{101}'
+says 'the machine closes the process'

@@ -1,0 +1,107 @@
+#!/usr/bin/env bash
+# metric_words.sh CONCLAVE: users can type the summary's words, and get a note on names that mislead.
+source "$(dirname "$0")/../../library"
+cd "$work"
+cat >pause.yaml <<'END'
+algorithm: raft
+cluster: {nodes: 3}
+duration: 5s
+workload: {interval: 50ms, timeout: 100ms, guard: quorum}
+faults: [{at: 2s, for: 1s, pause: leader}]
+END
+
+# ---- The short list has only names that work ----
+ends_with 0 list metrics
+omits 'leader_overlap' 'needless' 'failover_time\.p99'
+mapfile -t names < <(sed -nE 's/\.\* /.p99 /; s/^  ([a-z_.0-9]+)  .*/\1/p' out)
+[ ${#names[@]} -ge 12 ] || fail "too few metrics"
+for name in "${names[@]}"; do ends_with 0 describe "$name"; done
+ends_with 0 list metrics --all
+says leader_overlap_time spurious_elections failover_time.p99
+
+# ---- The other names work wherever a metric does, and JSON keeps the stored ones ----
+ends_with 0 run pause.yaml --strict --set 'expect=[leader_changes == 1, spurious_elections == 0]'
+ends_with 0 sweep pause.yaml --seeds 1..3 --vary raft.election_timeout=150ms..300ms,1500ms..1600ms --db pause.db
+ends_with 0 compare pause.db --json --metric leader_moves
+mv out stored
+ends_with 0 compare pause.db --json --metric leader_changes
+cmp -s out stored || fail "the two names give different answers"
+ends_with 0 compare pause.db --prefer leader_moves
+mv out stored
+ends_with 0 compare pause.db --prefer leader_changes
+cmp -s out stored || fail "--prefer gives different answers for the two names"
+refuses spurious_elections check pause.yaml --set 'expect=[spurious_election == 0]'
+refuses downtime.total check pause.yaml --set 'expect=[downtime < 1s]'
+
+# ---- Each screen has the same name, whichever was typed ----
+stored=leader_moves,needless_elections,split_brain_events,split_brain_time
+printed=(leader_changes spurious_elections leader_overlaps leader_overlap_time)
+for command in 'run pause.yaml --all' 'run pause.yaml --runs 3 --all' "run pause.yaml --metric $stored" \
+    "run pause.yaml --runs 3 --metric $stored" "compare pause.db --all --metric $stored" 'list metrics --all' \
+    "compare pause.yaml --against pause.yaml --runs 3 --metric $stored"; do
+    read -ra words <<<"$command"
+    ends_with 0 "${words[@]}" && says "${printed[@]}"
+    ! grep -wE "${stored//,/|}" out || fail "$command prints a stored name"
+done
+for name in "${printed[@]}"; do
+    ends_with 0 run pause.yaml --set "expect=[$name >= 0]" --metric "$name"
+    [ "$(sqlite3 pause.db "SELECT count(*) FROM conclave_metric WHERE name = '$name'")" = 6 ] || fail "the view lacks $name"
+done
+ends_with 0 compare pause.db --json --metric leader_overlap_time,leader_overlaps
+is '[0].metric' split_brain_time && is '[1].metric' split_brain_events
+
+# ---- An expectation is quoted as it was typed, and no row repeats it under the other name ----
+ends_with 1 run pause.yaml --set 'expect=[leader_moves == 0]' && says 'leader_moves == 0' && omits leader_changes
+ends_with 1 run pause.yaml --set 'expect=[leader_changes == 0]' && says 'leader_changes == 0' && omits leader_moves
+
+# ---- A distribution without a statistic means its median and p99 ----
+for command in 'run pause.yaml' 'run pause.yaml --runs 3 --json' 'compare pause.db --json' \
+    'compare pause.yaml --against pause.yaml --runs 3 --json' 'plot pause.db --csv -'; do
+    read -ra words <<<"$command"
+    ends_with 0 "${words[@]}" --metric failover_time.p50,failover_time.p99 && mv out both
+    ends_with 0 "${words[@]}" --metric failover_time
+    cmp -s out both || fail "$command shows something else for a distribution"
+done
+ends_with 0 sweep pause.yaml --runs 3 --vary cluster.nodes=3,5 --db family.db --metric failover_time && says p50 p99
+ends_with 0 run pause.yaml --runs 3 --metric failover_time
+[ "$(grep -c 'p50 .*p99' out)" = 1 ] || fail "the distribution should have one line"
+refuses 'unknown metric' run pause.yaml --metric failover_tim
+
+# ---- --until names its samples ----
+ends_with 0,1 sweep pause.yaml --seeds 1..40 --until 'write_outage.p50 ± 50%' --db until.db
+matches 'of [0-9]+ write outages'
+
+# ---- A percentile of write outages is that of all outages ----
+twice=(pause.yaml --seeds 1..10 --set 'faults=[{at: 1s, for: 1s, pause: leader}, {at: 3s, for: 1s, pause: all}]')
+ends_with 0,1 sweep "${twice[@]}" --until 'write_outage.p50 ± 1%' --db twice.db --json
+pooled=$(json 'until.variants[0].value')
+ends_with 0 compare twice.db --metric write_outage.p50 --json
+is '[0].variants[0].estimate' "$pooled" && is '[0].variants[0].samples' 20
+
+# ---- It has no value if a run lacks the rows, as those of earlier releases do ----
+sqlite3 pause.db 'DELETE FROM conclave_write_outage WHERE run_id = 1'
+ends_with 0 compare pause.db --metric write_outage.p50 --metric write_outage.max --json
+is '[0].variants[0].estimate' '' && is '[1].variants[0].samples' 3
+ends_with 0 compare pause.db --prefer write_outage.p50 && says 'cannot be ranked' 'n/a'
+cp pause.db earlier.db
+ends_with 0 compare pause.db --against earlier.db --metric write_outage.p50 && says 'lack the samples'
+ends_with 1 compare pause.db --against earlier.db --metric write_outage.p50 --strict
+
+# ---- A note is no warning ----
+for metric in 'split_brain_time < 1s' 'split_brain_events < 9' 'election_time.max < 1s' 'failover_time.p99 < 1s'; do
+    ends_with 0 check pause.yaml --strict --set "expect=[$metric]"
+    matches "note: .*\`${metric%%[. ]*}"
+done
+ends_with 0 check pause.yaml --set 'expect=[effective_split_brain_time < 1s, reelection_time.max < 1s, leader_overlaps < 9]'
+omits note:
+ends_with 0 compare pause.db --metric election_time.p50 --metric election_time.p99
+[ "$(grep -c note: err)" = 1 ] || fail "the note should come once"
+ends_with 0 check keepalived-two-masters
+omits note:
+
+# ---- A run in which all writes fail has no write outage, but fails each objective on them ----
+ends_with 1 run pause.yaml --seeds 1..9 --set 'faults=[{when: n1 leads, loss: 100%}]' \
+    --set 'objectives=[write_outage.total < 1h, write_outage.p50 < 1h]' --db mute.db
+says 'of 9 runs had no successful write'
+ends_with 1 compare mute.db --json
+is '[0].variants[0].objectives[0].verdict' failed && is '[0].variants[0].objectives[1].verdict' failed

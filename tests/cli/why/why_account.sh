@@ -1,0 +1,29 @@
+#!/usr/bin/env bash
+# why_account.sh CONCLAVE: the account of an outage stands before the causal chain, and is in the JSON once.
+source "$(dirname "$0")/../../library"
+cd "$work"
+printf '%s\n' 'system: kubernetes' 'cluster: {nodes: 2}' 'duration: 2m' 'faults: [{at: 1m, stop: leader}]' >s.yaml
+for part in --outage=1 --election=2; do
+    ends_with 0,1 why s.yaml --no-advice $part
+    sed '/^Causal chain/,$d' out | grep -q 'lease had expired after leader-elect-lease-duration' \
+        || fail "$part: no account before the chain"
+    ends_with 0,1 why s.yaml --no-advice $part --json
+    [ "$(grep -c '"outage_parts"' out)" = 1 ] || fail "$part: not one account"
+    [ "$(json 'outage_parts[0].setting')" = leader-elect-lease-duration ] || fail "$part: $(json outage_parts)"
+done
+ends_with 0,1 why s.yaml --no-advice --json
+[ "$(grep -c '"outage_parts"' out)" = 1 ] || fail 'not one account'
+
+# The timeout is not to blame for the rounds that a second fault made fail.
+printf '%s\n' 'system: etcd' 'cluster: {nodes: 3}' 'duration: 1m' 'workload: {interval: 200ms}' \
+    'faults: [{at: 10s, crash: leader}, {at: 10s, for: 15s, loss: 70%}]' >s.yaml
+ends_with 0,1 why s.yaml --no-advice --outage 1
+matches '^ +1[0-9.]+ s  no election succeeded while the fault lasted \(`faults.1`\)$'
+
+# A replica waits for the leader key, even if a connection that fails happens to end its race.
+printf '%s\n' 'system: patroni' 'patroni: {ttl: 90, synchronous_mode: true, failsafe_mode: true, store: replicated}' \
+    'cluster: {nodes: 3}' 'duration: 5m' 'workload: {interval: 500ms}' 'faults: [{at: 80s..100s, crash: leader}]' >s.yaml
+for seed in {31..40}; do
+    ends_with 0,1 why s.yaml --no-advice --seed "$seed" --outage 1 --json
+    is 'outage_parts[0].setting' ttl
+done

@@ -1,0 +1,88 @@
+#!/usr/bin/env bash
+# why_subject.sh CONCLAVE: `why` explains the problem that it names, and not another event of the run.
+source "$(dirname "$0")/../../library"
+cd "$work"
+scenario() { printf '%s\n' "cluster: {nodes: $1}" "duration: $2" "${@:3}" >s.yaml; }
+why() { ends_with 0 why s.yaml --no-advice --json "$@"; }
+# attributes MEASURE KIND
+attributes() { holds "(SELECT value ->> 'kind' = '$2' FROM json_each(j, '\$.attributions') WHERE value ->> 'of' = '$1')"; }
+sum_of() { echo "(SELECT sum(value ->> 'duration_ns') FROM json_each(j, '\$.$1'))"; }
+# adds_up_to METRIC: the accounts of the outage and of the others have the total of `run`.
+adds_up_to() {
+    local total
+    why
+    total=$(query "SELECT $(sum_of outage_parts) + $(sum_of other_outages.outage_parts) FROM answer")
+    why --for "$1 > $((total - 1000))ns and $1 < $((total + 1000))ns"
+}
+
+# ---- Random loss causes a spurious election after a necessary failover ----
+scenario 5 30s 'algorithm: raft' 'seed: 516' 'raft: {election_timeout: 150ms..300ms, heartbeat_interval: 50ms}' \
+    'network: {latency: 8ms..12ms, loss: 1%}' 'faults: [{at: 10s, for: 10s, isolate: leader}]'
+why
+is election 3
+is cause loss
+is fault ''
+attributes spurious_elections chance
+why --for 'spurious_elections > 0'
+is election 3
+attributes condition chance
+why --election 2
+is cause partition
+
+# ---- Takeovers make the leader flap, although the crashes between them cause the downtime ----
+scenario 5 60s 'algorithm: bully' 'faults: [{every: 4s, for: 2s, crash: n5}]'
+why
+is problem leader_changes
+is trigger takeover
+ends_with 0 why s.yaml --no-advice
+matches '^Cause +n5 crashes'
+
+# ---- One fault causes the downtime, and another one the spurious election ----
+scenario 5 2m 'system: etcd 3.4' 'faults: [{at: 20s, for: 10s, crash: leader}, {at: 60s, for: 4s, isolate: follower}]'
+why
+is problem leader_changes
+is fault 2
+attributes spurious_elections one
+why --for 'elections_without_crash > 0'
+is fault 2
+why --for 'startup_time > 1ms'
+is outage.number 0
+
+# ---- A write outage consists of the failover and of later stalls ----
+scenario 3 3m 'system: mongodb' 'network: {latency: 2ms}' 'workload: {interval: 100ms}' 'faults: [{at: 60s..70s, crash: leader}]'
+adds_up_to write_outage.total
+is outage.kind writes
+is 'other_outages.outage_parts[0].setting' heartbeatIntervalMillis
+why --for 'write_outage.max > 5s'
+is other_outages ''
+
+# ---- Outages that are too many to examine still count ----
+scenario 3 100s 'algorithm: raft' 'faults: [{every: 2s, for: 1s, crash: leader}]'
+adds_up_to downtime.total
+holds "j ->> '\$.other_outages.count' > 32"
+
+# ---- The same entry causes elections long before its storm ----
+scenario 3 3h 'system: mongodb' 'seed: 42' 'network: {latency: 2ms}' 'faults: [{every: 1m, for: 2s..15s, isolate: random}]'
+why
+is problem storms
+holds "j ->> '\$.backwards[0].at_ns' BETWEEN j ->> '\$.storms[0].begin_ns' AND j ->> '\$.storms[0].end_ns'"
+
+# ---- The explanation does not wait for the search for a fix ----
+first_output why s.yaml
+matches '^Cause'
+omits '^(Fix|No fix|Keep|Unsure)'
+
+# ---- A split brain that needs two faults names both, and no third one ----
+ends_with 0 why lease-fast-clock --no-advice
+matches '^Cause .*dropped.*drift'
+ends_with 0 why lease-fast-clock --no-advice --set 'faults=[{at: 30s, clock_drift: leader, to: -400000ppm},
+    {at: 60s, for: 40s, block: {from: leader, to: s1}}, {at: 10s, for: 1s, duplicate: 5%}]'
+matches '^Cause .*dropped.*drift' && omits '^Cause .*arrive twice'
+# Earlier faults that are over have only changed the seed's luck.
+ends_with 0 why four-locks --seed 1 --no-advice
+matches '^Cause +n3 is isolated'
+ends_with 0 shrink four-locks --seed 1 --for 'split_brain > 0s'
+matches '^Cause in the original run: n3 is isolated'
+ends_with 0 why lease-fast-clock --no-advice --json
+holds "j ->> '\$.story.fault' = 2 AND j ->> '\$.story.second_fault' = 1"
+holds "EXISTS (SELECT * FROM json_each(j, '\$.story.steps') WHERE value ->> 'at_ns' = 30e9)" # the drift begins

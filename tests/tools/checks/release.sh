@@ -1,0 +1,28 @@
+#!/usr/bin/env bash
+# release [--list | PART…]: run the checks of a release, or some of them
+# After a late fix, repeat `.ci/run` and the part that failed. Longer checks belong to `./bootstrap explore`.
+source tests/tools/checks/library
+source tests/tools/checks/parts
+
+#    name        cap  command
+part ci         1500 '.ci/run' # first, because it installs the tools
+part debian-13   850 './bootstrap debian 13'
+part warnings    200 './bootstrap warnings'
+part released    520 './bootstrap released'
+part tests      1150 './bootstrap build && ./bootstrap test -L release'
+part sanitizers  590 './bootstrap sanitizers --rest'
+part exam        245 './bootstrap exam'
+part planted     170 './bootstrap planted'
+part agreement   160 './bootstrap agreement'
+part go          230 './bootstrap go'
+part gallery     240 './bootstrap gallery'
+part macos       160 './bootstrap macos'
+part swarm       100 './bootstrap swarm 3000'
+part allocations  60 './bootstrap allocations'
+part webassembly 160 './bootstrap webassembly'
+part demo-speed   40 './bootstrap instructions --demo'
+part jobs         15 './bootstrap jobs'
+part wheels      680 './bootstrap wheels'
+beside=(debian-13 warnings) # they build in folders of their own
+choose_parts "$@"
+run_parts

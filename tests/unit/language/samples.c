@@ -1,0 +1,564 @@
+/* Measured times, as other programs save them. */
+#include "scenarios/language/samples/samples.h"
+
+#include <criterion/criterion.h>
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "tests/unit/language/reading.h"
+
+/* Writes the sorted samples in microseconds, or the first diagnostic, into `said`. */
+static void read_text(const char *text, const struct sample_words *words, char said[REPORT_MAX])
+{
+    static const struct source source = {"test.yaml", "latency", 7};
+    const struct yaml at = {.kind = YAML_SCALAR, .source = &source, .text = "latency", .length = 7};
+    struct arena arena = {0};
+    struct diagnostics diagnostics = {0};
+    struct reader r = {.arena = &arena, .diagnostics = &diagnostics};
+    struct distribution d = {0};
+    bool good = read_samples(&r, &at, "f", (struct slice){text, strlen(text)}, words, &d);
+    cr_assert_eq(good, diagnostics.count == 0);
+    said[0] = '\0';
+    for (uint32_t i = 0; good && i < d.table_count; i++)
+        (void) sprintf(said + strlen(said), "%s%g", i > 0 ? " " : "", (double) d.table[i] / 1000);
+    if (!good)
+        (void) snprintf(said, REPORT_MAX, "%s%s%s%s", diagnostics.items[0].message,
+                        diagnostics.items[0].suggestion != NULL ? " (" : "",
+                        diagnostics.items[0].suggestion != NULL ? diagnostics.items[0].suggestion
+                                                                : "",
+                        diagnostics.items[0].suggestion != NULL ? ")" : "");
+    diagnostics_clear(&diagnostics);
+    arena_free(&arena);
+}
+
+static bool has_note(const char *text, const char *unit)
+{
+    struct arena arena = {0};
+    struct reader r = {.arena = &arena};
+    struct distribution d = {0};
+    cr_assert(read_samples(&r, NULL, "f", (struct slice){text, strlen(text)},
+                           &(struct sample_words){.unit = unit}, &d));
+    const bool found = r.file_notes != NULL;
+    arena_free(&arena);
+    return found;
+}
+
+struct saved {
+    const char *text, *samples;
+};
+
+static void expect_samples(const struct saved *saved, size_t count, struct sample_words words)
+{
+    char said[REPORT_MAX];
+    for (size_t i = 0; i < count; i++) {
+        read_text(saved[i].text, &words, said);
+        cr_expect_str_eq(said, saved[i].samples, "%s\n--- said: %s", saved[i].text, said);
+    }
+}
+#define EXPECT_SAMPLES(saved, ...)                                                                 \
+    expect_samples(saved, sizeof(saved) / sizeof *(saved), (struct sample_words){__VA_ARGS__})
+
+Test(samples, half_of_a_round_trip_of_ping_is_a_latency)
+{
+    static const struct saved saved[] = {
+        {"PING 10.0.0.2 (10.0.0.2) 56(84) bytes of data.\n"
+         "64 bytes from 10.0.0.2: icmp_seq=1 ttl=64 time=0.500 ms\n"
+         "no answer yet for icmp_seq=2\n"
+         "64 bytes from 10.0.0.2: icmp_seq=3 ttl=64 time=12 ms\n"
+         "64 bytes from 10.0.0.2: icmp_seq=3 ttl=64 time=14 ms (DUP!)\n"
+         "From 10.0.0.9 icmp_seq=4 Destination Host Unreachable\n\n"
+         "--- 10.0.0.2 ping statistics ---\n"
+         "4 packets transmitted, 2 received, 50% packet loss, time 3004ms\n"
+         "rtt min/avg/max/mdev = 0.500/6.250/12.000/5.750 ms\n",
+         "250 6000"},
+        {"Antwort von 10.0.0.2: Bytes=32 Zeit=11ms TTL=64\r\n"
+         "Zeit\xC3\xBC"
+         "berschreitung der Anforderung.\r\n"
+         "    Minimum = 11ms, Maximum = 11ms, Mittelwert = 11ms\r\n",
+         "5500"},
+        /* Copied from a web page, a line has no-break spaces. */
+        {"64 bytes from 10.0.0.2: icmp_seq=1 ttl=64 time=0.812\u00a0ms\n", "406"},
+        {"Reply from 10.0.0.2: bytes=32 time<1ms TTL=64\n",
+         "f, line 1: `Reply from 10.0.0.2: bytes=32 time<1ms TTL=64` has no exact time (measure "
+         "with a ping that shows fractions of a millisecond)"},
+        {"--- 10.0.0.2 ping statistics ---\nrtt min/avg/max/mdev = 1/2/3/4 ms\n",
+         "f, line 2: `rtt min/avg/max/mdev = 1/2/3/4 ms` belongs to a summary (save each time: use "
+         "ping without -q, or `mtr --raw HOST`)"},
+    };
+    EXPECT_SAMPLES(saved, NULL, false);
+}
+
+Test(samples, the_summary_of_ping_gives_samples_like_those_that_it_summarizes)
+{
+    static const struct saved saved[] = {
+        {"--- 10.0.0.2 ping statistics ---\n"
+         "5 packets transmitted, 4 received, 20% packet loss, time 4005ms\n"
+         "rtt min/avg/max/mdev = 11.0/12.0/13.0/0.7 ms\n",
+         "5500 6000 6000 6500"},
+        {"4 packets transmitted, 4 packets received, 0.0% packet loss\n"
+         "round-trip min/avg/max/stddev = 11.0/12.0/13.0/0.7 ms\n",
+         "5500 6000 6000 6500"},
+        {"2 packets transmitted, 2 packets received, 0% packet loss\n"
+         "round-trip min/avg/max = 11.0/12.0/13.0 ms\n",
+         "f, line 2: `round-trip min/avg/max = 11.0/12.0/13.0 ms` belongs to a summary (save each "
+         "time: use ping without -q, or `mtr --raw HOST`)"},
+        {"10 packets transmitted, 9x received, 10% packet loss\n"
+         "rtt min/avg/max/mdev = 11.0/12.0/13.0/0.7 ms\n",
+         "f, line 1: `9x` is not a number"},
+        {"5 packets transmitted, 4 received, 20% packet loss\n"
+         "rtt min/avg/max/mdev = 11.0/12.0/13.0/0.7 ms\n"
+         "5 packets transmitted, 4 received, 20% packet loss\n"
+         "rtt min/avg/max/mdev = 21.0/22.0/23.0/0.7 ms\n",
+         "f, line 4: `rtt min/avg/max/mdev = 21.0/22.0/23.0/0.7 ms` is a second summary (keep one "
+         "in each file, or use ping without -q)"},
+        {"2 packets transmitted, 0 received, 100% packet loss, time 1005ms\n",
+         "f has no samples; write one duration per line"},
+    };
+    EXPECT_SAMPLES(saved, NULL, false);
+}
+
+Test(samples, fping_and_mtr_measure_round_trips_to_the_last_host)
+{
+    static const struct saved saved[] = {
+        {"n2 : [0], 64 bytes, 0.50 ms (0.50 avg, 0% loss)\n"
+         "n2 : [1], timed out (0.50 avg, 50% loss)\n"
+         "n2 : [2], 64 bytes, 1.50 ms (1.00 avg, 33% loss)\n\n"
+         "n2 : xmt/rcv/%loss = 3/2/33%, min/avg/max = 0.50/1.00/1.50\n",
+         "250 750"},
+        {"n2 : 0.50 - 1.50\nn3 : 2.50 2.70 2.90\n", "250 750 1250 1350 1450"},
+        {"n2 is alive (0.50 ms)\nn3 is unreachable\n", "250"},
+        {"x 0 33000\nx 1 33001\nh 0 10.0.0.1\np 0 300 33000\nh 1 10.0.0.2\np 1 800 33001\n"
+         "x 2 33002\nh 2 10.0.0.2\np 2 900 33002\np 0 200 33003\np 1 1000 33004\n",
+         "400 450 500"},
+        {"Start: 2026-01-01T00:00:00+0000\nHOST: n1    Loss%   Snt   Last   Avg  Best  Wrst\n",
+         "f, line 2: `HOST: n1    Loss%   Snt   Last   Avg  Best  Wrst` belongs to a summary (save "
+         "each time: use ping without -q, or `mtr --raw HOST`)"},
+    };
+    EXPECT_SAMPLES(saved, NULL, false);
+}
+
+#define REPORT_HEADING "HOST: n1          Loss%   Snt   Last   Avg  Best  Wrst StDev\n"
+
+/* The table has no single times. The samples have the table's best and worst time, and its average
+ * and deviation as far as they fit. */
+Test(samples, the_report_of_mtr_gives_samples_like_those_that_it_summarizes)
+{
+    static const struct saved saved[] = {
+        {REPORT_HEADING "  1.|-- 10.0.0.1     0.0%    10    0.3   0.3   0.2   0.5   0.1\n"
+                        "  2.|-- 10.0.0.2    20.0%     5   12.0  12.0  11.0  13.0   0.7\n",
+         "5500 6000 6000 6500"},
+        {REPORT_HEADING "  1.|-- 10.0.0.1     0.0%     1    0.4   0.4   0.4   0.4   0.0\n", "200"},
+        {REPORT_HEADING "  1.|-- 10.0.0.1     0.0%     1    0.4   0.4   0.4   0.4   0.0\n"
+                        "  2.|-- ???         100.0     1    0.0   0.0   0.0   0.0   0.0\n",
+         "f has no samples; write one duration per line"},
+        {REPORT_HEADING "  1.|-- 10.0.0.1     220%     1    0.4   0.4   0.4   0.4   0.0\n",
+         "f, line 2: `220%` is a loss of more than 100%"},
+        {"HOST: n1    Loss%   Snt   Best\n  1.|-- 10.0.0.1     0.0%     1    0.4\n",
+         "f, line 1: `HOST: n1    Loss%   Snt   Best` belongs to a summary (save each time: use "
+         "ping without -q, or `mtr --raw HOST`)"},
+    };
+    EXPECT_SAMPLES(saved, NULL, false);
+}
+
+Test(samples, a_heading_or_the_scenario_names_the_unit_once)
+{
+    static const struct saved headed[] = {
+        {"1.5ms\n# a comment\n\n2 ms\n1500us\n", "1500 1500 2000"},
+        {"\xEF\xBB\xBFLatency (ms)\r\n1,5\r\n\r\n2,25;\r\ntimeout\r\n-\r\n", "1500 2250"},
+        {"\"latency_us\"\n\"250\"\n\"0\"\n", "0 250"},
+        {"Measured on Monday\nRTT [\xC2\xB5s]\n500\n", "250"},
+        {"seconds\n0.00012345678901234567\n1.2e-05\n", "12 123.457"},
+        {"1.2\n", "f, line 1: `1.2` has no unit (write it once, as in `empirical(FILE, ms)` or in "
+                  "a heading of the file)"},
+        {"\uff11.5\n1.5\n", "f, line 1: `\uff11.5` is not a number"},
+        {"ms\n1\u202f234\n",
+         "f, line 2: `1   234` has a space between two digits; write 1500, or 5..10 for a range"},
+        {"ms\n1.2\nslow\n", "f, line 3: `slow` is not a number"},
+        {"\r\n \n1ms\nslow\n", "f, line 4: `slow` is not a number"},
+        {"ms\n1.2;7\n", "f, line 2: `1.2;7` has several columns (name the column with the times "
+                        "in a heading, as in `seq,latency_ms`)"},
+        {"ms\n1,234\n",
+         "f, line 2: `1,234` has a comma that could be a decimal point or could group thousands; "
+         "write 1.5 or 1500"},
+        {"ms\n", "f has no samples; write one duration per line"},
+    };
+    EXPECT_SAMPLES(headed, NULL, false);
+    static const struct saved plain[] = {
+        {"1.2\n3.4\n", "1200 3400"},
+        {"[0.5, 1.5, 2.5]", "500 1500 2500"},
+        {"latency_seconds\n1.2\n", "f, line 1: `latency_seconds` has a different unit than the "
+                                   "scenario (write the unit only once)"},
+    };
+    EXPECT_SAMPLES(plain, "ms", false);
+    static const struct saved round_trips[] = {{"1.2\n3.4\n", "600 1700"}};
+    EXPECT_SAMPLES(round_trips, "ms", true);
+}
+
+#define QUERY " (save the text of /metrics, or the answer to the query `a_seconds_bucket[1d:5m]`)"
+
+Test(samples, prometheus_has_the_unit_in_the_name_of_the_metric)
+{
+    static const struct saved saved[] = {
+        {"# HELP peer_latency_seconds Latency.\n# TYPE peer_latency_seconds gauge\n"
+         "peer_latency_seconds{to=\"n2\"} 0.0005\npeer_latency_seconds{to=\"n3\"} 1.5e-3 "
+         "1700000000\n"
+         "peer_latency_seconds{to=\"n4\"} NaN\n",
+         "500 1500"},
+        {"peer_latency_seconds{to=\"n2\"} => 0.0005 @[1700000000.123]\n", "500"},
+        {"peer_latency_seconds{to=\"n2\"} =>\n0.0005 @[1700000000]\n0.0007 @[1700000015]\n",
+         "500 700"},
+        {"{\"status\":\"success\",\"data\":{\"resultType\":\"matrix\",\"result\":[{\"metric\":{"
+         "\"__name__\":\"icmp_rtt_seconds\"},\"values\":[[1700000000,\"0.001\"],[1700000015.5,"
+         "\"0.003\"],[1700000030,\"NaN\"]]}]}}\n",
+         "500 1500"},
+        {"a_seconds 1\nb_seconds 1\n", "f, line 2: `b_seconds` is a different metric from that in "
+                                       "the lines above (keep only the lines of one metric)"},
+        {"a_seconds_bucket{le=\"0.1\"} 7\n",
+         "f, line 1: `0.1` is the last bucket, so `+Inf` is missing" QUERY},
+    };
+    EXPECT_SAMPLES(saved, NULL, false);
+}
+
+#define ANSWER(series) "{\"data\":{\"result\":[" series "]}}"
+#define SERIES(name, more, values)                                                                 \
+    "{\"metric\":{\"__name__\":\"" name "\"" more "},\"values\":[" values "]}"
+#define BUCKET(le, values) SERIES("a_seconds_bucket", ",\"le\":\"" le "\"", values)
+
+Test(samples, the_name_of_a_place_is_no_unit)
+{
+    static const struct saved saved[] = {
+        {"a_seconds{region=\"us-east\"} 0.02\na_seconds{region=\"us\"} 0.03\n", "20000 30000"},
+        {"a_seconds{instance=\"ns1:9115\"} 0.02\n", "20000"},
+        {"a{region=\"us\", unit=\"ms\"} 20\n", "20000"},
+        {"Latency (ms) from eu to us\n20\n", "20000"},
+        {"ms to us-east and ns1\n20\n", "20000"},
+        {"Latency ms eu-us\n20\n", "20000"},
+    };
+    EXPECT_SAMPLES(saved, NULL, false);
+}
+
+Test(samples, a_longer_name_can_have_the_unit)
+{
+    static const struct saved saved[] = {
+        {"latency-ms-p99\n20\n", "20000"},
+        {"latency-us\n20\n", "20"},
+        {"ms-sql latency in us\n20\n", "20"},
+        {"a{units=\"ms\"} 20\n", "20000"},
+        {"a{time_unit=\"ms\",community=\"us\"} 20\n", "20000"},
+    };
+    EXPECT_SAMPLES(saved, NULL, false);
+}
+
+Test(samples, a_query_can_pool_metrics_that_have_the_same_unit)
+{
+    static const struct saved saved[] = {
+        {ANSWER(
+             SERIES("a_seconds", "", "[1,\"0.02\"]") "," SERIES("b_seconds", "", "[1,\"0.03\"]")),
+         "20000 30000"},
+    };
+    EXPECT_SAMPLES(saved, NULL, false);
+}
+
+Test(samples, round_trip_can_be_two_words)
+{
+    static const struct saved saved[] = {
+        {"Round trip (ms)\n20\n", "10000"},
+        {"peer_round_trip_seconds 0.02\n", "10000"},
+        {"Trip (ms)\n20\n", "20000"},
+    };
+    EXPECT_SAMPLES(saved, NULL, false);
+}
+
+Test(samples, a_column_can_report_a_loss_in_words)
+{
+    static const struct saved saved[] = {
+        {"20\nRequest timeout\n30\n", "20000 30000"},
+        {"20\npacket lost\n30\n", "20000 30000"},
+    };
+    EXPECT_SAMPLES(saved, "ms", false);
+}
+
+Test(samples, a_comma_in_quotes_or_brackets_separates_no_columns)
+{
+    static const struct saved saved[] = {
+        {"Latency (Berlin,Paris)\n1,5\n", "1500"},
+        {"\"Latency,ms\"\n1,5\n", "1500"},
+        {"\"seq\",\"ms\"\n1,20\n", "20000"},
+    };
+    EXPECT_SAMPLES(saved, "ms", false);
+}
+
+Test(samples, both_formats_of_prometheus_have_the_same_rules)
+{
+    static const struct saved saved[] = {
+        {"a_seconds{phase=\"rtt\"} 0.02\n", "10000"},
+        {ANSWER(SERIES("a_seconds", ",\"phase\":\"rtt\"", "[1,\"0.02\"]")), "10000"},
+        {ANSWER(SERIES("a_seconds", "", "[1,\"0.02\"]") "," SERIES("up", "", "[1,\"1\"]")),
+         "f, line 1: `up` is a different metric from that in the lines above (keep only the lines "
+         "of one metric)"},
+    };
+    EXPECT_SAMPLES(saved, NULL, false);
+}
+
+Test(samples, numbers_of_a_heading_or_of_another_column_are_no_times)
+{
+    static const struct saved saved[] = {
+        {"Latency 2024 (ms)\n20\n", "20000"},
+        {"seq,ms\n1,20\n", "20000"},
+        {"Latency, ms\n1,20\n", "1200"},
+        {"second,latency\n1,20\n2,21\n3,22\n4,23\n", "20000 21000 22000 23000"},
+    };
+    EXPECT_SAMPLES(saved, "ms", false);
+}
+
+Test(samples, a_summary_with_outliers_keeps_its_average_and_deviation)
+{
+    char said[REPORT_MAX];
+    read_text("200 packets transmitted, 200 received, 0% packet loss\n"
+              "rtt min/avg/max/mdev = 0.2/1.0/30/3.0 ms\n",
+              &(struct sample_words){0}, said);
+    double sum = 0, squares = 0;
+    for (char *at = said; *at != '\0';) {
+        const double round_trip = 2 * strtod(at, &at) / 1000;
+        sum += round_trip;
+        squares += round_trip * round_trip;
+    }
+    const double average = sum / 200;
+    cr_expect_float_eq(average, 1.0, 0.01);
+    cr_expect_float_eq(sqrt(squares / 200 - average * average), 3.0, 0.03);
+}
+
+Test(samples, a_histogram_gives_times_inside_its_buckets)
+{
+    static const struct saved saved[] = {
+        {"a_seconds_bucket{le=\"0.004\"} 2\na_seconds_bucket{le=\"8e-3\"} 3\n"
+         "a_seconds_bucket{le=\"+Inf\"} 4\na_seconds_count 4\n",
+         "1000 3000 6000 8000"},
+        {"a_rtt_ms_bucket{x=\"a,\\\"}\",le=\"4\"} 1\na_rtt_ms_bucket{x=\"a,\\\"}\",le=\"+Inf\"} "
+         "1\n",
+         "1000"},
+        /* The server restarts before the third value, although its total has grown. */
+        {ANSWER(BUCKET("+Inf", "[1,\"2\"],[2,\"2\"],[3,\"3\"]") "," BUCKET(
+             "0.004", "[1,\"2\"],[2,\"2\"],[3,\"1\"]")),
+         "2000 4000 4000"},
+        {ANSWER(SERIES("a_seconds_count", "", "[1,\"7\"]")),
+         "f, line 1: `a_seconds_count` is a counter or a quantile, and has no individual "
+         "samples" QUERY},
+        {"a_seconds{quantile=\"0.99\"} 0.2\n",
+         "f, line 1: `a_seconds` is a counter or a quantile, and has no individual samples" QUERY},
+    };
+    EXPECT_SAMPLES(saved, NULL, false);
+}
+
+/* Kubernetes mounts the file `latencies` of a ConfigMap as a link to `..data/latencies`, and
+ * `..data` is a link to a folder. */
+Test(samples, a_link_to_a_file_in_the_folder_can_be_read)
+{
+    char folder[] = "/tmp/conclave-XXXXXX", name[64];
+    cr_assert_not_null(mkdtemp(folder));
+    cr_assert_eq(chdir(folder), 0);
+    cr_assert_eq(system("mkdir ..2026 && echo 5ms > ..2026/latencies && ln -s ..2026 ..data && "
+                        "ln -s ..data/latencies latencies && ln -s /etc/passwd users"),
+                 0);
+    (void) snprintf(name, sizeof name, "%s/test.yaml", folder);
+    static const char text[]
+        = "duration: 1s\ncluster: {nodes: 3}\nalgorithm: raft\n"
+          "network: {latency: empirical(latencies)}\n"
+          "variants: [{name: out, set: {network.latency: empirical(users)}}]\n";
+    const struct source source = {name, text, sizeof text - 1};
+    struct diagnostics diagnostics = {0};
+    struct document *document = document_open(&source, &diagnostics);
+    struct scenario *scenario = document_scenario(document, NULL, NULL, 0, NULL, &diagnostics);
+    cr_assert_not_null(scenario);
+    cr_expect_eq(scenario->network.latency.table[0], 5 * MILLISECOND);
+    cr_expect_null(document_scenario(document, "out", NULL, 0, NULL, &diagnostics));
+    cr_expect_str_eq(diagnostics.items[0].message,
+                     "cannot read `users`: the link leads out of the scenario's folder");
+    scenario_free(scenario);
+    document_free(document);
+    diagnostics_clear(&diagnostics);
+    (void) chdir("/");
+    (void) snprintf(name, sizeof name, "rm -r %s", folder);
+    cr_expect_eq(system(name), 0);
+}
+
+Test(samples, the_counts_of_a_histogram_are_no_times)
+{
+    static const char *const files[]
+        = {"latency_ms,requests\n1,50\n2,300\n3,20\n4,5\n", "ms,packets\n1,50\n2,300\n3,20\n4,5\n",
+           "time_ms,requests\n0,50\n1,300\n2,20\n3,5\n"};
+    char said[REPORT_MAX];
+    for (size_t i = 0; i < sizeof files / sizeof *files; i++) {
+        read_text(files[i], &(struct sample_words){.unit = "ms"}, said);
+        cr_expect_not_null(strstr(said, "several columns"), "%s", said);
+    }
+}
+
+Test(samples, the_times_can_follow_row_numbers_or_timestamps)
+{
+    static const struct saved saved[] = {
+        {"seq,ms\n1,20\n3,21\n", "20000 21000"},
+        {"seq, ms\n1,20\n", "20000"},
+        {"#,ms\n1,20ms\n3,21ms\n", "20000 21000"},
+        {"# seq,ms\n1,20ms\n3,21ms\n", "20000 21000"},
+        {",latency_ms\r\n0,20.5\r\n2,21\r\n", "20500 21000"},
+        {"\tlatency_ms\n7\t20\n2\t21\n", "20000 21000"},
+        {"Nr;RTT (ms)\n2;20,5\n", "10250"},
+        {"time_s\tlatency_ms\n0.0\t20\n1.0\t21\n", "20000 21000"},
+        {"\"Time\",\"ms\"\n\"2026-01-31 10:00:00\",\"20,5\"\n", "20500"},
+        {"seq,ms\n10,80\n12,81\n11,80\n", "80000 80000 81000"},
+    };
+    EXPECT_SAMPLES(saved, NULL, false);
+    for (size_t i = 0; i < sizeof saved / sizeof *saved; i++)
+        cr_expect_not(has_note(saved[i].text, NULL), "%s", saved[i].text);
+}
+
+Test(samples, whatever_is_skipped_gets_a_note)
+{
+    static const struct saved saved[] = {
+        {",latency_ms\r\n0,20.5\r\n1,\r\n2,21\r\n", "20500 21000"},
+        {"Nr;RTT (ms)\n1;timeout\n2;20,5\n", "10250"},
+        {"time_s\tlatency_ms\n0.0\t20\n0.5\t\n1.0\t21\n", "20000 21000"},
+        {"RTT in ms, site A\nseq,value\n1,20\n2,22\n", "10000 11000"},
+        {"probe,ms\n1,20\n2,22\n3,19\n5,25\n", "19000 20000 22000 25000"},
+        {"#N/A\n20ms\n", "20000"},
+        {"time,host,ms\n2026-01-31 10:00:00,a,NaN\n2026-01-31 10:00:01,a,20\n", "20000"},
+        {"NaN\n20ms\n", "20000"},
+        {"Measured on Monday\nms\n20\n", "20000"},
+        {"10:00:00 80,5ms\n", "80500"},
+        {"1767225600,20ms\n1767225600,21ms\n", "20000 21000"},
+        {"10:00:00 20 ms\n10:00:01 21 ms\n", "20000 21000"},
+        {"node,latency_ms\n2,20\n1,21\n", "20000 21000"},
+        {"host,rtt_ms,ttl\ndb1,20,64\ndb2,NaN,64\n", "10000"},
+        {"time_s;host;Latency (us)\n0;a;20,5\n1;b;21\n", "20.5 21"},
+        {"seq latency_ms ttl\n1 20 64\n", "20000"},
+        {"latency_ms,host\n21,a\n20,b\n", "20000 21000"},
+    };
+    EXPECT_SAMPLES(saved, NULL, false);
+    for (size_t i = 0; i < sizeof saved / sizeof *saved; i++)
+        cr_expect(has_note(saved[i].text, NULL), "%s", saved[i].text);
+}
+
+Test(samples, row_numbers_without_times_are_no_samples)
+{
+    static const struct saved saved[] = {
+        {"seq,latency_ms\n1,\n2,\n3,\n", "f has no samples; write one duration per line"},
+        {"seq\tlatency_ms\n1\t\n2\t\n", "f has no samples; write one duration per line"},
+        {"seq;ms\n1;NaN\n2;timeout\n", "f has no samples; write one duration per line"},
+        {"Latency (ms),\n1,\n2,\n", "1000 2000"},
+    };
+    EXPECT_SAMPLES(saved, NULL, false);
+}
+
+Test(samples, without_a_heading_a_short_file_has_row_numbers_only_if_they_leave_no_doubt)
+{
+    static const struct saved saved[] = {
+        {"1,25\n2,10\n3,40\n4,75\n12,5\n", "1250 2100 3400 4750 12500"},
+        {"0,5 ms\n1,2 ms\n2,4 ms\n", "500 1200 2400"},
+        {"1,20\n2,21\n3,20\n", "20000 20000 21000"},
+        /* These commas and semicolons cannot be decimal. */
+        {"1,20.5\n2,21.5\n3,20.5\n5,22.5\n", "20500 20500 21500 22500"},
+        {"1;20ms\n2;21ms\n3;20ms\n5;22ms\n", "20000 20000 21000 22000"},
+    };
+    EXPECT_SAMPLES(saved, "ms", false);
+}
+
+Test(samples, lost_packets_leave_gaps_in_the_row_numbers_of_a_long_file)
+{
+    char text[256] = "", said[REPORT_MAX];
+    for (unsigned row = 1; row <= 25; row++)
+        if (row != 7)
+            (void) sprintf(text + strlen(text), "%u,80\n", row);
+    read_text(text, &(struct sample_words){.unit = "ms"}, said);
+    cr_expect_eq(strtod(said, NULL), 80000, "%s", said);
+}
+
+Test(samples, the_unit_of_the_times_wins_over_that_of_an_interval_or_a_name)
+{
+    static const struct saved saved[] = {
+        {"Probe every 100 ms: latency in us\n20\n", "20"},
+        {"probe_500ms_interval_latency_us\n20\n", "20"},
+        {"probe_500ms_us\n20\n", "20"},
+        {"MS Teams latency s\n2\n", "2e+06"},
+        {"latency in ms, probed every 1 s\n20\n", "20000"},
+        {"Latency in US, ms\n20\n", "20000"},
+        {"Antwortzeit [\xB5s]\n20\n", "20"},
+        {"p99 ms\n20\n", "20000"},
+    };
+    EXPECT_SAMPLES(saved, NULL, false);
+}
+
+Test(samples, only_a_half_of_the_round_trip_means_one_way_times)
+{
+    static const struct saved saved[] = {
+        {"RTT (ms) every half hour\n20\n", "10000"},
+        {"RTT ms, half-hourly\n20\n", "10000"},
+        {"RTT ms, site A / 2nd floor\n20\n", "10000"},
+        {"RTT ms, racks 1/2\n20\n", "10000"},
+        {"half of the round trip time (ms)\n20\n", "20000"},
+        {"half-hour RTT (ms)\n20\n", "10000"},
+        {"RTT in ms for half of the hosts\n20\n", "10000"},
+        {"RTT_avg/2 ms\n20\n", "20000"},
+        {"half median RTT (ms)\n20\n", "20000"},
+        {"RTT to Paris / 2 (ms)\n20\n", "20000"},
+        {"half_rtt_ms\n20\n", "20000"},
+        {"rtt_half_ms\n20\n", "20000"},
+        {"RTT (ms) / 2\n20\n", "20000"},
+    };
+    EXPECT_SAMPLES(saved, NULL, false);
+}
+
+Test(samples, other_tables_are_refused)
+{
+    static const char *const tables[] = {"ms,count\n1,92\n2,5\n3,1\n",
+                                         "le,n\n100,5\n200,3\n300,1\n",
+                                         "percentile,latency_ms\n50,20\n99,21\n",
+                                         "seq,min_ms,max_ms\n1,20,21\n",
+                                         "1;20;5\n2;21;5\n3;20;5\n",
+                                         "20;1\n23;2\n21;3\n"};
+    char said[REPORT_MAX];
+    for (size_t i = 0; i < sizeof tables / sizeof *tables; i++) {
+        read_text(tables[i], &(struct sample_words){.unit = "ms"}, said);
+        cr_expect_not_null(strstr(said, "several columns"), "%s: %s", tables[i], said);
+    }
+}
+
+Test(samples, an_ambiguous_file_gets_the_likelier_reading_and_a_note)
+{
+    static const struct saved saved[] = {
+        {"latency_ms_us_east\n20\n", "20000"},
+        {"latency_ms_us\n20\n", "20000"},
+        {"latency_us_p99\n20\n", "20"},
+        {"latency_east_us\n20\n", "20"},
+        {"one-way latency in ms (round trip / 2)\n20\n", "20000"},
+        {"RTT/2 (ms)\n20\n", "20000"},
+        {"RTT in ms, not one-way\n20\n", "10000"},
+        {"1,80ms\n2,81ms\n3,80ms\n1,80ms\n2,80ms\n", "1800 1800 2800 2810 3800"},
+        {"20,5 ms\n21,3 ms\n22,8 ms\n", "20500 21300 22800"},
+        {"Latenz,ms\n0,9\n1,8\n", "900 1800"},
+        {"Nr;ms\n0;12.500\n", "12500"},
+        {"Time,us\n10:00:00,12\n", "12"},
+        {"Latenz,ms\n20,5\n21,7\n", "20500 21700"},
+        {"1,20ms\n2,21ms\n3,20ms\n", "1200 2210 3200"},
+        {"ms\n1,2\n2,5\n3,1\n", "1200 2500 3100"},
+        {"ping{field=\"average_response_ms\"} 20\n", "20000"},
+    };
+    EXPECT_SAMPLES(saved, NULL, false);
+    for (size_t i = 0; i < sizeof saved / sizeof *saved; i++)
+        cr_expect(has_note(saved[i].text, NULL), "%s", saved[i].text);
+    cr_expect_not(has_note("latency_ms_us_east\n20\n", "ms"));
+    cr_expect_not(has_note("20,5\n19,7\n21,2\n", "ms"));
+}
+
+Test(samples, a_label_gives_no_unit_to_another_series_and_none_that_can_be_a_place)
+{
+    static const char *const texts[]
+        = {"a{region=\"east_us\"} 20\n", "a{field=\"time_ms\"} 20\na{field=\"packets\"} 5\n"};
+    char said[REPORT_MAX];
+    for (size_t i = 0; i < sizeof texts / sizeof *texts; i++) {
+        read_text(texts[i], &(struct sample_words){0}, said);
+        cr_expect_not_null(strstr(said, "has no unit"), "%s: %s", texts[i], said);
+    }
+}

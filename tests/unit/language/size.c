@@ -1,0 +1,126 @@
+/* Settings that are a number of bytes, with Patroni's maximum_lag_on_failover as the example. */
+#include <criterion/criterion.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "algorithms/patroni/patroni.h"
+#include "scenarios/language/advice/advice.h"
+#include "scenarios/language/text/units.h"
+#include "tests/unit/language/reading.h"
+
+#define KEY "patroni.maximum_lag_on_failover"
+#define HEAD "duration: 30s\nsystem: patroni\n"
+#define THREE HEAD "cluster: {nodes: 3}\n"
+#define ASSUMED "assumed: {cluster.nodes: 3}\n"
+#define OBSERVED "observed: {changes: 1}\n"
+
+enum place { IN_SECTION, IN_VARIANT, IN_OVERRIDES, IN_SET, PLACE_COUNT };
+
+static struct reading read_at(enum place place, const char *value, const char *more)
+{
+    static const char *const around[PLACE_COUNT][2] = {
+        [IN_SECTION] = {THREE "patroni: {maximum_lag_on_failover: ", "}\n"},
+        [IN_VARIANT] = {THREE "variants: [{name: v, set: {" KEY ": ", "}}]\n"},
+        [IN_OVERRIDES] = {HEAD "cluster: {nodes: 3, overrides: {n2: {" KEY ": ", "}}}\n"},
+        [IN_SET] = {THREE "# ", "\n"},
+    };
+    char text[512];
+    (void) snprintf(text, sizeof text, "%s%s%s%s", around[place][0], value, around[place][1], more);
+    return read_right(text, place == IN_VARIANT ? "v" : NULL, &(struct override){KEY, value},
+                      place == IN_SET);
+}
+
+/* `note` is a part of the only note; NULL: there is none. A warning never appears. */
+static void expect_writes(const char *value, const char *more, uint32_t writes, const char *note)
+{
+    for (enum place place = 0; place < PLACE_COUNT; place++) {
+        struct reading r = read_at(place, value, more);
+        const struct patroni_config *config = r.scenario->configs[1];
+        struct advice_list list = {0};
+        struct diagnostics said = {0};
+        cr_expect_eq(config->maximum_lag_on_failover, writes, "%s in place %u is %u", value, place,
+                     config->maximum_lag_on_failover);
+        advice_add(&list, r.scenario, true);
+        advice_collect(&list, &said);
+        cr_expect_eq(advice_count(&list), 0, "%s in place %u", value, place);
+        cr_assert_eq(said.count, note != NULL ? 1u : 0u, "%s in place %u", value, place);
+        if (note != NULL) {
+            cr_expect_eq(strncmp(said.items[0].message, "note: ", 6), 0);
+            cr_expect_not_null(strstr(said.items[0].message, note), "%s", said.items[0].message);
+        }
+        diagnostics_clear(&said);
+        advice_clear(&list);
+        reading_close(&r);
+    }
+}
+
+Test(size, a_value_with_a_unit_means_the_same_in_every_scenario)
+{
+    static const struct {
+        const char *value;
+        uint32_t writes;
+    } table[] = {{"100 writes", 100}, {"1 write", 1},      {"100000writes", 100000},
+                 {"1MiB", 1024},      {"1.5 MiB", 1536},   {"1MB", 976},
+                 {"2048B", 2},        {"100 bytes", 0},    {"16kB", 15},
+                 {"16KiB", 16},       {"10GiB", 10 << 20}, {"0", 0}};
+    for (size_t i = 0; i < sizeof table / sizeof *table; i++) {
+        expect_writes(table[i].value, "", table[i].writes, NULL);
+        expect_writes(table[i].value, ASSUMED, table[i].writes, NULL);
+    }
+}
+
+Test(size, a_plain_number_below_65536_counts_writes)
+{
+    expect_writes("1", "", 1, "counts writes");
+    expect_writes("2048", "", 2048, "counts writes here; write `2048 writes`, or else `2KiB`");
+    expect_writes("65535", "", 65535, "counts writes");
+}
+
+Test(size, a_plain_number_from_65536_on_counts_bytes)
+{
+    expect_writes("65536", "", 64, "counts bytes here; write `64KiB`, or else `65536 writes`");
+    expect_writes("1000000", "", 976, "write `1000000B`");
+}
+
+Test(size, every_plain_number_counts_bytes_beside_assumed_or_observed)
+{
+    expect_writes("2048", ASSUMED, 2, "counts bytes");
+    expect_writes("2048", OBSERVED, 2, "counts bytes");
+    expect_writes("100", ASSUMED, 0, "write `100B`");
+}
+
+Test(size, a_wrong_value_is_refused_with_the_reason)
+{
+    static const char *const table[][2] = {
+        {"5 rows", "has the wrong unit"},
+        {"5s", "`1MiB` or `100 writes`"},
+        {"5 wri", "has the wrong unit"},
+        {"1MiB 5", "has the wrong unit"},
+        {"1.5 writes", "is not a whole number"},
+        {"0.5", "is not a whole number of bytes"},
+        {"-1", "`-1`"},
+        {"writes", "`writes`"},
+        {"99999999999TiB", "too large"},
+        {"9999999999999999 writes", "too large"},
+    };
+    for (size_t i = 0; i < sizeof table / sizeof *table; i++) {
+        char report[REPORT_MAX];
+        report_mistakes(THREE, strlen(THREE), NULL, &(struct override){KEY, table[i][0]}, 1,
+                        report);
+        cr_expect_not_null(strstr(report, table[i][1]), "%s: %s", table[i][0], report);
+    }
+}
+
+Test(size, a_written_size_has_a_unit_and_reads_back_as_the_same)
+{
+    for (unsigned shift = 0; shift < 60; shift++)
+        for (int64_t factor = 0; factor < 8; factor++) {
+            char text[UNIT_TEXT_MAX];
+            const char *why;
+            int64_t bytes = -1;
+            write_size(text, factor << shift);
+            cr_assert_eq(text[strlen(text) - 1], 'B', "%s", text);
+            cr_assert(read_size(text, strlen(text), &bytes, &why), "%s", text);
+            cr_assert_eq(bytes, factor << shift, "%s", text);
+        }
+}
