@@ -25,7 +25,7 @@ says 'unknown kind' planted
 
 # Without a kind, a randomised check and a slow one each get a turn. All of them fail here, because they are missing.
 echo 'configure_release() { :; }; ctest() { printf "  Test #%s: test%s\n" 1 1 2 2 3 3 4 4 5 5 6 6; }' >>tests/tools/checks/library
-mkdir tests/properties/mutants
+mkdir -p tests/properties/mutants
 printf 'mutant %s file\n' one two >tests/properties/mutants/list
 ./bootstrap explore 0 >out
 says '2 of 2 turns failed'
