@@ -37,3 +37,18 @@ const struct leadership_row *leadership_before(const struct run_result *result,
     }
     return NULL;
 }
+
+bool leadership_was_given_up(const struct leadership_row *l, sim_ns at)
+{
+    return l->end <= at
+           && (l->end_reason == LEADERSHIP_LOST_QUORUM
+               || l->end_reason == LEADERSHIP_LEASE_EXPIRED);
+}
+
+bool leader_gave_up_by(const struct run_result *result, sim_ns at)
+{
+    for (uint32_t i = 0; i < result->leadership_count; i++)
+        if (leadership_was_given_up(&result->leaderships[i], at))
+            return true;
+    return false;
+}

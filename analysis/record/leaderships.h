@@ -16,4 +16,9 @@ node_id holder_before(const struct run_result *result, sim_ns at);
 const struct leadership_row *leadership_before(const struct run_result *result,
                                                const struct election_row *row);
 
+/* Whether the leader had stepped down by then, because it lost its quorum or its lease. */
+bool leadership_was_given_up(const struct leadership_row *l, sim_ns at);
+/* The same for any leader of the run. */
+bool leader_gave_up_by(const struct run_result *result, sim_ns at);
+
 #endif

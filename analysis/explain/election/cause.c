@@ -312,21 +312,6 @@ static enum root_cause cause_of_end(const struct past *p, struct explanation *e,
     return cause_of_yielding(p, e, end);
 }
 
-static bool has_given_up(const struct leadership_row *l, sim_ns at)
-{
-    return l->end <= at
-           && (l->end_reason == LEADERSHIP_LOST_QUORUM
-               || l->end_reason == LEADERSHIP_LEASE_EXPIRED);
-}
-
-static bool leader_gave_up_by(const struct run_result *result, sim_ns at)
-{
-    for (uint32_t i = 0; i < result->leadership_count; i++)
-        if (has_given_up(&result->leaderships[i], at))
-            return true;
-    return false;
-}
-
 /* The candidate began before anybody led. Why did it not hear of the leader since? */
 static enum root_cause cause_of_unknown_leader(const struct past *p, struct explanation *e)
 {
@@ -488,7 +473,7 @@ static enum candidate_role role_of(const struct run_result *result, const struct
 static const struct record *giving_up(const struct past *p, const struct election_row *row)
 {
     const struct leadership_row *l = leadership_before(p->result, row);
-    if (l == NULL || !has_given_up(l, row->started))
+    if (l == NULL || !leadership_was_given_up(l, row->started))
         return NULL;
     return history_last(p->history, l->node, INTEREST(STEPPED_DOWN),
                         (struct sim_range){l->end, l->end});
