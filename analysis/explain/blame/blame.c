@@ -15,48 +15,52 @@
 
 /* ---- Symptoms -------------------------------------------------------------------------------- */
 
-static struct symptom symptom_of_election(const struct election_row *row)
+static struct run_symptom symptom_of_election(const struct election_row *row)
 {
-    return (struct symptom){.kind = SYMPTOM_ELECTION,
-                            .begin = election_begin(row),
-                            .end = row->decided > row->started ? row->decided : row->started,
-                            .caused_by = row->vacant > row->started ? row->vacant : row->started};
+    return (struct run_symptom){.kind = RUN_SYMPTOM_ELECTION,
+                                .begin = election_begin(row),
+                                .end = row->decided > row->started ? row->decided : row->started,
+                                .caused_by
+                                = row->vacant > row->started ? row->vacant : row->started};
 }
 
-static uint32_t count_of(const struct run_result *r, enum symptom_kind kind)
+static uint32_t count_of(const struct run_result *r, enum run_symptom_kind kind)
 {
-    const uint32_t counts[] = {
-        [SYMPTOM_ELECTION] = r->election_count,       [SYMPTOM_NO_LEADER] = r->outage_count,
-        [SYMPTOM_NO_WRITES] = r->write_outage_count,  [SYMPTOM_VIOLATION] = r->violation_count,
-        [SYMPTOM_SPLIT_BRAIN] = r->overlap_count,     [SYMPTOM_LOST_WRITES] = r->write_loss_count,
-        [SYMPTOM_STALE_WRITES] = r->stale_write_count};
+    const uint32_t counts[] = {[RUN_SYMPTOM_ELECTION] = r->election_count,
+                               [RUN_SYMPTOM_NO_LEADER] = r->outage_count,
+                               [RUN_SYMPTOM_NO_WRITES] = r->write_outage_count,
+                               [RUN_SYMPTOM_VIOLATION] = r->violation_count,
+                               [RUN_SYMPTOM_SPLIT_BRAIN] = r->overlap_count,
+                               [RUN_SYMPTOM_LOST_WRITES] = r->write_loss_count,
+                               [RUN_SYMPTOM_STALE_WRITES] = r->stale_write_count};
     return counts[kind];
 }
 
-static struct sim_range time_of(const struct run_result *r, const struct symptom *of, uint32_t i)
+static struct sim_range time_of(const struct run_result *r, const struct run_symptom *of,
+                                uint32_t i)
 {
     switch (of->kind) {
-    case SYMPTOM_ELECTION: {
-        struct symptom s = symptom_of_election(&r->elections[i]);
+    case RUN_SYMPTOM_ELECTION: {
+        struct run_symptom s = symptom_of_election(&r->elections[i]);
         return (struct sim_range){s.begin, s.end};
     }
-    case SYMPTOM_NO_LEADER:
+    case RUN_SYMPTOM_NO_LEADER:
         return (struct sim_range){r->outages[i].begin, r->outages[i].end};
-    case SYMPTOM_NO_WRITES:
+    case RUN_SYMPTOM_NO_WRITES:
         return (struct sim_range){r->write_outages[i].begin, r->write_outages[i].end};
-    case SYMPTOM_VIOLATION: {
+    case RUN_SYMPTOM_VIOLATION: {
         sim_ns at = r->violations[i].promised ? r->violations[i].at : TIME_NONE;
         return (struct sim_range){at, at};
     }
-    case SYMPTOM_SPLIT_BRAIN:
+    case RUN_SYMPTOM_SPLIT_BRAIN:
         return r->overlaps[i].is_split_brain
                    ? (struct sim_range){r->overlaps[i].begin, r->overlaps[i].end}
                    : (struct sim_range){TIME_NONE, TIME_NONE};
-    case SYMPTOM_STALE_WRITES:
+    case RUN_SYMPTOM_STALE_WRITES:
         return split_brain_is_stale_write(r, &r->stale_writes[i])
                    ? (struct sim_range){r->stale_writes[i].begin, r->stale_writes[i].end}
                    : (struct sim_range){TIME_NONE, TIME_NONE};
-    case SYMPTOM_LOST_WRITES:
+    case RUN_SYMPTOM_LOST_WRITES:
         return (struct sim_range){r->write_losses[i].at,
                                   r->write_losses[i].at + r->write_losses[i].span};
     }
@@ -65,21 +69,22 @@ static struct sim_range time_of(const struct run_result *r, const struct symptom
 
 /* Some systems start with a leader. Their startup has length 0, and is no symptom. Nor is the first
  * warm-up, which a later outage can cut short. */
-static bool is_only_start(const struct run_result *r, const struct symptom *s,
+static bool is_only_start(const struct run_result *r, const struct run_symptom *s,
                           struct sim_range first)
 {
     if (first.max == 0)
-        return s->kind != SYMPTOM_VIOLATION;
-    return s->kind == SYMPTOM_NO_LEADER && s->begin > 0
+        return s->kind != RUN_SYMPTOM_VIOLATION;
+    return s->kind == RUN_SYMPTOM_NO_LEADER && s->begin > 0
            && work_period_at(r, NODE_NONE, WORK_WARM_UP, s->begin) != NULL;
 }
 
-static bool shows(const struct run_result *r, const struct symptom *s)
+static bool shows(const struct run_result *r, const struct run_symptom *s)
 {
     /* If the leader was not lost, another first candidate may begin the same election later. */
-    const bool may_move = (s->kind == SYMPTOM_ELECTION && s->begin == s->caused_by)
-                          || s->kind == SYMPTOM_SPLIT_BRAIN || s->kind == SYMPTOM_STALE_WRITES
-                          || s->kind == SYMPTOM_LOST_WRITES;
+    const bool may_move = (s->kind == RUN_SYMPTOM_ELECTION && s->begin == s->caused_by)
+                          || s->kind == RUN_SYMPTOM_SPLIT_BRAIN
+                          || s->kind == RUN_SYMPTOM_STALE_WRITES
+                          || s->kind == RUN_SYMPTOM_LOST_WRITES;
     const sim_ns last = may_move ? s->end : s->caused_by;
     for (uint32_t i = 0; i < count_of(r, s->kind); i++) {
         struct sim_range t = time_of(r, s, i);
@@ -91,7 +96,7 @@ static bool shows(const struct run_result *r, const struct symptom *s)
     return false;
 }
 
-static sim_ns overlap(const struct run_result *r, const struct symptom *s)
+static sim_ns overlap(const struct run_result *r, const struct run_symptom *s)
 {
     sim_ns sum = 0;
     for (uint32_t i = 0; i < count_of(r, s->kind); i++) {
@@ -103,17 +108,17 @@ static sim_ns overlap(const struct run_result *r, const struct symptom *s)
 }
 
 /* Whether a healthy leader was lost. That is no part of the start, however early it comes. */
-static bool is_timeout(const struct run_result *r, const struct symptom *of, uint32_t i)
+static bool is_timeout(const struct run_result *r, const struct run_symptom *of, uint32_t i)
 {
-    if (of->kind == SYMPTOM_ELECTION)
+    if (of->kind == RUN_SYMPTOM_ELECTION)
         return r->elections[i].trigger == TRIGGER_TIMEOUT;
-    return of->kind == SYMPTOM_NO_LEADER
+    return of->kind == RUN_SYMPTOM_NO_LEADER
            && (r->outages[i].cause == OUTAGE_TIMEOUT || r->outages[i].cause == OUTAGE_LEASE);
 }
 
 /* Whether a run has neither the symptom, nor another of its kind once the cluster has started. */
 static bool is_symptom_free(const struct scenario *scenario, const struct run_result *r,
-                            const struct symptom *s)
+                            const struct run_symptom *s)
 {
     sim_ns started = sim_add(r->outages[0].end, time_scale_reach(scenario));
     for (uint32_t i = 0; i < count_of(r, s->kind); i++)
@@ -175,7 +180,7 @@ static bool confirm(struct counterfactuals *x, struct blame *b, uint32_t fault)
     return true;
 }
 
-bool blame_confirms(struct counterfactuals *x, struct symptom symptom, uint32_t fault)
+bool blame_confirms(struct counterfactuals *x, struct run_symptom symptom, uint32_t fault)
 {
     return confirm(x, &(struct blame){.symptom = symptom}, fault);
 }
@@ -201,7 +206,7 @@ static bool may_replace(const struct run_result *r, const struct blame *b, sim_n
         return begin <= b->symptom.caused_by;
     /* A lost leader can return until the first candidacy, unless another fault prevents that. */
     const sim_ns last
-        = b->symptom.kind == SYMPTOM_ELECTION ? b->symptom.caused_by : b->symptom.begin;
+        = b->symptom.kind == RUN_SYMPTOM_ELECTION ? b->symptom.caused_by : b->symptom.begin;
     return b->symptom.begin <= begin && begin <= last;
 }
 
@@ -230,7 +235,7 @@ static void find_untraced(struct counterfactuals *x, struct blame *b)
     }
 }
 
-struct blame blame_find(struct counterfactuals *x, struct symptom symptom, uint32_t traced)
+struct blame blame_find(struct counterfactuals *x, struct run_symptom symptom, uint32_t traced)
 {
     const struct run_result *r = &x->record->result;
     struct blame b = {.symptom = symptom, .fault = traced, .second = NO_FAULT};
@@ -262,7 +267,7 @@ struct blame blame_find(struct counterfactuals *x, struct symptom symptom, uint3
 struct blame blame_election(struct counterfactuals *x, const struct election_row *row,
                             enum root_cause *cause, uint32_t *fault)
 {
-    const struct symptom symptom = symptom_of_election(row);
+    const struct run_symptom symptom = symptom_of_election(row);
     /* Random loss disappears with any change, so a counterfactual run would mislead. */
     bool by_random_loss = *cause == ROOT_LOSS;
     if (*fault == NO_FAULT && (by_random_loss || row->trigger == TRIGGER_STARTUP))
@@ -325,7 +330,7 @@ void blame_length(struct counterfactuals *x, struct blame *b)
         sim_ns share = r == NULL ? 0 : length - overlap(r, &b->symptom);
         /* A past fault that removes the whole outage may only have changed which node led. */
         const bool counts = s.ages[i] == 0
-                            || (r != NULL && b->symptom.kind == SYMPTOM_NO_WRITES
+                            || (r != NULL && b->symptom.kind == RUN_SYMPTOM_NO_WRITES
                                 && meets_same_leader(x->record, r, b));
         if (share == length && (!counts || b->fault == NO_FAULT))
             continue;
@@ -342,12 +347,12 @@ void blame_length(struct counterfactuals *x, struct blame *b)
 }
 
 /* Only the time until the first leader counts, and no later outage in the same period. */
-static sim_ns start_within(const struct run_result *r, const struct symptom *start)
+static sim_ns start_within(const struct run_result *r, const struct run_symptom *start)
 {
     return r->outages[0].end < start->end ? r->outages[0].end : start->end;
 }
 
-struct blame blame_start(struct counterfactuals *x, struct symptom symptom)
+struct blame blame_start(struct counterfactuals *x, struct run_symptom symptom)
 {
     struct blame b = {.symptom = symptom, .fault = NO_FAULT, .second = NO_FAULT};
     const struct suspects s = suspects_of(&x->record->result, &b, symptom.end - 1);
@@ -381,13 +386,13 @@ static void print_outcome(FILE *out, const struct run_record *record, const stru
 {
     static const struct {
         const char *one, *many;
-    } nouns[] = {[SYMPTOM_ELECTION] = {"election", "elections"},
-                 [SYMPTOM_NO_LEADER] = {"outage", "outages"},
-                 [SYMPTOM_NO_WRITES] = {"outage", "outages"},
-                 [SYMPTOM_VIOLATION] = {"violation", "violations"},
-                 [SYMPTOM_SPLIT_BRAIN] = {"split brain", "split brain"},
-                 [SYMPTOM_STALE_WRITES] = {"stale write", "stale writes"},
-                 [SYMPTOM_LOST_WRITES] = {"loss", "such losses"}};
+    } nouns[] = {[RUN_SYMPTOM_ELECTION] = {"election", "elections"},
+                 [RUN_SYMPTOM_NO_LEADER] = {"outage", "outages"},
+                 [RUN_SYMPTOM_NO_WRITES] = {"outage", "outages"},
+                 [RUN_SYMPTOM_VIOLATION] = {"violation", "violations"},
+                 [RUN_SYMPTOM_SPLIT_BRAIN] = {"split brain", "split brain"},
+                 [RUN_SYMPTOM_STALE_WRITES] = {"stale write", "stale writes"},
+                 [RUN_SYMPTOM_LOST_WRITES] = {"loss", "such losses"}};
     const char *noun = nouns[b->symptom.kind].one;
     const struct phrase left = phrase_time(b->left);
     switch (b->outcome) {
@@ -396,7 +401,7 @@ static void print_outcome(FILE *out, const struct run_record *record, const stru
     case BLAME_CONFIRMED:
         fprintf(out, "%s: without %s, ", counterfactual_verdict(record->scenario),
                 fault_occurrence_name(record, b->fault).text);
-        if (b->left > 0 && b->symptom.begin == 0 && b->symptom.kind == SYMPTOM_NO_LEADER)
+        if (b->left > 0 && b->symptom.begin == 0 && b->symptom.kind == RUN_SYMPTOM_NO_LEADER)
             fprintf(out, "the start takes %s.", left.text);
         else if (b->left > 0)
             fprintf(out, "the %s begins later, and only %s of this period remain.", noun,

@@ -9,21 +9,22 @@
 #include "analysis/explain/blame/counterfactual.h"
 #include "analysis/explain/election/cause.h"
 
-enum symptom_kind {
-    SYMPTOM_ELECTION,
-    SYMPTOM_NO_LEADER,
-    SYMPTOM_NO_WRITES,
-    SYMPTOM_VIOLATION,
-    SYMPTOM_SPLIT_BRAIN,
-    SYMPTOM_STALE_WRITES,
-    SYMPTOM_LOST_WRITES
+enum run_symptom_kind {
+    RUN_SYMPTOM_ELECTION,
+    RUN_SYMPTOM_NO_LEADER,
+    RUN_SYMPTOM_NO_WRITES,
+    RUN_SYMPTOM_VIOLATION,
+    RUN_SYMPTOM_SPLIT_BRAIN,
+    RUN_SYMPTOM_STALE_WRITES,
+    RUN_SYMPTOM_LOST_WRITES
 };
 
-struct symptom {
-    enum symptom_kind kind;
+struct run_symptom {
+    enum run_symptom_kind kind;
     sim_ns begin, end;
-    sim_ns caused_by;                /* a fault that begins later is no cause */
-    const struct scenario *scenario; /* only for SYMPTOM_SPLIT_BRAIN and SYMPTOM_STALE_WRITES */
+    sim_ns caused_by; /* a fault that begins later is no cause */
+    /* Only for RUN_SYMPTOM_SPLIT_BRAIN and RUN_SYMPTOM_STALE_WRITES. */
+    const struct scenario *scenario;
 };
 
 enum blame_outcome {
@@ -37,7 +38,7 @@ enum blame_outcome {
 };
 
 struct blame {
-    struct symptom symptom;
+    struct run_symptom symptom;
     enum blame_outcome outcome;
     uint32_t fault; /* a row of the result, or NO_FAULT */
     /* See BLAME_EITHER; else a fault that made an outage longer, or is also needed; or NO_FAULT. */
@@ -49,9 +50,9 @@ struct blame {
 
 /* Tests the fault that the causal chain points at. If that is NO_FAULT, or if the symptom remains
  * without it, tries the faults that are nearest in time. */
-struct blame blame_find(struct counterfactuals *x, struct symptom symptom, uint32_t traced);
+struct blame blame_find(struct counterfactuals *x, struct run_symptom symptom, uint32_t traced);
 /* Whether the symptom disappears without this fault. */
-bool blame_confirms(struct counterfactuals *x, struct symptom symptom, uint32_t fault);
+bool blame_confirms(struct counterfactuals *x, struct run_symptom symptom, uint32_t fault);
 /* As blame_find(), for an election. Corrects *cause and *fault. */
 struct blame blame_election(struct counterfactuals *x, const struct election_row *row,
                             enum root_cause *cause, uint32_t *fault);
@@ -64,7 +65,7 @@ bool explain_and_test(const struct run_record *record, const struct election_row
  * fault had ended before. It needs no minimum if the outage ends when the fault ends. */
 void blame_length(struct counterfactuals *x, struct blame *b);
 /* Looks for the fault without which the first leader comes at least twice as soon. */
-struct blame blame_start(struct counterfactuals *x, struct symptom symptom);
+struct blame blame_start(struct counterfactuals *x, struct run_symptom symptom);
 
 /* Writes `before` and the result of the counterfactual runs, in whole sentences; or nothing if
  * there were no faults. It omits a result that only confirms `known`: the fault that the text has

@@ -22,7 +22,7 @@ static uint32_t fault_of_outage(const struct history *h, struct counterfactuals 
                                 const struct outage *outage, const uint32_t *faults)
 {
     const struct run_result *result = &x->record->result;
-    const struct symptom symptom = outage_symptom(x->record, outage);
+    const struct run_symptom symptom = outage_symptom(x->record, outage);
     if (outage->number == 0)
         return NO_FAULT;
     if (outage->kind == OUTAGE_OF_WRITES) {

@@ -139,14 +139,15 @@ void candidacy_find_last_contact(const struct history *h, const struct scenario 
     e->incomplete |= h->skipped;
 }
 
-struct delivery_error candidacy_missed_successor(const struct past *p, const struct explanation *e)
+struct delivery_error candidacy_missed_successor(const struct traced_run *run,
+                                                 const struct explanation *e)
 {
     const struct delivery_error none = {.kind = DELIVERY_OK, .fault = NO_FAULT};
-    const struct leadership_row *l = leadership_before(p->result, e->election);
+    const struct leadership_row *l = leadership_before(run->result, e->election);
     if (l == NULL || l->node == e->candidate || l->begin <= e->first_candidacy->at)
         return none;
     const sim_ns until = l->end < e->election->started ? l->end : e->election->started;
-    const struct delivery_error t = delivery_between(p, l->node, e->candidate, l->begin, until);
+    const struct delivery_error t = delivery_between(run, l->node, e->candidate, l->begin, until);
     return t.kind == DELIVERY_PARTITIONED && t.fault != e->fault ? t : none;
 }
 

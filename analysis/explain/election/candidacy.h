@@ -32,7 +32,8 @@ bool candidacy_is_only_restart(const struct run_result *result, const struct exp
 
 /* If another node has won since the first candidacy, and a partition other than e->fault kept that
  * from the candidate, this is why the candidate went on. Else DELIVERY_OK. */
-struct delivery_error candidacy_missed_successor(const struct past *p, const struct explanation *e);
+struct delivery_error candidacy_missed_successor(const struct traced_run *run,
+                                                 const struct explanation *e);
 
 /* The step-down of the previous leader for a higher term, between the first candidacy and the win.
  * NULL: there was none. */

@@ -40,9 +40,9 @@ static sim_ns set_off_at(const struct explanation *e)
 
 /* Finds the last leadership that the candidate knew of, or would have without message loss. A newer
  * one, which it could not know yet, does not explain the candidacy. */
-static void find_leadership(const struct past *p, struct explanation *e)
+static void find_leadership(const struct traced_run *run, struct explanation *e)
 {
-    const struct run_result *result = p->result;
+    const struct run_result *result = run->result;
     sim_ns until = set_off_at(e);
     e->leadership = e->unnoticed = NULL;
     for (uint32_t i = leaderships_begun(result, e->first_candidacy->at);
@@ -51,8 +51,8 @@ static void find_leadership(const struct past *p, struct explanation *e)
         if (row->begin >= until && row->node == e->candidate)
             continue;
         if (row->begin < until
-            && (knew_of(p->history, e, row, until)
-                || delivery_between(p, row->node, e->candidate, row->begin, until).kind
+            && (knew_of(run->history, e, row, until)
+                || delivery_between(run, row->node, e->candidate, row->begin, until).kind
                        != DELIVERY_OK))
             e->leadership = row;
         else if (e->unnoticed == NULL)
@@ -89,28 +89,29 @@ candidacy_that_raised_term(const struct history *h, struct explanation *e, const
 /* ---- What happened to the nodes -------------------------------------------------------------- */
 
 /* Returns the pause that lasts at time `at`, or NULL. */
-static const struct record *pause_across(const struct past *p, node_id node, sim_ns at)
+static const struct record *pause_across(const struct traced_run *run, node_id node, sim_ns at)
 {
-    const struct record *last = history_last_change(p->history, node, PAUSE_CHANGES, at);
+    const struct record *last = history_last_change(run->history, node, PAUSE_CHANGES, at);
     return last != NULL && last->kind == RECORD_PAUSED ? last : NULL;
 }
 
 /* Finds what happened to candidate and leader while the timer ran, including ongoing pauses. */
-static void find_events(const struct past *p, struct explanation *e)
+static void find_events(const struct traced_run *run, struct explanation *e)
 {
     const uint64_t changes = INTEREST(PAUSED) | INTEREST(RESUMED) | INTEREST(STARTED)
                              | INTEREST(CLOCK_JUMPED) | INTEREST(CLOCK_DRIFTED);
     const uint64_t of_leader = INTEREST(PAUSED) | INTEREST(RESUMED) | INTEREST(STEPPED_DOWN);
     sim_ns from = e->armed->at, to = e->timer->at;
     e->candidate_event
-        = history_last(p->history, e->candidate, changes, (struct sim_range){from, to});
+        = history_last(run->history, e->candidate, changes, (struct sim_range){from, to});
     if (e->candidate_event == NULL)
-        e->candidate_event = pause_across(p, e->candidate, from);
+        e->candidate_event = pause_across(run, e->candidate, from);
     if (e->leader == NODE_NONE)
         return;
-    e->leader_event = history_last(p->history, e->leader, of_leader, (struct sim_range){from, to});
+    e->leader_event
+        = history_last(run->history, e->leader, of_leader, (struct sim_range){from, to});
     if (e->leader_event == NULL)
-        e->leader_event = pause_across(p, e->leader, from);
+        e->leader_event = pause_across(run, e->leader, from);
 }
 
 /* Returns the event that made the leader unusable: it crashed, paused or stepped down, a partition
@@ -161,31 +162,31 @@ static enum root_cause cause_of_error(struct explanation *e, const struct delive
 
 /* Searches the given period, and then up to `times` earlier ones, each twice as long: some
  * algorithms act on the failures of earlier rounds. */
-static struct delivery_error recent_error(const struct past *p, node_id node, sim_ns from,
+static struct delivery_error recent_error(const struct traced_run *run, node_id node, sim_ns from,
                                           sim_ns to, int times)
 {
-    struct delivery_error t = delivery_between(p, node, NODE_NONE, from, to);
+    struct delivery_error t = delivery_between(run, node, NODE_NONE, from, to);
     sim_ns span = to - from + MILLISECOND;
     for (; t.kind == DELIVERY_OK && times > 0 && from > 0; times--, span *= 2) {
         to = from;
         from = from > span ? from - span : 0;
-        *p->incomplete |= p->history->skipped && from < p->history->from;
-        t = delivery_between(p, node, NODE_NONE, from, to);
+        *run->incomplete |= run->history->skipped && from < run->history->from;
+        t = delivery_between(run, node, NODE_NONE, from, to);
     }
     return t;
 }
 
 /* A leader stepped down because answers were missing. Why were they missing? */
-static enum root_cause cause_of_missing_answers(const struct past *p, struct explanation *e,
+static enum root_cause cause_of_missing_answers(const struct traced_run *run, struct explanation *e,
                                                 const struct record *end)
 {
-    const struct record *timer = candidacy_origin(p->history, end);
-    const struct record *armed = timer == NULL ? NULL : history_cause(p->history, timer);
-    e->incomplete |= p->history->skipped && armed == NULL;
+    const struct record *timer = candidacy_origin(run->history, end);
+    const struct record *armed = timer == NULL ? NULL : history_cause(run->history, timer);
+    e->incomplete |= run->history->skipped && armed == NULL;
     sim_ns from = armed == NULL ? end->at : armed->at;
-    struct delivery_error t = recent_error(p, end->node, from, end->at, 16);
+    struct delivery_error t = recent_error(run, end->node, from, end->at, 16);
     /* A server whose write waits does not answer, so there is no late message to find. */
-    const uint32_t stall = fault_on(p->result, NODE_NONE, FAULT_STALLS, end->at);
+    const uint32_t stall = fault_on(run->result, NODE_NONE, FAULT_STALLS, end->at);
     if (t.kind == DELIVERY_OK && stall != NO_FAULT)
         t = (struct delivery_error){DELIVERY_SLOW, .fault = stall};
     return cause_of_error(e, &t, ROOT_RESIGNED);
@@ -202,10 +203,10 @@ static sim_ns last_heard(const struct history *h, struct explanation *e)
     return sent == NULL ? e->armed->at : sent->at;
 }
 
-static enum root_cause cause_of_event(const struct past *p, struct explanation *e,
+static enum root_cause cause_of_event(const struct traced_run *run, struct explanation *e,
                                       const struct record *r)
 {
-    e->fault = fault_behind(p->history, r);
+    e->fault = fault_behind(run->history, r);
     bool clock = r->kind == RECORD_CLOCK_JUMPED || r->kind == RECORD_CLOCK_DRIFTED;
     return clock ? ROOT_CLOCK : r->kind == RECORD_STARTED ? ROOT_RESTART : ROOT_PAUSE;
 }
@@ -231,42 +232,42 @@ static bool leader_fell_silent(const struct history *h, const struct explanation
 }
 
 /* The leader still led, but the candidate did not hear from it often enough. */
-static enum root_cause cause_of_silence(const struct past *p, struct explanation *e)
+static enum root_cause cause_of_silence(const struct traced_run *run, struct explanation *e)
 {
     if (e->timer == NULL || e->armed == NULL)
         return ROOT_TIMEOUT;
-    sim_ns from = last_heard(p->history, e), to = e->timer->at;
-    struct delivery_error t = delivery_between(p, e->leader, e->candidate, from, to);
+    sim_ns from = last_heard(run->history, e), to = e->timer->at;
+    struct delivery_error t = delivery_between(run, e->leader, e->candidate, from, to);
     if (t.kind != DELIVERY_OK)
         return cause_of_error(e, &t, ROOT_TIMEOUT);
     if (e->candidate_event != NULL)
-        return cause_of_event(p, e, e->candidate_event);
+        return cause_of_event(run, e, e->candidate_event);
     if (e->leader_event != NULL && e->leader_event->kind != RECORD_STEPPED_DOWN)
-        return cause_of_event(p, e, e->leader_event);
-    uint32_t stall = fault_on(p->result, e->leader, FAULT_STALLS, from + (to - from) / 2);
+        return cause_of_event(run, e, e->leader_event);
+    uint32_t stall = fault_on(run->result, e->leader, FAULT_STALLS, from + (to - from) / 2);
     if (stall != NO_FAULT && e->outcomes.arrived == 0) {
         e->fault = stall;
         return ROOT_DISK;
     }
     const struct missed_message overdue = e->outcomes.overdue;
-    if (overdue.sent != NULL && e->outcomes.arrived == 0 && p->scenario->services == 0) {
+    if (overdue.sent != NULL && e->outcomes.arrived == 0 && run->scenario->services == 0) {
         t = (struct delivery_error){DELIVERY_SLOW, fault_of(overdue.sent), overdue};
         return cause_of_error(e, &t, ROOT_TIMEOUT);
     }
-    if (e->unnoticed == NULL && leader_fell_silent(p->history, e, from, to))
+    if (e->unnoticed == NULL && leader_fell_silent(run->history, e, from, to))
         return ROOT_TIMEOUT;
-    t = recent_error(p, e->leader, from, to, 2);
+    t = recent_error(run, e->leader, from, to, 2);
     if (t.kind == DELIVERY_OK)
-        t = recent_error(p, NODE_NONE, from, to, 2);
+        t = recent_error(run, NODE_NONE, from, to, 2);
     return cause_of_error(e, &t, ROOT_TIMEOUT);
 }
 
 /* An operator's command led to the candidacy. */
-static enum root_cause cause_of_command(const struct past *p, struct explanation *e,
+static enum root_cause cause_of_command(const struct traced_run *run, struct explanation *e,
                                         const struct record *asked)
 {
     e->asked = asked;
-    e->fault = fault_behind(p->history, asked);
+    e->fault = fault_behind(run->history, asked);
     if (asked->detail == ADMIN_CAMPAIGN)
         return ROOT_CAMPAIGN;
     return asked->detail == ADMIN_TRANSFER ? ROOT_TRANSFER : ROOT_STOP;
@@ -274,34 +275,34 @@ static enum root_cause cause_of_command(const struct past *p, struct explanation
 
 /* A leader stepped down for another leader, because of an operator's command or a message. Finds
  * out why the candidate did not hear from the new one. */
-static enum root_cause cause_of_yielding(const struct past *p, struct explanation *e,
+static enum root_cause cause_of_yielding(const struct traced_run *run, struct explanation *e,
                                          const struct record *end)
 {
-    const struct record *origin = candidacy_origin(p->history, end);
+    const struct record *origin = candidacy_origin(run->history, end);
     if (origin != NULL && origin->kind == RECORD_ADMIN)
-        return cause_of_command(p, e, origin);
-    const struct record *input = history_cause(p->history, end);
+        return cause_of_command(run, e, origin);
+    const struct record *input = history_cause(run->history, end);
     if (input == NULL || input->kind != RECORD_DELIVERED || input->peer == e->candidate)
         return ROOT_TAKEOVER;
     e->leader = input->peer;
     e->outcomes = (struct message_outcomes){0};
-    outcomes_gather(p, e);
-    enum root_cause cause = cause_of_silence(p, e);
+    outcomes_gather(run, e);
+    enum root_cause cause = cause_of_silence(run, e);
     return cause == ROOT_TIMEOUT ? ROOT_TAKEOVER : cause;
 }
 
 /* The leader's leadership had ended before the timer fired. */
-static enum root_cause cause_of_end(const struct past *p, struct explanation *e,
+static enum root_cause cause_of_end(const struct traced_run *run, struct explanation *e,
                                     const struct record *end)
 {
     e->leader_event = end;
-    e->fault = fault_behind(p->history, end);
+    e->fault = fault_behind(run->history, end);
     if (end->kind == RECORD_CRASHED)
         return end->detail == CRASH_STOP ? ROOT_STOP : ROOT_CRASH;
     switch ((enum step_down_reason) end->detail) {
     case STEP_DOWN_LOST_QUORUM:
     case STEP_DOWN_LEASE_EXPIRED:
-        return cause_of_missing_answers(p, e, end);
+        return cause_of_missing_answers(run, e, end);
     case STEP_DOWN_TRANSFER:
         return ROOT_TRANSFER;
     case STEP_DOWN_STOP:
@@ -309,24 +310,24 @@ static enum root_cause cause_of_end(const struct past *p, struct explanation *e,
     case STEP_DOWN_HIGHER_TERM:
         break;
     }
-    return cause_of_yielding(p, e, end);
+    return cause_of_yielding(run, e, end);
 }
 
 /* The candidate began before anybody led. Why did it not hear of the leader since? */
-static enum root_cause cause_of_unknown_leader(const struct past *p, struct explanation *e)
+static enum root_cause cause_of_unknown_leader(const struct traced_run *run, struct explanation *e)
 {
     const sim_ns started = e->election->started;
-    const bool is_late = leader_gave_up_by(p->result, started);
-    for (uint32_t i = p->result->leadership_count; i-- > 0;) {
-        const struct leadership_row *l = &p->result->leaderships[i];
+    const bool is_late = leader_gave_up_by(run->result, started);
+    for (uint32_t i = run->result->leadership_count; i-- > 0;) {
+        const struct leadership_row *l = &run->result->leaderships[i];
         if (l->begin >= started || l->node == e->candidate)
             continue;
-        struct delivery_error t = delivery_between(p, l->node, e->candidate, l->begin,
+        struct delivery_error t = delivery_between(run, l->node, e->candidate, l->begin,
                                                    l->end < started ? l->end : started);
         e->unnoticed = l;
         e->candidate_event = NULL;
         if (e->deposed == NULL)
-            e->leader_event = history_last(p->history, l->node, INTEREST(STEPPED_DOWN),
+            e->leader_event = history_last(run->history, l->node, INTEREST(STEPPED_DOWN),
                                            (struct sim_range){l->begin, started});
         return cause_of_error(e, &t, is_late ? ROOT_DELAY : ROOT_STARTUP);
     }
@@ -334,55 +335,55 @@ static enum root_cause cause_of_unknown_leader(const struct past *p, struct expl
 }
 
 /* The leader was healthy and reachable. Why did a node become a candidate? */
-static enum root_cause cause_of_spurious(const struct past *p, struct explanation *e)
+static enum root_cause cause_of_spurious(const struct traced_run *run, struct explanation *e)
 {
     if (e->asked != NULL)
-        return cause_of_command(p, e, e->asked);
-    e->fault = fault_that_wiped_store(p->scenario, p->result, e->election);
+        return cause_of_command(run, e, e->asked);
+    e->fault = fault_that_wiped_store(run->scenario, run->result, e->election);
     if (e->fault != NO_FAULT)
-        return cause_of_fault(p->result, e->fault);
+        return cause_of_fault(run->result, e->fault);
     if (e->timer != NULL && e->armed != NULL
         && e->first_candidacy->at - e->timer->at > e->timer->at - e->armed->at) {
-        struct delivery_error t = delivery_on_the_way(p, e->timer, e->first_candidacy);
+        struct delivery_error t = delivery_on_the_way(run, e->timer, e->first_candidacy);
         if (t.kind != DELIVERY_OK) /* a delayed message, not the timer, began the candidacy */
             return cause_of_error(e, &t, ROOT_DELAY);
     }
     if (e->leadership == NULL)
-        return cause_of_unknown_leader(p, e);
-    const struct record *end = end_of_leadership(p->history, e);
+        return cause_of_unknown_leader(run, e);
+    const struct record *end = end_of_leadership(run->history, e);
     if (end != NULL) {
-        const enum root_cause cause = cause_of_end(p, e, end);
-        const struct delivery_error t = candidacy_missed_successor(p, e);
+        const enum root_cause cause = cause_of_end(run, e, end);
+        const struct delivery_error t = candidacy_missed_successor(run, e);
         return cause_of_error(e, &t, cause);
     }
     if (e->armed == NULL || e->armed->kind != RECORD_STARTED)
-        return cause_of_silence(p, e);
-    e->fault = fault_behind(p->history, e->armed);
+        return cause_of_silence(run, e);
+    e->fault = fault_behind(run->history, e->armed);
     return e->fault == NO_FAULT ? ROOT_STARTUP : ROOT_RESTART;
 }
 
 /* Finds the leader while the timer ran, and what happened to leader and candidate in that time. */
-static void find_circumstances(const struct past *p, struct explanation *e)
+static void find_circumstances(const struct traced_run *run, struct explanation *e)
 {
-    find_leadership(p, e);
-    candidacy_find_last_contact(p->history, p->scenario, e);
-    outcomes_gather(p, e);
+    find_leadership(run, e);
+    candidacy_find_last_contact(run->history, run->scenario, e);
+    outcomes_gather(run, e);
     if (e->timer != NULL && e->armed != NULL)
-        find_events(p, e);
+        find_events(run, e);
 }
 
 /* If a higher term had deposed the leader before, explain why a node raised the term. */
-static void follow_term(const struct past *p, struct explanation *e)
+static void follow_term(const struct traced_run *run, struct explanation *e)
 {
     const struct record *end, *raised;
-    while ((end = end_of_leadership(p->history, e)) != NULL && end->kind == RECORD_STEPPED_DOWN
+    while ((end = end_of_leadership(run->history, e)) != NULL && end->kind == RECORD_STEPPED_DOWN
            && end->detail == STEP_DOWN_HIGHER_TERM
-           && (raised = candidacy_that_raised_term(p->history, e, end)) != NULL) {
+           && (raised = candidacy_that_raised_term(run->history, e, end)) != NULL) {
         e->deposed = e->deposed == NULL ? end : e->deposed;
         e->outcomes = (struct message_outcomes){0};
         e->candidate_event = e->leader_event = e->asked = NULL;
-        candidacy_trace(p->history, e, raised);
-        find_circumstances(p, e);
+        candidacy_trace(run->history, e, raised);
+        find_circumstances(run, e);
     }
 }
 
@@ -392,64 +393,65 @@ static bool is_silence(const struct record *r)
 }
 
 /* `lost` is the event that ended the leadership. Find the fault behind it. */
-static void trace_loss(const struct past *p, struct explanation *e)
+static void trace_loss(const struct traced_run *run, struct explanation *e)
 {
     const struct election_row *row = e->election;
-    e->fault = e->lost == NULL ? NO_FAULT : fault_behind(p->history, e->lost);
+    e->fault = e->lost == NULL ? NO_FAULT : fault_behind(run->history, e->lost);
     if (row->trigger == TRIGGER_PARTITION && e->fault != NO_FAULT && is_silence(e->lost))
-        e->cause = cause_of_isolation(p->result, e->fault);
+        e->cause = cause_of_isolation(run->result, e->fault);
     if (e->fault != NO_FAULT || row->trigger != TRIGGER_PARTITION)
         return;
     if (e->lost != NULL && e->lost->kind == RECORD_STEPPED_DOWN) {
-        e->cause = cause_of_end(p, e, e->lost);
+        e->cause = cause_of_end(run, e, e->lost);
         return;
     }
     const bool has_started = e->armed != NULL && e->armed->kind == RECORD_STARTED;
     if (row->vacant == TIME_NONE && has_started)
-        e->fault = fault_behind(p->history, e->armed);
+        e->fault = fault_behind(run->history, e->armed);
     if (e->fault != NO_FAULT) {
         e->cause = ROOT_RESTART;
         return;
     }
     /* Without a vacancy, the leader has been unheard since it won. */
-    const struct leadership_row *l = leadership_before(p->result, row);
+    const struct leadership_row *l = leadership_before(run->result, row);
     const sim_ns won = l != NULL ? l->begin : row->started;
     const sim_ns since = row->vacant != TIME_NONE ? row->vacant : won;
-    *p->incomplete |= p->history->skipped && since < p->history->from;
+    *run->incomplete |= run->history->skipped && since < run->history->from;
     struct delivery_error t
-        = delivery_between(p, row->previous_leader, NODE_NONE, since, row->started);
+        = delivery_between(run, row->previous_leader, NODE_NONE, since, row->started);
     e->cause = cause_of_error(e, &t, ROOT_PARTITION);
     sim_ns last = row->started > since ? row->started : since;
     if (e->fault == NO_FAULT) /* the leader had been isolated before, and sent nothing since */
-        e->fault = fault_that_isolated(p->history, row->previous_leader, last, p->incomplete);
+        e->fault = fault_that_isolated(run->history, row->previous_leader, last, run->incomplete);
 }
 
 /* Finds the fault behind a leadership transfer or a takeover. */
-static void trace_change(const struct past *p, struct explanation *e)
+static void trace_change(const struct traced_run *run, struct explanation *e)
 {
-    if (e->cause == ROOT_TAKEOVER && candidacy_is_only_restart(p->result, e)) {
-        e->fault = fault_behind(p->history, e->armed);
+    if (e->cause == ROOT_TAKEOVER && candidacy_is_only_restart(run->result, e)) {
+        e->fault = fault_behind(run->history, e->armed);
         e->cause = e->fault == NO_FAULT ? ROOT_STARTUP : ROOT_RESTART;
         return;
     }
-    const struct record *origin = e->armed == NULL ? NULL : candidacy_origin(p->history, e->armed);
+    const struct record *origin
+        = e->armed == NULL ? NULL : candidacy_origin(run->history, e->armed);
     if (e->cause == ROOT_TAKEOVER && e->leadership != NULL && e->leadership->node != e->candidate)
-        e->fault = fault_against(p->history, e->candidate, e->leadership->node,
-                                 e->leadership->begin, p->incomplete);
+        e->fault = fault_against(run->history, e->candidate, e->leadership->node,
+                                 e->leadership->begin, run->incomplete);
     if (e->cause == ROOT_TRANSFER && e->asked == NULL && origin != NULL
         && origin->kind == RECORD_ADMIN)
         e->asked = origin;
     if (e->asked != NULL)
-        e->fault = fault_behind(p->history, e->asked);
+        e->fault = fault_behind(run->history, e->asked);
 }
 
 /* A leader may obey a command late. So look for the command in the whole leadership. */
-static uint32_t fault_behind_command(const struct past *p, const struct explanation *e)
+static uint32_t fault_behind_command(const struct traced_run *run, const struct explanation *e)
 {
     if (e->leadership == NULL)
         return NO_FAULT;
     const struct record *input
-        = history_last_change(p->history, e->leadership->node, INTEREST(ADMIN), e->candidacy->at);
+        = history_last_change(run->history, e->leadership->node, INTEREST(ADMIN), e->candidacy->at);
     enum admin_command command = e->cause == ROOT_TRANSFER ? ADMIN_TRANSFER : ADMIN_STOP;
     return input != NULL && input->detail == command && input->at >= e->leadership->begin
                ? fault_of(input)
@@ -470,12 +472,12 @@ static enum candidate_role role_of(const struct run_result *result, const struct
                : ROLE_SUCCESSOR;
 }
 
-static const struct record *giving_up(const struct past *p, const struct election_row *row)
+static const struct record *giving_up(const struct traced_run *run, const struct election_row *row)
 {
-    const struct leadership_row *l = leadership_before(p->result, row);
+    const struct leadership_row *l = leadership_before(run->result, row);
     if (l == NULL || !leadership_was_given_up(l, row->started))
         return NULL;
-    return history_last(p->history, l->node, INTEREST(STEPPED_DOWN),
+    return history_last(run->history, l->node, INTEREST(STEPPED_DOWN),
                         (struct sim_range){l->end, l->end});
 }
 
@@ -541,7 +543,7 @@ struct explanation explain_election(const struct history *h, const struct scenar
                             .cause = cause_of_trigger(row->trigger),
                             .role = role_of(result, row),
                             .candidacy = history_find(h, row->started_record)};
-    const struct past past = {h, s, result, &e.incomplete};
+    const struct traced_run run = {h, s, result, &e.incomplete};
     e.incomplete = h->skipped && row->vacant != TIME_NONE && row->vacant < h->from;
     if (e.candidacy == NULL) {
         e.incomplete = true;
@@ -550,23 +552,23 @@ struct explanation explain_election(const struct history *h, const struct scenar
     candidacy_trace(h, &e, e.candidacy);
     if (row->trigger == TRIGGER_TIMEOUT)
         candidacy_skip_ignored(h, s, &e);
-    find_circumstances(&past, &e);
+    find_circumstances(&run, &e);
     e.lost = loss_of_leader(h, row);
-    e.gave_up = giving_up(&past, row);
+    e.gave_up = giving_up(&run, row);
     /* With a long tail of latencies, the engine's start can outlast a whole leadership. */
     const bool is_late = row->trigger == TRIGGER_STARTUP && leader_gave_up_by(result, row->started);
     if (is_late && e.gave_up != NULL) {
-        e.cause = cause_of_end(&past, &e, e.gave_up);
+        e.cause = cause_of_end(&run, &e, e.gave_up);
     } else if (is_late || row->trigger == TRIGGER_TIMEOUT) {
-        follow_term(&past, &e);
-        e.cause = cause_of_spurious(&past, &e);
+        follow_term(&run, &e);
+        e.cause = cause_of_spurious(&run, &e);
     } else if (row->vacant != TIME_NONE || row->trigger == TRIGGER_PARTITION) {
-        trace_loss(&past, &e);
+        trace_loss(&run, &e);
     } else {
-        trace_change(&past, &e);
+        trace_change(&run, &e);
     }
     if (e.fault == NO_FAULT && (e.cause == ROOT_TRANSFER || e.cause == ROOT_STOP))
-        e.fault = fault_behind_command(&past, &e);
+        e.fault = fault_behind_command(&run, &e);
     if (e.fault == NO_FAULT && checks_health(s, row->previous_leader))
         e.fault = fault_on(result, row->previous_leader, FAULT_SICKENS, row->started);
     if (e.cause != ROOT_TAKEOVER && fault_does(result, e.fault, FAULT_STALLS))

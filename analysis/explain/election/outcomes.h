@@ -6,6 +6,6 @@
 
 /* Adds to e->outcomes. A message is late if it was sent before the timer fired, and did not arrive
  * by then. */
-void outcomes_gather(const struct past *p, struct explanation *e);
+void outcomes_gather(const struct traced_run *run, struct explanation *e);
 
 #endif

@@ -75,9 +75,9 @@ static uint32_t fault_of_disk(const struct history *h, const struct record *sent
 }
 
 /* Where a link keeps the order of its messages, a message waits for those that were sent before. */
-static uint32_t fault_ahead(const struct past *p, const struct record *sent)
+static uint32_t fault_ahead(const struct traced_run *run, const struct record *sent)
 {
-    const struct history *h = p->history;
+    const struct history *h = run->history;
     for (const struct record *r = sent; r-- > h->records;) {
         if (r->kind == RECORD_DELIVERED && r->node == sent->peer && r->peer == sent->node)
             return NO_FAULT; /* all earlier messages had arrived, too */
@@ -85,22 +85,22 @@ static uint32_t fault_ahead(const struct past *p, const struct record *sent)
             && r->fault != 0)
             return fault_of(r);
     }
-    *p->incomplete |= h->skipped;
+    *run->incomplete |= h->skipped;
     return NO_FAULT;
 }
 
-static uint32_t fault_of_network(const struct past *p, const struct record *sent)
+static uint32_t fault_of_network(const struct traced_run *run, const struct record *sent)
 {
     uint32_t fault = fault_of(sent);
-    return fault == NO_FAULT && p->scenario->fifo ? fault_ahead(p, sent) : fault;
+    return fault == NO_FAULT && run->scenario->fifo ? fault_ahead(run, sent) : fault;
 }
 
 /* ---- One message ----------------------------------------------------------------------------- */
 
-static struct delivery_error lost(const struct past *p, const struct record *sent,
+static struct delivery_error lost(const struct traced_run *run, const struct record *sent,
                                   const struct record *end)
 {
-    const struct loss loss = message_loss(p->history, p->result, sent, end);
+    const struct loss loss = message_loss(run->history, run->result, sent, end);
     struct delivery_error t = {.message = {sent, end}, .fault = loss.fault};
     switch (loss.reason) {
     case LOSS_CHANCE:
@@ -116,25 +116,25 @@ static struct delivery_error lost(const struct past *p, const struct record *sen
     case LOSS_CLOSED:
         break;
     }
-    bool stopped = fault_does(p->result, t.fault, FAULT_SHUTS_DOWN);
+    bool stopped = fault_does(run->result, t.fault, FAULT_SHUTS_DOWN);
     t.kind = stopped ? DELIVERY_STOPPED : DELIVERY_DOWN;
     return t;
 }
 
 /* The message did not arrive in the usual time, or not at all. */
-static struct delivery_error late(const struct past *p, const struct record *sent,
+static struct delivery_error late(const struct traced_run *run, const struct record *sent,
                                   const struct record *end, sim_ns made, sim_ns until)
 {
-    const struct history *h = p->history;
+    const struct history *h = run->history;
     struct delivery_error t = {.kind = DELIVERY_SLOW, .message = {sent, end}};
-    const struct record *wait = message_wait(h, p->scenario, sent);
+    const struct record *wait = message_wait(h, run->scenario, sent);
     if (wait != NULL && wait->at <= until) {
         t.fault = fault_of(wait);
         return t;
     }
     const struct record *hold = message_hold(h, sent);
     if (hold != NULL && hold->flags != 0)
-        return lost(p, sent, hold); /* TCP retransmitted it, or an earlier message */
+        return lost(run, sent, hold); /* TCP retransmitted it, or an earlier message */
     if (hold != NULL && hold->fault != 0) {
         t.kind = DELIVERY_HELD;
         t.message.end = hold;
@@ -149,33 +149,33 @@ static struct delivery_error late(const struct past *p, const struct record *sen
         t.kind = DELIVERY_PAUSED;
         return t;
     }
-    bool waited = sent->at - made > scenario_disk_upper(p->scenario);
-    t.fault = waited ? fault_of_disk(h, sent) : fault_of_network(p, sent);
+    bool waited = sent->at - made > scenario_disk_upper(run->scenario);
+    t.fault = waited ? fault_of_disk(h, sent) : fault_of_network(run, sent);
     return t;
 }
 
 static const struct delivery_error no_error = {.kind = DELIVERY_OK, .fault = NO_FAULT};
 
-static struct delivery_error error_of(const struct past *p, const struct record *sent,
+static struct delivery_error error_of(const struct traced_run *run, const struct record *sent,
                                       const struct record *end, sim_ns until)
 {
     if (end != NULL && end->kind == RECORD_LOST && end->at <= until)
-        return lost(p, sent, end);
-    sim_ns made = message_made_at(p->history, sent), usual = usual_latency(p->scenario);
+        return lost(run, sent, end);
+    sim_ns made = message_made_at(run->history, sent), usual = usual_latency(run->scenario);
     if (made < sent->at)
-        usual = sim_add(usual, scenario_disk_upper(p->scenario));
+        usual = sim_add(usual, scenario_disk_upper(run->scenario));
     if (end != NULL && end->at - made <= usual)
         return no_error;
-    return late(p, sent, end, made, until);
+    return late(run, sent, end, made, until);
 }
 
-struct delivery_error delivery_on_the_way(const struct past *p, const struct record *from,
+struct delivery_error delivery_on_the_way(const struct traced_run *run, const struct record *from,
                                           const struct record *to)
 {
-    for (const struct record *r = to; r != NULL && r != from; r = history_cause(p->history, r)) {
+    for (const struct record *r = to; r != NULL && r != from; r = history_cause(run->history, r)) {
         const struct record *sent
-            = r->kind == RECORD_DELIVERED ? history_cause(p->history, r) : NULL;
-        struct delivery_error t = sent == NULL ? no_error : error_of(p, sent, r, r->at);
+            = r->kind == RECORD_DELIVERED ? history_cause(run->history, r) : NULL;
+        struct delivery_error t = sent == NULL ? no_error : error_of(run, sent, r, r->at);
         if (t.kind != DELIVERY_OK)
             return t;
     }
@@ -239,28 +239,29 @@ static void note_error(const struct history *h, struct window *s, const struct d
 }
 
 /* Counts messages that were due in the window, and earlier ones that arrived in it. */
-static void note_message(const struct past *p, const struct record *r, struct window *s)
+static void note_message(const struct traced_run *run, const struct record *r, struct window *s)
 {
     if (r->kind == RECORD_SENT) {
-        sim_ns made = message_made_at(p->history, r);
+        sim_ns made = message_made_at(run->history, r);
         if (made < s->from || made > s->to)
             return;
-        const struct record *end = message_end(p->history, r, s->to);
-        struct delivery_error t = error_of(p, r, end, s->to);
-        note_error(p->history, s, &t, made, end);
+        const struct record *end = message_end(run->history, r, s->to);
+        struct delivery_error t = error_of(run, r, end, s->to);
+        note_error(run->history, s, &t, made, end);
     } else if (r->kind == RECORD_DELIVERED && r->at <= s->to) {
-        const struct record *sent = history_cause(p->history, r);
-        *p->incomplete |= sent == NULL && p->history->skipped;
+        const struct record *sent = history_cause(run->history, r);
+        *run->incomplete |= sent == NULL && run->history->skipped;
         if (sent == NULL || sent->at >= s->from)
             return;
-        struct delivery_error t = error_of(p, sent, r, s->to);
-        note_error(p->history, s, &t, s->from, r);
+        struct delivery_error t = error_of(run, sent, r, s->to);
+        note_error(run->history, s, &t, s->from, r);
     }
 }
 
-static bool is_between(const struct past *p, const struct record *r, node_id node, node_id other)
+static bool is_between(const struct traced_run *run, const struct record *r, node_id node,
+                       node_id other)
 {
-    uint32_t members = p->scenario->nodes;
+    uint32_t members = run->scenario->nodes;
     if (other == NODE_NONE)
         return node == NODE_NONE || r->node == node || r->peer == node;
     return (r->node == node || r->node == other || r->node >= members)
@@ -268,10 +269,11 @@ static bool is_between(const struct past *p, const struct record *r, node_id nod
 }
 
 /* A node that had been unreachable for a long time before did not cause a change now. */
-static bool is_old(const struct past *p, const struct delivery_error *t, sim_ns from, sim_ns to)
+static bool is_old(const struct traced_run *run, const struct delivery_error *t, sim_ns from,
+                   sim_ns to)
 {
     bool is_lasting = t->kind != DELIVERY_SLOW && t->kind != DELIVERY_LOST && t->fault != NO_FAULT;
-    return is_lasting && p->result->faults[t->fault].begin < from - (to - from);
+    return is_lasting && run->result->faults[t->fault].begin < from - (to - from);
 }
 
 static sim_ns last_sent(const struct history *h, node_id from, node_id to, sim_ns begin, sim_ns end)
@@ -321,21 +323,21 @@ sim_ns delivery_horizon(const struct run_result *result, sim_ns to)
     return sim_add(end_of_stalls(result, to), LATEST_ARRIVAL);
 }
 
-struct delivery_error delivery_between(const struct past *p, node_id leader, node_id listener,
-                                       sim_ns from, sim_ns to)
+struct delivery_error delivery_between(const struct traced_run *run, node_id leader,
+                                       node_id listener, sim_ns from, sim_ns to)
 {
-    const struct history *h = p->history;
+    const struct history *h = run->history;
     struct window s = {.from = from, .to = to, .leader = leader, .listener = listener};
-    bool waits = scenario_disk_upper(p->scenario) > 0; /* sent later than made */
-    sim_ns last = waits ? to + LATEST_ARRIVAL : to, stalled = end_of_stalls(p->result, to);
+    bool waits = scenario_disk_upper(run->scenario) > 0; /* sent later than made */
+    sim_ns last = waits ? to + LATEST_ARRIVAL : to, stalled = end_of_stalls(run->result, to);
     last = stalled > last ? stalled : last;
     s.last_sent_at = listener == NODE_NONE ? TIME_NONE : last_sent(h, leader, listener, from, to);
     for (size_t i = history_since(h, from); i < h->count && h->records[i].at <= last; i++)
         if (h->records[i].node != h->records[i].peer
-            && is_between(p, &h->records[i], leader, listener))
-            note_message(p, &h->records[i], &s);
+            && is_between(run, &h->records[i], leader, listener))
+            note_message(run, &h->records[i], &s);
     for (uint32_t i = 0; i < s.tally_count && listener == NODE_NONE; i++)
-        if (is_old(p, &s.tallies[i].first, from, to))
+        if (is_old(run, &s.tallies[i].first, from, to))
             s.tallies[i] = (struct tally){.first = s.tallies[i].first, .kept = WEIGHT_MIN};
     return worst(&s);
 }

@@ -10,7 +10,7 @@
 #define LATEST_ARRIVAL (10 * SECOND) /* a later arrival counts as none */
 
 /* A finished run with its history. */
-struct past {
+struct traced_run {
     const struct history *history;
     const struct scenario *scenario;
     const struct run_result *result;
@@ -65,14 +65,14 @@ sim_ns usual_latency(const struct scenario *s);
  * the longest total time from `from` to `to`. NODE_NONE stands for any node. A lost answer of the
  * listener does not count if the leader sent another message after it. If several faults caused the
  * same kind of delay, the result names the fault that hit the most messages. */
-struct delivery_error delivery_between(const struct past *p, node_id leader, node_id listener,
-                                       sim_ns from, sim_ns to);
+struct delivery_error delivery_between(const struct traced_run *run, node_id leader,
+                                       node_id listener, sim_ns from, sim_ns to);
 
 /* No record after this time matters to the messages that were due until `to`. */
 sim_ns delivery_horizon(const struct run_result *result, sim_ns to);
 
 /* Finds the last lost or late message in the chain of causes from one record to another. */
-struct delivery_error delivery_on_the_way(const struct past *p, const struct record *from,
+struct delivery_error delivery_on_the_way(const struct traced_run *run, const struct record *from,
                                           const struct record *to);
 
 #endif

@@ -385,12 +385,12 @@ static void book_blockage(struct accountant *a, const struct blockage *b, struct
 }
 
 static void book_periods(struct accountant *a, const struct outage *outage,
-                         const struct outage_history *past)
+                         const struct outage_history *recorded)
 {
     sim_ns at = outage->begin;
     struct blocker blocker = {.since = TIME_NONE};
-    for (size_t i = 0; i < past->blockage_count; i++) {
-        const struct blockage *b = &past->blockages[i];
+    for (size_t i = 0; i < recorded->blockage_count; i++) {
+        const struct blockage *b = &recorded->blockages[i];
         const struct sim_range time
             = {b->begin > at ? b->begin : at, b->end < outage->end ? b->end : outage->end};
         if (time.max <= time.min)
@@ -421,19 +421,19 @@ static bool book_outage(struct accountant *a, const struct outage_row *row, stru
 {
     const struct outage outage
         = {.begin = time.min, .end = time.max, .open = row->open || time.max < row->end};
-    struct outage_history past;
-    const bool good = outage_history_find(a->record, time, &past, failure);
+    struct outage_history recorded;
+    const bool good = outage_history_find(a->record, time, &recorded, failure);
     const struct run_result *result = &a->record->result;
     const struct election_row *election = outage_election(result, &outage);
     a->store_was_wiped
         = election != NULL
           && fault_that_wiped_store(a->record->scenario, result, election) != NO_FAULT;
-    a->history = &past.history;
+    a->history = &recorded.history;
     a->facts = row->cause == OUTAGE_STOP || row->cause == OUTAGE_TRANSFER ? WAIT_AFTER_HANDOVER : 0;
     if (good)
-        book_periods(a, &outage, &past);
+        book_periods(a, &outage, &recorded);
     a->history = NULL;
-    outage_history_clear(&past);
+    outage_history_clear(&recorded);
     return good;
 }
 
@@ -496,11 +496,11 @@ static bool book_with_leader(struct accountant *a, const struct outage *outage, 
     bool good = true;
     /* In a shorter time, the client may not have tried. */
     if (!outage->open && period.max - at > 2 * a->record->scenario->workload.interval) {
-        struct outage_history past;
+        struct outage_history recorded;
         a->period = period;
-        good = outage_history_find(a->record, period, &past, failure);
-        wait = good ? book_stall(a, &past.history) : wait;
-        outage_history_clear(&past);
+        good = outage_history_find(a->record, period, &recorded, failure);
+        wait = good ? book_stall(a, &recorded.history) : wait;
+        outage_history_clear(&recorded);
     }
     book_time(a, PART_WITH_LEADER, fault, at, wait.min);
     book_time(a, PART_WITH_LEADER, fault, wait.max, period.max);

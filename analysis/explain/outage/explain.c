@@ -356,9 +356,9 @@ static void put_delivery_error(struct search *s, node_id leader, const struct ou
         [DELIVERY_SLOW] = "the leader's messages or their answers arrived late",
         [DELIVERY_LOST] = "the network lost the leader's messages or their answers",
     };
-    const struct past past = {&s->history, s->record->scenario, &s->record->result, &(bool){false}};
-    struct delivery_error t
-        = delivery_between(&past, leader, NODE_NONE, outage->begin, outage->end);
+    const struct traced_run run
+        = {&s->history, s->record->scenario, &s->record->result, &(bool){false}};
+    struct delivery_error t = delivery_between(&run, leader, NODE_NONE, outage->begin, outage->end);
     if (begin_cause(s, t.kind == DELIVERY_OK ? NO_FAULT : t.fault))
         put_words(s, words[t.kind]);
     end_cause(s);

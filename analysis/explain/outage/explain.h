@@ -41,7 +41,7 @@ const struct election_row *outage_election(const struct run_result *result,
 uint32_t outage_behind_writes(const struct run_record *record, const struct outage *writes);
 /* The fault of the event with which an outage of the leader began, or NO_FAULT. */
 uint32_t outage_first_fault(const struct history *h, const struct outage *outage);
-struct symptom outage_symptom(const struct run_record *record, const struct outage *outage);
+struct run_symptom outage_symptom(const struct run_record *record, const struct outage *outage);
 
 struct outage_explained {
     const char *summary; /* what happened and why, in a few sentences; in the arena of `chain` */

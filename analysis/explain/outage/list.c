@@ -83,16 +83,17 @@ const struct election_row *outage_election(const struct run_result *result,
     return found;
 }
 
-struct symptom outage_symptom(const struct run_record *record, const struct outage *outage)
+struct run_symptom outage_symptom(const struct run_record *record, const struct outage *outage)
 {
     if (outage->kind == OUTAGE_OF_LEADER)
-        return (struct symptom){SYMPTOM_NO_LEADER, outage->begin, outage->end, outage->begin, NULL};
+        return (struct run_symptom){RUN_SYMPTOM_NO_LEADER, outage->begin, outage->end,
+                                    outage->begin, NULL};
     /* The first write that failed may have been under way when the fault began. */
     const struct scenario *s = record->scenario;
     sim_ns done
         = sim_add(outage->begin, sim_times(sim_add(usual_latency(s), scenario_disk_upper(s)), 4));
-    return (struct symptom){SYMPTOM_NO_WRITES, outage->begin, outage->end,
-                            done < outage->end ? done : outage->end, NULL};
+    return (struct run_symptom){RUN_SYMPTOM_NO_WRITES, outage->begin, outage->end,
+                                done < outage->end ? done : outage->end, NULL};
 }
 
 uint32_t outage_behind_writes(const struct run_record *record, const struct outage *writes)

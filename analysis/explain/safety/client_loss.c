@@ -189,8 +189,8 @@ static bool blame(struct writer *t, struct failure *failure)
 {
     struct counterfactuals x = {.record = t->record};
     const sim_ns reach = time_scale_reach(t->record->scenario), first = t->first->acknowledged;
-    const struct symptom symptom
-        = {SYMPTOM_LOST_WRITES, first > reach ? first - reach : 0,
+    const struct run_symptom symptom
+        = {RUN_SYMPTOM_LOST_WRITES, first > reach ? first - reach : 0,
            sim_add(t->last->acknowledged, reach), t->record->result.client.ended_at, NULL};
     uint32_t suspect = next_suspect(t, NO_FAULT);
     for (unsigned tried = 1; suspect != NO_FAULT && !blame_confirms(&x, symptom, suspect); tried++)

@@ -193,10 +193,11 @@ static bool add_missed_message(struct search *s, node_id old, node_id next, stru
     const sim_ns to = time.max < enough ? time.max : enough;
     if (!record_window(s, time.min, sim_add(to, 10 * SECOND)))
         return false;
-    const struct past past = {&s->history, s->record->scenario, &s->record->result, &(bool){false}};
-    struct delivery_error t = delivery_between(&past, old, next, time.min, to);
+    const struct traced_run run
+        = {&s->history, s->record->scenario, &s->record->result, &(bool){false}};
+    struct delivery_error t = delivery_between(&run, old, next, time.min, to);
     if (!concerns(&t, old, to)) {
-        t = delivery_between(&past, old, NODE_NONE, time.min, to);
+        t = delivery_between(&run, old, NODE_NONE, time.min, to);
         if (!concerns(&t, old, to) || t.fault == NO_FAULT
             || t.fault != s->explained->takeover_fault)
             return true;
@@ -252,7 +253,7 @@ static sim_ns last_step_time(const struct chain *chain)
 }
 
 /* Tests the traced fault, and adds a step for each fault that is involved. */
-static bool add_faults(struct search *s, struct symptom symptom, uint32_t traced)
+static bool add_faults(struct search *s, struct run_symptom symptom, uint32_t traced)
 {
     struct counterfactuals x = {.record = s->record};
     const struct blame b = s->explained->blame = blame_find(&x, symptom, traced);
@@ -360,8 +361,8 @@ static bool add_overlap(struct search *s, const struct overlap_row *row)
     sim_assert(a != NULL);
     sim_assert(b != NULL);
     const struct leadership_row *old = a < b ? a : b, *next = a < b ? b : a;
-    const struct symptom symptom
-        = {SYMPTOM_SPLIT_BRAIN, row->begin, row->end, row->begin, s->record->scenario};
+    const struct run_symptom symptom
+        = {RUN_SYMPTOM_SPLIT_BRAIN, row->begin, row->end, row->begin, s->record->scenario};
     uint32_t of_message = NO_FAULT;
     return add_leader(s, old, false) && add_leader(s, next, true)
            && add_overlap_times(s, row, old->node, next->node)
@@ -391,8 +392,8 @@ static bool add_stale_writes(struct search *s, const struct stale_write_row *row
     else if (!lock_tokens_restart(s->record->scenario))
         fputs(" Fencing would have refused a write with an old token.", out);
     chain_insert(&s->explained->chain, row->end, false);
-    const struct symptom symptom
-        = {SYMPTOM_STALE_WRITES, row->begin, row->end, row->begin, s->record->scenario};
+    const struct run_symptom symptom
+        = {RUN_SYMPTOM_STALE_WRITES, row->begin, row->end, row->begin, s->record->scenario};
     return add_faults(s, symptom, s->explained->takeover_fault);
 }
 
@@ -438,8 +439,9 @@ static bool add_lost_writes(struct search *s, const struct write_loss_row *row)
     step(s, row->at, row->leader, "The log of the leader {node} lacked acknowledged writes.");
     /* Without a fault, the same failover can come a little earlier or later. */
     const sim_ns reach = time_scale_reach(s->record->scenario);
-    const struct symptom symptom = {SYMPTOM_LOST_WRITES, row->at > reach ? row->at - reach : 0,
-                                    sim_add(row->at, reach), row->at, NULL};
+    const struct run_symptom symptom
+        = {RUN_SYMPTOM_LOST_WRITES, row->at > reach ? row->at - reach : 0, sim_add(row->at, reach),
+           row->at, NULL};
     return add_faults(s, symptom, traced);
 }
 

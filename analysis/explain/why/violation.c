@@ -44,7 +44,7 @@ bool why_violation_find(const struct run_record *record, uint64_t number, struct
                       failure))
         return false;
     if (v->explained.fault != NO_FAULT)
-        v->blame = blame_find(&x, (struct symptom){SYMPTOM_VIOLATION, at, at, at, NULL},
+        v->blame = blame_find(&x, (struct run_symptom){RUN_SYMPTOM_VIOLATION, at, at, at, NULL},
                               v->explained.fault);
     return counterfactuals_close(&x, failure);
 }
