@@ -27,7 +27,7 @@ struct finding {
 /* Checks the settings that the first seeds draw: every choice, and many pairs of choices. */
 static enum exit_status check_draws(const struct scenario *scenario, struct finding *finding)
 {
-    for (uint64_t seed = 1; advise_has_draws(scenario) && seed <= SEEDS; seed++) {
+    for (uint64_t seed = 1; warnings_vary_by_seed(scenario) && seed <= SEEDS; seed++) {
         struct scenario *drawn = scenario_of_seed(scenario, seed, &finding->all.errors);
         scenario_free(drawn);
         if (drawn != NULL)
@@ -70,12 +70,12 @@ static enum exit_status check_all(const struct check_request *request, const str
         return EXIT_USAGE;
     }
     struct scenario **all = memory_array((size_t) variants + 1, sizeof(struct scenario *));
-    struct advised *advice = &finding->all.advice;
+    struct found_warnings *advice = &finding->all.advice;
     const bool needs_advice = request->json || !request->quiet;
-    const struct advise_options options = {.quiet = request->quiet,
-                                           .strict = request->strict,
-                                           .tries = true,
-                                           .found = needs_advice ? advice : NULL};
+    const struct warnings_options options = {.quiet = request->quiet,
+                                             .strict = request->strict,
+                                             .tries = true,
+                                             .found = needs_advice ? advice : NULL};
     const unsigned first = document_needs_variant(document) ? 1 : 0;
     enum exit_status status
         = first == 0 ? check_one(request, loaded, NULL, finding, &all[0]) : EXIT_WELL;
@@ -86,7 +86,7 @@ static enum exit_status check_all(const struct check_request *request, const str
         print_model(all[first]);
     if (status == EXIT_WELL)
         finding->warnings
-            = advise(&request->load, loaded, all + first, variants + 1 - first, options);
+            = warnings_report(&request->load, loaded, all + first, variants + 1 - first, options);
     for (unsigned i = 0; i <= variants; i++)
         scenario_free(all[i]);
     free(all);
@@ -146,7 +146,7 @@ static void print_text(const struct check_request *request, unsigned variants,
         cli_say("seed %" PRIu64 " draws these settings", finding->seed);
     if (diagnostics_any(&finding->all.errors) || request->quiet)
         return;
-    const struct advised *advice = &finding->all.advice;
+    const struct found_warnings *advice = &finding->all.advice;
     const unsigned warnings = advice->warnings.count + advice->warnings.omitted;
     const unsigned notes = advice->notes.count + advice->notes.omitted;
     text_printf("No errors");

@@ -14,7 +14,7 @@ struct check_request {
 /* All that the check of one file has to say. All zero is empty. */
 struct check_diagnostics {
     struct diagnostics errors;
-    struct advised advice;
+    struct found_warnings advice;
 };
 
 /* Writes the keys "diagnostics" and "omitted". */

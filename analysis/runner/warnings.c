@@ -14,14 +14,14 @@
 
 #define SEEDS 200u /* for scenarios with `draw:`: so many seeds draw every choice */
 
-bool advise_has_draws(const struct scenario *scenario)
+bool warnings_vary_by_seed(const struct scenario *scenario)
 {
     return yaml_find(scenario_tree(scenario), "draw", NULL) != NULL;
 }
 
 static void add_draws(struct advice_list *list, const struct scenario *scenario)
 {
-    for (uint64_t seed = 1; advise_has_draws(scenario) && seed <= SEEDS; seed++) {
+    for (uint64_t seed = 1; warnings_vary_by_seed(scenario) && seed <= SEEDS; seed++) {
         struct diagnostics ignored = {0};
         struct scenario *drawn = scenario_of_seed(scenario, seed, &ignored);
         if (drawn != NULL)
@@ -73,7 +73,7 @@ static const struct mistakes *mistakes_of(const struct scenario *scenario)
     return &scenario_provenance(scenario)->observed.mistakes;
 }
 
-void advise_of_mistakes(FILE *out, const struct scenario *scenario)
+void warnings_print_mistakes(FILE *out, const struct scenario *scenario)
 {
     const struct mistakes *mistakes = mistakes_of(scenario);
     for (uint32_t i = 0; i < mistakes->count; i++) {
@@ -98,8 +98,9 @@ static void collect_mistakes(const struct scenario *scenario, struct diagnostics
     arena_free(&arena);
 }
 
-unsigned advise(const struct load_request *request, const struct loaded *loaded,
-                struct scenario *const *scenarios, unsigned count, struct advise_options options)
+unsigned warnings_report(const struct load_request *request, const struct loaded *loaded,
+                         struct scenario *const *scenarios, unsigned count,
+                         struct warnings_options options)
 {
     struct advice_list list = {.sums_seeds = !options.is_single_run};
     const bool quiet = options.quiet;
@@ -126,7 +127,7 @@ unsigned advise(const struct load_request *request, const struct loaded *loaded,
     for (unsigned i = 0; i < options.vary.count; i++)
         advice_name_option(&list, "--vary", options.vary.texts[i]);
     if (!quiet) {
-        advise_of_mistakes(text_err(), scenarios[0]);
+        warnings_print_mistakes(text_err(), scenarios[0]);
         (options.is_brief ? advice_print_briefly : advice_print)(&list, text_err());
         if (options.names_variants && *scenarios[0]->variant == '\0'
             && document_variant_count(loaded->document) > 0)
@@ -143,7 +144,7 @@ unsigned advise(const struct load_request *request, const struct loaded *loaded,
     return warnings + mistakes_of(scenarios[0])->count;
 }
 
-void advise_on_answer(struct scenario *const *scenarios, unsigned count, bool uses_faults)
+void warnings_report_on_answer(struct scenario *const *scenarios, unsigned count, bool uses_faults)
 {
     struct advice_list list = {.skipped = ADVICE_ON_FILE | (uses_faults ? 0 : ADVICE_ON_FAULTS)};
     for (unsigned i = 0; i < count; i++)

@@ -5,40 +5,41 @@
 
 #include "analysis/runner/load.h"
 
-/* What advise() has found. The mistakes of the real cluster are among the warnings. The caller
- * clears both lists. */
-struct advised {
+/* What warnings_report() has found. The mistakes of the real cluster are among the warnings. The
+ * caller clears both lists. */
+struct found_warnings {
     struct diagnostics warnings, notes;
 };
 
-struct advise_options {
+struct warnings_options {
     bool quiet;          /* print nothing */
     bool strict;         /* count the warnings even if `quiet` */
     bool tries;          /* short runs show whether the simulation agrees with a system's makers */
     bool is_single_run;  /* so there are no notes about metrics over several seeds */
     bool names_variants; /* a note says if the runs leave out the variants of the file */
-    struct advised *found; /* gets the advice, even if `quiet`; or NULL */
-    bool is_brief;         /* each warning takes one line */
+    struct found_warnings *found; /* gets the advice, even if `quiet`; or NULL */
+    bool is_brief;                /* each warning takes one line */
     bool omits_notes;
     struct text_list vary; /* the arguments of --vary that have made the scenarios */
 };
 
 /* Names the mistakes of the real cluster (`observed.mistakes`), because no simulated run has them.
  * Prints nothing for a scenario without such mistakes. */
-void advise_of_mistakes(FILE *out, const struct scenario *scenario);
+void warnings_print_mistakes(FILE *out, const struct scenario *scenario);
 
 /* Prints the first scenario's mistakes and all warnings to standard error, each one once. A setting
  * that another variant of the document or another seed uses gives no warning. Returns the number of
  * mistakes and warnings that fail --strict. `count` is at least 1. */
-unsigned advise(const struct load_request *request, const struct loaded *loaded,
-                struct scenario *const *scenarios, unsigned count, struct advise_options options);
+unsigned warnings_report(const struct load_request *request, const struct loaded *loaded,
+                         struct scenario *const *scenarios, unsigned count,
+                         struct warnings_options options);
 
 /* For commands that answer a question with runs of their own: prints the warnings that concern the
  * answer to standard error, each one once. These are the warnings about the cluster, and about the
  * scenario's own faults if the answer uses them. */
-void advise_on_answer(struct scenario *const *scenarios, unsigned count, bool uses_faults);
+void warnings_report_on_answer(struct scenario *const *scenarios, unsigned count, bool uses_faults);
 /* Whether other seeds can have other errors and warnings. Shuffled priorities and a random graph,
  * which scenario_draws() includes, cause none. */
-bool advise_has_draws(const struct scenario *scenario);
+bool warnings_vary_by_seed(const struct scenario *scenario);
 
 #endif

@@ -397,11 +397,11 @@ static enum exit_status advise_on_ends(const struct search *s)
     if (ends[0] != NULL)
         ends[1] = scenario_at(s, s->range.high, &status);
     if (ends[1] != NULL) {
-        advise(&s->request->load, s->loaded, ends, 2,
-               (struct advise_options){.quiet = s->request->quiet,
-                                       .is_brief = true,
-                                       .omits_notes = true,
-                                       .vary = s->request->vary});
+        warnings_report(&s->request->load, s->loaded, ends, 2,
+                        (struct warnings_options){.quiet = s->request->quiet,
+                                                  .is_brief = true,
+                                                  .omits_notes = true,
+                                                  .vary = s->request->vary});
         status = EXIT_WELL;
     }
     scenario_free(ends[0]);

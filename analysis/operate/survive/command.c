@@ -68,8 +68,8 @@ static void print_variant(const struct survive_request *request, const struct su
                           const struct survey *survey, bool several)
 {
     if (survey == all->list)
-        advise_of_mistakes(request->json || request->markdown ? text_err() : text_out(),
-                           survey->testbed.source);
+        warnings_print_mistakes(request->json || request->markdown ? text_err() : text_out(),
+                                survey->testbed.source);
     if (!request->json)
         surveys_print_one(all, survey,
                           (struct survey_style){several, request->markdown, request->details});
@@ -147,7 +147,7 @@ enum exit_status survive_scenario(const struct survive_request *request)
     if (status == EXIT_WELL)
         status = plan_make(&request->plan, &loaded, &plan);
     if (status == EXIT_WELL && !request->quiet)
-        advise_on_answer(plan.scenarios, plan.variant_count, false);
+        warnings_report_on_answer(plan.scenarios, plan.variant_count, false);
     if (status == EXIT_WELL)
         status = survey_all(request, &plan, &required, &arena);
     plan_free(&plan);

@@ -255,7 +255,7 @@ static enum exit_status load_and_search(struct tune *t, const struct tune_comman
     struct scenario *s = load_asked(&request->load, &loaded, &status);
     if (s != NULL) {
         if (!request->quiet)
-            advise_on_answer(&s, 1, true);
+            warnings_report_on_answer(&s, 1, true);
         interrupt_catch();
         asked.table.scenario = s;
         status = search(t, request, &asked, &loaded);

@@ -137,8 +137,9 @@ void swept_files_advise(const struct swept_files *files, bool quiet)
         struct scenario *const *all
             = f->request.each_fault ? files->plan.undivided : files->plan.scenarios;
         struct comparison_of_bases c = {all + begin, f->end - begin, .file = f->loaded.source.name};
-        advise(&f->request.load, &f->loaded, c.scenarios, c.count,
-               (struct advise_options){.quiet = quiet, .is_brief = true, .vary = f->request.vary});
+        warnings_report(
+            &f->request.load, &f->loaded, c.scenarios, c.count,
+            (struct warnings_options){.quiet = quiet, .is_brief = true, .vary = f->request.vary});
         for (unsigned i = 0; !quiet && i < f->request.vary.count; i++)
             if (load_changes_key(f->request.vary.texts[i], "extends"))
                 note_hidden_keys(&c, document_tree(f->loaded.document), "");
