@@ -26,9 +26,9 @@ static bool is_layout(const struct remedy *r)
 
 /* Aim: a setting on which other things depend moves only if no other one helps, or if its value is
  * the mistake. */
-static void note_side_effects(const struct ladders *l, struct move *move)
+static void note_side_effects(const struct value_ranges *l, struct move *move)
 {
-    for (const struct ladder *one = l->all; one < l->all + l->count; one++) {
+    for (const struct value_range *one = l->all; one < l->all + l->count; one++) {
         if (!sets(&move->remedy, one->setting.key))
             continue;
         const struct tune_setting *setting = tune_setting_of(&l->space, one->setting.key);
@@ -43,7 +43,7 @@ static void note_side_effects(const struct ladders *l, struct move *move)
 static void add_move(struct advice_table *t, struct move move)
 {
     const bool has_changes = move.remedy.changes.count > 0;
-    note_side_effects(&t->bench.ladders, &move);
+    note_side_effects(&t->bench.ranges, &move);
     bool is_new = has_changes || move.remedy.recipe != RECIPE_NONE;
     for (size_t i = 0; i < t->move_count && is_new && has_changes; i++)
         is_new = !fix_changes_are_equal(&t->moves[i].remedy.changes, &move.remedy.changes);
@@ -53,15 +53,15 @@ static void add_move(struct advice_table *t, struct move move)
 
 static bool may_try(const struct advice_table *t, const struct remedy *r)
 {
-    const struct ladders *ladders = &t->bench.ladders;
+    const struct value_ranges *ranges = &t->bench.ranges;
     const struct plugin_origin *origin = plugin_origin_of(t->bench.scenario);
     /* A program's own files may list the members, and a server has its own clients. */
     const bool is_program = origin != NULL && origin->program != NULL;
     if (is_program && (is_layout(r) || (origin->is_server && sets(r, "workload.guard"))))
         return false;
-    const bool is_rung
-        = ladders->count > 0 && !ladders->all[0].is_off && sets(r, ladders->all[0].setting.key);
-    return !is_rung;
+    const bool is_in_range
+        = ranges->count > 0 && !ranges->all[0].is_off && sets(r, ranges->all[0].setting.key);
+    return !is_in_range;
 }
 
 /* Aim: the smallest step. New code, a new version or a lost protection costs more than a
@@ -76,17 +76,17 @@ static struct move move_of(const struct remedy *r)
                          .is_switch = !is_layout(r)};
 }
 
-/* The price is that of a rung; see rung_of(). */
+/* The price is that of a value from a range; see move_to_value(). */
 static void add_watchdogs(struct advice_table *t)
 {
     const struct scenario *s = t->bench.scenario;
     const double usual = (double) work_usual_watchdog(s);
-    double rungs[LADDER_RUNGS_MAX];
+    double values[RANGE_VALUES_MAX];
     const unsigned count
-        = ladder_rungs(&(struct ladder){0}, usual / TIE_FACTOR, MUCH * usual, rungs);
+        = value_range_list(&(struct value_range){0}, usual / TIE_FACTOR, MUCH * usual, values);
     for (unsigned i = 0; i < count; i++)
-        add_move(t, (struct move){work_watchdog_remedy(s, (sim_ns) rungs[i], &t->arena),
-                                  1 + fabs(log2(rungs[i] / usual)), .is_switch = true});
+        add_move(t, (struct move){work_watchdog_remedy(s, (sim_ns) values[i], &t->arena),
+                                  1 + fabs(log2(values[i] / usual)), .is_switch = true});
 }
 
 bool moves_list(struct advice_table *t, struct failure *failure)
@@ -95,7 +95,7 @@ bool moves_list(struct advice_table *t, struct failure *failure)
     struct remedies list = {.arena = &t->arena};
     remedies_add_corrections(&list, s);
     suspects_list(&list, s);
-    if (!remedies_read(&list, s, &t->bench.ladders.space, failure))
+    if (!remedies_read(&list, s, &t->bench.ranges.space, failure))
         return false;
     layouts_list(&list, s);
     for (const struct remedy *r = list.first; r != NULL; r = r->next)
@@ -106,18 +106,19 @@ bool moves_list(struct advice_table *t, struct failure *failure)
 }
 
 /* Aim: the smallest step. The price is one for the move, and one for each doubling or halving. */
-static struct move rung_of(struct advice_table *t, const struct ladder *ladder, double size)
+static struct move move_to_value(struct advice_table *t, const struct value_range *range,
+                                 double size)
 {
-    const struct ladders *l = &t->bench.ladders;
-    const bool is_main = ladder == l->all;
-    const double start = is_main ? l->start : ladder->present;
-    return (struct move){ladder_remedy(l, ladder, size, start != ladder->present, &t->arena),
+    const struct value_ranges *l = &t->bench.ranges;
+    const bool is_main = range == l->all;
+    const double start = is_main ? l->start : range->present;
+    return (struct move){value_range_remedy(l, range, size, start != range->present, &t->arena),
                          1 + (start > 0 ? fabs(log2(size / start)) : 0),
-                         ladder,
+                         range,
                          size,
                          .is_main = is_main,
-                         .is_longer = size > ladder->present && !ladder->is_off,
-                         .is_default = size == ladder->standard};
+                         .is_longer = size > range->present && !range->is_off,
+                         .is_default = size == range->standard};
 }
 
 /* Whether the move makes the timeout shorter than both the present settings and the reference. */
@@ -130,47 +131,47 @@ static bool shortens_timeout(const struct advice_table *t, const struct move *mo
     return shortens;
 }
 
-static void add_ladder(struct advice_table *t, const struct ladder *ladder, double low, double high,
-                       bool may_shorten)
+static void add_range(struct advice_table *t, const struct value_range *range, double low,
+                      double high, bool may_shorten)
 {
-    double rungs[LADDER_RUNGS_MAX];
-    const unsigned count = ladder_rungs(ladder, low, high, rungs);
+    double values[RANGE_VALUES_MAX];
+    const unsigned count = value_range_list(range, low, high, values);
     for (unsigned i = 0; i < count; i++) {
-        const struct move rung = rung_of(t, ladder, rungs[i]);
-        if (may_shorten || rung.is_longer || !shortens_timeout(t, &rung))
-            add_move(t, rung);
+        const struct move move = move_to_value(t, range, values[i]);
+        if (may_shorten || move.is_longer || !shortens_timeout(t, &move))
+            add_move(t, move);
     }
 }
 
-static void add_main_ladder(struct advice_table *t, struct reach reach)
+static void add_main_range(struct advice_table *t, struct reach reach)
 {
-    const struct ladders *l = &t->bench.ladders;
-    const struct ladder *main = &l->all[0];
+    const struct value_ranges *l = &t->bench.ranges;
+    const struct value_range *main = &l->all[0];
     double low = reach.is_short ? main->low / MUCH : main->low, high = main->high;
-    if (!reach.is_shorter && !ladders_is_absurd(l, main->present))
+    if (!reach.is_shorter && !value_ranges_is_absurd(l, main->present))
         low = main->present;
     /* A timeout that is off tolerates every stall, so --ride-out only fails once it is on. */
     if (reach.is_longer || (main->is_off && t->request.stall > 0))
         high = MUCH * fmax(high, MUCH * (double) t->request.stall / l->unit_time);
-    add_move(t, rung_of(t, main, l->start));
-    add_ladder(t, main, low, high, true);
+    add_move(t, move_to_value(t, main, l->start));
+    add_range(t, main, low, high, true);
 }
 
 /* Aim: runs cannot show that real machines allow a shorter timeout, or that users bear a much
  * longer one. So only the user's own demands take the timeout there, whichever setting moves it. */
-void moves_add_rungs(struct advice_table *t, struct reach reach)
+void moves_add_values(struct advice_table *t, struct reach reach)
 {
-    const struct ladders *l = &t->bench.ladders;
+    const struct value_ranges *l = &t->bench.ranges;
     if (l->is_limited)
         t->move_count = 0;
-    for (const struct ladder *one = l->all; one < l->all + l->count; one++) {
+    for (const struct value_range *one = l->all; one < l->all + l->count; one++) {
         const struct sim_range limits = one->setting.limits;
         if (l->is_limited)
-            add_ladder(t, one, (double) limits.min, (double) limits.max, true);
+            add_range(t, one, (double) limits.min, (double) limits.max, true);
         else if (one == l->all)
-            add_main_ladder(t, reach);
+            add_main_range(t, reach);
         else
-            add_ladder(t, one, one->low, one->high, reach.is_shorter);
+            add_range(t, one, one->low, one->high, reach.is_shorter);
     }
 }
 
@@ -180,7 +181,7 @@ void moves_add_rungs(struct advice_table *t, struct reach reach)
 static bool are_advice(const struct move *const *moves, unsigned count)
 {
     for (unsigned i = 0; i < count; i++)
-        if (moves[i]->ladder == NULL && !moves[i]->is_switch && !moves[i]->is_heavy)
+        if (moves[i]->range == NULL && !moves[i]->is_switch && !moves[i]->is_heavy)
             return false;
     return true;
 }
@@ -214,7 +215,7 @@ static const struct move *move_after(struct advice_table *t, const struct move *
     if (r.changes.count == 0 || fix_changes_share_keys(&r.changes, others) || !may_try(t, &r))
         return NULL;
     struct move computed = move_of(&r);
-    note_side_effects(&t->bench.ladders, &computed);
+    note_side_effects(&t->bench.ranges, &computed);
     return copy_of(t, computed);
 }
 
@@ -270,8 +271,8 @@ static struct row *row_of(struct advice_table *t, const struct move *const *list
 
 static bool replaces(const struct move *move, const struct move *old)
 {
-    if (move->ladder != NULL || old->ladder != NULL)
-        return move->ladder == old->ladder;
+    if (move->range != NULL || old->range != NULL)
+        return move->range == old->range;
     return fix_changes_share_keys(&move->remedy.changes, &old->remedy.changes);
 }
 
@@ -306,31 +307,31 @@ struct row *row_altered(struct advice_table *t, const struct row *row,
 
 struct row *row_scaled(struct advice_table *t, const struct row *row, double factor)
 {
-    const struct ladders *l = &t->bench.ladders;
+    const struct value_ranges *l = &t->bench.ranges;
     const double own = row->pace.size, wanted = own * factor;
-    double rungs[LADDER_RUNGS_MAX], nearest = 0;
+    double values[RANGE_VALUES_MAX], nearest = 0;
     if (l->count == 0 || own == 0)
         return NULL;
-    const unsigned count = ladder_rungs(l->all, wanted / 2, wanted * 2, rungs);
+    const unsigned count = value_range_list(l->all, wanted / 2, wanted * 2, values);
     for (unsigned i = 0; i < count; i++)
-        if (rungs[i] != own
-            && (nearest == 0 || fabs(log(rungs[i] / wanted)) < fabs(log(nearest / wanted))))
-            nearest = rungs[i];
-    return nearest > 0 ? row_with(t, row, copy_of(t, rung_of(t, l->all, nearest))) : NULL;
+        if (values[i] != own
+            && (nearest == 0 || fabs(log(values[i] / wanted)) < fabs(log(nearest / wanted))))
+            nearest = values[i];
+    return nearest > 0 ? row_with(t, row, copy_of(t, move_to_value(t, l->all, nearest))) : NULL;
 }
 
 struct row *row_of_reference(struct advice_table *t)
 {
-    const struct ladders *l = &t->bench.ladders;
+    const struct value_ranges *l = &t->bench.ranges;
     struct remedy timing = {0};
     struct fix_changes all = {0};
     for (const struct move *m = t->moves; m < t->moves + t->move_count; m++)
         for (unsigned i = 0; m->remedy.kind == REMEDY_RESTORES && i < m->remedy.changes.count; i++)
             (void) fix_changes_add(&all, m->remedy.changes.list[i]);
     if (l->count > 0)
-        timing = ladder_remedy(l, l->all, l->start, true, &t->arena);
+        timing = value_range_remedy(l, l->all, l->start, true, &t->arena);
     /* A setting that follows the timeout is right if its default would not be. */
-    for (const struct ladder *one = l->all + 1; one < l->all + l->count; one++)
+    for (const struct value_range *one = l->all + 1; one < l->all + l->count; one++)
         if (one->share_high > 0 && fix_changes_value(&all, one->setting.key) != NULL)
             fix_changes_set(&all, one->setting.key, one->setting.written);
     for (unsigned i = 0; i < timing.changes.count; i++)

@@ -7,10 +7,10 @@
 /* Lists the switches and the layouts in table->moves. False: *failure says why. */
 bool moves_list(struct advice_table *table, struct failure *failure);
 
-/* Adds the rungs of all ladders. Afterwards, the list of moves stays as it is. */
-void moves_add_rungs(struct advice_table *table, struct reach reach);
+/* Adds a move for each round value of each range. Afterwards, the list of moves stays as it is. */
+void moves_add_values(struct advice_table *table, struct reach reach);
 
-/* The row with one more move. That replaces a move of the same ladder, or for the same keys. In
+/* The row with one more move. That replaces a move of the same range, or for the same keys. In
  * every row, a remedy with a recipe is computed from the other moves, and is left out if it does
  * not apply to them. */
 struct row *row_with(struct advice_table *table, const struct row *row, const struct move *move);
@@ -22,7 +22,8 @@ struct row *row_keeping(struct advice_table *table, const struct row *row, unsig
 struct row *row_altered(struct advice_table *table, const struct row *row,
                         const struct fix_changes *changes);
 
-/* The row with the main timeout's rung nearest to `factor` times its own; NULL if there is none. */
+/* The row with the main timeout's round value nearest to `factor` times its own; NULL if there is
+ * none. */
 struct row *row_scaled(struct advice_table *table, const struct row *row, double factor);
 
 /* Aim: a yardstick for what is normal. It has the defaults, but the user's timeout, protections and

@@ -84,7 +84,7 @@ static double longest_outage(const struct problems *problems)
 }
 
 /* A leader is away for long if even the default timeout would replace it. */
-static sim_ns long_time_of(const struct ladders *l)
+static sim_ns long_time_of(const struct value_ranges *l)
 {
     const double standard = l->count > 0 ? l->all[0].standard * l->unit_time : 0;
     return (sim_ns) fmax(standard, LONG_TIME);
@@ -147,7 +147,7 @@ static void count_scenario(const struct running *x, const struct run_record *rec
     const struct bench *bench = x->job->bench;
     struct count *counts = x->job->cell->counts;
     const struct election_causes causes
-        = election_causes_of(record, long_time_of(&bench->ladders), x->counting.stretch);
+        = election_causes_of(record, long_time_of(&bench->ranges), x->counting.stretch);
     count_add(&counts[SYMPTOM_STORM], storms_of(bench, record));
     count_add(&counts[SYMPTOM_STORE], (double) causes.of_store);
     if (x->counting.crash_at > 0)

@@ -52,7 +52,7 @@ struct cell {
 struct pace {
     sim_ns timeout;  /* see times_timeout() */
     sim_ns settled;  /* by this time the start is over; 0: not measured yet */
-    double size;     /* of the main timeout; see ladders_timeout() */
+    double size;     /* of the main timeout; see value_ranges_timeout() */
     sim_ns overtime; /* that the crash of the leader needs to decide the goals */
 };
 
@@ -60,7 +60,7 @@ struct pace {
 struct bench {
     const struct scenario *scenario; /* with the present settings */
     struct symptoms symptoms;
-    struct ladders ladders;
+    struct value_ranges ranges;
     struct budget *budget;
     unsigned jobs;
     double usual_failover;     /* of the reference, in seconds; 0 while it is measured */

@@ -37,10 +37,10 @@ static bool check(const struct cell_job *job, const struct column *column)
         if (advice_warning(&list, i, &warning))
             count_add(&counts[symptoms_of_warning(&bench->symptoms, &warning)], 1);
     advice_clear(&list);
-    count_add(&counts[SYMPTOM_RANGE], ladders_have_absurd(&bench->ladders, job->scenario));
+    count_add(&counts[SYMPTOM_RANGE], value_ranges_have_absurd(&bench->ranges, job->scenario));
     count_add(&counts[SYMPTOM_HEARTBEAT],
-              ladders_have_rare_heartbeat(&bench->ladders, job->scenario));
-    count_add(&counts[SYMPTOM_LIMITS], !ladders_allow(&bench->ladders, job->scenario));
+              value_ranges_have_rare_heartbeat(&bench->ranges, job->scenario));
+    count_add(&counts[SYMPTOM_LIMITS], !value_ranges_allow(&bench->ranges, job->scenario));
     job->cell->depth = DEPTH_VERIFY;
     return true;
 }

@@ -116,9 +116,9 @@ static struct trial_fault fault_of(const struct cell_job *job, const struct colu
  * failover is as usual as if the user had chosen it. */
 static double usual_failover_of(const struct cell_job *job)
 {
-    const struct ladders *l = &job->bench->ladders;
-    const bool is_replaced
-        = l->count > 0 && l->start != l->all[0].present && !ladders_is_absurd(l, job->pace->size);
+    const struct value_ranges *l = &job->bench->ranges;
+    const bool is_replaced = l->count > 0 && l->start != l->all[0].present
+                             && !value_ranges_is_absurd(l, job->pace->size);
     return job->bench->usual_failover * (is_replaced ? fmax(job->pace->size / l->start, 1) : 1);
 }
 

@@ -57,7 +57,7 @@ static void write_guess(FILE *out, const struct advice_table *t)
 {
     const char *unexplained = logs_of(t)->unexplained;
     const bool lacks_settings
-        = change_rests_on_guess(t->bench.scenario, &t->bench.ladders.space, NULL, false);
+        = change_rests_on_guess(t->bench.scenario, &t->bench.ranges.space, NULL, false);
     const bool is_unexplained = unexplained != NULL && !lacks_settings;
     if (is_unexplained)
         fprintf(out, "%s So Conclave recommends no value", unexplained);

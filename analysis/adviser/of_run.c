@@ -83,7 +83,7 @@ static bool find(struct run_advice *a, const struct scenario *s, const struct go
     a->budget.kept = a->budget.total / KEPT_SHARES * (a->is_brief ? KEPT_SHARES - 1 : 1);
     if (!table_open(&a->table, &(struct table_request){s, &a->budget, .goals = *goals}, failure))
         return false;
-    a->has_table = a->table.move_count + a->table.bench.ladders.count > 0;
+    a->has_table = a->table.move_count + a->table.bench.ranges.count > 0;
     return !a->has_table
            || ((table_choose(&a->table, failure) && table_sample_margins(&a->table, failure))
                && measure_crashes(a, failure));

@@ -301,7 +301,7 @@ static bool has_been_run(const struct advice_table *t, const struct row *row)
 /* The search moves the timeout only so far; see struct reach. */
 const char *advice_longer_timeouts(struct advice_table *t)
 {
-    const struct ladders *l = &t->bench.ladders;
+    const struct value_ranges *l = &t->bench.ranges;
     if (l->count == 0)
         return "longer timeouts";
     double longest = l->all->present;
@@ -311,7 +311,7 @@ const char *advice_longer_timeouts(struct advice_table *t)
     const struct tune_setting *setting = &l->all->setting;
     const bool needs_goal = !l->is_limited && !t->reach.is_longer && leaves_unmet(t, SYMPTOM_STORM);
     return arena_format(&t->arena, "longer timeouts (%s above %s); `tune %s` tries them",
-                        setting->name, ladder_text(l->all, longest).text,
+                        setting->name, value_range_text(l->all, longest).text,
                         needs_goal ? "--for 'storms > 0'"
                                    : arena_format(&t->arena, "--vary %s=FROM..TO", setting->key));
 }
@@ -319,20 +319,20 @@ const char *advice_longer_timeouts(struct advice_table *t)
 /* The search moves each other setting only to the end of its sensible range. */
 static void add_untried_values(struct advice_lines *lines, struct advice_table *t)
 {
-    for (unsigned i = 0; i < t->choice->move_count && !t->bench.ladders.is_limited; i++) {
+    for (unsigned i = 0; i < t->choice->move_count && !t->bench.ranges.is_limited; i++) {
         const struct move *m = t->choice->moves[i];
-        if (m->is_longer && !m->is_main && m->size == m->ladder->high)
+        if (m->is_longer && !m->is_main && m->size == m->range->high)
             advice_add_line(
                 lines, "Untried",
                 arena_format(&t->arena, "%s above %s; `tune --vary %s=FROM..TO` tries such values",
-                             m->ladder->setting.name, ladder_text(m->ladder, m->size).text,
-                             m->ladder->setting.key));
+                             m->range->setting.name, value_range_text(m->range, m->size).text,
+                             m->range->setting.key));
     }
 }
 
 static void add_untried_timeouts(struct advice_lines *lines, struct advice_table *t)
 {
-    const struct ladders *l = &t->bench.ladders;
+    const struct value_ranges *l = &t->bench.ranges;
     /* No search has run for a misconfiguration. */
     if (t->verdict != ADVICE_NO_FIX || t->fidelity == FIDELITY_MISCONFIGURED)
         return;

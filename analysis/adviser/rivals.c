@@ -86,7 +86,7 @@ unsigned rule_rivals(struct advice_table *t, struct rival rivals[RIVALS_MAX])
     for (unsigned i = 0; i < choice->move_count; i++) {
         const struct move *move = choice->moves[i], *shorter = NULL;
         for (const struct move *m = t->moves; move->is_longer && m < t->moves + t->move_count; m++)
-            if (m->ladder == move->ladder && m->is_longer && m->size < move->size
+            if (m->range == move->range && m->is_longer && m->size < move->size
                 && (shorter == NULL || m->size > shorter->size))
                 shorter = m;
         if (choice->move_count > 1)

@@ -19,7 +19,7 @@ enum { GRADE_GONE = 0, GRADE_REMAINS = 8 };
 struct rival {
     const struct row *row;
     const struct move *move;    /* of the choice; the row lacks it */
-    const struct move *instead; /* the next shorter rung, or the move of table->undone; or NULL */
+    const struct move *instead; /* the next shorter value, or the move of table->undone; or NULL */
     unsigned column, symptom;   /* COLUMNS_MAX: no trial has told the two apart */
 };
 
@@ -160,8 +160,8 @@ struct margin rule_margin(const struct advice_table *table, const struct row *ro
  * with more severe faults. A single avoidable election in a run counts here. */
 uint64_t rule_returning(const struct advice_table *table, const struct row *row);
 
-/* Lists the choice without each of its moves, and with each longer time one rung shorter, and
- * table->undone, and returns their number. This needs no runs. */
+/* Lists the choice without each of its moves, and with each longer time at its next shorter value,
+ * and table->undone, and returns their number. This needs no runs. */
 unsigned rule_rivals(struct advice_table *table, struct rival rivals[RIVALS_MAX]);
 
 struct row_score rule_score(const struct advice_table *table, const struct row *row,

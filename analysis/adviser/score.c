@@ -88,10 +88,10 @@ static double price_of_thin_margin(const struct advice_table *t, const struct ro
 /* Aim: even for a goal, a timeout that vendors ship is better. */
 static double price_of_range(const struct advice_table *t, const struct row *row)
 {
-    const struct ladder *main = t->bench.ladders.all;
+    const struct value_range *main = t->bench.ranges.all;
     const double size = row->pace.size;
     const bool is_inside = size >= main->low && size <= main->high;
-    const bool is_chosen_by_user = size == main->present || t->bench.ladders.is_limited;
+    const bool is_chosen_by_user = size == main->present || t->bench.ranges.is_limited;
     return size == 0 || is_inside || is_chosen_by_user ? 0 : MUCH;
 }
 

@@ -121,9 +121,9 @@ static bool is_not_longer(const struct move *move)
     return !move->is_longer;
 }
 
-static bool is_rung(const struct move *move)
+static bool is_in_range(const struct move *move)
 {
-    return move->ladder != NULL;
+    return move->range != NULL;
 }
 
 static bool is_layout(const struct move *move)
@@ -280,8 +280,8 @@ static bool is_allowed(const struct search *s, const struct move *move)
 {
     if (s->allowance.only_corrections)
         return move->remedy.corrects_bug;
-    if (move->ladder != NULL || s->aim.rounds_up)
-        return move->ladder != NULL && s->allowance.rungs;
+    if (move->range != NULL || s->aim.rounds_up)
+        return move->range != NULL && s->allowance.values;
     if (is_layout(move))
         return s->allowance.layouts;
     return !move->is_heavy || s->allowance.weakens;
@@ -340,10 +340,10 @@ static bool find_effect(struct search *s, struct row *row, bool *has_effect)
     return true;
 }
 
-/* The other rungs are fine tuning, which improve() adds afterwards. */
+/* The other values are fine tuning, which improve() adds afterwards. */
 static bool is_worth_pairing(const struct move *move)
 {
-    return move->ladder == NULL || move->is_main || move->is_default;
+    return move->range == NULL || move->is_main || move->is_default;
 }
 
 static bool add_pairs(struct search *s, const struct row *start)
@@ -351,7 +351,7 @@ static bool add_pairs(struct search *s, const struct row *start)
     struct advice_table *t = s->table;
     for (const struct move *m = t->moves; m < t->moves + t->move_count; m++) {
         bool has_effect = false;
-        const bool is_first = m->ladder == NULL || m->is_default;
+        const bool is_first = m->range == NULL || m->is_default;
         if (is_first && is_allowed(s, m) && !find_effect(s, row_with(t, start, m), &has_effect))
             return false;
         if (has_effect)
@@ -394,34 +394,34 @@ static bool leaves_problems(const struct search *s, const struct row *row)
 }
 
 /* Aim: a failover can be the sum of two waits, of which neither alone can meet a goal. Tries the
- * lowest rung of each other ladder with the shorter timeouts; improve() then raises it again. */
+ * lowest value of each other range with the shorter timeouts; improve() then raises it again. */
 static bool shorten_two(struct search *s, struct row **best)
 {
     struct advice_table *t = s->table;
     const struct row *before = *best;
-    const struct ladder *ladder = t->bench.ladders.all;
+    const struct value_range *range = t->bench.ranges.all;
     if (!t->reach.is_short || !leaves_problems(s, before))
         return true;
     begin(s, *best);
     for (const struct move *m = t->moves; m < t->moves + t->move_count; m++) {
-        const bool is_lowest = m->ladder != NULL && m->ladder != ladder;
+        const bool is_lowest = m->range != NULL && m->range != range;
         if (is_lowest && !m->is_longer && is_allowed(s, m))
             add_successors(s, row_with(t, before, m), is_shorter_main);
         if (is_lowest)
-            ladder = m->ladder;
+            range = m->range;
     }
     return find_best(s, best) && (*best == before || improve(s, best));
 }
 
-/* The move from an absurd timeout to the usual one, which is the first rung; or NULL. */
+/* The move from an absurd timeout to the usual one, which is the first value; or NULL. */
 static const struct move *way_back(const struct advice_table *t)
 {
-    const struct ladders *l = &t->bench.ladders;
+    const struct value_ranges *l = &t->bench.ranges;
     const bool is_own_setting = l->count > 0 && l->all[0].setting.present.min > 0; /* not derived */
-    if (!is_own_setting || l->is_limited || !ladders_is_absurd(l, l->all[0].present))
+    if (!is_own_setting || l->is_limited || !value_ranges_is_absurd(l, l->all[0].present))
         return NULL;
     for (const struct move *m = t->moves; m < t->moves + t->move_count; m++)
-        if (m->ladder == l->all)
+        if (m->range == l->all)
             return m;
     return NULL;
 }
@@ -452,7 +452,7 @@ static bool replace_timeouts(struct search *s, struct row **best)
 /* Aim: a margin is a larger value, and no reason for another switch. */
 static bool round_up(struct search *s, struct row **best)
 {
-    if (moves_that(*best, is_rung) == 0)
+    if (moves_that(*best, is_in_range) == 0)
         return true;
     s->aim.rounds_up = true;
     list_stages(s);

@@ -7,7 +7,7 @@
 
 /* Which moves a search may make. */
 struct allowance {
-    bool rungs, layouts;
+    bool values, layouts;
     bool weakens;          /* it may give up a protection */
     bool only_corrections; /* of bugs, and no other switch */
 };

@@ -51,7 +51,7 @@ bool table_fill(struct advice_table *t, struct row *row, unsigned column, enum d
     if (*cell == NULL)
         *cell = cell_create(&t->bench);
     row->pace.timeout = times_timeout(s);
-    row->pace.size = t->bench.ladders.count > 0 ? ladders_timeout(&t->bench.ladders, s) : 0;
+    row->pace.size = t->bench.ranges.count > 0 ? value_ranges_timeout(&t->bench.ranges, s) : 0;
     (*cell)->depth = depth;
     const bool good = t->columns[column].measure(
         &(struct cell_job){&t->bench, s, &row->pace, *cell, depth, .failure = failure},
@@ -127,7 +127,7 @@ static bool find_duration(struct advice_table *t, struct failure *failure)
 
 static bool find_reference(struct advice_table *t, struct failure *failure)
 {
-    const struct ladders *l = &t->bench.ladders;
+    const struct value_ranges *l = &t->bench.ranges;
     t->reference = row_of_reference(t);
     if (!table_fill(t, t->present, COLUMN_CHECK, DEPTH_SCREEN, failure)
         || !table_fill(t, t->reference, COLUMN_CHECK, DEPTH_SCREEN, failure))
@@ -162,7 +162,7 @@ bool table_open(struct advice_table *t, const struct table_request *request,
     t->choice = t->present = arena_take(&t->arena, sizeof *t->present);
     /* Loops add the count to the list, which C forbids for NULL even with 0. */
     array_make_room(&t->arena, &t->moves, 0, sizeof *t->moves);
-    if (!ladders_open(&t->bench.ladders, s, request->limits, request->limit_count, failure))
+    if (!value_ranges_open(&t->bench.ranges, s, request->limits, request->limit_count, failure))
         return false;
     t->column_count = columns_list(t->columns, &t->bench);
     return moves_list(t, failure) && find_reference(t, failure) && find_duration(t, failure);
@@ -411,9 +411,9 @@ static void withhold_guess(struct advice_table *t)
     const struct fix_changes *changes = t->choice != t->present ? &t->choice->changes : NULL;
     const struct scenario *s = t->bench.scenario;
     /* Runs that lack a part of the incident are no reason to keep the settings, either. */
-    const bool is_guess = (changes == NULL && scenario_provenance(s)->observed.unexplained != NULL)
-                          || change_rests_on_guess(s, &t->bench.ladders.space, changes,
-                                                   row_waits_longer(t->choice));
+    const bool is_guess
+        = (changes == NULL && scenario_provenance(s)->observed.unexplained != NULL)
+          || change_rests_on_guess(s, &t->bench.ranges.space, changes, row_waits_longer(t->choice));
     /* A stall that the user states does not depend on the logs. */
     if (t->request.stall > 0 || !is_guess)
         return;
@@ -446,7 +446,7 @@ bool table_choose(struct advice_table *t, struct failure *failure)
     t->fidelity = fidelity_of_runs(t->bench.scenario, &written->problems,
                                    problems_have(&written->problems, PROBLEM_STAYS_DOWN));
     t->reach = reach_of(t);
-    moves_add_rungs(t, t->reach);
+    moves_add_values(t, t->reach);
     if (t->fidelity <= FIDELITY_OTHER_COUNTS) {
         if (!find_choice(t, failure) || !confirm_costs(t, failure) || !try_prompt_stop(t, failure))
             return false;

@@ -22,14 +22,14 @@
 struct move {
     struct remedy remedy;
     double price;
-    const struct ladder *ladder; /* of which it is a rung; or NULL */
-    double size;                 /* of that rung */
-    bool is_main;                /* that ladder is the one of the main timeout */
-    bool is_longer;              /* that rung is above the present value */
-    bool is_default;             /* that rung is the default value */
-    bool is_heavy;               /* it needs or moves machines, or gives up a protection */
-    bool is_last_resort;         /* it moves a sensible value of `tunable_on_request` */
-    bool is_switch;              /* it is neither a rung nor a layout */
+    const struct value_range *range; /* from which it takes a value; or NULL */
+    double size;                     /* of that value */
+    bool is_main;                    /* that range is the one of the main timeout */
+    bool is_longer;                  /* that value is above the present one */
+    bool is_default;                 /* that value is the default */
+    bool is_heavy;                   /* it needs or moves machines, or gives up a protection */
+    bool is_last_resort;             /* it moves a sensible value of `tunable_on_request` */
+    bool is_switch;                  /* it is neither a value from a range nor a layout */
 };
 
 /* How far the main timeout may move. */

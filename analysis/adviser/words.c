@@ -33,11 +33,12 @@ static const char *joined(struct advice_table *t, const char *list, const char *
 
 static const char *range_words(struct advice_table *t)
 {
-    const struct ladder *main = t->bench.ladders.all;
-    const bool is_common = ladders_is_absurd(&t->bench.ladders, main->present);
+    const struct value_range *main = t->bench.ranges.all;
+    const bool is_common = value_ranges_is_absurd(&t->bench.ranges, main->present);
     return arena_format(&t->arena, "%s timeout (%s) is outside the usual %s to %s",
                         is_common ? "the" : "a member's", main->setting.name,
-                        ladder_text(main, main->low).text, ladder_text(main, main->high).text);
+                        value_range_text(main, main->low).text,
+                        value_range_text(main, main->high).text);
 }
 
 const char *symptom_words(struct advice_table *t, unsigned column, unsigned symptom)
@@ -285,7 +286,7 @@ const char *row_cost(struct advice_table *t, const struct row *row, const struct
         for (unsigned k = 0; k < r->changes.count; k++)
             list = joined(t, list, "; ", needed_version(t, &r->changes.list[k]));
     }
-    if (row->pace.timeout < before->pace.timeout && !t->bench.ladders.all[0].is_off)
+    if (row->pace.timeout < before->pace.timeout && !t->bench.ranges.all[0].is_off)
         list = joined(t, list, "; ", table_worded(t, "shorter stalls depose the leader"));
     list = joined(t, list, "; ", new_problems(t, row, before));
     list = joined(t, list, "; ", grown_problems(t, row, before));

@@ -57,19 +57,20 @@ static double fraction_of(const char *text)
     return *rest == '/' ? numerator / fmax((double) strtoul(rest + 1, NULL, 10), 1) : numerator;
 }
 
-static struct ladder *find(const struct ladders *l, const char *key)
+static struct value_range *find(const struct value_ranges *l, const char *key)
 {
     for (unsigned i = 0; i < l->count; i++)
         if (strcmp(l->all[i].setting.key, key) == 0)
-            return (struct ladder *) &l->all[i];
+            return (struct value_range *) &l->all[i];
     return NULL;
 }
 
 /* Returns NULL if the scenario has no such number, or has it already: `failure_timeout` can stand
  * for several settings. */
-static struct ladder *add(struct ladders *l, const struct scenario *s, struct timing_fact fact)
+static struct value_range *add(struct value_ranges *l, const struct scenario *s,
+                               struct timing_fact fact)
 {
-    struct ladder one = {.cost = fact.cost};
+    struct value_range one = {.cost = fact.cost};
     struct tune_setting *t = &one.setting;
     if (!tune_setting_read(t, s, fact.name) || t->kind == TUNE_SWITCH)
         return NULL;
@@ -95,7 +96,7 @@ static bool is_off(const struct scenario *s, const struct timing_fact *fact)
     return fact->can_be_off && tune_setting_read(&t, s, fact->name) && t.present.min == 0;
 }
 
-static void add_declared(struct ladders *l, const struct scenario *s)
+static void add_declared(struct value_ranges *l, const struct scenario *s)
 {
     const struct yaml *file = system_file_of(s), *timing = yaml_find(file, "timing", NULL);
     for (uint32_t i = 0; timing != NULL && i < timing->count; i++) {
@@ -113,7 +114,7 @@ static void add_declared(struct ladders *l, const struct scenario *s)
         (void) add(l, s, *fact);
 }
 
-static void guess_range(struct ladder *one)
+static void guess_range(struct value_range *one)
 {
     const double standard = one->standard > 0 ? one->standard : one->present;
     if (one->low == 0)
@@ -123,14 +124,14 @@ static void guess_range(struct ladder *one)
 }
 
 /* The settings that `tunable` joins with the timeout keep their share of it. */
-static void add_tunable(struct ladders *l, const struct scenario *s)
+static void add_tunable(struct value_ranges *l, const struct scenario *s)
 {
     const struct tune_space *space = &l->space;
     const struct tune_setting *timeout = tune_timeout(space);
     if (timeout == NULL || add(l, s, (struct timing_fact){.name = timeout->name}) == NULL)
         return;
     for (unsigned i = 0; i < space->setting_count; i++) {
-        struct ladder *one = add(l, s, (struct timing_fact){.name = space->settings[i].name});
+        struct value_range *one = add(l, s, (struct timing_fact){.name = space->settings[i].name});
         const bool is_joined = (space->dimensions[0].settings >> i & 1) != 0;
         if (one != NULL && is_joined)
             one->share_low = one->share_high = one->present / l->all[0].present;
@@ -145,7 +146,7 @@ static double patience_of(const struct scenario *s, const void *config)
     return a->patience != NULL ? fmax((double) a->patience(config, s->nodes), 1) : 1e9;
 }
 
-static double shipped_end(const struct scenario *s, const struct ladder *main, const char *key)
+static double shipped_end(const struct scenario *s, const struct value_range *main, const char *key)
 {
     return size_of(&main->setting, yaml_text_of(yaml_find(system_file_of(s), key, NULL), "value"));
 }
@@ -160,9 +161,9 @@ static double mean_round_trip(const struct scenario *s)
     return 2 * latency;
 }
 
-static void complete_timeout(struct ladders *l, const struct scenario *s)
+static void complete_timeout(struct value_ranges *l, const struct scenario *s)
 {
-    struct ladder *main = &l->all[0];
+    struct value_range *main = &l->all[0];
     main->is_off = main->present == 0 && lock_never_expires(s->algorithm, s->config);
     if (main->present == 0) /* it follows from other options, or it is off */
         main->present = patience_of(s, s->config);
@@ -177,10 +178,10 @@ static void complete_timeout(struct ladders *l, const struct scenario *s)
     main->high = fmax(fmax(main->high, 2 * main->low), ceil(trips / digit) * digit);
 
     const double usual = l->start > 0 ? l->start : main->standard;
-    l->start = ladders_is_absurd(l, main->present) ? fmax(usual, main->low) : main->present;
+    l->start = value_ranges_is_absurd(l, main->present) ? fmax(usual, main->low) : main->present;
 }
 
-static void take_limits(struct ladders *l, const struct scenario *s)
+static void take_limits(struct value_ranges *l, const struct scenario *s)
 {
     for (unsigned i = 0; i < l->space.setting_count; i++) {
         const struct tune_setting *t = &l->space.settings[i];
@@ -192,10 +193,10 @@ static void take_limits(struct ladders *l, const struct scenario *s)
     }
 }
 
-bool ladders_open(struct ladders *l, const struct scenario *s, const char *const *limits,
-                  unsigned limit_count, struct failure *failure)
+bool value_ranges_open(struct value_ranges *l, const struct scenario *s, const char *const *limits,
+                       unsigned limit_count, struct failure *failure)
 {
-    *l = (struct ladders){.is_limited = limit_count > 0};
+    *l = (struct value_ranges){.is_limited = limit_count > 0};
     if (!tune_has_space(s))
         return true;
     if (!tune_space_open(&l->space, s, limits, limit_count, failure))
@@ -211,52 +212,52 @@ bool ladders_open(struct ladders *l, const struct scenario *s, const char *const
 
 /* ---- Questions ------------------------------------------------------------------------------- */
 
-static double size_in(const struct ladder *one, const struct scenario *s)
+static double size_in(const struct value_range *one, const struct scenario *s)
 {
     struct tune_setting now;
     return tune_setting_read(&now, s, one->setting.name) ? (double) now.present.min : one->present;
 }
 
-double ladders_timeout(const struct ladders *l, const struct scenario *s)
+double value_ranges_timeout(const struct value_ranges *l, const struct scenario *s)
 {
     sim_assert(l->count > 0);
     const double size = size_in(&l->all[0], s);
     return size > 0 ? size : patience_of(s, s->config);
 }
 
-bool ladders_is_absurd(const struct ladders *l, double timeout)
+bool value_ranges_is_absurd(const struct value_ranges *l, double timeout)
 {
     sim_assert(l->count > 0);
     return timeout < l->all[0].low / FAR_BELOW_FACTOR || timeout > l->all[0].high;
 }
 
-bool ladders_have_absurd(const struct ladders *l, const struct scenario *s)
+bool value_ranges_have_absurd(const struct value_ranges *l, const struct scenario *s)
 {
     for (node_id id = 0; l->count > 0 && id < s->nodes + s->services; id++) {
         const double factor = patience_of(s, s->configs[id]) / patience_of(s, s->config);
-        if (ladders_is_absurd(l, ladders_timeout(l, s) * factor))
+        if (value_ranges_is_absurd(l, value_ranges_timeout(l, s) * factor))
             return true;
     }
     return false;
 }
 
-bool ladders_have_rare_heartbeat(const struct ladders *l, const struct scenario *s)
+bool value_ranges_have_rare_heartbeat(const struct value_ranges *l, const struct scenario *s)
 {
     for (unsigned i = 1; i < l->count; i++) {
-        const struct ladder *one = &l->all[i];
+        const struct value_range *one = &l->all[i];
         const bool is_heartbeat
             = one->share_low == 0 && one->share_high > 0 && one->share_high <= 0.5;
         const bool is_shipped
             = size_in(one, s) == one->standard && size_in(l->all, s) == l->all->standard;
-        if (is_heartbeat && !is_shipped && 2 * size_in(one, s) > ladders_timeout(l, s))
+        if (is_heartbeat && !is_shipped && 2 * size_in(one, s) > value_ranges_timeout(l, s))
             return true;
     }
     return false;
 }
 
-bool ladders_allow(const struct ladders *l, const struct scenario *s)
+bool value_ranges_allow(const struct value_ranges *l, const struct scenario *s)
 {
-    for (const struct ladder *one = l->all; one < l->all + l->count; one++) {
+    for (const struct value_range *one = l->all; one < l->all + l->count; one++) {
         const struct sim_range limits = one->setting.limits;
         const double size = size_in(one, s);
         if (limits.max > 0 && (size < (double) limits.min || size > (double) limits.max))
@@ -265,47 +266,48 @@ bool ladders_allow(const struct ladders *l, const struct scenario *s)
     return true;
 }
 
-/* ---- Rungs ----------------------------------------------------------------------------------- */
+/* ---- Round values ---------------------------------------------------------------------------- */
 
 static double step_of(const struct tune_setting *t)
 {
     return t->unit > 0 ? (double) t->unit : (double) MICROSECOND;
 }
 
-unsigned ladder_rungs(const struct ladder *ladder, double low, double high,
-                      double rungs[LADDER_RUNGS_MAX])
+unsigned value_range_list(const struct value_range *range, double low, double high,
+                          double values[RANGE_VALUES_MAX])
 {
-    const struct tune_setting *t = &ladder->setting;
-    double sizes[LADDER_RUNGS_MAX]
-        = {ladder->standard, ladder->high, (double) t->limits.min, (double) t->limits.max};
+    const struct tune_setting *t = &range->setting;
+    double sizes[RANGE_VALUES_MAX]
+        = {range->standard, range->high, (double) t->limits.min, (double) t->limits.max};
     unsigned listed = 4, count = 0;
     for (int power = (int) floor(log10(fmax(low, 1))); pow(10, power) <= high; power++)
         for (size_t i = 0; i < sizeof round_values / sizeof *round_values; i++)
-            if (listed < LADDER_RUNGS_MAX)
+            if (listed < RANGE_VALUES_MAX)
                 sizes[listed++] = round_values[i] * pow(10, power);
     qsort(sizes, listed, sizeof *sizes, seconds_ascending);
     for (const double *size = sizes; size < sizes + listed; size++) {
-        const bool is_new = count == 0 || *size > rungs[count - 1];
+        const bool is_new = count == 0 || *size > values[count - 1];
         const bool is_inside = *size > 0 && *size >= low && *size <= high;
         if (is_new && is_inside && fmod(*size, step_of(t)) == 0)
-            rungs[count++] = *size;
+            values[count++] = *size;
     }
     return count;
 }
 
-struct phrase ladder_text(const struct ladder *ladder, double size)
+struct phrase value_range_text(const struct value_range *range, double size)
 {
     struct phrase text = {""};
-    if (ladder->setting.kind == TUNE_UNITS)
-        return phrase_format("%.15g", size / (double) ladder->setting.unit);
+    if (range->setting.kind == TUNE_UNITS)
+        return phrase_format("%.15g", size / (double) range->setting.unit);
     write_duration(text.text, (sim_ns) size);
     return text;
 }
 
-static void set_size(struct remedy *r, const struct ladder *one, double size, struct arena *arena)
+static void set_size(struct remedy *r, const struct value_range *one, double size,
+                     struct arena *arena)
 {
     const struct tune_setting *t = &one->setting;
-    struct phrase text = ladder_text(one, size);
+    struct phrase text = value_range_text(one, size);
     /* Randomised timeouts need a range up to twice their start (Ongaro 2014, section 9.4). */
     if (t->kind == TUNE_RANGE)
         write_range(text.text, (struct sim_range){(sim_ns) size, (sim_ns) (2 * size)});
@@ -329,10 +331,10 @@ static double round_down(const struct tune_setting *t, double size)
     return size >= step ? floor(round(size) / step) * step : round(size);
 }
 
-static double size_of_follower(const struct ladders *l, const struct ladder *one, double timeout,
-                               bool from_defaults)
+static double size_of_follower(const struct value_ranges *l, const struct value_range *one,
+                               double timeout, bool from_defaults)
 {
-    const struct ladder *main = &l->all[0];
+    const struct value_range *main = &l->all[0];
     const bool stays_derived = main->setting.present.min == 0 && timeout == main->present;
     if (stays_derived)
         return one->present;
@@ -348,7 +350,7 @@ static double size_of_follower(const struct ladders *l, const struct ladder *one
 }
 
 /* A limit that counts in units of a shorter setting must last as long as before. */
-static void make_up(struct remedy *r, const struct ladders *l, const struct ladder *unit,
+static void make_up(struct remedy *r, const struct value_ranges *l, const struct value_range *unit,
                     double size, struct arena *arena)
 {
     for (unsigned i = 0; i < l->space.setting_count && size < unit->present; i++) {
@@ -360,13 +362,14 @@ static void make_up(struct remedy *r, const struct ladders *l, const struct ladd
     }
 }
 
-struct remedy ladder_remedy(const struct ladders *l, const struct ladder *ladder, double size,
-                            bool from_defaults, struct arena *arena)
+struct remedy value_range_remedy(const struct value_ranges *l, const struct value_range *range,
+                                 double size, bool from_defaults, struct arena *arena)
 {
     struct remedy r = {.kind = REMEDY_ADDS};
-    set_size(&r, ladder, size, arena);
-    make_up(&r, l, ladder, size, arena);
-    for (const struct ladder *one = l->all + 1; ladder == l->all && one < l->all + l->count; one++)
+    set_size(&r, range, size, arena);
+    make_up(&r, l, range, size, arena);
+    for (const struct value_range *one = l->all + 1; range == l->all && one < l->all + l->count;
+         one++)
         if (one->share_high > 0)
             set_size(&r, one, size_of_follower(l, one, size, from_defaults), arena);
     return r;

@@ -180,7 +180,7 @@ static void add_grid(struct advice_lines *lines, struct adviser *a)
 static void add_remarks(struct advice_lines *lines, struct adviser *a)
 {
     struct advice_table *t = &a->table;
-    const struct ladder *main = t->bench.ladders.all;
+    const struct value_range *main = t->bench.ranges.all;
     const struct figures *chosen = adviser_figures(a, t->choice);
     if (chosen != NULL && chosen->is_measured && !chosen->tolerates_recording)
         advice_add_line(lines, "Also",
@@ -189,7 +189,7 @@ static void add_remarks(struct advice_lines *lines, struct adviser *a)
         advice_add_line(lines, "Also",
                         arena_format(&t->arena, "%s tolerates the stall; but %s",
                                      row_name(t, a->nearest), row_cost(t, a->nearest, t->present)));
-    if (t->verdict != ADVICE_KEEP || t->bench.ladders.count == 0)
+    if (t->verdict != ADVICE_KEEP || t->bench.ranges.count == 0)
         return;
     if (main->present < main->low && a->request.min_tolerance == 0)
         advice_add_line(lines, "Also",

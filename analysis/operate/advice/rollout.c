@@ -153,7 +153,7 @@ struct rollout rollout_of(struct advice_table *table, const struct row *row, uns
 {
     struct arena *arena = &table->arena;
     const struct yaml *system = system_file_of(table->bench.scenario);
-    const struct writing w = {&table->bench.ladders.space, row->moves + first,
+    const struct writing w = {&table->bench.ranges.space, row->moves + first,
                               row->move_count - first, yaml_find(system, "change", NULL)};
     struct rollout rollout = {.count = 0};
     const char *changed[TUNE_SETTINGS_MAX];

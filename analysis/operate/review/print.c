@@ -131,7 +131,7 @@ static void json_verdict(struct json *j, const struct reviews *all, const struct
     json_text(j, "headline", review_headline(r, &all->input));
     json_text(j, "question", r->question);
     json_text(j, "ruling",
-              r->table->bench.ladders.count > 0 ? advice_verdict_keys[r->table->verdict] : NULL);
+              r->table->bench.ranges.count > 0 ? advice_verdict_keys[r->table->verdict] : NULL);
     alert_rules_write_json(j, &r->alerts);
     json_end(j, '}');
 }

@@ -174,7 +174,7 @@ static void draw(FILE *out, const struct points *t)
 
 static const char *present_settings(struct advice_table *table)
 {
-    const struct tune_space *space = &table->bench.ladders.space;
+    const struct tune_space *space = &table->bench.ranges.space;
     struct builder b;
     FILE *out = builder_open(&b, &table->arena);
     for (unsigned i = 0; i < space->setting_count; i++)

@@ -57,7 +57,7 @@ static void put_values(struct json *j, const struct adviser *a, const struct fig
 static void put_candidate(struct json *j, struct tune *t, const struct figures *f)
 {
     struct advice_table *table = &t->adviser.table;
-    const struct tune_space *space = &table->bench.ladders.space;
+    const struct tune_space *space = &table->bench.ranges.space;
     const struct fix_changes *changes = &f->row->changes;
     json_begin(j, NULL, '{');
     json_begin(j, "settings", '[');

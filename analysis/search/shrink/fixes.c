@@ -17,7 +17,7 @@ struct known_fix {
 struct fix_survey {
     struct shrink_job *job;
     struct sketch *test;
-    struct ladders ladders;
+    struct value_ranges ranges;
     const char *plain_text, *text; /* of the test without the crash, and as it is now */
     struct written plain;
     struct trial_sums original; /* of the plain test */
@@ -57,10 +57,10 @@ static sim_ns timeout_with(const struct fix_survey *s, struct changes changes)
 
 static struct fix_changes longest_sensible(struct fix_survey *s)
 {
-    if (s->ladders.count == 0)
+    if (s->ranges.count == 0)
         return (struct fix_changes){0};
-    const struct ladder *timeout = s->ladders.all;
-    return ladder_remedy(&s->ladders, timeout, timeout->high, false, &s->test->arena).changes;
+    const struct value_range *timeout = s->ranges.all;
+    return value_range_remedy(&s->ranges, timeout, timeout->high, false, &s->test->arena).changes;
 }
 
 /* ---- The known fixes, and the crash ---------------------------------------------------------- */
@@ -194,7 +194,7 @@ static struct added_faults add_faults(struct fix_survey *s, struct trial_sums *s
 static void allow_without_fix(struct fix_survey *s, const struct fix_changes *longest)
 {
     struct trial_sums with;
-    if (s->ladders.count == 0
+    if (s->ranges.count == 0
         || !shrink_job_run(
             s->job, (struct shrink_trial){.text = s->text, .changes = list_of(longest)}, &with))
         return;
@@ -274,7 +274,7 @@ struct bounds fixes_bound_test(struct shrink_job *j, struct sketch *test, struct
     s.text = s.plain_text = sketch_text(test);
     s.plain = written_open(j->scenario, j->path, s.plain_text);
     if (s.plain.scenario != NULL && !j->failure.set
-        && ladders_open(&s.ladders, j->scenario, NULL, 0, &j->failure))
+        && value_ranges_open(&s.ranges, j->scenario, NULL, 0, &j->failure))
         survey(&s, sums);
     written_close(&s.plain);
     /* After a signal, the bounds could be too tight for the fixes that were not tried. */

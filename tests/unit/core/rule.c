@@ -454,7 +454,7 @@ Test(rule, a_margin_is_no_reason_to_leave_the_sensible_range)
 {
     open_table("");
     find(SYMPTOM_STORM);
-    table.bench.ladders.all[0] = (struct ladder){.present = 1, .low = 1, .high = 5};
+    table.bench.ranges.all[0] = (struct value_range){.present = 1, .low = 1, .high = 5};
     struct row *outside = row_leaving(&twice_as_long, 0);
     outside->pace.size = 6;
     cr_expect(beats(row_having(&twice_as_long, COLUMN_LONGER, SYMPTOM_STORM), outside));

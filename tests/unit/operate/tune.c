@@ -11,7 +11,7 @@
 struct opened {
     struct document *document;
     struct scenario *scenario;
-    struct ladders ladders;
+    struct value_ranges ranges;
     struct arena arena;
 };
 
@@ -28,7 +28,7 @@ static void open_space_of(struct opened *o, const char *kind, const char *algori
     cr_assert_not_null(o->document);
     o->scenario = document_scenario(o->document, NULL, NULL, 0, NULL, &wrong);
     cr_assert_not_null(o->scenario, "%s", algorithm);
-    cr_assert(ladders_open(&o->ladders, o->scenario, limits, limit_count, &failure), "%s: %s",
+    cr_assert(value_ranges_open(&o->ranges, o->scenario, limits, limit_count, &failure), "%s: %s",
               algorithm, failure_text(&failure));
 }
 
@@ -49,7 +49,7 @@ static void close_space(struct opened *o)
 static const char *value(struct opened *o, sim_ns timeout, const char *key)
 {
     const struct remedy r
-        = ladder_remedy(&o->ladders, o->ladders.all, (double) timeout, false, &o->arena);
+        = value_range_remedy(&o->ranges, o->ranges.all, (double) timeout, false, &o->arena);
     return fix_changes_value(&r.changes, key);
 }
 
@@ -58,7 +58,7 @@ static bool allows(const struct opened *o, const char *key, const char *text)
     struct diagnostics wrong = {0};
     struct scenario *s = scenario_changed(o->scenario, &(struct override){key, text}, 1, &wrong);
     cr_assert_not_null(s, "%s=%s", key, text);
-    const bool is_allowed = ladders_allow(&o->ladders, s);
+    const bool is_allowed = value_ranges_allow(&o->ranges, s);
     scenario_free(s);
     diagnostics_clear(&wrong);
     return is_allowed;
@@ -72,7 +72,7 @@ Test(tune, every_algorithm_that_names_settings_can_be_tuned)
         if ((*a)->tunable == NULL)
             continue;
         open_space(&o, (*a)->name, NULL, 0);
-        cr_expect_gt(o.ladders.count, 0, "%s", (*a)->name);
+        cr_expect_gt(o.ranges.count, 0, "%s", (*a)->name);
         close_space(&o);
         tunable++;
     }
@@ -84,7 +84,7 @@ Test(tune, every_system_has_settings_to_tune_and_says_how_people_change_them)
     for (size_t i = 0; shipped_systems[i] != NULL; i += 2) {
         struct opened o;
         open_space_of(&o, "system", shipped_systems[i], NULL, 0);
-        cr_expect_gt(o.ladders.count, 0, "%s", shipped_systems[i]);
+        cr_expect_gt(o.ranges.count, 0, "%s", shipped_systems[i]);
         const struct yaml *file = scenario_translation(o.scenario)->system->file;
         const struct yaml *change = yaml_find(file, "change", NULL);
         cr_expect_not_null(yaml_find(change, "where", NULL), "%s", shipped_systems[i]);
@@ -98,13 +98,13 @@ Test(tune, the_values_of_a_system_are_whole_numbers_that_people_type)
 {
     for (size_t i = 0; shipped_systems[i] != NULL; i += 2) {
         struct opened o;
-        double rungs[LADDER_RUNGS_MAX];
+        double values[RANGE_VALUES_MAX];
         open_space_of(&o, "system", shipped_systems[i], NULL, 0);
-        const struct ladder *timeout = o.ladders.all;
-        const unsigned count = ladder_rungs(timeout, timeout->low, timeout->high, rungs);
+        const struct value_range *timeout = o.ranges.all;
+        const unsigned count = value_range_list(timeout, timeout->low, timeout->high, values);
         cr_expect_gt(count, 1, "%s", shipped_systems[i]);
         for (unsigned k = 0; k < count; k++) {
-            const struct phrase text = ladder_text(timeout, rungs[k]);
+            const struct phrase text = value_range_text(timeout, values[k]);
             cr_expect_null(strchr(text.text, '.'), "%s: %s", shipped_systems[i], text.text);
         }
         close_space(&o);
