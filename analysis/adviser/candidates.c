@@ -14,14 +14,14 @@
 
 /* ---- Moves ----------------------------------------------------------------------------------- */
 
-static bool sets(const struct remedy *r, const char *key)
+static bool sets(const struct fix *r, const char *key)
 {
     return fix_changes_value(&r->changes, key) != NULL;
 }
 
-static bool is_layout(const struct remedy *r)
+static bool is_layout(const struct fix *r)
 {
-    return r->kind == REMEDY_GROWS || sets(r, "cluster.regions") || sets(r, "cluster.machines");
+    return r->kind == FIX_GROWS || sets(r, "cluster.regions") || sets(r, "cluster.machines");
 }
 
 /* Aim: a setting on which other things depend moves only if no other one helps, or if its value is
@@ -29,29 +29,29 @@ static bool is_layout(const struct remedy *r)
 static void note_side_effects(const struct value_ranges *l, struct move *move)
 {
     for (const struct value_range *one = l->all; one < l->all + l->count; one++) {
-        if (!sets(&move->remedy, one->setting.key))
+        if (!sets(&move->fix, one->setting.key))
             continue;
         const struct tune_setting *setting = tune_setting_of(&l->space, one->setting.key);
         const bool is_sensible = one->present >= one->low && one->present <= one->high;
         move->is_last_resort |= setting != NULL && setting->is_on_request && is_sensible;
-        if (move->remedy.cost == NULL)
-            move->remedy.cost = one->cost;
+        if (move->fix.cost == NULL)
+            move->fix.cost = one->cost;
     }
 }
 
-/* A remedy without changes waits for the settings to which it applies. */
+/* A fix without changes waits for the settings to which it applies. */
 static void add_move(struct advice_table *t, struct move move)
 {
-    const bool has_changes = move.remedy.changes.count > 0;
+    const bool has_changes = move.fix.changes.count > 0;
     note_side_effects(&t->bench.ranges, &move);
-    bool is_new = has_changes || move.remedy.recipe != RECIPE_NONE;
+    bool is_new = has_changes || move.fix.recipe != RECIPE_NONE;
     for (size_t i = 0; i < t->move_count && is_new && has_changes; i++)
-        is_new = !fix_changes_are_equal(&t->moves[i].remedy.changes, &move.remedy.changes);
+        is_new = !fix_changes_are_equal(&t->moves[i].fix.changes, &move.fix.changes);
     if (is_new)
         ARRAY_APPEND(&t->arena, t->moves, t->move_count, move);
 }
 
-static bool may_try(const struct advice_table *t, const struct remedy *r)
+static bool may_try(const struct advice_table *t, const struct fix *r)
 {
     const struct value_ranges *ranges = &t->bench.ranges;
     const struct plugin_origin *origin = plugin_origin_of(t->bench.scenario);
@@ -66,13 +66,13 @@ static bool may_try(const struct advice_table *t, const struct remedy *r)
 
 /* Aim: the smallest step. New code, a new version or a lost protection costs more than a
  * setting, and new members cost more than moving one. */
-static struct move move_of(const struct remedy *r)
+static struct move move_of(const struct fix *r)
 {
-    const bool needs_code = sets(r, "workload.guard") && r->kind != REMEDY_RESTORES;
-    const bool is_costly = needs_code || sets(r, "system") || r->kind == REMEDY_WEAKENS;
+    const bool needs_code = sets(r, "workload.guard") && r->kind != FIX_RESTORES;
+    const bool is_costly = needs_code || sets(r, "system") || r->kind == FIX_WEAKENS;
     const double price = sets(r, "cluster.nodes") ? TIE_FACTOR : 1;
     return (struct move){*r, is_costly ? MUCH : price,
-                         .is_heavy = is_layout(r) || r->kind == REMEDY_WEAKENS,
+                         .is_heavy = is_layout(r) || r->kind == FIX_WEAKENS,
                          .is_switch = !is_layout(r)};
 }
 
@@ -85,20 +85,20 @@ static void add_watchdogs(struct advice_table *t)
     const unsigned count
         = value_range_list(&(struct value_range){0}, usual / TIE_FACTOR, MUCH * usual, values);
     for (unsigned i = 0; i < count; i++)
-        add_move(t, (struct move){work_watchdog_remedy(s, (sim_ns) values[i], &t->arena),
+        add_move(t, (struct move){work_watchdog_fix(s, (sim_ns) values[i], &t->arena),
                                   1 + fabs(log2(values[i] / usual)), .is_switch = true});
 }
 
 bool moves_list(struct advice_table *t, struct failure *failure)
 {
     const struct scenario *s = t->bench.scenario;
-    struct remedies list = {.arena = &t->arena};
-    remedies_add_corrections(&list, s);
+    struct fix_list list = {.arena = &t->arena};
+    fix_list_add_corrections(&list, s);
     suspects_list(&list, s);
-    if (!remedies_read(&list, s, &t->bench.ranges.space, failure))
+    if (!fix_list_read(&list, s, &t->bench.ranges.space, failure))
         return false;
     layouts_list(&list, s);
-    for (const struct remedy *r = list.first; r != NULL; r = r->next)
+    for (const struct fix *r = list.first; r != NULL; r = r->next)
         if (may_try(t, r))
             add_move(t, move_of(r));
     add_watchdogs(t);
@@ -112,7 +112,7 @@ static struct move move_to_value(struct advice_table *t, const struct value_rang
     const struct value_ranges *l = &t->bench.ranges;
     const bool is_main = range == l->all;
     const double start = is_main ? l->start : range->present;
-    return (struct move){value_range_remedy(l, range, size, start != range->present, &t->arena),
+    return (struct move){value_range_fix(l, range, size, start != range->present, &t->arena),
                          1 + (start > 0 ? fabs(log2(size / start)) : 0),
                          range,
                          size,
@@ -124,7 +124,7 @@ static struct move move_to_value(struct advice_table *t, const struct value_rang
 /* Whether the move makes the timeout shorter than both the present settings and the reference. */
 static bool shortens_timeout(const struct advice_table *t, const struct move *move)
 {
-    struct scenario *s = change_apply(t->bench.scenario, &move->remedy.changes);
+    struct scenario *s = change_apply(t->bench.scenario, &move->fix.changes);
     const bool shortens = s != NULL && times_timeout(s) < t->present->pace.timeout
                           && times_timeout(s) < t->reference->pace.timeout;
     scenario_free(s);
@@ -189,8 +189,8 @@ static bool are_advice(const struct move *const *moves, unsigned count)
 /* False: the list is full. */
 static bool add_changes(struct fix_changes *changes, const struct move *move)
 {
-    for (unsigned i = 0; i < move->remedy.changes.count; i++)
-        if (!fix_changes_add(changes, move->remedy.changes.list[i]))
+    for (unsigned i = 0; i < move->fix.changes.count; i++)
+        if (!fix_changes_add(changes, move->fix.changes.list[i]))
             return false;
     return true;
 }
@@ -210,7 +210,7 @@ static const struct move *move_after(struct advice_table *t, const struct move *
     struct scenario *candidate = change_apply(t->bench.scenario, others);
     if (candidate == NULL)
         return NULL;
-    const struct remedy r = remedy_for(&move->remedy, candidate, &t->arena);
+    const struct fix r = fix_for(&move->fix, candidate, &t->arena);
     scenario_free(candidate);
     if (r.changes.count == 0 || fix_changes_share_keys(&r.changes, others) || !may_try(t, &r))
         return NULL;
@@ -219,7 +219,7 @@ static const struct move *move_after(struct advice_table *t, const struct move *
     return copy_of(t, computed);
 }
 
-/* Aim: a remedy fits its candidate. One with a recipe is computed from the settings that the fixed
+/* Aim: a fix fits its candidate. One with a recipe is computed from the settings that the fixed
  * moves and the earlier recipes give. Returns the number of moves that apply. */
 static unsigned compute_moves(struct advice_table *t, const struct move *const *moves,
                               unsigned count, const struct move **computed)
@@ -227,10 +227,10 @@ static unsigned compute_moves(struct advice_table *t, const struct move *const *
     struct fix_changes others = {0};
     unsigned kept = 0;
     for (unsigned i = 0; i < count; i++)
-        if (moves[i]->remedy.recipe == RECIPE_NONE)
+        if (moves[i]->fix.recipe == RECIPE_NONE)
             (void) add_changes(&others, moves[i]);
     for (unsigned i = 0; i < count; i++) {
-        const bool is_fixed = moves[i]->remedy.recipe == RECIPE_NONE;
+        const bool is_fixed = moves[i]->fix.recipe == RECIPE_NONE;
         const struct move *move = is_fixed ? moves[i] : move_after(t, moves[i], &others);
         if (move == NULL)
             continue;
@@ -273,7 +273,7 @@ static bool replaces(const struct move *move, const struct move *old)
 {
     if (move->range != NULL || old->range != NULL)
         return move->range == old->range;
-    return fix_changes_share_keys(&move->remedy.changes, &old->remedy.changes);
+    return fix_changes_share_keys(&move->fix.changes, &old->fix.changes);
 }
 
 struct row *row_with(struct advice_table *t, const struct row *row, const struct move *move)
@@ -323,13 +323,13 @@ struct row *row_scaled(struct advice_table *t, const struct row *row, double fac
 struct row *row_of_reference(struct advice_table *t)
 {
     const struct value_ranges *l = &t->bench.ranges;
-    struct remedy timing = {0};
+    struct fix timing = {0};
     struct fix_changes all = {0};
     for (const struct move *m = t->moves; m < t->moves + t->move_count; m++)
-        for (unsigned i = 0; m->remedy.kind == REMEDY_RESTORES && i < m->remedy.changes.count; i++)
-            (void) fix_changes_add(&all, m->remedy.changes.list[i]);
+        for (unsigned i = 0; m->fix.kind == FIX_RESTORES && i < m->fix.changes.count; i++)
+            (void) fix_changes_add(&all, m->fix.changes.list[i]);
     if (l->count > 0)
-        timing = value_range_remedy(l, l->all, l->start, true, &t->arena);
+        timing = value_range_fix(l, l->all, l->start, true, &t->arena);
     /* A setting that follows the timeout is right if its default would not be. */
     for (const struct value_range *one = l->all + 1; one < l->all + l->count; one++)
         if (one->share_high > 0 && fix_changes_value(&all, one->setting.key) != NULL)
@@ -347,16 +347,16 @@ bool row_waits_longer(const struct row *row)
     return false;
 }
 
-bool row_changes_remedy(struct advice_table *t, const struct row *row, const struct move *move)
+bool row_changes_fix(struct advice_table *t, const struct row *row, const struct move *move)
 {
     const struct move *after = move_after(t, move, &row->changes);
-    return after != NULL && !fix_changes_are_equal(&after->remedy.changes, &move->remedy.changes);
+    return after != NULL && !fix_changes_are_equal(&after->fix.changes, &move->fix.changes);
 }
 
 bool row_has_move(const struct row *row, const struct move *move)
 {
     for (unsigned i = 0; i < row->move_count; i++)
-        if (fix_changes_are_equal(&row->moves[i]->remedy.changes, &move->remedy.changes))
+        if (fix_changes_are_equal(&row->moves[i]->fix.changes, &move->fix.changes))
             return true;
     return false;
 }

@@ -11,7 +11,7 @@ bool moves_list(struct advice_table *table, struct failure *failure);
 void moves_add_values(struct advice_table *table, struct reach reach);
 
 /* The row with one more move. That replaces a move of the same range, or for the same keys. In
- * every row, a remedy with a recipe is computed from the other moves, and is left out if it does
+ * every row, a fix with a recipe is computed from the other moves, and is left out if it does
  * not apply to them. */
 struct row *row_with(struct advice_table *table, const struct row *row, const struct move *move);
 
@@ -34,7 +34,7 @@ struct row *row_of_reference(struct advice_table *table);
 bool row_waits_longer(const struct row *row);
 
 /* Whether a move with a recipe applies to the row, with other changes than to the present one. */
-bool row_changes_remedy(struct advice_table *table, const struct row *row, const struct move *move);
+bool row_changes_fix(struct advice_table *table, const struct row *row, const struct move *move);
 
 bool row_has_move(const struct row *row, const struct move *move);
 

@@ -49,7 +49,7 @@ static void write_direction(FILE *out, const struct row *row)
         if (row->moves[i]->is_longer)
             fputs("raise the timeouts, unless the real fault lasted longer", out);
         else
-            change_write_direction(out, &row->moves[i]->remedy.changes.list[0]);
+            change_write_direction(out, &row->moves[i]->fix.changes.list[0]);
     }
 }
 

@@ -87,8 +87,8 @@ void row_write_remains(struct json *j, const struct advice_table *t, const struc
 const char *row_source(const struct row *row, unsigned first)
 {
     for (unsigned i = first; i < row->move_count; i++)
-        if (row->moves[i]->remedy.source != NULL)
-            return row->moves[i]->remedy.source;
+        if (row->moves[i]->fix.source != NULL)
+            return row->moves[i]->fix.source;
     return NULL;
 }
 
@@ -109,7 +109,7 @@ static void write_needs(struct json *j, struct advice_table *t)
     json_end(j, ']');
 }
 
-void row_write_cure(struct json *j, struct advice_table *t, const struct row *row, unsigned column)
+void row_write_fix(struct json *j, struct advice_table *t, const struct row *row, unsigned column)
 {
     json_begin(j, NULL, '{');
     fix_changes_write_json(j, &row->changes);

@@ -19,8 +19,8 @@ void row_write_remains(struct json *j, const struct advice_table *table, const s
                        unsigned column);
 
 /* Adds an entry for the row to an open list "cures". */
-void row_write_cure(struct json *j, struct advice_table *table, const struct row *row,
-                    unsigned column);
+void row_write_fix(struct json *j, struct advice_table *table, const struct row *row,
+                   unsigned column);
 
 /* Who recommends the first of the moves from `first` on that has a source; or NULL. */
 const char *row_source(const struct row *row, unsigned first);

@@ -440,6 +440,6 @@ void run_advice_write_json(struct json *j, struct run_advice *a)
     put_tried(j, a);
     json_begin(j, "cures", '[');
     if (row != NULL && !has_goal_that(GOAL_FAILS, t, row))
-        row_write_cure(j, t, row, COLUMN_WRITTEN);
+        row_write_fix(j, t, row, COLUMN_WRITTEN);
     json_end(j, ']');
 }

@@ -12,7 +12,7 @@ static bool may_risk_scenario(const struct advice_table *t, const struct row *ro
 {
     bool is_broken = false;
     for (unsigned i = 0; i < row->move_count; i++)
-        if (row->moves[i]->remedy.kind == REMEDY_WEAKENS)
+        if (row->moves[i]->fix.kind == FIX_WEAKENS)
             return false;
     EACH_FINDING (f, t)
         is_broken |= f->standing != STANDING_NORMAL

@@ -172,7 +172,7 @@ static struct row *defaults_for(struct advice_table *t, const struct row *row)
     struct row *defaults = t->reference;
     for (const struct move *m = t->moves; m < t->moves + t->move_count; m++) {
         const bool may_be_needed = is_layout(m) || (m->is_main && m->is_longer);
-        if (m->remedy.kind == REMEDY_WEAKENS || (may_be_needed && row_has_move(row, m)))
+        if (m->fix.kind == FIX_WEAKENS || (may_be_needed && row_has_move(row, m)))
             defaults = row_with(t, defaults, m);
     }
     return defaults;
@@ -279,7 +279,7 @@ static bool find_best(struct search *s, struct row **best)
 static bool is_allowed(const struct search *s, const struct move *move)
 {
     if (s->allowance.only_corrections)
-        return move->remedy.corrects_bug;
+        return move->fix.corrects_bug;
     if (move->range != NULL || s->aim.rounds_up)
         return move->range != NULL && s->allowance.values;
     if (is_layout(move))
@@ -360,20 +360,20 @@ static bool add_pairs(struct search *s, const struct row *start)
     return true;
 }
 
-/* Aim: a remedy can need another move, as fencing needs tokens that survive a restart. So it is
+/* Aim: a fix can need another move, as fencing needs tokens that survive a restart. So it is
  * tried after each move that changes it, even if neither has an effect alone. */
 static void add_dependent_pairs(struct search *s, const struct row *start)
 {
     struct advice_table *t = s->table;
     const struct move *end = t->moves + t->move_count;
     for (const struct move *m = t->moves; m < end; m++) {
-        if (m->remedy.recipe == RECIPE_NONE || !is_allowed(s, m))
+        if (m->fix.recipe == RECIPE_NONE || !is_allowed(s, m))
             continue;
         for (const struct move *first = t->moves; first < end; first++) {
             if (!is_allowed(s, first) || !is_worth_pairing(first))
                 continue;
             const struct row *row = row_with(t, start, first);
-            if (row_changes_remedy(t, row, m))
+            if (row_changes_fix(t, row, m))
                 add_entry(s, row_with(t, row, m));
         }
     }
@@ -483,7 +483,7 @@ static bool try_one_more(struct search *s, struct row **best)
     struct advice_table *t = s->table;
     begin(s, *best);
     for (const struct move *m = t->moves; m < t->moves + t->move_count; m++) {
-        if (!is_allowed(s, m) || fix_changes_share_keys(&m->remedy.changes, &(*best)->changes))
+        if (!is_allowed(s, m) || fix_changes_share_keys(&m->fix.changes, &(*best)->changes))
             continue;
         struct row *row = row_with(t, *best, m);
         if (fix_changes_include(&row->changes, &(*best)->changes))
@@ -535,7 +535,7 @@ bool search_one_more(struct advice_table *t, struct aim aim, struct allowance al
 static bool undoes_setting(const struct row *row)
 {
     for (unsigned i = 0; i < row->move_count; i++)
-        if (row->moves[i]->remedy.replaced.count > 0)
+        if (row->moves[i]->fix.replaced.count > 0)
             return true;
     return false;
 }
@@ -548,7 +548,7 @@ bool search_undone(struct advice_table *t, struct failure *failure)
         return true;
     const struct finding *worst = &t->findings[__builtin_ctzll(asked)];
     for (const struct move *m = t->moves; m < t->moves + t->move_count && t->undone == NULL; m++) {
-        if (!m->is_switch || m->remedy.replaced.count == 0 || budget_is_spent(t->bench.budget))
+        if (!m->is_switch || m->fix.replaced.count == 0 || budget_is_spent(t->bench.budget))
             continue;
         struct row *row = row_with(t, t->present, m);
         bool removes = row != t->present;

@@ -20,7 +20,7 @@
 
 /* One thing that a user can change. */
 struct move {
-    struct remedy remedy;
+    struct fix fix;
     double price;
     const struct value_range *range; /* from which it takes a value; or NULL */
     double size;                     /* of that value */

@@ -154,10 +154,10 @@ struct phrase count_words(const struct advice_table *t, const struct row *row, u
 
 const char *move_name(struct advice_table *t, const struct move *move)
 {
-    const struct fix_changes *changes = &move->remedy.changes;
+    const struct fix_changes *changes = &move->fix.changes;
     const char *list = "";
-    if (move->remedy.name != NULL)
-        return move->remedy.name;
+    if (move->fix.name != NULL)
+        return move->fix.name;
     for (const struct override *o = changes->list; o < changes->list + changes->count; o++) {
         const char *name = strcmp(o->key, "system") != 0 ? name_in_key(o->key) : "";
         list = joined(t, list, ", ",
@@ -279,8 +279,8 @@ const char *row_cost(struct advice_table *t, const struct row *row, const struct
     for (unsigned i = 0; i < row->move_count; i++) {
         if (row_has_move(before, row->moves[i]))
             continue;
-        const struct remedy *r = &row->moves[i]->remedy;
-        if (r->kind == REMEDY_GROWS)
+        const struct fix *r = &row->moves[i]->fix;
+        if (r->kind == FIX_GROWS)
             list = joined(t, list, "; ", arena_format(&t->arena, "it needs %s", r->name));
         list = joined(t, list, "; ", r->cost != NULL ? r->cost : "");
         for (unsigned k = 0; k < r->changes.count; k++)
@@ -425,7 +425,7 @@ static const char *objection_words(struct advice_table *t, const struct rival *r
 {
     if (r->row->is_refused)
         return "the settings are invalid";
-    if (r->column == COLUMNS_MAX && r->move->remedy.corrects_bug)
+    if (r->column == COLUMNS_MAX && r->move->fix.corrects_bug)
         return "the bug remains";
     if (r->column == COLUMNS_MAX)
         return row_has_depth(r->row, COLUMN_WRITTEN, DEPTH_GLANCE) ? "no trial has failed"

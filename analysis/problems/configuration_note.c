@@ -7,7 +7,7 @@
 #include "scenarios/language/read/extends.h"
 
 #define ELLIPSIS "…"
-#define REMEDY_ROOM 200u /* bytes that a long reason leaves for the remedy */
+#define SUGGESTION_ROOM 200u /* bytes that a long reason leaves for the suggestion */
 
 static bool continues_character(char byte)
 {
@@ -31,22 +31,23 @@ static void append(struct configuration_note *note, const char *text, size_t res
         memcpy(note->text + used + length, ELLIPSIS, sizeof ELLIPSIS);
 }
 
-/* A long reason is cut, because the remedy must stay whole. */
-static void describe(struct configuration_note *note, const char *reason, const char *remedy)
+/* A long reason is cut, because the suggestion must stay whole. */
+static void describe(struct configuration_note *note, const char *reason, const char *suggestion)
 {
-    const size_t room = strlen(remedy) + sizeof ELLIPSIS, most = sizeof note->text - REMEDY_ROOM;
+    const size_t room = strlen(suggestion) + sizeof ELLIPSIS,
+                 most = sizeof note->text - SUGGESTION_ROOM;
     append(note, reason, room < most ? room : most);
     append(note, "\n", 0);
-    append(note, remedy, 0);
+    append(note, suggestion, 0);
 }
 
 static void describe_mistake(struct configuration_note *note, const struct mistake *m)
 {
     append(note, "The runs do not simulate this misconfiguration: ", 0);
-    append(note, m->says, REMEDY_ROOM);
+    append(note, m->says, SUGGESTION_ROOM);
     for (uint32_t i = 0; i < m->evidence.count; i++) {
-        append(note, i == 0 ? " (" : ", ", REMEDY_ROOM);
-        append(note, m->evidence.list[i], REMEDY_ROOM);
+        append(note, i == 0 ? " (" : ", ", SUGGESTION_ROOM);
+        append(note, m->evidence.list[i], SUGGESTION_ROOM);
     }
     append(note, m->evidence.count > 0 ? "). " : ". ", 0);
     append(note, mistake_check(m), 0);

@@ -20,7 +20,7 @@
 static const struct {
     const char *technique, *value;
     const char *cost;
-} technique_remedies[] = {
+} technique_fixes[] = {
     {"quorum", "majority", "a minority can no longer elect a leader"},
     {"randomized_timeouts", NULL, NULL},
     {"pre_vote", NULL, "each election takes one more round trip"},
@@ -31,7 +31,7 @@ struct listing {
     const struct scenario *scenario;
     const struct translation *system; /* or NULL */
     struct arena *arena;
-    struct remedies *list;
+    struct fix_list *list;
     struct failure *failure;
     bool has_read_scenario; /* the entry that is being read depends on it */
 };
@@ -110,12 +110,12 @@ void fix_changes_write_json(struct json *j, const struct fix_changes *changes)
     json_end(j, ']');
 }
 
-struct remedy *remedies_add(struct remedies *list, const struct remedy *remedy)
+struct fix *fix_list_add(struct fix_list *list, const struct fix *fix)
 {
-    if (remedy->changes.count == 0 && remedy->recipe == RECIPE_NONE)
+    if (fix->changes.count == 0 && fix->recipe == RECIPE_NONE)
         return NULL;
-    struct remedy *kept = arena_take(list->arena, sizeof *kept);
-    *kept = *remedy;
+    struct fix *kept = arena_take(list->arena, sizeof *kept);
+    *kept = *fix;
     kept->next = NULL;
     *(list->first == NULL ? &list->first : &list->last->next) = kept;
     list->last = kept;
@@ -148,9 +148,9 @@ struct scenario *change_require(const struct scenario *scenario, const struct fi
     return s;
 }
 
-static bool remedy_allows_split_brain(const struct remedy *remedy)
+static bool fix_allows_split_brain(const struct fix *fix)
 {
-    const struct override *change = &remedy->changes.list[0];
+    const struct override *change = &fix->changes.list[0];
     return strstr(change->key, ".on_disconnect") != NULL && strcmp(change->value, "act") == 0;
 }
 
@@ -170,11 +170,11 @@ static bool is_present(const struct listing *l, const struct override *change)
 }
 
 /* A suspect can have the same change. It then gets the documented source and instructions. */
-static void append(struct listing *l, const struct remedy *r)
+static void append(struct listing *l, const struct fix *r)
 {
     if (r->changes.count == 1 && is_present(l, &r->changes.list[0]))
         return;
-    for (struct remedy *same = l->list->first; same != NULL && r->changes.count == 1;
+    for (struct fix *same = l->list->first; same != NULL && r->changes.count == 1;
          same = same->next) {
         const char *value = fix_changes_value(&same->changes, r->changes.list[0].key);
         const bool is_bare_suspect
@@ -183,24 +183,24 @@ static void append(struct listing *l, const struct remedy *r)
             same->how = r->how;
             same->paste = r->paste;
             same->source = r->source;
-            if (r->cost != NULL && same->kind != REMEDY_WEAKENS)
+            if (r->cost != NULL && same->kind != FIX_WEAKENS)
                 same->cost = r->cost;
         }
     }
-    (void) remedies_add(l->list, r);
+    (void) fix_list_add(l->list, r);
 }
 
-void remedies_add_corrections(struct remedies *list, const struct scenario *scenario)
+void fix_list_add_corrections(struct fix_list *list, const struct scenario *scenario)
 {
     const struct listing l = {.scenario = scenario};
     const struct algorithm_bug *bug = facts_of(scenario->algorithm)->bugs;
     for (; bug != NULL && bug->option != NULL; bug++) {
         const char *key = arena_format(list->arena, "%s.%s", settings_owner(scenario), bug->option);
-        struct remedy r = {.how = bug->how, .kind = REMEDY_RESTORES, .corrects_bug = true};
+        struct fix r = {.how = bug->how, .kind = FIX_RESTORES, .corrects_bug = true};
         fix_changes_set(&r.changes, key, bug->right);
         fix_changes_set(&r.replaced, key, bug->wrong);
         if (is_present(&l, &r.replaced.list[0]))
-            (void) remedies_add(list, &r);
+            (void) fix_list_add(list, &r);
     }
 }
 
@@ -249,7 +249,7 @@ static bool fail_file(const struct listing *l, const struct yaml *at, const char
                             at->line, at->column, at->text, why);
 }
 
-/* `for` only tells readers what a remedy is meant for. The runs decide what it does. */
+/* `for` only tells readers what a fix is meant for. The runs decide what it does. */
 static bool check_problems(const struct listing *l, const struct yaml *list)
 {
     for (uint32_t i = 0; i < list->count; i++) {
@@ -295,7 +295,7 @@ static bool read_change(struct listing *l, const struct yaml_entry *entry, struc
 }
 
 /* A brace before a space belongs to the system's syntax, and any other one begins a formula. */
-static bool read_paste(struct listing *l, const struct yaml *paste, struct remedy *r)
+static bool read_paste(struct listing *l, const struct yaml *paste, struct fix *r)
 {
     r->paste = "";
     for (const char *at = paste->text, *why = NULL; *at != '\0';) {
@@ -313,9 +313,9 @@ static bool read_paste(struct listing *l, const struct yaml *paste, struct remed
     return r->how != NULL || fail_file(l, paste, "needs `how`, which says where to paste it");
 }
 
-/* A remedy that changes the priorities suspects the members that cannot lead. The system writes 0
+/* A fix that changes the priorities suspects the members that cannot lead. The system writes 0
  * for them, which the scenario stores as a negative priority. */
-static void suspect_priorities(const struct listing *l, struct remedy *r)
+static void suspect_priorities(const struct listing *l, struct fix *r)
 {
     const struct scenario *s = l->scenario;
     const char *members = NULL;
@@ -329,18 +329,18 @@ static void suspect_priorities(const struct listing *l, struct remedy *r)
 }
 
 /* *r gets no changes if the entry does not apply. */
-static bool read_remedy(struct listing *l, const struct yaml *entry, struct remedy *r)
+static bool read_fix(struct listing *l, const struct yaml *entry, struct fix *r)
 {
     const struct system *system = l->system->system;
     const struct yaml *set = yaml_find(entry, "set", NULL),
                       *problems = yaml_find(entry, "for", NULL);
     const struct yaml *condition = yaml_find(entry, "if", NULL);
     const char *version = yaml_text_of(entry, "version"), *why = NULL;
-    *r = (struct remedy){.name = yaml_text_of(entry, "say"),
-                         .cost = yaml_text_of(entry, "cost"),
-                         .how = yaml_text_of(entry, "how"),
-                         .source = yaml_text_of(entry, "source"),
-                         .kind = REMEDY_ADDS};
+    *r = (struct fix){.name = yaml_text_of(entry, "say"),
+                      .cost = yaml_text_of(entry, "cost"),
+                      .how = yaml_text_of(entry, "how"),
+                      .source = yaml_text_of(entry, "source"),
+                      .kind = FIX_ADDS};
     if (problems != NULL && !check_problems(l, problems))
         return false;
     if (condition != NULL
@@ -380,9 +380,9 @@ static bool add_entry(struct listing *l, const struct yaml *entry)
     const bool is_layout
         = yaml_find(entry, "layout", NULL) != NULL
           || yaml_find(yaml_find(entry, "set", NULL), "cluster.nodes", NULL) != NULL;
-    struct remedy r;
+    struct fix r;
     l->has_read_scenario = false;
-    if (!read_remedy(l, entry, &r))
+    if (!read_fix(l, entry, &r))
         return false;
     if (l->has_read_scenario && !is_layout) {
         r.recipe = RECIPE_ENTRY;
@@ -397,34 +397,34 @@ static bool add_entry(struct listing *l, const struct yaml *entry)
 static void add_techniques(struct listing *l)
 {
     const struct algorithm *a = l->scenario->algorithm;
-    for (size_t i = 0; i < sizeof technique_remedies / sizeof *technique_remedies; i++) {
-        const struct technique *t = technique_find(technique_remedies[i].technique);
+    for (size_t i = 0; i < sizeof technique_fixes / sizeof *technique_fixes; i++) {
+        const struct technique *t = technique_find(technique_fixes[i].technique);
         const struct technique_answer has = technique_of(t, a);
         if (has.state != TECHNIQUE_BY_OPTION)
             continue;
-        const char *value = has.word != NULL ? has.word : technique_remedies[i].value;
+        const char *value = has.word != NULL ? has.word : technique_fixes[i].value;
         if (catalog_option(a, has.key, strlen(has.key))->type == FIELD_BOOL)
             value = "true";
         const struct override change = {arena_format(l->arena, "%s.%s", a->name, has.key), value};
         if (value != NULL)
-            append(l, &(struct remedy){{{change}, 1},
-                                       .cost = technique_remedies[i].cost,
-                                       .source = t->source,
-                                       .kind = REMEDY_ADDS});
+            append(l, &(struct fix){{{change}, 1},
+                                    .cost = technique_fixes[i].cost,
+                                    .source = t->source,
+                                    .kind = FIX_ADDS});
     }
 }
 
 /* The file of a system can have its own entry, which comes first, and names the token. */
 static void add_fencing(struct listing *l)
 {
-    const struct remedy r = {
+    const struct fix r = {
         {{{"workload.guard", "fencing"}}, 1},
         .cost = "the guarded resource must check the term of each operation",
         .source = technique_find("fencing")->source,
         .how = "send a number that grows with each election, such as the term, as a fencing token "
                "with each write, and make the resource reject any token below the highest that it "
                "has seen",
-        .kind = REMEDY_ADDS,
+        .kind = FIX_ADDS,
     };
     if (!lock_tokens_restart(l->scenario))
         append(l, &r);
@@ -440,8 +440,8 @@ static void add_declared(struct listing *l)
             const struct override change
                 = {arena_format(l->arena, "%s.%.*s", a->name, name, at),
                    arena_format(l->arena, "%.*s", length - name - 1, at + name + 1)};
-            struct remedy r = {{{change}, 1}, .kind = REMEDY_ADDS};
-            r.cost = remedy_allows_split_brain(&r) ? "a partition can cause split brain" : NULL;
+            struct fix r = {{{change}, 1}, .kind = FIX_ADDS};
+            r.cost = fix_allows_split_brain(&r) ? "a partition can cause split brain" : NULL;
             append(l, &r);
         }
         at += length;
@@ -450,16 +450,16 @@ static void add_declared(struct listing *l)
     for (; known != NULL && known->option != NULL; known++) {
         const struct override change
             = {arena_format(l->arena, "%s.%s", a->name, known->option), known->value};
-        append(l, &(struct remedy){{{change}, 1}, .cost = known->cost, .kind = REMEDY_ADDS});
+        append(l, &(struct fix){{{change}, 1}, .cost = known->cost, .kind = FIX_ADDS});
     }
 }
 
 /* A lock can end with its connection at any time, and only the next renewal shows that. */
-static struct remedy lock_delay_for(const struct scenario *s, struct arena *arena)
+static struct fix lock_delay_for(const struct scenario *s, struct arena *arena)
 {
     const struct lock_config *config = s->config;
     const sim_ns interval = lock_renew_interval(config), delay = sim_add(interval, interval / 5);
-    struct remedy r = {.kind = REMEDY_ADDS, .recipe = RECIPE_LOCK_DELAY};
+    struct fix r = {.kind = FIX_ADDS, .recipe = RECIPE_LOCK_DELAY};
     if (config->lock_delay < delay)
         fix_changes_set(&r.changes, "lock.lock_delay",
                         arena_format(arena, "%s", exact_time(delay).text));
@@ -471,7 +471,7 @@ static void add_lock_delay(struct listing *l)
     const struct lock_config *config = l->scenario->config;
     if (l->scenario->algorithm != &lock_algorithm || config->stored_as != STORED_AS_CONNECTION)
         return;
-    const struct remedy r = lock_delay_for(l->scenario, l->arena);
+    const struct fix r = lock_delay_for(l->scenario, l->arena);
     append(l, &r);
 }
 
@@ -482,10 +482,10 @@ static void add_switches(struct listing *l, const struct tune_space *space)
     for (const struct tune_setting *t = space->settings; t < space->settings + space->setting_count;
          t++)
         if (t->kind == TUNE_SWITCH)
-            append(l, &(struct remedy){{{{t->key, t->other}}, 1}, .kind = REMEDY_ADDS});
+            append(l, &(struct fix){{{{t->key, t->other}}, 1}, .kind = FIX_ADDS});
 }
 
-bool remedies_read(struct remedies *list, const struct scenario *scenario,
+bool fix_list_read(struct fix_list *list, const struct scenario *scenario,
                    const struct tune_space *space, struct failure *failure)
 {
     struct listing l
@@ -533,8 +533,7 @@ bool option_can_be_automatic(const struct algorithm *a, const char *name)
 }
 
 /* Aim: a fix names a value, because a reader takes a timeout of 0 for none. */
-static struct remedy automatic_for(struct remedy r, const struct scenario *candidate,
-                                   struct arena *arena)
+static struct fix automatic_for(struct fix r, const struct scenario *candidate, struct arena *arena)
 {
     const struct algorithm *a = candidate->algorithm;
     const char *key = r.changes.list[0].key, *name = name_in_key(key);
@@ -554,23 +553,22 @@ static struct remedy automatic_for(struct remedy r, const struct scenario *candi
     return r;
 }
 
-struct remedy remedy_for(const struct remedy *remedy, const struct scenario *candidate,
-                         struct arena *arena)
+struct fix fix_for(const struct fix *fix, const struct scenario *candidate, struct arena *arena)
 {
-    sim_assert(remedy->recipe != RECIPE_NONE);
-    if (remedy->recipe == RECIPE_LOCK_DELAY)
+    sim_assert(fix->recipe != RECIPE_NONE);
+    if (fix->recipe == RECIPE_LOCK_DELAY)
         return lock_delay_for(candidate, arena);
-    if (remedy->recipe == RECIPE_AUTOMATIC)
-        return automatic_for(*remedy, candidate, arena);
+    if (fix->recipe == RECIPE_AUTOMATIC)
+        return automatic_for(*fix, candidate, arena);
     /* A formula that has no value for the candidate, as after a division by 0, does not apply. */
     struct failure ignored = {0};
     struct listing l = {candidate, scenario_translation(candidate), arena, .failure = &ignored};
-    struct remedy r;
-    if (!read_remedy(&l, remedy->entry, &r))
+    struct fix r;
+    if (!read_fix(&l, fix->entry, &r))
         r.changes.count = 0;
     failure_clear(&ignored);
     r.recipe = RECIPE_ENTRY;
-    r.entry = remedy->entry;
+    r.entry = fix->entry;
     return r;
 }
 

@@ -24,54 +24,53 @@ struct fix_changes {
 };
 
 /* In the order of preference. */
-enum remedy_kind {
-    REMEDY_RESTORES, /* it moves settings of the user towards their defaults */
-    REMEDY_ADDS,     /* it turns something on, or changes the layout or the version */
-    REMEDY_GROWS,    /* it needs more machines */
-    REMEDY_WEAKENS   /* it turns off a safety or placement setting */
+enum fix_kind {
+    FIX_RESTORES, /* it moves settings of the user towards their defaults */
+    FIX_ADDS,     /* it turns something on, or changes the layout or the version */
+    FIX_GROWS,    /* it needs more machines */
+    FIX_WEAKENS   /* it turns off a safety or placement setting */
 };
 
-/* From what a remedy is computed again for other settings; see remedy_for(). */
-enum remedy_recipe {
+/* From what a fix is computed again for other settings; see fix_for(). */
+enum fix_recipe {
     RECIPE_NONE,      /* it is the same for all settings */
     RECIPE_ENTRY,     /* the formulas and the condition of its entry in the system's file */
     RECIPE_AUTOMATIC, /* the time that the option's default, 0, stands for */
     RECIPE_LOCK_DELAY /* the time between two renewals */
 };
 
-struct remedy {
+struct fix {
     struct fix_changes changes; /* only the values that differ from the present ones */
     const char *name;           /* "equal priorities"; NULL: the changes name it */
     const char *cost;           /* a clause: what a simulation cannot see; or NULL */
     const char *source;         /* or NULL */
     const char *how, *paste;    /* `where` and `lines` of struct rollout_step; or NULL */
-    enum remedy_kind kind;
+    enum fix_kind kind;
     struct fix_changes replaced; /* the user's values that it suspects; else empty */
     bool is_default;             /* all its values are the defaults */
     bool corrects_bug;           /* see struct algorithm_bug */
-    enum remedy_recipe recipe;
+    enum fix_recipe recipe;
     const struct yaml *entry; /* of RECIPE_ENTRY; the listed scenario owns it */
-    struct remedy *next;
+    struct fix *next;
 };
 
 /* A list that grows at its end. The arena owns it. */
-struct remedies {
-    struct remedy *first, *last;
+struct fix_list {
+    struct fix *first, *last;
     struct arena *arena;
 };
 
-/* Adds a copy, and returns it. NULL: the remedy changes nothing, whatever the settings. */
-struct remedy *remedies_add(struct remedies *list, const struct remedy *remedy);
+/* Adds a copy, and returns it. NULL: the fix changes nothing, whatever the settings. */
+struct fix *fix_list_add(struct fix_list *list, const struct fix *fix);
 /* Adds the corrections of the bugs that the scenario models. */
-void remedies_add_corrections(struct remedies *list, const struct scenario *scenario);
-/* Adds the remedies in the order of the file, and then the switches of `space`. One with a recipe
+void fix_list_add_corrections(struct fix_list *list, const struct scenario *scenario);
+/* Adds the fixes in the order of the file, and then the switches of `space`. One with a recipe
  * has no changes if it applies only to other settings. False: *failure says why. */
-bool remedies_read(struct remedies *list, const struct scenario *scenario,
+bool fix_list_read(struct fix_list *list, const struct scenario *scenario,
                    const struct tune_space *space, struct failure *failure);
-/* A remedy with a recipe, computed for a candidate: the listed scenario with other changes. It has
+/* A fix with a recipe, computed for a candidate: the listed scenario with other changes. It has
  * no changes if it does not apply there. It borrows from the arena, and not from the candidate. */
-struct remedy remedy_for(const struct remedy *remedy, const struct scenario *candidate,
-                         struct arena *arena);
+struct fix fix_for(const struct fix *fix, const struct scenario *candidate, struct arena *arena);
 /* The scenario with the changes, which the caller owns. NULL if they are refused. */
 struct scenario *change_apply(const struct scenario *scenario, const struct fix_changes *changes);
 /* The same for changes that must fit. NULL: *failure says why. */

@@ -9,7 +9,7 @@
 #include "scenarios/language/text/yaml.h"
 
 #define THIRD_SITE 2u
-#define NEW_MAX 2u /* nodes in one remedy */
+#define NEW_MAX 2u /* nodes in one fix */
 #define CANDIDATES_MAX 3u
 #define MEMBERS_MAX 7u
 #define SITE_COST                                                                                  \
@@ -146,7 +146,7 @@ static void spread_over_machines(const struct scenario *s, struct arena *arena,
 /* Each new node goes to the region with the fewest of its group. For voters in two regions, that is
  * a third site. A single voter gets two more sites. */
 static void grow(const struct scenario *s, struct group group, const char *noun, uint32_t count,
-                 struct arena *arena, struct remedy *r)
+                 struct arena *arena, struct fix *r)
 {
     const uint32_t now = group.end - group.first;
     const bool can_span_sites = s->region_count == THIRD_SITE || (s->region_count == 1 && now == 1);
@@ -168,7 +168,7 @@ static void grow(const struct scenario *s, struct group group, const char *noun,
                 now + l.new_count, best < s->region_count ? s->regions[best].name : new_site);
     }
     r->name = builder_close(&b);
-    r->kind = REMEDY_GROWS;
+    r->kind = FIX_GROWS;
     if (l.new_count > 0)
         (void) fix_changes_add(&r->changes, regions_of(s, &l, arena));
     if (count_sites(s, &l) > s->region_count)
@@ -176,10 +176,10 @@ static void grow(const struct scenario *s, struct group group, const char *noun,
 }
 
 void layouts_grow(const struct scenario *scenario, uint32_t members, struct arena *arena,
-                  struct remedy *remedy)
+                  struct fix *fix)
 {
-    fix_changes_set(&remedy->changes, "cluster.nodes", arena_format(arena, "%u", members));
-    grow(scenario, members_of(scenario), "members", members, arena, remedy);
+    fix_changes_set(&fix->changes, "cluster.nodes", arena_format(arena, "%u", members));
+    grow(scenario, members_of(scenario), "members", members, arena, fix);
 }
 
 static uint32_t next_odd(uint32_t count)
@@ -187,11 +187,11 @@ static uint32_t next_odd(uint32_t count)
     return count + 1 + count % 2;
 }
 
-static void add_members(struct remedies *list, const struct scenario *scenario, uint32_t members)
+static void add_members(struct fix_list *list, const struct scenario *scenario, uint32_t members)
 {
-    struct remedy more = {0};
+    struct fix more = {0};
     layouts_grow(scenario, members, list->arena, &more);
-    (void) remedies_add(list, &more);
+    (void) fix_list_add(list, &more);
 }
 
 /* A fault of `s1` is one of a single server, whereas `store` means all of them. */
@@ -206,24 +206,24 @@ static bool names_service(const struct scenario *s)
     return false;
 }
 
-void layouts_list(struct remedies *list, const struct scenario *scenario)
+void layouts_list(struct fix_list *list, const struct scenario *scenario)
 {
     const struct algorithm *a = scenario->algorithm;
     const char *owner = settings_owner(scenario);
     const uint32_t members = scenario_first_members(scenario), services = scenario->services;
     const bool members_vote = services == 0 && scenario_natural_guard(scenario) == GUARD_QUORUM;
-    struct remedy site = {.name = services > 0 ? "one server of the store in a third site"
-                                               : "one member in a third site",
-                          .cost = SITE_COST,
-                          .kind = REMEDY_ADDS};
-    struct remedy apart
-        = {.name = "separate machines for the servers that share one", .kind = REMEDY_GROWS};
+    struct fix site = {.name = services > 0 ? "one server of the store in a third site"
+                                            : "one member in a third site",
+                       .cost = SITE_COST,
+                       .kind = FIX_ADDS};
+    struct fix apart
+        = {.name = "separate machines for the servers that share one", .kind = FIX_GROWS};
     if (catalog_option(a, counts[0].option, strlen(counts[0].option)) != NULL)
         site.name = "one sentinel in a third site";
     layouts_move_to_third_site(scenario, list->arena, &site.changes);
-    (void) remedies_add(list, &site);
+    (void) fix_list_add(list, &site);
     spread_over_machines(scenario, list->arena, &apart.changes);
-    (void) remedies_add(list, &apart);
+    (void) fix_list_add(list, &apart);
     /* Where a store decides, a fourth candidate only polls sooner. Elsewhere, an option may ask for
      * a majority. */
     if (!members_vote && members < (services > 0 ? CANDIDATES_MAX : MEMBERS_MAX))
@@ -233,7 +233,7 @@ void layouts_list(struct remedies *list, const struct scenario *scenario)
     for (size_t i = 0; i < sizeof counts / sizeof *counts && services < MEMBERS_MAX; i++) {
         if (catalog_option(a, counts[i].option, strlen(counts[i].option)) == NULL)
             continue;
-        struct remedy r = {0};
+        struct fix r = {0};
         fix_changes_set(&r.changes, arena_format(list->arena, "%s.%s", owner, counts[i].option),
                         arena_format(list->arena, "%u", next_odd(services)));
         const bool is_own_single_store
@@ -242,7 +242,7 @@ void layouts_list(struct remedies *list, const struct scenario *scenario)
         if (is_own_single_store)
             fix_changes_set(&r.changes, arena_format(list->arena, "%s.store", owner), "replicated");
         grow(scenario, voters_of(scenario), counts[i].noun, next_odd(services), list->arena, &r);
-        (void) remedies_add(list, &r);
+        (void) fix_list_add(list, &r);
     }
 }
 

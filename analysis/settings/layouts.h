@@ -1,4 +1,4 @@
-/* Remedies that change where the members are, or how many there are. The arena owns their texts. */
+/* Fixes that change where the members are, or how many there are. The arena owns their texts. */
 #ifndef CONCLAVE_SETTINGS_LAYOUTS_H
 #define CONCLAVE_SETTINGS_LAYOUTS_H
 
@@ -6,15 +6,15 @@
 
 /* Adds what every cluster can try: a third site, more members, and more sentinels or servers of the
  * store. */
-void layouts_list(struct remedies *list, const struct scenario *scenario);
+void layouts_list(struct fix_list *list, const struct scenario *scenario);
 
 /* With two regions, one of them holds the majority. This adds the change that moves the machine of
  * one voter out, if a majority then outlives each region. */
 void layouts_move_to_third_site(const struct scenario *scenario, struct arena *arena,
                                 struct fix_changes *changes);
-/* Lets *remedy raise the number of members. Each new member gets a region, if there are any. */
+/* Lets *fix raise the number of members. Each new member gets a region, if there are any. */
 void layouts_grow(const struct scenario *scenario, uint32_t members, struct arena *arena,
-                  struct remedy *remedy);
+                  struct fix *fix);
 
 /* An arbiter votes, but has no data, and never leads. */
 bool node_is_arbiter(const struct scenario *s, node_id id);

@@ -134,8 +134,8 @@ static bool read_options_of(struct tune_space *space, const struct scenario *s,
                                 s->algorithm->name);
     while (*text != '\0') {
         size_t length = strcspn(text, " ");
-        const bool is_remedy = memchr(text, '=', length) != NULL;
-        bool good = is_remedy || read_dimension(space, s, text, length);
+        const bool is_fix = memchr(text, '=', length) != NULL;
+        bool good = is_fix || read_dimension(space, s, text, length);
         sim_assert(good);
         text += length + (text[length] == ' ');
     }

@@ -14,7 +14,7 @@
 #define OVERRIDES "cluster.overrides"
 
 struct listing {
-    struct remedies *remedies;
+    struct fix_list *fixes;
     const struct scenario *scenario;
     const struct translation *system; /* or NULL */
     struct arena *arena;
@@ -29,12 +29,12 @@ static const char *weakened_of(const struct listing *l, const char *name)
 }
 
 static void add_undo(const struct listing *l, struct override present, const char *value,
-                     struct remedy r)
+                     struct fix r)
 {
     const char *key = arena_format(l->arena, "%s", present.key);
     fix_changes_set(&r.changes, key, arena_format(l->arena, "%s", value));
     fix_changes_set(&r.replaced, key, arena_format(l->arena, "%s", present.value));
-    (void) remedies_add(l->remedies, &r);
+    (void) fix_list_add(l->fixes, &r);
 }
 
 static void add_default(const struct listing *l, const char *name, struct override present,
@@ -45,10 +45,10 @@ static void add_default(const struct listing *l, const char *name, struct overri
     const bool is_automatic
         = *standard == '0' && option_can_be_automatic(l->scenario->algorithm, name);
     add_undo(l, present, standard,
-             (struct remedy){.cost = loss,
-                             .kind = loss != NULL ? REMEDY_WEAKENS : REMEDY_RESTORES,
-                             .is_default = true,
-                             .recipe = is_automatic ? RECIPE_AUTOMATIC : RECIPE_NONE});
+             (struct fix){.cost = loss,
+                          .kind = loss != NULL ? FIX_WEAKENS : FIX_RESTORES,
+                          .is_default = true,
+                          .recipe = is_automatic ? RECIPE_AUTOMATIC : RECIPE_NONE});
 }
 
 static void add_smaller_counts(const struct listing *l, const struct tune_setting *t)
@@ -57,7 +57,7 @@ static void add_smaller_counts(const struct listing *l, const struct tune_settin
     for (int64_t less = 1; less <= SMALLER_COUNTS && less < t->present.min; less++) {
         const int64_t count = less < SMALLER_COUNTS ? t->present.min - less : 1;
         add_undo(l, (struct override){t->key, t->written}, phrase_format("%" PRId64, count).text,
-                 (struct remedy){.cost = cost, .kind = REMEDY_ADDS});
+                 (struct fix){.cost = cost, .kind = FIX_ADDS});
     }
 }
 
@@ -130,13 +130,12 @@ static void add_guard(const struct listing *l)
     /* Work that outlasts the role goes to a resource outside the cluster, which has no quorum. */
     const bool is_possible = guard != GUARD_QUORUM || distribution_upper(&w->wind_down) == 0;
     if (is_possible && suspects_have_guard(l->scenario))
-        add_undo(
-            l, (struct override){"workload.guard", operation_guard_names[w->guard]},
-            operation_guard_names[guard],
-            (struct remedy){.cost = "each write must pass the guard", .kind = REMEDY_RESTORES});
+        add_undo(l, (struct override){"workload.guard", operation_guard_names[w->guard]},
+                 operation_guard_names[guard],
+                 (struct fix){.cost = "each write must pass the guard", .kind = FIX_RESTORES});
     if (guard == GUARD_QUORUM && w->acknowledged_by == ACKNOWLEDGED_BY_LEADER)
         add_undo(l, (struct override){"workload.acknowledged_by", "leader"}, "majority",
-                 (struct remedy){.cost = "each write waits for a quorum", .kind = REMEDY_RESTORES});
+                 (struct fix){.cost = "each write waits for a quorum", .kind = FIX_RESTORES});
 }
 
 /* ---- Settings of single members -------------------------------------------------------------- */
@@ -144,7 +143,7 @@ static void add_guard(const struct listing *l)
 struct equalizing {
     const struct listing *listing;
     bool weakens; /* safety and placement settings are removed, too */
-    struct remedy remedy;
+    struct fix fix;
     FILE *out;
     unsigned kept; /* of the present member */
 };
@@ -170,8 +169,8 @@ static void take_setting(struct equalizing *e, const char *member, const char *n
         return;
     }
     if (weakened != NULL)
-        e->remedy.cost = weakened;
-    fix_changes_set(&e->remedy.replaced, key, arena_format(arena, "%s on %s", value->text, member));
+        e->fix.cost = weakened;
+    fix_changes_set(&e->fix.replaced, key, arena_format(arena, "%s on %s", value->text, member));
 }
 
 /* A member's disk and clock are no settings, and stay. */
@@ -197,14 +196,14 @@ static const char *what_stays(struct equalizing *e, const struct yaml_entry *mem
 }
 
 /* It has no changes if the members are equal. */
-static struct remedy equal_members(const struct listing *l, bool weakens)
+static struct fix equal_members(const struct listing *l, bool weakens)
 {
     const struct yaml *cluster = yaml_find(scenario_tree(l->scenario), "cluster", NULL);
     const struct yaml *all
         = l->system != NULL ? l->system->overrides : yaml_find(cluster, "overrides", NULL);
     struct equalizing e = {l, weakens,
-                           .remedy = {.name = "the same settings on all members",
-                                      .kind = weakens ? REMEDY_WEAKENS : REMEDY_RESTORES}};
+                           .fix = {.name = "the same settings on all members",
+                                   .kind = weakens ? FIX_WEAKENS : FIX_RESTORES}};
     unsigned count = 0;
     struct builder b;
     FILE *out = builder_open(&b, l->arena);
@@ -219,19 +218,19 @@ static struct remedy equal_members(const struct listing *l, bool weakens)
     }
     fputc('}', out);
     const struct override change = {OVERRIDES, builder_close(&b)};
-    if (e.remedy.replaced.count > 0 && (!weakens || e.remedy.cost != NULL))
-        (void) fix_changes_add(&e.remedy.changes, change);
-    return e.remedy;
+    if (e.fix.replaced.count > 0 && (!weakens || e.fix.cost != NULL))
+        (void) fix_changes_add(&e.fix.changes, change);
+    return e.fix;
 }
 
 /* ---- All together ---------------------------------------------------------------------------- */
 
-void suspects_list(struct remedies *list, const struct scenario *scenario)
+void suspects_list(struct fix_list *list, const struct scenario *scenario)
 {
     const struct listing l = {list, scenario, scenario_translation(scenario), list->arena};
-    const struct remedy equal = equal_members(&l, false), unprotected = equal_members(&l, true);
-    (void) remedies_add(list, &equal);
+    const struct fix equal = equal_members(&l, false), unprotected = equal_members(&l, true);
+    (void) fix_list_add(list, &equal);
     add_settings(&l);
     add_guard(&l);
-    (void) remedies_add(list, &unprotected);
+    (void) fix_list_add(list, &unprotected);
 }

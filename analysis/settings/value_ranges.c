@@ -303,8 +303,7 @@ struct phrase value_range_text(const struct value_range *range, double size)
     return text;
 }
 
-static void set_size(struct remedy *r, const struct value_range *one, double size,
-                     struct arena *arena)
+static void set_size(struct fix *r, const struct value_range *one, double size, struct arena *arena)
 {
     const struct tune_setting *t = &one->setting;
     struct phrase text = value_range_text(one, size);
@@ -350,7 +349,7 @@ static double size_of_follower(const struct value_ranges *l, const struct value_
 }
 
 /* A limit that counts in units of a shorter setting must last as long as before. */
-static void make_up(struct remedy *r, const struct value_ranges *l, const struct value_range *unit,
+static void make_up(struct fix *r, const struct value_ranges *l, const struct value_range *unit,
                     double size, struct arena *arena)
 {
     for (unsigned i = 0; i < l->space.setting_count && size < unit->present; i++) {
@@ -362,10 +361,10 @@ static void make_up(struct remedy *r, const struct value_ranges *l, const struct
     }
 }
 
-struct remedy value_range_remedy(const struct value_ranges *l, const struct value_range *range,
-                                 double size, bool from_defaults, struct arena *arena)
+struct fix value_range_fix(const struct value_ranges *l, const struct value_range *range,
+                           double size, bool from_defaults, struct arena *arena)
 {
-    struct remedy r = {.kind = REMEDY_ADDS};
+    struct fix r = {.kind = FIX_ADDS};
     set_size(&r, range, size, arena);
     make_up(&r, l, range, size, arena);
     for (const struct value_range *one = l->all + 1; range == l->all && one < l->all + l->count;

@@ -53,10 +53,10 @@ unsigned value_range_list(const struct value_range *range, double low, double hi
                           double values[RANGE_VALUES_MAX]);
 
 /* The change that gives the setting this size. A setting that follows the main timeout moves only
- * if it leaves its share; with `from_defaults`, it begins at its default. The remedy borrows from
+ * if it leaves its share; with `from_defaults`, it begins at its default. The fix borrows from
  * *ranges and from the arena. */
-struct remedy value_range_remedy(const struct value_ranges *ranges, const struct value_range *range,
-                                 double size, bool from_defaults, struct arena *arena);
+struct fix value_range_fix(const struct value_ranges *ranges, const struct value_range *range,
+                           double size, bool from_defaults, struct arena *arena);
 
 /* A size as the user would write it. */
 struct phrase value_range_text(const struct value_range *range, double size);

@@ -26,11 +26,11 @@ sim_ns work_usual_watchdog(const struct scenario *s)
     return (sim_ns) (MARGIN_FACTOR * ((double) distribution_mean(&s->workload.warm_up) + waiting));
 }
 
-struct remedy work_watchdog_remedy(const struct scenario *s, sim_ns timeout, struct arena *arena)
+struct fix work_watchdog_fix(const struct scenario *s, sim_ns timeout, struct arena *arena)
 {
     const sim_ns present = s->workload.watchdog;
     const char *text = arena_format(arena, "%s", exact_time(timeout).text);
-    struct remedy r = {.kind = REMEDY_ADDS};
+    struct fix r = {.kind = FIX_ADDS};
     if (timeout == present)
         return r;
     fix_changes_set(&r.changes, "workload.watchdog", text);

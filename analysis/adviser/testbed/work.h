@@ -14,7 +14,6 @@ sim_ns work_usual_watchdog(const struct scenario *scenario);
 
 /* The change to a watchdog with this timeout. It is empty if the scenario has that one. The arena
  * owns its texts. */
-struct remedy work_watchdog_remedy(const struct scenario *scenario, sim_ns timeout,
-                                   struct arena *arena);
+struct fix work_watchdog_fix(const struct scenario *scenario, sim_ns timeout, struct arena *arena);
 
 #endif

@@ -35,7 +35,7 @@ static struct fix_changes suspects_of(const struct row *row)
 {
     struct fix_changes all = {0};
     for (unsigned i = 0; row != NULL && i < row->move_count; i++) {
-        const struct fix_changes *replaced = &row->moves[i]->remedy.replaced;
+        const struct fix_changes *replaced = &row->moves[i]->fix.replaced;
         for (unsigned k = 0; k < replaced->count; k++)
             (void) fix_changes_add(&all, replaced->list[k]);
     }
@@ -47,9 +47,8 @@ static struct fix_changes bugs_of(const struct advice_table *t)
 {
     struct fix_changes all = {0};
     for (const struct move *m = t->moves; m < t->moves + t->move_count; m++)
-        if (m->remedy.corrects_bug
-            && fix_changes_share_keys(&m->remedy.changes, &t->choice->changes))
-            (void) fix_changes_add(&all, m->remedy.replaced.list[0]);
+        if (m->fix.corrects_bug && fix_changes_share_keys(&m->fix.changes, &t->choice->changes))
+            (void) fix_changes_add(&all, m->fix.replaced.list[0]);
     return all;
 }
 
@@ -58,7 +57,7 @@ static const char *suspects_words(struct advice_table *t)
     const uint64_t asked = rule_findings(t, STANDING_ASKED);
     const bool explains_all = t->undone != NULL && (asked & ~rule_judge(t, t->undone).fixed) == 0;
     const struct row *row = explains_all ? t->undone : t->choice;
-    const struct move present = {.remedy.changes = suspects_of(row)};
+    const struct move present = {.fix.changes = suspects_of(row)};
     return move_name(t, &present);
 }
 
@@ -101,7 +100,7 @@ static void add_causes(struct advice_lines *lines, struct adviser *a)
     for (unsigned i = 0; i < t->finding_count; i++)
         blamed |= t->findings[i].standing == STANDING_ASKED ? a->blamed[i] : 0;
     const char *suspects = rule_findings(t, STANDING_ASKED) != 0 ? suspects_words(t) : "";
-    const struct move bugs = {.remedy.changes = bugs_of(t)};
+    const struct move bugs = {.fix.changes = bugs_of(t)};
     if (blamed != 0) {
         advice_add_line(lines, "Cause", move_name(t, &bugs));
         add_blamed_faults(lines, a);
@@ -211,7 +210,7 @@ static const char *addition_words(struct adviser *a, const struct addition *one)
         = one->only_outlasts ? "it only outlasts these faults" : row_cost(t, one->row, one->before);
     return arena_format(
         &t->arena, "use %s against %s: from %s to %s%s%s",
-        changes_options(t, &one->move->remedy.changes), finding_words(t, f->column, f->symptom),
+        changes_options(t, &one->move->fix.changes), finding_words(t, f->column, f->symptom),
         count_words(t, t->present, f->column, f->symptom).text,
         count_words(t, one->row, f->column, f->symptom).text, *cost != '\0' ? "; but " : "", cost);
 }
@@ -263,7 +262,7 @@ void adviser_add_additions(struct advice_lines *lines, struct adviser *a)
 
 /* ---- JSON ------------------------------------------------------------------------------------ */
 
-bool finding_is_cured(const struct advice_table *t, const struct finding *f)
+bool finding_is_fixed(const struct advice_table *t, const struct finding *f)
 {
     if (t->verdict == ADVICE_TRADE && f->standing == STANDING_ASKED)
         return false;
@@ -319,7 +318,7 @@ void adviser_write_findings(struct json *j, struct adviser *a, const char *varia
         for (unsigned n = 0; n < suspects.count; n++)
             json_text(j, NULL, suspects.list[n].key);
         json_end(j, ']');
-        json_bool(j, "cured", finding_is_cured(t, f));
+        json_bool(j, "cured", finding_is_fixed(t, f));
         json_text(j, "trouble", a->blamed[i] != 0 ? faults_words(a, a->blamed[i], false) : NULL);
         json_bool(j, "needs_repair", defects_among(a, a->blamed[i]) != 0);
         json_end(j, '}');

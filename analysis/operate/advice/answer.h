@@ -19,7 +19,7 @@ void adviser_add_additions(struct advice_lines *lines, struct adviser *adviser);
 
 /* Whether a row of the advice fixes it: it reduces a problem to a third or less, or meets a
  * goal. */
-bool finding_is_cured(const struct advice_table *table, const struct finding *finding);
+bool finding_is_fixed(const struct advice_table *table, const struct finding *finding);
 
 /* Each adds entries to an open list: "findings" and "untried". `variant` can be NULL. */
 void adviser_write_findings(struct json *j, struct adviser *adviser, const char *variant);

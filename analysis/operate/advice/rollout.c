@@ -51,12 +51,12 @@ static void write_kept(const struct yaml *change, const struct tune_setting *s, 
     }
 }
 
-/* NULL if the setting stays, or if the step of a remedy changes it. */
+/* NULL if the setting stays, or if the step of a fix changes it. */
 static const char *new_value(const struct writing *w, const struct tune_setting *s)
 {
     const char *value = NULL;
     for (unsigned i = 0; i < w->move_count; i++) {
-        const struct remedy *r = &w->moves[i]->remedy;
+        const struct fix *r = &w->moves[i]->fix;
         if (fix_changes_value(&r->changes, s->key) != NULL)
             value = r->paste == NULL ? fix_changes_value(&r->changes, s->key) : NULL;
     }
@@ -124,8 +124,7 @@ const char *rollout_meanwhile(const struct yaml *change, const char *const *name
 }
 
 /* The file knows the syntax only for the settings that `tune` varies. Returns "" if that is all. */
-static const char *other_settings(const struct writing *w, const struct remedy *r,
-                                  struct arena *arena)
+static const char *other_settings(const struct writing *w, const struct fix *r, struct arena *arena)
 {
     struct builder b;
     FILE *out = builder_open(&b, arena);
@@ -159,9 +158,9 @@ struct rollout rollout_of(struct advice_table *table, const struct row *row, uns
     const char *changed[TUNE_SETTINGS_MAX];
     unsigned changed_count = 0;
     for (unsigned i = 0; i < w.move_count && system != NULL; i++) {
-        const struct remedy *r = &w.moves[i]->remedy;
+        const struct fix *r = &w.moves[i]->fix;
         const char *where = r->how != NULL ? r->how : other_settings(&w, r, arena);
-        if (r->how == NULL && r->kind == REMEDY_GROWS)
+        if (r->how == NULL && r->kind == FIX_GROWS)
             where = arena_format(arena, "provide %s%s%s", r->name,
                                  *where != '\0' ? "; in the scenario, " : "", where);
         if (*where != '\0')

@@ -15,7 +15,7 @@ struct rollout_step {
     const char *meanwhile; /* what happens while the members differ; or NULL */
 };
 
-/* A step for each remedy that has its own instructions, and then one for the other settings. A
+/* A step for each fix that has its own instructions, and then one for the other settings. A
  * plain algorithm has no steps. */
 struct rollout {
     struct rollout_step steps[ROW_MOVES_MAX + 1];

@@ -176,14 +176,14 @@ static bool may_show(const struct reading *g, const struct diagnostic *d)
     return is_of_scenario || g->has_system || (is_of_base && is_recognised(d->file));
 }
 
-/* A remedy of `import` speaks of its options. */
-static const char *remedy_of(struct arena *arena, const char *remedy)
+/* A suggestion of `import` speaks of its options. */
+static const char *suggestion_of(struct arena *arena, const char *suggestion)
 {
-    if (remedy != NULL && strstr(remedy, "--nodes") != NULL)
-        return arena_format(arena, "%s; in a scenario, that is `cluster.nodes`", remedy);
-    if (remedy != NULL && strstr(remedy, "--system") != NULL)
-        return arena_format(arena, "%s; in a scenario, that is `system`", remedy);
-    return remedy;
+    if (suggestion != NULL && strstr(suggestion, "--nodes") != NULL)
+        return arena_format(arena, "%s; in a scenario, that is `cluster.nodes`", suggestion);
+    if (suggestion != NULL && strstr(suggestion, "--system") != NULL)
+        return arena_format(arena, "%s; in a scenario, that is `system`", suggestion);
+    return suggestion;
 }
 
 static void pass_on(const struct reading *g)
@@ -193,7 +193,7 @@ static void pass_on(const struct reading *g)
     for (const struct diagnostic *d = g->wrong.items; d < g->wrong.items + g->wrong.count; d++)
         if (may_show(g, d))
             diagnostics_add(r->diagnostics, d->file, d->line, d->column, NULL, 0,
-                            remedy_of(r->arena, d->suggestion), "%s", d->message);
+                            suggestion_of(r->arena, d->suggestion), "%s", d->message);
     if (r->diagnostics->count == before)
         (void) refuse_base(g);
 }
@@ -293,7 +293,7 @@ static void take_notes(struct reading *g, struct cluster *c)
     g->bases->gaps = notes_of(g, c, true);
     g->bases->unread = unread_words(g->r->arena, c);
     if (c->unread_count > 0)
-        g->bases->remedy = arena_format(g->r->arena, "%s", unread_remedy(c));
+        g->bases->remedy = arena_format(g->r->arena, "%s", unread_suggestion(c));
 }
 
 /* ---- Reading --------------------------------------------------------------------------------- */

@@ -46,7 +46,7 @@ void cluster_note_gap(struct cluster *c, const struct item *item, const char *te
         c->is_gap[index] = true;
 }
 
-bool cluster_refuse(struct cluster *c, const struct item *item, const char *remedy,
+bool cluster_refuse(struct cluster *c, const struct item *item, const char *suggestion,
                     const char *format, ...)
 {
     char message[768];
@@ -54,11 +54,11 @@ bool cluster_refuse(struct cluster *c, const struct item *item, const char *reme
     va_start(arguments, format);
     vsnprintf(message, sizeof message, format, arguments);
     va_end(arguments);
-    if (c->request.rules != NULL && unread_render_remedy(c) != NULL)
-        remedy = unread_render_remedy(c);
+    if (c->request.rules != NULL && unread_render_suggestion(c) != NULL)
+        suggestion = unread_render_suggestion(c);
     if (input_good(&c->input))
         diagnostics_add(c->input.wrong, file_of(c, item), item != NULL ? item->line : 0, 0, NULL, 0,
-                        remedy, "%s", message);
+                        suggestion, "%s", message);
     c->input.refused = true;
     return false;
 }

@@ -130,7 +130,7 @@ void cluster_note(struct cluster *c, const struct item *item, const char *format
 /* A note about a part that is not simulated. A test that extends the configuration shows it. */
 void cluster_note_gap(struct cluster *c, const struct item *item, const char *text);
 /* Adds a mistake in the same way. Returns false. */
-bool cluster_refuse(struct cluster *c, const struct item *item, const char *remedy,
+bool cluster_refuse(struct cluster *c, const struct item *item, const char *suggestion,
                     const char *format, ...) __attribute__((format(printf, 4, 5)));
 
 #endif

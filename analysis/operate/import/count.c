@@ -9,10 +9,10 @@
 #include "analysis/operate/import/mistakes.h"
 #include "analysis/operate/import/unread.h"
 
-const char *with_show(struct cluster *c, const char *remedy)
+const char *with_show(struct cluster *c, const char *suggestion)
 {
     const char *show = profile_text(&c->profile, "show");
-    return *show != '\0' ? arena_format(&c->arena, "%s; %s", remedy, show) : remedy;
+    return *show != '\0' ? arena_format(&c->arena, "%s; %s", suggestion, show) : suggestion;
 }
 
 /* In the plural. */
@@ -24,11 +24,12 @@ static const char *nodes_called(const struct cluster *c)
 
 static bool ask(struct cluster *c, const struct item *item, const char *why)
 {
-    const char *remedy = c->request.rules == NULL
-                             ? "add their number, for example `--nodes 3`"
-                             : "add their number, for example `cluster: {nodes: 3}`, or name the "
-                               "line that has it: `configuration: {read: {nodes: NAME}}`";
-    return cluster_refuse(c, item, with_show(c, remedy),
+    const char *suggestion
+        = c->request.rules == NULL
+              ? "add their number, for example `--nodes 3`"
+              : "add their number, for example `cluster: {nodes: 3}`, or name the "
+                "line that has it: `configuration: {read: {nodes: NAME}}`";
+    return cluster_refuse(c, item, with_show(c, suggestion),
                           "this is %s, but it does not say how many %s the cluster has%s%s",
                           c->profile.system.name, nodes_called(c), why != NULL ? ": " : "",
                           or_empty(why));

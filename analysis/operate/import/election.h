@@ -102,8 +102,8 @@ bool is_numeric_host(const char *host);
 bool cluster_count(struct cluster *c, const struct member_list *listed);
 /* Whether the process calls itself like the member. */
 bool is_own(struct cluster *c, const struct process *process, const struct member *member);
-/* The remedy, followed by the command that shows the running configuration. */
-const char *with_show(struct cluster *c, const char *remedy);
+/* The suggestion, followed by the command that shows the running configuration. */
+const char *with_show(struct cluster *c, const char *suggestion);
 /* The item's value; 0 if it is no possible number of members. */
 uint32_t item_number(const struct item *item);
 /* layout.c */

@@ -17,10 +17,10 @@
 #define BUNDLED_MAX 256u /* files in all bundles of an import */
 #define SKIPPED_SHOWN 6u
 
-static bool complain_about(struct input *input, const char *file, const char *remedy,
+static bool complain_about(struct input *input, const char *file, const char *suggestion,
                            const char *message)
 {
-    diagnostics_add(input->wrong, file, 0, 0, NULL, 0, remedy, "%s", message);
+    diagnostics_add(input->wrong, file, 0, 0, NULL, 0, suggestion, "%s", message);
     return false;
 }
 

@@ -17,7 +17,7 @@ bool input_good(const struct input *input)
     return !input->refused;
 }
 
-bool refuse(const struct text *text, unsigned line, const char *remedy, const char *format, ...)
+bool refuse(const struct text *text, unsigned line, const char *suggestion, const char *format, ...)
 {
     char message[512];
     va_list arguments;
@@ -26,7 +26,8 @@ bool refuse(const struct text *text, unsigned line, const char *remedy, const ch
     va_start(arguments, format);
     vsnprintf(message, sizeof message, format, arguments);
     va_end(arguments);
-    diagnostics_add(text->input->wrong, text->file->name, line, 0, NULL, 0, remedy, "%s", message);
+    diagnostics_add(text->input->wrong, text->file->name, line, 0, NULL, 0, suggestion, "%s",
+                    message);
     text->input->refused = true;
     return false;
 }

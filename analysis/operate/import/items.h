@@ -212,7 +212,7 @@ bool input_good(const struct input *input);
 bool input_spend(const struct text *text, size_t bytes);
 /* Adds a diagnostic without the text of the line, unless the text is an inner one. Returns false.
  */
-bool refuse(const struct text *text, unsigned line, const char *remedy, const char *format, ...)
+bool refuse(const struct text *text, unsigned line, const char *suggestion, const char *format, ...)
     __attribute__((format(printf, 4, 5)));
 
 /* The same text for a new process. */
@@ -249,7 +249,7 @@ bool is_named_placeholder(const char *value);
  * a password. These functions find such text, and give the first word with `…` in place of it. */
 bool value_goes_on(const char *value);
 struct phrase value_shown(const char *value);
-#define VALUE_GOES_ON_REMEDY                                                                       \
+#define VALUE_GOES_ON_SUGGESTION                                                                   \
     "more text follows the value; look for a comment, an open quote or a backslash in this line"
 
 /* Whether the path has this form: `*` is any text, `%` a text without a dot, `#` a number. */

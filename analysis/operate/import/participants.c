@@ -487,7 +487,7 @@ static bool check_without_voters(struct cluster *c)
     const struct participant *off = participant_with(c->election, PARTICIPANT_OFF),
                              *unstated = participant_with(c->election, PARTICIPANT_UNSTATED);
     const char *system = c->profile.system.name, *who = profile_text(&c->profile, "who_votes");
-    const char *remedy = with_show(c, "import the configuration of a member that can lead");
+    const char *suggestion = with_show(c, "import the configuration of a member that can lead");
     const struct yaml *why = NULL;
     const struct item *item
         = off != NULL ? profile_finds(&c->profile, "refused", &off->process, &why) : NULL;
@@ -501,11 +501,12 @@ static bool check_without_voters(struct cluster *c)
     }
     if (off != NULL && unstated == NULL && !listed) {
         item = switched_off(&c->profile, &off->process);
-        return cluster_refuse(c, item, remedy, "with `%s: %s`, this %s takes part in no election",
+        return cluster_refuse(c, item, suggestion,
+                              "with `%s: %s`, this %s takes part in no election",
                               clean_name(item->name), value_shown(item->value).text, system);
     }
     if (!open && !listed)
-        return cluster_refuse(c, NULL, remedy, "this is %s, but nothing here votes%s%s", system,
+        return cluster_refuse(c, NULL, suggestion, "this is %s, but nothing here votes%s%s", system,
                               *who != '\0' ? ": " : "", who);
     cluster_note(c, NULL, "nothing shows that this is the configuration of a voter%s%s",
                  *who != '\0' ? ": " : "", who);

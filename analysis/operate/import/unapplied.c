@@ -11,7 +11,7 @@
 
 #define PATCHES_MAX 256u /* of one key; more are not examined */
 #define COMPOSE_FILES_MAX 64u
-#define COMPOSE_REMEDY "extend the output of `docker compose config`"
+#define COMPOSE_SUGGESTION "extend the output of `docker compose config`"
 
 /* ---- Files beside the input ------------------------------------------------------------------ */
 
@@ -238,7 +238,7 @@ static void find_unlisted_workloads(struct cluster *c, const struct import_file 
 static void add_loaded(struct cluster *c, const struct item *place, const char *name)
 {
     const char *text = arena_format(
-        &c->arena, "Compose also loads %s; add it to `extends`, or " COMPOSE_REMEDY, name);
+        &c->arena, "Compose also loads %s; add it to `extends`, or " COMPOSE_SUGGESTION, name);
     unread_add(c, (struct unread){place, name, .text = text});
 }
 
@@ -363,7 +363,7 @@ static void find_removals(struct cluster *c, const struct process *p)
             unread_add(c, (struct unread){item, "compose_removals",
                                           .text
                                           = "Conclave does not apply `!reset`, `!override`, or the "
-                                            "`profiles` of an override; " COMPOSE_REMEDY});
+                                            "`profiles` of an override; " COMPOSE_SUGGESTION});
     }
 }
 

@@ -65,7 +65,7 @@ static const char *render_words(struct cluster *c, const struct import_file *fil
                         renderer_of(c, file));
 }
 
-const char *unread_render_remedy(struct cluster *c)
+const char *unread_render_suggestion(struct cluster *c)
 {
     for (unsigned i = c->input.file_count; i > 0; i--) {
         const struct import_file *file = c->input.files[i - 1];
@@ -343,7 +343,7 @@ void unread_find(struct cluster *c)
     unapplied_find(c);
 }
 
-/* ---- The remedy ------------------------------------------------------------------------------ */
+/* ---- The suggestion -------------------------------------------------------------------------- */
 
 static bool ends_with_word(const char *name, const char *word)
 {
@@ -373,7 +373,7 @@ static const struct yaml *scalar_of(struct cluster *c, const char *text)
     return scalar;
 }
 
-const char *unread_remedy(struct cluster *c)
+const char *unread_suggestion(struct cluster *c)
 {
     const struct configuration_rules *now = c->request.rules;
     struct configuration_rules rules = *now;

@@ -20,9 +20,9 @@ void unread_add(struct cluster *c, struct unread unread);
 /* Adds those that the other steps of cluster_read() do not come across. */
 void unread_find(struct cluster *c);
 
-/* For an error in files that Kustomize patches or Helm renders, the remedy; otherwise NULL. */
-const char *unread_render_remedy(struct cluster *c);
+/* For an error in files that Kustomize patches or Helm renders, the suggestion; otherwise NULL. */
+const char *unread_render_suggestion(struct cluster *c);
 /* Sentences that say how to settle all of c->unread, and end with a line to paste. */
-const char *unread_remedy(struct cluster *c);
+const char *unread_suggestion(struct cluster *c);
 
 #endif

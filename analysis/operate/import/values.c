@@ -19,9 +19,10 @@ static const char *behind_digits(const char *value)
     return value + strspn(value, "0123456789");
 }
 
-static const char *remedy_for(const struct item *item, const char *usual)
+static const char *suggestion_for(const struct item *item, const char *usual)
 {
-    return item->file->text != NULL && value_goes_on(item->value) ? VALUE_GOES_ON_REMEDY : usual;
+    return item->file->text != NULL && value_goes_on(item->value) ? VALUE_GOES_ON_SUGGESTION
+                                                                  : usual;
 }
 
 /* `numbers: leading`: C's atoi() ignores what follows the digits. */
@@ -70,12 +71,13 @@ static bool read_whole(struct cluster *c, const struct given *g)
     const bool quoted = g->item->kind == ITEM_QUOTED && top;
     if (*g->item->value != '\0' && *behind_digits(g->item->value) == '\0' && !quoted)
         return true;
-    return cluster_refuse(
-        c, g->item,
-        remedy_for(g->item, quoted ? "remove the quotes" : "write a whole number without a unit"),
-        "%s does not start: `%s` needs a whole number%s%s, not `%s%s%s`", c->profile.system.name,
-        g->setting->key->text, *setting_unit(g->setting) ? " of " : "", setting_unit(g->setting),
-        quoted ? "\"" : "", value_shown(g->item->value).text, quoted ? "\"" : "");
+    return cluster_refuse(c, g->item,
+                          suggestion_for(g->item, quoted ? "remove the quotes"
+                                                         : "write a whole number without a unit"),
+                          "%s does not start: `%s` needs a whole number%s%s, not `%s%s%s`",
+                          c->profile.system.name, g->setting->key->text,
+                          *setting_unit(g->setting) ? " of " : "", setting_unit(g->setting),
+                          quoted ? "\"" : "", value_shown(g->item->value).text, quoted ? "\"" : "");
 }
 
 /* `numbers: with unit`: durations of Go, such as 15s or 1m30s. */
@@ -86,13 +88,14 @@ static bool read_with_unit(struct cluster *c, const struct given *g)
     if (*setting_unit(g->setting) == '\0' || strcmp(value, "0") == 0
         || profile_lists(&c->profile, "without_unit", g->item) || has_unit)
         return true;
-    const char *remedy = "write a duration with its unit, for example `15s`";
+    const char *suggestion = "write a duration with its unit, for example `15s`";
     if (c->request.rules != NULL)
-        remedy = arena_format(&c->arena,
-                              "%s. If your program takes seconds here, add `configuration: "
-                              "{read: {%s: {from: %s, unit: s}}}`",
-                              remedy, g->setting->key->text, chosen_name_of(&c->arena, g->item));
-    return cluster_refuse(c, g->item, remedy_for(g->item, remedy),
+        suggestion
+            = arena_format(&c->arena,
+                           "%s. If your program takes seconds here, add `configuration: "
+                           "{read: {%s: {from: %s, unit: s}}}`",
+                           suggestion, g->setting->key->text, chosen_name_of(&c->arena, g->item));
+    return cluster_refuse(c, g->item, suggestion_for(g->item, suggestion),
                           "%s does not start: `%s` needs a unit, not `%s`", c->profile.system.name,
                           g->setting->key->text, value_shown(value).text);
 }
@@ -185,12 +188,13 @@ bool given_refuse_unfilled(struct cluster *c, const struct given *all)
     }
     if (first == NULL)
         return true;
-    const char *remedy = arena_format(&c->arena,
-                                      "fill in the template first, or add `%s`; if another file "
-                                      "defines %s value, import it, too",
-                                      options, count > 1 ? "a" : "the");
+    const char *suggestion
+        = arena_format(&c->arena,
+                       "fill in the template first, or add `%s`; if another file "
+                       "defines %s value, import it, too",
+                       options, count > 1 ? "a" : "the");
     if (c->request.rules != NULL)
-        remedy = arena_format(
+        suggestion = arena_format(
             &c->arena,
             "extend the rendered file, or write a fixed value into the scenario's section `%s`. If "
             "a file of `extends` has the value, check and add `configuration: {read: {%s}}`",
@@ -199,9 +203,9 @@ bool given_refuse_unfilled(struct cluster *c, const struct given *all)
                         : empty == count ? "nothing"
                                          : "a placeholder or nothing";
     if (count == 1)
-        return cluster_refuse(c, first->item, remedy, "`%s` has %s instead of a value",
+        return cluster_refuse(c, first->item, suggestion, "`%s` has %s instead of a value",
                               first->setting->key->text, found);
-    return cluster_refuse(c, first->item, remedy, "%u settings have %s instead of a value: %s",
+    return cluster_refuse(c, first->item, suggestion, "%u settings have %s instead of a value: %s",
                           count, found, names);
 }
 

@@ -471,8 +471,8 @@ static bool check_draft(struct cluster *c, const struct draft *d)
         const char *discreet = origin != NULL ? d->discreet[wrong.items[i].line] : NULL;
         diagnostics_add(c->input.wrong, origin != NULL ? origin->file->name : "import",
                         origin != NULL ? origin->line : 0, 0, NULL, 0,
-                        discreet != NULL ? VALUE_GOES_ON_REMEDY : wrong.items[i].suggestion, "%s",
-                        discreet != NULL ? discreet : wrong.items[i].message);
+                        discreet != NULL ? VALUE_GOES_ON_SUGGESTION : wrong.items[i].suggestion,
+                        "%s", discreet != NULL ? discreet : wrong.items[i].message);
     }
     diagnostics_clear(&wrong);
     if (c->scenario == NULL)

@@ -226,18 +226,18 @@ static bool report(const struct builder *t, struct fy_diag *diag)
     if (!t->reports)
         return false;
     const unsigned before = error != NULL && error->line > 0 ? (unsigned) error->line - 1 : 0;
-    const char *line = text->text, *remedy = NULL;
+    const char *line = text->text, *suggestion = NULL;
     for (unsigned i = 0; i < before && strchr(line, '\n') != NULL; i++)
         line = strchr(line, '\n') + 1;
     const size_t length = strcspn(line, "\n");
     if (memchr(line, '\t', length) != NULL && strspn(line, " \t") > strspn(line, " "))
-        remedy = "YAML does not allow tabs as indentation; use spaces";
+        suggestion = "YAML does not allow tabs as indentation; use spaces";
     else
-        remedy = invisible_character(line, length);
+        suggestion = invisible_character(line, length);
     return refuse(
         text, text->line + before,
-        remedy != NULL
-            ? remedy
+        suggestion != NULL
+            ? suggestion
             : "give the whole file; check indentation, quotes and brackets near this line",
         "this is not valid YAML");
 }

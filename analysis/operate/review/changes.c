@@ -82,7 +82,7 @@ void changes_list(struct review *review)
             t->present, finding_of_choice(t), row_cost(t, t->choice, t->present));
     for (const struct addition *one = t->additions; one < t->additions + t->addition_count; one++) {
         add(review,
-            (struct change){one->row, &one->move->remedy.changes, move_name(t, one->move),
+            (struct change){one->row, &one->move->fix.changes, move_name(t, one->move),
                             .is_optional = one->is_optional},
             one->before, one->finding,
             one->only_outlasts ? "it only outlasts these faults"

@@ -9,7 +9,7 @@ const char *const review_verdict_keys[] = {REVIEW_VERDICTS(KEY)};
 static bool leaves_problem(const struct advice_table *t, bool has_change)
 {
     for (const struct finding *f = t->findings; f < t->findings + t->finding_count; f++)
-        if (f->standing == STANDING_OTHER && !finding_is_cured(t, f)
+        if (f->standing == STANDING_OTHER && !finding_is_fixed(t, f)
             && (!has_change || symptom_of(t, f)->rank <= RANK_DOWN))
             return true;
     return false;

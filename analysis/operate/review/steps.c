@@ -73,8 +73,8 @@ static void find_settings(struct planning *p, const struct fix_changes *changes)
     if (fix_changes_value(changes, "cluster.overrides") == NULL)
         return;
     for (unsigned k = 0; k < p->move_count; k++)
-        for (unsigned i = 0; i < p->moves[k]->remedy.replaced.count; i++)
-            add_setting(p, p->moves[k]->remedy.replaced.list[i].key, NULL);
+        for (unsigned i = 0; i < p->moves[k]->fix.replaced.count; i++)
+            add_setting(p, p->moves[k]->fix.replaced.list[i].key, NULL);
 }
 
 /* ---- Ways ------------------------------------------------------------------------------------ */
@@ -171,8 +171,8 @@ static void add_rollout(struct planning *p)
     struct row rest = {.move_count = 0};
     for (unsigned i = 0; i < p->move_count; i++) {
         moves[i] = *p->moves[i];
-        drop_those_with_ways(p, &moves[i].remedy.changes);
-        if (moves[i].remedy.changes.count > 0)
+        drop_those_with_ways(p, &moves[i].fix.changes);
+        if (moves[i].fix.changes.count > 0)
             rest.moves[rest.move_count++] = &moves[i];
     }
     const struct rollout rollout = rollout_of(p->table, &rest, 0);

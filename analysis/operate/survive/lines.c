@@ -125,7 +125,7 @@ static const char *fatal_words(const struct survey *v, size_t index, const struc
     if (worst->by_design)
         wording_put(out, wording, phrase_format(", because %s", problem_design(worst)).text);
     const struct finding *f = survey_finding(v, index);
-    if (f != NULL && f->fix != NULL && finding_is_cured(&v->adviser->table, f))
+    if (f != NULL && f->fix != NULL && finding_is_fixed(&v->adviser->table, f))
         fputs(f->fix->move_count <= survey_needed_row(v)->move_count ? "; with the fix, it does"
                                                                      : "; with the option, it does",
               out);

@@ -133,14 +133,14 @@ static void put_problems(struct json *j, const struct problems *written, const s
 }
 
 /* Each addition has the changes before it, too, because they were verified together. */
-static void put_cures(struct json *j, struct advice_table *t)
+static void put_fixes(struct json *j, struct advice_table *t)
 {
     json_begin(j, "cures", '[');
     if (t->choice != t->present)
-        row_write_cure(j, t, t->choice, COLUMN_WRITTEN);
+        row_write_fix(j, t, t->choice, COLUMN_WRITTEN);
     for (const struct addition *one = t->additions; one < t->additions + t->addition_count; one++)
         if (!one->is_optional)
-            row_write_cure(j, t, one->row, COLUMN_WRITTEN);
+            row_write_fix(j, t, one->row, COLUMN_WRITTEN);
     json_end(j, ']');
 }
 
@@ -189,7 +189,7 @@ void tune_print_json(struct tune *t, FILE *out)
     adviser_write_untried(&j, a, NULL);
     json_end(&j, ']');
     put_goals(&j, table, t->best != NULL ? t->best : table->present);
-    put_cures(&j, table);
+    put_fixes(&j, table);
     tune_write_other_faults_json(&j, t);
     put_problems(&j, t->harms, &a->rows[0]);
     crash_write_json(&j, &a->rows[0].crash);

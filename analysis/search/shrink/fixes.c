@@ -60,7 +60,7 @@ static struct fix_changes longest_sensible(struct fix_survey *s)
     if (s->ranges.count == 0)
         return (struct fix_changes){0};
     const struct value_range *timeout = s->ranges.all;
-    return value_range_remedy(&s->ranges, timeout, timeout->high, false, &s->test->arena).changes;
+    return value_range_fix(&s->ranges, timeout, timeout->high, false, &s->test->arena).changes;
 }
 
 /* ---- The known fixes, and the crash ---------------------------------------------------------- */

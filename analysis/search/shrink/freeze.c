@@ -72,16 +72,16 @@ static bool is_leader(const struct selector *selector)
     return selector->count == 1 && selector->items[0].kind == SELECTOR_LEADER;
 }
 
-/* A hang or a pause that the end of its process has cured keeps its own length. Otherwise it
+/* A hang or a pause that ended with its process keeps its own length. Otherwise it
  * would end by itself at that moment, also without the watchdog or the crash. */
 static sim_ns length_of(const struct fault_spec *spec, const struct fault_row *row, sim_ns end)
 {
     const bool is_of_process
         = (fault_kinds[row->kind]->effects & (FAULT_HANGS | FAULT_PAUSES)) != 0;
     const sim_ns length = row->end - row->begin;
-    const bool was_cured
+    const bool ended_with_process
         = is_of_process && !spec->while_leading && row->end < end && length < spec->lasting.min;
-    return was_cured ? spec->lasting.min : length;
+    return ended_with_process ? spec->lasting.min : length;
 }
 
 /* Without `for`, a rate or a latency is a stage, which yields to later faults of its kind. */

@@ -20,7 +20,7 @@ struct recall {
     struct variant_identity *planned; /* for each variant */
 };
 
-#define REMEDY "nothing was written (use --replace, or give --db another file)"
+#define SUGGESTION "nothing was written (use --replace, or give --db another file)"
 
 /* Whether the sweep names later seeds of the stored variants, but not the seed of this run. */
 static bool omits_first_seeds(const struct sweep *s, const struct named_run *row,
@@ -61,7 +61,7 @@ static bool refuse(struct sweep *s, const struct named_run *row, const struct re
     const char *variant = row->variant;
     return failure_set_user(&s->failure,
                             "%s: run %" PRId64 " (%s%sseed %" PRId64
-                            ") does not belong to this sweep; %s; " REMEDY,
+                            ") does not belong to this sweep; %s; " SUGGESTION,
                             s->db, row->id, variant, *variant == '\0' ? "" : ", ", row->seed,
                             reason_to_refuse(s, row, &r->stored));
 }
@@ -76,7 +76,7 @@ static bool check_configuration(struct sweep *s, int64_t run,
         return true;
     return failure_set_user(&s->failure,
                             "%s: the extended configuration has changed since run %" PRId64
-                            ", and --resume needs the same; " REMEDY,
+                            ", and --resume needs the same; " SUGGESTION,
                             s->db, run);
 }
 
@@ -88,7 +88,8 @@ static bool check_identity(struct sweep *s, struct recall *r, int64_t run, unsig
     const char *difference = identity_difference(&s->arena, &stored, &r->planned[variant]);
     return difference == NULL
            || failure_set_user(&s->failure,
-                               "%s: run %" PRId64 " has %s; --resume needs the same --set; " REMEDY,
+                               "%s: run %" PRId64
+                               " has %s; --resume needs the same --set; " SUGGESTION,
                                s->db, run, difference);
 }
 
@@ -172,7 +173,7 @@ static bool check_seed_choice(struct sweep *s, const struct sweep_plan *before)
     if (before->variant_count == 0 || sweep_plan_is_auto(before) == s->request->is_sequential)
         return true;
     return failure_set_user(
-        &s->failure, "%s: its sweep ran %s --runs auto, and --resume needs the same; " REMEDY,
+        &s->failure, "%s: its sweep ran %s --runs auto, and --resume needs the same; " SUGGESTION,
         s->db, s->request->is_sequential ? "without" : "with");
 }
 
@@ -183,7 +184,7 @@ static bool check_variant_count(struct sweep *s, const struct sweep_plan *before
            || failure_set_user(&s->failure,
                                "%s: its sweep has %" PRIu64
                                " variants, and this one has %u; --resume needs the same --vary and "
-                               "--variant; " REMEDY,
+                               "--variant; " SUGGESTION,
                                s->db, before->variant_count, s->plan->variant_count);
 }
 
@@ -213,7 +214,7 @@ static bool check_earlier_count(struct sweep *s)
     return s->earlier_count == seeds_before_part(s) * s->plan->variant_count
            || failure_set_user(&s->failure,
                                "%s: lacks runs before seed %" PRIu64
-                               ", and --resume adds only later seeds; " REMEDY,
+                               ", and --resume adds only later seeds; " SUGGESTION,
                                s->db, s->part.seed_first);
 }
 

@@ -48,8 +48,8 @@ static void close_space(struct opened *o)
 /* The value of a key if the main timeout has this size; NULL if the key stays as it is. */
 static const char *value(struct opened *o, sim_ns timeout, const char *key)
 {
-    const struct remedy r
-        = value_range_remedy(&o->ranges, o->ranges.all, (double) timeout, false, &o->arena);
+    const struct fix r
+        = value_range_fix(&o->ranges, o->ranges.all, (double) timeout, false, &o->arena);
     return fix_changes_value(&r.changes, key);
 }
 
