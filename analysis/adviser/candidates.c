@@ -12,7 +12,7 @@
 #include "sim/assert.h"
 #include "sim/cluster/times.h"
 
-/* ---- Moves ----------------------------------------------------------------------------------- */
+/* ---- Adjustments ----------------------------------------------------------------------------- */
 
 static bool sets(const struct fix *r, const char *key)
 {
@@ -26,29 +26,29 @@ static bool is_layout(const struct fix *r)
 
 /* Aim: a setting on which other things depend moves only if no other one helps, or if its value is
  * the mistake. */
-static void note_side_effects(const struct value_ranges *l, struct move *move)
+static void note_side_effects(const struct value_ranges *l, struct adjustment *adjustment)
 {
     for (const struct value_range *one = l->all; one < l->all + l->count; one++) {
-        if (!sets(&move->fix, one->setting.key))
+        if (!sets(&adjustment->fix, one->setting.key))
             continue;
         const struct tune_setting *setting = tune_setting_of(&l->space, one->setting.key);
         const bool is_sensible = one->present >= one->low && one->present <= one->high;
-        move->is_last_resort |= setting != NULL && setting->is_on_request && is_sensible;
-        if (move->fix.cost == NULL)
-            move->fix.cost = one->cost;
+        adjustment->is_last_resort |= setting != NULL && setting->is_on_request && is_sensible;
+        if (adjustment->fix.cost == NULL)
+            adjustment->fix.cost = one->cost;
     }
 }
 
 /* A fix without changes waits for the settings to which it applies. */
-static void add_move(struct advice_table *t, struct move move)
+static void add_adjustment(struct advice_table *t, struct adjustment adjustment)
 {
-    const bool has_changes = move.fix.changes.count > 0;
-    note_side_effects(&t->bench.ranges, &move);
-    bool is_new = has_changes || move.fix.recipe != RECIPE_NONE;
-    for (size_t i = 0; i < t->move_count && is_new && has_changes; i++)
-        is_new = !fix_changes_are_equal(&t->moves[i].fix.changes, &move.fix.changes);
+    const bool has_changes = adjustment.fix.changes.count > 0;
+    note_side_effects(&t->bench.ranges, &adjustment);
+    bool is_new = has_changes || adjustment.fix.recipe != RECIPE_NONE;
+    for (size_t i = 0; i < t->adjustment_count && is_new && has_changes; i++)
+        is_new = !fix_changes_are_equal(&t->adjustments[i].fix.changes, &adjustment.fix.changes);
     if (is_new)
-        ARRAY_APPEND(&t->arena, t->moves, t->move_count, move);
+        ARRAY_APPEND(&t->arena, t->adjustments, t->adjustment_count, adjustment);
 }
 
 static bool may_try(const struct advice_table *t, const struct fix *r)
@@ -66,17 +66,17 @@ static bool may_try(const struct advice_table *t, const struct fix *r)
 
 /* Aim: the smallest step. New code, a new version or a lost protection costs more than a
  * setting, and new members cost more than moving one. */
-static struct move move_of(const struct fix *r)
+static struct adjustment adjustment_of(const struct fix *r)
 {
     const bool needs_code = sets(r, "workload.guard") && r->kind != FIX_RESTORES;
     const bool is_costly = needs_code || sets(r, "system") || r->kind == FIX_WEAKENS;
     const double price = sets(r, "cluster.nodes") ? TIE_FACTOR : 1;
-    return (struct move){*r, is_costly ? MUCH : price,
-                         .is_heavy = is_layout(r) || r->kind == FIX_WEAKENS,
-                         .is_switch = !is_layout(r)};
+    return (struct adjustment){*r, is_costly ? MUCH : price,
+                               .is_heavy = is_layout(r) || r->kind == FIX_WEAKENS,
+                               .is_switch = !is_layout(r)};
 }
 
-/* The price is that of a value from a range; see move_to_value(). */
+/* The price is that of a value from a range; see adjustment_to_value(). */
 static void add_watchdogs(struct advice_table *t)
 {
     const struct scenario *s = t->bench.scenario;
@@ -85,11 +85,12 @@ static void add_watchdogs(struct advice_table *t)
     const unsigned count
         = value_range_list(&(struct value_range){0}, usual / TIE_FACTOR, MUCH * usual, values);
     for (unsigned i = 0; i < count; i++)
-        add_move(t, (struct move){work_watchdog_fix(s, (sim_ns) values[i], &t->arena),
-                                  1 + fabs(log2(values[i] / usual)), .is_switch = true});
+        add_adjustment(t,
+                       (struct adjustment){work_watchdog_fix(s, (sim_ns) values[i], &t->arena),
+                                           1 + fabs(log2(values[i] / usual)), .is_switch = true});
 }
 
-bool moves_list(struct advice_table *t, struct failure *failure)
+bool adjustments_list(struct advice_table *t, struct failure *failure)
 {
     const struct scenario *s = t->bench.scenario;
     struct fix_list list = {.arena = &t->arena};
@@ -100,31 +101,33 @@ bool moves_list(struct advice_table *t, struct failure *failure)
     layouts_list(&list, s);
     for (const struct fix *r = list.first; r != NULL; r = r->next)
         if (may_try(t, r))
-            add_move(t, move_of(r));
+            add_adjustment(t, adjustment_of(r));
     add_watchdogs(t);
     return true;
 }
 
-/* Aim: the smallest step. The price is one for the move, and one for each doubling or halving. */
-static struct move move_to_value(struct advice_table *t, const struct value_range *range,
-                                 double size)
+/* Aim: the smallest step. The price is one for the adjustment, and one for each doubling or
+ * halving. */
+static struct adjustment adjustment_to_value(struct advice_table *t,
+                                             const struct value_range *range, double size)
 {
     const struct value_ranges *l = &t->bench.ranges;
     const bool is_main = range == l->all;
     const double start = is_main ? l->start : range->present;
-    return (struct move){value_range_fix(l, range, size, start != range->present, &t->arena),
-                         1 + (start > 0 ? fabs(log2(size / start)) : 0),
-                         range,
-                         size,
-                         .is_main = is_main,
-                         .is_longer = size > range->present && !range->is_off,
-                         .is_default = size == range->standard};
+    return (struct adjustment){value_range_fix(l, range, size, start != range->present, &t->arena),
+                               1 + (start > 0 ? fabs(log2(size / start)) : 0),
+                               range,
+                               size,
+                               .is_main = is_main,
+                               .is_longer = size > range->present && !range->is_off,
+                               .is_default = size == range->standard};
 }
 
-/* Whether the move makes the timeout shorter than both the present settings and the reference. */
-static bool shortens_timeout(const struct advice_table *t, const struct move *move)
+/* Whether the adjustment makes the timeout shorter than both the present settings and the
+ * reference. */
+static bool shortens_timeout(const struct advice_table *t, const struct adjustment *adjustment)
 {
-    struct scenario *s = change_apply(t->bench.scenario, &move->fix.changes);
+    struct scenario *s = change_apply(t->bench.scenario, &adjustment->fix.changes);
     const bool shortens = s != NULL && times_timeout(s) < t->present->pace.timeout
                           && times_timeout(s) < t->reference->pace.timeout;
     scenario_free(s);
@@ -137,9 +140,9 @@ static void add_range(struct advice_table *t, const struct value_range *range, d
     double values[RANGE_VALUES_MAX];
     const unsigned count = value_range_list(range, low, high, values);
     for (unsigned i = 0; i < count; i++) {
-        const struct move move = move_to_value(t, range, values[i]);
-        if (may_shorten || move.is_longer || !shortens_timeout(t, &move))
-            add_move(t, move);
+        const struct adjustment adjustment = adjustment_to_value(t, range, values[i]);
+        if (may_shorten || adjustment.is_longer || !shortens_timeout(t, &adjustment))
+            add_adjustment(t, adjustment);
     }
 }
 
@@ -153,17 +156,17 @@ static void add_main_range(struct advice_table *t, struct reach reach)
     /* A timeout that is off tolerates every stall, so --ride-out only fails once it is on. */
     if (reach.is_longer || (main->is_off && t->request.stall > 0))
         high = MUCH * fmax(high, MUCH * (double) t->request.stall / l->unit_time);
-    add_move(t, move_to_value(t, main, l->start));
+    add_adjustment(t, adjustment_to_value(t, main, l->start));
     add_range(t, main, low, high, true);
 }
 
 /* Aim: runs cannot show that real machines allow a shorter timeout, or that users bear a much
  * longer one. So only the user's own demands take the timeout there, whichever setting moves it. */
-void moves_add_values(struct advice_table *t, struct reach reach)
+void adjustments_add_values(struct advice_table *t, struct reach reach)
 {
     const struct value_ranges *l = &t->bench.ranges;
     if (l->is_limited)
-        t->move_count = 0;
+        t->adjustment_count = 0;
     for (const struct value_range *one = l->all; one < l->all + l->count; one++) {
         const struct sim_range limits = one->setting.limits;
         if (l->is_limited)
@@ -175,140 +178,149 @@ void moves_add_values(struct advice_table *t, struct reach reach)
     }
 }
 
-/* ---- Rows ------------------------------------------------------------------------------------ */
+/* ---- Candidates ------------------------------------------------------------------------------ */
 
-/* Whether none of the moves comes from row_altered(). */
-static bool are_advice(const struct move *const *moves, unsigned count)
+/* Whether none of the adjustments comes from candidate_altered(). */
+static bool are_advice(const struct adjustment *const *adjustments, unsigned count)
 {
     for (unsigned i = 0; i < count; i++)
-        if (moves[i]->range == NULL && !moves[i]->is_switch && !moves[i]->is_heavy)
+        if (adjustments[i]->range == NULL && !adjustments[i]->is_switch
+            && !adjustments[i]->is_heavy)
             return false;
     return true;
 }
 
 /* False: the list is full. */
-static bool add_changes(struct fix_changes *changes, const struct move *move)
+static bool add_changes(struct fix_changes *changes, const struct adjustment *adjustment)
 {
-    for (unsigned i = 0; i < move->fix.changes.count; i++)
-        if (!fix_changes_add(changes, move->fix.changes.list[i]))
+    for (unsigned i = 0; i < adjustment->fix.changes.count; i++)
+        if (!fix_changes_add(changes, adjustment->fix.changes.list[i]))
             return false;
     return true;
 }
 
-static const struct move *copy_of(struct advice_table *t, struct move move)
+static const struct adjustment *copy_of(struct advice_table *t, struct adjustment adjustment)
 {
-    struct move *kept = arena_take(&t->arena, sizeof *kept);
-    *kept = move;
+    struct adjustment *kept = arena_take(&t->arena, sizeof *kept);
+    *kept = adjustment;
     return kept;
 }
 
-/* The move as its recipe makes it after the other changes. NULL: it does not apply there, or would
- * undo one of them. */
-static const struct move *move_after(struct advice_table *t, const struct move *move,
-                                     const struct fix_changes *others)
+/* The adjustment as its recipe makes it after the other changes. NULL: it does not apply there, or
+ * would undo one of them. */
+static const struct adjustment *adjustment_after(struct advice_table *t,
+                                                 const struct adjustment *adjustment,
+                                                 const struct fix_changes *others)
 {
-    struct scenario *candidate = change_apply(t->bench.scenario, others);
-    if (candidate == NULL)
+    struct scenario *changed = change_apply(t->bench.scenario, others);
+    if (changed == NULL)
         return NULL;
-    const struct fix r = fix_for(&move->fix, candidate, &t->arena);
-    scenario_free(candidate);
+    const struct fix r = fix_for(&adjustment->fix, changed, &t->arena);
+    scenario_free(changed);
     if (r.changes.count == 0 || fix_changes_share_keys(&r.changes, others) || !may_try(t, &r))
         return NULL;
-    struct move computed = move_of(&r);
+    struct adjustment computed = adjustment_of(&r);
     note_side_effects(&t->bench.ranges, &computed);
     return copy_of(t, computed);
 }
 
-/* Aim: a fix fits its candidate. One with a recipe is computed from the settings that the fixed
- * moves and the earlier recipes give. Returns the number of moves that apply. */
-static unsigned compute_moves(struct advice_table *t, const struct move *const *moves,
-                              unsigned count, const struct move **computed)
+/* Aim: a fix fits its candidate. One with a recipe is computed from the settings that the other
+ * adjustments and the earlier recipes give. Returns the number of adjustments that apply. */
+static unsigned compute_adjustments(struct advice_table *t,
+                                    const struct adjustment *const *adjustments, unsigned count,
+                                    const struct adjustment **computed)
 {
     struct fix_changes others = {0};
     unsigned kept = 0;
     for (unsigned i = 0; i < count; i++)
-        if (moves[i]->fix.recipe == RECIPE_NONE)
-            (void) add_changes(&others, moves[i]);
+        if (adjustments[i]->fix.recipe == RECIPE_NONE)
+            (void) add_changes(&others, adjustments[i]);
     for (unsigned i = 0; i < count; i++) {
-        const bool is_fixed = moves[i]->fix.recipe == RECIPE_NONE;
-        const struct move *move = is_fixed ? moves[i] : move_after(t, moves[i], &others);
-        if (move == NULL)
+        const bool is_fixed = adjustments[i]->fix.recipe == RECIPE_NONE;
+        const struct adjustment *adjustment
+            = is_fixed ? adjustments[i] : adjustment_after(t, adjustments[i], &others);
+        if (adjustment == NULL)
             continue;
         if (!is_fixed)
-            (void) add_changes(&others, move);
-        computed[kept++] = move;
+            (void) add_changes(&others, adjustment);
+        computed[kept++] = adjustment;
     }
     return kept;
 }
 
-/* Rows with the same changes are one row, so that they share their cells. */
-static struct row *row_of(struct advice_table *t, const struct move *const *listed,
-                          unsigned listed_count)
+/* Candidates with the same changes are one candidate, so that they share their cells. */
+static struct candidate *candidate_of(struct advice_table *t,
+                                      const struct adjustment *const *listed, unsigned listed_count)
 {
-    const struct move *moves[ROW_MOVES_MAX];
+    const struct adjustment *adjustments[ADJUSTMENTS_MAX];
     struct fix_changes changes = {0};
-    if (listed_count > ROW_MOVES_MAX)
+    if (listed_count > ADJUSTMENTS_MAX)
         return t->present;
-    const unsigned count = compute_moves(t, listed, listed_count, moves);
+    const unsigned count = compute_adjustments(t, listed, listed_count, adjustments);
     for (unsigned i = 0; i < count; i++)
-        if (!add_changes(&changes, moves[i]))
+        if (!add_changes(&changes, adjustments[i]))
             return t->present;
-    struct row **at = &t->present;
+    struct candidate **at = &t->present;
     while (*at != NULL && !fix_changes_are_equal(&(*at)->changes, &changes))
         at = &(*at)->next;
     if (*at == NULL) {
         *at = arena_take(&t->arena, sizeof **at);
-        **at = (struct row){.move_count = count, .changes = changes};
-        memcpy((*at)->moves, moves, count * sizeof(const struct move *));
+        **at = (struct candidate){.adjustment_count = count, .changes = changes};
+        memcpy((*at)->adjustments, adjustments, count * sizeof(const struct adjustment *));
     }
-    /* Only real moves have a name, a cost and steps, so the reference takes them over. */
-    if (!are_advice((*at)->moves, (*at)->move_count) && are_advice(moves, count)) {
-        (*at)->move_count = count;
-        memcpy((*at)->moves, moves, count * sizeof(const struct move *));
+    /* Only real adjustments have a name, a cost and steps, so the reference takes them over. */
+    if (!are_advice((*at)->adjustments, (*at)->adjustment_count)
+        && are_advice(adjustments, count)) {
+        (*at)->adjustment_count = count;
+        memcpy((*at)->adjustments, adjustments, count * sizeof(const struct adjustment *));
     }
     return *at;
 }
 
-static bool replaces(const struct move *move, const struct move *old)
+static bool replaces(const struct adjustment *adjustment, const struct adjustment *old)
 {
-    if (move->range != NULL || old->range != NULL)
-        return move->range == old->range;
-    return fix_changes_share_keys(&move->fix.changes, &old->fix.changes);
+    if (adjustment->range != NULL || old->range != NULL)
+        return adjustment->range == old->range;
+    return fix_changes_share_keys(&adjustment->fix.changes, &old->fix.changes);
 }
 
-struct row *row_with(struct advice_table *t, const struct row *row, const struct move *move)
+struct candidate *candidate_with(struct advice_table *t, const struct candidate *candidate,
+                                 const struct adjustment *adjustment)
 {
-    const struct move *moves[ROW_MOVES_MAX + 1];
+    const struct adjustment *adjustments[ADJUSTMENTS_MAX + 1];
     unsigned count = 0;
-    for (unsigned i = 0; i < row->move_count; i++)
-        if (!replaces(move, row->moves[i]))
-            moves[count++] = row->moves[i];
-    moves[count++] = move;
-    return row_of(t, moves, count);
+    for (unsigned i = 0; i < candidate->adjustment_count; i++)
+        if (!replaces(adjustment, candidate->adjustments[i]))
+            adjustments[count++] = candidate->adjustments[i];
+    adjustments[count++] = adjustment;
+    return candidate_of(t, adjustments, count);
 }
 
-struct row *row_keeping(struct advice_table *t, const struct row *row, unsigned kept)
+struct candidate *candidate_keeping(struct advice_table *t, const struct candidate *candidate,
+                                    unsigned kept)
 {
-    const struct move *moves[ROW_MOVES_MAX];
+    const struct adjustment *adjustments[ADJUSTMENTS_MAX];
     unsigned count = 0;
-    for (unsigned i = 0; i < row->move_count; i++)
+    for (unsigned i = 0; i < candidate->adjustment_count; i++)
         if ((kept >> i & 1) != 0)
-            moves[count++] = row->moves[i];
-    return row_of(t, moves, count);
+            adjustments[count++] = candidate->adjustments[i];
+    return candidate_of(t, adjustments, count);
 }
 
-struct row *row_altered(struct advice_table *t, const struct row *row,
-                        const struct fix_changes *changes)
+struct candidate *candidate_altered(struct advice_table *t, const struct candidate *candidate,
+                                    const struct fix_changes *changes)
 {
-    /* Its price keeps it from being chosen in the place of a row with the same changes. */
-    return row_with(t, row,
-                    copy_of(t, (struct move){{.changes = *changes}, .price = changes->count}));
+    /* Its price keeps it from being chosen in the place of a candidate with the same changes. */
+    return candidate_with(
+        t, candidate,
+        copy_of(t, (struct adjustment){{.changes = *changes}, .price = changes->count}));
 }
 
-struct row *row_scaled(struct advice_table *t, const struct row *row, double factor)
+struct candidate *candidate_scaled(struct advice_table *t, const struct candidate *candidate,
+                                   double factor)
 {
     const struct value_ranges *l = &t->bench.ranges;
-    const double own = row->pace.size, wanted = own * factor;
+    const double own = candidate->pace.size, wanted = own * factor;
     double values[RANGE_VALUES_MAX], nearest = 0;
     if (l->count == 0 || own == 0)
         return NULL;
@@ -317,15 +329,17 @@ struct row *row_scaled(struct advice_table *t, const struct row *row, double fac
         if (values[i] != own
             && (nearest == 0 || fabs(log(values[i] / wanted)) < fabs(log(nearest / wanted))))
             nearest = values[i];
-    return nearest > 0 ? row_with(t, row, copy_of(t, move_to_value(t, l->all, nearest))) : NULL;
+    return nearest > 0
+               ? candidate_with(t, candidate, copy_of(t, adjustment_to_value(t, l->all, nearest)))
+               : NULL;
 }
 
-struct row *row_of_reference(struct advice_table *t)
+struct candidate *candidate_of_reference(struct advice_table *t)
 {
     const struct value_ranges *l = &t->bench.ranges;
     struct fix timing = {0};
     struct fix_changes all = {0};
-    for (const struct move *m = t->moves; m < t->moves + t->move_count; m++)
+    for (const struct adjustment *m = t->adjustments; m < t->adjustments + t->adjustment_count; m++)
         for (unsigned i = 0; m->fix.kind == FIX_RESTORES && i < m->fix.changes.count; i++)
             (void) fix_changes_add(&all, m->fix.changes.list[i]);
     if (l->count > 0)
@@ -336,27 +350,30 @@ struct row *row_of_reference(struct advice_table *t)
             fix_changes_set(&all, one->setting.key, one->setting.written);
     for (unsigned i = 0; i < timing.changes.count; i++)
         (void) fix_changes_add(&all, timing.changes.list[i]);
-    return row_altered(t, t->present, &all);
+    return candidate_altered(t, t->present, &all);
 }
 
-bool row_waits_longer(const struct row *row)
+bool candidate_waits_longer(const struct candidate *candidate)
 {
-    for (unsigned i = 0; i < row->move_count; i++)
-        if (row->moves[i]->is_longer)
+    for (unsigned i = 0; i < candidate->adjustment_count; i++)
+        if (candidate->adjustments[i]->is_longer)
             return true;
     return false;
 }
 
-bool row_changes_fix(struct advice_table *t, const struct row *row, const struct move *move)
+bool candidate_changes_fix(struct advice_table *t, const struct candidate *candidate,
+                           const struct adjustment *adjustment)
 {
-    const struct move *after = move_after(t, move, &row->changes);
-    return after != NULL && !fix_changes_are_equal(&after->fix.changes, &move->fix.changes);
+    const struct adjustment *after = adjustment_after(t, adjustment, &candidate->changes);
+    return after != NULL && !fix_changes_are_equal(&after->fix.changes, &adjustment->fix.changes);
 }
 
-bool row_has_move(const struct row *row, const struct move *move)
+bool candidate_has_adjustment(const struct candidate *candidate,
+                              const struct adjustment *adjustment)
 {
-    for (unsigned i = 0; i < row->move_count; i++)
-        if (fix_changes_are_equal(&row->moves[i]->fix.changes, &move->fix.changes))
+    for (unsigned i = 0; i < candidate->adjustment_count; i++)
+        if (fix_changes_are_equal(&candidate->adjustments[i]->fix.changes,
+                                  &adjustment->fix.changes))
             return true;
     return false;
 }

@@ -1,4 +1,4 @@
-/* What the runs of one row have shown in one column. */
+/* What the runs of one candidate have shown in one column. */
 #ifndef CONCLAVE_ADVISER_CELL_H
 #define CONCLAVE_ADVISER_CELL_H
 
@@ -35,7 +35,7 @@ struct cell {
     struct count *counts; /* by symptom */
     struct problems problems;
     struct goal_sample goals;
-    struct fix_changes set; /* with which `run` repeats the runs, besides the row's changes */
+    struct fix_changes set; /* with which `run` repeats the runs, besides the candidate's changes */
     double *outages;        /* of a standard failure: the longest one of each run */
     struct metric_sum {
         double sum;
@@ -48,7 +48,8 @@ struct cell {
     node_id leader;      /* of all runs at bench.named.at; NODE_NONE: they differ */
 };
 
-/* The times of a row. The standard failures are timed by them, so that no timeout outlasts one. */
+/* The times of a candidate. The standard failures are timed by them, so that no timeout outlasts
+ * one. */
 struct pace {
     sim_ns timeout;  /* see times_timeout() */
     sim_ns settled;  /* by this time the start is over; 0: not measured yet */
@@ -73,7 +74,7 @@ struct bench {
 /* The order to bring a cell to a depth. */
 struct cell_job {
     struct bench *bench;
-    const struct scenario *scenario; /* with the row's changes */
+    const struct scenario *scenario; /* with the candidate's changes */
     struct pace *pace;
     struct cell *cell;
     enum depth depth;
@@ -138,7 +139,7 @@ double cell_mean(const struct cell *cell, const struct metric_info *metric);
 
 /* The median outage of a standard failure, in seconds; INFINITY if the cluster stays down in most
  * runs, and NAN without runs. A few runs suffice to find a failover that is much too slow. To print
- * one, see row_failover(). */
+ * one, see candidate_failover(). */
 double cell_failover(const struct cell *cell);
 /* Sets the count of SYMPTOM_SLOW: all runs fail if that failover exceeds `limit` seconds. */
 void cell_count_slow(struct cell *cell, double limit);

@@ -382,8 +382,8 @@ static void end_recurrences(struct scenario *s, sim_ns end, struct arena *arena)
     s->hiccups = stalls;
 }
 
-/* Runs the scenario for this long, if the row waits longer. With `adds_faults`, recurring faults go
- * on after the written end. */
+/* Runs the scenario for this long, if the candidate waits longer. With `adds_faults`, recurring
+ * faults go on after the written end. */
 static bool run_until(const struct cell_job *job, sim_ns duration, bool adds_faults)
 {
     const struct bench *bench = job->bench;

@@ -1,4 +1,5 @@
-/* The columns of the table. A column measures one row at a time, and never sees another one. */
+/* The columns of the table. A column measures one candidate at a time, and never sees another
+ * one. */
 #ifndef CONCLAVE_ADVISER_COLUMNS_H
 #define CONCLAVE_ADVISER_COLUMNS_H
 
@@ -12,7 +13,8 @@ enum {
     COLUMN_WRITTEN,   /* the scenario as written */
     COLUMN_LONGER,    /* the same with longer faults, latencies and losses */
     COLUMN_MEANWHILE, /* the same with a crash of the leader; see meanwhile.h */
-    COLUMN_EXTENDED,  /* the same for longer, if a row's timeout needs that; else it has no runs */
+    /* The same for longer, if a candidate's timeout needs that; else it has no runs. */
+    COLUMN_EXTENDED,
     COLUMN_COMPLETED, /* likewise, but no fault begins after the written end */
     COLUMN_CALM,      /* the same without faults */
     COLUMN_CRASH,     /* the first standard failure; the others follow */
@@ -38,7 +40,7 @@ struct column {
     bool is_site;   /* the loss of a region */
     bool is_idle;   /* it has no writes */
     bool is_blip;   /* a fault so brief that a failover is worse than waiting */
-    bool is_late;   /* it is added after the choice; see table_add_moves() */
+    bool is_late;   /* it is added after the choice; see table_add_adjustments() */
 };
 
 /* Lists the columns that fit the scenario, and returns their number. If its faults are too rare for
@@ -63,7 +65,7 @@ struct failure_case;
 bool column_tries_case(const struct column *column, const struct failure_case *c);
 
 /* Gives a trial the times of a standard failure. Its `fault`, whose length is set, begins at a
- * random phase after the row's start. `first` is a planned stop before it, or NULL. False:
+ * random phase after the candidate's start. `first` is a planned stop before it, or NULL. False:
  * *job->failure says why. */
 bool column_plan_trial(const struct cell_job *job, const char *first, struct trial *trial);
 

@@ -17,7 +17,7 @@ static void write_differences(FILE *out, const struct advice_table *t)
     const struct wording *words = &t->bench.scenario->wording;
     const struct observed *logs = logs_of(t);
     const struct problem_sizes mean
-        = problem_sizes_of(&row_cell(t->present, COLUMN_WRITTEN)->problems);
+        = problem_sizes_of(&candidate_cell(t->present, COLUMN_WRITTEN)->problems);
     wording_print(out, words, "leader changes: %s instead of %u",
                   phrase_number(mean.of[PROBLEM_LEADER_CHANGES]).text, logs->changes);
     if (logs->no_leader > 0)
@@ -41,15 +41,15 @@ static void write_mistakes(FILE *out, const struct mistakes *mistakes)
 }
 
 /* The direction of the withheld recommendation, without its values. */
-static void write_direction(FILE *out, const struct row *row)
+static void write_direction(FILE *out, const struct candidate *candidate)
 {
     const char *before = ". With the assumed settings and faults, this would help: ";
-    for (unsigned i = 0; i < row->move_count; i++, before = ", and ") {
+    for (unsigned i = 0; i < candidate->adjustment_count; i++, before = ", and ") {
         fputs(before, out);
-        if (row->moves[i]->is_longer)
+        if (candidate->adjustments[i]->is_longer)
             fputs("raise the timeouts, unless the real fault lasted longer", out);
         else
-            change_write_direction(out, &row->moves[i]->fix.changes.list[0]);
+            change_write_direction(out, &candidate->adjustments[i]->fix.changes.list[0]);
     }
 }
 

@@ -8,13 +8,14 @@ void changes_write_set(struct json *j, struct advice_table *t, const struct fix_
         json_text(j, NULL, arena_format(&t->arena, "%s=%s", o->key, o->value));
 }
 
-void row_write_goals(struct json *j, const struct advice_table *t, const struct row *row)
+void candidate_write_goals(struct json *j, const struct advice_table *t,
+                           const struct candidate *candidate)
 {
     const struct user_goals *goals = &t->bench.symptoms.goals;
     json_begin(j, "goals", '[');
     for (unsigned i = 0; i < goals->count; i++) {
         unsigned column;
-        const struct goal_result result = rule_goal_result(t, row, i, &column);
+        const struct goal_result result = rule_goal_result(t, candidate, i, &column);
         json_begin(j, NULL, '{');
         json_text(j, "goal", goals->all[i].text);
         json_bool(j, "met", result.state == GOAL_HOLDS);
@@ -29,38 +30,40 @@ static uint32_t bit_of(enum problem_kind kind)
     return kind < PROBLEM_COUNT ? PROBLEM_BIT(kind) : 0;
 }
 
-static uint32_t row_problems_removed(const struct advice_table *t, const struct row *row)
+static uint32_t candidate_problems_removed(const struct advice_table *t,
+                                           const struct candidate *candidate)
 {
     uint32_t bits = 0;
     for (const struct finding *f = t->findings; f < t->findings + t->finding_count; f++) {
         const double before = rule_count(t, t->present, f->column, f->symptom).amount;
-        const bool is_halved = symptom_of(t, f)->goal != NULL
-                               || 2 * rule_count(t, row, f->column, f->symptom).amount <= before;
+        const bool is_halved
+            = symptom_of(t, f)->goal != NULL
+              || 2 * rule_count(t, candidate, f->column, f->symptom).amount <= before;
         const bool is_measured
-            = f->column != COLUMN_CHECK && row_has_depth(row, f->column, DEPTH_SAMPLE);
-        if (is_measured && is_halved && rule_grade(t, row, f, true) < GRADE_REMAINS)
+            = f->column != COLUMN_CHECK && candidate_has_depth(candidate, f->column, DEPTH_SAMPLE);
+        if (is_measured && is_halved && rule_grade(t, candidate, f, true) < GRADE_REMAINS)
             bits |= bit_of(symptom_of(t, f)->problem);
     }
     return bits;
 }
 
-static uint32_t problems_in(const struct row *row, unsigned column)
+static uint32_t problems_in(const struct candidate *candidate, unsigned column)
 {
     uint32_t bits = 0;
     for (unsigned fresh = 0; fresh < 2; fresh++) {
-        const struct cell *cell = row->cells[column][fresh];
+        const struct cell *cell = candidate->cells[column][fresh];
         for (unsigned kind = 0; cell != NULL && kind < PROBLEM_COUNT; kind++)
             bits |= problems_have(&cell->problems, kind) ? bit_of(kind) : 0;
     }
     return bits;
 }
 
-static uint32_t row_problems_left(const struct advice_table *t, const struct row *row,
-                                  unsigned column)
+static uint32_t candidate_problems_left(const struct advice_table *t,
+                                        const struct candidate *candidate, unsigned column)
 {
-    uint32_t bits = problems_in(row, column) | problems_in(row, COLUMN_WRITTEN);
+    uint32_t bits = problems_in(candidate, column) | problems_in(candidate, COLUMN_WRITTEN);
     for (const struct finding *f = t->findings; f < t->findings + t->finding_count; f++)
-        if (f->standing != STANDING_NORMAL && rule_grade(t, row, f, true) != GRADE_GONE)
+        if (f->standing != STANDING_NORMAL && rule_grade(t, candidate, f, true) != GRADE_GONE)
             bits |= bit_of(symptom_of(t, f)->problem);
     return bits;
 }
@@ -74,21 +77,21 @@ static void write_problems(struct json *j, const char *key, uint32_t bits)
     json_end(j, ']');
 }
 
-void row_write_remains(struct json *j, const struct advice_table *t, const struct row *row,
-                       unsigned column)
+void candidate_write_remains(struct json *j, const struct advice_table *t,
+                             const struct candidate *candidate, unsigned column)
 {
-    write_problems(j, "remains", row_problems_left(t, row, column));
+    write_problems(j, "remains", candidate_problems_left(t, candidate, column));
     bool is_verified = false;
     for (unsigned i = COLUMN_WRITTEN; i < t->column_count; i++)
-        is_verified |= row_has_depth(row, i, DEPTH_VERIFY);
+        is_verified |= candidate_has_depth(candidate, i, DEPTH_VERIFY);
     json_bool(j, "tried", is_verified);
 }
 
-const char *row_source(const struct row *row, unsigned first)
+const char *candidate_source(const struct candidate *candidate, unsigned first)
 {
-    for (unsigned i = first; i < row->move_count; i++)
-        if (row->moves[i]->fix.source != NULL)
-            return row->moves[i]->fix.source;
+    for (unsigned i = first; i < candidate->adjustment_count; i++)
+        if (candidate->adjustments[i]->fix.source != NULL)
+            return candidate->adjustments[i]->fix.source;
     return NULL;
 }
 
@@ -100,7 +103,7 @@ static void write_needs(struct json *j, struct advice_table *t)
     for (const struct rival *r = rivals; r < rivals + count; r++) {
         json_begin(j, NULL, '{');
         json_begin(j, "set", '[');
-        changes_write_set(j, t, &r->row->changes);
+        changes_write_set(j, t, &r->candidate->changes);
         json_end(j, ']');
         json_text(j, "trial", r->column < COLUMNS_MAX ? t->columns[r->column].name : NULL);
         json_text(j, "text", rival_words(t, r));
@@ -109,15 +112,16 @@ static void write_needs(struct json *j, struct advice_table *t)
     json_end(j, ']');
 }
 
-void row_write_fix(struct json *j, struct advice_table *t, const struct row *row, unsigned column)
+void candidate_write_fix(struct json *j, struct advice_table *t, const struct candidate *candidate,
+                         unsigned column)
 {
     json_begin(j, NULL, '{');
-    fix_changes_write_json(j, &row->changes);
-    write_problems(j, "removes", row_problems_removed(t, row));
-    row_write_remains(j, t, row, column);
-    json_text(j, "cost", row_cost(t, row, t->present));
-    json_text(j, "source", row_source(row, 0));
-    if (row == t->choice)
+    fix_changes_write_json(j, &candidate->changes);
+    write_problems(j, "removes", candidate_problems_removed(t, candidate));
+    candidate_write_remains(j, t, candidate, column);
+    json_text(j, "cost", candidate_cost(t, candidate, t->present));
+    json_text(j, "source", candidate_source(candidate, 0));
+    if (candidate == t->choice)
         write_needs(j, t);
     json_end(j, '}');
 }

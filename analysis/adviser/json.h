@@ -11,18 +11,19 @@ void changes_write_set(struct json *j, struct advice_table *table,
                        const struct fix_changes *changes);
 
 /* Writes the list "goals". */
-void row_write_goals(struct json *j, const struct advice_table *table, const struct row *row);
+void candidate_write_goals(struct json *j, const struct advice_table *table,
+                           const struct candidate *candidate);
 
 /* Writes the keys "remains", which includes the problems of the scenario and the column, and
  * "tried". */
-void row_write_remains(struct json *j, const struct advice_table *table, const struct row *row,
-                       unsigned column);
+void candidate_write_remains(struct json *j, const struct advice_table *table,
+                             const struct candidate *candidate, unsigned column);
 
-/* Adds an entry for the row to an open list "cures". */
-void row_write_fix(struct json *j, struct advice_table *table, const struct row *row,
-                   unsigned column);
+/* Adds an entry for the candidate to an open list "cures". */
+void candidate_write_fix(struct json *j, struct advice_table *table,
+                         const struct candidate *candidate, unsigned column);
 
-/* Who recommends the first of the moves from `first` on that has a source; or NULL. */
-const char *row_source(const struct row *row, unsigned first);
+/* Who recommends the first of the adjustments from `first` on that has a source; or NULL. */
+const char *candidate_source(const struct candidate *candidate, unsigned first);
 
 #endif

@@ -47,61 +47,64 @@ const struct finding *rule_worst_problem(const struct advice_table *t)
 
 /* Aim: a fix holds when a failover is needed. That failover is no problem, and neither is what any
  * crash of the leader costs, such as the writes of an asynchronous replica. */
-bool rule_counts_meanwhile(const struct advice_table *t, const struct row *row, unsigned symptom)
+bool rule_counts_meanwhile(const struct advice_table *t, const struct candidate *candidate,
+                           unsigned symptom)
 {
     if (t->bench.symptoms.all[symptom].rank != RANK_SAFETY)
         return symptom == SYMPTOM_STORM || symptom == SYMPTOM_NO_SUCCESSOR;
-    const bool is_by_design
-        = symptom == SYMPTOM_LOST_WRITES
-          && row_cell(row, COLUMN_MEANWHILE)->problems.of[PROBLEM_LOST_WRITES].by_design;
+    const bool is_by_design = symptom == SYMPTOM_LOST_WRITES
+                              && candidate_cell(candidate, COLUMN_MEANWHILE)
+                                     ->problems.of[PROBLEM_LOST_WRITES]
+                                     .by_design;
     return !is_by_design && !fails(t, t->reference, COLUMN_CRASH, symptom);
 }
 
-/* The worst symptom that the row removes only because the scenario ends early; or NULL. */
-static const struct finding *postponed(const struct advice_table *t, const struct row *row)
+/* The worst symptom that the candidate removes only because the scenario ends early; or NULL. */
+static const struct finding *postponed(const struct advice_table *t,
+                                       const struct candidate *candidate)
 {
     const uint64_t question = rule_findings(t, STANDING_ASKED) & ~rule_set_aside(t);
     EACH_FINDING (f, t) {
         const bool is_removed = (question & bit_of(t, f)) != 0 && f->column == COLUMN_WRITTEN
-                                && !fails(t, row, COLUMN_WRITTEN, f->symptom);
-        if (is_removed && fails(t, row, COLUMN_EXTENDED, f->symptom))
+                                && !fails(t, candidate, COLUMN_WRITTEN, f->symptom);
+        if (is_removed && fails(t, candidate, COLUMN_EXTENDED, f->symptom))
             return f;
     }
     return NULL;
 }
 
-struct margin rule_margin(const struct advice_table *t, const struct row *row)
+struct margin rule_margin(const struct advice_table *t, const struct candidate *candidate)
 {
     const struct finding *worst = rule_worst_problem(t);
     struct margin margin = {.failure_count = 0};
-    if (worst != NULL && fails_with_any_leader(t, row, COLUMN_LONGER, worst->symptom))
+    if (worst != NULL && fails_with_any_leader(t, candidate, COLUMN_LONGER, worst->symptom))
         margin.failures[margin.failure_count++]
             = (struct finding){COLUMN_LONGER, .symptom = worst->symptom};
     for (unsigned symptom = 0; symptom < SYMPTOM_FIRST_GOAL; symptom++)
-        if (rule_counts_meanwhile(t, row, symptom)
-            && rule_count(t, row, COLUMN_MEANWHILE, symptom).failing > 0) {
+        if (rule_counts_meanwhile(t, candidate, symptom)
+            && rule_count(t, candidate, COLUMN_MEANWHILE, symptom).failing > 0) {
             margin.failures[margin.failure_count++]
                 = (struct finding){COLUMN_MEANWHILE, .symptom = symptom};
             break;
         }
-    const struct finding *late = postponed(t, row);
+    const struct finding *late = postponed(t, candidate);
     if (late != NULL)
         margin.failures[margin.failure_count++]
             = (struct finding){COLUMN_EXTENDED, .symptom = late->symptom};
     return margin;
 }
 
-uint64_t rule_returning(const struct advice_table *t, const struct row *row)
+uint64_t rule_returning(const struct advice_table *t, const struct candidate *candidate)
 {
-    const struct count written = rule_count(t, row, COLUMN_WRITTEN, SYMPTOM_AVOIDABLE);
-    const struct count severe = rule_count(t, row, COLUMN_LONGER, SYMPTOM_AVOIDABLE);
+    const struct count written = rule_count(t, candidate, COLUMN_WRITTEN, SYMPTOM_AVOIDABLE);
+    const struct count severe = rule_count(t, candidate, COLUMN_LONGER, SYMPTOM_AVOIDABLE);
     const bool elects_again
         = share_of(severe.touched, severe) > MUCH * share_of(written.touched, written);
     uint64_t returning = 0;
     EACH_FINDING (f, t) {
-        if (!reports_margin(t, f) || fails(t, row, COLUMN_WRITTEN, f->symptom))
+        if (!reports_margin(t, f) || fails(t, candidate, COLUMN_WRITTEN, f->symptom))
             continue;
-        if (fails_with_any_leader(t, row, COLUMN_LONGER, f->symptom)
+        if (fails_with_any_leader(t, candidate, COLUMN_LONGER, f->symptom)
             || (f->symptom == SYMPTOM_AVOIDABLE && elects_again))
             returning |= bit_of(t, f);
     }
@@ -110,10 +113,10 @@ uint64_t rule_returning(const struct advice_table *t, const struct row *row)
 
 /* ---- The judgement --------------------------------------------------------------------------- */
 
-static void judge_finding(const struct advice_table *t, const struct row *row,
-                          const struct finding *f, struct row_judgement *j)
+static void judge_finding(const struct advice_table *t, const struct candidate *candidate,
+                          const struct finding *f, struct candidate_judgement *j)
 {
-    const unsigned grade = rule_grade(t, row, f, false);
+    const unsigned grade = rule_grade(t, candidate, f, false);
     const uint64_t bit = bit_of(t, f);
     if (grade == GRADE_GONE)
         j->gone |= bit;
@@ -121,7 +124,7 @@ static void judge_finding(const struct advice_table *t, const struct row *row,
         j->reduced |= bit;
     else
         j->unchanged |= bit;
-    if (grade != GRADE_GONE && rule_grade(t, row, f, true) == GRADE_GONE)
+    if (grade != GRADE_GONE && rule_grade(t, candidate, f, true) == GRADE_GONE)
         j->outlasted |= bit;
     const bool is_enough
         = symptom_is_demand(symptom_of(t, f)) ? grade == GRADE_GONE : grade < GRADE_REMAINS;
@@ -129,14 +132,15 @@ static void judge_finding(const struct advice_table *t, const struct row *row,
         j->fixed |= bit;
 }
 
-struct row_judgement rule_judge(const struct advice_table *t, const struct row *row)
+struct candidate_judgement rule_judge(const struct advice_table *t,
+                                      const struct candidate *candidate)
 {
-    struct row_judgement j = {0};
+    struct candidate_judgement j = {0};
     EACH_FINDING (f, t)
-        judge_finding(t, row, f, &j);
+        judge_finding(t, candidate, f, &j);
     for (unsigned column = 0; column < t->column_count; column++)
         for (unsigned symptom = 0; symptom < t->bench.symptoms.count; symptom++)
-            if (rule_is_new(t, row, column, symptom)) {
+            if (rule_is_new(t, candidate, column, symptom)) {
                 j.new_in[symptom < SYMPTOM_FIRST_GOAL ? symptom : SYMPTOM_FIRST_GOAL]
                     |= COLUMN_BIT(column);
                 j.has_new = true;
@@ -144,8 +148,8 @@ struct row_judgement rule_judge(const struct advice_table *t, const struct row *
     return j;
 }
 
-uint64_t row_judgement_adds(const struct row_judgement *own, const struct row_judgement *base,
-                            unsigned last)
+uint64_t candidate_judgement_adds(const struct candidate_judgement *own,
+                                  const struct candidate_judgement *base, unsigned last)
 {
     uint64_t columns = 0;
     sim_assert(last <= SYMPTOM_FIRST_GOAL);

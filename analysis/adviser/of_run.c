@@ -40,10 +40,10 @@ static const char *const topic_metrics[TOPIC_COUNT + 1]
 /* ---- The table ------------------------------------------------------------------------------- */
 
 /* The advice stands without this value, so a scenario that cannot run the trials is no failure. */
-static bool measure_crash(struct run_advice *a, struct row *row, struct crash *crash,
+static bool measure_crash(struct run_advice *a, struct candidate *candidate, struct crash *crash,
                           struct failure *failure)
 {
-    struct scenario *s = change_require(a->table.bench.scenario, &row->changes, failure);
+    struct scenario *s = change_require(a->table.bench.scenario, &candidate->changes, failure);
     if (s == NULL)
         return false;
     struct testbed testbed;
@@ -51,13 +51,13 @@ static bool measure_crash(struct run_advice *a, struct row *row, struct crash *c
                       && crash_measure(&testbed, crash, failure);
     testbed_close(&testbed);
     scenario_free(s);
-    row->crash = crash;
+    candidate->crash = crash;
     if (!good && (failure->is_over_budget || failure->user))
         failure_clear(failure);
     return !failure->set;
 }
 
-/* Only the rows whose outage is printed get a sample. */
+/* Only the candidates whose outage is printed get a sample. */
 static bool measure_crashes(struct run_advice *a, struct failure *failure)
 {
     struct advice_table *t = &a->table;
@@ -83,7 +83,7 @@ static bool find(struct run_advice *a, const struct scenario *s, const struct go
     a->budget.kept = a->budget.total / KEPT_SHARES * (a->is_brief ? KEPT_SHARES - 1 : 1);
     if (!table_open(&a->table, &(struct table_request){s, &a->budget, .goals = *goals}, failure))
         return false;
-    a->has_table = a->table.move_count + a->table.bench.ranges.count > 0;
+    a->has_table = a->table.adjustment_count + a->table.bench.ranges.count > 0;
     return !a->has_table
            || ((table_choose(&a->table, failure) && table_sample_margins(&a->table, failure))
                && measure_crashes(a, failure));
@@ -135,22 +135,22 @@ void run_advice_close(struct run_advice *a)
     free(a);
 }
 
-/* The row that the advice names; or NULL. */
-static const struct row *run_advice_row(const struct run_advice *a)
+/* The candidate that the advice names; or NULL. */
+static const struct candidate *run_advice_candidate(const struct run_advice *a)
 {
     return a->has_table && a->table.choice != a->table.present ? a->table.choice : NULL;
 }
 
 struct scenario *run_advice_apply(struct run_advice *a)
 {
-    const struct row *row = run_advice_row(a);
-    return row != NULL ? change_apply(a->table.bench.scenario, &row->changes) : NULL;
+    const struct candidate *candidate = run_advice_candidate(a);
+    return candidate != NULL ? change_apply(a->table.bench.scenario, &candidate->changes) : NULL;
 }
 
 /* Whether the run's mark is too rare in other runs to be a finding. */
 static bool has_rare_mark(const struct run_advice *a)
 {
-    const struct cell *cell = row_cell(a->table.present, COLUMN_WRITTEN);
+    const struct cell *cell = candidate_cell(a->table.present, COLUMN_WRITTEN);
     return a->mark != TOPIC_COUNT
            && (double) cell->marks[a->mark] <= NOISE_SHARE * (double) cell->problems.runs;
 }
@@ -167,11 +167,11 @@ static double mean_of(const struct cell *cell, const char *metric)
 }
 
 static bool has_goal_that(enum goal_state state, const struct advice_table *t,
-                          const struct row *row)
+                          const struct candidate *candidate)
 {
     unsigned column;
     for (unsigned i = 0; i < t->bench.symptoms.goals.count; i++)
-        if (rule_goal_result(t, row, i, &column).state == state
+        if (rule_goal_result(t, candidate, i, &column).state == state
             && !rule_expects_problem(t, SYMPTOM_FIRST_GOAL + i))
             return true;
     return false;
@@ -179,8 +179,8 @@ static bool has_goal_that(enum goal_state state, const struct advice_table *t,
 
 static bool removes_problem_of_run(const struct run_advice *a)
 {
-    const struct cell *with = row_cell(a->table.choice, COLUMN_WRITTEN);
-    const struct cell *now = row_cell(a->table.present, COLUMN_WRITTEN);
+    const struct cell *with = candidate_cell(a->table.choice, COLUMN_WRITTEN);
+    const struct cell *now = candidate_cell(a->table.present, COLUMN_WRITTEN);
     if (a->mark != TOPIC_COUNT)
         return with->marks[a->mark] == 0 && !has_rare_mark(a);
     return mean_of(with, "elections") <= UNMARKED_REST * mean_of(now, "elections");
@@ -190,16 +190,16 @@ static bool removes_problem_of_run(const struct run_advice *a)
 
 static void add_grid(struct advice_lines *lines, struct advice_table *t)
 {
-    struct row *const rows[] = {t->present, t->choice};
+    struct candidate *const candidates[] = {t->present, t->choice};
     struct figure_line failover = {.label = crash_outage_label(t)};
     for (unsigned i = 0; i < 2; i++)
-        failover.cells[i] = crash_median_phrase(rows[i]->crash);
-    advice_add_grid(lines, t, rows, 2, &failover, 1);
+        failover.cells[i] = crash_median_phrase(candidates[i]->crash);
+    advice_add_grid(lines, t, candidates, 2, &failover, 1);
 }
 
 static const char *rarity_words(struct run_advice *a)
 {
-    const struct cell *cell = row_cell(a->table.present, COLUMN_WRITTEN);
+    const struct cell *cell = candidate_cell(a->table.present, COLUMN_WRITTEN);
     return arena_format(&a->table.arena,
                         "%" PRIu64 " of %" PRIu64 " runs have this problem, too few to test a fix",
                         cell->marks[a->mark], cell->problems.runs);
@@ -214,8 +214,8 @@ static void add_rest(struct advice_lines *lines, struct run_advice *a)
         is_named |= strcmp(lines->all[i].label, "Remains") == 0;
     if (is_named || has_goal_that(GOAL_FAILS, t, t->present) || removes_problem_of_run(a))
         return;
-    const struct cell *with = row_cell(t->choice, COLUMN_WRITTEN);
-    const struct cell *now = row_cell(t->present, COLUMN_WRITTEN);
+    const struct cell *with = candidate_cell(t->choice, COLUMN_WRITTEN);
+    const struct cell *now = candidate_cell(t->present, COLUMN_WRITTEN);
     if (a->mark == TOPIC_COUNT)
         advice_add_line(lines, "Remains",
                         arena_format(&t->arena, "elections, %.1f per run instead of %.1f",
@@ -247,7 +247,7 @@ static struct advice_lines lines_of(struct run_advice *a, bool has_grid)
     if (t->verdict == ADVICE_KEEP ? lines.count == 0 : !is_about_run)
         advice_add_verdict(&lines, t);
     advice_add_fix(&lines, t);
-    if (has_grid && run_advice_row(a) != NULL)
+    if (has_grid && run_advice_candidate(a) != NULL)
         add_grid(&lines, t);
     if (t->verdict != ADVICE_KEEP)
         advice_add_caveats(&lines, t);
@@ -275,7 +275,7 @@ void run_advice_print(FILE *out, struct run_advice *a)
 void run_advice_print_tests(FILE *out, struct run_advice *a)
 {
     struct advice_lines lines = {.is_brief = false};
-    if (run_advice_row(a) == NULL)
+    if (run_advice_candidate(a) == NULL)
         return;
     add_grid(&lines, &a->table);
     fputs("\nStress tests\n", out);
@@ -284,8 +284,8 @@ void run_advice_print_tests(FILE *out, struct run_advice *a)
 
 const char *run_advice_options(struct run_advice *a)
 {
-    const struct row *row = run_advice_row(a);
-    return row != NULL ? changes_options(&a->table, &row->changes) : NULL;
+    const struct candidate *candidate = run_advice_candidate(a);
+    return candidate != NULL ? changes_options(&a->table, &candidate->changes) : NULL;
 }
 
 const char *run_advice_sentences(struct run_advice *a)
@@ -331,10 +331,10 @@ static void put_seeds(struct json *j, struct seeds seeds)
     json_text(j, "seeds", seeds.count > 0 ? text.text : NULL);
 }
 
-static void put_figure(struct json *j, struct advice_table *t, const struct row *row,
+static void put_figure(struct json *j, struct advice_table *t, const struct candidate *candidate,
                        unsigned column, const char *metric)
 {
-    const struct cell *cell = row_cell(row, column);
+    const struct cell *cell = candidate_cell(candidate, column);
     const double mean = mean_of(cell, metric);
     const bool is_finished = column != COLUMN_CRASH || isfinite(cell_failover(cell));
     json_begin(j, NULL, '{');
@@ -343,7 +343,7 @@ static void put_figure(struct json *j, struct advice_table *t, const struct row 
     json_text(j, "probe", column == COLUMN_CRASH ? CRASH_PROBE : NULL);
     put_seeds(j, cell->seeds);
     json_begin(j, "set", '[');
-    changes_write_set(j, t, &row->changes);
+    changes_write_set(j, t, &candidate->changes);
     changes_write_set(j, t, &cell->set);
     if (column == COLUMN_WRITTEN && t->bench.duration < t->bench.scenario->duration)
         json_text(j, NULL, phrase_format("duration=%s", exact_time(t->bench.duration).text).text);
@@ -352,12 +352,12 @@ static void put_figure(struct json *j, struct advice_table *t, const struct row 
 }
 
 static void put_figures(struct json *j, const char *key, struct run_advice *a,
-                        const struct row *row)
+                        const struct candidate *candidate)
 {
     json_begin(j, key, '[');
-    if (run_advice_row(a) != NULL) {
-        put_figure(j, &a->table, row, COLUMN_WRITTEN, metric_of_problem(a));
-        put_figure(j, &a->table, row, COLUMN_CRASH, "failover_time.mean");
+    if (run_advice_candidate(a) != NULL) {
+        put_figure(j, &a->table, candidate, COLUMN_WRITTEN, metric_of_problem(a));
+        put_figure(j, &a->table, candidate, COLUMN_CRASH, "failover_time.mean");
     }
     json_end(j, ']');
 }
@@ -386,7 +386,7 @@ static const char *outcome_of(const struct run_advice *a)
         return "not_tried";
     if (t->fidelity > FIDELITY_OTHER_COUNTS)
         return t->fidelity == FIDELITY_ASSUMED ? "guessed" : "other_incident";
-    if (misses_problem_of_run(a) && run_advice_row(a) == NULL)
+    if (misses_problem_of_run(a) && run_advice_candidate(a) == NULL)
         return "rare";
     if (rule_findings(t, STANDING_ASKED) != 0)
         return "judged";
@@ -405,13 +405,13 @@ static uint64_t runs_with_problem(const struct run_advice *a, const struct cell 
 
 static void put_tried(struct json *j, struct run_advice *a)
 {
-    static const struct row none;
-    const struct row *present = a->has_table ? a->table.present : &none;
-    const struct cell *cell = row_cell(present, COLUMN_WRITTEN);
+    static const struct candidate none;
+    const struct candidate *present = a->has_table ? a->table.present : &none;
+    const struct cell *cell = candidate_cell(present, COLUMN_WRITTEN);
     const bool is_marked = a->mark != TOPIC_COUNT;
     json_begin(j, "changes_tried", '{');
     json_text(j, "outcome", outcome_of(a));
-    json_unsigned(j, "count", a->has_table ? table_rows_tried(&a->table) : 0);
+    json_unsigned(j, "count", a->has_table ? table_candidates_tried(&a->table) : 0);
     put_seeds(j, cell->seeds);
     json_text(j, "mark", is_marked ? problem_keys[a->mark] : NULL);
     json_text(j, "metric", is_marked || a->has_table ? metric_of_problem(a) : NULL);
@@ -424,22 +424,22 @@ static void put_tried(struct json *j, struct run_advice *a)
 void run_advice_write_json(struct json *j, struct run_advice *a)
 {
     struct advice_table *t = &a->table;
-    const struct row *row = run_advice_row(a);
+    const struct candidate *candidate = run_advice_candidate(a);
     json_begin(j, "changes", '[');
-    if (row != NULL) {
+    if (candidate != NULL) {
         json_begin(j, NULL, '{');
         json_begin(j, "set", '[');
-        changes_write_set(j, t, &row->changes);
+        changes_write_set(j, t, &candidate->changes);
         json_end(j, ']');
         json_text(j, "verdict", label_of_choice(a));
-        put_figures(j, "figures", a, row);
-        row_write_goals(j, t, row);
+        put_figures(j, "figures", a, candidate);
+        candidate_write_goals(j, t, candidate);
         json_end(j, '}');
     }
     json_end(j, ']');
     put_tried(j, a);
     json_begin(j, "cures", '[');
-    if (row != NULL && !has_goal_that(GOAL_FAILS, t, row))
-        row_write_fix(j, t, row, COLUMN_WRITTEN);
+    if (candidate != NULL && !has_goal_that(GOAL_FAILS, t, candidate))
+        candidate_write_fix(j, t, candidate, COLUMN_WRITTEN);
     json_end(j, ']');
 }

@@ -1,5 +1,6 @@
 /* The advice of `why`, `shrink` and `logs`. It is that of `tune` (table.h), but these commands ask
- * for it only if a run has a problem. For a program, they try fewer rows, and for a server none. */
+ * for it only if a run has a problem. For a program, they try fewer candidates, and for a server
+ * none. */
 #ifndef CONCLAVE_ADVISER_OF_RUN_H
 #define CONCLAVE_ADVISER_OF_RUN_H
 

@@ -24,11 +24,13 @@ void advice_add_line(struct advice_lines *lines, const char *label, const char *
 
 /* ---- The verdict ----------------------------------------------------------------------------- */
 
-static uint64_t runs_of(const struct row *row, unsigned column)
+static uint64_t runs_of(const struct candidate *candidate, unsigned column)
 {
     uint64_t runs = 0;
     for (unsigned fresh = 0; fresh < 2; fresh++)
-        runs += row->cells[column][fresh] != NULL ? row->cells[column][fresh]->problems.runs : 0;
+        runs += candidate->cells[column][fresh] != NULL
+                    ? candidate->cells[column][fresh]->problems.runs
+                    : 0;
     return runs;
 }
 
@@ -52,7 +54,7 @@ static const char *const mark_words[TOPIC_COUNT]
 
 const char *advice_mark_words(struct advice_table *t, enum problem_topic topic)
 {
-    const struct cell *cell = row_cell(t->choice, COLUMN_WRITTEN);
+    const struct cell *cell = candidate_cell(t->choice, COLUMN_WRITTEN);
     return arena_format(&t->arena, "%" PRIu64 " of %" PRIu64 " runs %s %s (seed %" PRIu64 ")",
                         cell->marks[topic], cell->problems.runs,
                         cell->marks[topic] == 1 ? "has" : "have",
@@ -93,14 +95,14 @@ void advice_add_verdict(struct advice_lines *lines, struct advice_table *t)
 
 /* ---- The fix --------------------------------------------------------------------------------- */
 
-/* The first goal that the row's runs leave undecided; NULL if there is none. */
-static const char *open_goal(struct advice_table *t, const struct row *row)
+/* The first goal that the candidate's runs leave undecided; NULL if there is none. */
+static const char *open_goal(struct advice_table *t, const struct candidate *candidate)
 {
     const struct user_goals *goals = &t->bench.symptoms.goals;
     for (unsigned i = 0; i < goals->count; i++) {
         unsigned column;
-        const struct goal_result r = rule_goal_result(t, row, i, &column);
-        const char *reason = rule_why_unmeasured(t, row, i);
+        const struct goal_result r = rule_goal_result(t, candidate, i, &column);
+        const char *reason = rule_why_unmeasured(t, candidate, i);
         if (reason != NULL && r.failed == 0)
             return arena_format(&t->arena, "%s was not measured: %s", goals->all[i].text, reason);
         if (r.state == GOAL_OPEN)
@@ -150,9 +152,11 @@ static const char *reason_of_doubt(struct advice_table *t)
 
 static bool is_postponed(const struct advice_table *t, uint64_t findings)
 {
-    for (const struct row *row = t->present; row != NULL; row = row->next)
+    for (const struct candidate *candidate = t->present; candidate != NULL;
+         candidate = candidate->next)
         for (unsigned i = 0; i < t->finding_count; i++)
-            if ((findings & FINDING_BIT(i)) != 0 && rule_only_postpones(t, row, &t->findings[i]))
+            if ((findings & FINDING_BIT(i)) != 0
+                && rule_only_postpones(t, candidate, &t->findings[i]))
                 return true;
     return false;
 }
@@ -175,14 +179,15 @@ static const char *lack_of_fix(struct advice_table *t)
     if (t->fidelity == FIDELITY_MISCONFIGURED)
         return fidelity_words(t);
     const char *timeouts = "";
-    for (const struct row *row = t->present; row != NULL; row = row->next)
-        if (row->controls[CONTROL_TIMEOUTS] != NULL)
+    for (const struct candidate *candidate = t->present; candidate != NULL;
+         candidate = candidate->next)
+        if (candidate->controls[CONTROL_TIMEOUTS] != NULL)
             timeouts = "; a timeout that only outlasts the faults is no fix";
     if (is_postponed(t, unmet))
         timeouts = "; a longer timeout only postpones it until after the end of the run";
     return arena_format(&t->arena, "none of %s tried %s without a new problem%s",
-                        phrase_counted(table_rows_tried(t), "change").text, unmet_words(t, unmet),
-                        timeouts);
+                        phrase_counted(table_candidates_tried(t), "change").text,
+                        unmet_words(t, unmet), timeouts);
 }
 
 void advice_add_fix(struct advice_lines *lines, struct advice_table *t)
@@ -216,7 +221,7 @@ void advice_add_fix(struct advice_lines *lines, struct advice_table *t)
 static bool waits_out_faults(const struct advice_table *t)
 {
     const bool is_slower
-        = row_waits_longer(t->choice) && rule_adds_downtime(t, t->choice, t->present);
+        = candidate_waits_longer(t->choice) && rule_adds_downtime(t, t->choice, t->present);
     return t->verdict == ADVICE_TRADE && is_slower && has_any_fault(t->bench.scenario);
 }
 
@@ -248,8 +253,8 @@ static const char *untried_words(struct advice_table *t)
 static const char *avoided_fault(struct advice_table *t)
 {
     const struct scenario *s = t->bench.scenario;
-    const uint64_t avoided = row_cell(t->present, COLUMN_WRITTEN)->faults_met
-                             & ~row_cell(t->choice, COLUMN_WRITTEN)->faults_met;
+    const uint64_t avoided = candidate_cell(t->present, COLUMN_WRITTEN)->faults_met
+                             & ~candidate_cell(t->choice, COLUMN_WRITTEN)->faults_met;
     for (unsigned i = 0; i < s->fault_count && i < FAULT_BITS; i++)
         if ((avoided >> i & 1) != 0 && s->faults[i].when != NULL)
             return arena_format(&t->arena,
@@ -277,7 +282,7 @@ static const char *added_writes(struct advice_table *t)
     if (!t->bench.symptoms.goals.need_writes)
         return "";
     return arena_format(&t->arena, "a goal reads writes, so the scenario ran with %s",
-                        changes_options(t, &row_cell(t->present, COLUMN_WRITTEN)->set));
+                        changes_options(t, &candidate_cell(t->present, COLUMN_WRITTEN)->set));
 }
 
 static bool leaves_unmet(const struct advice_table *t, unsigned symptom)
@@ -289,12 +294,12 @@ static bool leaves_unmet(const struct advice_table *t, unsigned symptom)
     return false;
 }
 
-/* A warning or a limit rules a row out before its first run. */
-static bool has_been_run(const struct advice_table *t, const struct row *row)
+/* A warning or a limit rules a candidate out before its first run. */
+static bool has_been_run(const struct advice_table *t, const struct candidate *candidate)
 {
     for (unsigned column = COLUMN_WRITTEN; column < t->column_count; column++)
-        if (row_has_depth(row, column, DEPTH_GLANCE))
-            return row->is_tried;
+        if (candidate_has_depth(candidate, column, DEPTH_GLANCE))
+            return candidate->is_tried;
     return false;
 }
 
@@ -305,9 +310,10 @@ const char *advice_longer_timeouts(struct advice_table *t)
     if (l->count == 0)
         return "longer timeouts";
     double longest = l->all->present;
-    for (const struct row *row = t->present; row != NULL; row = row->next)
-        if (has_been_run(t, row) && !rule_evades_faults(t, row))
-            longest = fmax(longest, row->pace.size);
+    for (const struct candidate *candidate = t->present; candidate != NULL;
+         candidate = candidate->next)
+        if (has_been_run(t, candidate) && !rule_evades_faults(t, candidate))
+            longest = fmax(longest, candidate->pace.size);
     const struct tune_setting *setting = &l->all->setting;
     const bool needs_goal = !l->is_limited && !t->reach.is_longer && leaves_unmet(t, SYMPTOM_STORM);
     return arena_format(&t->arena, "longer timeouts (%s above %s); `tune %s` tries them",
@@ -319,8 +325,8 @@ const char *advice_longer_timeouts(struct advice_table *t)
 /* The search moves each other setting only to the end of its sensible range. */
 static void add_untried_values(struct advice_lines *lines, struct advice_table *t)
 {
-    for (unsigned i = 0; i < t->choice->move_count && !t->bench.ranges.is_limited; i++) {
-        const struct move *m = t->choice->moves[i];
+    for (unsigned i = 0; i < t->choice->adjustment_count && !t->bench.ranges.is_limited; i++) {
+        const struct adjustment *m = t->choice->adjustments[i];
         if (m->is_longer && !m->is_main && m->size == m->range->high)
             advice_add_line(
                 lines, "Untried",
@@ -361,10 +367,10 @@ static void add_rare_risks(struct advice_lines *lines, struct advice_table *t)
 void advice_add_caveats(struct advice_lines *lines, struct advice_table *t)
 {
     const bool has_change = t->choice != t->present;
-    const char *remains = row_remains(t, t->choice), *open = open_goal(t, t->choice);
+    const char *remains = candidate_remains(t, t->choice), *open = open_goal(t, t->choice);
     if (!t->is_for_document)
         add_needs(lines, t);
-    advice_add_line(lines, "Cost", row_cost(t, t->choice, t->present));
+    advice_add_line(lines, "Cost", candidate_cost(t, t->choice, t->present));
     if (has_change && *remains == '\0' && !rule_judge(t, t->choice).has_new) {
         advice_add_line(lines, "Cost", marks_words(t, true));
         remains = marks_words(t, false);
@@ -374,7 +380,7 @@ void advice_add_caveats(struct advice_lines *lines, struct advice_table *t)
     else if (t->verdict != ADVICE_KEEP)
         advice_add_line(lines, "Also", findings_words(t, rule_findings(t, STANDING_OTHER)));
     if (has_change)
-        advice_add_line(lines, "Remains", row_margin_words(t, t->choice));
+        advice_add_line(lines, "Remains", candidate_margin_words(t, t->choice));
     add_rare_risks(lines, t);
     if (open != NULL && (has_change || t->verdict != ADVICE_CANNOT_TELL))
         advice_add_line(lines, "Also", open);

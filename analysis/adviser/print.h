@@ -18,7 +18,7 @@
 #include "analysis/base/grid.h"
 
 #define ADVICE_LINES_MAX (24u + RIVALS_MAX)
-#define SHOWN_ROWS_MAX 5u
+#define SHOWN_CANDIDATES_MAX 5u
 
 /* All zero: no lines, and no table. */
 struct advice_lines {
@@ -36,7 +36,7 @@ struct advice_lines {
 /* A value that a command has measured itself. */
 struct figure_line {
     const char *label;
-    struct phrase cells[SHOWN_ROWS_MAX]; /* by row */
+    struct phrase cells[SHOWN_CANDIDATES_MAX]; /* by candidate */
 };
 
 /* Adds nothing for an empty text. */
@@ -46,10 +46,10 @@ void advice_add_line(struct advice_lines *lines, const char *label, const char *
 void advice_add_verdict(struct advice_lines *lines, struct advice_table *table);
 /* What to change, or why Conclave names no change. */
 void advice_add_fix(struct advice_lines *lines, struct advice_table *table);
-/* The table of these rows: their problems, and then the figures. */
+/* The table of these candidates: their problems, and then the figures. */
 void advice_add_grid(struct advice_lines *lines, struct advice_table *table,
-                     struct row *const *rows, unsigned row_count, const struct figure_line *figures,
-                     unsigned figure_count);
+                     struct candidate *const *candidates, unsigned candidate_count,
+                     const struct figure_line *figures, unsigned figure_count);
 /* What the choice costs and leaves, and what was not tried. */
 void advice_add_caveats(struct advice_lines *lines, struct advice_table *table);
 
@@ -67,7 +67,7 @@ void advice_print_ahead(FILE *out, struct advice_lines *lines);
 const char *advice_sentences(struct advice_table *table, const struct advice_lines *lines,
                              unsigned first, unsigned end, const char *between);
 
-/* What `Untried` says beside each "No fix": the longer timeouts that no row had. */
+/* What `Untried` says beside each "No fix": the longer timeouts that no candidate had. */
 const char *advice_longer_timeouts(struct advice_table *table);
 
 #endif

@@ -13,18 +13,18 @@
 struct shown {
     struct advice_table *table;
     struct grid *grid;
-    struct row *const *rows;
+    struct candidate *const *candidates;
     unsigned count;
     bool is_brief;
 };
 
 /* ---- The settings ---------------------------------------------------------------------------- */
 
-static const char *heading_of(const struct advice_table *t, const struct row *row)
+static const char *heading_of(const struct advice_table *t, const struct candidate *candidate)
 {
-    if (row == t->present)
+    if (candidate == t->present)
         return "now";
-    if (row == t->choice)
+    if (candidate == t->choice)
         return t->verdict == ADVICE_CHANGE ? "with the fix" : "with the change";
     return "alternative";
 }
@@ -38,7 +38,7 @@ static void add_setting(const struct shown *s, const char *key)
     const bool is_derived = is_known && now.kind == TUNE_DURATION && now.present.min == 0;
     grid_add(s->grid, "%s", name);
     for (unsigned i = 0; i < s->count; i++) {
-        const char *value = fix_changes_value(&s->rows[i]->changes, key);
+        const char *value = fix_changes_value(&s->candidates[i]->changes, key);
         if (value == NULL)
             grid_add(s->grid, "%s", is_known && !is_derived ? now.written : "unchanged");
         else
@@ -53,10 +53,10 @@ static void add_settings(const struct shown *s)
     struct fix_changes all = {0};
     bool has_alternative = false;
     for (unsigned i = 0; i < s->count; i++) {
-        const struct row *row = s->rows[i];
-        has_alternative |= row != s->table->present && row != s->table->choice;
-        for (unsigned k = 0; k < row->changes.count; k++)
-            (void) fix_changes_add(&all, row->changes.list[k]);
+        const struct candidate *candidate = s->candidates[i];
+        has_alternative |= candidate != s->table->present && candidate != s->table->choice;
+        for (unsigned k = 0; k < candidate->changes.count; k++)
+            (void) fix_changes_add(&all, candidate->changes.list[k]);
     }
     for (unsigned k = 0; k < all.count && has_alternative; k++)
         add_setting(s, all.list[k].key);
@@ -80,8 +80,8 @@ static const char *title_of(struct advice_table *t, const struct finding *f)
 
 /* More severe faults can keep a cluster down for so long that it has no storm, and that a run
  * cannot tell whether it would recover. Neither shows a margin. */
-static bool is_masked(const struct advice_table *t, const struct row *row, unsigned column,
-                      unsigned symptom)
+static bool is_masked(const struct advice_table *t, const struct candidate *candidate,
+                      unsigned column, unsigned symptom)
 {
     const struct symptom *all = t->bench.symptoms.all;
     const bool counts_elections = symptom == SYMPTOM_STORM || all[symptom].rank == RANK_ELECTIONS;
@@ -89,19 +89,19 @@ static bool is_masked(const struct advice_table *t, const struct row *row, unsig
     if (column != COLUMN_LONGER || !can_be_masked)
         return false;
     const bool has_vanished = rule_count(t, t->present, column, symptom).failing == 0
-                              && rule_count(t, row, column, symptom).failing == 0;
+                              && rule_count(t, candidate, column, symptom).failing == 0;
     return has_vanished
            && rule_is_failing(&all[SYMPTOM_LONG_OUTAGE],
-                              rule_count(t, row, column, SYMPTOM_LONG_OUTAGE));
+                              rule_count(t, candidate, column, SYMPTOM_LONG_OUTAGE));
 }
 
 static void add_cells(const struct shown *s, unsigned column, unsigned symptom)
 {
     for (unsigned i = 0; i < s->count; i++)
-        if (is_masked(s->table, s->rows[i], column, symptom))
+        if (is_masked(s->table, s->candidates[i], column, symptom))
             grid_add(s->grid, "%s", symptom_words(s->table, column, SYMPTOM_LONG_OUTAGE));
         else
-            grid_add(s->grid, "%s", count_words(s->table, s->rows[i], column, symptom).text);
+            grid_add(s->grid, "%s", count_words(s->table, s->candidates[i], column, symptom).text);
 }
 
 static void add_counts(const struct shown *s, unsigned column, unsigned symptom)
@@ -121,8 +121,8 @@ static void add_failed_failovers(const struct shown *s, unsigned symptom)
 {
     bool occurs = false;
     for (unsigned i = 0; i < s->count; i++)
-        occurs |= s->rows[i] != s->table->present
-                  && rule_count(s->table, s->rows[i], COLUMN_MEANWHILE, symptom).failing > 0;
+        occurs |= s->candidates[i] != s->table->present
+                  && rule_count(s->table, s->candidates[i], COLUMN_MEANWHILE, symptom).failing > 0;
     if (!occurs)
         return;
     GRID_ROW(s->grid, title_of(s->table, &(struct finding){COLUMN_MEANWHILE, .symptom = symptom}));
@@ -176,22 +176,24 @@ static void add_problems(const struct shown *s)
     }
 }
 
-void advice_add_grid(struct advice_lines *lines, struct advice_table *t, struct row *const *rows,
-                     unsigned row_count, const struct figure_line *figures, unsigned figure_count)
+void advice_add_grid(struct advice_lines *lines, struct advice_table *t,
+                     struct candidate *const *candidates, unsigned candidate_count,
+                     const struct figure_line *figures, unsigned figure_count)
 {
-    const struct shown s = {t, &lines->grid, rows, row_count, lines->is_brief};
-    sim_assert(row_count <= SHOWN_ROWS_MAX);
+    const struct shown s = {t, &lines->grid, candidates, candidate_count, lines->is_brief};
+    sim_assert(candidate_count <= SHOWN_CANDIDATES_MAX);
     *s.grid = (struct grid){.arena = &t->arena,
-                            .alignment = arena_format(&t->arena, "l%.*s", (int) row_count, "lllll"),
+                            .alignment
+                            = arena_format(&t->arena, "l%.*s", (int) candidate_count, "lllll"),
                             .heading_count = 1};
     grid_add(s.grid, "%s", "");
-    for (unsigned i = 0; i < row_count; i++)
-        grid_add(s.grid, "%s", heading_of(t, rows[i]));
+    for (unsigned i = 0; i < candidate_count; i++)
+        grid_add(s.grid, "%s", heading_of(t, candidates[i]));
     add_settings(&s);
     add_problems(&s);
     for (const struct figure_line *line = figures; line < figures + figure_count; line++) {
         grid_add(s.grid, "%s", line->label);
-        for (unsigned i = 0; i < row_count; i++)
+        for (unsigned i = 0; i < candidate_count; i++)
             grid_add(s.grid, "%s", line->cells[i].text);
     }
 }

@@ -2,7 +2,7 @@
 #include "analysis/adviser/candidates.h"
 #include "analysis/adviser/rule_parts.h"
 
-/* Why a row loses against the choice, in the order in which score_is_better() asks. */
+/* Why a candidate loses against the choice, in the order in which score_is_better() asks. */
 enum objection {
     OBJECTION_FORBIDDEN,
     OBJECTION_PROBLEM,
@@ -13,50 +13,52 @@ enum objection {
     OBJECTION_NONE
 };
 
-static bool lacks_margin(const struct advice_table *t, const struct row *row, unsigned column,
-                         unsigned symptom)
+static bool lacks_margin(const struct advice_table *t, const struct candidate *candidate,
+                         unsigned column, unsigned symptom)
 {
-    const struct margin margin = rule_margin(t, row);
+    const struct margin margin = rule_margin(t, candidate);
     for (unsigned i = 0; i < margin.failure_count; i++)
         if (margin.failures[i].column == column && margin.failures[i].symptom == symptom)
             return true;
     return false;
 }
 
-static bool has_more_traces(const struct advice_table *t, const struct row *row, unsigned column,
-                            unsigned symptom)
+static bool has_more_traces(const struct advice_table *t, const struct candidate *candidate,
+                            unsigned column, unsigned symptom)
 {
-    const struct count own = rule_count(t, row, column, symptom);
+    const struct count own = rule_count(t, candidate, column, symptom);
     const struct count chosen = rule_count(t, t->choice, column, symptom);
     const bool is_measured = column >= COLUMN_WRITTEN && column <= COLUMN_EXTENDED;
     return is_measured && chosen.runs > 0
            && share_of(own.touched, own) > share_of(chosen.touched, chosen);
 }
 
-static enum objection objection_to(const struct advice_table *t, const struct row *row,
+static enum objection objection_to(const struct advice_table *t, const struct candidate *candidate,
                                    unsigned column, unsigned symptom)
 {
     const enum rank rank = t->bench.symptoms.all[symptom].rank;
-    if (rule_is_new(t, row, column, symptom) && !rule_is_new(t, t->choice, column, symptom)) {
+    if (rule_is_new(t, candidate, column, symptom) && !rule_is_new(t, t->choice, column, symptom)) {
         if (rule_is_forbidden(t, symptom))
             return OBJECTION_FORBIDDEN;
         return rank == RANK_DOWN ? OBJECTION_PROBLEM : OBJECTION_SIDE_EFFECT;
     }
     const uint64_t asked = rule_findings(t, STANDING_ASKED) & ~rule_set_aside(t);
-    bool counts = column == COLUMN_MEANWHILE && rule_counts_meanwhile(t, row, symptom);
+    bool counts = column == COLUMN_MEANWHILE && rule_counts_meanwhile(t, candidate, symptom);
     EACH_FINDING (f, t) {
         const bool is_asked = (asked & bit_of(t, f)) != 0;
         if (f->symptom != symptom || (f->column != COLUMN_CHECK && !is_asked))
             continue;
         counts = true;
-        const unsigned trial = rule_only_postpones(t, row, f) ? COLUMN_COMPLETED : f->column;
-        if (trial == column && rule_grade(t, row, f, false) > rule_grade(t, t->choice, f, false))
+        const unsigned trial = rule_only_postpones(t, candidate, f) ? COLUMN_COMPLETED : f->column;
+        if (trial == column
+            && rule_grade(t, candidate, f, false) > rule_grade(t, t->choice, f, false))
             return is_asked && column != COLUMN_CHECK ? OBJECTION_PROBLEM : OBJECTION_WARNING;
     }
-    if (lacks_margin(t, row, column, symptom) && !lacks_margin(t, t->choice, column, symptom))
+    if (lacks_margin(t, candidate, column, symptom) && !lacks_margin(t, t->choice, column, symptom))
         return OBJECTION_MARGIN;
     counts |= rank == RANK_ELECTIONS;
-    return counts && has_more_traces(t, row, column, symptom) ? OBJECTION_TRACE : OBJECTION_NONE;
+    return counts && has_more_traces(t, candidate, column, symptom) ? OBJECTION_TRACE
+                                                                    : OBJECTION_NONE;
 }
 
 /* The first objection decides, and within it the worst symptom. */
@@ -67,7 +69,7 @@ static struct rival judged(const struct advice_table *t, struct rival r)
     r.column = COLUMNS_MAX;
     for (unsigned column = 0; column < t->column_count; column++)
         for (unsigned symptom = 0; symptom < t->bench.symptoms.count; symptom++) {
-            const enum objection own = objection_to(t, r.row, column, symptom);
+            const enum objection own = objection_to(t, r.candidate, column, symptom);
             const bool is_worse
                 = own == decisive && symptoms[symptom].rank < symptoms[r.symptom].rank;
             if (own == OBJECTION_NONE || (own >= decisive && !is_worse))
@@ -81,24 +83,25 @@ static struct rival judged(const struct advice_table *t, struct rival r)
 
 unsigned rule_rivals(struct advice_table *t, struct rival rivals[RIVALS_MAX])
 {
-    const struct row *choice = t->choice;
+    const struct candidate *choice = t->choice;
     unsigned count = 0;
-    for (unsigned i = 0; i < choice->move_count; i++) {
-        const struct move *move = choice->moves[i], *shorter = NULL;
-        for (const struct move *m = t->moves; move->is_longer && m < t->moves + t->move_count; m++)
-            if (m->range == move->range && m->is_longer && m->size < move->size
+    for (unsigned i = 0; i < choice->adjustment_count; i++) {
+        const struct adjustment *adjustment = choice->adjustments[i], *shorter = NULL;
+        for (const struct adjustment *m = t->adjustments;
+             adjustment->is_longer && m < t->adjustments + t->adjustment_count; m++)
+            if (m->range == adjustment->range && m->is_longer && m->size < adjustment->size
                 && (shorter == NULL || m->size > shorter->size))
                 shorter = m;
-        if (choice->move_count > 1)
-            rivals[count++]
-                = judged(t, (struct rival){row_keeping(t, choice, ~(1u << i)), .move = move});
+        if (choice->adjustment_count > 1)
+            rivals[count++] = judged(t, (struct rival){candidate_keeping(t, choice, ~(1u << i)),
+                                                       .adjustment = adjustment});
         if (shorter != NULL)
-            rivals[count++]
-                = judged(t, (struct rival){row_with(t, choice, shorter), move, .instead = shorter});
+            rivals[count++] = judged(t, (struct rival){candidate_with(t, choice, shorter),
+                                                       adjustment, .instead = shorter});
     }
     if (t->undone != NULL) {
-        rivals[count] = judged(
-            t, (struct rival){t->undone, choice->moves[0], .instead = t->undone->moves[0]});
+        rivals[count] = judged(t, (struct rival){t->undone, choice->adjustments[0],
+                                                 .instead = t->undone->adjustments[0]});
         count += rivals[count].column < COLUMNS_MAX;
     }
     return count;

@@ -17,35 +17,36 @@ static struct count count_in(const struct cell *cell, unsigned symptom)
     return count;
 }
 
-struct count rule_count(const struct advice_table *t, const struct row *row, unsigned column,
-                        unsigned symptom)
+struct count rule_count(const struct advice_table *t, const struct candidate *candidate,
+                        unsigned column, unsigned symptom)
 {
     const struct symptom *s = &t->bench.symptoms.all[symptom];
-    const struct count first = count_in(row->cells[column][0], symptom);
-    const struct count fresh = count_in(row->cells[column][1], symptom);
+    const struct count first = count_in(candidate->cells[column][0], symptom);
+    const struct count fresh = count_in(candidate->cells[column][1], symptom);
     const bool is_objective = s->goal != NULL && s->goal->kind == USER_OBJECTIVE;
     const bool has_witness = symptom_is_strict(s) && !is_objective && first.failing > 0;
     return fresh.runs == 0 || (has_witness && fresh.failing == 0) ? first : fresh;
 }
 
-static struct goal_result goal_result_in(const struct advice_table *t, const struct row *row,
-                                         unsigned column, unsigned goal)
+static struct goal_result goal_result_in(const struct advice_table *t,
+                                         const struct candidate *candidate, unsigned column,
+                                         unsigned goal)
 {
-    const struct count count = rule_count(t, row, column, SYMPTOM_FIRST_GOAL + goal);
-    const struct cell *cell = row_cell(row, column);
+    const struct count count = rule_count(t, candidate, column, SYMPTOM_FIRST_GOAL + goal);
+    const struct cell *cell = candidate_cell(candidate, column);
     if (count.runs == 0)
         return (struct goal_result){0};
     /* rule_count() prefers the first runs if only they have the problem. */
-    const struct cell *first = row->cells[column][0];
+    const struct cell *first = candidate->cells[column][0];
     const bool is_of_first = first != NULL && count.runs != cell->goals.runs;
     return goal_sample_result(is_of_first ? &first->goals : &cell->goals, goal);
 }
 
-struct goal_result rule_goal_result(const struct advice_table *t, const struct row *row,
+struct goal_result rule_goal_result(const struct advice_table *t, const struct candidate *candidate,
                                     unsigned goal, unsigned *column)
 {
-    const struct goal_result written = goal_result_in(t, row, COLUMN_WRITTEN, goal);
-    const struct goal_result crash = goal_result_in(t, row, COLUMN_CRASH, goal);
+    const struct goal_result written = goal_result_in(t, candidate, COLUMN_WRITTEN, goal);
+    const struct goal_result crash = goal_result_in(t, candidate, COLUMN_CRASH, goal);
     const bool is_empty = written.measured == 0 || written.state == GOAL_UNTESTED;
     const bool is_closer = written.state == GOAL_HOLDS && crash.margin < written.margin;
     const bool says_more
@@ -54,10 +55,11 @@ struct goal_result rule_goal_result(const struct advice_table *t, const struct r
     return *column == COLUMN_CRASH ? crash : written;
 }
 
-const char *rule_why_unmeasured(const struct advice_table *t, const struct row *row, unsigned goal)
+const char *rule_why_unmeasured(const struct advice_table *t, const struct candidate *candidate,
+                                unsigned goal)
 {
-    const struct goal_result written = goal_result_in(t, row, COLUMN_WRITTEN, goal);
-    const struct goal_result crash = goal_result_in(t, row, COLUMN_CRASH, goal);
+    const struct goal_result written = goal_result_in(t, candidate, COLUMN_WRITTEN, goal);
+    const struct goal_result crash = goal_result_in(t, candidate, COLUMN_CRASH, goal);
     const struct user_goal *g = &t->bench.symptoms.goals.all[goal];
     if (written.state != GOAL_UNTESTED)
         return NULL;
@@ -75,7 +77,7 @@ bool rule_measures_goals(const struct advice_table *t)
     return true;
 }
 
-/* Aim: luck neither fixes a problem, nor decides between two rows. */
+/* Aim: luck neither fixes a problem, nor decides between two candidates. */
 static bool is_too_rare(struct count count)
 {
     return count.failing < EVIDENCE_RUNS && share_of(count.failing, count) < OFTEN_SHARE;
@@ -92,7 +94,7 @@ bool rule_is_failing(const struct symptom *symptom, struct count count)
 /* ---- The problems of the present settings ---------------------------------------------------- */
 
 /* Aim: a scenario that demonstrates a problem gets its fix. What holds only because of the faults,
- * such as `storms > 0`, is no limit that a row must keep. */
+ * such as `storms > 0`, is no limit that a candidate must keep. */
 bool rule_expects_problem(const struct advice_table *t, unsigned symptom)
 {
     const struct user_goal *goal = t->bench.symptoms.all[symptom].goal;
@@ -106,7 +108,7 @@ bool rule_expects_problem(const struct advice_table *t, unsigned symptom)
 bool rule_is_halted(const struct advice_table *t, const struct finding *f)
 {
     return f->symptom == SYMPTOM_STAYS_DOWN
-           && !problems_are_unstable(&row_cell(t->present, f->column)->problems);
+           && !problems_are_unstable(&candidate_cell(t->present, f->column)->problems);
 }
 
 /* Aim: safety first. A leader without its store must stop, and no cluster has to survive two
@@ -114,12 +116,12 @@ bool rule_is_halted(const struct advice_table *t, const struct finding *f)
 bool rule_blocks_failover(const struct advice_table *t, const struct finding *f)
 {
     return rule_is_halted(t, f) && !t->columns[f->column].is_double
-           && !row_cell(t->present, f->column)->lacks_store;
+           && !candidate_cell(t->present, f->column)->lacks_store;
 }
 
-bool rule_never_works(const struct advice_table *t, const struct row *row)
+bool rule_never_works(const struct advice_table *t, const struct candidate *candidate)
 {
-    const struct count calm = rule_count(t, row, COLUMN_CALM, SYMPTOM_STAYS_DOWN);
+    const struct count calm = rule_count(t, candidate, COLUMN_CALM, SYMPTOM_STAYS_DOWN);
     return calm.runs > 0 && calm.failing == calm.runs;
 }
 
@@ -209,8 +211,8 @@ bool rule_is_own(const struct advice_table *t, const struct finding *f)
     return t->columns[f->column].role == ROLE_OWN || symptom_is_demand(s);
 }
 
-/* Aim: answer the user's question first. Other problems get no heavy move in the choice, unless the
- * loss of one machine stops the cluster. */
+/* Aim: answer the user's question first. Other problems get no heavy adjustment in the choice,
+ * unless the loss of one machine stops the cluster. */
 static void find_question(struct advice_table *t)
 {
     bool has_own = false;
@@ -291,12 +293,12 @@ uint64_t rule_set_aside(const struct advice_table *t)
     return rule_beside_storm(t) | (is_unsafe && is_down_long ? elections : 0);
 }
 
-/* ---- What a row does to them ----------------------------------------------------------------- */
+/* ---- What a candidate does to them ----------------------------------------------------------- */
 
 /* Aim: no overfitting. A longer timeout gets no credit for hiding a grave problem until the fault
  * is over, nor for hiding a failover that a crash shows to be too slow. If the problem needs no
  * fault, there is nothing to outlast. */
-bool rule_doubts_timeouts(const struct advice_table *t, const struct row *row,
+bool rule_doubts_timeouts(const struct advice_table *t, const struct candidate *candidate,
                           const struct finding *f)
 {
     const struct column *column = &t->columns[f->column];
@@ -305,11 +307,11 @@ bool rule_doubts_timeouts(const struct advice_table *t, const struct row *row,
     if (!column_varies_scenario(column) || (s->rank > RANK_DOWN && !is_too_slow))
         return false;
     const struct count calm = rule_count(t, t->present, COLUMN_CALM, f->symptom);
-    return row_waits_longer(row) && MUCH * calm.amount < present_count(t, f).amount
-           && scenario_has_fault_within(t->bench.scenario, MUCH * (double) row->pace.timeout);
+    return candidate_waits_longer(candidate) && MUCH * calm.amount < present_count(t, f).amount
+           && scenario_has_fault_within(t->bench.scenario, MUCH * (double) candidate->pace.timeout);
 }
 
-uint64_t rule_hidden_by(const struct advice_table *t, const struct row *row)
+uint64_t rule_hidden_by(const struct advice_table *t, const struct candidate *candidate)
 {
     uint64_t hidden = 0;
     EACH_FINDING (f, t) {
@@ -317,33 +319,33 @@ uint64_t rule_hidden_by(const struct advice_table *t, const struct row *row)
             continue;
         EACH_FINDING (same, t)
             if (same->standing == STANDING_OTHER && same->symptom == f->symptom
-                && rule_grade(t, row, same, false) == GRADE_REMAINS)
+                && rule_grade(t, candidate, same, false) == GRADE_REMAINS)
                 hidden |= bit_of(t, same);
     }
-    return row_waits_longer(row) ? hidden : 0;
+    return candidate_waits_longer(candidate) ? hidden : 0;
 }
 
-bool rule_only_postpones(const struct advice_table *t, const struct row *row,
+bool rule_only_postpones(const struct advice_table *t, const struct candidate *candidate,
                          const struct finding *f)
 {
     /* What accumulates in any run, such as messages, is larger in a longer one. */
     const bool accumulates = symptom_of(t, f)->problem == PROBLEM_COUNT;
     if (f->column != COLUMN_WRITTEN || accumulates)
         return false;
-    const struct count written = rule_count(t, row, COLUMN_WRITTEN, f->symptom);
-    const struct count complete = rule_count(t, row, COLUMN_COMPLETED, f->symptom);
+    const struct count written = rule_count(t, candidate, COLUMN_WRITTEN, f->symptom);
+    const struct count complete = rule_count(t, candidate, COLUMN_COMPLETED, f->symptom);
     return rule_is_failing(symptom_of(t, f), complete)
            && share_of(complete.failing, complete) > share_of(written.failing, written);
 }
 
 /* Aim: only large differences count. A cluster that stays down less often still stays down. */
-static unsigned own_grade(const struct advice_table *t, const struct row *row,
+static unsigned own_grade(const struct advice_table *t, const struct candidate *candidate,
                           const struct finding *f)
 {
     const struct symptom *s = symptom_of(t, f);
-    const unsigned column = rule_only_postpones(t, row, f) ? COLUMN_COMPLETED : f->column;
-    const struct count count = rule_count(t, row, column, f->symptom);
-    if (row->is_refused || fails(t, row, f->column, SYMPTOM_TOO_BUSY) || count.is_open)
+    const unsigned column = rule_only_postpones(t, candidate, f) ? COLUMN_COMPLETED : f->column;
+    const struct count count = rule_count(t, candidate, column, f->symptom);
+    if (candidate->is_refused || fails(t, candidate, f->column, SYMPTOM_TOO_BUSY) || count.is_open)
         return GRADE_REMAINS;
     const double before = present_count(t, f).amount;
     /* Aim: no fix by slipping under a threshold. */
@@ -356,41 +358,41 @@ static unsigned own_grade(const struct advice_table *t, const struct row *row,
     return GRADE_REMAINS - 2 - (unsigned) fmin(thirds, MUCH);
 }
 
-bool rule_only_moves_leader(const struct advice_table *t, const struct row *row,
+bool rule_only_moves_leader(const struct advice_table *t, const struct candidate *candidate,
                             const struct finding *f)
 {
-    const struct row *renamed = row->controls[CONTROL_LEADER];
+    const struct candidate *renamed = candidate->controls[CONTROL_LEADER];
     return renamed != NULL && column_varies_scenario(&t->columns[f->column])
-           && own_grade(t, renamed, f) > own_grade(t, row, f);
+           && own_grade(t, renamed, f) > own_grade(t, candidate, f);
 }
 
-unsigned rule_grade(const struct advice_table *t, const struct row *row, const struct finding *f,
-                    bool accepts_outlasting)
+unsigned rule_grade(const struct advice_table *t, const struct candidate *candidate,
+                    const struct finding *f, bool accepts_outlasting)
 {
-    const struct row *shorter = row->controls[CONTROL_TIMEOUTS];
-    double grade = own_grade(t, row, f);
-    if (shorter != NULL && !accepts_outlasting && rule_doubts_timeouts(t, row, f))
+    const struct candidate *shorter = candidate->controls[CONTROL_TIMEOUTS];
+    double grade = own_grade(t, candidate, f);
+    if (shorter != NULL && !accepts_outlasting && rule_doubts_timeouts(t, candidate, f))
         grade = fmax(grade, own_grade(t, shorter, f));
-    if (rule_only_moves_leader(t, row, f))
-        grade = fmax(grade, own_grade(t, row->controls[CONTROL_LEADER], f));
+    if (rule_only_moves_leader(t, candidate, f))
+        grade = fmax(grade, own_grade(t, candidate->controls[CONTROL_LEADER], f));
     return (unsigned) grade;
 }
 
-/* ---- What a row adds ------------------------------------------------------------------------- */
+/* ---- What a candidate adds ------------------------------------------------------------------- */
 
 /* Whether most runs had no leader yet when their faults began. */
-static bool misses_faults(const struct row *row, unsigned column)
+static bool misses_faults(const struct candidate *candidate, unsigned column)
 {
-    const struct cell *cell = row_cell(row, column);
+    const struct cell *cell = candidate_cell(candidate, column);
     return 2 * cell->unled_runs > cell->problems.runs;
 }
 
-bool rule_evades_faults(const struct advice_table *t, const struct row *row)
+bool rule_evades_faults(const struct advice_table *t, const struct candidate *candidate)
 {
-    return misses_faults(row, COLUMN_WRITTEN) && !misses_faults(t->present, COLUMN_WRITTEN);
+    return misses_faults(candidate, COLUMN_WRITTEN) && !misses_faults(t->present, COLUMN_WRITTEN);
 }
 
-bool rule_is_new(const struct advice_table *t, const struct row *row, unsigned column,
+bool rule_is_new(const struct advice_table *t, const struct candidate *candidate, unsigned column,
                  unsigned symptom)
 {
     const struct symptom *s = &t->bench.symptoms.all[symptom];
@@ -404,12 +406,12 @@ bool rule_is_new(const struct advice_table *t, const struct row *row, unsigned c
     /* Runs of absurd settings show nothing, so the reference stands in for them. */
     const bool is_masked
         = t->present->cells[column][0] == NULL || fails(t, t->present, column, SYMPTOM_TOO_BUSY);
-    const struct row *before = is_masked ? t->reference : t->present;
+    const struct candidate *before = is_masked ? t->reference : t->present;
     /* A trial without a leader to depose has not shown that the leader would stay. */
     const bool is_standard = t->columns[column].role == ROLE_STANDARD;
     if (s->rank == RANK_ELECTIONS && is_standard && misses_faults(before, column))
         return false;
-    const struct count own = rule_count(t, row, column, symptom);
+    const struct count own = rule_count(t, candidate, column, symptom);
     const struct count now = rule_count(t, before, column, symptom);
     /* A goal that held must be shown to hold. */
     if (own.is_open)

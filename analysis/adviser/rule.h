@@ -1,6 +1,6 @@
-/* The one rule of the advice: what is a problem, and which row is the best. These functions only
- * read cells. What is not measured yet counts as good, so further runs can only make a score worse.
- * analysis/manual/tune-reference.md explains the rule, and thresholds.h has its numbers. */
+/* The one rule of the advice: what is a problem, and which candidate is the best. These functions
+ * only read cells. What is not measured yet counts as good, so further runs can only make a score
+ * worse. analysis/manual/tune-reference.md explains the rule, and thresholds.h has its numbers. */
 #ifndef CONCLAVE_ADVISER_RULE_H
 #define CONCLAVE_ADVISER_RULE_H
 
@@ -10,41 +10,44 @@
 #define COLUMN_BIT(index) (UINT64_C(1) << (index))
 #define MARGIN_COLUMNS 3u /* COLUMN_LONGER, COLUMN_MEANWHILE and COLUMN_EXTENDED */
 
-/* What a row does to a finding. Between these two, it leaves a third, a ninth, or less. */
+/* What a candidate does to a finding. Between these two, it leaves a third, a ninth, or less. */
 enum { GRADE_GONE = 0, GRADE_REMAINS = 8 };
 
-#define RIVALS_MAX (2 * ROW_MOVES_MAX + 1)
+#define RIVALS_MAX (2 * ADJUSTMENTS_MAX + 1)
 
-/* A row that is one step smaller than the choice, and the trial in which it is worse. */
+/* A candidate that is one step smaller than the choice, and the trial in which it is worse. */
 struct rival {
-    const struct row *row;
-    const struct move *move;    /* of the choice; the row lacks it */
-    const struct move *instead; /* the next shorter value, or the move of table->undone; or NULL */
-    unsigned column, symptom;   /* COLUMNS_MAX: no trial has told the two apart */
+    const struct candidate *candidate;
+    const struct adjustment *adjustment; /* of the choice; the candidate lacks it */
+    /* The next shorter value, or the adjustment of table->undone; or NULL. */
+    const struct adjustment *instead;
+    unsigned column, symptom; /* COLUMNS_MAX: no trial has told the two apart */
 };
 
-/* The findings by which rows are compared. */
+/* The findings by which candidates are compared. */
 struct aim {
     uint64_t asked, others;
-    const struct row *base;  /* a row is out if it undoes a part of this one's fixes; or NULL */
-    const struct row *kept;  /* a row is out unless it sets the keys of this one; or NULL */
+    /* A candidate is out if it undoes a part of this one's fixes; or NULL. */
+    const struct candidate *base;
+    /* A candidate is out unless it sets the keys of this one; or NULL. */
+    const struct candidate *kept;
     bool accepts_outlasting; /* a longer timeout may hide a problem until its fault is over */
     bool needs_margin;       /* see rule_margin() */
     bool rounds_up;          /* a thin margin has a price */
 };
 
 /* Less is better, in the order of the members. */
-struct row_score {
+struct candidate_score {
     bool is_out;
     unsigned asked[RANK_COUNT]; /* sums of grades */
-    unsigned heavy;             /* moves */
+    unsigned heavy;             /* the number of adjustments */
     unsigned fragile;           /* failures of the margin */
     unsigned others[RANK_COUNT];
     double price;
 };
 
-/* What a row does to the problems of the present settings, and which ones it adds. */
-struct row_judgement {
+/* What a candidate does to the problems of the present settings, and which ones it adds. */
+struct candidate_judgement {
     /* Each finding is in one of these sets. A reduced one has at most a third of its size. */
     uint64_t gone, reduced, unchanged;
     uint64_t fixed;     /* gone; or reduced, unless it is a goal */
@@ -54,7 +57,7 @@ struct row_judgement {
     bool has_new;
 };
 
-/* Where a row fails one step away from the scenario: with more severe faults, if the leader
+/* Where a candidate fails one step away from the scenario: with more severe faults, if the leader
  * crashes meanwhile, or in a longer run. */
 struct margin {
     struct finding failures[MARGIN_COLUMNS];
@@ -69,15 +72,16 @@ static inline const struct symptom *symptom_of(const struct advice_table *table,
 
 /* The count on which the rule and all output rest: that of the fresh seeds. But a failure of safety
  * or of a goal counts with any seed. */
-struct count rule_count(const struct advice_table *table, const struct row *row, unsigned column,
-                        unsigned symptom);
+struct count rule_count(const struct advice_table *table, const struct candidate *candidate,
+                        unsigned column, unsigned symptom);
 
-/* What the row's runs show about a goal, and in which column: the one in which it fails, or else in
- * which it comes closest to that. */
-struct goal_result rule_goal_result(const struct advice_table *table, const struct row *row,
-                                    unsigned goal, unsigned *column);
-/* Why more runs of the row could not decide the goal, as a clause; or NULL. */
-const char *rule_why_unmeasured(const struct advice_table *table, const struct row *row,
+/* What the candidate's runs show about a goal, and in which column: the one in which it fails, or
+ * else in which it comes closest to that. */
+struct goal_result rule_goal_result(const struct advice_table *table,
+                                    const struct candidate *candidate, unsigned goal,
+                                    unsigned *column);
+/* Why more runs of the candidate could not decide the goal, as a clause; or NULL. */
+const char *rule_why_unmeasured(const struct advice_table *table, const struct candidate *candidate,
                                 unsigned goal);
 /* Whether that is NULL for each goal with the present settings. */
 bool rule_measures_goals(const struct advice_table *table);
@@ -96,13 +100,13 @@ bool rule_is_halted(const struct advice_table *table, const struct finding *find
 bool rule_blocks_failover(const struct advice_table *table, const struct finding *finding);
 
 /* Whether runs without faults were made, and none of them had a stable service. */
-bool rule_never_works(const struct advice_table *table, const struct row *row);
+bool rule_never_works(const struct advice_table *table, const struct candidate *candidate);
 
-/* Adds the findings of the present row in the late columns, or in the others, with their standings.
- * They need the reference's cells in each standard column that has one. */
+/* Adds the findings of the present candidate in the late columns, or in the others, with their
+ * standings. They need the reference's cells in each standard column that has one. */
 void rule_list_findings(struct advice_table *table, bool late);
 
-/* Adds those of safety in a column in which the present row has run only after the choice. */
+/* Adds those of safety in a column in which the present candidate has run only after the choice. */
 void rule_list_unsafe(struct advice_table *table, unsigned column);
 
 /* Whether the finding is about the user's scenario, goals or options. */
@@ -118,73 +122,78 @@ uint64_t rule_findings(const struct advice_table *table, enum finding_standing s
 /* If the scenario has storms: the outages and elections that their fix may leave. */
 uint64_t rule_beside_storm(const struct advice_table *table);
 
-/* The findings for which the choice makes no move; they include those beside a storm. */
+/* The findings for which the choice makes no adjustment; they include those beside a storm. */
 uint64_t rule_set_aside(const struct advice_table *table);
 
-/* Whether the row's longer timeouts must not get the credit for a fix of this finding. */
-bool rule_doubts_timeouts(const struct advice_table *table, const struct row *row,
+/* Whether the candidate's longer timeouts must not get the credit for a fix of this finding. */
+bool rule_doubts_timeouts(const struct advice_table *table, const struct candidate *candidate,
                           const struct finding *finding);
 
-/* If the row waits longer: the findings that it leaves in the standard failures, although their
- * symptom is asked about in the scenario. */
-uint64_t rule_hidden_by(const struct advice_table *table, const struct row *row);
+/* If the candidate waits longer: the findings that it leaves in the standard failures, although
+ * their symptom is asked about in the scenario. */
+uint64_t rule_hidden_by(const struct advice_table *table, const struct candidate *candidate);
 
-/* Whether runs of the row lack the finding only because they end before a timeout expires. */
-bool rule_only_postpones(const struct advice_table *table, const struct row *row,
+/* Whether runs of the candidate lack the finding only because they end before a timeout expires. */
+bool rule_only_postpones(const struct advice_table *table, const struct candidate *candidate,
                          const struct finding *finding);
 
-unsigned rule_grade(const struct advice_table *table, const struct row *row,
+unsigned rule_grade(const struct advice_table *table, const struct candidate *candidate,
                     const struct finding *finding, bool accepts_outlasting);
 
-/* Whether the row helps against the finding only because the faults no longer name its leader. */
-bool rule_only_moves_leader(const struct advice_table *table, const struct row *row,
+/* Whether the candidate helps against the finding only because the faults no longer name its
+ * leader. */
+bool rule_only_moves_leader(const struct advice_table *table, const struct candidate *candidate,
                             const struct finding *finding);
 
-/* Whether the row's start lasts until the scenario's faults are over, so that they test nothing. */
-bool rule_evades_faults(const struct advice_table *table, const struct row *row);
+/* Whether the candidate's start lasts until the scenario's faults are over, so that they test
+ * nothing. */
+bool rule_evades_faults(const struct advice_table *table, const struct candidate *candidate);
 
-/* Whether the row has this symptom in the column, and the present settings have clearly less. */
-bool rule_is_new(const struct advice_table *table, const struct row *row, unsigned column,
-                 unsigned symptom);
+/* Whether the candidate has this symptom in the column, and the present settings have clearly
+ * less. */
+bool rule_is_new(const struct advice_table *table, const struct candidate *candidate,
+                 unsigned column, unsigned symptom);
 
-struct row_judgement rule_judge(const struct advice_table *table, const struct row *row);
+struct candidate_judgement rule_judge(const struct advice_table *table,
+                                      const struct candidate *candidate);
 /* The columns in which `own` has a new symptom, up to `last`, that `base` lacks there. */
-uint64_t row_judgement_adds(const struct row_judgement *own, const struct row_judgement *base,
-                            unsigned last);
+uint64_t candidate_judgement_adds(const struct candidate_judgement *own,
+                                  const struct candidate_judgement *base, unsigned last);
 
 /* The worst finding in the user's scenario that a fix must remove with a margin; or NULL. */
 const struct finding *rule_worst_problem(const struct advice_table *table);
-struct margin rule_margin(const struct advice_table *table, const struct row *row);
+struct margin rule_margin(const struct advice_table *table, const struct candidate *candidate);
 
-/* The findings of the question that the row removes from the scenario as written, but that return
- * with more severe faults. A single avoidable election in a run counts here. */
-uint64_t rule_returning(const struct advice_table *table, const struct row *row);
+/* The findings of the question that the candidate removes from the scenario as written, but that
+ * return with more severe faults. A single avoidable election in a run counts here. */
+uint64_t rule_returning(const struct advice_table *table, const struct candidate *candidate);
 
-/* Lists the choice without each of its moves, and with each longer time at its next shorter value,
- * and table->undone, and returns their number. This needs no runs. */
+/* Lists the choice without each of its adjustments, and with each longer time at its next shorter
+ * value, and table->undone, and returns their number. This needs no runs. */
 unsigned rule_rivals(struct advice_table *table, struct rival rivals[RIVALS_MAX]);
 
-struct row_score rule_score(const struct advice_table *table, const struct row *row,
-                            struct aim aim);
-bool score_is_better(const struct row_score *a, const struct row_score *b);
+struct candidate_score rule_score(const struct advice_table *table,
+                                  const struct candidate *candidate, struct aim aim);
+bool score_is_better(const struct candidate_score *a, const struct candidate_score *b);
 
 /* The findings that were asked about, and that keep table->choice from being a fix. */
 uint64_t rule_unmet(const struct advice_table *table);
 
 /* Whether the summary of `run` marks this topic in more than a few runs of the scenario. */
-bool rule_is_marked(const struct row *row, enum problem_topic topic);
+bool rule_is_marked(const struct candidate *candidate, enum problem_topic topic);
 
-/* Whether the row has clearly more downtime than `before`, in the scenario as written. */
-bool rule_adds_downtime(const struct advice_table *table, const struct row *row,
-                        const struct row *before);
+/* Whether the candidate has clearly more downtime than `before`, in the scenario as written. */
+bool rule_adds_downtime(const struct advice_table *table, const struct candidate *candidate,
+                        const struct candidate *before);
 
 /* The same for leader changes, unless they clearly shorten the downtime. */
-bool rule_adds_leader_changes(const struct advice_table *table, const struct row *row,
-                              const struct row *before);
+bool rule_adds_leader_changes(const struct advice_table *table, const struct candidate *candidate,
+                              const struct candidate *before);
 
-/* Whether the row, which adds one move to `before` against this finding, is worth its cost. */
+/* Whether the candidate, which adds one adjustment to `before` against this finding, is worth its
+ * cost. */
 bool rule_allows_addition(const struct advice_table *table, const struct finding *finding,
-                          const struct row *row, const struct row *before);
+                          const struct candidate *candidate, const struct candidate *before);
 
 /* The normal findings that a user must know of, even if the settings can stay: split brain, lost
  * writes, no recovery, and what an option prevents. A faster handover is a mere gain. */

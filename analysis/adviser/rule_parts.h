@@ -24,31 +24,34 @@ static inline struct count present_count(const struct advice_table *t, const str
     return rule_count(t, t->present, f->column, f->symptom);
 }
 
-static inline bool fails(const struct advice_table *t, const struct row *row, unsigned column,
-                         unsigned symptom)
+static inline bool fails(const struct advice_table *t, const struct candidate *candidate,
+                         unsigned column, unsigned symptom)
 {
-    return rule_is_failing(&t->bench.symptoms.all[symptom], rule_count(t, row, column, symptom));
+    return rule_is_failing(&t->bench.symptoms.all[symptom],
+                           rule_count(t, candidate, column, symptom));
 }
 
-/* The same, or the row fails if the faults name its own leader; see CONTROL_LEADER. */
-static inline bool fails_with_any_leader(const struct advice_table *t, const struct row *row,
-                                         unsigned column, unsigned symptom)
+/* The same, or the candidate fails if the faults name its own leader; see CONTROL_LEADER. */
+static inline bool fails_with_any_leader(const struct advice_table *t,
+                                         const struct candidate *candidate, unsigned column,
+                                         unsigned symptom)
 {
-    const struct row *renamed = row->controls[CONTROL_LEADER];
-    return fails(t, row, column, symptom)
+    const struct candidate *renamed = candidate->controls[CONTROL_LEADER];
+    return fails(t, candidate, column, symptom)
            || (renamed != NULL && fails(t, renamed, column, symptom));
 }
 
-static inline double mean_of(const struct row *row, unsigned column, const char *metric)
+static inline double mean_of(const struct candidate *candidate, unsigned column, const char *metric)
 {
-    return cell_mean(row_cell(row, column), &metric_infos[metric_find(metric, strlen(metric))]);
+    return cell_mean(candidate_cell(candidate, column),
+                     &metric_infos[metric_find(metric, strlen(metric))]);
 }
 
-/* Whether a row is out if it adds the symptom. */
+/* Whether a candidate is out if it adds the symptom. */
 bool rule_is_forbidden(const struct advice_table *table, unsigned symptom);
 
-/* Whether the symptom counts against the row if the leader crashes during the faults. */
-bool rule_counts_meanwhile(const struct advice_table *table, const struct row *row,
+/* Whether the symptom counts against the candidate if the leader crashes during the faults. */
+bool rule_counts_meanwhile(const struct advice_table *table, const struct candidate *candidate,
                            unsigned symptom);
 
 #endif

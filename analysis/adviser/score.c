@@ -1,4 +1,5 @@
-/* Gives a row its score: which new problems rule it out, what it costs, and which row is better. */
+/* Gives a candidate its score: which new problems rule it out, what it costs, and which one is
+ * better. */
 #include <math.h>
 
 #include "analysis/adviser/rule_parts.h"
@@ -8,11 +9,11 @@
 
 /* Aim: neither a faster failover nor a lost protection may make the user's own scenario unsafe.
  * Only the repair of a cluster that is down, or has an absurd timeout, may. */
-static bool may_risk_scenario(const struct advice_table *t, const struct row *row)
+static bool may_risk_scenario(const struct advice_table *t, const struct candidate *candidate)
 {
     bool is_broken = false;
-    for (unsigned i = 0; i < row->move_count; i++)
-        if (row->moves[i]->fix.kind == FIX_WEAKENS)
+    for (unsigned i = 0; i < candidate->adjustment_count; i++)
+        if (candidate->adjustments[i]->fix.kind == FIX_WEAKENS)
             return false;
     EACH_FINDING (f, t)
         is_broken |= f->standing != STANDING_NORMAL
@@ -22,20 +23,20 @@ static bool may_risk_scenario(const struct advice_table *t, const struct row *ro
 
 /* Aim: a cluster that never fails over is safe in vain, so its repair may bring what the defaults
  * have. This counts as true until they have run. */
-static bool comes_with_failover(const struct advice_table *t, const struct row *row,
+static bool comes_with_failover(const struct advice_table *t, const struct candidate *candidate,
                                 unsigned column, unsigned symptom)
 {
     const struct symptom *s = &t->bench.symptoms.all[symptom];
     if (s->rank != RANK_SAFETY || s->goal != NULL || !rule_lacks_failover(t, column))
         return false;
     const bool is_worsened = fails(t, t->present, column, symptom);
-    if (t->columns[column].role == ROLE_OWN && (is_worsened || !may_risk_scenario(t, row)))
+    if (t->columns[column].role == ROLE_OWN && (is_worsened || !may_risk_scenario(t, candidate)))
         return false;
-    if (row->reference == NULL)
+    if (candidate->reference == NULL)
         return true;
-    const bool is_pending
-        = !row->reference->is_refused && !row_has_depth(row->reference, column, DEPTH_SAMPLE);
-    return is_pending || fails(t, row->reference, column, symptom);
+    const bool is_pending = !candidate->reference->is_refused
+                            && !candidate_has_depth(candidate->reference, column, DEPTH_SAMPLE);
+    return is_pending || fails(t, candidate->reference, column, symptom);
 }
 
 /* Aim: a fix brings no warning, breaks no goal, and costs no safety. */
@@ -47,12 +48,13 @@ bool rule_is_forbidden(const struct advice_table *t, unsigned symptom)
 }
 
 /* Aim: tell a new problem from a side effect, such as a slower failover or one more election. */
-static bool is_serious(const struct advice_table *t, const struct row *row, unsigned column,
-                       unsigned symptom)
+static bool is_serious(const struct advice_table *t, const struct candidate *candidate,
+                       unsigned column, unsigned symptom)
 {
     const enum rank rank = t->bench.symptoms.all[symptom].rank;
     if (rank == RANK_ELECTIONS && column == COLUMN_WRITTEN)
-        return mean_of(row, column, "elections") > MUCH * mean_of(t->present, column, "elections");
+        return mean_of(candidate, column, "elections")
+               > MUCH * mean_of(t->present, column, "elections");
     return rank == RANK_DOWN;
 }
 
@@ -60,11 +62,11 @@ static bool is_serious(const struct advice_table *t, const struct row *row, unsi
 
 /* Aim: round up. A fix pays for each trace of its problems, and more if longer faults bring them
  * back, or if a failover during the faults is slow. */
-static double price_of_thin_margin(const struct advice_table *t, const struct row *row,
+static double price_of_thin_margin(const struct advice_table *t, const struct candidate *candidate,
                                    uint64_t asked)
 {
     bool has_trace = false;
-    const struct count late = rule_count(t, row, COLUMN_MEANWHILE, SYMPTOM_NO_SUCCESSOR);
+    const struct count late = rule_count(t, candidate, COLUMN_MEANWHILE, SYMPTOM_NO_SUCCESSOR);
     double longer = share_of(late.touched, late);
     for (unsigned symptom = 0; symptom < t->bench.symptoms.count; symptom++) {
         const bool is_election = t->bench.symptoms.all[symptom].rank == RANK_ELECTIONS;
@@ -73,11 +75,11 @@ static double price_of_thin_margin(const struct advice_table *t, const struct ro
             if ((asked & bit_of(t, f)) != 0 && column_varies_scenario(&t->columns[f->column]))
                 is_asked |= f->symptom == symptom
                             || (is_election && symptom_of(t, f)->rank == RANK_ELECTIONS);
-        if (!is_asked || fails(t, row, COLUMN_WRITTEN, symptom))
+        if (!is_asked || fails(t, candidate, COLUMN_WRITTEN, symptom))
             continue;
-        const struct count count = rule_count(t, row, COLUMN_LONGER, symptom);
-        const uint64_t traces = rule_count(t, row, COLUMN_WRITTEN, symptom).touched
-                                + rule_count(t, row, COLUMN_EXTENDED, symptom).touched;
+        const struct count count = rule_count(t, candidate, COLUMN_LONGER, symptom);
+        const uint64_t traces = rule_count(t, candidate, COLUMN_WRITTEN, symptom).touched
+                                + rule_count(t, candidate, COLUMN_EXTENDED, symptom).touched;
         /* The faults themselves cause a long outage now and then. */
         has_trace |= symptom != SYMPTOM_LONG_OUTAGE && traces > 0;
         longer = fmax(longer, share_of(count.touched, count));
@@ -86,60 +88,60 @@ static double price_of_thin_margin(const struct advice_table *t, const struct ro
 }
 
 /* Aim: even for a goal, a timeout that vendors ship is better. */
-static double price_of_range(const struct advice_table *t, const struct row *row)
+static double price_of_range(const struct advice_table *t, const struct candidate *candidate)
 {
     const struct value_range *main = t->bench.ranges.all;
-    const double size = row->pace.size;
+    const double size = candidate->pace.size;
     const bool is_inside = size >= main->low && size <= main->high;
     const bool is_chosen_by_user = size == main->present || t->bench.ranges.is_limited;
     return size == 0 || is_inside || is_chosen_by_user ? 0 : MUCH;
 }
 
 /* Less is better. Shares near 100 % would all be ties, so what is missing counts. */
-static double preferred_cost(const struct advice_table *t, const struct row *row)
+static double preferred_cost(const struct advice_table *t, const struct candidate *candidate)
 {
     const struct metric_info *metric = t->request.preferred;
-    const double value = cell_mean(row_cell(row, t->preferred_column), metric);
+    const double value = cell_mean(candidate_cell(candidate, t->preferred_column), metric);
     if (metric->less_is_better)
         return value;
     return metric->unit == UNIT_RATIO ? 1 - value : 1 / value;
 }
 
-/* With --prefer, a move must pay for itself: it costs as much as a tie. */
-static double price_of_moves(const struct advice_table *t, const struct row *row)
+/* With --prefer, an adjustment must pay for itself: it costs as much as a tie. */
+static double price_of_adjustments(const struct advice_table *t, const struct candidate *candidate)
 {
     double price = 0;
-    for (unsigned i = 0; i < row->move_count; i++)
-        price += t->request.preferred != NULL ? 1 : row->moves[i]->price;
-    if (t->request.preferred == NULL || row == t->present)
+    for (unsigned i = 0; i < candidate->adjustment_count; i++)
+        price += t->request.preferred != NULL ? 1 : candidate->adjustments[i]->price;
+    if (t->request.preferred == NULL || candidate == t->present)
         return price;
     const double most = MUCH * MUCH * MUCH; /* of a gain, so that a value of 0 has a price */
-    if (!row_has_depth(row, t->preferred_column, DEPTH_SCREEN))
+    if (!candidate_has_depth(candidate, t->preferred_column, DEPTH_SCREEN))
         return price - most;
-    const double own = preferred_cost(t, row), now = preferred_cost(t, t->present);
+    const double own = preferred_cost(t, candidate), now = preferred_cost(t, t->present);
     const double change = own == now ? 0 : log(own / now) / log(TIE_FACTOR);
     return price + (isnan(change) ? most : fmax(change, -most));
 }
 
-/* ---- The order of the rows ------------------------------------------------------------------- */
+/* ---- The order of the candidates ------------------------------------------------------------- */
 
 /* Adds the new problems to the score. `worst` is the rank of the question. */
-static void score_new(const struct advice_table *t, const struct row *row, enum rank worst,
-                      struct row_score *score)
+static void score_new(const struct advice_table *t, const struct candidate *candidate,
+                      enum rank worst, struct candidate_score *score)
 {
     double price = 0;
     for (unsigned column = 0; column < t->column_count; column++)
         for (unsigned symptom = 0;
-             row->cells[column][0] != NULL && symptom < t->bench.symptoms.count; symptom++) {
-            if (!rule_is_new(t, row, column, symptom))
+             candidate->cells[column][0] != NULL && symptom < t->bench.symptoms.count; symptom++) {
+            if (!rule_is_new(t, candidate, column, symptom))
                 continue;
-            if (comes_with_failover(t, row, column, symptom)) {
+            if (comes_with_failover(t, candidate, column, symptom)) {
                 price = fmax(price, t->columns[column].role == ROLE_OWN ? MUCH : 0);
                 continue;
             }
             const enum rank rank = t->bench.symptoms.all[symptom].rank;
-            const bool is_grave = is_serious(t, row, column, symptom);
-            /* A row that fixes nothing may add nothing. */
+            const bool is_grave = is_serious(t, candidate, column, symptom);
+            /* A candidate that fixes nothing may add nothing. */
             score->is_out |= worst == RANK_COUNT || rule_is_forbidden(t, symptom);
             /* Aim: do not trade one problem for another that is as bad. Of two fixes for safety,
              * the one that still recovers from a single failure wins. */
@@ -154,34 +156,36 @@ static void score_new(const struct advice_table *t, const struct row *row, enum 
 
 /* Aim: the smallest change that also holds one step away from the scenario. But a margin is no
  * reason to leave the sensible range. */
-static unsigned fragility(const struct advice_table *t, const struct row *row)
+static unsigned fragility(const struct advice_table *t, const struct candidate *candidate)
 {
     const struct finding *worst = rule_worst_problem(t);
-    const bool leaves_worst = worst != NULL && rule_grade(t, row, worst, false) != GRADE_GONE;
-    if (leaves_worst || price_of_range(t, row) > 0)
-        return row == t->present ? 0 : MARGIN_COLUMNS;
-    return rule_margin(t, row).failure_count;
+    const bool leaves_worst = worst != NULL && rule_grade(t, candidate, worst, false) != GRADE_GONE;
+    if (leaves_worst || price_of_range(t, candidate) > 0)
+        return candidate == t->present ? 0 : MARGIN_COLUMNS;
+    return rule_margin(t, candidate).failure_count;
 }
 
-static bool drops_change(const struct row *row, const struct row *kept)
+static bool drops_change(const struct candidate *candidate, const struct candidate *kept)
 {
     for (unsigned i = 0; kept != NULL && i < kept->changes.count; i++)
-        if (fix_changes_value(&row->changes, kept->changes.list[i].key) == NULL)
+        if (fix_changes_value(&candidate->changes, kept->changes.list[i].key) == NULL)
             return true;
     return false;
 }
 
-struct row_score rule_score(const struct advice_table *t, const struct row *row, struct aim aim)
+struct candidate_score rule_score(const struct advice_table *t, const struct candidate *candidate,
+                                  struct aim aim)
 {
-    struct row_score score = {.is_out = row->is_refused || drops_change(row, aim.kept)};
+    struct candidate_score score
+        = {.is_out = candidate->is_refused || drops_change(candidate, aim.kept)};
     enum rank worst = RANK_COUNT;
-    bool helps = row == t->present || t->request.preferred != NULL;
+    bool helps = candidate == t->present || t->request.preferred != NULL;
     bool has_own = false, helps_own = helps;
     EACH_FINDING (f, t) {
         if (((aim.asked | aim.others) & bit_of(t, f)) == 0)
             continue;
         const enum rank rank = symptom_of(t, f)->rank;
-        const unsigned grade = rule_grade(t, row, f, aim.accepts_outlasting);
+        const unsigned grade = rule_grade(t, candidate, f, aim.accepts_outlasting);
         const bool is_asked = (aim.asked & bit_of(t, f)) != 0;
         (is_asked ? score.asked : score.others)[rank] += grade;
         helps |= grade < GRADE_REMAINS;
@@ -192,23 +196,24 @@ struct row_score rule_score(const struct advice_table *t, const struct row *row,
         if (is_asked && rank < worst)
             worst = rank;
     }
-    for (unsigned i = 0; i < row->move_count; i++)
-        score.heavy += row->moves[i]->is_heavy || row->moves[i]->is_last_resort;
+    for (unsigned i = 0; i < candidate->adjustment_count; i++)
+        score.heavy
+            += candidate->adjustments[i]->is_heavy || candidate->adjustments[i]->is_last_resort;
     /* Aim: to wait out a long fault is no lighter a step than to add a machine against it. */
-    const struct count outages = rule_count(t, row, COLUMN_WRITTEN, SYMPTOM_LONG_OUTAGE);
+    const struct count outages = rule_count(t, candidate, COLUMN_WRITTEN, SYMPTOM_LONG_OUTAGE);
     score.heavy += outages.failing == outages.runs && outages.runs >= SCREEN_RUNS
-                   && rule_is_new(t, row, COLUMN_WRITTEN, SYMPTOM_LONG_OUTAGE);
+                   && rule_is_new(t, candidate, COLUMN_WRITTEN, SYMPTOM_LONG_OUTAGE);
     if (aim.needs_margin)
-        score.fragile = fragility(t, row);
+        score.fragile = fragility(t, candidate);
     /* Aim: an answer to another question is no help. */
     score.is_out |= has_own ? !helps_own : !helps;
     /* Aim: no credit for a start that lasts until the faults are over. */
-    score.is_out |= rule_evades_faults(t, row);
-    score.price = price_of_moves(t, row) + price_of_range(t, row);
+    score.is_out |= rule_evades_faults(t, candidate);
+    score.price = price_of_adjustments(t, candidate) + price_of_range(t, candidate);
     if (aim.rounds_up)
-        score.price += price_of_thin_margin(t, row, aim.asked);
-    if (row != t->present)
-        score_new(t, row, worst, &score);
+        score.price += price_of_thin_margin(t, candidate, aim.asked);
+    if (candidate != t->present)
+        score_new(t, candidate, worst, &score);
     return score;
 }
 
@@ -220,7 +225,7 @@ static int compare_grades(const unsigned a[RANK_COUNT], const unsigned b[RANK_CO
     return 0;
 }
 
-bool score_is_better(const struct row_score *a, const struct row_score *b)
+bool score_is_better(const struct candidate_score *a, const struct candidate_score *b)
 {
     if (a->is_out != b->is_out)
         return b->is_out;

@@ -17,44 +17,46 @@ const char *const advice_verdict_keys[] = {VERDICTS(VERDICT_KEY)};
 
 /* ---- Cells ----------------------------------------------------------------------------------- */
 
-const struct cell *row_cell(const struct row *row, unsigned column)
+const struct cell *candidate_cell(const struct candidate *candidate, unsigned column)
 {
     static const struct cell none = {.leader = NODE_NONE};
-    const struct cell *first = row->cells[column][0], *fresh = row->cells[column][1];
+    const struct cell *first = candidate->cells[column][0], *fresh = candidate->cells[column][1];
     if (fresh != NULL && fresh->problems.runs > 0)
         return fresh;
     return first != NULL ? first : &none;
 }
 
-bool row_has_depth(const struct row *row, unsigned column, enum depth depth)
+bool candidate_has_depth(const struct candidate *candidate, unsigned column, enum depth depth)
 {
-    const struct cell *first = row->cells[column][0], *fresh = row->cells[column][1];
+    const struct cell *first = candidate->cells[column][0], *fresh = candidate->cells[column][1];
     return (first != NULL && first->depth >= depth) || (depth == DEPTH_VERIFY && fresh != NULL);
 }
 
-double row_failover(const struct row *row)
+double candidate_failover(const struct candidate *candidate)
 {
-    return row->crash != NULL && crash_is_known(row->crash) ? row->crash->median : (double) NAN;
+    return candidate->crash != NULL && crash_is_known(candidate->crash) ? candidate->crash->median
+                                                                        : (double) NAN;
 }
 
-bool table_fill(struct advice_table *t, struct row *row, unsigned column, enum depth depth,
-                struct failure *failure)
+bool table_fill(struct advice_table *t, struct candidate *candidate, unsigned column,
+                enum depth depth, struct failure *failure)
 {
     sim_assert(column < t->column_count);
-    if (row->is_refused || row_has_depth(row, column, depth))
+    if (candidate->is_refused || candidate_has_depth(candidate, column, depth))
         return true;
-    struct scenario *s = change_apply(t->bench.scenario, &row->changes);
-    row->is_refused = s == NULL;
+    struct scenario *s = change_apply(t->bench.scenario, &candidate->changes);
+    candidate->is_refused = s == NULL;
     if (s == NULL)
         return true;
-    struct cell **cell = &row->cells[column][depth == DEPTH_VERIFY];
+    struct cell **cell = &candidate->cells[column][depth == DEPTH_VERIFY];
     if (*cell == NULL)
         *cell = cell_create(&t->bench);
-    row->pace.timeout = times_timeout(s);
-    row->pace.size = t->bench.ranges.count > 0 ? value_ranges_timeout(&t->bench.ranges, s) : 0;
+    candidate->pace.timeout = times_timeout(s);
+    candidate->pace.size
+        = t->bench.ranges.count > 0 ? value_ranges_timeout(&t->bench.ranges, s) : 0;
     (*cell)->depth = depth;
     const bool good = t->columns[column].measure(
-        &(struct cell_job){&t->bench, s, &row->pace, *cell, depth, .failure = failure},
+        &(struct cell_job){&t->bench, s, &candidate->pace, *cell, depth, .failure = failure},
         &t->columns[column]);
     scenario_free(s);
     return good;
@@ -68,11 +70,12 @@ unsigned table_add_column(struct advice_table *t, const struct column *column)
     return t->column_count++;
 }
 
-unsigned table_rows_tried(const struct advice_table *t)
+unsigned table_candidates_tried(const struct advice_table *t)
 {
     unsigned count = 0;
-    for (const struct row *row = t->present->next; row != NULL; row = row->next)
-        count += row->is_tried && !row->is_refused;
+    for (const struct candidate *candidate = t->present->next; candidate != NULL;
+         candidate = candidate->next)
+        count += candidate->is_tried && !candidate->is_refused;
     return count;
 }
 
@@ -90,7 +93,7 @@ static bool note_first_run(void *context, const struct run_record *record)
     struct bench *bench = x->bench;
     if (x->is_of_present)
         bench->named = named_leader_of(record);
-    /* The longest run that any row gets leaves room for one with twice as many heartbeats. */
+    /* The longest run that any candidate gets leaves room for one with twice as many heartbeats. */
     if (!run_record_is_complete(record))
         bench->duration
             = x->is_of_present ? 0 : record->result.ended_at / 2 / SECOND * SECOND + SECOND;
@@ -99,9 +102,10 @@ static bool note_first_run(void *context, const struct run_record *record)
     return budget_overdraw(bench->budget, record, x->failure);
 }
 
-static bool run_once_with(struct advice_table *t, const struct row *row, struct failure *failure)
+static bool run_once_with(struct advice_table *t, const struct candidate *candidate,
+                          struct failure *failure)
 {
-    struct scenario *s = change_require(t->bench.scenario, &row->changes, failure);
+    struct scenario *s = change_require(t->bench.scenario, &candidate->changes, failure);
     struct batch batch = {
         s, {1, 1}, 1, cell_run_events(t->bench.budget), .without_hash = true, .keeps_draw = true};
     struct first_run x = {&t->bench, t->bench.duration < 0, failure};
@@ -128,7 +132,7 @@ static bool find_duration(struct advice_table *t, struct failure *failure)
 static bool find_reference(struct advice_table *t, struct failure *failure)
 {
     const struct value_ranges *l = &t->bench.ranges;
-    t->reference = row_of_reference(t);
+    t->reference = candidate_of_reference(t);
     if (!table_fill(t, t->present, COLUMN_CHECK, DEPTH_SCREEN, failure)
         || !table_fill(t, t->reference, COLUMN_CHECK, DEPTH_SCREEN, failure))
         return false;
@@ -136,7 +140,7 @@ static bool find_reference(struct advice_table *t, struct failure *failure)
         t->reference = t->present;
     if (!table_fill(t, t->reference, COLUMN_CRASH, DEPTH_SAMPLE, failure))
         return false;
-    const double failover = cell_failover(row_cell(t->reference, COLUMN_CRASH));
+    const double failover = cell_failover(candidate_cell(t->reference, COLUMN_CRASH));
     const double timeout
         = l->count > 0 ? l->start * l->unit_time : (double) t->reference->pace.timeout;
     const double warm_up = (double) work_warm_up(t->bench.scenario);
@@ -161,20 +165,20 @@ bool table_open(struct advice_table *t, const struct table_request *request,
     t->bench.symptoms = symptoms_of(s, &request->goals, &t->arena);
     t->choice = t->present = arena_take(&t->arena, sizeof *t->present);
     /* Loops add the count to the list, which C forbids for NULL even with 0. */
-    array_make_room(&t->arena, &t->moves, 0, sizeof *t->moves);
+    array_make_room(&t->arena, &t->adjustments, 0, sizeof *t->adjustments);
     if (!value_ranges_open(&t->bench.ranges, s, request->limits, request->limit_count, failure))
         return false;
     t->column_count = columns_list(t->columns, &t->bench);
-    return moves_list(t, failure) && find_reference(t, failure) && find_duration(t, failure);
+    return adjustments_list(t, failure) && find_reference(t, failure) && find_duration(t, failure);
 }
 
 void table_close(struct advice_table *t)
 {
-    for (struct row *row = t->present; row != NULL; row = row->next)
+    for (struct candidate *candidate = t->present; candidate != NULL; candidate = candidate->next)
         for (unsigned column = 0; column < t->column_count; column++)
             for (unsigned fresh = 0; fresh < 2; fresh++)
-                if (row->cells[column][fresh] != NULL)
-                    cell_close(row->cells[column][fresh]);
+                if (candidate->cells[column][fresh] != NULL)
+                    cell_close(candidate->cells[column][fresh]);
     arena_free(&t->arena);
 }
 
@@ -185,12 +189,13 @@ static bool is_too_busy(const struct advice_table *t, unsigned column)
     return rule_count(t, t->present, column, SYMPTOM_TOO_BUSY).failing > 0;
 }
 
-/* Bits for the ranks of the symptoms that the row has in the column. */
-static unsigned ranks_in(const struct advice_table *t, const struct row *row, unsigned column)
+/* Bits for the ranks of the symptoms that the candidate has in the column. */
+static unsigned ranks_in(const struct advice_table *t, const struct candidate *candidate,
+                         unsigned column)
 {
     unsigned ranks = 0;
     for (unsigned symptom = 0; symptom < t->bench.symptoms.count; symptom++)
-        if (rule_count(t, row, column, symptom).failing > 0)
+        if (rule_count(t, candidate, column, symptom).failing > 0)
             ranks |= 1u << t->bench.symptoms.all[symptom].rank;
     return ranks;
 }
@@ -352,7 +357,7 @@ static bool find_choice(struct advice_table *t, struct failure *failure)
     const uint64_t others = rule_findings(t, STANDING_OTHER) & ~rule_set_aside(t);
     struct aim aim
         = {.asked = rule_findings(t, STANDING_ASKED) & ~rule_set_aside(t), .needs_margin = true};
-    /* Aim: each move is for the question, or for a warning that `conclave check` prints. */
+    /* Aim: each adjustment is for the question, or for a warning that `conclave check` prints. */
     for (unsigned i = 0; i < t->finding_count; i++)
         if (t->findings[i].column == COLUMN_CHECK && t->findings[i].symptom != SYMPTOM_RANGE)
             aim.others |= others & FINDING_BIT(i);
@@ -366,8 +371,8 @@ static bool find_choice(struct advice_table *t, struct failure *failure)
         = {true, aim.asked != 0, .weakens = stays_down(t, aim.asked | others)};
     if (!search_pairs(t, aim, all, &t->choice, failure))
         return false;
-    /* Aim: a fix keeps the recovery if it can. The move that restores it can need a second one, as
-     * another replica can need a longer timeout. */
+    /* Aim: a fix keeps the recovery if it can. The adjustment that restores it can need a second
+     * one, as another replica can need a longer timeout. */
     const bool costs_recovery = rule_score(t, t->choice, aim).asked[RANK_DOWN]
                                 > rule_score(t, t->present, aim).asked[RANK_DOWN];
     return !costs_recovery || search_pairs(t, aim, all, &t->choice, failure);
@@ -377,8 +382,8 @@ static bool find_choice(struct advice_table *t, struct failure *failure)
  * in for the present settings, these run after all. */
 static bool confirm_costs(struct advice_table *t, struct failure *failure)
 {
-    const struct row_judgement j = rule_judge(t, t->choice), none = {0};
-    const uint64_t columns = row_judgement_adds(&j, &none, SYMPTOM_FIRST_GOAL);
+    const struct candidate_judgement j = rule_judge(t, t->choice), none = {0};
+    const uint64_t columns = candidate_judgement_adds(&j, &none, SYMPTOM_FIRST_GOAL);
     if (rule_never_works(t, t->present) || is_too_busy(t, COLUMN_WRITTEN)
         || is_too_busy(t, COLUMN_CRASH))
         return true;
@@ -392,13 +397,14 @@ static bool confirm_costs(struct advice_table *t, struct failure *failure)
     return true;
 }
 
-static void note_fixes(struct advice_table *t, const struct row *row, bool accepts_outlasting)
+static void note_fixes(struct advice_table *t, const struct candidate *candidate,
+                       bool accepts_outlasting)
 {
     for (struct finding *f = t->findings; f < t->findings + t->finding_count; f++) {
-        const bool is_measured = row_has_depth(row, f->column, DEPTH_SAMPLE);
+        const bool is_measured = candidate_has_depth(candidate, f->column, DEPTH_SAMPLE);
         if (f->fix == NULL && is_measured
-            && rule_grade(t, row, f, accepts_outlasting) < GRADE_REMAINS)
-            f->fix = row;
+            && rule_grade(t, candidate, f, accepts_outlasting) < GRADE_REMAINS)
+            f->fix = candidate;
         /* The store's own outage, and a timeout that the scenario needs, are nobody's mistake. */
         const bool is_excusable = f->symptom == SYMPTOM_STORE || f->symptom == SYMPTOM_RANGE;
         if (is_excusable && f->fix == NULL && !budget_left_out(t->bench.budget, PART_FIXES))
@@ -411,9 +417,9 @@ static void withhold_guess(struct advice_table *t)
     const struct fix_changes *changes = t->choice != t->present ? &t->choice->changes : NULL;
     const struct scenario *s = t->bench.scenario;
     /* Runs that lack a part of the incident are no reason to keep the settings, either. */
-    const bool is_guess
-        = (changes == NULL && scenario_provenance(s)->observed.unexplained != NULL)
-          || change_rests_on_guess(s, &t->bench.ranges.space, changes, row_waits_longer(t->choice));
+    const bool is_guess = (changes == NULL && scenario_provenance(s)->observed.unexplained != NULL)
+                          || change_rests_on_guess(s, &t->bench.ranges.space, changes,
+                                                   candidate_waits_longer(t->choice));
     /* A stall that the user states does not depend on the logs. */
     if (t->request.stall > 0 || !is_guess)
         return;
@@ -422,15 +428,15 @@ static void withhold_guess(struct advice_table *t)
     t->choice = t->present;
 }
 
-/* A wind-down is a fact of the user's program, and so no move. But it can be the bug. */
+/* A wind-down is a fact of the user's program, and so no adjustment. But it can be the bug. */
 static bool try_prompt_stop(struct advice_table *t, struct failure *failure)
 {
     const struct finding *worst = rule_worst_problem(t);
     const bool is_unsafe = worst != NULL && symptom_of(t, worst)->rank == RANK_SAFETY;
     if (!is_unsafe || distribution_upper(&t->bench.scenario->workload.wind_down) == 0)
         return true;
-    t->prompt_stop
-        = row_altered(t, t->present, &(struct fix_changes){{{"workload.wind_down", "0s"}}, 1});
+    t->prompt_stop = candidate_altered(t, t->present,
+                                       &(struct fix_changes){{{"workload.wind_down", "0s"}}, 1});
     return table_fill(t, t->prompt_stop, worst->column, DEPTH_VERIFY, failure);
 }
 
@@ -438,7 +444,7 @@ bool table_choose(struct advice_table *t, struct failure *failure)
 {
     if (!measure_present(t, false, failure))
         return false;
-    const struct cell *written = row_cell(t->present, COLUMN_WRITTEN);
+    const struct cell *written = candidate_cell(t->present, COLUMN_WRITTEN);
     const struct metric_info *preferred = t->request.preferred;
     const bool is_shown = preferred != NULL && cell_mean(written, preferred) > 0
                           && (preferred->unit != UNIT_SECONDS || has_any_fault(t->bench.scenario));
@@ -446,7 +452,7 @@ bool table_choose(struct advice_table *t, struct failure *failure)
     t->fidelity = fidelity_of_runs(t->bench.scenario, &written->problems,
                                    problems_have(&written->problems, PROBLEM_STAYS_DOWN));
     t->reach = reach_of(t);
-    moves_add_values(t, t->reach);
+    adjustments_add_values(t, t->reach);
     if (t->fidelity <= FIDELITY_OTHER_COUNTS) {
         if (!find_choice(t, failure) || !confirm_costs(t, failure) || !try_prompt_stop(t, failure))
             return false;
@@ -465,7 +471,7 @@ bool table_sample_margins(struct advice_table *t, struct failure *failure)
 {
     for (unsigned column = COLUMN_LONGER; column <= COLUMN_MEANWHILE; column++) {
         const bool is_shown
-            = t->choice != t->present && row_has_depth(t->present, column, DEPTH_SCREEN);
+            = t->choice != t->present && candidate_has_depth(t->present, column, DEPTH_SCREEN);
         if (is_shown && !is_plain_storm(t, column)
             && !table_fill(t, t->present, column, DEPTH_SAMPLE, failure))
             return false;
@@ -473,7 +479,7 @@ bool table_sample_margins(struct advice_table *t, struct failure *failure)
     return true;
 }
 
-/* ---- Further moves --------------------------------------------------------------------------- */
+/* ---- Further adjustments --------------------------------------------------------------------- */
 
 static bool has_safety_goal(const struct advice_table *t)
 {
@@ -484,33 +490,33 @@ static bool has_safety_goal(const struct advice_table *t)
 }
 
 /* Aim: users can take an option without the earlier ones, so these must not hide its harm. */
-static bool try_alone(struct advice_table *t, const struct move *move, bool *is_safe,
+static bool try_alone(struct advice_table *t, const struct adjustment *adjustment, bool *is_safe,
                       struct failure *failure)
 {
-    struct row *row = row_with(t, t->choice, move);
-    const struct row_judgement chosen = rule_judge(t, t->choice);
+    struct candidate *candidate = candidate_with(t, t->choice, adjustment);
+    const struct candidate_judgement chosen = rule_judge(t, t->choice);
     *is_safe = true;
     for (unsigned column = COLUMN_WRITTEN; column < t->column_count && *is_safe; column++) {
         if (t->columns[column].is_late || t->columns[column].role == ROLE_EVIDENCE)
             continue;
-        if (!table_fill(t, row, column, DEPTH_SAMPLE, failure))
+        if (!table_fill(t, candidate, column, DEPTH_SAMPLE, failure))
             return false;
-        const struct row_judgement alone = rule_judge(t, row);
-        *is_safe = row_judgement_adds(&alone, &chosen, SYMPTOM_STAYS_DOWN) == 0;
+        const struct candidate_judgement alone = rule_judge(t, candidate);
+        *is_safe = candidate_judgement_adds(&alone, &chosen, SYMPTOM_STAYS_DOWN) == 0;
     }
     return true;
 }
 
 /* Aim: an option passes the same trials as a choice. */
-static bool add_move_for(struct advice_table *t, unsigned index, struct row **all,
-                         struct failure *failure)
+static bool add_adjustment_for(struct advice_table *t, unsigned index, struct candidate **all,
+                               struct failure *failure)
 {
     const struct finding *f = &t->findings[index];
     const bool is_normal = f->standing == STANDING_NORMAL;
     const bool is_own = f->standing == STANDING_ASKED && rule_is_own(t, f);
     const bool is_asked = is_own && (rule_beside_storm(t) & FINDING_BIT(index)) == 0;
     const bool is_down = rule_is_halted(t, f);
-    /* The choice has had all moves for its question, but no credit for outlasting a fault. */
+    /* The choice has had all adjustments for its question, but no credit for outlasting a fault. */
     struct aim aim = {FINDING_BIT(index), .base = *all, .accepts_outlasting = is_asked};
     if (is_asked && (symptom_of(t, f)->rank != RANK_SAFETY || has_safety_goal(t)))
         return true;
@@ -520,28 +526,29 @@ static bool add_move_for(struct advice_table *t, unsigned index, struct row **al
     const bool may_grow = !is_normal || (is_down && !t->columns[f->column].is_late);
     const struct allowance allowance
         = {!is_normal, may_grow, .weakens = !is_normal && rule_blocks_failover(t, f)};
-    struct row *row = *all;
-    if (!search_one_more(t, aim, allowance, &row, failure))
+    struct candidate *candidate = *all;
+    if (!search_one_more(t, aim, allowance, &candidate, failure))
         return false;
-    const bool helps = row != *all && rule_grade(t, row, f, is_asked) < GRADE_REMAINS;
-    if (!helps || !rule_allows_addition(t, f, row, *all))
+    const bool helps = candidate != *all && rule_grade(t, candidate, f, is_asked) < GRADE_REMAINS;
+    if (!helps || !rule_allows_addition(t, f, candidate, *all))
         return true;
-    unsigned added = row->move_count - 1;
-    while (added > 0 && row_has_move(*all, row->moves[added]))
+    unsigned added = candidate->adjustment_count - 1;
+    while (added > 0 && candidate_has_adjustment(*all, candidate->adjustments[added]))
         added--;
     bool is_safe = true;
-    if (is_normal && !try_alone(t, row->moves[added], &is_safe, failure))
+    if (is_normal && !try_alone(t, candidate->adjustments[added], &is_safe, failure))
         return false;
     if (!is_safe)
         return true;
-    t->additions[t->addition_count++] = (struct addition){
-        row, row->moves[added], *all, f, is_asked, .is_optional = is_own || is_normal};
-    note_fixes(t, row, is_asked);
-    *all = row;
+    t->additions[t->addition_count++]
+        = (struct addition){candidate, candidate->adjustments[added],     *all, f,
+                            is_asked,  .is_optional = is_own || is_normal};
+    note_fixes(t, candidate, is_asked);
+    *all = candidate;
     return true;
 }
 
-static bool deserves_move(const struct advice_table *t, const struct finding *f)
+static bool deserves_adjustment(const struct advice_table *t, const struct finding *f)
 {
     const bool is_needless = f->symptom == SYMPTOM_SPURIOUS && t->columns[f->column].is_idle;
     const bool matters = symptom_of(t, f)->rank <= RANK_SERVICE || is_needless;
@@ -549,10 +556,10 @@ static bool deserves_move(const struct advice_table *t, const struct finding *f)
     return f->standing != STANDING_NORMAL || (is_of_trial && !t->request.skips_normal);
 }
 
-bool table_add_moves(struct advice_table *t, struct failure *failure)
+bool table_add_adjustments(struct advice_table *t, struct failure *failure)
 {
     static const enum finding_standing order[] = {STANDING_OTHER, STANDING_ASKED, STANDING_NORMAL};
-    struct row *all = t->choice;
+    struct candidate *all = t->choice;
     if (!table_sample_margins(t, failure) || !measure_present(t, true, failure))
         return false;
     if (t->fidelity > FIDELITY_OTHER_COUNTS)
@@ -561,12 +568,12 @@ bool table_add_moves(struct advice_table *t, struct failure *failure)
         for (unsigned i = 0; i < t->finding_count && t->addition_count < ADDITIONS_MAX; i++) {
             const struct finding *f = &t->findings[i];
             const bool is_open = f->fix == NULL && f->standing == order[k];
-            if (!is_open || !deserves_move(t, f) || budget_is_spent(t->bench.budget))
+            if (!is_open || !deserves_adjustment(t, f) || budget_is_spent(t->bench.budget))
                 continue;
             if (!table_fill(t, all, f->column, DEPTH_SAMPLE, failure))
                 return false;
             note_fixes(t, all, false);
-            if (f->fix == NULL && !add_move_for(t, i, &all, failure))
+            if (f->fix == NULL && !add_adjustment_for(t, i, &all, failure))
                 return false;
         }
     return true;

@@ -1,6 +1,7 @@
-/* The table from which every command takes its advice. A row is a set of settings, a column is a
- * trial, and a cell counts the runs that have each symptom. All rows get the same seeds. The table
- * is sparse, and does not depend on the machine or the number of jobs.
+/* The table from which every command takes its advice. Each row is a candidate: the present
+ * settings with some adjustments. A column is a trial, and a cell counts the runs that have each
+ * symptom. All candidates get the same seeds. The table is sparse, and does not depend on the
+ * machine or the number of jobs.
  *
  *     struct advice_table table;
  *     if (table_open(&table, &request, failure) && table_choose(&table, failure))
@@ -14,12 +15,12 @@
 #include "analysis/adviser/columns.h"
 #include "analysis/adviser/guards.h"
 
-#define ROW_MOVES_MAX 6u
+#define ADJUSTMENTS_MAX 6u
 #define FINDINGS_MAX 64u /* a set of findings is a uint64_t */
 #define ADDITIONS_MAX 4u
 
-/* One thing that a user can change. */
-struct move {
+/* One thing that a user can change: a fix, and what the search knows about it. */
+struct adjustment {
     struct fix fix;
     double price;
     const struct value_range *range; /* from which it takes a value; or NULL */
@@ -39,26 +40,27 @@ struct reach {
     bool is_short;   /* below its sensible range */
 };
 
-/* Rows that must agree with a row before it gets the credit for a fix. */
+/* Other candidates that must agree with one before it gets the credit for a fix. */
 enum control {
     CONTROL_TIMEOUTS, /* without its longer timeouts, which may only outlast the faults */
     CONTROL_LEADER,   /* with faults that name its leader; see named_leader.h */
     CONTROL_COUNT
 };
 
-struct row {
-    const struct move *moves[ROW_MOVES_MAX]; /* later ones win */
-    unsigned move_count;
-    struct fix_changes changes; /* of all moves */
+struct candidate {
+    const struct adjustment *adjustments[ADJUSTMENTS_MAX]; /* later ones win */
+    unsigned adjustment_count;
+    struct fix_changes changes; /* of all adjustments */
     bool is_refused;            /* the scenario does not accept them */
-    bool is_tried;              /* by a search; other rows are controls, or only shown */
+    bool is_tried;              /* by a search; other candidates are controls, or only shown */
     struct pace pace;
-    const struct crash *crash; /* of a row that is printed, after the choice; borrowed, or NULL */
+    /* Of a candidate that is printed, after the choice; borrowed, or NULL. */
+    const struct crash *crash;
     /* By column. The second one has the fresh seeds. NULL: not measured. */
     struct cell *cells[COLUMNS_MAX][2];
-    struct row *controls[CONTROL_COUNT]; /* NULL: none is needed */
-    struct row *reference;               /* the defaults, adapted to this row; or NULL */
-    struct row *next;
+    struct candidate *controls[CONTROL_COUNT]; /* NULL: none is needed */
+    struct candidate *reference; /* the defaults, adapted to this candidate; or NULL */
+    struct candidate *next;
 };
 
 /* What a finding means for the advice. */
@@ -73,7 +75,7 @@ enum finding_standing {
 struct finding {
     unsigned column, symptom;
     enum finding_standing standing;
-    const struct row *fix; /* the first of the choice and the additions that helps; or NULL */
+    const struct candidate *fix; /* the first of the choice and the additions that helps; or NULL */
 };
 
 /* X(NAME, key of `ruling` in JSON) */
@@ -90,11 +92,11 @@ enum advice_verdict { VERDICTS(VERDICT_ENUM) ADVICE_VERDICT_COUNT };
 
 extern const char *const advice_verdict_keys[ADVICE_VERDICT_COUNT];
 
-/* A further move, for a finding that the choice leaves. */
+/* A further adjustment, for a finding that the choice leaves. */
 struct addition {
-    const struct row *row; /* the choice, the earlier additions, and `move` */
-    const struct move *move;
-    const struct row *before; /* the same without `move` */
+    const struct candidate *candidate; /* the choice, the earlier additions, and `adjustment` */
+    const struct adjustment *adjustment;
+    const struct candidate *before; /* the same without `adjustment` */
     const struct finding *finding;
     bool only_outlasts; /* it is a longer timeout against a safety problem, and so no fix */
     bool is_optional;   /* the user must decide: it is no fix, or its finding needs none */
@@ -109,7 +111,7 @@ struct table_request {
     const char *const *limits;           /* --vary */
     unsigned limit_count;
     sim_ns stall;      /* --ride-out: timeouts may outlast it. The caller adds the column. */
-    bool skips_normal; /* table_add_moves() offers nothing for the normal findings */
+    bool skips_normal; /* table_add_adjustments() offers nothing for the normal findings */
     unsigned jobs;
     struct progress *progress;
 };
@@ -118,16 +120,17 @@ struct table_request {
 struct advice_table {
     /* Results of table_choose(). */
     enum advice_verdict verdict;
-    struct row *present;
-    struct row *choice; /* `present` if no row helps. With ADVICE_NO_FIX, it only helps. */
+    struct candidate *present;
+    /* `present` if no candidate helps. With ADVICE_NO_FIX, it only helps. */
+    struct candidate *choice;
     struct finding findings[FINDINGS_MAX]; /* the worst first, but those of late columns last */
     unsigned finding_count;
     enum fidelity fidelity;
-    const struct row *withheld; /* the choice, if it rests on assumed settings; or NULL */
-    struct row *prompt_stop;    /* `present` without its wind-down, if it is unsafe; or NULL */
+    const struct candidate *withheld; /* the choice, if it rests on assumed settings; or NULL */
+    struct candidate *prompt_stop; /* `present` without its wind-down, if it is unsafe; or NULL */
     /* It removes the worst finding by undoing a setting that the choice leaves; or NULL. */
-    struct row *undone;
-    /* Results of table_add_moves(). */
+    struct candidate *undone;
+    /* Results of table_add_adjustments(). */
     struct addition additions[ADDITIONS_MAX];
     unsigned addition_count;
 
@@ -137,12 +140,12 @@ struct advice_table {
     struct bench bench;
     struct column columns[COLUMNS_MAX];
     unsigned column_count;
-    struct row *reference; /* the defaults, with the user's timeout and protections */
-    struct move *moves;
-    size_t move_count;
+    struct candidate *reference; /* the defaults, with the user's timeout and protections */
+    struct adjustment *adjustments;
+    size_t adjustment_count;
     struct reach reach;
     unsigned preferred_column;
-    struct arena arena; /* owns the rows */
+    struct arena arena; /* owns the candidates */
 };
 
 /* These functions return false if *failure says why. Call table_close() in any case. */
@@ -150,32 +153,32 @@ struct advice_table {
 /* Lists the columns. It runs only what their times depend on. */
 bool table_open(struct advice_table *table, const struct table_request *request,
                 struct failure *failure);
-/* Finds the problems of the present settings, and the best row. */
+/* Finds the problems of the present settings, and the best candidate. */
 bool table_choose(struct advice_table *table, struct failure *failure);
 /* Afterwards: runs the present settings in the columns of the margin. Only the printed table needs
  * these runs, so the answer does not wait for them. */
 bool table_sample_margins(struct advice_table *table, struct failure *failure);
-/* The same, and takes in the late columns, and looks for one more move for each finding that the
- * choice leaves, also for the normal ones. It never changes the choice. */
-bool table_add_moves(struct advice_table *table, struct failure *failure);
+/* The same, and takes in the late columns, and looks for one more adjustment for each finding that
+ * the choice leaves, also for the normal ones. It never changes the choice. */
+bool table_add_adjustments(struct advice_table *table, struct failure *failure);
 void table_close(struct advice_table *table);
 
 /* Adds a copy, and returns its index; COLUMNS_MAX if the table is full. */
 unsigned table_add_column(struct advice_table *table, const struct column *column);
 
-/* Gives the cell its runs, unless it has them, or the row is refused. */
-bool table_fill(struct advice_table *table, struct row *row, unsigned column, enum depth depth,
-                struct failure *failure);
+/* Gives the cell its runs, unless it has them, or the candidate is refused. */
+bool table_fill(struct advice_table *table, struct candidate *candidate, unsigned column,
+                enum depth depth, struct failure *failure);
 
 /* The cell with the fresh seeds, or else the other one. Without any runs, it is all zero. */
-const struct cell *row_cell(const struct row *row, unsigned column);
-bool row_has_depth(const struct row *row, unsigned column, enum depth depth);
+const struct cell *candidate_cell(const struct candidate *candidate, unsigned column);
+bool candidate_has_depth(const struct candidate *candidate, unsigned column, enum depth depth);
 
 /* The median write outage after a crash, as every command prints it; see testbed/crash.h. In
- * seconds. INFINITY: the cluster stays down. NAN: the row has no sample. */
-double row_failover(const struct row *row);
+ * seconds. INFINITY: the cluster stays down. NAN: the candidate has no sample. */
+double candidate_failover(const struct candidate *candidate);
 
-/* The number of other rows that were tried. */
-unsigned table_rows_tried(const struct advice_table *table);
+/* The number of other candidates that were tried. */
+unsigned table_candidates_tried(const struct advice_table *table);
 
 #endif

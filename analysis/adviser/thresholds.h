@@ -7,12 +7,13 @@
 
 /* ---- Runs of a cell -------------------------------------------------------------------------- */
 
-#define SCREEN_RUNS 4u   /* enough to drop a row that is plainly bad */
-#define SAMPLE_RUNS 40u  /* enough to compare rows */
+#define SCREEN_RUNS 4u   /* enough to drop a candidate that is plainly bad */
+#define SAMPLE_RUNS 40u  /* enough to compare candidates */
 #define VERIFY_RUNS 200u /* without a failure, they show that fewer than 1.5 % of all runs fail */
 #define FRESH_SEED 1001u /* the first one of a verification; all other runs begin with seed 1 */
 
-/* A cell may take one such share of the budget, so that long runs leave events for other rows. */
+/* A cell may take one such share of the budget, so that long runs leave events for other
+ * candidates. */
 #define CELL_SHARES 30u
 
 /* The search leaves one such share of the budget for the verification, surveys and figures. */
@@ -29,7 +30,7 @@
 /* A long failover counts if more runs than this share have one. So many are never chance. */
 #define OFTEN_SHARE 0.15
 
-/* A problem in fewer runs could vanish by luck, so no row may claim to fix it. */
+/* A problem in fewer runs could vanish by luck, so no candidate may claim to fix it. */
 #define EVIDENCE_RUNS 5u
 
 /* So much of a run without service is a problem, however short each outage is. */
@@ -43,8 +44,8 @@
 
 /* ---- What is a good fix ---------------------------------------------------------------------- */
 
-/* Real faults are not exactly as written, so rows also run with faults, latencies and losses that
- * are this many times as large. */
+/* Real faults are not exactly as written, so candidates also run with faults, latencies and losses
+ * that are this many times as large. */
 #define MARGIN_FACTOR 1.5
 #define MARGIN_WORDS "1.5"
 

@@ -47,7 +47,7 @@ const char *symptom_words(struct advice_table *t, unsigned column, unsigned symp
     if (symptom == SYMPTOM_RANGE)
         return range_words(t);
     if (symptom == SYMPTOM_STAYS_DOWN
-        && problems_are_unstable(&row_cell(t->present, column)->problems))
+        && problems_are_unstable(&candidate_cell(t->present, column)->problems))
         return "no stable service";
     return symptom < SYMPTOM_FIRST_GOAL ? table_worded(t, s->words) : s->words;
 }
@@ -121,20 +121,21 @@ const char *crash_outage_label(struct advice_table *t)
 }
 
 /* The search has only estimated the outage after a crash. */
-static double amount_of(const struct advice_table *t, const struct row *row, unsigned column,
-                        unsigned symptom)
+static double amount_of(const struct advice_table *t, const struct candidate *candidate,
+                        unsigned column, unsigned symptom)
 {
-    const bool has_sample
-        = column == COLUMN_CRASH && symptom == SYMPTOM_SLOW && isfinite(row_failover(row));
-    return has_sample ? row_failover(row) : rule_count(t, row, column, symptom).amount;
+    const bool has_sample = column == COLUMN_CRASH && symptom == SYMPTOM_SLOW
+                            && isfinite(candidate_failover(candidate));
+    return has_sample ? candidate_failover(candidate)
+                      : rule_count(t, candidate, column, symptom).amount;
 }
 
-struct phrase count_words(const struct advice_table *t, const struct row *row, unsigned column,
-                          unsigned symptom)
+struct phrase count_words(const struct advice_table *t, const struct candidate *candidate,
+                          unsigned column, unsigned symptom)
 {
     const struct symptoms *symptoms = &t->bench.symptoms;
     const struct user_goal *goal = symptoms->all[symptom].goal;
-    const struct count count = rule_count(t, row, column, symptom);
+    const struct count count = rule_count(t, candidate, column, symptom);
     if (count.runs == 0)
         return phrase_format("-");
     if (count.is_open)
@@ -142,22 +143,22 @@ struct phrase count_words(const struct advice_table *t, const struct row *row, u
     if (t->columns[column].words != NULL)
         return t->columns[column].words(count);
     if (symptom == SYMPTOM_SLOW)
-        return phrase_estimate(amount_of(t, row, column, symptom), ROUND_NEAREST);
+        return phrase_estimate(amount_of(t, candidate, column, symptom), ROUND_NEAREST);
     if (goal == NULL || goal->kind != USER_OBJECTIVE)
         return phrase_format("%" PRIu64 " of %" PRIu64, count.failing, count.runs);
-    const struct phrase value = goal_sample_value(&row_cell(row, column)->goals, &symptoms->goals,
-                                                  symptom - SYMPTOM_FIRST_GOAL);
+    const struct phrase value = goal_sample_value(&candidate_cell(candidate, column)->goals,
+                                                  &symptoms->goals, symptom - SYMPTOM_FIRST_GOAL);
     return phrase_format("%s in %" PRIu64, value.text, count.runs);
 }
 
-/* ---- Rows ------------------------------------------------------------------------------------ */
+/* ---- Candidates ------------------------------------------------------------------------------ */
 
-const char *move_name(struct advice_table *t, const struct move *move)
+const char *adjustment_name(struct advice_table *t, const struct adjustment *adjustment)
 {
-    const struct fix_changes *changes = &move->fix.changes;
+    const struct fix_changes *changes = &adjustment->fix.changes;
     const char *list = "";
-    if (move->fix.name != NULL)
-        return move->fix.name;
+    if (adjustment->fix.name != NULL)
+        return adjustment->fix.name;
     for (const struct override *o = changes->list; o < changes->list + changes->count; o++) {
         const char *name = strcmp(o->key, "system") != 0 ? name_in_key(o->key) : "";
         list = joined(t, list, ", ",
@@ -166,11 +167,11 @@ const char *move_name(struct advice_table *t, const struct move *move)
     return list;
 }
 
-const char *row_name(struct advice_table *t, const struct row *row)
+const char *candidate_name(struct advice_table *t, const struct candidate *candidate)
 {
-    const char *list = row == t->present ? "now" : "";
-    for (unsigned i = 0; i < row->move_count; i++)
-        list = joined(t, list, ", ", move_name(t, row->moves[i]));
+    const char *list = candidate == t->present ? "now" : "";
+    for (unsigned i = 0; i < candidate->adjustment_count; i++)
+        list = joined(t, list, ", ", adjustment_name(t, candidate->adjustments[i]));
     return list;
 }
 
@@ -199,19 +200,19 @@ static const char *needed_version(struct advice_table *t, const struct override 
     return arena_format(&t->arena, "it needs version %s or later", since);
 }
 
-static const char *new_problems(struct advice_table *t, const struct row *row,
-                                const struct row *before)
+static const char *new_problems(struct advice_table *t, const struct candidate *candidate,
+                                const struct candidate *before)
 {
     const char *list = "";
     for (unsigned symptom = 0; symptom < t->bench.symptoms.count; symptom++) {
         unsigned column = 0;
-        while (column < t->column_count && !rule_is_new(t, row, column, symptom))
+        while (column < t->column_count && !rule_is_new(t, candidate, column, symptom))
             column++;
         /* Each table shows the failover. */
         if (column == t->column_count || symptom == SYMPTOM_SLOW
             || rule_is_new(t, before, column, symptom))
             continue;
-        const struct phrase runs = count_words(t, row, column, symptom);
+        const struct phrase runs = count_words(t, candidate, column, symptom);
         const char *verb = t->bench.symptoms.all[symptom].goal != NULL ? " fails" : "";
         list = joined(t, list, "; ",
                       symptom == SYMPTOM_RANGE
@@ -223,18 +224,18 @@ static const char *new_problems(struct advice_table *t, const struct row *row,
 }
 
 /* A longer timeout also lengthens the split brain, or the lost writes, that the cluster had. */
-static const char *grown_problems(struct advice_table *t, const struct row *row,
-                                  const struct row *before)
+static const char *grown_problems(struct advice_table *t, const struct candidate *candidate,
+                                  const struct candidate *before)
 {
     const char *list = "";
     uint64_t grown = 0;
     for (unsigned i = 0; i < t->finding_count; i++) {
         const struct finding *f = &t->findings[i];
-        const double is = rule_count(t, row, f->column, f->symptom).amount;
+        const double is = rule_count(t, candidate, f->column, f->symptom).amount;
         const struct count was = rule_count(t, before, f->column, f->symptom);
         const bool is_time = f->symptom == SYMPTOM_SPLIT_BRAIN || f->symptom == SYMPTOM_LOST_WRITES;
         /* A trial lasts longer with a longer timeout, and so does a problem that ends with it. */
-        const bool lasts_with_trial = is > (double) row->pace.timeout / 1e9 * MARGIN_FACTOR
+        const bool lasts_with_trial = is > (double) candidate->pace.timeout / 1e9 * MARGIN_FACTOR
                                       && t->columns[f->column].role != ROLE_OWN;
         const bool has_grown = was.failing >= EVIDENCE_RUNS && is > MARGIN_FACTOR * was.amount;
         if (!is_time || lasts_with_trial || !has_grown)
@@ -250,48 +251,49 @@ static const char *grown_problems(struct advice_table *t, const struct row *row,
     return list;
 }
 
-static const char *grown_downtime(struct advice_table *t, const struct row *row,
-                                  const struct row *before)
+static const char *grown_downtime(struct advice_table *t, const struct candidate *candidate,
+                                  const struct candidate *before)
 {
-    const double is = cell_downtime(row_cell(row, COLUMN_WRITTEN));
-    const double was = cell_downtime(row_cell(before, COLUMN_WRITTEN));
-    if (!rule_adds_downtime(t, row, before))
+    const double is = cell_downtime(candidate_cell(candidate, COLUMN_WRITTEN));
+    const double was = cell_downtime(candidate_cell(before, COLUMN_WRITTEN));
+    if (!rule_adds_downtime(t, candidate, before))
         return "";
     return arena_format(&t->arena, "the mean downtime of a run rises from %s to %s",
                         phrase_estimate(was, ROUND_NEAREST).text,
                         phrase_estimate(is, ROUND_NEAREST).text);
 }
 
-static const char *grown_leader_changes(struct advice_table *t, const struct row *row,
-                                        const struct row *before)
+static const char *grown_leader_changes(struct advice_table *t, const struct candidate *candidate,
+                                        const struct candidate *before)
 {
-    const double is = cell_leader_changes(row_cell(row, COLUMN_WRITTEN));
-    const double was = cell_leader_changes(row_cell(before, COLUMN_WRITTEN));
-    if (!rule_adds_leader_changes(t, row, before))
+    const double is = cell_leader_changes(candidate_cell(candidate, COLUMN_WRITTEN));
+    const double was = cell_leader_changes(candidate_cell(before, COLUMN_WRITTEN));
+    if (!rule_adds_leader_changes(t, candidate, before))
         return "";
     return arena_format(&t->arena, "the mean number of leader changes rises from %s to %s",
                         phrase_number(was).text, phrase_number(is).text);
 }
 
-const char *row_cost(struct advice_table *t, const struct row *row, const struct row *before)
+const char *candidate_cost(struct advice_table *t, const struct candidate *candidate,
+                           const struct candidate *before)
 {
     const char *list = "";
-    for (unsigned i = 0; i < row->move_count; i++) {
-        if (row_has_move(before, row->moves[i]))
+    for (unsigned i = 0; i < candidate->adjustment_count; i++) {
+        if (candidate_has_adjustment(before, candidate->adjustments[i]))
             continue;
-        const struct fix *r = &row->moves[i]->fix;
+        const struct fix *r = &candidate->adjustments[i]->fix;
         if (r->kind == FIX_GROWS)
             list = joined(t, list, "; ", arena_format(&t->arena, "it needs %s", r->name));
         list = joined(t, list, "; ", r->cost != NULL ? r->cost : "");
         for (unsigned k = 0; k < r->changes.count; k++)
             list = joined(t, list, "; ", needed_version(t, &r->changes.list[k]));
     }
-    if (row->pace.timeout < before->pace.timeout && !t->bench.ranges.all[0].is_off)
+    if (candidate->pace.timeout < before->pace.timeout && !t->bench.ranges.all[0].is_off)
         list = joined(t, list, "; ", table_worded(t, "shorter stalls depose the leader"));
-    list = joined(t, list, "; ", new_problems(t, row, before));
-    list = joined(t, list, "; ", grown_problems(t, row, before));
-    list = joined(t, list, "; ", grown_downtime(t, row, before));
-    return joined(t, list, "; ", grown_leader_changes(t, row, before));
+    list = joined(t, list, "; ", new_problems(t, candidate, before));
+    list = joined(t, list, "; ", grown_problems(t, candidate, before));
+    list = joined(t, list, "; ", grown_downtime(t, candidate, before));
+    return joined(t, list, "; ", grown_leader_changes(t, candidate, before));
 }
 
 /* "" if the symptom has no size that people know. */
@@ -319,21 +321,23 @@ static const char *amount_unit(unsigned symptom)
 }
 
 /* In seconds; 0 if the column makes its own runs. */
-static double mean_length(const struct row *row, unsigned column)
+static double mean_length(const struct candidate *candidate, unsigned column)
 {
-    const struct cell *cell = row_cell(row, column);
+    const struct cell *cell = candidate_cell(candidate, column);
     return cell->seconds / fmax((double) cell->problems.runs, 1);
 }
 
 /* Compares the finding's size with the present one; "" if they are equal. A trial lasts longer with
  * a longer timeout, so its totals are given with their times. */
-static const char *comparison_words(struct advice_table *t, const struct row *row,
+static const char *comparison_words(struct advice_table *t, const struct candidate *candidate,
                                     const struct finding *f)
 {
-    const struct phrase is = amount_words(f->symptom, amount_of(t, row, f->column, f->symptom));
+    const struct phrase is
+        = amount_words(f->symptom, amount_of(t, candidate, f->column, f->symptom));
     const struct phrase was
         = amount_words(f->symptom, amount_of(t, t->present, f->column, f->symptom));
-    const double length = mean_length(row, f->column), before = mean_length(t->present, f->column);
+    const double length = mean_length(candidate, f->column),
+                 before = mean_length(t->present, f->column);
     if (strcmp(is.text, was.text) == 0)
         return "";
     if (f->symptom == SYMPTOM_SLOW || fmax(length, before) <= TIE_FACTOR * fmin(length, before))
@@ -345,25 +349,25 @@ static const char *comparison_words(struct advice_table *t, const struct row *ro
 }
 
 /* A mean would make a rare, long split brain look harmless. */
-static const char *failure_words(struct advice_table *t, const struct row *row,
+static const char *failure_words(struct advice_table *t, const struct candidate *candidate,
                                  const struct finding *f)
 {
     const struct symptom *s = symptom_of(t, f);
     const char *words = finding_words(t, f->column, f->symptom);
-    const struct phrase runs = count_words(t, row, f->column, f->symptom);
+    const struct phrase runs = count_words(t, candidate, f->column, f->symptom);
     if (s->goal != NULL)
         return arena_format(&t->arena, "%s still fails (%s runs)", words, runs.text);
-    const struct problem *p = &row_cell(row, f->column)->problems.of[s->problem];
+    const struct problem *p = &candidate_cell(candidate, f->column)->problems.of[s->problem];
     const double longest = fmax(p->longest, p->remaining);
     return arena_format(&t->arena, "%s in %s runs%s%s", words, runs.text,
                         longest > 0 ? ", up to " : "",
                         longest > 0 ? phrase_estimate(longest, ROUND_UP).text : "");
 }
 
-const char *row_remains(struct advice_table *t, const struct row *row)
+const char *candidate_remains(struct advice_table *t, const struct candidate *candidate)
 {
     const char *list = "";
-    const struct row_judgement judged = rule_judge(t, row);
+    const struct candidate_judgement judged = rule_judge(t, candidate);
     uint64_t left = 0;
     for (unsigned i = 0, count = 0; i < t->finding_count && count < CLAUSES_MAX; i++) {
         const struct finding *f = &t->findings[i];
@@ -376,15 +380,15 @@ const char *row_remains(struct advice_table *t, const struct row *row)
         const char *verb = symptom_of(t, f)->goal != NULL ? " fails" : "";
         if ((judged.outlasted & FINDING_BIT(i)) != 0)
             words = arena_format(&t->arena, "%s%s, if the faults outlast the timeout", words, verb);
-        else if (rule_only_postpones(t, row, f))
+        else if (rule_only_postpones(t, candidate, f))
             words = arena_format(&t->arena, "%s%s, after the end of the run", words, verb);
-        else if (rule_only_moves_leader(t, row, f))
+        else if (rule_only_moves_leader(t, candidate, f))
             words = arena_format(&t->arena, "%s%s, if the faults hit the member that then leads",
                                  words, verb);
         else if (symptom_of(t, f)->goal != NULL || symptom_of(t, f)->rank == RANK_SAFETY)
-            words = failure_words(t, row, f);
+            words = failure_words(t, candidate, f);
         else
-            words = arena_format(&t->arena, "%s%s", words, comparison_words(t, row, f));
+            words = arena_format(&t->arena, "%s%s", words, comparison_words(t, candidate, f));
         list = joined(t, list, "; ", words);
         count++;
     }
@@ -392,47 +396,49 @@ const char *row_remains(struct advice_table *t, const struct row *row)
 }
 
 /* "spurious elections with faults 1.5 times as severe, in 5 of 40 runs". */
-static const char *relapse_words(struct advice_table *t, const struct row *row, unsigned column,
-                                 unsigned symptom)
+static const char *relapse_words(struct advice_table *t, const struct candidate *candidate,
+                                 unsigned column, unsigned symptom)
 {
     const struct symptom *s = &t->bench.symptoms.all[symptom];
-    const struct count count = rule_count(t, row, column, symptom);
+    const struct count count = rule_count(t, candidate, column, symptom);
     if (symptom == SYMPTOM_AVOIDABLE && count.touched > 0 && !rule_is_failing(s, count))
         return arena_format(&t->arena,
                             "an occasional election %s, in %" PRIu64 " of %" PRIu64 " runs",
                             t->columns[column].name, count.touched, count.runs);
     return arena_format(&t->arena, "%s%s %s, in %s runs", symptom_words(t, column, symptom),
                         s->goal != NULL ? " fails" : "", t->columns[column].name,
-                        count_words(t, row, column, symptom).text);
+                        count_words(t, candidate, column, symptom).text);
 }
 
-const char *row_margin_words(struct advice_table *t, const struct row *row)
+const char *candidate_margin_words(struct advice_table *t, const struct candidate *candidate)
 {
-    const struct margin margin = rule_margin(t, row);
-    const uint64_t returning = rule_returning(t, row);
+    const struct margin margin = rule_margin(t, candidate);
+    const uint64_t returning = rule_returning(t, candidate);
     const char *list = "";
     for (unsigned i = 0; i < t->finding_count; i++)
         if ((returning & FINDING_BIT(i)) != 0)
             list = joined(t, list, "; ",
-                          relapse_words(t, row, COLUMN_LONGER, t->findings[i].symptom));
+                          relapse_words(t, candidate, COLUMN_LONGER, t->findings[i].symptom));
     for (const struct finding *f = margin.failures; f < margin.failures + margin.failure_count; f++)
-        if (!rule_is_failing(symptom_of(t, f), rule_count(t, row, COLUMN_WRITTEN, f->symptom)))
-            list = joined(t, list, "; ", relapse_words(t, row, f->column, f->symptom));
+        if (!rule_is_failing(symptom_of(t, f),
+                             rule_count(t, candidate, COLUMN_WRITTEN, f->symptom)))
+            list = joined(t, list, "; ", relapse_words(t, candidate, f->column, f->symptom));
     return list;
 }
 
 static const char *objection_words(struct advice_table *t, const struct rival *r)
 {
-    if (r->row->is_refused)
+    if (r->candidate->is_refused)
         return "the settings are invalid";
-    if (r->column == COLUMNS_MAX && r->move->fix.corrects_bug)
+    if (r->column == COLUMNS_MAX && r->adjustment->fix.corrects_bug)
         return "the bug remains";
     if (r->column == COLUMNS_MAX)
-        return row_has_depth(r->row, COLUMN_WRITTEN, DEPTH_GLANCE) ? "no trial has failed"
-                                                                   : "not tried";
+        return candidate_has_depth(r->candidate, COLUMN_WRITTEN, DEPTH_GLANCE)
+                   ? "no trial has failed"
+                   : "not tried";
     const char *words = finding_words(t, r->column, r->symptom);
-    const struct count count = rule_count(t, r->row, r->column, r->symptom);
-    /* The words of a warning have the values of the first row that had it. */
+    const struct count count = rule_count(t, r->candidate, r->column, r->symptom);
+    /* The words of a warning have the values of the first candidate that had it. */
     if (r->column == COLUMN_CHECK)
         return arena_format(&t->arena, "a warning like \"%s\"", words);
     if (count.touched == 0)
@@ -445,6 +451,6 @@ static const char *objection_words(struct advice_table *t, const struct rival *r
 const char *rival_words(struct advice_table *t, const struct rival *r)
 {
     return arena_format(&t->arena, "%s %s: %s", r->instead != NULL ? "with only" : "without",
-                        move_name(t, r->instead != NULL ? r->instead : r->move),
+                        adjustment_name(t, r->instead != NULL ? r->instead : r->adjustment),
                         objection_words(t, r));
 }

@@ -25,24 +25,25 @@ const char *noun_of_trial_outage(const struct scenario *scenario);
 const char *crash_outage_label(struct advice_table *table);
 
 /* A cell: "3 of 40", or the estimate of an objective. "-" if it is not measured. */
-struct phrase count_words(const struct advice_table *table, const struct row *row, unsigned column,
-                          unsigned symptom);
+struct phrase count_words(const struct advice_table *table, const struct candidate *candidate,
+                          unsigned column, unsigned symptom);
 
-/* What a move changes: "pre-vote true". */
-const char *move_name(struct advice_table *table, const struct move *move);
-/* What a row changes; "now" for the present one. */
-const char *row_name(struct advice_table *table, const struct row *row);
+/* What an adjustment changes: "pre-vote true". */
+const char *adjustment_name(struct advice_table *table, const struct adjustment *adjustment);
+/* What a candidate changes; "now" for the present one. */
+const char *candidate_name(struct advice_table *table, const struct candidate *candidate);
 /* "--set etcd.pre-vote=true", quoted for a shell. */
 const char *changes_options(struct advice_table *table, const struct fix_changes *changes);
 
-/* The drawbacks of the new moves, and the problems that are new or clearly larger than with
+/* The drawbacks of the new adjustments, and the problems that are new or clearly larger than with
  * `before`, as clauses with semicolons between them; or "". */
-const char *row_cost(struct advice_table *table, const struct row *row, const struct row *before);
-/* The problems of the present settings that the row leaves, with their sizes; or "". */
-const char *row_remains(struct advice_table *table, const struct row *row);
+const char *candidate_cost(struct advice_table *table, const struct candidate *candidate,
+                           const struct candidate *before);
+/* The problems of the present settings that the candidate leaves, with their sizes; or "". */
+const char *candidate_remains(struct advice_table *table, const struct candidate *candidate);
 
-/* Where the row fails one step away from the scenario; or "". */
-const char *row_margin_words(struct advice_table *table, const struct row *row);
+/* Where the candidate fails one step away from the scenario; or "". */
+const char *candidate_margin_words(struct advice_table *table, const struct candidate *candidate);
 
 /* "without pre_vote true: spurious elections in 3 of 4 runs". */
 const char *rival_words(struct advice_table *table, const struct rival *rival);

@@ -15,7 +15,7 @@
 #define START_TIMEOUTS 8
 #define START_TIMEOUTS_MAX 512
 #define REACTION_TIMEOUTS 2
-#define START_SHARES 10u /* of the budget, for the start of one row */
+#define START_SHARES 10u /* of the budget, for the start of one candidate */
 #define TASK_SHARES 4u   /* a task may use 1/4 of the remaining budget */
 #define THREADS_FROM 8u  /* fewer runs do not justify starting threads */
 

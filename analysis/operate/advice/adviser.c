@@ -16,7 +16,7 @@ void adviser_open(struct adviser *a, const struct adviser_request *request)
 
 void adviser_close(struct adviser *a)
 {
-    for (struct figures *f = a->rows; f < a->rows + a->row_count; f++) {
+    for (struct figures *f = a->shown; f < a->shown + a->shown_count; f++) {
         year_free(&f->year);
         scenario_free(f->scenario);
     }
@@ -62,12 +62,12 @@ bool adviser_choose(struct adviser *a, struct failure *failure)
     return good;
 }
 
-bool adviser_add_moves(struct adviser *a, struct failure *failure)
+bool adviser_add_adjustments(struct adviser *a, struct failure *failure)
 {
     /* The figures come afterwards, and the lack of an option changes no verdict. */
     a->budget.kept = a->budget.left / 2;
     const uint32_t untried = a->budget.untried;
-    const bool good = table_add_moves(&a->table, failure);
+    const bool good = table_add_adjustments(&a->table, failure);
     if (rule_findings(&a->table, STANDING_OTHER) == 0)
         a->budget.untried = (a->budget.untried & ~(1u << PART_FIXES)) | untried;
     a->budget.kept = 0;

@@ -1,12 +1,13 @@
-/* The advice of `tune`, `review` and `survive`. It is the table of adviser, with the columns
- * that need a testbed, the causes of its findings, and figures for the rows that a command shows.
+/* The advice of `tune`, `review` and `survive`. It is the table of analysis/adviser/, with the
+ * columns that need a testbed, the causes of its findings, and figures for the candidates that a
+ * command shows.
  *
  *     adviser_open(&adviser, &request);
  *     bool good = adviser_choose(&adviser, failure)
  *                 && …                                   // a survey adds late columns
  *                 && adviser_blame(&adviser, true, failure)
- *                 && adviser_add_moves(&adviser, failure)
- *                 && adviser_measure_rows(&adviser, false, failure);
+ *                 && adviser_add_adjustments(&adviser, failure)
+ *                 && adviser_measure_candidates(&adviser, false, failure);
  *     adviser_close(&adviser);
  *
  * All texts live in the table's arena. */
@@ -33,10 +34,10 @@ struct adviser_request {
     double min_tolerance; /* --ride-out, in seconds; or 0 */
 };
 
-/* What a command shows of a row. Times are in seconds. */
+/* What a command shows of a candidate. Times are in seconds. */
 struct figures {
-    struct row *row;
-    struct scenario *scenario; /* with the row's changes; owned */
+    struct candidate *candidate;
+    struct scenario *scenario; /* with the candidate's changes; owned */
     bool is_measured;          /* false: the budget has ended, and the rest is zero */
     bool elects, has_store;
     struct crash crash;
@@ -58,9 +59,10 @@ struct adviser {
     struct fault_groups faults;
     uint8_t blamed[FINDINGS_MAX]; /* by finding: the fault groups without which it mostly goes */
     bool outlasts_repair; /* a problem in question stays without the defects that it is blamed on */
-    struct figures rows[SHOWN_ROWS_MAX]; /* the present one is the first */
-    unsigned row_count;
-    struct row *nearest; /* to --ride-out, if the choice fails that; or NULL. It is shown, too. */
+    struct figures shown[SHOWN_CANDIDATES_MAX]; /* the present one is the first */
+    unsigned shown_count;
+    /* To --ride-out, if the choice fails that; or NULL. It is shown, too. */
+    struct candidate *nearest;
     struct stalls stalls;
     uint64_t runs; /* outside the table */
     struct cache cache;
@@ -76,8 +78,8 @@ void adviser_close(struct adviser *adviser);
 
 /* Makes the table's choice, and finds the causes. It leaves a part of the budget for the rest. */
 bool adviser_choose(struct adviser *adviser, struct failure *failure);
-/* Calls table_add_moves() with half of the remaining budget. */
-bool adviser_add_moves(struct adviser *adviser, struct failure *failure);
+/* Calls table_add_adjustments() with half of the remaining budget. */
+bool adviser_add_adjustments(struct adviser *adviser, struct failure *failure);
 
 /* ---- columns.c */
 
@@ -105,17 +107,18 @@ bool adviser_blame(struct adviser *adviser, bool late, struct failure *failure);
 
 /* ---- figures.c */
 
-/* Measures the present row and the choice. A choice with another timeout, and kept settings, also
- * get a shorter and a longer one beside them; with `shows_trade_off`, any choice does. `crash` is
- * the full sample of the present settings, if the caller has it; or NULL. */
-bool adviser_measure_rows(struct adviser *adviser, bool shows_trade_off, const struct crash *crash,
-                          struct failure *failure);
+/* Measures the present candidate and the choice. A choice with another timeout, and kept settings,
+ * also get a shorter and a longer one beside them; with `shows_trade_off`, any choice does. `crash`
+ * is the full sample of the present settings, if the caller has it; or NULL. */
+bool adviser_measure_candidates(struct adviser *adviser, bool shows_trade_off,
+                                const struct crash *crash, struct failure *failure);
 
-/* Whether runs show that the row outlasts the stall of --ride-out. */
-bool adviser_rides_out(const struct adviser *adviser, const struct row *row);
+/* Whether runs show that the candidate outlasts the stall of --ride-out. */
+bool adviser_rides_out(const struct adviser *adviser, const struct candidate *candidate);
 
-/* NULL if the row is not shown. */
-const struct figures *adviser_figures(const struct adviser *adviser, const struct row *row);
+/* NULL if the candidate is not shown. */
+const struct figures *adviser_figures(const struct adviser *adviser,
+                                      const struct candidate *candidate);
 
 /* False if a recording cannot say how often its stalls come. Then no yearly value is shown. */
 bool adviser_knows_years(const struct adviser *adviser);

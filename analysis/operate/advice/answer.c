@@ -30,12 +30,12 @@ static uint8_t defects_among(const struct adviser *a, uint8_t bits)
     return has_guessed_fault(a->scenario) ? 0 : bits & faults_defects(&a->faults, a->scenario);
 }
 
-/* The user's own values that the row replaces. */
-static struct fix_changes suspects_of(const struct row *row)
+/* The user's own values that the candidate replaces. */
+static struct fix_changes suspects_of(const struct candidate *candidate)
 {
     struct fix_changes all = {0};
-    for (unsigned i = 0; row != NULL && i < row->move_count; i++) {
-        const struct fix_changes *replaced = &row->moves[i]->fix.replaced;
+    for (unsigned i = 0; candidate != NULL && i < candidate->adjustment_count; i++) {
+        const struct fix_changes *replaced = &candidate->adjustments[i]->fix.replaced;
         for (unsigned k = 0; k < replaced->count; k++)
             (void) fix_changes_add(&all, replaced->list[k]);
     }
@@ -46,7 +46,7 @@ static struct fix_changes suspects_of(const struct row *row)
 static struct fix_changes bugs_of(const struct advice_table *t)
 {
     struct fix_changes all = {0};
-    for (const struct move *m = t->moves; m < t->moves + t->move_count; m++)
+    for (const struct adjustment *m = t->adjustments; m < t->adjustments + t->adjustment_count; m++)
         if (m->fix.corrects_bug && fix_changes_share_keys(&m->fix.changes, &t->choice->changes))
             (void) fix_changes_add(&all, m->fix.replaced.list[0]);
     return all;
@@ -56,9 +56,9 @@ static const char *suspects_words(struct advice_table *t)
 {
     const uint64_t asked = rule_findings(t, STANDING_ASKED);
     const bool explains_all = t->undone != NULL && (asked & ~rule_judge(t, t->undone).fixed) == 0;
-    const struct row *row = explains_all ? t->undone : t->choice;
-    const struct move present = {.fix.changes = suspects_of(row)};
-    return move_name(t, &present);
+    const struct candidate *candidate = explains_all ? t->undone : t->choice;
+    const struct adjustment present = {.fix.changes = suspects_of(candidate)};
+    return adjustment_name(t, &present);
 }
 
 /* The groups behind the failed goals, or else behind the worst problem. `why` begins there, too. */
@@ -100,9 +100,9 @@ static void add_causes(struct advice_lines *lines, struct adviser *a)
     for (unsigned i = 0; i < t->finding_count; i++)
         blamed |= t->findings[i].standing == STANDING_ASKED ? a->blamed[i] : 0;
     const char *suspects = rule_findings(t, STANDING_ASKED) != 0 ? suspects_words(t) : "";
-    const struct move bugs = {.fix.changes = bugs_of(t)};
+    const struct adjustment bugs = {.fix.changes = bugs_of(t)};
     if (blamed != 0) {
-        advice_add_line(lines, "Cause", move_name(t, &bugs));
+        advice_add_line(lines, "Cause", adjustment_name(t, &bugs));
         add_blamed_faults(lines, a);
     }
     /* A watchdog ends leaderships by itself, like a fault. */
@@ -144,7 +144,7 @@ static struct phrase tolerance_cell(const struct figures *f)
 /* Of the scenario's runs if they have faults, and else of a year. */
 static struct phrase downtime_cell(const struct adviser *a, const struct figures *f)
 {
-    const double of_run = cell_downtime(row_cell(f->row, COLUMN_WRITTEN));
+    const double of_run = cell_downtime(candidate_cell(f->candidate, COLUMN_WRITTEN));
     if (a->scenario->fault_count + a->scenario->chaos.faults > 0 || !adviser_knows_years(a))
         return isnan(of_run) ? phrase_format("-") : phrase_estimate(of_run, ROUND_NEAREST);
     return phrase_format("%s%s", figures_miss_elections(f) ? "≥ " : "",
@@ -160,17 +160,17 @@ static void add_grid(struct advice_lines *lines, struct adviser *a)
            [FIGURE_STALL] = {.label = "no election for any stall up to"},
            [FIGURE_TIME]
            = {.label = is_of_runs ? LABEL_DOWNTIME " per run" : LABEL_DOWNTIME " per year"}};
-    struct row *rows[SHOWN_ROWS_MAX];
-    for (unsigned i = 0; i < a->row_count; i++) {
-        const struct figures *f = &a->rows[i];
-        rows[i] = f->row;
+    struct candidate *shown[SHOWN_CANDIDATES_MAX];
+    for (unsigned i = 0; i < a->shown_count; i++) {
+        const struct figures *f = &a->shown[i];
+        shown[i] = f->candidate;
         if (!f->is_measured)
             continue;
         values[FIGURE_STALL].cells[i] = tolerance_cell(f);
         values[FIGURE_FAILOVER].cells[i] = crash_median_phrase(&f->crash);
         values[FIGURE_TIME].cells[i] = downtime_cell(a, f);
     }
-    advice_add_grid(lines, &a->table, rows, a->row_count, values, FIGURE_COUNT);
+    advice_add_grid(lines, &a->table, shown, a->shown_count, values, FIGURE_COUNT);
 }
 
 /* ---- The lines ------------------------------------------------------------------------------- */
@@ -187,7 +187,8 @@ static void add_remarks(struct advice_lines *lines, struct adviser *a)
     if (a->nearest != NULL && adviser_rides_out(a, a->nearest) && rule_judge(t, a->nearest).has_new)
         advice_add_line(lines, "Also",
                         arena_format(&t->arena, "%s tolerates the stall; but %s",
-                                     row_name(t, a->nearest), row_cost(t, a->nearest, t->present)));
+                                     candidate_name(t, a->nearest),
+                                     candidate_cost(t, a->nearest, t->present)));
     if (t->verdict != ADVICE_KEEP || t->bench.ranges.count == 0)
         return;
     if (main->present < main->low && a->request.min_tolerance == 0)
@@ -206,13 +207,14 @@ static const char *addition_words(struct adviser *a, const struct addition *one)
 {
     struct advice_table *t = &a->table;
     const struct finding *f = one->finding;
-    const char *cost
-        = one->only_outlasts ? "it only outlasts these faults" : row_cost(t, one->row, one->before);
-    return arena_format(
-        &t->arena, "use %s against %s: from %s to %s%s%s",
-        changes_options(t, &one->move->fix.changes), finding_words(t, f->column, f->symptom),
-        count_words(t, t->present, f->column, f->symptom).text,
-        count_words(t, one->row, f->column, f->symptom).text, *cost != '\0' ? "; but " : "", cost);
+    const char *cost = one->only_outlasts ? "it only outlasts these faults"
+                                          : candidate_cost(t, one->candidate, one->before);
+    return arena_format(&t->arena, "use %s against %s: from %s to %s%s%s",
+                        changes_options(t, &one->adjustment->fix.changes),
+                        finding_words(t, f->column, f->symptom),
+                        count_words(t, t->present, f->column, f->symptom).text,
+                        count_words(t, one->candidate, f->column, f->symptom).text,
+                        *cost != '\0' ? "; but " : "", cost);
 }
 
 /* Kept settings must not hide a risk, so its option stands beside it. */
@@ -235,7 +237,7 @@ void adviser_add_answer(struct advice_lines *lines, struct adviser *a)
 
 void adviser_add_evidence(struct advice_lines *lines, struct adviser *a)
 {
-    if (a->row_count > 0)
+    if (a->shown_count > 0)
         add_grid(lines, a);
     advice_add_caveats(lines, &a->table);
     add_remarks(lines, a);

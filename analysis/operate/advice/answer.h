@@ -5,7 +5,7 @@
 
 #include "analysis/operate/advice/adviser.h"
 
-/* The verdict, the cause, the fix, the table of the measured rows if there are any, and the
+/* The verdict, the cause, the fix, the table of the measured candidates if there are any, and the
  * caveats. */
 struct advice_lines adviser_lines(struct adviser *adviser);
 
@@ -17,7 +17,7 @@ void adviser_add_evidence(struct advice_lines *lines, struct adviser *adviser);
 /* Adds a line for each addition of the table that the answer has not named. */
 void adviser_add_additions(struct advice_lines *lines, struct adviser *adviser);
 
-/* Whether a row of the advice fixes it: it reduces a problem to a third or less, or meets a
+/* Whether a candidate of the advice fixes it: it reduces a problem to a third or less, or meets a
  * goal. */
 bool finding_is_fixed(const struct advice_table *table, const struct finding *finding);
 

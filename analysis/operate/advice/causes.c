@@ -6,7 +6,8 @@
 
 #define BLAMED_MAX 3 /* a longer list is no more useful than "the faults" */
 
-/* The cells of one column of the present row, by the bits of the fault groups that they lack. */
+/* The cells of one column of the present candidate, by the bits of the fault groups that they
+ * lack. */
 struct omissions {
     struct adviser *adviser;
     unsigned column;

@@ -1,4 +1,5 @@
-/* The figures of the rows that a command shows. They come after the choice, and never change it. */
+/* The figures of the candidates that a command shows. They come after the choice, and never change
+ * it. */
 #include "analysis/operate/advice/adviser.h"
 
 #include <math.h>
@@ -13,18 +14,18 @@
 #define NEIGHBOUR_SHARE 4u  /* a neighbour gets a quarter of the stalls and years */
 #define COUNTED_DEPOSALS 10 /* with fewer, their yearly rate is only a lower bound */
 
-/* ---- One row --------------------------------------------------------------------------------- */
+/* ---- One candidate --------------------------------------------------------------------------- */
 
 static bool measure_on(struct adviser *a, struct figures *f, struct testbed *testbed,
                        struct failure *failure)
 {
-    const bool is_full = f->row == a->table.present || f->row == a->table.choice;
+    const bool is_full = f->candidate == a->table.present || f->candidate == a->table.choice;
     const unsigned part = is_full ? 1 : NEIGHBOUR_SHARE, phases = tolerance_phases(testbed) / part;
     f->has_store = testbed->stalls[STALL_STORE] != NULL;
     if (!crash_is_known(&f->crash) && !crash_measure(testbed, &f->crash, failure))
         return false;
     /* Without a stable leader, stalls have nothing to depose, and the whole year is downtime. */
-    f->elects = testbed->elects = testbed->elects && !rule_never_works(&a->table, f->row);
+    f->elects = testbed->elects = testbed->elects && !rule_never_works(&a->table, f->candidate);
     const struct year_request year
         = {a->request.failures, phases, YEARS_MAX / part, a->request.budget, &f->crash};
     return tolerance_measure(testbed, phases, &f->tolerance, failure)
@@ -38,7 +39,7 @@ static bool measure_on(struct adviser *a, struct figures *f, struct testbed *tes
  * sooner than on average. So the scenario's own runs decide if they have counted more. */
 static void correct_by_runs(const struct adviser *a, struct figures *f)
 {
-    const struct problems *runs = &row_cell(f->row, COLUMN_WRITTEN)->problems;
+    const struct problems *runs = &candidate_cell(f->candidate, COLUMN_WRITTEN)->problems;
     const double counted = (double) runs->of[PROBLEM_LEADER_CHANGES].count;
     const double seconds = (double) runs->runs * (double) a->table.bench.duration / 1e9;
     const double estimated = f->stalls.of[PROBLEM_LEADER_CHANGES] * seconds / YEAR_SECONDS;
@@ -56,14 +57,14 @@ static bool measure(struct adviser *a, struct figures *f, struct failure *failur
     const struct advice_table *t = &a->table;
     struct testbed testbed;
     progress_say(t->request.progress, "measuring a timeout of %s",
-                 phrase_time(f->row->pace.timeout).text);
+                 phrase_time(f->candidate->pace.timeout).text);
     f->is_measured = testbed_open(&testbed, f->scenario, t->request.jobs, &a->budget, failure)
                      && measure_on(a, f, &testbed, failure);
     a->runs += testbed.runs;
     testbed_close(&testbed);
     correct_by_runs(a, f);
     /* The measured lengths are rounded down, and the user's own length has had its own test. */
-    const struct count stall = rule_count(t, f->row, a->stall_column, SYMPTOM_STALL);
+    const struct count stall = rule_count(t, f->candidate, a->stall_column, SYMPTOM_STALL);
     for (unsigned i = 0; i < STALL_TYPE_COUNT && stall.runs > 0; i++) {
         double *seconds = &f->tolerance.seconds[i];
         *seconds = stall.failing == 0 ? fmax(*seconds, a->request.min_tolerance) : *seconds;
@@ -71,25 +72,26 @@ static bool measure(struct adviser *a, struct figures *f, struct failure *failur
     return budget_optional(&a->budget, PART_TIMEOUTS, f->is_measured, failure);
 }
 
-static bool add_row(struct adviser *a, struct row *row, const struct crash *crash,
-                    struct failure *failure)
+static bool add_candidate(struct adviser *a, struct candidate *candidate, const struct crash *crash,
+                          struct failure *failure)
 {
-    if (adviser_figures(a, row) != NULL)
+    if (adviser_figures(a, candidate) != NULL)
         return true;
-    struct figures *f = &a->rows[a->row_count++];
-    *f = (struct figures){row, .scenario = change_require(a->scenario, &row->changes, failure)};
+    struct figures *f = &a->shown[a->shown_count++];
+    *f = (struct figures){candidate,
+                          .scenario = change_require(a->scenario, &candidate->changes, failure)};
     if (crash != NULL)
         f->crash = *crash;
-    row->crash = &f->crash;
+    candidate->crash = &f->crash;
     return f->scenario != NULL && measure(a, f, failure);
 }
 
-/* ---- The rows -------------------------------------------------------------------------------- */
+/* ---- The candidates -------------------------------------------------------------------------- */
 
-static bool has_new_warning(const struct advice_table *t, const struct row *row)
+static bool has_new_warning(const struct advice_table *t, const struct candidate *candidate)
 {
     for (unsigned symptom = SYMPTOM_FIRST_GOAL; symptom < t->bench.symptoms.count; symptom++)
-        if (rule_is_new(t, row, COLUMN_CHECK, symptom))
+        if (rule_is_new(t, candidate, COLUMN_CHECK, symptom))
             return true;
     return false;
 }
@@ -98,40 +100,41 @@ static bool has_new_warning(const struct advice_table *t, const struct row *row)
 static bool add_neighbour(struct adviser *a, double factor, struct failure *failure)
 {
     struct advice_table *t = &a->table;
-    struct row *row = row_scaled(t, t->choice, factor);
-    if (row == NULL || budget_left_out(&a->budget, PART_TIMEOUTS))
+    struct candidate *candidate = candidate_scaled(t, t->choice, factor);
+    if (candidate == NULL || budget_left_out(&a->budget, PART_TIMEOUTS))
         return true;
-    if (!table_fill(t, row, COLUMN_CHECK, DEPTH_SCREEN, failure))
+    if (!table_fill(t, candidate, COLUMN_CHECK, DEPTH_SCREEN, failure))
         return false;
-    if (row->is_refused || has_new_warning(t, row)
-        || rule_count(t, row, COLUMN_CHECK, SYMPTOM_LIMITS).failing > 0)
+    if (candidate->is_refused || has_new_warning(t, candidate)
+        || rule_count(t, candidate, COLUMN_CHECK, SYMPTOM_LIMITS).failing > 0)
         return true;
     for (unsigned column = COLUMN_WRITTEN; column < t->column_count; column++) {
         bool is_shown = column == a->stall_column
                         || (column == COLUMN_WRITTEN && has_any_fault(a->scenario))
                         || (column >= COLUMN_LONGER && column <= COLUMN_EXTENDED
-                            && row_has_depth(t->choice, column, DEPTH_SAMPLE));
+                            && candidate_has_depth(t->choice, column, DEPTH_SAMPLE));
         for (const struct finding *f = t->findings; f < t->findings + t->finding_count; f++)
             is_shown |= f->column == column && f->standing == STANDING_ASKED;
-        if (is_shown && !table_fill(t, row, column, DEPTH_SAMPLE, failure))
+        if (is_shown && !table_fill(t, candidate, column, DEPTH_SAMPLE, failure))
             return false;
     }
-    return add_row(a, row, NULL, failure);
+    return add_candidate(a, candidate, NULL, failure);
 }
 
-bool adviser_rides_out(const struct adviser *a, const struct row *row)
+bool adviser_rides_out(const struct adviser *a, const struct candidate *candidate)
 {
-    const struct count stall = rule_count(&a->table, row, a->stall_column, SYMPTOM_STALL);
+    const struct count stall = rule_count(&a->table, candidate, a->stall_column, SYMPTOM_STALL);
     return stall.runs > 0 && stall.failing == 0;
 }
 
 /* The shortest timeout that outlasts the stall, or else the longest that the system accepts. */
-static bool is_nearer(const struct adviser *a, const struct row *row, const struct row *other)
+static bool is_nearer(const struct adviser *a, const struct candidate *candidate,
+                      const struct candidate *other)
 {
-    if (adviser_rides_out(a, row) != adviser_rides_out(a, other))
-        return adviser_rides_out(a, row);
-    return adviser_rides_out(a, row) ? row->pace.timeout < other->pace.timeout
-                                     : row->pace.timeout > other->pace.timeout;
+    if (adviser_rides_out(a, candidate) != adviser_rides_out(a, other))
+        return adviser_rides_out(a, candidate);
+    return adviser_rides_out(a, candidate) ? candidate->pace.timeout < other->pace.timeout
+                                           : candidate->pace.timeout > other->pace.timeout;
 }
 
 /* Aim: if --ride-out is not met, show what is in the way: another goal, or a limit of the
@@ -139,38 +142,40 @@ static bool is_nearer(const struct adviser *a, const struct row *row, const stru
 static bool add_nearest(struct adviser *a, struct failure *failure)
 {
     struct advice_table *t = &a->table;
-    struct row *nearest = t->choice;
+    struct candidate *nearest = t->choice;
     if (a->stall_column == 0 || t->verdict != ADVICE_NO_FIX || adviser_rides_out(a, t->choice))
         return true;
-    for (struct row *row = t->present->next; row != NULL; row = row->next)
-        if (row_has_depth(row, a->stall_column, DEPTH_SCREEN) && row_waits_longer(row)
-            && !row->is_refused && is_nearer(a, row, nearest))
-            nearest = row;
+    for (struct candidate *candidate = t->present->next; candidate != NULL;
+         candidate = candidate->next)
+        if (candidate_has_depth(candidate, a->stall_column, DEPTH_SCREEN)
+            && candidate_waits_longer(candidate) && !candidate->is_refused
+            && is_nearer(a, candidate, nearest))
+            nearest = candidate;
     if (nearest == t->choice)
         return true;
     a->nearest = nearest;
     return table_fill(t, nearest, a->stall_column, DEPTH_SAMPLE, failure)
-           && add_row(a, nearest, NULL, failure);
+           && add_candidate(a, nearest, NULL, failure);
 }
 
-bool adviser_measure_rows(struct adviser *a, bool shows_trade_off, const struct crash *crash,
-                          struct failure *failure)
+bool adviser_measure_candidates(struct adviser *a, bool shows_trade_off, const struct crash *crash,
+                                struct failure *failure)
 {
     struct advice_table *t = &a->table;
-    if (!add_row(a, t->present, crash, failure) || !add_row(a, t->choice, NULL, failure)
+    if (!add_candidate(a, t->present, crash, failure) || !add_candidate(a, t->choice, NULL, failure)
         || !add_nearest(a, failure))
         return false;
-    const bool moves_timeout = t->choice->pace.size != t->present->pace.size;
-    if (!shows_trade_off && !moves_timeout && t->verdict != ADVICE_KEEP)
+    const bool changes_timeout = t->choice->pace.size != t->present->pace.size;
+    if (!shows_trade_off && !changes_timeout && t->verdict != ADVICE_KEEP)
         return true;
     return add_neighbour(a, 1 / NEIGHBOUR_FACTOR, failure)
            && add_neighbour(a, NEIGHBOUR_FACTOR, failure);
 }
 
-const struct figures *adviser_figures(const struct adviser *a, const struct row *row)
+const struct figures *adviser_figures(const struct adviser *a, const struct candidate *candidate)
 {
-    for (const struct figures *f = a->rows; f < a->rows + a->row_count; f++)
-        if (f->row == row)
+    for (const struct figures *f = a->shown; f < a->shown + a->shown_count; f++)
+        if (f->candidate == candidate)
             return f;
     return NULL;
 }

@@ -10,8 +10,8 @@
 
 struct writing {
     const struct tune_space *space;
-    const struct move *const *moves;
-    unsigned move_count;
+    const struct adjustment *const *adjustments;
+    unsigned adjustment_count;
     const struct yaml *change; /* of the system's file */
 };
 
@@ -55,8 +55,8 @@ static void write_kept(const struct yaml *change, const struct tune_setting *s, 
 static const char *new_value(const struct writing *w, const struct tune_setting *s)
 {
     const char *value = NULL;
-    for (unsigned i = 0; i < w->move_count; i++) {
-        const struct fix *r = &w->moves[i]->fix;
+    for (unsigned i = 0; i < w->adjustment_count; i++) {
+        const struct fix *r = &w->adjustments[i]->fix;
         if (fix_changes_value(&r->changes, s->key) != NULL)
             value = r->paste == NULL ? fix_changes_value(&r->changes, s->key) : NULL;
     }
@@ -148,17 +148,19 @@ const char *rollout_restarts(const struct yaml *change, struct arena *arena)
                         yaml_text_or(change, "until", ""));
 }
 
-struct rollout rollout_of(struct advice_table *table, const struct row *row, unsigned first)
+struct rollout rollout_of(struct advice_table *table, const struct candidate *candidate,
+                          unsigned first)
 {
     struct arena *arena = &table->arena;
     const struct yaml *system = system_file_of(table->bench.scenario);
-    const struct writing w = {&table->bench.ranges.space, row->moves + first,
-                              row->move_count - first, yaml_find(system, "change", NULL)};
+    const struct writing w
+        = {&table->bench.ranges.space, candidate->adjustments + first,
+           candidate->adjustment_count - first, yaml_find(system, "change", NULL)};
     struct rollout rollout = {.count = 0};
     const char *changed[TUNE_SETTINGS_MAX];
     unsigned changed_count = 0;
-    for (unsigned i = 0; i < w.move_count && system != NULL; i++) {
-        const struct fix *r = &w.moves[i]->fix;
+    for (unsigned i = 0; i < w.adjustment_count && system != NULL; i++) {
+        const struct fix *r = &w.adjustments[i]->fix;
         const char *where = r->how != NULL ? r->how : other_settings(&w, r, arena);
         if (r->how == NULL && r->kind == FIX_GROWS)
             where = arena_format(arena, "provide %s%s%s", r->name,

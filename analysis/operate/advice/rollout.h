@@ -18,12 +18,13 @@ struct rollout_step {
 /* A step for each fix that has its own instructions, and then one for the other settings. A
  * plain algorithm has no steps. */
 struct rollout {
-    struct rollout_step steps[ROW_MOVES_MAX + 1];
+    struct rollout_step steps[ADJUSTMENTS_MAX + 1];
     unsigned count;
 };
 
-/* For the row's moves from `first` on. The table's arena owns the texts. */
-struct rollout rollout_of(struct advice_table *table, const struct row *row, unsigned first);
+/* For the candidate's adjustments from `first` on. The table's arena owns the texts. */
+struct rollout rollout_of(struct advice_table *table, const struct candidate *candidate,
+                          unsigned first);
 
 /* What follows the edit, from `change` in the system's file: "restart one server at a time. Before
  * the next one, wait until …"; or "". */

@@ -16,12 +16,12 @@ unsigned changes_needed(const struct changes *changes)
 const struct change *changes_find(const struct changes *changes, const struct finding *finding)
 {
     for (unsigned i = 0; i < changes->count; i++)
-        if (changes->list[i].row == finding->fix)
+        if (changes->list[i].candidate == finding->fix)
             return &changes->list[i];
     return NULL;
 }
 
-static void write_effect(FILE *out, struct advice_table *t, const struct row *row,
+static void write_effect(FILE *out, struct advice_table *t, const struct candidate *candidate,
                          const struct finding *f)
 {
     const char *words = finding_words(t, f->column, f->symptom);
@@ -30,12 +30,12 @@ static void write_effect(FILE *out, struct advice_table *t, const struct row *ro
     else
         fprintf(out, "Against %s%s: %s instead of %s.",
                 symptom_of(t, f)->goal != NULL ? "failures of " : "", words,
-                count_words(t, row, f->column, f->symptom).text,
+                count_words(t, candidate, f->column, f->symptom).text,
                 count_words(t, t->present, f->column, f->symptom).text);
 }
 
-/* The change consists of the row's moves that `before` lacks. `finding` can be NULL. */
-static void add(struct review *r, struct change c, const struct row *before,
+/* The change consists of the candidate's adjustments that `before` lacks. `finding` can be NULL. */
+static void add(struct review *r, struct change c, const struct candidate *before,
                 const struct finding *finding, const char *cost)
 {
     struct advice_table *t = r->table;
@@ -44,7 +44,7 @@ static void add(struct review *r, struct change c, const struct row *before,
     struct builder b;
     FILE *out = builder_open(&b, &t->arena);
     if (finding != NULL)
-        write_effect(out, t, c.row, finding);
+        write_effect(out, t, c.candidate, finding);
     if (*cost != '\0')
         fprintf(out, "%sCost: %s.", finding != NULL ? " " : "", cost);
     c.reason = builder_close(&b);
@@ -53,11 +53,11 @@ static void add(struct review *r, struct change c, const struct row *before,
     c.problem = finding != NULL ? symptom_of(t, finding)->problem : PROBLEM_COUNT;
     if (c.problem == PROBLEM_COUNT)
         c.problem = PROBLEM_OUTAGE;
-    struct row own = {.move_count = 0};
-    for (unsigned i = 0; i < c.row->move_count; i++)
-        if (!row_has_move(before, c.row->moves[i]))
-            own.moves[own.move_count++] = c.row->moves[i];
-    c.source = row_source(&own, 0);
+    struct candidate own = {.adjustment_count = 0};
+    for (unsigned i = 0; i < c.candidate->adjustment_count; i++)
+        if (!candidate_has_adjustment(before, c.candidate->adjustments[i]))
+            own.adjustments[own.adjustment_count++] = c.candidate->adjustments[i];
+    c.source = candidate_source(&own, 0);
     c.number = 1 + (c.is_optional ? all->count - needed : needed);
     c.steps = change_steps_of(t, &own, c.settings, r->cluster);
     all->list[all->count++] = c;
@@ -77,15 +77,15 @@ void changes_list(struct review *review)
     struct advice_table *t = review->table;
     if (t->choice != t->present)
         add(review,
-            (struct change){t->choice, &t->choice->changes, row_name(t, t->choice),
+            (struct change){t->choice, &t->choice->changes, candidate_name(t, t->choice),
                             .is_optional = t->verdict == ADVICE_TRADE},
-            t->present, finding_of_choice(t), row_cost(t, t->choice, t->present));
+            t->present, finding_of_choice(t), candidate_cost(t, t->choice, t->present));
     for (const struct addition *one = t->additions; one < t->additions + t->addition_count; one++) {
         add(review,
-            (struct change){one->row, &one->move->fix.changes, move_name(t, one->move),
-                            .is_optional = one->is_optional},
+            (struct change){one->candidate, &one->adjustment->fix.changes,
+                            adjustment_name(t, one->adjustment), .is_optional = one->is_optional},
             one->before, one->finding,
             one->only_outlasts ? "it only outlasts these faults"
-                               : row_cost(t, one->row, one->before));
+                               : candidate_cost(t, one->candidate, one->before));
     }
 }

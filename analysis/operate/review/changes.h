@@ -12,7 +12,7 @@ struct review;
 
 /* The table's arena owns the texts. */
 struct change {
-    const struct row *row;              /* with this change and the earlier ones */
+    const struct candidate *candidate;  /* with this change and the earlier ones */
     const struct fix_changes *settings; /* of this change alone */
     const char *name;                   /* "failsafe_mode true" */
     const char *reason;                 /* what it does and costs, in sentences */
@@ -30,7 +30,7 @@ struct changes {
     unsigned count;
 };
 
-/* Fills in review->changes, after adviser_add_moves(). */
+/* Fills in review->changes, after adviser_add_adjustments(). */
 void changes_list(struct review *review);
 
 /* The number of changes that are not optional. */

@@ -85,7 +85,7 @@ static enum operation_guard guard_of(const struct scenario *s)
 /* Without a guard, a longer pause or a wrong clock can still cause split brain. */
 static enum check_answer answer_split_brain(const struct review *r)
 {
-    const struct cell *written = row_cell(r->table->present, COLUMN_WRITTEN);
+    const struct cell *written = candidate_cell(r->table->present, COLUMN_WRITTEN);
     if (problems_have(&r->survey->problems, PROBLEM_SPLIT_BRAIN)
         || problems_have_overlap(&r->checklist.pause.problems)
         || problems_have(&written->problems, PROBLEM_SPLIT_BRAIN))
@@ -110,13 +110,13 @@ static enum check_answer answer_stalls(const struct review *r)
     if (rule_count(t, t->present, r->adviser->stall_column, SYMPTOM_STALL).failing > 0
         || !now->tolerates_recording)
         return ANSWER_NO;
-    const bool has_elections
-        = problems_have(&row_cell(t->present, COLUMN_WRITTEN)->problems, PROBLEM_LEADER_CHANGES)
-          || now->stalls.of[PROBLEM_LEADER_CHANGES] > 0;
+    const bool has_elections = problems_have(&candidate_cell(t->present, COLUMN_WRITTEN)->problems,
+                                             PROBLEM_LEADER_CHANGES)
+                               || now->stalls.of[PROBLEM_LEADER_CHANGES] > 0;
     if (!has_stalls(r->scenario) || !has_elections)
         return ANSWER_YES;
     /* Other faults of the scenario can have caused the elections. */
-    return row_waits_longer(t->choice) ? ANSWER_NO : ANSWER_NOT_CHECKED;
+    return candidate_waits_longer(t->choice) ? ANSWER_NO : ANSWER_NOT_CHECKED;
 }
 
 static enum check_answer answer_handover(const struct review *r)

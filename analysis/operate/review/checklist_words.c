@@ -25,7 +25,7 @@ static void write_split_brain(FILE *out, const struct review *r)
 {
     const struct survey *v = r->survey;
     const struct checklist *c = &r->checklist;
-    const struct problems *written = &row_cell(r->table->present, COLUMN_WRITTEN)->problems;
+    const struct problems *written = &candidate_cell(r->table->present, COLUMN_WRITTEN)->problems;
     const struct phrase pause = phrase_time(trial_window(&v->testbed));
     for (size_t i = 0; i < v->case_count; i++)
         if (problems_have(&v->outcomes[i].problems, PROBLEM_SPLIT_BRAIN)) {

@@ -147,8 +147,9 @@ static void json_changes(struct json *j, const struct review *r)
         json_text(j, "reason", c->reason);
         json_text(j, "source", c->source);
         fix_changes_write_json(j, c->settings);
-        row_write_remains(j, r->table, c->is_optional ? c->row : survey_needed_row(r->survey),
-                          c->column);
+        candidate_write_remains(j, r->table,
+                                c->is_optional ? c->candidate : survey_needed_candidate(r->survey),
+                                c->column);
         change_steps_json(j, &c->steps);
         json_end(j, '}');
     }

@@ -19,7 +19,7 @@ static enum review_verdict verdict_of(const struct review *r)
 {
     const struct advice_table *t = r->table;
     const struct survey *v = r->survey;
-    const bool has_change = survey_needed_row(v) != t->present;
+    const bool has_change = survey_needed_candidate(v) != t->present;
     if (r->is_unrecognised)
         return REVIEW_CANNOT_TELL;
     if (t->verdict == ADVICE_NO_FIX)
@@ -56,8 +56,8 @@ bool review_make(struct review *review, const struct scenario *scenario, const c
         return true;
     survey_add_columns(v);
     if (!checklist_try(review, failure) || !adviser_blame(v->adviser, true, failure)
-        || !adviser_add_moves(v->adviser, failure) || !survey_retry_survived(v, failure)
-        || !adviser_measure_rows(v->adviser, true, &v->crash, failure))
+        || !adviser_add_adjustments(v->adviser, failure) || !survey_retry_survived(v, failure)
+        || !adviser_measure_candidates(v->adviser, true, &v->crash, failure))
         return false;
     checklist_answer(review);
     changes_list(review);

@@ -11,8 +11,8 @@
 struct planning {
     struct change_steps *steps;
     struct advice_table *table;
-    const struct move *const *moves;
-    unsigned move_count;
+    const struct adjustment *const *adjustments;
+    unsigned adjustment_count;
     const char *system;
     const struct yaml *change; /* of the system's file; or NULL */
     struct setting_change settings[SETTINGS_MAX];
@@ -72,9 +72,9 @@ static void find_settings(struct planning *p, const struct fix_changes *changes)
         add_setting(p, changes->list[i].key, changes->list[i].value);
     if (fix_changes_value(changes, "cluster.overrides") == NULL)
         return;
-    for (unsigned k = 0; k < p->move_count; k++)
-        for (unsigned i = 0; i < p->moves[k]->fix.replaced.count; i++)
-            add_setting(p, p->moves[k]->fix.replaced.list[i].key, NULL);
+    for (unsigned k = 0; k < p->adjustment_count; k++)
+        for (unsigned i = 0; i < p->adjustments[k]->fix.replaced.count; i++)
+            add_setting(p, p->adjustments[k]->fix.replaced.list[i].key, NULL);
 }
 
 /* ---- Ways ------------------------------------------------------------------------------------ */
@@ -167,13 +167,13 @@ static const char *filled(const struct planning *p, const char *lines)
 
 static void add_rollout(struct planning *p)
 {
-    struct move moves[ROW_MOVES_MAX];
-    struct row rest = {.move_count = 0};
-    for (unsigned i = 0; i < p->move_count; i++) {
-        moves[i] = *p->moves[i];
-        drop_those_with_ways(p, &moves[i].fix.changes);
-        if (moves[i].fix.changes.count > 0)
-            rest.moves[rest.move_count++] = &moves[i];
+    struct adjustment adjustments[ADJUSTMENTS_MAX];
+    struct candidate rest = {.adjustment_count = 0};
+    for (unsigned i = 0; i < p->adjustment_count; i++) {
+        adjustments[i] = *p->adjustments[i];
+        drop_those_with_ways(p, &adjustments[i].fix.changes);
+        if (adjustments[i].fix.changes.count > 0)
+            rest.adjustments[rest.adjustment_count++] = &adjustments[i];
     }
     const struct rollout rollout = rollout_of(p->table, &rest, 0);
     const char *begin = yaml_text_of(p->change, "begin");
@@ -205,7 +205,7 @@ static void add_equal_values(struct planning *p, const struct fix_changes *chang
                         .words.where = arena_format(p->steps->arena, "%s for every member", text)});
 }
 
-struct change_steps change_steps_of(struct advice_table *table, const struct row *row,
+struct change_steps change_steps_of(struct advice_table *table, const struct candidate *candidate,
                                     const struct fix_changes *changes, struct cluster *cluster)
 {
     const struct translation *system = scenario_translation(table->bench.scenario);
@@ -215,8 +215,8 @@ struct change_steps change_steps_of(struct advice_table *table, const struct row
     steps.placeholders = yaml_find(system->system->file, "placeholders", NULL);
     struct planning p = {&steps,
                          table,
-                         row->moves,
-                         row->move_count,
+                         candidate->adjustments,
+                         candidate->adjustment_count,
                          system->system->name,
                          .change = yaml_find(system->system->file, "change", NULL)};
     find_settings(&p, changes);

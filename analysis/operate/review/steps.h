@@ -23,8 +23,8 @@ struct change_steps {
     struct arena *arena;
 };
 
-/* For the row's moves, which make these changes. `cluster` can be NULL. */
-struct change_steps change_steps_of(struct advice_table *table, const struct row *row,
+/* For the candidate's adjustments, which make these changes. `cluster` can be NULL. */
+struct change_steps change_steps_of(struct advice_table *table, const struct candidate *candidate,
                                     const struct fix_changes *changes, struct cluster *cluster);
 
 /* ---- steps_words.c --------------------------------------------------------------------------- */

@@ -1,5 +1,5 @@
-/* Stall tolerance against failover time, from the rows of the adviser. The plot is inline SVG, so
- * that it needs no gnuplot, and its text keeps its size on a phone. */
+/* Stall tolerance against failover time, from the candidates of the adviser. The plot is inline
+ * SVG, so that it needs no gnuplot, and its text keeps its size on a phone. */
 #include <math.h>
 
 #include "analysis/base/builder.h"
@@ -12,10 +12,10 @@ struct axis {
     double end, step; /* it begins at 0 */
 };
 
-/* The measured rows, the shortest timeout first. */
+/* The measured candidates, the shortest timeout first. */
 struct points {
-    const struct figures *rows[SHOWN_ROWS_MAX], *now;
-    unsigned row_count;
+    const struct figures *shown[SHOWN_CANDIDATES_MAX], *now;
+    unsigned shown_count;
     const struct advice_table *table;
 };
 
@@ -23,13 +23,13 @@ static struct points points_of(const struct review *r)
 {
     const struct adviser *a = r->adviser;
     struct points t = {.now = review_figures(r), .table = r->table};
-    for (const struct figures *f = a->rows; f < a->rows + a->row_count; f++) {
+    for (const struct figures *f = a->shown; f < a->shown + a->shown_count; f++) {
         if (!f->is_measured)
             continue;
-        unsigned at = t.row_count++;
-        for (; at > 0 && f->row->pace.size < t.rows[at - 1]->row->pace.size; at--)
-            t.rows[at] = t.rows[at - 1];
-        t.rows[at] = f;
+        unsigned at = t.shown_count++;
+        for (; at > 0 && f->candidate->pace.size < t.shown[at - 1]->candidate->pace.size; at--)
+            t.shown[at] = t.shown[at - 1];
+        t.shown[at] = f;
     }
     return t;
 }
@@ -38,7 +38,7 @@ static const char *mark_of(const struct points *t, const struct figures *c)
 {
     if (c == t->now)
         return "now";
-    if (c->row != t->table->choice)
+    if (c->candidate != t->table->choice)
         return "";
     return t->table->verdict == ADVICE_TRADE ? "option" : "recommended";
 }
@@ -94,22 +94,23 @@ static void draw_axes(FILE *out, const struct axis *x, const struct axis *y)
             WIDTH - RIGHT, HEIGHT - 6);
 }
 
-/* A row that the point "now" would hide, such as a fix with the present timeouts, becomes a ring
- * around that point. Its letter moves into its name. */
-static void draw_ring(FILE *out, const struct points *t, unsigned row, double x, double y)
+/* A candidate that the point "now" would hide, such as a fix with the present timeouts, becomes a
+ * ring around that point. Its letter moves into its name. */
+static void draw_ring(FILE *out, const struct points *t, unsigned index, double x, double y)
 {
-    const char *mark = mark_of(t, t->rows[row]);
+    const char *mark = mark_of(t, t->shown[index]);
     const bool left = x > WIDTH - 130;
     fprintf(out,
             "<circle cx=\"%.1f\" cy=\"%.1f\" r=\"%d\" class=\"point%s\"/><text x=\"%.1f\" "
             "y=\"%.1f\" text-anchor=\"%s\" class=\"name halo\">%c%s%s</text>",
             x, y, RING, *mark != '\0' ? " chosen" : "", x + (left ? -RING : RING),
-            y + RING + RADIUS, left ? "end" : "start", 'A' + row, *mark != '\0' ? ", " : "", mark);
+            y + RING + RADIUS, left ? "end" : "start", 'A' + index, *mark != '\0' ? ", " : "",
+            mark);
 }
 
-static void draw_point(FILE *out, const struct points *t, unsigned row, double x, double y)
+static void draw_point(FILE *out, const struct points *t, unsigned index, double x, double y)
 {
-    const struct figures *c = t->rows[row];
+    const struct figures *c = t->shown[index];
     const char *mark = mark_of(t, c);
     /* The points rise to the right. So there is room above them on the left, and below them on the
      * right. */
@@ -121,35 +122,35 @@ static void draw_point(FILE *out, const struct points *t, unsigned row, double x
             c == t->now     ? " now"
             : *mark != '\0' ? " chosen"
                             : "",
-            x, y + 4, *mark != '\0' ? " class=\"on-point\"" : "", 'A' + row);
+            x, y + 4, *mark != '\0' ? " class=\"on-point\"" : "", 'A' + index);
     if (*mark != '\0')
         fprintf(out, "<text x=\"%.1f\" y=\"%.1f\" text-anchor=\"%s\" class=\"name halo\">%s</text>",
                 x + (left ? -RADIUS : RADIUS + 4), y + (left ? -RADIUS : RADIUS),
                 left ? "end" : "start", mark);
 }
 
-static void draw_row(FILE *out, const struct points *t, unsigned row, const struct axis *x,
-                     const struct axis *y)
+static void draw_candidate(FILE *out, const struct points *t, unsigned index, const struct axis *x,
+                           const struct axis *y)
 {
-    const struct figures *c = t->rows[row];
+    const struct figures *c = t->shown[index];
     const double across = x_of(x, stall_of(c)), down = y_of(y, c->crash.median);
     const double dx = across - x_of(x, stall_of(t->now));
     const double dy = down - y_of(y, t->now->crash.median);
     const double from_now = sqrt(dx * dx + dy * dy); /* hypot() would need glibc 2.35 */
     if (c != t->now && from_now < RADIUS)
-        draw_ring(out, t, row, across, down);
+        draw_ring(out, t, index, across, down);
     else
-        draw_point(out, t, row, across, down);
+        draw_point(out, t, index, across, down);
 }
 
 static void draw(FILE *out, const struct points *t)
 {
     double stall = 0, crash = 0;
     const char *step = "<path class=\"link\" d=\"M";
-    for (unsigned i = 0; i < t->row_count; i++)
-        if (is_drawn(t->rows[i])) {
-            stall = fmax(stall, stall_of(t->rows[i]));
-            crash = fmax(crash, t->rows[i]->crash.median);
+    for (unsigned i = 0; i < t->shown_count; i++)
+        if (is_drawn(t->shown[i])) {
+            stall = fmax(stall, stall_of(t->shown[i]));
+            crash = fmax(crash, t->shown[i]->crash.median);
         }
     const struct axis x = axis_up_to(stall), y = axis_up_to(crash);
     fprintf(out,
@@ -157,18 +158,18 @@ static void draw(FILE *out, const struct points *t)
             "viewBox=\"0 0 %d %d\">",
             WIDTH, HEIGHT);
     draw_axes(out, &x, &y);
-    for (unsigned i = 0; i < t->row_count; i++)
-        if (is_drawn(t->rows[i])) {
-            fprintf(out, "%s%.1f %.1f", step, x_of(&x, stall_of(t->rows[i])),
-                    y_of(&y, t->rows[i]->crash.median));
+    for (unsigned i = 0; i < t->shown_count; i++)
+        if (is_drawn(t->shown[i])) {
+            fprintf(out, "%s%.1f %.1f", step, x_of(&x, stall_of(t->shown[i])),
+                    y_of(&y, t->shown[i]->crash.median));
             step = "L";
         }
     fputs("\"/>", out);
     /* The present settings come last, so that no other point hides them. */
     for (unsigned last = 0; last < 2; last++)
-        for (unsigned i = 0; i < t->row_count; i++)
-            if (is_drawn(t->rows[i]) && (t->rows[i] == t->now) == last)
-                draw_row(out, t, i, &x, &y);
+        for (unsigned i = 0; i < t->shown_count; i++)
+            if (is_drawn(t->shown[i]) && (t->shown[i] == t->now) == last)
+                draw_candidate(out, t, i, &x, &y);
     fputs("</svg></figure>\n", out);
 }
 
@@ -189,14 +190,15 @@ void review_put_trade_off(const struct sheet *sheet, const struct review *r)
     struct grid g = {sheet->arena, "lll", .heading_count = 1, .labelled = true};
     GRID_ROW(&g, "settings", "tolerates",
              phrase_format("median %s after a crash", noun_of_trial_outage(r->scenario)).text);
-    for (unsigned i = 0; i < t->row_count; i++) {
-        const struct figures *c = t->rows[i];
+    for (unsigned i = 0; i < t->shown_count; i++) {
+        const struct figures *c = t->shown[i];
         const char *mark = mark_of(t, c);
         const bool is_endless = isinf(stall_of(c));
         GRID_CELL(&g, .row_kind = c == t->now ? "now" : NULL,
-                  .text = arena_format(
-                      sheet->arena, "%c%s%s: %s", 'A' + i, *mark != '\0' ? ", " : "", mark,
-                      c == t->now ? present_settings(r->table) : row_name(r->table, c->row)));
+                  .text = arena_format(sheet->arena, "%c%s%s: %s", 'A' + i,
+                                       *mark != '\0' ? ", " : "", mark,
+                                       c == t->now ? present_settings(r->table)
+                                                   : candidate_name(r->table, c->candidate)));
         grid_add(&g, "%s%s%s%s",
                  is_endless ? "each stall that was tried"
                             : phrase_estimate(stall_of(c), ROUND_DOWN).text,

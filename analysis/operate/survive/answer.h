@@ -12,7 +12,7 @@ struct advice_lines survey_lines(const struct survey *survey, const char *doubt)
 /* FINDING_BIT() of the findings that are neither normal nor rare. */
 uint64_t survey_problems(const struct survey *survey);
 /* The choice with all additions that are not optional. */
-const struct row *survey_needed_row(const struct survey *survey);
+const struct candidate *survey_needed_candidate(const struct survey *survey);
 /* Whether the budget has sufficed to look for all findings. */
 bool survey_is_complete(const struct survey *survey);
 

@@ -113,12 +113,12 @@ void survey_add_columns(struct survey *survey)
     }
 }
 
-static bool is_shown(const struct advice_table *t, const struct row *row)
+static bool is_shown(const struct advice_table *t, const struct candidate *candidate)
 {
     for (unsigned i = 0; i < t->addition_count; i++)
-        if (t->additions[i].row == row)
+        if (t->additions[i].candidate == candidate)
             return true;
-    return row == t->present || row == t->choice;
+    return candidate == t->present || candidate == t->choice;
 }
 
 /* The standard failures have only an outage of the store, and not its loss. */
@@ -132,8 +132,9 @@ bool survey_retry_survived(struct survey *survey, struct failure *failure)
             || !case_begins_line(survey, i, &line))
             continue;
         const unsigned column = survey->outcomes[i].column = add_column(survey, i, &line);
-        for (struct row *row = t->present; column != 0 && row != NULL; row = row->next)
-            if (is_shown(t, row) && !table_fill(t, row, column, DEPTH_SCREEN, failure))
+        for (struct candidate *candidate = t->present; column != 0 && candidate != NULL;
+             candidate = candidate->next)
+            if (is_shown(t, candidate) && !table_fill(t, candidate, column, DEPTH_SCREEN, failure))
                 return false;
     }
     return true;

@@ -92,10 +92,10 @@ static bool survey_one(struct survey *survey, const struct requirements *require
     if (!adviser_choose(a, failure) || !survey_make(survey, required, failure))
         return false;
     survey_add_columns(survey);
-    return adviser_blame(a, true, failure) && adviser_add_moves(a, failure)
+    return adviser_blame(a, true, failure) && adviser_add_adjustments(a, failure)
            && survey_retry_survived(survey, failure)
            && (a->table.choice == a->table.present
-               || adviser_measure_rows(a, false, &survey->crash, failure));
+               || adviser_measure_candidates(a, false, &survey->crash, failure));
 }
 
 static enum exit_status survey_all(const struct survive_request *request, const struct plan *plan,

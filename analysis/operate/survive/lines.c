@@ -21,7 +21,7 @@ bool survey_is_complete(const struct survey *survey)
     bool is_complete = (survey->adviser->budget.untried & ((1u << PART_FIXES) - 1)) == 0;
     for (unsigned column = 0; column < t->column_count; column++)
         is_complete
-            &= !t->columns[column].is_late || row_has_depth(t->present, column, DEPTH_SCREEN);
+            &= !t->columns[column].is_late || candidate_has_depth(t->present, column, DEPTH_SCREEN);
     return is_complete;
 }
 
@@ -73,12 +73,12 @@ static bool survives(const struct outcome *outcome)
 /* Names the first line that the cluster survives now, but not with the fix. */
 static void write_lost_with_fix(FILE *out, const struct survey *v)
 {
-    const struct row *fix = survey_needed_row(v);
+    const struct candidate *fix = survey_needed_candidate(v);
     for (size_t i = 0; i < v->case_count; i++) {
         const unsigned column = v->outcomes[i].column;
         if (column == 0 || !survives(&v->outcomes[i]) || v->cases[i].kind != CASE_STORE)
             continue;
-        const struct outcome with_fix = {.problems = row_cell(fix, column)->problems};
+        const struct outcome with_fix = {.problems = candidate_cell(fix, column)->problems};
         if (outcome_is_fatal(&with_fix)) {
             fputs("; with the fix, it does not survive ", out);
             case_write_line(out, v, i);
@@ -126,8 +126,9 @@ static const char *fatal_words(const struct survey *v, size_t index, const struc
         wording_put(out, wording, phrase_format(", because %s", problem_design(worst)).text);
     const struct finding *f = survey_finding(v, index);
     if (f != NULL && f->fix != NULL && finding_is_fixed(&v->adviser->table, f))
-        fputs(f->fix->move_count <= survey_needed_row(v)->move_count ? "; with the fix, it does"
-                                                                     : "; with the option, it does",
+        fputs(f->fix->adjustment_count <= survey_needed_candidate(v)->adjustment_count
+                  ? "; with the fix, it does"
+                  : "; with the option, it does",
               out);
     return builder_close(&b);
 }
@@ -210,7 +211,7 @@ static void add_late_problems(struct advice_lines *lines, const struct survey *v
         unfixed |= t->findings[i].fix == NULL ? FINDING_BIT(i) & survey_problems(v) : 0;
     advice_add_line(lines, "Problem", findings_words(t, survey_problems(v)));
     if (t->addition_count > 0 && !t->additions[0].is_optional)
-        advice_add_line(lines, "Fix", changes_options(t, &survey_needed_row(v)->changes));
+        advice_add_line(lines, "Fix", changes_options(t, &survey_needed_candidate(v)->changes));
     if (unfixed != 0)
         advice_add_line(
             lines, budget_left_out(t->bench.budget, PART_FIXES) ? "Unsure" : "No fix",
@@ -220,13 +221,13 @@ static void add_late_problems(struct advice_lines *lines, const struct survey *v
         advice_add_line(lines, "Untried", advice_longer_timeouts(t));
 }
 
-const struct row *survey_needed_row(const struct survey *survey)
+const struct candidate *survey_needed_candidate(const struct survey *survey)
 {
     const struct advice_table *t = &survey->adviser->table;
-    const struct row *row = t->choice;
+    const struct candidate *candidate = t->choice;
     for (unsigned i = 0; i < t->addition_count && !t->additions[i].is_optional; i++)
-        row = t->additions[i].row;
-    return row;
+        candidate = t->additions[i].candidate;
+    return candidate;
 }
 
 struct advice_lines survey_lines(const struct survey *survey, const char *doubt)

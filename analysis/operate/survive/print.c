@@ -300,7 +300,7 @@ static void json_failures(const struct printer *p, struct json *j)
         const struct finding *finding = survey_finding(v, i);
         json_begin(j, "cures", '[');
         if (finding != NULL && finding->fix != NULL)
-            row_write_fix(j, &v->adviser->table, finding->fix, finding->column);
+            candidate_write_fix(j, &v->adviser->table, finding->fix, finding->column);
         json_end(j, ']');
         json_text(j, "command", command_of(p, &o->worst));
         json_text(j, "lost_writes_command", loses ? command_of(p, &o->losing) : NULL);

@@ -41,7 +41,7 @@ void survey_close(struct survey *survey);
 /* columns.c: gives each line that is fatal or loses writes a column in the table, after
  * adviser_choose(). It adds a late one, unless a standard failure has shown the same. */
 void survey_add_columns(struct survey *survey);
-/* After adviser_add_moves(): tries the fix and the options in the survived failures that no
+/* After adviser_add_adjustments(): tries the fix and the options in the survived failures that no
  * standard failure has covered. Their lines get columns, too. */
 bool survey_retry_survived(struct survey *survey, struct failure *failure);
 /* The table's finding about the line of this case; or NULL. */

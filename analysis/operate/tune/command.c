@@ -106,7 +106,7 @@ static void write_old_variant(const struct tune_command_request *request,
 
 /* A variant with everything that --variant and --set changed, and with the changes. */
 static void write_variant(const char *name, const struct tune_command_request *request,
-                          struct tune *t, const struct row *c, FILE *out)
+                          struct tune *t, const struct candidate *c, FILE *out)
 {
     const struct fix_changes changes = tune_changes_of(t, c);
     const struct text_list *sets = &request->load.set;
@@ -130,8 +130,8 @@ static void write_variants(struct tune *t, const struct tune_command_request *re
 {
     static const char *const names[] = {"present", "recommended", "trade"};
     const struct advice_table *table = &t->adviser.table;
-    const struct row *all[] = {table->present, t->best != NULL ? t->best : table->present,
-                               table->verdict == ADVICE_TRADE ? table->choice : NULL};
+    const struct candidate *all[] = {table->present, t->best != NULL ? t->best : table->present,
+                                     table->verdict == ADVICE_TRADE ? table->choice : NULL};
     fputs("variants: # conclave sweep compares them. It does not know the options of `tune`.\n",
           out);
     for (unsigned i = 0; i < 3 && all[i] != NULL; i++)

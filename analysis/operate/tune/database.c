@@ -17,17 +17,17 @@ static bool keep(void *context, const struct run_record *record)
     return store_write(s->store, record, 0, NULL, s->failure);
 }
 
-static bool store_row(struct tune *t, unsigned index, struct storing *s)
+static bool store_candidate(struct tune *t, unsigned index, struct storing *s)
 {
     struct advice_table *table = &t->adviser.table;
-    const struct row *row = t->adviser.rows[index].row;
-    const struct fix_changes changes = tune_changes_of(t, row);
+    const struct candidate *candidate = t->adviser.shown[index].candidate;
+    const struct fix_changes changes = tune_changes_of(t, candidate);
     struct scenario *stored
         = change_require(t->adviser.request.table.scenario, &changes, s->failure);
     t->stored[index] = stored;
     if (stored == NULL)
         return false;
-    stored->variant = row_name(table, row);
+    stored->variant = candidate_name(table, candidate);
     struct batch batch
         = {stored, {1, SEEDS}, .jobs = table->request.jobs, .with_candidacies = true};
     return batch_run(&batch, keep, s, s->failure);
@@ -38,17 +38,18 @@ bool tune_store(struct tune *t, struct store *store, uint64_t *runs, struct fail
     struct advice_table *table = &t->adviser.table;
     struct storing s = {store, failure};
     const struct advice_line *last = &t->lines.all[t->lines.before_grid - 1];
-    const char *headline = table->verdict == ADVICE_CHANGE
-                               ? arena_format(&table->arena, "Choose %s", row_name(table, t->best))
-                               : arena_format(&table->arena, "%s: %s", last->label, last->text);
+    const char *headline
+        = table->verdict == ADVICE_CHANGE
+              ? arena_format(&table->arena, "Choose %s", candidate_name(table, t->best))
+              : arena_format(&table->arena, "%s: %s", last->label, last->text);
     const struct stored_advice advice
-        = {t->answer, t->best != NULL ? row_name(table, t->best) : NULL,
+        = {t->answer, t->best != NULL ? candidate_name(table, t->best) : NULL,
            table->verdict == ADVICE_KEEP ? "Keep the settings" : headline,
            advice_verdict_keys[table->verdict]};
     /* The first variant is the baseline of a report. */
     bool good = store_begin(store, failure);
-    for (unsigned i = 0; i < t->adviser.row_count && good; i++)
-        good = store_row(t, i, &s);
-    *runs = (uint64_t) t->adviser.row_count * SEEDS;
+    for (unsigned i = 0; i < t->adviser.shown_count && good; i++)
+        good = store_candidate(t, i, &s);
+    *runs = (uint64_t) t->adviser.shown_count * SEEDS;
     return good && store_commit(store, failure) && store_advice(store, &advice, failure);
 }

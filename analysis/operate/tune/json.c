@@ -58,7 +58,7 @@ static void put_candidate(struct json *j, struct tune *t, const struct figures *
 {
     struct advice_table *table = &t->adviser.table;
     const struct tune_space *space = &table->bench.ranges.space;
-    const struct fix_changes *changes = &f->row->changes;
+    const struct fix_changes *changes = &f->candidate->changes;
     json_begin(j, NULL, '{');
     json_begin(j, "settings", '[');
     for (const struct tune_setting *s = space->settings; s < space->settings + space->setting_count;
@@ -70,10 +70,10 @@ static void put_candidate(struct json *j, struct tune *t, const struct figures *
         if (tune_setting_of(space, changes->list[i].key) == NULL)
             override_write_json(j, changes->list[i]);
     json_end(j, ']');
-    json_bool(j, "now", f->row == table->present);
-    json_bool(j, "recommended", f->row == t->best);
+    json_bool(j, "now", f->candidate == table->present);
+    json_bool(j, "recommended", f->candidate == t->best);
     const bool is_calm = !f->is_measured || (f->elects && f->year.deposed == 0);
-    json_bool(j, "allowed", is_calm && !tune_fails_options(table, f->row));
+    json_bool(j, "allowed", is_calm && !tune_fails_options(table, f->candidate));
     json_text(j, "ignored_advice", vendor_advice_of(f->scenario, "if", &table->arena, NULL));
     put_values(j, &t->adviser, f, t->has_failures);
     json_end(j, '}');
@@ -94,7 +94,7 @@ static void put_requirement(struct json *j, const struct user_goal *goal, struct
     json_end(j, '}');
 }
 
-static void put_goals(struct json *j, struct advice_table *t, const struct row *row)
+static void put_goals(struct json *j, struct advice_table *t, const struct candidate *candidate)
 {
     const struct user_goals *goals = &t->bench.symptoms.goals;
     struct objective_verdicts objectives
@@ -103,8 +103,9 @@ static void put_goals(struct json *j, struct advice_table *t, const struct row *
     for (unsigned i = 0; i < goals->count; i++) {
         const struct user_goal *goal = &goals->all[i];
         unsigned column;
-        const struct goal_result result = rule_goal_result(t, row, i, &column);
-        const struct objective_verdicts *judged = &row_cell(row, column)->goals.verdicts;
+        const struct goal_result result = rule_goal_result(t, candidate, i, &column);
+        const struct objective_verdicts *judged
+            = &candidate_cell(candidate, column)->goals.verdicts;
         if (goal->kind == USER_REQUIRES)
             put_requirement(j, goal, result);
         if (goal->kind == USER_OBJECTIVE && goal->index < judged->count)
@@ -112,9 +113,9 @@ static void put_goals(struct json *j, struct advice_table *t, const struct row *
     }
     json_end(j, ']');
     objectives_put(j, &objectives);
-    row_write_goals(j, t, row);
+    candidate_write_goals(j, t, candidate);
     json_begin(j, "set", '[');
-    changes_write_set(j, t, &row->changes);
+    changes_write_set(j, t, &candidate->changes);
     json_end(j, ']');
 }
 
@@ -137,10 +138,10 @@ static void put_fixes(struct json *j, struct advice_table *t)
 {
     json_begin(j, "cures", '[');
     if (t->choice != t->present)
-        row_write_fix(j, t, t->choice, COLUMN_WRITTEN);
+        candidate_write_fix(j, t, t->choice, COLUMN_WRITTEN);
     for (const struct addition *one = t->additions; one < t->additions + t->addition_count; one++)
         if (!one->is_optional)
-            row_write_fix(j, t, one->row, COLUMN_WRITTEN);
+            candidate_write_fix(j, t, one->candidate, COLUMN_WRITTEN);
     json_end(j, ']');
 }
 
@@ -191,12 +192,12 @@ void tune_print_json(struct tune *t, FILE *out)
     put_goals(&j, table, t->best != NULL ? t->best : table->present);
     put_fixes(&j, table);
     tune_write_other_faults_json(&j, t);
-    put_problems(&j, t->harms, &a->rows[0]);
-    crash_write_json(&j, &a->rows[0].crash);
+    put_problems(&j, t->harms, &a->shown[0]);
+    crash_write_json(&j, &a->shown[0].crash);
     assumptions_json(&j, &t->assumptions);
     json_begin(&j, "candidates", '[');
-    for (unsigned i = 0; i < a->row_count; i++)
-        put_candidate(&j, t, &a->rows[i]);
+    for (unsigned i = 0; i < a->shown_count; i++)
+        put_candidate(&j, t, &a->shown[i]);
     json_end(&j, ']');
     json_end(&j, '}');
 }

@@ -54,7 +54,7 @@ static bool shows_incident(const struct advice_table *table, unsigned column)
 /* These faults are only guesses, so the table does not list what they cause among its findings. */
 static enum fix_effect effect_of(const struct advice_table *table, unsigned column)
 {
-    const struct row_judgement judged = rule_judge(table, table->choice);
+    const struct candidate_judgement judged = rule_judge(table, table->choice);
     for (unsigned symptom = 0; symptom <= SYMPTOM_STAYS_DOWN; symptom++)
         if ((judged.new_in[symptom] & COLUMN_BIT(column)) != 0)
             return EFFECT_HARMS;

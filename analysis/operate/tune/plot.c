@@ -1,19 +1,20 @@
-/* The rows of a search as a picture: what they tolerate against what a crash costs. */
+/* The candidates of a search as a picture: what they tolerate against what a crash costs. */
 #include <math.h>
 
 #include "analysis/operate/tune/tune.h"
 #include "analysis/plot/plot.h"
 #include "analysis/plot/scatter.h"
 
-/* The rows with finite figures, from left to right. */
-static unsigned find_points(struct tune *t, struct scatter_point points[SHOWN_ROWS_MAX])
+/* The candidates with finite figures, from left to right. */
+static unsigned find_points(struct tune *t, struct scatter_point points[SHOWN_CANDIDATES_MAX])
 {
     struct advice_table *table = &t->adviser.table;
     unsigned count = 0;
-    for (const struct figures *f = t->adviser.rows; f < t->adviser.rows + t->adviser.row_count;
+    for (const struct figures *f = t->adviser.shown; f < t->adviser.shown + t->adviser.shown_count;
          f++) {
         const double x = tolerance_shortest(&f->tolerance), y = f->crash.median;
-        const char *mark = f->row == t->best && f->row != table->present ? "recommended: " : "";
+        const char *mark
+            = f->candidate == t->best && f->candidate != table->present ? "recommended: " : "";
         if (!f->is_measured || isinf(x) || isinf(y))
             continue;
         unsigned at = count++;
@@ -22,7 +23,7 @@ static unsigned find_points(struct tune *t, struct scatter_point points[SHOWN_RO
         points[at] = (struct scatter_point){
             {x, x, x},
             {y, y, y},
-            arena_format(&table->arena, "%s%s", mark, row_name(table, f->row)),
+            arena_format(&table->arena, "%s%s", mark, candidate_name(table, f->candidate)),
             .best = true};
     }
     return count;
@@ -51,7 +52,7 @@ static void write_chart(struct scatter_point *drawn, unsigned count, struct char
 
 bool tune_draw(struct tune *t, const char *path, FILE *file, struct failure *failure)
 {
-    struct scatter_point points[SHOWN_ROWS_MAX];
+    struct scatter_point points[SHOWN_CANDIDATES_MAX];
     struct chart chart = {0};
     const unsigned count = find_points(t, points);
     if (count == 0)

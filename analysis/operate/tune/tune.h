@@ -30,8 +30,9 @@ struct other_faults {
 /* It must not move. The table's arena owns all texts. */
 struct tune {
     struct adviser adviser;
-    /* The settings to apply: the choice, or the present ones. NULL: no row meets the options. */
-    const struct row *best;
+    /* The settings to apply: the choice, or the present ones. NULL: no candidate meets the
+     * options. */
+    const struct candidate *best;
     const struct problems *harms; /* of the scenario as written, with the present settings */
     struct advice_lines lines;
     const char *answer, *notes; /* the lines above and below the table, as sentences */
@@ -41,9 +42,10 @@ struct tune {
     /* A scenario without faults or problems gets a killed and a crashed leader in files and
      * databases, because it would show nothing. */
     struct fix_changes kills;
-    bool has_all_causes;                     /* see tune_find_all_causes() */
-    bool has_failures;                       /* the user gave --failures */
-    struct scenario *stored[SHOWN_ROWS_MAX]; /* by row: of its runs in the database; owned */
+    bool has_all_causes; /* see tune_find_all_causes() */
+    bool has_failures;   /* the user gave --failures */
+    /* By candidate: of its runs in the database; owned. */
+    struct scenario *stored[SHOWN_CANDIDATES_MAX];
 };
 
 /* A function with a `failure` returns false if *failure says why. */
@@ -58,11 +60,11 @@ void tune_close(struct tune *t);
  * tune_make(), so that the answer gets the same budget in every format. */
 bool tune_find_all_causes(struct tune *t, struct failure *failure);
 
-/* Whether the row fails --ride-out, --vary, or a goal other than an expectation. */
-bool tune_fails_options(const struct advice_table *table, const struct row *row);
+/* Whether the candidate fails --ride-out, --vary, or a goal other than an expectation. */
+bool tune_fails_options(const struct advice_table *table, const struct candidate *candidate);
 
-/* `kills`, and then the row's own changes. */
-struct fix_changes tune_changes_of(const struct tune *t, const struct row *row);
+/* `kills`, and then the candidate's own changes. */
+struct fix_changes tune_changes_of(const struct tune *t, const struct candidate *candidate);
 
 /* The answer, the table, and how to make the change. `out` is text_out(). */
 void tune_print(const struct tune *t, FILE *out);
@@ -79,8 +81,8 @@ void tune_print_json(struct tune *t, FILE *out);
 
 /* ---- database.c */
 
-/* Runs the whole scenario with the settings of each row, and stores these *runs and the answer.
- * Close the store before *t. */
+/* Runs the whole scenario with the settings of each candidate, and stores these *runs and the
+ * answer. Close the store before *t. */
 bool tune_store(struct tune *t, struct store *store, uint64_t *runs, struct failure *failure);
 
 /* ---- plot.c */

@@ -15,17 +15,17 @@ static struct budget budget;
 static struct document *document;
 static struct scenario *scenario;
 
-static const struct move a_switch = {.price = 1, .is_switch = true};
-static const struct move twice_as_long = {.price = 2, .is_longer = true};
-static const struct move four_times_as_long = {.price = 3, .is_longer = true};
-static const struct move more_members = {.price = 1, .is_heavy = true};
+static const struct adjustment a_switch = {.price = 1, .is_switch = true};
+static const struct adjustment twice_as_long = {.price = 2, .is_longer = true};
+static const struct adjustment four_times_as_long = {.price = 3, .is_longer = true};
+static const struct adjustment more_members = {.price = 1, .is_heavy = true};
 
-static struct row *row_with_move(const struct move *move)
+static struct candidate *candidate_with_adjustment(const struct adjustment *adjustment)
 {
-    struct row *row = arena_take(&table.arena, sizeof *row);
-    cr_assert_not_null(row);
-    *row = (struct row){{move}, move != NULL, .pace.timeout = 10 * SECOND};
-    return row;
+    struct candidate *candidate = arena_take(&table.arena, sizeof *candidate);
+    cr_assert_not_null(candidate);
+    *candidate = (struct candidate){{adjustment}, adjustment != NULL, .pace.timeout = 10 * SECOND};
+    return candidate;
 }
 
 /* `goals` is a further key of the scenario, or "". */
@@ -46,7 +46,7 @@ static void open_table(const char *goals)
     table.bench = (struct bench){scenario, .budget = &budget, .arena = &table.arena};
     table.bench.symptoms = symptoms_of(scenario, &(struct goal_options){0}, &table.arena);
     table.column_count = columns_list(table.columns, &table.bench);
-    table.choice = table.reference = table.present = row_with_move(NULL);
+    table.choice = table.reference = table.present = candidate_with_adjustment(NULL);
 }
 
 static void close_table(void)
@@ -58,11 +58,11 @@ static void close_table(void)
 
 TestSuite(rule, .fini = close_table);
 
-static struct count *measure(struct row *row, unsigned column, enum depth depth, unsigned symptom,
-                             uint64_t failing)
+static struct count *measure(struct candidate *candidate, unsigned column, enum depth depth,
+                             unsigned symptom, uint64_t failing)
 {
     const uint64_t runs = depth == DEPTH_VERIFY ? VERIFY_RUNS : SAMPLE_RUNS;
-    struct cell **cell = &row->cells[column][depth == DEPTH_VERIFY];
+    struct cell **cell = &candidate->cells[column][depth == DEPTH_VERIFY];
     if (*cell == NULL)
         *cell = cell_create(&table.bench);
     cr_assert_not_null(*cell);
@@ -81,28 +81,28 @@ static void find(unsigned symptom)
     cr_assert_eq(rule_findings(&table, STANDING_ASKED), FINDING_BIT(0));
 }
 
-/* A row that leaves the first finding in so many verifying runs. */
-static struct row *row_leaving(const struct move *move, uint64_t failing)
+/* A candidate that leaves the first finding in so many verifying runs. */
+static struct candidate *candidate_leaving(const struct adjustment *adjustment, uint64_t failing)
 {
-    struct row *row = row_with_move(move);
-    measure(row, COLUMN_WRITTEN, DEPTH_VERIFY, table.findings[0].symptom, failing);
-    return row;
+    struct candidate *candidate = candidate_with_adjustment(adjustment);
+    measure(candidate, COLUMN_WRITTEN, DEPTH_VERIFY, table.findings[0].symptom, failing);
+    return candidate;
 }
 
-static struct row_score score_of(const struct row *row)
+static struct candidate_score score_of(const struct candidate *candidate)
 {
-    return rule_score(&table, row,
+    return rule_score(&table, candidate,
                       (struct aim){rule_findings(&table, STANDING_ASKED), .needs_margin = true,
                                    .rounds_up = true});
 }
 
-static bool beats(const struct row *a, const struct row *b)
+static bool beats(const struct candidate *a, const struct candidate *b)
 {
-    const struct row_score first = score_of(a), second = score_of(b);
+    const struct candidate_score first = score_of(a), second = score_of(b);
     return score_is_better(&first, &second);
 }
 
-static enum advice_verdict verdict_with(struct row *choice)
+static enum advice_verdict verdict_with(struct candidate *choice)
 {
     table.choice = choice;
     return rule_verdict(&table);
@@ -112,12 +112,12 @@ Test(rule, a_timeout_that_outlasts_the_fault_is_no_fix_for_split_brain)
 {
     open_table("");
     find(SYMPTOM_SPLIT_BRAIN);
-    struct row *longer = row_leaving(&twice_as_long, 0);
+    struct candidate *longer = candidate_leaving(&twice_as_long, 0);
     longer->controls[CONTROL_TIMEOUTS] = table.present;
     cr_expect_eq(rule_grade(&table, longer, table.findings, true), GRADE_GONE);
     cr_expect(score_of(longer).is_out);
     cr_expect_eq(verdict_with(longer), ADVICE_NO_FIX);
-    cr_expect_eq(verdict_with(row_leaving(&a_switch, 0)), ADVICE_CHANGE);
+    cr_expect_eq(verdict_with(candidate_leaving(&a_switch, 0)), ADVICE_CHANGE);
 }
 
 Test(rule, a_timeout_fixes_split_brain_that_needs_no_fault)
@@ -125,37 +125,38 @@ Test(rule, a_timeout_fixes_split_brain_that_needs_no_fault)
     open_table("");
     measure(table.present, COLUMN_CALM, DEPTH_SAMPLE, SYMPTOM_SPLIT_BRAIN, SAMPLE_RUNS);
     find(SYMPTOM_SPLIT_BRAIN);
-    struct row *longer = row_leaving(&twice_as_long, 0);
+    struct candidate *longer = candidate_leaving(&twice_as_long, 0);
     longer->controls[CONTROL_TIMEOUTS] = table.present;
     cr_expect_eq(verdict_with(longer), ADVICE_CHANGE);
 }
 
-Test(rule, one_run_with_a_new_safety_problem_puts_a_row_out)
+Test(rule, one_run_with_a_new_safety_problem_puts_a_candidate_out)
 {
     open_table("");
     measure(table.present, COLUMN_CRASH, DEPTH_SAMPLE, SYMPTOM_LOST_WRITES, 0);
     find(SYMPTOM_STORM);
-    struct row *row = row_leaving(&a_switch, 0);
-    cr_expect(beats(row, table.present));
-    measure(row, COLUMN_CRASH, DEPTH_SAMPLE, SYMPTOM_LOST_WRITES, 1);
-    measure(row, COLUMN_CRASH, DEPTH_VERIFY, SYMPTOM_LOST_WRITES, 0);
-    cr_expect(score_of(row).is_out);
-    cr_expect(beats(table.present, row));
+    struct candidate *candidate = candidate_leaving(&a_switch, 0);
+    cr_expect(beats(candidate, table.present));
+    measure(candidate, COLUMN_CRASH, DEPTH_SAMPLE, SYMPTOM_LOST_WRITES, 1);
+    measure(candidate, COLUMN_CRASH, DEPTH_VERIFY, SYMPTOM_LOST_WRITES, 0);
+    cr_expect(score_of(candidate).is_out);
+    cr_expect(beats(table.present, candidate));
 }
 
 Test(rule, one_run_fails_a_goal)
 {
     open_table("expect: [downtime.max < 1s]");
     find(GOAL);
-    cr_expect_eq(verdict_with(row_leaving(&a_switch, 0)), ADVICE_CHANGE);
-    cr_expect_eq(verdict_with(row_leaving(&a_switch, 1)), ADVICE_NO_FIX);
+    cr_expect_eq(verdict_with(candidate_leaving(&a_switch, 0)), ADVICE_CHANGE);
+    cr_expect_eq(verdict_with(candidate_leaving(&a_switch, 1)), ADVICE_NO_FIX);
 }
 
 Test(rule, one_run_with_a_storm_is_noise)
 {
     open_table("");
     find(SYMPTOM_STORM);
-    cr_expect_eq(rule_grade(&table, row_leaving(&a_switch, 1), table.findings, false), GRADE_GONE);
+    cr_expect_eq(rule_grade(&table, candidate_leaving(&a_switch, 1), table.findings, false),
+                 GRADE_GONE);
 }
 
 Test(rule, an_undecided_objective_is_no_reason_to_keep_the_settings)
@@ -168,15 +169,15 @@ Test(rule, an_undecided_objective_is_no_reason_to_keep_the_settings)
     cr_expect_eq(rule_verdict(&table), ADVICE_CANNOT_TELL);
 }
 
-/* The search relies on this: it stops when the best row has all its cells. */
+/* The search relies on this: it stops when the best candidate has all its cells. */
 Test(rule, a_cell_without_runs_counts_as_good_and_runs_only_make_it_worse)
 {
     open_table("");
     find(SYMPTOM_STORM);
-    struct row *unmeasured = row_with_move(&a_switch);
+    struct candidate *unmeasured = candidate_with_adjustment(&a_switch);
     cr_expect(beats(unmeasured, table.present));
-    cr_expect(beats(unmeasured, row_leaving(&a_switch, VERIFY_RUNS / 10)));
-    cr_expect_not(beats(row_leaving(&a_switch, 0), unmeasured));
+    cr_expect(beats(unmeasured, candidate_leaving(&a_switch, VERIFY_RUNS / 10)));
+    cr_expect_not(beats(candidate_leaving(&a_switch, 0), unmeasured));
 }
 
 Test(rule, nothing_is_kept_or_called_hopeless_if_the_budget_left_cells_empty)
@@ -194,25 +195,26 @@ Test(rule, the_smaller_step_wins_unless_it_leaves_more)
 {
     open_table("");
     find(SYMPTOM_STORM);
-    const struct row *large = row_leaving(&four_times_as_long, 0);
-    cr_expect(beats(row_leaving(&twice_as_long, 0), large));
-    cr_expect(beats(large, row_leaving(&twice_as_long, VERIFY_RUNS / 10)));
-    cr_expect(beats(large, row_leaving(&more_members, 0)));
+    const struct candidate *large = candidate_leaving(&four_times_as_long, 0);
+    cr_expect(beats(candidate_leaving(&twice_as_long, 0), large));
+    cr_expect(beats(large, candidate_leaving(&twice_as_long, VERIFY_RUNS / 10)));
+    cr_expect(beats(large, candidate_leaving(&more_members, 0)));
 }
 
 /* ---- Several problems ------------------------------------------------------------------------ */
 
-static struct count *always(struct row *row, unsigned column, unsigned symptom)
+static struct count *always(struct candidate *candidate, unsigned column, unsigned symptom)
 {
-    return measure(row, column, DEPTH_VERIFY, symptom, VERIFY_RUNS);
+    return measure(candidate, column, DEPTH_VERIFY, symptom, VERIFY_RUNS);
 }
 
-/* A row that removes every finding, but has this symptom in all runs of the column. */
-static struct row *row_having(const struct move *move, unsigned column, unsigned symptom)
+/* A candidate that removes every finding, but has this symptom in all runs of the column. */
+static struct candidate *candidate_having(const struct adjustment *adjustment, unsigned column,
+                                          unsigned symptom)
 {
-    struct row *row = row_leaving(move, 0);
-    always(row, column, symptom);
-    return row;
+    struct candidate *candidate = candidate_leaving(adjustment, 0);
+    always(candidate, column, symptom);
+    return candidate;
 }
 
 static enum finding_standing first_standing(void)
@@ -223,9 +225,9 @@ static enum finding_standing first_standing(void)
     return table.findings[0].standing;
 }
 
-static void set_mean(struct row *row, const char *metric, double mean)
+static void set_mean(struct candidate *candidate, const char *metric, double mean)
 {
-    struct cell *cell = row->cells[COLUMN_WRITTEN][1];
+    struct cell *cell = candidate->cells[COLUMN_WRITTEN][1];
     cell->metrics = arena_array(&table.arena, metric_count(), sizeof *cell->metrics);
     cr_assert_not_null(cell->metrics);
     cell->metrics[metric_find(metric, strlen(metric))] = (struct metric_sum){mean, 1};
@@ -236,7 +238,7 @@ Test(rule, a_scenario_that_expects_its_storm_gets_a_fix)
     open_table("expect: [storms > 0]");
     always(table.present, COLUMN_CALM, GOAL);
     find(SYMPTOM_STORM);
-    cr_expect_not(score_of(row_having(&a_switch, COLUMN_WRITTEN, GOAL)).is_out);
+    cr_expect_not(score_of(candidate_having(&a_switch, COLUMN_WRITTEN, GOAL)).is_out);
 }
 
 Test(rule, what_the_defaults_suffer_too_is_a_risk_and_no_alarm)
@@ -246,7 +248,7 @@ Test(rule, what_the_defaults_suffer_too_is_a_risk_and_no_alarm)
     cr_expect_eq(first_standing(), STANDING_NORMAL);
     cr_expect_eq(rule_verdict(&table), ADVICE_KEEP);
     cr_expect_eq(rule_risks(&table), FINDING_BIT(0));
-    table.reference = row_with_move(NULL);
+    table.reference = candidate_with_adjustment(NULL);
     cr_expect_eq(first_standing(), STANDING_ASKED);
 }
 
@@ -264,7 +266,7 @@ Test(rule, the_scenario_is_the_question_and_an_answer_to_another_one_is_no_help)
     find(SYMPTOM_STORM);
     const struct aim aim = {FINDING_BIT(0), .others = FINDING_BIT(1)};
     cr_expect_eq(rule_findings(&table, STANDING_OTHER), aim.others);
-    cr_expect(rule_score(&table, row_leaving(&a_switch, VERIFY_RUNS), aim).is_out);
+    cr_expect(rule_score(&table, candidate_leaving(&a_switch, VERIFY_RUNS), aim).is_out);
 }
 
 Test(rule, a_fix_for_split_brain_may_leave_outages_and_does_not_wait_longer_for_the_leader)
@@ -275,9 +277,9 @@ Test(rule, a_fix_for_split_brain_may_leave_outages_and_does_not_wait_longer_for_
     always(table.present, COLUMN_WRITTEN, SYMPTOM_AVOIDABLE);
     rule_list_findings(&table, false);
     cr_expect_eq(rule_set_aside(&table), FINDING_BIT(2));
-    cr_expect_eq(verdict_with(row_having(&a_switch, COLUMN_WRITTEN, SYMPTOM_LONG_OUTAGE)),
+    cr_expect_eq(verdict_with(candidate_having(&a_switch, COLUMN_WRITTEN, SYMPTOM_LONG_OUTAGE)),
                  ADVICE_CHANGE);
-    cr_expect_eq(verdict_with(row_having(&a_switch, COLUMN_WRITTEN, SYMPTOM_SPLIT_BRAIN)),
+    cr_expect_eq(verdict_with(candidate_having(&a_switch, COLUMN_WRITTEN, SYMPTOM_SPLIT_BRAIN)),
                  ADVICE_NO_FIX);
 }
 
@@ -285,10 +287,10 @@ Test(rule, a_finding_is_gone_or_reduced_to_a_third_or_unchanged)
 {
     open_table("");
     find(SYMPTOM_STORM);
-    cr_expect_eq(rule_judge(&table, row_leaving(&a_switch, 0)).gone, FINDING_BIT(0));
-    cr_expect_eq(rule_judge(&table, row_leaving(&a_switch, VERIFY_RUNS / 4)).reduced,
+    cr_expect_eq(rule_judge(&table, candidate_leaving(&a_switch, 0)).gone, FINDING_BIT(0));
+    cr_expect_eq(rule_judge(&table, candidate_leaving(&a_switch, VERIFY_RUNS / 4)).reduced,
                  FINDING_BIT(0));
-    cr_expect_eq(rule_judge(&table, row_leaving(&a_switch, VERIFY_RUNS / 2)).unchanged,
+    cr_expect_eq(rule_judge(&table, candidate_leaving(&a_switch, VERIFY_RUNS / 2)).unchanged,
                  FINDING_BIT(0));
 }
 
@@ -296,24 +298,25 @@ Test(rule, a_cluster_that_stays_down_less_often_still_stays_down)
 {
     open_table("");
     find(SYMPTOM_STAYS_DOWN);
-    cr_expect_eq(verdict_with(row_leaving(&a_switch, VERIFY_RUNS / 10)), ADVICE_NO_FIX);
+    cr_expect_eq(verdict_with(candidate_leaving(&a_switch, VERIFY_RUNS / 10)), ADVICE_NO_FIX);
 }
 
 Test(rule, outages_that_slip_under_their_threshold_are_unchanged)
 {
     open_table("");
     find(SYMPTOM_LONG_OUTAGE);
-    struct row *row = row_with_move(&a_switch);
-    measure(row, COLUMN_WRITTEN, DEPTH_VERIFY, SYMPTOM_LONG_OUTAGE, 0)->amount = 0.9;
-    cr_expect_eq(rule_judge(&table, row).unchanged, FINDING_BIT(0));
+    struct candidate *candidate = candidate_with_adjustment(&a_switch);
+    measure(candidate, COLUMN_WRITTEN, DEPTH_VERIFY, SYMPTOM_LONG_OUTAGE, 0)->amount = 0.9;
+    cr_expect_eq(rule_judge(&table, candidate).unchanged, FINDING_BIT(0));
 }
 
 Test(rule, a_longer_outage_in_the_place_of_a_storm_is_no_fix)
 {
     open_table("");
     find(SYMPTOM_STORM);
-    struct row *row = row_having(&twice_as_long, COLUMN_WRITTEN, SYMPTOM_LONG_OUTAGE);
-    cr_expect_eq(verdict_with(row), ADVICE_TRADE);
+    struct candidate *candidate
+        = candidate_having(&twice_as_long, COLUMN_WRITTEN, SYMPTOM_LONG_OUTAGE);
+    cr_expect_eq(verdict_with(candidate), ADVICE_TRADE);
 }
 
 Test(rule, a_storm_comes_before_outages_and_elections_but_after_recovery)
@@ -325,9 +328,9 @@ Test(rule, a_storm_comes_before_outages_and_elections_but_after_recovery)
     always(table.present, COLUMN_WRITTEN, SYMPTOM_AVOIDABLE);
     rule_list_findings(&table, false);
     cr_expect_eq(rule_set_aside(&table), FINDING_BIT(2) | FINDING_BIT(3));
-    cr_expect_eq(verdict_with(row_having(&a_switch, COLUMN_WRITTEN, SYMPTOM_LONG_OUTAGE)),
+    cr_expect_eq(verdict_with(candidate_having(&a_switch, COLUMN_WRITTEN, SYMPTOM_LONG_OUTAGE)),
                  ADVICE_CHANGE);
-    cr_expect_eq(verdict_with(row_having(&a_switch, COLUMN_WRITTEN, SYMPTOM_STAYS_DOWN)),
+    cr_expect_eq(verdict_with(candidate_having(&a_switch, COLUMN_WRITTEN, SYMPTOM_STAYS_DOWN)),
                  ADVICE_NO_FIX);
 }
 
@@ -339,57 +342,57 @@ Test(rule, a_faster_failover_may_not_make_the_scenario_unsafe)
     always(table.present, COLUMN_CRASH, SYMPTOM_SLOW);
     measure(table.present, COLUMN_WRITTEN, DEPTH_SAMPLE, SYMPTOM_LOST_WRITES, 0);
     rule_list_findings(&table, false);
-    struct row *row = row_with_move(&a_switch);
-    measure(row, COLUMN_WRITTEN, DEPTH_SAMPLE, SYMPTOM_LOST_WRITES, 1);
-    cr_expect(score_of(row).is_out);
+    struct candidate *candidate = candidate_with_adjustment(&a_switch);
+    measure(candidate, COLUMN_WRITTEN, DEPTH_SAMPLE, SYMPTOM_LOST_WRITES, 1);
+    cr_expect(score_of(candidate).is_out);
 }
 
 Test(rule, a_cluster_without_a_failover_may_gain_only_the_risks_of_the_defaults)
 {
     open_table("");
     find(SYMPTOM_STAYS_DOWN);
-    struct row *row = row_leaving(&a_switch, 0);
-    row->reference = row_with_move(NULL);
-    measure(row, COLUMN_CRASH, DEPTH_SAMPLE, SYMPTOM_LOST_WRITES, SAMPLE_RUNS);
-    measure(row->reference, COLUMN_CRASH, DEPTH_SAMPLE, SYMPTOM_LOST_WRITES, 0);
-    cr_expect(score_of(row).is_out);
-    measure(row->reference, COLUMN_CRASH, DEPTH_SAMPLE, SYMPTOM_LOST_WRITES, SAMPLE_RUNS);
-    cr_expect_not(score_of(row).is_out);
+    struct candidate *candidate = candidate_leaving(&a_switch, 0);
+    candidate->reference = candidate_with_adjustment(NULL);
+    measure(candidate, COLUMN_CRASH, DEPTH_SAMPLE, SYMPTOM_LOST_WRITES, SAMPLE_RUNS);
+    measure(candidate->reference, COLUMN_CRASH, DEPTH_SAMPLE, SYMPTOM_LOST_WRITES, 0);
+    cr_expect(score_of(candidate).is_out);
+    measure(candidate->reference, COLUMN_CRASH, DEPTH_SAMPLE, SYMPTOM_LOST_WRITES, SAMPLE_RUNS);
+    cr_expect_not(score_of(candidate).is_out);
 }
 
 Test(rule, a_start_that_outlasts_the_faults_gets_no_credit)
 {
     open_table("");
     find(SYMPTOM_STORM);
-    struct row *row = row_leaving(&twice_as_long, 0);
-    row->cells[COLUMN_WRITTEN][1]->unled_runs = VERIFY_RUNS;
-    cr_expect(score_of(row).is_out);
+    struct candidate *candidate = candidate_leaving(&twice_as_long, 0);
+    candidate->cells[COLUMN_WRITTEN][1]->unled_runs = VERIFY_RUNS;
+    cr_expect(score_of(candidate).is_out);
 }
 
 Test(rule, one_more_election_is_a_side_effect_but_many_more_are_as_bad_as_the_problem)
 {
     open_table("");
     find(SYMPTOM_SPURIOUS);
-    struct row *row = row_having(&a_switch, COLUMN_WRITTEN, SYMPTOM_AVOIDABLE);
-    measure(row, COLUMN_WRITTEN, DEPTH_SAMPLE, SYMPTOM_AVOIDABLE, SAMPLE_RUNS);
+    struct candidate *candidate = candidate_having(&a_switch, COLUMN_WRITTEN, SYMPTOM_AVOIDABLE);
+    measure(candidate, COLUMN_WRITTEN, DEPTH_SAMPLE, SYMPTOM_AVOIDABLE, SAMPLE_RUNS);
     set_mean(table.present, "elections", 3);
-    set_mean(row, "elections", 4);
-    cr_expect(beats(row, table.present));
-    set_mean(row, "elections", 30);
-    cr_expect(beats(table.present, row));
+    set_mean(candidate, "elections", 4);
+    cr_expect(beats(candidate, table.present));
+    set_mean(candidate, "elections", 30);
+    cr_expect(beats(table.present, candidate));
 }
 
 Test(rule, an_option_for_a_healthy_cluster_may_have_a_cost_only_if_it_gains_safety_or_recovery)
 {
     open_table("");
-    struct row *row = row_with_move(&a_switch);
-    always(row, COLUMN_CRASH, SYMPTOM_SPURIOUS);
+    struct candidate *candidate = candidate_with_adjustment(&a_switch);
+    always(candidate, COLUMN_CRASH, SYMPTOM_SPURIOUS);
     struct finding f = {COLUMN_CRASH, SYMPTOM_SLOW, .standing = STANDING_NORMAL};
-    cr_expect_not(rule_allows_addition(&table, &f, row, table.present));
+    cr_expect_not(rule_allows_addition(&table, &f, candidate, table.present));
     f.symptom = SYMPTOM_STAYS_DOWN;
-    cr_expect(rule_allows_addition(&table, &f, row, table.present));
+    cr_expect(rule_allows_addition(&table, &f, candidate, table.present));
     f.symptom = SYMPTOM_SPLIT_BRAIN;
-    cr_expect(rule_allows_addition(&table, &f, row, table.present));
+    cr_expect(rule_allows_addition(&table, &f, candidate, table.present));
 }
 
 Test(rule, a_faster_failover_may_not_burden_a_scenario_that_keeps_a_problem)
@@ -397,10 +400,11 @@ Test(rule, a_faster_failover_may_not_burden_a_scenario_that_keeps_a_problem)
     open_table("");
     find(SYMPTOM_LONG_OUTAGE);
     const struct finding f = {COLUMN_CRASH, SYMPTOM_SLOW, .standing = STANDING_OTHER};
-    const struct row *row = row_having(&a_switch, COLUMN_WRITTEN, SYMPTOM_SPURIOUS);
-    cr_expect_not(rule_allows_addition(&table, &f, row, table.present));
-    table.choice = row_leaving(&a_switch, 0);
-    cr_expect(rule_allows_addition(&table, &f, row, table.choice));
+    const struct candidate *candidate
+        = candidate_having(&a_switch, COLUMN_WRITTEN, SYMPTOM_SPURIOUS);
+    cr_expect_not(rule_allows_addition(&table, &f, candidate, table.present));
+    table.choice = candidate_leaving(&a_switch, 0);
+    cr_expect(rule_allows_addition(&table, &f, candidate, table.choice));
 }
 
 /* ---- Margins and prices ---------------------------------------------------------------------- */
@@ -409,45 +413,47 @@ Test(rule, a_fix_must_hold_with_more_severe_faults_and_if_the_leader_crashes_mea
 {
     open_table("");
     find(SYMPTOM_STORM);
-    const struct row *large = row_leaving(&four_times_as_long, 0);
-    cr_expect(beats(large, row_having(&a_switch, COLUMN_LONGER, SYMPTOM_STORM)));
-    cr_expect(beats(large, row_having(&a_switch, COLUMN_MEANWHILE, SYMPTOM_STORM)));
-    cr_expect(beats(large, row_having(&a_switch, COLUMN_MEANWHILE, SYMPTOM_SPLIT_BRAIN)));
-    cr_expect(beats(large, row_having(&a_switch, COLUMN_MEANWHILE, SYMPTOM_NO_SUCCESSOR)));
-    cr_expect(beats(row_having(&a_switch, COLUMN_MEANWHILE, SYMPTOM_LONG_OUTAGE), large));
+    const struct candidate *large = candidate_leaving(&four_times_as_long, 0);
+    cr_expect(beats(large, candidate_having(&a_switch, COLUMN_LONGER, SYMPTOM_STORM)));
+    cr_expect(beats(large, candidate_having(&a_switch, COLUMN_MEANWHILE, SYMPTOM_STORM)));
+    cr_expect(beats(large, candidate_having(&a_switch, COLUMN_MEANWHILE, SYMPTOM_SPLIT_BRAIN)));
+    cr_expect(beats(large, candidate_having(&a_switch, COLUMN_MEANWHILE, SYMPTOM_NO_SUCCESSOR)));
+    cr_expect(beats(candidate_having(&a_switch, COLUMN_MEANWHILE, SYMPTOM_LONG_OUTAGE), large));
 }
 
 Test(rule, a_timeout_that_only_postpones_the_problem_has_no_margin)
 {
     open_table("");
     find(SYMPTOM_SPURIOUS);
-    const struct row *row = row_having(&twice_as_long, COLUMN_EXTENDED, SYMPTOM_SPURIOUS);
-    cr_expect(beats(row_leaving(&four_times_as_long, 0), row));
-    cr_expect_eq(rule_margin(&table, row).failures[0].column, COLUMN_EXTENDED);
+    const struct candidate *candidate
+        = candidate_having(&twice_as_long, COLUMN_EXTENDED, SYMPTOM_SPURIOUS);
+    cr_expect(beats(candidate_leaving(&four_times_as_long, 0), candidate));
+    cr_expect_eq(rule_margin(&table, candidate).failures[0].column, COLUMN_EXTENDED);
 }
 
 Test(rule, a_fix_without_a_margin_beats_none_and_says_where_it_fails)
 {
     open_table("");
     find(SYMPTOM_STORM);
-    const struct row *row = row_having(&a_switch, COLUMN_MEANWHILE, SYMPTOM_STORM);
-    cr_expect(beats(row, table.present));
-    cr_expect_eq(rule_margin(&table, row).failures[0].column, COLUMN_MEANWHILE);
+    const struct candidate *candidate
+        = candidate_having(&a_switch, COLUMN_MEANWHILE, SYMPTOM_STORM);
+    cr_expect(beats(candidate, table.present));
+    cr_expect_eq(rule_margin(&table, candidate).failures[0].column, COLUMN_MEANWHILE);
 }
 
 Test(rule, another_machine_beats_a_timeout_that_brings_long_outages)
 {
     open_table("");
     find(SYMPTOM_STORE);
-    cr_expect(beats(row_leaving(&more_members, 0),
-                    row_having(&twice_as_long, COLUMN_WRITTEN, SYMPTOM_LONG_OUTAGE)));
+    cr_expect(beats(candidate_leaving(&more_members, 0),
+                    candidate_having(&twice_as_long, COLUMN_WRITTEN, SYMPTOM_LONG_OUTAGE)));
 }
 
 Test(rule, a_trace_of_the_problem_has_a_price)
 {
     open_table("");
     find(SYMPTOM_STORM);
-    cr_expect(beats(row_leaving(&twice_as_long, 0), row_leaving(&twice_as_long, 1)));
+    cr_expect(beats(candidate_leaving(&twice_as_long, 0), candidate_leaving(&twice_as_long, 1)));
 }
 
 Test(rule, a_margin_is_no_reason_to_leave_the_sensible_range)
@@ -455,16 +461,17 @@ Test(rule, a_margin_is_no_reason_to_leave_the_sensible_range)
     open_table("");
     find(SYMPTOM_STORM);
     table.bench.ranges.all[0] = (struct value_range){.present = 1, .low = 1, .high = 5};
-    struct row *outside = row_leaving(&twice_as_long, 0);
+    struct candidate *outside = candidate_leaving(&twice_as_long, 0);
     outside->pace.size = 6;
-    cr_expect(beats(row_having(&twice_as_long, COLUMN_LONGER, SYMPTOM_STORM), outside));
+    cr_expect(beats(candidate_having(&twice_as_long, COLUMN_LONGER, SYMPTOM_STORM), outside));
 }
 
 Test(rule, a_last_resort_wins_only_if_nothing_else_helps)
 {
-    static const struct move last_resort = {.price = 1, .is_last_resort = true};
+    static const struct adjustment last_resort = {.price = 1, .is_last_resort = true};
     open_table("");
     find(SYMPTOM_STORM);
-    cr_expect(beats(row_leaving(&four_times_as_long, 0), row_leaving(&last_resort, 0)));
-    cr_expect(beats(row_leaving(&last_resort, 0), row_leaving(&a_switch, VERIFY_RUNS / 10)));
+    cr_expect(beats(candidate_leaving(&four_times_as_long, 0), candidate_leaving(&last_resort, 0)));
+    cr_expect(
+        beats(candidate_leaving(&last_resort, 0), candidate_leaving(&a_switch, VERIFY_RUNS / 10)));
 }

@@ -1,38 +1,38 @@
-/* Labels the row that the rule has chosen. A label never changes the choice. */
+/* Labels the candidate that the rule has chosen. A label never changes the choice. */
 #include "analysis/adviser/rule_parts.h"
 #include "analysis/adviser/thresholds.h"
 #include "scenarios/language/advice/advice.h"
 #include "scenarios/language/systems/system.h"
 
-bool rule_is_marked(const struct row *row, enum problem_topic topic)
+bool rule_is_marked(const struct candidate *candidate, enum problem_topic topic)
 {
-    const struct cell *cell = row_cell(row, COLUMN_WRITTEN);
+    const struct cell *cell = candidate_cell(candidate, COLUMN_WRITTEN);
     return (double) cell->marks[topic] > NOISE_SHARE * (double) cell->problems.runs;
 }
 
 /* Less than a failover more is within the noise, and the table has the failover itself. But any
  * rise counts that makes the downtime a problem for `run`. */
-bool rule_adds_downtime(const struct advice_table *t, const struct row *row,
-                        const struct row *before)
+bool rule_adds_downtime(const struct advice_table *t, const struct candidate *candidate,
+                        const struct candidate *before)
 {
-    const double is = cell_downtime(row_cell(row, COLUMN_WRITTEN));
-    const double was = cell_downtime(row_cell(before, COLUMN_WRITTEN));
+    const double is = cell_downtime(candidate_cell(candidate, COLUMN_WRITTEN));
+    const double was = cell_downtime(candidate_cell(before, COLUMN_WRITTEN));
     const bool becomes_problem
-        = rule_is_marked(row, TOPIC_DOWNTIME) && !rule_is_marked(before, TOPIC_DOWNTIME);
+        = rule_is_marked(candidate, TOPIC_DOWNTIME) && !rule_is_marked(before, TOPIC_DOWNTIME);
     return is > COST_FACTOR * was && (is - was > t->bench.usual_failover || becomes_problem);
 }
 
 /* Leader changes that clearly shorten the downtime replace failed leaders, and are no cost. */
-bool rule_adds_leader_changes(const struct advice_table *t, const struct row *row,
-                              const struct row *before)
+bool rule_adds_leader_changes(const struct advice_table *t, const struct candidate *candidate,
+                              const struct candidate *before)
 {
-    const double is = cell_leader_changes(row_cell(row, COLUMN_WRITTEN));
-    const double was = cell_leader_changes(row_cell(before, COLUMN_WRITTEN));
+    const double is = cell_leader_changes(candidate_cell(candidate, COLUMN_WRITTEN));
+    const double was = cell_leader_changes(candidate_cell(before, COLUMN_WRITTEN));
     const bool has_grown = is > COST_FACTOR * was && is - was > 1;
-    return has_grown && !rule_adds_downtime(t, before, row);
+    return has_grown && !rule_adds_downtime(t, before, candidate);
 }
 
-static bool is_helped(const struct advice_table *t, const struct row_judgement *j,
+static bool is_helped(const struct advice_table *t, const struct candidate_judgement *j,
                       const struct finding *f)
 {
     return f->standing == STANDING_ASKED && (j->unchanged & bit_of(t, f)) == 0;
@@ -47,7 +47,8 @@ static bool pays_by_own_cost(const struct advice_table *t)
 }
 
 /* Whether the choice only avoids elections, and the cluster waits for its leader instead. */
-static bool trades_time_for_elections(const struct advice_table *t, const struct row_judgement *j)
+static bool trades_time_for_elections(const struct advice_table *t,
+                                      const struct candidate_judgement *j)
 {
     bool avoids_elections = false;
     EACH_FINDING (f, t) {
@@ -63,7 +64,7 @@ static bool trades_time_for_elections(const struct advice_table *t, const struct
 }
 
 /* Whether the worst problem of the scenario is gone, and was worse than its outages. */
-static bool removes_worst(const struct advice_table *t, const struct row_judgement *j)
+static bool removes_worst(const struct advice_table *t, const struct candidate_judgement *j)
 {
     const struct finding *f = rule_worst_problem(t);
     if (f == NULL || (j->gone & bit_of(t, f)) == 0)
@@ -77,7 +78,7 @@ static bool removes_worst(const struct advice_table *t, const struct row_judgeme
  * gone. Outages may remain beside the fix of a worse problem; else they must be clearly shorter. */
 uint64_t rule_unmet(const struct advice_table *t)
 {
-    const struct row_judgement j = rule_judge(t, t->choice);
+    const struct candidate_judgement j = rule_judge(t, t->choice);
     const uint64_t asked = rule_findings(t, STANDING_ASKED);
     const bool outages_may_remain = removes_worst(t, &j) || trades_time_for_elections(t, &j);
     uint64_t unmet = 0;
@@ -100,7 +101,7 @@ uint64_t rule_unmet(const struct advice_table *t)
  * lose, and safety outweighs a needless failover. */
 static bool is_trade(const struct advice_table *t)
 {
-    const struct row_judgement j = rule_judge(t, t->choice);
+    const struct candidate_judgement j = rule_judge(t, t->choice);
     bool is_demanded = false, is_down = false, is_unsafe = false, tolerates_less = false;
     EACH_FINDING (f, t)
         if (is_helped(t, &j, f)) {
@@ -121,10 +122,11 @@ static bool is_trade(const struct advice_table *t)
 }
 
 bool rule_allows_addition(const struct advice_table *t, const struct finding *f,
-                          const struct row *row, const struct row *before)
+                          const struct candidate *candidate, const struct candidate *before)
 {
-    const struct row_judgement with = rule_judge(t, row), without = rule_judge(t, before);
-    const uint64_t burdened = row_judgement_adds(&with, &without, SYMPTOM_FIRST_GOAL);
+    const struct candidate_judgement with = rule_judge(t, candidate),
+                                     without = rule_judge(t, before);
+    const uint64_t burdened = candidate_judgement_adds(&with, &without, SYMPTOM_FIRST_GOAL);
     /* Aim: an option for a healthy cluster costs nothing, unless it gains safety or recovery. */
     if (f->standing == STANDING_NORMAL)
         return burdened == 0 || symptom_of(t, f)->rank <= RANK_DOWN;
