@@ -293,13 +293,13 @@ static void on_start(void *state, struct node *self, const void *config, const v
     struct hashicorp_raft *h = state;
     h->config = config;
     h->settings = (struct raft_config){
+        .rules = RULES_HASHICORP,
         .heartbeat_interval = h->config->heartbeat_timeout / 10,
         .pre_vote = h->config->pre_vote ? PRE_VOTE_TRUE : PRE_VOTE_FALSE,
         .wait_for_disk = CHOICE_FALSE,
         .replication = true,
         .stop_transfers = h->config->stop_transfers,
     };
-    h->raft.timer_runs_on = true;
     h->raft.special = &h->special;
     /* Not at the first start: the first server of a new Vault leads at once, and others join. */
     const uint32_t factor

@@ -150,7 +150,7 @@ static const char *check(const void *config, unsigned nodes, const char **option
     if (c->tick_interval < 0 || c->tick_interval > c->heartbeat_interval)
         return "must be from 0 to heartbeat_interval";
     *option = "initial_tick_advance";
-    if (c->initial_tick_advance == CHOICE_TRUE && !raft_has_ticks(c))
+    if (c->initial_tick_advance == CHOICE_TRUE && raft_tick_of(c) == 0)
         return "needs servers that count ticks: set tick_interval";
     if (c->initial_tick_advance == CHOICE_TRUE && c->leader_lease)
         return "must not be true if leader_lease is on: a server that skips ticks may forget that "
@@ -178,6 +178,7 @@ static uint32_t promises_with(const void *config, unsigned nodes)
 {
     (void) nodes;
     const struct raft_config *c = config;
+    const struct raft_rules rules = raft_rules_of(c);
     uint32_t invariants = ELECTION_SAFETY | VOTE_ONCE | TERM_MONOTONIC | LEADER_HAS_QUORUM
                           | LEADER_COMPLETENESS | STATE_MACHINE_SAFETY;
     if (c->leader_lease)
@@ -188,11 +189,11 @@ static uint32_t promises_with(const void *config, unsigned nodes)
                   && c->detector.timeouts != DETECTOR_DYNATUNE
                   && sim_times(c->election_timeout.max - c->election_timeout.min, 2)
                          >= c->election_timeout.min;
-    /* In etcd, each candidacy restarts the other servers' timers. So without pre-vote, a server
-     * that cannot win because its log is old can delay the next leader again and again. */
-    bool delayed = c->rules == RULES_ETCD && c->pre_vote == PRE_VOTE_FALSE;
+    /* Each candidacy may restart the other servers' timers. Then, without pre-vote, a server that
+     * cannot win because its log is old can delay the next leader again and again. */
+    bool delayed = rules.resets_timer_on_new_term_or_role && c->pre_vote == PRE_VOTE_FALSE;
     /* Counted in ticks, a timeout of two heartbeats can end right after the first one. */
-    bool hasty = raft_has_ticks(c) && raft_shortest_timeout(c) < 2 * c->heartbeat_interval;
+    bool hasty = rules.counts_ticks && raft_shortest_timeout(c) < 2 * c->heartbeat_interval;
     if (spread && !delayed && !hasty) /* otherwise votes may be split again and again */
         invariants |= EVENTUAL_LEADER | EVENTUAL_AGREEMENT;
     sim_assert((invariants & ~raft_algorithm.promises) == 0);

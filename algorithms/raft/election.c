@@ -19,7 +19,7 @@ static uint32_t delaying_load(const struct raft *r, const struct node *self)
  * before the others do (5.2). */
 void raft_reset_election_timer(struct raft *r, struct node *self)
 {
-    if (r->special == NULL) {
+    if (!r->rules.uses_detector) {
         node_set_timer(self, TIMER_ELECTION, node_random_range(self, r->config->election_timeout));
         return;
     }
@@ -31,23 +31,22 @@ void raft_reset_election_timer(struct raft *r, struct node *self)
         r->special->loop.timeout
             = sim_add(r->special->loop.timeout, sim_times(r->special->loop.tick, 2));
     sim_assert(r->special->loop.timeout > 0);
-    raft_loop_set_timer(r, self, TIMER_ELECTION, r->special->loop.timeout);
+    raft_set_timer(r, self, TIMER_ELECTION, r->special->loop.timeout);
 }
 
 /* The paper does not say when a follower draws its timeout. etcd draws it only when the term or the
  * role changes. So a follower with a short timeout keeps it, and the same follower notices each
- * short silence of the leader. Estimates (phi_accrual, dynatune) change with each heartbeat, and
- * load_aware needs a new timeout when the load changes. */
+ * short silence of the leader. load_aware needs a new timeout when the load changes. */
 static bool keeps_timeout(const struct raft *r, const struct node *self)
 {
-    if (!r->etcd || detector_adapts(&r->config->detector))
+    if (!r->rules.keeps_drawn_timeout)
         return false;
     return r->role != ROLE_FOLLOWER || r->special->loop.load == delaying_load(r, self);
 }
 
 void raft_restart_election_timer(struct raft *r, struct node *self)
 {
-    if (r->timer_runs_on && r->role == ROLE_FOLLOWER) {
+    if (r->rules.timer_runs_on && r->role == ROLE_FOLLOWER) {
         r->heard_at = node_monotonic(self);
         return;
     }
@@ -56,7 +55,7 @@ void raft_restart_election_timer(struct raft *r, struct node *self)
         return;
     }
     sim_assert(r->special->loop.timeout > 0);
-    raft_loop_set_timer(r, self, TIMER_ELECTION, r->special->loop.timeout);
+    raft_set_timer(r, self, TIMER_ELECTION, r->special->loop.timeout);
 }
 
 bool raft_hears_leader(const struct raft *r, const struct node *self)
@@ -67,7 +66,7 @@ bool raft_hears_leader(const struct raft *r, const struct node *self)
      * may have forgotten the leader: see raft_on_start(). */
     if (r->heard_at == NEVER_HEARD || (r->leader == NODE_NONE && !r->config->leader_lease))
         return false;
-    if (r->special != NULL && r->special->loop.tick > 0 && r->leader != NODE_NONE)
+    if (r->rules.counts_ticks && r->leader != NODE_NONE)
         return raft_counted_silence(r) < raft_base_timeout(r);
     sim_ns silence = node_monotonic(self) - r->heard_at;
     sim_assert(silence >= 0);
@@ -110,12 +109,10 @@ static void ask_for_votes(struct raft *r, struct node *self, enum raft_message r
         w->peers[r->self].answered = true;
         w->granted_weight = own;
     }
-    const uint64_t unsent = r->special != NULL ? r->special->unsent : 0;
+    const uint64_t unsent = raft_drain_pool(r);
     for (node_id id = 0; id < r->count; id++)
         if (id != r->self && raft_is_voter(r, id) && (unsent & raft_bit_of(id)) == 0)
             node_send_after_sync(self, id, request, &m);
-    if (r->special != NULL)
-        r->special->unsent = r->special->pooled = 0;
 }
 
 /* Figure 2, "Candidates": begin a new term, vote for itself, reset the timeout, and ask all others
@@ -202,37 +199,30 @@ static enum raft_refusal refusal_of_vote(const struct raft *r, node_id candidate
         return REFUSED_OLDER_TERM;
     if (r->durable.voted_for != NODE_NONE && r->durable.voted_for != candidate) /* rule 2 (5.2) */
         return REFUSED_ALREADY_VOTED;
-    if (r->etcd && r->durable.voted_for == NODE_NONE && r->leader != NODE_NONE)
+    if (r->rules.refuses_vote_if_leader_known && r->durable.voted_for == NODE_NONE
+        && r->leader != NODE_NONE)
         return REFUSED_HAS_LEADER;
     if (!raft_log_is_up_to_date(r, m)) /* rule 2 (5.4) */
         return REFUSED_OLDER_LOG;
     return NOT_REFUSED;
 }
 
-static enum raft_pre_vote pre_vote_rule(const struct raft *r)
-{
-    if (r->config->pre_vote != PRE_VOTE_TRUE)
-        return (enum raft_pre_vote) r->config->pre_vote;
-    return r->etcd ? PRE_VOTE_ETCD : PRE_VOTE_THESIS;
-}
-
 /* Thesis 9.6: a server grants a pre-vote if it would vote for that log in that term, and if it does
- * not hear from a leader. etcd and Kafka replace the second condition. */
+ * not hear from a leader. */
 static enum raft_refusal refusal_of_pre_vote(const struct raft *r, const struct node *self,
                                              node_id from, const struct request_vote *m)
 {
-    enum raft_pre_vote rule = pre_vote_rule(r);
-    if (r->etcd && m->term == r->durable.term) /* as if the candidate asked for its vote */
+    if (r->rules.judges_same_term_pre_vote && m->term == r->durable.term)
         return refusal_of_vote(r, from, m);
     if (m->term <= r->durable.term)
         return REFUSED_OLDER_TERM;
     if (!raft_log_is_up_to_date(r, m))
         return REFUSED_OLDER_LOG;
-    if (rule == PRE_VOTE_ETCD) /* in etcd, only check_quorum protects a leader */
+    if (r->rules.grants_pre_vote_despite_leader)
         return NOT_REFUSED;
     if (r->role == ROLE_LEADER)
         return REFUSED_IS_LEADER;
-    if (rule == PRE_VOTE_KAFKA) /* even if the leader is silent (KIP-996) */
+    if (r->rules.refuses_pre_vote_if_leader_known)
         return r->leader != NODE_NONE ? REFUSED_HAS_LEADER : NOT_REFUSED;
     return raft_hears_leader(r, self) ? REFUSED_HEARD_LEADER : NOT_REFUSED;
 }
@@ -269,7 +259,8 @@ void raft_on_request_vote(struct raft *r, struct node *self, node_id from,
     if (refusal == NOT_REFUSED && r->durable.voted_for == NODE_NONE)
         vote_for(r, self, from);
     /* A follower gives the candidate that it voted for time to win (figure 2, "Followers"). */
-    if (refusal == NOT_REFUSED && (r->role == ROLE_FOLLOWER || r->etcd))
+    if (refusal == NOT_REFUSED
+        && (r->role == ROLE_FOLLOWER || r->rules.vote_restarts_timer_in_any_role))
         raft_restart_election_timer(r, self);
     struct vote_response response = raft_answer(r, self, r->durable.term, refusal);
     node_send_after_sync(self, from, REQUEST_VOTE_RESPONSE, &response);

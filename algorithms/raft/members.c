@@ -58,7 +58,8 @@ APART bool raft_members_send_entries(struct raft *r, struct node *self, node_id 
     if (raft_newest_members(r)->index <= kept)
         return false;
     const struct append_members whole = {*m, raft_members_of(r)->log};
-    (r->etcd ? node_send : node_send_after_sync)(self, to, APPEND_MEMBERS, &whole);
+    (r->rules.writes_in_parallel ? node_send : node_send_after_sync)(self, to, APPEND_MEMBERS,
+                                                                     &whole);
     return true;
 }
 
@@ -77,7 +78,7 @@ APART bool raft_members_send_snapshot(struct raft *r, struct node *self, node_id
 APART bool raft_members_may_campaign(const struct raft *r)
 {
     return raft_is_voter(r, r->self)
-           || (!r->timer_runs_on
+           || (!r->rules.only_voters_campaign
                && member_is_in(raft_members_seen(r)->log.list[0].set.voters, r->self));
 }
 
@@ -97,7 +98,7 @@ static void take_set(struct raft *r, struct node *self, struct member_set set)
             /* etcd counts a new member as active, so that the next check does not fail at once. */
             raft_work(r)->peers[id]
                 = (struct raft_peer){.next_index = raft_log_last(&r->durable.log) + 1,
-                                     .probes = r->etcd,
+                                     .probes = r->rules.tracks_progress,
                                      .active = true};
             m->contacts[id] = (struct raft_contact){node_monotonic(self), SIM_FOREVER};
         }
@@ -128,9 +129,11 @@ void raft_members_apply(struct raft *r, struct node *self)
         m->announced_term = r->durable.term;
         node_members_committed(self, log->commit, log->commit_term, committed.set);
     }
-    if (r->etcd && committed.index != before) /* a restart must not undo what it has applied */
+    /* A restart must not undo what the server has applied. */
+    if (r->rules.acts_on_committed_members && committed.index != before)
         node_persist(self, &r->durable);
-    take_set(r, self, r->etcd ? committed.set : raft_newest_members(r)->set);
+    take_set(r, self,
+             r->rules.acts_on_committed_members ? committed.set : raft_newest_members(r)->set);
     /* A leader that is removed leads until that is committed (thesis 4.2.2). */
     if (is_news && !member_is_in(committed.set.voters | m->set.voters, r->self))
         raft_step_down(r, self, STEP_DOWN_STOP);
@@ -163,8 +166,8 @@ void raft_members_receive(struct raft *r, struct node *self, const struct messag
         = m->kind == APPEND_ENTRIES_RESPONSE || m->kind == TUNED_HEARTBEAT_RESPONSE;
     bool is_ignored = is_answer && m->from != r->self && !raft_is_peer(r, m->from);
     if (offers_entries(&plain) && node_catches_up(self)) {
-        /* Meanwhile the server answers only heartbeats. In etcd, these are other messages. */
-        is_ignored = r->etcd || plain.kind == INSTALL_SNAPSHOT;
+        /* Meanwhile the server answers only heartbeats. With tracks_progress, this is none. */
+        is_ignored = r->rules.tracks_progress || plain.kind == INSTALL_SNAPSHOT;
         if (!is_ignored) {
             const struct append_entries *a = m->body;
             heartbeat = (struct append_entries){.term = a->term, .round = a->round};
@@ -189,9 +192,10 @@ enum member_answer raft_members_ready(const struct raft *r)
     if (raft_newest_members(r)->index > log->commit)
         return MEMBER_ANSWER_OTHER_CHANGE;
     /* An earlier leader may have begun a change that this one does not know. A committed entry of
-     * this term keeps that leader from winning again (Ongaro's correction of 2015). In etcd, nobody
-     * acts on such a change; so its leader only waits for the entries that it has inherited. */
-    if (log->commit + r->etcd < raft_work(r)->first_own)
+     * this term keeps that leader from winning again (Ongaro's correction of 2015). If nobody acts
+     * on uncommitted changes, the leader only waits for the entries that it has inherited. */
+    const uint32_t awaited = raft_work(r)->first_own - (r->rules.acts_on_committed_members ? 1 : 0);
+    if (log->commit < awaited)
         return MEMBER_ANSWER_NEW_LEADER;
     return MEMBER_ANSWER_ACCEPTED;
 }
@@ -204,7 +208,7 @@ enum member_answer raft_members_append(struct raft *r, struct node *self, struct
         return MEMBER_ANSWER_DROPPED;
     push(&m->log, (struct raft_configuration){raft_log_last(&r->durable.log) + 1, set, former});
     m->newcomer = NODE_NONE;
-    if (!r->etcd)
+    if (!r->rules.acts_on_committed_members)
         take_set(r, self, set);
     (void) raft_append_own(r, self);
     for (node_id id = 0; id < r->count; id++)

@@ -69,8 +69,8 @@ static bool passes_strict_check(const struct raft *r, sim_ns now, enum member_ch
     return healthy > (voters - 1) / 2 + 1;
 }
 
-static enum member_answer answer_as_etcd(const struct raft *r, sim_ns now,
-                                         enum member_change change, node_id id)
+static enum member_answer answer_after_checks(const struct raft *r, sim_ns now,
+                                              enum member_change change, node_id id)
 {
     const struct raft_members *m = raft_members_seen(r);
     const struct raft_peer *peers = raft_work(r)->peers;
@@ -99,14 +99,17 @@ static enum member_answer on_request(void *state, struct node *self, enum member
 {
     struct raft *r = state;
     const struct raft_configuration newest = *raft_newest_members(r);
-    enum member_answer answer
-        = r->etcd ? answer_as_etcd(r, node_monotonic(self), change, id) : raft_members_ready(r);
+    const bool checks_health = r->rules.checks_health_before_change;
+    enum member_answer answer = checks_health
+                                    ? answer_after_checks(r, node_monotonic(self), change, id)
+                                    : raft_members_ready(r);
     if (answer == MEMBER_ANSWER_ACCEPTED)
         answer = member_set_allows(newest.set, change, id);
-    if (answer == MEMBER_ANSWER_ACCEPTED && !r->etcd
+    if (answer == MEMBER_ANSWER_ACCEPTED && !checks_health
         && (change == MEMBER_ADD_VOTER || change == MEMBER_PROMOTE))
         answer = let_catch_up(r, self, id);
-    const uint32_t banned = r->etcd && change == MEMBER_REMOVE ? member_bit(id) : 0;
+    const uint32_t banned
+        = r->rules.bans_removed_members && change == MEMBER_REMOVE ? member_bit(id) : 0;
     if (answer == MEMBER_ANSWER_ACCEPTED)
         answer = raft_members_append(r, self, member_set_after(newest.set, change, id),
                                      newest.former | banned);

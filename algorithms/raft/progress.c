@@ -1,4 +1,4 @@
-/* How a leader with etcd's rules keeps track of its followers' logs. */
+/* How a leader with the rule tracks_progress keeps track of its followers' logs. */
 #include "algorithms/raft/progress.h"
 
 #include "algorithms/raft/members.h"
@@ -6,7 +6,7 @@
 
 static struct raft_peer *peer(const struct raft *r, node_id id)
 {
-    sim_assert(r->etcd);
+    sim_assert(r->rules.tracks_progress);
     sim_assert(r->role == ROLE_LEADER);
     return &raft_work(r)->peers[id];
 }

@@ -1,5 +1,6 @@
-/* What a leader with etcd's rules sends to which follower (raft/tracker/progress.go; sendAppend(),
- * sendHeartbeat(), and stepLeader() in raft.go). It differs from the paper in three ways:
+/* The rule tracks_progress: what a leader sends to which follower (etcd's tracker/progress.go;
+ * sendAppend(), sendHeartbeat(), and stepLeader() in raft.go). It differs from the paper in three
+ * ways:
  *
  * - A heartbeat has no index that the follower compares with its log. So a follower never refuses
  *   one. Here, such a heartbeat is an AppendEntries without entries and with `prev_log_index` 0.

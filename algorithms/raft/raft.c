@@ -58,7 +58,7 @@ void raft_begin_term(struct raft *r, struct node *self, uint64_t term, node_id v
     sim_assert(term > r->durable.term);
     sim_assert(r->role != ROLE_LEADER); /* each leadership lasts one term */
     sim_assert(voted_for == NODE_NONE || voted_for == r->self);
-    if (r->special != NULL) {
+    if (r->rules.uses_detector) {
         detector_election(&r->special->detector, self);
         r->special->heard_round = 0;
     }
@@ -74,9 +74,8 @@ void raft_adopt_term(struct raft *r, struct node *self, uint64_t term, node_id l
         stop_leading(r, self, STEP_DOWN_HIGHER_TERM);
     raft_begin_term(r, self, term, NODE_NONE);
     become_follower(r, self, leader);
-    /* Every message with a higher term restarts the timer: Step() calls becomeFollower(), which
-     * calls reset(). So a server that returns with a high term delays the next election. */
-    if (r->etcd)
+    /* With this rule, a server that returns with a high term delays the next election. */
+    if (r->rules.resets_timer_on_new_term_or_role)
         raft_reset_election_timer(r, self);
 }
 
@@ -91,7 +90,7 @@ void raft_follow(struct raft *r, struct node *self, node_id leader)
         stop_leading(r, self, STEP_DOWN_HIGHER_TERM);
     bool role_changes = r->role != ROLE_FOLLOWER;
     become_follower(r, self, leader);
-    if (r->etcd && role_changes)
+    if (r->rules.resets_timer_on_new_term_or_role && role_changes)
         raft_reset_election_timer(r, self);
 }
 
@@ -138,7 +137,7 @@ static bool protects_lease(const struct raft *r, const struct node *self, const 
 static bool ignores_older_term(const struct raft *r, const struct message *m)
 {
     const struct raft_config *c = r->config;
-    if (!r->etcd || m->kind == PRE_VOTE || m->kind == STREAM)
+    if (!r->rules.ignores_older_terms || m->kind == PRE_VOTE || m->kind == STREAM)
         return false;
     bool from_leader = m->kind == APPEND_ENTRIES || m->kind == TUNED_HEARTBEAT;
     bool needs_answer = c->check_quorum || c->pre_vote != PRE_VOTE_FALSE || has_follower_lease(c);
@@ -245,7 +244,7 @@ void raft_on_message(void *state, struct node *self, const struct message *m)
 {
     struct raft *r = state;
     uint64_t term = *(const uint64_t *) m->body; /* see TERM_COMES_FIRST in messages.c */
-    if (raft_streams_of(r) != NULL)
+    if (r->rules.prefers_longest_connected)
         raft_hear_stream(r, self, m->from);
     if (term != r->durable.term)
         on_message_of_another_term(r, self, m, term);
@@ -260,9 +259,9 @@ void raft_on_message(void *state, struct node *self, const struct message *m)
 void raft_on_disconnect(void *state, struct node *self, node_id peer)
 {
     (void) self;
-    struct raft_streams *streams = raft_streams_of(state);
-    if (streams != NULL)
-        streams->to[peer].since = 0;
+    struct raft *r = state;
+    if (r->rules.prefers_longest_connected)
+        r->special->streams->to[peer].since = 0;
 }
 
 /* ---- Start, timers, operators ---------------------------------------------------------------- */
@@ -296,10 +295,11 @@ void raft_on_start(void *state, struct node *self, const void *config, const voi
     r->leader = r->transfer_target = NODE_NONE;
     r->heard_at = NEVER_HEARD;
     r->durable.voted_for = NODE_NONE;
-    r->etcd = r->config->rules == RULES_ETCD;
-    raft_timing_begin(r, self);
-    if (raft_has_loop(r->config))
-        raft_loop_begin(r, self);
+    r->rules = raft_rules_of(r->config);
+    if (r->rules.uses_detector)
+        raft_timing_begin(r, self);
+    if (r->rules.counts_ticks)
+        raft_begin_ticks(r, self);
     if (durable != NULL) {
         r->durable = *(const struct raft_durable *) durable;
         /* Before the crash, this server may have promised a lease to a leader. It has forgotten the
@@ -318,15 +318,13 @@ void raft_on_start(void *state, struct node *self, const void *config, const voi
     sim_assert(raft_log_last_term(&r->durable.log) <= r->durable.term);
     raft_reset_election_timer(r, self);
     node_follow(self, r->durable.term, NODE_NONE);
-    if (r->special != NULL)
-        raft_begin_advance(r, self);
+    raft_begin_advance(r, self);
 }
 
 void raft_on_timer(void *state, struct node *self, unsigned timer)
 {
     struct raft *r = state;
-    if (r->special != NULL && timer != TIMER_STREAMS
-        && raft_waits_for_disk(r, self, (enum raft_timer) timer))
+    if (timer != TIMER_STREAMS && raft_waits_for_disk(r, self, (enum raft_timer) timer))
         return;
     if (timer == TIMER_HEARTBEAT)
         raft_send_heartbeats(r, self);

@@ -4,6 +4,7 @@
 #define CONCLAVE_ALGORITHMS_RAFT_RAFT_H
 
 #include "algorithms/raft/log.h"
+#include "algorithms/raft/rules.h"
 #include "algorithms/shared/detector.h"
 #include "algorithms/shared/quorum.h"
 #include "sim/algorithm.h"
@@ -21,8 +22,8 @@ enum raft_pre_vote {
     PRE_VOTE_ETCD,
     PRE_VOTE_KAFKA
 };
-/* The paper leaves some decisions open, and etcd's raft.go decides them differently. */
-enum raft_rules { RULES_PAPER, RULES_ETCD };
+/* Sets of the rules in rules.h. The last one is no value of the option: hashicorp_raft sets it. */
+enum raft_rule_set { RULES_PAPER, RULES_ETCD, RULES_HASHICORP };
 enum raft_choice { CHOICE_AUTO, CHOICE_TRUE, CHOICE_FALSE };
 enum raft_successor { SUCCESSOR_LONGEST_LOG, SUCCESSOR_LONGEST_CONNECTED };
 
@@ -96,7 +97,7 @@ struct append_response {
     uint32_t index; /* success: the logs agree up to here; else: the leader tries here next */
     uint32_t round; /* as in the request */
     bool success;
-    uint32_t refused; /* `prev_log_index` of a refused request, for leaders with etcd's rules */
+    uint32_t refused; /* `prev_log_index` of a refused request, for the rule tracks_progress */
 };
 struct install_snapshot { /* stands for all committed entries; only the last one is known */
     uint64_t term;
@@ -159,7 +160,6 @@ struct raft_loop {
     struct raft_countdown {
         uint32_t elapsed, limit; /* in ticks; a limit of 0: not set */
     } countdowns[TIMER_HEARTBEAT + 1];
-    bool waits_for_disk;
     bool connected_to_two; /* of the other servers */
     uint8_t checks;        /* how often it still looks whether it is; 0: it no longer looks */
     node_id connected;     /* the first server that it has a connection to, or NODE_NONE */
@@ -181,10 +181,10 @@ struct raft_special {
     struct detector detector;
     uint32_t heard_round; /* the leader's newest broadcast that arrived here */
     struct raft_loop loop;
-    /* For hashicorp/raft, with raft_bit_of() each server: an idle connection to it is in the pool;
-     * that connection is closed, so the next request for a vote fails. */
+    /* For pools_connections, with raft_bit_of() each server: an idle connection to it is in the
+     * pool; that connection is closed, so the next request for a vote fails. */
     uint64_t pooled, unsent;
-    struct raft_streams *streams; /* only with `successor: longest_connected`; else NULL */
+    struct raft_streams *streams; /* only with prefers_longest_connected */
 };
 
 static inline uint64_t raft_bit_of(node_id id)
@@ -194,9 +194,8 @@ static inline uint64_t raft_bit_of(node_id id)
 
 struct raft {
     const struct raft_config *config;
-    struct raft_workspace *work; /* NULL: a follower */
-    /* NULL: no option of timing.c or server_loop.c is on, as in most clusters. */
-    struct raft_special *special;
+    struct raft_workspace *work;  /* NULL: a follower */
+    struct raft_special *special; /* only with the rule uses_detector */
     sim_ns heard_at;     /* last message of the leader, on the own monotonic clock; NEVER_HEARD */
     node_id self, count; /* `count`: the number of servers */
     node_id leader;      /* of the current term; NODE_NONE: not known */
@@ -204,16 +203,14 @@ struct raft {
     /* Leaders only. */
     node_id transfer_target; /* thesis 3.10 */
     sim_ns lease_until;      /* thesis 6.4.1 */
-    bool handed_over;        /* it sent a TimeoutNow in this term, so it gets no more leases */
-    bool stopping;           /* the process ends as soon as it stops leading */
+    bool handed_over : 1;    /* it sent a TimeoutNow in this term, so it gets no more leases */
+    bool stopping : 1;       /* the process ends as soon as it stops leading */
 
-    uint8_t role;           /* enum role */
-    uint8_t denied_rounds;  /* elections in a row that refusals decided (Howard 2015, 4.3) */
-    bool transfer_campaign; /* the leader asked for the present election */
-    bool etcd;              /* `rules: etcd` */
-    /* hashicorp_raft: signs of life do not restart a follower's timer, they only set heard_at. */
-    bool timer_runs_on;
-    bool members_change; /* a struct raft_members follows */
+    bool transfer_campaign : 1; /* the leader asked for the present election */
+    uint8_t role;               /* enum role */
+    uint8_t denied_rounds;      /* elections in a row that refusals decided (Howard 2015, 4.3) */
+    bool members_change;        /* a struct raft_members follows */
+    struct raft_rules rules;
 
     struct raft_durable durable;
 };
@@ -235,7 +232,7 @@ struct raft_workspace {
         uint8_t retries;       /* since match_index last rose; stops at UINT8_MAX */
         bool answered;         /* its vote has arrived; each server counts once */
         bool active;           /* it answered since the last check for a quorum */
-        bool probes, probed;   /* with etcd's rules: see progress.h */
+        bool probes, probed;   /* with tracks_progress: see progress.h */
     } peers[];
 };
 
@@ -245,11 +242,6 @@ static inline struct raft_workspace *raft_work(const struct raft *r)
     sim_debug_assert(r->role != ROLE_FOLLOWER);
     sim_assert(r->work != NULL);
     return r->work;
-}
-
-static inline struct raft_streams *raft_streams_of(const struct raft *r)
-{
-    return r->special != NULL ? r->special->streams : NULL;
 }
 
 /* ---- raft.c: rules for all servers ----------------------------------------------------------- */
@@ -275,7 +267,7 @@ void raft_step_down(struct raft *r, struct node *self, enum step_down_reason why
 
 /* Draws a new election timeout, and starts it. */
 void raft_reset_election_timer(struct raft *r, struct node *self);
-/* A sign of life arrived: the wait begins again. With etcd's rules, it stays as long as it was. */
+/* A sign of life arrived: the wait begins again. See keeps_drawn_timeout and timer_runs_on. */
 void raft_restart_election_timer(struct raft *r, struct node *self);
 void raft_on_election_timeout(struct raft *r, struct node *self);
 /* Begins a pre-vote or an election now, if this server has a vote. */
@@ -327,7 +319,7 @@ void raft_extend_lease(struct raft *r, struct node *self);
 void raft_extend_lease_from(struct raft *r, struct node *self, sim_ns sent);
 /* Hands leadership to `target`. NODE_NONE: to the follower with the longest log. */
 void raft_begin_transfer(struct raft *r, struct node *self, node_id target);
-/* With `successor: longest_connected`: a message of `from` has arrived. */
+/* With prefers_longest_connected: a message of `from` has arrived. */
 void raft_hear_stream(struct raft *r, struct node *self, node_id from);
 /* The process of a leader was told to end. */
 void raft_begin_stop(struct raft *r, struct node *self);

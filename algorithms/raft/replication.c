@@ -19,7 +19,7 @@ static APART void send_missing(struct raft *r, struct node *self, node_id to)
     struct raft_workspace *w = raft_work(r);
     struct raft_peer *p = &w->peers[to];
     const struct raft_log *log = &r->durable.log;
-    if (r->etcd) {
+    if (r->rules.tracks_progress) {
         (void) raft_progress_send(r, self, to, true);
         return;
     }
@@ -39,7 +39,7 @@ static APART void send_missing(struct raft *r, struct node *self, node_id to)
         node_send(self, to, APPEND_ENTRIES, &m);
         return;
     }
-    if (r->special != NULL && raft_waits_for_disk(r, self, TIMER_DISK))
+    if (raft_waits_for_disk(r, self, TIMER_DISK))
         return;
     m.entries = raft_log_run_end(log, self, p->next_index) - m.prev_log_index;
     m.entries_term = raft_log_term(log, self, p->next_index);
@@ -58,7 +58,7 @@ void raft_send_append(struct raft *r, struct node *self, node_id to)
     sim_assert(r->role == ROLE_LEADER);
     struct append_entries heartbeat = {.term = r->durable.term, .round = w->round};
     if (r->config->replication) {
-        if (r->etcd || w->peers[to].next_index <= last) {
+        if (r->rules.tracks_progress || w->peers[to].next_index <= last) {
             send_missing(r, self, to);
             return;
         }
@@ -88,7 +88,7 @@ bool raft_append_own(struct raft *r, struct node *self)
     uint32_t index = raft_log_last(&r->durable.log);
     node_persist(self, &r->durable);
     uint64_t own_weight = raft_weight(r, self, r->self);
-    bool must_be_durable = r->etcd || own_weight >= w->threshold;
+    bool must_be_durable = r->rules.writes_in_parallel || own_weight >= w->threshold;
     if (must_be_durable) {
         struct append_response own
             = {.term = r->durable.term, .index = index, .round = w->round, .success = true};
@@ -150,7 +150,7 @@ static void store_committed(struct raft *r, struct node *self, uint32_t index, u
     node_log_committed(self, log->commit);
 }
 
-/* Only leaders with etcd's rules send such messages: see progress.h. Returns what remains to be
+/* Only leaders with tracks_progress send such messages: see progress.h. Returns what remains to be
  * done, as an AppendEntries of the paper. */
 static struct append_entries without_committed(struct raft *r, struct node *self,
                                                const struct append_entries *m)
@@ -196,12 +196,9 @@ void raft_on_append_entries(struct raft *r, struct node *self, node_id from,
     }
     hear_leader(r, self, from);
     r->denied_rounds = 0;
-    if (r->special != NULL) {
+    if (r->rules.uses_detector)
         raft_timing_heard(r, self, from, m->round);
-        raft_restart_election_timer(r, self);
-    } else {
-        raft_reset_election_timer(r, self);
-    }
+    raft_restart_election_timer(r, self);
 
     struct append_entries rest;
     if (m->leader_commit > m->prev_log_index) {
@@ -264,8 +261,8 @@ static bool advance_commit_index(struct raft *r, struct node *self)
     struct raft_workspace *w = raft_work(r);
     struct raft_log *log = &r->durable.log;
     uint32_t before = log->commit, next = first_undecided(r, w);
-    /* etcd's server answers clients only after its own write. */
-    uint32_t last = r->etcd ? w->peers[r->self].match_index : raft_log_last(log);
+    uint32_t last
+        = r->rules.writes_in_parallel ? w->peers[r->self].match_index : raft_log_last(log);
     for (;;) {
         while (next <= w->counted && next <= last
                && w->weights[next % RAFT_COUNTED_MAX] >= w->threshold)
@@ -287,7 +284,7 @@ void raft_count_again(struct raft *r, struct node *self)
     w->total_weight = member_count(raft_members_of(r)->set.voters);
     w->threshold = quorum_threshold(&r->config->quorum, w->total_weight);
     w->counted = first_undecided(r, w) - 1;
-    if (r->etcd) /* switchToConfig() */
+    if (r->rules.writes_in_parallel) /* only durable copies count; etcd's switchToConfig() */
         (void) advance_commit_index(r, self);
     else if (w->threshold == 1) /* the own copies may not be durable yet: see raft_append_own() */
         w->peers[r->self].match_index = r->durable.log.commit;
@@ -355,7 +352,7 @@ static void on_copied(struct raft *r, struct node *self, node_id from, uint32_t 
     if (raft_log_is_full(&r->durable.log, r->durable.term))
         make_room(r, self);
     bool committed = advance_commit_index(r, self);
-    if (r->etcd)
+    if (r->rules.tracks_progress)
         raft_progress_acknowledged(r, self, from, committed);
     else if (p->next_index <= raft_log_last(&r->durable.log) && from != r->self)
         raft_send_append(r, self, from);
@@ -371,14 +368,14 @@ static APART void on_news(struct raft *r, struct node *self, node_id from,
     if (is_of_new_round)
         raft_extend_lease(r, self);
     if (!m->success) {
-        if (r->etcd)
+        if (r->rules.tracks_progress)
             raft_progress_refused(r, self, from, m);
         else
             on_mismatch(r, self, from, m);
         return;
     }
     if (m->index <= p->match_index || m->index > raft_log_last(&r->durable.log)) {
-        if (r->etcd && m->index == 0)
+        if (r->rules.tracks_progress && m->index == 0)
             raft_progress_heard(r, self, from);
         return;
     }
@@ -396,6 +393,7 @@ void raft_on_append_response(struct raft *r, struct node *self, node_id from,
     bool is_of_new_round = m->round > p->acked_round;
     if (is_of_new_round)
         p->acked_round = m->round;
-    if (!m->success || m->index > p->match_index || r->etcd || r->config->leader_lease)
+    const bool tells_of_log = !m->success || m->index > p->match_index;
+    if (tells_of_log || r->rules.tracks_progress || r->config->leader_lease)
         on_news(r, self, from, m, is_of_new_round);
 }

@@ -6,20 +6,16 @@
 
 #include "algorithms/raft/raft.h"
 
-/* Whether these options need this file at all. */
-bool raft_has_loop(const struct raft_config *c);
-bool raft_has_ticks(const struct raft_config *c);
-/* Prepares the options of this file when the process starts. */
-void raft_loop_begin(struct raft *r, struct node *self);
+/* Only with the rule counts_ticks: sets the first tick, when the process starts. */
+void raft_begin_ticks(struct raft *r, struct node *self);
+void raft_set_countdown(struct raft *r, enum raft_timer timer, sim_ns after);
 
-/* Sets the election timer or the heartbeat timer, in ticks if the server counts ticks. Call the
- * first function only if `special` is on. */
-void raft_loop_set_timer(struct raft *r, struct node *self, enum raft_timer timer, sim_ns after);
+/* Sets the election timer or the heartbeat timer, in ticks if the server counts ticks. */
 static inline void raft_set_timer(struct raft *r, struct node *self, enum raft_timer timer,
                                   sim_ns after)
 {
-    if (r->special != NULL)
-        raft_loop_set_timer(r, self, timer, after);
+    if (r->rules.counts_ticks)
+        raft_set_countdown(r, timer, after);
     else
         node_set_timer(self, timer, after);
 }
@@ -44,9 +40,12 @@ void raft_count_tick(struct raft *r, struct node *self);
 /* The disk is done: a leader sends the entries that it accepted meanwhile. */
 void raft_on_disk_done(struct raft *r, struct node *self);
 
+/* A candidate's requests use up its pooled connections. Returns raft_bit_of() each server whose
+ * connection has closed, so that its request is lost; 0 without the rule pools_connections. */
+uint64_t raft_drain_pool(struct raft *r);
+
 /* ---- tick_advance.c: the shorter first timeout of an etcd server ----------------------------- */
 
-bool raft_advances_ticks(const struct raft_config *c);
 /* To be called when the process has started, and its election timer is set. */
 void raft_begin_advance(struct raft *r, struct node *self);
 void raft_on_streams_timer(struct raft *r, struct node *self);

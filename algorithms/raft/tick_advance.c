@@ -7,13 +7,6 @@
 #define CHECK_INTERVAL (50 * MILLISECOND)
 #define CHECKS 100u /* for the 5 s of rafthttp.ConnReadTimeout */
 
-bool raft_advances_ticks(const struct raft_config *c)
-{
-    if (c->initial_tick_advance == CHOICE_AUTO)
-        return c->rules == RULES_ETCD && !c->leader_lease;
-    return c->initial_tick_advance == CHOICE_TRUE;
-}
-
 static void advance(struct raft *r, struct node *self, uint32_t rest)
 {
     sim_assert(r->special->loop.tick > 0);
@@ -37,14 +30,16 @@ void raft_begin_advance(struct raft *r, struct node *self)
                               ? member_set_all(raft_newest_members(r)->set) == member_bit(r->self)
                                     && raft_members_of(r)->log.count == 1
                               : r->count == 1;
-    if (is_alone && r->etcd) { /* whatever the option says: nobody else can lead */
+    if (is_alone
+        && r->rules.advances_if_alone) { /* whatever the option says: nobody else can lead */
         advance(r, self, 1);
         return;
     }
-    const bool advances = raft_advances_ticks(r->config);
+    const bool advances = r->rules.advances_first_timeout;
+    if (!advances && !r->rules.prefers_longest_connected)
+        return;
     r->special->loop.connected = NODE_NONE;
-    if (advances || r->special->streams != NULL)
-        open_streams(r, self);
+    open_streams(r, self);
     if (!advances)
         return;
     r->special->loop.checks = CHECKS;
@@ -72,7 +67,7 @@ void raft_on_stream(struct raft *r, struct node *self, node_id from, const struc
     sim_assert(from != r->self);
     if (!m->answer)
         node_send(self, from, STREAM, &(struct stream){.answer = true});
-    if (r->special == NULL || r->special->loop.checks == 0)
+    if (!r->rules.advances_first_timeout || r->special->loop.checks == 0)
         return;
     if (r->special->loop.connected == NODE_NONE)
         r->special->loop.connected = from;

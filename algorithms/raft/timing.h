@@ -36,8 +36,7 @@ size_t raft_special_size(const struct raft_config *c);
  * the struct raft, unless `special` already points elsewhere. */
 void raft_timing_begin(struct raft *r, struct node *self);
 
-/* How long this server waits for its leader, or for votes. Call it only if an option of this file
- * is on (`special`). */
+/* How long this server waits for its leader, or for votes. Only with the rule uses_detector. */
 sim_ns raft_special_timeout(struct raft *r, struct node *self);
 /* A follower that heard from its leader within this time assumes that the leader is alive. */
 sim_ns raft_base_timeout(const struct raft *r);
