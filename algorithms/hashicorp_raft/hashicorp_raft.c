@@ -300,7 +300,7 @@ static void on_start(void *state, struct node *self, const void *config, const v
         .replication = true,
         .stop_transfers = h->config->stop_transfers,
     };
-    h->raft.special = &h->special;
+    h->raft.extras = &h->extras;
     /* Not at the first start: the first server of a new Vault leads at once, and others join. */
     const uint32_t factor
         = durable != NULL && node_count(self) > 1 ? h->config->restart_multiplier : 1;
@@ -316,8 +316,8 @@ static void on_message(void *state, struct node *self, const struct message *m)
     struct hashicorp_raft *h = state;
     if (m->kind == APPEND_ENTRIES_RESPONSE || m->kind == REQUEST_VOTE_RESPONSE
         || m->kind == PRE_VOTE_RESPONSE) {
-        h->special.pooled |= raft_bit_of(m->from);
-        h->special.unsent &= ~raft_bit_of(m->from);
+        h->extras.pooled |= raft_bit_of(m->from);
+        h->extras.unsent &= ~raft_bit_of(m->from);
     }
     switch ((enum raft_message) m->kind) {
     case REQUEST_VOTE:
@@ -365,10 +365,10 @@ static void on_disconnect(void *state, struct node *self, node_id peer)
 {
     struct hashicorp_raft *h = state;
     if (h->raft.role != ROLE_LEADER)
-        h->special.unsent |= h->special.pooled & raft_bit_of(peer);
+        h->extras.unsent |= h->extras.pooled & raft_bit_of(peer);
     else if (raft_is_peer(&h->raft, peer) && h->config->failure_wait > 0)
         hashicorp_on_failure(h, self, peer);
-    h->special.pooled &= ~raft_bit_of(peer);
+    h->extras.pooled &= ~raft_bit_of(peer);
 }
 
 /* The library refuses a transfer during another one (ErrLeadershipTransferInProgress). */

@@ -35,7 +35,7 @@ enum hashicorp_timer {
 struct hashicorp_raft {
     struct raft raft; /* comes first, because Raft's callbacks get a pointer to this struct */
     struct raft_members members; /* comes second: see raft_members_of() */
-    struct raft_special special;
+    struct raft_extras extras;
     const struct hashicorp_config *config;
     struct raft_config settings; /* what `config` means to Raft's functions */
     bool draining;

@@ -126,7 +126,7 @@ static size_t state_size(const void *config, unsigned nodes)
 {
     const struct raft_config *c = config;
     const size_t streams = sizeof(struct raft_streams) + nodes * sizeof(struct raft_stream);
-    return sizeof(struct raft) + raft_special_size(c)
+    return sizeof(struct raft) + raft_extras_size(c)
            + (c->successor == SUCCESSOR_LONGEST_CONNECTED ? streams : 0);
 }
 

@@ -23,15 +23,15 @@ void raft_reset_election_timer(struct raft *r, struct node *self)
         node_set_timer(self, TIMER_ELECTION, node_random_range(self, r->config->election_timeout));
         return;
     }
-    r->special->loop.timeout = raft_special_timeout(r, self);
-    r->special->loop.load = delaying_load(r, self);
+    r->extras->loop.timeout = raft_detector_timeout(r, self);
+    r->extras->loop.load = delaying_load(r, self);
     /* An estimate may be little longer than a tick. Counted in ticks, it must not become shorter.
      */
     if (detector_adapts(&r->config->detector))
-        r->special->loop.timeout
-            = sim_add(r->special->loop.timeout, sim_times(r->special->loop.tick, 2));
-    sim_assert(r->special->loop.timeout > 0);
-    raft_set_timer(r, self, TIMER_ELECTION, r->special->loop.timeout);
+        r->extras->loop.timeout
+            = sim_add(r->extras->loop.timeout, sim_times(r->extras->loop.tick, 2));
+    sim_assert(r->extras->loop.timeout > 0);
+    raft_set_timer(r, self, TIMER_ELECTION, r->extras->loop.timeout);
 }
 
 /* The paper does not say when a follower draws its timeout. etcd draws it only when the term or the
@@ -41,7 +41,7 @@ static bool keeps_timeout(const struct raft *r, const struct node *self)
 {
     if (!r->rules.keeps_drawn_timeout)
         return false;
-    return r->role != ROLE_FOLLOWER || r->special->loop.load == delaying_load(r, self);
+    return r->role != ROLE_FOLLOWER || r->extras->loop.load == delaying_load(r, self);
 }
 
 void raft_restart_election_timer(struct raft *r, struct node *self)
@@ -54,8 +54,8 @@ void raft_restart_election_timer(struct raft *r, struct node *self)
         raft_reset_election_timer(r, self);
         return;
     }
-    sim_assert(r->special->loop.timeout > 0);
-    raft_set_timer(r, self, TIMER_ELECTION, r->special->loop.timeout);
+    sim_assert(r->extras->loop.timeout > 0);
+    raft_set_timer(r, self, TIMER_ELECTION, r->extras->loop.timeout);
 }
 
 bool raft_hears_leader(const struct raft *r, const struct node *self)

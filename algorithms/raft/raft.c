@@ -59,8 +59,8 @@ void raft_begin_term(struct raft *r, struct node *self, uint64_t term, node_id v
     sim_assert(r->role != ROLE_LEADER); /* each leadership lasts one term */
     sim_assert(voted_for == NODE_NONE || voted_for == r->self);
     if (r->rules.uses_detector) {
-        detector_election(&r->special->detector, self);
-        r->special->heard_round = 0;
+        detector_election(&r->extras->detector, self);
+        r->extras->heard_round = 0;
     }
     r->durable.term = term;
     r->durable.voted_for = voted_for;
@@ -261,7 +261,7 @@ void raft_on_disconnect(void *state, struct node *self, node_id peer)
     (void) self;
     struct raft *r = state;
     if (r->rules.prefers_longest_connected)
-        r->special->streams->to[peer].since = 0;
+        r->extras->streams->to[peer].since = 0;
 }
 
 /* ---- Start, timers, operators ---------------------------------------------------------------- */

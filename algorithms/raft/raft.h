@@ -177,7 +177,7 @@ struct raft_streams {
 };
 
 /* What only servers with rare options need. */
-struct raft_special {
+struct raft_extras {
     struct detector detector;
     uint32_t heard_round; /* the leader's newest broadcast that arrived here */
     struct raft_loop loop;
@@ -194,8 +194,8 @@ static inline uint64_t raft_bit_of(node_id id)
 
 struct raft {
     const struct raft_config *config;
-    struct raft_workspace *work;  /* NULL: a follower */
-    struct raft_special *special; /* only with the rule uses_detector */
+    struct raft_workspace *work; /* NULL: a follower */
+    struct raft_extras *extras;  /* only with the rule uses_detector */
     sim_ns heard_at;     /* last message of the leader, on the own monotonic clock; NEVER_HEARD */
     node_id self, count; /* `count`: the number of servers */
     node_id leader;      /* of the current term; NODE_NONE: not known */

@@ -31,7 +31,7 @@ struct raft_rules {
     /* hashicorp/raft: signs of life do not restart a follower's timer; they only set `heard_at`. */
     bool timer_runs_on : 1;
     /* Dynatune, etcd, hashicorp/raft, and each option of timing.c: the timeout comes from
-     * shared/detector.h. Exactly these servers have a struct raft_special. */
+     * shared/detector.h. Exactly these servers have a struct raft_extras. */
     bool uses_detector : 1;
 
     /* ---- Heartbeats and replication ---- */

@@ -9,8 +9,8 @@
 
 static void advance(struct raft *r, struct node *self, uint32_t rest)
 {
-    sim_assert(r->special->loop.tick > 0);
-    sim_ns ticks = r->config->election_timeout.min / r->special->loop.tick - rest;
+    sim_assert(r->extras->loop.tick > 0);
+    sim_ns ticks = r->config->election_timeout.min / r->extras->loop.tick - rest;
     for (sim_ns i = 0; i < ticks; i++)
         raft_count_tick(r, self);
 }
@@ -20,7 +20,7 @@ static void open_streams(struct raft *r, struct node *self)
 {
     struct stream m = {.answer = false};
     for (node_id id = 0; id < r->count; id++)
-        if (id != r->self && raft_is_voter(r, id) && id != r->special->loop.connected)
+        if (id != r->self && raft_is_voter(r, id) && id != r->extras->loop.connected)
             node_send(self, id, STREAM, &m);
 }
 
@@ -38,26 +38,26 @@ void raft_begin_advance(struct raft *r, struct node *self)
     const bool advances = r->rules.advances_first_timeout;
     if (!advances && !r->rules.prefers_longest_connected)
         return;
-    r->special->loop.connected = NODE_NONE;
+    r->extras->loop.connected = NODE_NONE;
     open_streams(r, self);
     if (!advances)
         return;
-    r->special->loop.checks = CHECKS;
+    r->extras->loop.checks = CHECKS;
     node_set_timer(self, TIMER_STREAMS, CHECK_INTERVAL);
 }
 
 void raft_on_streams_timer(struct raft *r, struct node *self)
 {
-    sim_assert(r->special->loop.checks > 0);
-    r->special->loop.checks--;
-    if (r->special->loop.connected_to_two) {
-        r->special->loop.checks = 0;
+    sim_assert(r->extras->loop.checks > 0);
+    r->extras->loop.checks--;
+    if (r->extras->loop.connected_to_two) {
+        r->extras->loop.checks = 0;
         advance(r, self, 2);
         return;
     }
-    if (r->special->loop.checks == 0)
+    if (r->extras->loop.checks == 0)
         return;
-    if (r->special->loop.checks % 2 == 0)
+    if (r->extras->loop.checks % 2 == 0)
         open_streams(r, self);
     node_set_timer(self, TIMER_STREAMS, CHECK_INTERVAL);
 }
@@ -67,9 +67,9 @@ void raft_on_stream(struct raft *r, struct node *self, node_id from, const struc
     sim_assert(from != r->self);
     if (!m->answer)
         node_send(self, from, STREAM, &(struct stream){.answer = true});
-    if (!r->rules.advances_first_timeout || r->special->loop.checks == 0)
+    if (!r->rules.advances_first_timeout || r->extras->loop.checks == 0)
         return;
-    if (r->special->loop.connected == NODE_NONE)
-        r->special->loop.connected = from;
-    r->special->loop.connected_to_two |= r->special->loop.connected != from;
+    if (r->extras->loop.connected == NODE_NONE)
+        r->extras->loop.connected = from;
+    r->extras->loop.connected_to_two |= r->extras->loop.connected != from;
 }

@@ -30,14 +30,14 @@ static inline size_t raft_paths_offset(size_t nodes)
 
 /* Whether these options need a struct raft_path for each follower. */
 bool raft_has_paths(const struct raft_config *c);
-/* The size of a struct raft_special with its estimates; 0: these options need none. */
-size_t raft_special_size(const struct raft_config *c);
-/* Prepares the options of this file when the process starts. The struct raft_special lies behind
- * the struct raft, unless `special` already points elsewhere. */
+/* The size of a struct raft_extras with its estimates; 0: these options need none. */
+size_t raft_extras_size(const struct raft_config *c);
+/* Prepares the options of this file when the process starts. The struct raft_extras lies behind
+ * the struct raft, unless `extras` already points elsewhere. */
 void raft_timing_begin(struct raft *r, struct node *self);
 
 /* How long this server waits for its leader, or for votes. Only with the rule uses_detector. */
-sim_ns raft_special_timeout(struct raft *r, struct node *self);
+sim_ns raft_detector_timeout(struct raft *r, struct node *self);
 /* A follower that heard from its leader within this time assumes that the leader is alive. */
 sim_ns raft_base_timeout(const struct raft *r);
 /* Whether this server may become a candidate now. False: the circuit breaker holds it back, and the

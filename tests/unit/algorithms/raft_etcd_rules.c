@@ -20,7 +20,7 @@ static struct rig *servers(const char *pre_vote, const char *check_quorum)
 static const struct raft_countdown *election_of(struct rig *b, node_id id)
 {
     const struct raft *r = rig_state(b, id);
-    return &r->special->loop.countdowns[TIMER_ELECTION];
+    return &r->extras->loop.countdowns[TIMER_ELECTION];
 }
 
 static void tick(struct rig *b, node_id id, unsigned times)
