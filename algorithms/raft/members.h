@@ -111,6 +111,11 @@ void raft_members_receive(struct raft *r, struct node *self, const struct messag
 /* Acts on what has changed in the log. Call this at the end of each callback. */
 void raft_members_apply(struct raft *r, struct node *self);
 bool raft_members_may_campaign(const struct raft *r);
+/* For all runs: whether the configuration lets this server become a candidate. */
+static inline bool raft_is_eligible(const struct raft *r)
+{
+    return !r->members_change || raft_members_may_campaign(r);
+}
 
 /* Both send the message with the configurations, and return true, if it may contain one. */
 bool raft_members_send_entries(struct raft *r, struct node *self, node_id to,

@@ -161,3 +161,18 @@ enum vote_mark raft_vote_mark(unsigned kind, const void *body)
         return marks[((const struct vote_response *) body)->refusal];
     return kind == REQUEST_VOTE || kind == PRE_VOTE ? VOTE_REQUEST : VOTE_UNRELATED;
 }
+
+struct vote_response raft_answer(const struct raft *r, const struct node *self, uint64_t term,
+                                 enum raft_refusal refusal)
+{
+    struct vote_response m = {.term = term, .granted = refusal == NOT_REFUSED};
+    if (m.granted)
+        return m;
+    sim_assert(refusal != REFUSED_HEARD_LEADER || r->leader != NODE_NONE);
+    sim_assert(refusal != REFUSED_ALREADY_VOTED || r->durable.voted_for != NODE_NONE);
+    m.refusal = refusal;
+    m.voted_for = r->durable.voted_for;
+    m.leader = r->leader;
+    m.silence = r->heard_at == NEVER_HEARD ? 0 : node_monotonic(self) - r->heard_at;
+    return m;
+}

@@ -1,5 +1,5 @@
-/* Raft: "Rules for Servers" in figure 2 of the paper. This file contains the rules for all servers.
- * election.c contains the rules for candidates, and leadership.c those for leaders. */
+/* A Raft server: its changes of role, its start, and the dispatch of its messages and timers.
+ * election.c elects a leader, leadership.c says what it does, and replication.c copies its log. */
 #include "algorithms/raft/raft.h"
 #include "algorithms/raft/members.h"
 #include "algorithms/raft/server_loop.h"
@@ -24,7 +24,7 @@ void raft_set_role(struct raft *r, enum role role)
     r->role = (uint8_t) role;
 }
 
-static void become_follower(struct raft *r, struct node *self, node_id leader)
+void raft_become_follower(struct raft *r, struct node *self, node_id leader)
 {
     sim_assert(leader != r->self);
     sim_assert(r->lease_until == 0);
@@ -38,7 +38,7 @@ static void become_follower(struct raft *r, struct node *self, node_id leader)
         node_exit(self);
 }
 
-static void stop_leading(struct raft *r, struct node *self, enum step_down_reason why)
+void raft_stop_leading(struct raft *r, struct node *self, enum step_down_reason why)
 {
     sim_assert(r->role == ROLE_LEADER);
     sim_assert(r->leader == r->self);
@@ -68,17 +68,6 @@ void raft_begin_term(struct raft *r, struct node *self, uint64_t term, node_id v
     node_persist(self, &r->durable);
 }
 
-void raft_adopt_term(struct raft *r, struct node *self, uint64_t term, node_id leader)
-{
-    if (r->role == ROLE_LEADER)
-        stop_leading(r, self, STEP_DOWN_HIGHER_TERM);
-    raft_begin_term(r, self, term, NODE_NONE);
-    become_follower(r, self, leader);
-    /* With this rule, a server that returns with a high term delays the next election. */
-    if (r->rules.resets_timer_on_new_term_or_role)
-        raft_reset_election_timer(r, self);
-}
-
 void raft_follow(struct raft *r, struct node *self, node_id leader)
 {
     if (r->role == ROLE_FOLLOWER && r->leader == leader)
@@ -87,9 +76,9 @@ void raft_follow(struct raft *r, struct node *self, node_id leader)
     /* A leader meets another leader of its term only if quorums need not overlap, or if a disk lost
      * a vote. */
     if (r->role == ROLE_LEADER)
-        stop_leading(r, self, STEP_DOWN_HIGHER_TERM);
+        raft_stop_leading(r, self, STEP_DOWN_HIGHER_TERM);
     bool role_changes = r->role != ROLE_FOLLOWER;
-    become_follower(r, self, leader);
+    raft_become_follower(r, self, leader);
     if (r->rules.resets_timer_on_new_term_or_role && role_changes)
         raft_reset_election_timer(r, self);
 }
@@ -97,8 +86,8 @@ void raft_follow(struct raft *r, struct node *self, node_id leader)
 void raft_step_down(struct raft *r, struct node *self, enum step_down_reason why)
 {
     sim_assert(why != STEP_DOWN_HIGHER_TERM);
-    stop_leading(r, self, why);
-    become_follower(r, self, NODE_NONE);
+    raft_stop_leading(r, self, why);
+    raft_become_follower(r, self, NODE_NONE);
 }
 
 /* ---- Exceptions to the rule about higher terms ----------------------------------------------- */

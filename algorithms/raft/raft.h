@@ -244,7 +244,7 @@ static inline struct raft_workspace *raft_work(const struct raft *r)
     return r->work;
 }
 
-/* ---- raft.c: rules for all servers ----------------------------------------------------------- */
+/* ---- raft.c: callbacks, and changes of role -------------------------------------------------- */
 
 void raft_on_start(void *state, struct node *self, const void *config, const void *durable);
 void raft_on_message(void *state, struct node *self, const struct message *m);
@@ -256,24 +256,33 @@ void raft_on_admin(void *state, struct node *self, enum admin_command command, n
 void raft_set_role(struct raft *r, enum role role);
 /* Enters a later term, and persists the term and the vote. `voted_for`: itself, or NODE_NONE. */
 void raft_begin_term(struct raft *r, struct node *self, uint64_t term, node_id voted_for);
-/* Becomes a follower in a later term. NODE_NONE: its leader is not known yet. */
-void raft_adopt_term(struct raft *r, struct node *self, uint64_t term, node_id leader);
 /* Follows `leader` in the current term. NODE_NONE: it follows nobody for now. */
 void raft_follow(struct raft *r, struct node *self, node_id leader);
 /* Stops leading, but stays in the current term. */
 void raft_step_down(struct raft *r, struct node *self, enum step_down_reason why);
+/* The two halves of a step-down. A new term may begin between them. */
+void raft_stop_leading(struct raft *r, struct node *self, enum step_down_reason why);
+void raft_become_follower(struct raft *r, struct node *self, node_id leader);
 
-/* ---- election.c: election timeout, RequestVote, PreVote -------------------------------------- */
+/* ---- election_timer.c ------------------------------------------------------------------------ */
 
 /* Draws a new election timeout, and starts it. */
 void raft_reset_election_timer(struct raft *r, struct node *self);
 /* A sign of life arrived: the wait begins again. See keeps_drawn_timeout and timer_runs_on. */
 void raft_restart_election_timer(struct raft *r, struct node *self);
+/* Whether this server leads, or has heard from the leader within the minimum election timeout. */
+bool raft_hears_leader(const struct raft *r, const struct node *self);
+/* Refusals have decided an election. With candidate_backoff, the next one gets twice the time. */
+void raft_back_off(struct raft *r);
+/* Call it at a timeout. True: the configuration, a scripted test or the circuit breaker forbids an
+ * election now, and the timer is set for the next attempt. */
+bool raft_postpone_campaign(struct raft *r, struct node *self);
+
+/* ---- election.c: RequestVote, PreVote, CheckQuorum ------------------------------------------- */
+
 void raft_on_election_timeout(struct raft *r, struct node *self);
 /* Begins a pre-vote or an election now, if this server has a vote. */
 void raft_on_campaign(void *state, struct node *self);
-/* Whether this server leads, or has heard from the leader within the minimum election timeout. */
-bool raft_hears_leader(const struct raft *r, const struct node *self);
 void raft_start_election(struct raft *r, struct node *self, enum campaign_reason why);
 void raft_on_request_vote(struct raft *r, struct node *self, node_id from,
                           const struct request_vote *m);
@@ -285,12 +294,13 @@ void raft_on_pre_vote_response(struct raft *r, struct node *self, node_id from,
                                const struct vote_response *m);
 /* Whether the candidate's log is at least as new as this server's. */
 bool raft_log_is_up_to_date(const struct raft *r, const struct request_vote *m);
-/* The answer to a request for a vote or a pre-vote. */
-struct vote_response raft_answer(const struct raft *r, const struct node *self, uint64_t term,
-                                 enum raft_refusal refusal);
 /* Counts an answer to this candidate's requests. TALLY_LOST: it can no longer get a quorum. */
 enum raft_tally { TALLY_OPEN, TALLY_WON, TALLY_LOST };
 enum raft_tally raft_count_answer(struct raft *r, struct node *self, node_id from, bool granted);
+void raft_become_leader(struct raft *r, struct node *self);
+/* Becomes a follower in a later term. NODE_NONE: its leader is not known yet. */
+void raft_adopt_term(struct raft *r, struct node *self, uint64_t term, node_id leader);
+void raft_check_quorum(struct raft *r, struct node *self);
 
 /* ---- replication.c: AppendEntries, InstallSnapshot ------------------------------------------- */
 
@@ -308,10 +318,13 @@ void raft_count_again(struct raft *r, struct node *self);
 
 /* ---- leadership.c: what a leader does -------------------------------------------------------- */
 
-void raft_become_leader(struct raft *r, struct node *self);
+/* A new leader knows nothing about its followers yet. */
+void raft_init_leader_state(struct raft *r, struct node *self);
+/* A new leader sends its first AppendEntries, and sets its timers. */
+void raft_begin_heartbeats(struct raft *r, struct node *self);
 void raft_send_heartbeats(struct raft *r, struct node *self);
 void raft_on_operation(void *state, struct node *self, uint64_t operation);
-/* Each election timeout, a leader checks whether a quorum still answers. */
+/* Each election timeout, a leader gives up its transfer, and checks for a quorum. */
 void raft_check_leadership(struct raft *r, struct node *self);
 /* A follower has answered a new broadcast, so the lease may last longer. */
 void raft_extend_lease(struct raft *r, struct node *self);
@@ -331,6 +344,9 @@ void raft_resume_transfer(struct raft *r, node_id from, const struct request_vot
 
 /* ---- For explanations: see sim/words.h ------------------------------------------------------- */
 
+/* The answer to a request for a vote or a pre-vote, with the details of a refusal (messages.c). */
+struct vote_response raft_answer(const struct raft *r, const struct node *self, uint64_t term,
+                                 enum raft_refusal refusal);
 enum vote_mark raft_vote_mark(unsigned kind, const void *body);
 enum vote_mark raft_ignores_request(const void *state, const struct node *self,
                                     const struct message *request);

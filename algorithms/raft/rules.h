@@ -1,6 +1,6 @@
 /* Where a server departs from the paper and the thesis. Each departure is a named rule, with the
- * implementation that has it. A server of the paper has none. rules.c derives them from the options;
- * all other code asks for a rule, never for an implementation. */
+ * implementation that has it. A server of the paper has none. rules.c derives them from the
+ * options; all other code asks for a rule, never for an implementation. */
 #ifndef CONCLAVE_ALGORITHMS_RAFT_RULES_H
 #define CONCLAVE_ALGORITHMS_RAFT_RULES_H
 
@@ -9,7 +9,7 @@
 struct raft_rules {
     /* ---- Votes ---- */
 
-    /* etcd: a server that knows the leader of its term refuses its vote, even if it has not voted. */
+    /* etcd: a server that knows the leader of its term refuses a vote, even if it has not voted. */
     bool refuses_vote_if_leader_known : 1;
     /* etcd: most messages of an older term get no answer: see ignores_older_term() in raft.c. */
     bool ignores_older_terms : 1;

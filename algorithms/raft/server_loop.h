@@ -41,7 +41,7 @@ void raft_count_tick(struct raft *r, struct node *self);
 void raft_on_disk_done(struct raft *r, struct node *self);
 
 /* A candidate's requests use up its pooled connections. Returns raft_bit_of() each server whose
- * connection has closed, so that its request is lost; 0 without the rule pools_connections. */
+ * connection has closed, so that its request is lost. Only with the rule pools_connections. */
 uint64_t raft_drain_pool(struct raft *r);
 
 /* ---- tick_advance.c: the shorter first timeout of an etcd server ----------------------------- */
