@@ -166,7 +166,8 @@ void raft_members_receive(struct raft *r, struct node *self, const struct messag
         = m->kind == APPEND_ENTRIES_RESPONSE || m->kind == TUNED_HEARTBEAT_RESPONSE;
     bool is_ignored = is_answer && m->from != r->self && !raft_is_peer(r, m->from);
     if (offers_entries(&plain) && node_catches_up(self)) {
-        /* Meanwhile the server answers only heartbeats. With tracks_progress, this is none. */
+        /* Meanwhile the server answers only heartbeats. With tracks_progress, those are separate
+         * messages. */
         is_ignored = r->rules.tracks_progress || plain.kind == INSTALL_SNAPSHOT;
         if (!is_ignored) {
             const struct append_entries *a = m->body;

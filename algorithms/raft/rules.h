@@ -24,14 +24,15 @@ struct raft_rules {
 
     /* etcd: a restart of the timer draws no new timeout. Off if the timeout is an estimate. */
     bool keeps_drawn_timeout : 1;
-    /* etcd: a server draws a new timeout whenever it adopts a term or becomes a follower. */
+    /* etcd: a server draws a new timeout whenever it adopts a term or becomes a follower
+     * (becomeFollower() calls reset()). */
     bool resets_timer_on_new_term_or_role : 1;
     /* etcd: granting a vote restarts the timer of a pre-candidate, too. */
     bool vote_restarts_timer_in_any_role : 1;
     /* hashicorp/raft: signs of life do not restart a follower's timer; they only set `heard_at`. */
     bool timer_runs_on : 1;
-    /* Dynatune, etcd, hashicorp/raft, and each option of timing.c: the timeout comes from
-     * shared/detector.h. Exactly these servers have a struct raft_extras. */
+    /* Dynatune, etcd, hashicorp/raft: shared/detector.h draws the timeout. Each option of timing.c
+     * or server_loop.c turns this on. Exactly these servers have a struct raft_extras. */
     bool uses_detector : 1;
 
     /* ---- Heartbeats and replication ---- */
@@ -63,7 +64,7 @@ struct raft_rules {
     bool waits_for_disk : 1;
     /* etcd: a server that has started and reached two others shortens its first timeout. */
     bool advances_first_timeout : 1;
-    /* etcd: the only server of a cluster shortens its first timeout at once. */
+    /* etcd: the only server of a cluster shortens its first timeout, whatever the options say. */
     bool advances_if_alone : 1;
     /* etcd: a stopping leader hands over to the voter with the oldest open connection. */
     bool prefers_longest_connected : 1;

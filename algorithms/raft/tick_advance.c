@@ -30,8 +30,7 @@ void raft_begin_advance(struct raft *r, struct node *self)
                               ? member_set_all(raft_newest_members(r)->set) == member_bit(r->self)
                                     && raft_members_of(r)->log.count == 1
                               : r->count == 1;
-    if (is_alone
-        && r->rules.advances_if_alone) { /* whatever the option says: nobody else can lead */
+    if (is_alone && r->rules.advances_if_alone) { /* nobody else can lead */
         advance(r, self, 1);
         return;
     }
