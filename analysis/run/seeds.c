@@ -6,9 +6,11 @@
 #include "analysis/base/progress.h"
 #include "analysis/run/case.h"
 #include "analysis/run/distributions.h"
-#include "analysis/run/sequence.h"
+#include "analysis/run/sums.h"
 #include "analysis/runner/pool.h"
+#include "analysis/runner/sequence.h"
 #include "analysis/store/queue.h"
+#include "analysis/store/writer.h"
 
 /* The seeds of one scenario on their way through the pool. */
 struct seed_work {
@@ -43,6 +45,37 @@ static bool go_on_without_db(struct seed_work *w)
     return true;
 }
 
+/* `--runs auto`: whether the runs so far should be doubled. Names a limit that forbids it. */
+static bool needs_more_runs(struct run_sums *sums)
+{
+    const uint64_t runs = sums->ledger->runs, most = sequence_events_max(sums->scenario);
+    const enum sequence_limit limit = sequence_limit_of(runs, 2 * sums->events, most);
+    if (runs < SEQUENCE_FIRST_LOOK && limit == SEQUENCE_GOES_ON)
+        return true;
+    struct arena arena = {0};
+    const struct checks checks = run_sums_judge(sums, &arena);
+    const struct sequence_state state
+        = {.runs = runs,
+           .has_failed = checks.variants->has_failed,
+           .is_undecided = objectives_need_runs(checks.objectives),
+           /* Without any goal, the runs look for a violated invariant. */
+           .has_expectations = checks.expectation_count > 0 || !checks.has_objectives};
+    arena_free(&arena);
+    return sequence_goes_on(sequence_need_of(state), limit, runs, most);
+}
+
+/* Notes `auto` in a database that has no sweep. False with *failure. */
+static bool record_auto(bool is_auto, struct store *store, struct failure *failure)
+{
+    struct sweep_plan plan;
+    if (!is_auto)
+        return true;
+    if (!store_read_plan(store, &plan, failure))
+        return false;
+    const struct sweep_plan own = {1, 1, 0, 1, SEEDS_CHOSEN};
+    return plan.variant_count > 0 || store_plan(store, &own, NULL, failure);
+}
+
 static bool run_seed(void *context, uint64_t number, struct pool_job *job)
 {
     const struct seed_work *w = context;
@@ -63,7 +96,7 @@ static bool consume(void *context, uint64_t number, struct run_record *record)
     w->result->runs = number + 1;
     if (w->sums.is_auto && w->result->runs == w->planned) {
         progress_end(&w->progress); /* a note may follow */
-        w->planned *= sequence_doubles(&w->sums) ? 2 : 1;
+        w->planned *= needs_more_runs(&w->sums) ? 2 : 1;
     }
     progress_count_runs(&w->progress, w->result->runs, w->planned, w->sums.failed.count);
     const bool is_kept
@@ -93,7 +126,7 @@ static void run_seeds(struct seed_work *w)
     progress_end(&w->progress);
     if (is_storing(s)
         && !(store_queue_flush(&w->queue)
-             && sequence_record(w->sums.is_auto, w->queue.store, &w->db_failure)))
+             && record_auto(w->sums.is_auto, w->queue.store, &w->db_failure)))
         (void) go_on_without_db(w);
 }
 

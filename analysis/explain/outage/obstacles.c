@@ -1,15 +1,18 @@
 #include "analysis/explain/outage/obstacles.h"
 
+#include <string.h>
+
 #include "analysis/base/phrase.h"
 #include "analysis/explain/election/cause.h"
 #include "analysis/explain/election/wait_words.h"
 #include "analysis/explain/history/replay.h"
-#include "analysis/explain/outage/followed.h"
 #include "analysis/record/leaderships.h"
 #include "analysis/record/phrase_node.h"
 #include "analysis/runner/summary/own_words.h"
+#include "analysis/settings/switches.h"
 #include "scenarios/language/text/wording.h"
 #include "sim/cluster/needs.h"
+#include "sim/cluster/times.h"
 #include "sim/engine/inspect.h"
 
 #define NAMED_MAX 32u /* a sentence could not name more */
@@ -27,12 +30,75 @@ struct obstacles {
     node_id holder; /* of holder_before() */
 };
 
+static bool is_awake(const struct world *w, node_id id)
+{
+    return world_is_running(w, id) && !world_is_paused(w, id);
+}
+
+/* Returns a leader that cannot lead, if a member could, and all such members follow it and can hear
+ * it. Else NODE_NONE. */
+static node_id followed_leader_now(const struct world *w)
+{
+    const struct scenario *s = world_scenario(w);
+    const node_id leader = world_newest_leader(w);
+    /* With services, it is they who decide on a failover. */
+    const bool needs_members = s->services == 0 && needs_of(s).what != NEEDS_NOBODY;
+    const bool leads = leader != NODE_NONE && is_awake(w, leader) && world_acts(w, leader);
+    if (!needs_members || !leads || world_can_lead(w, leader) || world_reaches_majority(w, leader))
+        return NODE_NONE;
+    bool has_successor = false;
+    for (node_id id = 0; id < s->nodes; id++) {
+        if (!is_awake(w, id) || !world_can_lead(w, id))
+            continue;
+        const struct node_view view = world_view(w, id);
+        if (view.role != ROLE_FOLLOWER || view.leader != leader || !world_passes(w, leader, id))
+            return NODE_NONE;
+        has_successor = true;
+    }
+    return has_successor ? leader : NODE_NONE;
+}
+
+static void put_missing_check(FILE *out, const struct scenario *s)
+{
+    struct technique_switch off[SWITCHES_MAX];
+    const unsigned count = switches_list(s, off);
+    for (unsigned i = 0; i < count; i++)
+        if (strcmp(off[i].option, "check_quorum") == 0 && off[i].upgrade == NULL)
+            fprintf(out, " (`%s` is off)", off[i].key);
+}
+
+/* For the result of followed_leader_now() at the time `at`. Repeats the run, and writes a blank
+ * and its sentences if the leader's messages did arrive then. False: *failure says why. */
+static bool print_followed_leader(FILE *out, const struct run_record *record, node_id leader,
+                                  sim_ns at, struct failure *failure)
+{
+    const struct scenario *s = record->scenario;
+    const struct sim_range window = {at, sim_add(at, times_timeout(s) / 2)};
+    struct history h = {0};
+    const bool good = replay_history(record, window, &h, failure);
+    bool is_heard = false;
+    for (size_t i = 0; good && i < h.count; i++) {
+        const struct record *r = &h.records[i];
+        is_heard |= r->kind == RECORD_DELIVERED && r->peer == leader && r->node != leader;
+    }
+    history_clear(&h);
+    if (!is_heard)
+        return good;
+    wording_print(out, &s->wording, " At %s, %s had no quorum, but did not step down",
+                  phrase_instant(at).text, phrase_node(s, leader).text);
+    put_missing_check(out, s);
+    wording_put(out, &s->wording,
+                ". Its heartbeats still arrived, so the nodes that could have replaced it kept "
+                "following it.");
+    return true;
+}
+
 static void ask(void *context, const struct world *w)
 {
     struct obstacles *o = context;
     o->stale = followed_leader_now(w);
     for (node_id id = 0; id < o->count; id++) {
-        if (!world_is_running(w, id) || world_is_paused(w, id))
+        if (!is_awake(w, id))
             continue;
         const enum work_state work = world_work(w, id);
         const bool lacks_only_work
@@ -109,5 +175,5 @@ bool obstacles_print(FILE *out, const struct run_record *record, sim_ns at, stru
     for (node_id id = 0; id < o.count; id++)
         if (o.reasons[id] != NULL && blocks(&o, s, o.parts[id]))
             print_group(out, &o, s, id);
-    return o.stale == NODE_NONE || followed_leader_print(out, record, o.stale, at, failure);
+    return o.stale == NODE_NONE || print_followed_leader(out, record, o.stale, at, failure);
 }

@@ -28,7 +28,7 @@ uint32_t why_main_outage(const struct scope *scope, const struct ranked_entry *c
 /* The longest outage of the scope, however ordinary it is; or NO_OUTAGE. Those near a fault of
  * `cause`, which can be NULL, come first. */
 uint32_t why_longest_outage(const struct scope *scope, const struct ranked_entry *cause);
-/* Prints the account of other_outages_find(), or writes it as the member `other_outages`. */
+/* Prints the account of the other outages, or writes it as the member `other_outages`. */
 bool why_other_outages(FILE *out, const struct run_record *record, uint32_t number, struct json *j,
                        struct failure *failure);
 
