@@ -4,6 +4,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "analysis/base/file_names.h"
 #include "analysis/base/shell.h"
 #include "analysis/cli/requests.h"
 #include "analysis/compare/command.h"
@@ -48,9 +49,7 @@ static bool read_tolerance(const char *text, double *tolerance)
 /* A shipped scenario has no ending. */
 static bool is_scenario(const char *path)
 {
-    const char *dot = strrchr(path, '.');
-    return dot == NULL ? access(path, F_OK) != 0
-                       : strcmp(dot, ".yaml") == 0 || strcmp(dot, ".yml") == 0;
+    return strchr(path, '.') == NULL ? access(path, F_OK) != 0 : file_name_is_yaml(path);
 }
 
 static bool has_scenarios(const struct cli *cli)

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
+#include "analysis/base/file_names.h"
 #include "analysis/base/memory.h"
 #include "analysis/base/phrase.h"
 #include "analysis/cli/command.h"
@@ -390,8 +391,7 @@ const struct command *command_named(const char *name)
     }
     if (command != NULL)
         return command;
-    const char *suffix = strrchr(name, '.');
-    if (suffix != NULL && (strcmp(suffix, ".yaml") == 0 || strcmp(suffix, ".yml") == 0)) {
+    if (file_name_is_yaml(name)) {
         cli_fail(EXIT_USAGE, "unknown command `%s`; to run this scenario: conclave run %s", name,
                  name);
         return NULL;

@@ -6,6 +6,7 @@
 
 #include "analysis/base/array.h"
 #include "analysis/base/builder.h"
+#include "analysis/base/file_names.h"
 #include "analysis/base/memory.h"
 #include "analysis/plot/colours.h"
 #include "analysis/store/read/figures.h"
@@ -538,13 +539,6 @@ bool runs_compare_files(const struct plot_runs *runs)
     return runs->several_scenarios && strcmp(first->name, first->texts[GROUP_VARIANT]) == 0;
 }
 
-/* A scenario without a title has the name of its file, which its variant repeats. */
-static bool is_file_name(const char *title)
-{
-    const char *dot = strrchr(title, '.');
-    return dot != NULL && (strcmp(dot, ".yaml") == 0 || strcmp(dot, ".yml") == 0);
-}
-
 const char *runs_title(const struct plot_runs *runs, struct arena *arena)
 {
     const struct distinct *titles = &runs->groups->titles;
@@ -553,7 +547,8 @@ const char *runs_title(const struct plot_runs *runs, struct arena *arena)
     if (!runs_compare_files(runs) || titles->count != 2)
         return "Several scenarios";
     const char *first = titles->texts[0].text, *second = titles->texts[1].text;
-    if (is_file_name(first) != is_file_name(second))
-        return is_file_name(first) ? second : first;
+    /* A scenario without a title has the name of its file, which its variant repeats. */
+    if (file_name_is_yaml(first) != file_name_is_yaml(second))
+        return file_name_is_yaml(first) ? second : first;
     return arena_format(arena, "%s vs. %s", first, second);
 }

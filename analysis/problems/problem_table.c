@@ -76,11 +76,6 @@ static struct phrase time_per_run(const struct row_writer *w, double seconds)
                          is_single(w) ? "" : " per run");
 }
 
-static double longest_of(const struct problem *h)
-{
-    return fmax(h->longest, h->remaining);
-}
-
 static const char *none(const struct row_writer *w)
 {
     return w->sums->ended_early.runs > 0 ? "none so far" : "none";
@@ -190,7 +185,7 @@ static void say_guard(const struct row_writer *w, const struct problem *h)
 
 static void say_overlaps(const struct row_writer *w, const struct problem *h)
 {
-    const struct phrase longest = phrase_seconds(longest_of(h));
+    const struct phrase longest = phrase_seconds(problem_worst_length(h));
     /* The times include the delays of late writes, during which no second leader acted. */
     if (!is_single(w))
         SAY(w, "longest %s%s%s", h->stale_incidents > 0 ? "overlap or late write " : "",
@@ -391,7 +386,8 @@ static void say_time_down(const struct row_writer *w, const char *what)
 {
     const struct problem *all = &w->problems->of[PROBLEM_OUTAGE],
                          *down = &w->problems->of[PROBLEM_STAYS_DOWN];
-    say_total(w, what, problems_time_down(w->problems), fmax(longest_of(all), longest_of(down)),
+    say_total(w, what, problems_time_down(w->problems),
+              fmax(problem_worst_length(all), problem_worst_length(down)),
               all->remaining + down->remaining > 0);
 }
 

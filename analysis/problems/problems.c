@@ -29,14 +29,14 @@ static sim_ns later(sim_ns a, sim_ns b)
     return a > b ? a : b;
 }
 
-static double worst_length(const struct problem *h)
+double problem_worst_length(const struct problem *h)
 {
     return fmax(h->longest, h->remaining);
 }
 
 static void add_incident(struct problem *h, sim_ns at, double length, bool open)
 {
-    if (h->count++ == 0 || length > worst_length(h))
+    if (h->count++ == 0 || length > problem_worst_length(h))
         h->at = at;
     h->runs = 1;
     h->seconds += length;
@@ -382,7 +382,7 @@ void problems_add(struct problems *all, const struct problems *more)
         const struct problem *m = &more->of[kind];
         if (m->runs == 0)
             continue;
-        if (h->runs == 0 || worst_length(m) > worst_length(h)) {
+        if (h->runs == 0 || problem_worst_length(m) > problem_worst_length(h)) {
             h->at = m->at;
             h->seed = m->seed;
             all->down = kind == PROBLEM_STAYS_DOWN ? more->down : all->down;

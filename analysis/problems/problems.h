@@ -71,6 +71,9 @@ struct problems problems_of(const struct run_record *record, sim_ns from);
 /* Adds the problems of more runs. */
 void problems_add(struct problems *all, const struct problems *more);
 
+/* The length of the worst incident, whether it ended or not. */
+double problem_worst_length(const struct problem *h);
+
 static inline bool problems_have(const struct problems *problems, enum problem_kind kind)
 {
     return problems->of[kind].runs > 0;

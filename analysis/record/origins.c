@@ -46,6 +46,12 @@ const struct plugin_origin *plugin_origin_of(const struct scenario *scenario)
     return o;
 }
 
+bool plugin_runs_program(const struct scenario *scenario)
+{
+    const struct plugin_origin *o = plugin_origin_of(scenario);
+    return o != NULL && o->program != NULL;
+}
+
 const char *plugin_file_of_scenario(const struct scenario *scenario)
 {
     const struct plugin_origin *origin = plugin_origin_of(scenario);

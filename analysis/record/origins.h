@@ -53,6 +53,8 @@ const char *plugin_file_of_scenario(const struct scenario *scenario);
 
 /* The whole origin of the same. */
 const struct plugin_origin *plugin_origin_of(const struct scenario *scenario);
+/* Whether that origin is --program, so that each run starts real processes. */
+bool plugin_runs_program(const struct scenario *scenario);
 /* Adds " --plugin FILE" or " --program COMMAND" to a command, if the scenario needs it. With
  * the scenario NULL, it adds all that were loaded. */
 void plugin_put_options(FILE *out, const struct scenario *scenario);

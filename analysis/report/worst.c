@@ -1,7 +1,6 @@
 /* The report's section about the worst run. All variants are shown with the seed of that run, so
  * that they meet the same network and, mostly, the same faults. */
 #include <inttypes.h>
-#include <math.h>
 #include <string.h>
 
 #include "analysis/base/json.h"
@@ -70,11 +69,6 @@ bool report_worst_details(struct report *r)
 
 /* ---- The section ----------------------------------------------------------------------------- */
 
-static double length_of(const struct problem *h)
-{
-    return fmax(h->longest, h->remaining);
-}
-
 /* The worst kind of problem decides, then its longest incident, and then the number of
  * incidents. */
 static bool is_worse(const struct problems *a, const struct problems *b)
@@ -83,7 +77,8 @@ static bool is_worse(const struct problems *a, const struct problems *b)
     if (kind != problems_worst(b) || kind == PROBLEM_COUNT)
         return kind < problems_worst(b);
     const struct problem *x = &a->of[kind], *y = &b->of[kind];
-    return length_of(x) != length_of(y) ? length_of(x) > length_of(y) : x->count > y->count;
+    const double x_length = problem_worst_length(x), y_length = problem_worst_length(y);
+    return x_length != y_length ? x_length > y_length : x->count > y->count;
 }
 
 uint32_t report_worst_variant(const struct report *r)

@@ -10,6 +10,7 @@
 
 #include "analysis/base/array.h"
 #include "analysis/base/claims.h"
+#include "analysis/base/file_names.h"
 #include "analysis/base/memory.h"
 #include "analysis/base/text.h"
 #include "analysis/runner/bases.h"
@@ -18,19 +19,13 @@
 #include "scenarios/language/read/variants.h"
 #include "scenarios/language/text/ascii.h"
 
-static bool is_folder(const char *path)
-{
-    struct stat status;
-    return stat(path, &status) == 0 && S_ISDIR(status.st_mode);
-}
-
 /* The folder that the argument names, or NULL. A shipped scenario wins over a shipped folder. */
 static const char *folder_of(struct arena *arena, const char *argument)
 {
     if (strcmp(argument, "-") == 0 || *argument == '\0')
         return NULL;
     if (access(argument, F_OK) == 0 || *argument == '/' || strchr(argument, '.') != NULL)
-        return is_folder(argument) ? argument : NULL;
+        return file_name_is_folder(argument) ? argument : NULL;
     return shipped_find_group(arena, argument);
 }
 
@@ -56,11 +51,6 @@ const char *suite_relative_path(const char *path)
     return below(".", below(getcwd(here, sizeof here), path));
 }
 
-static int by_name(const void *a, const void *b)
-{
-    return strcmp(*(const char *const *) a, *(const char *const *) b);
-}
-
 static bool list_folder(struct arena *arena, const char *folder, struct suite_files *entries,
                         struct failure *failure)
 {
@@ -74,7 +64,7 @@ static bool list_folder(struct arena *arena, const char *folder, struct suite_fi
                          arena_format(arena, "%s%s%s", folder, slash, e->d_name));
     (void) closedir(directory);
     if (entries->count > 0)
-        qsort(entries->paths, entries->count, sizeof *entries->paths, by_name);
+        qsort(entries->paths, entries->count, sizeof *entries->paths, file_names_compare);
     return true;
 }
 
@@ -82,9 +72,7 @@ static bool list_folder(struct arena *arena, const char *folder, struct suite_fi
 static bool is_scenario(const char *path)
 {
     struct stat status;
-    const char *ending = strrchr(path, '.');
-    return ending != NULL && (strcmp(ending, ".yaml") == 0 || strcmp(ending, ".yml") == 0)
-           && (stat(path, &status) != 0 || S_ISREG(status.st_mode));
+    return file_name_is_yaml(path) && (stat(path, &status) != 0 || S_ISREG(status.st_mode));
 }
 
 /* A link can form a cycle, or lead to files that are no tests. */
@@ -112,7 +100,7 @@ static bool add_folder(struct arena *arena, const char *folder, struct suite_fil
         struct stat status;
         if (lstat(entries.paths[i], &status) == 0 && S_ISDIR(status.st_mode))
             good = add_folder(arena, entries.paths[i], files, failure);
-        else if (is_folder(entries.paths[i]))
+        else if (file_name_is_folder(entries.paths[i]))
             note_link(entries.paths[i]);
     }
     return good;
@@ -122,7 +110,7 @@ static bool add_folder(struct arena *arena, const char *folder, struct suite_fil
 static bool add_group(struct arena *arena, const char *group, const char *folder,
                       struct suite_files *files, struct failure *failure)
 {
-    const bool is_on_disk = is_folder(folder);
+    const bool is_on_disk = file_name_is_folder(folder);
     if (is_on_disk && !add_folder(arena, folder, files, failure))
         return false;
     const char *name;
@@ -194,7 +182,7 @@ static bool may_be_scenario(const char *path)
 static bool is_part_of(const struct base *base, const char *path)
 {
     return bases_cover(base->identity, path)
-           && !(is_folder(base->identity) && may_be_scenario(path));
+           && !(file_name_is_folder(base->identity) && may_be_scenario(path));
 }
 
 /* Marks the other files that are bases of the one with this index. */

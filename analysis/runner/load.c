@@ -3,9 +3,9 @@
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
+#include "analysis/base/file_names.h"
 #include "analysis/base/memory.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
@@ -34,12 +34,6 @@ static char *read_all(FILE *file, size_t *length)
     }
     text[*length] = '\0';
     return text;
-}
-
-static bool is_directory(const char *path)
-{
-    struct stat status;
-    return stat(path, &status) == 0 && S_ISDIR(status.st_mode);
 }
 
 char *load_join(const char *folder, const char *name, const char *suffix)
@@ -85,7 +79,7 @@ static enum exit_status read_text(const char *path, struct loaded *loaded)
         return EXIT_WELL;
     }
     bool standard = strcmp(path, "-") == 0;
-    if (!standard && is_directory(path))
+    if (!standard && file_name_is_folder(path))
         return cli_fail(EXIT_USAGE, "%s: this is a directory; give a scenario file", path);
     FILE *file = standard ? stdin : fopen(path, "rb");
     if (file == NULL && errno == ENOENT)

@@ -17,9 +17,7 @@ static struct phrase bound_of(uint64_t runs)
 
 uint64_t sequence_events_max(const struct scenario *scenario)
 {
-    const struct plugin_origin *origin = plugin_origin_of(scenario);
-    return origin != NULL && origin->program != NULL ? SEQUENCE_PROGRAM_EVENTS_MAX
-                                                     : SEQUENCE_EVENTS_MAX;
+    return plugin_runs_program(scenario) ? SEQUENCE_PROGRAM_EVENTS_MAX : SEQUENCE_EVENTS_MAX;
 }
 
 static void tell_undecided(enum sequence_limit limit, uint64_t seeds, uint64_t events_max)

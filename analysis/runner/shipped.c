@@ -6,10 +6,10 @@
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include "analysis/base/array.h"
+#include "analysis/base/file_names.h"
 #include "analysis/base/memory.h"
 #include "analysis/base/program_path.h"
 
@@ -28,12 +28,6 @@ struct folders {
 
 /* ---- Places ---------------------------------------------------------------------------------- */
 
-static bool is_folder(const char *path)
-{
-    struct stat status;
-    return stat(path, &status) == 0 && S_ISDIR(status.st_mode);
-}
-
 static const char *given_folder(void)
 {
     const char *folder = getenv("CONCLAVE_SCENARIOS");
@@ -43,7 +37,7 @@ static const char *given_folder(void)
 const char *shipped_wrong_folder(void)
 {
     const char *folder = given_folder();
-    return folder == NULL || is_folder(folder) ? NULL : folder;
+    return folder == NULL || file_name_is_folder(folder) ? NULL : folder;
 }
 
 /* The files of a checkout or a package come before the program's copy, so that messages name a
@@ -120,7 +114,7 @@ const char *shipped_find_group(struct arena *arena, const char *name)
         const char *path = arena_format(arena, "%s/%s", folders.paths[i], name);
         if (access(arena_format(arena, "%s" ENDING, path), F_OK) == 0)
             return NULL;
-        if (is_folder(path))
+        if (file_name_is_folder(path))
             return path;
     }
     if (text_inside(arena_format(arena, "%s" ENDING, name)) != NULL)
@@ -163,11 +157,6 @@ bool shipped_is_ours(const char *path)
 
 /* ---- Lists of names -------------------------------------------------------------------------- */
 
-static int by_name(const void *a, const void *b)
-{
-    return strcmp(*(char *const *) a, *(char *const *) b);
-}
-
 /* Adds the scenarios FOLDER/GROUP*.yaml. For the top folder (group ""), it also adds those of the
  * folders below, as GROUP/NAME. */
 static void find_names(struct shipped *all, const char *folder, const char *group)
@@ -207,7 +196,7 @@ static void sort_and_keep_one_of_each(struct shipped *all)
 {
     size_t kept = 0;
     if (all->count > 0)
-        qsort(all->names, all->count, sizeof *all->names, by_name);
+        qsort(all->names, all->count, sizeof *all->names, file_names_compare);
     for (size_t i = 0; i < all->count; i++)
         if (kept == 0 || strcmp(all->names[kept - 1], all->names[i]) != 0)
             all->names[kept++] = all->names[i];

@@ -138,6 +138,14 @@ void row_copied_text(struct row *row, const char *text)
     add_value(row, (struct bulk_value){.type = BULK_TEXT, .text = copy});
 }
 
+void row_text_or_null(struct row *row, const char *text)
+{
+    if (text != NULL)
+        row_copied_text(row, text);
+    else
+        row_null(row);
+}
+
 void row_value(struct row *row, struct sqlite3_value *value)
 {
     const int type = sqlite3_value_type(value);

@@ -42,6 +42,7 @@ struct row row_begin(struct rows *rows, enum table_id table);
 void row_integer(struct row *row, int64_t value);
 void row_real_number(struct row *row, double value);
 void row_copied_text(struct row *row, const char *text);
+void row_text_or_null(struct row *row, const char *text);     /* it is copied */
 void row_fixed_text(struct row *row, const char *text);       /* which stays until rows_flush() */
 void row_value(struct row *row, struct sqlite3_value *value); /* of any type; it is copied */
 void row_null(struct row *row);

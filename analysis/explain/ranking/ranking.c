@@ -190,17 +190,11 @@ static uint32_t list_entries(const struct search *s, struct ranked_entry *entrie
     return count;
 }
 
-static bool runs_program(const struct scenario *scenario)
-{
-    const struct plugin_origin *origin = plugin_origin_of(scenario);
-    return origin != NULL && origin->program != NULL;
-}
-
 static void test_entry(struct search *s, struct ranked_entry entry)
 {
     struct ranking *r = s->ranking;
     const uint32_t most
-        = runs_program(s->runs.record->scenario) ? RANKED_OF_PROGRAM_MAX : RANKED_MAX;
+        = plugin_runs_program(s->runs.record->scenario) ? RANKED_OF_PROGRAM_MAX : RANKED_MAX;
     struct cost left;
     if (r->count + r->untested >= most
         || !cost_without(s, (struct omission){OMIT_ENTRIES, entry.spec, NO_FAULT}, &left)) {
@@ -502,7 +496,7 @@ bool ranking_try_other_seeds(const struct run_record *record,
                              const struct ranking_condition *condition, enum measure measure,
                              struct ranking *ranking, struct failure *failure)
 {
-    const bool is_cheap = !runs_program(record->scenario)
+    const bool is_cheap = !plugin_runs_program(record->scenario)
                           && record->result.events <= OTHER_SEEDS_EVENTS_MAX / OTHER_SEEDS_MIN;
     const bool proves_nothing
         = measure == MEASURE_CONDITION && condition != NULL && condition->holds_in_idle_run;

@@ -30,9 +30,8 @@ static int by_length(const void *first, const void *second)
 
 static uint32_t examined_max(const struct run_record *record)
 {
-    const struct plugin_origin *origin = plugin_origin_of(record->scenario);
-    const bool runs_program = origin != NULL && origin->program != NULL;
-    const uint32_t most = runs_program ? EXAMINED_OF_PROGRAM_MAX : EXAMINED_MAX;
+    const uint32_t most
+        = plugin_runs_program(record->scenario) ? EXAMINED_OF_PROGRAM_MAX : EXAMINED_MAX;
     const uint64_t affordable = EVENTS_MAX / (record->result.events + 1);
     return affordable < most ? (uint32_t) affordable : most;
 }

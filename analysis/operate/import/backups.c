@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/base/file_names.h"
 #include "analysis/operate/import/items.h"
 #include "scenarios/language/text/ascii.h"
 
@@ -104,11 +105,6 @@ static struct name name_of(struct arena *arena, const char *folder, const char *
 
 /* ---- Copies ---------------------------------------------------------------------------------- */
 
-static int by_text(const void *left, const void *right)
-{
-    return strcmp(*(const char *const *) left, *(const char *const *) right);
-}
-
 void backups_skip(struct arena *arena, const char *folder, const struct paths *files, bool *is_read)
 {
     struct name *names = arena_array(arena, files->count, sizeof *names);
@@ -123,11 +119,11 @@ void backups_skip(struct arena *arena, const char *folder, const struct paths *f
         if (!names[i].is_marked)
             originals[count++] = names[i].plain;
     }
-    qsort((void *) originals, count, sizeof *originals, by_text);
+    qsort((void *) originals, count, sizeof *originals, file_names_compare);
     for (unsigned i = 0; i < files->count; i++) {
         const bool is_copy = names[i].is_marked
                              && bsearch((const void *) &names[i].plain, (const void *) originals,
-                                        count, sizeof *originals, by_text)
+                                        count, sizeof *originals, file_names_compare)
                                     != NULL;
         if (is_copy || (names[i].is_retired && has_current))
             is_read[i] = false;

@@ -11,16 +11,12 @@
 
 #include "analysis/base/array.h"
 #include "analysis/base/claims.h"
+#include "analysis/base/file_names.h"
 #include "analysis/base/memory.h"
 #include "analysis/operate/import/items.h"
 #include "analysis/runner/own_files.h"
 
 #define START_SIZE 4096u
-
-static int by_name(const void *left, const void *right)
-{
-    return strcmp(*(const char *const *) left, *(const char *const *) right);
-}
 
 static bool fail(const char *path, struct failure *failure)
 {
@@ -35,8 +31,7 @@ bool path_has_ending(const char *path, const char *endings)
 
 bool path_is_folder(const char *path)
 {
-    struct stat status;
-    return strcmp(path, "-") != 0 && stat(path, &status) == 0 && S_ISDIR(status.st_mode);
+    return strcmp(path, "-") != 0 && file_name_is_folder(path);
 }
 
 /* Leaves the last byte of `start` alone. Returns the number of bytes; below 0 after an error. */
@@ -98,7 +93,8 @@ bool folder_expand(struct paths *into, const char *path, const char *wanted, str
             return false;
     if (into->count == first)
         return failure_set_user(failure, "%s: this folder has no files of a real system", path);
-    qsort((void *) (into->list + first), into->count - first, sizeof *into->list, by_name);
+    qsort((void *) (into->list + first), into->count - first, sizeof *into->list,
+          file_names_compare);
     for (unsigned i = first; i < into->count; i++)
         if (!claims_add(CLAIM_READ, into->list[i], NULL, failure))
             return false;

@@ -9,6 +9,7 @@
 #include "analysis/operate/import/side_files.h"
 #include "analysis/operate/import/summary.h"
 #include "analysis/problems/mistake.h"
+#include "analysis/settings/fixes.h"
 #include "scenarios/language/read/assumed.h"
 #include "scenarios/language/read/inputs.h"
 #include "scenarios/language/systems/translation.h"
@@ -70,13 +71,6 @@ void draft_value(struct draft *d, const struct item *origin, const char *comment
 void draft_assume(struct draft *d, const char *key, const char *value)
 {
     fprintf(d->assumed, "  %s:%s%s\n", key, *value != '\0' ? " " : "", value);
-}
-
-struct phrase draft_time(sim_ns time)
-{
-    struct phrase phrase = {""};
-    write_duration(phrase.text, time);
-    return phrase;
 }
 
 /* ---- The cluster ----------------------------------------------------------------------------- */
@@ -319,8 +313,8 @@ static sim_ns rounded_up(sim_ns time)
 static void write_fault(struct draft *d, sim_ns at, sim_ns pace, sim_ns length, const char *what,
                         const char *comment)
 {
-    const char *fault = arena_format(d->arena, "  - {at: %s..%s, for: %s, %s}", draft_time(at).text,
-                                     draft_time(at + pace).text, draft_time(length).text, what);
+    const char *fault = arena_format(d->arena, "  - {at: %s..%s, for: %s, %s}", exact_time(at).text,
+                                     exact_time(at + pace).text, exact_time(length).text, what);
     draft_line(d, NULL, comment, "%s", fault);
     fprintf(d->assumed, "  %s\n", fault);
 }
@@ -351,7 +345,7 @@ static void write_faults(struct draft *d, const struct cluster *c, sim_ns pace)
         write_fault(d, 8 * pace, pace, pace, "disk_stall: leader", "a slow disk");
     if (d->checks_health)
         write_fault(d, 8 * pace, pace, 2 * pace, "unhealthy: leader", "the tracked script fails");
-    what = arena_format(d->arena, "rolling_restart: all, pause_between: %s", draft_time(pace).text);
+    what = arena_format(d->arena, "rolling_restart: all, pause_between: %s", exact_time(pace).text);
     write_fault(d, 11 * pace, pace, pace / 2, what, "an update");
 }
 
@@ -396,11 +390,11 @@ static void write_scenario(struct draft *d, const struct cluster *c,
         d, NULL,
         m->recorded > PLAYED_MAX ? "the recording is longer; `tune` weighs all of it" : NULL,
         "duration: %s",
-        draft_time(parts->events != NULL ? parts->duration : (end + unit - 1) / unit * unit).text);
+        exact_time(parts->events != NULL ? parts->duration : (end + unit - 1) / unit * unit).text);
     const sim_ns settle
         = 2 * pace + (*profile_text(&c->profile, "settles_late") != '\0' ? MINUTE : 0);
     if (parts->events == NULL)
-        draft_line(d, NULL, NULL, "settle: %s", draft_time(settle).text);
+        draft_line(d, NULL, NULL, "settle: %s", exact_time(settle).text);
     write_cluster(d, c, parts, m);
     write_system(d, c);
     write_network(d, c, parts, m);

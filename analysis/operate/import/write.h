@@ -38,9 +38,6 @@ struct stated {
 /* Call it after cluster_write(), which checks the values. The cluster's arena owns the result. */
 struct stated cluster_write_stated(struct cluster *cluster);
 
-/* A duration as a scenario writes it. */
-struct phrase draft_time(sim_ns time);
-
 /* Writes one line. `origin` (only its file and line count) and `comment` can be NULL. A line end at
  * the start of the format adds an empty line. */
 void draft_line(struct draft *draft, const struct item *origin, const char *comment,

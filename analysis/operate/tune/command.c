@@ -4,6 +4,7 @@
 
 #include "analysis/adviser/testbed/requirements.h"
 #include "analysis/base/builder.h"
+#include "analysis/base/file_names.h"
 #include "analysis/base/interrupt.h"
 #include "analysis/base/output.h"
 #include "analysis/base/shell.h"
@@ -170,16 +171,10 @@ static enum exit_status write_scenario(struct tune *t, const struct tune_command
 
 /* ---- The file of -o -------------------------------------------------------------------------- */
 
-static bool is_scenario(const char *path)
-{
-    const char *dot = strrchr(path, '.');
-    return dot != NULL && (strcmp(dot, ".yaml") == 0 || strcmp(dot, ".yml") == 0);
-}
-
 /* Checks early that write_file() knows the format, so that no search is wasted. */
 static enum exit_status check_file(const char *path)
 {
-    if (!is_scenario(path) && plot_format_find(path) == NULL)
+    if (!file_name_is_yaml(path) && plot_format_find(path) == NULL)
         return cli_fail(
             EXIT_USAGE,
             "-o %s: use .yaml for a scenario, or .svg, .png or .pdf for a plot of the trade-off",
@@ -197,7 +192,7 @@ static enum exit_status write_file(struct tune *t, const struct tune_command_req
     if (!output_open(&out, path, &failure))
         return cli_fail_with(&failure);
     enum exit_status status = EXIT_WELL;
-    if (is_scenario(path))
+    if (file_name_is_yaml(path))
         status = write_scenario(t, request, loaded, out.file);
     else if (!tune_draw(t, path, out.file, &failure))
         status = cli_fail_with(&failure);
@@ -227,7 +222,7 @@ static enum exit_status search(struct tune *t, const struct tune_command_request
     uint64_t stored = 0;
     FILE *ahead = request->json || request->quiet ? NULL : text_out();
     struct store *store = db != NULL ? store_open(db, &failure) : NULL;
-    const bool draws_plot = path != NULL && !is_scenario(path);
+    const bool draws_plot = path != NULL && !file_name_is_yaml(path);
     const bool good = !failure.set && tune_make(t, asked, draws_plot, ahead, &failure)
                       && (!request->json || tune_find_all_causes(t, &failure));
     const bool is_stored = good && (store == NULL || tune_store(t, store, &stored, &failure));

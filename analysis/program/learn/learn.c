@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "analysis/base/claims.h"
+#include "analysis/base/file_names.h"
 #include "analysis/base/memory.h"
 #include "analysis/base/output.h"
 #include "analysis/base/text.h"
@@ -37,8 +38,7 @@ static bool choose_path(struct learning *l)
     l->path = given != NULL ? given : arena_format(&paths, "%s.yaml", l->probes.name);
     for (unsigned i = 2; given == NULL && output_exists(l->path) && !is_for_commands(l); i++)
         l->path = arena_format(&paths, "%s-%u.yaml", l->probes.name, i);
-    const char *ending = strrchr(l->path, '.');
-    if (ending == NULL || (strcmp(ending, ".yaml") != 0 && strcmp(ending, ".yml") != 0))
+    if (!file_name_is_yaml(l->path))
         return failure_set_user(&l->failure, "--server-file %s: the name must end in .yaml",
                                 l->path);
     if (!output_exists(l->path))

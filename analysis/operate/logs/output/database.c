@@ -7,14 +7,6 @@
 #include "analysis/store/rows.h"
 #include "sim/metrics.h"
 
-static void put_text(struct row *row, const char *text)
-{
-    if (text != NULL)
-        row_copied_text(row, text);
-    else
-        row_null(row);
-}
-
 static void put_number(struct row *row, bool known, int64_t number)
 {
     if (known)
@@ -44,25 +36,25 @@ static bool write_run(struct rows *rows, const struct log_timeline *t)
     const char *parameters
         = arena_format(t->log->arena, "{\"begin\":\"%s\"}", stamp_text(t->log->begin, 'T').text);
     struct row row = row_begin(rows, TABLE_RUN);
-    put_text(&row, words_scope(t).text);
-    put_text(&row, "");
-    put_text(&row, t->system->system.name);
-    put_text(&row, t->system->system.algorithm->name);
+    row_text_or_null(&row, words_scope(t).text);
+    row_text_or_null(&row, "");
+    row_text_or_null(&row, t->system->system.name);
+    row_text_or_null(&row, t->system->system.algorithm->name);
     row_null(&row); /* seed */
     put_number(&row, !t->partial, t->log->candidates);
     put_time(&row, t, t->log->end);
-    put_text(&row, parameters);
-    put_text(&row, text);
-    put_text(&row, CONCLAVE_VERSION);
+    row_text_or_null(&row, parameters);
+    row_text_or_null(&row, text);
+    row_text_or_null(&row, CONCLAVE_VERSION);
     for (int i = 0; i < 3; i++) /* events, messages, trace hash */
         row_null(&row);
-    put_text(&row, OUTCOME_OBSERVED);
+    row_text_or_null(&row, OUTCOME_OBSERVED);
     if (!end_row(&row))
         return false;
     row = row_begin(rows, TABLE_ORIGIN);
-    put_text(&row, "");
-    put_text(&row, "{}");
-    put_text(&row, "{}");
+    row_text_or_null(&row, "");
+    row_text_or_null(&row, "{}");
+    row_text_or_null(&row, "{}");
     return end_row(&row);
 }
 
@@ -71,12 +63,12 @@ static bool write_election(struct rows *rows, const struct log_timeline *t,
 {
     struct row row = row_begin(rows, TABLE_ELECTION);
     row_integer(&row, number);
-    put_text(&row, c->cause <= LOG_CAUSE_CRASH && c->cause != LOG_CAUSE_UNKNOWN
-                       ? log_causes[c->cause]
-                       : NULL);
-    put_text(&row, "won");
-    put_text(&row, c->predecessor != 0 ? t->members[c->predecessor].name : NULL);
-    put_text(&row, t->members[c->member].name);
+    row_text_or_null(&row, c->cause <= LOG_CAUSE_CRASH && c->cause != LOG_CAUSE_UNKNOWN
+                               ? log_causes[c->cause]
+                               : NULL);
+    row_text_or_null(&row, "won");
+    row_text_or_null(&row, c->predecessor != 0 ? t->members[c->predecessor].name : NULL);
+    row_text_or_null(&row, t->members[c->member].name);
     put_number(&row, c->term != NO_TERM, c->term);
     put_time(&row, t, c->vacant_late ? TIME_NONE : c->vacant);
     put_time(&row, t, c->started);
@@ -89,7 +81,7 @@ static bool write_outage(struct rows *rows, const struct log_timeline *t,
 {
     struct row row = row_begin(rows, TABLE_OUTAGE);
     row_integer(&row, number);
-    put_text(&row, c->cause != LOG_CAUSE_UNKNOWN ? log_causes[c->cause] : NULL);
+    row_text_or_null(&row, c->cause != LOG_CAUSE_UNKNOWN ? log_causes[c->cause] : NULL);
     put_time(&row, t, c->vacant_late ? TIME_NONE : c->vacant);
     put_time(&row, t, c->at);
     return end_row(&row);
@@ -105,11 +97,12 @@ static bool write_leadership(struct rows *rows, const struct log_timeline *t,
     const bool leads_on = c + 1 == t->ending && !t->leaderless;
     const sim_ns lost = c[1].vacant != TIME_NONE ? c[1].vacant : c[1].at;
     struct row row = row_begin(rows, TABLE_LEADERSHIP);
-    put_text(&row, t->members[c->member].name);
+    row_text_or_null(&row, t->members[c->member].name);
     put_number(&row, c->term != NO_TERM, c->term);
     put_time(&row, t, c->at);
     put_time(&row, t, later(c->end != NULL ? earlier(c->end->at, lost) : lost, c->at));
-    put_text(&row, leads_on ? "run_ended" : reasons[c[1].predecessor != 0 ? c[1].cause : 0]);
+    row_text_or_null(&row,
+                     leads_on ? "run_ended" : reasons[c[1].predecessor != 0 ? c[1].cause : 0]);
     return end_row(&row);
 }
 

@@ -9,6 +9,7 @@
 #include "analysis/operate/import/write.h"
 #include "analysis/operate/logs/output/words.h"
 #include "analysis/problems/mistake.h"
+#include "analysis/settings/fixes.h"
 #include "scenarios/language/systems/translation.h"
 
 #define SETTINGS_MAX 32u
@@ -107,7 +108,7 @@ static const char *fitted_value(const struct writer *w, const struct given *g)
                                                        : 10 * MILLISECOND;
     const sim_ns value = t->value < step ? step : (t->value + step / 2) / step * step;
     if (usual[strspn(usual, "0123456789.")] != '\0')
-        return arena_format(w->arena, "%s", draft_time(value).text);
+        return arena_format(w->arena, "%s", exact_time(value).text);
     return arena_format(w->arena, "%" PRId64, value / (step == SECOND ? SECOND : MILLISECOND));
 }
 
@@ -115,7 +116,7 @@ static const char *fitted_value(const struct writer *w, const struct given *g)
 
 static struct phrase time_text(sim_ns time)
 {
-    return draft_time(time < MILLISECOND ? MILLISECOND : time / MILLISECOND * MILLISECOND);
+    return exact_time(time < MILLISECOND ? MILLISECOND : time / MILLISECOND * MILLISECOND);
 }
 
 static const char *origin_of(const struct writer *w, const struct injection *i)
