@@ -3,7 +3,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "analysis/base/builder.h"
+#include "analysis/base/join.h"
 #include "scenarios/language/language.h"
 #include "scenarios/language/text/wording.h"
 
@@ -279,12 +279,8 @@ void problem_checks_add_absent(struct check_list *list, const struct problem_tab
             nouns[count++] = topics[row->topic].noun;
     if (count == 0 || t->sums.ended_early.runs > 0)
         return;
-    struct builder b;
-    FILE *out = builder_open(&b, list->arena);
-    fprintf(out, "no %s", nouns[0]);
-    for (unsigned i = 1; i < count; i++)
-        fprintf(out, "%s%s", i + 1 == count ? " or " : ", ", nouns[i]);
-    check_list_add_text(list, MARK_OK, builder_close(&b));
+    const char *absent = join_list(list->arena, nouns, count, " or ");
+    check_list_add_text(list, MARK_OK, arena_format(list->arena, "no %s", absent));
 }
 
 void problem_checks_print_all(FILE *out, struct arena *arena, const struct problem_table *t,

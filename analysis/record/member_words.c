@@ -1,15 +1,15 @@
 #include "analysis/record/member_words.h"
 
+#include "analysis/base/join.h"
 #include "analysis/base/phrase.h"
 
 void member_words_nodes(FILE *out, uint32_t nodes)
 {
-    uint32_t left = member_count(nodes);
-    for (node_id id = 0; left > 0; id++)
-        if (member_is_in(nodes, id)) {
-            left--;
-            fprintf(out, "n%u%s", id + 1, left > 1 ? ", " : left == 1 ? " and " : "");
-        }
+    const uint32_t count = member_count(nodes);
+    uint32_t told = 0;
+    for (node_id id = 0; told < count; id++)
+        if (member_is_in(nodes, id))
+            fprintf(out, "%sn%u", join_separator(told++, count, " and "), id + 1);
 }
 
 void member_words_event(FILE *out, const struct member_row *row)

@@ -2,16 +2,16 @@
 
 #include <string.h>
 
+#include "analysis/base/join.h"
+
 void possible_faults_write(FILE *out, unsigned set, const char *last_separator)
 {
-    for (unsigned f = 0; f < POSSIBLE_FAULT_COUNT; f++) {
-        const unsigned rest = set >> (f + 1);
-        if ((set >> f & 1) == 0)
-            continue;
-        fputs(possible_faults[f].words, out);
-        if (rest != 0)
-            fputs((rest & (rest - 1)) == 0 ? last_separator : ", ", out);
-    }
+    const size_t count = (size_t) __builtin_popcount(set);
+    size_t told = 0;
+    for (unsigned f = 0; f < POSSIBLE_FAULT_COUNT; f++)
+        if ((set >> f & 1) != 0)
+            fprintf(out, "%s%s", join_separator(told++, count, last_separator),
+                    possible_faults[f].words);
 }
 
 bool observed_problems_are_missing(const struct observed *logs,

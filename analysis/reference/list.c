@@ -5,6 +5,7 @@
 
 #include "algorithms/shared/facts.h"
 #include "analysis/base/builder.h"
+#include "analysis/base/join.h"
 #include "analysis/base/json.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/shell.h"
@@ -477,7 +478,7 @@ static enum exit_status unknown(const char *name)
     fprintf(text_err(), "conclave: unknown list `%s`; %s lists are %s", name,
             near == NULL ? "the" : phrase_format("did you mean `%s`? The", near).text, names[0]);
     for (unsigned i = 1; i < CATEGORY_COUNT; i++)
-        fprintf(text_err(), "%s%s", i + 1 < CATEGORY_COUNT ? ", " : " and ", names[i]);
+        fprintf(text_err(), "%s%s", join_separator(i, CATEGORY_COUNT, " and "), names[i]);
     fputc('\n', text_err());
     return EXIT_USAGE;
 }

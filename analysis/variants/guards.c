@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "analysis/base/join.h"
 #include "analysis/variants/captions.h"
 #include "analysis/variants/curves.h"
 #include "analysis/variants/short_names.h"
@@ -65,10 +66,9 @@ static const char *holders_of(const struct contenders *c, const char *const *nam
     /* A name says more than "1 more", and is as short. */
     const uint32_t named = holders.count > NAMED_MAX + 1 ? NAMED_MAX : holders.count;
     for (uint32_t i = 0; i < named; i++) {
-        const char *before = i + 1 == holders.count ? " and " : ", ";
         const char *name = holders.texts[i].text;
         text = arena_format(arena, strchr(name, ',') != NULL ? "%s%s\"%s\"" : "%s%s%s", text,
-                            i == 0 ? "" : before, name);
+                            join_separator(i, holders.count, " and "), name);
     }
     if (holders.count > named)
         text = arena_format(arena, "%s and %u more", text, holders.count - named);

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "analysis/base/join.h"
 #include "analysis/compare/answer/verdict.h"
 #include "analysis/variants/captions.h"
 
@@ -18,16 +19,6 @@ struct grid_cells {
     const struct factor *conditions[FACTORS_MAX]; /* in the order of the table's labels */
     unsigned condition_count;
 };
-
-/* "a, b and c", with `last` before the last one. */
-static const char *listed(struct arena *arena, const char *const *texts, unsigned count,
-                          const char *last)
-{
-    const char *list = count > 0 ? texts[0] : "";
-    for (unsigned i = 1; i < count; i++)
-        list = arena_format(arena, "%s%s%s", list, i + 1 == count ? last : ", ", texts[i]);
-    return list;
-}
 
 static const char **new_texts(struct arena *arena, unsigned count)
 {
@@ -89,8 +80,8 @@ static const char *values_text(struct arena *arena, const struct factor *factor,
         }
     }
     if (!factor->is_setting)
-        return listed(arena, parts, count, " and ");
-    const char *values = listed(arena, parts, count, " or ");
+        return join_list(arena, parts, count, " and ");
+    const char *values = join_list(arena, parts, count, " or ");
     return factor_is_design(factor) ? values : caption_setting(arena, factor->key, values);
 }
 
@@ -148,11 +139,11 @@ static const char *conditions_text(const struct grid_cells *g, unsigned variant,
     const char *text = arena_format(arena, "%s%s", gaps_text(g, sets, variant, marked), names);
     if (setting_count > 0)
         text = arena_format(arena, "%s with %s", text,
-                            listed(arena, settings, setting_count, " and "));
+                            join_list(arena, settings, setting_count, " and "));
     const bool has_subject = *text != '\0' || g->variant_count > 1;
     if (exception_count > 0)
         return arena_format(arena, "%s, except %s", has_subject ? text : " in all cases",
-                            listed(arena, exceptions, exception_count, " or "));
+                            join_list(arena, exceptions, exception_count, " or "));
     return *text == '\0' && g->condition_count > 0 ? " in all cases" : text;
 }
 
@@ -185,11 +176,11 @@ static const char *take_variants(const struct grid_cells *g, const char **condit
         count++;
     }
     if (count <= NAMED_MAX)
-        return listed(g->arena, names, count, " and ");
+        return join_list(g->arena, names, count, " and ");
     if (count == g->variant_count)
         return "all variants";
     names[NAMED_MAX - 1] = "others";
-    return listed(g->arena, names, NAMED_MAX, " and ");
+    return join_list(g->arena, names, NAMED_MAX, " and ");
 }
 
 /* It has no entries if no cell is marked. */

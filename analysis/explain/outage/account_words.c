@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/base/join.h"
 #include "analysis/explain/election/chain.h"
 #include "analysis/explain/election/wait_words.h"
 #include "analysis/explain/outage/account.h"
@@ -16,10 +17,9 @@ static void put_nodes(FILE *out, const struct scenario *s, const struct outage_p
         fputs("several nodes", out);
         return;
     }
-    for (uint32_t i = 0; i < part->node_count; i++) {
-        const char *before = i == 0 ? "" : i + 1 < part->node_count ? ", " : " and ";
-        fprintf(out, "%s%s", before, phrase_node(s, part->nodes[i]).text);
-    }
+    for (uint32_t i = 0; i < part->node_count; i++)
+        fprintf(out, "%s%s", join_separator(i, part->node_count, " and "),
+                phrase_node(s, part->nodes[i]).text);
 }
 
 /* Whether the same wait also has a part before the first candidacy. */

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "analysis/base/join.h"
 #include "analysis/base/phrase.h"
 #include "analysis/explain/election/cause.h"
 #include "analysis/explain/election/wait_words.h"
@@ -140,21 +141,16 @@ static void print_group(FILE *out, const struct obstacles *o, const struct scena
         [PART_MEMBER] = " could not become leader: ",
         [PART_SERVICE] = " could not begin a failover: ",
     };
-    uint32_t left = 0;
+    uint32_t count = 0, told = 0;
     for (node_id id = 0; id < o->count; id++) {
         if (id < first && are_alike(o, id, first))
             return;
-        left += are_alike(o, id, first);
+        count += are_alike(o, id, first);
     }
     fprintf(out, " At %s, ", phrase_instant(o->at).text);
     for (node_id id = first; id < o->count; id++)
-        if (are_alike(o, id, first)) {
-            left--;
-            fprintf(out, "%s%s", phrase_node(s, id).text,
-                    left > 1    ? ", "
-                    : left == 1 ? " and "
-                                : "");
-        }
+        if (are_alike(o, id, first))
+            fprintf(out, "%s%s", join_separator(told++, count, " and "), phrase_node(s, id).text);
     wording_put(out, &s->wording, could_not[o->parts[first]]);
     const node_id named = o->followed[first] != NODE_NONE ? o->followed[first] : first;
     own_words_put(out, s, wait_owner(s, o->reasons[first], named, o->holder), o->reasons[first]);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/base/join.h"
 #include "analysis/operate/import/fit.h"
 #include "sim/assert.h"
 
@@ -52,10 +53,7 @@ static const char *label_of(struct cluster *c, const struct misfit *m, const str
 static void write_members(FILE *out, const struct mistake_words *members, uint32_t first)
 {
     for (uint32_t i = first; i < members->count; i++)
-        fprintf(out, "%s%s",
-                i == first               ? ""
-                : i + 1 < members->count ? ", "
-                                         : " and ",
+        fprintf(out, "%s%s", join_separator(i - first, members->count - first, " and "),
                 members->list[i]);
 }
 

@@ -3,6 +3,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "analysis/base/join.h"
 #include "analysis/base/palette.h"
 #include "analysis/settings/layouts.h"
 #include "scenarios/language/systems/translation.h"
@@ -98,17 +99,16 @@ static bool are_few(const struct survey *v, size_t index)
 
 static void write_names(FILE *out, const struct survey *v, size_t index)
 {
-    size_t left = share_of(v, index).equal;
+    const size_t count = share_of(v, index).equal;
     if (!are_few(v, index)) {
         case_write_targets(out, v->testbed.source, &v->cases[index]);
-        fprintf(out, " (and %zu more)", left - 1);
+        fprintf(out, " (and %zu more)", count - 1);
         return;
     }
-    for (size_t i = 0; i < v->case_count; i++)
+    for (size_t i = 0, told = 0; i < v->case_count; i++)
         if (are_equal(v, i, index)) {
+            fputs(join_separator(told++, count, " or "), out);
             case_write_targets(out, v->testbed.source, &v->cases[i]);
-            left--;
-            fputs(left > 1 ? ", " : left == 1 ? " or " : "", out);
         }
 }
 

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/base/join.h"
 #include "analysis/operate/survive/answer.h"
 #include "analysis/problems/words.h"
 #include "scenarios/language/text/wording.h"
@@ -107,7 +108,7 @@ static void write_survived(FILE *out, const struct survey *v)
     if (survives(&partitions))
         survived[count++] = "each partition that was tried";
     for (unsigned i = 0; i < count; i++)
-        fprintf(out, "%s%s", i == 0 ? opening : i + 1 < count ? ", " : ", and ", survived[i]);
+        fprintf(out, "%s%s", i == 0 ? opening : join_separator(i, count, ", and "), survived[i]);
     if (count > 0)
         write_lost_with_fix(out, v);
 }

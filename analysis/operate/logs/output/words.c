@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/base/join.h"
 #include "analysis/operate/import/items.h"
 #include "analysis/record/observed.h"
 #include "scenarios/language/text/ascii.h"
@@ -182,7 +183,7 @@ struct sentence words_members(const struct log_timeline *t, const struct member_
 {
     struct sentence s = said(t, "%s", t->members[l->count > 0 ? l->list[0] : 0].title);
     for (unsigned i = 1; i < l->count; i++)
-        say_on(&s, t, "%s%s", i + 1 < l->count ? ", " : " and ", t->members[l->list[i]].title);
+        say_on(&s, t, "%s%s", join_separator(i, l->count, " and "), t->members[l->list[i]].title);
     return s;
 }
 
@@ -331,7 +332,7 @@ static void say_quorum_loss(struct sentence *s, const struct log_timeline *t,
     bool is_certain = v->absent[0]->state != MEMBER_UNREACHABLE;
     say(s, t, "%s", words_span(t, v->absent[0], false).text);
     for (unsigned i = 1; i < v->count; i++) {
-        say_on(s, t, "%s%s", i + 1 < v->count ? ", " : " and ",
+        say_on(s, t, "%s%s", join_separator(i, v->count, " and "),
                words_span(t, v->absent[i], false).text);
         is_certain &= v->absent[i]->state != MEMBER_UNREACHABLE;
     }
