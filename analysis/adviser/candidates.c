@@ -26,12 +26,12 @@ static bool is_layout(const struct fix *r)
 
 /* Aim: a setting on which other things depend moves only if no other one helps, or if its value is
  * the mistake. */
-static void note_side_effects(const struct value_ranges *l, struct adjustment *adjustment)
+static void note_side_effects(const struct value_ranges *ranges, struct adjustment *adjustment)
 {
-    for (const struct value_range *one = l->all; one < l->all + l->count; one++) {
+    for (const struct value_range *one = ranges->all; one < ranges->all + ranges->count; one++) {
         if (!sets(&adjustment->fix, one->setting.key))
             continue;
-        const struct tune_setting *setting = tune_setting_of(&l->space, one->setting.key);
+        const struct tune_setting *setting = tune_setting_of(&ranges->space, one->setting.key);
         const bool is_sensible = one->present >= one->low && one->present <= one->high;
         adjustment->is_last_resort |= setting != NULL && setting->is_on_request && is_sensible;
         if (adjustment->fix.cost == NULL)
@@ -224,8 +224,9 @@ static const struct adjustment *adjustment_after(struct advice_table *t,
     return copy_of(t, computed);
 }
 
-/* Aim: a fix fits its candidate. One with a recipe is computed from the settings that the other
- * adjustments and the earlier recipes give. Returns the number of adjustments that apply. */
+/* Aim: a fix fits its candidate. One with a recipe is computed from the settings that the
+ * adjustments without one and the earlier recipes give. Returns the number of adjustments that
+ * apply. */
 static unsigned compute_adjustments(struct advice_table *t,
                                     const struct adjustment *const *adjustments, unsigned count,
                                     const struct adjustment **computed)
@@ -339,9 +340,9 @@ struct candidate *candidate_of_reference(struct advice_table *t)
     const struct value_ranges *l = &t->bench.ranges;
     struct fix timing = {0};
     struct fix_changes all = {0};
-    for (const struct adjustment *m = t->adjustments; m < t->adjustments + t->adjustment_count; m++)
-        for (unsigned i = 0; m->fix.kind == FIX_RESTORES && i < m->fix.changes.count; i++)
-            (void) fix_changes_add(&all, m->fix.changes.list[i]);
+    for (const struct adjustment *a = t->adjustments; a < t->adjustments + t->adjustment_count; a++)
+        for (unsigned i = 0; a->fix.kind == FIX_RESTORES && i < a->fix.changes.count; i++)
+            (void) fix_changes_add(&all, a->fix.changes.list[i]);
     if (l->count > 0)
         timing = value_range_fix(l, l->all, l->start, true, &t->arena);
     /* A setting that follows the timeout is right if its default would not be. */

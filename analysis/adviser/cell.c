@@ -84,9 +84,9 @@ static double longest_outage(const struct problems *problems)
 }
 
 /* A leader is away for long if even the default timeout would replace it. */
-static sim_ns long_time_of(const struct value_ranges *l)
+static sim_ns long_time_of(const struct value_ranges *ranges)
 {
-    const double standard = l->count > 0 ? l->all[0].standard * l->unit_time : 0;
+    const double standard = ranges->count > 0 ? ranges->all[0].standard * ranges->unit_time : 0;
     return (sim_ns) fmax(standard, LONG_TIME);
 }
 

@@ -326,13 +326,13 @@ const char *advice_longer_timeouts(struct advice_table *t)
 static void add_untried_values(struct advice_lines *lines, struct advice_table *t)
 {
     for (unsigned i = 0; i < t->choice->adjustment_count && !t->bench.ranges.is_limited; i++) {
-        const struct adjustment *m = t->choice->adjustments[i];
-        if (m->is_longer && !m->is_main && m->size == m->range->high)
+        const struct adjustment *a = t->choice->adjustments[i];
+        if (a->is_longer && !a->is_main && a->size == a->range->high)
             advice_add_line(
                 lines, "Untried",
                 arena_format(&t->arena, "%s above %s; `tune --vary %s=FROM..TO` tries such values",
-                             m->range->setting.name, value_range_text(m->range, m->size).text,
-                             m->range->setting.key));
+                             a->range->setting.name, value_range_text(a->range, a->size).text,
+                             a->range->setting.key));
     }
 }
 

@@ -87,11 +87,11 @@ unsigned rule_rivals(struct advice_table *t, struct rival rivals[RIVALS_MAX])
     unsigned count = 0;
     for (unsigned i = 0; i < choice->adjustment_count; i++) {
         const struct adjustment *adjustment = choice->adjustments[i], *shorter = NULL;
-        for (const struct adjustment *m = t->adjustments;
-             adjustment->is_longer && m < t->adjustments + t->adjustment_count; m++)
-            if (m->range == adjustment->range && m->is_longer && m->size < adjustment->size
-                && (shorter == NULL || m->size > shorter->size))
-                shorter = m;
+        for (const struct adjustment *a = t->adjustments;
+             adjustment->is_longer && a < t->adjustments + t->adjustment_count; a++)
+            if (a->range == adjustment->range && a->is_longer && a->size < adjustment->size
+                && (shorter == NULL || a->size > shorter->size))
+                shorter = a;
         if (choice->adjustment_count > 1)
             rivals[count++] = judged(t, (struct rival){candidate_keeping(t, choice, ~(1u << i)),
                                                        .adjustment = adjustment});

@@ -175,11 +175,11 @@ static bool fill_with_its_leader(struct search *s, struct candidate *candidate, 
 static struct candidate *defaults_for(struct advice_table *t, const struct candidate *candidate)
 {
     struct candidate *defaults = t->reference;
-    for (const struct adjustment *m = t->adjustments; m < t->adjustments + t->adjustment_count;
-         m++) {
-        const bool may_be_needed = is_layout(m) || (m->is_main && m->is_longer);
-        if (m->fix.kind == FIX_WEAKENS || (may_be_needed && candidate_has_adjustment(candidate, m)))
-            defaults = candidate_with(t, defaults, m);
+    for (const struct adjustment *a = t->adjustments; a < t->adjustments + t->adjustment_count;
+         a++) {
+        const bool may_be_needed = is_layout(a) || (a->is_main && a->is_longer);
+        if (a->fix.kind == FIX_WEAKENS || (may_be_needed && candidate_has_adjustment(candidate, a)))
+            defaults = candidate_with(t, defaults, a);
     }
     return defaults;
 }
@@ -300,9 +300,9 @@ static void add_successors(struct search *s, const struct candidate *candidate,
                            bool (*holds)(const struct adjustment *adjustment))
 {
     struct advice_table *t = s->table;
-    for (const struct adjustment *m = t->adjustments; m < t->adjustments + t->adjustment_count; m++)
-        if (is_allowed(s, m) && (holds == NULL || holds(m)))
-            add_entry(s, candidate_with(t, candidate, m));
+    for (const struct adjustment *a = t->adjustments; a < t->adjustments + t->adjustment_count; a++)
+        if (is_allowed(s, a) && (holds == NULL || holds(a)))
+            add_entry(s, candidate_with(t, candidate, a));
 }
 
 static void begin(struct search *s, struct candidate *champion)
@@ -360,15 +360,15 @@ static bool is_worth_pairing(const struct adjustment *adjustment)
 static bool add_pairs(struct search *s, const struct candidate *start)
 {
     struct advice_table *t = s->table;
-    for (const struct adjustment *m = t->adjustments; m < t->adjustments + t->adjustment_count;
-         m++) {
+    for (const struct adjustment *a = t->adjustments; a < t->adjustments + t->adjustment_count;
+         a++) {
         bool has_effect = false;
-        const bool is_first = m->range == NULL || m->is_default;
-        if (is_first && is_allowed(s, m)
-            && !find_effect(s, candidate_with(t, start, m), &has_effect))
+        const bool is_first = a->range == NULL || a->is_default;
+        if (is_first && is_allowed(s, a)
+            && !find_effect(s, candidate_with(t, start, a), &has_effect))
             return false;
         if (has_effect)
-            add_successors(s, candidate_with(t, start, m), is_worth_pairing);
+            add_successors(s, candidate_with(t, start, a), is_worth_pairing);
     }
     return true;
 }
@@ -379,15 +379,15 @@ static void add_dependent_pairs(struct search *s, const struct candidate *start)
 {
     struct advice_table *t = s->table;
     const struct adjustment *end = t->adjustments + t->adjustment_count;
-    for (const struct adjustment *m = t->adjustments; m < end; m++) {
-        if (m->fix.recipe == RECIPE_NONE || !is_allowed(s, m))
+    for (const struct adjustment *a = t->adjustments; a < end; a++) {
+        if (a->fix.recipe == RECIPE_NONE || !is_allowed(s, a))
             continue;
         for (const struct adjustment *first = t->adjustments; first < end; first++) {
             if (!is_allowed(s, first) || !is_worth_pairing(first))
                 continue;
             const struct candidate *candidate = candidate_with(t, start, first);
-            if (candidate_changes_fix(t, candidate, m))
-                add_entry(s, candidate_with(t, candidate, m));
+            if (candidate_changes_fix(t, candidate, a))
+                add_entry(s, candidate_with(t, candidate, a));
         }
     }
 }
@@ -416,13 +416,13 @@ static bool shorten_two(struct search *s, struct candidate **best)
     if (!t->reach.is_short || !leaves_problems(s, before))
         return true;
     begin(s, *best);
-    for (const struct adjustment *m = t->adjustments; m < t->adjustments + t->adjustment_count;
-         m++) {
-        const bool is_lowest = m->range != NULL && m->range != range;
-        if (is_lowest && !m->is_longer && is_allowed(s, m))
-            add_successors(s, candidate_with(t, before, m), is_shorter_main);
+    for (const struct adjustment *a = t->adjustments; a < t->adjustments + t->adjustment_count;
+         a++) {
+        const bool is_lowest = a->range != NULL && a->range != range;
+        if (is_lowest && !a->is_longer && is_allowed(s, a))
+            add_successors(s, candidate_with(t, before, a), is_shorter_main);
         if (is_lowest)
-            range = m->range;
+            range = a->range;
     }
     return find_best(s, best) && (*best == before || improve(s, best));
 }
@@ -435,9 +435,9 @@ static const struct adjustment *way_back(const struct advice_table *t)
     const bool is_own_setting = l->count > 0 && l->all[0].setting.present.min > 0; /* not derived */
     if (!is_own_setting || l->is_limited || !value_ranges_is_absurd(l, l->all[0].present))
         return NULL;
-    for (const struct adjustment *m = t->adjustments; m < t->adjustments + t->adjustment_count; m++)
-        if (m->range == l->all)
-            return m;
+    for (const struct adjustment *a = t->adjustments; a < t->adjustments + t->adjustment_count; a++)
+        if (a->range == l->all)
+            return a;
     return NULL;
 }
 
@@ -498,11 +498,11 @@ static bool try_one_more(struct search *s, struct candidate **best)
 {
     struct advice_table *t = s->table;
     begin(s, *best);
-    for (const struct adjustment *m = t->adjustments; m < t->adjustments + t->adjustment_count;
-         m++) {
-        if (!is_allowed(s, m) || fix_changes_share_keys(&m->fix.changes, &(*best)->changes))
+    for (const struct adjustment *a = t->adjustments; a < t->adjustments + t->adjustment_count;
+         a++) {
+        if (!is_allowed(s, a) || fix_changes_share_keys(&a->fix.changes, &(*best)->changes))
             continue;
-        struct candidate *candidate = candidate_with(t, *best, m);
+        struct candidate *candidate = candidate_with(t, *best, a);
         if (fix_changes_include(&candidate->changes, &(*best)->changes))
             add_entry(s, candidate);
     }
@@ -564,11 +564,11 @@ bool search_undone(struct advice_table *t, struct failure *failure)
     if (asked == 0 || t->choice == t->present || undoes_setting(t->choice))
         return true;
     const struct finding *worst = &t->findings[__builtin_ctzll(asked)];
-    for (const struct adjustment *m = t->adjustments;
-         m < t->adjustments + t->adjustment_count && t->undone == NULL; m++) {
-        if (!m->is_switch || m->fix.replaced.count == 0 || budget_is_spent(t->bench.budget))
+    for (const struct adjustment *a = t->adjustments;
+         a < t->adjustments + t->adjustment_count && t->undone == NULL; a++) {
+        if (!a->is_switch || a->fix.replaced.count == 0 || budget_is_spent(t->bench.budget))
             continue;
-        struct candidate *candidate = candidate_with(t, t->present, m);
+        struct candidate *candidate = candidate_with(t, t->present, a);
         bool removes = candidate != t->present;
         for (enum depth depth = DEPTH_SCREEN; depth <= DEPTH_SAMPLE && removes; depth++) {
             if (!table_fill(t, candidate, worst->column, depth, failure))

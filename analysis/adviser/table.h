@@ -40,7 +40,7 @@ struct reach {
     bool is_short;   /* below its sensible range */
 };
 
-/* Other candidates that must agree with one before it gets the credit for a fix. */
+/* A candidate gets the credit for a fix only if these variations of it agree. */
 enum control {
     CONTROL_TIMEOUTS, /* without its longer timeouts, which may only outlast the faults */
     CONTROL_LEADER,   /* with faults that name its leader; see named_leader.h */

@@ -57,24 +57,24 @@ static double fraction_of(const char *text)
     return *rest == '/' ? numerator / fmax((double) strtoul(rest + 1, NULL, 10), 1) : numerator;
 }
 
-static struct value_range *find(const struct value_ranges *l, const char *key)
+static struct value_range *find(const struct value_ranges *ranges, const char *key)
 {
-    for (unsigned i = 0; i < l->count; i++)
-        if (strcmp(l->all[i].setting.key, key) == 0)
-            return (struct value_range *) &l->all[i];
+    for (unsigned i = 0; i < ranges->count; i++)
+        if (strcmp(ranges->all[i].setting.key, key) == 0)
+            return (struct value_range *) &ranges->all[i];
     return NULL;
 }
 
 /* Returns NULL if the scenario has no such number, or has it already: `failure_timeout` can stand
  * for several settings. */
-static struct value_range *add(struct value_ranges *l, const struct scenario *s,
+static struct value_range *add(struct value_ranges *ranges, const struct scenario *s,
                                struct timing_fact fact)
 {
     struct value_range one = {.cost = fact.cost};
     struct tune_setting *t = &one.setting;
     if (!tune_setting_read(t, s, fact.name) || t->kind == TUNE_SWITCH)
         return NULL;
-    if (find(l, t->key) != NULL || l->count == TUNE_SETTINGS_MAX)
+    if (find(ranges, t->key) != NULL || ranges->count == TUNE_SETTINGS_MAX)
         return NULL;
     one.present = (double) t->present.min;
     one.standard = size_of(t, t->standard);
@@ -84,10 +84,10 @@ static struct value_range *add(struct value_ranges *l, const struct scenario *s,
         one.share_low = fraction_of(fact.share);
         one.share_high = fraction_of(end_of(fact.share));
     }
-    if (l->count == 0)
-        l->start = size_of(t, fact.usual);
-    l->all[l->count] = one;
-    return &l->all[l->count++];
+    if (ranges->count == 0)
+        ranges->start = size_of(t, fact.usual);
+    ranges->all[ranges->count] = one;
+    return &ranges->all[ranges->count++];
 }
 
 static bool is_off(const struct scenario *s, const struct timing_fact *fact)
@@ -96,12 +96,12 @@ static bool is_off(const struct scenario *s, const struct timing_fact *fact)
     return fact->can_be_off && tune_setting_read(&t, s, fact->name) && t.present.min == 0;
 }
 
-static void add_declared(struct value_ranges *l, const struct scenario *s)
+static void add_declared(struct value_ranges *ranges, const struct scenario *s)
 {
     const struct yaml *file = system_file_of(s), *timing = yaml_find(file, "timing", NULL);
     for (uint32_t i = 0; timing != NULL && i < timing->count; i++) {
         const struct yaml *keys = timing->entries[i].value;
-        (void) add(l, s,
+        (void) add(ranges, s,
                    (struct timing_fact){timing->entries[i].key->text,
                                         yaml_text_of(keys, "sensible"), yaml_text_of(keys, "share"),
                                         yaml_text_of(keys, "usual"),
@@ -111,7 +111,7 @@ static void add_declared(struct value_ranges *l, const struct scenario *s)
     if (fact != NULL && is_off(s, fact))
         return;
     for (; fact != NULL && fact->name != NULL; fact++)
-        (void) add(l, s, *fact);
+        (void) add(ranges, s, *fact);
 }
 
 static void guess_range(struct value_range *one)
@@ -124,17 +124,18 @@ static void guess_range(struct value_range *one)
 }
 
 /* The settings that `tunable` joins with the timeout keep their share of it. */
-static void add_tunable(struct value_ranges *l, const struct scenario *s)
+static void add_tunable(struct value_ranges *ranges, const struct scenario *s)
 {
-    const struct tune_space *space = &l->space;
+    const struct tune_space *space = &ranges->space;
     const struct tune_setting *timeout = tune_timeout(space);
-    if (timeout == NULL || add(l, s, (struct timing_fact){.name = timeout->name}) == NULL)
+    if (timeout == NULL || add(ranges, s, (struct timing_fact){.name = timeout->name}) == NULL)
         return;
     for (unsigned i = 0; i < space->setting_count; i++) {
-        struct value_range *one = add(l, s, (struct timing_fact){.name = space->settings[i].name});
+        struct value_range *one
+            = add(ranges, s, (struct timing_fact){.name = space->settings[i].name});
         const bool is_joined = (space->dimensions[0].settings >> i & 1) != 0;
         if (one != NULL && is_joined)
-            one->share_low = one->share_high = one->present / l->all[0].present;
+            one->share_low = one->share_high = one->present / ranges->all[0].present;
         else if (one != NULL)
             guess_range(one);
     }
@@ -161,52 +162,53 @@ static double mean_round_trip(const struct scenario *s)
     return 2 * latency;
 }
 
-static void complete_timeout(struct value_ranges *l, const struct scenario *s)
+static void complete_timeout(struct value_ranges *ranges, const struct scenario *s)
 {
-    struct value_range *main = &l->all[0];
+    struct value_range *main = &ranges->all[0];
     main->is_off = main->present == 0 && lock_never_expires(s->algorithm, s->config);
     if (main->present == 0) /* it follows from other options, or it is off */
         main->present = patience_of(s, s->config);
-    l->unit_time = is_count(&main->setting) ? patience_of(s, s->config) / main->present : 1;
+    ranges->unit_time = is_count(&main->setting) ? patience_of(s, s->config) / main->present : 1;
     if (main->high == 0) {
         main->low = shipped_end(s, main, "shortest_timeout");
         main->high = shipped_end(s, main, "longest_timeout");
         guess_range(main);
     }
-    const double trips = fmax(ROUND_TRIPS_MAX * mean_round_trip(s) / l->unit_time, 1);
+    const double trips = fmax(ROUND_TRIPS_MAX * mean_round_trip(s) / ranges->unit_time, 1);
     const double digit = pow(10, floor(log10(trips)));
     main->high = fmax(fmax(main->high, 2 * main->low), ceil(trips / digit) * digit);
 
-    const double usual = l->start > 0 ? l->start : main->standard;
-    l->start = value_ranges_is_absurd(l, main->present) ? fmax(usual, main->low) : main->present;
+    const double usual = ranges->start > 0 ? ranges->start : main->standard;
+    ranges->start
+        = value_ranges_is_absurd(ranges, main->present) ? fmax(usual, main->low) : main->present;
 }
 
-static void take_limits(struct value_ranges *l, const struct scenario *s)
+static void take_limits(struct value_ranges *ranges, const struct scenario *s)
 {
-    for (unsigned i = 0; i < l->space.setting_count; i++) {
-        const struct tune_setting *t = &l->space.settings[i];
+    for (unsigned i = 0; i < ranges->space.setting_count; i++) {
+        const struct tune_setting *t = &ranges->space.settings[i];
         if (t->limits.max == 0)
             continue;
-        (void) add(l, s, (struct timing_fact){.name = t->name});
-        if (find(l, t->key) != NULL)
-            find(l, t->key)->setting.limits = t->limits;
+        (void) add(ranges, s, (struct timing_fact){.name = t->name});
+        if (find(ranges, t->key) != NULL)
+            find(ranges, t->key)->setting.limits = t->limits;
     }
 }
 
-bool value_ranges_open(struct value_ranges *l, const struct scenario *s, const char *const *limits,
-                       unsigned limit_count, struct failure *failure)
+bool value_ranges_open(struct value_ranges *ranges, const struct scenario *s,
+                       const char *const *limits, unsigned limit_count, struct failure *failure)
 {
-    *l = (struct value_ranges){.is_limited = limit_count > 0};
+    *ranges = (struct value_ranges){.is_limited = limit_count > 0};
     if (!tune_has_space(s))
         return true;
-    if (!tune_space_open(&l->space, s, limits, limit_count, failure))
+    if (!tune_space_open(&ranges->space, s, limits, limit_count, failure))
         return false;
-    add_declared(l, s);
-    if (l->count == 0)
-        add_tunable(l, s);
-    take_limits(l, s);
-    if (l->count > 0)
-        complete_timeout(l, s);
+    add_declared(ranges, s);
+    if (ranges->count == 0)
+        add_tunable(ranges, s);
+    take_limits(ranges, s);
+    if (ranges->count > 0)
+        complete_timeout(ranges, s);
     return true;
 }
 
@@ -218,46 +220,46 @@ static double size_in(const struct value_range *one, const struct scenario *s)
     return tune_setting_read(&now, s, one->setting.name) ? (double) now.present.min : one->present;
 }
 
-double value_ranges_timeout(const struct value_ranges *l, const struct scenario *s)
+double value_ranges_timeout(const struct value_ranges *ranges, const struct scenario *s)
 {
-    sim_assert(l->count > 0);
-    const double size = size_in(&l->all[0], s);
+    sim_assert(ranges->count > 0);
+    const double size = size_in(&ranges->all[0], s);
     return size > 0 ? size : patience_of(s, s->config);
 }
 
-bool value_ranges_is_absurd(const struct value_ranges *l, double timeout)
+bool value_ranges_is_absurd(const struct value_ranges *ranges, double timeout)
 {
-    sim_assert(l->count > 0);
-    return timeout < l->all[0].low / FAR_BELOW_FACTOR || timeout > l->all[0].high;
+    sim_assert(ranges->count > 0);
+    return timeout < ranges->all[0].low / FAR_BELOW_FACTOR || timeout > ranges->all[0].high;
 }
 
-bool value_ranges_have_absurd(const struct value_ranges *l, const struct scenario *s)
+bool value_ranges_have_absurd(const struct value_ranges *ranges, const struct scenario *s)
 {
-    for (node_id id = 0; l->count > 0 && id < s->nodes + s->services; id++) {
+    for (node_id id = 0; ranges->count > 0 && id < s->nodes + s->services; id++) {
         const double factor = patience_of(s, s->configs[id]) / patience_of(s, s->config);
-        if (value_ranges_is_absurd(l, value_ranges_timeout(l, s) * factor))
+        if (value_ranges_is_absurd(ranges, value_ranges_timeout(ranges, s) * factor))
             return true;
     }
     return false;
 }
 
-bool value_ranges_have_rare_heartbeat(const struct value_ranges *l, const struct scenario *s)
+bool value_ranges_have_rare_heartbeat(const struct value_ranges *ranges, const struct scenario *s)
 {
-    for (unsigned i = 1; i < l->count; i++) {
-        const struct value_range *one = &l->all[i];
+    for (unsigned i = 1; i < ranges->count; i++) {
+        const struct value_range *one = &ranges->all[i];
         const bool is_heartbeat
             = one->share_low == 0 && one->share_high > 0 && one->share_high <= 0.5;
         const bool is_shipped
-            = size_in(one, s) == one->standard && size_in(l->all, s) == l->all->standard;
-        if (is_heartbeat && !is_shipped && 2 * size_in(one, s) > value_ranges_timeout(l, s))
+            = size_in(one, s) == one->standard && size_in(ranges->all, s) == ranges->all->standard;
+        if (is_heartbeat && !is_shipped && 2 * size_in(one, s) > value_ranges_timeout(ranges, s))
             return true;
     }
     return false;
 }
 
-bool value_ranges_allow(const struct value_ranges *l, const struct scenario *s)
+bool value_ranges_allow(const struct value_ranges *ranges, const struct scenario *s)
 {
-    for (const struct value_range *one = l->all; one < l->all + l->count; one++) {
+    for (const struct value_range *one = ranges->all; one < ranges->all + ranges->count; one++) {
         const struct sim_range limits = one->setting.limits;
         const double size = size_in(one, s);
         if (limits.max > 0 && (size < (double) limits.min || size > (double) limits.max))
@@ -330,10 +332,10 @@ static double round_down(const struct tune_setting *t, double size)
     return size >= step ? floor(round(size) / step) * step : round(size);
 }
 
-static double size_of_follower(const struct value_ranges *l, const struct value_range *one,
+static double size_of_follower(const struct value_ranges *ranges, const struct value_range *one,
                                double timeout, bool from_defaults)
 {
-    const struct value_range *main = &l->all[0];
+    const struct value_range *main = &ranges->all[0];
     const bool stays_derived = main->setting.present.min == 0 && timeout == main->present;
     if (stays_derived)
         return one->present;
@@ -349,11 +351,11 @@ static double size_of_follower(const struct value_ranges *l, const struct value_
 }
 
 /* A limit that counts in units of a shorter setting must last as long as before. */
-static void make_up(struct fix *r, const struct value_ranges *l, const struct value_range *unit,
-                    double size, struct arena *arena)
+static void make_up(struct fix *r, const struct value_ranges *ranges,
+                    const struct value_range *unit, double size, struct arena *arena)
 {
-    for (unsigned i = 0; i < l->space.setting_count && size < unit->present; i++) {
-        const struct tune_setting *t = &l->space.settings[i];
+    for (unsigned i = 0; i < ranges->space.setting_count && size < unit->present; i++) {
+        const struct tune_setting *t = &ranges->space.settings[i];
         const double count = ceil((double) t->present.min * unit->present / size);
         if (t->counted_in != NULL && strcmp(t->counted_in->key, unit->setting.key) == 0
             && size < unit->standard)
@@ -361,15 +363,15 @@ static void make_up(struct fix *r, const struct value_ranges *l, const struct va
     }
 }
 
-struct fix value_range_fix(const struct value_ranges *l, const struct value_range *range,
+struct fix value_range_fix(const struct value_ranges *ranges, const struct value_range *range,
                            double size, bool from_defaults, struct arena *arena)
 {
     struct fix r = {.kind = FIX_ADDS};
     set_size(&r, range, size, arena);
-    make_up(&r, l, range, size, arena);
-    for (const struct value_range *one = l->all + 1; range == l->all && one < l->all + l->count;
-         one++)
+    make_up(&r, ranges, range, size, arena);
+    for (const struct value_range *one = ranges->all + 1;
+         range == ranges->all && one < ranges->all + ranges->count; one++)
         if (one->share_high > 0)
-            set_size(&r, one, size_of_follower(l, one, size, from_defaults), arena);
+            set_size(&r, one, size_of_follower(ranges, one, size, from_defaults), arena);
     return r;
 }

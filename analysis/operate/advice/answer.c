@@ -46,9 +46,9 @@ static struct fix_changes suspects_of(const struct candidate *candidate)
 static struct fix_changes bugs_of(const struct advice_table *t)
 {
     struct fix_changes all = {0};
-    for (const struct adjustment *m = t->adjustments; m < t->adjustments + t->adjustment_count; m++)
-        if (m->fix.corrects_bug && fix_changes_share_keys(&m->fix.changes, &t->choice->changes))
-            (void) fix_changes_add(&all, m->fix.replaced.list[0]);
+    for (const struct adjustment *a = t->adjustments; a < t->adjustments + t->adjustment_count; a++)
+        if (a->fix.corrects_bug && fix_changes_share_keys(&a->fix.changes, &t->choice->changes))
+            (void) fix_changes_add(&all, a->fix.replaced.list[0]);
     return all;
 }
 
