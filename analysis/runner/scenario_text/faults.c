@@ -5,7 +5,6 @@
 
 #include "analysis/runner/scenario_text/model.h"
 #include "analysis/runner/scenario_text/rows.h"
-#include "analysis/runner/summary/fault_words.h"
 #include "scenarios/language/read/describe.h"
 #include "scenarios/language/read/links.h"
 #include "scenarios/language/read/reader.h"
@@ -269,12 +268,18 @@ static const char *what_happens(const struct model *m, const struct fault_spec *
 
 /* ---- When, and for how long ------------------------------------------------------------------ */
 
+bool model_fault_has_value(const struct fault_kind *kind)
+{
+    if (kind->value_is_map || kind->field_count == 0)
+        return false;
+    return kind->fields->type == FIELD_DISTRIBUTION || kind->fields->type == FIELD_RATE;
+}
+
 /* Whether the fault sets a value of links, and has no end of its own. */
 static bool is_stage(const struct fault_spec *f)
 {
     const bool has_end = f->has_for || f->while_leading || f->has_end_step;
-    return !has_end && f->arguments.only.count == 0
-           && fault_named_has_value(fault_kinds[f->kind]->name);
+    return !has_end && f->arguments.only.count == 0 && model_fault_has_value(fault_kinds[f->kind]);
 }
 
 static bool has_one_time(const struct fault_spec *f)

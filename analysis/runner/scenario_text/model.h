@@ -5,6 +5,7 @@
 
 #include "scenarios/language/language.h"
 #include "scenarios/language/text/arena.h"
+#include "sim/faults/fault.h"
 
 /* A heading, an empty line, and rows of at most 100 columns. The text lives in the arena. It has
  * names from the user, so print it through text_out(), or escape it. */
@@ -19,6 +20,8 @@ const char *model_fault(struct arena *arena, const struct scenario *scenario,
  * "whenever any leads, ". "" if the entry has no `when`. */
 const char *model_fault_trigger(struct arena *arena, const struct scenario *scenario,
                                 uint32_t entry);
+/* Whether the value of this kind is a quantity, as that of `loss` or `latency`. */
+bool model_fault_has_value(const struct fault_kind *kind);
 
 /* The parts of a brief, in the order in which a sentence lists them. */
 enum model_fact {

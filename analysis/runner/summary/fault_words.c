@@ -97,9 +97,7 @@ const char *fault_words_direction(enum fault_direction direction)
 bool fault_named_has_value(const char *name)
 {
     const struct fault_kind *kind = kind_named(name);
-    if (kind == NULL || kind->value_is_map || kind->field_count == 0)
-        return false;
-    return kind->fields->type == FIELD_DISTRIBUTION || kind->fields->type == FIELD_RATE;
+    return kind != NULL && model_fault_has_value(kind);
 }
 
 struct phrase fault_words_value(const struct scenario *scenario, const char *kind, int64_t entry)

@@ -19,7 +19,7 @@ void fault_words_short(char *text, size_t size, const char *kind, const char *ta
 /* Writes model_fault() for a fault of a run, with the nodes that it hit: "n1 crashes". False: the
  * fault needs a node, but hit none: "crash had no target (there was no acting leader)". */
 bool fault_words_write(FILE *out, const struct run_record *record, const struct fault_row *fault);
-/* Whether the value of this kind is a quantity, as that of `loss` or `latency`. */
+/* model_fault_has_value() for the name of a kind. */
 bool fault_named_has_value(const char *name);
 /* That value of an entry of `faults:`, as in " 100..250 ms". Empty if there is no such entry, or
  * the scenario is NULL. */
