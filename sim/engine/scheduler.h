@@ -16,13 +16,16 @@ extern "C" {
 /* What is to happen. `slot` names it: an index into the world's pool of the kind, or a timer. */
 struct event {
     sim_ns at;         /* >= the last popped event's */
-    uint64_t sequence; /* set by scheduler_push(): order of creation, breaks ties; below 2^36 */
-    uint32_t kind;     /* enum event_kind of the world; below 16 */
+    uint64_t sequence; /* set by scheduler_push(): order of creation, breaks ties; below 2^35 */
+    uint32_t kind;     /* enum event_kind of the world; below SCHEDULER_KINDS_MAX */
     uint32_t slot;     /* below 2^24 */
 };
 
 /* Bytes that one pending event takes. */
 #define SCHEDULER_EVENT_SIZE 16u
+
+/* Kinds, slots and sequence numbers share 64 bits, so twice the kinds would halve another. */
+#define SCHEDULER_KINDS_MAX 32u
 
 /* The kind of event that is expected to be the most frequent, and to come soon. */
 #define SCHEDULER_MESSAGE 1u
@@ -44,7 +47,7 @@ void scheduler_destroy(struct scheduler *s);
 /* Forgets every event and starts sequence numbers at 0 again; keeps its memory. */
 void scheduler_reset(struct scheduler *s);
 
-/* False when memory is out. Fewer than 2^36 pushes between two resets: asserted, as are the
+/* False when memory is out. Fewer than 2^35 pushes between two resets: asserted, as are the
  * bounds of struct event. */
 bool scheduler_push(struct scheduler *s, sim_ns at, uint32_t kind, uint32_t slot);
 /* The earliest event, removed; false when there is none. */

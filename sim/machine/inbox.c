@@ -13,7 +13,7 @@ static struct late_message *late_at(const struct world *w, uint32_t late)
 static uint32_t append(struct world *w, struct node_faults *of, uint32_t parcel)
 {
     const uint32_t late = pool_take(&w->memory, &w->late_messages);
-    if (late >= POOL_SLOTS_MAX - SLOT_OF_INBOX) {
+    if (late == NO_SLOT) {
         world_out_of_memory(w);
         return NO_SLOT;
     }
@@ -50,7 +50,7 @@ static void deliver_at(struct world *w, uint32_t late, sim_ns at)
 {
     late_at(w, late)->due = at;
     late_at(w, late)->event_count++;
-    world_push(w, at, EVENT_REQUESTS, SLOT_OF_INBOX + late);
+    world_push(w, at, EVENT_INBOX, late);
 }
 
 /* ---- Messages -------------------------------------------------------------------------------- */
@@ -168,7 +168,7 @@ APART void inbox_due(struct world *w, uint32_t late)
     }
     const struct parcel *parcel = pool_at(&w->parcels, m->parcel);
     struct node *n = &w->nodes[parcel->to];
-    if (process_park(w, n, EVENT_REQUESTS, SLOT_OF_INBOX + late))
+    if (process_park(w, n, EVENT_INBOX, late))
         return;
     m->event_count--;
     const bool is_of_ended_fault = w->now < m->due;

@@ -5,9 +5,6 @@
 
 #include "sim/workload/leader_lease.h"
 
-/* Plus a slot of world.late_messages: the slot of an EVENT_REQUESTS that is for inbox_due(). */
-#define SLOT_OF_INBOX (SLOT_OF_LEASE + NODES_MAX)
-
 /* An event cannot be taken back, so the slot stays taken until the last one has come. */
 struct late_message {
     uint32_t previous, next; /* in its receiver's inbox, by arrival; or NO_SLOT */

@@ -120,7 +120,7 @@ static void look_again_at(struct world *w, sim_ns at)
     if (at <= w->now || at >= w->silence.due || at > w->end)
         return;
     w->silence.due = at;
-    world_push(w, at, EVENT_REQUESTS, SLOT_OF_SILENCE);
+    world_push(w, at, EVENT_SILENCE, 0);
 }
 
 /* When the last message arrives that is on its way, if later ones cannot overtake it; or 0. */

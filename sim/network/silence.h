@@ -40,10 +40,6 @@ struct silence {
     uint64_t receivers[SILENCE_TABLE_NODES]; /* by sender: a bit for each silent link */
 };
 
-/* The slot of an EVENT_REQUESTS that is for silence_due(). The queue has no room for one more kind.
- */
-#define SLOT_OF_SILENCE 1u
-
 /* Reads the table of links, which must be complete. */
 void silence_open(struct world *w);
 void silence_close(struct world *w);

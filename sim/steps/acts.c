@@ -239,8 +239,7 @@ static enum step_outcome end_faults(struct world *w)
             if (((effects & (FAULT_CRASHES | FAULT_SHUTS_DOWN)) != 0) == starts)
                 end_fault(w, step->fault);
         }
-    if (w->algorithm->on_resume != NULL)
-        world_tell_resumed(w);
+    world_tell_resumed(w);
     return STEP_PASSED;
 }
 

@@ -95,7 +95,7 @@ static void stop_writing(struct world *w)
 void client_settle(struct world *w)
 {
     if (w->client != NULL && w->scenario->settle > 0)
-        world_push(w, sim_add(w->now, w->scenario->settle / 2), EVENT_CLIENT, 0);
+        world_push(w, sim_add(w->now, w->scenario->settle / 2), EVENT_READ_BACK, 0);
 }
 
 void client_ask_to_read(struct world *w)

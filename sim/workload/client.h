@@ -49,7 +49,7 @@ void client_put_result(const struct world *w, struct run_result *r);
 bool client_was_acknowledged(const struct world *w, sim_ns from, sim_ns until);
 bool client_has_tried(const struct world *w, sim_ns from, sim_ns until);
 
-/* The handler of EVENT_CLIENT. */
+/* The handler of EVENT_READ_BACK. */
 void client_ask_to_read(struct world *w);
 
 #endif

@@ -67,7 +67,7 @@ static void review_at_end(struct world *w, node_id node)
     if (is_due_in_time || end > w->end)
         return;
     lease->due_at = end;
-    world_push(w, end, EVENT_REQUESTS, SLOT_OF_LEASE + node);
+    world_push(w, end, EVENT_LEADER_LEASE, node);
 }
 
 void leader_lease_review(struct world *w, node_id node)

@@ -5,9 +5,6 @@
 
 #include "sim/workload/watchdog.h"
 
-/* Plus a member: the slot of an EVENT_REQUESTS that is for leader_lease_review(). */
-#define SLOT_OF_LEASE (SLOT_OF_WATCHDOG + NODES_MAX)
-
 /* The flags of a record WORKS or STOPS_WORKING that is due to the lease. */
 enum lease_change { LEASE_CHANGE_GAINED = 1, LEASE_CHANGE_EXPIRED, LEASE_CHANGE_GIVEN_UP };
 

@@ -15,7 +15,7 @@ static void wake_at(struct world *w, node_id member, sim_ns at)
 {
     w->watchdogs[member].due = at;
     if (at <= w->end)
-        world_push(w, at, EVENT_REQUESTS, SLOT_OF_WATCHDOG + member);
+        world_push(w, at, EVENT_WATCHDOG, member);
 }
 
 static void kill_leader(struct world *w, node_id member)

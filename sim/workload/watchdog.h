@@ -5,9 +5,6 @@
 
 #include "sim/workload/work.h"
 
-/* Plus a member: the slot of an EVENT_REQUESTS that is for watchdog_due(). */
-#define SLOT_OF_WATCHDOG (SLOT_OF_WORK + NODES_MAX)
-
 /* False when memory is out. */
 bool watchdog_create(struct world *w);
 void watchdog_reset(struct world *w);

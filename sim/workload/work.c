@@ -104,7 +104,7 @@ static sim_ns draw_end(const struct world *w, node_id member, enum rng_purpose p
 static void wake_at(struct world *w, node_id member, sim_ns at)
 {
     if (at <= w->end)
-        world_push(w, at, EVENT_REQUESTS, SLOT_OF_WORK + member);
+        world_push(w, at, EVENT_WORK, member);
 }
 
 APART void work_note_win(struct world *w, node_id member)

@@ -5,9 +5,6 @@
 
 #include "sim/engine/world_state.h"
 
-/* Plus a member: the slot of an EVENT_REQUESTS that is for work_due(). */
-#define SLOT_OF_WORK 3u
-
 /* These four include the watchdog and the leader lease. They take memory only if it is needed.
  * work_create() returns false when memory is out. */
 bool work_create(struct world *w);

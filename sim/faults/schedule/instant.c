@@ -47,8 +47,7 @@ static inline void handle(struct world *w, enum event_kind kind, uint32_t slot)
         schedule_next_node(w, slot);
     } else {
         schedule_end_on_time(w, slot);
-        if (w->algorithm->on_resume != NULL)
-            world_tell_resumed(w);
+        world_tell_resumed(w);
     }
 }
 

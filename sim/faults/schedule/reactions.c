@@ -55,7 +55,7 @@ static void react(struct world *w, uint32_t spec, node_id actor)
     if (reaction == NULL)
         return;
     *reaction = (struct reaction){stream, spec, actor};
-    world_push(w, w->now + 1, EVENT_REQUESTS, SLOT_OF_REACTION);
+    world_push(w, w->now + 1, EVENT_REACTION, 0);
 }
 
 static bool reacts_at(const struct fault_spec *f, sim_ns now)

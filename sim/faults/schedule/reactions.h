@@ -6,9 +6,6 @@
 
 #include "sim/engine/world_state.h"
 
-/* The slot of an EVENT_REQUESTS that is for reactions_due(); see SLOT_OF_SILENCE. */
-#define SLOT_OF_REACTION 2u
-
 /* Faults can trigger themselves or each other, and each occurrence needs a row. A run that is on
  * its way to more than these ends early with WORLD_OUT_OF_MEMORY; see world.reaction_rate. */
 #define REACTIONS_MAX 10000000u

@@ -172,4 +172,5 @@ void settle_begin(struct world *w)
     w->settled = true;
     world_note(w, RECORD_SETTLED, NODE_NONE, NODE_NONE, 0, 0);
     client_settle(w);
+    world_tell_resumed(w);
 }

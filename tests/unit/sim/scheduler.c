@@ -9,12 +9,12 @@ Test(scheduler, events_of_one_instant_come_in_the_order_of_their_making)
 {
     struct scheduler *s = scheduler_create(&heap_memory, SCHEDULER_AUTO);
     for (uint32_t i = 0; i < 200; i++)
-        cr_assert(scheduler_push(s, 5, i % 16, i));
+        cr_assert(scheduler_push(s, 5, i % SCHEDULER_KINDS_MAX, i));
     struct event e;
     for (uint32_t i = 0; i < 200; i++) {
         cr_assert(scheduler_pop(s, &e));
         cr_assert_eq(e.slot, i);
-        cr_assert_eq(e.kind, i % 16);
+        cr_assert_eq(e.kind, i % SCHEDULER_KINDS_MAX);
         cr_assert_eq(e.sequence, i);
     }
     cr_assert_not(scheduler_pop(s, &e));
@@ -125,9 +125,9 @@ static void push_after_a_pop_at_ten(sim_ns at, uint32_t kind, uint32_t slot)
 {
     struct scheduler *s = scheduler_create(&heap_memory, SCHEDULER_AUTO);
     struct event e;
-    cr_assert(scheduler_push(s, 10, 15, (1u << 24) - 1));
+    cr_assert(scheduler_push(s, 10, 31, (1u << 24) - 1));
     cr_assert(scheduler_pop(s, &e));
-    cr_assert_eq(e.kind, 15);
+    cr_assert_eq(e.kind, 31);
     cr_assert_eq(e.slot, (1u << 24) - 1);
     (void) scheduler_push(s, at, kind, slot);
     scheduler_destroy(s);
@@ -143,9 +143,9 @@ Test(scheduler, an_event_in_the_past_is_refused, .signal = SIGILL)
     push_after_a_pop_at_ten(9, 0, 0);
 }
 
-Test(scheduler, a_kind_of_16_is_refused, .signal = SIGILL)
+Test(scheduler, a_kind_of_32_is_refused, .signal = SIGILL)
 {
-    push_after_a_pop_at_ten(10, 16, 0);
+    push_after_a_pop_at_ten(10, 32, 0);
 }
 
 Test(scheduler, a_slot_of_2_to_the_24_is_refused, .signal = SIGILL)
