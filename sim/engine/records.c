@@ -2,6 +2,7 @@
  * observers. */
 #include "sim/base/apart.h"
 #include "sim/engine/world_state.h"
+#include "sim/observe/elections_state.h"
 #include "sim/observe/invariants.h"
 #include "sim/observe/trace_hash.h"
 
@@ -90,6 +91,11 @@ uint64_t world_note_sent(struct world *w, const struct parcel *parcel)
     if (world_is_observed(w, RECORD_SENT))
         tell_of_message(w, RECORD_SENT, parcel, cause);
     return number;
+}
+
+void world_note_election_message(struct world *w)
+{
+    election_rows_note_message(&w->elections->rows, w->now, ++w->election_messages);
 }
 
 uint64_t world_note_delivered(struct world *w, const struct parcel *parcel)

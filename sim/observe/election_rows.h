@@ -80,8 +80,7 @@ uint64_t election_rows_messages_so_far(const struct election_rows *e);
 /* A member begins a new attempt. If the last election only waits for late answers, it counts no
  * more messages. */
 void election_rows_note_attempt(struct election_rows *e);
-/* The network calls this for each election message, with their count. A record would cost too
- * much. */
+/* The run's election message number `count` is sent; see world_note_election_message(). */
 static inline void election_rows_note_message(struct election_rows *e, sim_ns now, uint64_t count)
 {
     if (now <= e->counts_until)
