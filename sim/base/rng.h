@@ -157,7 +157,7 @@ static inline uint64_t rng_below(struct rng *r, uint64_t bound)
 
 /* The first number from 0 to bound - 1 of a stream that rng_unstepped() has made, with one draw.
  * False: that draw may have a bias, so that rng_below() would perhaps draw again. This is very
- * rare. */
+ * rare. Only programs of version 0.2.0 need this function. */
 static inline bool rng_first_below(struct rng *unstepped, uint64_t bound, uint64_t *value)
 {
     sim_assert(bound > 0);

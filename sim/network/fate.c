@@ -8,46 +8,20 @@ static struct packet lost_in_cut(const struct world *w, node_id from, node_id to
         .lost = true, .why = LOSS_CUT, .fault = needs_fault ? connectivity_fault(w, from, to) : 0};
 }
 
-static struct packet lost_by_chance(const struct active_condition *loss)
+uint64_t fate_burst_rate(struct world *w, node_id from, node_id to, struct rng *stream)
 {
-    return (struct packet){.lost = true, .why = LOSS_CHANCE, .fault = conditions_fault(loss)};
-}
-
-/* `loss`: a fault's condition on this link, or NULL. */
-static bool is_lost(struct world *w, const struct link_conditions *link,
-                    const struct active_condition *loss, node_id from, node_id to,
-                    struct rng *stream)
-{
-    if (loss != NULL)
-        return rng_chance(stream, loss->rate);
-    if (!link->has_burst)
-        return link->loss > 0 && rng_chance(stream, link->loss);
     sim_assert(w->burst_bad != NULL);
-    const size_t index = link_table_state_of(w, from, to);
-    bool bad = w->burst_bad[index];
-    bool turns = rng_chance(stream, bad ? link->burst.bad_to_good : link->burst.good_to_bad);
-    bad ^= turns;
-    w->burst_bad[index] = bad;
-    return rng_chance(stream, bad ? link->burst.loss_bad : link->burst.loss_good);
-}
-
-/* The latency is drawn before the loss, so a loss rate does not change it. */
-static inline struct packet draw_packet(struct world *w, node_id from, node_id to,
-                                        struct rng *stream)
-{
-    const sim_ns takes = conditions_draw_latency(w, from, to, stream);
-    const struct active_condition *loss = conditions_on_link(w, CONDITION_LOSS, from, to);
-    sim_assert(takes >= 0);
-    if (is_lost(w, link_table_at(w, from, to), loss, from, to, stream))
-        return lost_by_chance(loss);
-    return (struct packet){.takes = takes};
+    const struct burst_loss *burst = &link_table_at(w, from, to)->burst;
+    uint8_t *is_bad = &w->burst_bad[link_table_state_of(w, from, to)];
+    *is_bad ^= rng_chance(stream, *is_bad ? burst->bad_to_good : burst->good_to_bad);
+    return *is_bad ? burst->loss_bad : burst->loss_good;
 }
 
 struct packet network_packet(struct world *w, struct node *n, node_id to, struct rng *stream)
 {
     if (!world_connected(w, n->id, to))
         return lost_in_cut(w, n->id, to);
-    return draw_packet(w, n->id, to, stream);
+    return fate_draw(w, link_table_at(w, n->id, to), n->id, to, stream);
 }
 
 void fate_decide(struct world *w, struct node *n, node_id to, unsigned kind, struct fate *fate)
@@ -62,7 +36,7 @@ void fate_decide(struct world *w, struct node *n, node_id to, unsigned kind, str
         return;
     const struct hold hold = holds_on_message(w, n->id, to, kind);
     fate->stream = hold.queue == NULL ? network_luck(w, n, to) : network_luck_of_held(w, n, to);
-    fate->packet = draw_packet(w, n->id, to, &fate->stream);
+    fate->packet = fate_draw(w, link_table_at(w, n->id, to), n->id, to, &fate->stream);
     if (!fate->packet.lost)
         fate->hold = hold;
 }
@@ -83,7 +57,7 @@ struct packet fate_total_loss(const struct world *w, node_id from, node_id to)
     const struct active_condition *loss = conditions_on_link(w, CONDITION_LOSS, from, to);
     const bool is_total
         = loss != NULL ? loss->rate >= LOSS_TOTAL : fate_loses_all(link_table_at(w, from, to));
-    return is_total ? lost_by_chance(loss) : (struct packet){0};
+    return is_total ? fate_lost_by_chance(loss) : (struct packet){0};
 }
 
 struct packet fate_of_acknowledgement(const struct world *w, node_id from, node_id to)
