@@ -10,7 +10,7 @@ static _Thread_local struct reaction_rate rate; /* at the end of this thread's l
 
 void fault_loop_note(const struct world *w)
 {
-    rate = w != NULL ? w->reaction_rate : (struct reaction_rate){0};
+    rate = w != NULL ? reactions_rate(w) : (struct reaction_rate){0};
 }
 
 /* Whether the entry has more than 1 % of the faults since this time. */

@@ -1,5 +1,7 @@
 #include "sim/steps/condition.h"
 
+#include "sim/steps/cursor.h"
+
 struct asking {
     const struct world *world;
     node_id leader;

@@ -2,7 +2,17 @@
 #ifndef CONCLAVE_SIM_STEPS_CONDITION_H
 #define CONCLAVE_SIM_STEPS_CONDITION_H
 
-#include "sim/steps/cursor.h"
+#include "sim/steps/step.h"
+
+/* Something that a node has done, and that a condition can ask for. */
+struct deed {
+    enum record_kind kind;
+    node_id node, peer;
+    uint32_t message;
+    /* What `leader` and `any` meant then. The rest of the callback can change it. */
+    node_id leader;
+    bool node_is_active, peer_is_active; /* a member that runs */
+};
 
 struct condition_answer {
     bool holds;

@@ -6,16 +6,6 @@
 #include "sim/engine/world_state.h"
 #include "sim/steps/step.h"
 
-/* Something that a node has done, and that a condition can ask for. */
-struct deed {
-    enum record_kind kind;
-    node_id node, peer;
-    uint32_t message;
-    /* What `leader` and `any` meant then. The rest of the callback can change it. */
-    node_id leader;
-    bool node_is_active, peer_is_active; /* a member that runs */
-};
-
 struct cursor_of_steps {
     struct world *world;
     struct step_row *rows;

@@ -1,5 +1,6 @@
 #include "sim/faults/schedule/reactions.h"
 
+#include "sim/engine/world_state.h"
 #include "sim/faults/schedule/leader_wait.h"
 #include "sim/steps/condition.h"
 
@@ -86,6 +87,11 @@ static void on_record_with_waits(void *context, const struct world *w, const str
 {
     on_record(context, w, r);
     leader_wait_look(context);
+}
+
+struct reaction_rate reactions_rate(const struct world *w)
+{
+    return w->reaction_rate;
 }
 
 struct observer reactions_observer(struct world *w)

@@ -133,6 +133,16 @@ report "only the first step of logs knows observers" < <(
     grep -rni observer analysis/operate/logs/{members,timeline,output} || true)
 report "the libraries include nothing of analysis" < <(
     includes 'analysis/[^>"]*' -r --include='*.[ch]' sim algorithms scenarios)
+# world_state.h, and all headers that include it through any number of others.
+private=sim/engine/world_state.h known=''
+while [ "$private" != "$known" ]; do
+    known=$private
+    private=$(includes "$known" -r --include='*.h' sim | cut -d: -f1 | sort -u - <(tr '|' '\n' <<<"$known") | paste -sd '|')
+done
+report "only the subfolders of sim may see the inside of a world, sim/engine/world_state.h" < <(
+    includes "$private" -r --include='*.[ch]' sim/*.h algorithms scenarios analysis)
+report "an observer gets a const world" < <(grep -rnP '(?<!const )struct world \*' sim/observe | cut -d: -f1,2 || true)
+report "the network tells observers only through sim/engine/records.c" < <(includes 'sim/observe/[^>"]*' -r sim/network)
 report "an include names its path from the top folder" < <(includes '[^>"]*\.\./[^>"]*' "${files[@]}")
 report "an old path, which is only for users' programs; see cmake/moved_headers.txt" < <(
     includes "$(awk '/^[a-z]/ && NF == 2 { print $1 }' cmake/moved_headers.txt | paste -sd '|')" "${files[@]}")
