@@ -1,5 +1,5 @@
-/* The thresholds of the rule, which analysis/manual/tune-reference.md explains. The times of a
- * trial are declared with that trial. */
+/* The thresholds of the rule, which analysis/manual/tune.md explains. The times of a trial are
+ * declared with that trial. */
 #ifndef CONCLAVE_ADVISER_THRESHOLDS_H
 #define CONCLAVE_ADVISER_THRESHOLDS_H
 
