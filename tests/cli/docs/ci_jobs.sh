@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# ci_jobs.sh CONCLAVE: the test of each job in ci-jobs.md judges the commit that adds the scenario, and later changes.
+# ci_jobs.sh CONCLAVE: the test of each job in ci.md judges the commit that adds the scenario, and later changes.
 source "$(dirname "$0")/../../library"
 needs git
 cd "$work"
@@ -10,7 +10,7 @@ export PATH=$work/bin:$PATH GIT_CONFIG_GLOBAL=/dev/null
 # The lines after the unpacking of the archive, to the end of the script.
 test_of() { # the job's file
     awk -v file="$1" '/^```/ { is_job = $2 == file } is_job && /tar -xzf/ { on = 1; next }
-        /- if: always|artifacts:/ { on = 0 } on { sub(/^ *(- \|?)?/, ""); print }' "$root/analysis/manual/ci-jobs.md"
+        /- if: always|artifacts:/ { on = 0 } on { sub(/^ *(- \|?)?/, ""); print }' "$root/analysis/manual/ci.md"
 }
 test_of failover.yml >github
 test_of .gitlab-ci.yml >gitlab

@@ -8,8 +8,8 @@ checker=$(from_pypi check-jsonschema==0.39.0)
 folder=build-jobs
 rm -rf $folder
 mkdir $folder
-awk -v folder=$folder '/^```/ { file = $1 == "```yaml" ? $2 : ""; sub(/^\./, "", file); next } file { print > (folder "/" file) }' \
-    analysis/manual/ci-jobs.md
+awk -v folder=$folder '/^```/ { file = $2 ~ /\.yml$/ ? $2 : ""; sub(/^\./, "", file); next } file { print > (folder "/" file) }' \
+    analysis/manual/ci.md
 github=(.github/workflows/*.yml "$folder/failover.yml") gitlab=$folder/gitlab-ci.yml
 
 export PYTHONPATH=$checker
