@@ -255,7 +255,7 @@ static const struct json_key {
     {NULL, "untested_causes", "number of further entries, whose cost is unknown"},
     {NULL, "seeds_without_faults", "other seeds that ran without any fault; 0: none were tried"},
     {NULL, "problem_seeds_without_faults", "those of them that have the problem all the same"},
-    {NULL, "failed_rounds[].reason", "late, lost, no_quorum, split_vote, older_log, …: see why.md"},
+    {NULL, "failed_rounds[].reason", "late, lost, no_quorum, split_vote, …: see storms.md"},
     {NULL, "failed_rounds[].count", "rounds and pre-votes that failed for it; the largest first"},
     {NULL, "attributions[].of",
      "downtime, storms or a metric that counts elections; condition: `failed_goal` or `problem`"},

@@ -168,7 +168,7 @@ static const struct topic topics[] = {
      "With two scenarios, it also checks safety after the end of each run. See `conclave describe "
      "compare_rules`.\n"
      "\n"
-     "The manual's page compare-reference.md has the exact limits.\n",
+     "The manual's page compare.md has the exact limits.\n",
      NULL},
     {"limits", "how large a scenario, a cluster, a sweep or a plug-in can be",
      "Beyond a limit, a command ends at once with status 2 and names the limit. Times end after "
