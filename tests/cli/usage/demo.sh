@@ -12,14 +12,8 @@ said=$(bash "$root/cmake/commands/story" build/conclave build/demo 2>&1) || fail
 echo "$said" >said
 inside said matches '^Problem .* storm from 60.* [0-9]{3} rounds' '^Cause +The latency fault: in 3[0-9]{2} rounds, the votes arrive after the timeout' '^Fix +raft\.' 'Storms: none\. .*meanwhile: none\.$' \
     '^before .*███' '^ after (─|┃)+$'
-# A lane follows its name. Only the unguarded writers have split brain.
-lane() { grep -A1 -Fx " $1" said | tail -1; }
-for guarded in 'Raft + quorum' 'Lease + fencing'; do
-    [[ $(lane "$guarded") == *█─*█─*█─* && $(lane "$guarded") != *@(▒|w)* ]] || fail "$guarded lacks a failover, or is unsafe: $said"
-done
-for unguarded in 'Bully unguarded' 'Lease unguarded'; do
-    [[ $(lane "$unguarded") == *█*▒* ]] || fail "$unguarded has no split brain: $said"
-done
+# Of the three lanes, Raft alone has no split brain: Bully has it while its leader is isolated, and the lease after the pause.
+inside said matches '^  Raft [^▒]*█─[^▒]*█─[^▒]*█─[^▒]*$' '^ Bully .*█─.*▒─.*█─' '^ Lease .*█─.*█─.*█─.*▒─'
 [[ -s build/demo/storm.svg && -s build/demo/report.html ]] || fail "a file is missing: $said"
 
 # shellcheck source=cmake/commands/library

@@ -49,8 +49,8 @@ write_scripts() {
         echo "$all_tests"
     } >"$work/in_clone"
     {
-        block_with 'sweep guarded-writes'
-        echo "grep -q '<svg' guarded-writes.svg"
+        block_with 'sweep four-failures'
+        echo "grep -q '<svg' four-failures.svg"
         block_with 'plain_raft.py' analysis/manual/fuzz.md | sed '/^conclave fuzz/s/$/ || [ $? = 1 ]/'
         echo 'test -s my_plain_raft-bug.yaml'
     } >"$work/elsewhere"
