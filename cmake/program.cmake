@@ -1,4 +1,4 @@
-# Installs the program and what belongs to it: manual pages, completion, schema, scenarios, textbook sources and job scripts.
+# Installs the program and what belongs to it: the manual, man pages, completion, schema, scenarios, textbook sources and job scripts.
 install(TARGETS conclave RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
 set(data_dir ${CMAKE_INSTALL_DATADIR}/conclave)
 install(DIRECTORY scenarios/ DESTINATION ${data_dir}/scenarios
@@ -13,6 +13,15 @@ if(CONCLAVE_REAL_CODE)
 endif()
 install(FILES build-playground/playground.html DESTINATION ${data_dir} OPTIONAL) # if it was built
 install(FILES LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR} RENAME copyright)
+
+# The manual keeps its folders, so that its links lead to the other pages, their pictures and the scenarios.
+file(GLOB pages CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} README.md analysis/README.md analysis/manual/*
+  analysis/playground/README.md algorithms/README.md cmake/README.md scenarios/README.md scenarios/*/README.md
+  results/*.md results/*.svg results/*/*.md results/*/*.svg)
+foreach(page ${pages})
+  get_filename_component(folder ${page} DIRECTORY)
+  install(FILES ${page} DESTINATION ${data_dir}/${folder})
+endforeach()
 
 # Each shell looks for the completion in a folder and a file of its own.
 install(FILES analysis/cli/complete.bash RENAME conclave

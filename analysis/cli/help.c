@@ -1,10 +1,13 @@
 /* conclave help and conclave version. The tables of commands and options provide the texts. */
+#define _XOPEN_SOURCE 700 /* realpath() */
 #include <limits.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "analysis/base/build.h"
 #include "analysis/base/grid.h"
 #include "analysis/base/phrase.h"
+#include "analysis/base/program_path.h"
 #include "analysis/base/text.h"
 #include "analysis/cli/manual.h"
 #include "analysis/runner/load.h"
@@ -112,7 +115,23 @@ static void print_core(void)
     text_line("");
     text_print_beside("Others:", others, 11, 69);
     text_line("First run: conclave run quickstart\n"
-              "More:      conclave help COMMAND, or conclave help --all");
+              "More:      conclave help COMMAND; conclave help --all also names the manual");
+    arena_free(&arena);
+}
+
+/* Prints nothing for a program that was copied without its other files. */
+static void print_manual_path(void)
+{
+    /* In an installation, or beside the build folder. */
+    static const char *const roots[] = {"../share/conclave", ".."};
+    struct arena arena = {0};
+    char *folder = program_folder(), *path = NULL;
+    for (size_t i = 0; folder != NULL && path == NULL && i < sizeof roots / sizeof *roots; i++)
+        path = realpath(arena_format(&arena, "%s/%s/analysis/README.md", folder, roots[i]), NULL);
+    if (path != NULL)
+        fprintf(text_out(), "Manual:             %s\n", path);
+    free(path);
+    free(folder);
     arena_free(&arena);
 }
 
@@ -128,8 +147,10 @@ static void print_all(void)
     }
     fputs("\nFirst run:          conclave run quickstart\n"
           "Your own scenario:  conclave init\n"
-          "Options:            conclave help COMMAND\n\n",
+          "Options:            conclave help COMMAND\n",
           out);
+    print_manual_path();
+    fputc('\n', out);
     text_print(SCENARIO_PLACES, 0, 80);
     text_line("NO_COLOR=1 turns off the colours in a terminal.");
     fputc('\n', out);

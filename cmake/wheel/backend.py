@@ -22,7 +22,7 @@ from typing import Iterable, NamedTuple
 
 ROOT = Path(__file__).resolve().parents[2]
 MODULE = "conclave_sim"  # `conclave` is the name of the library for programs in Python
-# The wheel has only the program. The libraries, headers and manual pages are in the archive.
+# The wheel has the program and the manual. The libraries, headers and man pages are in the archive.
 CARRIED = ("bin/", "lib/conclave/", "share/conclave/", "share/doc/")
 GLIBC = re.compile(r"lib(c|m|dl|pthread|rt)\.so\.\d+|ld-linux.*")
 MACHINES = {62: "x86_64", 183: "aarch64"}  # e_machine of ELF

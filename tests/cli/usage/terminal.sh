@@ -30,7 +30,7 @@ prints '^FAIL  The run ended early' --max-events 500
 # Only a command for copying and quoted source may be longer.
 fits() {
     COLUMNS=80 "$conclave" "$@" >"$work/said" 2>&1 || [ $? = 1 ] || fail "$*: $(cat "$work/said")"
-    ! grep -vE '^ *((Next: )?conclave |[0-9]* \|)' "$work/said" | grep -E '^.{81}' || fail "too wide: $*"
+    ! grep -vE '^ *((Next: )?conclave |Manual: +/|[0-9]* \|)' "$work/said" | grep -E '^.{81}' || fail "too wide: $*"
 }
 fits run quickstart --all
 fits sweep quickstart --seeds 1..3 --vary raft.pre_vote=false,true --set 'expect=[elections < 1]' --db "$work/a.db"

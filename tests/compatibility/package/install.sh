@@ -15,7 +15,7 @@ if installed python3; then
 fi
 
 works() { # prefix
-    local prefix=$1 file
+    local prefix=$1 file manual
     (cd / && "$prefix/bin/conclave" run quickstart --json > "$work/run") || fail "$prefix: the program does not run"
     grep -q '"passed": true' "$work/run" || fail "$prefix: the quick start fails"
     (cd / && "$prefix/bin/conclave" run stories/bully --quiet) || fail "$prefix: the stories do not run"
@@ -26,6 +26,9 @@ works() { # prefix
         include/conclave/scenarios/language/simulation.h; do
         compgen -G "$prefix/$file" > /dev/null || fail "$prefix lacks $file"
     done
+    manual=$("$prefix/bin/conclave" help --all | sed -n 's/^Manual: *//p')
+    [[ $manual -ef $prefix/share/conclave/analysis/README.md ]] || fail "$prefix: the help names the manual '$manual'"
+    [[ -s ${manual%/*}/manual/compare.md && -s ${manual%/*}/../results/lanes.svg ]] || fail "$prefix lacks a page or a picture"
     if [ -d "$(dirname "$conclave")/native" ]; then # a machine may forbid the launcher, but the program must find it
         "$prefix/bin/conclave" run quickstart --program "$prefix/share/conclave/program/servers/bully.yaml" --set duration=1ms \
             >"$work/run" 2>&1 || true
