@@ -14,9 +14,9 @@ __extension__ typedef unsigned __int128 event_key;
 _Static_assert(sizeof(event_key) == SCHEDULER_EVENT_SIZE, "as the header says");
 _Static_assert(SCHEDULER_AHEAD_MAX <= 5, "the top of the heap and its four children");
 
+/* Kinds, slots and sequence numbers share 64 bits, so twice the kinds would halve another. */
 #define SLOT_BITS 24
 #define KIND_BITS 5
-_Static_assert(1u << KIND_BITS == SCHEDULER_KINDS_MAX, "as the header says");
 #define SEQUENCE_ONE (UINT64_C(1) << (KIND_BITS + SLOT_BITS)) /* in its place in a key */
 
 /* Few events are in two sorted arrays: messages on their way, and the rest, which mostly waits for

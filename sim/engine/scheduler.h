@@ -17,15 +17,12 @@ extern "C" {
 struct event {
     sim_ns at;         /* >= the last popped event's */
     uint64_t sequence; /* set by scheduler_push(): order of creation, breaks ties; below 2^35 */
-    uint32_t kind;     /* enum event_kind of the world; below SCHEDULER_KINDS_MAX */
+    uint32_t kind;     /* enum event_kind of the world; below 32 */
     uint32_t slot;     /* below 2^24 */
 };
 
 /* Bytes that one pending event takes. */
 #define SCHEDULER_EVENT_SIZE 16u
-
-/* Kinds, slots and sequence numbers share 64 bits, so twice the kinds would halve another. */
-#define SCHEDULER_KINDS_MAX 32u
 
 /* The kind of event that is expected to be the most frequent, and to come soon. */
 #define SCHEDULER_MESSAGE 1u

@@ -9,12 +9,12 @@ Test(scheduler, events_of_one_instant_come_in_the_order_of_their_making)
 {
     struct scheduler *s = scheduler_create(&heap_memory, SCHEDULER_AUTO);
     for (uint32_t i = 0; i < 200; i++)
-        cr_assert(scheduler_push(s, 5, i % SCHEDULER_KINDS_MAX, i));
+        cr_assert(scheduler_push(s, 5, i % 32, i));
     struct event e;
     for (uint32_t i = 0; i < 200; i++) {
         cr_assert(scheduler_pop(s, &e));
         cr_assert_eq(e.slot, i);
-        cr_assert_eq(e.kind, i % SCHEDULER_KINDS_MAX);
+        cr_assert_eq(e.kind, i % 32);
         cr_assert_eq(e.sequence, i);
     }
     cr_assert_not(scheduler_pop(s, &e));
