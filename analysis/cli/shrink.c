@@ -58,7 +58,7 @@ const struct command shrink_command = {
       "--twin.\n"
       "Without --extend, the test is a copy. For a violation or a failed step, it is the minimal "
       "run.\n"
-      "The manual has all rules, under \"Tests from shrink\".\n"
+      "The manual's page storms.md has the rules, under \"Tests from shrink\".\n"
       "\n"
       "The search has a budget of events, for about 20 s. At its end, or at Ctrl-C after the "
       "first\n"

@@ -138,7 +138,7 @@ static const struct topic topics[] = {
      NULL},
     {"verdict", "how Conclave decides which settings are better",
      "`sweep`, `compare` and `report` ask which variant is best. (`tune`, `review`, `survive` and "
-     "`why` ask whether a change is worth its cost; the manual of `tune` has those rules.)\n"
+     "`why` ask whether a change is worth its cost; the page tune.md has those rules.)\n"
      "\n"
      "A variant must pass its objectives, expectations and invariants. Then each step eliminates "
      "those that another one clearly beats:\n"

@@ -79,7 +79,7 @@ const struct command tune_command = {
     .first_argument = FILE_SCENARIO,
     .about = "recommend timeouts and settings, with their trade-offs",
     .details
-    = "It runs the scenario and some standard failures, and looks for the smallest change that "
+    = "It runs the scenario and some standard failures, and looks for a change that "
       "removes their problems and meets your goals: expectations, objectives, --require, --for and "
       "--ride-out. The result is one of: apply a fix, decide a trade-off, no fix was found, keep "
       "your settings, or unsure. A goal or --prefer decides a trade-off. Yearly estimates count "
