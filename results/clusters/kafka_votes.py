@@ -9,13 +9,13 @@ from statistics import mean, variance
 
 from core import CUT, read_trials, undisturbed
 from distance import quantile
+from publish import Row
 from series import ROOT, Series, run, times_of
 from systems import KRAFT_WARM, cluster_of
 
 PREDICTIONS = ROOT / "results/clusters/kafka-predicted.csv"
 ABRUPT = ("kill", "freeze", CUT)
 SPLIT_ABOVE = 2300  # ms; a failover takes at most 2.1 s without a split vote, and at least 2.5 s with one
-BLIND_TOLERANCE, TOLERANCE = 0.15, 0.1  # of a median
 ROUND_TRIP = 0.589 + 0.963  # ms; the mean in scenarios/clusters/kafka.yaml
 IDLE = 610  # seconds after which Kafka has closed its idle connections
 Z = 1.96
@@ -51,57 +51,52 @@ def interval_of_share(times: list[float]) -> tuple[float, float]:
     return (share + pull / 2 - reach) / (1 + pull), (share + pull / 2 + reach) / (1 + pull)
 
 
-def share_in_words(times: list[float]) -> str:
-    low, high = interval_of_share(times)
-    return f"{100 * share_of_splits(times):.0f} % ({100 * low:.0f}–{100 * high:.0f})"
-
-
 def groups(times: list[float]) -> dict[str, list[float]]:
     return {"quick": [time for time in times if time <= SPLIT_ABOVE], "split": [time for time in times if time > SPLIT_ABOVE],
             "all": times}
 
 
-def median_cell(predicted: float, times: list[float], tolerance: float) -> str:
+def median_columns(name: str, predicted: float, times: list[float]) -> Row:
     """The 95 % interval lies between two of the sorted times, whatever their distribution."""
-    if not times:
-        return f"{predicted:.0f} / none"
-    reach = Z / 2 / math.sqrt(len(times))
-    low, median, high = (quantile(times, min(1, 0.5 + offset)) for offset in (-reach, 0, reach + 1 / len(times)))
-    return cell(f"{predicted:.0f} / {median:.0f} ({low:.0f}–{high:.0f})", abs(predicted / median - 1) <= tolerance)
+    reach = Z / 2 / math.sqrt(max(1, len(times)))
+    offsets = {"p50": 0, "p50_low": -reach, "p50_high": reach + 1 / max(1, len(times))}
+    return {f"model_{name}_p50_ms": f"{predicted:.0f}",
+            **{f"real_{name}_{title}_ms": f"{quantile(times, min(1, 0.5 + offset)):.0f}" if times else ""
+               for title, offset in offsets.items()}}
 
 
-def cell(text: str, is_right: bool) -> str:
-    return text if is_right else f"**{text}**"
+def row(series: str, leader: str, share: float, medians: dict[str, float], real: list[float]) -> Row:
+    """`share` and `medians` are the model's."""
+    low, high = interval_of_share(real)
+    found: Row = {"series": series, "leader": leader, "trials": len(real), "model_split_percent": f"{100 * share:.0f}",
+                  "real_split_percent": f"{100 * share_of_splits(real):.0f}",
+                  "real_split_percent_low": f"{100 * low:.0f}", "real_split_percent_high": f"{100 * high:.0f}"}
+    for name, times in groups(real).items():
+        found |= median_columns(name, medians[name], times)
+    return found
 
 
-def blind_test() -> str:
-    """The rows of the table that compares the predictions with the trials."""
+def blind_test() -> list[Row]:
+    """The rows that compare the committed predictions with their trials."""
     rows = []
     with PREDICTIONS.open(encoding="utf8", newline="") as lines:
         for blind in csv.DictReader(lines):
-            times = [trial["leader"] for trial in trials_of(f"kafka-{blind['version']}-settled")]
-            share, measured, is_right = float(blind["splits"]), "none", True
-            if times:
-                low, high = interval_of_share(times)
-                measured, is_right = share_in_words(times), low <= share <= high
-            cells = [blind["version"], str(len(times)), cell(f"{100 * share:.0f} % / {measured}", is_right),
-                     *(median_cell(float(blind[name]), own, BLIND_TOLERANCE) for name, own in groups(times).items())]
-            rows.append(f"| {' | '.join(cells)} |")
-    return "\n".join(rows)
+            series = f"kafka-{blind['version']}-settled"
+            if times := [trial["leader"] for trial in trials_of(series)]:
+                rows.append(row(series, "all three", float(blind["splits"]), {name: float(blind[name]) for name in groups([])}, times))
+    return rows
 
 
-def warm_test(conclave: str) -> str:
+def warm_test(conclave: str) -> list[Row]:
     """The rows that compare today's model with the trials in which no process was new."""
     model = run(Series(KRAFT_WARM, 0, 500, ABRUPT, start=IDLE), "system: kafka 4.1", [conclave])
     rows = []
     for title, actions in {"killed": ("kill",), "frozen": ("freeze",), "isolated": (CUT,), "all three": ABRUPT}.items():
         real = [trial["leader"] for trial in trials_of(KRAFT_WARM) if trial["action"] in actions]
         predicted = times_of(model, *actions)
-        share, (low, high) = share_of_splits(predicted), interval_of_share(real)
-        medians = [median_cell(quantile(groups(predicted)[name], 0.5), groups(real)[name], TOLERANCE) for name in ("quick", "split")]
-        cells = [title, str(len(real)), cell(f"{100 * share:.0f} % / {share_in_words(real)}", low <= share <= high), *medians]
-        rows.append(f"| {' | '.join(cells)} |")
-    return "\n".join(rows)
+        medians = {name: quantile(times, 0.5) for name, times in groups(predicted).items()}
+        rows.append(row(KRAFT_WARM, title, share_of_splits(predicted), medians, real))
+    return rows
 
 
 def predict(conclave: str) -> None:

@@ -25,7 +25,7 @@ NEEDS = {"etcd": ETCD, "kubernetes": ["kube-apiserver", "kube-scheduler", "kubec
          "keepalived": ["keepalived", "arping"], "zookeeper": [*JAVA, "nc"], "kafka": JAVA, "kafka_zookeeper": JAVA,
          "curator": JAVA, "etcd_lock": ["etcd", "etcdctl"], "consul_lock": ["consul"], "postgres_lock": ["psql"],
          "redis_lock": ["redis-server", "redis-cli"]}
-# The programs whose versions the page names.
+# The programs whose versions record.json names.
 TITLES = {"etcd": "etcd", "kube-scheduler": "kube-scheduler", "patroni": "Patroni", "consul": "Consul", "vault": "Vault",
           "nomad": "Nomad", "mongod": "MongoDB", "redis-server": "Redis", "keepalived": "keepalived"}
 # For Java: the title, the jar with the version, and the profiles of results/clusters/pom.xml.

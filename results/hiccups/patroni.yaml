@@ -1,6 +1,6 @@
 scenario: "The hiccups that a real Patroni cluster rides out"
 about: |
-  results/hiccups/README.md tries the limits that `conclave survive` states for this cluster.
+  results/accuracy.md tries the limits that `conclave survive` states for this cluster.
 duration: 3m
 settle: 0s
 cluster: {nodes: 3}

@@ -1,25 +1,25 @@
-"""The models against the stored runs of histories.py: the table of results/clusters/README.md, and the causes of its differences."""
+"""The models against the stored runs of histories.py: the rows of results/clusters/compared-histories.csv, and the causes of its differences."""
 import math
 from collections.abc import Sequence
 from statistics import median
 from typing import NamedTuple
 
-from histories import HISTORIES, INTERVAL, SYSTEMS, Outcome, outcomes, read_stored
+from histories import INTERVAL, SYSTEMS, Outcome, outcomes, read_stored
 from distance import ratio_of_medians
+from publish import Row, yes_or_no
 from systems import cluster_of
 
 MODEL_SEEDS = 100
 # The differences, as "system history measure", and their cause. A fault of a model also belongs under its `leaves_out`.
 CAUSES: dict[tuple[str, ...], str] = {
-    ("etcd partition outage",): "**etcd** loses vote requests until a broken stream is open again; the model delivers them late.",
-    ("redis_sentinel successor changes",): "**Sentinel:** both return to the old master, but the model does not count that.",
-    ("patroni partition changes",): "**Patroni, partition:** the old primary's shutdown hangs, so a replica is promoted.",
-    ("patroni pause changes",): "**Patroni, pause:** the old leader takes the key back in both, but the program does not log that.",
-    ("consul partition outage",): "**Consul** dials a new connection for each vote request; the model waits for its only one.",
-    ("kafka partition outage",): "**Kafka, partition:** real controllers connect each direction on its own.",
-    ("kafka pause outage",): "**Kafka, pause:** the program computes in no time, so it splits more votes than the model and real clusters.",
-    ("kube_scheduler partition outage", "zookeeper partition changes"):
-        "In the other italic cells, the program's runs scatter around the model's median.",
+    ("etcd partition outage",): "etcd loses vote requests until a broken stream is open again; the model delivers them late.",
+    ("redis_sentinel successor changes",): "Both return to the old master, but the model does not count that.",
+    ("patroni partition changes",): "The old primary's shutdown hangs, so a replica is promoted.",
+    ("patroni pause changes",): "The old leader takes the key back in both, but the program does not log that.",
+    ("consul partition outage",): "Consul dials a new connection for each vote request; the model waits for its only one.",
+    ("kafka partition outage",): "Real controllers connect each direction on its own.",
+    ("kafka pause outage",): "The program computes in no time, so it splits more votes than the model and real clusters.",
+    ("kube_scheduler partition outage", "zookeeper partition changes"): "The program's runs scatter around the model's median.",
 }
 
 
@@ -75,21 +75,23 @@ def complaints(comparisons: list[Comparison], causes: dict[tuple[str, ...], str]
             + [f"{name}: CAUSES has a cause, but the model does not differ" for name in explained if name not in differing])
 
 
-def cell(changes: Comparison, outage: Comparison) -> str:
-    text = outage.text() if median(outage.model) or median(outage.program) else "none"
-    return text if median(changes.model) == median(changes.program) else f"{text}; changes {changes.text()}"
+def row(one: Comparison, version: str) -> Row:
+    ratios = dict(zip(("ratio", "ratio_low", "ratio_high"), ratio_of_medians(one.model, one.program)))
+    return {"system": cluster_of(one.system).title, "version": version, "program_runs": len(one.program), "history": one.history,
+            "measure": "outage_ms" if one.measure == "outage" else "leader_changes",
+            "model_p50": f"{median(one.model):.6g}", "program_p50": f"{median(one.program):.6g}",
+            **{name: f"{value:.2f}" for name, value in ratios.items()},
+            "large": yes_or_no(one.is_large()), "large_and_significant": yes_or_no(one.differs()),
+            "cause": next((cause for names, cause in CAUSES.items() if one.name() in names), "")}
 
 
-def history_facts(conclave: str) -> dict[str, str]:
-    """The figures of README.md.in. Ends the program if CAUSES does not fit the table."""
+def history_results(conclave: str) -> tuple[list[Row], str]:
+    """The table, and its summary for results/accuracy.md. Ends the program if CAUSES does not fit the table."""
     comparisons, stored = compare(list(SYSTEMS), [conclave]), read_stored()
     if found := complaints(comparisons, CAUSES):
         raise SystemExit("\n".join(f"results/real/history_table.py: {complaint}" for complaint in found))
-    pairs = {(system, history): [one for one in comparisons if one[:2] == (system, history)] for system, history in stored}
-    rows = [f"| {cluster_of(system).title} {stored[system, 'pause'][0]['version']} ({len(stored[system, 'pause'])}) | "
-            + " | ".join(cell(*pairs[system, history]) for history in HISTORIES) + " |" for system in SYSTEMS]
-    differing = sum(any(one.differs() for one in pair) for pair in pairs.values())
-    close = sum(not any(one.is_large() for one in pair) for pair in pairs.values())
-    return {"histories": "\n".join([f"| program (runs) | {' | '.join(HISTORIES)} |", "| --- " * (1 + len(HISTORIES)) + "|", *rows]),
-            "history_causes": "\n".join(f"- {cause}" for cause in CAUSES.values()),
-            "histories_close": f"{close} of {len(pairs)}", "histories_differ": str(differing)}
+    pairs = [[one for one in comparisons if one[:2] == key] for key in stored]
+    differing = sum(any(one.differs() for one in pair) for pair in pairs)
+    close = sum(not any(one.is_large() for one in pair) for pair in pairs)
+    return ([row(one, stored[one.system, one.history][0]["version"]) for one in comparisons],
+            f"agree in {close} of {len(pairs)} cases, and differ significantly in {differing}")

@@ -2,7 +2,7 @@ scenario: "Prediction: how fast a real Consul cluster replaces its leader"
 about: |
   Three servers have the times for production. Consul 1.19 is the oldest known version; like the
   measured 1.7, it has no pre-vote. The leader is killed, stopped or frozen.
-  results/clusters/README.md compares this with real servers.
+  results/accuracy.md compares this with real servers.
 duration: 40s
 settle: 0s
 seed: 1

@@ -1,7 +1,7 @@
 scenario: "Prediction: how fast a real LeaderLatch of Curator replaces its leader"
 about: |
   Three programs have sessions of 4 s with one ZooKeeper server. The leader is killed, stopped,
-  frozen or isolated. results/clusters/README.md compares this with real programs.
+  frozen or isolated. results/accuracy.md compares this with real programs.
 duration: 50s
 settle: 0s
 seed: 1

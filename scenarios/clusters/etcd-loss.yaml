@@ -1,7 +1,7 @@
 scenario: "Prediction: how many terms a real etcd cluster begins under packet loss"
 about: |
   Three servers have pre-vote and short times. For 20 s, the network loses packets.
-  results/clusters/README.md compares this with real servers.
+  results/accuracy.md compares this with real servers.
 duration: 30s
 settle: 0s
 seed: 1

@@ -1,7 +1,7 @@
 scenario: "Prediction: how fast a real etcd cluster replaces its leader"
 about: |
   Three servers have the default times of etcd 3.4. Their leader is killed, stopped or frozen.
-  results/clusters/README.md compares this with real servers.
+  results/accuracy.md compares this with real servers.
 duration: 40s
 settle: 0s
 seed: 1

@@ -1,7 +1,7 @@
 scenario: "Prediction: how fast real KRaft controllers replace the active one"
 about: |
   Three controllers of Kafka 4.1 have the default times. The active one is killed, stopped, frozen
-  or isolated. results/clusters/README.md compares this with real servers.
+  or isolated. results/accuracy.md compares this with real servers.
 duration: 50s
 settle: 0s
 seed: 1

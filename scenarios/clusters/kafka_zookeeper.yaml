@@ -1,7 +1,7 @@
 scenario: "Prediction: how fast real Kafka brokers with ZooKeeper replace their controller"
 about: |
   Three brokers of Kafka 3.9 have sessions of 6 s with one ZooKeeper server. The controller is killed,
-  stopped, frozen or isolated. results/clusters/README.md compares this with real servers.
+  stopped, frozen or isolated. results/accuracy.md compares this with real servers.
 duration: 50s
 settle: 0s
 seed: 1

@@ -1,7 +1,7 @@
 scenario: "Prediction: how fast a real keepalived takes over an address"
 about: |
   Three routers have different priorities and the default times. The master is killed, stopped or
-  frozen. results/clusters/README.md compares this with real routers.
+  frozen. results/accuracy.md compares this with real routers.
 duration: 30s
 settle: 0s
 seed: 1

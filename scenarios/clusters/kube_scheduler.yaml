@@ -1,7 +1,7 @@
 scenario: "Prediction: how fast a real kube-scheduler replaces its leader"
 about: |
   Three schedulers have the default times, and one API server keeps their lease. The leader is
-  killed, stopped or frozen. results/clusters/README.md compares this with real servers.
+  killed, stopped or frozen. results/accuracy.md compares this with real servers.
 duration: 70s
 settle: 0s
 seed: 1

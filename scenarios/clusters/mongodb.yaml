@@ -1,7 +1,7 @@
 scenario: "Prediction: how fast a real MongoDB replica set replaces its leader"
 about: |
   Three members have an election timeout of 2.5 s. The leader is killed, stopped or frozen.
-  results/clusters/README.md compares this with real servers.
+  results/accuracy.md compares this with real servers.
 duration: 50s
 settle: 0s
 seed: 1

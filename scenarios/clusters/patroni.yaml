@@ -1,7 +1,7 @@
 scenario: "Prediction: how fast a real Patroni cluster replaces its leader"
 about: |
   Three PostgreSQL servers have Patroni's default times, and one etcd server keeps the leader key. The
-  leader, with its PostgreSQL, is killed, stopped or frozen. results/clusters/README.md compares
+  leader, with its PostgreSQL, is killed, stopped or frozen. results/accuracy.md compares
   this with real servers.
 duration: 150s
 settle: 0s

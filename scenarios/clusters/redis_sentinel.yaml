@@ -1,7 +1,7 @@
 scenario: "Prediction: how fast real sentinels replace a Redis master"
 about: |
   A master and two replicas are watched by three sentinels. The times are those of the example in
-  Redis's manual. The master is killed, stopped or frozen. results/clusters/README.md compares this
+  Redis's manual. The master is killed, stopped or frozen. results/accuracy.md compares this
   with real servers.
 duration: 90s
 settle: 0s

@@ -1,7 +1,7 @@
 scenario: "Prediction: how fast a real Vault cluster replaces its leader"
 about: |
   Three servers have the times for production. The leader is killed, stopped or frozen.
-  results/clusters/README.md compares this with real servers.
+  results/accuracy.md compares this with real servers.
 duration: 40s
 settle: 0s
 seed: 1

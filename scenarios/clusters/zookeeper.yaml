@@ -1,7 +1,7 @@
 scenario: "Prediction: how fast a real ZooKeeper ensemble replaces its leader"
 about: |
   Three servers have the times of ZooKeeper's example configuration. Their leader is killed, stopped
-  or frozen. results/clusters/README.md compares this with real servers.
+  or frozen. results/accuracy.md compares this with real servers.
 duration: 60s
 settle: 0s
 seed: 1

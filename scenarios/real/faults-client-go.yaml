@@ -1,7 +1,7 @@
 scenario: "Comparison with client-go: crashes, pauses and cuts"
 about: |
   This scenario compares our model `lease` with the unchanged leader election of client-go. Look
-  at `downtime.max` and `elections`. results/real/go.md has the results.
+  at `downtime.max` and `elections`. results/accuracy.md has the results.
 
   By default, the scenario runs the model. For the library, build the example client_go
   (analysis/manual/program-go.md), and add `--program ./client_go`.

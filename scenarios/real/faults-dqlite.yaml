@@ -1,7 +1,7 @@
 scenario: "Comparison with dqlite's raft: nine faults"
 about: |
   This scenario compares our Raft with dqlite's unmodified C Raft library 0.15. Look at
-  `elections` and `client_availability`. results/real/README.md has the results.
+  `elections` and `client_availability`. results/accuracy.md has the results.
 
   dqlite's library decides like etcd's, except that a follower of a leader refuses every vote,
   as in Kafka, and that heartbeats do not wait for the disk. faults-etcd.yaml has the

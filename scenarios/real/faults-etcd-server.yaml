@@ -1,7 +1,7 @@
 scenario: "Comparison with the etcd server: crashes, pauses, cuts and loss"
 about: |
   This scenario compares our model of etcd with the unchanged server. Look at `downtime.max`
-  and `elections`. results/real/etcd.md has the results.
+  and `elections`. results/accuracy.md has the results.
 
   By default, the scenario runs the model. For the server, build it
   (analysis/manual/program-servers.md), and add `--program etcd.yaml` and

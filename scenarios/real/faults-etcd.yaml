@@ -1,7 +1,7 @@
 scenario: "Comparison with etcd's raft: nine faults"
 about: |
   This scenario compares our Raft with `rules: etcd` and etcd's unmodified raft 3.4.23. Look at
-  `elections` and `client_availability`. results/real/README.md has the results.
+  `elections` and `client_availability`. results/accuracy.md has the results.
 
   The faults are those that users of etcd report: short silences of the leader, a member
   that returns, an isolated leader, lossy links, and a disk that is slow or finishes no

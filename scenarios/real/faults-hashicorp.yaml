@@ -1,7 +1,7 @@
 scenario: "Comparison with hashicorp/raft: crashes, pauses and cuts"
 about: |
   This scenario compares our model of hashicorp/raft with the unchanged library. Look at
-  `downtime.max` and `elections`. results/real/go.md has the results.
+  `downtime.max` and `elections`. results/accuracy.md has the results.
 
   By default, the scenario runs the model. For the library, build the example hashicorp_raft
   (analysis/manual/program-go.md), and add `--program ./hashicorp_raft`.

@@ -13,7 +13,7 @@ about: |
     4. The vote of term 2 arrives. The main loop counts it, and n2 leads term 3 as well as n1.
 
   The faults are timed to the millisecond. Others reported the cause first, in the library's
-  issue 695. results/real/go.md has more.
+  issue 695. results/bugs.md has more.
 duration: 4s
 settle: 0s
 seed: 1

@@ -20,7 +20,7 @@ SYSTEMS = {
     "etcd": ("etcd", "etcd_lock", "TTL: {ttl}s"),
     "consul": ("Consul", "consul_lock", "SessionTTL: {ttl}s"),
     "redis": ("Redis", "redis_lock", "timeout: {ttl}s"),
-    "redis_aof": ("Redis, `appendonly`", "redis_lock", "timeout: {ttl}s, stored_as: key"),
+    "redis_aof": ("Redis with appendonly", "redis_lock", "timeout: {ttl}s, stored_as: key"),
     "postgres": ("PostgreSQL", "postgres_lock", "idle_session_timeout: {ttl}s, check_interval: 2s"),
 }
 

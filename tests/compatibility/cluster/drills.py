@@ -145,8 +145,10 @@ class Record(unittest.TestCase):
             self.assertEqual([words for words in sought if words not in said], [], path.name)
 
     def test_is_on_the_page(self) -> None:
-        page = Path(record.PAGE).read_text(encoding="utf8")
-        self.assertEqual(page, record.with_tables(page, RECORD))
+        rollouts = sum(entry["after"] == "rollout" for entry in RECORD.values())
+        self.assertEqual([name for name, entry in RECORD.items() if entry["failure"]], [])
+        self.assertIn(f"All {len(RECORD) - rollouts} recovery drills and {rollouts} rollout drills have passed",
+                      (ROOT / "results/accuracy.md").read_text(encoding="utf8"))
 
 
 if __name__ == "__main__":

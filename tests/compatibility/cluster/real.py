@@ -1,5 +1,6 @@
 """real.py: the parts of results/clusters that need no cluster."""
 import contextlib
+import csv
 import io
 import math
 import os
@@ -200,24 +201,37 @@ class Processes(unittest.TestCase):
         self.assertEqual(set(core.free_ports(1000)) & set(core.free_ports(1000)), set())
 
 
-class Readme(unittest.TestCase):
-    """The README's accuracy comes from the page that results/clusters/make writes."""
+class AccuracyPage(unittest.TestCase):
+    """The figures of results/accuracy.md come from the files that the comparisons write."""
     root = Path(__file__).parents[3]
-    readme = (root / "README.md").read_text(encoding="utf8")
-    page = (root / "results/clusters/README.md").read_text(encoding="utf8")
+    page = " ".join((root / "results/accuracy.md").read_text(encoding="utf8").split())
 
-    def test_has_the_worst_error_of_a_failover(self) -> None:
-        self.assertIn(re.findall(r"Killed, frozen.* at most (\d+ % off)", self.page)[0], self.readme)
+    def rows(self, table: str) -> list[dict[str, str]]:
+        return list(csv.DictReader((self.root / "results" / table).read_text(encoding="utf8").splitlines()))
 
-    def test_and_kafkas_file_have_the_error_of_kraft(self) -> None:
+    def assert_has(self, phrases: list[str]) -> None:
+        self.assertTrue(phrases)
+        self.assertEqual([phrase for phrase in phrases if phrase not in self.page], [])
+
+    def test_quotes_the_figures_of_each_comparison(self) -> None:
+        for folder in ("clusters", "clusters/locks", "real"):
+            with self.subTest(folder):
+                self.assert_has((self.root / "results" / folder / "figures.txt").read_text(encoding="utf8").splitlines())
+
+    def test_and_kafkas_file_have_the_same_error_of_kraft(self) -> None:
         error = re.findall(r"For Kafka with KRaft, the median is up to (\d+ % too short)", self.page)[0]
-        self.assertIn(error, self.readme)
         self.assertIn(error, (self.root / "scenarios/systems/kafka.yaml").read_text(encoding="utf8"))
 
-    def test_leaves_to_the_page_the_worst_error_of_the_90th_percentile(self) -> None:
-        rows = re.findall(r"(?:killed|frozen) \| \d+, (\d+) \(\d+\) \| \d+, (\d+) \|", self.page)
-        worst = max(abs(int(ours) / int(real) - 1) for real, ours in rows)
-        self.assertIn(f"the p90 up to {100 * worst:.0f} %", self.page)
+    def test_has_the_worst_error_of_the_90th_percentile(self) -> None:
+        worst = max(abs(float(row["model_p90_ms"]) / float(row["real_p90_ms"]) - 1)
+                    for row in self.rows("clusters/compared-failovers.csv") if row["leader"] in ("killed", "frozen"))
+        self.assert_has([f"the p90 up to {100 * worst:.0f} %"])
+
+    def test_has_the_outcome_of_the_stalls(self) -> None:
+        trials = self.rows("hiccups/trials.csv")
+        controls = [trial for trial in trials if trial["purpose"] == "control"]
+        self.assertEqual([trial for trial in trials if int(trial["changed"])], controls)
+        self.assert_has([f"None of {len(trials) - len(controls)} stalls", f"all {len(controls)} controls"])
 
 
 if __name__ == "__main__":
