@@ -1,15 +1,15 @@
 #!/usr/bin/env bash
-# run.sh BUILD: builds and runs the example library with the commands of analysis/program/foreign/README.md.
+# run.sh BUILD: builds and runs the example library with the commands of algorithms/README.md.
 # Then it checks the example as any other algorithm.
 source "$(dirname "$0")/../../../library"
 build=$(realpath "$1")
 cd "$root"
 
-awk '/^```bash$/ { inside = 1; next } /^```$/ { inside = 0 } inside' analysis/program/foreign/README.md |
+awk '/^```bash adapter$/ { inside = 1; next } /^```$/ { inside = 0 } inside' algorithms/README.md |
     sed "s|^cc |${CC:-cc} ${CONSUMER_FLAGS:-} -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Werror |
          s|-Ibuild/|-I$build/|; s|^build/|$build/|; s|vote\.so|$work/vote.so|; s|vote\.db|$work/vote.db|" >"$work/commands"
-grep -q 'conclave sweep swarm' "$work/commands" || fail "no commands in analysis/program/foreign/README.md"
-bash -euo pipefail "$work/commands" >"$work/said" 2>"$work/err" || fail "a command of analysis/program/foreign/README.md fails"
+grep -q 'conclave sweep swarm' "$work/commands" || fail "no commands in algorithms/README.md"
+bash -euo pipefail "$work/commands" >"$work/said" 2>"$work/err" || fail "a command of algorithms/README.md fails"
 grep -qF "Vote library (algorithm: vote)" "$work/said" || fail "it is not the example"
 [ "$(wc -l <tests/compatibility/foreign/example/adapter.c)" -le 300 ] || fail "the page promises an adapter of at most 300 lines"
 
