@@ -162,7 +162,7 @@ static void explain(const struct program *p, const struct child *c, const struct
     fprintf(out, "`%s` did not introduce itself: the program %s\n", p->command,
             failure_text(cause));
     quote_child(out, c, (struct json_span){0});
-    fputs(p->is_lab ? "  See program-labs.md for what a lab must keep of the course's code."
+    fputs(p->is_lab ? "  See fuzz.md for what a lab must keep of the course's code."
                     : "  A program begins with one line of JSON on file descriptor 3; "
                       "conclave.run() writes it.",
           out);

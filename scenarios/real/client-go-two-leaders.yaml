@@ -8,7 +8,7 @@ about: |
   stops 5 + 2 + 10 s after that write.
 
   By default, the scenario runs the model. For the library, build the example client_go
-  (analysis/manual/program-go.md), and add `--program ./client_go`.
+  (analysis/manual/program-protocol.md), and add `--program ./client_go`.
 duration: 45s
 settle: 0s
 cluster: {nodes: 9}

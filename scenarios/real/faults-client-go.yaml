@@ -4,7 +4,7 @@ about: |
   at `downtime.max` and `elections`. results/accuracy.md has the results.
 
   By default, the scenario runs the model. For the library, build the example client_go
-  (analysis/manual/program-go.md), and add `--program ./client_go`.
+  (analysis/manual/program-protocol.md), and add `--program ./client_go`.
 duration: 70s
 settle: 0s
 cluster: {nodes: 3}

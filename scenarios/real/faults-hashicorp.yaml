@@ -4,7 +4,7 @@ about: |
   `downtime.max` and `elections`. results/accuracy.md has the results.
 
   By default, the scenario runs the model. For the library, build the example hashicorp_raft
-  (analysis/manual/program-go.md), and add `--program ./hashicorp_raft`.
+  (analysis/manual/program-protocol.md), and add `--program ./hashicorp_raft`.
 duration: 12s
 settle: 0s
 cluster: {nodes: 3}

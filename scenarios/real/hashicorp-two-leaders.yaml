@@ -2,7 +2,7 @@ scenario: hashicorp/raft elects two leaders in one term after a late vote
 about: |
   This scenario shows a race in hashicorp/raft 1.7.3 and 1.8.0, with the library's default
   timeouts. Look at `safety_violations`. By default, the scenario runs our model, which has no such
-  race. For the library, build the example hashicorp_raft (analysis/manual/program-go.md):
+  race. For the library, build the example hashicorp_raft (analysis/manual/program-protocol.md):
 
       conclave why scenarios/real/hashicorp-two-leaders.yaml --program ./hashicorp_raft --seed 1 --violation 1
 

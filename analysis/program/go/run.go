@@ -87,7 +87,7 @@ func run(firstLine any, usage string, programOf func(start *event) *Program) {
 
 func serve(firstLine any, usage string, programOf func(start *event) *Program) error {
 	if hooks.create == nil {
-		return errors.New("this program lacks the simulated runtime; build it with gobuild, not with `go build`: see program-go.md")
+		return errors.New("this program lacks the simulated runtime; build it with gobuild, not with `go build`: see program-protocol.md")
 	}
 	if isClockFrozen {
 		hooks.leave()

@@ -1,4 +1,4 @@
-/* Reads the lines in which a client tells of its writes: see analysis/manual/program-clients.md. */
+/* Reads the lines in which a client tells of its writes: see analysis/manual/program-servers.md. */
 #ifndef CONCLAVE_PROGRAM_CLIENT_LINES_H
 #define CONCLAVE_PROGRAM_CLIENT_LINES_H
 

@@ -423,7 +423,7 @@ static bool read_client(struct server *s, struct reader *r, const struct yaml *r
         return has_only_keys(r, client, (const char *const *[]){part_keys, NULL})
                && read_part(s, r, client, NULL, hello, &s->client);
     if ((hello->algorithm.promises & WRITES_SURVIVE) != 0)
-        complain(r, yaml_find(root, invariants_key(root), NULL), "see program-clients.md",
+        complain(r, yaml_find(root, invariants_key(root), NULL), "see program-servers.md",
                  "the invariant writes_survive needs a `client`");
     return !diagnostics_any(r->diagnostics);
 }

@@ -7,7 +7,7 @@
 # let `logs` read 20 drawn incidents of Sentinel and 10 of ZooKeeper.
 # shipped: install the shipped servers; each must fail over, keep its client's writes, and repeat. This needs micromamba in the PATH.
 # Debian starts the daemons of the packages that it installs, so prefer a container.
-# Without --sample, also repeat 20 seeds of each, and print the speeds for analysis/manual/program-unchanged.md.
+# Without --sample, also repeat 20 seeds of each, and print the speeds for analysis/manual/program-servers.md.
 source tests/tools/checks/library
 source tests/compatibility/go/library
 
@@ -80,7 +80,7 @@ case ${1:-} in
         python3 tests/compatibility/go/without_conclave.py "$programs/plain"
         ;;
     tutorials)
-        bash tests/compatibility/go/tutorial.sh "$conclave" analysis/manual/program-go.md '4 of 5 variants meet all' 'pause          FAIL 20/20'
+        bash tests/compatibility/go/tutorial.sh "$conclave" analysis/manual/program-protocol.md Go '4 of 5 variants meet all' 'pause          FAIL 20/20'
         ;;
     native)
         need "etcd-server:etcd" "python3-pysyncobj:PySyncObj" "redis-server:Redis" "redis-sentinel:Redis" "zookeeper:ZooKeeper"
@@ -90,7 +90,7 @@ case ${1:-} in
         ./bootstrap incidents sentinel 1..20
         ./bootstrap incidents zookeeper 1..10
         need "python3-redis:the client of Redis" "python3-kazoo:the client of ZooKeeper"
-        bash tests/compatibility/go/tutorial.sh "$conclave" analysis/manual/program-clients.md \
+        bash tests/compatibility/go/tutorial.sh "$conclave" analysis/manual/program-servers.md 'Find lost writes' \
             'The cluster lost' 'exit status 1' 'n1 acknowledged write' 'without `faults.0`, this loss does not happen'
         results/real/make-writes --sample sentinel zookeeper
         ;;

@@ -30,7 +30,7 @@ func answerForLab(folder string) {
 	digest, program, err := buildLab(folder)
 	var exit *exec.ExitError
 	if errors.As(err, &exit) {
-		fmt.Print("error Go's messages are above. If `go build` accepts the lab, note that Conclave replaces labrpc and the tester; see program-labs.md")
+		fmt.Print("error Go's messages are above. If `go build` accepts the lab, note that Conclave replaces labrpc and the tester; see fuzz.md")
 	} else if err != nil {
 		fmt.Print("error ", err)
 	} else {

@@ -1,5 +1,5 @@
 // Package lab runs a Raft lab of MIT's course 6.824 or 6.5840, in place of the course's tester.
-// Only the code that "gobuild lab" generates calls it. See program-labs.md in the manual.
+// Only the code that "gobuild lab" generates calls it. See fuzz.md in the manual.
 //
 // As under the course's tester, all nodes share one process. Conclave starts a new one for each
 // run, so global variables hold the state of the run.
