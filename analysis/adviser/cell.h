@@ -165,6 +165,10 @@ bool faults_precede_leaders(const struct run_result *result);
 /* Whether a link of the scenario loses messages all the time. */
 bool scenario_loses_messages(const struct scenario *scenario);
 
+/* Whether this entry of the scenario's `faults` ends within this time. */
+bool fault_ends_within(const struct scenario *scenario, const struct fault_spec *fault,
+                       double time);
+
 /* Whether a fault or a stall of the scenario ends within this time. */
 bool scenario_has_fault_within(const struct scenario *scenario, double time);
 

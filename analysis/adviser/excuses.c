@@ -28,15 +28,18 @@ static double length_of(const struct fault_spec *f)
     return f->has_for ? ((double) f->lasting.min + (double) f->lasting.max) / 2 : INFINITY;
 }
 
+bool fault_ends_within(const struct scenario *s, const struct fault_spec *f, double time)
+{
+    /* The end of the run also ends a fault. */
+    const double rest = f->recurring ? INFINITY : (double) (s->duration - f->at.min);
+    return fmin(length_of(f), rest) < time;
+}
+
 bool scenario_has_fault_within(const struct scenario *s, double time)
 {
-    for (uint32_t i = 0; i < s->fault_count; i++) {
-        const struct fault_spec *f = &s->faults[i];
-        /* The end of the run also ends a fault. */
-        const double rest = f->recurring ? INFINITY : (double) (s->duration - f->at.min);
-        if (fmin(length_of(f), rest) < time)
+    for (uint32_t i = 0; i < s->fault_count; i++)
+        if (fault_ends_within(s, &s->faults[i], time))
             return true;
-    }
     return s->hiccup_count + s->chaos.faults > 0;
 }
 

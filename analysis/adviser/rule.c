@@ -295,9 +295,30 @@ uint64_t rule_set_aside(const struct advice_table *t)
 
 /* ---- What a candidate does to them ----------------------------------------------------------- */
 
+double rule_short_time(const struct candidate *candidate)
+{
+    return MUCH * (double) candidate->pace.timeout;
+}
+
+/* Whether runs show that the short faults have no part in the problem: alone they never cause it,
+ * and it is as large without them. */
+static bool are_short_faults_harmless(const struct advice_table *t,
+                                      const struct candidate *candidate, const struct finding *f)
+{
+    const struct candidate *only_short = candidate->controls[CONTROL_SHORT_FAULTS];
+    const struct candidate *only_long = candidate->controls[CONTROL_LONG_FAULTS];
+    if (only_short == NULL || only_long == NULL)
+        return false;
+    const struct count alone = rule_count(t, only_short, f->column, f->symptom);
+    const double without = rule_count(t, only_long, f->column, f->symptom).amount;
+    const double with = present_count(t, f).amount;
+    return alone.runs > 0 && alone.failing == 0
+           && fmax(with, without) < TIE_FACTOR * fmin(with, without);
+}
+
 /* Aim: no overfitting. A longer timeout gets no credit for hiding a grave problem until the fault
  * is over, nor for hiding a failover that a crash shows to be too slow. If the problem needs no
- * fault, there is nothing to outlast. */
+ * short fault, there is nothing to outlast. */
 bool rule_doubts_timeouts(const struct advice_table *t, const struct candidate *candidate,
                           const struct finding *f)
 {
@@ -308,7 +329,8 @@ bool rule_doubts_timeouts(const struct advice_table *t, const struct candidate *
         return false;
     const struct count calm = rule_count(t, t->present, COLUMN_CALM, f->symptom);
     return candidate_waits_longer(candidate) && MUCH * calm.amount < present_count(t, f).amount
-           && scenario_has_fault_within(t->bench.scenario, MUCH * (double) candidate->pace.timeout);
+           && scenario_has_fault_within(t->bench.scenario, rule_short_time(candidate))
+           && !are_short_faults_harmless(t, candidate, f);
 }
 
 uint64_t rule_hidden_by(const struct advice_table *t, const struct candidate *candidate)

@@ -125,6 +125,9 @@ uint64_t rule_beside_storm(const struct advice_table *table);
 /* The findings for which the choice makes no adjustment; they include those beside a storm. */
 uint64_t rule_set_aside(const struct advice_table *table);
 
+/* The candidate's timeout may outlast a fault that ends within this time. */
+double rule_short_time(const struct candidate *candidate);
+
 /* Whether the candidate's longer timeouts must not get the credit for a fix of this finding. */
 bool rule_doubts_timeouts(const struct advice_table *table, const struct candidate *candidate,
                           const struct finding *finding);

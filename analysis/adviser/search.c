@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "analysis/adviser/candidates.h"
+#include "analysis/adviser/short_faults.h"
 #include "analysis/base/array.h"
 #include "sim/assert.h"
 
@@ -138,6 +139,10 @@ static bool fill_without_timeouts(struct search *s, struct candidate *candidate,
     struct advice_table *t = s->table;
     for (const struct finding *f = t->findings; f < t->findings + t->finding_count; f++) {
         if (f->standing == STANDING_NORMAL || !rule_doubts_timeouts(t, candidate, f))
+            continue;
+        if (!short_faults_fill(t, candidate, f->column, s->failure))
+            return false;
+        if (!rule_doubts_timeouts(t, candidate, f))
             continue;
         struct candidate *control
             = candidate_keeping(t, candidate, adjustments_that(candidate, is_not_longer));

@@ -44,6 +44,10 @@ struct reach {
 enum control {
     CONTROL_TIMEOUTS, /* without its longer timeouts, which may only outlast the faults */
     CONTROL_LEADER,   /* with faults that name its leader; see named_leader.h */
+    /* The present settings with only the faults that its timeout may outlast, and with only the
+     * others. They show whether the short faults have a part in a problem. */
+    CONTROL_SHORT_FAULTS,
+    CONTROL_LONG_FAULTS,
     CONTROL_COUNT
 };
 

@@ -388,5 +388,7 @@ const struct advice_change advice_changes[] = {
     {"0.14.0", "run",
      "for a failed expectation about outages or elections, it could omit a fault that the failure "
      "needs"},
+    {"0.14.0", "why, tune, review, survive",
+     "a longer timeout did not count as a fix if the scenario also had a short, harmless fault"},
     {NULL, NULL, NULL},
 };

@@ -33,3 +33,18 @@ scenario 'duration: 1m' 'system: consul' 'consul: {raft_multiplier: 1}' 'cluster
 ends_with 0 survive "$work/a.yaml"
 says cluster.nodes=5
 omits 'raft_multiplier[ =]5'
+
+# A short fault discredits a longer timeout only if it has a part in the problem. The loss outlasts any of these timeouts.
+loss='{at: 30s, for: 60s, loss: 35%}'
+tune_with() {
+    scenario 'duration: 150s' 'system: keepalived' 'cluster: {nodes: 3}' 'workload: {interval: 200ms}' "faults: [$1]"
+    ask tune "$work/a.yaml"
+}
+tune_with "{at: 15s, for: 2s, pause: follower}, $loss"
+is ruling choose
+holds "j -> '\$.cures[0].settings' LIKE '%down_timer_adverts%'"
+# The short fault is the only cause, and then one of two.
+tune_with '{at: 15s, for: 5s, isolate: leader}, {at: 30s, for: 60s, loss: 1%}'
+is ruling no_cure
+tune_with "{at: 15s, for: 4s, isolate: leader}, $loss"
+is ruling no_cure
