@@ -1,6 +1,6 @@
 # What every page uses; read by make and by tests/cli/models/papers.sh, which set:
 #   conclave   the program          work   a folder for what is thrown away
-#   out        where pages and pictures go
+#   out        where results go
 #   page       its name             checks   the file of its rows
 export LC_ALL=C.UTF-8 TZ=UTC0
 
@@ -111,37 +111,40 @@ check() {
         "$unit" "$expected" "$tolerance" >&2
 }
 
-# ---- Prose --------------------------------------------------------------------------------------------
+# ---- Tables and prose ---------------------------------------------------------------------------------
 
-# tell NAME VALUE : a figure that the page's findings speak of.
+# table NAME HEADING… < ROWS : writes rows of the form `| a | b |` to $out/tables/NAME.csv.
+table() {
+    local name=$1
+    shift
+    { printf '| %s ' "$@"; echo '|'; cat; } | awk -f results/csv.awk >"$out/tables/$name.csv"
+}
+
+# tell NAME VALUE : a figure that README.md.in quotes as {NAME}.
 tell() {
     printf '%s=%s\n' "$1" "$2" >>"$work/told"
 }
 
-# findings : pages/$page.findings with each {NAME} in it replaced by what was told. A name that nobody told is an error, and
-# so is a figure that no sentence uses: so that the prose has no figure of ours that is not of this run. What stands above the
-# heading is the page's answer, and goes to $work/answer.
-findings() {
-    : >"$work/answer"
-    awk -v page="$page" -v answer="$work/answer" '
-        FNR == NR { at = index($0, "="); told[substr($0, 1, at - 1)] = substr($0, at + 1); next }
+# fill TEMPLATE VALUES… : the template with each {NAME} replaced by its value. An unknown name is an error, and so is a value
+# that no sentence uses.
+fill() {
+    awk -v template="$1" '
+        FILENAME != template { at = index($0, "="); told[substr($0, 1, at - 1)] = substr($0, at + 1); next }
         {
             line = ""
-            if (!below && /^## /) { below = 1; print "" }
             while (match($0, /\{[a-z0-9_]+\}/)) {
                 name = substr($0, RSTART + 1, RLENGTH - 2)
-                if (!(name in told)) { print page ": nobody told {" name "}" >"/dev/stderr"; wrong = 1 }
+                if (!(name in told)) { print template ": nobody told {" name "}" >"/dev/stderr"; wrong = 1 }
                 line = line substr($0, 1, RSTART - 1) told[name]
                 used[name] = 1
                 $0 = substr($0, RSTART + RLENGTH)
             }
-            if (below) print line $0
-            else if (line $0 != "") print line $0 >answer
+            print line $0
         }
         END {
-            for (name in told) if (!(name in used)) { print page ": no sentence uses {" name "}" >"/dev/stderr"; wrong = 1 }
+            for (name in told) if (!(name in used)) { print template ": no sentence uses {" name "}" >"/dev/stderr"; wrong = 1 }
             exit wrong
-        }' "$work/told" "$papers/pages/$page.findings"
+        }' "${@:2}" "$1"
 }
 
 # ---- Pictures -----------------------------------------------------------------------------------------

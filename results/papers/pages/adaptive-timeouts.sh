@@ -11,7 +11,7 @@ detectors=("1 to 2 s, as etcd|raft.timeouts=randomized" "150 to 300 ms|raft.elec
 seeds=8
 
 # detector number, detection and downtime in ms, needless elections an hour: crashing, wobbling; messages a second; availability;
-# the standard errors of the first two; share of elections with a split vote, and the downtime of those without
+# the standard errors of the first two; share of elections with a split vote
 : >"$work/detectors"
 for i in "${!detectors[@]}"; do
     sets=()
@@ -26,8 +26,7 @@ for i in "${!detectors[@]}"; do
         (SELECT 100 * avg(value) FROM metric JOIN run ON run_id = id WHERE name = 'availability' AND variant = 'wobble'),
         (SELECT sqrt((avg(d * d) - avg(d) * avg(d)) / count(*)) FROM (SELECT (started_ns - vacant_ns) / 1e6 AS d FROM election WHERE trigger = 'crash')),
         (SELECT sqrt((avg(d * d) - avg(d) * avg(d)) / count(*)) FROM (SELECT (decided_ns - vacant_ns) / 1e6 AS d FROM election WHERE trigger = 'crash')),
-        (SELECT 100 * avg(rounds > 1) FROM election WHERE trigger = 'crash'),
-        (SELECT avg(decided_ns - vacant_ns) / 1e6 FROM election WHERE trigger = 'crash' AND rounds = 1)" \
+        (SELECT 100 * avg(rounds > 1) FROM election WHERE trigger = 'crash')" \
         >>"$work/detectors"
 done
 forget adaptive
@@ -133,40 +132,13 @@ plot work.'/drawn' using 5:6:($1 - $5):($2 - $6) with vectors nohead linecolor r
      work.'/drawn' using ($7 == 1 ? $5 : NaN):6:4 with labels left offset 0.3, 0 font ',10' textcolor rgb '#444444' notitle, \
      work.'/drawn' using ($7 == 0 ? $5 : NaN):6:4 with labels right offset -0.3, 0 font ',10' textcolor rgb '#444444' notitle
 GP
-cat <<'MD'
-# φ-accrual and Dynatune
-
-- Hayashibara, Défago, Yared and Katayama, *The φ Accrual Failure Detector*, SRDS 2004, in Akka's form: one of 10^φ heartbeats causes
-  a false suspicion.
-- Shiozaki and Nakamura, *Dynatune: Dynamic Tuning of Raft Election Parameters Using Network Measurement*, arXiv 2507.15154. Its abstract
-  reports 80 % less detection time and 45 % less downtime.
-
-## Method
-
-Five servers run Raft with a one-way latency of 50 ms, for ten minutes with 8 seeds. Twice a minute, either the leader crashes, or
-the latency triples for 3 s. ± is one standard error.
-
-    conclave sweep scenarios/papers/adaptive-timeouts.yaml --set raft.timeouts=dynatune --seeds 1..8
-
-![Adaptive timeouts](adaptive-timeouts.svg)
-
-| follower's timeout | detection | failover | spurious elections per hour: crashes | latency spikes | availability with spikes | messages/s |
-| --- | --- | --- | --- | --- | --- | --- |
-MD
 for i in "${!detectors[@]}"; do
     awk -v n=$((i + 1)) -v label="${detectors[i]%%|*}" '$1 == n {
         printf "| %s | %.0f ± %.0f ms | %.0f ± %.0f ms | %.1f | %.1f | %.2f %% | %.0f |\n", label, $2, $8, $3, $9, $4, $5, $7, $6 }' "$work/detectors"
-done
-cat <<'MD'
-
-False suspicions are counted in a steady network, for 20 minutes with 8 seeds:
-
-    conclave sweep scenarios/papers/phi-mistakes.yaml --set raft.phi_threshold=2 --seeds 1..8
-
-| φ | claimed | long-run rate with Akka's rule | measured | heartbeats |
-| --- | --- | --- | --- | --- |
-MD
-awk '{ printf "| %d | %s %% | %.3g %% | %.3g %% | %d |\n", $1, $2, $3, 100 * $5 / $4, $4 }' "$work/promise"
+done | table adaptive-timeouts "follower's timeout" detection failover 'spurious elections per hour: '{crashes,'latency spikes'} \
+    'availability with spikes' messages/s
+awk '{ printf "| %d | %s %% | %.3g %% | %.3g %% | %d |\n", $1, $2, $3, 100 * $5 / $4, $4 }' "$work/promise" \
+    | table phi-false-suspicions φ claimed "long-run rate with Akka's rule" measured heartbeats
 rounded() { calc "$(figure "$1" "$2")" "${3:-%.0f}"; }
 tell dynatune_saved "$(saved "$dynatune" 2)"
 tell dynatune_downtime_saved "$(saved "$dynatune" 3)"
@@ -174,10 +146,7 @@ tell dynatune_downtime_error "$(awk -v a="$(figure "$dynatune" 3)" -v b="$(figur
     -v d="$(figure "$etcd" 9)" 'BEGIN { printf "%.0f", 100 * a / b * sqrt((c / a) ^ 2 + (d / b) ^ 2) }')"
 tell dynatune_splits "$(rounded "$dynatune" 10)"
 tell etcd_splits "$(rounded "$etcd" 10)"
-tell dynatune_unsplit "$(rounded "$dynatune" 11)"
-tell etcd_unsplit "$(rounded "$etcd" 11)"
 check ADAPT "300 to 600 ms: healthy leaders deposed, crashing and wobbling" 0 exact \
     "$(calc "$(figure "300 to 600 ms" 4) + $(figure "300 to 600 ms" 5)")"
 check ADAPT "pre-vote and check-quorum: healthy leaders deposed, both" 0 exact \
     "$(calc "$(figure "Dynatune, s = 2, pre-vote" 5) + $(figure "φ of 8, pre-vote" 5)")"
-findings

@@ -156,15 +156,8 @@ rates() {
 read -r raft_low raft_high <<<"$(rates "$raft")"
 tell raft_low "$raft_low"
 tell raft_high "$raft_high"
-tell hubs "$(agrees "$raft")"
-tell pv_other "$((able - $(graphs_with "$pv" steady stable)))"
 tell able "$able"
-tell vr_faster "$(awk -v r="$raft" -v v="$vr" 'FILENAME ~ /hubs/ { ours[$1] = $2 == "two-way" && !$3; next }
-    $1 == "steady" && ours[$2] && $3 == r { rate[$2] = $8 }
-    $1 == "steady" && ours[$2] && $3 == v { of++; n += $8 > 1.5 * rate[$2] } END { print n " of the " of }' "$work/hubs" "$work/cells")"
-tell vr_high "$(rates "$vr" | cut -d' ' -f2)"
 tell bully_two "$(awk -v a="$bully" '$1 == "steady" && $3 == a { n += $10 > 0.1 } END { print n }' "$work/cells")"
-tell bully_high "$(awk -v a="$bully" '$1 == "steady" && $3 == a && $8 > high { high = $8 } END { printf "%.0f", high }' "$work/cells")"
 tell ble_flapping "$(graphs_with "$ble" flapping stable)"
 check ATLAS "two-way graphs in which Viewstamped Replication is stable exactly if one node reaches all" 29/29 report "$(agrees "$(number_of 'Viewstamped Replication')")"
 check ATLAS "the complete graph of 5, steady: algorithms that are stable" "${#atlas[@]}" exact \
@@ -234,31 +227,8 @@ GP
 } | picture connectivity-atlas 980 1420 "The connectivity atlas: who has a leader in which network?" \
     "in each pair of cells, left: links missing for good; right: missing for 10 s of every 20"
 
-# ---- The page ------------------------------------------------------------------------------------------------
+# ---- The results ---------------------------------------------------------------------------------------------
 
-cat <<MD
-# The connectivity atlas
-
-The papers on [partial connectivity](partial-connectivity.md) study a few topologies. This page tests every connected graph of 3, 4 and
-5 nodes up to isomorphism (2, 6 and 21), and the 11 graphs of 3 nodes with one-way links.
-
-## Method
-
-After 10 s, the links that the graph lacks fail for two minutes (*steady*), or for 10 s of every 20 s (*flapping*). Each node takes
-each position with three seeds, so a cell has 9, 12 or 15 runs. A run is *stable* if one leader with a quorum stays for the whole last
-minute. Raft has timeouts of 500 ms to 1 s and equal logs. PV is pre-vote, CQ check-quorum, and FL the follower's lease; CQ + FL is
-etcd's \`CheckQuorum\`. KRaft uses pre-vote, and MongoDB its dry run.
-
-    results/papers/make connectivity-atlas
-    conclave sweep scenarios/papers/connectivity-atlas.yaml --set raft.election_timeout=500ms..1s --seeds 1..3 # the chain of three
-
-![The atlas](connectivity-atlas.svg)
-
-The table counts graphs: the $able in which some node reaches a quorum both ways for *steady*, and all $total for *flapping*.
-
-| | steady: stable | no leader | mixed or flapping | flapping: stable | no leader | mixed or flapping |
-| --- | --- | --- | --- | --- | --- | --- |
-MD
 for i in "${!atlas[@]}"; do
     printf '| %s' "${atlas[i]%%|*}"
     for kind in steady flapping; do
@@ -267,5 +237,4 @@ for i in "${!atlas[@]}"; do
         printf ' | %d | %d | %d' "$stable" "$none" $((of - stable - none))
     done
     printf ' |\n'
-done
-findings
+done | table connectivity-atlas algorithm {steady,flapping}': '{stable,'no leader','mixed or flapping'}

@@ -118,7 +118,7 @@ for delay in 10 50 100; do
 done
 check LEASE-often "renewing every millisecond, D = 8.181 s: longest overlap" 0 report "$(calc "$(cat "$work/overlap-often")" %.2f)" s
 
-# ---- The page ------------------------------------------------------------------------------------------------
+# ---- The results ---------------------------------------------------------------------------------------------
 
 awk -F'|' '{ print $1, $2, $3 }' "$work/bully" >"$work/bully-drawn"
 picture counts 830 480 "How many messages does an election take?" "points: Conclave; lines: the formulas" <<'GP'
@@ -142,46 +142,8 @@ plot (x - 1) ** 2 + x - 2 with lines linetype 2 dashtype 1 title "Bully, worst: 
          title "ring: mean, least and most of the orders that were run"
 GP
 
-cat >"$work/answer" <<MD
-**The textbook message counts hold exactly, and the lease bound to within two milliseconds.** A Bully election takes n − 1 to
-(n − 1)² + n − 2 messages, and a ring n H(n) on average. With clock rates within 10 %, a lease of 10 s is safe if its holder stops
-after 8.1818 s on its own clock. Split brain begins at $found s.
-MD
-cat <<'MD'
-# Message counts and the lease bound
-
-- Garcia-Molina, *Elections in a Distributed Computing System*, IEEE Transactions on Computers C-31(1), 1982. The messages are those of
-  the textbooks; the counts are derived, not quoted.
-- Chang and Roberts, *An Improved Algorithm for Decentralized Extrema-Finding in Circular Configurations of Processes*,
-  CACM 22(5), 1979.
-- Gray and Cheriton, *Leases*, SOSP 1989: the dangerous case is a slow clock at the holder and a fast one at the grantor. We derive a
-  bound for clock rates within 1 ± e, and a holder that counts from its request. A lease of length L excludes split brain
-  if and only if the holder stops after D ≤ L (1 − e) / (1 + e) on its own clock.
-
-## Method
-
-Delays are constant. The ring runs every order of 3 to 6 nodes up to rotation, and 4000 random orders of 8 and 16 nodes.
-
-    conclave sweep scenarios/papers/bully-counts.yaml --seeds 1..1
-    conclave run scenarios/papers/ring-counts.yaml --set 'cluster.priorities={n1: 3, n2: 2, n3: 1}'
-    conclave threshold scenarios/papers/lease-tight.yaml --vary lease.renew_deadline=6682ms..7682ms \
-        --for 'leader_overlaps > 0' --level any --seeds 1..40
-
-![Messages](counts.svg)
-
-MD
-cat <<MD
-| L = 10 s: e | bound on D | first D with split brain |
-| --- | --- | --- |
-$(awk '{ printf "| %d %% | %s s | %s s |\n", $1, $2, $3 }' "$work/rates")
-
-## Results
-
-- **The counts are exact.** A Bully election takes three message delays at best and four at worst, for any n. The ring needs
-  2n − 1 to n(n + 1)/2 messages, and n more to announce the winner.
-- **With latency, the bound is safe but not tight,** because the rival sees each renewal late. With e = 10 %, split brain begins at
-  $(awk '$1 == 10 { print $2 }' "$work/delays") s with a one-way latency of 10 ms, and at $(awk '$1 == 100 { print $2 }' "$work/delays") s with 100 ms.
-- **client-go must not renew more than once a second.** Its record has whole seconds, so a candidate misses further renewals within a
-  second, and the lease gets up to a second shorter. With a renewal every millisecond and D = 8.181 s, two holders overlap for up to
-  $(calc "$(cat "$work/overlap-often")" %.3f) s. Our lease follows client-go in this; the default retry period of 2 s is not affected.
-MD
+awk '{ printf "| %d %% | %s s | %s s |\n", $1, $2, $3 }' "$work/rates" \
+    | table lease-bound 'clock error e' 'bound on D' 'first D with split brain'
+tell lease_first "$found"
+tell lease_delay_100 "$(awk '$1 == 100 { print $2 }' "$work/delays")"
+tell lease_often "$(calc "$(cat "$work/overlap-often")" %.3f)"

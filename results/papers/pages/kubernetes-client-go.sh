@@ -117,7 +117,7 @@ while IFS='|' read -r variant documented bound measured most; do
     check K8S-doc "$variant: well before the documented ratio of" "$documented" most "$measured"
 done <"$work/rates"
 
-# ---- Picture and page ---------------------------------------------------------------------------------------------
+# ---- Picture and results ------------------------------------------------------------------------------------------
 
 picture kubernetes-failover 830 500 "Kubernetes: from a crash of the holder to the next" \
     "client-go, lease 15 s, deadline 10 s, retry 2 s; 20 000 crashes each; black: the exact distribution" <<'GP'
@@ -139,43 +139,16 @@ plot for [i = 1:3] sprintf("%s/cdf-%d", work, count(i)) using 1:2 with lines lin
          title i == 1 ? "exact" : ""
 GP
 
-cat <<'MD'
-# Kubernetes' client-go
-
-The source is the code and the comments of `tools/leaderelection/leaderelection.go` in kubernetes/client-go (commit 32ce75a7). Its
-defaults are a lease duration of 15 s, a renew deadline of 10 s, a retry period of 2 s and a jitter of 1.2.
-
-## Method
-
-The holder crashes at a random time, 20 000 times each for 1, 2 and 4 candidates. It is also partitioned from the API server, and
-releases the lease, 5000 times each. The API server answers at once, so only client-go's own waits count.
-
-    conclave sweep scenarios/papers/kubernetes-client-go.yaml --variant 1 --seeds 1..20000
-    conclave threshold scenarios/papers/kubernetes-clock-rate.yaml --variant '15/10/2 slow holder' \
-        --vary faults.0.to=-400000ppm..0ppm --for 'leader_overlaps > 0' --level any --seeds 1..4000
-
-![Failover](kubernetes-failover.svg)
-
-| candidates | mean | exact mean | shortest | median | p99 | longest |
-| --- | --- | --- | --- | --- | --- | --- |
-MD
 for candidates in 1 2 4; do
     file=$work/crash-$candidates
     printf '| %d | %s s | %s s | %s s | %s s | %s s | %s s |\n' $candidates "$(calc "$(mean "$file")" %.3f)" \
         "$(calc "$(cat "$work/exact-mean-$candidates")" %.3f)" "$(calc "$(quantile "$file" 0)" %.2f)" \
         "$(calc "$(quantile "$file" 0.5)" %.2f)" "$(calc "$(quantile "$file" 0.99)" %.2f)" "$(calc "$(quantile "$file" 1)" %.2f)"
-done
-cat <<'MD'
-
-Two holders first overlap at this ratio of their clock rates:
-
-| lease / deadline / retry, whose clock | documented: lease / deadline | by the code: lease / (deadline + retry) | found by `threshold` |
-| --- | --- | --- | --- |
-MD
-awk -F'|' '{ printf "| %s | %.3f | %.3f | %.3f |\n", $1, $2, $3, $4 }' "$work/rates"
+done | table kubernetes-failover candidates mean 'exact mean' shortest median p99 longest
+awk -F'|' '{ printf "| %s | %.3f | %.3f | %.3f |\n", $1, $2, $3, $4 }' "$work/rates" \
+    | table kubernetes-clock-rates 'lease/deadline/retry and clock' 'documented: lease / deadline' \
+        'by the code: lease / (deadline + retry)' 'first overlap found'
 tell openshift_slow "$(awk -F'|' '/^137/ { printf "%.0f", 100 * (1 - 1 / $4) }' "$work/rates")"
 tell one_mean "$(calc "$(mean "$work/crash-1")" %.1f)"
 tell four_sooner "$(calc "$(mean "$work/crash-1") - $(mean "$work/crash-4")" %.1f)"
 tell release_mean "$(calc "$(mean "$work/release")" %.1f)"
-tell release_most "$(calc "$(quantile "$work/release" 1)" %.1f)"
-findings

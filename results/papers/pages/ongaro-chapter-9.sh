@@ -131,7 +131,6 @@ check SPLIT-lines "figure 9.6: $(wc -l <"$work/lines-compared") points on its co
 # "can be bounded with our fixed latency model using the maximum ... true for about 78 % of the data points shown".
 bounded=$(awk "$formula"'{ of++; n += $6 / $5 <= share_split($1, $2, $4) } END { printf "%.0f", 100 * n / of }' "$work/variable")
 check SPLIT-max "figure 9.6: its points that the formula of the greatest latency bounds, ours in steps of .05" 78 report "$bounded" "%"
-tell bounded "$bounded"
 
 # ---- How long an election takes ------------------------------------------------------------------------
 
@@ -163,16 +162,9 @@ while read -r n s l _ measured error _ expected _; do
             "$(calc "4 * $error" %.2g)" "$(calc "$measured" %.3f)" ranges
     fi
 done <"$work/times-formula"
-# Where it stops being exact: for each cluster the least l at which it is more than a twentieth too high.
-off() { awk -v n="$1" -v s="$2" '$1 == n && $2 == s && ($8 + $3) / $5 > 1.05 { printf "%.2f", $3; exit }' "$work/times-formula"; }
 cell() { awk -v n="$1" -v s="$2" -v l="$3" -v f="$4" '$1 == n && $2 == s && $3 == l { print '"$5"' }' "$work/times-formula"; }
 tell within_tenth "$(awk '$3 <= 0.1 { d = 100 * (($8 + $3) / $5 - 1); if (d < 0) d = -d; if (d > worst) worst = d } END { printf "%.0f", worst }' "$work/times-formula")"
-for cluster in 5-4 5-3 9-8 9-5; do tell "off_${cluster/-/_}" "$(off "${cluster%-*}" "${cluster#*-}")"; done
 tell high_95_half "$(cell 9 5 0.5 0 'sprintf("%.1f", ($8 + $3) / $5)')"
-tell p_95_half "$(cell 9 5 0.5 0 'sprintf("%.0f", 100 * $9)')"
-tell second_95_half "$(cell 9 5 0.5 0 'sprintf("%.0f", 100 * $10)')"
-tell p_98_half "$(cell 9 8 0.5 0 'sprintf("%.0f", 100 * $9)')"
-tell second_98_half "$(cell 9 8 0.5 0 'sprintf("%.0f", 100 * $10)')"
 # The reason given for it, as a gate: second terms split less often than first ones wherever l is 0.3 or more.
 check ELECTION-2 "second terms that split, over the formula's share, largest for l of 0.3 and more" 1 most \
     "$(awk '$3 >= 0.3 { q = $10 / $9; if (q > worst) worst = q } END { printf "%.3f", worst }' "$work/times-formula")"
@@ -226,66 +218,15 @@ done
 for logs in same different; do
     for down in 0 1 2; do
         file=$work/wan-$logs-$down
-        calc "($(mean "$file") - $(wan_published $logs $down mean))" %.2f
-        echo " $(calc "($(mean "$file") - $(wan_published $logs $down mean)) / (sqrt(2) * $(standard_error "$file"))" %.2f)"
+        calc "($(mean "$file") - $(wan_published $logs $down mean)) / (sqrt(2) * $(standard_error "$file"))" '%.2f\n'
     done
-done | awk '{ for (i = 1; i <= 2; i++) if ($i < 0) $i = -$i; near += $1 <= 1; if ($2 > worst) worst = $2 }
-    END { print near, worst }' >"$work/wan-near"
-tell near "$(awk '{ split("none one two three four five six", word, " "); print word[$1 + 1] }' "$work/wan-near")"
-tell errors "$(awk '{ printf "%.1f", $2 }' "$work/wan-near")"
-# What an empty log does: a server without entries begins in an earlier term.
-for down in 0 2; do
-    case $down in 0) faults='[]' ;; 2) faults='[{at: 0s, crash: random}, {at: 0s, crash: random}]' ;; esac
-    sweep empty "$wan" --variant different-0 --set raft.initial_log=distinct --set "faults=$faults" --seeds 1..10000
-    tell empty_$down "$(calc "$(sql empty "SELECT avg(b) FROM (SELECT min(begin_ns) / 1e6 AS b FROM leadership
-        WHERE end_ns - begin_ns >= 16 * 150e6 OR end_reason = 'run_ended' GROUP BY run_id)")" %.0f)"
-    tell different_$down "$(calc "$(mean "$work/wan-different-$down")" %.0f)"
-done
-forget empty
+done >"$work/wan-errors"
+tell errors "$(calc "$(tr -d - <"$work/wan-errors" | sort -n | tail -1)" %.1f)"
 
 . "$papers/pages/ongaro-pictures.sh"
 
-# ---- The page ------------------------------------------------------------------------------------------------
+# ---- The results ---------------------------------------------------------------------------------------------
 
-cat <<'MD'
-# Ongaro's dissertation, chapter 9
-
-Ongaro, *Consensus: Bridging Theory and Practice*, Stanford 2014, sections 9.1 to 9.5, derives Raft's election time, and simulates
-it with AvailSim. The points that we read from its vector graphics are in `ongaro-variable.csv`, `ongaro-election-time.csv` and
-`ongaro-wan.csv` (Diego Ongaro, CC BY 4.0).
-
-## Claims
-
-Of n servers, s are up. The unit of time is the width of the timeout range, l is the one-way latency, and W is a durable write.
-Heartbeats come every half minimum timeout. A vote splits if c = s − ⌊n/2⌋ + 1 servers time out within l.
-
-    mean of the earliest timeout:  1 / (s + 1)
-    probability of a split vote:   p = Σ_{k = c−1 … s} C(s, k) l^k (1 − l)^(s − k)
-    expected election time:        (1 + 1/(s + 1) + l) / (1 − p) + l + W − 1/4
-
-## Method
-
-Timeouts are 100 to 200 ms, so the unit is 100 ms, and W is 0. Latency is constant, or drawn for each message as in figure 9.6.
-
-    conclave sweep scenarios/papers/ongaro-split-votes.yaml --vary network.latency=5ms,10ms,20ms,30ms,40ms,50ms --seeds 1..2000
-    conclave sweep scenarios/papers/ongaro-split-votes.yaml --vary 'network.latency=uniform(0ms,10ms),uniform(10ms,20ms)' --seeds 1..2000
-    conclave sweep scenarios/papers/ongaro-election-time.yaml \
-        --vary network.latency=2ms,5ms,10ms,15ms,20ms,30ms,40ms,50ms --seeds 1..2000
-    conclave sweep scenarios/papers/ongaro-wan.yaml --seeds 1..10000
-
-![Earliest timeout](ongaro-earliest.svg)
-
-![Split votes](ongaro-splits.svg)
-
-![Variable latency](ongaro-variable.svg)
-
-![Expected time](ongaro-election-time.svg)
-
-![Wide-area network](ongaro-wan.svg)
-
-| WAN: logs | down | mean: published | ours | p99: published | ours | p99.9: published | ours | the text says |
-| --- | --- | --- | --- | --- | --- | --- | --- | --- |
-MD
 for logs in same different; do
     for down in 0 1 2; do
         file=$work/wan-$logs-$down p99=$(wan_published $logs $down 0.99) p999=$(wan_published $logs $down 0.999)
@@ -299,5 +240,4 @@ for logs in same different; do
             "$(calc "$(mean "$file")" %.1f)" "${p99:-–}${p99:+ ms}" "$(calc "$(quantile "$file" 0.99)" %.0f)" \
             "${p999:-–}${p999:+ ms}" "$(calc "$(quantile "$file" 0.999)" %.0f)" "$said"
     done
-done
-findings
+done | table ongaro-wan logs 'servers down' {mean,p99,p99.9}': '{published,ours} 'the text says'

@@ -147,7 +147,6 @@ done
 settings "${compared[0]}"
 sweep logless "$scenario" "${sets[@]}" --set raft.replication=false --seeds 1..$seeds
 outcomes logless "chained:123" 10 70 130 >"$work/logless"
-tell logless "$(awk '$1 == "chained" { printf "%.0f", $7 }' "$work/logless")"
 check OMNI-log "chained: Raft, logs that never differ (raft.replication=false)" flaps exact \
     "$(awk '$1 == "chained" { print $2 == $4 ? "flaps" : $2 == $3 ? "recovers" : "mixed" }' "$work/logless")"
 settings "${compared[6]}"
@@ -234,7 +233,7 @@ while read -r round cut_at cut runs from_cut from_round more; do
     check OMNI-4 "the longest from the cut itself" "$(calc "4 * $round / 1e3" %g)" report "$(calc "$from_cut" %.3f)" s
 done <"$work/longest"
 
-# ---- Picture and page ----------------------------------------------------------------------------------------
+# ---- Picture and results -------------------------------------------------------------------------------------
 
 : >"$work/grid"
 for i in "${!compared[@]}"; do
@@ -270,54 +269,16 @@ GP
 } | picture partial-connectivity 830 $((180 + 34 * ${#compared[@]})) "Who finds a leader in a partially connected network?" \
     "links cut for two minutes (Cloudflare: six); PV pre-vote, CQ check-quorum, FL follower's lease"
 
-cat <<'MD'
-# Partial connectivity
-
-- Ng, Haridi and Carbone, *Omni-Paxos: Breaking the Barriers of Partial Connectivity*, EuroSys 2023, table 1, and its artifact
-  (haraldng/omnipaxos-artifacts). In *quorum-loss*, the network becomes a star whose centre is not the leader. In *constrained*, the
-  centre's log is also behind. In *chained*, the link between two of three servers fails.
-- Howard and Abraham, *Raft does not Guarantee Liveness in the face of Network Faults*, 2020: the cases H1 and H2.
-- Cloudflare, *A Byzantine failure in the real world*, 2020; Jensen, Howard and Mortier, *Examining Raft's behaviour
-  during partial network failures*, HAOC 2021.
-
-## Method
-
-Each partition lasts two minutes. A cluster *recovers* if one leader with a quorum stays for the whole last minute. We run the
-artifact's timeouts: 500 ms (Raft: 500 ms to 1 s) with 20 seeds, and 50 ms and 5 s with 10 seeds. In *constrained*, the centre's log falls
-behind for 0.6 timeouts. Ballot leader election (BLE) is not randomised, so it gets 400 seeds with random phases and clock drift of ±20 ppm.
-PV is pre-vote, CQ check-quorum, and FL the follower's lease.
-
-    conclave sweep scenarios/papers/partial-connectivity.yaml --set raft.election_timeout=500ms..1s \
-        --set raft.heartbeat_interval=100ms --set raft.pre_vote=true --seeds 1..20
-
-![Partial connectivity](partial-connectivity.svg)
-
-Does the cluster make progress? A footnote of table 1 says that PV and CQ fix Raft in *quorum-loss* and *chained*.
-
-| | quorum-loss: table 1 | artifact | ours | constrained: table 1 | artifact | ours | chained: table 1 | artifact | ours |
-| --- | --- | --- | --- | --- | --- | --- | --- | --- | --- |
-MD
 while IFS='|' read -r label star_table star lag_table lag chain_table chain; do
     printf '| %s | %s | %s | %s | %s | %s | %s | %s | %s | %s |\n' "$label" "$star_table" "$star" "$(found "$label" quorum-loss)" \
         "$lag_table" "$lag" "$(found "$label" constrained)" "$chain_table" "$chain" "$(found "$label" chained)"
-done <<'END'
+done <<'END' | table omni-paxos algorithm {quorum-loss,constrained,chained}': '{'table 1',artifact,ours}
 Omni-Paxos' BLE|yes|yes|yes|yes|yes|–
 Raft|no|yes|no|no|no|–
 Raft, PV + CQ|yes|yes|no|no|yes|–
 Viewstamped Replication|no|no|no|no|no|–
 ZooKeeper's FLE|no|–|no|–|no|–
 END
-cat <<'MD'
-
-For Cloudflare's incident, one link fails for 360 s, or a follower is isolated for 10 s of every 20 s. Raft has etcd's timeouts of 1 to 2 s.
-The table counts elections, as the mean and the range of 40 seeds.
-
-    conclave sweep scenarios/papers/cloudflare-2020.yaml --set raft.pre_vote=true --set raft.check_quorum=true --seeds 1..40
-    conclave sweep scenarios/papers/cloudflare-2020.yaml --variant cut --set raft.replication=false --seeds 1..40
-
-| | link down, 360 s | at healing | link down, equal logs | at healing | flapping follower, 400 s |
-| --- | --- | --- | --- | --- | --- |
-MD
 for i in "${!compared[@]}"; do
     awk -v i="$i" -v label="${compared[i]%%|*}" '
         function number(x) { return sprintf("%.1f", x) + 0 }
@@ -325,19 +286,12 @@ for i in "${!compared[@]}"; do
         $1 == i { if ($2 == "cut") cut = number($4) " (" $3 "–" $5 ") | " number($7) " (" $6 "–" $8 ")"
             else flap = number($4 + $7) " (" $3 + $6 "–" $5 + $8 ")" }
         END { printf "| %s | %s | %s | %s |\n", label, cut, churn == "" ? "– | –" : churn, flap }' "$work/churn" "$work/cloudflare"
-done
-seconds_of() { awk -v cut="$2" '$1 == cut { printf "%.1f", $6 }' "$work/outcomes-$1"; }
+done | table cloudflare 'elections: mean (range)' 'link down for 360 s' 'at healing' 'equal logs: '{'link down','at healing'} \
+    'flapping follower for 400 s'
 rate_of() { awk -v cut="$2" '$1 == cut { printf "%.0f", $7 }' "$work/outcomes-$1"; }
-tell h2_pv_cq "$(seconds_of 6 H2)"
 tell h1_raft "$(rate_of 0 H1)"
-tell vr_chained "$(awk '$1 == "chained" { printf "%.0f", $7 * 2 }' "$work/outcomes-9")"
-tell fle_h1 "$(awk '$1 == "H1" { print $3 " of " $2 }' "$work/outcomes-10")"
-tell fle_h2 "$(awk '$1 == "H2" { print $3 " of " $2 }' "$work/outcomes-10")"
 tell cf_least "$(counted cut Raft 3)"
 tell cf_churn_least "$(churned Raft 2)"
 tell cf_churn_most "$(churned Raft 4)"
-tell ble_star "$(awk '$1 == 500 && $3 == "quorum-loss" { printf "%.2f", $5 }' "$work/longest")"
 tell ble_above "$(awk '$1 == 500 && $3 == "quorum-loss" { print $7 " of " $4 }' "$work/longest")"
-tell ble_above_50 "$(awk '$1 == 50 && $3 == "quorum-loss" { print $7 " of " $4 }' "$work/longest")"
 tell cf_most "$(counted cut Raft 5)"
-findings

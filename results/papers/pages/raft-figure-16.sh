@@ -7,8 +7,7 @@ for range in 150-150:200 150-151:2000; do
     sweep open "$figure_16" --variant "${range%:*}" --seeds "1..${range#*:}"
     agreement open
     mv "$work/open.ms" "$work/f16-${range%:*}.ms"
-    undecided=$(sql open "SELECT count(*) FROM metric WHERE name = 'agreement_time' AND value IS NULL")
-    [ "${range%:*}" = 150-150 ] && left_open=$undecided || left_open_151=$undecided
+    [ "${range%:*}" != 150-150 ] || left_open=$(sql open "SELECT count(*) FROM metric WHERE name = 'agreement_time' AND value IS NULL")
 done
 # Elections whose winner was not followed by all before another stood have no agreement time.
 unheard=$(for range in $gated; do echo $((seeds - $(wc -l <"$work/f16-$range.ms"))); done | awk '{ n += $1 } END { print n }')
@@ -63,7 +62,6 @@ for range in 150-155:25:50 150-175:75:90 150-200:90:95; do
     height=$(calc "100 * $(share_below "$work/f16-$range.ms" 225)" %.1f)
     check F16-step "$range: height of the first step, at least" "$low" least "$height" "%"
     check F16-step "$range: height of the first step, at most" "$high" most "$height" "%"
-    steps="${steps:+$steps, }$height"
 done
 
 # How much hangs on latency and disk, which the paper does not give apart: latency, disk, range, mean, median, gap of the
@@ -84,17 +82,12 @@ for latency in $latencies; do
     done
 done
 forget other
-# won: how long until the winner won, as against until all heard of it.
-sweep won "$figure_16" --variant 12-24 --seeds 1..2000
-won=$(calc "$(sql won "SELECT avg(decided_ns - vacant_ns) / 1e6 FROM election WHERE trigger = 'crash'")" %.0f)
-forget won
 # Of each latency and disk the largest gap, of all ranges but 150-155, where most hangs on how far apart the timers start.
 awk '$3 != "150-155" { key = $1 " " $2; if (!(key in worst) || $6 > worst[key]) { worst[key] = $6; at[key] = $3 } }
     END { for (key in worst) print key, worst[key], at[key] }' "$work/sensitivity" | sort >"$work/worst"
 best() { # DISK FIELD : of the latencies with that disk the one whose largest gap is least
     awk -v disk="$1" -v field="$2" '$2 == disk && (best == "" || $3 < best) { best = $3; found = $field } END { print found }' "$work/worst"
 }
-plain() { sed 's/uniform(//; s/ms,/–/; s/ms)/ ms/' <<<"$1"; }
 check F16-disk "15 ms of disk: largest gap with the best of four latencies, twice what a curve of 1000 is known to" 0.086 least "$(best 15ms 3)"
 none=$(best 0ms 3) small=$(best 1ms 3)
 # Two curves of 1000, ours and the published one, are known to 1.36 * sqrt(2 / 1000) = 0.061.
@@ -152,38 +145,14 @@ panel raft-figure-16-literal "a constant 15 ms broadcast time is another cluster
 farthest_mean=$(for range in $gated; do
     [ "$range" = 150-155 ] || calc "100 * ($(mean "$work/f16-$range.ms") / $(published "$range" mean) - 1)" '%.1f\n'
 done | tr -d - | sort -n | tail -1)
-cat >"$work/answer" <<MD
-**We reproduce the figure with a latency of 1 to 5 ms, but not with the constant 7.5 ms that the text suggests.** With timeouts of
-150 to 300 ms, the mean failover is $(calc "$(mean "$work/f16-150-300.ms")" %.0f) ms; the paper has 181 ms. For seven of the eight checked curves, the mean is within
-$farthest_mean %. For 150–155 ms, it is $(calc "100 * (1 - $(mean "$work/f16-150-155.ms") / $(published 150-155 mean))" %.0f) % too short.
-MD
-cat <<'MD'
-# Raft, figure 16
-
-Ongaro and Ousterhout, *In Search of an Understandable Consensus Algorithm*, 2014, figure 16. `raft-figure-16.csv` holds its
-quantiles, read from the vector graphics of figure 9.8 in Ongaro's dissertation (Diego Ongaro, CC BY 4.0).
-
-## Method
-
-The authors crashed the leader of five LogCabin servers 1000 times for each timeout range (150-150: 100 times), at a random point of
-its heartbeat interval. All election timers start together, and two of the four survivors have logs that cannot win. The measurement ends
-when all survivors have received the new leader's first heartbeat, which is our `agreement_time`.
-
-We do the same 20 000 times (150-151: 2000; 150-150: 200). The paper gives only a "broadcast time (network round trip plus disk write)
-of roughly 15 ms". **Our latency of 1 to 5 ms is fitted,** once for all ranges. The *literal* set-up, `raft-figure-16-literal.yaml`, has a
-constant 7.5 ms each way.
-
-    conclave sweep scenarios/papers/raft-figure-16.yaml --variant 150-300 --seeds 1..20000
-
-![Upper panel](raft-figure-16-randomness.svg)
-
-![Lower panel](raft-figure-16-scale.svg)
-
-![Literal](raft-figure-16-literal.svg)
-
-| range | mean: paper | ours | literal | median: paper | ours | literal | p95: paper | ours | literal | largest gap of the CDFs: ours | literal |
-| --- | --- | --- | --- | --- | --- | --- | --- | --- | --- | --- | --- |
-MD
+tell f16_mean "$(calc "$(mean "$work/f16-150-300.ms")" %.0f)"
+tell f16_farthest_mean "$farthest_mean"
+tell f16_short_155 "$(calc "100 * (1 - $(mean "$work/f16-150-155.ms") / $(published 150-155 mean))" %.0f)"
+tell f16_above "$above"
+tell f16_unheard "$unheard"
+tell f16_small_disk "$small_disk"
+tell f16_changes_155 "$(changes 150-155)"
+tell f16_left_open "$left_open"
 for range in 150-150 150-151 $gated; do
     file=$work/f16-$range.ms other=$work/literal-$range.ms
     printf '| %s' "$range"
@@ -191,7 +160,7 @@ for range in 150-150 150-151 $gated; do
         printf ' | %s' "$(published "$range" "${column%:*}")"
         for which in "$file" "$other"; do
             if [ ! -s "$which" ]; then
-                printf ' | open'
+                printf ' | no election ended'
             elif [ "$column" = mean:mean ]; then
                 printf ' | %s' "$(calc "$(mean "$which")" %.4g)"
             else
@@ -202,26 +171,5 @@ for range in 150-150 150-151 $gated; do
     printf ' | %s' "$(gap "$range" "$file")"
     case $range in 150-150 | 150-151) runs=200 ;; *) runs=0 ;; esac
     printf ' | %s |\n' "$(gap "$range" "$other" $runs)"
-done
-cat <<MD
-
-Times are in milliseconds; \`open\` means that no election ended. The gap is taken at the published quantiles from p5 to p99. The sampling
-error of a published curve is about 0.043. An election is left out if a new candidate appears before all servers have heard
-of the winner; that happened in $unheard of the $((8 * seeds)) checked elections.
-
-## Results
-
-- **The curves need a variable latency.** The literal set-up has gaps of $(for r in $gated; do gap "$r" "$work/literal-$r.ms"; done | sort -n | head -1) to $(for r in $gated; do gap "$r" "$work/literal-$r.ms"; done | sort -n | tail -1).
-- **Short timeouts differ by more than sampling error:** $above. They depend most on the shape of the latency
-  distribution, and on the end of the measurement: at 12-24, the winner has its votes after $won ms on average.
-- **A disk write of 15 ms is excluded, and one of 1 ms $small_disk.** We tried latencies of 0–3, 1–5, 2–4 and 2–8 ms with
-  \`--set disk.sync=…\` and 1000 seeds. Without 150-155, the best fit has a largest gap of $(best 15ms 3) with 15 ms, $(best 1ms 3) with 1 ms, and
-  $(best 0ms 3) without a disk ($(plain "$(best 0ms 1)")). The paper's 15 ms may be a replicated write, which no election needs.
-- **The narrowest ranges differ most.** They depend on how far apart the timers start, which the paper does not describe. Over the four
-  latencies, the mean of 150-155 changes by a factor of $(changes 150-155), and that of 150-300 by $(changes 150-300).
-- **150-150 and 150-151 are not checked.** LogCabin's threads and disks shifted its timers in each round, so every election ended, after at
-  most 528 s. We know no value for that jitter, so the model has none. At 150-150, $left_open of 200 clusters have no leader after a minute;
-  at 150-151, $left_open_151 of 2000 after 37 s. The table leaves them out.
-- **The steps of the curves are split votes.** Our first steps are $steps % high for 150-155, 150-175 and 150-200. Each lies between
-  the adjacent published quantiles.
-MD
+done | table raft-figure-16 'timeouts (ms)' {'mean (ms)','median (ms)','p95 (ms)'}': '{paper,ours,literal} \
+    'largest gap of the CDFs: '{ours,literal}

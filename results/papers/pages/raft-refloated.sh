@@ -18,10 +18,6 @@ for range in $ranges; do
     for variant in $variants; do
         sql ranges "SELECT value * 1e3 FROM metric JOIN run ON run_id = id WHERE name = 'agreement_time'
             AND variant = '$variant' AND value NOT NULL ORDER BY 1" >"$work/crash"
-        silent=$(sql ranges "SELECT count(*) FROM run WHERE variant = '$variant' AND NOT EXISTS (SELECT 1 FROM leadership
-            WHERE run_id = id AND end_reason = 'run_ended')")
-        leaderless=$((${leaderless:-0} + silent))
-        [ "$range" != 12-24 ] || leaderless_12=$leaderless # it is the first
         sql ranges "SELECT decided_ns / 1e6 - seed * 618034 % 1000000 / 1e6 * $least / 2 FROM election JOIN run
             ON run_id = id WHERE number = 1 AND variant = 'code $variant' AND decided_ns NOT NULL ORDER BY 1" >"$work/code"
         [ "$range" != 150-300 ] || cp "$work/code" "$work/wide-$variant"
@@ -74,43 +70,15 @@ plot for [v = 1:4] work.'/ranges' using (strcol(3) eq word(names, v) ? $1 + (v -
          linetype v dashtype 1 linewidth 5 pointtype 7 pointsize 0.7 title word(names, v)
 GP
 
-cat <<'MD'
-# Raft Refloated
-
-Howard, Schwarzkopf, Madhavapeddy and Crowcroft, *Raft Refloated: Do We Have Consensus?*, Operating Systems Review 49(1),
-2015, section 4.3; code at https://github.com/heidihoward/ocaml-raft (`lib/config.ml`, `lib/simulator.ml`).
-
-## Claim
-
-A split vote need not cost a whole election timeout. *Fixed* lets candidates wait 23 to 46 ms, *Expo* doubles a candidate's timeout
-whenever half the cluster denies it, and *Combo* does both. In a contested election, *Fixed* reduces p95 from 1330 to 281 ms.
-
-## Method
-
-The latency is normal, with a mean of 5 ms and a deviation of 3 ms; negative values are drawn again. In the set-up *crash*, that of
-Raft's figure 16, two of four survivors can win. In *code*, that of the authors' code, five servers start together and three can win.
-
-    conclave sweep scenarios/papers/raft-refloated.yaml --seeds 1..5000
-
-![Distribution](raft-refloated-distribution.svg)
-
-![Ranges](raft-refloated-ranges.svg)
-MD
 at() { awk -v range="$1" -v variant="$2" -v field="$3" '$2 == range && $3 == variant { print $field }' "$work/ranges"; }
 less() { calc "100 * (1 - $(at "$1" Expo "$2") / $(at "$1" Original "$2"))" %.0f; } # p95: field 5 with a crash, 8 as in the code
 original=$(quantile "$work/refloated-Original.ms" 0.95) fixed=$(quantile "$work/refloated-Fixed.ms" 0.95)
 tell factor "$(calc "$original / $fixed" %.1f)"
 tell original "$(calc "100 * (1 - $original / 1330)" %.0f)"
 tell fixed "$(calc "100 * (1 - $fixed / 281)" %.0f)"
-tell expo_151_crash "$(less 150-151 5)"
-tell expo_151_code "$(less 150-151 8)"
 tell expo_155_crash "$(less 150-155 5)"
-tell expo_155_code "$(less 150-155 8)"
-tell leaderless "$leaderless"
-tell leaderless_12 "$leaderless_12"
 tell without_12 "$((1000 - $(at 12-24 Original 6)))"
-# What the findings claim of the wide ranges: a candidate's timeout makes no difference where a second round is rare. Two
+# What the page claims of the wide ranges: a candidate's timeout makes no difference where a second round is rare. Two
 # shares of 1000: four standard errors.
 check REF-wide "150-300, code: share of Fixed within the p95 of Original" 0.95 "$(calc "4 * sqrt(2 * .95 * .05 / 1000)" %.2g)" \
     "$(calc "$(share_below "$work/wide-Fixed" "$(at 150-300 Original 8)")" %.4f)"
-findings

@@ -18,18 +18,15 @@ refloated_order 500
 [ "$(grep -c 'FAIL$' "$work/wrong")" = 4 ] || fail "a wrong figure passes"
 # Text must fail, too, if it uses a figure that was not measured, or if it leaves out a measured
 # one.
-(
-    papers=$work
-    mkdir -p "$work/pages"
-    printf 'about {mean} ms\n\n## Findings\n\nthe mean is {mean} ms\n' >"$work/pages/papers.findings"
-    : >"$work/told"
-    ! findings >/dev/null 2>&1 || fail "prose with a figure that nobody told passes"
-    tell mean 35
-    [ "$(findings)" = $'\n## Findings\n\nthe mean is 35 ms' ] || fail "a figure is not told"
-    [ "$(cat "$work/answer")" = "about 35 ms" ] || fail "the answer is not what stands above the findings"
-    tell median 30
-    ! findings >/dev/null 2>&1 || fail "a figure that no sentence uses passes"
-)
+printf 'the mean is {mean} ms\n' >"$work/template"
+: >"$work/told"
+! fill "$work/template" "$work/told" >/dev/null 2>&1 || fail "prose with a figure that nobody told passes"
+tell mean 35
+[ "$(fill "$work/template" "$work/told")" = 'the mean is 35 ms' ] || fail "a figure is not told"
+tell median 30
+! fill "$work/template" "$work/told" >/dev/null 2>&1 || fail "a figure that no sentence uses passes"
+fill results/papers/README.md.in results/papers/values/*.txt | diff - results/papers/README.md \
+    || fail "results/papers/README.md is out of date; run results/papers/make --text"
 # No check stands on a page twice. A label like "the same: at healing" belongs to the check above it.
 for file in results/papers/checks/*.psv; do
     twice=$(grep -v '|the same' "$file" | sort | uniq -d)

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # papers [--check] [PAGE…]: repeat published experiments, and compare the results
-# Writes the pages of results/papers again. With --check, they go to build/papers instead.
+# Writes results/papers again. With --check, the results go to build/papers instead.
 source tests/tools/checks/library
 
 need_program

@@ -6,12 +6,12 @@ export CONCLAVE=$conclave
 cd "$root"
 drawn_with="gnuplot 5.4 patchlevel 4"
 results/make "$work" > "$work/log" 2>&1 || { cat "$work/log"; exit 1; }
-results/make-claims "$work/claims.md" > "$work/log" 2>&1 || { cat "$work/log"; exit 1; }
+results/make-claims "$work" > "$work/log" 2>&1 || { cat "$work/log"; exit 1; }
 cmp "$work/claims.md" results/claims.md
-results/make-equal-timeouts "$work" > "$work/log" 2>&1 || { cat "$work/log"; exit 1; }
-cmp "$work/equal-timeouts.md" results/equal-timeouts.md
+diff -r "$work/claims" results/claims
+results/make-equal-timeouts "$work" > "$work/table" 2> "$work/log" || { cat "$work/log"; exit 1; }
+grep -A 7 '^| five nodes, no loss |' results/README.md | diff - "$work/table"
 results/make-rankings "$work" > "$work/log" 2>&1 || { cat "$work/log"; exit 1; }
-cmp "$work/rankings.md" results/rankings.md
 for made in "$work"/*.svg "$work"/*.csv; do
     name=${made##*/}
     if [ "$name" = timeline.svg ] || [ "${name##*.}" = csv ] || [ "$(gnuplot --version)" = "$drawn_with" ]; then
