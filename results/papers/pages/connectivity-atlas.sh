@@ -120,7 +120,7 @@ number_of() { # LABEL : its place in the table, or nothing
 able=$((total - hopeless))
 # With equal logs a leader that reaches a majority exists wherever it can; pre-vote and check-quorum keep it.
 raft=$(number_of Raft) pv=$(number_of 'Raft, PV') cq=$(number_of 'Raft, CQ + FL') both=$(number_of 'Raft, PV + CQ + FL')
-ble=$(number_of "Omni-Paxos' BLE") vr=$(number_of 'Viewstamped Replication') fle=$(number_of "ZooKeeper's FLE") bully=$(number_of Bully)
+ble=$(number_of "Omni-Paxos' BLE") vr=$(number_of 'Viewstamped Replication') fle=$(number_of "ZooKeeper's FLE")
 check ATLAS "graphs in which somebody reaches a majority both ways, of $total" "$able" report "$able"
 check ATLAS "of these, steady: Raft PV + CQ + FL stable" "$able" exact "$(graphs_with "$both" steady stable)"
 check ATLAS "and flapping" "$able" exact "$(graphs_with "$both" flapping stable)"
@@ -157,8 +157,6 @@ read -r raft_low raft_high <<<"$(rates "$raft")"
 tell raft_low "$raft_low"
 tell raft_high "$raft_high"
 tell able "$able"
-tell bully_two "$(awk -v a="$bully" '$1 == "steady" && $3 == a { n += $10 > 0.1 } END { print n }' "$work/cells")"
-tell ble_flapping "$(graphs_with "$ble" flapping stable)"
 check ATLAS "two-way graphs in which Viewstamped Replication is stable exactly if one node reaches all" 29/29 report "$(agrees "$(number_of 'Viewstamped Replication')")"
 check ATLAS "the complete graph of 5, steady: algorithms that are stable" "${#atlas[@]}" exact \
     "$(awk -v last="$total" '$1 == "steady" && $2 == last && $4 == $5' "$work/cells" | wc -l)"

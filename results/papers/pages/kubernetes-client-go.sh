@@ -149,6 +149,3 @@ awk -F'|' '{ printf "| %s | %.3f | %.3f | %.3f |\n", $1, $2, $3, $4 }' "$work/ra
     | table kubernetes-clock-rates 'lease/deadline/retry and clock' 'documented: lease / deadline' \
         'by the code: lease / (deadline + retry)' 'first overlap found'
 tell openshift_slow "$(awk -F'|' '/^137/ { printf "%.0f", 100 * (1 - 1 / $4) }' "$work/rates")"
-tell one_mean "$(calc "$(mean "$work/crash-1")" %.1f)"
-tell four_sooner "$(calc "$(mean "$work/crash-1") - $(mean "$work/crash-4")" %.1f)"
-tell release_mean "$(calc "$(mean "$work/release")" %.1f)"

@@ -71,12 +71,10 @@ plot for [v = 1:4] work.'/ranges' using (strcol(3) eq word(names, v) ? $1 + (v -
 GP
 
 at() { awk -v range="$1" -v variant="$2" -v field="$3" '$2 == range && $3 == variant { print $field }' "$work/ranges"; }
-less() { calc "100 * (1 - $(at "$1" Expo "$2") / $(at "$1" Original "$2"))" %.0f; } # p95: field 5 with a crash, 8 as in the code
 original=$(quantile "$work/refloated-Original.ms" 0.95) fixed=$(quantile "$work/refloated-Fixed.ms" 0.95)
 tell factor "$(calc "$original / $fixed" %.1f)"
 tell original "$(calc "100 * (1 - $original / 1330)" %.0f)"
 tell fixed "$(calc "100 * (1 - $fixed / 281)" %.0f)"
-tell expo_155_crash "$(less 150-155 5)"
 tell without_12 "$((1000 - $(at 12-24 Original 6)))"
 # What the page claims of the wide ranges: a candidate's timeout makes no difference where a second round is rare. Two
 # shares of 1000: four standard errors.
