@@ -96,7 +96,7 @@ grep -q CONCLAVE_SCENARIOS "$work/out" || fail "help run: no word of CONCLAVE_SC
 
 # The files of the guides get no warning.
 for file in etcd.conf.yml etcd-test.yaml regions.yaml; do
-    awk -v file=$file '/^```/ { on = $2 == file; next } on' analysis/manual/{ci,tune}.md > "$work/$file"
+    awk -v file=$file '/^```/ { on = $2 == file; next } on' analysis/manual/{import,tune}.md > "$work/$file"
 done
 expect 0 "" env -C "$work" "$conclave" check etcd-test.yaml regions.yaml --strict
 [ ! -s "$work/err" ] || fail "the files of the guides" "$work/err"
