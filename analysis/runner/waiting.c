@@ -217,7 +217,8 @@ enum prognosis waiting_prognosis(const struct waiting *w, const struct run_recor
     return w->prognosis;
 }
 
-/* Leaders have come and gone since the last fault began, and none has stayed for the calm. */
+/* The last leaders have all come since the last fault began, and none of them has stayed for the
+ * calm. An earlier one may have: a storm can begin long after its fault. */
 static bool is_unstable(const struct run_record *record)
 {
     const struct run_result *r = &record->result;
@@ -227,7 +228,7 @@ static bool is_unstable(const struct run_record *record)
         return false;
     const sim_ns calm = CALM_TIMEOUTS * times_timeout(record->scenario);
     sim_ns next = r->ended_at;
-    for (uint32_t i = r->leadership_count; i-- > 0 && r->leaderships[i].begin >= last_fault;) {
+    for (uint32_t i = r->leadership_count; i-- > r->leadership_count - UNSTABLE_CHANGES;) {
         if (next - r->leaderships[i].begin >= calm)
             return false;
         next = r->leaderships[i].begin;

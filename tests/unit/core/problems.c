@@ -227,6 +227,21 @@ Test(problems, an_endless_storm_is_unstable_whether_or_not_the_run_ends_in_one_o
     cr_expect(open > 0 && open < runs);
 }
 
+Test(problems, an_endless_storm_is_unstable_even_if_a_calm_leader_came_between_it_and_its_fault)
+{
+    struct finished f
+        = finish_run("algorithm: lock\ncluster: {nodes: 5}\nduration: 8m\n"
+                     "lock: {steps_down: when_refused, release_checks_owner: false}\n"
+                     "network: {transport: tcp}\n"
+                     "faults: [{at: 187099ms, for: 104484ms, isolate: leader, direction: in}]\n",
+                     711440);
+    const struct leadership_row *successor = &f.record.result.leaderships[1];
+    cr_assert_gt(successor[1].begin - successor->begin, MINUTE);
+    cr_assert(run_find_prognosis(&f.record, &(struct failure){0}));
+    cr_expect_eq(f.record.prognosis, PROGNOSIS_UNSTABLE);
+    finished_close(&f);
+}
+
 Test(problems, a_run_that_has_waited_tells_a_storm_from_a_cluster_that_stays_down)
 {
     const char *const scenarios[] = {DEAF("2s"), ETCD "faults: [{at: 1m, crash: [n1, n2]}]\n"};
