@@ -34,7 +34,8 @@ const char *problem_down_words(const struct problem_table *t)
     if (!problems_have(&t->problems, PROBLEM_STAYS_DOWN))
         return NULL;
     if (problems_are_unstable(&t->problems))
-        return "outages keep returning";
+        return problems_have_many_changes(&t->problems) ? "the leader keeps changing"
+                                                        : "outages keep returning";
     if (t->problems.unstable_runs > 0)
         return "the cluster stays down or unstable";
     return t->problems.down == DOWN_UNREADABLE ? "the healed cluster could not be read"
