@@ -197,10 +197,13 @@ def term_of(text: str) -> int:
 
 def writers(case: Case) -> Iterator[Check]:
     """If the writer changes eight times between the same two nodes within two timeouts, there is split brain.
-    Among more nodes, a chain of orderly handovers can do that."""
+    Among more nodes, a chain of orderly handovers can do that. With fencing, so can two nodes that take the lock from
+    each other: a change to a higher token is a handover."""
+    has_fencing = case.scenario.get("workload", {}).get("guard") == "fencing"
     changes: defaultdict[frozenset[str], list[int]] = defaultdict(list)
     for earlier, later in pairwise(case.events("operation accepted")):
-        if earlier.node != later.node:
+        is_handover = has_fencing and term_of(later.text) > term_of(earlier.text)
+        if earlier.node != later.node and not is_handover:
             changes[frozenset((earlier.node, later.node))].append(later.at)
     for times in changes.values():
         for first, eighth in zip(times, times[7:]):
@@ -259,6 +262,8 @@ def reasons(case: Case) -> Iterator[Check]:
     for subject, reason, at, latest in claims:
         if reason in FAULTS_BY_REASON:
             recent = {row["kind"] for row in result["faults"] if row["begin_ns"] <= latest and at <= row["end_ns"] + window}
+            if case.events("admin stop", at - window, at):  # a paused process gets the signal only when it resumes
+                recent.add("stop")
             if case.events("campaigned transfer", at - window, at):  # TCP can delay the request
                 recent.add("transfer")
             for deposed in case.events("stepped down higher_term", at, at):  # and the news of the successor's term
