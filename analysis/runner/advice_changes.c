@@ -390,5 +390,8 @@ const struct advice_change advice_changes[] = {
      "needs"},
     {"0.14.0", "why, tune, review, survive",
      "a longer timeout did not count as a fix if the scenario also had a short, harmless fault"},
+    {"0.14.0", "run, sweep, why",
+     "a storm that never ends was not reported as such if one leader had lasted between the last "
+     "fault and the storm"},
     {NULL, NULL, NULL},
 };
