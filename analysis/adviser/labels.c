@@ -97,6 +97,15 @@ uint64_t rule_unmet(const struct advice_table *t)
     return (asked & ~j.unchanged) == 0 ? asked : asked & unmet;
 }
 
+/* Aim: an algorithm is only correct if its bound of the latency holds, whatever that costs. */
+static bool restores_bound(const struct advice_table *t, const struct candidate_judgement *j)
+{
+    bool resolves_warning = false;
+    EACH_FINDING (f, t)
+        resolves_warning |= f->column == COLUMN_CHECK && (j->gone & bit_of(t, f)) != 0;
+    return resolves_warning && advice_broken_bound(t->bench.scenario).option != NULL;
+}
+
 /* The change has a cost that only the user can weigh. A cluster that is down has nothing to
  * lose, and safety outweighs a needless failover. */
 static bool is_trade(const struct advice_table *t)
@@ -117,8 +126,8 @@ static bool is_trade(const struct advice_table *t)
         tolerates_less
             |= !t->columns[column].is_double && (j.new_in[symptom] & COLUMN_BIT(column)) != 0;
     }
-    return (tolerates_less && !is_down)
-           || (trades_time_for_elections(t, &j) && !pays_by_own_cost(t));
+    const bool is_time_justified = pays_by_own_cost(t) || restores_bound(t, &j);
+    return (tolerates_less && !is_down) || (trades_time_for_elections(t, &j) && !is_time_justified);
 }
 
 bool rule_allows_addition(const struct advice_table *t, const struct finding *f,
