@@ -164,7 +164,7 @@ is fit.verdict same
 says 'the member in manager.log could not renew its lease at the API server'
 
 ends_with 0 tune killed.yaml
-says 'the leader crashes' 'a follower crashes' cluster.nodes=5
+says 'the process of the leader is killed' 'a random follower is killed' cluster.nodes=5
 printf 'name: a\nelection-timeout: 1000\n' >etcd.yml
 ends_with 0 logs a.log b.log --config etcd.yml -o guess.yaml
 sed -zi 's/,\s*unexplained: [^}]*//' guess.yaml # short logs get no longer timeout
