@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# determinism: compare trace hashes between compilers, flags, C libraries and processors
+# determinism [--clang]: compare trace hashes between compilers, flags, C libraries and processors
 # All builds must produce the hashes of tests/unit/scenarios/golden.txt. These are the builds that differ most from
-# those of a release, which has gcc -O3, the event queues and WebAssembly.
+# the usual one, which has gcc -O3. With --clang, it checks only the build with clang -O3 for this processor.
 source tests/tools/checks/library
 
 # Builds the program of tests/tools/hashes, and compares its hashes.
@@ -29,16 +29,22 @@ when_free() { # command…
     { "$@" || printf '%s\n' "$*" >>build-determinism/failed; } &
 }
 
-need "${test_packages[@]}" "${sanitizer_packages[@]}" "${playground_packages[@]}" "musl-tools:another C library" \
-    {qemu-user-static,gcc-{aarch64,s390x}-linux-gnu,libc6-dev-{arm64,s390x}-cross}":other processors"
+case $* in
+    --clang) need "${program_packages[@]}" "clang:the second compiler" ;;
+    "") need "${test_packages[@]}" "${sanitizer_packages[@]}" "${playground_packages[@]}" "musl-tools:another C library" \
+        {qemu-user-static,gcc-{aarch64,s390x}-linux-gnu,libc6-dev-{arm64,s390x}-cross}":other processors" ;;
+    *) say "usage: ./bootstrap determinism [--clang]" && exit 2 ;;
+esac
 systems=$(printf '%s\n' "$PWD"/scenarios/systems/*.yaml | grep -v '\.logs\.yaml$' | tr '\n' ';')
 mkdir -p build-determinism
 rm -f build-determinism/failed
 cmake "-DFILES=${systems%;}" -DTABLE=shipped_systems "-DOUTPUT=$PWD/build-determinism/systems.c" -P cmake/embed.cmake
-when_free foreign_hashes s390x s390x s390x-linux-gnu # the longest ones first
-when_free foreign_hashes aarch64 arm64 aarch64-linux-gnu
+if [ $# -eq 0 ]; then
+    when_free foreign_hashes s390x s390x s390x-linux-gnu # the longest ones first
+    when_free foreign_hashes aarch64 arm64 aarch64-linux-gnu
+    when_free same_hashes gcc-O0 "" gcc -O0
+    when_free bash tests/compatibility/package/musl.sh
+fi
 when_free same_hashes clang-O3-native "" clang -O3 -march=native
-when_free same_hashes gcc-O0 "" gcc -O0
-when_free bash tests/compatibility/package/musl.sh
 wait
 [ ! -e build-determinism/failed ] || { say "these failed:" && cat build-determinism/failed >&2 && exit 1; }

@@ -1,10 +1,11 @@
 #!/usr/bin/env bash
 # sanitizers [COMPILER] [--rest | OPTION…]: run tests with ASan, UBSan and the assertions of debugging builds
 # The default compiler is clang. The options choose the tests, as for ctest: `-L ci`. Without options, it runs the tests of
-# the engine and of the parsers, and the swarm. --rest runs the other quick tests, and two of the simulated kernel.
+# the engine, the scenario language and the rules for logs, and the swarm. --rest runs the other quick tests, and two of the
+# simulated kernel.
 source tests/tools/checks/library
 
-usual_tests='^(sim|faults|language|import|logs_rules|logs|log_forms|untrusted|machine_readable)$'
+usual_tests='^(sim|faults|language|logs_rules|untrusted|machine_readable)$'
 compiler=clang
 if [[ ${1:--} != -* ]]; then compiler=$1 && shift; fi
 need "${test_packages[@]}" "${sanitizer_packages[@]}"
