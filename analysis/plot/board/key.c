@@ -10,6 +10,7 @@
 struct drawn {
     bool means, percentiles;
     bool student, conservative, wilson; /* intervals */
+    bool wide_interval;                 /* of a metric */
     bool cut_interval, missing_interval;
     bool zeros, sizes, ring;
     bool split_brain, lost_writes, brackets; /* of flattered cells */
@@ -34,11 +35,11 @@ static void look_at_metric(const struct board *b, const struct board_panel *p, s
         d->lost_writes |= strcmp(cell->detail, BUT_LOST_WRITES) == 0;
         d->brackets |= cell->state == CELL_FLATTERED && is_end(b, p, cell);
     }
-    const bool is_visible = widest > (p->metric->unit == UNIT_RATIO ? 0 : VISIBLE_BAND * highest);
+    d->wide_interval |= widest > (p->metric->unit == UNIT_RATIO ? 0 : VISIBLE_BAND * highest);
     d->means |= p->shows_means && (widest > 0 || !b->has_curves);
     d->percentiles |= !p->shows_means;
-    d->student |= is_visible && p->uses_student;
-    d->conservative |= is_visible && !p->uses_student;
+    d->student |= widest > 0 && p->uses_student;
+    d->conservative |= widest > 0 && !p->uses_student;
     d->missing_interval |= p->lacks_interval;
     d->cut_interval |= highest_end > SCALE_BAR_SPAN * highest;
 }
@@ -58,7 +59,9 @@ static void explain_intervals(const struct board *b, const struct drawn *d, stru
     const char *method = d->student ? "Student's t" : "confidence intervals";
     if (d->student && d->conservative)
         method = "confidence intervals, Student's t for means without an objective";
-    if (d->student || d->conservative)
+    /* Narrow intervals need no note of their own, but must not pass for Wilson's. */
+    const bool has_metric_interval = d->student || d->conservative;
+    if (d->wide_interval || (has_metric_interval && d->wilson))
         chart_note(chart, "%s: 95\u00a0%% %s%s.", marks, method,
                    d->wilson ? "; Wilson for shares" : "");
     else if (d->wilson)

@@ -90,3 +90,16 @@ inside plot.gp matches '^4 [0-9.]+ ' '^12 [0-9.]+ ' 'no value in 2 of 6 runs'
 ends_with 0 sweep gap.yaml --vary faults.2.at=3s,4s,8s,12s,13s --vary bully.require_majority=false,true --runs 1 --db lines.db
 draws lines.db --kind trade-off --x downtime.max --y messages_per_second
 inside plot.gp says 'Small to large' 'without a value'
+
+# ---- The narrow band of a mean is not called Wilson's ----
+cat >redis.yaml <<'YAML'
+duration: 70s
+system: redis_sentinel
+cluster: {nodes: 3}
+workload: {interval: 100ms}
+faults: [{at: 10s..12s, isolate: leader, for: 35s}]
+YAML
+ends_with 0 sweep redis.yaml --vary redis_sentinel.down-after-milliseconds=2000,5000,20000 \
+    --vary redis_sentinel.min-replicas-to-write=0,1 --runs 20 --db redis.db
+draws redis.db
+inside plot.gp says 'Student' 'Wilson for shares'
