@@ -13,6 +13,7 @@
 
 #define BUT_SPLIT_BRAIN "but split brain"
 #define BUT_LOST_WRITES "but lost writes"
+#define UP_TO "up to " /* before the largest of the failure sizes along a curve */
 
 enum cell_state {
     CELL_ABSENT,    /* there is no such variant */

@@ -85,14 +85,15 @@ static const struct run_failures *read_failures(const struct board_reading *r)
     return all;
 }
 
-static const char *size_words(struct chart *chart, const struct kind *kind, double size)
+static const char *size_words(struct chart *chart, const struct kind *kind, const char *bound,
+                              double size)
 {
     if (kind->noun == NULL)
         return "";
     if (*kind->noun == '\0')
-        return chart_words(chart, "for %s", phrase_seconds(size).text);
+        return chart_words(chart, "for %s%s", bound, phrase_seconds(size).text);
     const struct phrase number = flaws_number(size);
-    return chart_words(chart, "%s %s%s", number.text, kind->noun,
+    return chart_words(chart, "%s%s %s%s", bound, number.text, kind->noun,
                        strcmp(number.text, "1") == 0 ? "" : "s");
 }
 
@@ -131,8 +132,22 @@ static struct board_cell cell_of(const struct board_reading *r, unsigned kind, s
     if (t.hits == 0)
         return cell;
     cell.text = t.hits == runs ? "all runs" : chart_words(r->chart, "%u of %u", t.hits, runs);
-    cell.detail = size_words(r->chart, &kinds[kind], t.size / t.hits);
     return cell;
+}
+
+/* A curve has one text for the sizes at all its points. A row is a curve with one point. */
+static const char *sizes_along(struct chart *chart, const struct kind *kind,
+                               const struct tally *points, unsigned count)
+{
+    double least = INFINITY, most = 0;
+    for (const struct tally *t = points; t < points + count; t++)
+        if (t->hits > 0) {
+            least = fmin(least, t->size / t->hits);
+            most = fmax(most, t->size / t->hits);
+        }
+    const char *largest = size_words(chart, kind, "", most);
+    const bool are_alike = strcmp(size_words(chart, kind, "", least), largest) == 0;
+    return are_alike ? largest : size_words(chart, kind, UP_TO, most);
 }
 
 static const char *gloss_of(struct chart *chart, unsigned kind)
@@ -153,8 +168,12 @@ static void add_panel(const struct board_reading *r, const struct run_failures *
             tallies[r->places[i]].hits++;
             tallies[r->places[i]].size += all[i].sizes[kind];
         }
-    for (unsigned i = 0; i < count; i++)
+    for (unsigned i = 0; i < count; i++) {
+        const struct tally *curve = &tallies[i - i % b->x_count];
         cells[i] = cell_of(r, kind, tallies[i], &r->caveats[i]);
+        if (cells[i].value > 0)
+            cells[i].detail = sizes_along(r->chart, &kinds[kind], curve, b->x_count);
+    }
     b->panels[b->panel_count++]
         = (struct board_panel){title_of(kind), gloss_of(r->chart, kind), .cells = cells};
 }

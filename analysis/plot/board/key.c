@@ -49,7 +49,8 @@ static void look_at_failure(const struct board *b, const struct board_panel *p, 
     for (const struct board_cell *cell = p->cells; cell < p->cells + board_cell_count(b); cell++) {
         d->wilson |= b->has_curves && cell->high > cell->low;
         const bool has_text = !b->has_curves || is_end(b, p, cell);
-        d->sizes |= has_text && cell->value < 1 && *cell->detail != '\0';
+        const bool needs_note = cell->value < 1 || strstr(cell->detail, UP_TO) != NULL;
+        d->sizes |= has_text && needs_note && *cell->detail != '\0';
     }
 }
 

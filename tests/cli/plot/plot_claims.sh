@@ -103,3 +103,9 @@ ends_with 0 sweep redis.yaml --vary redis_sentinel.down-after-milliseconds=2000,
     --vary redis_sentinel.min-replicas-to-write=0,1 --runs 20 --db redis.db
 draws redis.db
 inside plot.gp says 'Student' 'Wilson for shares'
+
+# ---- The end of a curve has the largest size of its failure, which here is at the first point ----
+inside plot.gp matches '"for up to 4[0-9.]+.s"' '"up to [0-9]+ writes"' 'Failure sizes: means'
+ends_with 0 sweep pause.yaml --set algorithm=lease --vary faults.0.for=5s,25s,30s --vary workload.guard=none,fencing --runs 2 --db guards.db
+draws guards.db
+inside plot.gp matches '"for [0-9.]+.s"' # equal sizes
