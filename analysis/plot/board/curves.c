@@ -292,7 +292,7 @@ static double write_grid(const struct page *g, const struct grid *grid, double t
             last = row;
         }
     const struct phrase own = remark_on(b, grid->panel);
-    const char *more = shown < grid->rows ? "unaffected cases are left out" : "";
+    const char *more = shown < grid->rows ? "omitted cases are unaffected" : "";
     if (grid->panel->metric != NULL && grid->panel->range.to == 0 && shown > 1)
         more = "each row has its own scale";
     const bool has_both = *own.text != '\0' && *more != '\0';

@@ -243,7 +243,7 @@ draws shares.db
 matches '^3 1 0\.67559[0-9]* 1$'
 
 draws shares.db --y algorithm --series network.latency --size 390
-says 'unaffected cases are left out'
+says 'omitted cases are unaffected'
 draws part.db
 says '"Latency 1'
 
