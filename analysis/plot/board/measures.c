@@ -300,7 +300,9 @@ static void explain_rate(const struct board_reading *r, struct board_panel *pane
     }
     if (isinf(least))
         return;
-    const struct phrase from = flaws_number(least), to = flaws_number(most);
+    const bool is_time = panel->metric->unit == UNIT_SECONDS;
+    const struct phrase from = is_time ? phrase_seconds(least) : flaws_number(least);
+    const struct phrase to = is_time ? phrase_seconds(most) : flaws_number(most);
     const struct phrase limit
         = strcmp(from.text, to.text) == 0 ? to : phrase_format("%s to %s", from.text, to.text);
     panel->gloss = chart_words(r->chart, "the objective's rate equals %s per run", limit.text);

@@ -109,3 +109,9 @@ inside plot.gp matches '"for up to 4[0-9.]+.s"' '"up to [0-9]+ writes"' 'Failure
 ends_with 0 sweep pause.yaml --set algorithm=lease --vary faults.0.for=5s,25s,30s --vary workload.guard=none,fencing --runs 2 --db guards.db
 draws guards.db
 inside plot.gp matches '"for [0-9.]+.s"' # equal sizes
+
+# ---- The limit that a rate gives has the unit of its metric ----
+cat isolation.yaml - >rates.yaml <<<'objectives: [downtime.total < 3s/100s, leader_changes < 90/h]'
+ends_with 0 sweep rates.yaml --vary network.latency=1ms,2ms,3ms --runs 2 --db rates.db
+draws rates.db --metric downtime.total --metric leader_changes
+inside plot.gp matches 'equals 6.s per run' 'equals 5 per run'
