@@ -70,18 +70,21 @@ static struct phrase remark_on(const struct board *b, const struct board_panel *
     if (p->metric != NULL)
         return phrase_format("%s", p->is_logarithmic ? "log scale" : "");
     struct phrase with = {""}, without = {""};
+    size_t with_bytes = 0, without_bytes = 0; /* without the quotes */
     unsigned count = 0;
     for (unsigned series = 0; series < b->series_count; series++) {
         struct phrase *list = has_curve(b, p, series) ? &with : &without;
-        *list = phrase_format("%s%s%s", list->text, *list->text != '\0' ? ", " : "",
-                              b->series[series].name);
+        size_t *bytes = list == &with ? &with_bytes : &without_bytes;
+        const char *comma = *list->text != '\0' ? ", " : "", *name = b->series[series].name;
+        *list = phrase_format("%s%s“%s”", list->text, comma, name);
+        *bytes += strlen(comma) + strlen(name);
         count += list == &with;
     }
     if (count == b->series_count)
         return phrase_format("%s", "");
-    if (strlen(with.text) <= NAMES_BYTES && 2 * count <= b->series_count)
+    if (with_bytes <= NAMES_BYTES && 2 * count <= b->series_count)
         return phrase_format("%s only", with.text);
-    if (strlen(without.text) <= NAMES_BYTES)
+    if (without_bytes <= NAMES_BYTES)
         return phrase_format("none for %s", without.text);
     return phrase_format("in %u of %u curves", count, b->series_count);
 }

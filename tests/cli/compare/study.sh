@@ -44,7 +44,7 @@ for kind in overview:4 sensitivity:4 messages:6; do
     draws s.db --kind "${kind%:*}"
     has $((2 * ${kind#*:})) '^.curve2 <<' # bully has a curve in each facet, and split brain
     has 1 '"Bully"'
-    says '"Split brain"' '"Bully only'
+    says '"Split brain"' '"\342\200\234Bully\342\200\235 only'
 done
 draws s.db
 # The first row is that of 0% loss, and the second column that of 5 nodes.

@@ -115,3 +115,7 @@ cat isolation.yaml - >rates.yaml <<<'objectives: [downtime.total < 3s/100s, lead
 ends_with 0 sweep rates.yaml --vary network.latency=1ms,2ms,3ms --runs 2 --db rates.db
 draws rates.db --metric downtime.total --metric leader_changes
 inside plot.gp matches 'equals 6.s per run' 'equals 5 per run'
+
+# ---- The name of a curve stands apart from the words around it ----
+draws guards.db
+inside plot.gp says '\342\200\234guard: none\342\200\235 only'

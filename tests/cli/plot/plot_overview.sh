@@ -108,7 +108,7 @@ has 2 '"never elects a leader"'
 has 2 'point pointtype 2 .*#0072B2'
 says '"3 nodes"' '"5 nodes"'
 omits 'had no target' # the band says it
-says '"Split brain"' '"Bully only'
+says '"Split brain"' '"\342\200\234Bully\342\200\235 only'
 one=(grid.db --kind sensitivity --x network.latency --metric failover_time.p50 --variant '3 nodes' --log none)
 draws "${one[@]}"
 range=$(grep yrange out)
