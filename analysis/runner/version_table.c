@@ -68,6 +68,10 @@
 #define SILENT_WINNER                                                                              \
     "if the winner announces nothing and nothing is pending, the value is exact, and no longer a " \
     "lower bound"
+#define TAKES_OVER                                                                                 \
+    "without votes, an older leader that outbids the newer one takes over only if a majority "     \
+    "follows it. Before, one follower was enough, which could triple the leader changes. The "     \
+    "rows and times of the next election can differ, too"
 #define FULL_LOG "writes resume after 24 leaders in a row have committed nothing"
 #define STORE_ANSWERS                                                                              \
     "messages from services to members count, too, and so does the read before a lease is taken"
@@ -956,5 +960,9 @@ const struct version_change version_changes[] = {
     {"0.14.0", "convergence_time", NULL, SILENT_WINNER, NULL},
     {"0.14.0", "convergence_rounds", NULL, SILENT_WINNER, NULL},
     {"0.14.0", "election_messages", NULL, SILENT_WINNER, NULL},
+    {"0.14.0", NULL, EVERY_ALGORITHM, TAKES_OVER, without_votes},
+    {"0.14.0", "leader_moves", NULL, TAKES_OVER, without_votes},
+    {"0.14.0", "lost_time", NULL, TAKES_OVER, without_votes},
+    {"0.14.0", "agreement_time", NULL, TAKES_OVER, without_votes},
     {0},
 };

@@ -19,8 +19,24 @@ void unelected_begin(struct elections *e, const struct record *led, bool announc
     leaderships_begin_elected(&e->leaderships, led, election);
 }
 
-bool unelected_has_outbid(const struct world *w, node_id leader, node_id rival)
+/* The view of the record's own member may still show its former leader. */
+static bool has_majority(const struct world *w, const struct record *followed)
 {
-    return world_newest_leader(w) == leader
-           && world_view(w, leader).term > world_view(w, rival).term;
+    const node_id leader = followed->peer;
+    uint32_t running = 0, following = 0;
+    for (node_id id = 0; id < world_scenario(w)->nodes; id++) {
+        if (!world_is_running(w, id))
+            continue;
+        running++;
+        following += id == leader || id == followed->node || world_view(w, id).leader == leader;
+    }
+    return following > running / 2;
+}
+
+bool unelected_has_taken_over(const struct world *w, const struct record *followed, node_id rival)
+{
+    const node_id leader = followed->peer;
+    const bool has_outbid = world_newest_leader(w) == leader
+                            && world_view(w, leader).term > world_view(w, rival).term;
+    return has_outbid && has_majority(w, followed);
 }

@@ -7,7 +7,9 @@
 /* The record LED is of a leader that only announces itself again, or else of an old leader: see
  * old_leaders.h. */
 void unelected_begin(struct elections *e, const struct record *led, bool announces_again);
-/* Whether `leader` has announced itself after `rival`, with a higher term. Both must run. */
-bool unelected_has_outbid(const struct world *w, node_id leader, node_id rival);
+/* Whether the leader of this record FOLLOWED has announced itself after `rival`, with a higher
+ * term, and more than half of the running members follow it. A term alone is not enough: two
+ * leaders can outbid each other many times while their members stay. Both leaders must run. */
+bool unelected_has_taken_over(const struct world *w, const struct record *followed, node_id rival);
 
 #endif

@@ -67,6 +67,8 @@ def cells(algorithm: str, whole: bool) -> list[Cell]:
     grid += [Cell(algorithm, nodes, 5, fast, fault, duplicates=10) for nodes, fault in product(NODES, FAULTS)]
     if not whole:
         grid = [cell for cell in grid[1::7] if cell.nodes < 10] + [Cell(algorithm, 51, 5, fast, "crash")]
+        if algorithm == "bully":  # its coordinators then outbid each other again and again
+            grid += [Cell(algorithm, 51, 30, fast, "crash")]
     if algorithm == "lease":
         grid += [Cell(algorithm, nodes, 0, fast, "lost reply") for nodes in NODES]
     return grid
