@@ -964,5 +964,8 @@ const struct version_change version_changes[] = {
     {"0.14.0", "leader_moves", NULL, TAKES_OVER, without_votes},
     {"0.14.0", "lost_time", NULL, TAKES_OVER, without_votes},
     {"0.14.0", "agreement_time", NULL, TAKES_OVER, without_votes},
+    {"0.14.0", "election_rounds", NULL, TAKES_OVER, without_votes},
+    {"0.14.0", "needless_elections", NULL, TAKES_OVER, without_votes},
+    {"0.14.0", "needless_candidacies", NULL, TAKES_OVER, without_votes},
     {0},
 };

@@ -19,18 +19,24 @@ void unelected_begin(struct elections *e, const struct record *led, bool announc
     leaderships_begin_elected(&e->leaderships, led, election);
 }
 
+static bool can_follow(const struct world *w, node_id member, node_id leader)
+{
+    return world_is_running(w, member) && !world_is_paused(w, member)
+           && world_passes_both_ways(w, leader, member);
+}
+
 /* The view of the record's own member may still show its former leader. */
 static bool has_majority(const struct world *w, const struct record *followed)
 {
     const node_id leader = followed->peer;
-    uint32_t running = 0, following = 0;
+    uint32_t reached = 0, following = 0;
     for (node_id id = 0; id < world_scenario(w)->nodes; id++) {
-        if (!world_is_running(w, id))
+        if (!can_follow(w, id, leader))
             continue;
-        running++;
+        reached++;
         following += id == leader || id == followed->node || world_view(w, id).leader == leader;
     }
-    return following > running / 2;
+    return following > reached / 2;
 }
 
 bool unelected_has_taken_over(const struct world *w, const struct record *followed, node_id rival)

@@ -8,8 +8,8 @@
  * old_leaders.h. */
 void unelected_begin(struct elections *e, const struct record *led, bool announces_again);
 /* Whether the leader of this record FOLLOWED has announced itself after `rival`, with a higher
- * term, and more than half of the running members follow it. A term alone is not enough: two
- * leaders can outbid each other many times while their members stay. Both leaders must run. */
+ * term, and has a majority of the members that it reaches. A term alone is not enough: two leaders
+ * can outbid each other many times while their members stay. Both leaders must run. */
 bool unelected_has_taken_over(const struct world *w, const struct record *followed, node_id rival);
 
 #endif

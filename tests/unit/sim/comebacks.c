@@ -71,6 +71,16 @@ Test(comebacks, half_of_the_running_members_is_no_majority)
     toy_near(toy_metric(&t, "leader_moves"), 1);
 }
 
+Test(comebacks, members_that_are_cut_off_do_not_raise_the_majority)
+{
+    for (node_id id = 1; id <= 3; id++)
+        toy_fault(&t, "isolate", 350 * MS, 0, id);
+    TOY_SCRIPT_OF(&t, TWO_LEADERS, {340 * MS, 3, TOY_FOLLOW, 2, 1}, {400 * MS, 0, TOY_LEAD, 3, 0},
+                  {410 * MS, 4, TOY_FOLLOW, 3, 0});
+    toy_run(&t);
+    toy_near(toy_metric(&t, "leader_moves"), 2);
+}
+
 Test(comebacks, members_that_are_down_do_not_raise_the_majority)
 {
     toy_fault(&t, "crash", 350 * MS, 0, 3);
