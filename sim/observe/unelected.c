@@ -29,14 +29,11 @@ static bool can_follow(const struct world *w, node_id member, node_id leader)
 static bool has_majority(const struct world *w, const struct record *followed)
 {
     const node_id leader = followed->peer;
-    uint32_t reached = 0, following = 0;
-    for (node_id id = 0; id < world_scenario(w)->nodes; id++) {
-        if (!can_follow(w, id, leader))
-            continue;
-        reached++;
-        following += id == leader || id == followed->node || world_view(w, id).leader == leader;
-    }
-    return following > reached / 2;
+    uint32_t following = 0;
+    for (node_id id = 0; id < world_scenario(w)->nodes; id++)
+        if (can_follow(w, id, leader))
+            following += id == leader || id == followed->node || world_view(w, id).leader == leader;
+    return following > world_reach(w, leader) / 2;
 }
 
 bool unelected_has_taken_over(const struct world *w, const struct record *followed, node_id rival)

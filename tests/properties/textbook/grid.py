@@ -66,9 +66,8 @@ def cells(algorithm: str, whole: bool) -> list[Cell]:
     grid = [Cell(algorithm, *point) for point in product(NODES, LOSSES, LATENCIES, FAULTS)]
     grid += [Cell(algorithm, nodes, 5, fast, fault, duplicates=10) for nodes, fault in product(NODES, FAULTS)]
     if not whole:
-        grid = [cell for cell in grid[1::7] if cell.nodes < 10] + [Cell(algorithm, 51, 5, fast, "crash")]
-        if algorithm == "bully":  # its coordinators then outbid each other again and again
-            grid += [Cell(algorithm, 51, 30, fast, "crash")]
+        grid = [cell for cell in grid[1::7] if cell.nodes < 10]
+        grid += [Cell(algorithm, 51, loss, fast, "crash") for loss in (5, 30)]
     if algorithm == "lease":
         grid += [Cell(algorithm, nodes, 0, fast, "lost reply") for nodes in NODES]
     return grid
