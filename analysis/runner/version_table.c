@@ -69,9 +69,9 @@
     "if the winner announces nothing and nothing is pending, the value is exact, and no longer a " \
     "lower bound"
 #define TAKES_OVER                                                                                 \
-    "without votes, an older leader that outbids the newer one takes over only if a majority "     \
-    "follows it. Before, one follower was enough, which could triple the leader changes. The "     \
-    "rows and times of the next election can differ, too"
+    "where leaders need no votes, an older leader with a higher term replaces the newer one only " \
+    "if a majority follows it. Before, one follower was enough, which could triple the leader "    \
+    "changes. The triggers and times of later elections can differ, too"
 #define FULL_LOG "writes resume after 24 leaders in a row have committed nothing"
 #define STORE_ANSWERS                                                                              \
     "messages from services to members count, too, and so does the read before a lease is taken"

@@ -71,7 +71,7 @@ Test(comebacks, half_of_the_running_members_is_no_majority)
     toy_near(toy_metric(&t, "leader_moves"), 1);
 }
 
-Test(comebacks, members_that_are_cut_off_do_not_raise_the_majority)
+Test(comebacks, isolated_members_do_not_raise_the_majority)
 {
     for (node_id id = 1; id <= 3; id++)
         toy_fault(&t, "isolate", 350 * MS, 0, id);
