@@ -60,7 +60,7 @@ ends_with 0 replay merged.db --run 3
 ends_with 0,1 tune split.yaml --vary bully.heartbeat_interval=100ms..120ms --jobs 1 --db tune.db
 gives tune.db 'SELECT count(*) > 0, sum(id NOT IN (SELECT run_id FROM conclave_candidacy)) FROM run' '1|0'
 
-for old in "$root"/tests/released/*/sweep.db; do
+for old in "$root"/tests/data/databases/*/sweep.db; do
     cat "$old" >old.db
     rm merged.db
     ends_with 0 merge merged.db old.db

@@ -25,7 +25,7 @@ ends_with 0 compare two.db --all; matches '^reelection_time.mean' '^messages_per
 sweep same 1..2 --set cluster.nodes=3 --set raft.election_timeout=2s..3s --set 'cluster.overrides={n1: {raft.election_timeout: 200ms}}' --set faults.0.for=100ms
 matches '^  leader_changes +0 +0$'
 ends_with 0 report same.db -o - && says 'none; re-elections of the same leader: 1 per run'
-cp "$root/tests/released/0.5.0/sweep.db" old.db
+cp "$root/tests/data/databases/0.5.0/sweep.db" old.db
 ends_with 0 compare old.db --all; matches '^election_time.mean' '^elections_per_hour'
 ends_with 0 compare old.db --metric leader_moves; begins 'The version that made these runs did not measure leader_changes ('
 

@@ -102,7 +102,7 @@ elections
 inside elections.svg omits 'election storm'
 
 # ---- Earlier releases did not measure everything ----
-ends_with 0 compare "$root/tests/released/0.5.0/sweep.db"
+ends_with 0 compare "$root/tests/data/databases/0.5.0/sweep.db"
 matches '^  true, 0% loss .* n/a +n/a +none$'
 says 'n/a: the version that made these runs did not measure this'
 

@@ -116,7 +116,7 @@ for values in hold=100ms,3s clients=1,4; do
 done
 
 # ---- A copy of a database of 0.1.0 has the same default metrics ----
-cp "$root/tests/released/0.1.0/runs.db" first.db
+cp "$root/tests/data/databases/0.1.0/runs.db" first.db
 ends_with 0 merge copy.db first.db
 for db in first.db copy.db; do
     ends_with 0 compare $db --json

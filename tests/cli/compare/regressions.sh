@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # regressions.sh CONCLAVE: `compare --against` fails if something got worse, and only then.
 source "$(dirname "$0")/../../library"
-released=$root/tests/released
+released=$root/tests/data/databases
 cd "$work"
 sweep() { ends_with 0,1 sweep cluster.yaml --db "$1.db" --seeds "${@:2}" --quiet; } # NAME SEEDS ARGUMENT…
 compare() { ends_with "$1" compare "$2.db" --against "$3.db" "${@:4}"; } # STATUS NEW OLD ARGUMENT…

@@ -136,7 +136,7 @@ lanes=$(sed -n '/<h2>The worst run/,$p' "$work/many.html" | sed -n '/<figure>/{p
 
 # Databases of version 0.1.0 give the same page.
 for old in runs sweep; do
-    "$conclave" report "tests/released/0.1.0/$old.db" -o "$work/old.html" 2> "$work/log"
+    "$conclave" report "tests/data/databases/0.1.0/$old.db" -o "$work/old.html" 2> "$work/log"
     grep -q '<figcaption>Outage durations' "$work/old.html"
     if grep -q 'data-label="runs" data-value="0"' "$work/old.html"; then fail "$old.db: a variant without runs"; fi
 done

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # database.sh CONCLAVE: the user's own SQL, and what conversions and merges do with the user's additions.
 source "$(dirname "$0")/../../library"
-released=$root/tests/released
+released=$root/tests/data/databases
 export CONCLAVE_SCENARIOS=$root/scenarios
 cd "$work"
 sql() { sqlite3 -bail x.db 'PRAGMA trusted_schema = OFF' "$1"; }

@@ -23,7 +23,7 @@ for _ in new replaced; do
     ends_with 0 sweep quickstart --seed 1 --db new.db --replace
     has_our_names new.db
 done
-for old in "$root"/tests/released/*/sweep.db; do
+for old in "$root"/tests/data/databases/*/sweep.db; do
     cp "$old" old.db
     ends_with 0 run quickstart --db old.db
     has_our_names old.db
@@ -31,7 +31,7 @@ done
 
 # A released table never gets another column.
 columns() { sqlite3 "$1" "SELECT t.name, group_concat(c.name) FROM sqlite_schema AS t, pragma_table_info(t.name) AS c GROUP BY 1"; }
-columns "$(printf '%s\n' "$root"/tests/released/*/sweep.db | sort -V | tail -1)" | grep -vxFf <(columns new.db) >changed || true
+columns "$(printf '%s\n' "$root"/tests/data/databases/*/sweep.db | sort -V | tail -1)" | grep -vxFf <(columns new.db) >changed || true
 [ ! -s changed ] || fail "these released tables have other columns now; put new data into a conclave_* table" changed
 
 # Some tables appear only when a command needs them. bulk.c declares a table that is in no file.
@@ -43,7 +43,7 @@ are_ours "${names[@]}"
 for own in 'TABLE parameter_value (mine)' 'VIEW parameter_value AS SELECT 7 AS mine' 'INDEX parameter_value ON run (seed)'; do
     cp new.db own.db
     sqlite3 -bail own.db "DROP VIEW IF EXISTS parameter_value; CREATE $own"
-    cp "$root/tests/released/0.3.0/sweep.db" old.db
+    cp "$root/tests/data/databases/0.3.0/sweep.db" old.db
     sqlite3 -bail old.db "CREATE $own"
     ends_with 0 sweep quickstart --seed 1 --db own.db --replace
     ends_with 0 run quickstart --db old.db
@@ -56,7 +56,7 @@ for own in 'TABLE parameter_value (mine)' 'VIEW parameter_value AS SELECT 7 AS m
 done
 
 # Our own view is no addition, also in the words of 0.5.0.
-for file in new.db "$root/tests/released/0.5.0/sweep.db"; do
+for file in new.db "$root/tests/data/databases/0.5.0/sweep.db"; do
     rm merged.db
     ends_with 0 merge merged.db "$file"
     omits warning

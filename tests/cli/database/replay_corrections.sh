@@ -5,7 +5,7 @@ cd "$work"
 echo '{algorithm: kafka_controller, cluster: {nodes: 5}, duration: 12s}' >calm.yaml
 
 # Version 0.7.0 counted too few messages in the elections of this lease.
-cat "$root/tests/released/0.7.0/runs.db" >old.db
+cat "$root/tests/data/databases/0.7.0/runs.db" >old.db
 ends_with 0 replay old.db 7
 says 'election.messages differs' 'messages from services' 'run 7 agrees'
 

@@ -18,7 +18,7 @@ fi
 cd "$root"
 pages=("$@")
 if [ ${#pages[@]} -eq 0 ]; then
-    mapfile -t pages < <(find . -path './build*' -prune -o -name node_modules -prune -o -path ./tests/released -prune -o \
+    mapfile -t pages < <(find . -path './build*' -prune -o -name node_modules -prune -o \
         \( -name README.md -o -path ./CONTRIBUTING.md -o -path './analysis/manual/*.md' \) -print | LC_ALL=C sort)
 fi
 mkdir "$work/bin"

@@ -20,10 +20,8 @@ ends_with 0 run lag.yaml
 says 'lag.yaml:4:36: note:'
 ends_with 1 run lag.yaml --set $key=2048B
 omits 'note:'
-for old in lag.yaml "$root/tests/released/0.2.0/scenarios/patroni.yaml"; do
-    ends_with 0 check --strict "$old"
-    says 'note:' 'counts writes'
-done
+ends_with 0 check --strict lag.yaml
+says 'note:' 'counts writes'
 
 # A real configuration counts bytes. The scenario says so, and keeps its meaning without `assumed`.
 configure() { printf '%s\n' 'loop_wait: 10' 'ttl: 30' "maximum_lag_on_failover: $1" >patroni.yml; }

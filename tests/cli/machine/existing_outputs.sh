@@ -160,7 +160,7 @@ changes_nothing refuses 'would write to night/log.md' logs night -o night/log.md
 sql() { sqlite3 -bail x.db "$1"; }
 gives() { [ "$(sql "$1")" = "$2" ] || fail "$1: does not give $2"; }
 from() {
-    cat "$root/tests/released/$1/runs.db" >x.db
+    cat "$root/tests/data/databases/$1/runs.db" >x.db
     sql "$2"
 }
 # Without a majority, the cluster stays down. Only our table of harms can show that.

@@ -44,7 +44,7 @@ END
 # shellcheck source=tests/data/advice/questions
 . "$root/tests/data/advice/questions"
 
-for release in "$root"/tests/released/*/; do
+for release in "$root"/tests/data/databases/[0-9]*/; do
     "$conclave" compare "$release/sweep.db" | tr '\n' ' ' >verdict
     claim "a database of $release gets a verdict" grep -q 'No variant is clearly best' verdict
 done

@@ -141,7 +141,7 @@ numbers() { sqlite3 "$1" "SELECT DISTINCT $2 FROM parameter_value WHERE key = '$
 [ "$(numbers paper.db value cluster.nodes)" = '3.0 5.0 9.0 15.0 25.0' ] || fail "counts are no numbers"
 ends_with 0 sweep paper.yaml --vary 'network.latency=2ms,500us..0.01s,uniform(1ms, 5ms),1s1ms' --set duration=6s --seed 1 --db latency.db
 [ "$(numbers latency.db 'low, high, value' network.latency)" = '|| 0.0005|0.01| 0.002|0.002|0.002' ] || fail "durations are no numbers"
-cp "$root/tests/released/0.4.0/sweep.db" old.db
+cp "$root/tests/data/databases/0.4.0/sweep.db" old.db
 ends_with 0 merge merged.db old.db
 omits parameter_value
 [ "$(sqlite3 merged.db 'SELECT count(DISTINCT run_id) = (SELECT count(*) FROM run) FROM parameter_value')" = 1 ] || fail "old runs lack numbers"

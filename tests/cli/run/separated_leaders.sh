@@ -44,7 +44,7 @@ ends_with 0 run slow.yaml --seed 16 --set 'workload={interval: 500ms, guard: fen
 ends_with 0 run slow.yaml --runs 20 --set algorithm=raft --set 'faults=[{every: 40s, for: 5s..15s, isolate: leader}]'
 
 # A comparison with runs of the old rule warns.
-cat "$root/tests/released/0.10.0/sweep.db" >old.db
+cat "$root/tests/data/databases/0.10.0/sweep.db" >old.db
 ends_with 0 sweep quickstart --vary raft.pre_vote=false,true --vary network.loss=0%,5% --seeds 1..3 --db new.db && omits 'split brain by different rules'
 ends_with 0 compare new.db --against old.db && says 'split brain by different rules'
 ends_with 0 run quickstart --db old.db

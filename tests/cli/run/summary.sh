@@ -67,7 +67,7 @@ ends_with 0 sweep split.yaml --runs 3 --db text.db && matches '^WARN  split_brai
 needs gnuplot
 ends_with 0 report storm.db -o storm.html
 inside storm.html matches 'data-topic="storms" class="problem".*in 3 of 3 runs'
-ends_with 0 report "$root/tests/released/0.6.0/sweep.db" -o old.html
+ends_with 0 report "$root/tests/data/databases/0.6.0/sweep.db" -o old.html
 inside old.html says 'not measured'
 
 # ---- The screen has the step-down of a stale leader, but not that of a handover or a split brain ----

@@ -52,7 +52,7 @@ ends_with 0 replay x.db 18
 sql x.db 'DELETE FROM run'
 ends_with 0 sweep s.yaml --seed 1 --db x.db --replace
 ids x.db 'a|19|19 a, five|20|20 b|21|21'
-cp "$root/tests/released/0.1.0/sweep.db" x.db
+cp "$root/tests/data/databases/0.1.0/sweep.db" x.db
 ends_with 0 sweep s.yaml --set "scenario='$(sql x.db 'SELECT scenario FROM run LIMIT 1')'" --seed 1 --db x.db --replace
 gives x.db 'SELECT count(*), min(id) > 1 FROM run' '3|1'
 

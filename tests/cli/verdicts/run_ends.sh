@@ -57,7 +57,7 @@ sqlite3 old.db 'UPDATE conclave_last_outage SET whole_ns = 60e9'
 ends_with 1 compare old.db --strict
 
 # ---- A database of schema 10 gets the new tables ----
-cp "$root/tests/released/0.12.0/sweep.db" ten.db
+cp "$root/tests/data/databases/0.12.0/sweep.db" ten.db
 ends_with 0 run "$early" --seed 1 --db ten.db --quiet
 ends_with 0 run "$cases/fail/drawn-fault-never-happens.yaml" --seed 1 --db ten.db --quiet
 [ "$(sqlite3 ten.db 'PRAGMA user_version; SELECT count(broken) FROM conclave_tail; SELECT count(*) FROM conclave_alternative')" = $'12\n1\n1' ] \

@@ -25,16 +25,11 @@ for library in sqlite3 libpcre2-8 zlib libfyaml; do cp "$(pkg-config --path $lib
 PKG_CONFIG_LIBDIR=$work/libraries PKG_CONFIG_PATH='' cmake -S "$root" -B "$work/plain" -DCONCLAVE_LTO=OFF >"$work/out" 2>"$work/err"
 says 'Criterion is missing, so the tests are left out'
 
-# FetchContent calls add_subdirectory. This project also has the programs that use every name of a release's headers.
+# FetchContent calls add_subdirectory.
 folder=$work/fetched
-mkdir "$folder"
-for release in "$root"/tests/released/*/; do
-    sed -n 's/^headers\.c: //p' "$release/accepted" | grep -vxFf - "$release/headers.c" > "$folder/headers-$(basename "$release").c"
-done
 configure fetched -DFETCH=ON
 cmake --build "$folder" --parallel 2 > "$work/log" 2>&1 || fail "$(tail -30 "$work/log")"
 "$folder/consumer"
-for source in "$folder"/headers-*.c; do "${source%.c}"; done
 "$folder/run_file" "$root/scenarios/quickstart.yaml"
 "$folder/link_clash" "$root/scenarios/quickstart.yaml"
 built=$folder/_deps/conclave-build

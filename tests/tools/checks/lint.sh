@@ -11,7 +11,6 @@ c=() shell=() python=() go=() page=() node=()
 while IFS= read -r file; do
     read -r -n 80 first <"$file" || true
     case $file:${first//:/} in # a log can begin with "server.go:"
-        tests/released/*.c:*) ;; # released sources never change
         tests/properties/fuzz/import-seeds/*) ;; # inputs for the fuzzer, which are wrong on purpose
         *.c:*) c+=("$file") ;;
         *.sh:* | *.bash:* | *:'#!'*sh | *:'# shellcheck shell='*) shell+=("$file") ;;

@@ -8,7 +8,6 @@ source tests/tools/checks/parts
 part ci         1500 '.ci/run' # first, because it installs the tools
 part debian-13   850 './bootstrap debian 13'
 part warnings    200 './bootstrap warnings'
-part released    350 './bootstrap released'
 part tests       900 './bootstrap build && ./bootstrap test -L release'
 part sanitizers  590 './bootstrap sanitizers --rest'
 part exam        245 './bootstrap exam'

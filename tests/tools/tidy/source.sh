@@ -58,8 +58,7 @@ explain_layers=(
 )
 operate_layers=('import probe' 'advice' 'survive tune' 'review' 'logs' 'cli')
 
-# tests/released holds sources of earlier releases, which never change.
-mapfile -t files < <(find sim algorithms scenarios analysis tests -name '*.[ch]' ! -path 'tests/released/*' | sort)
+mapfile -t files < <(find sim algorithms scenarios analysis tests -name '*.[ch]' | sort)
 [ ${#files[@]} -gt 0 ] || { echo "source.sh: no files in $PWD" >&2; exit 2; }
 failed=0
 

@@ -33,7 +33,7 @@ rules=(
 
 # The list of changes quotes earlier versions. The titles of scenarios are released.
 mapfile -t pages < <(find README.md CONTRIBUTING.md sim algorithms scenarios analysis cmake results tests -name node_modules -prune -o \
-    -path tests/released -prune -o -name '*.md' ! -path analysis/manual/changes.md -print)
+    -name '*.md' ! -path analysis/manual/changes.md -print)
 mapfile -t sources < <(find sim algorithms scenarios analysis -name '*.[ch]')
 mapfile -t others < <(find scenarios analysis/playground/page -name '*.yaml' -o -name '*.ts' -o -name '*.html')
 in_page='```.*?```|`[^`]*`'

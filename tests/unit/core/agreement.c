@@ -9,7 +9,7 @@
 #include "analysis/runner/load_stored.h"
 #include "sim/metrics.h"
 
-#define RELEASED "tests/released/0.1.0/runs.db"
+#define RELEASED "tests/data/databases/0.1.0/runs.db"
 
 static const struct version_change none[] = {{0}};
 

@@ -424,7 +424,7 @@ Test(program, options_that_show_or_store_a_run_do_not_change_it)
 
 Test(program, a_run_of_the_first_release_agrees_although_its_trace_hash_differs)
 {
-    static const char arguments[] = "replay tests/released/0.1.0/runs.db 1";
+    static const char arguments[] = "replay tests/data/databases/0.1.0/runs.db 1";
     expect_says(arguments, 0, "run 1 agrees");
     expect_says(arguments, 0, "by version 0.1.0\n  now: ");
 }

@@ -10,10 +10,10 @@
 #include "tests/unit/core/finished.h"
 
 static const char *const released[]
-    = {"tests/released/0.1.0/runs.db", "tests/released/0.1.0/sweep.db",
-       "tests/released/0.2.0/runs.db", "tests/released/0.2.0/sweep.db",
-       "tests/released/0.3.0/runs.db", "tests/released/0.3.0/sweep.db",
-       "tests/released/0.5.0/runs.db"};
+    = {"tests/data/databases/0.1.0/runs.db", "tests/data/databases/0.1.0/sweep.db",
+       "tests/data/databases/0.2.0/runs.db", "tests/data/databases/0.2.0/sweep.db",
+       "tests/data/databases/0.3.0/runs.db", "tests/data/databases/0.3.0/sweep.db",
+       "tests/data/databases/0.5.0/runs.db"};
 
 static char *copy_of(const char *from, const char *folder)
 {

@@ -179,8 +179,8 @@ enum earlier {
     FIRST_RELEASE, /* nine runs in a database of version 1, which the program must convert */
     SECOND_RELEASE /* the same in version 2 */
 };
-#define FIRST_RELEASE_PATH "tests/released/0.1.0/runs.db"
-#define SECOND_RELEASE_PATH "tests/released/0.2.0/runs.db"
+#define FIRST_RELEASE_PATH "tests/data/databases/0.1.0/runs.db"
+#define SECOND_RELEASE_PATH "tests/data/databases/0.2.0/runs.db"
 static const int earlier_runs[]
     = {[NO_FILE] = 0, [ONE_RUN] = 1, [FIRST_RELEASE] = 9, [SECOND_RELEASE] = 9};
 

@@ -80,8 +80,8 @@ Test(untested, stalls_are_mentioned_only_if_they_hit_in_no_run)
 Test(untested, runs_of_earlier_releases_do_not_tell_their_misses)
 {
     static const char *const paths[]
-        = {"tests/released/0.1.0/sweep.db", "tests/released/0.2.0/sweep.db",
-           "tests/released/0.3.0/sweep.db", "tests/released/0.5.0/sweep.db"};
+        = {"tests/data/databases/0.1.0/sweep.db", "tests/data/databases/0.2.0/sweep.db",
+           "tests/data/databases/0.3.0/sweep.db", "tests/data/databases/0.5.0/sweep.db"};
     for (unsigned i = 0; i < sizeof paths / sizeof *paths; i++) {
         const struct untested sum = read_all(paths[i], 3);
         cr_expect_eq(sum.runs, 3);
