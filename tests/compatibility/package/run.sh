@@ -31,18 +31,16 @@ said=$("$work/consumer/run_file" "$quickstart")
 longest=$(awk -F'[:,]' '/"downtime.max"/ { printf "%g", $2; exit }' "$work/run.json")
 [ "$said" = "longest outage: $longest s" ] || fail "the library says '$said', but the program '$longest'"
 
-# The headers also work in C++, except for the engine's internal ones: sim/engine/world_state.h, and those
-# that include it. A header that has moved only includes one of the others.
+# Each installed header also works in C++.
 if ! command -v c++ > /dev/null; then
     echo "skipped: the headers in C++, because there is no c++"
     exit 0
 fi
 include=$work/prefix/include/conclave
 plus=(c++ -std=c++17 -Wall -Wextra -Wpedantic -Werror "-I$include")
-(cd "$include" && grep -rL 'This header has moved' . | sort) | while read -r header; do
+(cd "$include" && find . -name '*.h' | sort) | while read -r header; do
     printf '#include "%s"\n' "$header" > "$work/header.cpp"
-    "${plus[@]}" -fsyntax-only "$work/header.cpp" 2> "$work/log" && continue
-    [[ $("${plus[@]}" -M "$work/header.cpp" 2> /dev/null) = *world_state.h* ]] || fail "$header is no C++: $(cat "$work/log")"
+    "${plus[@]}" -fsyntax-only "$work/header.cpp" 2> "$work/log" || fail "$header is no C++: $(cat "$work/log")"
 done
 # shellcheck disable=SC2046,SC2086
 c++ $flags -std=c++17 "$here/plus.cpp" -o "$work/plus" \

@@ -143,8 +143,6 @@ report "only the subfolders of sim may see the inside of a world, sim/engine/wor
 report "an observer gets a const world" < <(grep -rnP '(?<!const )struct world \*' sim/observe | cut -d: -f1,2 || true)
 report "the network tells observers only through sim/engine/records.c" < <(includes 'sim/observe/[^>"]*' -r sim/network)
 report "an include names its path from the top folder" < <(includes '[^>"]*\.\./[^>"]*' "${files[@]}")
-report "an old path, which is only for users' programs; see cmake/moved_headers.txt" < <(
-    includes "$(awk '/^[a-z]/ && NF == 2 { print $1 }' cmake/moved_headers.txt | paste -sd '|')" "${files[@]}")
 
 # Only the kinds in sim/faults may ask for a kind of fault by its name. Other code asks for its
 # effect (enum fault_effect), so that a new kind needs no change there. Some settings of the network
@@ -163,9 +161,8 @@ report "the language names no algorithm" < <(
     grep -rHnE "\"($names)\"|\b($names)_algorithm\b|#include \"algorithms/($names)[/.]" scenarios/language \
         | grep -vE 'WORD_OPTION|workload_words|make_ring|/\*.*".*\*/$' | cut -d: -f1,2 || true)
 
-# One word for one thing. sim/base/released_names.h keeps old names for old code.
-report "say leadership, or term" < <(
-    grep -HnwiE 'reigns?' "${files[@]}" | grep -v '^sim/base/released_names\.h:' | cut -d: -f1,2 || true)
+# One word for one thing.
+report "say leadership, or term" < <(grep -HnwiE 'reigns?' "${files[@]}" | cut -d: -f1,2 || true)
 
 report "longer than $column_limit columns" < <(grep -HnoP "^.{$column_limit}(?=.)" "${files[@]}" | cut -d: -f1,2)
 report "tab or trailing blank" < <(grep -HnP '\t|[ \r]+$' "${files[@]}" | cut -d: -f1,2)

@@ -104,28 +104,6 @@ Test(rng, a_bounded_draw_is_unbiased_where_a_remainder_would_not_be)
     cr_assert(low > 49000 && low < 51000, "%u", low);
 }
 
-/* Counts the first draws that say they may have a bias. All others equal those of rng_below(), and
- * leave the stream in the same state. */
-#define REFUSED_OF_1000(bound, refused)                                                            \
-    for (int draw = 0; draw < 1000; draw++) {                                                      \
-        struct rng r = rng_unstepped(1, RNG_NODE, (uint64_t) draw, 0);                             \
-        struct rng same = rng_stream(1, RNG_NODE, (uint64_t) draw, 0);                             \
-        uint64_t value;                                                                            \
-        bool at_once = rng_first_below(&r, bound, &value);                                         \
-        cr_assert(!at_once || value == rng_below(&same, bound));                                   \
-        cr_assert(!at_once || rng_next(&r) == rng_next(&same));                                    \
-        refused += !at_once;                                                                       \
-    }
-
-Test(rng, the_first_draw_at_once_is_the_usual_one_or_says_that_it_is_not)
-{
-    int small = 0, large = 0;
-    REFUSED_OF_1000(4000001, small)
-    REFUSED_OF_1000(UINT64_C(3) << 62, large)
-    cr_assert_eq(small, 0); /* the chance is one in 10^12 */
-    cr_assert_gt(large, 0);
-}
-
 Test(rng, a_span_reaches_both_ends_and_nothing_else)
 {
     struct rng r = rng_stream(4, RNG_NODE, 0, 0);

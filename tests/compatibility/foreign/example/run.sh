@@ -29,7 +29,7 @@ status=0
 sed '/node_persist(/d' tests/compatibility/foreign/example/adapter.c >"$work/adapter.c"
 # shellcheck disable=SC2086
 ${CC:-cc} ${CONSUMER_FLAGS:-} -std=c17 -shared -fPIC -I. -I"$build/generated/headers" -Itests/compatibility/foreign/example "$work/adapter.c" \
-    tests/compatibility/foreign/example/vote.c analysis/foreign/announcer.c -o "$work/wrong.so" # by its released path
+    tests/compatibility/foreign/example/vote.c analysis/program/foreign/announcer.c -o "$work/wrong.so"
 "$conclave" sweep swarm --plugin "$work/wrong.so" --set algorithm=vote --seeds 1..100 --db "$work/wrong.db" --quiet \
     >"$work/said" 2>"$work/err" || status=$?
 [ $status = 1 ] || fail "status $status, not 1, without node_persist()"

@@ -1,3 +1,0 @@
-#include "scenarios/language/read/renamed.h"
-
-const struct renamed_key renamed_keys[] = {{NULL, NULL, NULL}};
