@@ -1,5 +1,4 @@
 /* Loads plug-ins with dlopen(), and explains its errors. */
-#define _GNU_SOURCE /* for RTLD_DEEPBIND */
 #include <dlfcn.h>
 #include <errno.h>
 #include <stdio.h>
@@ -13,10 +12,6 @@
 #include "scenarios/language/text/digest.h"
 #include "scenarios/language/text/limits.h"
 #include "sim/plugin.h"
-
-#ifndef RTLD_DEEPBIND
-#define RTLD_DEEPBIND 0 /* on macOS, a library always calls its own functions */
-#endif
 
 /* The files of added algorithms. Written only at the start of the program. */
 static struct plugin_origin origins[PLUGIN_ALGORITHMS_MAX];
@@ -46,9 +41,9 @@ static bool refuse(struct failure *failure, const char *path, const char *name, 
 }
 
 /* The dynamic linker looks in the current folder only if the path contains a slash. */
-static void *open_library(const char *path, int flags)
+static void *open_library(const char *path)
 {
-    flags |= RTLD_NOW | RTLD_LOCAL;
+    const int flags = RTLD_NOW | RTLD_LOCAL;
     if (strchr(path, '/') != NULL)
         return dlopen(path, flags);
     size_t length = strlen(path);
@@ -76,14 +71,14 @@ static bool explain_error(const char *path, struct failure *failure)
                             error);
 }
 
-static const struct conclave_plugin *find_plugin(const char *path, int flags, void **library,
+static const struct conclave_plugin *find_plugin(const char *path, void **library,
                                                  struct failure *failure)
 {
     if (access(path, R_OK) != 0) {
         (void) failure_set_user(failure, "%s: %s", path, strerror(errno));
         return NULL;
     }
-    *library = open_library(path, flags);
+    *library = open_library(path);
     if (*library == NULL) {
         (void) explain_error(path, failure);
         return NULL;
@@ -114,25 +109,35 @@ static bool fits(const struct conclave_plugin *plugin, const struct library_file
            || failure_set_user(failure, "%s: this plug-in has no algorithm", path);
 }
 
-/* A plug-in can have a function whose name a later release took, and the dynamic linker prefers the
- * program's. Only such a plug-in is loaded again with RTLD_DEEPBIND, because that flag also
- * bypasses sanitizers, and would select a copy of the engine that was linked into the plug-in. */
-static bool bind_own_functions(const struct conclave_plugin **plugin, void *library,
-                               const char *path, struct failure *failure)
+/* The dynamic linker prefers the program's function, so the plug-in would not call its own. */
+static bool has_free_names(const struct conclave_plugin *plugin, void *library, const char *path,
+                           struct failure *failure)
 {
     char name[PLUGIN_NAME_MAX];
-    if (!plugin_defines_later_name(*plugin, library, name))
+    if (!plugin_defines_later_name(plugin, library, name))
         return true;
-    const bool has_engine = dlsym(library, "node_self") != NULL;
-    (void) dlclose(library);
-    const bool stays_loaded = open_library(path, RTLD_NOLOAD) != NULL;
-    if (has_engine || stays_loaded)
-        return failure_set_user(failure,
-                                "%s: it defines `%s`, which is now a function of Conclave; rename "
-                                "it, because names that begin with `node_` are reserved",
-                                path, name);
-    *plugin = find_plugin(path, RTLD_DEEPBIND, &library, failure);
-    return *plugin != NULL;
+    return failure_set_user(failure,
+                            "%s: it defines `%s`, which is now a function of Conclave; rename it "
+                            "and build the plug-in again, because names that begin with `node_` "
+                            "are reserved",
+                            path, name);
+}
+
+/* Copies the plug-in's table. Members that are newer than the plug-in stay zero. For `obeys`, that
+ * would silently deny all commands to an algorithm that acts on them. */
+static bool take_table(struct plugin_origin *origin, const struct conclave_plugin *plugin,
+                       const struct algorithm *table, struct failure *failure)
+{
+    memcpy(&origin->algorithm, table, plugin->algorithm_size);
+    origin->algorithm.facts = NULL; /* their layout is no part of the interface */
+    const bool has_obeys = plugin->algorithm_size > offsetof(struct algorithm, obeys);
+    if (has_obeys || origin->algorithm.on_admin == NULL)
+        return true;
+    return failure_set_user(failure,
+                            "%s: it has on_admin(), but was built for version %.20s, which lacks "
+                            "`obeys`; declare its commands, as in `.obeys = OBEYS_TRANSFER`, and "
+                            "build it again with the headers of version %s",
+                            origin->file, plugin->interface, CONCLAVE_INTERFACE);
 }
 
 bool plugin_add(const struct plugin_origin *origin, struct failure *failure)
@@ -161,33 +166,24 @@ bool plugin_add(const struct plugin_origin *origin, struct failure *failure)
 }
 
 /* The library stays open until the program ends, because its tables are in use. */
-
 bool plugin_load(const char *path, struct failure *failure)
 {
     struct plugin_origin origin = {.file = path};
     struct digest state;
     struct library_file file = {0};
     void *library = NULL;
-    const struct conclave_plugin *plugin = find_plugin(path, 0, &library, failure);
+    const struct conclave_plugin *plugin = find_plugin(path, &library, failure);
     bool good = plugin != NULL && read_file(path, &file, failure)
                 && fits(plugin, &file, path, failure)
-                && bind_own_functions(&plugin, library, path, failure);
+                && has_free_names(plugin, library, path, failure);
     if (good) {
         digest_begin(&state);
         digest_add(&state, file.bytes, file.size);
         digest_end(&state, origin.digest);
     }
     for (const struct algorithm *const *a = good ? plugin->algorithms : NULL; good && *a != NULL;
-         a++) {
-        /* Callbacks that are newer than the plug-in stay NULL. */
-        memcpy(&origin.algorithm, *a, plugin->algorithm_size);
-        origin.algorithm.facts = NULL; /* their layout is no part of the interface */
-        /* A plug-in from before `obeys` has always got these commands. */
-        if (plugin->algorithm_size <= offsetof(struct algorithm, obeys))
-            origin.algorithm.obeys
-                = origin.algorithm.on_admin != NULL ? OBEYS_TRANSFER | OBEYS_FORGET_LEADER : 0;
-        good = plugin_add(&origin, failure);
-    }
+         a++)
+        good = take_table(&origin, plugin, *a, failure) && plugin_add(&origin, failure);
     free(file.bytes);
     return good;
 }

@@ -117,8 +117,11 @@ built_with() { # HEADER, a change for sed: makes other.so
     sed -i "$2" "$include/sim/$1"
     ! cmp -s "$include/sim/$1" "$work/prefix/include/conclave/sim/$1" || fail "nothing changed in $1: $2"
     cmake "-DHEADERS=$include/sim" -DVERSION=0.2.0 "-DOUTPUT=$include/sim/interface.h" -P "$root/cmake/interface.cmake"
+    build_with_other_headers "$here/lowest.c" other.so
+}
+build_with_other_headers() { # SOURCE LIBRARY
     # shellcheck disable=SC2086
-    ${CC:-cc} ${CONSUMER_FLAGS:-} -std=c17 -shared -fPIC -I"$include" "$here/lowest.c" -o other.so
+    ${CC:-cc} ${CONSUMER_FLAGS:-} -std=c17 -shared -fPIC -I"$work/other" "$1" -o "$2"
 }
 loads() {
     built_with "$@"
@@ -143,18 +146,25 @@ changed 'enum role' algorithm.h 's/ROLE_CANDIDATE, ROLE_LEADER/ROLE_LEADER, ROLE
 changed 'sim_ns' time.h 's/typedef int64_t sim_ns/typedef __int128 sim_ns/'
 changed 'node_set_timer' algorithm.h 's/void node_set_timer(struct node \*n, unsigned timer, sim_ns after);/void node_set_timer(struct node *n, unsigned timer, sim_ns after, ...);/'
 
-# A plug-in calls its own function, even if a later release has taken the name. Sanitizers do not allow that binding.
-if [[ ${CONSUMER_FLAGS:-} != *-fsanitize* ]]; then
-    built_with algorithm.h '/^unsigned node_diameter(/d'
-    sed 's/node_count(self)/node_diameter(self)/; /^#include/a unsigned node_diameter(struct node *n) { return node_count(n); }' \
-        "$here/lowest.c" >own.c
-    ${CC:-cc} -std=c17 -shared -fPIC -I"$work/other" own.c -o own.so
-    [ "$(hash_with own.so)" = "$(hash_with lowest.so)" ] || fail "the plug-in does not call its own node_diameter()"
-    # That binding would also select a copy of the engine.
-    echo 'unsigned node_self(void) { return 0; }' >engine.c
-    ${CC:-cc} -std=c17 -shared -fPIC -I"$work/other" own.c engine.c -o own.so
-    expect "it defines \`node_diameter\`" "$conclave" list algorithms --plugin own.so
-fi
+# Its calls would reach the program's function, if a later release has taken the name of one of its own.
+built_with algorithm.h '/^unsigned node_diameter(/d'
+own_function() { # NAME: makes own.so, which defines and calls this function
+    sed "s/node_count(self)/$1(self)/; /^#include/a unsigned $1(struct node *n) { return node_count(n); }" "$here/lowest.c" >own.c
+    build_with_other_headers own.c own.so
+}
+own_function node_diameter
+expect "it defines \`node_diameter\`" "$conclave" list algorithms --plugin own.so
+own_function node_total
+[ "$(hash_with own.so)" = "$(hash_with lowest.so)" ] || fail "a name that Conclave does not have is refused"
+
+# A table without `obeys` cannot say which commands on_admin() acts on.
+loads algorithm.h '/^    uint32_t obeys;/,/^};/{/^};/!d}'
+sed 's/^ *\.on_timer = .*/&\n.on_admin = on_admin,/
+    /^#include/a static void on_admin(void *state, struct node *self, enum admin_command command, node_id target) {}' \
+    "$here/lowest.c" >admin.c
+build_with_other_headers admin.c admin.so
+expect "\`.obeys = OBEYS_TRANSFER\`" "$conclave" list algorithms --plugin admin.so
+
 printf '#include "sim/plugin.h"\n#if CONCLAVE_VERSION_NUMBER < 200\n#error "old"\n#endif\n' >version.c
 ${CC:-cc} -std=c17 -fsyntax-only -I"$work/prefix/include/conclave" version.c || fail "#if cannot test the version"
 
