@@ -247,7 +247,6 @@ const struct system_key system_import_keys[] = {
      NULL},
     {"failure", SHAPE_TEXT,
      "the fault with which the scenario removes the leader. Without this key, `kill`", NULL},
-    {"parts", SHAPE_TEXT, "is accepted for older files, and has no effect", NULL},
     {0},
 };
 

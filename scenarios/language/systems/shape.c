@@ -9,6 +9,12 @@
 static bool has_shape(struct reader *r, const struct yaml *value, enum system_shape shape,
                       const struct system_key *parts);
 
+/* The file of a stored run can have `import.parts`, which has no effect. */
+static bool is_ignored(const struct reader *r, const struct system_key *keys, const char *name)
+{
+    return r->is_stored && keys == system_import_keys && strcmp(name, "parts") == 0;
+}
+
 static bool has_keys(struct reader *r, const struct yaml *map, const struct system_key *keys)
 {
     struct names names = {0};
@@ -20,6 +26,8 @@ static bool has_keys(struct reader *r, const struct yaml *map, const struct syst
         return need_kind(r, map, YAML_MAP, "a mapping of keys") && false;
     for (uint32_t i = 0; i < map->count; i++) {
         const struct yaml *key = map->entries[i].key;
+        if (is_ignored(r, keys, key->text))
+            continue;
         size_t k = 0;
         while (keys[k].name != NULL && strcmp(keys[k].name, key->text) != 0)
             k++;
