@@ -79,7 +79,7 @@ struct field {
 /* A field of a message. It has the name that the paper uses, and needs no default and no text. */
 #define MESSAGE_FIELD(type_, member_, kind_) FIELD(type_, member_, kind_, NULL, NULL, NULL)
 /* A message's field that is a remark for people. `choices_`: the words of a FIELD_CHOICE, or NULL.
- * A remark may be added to a released message: the trace hashes of all runs stay the same. */
+ * A remark is no part of the trace hash, so adding one changes no hash. */
 #define MESSAGE_REMARK(type_, member_, kind_, choices_)                                            \
     {                                                                                              \
         .name = #member_, .type = kind_, .offset = (uint32_t) offsetof(type_, member_),            \
