@@ -22,7 +22,7 @@ chaos:
   subset: true
   for: timeouts
   kinds: [crash, kill, restart, stop, pause, partition, isolate, block, hold, loss, duplicate, latency, slow, clock_jump,
-          clock_drift, disk_stall, rolling_restart]
+          clock_drift, disk_stall, transfer, forget_leader, load, rolling_restart, unhealthy, campaign, busy, hang]
 
 draw:
   heal: [all, core]

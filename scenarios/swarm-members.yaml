@@ -18,7 +18,8 @@ chaos:
   subset: true
   for: timeouts
   kinds: [crash, restart, stop, pause, partition, isolate, block, hold, loss, duplicate, latency, slow, transfer, kill,
-          disk_stall, add_member, promote_member, remove_member]
+          disk_stall, add_member, promote_member, remove_member, clock_jump, clock_drift, forget_leader, load,
+          rolling_restart, unhealthy, campaign, busy, hang]
 draw:
   algorithm: {raft: 2, hashicorp_raft: 1}
   heal: [all, core]
@@ -30,6 +31,7 @@ draw:
     - [{every: 1s..4s, add_member: spare}, {every: 1s..5s, remove_member: random}]
     - [{every: 1s..3s, add_member: spare, as: learner}, {every: 1s..3s, promote_member: learner},
        {every: 2s..6s, remove_member: random}]
+    - [{every: 2s..10s, wipe: random}]
     # Frequent requests, and isolated leaders with changes that only they know.
     - [{every: 50ms..400ms, add_member: spare}, {every: 100ms..900ms, remove_member: follower},
        {every: 300ms..700ms, for: 300ms..900ms, partition: halves}]

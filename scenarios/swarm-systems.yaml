@@ -6,7 +6,7 @@ about: |
       conclave sweep swarm-systems --seeds 1..10000
 
   The systems run with their own timeouts and their own transport, which is TCP for all but
-  keepalived. Nearly all kinds of faults occur.
+  keepalived. All kinds of faults occur, except for changes of the members.
 duration: 3m
 settle: 6m
 cluster:
@@ -21,7 +21,7 @@ chaos:
   subset: true
   for: timeouts
   kinds: [crash, kill, restart, stop, pause, partition, isolate, block, hold, loss, duplicate, latency, slow, clock_jump,
-          clock_drift, transfer, forget_leader, load, disk_stall, rolling_restart, unhealthy]
+          clock_drift, transfer, forget_leader, load, disk_stall, rolling_restart, unhealthy, campaign, busy, hang]
 
 draw:
   system: {consul 1.19: 1, consul 1.20: 1, consul 1.22: 1, curator: 3, etcd 3.4: 1, etcd 3.5: 1, etcd 3.6: 1, etcd 3.7: 1,

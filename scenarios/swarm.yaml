@@ -52,14 +52,15 @@ redis_sentinel: {down_after: 1500ms, failover_timeout: 1s, election_timeout: 1s,
 network: {latency: "uniform(1ms, 10ms)", loss: 1%}
 workload: {interval: 50ms, guard: fencing}
 
-# All kinds of faults of version 0.1.0 except `wipe`. The seed draws `wipe` below, because a lost disk
-# voids all invariants that depend on stored data. Add newer kinds with --set chaos.kinds=[…].
+# All kinds of faults, except for the changes of members, which are in `swarm-members`. The seed draws
+# `wipe` below, because a lost disk voids all invariants that depend on stored data.
 chaos:
   faults: 60
   subset: true
   for: timeouts
   kinds: [crash, restart, stop, pause, partition, isolate, block, hold, loss, duplicate, latency, slow, clock_jump,
-          clock_drift, transfer, forget_leader, load]
+          clock_drift, transfer, forget_leader, load, disk_stall, rolling_restart, kill, unhealthy, campaign, busy,
+          hang]
 
 # The number after a value is its weight: a value with 4 is drawn four times as often as one with 1.
 draw:

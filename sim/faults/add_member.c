@@ -31,7 +31,6 @@ const struct fault_kind add_member_fault = {
     .field_count = sizeof fields / sizeof *fields,
     .duration = FAULT_INSTANT,
     .aliases = aliases,
-    .since = "0.3.0",
     .begin = begin,
     .effects = FAULT_ADDS,
     .noun = "addition of a member",

@@ -24,7 +24,6 @@ const struct fault_kind busy_fault = {
     .field_count = sizeof fields / sizeof *fields,
     .duration = FAULT_LASTING,
     .aliases = aliases,
-    .since = "0.11.0",
     .begin = inbox_begin_delay,
     .end = inbox_end_delay,
     .effects = FAULT_DEFERS,

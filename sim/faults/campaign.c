@@ -31,7 +31,6 @@ const struct fault_kind campaign_fault = {
     .field_count = sizeof fields / sizeof *fields,
     .duration = FAULT_INSTANT,
     .aliases = aliases,
-    .since = "0.6.0",
     .begin = begin,
     .needs = OBEYS_CAMPAIGN,
 };

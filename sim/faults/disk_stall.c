@@ -29,7 +29,6 @@ const struct fault_kind disk_stall_fault = {
     .field_count = sizeof fields / sizeof *fields,
     .duration = FAULT_LASTING,
     .aliases = aliases,
-    .since = "0.2.0",
     .begin = begin,
     .end = end,
     .effects = FAULT_STALLS,

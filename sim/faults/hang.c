@@ -17,7 +17,6 @@ const struct fault_kind hang_fault = {
     .field_count = sizeof fields / sizeof *fields,
     .duration = FAULT_LASTING,
     .aliases = aliases,
-    .since = "0.11.0",
     .begin = health_begin_hang,
     .end = health_end_hang,
     .effects = FAULT_HANGS,

@@ -28,7 +28,6 @@ const struct fault_kind kill_fault = {
     .field_count = sizeof fields / sizeof *fields,
     .duration = FAULT_EITHER,
     .aliases = aliases,
-    .since = "0.2.0",
     .begin = begin,
     .end = process_release_targets,
     .effects = FAULT_CRASHES,

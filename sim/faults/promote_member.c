@@ -22,7 +22,6 @@ const struct fault_kind promote_member_fault = {
     .field_count = sizeof fields / sizeof *fields,
     .duration = FAULT_INSTANT,
     .aliases = aliases,
-    .since = "0.3.0",
     .begin = begin,
     .effects = FAULT_PROMOTES,
     .noun = "promotion of a member",

@@ -22,7 +22,6 @@ const struct fault_kind remove_member_fault = {
     .field_count = sizeof fields / sizeof *fields,
     .duration = FAULT_INSTANT,
     .aliases = aliases,
-    .since = "0.3.0",
     .begin = begin,
     .effects = FAULT_REMOVES,
     .noun = "removal of a member",

@@ -28,7 +28,6 @@ const struct fault_kind rolling_restart_fault = {
     .field_count = sizeof fields / sizeof *fields,
     .duration = FAULT_ONE_BY_ONE,
     .aliases = aliases,
-    .since = "0.2.0",
     .begin = begin,
     .end = process_release_targets,
     .effects = FAULT_SHUTS_DOWN,

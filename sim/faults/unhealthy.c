@@ -32,7 +32,6 @@ const struct fault_kind unhealthy_fault = {
     .field_count = sizeof fields / sizeof *fields,
     .duration = FAULT_LASTING,
     .aliases = aliases,
-    .since = "0.3.0",
     .begin = begin,
     .end = end,
     .effects = FAULT_SICKENS,

@@ -569,7 +569,7 @@ void read_chaos_kinds(struct reader *r, const struct yaml *value, void *base)
         if (!need_scalar(r, item, "the name of a fault"))
             continue;
         if (find_fault_kind(item->text, &kinds[count]))
-            need_obedience(r, item, fault_kinds[kinds[count++]]->needs & OBEYS_CAMPAIGN);
+            count++;
         else
             complain_unknown_kind(r, item);
     }

@@ -108,15 +108,50 @@ static void check_fault(struct reader *r, const struct yaml *entry, const struct
                  "`delay` must be more than 0s");
 }
 
+static void check_random_kind(struct reader *r, const struct fault_kind *kind)
+{
+    const struct yaml *at = place_of(r, yaml_find(r->root, "chaos", NULL), "kinds");
+    need_obedience(r, at, kind->needs & OBEYS_CAMPAIGN);
+    check_kind(r, at, kind);
+}
+
+static bool is_possible(const struct reader *r, const struct fault_kind *kind)
+{
+    struct diagnostics wrong = {0};
+    struct reader trial = *r;
+    trial.diagnostics = &wrong;
+    check_random_kind(&trial, kind);
+    const bool is_accepted = !diagnostics_any(&wrong);
+    r->diagnostics->out_of_memory |= wrong.out_of_memory;
+    diagnostics_clear(&wrong);
+    return is_accepted;
+}
+
+/* A swarm has one list for all algorithms and programs, so its subsets are of the possible kinds.
+ * If there is none, the list stays, and is refused. */
+static void keep_possible_kinds(struct reader *r)
+{
+    struct chaos *chaos = &r->scenario->chaos;
+    uint32_t *kinds = arena_array(r->arena, chaos->kind_count, sizeof *kinds), count = 0;
+    for (uint32_t i = 0; kinds != NULL && i < chaos->kind_count; i++)
+        if (is_possible(r, fault_kinds[chaos->kinds[i]]))
+            kinds[count++] = chaos->kinds[i];
+    if (count > 0) {
+        chaos->kinds = kinds;
+        chaos->kind_count = count;
+    }
+}
+
 void finish_work(struct reader *r)
 {
     struct scenario *s = r->scenario;
     check_workload(r);
     for (uint32_t i = 0; i < s->fault_count; i++)
         check_fault(r, fault_in_tree(r->root, s, i), &s->faults[i]);
-    const struct yaml *kinds = place_of(r, yaml_find(r->root, "chaos", NULL), "kinds");
+    if (s->chaos.subset)
+        keep_possible_kinds(r);
     for (uint32_t i = 0; s->chaos.faults > 0 && i < s->chaos.kind_count; i++)
-        check_kind(r, kinds, fault_kinds[s->chaos.kinds[i]]);
+        check_random_kind(r, fault_kinds[s->chaos.kinds[i]]);
     const bool cost_is_assumed = yaml_find(r->written, "leader_change_cost", NULL) == NULL;
     if (cost_is_assumed && distribution_upper(&s->workload.warm_up) > 0)
         s->leader_change_cost = 0;

@@ -1,5 +1,6 @@
 /* The keys of `workload` that separate a leader's work from its role, and the faults `hang` and
- * `busy` and the key `while_leading`: refuses the combinations that have no meaning. */
+ * `busy` and the key `while_leading`: refuses the combinations that have no meaning. With
+ * `chaos.subset`, it leaves out the random kinds that it would refuse. */
 #ifndef CONCLAVE_LANGUAGE_WORK_H
 #define CONCLAVE_LANGUAGE_WORK_H
 

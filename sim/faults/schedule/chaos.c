@@ -122,51 +122,13 @@ uint32_t chaos_count(const struct scenario *s, uint64_t seed)
 
 /* ---- Which kind ------------------------------------------------------------------------------ */
 
-/* The kinds of version 0.1.0 are drawn as in that version. Then each newer kind may take the place
- * of what was drawn. A newer kind draws from a stream that its name keys, and its chance does not
- * depend on other newer kinds. So one more kind changes only the runs that draw the kind. Where a
- * scenario lists newer kinds only, these are drawn as the older ones are. */
-struct kinds {
-    const uint32_t *items; /* indices into fault_kinds[], older and newer */
-    uint32_t item_count;
-    uint32_t old_count; /* kinds that are drawn first; 0 < old_count <= item_count */
-    bool all_newer;
-};
-
-static struct kinds kinds_of(const struct scenario *s)
-{
-    struct kinds k = {.items = s->chaos.kinds, .item_count = s->chaos.kind_count};
-    sim_assert(k.item_count > 0);
-    for (uint32_t i = 0; i < k.item_count; i++)
-        k.old_count += fault_kinds[k.items[i]]->since == NULL;
-    k.all_newer = k.old_count == 0;
-    if (k.all_newer)
-        k.old_count = k.item_count;
-    return k;
-}
-
-static bool is_drawn_first(const struct kinds *k, uint32_t item)
-{
-    return k->all_newer || fault_kinds[k->items[item]]->since == NULL;
-}
-
-/* The n-th of the kinds that are drawn first. */
-static uint32_t nth_old(const struct kinds *k, uint64_t n)
-{
-    sim_assert(n < k->old_count);
-    for (uint32_t i = 0; i < k->item_count; i++)
-        if (is_drawn_first(k, i) && n-- == 0)
-            return k->items[i];
-    sim_unreachable();
-}
-
 /* Draws the kind that always takes part. It must have an effect without other kinds. */
-static uint64_t draw_always(const struct kinds *k, struct rng *r)
+static uint64_t draw_always(const struct chaos *c, struct rng *r)
 {
-    uint32_t count = k->old_count, tried = 0;
-    uint64_t always = rng_below(r, count);
-    while (!fault_kinds[nth_old(k, always)]->in_chaos && ++tried < count)
-        always = (always + 1) % count;
+    uint32_t tried = 0;
+    uint64_t always = rng_below(r, c->kind_count);
+    while (!fault_kinds[c->kinds[always]]->in_chaos && ++tried < c->kind_count)
+        always = (always + 1) % c->kind_count;
     return always;
 }
 
@@ -180,58 +142,26 @@ static uint64_t draw_share(struct rng *r, bool always)
 /* Swarm testing (Groce and others 2012): most runs lack most kinds, so the other kinds come often
  * enough to matter. The shares depend only on the seed, so each fault draws the same shares again.
  * */
-static uint32_t draw_from_subset(const struct kinds *k, uint64_t seed, struct rng *r,
-                                 uint64_t *total)
+static uint32_t draw_from_subset(const struct chaos *c, uint64_t seed, struct rng *r)
 {
     struct rng shares = rng_stream(seed, RNG_CHAOS, SUBSET, 0);
-    uint64_t always = draw_always(k, &shares), before = 0;
+    uint64_t always = draw_always(c, &shares), total = 0, before = 0;
     struct rng again = shares;
-    *total = 0;
-    for (uint32_t i = 0; i < k->old_count; i++)
-        *total += draw_share(&shares, i == always);
-    sim_assert(*total > 0);
-    uint64_t at = rng_below(r, *total);
-    for (uint32_t i = 0; i < k->old_count; i++) {
+    for (uint32_t i = 0; i < c->kind_count; i++)
+        total += draw_share(&shares, i == always);
+    sim_assert(total > 0);
+    uint64_t at = rng_below(r, total);
+    for (uint32_t i = 0; i < c->kind_count; i++) {
         before += draw_share(&again, i == always);
         if (at < before)
-            return nth_old(k, i);
+            return c->kinds[i];
     }
     sim_unreachable();
 }
 
-/* A newer kind that takes the place of `kind`, or `kind`. `total`: the sum of the older kinds'
- * shares. Of several newer kinds the one with the lowest draw wins, wherever it stands. */
-static uint32_t draw_newer(const struct scenario *s, const struct kinds *k, uint64_t seed,
-                           uint32_t number, uint64_t total, uint32_t kind)
+static uint32_t draw_kind(const struct chaos *c, uint64_t seed, struct rng *r)
 {
-    uint64_t lowest = UINT64_MAX;
-    for (uint32_t i = 0; i < k->item_count; i++) {
-        if (is_drawn_first(k, i))
-            continue;
-        const char *name = fault_kinds[k->items[i]]->name;
-        uint64_t key = rng_key(name, strlen(name)), share = 1;
-        if (s->chaos.subset) {
-            struct rng shares = rng_stream(seed, RNG_CHAOS, key, 0);
-            share = draw_share(&shares, false);
-        }
-        struct rng r = rng_stream(seed, RNG_CHAOS, key, 1 + (uint64_t) number);
-        bool comes = rng_below(&r, total + share) < share;
-        uint64_t draw = rng_next(&r);
-        if (comes && draw < lowest) {
-            lowest = draw;
-            kind = k->items[i];
-        }
-    }
-    return kind;
-}
-
-static uint32_t draw_kind(const struct scenario *s, uint64_t seed, uint32_t number, struct rng *r)
-{
-    const struct kinds k = kinds_of(s);
-    uint64_t total = k.old_count;
-    uint32_t kind = s->chaos.subset ? draw_from_subset(&k, seed, r, &total)
-                                    : nth_old(&k, rng_below(r, k.old_count));
-    return draw_newer(s, &k, seed, number, total, kind);
+    return c->subset ? draw_from_subset(c, seed, r) : c->kinds[rng_below(r, c->kind_count)];
 }
 
 /* ---- The rest of a fault --------------------------------------------------------------------- */
@@ -259,7 +189,7 @@ void chaos_draw(const struct scenario *s, uint64_t seed, uint32_t number, struct
     sim_assert(s->chaos.kind_count > 0);
     struct rng r = rng_stream(seed, RNG_CHAOS, number, 0);
     memset(spec, 0, sizeof *spec);
-    spec->kind = draw_kind(s, seed, number, &r);
+    spec->kind = draw_kind(&s->chaos, seed, &r);
     sim_ns at = rng_between(&r, 0, s->ends_with_steps ? s->usual_duration : s->duration);
     spec->at = (struct sim_range){at, at};
     const struct fault_kind *kind = fault_kinds[spec->kind];
@@ -268,7 +198,7 @@ void chaos_draw(const struct scenario *s, uint64_t seed, uint32_t number, struct
     uint32_t item = 0;
     for (uint32_t i = 0; i < kind->field_count; i++) {
         if (kind->fields[i].type == FIELD_NODES && kind->fields[i].default_text != NULL)
-            continue; /* random conditions apply to the whole network, as in version 0.1.0 */
+            continue; /* random conditions apply to the whole network */
         sim_assert(item < CHAOS_ITEMS);
         draw_field(s, &kind->fields[i], &r, &spec->arguments, &items[item]);
         if (kind->fields[i].type == FIELD_NODES && item > 0)

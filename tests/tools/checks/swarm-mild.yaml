@@ -11,7 +11,8 @@ lock: {ttl: 1s, renew_deadline: 999ms}
 workload: {hold: 100ms, lock_lease: 500ms}
 
 chaos:
-  kinds: [crash, restart, stop, partition, isolate, block, hold, loss, duplicate, latency, slow, transfer, forget_leader, load]
+  kinds: [crash, restart, stop, partition, isolate, block, hold, loss, duplicate, latency, slow, transfer, forget_leader, load,
+          disk_stall, rolling_restart, kill, unhealthy, campaign, busy, hang]
 
 # A list replaces the values of `swarm`.
 draw:

@@ -13,7 +13,7 @@ static void begin(struct world *w, struct fault_instance *fault)
     {                                                                                              \
         .name = name_, .about = "for a test", .example = "{at: 10s, " name_ ": n1}",               \
         .fields = fields, .field_count = 1, .duration = FAULT_INSTANT, .in_chaos = in_chaos_,      \
-        .since = "99.0.0", .begin = begin                                                          \
+        .begin = begin                                                                             \
     }
 const struct fault_kind surge_fault = NEWER("surge", true);
 const struct fault_kind quake_fault = NEWER("quake", false);

@@ -1,6 +1,7 @@
 /* The random runs of the swarm are useful: they contain every kind of fault, and most of them check
  * for a leader at the end. */
 #include <criterion/criterion.h>
+#include <glob.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -18,24 +19,10 @@ struct drawn {
     uint64_t kinds;              /* the kinds of faults that occurred, as bits */
 };
 
-/* The scenario lists only the kinds of version 0.1.0, so that its seeds keep their runs. This test
- * adds the newer kinds. The scenario draws `wipe` itself. */
 /* Changes of the members have a swarm of their own. */
 static bool is_for_all(uint32_t kind)
 {
-    return (fault_kinds[kind]->effects & FAULT_CHANGES_MEMBERS) == 0
-           && (fault_kinds[kind]->needs & OBEYS_CAMPAIGN) == 0;
-}
-
-static void list_kinds(char *text, size_t size)
-{
-    size_t used = 0;
-    for (uint32_t i = 0; fault_kinds[i] != NULL; i++)
-        if (strcmp(fault_kinds[i]->name, "wipe") != 0 && is_for_all(i))
-            used += (size_t) snprintf(text + used, size - used, "%s%s", used == 0 ? "[" : ", ",
-                                      fault_kinds[i]->name);
-    cr_assert_lt(used + 1, size);
-    (void) snprintf(text + used, size - used, "]");
+    return (fault_kinds[kind]->effects & FAULT_CHANGES_MEMBERS) == 0;
 }
 
 static bool is_in_order(sim_ns earlier, sim_ns later)
@@ -70,12 +57,11 @@ static void expect_sound(const struct run_result *result, const char *seed)
 static void draw(uint64_t seed, const char *algorithm, struct drawn *drawn)
 {
     struct running r;
-    char number[20], kinds[1000];
+    char number[20];
     (void) snprintf(number, sizeof number, "%u", (unsigned) seed);
-    list_kinds(kinds, sizeof kinds);
     const struct override overrides[]
-        = {{"seed", number}, {"chaos.kinds", kinds}, {"algorithm", algorithm}, {"settle", "2m"}};
-    running_open_file(&r, "scenarios/swarm.yaml", NULL, overrides, algorithm == NULL ? 2 : 4);
+        = {{"seed", number}, {"algorithm", algorithm}, {"settle", "2m"}};
+    running_open_file(&r, "scenarios/swarm.yaml", NULL, overrides, algorithm == NULL ? 1 : 3);
     const struct run_result *result = running_run(&r, seed);
     expect_sound(result, number);
     for (uint32_t i = 0; i < result->fault_count; i++)
@@ -92,7 +78,7 @@ Test(swarm, every_kind_of_fault_comes_and_most_runs_ask_for_a_leader)
     for (uint64_t seed = 1; seed <= SEEDS; seed++)
         draw(seed, NULL, &drawn);
     cr_expect_gt(drawn.asked, SEEDS / 2);
-    /* The scenario draws no newer algorithm, so that its seeds keep their runs. */
+    /* The scenario draws some algorithms rarely or never. */
     for (uint32_t i = 0; algorithms[i] != NULL; i++)
         for (uint64_t seed = 1; seed <= 40 && drawn.of[i] < 5; seed++)
             draw(seed, algorithms[i]->name, &drawn);
@@ -130,14 +116,12 @@ Test(swarm, the_lock_keeps_its_invariants_in_its_own_swarm)
 Test(swarm, the_swarm_of_systems_draws_every_system_and_every_kind_of_fault)
 {
     uint64_t systems = 0, kinds = 0;
-    char listed[1000];
-    list_kinds(listed, sizeof listed);
     for (unsigned seed = 1; seed <= 120; seed++) {
         struct running r;
         char number[20];
         (void) snprintf(number, sizeof number, "%u", seed);
-        const struct override overrides[] = {{"seed", number}, {"chaos.kinds", listed}};
-        running_open_file(&r, "scenarios/swarm-systems.yaml", NULL, overrides, 2);
+        running_open_file(&r, "scenarios/swarm-systems.yaml", NULL,
+                          &(struct override){"seed", number}, 1);
         const struct run_result *result = running_run(&r, seed);
         expect_sound(result, number);
         for (uint32_t i = 0; i < result->fault_count; i++)
@@ -149,7 +133,7 @@ Test(swarm, the_swarm_of_systems_draws_every_system_and_every_kind_of_fault)
                 systems |= UINT64_C(1) << i / 2;
         running_close(&r);
     }
-    /* The locks are newer than the scenario, whose seeds must keep their runs. */
+    /* The scenario draws no lock. */
     for (size_t i = 0; shipped_systems[i] != NULL; i += 2)
         if (strstr(shipped_systems[i], "_lock") != NULL)
             (void) run_seeds("scenarios/swarm-systems.yaml", shipped_systems[i], 10);
@@ -158,4 +142,101 @@ Test(swarm, the_swarm_of_systems_draws_every_system_and_every_kind_of_fault)
     for (uint32_t i = 0; fault_kinds[i] != NULL; i++)
         cr_expect_eq(kinds >> i & 1, is_for_all(i), "scenarios/swarm-systems.yaml lacks %s",
                      fault_kinds[i]->name);
+}
+
+/* Whether the file can list the kind, whatever the seed draws. */
+static bool accepts_kind(const struct document *document, const char *name)
+{
+    char list[100];
+    bool accepts = true;
+    (void) snprintf(list, sizeof list, "[crash, %s]", name);
+    for (uint64_t seed = 1; accepts && seed <= 10; seed++) {
+        struct diagnostics wrong = {0};
+        struct scenario *s = document_scenario(
+            document, NULL, &(struct override){"chaos.kinds", list}, 1, &seed, &wrong);
+        accepts = s != NULL;
+        scenario_free(s);
+        diagnostics_clear(&wrong);
+    }
+    return accepts;
+}
+
+/* The kinds that some seed has in `chaos.kinds` or in `faults`, as bits. */
+static uint64_t kinds_named(const struct scenario *scenario)
+{
+    uint64_t kinds = 0;
+    for (uint64_t seed = 1; seed <= 60; seed++) {
+        struct diagnostics wrong = {0};
+        struct scenario *s = scenario_of_seed(scenario, seed, &wrong);
+        cr_assert_not_null(s);
+        for (uint32_t i = 0; i < s->chaos.kind_count; i++)
+            kinds |= UINT64_C(1) << s->chaos.kinds[i];
+        for (uint32_t i = 0; i < s->fault_count; i++)
+            kinds |= UINT64_C(1) << s->faults[i].kind;
+        scenario_free(s);
+        diagnostics_clear(&wrong);
+    }
+    return kinds;
+}
+
+Test(swarm, each_swarm_has_every_kind_that_its_algorithms_accept_and_no_kind_is_left_out)
+{
+    glob_t files;
+    uint64_t anywhere = 0;
+    cr_assert_eq(glob("scenarios/swarm*.yaml", 0, NULL, &files), 0);
+    for (size_t f = 0; f < files.gl_pathc; f++) {
+        struct running r;
+        running_open_file(&r, files.gl_pathv[f], NULL, NULL, 0);
+        const uint64_t named = kinds_named(r.scenario);
+        for (uint32_t i = 0; fault_kinds[i] != NULL; i++)
+            cr_expect((named >> i & 1) != 0 || !accepts_kind(r.document, fault_kinds[i]->name),
+                      "add `%s` to `chaos.kinds` in %s", fault_kinds[i]->name, files.gl_pathv[f]);
+        anywhere |= named;
+        running_close(&r);
+    }
+    for (uint32_t i = 0; fault_kinds[i] != NULL; i++)
+        cr_expect_neq(anywhere >> i & 1, 0, "no swarm has `%s`", fault_kinds[i]->name);
+    globfree(&files);
+}
+
+Test(swarm, a_subset_leaves_out_the_kinds_that_are_not_possible)
+{
+    struct running r;
+    struct diagnostics wrong = {0};
+    running_open(&r,
+                 "duration: 10s\ncluster: {nodes: 3}\nalgorithm: vrrp\nworkload: {kind: lock}\n"
+                 "chaos: {faults: 20, subset: true, kinds: [campaign, busy, hang]}\n",
+                 NULL, 0);
+    cr_assert_eq(r.scenario->chaos.kind_count, 1);
+    cr_expect_str_eq(fault_kinds[r.scenario->chaos.kinds[0]]->name, "busy");
+    const struct override refused[]
+        = {{"chaos.subset", "false"}, {"chaos.kinds", "[campaign, hang]"}};
+    for (size_t i = 0; i < sizeof refused / sizeof *refused; i++) {
+        cr_expect_null(scenario_changed(r.scenario, &refused[i], 1, &wrong));
+        cr_expect_eq(wrong.count, 2, "%s", refused[i].key);
+        diagnostics_clear(&wrong);
+    }
+    running_close(&r);
+}
+
+Test(swarm, chaos_draws_each_of_its_kinds_equally_often)
+{
+    struct running r;
+    uint32_t counts[64] = {0};
+    running_open(&r,
+                 "duration: 10s\ncluster: {nodes: 3}\nalgorithm: raft\n"
+                 "chaos: {faults: 20, kinds: [crash, kill, hang, busy, disk_stall]}\n",
+                 NULL, 0);
+    for (uint64_t seed = 1; seed <= 100; seed++) {
+        const struct run_result *result = running_run(&r, seed);
+        for (uint32_t i = 0; i < result->fault_count; i++)
+            counts[result->faults[i].kind]++;
+    }
+    /* The mean is 400, and the standard deviation is 18. */
+    for (uint32_t i = 0; i < r.scenario->chaos.kind_count; i++) {
+        const uint32_t kind = r.scenario->chaos.kinds[i];
+        cr_expect(counts[kind] > 330 && counts[kind] < 470, "%u of `%s`", counts[kind],
+                  fault_kinds[kind]->name);
+    }
+    running_close(&r);
 }
