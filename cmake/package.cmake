@@ -18,7 +18,7 @@ if(CPACK_GENERATOR STREQUAL "DEB")
   string(TIMESTAMP date "%a, %d %b %Y %H:%M:%S +0000" UTC)
   file(WRITE ${root}/share/doc/conclave/changelog "conclave (${CPACK_PACKAGE_VERSION}) unstable; urgency=medium
 
-  * `conclave describe changes --all` lists the corrected results.
+  * The manual's page analysis/manual/changes.md lists the changes.
 
  -- ${CPACK_PACKAGE_CONTACT}  ${date}
 ")

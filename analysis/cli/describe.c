@@ -4,7 +4,6 @@
 #include "analysis/base/json.h"
 #include "analysis/cli/command.h"
 #include "analysis/cli/hooks.h"
-#include "analysis/reference/changes.h"
 #include "analysis/reference/describe.h"
 #include "analysis/reference/overview.h"
 #include "analysis/reference/topics.h"
@@ -47,22 +46,6 @@ static bool is_topic_of_operate(const char *name)
            || strcmp(name, "log_fields") == 0;
 }
 
-static enum exit_status describe_version(struct cli *cli, bool json)
-{
-    const char *name = cli->arguments[0], *version = cli->arguments[1];
-    if (strcmp(name, "changes") != 0)
-        return cli_fail(EXIT_USAGE, "unexpected argument `%s`; only `changes` takes a version",
-                        version);
-    if (!changes_exist_in(version))
-        return cli_fail(EXIT_USAGE, "`%s` is no version with changes; write one of %s", version,
-                        changes_versions(&cli->arena));
-    if (json)
-        topic_put_changes(version);
-    else
-        changes_print_page(version);
-    return EXIT_WELL;
-}
-
 static enum exit_status run(struct cli *cli)
 {
     bool json = cli_given(cli, &option_json);
@@ -70,14 +53,8 @@ static enum exit_status run(struct cli *cli)
         describe_names();
         return EXIT_WELL;
     }
-    if (cli->argument_count == 2)
-        return describe_version(cli, json);
     const char *name = cli->arguments[0];
     const struct command *command = command_find(name);
-    if (strcmp(name, "changes") == 0 && !json && cli_given(cli, &option_all)) {
-        changes_print_page(NULL);
-        return EXIT_WELL;
-    }
     if (strcmp(name, "go_module") == 0 && !json)
         return print_go_module();
     if (!json && !cli_given(cli, &option_all) && overview_of_algorithm(name))
@@ -100,19 +77,17 @@ static enum exit_status run(struct cli *cli)
 
 const struct command describe_command = {
     .name = "describe",
-    .arguments = "[NAME] [VERSION]",
-    .arguments_max = 2,
+    .arguments = "[NAME]",
+    .arguments_max = 1,
     .first_argument = FILE_SCENARIO,
     .about = "explain a name, such as an option, a fault or a metric",
     .details
     = "Without NAME, it lists all names. For the scenario language, begin with\n"
       "`conclave describe language`. `conclave describe schema` prints the JSON schema of the\n"
-      "language, for editors. `conclave describe changes` lists what the newest version has\n"
-      "corrected, or VERSION; without VERSION, its JSON has all versions.",
+      "language, for editors.",
     .example = "conclave describe raft",
     .options
-    = OPTIONS(TAKES(option_json),
-              TAKES_AS(option_all, NULL, "show the whole page of an algorithm, or all changes"),
+    = OPTIONS(TAKES(option_json), TAKES_AS(option_all, NULL, "show the whole page of an algorithm"),
               TAKES_PLUGINS),
     .run = run,
 };

@@ -6,7 +6,6 @@
 #include "analysis/base/text.h"
 #include "analysis/explain/election/cause.h"
 #include "analysis/problems/problems.h"
-#include "analysis/reference/changes.h"
 #include "analysis/reference/database_tables.h"
 #include "analysis/reference/json_keys.h"
 #include "analysis/reference/topics_files.h"
@@ -282,12 +281,13 @@ static const struct topic topics[] = {
      "command that adds a run to a database of an earlier version converts the database. It keeps "
      "what you added, or changes nothing and names the obstacle.\n",
      database_tables_print},
-    {"changes", "results and models that differ from earlier versions",
-     "The same scenario and seed can have other results in a later version, because a metric or a "
-     "model was corrected. `replay` names these changes if a stored run differs. The entries for "
-     "commands are corrected inputs, verdicts and advice. The version in parentheses is the first "
-     "one with the change.\n",
-     changes_print_newest},
+    {"changes", "where to read what differs from earlier versions",
+     "The manual's page analysis/manual/changes.md says what each version has changed, and what to "
+     "do when you upgrade.\n"
+     "\n"
+     "The same scenario and seed can have other results in a later version, because a default, a "
+     "metric or a model has changed. `conclave replay DB N` shows how a stored run differs.\n",
+     NULL},
     {NULL, NULL, NULL, NULL},
 };
 
@@ -318,7 +318,7 @@ const struct topic *topic_find(const char *name)
     return NULL;
 }
 
-void topic_print_text(const struct topic *t)
+static void print_text(const struct topic *t)
 {
     text_printf("%s: %s\n\n", t->name, t->about);
     text_print(t->text, 0, 94);
@@ -329,7 +329,7 @@ bool topic_print(const char *name)
     const struct topic *t = topic_find(name);
     if (t == NULL)
         return false;
-    topic_print_text(t);
+    print_text(t);
     if (t->more != NULL)
         t->more();
     file_topic_print_keys(name);

@@ -14,14 +14,10 @@ const struct topic *topic_at(unsigned index);
 /* NULL if there is no such page. */
 const struct topic *topic_find(const char *name);
 
-/* Prints the title and the text of a page, without its list. */
-void topic_print_text(const struct topic *t);
 /* Prints the page with this name. False if there is no such page. */
 bool topic_print(const char *name);
 /* The same as JSON. */
 bool topic_put(const char *name);
-/* The page `changes` as JSON, with only the changes of this version. */
-void topic_put_changes(const char *version);
 
 /* Whether the page `summary` explains the word: a trigger, or why a leader stopped leading. */
 bool topic_has_summary_word(const char *word);

@@ -7,7 +7,6 @@
 #include "analysis/reference/json_keys.h"
 #include "analysis/reference/topics.h"
 #include "analysis/reference/topics_files.h"
-#include "analysis/runner/version_changes.h"
 #include "scenarios/language/expression/expression.h"
 #include "scenarios/language/read/describe.h"
 #include "scenarios/language/text/limits.h"
@@ -78,64 +77,13 @@ static void put_causes(struct json *j)
         put_word(j, root_cause_names[i], root_cause_abouts[i]);
 }
 
-/* NULL stands for all versions. */
-static void put_changes_of(struct json *j, const char *version)
-{
-    for (const struct version_change *c = version_changes; c->version != NULL; c++) {
-        if (version != NULL && strcmp(c->version, version) != 0)
-            continue;
-        json_begin(j, NULL, '{');
-        json_text(j, "version", c->version);
-        json_text(j, "metric", c->metric);
-        json_text(j, "algorithm", c->algorithm);
-        json_text(j, "commands", NULL);
-        json_text(j, "about", c->what);
-        json_end(j, '}');
-    }
-    for (const struct advice_change *c = advice_changes; c->version != NULL; c++) {
-        if (version != NULL && strcmp(c->version, version) != 0)
-            continue;
-        json_begin(j, NULL, '{');
-        json_text(j, "version", c->version);
-        json_text(j, "metric", NULL);
-        json_text(j, "algorithm", NULL);
-        json_text(j, "commands", c->commands);
-        json_text(j, "about", c->what);
-        json_end(j, '}');
-    }
-}
-
-static void put_changes(struct json *j)
-{
-    put_changes_of(j, NULL);
-}
-
 static const struct {
     const char *topic;
     void (*put)(struct json *j);
 } lists[] = {{"selectors", put_selectors},   {"units", put_units},
              {"expressions", put_grammar},   {"limits", put_limits},
              {"summary", put_summary_words}, {"causes", put_causes},
-             {"json", json_keys_put},        {"database", database_tables_put},
-             {"changes", put_changes}};
-
-/* Writes all that precedes the elements of the page's list. */
-static void begin_page(struct json *j, const struct topic *t)
-{
-    json_begin(j, NULL, '{');
-    json_text(j, "kind", "topic");
-    json_text(j, "name", t->name);
-    json_text(j, "about", t->about);
-    json_text(j, "text", t->text);
-    json_begin(j, "list", '[');
-}
-
-static void end_page(struct json *j)
-{
-    json_end(j, ']');
-    json_end(j, '}');
-    putc('\n', j->out);
-}
+             {"json", json_keys_put},        {"database", database_tables_put}};
 
 bool topic_put(const char *name)
 {
@@ -143,19 +91,18 @@ bool topic_put(const char *name)
     if (t == NULL)
         return false;
     struct json j = {.out = stdout};
-    begin_page(&j, t);
+    json_begin(&j, NULL, '{');
+    json_text(&j, "kind", "topic");
+    json_text(&j, "name", t->name);
+    json_text(&j, "about", t->about);
+    json_text(&j, "text", t->text);
+    json_begin(&j, "list", '[');
     for (size_t i = 0; i < sizeof lists / sizeof *lists; i++)
         if (strcmp(lists[i].topic, name) == 0)
             lists[i].put(&j);
     file_topic_visit(name, put_word, &j);
-    end_page(&j);
+    json_end(&j, ']');
+    json_end(&j, '}');
+    putc('\n', j.out);
     return true;
-}
-
-void topic_put_changes(const char *version)
-{
-    struct json j = {.out = stdout};
-    begin_page(&j, topic_find("changes"));
-    put_changes_of(&j, version);
-    end_page(&j);
 }

@@ -8,9 +8,11 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
+#include "analysis/base/build.h"
 #include "analysis/base/phrase.h"
 #include "analysis/record/fault_target.h"
 #include "analysis/record/phrase_node.h"
+#include "analysis/runner/version_changes.h"
 #include "analysis/store/read/events.h"
 #include "analysis/store/read/figures.h"
 #include "scenarios/language/read/describe.h"
@@ -152,40 +154,20 @@ static void print_line(FILE *out, const char *whose, const char *version, const 
 
 /* ---- Events ---------------------------------------------------------------------------------- */
 
-const struct version_change *agreement_changed_rule(const struct agreement *a,
-                                                    const struct version_change *from)
-{
-    const char *algorithm = a->stored->algorithm, *version = a->stored->version;
-    const struct version_change *change = version_change_find(from, version, NULL, algorithm);
-    while (change != NULL && !a->now->scenario->ends_with_steps
-           && strcmp(change->algorithm, ENDS_WITH_STEPS) == 0)
-        change = version_change_find(change + 1, version, NULL, algorithm);
-    return change;
-}
-
-static void print_changed_rules(const struct agreement *a, FILE *out)
-{
-    for (const struct version_change *change = agreement_changed_rule(a, a->changes);
-         change != NULL; change = agreement_changed_rule(a, change + 1))
-        fprintf(out, "  version %s changed a rule of `%s`: %s\n", change->version,
-                a->stored->algorithm, change->what);
-}
-
 /* The first difference, apart from counts of messages that a later version has corrected. */
 static size_t first_difference(const struct agreement *a, struct account *stored,
                                struct account *now, FILE *out)
 {
     const size_t first = account_difference(stored, now);
-    const struct version_change *change = version_change_find(
-        a->changes, a->stored->version, ELECTION_MESSAGES, a->stored->algorithm);
+    const char *change = version_that_changed(ELECTION_MESSAGES, a->stored->version);
     if (change == NULL)
         return first;
     account_omit_messages(stored);
     account_omit_messages(now);
     const size_t remaining = account_difference(stored, now);
     if (remaining != first && !a->quiet)
-        fprintf(out, "  %s differs\n    not compared: version %s changed this column: %s\n",
-                change->metric, change->version, change->what);
+        fprintf(out, "  %s differs\n    not compared: version %s changed this column\n",
+                ELECTION_MESSAGES, change);
     return remaining;
 }
 
@@ -199,10 +181,9 @@ static bool check_events(const struct agreement *a, struct database *d, FILE *ou
     size_t first = read ? first_difference(a, &stored, &now, out) : SIZE_MAX;
     *agree = first == SIZE_MAX;
     if (read && !*agree) {
-        print_changed_rules(a, out);
         fputs("  the first event that differs\n", out);
         print_line(out, "stored", a->stored->version, &stored, first);
-        print_line(out, "now   ", a->version, &now, first);
+        print_line(out, "now   ", CONCLAVE_VERSION, &now, first);
     }
     arena_free(&arena);
     return read;
@@ -238,17 +219,13 @@ static void check_metric(struct metric_check *check, const struct stored_figure 
     bool had = !isnan(row->value), has = now != NULL && now->defined;
     if (had == has && (!had || row->value == now->lo))
         return;
-    const struct version_change *change
-        = version_change_find(a->changes, a->stored->version, name, a->stored->algorithm);
+    const char *change = version_that_changed(name, a->stored->version);
     check->differences += change == NULL;
     if (change != NULL && a->quiet)
         return;
     print_metric(check->out, name, row->value, now);
-    /* Nothing tells which of several changes is the reason, so all are named. */
-    for (; change != NULL;
-         change = version_change_find(change + 1, a->stored->version, name, a->stored->algorithm))
-        fprintf(check->out, "    not compared: version %s changed this metric: %s\n",
-                change->version, change->what);
+    if (change != NULL)
+        fprintf(check->out, "    not compared: version %s changed this metric\n", change);
 }
 
 bool agreement_check(const struct agreement *a, struct database *d, FILE *out, bool *agree,
@@ -261,8 +238,6 @@ bool agreement_check(const struct agreement *a, struct database *d, FILE *out, b
     struct selection rows = select_metrics(d, a->id, &row, failure);
     while (selection_next(&rows))
         check_metric(&metrics, &row);
-    if (*agree && metrics.differences > 0)
-        print_changed_rules(a, out);
     *agree = *agree && metrics.differences == 0;
     return selection_close(&rows);
 }

@@ -73,25 +73,10 @@ static void find_changed_host_files(struct search *s, struct database *d)
         add_reason(s, "the files that the server reads have changed");
 }
 
-/* Any of the changes can be the cause, so the first must not appear to be the only one. */
-static const char *later_versions(const struct agreement *a, const struct version_change *first)
-{
-    for (const struct version_change *c = first; c != NULL; c = agreement_changed_rule(a, c + 1))
-        if (strcmp(c->version, first->version) != 0)
-            return ", as did later versions";
-    return "";
-}
-
 static void find_changed_version(struct search *s, const struct agreement *a)
 {
     const struct stored_run *run = a->stored;
-    const struct version_change *change = agreement_changed_rule(a, a->changes);
-    if (change != NULL)
-        add_reason(s,
-                   arena_format(s->arena, "version %s stored it, and %s changed a rule of `%s`%s",
-                                run->version, change->version, run->algorithm,
-                                later_versions(a, change)));
-    else if (strcmp(run->version, CONCLAVE_VERSION) != 0)
+    if (strcmp(run->version, CONCLAVE_VERSION) != 0)
         add_reason(s, arena_format(s->arena, "version %s stored it", run->version));
     else if (!stored_repeat_is_of_this_build(run))
         add_reason(s, "another build of this version stored it");
@@ -116,36 +101,11 @@ static bool find_reason(struct search *s, const struct agreement *a, struct data
     return true;
 }
 
-#define CORRECTIONS_SHOWN 3u /* `replay` has all */
-
-/* Counts the corrections of the run's algorithm, or else those of the engine, and writes the first
- * ones. */
-static void write_corrections(FILE *out, const struct agreement *a, bool of_algorithm,
-                              unsigned *count)
-{
-    for (const struct version_change *change = agreement_changed_rule(a, a->changes);
-         change != NULL; change = agreement_changed_rule(a, change + 1)) {
-        const bool is_of_algorithm = strcmp(change->algorithm, a->stored->algorithm) == 0;
-        if (is_of_algorithm != of_algorithm)
-            continue;
-        if (++*count <= CORRECTIONS_SHOWN)
-            fprintf(out, "  Corrected in %s: %s.\n", change->version, change->what);
-    }
-}
-
 static const char *versions_text(struct arena *arena, const struct agreement *a)
 {
     if (strcmp(a->stored->version, CONCLAVE_VERSION) == 0)
         return "";
-    struct builder b;
-    FILE *out = builder_open(&b, arena);
-    unsigned count = 0;
-    write_corrections(out, a, true, &count);
-    write_corrections(out, a, false, &count);
-    if (count > CORRECTIONS_SHOWN)
-        fprintf(out, "  `replay` lists all %u corrections.\n", count);
-    fprintf(out, STORED_REPEAT_USE_VERSION, a->stored->version);
-    return builder_close(&b);
+    return arena_format(arena, STORED_REPEAT_USE_VERSION, a->stored->version);
 }
 
 /* ---- Repeating ------------------------------------------------------------------------------- */
@@ -158,7 +118,7 @@ bool stored_repeat_compare(struct loaded_run *stored, const struct run_record *r
         return true;
     struct stored_run *run = &stored->original.run;
     struct stored_comparison *c = &stored->comparison;
-    const struct agreement a = {run, stored->id, record, CONCLAVE_VERSION, version_changes, quiet};
+    const struct agreement a = {run, stored->id, record, quiet};
     const struct phrase hash = phrase_format("%016" PRIx64, run_record_hash(record));
     const bool has_same_hash = strcmp(hash.text, run->trace_hash) == 0;
     struct builder details;

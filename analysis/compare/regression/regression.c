@@ -256,15 +256,13 @@ static bool was_corrected(const struct regression *r, const struct regression_va
     const bool of_writers = strcmp(metric, "effective_split_brain_time") == 0
                             || strcmp(metric, "runs_with_two_writers") == 0;
     bool overstates[SIDE_COUNT];
-    const struct version_change *next[SIDE_COUNT];
+    const char *versions[SIDE_COUNT];
     for (unsigned side = 0; side < SIDE_COUNT; side++) {
-        const char *const *texts = r->groups[side].groups[v->runs[side].group].texts;
-        overstates[side] = of_writers && version_overstates_writers(texts[GROUP_VERSION]);
-        next[side] = version_change_find(version_changes, texts[GROUP_VERSION], metric,
-                                         texts[GROUP_ALGORITHM]);
+        versions[side] = r->groups[side].groups[v->runs[side].group].texts[GROUP_VERSION];
+        overstates[side] = of_writers && version_overstates_writers(versions[side]);
     }
     return (overstates[SIDE_OLD] && !overstates[SIDE_NEW])
-           || (next[SIDE_OLD] != NULL && next[SIDE_NEW] == NULL);
+           || versions_may_differ_in(metric, versions[SIDE_OLD], versions[SIDE_NEW]);
 }
 
 /* Whether the time with split brain grew enough to explain a gain in the time down. */
@@ -288,7 +286,7 @@ static const char *doubt_of_gain(const struct regression *r, const struct regres
         return "split brain lasts longer";
     if (f->open[SIDE_NEW] > 0)
         return "the new value is only a lower bound";
-    return was_corrected(r, v, f->name) ? "the versions measure it differently" : NULL;
+    return was_corrected(r, v, f->name) ? "the versions may measure it differently" : NULL;
 }
 
 /* Why it may only seem worse; or NULL. */

@@ -63,8 +63,8 @@ done
 # ---- A run that an earlier version simulated by other rules ----
 
 ends_with 0 why released.db 6 --election 1
-first_line out 'run 6 differs from the stored run: version 0.7.0 stored it, and 0.8.0 changed a rule of `bully`'
-says 'Corrected in 0.8.0' 'use Conclave 0.7.0' "today's run"
+first_line out 'run 6 differs from the stored run: version 0.7.0 stored it'
+says 'use Conclave 0.7.0' "today's run"
 ends_with 1 replay released.db 6
 says 'use Conclave 0.7.0'
 ends_with 0 plot released.db 6 --kind terms --csv today.csv
@@ -73,7 +73,7 @@ inside today.csv matches ',"?n1"?,'
 
 cp r.db old.db
 sqlite3 old.db "UPDATE run SET version = '0.7.0'; UPDATE leadership SET term = term + 1"
-reason='version 0.7.0 stored it, and 0.8.0 changed a rule of `raft`, as did later versions'
+reason='version 0.7.0 stored it'
 warning="run 1 differs from the stored run: $reason"
 ends_with 1 replay old.db 1
 first_line out "run 1 differs: $reason"

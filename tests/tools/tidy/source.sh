@@ -9,7 +9,6 @@ cd "${1:-$(dirname "$0")/../../..}"
 long_files=(
     "sim/base/fixed_tables.h:tables of numbers"
     "analysis/reference/json_keys.c:one table"
-    "analysis/runner/version_table.c:one table"
 )
 line_limit=600
 function_limit=70

@@ -1,5 +1,4 @@
-/* Compares stored runs of version 0.1.0 with repetitions, with lists of changes that the tests
- * invent. */
+/* Compares stored runs of version 0.1.0 with repetitions. */
 #include "analysis/runner/agreement.h"
 
 #include <criterion/criterion.h>
@@ -7,11 +6,10 @@
 #include <string.h>
 
 #include "analysis/runner/load_stored.h"
+#include "analysis/runner/version_changes.h"
 #include "sim/metrics.h"
 
 #define RELEASED "tests/data/databases/0.1.0/runs.db"
-
-static const struct version_change none[] = {{0}};
 
 static struct loaded_run stored;
 static struct run_record now;
@@ -33,14 +31,9 @@ static void forget(void)
 
 /* Whether the stored run and its repetition agree. *said receives the printed text; the caller
  * frees it. */
-static bool agrees(const struct version_change *changes, bool quiet, char **said)
+static bool agrees(bool quiet, char **said)
 {
-    const struct agreement a = {.stored = &stored.original.run,
-                                .id = 1,
-                                .now = &now,
-                                .version = "0.2.0",
-                                .changes = changes,
-                                .quiet = quiet};
+    const struct agreement a = {&stored.original.run, 1, &now, quiet};
     struct failure failure = {0};
     size_t size;
     bool agree = false;
@@ -53,10 +46,10 @@ static bool agrees(const struct version_change *changes, bool quiet, char **said
     return agree;
 }
 
-static void expect(bool agree, const struct version_change *changes, const char *words)
+static void expect(bool agree, const char *words)
 {
     char *said = NULL;
-    cr_expect_eq(agrees(changes, false, &said), agree, "%s", said);
+    cr_expect_eq(agrees(false, &said), agree, "%s", said);
     cr_expect_not_null(strstr(said, words), "no '%s' in: %s", words, said);
     free(said);
 }
@@ -65,7 +58,7 @@ Test(agreement, a_run_of_the_first_release_agrees)
 {
     char *said = NULL;
     make_again(1);
-    cr_expect(agrees(none, false, &said));
+    cr_expect(agrees(false, &said));
     cr_expect_str_eq(said, "");
     free(said);
     forget();
@@ -73,10 +66,6 @@ Test(agreement, a_run_of_the_first_release_agrees)
 
 Test(agreement, a_metric_that_a_later_version_changed_is_named_and_not_compared)
 {
-    static const struct version_change later[]
-        = {{"0.2.0", "availability", NULL, "pauses count as absence", NULL}, {0}};
-    static const struct version_change earlier[]
-        = {{"0.1.0", "availability", NULL, "pauses count as absence", NULL}, {0}};
     char *said = NULL;
     make_again(1);
     struct metric_value *metrics = calloc(metric_count(), sizeof *metrics);
@@ -84,57 +73,44 @@ Test(agreement, a_metric_that_a_later_version_changed_is_named_and_not_compared)
     memcpy(metrics, now.result.metrics, metric_count() * sizeof *metrics);
     metrics[metric_find("availability", strlen("availability"))].lo = 0.25;
     now.result.metrics = metrics;
-    expect(false, none, "availability: stored 0.9");
-    expect(false, earlier, ", now 0.25\n");
-    expect(true, later, "version 0.2.0 changed this metric: pauses count as absence\n");
-    cr_expect(agrees(later, true, &said));
+    expect(true, ", now 0.25\n    not compared: version 0.12.0 changed this metric\n");
+    cr_expect(agrees(true, &said));
     cr_expect_str_eq(said, "");
     free(said);
+    stored.original.run.version = "0.12.0";
+    expect(false, "availability: stored 0.9");
     free(metrics);
     forget();
 }
 
-Test(agreement, a_changed_rule_is_named_where_the_run_differs)
+Test(agreement, a_missing_leader_is_a_difference)
 {
-    static const struct version_change changes[]
-        = {{"0.2.0", NULL, "bully", "the highest waits", NULL},
-           {"0.2.0", NULL, "raft", "votes are free", NULL},
-           {"0.3.0", NULL, EVERY_ALGORITHM, "disks rest", NULL},
-           {0}};
-    char *said = NULL;
     make_again(1);
-    cr_expect(agrees(changes, false, &said), "%s", said);
-    cr_expect_str_eq(said, "");
-    free(said);
     now.result.leadership_count--;
-    expect(false, changes, "version 0.2.0 changed a rule of `raft`: votes are free\n");
-    expect(false, changes, "version 0.3.0 changed a rule of `raft`: disks rest\n");
-    expect(false, none, "the first event that differs");
+    expect(false, "the first event that differs");
     forget();
 }
 
 Test(agreement, versions_are_compared_number_by_number)
 {
-    static const struct version_change changes[] = {{"0.10.0", "downtime", NULL, "x", NULL}, {0}};
-    cr_expect_not_null(version_change_find(changes, "0.9.3", "downtime", "raft"));
-    cr_expect_null(version_change_find(changes, "0.10.0", "downtime", NULL));
-    cr_expect_null(version_change_find(changes, "1.0.0", "downtime", NULL));
-    cr_expect_null(version_change_find(changes, "0.9.3", "availability", NULL));
-    cr_expect_null(version_change_find(changes, "0.9.3", NULL, "raft"));
+    cr_expect_str_eq(version_that_changed("availability", "0.9.3"), "0.12.0");
+    cr_expect_null(version_that_changed("availability", "0.12.0+1a2b"));
+    cr_expect_null(version_that_changed("availability", "1.0.0"));
+    cr_expect_null(version_that_changed("messages", "0.1.0"));
 }
 
-Test(agreement, a_change_is_no_reason_for_an_algorithm_that_it_does_not_concern)
+Test(agreement, two_versions_before_the_last_change_may_measure_differently)
 {
-    const struct version_change *all = version_changes;
-    cr_expect_str_eq(version_change_find(all, "0.2.0", "downtime.max", "raft")->version, "0.6.0");
-    cr_expect_str_eq(version_change_find(all, "0.2.0", "downtime.max", "patroni")->version,
-                     "0.3.0");
-    cr_expect_str_eq(version_change_find(all, "0.1.0", "downtime.max", "raft")->version, "0.2.0");
+    cr_expect(versions_may_differ_in("availability", "0.5.0", "0.6.0"));
+    cr_expect(versions_may_differ_in("availability", "0.11.0", "0.12.0"));
+    cr_expect(versions_may_differ_in("availability", "0.12.0", "0.11.0"));
+    cr_expect_not(versions_may_differ_in("availability", "0.5.0+1a", "0.5.0+2b"));
+    cr_expect_not(versions_may_differ_in("availability", "0.12.0", "0.14.0"));
+}
 
-    static const char *const some[] = {"kraft", NULL};
-    static const struct version_change changes[]
-        = {{"0.2.0", NULL, EVERY_ALGORITHM, "logs are shorter", some}, {0}};
-    cr_expect_not_null(version_change_find(changes, "0.1.0", NULL, "kraft"));
-    cr_expect_null(version_change_find(changes, "0.1.0", NULL, "raft"));
-    cr_expect_null(version_change_find(changes, "0.1.0", "downtime.max", "kraft"));
+Test(agreement, every_change_of_split_brain_is_known)
+{
+    cr_expect(versions_differ_in_split_brain("0.10.0", "0.11.0"));
+    cr_expect_not(versions_differ_in_split_brain("0.8.0", "0.10.0"));
+    cr_expect_str_eq(version_that_changed("split_brain", "0.7.0"), "0.12.0");
 }
