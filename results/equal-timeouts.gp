@@ -3,7 +3,7 @@ set terminal svg size 830,770 font 'sans-serif,13' background 'white'
 set datafile separator comma
 array series = ['nodes', 'datagram', 'tcp']
 array titles = ['No loss, TCP', 'Five nodes, datagrams', 'Five nodes, TCP']
-array metrics = ['downtime.total', 'effective_split_brain_time', 'leader_moves', 'messages_per_second']
+array metrics = ['downtime.total', 'effective_split_brain_time', 'leader_changes', 'messages_per_second']
 array labels = ['downtime (s)', 'split brain (s)', 'leader changes', 'messages per second']
 set multiplot layout 4,3 margins 0.09,0.98,0.09,0.88 spacing 0.06,0.03 \
     title "Raft, Bully and the lease at equal timeouts of 5 s, without fencing\nIn ten minutes, the leader is down for 40 s, and later isolated for 50 s"

@@ -231,7 +231,7 @@ static bool add_run(void *context, const struct run_record *record)
     const struct problems own = problems_of(record, 0);
     cell->lacks_store |= problems_have(&own, PROBLEM_STAYS_DOWN) && record->has_lost_store;
     count_add(&cell->counts[SYMPTOM_SPURIOUS],
-              metric_of_run(&record->result, "needless_elections")->lo);
+              metric_of_run(&record->result, "spurious_elections")->lo);
     if (x->counting.is_scenario) {
         count_scenario(x, record, &own);
         note_summary(x, record);
@@ -411,7 +411,7 @@ double cell_downtime(const struct cell *cell)
 
 double cell_leader_changes(const struct cell *cell)
 {
-    static const char name[] = "leader_moves";
+    static const char name[] = "leader_changes";
     return cell_mean(cell, &metric_infos[metric_find(name, sizeof name - 1)]);
 }
 

@@ -9,7 +9,6 @@
 #include "analysis/statistics/decision.h"
 #include "scenarios/language/advice/unmeasured.h"
 #include "scenarios/language/expression/reading.h"
-#include "sim/observe/metric_aliases.h"
 
 /* ---- The goals ------------------------------------------------------------------------------- */
 
@@ -108,7 +107,7 @@ static const char *why_valueless(const struct user_goals *goals, const struct us
     for (const struct metric_info *m = metric_infos; m < metric_infos + metric_count(); m++) {
         const char *reason = reads(goals, goal, m) ? valueless_reason(s, m->name) : NULL;
         if (reason != NULL)
-            return arena_format(goals->arena, "`%s` %s", metric_printed_name(m->name), reason);
+            return arena_format(goals->arena, "`%s` %s", m->name, reason);
     }
     return NULL;
 }

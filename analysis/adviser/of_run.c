@@ -115,8 +115,9 @@ struct run_advice *run_advice_find(const struct run_record *record,
     struct arena arena = {0};
     const struct problem_table summary = problem_table_of_run(&arena, record);
     const struct user_goals goals = user_goals_of(record->scenario, options, &arena);
-    bool has_problem = summary.problem_count > 0
-                       || metric_of_run(&record->result, "leader_moves")->lo >= MANY_LEADER_CHANGES;
+    bool has_problem
+        = summary.problem_count > 0
+          || metric_of_run(&record->result, "leader_changes")->lo >= MANY_LEADER_CHANGES;
     bool fails_goal = false;
     for (unsigned i = 0; i < goals.count; i++)
         fails_goal |= user_goal_fails(&goals, &goals.all[i], record);

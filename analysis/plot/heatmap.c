@@ -6,7 +6,6 @@
 #include "analysis/plot/plot.h"
 #include "analysis/plot/points.h"
 #include "analysis/plot/scale.h"
-#include "sim/observe/metric_aliases.h"
 
 #define FIGURE_COLUMNS_MAX 8u /* with more columns or rows, a bar explains the colours instead */
 #define FIGURE_ROWS_MAX 40u
@@ -115,7 +114,7 @@ static bool write_chart(const struct points *p, const struct plot_request *reque
     if (extent.count == 0)
         return chart_empty(chart, "no %srun has a value of %s",
                            p->runs->untested.ended_early > 0 ? "complete " : "",
-                           metric_printed_name(table->metric->name));
+                           table->metric->name);
     /* Names are long, and read better beside rows than below columns. */
     const bool turned = request->x == NULL && request->y == NULL && p->x->kind >= VALUES_RANGES
                         && p->y->kind < VALUES_RANGES;

@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "analysis/plot/board/reading.h"
-#include "sim/observe/metric_aliases.h"
 
 /* If `drawn` is not NULL, it has the plotted values, for the last columns. */
 static void write_csv(struct chart *chart, const struct points *p, const struct table *drawn)
@@ -72,7 +71,7 @@ static bool add_metric(struct database *database, struct board_plan *plan, const
     if (good && !has_value(drawn, plan->has_guides))
         (void) chart_empty(chart,
                            plan->has_guides ? "%s is 0 in all runs" : "no run has a value of %s",
-                           metric_printed_name(drawn->metric->name));
+                           drawn->metric->name);
     table_free(&other.table);
     table_free(&named.table);
     return good;

@@ -8,9 +8,8 @@
 #include "analysis/plot/plot.h"
 #include "analysis/plot/points.h"
 #include "analysis/plot/scatter.h"
-#include "sim/observe/metric_aliases.h"
 
-#define DEFAULT_Y "needless_elections"
+#define DEFAULT_Y "spurious_elections"
 #define SECOND_Y "messages_per_second" /* if no variant has spurious elections */
 
 struct point {

@@ -178,9 +178,12 @@ static bool fails_for(const struct run_record *record, const char *const *metric
 static void find_allowed(struct problem_sums *p, const struct run_record *record,
                          const struct problems *problems)
 {
-    static const char *const of_split_brain[]
-        = {"split_brain",  "split_brain_events",         "split_brain_time",
-           "stale_writes", "effective_split_brain_time", NULL};
+    static const char *const of_split_brain[] = {"split_brain",
+                                                 "leader_overlaps",
+                                                 "leader_overlap_time",
+                                                 "stale_writes",
+                                                 "effective_split_brain_time",
+                                                 NULL};
     static const char *const of_lost_writes[] = {"lost_writes", NULL};
     if (problems_have(problems, PROBLEM_VIOLATION))
         return; /* the run fails anyway */
@@ -240,7 +243,7 @@ struct problem_sums problem_sums_with_timeout(const struct run_record *record,
     find_storms(&p, record, timeout);
     find_outages(&p, r);
     find_work(&p, r);
-    p.spurious = counted(metric_of_run(r, "needless_elections")->lo, r->seed);
+    p.spurious = counted(metric_of_run(r, "spurious_elections")->lo, r->seed);
     p.without_crash = counted(metric_of_run(r, "elections_without_crash")->lo, r->seed);
     /* A scripted test makes its outages and leader changes on purpose. */
     if (record->scenario->step_count == 0) {
@@ -248,7 +251,7 @@ struct problem_sums problem_sums_with_timeout(const struct run_record *record,
         mark_changes(&p, record);
     }
     p.hides_split_brain = !metric_of_run(r, "split_brain")->defined;
-    p.stale_leader_time = metric_of_run(r, "split_brain_time")->lo
+    p.stale_leader_time = metric_of_run(r, "leader_overlap_time")->lo
                           - metric_of_run(r, "effective_split_brain_time")->lo;
     if (!problems_have(problems, PROBLEM_SPLIT_BRAIN))
         p.handover_time = metric_of_run(r, "effective_split_brain_time")->lo;

@@ -27,8 +27,8 @@ static const struct {
     const char *metric;
     bool (*counts)(const struct election_row *won);
 } wins[] = {{"elections", is_any},
-            {"leader_moves", is_move},
-            {"needless_elections", is_spurious},
+            {"leader_changes", is_move},
+            {"spurious_elections", is_spurious},
             {"elections_without_crash", is_without_crash}};
 
 static double wins_from(const struct run_result *r, size_t kind, sim_ns from)

@@ -18,6 +18,7 @@
 #include "analysis/runner/load.h"
 #include "analysis/runner/shipped.h"
 #include "scenarios/language/expression/metric_hint.h"
+#include "scenarios/language/expression/renamed_metrics.h"
 #include "scenarios/language/read/catalog.h"
 #include "scenarios/language/read/describe.h"
 #include "scenarios/language/read/failure_timeout.h"
@@ -25,7 +26,6 @@
 #include "scenarios/language/text/words.h"
 #include "sim/guest.h"
 #include "sim/metrics.h"
-#include "sim/observe/metric_aliases.h"
 #include "sim/observe/metric_traits.h"
 #include "sim/observe/properties.h"
 
@@ -212,14 +212,11 @@ static void describe_metric(const struct metric_info *m)
 {
     static const char *const units[]
         = {"seconds", "a count", "a share of 1", "per hour", "per second"};
-    text_printf("%s (metric, %s, %s is better)\n\n", metric_printed_name(m->name), units[m->unit],
+    text_printf("%s (metric, %s, %s is better)\n\n", m->name, units[m->unit],
                 m->less_is_better ? "less" : "more");
     text_print_sentence(m->about);
     text_line("");
     text_print(m->definition, 0, 94);
-    if (strcmp(metric_printed_name(m->name), m->name) != 0)
-        text_printf("\nJSON, CSV and the table `metric` call it `%s`. You can write either name.\n",
-                    m->name);
 }
 
 static void describe_property(const struct property_info *p)
@@ -376,7 +373,7 @@ static const char *nearest_of_all(const char *name)
     for (unsigned i = 0; i < DISTRIBUTION_KIND_COUNT; i++)
         names[count++] = distribution_infos[i].name;
     for (uint32_t i = 0; i < metric_count() && count < 230; i++)
-        names[count++] = metric_printed_name(metric_infos[i].name);
+        names[count++] = metric_infos[i].name;
     for (const struct property_info *p = property_infos; p->name != NULL; p++)
         names[count++] = p->name;
     for (unsigned i = 0; topic_at(i) != NULL && count < 250; i++)
@@ -412,7 +409,9 @@ static enum exit_status unknown(const char *name, const char *key)
             near = key;
     }
     char hint[METRIC_HINT_MAX];
-    if (a == NULL && near != NULL && metric_find(near, strlen(near)) != UINT32_MAX)
+    const bool is_near_metric = near != NULL && metric_find(near, strlen(near)) != UINT32_MAX;
+    if (a == NULL
+        && (is_near_metric || renamed_metric_find(renamed_metrics, name, strlen(name)) != NULL))
         return cli_fail(EXIT_USAGE, "unknown name `%s`; %s", name,
                         metric_hint(hint, name, strlen(name)));
     const bool is_option = a != NULL && near != NULL;

@@ -23,7 +23,6 @@
 #include "scenarios/language/read/catalog.h"
 #include "scenarios/language/read/reader.h"
 #include "sim/metrics.h"
-#include "sim/observe/metric_aliases.h"
 
 /* Where an entry is printed: as an aligned line, or as an object in a JSON array. */
 struct listing {
@@ -204,8 +203,7 @@ static void list_metrics(struct listing *l)
         const struct metric_info *m = &metric_infos[i];
         l->count++;
         if (l->json == NULL) {
-            overview_line(phrase_format("  %s", metric_printed_name(m->name)).text, l->indent,
-                          m->about);
+            overview_line(phrase_format("  %s", m->name).text, l->indent, m->about);
             continue;
         }
         json_begin(l->json, NULL, '{');

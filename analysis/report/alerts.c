@@ -26,13 +26,13 @@ static const struct alert {
     {"availability", "availability below 95 %", false, 0.95},
     {"election_time.max", "an election longer than 10 s", true, 10},
     {NULL, "repeated elections that no crash, stop or transfer explains", true, 1},
-    {"needless_elections", "a spurious election: the leader was healthy", true, 0},
+    {"spurious_elections", "a spurious election: the leader was healthy", true, 0},
 };
 
 /* Its value is the part of the metric in which only one of the leaders can write. Most algorithms
  * allow this, so it gets a note instead of an alert. */
-static const struct alert believer
-    = {"split_brain_time", "a stale leader: it cannot commit, but may serve stale reads", true, 0};
+static const struct alert believer = {
+    "leader_overlap_time", "a stale leader: it cannot commit, but may serve stale reads", true, 0};
 
 struct raised { /* by one variant */
     uint64_t runs, tripped;

@@ -10,7 +10,6 @@
 #include "analysis/problems/untested.h"
 #include "analysis/store/read/figures.h"
 #include "analysis/variants/study.h"
-#include "sim/observe/metric_aliases.h"
 #include "sim/observe/metric_traits.h"
 
 #define USUAL_METRIC "failover_time.p50"
@@ -205,8 +204,7 @@ static bool print_lines(FILE *out, const struct distributions *d, enum place pla
         if (one->place != place || (i > 0 && share_a_line(one - 1, one)))
             continue;
         const bool is_shared = i + 1 < d->count && share_a_line(one, one + 1);
-        GRID_ROW(&g, is_shared ? metric_stem(one->metric) : metric_printed_name(one->metric->name),
-                 text_of(d, one));
+        GRID_ROW(&g, is_shared ? metric_stem(one->metric) : one->metric->name, text_of(d, one));
         if (d->has_idle_leaders && metric_is_failover(one->metric) && one->row.count > 0)
             GRID_ROW(&g, "", "until the next win; only the downtime includes warm-ups and hangs");
     }
@@ -233,7 +231,7 @@ static void add_row(struct grid *g, const struct summed_metric *one)
 {
     const struct table_row *row = &one->row;
     const enum metric_unit unit = one->metric->unit;
-    const char *name = metric_printed_name(one->metric->name);
+    const char *name = one->metric->name;
     /* A total is exact for its run, but an outage that goes on makes it a lower bound, too. */
     const size_t cut_off = one->metric == metric_of("downtime.total") ? one[-1].open_runs : 0;
     const struct phrase p99

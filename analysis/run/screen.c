@@ -11,7 +11,6 @@
 #include "analysis/runner/next.h"
 #include "analysis/variants/study.h"
 #include "scenarios/language/text/ascii.h"
-#include "sim/observe/metric_aliases.h"
 
 #define SCREEN_LINES 24
 #define SCREEN_COLUMNS 80
@@ -94,7 +93,7 @@ static bool is_news(const struct run_screen *s, const char *name)
 static void add_metric(struct grid *g, const struct run_result *r, const char *name)
 {
     const uint32_t i = metric_find(name, strlen(name));
-    GRID_ROW(g, metric_printed_name(name),
+    GRID_ROW(g, metric_infos[i].name,
              phrase_metric_value(metric_infos[i].unit, &r->metrics[i]).text);
 }
 
@@ -114,8 +113,7 @@ static bool is_hidden_in_failure(const struct run_screen *s, const char *name)
     for (uint32_t i = 0; i < scenario_expect_count(scenario); i++) {
         const struct expectation *e = &scenario->expectations[i];
         const bool fails = !e->sometimes && s->record->expectations[i].truth == TRUTH_FALSE;
-        const bool is_named
-            = strstr(e->text, name) != NULL || strstr(e->text, metric_printed_name(name)) != NULL;
+        const bool is_named = strstr(e->text, name) != NULL;
         if (fails && is_named && expression_has_metric(e->expression, name))
             return is_news(s, name);
     }

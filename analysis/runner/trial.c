@@ -43,7 +43,7 @@ static bool follows_fault(const struct scenario *s, const struct run_result *r,
     return false;
 }
 
-/* Divides the elections of the metric `needless_elections` into `deposed` and `disturbed`. */
+/* Divides the elections of the metric `spurious_elections` into `deposed` and `disturbed`. */
 static void count_deposed(const struct scenario *s, const struct run_result *result,
                           struct advice_trial *trial)
 {

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "analysis/store/earlier.h"
+#include "analysis/store/earlier_metrics.h"
 #include "analysis/store/meaning.h"
 #include "analysis/store/parameter_view.h"
 #include "analysis/store/views.h"
@@ -98,12 +99,23 @@ static bool check_first_version(const struct conversion *c)
                                    " AND sql <> '%q)' AND sql NOT GLOB '%q,*)'",
                                    schema_tables[i].name, earlier_definition(i),
                                    earlier_definition(i)));
-    return good
-           && refuse_any(c, sqlite3_mprintf("SELECT " SUBJECT ", 'it uses the metric downtime,"
-                                            " which is now called failover_time' FROM (%s)"
-                                            " WHERE type IN ('view', 'trigger')"
-                                            " AND sql GLOB '*''downtime[.%%]*'",
-                                            c->additions));
+    return good;
+}
+
+/* Such a view would silently lose its rows. A quote precedes the name, or the stem of a LIKE. */
+static bool check_metric_names(const struct conversion *c)
+{
+    const struct renamed_metric *m;
+    bool good = true;
+    for (unsigned n = 0; good && (m = earlier_metric_at(c->version, n)) != NULL; n++) {
+        const int before = (int) strcspn(m->before, "."), now = (int) strcspn(m->now, ".");
+        good = refuse_any(
+            c, sqlite3_mprintf("SELECT " SUBJECT ", 'it uses the metric %.*s, which is"
+                               " now called %.*s' FROM (%s) WHERE type <> 'table'"
+                               " AND sql GLOB '*[''\"]%.*s[.%%''\"]*'",
+                               before, m->before, now, m->now, c->additions, before, m->before));
+    }
+    return good;
 }
 
 static bool check_column_count(const struct conversion *c, const char *table, const char *count)
@@ -425,6 +437,30 @@ static bool add_columns(struct conversion *c, const struct list *uses)
     return good;
 }
 
+/* ---- The rows that change -------------------------------------------------------------------- */
+
+/* Frees `sql`. */
+static bool execute_without_triggers(const struct conversion *c, const char *subject, char *sql)
+{
+    (void) sqlite3_db_config(c->db, SQLITE_DBCONFIG_ENABLE_TRIGGER, 0, NULL);
+    const bool good = execute(c, subject, sql);
+    (void) sqlite3_db_config(c->db, SQLITE_DBCONFIG_ENABLE_TRIGGER, 1, NULL);
+    return good;
+}
+
+static bool rename_metrics(const struct conversion *c)
+{
+    const struct renamed_metric *m;
+    bool good = true;
+    for (unsigned n = 0; good && (m = earlier_metric_at(c->version, n)) != NULL; n++)
+        good = execute_without_triggers(
+            c, "table `metric`",
+            sqlite3_mprintf("UPDATE metric SET name = %Q WHERE run_id IN (SELECT id FROM run)"
+                            " AND name = %Q",
+                            m->now, m->before));
+    return good;
+}
+
 /* ---- Our views ------------------------------------------------------------------------------- */
 
 static bool drop_views(struct conversion *c, const struct list *views)
@@ -496,9 +532,10 @@ bool convert_file(struct sqlite3 *db, int version, const char *path, struct fail
         return failure_set(failure, "%s: converting it: %s", path, sqlite3_errmsg(db));
     c.additions = earlier_additions_sql(version, &c.names);
     struct list uses = {0};
-    const bool good = check_names(&c) && read_uses(&c, &uses)
+    const bool good = check_names(&c) && check_metric_names(&c) && read_uses(&c, &uses)
                       && (version > STORE_VERSION_COMPACT ? add_tables(&c) : rebuild(&c, &uses))
-                      && add_columns(&c, &uses) && rebuild_views(&c) && check_uses(&c, &uses);
+                      && add_columns(&c, &uses) && rename_metrics(&c) && rebuild_views(&c)
+                      && check_uses(&c, &uses);
     sqlite3_free_table(uses.cells);
     if (good)
         note_other_names(&c);

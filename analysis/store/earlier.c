@@ -4,6 +4,7 @@
 #include <stddef.h>
 #include <string.h>
 
+#include "analysis/store/earlier_metrics.h"
 #include "analysis/store/election_view.h"
 #include "analysis/store/numbering.h"
 #include "analysis/store/parameter_view.h"
@@ -48,17 +49,6 @@ static const char *const first_definitions[TABLE_COUNT] = {
       " passed INTEGER",
 };
 
-/* Version 1 called these metrics differently. `downtime` now has another meaning, and a column must
- * not mix the two. */
-static const struct renamed_metric {
-    const char *before, *now;
-} renamed_metrics[] = {
-    {"downtime.mean", "failover_time.mean"}, {"downtime.p50", "failover_time.p50"},
-    {"downtime.p90", "failover_time.p90"},   {"downtime.p99", "failover_time.p99"},
-    {"downtime.max", "failover_time.max"},
-};
-#define RENAMED_COUNT (sizeof renamed_metrics / sizeof *renamed_metrics)
-
 const char *earlier_definition(enum table_id id)
 {
     return first_definitions[id];
@@ -79,38 +69,6 @@ bool earlier_is_table(enum table_id id, int version)
            && schema_tables[id].since <= version;
 }
 
-const char *earlier_metric_name(const char *name)
-{
-    for (unsigned i = 0; i < RENAMED_COUNT; i++)
-        if (strcmp(renamed_metrics[i].before, name) == 0)
-            return renamed_metrics[i].now;
-    return name;
-}
-
-/* One SELECT for each new name, so that a condition on the name can use the old index. */
-static void write_old_metrics(sqlite3_str *sql)
-{
-    sqlite3_str_appendall(
-        sql, "SELECT run_id, name, value, NULL AS at_least FROM main.metric WHERE name NOT IN (''");
-    for (unsigned i = 0; i < RENAMED_COUNT; i++)
-        sqlite3_str_appendf(sql, ", %Q", renamed_metrics[i].before);
-    sqlite3_str_appendall(sql, ")");
-    for (unsigned i = 0; i < RENAMED_COUNT; i++)
-        sqlite3_str_appendf(
-            sql, " UNION ALL SELECT run_id, %Q, value, NULL FROM main.metric WHERE name = %Q",
-            renamed_metrics[i].now, renamed_metrics[i].before);
-}
-
-/* The present name of a metric, from its old name in the column `name`. */
-static void write_new_name(sqlite3_str *sql)
-{
-    sqlite3_str_appendall(sql, "CASE name");
-    for (unsigned i = 0; i < RENAMED_COUNT; i++)
-        sqlite3_str_appendf(sql, " WHEN %Q THEN %Q", renamed_metrics[i].before,
-                            renamed_metrics[i].now);
-    sqlite3_str_appendall(sql, " ELSE name END");
-}
-
 static void write_select(sqlite3_str *sql, enum table_id id, unsigned count, int version,
                          const struct names *names, const char *more)
 {
@@ -119,8 +77,8 @@ static void write_select(sqlite3_str *sql, enum table_id id, unsigned count, int
     for (unsigned i = 0; i < count; i++) {
         const struct schema_column *column = &table->columns[i];
         sqlite3_str_appendall(sql, i == 0 ? "SELECT " : ", ");
-        if (id == TABLE_METRIC && version == 1 && strcmp(column->name, "name") == 0)
-            write_new_name(sql);
+        if (id == TABLE_METRIC && strcmp(column->name, "name") == 0)
+            earlier_metrics_write_name(sql, version);
         else if (existed && column->since <= version)
             sqlite3_str_appendf(sql, "%s%s", names_column_prefix(names, id, i), column->name);
         else if (i == 0)
@@ -143,13 +101,32 @@ char *earlier_select_sql(enum table_id id, unsigned count, int version, const st
     return sqlite3_str_finish(sql);
 }
 
+/* One SELECT for each new name, so that a condition on the name can use the old index. */
+static void write_old_metrics(sqlite3_str *sql, int version, const struct names *names)
+{
+    const struct renamed_metric *m;
+    char at_least[NAME_SIZE + sizeof "at_least"] = "NULL";
+    if (version >= STORE_VERSION_APPENDS)
+        sqlite3_snprintf(sizeof at_least, at_least, "%sat_least",
+                         names_prefix_of(names, TABLE_METRIC, "at_least"));
+    sqlite3_str_appendf(sql, "SELECT run_id, name, value, %s AS at_least FROM main.metric WHERE 1",
+                        at_least);
+    for (unsigned n = 0; (m = earlier_metric_at(version, n)) != NULL; n++)
+        sqlite3_str_appendf(sql, " AND name <> %Q", m->before);
+    for (unsigned n = 0; (m = earlier_metric_at(version, n)) != NULL; n++)
+        sqlite3_str_appendf(sql,
+                            " UNION ALL SELECT run_id, CAST(%Q AS TEXT), value, %s"
+                            " FROM main.metric WHERE name = %Q",
+                            m->now, at_least, m->before);
+}
+
 char *earlier_views_sql(int version, const struct names *names)
 {
     sqlite3_str *sql = sqlite3_str_new(NULL);
     for (unsigned i = 0; i < TABLE_COUNT; i++) {
         sqlite3_str_appendf(sql, "CREATE TEMP VIEW %s AS ", schema_tables[i].name);
-        if (i == TABLE_METRIC && version == 1)
-            write_old_metrics(sql);
+        if (i == TABLE_METRIC && earlier_metric_at(version, 0) != NULL)
+            write_old_metrics(sql, version, names);
         else
             write_select(sql, i, schema_tables[i].column_count, version, names, "");
         sqlite3_str_appendall(sql, ";");

@@ -23,8 +23,6 @@ const char *earlier_definition(enum table_id id);
 unsigned earlier_column_count(enum table_id id, int version);
 /* Whether a version has it as an ordinary table, which has row ids. */
 bool earlier_is_table(enum table_id id, int version);
-/* The present name of a metric that version 1 called `name`. */
-const char *earlier_metric_name(const char *name);
 
 /* These functions return SQL; free it with sqlite3_free(). */
 

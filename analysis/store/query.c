@@ -10,6 +10,7 @@
 
 #include "analysis/base/memory.h"
 #include "analysis/store/earlier.h"
+#include "analysis/store/earlier_metrics.h"
 #include "analysis/store/numbering.h"
 #include "analysis/store/path.h"
 #include "analysis/store/rows.h"
@@ -104,7 +105,7 @@ static bool check_identity(struct database *d, struct failure *failure)
                                 version);
     d->version = (int) version;
     struct names names;
-    if (!names_read(&names, d->db, d->version))
+    if (!names_read(&names, d->db, d->version) || !earlier_metrics_define(d->db))
         return fail(d, failure);
     /* The views also hide the user's own columns, whose names could make a query ambiguous. */
     return rows_execute(d->db, earlier_views_sql(d->version, &names)) || fail(d, failure);

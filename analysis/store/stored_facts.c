@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
+#include "analysis/store/earlier_metrics.h"
 #include "analysis/store/stored_untested.h"
 #include "scenarios/language/advice/unmeasured.h"
 #include "scenarios/language/read/graft.h"
@@ -109,10 +110,10 @@ static bool is_written_as_sometimes(struct stored_scenario *stored, const char *
 bool binding_read(struct database *d, int64_t run, struct stored_scenario *stored,
                   struct arena *arena, struct binding_expectations *into, struct failure *failure)
 {
-    static const char sql[]
-        = "SELECT text, EXISTS (SELECT 1 FROM conclave_scenario WHERE run_id = ?1)"
-          " FROM expectation AS e WHERE run_id = ?1 AND NOT EXISTS"
-          " (SELECT 1 FROM conclave_sometimes WHERE run_id = ?1 AND text = e.text)";
+    static const char sql[] = "SELECT " WITH_PRESENT_NAMES(
+        "text") ", EXISTS (SELECT 1 FROM conclave_scenario WHERE run_id = ?1)"
+                " FROM expectation AS e WHERE run_id = ?1 AND NOT EXISTS"
+                " (SELECT 1 FROM conclave_sometimes WHERE run_id = ?1 AND text = e.text)";
     struct database_cursor *rows = cursor_open(d, sql, failure);
     if (rows == NULL)
         return false;

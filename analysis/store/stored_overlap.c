@@ -29,7 +29,7 @@ bool stored_overlap_read(struct database *database, int64_t run, struct stored_o
 {
     static const char sql[]
         = "SELECT version,"
-          " (SELECT value FROM metric WHERE run_id = ?9 AND name = 'split_brain_time'),"
+          " (SELECT value FROM metric WHERE run_id = ?9 AND name = 'leader_overlap_time'),"
           " (SELECT value FROM metric WHERE run_id = ?9 AND name = 'effective_split_brain_time'),"
           " (SELECT value FROM metric WHERE run_id = ?9 AND name = 'split_brain')"
           " FROM run WHERE id = ?9";

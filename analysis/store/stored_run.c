@@ -3,6 +3,7 @@
 #include <inttypes.h>
 
 #include "analysis/base/array.h"
+#include "analysis/store/earlier_metrics.h"
 #include "analysis/store/stored_wording.h"
 
 static const char *copy(struct stored_run *run, const struct database_row *row, int column)
@@ -41,17 +42,17 @@ bool stored_run_read(struct database *d, int64_t id, struct stored_run *run,
                      struct failure *failure)
 {
     *run = (struct stored_run){0};
-    bool read = database_each(d,
-                              "SELECT scenario_text, variant, version, trace_hash, seed, events,"
-                              " messages, outcome, algorithm,"
-                              " (SELECT build FROM origin WHERE run_id = ?9),"
-                              " (SELECT inputs FROM origin WHERE run_id = ?9), scenario"
-                              " FROM run WHERE id = ?9",
-                              id, take_run, run, failure)
-                && database_each(d,
-                                 "SELECT key, json_each.value FROM run, json_each(parameters)"
-                                 " WHERE run.id = ?9 ORDER BY json_each.id",
-                                 id, take_override, run, failure);
+    static const char of_run[] = "SELECT " WITH_PRESENT_NAMES(
+        "scenario_text") ", variant, version, trace_hash, seed,"
+                         " events, messages, outcome, algorithm, (SELECT build FROM origin WHERE "
+                         "run_id = ?9),"
+                         " (SELECT inputs FROM origin WHERE run_id = ?9), scenario FROM run WHERE "
+                         "id = ?9";
+    static const char of_overrides[] = "SELECT key, " WITH_PRESENT_NAMES(
+        "json_each.value") " FROM run, json_each(parameters)"
+                           " WHERE run.id = ?9 ORDER BY json_each.id";
+    bool read = database_each(d, of_run, id, take_run, run, failure)
+                && database_each(d, of_overrides, id, take_override, run, failure);
     read = read && stored_wording_read(d, id, &run->wording, failure);
     if (read && run->version == NULL)
         read = failure_set_user(failure, "the database has no run %" PRId64, id);

@@ -37,11 +37,11 @@ enum {
 
 static const char *const metric_names[SUMS_METRIC_COUNT] = {
     [SUMS_STARTUP_TIME] = "startup_time",
-    [SUMS_SPURIOUS] = "needless_elections",
+    [SUMS_SPURIOUS] = "spurious_elections",
     [SUMS_WITHOUT_CRASH] = "elections_without_crash",
     [SUMS_WRITE_OUTAGE] = "write_outage.total",
     [SUMS_LONGEST_WRITE_OUTAGE] = "write_outage.max",
-    [SUMS_SPLIT_BRAIN] = "split_brain_time",
+    [SUMS_SPLIT_BRAIN] = "leader_overlap_time",
     [SUMS_STALE_WRITES] = "stale_writes",
 };
 

@@ -25,7 +25,7 @@ enum score {
     SCORE_CHANGES,   /* won elections after the start; each costs the price */
     SCORE_MESSAGES,  /* per second */
     SCORE_PREFERRED, /* for the judgement: the metric of --prefer; no run has this score */
-    SCORE_UNMOVED,   /* SCORE_CHANGES less leader_moves: the same node can win again */
+    SCORE_UNMOVED,   /* SCORE_CHANGES less leader_changes: the same node can win again */
     SCORE_OVERLAP,   /* SCORE_SPLIT_BRAIN with the brief overlaps */
     SCORE_DOUBLE_GRANTS,
     SCORE_MISSED_ENTRY, /* these three are 1 or 0, as in struct untested; only of stored runs */
@@ -120,12 +120,12 @@ struct contender {
     X(LONGEST, "downtime.max")                                                                     \
     X(LONGEST_WRITES, "write_outage.max")                                                          \
     X(VIOLATIONS, "safety_violations")                                                             \
-    X(OVERLAPS, "split_brain_events")                                                              \
+    X(OVERLAPS, "leader_overlaps")                                                                 \
     X(SPLIT_BRAIN, "effective_split_brain_time")                                                   \
     X(STALE_WRITES, "stale_writes")                                                                \
     X(STALE_LOCK_WRITES, "stale_lock_writes")                                                      \
     X(LOST_WRITES, "lost_writes")                                                                  \
-    X(MOVES, "leader_moves")                                                                       \
+    X(MOVES, "leader_changes")                                                                     \
     X(DOUBLE_GRANTS, "double_grants")                                                              \
     X(LOST_TIME, "lost_time") X(ELECTIONS, "elections") X(MESSAGES, "messages_per_second")
 #define READING_ENUM(name, metric) READING_##name,

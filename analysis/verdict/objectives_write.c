@@ -8,7 +8,6 @@
 #include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/periods.h"
 #include "scenarios/language/text/units.h"
-#include "sim/observe/metric_aliases.h"
 
 static const struct {
     const char *word, *key;
@@ -118,8 +117,7 @@ static const char *lack_of_figure(struct arena *arena, const struct objective_ve
         return constant;
 
     if (v->samples == 0)
-        return arena_format(arena, "no sample of %s in %s", metric_printed_name(v->metric->name),
-                            runs.text);
+        return arena_format(arena, "no sample of %s in %s", v->metric->name, runs.text);
     return NULL;
 }
 
@@ -134,8 +132,7 @@ const char *objective_evidence(struct arena *arena, const struct objective_verdi
         = metric_estimate(v->metric) == ESTIMATE_QUANTILE ? phrase_counted(v->samples, "sample")
           : v->samples < v->runs ? phrase_format("%" PRIu64 " of %s", v->samples, runs.text)
                                  : runs;
-    return arena_format(arena, "%s%s%s%s%s, %s%s",
-                        v->is_joined ? metric_printed_name(v->metric->name) : "",
+    return arena_format(arena, "%s%s%s%s%s, %s%s", v->is_joined ? v->metric->name : "",
                         v->is_joined ? " is " : "", objective_value(v).text,
                         *interval.text == '\0' ? "" : ", 95 % interval ", interval.text,
                         counted.text, caveat_of(v).text);
@@ -151,7 +148,7 @@ struct check_line objective_line(struct arena *arena, const struct objective_ver
     }
     line.value = arena_format(arena, "is %s", objective_value(v).text);
     if (v->is_joined)
-        line.value = arena_format(arena, "%s %s", metric_printed_name(v->metric->name), line.value);
+        line.value = arena_format(arena, "%s %s", v->metric->name, line.value);
     if (*interval_text(v).text != '\0')
         line.value
             = arena_format(arena, "%s (95 %% interval %s)", line.value, interval_text(v).text);

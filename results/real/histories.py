@@ -63,7 +63,7 @@ HISTORIES = {
 }
 # Nobody can prevent the outage during the partition, so it counts from the repair.
 OUTCOMES = """
-    SELECT (SELECT value FROM metric WHERE run_id = run.id AND name = 'leader_moves'),
+    SELECT (SELECT value FROM metric WHERE run_id = run.id AND name = 'leader_changes'),
            (SELECT total(max(0, end_ns - max(begin_ns, since))) / 1e6 FROM {outages} WHERE run_id = run.id)
     FROM run JOIN (SELECT run_id, min(iif(kind = 'isolate', end_ns, begin_ns)) AS since FROM fault GROUP BY run_id) ON run_id = run.id
     WHERE variant = ? ORDER BY seed"""

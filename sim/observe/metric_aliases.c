@@ -12,18 +12,13 @@ enum metric { METRICS(METRIC_ENUM) METRIC_COUNT };
 static const struct {
     const char *name;
     enum metric metric;
-    bool is_printed; /* in place of the name in metric_infos */
 } aliases[] = {
-    {"leader_changes", METRIC_LEADER_MOVES, true},
-    {"spurious_elections", METRIC_NEEDLESS_ELECTIONS, true},
-    {"leader_overlaps", METRIC_SPLIT_BRAIN_EVENTS, true},
-    {"leader_overlap_time", METRIC_SPLIT_BRAIN_TIME, true},
-    {"election_time.median", METRIC_ELECTION_TIME_P50, false},
-    {"reelection_time.median", METRIC_REELECTION_TIME_P50, false},
-    {"detection_time.median", METRIC_DETECTION_TIME_P50, false},
-    {"downtime.median", METRIC_DOWNTIME_P50, false},
-    {"failover_time.median", METRIC_FAILOVER_TIME_P50, false},
-    {"write_outage.median", METRIC_WRITE_OUTAGE_P50, false},
+    {"election_time.median", METRIC_ELECTION_TIME_P50},
+    {"reelection_time.median", METRIC_REELECTION_TIME_P50},
+    {"detection_time.median", METRIC_DETECTION_TIME_P50},
+    {"downtime.median", METRIC_DOWNTIME_P50},
+    {"failover_time.median", METRIC_FAILOVER_TIME_P50},
+    {"write_outage.median", METRIC_WRITE_OUTAGE_P50},
 };
 
 /* The metrics and families whose names are not their labels. */
@@ -65,14 +60,6 @@ static uint32_t find_name(const char *name, size_t length)
     return UINT32_MAX;
 }
 
-static const char *printed_alias(uint32_t metric)
-{
-    for (size_t i = 0; i < sizeof aliases / sizeof *aliases; i++)
-        if (aliases[i].is_printed && (uint32_t) aliases[i].metric == metric)
-            return aliases[i].name;
-    return NULL;
-}
-
 static const char *listed_label(const char *name)
 {
     for (size_t i = 0; i < sizeof labels / sizeof *labels; i++)
@@ -83,8 +70,7 @@ static const char *listed_label(const char *name)
 
 const char *metric_family_label(const struct metric_info *metric)
 {
-    const char *alias = printed_alias((uint32_t) (metric - metric_infos));
-    const char *name = alias != NULL ? alias : metric_stem(metric), *label = listed_label(name);
+    const char *name = metric_stem(metric), *label = listed_label(name);
     return label != NULL ? label : name;
 }
 
@@ -166,13 +152,4 @@ uint32_t metric_find(const char *name, size_t length)
     if (found == UINT32_MAX)
         found = metric_find_at(name, length, &used);
     return used == length ? found : UINT32_MAX;
-}
-
-const char *metric_printed_name(const char *name)
-{
-    const uint32_t metric = metric_find(name, strlen(name));
-    if (metric == UINT32_MAX)
-        return name;
-    const char *alias = printed_alias(metric);
-    return alias != NULL ? alias : metric_infos[metric].name;
 }

@@ -1,5 +1,5 @@
-/* Other names that metric_find() accepts: aliases, and the labels that tables print. Databases and
- * JSON have only the names of metric_infos. */
+/* Other names that metric_find() accepts: `.median` for `.p50`, and the labels that tables print.
+ * JSON, CSV and the table `metric` have only the names of metric_infos. */
 #ifndef CONCLAVE_SIM_METRIC_ALIASES_H
 #define CONCLAVE_SIM_METRIC_ALIASES_H
 
@@ -7,10 +7,6 @@
 
 /* The n-th name that users can type: those of metric_infos, then the others, then NULL. */
 const char *metric_typed_name(uint32_t n);
-
-/* The one name that text for people has for the metric with this name: "leader_changes" for
- * "leader_moves". metric_find() accepts it. Any other text is returned as it is. */
-const char *metric_printed_name(const char *name);
 
 /* The words for a metric in a table. They are printed with a space between the parts, and for each
  * underscore. `second` can be NULL. No two metrics have the same label. */

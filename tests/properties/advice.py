@@ -45,7 +45,7 @@ class Burden:
 BURDENS = [
     Burden("downtime.total", "downtime|outage|no recovery|no stable service", paces=2),
     Burden("write_outage.total", "downtime|outage|no recovery|no stable service", paces=2),
-    Burden("leader_moves", "election|stalls depose|change", count=1),
+    Burden("leader_changes", "election|stalls depose|change", count=1),
     Burden("storms", "storm", count=0.2),
     Burden("split_brain", "split brain", count=1),
     Burden("stale_writes", "split brain", count=1),

@@ -82,7 +82,7 @@ def handover(cluster: Cluster) -> Iterator[Check]:
             continue
         for row in won_since(result, fault["begin_ns"])[:1]:
             yield row["trigger"] == "transfer", f"the election has the trigger {row['trigger']}\n    {text}"
-            yield result["metrics"]["needless_elections"] == 0, f"an election is spurious\n    {text}"
+            yield result["metrics"]["spurious_elections"] == 0, f"an election is spurious\n    {text}"
 
 
 def stop(cluster: Cluster) -> Iterator[Check]:
@@ -115,7 +115,7 @@ def failovers(cluster: Cluster) -> Iterator[Check]:
             failover = {"trigger": "crash", "vacant_ns": at, "decided_ns": successor}
             is_counted = any(failover.items() <= row.items() for row in result["elections"])
             yield is_counted, f"no failover leads from the crash at {at} to the leader at {successor}\n    {text}"
-    stale, overlap = result["metrics"]["stale_writes"], result["metrics"]["split_brain_time"]
+    stale, overlap = result["metrics"]["stale_writes"], result["metrics"]["leader_overlap_time"]
     limit = len(leaderships) + (result["nodes"] - 1) * overlap / interval
     if leaderships:
         yield stale <= limit, f"{stale} writes are stale, with two leaders for {overlap} s\n    {text}"

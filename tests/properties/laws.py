@@ -17,7 +17,7 @@ TABLES = "elections", "leaderships", "outages"
 # These describe the faults and the regions themselves, or only repeat the rows.
 UNCOMPARED_METRICS = re.compile("disturb|missed|regions|wide_area|messages_per")
 CUMULATIVE_METRICS = ("split_brain", "stale_writes", "lost_writes", "downtime.max", "write_outage.total", "lost_time",
-                      "leader_moves", "needless_elections", "storms")
+                      "leader_changes", "spurious_elections", "storms")
 FAULTS_BY_REASON = {"crash": {"crash", "kill"}, "stop": {"stop"}, "pause": {"pause"}, "hang": {"hang"},
                     "transfer": {"transfer", "stop"}, "partition": {"partition", "isolate", "block", "busy"}}
 
@@ -217,7 +217,7 @@ def sole_writer(case: Case) -> Iterator[Check]:
         return
     variant = Case(case.program, changed(case.scenario, "workload", acknowledged_by="majority"))
     accepted = {event.node for event in variant.events("operation accepted")}
-    overlaps, seconds = variant.metrics["split_brain_events"], variant.metrics["effective_split_brain_time"]
+    overlaps, seconds = variant.metrics["leader_overlaps"], variant.metrics["effective_split_brain_time"]
     if len(accepted) == 1 and overlaps > 0:
         yield seconds <= overlaps * case.timeout / 1e9, f"one writer, but two for {seconds} s in {json.dumps(variant.scenario)}"
 
@@ -230,8 +230,8 @@ def majority(case: Case) -> Iterator[Check]:
     variant["faults"] = [fault for fault in variant["faults"] if "pause" not in fault]  # Bully assumes that there are none
     metrics = case.run(variant)["metrics"]
     has_lease = "failure_timeout" in variant
-    limit = 0 if has_lease else 2 * case.timeout / 1e9 * metrics["split_brain_events"]
-    yield metrics["split_brain_time"] <= limit, f"two leaders for {metrics['split_brain_time']} s in {json.dumps(variant)}"
+    limit = 0 if has_lease else 2 * case.timeout / 1e9 * metrics["leader_overlaps"]
+    yield metrics["leader_overlap_time"] <= limit, f"two leaders for {metrics['leader_overlap_time']} s in {json.dumps(variant)}"
 
 
 def counts(case: Case) -> Iterator[Check]:

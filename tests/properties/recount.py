@@ -182,11 +182,11 @@ def check_counts(replay: Replay, run: Json) -> Iterator[Check]:
     moves = [old != new for (_, old), (at, new) in pairwise(replay.wins) if at > replay.facts.calm_until]
     yield "elections", metrics["elections"] == len(moves)
     if replay.facts.needs != "nobody":
-        yield "leader_changes", metrics["leader_moves"] == sum(moves)
+        yield "leader_changes", metrics["leader_changes"] == sum(moves)
     doubles = sum(len(times) > 1 for times in replay.answers.values())
     error = abs(metrics["effective_split_brain_time"] - doubles * interval)
     yield "effective_split_brain_time", error <= (len(run["leaderships"]) - 1) * interval  # a write for each term
-    if not replay.has_fencing and doubles > 3 * metrics["split_brain_events"]:
+    if not replay.has_fencing and doubles > 3 * metrics["leader_overlaps"]:
         yield "split_brain", metrics["split_brain"] > 0
 
 

@@ -50,8 +50,8 @@ RULES = {
     6: ["SELECT run_id FROM (SELECT *, lag(winner) OVER (PARTITION BY run_id ORDER BY number) AS last FROM won)"
         " WHERE previous_leader IS NOT last AND run_id NOT IN without_votes"],
     7: [differs("elections", of_run("count(*)", "reelection")),
-        differs("leader_moves", MOVES) + " AND run_id NOT IN without_votes",
-        differs("leader_moves", MOVES, "m.value < ({})")],
+        differs("leader_changes", MOVES) + " AND run_id NOT IN without_votes",
+        differs("leader_changes", MOVES, "m.value < ({})")],
     8: [differs("reelection_time.max", of_run(f"max(ifnull(decided_ns, {END}) - started_ns) / 1e9", "election")
                 + " AND trigger <> 'startup' AND outcome <> 'failed'"),
         differs("messages_per_reelection", of_run("avg(messages)", "reelection"))],

@@ -15,7 +15,6 @@
 #include "analysis/store/sweep_plan.h"
 #include "analysis/variants/conditions.h"
 #include "scenarios/language/text/ascii.h"
-#include "sim/observe/metric_aliases.h"
 #include "sim/observe/metric_traits.h"
 
 #define SENTENCE_LINES 3u
@@ -177,8 +176,7 @@ static struct answer choose(const struct deciding *d, const struct candidates *s
 /* The user's own word for the metric, unless that is a stored name that tables do not print. */
 static const char *asked_name(const struct deciding *d)
 {
-    const char *typed = d->question->metric, *stored = d->metric->metric->name;
-    return typed != NULL && strcmp(typed, stored) != 0 ? typed : metric_printed_name(stored);
+    return d->question->metric != NULL ? d->question->metric : d->metric->metric->name;
 }
 
 static struct answer rank_by_metric(const struct deciding *d, const struct candidates *some)

@@ -7,7 +7,6 @@
 #include "analysis/base/csv.h"
 #include "analysis/base/grid.h"
 #include "analysis/base/text.h"
-#include "sim/observe/metric_aliases.h"
 #include "sim/observe/metric_traits.h"
 
 /* ---- Figures as text ------------------------------------------------------------------------- */
@@ -118,8 +117,8 @@ static void print_grid(const struct table *t, const struct table_row *base, bool
             grid_add(&g, "%s", cells[shown[k]].text);
     }
     FILE *out = markdown ? stdout : text_out();
-    fprintf(out, markdown ? "\n**%s** (%s is better): " : "\n%s (%s is better): ",
-            metric_printed_name(t->metric->name), t->metric->less_is_better ? "less" : "more");
+    fprintf(out, markdown ? "\n**%s** (%s is better): " : "\n%s (%s is better): ", t->metric->name,
+            t->metric->less_is_better ? "less" : "more");
     wording_put(out, &t->wording, t->metric->about);
     fputs(markdown ? "\n\n" : "\n", out);
     if (markdown)

@@ -11,7 +11,6 @@
 #include "analysis/variants/gaps.h"
 #include "analysis/variants/table.h"
 #include "analysis/verdict/objectives.h"
-#include "sim/observe/metric_aliases.h"
 #include "sim/observe/metric_traits.h"
 
 /* In the order of the output: safety, then what users measure themselves. `downtime.mean` is not
@@ -21,7 +20,7 @@ static const char *const usual[] = {"safety_violations",   "effective_split_brai
                                     "double_grants",       "downtime.max",
                                     "write_outage.max",    "availability",
                                     "client_availability", "elections",
-                                    "needless_elections",  "lost_time"};
+                                    "spurious_elections",  "lost_time"};
 #define USUAL_COUNT ((unsigned) (sizeof usual / sizeof *usual))
 
 /* ---- Reading --------------------------------------------------------------------------------- */
@@ -166,7 +165,7 @@ static bool judge_metric(const struct pairing *p, struct failure *failure)
             return failure_set_user(failure,
                                     "%s: the version that made these runs did not measure `%s`; "
                                     "repeat the runs, or name another metric",
-                                    r->request.paths[side], metric_printed_name(p->metric->name));
+                                    r->request.paths[side], p->metric->name);
     }
     if (named || has_figure(p, SIDE_OLD))
         regression_add(p->regression, p->variant, figure_of(p));

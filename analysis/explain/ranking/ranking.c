@@ -48,7 +48,7 @@ static struct cost cost_of(const struct search *s, const struct run_record *reco
     for (uint32_t i = 0; i < r->storm_count; i++)
         cost.of[MEASURE_STORM_ROUNDS] += r->storms[i].rounds;
     cost.of[MEASURE_ELECTIONS] = elections_counted(r, false);
-    cost.of[MEASURE_SPURIOUS] = llround(metric_of_run(r, "needless_elections")->lo);
+    cost.of[MEASURE_SPURIOUS] = llround(metric_of_run(r, "spurious_elections")->lo);
     cost.of[MEASURE_WITHOUT_CRASH] = llround(metric_of_run(r, "elections_without_crash")->lo);
     return cost;
 }

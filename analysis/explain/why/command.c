@@ -268,7 +268,7 @@ static bool explain_by_default(const struct answer *a)
         return explain_one_election(a, (struct steps){0});
     why_overview_print_causes(a->out, a->record, a->overview);
     why_screen_add_causes(a->screen);
-    const bool has_stale_leader = metric_of_run(&a->record->result, "split_brain_time")->lo > 0
+    const bool has_stale_leader = metric_of_run(&a->record->result, "leader_overlap_time")->lo > 0
                                   && a->record->result.overlap_count == 0;
     if (why_reads(a->overview, ABOUT_SPLIT_BRAIN) && has_stale_leader && a->counterfactual == NULL)
         return explain_stale_leader(a);

@@ -21,7 +21,7 @@ static const struct {
      "time in which writes fail, even with a leader, per run"},
     {"failover_time.mean", "Failover time", "from one leader to the next, mean of a run"},
     {"availability", "Availability", "share of the time with a usable leader, with start-up"},
-    {"leader_moves", "Leader changes", "per run; 0: no failover"},
+    {"leader_changes", "Leader changes", "per run; 0: no failover"},
     {"messages_per_reelection", "Messages per re-election", "without heartbeats"},
     {"messages_per_second", "Messages per second", "of all nodes"},
     {"election_messages", "Election messages", "of the whole run, without heartbeats"},

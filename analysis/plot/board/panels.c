@@ -199,7 +199,8 @@ static bool add_further(const struct board_reading *r, bool has_failures)
 {
     const struct board *b = r->board;
     const bool varies_size = factors_find(&r->plan->factors, "cluster.nodes") != NULL;
-    const char *const costs[] = {"leader_moves", "messages_per_reelection", "messages_per_second"};
+    const char *const costs[]
+        = {"leader_changes", "messages_per_reelection", "messages_per_second"};
     const size_t cost_count = has_failures && !varies_size ? 1 : sizeof costs / sizeof *costs;
     bool good = b->panel_count >= FILLED_PANELS
                 || add_if(r, metric_of("failover_time.mean"), outages_repeat);

@@ -27,7 +27,7 @@ static const char *const other_sections[]
        "draw",     "variants", "observed", "assumed", "cluster", "leader_change_cost",
        NULL};
 
-/* `split_brain_time` and `split_brain_events` are missing: they count stale leaders, too. */
+/* `leader_overlap_time` and `leader_overlaps` are missing: they count stale leaders, too. */
 static const char *const safety_metrics[] = {"split_brain",
                                              "effective_split_brain_time",
                                              "stale_writes",

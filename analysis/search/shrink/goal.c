@@ -254,7 +254,7 @@ bool goal_is_safety(const struct goal *goal)
 bool goal_is_spurious(const struct goal *goal)
 {
     return goal->expression != NULL
-           && (expression_has_metric(goal->expression, "needless_elections")
+           && (expression_has_metric(goal->expression, "spurious_elections")
                || expression_has_metric(goal->expression, "needless_candidacies"));
 }
 
@@ -262,7 +262,7 @@ bool goal_is_empty(const struct goal *goal, const struct run_record *record, uin
 {
     return goal->kind != GOAL_VIOLATION && record->scenario->nodes < NODES_FOR_FAILOVER
            && record->scenario->nodes < before
-           && metric_of_run(&record->result, "split_brain_events")->lo < 1;
+           && metric_of_run(&record->result, "leader_overlaps")->lo < 1;
 }
 
 const char *goal_expectation(const struct goal *goal)

@@ -6,7 +6,6 @@
 
 #include "analysis/base/memory.h"
 #include "scenarios/language/text/units.h"
-#include "sim/observe/metric_aliases.h"
 #include "sim/observe/metric_samples.h"
 
 /* ---- The text -------------------------------------------------------------------------------- */
@@ -102,7 +101,7 @@ void until_tell(struct until *u, char *const *names, FILE *out)
     for (unsigned i = 0; i < u->variant_count; i++) {
         const struct estimate q = figure_of(u, &u->variants[i]);
         const size_t count = count_of(u, i);
-        fprintf(out, "  %s %s of %zu %s%s%s%s: %s\n", metric_printed_name(u->metric->name),
+        fprintf(out, "  %s %s of %zu %s%s%s%s: %s\n", u->metric->name,
                 count == 0 ? "-" : figure_with_interval(u->metric->unit, q).text, count,
                 u->pools_samples ? metric_sample_noun(u->metric) : "run", plural(count, "", "s"),
                 *names[i] == '\0' ? "" : ", ", names[i],

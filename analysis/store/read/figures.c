@@ -3,6 +3,7 @@
 #include <sqlite3.h>
 #include <string.h>
 
+#include "analysis/store/earlier_metrics.h"
 #include "analysis/store/read/kept_values.h"
 #include "sim/faults/fault.h"
 #include "sim/observe/metric_traits.h"
@@ -185,8 +186,8 @@ bool select_parts(struct database *d, const char *metric, struct stored_part *ro
         const char *metric, *parts;
     } sums[] = {
         {"elections", WINS("trigger <> 'startup'")},
-        {"leader_moves", WINS("trigger <> 'startup' AND winner IS NOT previous_leader")},
-        {"needless_elections", WINS("trigger = 'timeout'")},
+        {"leader_changes", WINS("trigger <> 'startup' AND winner IS NOT previous_leader")},
+        {"spurious_elections", WINS("trigger = 'timeout'")},
         {"elections_without_crash", WINS("trigger IN ('timeout', 'pause', 'partition')")},
         {"downtime.total", TIMES_OF("outage")},
         {"write_outage.total", TIMES_OF("conclave_write_outage")},
@@ -206,12 +207,12 @@ bool select_parts(struct database *d, const char *metric, struct stored_part *ro
 struct selection select_believers(struct database *d, struct stored_value *row,
                                   struct failure *failure)
 {
-    selected_columns columns
-        = {INTO(&row->run, "run_id"), INTO(&row->seed, "seed"),
-           INTO(&row->value, "sum(CASE name WHEN 'split_brain_time' THEN value ELSE -value END)")};
+    selected_columns columns = {
+        INTO(&row->run, "run_id"), INTO(&row->seed, "seed"),
+        INTO(&row->value, "sum(CASE name WHEN 'leader_overlap_time' THEN value ELSE -value END)")};
     return selection_open(
         d, columns, ALL_RUNS, failure,
-        "run CROSS JOIN metric ON run.id = run_id WHERE name IN ('split_brain_time', "
+        "run CROSS JOIN metric ON run.id = run_id WHERE name IN ('leader_overlap_time', "
         "'effective_split_brain_time') GROUP BY run.id ORDER BY run.id");
 }
 
@@ -251,7 +252,7 @@ struct selection select_expectations(struct database *d, struct stored_expectati
     selected_columns columns
         = {INTO(&row->run, "run_id"),
            INTO(&row->seed, "seed"),
-           INTO(&row->text, "text"),
+           INTO(&row->text, WITH_PRESENT_NAMES("text")),
            INTO(&row->passed, "passed"),
            INTO(&row->undecided, "passed IS NULL"),
            INTO(&row->measured, "measured IS NOT 0"),

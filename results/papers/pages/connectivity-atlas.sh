@@ -76,7 +76,7 @@ for i in "${!atlas[@]}"; do
     settings "${atlas[i]}"
     sweep atlas "$work/atlas.yaml" "${sets[@]}" --seeds 1..$seeds
     outcomes atlas "$(cat "$work/reaches")" 10 70 130 20 >"$work/outcomes"
-    sql atlas "SELECT variant, avg(value) / 120 FROM metric JOIN run ON run_id = id WHERE name = 'split_brain_time' GROUP BY variant" \
+    sql atlas "SELECT variant, avg(value) / 120 FROM metric JOIN run ON run_id = id WHERE name = 'leader_overlap_time' GROUP BY variant" \
         >"$work/two"
     awk -v algorithm=$((i + 1)) '
         FNR == NR { two[$1] = $2; next }

@@ -87,7 +87,7 @@ done <"$work/ring-formula"
 
 for variant in "8.18181 s" "8.19 s" delayed often; do
     sweep tight "$tight" --variant "$variant" --seeds 1..40
-    sql tight "SELECT max(value) FROM metric WHERE name = 'split_brain_time'" >"$work/overlap-${variant%% *}"
+    sql tight "SELECT max(value) FROM metric WHERE name = 'leader_overlap_time'" >"$work/overlap-${variant%% *}"
 done
 forget tight
 check LEASE-tight "D = 8.18181 s, e = 10 %: longest overlap in 40 runs" 0 0 "$(cat "$work/overlap-8.18181")" s

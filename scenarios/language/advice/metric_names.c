@@ -11,11 +11,6 @@
 static const struct {
     const char *stem, *note;
 } misleading[] = {
-    {"split_brain_time",
-     "`split_brain_time` includes stale leaders, which cannot commit; for split "
-     "brain, use `split_brain` or `effective_split_brain_time`"},
-    {"split_brain_events", "`split_brain_events` includes stale leaders, which cannot commit; for "
-                           "split brain, use `split_brain`"},
     {"election_time", "`election_time` includes the start, and leaves out the time to detect a "
                       "failure; for a whole failover, use `failover_time`"},
 };

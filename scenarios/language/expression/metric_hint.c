@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "scenarios/language/diagnostic.h"
+#include "scenarios/language/expression/renamed_metrics.h"
 #include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/periods.h"
 #include "scenarios/language/text/words.h"
@@ -166,6 +167,11 @@ const char *metric_hint(char text[METRIC_HINT_MAX], const char *word, size_t len
     struct stems stems;
     list_stems(&stems);
     const struct written_metric written = split(own);
+    const char *renamed = renamed_metric_find(renamed_metrics, written.stem, strlen(written.stem));
+    if (renamed != NULL) {
+        (void) snprintf(text, METRIC_HINT_MAX, "this metric is now called `%s`", renamed);
+        return text;
+    }
     const char *stem = stem_meant(&stems, written.stem);
     return stem != NULL ? hint_for_stem(text, stem, written.statistic)
                         : "`conclave list metrics` shows the metrics";

@@ -27,7 +27,7 @@ matches '^  leader_changes +0 +0$'
 ends_with 0 report same.db -o - && says 'none; re-elections of the same leader: 1 per run'
 cp "$root/tests/data/databases/0.5.0/sweep.db" old.db
 ends_with 0 compare old.db --all; matches '^election_time.mean' '^elections_per_hour'
-ends_with 0 compare old.db --metric leader_moves; begins 'The version that made these runs did not measure leader_changes ('
+ends_with 0 compare old.db --metric leader_changes; begins 'The version that made these runs did not measure leader_changes ('
 
 # Two writers follow at once, and writes that nobody counted are not 0.
 sweep cut 1..10 --vary algorithm=raft,bully --set 'workload={interval: 50ms, guard: none}' --set 'faults=[{at: 1s, for: 2s, isolate: leader}]'

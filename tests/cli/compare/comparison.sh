@@ -82,7 +82,7 @@ ends_with 0 compare size.db --variant algorithm=raft --metric messages_per_reele
 # ---- A leader that wins again is no leader change ----
 ends_with 0 run x3-samewins.yaml --db same.db --quiet
 ends_with 0 report same.db -o page.html
-moves=$(sqlite3 same.db "SELECT CAST(value AS INT) FROM metric WHERE name = 'leader_moves'")
+moves=$(sqlite3 same.db "SELECT CAST(value AS INT) FROM metric WHERE name = 'leader_changes'")
 won=$(sqlite3 same.db "SELECT CAST(value AS INT) FROM metric WHERE name = 'elections'")
 [ "$moves" -lt "$won" ] || fail "the same leader never won again"
 inside page.html says "leader changes</th><td>$moves;" "the assumed cost of $moves leader change" "and $((won - moves)) re-election"

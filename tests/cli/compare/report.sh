@@ -162,13 +162,13 @@ done
 
 # The same holds for expectations that a single election can fail, such as those about the longest
 # vacancy or needless candidacies.
-"$conclave" run scenarios/quickstart.yaml --seed 2 --set 'expect=[downtime.max < 1ms, availability >= 99.999%, needless_elections == 0, elections < 1]' \
+"$conclave" run scenarios/quickstart.yaml --seed 2 --set 'expect=[downtime.max < 1ms, availability >= 99.999%, spurious_elections == 0, elections < 1]' \
     --set 'faults=[{at: 4s, crash: leader, for: 2s}, {at: 10s, for: 2s, isolate: n2}, {at: 20s, for: 2s, crash: leader}]' --quiet --db "$work/failed.db" > "$work/log" 2>&1 || true
 "$conclave" report "$work/failed.db" -o "$work/failed.html"
 longest=$(sqlite3 "$work/failed.db" "SELECT number FROM election WHERE vacant_ns NOT NULL ORDER BY decided_ns - vacant_ns DESC LIMIT 1")
 needless=$(sqlite3 "$work/failed.db" "SELECT min(number) FROM election WHERE trigger = 'timeout'")
 [ "$longest $needless" = "4 3" ]
-for row in "downtime.max &lt; 1ms:--run 1 --election $longest<" "availability &gt;= 99.999%:--run 1 --election $longest<" "needless_elections == 0:--run 1 --election $needless<" "elections &lt; 1:--run 1<"; do
+for row in "downtime.max &lt; 1ms:--run 1 --election $longest<" "availability &gt;= 99.999%:--run 1 --election $longest<" "spurious_elections == 0:--run 1 --election $needless<" "elections &lt; 1:--run 1<"; do
     [[ $(grep -F "<code>${row%%:*}</code>" "$work/failed.html") = *"${row#*:}"* ]] || fail "${row%%:*}: explained by another election"
 done
 

@@ -13,7 +13,7 @@ from() { # RELEASE SQL [FILE]
 store() { "$conclave" run quickstart --db x.db >out 2>err; }
 convert() {
     store || fail "no conversion"
-    gives 'PRAGMA user_version; PRAGMA integrity_check; PRAGMA foreign_key_check' $'12\nok'
+    gives 'PRAGMA user_version; PRAGMA integrity_check; PRAGMA foreign_key_check' $'13\nok'
 }
 details=(origin election leadership fault traffic outage violation expectation metric)
 
@@ -49,7 +49,8 @@ done
 everything() {
     sqlite3 -header "$1" 'SELECT * FROM run WHERE id <= 12'
     for table in "${details[@]}"; do
-        sqlite3 -header "$1" "SELECT * FROM $table WHERE run_id <= 12 ORDER BY run_id$([ "$table" != metric ] || echo , name)" |
+        [ "$table" != metric ] || continue # some have other names now; see stored_data.sh
+        sqlite3 -header "$1" "SELECT * FROM $table WHERE run_id <= 12 ORDER BY run_id" |
             cut -d '|' -f "1-$(sqlite3 "$released/0.2.0/sweep.db" "SELECT count(*) FROM pragma_table_info('$table')")"
     done
 }
@@ -62,7 +63,6 @@ everything merged.db | cmp - before
 gives 'SELECT variants * seeds FROM sweep' 12
 
 # A conversion gives the views the definition of a new file. They keep their rows and columns, and the user's triggers.
-# conclave_metric also gains the rows of two new names.
 "$conclave" run quickstart --db fresh.db >out
 definitions="SELECT sql FROM sqlite_schema WHERE type = 'view' ORDER BY name"
 from 0.13.0 "UPDATE run SET parameters = json_object('a', '5%', 'b', '-1.5s', 'c', '150..300ms', 'd', '1ms .. 2 s', 'e', '1.2.3',
@@ -71,7 +71,7 @@ from 0.13.0 "UPDATE run SET parameters = json_object('a', '5%', 'b', '-1.5s', 'c
     CREATE TRIGGER keep_origin INSTEAD OF DELETE ON origin BEGIN SELECT 1; END" sweep.db
 last=$(sql 'SELECT max(id) FROM run')
 views() {
-    for view in origin parameter_value conclave_election "(SELECT * FROM conclave_metric WHERE name NOT GLOB 'leader_overlap*')"; do
+    for view in origin parameter_value conclave_election "(SELECT * FROM conclave_metric WHERE name GLOB '*.*')"; do
         sqlite3 -bail -header -quote x.db "SELECT * FROM $view WHERE run_id <= $last" | sort
     done
 }

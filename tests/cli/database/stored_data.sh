@@ -1,33 +1,132 @@
 #!/usr/bin/env bash
-# stored_data.sh CONCLAVE: the databases of every release open completely, and a new run changes none of their rows.
+# stored_data.sh CONCLAVE: the sample databases of every release open whole. A conversion and a merge keep every row of every
+# table, commands find every metric, and stored scenarios keep their meaning.
 source "$(dirname "$0")/../../library"
 cd "$work"
+samples=$root/tests/data/databases
 
-# Prints the rows of the old runs in a database, with the columns that the old file has.
-old_rows() { # OLD-FILE FILE
-    local table columns last
-    last=$(sqlite3 "$1" 'SELECT max(id) FROM run')
-    for table in run election leadership fault traffic outage violation expectation metric; do
-        columns=$(sqlite3 "$1" "SELECT group_concat('\"' || name || '\"') FROM pragma_table_info('$table')")
-        [ -n "$columns" ] || continue
-        sqlite3 "$2" "SELECT '$table', $columns FROM $table WHERE $([ $table = run ] || echo run_)id <= $last"
-    done | sort
+# ---- What has changed since a schema. This states it independently of the program ----
+
+# The SQL for the present name of a metric.
+present_name() { # SCHEMA
+    local name=name
+    [ "$1" != 1 ] || name="replace(name, 'downtime.', 'failover_time.')"
+    echo "CASE name WHEN 'leader_moves' THEN 'leader_changes' WHEN 'needless_elections' THEN 'spurious_elections'
+        WHEN 'split_brain_events' THEN 'leader_overlaps' WHEN 'split_brain_time' THEN 'leader_overlap_time' ELSE $name END"
 }
 
-for database in "$root"/tests/data/databases/*/{runs,sweep,other}.db; do
-    tee old.db <"$database" >x.db
-    ends_with 0 compare x.db --metric elections --json
-    holds "(SELECT sum(value ->> 'runs') FROM json_each(j, '\$[0].variants')) = $(sqlite3 old.db 'SELECT count(*) FROM run')"
-    ends_with 0 run quickstart --db x.db --quiet
-    [ "$(sqlite3 x.db 'PRAGMA integrity_check; PRAGMA foreign_key_check')" = ok ] || fail "$database is damaged"
-    [ "$(sqlite3 x.db 'SELECT count(*) FROM conclave_election')" = "$(sqlite3 x.db 'SELECT count(*) FROM election')" ] ||
-        fail "conclave_election lacks elections of $database"
-    # The conversion of schema 1 renames `downtime`, which meant the failover time there.
-    if [ "$(sqlite3 old.db 'PRAGMA user_version')" = 1 ]; then
-        sqlite3 old.db "UPDATE metric SET name = replace(name, 'downtime.', 'failover_time.')"
+# The rows of each table that is gone, as a query of today's tables.
+declare -A merged=(
+)
+
+# ---- Rows ----
+
+# Each line has a table and its columns. Schema 2 has views over private tables; in later ones, only `origin` is such a view.
+tables_of() { # FILE
+    sqlite3 "$1" "SELECT t.name, group_concat('\"' || c.name || '\"') FROM sqlite_schema AS t, pragma_table_info(t.name) AS c
+        WHERE t.name IN ('origin', 'sweep') OR t.type = iif((SELECT user_version FROM pragma_user_version) = 2, 'view', 'table')
+        GROUP BY t.name"
+}
+
+# Prints the rows that OLD had, as FILE has them. Rows that belong to no run are compared by `keeps_rows`.
+rows_in() { # OLD FILE
+    local table columns from last schema script=''
+    read -r -d '' last schema < <(sqlite3 "$1" 'SELECT max(id) FROM run; PRAGMA user_version') || true
+    while IFS='|' read -r table columns; do
+        from=$table
+        if [ "$1" = "$2" ]; then
+            [ "$table" != metric ] || columns=${columns/\"name\"/$(present_name "$schema")}
+        elif [ -v "merged[$table]" ]; then
+            from="(${merged[$table]})" columns='*'
+        fi
+        case $table in
+            origin_text | origin_of_run) continue ;; # `origin` shows them
+            tune_advice) [ "$2" != merged.db ] || continue ;; # a merge copies only runs, and says so
+            run) from+=" WHERE id <= $last" ;;
+            sweep | recording_text | conclave_host_file) ;;
+            *) from+=" WHERE run_id <= $last" ;;
+        esac
+        script+="SELECT '$table', $columns FROM $from;"
+    done < <(tables_of "$1")
+    sqlite3 -bail -quote "$2" "$script" | LC_ALL=C sort
+}
+
+keeps_rows() { # FILE
+    [ "$(sqlite3 "$1" 'PRAGMA integrity_check; PRAGMA foreign_key_check')" = ok ] || fail "$database: $1 is damaged"
+    [ "$(sqlite3 "$1" 'PRAGMA user_version')" = "$today" ] || fail "$database: $1 has an earlier schema"
+    [ "$(sqlite3 "$1" 'SELECT (SELECT count(*) FROM conclave_election) = count(*) FROM election')" = 1 ] ||
+        fail "$database: conclave_election lacks elections in $1"
+    rows_in old.db "$1" >after
+    diff <(if [ "$1" = merged.db ]; then grep -v "^'tune_advice'" before; else cat before; fi) after >changed ||
+        fail "$database: rows have changed in $1" changed
+}
+
+# ---- Metrics, as commands read them ----
+
+ends_with 0 list metrics --all --json
+metrics=$(query "SELECT group_concat(value ->> 'name') FROM answer, json_each(j, '\$.metrics')")
+
+# Prints each metric's number of runs and estimate in each variant.
+estimates_in() { # FILE
+    ends_with 0 compare "$1" --metric "$metrics" --json
+    query "SELECT m.value ->> 'metric', v.value ->> 'runs', v.value ->> 'samples', v.value ->> 'estimate'
+        FROM answer, json_each(j) AS m, json_each(m.value, '\$.variants') AS v"
+}
+
+# Every stored metric has a present name, and `compare` has a value for it. Percentiles and means of times come from other rows.
+finds_metrics() {
+    local name
+    for name in $(sqlite3 old.db "SELECT DISTINCT $(present_name "$(sqlite3 old.db 'PRAGMA user_version')") FROM metric
+            WHERE value NOT NULL AND name NOT GLOB '*.p[0-9]*' AND name NOT GLOB '*.mean'"); do
+        grep -q "^$name|.*|[-0-9][^|]*$" estimates || fail "$database: compare has no value of $name" estimates
+    done
+}
+
+# ---- Every sample ----
+
+ends_with 0 run quickstart --db today.db --quiet
+today=$(sqlite3 today.db 'PRAGMA user_version')
+echo '2026-01-01 10:00:00 a1 became leader at term 2' >night.log
+for database in "$samples"/*/*.db; do
+    rm -f merged.db
+    tee old.db <"$database" >converted.db
+    rows_in old.db old.db >before
+    if [ "${database##*/}" = observed.db ]; then
+        ends_with 0 logs night.log --system etcd --nodes 3 --db converted.db --quiet
+        keeps_rows converted.db
+        continue
     fi
-    old_rows old.db old.db >before
-    old_rows old.db x.db >after
-    diff before after >changed || fail "rows of $database have changed" changed
+    estimates_in old.db >estimates
+    finds_metrics
+    ends_with 0,1 merge merged.db old.db
+    keeps_rows merged.db
+    ends_with 0 run quickstart --db converted.db --quiet
+    keeps_rows converted.db
+    sqlite3 converted.db 'DELETE FROM run WHERE id = (SELECT max(id) FROM run)'
+    for file in merged.db converted.db; do
+        estimates_in $file | diff estimates - >changed || fail "$database: compare has other values in $file" changed
+    done
+    cmp old.db "$database" || fail "reading has changed $database"
 done
-echo "the databases of all releases open, and keep their rows"
+[ "$(for database in "$samples"/*/runs.db; do sqlite3 "$database" 'PRAGMA user_version'; done | sort -un | head -n $((today - 1)))" \
+    = "$(seq $((today - 1)))" ] || fail "a schema has no sample"
+
+# ---- Stored scenarios and files with spellings that a file may no longer have ----
+
+cat "$samples/0.14.0/spellings.db" >spellings.db
+cp spellings.db converted.db
+ends_with 0 run quickstart --db converted.db --quiet
+rm merged.db
+ends_with 0,1 merge merged.db spellings.db
+for run in $(sqlite3 spellings.db 'SELECT id FROM run'); do
+    for file in spellings.db converted.db merged.db; do ends_with 0 replay $file "$run"; done
+    ends_with 0 run spellings.db "$run" --db "again-$run.db" --quiet
+    ends_with 0 replay "again-$run.db" 1
+    [ "$(sqlite3 "again-$run.db" 'SELECT trace_hash FROM run')" = "$(sqlite3 spellings.db "SELECT trace_hash FROM run WHERE id = $run")" ] ||
+        fail "run $run of spellings.db is another run now"
+done
+ends_with 0 run spellings.db 1 --json
+is 'expectations[0].text' 'leader_changes == 1' && is 'expectations[3].text' 'effective_split_brain_time < 1s'
+refuses leader_changes run spellings.db 1 --set 'expect=[leader_moves == 1]'
+ends_with 0 compare "$samples/0.14.0/objectives.db" --strict --json
+holds "(SELECT group_concat(value ->> 'verdict') FROM json_each(j, '\$[0].variants[0].objectives')) = 'passed,passed'"

@@ -57,7 +57,7 @@ printed hunt quickstart --seeds 1..3 --for 'elections > 100'
 printed hunt quickstart --seeds 1..3 --for 'elections > 0' --set faults.0.at=1ms
 printed threshold quickstart --seeds 1..4 --vary network.loss=1%..60% --for 'elections > 4' --set faults.0.at=1ms
 printed threshold lease-fast-clock --variant 'slow holder' --seeds 1..20 --vary faults.0.to=-400000ppm..0ppm \
-    --level any --for 'split_brain_events > 0'
+    --level any --for 'leader_overlaps > 0'
 printed survive "$root/tests/data/transcripts/scenarios/operator-slow-api.yaml"
 printf '%s\n' 'initial-cluster: a=http://a:2380,b=http://b:2380' 'listen-peer-urls: http://127.0.0.1:2380' >loopback.yml
 printed review loopback.yml

@@ -13,7 +13,7 @@ survives '{at: 30s, for: 60s, busy: leader, delay: 1500ms}, {at: 50s..55s, for: 
 survives '{at: 30s..31s, isolate: leader}, {at: 31s, for: 100ms, crash: [n1, n2]}'
 survives '{at: 30s..35s, crash: leader}, {at: 30s, every: 4s, for: 100ms, crash: n1}'
 survives '{at: 30s..35s, block: {from: [n1, n2], to: n3}}'
-ends_with 0 run "$root/tests/properties/mutants/quorum-lease.yaml" --runs 300 --set 'expect=[safety_violations == 0, split_brain_time == 0]'
+ends_with 0 run "$root/tests/properties/mutants/quorum-lease.yaml" --runs 300 --set 'expect=[safety_violations == 0, leader_overlap_time == 0]'
 
 # ---- A fault that names a message also hits the lease's version of it ----
 for message in Heartbeat Acknowledge; do
@@ -46,13 +46,13 @@ is properties.bully.properties.quorum_lease.enum '[true,"always",false]'
 ends_with 0 describe bully --json
 is one_leader_assumes '["bounded drift","durable storage"]'
 ends_with 0 run short.yaml --set bully.quorum_lease=always --set 'cluster.overrides={n3: {bully.quorum_lease: false}}' \
-    --set 'expect=[split_brain_time > 0s, safety_violations == 0]'
+    --set 'expect=[leader_overlap_time > 0s, safety_violations == 0]'
 
 # ---- Without a lease, neither the probes of a rival nor an interrupted Check keep a coordinator in office ----
 ends_with 0 run short.yaml --set bully.detection=probe --set 'faults=[{at: 2s, block: {from: n3, to: [n1, n2]}}]' \
     --set 'expect=[effective_split_brain_time < 300ms]'
 write paper.yaml 'algorithm: bully' 'bully: {require_majority: true, rules: paper}' 'cluster: {nodes: 5}' 'duration: 13s' \
-    'network: {latency: 3ms}' 'expect: [split_brain_time < 300ms]' 'faults:' \
+    'network: {latency: 3ms}' 'expect: [leader_overlap_time < 300ms]' 'faults:' \
     '  - {at: 1s, for: 3s, partition: [[n1, n4, n5], [n2, n3]]}' '  - {at: 2s, for: 9s, block: {from: n5, to: n3}}' \
     '  - {at: 9s, for: 4s, block: {from: [n1, n4], to: [n3, n5]}}'
 ends_with 0 run paper.yaml

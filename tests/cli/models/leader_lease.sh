@@ -20,14 +20,14 @@ END
     gives 'downtime.total == 0s, client_availability > 90%' ''
     gives 'downtime.total == 0s, client_availability > 90%' '' --set cluster.nodes=1
     # The lease stops an old leader, which then has no work to wind down.
-    gives 'stale_writes == 0, split_brain_time == 0s, leader_changes > 0' "$isolation"
+    gives 'stale_writes == 0, leader_overlap_time == 0s, leader_changes > 0' "$isolation"
     gives 'stale_writes == 0, split_brain == 0' "$pause" --set workload.wind_down=5s
     # It does not help against a slow clock, or a write in flight.
     gives 'split_brain > 0' "{at: 10s, clock_drift: leader, to: -90%}, {at: 10s, for: 20s, isolate: leader}"
-    gives 'stale_writes > 0, split_brain_time == 0s' "$pause" --set workload.duration=50ms
+    gives 'stale_writes > 0, leader_overlap_time == 0s' "$pause" --set workload.duration=50ms
     # Nothing stops a leader without a lease, or one with another workload.
     gives 'split_brain > 0' "$isolation" --set "$algorithm.leader_lease=false"
-    gives 'split_brain_time > 10s' "$isolation" --set workload.acknowledged_by=majority
+    gives 'leader_overlap_time > 10s' "$isolation" --set workload.acknowledged_by=majority
 done
 
 # A leader that is a quorum by itself renews its lease without an answer, however it times its heartbeats.

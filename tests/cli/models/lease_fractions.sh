@@ -7,7 +7,7 @@ algorithm: lease
 cluster: {nodes: 3}
 duration: 30s
 faults: [{at: 10s..11s, isolate: leader}]
-expect: [split_brain_time == 0s, leader_changes == 1]
+expect: [leader_overlap_time == 0s, leader_changes == 1]
 YAML
 
 # An isolated holder stops before its successor starts, unless the scenario asks for rounding.

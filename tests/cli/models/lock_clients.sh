@@ -37,7 +37,7 @@ for fault in pause crash; do
     gives etcd_lock 'store: replicated' "{at: 60s, $fault: s2}" 'sometimes: elections > 0, sometimes: elections == 0'
 done
 gives etcd_lock 'store: replicated' '{at: 60s, kill: s2}' 'elections == 0'
-gives consul_lock 'store: replicated' "$in_order, {at: 60s, crash: s1}" 'split_brain_time > 1m'
+gives consul_lock 'store: replicated' "$in_order, {at: 60s, crash: s1}" 'leader_overlap_time > 1m'
 gives consul_lock 'store: replicated' '{at: 60s, stop: leader}' 'downtime.max < 200ms'
 
 # ---- A renewal that etcd has forwarded to a frozen leader blocks the later ones ----

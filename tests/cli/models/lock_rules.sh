@@ -33,7 +33,7 @@ done
 # ---- The store applies the options of the client that asks ----
 first='{at: 0s, for: 5s, pause: [n2, n3]}'
 fails_over '' "$first, {at: 30s, isolate: n1}" 20s 30.04s --set cluster.overrides.n1.lock.ttl=30s
-gives 'steps_down: when_refused' "$first, {at: 30s, for: 20s, pause: n1}" 'split_brain_time > 40s' \
+gives 'steps_down: when_refused' "$first, {at: 30s, for: 20s, pause: n1}" 'leader_overlap_time > 40s' \
     --set cluster.overrides.n1.lock.renewal_checks_owner=false
 
 # ---- A waiter that cannot receive does not keep the lock ----

@@ -15,10 +15,10 @@ for nodes in 3 5; do
     for detection in heartbeat probe; do
         ends_with 0 run bully.yaml --set cluster.nodes=$nodes --set bully.detection=$detection --set network.loss=0 --set duration=2m \
             --set 'faults=[{at: 60s..63s, isolate: leader}, {at: 59s, block: {from: leader, to: n1}}]' \
-            --set 'expect=[split_brain_time == 0, leader_changes == 1]'
+            --set 'expect=[leader_overlap_time == 0, leader_changes == 1]'
     done
     # Members that restart, or that have missed heartbeats, campaign early.
-    ends_with 0 run bully.yaml --set cluster.nodes=$nodes --set network.loss=10% --set 'expect=[split_brain_time == 0]' \
+    ends_with 0 run bully.yaml --set cluster.nodes=$nodes --set network.loss=10% --set 'expect=[leader_overlap_time == 0]' \
         --set 'faults=[{every: 50s..70s, for: 5s..30s, isolate: leader}, {every: 5s..20s, for: 1s, crash: follower}]'
 done
 ends_with 0 run bully.yaml --set network.loss=0 --set 'faults=[{at: 60s..70s, for: 30s..40s, crash: leader}]' \

@@ -49,7 +49,7 @@ for release in "$root"/tests/data/databases/[0-9]*/; do
     claim "a database of $release gets a verdict" grep -q 'No variant is clearly best' verdict
 done
 
-"$conclave" shrink mongodb-micro-partitions --variant plain --seed 8 --set duration=1h --for 'needless_elections > 2' --as-test \
+"$conclave" shrink mongodb-micro-partitions --variant plain --seed 8 --set duration=1h --for 'spurious_elections > 2' --as-test \
     --quiet -o test.yaml
 claim "a setting with which nobody leads is no cure" fails grep 'timeouts=fixed' test.yaml
 claim "a cluster without a leader fails a regression test" fails "$conclave" run test.yaml --set raft.timeouts=fixed

@@ -91,7 +91,7 @@ test("a system without terms shows none, and the timeline marks its split brain"
   }
   assert.equal(await page.locator("#figures details th", { hasText: "term" }).count(), 0);
   const { metrics } = JSON.parse(shell(`conclave run '${path}' --json`));
-  for (const [mark, metric] of [["rivalry", "split_brain_time"], ["split", "effective_split_brain_time"]]) {
+  for (const [mark, metric] of [["rivalry", "leader_overlap_time"], ["split", "effective_split_brain_time"]]) {
     const widths = [...(await page.locator(`#marks .${mark}`).getAttribute("d")).matchAll(/h([\d.]+)/g)].map(([, width]) => Number(width));
     const marked = widths.reduce((sum, width) => sum + width, 0) * 50 / 1000;
     assert.ok(Math.abs(marked - metrics[metric]) < 0.5, `${mark}: ${marked} s`); // short marks are drawn wider

@@ -344,7 +344,7 @@ draws delays.db
 matches '^# convergence_time'
 ends_with 0 sweep crash.yaml --set 'faults=[{at: 3s, for: 1s, pause: leader}]' --vary failure_timeout=200ms,2s --runs 3 --db stall.db
 draws stall.db
-equal 'only one variant fails over' "$(panels)" 'downtime.total leader_moves'
+equal 'only one variant fails over' "$(panels)" 'downtime.total leader_changes'
 draws stall.db --interval standard --size 2000
 omits 'too few values'
 draws recurring.db --metric failover_time.mean --size 2000

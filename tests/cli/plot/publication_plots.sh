@@ -60,7 +60,7 @@ same() {
 }
 same messages 1-10 1-10 --metric messages_per_election
 same messages 12-15 3-6 --metric messages_per_reelection
-same trade-off 1-8 1-8 --y needless_elections
+same trade-off 1-8 1-8 --y spurious_elections
 same trade-off 15-18 5-8 --y messages_per_second
 same election-time 1-3 1-3 --metric election_time
 same election-time 6-7 2-3 --metric reelection_time

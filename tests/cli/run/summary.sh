@@ -24,7 +24,7 @@ marks '' "${calm[@]}" --set 'faults=[]' --set raft.pre_vote=true --set 'hiccups=
 marks leader_changes "${calm[@]}" --set 'faults=[]' --set raft.pre_vote=true --set 'hiccups=[{pause: leader, every: 20s, for: 1s}]' --set duration=5m
 ends_with 1 run quorum-count --variant 'count 2' && matches '^FAIL  invariants +[0-9]+ violations, the first at'
 # Raft's stale leader cannot commit.
-in_full 0 run quickstart --set 'expect=[split_brain == 0, split_brain_events > 0]'
+in_full 0 run quickstart --set 'expect=[split_brain == 0, leader_overlaps > 0]'
 says 'a stale leader acted for'
 
 # ---- Lost writes have a row only where they can be measured ----

@@ -45,7 +45,7 @@ marks '' # nor is the start the tenth round of a storm
 run "$pauses, duration: 88s"
 marks 'storms leader_changes' && inside run.json holds "j ->> '\$.storms[0].begin_ns' BETWEEN 8e9 AND 9e9" && both_say 'elections without a crash: 10'
 run 'algorithm: lease, duration: 2h, faults: [{every: 10m, for: 25s, pause: leader}]'
-marks split_brain && inside run.json is metrics.leader_moves 11
+marks split_brain && inside run.json is metrics.leader_changes 11
 run 'algorithm: bully, duration: 2m, faults: [{every: 8s, for: 300ms, loss: 90%}]'
 marks 'split_brain storms leader_changes' && both_say 'spurious elections: '
 # Takeovers count, too: here the preferred node returns after each crash.

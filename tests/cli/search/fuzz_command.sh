@@ -123,7 +123,7 @@ omits stuck_without_leader
 
 # Of a scenario, it keeps the cluster and the expectations that allow no problem of safety.
 echo '{duration: 9s, algorithm: vrrp, cluster: {nodes: 2}, faults: [{at: 1s, crash: leader}],
-  expect: [downtime.max < 1ms, split_brain_time == 0s, stale_writes < 5, split_brain == 0]}' >own.yaml
+  expect: [downtime.max < 1ms, leader_overlap_time == 0s, stale_writes < 5, split_brain == 0]}' >own.yaml
 ends_with 1 fuzz own.yaml --json
 is bug.check 'split_brain == 0'
 is bug.nodes 2

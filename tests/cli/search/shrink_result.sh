@@ -58,7 +58,7 @@ inside small.yaml says 'failure_timeout: 20s'
 
 # ---- An empty run has too few failovers, too. So the fix must still pass the ticket ----
 printf '%s\n' 'algorithm: raft' 'cluster: {nodes: 3}' 'duration: 20s' 'faults: [{at: 5s, isolate: leader, direction: in}]' \
-    'expect: [leader_moves >= 1]' >s.yaml
+    'expect: [leader_changes >= 1]' >s.yaml
 ends_with 0 shrink s.yaml -o small.yaml --quiet
 ends_with 1 run small.yaml
 ends_with 0 run small.yaml --set raft.check_quorum=true

@@ -106,7 +106,7 @@ cmp "$work/one" "$work/three"
 # Two leaders act only if the holder's clock loses at least a fifth of the time (15 s / 12 s). The
 # number of jobs makes no difference.
 threshold=("$conclave" threshold scenarios/lease-fast-clock.yaml --variant "slow holder" --level any --seeds 1..100
-    --vary faults.0.to=-400000ppm..0ppm --for "split_brain_events > 0")
+    --vary faults.0.to=-400000ppm..0ppm --for "leader_overlaps > 0")
 "${threshold[@]}" --jobs 1 > "$work/one"
 "${threshold[@]}" --jobs 3 > "$work/three"
 cmp "$work/one" "$work/three"
@@ -178,8 +178,8 @@ for id in 7 23 41; do
     grep -q "$hash" "$work/log" || fail "drawn: seed $id is another run"
 done
 
-seed=$(sqlite3 "$work/drawn1.db" "SELECT min(seed) FROM run JOIN metric ON run_id = id WHERE name = 'split_brain_events' AND value > 0")
-"$conclave" shrink swarm --seed "$seed" --for 'split_brain_events > 0' -o "$work/small.yaml" > "$work/log" 2>&1 || { cat "$work/log"; exit 1; }
+seed=$(sqlite3 "$work/drawn1.db" "SELECT min(seed) FROM run JOIN metric ON run_id = id WHERE name = 'leader_overlaps' AND value > 0")
+"$conclave" shrink swarm --seed "$seed" --for 'leader_overlaps > 0' -o "$work/small.yaml" > "$work/log" 2>&1 || { cat "$work/log"; exit 1; }
 "$conclave" run "$work/small.yaml" --quiet || fail "drawn: what was shrunk does not show it"
 
 # For a broken promise, the sweep prints a command that repeats it.

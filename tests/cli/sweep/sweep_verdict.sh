@@ -121,7 +121,7 @@ variants=$(sqlite3 "$work/whole.db" 'SELECT count(DISTINCT variant) FROM run')
 outputs=("$work/json.out") # for `is` and `json`
 sweep json "${figures[@]}" --json
 for figure in downtime.mean:estimate downtime.mean:p50 downtime.mean:p99 elections_per_hour:estimate availability:estimate \
-    split_brain_time:estimate; do
+    leader_overlap_time:estimate; do
     metric=${figure%:*} of=${figure#*:} name=${figure%:*}
     [ "$of" = estimate ] || name=downtime.$of
     "$conclave" compare "$work/whole.db" --metric "$metric" --json > "$work/compared"

@@ -19,40 +19,27 @@ for name in "${names[@]}"; do ends_with 0 describe "$name"; done
 ends_with 0 list metrics --all
 says leader_overlap_time spurious_elections failover_time.p99
 
-# ---- The other names work wherever a metric does, and JSON keeps the stored ones ----
+# ---- A metric has one name. An old name is an error that gives the new one ----
 ends_with 0 run pause.yaml --strict --set 'expect=[leader_changes == 1, spurious_elections == 0]'
 ends_with 0 sweep pause.yaml --seeds 1..3 --vary raft.election_timeout=150ms..300ms,1500ms..1600ms --db pause.db
-ends_with 0 compare pause.db --json --metric leader_moves
-mv out stored
-ends_with 0 compare pause.db --json --metric leader_changes
-cmp -s out stored || fail "the two names give different answers"
-ends_with 0 compare pause.db --prefer leader_moves
-mv out stored
-ends_with 0 compare pause.db --prefer leader_changes
-cmp -s out stored || fail "--prefer gives different answers for the two names"
+for pair in leader_moves:leader_changes needless_elections:spurious_elections split_brain_events:leader_overlaps \
+    split_brain_time:leader_overlap_time; do
+    old=${pair%:*} name=${pair#*:}
+    refuses "\`$name\`" check pause.yaml --set "expect=[$old >= 0]"
+    refuses "\`$name\`" check pause.yaml --set "objectives=[$old < 1]"
+    refuses "\`$name\`" hunt pause.yaml --for "$old > 0"
+    refuses "\`$name\`" run pause.yaml --metric "$old"
+    refuses "\`$name\`" compare pause.db --prefer "$old"
+    refuses "\`$name\`" describe "$old"
+    ends_with 0 run pause.yaml --set "expect=[$name >= 0]" --metric "$name" && says "$name"
+    ends_with 0 compare pause.db --json --metric "$name" && is '[0].metric' "$name"
+    ends_with 0 compare pause.db --format csv --metric "$name" && says "$name"
+    for table in metric conclave_metric; do
+        [ "$(sqlite3 pause.db "SELECT count(*) FROM $table WHERE name IN ('$name', '$old')")" = 6 ] || fail "$table lacks $name"
+    done
+done
 refuses spurious_elections check pause.yaml --set 'expect=[spurious_election == 0]'
 refuses downtime.total check pause.yaml --set 'expect=[downtime < 1s]'
-
-# ---- Each screen has the same name, whichever was typed ----
-stored=leader_moves,needless_elections,split_brain_events,split_brain_time
-printed=(leader_changes spurious_elections leader_overlaps leader_overlap_time)
-for command in 'run pause.yaml --all' 'run pause.yaml --runs 3 --all' "run pause.yaml --metric $stored" \
-    "run pause.yaml --runs 3 --metric $stored" "compare pause.db --all --metric $stored" 'list metrics --all' \
-    "compare pause.yaml --against pause.yaml --runs 3 --metric $stored"; do
-    read -ra words <<<"$command"
-    ends_with 0 "${words[@]}" && says "${printed[@]}"
-    ! grep -wE "${stored//,/|}" out || fail "$command prints a stored name"
-done
-for name in "${printed[@]}"; do
-    ends_with 0 run pause.yaml --set "expect=[$name >= 0]" --metric "$name"
-    [ "$(sqlite3 pause.db "SELECT count(*) FROM conclave_metric WHERE name = '$name'")" = 6 ] || fail "the view lacks $name"
-done
-ends_with 0 compare pause.db --json --metric leader_overlap_time,leader_overlaps
-is '[0].metric' split_brain_time && is '[1].metric' split_brain_events
-
-# ---- An expectation is quoted as it was typed, and no row repeats it under the other name ----
-ends_with 1 run pause.yaml --set 'expect=[leader_moves == 0]' && says 'leader_moves == 0' && omits leader_changes
-ends_with 1 run pause.yaml --set 'expect=[leader_changes == 0]' && says 'leader_changes == 0' && omits leader_moves
 
 # ---- A distribution without a statistic means its median and p99 ----
 for command in 'run pause.yaml' 'run pause.yaml --runs 3 --json' 'compare pause.db --json' \
@@ -88,7 +75,7 @@ ends_with 0 compare pause.db --against earlier.db --metric write_outage.p50 && s
 ends_with 1 compare pause.db --against earlier.db --metric write_outage.p50 --strict
 
 # ---- A note is no warning ----
-for metric in 'split_brain_time < 1s' 'split_brain_events < 9' 'election_time.max < 1s' 'failover_time.p99 < 1s'; do
+for metric in 'election_time.max < 1s' 'failover_time.p99 < 1s'; do
     ends_with 0 check pause.yaml --strict --set "expect=[$metric]"
     matches "note: .*\`${metric%%[. ]*}"
 done

@@ -80,7 +80,7 @@ compare 1 two many --strict; says 'new, with seeds 1, 2'
 
 # One needless election in 20 runs shows no regression, and rules none out.
 cp good.db noise.db
-sqlite3 noise.db "UPDATE metric SET value = 1 WHERE run_id = 1 AND name = 'needless_elections'"
+sqlite3 noise.db "UPDATE metric SET value = 1 WHERE run_id = 1 AND name = 'spurious_elections'"
 compare 0 noise good
 compare 1 noise good --strict
 

@@ -60,5 +60,5 @@ ends_with 1 compare old.db --strict
 cp "$root/tests/data/databases/0.12.0/sweep.db" ten.db
 ends_with 0 run "$early" --seed 1 --db ten.db --quiet
 ends_with 0 run "$cases/fail/drawn-fault-never-happens.yaml" --seed 1 --db ten.db --quiet
-[ "$(sqlite3 ten.db 'PRAGMA user_version; SELECT count(broken) FROM conclave_tail; SELECT count(*) FROM conclave_alternative')" = $'12\n1\n1' ] \
+[ "$(sqlite3 ten.db 'PRAGMA user_version; SELECT count(broken) FROM conclave_tail; SELECT count(*) FROM conclave_alternative')" = $'13\n1\n1' ] \
     || fail 'the converted database lacks its new rows'

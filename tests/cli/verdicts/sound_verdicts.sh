@@ -25,7 +25,7 @@ scenario 'raft: {election_timeout: 1s..2s, heartbeat_interval: 300ms}' 'duration
     'faults: [{at: 10s, for: 10ms, crash: leader}, {at: 20s, for: 100ms, pause: leader}]'
 judges passed 50
 rows s.db 'SELECT DISTINCT entry, outcome FROM conclave_leader_loss ORDER BY 1' $'faults.0|successor\nfaults.1|returned'
-rows s.db "SELECT count(*) FROM conclave_metric WHERE name IN ('leader_changes', 'spurious_elections', 'leader_moves')" 150
+rows s.db "SELECT count(*) FROM conclave_metric WHERE name IN ('leader_changes', 'spurious_elections')" 100
 
 # ---- Runs before 0.9.0 did not record which failovers were cut off ----
 judges_old() { # VERDICT STATUS-WITH-STRICT

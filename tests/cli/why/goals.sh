@@ -28,7 +28,7 @@ ends_with 0 why runs.db 1
 matches '^Problem +downtime.p50 < 10s fails: .* in this run'
 
 # The explanation is of what failed, and not of the outage.
-write stale.yaml 'cluster: {nodes: 3}' 'algorithm: raft' 'duration: 3s' 'faults: [{at: 1s, isolate: leader}]' 'expect: [split_brain_time == 0s]'
+write stale.yaml 'cluster: {nodes: 3}' 'algorithm: raft' 'duration: 3s' 'faults: [{at: 1s, isolate: leader}]' 'expect: [leader_overlap_time == 0s]'
 in_full 0 why stale.yaml
 matches 'had not stepped down' && omits 'Outage 1'
 

@@ -53,7 +53,7 @@ ask --json --for 'startup_time > 100ms'
 is 'attributions[0].kind' no_fault
 
 # ---- Such a goal has a cause if it holds without one of the faults ------------------------------------
-scenario "${raft[@]}" 'faults: [{at: 4s, crash: follower}, {at: 5s, crash: leader}]' 'expect: [leader_moves >= 1]'
+scenario "${raft[@]}" 'faults: [{at: 4s, crash: follower}, {at: 5s, crash: leader}]' 'expect: [leader_changes >= 1]'
 ask --json
 is 'attributions[0].kind' one
 is 'causes[0].entry' faults.0
@@ -159,7 +159,7 @@ says 'started (`faults.1`)'
 
 # ---- If a goal misses an election, the outage without one explains that -------------------------------
 scenario 'duration: 20s' 'algorithm: raft' 'cluster: {nodes: 3}' 'faults: [{at: 5s, isolate: leader, direction: in}]'
-for metric in leader_moves elections; do
+for metric in leader_changes elections; do
     ask --set "expect=[$metric >= 1]"
     says '`raft.check_quorum` is off'
 done

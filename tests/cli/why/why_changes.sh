@@ -21,7 +21,7 @@ passes() {
 why raft-two-faults.yaml
 sets raft.pre_vote=true
 is 'cures[0].tried' 1
-passes 'needless_elections == 0' raft-two-faults.yaml
+passes 'spurious_elections == 0' raft-two-faults.yaml
 in_full 0 run "$root/scenarios/latency-storm.yaml" --seeds 1..5
 matches 'election storms .*; 1.2 per run$'
 

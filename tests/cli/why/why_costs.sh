@@ -58,7 +58,7 @@ ask why s.yaml --no-advice
 omits '[Ss]torm'
 scenario 3 1m 'algorithm: raft' 'workload: {interval: 20ms, guard: quorum}' 'faults: [{every: 5s, for: 2s, isolate: follower}]'
 ask run s.yaml --json
-moves=$(json metrics.leader_moves) elections=$(json metrics.elections)
+moves=$(json metrics.leader_changes) elections=$(json metrics.elections)
 ask why s.yaml --no-advice
 matches " leader changes +$moves; re-elections of the same leader: $((elections - moves))$"
 ask why s.yaml --json

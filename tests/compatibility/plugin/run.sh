@@ -47,10 +47,10 @@ printf 'duration: 20s\ncluster: {nodes: 5}\nalgorithm: lowest\nlowest: {timeout:
 "$conclave" sweep $quick --plugin lowest.so --set algorithm=lowest --set expect=[] --seeds 1..40 --jobs 1 --db one.db --quiet
 [ "$(sqlite3 one.db 'SELECT seed, trace_hash FROM run ORDER BY seed')" = \
     "$(sqlite3 two.db 'SELECT seed, trace_hash FROM run ORDER BY seed')" ] || fail "it depends on the number of jobs"
-"$conclave" hunt $quick --plugin lowest.so --set algorithm=lowest --for 'split_brain_time > 1s' --limit 1 > said
+"$conclave" hunt $quick --plugin lowest.so --set algorithm=lowest --for 'leader_overlap_time > 1s' --limit 1 > said
 grep -qF -- "--plugin lowest.so" said || fail "the command that repeats a run lacks the plug-in"
 eval "$(grep -o 'conclave run.*' said | head -1 | sed "s|^conclave|$conclave|")" > said || [ $? = 1 ] || fail "and does not work"
-"$conclave" shrink $quick --plugin lowest.so --set algorithm=lowest --for 'split_brain_time > 1s' -o small.yaml > said
+"$conclave" shrink $quick --plugin lowest.so --set algorithm=lowest --for 'leader_overlap_time > 1s' -o small.yaml > said
 eval "$(grep '^conclave run small.yaml' said | sed "s|^conclave|$conclave|")" > said || [ $? = 1 ] || fail "nor does that of what shrink left"
 
 # ---- What is wrong is said, with status 2 ------------------------------------------------------------

@@ -20,8 +20,8 @@ WORDS = {
     "write_outage.total": ("(?:total )?write outage", r"\twrite outage #"),
     "write_outage.max": ("longest write outage", r"\twrite outage [^;\t]*longest #"),
     "availability": ("availability", "(?<![a-z] )(?<!_)availability #"),
-    "leader_moves": (CHANGES, r"(?<!\d )" + CHANGES + r"\t#", "# " + CHANGES),
-    "needless_elections": ("spurious elections", "spurious elections: #", r"# spurious\b"),
+    "leader_changes": (CHANGES, r"(?<!\d )" + CHANGES + r"\t#", "# " + CHANGES),
+    "spurious_elections": ("spurious elections", "spurious elections: #", r"# spurious\b"),
     "elections_without_crash": ("elections without a crash", "elections without a crash: #"),
     "failover_time.p50": ("failover (?:time )?p50", "failover (?:time )?p50 (?:is )?#"),
     "failover_time.p99": ("failover (?:time )?p99", "failover (?:time )?p99 (?:is )?#"),
@@ -172,7 +172,7 @@ def words_of_many_runs_agree(q: Inquiry) -> None:
     check_words(q, runs, q.ask("compare", "words.db", *(word for metric in WORDS for word in ("--metric", metric))))
     for metric in WORDS:
         check_plot(q, runs, "sensitivity", {"estimate": metric}, "--metric", metric)
-    axes = {"x": "downtime.total", "y": "leader_moves"}
+    axes = {"x": "downtime.total", "y": "leader_changes"}
     check_plot(q, runs, "trade-off", axes, "--x", axes["x"], "--y", axes["y"])
     check_words(q, runs, q.ask("report", "words.db", "-o", "-"))
 

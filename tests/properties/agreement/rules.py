@@ -62,8 +62,8 @@ def harms_agree(q: Inquiry) -> None:
     changes = run.harms().get("leader_changes", {"count": 0})["count"]
     stayed = sum(e["outcome"] == "won" and e["trigger"] != "startup" and e["winner"] == e["previous_leader"]
                  for e in run.data["elections"])
-    q.expect("the leader changes are `leader_moves` and the re-elections of a leader",
-             changes == run.data["metrics"]["leader_moves"] + stayed,
+    q.expect("the leader changes are `leader_changes` and the re-elections of a leader",
+             changes == run.data["metrics"]["leader_changes"] + stayed,
              f"there are {changes}", run)
 
 

@@ -28,7 +28,7 @@ FIRST_FRESH_SEED = 5001
 EVENTS_MAX = 120_000_000 + 20_000_000
 LABELS = {"fix": ["Fix"], "trade_off": ["Trade"], "helps": ["Fix", "Helps"]}
 # The rows of the text's table that count the runs in which a metric is above 0.
-COUNTED = {"an election storm": "storms", "spurious elections": "needless_elections"}
+COUNTED = {"an election storm": "storms", "spurious elections": "spurious_elections"}
 # Each with about its timeout, in milliseconds.
 CLUSTERS = [
     ("algorithm: raft", 300),

@@ -13,4 +13,4 @@ faults:
   - {every: 3s..4s, for: 1500ms, crash: leader}
 expect:
   - safety_violations == 0
-  - needless_elections <= 20
+  - spurious_elections <= 20

@@ -15,12 +15,12 @@ faults:
   - {every: 10s, for: 5s, isolate: n5}
 variants:
   - name: comes and goes
-    set: {expect: [safety_violations == 0, needless_elections <= 1, term_growth <= 3]}
+    set: {expect: [safety_violations == 0, spurious_elections <= 1, term_growth <= 3]}
   - name: crashes
     set:
       raft.pre_vote: false
       faults: [{every: 3s..4s, for: 1500ms, crash: leader}]
-      expect: [safety_violations == 0, needless_elections <= 2, split_votes < 12, downtime.max < 1s]
+      expect: [safety_violations == 0, spurious_elections <= 2, split_votes < 12, downtime.max < 1s]
   - name: transfers
     set:
       network.latency: "uniform(1ms, 40ms)"

@@ -26,12 +26,12 @@ def sent(*kinds: str) -> str:
 VALUES = {
     "failover time": f"coalesce({metric('failover_time.mean')}, 0)",
     "unavailability": f"1 - {metric('availability')}",
-    "time with two leaders": metric("split_brain_time"),
+    "time with two leaders": metric("leader_overlap_time"),
     # A leader that goes on in a new term has a new row, but is no new leader.
     "leaderships": """(SELECT count(*) FROM leadership WHERE run_id = run.id AND (node, begin_ns) NOT IN
                        (SELECT node, end_ns FROM leadership WHERE run_id = run.id AND end_ns > begin_ns))""",
     "elections": metric("elections"),
-    "leader changes": metric("leader_moves"),
+    "leader changes": metric("leader_changes"),
     "messages": "messages",
     "votes, claims or writes": sent("RequestVote", "RequestVoteResponse", "Election", "Answer", "Coordinator",
                                     "CreateLease", "UpdateLease"),

@@ -13,7 +13,7 @@ function read_cell(cell,    number, unit, scale, dot) {
 }
 
 BEGIN {
-    split("downtime.mean downtime.max effective_split_brain_time stale_writes fenced:stale_writes needless_elections messages_per_second", metrics, " ")
+    split("downtime.mean downtime.max effective_split_brain_time stale_writes fenced:stale_writes spurious_elections messages_per_second", metrics, " ")
 }
 FILENAME ~ /\.csv$/ {
     if (FNR == 1)

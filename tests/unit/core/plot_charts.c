@@ -119,10 +119,10 @@ Test(plot_charts, csv_has_seconds_and_shares_whatever_the_picture_s_units_are)
                "1,2,0.003,,,1,\"2\",\"raft\",0,0\n1,10,0.004,,,1,\"10\",\"raft\",0,0\n");
     expect_csv("trade-off",
                RUN_ROW(1, "v", 3, "{}") METRIC(1, "lost_time", 0.003)
-                   METRIC(1, "needless_elections", 2),
+                   METRIC(1, "spurious_elections", 2),
                "series,x,x_low,x_high,y,y_low,y_high,best,runs,label,at_least,untested_runs,"
                "drawn_metric,drawn_y,drawn_y_low,drawn_y_high,drawn_best\n"
-               "1,0.003,,,2,,,1,1,\"v\",0,0,\"needless_elections\",2,,,1\n");
+               "1,0.003,,,2,,,1,1,\"v\",0,0,\"spurious_elections\",2,,,1\n");
     expect_csv("leadership",
                RUN_ROW(1, "", 2, "{}") "UPDATE run SET duration_ns = 600000000000;" LED(1, "n1", 1,
                                                                                         0, 600),
@@ -158,14 +158,14 @@ Test(plot_charts, a_variant_that_another_one_beats_in_both_metrics_is_not_on_the
 {
     expect_csv("trade-off",
                RUN_ROW(1, "quick", 3, "{}") RUN_ROW(2, "calm", 3, "{}") RUN_ROW(3, "bad", 3, "{}")
-                   METRIC(1, "lost_time", 1) METRIC(1, "needless_elections", 9)
-                       METRIC(2, "lost_time", 5) METRIC(2, "needless_elections", 0)
-                           METRIC(3, "lost_time", 5) METRIC(3, "needless_elections", 9),
+                   METRIC(1, "lost_time", 1) METRIC(1, "spurious_elections", 9)
+                       METRIC(2, "lost_time", 5) METRIC(2, "spurious_elections", 0)
+                           METRIC(3, "lost_time", 5) METRIC(3, "spurious_elections", 9),
                "series,x,x_low,x_high,y,y_low,y_high,best,runs,label,at_least,untested_runs,"
                "drawn_metric,drawn_y,drawn_y_low,drawn_y_high,drawn_best\n"
-               "1,1,,,9,,,1,1,\"quick\",0,0,\"needless_elections\",9,,,1\n"
-               "2,5,,,0,,,1,1,\"calm\",0,0,\"needless_elections\",0,,,1\n"
-               "3,5,,,9,,,0,1,\"bad\",0,0,\"needless_elections\",9,,,0\n");
+               "1,1,,,9,,,1,1,\"quick\",0,0,\"spurious_elections\",9,,,1\n"
+               "2,5,,,0,,,1,1,\"calm\",0,0,\"spurious_elections\",0,,,1\n"
+               "3,5,,,9,,,0,1,\"bad\",0,0,\"spurious_elections\",9,,,0\n");
 }
 
 #define CALM_AND_STORMY                                                                            \
@@ -194,8 +194,8 @@ Test(plot_charts, a_variant_keeps_its_colour_and_one_without_a_value_is_named)
         RUN_ROW(1, "a", 3, "{}") RUN_ROW(2, "b", 3, "{}") RUN_ROW(3, "c", 3, "{}")
             ELECTION(1, 1, "crash", "won", 0, 1, 2000000000)
                 ELECTION(3, 1, "crash", "won", 0, 1, 3000000000) METRIC(1, "downtime.mean", 2)
-                    METRIC(3, "downtime.mean", 3) METRIC(1, "needless_elections", 1)
-                        METRIC(2, "needless_elections", 1) METRIC(3, "needless_elections", 1));
+                    METRIC(3, "downtime.mean", 3) METRIC(1, "spurious_elections", 1)
+                        METRIC(2, "spurious_elections", 1) METRIC(3, "spurious_elections", 1));
     static const char *const kinds[] = {"downtime", "election-time", "trade-off"};
     for (unsigned k = 0; k < sizeof kinds / sizeof *kinds; k++) {
         struct plot_request request = {.x = "downtime.mean"};
@@ -356,8 +356,8 @@ Test(plot_charts, gnuplot_draws_every_kind_the_same_again)
     struct database *d = plot_database(
         RUN_ROW(1, "a=1%, b=1", 3, "{\"a\":\"1%\",\"b\":\"1\"}")
             RUN_ROW(2, "a=2%, b=2", 5, "{\"a\":\"2%\",\"b\":\"2\"}") METRIC(1, "lost_time", 3)
-                METRIC(2, "lost_time", 4) METRIC(1, "needless_elections", 3)
-                    METRIC(2, "needless_elections", 4) METRIC(1, "messages_per_second", 1)
+                METRIC(2, "lost_time", 4) METRIC(1, "spurious_elections", 3)
+                    METRIC(2, "spurious_elections", 4) METRIC(1, "messages_per_second", 1)
                         METRIC(1, "messages_per_election", 3) METRIC(2, "messages_per_election", 4)
                             ELECTION(1, 2, "crash", "won", 1, 2, 30000000000) LED(1, "n1", 1, 0, 10)
                                 LED(1, "n2", 2, 8, 20));

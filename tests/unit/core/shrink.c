@@ -248,7 +248,7 @@ Test(shrink, losses_that_matter_become_blocks_of_single_messages)
     char *text = shrunk("duration: 20s\ncluster: {nodes: 3}\nalgorithm: raft\n"
                         "raft: {election_timeout: 150ms..300ms, heartbeat_interval: 75ms}\n"
                         "network: {latency: 5ms..10ms, loss: 10%}\n",
-                        1, "needless_elections > 0");
+                        1, "spurious_elections > 0");
     struct made m = make(text);
     cr_expect_null(strstr(text, "loss"), "%s", text);
     cr_expect_geq(m.scenario->fault_count, 1, "%s", text);
@@ -272,7 +272,7 @@ Test(shrink, a_partition_of_five_needs_two_nodes)
 {
     char *text = shrunk("duration: 30s\ncluster: {nodes: 5}\nalgorithm: bully\n"
                         "faults:\n  - {at: 20s, partition: halves}\n",
-                        1, "split_brain_events > 0");
+                        1, "leader_overlaps > 0");
     struct made m = make(text);
     cr_expect_eq(m.scenario->nodes, 2, "%s", text);
     cr_expect_eq(m.scenario->fault_count, 1, "%s", text);
@@ -354,9 +354,9 @@ Test(shrink, a_lossy_follower_that_deposes_leaders_does_not_become_a_lossy_leade
 {
     const struct override pre_vote = {"raft.pre_vote", "true"};
     for (uint64_t seed = 9; seed <= 12; seed++) {
-        char *text = shrunk(LOSSY_FOLLOWER, seed, "needless_elections > 0");
-        cr_expect_gt(count_with(text, "needless_elections", NULL), 0, "%s", text);
-        cr_expect_eq(count_with(text, "needless_elections", &pre_vote), 0, "seed %d: %s",
+        char *text = shrunk(LOSSY_FOLLOWER, seed, "spurious_elections > 0");
+        cr_expect_gt(count_with(text, "spurious_elections", NULL), 0, "%s", text);
+        cr_expect_eq(count_with(text, "spurious_elections", &pre_vote), 0, "seed %d: %s",
                      (int) seed, text);
         free(text);
     }

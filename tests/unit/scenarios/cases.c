@@ -38,12 +38,12 @@ Test(cases, bully_in_a_partition_has_two_coordinators)
 {
     running_open_file(&r, "scenarios/bully-partition.yaml", "textbook", NULL, 0);
     running_run(&r, 3);
-    cr_assert_gt(running_metric(&r, "split_brain_time"), 5);
+    cr_assert_gt(running_metric(&r, "leader_overlap_time"), 5);
     cr_assert_gt(running_metric(&r, "stale_writes"), 10);
     running_close(&r);
     running_open_file(&r, "scenarios/bully-partition.yaml", "majority", NULL, 0);
     running_run(&r, 3);
-    cr_assert_lt(running_metric(&r, "split_brain_time"), 1);
+    cr_assert_lt(running_metric(&r, "leader_overlap_time"), 1);
     running_close(&r);
 }
 
@@ -95,7 +95,7 @@ Test(cases, a_lease_overlaps_only_beyond_the_drift_that_it_allows)
         for (uint64_t seed = 1; seed <= 50; seed++) {
             running_run(&r, seed);
             running_assert_safe(&r);
-            overlap = fmax(overlap, running_metric(&r, "split_brain_time"));
+            overlap = fmax(overlap, running_metric(&r, "leader_overlap_time"));
         }
         cr_assert_eq(overlap > 0.5, cases[i].overlaps, "%s: %f s", cases[i].slow, overlap);
         running_close(&r);
@@ -200,7 +200,7 @@ Test(cases, a_follower_that_comes_and_goes_disturbs_only_without_pre_vote)
     for (int i = 0; i < 2; i++) {
         running_open(&r, flapping, sets[i], 2);
         running_run(&r, 1);
-        spurious[i] = running_metric(&r, "needless_elections");
+        spurious[i] = running_metric(&r, "spurious_elections");
         running_close(&r);
     }
     cr_assert_geq(spurious[0], 5);
@@ -254,7 +254,7 @@ Test(cases, ballot_leader_election_recovers_from_each_partial_partition)
             cr_assert_eq(running_metric(&r, "stale_writes"), 0);
             /* the centre tells the old leader about the new one, and the old leader steps down */
             if (i == 0)
-                cr_assert_lt(running_metric(&r, "split_brain_time"), .1);
+                cr_assert_lt(running_metric(&r, "leader_overlap_time"), .1);
         }
         running_close(&r);
     }
@@ -387,7 +387,7 @@ Test(cases, groups_part_and_merge_as_their_scenario_says)
 {
     static const struct {
         const char *variant;
-        double least, most; /* limits of split_brain_time, in s */
+        double least, most; /* limits of leader_overlap_time, in s */
     } groups[]
         = {{"groups", 10, 11}, {"majority", 0, 0.4}, {"bully", 9.9, 10.1}, {"no delay", 25, 50}};
     for (size_t i = 0; i < sizeof groups / sizeof *groups; i++) {
@@ -395,7 +395,7 @@ Test(cases, groups_part_and_merge_as_their_scenario_says)
         for (uint64_t seed = 1; seed <= 10; seed++) {
             running_run(&r, seed);
             running_assert_safe(&r);
-            double split = running_metric(&r, "split_brain_time");
+            double split = running_metric(&r, "leader_overlap_time");
             cr_expect(split >= groups[i].least && split <= groups[i].most, "%s: %g s",
                       groups[i].variant, split);
         }

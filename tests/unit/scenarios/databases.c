@@ -35,7 +35,7 @@ static void open_sentinel(const char *down_after)
 Test(databases, a_second_failover_of_redis_sentinel_deposes_a_healthy_master_as_often_as_in_redis)
 {
     open_sentinel("1000");
-    double failover = mean("failover_time.mean", -1), spurious = mean("needless_elections", -1);
+    double failover = mean("failover_time.mean", -1), spurious = mean("spurious_elections", -1);
     cr_expect(failover > 1.30 && failover < 1.46, "%g s", failover);
     cr_expect(spurious > 0.01 && spurious < 0.12, "%g", spurious);
     running_close(&r);
@@ -89,10 +89,10 @@ Test(databases, an_old_redis_master_that_returns_is_not_the_newest_leader)
     for (uint64_t seed = 1; seed <= 10; seed++) {
         const struct run_result *result = running_run(&r, seed);
         cr_expect_eq(result->election_count, 2, "seed %u", (unsigned) seed);
-        cr_expect_eq(running_metric(&r, "needless_elections"), 0);
+        cr_expect_eq(running_metric(&r, "spurious_elections"), 0);
         cr_expect_eq(running_metric(&r, "needless_candidacies"), 0);
         /* The two masters accept a write each 50 ms, until the sentinels have told the old one. */
-        const double writes = running_metric(&r, "split_brain_time") / 0.05;
+        const double writes = running_metric(&r, "leader_overlap_time") / 0.05;
         cr_expect_float_eq(running_metric(&r, "stale_writes"), writes, 2, "%g of %g",
                            running_metric(&r, "stale_writes"), writes);
     }

@@ -33,7 +33,7 @@ static struct workload workload_of(const char *yaml)
 
 static bool has_split_brain(const char *yaml)
 {
-    cr_assert_gt(metric_of(yaml, "split_brain_time"), 0, "%s", yaml);
+    cr_assert_gt(metric_of(yaml, "leader_overlap_time"), 0, "%s", yaml);
     return metric_of(yaml, "effective_split_brain_time") > 0;
 }
 

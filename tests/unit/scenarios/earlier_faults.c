@@ -214,7 +214,7 @@ Test(earlier_faults, an_isolated_kubernetes_holder_works_on_while_its_release_ha
     cr_expect_gt(runs_with(HEAD("kubernetes",
                                 "{nodes: 3}") "faults: [{at: 20s, isolate: leader}]\n"
                                               "kubernetes: {LeaderElectionReleaseOnCancel: true}\n",
-                           "split_brain_time", 0.001, 2.01),
+                           "leader_overlap_time", 0.001, 2.01),
                  0);
 }
 

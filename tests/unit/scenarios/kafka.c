@@ -97,7 +97,7 @@ static struct figures figures_of(const char *variant)
     for (uint64_t seed = 1; seed <= 10; seed++) {
         running_run(&r, seed);
         running_assert_safe(&r);
-        f.spurious += running_metric(&r, "needless_elections") / 10;
+        f.spurious += running_metric(&r, "spurious_elections") / 10;
         f.split += running_metric(&r, "split_votes") / 10;
         f.availability += running_metric(&r, "availability") / 10;
         f.downtime += defined(&r, "downtime.mean") / 10;

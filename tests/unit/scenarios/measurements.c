@@ -177,7 +177,7 @@ Test(measurements, a_store_that_restarts_with_its_data_still_orders_the_leaders)
     cr_assert_lt(result->leaderships[2].term, result->leaderships[1].term);
     cr_expect_eq(metric("elections"), 1);
     cr_expect_eq(result->vacant_since, TIME_NONE);
-    cr_expect_leq(metric("stale_writes"), 2 * metric("split_brain_time") + 1);
+    cr_expect_leq(metric("stale_writes"), 2 * metric("leader_overlap_time") + 1);
 }
 
 Test(measurements, a_former_leader_wins_an_election_after_the_store_has_lost_its_terms)
@@ -209,7 +209,7 @@ Test(measurements, the_first_redis_master_is_the_newest_leader_after_a_wipe_of_a
         "workload: {interval: 1s, guard: none}\n"
         "faults: [{at: 20s, for: 60s, crash: n1}, {at: 150s, wipe: all}]\n",
         1);
-    cr_expect_leq(metric("stale_writes"), metric("split_brain_time") + 1);
+    cr_expect_leq(metric("stale_writes"), metric("leader_overlap_time") + 1);
     cr_expect_eq(result->vacant_since, TIME_NONE);
 }
 

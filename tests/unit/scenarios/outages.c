@@ -25,7 +25,7 @@ Test(outages, a_member_that_returns_costs_an_outage_that_no_metric_hides)
     cr_expect_eq(result->outages[1].cause, OUTAGE_TIMEOUT);
     cr_expect_float_eq(running_metric(&r, "downtime.max"), 25.06, 0.01);
     cr_expect_float_eq(running_metric(&r, "recovery_time"), 25.06, 0.01);
-    cr_expect_eq(running_metric(&r, "needless_elections"), 1);
+    cr_expect_eq(running_metric(&r, "spurious_elections"), 1);
     cr_expect_eq(outcome("downtime.max < 5s"), TRUTH_FALSE);
     cr_expect_eq(outcome("recovery_time < 5s"), TRUTH_FALSE);
     cr_expect_eq(outcome("detection_time.max < 5s"), TRUTH_UNDECIDED);
@@ -43,7 +43,7 @@ Test(outages, a_storm_of_spurious_elections_is_downtime)
                  "expect: [downtime.p99 < 50ms]\n",
                  NULL, 0);
     const struct run_result *result = running_run(&r, 1);
-    cr_expect_gt(running_metric(&r, "needless_elections"), 100);
+    cr_expect_gt(running_metric(&r, "spurious_elections"), 100);
     cr_expect_lt(running_metric(&r, "availability"), 0.95);
     cr_expect_gt(result->outage_count, 100);
     cr_expect_eq(outcome("downtime.p99 < 50ms"), TRUTH_FALSE);
@@ -59,7 +59,7 @@ Test(outages, in_a_healthy_cluster_a_late_candidate_is_no_spurious_election)
                  NULL, 0);
     for (uint64_t seed = 1; seed <= 300; seed++) {
         candidacies += running_run(&r, seed)->election_count > 1;
-        cr_expect_eq(running_metric(&r, "needless_elections"), 0, "seed %d", (int) seed);
+        cr_expect_eq(running_metric(&r, "spurious_elections"), 0, "seed %d", (int) seed);
         cr_expect_eq(running_metric(&r, "needless_candidacies"), 0, "seed %d", (int) seed);
     }
     cr_expect_gt(candidacies, 0, "no seed has such a candidate");
@@ -77,7 +77,7 @@ Test(outages, a_leader_that_a_quorum_has_left_makes_no_effective_split_brain)
         "workload: {interval: 100ms, guard: quorum}\nfaults: [{at: 60s, wipe: [n1, n2, n3]}]\n",
         NULL, 0);
     running_run(&r, 1);
-    cr_expect_gt(running_metric(&r, "split_brain_time"), 9);
+    cr_expect_gt(running_metric(&r, "leader_overlap_time"), 9);
     cr_expect_lt(running_metric(&r, "effective_split_brain_time"), 0.1);
     running_close(&r);
 }

@@ -157,7 +157,7 @@ Test(silence, retransmissions_end_after_a_time_whatever_the_round_trip)
                         latencies[i]);
         running_open(&r, text, NULL, 0);
         running_run(&r, 1);
-        const double seconds = running_metric(&r, "split_brain_time");
+        const double seconds = running_metric(&r, "leader_overlap_time");
         cr_expect(seconds > 915 && seconds < 1055, "%s: %f s", latencies[i], seconds);
         running_close(&r);
     }

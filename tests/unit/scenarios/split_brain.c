@@ -115,7 +115,7 @@ Test(split_brain, a_leader_whose_writes_the_majority_rejects_is_only_stale_under
     cr_expect_eq(incidents(ISOLATED("guard: none, acknowledged_by: majority")), 0);
     cr_expect_eq(incidents(ISOLATED("guard: fencing, acknowledged_by: majority")), 0);
     cr_expect_lt(running_metric(&r, "effective_split_brain_time"), 1);
-    cr_expect_gt(running_metric(&r, "split_brain_time"), 20);
+    cr_expect_gt(running_metric(&r, "leader_overlap_time"), 20);
 }
 
 /* n1 begins to lead at about 24 s. */

@@ -33,7 +33,7 @@ Test(start, a_calm_cluster_has_no_elections_with_any_algorithm)
         for (uint64_t seed = 1; seed <= 3; seed++) {
             running_run(&r, seed);
             cr_expect_eq(running_metric(&r, "elections"), 0, "%s", (*a)->name);
-            cr_expect_eq(running_metric(&r, "leader_moves"), 0, "%s", (*a)->name);
+            cr_expect_eq(running_metric(&r, "leader_changes"), 0, "%s", (*a)->name);
         }
     }
 }
@@ -96,7 +96,7 @@ Test(start, heavy_loss_hides_the_elections_of_no_algorithm)
                 continue;
             unstable++;
             cr_expect_gt(running_metric(&r, "elections"), 0, "%s, seed %u", (*a)->name, i + 1);
-            cr_expect_gt(running_metric(&r, "leader_moves"), 0, "%s, seed %u", (*a)->name, i + 1);
+            cr_expect_gt(running_metric(&r, "leader_changes"), 0, "%s, seed %u", (*a)->name, i + 1);
         }
     }
     cr_expect_gt(unstable, 40);
@@ -106,7 +106,7 @@ Test(start, it_ends_although_groups_never_stop_merging)
 {
     run("duration: 20s\ncluster: {nodes: 15}\nalgorithm: invitation\nnetwork: {loss: 15%}\n");
     cr_expect_gt(running_metric(&r, "elections"), 80);
-    cr_expect_gt(running_metric(&r, "needless_elections"), 40);
+    cr_expect_gt(running_metric(&r, "spurious_elections"), 40);
 }
 
 Test(start, a_leader_that_wins_again_has_not_moved)
@@ -115,7 +115,7 @@ Test(start, a_leader_that_wins_again_has_not_moved)
         "algorithm: raft\nraft: {election_timeout: 2s..3s}\n"
         "faults: [{at: 3s, for: 100ms, crash: leader}]\n");
     cr_expect_eq(running_metric(&r, "elections"), 1);
-    cr_expect_eq(running_metric(&r, "leader_moves"), 0);
+    cr_expect_eq(running_metric(&r, "leader_changes"), 0);
 }
 
 Test(start, a_coordinator_that_outlasts_a_partition_wins_no_election_and_can_be_lost_again)
@@ -124,7 +124,7 @@ Test(start, a_coordinator_that_outlasts_a_partition_wins_no_election_and_can_be_
         = run(BULLY "faults: [{at: 1s, for: 10s, isolate: n3}, {at: 20s, crash: n3}]\n");
     const struct election_row *last = &result->elections[result->election_count - 1];
     cr_expect_eq(running_metric(&r, "elections"), 2);
-    cr_expect_eq(running_metric(&r, "leader_moves"), 3);
+    cr_expect_eq(running_metric(&r, "leader_changes"), 3);
     cr_expect_eq(last->trigger, TRIGGER_CRASH);
     cr_expect_eq(last->previous_leader, 2);
 }

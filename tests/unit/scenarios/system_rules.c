@@ -84,8 +84,8 @@ Test(system_rules, hashicorp_raft_loses_a_request_on_a_connection_from_before_a_
 Test(system_rules, an_isolated_kafka_controller_resigns_only_from_3_7_on)
 {
 #define ISOLATED "faults: [{at: 30s, for: 60s, isolate: leader}]\n"
-    always(THREE("kafka 3.6") ISOLATED, "split_brain_time", 50, 90);
-    always(THREE("kafka 3.7") ISOLATED, "split_brain_time", 0, 3);
+    always(THREE("kafka 3.6") ISOLATED, "leader_overlap_time", 50, 90);
+    always(THREE("kafka 3.7") ISOLATED, "leader_overlap_time", 0, 3);
 }
 
 #define PRIMARY(fault, workload)                                                                   \
@@ -132,8 +132,8 @@ Test(system_rules, etcd_returns_after_a_long_cut_when_tcp_repeats_its_packet)
 #define RETURNS(version)                                                                           \
     "duration: 44s\nsettle: 0s\ncluster: {nodes: 3}\nsystem: etcd " version                        \
     "\netcd: {pre-vote: false}\nfaults: [{at: 20s, for: 15s, isolate: follower}]\n"
-    always(RETURNS("3.4"), "needless_elections", 1, 9);
-    always(RETURNS("3.5"), "needless_elections", 0, 0);
+    always(RETURNS("3.4"), "spurious_elections", 1, 9);
+    always(RETURNS("3.5"), "spurious_elections", 0, 0);
 }
 
 Test(system_rules, patroni_opens_a_new_connection_within_retry_timeout)

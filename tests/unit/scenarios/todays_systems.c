@@ -80,7 +80,7 @@ Test(todays_systems, a_kafka_controller_that_loses_zookeeper_leads_until_the_con
     static const char cut[] = "duration: 180s\nalgorithm: kafka_controller\ncluster: {nodes: 3}\n"
                               "faults: [{at: 30s, for: 120s, block: {from: leader, to: s1}},\n"
                               "         {at: 30s, for: 120s, block: {from: s1, to: leader}}]\n";
-    struct figures f = measure(cut, "split_brain_time", 20);
+    struct figures f = measure(cut, "leader_overlap_time", 20);
     cr_expect(f.least > 98 && f.most < 115, "%g to %g s", f.least, f.most);
 }
 
@@ -113,7 +113,7 @@ Test(todays_systems, since_zookeeper_3_9_3_a_client_that_is_cut_off_does_not_act
     static const char cut[] = "duration: 180s\nalgorithm: zookeeper_recipe\ncluster: {nodes: 3}\n"
                               "zookeeper_recipe: {on_disconnect: act, client_expiry: true}\n"
                               "faults: [{at: 30s, for: 120s, isolate: leader}]\n";
-    struct figures f = measure(cut, "split_brain_time", 50);
+    struct figures f = measure(cut, "leader_overlap_time", 50);
     cr_expect(f.least > 1 && f.most < 10, "%g to %g s", f.least, f.most);
 }
 
@@ -125,7 +125,7 @@ Test(todays_systems, since_zookeeper_3_9_3_a_client_that_is_cut_off_does_not_act
 Test(todays_systems, a_kubernetes_holder_works_on_while_its_release_waits)
 {
     struct figures f = measure(RELEASES "faults: [{at: 30s, for: 40s, isolate: leader}]\n",
-                               "split_brain_time", 200);
+                               "leader_overlap_time", 200);
     cr_expect(f.above_zero > 20 && f.above_zero < 100, "%u of 200 runs", f.above_zero);
     cr_expect(f.most > 0.8 && f.most < 2.5, "%g s", f.most);
 }
@@ -135,7 +135,7 @@ Test(todays_systems, a_kubernetes_holder_whose_messages_to_all_are_held_up_loses
 {
     struct figures f
         = measure(RELEASES "faults: [{at: 30s, for: 15800ms, hold: {from: leader, to: all}}]\n",
-                  "split_brain_time", 100);
+                  "leader_overlap_time", 100);
     cr_expect(f.above_zero > 20 && f.above_zero < 50, "%u of 100 runs", f.above_zero);
 }
 
@@ -145,7 +145,7 @@ Test(todays_systems, a_late_kubernetes_release_gives_back_the_next_leaders_lease
 {
     struct figures f
         = measure(RELEASES "faults: [{at: 30s, for: 15s, hold: {from: leader, to: s1}}]\n",
-                  "split_brain_time", 200);
+                  "leader_overlap_time", 200);
     cr_expect(f.above_zero > 40 && f.above_zero < 100, "%u of 200 runs", f.above_zero);
     cr_expect(f.most > 9 && f.most < 13, "%g s", f.most);
 }

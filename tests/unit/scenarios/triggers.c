@@ -16,7 +16,7 @@ Test(triggers, a_loss_that_healed_long_ago_does_not_explain_why_a_leader_gives_u
     const struct run_result *result = running_run(&r, 1);
     cr_assert_eq(result->election_count, 2);
     cr_expect_eq(result->elections[1].trigger, TRIGGER_TIMEOUT);
-    cr_expect_eq(running_metric(&r, "needless_elections"), 1);
+    cr_expect_eq(running_metric(&r, "spurious_elections"), 1);
     running_close(&r);
 }
 
@@ -28,7 +28,7 @@ static double spurious_elections_in_40_runs(const char *yaml)
     for (uint64_t seed = 1; seed <= 40; seed++) {
         running_run(&r, seed);
         cr_expect_gt(running_metric(&r, "elections"), 0);
-        sum += running_metric(&r, "needless_elections");
+        sum += running_metric(&r, "spurious_elections");
     }
     running_close(&r);
     return sum;

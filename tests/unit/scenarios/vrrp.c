@@ -43,14 +43,14 @@ Test(vrrp, a_backup_takes_over_as_late_as_in_keepalived)
 Test(vrrp, routers_with_equal_priorities_depose_no_healthy_master)
 {
     const char *equal = "n1: 100, n2: 100, n3: 100";
-    cr_expect_gt(mean_of(equal, "crash: leader", "split_brain_events"), 1);
-    cr_expect_eq(mean_of(equal, "crash: leader", "needless_elections"), 0);
+    cr_expect_gt(mean_of(equal, "crash: leader", "leader_overlaps"), 1);
+    cr_expect_eq(mean_of(equal, "crash: leader", "spurious_elections"), 0);
 }
 
 Test(vrrp, a_backup_that_misses_the_advertisements_deposes_a_healthy_master)
 {
-    cr_expect_gt(mean("for: 20s, loss: 80%", "needless_elections"), 0);
-    cr_expect_gt(mean_of("n1: 100, n2: 100, n3: 100", "for: 20s, loss: 80%", "needless_elections"),
+    cr_expect_gt(mean("for: 20s, loss: 80%", "spurious_elections"), 0);
+    cr_expect_gt(mean_of("n1: 100, n2: 100, n3: 100", "for: 20s, loss: 80%", "spurious_elections"),
                  0);
 }
 
@@ -58,7 +58,7 @@ Test(vrrp, two_masters_that_only_a_backup_hears_both_stay_without_further_electi
 {
     const char *cut = "for: 30s, block: {from: n1, to: n2}}, "
                       "{at: 20s, for: 31s, block: {from: n2, to: n1}";
-    cr_expect_gt(mean(cut, "split_brain_time"), 25);
+    cr_expect_gt(mean(cut, "leader_overlap_time"), 25);
     cr_expect_leq(mean(cut, "elections"), 2); /* n2 begins, and n1 is the only master again */
     /* Here n1 answers each advertisement of n2, and its first answer can overtake that one. */
     cr_expect_leq(mean("for: 30s, block: {from: n1, to: n2}", "elections"), 4);
@@ -66,15 +66,15 @@ Test(vrrp, two_masters_that_only_a_backup_hears_both_stay_without_further_electi
 
 Test(vrrp, the_address_outlives_the_process_until_that_starts_again)
 {
-    cr_expect_float_eq(mean("for: 10s, kill: leader", "split_brain_time"), 10 - 3.1, 0.1);
-    cr_expect_float_eq(mean("for: 10s, pause: leader", "split_brain_time"), 10 - 3.1, 0.1);
-    cr_expect_lt(mean("for: 10s, crash: leader", "split_brain_time"), 0.001);
-    cr_expect_lt(mean("for: 10s, stop: leader", "split_brain_time"), 0.001);
+    cr_expect_float_eq(mean("for: 10s, kill: leader", "leader_overlap_time"), 10 - 3.1, 0.1);
+    cr_expect_float_eq(mean("for: 10s, pause: leader", "leader_overlap_time"), 10 - 3.1, 0.1);
+    cr_expect_lt(mean("for: 10s, crash: leader", "leader_overlap_time"), 0.001);
+    cr_expect_lt(mean("for: 10s, stop: leader", "leader_overlap_time"), 0.001);
 }
 
 Test(vrrp, the_address_is_gone_when_the_machine_of_a_dead_process_dies_too)
 {
-    double both = mean("kill: leader}, {at: 30s, for: 20s, crash: n1", "split_brain_time");
+    double both = mean("kill: leader}, {at: 30s, for: 20s, crash: n1", "leader_overlap_time");
     cr_expect_float_eq(both, 30 - 20.5 - 3.1, 0.1, "%g", both);
 }
 

@@ -44,7 +44,7 @@ Test(comebacks, each_turn_with_a_higher_term_and_a_majority_is_a_leader_change)
     cr_assert_eq(t.result->comeback_count, 2);
     cr_expect_eq(t.result->comebacks[0], 420 * MS);
     cr_expect_eq(t.result->comebacks[1], 520 * MS);
-    toy_near(toy_metric(&t, "leader_moves"), 3);
+    toy_near(toy_metric(&t, "leader_changes"), 3);
 }
 
 Test(comebacks, leaders_that_outbid_each_other_change_nothing_while_their_members_stay)
@@ -53,14 +53,14 @@ Test(comebacks, leaders_that_outbid_each_other_change_nothing_while_their_member
                   {410 * MS, 4, TOY_FOLLOW, 3, 0}, {500 * MS, 1, TOY_LEAD, 4, 0},
                   {510 * MS, 2, TOY_FOLLOW, 4, 1});
     toy_run(&t);
-    toy_near(toy_metric(&t, "leader_moves"), 1);
+    toy_near(toy_metric(&t, "leader_changes"), 1);
 }
 
 Test(comebacks, members_that_only_hear_the_older_leader_do_not_bring_it_back)
 {
     TOY_SCRIPT_OF(&t, TWO_LEADERS, {400 * MS, 2, TOY_FOLLOW, 2, 0});
     toy_run(&t);
-    toy_near(toy_metric(&t, "leader_moves"), 1);
+    toy_near(toy_metric(&t, "leader_changes"), 1);
 }
 
 Test(comebacks, half_of_the_running_members_is_no_majority)
@@ -68,7 +68,7 @@ Test(comebacks, half_of_the_running_members_is_no_majority)
     toy_fault(&t, "crash", 350 * MS, 0, 4);
     TOY_SCRIPT_OF(&t, TWO_LEADERS, {400 * MS, 0, TOY_LEAD, 3, 0}, {410 * MS, 3, TOY_FOLLOW, 3, 0});
     toy_run(&t);
-    toy_near(toy_metric(&t, "leader_moves"), 1);
+    toy_near(toy_metric(&t, "leader_changes"), 1);
 }
 
 Test(comebacks, isolated_members_do_not_raise_the_majority)
@@ -78,7 +78,7 @@ Test(comebacks, isolated_members_do_not_raise_the_majority)
     TOY_SCRIPT_OF(&t, TWO_LEADERS, {340 * MS, 3, TOY_FOLLOW, 2, 1}, {400 * MS, 0, TOY_LEAD, 3, 0},
                   {410 * MS, 4, TOY_FOLLOW, 3, 0});
     toy_run(&t);
-    toy_near(toy_metric(&t, "leader_moves"), 2);
+    toy_near(toy_metric(&t, "leader_changes"), 2);
 }
 
 Test(comebacks, members_that_are_down_do_not_raise_the_majority)
@@ -87,5 +87,5 @@ Test(comebacks, members_that_are_down_do_not_raise_the_majority)
     toy_fault(&t, "crash", 350 * MS, 0, 4);
     TOY_SCRIPT_OF(&t, TWO_LEADERS, {400 * MS, 0, TOY_LEAD, 3, 0}, {410 * MS, 2, TOY_FOLLOW, 3, 0});
     toy_run(&t);
-    toy_near(toy_metric(&t, "leader_moves"), 2);
+    toy_near(toy_metric(&t, "leader_changes"), 2);
 }

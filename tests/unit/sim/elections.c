@@ -229,8 +229,8 @@ Test(elections, a_paused_leader_that_resumes_acts_until_it_knows)
     toy_run(&t);
     cr_assert_eq(election(2)->trigger, TRIGGER_PAUSE);
     cr_assert_eq(election(2)->vacant, 200 * MS);
-    toy_near(toy_metric(&t, "split_brain_events"), 1);
-    toy_near(toy_metric(&t, "split_brain_time"), 0.050);
+    toy_near(toy_metric(&t, "leader_overlaps"), 1);
+    toy_near(toy_metric(&t, "leader_overlap_time"), 0.050);
     cr_assert_eq(t.result->leaderships[0].end, 650 * MS);
     toy_close(&t);
 }
@@ -244,7 +244,7 @@ Test(elections, a_cut_off_leader_is_lost_to_a_partition)
     toy_run(&t);
     cr_assert_eq(election(2)->trigger, TRIGGER_PARTITION);
     cr_assert_eq(election(2)->vacant, 200 * MS);
-    toy_near(toy_metric(&t, "split_brain_time"), 0.590);
+    toy_near(toy_metric(&t, "leader_overlap_time"), 0.590);
     toy_close(&t);
 }
 
@@ -257,7 +257,7 @@ Test(elections, a_loss_that_heals_before_any_candidacy_is_no_vacancy)
     toy_run(&t);
     cr_assert_eq(election(2)->trigger, TRIGGER_TIMEOUT);
     cr_assert_eq(election(2)->vacant, TIME_NONE);
-    toy_near(toy_metric(&t, "needless_elections"), 1);
+    toy_near(toy_metric(&t, "spurious_elections"), 1);
     toy_close(&t);
 }
 
@@ -268,7 +268,7 @@ Test(elections, a_takeover_is_told_by_the_candidate)
                   {505 * MS, 0, TOY_STEP_DOWN, 2, 0}, {510 * MS, 1, TOY_LEAD, 2, 0});
     toy_run(&t);
     cr_assert_eq(election(2)->trigger, TRIGGER_TAKEOVER);
-    toy_near(toy_metric(&t, "needless_elections"), 0);
+    toy_near(toy_metric(&t, "spurious_elections"), 0);
     toy_close(&t);
 }
 
@@ -325,7 +325,7 @@ Test(elections, a_leader_that_gives_up_for_want_of_a_quorum_was_lost_to_the_part
     cr_assert_eq(election(2)->trigger, TRIGGER_PARTITION);
     cr_assert_eq(election(2)->vacant, 200 * MS);
     cr_assert_eq(t.result->leaderships[0].end_reason, LEADERSHIP_LOST_QUORUM);
-    toy_near(toy_metric(&t, "split_brain_time"), 0);
+    toy_near(toy_metric(&t, "leader_overlap_time"), 0);
     toy_close(&t);
 }
 
@@ -340,7 +340,7 @@ Test(elections, a_healthy_leader_that_gives_up_by_itself_leaves_a_vacancy)
     cr_assert_eq(election(2)->trigger, TRIGGER_TIMEOUT);
     cr_assert_eq(election(2)->vacant, 300 * MS);
     toy_near(toy_metric(&t, "downtime.max"), 0.110);
-    toy_near(toy_metric(&t, "needless_elections"), 1);
+    toy_near(toy_metric(&t, "spurious_elections"), 1);
     toy_close(&t);
 }
 
@@ -450,7 +450,7 @@ Test(elections, a_sitting_leader_that_takes_a_fresh_number_is_no_election)
     cr_assert_eq(t.result->leadership_count, 2);
     cr_assert_eq(t.result->leaderships[0].end, 500 * MS);
     cr_assert_eq(t.result->leaderships[1].term, 4);
-    toy_near(toy_metric(&t, "needless_elections"), 0);
+    toy_near(toy_metric(&t, "spurious_elections"), 0);
     toy_close(&t);
 }
 
@@ -502,7 +502,7 @@ Test(elections, a_leader_of_old_that_still_sits_and_leads_on_takes_over)
     cr_assert_eq(election(3)->trigger, TRIGGER_TAKEOVER);
     cr_assert_eq(election(3)->previous_leader, 1);
     cr_assert_eq(election(3)->winner, 0);
-    toy_near(toy_metric(&t, "needless_elections"), 0);
+    toy_near(toy_metric(&t, "spurious_elections"), 0);
     toy_close(&t);
 }
 
@@ -530,7 +530,7 @@ Test(elections, a_leader_of_old_that_returns_to_its_old_term_wins_no_election)
     cr_assert_eq(t.result->election_count, 2);
     cr_assert_eq(election(2)->winner, 1);
     toy_near(toy_metric(&t, "needless_candidacies"), 0);
-    toy_near(toy_metric(&t, "split_brain_time"), 0.1);
+    toy_near(toy_metric(&t, "leader_overlap_time"), 0.1);
     cr_expect_eq(toy_count(&t, RECORD_CRASHED, 1), 1, "the newest leader is n2");
     toy_close(&t);
 }
@@ -549,6 +549,6 @@ Test(elections, a_node_that_has_not_started_yet_is_no_cut)
     cr_assert_eq(election(2)->trigger, TRIGGER_STARTUP);
     cr_assert_eq(election(2)->vacant, TIME_NONE);
     cr_assert_eq(t.result->vacant_since, TIME_NONE);
-    toy_near(toy_metric(&t, "needless_elections"), 0);
+    toy_near(toy_metric(&t, "spurious_elections"), 0);
     toy_close(&t);
 }

@@ -22,8 +22,8 @@ Test(metrics, two_leaders_for_no_time_are_no_split_brain)
                   {500 * MS, 0, TOY_STEP_DOWN, 2, 0});
     toy_run(&t);
     cr_assert_eq(t.result->leaderships[0].end, 600 * MS);
-    toy_near(toy_metric(&t, "split_brain_events"), 0);
-    toy_near(toy_metric(&t, "split_brain_time"), 0);
+    toy_near(toy_metric(&t, "leader_overlaps"), 0);
+    toy_near(toy_metric(&t, "leader_overlap_time"), 0);
     toy_close(&t);
 }
 
@@ -34,8 +34,8 @@ Test(metrics, each_time_of_two_leaders_is_an_event_of_its_own)
     TOY_SCRIPT_OF(&t, TOY_FIRST_LEADER, {400 * MS, 1, TOY_STAND, 2, 0},
                   {410 * MS, 1, TOY_LEAD, 2, 0}, {650 * MS, 0, TOY_STEP_DOWN, 2, 0});
     toy_run(&t);
-    toy_near(toy_metric(&t, "split_brain_events"), 2);
-    toy_near(toy_metric(&t, "split_brain_time"), 0.140);
+    toy_near(toy_metric(&t, "leader_overlaps"), 2);
+    toy_near(toy_metric(&t, "leader_overlap_time"), 0.140);
     toy_close(&t);
 }
 
@@ -125,7 +125,7 @@ Test(metrics, a_candidacy_against_a_healthy_leader_is_spurious_and_an_election_o
     toy_run(&t);
     /* the candidacies at 200 ms and at 300 ms */
     toy_near(toy_metric(&t, "needless_candidacies"), 2);
-    toy_near(toy_metric(&t, "needless_elections"), 1);
+    toy_near(toy_metric(&t, "spurious_elections"), 1);
     toy_close(&t);
 }
 

@@ -1,0 +1,16 @@
+/* The names that metrics had up to 0.14.0. In a scenario or an option, such a name is an error that
+ * gives the present one. Stored runs still have them. */
+#ifndef CONCLAVE_LANGUAGE_RENAMED_METRICS_H
+#define CONCLAVE_LANGUAGE_RENAMED_METRICS_H
+
+#include <stddef.h>
+
+struct renamed_metric {
+    const char *before, *now; /* NULL ends a list */
+};
+extern const struct renamed_metric renamed_metrics[];
+
+/* The present name for the `length` bytes of `word`; NULL if they are no old name in the list. */
+const char *renamed_metric_find(const struct renamed_metric *list, const char *word, size_t length);
+
+#endif
