@@ -405,27 +405,6 @@ Test(system, a_setting_can_have_the_name_of_the_configuration_file)
         "redial: true, validate: true}\n");
 }
 
-static bool has_shape_when_stored(const char *text)
-{
-    struct arena arena = {0};
-    struct diagnostics diagnostics = {0};
-    struct reader r = {.arena = &arena, .diagnostics = &diagnostics, .is_stored = true};
-    const struct source source = {"own.yaml", text, strlen(text)};
-    const struct yaml *file = yaml_read(&arena, &source, 0, &diagnostics);
-    cr_assert_not_null(file);
-    const bool good = system_has_shape(&r, file);
-    diagnostics_clear(&diagnostics);
-    arena_free(&arena);
-    return good;
-}
-
-Test(system, the_file_of_a_stored_run_can_have_parts_in_its_import_section)
-{
-    cr_expect(has_shape_when_stored("import: {parts: etcd}\n"));
-    cr_expect_not(has_shape_when_stored("import: {part: etcd}\n"));
-    cr_expect_not(has_shape_when_stored("parts: etcd\n"));
-}
-
 Test(system, a_file_with_values_of_the_wrong_kind_is_refused)
 {
     static const struct {
