@@ -1,3 +1,4 @@
+#define _GNU_SOURCE /* for timegm() */
 #include "analysis/operate/logs/read/stamp.h"
 
 #include <errno.h>
@@ -279,12 +280,11 @@ struct stamp stamp_find(const char *message, size_t reach)
 
 /* ---- Years and zones ------------------------------------------------------------------------- */
 
-/* As if the stamp were in UTC. The year begins in March here, so that the leap day comes last. */
+/* As if the stamp were in UTC. */
 static sim_ns local_instant(const struct stamp *s, int year)
 {
-    const int y = year - (s->month <= 2), month = (s->month + 9) % 12;
-    const int days = y * 365 + y / 4 - y / 100 + y / 400 + (153 * month + 2) / 5 + s->day - 719469;
-    return days * DAY + s->clock;
+    struct tm date = {.tm_year = year - 1900, .tm_mon = s->month - 1, .tm_mday = s->day};
+    return (sim_ns) timegm(&date) * SECOND + s->clock;
 }
 
 static sim_ns last_before(const struct stamp *s, sim_ns limit)
