@@ -9,7 +9,7 @@ function(conclave_objects name)
   target_compile_definitions(${name} PRIVATE CONCLAVE_VERSION="${PROJECT_VERSION}")
   target_include_directories(${name} PRIVATE ${generated_headers})
   target_link_libraries(${name} PRIVATE conclave_options PkgConfig::SQLITE PkgConfig::FYAML Threads::Threads m
-    ${CMAKE_DL_LIBS})
+    Iconv::Iconv ${CMAKE_DL_LIBS})
   if(CONCLAVE_QUICK) # these folders decide and write sentences; the others work on every event, row or line of a log
     set(rarely_run ${ARGN})
     list(FILTER rarely_run INCLUDE REGEX
@@ -153,7 +153,7 @@ endif()
 if(CONCLAVE_PROFILE) # the same program, but with the engine that writes the profile
   set(training ${CMAKE_CURRENT_BINARY_DIR}/training/libconclave)
   conclave_auxiliary_executable(conclave_training "${part_options}" conclave_analysis $<TARGET_FILE:conclave_language>
-    ${training}_algorithms.a ${training}_sim.a ${training}_algorithms.a PkgConfig::FYAML m)
+    ${training}_algorithms.a ${training}_sim.a ${training}_algorithms.a PkgConfig::FYAML PkgConfig::UTF8PROC m)
   target_link_options(conclave_training PRIVATE -fprofile-generate)
 endif()
 

@@ -22,6 +22,7 @@ endfunction()
 
 # Debian's file for SQLite is mostly about the scripts that build its package.
 conclave_link_system_archive(SQLITE sqlite3 cmake/licences/libsqlite3)
+conclave_link_system_archive(UTF8PROC utf8proc /usr/share/doc/libutf8proc-dev/copyright)
 conclave_link_system_archive(PCRE2 pcre2-8 /usr/share/doc/libpcre2-dev/copyright)
 conclave_link_system_archive(ZLIB z /usr/share/doc/zlib1g-dev/copyright)
 

@@ -58,7 +58,7 @@ set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SECTION science)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PACKAGE_RECOMMENDS gnuplot-nox)
-set(CPACK_DEBIAN_PACKAGE_SUGGESTS "libfyaml-dev, pkg-config")
+set(CPACK_DEBIAN_PACKAGE_SUGGESTS "libfyaml-dev, libutf8proc-dev, pkg-config")
 set(CPACK_DEBIAN_PACKAGE_DESCRIPTION
 "You describe a cluster in YAML, and Conclave breaks its network, its disks and
 its servers. The results show which algorithm and which timeouts give the

@@ -12,6 +12,7 @@ const ofEngine = (folder) => [
   ["Conclave", new URL("../../LICENSE", import.meta.url)],
   ["libfyaml", join(folder, "licences/libfyaml")],
   ["xxhash", join(folder, "licences/xxhash")],
+  ["libutf8proc", join(folder, "licences/libutf8proc")],
   ["wasi-libc", "/usr/share/doc/wasi-libc/copyright"],
   ["compiler-rt", new URL("../../cmake/licences/compiler-rt", import.meta.url)],
 ];

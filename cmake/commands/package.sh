@@ -9,7 +9,7 @@ source cmake/commands/library
 
 CONCLAVE_CACHE= # ccache changes the paths that the program contains
 work=build-package out=build/packages fyaml=$PWD/build-playground/yaml
-libraries='sqlite3:sqlite3:libsqlite3-dev libpcre2-8:pcre2-8:libpcre2-dev zlib:z:zlib1g-dev'
+libraries='sqlite3:sqlite3:libsqlite3-dev libutf8proc:utf8proc:libutf8proc-dev libpcre2-8:pcre2-8:libpcre2-dev zlib:z:zlib1g-dev'
 deb_packages=("dpkg-dev:the Debian package" "file:the Debian package")
 cross_packages=("gcc-aarch64-linux-gnu:the packages for Arm" "libc6-dev-arm64-cross:the packages for Arm"
     "qemu-user-static:the manual pages of the packages for Arm")
@@ -74,7 +74,8 @@ need "${build_packages[@]}" "python3:the wheel"
 if is_asked deb; then { is_debian && want "${deb_packages[@]}"; } || leave_out deb; fi
 if is_asked aarch64; then
     { is_debian && want "${cross_packages[@]}" && quietly "Downloading the libraries for Arm" \
-        download_for arm64 $work/arm64 libsqlite3-dev libfyaml-dev libpcre2-dev zlib1g-dev && download_libfyaml; } || leave_out aarch64
+        download_for arm64 $work/arm64 libsqlite3-dev libfyaml-dev libutf8proc-dev libpcre2-dev zlib1g-dev \
+        && download_libfyaml; } || leave_out aarch64
 fi
 rm -f build-playground/playground.html # a page from other sources would play other runs
 if $playground && ! ./bootstrap playground; then

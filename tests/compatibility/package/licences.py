@@ -22,6 +22,7 @@ MARKS = {
     "libfyaml": b"fy_scan_to_next_token() failed",
     "libpcre2-8": b"unmatched closing parenthesis",
     "libsqlite3": b"database disk image is malformed",
+    "libutf8proc": b"Invalid options for UTF-8 processing chosen.",
     "libz": b"invalid distance too far back",
     "go": b"runtime.goexit",
     "wasi-libc": b"wasi_snapshot_preview1",

@@ -7,7 +7,7 @@ build=$1 libraries=$2 headers=$3
 cd "$work"
 read -ra compile <<<"${CC:-cc} ${CONSUMER_FLAGS:-} -std=c17 -w"
 compile+=(-I"$headers" -I"$build/generated/headers")
-read -ra linked <<<"-lconclave_language -lconclave_algorithms -lconclave_sim $(pkg-config --libs libfyaml) -lm"
+read -ra linked <<<"-lconclave_language -lconclave_algorithms -lconclave_sim $(pkg-config --libs libfyaml libutf8proc) -lm"
 linked=(-L"$libraries" "${linked[@]}")
 
 # Names with a dot or a first underscore are the compiler's.

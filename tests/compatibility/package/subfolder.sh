@@ -21,7 +21,7 @@ grep -q consumer "$work/targets" || fail "no engine without libraries"
 
 # Without Criterion, a plain configuration builds the program, and says that it has no tests.
 mkdir "$work/libraries"
-for library in sqlite3 libpcre2-8 zlib libfyaml; do cp "$(pkg-config --path $library)" "$work/libraries"; done
+for library in sqlite3 libpcre2-8 zlib libfyaml libutf8proc; do cp "$(pkg-config --path $library)" "$work/libraries"; done
 PKG_CONFIG_LIBDIR=$work/libraries PKG_CONFIG_PATH='' cmake -S "$root" -B "$work/plain" -DCONCLAVE_LTO=OFF >"$work/out" 2>"$work/err"
 says 'Criterion is missing, so the tests are left out'
 
@@ -34,7 +34,7 @@ cmake --build "$folder" --parallel 2 > "$work/log" 2>&1 || fail "$(tail -30 "$wo
 "$folder/link_clash" "$root/scenarios/quickstart.yaml"
 built=$folder/_deps/conclave-build
 bash "$here/names.sh" "$built" "$built/public" "$built/public/include"
-! ldd "$folder/consumer" | grep -E 'fyaml|sqlite' || fail "the engine needs a library"
+! ldd "$folder/consumer" | grep -E 'fyaml|utf8proc|sqlite' || fail "the engine needs a library"
 # The other project gets no tests, no program and nothing to install.
 [ -z "$(find "$folder" -name 'conclave' -type f -o -name 'test_*' -type f)" ] || fail "more than the libraries"
 cmake --install "$folder" --prefix "$folder/prefix" > /dev/null

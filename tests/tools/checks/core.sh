@@ -14,7 +14,7 @@ compiler_calls() { # options for cmake
 }
 
 # Here, pkg-config knows only the libraries of the core.
-for library in sqlite3 libfyaml; do cp "$(pkg-config --variable=pcfiledir $library)/$library.pc" "$work"; done
+for library in sqlite3 libfyaml libutf8proc; do cp "$(pkg-config --variable=pcfiledir $library)/$library.pc" "$work"; done
 PKG_CONFIG_LIBDIR=$work compiler_calls -DCONCLAVE_{OPERATE,REAL_CODE}=OFF >"$work/core"
 compiler_calls >"$work/whole"
 ! grep -E ' -c [^ ]*/analysis/(operate|patterns|program)/' "$work/core" || die "the core compiles an optional part"

@@ -11,14 +11,14 @@ same_hashes() { # name, emulator or "", compiler and flags
     mkdir -p "$folder"
     mapfile -t sources < <(find tests/tools/hashes scenarios/language sim algorithms -name '*.c' ! -path '*/textbook/*' | LC_ALL=C sort)
     "$@" -std=c17 -D_POSIX_C_SOURCE=200809L -ffp-contract=off -I. "${sources[@]}" \
-        build-determinism/systems.c -lfyaml -lm -lpthread -o "$folder/hashes" || return 1
+        build-determinism/systems.c -lfyaml -lutf8proc -lm -lpthread -o "$folder/hashes" || return 1
     compare_hashes "$folder" ${runner:+"$runner"} "$folder/hashes"
 }
 
 # Another machine, which qemu emulates.
 foreign_hashes() { # name, architecture, tuple
     local name=$1 arch=$2 tuple=$3 folder=build-determinism/$1
-    download_for "$arch" "$folder" libfyaml-dev >"$folder.log" 2>&1 || { cat "$folder.log"; return 1; }
+    download_for "$arch" "$folder" libfyaml-dev libutf8proc-dev >"$folder.log" 2>&1 || { cat "$folder.log"; return 1; }
     same_hashes "$name" "qemu-$name-static" "$tuple-gcc" -O2 -static -isystem "$folder/root/usr/include" \
         -L"$folder/root/usr/lib/$tuple"
 }

@@ -29,7 +29,7 @@ read -r -a raft < <(pkg-config --libs raft 2>/dev/null) || true # the build incl
 for name in scenario expression import logs; do
     clang -g -O1 -std=c17 -D_POSIX_C_SOURCE=200809L -I. -fsanitize=fuzzer,address,undefined \
         -fno-sanitize-recover=undefined "tests/properties/fuzz/$name.c" build-fuzz/libconclave_{analysis,language}.a \
-        build-fuzz/libconclave_{algorithms,sim,algorithms}.a -lfyaml -lsqlite3 -lpcre2-8 -lz -lm "${raft[@]}" \
+        build-fuzz/libconclave_{algorithms,sim,algorithms}.a -lfyaml -lutf8proc -lsqlite3 -lpcre2-8 -lz -lm "${raft[@]}" \
         -o "build-fuzz/fuzz_$name"
 done
 for name in scenario expression import logs; do

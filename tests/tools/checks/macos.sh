@@ -11,7 +11,7 @@ folder=build-macos
 rm -rf $folder
 mkdir -p $folder/include
 # The headers of the libraries, without those of Linux beside them.
-for pair in sqlite3:sqlite3.h libfyaml:libfyaml* libpcre2-8:pcre2.h zlib:z{lib,conf}.h criterion:criterion; do
+for pair in sqlite3:sqlite3.h libfyaml:libfyaml* libutf8proc:utf8proc.h libpcre2-8:pcre2.h zlib:z{lib,conf}.h criterion:criterion; do
     # shellcheck disable=SC2086 # a pattern
     ln -s "$(pkg-config --variable=includedir "${pair%:*}")"/${pair#*:} $folder/include
 done

@@ -11,5 +11,6 @@ mapfile -t objects < <({ find sim algorithms scenarios/language -name '*.c' ! -p
     | sed "s|/|-|g; s|.*|$folder/object/&.o|")
 clang --target=wasm32-wasi -O2 -std=c17 -D_POSIX_C_SOURCE=200809L -ffp-contract=off -I. -include $wasm/realpath.h \
     tests/tools/hashes/*.c $wasm/realpath.c "${objects[@]}" \
-    $folder/libfyaml.a -Wl,-z,stack-size=4194304 -lwasi-emulated-mman -lwasi-emulated-signal -lm -o $folder/hashes.wasm
+    $folder/libfyaml.a $folder/utf8proc.o \
+    -Wl,-z,stack-size=4194304 -lwasi-emulated-mman -lwasi-emulated-signal -lm -o $folder/hashes.wasm
 compare_hashes $folder/webassembly node --no-warnings $wasm/run.mjs $folder/hashes.wasm

@@ -86,6 +86,7 @@ mapfile -t machines < <(printf '%s\n' "${pure[@]}" | grep -P '^algorithms/(?!tex
 
 report "not in pure code" < <(includes '(stdio|stdlib|time|math|errno)\.h' "${pure[@]}")
 report "libfyaml belongs to scenarios/language and the reader of configurations" < <(includes 'libfyaml\.h' "${no_yaml[@]}")
+report "utf8proc belongs to characters.c" < <(includes 'utf8proc\.h' "${files[@]}" | grep -v '^scenarios/language/text/characters\.c:')
 report "SQLite belongs to analysis/store" < <(includes 'sqlite3\.h' "${no_sqlite[@]}")
 # The manual and the report quote SQL for users, so this rule also looks for the calls that run it.
 report "SQL belongs to analysis/store" < <(
