@@ -52,14 +52,12 @@ static bool is_known(const char *text, size_t length, uint32_t code)
 static size_t put_wide(FILE *out, const char *text)
 {
     const unsigned char *bytes = (const unsigned char *) text;
-    const size_t length = utf8_length(bytes, strnlen(text, 4));
+    uint32_t code;
+    const size_t length = utf8_decode(bytes, strnlen(text, 4), &code);
     if (length == 0) {
         fputs("{?}", out);
         return 1;
     }
-    uint32_t code = *bytes & (0x7Fu >> length);
-    for (size_t i = 1; i < length; i++)
-        code = code << 6 | (bytes[i] & 0x3Fu);
     if (is_known(text, length, code))
         fwrite(text, 1, length, out);
     else

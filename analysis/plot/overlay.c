@@ -7,7 +7,7 @@
 #include "analysis/base/array.h"
 #include "analysis/base/memory.h"
 #include "scenarios/language/diagnostic.h"
-#include "scenarios/language/text/characters.h"
+#include "scenarios/language/text/encoding.h"
 
 #define FILE_MAX (1u << 20)
 #define CELLS_MAX 256u /* of a row; further ones are ignored */
@@ -48,10 +48,13 @@ static const char *read_text(const char *path, struct arena *arena, struct failu
         (void) fclose(in);
     if (failure->set)
         return NULL;
-    text = text_as_utf8(arena, text, &size);
-    if (strlen(text) < size)
-        (void) failure_set_user(failure, "%s: this is no CSV file, because it is not text", path);
-    return failure->set ? NULL : text;
+    struct source file = {path, text, size};
+    struct diagnostics wrong = {0};
+    if (!encoding_read(arena, &file, BAD_BYTES_NONE, &wrong))
+        (void) failure_set_user(failure, "%s:%u:%u: " ENCODING_ERROR, path, wrong.items[0].line,
+                                wrong.items[0].column);
+    diagnostics_clear(&wrong);
+    return failure->set ? NULL : file.text;
 }
 
 static bool is_blank(const struct reading *r, char c)

@@ -18,6 +18,7 @@
 #include "analysis/runner/shipped.h"
 #include "scenarios/language/read/variants.h"
 #include "scenarios/language/text/ascii.h"
+#include "scenarios/language/text/encoding.h"
 
 /* The folder that the argument names, or NULL. A shipped scenario wins over a shipped folder. */
 static const char *folder_of(struct arena *arena, const char *argument)
@@ -172,8 +173,11 @@ static bool open_quietly(const char *path, struct loaded *loaded)
 static bool may_be_scenario(const char *path)
 {
     struct loaded loaded = {0};
+    struct arena arena = {0};
     const bool may_be = !is_readable(path) || load_read(path, &loaded) != EXIT_WELL
+                        || !encoding_read(&arena, &loaded.source, BAD_BYTES_FEW, NULL)
                         || not_scenario_seems_scenario(&loaded.source);
+    arena_free(&arena);
     load_free(&loaded);
     return may_be;
 }

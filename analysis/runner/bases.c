@@ -15,7 +15,7 @@
 #include "analysis/base/text.h"
 #include "analysis/runner/not_scenario.h"
 #include "analysis/runner/shipped.h"
-#include "scenarios/language/text/characters.h"
+#include "scenarios/language/text/encoding.h"
 
 /* Above the limits of the language and of `import`, so that these report theirs. */
 #define BASE_BYTES_MAX ((size_t) 16 << 20)
@@ -173,7 +173,8 @@ static bool read_scenario(struct reader *r, const struct source *file, struct ba
 {
     struct source *source = arena_take(r->arena, sizeof *source);
     *source = *file;
-    source->text = text_as_utf8(r->arena, file->text, &source->length);
+    if (!encoding_read(r->arena, source, BAD_BYTES_NONE, r->diagnostics))
+        return false;
     into->root = yaml_read(r->arena, source, 0, r->diagnostics);
     const bool good = into->root != NULL && need_kind(r, into->root, YAML_MAP, "a mapping of keys");
     if (!good)
@@ -198,6 +199,12 @@ static const char *shipped_base(struct arena *arena, const struct base *base)
     return shipped_text(path) != NULL ? path : NULL;
 }
 
+/* Only text shows whether it is a scenario or a configuration. False after a diagnostic. */
+static bool is_text(struct reader *r, struct source file)
+{
+    return encoding_read(r->arena, &file, BAD_BYTES_FEW, r->diagnostics);
+}
+
 static bool read_base(struct reader *r, const struct base_request *request, struct base *into)
 {
     *into = (struct base){.name = name_of(r->arena, request), .path = request->path};
@@ -217,6 +224,8 @@ static bool read_base(struct reader *r, const struct base_request *request, stru
             return cannot_read(r, into, into->name, strerror(errno));
     }
     if (!bases_allow(r, into, into->name) || !open_base(r, into))
+        return false;
+    if (into->file != NULL && !is_text(r, *into->file))
         return false;
     if (into->file != NULL && not_scenario_seems_base(into->file))
         return read_scenario(r, into->file, into);

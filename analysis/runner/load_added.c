@@ -7,7 +7,6 @@
 #include "analysis/record/origins.h"
 #include "scenarios/language/read/catalog.h"
 #include "scenarios/language/read/inherit.h"
-#include "scenarios/language/text/characters.h"
 #include "scenarios/language/text/yaml.h"
 
 /* Only the main thread loads scenarios. */
@@ -98,9 +97,7 @@ const char *load_added_default(const struct source *source)
     struct diagnostics wrong = {0};
     if (only == NULL || command_line_chooses(only))
         return NULL;
-    struct source readable = *source;
-    readable.text = text_as_utf8(&arena, source->text, &readable.length);
-    const struct yaml *root = yaml_read(&arena, &readable, 0, &wrong);
+    const struct yaml *root = yaml_read(&arena, source, 0, &wrong);
     const bool replaces = root != NULL && !document_chooses(root, only);
     if (replaces && !added.has_said)
         (void) cli_say("testing `%s` of --program in place of the scenario's algorithm; --set "

@@ -6,7 +6,7 @@
 #include "analysis/base/phrase.h"
 #include "analysis/base/shell.h"
 #include "analysis/runner/own_files.h"
-#include "scenarios/language/text/characters.h"
+#include "scenarios/language/text/encoding.h"
 
 static configuration_recogniser *recognise;
 
@@ -50,9 +50,9 @@ bool not_scenario_is_configuration(const struct source *file, struct diagnostics
 static struct key_tally keys_of(const struct source *file)
 {
     struct arena arena = {0};
-    size_t length = file->length;
-    const char *text = text_as_utf8(&arena, file->text, &length);
-    const struct key_tally t = own_file_count_keys(text, true);
+    struct source read = *file;
+    const bool is_text = encoding_read(&arena, &read, BAD_BYTES_FEW, NULL);
+    const struct key_tally t = own_file_count_keys(is_text ? read.text : "", true);
     arena_free(&arena);
     return t;
 }
@@ -95,11 +95,9 @@ void not_scenario_hide(const struct source *file, struct diagnostics *wrong)
     if (i == wrong->count)
         return;
     struct arena arena = {0};
-    size_t length = file->length;
-    const char *text = text_as_utf8(&arena, file->text, &length);
-    const struct key_tally t = own_file_count_keys(text, true);
+    const struct key_tally t = keys_of(file);
     const char *mistake
-        = !quotes_file(wrong->items[i].message, text)
+        = !quotes_file(wrong->items[i].message, file->text)
               ? arena_format(&arena, "; as one, it has this error: %s", wrong->items[i].message)
               : "";
     if (!own_file_keys_show_scenario(t) && t.known < t.unknown) {

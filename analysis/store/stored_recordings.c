@@ -1,8 +1,14 @@
 #include "analysis/store/stored_recordings.h"
 
+#include <errno.h>
+#include <iconv.h>
 #include <sqlite3.h>
+#include <stdlib.h>
+#include <string.h>
 
+#include "analysis/base/memory.h"
 #include "scenarios/language/read/inputs.h"
+#include "scenarios/language/text/characters.h"
 #include "scenarios/language/text/digest.h"
 
 typedef bool file_visitor(void *context, const struct source *file);
@@ -49,7 +55,7 @@ static bool each_file(sqlite3 *db, const char *sql, int64_t run, file_visitor *v
 bool stored_recordings_write(struct sqlite3 *db, const struct scenario *scenario)
 {
     for (const struct input_place *p = scenario_inputs(scenario); p != NULL; p = p->next)
-        if (!insert(db, &(struct source){p->path, p->text, p->length}))
+        if (!insert(db, &(struct source){p->path, p->saved, p->saved_length}))
             return false;
     return true;
 }
@@ -59,9 +65,59 @@ bool stored_recordings_copy(struct sqlite3 *from, struct sqlite3 *to)
     return each_file(from, "SELECT digest, text FROM recording_text ORDER BY rowid", 0, insert, to);
 }
 
+/* ---- Encodings that releases up to 0.14.0 read ----------------------------------------------- */
+
+/* They took a file for UTF-16 by its byte-order mark, or by a first character of ASCII. */
+static const char *utf16_of(const struct source *file)
+{
+    const char *b = file->text;
+    if (file->length < 2 || file->length % 2 != 0)
+        return NULL;
+    if (memcmp(b, "\xFE\xFF", 2) == 0 || (b[0] == 0 && b[1] != 0))
+        return "UTF-16BE";
+    return memcmp(b, "\xFF\xFE", 2) == 0 || (b[0] != 0 && b[1] == 0) ? "UTF-16LE" : NULL;
+}
+
+/* Writes at most two bytes for each byte, and moves *to behind them. */
+static bool convert(const char *encoding, const char *bytes, size_t length, char **to)
+{
+    iconv_t converter = iconv_open("UTF-8", encoding);
+    if ((intptr_t) converter == -1) {
+        (void) memory_check_error(errno);
+        return false;
+    }
+    char *from = (char *) bytes;
+    size_t room = 2 * length;
+    const bool good = iconv(converter, &from, &length, to, &room) != (size_t) -1;
+    (void) iconv_close(converter);
+    return good;
+}
+
+/* They skipped any bytes in comments and titles, and knew the µ of Latin-1 beside that of UTF-8. So
+ * only the bad bytes are converted. */
+static bool convert_bad_bytes(const struct source *file, char **to)
+{
+    for (const char *at = file->text, *end = at + file->length; at < end;) {
+        const size_t size = utf8_length((const unsigned char *) at, (size_t) (end - at));
+        if (size == 0 && !convert("ISO-8859-1", at, 1, to))
+            return false;
+        memcpy(*to, *at == '\0' ? "?" : at, size);
+        *to += size;
+        at += size > 0 ? size : 1;
+    }
+    return true;
+}
+
+/* A file in UTF-8 stays as it is. */
 static bool add_to_document(void *document, const struct source *file)
 {
-    return document_add_input(document, file);
+    const char *utf16 = utf16_of(file);
+    char *text = memory_resize(NULL, file->length + 1, 2), *end = text;
+    const bool good = (utf16 != NULL ? convert(utf16, file->text, file->length, &end)
+                                     : convert_bad_bytes(file, &end))
+                      && document_add_converted_input(document, file, text, (size_t) (end - text));
+    free(text);
+    return good;
 }
 
 bool stored_recordings_read(struct database *d, int64_t run, struct document *document,

@@ -3,7 +3,8 @@
  * hold passwords. Before schema 10, only recordings were stored.
  *
  * The private table `recording_text` exists only if a run has such a file. Its keys are the digests
- * in `origin.inputs`. */
+ * in `origin.inputs`. It holds the bytes as they were saved, so a file of any schema can have
+ * UTF-16 or Latin-1 from runs up to 0.14.0. Reading converts these, and keeps their digests. */
 #ifndef CONCLAVE_STORE_STORED_RECORDINGS_H
 #define CONCLAVE_STORE_STORED_RECORDINGS_H
 

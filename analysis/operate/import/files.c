@@ -58,31 +58,28 @@ static const char *read_stream(struct input *input, FILE *stream, struct import_
     return NULL;
 }
 
-/* Replaces bytes that are no UTF-8, such as an accent in an old comment, and control characters.
- * libfyaml can hang on them. */
-static void clean_bytes(char *text, size_t length)
+/* libfyaml can hang on control characters. */
+static void replace_controls(char *text, size_t length)
 {
-    for (size_t i = 0; i < length;) {
-        const unsigned char *at = (const unsigned char *) text + i;
-        const size_t bytes = utf8_length(at, length - i);
-        const bool control = bytes > 0 && *at != '\r' && is_control_character(at, length - i);
-        for (size_t k = 0; bytes == 0 ? k < 1 : control && k < bytes; k++)
-            text[i + k] = '?';
-        i += bytes > 0 ? bytes : 1;
-    }
+    for (size_t i = 0; i < length; i++)
+        if (is_control_character((const unsigned char *) text + i, length - i))
+            memset(text + i, '?', utf8_length((const unsigned char *) text + i, length - i));
 }
 
-static const char *clean_text(struct arena *arena, const char *text, size_t *length)
+/* NULL after a diagnostic. */
+static const char *clean_text(struct arena *arena, struct source file, enum bad_bytes allowed,
+                              struct diagnostics *wrong, size_t *length)
 {
-    char *plain = text_as_utf8(arena, text, length);
-    if (memchr(plain, '\0', *length) == NULL) {
-        clean_bytes(plain, *length);
-        *length = pasted_unwrap(plain);
-    }
+    if (!encoding_read(arena, &file, allowed, wrong))
+        return NULL;
+    char *plain = (char *) file.text; /* our own copy */
+    replace_controls(plain, file.length);
+    *length = pasted_unwrap(plain);
     return plain;
 }
 
-struct import_file *input_open(struct input *input, const char *path, size_t bytes_max)
+struct import_file *input_open(struct input *input, const char *path, size_t bytes_max,
+                               enum bad_bytes allowed)
 {
     const bool standard = strcmp(path, "-") == 0;
     struct import_file *file = arena_take(input->arena, sizeof *file);
@@ -100,9 +97,10 @@ struct import_file *input_open(struct input *input, const char *path, size_t byt
         (void) fclose(stream);
     if (text == NULL)
         return NULL;
-    file->text = clean_text(input->arena, text, &file->length);
-    if (memchr(file->text, '\0', file->length) != NULL)
-        return complain_about(input, file->name, NULL, "this is not a text file"), NULL;
+    file->text = clean_text(input->arena, (struct source){file->name, text, file->length}, allowed,
+                            input->wrong, &file->length);
+    if (file->text == NULL)
+        return NULL;
     if (file->text[strspn(file->text, " \t\r\n")] == '\0')
         return complain_about(input, file->name, NULL, "the file is empty"), NULL;
     return file;
@@ -196,7 +194,6 @@ static bool add_part(struct input *input, struct file_list *list, struct import_
  * of the last member would hide those of the others. */
 static bool add_parts(struct input *input, struct file_list *list, const struct import_file *whole)
 {
-    static const char mark[] = "\xef\xbb\xbf";
     struct import_file part = *whole;
     const char *begin = whole->text;
     for (const char *line = begin, *next; *line != '\0'; line = next) {
@@ -209,7 +206,7 @@ static bool add_parts(struct input *input, struct file_list *list, const struct 
             return false;
         part.name = shown_name(input->arena, text_copy(input->arena, path, length));
         part.shown = base_name(part.name);
-        begin = next + (starts_with(next, mark) ? strlen(mark) : 0);
+        begin = next + encoding_mark_length(next, (size_t) (whole->text + whole->length - next));
     }
     return add_part(input, list, part, begin, whole->text + whole->length);
 }
@@ -227,7 +224,8 @@ static bool open_all(struct input *input, const char *const *paths, unsigned cou
     list->files = arena_array(input->arena, list->room, sizeof(struct import_file *));
     for (unsigned i = 0; i < count; i++)
         for (unsigned k = 0; k < found[i].count; k++) {
-            struct import_file *file = input_open(input, found[i].list[k], IMPORT_BYTES_MAX);
+            struct import_file *file
+                = input_open(input, found[i].list[k], IMPORT_BYTES_MAX, BAD_BYTES_FEW);
             const unsigned before = list->count;
             if (file == NULL)
                 return false;
@@ -463,8 +461,11 @@ bool input_read(struct input *input, const char *const *paths, unsigned count)
 bool input_read_text(struct input *input, const char *text, size_t length)
 {
     struct import_file *file = arena_take(input->arena, sizeof *file);
-    const char *plain = length <= IMPORT_BYTES_MAX ? clean_text(input->arena, text, &length) : NULL;
-    if (plain == NULL || memchr(plain, '\0', length) != NULL)
+    const struct source bytes = {"", text, length};
+    if (length > IMPORT_BYTES_MAX)
+        return false;
+    const char *plain = clean_text(input->arena, bytes, BAD_BYTES_FEW, NULL, &length);
+    if (plain == NULL)
         return false;
     *file = (struct import_file){.name = "", .shown = "", .text = plain, .length = length};
     read_file(input, file);

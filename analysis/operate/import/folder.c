@@ -101,6 +101,17 @@ bool folder_expand(struct paths *into, const char *path, const char *wanted, str
     return true;
 }
 
+/* Text in another encoding counts, so that it gets its error and is not skipped. */
+static bool begins_like_text(const char *start, size_t length)
+{
+    char copy[START_SIZE];
+    struct encoding_damage damage = {0};
+    (void) encoding_repair(memcpy(copy, start, length), length, &damage);
+    const bool has_hole
+        = damage.nul_places == 1 && damage.control_bytes == 0 && strchr(start, '\n') != NULL;
+    return strlen(start) == length || has_hole || encoding_is_other(&damage);
+}
+
 bool folder_may_configure(const char *path)
 {
     static const char endings[] = ".md .rst .html .csv .prom .log .gz .pem .crt .csr .key .bak "
@@ -119,8 +130,7 @@ bool folder_may_configure(const char *path)
     const ssize_t length = read_start(path, start);
     if (length < 0 || stat(path, &status) != 0)
         return true; /* reading tells the error */
-    const bool is_utf16 = memcmp(start, "\xff\xfe", 2) == 0 || memcmp(start, "\xfe\xff", 2) == 0;
-    const bool is_text = is_utf16 || strlen(start) == (size_t) length;
+    const bool is_text = begins_like_text(start, (size_t) length);
     const bool is_blank = strspn(start, " \t\r\n") == (size_t) status.st_size;
     return is_text && !is_blank && (uintmax_t) status.st_size <= IMPORT_BYTES_MAX;
 }

@@ -21,7 +21,8 @@ static bool make(struct cluster *c, const struct import_request *request,
     struct machines machines = {.recording_count = 0};
     struct scenario_parts parts = {.machines = &machines};
     if (request->ping != NULL) {
-        const struct import_file *file = input_open(&c->input, request->ping, IMPORT_BYTES_MAX);
+        const struct import_file *file
+            = input_open(&c->input, request->ping, IMPORT_BYTES_MAX, BAD_BYTES_NONE);
         if (file == NULL || !ping_read(c, file, &ping))
             return false;
         parts.ping = &ping;
@@ -122,6 +123,20 @@ const char *import_recognise(const char *text, size_t length)
     return name;
 }
 
+/* A configuration in another encoding is not read, but it must not be overwritten either. */
+static const char *recognise_saved(char *bytes, size_t length)
+{
+    const char *name = import_recognise(bytes, length);
+    if (name != NULL)
+        return name;
+    struct encoding_damage damage = {0};
+    length = encoding_repair(bytes, length, &damage);
+    size_t mark = 0; /* what became of a byte-order mark */
+    while (mark < length && bytes[mark] == '?')
+        mark++;
+    return encoding_is_other(&damage) ? import_recognise(bytes + mark, length - mark) : NULL;
+}
+
 const char *import_recognise_file(const char *path, struct failure *failure)
 {
     struct stat status;
@@ -135,7 +150,7 @@ const char *import_recognise_file(const char *path, struct failure *failure)
     const size_t length = text != NULL ? fread(text, 1, (size_t) status.st_size, file) : 0;
     const char *name = NULL;
     if (text != NULL && ferror(file) == 0)
-        name = import_recognise(text, length);
+        name = recognise_saved(text, length);
     else
         (void) failure_set_user(failure,
                                 "%s: %s, so Conclave cannot tell whether this is a configuration; "

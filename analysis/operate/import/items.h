@@ -11,6 +11,7 @@
 #include "scenarios/language/language.h"
 #include "scenarios/language/read/configuration.h"
 #include "scenarios/language/text/arena.h"
+#include "scenarios/language/text/encoding.h"
 
 #define IMPORT_BYTES_MAX ((size_t) 4 * 1024 * 1024) /* of one file */
 #define IMPORT_DEPTH_MAX 64u                        /* of lists and mappings in each other */
@@ -138,8 +139,10 @@ struct text {
 /* Reads the files and folders, and gives each process the files that it names. */
 bool input_read(struct input *input, const char *const *paths, unsigned count);
 bool input_read_text(struct input *input, const char *text, size_t length);
-/* Only loads a file; "-" is standard input. NULL after a diagnostic. */
-struct import_file *input_open(struct input *input, const char *path, size_t bytes_max);
+/* Only loads a file; "-" is standard input. NULL after a diagnostic. Allow no bad bytes in
+ * measurements: there, a lost µ would turn microseconds into seconds. */
+struct import_file *input_open(struct input *input, const char *path, size_t bytes_max,
+                               enum bad_bytes allowed);
 /* Whether the container only changes one of the same name in another file. */
 bool is_override(const struct process *p);
 /* Whether these are two files of one folder. */

@@ -25,7 +25,7 @@ bool measured_open(struct cluster *c, const char *argument, struct measured_file
 {
     const char *equals = access(argument, F_OK) != 0 ? strchr(argument, '=') : NULL;
     *into = (struct measured_file){.path = equals != NULL ? equals + 1 : argument};
-    into->file = input_open(&c->input, into->path, SAMPLE_BYTES_MAX);
+    into->file = input_open(&c->input, into->path, SAMPLE_BYTES_MAX, BAD_BYTES_NONE);
     if (into->file == NULL)
         return false;
     if (equals == NULL) {

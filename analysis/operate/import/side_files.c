@@ -15,7 +15,7 @@ static const char *text_of(struct cluster *c, const char *path)
         return "";
     struct diagnostics ignored = {0};
     struct input input = {.arena = &c->arena, .wrong = &ignored, .notes = &ignored};
-    const struct import_file *file = input_open(&input, path, SAMPLE_BYTES_MAX);
+    const struct import_file *file = input_open(&input, path, SAMPLE_BYTES_MAX, BAD_BYTES_FEW);
     diagnostics_clear(&ignored);
     return file != NULL ? file->text : "";
 }

@@ -50,7 +50,8 @@ static const struct import_file *open_beside(struct cluster *c, const struct imp
     struct input own = {.arena = &c->arena, .wrong = &ignored, .notes = &ignored};
     const bool is_plain
         = strchr(name, '/') == NULL && lstat(path, &status) == 0 && S_ISREG(status.st_mode);
-    struct import_file *found = is_plain ? input_open(&own, path, IMPORT_BYTES_MAX) : NULL;
+    struct import_file *found
+        = is_plain ? input_open(&own, path, IMPORT_BYTES_MAX, BAD_BYTES_FEW) : NULL;
     diagnostics_clear(&ignored);
     if (found == NULL) {
         found = arena_take(&c->arena, sizeof *found);

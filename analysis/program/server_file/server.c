@@ -12,6 +12,7 @@
 #include "analysis/program/server_file/launcher.h"
 #include "analysis/program/server_file/placeholders.h"
 #include "analysis/program/server_file/source.h"
+#include "scenarios/language/text/encoding.h"
 #include "scenarios/language/text/units.h"
 #include "scenarios/language/text/yaml_aliases.h"
 
@@ -450,7 +451,11 @@ static bool read_setup(struct server *s, struct reader *r, const struct yaml *se
 
 static bool read_tree(struct server *s, struct reader *r, struct hello *hello)
 {
-    const struct yaml *root = yaml_read(r->arena, &s->source, 0, r->diagnostics);
+    struct source *file = arena_take(r->arena, sizeof *file);
+    *file = s->source; /* which keeps the bytes, for the digest */
+    if (!encoding_read(r->arena, file, BAD_BYTES_NONE, r->diagnostics))
+        return false;
+    const struct yaml *root = yaml_read(r->arena, file, 0, r->diagnostics);
     if (root != NULL && root->kind == YAML_MAP && yaml_find(root, "services", NULL) != NULL
         && yaml_find(root, "command", NULL) == NULL) {
         complain(r, root, SERVER_NODE_HINT,

@@ -109,21 +109,31 @@ bool note_input_place(struct reader *r, const struct yaml *at, struct input_plac
         added->next = r->places;
         r->places = added;
     }
-    note_input(r, place.path, place.text, place.length);
+    note_input(r, place.path, place.saved, place.saved_length);
     return true;
 }
 
 bool document_add_input(struct document *document, const struct source *file)
 {
-    struct input_place *added = arena_take(&document->arena, sizeof *added);
-    const char *path = arena_text(&document->arena, file->name, strlen(file->name));
-    const char *text = arena_text(&document->arena, file->text, file->length);
-    if (added == NULL || path == NULL || text == NULL)
+    return document_add_converted_input(document, file, file->text, file->length);
+}
+
+bool document_add_converted_input(struct document *document, const struct source *saved,
+                                  const char *text, size_t length)
+{
+    struct arena *arena = &document->arena;
+    struct input_place *added = arena_take(arena, sizeof *added);
+    const char *path = arena_text(arena, saved->name, strlen(saved->name));
+    const char *bytes = arena_text(arena, saved->text, saved->length);
+    const char *copy = text == saved->text ? bytes : arena_text(arena, text, length);
+    if (added == NULL || path == NULL || bytes == NULL || copy == NULL)
         return false;
     *added = (struct input_place){.path = path,
                                   .owner = document->source.name,
-                                  .text = text,
-                                  .length = file->length,
+                                  .text = copy,
+                                  .length = length,
+                                  .saved = bytes,
+                                  .saved_length = saved->length,
                                   .next = document->places,
                                   .is_copy = true};
     document->places = added;
@@ -135,6 +145,6 @@ const struct input_place *use_input_copy(struct reader *r, const char *path)
     const struct input_place *place = place_of(r->places, path);
     if (place == NULL || !place->is_copy)
         return NULL;
-    (void) add_digest(r, path, place->text, place->length);
+    (void) add_digest(r, path, place->saved, place->saved_length);
     return place;
 }

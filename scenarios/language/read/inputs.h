@@ -14,6 +14,8 @@ struct input_place {
     const char *owner; /* the scenario or the base in whose folder it lies */
     const char *text;
     size_t length;
+    const char *saved; /* the bytes that the digest covers; see document_add_converted_input() */
+    size_t saved_length;
     const struct input_place *next;
     bool is_copy; /* see document_add_input() */
 };
@@ -29,6 +31,9 @@ void document_borrow_inputs(struct document *document, const struct scenario *sc
 /* From now on, the document's scenarios read a copy of this text instead of the file with its name.
  * False: out of memory. */
 bool document_add_input(struct document *document, const struct source *file);
+/* The same for a file that was saved in another encoding. It keeps the digest of its bytes. */
+bool document_add_converted_input(struct document *document, const struct source *saved,
+                                  const char *text, size_t length);
 /* Such a copy, whose digest it notes; or NULL. No file is read, so the watcher hears nothing. */
 const struct input_place *use_input_copy(struct reader *r, const char *path);
 

@@ -12,6 +12,7 @@
 #include "scenarios/language/read/inputs.h"
 #include "scenarios/language/samples/samples.h"
 #include "scenarios/language/text/arena_failure.h"
+#include "scenarios/language/text/encoding.h"
 #include "scenarios/language/text/limits.h"
 
 /* Opens a regular file inside the folder, without following links. Returns -1 and sets *why if this
@@ -136,6 +137,14 @@ static const char *owner_of(struct reader *r, const struct yaml *at, const char 
                                                                                       : owner;
 }
 
+static bool take_text(struct reader *r, const struct input_place *place, struct slice *text)
+{
+    struct source file = {place->path, place->text, place->length};
+    const bool good = encoding_read(r->arena, &file, BAD_BYTES_NONE, r->diagnostics);
+    *text = (struct slice){file.text, file.length};
+    return good;
+}
+
 bool read_input_file(struct reader *r, const struct yaml *at, const char *path, struct slice *text)
 {
     if (!path_is_inside(path)) {
@@ -146,10 +155,8 @@ bool read_input_file(struct reader *r, const struct yaml *at, const char *path, 
         return false;
     }
     const struct input_place *copy = use_input_copy(r, path);
-    if (copy != NULL) {
-        *text = (struct slice){copy->text, copy->length};
-        return true;
-    }
+    if (copy != NULL)
+        return take_text(r, copy, text);
     const char *owner = owner_of(r, at, path), *folder = folder_of(r, owner), *why = NULL;
     if (folder == NULL)
         return false;
@@ -166,6 +173,7 @@ bool read_input_file(struct reader *r, const struct yaml *at, const char *path, 
                  "cannot read `%.200s`: %s", path, why);
         return false;
     }
-    const struct input_place place = {path, owner, text->text, .length = text->length};
-    return note_input_place(r, at, place);
+    const struct input_place place = {
+        path, owner, text->text, text->length, .saved = text->text, .saved_length = text->length};
+    return note_input_place(r, at, place) && take_text(r, &place, text);
 }

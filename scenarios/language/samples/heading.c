@@ -149,8 +149,6 @@ void note_round_trips(struct samples *s, struct slice text)
 
 const char *unit_called(struct slice word)
 {
-    if (is_word(word, "\xB5s")) /* µs in Windows-1252 */
-        return "us";
     size_t bytes = 0;
     const char *unit = duration_unit_at(word.text, word.length, &bytes);
     if (unit == NULL || bytes != word.length)

@@ -90,7 +90,7 @@ struct slice without_timestamp(struct slice line)
 
 struct slice plain_text(struct arena *arena, struct slice text)
 {
-    char *plain = text_as_utf8(arena, text.text, &text.length);
+    char *plain = arena_text(arena, text.text, text.length);
     if (plain != NULL)
         replace_spaces(plain, text.length);
     return (struct slice){plain, text.length};

@@ -68,7 +68,8 @@ bool read_listed_samples(struct reader *r, const struct yaml *at, struct slice t
                          struct distribution *into);
 
 /* file.c: reads a file in the scenario's folder; one that `--set` names can also be in the current
- * folder. Returns false after a diagnostic, or if there is no memory. */
+ * folder. *text is a result of encoding_read(). Returns false after a diagnostic, or if there is no
+ * memory. */
 bool read_input_file(struct reader *r, const struct yaml *at, const char *path, struct slice *text);
 
 #endif

@@ -5,7 +5,6 @@
 
 #include "scenarios/language/samples/lines.h"
 #include "scenarios/language/samples/times.h"
-#include "scenarios/language/text/characters.h"
 
 const char *const stall_words[] = {"wake", "fsync", "cut"};
 const char *const stall_faults[] = {"pause", "disk_stall", "isolate"};
@@ -111,8 +110,7 @@ bool stalls_read(struct arena *arena, struct slice text, struct stall_file *into
 {
     *into = (struct stall_file){0};
     *mistake = (struct file_mistake){0};
-    text.text = text_as_utf8(arena, text.text, &text.length);
-    if (text.text == NULL || !read_lines(text, into, mistake))
+    if (!read_lines(text, into, mistake))
         return false;
     for (unsigned kind = 0; kind < STALL_KIND_COUNT; kind++) {
         into->stalls[kind] = arena_array(arena, into->counts[kind], sizeof **into->stalls);

@@ -60,16 +60,13 @@ static bool text_is_clean(struct builder *b)
         return false;
     }
     for (size_t i = 0; i < source->length;) {
-        unsigned char c = (unsigned char) source->text[i];
         if (is_plain_ascii(source->text[i])) {
             i++;
             continue;
         }
         size_t bytes = utf8_length((const unsigned char *) source->text + i, source->length - i);
         if (bytes == 0)
-            refuse(b, i, "invalid UTF-8; save the file as UTF-8");
-        else if (c == 0)
-            refuse(b, i, "a scenario cannot contain a NUL byte");
+            refuse(b, i, "this is not UTF-8 text"); /* files get an error from encoding_read() */
         else if (is_control_character((const unsigned char *) source->text + i, source->length - i))
             refuse(b, i, "a scenario cannot contain control characters");
         if (b->failed)

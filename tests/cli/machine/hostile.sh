@@ -29,8 +29,8 @@ repeated '{a: ' 400000 | refused "nested at most 64 deep"
 repeated '- ' 200000 | refused "nested at most 64 deep"
 
 # ---- Bytes that are no text ------------------------------------------------------------------------
-printf 'about: a\0b\n' | refused ":1:9: a scenario cannot contain a NUL byte"
-printf 'about: a\xffb\n' | refused ":1:9: invalid UTF-8; save the file as UTF-8"
+printf 'about: a\0b\n' | refused ":1:9: this is not UTF-8 text; save the file as UTF-8"
+printf 'about: a\xffb\n' | refused ":1:9: this is not UTF-8 text; save the file as UTF-8"
 
 # ---- Numbers ---------------------------------------------------------------------------------------
 printf '%s' "${base/1s/365000000d}" | refused ":1:11: \`365000000d\` is too large" # 10^6 years

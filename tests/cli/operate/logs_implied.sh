@@ -66,9 +66,10 @@ END
 # ---- No-break spaces are spaces ------------------------------------------------------------------------
 ends_with 0 logs - --json <"$failsafe"
 mv out plain.json
-for space in '\xc2\xa0' '\xe2\x80\xaf' '\xa0'; do
+for space in '\xc2\xa0' '\xe2\x80\xaf'; do
     ends_with 0 logs - --json < <(LC_ALL=C sed "s/ /$space/g" "$failsafe")
     cmp -s plain.json out || fail "$space is not read as a space"
 done
+refuses 'save the file as UTF-8' logs - < <(LC_ALL=C sed 's/ /\xa0/g' "$failsafe") # Latin-1
 ends_with 0 logs - --json < <(sed 's/"//g; s/ /\\u00a0/g; s/.*/{"log":"&\\n","stream":"stderr"}/' "$failsafe")
 is changes 1

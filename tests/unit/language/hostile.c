@@ -43,7 +43,7 @@ Test(hostile, a_nul_byte_is_refused_at_its_place)
     static const char text[] = "duration: 1s\nabout: a\0b\n";
     char report[REPORT_MAX];
     report_mistakes(text, sizeof text - 1, NULL, NULL, 0, report);
-    cr_expect_str_eq(report, "2:9: a scenario cannot contain a NUL byte\n");
+    cr_expect_str_eq(report, "2:9: this is not UTF-8 text; save the file as UTF-8\n");
 }
 
 Test(hostile, bad_utf8_of_every_kind_is_refused)
@@ -54,7 +54,7 @@ Test(hostile, bad_utf8_of_every_kind_is_refused)
     for (size_t i = 0; i < sizeof bad / sizeof *bad; i++) {
         char report[REPORT_MAX];
         report_mistakes(bad[i], strlen(bad[i]), NULL, NULL, 0, report);
-        cr_expect_str_eq(report, "1:1: invalid UTF-8; save the file as UTF-8\n");
+        cr_expect_str_eq(report, "1:1: this is not UTF-8 text; save the file as UTF-8\n");
     }
 }
 

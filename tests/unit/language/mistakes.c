@@ -54,7 +54,7 @@ Test(mistakes, unsupported_yaml_is_reported_at_its_place)
         {"a: 1\na: 2\n", "2:1: duplicate key `a`; the first one is in line 1\n"},
         {"a: !!str 1\n", "1:4: tags (`!name`) are not supported; remove the tag\n"},
         {"[a]: 1\n", "1:1: a key must be text, not a list or a mapping\n"},
-        {"a: \xff\n", "1:4: invalid UTF-8; save the file as UTF-8\n"},
+        {"a: \xff\n", "1:4: this is not UTF-8 text; save the file as UTF-8\n"},
         {"a: \x01\n", "1:4: a scenario cannot contain control characters\n"},
         {"about: \"a\\e[31mred\"\n", "1:9: a scenario cannot contain control characters\n"},
         {"about: \"a\\u009b31mred\"\n", "1:9: a scenario cannot contain control characters\n"},

@@ -498,7 +498,7 @@ Test(samples, the_unit_of_the_times_wins_over_that_of_an_interval_or_a_name)
         {"MS Teams latency s\n2\n", "2e+06"},
         {"latency in ms, probed every 1 s\n20\n", "20000"},
         {"Latency in US, ms\n20\n", "20000"},
-        {"Antwortzeit [\xB5s]\n20\n", "20"},
+        {"Antwortzeit [µs]\n20\n", "20"},
         {"p99 ms\n20\n", "20000"},
     };
     EXPECT_SAMPLES(saved, NULL, false);

@@ -193,7 +193,7 @@ Test(typed, a_file_may_begin_with_a_byte_order_mark)
     reading_close(&r);
 }
 
-Test(typed, a_file_may_be_utf_16)
+Test(typed, a_file_in_utf_16_is_refused_with_the_cause)
 {
     static const char text[] = "scenario: '\xFF'\n" RAFT; /* the byte becomes U+20AC */
     for (int big = 0; big < 2; big++)
@@ -205,11 +205,20 @@ Test(typed, a_file_may_be_utf_16)
                 wide[length++] = (char) (big ? c >> 8 : c);
                 wide[length++] = (char) (big ? c : c >> 8);
             }
-            struct reading r = read_bytes(wide, length);
-            cr_expect_str_eq(r.scenario->title, "\u20ac");
-            cr_expect_eq(r.scenario->duration, 30 * SECOND);
-            reading_close(&r);
+            char report[REPORT_MAX];
+            report_mistakes(wide, length, NULL, NULL, 0, report);
+            cr_expect_str_eq(report + strlen("1:1"),
+                             ": this is not UTF-8 text; save the file as UTF-8\n");
         }
+}
+
+Test(typed, the_text_keeps_its_line_ends_and_joiners)
+{
+    static const char text[] = "scenario: \U0001F469\u200d\U0001F4BB\r\n" RAFT;
+    struct reading r = read_bytes(text, sizeof text - 1);
+    cr_expect_str_eq(r.scenario->title, "\U0001F469\u200d\U0001F4BB");
+    cr_expect_str_eq(r.scenario->text, text);
+    reading_close(&r);
 }
 
 Test(typed, an_invisible_character_is_named)

@@ -1,6 +1,7 @@
 /* Reads files in blocks, and splits them into lines. */
 #include <errno.h>
 #include <fcntl.h>
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -13,6 +14,7 @@
 #include "analysis/base/progress.h"
 #include "analysis/operate/logs/read/copies.h"
 #include "analysis/operate/logs/read/forms.h"
+#include "scenarios/language/text/encoding.h"
 
 #define BUFFER_SIZE ((size_t) 4 * LOG_LINE_MAX)
 
@@ -36,21 +38,11 @@ static void show_progress(struct input *in, gzFile file)
         progress_say(&in->progress, "%.0f MB read", (double) gztell(file) / 1e6);
 }
 
-/* The length of the byte order mark at the start of the text; or 0. */
-static size_t mark_length(const char *text, size_t length)
-{
-    if (length >= 3 && memcmp(text, "\xef\xbb\xbf", 3) == 0)
-        return 3;
-    const bool is_utf16
-        = length >= 2 && (memcmp(text, "\xff\xfe", 2) == 0 || memcmp(text, "\xfe\xff", 2) == 0);
-    return is_utf16 ? 2 : 0;
-}
-
 /* Strips trailing blanks, and byte order marks, which `cat` and `tail` move into the middle of a
  * file. Tabs stay, because they separate cells. */
 static void add_piece(struct input *in, char *text, size_t length, bool ends_line, bool may_be_last)
 {
-    const size_t mark = in->in_line ? 0 : mark_length(text, length);
+    const size_t mark = in->in_line ? 0 : encoding_mark_length(text, length);
     text += mark;
     length -= mark;
     while (ends_line && length > 0 && (text[length - 1] == '\r' || text[length - 1] == ' '))
@@ -60,20 +52,8 @@ static void add_piece(struct input *in, char *text, size_t length, bool ends_lin
     in->in_line = !ends_line;
 }
 
-/* NUL bytes come from machine crashes, from rotation by truncation, and from UTF-16. */
-static size_t remove_zeros(char *bytes, size_t count)
-{
-    if (memchr(bytes, '\0', count) == NULL)
-        return count;
-    size_t kept = 0;
-    for (size_t i = 0; i < count; i++)
-        if (bytes[i] != '\0')
-            bytes[kept++] = bytes[i];
-    return kept;
-}
-
 /* The length of the no-break space that begins at this place; or 0. Browsers and chats put them
- * into pasted lines. A lone 0xA0 is that of Latin-1, or of UTF-16 without its zeros. */
+ * into pasted lines. */
 static size_t no_break_length(const char *bytes, size_t at, size_t count)
 {
     static const char *const spaces[] = {"\xc2\xa0", "\xe2\x80\xaf", "\xe2\x80\x87"};
@@ -82,7 +62,7 @@ static size_t no_break_length(const char *bytes, size_t at, size_t count)
     for (size_t i = 0; i < sizeof spaces / sizeof *spaces; i++)
         if (count - at >= strlen(spaces[i]) && !memcmp(bytes + at, spaces[i], strlen(spaces[i])))
             return strlen(spaces[i]);
-    return bytes[at] == '\xa0' && (at == 0 || (unsigned char) bytes[at - 1] < 0x80);
+    return 0;
 }
 
 static size_t replace_no_break_spaces(char *bytes, size_t count)
@@ -104,7 +84,7 @@ static size_t replace_no_break_spaces(char *bytes, size_t count)
 /* Detects the line ending and the year. */
 static void begin_text(struct input *in)
 {
-    const size_t mark = mark_length(in->buffer, in->filled);
+    const size_t mark = encoding_mark_length(in->buffer, in->filled);
     const bool has_return = memchr(in->buffer, '\r', in->filled) != NULL;
     in->line_end = has_return && memchr(in->buffer, '\n', in->filled - 1) == NULL ? '\r' : '\n';
     events_find_year(in->events, in->buffer + mark, in->filled - mark, in->line_end);
@@ -156,29 +136,47 @@ static void check_order(const struct log_file *file, struct failure *failure)
                          file->name);
 }
 
+/* Reads up to three more bytes, so that the block does not end inside a character. */
+static int read_block(gzFile stream, char *room, size_t size)
+{
+    int count = gzread(stream, room, (unsigned) (size - 3));
+    for (int more = 0, byte; count > 0 && more < 3 && (byte = gzgetc(stream)) >= 0; more++) {
+        if ((byte & 0xC0) != 0x80) {
+            (void) gzungetc(byte, stream);
+            break;
+        }
+        room[count++] = (char) byte;
+    }
+    return count;
+}
+
 static void read_stream(struct input *in, gzFile stream, struct log_file *file)
 {
     struct failure *failure = in->events->failure;
+    struct encoding_damage damage = {0};
     in->filled = 0;
     in->in_line = false;
     for (bool first = true; !failure->set; first = false) {
         char *room = in->buffer + in->filled;
-        const int count = gzread(stream, room, (unsigned) (BUFFER_SIZE - in->filled));
+        const int count = read_block(stream, room, BUFFER_SIZE - in->filled);
         if (count <= 0)
             break;
         const char *command = first ? unpacker(room, (size_t) count) : NULL;
         if (command != NULL)
             failure_set_user(failure, "%s: not a text file; unpack it with `%s`", file->name,
                              command);
-        in->filled += remove_zeros(room, (size_t) count);
-        /* This includes the rest of the last block, which can end inside a character. */
-        in->filled = replace_no_break_spaces(in->buffer, in->filled);
+        /* Machine crashes and rotation by truncation leave runs of NULs. */
+        const size_t length = encoding_repair(room, (size_t) count, &damage);
+        in->filled += replace_no_break_spaces(room, length);
         if (first)
             begin_text(in);
         take_lines(in);
         check_order(file, failure);
         show_progress(in, stream);
     }
+    if (encoding_is_other(&damage))
+        failure_set_user(failure, "%s:%" PRIu64 ":%" PRIu64 ": " ENCODING_ERROR, file->name,
+                         damage.line + 1, damage.column + 1);
     int error;
     (void) gzerror(stream, &error);
     if (error == Z_MEM_ERROR)
