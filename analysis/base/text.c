@@ -6,17 +6,17 @@
 #include <string.h>
 
 #include "scenarios/language/text/ascii.h"
+#include "scenarios/language/text/characters.h"
 
 #define QUOTE_MAX 32 /* a text in backticks stays together up to this length */
 
 static int width_of(const char *text, size_t length)
 {
     int width = 0;
-    for (size_t i = 0; i < length; i++) {
-        if (text[i] == '\033')
-            i += 1 + strspn(text + i + 1, "[0123456789;");
-        else
-            width += ((unsigned char) text[i] & 0xC0) != 0x80;
+    for (const char *end = text + length; text < end;) {
+        const char *colour = memchr(text, '\033', (size_t) (end - text));
+        width += utf8_width(text, (size_t) ((colour != NULL ? colour : end) - text));
+        text = colour != NULL ? colour + 2 + strspn(colour + 1, "[0123456789;") : end;
     }
     return width;
 }
@@ -24,6 +24,12 @@ static int width_of(const char *text, size_t length)
 int text_width(const char *text)
 {
     return width_of(text, strlen(text));
+}
+
+int text_field(const char *text, int columns)
+{
+    const int padding = columns - text_width(text);
+    return padding > 0 ? (int) strlen(text) + padding : 0;
 }
 
 /* ---- Where a line may break ------------------------------------------------------------------ */

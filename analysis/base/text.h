@@ -9,8 +9,10 @@
 #include <stdbool.h>
 #include <stdio.h>
 
-/* The width of a UTF-8 text: the number of its characters, without the codes for colours. */
+/* The columns that a terminal needs for a UTF-8 text. Codes for colours need none. */
 int text_width(const char *text);
+/* The number for `%-*s` that pads the text to so many columns; printf() counts bytes. */
+int text_field(const char *text, int columns);
 
 /* Writes lines, and breaks those that are wider than `columns`. The rest of a broken line continues
  * below the line's last column; two spaces separate columns. Quoted source ("12 | …") stays. */

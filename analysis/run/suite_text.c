@@ -61,7 +61,8 @@ void suite_print_case(const struct suite_report *r, struct arena *arena, FILE *o
         check_list_print(out, &c->verdict.list, 0);
         return;
     }
-    fprintf(out, "%-*s ", r->name_width, next_name(arena, c->file));
+    const char *name = next_name(arena, c->file);
+    fprintf(out, "%-*s ", text_field(name, r->name_width), name);
     if (c->runs > 0)
         fprintf(out, "%5s %-4s  ", phrase_count(c->runs).text, plural(c->runs, "run", "runs"));
     else

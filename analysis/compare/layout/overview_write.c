@@ -279,10 +279,11 @@ static void write_headlines(FILE *out, const struct overview *o, enum grid_form 
                        headline_joined(o->arena, line), "");
             continue;
         }
-        for (unsigned i = 0; i < line->count; i++)
+        for (unsigned i = 0; i < line->count; i++, label = "")
             write_line(
                 out, form, "",
-                arena_format(o->arena, "%-*s%s", width, i == 0 ? label : "", line->entries[i]), "");
+                arena_format(o->arena, "%-*s%s", text_field(label, width), label, line->entries[i]),
+                "");
     }
 }
 

@@ -5,6 +5,7 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
+#include "analysis/base/text.h"
 #include "analysis/operate/import/election.h"
 #include "analysis/operate/import/mistakes.h"
 #include "analysis/problems/mistake.h"
@@ -42,7 +43,8 @@ struct rows {
 static void write_row(const struct rows *r, const char *name, const char *value,
                       const struct item *item, const char *why)
 {
-    fprintf(r->out, "  %-*s  %-9s  ", r->width, or_empty(name), or_empty(value));
+    fprintf(r->out, "  %-*s  %-*s  ", text_field(or_empty(name), r->width), or_empty(name),
+            text_field(or_empty(value), 9), or_empty(value));
     if (item != NULL)
         fputs(item->file->shown, r->out);
     if (item != NULL && item->line > 0)
@@ -113,8 +115,8 @@ const char *summarise(struct cluster *c)
         if ((int) c->given[k].setting->key->length > r.width)
             r.width = (int) c->given[k].setting->key->length;
     for (uint32_t k = 0; k < c->left_out_count; k++)
-        if ((int) strlen(c->left_out[k].name) > r.width)
-            r.width = (int) strlen(c->left_out[k].name);
+        if (text_width(c->left_out[k].name) > r.width)
+            r.width = text_width(c->left_out[k].name);
     for (uint32_t i = 0; i < mistakes.count; i++) {
         fputs("Misconfiguration: ", r.out);
         mistake_write(r.out, &mistakes.list[i]);

@@ -6,6 +6,7 @@
 #include "analysis/operate/review/page.h"
 #include "analysis/settings/layouts.h"
 #include "scenarios/language/read/reader.h"
+#include "scenarios/language/text/characters.h"
 
 #define ARCS_MAX 4u      /* more regions get no lines between them */
 #define MACHINES_MAX 24u /* in one region */
@@ -119,10 +120,7 @@ struct drawing {
 /* A long name is truncated, and a tooltip shows all of it. */
 static void draw_text(FILE *out, int x, int y, const char *kind, const char *text, unsigned most)
 {
-    size_t length = 0;
-    for (unsigned count = 0; text[length] != '\0' && count < most; count++)
-        for (length++; ((unsigned char) text[length] & 0xC0) == 0x80;)
-            length++;
+    const size_t length = utf8_fit(text, (int) most);
     fprintf(out, "<text x=\"%d\" y=\"%d\" class=\"%s\">", x, y, kind);
     xml_escape_part(out, text, length);
     if (text[length] != '\0') {

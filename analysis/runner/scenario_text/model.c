@@ -5,6 +5,7 @@
 
 #include "analysis/base/text.h"
 #include "analysis/runner/scenario_text/rows.h"
+#include "scenarios/language/text/characters.h"
 #include "sim/cluster/needs.h"
 
 #define GROUPS_MAX 8u
@@ -206,17 +207,12 @@ static void write_tests(struct model *m)
 
 /* ---- Variants -------------------------------------------------------------------------------- */
 
-/* At most so many characters. */
+/* At most so many columns. */
 static const char *shortened(const struct model *m, const char *text, int columns)
 {
     if (text_width(text) <= columns)
         return text;
-    const char *end = text;
-    for (int count = 0; count < columns - 1; count++)
-        do
-            end++;
-        while ((*end & 0xC0) == 0x80);
-    return TEXT(m, "%.*s…", (int) (end - text), text);
+    return TEXT(m, "%.*s…", (int) utf8_fit(text, columns - 1), text);
 }
 
 static const char *differences(const struct model *m, const struct yaml *set)

@@ -26,7 +26,7 @@ void model_line(struct model *m, const char *format, ...)
     const char *text = builder_close(&b);
     if (*text == '\0')
         return;
-    fprintf(m->out, "  %-*s  %s\n", MODEL_LABEL_MAX, m->label, text);
+    fprintf(m->out, "  %-*s  %s\n", text_field(m->label, MODEL_LABEL_MAX), m->label, text);
     m->label = "";
 }
 

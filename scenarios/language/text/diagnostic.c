@@ -81,28 +81,27 @@ static void print_plainly(const char *text, size_t length, FILE *out)
     }
 }
 
+/* The place behind so many characters, or the end of the text. */
+static const char *skip_characters(const char *text, unsigned count)
+{
+    for (; count > 0 && *text != '\0'; count--) {
+        const size_t size = utf8_length((const unsigned char *) text, strnlen(text, 4));
+        text += size > 0 ? size : 1;
+    }
+    return text;
+}
+
 /* Prints the part of the line around the column, and a caret below the column. Columns count
  * characters, not bytes. */
 static void print_line(const struct diagnostic *item, FILE *out)
 {
-    const char *text = item->line_text;
-    unsigned skipped = 0;
-    while (item->column > LINE_SHOWN_MAX / 2 && skipped + LINE_SHOWN_MAX / 2 < item->column
-           && *text != '\0') {
-        text++;
-        while (((unsigned char) *text & 0xC0) == 0x80)
-            text++;
-        skipped++;
-    }
-    size_t length = strlen(text);
-    if (length > LINE_SHOWN_MAX) {
-        length = LINE_SHOWN_MAX;
-        while (length > 0 && ((unsigned char) text[length] & 0xC0) == 0x80)
-            length--;
-    }
+    const unsigned before = item->column < LINE_SHOWN_MAX / 2 ? item->column : LINE_SHOWN_MAX / 2;
+    const char *text = skip_characters(item->line_text, item->column - before);
+    const char *place = skip_characters(text, before - 1);
+    const size_t length = (size_t) (skip_characters(text, LINE_SHOWN_MAX) - text);
     fputs("    ", out);
     print_plainly(text, length, out);
-    fprintf(out, "\n    %*s^\n", (int) (item->column - skipped) - 1, "");
+    fprintf(out, "\n    %*s^\n", utf8_width(text, (size_t) (place - text)), "");
 }
 
 void diagnostics_print(const struct diagnostics *d, FILE *out)

@@ -84,6 +84,16 @@ iconv -f UTF-8 -t UTF-16 clean.configuration | tee etcd.yml >before
 refuses 'configuration' import clean.configuration -o etcd.yml
 cmp before etcd.yml
 
+# ---- Columns line up with wide characters ---------------------------------------------------------------
+# The name has seven characters, and takes as many columns as fourteen letters.
+printf '%svariants: [{name: 東京リージョン}, {name: frankfurt, set: {network.loss: 1%%}}]\n' "$head" >names.yaml
+ends_with 0 sweep names.yaml --runs 3 && sed 's/東京リージョン/tokyo-region-1/g' out >wanted
+sed -i.old 's/東京リージョン/tokyo-region-1/' names.yaml && rm names.db
+ends_with 0 sweep names.yaml --runs 3
+diff <(grep '^ ' wanted) <(grep '^ ' out) || fail 'wide characters shift a column'
+printf '%svariants: [{name: 東京, sett: {}}]\n' "$head" >names.yaml
+refuses 'names.yaml:4:23:' check names.yaml && matches '^ {28}\^$'
+
 # ---- Stored files in UTF-16 and Latin-1 keep their runs, also in a new database -------------------------
 cp "$root/tests/data/databases/0.14.0/spellings.db" old.db
 chmod u+w old.db

@@ -32,6 +32,7 @@ Test(text, a_broken_line_continues_below_its_last_column)
 Test(text, colours_have_no_width)
 {
     cr_expect_eq(text_width("\033[31mµs\033[0m"), 2);
+    cr_expect_eq(text_width("東京 e\u0301"), 6);
 }
 
 Test(text, quoted_source_stays_above_its_marker)
