@@ -239,7 +239,7 @@ static const struct json_key {
     {NULL, "variants[].figures[].p_value", "of the change; or null"},
     {NULL, "variants[].figures[].reason", "the rule that decided instead of the test, or null"},
 
-    {"why", "election", "number of the election"},
+    {"why", "election", "number of the election; null: the run has none"},
     STORED_RUN_KEYS,
     {NULL, "problem", "without an option: the worst `topic` of the summary of `run`, or null"},
     {NULL, "failed_goal", "the expectation, objective or opposite of --for that fails; or null"},

@@ -25,7 +25,6 @@ struct failed_goal {  /* no text is NULL */
     size_t brief_length; /* of the start of `cause`, which other goals can share */
     const char *command; /* explains the run of `seed`; without one, the caller can set it */
     bool has_seed;
-    bool lacks_election; /* in the run of `seed`, after failed_goal_measure() */
     uint64_t seed;
     const struct metric_info *metric; /* that fails it; NULL: not known yet */
 };

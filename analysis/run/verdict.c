@@ -29,17 +29,7 @@ struct making {
 
 static const char *why(const struct making *m, uint64_t seed)
 {
-    /* Without an option, `why` refuses a run that has no election, unless a step or an invariant
-     * has failed. */
-    const struct run_record *record = m->in->record;
-    bool has_only_start
-        = record != NULL
-          && record->result.election_count + record->result.step_count + run_record_broken(record)
-                 == 0;
-    for (size_t i = 0; i < m->in->goal_count; i++)
-        has_only_start |= m->in->goals[i].lacks_election && m->in->goals[i].seed == seed;
-    return next_command(m->arena, "why", m->in->scenario, &seed,
-                        has_only_start ? "--outage 0" : "");
+    return next_command(m->arena, "why", m->in->scenario, &seed, "");
 }
 
 /* The first lines of a text of the ledger, without their indents. */

@@ -260,10 +260,9 @@ static bool has_no_row_for_outage(const struct answer *a)
 }
 
 /* A run without a safety problem. The text of an outage includes its election, so the text needs
- * only one of them. The JSON always has the released keys of an election. */
+ * only one of them. The JSON always has the key `election`. */
 static bool explain_by_default(const struct answer *a)
 {
-    uint32_t outage = NO_OUTAGE;
     if (a->json != NULL)
         return explain_one_election(a, (struct steps){0});
     why_overview_print_causes(a->out, a->record, a->overview);
@@ -279,13 +278,10 @@ static bool explain_by_default(const struct answer *a)
               how_of(a));
         return true;
     }
-    /* A run without any election has the released exit status 2. Explain its start first. */
-    if (a->record->result.election_count == 0) {
-        if (!why_outage(a->out, a->screen, a->record, 0, NO_FAULT, NULL, a->failure))
-            return false;
-    } else if (a->counterfactual == NULL) {
-        outage = find_outage(a);
-    }
+    const bool has_election = a->record->result.election_count > 0;
+    uint32_t outage = a->counterfactual == NULL || !has_election ? find_outage(a) : NO_OUTAGE;
+    if (outage == NO_OUTAGE && !has_election)
+        outage = 0; /* only the start is left to explain */
     if (outage == NO_OUTAGE)
         return explain_one_election(a, (struct steps){0});
     return why_outage(a->out, a->screen, a->record, outage, a->overview->known, NULL, a->failure)
@@ -296,8 +292,9 @@ static bool explain_steps(const struct answer *a, struct steps steps)
 {
     const bool asked = a->request->violation != NULL;
     /* An unrelated election would distract a reader, but scripts rely on its keys. */
-    if (!asked && a->record->result.election_count > 0
-        && (a->json != NULL || a->counterfactual != NULL))
+    const bool compares_elections
+        = a->counterfactual != NULL && a->record->result.election_count > 0;
+    if (!asked && (a->json != NULL || compares_elections))
         return explain_one_election(a, steps);
     if (a->json != NULL)
         json_begin(a->json, NULL, '{');

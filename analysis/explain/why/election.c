@@ -51,8 +51,6 @@ static const struct election_row *choose(const uint64_t *asked, const struct run
     if (asked != NULL && (number == 0 || number > result->election_count))
         failure_set_user(failure, "the run has %s, but no election %" PRIu64,
                          phrase_counted(result->election_count, "election").text, number);
-    else if (result->election_count == 0)
-        failure_set_user(failure, "the run has no election");
     else if (number == 0)
         return breakdown->main != NULL ? &result->elections[breakdown->example]
                                        : first_change(result);
@@ -148,6 +146,8 @@ bool why_election_find(const struct scope *scope, const uint64_t *number,
 {
     const struct run_record *record = scope->record;
     *found = (struct why_election){0};
+    if (number == NULL && record->result.election_count == 0)
+        return true;
     const bool has_many = number == NULL && breakdown_applies(&record->result);
     if (has_many && !breakdown_explain(record, &found->breakdown, failure))
         return false;

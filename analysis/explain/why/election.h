@@ -26,7 +26,8 @@ struct why_election {
 };
 
 /* `number` counts from 1. NULL asks for the election that matters most: one of the scope, and
- * one that `cause` led to, unless that is NULL. False: *failure says why.
+ * one that `cause` led to, unless that is NULL. If the run has none, *found stays empty, and
+ * its `explanation.election` is NULL. False: *failure says why.
  * Call why_election_clear() in any case. */
 bool why_election_find(const struct scope *scope, const uint64_t *number,
                        const struct ranked_entry *cause, struct why_election *found,

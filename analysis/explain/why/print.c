@@ -145,6 +145,10 @@ void why_print_counterfactual(const struct run_record *here, const struct electi
 void why_json_election(struct json *j, const struct why_election *found)
 {
     const struct explanation *e = &found->explanation;
+    if (e->election == NULL) {
+        json_text(j, "election", NULL);
+        return;
+    }
     json_number(j, "election", e->election->number);
     json_text(j, "trigger", election_trigger_names[e->election->trigger]);
     json_text(j, "cause", root_cause_names[e->cause]);

@@ -95,8 +95,15 @@ says 'A round trip takes up to 6 s'
 why s.yaml --set 'faults=[{at: 0s, for: 20s, crash: [n1, n2]}]'
 explains 0 1 confirmed
 never=(s.yaml --set 'faults=[{at: 0s, crash: n1}, {at: 0s, isolate: n2}]')
-in_full 2 why "${never[@]}"
-matches '`faults.0`: n. crashes' '`faults.1`: n. is isolated' 'there was no quorum: 1 of 3 members was up' 'the run has no election'
+in_full 0 why "${never[@]}"
+matches '`faults.0`: n. crashes' 'n. is isolated .*`faults.1`' 'there was no quorum: 1 of 3 members was up' 'No node became a candidate'
+ends_with 0 why "${never[@]}" --json
+holds "json_type(j, '\$.election') = 'null'"
+is outage.number 0
+ends_with 0 why "${never[@]}" --json --no-advice --twin 'faults=[]'
+holds "json_type(j, '\$.election') = 'null' AND j ->> '\$.twin[0].twin_election' = 1"
+ends_with 0 why "${never[@]}" --no-advice --twin 'faults=[]'
+refuses 'but no election 1' why "${never[@]}" --election 1
 ask sweep "${never[@]}" --seeds 1..2 --jobs 1 --causes --db never.db
 matches '2 runs never had a usable leader'
 
