@@ -47,7 +47,7 @@ conclave.run(
     options: { ttl: "10s", interval: "2s" },
     patience: "ttl",
     drift_bound: "5%",
-    promises: ["one_leader", "eventual_leader"],
+    invariants: ["one_leader", "eventual_leader"],
   },
   start,
 );

@@ -48,5 +48,5 @@ if __name__ == "__main__":
         options={"ttl": "10s", "interval": "2s"},
         patience="ttl",
         drift_bound="5%",
-        promises=["one_leader", "eventual_leader"],
+        invariants=["one_leader", "eventual_leader"],
     )

@@ -20,7 +20,7 @@ var hello = map[string]any{
 	"heartbeats": []string{"Heartbeat", "Stale"},
 	"options":    map[string]any{"election_timeout": "150ms..300ms", "heartbeat_interval": "50ms"},
 	"patience":   "election_timeout",
-	"promises":   []string{"election_safety", "vote_once", "term_monotonic", "leader_has_quorum", "eventual_leader"},
+	"invariants": []string{"election_safety", "vote_once", "term_monotonic", "leader_has_quorum", "eventual_leader"},
 	"guard":      "quorum", // the whole Raft commits a write only with a majority
 	"events":     []string{"campaign"},
 	"initial":    []string{"term"},

@@ -92,7 +92,7 @@ conclave.run(
         heartbeats : [ "Heartbeat", "Stale" ],
         options : {election_timeout : "150ms..300ms", heartbeat_interval : "50ms"},
         patience : "election_timeout",
-        promises : [
+        invariants : [
             "election_safety", "vote_once", "term_monotonic", "leader_has_quorum", "eventual_leader"
         ],
         guard : "quorum", // the whole Raft commits a write only with a majority

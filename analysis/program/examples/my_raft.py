@@ -98,7 +98,7 @@ if __name__ == "__main__":
         heartbeats=["Heartbeat", "Stale"],
         options={"election_timeout": "150ms..300ms", "heartbeat_interval": "50ms"},
         patience="election_timeout",
-        promises=["election_safety", "vote_once", "term_monotonic", "leader_has_quorum", "eventual_leader"],
+        invariants=["election_safety", "vote_once", "term_monotonic", "leader_has_quorum", "eventual_leader"],
         guard="quorum",  # the whole Raft commits a write only with a majority, so a stale leader is no split brain
         events=["campaign"],
         initial=["term"],

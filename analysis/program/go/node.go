@@ -50,7 +50,7 @@ type Node struct {
 
 	view, shownView View
 	shown           bool
-	hasTerms        bool // a promise needs a term in every view
+	hasTerms        bool // an invariant needs a term in every view
 	hasLog          bool // the program reports its log
 	hasWrites       bool // and also its commit index
 	watch           func() View
@@ -99,7 +99,7 @@ type save struct {
 func newNode(start *event, program *Program) *Node {
 	n := &Node{ID: start.Node, Nodes: start.Nodes, life: hooks.create(start.Seed, os.Getenv("CONCLAVE_SCHEDULE") != ""),
 		Services: start.Services, HasTCP: start.Transport == "tcp", main: program.Main, options: start.Options, began: start.Now}
-	n.hasTerms = slices.ContainsFunc(program.Promises, func(name string) bool { return slices.Contains(promisesOfTerms, name) })
+	n.hasTerms = slices.ContainsFunc(program.Invariants, func(name string) bool { return slices.Contains(invariantsOfTerms, name) })
 	n.hasTerms = n.hasTerms || program.Writes || slices.Contains(program.Reports, "term")
 	n.skew = int64(harness.Skew(slices.Index(n.Nodes, n.ID), start.Seed))
 	n.hasWrites = program.Writes

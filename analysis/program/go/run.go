@@ -31,8 +31,7 @@ type Program struct {
 	Heartbeats []string       `json:"heartbeats,omitempty"`
 	Options    map[string]any `json:"options,omitempty"`
 	Patience   string         `json:"patience,omitempty"`
-	Promises   []string       `json:"promises"`
-	Invariants []string       `json:"-"` // another name for Promises
+	Invariants []string       `json:"invariants"`
 	Guard      string         `json:"guard,omitempty"`
 	Writes     bool           `json:"-"` // the program has a log: see Node.OnWrite
 	Assumes    []string       `json:"assumes,omitzero"`
@@ -61,7 +60,7 @@ func Run(program Program) {
 		fmt.Fprintln(os.Stderr, "conclave: the Program has no Main")
 		os.Exit(2)
 	}
-	program.Promises = append([]string{}, slices.Concat(program.Promises, program.Invariants)...)
+	program.Invariants = append([]string{}, program.Invariants...) // nil would become null
 	events := append([]string{"synced", "disconnect", "stop", "end"}, program.Commands...)
 	if program.Writes {
 		events = append(events, "write")

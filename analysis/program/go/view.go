@@ -13,7 +13,7 @@ const (
 	Leader       Role = "leader"
 )
 
-// View is what a node believes. Conclave checks the promises with it. Only Role is required.
+// View is what a node believes. Conclave checks the invariants with it. Only Role is required.
 type View struct {
 	Role   Role
 	Term   uint64    // 0 at all times if the algorithm has no terms
@@ -40,7 +40,7 @@ type wireView struct {
 	CommitTerm  uint64  `json:"commit_term,omitempty"`
 }
 
-var promisesOfTerms = []string{"election_safety", "vote_once", "term_monotonic", "leader_has_quorum", "leader_of_term"}
+var invariantsOfTerms = []string{"election_safety", "vote_once", "term_monotonic", "leader_has_quorum", "leader_of_term"}
 
 // SetView reports the view. Conclave sees the last one of each event.
 func (n *Node) SetView(view View) { n.view, n.watch = view, nil }

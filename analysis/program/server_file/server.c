@@ -23,8 +23,7 @@
 
 /* These keys go into a first line. Each one depends only on those before it. */
 static const char *const declarations[]
-    = {"name",        "options",  "patience",   "needs", "assumes",
-       "drift_bound", "promises", "invariants", NULL};
+    = {"name", "options", "patience", "needs", "assumes", "drift_bound", "invariants", NULL};
 static const char *const part_keys[]
     = {"command",  "environment", "files",    "first_files", "start_spread",
        "start_at", "user",        "hostname", NULL};
@@ -47,9 +46,12 @@ static bool has_only_keys(struct reader *r, const struct yaml *map, const char *
         size_t k = 0;
         while (k < names.count && strcmp(key->text, names.items[k]) != 0)
             k++;
-        if (k == names.count)
-            complain(r, key, did_you_mean(r, key->text, key->length, &names), "unknown key `%.80s`",
-                     key->text);
+        if (k < names.count)
+            continue;
+        const char *hint = strcmp(key->text, "promises") == 0
+                               ? "write `invariants`"
+                               : did_you_mean(r, key->text, key->length, &names);
+        complain(r, key, hint, "unknown key `%.80s`", key->text);
     }
     return !diagnostics_any(r->diagnostics);
 }
@@ -88,11 +90,6 @@ static void write_json(FILE *out, const struct yaml *value)
     fputc(value->kind == YAML_MAP ? '}' : ']', out);
 }
 
-static const char *invariants_key(const struct yaml *root)
-{
-    return yaml_find(root, "promises", NULL) != NULL ? "promises" : "invariants";
-}
-
 /* Reads a first line with the first `count` declarations. A mistake is in the value `latest`. */
 static bool declare(struct reader *r, const struct yaml *root, size_t count,
                     const struct yaml *latest, struct hello *hello)
@@ -102,8 +99,7 @@ static bool declare(struct reader *r, const struct yaml *root, size_t count,
     struct builder b;
     FILE *out = builder_open(&b, r->arena);
     /* Of two equal keys, the later one counts. */
-    fprintf(out, "{\"%s\":[],", invariants_key(root));
-    fputs("\"protocol\":1,\"folder\":true,"
+    fputs("{\"invariants\":[],\"protocol\":1,\"folder\":true,"
           "\"events\":[\"synced\",\"disconnect\",\"stop\"],"
           "\"heartbeats\":[\"TCP-segment\",\"UDP-datagram\"]",
           out);
@@ -133,7 +129,7 @@ static bool declare(struct reader *r, const struct yaml *root, size_t count,
 /* One more key in each round tells which key is wrong. */
 static bool read_declarations(struct reader *r, const struct yaml *root, struct hello *hello)
 {
-    if (required(r, root, "name") == NULL || required(r, root, invariants_key(root)) == NULL)
+    if (required(r, root, "name") == NULL || required(r, root, "invariants") == NULL)
         return false;
     for (size_t i = 0; declarations[i] != NULL; i++) {
         const struct yaml *value = yaml_find(root, declarations[i], NULL);
@@ -424,7 +420,7 @@ static bool read_client(struct server *s, struct reader *r, const struct yaml *r
         return has_only_keys(r, client, (const char *const *[]){part_keys, NULL})
                && read_part(s, r, client, NULL, hello, &s->client);
     if ((hello->algorithm.promises & WRITES_SURVIVE) != 0)
-        complain(r, yaml_find(root, invariants_key(root), NULL), "see program-servers.md",
+        complain(r, yaml_find(root, "invariants", NULL), "see program-servers.md",
                  "the invariant writes_survive needs a `client`");
     return !diagnostics_any(r->diagnostics);
 }
@@ -476,7 +472,7 @@ static bool read_tree(struct server *s, struct reader *r, struct hello *hello)
     if (!line_patterns_read_plain(&s->expected_exits, r, yaml_find(root, "expected_exits", NULL)))
         return false;
     if ((hello->algorithm.promises & INVARIANTS_OF_TERMS) != 0
-        && !line_patterns_need_terms(&s->patterns, r, yaml_find(root, invariants_key(root), NULL)))
+        && !line_patterns_need_terms(&s->patterns, r, yaml_find(root, "invariants", NULL)))
         return false;
     if (!addressing_read_folder(r, root, s) || !read_part(s, r, root, NULL, hello, &s->members)
         || !addressing_read(r, root, hello, s)

@@ -27,4 +27,4 @@ function start(host) {
   return { onMessage: (_from, type, body) => void inbox.emit(type, body), view: () => ({ role: "follower", term: 0 }) };
 }
 
-conclave.run({ name: "clocks", messages: ["Log"], options: { nap: "1s", mood: ["good", "bad"] }, promises: [] }, start);
+conclave.run({ name: "clocks", messages: ["Log"], options: { nap: "1s", mood: ["good", "bad"] }, invariants: [] }, start);

@@ -38,4 +38,4 @@ class Sleeper(AsyncNode):
             print("survived the crash")
 
 
-conclave.run(Sleeper, name="clocks", messages=["Log"], options={"nap": "1s", "mood": ["good", "bad"]}, promises=[])
+conclave.run(Sleeper, name="clocks", messages=["Log"], options={"nap": "1s", "mood": ["good", "bad"]}, invariants=[])

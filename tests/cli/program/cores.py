@@ -20,4 +20,4 @@ class Cores(conclave.Node):
         pass
 
 
-conclave.run(Cores, name="cores", messages=["Ping"], promises=[])
+conclave.run(Cores, name="cores", messages=["Ping"], invariants=[])

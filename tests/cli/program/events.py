@@ -56,4 +56,4 @@ class Events(AsyncNode):
 
 
 asked: Any = sys.argv[1:]
-conclave.run(Events, name="events", messages=["Ping"], promises=[], needs="store", events=asked)
+conclave.run(Events, name="events", messages=["Ping"], invariants=[], needs="store", events=asked)

@@ -20,4 +20,4 @@ class Expiry(AsyncNode):
         print("the key", reply.error or ("exists" if reply.ok else "is gone"))
 
 
-conclave.run(Expiry, name="expiry", promises=[], needs="store")
+conclave.run(Expiry, name="expiry", invariants=[], needs="store")

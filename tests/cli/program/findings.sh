@@ -26,7 +26,7 @@ print("I lead 1")
 time.sleep(99)
 END
 serves 'python3 -S ${here}/votes.py ${node}'
-sed -i '/^needs/d; s/^promises.*/invariants: [election_safety]/; s/^logs.*/logs: [leads: "I lead {term}", stands: "candidate {term}"]/' trial.yaml
+sed -i '/^needs/d; s/^invariants.*/invariants: [election_safety]/; s/^logs.*/logs: [leads: "I lead {term}", stands: "candidate {term}"]/' trial.yaml
 in_full 0 why one.yaml --program trial.yaml --set cluster.nodes=3 --program-timeout 120s
 says 'n1 → n2 POST /vote {"term": 1}' 'n2 → n3 200 OK {"granted": true}' 'n2  looking up the vote, attempt 0 (and 17 more)'
 omits User-Agent syn from_port

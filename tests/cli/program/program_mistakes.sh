@@ -5,14 +5,17 @@ printf 'duration: 1s\ncluster: {nodes: 3}\nalgorithm: wrong\n' >wrong.yaml
 
 # ---- A wrong first line is a mistake of usage ----
 begins() { ends_with 2 list algorithms --program "echo '$1' >&3; read -r end" && says "${@:2}"; }
-name='"protocol": 1, "name": "wrong", "promises": []'
+name='"protocol": 1, "name": "wrong", "invariants": []'
 ends_with 2 run wrong.yaml --program ./missing && says 'ended with status 127' ./missing
 ends_with 2 run wrong.yaml --program true --program-timeout 0s && says 'a duration above 0'
 ends_with 2 run wrong.yaml --program "echo '{$name}'" && says 'end the command with `>&3`'
 begins '{"protocol": 2, "new": 1}' '`2` as `protocol`'
-begins '{"protocol": 1, "name": "raft", "promises": []}' 'there already is an algorithm `raft`'
+begins '{"protocol": 1, "name": "raft", "invariants": []}' 'there already is an algorithm `raft`'
 begins '{"protocol": 1, "name": "wrong"}' 'left out `invariants`'
-begins "{$name, \"promises\": [\"vote_onse\"]}" 'did you mean `vote_once`?'
+begins '{"protocol": 1, "name": "wrong", "promises": []}' 'unknown key `promises`; write `invariants`'
+printf '%s\n' 'name: wrong' 'command: ./server' 'promises: []' 'logs: [leads: I lead]' >server.yaml
+ends_with 2 list algorithms --program server.yaml && says 'server.yaml:3:1' 'unknown key `promises`' 'write `invariants`'
+begins "{$name, \"invariants\": [\"vote_onse\"]}" 'did you mean `vote_once`?'
 begins "{$name, \"patience\": \"timeout\"}" 'as `patience`'
 begins "{$name, \"events\": [\"sync\"]}" 'did you mean `synced`?'
 begins "{$name, \"needs\": \"store\", \"messages\": [\"StoreReply\"]}" 'a message of Conclave'
@@ -48,7 +51,7 @@ asks '"op": "sett"' 'did you mean `set`?'
 asks '"op": "set"' 'left out `value`'
 asks '"op": "delete", "expect": 1' 'gave `expect` to `delete`'
 asks '"op": "delete_if_equal"' 'either `expect` or `version`'
-hello="echo '{$name, \"promises\": [\"vote_once\"]}' >&3; read -r event" answers '{"view": {"role": "leader"}}' 'vote_once needs terms'
+hello="echo '{$name, \"invariants\": [\"vote_once\"]}' >&3; read -r event" answers '{"view": {"role": "leader"}}' 'vote_once needs terms'
 does 'printf "last\033words" >&2; exit 5' 'ended with status 5' 'output | last words'
 does 'sleep 60 & exit 6' 'ended with status 6' # its child keeps the pipes open
 does 'sleep 60 & exit 0' 'ended with status 0'

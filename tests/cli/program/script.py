@@ -32,5 +32,5 @@ conclave.run(
     messages=["Old"],
     options={"bug": ["leads", "term_falls", "follows", "waits"], "timeout": "100ms"},
     patience="timeout",
-    promises=["election_safety", "term_monotonic", "leader_of_term", "eventual_leader"],
+    invariants=["election_safety", "term_monotonic", "leader_of_term", "eventual_leader"],
 )

@@ -4,7 +4,7 @@ import os
 import sys
 
 answers = os.fdopen(3, "w", buffering=1)
-hello = {"protocol": 1, "name": "synced", "promises": [], "messages": ["Ask"], "events": ["synced", "campaign"]}
+hello = {"protocol": 1, "name": "synced", "invariants": [], "messages": ["Ask"], "events": ["synced", "campaign"]}
 print(json.dumps(hello), file=answers)
 stores: dict[str, int] = {}
 for line in sys.stdin:

@@ -8,7 +8,7 @@ from typing import Any
 
 how = sys.argv[1]
 answers = os.fdopen(3, "w", buffering=1)
-print('{"protocol": 1, "name": "wrong", "messages": ["Ping"], "promises": []}', file=answers)
+print('{"protocol": 1, "name": "wrong", "messages": ["Ping"], "invariants": []}', file=answers)
 starts = 0
 for line in sys.stdin:
     event = json.loads(line)

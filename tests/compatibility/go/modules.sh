@@ -7,7 +7,7 @@ builds() { # FOLDER ARGUMENT…
     (cd "$1" && "$work/gobuild" -o "$work/server" "${@:2}") >out 2>err || fail "cannot build ${*:2}"
 }
 echo '{duration: 1s, cluster: {nodes: 1}}' >one.yaml
-echo '{name: old, command: ./server, promises: [], logs: [leads: "shared=|C was"]}' >old.yaml
+echo '{name: old, command: ./server, invariants: [], logs: [leads: "shared=|C was"]}' >old.yaml
 prints() { ends_with 0 run one.yaml --program old.yaml --trace - && says "n1 prints $1"; }
 
 normal=$(go run -C old ./language)

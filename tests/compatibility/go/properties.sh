@@ -6,7 +6,7 @@ source "$(dirname "$0")/../../cli/program/library"
 ln -s "$server" server
 
 printf '%s\n' 'duration: 5s' 'cluster: {nodes: 2}' 'algorithm: properties' >two.yaml
-printf '%s\n' 'name: properties' 'command: ./server stay' 'promises: []' 'logs: [leads: I lead]' >properties.yaml
+printf '%s\n' 'name: properties' 'command: ./server stay' 'invariants: []' 'logs: [leads: I lead]' >properties.yaml
 "$plain" | grep '^property' >plain.txt
 inside plain.txt omits 'false$'
 inside plain.txt says 'all are checked'

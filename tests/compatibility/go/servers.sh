@@ -22,7 +22,7 @@ options:
   test: [sealed, names, stream, overtake, deadline, restart, datagram, files, links, readonly, signal, unhandled, exit, usage, torn, fatal, spin, yield, refusal, unknown, orders, late]
   port: 0
   wait: 1500ms
-promises: [term_monotonic]
+invariants: [term_monotonic]
 logs: [leads: 'I lead term {term}', follows: 'I follow {peer}', term: 'stored term {term}']
 END
 runs() { # STATUS TEST [FAULT [OPTION…]]
@@ -92,7 +92,7 @@ cat >lock.yaml <<'END'
 name: inside
 command: [./server, lock, "${node}"]
 service: {command: "./server keeper ${node}"}
-promises: [one_leader]
+invariants: [one_leader]
 assumes: []
 logs:
   - leads: I have the lock

@@ -7,7 +7,7 @@ has_client() { # BEFORE AFTER [LINE…]
     printf '%s\n' "back() { $2; exit; }" 'trap back TERM' "$1" 'sleep 1000 & wait' >client.sh
     serves "[sh, -c, 'echo I lead; exec sleep 1000']" 'client: {command: "sh ${here}/client.sh"}' "${@:3}"
 }
-promises() { sed -i 's/^promises: .*/promises: [writes_survive]/' trial.yaml; }
+declare_writes_survive() { sed -i 's/^invariants: .*/invariants: [writes_survive]/' trial.yaml; }
 checks() { in_full "$1" "$2" settles.yaml --program trial.yaml --program-timeout 120s "${@:3}"; } # STATUS COMMAND [OPTION…]
 sed 's/settle: 0s/settle: 20s/' one.yaml >settles.yaml
 writes='sleep 1; echo tried 1; echo acknowledged 1 by 10.0.0.1:80 in term 7; echo tried 2; echo tried 3; echo found 3 servers
@@ -15,11 +15,11 @@ writes='sleep 1; echo tried 1; echo acknowledged 1 by 10.0.0.1:80 in term 7; ech
 
 # A write without an answer may or may not survive. One with a late answer must.
 has_client "$writes" 'echo found 4; echo found 1; echo found 3; echo done'
-promises
+declare_writes_survive
 checks 0 run --strict --set 'expect=[lost_writes == 0, acknowledged_writes == 3, unread_writes == 0, client_availability == 50%]'
 says 'The client found all 3 acknowledged writes.'
 has_client "$writes" 'echo found 2; echo found 4; echo done'
-promises
+declare_writes_survive
 checks 1 run --db lost.db
 matches '^WARN  The cluster lost 2 of 3 acknowledged writes' 'writes_survive'
 [ "$(sqlite3 lost.db "SELECT value FROM metric WHERE name = 'lost_writes'")" = 2.0 ] || fail 'the database lacks the loss'
@@ -30,7 +30,7 @@ says 'n1 acknowledged write 1 in term 7, the first of the lost writes.' \
 # What was not checked passes only without --strict, and has no lost_writes.
 is_untested() { # BEFORE AFTER TEXT [OPTION…]
     has_client "$1" "$2"
-    promises
+    declare_writes_survive
     checks 1 run --strict "${@:4}"
     grep -m 1 ^WARN out | grep -qF "$3" || fail "the first warning lacks: $3"
     ! grep -q '^ *lost_writes\|writes_survive' out || fail 'a client that did not finish has lost writes'
@@ -63,7 +63,7 @@ says 'The crash of `steps.1` tested no loss'
 
 # A leader without a majority commits nothing. So the logs of two leaders alone prove no second writer.
 has_client "$writes" 'echo found 1; echo found 3; echo found 4; echo done'
-promises
+declare_writes_survive
 sed -i '/^needs:/d; s/^logs: ./&steps_down: resigns, /' trial.yaml
 apart=(--set settle=0s --set cluster.nodes=3 --set 'faults=[{at: 0s, partition: [[n1], [n2], [n3]]}]' --set 'expect=[effective_split_brain_time < 1s]')
 checks 0 run "${apart[@]}"
@@ -79,7 +79,7 @@ is_wrong 'echo tried 2; echo tried 1' : 'must rise'
 is_wrong 'echo tried 1; echo found 1' : 'only after SIGTERM'
 is_wrong "$writes" 'echo found 1; echo acknowledged 2' 'it has begun to read back'
 serves 'sleep 1'
-promises
+declare_writes_survive
 checks 2 check
 says 'trial.yaml:4:11: the invariant writes_survive needs a `client`'
 
@@ -99,7 +99,7 @@ refuses_server '`a` is also under `files`' 'files: {a: b}' 'first_files: {a: c}'
 # ---- No fault stops the client, or cuts it off ----
 serves 'python3 ${here}/notebook.py serve' 'client: {command: "python3 ${here}/notebook.py write n1"}' \
     'overrides: {n2: {command: sleep 1000}}'
-promises
+declare_writes_survive
 checks 0 run --strict --set cluster.nodes=2 --set 'expect=[client_availability > 90%, lost_writes == 0]' \
     --set 'faults=[{at: 1s, for: 2s, isolate: n1}, {at: 3s, for: 3s, partition: [[n1], [n2]]}, {at: 6s, block: {from: all, to: n1}}]'
 checks 0 why --set cluster.nodes=2 --set 'faults=[{at: 2s, for: 1s, pause: n2}, {at: 5s, for: 1s, kill: n1}]'

@@ -56,14 +56,14 @@ refuses 'consul, ' run "${trial[@]}"
 # ---- A leader has the last term that it logged, and needs a majority for split brain ----
 elects() { # TERM [SED_SCRIPT]
     runs_script "sleep \${number}; echo term $1; echo I lead; sleep 99"
-    sed -i "s/^logs: ./&stands: 'term {term}', steps_down: resigns, /; s/^promises.*/invariants: [election_safety]/; ${2:-}" trial.yaml
+    sed -i "s/^logs: ./&stands: 'term {term}', steps_down: resigns, /; s/^invariants.*/invariants: [election_safety]/; ${2:-}" trial.yaml
 }
 apart=(run "${trial[@]}" --set cluster.nodes=3 --set 'faults=[{at: 0s, isolate: all}]' --set 'expect=[split_brain == 0]')
 elects '7${number}' /^needs/d && in_full 0 "${apart[@]}" && says 'n2 leads, term 72'
 elects '7${number}' && in_full 1 "${apart[@]}" && omits election_safety
 elects 7 /^needs/d && ends_with 1 "${apart[@]}" && says election_safety
 runs_script 'echo looking; sleep 1; echo I lead 1; sleep 99'
-sed -i "s/^logs.*/logs: [stands: looking, leads: 'I lead {term}']/; s/^promises.*/invariants: [election_safety]/" trial.yaml
+sed -i "s/^logs.*/logs: [stands: looking, leads: 'I lead {term}']/; s/^invariants.*/invariants: [election_safety]/" trial.yaml
 tries 0 && omits term=0
 for event in steps_down term; do elects 7 s/stands/$event/ && refuses "stands: 'candidate in term {term}'" "${apart[@]}"; done
 

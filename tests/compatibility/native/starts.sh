@@ -29,7 +29,7 @@ counts run one.yaml
 echo '[ -e log ] || head -c 99999 /dev/zero >log; echo I lead; while sleep 1; do :; done' >node.sh
 echo "trap 'echo done; exit' TERM; echo tried 1; sleep 1; echo acknowledged 1; sleep 99 & wait" >client.sh
 serves 'sh ${here}/node.sh' 'client: {command: "sh ${here}/client.sh"}'
-sed -i 's/^promises: .*/promises: [writes_survive]/' trial.yaml
+sed -i 's/^invariants: .*/invariants: [writes_survive]/' trial.yaml
 sed 's/settle: 0s/settle: 2s/; $a faults: [{at: 2s, for: 1s, crash: n1}]' one.yaml >crash.yaml
 counts why crash.yaml
 matches 'n1 lost [0-9]+ of [0-9]+ unsynced writes' 'such losses without its faults'

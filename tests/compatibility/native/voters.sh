@@ -22,7 +22,7 @@ says 'Cause: n3 answered n1 and then answered n4' 'In between, it restarted' 'n3
 
 # A program of the line protocol that stores nothing, with and without reports of its votes.
 export PYTHONPATH=$root/analysis/program/python
-sed 's/self.store(.*/pass/; s/promises=.*/promises=["election_safety"],/' "$root/analysis/program/examples/my_raft.py" >tells.py
+sed 's/self.store(.*/pass/; s/invariants=.*/invariants=["election_safety"],/' "$root/analysis/program/examples/my_raft.py" >tells.py
 sed 's/self\.vote\b/self.choice/g; s/^\( *\)self.voters: .*/&\n\1self.choice = None/' tells.py >silent.py
 twice=(why one.yaml --set algorithm=my_raft --set cluster.nodes=3 --set duration=4s
     --set 'faults=[{at: 0s, for: 2s, crash: n3}, {at: 1s, for: 1s, crash: follower}, {at: 1s, crash: leader}]')

@@ -18,7 +18,7 @@ var (
 		"Heartbeat", "HeartbeatResponse", "AppendEntries", "AppendEntriesResponse",
 		"InstallSnapshot", "InstallSnapshotResponse",
 	}
-	Promises = []string{"election_safety", "vote_once", "term_monotonic"}
+	Invariants = []string{"election_safety", "vote_once", "term_monotonic"}
 )
 
 // Start starts a server like raft.NewRaft, and reports its view. On an empty disk, it first

@@ -45,8 +45,7 @@ const ANSWERS = 3; // file descriptor
  * @typedef {object} Hello The first line of the protocol.
  * @property {string} name
  * @property {string[]} [messages]
- * @property {string[]} [promises] Required, unless `invariants` is there, which is another name for it.
- * @property {string[]} [invariants]
+ * @property {string[]} invariants
  * @property {"none" | "fencing" | "quorum"} [guard]
  * @property {string[]} [heartbeats]
  * @property {Record<string, boolean | number | string | string[]>} [options] The default gives the type:

@@ -324,7 +324,7 @@ def run(
     node_class: type[Node],
     *,
     name: str,
-    promises: Sequence[str] | None = None,
+    invariants: Sequence[str],
     messages: Sequence[str] = (),
     heartbeats: Sequence[str] = (),
     options: Mapping[str, bool | int | str | Sequence[str]] | None = None,
@@ -337,13 +337,11 @@ def run(
     reports: Sequence[Literal["term", "vote", "log"]] | None = None,
     aliases: Mapping[str, str] | None = None,
     guard: Literal["none", "fencing", "quorum"] | None = None,
-    invariants: Sequence[str] | None = None,
     knows: Sequence[Literal["ranks", "topology"]] | None = None,
 ) -> None:
     """Serves Conclave until it ends. The arguments are the first line of the protocol.
 
     An option's default gives its type: True, 3, "50ms", "150ms..300ms" or ["first", "second"].
-    `promises` is an alias of `invariants`; give one of them.
     In `knows`, "ranks" gives each node `rank` and `rank_of()`, and "topology" gives it `neighbours` and `diameter`.
     """
     if "CONCLAVE_PROTOCOL" not in os.environ:
@@ -356,11 +354,11 @@ def run(
         "heartbeats": heartbeats,
         "options": defaults,
         "patience": patience,
-        "promises": promises,
+        "invariants": invariants,
         "assumes": assumes,
     }
     more = {"needs": needs, "events": events, "drift_bound": drift_bound, "initial": initial, "reports": reports, "aliases": aliases,
-            "guard": guard, "invariants": invariants, "knows": knows}
+            "guard": guard, "knows": knows}
     _write(_encode({**hello, **{key: value for key, value in more.items() if value is not None}}) + "\n")
     try:
         times = [option for option, default in defaults.items() if isinstance(default, str)]

@@ -55,6 +55,6 @@ func serve(ctx context.Context, node *conclave.Node) error {
 func main() {
 	conclave.Run(conclave.Program{
 		Name: "snapshots", Main: serve,
-		Messages: hashicorpraft.Messages, Heartbeats: hashicorpraft.Heartbeats, Promises: hashicorpraft.Promises,
+		Messages: hashicorpraft.Messages, Heartbeats: hashicorpraft.Heartbeats, Invariants: hashicorpraft.Invariants,
 	})
 }

@@ -36,7 +36,7 @@ func main() {
 		Name:       "real_client_go",
 		Main:       serve,
 		Needs:      "store",
-		Promises:   []string{"one_leader"},
+		Invariants: []string{"one_leader"},
 		Assumes:    []string{"no_pause", "durable_storage", "clean_cut"},
 		DriftBound: "200ppm",
 		Patience:   "lease_duration",

@@ -34,7 +34,7 @@ func main() {
 		Main:       serve,
 		Messages:   hashicorpraft.Messages,
 		Heartbeats: hashicorpraft.Heartbeats,
-		Promises:   hashicorpraft.Promises,
+		Invariants: hashicorpraft.Invariants,
 		Patience:   "heartbeat_timeout",
 		Options: map[string]any{
 			"heartbeat_timeout": "1s", "election_timeout": "1s", "leader_lease_timeout": "500ms", "pre_vote": true,
