@@ -163,8 +163,8 @@ static struct slice slice_of(const struct yaml *value)
                                                        : (struct slice){"", 0};
 }
 
-/* Released scenarios may pool the metrics of a query on purpose, so these only get a warning. But
- * one such as `up` must not get the unit of the others. */
+/* A scenario may pool the metrics of a query on purpose, so these only get a warning. But one
+ * such as `up` must not get the unit of the others. */
 static bool take_metric_of_query(struct samples *s, struct slice name)
 {
     const bool can_pool = s->is_lenient || mentions_unit(name) == mentions_unit(s->metric);
