@@ -125,22 +125,15 @@ static void write_default(char *text, size_t size, const struct yaml *setting)
 static void print_units(const struct yaml *setting)
 {
     const struct yaml *size = yaml_find(setting, "size", NULL);
-    const char *other = text_of(size, "other_unit"), *below = text_of(size, "other_unit_below");
+    const char *other = text_of(size, "other_unit");
     char text[512];
     if (size == NULL)
         return;
-    text_print("Units: B; kB, MB, GB, TB (powers of 1000); KiB, MiB, GiB, TiB (of 1024).", 6, 86);
+    text_print("Units: B or none; kB, MB, GB, TB (powers of 1000); KiB, MiB, GiB, TiB (of 1024).",
+               6, 86);
     if (*other != '\0') {
         (void) snprintf(text, sizeof text, "Also %.40s, of %.20s bytes each: `100 %.40s`.", other,
                         text_of(size, "bytes_each"), other);
-        text_print(text, 6, 86);
-    }
-    if (*below != '\0') {
-        (void) snprintf(text, sizeof text,
-                        "A plain number below %.20s means %.40s, unless the scenario has `assumed` "
-                        "or `observed`. Other plain numbers, and all in a real configuration, mean "
-                        "bytes.",
-                        below, other);
         text_print(text, 6, 86);
     }
 }

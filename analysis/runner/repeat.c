@@ -21,9 +21,9 @@ void repeat_write(FILE *out, const struct repeat *repeat)
     unsigned own_count;
     const struct override *own = scenario_overrides(s, &own_count);
     const struct loaded_run *stored = repeat->path == NULL ? load_stored_of(s) : NULL;
-    const unsigned implied = repeat->path_has_settings ? own_count
-                             : stored != NULL          ? stored->original.run.override_count
-                                                       : 0;
+    unsigned implied = repeat->path_has_settings ? own_count : 0;
+    if (!repeat->path_has_settings && stored != NULL)
+        (void) scenario_overrides(stored->original.scenario, &implied);
     fprintf(out, "conclave %s", repeat->command != NULL ? repeat->command : "run");
     shell_put_path(out, repeat->path != NULL ? repeat->path : s->file);
     if (stored != NULL)

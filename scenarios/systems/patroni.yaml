@@ -40,7 +40,7 @@ settings:
   maximum_lag_on_failover:
     about: a replica that lags by more than this is not promoted
     default: 1048576
-    size: {other_unit: writes, bytes_each: 1024, other_unit_below: 65536}
+    size: {other_unit: writes, bytes_each: 1024}
     from: maximum_lag_on_failover * 1024
     weakened: a failover can lose as much data as maximum_lag_on_failover allows, and the latest writes
   nofailover:

@@ -67,13 +67,6 @@ void look_at_effects(struct look *l)
                  *variant == '\0' ? "" : " in the variant `", variant, *variant == '\0' ? "" : "`");
 }
 
-void look_at_sizes(struct look *l)
-{
-    const struct translation *t = scenario_translation(l->scenario);
-    for (const struct remark *note = t != NULL ? t->notes : NULL; note != NULL; note = note->next)
-        tell(l, note->at, "%s", note->text);
-}
-
 void look_at_samples(struct look *l)
 {
     l->is_about_value = true;

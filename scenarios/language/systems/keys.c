@@ -252,15 +252,10 @@ const struct system_key system_import_keys[] = {
 
 /* ---- The file -------------------------------------------------------------------------------- */
 
-static const struct system_key size_keys[] = {
+const struct system_key system_size_keys[] = {
     {"other_unit", SHAPE_TEXT, "one more unit that a scenario can use, in the plural: `writes`",
      NULL},
     {"bytes_each", SHAPE_TEXT, "the number of bytes in one of these", NULL},
-    {"other_unit_below", SHAPE_TEXT,
-     "for a setting that once counted in the other unit: a plain number below this one still "
-     "does, unless the scenario has `assumed` or `observed`. A plain number then gets a note "
-     "that asks for the unit",
-     NULL},
     {0},
 };
 
@@ -272,8 +267,8 @@ static const struct system_key setting_keys[] = {
     {"unit", SHAPE_TEXT, "for a time: the unit of a plain number, such as ms", NULL},
     {"size", SHAPE_KEYS,
      "for a number of bytes; it can be empty: {}. A scenario can then write units such as kB and "
-     "MiB. Formulas, the default and the system's own configuration count bytes",
-     size_keys},
+     "MiB. Plain numbers and formulas count bytes",
+     system_size_keys},
     {"signed", SHAPE_TEXT, "`true`: the number can be negative", NULL},
     {"from", SHAPE_TEXT,
      "a formula that calculates the setting from the algorithm's options; `election_timeout.min` "

@@ -29,6 +29,6 @@ struct system_key {
     const struct system_key *parts; /* from SHAPE_KEYS on; else NULL */
 };
 
-extern const struct system_key system_file_keys[], system_import_keys[];
+extern const struct system_key system_file_keys[], system_import_keys[], system_size_keys[];
 
 #endif

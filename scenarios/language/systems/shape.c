@@ -9,10 +9,13 @@
 static bool has_shape(struct reader *r, const struct yaml *value, enum system_shape shape,
                       const struct system_key *parts);
 
-/* The file of a stored run can have `import.parts`, which has no effect. */
+/* The file of a stored run can have two more keys. `import.parts` has no effect, and only
+ * stored_sizes.c reads `size.other_unit_below`. */
 static bool is_ignored(const struct reader *r, const struct system_key *keys, const char *name)
 {
-    return r->is_stored && keys == system_import_keys && strcmp(name, "parts") == 0;
+    return r->is_stored
+           && ((keys == system_import_keys && strcmp(name, "parts") == 0)
+               || (keys == system_size_keys && strcmp(name, "other_unit_below") == 0));
 }
 
 static bool has_keys(struct reader *r, const struct yaml *map, const struct system_key *keys)

@@ -1,10 +1,14 @@
 #include "scenarios/language/systems/size.h"
 
-#include <inttypes.h>
 #include <string.h>
 #include <strings.h>
 
 #include "scenarios/language/text/decimal.h"
+
+struct size_rule {
+    const char *other_unit; /* "writes"; NULL: there are only the units of bytes */
+    uint64_t bytes_each;    /* in one of the other unit */
+};
 
 bool setting_is_size(const struct yaml *spec)
 {
@@ -17,10 +21,8 @@ static bool size_rule_read(struct reader *r, const struct yaml *spec, struct siz
     const struct yaml *size = yaml_find(spec, "size", NULL);
     const struct yaml *unit = yaml_find(size, "other_unit", NULL);
     const struct yaml *each = yaml_find(size, "bytes_each", NULL);
-    const struct yaml *below = yaml_find(size, "other_unit_below", NULL);
     *rule = (struct size_rule){.other_unit = unit != NULL ? unit->text : NULL};
-    if ((each != NULL && !read_count_up_to(r, each, UINT32_MAX, &rule->bytes_each))
-        || (below != NULL && !read_count_up_to(r, below, INT32_MAX, &rule->other_unit_below)))
+    if (each != NULL && !read_count_up_to(r, each, UINT32_MAX, &rule->bytes_each))
         return false;
     const char *why = NULL;
     if (yaml_find(spec, "unit", NULL) != NULL)
@@ -39,33 +41,6 @@ static bool is_other_unit(const struct size_rule *rule, const char *word)
     return rule->other_unit != NULL && length > 0
            && strncasecmp(rule->other_unit, word, length) == 0
            && (rule->other_unit[length] == '\0' || strcmp(rule->other_unit + length, "s") == 0);
-}
-
-/* These keys came with the version in which plain numbers first meant bytes. */
-static bool is_from_time_of_bytes(const struct yaml *root)
-{
-    return yaml_find(root, "assumed", NULL) != NULL || yaml_find(root, "observed", NULL) != NULL;
-}
-
-static bool ask_for_unit(struct translation *t, const struct setting *s, const char *unit,
-                         uint64_t number, bool means_bytes)
-{
-    struct arena *arena = t->reader->arena;
-    struct remark *note = arena_take(arena, sizeof *note);
-    const char *other = arena_format(arena, "%" PRIu64 " %.40s", number, unit);
-    char bytes[UNIT_TEXT_MAX];
-    if (note == NULL || other == NULL)
-        return false;
-    write_size(bytes, (int64_t) number);
-    *note = (struct remark){
-        s->given,
-        arena_format(arena,
-                     "`%s: %.40s` has no unit, and counts %.40s here; write `%s`, or else `%s`",
-                     s->given_name, s->given->text, means_bytes ? "bytes" : unit,
-                     means_bytes ? bytes : other, means_bytes ? other : bytes),
-        t->notes};
-    t->notes = note;
-    return note->text != NULL;
 }
 
 static bool read_bytes(const struct size_rule *rule, const struct yaml *value, int64_t *bytes,
@@ -94,27 +69,18 @@ bool size_read(struct translation *t, struct setting *s, const struct yaml *valu
     struct reader *r = t->reader;
     struct size_rule rule;
     const char *why;
-    uint64_t plain;
     if (!size_rule_read(r, s->spec, &rule))
         return false;
     s->value = (struct formula_value){FORMULA_NUMBER, 0, value->text};
     if (!read_bytes(&rule, value, &s->value.number, &why)) {
-        complain(
-            r, value,
-            rule.other_unit != NULL
-                ? arena_format(r->arena, "write it like `1MiB` or `100 %.40s`", rule.other_unit)
-                : "write it like `1MiB`",
-            "`%s`: `%.80s` %s", s->name, value->text, why);
+        complain(r, value,
+                 rule.other_unit != NULL ? arena_format(
+                     r->arena, "write it like `1MiB` or `100 %.40s`", rule.other_unit)
+                                         : "write it like `1MiB`",
+                 "`%s`: `%.80s` %s", s->name, value->text, why);
         return false;
     }
-    /* 0 is 0 in every unit. */
-    if (value != s->given || rule.other_unit_below == 0 || s->value.number == 0
-        || !read_count(value->text, value->length, &plain, &why))
-        return true;
-    const bool means_bytes = plain >= rule.other_unit_below || is_from_time_of_bytes(r->root);
-    if (!means_bytes)
-        s->value.number = (int64_t) (plain * rule.bytes_each);
-    return ask_for_unit(t, s, rule.other_unit, plain, means_bytes);
+    return true;
 }
 
 const char *size_with_unit(const struct yaml *spec, const char *value, char text[UNIT_TEXT_MAX])

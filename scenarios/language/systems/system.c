@@ -353,7 +353,7 @@ static bool split_node(struct translation *t, const struct yaml *node, struct ya
     return true;
 }
 
-/* Makes `etcd: {a: 1}` out of a node's settings to `etcd.a: 1`. */
+/* Makes `etcd: {a: 1}` out of a node's settings to `etcd.a: 1`. An `etcd.a` of --set wins. */
 static const struct yaml *flattened(struct translation *t, const struct yaml *node)
 {
     uint32_t count = node->count, at = 0;
@@ -368,8 +368,9 @@ static const struct yaml *flattened(struct translation *t, const struct yaml *no
     for (uint32_t i = 0; entries != NULL && i < section->count; i++) {
         const struct yaml *key = section->entries[i].key;
         const char *path = arena_format(t->reader->arena, "%s.%s", t->system->name, key->text);
-        entries[at++]
-            = (struct yaml_entry){text_at(t->reader, key, path), section->entries[i].value};
+        if (path == NULL || !yaml_is_from_set(yaml_find(node, path, NULL)))
+            entries[at++]
+                = (struct yaml_entry){text_at(t->reader, key, path), section->entries[i].value};
     }
     return map_of(t->reader, node, entries, at);
 }

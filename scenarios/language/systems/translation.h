@@ -27,7 +27,6 @@ struct translation {
     const struct yaml *section;   /* the settings of the cluster, as the scenario has them */
     const struct yaml *overrides; /* `cluster.overrides`, as the scenario has them; or NULL */
     sim_ns restarts_after;        /* a killed member starts again after this time; 0: never */
-    const struct remark *notes;   /* about sizes without a unit, also those of single nodes */
 };
 
 /* Finds a setting for a formula; `translation` is a struct translation. */

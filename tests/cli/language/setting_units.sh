@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# setting_units.sh CONCLAVE: a setting with two units keeps its meaning in old scenarios, and in all that the program writes.
+# setting_units.sh CONCLAVE: a plain size counts bytes, except in runs that were stored before 0.15.0.
 source "$(dirname "$0")/../../library"
 cd "$work"
 key=patroni.maximum_lag_on_failover
@@ -16,19 +16,35 @@ faults:
   - {at: 60s, for: 80s, crash: leader}
 expect: [downtime.max < 40s]
 END
-ends_with 0 run lag.yaml
-says 'lag.yaml:4:36: note:'
-ends_with 1 run lag.yaml --set $key=2048B
+ends_with 1 run lag.yaml --db new.db
 omits 'note:'
-ends_with 0 check --strict lag.yaml
-says 'note:' 'counts writes'
+ends_with 0 replay new.db 1
+ends_with 1 run new.db 1
+ends_with 0 run lag.yaml --set "$key=2048 writes"
 
-# A real configuration counts bytes. The scenario says so, and keeps its meaning without `assumed`.
+# --set replaces a node's value in either notation.
+sed 's/nodes: 3/&, overrides: {n2: {patroni: {maximum_lag_on_failover: 1}}}/' lag.yaml >node.yaml
+ends_with 0 run node.yaml --set "cluster.overrides.n2.$key=2048 writes"
+
+# These runs of 0.14.0 have a plain lag: in the file, in --set, with an own system file, and beside `assumed`.
+cp "$root/tests/data/databases/0.14.0/spellings.db" old.db
+hash_of() { sqlite3 "$1" "SELECT trace_hash FROM run WHERE id = $2"; }
+for id in 4 5 6 7 12; do
+    ends_with 0 replay old.db $id
+    ends_with 0 run old.db $id --db again$id.db
+    omits --set
+    [ "$(hash_of again$id.db 1)" = "$(hash_of old.db $id)" ] || fail "run $id has changed"
+    ends_with 0 replay again$id.db 1
+done
+# What the user types today counts bytes, also for an old run.
+ends_with 0 run old.db 4 --set 'expect=[downtime.max < 40s]'
+ends_with 1 run old.db 4 --set 'expect=[downtime.max < 40s]' --set $key=2048
+
+# A real configuration counts bytes, too.
 configure() { printf '%s\n' 'loop_wait: 10' 'ttl: 30' "maximum_lag_on_failover: $1" >patroni.yml; }
 configure 2048
 ends_with 0 import patroni.yml --nodes 3
 says 'maximum_lag_on_failover: 2KiB' '2048 bytes'
-omits 'has no unit'
 ends_with 0 import patroni.yml --nodes 3 --set maximum_lag_on_failover=100
 says 'maximum_lag_on_failover: 100B'
 ends_with 0 import patroni.yml --nodes 3 --set 'maximum_lag_on_failover=100 writes'
@@ -41,7 +57,7 @@ cat >own.yaml <<'END'
 system: own
 algorithm: raft
 settings:
-  buffer: {default: 8000, size: {other_unit: rows, bytes_each: 8, other_unit_below: 65536}}
+  buffer: {default: 8000, size: {other_unit: rows, bytes_each: 8}}
 options: {election_timeout: "{buffer / 8 * 1ms}..{buffer / 4 * 1ms}"}
 tunable: [buffer]
 change: {where: in own.conf, each: "{name} = {value}"}
@@ -56,3 +72,5 @@ matches '^ +buffer = [0-9]+$'
 inside tuned.yaml matches 'own.buffer: [0-9]+(Ki)?B$'
 sed -i 's/bytes_each: 8/bytes_each: 0/' own.yaml
 refuses 'above 0' check rows.yaml
+sed -i 's/bytes_each: 0/bytes_each: 8, other_unit_below: 65536/' own.yaml
+refuses 'unknown key `other_unit_below`' check rows.yaml

@@ -5,6 +5,7 @@
 
 #include "algorithms/patroni/patroni.h"
 #include "scenarios/language/advice/advice.h"
+#include "scenarios/language/systems/stored_sizes.h"
 #include "scenarios/language/text/units.h"
 #include "tests/unit/language/reading.h"
 
@@ -14,7 +15,7 @@
 #define ASSUMED "assumed: {cluster.nodes: 3}\n"
 #define OBSERVED "observed: {changes: 1}\n"
 
-enum place { IN_SECTION, IN_VARIANT, IN_OVERRIDES, IN_SET, PLACE_COUNT };
+enum place { IN_SECTION, IN_VARIANT, IN_OVERRIDES, IN_NODE_SECTION, IN_DRAW, IN_SET, PLACE_COUNT };
 
 static struct reading read_at(enum place place, const char *value, const char *more)
 {
@@ -22,6 +23,10 @@ static struct reading read_at(enum place place, const char *value, const char *m
         [IN_SECTION] = {THREE "patroni: {maximum_lag_on_failover: ", "}\n"},
         [IN_VARIANT] = {THREE "variants: [{name: v, set: {" KEY ": ", "}}]\n"},
         [IN_OVERRIDES] = {HEAD "cluster: {nodes: 3, overrides: {n2: {" KEY ": ", "}}}\n"},
+        [IN_NODE_SECTION]
+        = {HEAD "cluster: {nodes: 3, overrides: {n2: {patroni: {maximum_lag_on_failover: ",
+           "}}}}\n"},
+        [IN_DRAW] = {THREE "draw: {" KEY ": [", "]}\n"},
         [IN_SET] = {THREE "# ", "\n"},
     };
     char text[512];
@@ -30,8 +35,8 @@ static struct reading read_at(enum place place, const char *value, const char *m
                       place == IN_SET);
 }
 
-/* `note` is a part of the only note; NULL: there is none. A warning never appears. */
-static void expect_writes(const char *value, const char *more, uint32_t writes, const char *note)
+/* Also expects neither a note nor a warning. */
+static void expect_writes(const char *value, const char *more, uint32_t writes)
 {
     for (enum place place = 0; place < PLACE_COUNT; place++) {
         struct reading r = read_at(place, value, more);
@@ -43,11 +48,7 @@ static void expect_writes(const char *value, const char *more, uint32_t writes, 
         advice_add(&list, r.scenario, true);
         advice_collect(&list, &said);
         cr_expect_eq(advice_count(&list), 0, "%s in place %u", value, place);
-        cr_assert_eq(said.count, note != NULL ? 1u : 0u, "%s in place %u", value, place);
-        if (note != NULL) {
-            cr_expect_eq(strncmp(said.items[0].message, "note: ", 6), 0);
-            cr_expect_not_null(strstr(said.items[0].message, note), "%s", said.items[0].message);
-        }
+        cr_expect_eq(said.count, 0, "%s in place %u", value, place);
         diagnostics_clear(&said);
         advice_clear(&list);
         reading_close(&r);
@@ -64,29 +65,42 @@ Test(size, a_value_with_a_unit_means_the_same_in_every_scenario)
                  {"2048B", 2},        {"100 bytes", 0},    {"16kB", 15},
                  {"16KiB", 16},       {"10GiB", 10 << 20}, {"0", 0}};
     for (size_t i = 0; i < sizeof table / sizeof *table; i++) {
-        expect_writes(table[i].value, "", table[i].writes, NULL);
-        expect_writes(table[i].value, ASSUMED, table[i].writes, NULL);
+        expect_writes(table[i].value, "", table[i].writes);
+        expect_writes(table[i].value, ASSUMED, table[i].writes);
     }
 }
 
-Test(size, a_plain_number_below_65536_counts_writes)
+Test(size, a_plain_number_counts_bytes_in_every_scenario)
 {
-    expect_writes("1", "", 1, "counts writes");
-    expect_writes("2048", "", 2048, "counts writes here; write `2048 writes`, or else `2KiB`");
-    expect_writes("65535", "", 65535, "counts writes");
+    static const char *const more[] = {"", ASSUMED, OBSERVED};
+    for (size_t i = 0; i < sizeof more / sizeof *more; i++) {
+        expect_writes("100", more[i], 0);
+        expect_writes("2048", more[i], 2);
+        expect_writes("65535", more[i], 63);
+        expect_writes("65536", more[i], 64);
+    }
 }
 
-Test(size, a_plain_number_from_65536_on_counts_bytes)
+Test(size, a_run_stored_before_0_15_0_keeps_its_plain_numbers_of_writes)
 {
-    expect_writes("65536", "", 64, "counts bytes here; write `64KiB`, or else `65536 writes`");
-    expect_writes("1000000", "", 976, "write `1000000B`");
-}
-
-Test(size, every_plain_number_counts_bytes_beside_assumed_or_observed)
-{
-    expect_writes("2048", ASSUMED, 2, "counts bytes");
-    expect_writes("2048", OBSERVED, 2, "counts bytes");
-    expect_writes("100", ASSUMED, 0, "write `100B`");
+    static const struct {
+        const char *version, *value, *more;
+        uint32_t writes;
+    } table[] = {{"0.14.0", "2048", "", 2048},   {"0.4.0", "65535", "", 65535},
+                 {"0.14.0", "65536", "", 64},    {"0.14.0", "2048B", "", 2},
+                 {"0.14.0", "2048", ASSUMED, 2}, {"0.14.0", "2048", OBSERVED, 2},
+                 {"0.15.0", "2048", "", 2}};
+    for (size_t i = 0; i < sizeof table / sizeof *table; i++)
+        for (enum place place = 0; place < PLACE_COUNT; place++) {
+            struct reading r = read_at(place, table[i].value, table[i].more);
+            struct diagnostics wrong = {0};
+            r.scenario = scenario_with_stored_sizes(r.scenario, table[i].version, &wrong);
+            cr_assert_not_null(r.scenario, "row %zu in place %u", i, place);
+            const struct patroni_config *config = r.scenario->configs[1];
+            cr_expect_eq(config->maximum_lag_on_failover, table[i].writes, "row %zu in place %u", i,
+                         place);
+            reading_close(&r);
+        }
 }
 
 Test(size, a_wrong_value_is_refused_with_the_reason)
