@@ -291,7 +291,7 @@ static void write_name_in_cells(const struct sheet *s, const struct lines *name,
 {
     for (unsigned i = 0; i < name->count; i++) {
         fputs("set label ", s->out);
-        chart_quote(s->out, name->all[i].text, name->all[i].length);
+        sheet_quote(s, name->all[i]);
         fprintf(s->out, "%s at screen %.4f, first %.12g offset 0, %d right front\n",
                 name->cut && i + 1 == name->count ? ".\"…\"" : "", x / s->width, at,
                 above - (int) i);

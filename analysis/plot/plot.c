@@ -288,7 +288,15 @@ void plot_write_program(const struct plot_kind *kind, const struct chart *chart,
     fputs(is_multiplot ? "unset multiplot\n" : "", out);
 }
 
-/* gnuplot gives each character one cell, so a wide one would push blanks into the next line. */
+static char *without_fillers(char *line)
+{
+    const size_t size = strlen(SHEET_FILLER);
+    for (char *at = line; (at = strstr(at, SHEET_FILLER)) != NULL;)
+        memmove(at, at + size, strlen(at + size) + 1);
+    return line;
+}
+
+/* A terminal can draw symbols wider than we expect, which would push blanks into the next line. */
 static bool draw_in_terminal(const char *program, size_t size, FILE *out, struct failure *failure)
 {
     struct arena arena = {0};
@@ -296,7 +304,7 @@ static bool draw_in_terminal(const char *program, size_t size, FILE *out, struct
     const bool good = gnuplot_draw(program, size, builder_open(&b, &arena), failure);
     for (const char *rest = builder_close(&b); good && *rest != '\0'; rest = line_after(rest)) {
         rest += *rest == '\f';
-        const char *line = arena_format(&arena, "%.*s", (int) strcspn(rest, "\n"), rest);
+        const char *line = without_fillers(arena_text(&arena, rest, strcspn(rest, "\n")));
         int length = (int) strlen(line);
         const bool is_ascii_only = text_width(line) == length;
         while (!is_ascii_only && length > 0 && line[length - 1] == ' ')

@@ -6,6 +6,7 @@
 #include "analysis/plot/chart.h"
 #include "analysis/plot/colours.h"
 #include "scenarios/language/text/ascii.h"
+#include "scenarios/language/text/characters.h"
 #include "sim/assert.h"
 
 #define ITEM_BYTES 14u
@@ -16,8 +17,15 @@ static bool continues_character(char byte)
     return ((unsigned char) byte & 0xc0) == 0x80;
 }
 
-static double width_of(char byte, bool cells)
+static bool is_wide(const char *text)
 {
+    return utf8_width(text, utf8_length((const unsigned char *) text, strnlen(text, 4))) > 1;
+}
+
+/* The width of the character that begins at text[0]; or 0. */
+static double width_of(const char *text, bool cells)
+{
+    const char byte = *text;
     static const struct {
         const char *letters;
         double width;
@@ -28,7 +36,7 @@ static double width_of(char byte, bool cells)
     if (continues_character(byte))
         return 0;
     if (cells)
-        return LETTERS_CELL;
+        return is_wide(text) ? 2 * LETTERS_CELL : LETTERS_CELL;
     if ((unsigned char) byte >= 0x80) /* characters of three or four bytes are often square */
         return (unsigned char) byte >= 0xe0 ? 1 : 0.7;
     for (size_t i = 0; i < sizeof widths / sizeof *widths; i++)
@@ -41,7 +49,7 @@ double letters_width(const char *text, size_t length, bool cells)
 {
     double width = 0;
     for (size_t i = 0; i < length; i++)
-        width += width_of(text[i], cells);
+        width += width_of(text + i, cells);
     return width;
 }
 
@@ -64,7 +72,7 @@ static size_t line_length(const char *text, double width, bool cells)
                                 && length < at_space + ITEM_BYTES;
         if (text[length] == ' ' && !is_in_item && !precedes_unit(text, length))
             at_space = length;
-        width -= width_of(text[length], cells);
+        width -= width_of(text + length, cells);
         if (width < 0 && length > 0 && !continues_character(text[length]))
             return at_space > 0 ? at_space : at_sign > 0 ? at_sign : length;
         if (strchr("_=,", text[length]) != NULL)
@@ -99,13 +107,28 @@ struct phrase sheet_place(const struct sheet *s, double x, double y)
     return phrase_format("screen %.4f, screen %.4f", x / s->width, 1 - y / s->height);
 }
 
+void sheet_quote(const struct sheet *s, struct line line)
+{
+    size_t begin = 0;
+    for (size_t at = 0; s->cells && at < line.length; at++) {
+        if (!is_wide(line.text + at))
+            continue;
+        const size_t end
+            = at + utf8_length((const unsigned char *) line.text + at, line.length - at);
+        chart_quote(s->out, line.text + begin, end - begin);
+        fputs(".\"" SHEET_FILLER "\".", s->out);
+        begin = end;
+    }
+    chart_quote(s->out, line.text + begin, line.length - begin);
+}
+
 void sheet_put_line(const struct sheet *s, struct line line, bool cut, double x, double y,
                     const char *how)
 {
     if (s->out == NULL)
         return;
     fputs("set label ", s->out);
-    chart_quote(s->out, line.text, line.length);
+    sheet_quote(s, line);
     fprintf(s->out, "%s at %s %s front\n", cut ? ".\"…\"" : "", sheet_place(s, x, y).text, how);
 }
 

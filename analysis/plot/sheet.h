@@ -63,6 +63,12 @@ void sheet_put_text(const struct sheet *s, const char *text, struct type type, d
 double sheet_put_paragraph(const struct sheet *s, const char *text, struct type type, double x,
                            double top, double width);
 
+/* gnuplot gives each character one cell of a terminal. So a wide character is followed by this one,
+ * which must not be printed. */
+#define SHEET_FILLER "\u200b"
+/* Writes the line as a string for gnuplot. */
+void sheet_quote(const struct sheet *s, struct line line);
+
 /* A little room between two parts. */
 double sheet_gap(const struct sheet *s);
 /* "screen X, screen Y" */

@@ -6,6 +6,7 @@
 #include "analysis/plot/colours.h"
 #include "analysis/plot/scale.h"
 #include "analysis/plot/strips.h"
+#include "scenarios/language/text/characters.h"
 
 #define WIDTH_MIN 0.2  /* the least width of a box, in em */
 #define LABEL_GAP 0.25 /* in em */
@@ -162,10 +163,8 @@ static void put_spans(struct pen *p)
 
 static int character_size(const char *text)
 {
-    int size = 1;
-    while ((text[size] & 0xC0) == 0x80)
-        size++;
-    return size;
+    const size_t size = utf8_length((const unsigned char *) text, strnlen(text, 4));
+    return size > 0 ? (int) size : 1;
 }
 
 /* In a terminal, labels have a line of their own, below the strip. */
@@ -179,8 +178,11 @@ static void put_text(struct pen *p, const char *text, double x, double y, const 
                 how, colour);
     }
     for (int at = cell_at(x, p->columns); p->columns > 0 && at < p->columns && *text != '\0';
-         text += character_size(text))
+         text += character_size(text)) {
         p->cells[p->lines][at++] = text;
+        if (utf8_width(text, (size_t) character_size(text)) > 1 && at < p->columns)
+            p->cells[p->lines][at++] = ""; /* its right half */
+    }
 }
 
 static void take(struct pen *p, double left, double right, unsigned char kind)

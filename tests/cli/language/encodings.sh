@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # encodings.sh CONCLAVE: all files are UTF-8, and any other encoding gets one error with its place.
 source "$(dirname "$0")/../../library"
-needs iconv gzip
+needs iconv gzip gnuplot
 cd "$work"
 advice='this is not UTF-8 text; save the file as UTF-8'
 
@@ -85,12 +85,17 @@ refuses 'configuration' import clean.configuration -o etcd.yml
 cmp before etcd.yml
 
 # ---- Columns line up with wide characters ---------------------------------------------------------------
-# The name has seven characters, and takes as many columns as fourteen letters.
-printf '%svariants: [{name: 東京リージョン}, {name: frankfurt, set: {network.loss: 1%%}}]\n' "$head" >names.yaml
-ends_with 0 sweep names.yaml --runs 3 && sed 's/東京リージョン/tokyo-region-1/g' out >wanted
-sed -i.old 's/東京リージョン/tokyo-region-1/' names.yaml && rm names.db
-ends_with 0 sweep names.yaml --runs 3
-diff <(grep '^ ' wanted) <(grep '^ ' out) || fail 'wide characters shift a column'
+# The first name has seven characters, and takes as many columns as the second one.
+for name in 東京リージョン tokyo-region-1; do
+    printf '%svariants: [{name: %s}, {name: frankfurt, set: {network.loss: 1%%}}]\n' "$head" $name >names.yaml
+    echo "faults: [{name: $name, at: 1s, for: 1s, crash: leader}, {name: second, at: 3s, crash: leader}]" >>names.yaml
+    rm -f names.db
+    for view in 'sweep names.yaml --runs 3' 'plot names.db --terminal' 'plot names.db --terminal --kind lanes'; do
+        read -ra command <<<"$view"
+        ends_with 0 "${command[@]}" && sed "s/$name/tokyo-region-1/g; s/ *$//" out >>$name.txt
+    done
+done
+diff 東京リージョン.txt tokyo-region-1.txt || fail 'wide characters shift a column'
 printf '%svariants: [{name: 東京, sett: {}}]\n' "$head" >names.yaml
 refuses 'names.yaml:4:23:' check names.yaml && matches '^ {28}\^$'
 
