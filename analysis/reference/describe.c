@@ -228,7 +228,7 @@ static void describe_property(const struct property_info *p)
     text_print(
         "Conclave checks this property from outside, after every event. If an algorithm declares "
         "the property and violates it, the run gets a row in the table `violation`. If a fault "
-        "has broken an assumption of an invariant, `conclave_invariants` lists it as excused.",
+        "has broken an assumption of an invariant, `conclave_summary` lists it as excused.",
         0, 94);
 }
 

@@ -6,7 +6,6 @@
 
 #include "analysis/store/earlier.h"
 #include "analysis/store/earlier_metrics.h"
-#include "analysis/store/meaning.h"
 #include "analysis/store/parameter_view.h"
 #include "analysis/store/views.h"
 
@@ -25,7 +24,8 @@ struct conversion {
     const char *path;
     struct failure *failure;
     struct names names;
-    char *additions; /* earlier_additions_sql() */
+    char *additions;    /* earlier_additions_sql() */
+    char *view_columns; /* of the user's views: each name stands between two blanks */
 };
 
 static const char *subject_at(const struct list *list, int i)
@@ -126,18 +126,26 @@ static bool check_column_count(const struct conversion *c, const char *table, co
                                          table, table, count));
 }
 
+/* SQLite would drop the user's columns, indexes and triggers together with such a table. */
+static bool check_removed_tables(const struct conversion *c)
+{
+    static const char dependents[]
+        = "SELECT " SUBJECT ", 'it refers to `%q`, which the new schema does not have'"
+          " FROM (%s) AS added WHERE lower(tbl_name) = %Q OR %Q IN"
+          " (SELECT lower(\"table\") FROM pragma_foreign_key_list(added.name))";
+    bool good = true;
+    for (unsigned i = 0; good && i < REMOVED_TABLE_COUNT; i++) {
+        const char *name = c->names.removed[i];
+        if (removed_table_exists(i, c->version))
+            good = check_column_count(c, name, removed_tables[i].column_count)
+                   && refuse_any(c, sqlite3_mprintf(dependents, name, c->additions, name, name));
+    }
+    return good;
+}
+
 static bool check_compact_version(const struct conversion *c)
 {
     bool good = true;
-    for (unsigned i = 0; good && i < COMPACT_TABLE_COUNT; i++) {
-        const char *name = compact_tables[i].name;
-        good = check_column_count(c, name, compact_tables[i].column_count)
-               && refuse_any(c, sqlite3_mprintf("SELECT " SUBJECT ", 'it refers to `%q`, which the"
-                                                " new schema does not have'"
-                                                " FROM (%s), pragma_foreign_key_list(name)"
-                                                " WHERE lower(\"table\") = %Q",
-                                                name, c->additions, name));
-    }
     for (unsigned i = 0; good && i < TABLE_COUNT; i++) {
         char count[16];
         sqlite3_snprintf(sizeof count, count, "%u", earlier_column_count(i, c->version));
@@ -210,6 +218,21 @@ static bool read_attached(const struct conversion *c, struct list *attached)
                                      " WHERE lower(tbl_name) NOT IN (SELECT lower(name) FROM added"
                                      " WHERE type IN ('table', 'view'))",
                                      c->additions));
+}
+
+/* Free the result with sqlite3_free(). */
+static char *read_view_columns(const struct conversion *c, const struct list *uses)
+{
+    sqlite3_str *names = sqlite3_str_new(NULL);
+    sqlite3_str_appendall(names, " ");
+    for (int i = 0; i < uses->count; i++) {
+        sqlite3_stmt *statement = NULL;
+        (void) sqlite3_prepare_v2(c->db, text_at(uses, i), -1, &statement, NULL);
+        for (int k = 0; k < sqlite3_column_count(statement); k++)
+            sqlite3_str_appendf(names, "%s ", sqlite3_column_name(statement, k));
+        (void) sqlite3_finalize(statement);
+    }
+    return sqlite3_str_finish(names);
 }
 
 /* Executes only the first statement of a text that comes from the file, as SQLite does when it
@@ -290,6 +313,15 @@ static bool replace_table(const struct conversion *c, enum table_id id)
            && execute(c, subject, sqlite3_mprintf("ALTER TABLE " NEW_TABLE " RENAME TO %s", name));
 }
 
+static bool drop_removed_tables(const struct conversion *c)
+{
+    bool good = true;
+    for (unsigned i = 0; good && i < REMOVED_TABLE_COUNT; i++)
+        if (removed_table_exists(i, c->version))
+            good = execute(c, "schema", sqlite3_mprintf("DROP TABLE %s", c->names.removed[i]));
+    return good;
+}
+
 static bool replace_tables(const struct conversion *c)
 {
     /* Otherwise RENAME refuses, because the user's views name a table that was just dropped. */
@@ -297,13 +329,10 @@ static bool replace_tables(const struct conversion *c)
                 && execute(c, "schema", schema_private_sql(c->version));
     for (unsigned i = 0; good && i < TABLE_COUNT; i++)
         good = replace_table(c, i);
-    for (unsigned i = 0; good && c->version == STORE_VERSION_COMPACT && i < COMPACT_TABLE_COUNT;
-         i++)
-        good = execute(c, "schema", sqlite3_mprintf("DROP TABLE %s", compact_tables[i].name));
     return good && execute(c, "schema", schema_finish_sql(0, &c->names));
 }
 
-/* The versions after the compact one have the tables in today's form, so no row has to move. */
+/* The versions after the compact one have their tables in today's form, except for new columns. */
 static bool add_tables(const struct conversion *c)
 {
     bool good = execute(c, "schema", sqlite3_mprintf("DROP TRIGGER IF EXISTS run_delete"));
@@ -321,28 +350,41 @@ static bool check_uses(const struct conversion *c, const struct list *uses)
     return good;
 }
 
-/* The columns of version 2 have no fallback name. They can capture only a name that the text of a
- * view or trigger has, so this refuses one that names such a column and now reads it. */
-static bool check_captured_names(const struct conversion *c, enum table_id id,
-                                 const struct list *uses)
+/* The ends of a GLOB pattern for a word that does not begin a string literal. */
+#define BEFORE_WORD "'*[^a-z0-9_'']"
+#define AFTER_WORD "[^a-z0-9_]*'"
+
+/* A new column can hide an alias, capture a name of an outer query, or enter a natural join. This
+ * selects each view and trigger that has the column's name, also through `*`, or the word NATURAL.
+ * Any of them may name the table, because one view can read it through another. */
+static char *affected_sql(const struct conversion *c, enum table_id id, const char *column)
 {
-    const struct schema_table *table = &schema_tables[id];
+    /* The objects that the conversion of version 1 has just made look like additions. */
+    static const char sql[]
+        = "WITH code AS (SELECT *, lower(sql) || ' ' AS words FROM (%s)"
+          " WHERE type IN ('view', 'trigger')"
+          " AND name NOT IN ('run_delete', 'origin', 'origin_insert'))"
+          " SELECT " SUBJECT ", 'the new column `%q.%q` could change its meaning' FROM code"
+          " WHERE (words GLOB " BEFORE_WORD "%q" AFTER_WORD " OR words GLOB " BEFORE_WORD
+          "natural" AFTER_WORD " OR instr(words, '*') AND instr(lower(%Q), ' %q '))"
+          " AND EXISTS (SELECT 1 FROM code WHERE words GLOB " BEFORE_WORD "%q" AFTER_WORD ")";
+    const char *table = c->names.table[id];
+    return sqlite3_mprintf(sql, c->additions, table, column, column, c->view_columns, column,
+                           table);
+}
+
+/* The columns of version 2 have no fallback name. */
+static bool check_base_columns(const struct conversion *c, enum table_id id)
+{
+    const struct schema_column *columns = schema_tables[id].columns;
     bool good = true;
-    for (unsigned k = 0; k < schema_base_column_count(id); k++) {
-        const char *name = table->columns[k].name;
-        for (int i = 0; good && table->columns[k].since > c->version && i < uses->count; i++)
-            if (meaning_reads(c->db, text_at(uses, i), table->name, name))
-                good = refuse_any(
-                    c, sqlite3_mprintf("SELECT " SUBJECT ", 'its name `%q` would now mean the new"
-                                       " column `%q.%q`' FROM (%s) WHERE instr(%Q, '`' || name"
-                                       " || '`') AND lower(sql) || ' ' GLOB '*[^a-z_'']%q[^a-z_]*'",
-                                       name, table->name, name, c->additions, subject_at(uses, i),
-                                       name));
-    }
+    for (unsigned k = 0; good && k < schema_base_column_count(id); k++)
+        if (columns[k].since > c->version)
+            good = refuse_any(c, affected_sql(c, id, columns[k].name));
     return good;
 }
 
-static bool rebuild(const struct conversion *c, const struct list *uses)
+static bool rebuild(const struct conversion *c)
 {
     struct list attached = {0};
     bool good
@@ -352,49 +394,11 @@ static bool rebuild(const struct conversion *c, const struct list *uses)
         good = define(c, subject_at(&attached, i), text_at(&attached, i));
     sqlite3_free_table(attached.cells);
     for (unsigned id = 0; good && id < TABLE_COUNT; id++)
-        good = check_captured_names(c, id, uses);
+        good = check_base_columns(c, id);
     return good;
 }
 
 /* ---- The columns that are appended ----------------------------------------------------------- */
-
-static bool append(const struct conversion *c, enum table_id id, unsigned place)
-{
-    const struct schema_column *column = &schema_tables[id].columns[place];
-    return execute(c, "schema",
-                   sqlite3_mprintf("ALTER TABLE %s ADD COLUMN %s%s %s", c->names.table[id],
-                                   names_column_prefix(&c->names, id, place), column->name,
-                                   column_type_names[column->type]));
-}
-
-/* What the user's views and triggers would mean if the column had this name. Leaves the table as it
- * is. */
-static bool try_name(struct conversion *c, enum table_id id, unsigned place,
-                     enum column_naming naming, const struct list *uses, struct meaning *meaning)
-{
-    c->names.column[id][place] = naming;
-    const char *prefix = names_column_prefix(&c->names, id, place);
-    bool good = execute(c, "schema", sqlite3_mprintf("SAVEPOINT trial")) && append(c, id, place);
-    for (int i = 0; good && i < uses->count; i++)
-        good = check(c,
-                     meaning_add(meaning, c->db, text_at(uses, i), prefix,
-                                 schema_tables[id].columns[place].name),
-                     subject_at(uses, i));
-    return good && execute(c, "schema", sqlite3_mprintf("ROLLBACK TO trial; RELEASE trial"));
-}
-
-/* A new name can hide an alias, capture the name of an outer query, or enter a natural join. The
- * qualified name does none of that, because no user's SQL has it. So it is the reference. */
-static bool changes_uses(struct conversion *c, enum table_id id, unsigned place,
-                         const struct list *uses, bool *changes)
-{
-    struct meaning usual = {0}, reference = {0};
-    const bool good = uses->count == 0
-                      || (try_name(c, id, place, COLUMN_USUAL, uses, &usual)
-                          && try_name(c, id, place, COLUMN_QUALIFIED, uses, &reference));
-    *changes = !meaning_is_same(&usual, &reference);
-    return good;
-}
 
 /* No two tables get the same fallback name, because a natural join would compare these columns. */
 static enum column_naming fallback_of(const struct names *names, const char *name)
@@ -407,33 +411,39 @@ static enum column_naming fallback_of(const struct names *names, const char *nam
     return COLUMN_PREFIXED;
 }
 
-/* The column gets its usual name, unless the user has a column of this name, or the name would
+/* The column gets its usual name, unless the user has a column of this name, or the name could
  * change one of the user's views or triggers. */
-static bool add_column(struct conversion *c, enum table_id id, unsigned place,
-                       const struct list *uses)
+static bool add_column(struct conversion *c, enum table_id id, unsigned place)
 {
-    const char *table = c->names.table[id], *name = schema_tables[id].columns[place].name;
-    bool yields = false;
-    if (!names_find_column(c->db, table, "", name, &yields))
-        return check(c, sqlite3_errcode(c->db), "schema");
+    const struct schema_column *column = &schema_tables[id].columns[place];
+    const char *table = c->names.table[id], *name = column->name;
     if (!refuse_any(c, sqlite3_mprintf("SELECT 'column `%q.' || name || '`', 'the new schema needs"
                                        " this name' FROM pragma_table_xinfo(%Q, 'main')"
                                        " WHERE lower(name) IN ('" NAMES_PREFIX "%q', '%q%q')",
                                        table, table, name, c->names.qualified_prefix[id], name)))
         return false;
-    if (!yields && !changes_uses(c, id, place, uses, &yields))
-        return false;
-    c->names.column[id][place] = yields ? fallback_of(&c->names, name) : COLUMN_USUAL;
-    return append(c, id, place);
+    struct list rivals = {0};
+    const bool good = read_list(c, &rivals,
+                                sqlite3_mprintf("%z UNION ALL SELECT name, '' FROM"
+                                                " pragma_table_xinfo(%Q, 'main')"
+                                                " WHERE lower(name) = %Q",
+                                                affected_sql(c, id, name), table, name));
+    sqlite3_free_table(rivals.cells);
+    c->names.column[id][place] = rivals.count > 0 ? fallback_of(&c->names, name) : COLUMN_USUAL;
+    return good
+           && execute(c, "schema",
+                      sqlite3_mprintf("ALTER TABLE %s ADD COLUMN %s%s %s", table,
+                                      names_column_prefix(&c->names, id, place), name,
+                                      column_type_names[column->type]));
 }
 
-static bool add_columns(struct conversion *c, const struct list *uses)
+static bool add_columns(struct conversion *c)
 {
     bool good = true;
     for (unsigned id = 0; id < TABLE_COUNT; id++)
         for (unsigned i = schema_base_column_count(id); good && i < schema_tables[id].column_count;
              i++)
-            good = schema_tables[id].columns[i].since <= c->version || add_column(c, id, i, uses);
+            good = schema_tables[id].columns[i].since <= c->version || add_column(c, id, i);
     return good;
 }
 
@@ -459,6 +469,12 @@ static bool rename_metrics(const struct conversion *c)
                             " AND name = %Q",
                             m->now, m->before));
     return good;
+}
+
+static bool move_columns(const struct conversion *c)
+{
+    return execute_without_triggers(c, "schema", removed_move_sql(c->version, &c->names))
+           && drop_removed_tables(c);
 }
 
 /* ---- Our views ------------------------------------------------------------------------------- */
@@ -532,10 +548,13 @@ bool convert_file(struct sqlite3 *db, int version, const char *path, struct fail
         return failure_set(failure, "%s: converting it: %s", path, sqlite3_errmsg(db));
     c.additions = earlier_additions_sql(version, &c.names);
     struct list uses = {0};
-    const bool good = check_names(&c) && check_metric_names(&c) && read_uses(&c, &uses)
-                      && (version > STORE_VERSION_COMPACT ? add_tables(&c) : rebuild(&c, &uses))
-                      && add_columns(&c, &uses) && rename_metrics(&c) && rebuild_views(&c)
-                      && check_uses(&c, &uses);
+    bool good = check_names(&c) && check_metric_names(&c) && check_removed_tables(&c)
+                && read_uses(&c, &uses);
+    c.view_columns = read_view_columns(&c, &uses);
+    good = good && (version > STORE_VERSION_COMPACT ? add_tables(&c) : rebuild(&c))
+           && add_columns(&c) && move_columns(&c) && rename_metrics(&c) && rebuild_views(&c)
+           && check_uses(&c, &uses);
+    sqlite3_free(c.view_columns);
     sqlite3_free_table(uses.cells);
     if (good)
         note_other_names(&c);

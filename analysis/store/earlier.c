@@ -10,14 +10,6 @@
 #include "analysis/store/parameter_view.h"
 #include "analysis/store/planned_variants.h"
 
-const struct compact_table compact_tables[COMPACT_TABLE_COUNT] = {
-    {"name", "2"},          {"scenario_file", "3"},
-    {"build", "3"},         {"configuration", "10"},
-    {"run_row", "18"},      {"election_row", "14"},
-    {"outage_row", "5"},    {"expectation_row", "4"},
-    {"metric_column", "3"}, {"metric_row", "(SELECT count(*) + 1 FROM metric_column)"},
-};
-
 static const char *const first_definitions[TABLE_COUNT] = {
     [TABLE_RUN]
     = "CREATE TABLE run (id INTEGER PRIMARY KEY, scenario TEXT NOT NULL, variant TEXT NOT NULL,"
@@ -81,6 +73,8 @@ static void write_select(sqlite3_str *sql, enum table_id id, unsigned count, int
             earlier_metrics_write_name(sql, version);
         else if (existed && column->since <= version)
             sqlite3_str_appendf(sql, "%s%s", names_column_prefix(names, id, i), column->name);
+        else if (removed_has_column(id, column->name, version))
+            removed_write_value(sql, id, column->name, names);
         else if (i == 0)
             sqlite3_str_appendall(sql, "id");
         else
@@ -153,8 +147,13 @@ char *earlier_additions_sql(int version, const struct names *names)
     if (version >= 4)
         sqlite3_str_appendall(sql,
                               ", 'table " NUMBERING_TABLE "', 'table " PLANNED_VARIANTS_TABLE "'");
-    for (unsigned i = 0; version == STORE_VERSION_COMPACT && i < COMPACT_TABLE_COUNT; i++)
-        sqlite3_str_appendf(sql, ", 'table %s'", compact_tables[i].name);
+    for (unsigned i = 0; i < REMOVED_TABLE_COUNT; i++) {
+        if (!removed_table_exists(i, version))
+            continue;
+        sqlite3_str_appendf(sql, ", 'table %s'", names->removed[i]);
+        if (removed_tables[i].has_index)
+            sqlite3_str_appendf(sql, ", 'index %s_run'", names->removed[i]);
+    }
     for (unsigned i = 0; i < TABLE_COUNT; i++) {
         const struct schema_table *table = &schema_tables[i];
         const bool is_table = earlier_is_table(i, version);

@@ -2,20 +2,14 @@
  *
  * Version 1 (Conclave 0.1.0) had ordinary tables without keys. In version 2 (0.2.0), the public
  * tables were views over compact tables. Version 3 (0.3.0) had today's form. Later
- * versions only added tables and columns. */
+ * versions added tables and columns. Version 13 merged some tables (removed_tables.h), and renamed
+ * metrics (earlier_metrics.h). */
 #ifndef CONCLAVE_STORE_EARLIER_H
 #define CONCLAVE_STORE_EARLIER_H
 
 #include "analysis/store/names.h"
 
 #define STORE_VERSION_COMPACT 2
-
-struct compact_table {
-    const char *name;
-    const char *column_count; /* SQL */
-};
-#define COMPACT_TABLE_COUNT 10u
-extern const struct compact_table compact_tables[COMPACT_TABLE_COUNT];
 
 /* How version 1 defined a table that it had, without the last bracket. */
 const char *earlier_definition(enum table_id id);

@@ -240,9 +240,11 @@ static char *left_out_sql(int version, const struct names *names)
                                     schema_tables[i].columns[k].name);
         sqlite3_str_appendall(sql, ")");
     }
-    for (unsigned i = 0; version == STORE_VERSION_COMPACT && i < COMPACT_TABLE_COUNT; i++) {
-        sqlite3_str_appendf(sql, columns, compact_tables[i].name, compact_tables[i].name);
-        sqlite3_str_appendf(sql, "cid >= %s", compact_tables[i].column_count);
+    for (unsigned i = 0; i < REMOVED_TABLE_COUNT; i++) {
+        if (!removed_table_exists(i, version))
+            continue;
+        sqlite3_str_appendf(sql, columns, names->removed[i], names->removed[i]);
+        sqlite3_str_appendf(sql, "cid >= %s", removed_tables[i].column_count);
     }
     sqlite3_str_appendall(sql, ")");
     return sqlite3_str_finish(sql);

@@ -16,6 +16,8 @@ void names_usual(struct names *names)
         sqlite3_snprintf(NAME_SIZE, names->table[i], "%s", schema_tables[i].name);
         sqlite3_snprintf(NAME_SIZE, names->index[i], "%s_run", schema_tables[i].name);
     }
+    for (unsigned i = 0; i < REMOVED_TABLE_COUNT; i++)
+        sqlite3_snprintf(NAME_SIZE, names->removed[i], "%s", removed_tables[i].name);
 }
 
 static bool find(sqlite3 *db, const char *name, bool *found)
@@ -44,37 +46,35 @@ static bool choose(char name[NAME_SIZE], sqlite3 *db, bool is_made)
     return true;
 }
 
-bool names_find_column(struct sqlite3 *db, const char *table, const char *prefix, const char *name,
-                       bool *found)
+static bool is_called(const char *found, const char *prefix, const char *name)
 {
-    static const char sql[]
-        = "SELECT 1 FROM pragma_table_xinfo(?1, 'main') WHERE lower(name) = ?2 || ?3";
-    sqlite3_stmt *statement;
-    if (sqlite3_prepare_v2(db, sql, -1, &statement, NULL) != SQLITE_OK)
-        return false;
-    (void) sqlite3_bind_text(statement, 1, table, -1, SQLITE_STATIC);
-    (void) sqlite3_bind_text(statement, 2, prefix, -1, SQLITE_STATIC);
-    (void) sqlite3_bind_text(statement, 3, name, -1, SQLITE_STATIC);
-    *found = sqlite3_step(statement) == SQLITE_ROW;
-    return sqlite3_finalize(statement) == SQLITE_OK;
+    const size_t length = strlen(prefix);
+    return strncmp(found, prefix, length) == 0 && strcmp(found + length, name) == 0;
 }
 
 static bool read_columns(struct names *names, sqlite3 *db, enum table_id id, int version)
 {
+    static const char sql[] = "SELECT lower(name) FROM pragma_table_xinfo(?, 'main')"
+                              " WHERE lower(name) GLOB '" NAMES_PREFIX "*'";
     const struct schema_table *table = &schema_tables[id];
-    for (unsigned i = schema_base_column_count(id); i < table->column_count; i++) {
-        const char *name = table->columns[i].name;
-        bool is_prefixed, is_qualified;
-        if (table->columns[i].since > version)
-            continue;
-        if (!names_find_column(db, names->table[id], NAMES_PREFIX, name, &is_prefixed)
-            || !names_find_column(db, names->table[id], names->qualified_prefix[id], name,
-                                  &is_qualified))
-            return false;
-        if (is_prefixed || is_qualified)
-            names->column[id][i] = is_prefixed ? COLUMN_PREFIXED : COLUMN_QUALIFIED;
+    const unsigned first = schema_base_column_count(id);
+    sqlite3_stmt *statement;
+    if (first == table->column_count)
+        return true;
+    if (sqlite3_prepare_v2(db, sql, -1, &statement, NULL) != SQLITE_OK)
+        return false;
+    (void) sqlite3_bind_text(statement, 1, names->table[id], -1, SQLITE_STATIC);
+    while (sqlite3_step(statement) == SQLITE_ROW) {
+        const char *found = (const char *) sqlite3_column_text(statement, 0);
+        for (unsigned i = first; i < table->column_count && table->columns[i].since <= version;
+             i++) {
+            if (is_called(found, NAMES_PREFIX, table->columns[i].name))
+                names->column[id][i] = COLUMN_PREFIXED;
+            else if (is_called(found, names->qualified_prefix[id], table->columns[i].name))
+                names->column[id][i] = COLUMN_QUALIFIED;
+        }
     }
-    return true;
+    return sqlite3_finalize(statement) == SQLITE_OK;
 }
 
 const char *names_column_prefix(const struct names *names, enum table_id id, unsigned column)
@@ -103,6 +103,10 @@ bool names_read(struct names *names, struct sqlite3 *db, int version)
         if (!read_columns(names, db, i, version))
             return false;
     }
+    for (unsigned i = 0; i < REMOVED_TABLE_COUNT; i++)
+        if (removed_tables[i].since >= NAMES_YIELD_SINCE && removed_table_exists(i, version)
+            && !choose(names->removed[i], db, true))
+            return false;
     return find(db, PARAMETER_VIEW, &names->is_parameter_view_taken);
 }
 

@@ -6,12 +6,13 @@
 #ifndef CONCLAVE_STORE_NAMES_H
 #define CONCLAVE_STORE_NAMES_H
 
+#include "analysis/store/removed_tables.h"
 #include "analysis/store/schema.h"
 
 #define NAMES_PREFIX "conclave_"
 #define NAMES_YIELD_SINCE 4 /* for older tables, a name that is taken stops the conversion */
 #define NAME_SIZE 48
-#define NAMES_COLUMNS_MAX 24 /* of one table */
+#define NAMES_COLUMNS_MAX 40 /* of one table */
 
 struct sqlite3;
 
@@ -24,6 +25,7 @@ enum column_naming {
 struct names {
     char table[TABLE_COUNT][NAME_SIZE];
     char index[TABLE_COUNT][NAME_SIZE]; /* on `run_id`; only tables without a key have it */
+    char removed[REMOVED_TABLE_COUNT][NAME_SIZE];
     bool is_parameter_view_taken;       /* then a conversion leaves that view out */
     char qualified_prefix[TABLE_COUNT][NAME_SIZE];
     enum column_naming column[TABLE_COUNT][NAMES_COLUMNS_MAX];
@@ -38,8 +40,5 @@ bool names_read(struct names *names, struct sqlite3 *db, int version);
 const char *names_column_prefix(const struct names *names, enum table_id id, unsigned column);
 /* The same by the column's usual name, which the table must have. */
 const char *names_prefix_of(const struct names *names, enum table_id id, const char *column);
-/* Whether a table has a column of this name, in any case of letters. False: as above. */
-bool names_find_column(struct sqlite3 *db, const char *table, const char *prefix, const char *name,
-                       bool *found);
 
 #endif

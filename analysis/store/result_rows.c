@@ -269,13 +269,6 @@ static void write_leader_losses(struct rows *rows, const struct run_record *reco
     }
 }
 
-static void write_run_end(struct rows *rows, const struct run_result *r)
-{
-    struct row row = row_begin(rows, TABLE_RUN_END);
-    row_time(&row, r->vacant_since);
-    row_end(&row);
-}
-
 static void write_violations(struct rows *rows, const struct run_record *record)
 {
     for (uint32_t i = 0; i < record->result.violation_count; i++) {
@@ -307,6 +300,7 @@ static void write_expectations(struct rows *rows, const struct run_record *recor
         else
             row_integer(&row, e->truth == TRUTH_TRUE);
         row_integer(&row, e->measured);
+        row_integer(&row, stored_facts_is_sometimes(record->scenario, i));
         row_end(&row);
     }
 }
@@ -334,7 +328,15 @@ static void write_summary(struct rows *rows, const struct run_record *record)
     const struct problems problems = problems_of(record, 0);
     const struct problem_sums sums = problem_sums_of(record, &problems);
     stored_problems_write(rows, &problems);
-    stored_sums_write(rows, &sums);
+    struct row row = row_begin(rows, TABLE_SUMMARY);
+    stored_sums_put(&row, &sums);
+    row_integer(&row, 1); /* has_periods */
+    row_time(&row, record->result.vacant_since);
+    stored_facts_put(&row, record->scenario);
+    stored_invariants_put(&row, record->result.invariants);
+    stored_problems_put_last_outage(&row, &problems);
+    stored_untested_put(&row, record);
+    row_end(&row);
 }
 
 bool result_rows_write(struct rows *rows, const struct run_record *record)
@@ -351,14 +353,11 @@ bool result_rows_write(struct rows *rows, const struct run_record *record)
     write_traffic(rows, record);
     write_outages(rows, record);
     write_client_outages(rows, &record->result);
-    write_run_end(rows, &record->result);
     write_leader_losses(rows, record);
     write_violations(rows, record);
-    stored_invariants_write(rows, record->result.invariants);
     write_expectations(rows, record);
     write_metrics(rows, record);
     write_summary(rows, record);
-    stored_facts_write(rows, record->scenario);
     stored_untested_write(rows, record);
     return !rows->failed;
 }

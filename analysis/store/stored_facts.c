@@ -3,8 +3,9 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
+#include "analysis/base/builder.h"
+#include "analysis/base/json.h"
 #include "analysis/store/earlier_metrics.h"
-#include "analysis/store/stored_untested.h"
 #include "scenarios/language/advice/unmeasured.h"
 #include "scenarios/language/read/graft.h"
 #include "scenarios/language/read/parameters.h"
@@ -21,7 +22,7 @@ struct scenario_facts scenario_facts_of(const struct scenario *s)
 }
 
 /* A list can have the same text with and without `sometimes`. */
-static bool is_only_sometimes(const struct scenario *s, uint32_t expectation)
+bool stored_facts_is_sometimes(const struct scenario *s, uint32_t expectation)
 {
     const char *text = s->expectations[expectation].text;
     if (!s->expectations[expectation].sometimes)
@@ -32,28 +33,32 @@ static bool is_only_sometimes(const struct scenario *s, uint32_t expectation)
     return true;
 }
 
-static void write_text(struct rows *rows, enum table_id table, const char *text)
-{
-    struct row row = row_begin(rows, table);
-    row_copied_text(&row, text);
-    (void) row_end(&row);
-}
-
-void stored_facts_write(struct rows *rows, const struct scenario *s)
+void stored_facts_put(struct row *row, const struct scenario *s)
 {
     const struct scenario_facts facts = scenario_facts_of(s);
-    struct row row = row_begin(rows, TABLE_SCENARIO);
-    row_integer(&row, facts.settle);
-    row_integer(&row, facts.timeout);
-    row_integer(&row, facts.write_interval);
-    row_integer(&row, facts.constants);
-    stored_untested_put_drawn(&row, s);
-    (void) row_end(&row);
-    for (const char *const *key = scenario_drawn_keys(s); *key != NULL; key++)
-        write_text(rows, TABLE_DRAWN, *key);
-    for (uint32_t i = 0; i < s->expectation_count; i++)
-        if (is_only_sometimes(s, i))
-            write_text(rows, TABLE_SOMETIMES, s->expectations[i].text);
+    row_integer(row, facts.settle);
+    row_integer(row, facts.timeout);
+    row_integer(row, facts.write_interval);
+    row_integer(row, facts.constants);
+}
+
+void stored_facts_put_drawn(struct row *row, const struct scenario *s)
+{
+    const char *const *keys = scenario_drawn_keys(s);
+    if (keys[0] == NULL) {
+        row_fixed_text(row, "[]");
+        return;
+    }
+    struct arena arena = {0};
+    struct builder b;
+    FILE *out = builder_open(&b, &arena);
+    for (size_t i = 0; keys[i] != NULL; i++) {
+        putc(i == 0 ? '[' : ',', out);
+        json_quote(out, keys[i]);
+    }
+    putc(']', out);
+    row_copied_text(row, builder_close(&b));
+    arena_free(&arena);
 }
 
 /* ---- Reading --------------------------------------------------------------------------------- */
@@ -110,10 +115,9 @@ static bool is_written_as_sometimes(struct stored_scenario *stored, const char *
 bool binding_read(struct database *d, int64_t run, struct stored_scenario *stored,
                   struct arena *arena, struct binding_expectations *into, struct failure *failure)
 {
-    static const char sql[] = "SELECT " WITH_PRESENT_NAMES(
-        "text") ", EXISTS (SELECT 1 FROM conclave_scenario WHERE run_id = ?1)"
-                " FROM expectation AS e WHERE run_id = ?1 AND NOT EXISTS"
-                " (SELECT 1 FROM conclave_sometimes WHERE run_id = ?1 AND text = e.text)";
+    static const char sql[]
+        = "SELECT " WITH_PRESENT_NAMES("text") ", sometimes IS NOT NULL FROM expectation"
+                                               " WHERE run_id = ?1 AND sometimes IS NOT 1";
     struct database_cursor *rows = cursor_open(d, sql, failure);
     if (rows == NULL)
         return false;

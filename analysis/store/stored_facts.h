@@ -16,8 +16,12 @@ struct scenario_facts {
 
 struct scenario_facts scenario_facts_of(const struct scenario *scenario);
 
-/* Writes the facts, the drawn keys, and the expectations that are `sometimes`. */
-void stored_facts_write(struct rows *rows, const struct scenario *scenario);
+/* Puts the columns of the table `conclave_summary` from `settle_ns` to `constant_metrics`. */
+void stored_facts_put(struct row *row, const struct scenario *scenario);
+/* Puts the column `drawn` of the table `run`. */
+void stored_facts_put_drawn(struct row *row, const struct scenario *scenario);
+/* The column `sometimes` of an expectation. */
+bool stored_facts_is_sometimes(const struct scenario *scenario, uint32_t expectation);
 
 /* The facts of a run, from RUN_ROWS_FACTS. They are unknown for a run before schema 10. */
 struct scenario_facts stored_facts_next(struct run_rows *rows, int64_t run);

@@ -26,14 +26,12 @@ static void row_names(struct row *row, const struct property_info *infos, uint32
     row_copied_text(row, list);
 }
 
-void stored_invariants_write(struct rows *rows, struct invariant_outcomes outcomes)
+void stored_invariants_put(struct row *row, struct invariant_outcomes outcomes)
 {
-    struct row row = row_begin(rows, TABLE_INVARIANTS);
-    row_names(&row, property_infos, outcomes.in_force);
-    row_names(&row, property_infos, outcomes.excused);
-    row_names(&row, property_infos, outcomes.violated);
-    row_names(&row, assumption_infos, outcomes.assumptions);
-    row_end(&row);
+    row_names(row, property_infos, outcomes.in_force);
+    row_names(row, property_infos, outcomes.excused);
+    row_names(row, property_infos, outcomes.violated);
+    row_names(row, assumption_infos, outcomes.assumptions);
 }
 
 /* Users can edit a database, so the list may be NULL, or have unknown names. */

@@ -81,18 +81,14 @@ static void write_problem(struct rows *rows, const char *kind, const struct prob
     row_end(&row);
 }
 
-static void write_last_outage(struct rows *rows, const struct problem *outage)
+void stored_problems_put_last_outage(struct row *row, const struct problems *problems)
 {
-    if (outage->whole == 0)
-        return;
-    struct row row = row_begin(rows, TABLE_LAST_OUTAGE);
-    row_integer(&row, nanoseconds(outage->whole));
-    row_end(&row);
+    const double whole = problems->of[PROBLEM_OUTAGE].whole;
+    row_time(row, whole == 0 ? TIME_NONE : nanoseconds(whole));
 }
 
 void stored_problems_write(struct rows *rows, const struct problems *problems)
 {
-    write_last_outage(rows, &problems->of[PROBLEM_OUTAGE]);
     if (problems_worst(problems) == PROBLEM_COUNT)
         write_problem(rows, "none", &(struct problem){0}, NULL);
     for (unsigned kind = 0; kind < PROBLEM_COUNT; kind++)

@@ -8,6 +8,8 @@
 
 /* Writes at least one row for the problems of one run. */
 void stored_problems_write(struct rows *rows, const struct problems *problems);
+/* Puts the column `last_outage_whole_ns` of the table `conclave_summary`. */
+void stored_problems_put_last_outage(struct row *row, const struct problems *problems);
 
 /* Reads the next run from rows of the kind RUN_ROWS_PROBLEMS, except for `of_writes`. False: the
  * run has no rows, because it comes from logs or from a version before 0.4.0. */

@@ -52,31 +52,29 @@ static void row_seconds(struct row *row, double seconds)
     row_integer(row, llround(seconds * 1e9));
 }
 
-void stored_sums_write(struct rows *rows, const struct problem_sums *sums)
+void stored_sums_put(struct row *row, const struct problem_sums *sums)
 {
-    struct row row = row_begin(rows, TABLE_SUMMARY);
-    row_integer(&row, (int64_t) sums->outages.count);
-    row_seconds(&row, sums->downtime);
-    row_seconds(&row, sums->outages.worst);
-    row_real_number(&row, sums->availability);
-    row_seconds(&row, sums->slow_starts.worst);
-    row_integer(&row, (int64_t) sums->marked_outages.count);
-    row_seconds(&row, sums->marked_outages.worst);
-    row_integer(&row, (int64_t) sums->marked_changes.count);
-    row_integer(&row, sums->marked_changes.runs > 0 ? (int64_t) sums->spurious.count : 0);
-    row_seconds(&row, sums->stale_leader_time);
-    row_integer(&row, (int64_t) sums->double_grants.count);
+    row_integer(row, (int64_t) sums->outages.count);
+    row_seconds(row, sums->downtime);
+    row_seconds(row, sums->outages.worst);
+    row_real_number(row, sums->availability);
+    row_seconds(row, sums->slow_starts.worst);
+    row_integer(row, (int64_t) sums->marked_outages.count);
+    row_seconds(row, sums->marked_outages.worst);
+    row_integer(row, (int64_t) sums->marked_changes.count);
+    row_integer(row, sums->marked_changes.runs > 0 ? (int64_t) sums->spurious.count : 0);
+    row_seconds(row, sums->stale_leader_time);
+    row_integer(row, (int64_t) sums->double_grants.count);
     if (sums->runs_checking_writes > 0)
-        row_integer(&row, (int64_t) sums->lost_writes.count);
+        row_integer(row, (int64_t) sums->lost_writes.count);
     else
-        row_null(&row);
-    row_integer(&row, sums->allows_split_brain);
-    row_integer(&row, sums->allows_lost_writes);
+        row_null(row);
+    row_integer(row, sums->allows_split_brain);
+    row_integer(row, sums->allows_lost_writes);
     const struct invariant_coverage coverage = problem_sums_coverage(sums);
-    row_integer(&row, coverage.has_safety);
-    row_fixed_text(&row, liveness_state_names[coverage.liveness]);
-    row_integer(&row, coverage.time);
-    row_end(&row);
+    row_integer(row, coverage.has_safety);
+    row_fixed_text(row, liveness_state_names[coverage.liveness]);
+    row_integer(row, coverage.time);
 }
 
 static uint64_t count_at(const struct database_row *row, int column)

@@ -1,4 +1,4 @@
-/* The rows of the table `conclave_summary`. */
+/* The sums of a run in the table `conclave_summary`. */
 #ifndef CONCLAVE_STORE_STORED_SUMS_H
 #define CONCLAVE_STORE_STORED_SUMS_H
 
@@ -6,7 +6,8 @@
 #include "analysis/store/read/run_rows.h"
 #include "analysis/store/rows.h"
 
-void stored_sums_write(struct rows *rows, const struct problem_sums *sums);
+/* Puts the columns from `outages` to `liveness_ns`. */
+void stored_sums_put(struct row *row, const struct problem_sums *sums);
 
 /* The metrics that complete a row. */
 enum {
@@ -26,7 +27,7 @@ struct stored_sums {
 
 /* False with *failure; close the reader in any case. */
 bool stored_sums_open(struct stored_sums *reader, struct database *d, struct failure *failure);
-/* One run. Ask for the runs by ascending id. All zero if the run has no row, because it comes from
+/* One run. Ask for the runs by ascending id. All zero if the run has no sums, because it comes from
  * logs or from a version before 0.7.0. */
 struct problem_sums stored_sums_next(struct stored_sums *reader, int64_t run, uint64_t seed);
 /* False with *failure if reading has failed. Zeroed memory is fine. */

@@ -9,8 +9,8 @@
 struct document;
 
 void stored_untested_write(struct rows *rows, const struct run_record *record);
-/* Puts the column `drawn_faults` of the table `conclave_scenario`. */
-void stored_untested_put_drawn(struct row *row, const struct scenario *scenario);
+/* Puts the columns of the table `conclave_summary` from `drawn_faults` on. */
+void stored_untested_put(struct row *row, const struct run_record *record);
 /* Gives the configuration note of a run to the document of its scenario. False with *failure. */
 bool stored_untested_read_note(struct database *d, int64_t run, struct document *document,
                                struct failure *failure);

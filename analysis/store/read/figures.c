@@ -27,9 +27,10 @@ struct selection select_values(struct database *d, const char *metric, struct st
  * 0.8.0 did not store when; the start of their last outage is the nearest time. `run` must come
  * first in the join; otherwise SQLite searches the elections for every outage. */
 #define OR_VACANCY(unless)                                                                         \
-    " UNION ALL SELECT run_id, vacant_ns, NULL FROM conclave_run_end WHERE vacant_ns IS NOT NULL"  \
+    " UNION ALL SELECT run_id, end_vacant_ns, NULL FROM conclave_summary"                          \
+    " WHERE end_vacant_ns IS NOT NULL"                                                             \
     " UNION ALL SELECT run_id, begin_ns, NULL FROM run CROSS JOIN outage o ON id = run_id"         \
-    " WHERE id NOT IN (SELECT run_id FROM conclave_run_end)"                                       \
+    " WHERE id NOT IN (SELECT run_id FROM conclave_summary WHERE has_periods)"                     \
     " AND number > 0 AND end_ns = duration_ns AND NOT EXISTS (SELECT 1 FROM election e"            \
     " WHERE e.run_id = o.run_id AND (" unless "))"
 
@@ -249,16 +250,14 @@ struct selection select_metrics(struct database *d, int64_t run, struct stored_f
 struct selection select_expectations(struct database *d, struct stored_expectation *row,
                                      struct failure *failure)
 {
-    selected_columns columns
-        = {INTO(&row->run, "run_id"),
-           INTO(&row->seed, "seed"),
-           INTO(&row->text, WITH_PRESENT_NAMES("text")),
-           INTO(&row->passed, "passed"),
-           INTO(&row->undecided, "passed IS NULL"),
-           INTO(&row->measured, "measured IS NOT 0"),
-           INTO(&row->sometimes, "EXISTS (SELECT 1 FROM conclave_sometimes AS s"
-                                 " WHERE s.run_id = run.id AND s.text = expectation.text)"),
-           INTO(&row->knows_kind, "run.id IN (SELECT run_id FROM conclave_scenario)")};
+    selected_columns columns = {INTO(&row->run, "run_id"),
+                                INTO(&row->seed, "seed"),
+                                INTO(&row->text, WITH_PRESENT_NAMES("text")),
+                                INTO(&row->passed, "passed"),
+                                INTO(&row->undecided, "passed IS NULL"),
+                                INTO(&row->measured, "measured IS NOT 0"),
+                                INTO(&row->sometimes, "sometimes IS 1"),
+                                INTO(&row->knows_kind, "sometimes IS NOT NULL")};
     return selection_open(d, columns, ALL_RUNS, failure,
                           "run CROSS JOIN expectation ON run.id = run_id ORDER BY run.id");
 }

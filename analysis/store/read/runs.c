@@ -41,10 +41,9 @@ struct selection select_parameters(struct database *d, int64_t run, struct store
 struct selection select_settings(struct database *d, int64_t run, struct stored_setting *row,
                                  struct failure *failure)
 {
-    selected_columns columns = {
-        INTO(&row->key, "j.key"), INTO(&row->value, "ifnull(j.value, 'null')"),
-        INTO(&row->is_drawn,
-             "EXISTS (SELECT 1 FROM conclave_drawn AS d WHERE d.run_id = ?1 AND d.key = j.key)")};
+    selected_columns columns
+        = {INTO(&row->key, "j.key"), INTO(&row->value, "ifnull(j.value, 'null')"),
+           INTO(&row->is_drawn, "j.key IN (SELECT value FROM json_each(run.drawn))")};
     return selection_open(d, columns, run, failure,
                           "run, json_each(run.parameters) AS j WHERE run.id = ?1 ORDER BY j.id");
 }
@@ -73,8 +72,7 @@ struct selection select_contents(struct database *d, int64_t run, struct run_con
            INTO(&row->variant, "variant"),
            INTO(&row->algorithm, "algorithm"),
            INTO(&row->seed, "seed"),
-           INTO(&row->knows_drawn_keys,
-                "EXISTS (SELECT 1 FROM conclave_scenario WHERE run_id = run.id)"),
+           INTO(&row->knows_drawn_keys, "drawn IS NOT NULL"),
            INTO(&row->version, "version || ifnull('+' || nullif(" ORIGIN("build") ", ''), '')"),
            INTO(&row->inputs, LINES(ORIGIN("inputs"), "substr(value, 1, 8)"))};
     return selection_open(d, columns, run, failure, "run WHERE id = ?1");

@@ -47,7 +47,9 @@ done
 
 # Columns and rows keep the order of 0.2.0, in a conversion and in a merge.
 everything() {
-    sqlite3 -header "$1" 'SELECT * FROM run WHERE id <= 12'
+    sqlite3 -header "$1" "SELECT $(sqlite3 "$released/0.2.0/sweep.db" "SELECT group_concat(name) FROM pragma_table_info('run')")
+        FROM run WHERE id <= 12"
+    sqlite3 "$1" "SELECT name FROM pragma_table_info('run') LIMIT 15"
     for table in "${details[@]}"; do
         [ "$table" != metric ] || continue # some have other names now; see stored_data.sh
         sqlite3 -header "$1" "SELECT * FROM $table WHERE run_id <= 12 ORDER BY run_id" |
@@ -122,7 +124,7 @@ for release in 0.1.0 0.3.0 0.5.0; do
     convert
     says '`fault.hit` is called `conclave_hit`' conclave_number conclave_measured
     gives "$own" "$before"
-    gives "SELECT DISTINCT run_id > $last, hit, conclave_hit, entry IS NULL FROM fault ORDER BY 1" $'0|mine||1\n1||1|0'
+    gives "SELECT DISTINCT run_id > $last, hit, conclave_hit, conclave_entry IS NULL FROM fault ORDER BY 1" $'0|mine||1\n1||1|0'
     gives 'SELECT count(*) > 0 FROM after_faults' 1
     store || fail "the second run does not find the columns"
     gives "SELECT count(*) FROM fault WHERE conclave_hit" 6
@@ -147,11 +149,12 @@ SELECT kind || ' ' || target AS entry, count(*) FROM fault GROUP BY entry
 SELECT * FROM election JOIN outage USING (run_id, number)
 SELECT cause FROM (SELECT * FROM election JOIN outage USING (run_id, number))
 SELECT DISTINCT "hit" AS text FROM fault
+SELECT seed % 2 AS drawn, count(*) FROM run GROUP BY drawn
 END
 
-# A view that no new name changes costs no usual name, even if it reads the new columns through `*`.
-from 0.5.0 "CREATE VIEW v AS SELECT * FROM fault NATURAL JOIN leadership; CREATE VIEW w AS SELECT * FROM run, json_each(parameters);
-    CREATE TRIGGER t AFTER INSERT ON election BEGIN SELECT count(*) FROM outage WHERE cause = NEW.trigger; END"
+# A view costs no usual name if it reads the new columns only through `*`, or has their names only for other tables.
+from 0.5.0 "CREATE VIEW v AS SELECT * FROM leadership; CREATE VIEW w AS SELECT * FROM run, json_each(parameters);
+    CREATE TRIGGER t AFTER INSERT ON traffic BEGIN SELECT 'election', 1 AS hit; END"
 convert
 grep -hv run.scenario_text out err >others # the old runs have an earlier text of the scenario
 inside others omits note:
@@ -173,6 +176,13 @@ ends_with 1 merge usual.db x.db
 inside err says 'its column "metric.at_least"' '12 of 12 runs of the sweep are missing'
 inside err omits conclave_at_least
 [ "$(sqlite3 usual.db 'SELECT DISTINCT at_least FROM metric')" = 0 ] || fail "merge has taken the user's column for ours"
+
+# Data that moves to another table goes to Conclave's column, fires no trigger, and outlives a deleted summary.
+from 0.14.0 "ALTER TABLE run ADD COLUMN drawn DEFAULT 'mine'; DELETE FROM conclave_summary WHERE run_id = 1; CREATE TABLE edits (id);
+    CREATE TRIGGER edited AFTER UPDATE ON run BEGIN INSERT INTO edits VALUES (NEW.id); END" sweep.db
+convert
+gives 'SELECT DISTINCT drawn, conclave_drawn FROM run; SELECT count(*) FROM edits' $'mine|[]\n0'
+gives 'SELECT outages IS NULL, timeout_ns > 0 FROM conclave_summary WHERE run_id = 1' '1|1'
 
 # A new run does not inherit what a deleted run of 0.1.0 left behind.
 from 0.1.0 "UPDATE traffic SET message = 'left'; DELETE FROM run WHERE id = 9"
@@ -202,6 +212,12 @@ obstacle 0.1.0 'view slow' "CREATE VIEW slow AS SELECT * FROM metric WHERE name 
 obstacle 0.1.0 'trigger save' 'CREATE TABLE saved AS SELECT * FROM run;
     CREATE TRIGGER save BEFORE DELETE ON run BEGIN INSERT INTO saved SELECT * FROM run WHERE id = OLD.id; END'
 obstacle 0.5.0 'column outage.conclave_open' 'ALTER TABLE outage ADD COLUMN conclave_open'
+obstacle 0.14.0 'view moves' "CREATE VIEW moves AS SELECT * FROM metric WHERE name = 'leader_moves'"
+obstacle 0.14.0 'view excuses' 'CREATE VIEW excuses AS SELECT excused FROM conclave_invariants'
+obstacle 0.14.0 'column conclave_tail.note' 'ALTER TABLE conclave_tail ADD COLUMN note'
+obstacle 0.14.0 'index keys' 'CREATE INDEX keys ON conclave_drawn (key)'
+obstacle 0.14.0 'trigger guard' 'CREATE TRIGGER guard BEFORE DELETE ON conclave_run_end BEGIN SELECT 1; END'
+obstacle 0.14.0 'table notes' 'CREATE TABLE notes (run REFERENCES conclave_scenario (run_id))'
 obstacle 0.2.0 'column run_row.note' 'ALTER TABLE run_row ADD COLUMN note'
 obstacle 0.2.0 'column metric_row.note' 'ALTER TABLE metric_row ADD COLUMN note'
 obstacle 0.2.0 'index seeds' 'CREATE INDEX seeds ON run_row (seed)'

@@ -29,11 +29,6 @@ for old in "$root"/tests/data/databases/*/sweep.db; do
     has_our_names old.db
 done
 
-# A released table never gets another column.
-columns() { sqlite3 "$1" "SELECT t.name, group_concat(c.name) FROM sqlite_schema AS t, pragma_table_info(t.name) AS c GROUP BY 1"; }
-columns "$(printf '%s\n' "$root"/tests/data/databases/*/sweep.db | sort -V | tail -1)" | grep -vxFf <(columns new.db) >changed || true
-[ ! -s changed ] || fail "these released tables have other columns now; put new data into a conclave_* table" changed
-
 # Some tables appear only when a command needs them. bulk.c declares a table that is in no file.
 mapfile -t names < <(grep -rhoP --include='*.[ch]' --exclude=bulk.c \
     '(CREATE (UNIQUE )?(TABLE|VIEW|INDEX|TRIGGER) (IF NOT EXISTS )?|#define \w+_(TABLE|VIEW) ")\K[a-z]\w*' "$root/analysis/store")

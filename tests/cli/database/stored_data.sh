@@ -17,6 +17,17 @@ present_name() { # SCHEMA
 
 # The rows of each table that is gone, as a query of today's tables.
 declare -A merged=(
+    [conclave_run_end]='SELECT run_id, end_vacant_ns FROM conclave_summary WHERE has_periods NOT NULL'
+    [conclave_configuration_note]='SELECT run_id, configuration_note FROM conclave_summary WHERE configuration_note NOT NULL'
+    [conclave_scenario]='SELECT run_id, settle_ns, timeout_ns, write_interval_ns, constant_metrics, drawn_faults FROM conclave_summary
+        WHERE coalesce(settle_ns, timeout_ns, write_interval_ns, constant_metrics) NOT NULL'
+    [conclave_invariants]='SELECT run_id, invariants_in_force, invariants_excused, invariants_violated, broken_assumptions
+        FROM conclave_summary WHERE invariants_in_force NOT NULL'
+    [conclave_last_outage]='SELECT run_id, last_outage_whole_ns FROM conclave_summary WHERE last_outage_whole_ns NOT NULL'
+    [conclave_tail]='SELECT run_id, tail_recovers, tail_cuts_goals, tail_broken, tail_needed_ns, tail_late_entry, tail_late_ns,
+        tail_unsettled_ns FROM conclave_summary WHERE tail_cuts_goals NOT NULL'
+    [conclave_drawn]='SELECT run.id AS run_id, value FROM run, json_each(drawn)'
+    [conclave_sometimes]='SELECT run_id, text FROM expectation WHERE sometimes'
 )
 
 # ---- Rows ----
@@ -51,11 +62,25 @@ rows_in() { # OLD FILE
     sqlite3 -bail -quote "$2" "$script" | LC_ALL=C sort
 }
 
+# Counts the values of the old runs that only schemas 10 and later know. For other runs, they must be NULL and not 0.
+recorded="WITH old AS (SELECT id FROM run WHERE version <> '$("$conclave" --version | grep -oE '[0-9]+\.[0-9]+\.[0-9]+' | head -1)')
+    SELECT (SELECT count(drawn) FROM run WHERE id IN old), (SELECT count(settle_ns) FROM conclave_summary WHERE run_id IN old),
+    (SELECT count(sometimes) FROM expectation WHERE run_id IN old)"
+recorded_in() { # OLD
+    case $(sqlite3 "$1" 'PRAGMA user_version') in
+        [1-9]) echo '0|0|0' ;;
+        1[0-2]) sqlite3 "$1" 'SELECT count(*), count(*), (SELECT count(*) FROM expectation JOIN conclave_scenario USING (run_id))
+            FROM conclave_scenario' ;;
+        *) sqlite3 "$1" "$recorded" ;;
+    esac
+}
+
 keeps_rows() { # FILE
     [ "$(sqlite3 "$1" 'PRAGMA integrity_check; PRAGMA foreign_key_check')" = ok ] || fail "$database: $1 is damaged"
     [ "$(sqlite3 "$1" 'PRAGMA user_version')" = "$today" ] || fail "$database: $1 has an earlier schema"
     [ "$(sqlite3 "$1" 'SELECT (SELECT count(*) FROM conclave_election) = count(*) FROM election')" = 1 ] ||
         fail "$database: conclave_election lacks elections in $1"
+    [ "$(sqlite3 "$1" "$recorded")" = "$(recorded_in old.db)" ] || fail "$database: $1 has values that were never recorded, or lacks some"
     rows_in old.db "$1" >after
     diff <(if [ "$1" = merged.db ]; then grep -v "^'tune_advice'" before; else cat before; fi) after >changed ||
         fail "$database: rows have changed in $1" changed

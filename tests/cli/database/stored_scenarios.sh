@@ -12,7 +12,10 @@ objective() {
 }
 has_objective() { [[ $(objective) == "$1"* ]] || fail "the objective is $(objective), not $1"; }
 # Removes what runs before schema 10 lack.
-make_old() { sqlite3 "$1" 'DELETE FROM conclave_scenario; DELETE FROM conclave_sometimes; DELETE FROM conclave_drawn; DROP TABLE IF EXISTS recording_text'; }
+make_old() {
+    sqlite3 "$1" 'UPDATE conclave_summary SET settle_ns = NULL, drawn_faults = NULL; UPDATE expectation SET sometimes = NULL;
+        UPDATE run SET drawn = NULL; DROP TABLE IF EXISTS recording_text'
+}
 # As if a program had made the runs, and were absent now.
 lose_algorithm() { sqlite3 "$1" "UPDATE run SET algorithm = 'gone', scenario_text = replace(scenario_text, 'raft', 'gone')"; }
 raft=('algorithm: raft' 'cluster: {nodes: 3}' 'duration: 6s')
@@ -64,7 +67,7 @@ ends_with 1 run draw.yaml "${options[@]}"
 has_objective "$expected"
 ends_with 1 sweep draw.yaml "${options[@]}"
 has_objective "$expected"
-gives draw.db 'SELECT key, count(*) FROM conclave_drawn GROUP BY key' 'settle|20'
+gives draw.db 'SELECT drawn, count(*) FROM run GROUP BY drawn' '["settle"]|20'
 
 # ---- A `sometimes` of one variant excuses no other ----
 write binding.yaml "${raft[@]}" "$crash" 'draw: {faults.0.crash: [leader, follower]}' 'expect: [elections == 0]' \
@@ -76,8 +79,7 @@ for change in true make_old lose_algorithm; do
     ends_with 1 compare binding.db --strict
     ends_with 0 compare binding.db --strict --variant lenient
 done
-gives deleted.db 'DELETE FROM run; SELECT run_id FROM conclave_scenario UNION SELECT run_id FROM conclave_drawn
-    UNION SELECT run_id FROM conclave_sometimes' ''
+gives deleted.db 'DELETE FROM run; SELECT run_id FROM conclave_summary' ''
 
 # ---- Stored settings read back ----
 write settings.yaml "${raft[@]}" "$crash" 'variants:' \

@@ -47,7 +47,7 @@ ends_with 0 sweep wipe.yaml --runs 5 --db steps.db --set 'steps=[wait: 3s]' && s
 ends_with 0 run wipe.yaml --runs 5 --json --set 'algorithm=lease' --set lease.lease_duration=30s --set clock.drift=300ppm
 has runs 5 && has invariants '["lease_exclusive"]' && has violated_runs 0 && has first_seed ''
 ends_with 0 run wipe.yaml --runs 5 --json --set 'faults=[]' && has runs 0
-sqlite3 s.db 'DELETE FROM conclave_invariants'
+sqlite3 s.db 'UPDATE conclave_summary SET invariants_excused = NULL'
 ends_with 0 sweep wipe.yaml --runs 5 --db s.db --resume --json && has runs ''
 ends_with 0 compare s.db --json
 holds "j ->> '\$[0].variants[0].excused' IS NULL"

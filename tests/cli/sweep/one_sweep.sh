@@ -18,7 +18,7 @@ for setting in algorithm=bully cluster.nodes=3 network.loss=1%; do
     ends_with 0 compare draw.db --json && is '[0].variants[0].runs' 4 && is '[0].variants[1].runs' 6
 done
 # Runs of earlier releases do not record their drawn keys.
-sqlite3 draw.db 'DELETE FROM conclave_drawn; DELETE FROM conclave_scenario'
+sqlite3 draw.db 'UPDATE run SET drawn = NULL'
 ends_with 0 compare draw.db --json && is '[0].variants[0].runs' 4 && is '[0].variants[1].runs' 6
 
 # ---- --replace finds the runs of --each-fault, and spares a variant with a similar name ----

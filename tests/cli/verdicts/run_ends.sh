@@ -49,16 +49,16 @@ holds "j ->> '\$.scenarios[0].failed_runs' = $untested.missed'"
 write open.yaml "${raft[@]}" 'duration: 4s' 'faults: [{every: 900ms..1200ms, for: 500ms, crash: leader}]' 'expect: [downtime.max < 2s]'
 ends_with 0 sweep open.yaml --runs 100 --db new.db --quiet
 cp new.db old.db
-sqlite3 old.db 'UPDATE expectation SET passed = NULL WHERE run_id IN (SELECT run_id FROM conclave_tail);
-    DELETE FROM conclave_tail'
+sqlite3 old.db 'UPDATE expectation SET passed = NULL WHERE run_id IN (SELECT run_id FROM conclave_summary WHERE tail_cuts_goals NOT NULL);
+    UPDATE conclave_summary SET tail_cuts_goals = NULL'
 ends_with 0 compare old.db --strict
 ends_with 0 compare old.db --against new.db --json && omits runs_failing
-sqlite3 old.db 'UPDATE conclave_last_outage SET whole_ns = 60e9'
+sqlite3 old.db 'UPDATE conclave_summary SET last_outage_whole_ns = 60e9 WHERE last_outage_whole_ns NOT NULL'
 ends_with 1 compare old.db --strict
 
 # ---- A database of schema 10 gets the new tables ----
 cp "$root/tests/data/databases/0.12.0/sweep.db" ten.db
 ends_with 0 run "$early" --seed 1 --db ten.db --quiet
 ends_with 0 run "$cases/fail/drawn-fault-never-happens.yaml" --seed 1 --db ten.db --quiet
-[ "$(sqlite3 ten.db 'PRAGMA user_version; SELECT count(broken) FROM conclave_tail; SELECT count(*) FROM conclave_alternative')" = $'13\n1\n1' ] \
+[ "$(sqlite3 ten.db 'PRAGMA user_version; SELECT count(tail_broken) FROM conclave_summary; SELECT count(*) FROM conclave_alternative')" = $'13\n1\n1' ] \
     || fail 'the converted database lacks its new rows'

@@ -127,7 +127,7 @@ ends_with 1 compare chaos.db --strict
 scenario 'duration: 4s' "draw: {faults: [[$stall], [$crash]]}"
 ends_with 0 sweep s.yaml --runs 10 --db drawn.db
 ends_with 0 compare drawn.db --metric elections && says 6/10
-rows drawn.db "SELECT count(*) FROM conclave_scenario WHERE drawn_faults = 'faults.0=disk_stall'" 6
+rows drawn.db "SELECT count(*) FROM conclave_summary WHERE drawn_faults = 'faults.0=disk_stall'" 6
 # One run in which a drawn fault meets a write has tested it.
 scenario 'duration: 4s' 'workload: {interval: 100ms}' "draw: {faults: [[${stall/2s/1s..2s}], [$crash]]}"
 ends_with 0 sweep s.yaml --strict --runs 20 --db met.db

@@ -6,7 +6,7 @@ cd "$work"
 # ---- Runs made from a stored run keep its configuration note ----
 echo '{algorithm: raft, cluster: {nodes: 3}, duration: 10s, expect: [split_brain == 0]}' >s.yaml
 ends_with 0 sweep s.yaml --runs 3 --db runs.db --quiet
-sqlite3 runs.db "INSERT INTO conclave_configuration_note VALUES (2, 'Failover is paused.')"
+sqlite3 runs.db "UPDATE conclave_summary SET configuration_note = 'Failover is paused.' WHERE run_id = 2"
 for options in '' '--seed 9' '--set cluster.nodes=5' '--runs 4'; do
     read -ra words <<<"$options"
     ends_with 1 run runs.db 2 --strict "${words[@]}" && says 'Failover is paused.'

@@ -38,7 +38,7 @@ def main(conclave: str, *databases: str) -> int:
     in_force: dict[str, Counter[str]] = defaultdict(Counter)
     for path in databases:
         with closing(sqlite3.connect(path)) as database:
-            for algorithm, names in database.execute("SELECT algorithm, in_force FROM run JOIN conclave_invariants ON run_id = id"):
+            for algorithm, names in database.execute("SELECT algorithm, invariants_in_force FROM run JOIN conclave_summary ON run_id = id"):
                 runs[algorithm] += 1
                 in_force[algorithm].update(names.split(","))
 

@@ -8,7 +8,7 @@
 
 #define ROW(id, scenario, text, variant, algorithm, seed, parameters)                              \
     "INSERT INTO run VALUES (" #id ",'" scenario "','" variant "','','" algorithm "'," #seed       \
-    ",3,60000000000,'" parameters "','" text "','1',1,1,'0','completed');"
+    ",3,60000000000,'" parameters "','" text "','1',1,1,'0','completed',NULL);"
 #define METRIC(run, name, value)                                                                   \
     "INSERT INTO metric (run_id, name, value) VALUES (" #run ",'" name "'," #value ");"
 #define ELECTION(run, vacant, decided)                                                             \

@@ -176,13 +176,17 @@ static void expect_whole(const char *path, bool stored, int earlier)
 enum earlier {
     NO_FILE,
     ONE_RUN,
-    FIRST_RELEASE, /* nine runs in a database of version 1, which the program must convert */
-    SECOND_RELEASE /* the same in version 2 */
+    FIRST_RELEASE,  /* a database of version 1, which the program must convert */
+    SECOND_RELEASE, /* the same in version 2 */
+    TWELFTH_SCHEMA  /* its conversion moves data between tables */
 };
-#define FIRST_RELEASE_PATH "tests/data/databases/0.1.0/runs.db"
-#define SECOND_RELEASE_PATH "tests/data/databases/0.2.0/runs.db"
-static const int earlier_runs[]
-    = {[NO_FILE] = 0, [ONE_RUN] = 1, [FIRST_RELEASE] = 9, [SECOND_RELEASE] = 9};
+static const char *const earlier_paths[] = {
+    [FIRST_RELEASE] = "tests/data/databases/0.1.0/runs.db",
+    [SECOND_RELEASE] = "tests/data/databases/0.2.0/runs.db",
+    [TWELFTH_SCHEMA] = "tests/data/databases/0.14.0/runs.db",
+};
+static const int earlier_runs[] = {
+    [NO_FILE] = 0, [ONE_RUN] = 1, [FIRST_RELEASE] = 9, [SECOND_RELEASE] = 9, [TWELFTH_SCHEMA] = 10};
 
 static void copy_file(const char *from, const char *to)
 {
@@ -202,10 +206,8 @@ static void prepare(const char *path, enum earlier earlier, const struct run_rec
     (void) unlink(path);
     if (earlier == ONE_RUN)
         cr_assert(store_one(path, record, &failure));
-    if (earlier == FIRST_RELEASE)
-        copy_file(FIRST_RELEASE_PATH, path);
-    if (earlier == SECOND_RELEASE)
-        copy_file(SECOND_RELEASE_PATH, path);
+    if (earlier_paths[earlier] != NULL)
+        copy_file(earlier_paths[earlier], path);
     memset(shim.count, 0, sizeof shim.count);
 }
 
@@ -395,4 +397,5 @@ Test(store_faults, a_killed_command_leaves_a_database_that_the_next_one_can_read
     cr_expect_gt(kill_at_each(OPERATION_SYNC, FIRST_RELEASE), 0);
     cr_expect_gt(kill_at_each(OPERATION_WRITE, SECOND_RELEASE), 0);
     cr_expect_gt(kill_at_each(OPERATION_SYNC, SECOND_RELEASE), 0);
+    cr_expect_gt(kill_at_each(OPERATION_SYNC, TWELFTH_SCHEMA), 0);
 }

@@ -12,7 +12,7 @@ struct database *plot_database(const char *sql);
  * had a leader, but for no time that a picture would show. */
 #define RUN_ROW(id, variant, nodes, parameters)                                                    \
     "INSERT INTO run VALUES (" #id ", 'A test', '" variant "', '', 'raft', " #id ", " #nodes       \
-    ", 60000000000, '" parameters "', '', '1', 1, 1, '0', 'completed');"                           \
+    ", 60000000000, '" parameters "', '', '1', 1, 1, '0', 'completed', NULL);"                     \
     "INSERT INTO leadership VALUES (" #id ", 'n1', 0, 0, 0, 'crash', NULL);"
 
 /* The contents of a plot. Free it with chart_free(). The test fails on errors. */

@@ -49,6 +49,7 @@ static bool write_run(struct rows *rows, const struct log_timeline *t)
     for (int i = 0; i < 3; i++) /* events, messages, trace hash */
         row_null(&row);
     row_text_or_null(&row, OUTCOME_OBSERVED);
+    row_null(&row); /* drawn */
     if (!end_row(&row))
         return false;
     row = row_begin(rows, TABLE_ORIGIN);
