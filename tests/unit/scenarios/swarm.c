@@ -204,7 +204,8 @@ Test(swarm, a_subset_leaves_out_the_kinds_that_are_not_possible)
     struct running r;
     struct diagnostics wrong = {0};
     running_open(&r,
-                 "duration: 10s\ncluster: {nodes: 3}\nalgorithm: vrrp\nworkload: {kind: lock}\n"
+                 "duration: 10s\ncluster: {nodes: 3}\nalgorithm: vrrp\n"
+                 "workload: {kind: lock, interval: 500ms}\n"
                  "chaos: {faults: 20, subset: true, kinds: [campaign, busy, hang]}\n",
                  NULL, 0);
     cr_assert_eq(r.scenario->chaos.kind_count, 1);
