@@ -81,7 +81,7 @@ is_wrong "$writes" 'echo found 1; echo acknowledged 2' 'it has begun to read bac
 serves 'sleep 1'
 declare_writes_survive
 checks 2 check
-says 'trial.yaml:4:11: the invariant writes_survive needs a `client`'
+says 'trial.yaml:4:13: the invariant writes_survive needs a `client`'
 
 # ---- Joining ----
 serves 'sh start.sh' 'files: {start.sh: "echo joins ${index} $(cat kept); echo changed >kept; sync; sleep 1000"}' \
