@@ -281,13 +281,6 @@ static const struct topic topics[] = {
      "command that adds a run to a database of an earlier version converts the database. It keeps "
      "what you added, or changes nothing and names the obstacle.\n",
      database_tables_print},
-    {"changes", "where to read what differs from earlier versions",
-     "The manual's page analysis/manual/changes.md says what each version has changed, and what to "
-     "do when you upgrade.\n"
-     "\n"
-     "The same scenario and seed can have other results in a later version, because a default, a "
-     "metric or a model has changed. `conclave replay DB N` shows how a stored run differs.\n",
-     NULL},
     {NULL, NULL, NULL, NULL},
 };
 

@@ -9,8 +9,10 @@ cat "$root/tests/data/databases/0.7.0/runs.db" >old.db
 ends_with 0 replay old.db 7
 says 'election.messages differs' 'version 0.12.0 changed this column' 'run 7 agrees'
 
-# This run has a clock that drifted on during `settle`.
+# A metric that no version has corrected counts, and so does an event.
 ends_with 1 replay old.db 8
+says 'messages: stored 240'
+ends_with 1 replay old.db 9
 says 'version 0.7.0 stored it' 'the first event that differs'
 
 # The other columns still count, and so do messages that were stored after their last correction.
@@ -27,7 +29,3 @@ ends_with 0 run calm.yaml --db new.db
 sqlite3 new.db 'UPDATE election SET messages = 999'
 ends_with 1 replay new.db 1
 says 'rows of the database were changed'
-
-# The changes themselves are in the manual.
-ends_with 0 describe changes
-says analysis/manual/changes.md

@@ -39,8 +39,7 @@ fits compare "$work/a.db" --against "$work/a.db"
 fits replay "$work/a.db" --run 1
 fits check quickstart --set raft.heartbeat_interval=140ms
 for list in algorithms faults metrics techniques; do fits list $list; done
-for name in raft etcd sweep language json database changes; do fits describe $name; done
-fits describe changes
+for name in raft etcd sweep language json database repetition; do fits describe $name; done
 fits describe
 fits help
 fits help --all
