@@ -105,7 +105,8 @@ const struct command run_command = {
     .details
     = "SCENARIO is a file, - for standard input, or the name of a shipped scenario.\n"
       "DB N repeats run N of a database. With --set, --seed, --seeds or --runs, it makes new runs "
-      "of that run's scenario and settings.\n"
+      "of that run's scenario and settings. It stops if the repeated run differs from the stored "
+      "one (`conclave describe repetition`).\n"
       "The output has the events, the main metrics, the checks and the result "
       "(`conclave describe summary`). With --runs, --seeds or the scenario's `runs`, it covers all "
       "runs, and names the worst seeds. --all appends the other events and metrics, the elections "

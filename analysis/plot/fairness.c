@@ -34,6 +34,8 @@ static bool read_drawn_timeouts(struct database *database, struct plot_runs *run
     struct stored_scenario stored = {0};
     bool good = true;
     for (struct plot_run *run = runs->runs; good && run < runs->runs + runs->count; run++) {
+        if (run->group == GROUP_NONE || contenders_doubt(runs->contenders, run->group) != NULL)
+            continue;
         good = stored_scenario_rebuild(database, run->id, (struct rebuilding){0}, &stored, failure);
         if (stored.scenario == NULL)
             continue;

@@ -4,6 +4,7 @@
 
 #include "analysis/base/text.h"
 #include "analysis/runner/stored_repeat.h"
+#include "analysis/runner/stored_text.h"
 
 bool plot_repeat_run(const char *path, int64_t id, struct plot_repeat repeat, bool *is_same,
                      struct failure *failure)
@@ -11,20 +12,13 @@ bool plot_repeat_run(const char *path, int64_t id, struct plot_repeat repeat, bo
     *is_same = false;
     if (path == NULL)
         return true;
-    const uint64_t run = (uint64_t) id;
-    const struct stored_repeat how = {repeat.observer, .takes_any_end = true};
+    const struct stored_repeat how = {.observer = repeat.observer};
     struct loaded_run stored;
     struct run_record record;
-    const enum exit_status status
-        = stored_repeat(&(struct load_request){path, .run = &run}, how, &stored, &record);
-    if (status == EXIT_WELL) {
-        *is_same = stored.comparison.counts_agree;
-        if (repeat.differs != NULL)
-            *repeat.differs = stored.comparison.differs || !*is_same;
-        if (!repeat.quiet)
-            stored_repeat_warn(text_err(), &stored,
-                               repeat.differs != NULL ? STORED_REPEAT_LABEL : "");
-    }
+    const enum exit_status status = stored_repeat_try(path, id, how, &stored, &record);
+    *is_same = status == EXIT_WELL && !stored.comparison.differs;
+    if (stored.comparison.differs && status == EXIT_WELL && !repeat.quiet)
+        fprintf(text_err(), STORED_TEXT_DIFFERS "\n", id, stored.comparison.reason);
     if (*is_same && repeat.on_result != NULL)
         repeat.on_result(repeat.context, &record.result);
     run_record_free(&record);

@@ -11,13 +11,11 @@ struct plot_repeat {
     /* Is called only if the run is the same; or NULL. */
     void (*on_result)(void *context, const struct run_result *result);
     void *context;
-    /* For a plot that also draws a repetition that differs: whether it does. Else NULL. */
-    bool *differs;
     bool quiet; /* no warning if the run differs */
 };
 
-/* *is_same is false if `path` is NULL, or if this program cannot repeat the run, or gets other
- * numbers of events or messages. False: *failure says why. */
+/* *is_same is false if `path` is NULL, or if this program cannot repeat the run, or gets another
+ * one. Then discard what the observer saw. False: *failure says why. */
 bool plot_repeat_run(const char *path, int64_t id, struct plot_repeat repeat, bool *is_same,
                      struct failure *failure);
 

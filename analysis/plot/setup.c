@@ -8,7 +8,7 @@
 #include "analysis/plot/axis.h"
 #include "analysis/plot/legend.h"
 #include "analysis/runner/scenario_text/model.h"
-#include "analysis/store/stored_scenario.h"
+#include "analysis/runner/stored_text.h"
 #include "analysis/variants/captions.h"
 #include "analysis/variants/conditions.h"
 #include "analysis/variants/short_names.h"
@@ -71,7 +71,7 @@ static bool read_common(struct database *database, const struct plot_runs *runs,
         if (is_read[at])
             continue;
         is_read[at] = true;
-        good = stored_scenario_rebuild(database, run->id, (struct rebuilding){0}, &stored, failure);
+        good = stored_text_rebuild(database, run->id, (struct rebuilding){0}, &stored, failure);
         if (!good)
             break;
         const struct run_group *group = run->group == GROUP_NONE ? NULL : &runs->groups->groups[at];
@@ -239,8 +239,8 @@ static bool describe_changes(struct database *database, const struct plot_runs *
         return true;
     struct stored_scenario old = {0}, new = {0};
     const bool good
-        = stored_scenario_rebuild(database, first->id, (struct rebuilding){0}, &old, failure)
-          && stored_scenario_rebuild(database, last->id, (struct rebuilding){0}, &new, failure);
+        = stored_text_rebuild(database, first->id, (struct rebuilding){0}, &old, failure)
+          && stored_text_rebuild(database, last->id, (struct rebuilding){0}, &new, failure);
     struct arena *arena = &chart->arena;
     const bool are_known = good && old.scenario != NULL && new.scenario != NULL;
     const char *list = are_known ? list_changes(arena, old.scenario, new.scenario) : "";
@@ -302,7 +302,7 @@ static bool name_fault(struct database *database, struct plot_runs *runs, struct
     for (const struct plot_run *run = runs->runs; good && run < runs->runs + runs->count; run++) {
         if (run > runs->runs && run->group == run[-1].group)
             continue;
-        good = stored_scenario_rebuild(database, run->id, (struct rebuilding){0}, &stored, failure);
+        good = stored_text_rebuild(database, run->id, (struct rebuilding){0}, &stored, failure);
         /* --each-fault replaces the list, so the index is no longer that of the key. */
         const bool is_known = stored.scenario != NULL && runs_parameter(run, "faults") == NULL;
         const char *own = is_known ? kind_in_key(stored.scenario, k->key) : "";

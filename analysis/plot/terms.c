@@ -154,28 +154,24 @@ static bool build(struct database *database, struct plot_runs *runs,
     for (unsigned i = 0; i < w.count; i++)
         w.nodes[i]
             = (struct node_terms){{chart_words(chart, "n%u", i + 1), .named_at = -1}, .term = NAN};
-    bool is_same = false, differs = false, has_terms = false;
+    bool is_same = false, has_terms = false;
     chart_csv_block(chart, "time,node,term", NULL);
     const struct observer observer = {&w, EVENTS, on_record, read_last};
-    const struct plot_repeat repeat = {.observer = &observer, .differs = &differs};
+    const struct plot_repeat repeat = {.observer = &observer};
     if (!plot_repeat_run(request->path, run->id, repeat, &is_same, failure))
         return false;
     EACH_SPAN (leader, s->runs->history.leaders)
         has_terms |= leader->term > 0;
-    if (!is_same && !differs)
+    if (!is_same)
         chart->empty = "this program cannot repeat the run, and the terms of followers are not "
                        "stored; --kind leadership shows those of the leaders";
     else if (!has_terms && s->runs->history.leaders.count > 0)
         chart->empty
             = chart_words(chart, "`%s` has no terms; try --kind leadership", run->algorithm);
-    /* The stored faults and leaders would contradict the terms of another run. */
-    if (is_same)
-        strips_add_faults(s, s->runs->history.faults);
+    strips_add_faults(s, s->runs->history.faults);
     add_curves(s, &w, curves);
-    if (is_same)
-        strips_add_lane(s, &s->runs->history, NULL);
-    strips_end(s, chart_words(chart, "Term of each node%s",
-                              differs ? " in today's run, not the stored one" : ""));
+    strips_add_lane(s, &s->runs->history, NULL);
+    strips_end(s, "Term of each node");
     return true;
 }
 

@@ -180,15 +180,7 @@ static enum exit_status draw_stored(const struct timeline_request *request)
 {
     struct loaded_run stored;
     struct run_record first;
-    enum exit_status status
-        = stored_repeat(&request->load, (struct stored_repeat){0}, &stored, &first);
-    if (status == EXIT_WELL && stored.comparison.differs) {
-        stored_repeat_warn(text_err(), &stored, STORED_REPEAT_LABEL);
-        /* The diagram is passed on without the warning. */
-        stored.scenario->title
-            = arena_format(&stored.original.run.arena, "Differs from stored run %" PRId64 ": %s",
-                           stored.id, stored.scenario->title);
-    }
+    enum exit_status status = stored_repeat(&request->load, &stored, &first);
     if (status == EXIT_WELL)
         status = draw(request, stored.scenario, &first, load_stored_events_max(&stored));
     run_record_free(&first);

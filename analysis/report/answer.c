@@ -30,10 +30,12 @@ static const char *write_paragraph(FILE *out, const char *text)
 /* Writes the scenario's `about:`, and the model as `check` prints it. */
 static bool write_about(struct report *r)
 {
-    if (report_missing_algorithm(r, r->groups.runs[0].id) != NULL)
+    const struct grouped_run *first = r->groups.runs;
+    if (report_missing_algorithm(r, first->id) != NULL
+        || contenders_doubt(&r->source->contenders, first->group) != NULL)
         return true;
     struct loaded_run stored = {0};
-    enum exit_status loaded = load_stored(r->path, r->groups.runs[0].id, &stored);
+    enum exit_status loaded = load_stored(r->path, first->id, &stored);
     const char *text = loaded == EXIT_WELL ? stored.scenario->about : "";
     text += strspn(text, "\n");
     while (*text != '\0')

@@ -7,6 +7,7 @@
 #include "analysis/report/report.h"
 #include "analysis/runner/run_one.h"
 #include "analysis/runner/stored_repeat.h"
+#include "analysis/runner/stored_text.h"
 
 /* The election after the longest time without a leader. 0: no leader was lost. */
 static uint64_t worst_election(const struct run_result *result)
@@ -88,15 +89,10 @@ static bool write_diagram(struct report *r, const struct loaded_run *stored,
     return !r->failure->set;
 }
 
-static void warn_of_difference(struct report *r, const struct loaded_run *stored)
+static void write_difference(struct report *r, const struct loaded_run *stored)
 {
-    if (!stored->comparison.differs)
-        return;
-    stored_repeat_warn(text_err(), stored, "");
-    fprintf(r->out,
-            "<p><b class=\"warning\">What follows is a repetition that differs from the stored "
-            "run:</b> %s.%s</p>\n",
-            report_text(r, stored->comparison.reason), report_text(r, stored->comparison.versions));
+    fprintf(r->out, "<p>" STORED_TEXT_DIFFERS " Its messages cannot be shown.</p>\n", stored->id,
+            report_text(r, stored->comparison.reason));
 }
 
 bool report_diagram(struct report *r, int64_t run)
@@ -110,16 +106,16 @@ bool report_diagram(struct report *r, int64_t run)
             report_text(r, missing));
         return true;
     }
-    const uint64_t id = (uint64_t) run;
     struct loaded_run stored;
     struct run_record first;
-    const enum exit_status status = stored_repeat(&(struct load_request){r->path, .run = &id},
-                                                  (struct stored_repeat){0}, &stored, &first);
+    const enum exit_status status
+        = stored_repeat_try(r->path, run, (struct stored_repeat){0}, &stored, &first);
     bool good
         = status != EXIT_MACHINE
           || failure_set(r->failure, "%s: run %" PRId64 " could not be repeated", r->path, run);
-    if (status == EXIT_WELL) {
-        warn_of_difference(r, &stored);
+    if (status == EXIT_WELL && stored.comparison.differs) {
+        write_difference(r, &stored);
+    } else if (status == EXIT_WELL) {
         good = write_diagram(r, &stored, &first);
         if (good)
             report_play(r, &stored);

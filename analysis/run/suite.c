@@ -8,9 +8,9 @@
 #include "analysis/run/seeds.h"
 #include "analysis/run/suite_files.h"
 #include "analysis/run/suite_text.h"
-#include "analysis/runner/load_stored.h"
 #include "analysis/runner/next.h"
 #include "analysis/runner/repeat.h"
+#include "analysis/runner/stored_repeat.h"
 #include "analysis/runner/warnings.h"
 #include "analysis/statistics/decision.h"
 #include "scenarios/language/read/runs.h"
@@ -283,6 +283,10 @@ static struct suite suite_of(const struct run_request *request, bool is_one_file
 enum exit_status suite_run(const struct run_request *request, struct text_list arguments,
                            uint64_t seed_count)
 {
+    const enum exit_status admitted
+        = request->load.run != NULL ? stored_repeat_admit(&request->load) : EXIT_WELL;
+    if (admitted != EXIT_WELL)
+        return admitted;
     struct suite s = suite_of(request, !suite_is_meant(arguments));
     s.seed_count = seed_count;
     return take_all(&s, arguments);

@@ -44,12 +44,13 @@ struct scenario *load_stored_changed(const struct loaded_run *loaded,
 }
 
 /* Conclave's own algorithm cannot stand in for a plug-in of the same name. */
-static bool lacks_algorithm(const char *name, const char *inputs)
+bool load_stored_lacks_algorithm(const struct stored_run *run)
 {
-    if (name == NULL)
+    if (run->algorithm == NULL)
         return false;
-    const struct algorithm *found = catalog_find(name);
-    return found == NULL || (facts_of(found)->yields_name && strstr(inputs, "\"plug-in ") != NULL);
+    const struct algorithm *found = catalog_find(run->algorithm);
+    return found == NULL
+           || (facts_of(found)->yields_name && strstr(run->inputs, "\"plug-in ") != NULL);
 }
 
 /* A report loads several runs of an algorithm, and one message is enough. */
@@ -82,7 +83,7 @@ static enum exit_status load(const char *path, int64_t id, const uint64_t *seed,
     database_close(d);
     if (!read)
         return cli_fail_with(&failure);
-    if (lacks_algorithm(loaded->original.run.algorithm, loaded->original.run.inputs))
+    if (load_stored_lacks_algorithm(&loaded->original.run))
         return fail_without_algorithm(id, loaded->original.run.algorithm);
     loaded->seed = seed != NULL ? *seed : loaded->original.run.seed;
     loaded->is_changed = loaded->seed != loaded->original.run.seed;
@@ -147,12 +148,16 @@ struct loaded load_stored_file(const struct loaded_run *loaded)
                            .document = loaded->original.document};
 }
 
+uint64_t load_stored_event_limit(const struct stored_run *run)
+{
+    const bool limited
+        = run->outcome != NULL && strcmp(run->outcome, world_status_names[WORLD_EVENT_LIMIT]) == 0;
+    return limited ? (uint64_t) run->events : EVENTS_MAX_DEFAULT;
+}
+
 uint64_t load_stored_events_max(const struct loaded_run *loaded)
 {
-    bool limited
-        = !loaded->is_changed && loaded->original.run.outcome != NULL
-          && strcmp(loaded->original.run.outcome, world_status_names[WORLD_EVENT_LIMIT]) == 0;
-    return limited ? (uint64_t) loaded->original.run.events : EVENTS_MAX_DEFAULT;
+    return loaded->is_changed ? EVENTS_MAX_DEFAULT : load_stored_event_limit(&loaded->original.run);
 }
 
 void load_stored_free(struct loaded_run *loaded)

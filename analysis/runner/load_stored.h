@@ -8,13 +8,10 @@
 
 /* How a repetition relates to the stored run. The texts are in the arena of that run. */
 struct stored_comparison {
-    bool is_known;      /* false: nothing was compared, and the other members are zero */
-    bool differs;       /* the rows disagree, or the same build gives another trace hash */
-    bool rows_agree;    /* leaders, elections, faults, violations and metrics */
-    bool counts_agree;  /* the numbers of events and messages */
-    const char *reason; /* if it differs: what has changed since, as a clause */
-    const char
-        *versions; /* indented lines: the corrections since, and the version that repeats it */
+    bool is_known;       /* false: nothing was compared, and the other members are zero */
+    bool differs;        /* the rows disagree, or the same build gives another trace hash */
+    bool rows_agree;     /* leaders, elections, faults, violations and metrics */
+    const char *reason;  /* if it differs: what has changed since, as a clause */
     const char *details; /* indented lines: the first different event, metrics and files */
 };
 
@@ -44,9 +41,13 @@ struct scenario *load_stored_changed(const struct loaded_run *loaded,
 /* The loaded run from which the scenario stems, also with changes or for another seed. NULL: it
  * stems from a file. Its first overrides are those of the run. */
 const struct loaded_run *load_stored_of(const struct scenario *scenario);
+/* Whether the run needs a plug-in or a program that is not loaded. */
+bool load_stored_lacks_algorithm(const struct stored_run *run);
+/* The event limit for a repetition. A run that ended at its limit must end there again. */
+uint64_t load_stored_event_limit(const struct stored_run *run);
 /* The stored scenario file. It borrows from *loaded, so do not free it. */
 struct loaded load_stored_file(const struct loaded_run *loaded);
-/* The event limit for the repetition. A run that ended at its limit must end there again. */
+/* load_stored_event_limit(), unless the run `is_changed`. */
 uint64_t load_stored_events_max(const struct loaded_run *loaded);
 void load_stored_free(struct loaded_run *loaded);
 

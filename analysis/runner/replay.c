@@ -8,6 +8,7 @@
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
 #include "analysis/runner/stored_repeat.h"
+#include "analysis/runner/stored_text.h"
 #include "analysis/runner/summary/trace_text.h"
 
 static void print_both(const struct stored_run *run, const char *hash, const struct run_result *now)
@@ -24,7 +25,7 @@ static void print_both(const struct stored_run *run, const char *hash, const str
 static void print_agreement(const struct replay_request *request, const struct stored_run *run,
                             const char *hash, const struct run_result *now)
 {
-    if (stored_repeat_is_of_this_build(run)) {
+    if (stored_text_is_of_this_build(run)) {
         text_printf("run %" PRId64 " is the same: trace hash %s, %" PRIu64 " events, %" PRIu64
                     " messages; all elections and metrics agree\n",
                     request->id, hash, now->events, now->messages);
@@ -75,15 +76,12 @@ enum exit_status replay_run(const struct replay_request *request)
     const bool traced = request->trace != NULL;
     if (traced && !output_open(&file, request->trace, &failure))
         return cli_fail_with(&failure);
-    const uint64_t id = (uint64_t) request->id;
     struct loaded_run stored;
     struct run_record record;
     struct trace_text trace = {.out = file.file};
     const struct observer observer = trace_text_observer(&trace);
-    const struct stored_repeat how = {traced ? &observer : NULL, &trace.scenario,
-                                      .takes_any_end = true, .quiet = request->quiet};
-    enum exit_status status
-        = stored_repeat(&(struct load_request){request->db, .run = &id}, how, &stored, &record);
+    const struct stored_repeat how = {traced ? &observer : NULL, &trace.scenario, request->quiet};
+    enum exit_status status = stored_repeat_try(request->db, request->id, how, &stored, &record);
     const bool has_run = status == EXIT_WELL;
     if (has_run)
         status = print_result(request, &stored, &record);

@@ -28,6 +28,7 @@ struct database {
     int64_t offset;        /* see numbering.h */
     unsigned data_version; /* SQLite's count of changes when `offset` was read */
     struct kept_values *kept;
+    struct distinct repeated;
     struct statements statements;
 };
 
@@ -173,8 +174,14 @@ void database_close(struct database *d)
     statements_close(&d->statements);
     sqlite3_close(d->db);
     free(d->kept);
+    distinct_free(&d->repeated);
     free(d->path);
     free(d);
+}
+
+struct distinct *database_repeated_runs(struct database *d)
+{
+    return &d->repeated;
 }
 
 const char *database_usual_metric(const struct database *d, const char *name)

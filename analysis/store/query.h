@@ -6,6 +6,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "analysis/base/distinct.h"
 #include "analysis/base/failure.h"
 
 struct database;
@@ -33,6 +34,8 @@ struct sqlite3 *database_connection(const struct database *d, int *version);
 struct kept_values;
 void database_keep(struct database *d, struct kept_values *kept);
 const struct kept_values *database_kept(const struct database *d);
+/* For runner/stored_text.c only: what it has found out about runs. */
+struct distinct *database_repeated_runs(struct database *d);
 
 /* Is called for each row. Returning false ends the query, which is no failure. */
 typedef bool database_visitor(void *context, const struct database_row *row);

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
+#include "analysis/runner/stored_text.h"
 #include "analysis/store/stored_facts.h"
 #include "analysis/store/stored_problems.h"
 #include "analysis/store/stored_sums.h"
@@ -34,6 +35,7 @@ struct group_facts {
     bool priced;    /* it sets leader_change_cost, and not through its system */
     unsigned place; /* of its variant in the file, from 1; 0: it has none */
     struct binding_expectations binding;
+    const char *doubt; /* see contenders_doubt() */
 };
 
 struct gathering {
@@ -103,6 +105,11 @@ bool contenders_comes_before(const struct contenders *c, uint32_t group, uint32_
     return file_decides ? own < others : group < other;
 }
 
+const char *contenders_doubt(const struct contenders *c, uint32_t group)
+{
+    return c->facts[group].doubt;
+}
+
 /* Only --each-fault sets `faults` under a name that neither the file nor --vary has given. */
 static bool is_lone_failure(const struct document *document, const struct stored_run *run)
 {
@@ -141,10 +148,14 @@ static bool begin_contender(struct gathering *g, const struct grouped_run *first
                                        .duration = row_real(row, RUN_ROWS_DURATION_NS) / 1e9,
                                        .change_cost = 1}};
     const struct rebuilding how = {.allows_stand_ins = true};
-    if (!stored_scenario_rebuild(g->database, first->id, how, &g->stored, g->failure))
+    if (!stored_text_rebuild(g->database, first->id, how, &g->stored, g->failure))
         return false;
     const struct scenario *s = g->stored.scenario;
     struct group_facts *facts = &g->into->facts[first->group];
+    if (g->stored.doubt != NULL)
+        facts->doubt = arena_format(&g->into->arena, "%s", g->stored.doubt);
+    if (g->into->doubt == NULL)
+        g->into->doubt = facts->doubt;
     note_setup(g, first->group, &c->fingerprint);
     g->into->are_lone_failures &= is_lone_failure(g->stored.document, &g->stored.run);
     if (has_first_text(g->groups, first->group))
@@ -372,6 +383,8 @@ bool contenders_read(struct database *database, const struct run_groups *groups,
     into->has_own_price = good;
     for (size_t i = 0; good && i < into->count; i++)
         into->has_own_price &= into->facts[i].priced;
+    if (into->doubt != NULL) /* the unknown scenarios may have the same handicaps */
+        into->handicaps.count = 0;
     note_tested_faults(&g);
     stored_scenario_free(&g.stored);
     return good && study_read(database, groups, into, &into->study, failure);

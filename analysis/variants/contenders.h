@@ -42,6 +42,7 @@ struct contenders {
     struct group_facts *facts; /* one for each group */
     struct untested untested;  /* of all runs */
     struct run_gaps *run_gaps; /* one for each run of the groups, in their order */
+    const char *doubt;         /* the first of contenders_doubt(); or NULL */
     struct study study;
     struct arena arena;
 };
@@ -51,6 +52,10 @@ struct contenders {
 bool contenders_read(struct database *database, const struct run_groups *groups, const char *prefer,
                      struct contenders *contenders, struct failure *failure);
 void contenders_free(struct contenders *contenders);
+
+/* A sentence that says why the stored text of the group does not count; or NULL. With a doubt, its
+ * traits have only what its rows show. See runner/stored_text.h. */
+const char *contenders_doubt(const struct contenders *contenders, uint32_t group);
 
 /* Whether the runs of two groups differ in their length by more than a tie. */
 bool contenders_differ_in_duration(const struct contenders *contenders);

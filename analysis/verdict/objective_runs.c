@@ -7,6 +7,7 @@
 #include "analysis/base/array.h"
 #include "analysis/base/memory.h"
 #include "analysis/record/settling.h"
+#include "analysis/runner/stored_text.h"
 #include "analysis/store/read/figures.h"
 #include "analysis/store/read/runs.h"
 #include "analysis/store/stored_facts.h"
@@ -177,17 +178,26 @@ struct fact_reader {
     uint32_t group;                 /* of `rebuilt` */
 };
 
+/* One run tells whether the text of a group counts. The others differ only in what they draw. */
+static bool rebuild(const struct stored_groups *s, struct fact_reader *reader, int64_t id,
+                    uint32_t group)
+{
+    const struct rebuilding how = {.allows_stand_ins = true};
+    const bool is_first = group != reader->group;
+    reader->group = group;
+    if (is_first)
+        return stored_text_rebuild(s->database, id, how, &reader->rebuilt, s->failure);
+    return !s->groups->groups[group].drawn || reader->rebuilt.doubt != NULL
+           || stored_scenario_rebuild(s->database, id, how, &reader->rebuilt, s->failure);
+}
+
 static bool read_facts(const struct stored_groups *s, struct fact_reader *reader, int64_t id,
                        uint32_t group)
 {
     struct scenario_facts facts = stored_facts_next(&reader->rows, id);
     if (!facts.is_known) {
-        const struct rebuilding how = {.allows_stand_ins = true};
-        const bool is_other = group != reader->group || s->groups->groups[group].drawn;
-        if (is_other
-            && !stored_scenario_rebuild(s->database, id, how, &reader->rebuilt, s->failure))
+        if (!rebuild(s, reader, id, group))
             return false;
-        reader->group = group;
         facts = stored_facts_rebuilt(&reader->rebuilt);
     }
     *settle_of(s, id) = facts.settle;

@@ -134,8 +134,8 @@ void facts_gather(struct arena *arena, const struct contenders *all,
     v->sums = sums;
     v->facts = facts;
     v->study = all->study;
-    v->hides_timeouts
-        = v->study.kind != STUDY_OF_ELECTION && hides_timeouts(v, all, uses_failure_timeout);
+    v->hides_timeouts = v->study.kind != STUDY_OF_ELECTION && all->doubt == NULL
+                        && hides_timeouts(v, all, uses_failure_timeout);
     sum_up_facts(v, count);
 }
 

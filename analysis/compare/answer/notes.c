@@ -86,6 +86,8 @@ static void tell_untested(const struct noting *n)
 
 static const char *untested_faults(const struct contenders *c)
 {
+    if (c->doubt != NULL) /* only the scenario shows that a loss of 100 % is a partition */
+        return NULL;
     if (c->had_crash)
         return c->had_partition ? NULL : "No partition was tested.";
     return c->had_partition ? "No crash was tested." : "No crash or partition was tested.";
@@ -153,6 +155,8 @@ void notes_add(struct arena *arena, const struct run_groups *groups, const struc
 {
     const struct noting n = {arena, groups, all, v};
     const char **caveats = v->answer.caveats;
+    if (all->doubt != NULL)
+        caveats[CAVEAT_STORED_TEXT] = arena_format(arena, "%s", all->doubt);
     tell_untested(&n);
     if (groups->count > 1)
         tell_differences(&n);

@@ -310,6 +310,9 @@ static struct answer answer_of(const struct deciding *d)
     struct verdict *v = d->verdict;
     const enum variation variation = variation_of(d->all->all, d->all->count);
     const char *obstacle = find_obstacle(d->groups, d->all, d->arena);
+    /* A choice is advice about settings. This is no obstacle for arrange(): rows form a grid. */
+    if (obstacle == NULL && d->all->doubt != NULL && d->groups->count > 1)
+        obstacle = "some stored runs could not be repeated, so their settings are unknown";
     if (obstacle == NULL)
         v->decision = variation == VARIES_SETUP ? VERDICT_OPEN : VERDICT_EFFECT;
     const bool can_rank = obstacle == NULL || (d->metric != NULL && d->all->limited == 0);
@@ -468,7 +471,7 @@ bool verdict_judge(struct database *database, const struct run_groups *groups,
         = {groups, q, all, &judgement, is_of_metric ? &metric : NULL, arena, v, &metric};
     facts_gather(arena, all, &judgement, v);
     bool good = true;
-    if (q->metric == NULL && q->prefer == NULL)
+    if (q->metric == NULL && q->prefer == NULL && all->doubt == NULL)
         good = read_advice(database, groups, all, arena, v, failure);
     const char *missing = NULL;
     if (good && !q->is_shard)

@@ -4,7 +4,7 @@
 #include "analysis/base/array.h"
 #include "analysis/base/builder.h"
 #include "analysis/compare/regression/regression.h"
-#include "analysis/store/stored_scenario.h"
+#include "analysis/runner/stored_text.h"
 #include "scenarios/language/systems/system.h"
 #include "scenarios/language/text/yaml.h"
 
@@ -148,7 +148,7 @@ bool regression_find_changes(struct regression *r, struct regression_variant *v,
     struct stored_scenario stored[SIDE_COUNT] = {0};
     bool good = true;
     for (unsigned side = 0; good && side < SIDE_COUNT; side++)
-        good = stored_scenario_rebuild(
+        good = stored_text_rebuild(
             r->databases[side], regression_contender(r, v, side)->runs[0].run,
             (struct rebuilding){.allows_stand_ins = true}, &stored[side], failure);
     if (good && stored[SIDE_OLD].scenario != NULL && stored[SIDE_NEW].scenario != NULL)

@@ -138,6 +138,15 @@ const struct contender *regression_contender(const struct regression *r,
     return v->runs[side].group == GROUP_NONE ? NULL : &r->contenders[side].all[v->runs[side].group];
 }
 
+const char *regression_doubt(const struct regression *r, const struct regression_variant *v)
+{
+    const char *doubt = NULL;
+    for (unsigned side = 0; doubt == NULL && side < SIDE_COUNT; side++)
+        if (v->runs[side].group != GROUP_NONE)
+            doubt = contenders_doubt(&r->contenders[side], v->runs[side].group);
+    return doubt;
+}
+
 void regression_add(struct regression *r, struct regression_variant *v,
                     struct regression_figure figure)
 {
@@ -248,6 +257,12 @@ static bool judge_objectives(struct regression *r, struct failure *failure)
 
 /* ---- The result ------------------------------------------------------------------------------ */
 
+const char *regression_version(const struct regression *r, const struct regression_variant *v,
+                               unsigned side)
+{
+    return r->groups[side].groups[v->runs[side].group].texts[GROUP_VERSION];
+}
+
 /* Whether the figure of the old runs may be too high only because of their version. */
 static bool was_corrected(const struct regression *r, const struct regression_variant *v,
                           const char *metric)
@@ -257,11 +272,18 @@ static bool was_corrected(const struct regression *r, const struct regression_va
     bool overstates[SIDE_COUNT];
     const char *versions[SIDE_COUNT];
     for (unsigned side = 0; side < SIDE_COUNT; side++) {
-        versions[side] = r->groups[side].groups[v->runs[side].group].texts[GROUP_VERSION];
+        versions[side] = regression_version(r, v, side);
         overstates[side] = of_writers && version_overstates_writers(versions[side]);
     }
     return (overstates[SIDE_OLD] && !overstates[SIDE_NEW])
            || versions_may_differ_in(metric, versions[SIDE_OLD], versions[SIDE_NEW]);
+}
+
+/* Whether equal texts may have meant different faults. One build reads both sides alike. */
+static bool was_read_otherwise(const struct regression *r, const struct regression_variant *v)
+{
+    return regression_doubt(r, v) != NULL
+           && strcmp(regression_version(r, v, SIDE_OLD), regression_version(r, v, SIDE_NEW)) != 0;
 }
 
 /* Whether the time with split brain grew enough to explain a gain in the time down. */
@@ -279,6 +301,8 @@ static const char *doubt_of_gain(const struct regression *r, const struct regres
 {
     if (v->difference != NULL)
         return "the test conditions differ";
+    if (was_read_otherwise(r, v))
+        return "the versions may read the scenario differently";
     if (v->is_biased)
         return "more runs did not test everything";
     if (has_more_writers(r, v))

@@ -131,6 +131,11 @@ void regression_list_changes(struct arena *arena, const struct scenario *old,
 /* Sets the variant's `changes` and `schedule`. */
 bool regression_find_changes(struct regression *r, struct regression_variant *v,
                              struct failure *failure);
+/* The version and build that made the runs of one side, which must have some. */
+const char *regression_version(const struct regression *r, const struct regression_variant *v,
+                               unsigned side);
+/* The first contenders_doubt() of the variant's two sides; or NULL. */
+const char *regression_doubt(const struct regression *r, const struct regression_variant *v);
 /* Sets the variant's `difference` and `has_lost_faults`. */
 bool regression_compare_trials(struct regression *r, struct regression_variant *v,
                                struct failure *failure);

@@ -127,9 +127,13 @@ bool regression_compare_trials(struct regression *r, struct regression_variant *
         = r->groups[SIDE_NEW].groups[new->group].drawn && before->runs[0].seed != now->runs[0].seed;
     if (drawn_anew)
         return true;
-    add_time(r, v, "`leader_change_cost`", before->traits.change_cost, now->traits.change_cost);
-    /* Steps without `duration` have only a limit, which follows from the timeouts. */
-    if (!before->traits.ends_with_steps || !now->traits.ends_with_steps)
+    const bool has_doubt = regression_doubt(r, v) != NULL;
+    if (!has_doubt)
+        add_time(r, v, "`leader_change_cost`", before->traits.change_cost, now->traits.change_cost);
+    /* Steps without `duration` have only a limit, which follows from the timeouts. A side whose
+     * text does not count may have such steps, too. */
+    const unsigned with_steps = before->traits.ends_with_steps + now->traits.ends_with_steps;
+    if (with_steps < (has_doubt ? 1 : SIDE_COUNT))
         add_time(r, v, "`duration`", before->traits.duration, now->traits.duration);
     return true;
 }

@@ -507,16 +507,13 @@ static enum exit_status why_stored(const struct why_request *request,
 {
     struct loaded_run stored;
     struct run_record record;
-    enum exit_status status
-        = stored_repeat(&request->load, (struct stored_repeat){0}, &stored, &record);
+    enum exit_status status = stored_repeat(&request->load, &stored, &record);
     struct scenario *counterfactual = NULL;
     if (status == EXIT_WELL && count > 0) {
         counterfactual = load_stored_changed(&stored, changes, count);
         status = counterfactual == NULL ? EXIT_USAGE : EXIT_WELL;
     }
     if (status == EXIT_WELL) {
-        stored_repeat_warn(request->json ? text_err() : text_out(), &stored,
-                           STORED_REPEAT_LABEL "\n");
         warnings_print_mistakes(text_err(), stored.scenario);
         status = explain(request, &record, counterfactual, load_stored_events_max(&stored));
     }

@@ -64,13 +64,15 @@ printf 'system: own\nalgorithm: raft\nterms: {leader: chief}\nsettings: {beat: {
 printf 'duration: 10s\ncluster: {nodes: 3}\nsystem: ./own.yaml\nfaults: [{at: 5s, crash: leader}]\n' >system.yaml
 "$conclave" run system.yaml --all --db system.db >out 2>err || fail "a system in a file does not run"
 grep -q 'is the chief, term 1$' out || fail "run does not use the words of the system"
-sed -i 's/chief/boss/; s/default: 100/default: 50/' own.yaml
-ends_with 0 replay system.db 1
+sed -i 's/chief/boss/' own.yaml
+cp system.db copy.db
 sqlite3 system.db 'DROP TABLE recording_text' # as before schema 10
 "$conclave" why system.db --run 1 >out 2>err || fail "why does not explain the run"
 grep -q 'the chief crashed' out || fail "why does not use the words that the run had"
-grep -q 'the system `own` has changed (raft.heartbeat_interval was 100ms and is now 50ms' out \
-    || fail "why does not say that the system has changed"
+sed -i 's/default: 100/default: 50/' own.yaml
+ends_with 0 replay copy.db 1
+ends_with 1 why system.db --run 1
+says 'the system `own` has changed (raft.heartbeat_interval was 100ms and is now 50ms'
 "$conclave" report system.db -o page.html >out 2>err
 grep -q 'without a usable chief' page.html || fail "the report does not use the words that the run had"
 echo "samples, systems and builds stay apart"

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# stored_runs.sh CONCLAVE: every command that repeats a stored run says first if it gets another run, and why.
+# stored_runs.sh CONCLAVE: every command that repeats a stored run stops if it gets another run, and says why.
 source "$(dirname "$0")/../../library"
 needs sqlite3 gnuplot
 cd "$work"
@@ -62,14 +62,11 @@ done
 
 # ---- A run that an earlier version simulated by other rules ----
 
-ends_with 0 why released.db 6 --election 1
-first_line out 'run 6 differs from the stored run: version 0.7.0 stored it'
-says 'use Conclave 0.7.0' "today's run"
+ends_with 1 why released.db 6 --election 1
+first_line err 'run 6 differs from the stored run: version 0.7.0 stored it'
+says 'use Conclave 0.7.0'
 ends_with 1 replay released.db 6
 says 'use Conclave 0.7.0'
-ends_with 0 plot released.db 6 --kind terms --csv today.csv
-says "today's run"
-inside today.csv matches ',"?n1"?,'
 
 cp r.db old.db
 sqlite3 old.db "UPDATE run SET version = '0.7.0'; UPDATE leadership SET term = term + 1"
@@ -77,24 +74,28 @@ reason='version 0.7.0 stored it'
 warning="run 1 differs from the stored run: $reason"
 ends_with 1 replay old.db 1
 first_line out "run 1 differs: $reason"
-ends_with 0 run old.db 1
-first_line out "$warning"
-ends_with 0 why old.db 1
-first_line out "$warning"
-ends_with 0 timeline old.db 1
-first_line err "$warning"
-inside out says 'Differs from stored run 1'
-ends_with 0 plot old.db 1 --kind terms --csv t.csv
-first_line err "$warning"
-ends_with 0 report old.db -o r.html
-first_line err "$warning"
-inside r.html says 'a repetition that differs from the stored run' 'version 0.7.0 stored it'
-for command in run why 'why --outage 1'; do
+for command in run 'run --json' 'run --db new.db --junit new.xml --trace new.txt' why 'why --json' 'why --outage 1' timeline \
+    'plot --kind terms --csv new.csv' 'run --seed 8' 'run --runs 2' 'run --max-events 9' 'why --seed 8' 'why --set network.loss=30%'; do
     read -ra words <<<"$command"
-    ends_with 0 "${words[@]}" old.db 1 --json
-    is stored_run.differs 1
-    is stored_run.reason "$reason"
+    ends_with 1 "${words[0]}" old.db 1 "${words[@]:1}"
+    first_line err "$warning"
+    [ ! -s out ] || fail "$command shows another run"
 done
+[ -z "$(compgen -G 'new.*')" ] || fail 'a refused command has left a file'
+ends_with 0 report old.db -o r.html
+inside r.html says "$warning" 'Its messages cannot be shown'
+
+# ---- A default has changed: the message names it, and --set brings the run back ----
+
+echo '{algorithm: bully, cluster: {nodes: 5}, network: {latency: 20ms..40ms}, duration: 5s}' >bully.yaml
+ends_with 0 run bully.yaml --set bully.message_delay=1ms --db default.db
+sqlite3 default.db "UPDATE run SET version = '0.14.0', parameters = '{}'"
+ends_with 1 why default.db 1
+says 'bully.message_delay was 1ms and is now' 'version 0.14.0 stored it'
+ends_with 1 run default.db 1 --set bully.message_delay=2ms
+ends_with 0 run default.db 1 --set bully.message_delay=1ms --json
+is trace_hash "$(sqlite3 default.db 'SELECT trace_hash FROM run')"
+ends_with 0 run default.db 1 --set bully.message_delay=1ms --seeds 8..9
 
 # ---- Other reasons ----
 
@@ -102,9 +103,10 @@ printf '1ms\n2ms\n' >latencies
 ends_with 0 run s.yaml --set 'network.latency=empirical(latencies)' --db samples.db
 printf '20ms\n40ms\n' >latencies
 sqlite3 samples.db 'DROP TABLE recording_text' # as before schema 10
-ends_with 0 why samples.db 1 --election 1
-first_line out 'a file that the scenario uses has changed'
+ends_with 1 why samples.db 1 --election 1
+first_line err 'a file that the scenario uses has changed'
 
 sqlite3 r.db "UPDATE run SET trace_hash = '0000000000000000'"
-ends_with 0 run r.db 1
-first_line out 'cannot tell why'
+ends_with 1 run r.db 1 --trace new.txt
+first_line err 'cannot tell why'
+[ ! -e new.txt ] || fail 'the trace of another run was kept'

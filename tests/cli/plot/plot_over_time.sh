@@ -77,8 +77,9 @@ inside drawn.gp omits '900 ms' '11 ms'
 sqlite3 three.db "$as_before; UPDATE run SET events = events + 1"
 ends_with 0 plot three.db --kind lanes --csv drawn.csv
 is_true three.db "group_concat(DISTINCT label) = 'bully,lease' FROM drawn WHERE kind IN ('split_brain', 'overlap')"
-ends_with 0 plot three.db --kind terms --terminal
-inside out says "today's run"
+sqlite3 three.db 'UPDATE leadership SET term = term + 1'
+ends_with 1 plot three.db --kind terms --terminal
+says 'differs from the stored run'
 sqlite3 three.db "UPDATE run SET scenario_text = 'unknown: key'"
 ends_with 1 plot three.db --kind terms --terminal
 says 'cannot repeat the run'

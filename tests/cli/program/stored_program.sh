@@ -12,7 +12,7 @@ ends_with 0 why r.db 1 "${program[@]}" --election 1 --json
 is stored_run.differs 0
 
 sed -i 's, > len(self.nodes) // 2, == len(self.nodes),' my_raft.py
-ends_with 0 why r.db 1 "${program[@]}" --election 1
-head -1 out >first
+ends_with 1 why r.db 1 "${program[@]}" --election 1
+head -1 err >first
 inside first says 'differs from the stored run: the program `my_raft` has changed' \
     "conclave replay r.db 1 --program 'python3 my_raft.py'"

@@ -45,12 +45,12 @@ for line in 'expect: [elections_per_hour * 1h > 100]' 'expect: [elections / 60s 
     'network: {latency: empirical(columns.txt)}' 'network: {latency: empirical(average.txt)}'; do
     stored_with "$line"
     ends_with 2 run s.yaml
-    ends_with 0 run old.db 1
+    ends_with 0 run old.db 1 --seed 2 # a new run, because the rows belong to another text
 done
 for line in $'expect: [elections < 5]\ndraw: {expect.0: [elections < 5, elections < 6]}' \
     'draw: {steps: [[{wait: 9s}], [{wait: 9s}, {wait: 1s}]]}'; do
     stored_with "$line"
-    ends_with 0 run old.db 1
+    ends_with 0 run old.db 1 --seed 2 # a new run, because the rows belong to another text
 done
 stored_with 'workload: {kind: lock, interval: 1s, clients: 20000}'
 ends_with 1 run old.db 1 && says 'cannot be repeated'

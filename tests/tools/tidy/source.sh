@@ -144,6 +144,12 @@ report "an observer gets a const world" < <(grep -rnP '(?<!const )struct world \
 report "the network tells observers only through sim/engine/records.c" < <(includes 'sim/observe/[^>"]*' -r sim/network)
 report "an include names its path from the top folder" < <(includes '[^>"]*\.\./[^>"]*' "${files[@]}")
 
+# Of the exceptions, two read further runs of a variant whose text counts, and one repeats its run.
+report "a stored text may have another meaning today; use stored_text_rebuild()" < <(
+    grep -rn --include='*.c' 'stored_scenario_rebuild(' analysis \
+        | grep -vE '^analysis/(store/|runner/(stored_text|load_stored)\.c|plot/fairness\.c|verdict/objective_runs\.c)' \
+        | cut -d: -f1,2 || true)
+
 # Only the kinds in sim/faults may ask for a kind of fault by its name. Other code asks for its
 # effect (enum fault_effect), so that a new kind needs no change there. Some settings of the network
 # have the same names as kinds.
