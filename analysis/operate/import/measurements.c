@@ -5,7 +5,9 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
+#include "analysis/base/distinct.h"
 #include "analysis/operate/import/ping.h"
+#include "analysis/operate/import/sites.h"
 #include "analysis/operate/import/tree.h"
 #include "scenarios/language/samples/times.h"
 #include "scenarios/language/text/ascii.h"
@@ -24,6 +26,16 @@ struct row {
     unsigned count, line;
     char mark; /* between its cells */
 };
+
+/* The end of the cell that begins here. A mark between quotes belongs to the cell. */
+static char *cell_end(char *cell, char mark)
+{
+    const char marks[] = {mark, '\r', '\0'};
+    char *quote = cell + (mark != ' ' ? strspn(cell, " ") : 0);
+    char *closing = *quote == '"' ? strchr(quote + 1, '"') : NULL;
+    char *rest = closing != NULL ? closing : cell;
+    return rest + strcspn(rest, marks);
+}
 
 /* Splits a line. Commas and bars separate empty cells, too; blanks do not. `preferred` is the mark
  * of the table, or 0 while that is unknown. */
@@ -47,11 +59,11 @@ static void take_row(struct arena *arena, const char **next, const char *end, ch
         room += *c == mark;
     row->cells = arena_array(arena, room, sizeof *row->cells);
     for (char *c = line + strspn(line, mark == '|' ? " |" : " ");;) {
-        const char marks[] = {mark, '\r', '\0'};
-        char *cell = c + strspn(c, padding);
-        c = cell + strcspn(cell, marks);
+        char *cell = c;
+        c = cell_end(cell, mark);
         const bool last = *c == '\0' || *c == '\r';
         *c = '\0';
+        cell += strspn(cell, padding);
         for (char *tail = c; tail > cell && strchr(padding, tail[-1]) != NULL; tail--)
             tail[-1] = '\0';
         if (*cell != '\0' || mark != ' ')
@@ -114,7 +126,9 @@ static bool add_row(struct reader *r, struct measurements *m, const struct row *
             continue;
         if (!is_time(row->cells[i])) {
             diagnostics_add(r->diagnostics, m->file->name, row->line, 0, NULL, 0,
-                            "write a time such as `80` or `80ms`, or `-`",
+                            row->mark == ' ' ? "write a time such as `80` or `80ms`, or `-`; put a "
+                                               "name with blanks in quotes"
+                                             : "write a time such as `80` or `80ms`, or `-`",
                             "column %u is not a round-trip time", i + 1);
             return false;
         }
@@ -124,7 +138,15 @@ static bool add_row(struct reader *r, struct measurements *m, const struct row *
     return true;
 }
 
-enum table_form { NO_TABLE, MATRIX, PAIRS };
+static bool has_cell(const struct row *row, const char *text)
+{
+    for (unsigned i = 0; i < row->count; i++)
+        if (strcmp(row->cells[i], text) == 0)
+            return true;
+    return false;
+}
+
+enum table_form { NO_TABLE, MATRIX, PAIRS, UNEVEN_MATRIX };
 
 /* How the rows look: all names in the first one and a name with times in the others, or two names
  * and a time in each row. */
@@ -138,17 +160,21 @@ static enum table_form form_of(const struct row *first, const struct row *second
         = second->count == 3 && is_time(second->cells[2]) && !is_time(second->cells[1]);
     if (begins_with_names && (is_time(first->cells[2]) || second_is_pair))
         return PAIRS;
-    const char *no_name = first->mark == '|' ? "=" : " =(";
     for (unsigned i = 0; i < first->count; i++)
-        if (is_time(first->cells[i]) || (i > 0 && strpbrk(first->cells[i], no_name) != NULL))
+        if (is_time(first->cells[i]) || (i > 0 && strchr(first->cells[i], '=') != NULL))
             return NO_TABLE;
-    const bool fits = second->count == first->count || second->count == first->count + 1;
-    if (first->count < 2 || !fits || is_time(second->cells[0]))
+    if (first->count < 2 || second->count < 2 || is_time(second->cells[0]))
         return NO_TABLE;
+    bool fits = second->count == first->count || second->count == first->count + 1;
     for (unsigned i = 1; i < second->count; i++)
-        if (!is_time(second->cells[i]) && !is_empty(second->cells[i]))
-            return NO_TABLE;
-    return MATRIX;
+        fits &= is_time(second->cells[i]) || is_empty(second->cells[i]);
+    if (fits)
+        return MATRIX;
+    /* As a list of samples, such a table would give the times of one site to all links. */
+    const char *last = second->cells[second->count - 1];
+    const bool names_column = *second->cells[0] != '\0' && has_cell(first, second->cells[0]);
+    const bool has_times = strcmp(second->cells[1], ":") != 0 && (is_time(last) || is_empty(last));
+    return names_column && has_times && first->count > 2 ? UNEVEN_MATRIX : NO_TABLE;
 }
 
 /* The lines of a file, and the one that is read next. */
@@ -182,24 +208,44 @@ static bool is_caption(const struct row *head, const struct row *row)
     /* A line with other marks than the table can be a sentence with a number. */
     if (times > 0 && (row->mark == head->mark || (words == 0 && head->mark != '|')))
         return false;
-    for (unsigned i = 0; i < head->count; i++)
-        if (strcmp(head->cells[i], row->cells[0]) == 0)
-            return false;
-    return true;
+    return !has_cell(head, row->cells[0]);
+}
+
+/* `Hong Kong` is a site, but `RTT (ms)` heads a list of samples. So a heading with such names must
+ * name a member or a row, unless it has bars. `at` is behind the first row. */
+static bool heads_sites(struct cluster *c, struct cursor at, const struct row *head, struct row row)
+{
+    bool has_phrase = false;
+    for (unsigned i = 1; i < head->count; i++) {
+        has_phrase |= strpbrk(head->cells[i], " (") != NULL;
+        for (uint32_t node = 0; head->mark != ' ' && node < c->nodes.count; node++)
+            if (site_names_member(c, node, head->cells[i]))
+                return true;
+    }
+    if (!has_phrase || head->mark == '|')
+        return true;
+    for (; row.count > 0; (void) next_row(&c->arena, &at, &row))
+        if (*row.cells[0] != '\0' && strcmp(row.cells[0], head->cells[0]) != 0
+            && has_cell(head, row.cells[0]))
+            return true;
+    return false;
 }
 
 /* Finds the first two rows of a table, and leaves `at` behind them. A matrix can stand below a
  * title. Pairs need bars or a header for that, because a line of any text can look like a pair. */
-static enum table_form find_table(struct arena *arena, struct cursor *at, struct row *first,
+static enum table_form find_table(struct cluster *c, struct cursor *at, struct row *first,
                                   struct row *second)
 {
+    struct arena *arena = &c->arena;
     (void) next_row(arena, at, first);
     for (unsigned skipped = 0; first->count > 0 && skipped <= TITLE_LINES_MAX; skipped++) {
         (void) next_row(arena, at, second);
-        const enum table_form form = form_of(first, second);
+        enum table_form form = form_of(first, second);
+        if (form == MATRIX && !heads_sites(c, *at, first, *second))
+            form = NO_TABLE;
         const bool has_bars = first->mark == '|';
         const bool is_title = !has_bars && second->count > 0 && second->mark == '|';
-        const bool has_header = form == MATRIX || (form == PAIRS && !is_time(first->cells[2]));
+        const bool has_header = form != PAIRS || !is_time(first->cells[2]);
         const bool is_distinct = has_bars || (has_header && first->mark == second->mark);
         if (form != NO_TABLE && !is_title && (skipped == 0 || is_distinct))
             return form;
@@ -214,15 +260,41 @@ static bool add_pair(struct reader *r, struct measurements *m, const struct row 
            || add_time(r, m, row->cells[0], row->cells[1], row->cells[2], row->line);
 }
 
+static void add_site(struct arena *arena, struct measurements *m, struct distinct *known,
+                     const char *site)
+{
+    (void) distinct_entry(known, site, strlen(site));
+    if (known->count > m->site_count)
+        ARRAY_APPEND(arena, m->sites, m->site_count, site);
+}
+
+static void list_sites(struct arena *arena, struct measurements *m)
+{
+    struct distinct known = {0};
+    for (uint32_t i = 0; i < m->count; i++) {
+        add_site(arena, m, &known, m->list[i].from);
+        add_site(arena, m, &known, m->list[i].to);
+    }
+    distinct_free(&known);
+}
+
 /* Whether the file is a table of sites; if so, reads it. *good is false after a diagnostic. */
-static bool read_site_table(struct reader *reader, const struct import_file *file,
+static bool read_site_table(struct cluster *c, const struct import_file *file,
                             struct measurements *into, bool *good)
 {
+    struct reader *reader = &c->reader;
     struct cursor at = {file->text, file->text + file->length, 0, '\0'};
     struct row first = {.count = 0}, row = {.count = 0};
-    const enum table_form form = find_table(reader->arena, &at, &first, &row);
+    const enum table_form form = find_table(c, &at, &first, &row);
     if (form == NO_TABLE)
         return false;
+    if (form == UNEVEN_MATRIX) {
+        diagnostics_add(reader->diagnostics, file->name, row.line, 0, NULL, 0,
+                        "write `-` for a missing time, and put a name with blanks in quotes",
+                        "this row does not have one time for each column of line %u", first.line);
+        *good = false;
+        return true;
+    }
     const unsigned shift = first.count == row.count || is_empty(first.cells[0]) ? 0 : 1;
     if (form == MATRIX)
         at.mark = first.mark = row.mark;
@@ -233,6 +305,7 @@ static bool read_site_table(struct reader *reader, const struct import_file *fil
             *good = add_pair(reader, into, &row);
         else if (!is_caption(&first, &row))
             *good = add_row(reader, into, &first, &row, shift);
+    list_sites(reader->arena, into);
     return true;
 }
 
@@ -316,16 +389,17 @@ static void add_host(struct arena *arena, const struct round_trips *first,
     ARRAY_APPEND(arena, into->list, into->count, sum);
 }
 
-bool measurements_read(struct reader *reader, const struct import_file *file,
+bool measurements_read(struct cluster *cluster, const struct import_file *file,
                        struct measurements *into)
 {
+    struct reader *reader = &cluster->reader;
     struct file_mistake mistake;
     uint32_t count;
     bool good = true;
     *into = (struct measurements){.file = file};
     if (file->text[strspn(file->text, " \r\n")] == '{')
         return read_json(reader, into);
-    if (read_site_table(reader, file, into, &good))
+    if (read_site_table(cluster, file, into, &good))
         return good;
     const struct round_trips *trips = read_measured_trips(
         reader->arena, (struct slice){file->text, file->length}, &count, &mistake);

@@ -4,12 +4,12 @@
 #include <math.h>
 #include <stdio.h>
 #include <string.h>
-#include <strings.h>
 
 #include "analysis/base/array.h"
 #include "analysis/base/builder.h"
 #include "analysis/base/distinct.h"
 #include "analysis/base/phrase.h"
+#include "analysis/operate/import/sites.h"
 #include "scenarios/language/samples/times.h"
 #include "scenarios/language/text/units.h"
 
@@ -86,30 +86,6 @@ static void describe_all(struct arena *arena, const struct measurements *m,
 }
 
 /* ---- Members ------------------------------------------------------------------------------- */
-
-/* Whether `word` is one of the parts of a name such as etcd-1.eu.example.com. */
-static bool has_part(const char *name, const char *word)
-{
-    const size_t length = strlen(word);
-    for (const char *at = name; length > 0 && *at != '\0';) {
-        const size_t part = strcspn(at, ".-_");
-        if (part == length && strncasecmp(at, word, length) == 0)
-            return true;
-        at += part + (at[part] != '\0');
-    }
-    return false;
-}
-
-static bool is_member(const struct cluster *c, uint32_t i, const char *name)
-{
-    if (*name == '\0')
-        return false;
-    if (strcmp(phrase_format("n%u", i + 1).text, name) == 0)
-        return true;
-    const struct member *m = &c->members[i];
-    return strcasecmp(m->name, name) == 0 || strcasecmp(m->host, name) == 0
-           || has_part(m->name, name) || has_part(m->host, name);
-}
 
 static uint32_t find_member(const struct cluster *c, const struct measured *m)
 {
@@ -261,15 +237,33 @@ static void match_hosts(struct cluster *c, struct measurements *m, struct ping *
 
 /* ---- Between sites ------------------------------------------------------------------------- */
 
+/* Of `east-us` and `east-us-2`, only the longer one is the site of `db-east-us-2`. */
+static bool is_at_site(const struct cluster *c, const struct measurements *m, uint32_t node,
+                       const char *site)
+{
+    if (site_is_member(c, node, site))
+        return true;
+    if (!site_names_member(c, node, site))
+        return false;
+    for (uint32_t i = 0; i < m->site_count; i++) {
+        const char *other = m->sites[i];
+        const bool is_longer = site_is_part_of(site, other) && !site_is_part_of(other, site);
+        if (is_longer && site_names_member(c, node, other))
+            return false;
+    }
+    return true;
+}
+
 /* The name of a site in the scenario: the member, or a region if several members are there. NULL:
  * no member is there. */
-static const char *place_of(struct cluster *c, struct ping *p, const char *site)
+static const char *place_of(struct cluster *c, struct ping *p, const struct measurements *m,
+                            const char *site)
 {
     struct arena *arena = &c->arena;
     const char *nodes = "", *name = NULL;
     uint32_t count = 0;
     for (uint32_t i = 0; i < c->nodes.count; i++) {
-        if (!is_member(c, i, site))
+        if (!is_at_site(c, m, i, site))
             continue;
         nodes = arena_format(arena, "%s%sn%u", nodes, count++ > 0 ? ", " : "", i + 1);
         name = count == 1 ? nodes : name;
@@ -277,6 +271,7 @@ static const char *place_of(struct cluster *c, struct ping *p, const char *site)
     p->placed += count;
     if (count < 2)
         return name;
+    site = site_hyphenated(arena, site);
     for (uint32_t i = 0; i < p->region_count; i++)
         if (strcmp(p->regions[i].name, site) == 0)
             return site;
@@ -290,6 +285,7 @@ static const char *place_of(struct cluster *c, struct ping *p, const char *site)
 /* What the table has named so far. A table of 200 sites has 40 000 cells, so nothing may be
  * searched for each of them. */
 struct sites {
+    const struct measurements *table;
     struct distinct names;  /* `value` is the number of the place */
     struct distinct places; /* names in the scenario; the first one is "": no member */
     struct distinct pairs;  /* two places, the lower number first */
@@ -306,7 +302,7 @@ static const struct distinct_text *find_place(struct cluster *c, struct ping *p,
     (void) distinct_entry(&s->places, "", 0);
     if (s->names.count == known)
         return &s->places.texts[name->value];
-    const char *text = place_of(c, p, site);
+    const char *text = place_of(c, p, s->table, site);
     if (text == NULL)
         ARRAY_APPEND(&c->arena, s->strangers, s->stranger_count,
                      (struct item){.name = site, .line = line});
@@ -351,7 +347,7 @@ static void match_cells(struct cluster *c, const struct measurements *m, struct 
 static bool match_sites(struct cluster *c, const struct measurements *m, struct ping *into)
 {
     struct measurements inside = {.file = m->file};
-    struct sites sites = {0};
+    struct sites sites = {.table = m};
     match_cells(c, m, into, &sites, &inside);
     /* Without any link, the file can be of another kind, and its words can be secrets. */
     for (uint32_t i = 0; into->link_count > 0 && i < sites.stranger_count; i++)
@@ -387,7 +383,7 @@ bool ping_read(struct cluster *cluster, const struct import_file *file, struct p
     if (has_buckets((struct slice){file->text, file->length}))
         return cluster_refuse(cluster, &(struct item){.file = file}, "write `--metrics FILE`",
                               "this has Prometheus histograms, not pings");
-    if (!measurements_read(&cluster->reader, file, &m))
+    if (!measurements_read(cluster, file, &m))
         return false;
     size_t times = 0;
     bool asked = false; /* some host, but without an answer */

@@ -22,6 +22,8 @@ struct measurements {
     struct measured *list;
     uint32_t count;
     bool table; /* between sites, and not from one machine */
+    const char **sites; /* the different names in a table */
+    uint32_t site_count;
 };
 
 /* As the scenario writes them; `loss` is "" if nothing was lost. */
@@ -57,7 +59,7 @@ bool ping_read(struct cluster *cluster, const struct import_file *file, struct p
 const char *samples_text(struct arena *arena, const int64_t *times, uint32_t count);
 
 /* measurements.c: the first step of ping_read(). */
-bool measurements_read(struct reader *reader, const struct import_file *file,
+bool measurements_read(struct cluster *cluster, const struct import_file *file,
                        struct measurements *into);
 
 #endif

@@ -1,5 +1,6 @@
 /* Measured round trips, and the members that they belong to. */
 #include <criterion/criterion.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "tests/unit/import/importing.h"
@@ -160,6 +161,80 @@ Test(ping, a_site_with_several_members_is_a_region)
     expect_lines(&i, "eu: [n1, n2]\n", "{between: [eu, n3], latency: 40ms}", "latency: 500us  ");
     imported_free(&i);
     scratch_remove(path);
+}
+
+Test(ping, a_site_with_a_blank_leaves_the_other_columns_as_they_are)
+{
+    static const char *const tables[] = {
+        "from,a,b,c,Central US\na,,90,160,110\nb,90,,230,140\nCentral US,110,140,180,\n",
+        "from;a;b;c;Hong Kong\na;;90;160;110\nb;90;;230;140\n",
+        "from\ta\tb\tc\tAsia Pacific (Tokyo)\na\t\t90\t160\t110\nb\t90\t\t230\t140\n",
+        "from,\"Washington, DC\",a,b,c\n\"Washington, DC\",,1,2,3\na,1,,90,160\nb,2,90,,230\n",
+        "\"Central US\" a b c\na 110 - 90 160\nb 140 90 - 230\n",
+    };
+    for (size_t k = 0; k < sizeof tables / sizeof *tables; k++) {
+        struct imported i = import_measured(tables[k]);
+        expect_lines(&i, "[n1, n2], latency: 45ms}", "[n1, n3], latency: 80ms}",
+                     "[n2, n3], latency: 115ms}");
+        imported_free(&i);
+    }
+}
+
+Test(ping, a_table_of_sites_is_never_read_as_samples)
+{
+    struct imported i = import_measured("from,East US,Central US\nEast US,,30\nCentral US,30,\n");
+    expect_refused(&i, "no two of its sites are members");
+    i = import_measured("from a b c Central US\na - 90 160 110\nb 90 - 230 140\n");
+    expect_refused(&i, "rtt.txt:2: ", "in quotes");
+}
+
+Test(ping, a_heading_with_blanks_can_still_head_samples)
+{
+    static const char *const texts[] = {
+        "time,RTT (ms)\n10:15:00,2\n10:15:01,2\n",
+        "host,round trip (ms)\nb,2\nb,2\n",
+        "$ fping -C2 -q b\nb : 2.0 2.0\n",
+    };
+    for (size_t k = 0; k < sizeof texts / sizeof *texts; k++) {
+        struct imported i = import_measured(texts[k]);
+        expect_lines(&i, "latency: 1ms  ");
+        imported_free(&i);
+    }
+}
+
+static struct imported import_members(const char *a, const char *b, const char *c,
+                                      const char *table)
+{
+    char config[200];
+    (void) snprintf(config, sizeof config,
+                    "initial-cluster: %s=http://10.0.0.1:2380,%s=http://10.0.0.2:2380,"
+                    "%s=http://10.0.0.3:2380\n",
+                    a, b, c);
+    const char *path = scratch_file("rtt.txt", table);
+    struct imported i = import_text("e.yml", config, (struct import_request){.ping = path});
+    scratch_remove(path);
+    return i;
+}
+
+Test(ping, a_site_of_several_words_is_found_in_a_name_and_the_longest_wins)
+{
+    static const char *const azure
+        = "Source,East US,East US 2,West US\nEast US,,70,190\nEast US 2,70,,120\n";
+    struct imported all[] = {
+        import_members("db-us-east-1", "db-eu-west-1", "db-ap-south-1",
+                       "from,us-east-1,eu-west-1,ap-south-1\nus-east-1,,70,190\n"
+                       "eu-west-1,70,,120\n"),
+        import_members("db-east-us", "db-east-us-2", "db_west_us", azure),
+        import_members("db-eastus-2", "db-eastus2-1", "db-westus-1", azure),
+    };
+    for (size_t k = 0; k < sizeof all / sizeof *all; k++) {
+        expect_lines(&all[k], "[n1, n2], latency: 35ms}", "[n1, n3], latency: 95ms}",
+                     "[n2, n3], latency: 60ms}");
+        imported_free(&all[k]);
+    }
+    struct imported i = import_members("a-eastus", "b-eastus", "c-westus", azure);
+    expect_lines(&i, "East-US: [n1, n2]\n", "[East-US, n3], latency: 95ms}");
+    imported_free(&i);
 }
 
 Test(ping, strangers_are_named)
