@@ -107,7 +107,7 @@ static bool restores_bound(const struct advice_table *t, const struct candidate_
 }
 
 /* The change has a cost that only the user can weigh. A cluster that is down has nothing to
- * lose, and safety outweighs a needless failover. */
+ * lose, and safety outweighs a spurious failover. */
 static bool is_trade(const struct advice_table *t)
 {
     const struct candidate_judgement j = rule_judge(t, t->choice);

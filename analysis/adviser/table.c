@@ -550,8 +550,8 @@ static bool add_adjustment_for(struct advice_table *t, unsigned index, struct ca
 
 static bool deserves_adjustment(const struct advice_table *t, const struct finding *f)
 {
-    const bool is_needless = f->symptom == SYMPTOM_SPURIOUS && t->columns[f->column].is_idle;
-    const bool matters = symptom_of(t, f)->rank <= RANK_SERVICE || is_needless;
+    const bool is_spurious = f->symptom == SYMPTOM_SPURIOUS && t->columns[f->column].is_idle;
+    const bool matters = symptom_of(t, f)->rank <= RANK_SERVICE || is_spurious;
     const bool is_of_trial = f->column >= COLUMN_CRASH && matters;
     return f->standing != STANDING_NORMAL || (is_of_trial && !t->request.skips_normal);
 }
