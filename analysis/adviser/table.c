@@ -489,7 +489,7 @@ static bool has_safety_goal(const struct advice_table *t)
     return false;
 }
 
-/* Aim: users can take an option without the earlier ones, so these must not hide its harm. */
+/* Aim: users can take an option without the earlier ones, so these must not hide its problems. */
 static bool try_alone(struct advice_table *t, const struct adjustment *adjustment, bool *is_safe,
                       struct failure *failure)
 {

@@ -192,7 +192,7 @@ void tune_print_json(struct tune *t, FILE *out)
     put_goals(&j, table, t->best != NULL ? t->best : table->present);
     put_fixes(&j, table);
     tune_write_other_faults_json(&j, t);
-    put_problems(&j, t->harms, &a->shown[0]);
+    put_problems(&j, t->problems, &a->shown[0]);
     crash_write_json(&j, &a->shown[0].crash);
     assumptions_json(&j, &t->assumptions);
     json_begin(&j, "candidates", '[');

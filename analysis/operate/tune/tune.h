@@ -33,7 +33,7 @@ struct tune {
     /* The settings to apply: the choice, or the present ones. NULL: no candidate meets the
      * options. */
     const struct candidate *best;
-    const struct problems *harms; /* of the scenario as written, with the present settings */
+    const struct problems *problems; /* of the scenario as written, with the present settings */
     struct advice_lines lines;
     const char *answer, *notes; /* the lines above and below the table, as sentences */
     struct rollout rollout;     /* of `best` */
