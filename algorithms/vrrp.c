@@ -493,7 +493,7 @@ static const struct timing_fact timing_facts[] = {
     {0},
 };
 
-static const struct algorithm_remedy remedies[] = {
+static const struct algorithm_fix fixes[] = {
     {"track_script", "true", "a spurious failure of the script causes a failover"},
     {0},
 };
@@ -502,7 +502,7 @@ static const struct algorithm_facts facts = {
     .techniques = technique_notes,
     .waits = waits,
     .timing = timing_facts,
-    .remedies = remedies,
+    .fixes = fixes,
 };
 
 const struct algorithm vrrp_algorithm = {

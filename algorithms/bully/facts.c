@@ -13,7 +13,7 @@ static const struct technique_note technique_notes[] = {
     {0},
 };
 
-static const struct algorithm_remedy remedies[] = {
+static const struct algorithm_fix fixes[] = {
     {"quorum_lease", "always", "with short timeouts, lost messages cause more downtime"},
     {0},
 };
@@ -22,5 +22,5 @@ const struct algorithm_facts bully_facts = {
     .techniques = technique_notes,
     .waits = ranked_waits,
     .timing = ranked_timing,
-    .remedies = remedies,
+    .fixes = fixes,
 };

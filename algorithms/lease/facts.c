@@ -52,7 +52,7 @@ static const struct timing_fact timing_facts[] = {
     {0},
 };
 
-static const struct algorithm_remedy remedies[] = {
+static const struct algorithm_fix fixes[] = {
     {"request_timeout", "2s", "a request to a slow store fails after the request timeout"},
     {0},
 };
@@ -65,6 +65,6 @@ const struct algorithm_facts lease_facts = {
     .owners = owners,
     .giving_up = &giving_up,
     .timing = timing_facts,
-    .remedies = remedies,
+    .fixes = fixes,
     .tcp_options = tcp_options,
 };

@@ -47,7 +47,7 @@ static const struct timing_fact timing_facts[] = {
     {0},
 };
 
-static const struct algorithm_remedy remedies[] = {
+static const struct algorithm_fix fixes[] = {
     {"synchronous_mode", "true", "each write waits for a standby"},
     {0},
 };
@@ -57,5 +57,5 @@ const struct algorithm_facts patroni_facts = {
     .waits = waits,
     .owners = owners,
     .timing = timing_facts,
-    .remedies = remedies,
+    .fixes = fixes,
 };

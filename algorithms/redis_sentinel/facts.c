@@ -43,7 +43,7 @@ static const struct timing_fact timing_facts[] = {
     {0},
 };
 
-static const struct algorithm_remedy remedies[] = {
+static const struct algorithm_fix fixes[] = {
     {"min_replicas_to_write", "1", "a master without a replica refuses writes"},
     {0},
 };
@@ -52,5 +52,5 @@ const struct algorithm_facts redis_sentinel_facts = {
     .techniques = technique_notes,
     .waits = waits,
     .timing = timing_facts,
-    .remedies = remedies,
+    .fixes = fixes,
 };

@@ -15,7 +15,7 @@ struct timing_fact {
 };
 
 /* A value that is worth trying, and that neither a technique nor `tunable` names. */
-struct algorithm_remedy {
+struct algorithm_fix {
     const char *option, *value, *cost;
 };
 
@@ -35,7 +35,7 @@ struct algorithm_facts {
     const char *transport_message; /* a kind of message that the real algorithm never sees */
 
     const struct timing_fact *timing; /* the main timeout comes first */
-    const struct algorithm_remedy *remedies;
+    const struct algorithm_fix *fixes;
     const struct algorithm_bug *bugs;
     const char *const *tcp_options; /* they have an effect only with `transport: tcp` */
 

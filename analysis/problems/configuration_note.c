@@ -65,12 +65,11 @@ struct configuration_note configuration_note_of(const struct scenario *s)
     if (is_in_doubt && observed->mistakes.count > 0) {
         describe_mistake(&note, &observed->mistakes.list[0]);
     } else if (bases.unread != NULL) {
-        describe(&note, bases.unread, bases.remedy);
+        describe(&note, bases.unread, bases.fix);
     } else if (is_in_doubt && observed->question != NULL) {
         append(&note, "The configuration has an open question. ", 0);
         describe(&note, observed->question,
-                 bases.remedy != NULL ? bases.remedy
-                                      : "Remove it from `observed` when it is answered.");
+                 bases.fix != NULL ? bases.fix : "Remove it from `observed` when it is answered.");
     }
     return note;
 }

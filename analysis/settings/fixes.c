@@ -446,7 +446,7 @@ static void add_declared(struct listing *l)
         }
         at += length;
     }
-    const struct algorithm_remedy *known = facts_of(a)->remedies;
+    const struct algorithm_fix *known = facts_of(a)->fixes;
     for (; known != NULL && known->option != NULL; known++) {
         const struct override change
             = {arena_format(l->arena, "%s.%s", a->name, known->option), known->value};

@@ -6,7 +6,7 @@
 
 /* The number of the oldest fault that makes the node's work hang, as in record.fault; or 0. */
 uint32_t health_hang_of(const struct node *n);
-/* The node's process has ended, which cures its hangs. */
+/* The node's process has ended, and with it its hangs. */
 void health_process_ended(struct world *w, const struct node *n);
 
 #endif

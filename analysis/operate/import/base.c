@@ -293,7 +293,7 @@ static void take_notes(struct reading *g, struct cluster *c)
     g->bases->gaps = notes_of(g, c, true);
     g->bases->unread = unread_words(g->r->arena, c);
     if (c->unread_count > 0)
-        g->bases->remedy = arena_format(g->r->arena, "%s", unread_suggestion(c));
+        g->bases->fix = arena_format(g->r->arena, "%s", unread_suggestion(c));
 }
 
 /* ---- Reading --------------------------------------------------------------------------------- */

@@ -28,9 +28,9 @@ void look_at_failure_timeout(struct look *l)
              a->name, a->name, own);
         return;
     }
-    const char *remedy = failure_timeout_rounding_option(a) != NULL ? "; `" WHOLE_SECONDS_OPTION
-                                                                      ": false` avoids that"
-                                                                    : "";
+    const char *fix = failure_timeout_rounding_option(a) != NULL ? "; `" WHOLE_SECONDS_OPTION
+                                                                   ": false` avoids that"
+                                                                 : "";
     for (const struct scaled_time *t = a->scaled_times; t->option != NULL; t++) {
         if (!failure_timeout_is_rounded(a, t, l->scenario->config)
             || failure_timeout_share(timeout, t->percent) >= WHOLE_SECONDS_MIN * SECOND)
@@ -39,7 +39,7 @@ void look_at_failure_timeout(struct look *l)
         tell(l, at,
              "`failure_timeout` sets `%s.%s` below %ds. It is measured in whole seconds, so it "
              "can end up to 1s early, while the leader still acts%s",
-             a->name, t->option, WHOLE_SECONDS_MIN, remedy);
+             a->name, t->option, WHOLE_SECONDS_MIN, fix);
         tell_briefly(l, at, "`%s.%s` can end 1s early; make it %ds or more", a->name, t->option,
                      WHOLE_SECONDS_MIN);
     }

@@ -30,7 +30,7 @@ struct bases { /* later ones win */
     const char *notes;  /* whole lines about how they were read */
     const char *gaps;   /* those of the notes that say what is not simulated */
     const char *unread; /* sentences about what may affect the election, but was not read */
-    const char *remedy; /* settles that and the open questions; ends with a line to paste */
+    const char *fix;    /* settles that and the open questions; ends with a line to paste */
     bool needs_changes; /* they cannot be read without the changes of the command line */
 };
 
