@@ -27,7 +27,7 @@
  *    guest follows.
  *
  * If a region elects no leader, for example because it has no majority, nobody collects the votes
- * of its live members. So EVENTUAL_LEADER is promised only with `first`.
+ * of its live members. So EVENTUAL_LEADER is guaranteed only with `first`.
  *
  * The reported role and leader are the global ones; a regional leader is reported as a follower,
  * like its members. A global leader that no longer leads its region stays global leader. Regional

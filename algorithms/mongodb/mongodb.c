@@ -23,7 +23,7 @@
  * src/mongo/db/repl.
  *
  * Only the last vote is durable, not the term. A restarted member begins with the term of its last
- * vote or of its last operation, whichever is later. So TERM_MONOTONIC is not promised.
+ * vote or of its last operation, whichever is later. So TERM_MONOTONIC is not guaranteed.
  *
  * Sync sources are modelled because they affect elections. A secondary that cannot reach the
  * primary syncs from another member. Each batch that names a primary restarts the secondary's

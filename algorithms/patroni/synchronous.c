@@ -8,7 +8,7 @@
  *
  * As in Patroni, a replica reads /sync before its race, and takes the leader key without another
  * look. If its request is late by a whole leadership, acknowledged writes are lost. So
- * WRITE_DURABILITY is not promised. */
+ * WRITE_DURABILITY is not guaranteed. */
 #include "algorithms/patroni/patroni.h"
 
 #define WAL_SENDER_TIMEOUT (60 * SECOND) /* PostgreSQL's default */

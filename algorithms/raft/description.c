@@ -1,4 +1,4 @@
-/* What `conclave describe raft` shows: the options, and what Raft promises with them. */
+/* What `conclave describe raft` shows: the options, and what Raft guarantees with them. */
 #include "algorithms/raft/members.h"
 #include "algorithms/raft/raft.h"
 #include "algorithms/raft/server_loop.h"

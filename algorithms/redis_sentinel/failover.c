@@ -3,7 +3,7 @@
  *
  * Votes count in the current epoch, but the new configuration gets the epoch in which the failover
  * began. If that one has passed meanwhile, two failovers can end with the same epoch. So
- * ELECTION_SAFETY is not promised. */
+ * ELECTION_SAFETY is not guaranteed. */
 #include "algorithms/redis_sentinel/redis_sentinel.h"
 
 #define ASK_PERIOD SECOND                 /* sentinel_ask_period */

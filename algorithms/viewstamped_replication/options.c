@@ -1,4 +1,4 @@
-/* The options of `viewstamped_replication`, and what they promise. */
+/* The options of `viewstamped_replication`, and what they guarantee. */
 #include "algorithms/shared/leader_lease.h"
 #include "algorithms/viewstamped_replication/viewstamped_replication.h"
 

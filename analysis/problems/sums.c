@@ -192,7 +192,7 @@ static void find_allowed(struct problem_sums *p, const struct run_record *record
     p->allows_lost_writes = p->lost_writes.runs > 0 && !fails_for(record, of_lost_writes);
 }
 
-/* Users expect that of any lease in a store, also if its defaults do not promise it. */
+/* Users expect that of any lease in a store, also if its defaults do not guarantee it. */
 static bool lacks_exclusive_lease(const struct scenario *s)
 {
     const struct algorithm *a = s->algorithm;

@@ -55,7 +55,7 @@ struct problem_sums {
     uint64_t watchdog_kills, kills_in_warm_up;
     double outage_limit; /* the lowest one that an outage has exceeded; or 0 */
     bool outages_add_up; /* in a run without such an outage, to more than OUTAGE_SHARE_MAX */
-    bool lacks_exclusive_lease;    /* the algorithm promises that only with other settings */
+    bool lacks_exclusive_lease; /* the algorithm guarantees that only with other settings */
 };
 
 /* Whether only the guard keeps the writes from waiting for the algorithm's quorum. */

@@ -174,7 +174,7 @@ static void describe_algorithm(const struct algorithm *a)
     text_printf("\nTechniques (`conclave list techniques`)\n");
     techniques_print_of(a);
     print_set("Invariants and liveness properties, as far as the options and the workload allow",
-              properties_promised(a->promises), property_infos);
+              properties_guaranteed(a->promises), property_infos);
     print_set("Assumes", a->assumptions, assumption_infos);
     print_set("one_leader, if the options add it, assumes only", a->one_leader_assumes,
               assumption_infos);

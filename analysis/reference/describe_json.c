@@ -88,8 +88,8 @@ void describe_json_algorithm(const struct algorithm *a)
     }
     json_end(&j, ']');
     techniques_put_of(&j, a);
-    put_set(&j, "promises", properties_promised(a->promises), property_infos);
-    put_set(&j, "invariants", properties_promised(a->promises), property_infos);
+    put_set(&j, "promises", properties_guaranteed(a->promises), property_infos);
+    put_set(&j, "invariants", properties_guaranteed(a->promises), property_infos);
     put_set(&j, "assumes", a->assumptions, assumption_infos);
     if (a->one_leader_assumes != 0)
         put_set(&j, "one_leader_assumes", a->one_leader_assumes, assumption_infos);

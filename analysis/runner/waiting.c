@@ -59,8 +59,8 @@ static sim_ns max_wait_of(const struct waiting *w)
                                  has_writes(s) ? sim_times(longest_gap(w), 4) : 0);
     const sim_ns most
         = later(sim_times(w->timeout, WAIT_TIMEOUTS_MAX), s->services > 0 ? SERVICE_WAIT : 0);
-    const sim_ns promised = s->algorithm->liveness_bound == NULL ? 0 : scenario_liveness_bound(s);
-    const sim_ns elections = later(least, promised < most ? promised : most);
+    const sim_ns bound = s->algorithm->liveness_bound == NULL ? 0 : scenario_liveness_bound(s);
+    const sim_ns elections = later(least, bound < most ? bound : most);
     return sim_add(sim_add(elections, sim_times(work_delay_of(&s->workload), 2)), w->calm);
 }
 

@@ -3,7 +3,7 @@
  *
  * The cluster serves again when it has been calm for a while: it had one usable leader, writes
  * succeeded, and no fault began. The wait for that lasts about a hundred timeouts, or the time in
- * which the algorithm promises a leader, if that is longer. A cluster that has not become calm by
+ * which the algorithm guarantees a leader, if that is longer. A cluster that has not become calm by
  * then stays down, or is unstable if it still serves now and then. If it has a quorum, and the run
  * is cheap, the wait also covers TCP's keep-alive, and many more rounds of an election.
  *

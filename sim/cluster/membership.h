@@ -65,7 +65,8 @@ bool membership_are_enough(const struct world *w, node_id leader, uint32_t nodes
 /* The new members that do not have the cluster's data yet. */
 uint32_t membership_behind(const struct world *w);
 /* The time of the last change. SIM_FOREVER: the nodes that `settle` has healed are no majority of a
- * set on which a running voter acts, so nobody can promise a leader. See also `needs_agreement`. */
+ * set on which a running voter acts, so nobody can guarantee a leader. See also
+ * `needs_agreement`. */
 sim_ns membership_calm_since(const struct world *w);
 
 #ifdef __cplusplus

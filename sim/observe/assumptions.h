@@ -8,7 +8,7 @@
 
 struct assumptions {
     const struct scenario *scenario;
-    uint32_t promises;                    /* of the algorithm with its options */
+    uint32_t properties;                  /* of the algorithm with its options */
     uint32_t broken, broken_since_settle; /* sets of enum assumption */
     int64_t drift_bound;                  /* parts of 10^9 */
     bool store_lost;                      /* a service has lost data, or all members have */
@@ -32,13 +32,13 @@ void assumptions_note_rivals(struct assumptions *a, const struct world *w, node_
 /* `settle` has healed its faults. Checks once which faults remain. */
 void assumptions_settle(struct assumptions *a, const struct world *w);
 
-/* Whether the algorithm still promises this property after everything that has happened in the
+/* Whether the algorithm still guarantees this property after everything that has happened in the
  * run. */
-bool assumptions_promise(const struct assumptions *a, uint32_t property);
-/* The run violates this property now. Returns assumptions_promise(), and remembers an excuse. */
+bool assumptions_guarantee(const struct assumptions *a, uint32_t property);
+/* The run violates this property now. Returns assumptions_guarantee(), and remembers an excuse. */
 bool assumptions_note_violation(struct assumptions *a, uint32_t property);
 /* Whether the run has broken an assumption of durable storage, or of a safety property that the
- * algorithm promises. */
+ * algorithm guarantees. */
 bool assumptions_excuse_crash(const struct assumptions *a);
 /* The invariants that no longer hold. Those of liveness count only in a run that has `settled`. */
 struct voided_promises assumptions_voided(const struct assumptions *a, bool settled);

@@ -10,7 +10,7 @@
 #include "sim/observe/liveness.h"
 #include "sim/observe/properties.h"
 
-#define ROWS_MAX 1000u /* of invariants, and of properties that were never promised */
+#define ROWS_MAX 1000u /* of invariants, and of properties that were never guaranteed */
 
 static const struct ballot no_ballot = {.candidate = NODE_NONE, .receiver = NODE_NONE};
 
@@ -101,7 +101,7 @@ APART void invariants_note_sent(struct invariants *i, node_id node, node_id to, 
 static void close_ballot(struct invariants *i, const struct world *w, node_id node)
 {
     if (is_sent(&i->ballot) && world_disk_done(w, node) > world_now(w)
-        && assumptions_promise(&i->assumptions, VOTE_ONCE))
+        && assumptions_guarantee(&i->assumptions, VOTE_ONCE))
         voters_send_early(&i->voters, node, i->ballot.term, i->ballot.candidate);
     i->ballot.candidate = i->ballot.receiver = NODE_NONE;
 }
@@ -313,9 +313,9 @@ static void on_end(void *context, const struct world *w, sim_ns at)
     i->liveness_time = found.time;
     if (i->liveness != LIVENESS_CHECKED)
         return;
-    i->liveness_checks = (uint32_t) assumptions_promise(&i->assumptions, EVENTUAL_LEADER)
-                         + assumptions_promise(&i->assumptions, EVENTUAL_AGREEMENT)
-                         + assumptions_promise(&i->assumptions, HIGHEST_LEADS);
+    i->liveness_checks = (uint32_t) assumptions_guarantee(&i->assumptions, EVENTUAL_LEADER)
+                         + assumptions_guarantee(&i->assumptions, EVENTUAL_AGREEMENT)
+                         + assumptions_guarantee(&i->assumptions, HIGHEST_LEADS);
     if (i->liveness_checks == 0)
         i->liveness = LIVENESS_EXCUSED;
     for (const struct violation_row *v = found.rows; v < found.rows + found.count; v++)
@@ -554,7 +554,7 @@ struct observer invariants_observer(struct invariants *i)
                        | INTEREST(LOCK) | INTEREST(MEMBER) | INTEREST(CLOCK_JUMPED),
            .on_record = on_record,
            .on_end = on_end};
-    if ((i->assumptions.promises & ONE_LEADER) == 0)
+    if ((i->assumptions.properties & ONE_LEADER) == 0)
         return usual;
     return one_leader_observer(&i->one_leader, &i->assumptions, usual, report_two_leaders);
 }

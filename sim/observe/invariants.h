@@ -53,10 +53,11 @@ void invariants_report_call(struct invariants *i, sim_ns at, node_id node, uint6
 /* The same for a crash of foreign code. True: a broken assumption excuses it. */
 bool invariants_report_crash(struct invariants *i, sim_ns at, node_id node, uint64_t term,
                              const char *detail);
-/* Adds what another module has found. The invariants decide whether it was promised. */
+/* Adds what another module has found. The invariants decide whether it is a violation. */
 void invariants_report(struct invariants *i, const struct violation_row *v);
 bool invariants_out_of_memory(const struct invariants *i);
-/* Rows after on_end(), the promised ones first; owned by the observer until the next reset. */
+/* Rows after on_end(), the violations of guaranteed properties first; owned by the observer until
+ * the next reset. */
 const struct violation_row *invariants_rows(const struct invariants *i, uint32_t *count);
 /* Liveness properties whose premises held at the end: they were asked for, and kept or not. */
 uint32_t invariants_liveness_checks(const struct invariants *i);

@@ -29,7 +29,7 @@ uint32_t invariants_liveness_checks(const struct invariants *i)
 
 struct invariant_coverage invariants_coverage(const struct invariants *i)
 {
-    const uint32_t declared = i->assumptions.promises & ~properties_promised(0);
+    const uint32_t declared = i->assumptions.properties & ~properties_guaranteed(0);
     const struct invariant_coverage none = {.has_safety = (declared & ~OF_LIVENESS) != 0};
     if ((declared & OF_LIVENESS) == 0)
         return none;

@@ -37,7 +37,7 @@ struct invariants {
     struct one_leader one_leader;
     void *rows;
     uint32_t row_capacity, row_count;
-    uint32_t rows_of[2]; /* by whether it was promised */
+    uint32_t rows_of[2]; /* by `promised` */
     struct assumptions assumptions;
     struct log_position last_committed;
     uint64_t committed_in; /* the term of the leader that has committed that */

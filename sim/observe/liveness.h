@@ -6,7 +6,7 @@
 #include "sim/result.h"
 
 struct liveness {
-    struct violation_row rows[3]; /* one for each property of liveness, promised or not */
+    struct violation_row rows[3]; /* one for each property of liveness, guaranteed or not */
     uint32_t count;
     sim_ns time; /* as in struct invariant_coverage */
 };

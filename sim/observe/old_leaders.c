@@ -49,7 +49,8 @@ static bool terms_order_leaders(const struct world *w)
 {
     const struct assumptions *a = &w->invariants->assumptions;
     const bool are_shared = w->needs.what != NEEDS_NOBODY || w->scenario->services > 0;
-    const bool are_unique = (a->promises & ELECTION_SAFETY) != 0 && !w->algorithm->only_holds_lock;
+    const bool are_unique
+        = (a->properties & ELECTION_SAFETY) != 0 && !w->algorithm->only_holds_lock;
     const bool may_repeat
         = (a->broken & ASSUMES_DURABLE_STORAGE) != 0 || old_leaders_store_may_repeat_terms(w);
     return are_shared && are_unique && !may_repeat;

@@ -81,7 +81,7 @@ const struct property_info assumption_infos[] = {
 
 /* A leader numbers its grants. Two leaders in one term would use the same numbers twice. A client
  * can lose nothing that is in the log of every later leader. */
-uint32_t properties_promised(uint32_t declared)
+uint32_t properties_guaranteed(uint32_t declared)
 {
     uint32_t of_locks = (declared & ELECTION_SAFETY) != 0 ? LOCK_TOKEN_INCREASES : 0;
     uint32_t of_writes = (declared & LEADER_COMPLETENESS) != 0 ? WRITE_DURABILITY : 0;

@@ -15,9 +15,9 @@ struct property_info {
 extern const struct property_info property_infos[];   /* name NULL at the end */
 extern const struct property_info assumption_infos[]; /* name NULL at the end */
 
-/* The properties that a run promises if its algorithm declares `promises`. The simulator itself
+/* The properties that a run guarantees if its algorithm declares `promises`. The simulator itself
  * provides the lock and the guarded resource, so their invariants hold with every algorithm. */
-uint32_t properties_promised(uint32_t declared);
+uint32_t properties_guaranteed(uint32_t declared);
 
 /* The name of one property bit; asserts that it exists. */
 const char *property_name(uint32_t bit);

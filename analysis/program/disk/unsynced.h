@@ -17,7 +17,7 @@
  * - Those before a rename over another file, and before the close of a file that was truncated to
  *   nothing (auto_da_alloc).
  * - Those before a truncation, a fallocate that extends the file, or sync_file_range, and those
- *   with O_DIRECT. ext4 promises nothing here, but its outcomes depend on the drive's cache.
+ *   with O_DIRECT. ext4 guarantees nothing here, but its outcomes depend on the drive's cache.
  * - All in a file with a shared, writable mapping, because we do not see its changes.
  * - Those before an overwrite, if the node has overwritten FILE_CHANGES_MAX bytes within seconds.
  * - Those of the server file's `files`, and all of a Go server with cgo.

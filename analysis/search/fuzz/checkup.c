@@ -54,7 +54,7 @@ static bool must_agree(const struct checkup *c)
     const bool may_split
         = needs_of(t->base).what == NEEDS_NOBODY && checkup_test_cuts(c->row_count);
     const bool is_implied = t->kind != TARGET_MODEL && !may_split;
-    return must_elect(t) && (is_implied || (t->promises & EVENTUAL_AGREEMENT) != 0);
+    return must_elect(t) && (is_implied || (t->properties & EVENTUAL_AGREEMENT) != 0);
 }
 
 static bool hides_step_downs(const struct target *t)

@@ -199,7 +199,7 @@ static void restart_all(struct writer *w)
     const struct target *t = w->target;
     const bool has_terms = (t->base->algorithm->view_lacks & VIEW_TERM) == 0;
     const bool stores_terms = has_terms && needs_majority(t) && !target_can(t, CAN_WIPE)
-                              && (t->promises & ELECTION_SAFETY) != 0;
+                              && (t->properties & ELECTION_SAFETY) != 0;
     warm_up(w);
     /* A candidate's higher term may not be durable yet, but the leader's is. */
     step(w, DEMAND_NOTHING, "pick: leader, as: former");
@@ -282,7 +282,7 @@ uint32_t checkup_test_runs(enum checkup_test test, const struct target *t)
     if (test == TEST_START && t->has_leaderless_start)
         return CHECKUP_RUNS_MAX;
     /* Its many seeds are for races that only an invariant reveals. */
-    if (test == TEST_SLOW_START && (t->promises & ~NOT_OF_SAFETY) != 0)
+    if (test == TEST_SLOW_START && (t->properties & ~NOT_OF_SAFETY) != 0)
         return t->kind == TARGET_SLOW_STARTER ? 3 : CHECKUP_RUNS_MAX;
     return (is_costly ? 1 : 2) * (test == TEST_ONE_MISSING ? turns_of(t) : 1);
 }

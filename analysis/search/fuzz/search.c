@@ -92,7 +92,7 @@ static uint32_t checked_properties(const struct target *t, const struct run_reco
     unchecked |= !writes || !r->knows_the_log ? WRITE_DURABILITY : 0;
     unchecked |= r->client.read_back != READ_BACK_COMPLETE ? WRITES_SURVIVE : 0;
     unchecked |= t->kind >= TARGET_SERVER ? LEGAL_CALLS : 0;
-    return t->promises & ~unchecked;
+    return t->properties & ~unchecked;
 }
 
 static bool expects(const struct scenario *s, const char *metric)

@@ -24,7 +24,7 @@ struct coverage_of_runs {
     uint64_t exits;      /* runs in which a server ended by itself */
     uint64_t repeats;    /* runs that failed with a known signature */
     double seconds;      /* simulated */
-    uint32_t properties; /* set of enum property: promised and checked in some run */
+    uint32_t properties; /* set of enum property: guaranteed and checked in some run */
     bool checked_quorum, checked_stuck;
     uint64_t doubted; /* runs that failed only by roles that their log may have hidden */
     struct sample failed, failed_start, unsupported;

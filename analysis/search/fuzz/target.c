@@ -138,7 +138,7 @@ static uint32_t invariants_of(const struct scenario *s)
 {
     struct assumptions a;
     assumptions_open(&a, s);
-    return a.promises;
+    return a.properties;
 }
 
 static bool has_check_quorum(const struct scenario *s)
@@ -168,7 +168,7 @@ static bool can_change_members(const struct target *t)
     return rules != NULL && (rules->check == NULL || rules->check(t->base->config) == NULL);
 }
 
-/* A majority is only the default of `needs`. So the code must also promise what no code without a
+/* A majority is only the default of `needs`. So the code must also guarantee what no code without a
  * quorum can keep in a partition. */
 static bool needs_votes(const struct target *t)
 {
@@ -176,13 +176,13 @@ static bool needs_votes(const struct target *t)
     const uint32_t of_quorums
         = ELECTION_SAFETY | LEADER_HAS_QUORUM | LEASE_EXCLUSIVE | ONE_LEADER | WRITES_SURVIVE;
     const bool is_implied
-        = (t->promises & of_quorums) != 0 && (a->assumptions & ASSUMES_SYNCHRONY) == 0;
+        = (t->properties & of_quorums) != 0 && (a->assumptions & ASSUMES_SYNCHRONY) == 0;
     return minority_wins_apply(t->base) && (a->needs != NULL || is_implied);
 }
 
 bool target_trusts_clocks(const struct target *t)
 {
-    return (t->promises & (LEASE_EXCLUSIVE | ONE_LEADER)) != 0 || t->expectation_count > 0
+    return (t->properties & (LEASE_EXCLUSIVE | ONE_LEADER)) != 0 || t->expectation_count > 0
            || t->base->services > 0
            || (t->base->algorithm->assumptions & ASSUMES_BOUNDED_DRIFT) != 0;
 }
@@ -190,7 +190,7 @@ bool target_trusts_clocks(const struct target *t)
 bool target_has_checks(const struct target *t)
 {
     const bool has_metric = target_can(t, NEEDS_VOTES) || target_can(t, CAN_RECOVER);
-    const bool has_property = (t->promises & ~(uint32_t) (LEGAL_CALLS | FENCING_MONOTONIC)) != 0;
+    const bool has_property = (t->properties & ~(uint32_t) (LEGAL_CALLS | FENCING_MONOTONIC)) != 0;
     return has_metric || has_property || t->expectation_count > 0;
 }
 
@@ -214,10 +214,10 @@ static uint32_t abilities_of(const struct target *t)
     const bool has_disk = a->durable_size > 0 || a->durable_size_with != NULL;
     const bool has_tcp = s->transport == TRANSPORT_TCP || is_server;
     /* A node that campaigns on command votes for itself, although it may owe a lease. */
-    const bool has_lease = (t->promises & (LEASE_EXCLUSIVE | ONE_LEADER)) != 0;
-    /* Few programs promise liveness. But one that needs a quorum is made to fail over. */
+    const bool has_lease = (t->properties & (LEASE_EXCLUSIVE | ONE_LEADER)) != 0;
+    /* Few programs guarantee liveness. But one that needs a quorum is made to fail over. */
     const bool is_live
-        = (t->promises & EVENTUAL_LEADER) != 0 || (!is_model && needs_of(s).what != NEEDS_NOBODY);
+        = (t->properties & EVENTUAL_LEADER) != 0 || (!is_model && needs_of(s).what != NEEDS_NOBODY);
     const bool can_skew = is_server && is_asynchronous && !target_trusts_clocks(t);
     const bool can_pause = is_asynchronous && (a->assumptions & ASSUMES_NO_PAUSE) == 0;
     /* A sync blocks a server's thread, and its store may keep leases only in memory. */
@@ -234,7 +234,7 @@ static uint32_t abilities_of(const struct target *t)
            | provided(can_change_members(t), CAN_CHANGE_MEMBERS)
            | provided(s->services > 0, CAN_LOSE_STORE)
            | provided(t->kind != TARGET_SLOW_STARTER, CAN_RESTART_OFTEN)
-           | provided(is_live || (t->promises & OF_LIVENESS) != 0, CAN_SETTLE)
+           | provided(is_live || (t->properties & OF_LIVENESS) != 0, CAN_SETTLE)
            | provided(is_live, CAN_RECOVER) | provided(has_check_quorum(s), CAN_CHECK_QUORUM)
            | provided((a->view_lacks & VIEW_VOTE) == 0, SHOWS_VOTES)
            | provided(has_disk || is_server, SHOWS_SYNCS)
@@ -252,7 +252,7 @@ static enum target_kind kind_of(const struct scenario *s)
     return s->algorithm->sends_bytes ? TARGET_SERVER : TARGET_PROGRAM;
 }
 
-/* A size counts if the options allow it, and if the code promises the same for it. */
+/* A size counts if the options allow it, and if the code guarantees the same for it. */
 static void find_sizes(struct target *t)
 {
     t->sizes[t->size_count++] = scenario_first_members(t->base);
@@ -261,7 +261,7 @@ static void find_sizes(struct target *t)
         struct diagnostics wrong = {0};
         const struct override size = {"cluster.nodes", arena_format(&t->arena, "%" PRIu32, nodes)};
         struct scenario *s = scenario_changed(t->base, &size, 1, &wrong);
-        if (s != NULL && invariants_of(s) == t->promises)
+        if (s != NULL && invariants_of(s) == t->properties)
             t->sizes[t->size_count++] = nodes;
         scenario_free(s);
         diagnostics_clear(&wrong);
@@ -274,7 +274,7 @@ bool target_open(struct target *t, const struct scenario *base, const char *file
     *t = (struct target){.base = base,
                          .file = file,
                          .kind = kind_of(base),
-                         .promises = invariants_of(base),
+                         .properties = invariants_of(base),
                          .keeps_cluster = keeps_cluster};
     t->has_fixed_size = t->kind != TARGET_MODEL && plugin_origin_of(base)->fixed_nodes != 0;
     t->keeps_cluster |= t->has_fixed_size;
@@ -310,12 +310,12 @@ sim_ns target_least_wait(const struct target *t)
 sim_ns target_outage_limit(const struct target *t, uint32_t nodes)
 {
     const struct algorithm *a = t->base->algorithm;
-    const sim_ns promised = a->liveness_bound != NULL ? a->liveness_bound(t->base->config, nodes)
-                                                      : target_least_wait(t);
+    const sim_ns bound = a->liveness_bound != NULL ? a->liveness_bound(t->base->config, nodes)
+                                                   : target_least_wait(t);
     const sim_ns timeout = t->is_measured && t->timeout < times_timeout(t->base)
                                ? times_timeout(t->base) /* the metric knows no better */
                                : t->timeout;
-    return promised > STUCK_TIMEOUTS * timeout ? promised : STUCK_TIMEOUTS * timeout;
+    return bound > STUCK_TIMEOUTS * timeout ? bound : STUCK_TIMEOUTS * timeout;
 }
 
 /* ---- Scenarios ------------------------------------------------------------------------------- */

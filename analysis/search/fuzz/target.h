@@ -52,8 +52,8 @@ struct target {
     const char *file;            /* the name of all drawn scenarios; borrowed */
     struct progress *progress;   /* borrowed; the caller sets it */
     enum target_kind kind;
-    uint32_t can;      /* set of enum ability */
-    uint32_t promises; /* set of enum property, for the size of `base` */
+    uint32_t can;        /* set of enum ability */
+    uint32_t properties; /* set of enum property, for the size of `base` */
 
     const char *sections; /* YAML: the algorithm and its options */
     const char *cluster;  /* YAML: ", key: value" for each kept key but `nodes` and `spares` */

@@ -29,7 +29,7 @@ def can_declare(conclave: str, algorithm: str) -> set[str]:
     words = set(re.findall(r"\w+", re.sub(r"/\*.*?\*/", "", source, flags=re.DOTALL)))
     names = {name for constant, name in properties.items() if constant in words}
     if "election_safety" in names:
-        names.add("lock_token_increases")  # as in properties_promised()
+        names.add("lock_token_increases")  # as in properties_guaranteed()
     return names | set(answer(conclave, "describe", algorithm)["invariants"])
 
 

@@ -64,7 +64,7 @@ Test(bully_techniques, a_member_of_bully_holds_no_more_elections_and_waits_for_a
 }
 
 /* After a pause, the estimate can stay below the heartbeat interval, because akka's rule does not
- * record an interval that ended a suspicion. So Bully then promises no agreement. */
+ * record an interval that ended a suspicion. So Bully then guarantees no agreement. */
 Test(bully_techniques, agreement_is_guaranteed_with_fixed_timeouts_only)
 {
     struct rig *b = rig_create(&bully_algorithm, 3);

@@ -1,4 +1,4 @@
-/* What the lease promises with each set of options, and how long there is no leader after a crash
+/* What the lease guarantees with each set of options, and how long there is no leader after a crash
  * or after many faults. Names in brackets are tests of client-go with the same rule. */
 #include <criterion/criterion.h>
 

@@ -176,12 +176,13 @@ Test(viewstamped_replication_options, leases_are_exclusive_where_two_quorums_mee
 {
     struct rig *b = rig_create(&viewstamped_replication_algorithm, 5);
     static const char *const quorums[] = {"majority", "all", "weighted", "3", "2"};
-    uint32_t (*promises)(const void *, unsigned) = viewstamped_replication_algorithm.promises_with;
-    cr_expect_eq(promises(rig_config(b, 0), 5) & LEASE_EXCLUSIVE, 0);
+    uint32_t (*properties_with)(const void *, unsigned)
+        = viewstamped_replication_algorithm.promises_with;
+    cr_expect_eq(properties_with(rig_config(b, 0), 5) & LEASE_EXCLUSIVE, 0);
     rig_set(b, "leader_lease", "true");
     for (unsigned i = 0; i < 5; i++) {
         rig_set(b, "quorum", quorums[i]);
-        cr_expect_eq((promises(rig_config(b, 0), 5) & LEASE_EXCLUSIVE) != 0, i < 4, "%s",
+        cr_expect_eq((properties_with(rig_config(b, 0), 5) & LEASE_EXCLUSIVE) != 0, i < 4, "%s",
                      quorums[i]);
     }
     rig_destroy(b);

@@ -9,11 +9,11 @@
 static struct toy t;
 static struct algorithm declaring;
 
-static inline void init(uint32_t nodes, uint32_t promises)
+static inline void init(uint32_t nodes, uint32_t properties)
 {
     toy_init(&t, nodes);
     declaring = toy_algorithm;
-    declaring.promises = promises;
+    declaring.promises = properties;
     declaring.assumptions = ASSUMES_DURABLE_STORAGE;
     t.scenario.algorithm = &declaring;
 }

@@ -13,7 +13,7 @@
 #define DRAWS_MAX 1000000
 #define BINS 100
 #define CHI_SQUARE_MAX 148.23                 /* 99 degrees of freedom */
-#define DURATION_MAX ((INT64_C(1) << 62) - 1) /* the longest duration that the header promises */
+#define DURATION_MAX ((INT64_C(1) << 62) - 1) /* the longest duration that the header guarantees */
 
 static int draws;
 

@@ -12,16 +12,16 @@ static sim_ns within_300_ms(const void *config, unsigned nodes)
 }
 
 /* The first second of the run can have faults, and the last second has none. */
-static void run_with_peace(uint32_t promises, const struct toy_action *script, uint32_t count)
+static void run_with_peace(uint32_t properties, const struct toy_action *script, uint32_t count)
 {
-    init(3, promises);
+    init(3, properties);
     declaring.liveness_bound = within_300_ms;
     t.scenario.settle = SECOND;
     toy_script(&t, script, count);
     toy_run(&t);
 }
-#define RUN_WITH_PEACE(promises, ...)                                                              \
-    run_with_peace(promises, (const struct toy_action[]){__VA_ARGS__},                             \
+#define RUN_WITH_PEACE(properties, ...)                                                            \
+    run_with_peace(properties, (const struct toy_action[]){__VA_ARGS__},                           \
                    sizeof((const struct toy_action[]){__VA_ARGS__}) / sizeof(struct toy_action))
 
 Test(liveness, a_leader_within_the_bound_is_the_eventual_one)

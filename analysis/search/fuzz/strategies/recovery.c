@@ -8,7 +8,7 @@ static void draw(struct draft *d)
     d->settle = sim_add(target_outage_limit(t, d->nodes), 10 * t->timeout);
     /* Of the faults that `heal: core` leaves, only the engine knows which ones void an
      * invariant. */
-    d->heals_core = (t->promises & EVENTUAL_LEADER) != 0 && draft_one_in(d, 2);
+    d->heals_core = (t->properties & EVENTUAL_LEADER) != 0 && draft_one_in(d, 2);
     d->expects_leader = target_can(t, CAN_RECOVER) && !d->heals_core;
     if (target_can(t, CAN_CUT) && draft_one_in(d, 2))
         draft_fault(d, "at: 0s, latency: exponential(%s)", draft_scaled(d, 166).text);
