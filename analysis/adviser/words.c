@@ -88,9 +88,11 @@ static bool stands_for(const struct advice_table *t, const struct finding *other
                        const struct finding *f)
 {
     const struct symptom *s = symptom_of(t, f);
-    const bool has_twins = s->goal == NULL && s->problem != PROBLEM_COUNT;
-    const bool is_twin = other->column == f->column && symptom_of(t, other)->problem == s->problem;
-    if (!has_twins || !is_twin || other->standing != STANDING_ASKED || f == rule_worst_problem(t))
+    const bool has_duplicates = s->goal == NULL && s->problem != PROBLEM_COUNT;
+    const bool is_duplicate
+        = other->column == f->column && symptom_of(t, other)->problem == s->problem;
+    if (!has_duplicates || !is_duplicate || other->standing != STANDING_ASKED
+        || f == rule_worst_problem(t))
         return false;
     const uint64_t own = rule_count(t, t->present, f->column, f->symptom).failing;
     const uint64_t others = rule_count(t, t->present, f->column, other->symptom).failing;

@@ -211,7 +211,7 @@ static bool election_as_text(const struct answer *a, struct steps steps,
 }
 
 /* The JSON has this inside the object of the election. */
-static bool print_twin(const struct answer *a)
+static bool print_counterfactual(const struct answer *a)
 {
     return a->json != NULL || a->counterfactual == NULL || compare_with(a);
 }
@@ -317,7 +317,7 @@ static bool explain_part(const struct answer *a)
     const uint64_t *outage = a->request->outage;
     if (outage != NULL
             ? !why_outage(a->out, a->screen, a->record, *outage, NO_FAULT, a->json, a->failure)
-            : !explain_one_election(a, (struct steps){0}) || !print_twin(a))
+            : !explain_one_election(a, (struct steps){0}) || !print_counterfactual(a))
         return false;
     const bool is_final = outage != NULL && why_outage_is_final(a->record, *outage);
     if (a->json == NULL)
@@ -330,11 +330,11 @@ static bool explain_failed_step(const struct answer *a)
 {
     struct why_violation violation;
     const bool is_broken = run_record_broken(a->record) > 0;
-    const bool is_twin_in_json = a->json != NULL && a->counterfactual != NULL;
+    const bool has_json_counterfactual = a->json != NULL && a->counterfactual != NULL;
     if ((is_broken && !why_violation_find(a->record, 1, &violation, a->failure))
         || !why_step(a->screen, a->record, &a->overview->table, is_broken ? &violation : NULL,
                      a->json, a->failure)
-        || (is_twin_in_json && !compare_with(a)))
+        || (has_json_counterfactual && !compare_with(a)))
         return false;
     if (a->json != NULL)
         json_end(a->json, '}');
@@ -415,7 +415,7 @@ static bool explain_on_screen(struct answer a)
         why_screen_add_problems(&screen, request->load.seed != NULL || request->load.run != NULL);
     bool good = explain_run(&a);
     const char *details = why_screen_print(&screen);
-    good = good && print_twin(&a);
+    good = good && print_counterfactual(&a);
     why_print_misses(a.record, "\n", "", &a.overview->arena);
     why_print_hidden_stall(a.record, "\n", "");
     good = good && print_fix(&a, &advice);

@@ -60,28 +60,28 @@ static bool has_address_of(const struct member *a, const struct member *b)
 
 static void check_addresses(struct cluster *c)
 {
-    const struct member *twin = NULL;
+    const struct member *duplicate = NULL;
     uint32_t addresses = 0;
     for (const struct member *m = c->members; m < c->members + c->nodes.count; m++) {
         const struct member *first = c->members;
         while (first < m && !has_address_of(first, m))
             first++;
         addresses += first == m;
-        twin = twin == NULL && first < m ? m : twin;
+        duplicate = duplicate == NULL && first < m ? m : duplicate;
     }
-    if (twin == NULL)
+    if (duplicate == NULL)
         return;
     if (2 * addresses > c->nodes.count) {
-        cluster_leave_out(c, twin->item, "same_address",
+        cluster_leave_out(c, duplicate->item, "same_address",
                           "members have the same address and port, so the others reach only one of "
                           "them, and the real cluster tolerates fewer failures");
         return;
     }
-    c->unreachable = twin->item;
-    cluster_note(c, twin->item,
+    c->unreachable = duplicate->item;
+    cluster_note(c, duplicate->item,
                  "no quorum can form, because members have the same address and port, %s:%lu. So "
                  "the scenario loses every message; give each member its own address",
-                 twin->host, twin->port);
+                 duplicate->host, duplicate->port);
 }
 
 /* ---- Machines that members and watchers share ------------------------------------------------ */

@@ -156,7 +156,7 @@ static const bool *merge_names(struct board_plan *plan, struct arena *arena)
     const unsigned pairs = designs->count * names->count, groups = plan->runs->groups->count;
     const uint64_t *digests = digests_of(plan->runs, names, designs, arena);
     unsigned *value_of = arena_array(arena, pairs, sizeof *value_of);
-    bool *is_twin = arena_array(arena, pairs, sizeof *is_twin);
+    bool *is_duplicate = arena_array(arena, pairs, sizeof *is_duplicate);
     struct factor merged = {FACTOR_VARIANT, .kind = VALUES_NAMES, .role = FACTOR_SERIES,
                             .values = (const char **) arena_array(arena, pairs, sizeof(char *))};
     for (unsigned pair = 0; pair < pairs; pair++) {
@@ -165,9 +165,9 @@ static const bool *merge_names(struct board_plan *plan, struct arena *arena)
         unsigned first = start;
         while (digests[first] != digests[pair])
             first++;
-        is_twin[pair] = first < pair;
-        value_of[pair] = is_twin[pair] ? value_of[first] : merged.count++;
-        if (!is_twin[pair])
+        is_duplicate[pair] = first < pair;
+        value_of[pair] = is_duplicate[pair] ? value_of[first] : merged.count++;
+        if (!is_duplicate[pair])
             merged.values[value_of[pair]]
                 = pair_name(arena, algorithm, names->values[pair % names->count]);
         else if (first == start)
@@ -180,7 +180,7 @@ static const bool *merge_names(struct board_plan *plan, struct arena *arena)
     for (unsigned i = 0; i < groups; i++) {
         const unsigned pair = designs->of_group[i] * names->count + names->of_group[i];
         of_group[i] = value_of[pair];
-        repeats[i] = is_twin[pair];
+        repeats[i] = is_duplicate[pair];
     }
     merged.of_group = of_group;
     f->all[names - f->all] = merged;

@@ -71,8 +71,8 @@ static void take_result(struct shrink_job *j, struct shrinker *s)
     written_tell_files(j->remarks, &s->sketch, j->path, j->text);
     if (!has_best)
         j->refusal = NOT_SHOWN;
-    else if (s->likeness == NULL && j->twin.count > 0)
-        j->refusal = TWIN_FAILS;
+    else if (s->likeness == NULL && j->counterfactual.count > 0)
+        j->refusal = COUNTERFACTUAL_FAILS;
     const bool tells = j->refusal == NULL && !j->request->quiet && !interrupt_came();
     if (tells && !findings_tell(j->notes, s, &j->first, &j->failure) && interrupt_came())
         failure_clear(&j->failure);
@@ -280,7 +280,8 @@ static enum exit_status shrink_goal(struct shrink_job *j)
 {
     struct builder remarks, notes;
     interrupt_catch();
-    if (!likeness_find(&j->likeness, &j->goal, &j->first, j->twin.all, j->twin.count)
+    if (!likeness_find(&j->likeness, &j->goal, &j->first, j->counterfactual.all,
+                       j->counterfactual.count)
         && !interrupt_came())
         return cli_fail(
             EXIT_FAILED,
@@ -305,7 +306,7 @@ static enum exit_status shrink_goal(struct shrink_job *j)
     return save(j, remark_text, note_text);
 }
 
-/* The job has its request, scenario, seed and twin. */
+/* The job has its request, scenario, seed and counterfactual. */
 static enum exit_status shrink_run(struct shrink_job j, const struct expression *expression)
 {
     const struct shrink_request *request = j.request;
@@ -367,7 +368,7 @@ enum exit_status shrink_scenario(const struct shrink_request *request)
     if (scenario != NULL && status == EXIT_WELL)
         status
             = shrink_run((struct shrink_job){request, scenario, load_seed(&request->load, scenario),
-                                             .twin = {changes, count}},
+                                             .counterfactual = {changes, count}},
                          expression);
     load_changes_free(changes, count);
     expression_free(expression);

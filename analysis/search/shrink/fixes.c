@@ -256,7 +256,7 @@ static void survey(struct fix_survey *s, struct trial_sums *sums)
     s->bounds.longest_timeout
         = (double) (timeout > 0 ? timeout : times_timeout(s->plain.scenario)) / 1e9;
     s->bounds.is_for_safety = goal_is_safety(&j->goal);
-    add_known(s, j->twin, UINT64_MAX);
+    add_known(s, j->counterfactual, UINT64_MAX);
     add_known(s, shrink_job_fix(j, s->plain_text), sums->runs / FLAWED_ONE_IN);
     const struct added_faults added = add_faults(s, sums);
     s->bounds.original = sums->costs;

@@ -11,7 +11,7 @@ struct shrink_job {
     const struct shrink_request *request;
     const struct scenario *scenario;
     uint64_t seed;
-    struct changes twin;
+    struct changes counterfactual;
     const char *path; /* of the output, or "-" */
     struct run_record first;
     struct goal goal;
@@ -40,7 +40,7 @@ struct shrink_job {
     const char *refusal;  /* why there is no result; or NULL */
 };
 
-#define TWIN_FAILS                                                                                 \
+#define COUNTERFACTUAL_FAILS                                                                       \
     "the change of --twin no longer solves the problem when the run is written as a scenario file"
 #define NOT_SHOWN "the run no longer shows the problem when it is written as a scenario file"
 

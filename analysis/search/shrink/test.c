@@ -66,12 +66,13 @@ static const char *guarded(struct shrink_test *t, const char *text, const struct
 }
 
 /* Also true without --twin. *with receives the runs with it. */
-static bool passes_with_twin(struct shrink_test *t, const char *text, struct trial_sums *with)
+static bool counterfactual_passes(struct shrink_test *t, const char *text, struct trial_sums *with)
 {
     struct shrink_trial trial = {.text = text};
-    trial.changes = t->job->twin;
+    trial.changes = t->job->counterfactual;
     trial.judges = true;
-    return t->job->twin.count == 0 || (shrink_job_run(t->job, trial, with) && !with->fails);
+    return t->job->counterfactual.count == 0
+           || (shrink_job_run(t->job, trial, with) && !with->fails);
 }
 
 static void tell_step(const struct shrink_test *t, const char *what)
@@ -97,7 +98,7 @@ static bool accept(struct shrink_test *t, const char *what)
 {
     struct trial_sums now, with;
     if (!is_like_original(t, &now)
-        || !passes_with_twin(t, guarded(t, sketch_text(&t->sketch), &now), &with))
+        || !counterfactual_passes(t, guarded(t, sketch_text(&t->sketch), &now), &with))
         return false;
     t->sums = now;
     tell_step(t, what);
@@ -234,7 +235,7 @@ static void begin(struct shrink_test *t)
         else if (t->sums.matches == 0)
             weakness = arena_format(&s->arena, "none of %s has the problem",
                                     phrase_counted(t->sums.runs, "other seed").text);
-        else if (!passes_with_twin(t, guarded(t, sketch_text(s), &t->sums), &with)
+        else if (!counterfactual_passes(t, guarded(t, sketch_text(s), &t->sums), &with)
                  && !t->job->failure.set)
             weakness = arena_format(&s->arena,
                                     "a test with %" PRIu64 " runs fails with the change of "
@@ -286,7 +287,7 @@ static const enum own_result *limits_with_fix(struct shrink_test *t)
     struct trial_sums with;
     if (j->limits.count == 0 || interrupt_came())
         return NULL;
-    trial.changes = j->twin.count > 0 ? j->twin : shrink_job_fix(j, trial.text);
+    trial.changes = j->counterfactual.count > 0 ? j->counterfactual : shrink_job_fix(j, trial.text);
     const bool is_fix = trial.changes.count > 0 && shrink_job_run_with_limits(j, trial, &with)
                         && with.matches == 0;
     return is_fix ? with.limits : NULL;
@@ -299,7 +300,8 @@ static void tell_own_limit(const struct shrink_test *t, const struct own_limit *
     FILE *out = t->job->remarks;
     const bool is_met = result != NULL ? *result == OWN_MET : !limit->needs_problem;
     const bool is_longer = t->adds_settle || t->sketch.duration > t->sketch.scenario->duration;
-    const char *fix = t->job->twin.count > 0 ? "the change of --twin" : "the recommended change";
+    const char *fix
+        = t->job->counterfactual.count > 0 ? "the change of --twin" : "the recommended change";
     const char *left_out = t->job->is_extension ? NULL : "so the test leaves it out";
     if (result == NULL && !is_met)
         fprintf(out, "Your limit `%s` demands a problem, %s.\n", limit->text,
@@ -410,8 +412,8 @@ static void finish(struct shrink_test *t)
     trial.judges = true;
     if (interrupt_came() || !shrink_job_run(t->job, trial, &own) || !own.fails || own.matches == 0)
         j->refusal = NOT_SHOWN;
-    else if (!passes_with_twin(t, j->passable != NULL ? j->passable : j->text, &with))
-        j->refusal = TWIN_FAILS;
+    else if (!counterfactual_passes(t, j->passable != NULL ? j->passable : j->text, &with))
+        j->refusal = COUNTERFACTUAL_FAILS;
     if (j->refusal == NULL) {
         t->sums = own;
         likeness_tell(j->notes, &j->likeness);

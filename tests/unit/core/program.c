@@ -342,13 +342,14 @@ Test(program, why_a_stored_run_had_an_election_is_why_its_scenario_had)
     char *folder = make_folder(), *db = path_in(folder, "a.db"), arguments[1024];
     static char said[SAID_MAX], again[SAID_MAX];
     static const char changed[] = "--set raft.heartbeat_interval=60ms";
-    static const char twin[] = "--election 3 --twin raft.pre_vote=true";
+    static const char counterfactual[] = "--election 3 --twin raft.pre_vote=true";
     (void) snprintf(arguments, sizeof arguments, "run " QUICK " --seed 3 %s --quiet --db %s",
                     changed, db);
     (void) conclave(arguments, said);
-    (void) snprintf(arguments, sizeof arguments, "why " QUICK " --seed 3 %s %s", changed, twin);
+    (void) snprintf(arguments, sizeof arguments, "why " QUICK " --seed 3 %s %s", changed,
+                    counterfactual);
     cr_assert_eq(conclave(arguments, said), 0, "%s", said);
-    (void) snprintf(arguments, sizeof arguments, "why %s --run 1 %s", db, twin);
+    (void) snprintf(arguments, sizeof arguments, "why %s --run 1 %s", db, counterfactual);
     cr_assert_eq(conclave(arguments, again), 0, "%s", again);
     cr_expect_str_eq(said, again);
     (void) snprintf(arguments, sizeof arguments, "why %s --run 9", db);
