@@ -153,11 +153,11 @@ static struct goal_result result_of_verdict(const struct objective *objective,
     r.runs = v->runs;
     r.measured = v->samples;
     r.has_value = b != NULL && b->is_upper;
-    r.worst = v->figure.value;
+    r.worst = v->estimate.value;
     r.is_beyond = r.state == GOAL_FAILS;
     if (b != NULL && r.state != GOAL_HOLDS)
         r.is_beyond |= !limit_holds(
-            (struct limit_of_values){v->limit, b->is_upper, b->is_inclusive}, v->figure.value);
+            (struct limit_of_values){v->limit, b->is_upper, b->is_inclusive}, v->estimate.value);
     r.failed = r.state == GOAL_FAILS ? r.runs : 0;
     return r;
 }

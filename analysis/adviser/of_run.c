@@ -196,7 +196,7 @@ static bool removes_problem_of_run(const struct run_advice *a)
 static void add_grid(struct advice_lines *lines, struct advice_table *t)
 {
     struct candidate *const candidates[] = {t->present, t->choice};
-    struct figure_line failover = {.label = crash_outage_label(t)};
+    struct value_line failover = {.label = crash_outage_label(t)};
     for (unsigned i = 0; i < 2; i++)
         failover.cells[i] = crash_median_phrase(candidates[i]->crash);
     advice_add_grid(lines, t, candidates, 2, &failover, 1);
@@ -342,8 +342,8 @@ static void put_seeds(struct json *j, struct seeds seeds)
     json_text(j, "seeds", seeds.count > 0 ? text.text : NULL);
 }
 
-static void put_figure(struct json *j, struct advice_table *t, const struct candidate *candidate,
-                       unsigned column, const char *metric)
+static void put_value(struct json *j, struct advice_table *t, const struct candidate *candidate,
+                      unsigned column, const char *metric)
 {
     const struct cell *cell = candidate_cell(candidate, column);
     const double mean = mean_of(cell, metric);
@@ -362,13 +362,13 @@ static void put_figure(struct json *j, struct advice_table *t, const struct cand
     json_end(j, '}');
 }
 
-static void put_figures(struct json *j, const char *key, struct run_advice *a,
-                        const struct candidate *candidate)
+static void put_values(struct json *j, const char *key, struct run_advice *a,
+                       const struct candidate *candidate)
 {
     json_begin(j, key, '[');
     if (run_advice_candidate(a) != NULL) {
-        put_figure(j, &a->table, candidate, COLUMN_WRITTEN, metric_of_problem(a));
-        put_figure(j, &a->table, candidate, COLUMN_CRASH, "failover_time.mean");
+        put_value(j, &a->table, candidate, COLUMN_WRITTEN, metric_of_problem(a));
+        put_value(j, &a->table, candidate, COLUMN_CRASH, "failover_time.mean");
     }
     json_end(j, ']');
 }
@@ -428,7 +428,7 @@ static void put_tried(struct json *j, struct run_advice *a)
     json_text(j, "metric", is_marked || a->has_table ? metric_of_problem(a) : NULL);
     json_unsigned(j, "problem_runs", runs_with_problem(a, cell));
     json_unsigned(j, "events", a->budget.spent);
-    put_figures(j, "as_written", a, present);
+    put_values(j, "as_written", a, present);
     json_end(j, '}');
 }
 
@@ -443,7 +443,7 @@ void run_advice_write_json(struct json *j, struct run_advice *a)
         changes_write_set(j, t, &candidate->changes);
         json_end(j, ']');
         json_text(j, "verdict", label_of_choice(a));
-        put_figures(j, "figures", a, candidate);
+        put_values(j, "figures", a, candidate);
         candidate_write_goals(j, t, candidate);
         json_end(j, '}');
     }

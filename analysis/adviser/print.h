@@ -34,7 +34,7 @@ struct advice_lines {
 };
 
 /* A value that a command has measured itself. */
-struct figure_line {
+struct value_line {
     const char *label;
     struct phrase cells[SHOWN_CANDIDATES_MAX]; /* by candidate */
 };
@@ -46,10 +46,10 @@ void advice_add_line(struct advice_lines *lines, const char *label, const char *
 void advice_add_verdict(struct advice_lines *lines, struct advice_table *table);
 /* What to change, or why Conclave names no change. */
 void advice_add_fix(struct advice_lines *lines, struct advice_table *table);
-/* The table of these candidates: their problems, and then the figures. */
+/* The table of these candidates: their problems, and then the values. */
 void advice_add_grid(struct advice_lines *lines, struct advice_table *table,
                      struct candidate *const *candidates, unsigned candidate_count,
-                     const struct figure_line *figures, unsigned figure_count);
+                     const struct value_line *values, unsigned value_count);
 /* What the choice costs and leaves, and what was not tried. */
 void advice_add_caveats(struct advice_lines *lines, struct advice_table *table);
 

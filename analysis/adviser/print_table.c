@@ -178,7 +178,7 @@ static void add_problems(const struct shown *s)
 
 void advice_add_grid(struct advice_lines *lines, struct advice_table *t,
                      struct candidate *const *candidates, unsigned candidate_count,
-                     const struct figure_line *figures, unsigned figure_count)
+                     const struct value_line *values, unsigned value_count)
 {
     const struct shown s = {t, &lines->grid, candidates, candidate_count, lines->is_brief};
     sim_assert(candidate_count <= SHOWN_CANDIDATES_MAX);
@@ -191,7 +191,7 @@ void advice_add_grid(struct advice_lines *lines, struct advice_table *t,
         grid_add(s.grid, "%s", heading_of(t, candidates[i]));
     add_settings(&s);
     add_problems(&s);
-    for (const struct figure_line *line = figures; line < figures + figure_count; line++) {
+    for (const struct value_line *line = values; line < values + value_count; line++) {
         grid_add(s.grid, "%s", line->label);
         for (unsigned i = 0; i < candidate_count; i++)
             grid_add(s.grid, "%s", line->cells[i].text);

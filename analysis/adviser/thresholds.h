@@ -16,7 +16,7 @@
  * candidates. */
 #define CELL_SHARES 30u
 
-/* The search leaves one such share of the budget for the verification, surveys and figures. */
+/* The search leaves one such share of the budget for the verification, surveys and values. */
 #define KEPT_SHARES 3u
 
 /* ---- What is a problem ----------------------------------------------------------------------- */

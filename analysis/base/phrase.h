@@ -1,5 +1,5 @@
 /* Durations, counts and plurals for people. All commands, pages and pictures print them with these
- * functions, so that one figure reads the same everywhere. Durations that Conclave reads again, as
+ * functions, so that one value reads the same everywhere. Durations that Conclave reads again, as
  * in scenarios, come from write_duration(). */
 #ifndef CONCLAVE_BASE_PHRASE_H
 #define CONCLAVE_BASE_PHRASE_H

@@ -6,7 +6,7 @@
 #include "analysis/base/array.h"
 #include "analysis/plot/legend.h"
 #include "analysis/record/labels.h"
-#include "analysis/store/read/figures.h"
+#include "analysis/store/read/metrics.h"
 #include "sim/observe/metric_traits.h"
 
 #define NAMED_MAX 3u    /* series in the legend's entry of the ring */

@@ -1,4 +1,4 @@
-/* Marks the figures of a picture that say less than they seem to: lower bounds, and figures of runs
+/* Marks the values of a picture that say less than they seem to: lower bounds, and values of runs
  * that did not test the scenario. */
 #ifndef CONCLAVE_PLOT_CAVEATS_H
 #define CONCLAVE_PLOT_CAVEATS_H

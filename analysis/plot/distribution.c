@@ -15,7 +15,7 @@
 #include "analysis/plot/spread.h"
 #include "analysis/record/labels.h"
 #include "analysis/store/read/events.h"
-#include "analysis/store/read/figures.h"
+#include "analysis/store/read/metrics.h"
 
 #define POINTS_MAX 1000u   /* of a curve in the CSV */
 #define DRAWN_MAX 600u     /* steps of all curves in the picture; each has two corners */
@@ -161,7 +161,7 @@ struct sample_plot {
 static struct phrase text_at(const struct sample_plot *d, const struct lengths *s, double share)
 {
     const struct estimate q = lengths_at(s, share);
-    return figure_text(d->x.axis.unit, q.value, q.at_least);
+    return metric_value_text(d->x.axis.unit, q.value, q.at_least);
 }
 
 /* A higher percentile of too few runs is only their longest time. The median is always shown. */

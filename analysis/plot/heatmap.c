@@ -1,4 +1,4 @@
-/* The plot `heatmap`: a metric over two varied parameters, with the same figures as `compare`. */
+/* The plot `heatmap`: a metric over two varied parameters, with the same values as `compare`. */
 #include <math.h>
 #include <string.h>
 
@@ -7,8 +7,8 @@
 #include "analysis/plot/points.h"
 #include "analysis/plot/scale.h"
 
-#define FIGURE_COLUMNS_MAX 8u /* with more columns or rows, a bar explains the colours instead */
-#define FIGURE_ROWS_MAX 40u
+#define WRITTEN_COLUMNS_MAX 8u /* with more columns or rows, a bar explains the colours instead */
+#define WRITTEN_ROWS_MAX 40u
 
 static void write_csv(struct chart *chart, const struct points *p)
 {
@@ -34,8 +34,8 @@ static const char *sign_if(struct chart *chart, bool applies, const char *sign, 
 }
 
 /* Writes the colour and the text of each cell. Returns the width of the widest text. */
-static double write_figures(struct chart *chart, const struct points *p,
-                            const struct scale *colours, bool turned)
+static double write_values(struct chart *chart, const struct points *p, const struct scale *colours,
+                           bool turned)
 {
     double widest = 0;
     chart_block(chart, "figures");
@@ -120,13 +120,13 @@ static bool write_chart(const struct points *p, const struct plot_request *reque
                         && p->y->kind < VALUES_RANGES;
     const struct axis *across = turned ? p->y : p->x;
     const struct axis *upright = turned ? p->x : p->y;
-    const bool written = across->count <= FIGURE_COLUMNS_MAX && upright->count <= FIGURE_ROWS_MAX;
+    const bool written = across->count <= WRITTEN_COLUMNS_MAX && upright->count <= WRITTEN_ROWS_MAX;
     chart_note(chart, "Darker is worse.");
     points_note_runs(chart, table, "cell", false);
     struct chart_panel *panel = chart_panel(chart);
     const struct scale colours = scale_of_metric(chart, &extent, table->metric, request->y_log);
     write_csv(chart, p);
-    const double widest = write_figures(chart, p, &colours, turned);
+    const double widest = write_values(chart, p, &colours, turned);
     write_colours(chart, &extent, &colours, table->metric);
     chart_number(chart, "written", written);
     panel->heading = colours.axis.label;

@@ -5,7 +5,7 @@
 #include "analysis/plot/rerun.h"
 #include "analysis/plot/strips.h"
 #include "analysis/store/read/events.h"
-#include "analysis/store/read/figures.h"
+#include "analysis/store/read/metrics.h"
 
 #define STALE_WRITES_MAX 20000u
 #define ROWS_MAX 40u /* in a larger cluster, only nodes that led have a row */

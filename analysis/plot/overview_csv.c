@@ -46,7 +46,7 @@ static enum rank rank_of(const struct points *p, const struct usual_metric *u)
         if (has_problem(p, i, u) || (p->table.rows[i].at_least && !u->is_problem))
             return RANK_PROBLEM;
         has_value |= p->table.rows[i].count > 0 || (u == usual && points_lack_leader(p, i));
-        differs |= !figures_alike(p->table.rows->estimate, p->table.rows[i].estimate)
+        differs |= !values_alike(p->table.rows->estimate, p->table.rows[i].estimate)
                    || points_lack_leader(p, i);
     }
     if (u->is_problem || !has_value)

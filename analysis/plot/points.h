@@ -15,7 +15,7 @@
 bool metric_choose(struct database *database, const struct plot_runs *runs, const char *name,
                    uint32_t *metric, struct failure *failure);
 
-/* Sets *has to whether the runs have figures of re-elections: none of them is too old for these,
+/* Sets *has to whether the runs have metrics of re-elections: none of them is too old for these,
  * and at least one had a re-election. False: *failure says why. */
 bool metric_has_reelections(struct database *database, const struct plot_runs *runs, bool *has,
                             struct failure *failure);

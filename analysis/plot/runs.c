@@ -9,7 +9,7 @@
 #include "analysis/base/file_names.h"
 #include "analysis/base/memory.h"
 #include "analysis/plot/colours.h"
-#include "analysis/store/read/figures.h"
+#include "analysis/store/read/metrics.h"
 #include "analysis/store/read/runs.h"
 #include "analysis/store/stored_untested.h"
 

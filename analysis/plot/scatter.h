@@ -1,4 +1,4 @@
-/* Points with two figures each, for the script trade-off.gp. */
+/* Points with two values each, for the script trade-off.gp. */
 #ifndef CONCLAVE_PLOT_SCATTER_H
 #define CONCLAVE_PLOT_SCATTER_H
 

@@ -14,7 +14,7 @@
 
 struct point {
     const struct table_row *x, *y;
-    bool competes; /* it has both figures, and nothing biases them */
+    bool competes; /* it has both values, and nothing biases them */
     struct caveats caveats;
     bool best; /* no other variant is better in one metric and at least as good in the other */
 };

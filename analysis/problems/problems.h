@@ -1,5 +1,5 @@
 /* Says what went wrong in a run, or in many runs. Every command asks this module, so that all of
- * them see the same problems and figures. words.h puts the result into sentences and JSON. */
+ * them see the same problems and values. words.h puts the result into sentences and JSON. */
 #ifndef CONCLAVE_PROBLEMS_PROBLEMS_H
 #define CONCLAVE_PROBLEMS_PROBLEMS_H
 

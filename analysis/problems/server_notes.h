@@ -1,5 +1,5 @@
 /* What went wrong with the real servers of a run, although no invariant was violated, and the words
- * for it. Every answer tells this first, because the figures of such a run describe something else
+ * for it. Every answer tells this first, because the values of such a run describe something else
  * than the user expects. */
 #ifndef CONCLAVE_PROBLEMS_SERVER_NOTES_H
 #define CONCLAVE_PROBLEMS_SERVER_NOTES_H

@@ -92,7 +92,7 @@ static void put_algorithm(struct json *j, const struct algorithm *a, const char 
 
 static void print_algorithm(const struct algorithm *a, const char *origin, const struct measured *m)
 {
-    const struct measured_figure *sent = &m->messages[AT_FIVE];
+    const struct measured_number *sent = &m->messages[AT_FIVE];
     text_printf("  %-24s %-28s%-12s %s\n", a->name, origin,
                 strcmp(m->complexity, "0") == 0 ? "none"
                 : sent->known ? phrase_format("O(%s) %.4g", m->complexity, sent->value).text

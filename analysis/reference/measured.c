@@ -19,11 +19,11 @@ static size_t take_cell(const char **line, const char **cell)
     return length;
 }
 
-static struct measured_figure take_figure(const char **line)
+static struct measured_number take_number(const char **line)
 {
     const char *cell;
     size_t length = take_cell(line, &cell);
-    return (struct measured_figure){.known = length > 0,
+    return (struct measured_number){.known = length > 0,
                                     .value = length > 0 ? strtod(cell, NULL) : 0};
 }
 
@@ -37,11 +37,11 @@ bool measured_find(const struct algorithm *a, struct measured *measured)
         size_t length = take_cell(&rest, &cell);
         if (length == strlen(a->name) && memcmp(cell, a->name, length) == 0) {
             for (unsigned i = 0; i < MEASURED_SIZES; i++)
-                measured->messages[i] = take_figure(&rest);
+                measured->messages[i] = take_number(&rest);
             length = take_cell(&rest, &cell);
             (void) snprintf(measured->complexity, sizeof measured->complexity, "%.*s", (int) length,
                             cell);
-            measured->failover = take_figure(&rest);
+            measured->failover = take_number(&rest);
             return true;
         }
         line += strcspn(line, "\n");

@@ -10,11 +10,11 @@
 extern const unsigned measured_nodes[MEASURED_SIZES];
 
 struct measured {
-    struct measured_figure {
+    struct measured_number {
         bool known;
         double value;
     } messages[MEASURED_SIZES];      /* sent for an election after a crash */
-    struct measured_figure failover; /* seconds without a leader: five nodes, default options */
+    struct measured_number failover; /* seconds without a leader: five nodes, default options */
     char complexity[8];              /* "0", "1", "n", "n^2"; "" if unknown */
 };
 

@@ -1,5 +1,5 @@
 /* Pages of `describe` that are about no single entry of a table: the scenario language, random
- * numbers, how figures are computed, and root causes. */
+ * numbers, how values are computed, and root causes. */
 #ifndef CONCLAVE_REFERENCE_TOPICS_H
 #define CONCLAVE_REFERENCE_TOPICS_H
 

@@ -8,7 +8,7 @@
 #include "analysis/report/report.h"
 #include "analysis/runner/summary/fault_words.h"
 #include "analysis/store/read/events.h"
-#include "analysis/store/read/figures.h"
+#include "analysis/store/read/metrics.h"
 #include "analysis/store/stored_overlap.h"
 #include "sim/assert.h"
 #include "sim/faults/fault.h"

@@ -71,7 +71,7 @@ bool report_lanes(struct report *report); /* of its seed; of many variants, it c
 bool report_worst_details(struct report *report); /* that seed for each variant */
 bool report_elections(struct report *report);     /* over time, for the runs of the lanes */
 bool report_summaries(struct report *report);
-bool report_variants(struct report *report);     /* compares the figures; marks best and worst */
+bool report_variants(struct report *report);     /* compares the values; marks best and worst */
 bool report_expectations(struct report *report); /* which expectations pass, by variant */
 bool report_alerts(struct report *report);       /* limits of the leader-election pattern */
 bool report_pictures(struct report *report);

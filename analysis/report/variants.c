@@ -10,7 +10,7 @@
 #include "analysis/statistics/estimate.h"
 #include "analysis/verdict/checks.h"
 
-/* The figures by which the report compares variants. */
+/* The metrics by which the report compares variants. */
 enum column_part { PART_DOWNTIME, PART_ELECTIONS, PART_PROBLEMS }; /* a table each */
 
 struct column {
@@ -23,7 +23,7 @@ struct column {
 
 struct column_tables {
     struct table of[COLUMN_COUNT];
-    bool replaced[COLUMN_COUNT];     /* by a better figure that the runs have */
+    bool replaced[COLUMN_COUNT];     /* by a better metric that the runs have */
     const struct problems *problems; /* of each variant; borrowed */
     const struct checks *checks;     /* borrowed */
     const bool *stars[COLUMN_COUNT]; /* NULL unless the variants form a grid */
@@ -32,7 +32,7 @@ struct column_tables {
     double usual_untested; /* the lowest share of such runs in any variant */
 };
 
-/* Why a variant's figure looks better than the truth. */
+/* Why a variant's value looks better than the truth. */
 enum bias { BIAS_NONE, BIAS_SPLIT_BRAIN, BIAS_OPEN_OUTAGE, BIAS_UNTESTED };
 
 #define UNTESTED_SLACK 0.05 /* a variant with a few more untested runs is still comparable */
@@ -67,9 +67,9 @@ static void leave_out_handovers(struct report *r, struct table *t)
         for (size_t k = 0; k < row->count; k++)
             row->values[k].value = report_writer_time(r, row->values[k].run);
         table_row_measure(row, t->metric, t->z);
-        row->estimate = row->figure.estimate.value;
-        row->low = row->figure.estimate.low;
-        row->high = row->figure.estimate.high;
+        row->estimate = row->measurement.estimate.value;
+        row->low = row->measurement.estimate.low;
+        row->high = row->measurement.estimate.high;
     }
 }
 
@@ -112,10 +112,10 @@ static uint32_t *find_places(struct report *r)
     return places;
 }
 
-static bool read_column(struct report *r, const struct run_groups *groups, size_t figure,
+static bool read_column(struct report *r, const struct run_groups *groups, size_t column,
                         struct table *t)
 {
-    const char *name = columns[figure].metric;
+    const char *name = columns[column].metric;
     if (!table_read(r->database, &metric_infos[metric_find(name, strlen(name))], groups, t,
                     r->failure))
         return false;
@@ -125,14 +125,14 @@ static bool read_column(struct report *r, const struct run_groups *groups, size_
 }
 
 /* Rivals that the page leaves out compete, too. */
-static bool read_stars(struct report *r, struct column_tables *tables, size_t figure)
+static bool read_stars(struct report *r, struct column_tables *tables, size_t column)
 {
     struct table whole = {0};
     const bool shows_all = r->shown == NULL;
-    const bool good = shows_all || read_column(r, &r->verdict->ends.complete, figure, &whole);
+    const bool good = shows_all || read_column(r, &r->verdict->ends.complete, column, &whole);
     if (good)
-        tables->stars[figure]
-            = leaders_stars(&r->arena, r->verdict, shows_all ? &tables->of[figure] : &whole);
+        tables->stars[column]
+            = leaders_stars(&r->arena, r->verdict, shows_all ? &tables->of[column] : &whole);
     table_free(&whole);
     return good;
 }
@@ -164,87 +164,87 @@ static bool columns_read(struct report *r, struct column_tables *tables)
     return good;
 }
 
-/* The heading of a figure, from the table of words. */
-static struct phrase columns_label(const struct column_tables *tables, size_t figure)
+/* The heading of a column, from the table of words. */
+static struct phrase columns_label(const struct column_tables *tables, size_t column)
 {
-    const bool omits_handovers = strcmp(columns[figure].metric, "effective_split_brain_time") == 0;
+    const bool omits_handovers = strcmp(columns[column].metric, "effective_split_brain_time") == 0;
     return omits_handovers ? phrase_format("split-brain time")
-                           : label_of_metric(tables->of[figure].metric);
+                           : label_of_metric(tables->of[column].metric);
 }
 
-static bool has_open_outage(const struct column_tables *tables, size_t figure, size_t variant)
+static bool has_open_outage(const struct column_tables *tables, size_t column, size_t variant)
 {
-    const struct table_row *row = &tables->of[figure].rows[variant];
-    return row->at_least || (columns[figure].part == PART_DOWNTIME && row->censored > 0);
+    const struct table_row *row = &tables->of[column].rows[variant];
+    return row->at_least || (columns[column].part == PART_DOWNTIME && row->censored > 0);
 }
 
-static enum bias columns_bias(const struct column_tables *tables, size_t figure, size_t variant)
+static enum bias columns_bias(const struct column_tables *tables, size_t column, size_t variant)
 {
     if (problems_have(&tables->problems[variant], PROBLEM_SPLIT_BRAIN)
-        && metric_gains_from_split_brain(tables->of[figure].metric))
+        && metric_gains_from_split_brain(tables->of[column].metric))
         return BIAS_SPLIT_BRAIN;
-    const double runs = (double) tables->of[figure].rows[variant].runs;
+    const double runs = (double) tables->of[column].rows[variant].runs;
     if ((double) tables->untested[variant] > (tables->usual_untested + UNTESTED_SLACK) * runs)
         return BIAS_UNTESTED;
     /* A cluster that stays down loses more time after its run, and holds no elections. */
     const bool down
-        = flaws_stay_down(&tables->problems[variant]) && columns[figure].part != PART_PROBLEMS;
-    return down || has_open_outage(tables, figure, variant) ? BIAS_OPEN_OUTAGE : BIAS_NONE;
+        = flaws_stay_down(&tables->problems[variant]) && columns[column].part != PART_PROBLEMS;
+    return down || has_open_outage(tables, column, variant) ? BIAS_OPEN_OUTAGE : BIAS_NONE;
 }
 
 /* Whether the variant has a value. It can be a lower bound. */
-static bool columns_known(const struct column_tables *tables, size_t figure, size_t variant)
+static bool columns_known(const struct column_tables *tables, size_t column, size_t variant)
 {
-    return !tables->replaced[figure] && tables->of[figure].rows[variant].count > 0;
+    return !tables->replaced[column] && tables->of[column].rows[variant].count > 0;
 }
 
 /* Whether `a` is better than `b` by more than chance. Both must have a value. */
-static bool columns_better(const struct column_tables *tables, size_t figure, size_t a, size_t b)
+static bool columns_better(const struct column_tables *tables, size_t column, size_t a, size_t b)
 {
-    const struct table *t = &tables->of[figure];
-    return columns[figure].is_ranked && table_row_is_better(t, a, b);
+    const struct table *t = &tables->of[column];
+    return columns[column].is_ranked && table_row_is_better(t, a, b);
 }
 
 /* ---- The tables ------------------------------------------------------------------------------ */
 
 /* Returns "best" or "worst" if the row is as good or as bad as any row of the list; else NULL. A
- * difference that may be chance gets no mark. A biased figure is no yardstick for the others,
- * and can only be the worst. But no figure is called the best beside a better one. */
-static const char *mark_in_list(const struct column_tables *tables, size_t figure, size_t row)
+ * difference that may be chance gets no mark. A biased value is no yardstick for the others,
+ * and can only be the worst. But no value is called the best beside a better one. */
+static const char *mark_in_list(const struct column_tables *tables, size_t column, size_t row)
 {
-    const struct table *t = &tables->of[figure];
+    const struct table *t = &tables->of[column];
     const double sign = t->metric->less_is_better ? 1 : -1;
     size_t best = row, worst = row;
     bool beaten = false;
     for (size_t i = 0; i < t->count; i++) {
-        if (!columns_known(tables, figure, i))
+        if (!columns_known(tables, column, i))
             continue;
         const bool looks_better = sign * t->rows[i].estimate < sign * t->rows[row].estimate;
-        beaten |= columns_better(tables, figure, i, row)
-                  || (looks_better && columns_bias(tables, figure, i) != BIAS_NONE);
+        beaten |= columns_better(tables, column, i, row)
+                  || (looks_better && columns_bias(tables, column, i) != BIAS_NONE);
         if (sign * t->rows[i].estimate > sign * t->rows[worst].estimate)
             worst = i;
         if (sign * t->rows[i].estimate < sign * t->rows[best].estimate
-            && columns_bias(tables, figure, i) == BIAS_NONE)
+            && columns_bias(tables, column, i) == BIAS_NONE)
             best = i;
     }
     const bool is_best = !table_row_is_better(t, best, row),
                is_worst = !table_row_is_better(t, row, worst);
-    if (is_best == is_worst || !columns_better(tables, figure, best, worst))
+    if (is_best == is_worst || !columns_better(tables, column, best, worst))
         return NULL;
     if (is_worst)
         return "worst";
     const bool competes = checks_admit(tables->checks, tables->places[row])
-                          && columns_bias(tables, figure, row) == BIAS_NONE;
+                          && columns_bias(tables, column, row) == BIAS_NONE;
     return competes && !beaten ? "best" : NULL;
 }
 
-static const char *mark_of(const struct column_tables *tables, size_t figure, size_t row)
+static const char *mark_of(const struct column_tables *tables, size_t column, size_t row)
 {
-    const bool *stars = tables->stars[figure];
+    const bool *stars = tables->stars[column];
     if (stars == NULL)
-        return mark_in_list(tables, figure, row);
-    return columns[figure].is_ranked && stars[tables->places[row]] ? "best" : NULL;
+        return mark_in_list(tables, column, row);
+    return columns[column].is_ranked && stars[tables->places[row]] ? "best" : NULL;
 }
 
 static struct phrase per_run(const struct problems *h, uint64_t count, const char *noun)
@@ -262,15 +262,15 @@ static struct phrase changes_of(const struct problems *h)
     return phrase_format("%s and %s", moves.text, per_run(h, all->same_leader, "re-election").text);
 }
 
-static const char *note_of(struct arena *arena, const struct column_tables *tables, size_t figure,
+static const char *note_of(struct arena *arena, const struct column_tables *tables, size_t column,
                            size_t index)
 {
-    const struct table *t = &tables->of[figure];
+    const struct table *t = &tables->of[column];
     const struct table_row *row = &t->rows[index];
     const struct phrase interval = table_interval_text(t, row);
     const bool bounded = *interval.text != '\0';
     const bool open = t->of_elections && row->censored > 0;
-    const bool two = columns_bias(tables, figure, index) == BIAS_SPLIT_BRAIN;
+    const bool two = columns_bias(tables, column, index) == BIAS_SPLIT_BRAIN;
     const struct problems *h = &tables->problems[index];
     /* The price of many changes can exceed the length of a run. */
     const char *parts = "";
@@ -284,15 +284,15 @@ static const char *note_of(struct arena *arena, const struct column_tables *tabl
                         two ? " (with split brain)" : "");
 }
 
-static void add_figure(struct grid *g, const struct column_tables *tables, size_t figure,
-                       size_t index)
+static void add_value(struct grid *g, const struct column_tables *tables, size_t column,
+                      size_t index)
 {
-    const struct table *t = &tables->of[figure];
+    const struct table *t = &tables->of[column];
     const struct table_row *row = &t->rows[index];
-    const enum bias bias = columns_bias(tables, figure, index);
-    if (!columns_known(tables, figure, index)) {
+    const enum bias bias = columns_bias(tables, column, index);
+    if (!columns_known(tables, column, index)) {
         const bool of_outages
-            = t->of_elections && row->runs > 0 && columns[figure].part == PART_DOWNTIME;
+            = t->of_elections && row->runs > 0 && columns[column].part == PART_DOWNTIME;
         GRID_CELL(g, .order = "",
                   .text = !of_outages                            ? "–"
                           : row->censored > 0                    ? "did not end"
@@ -301,23 +301,23 @@ static void add_figure(struct grid *g, const struct column_tables *tables, size_
                   .note = bias == BIAS_SPLIT_BRAIN ? "(with split brain)" : NULL);
         return;
     }
-    GRID_CELL(g, .text = arena_format(g->arena, "%s", table_figure_text(t, row).text),
+    GRID_CELL(g, .text = arena_format(g->arena, "%s", table_value_text(t, row).text),
               .order = arena_format(g->arena, "%.12g", row->estimate), .bold = true,
-              .mark = mark_of(tables, figure, index),
-              .note = note_of(g->arena, tables, figure, index));
+              .mark = mark_of(tables, column, index),
+              .note = note_of(g->arena, tables, column, index));
 }
 
 /* Runs may be too old for a metric, or lack the clients that it needs. */
-static bool is_shown(const struct column_tables *tables, size_t figure, enum column_part part)
+static bool is_shown(const struct column_tables *tables, size_t column, enum column_part part)
 {
-    const struct table *t = &tables->of[figure];
+    const struct table *t = &tables->of[column];
     bool measured = t->of_elections && table_is_stored(t);
     for (size_t i = 0; i < t->count; i++)
         measured = measured || t->rows[i].count > 0;
-    return measured && !tables->replaced[figure] && columns[figure].part == part;
+    return measured && !tables->replaced[column] && columns[column].part == part;
 }
 
-/* Writes the figures of one part. One table with all figures would be wider than the page. */
+/* Writes the columns of one part. One table with all columns would be wider than the page. */
 static void write_table(struct report *r, const struct column_tables *tables, const char *label,
                         enum column_part part)
 {
@@ -347,7 +347,7 @@ static void write_table(struct report *r, const struct column_tables *tables, co
                   .bold = true, .note = tables->untested[i] > 0 ? untested : NULL);
         for (size_t c = 0; c < COLUMN_COUNT; c++)
             if (is_shown(tables, c, part))
-                add_figure(&g, tables, c, i);
+                add_value(&g, tables, c, i);
     }
     grid_write_html(r->out, &g, label, "sortable");
 }

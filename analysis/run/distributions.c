@@ -8,7 +8,7 @@
 #include "analysis/base/grid.h"
 #include "analysis/base/text.h"
 #include "analysis/problems/untested.h"
-#include "analysis/store/read/figures.h"
+#include "analysis/store/read/metrics.h"
 #include "analysis/variants/study.h"
 #include "sim/observe/metric_traits.h"
 
@@ -168,12 +168,12 @@ static const char *text_of(const struct distributions *d, const struct summed_me
     struct builder b;
     FILE *out = builder_open(&b, d->arena);
     if (!is_listed(metric))
-        fprintf(out, "%s %s, ", own, figure_text(unit, row->estimate, row->at_least).text);
-    fprintf(out, "p50 %s, %s %s, ", figure_text(unit, row->p50.value, row->p50.at_least).text,
+        fprintf(out, "%s %s, ", own, metric_value_text(unit, row->estimate, row->at_least).text);
+    fprintf(out, "p50 %s, %s %s, ", metric_value_text(unit, row->p50.value, row->p50.at_least).text,
             metric->less_is_better ? "p99" : "p1",
-            figure_text(unit, tail.value, tail.at_least).text);
+            metric_value_text(unit, tail.value, tail.at_least).text);
     fprintf(out, "%s %s (seed %" PRIu64 ")%s", metric->less_is_better ? "max" : "min",
-            figure_text(unit, row->worst.value, row->worst.open).text, row->worst.seed,
+            metric_value_text(unit, row->worst.value, row->worst.open).text, row->worst.seed,
             sample_words(d, one));
     return builder_close(&b);
 }
@@ -222,8 +222,8 @@ static bool is_news(const struct distributions *d, const struct summed_metric *o
     if (d->is_of_election && worst == 0)
         return false;
     if (one->metric == metric_of("downtime.max"))
-        return !figures_alike(worst, one[-1].row.worst.value)
-               && !figures_alike(worst, one[1].row.worst.value);
+        return !values_alike(worst, one[-1].row.worst.value)
+               && !values_alike(worst, one[1].row.worst.value);
     return one->metric != metric_of("stale_writes") || worst > 0;
 }
 
@@ -235,13 +235,14 @@ static void add_row(struct grid *g, const struct summed_metric *one)
     /* A total is exact for its run, but an outage that goes on makes it a lower bound, too. */
     const size_t cut_off = one->metric == metric_of("downtime.total") ? one[-1].open_runs : 0;
     const struct phrase p99
-        = figure_text(unit, row->p99.value, row->p99.at_least || 100 * cut_off > row->count);
+        = metric_value_text(unit, row->p99.value, row->p99.at_least || 100 * cut_off > row->count);
     const struct phrase seed = phrase_format("%" PRIu64, row->worst.seed);
-    GRID_ROW(g, metric_is_failover(one->metric) ? metric_stem(one->metric) : name,
-             figure_text(unit, row->p50.value, row->p50.at_least || 2 * cut_off > row->count).text,
-             row->count >= P99_RUNS_MIN ? p99.text : "",
-             figure_text(unit, row->worst.value, row->worst.open || cut_off > 0).text,
-             row->worst.value > row->p50.value ? seed.text : "");
+    GRID_ROW(
+        g, metric_is_failover(one->metric) ? metric_stem(one->metric) : name,
+        metric_value_text(unit, row->p50.value, row->p50.at_least || 2 * cut_off > row->count).text,
+        row->count >= P99_RUNS_MIN ? p99.text : "",
+        metric_value_text(unit, row->worst.value, row->worst.open || cut_off > 0).text,
+        row->worst.value > row->p50.value ? seed.text : "");
 }
 
 void distributions_print(FILE *out, const struct distributions *d)

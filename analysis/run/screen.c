@@ -66,7 +66,7 @@ static bool is_in_checks(const struct check_list *list, const char *name)
 
 static bool are_alike(const struct run_result *r, const char *a, const char *b)
 {
-    return figures_alike(metric_of_run(r, a)->lo, metric_of_run(r, b)->lo);
+    return values_alike(metric_of_run(r, a)->lo, metric_of_run(r, b)->lo);
 }
 
 static bool is_only_outage(const struct run_result *r)

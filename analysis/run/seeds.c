@@ -188,7 +188,7 @@ bool suite_run_seeds(struct suite *s, const struct scenario *scenario, struct se
         if (is_storing(s))
             run_note_other_texts(s->run->db);
         distributions_compute(&w.distributions);
-        c->figures = w.distributions;
+        c->distributions = w.distributions;
         (void) case_describe(&w.sums, !s->report.is_single, c, &s->failure);
     }
     distributions_close(&w.distributions);

@@ -40,7 +40,7 @@ static void put_runs(struct json *j, struct arena *arena, const struct suite_cas
 {
     json_bool(j, "undecided", c->checks.is_undecided);
     problem_table_write_json(j, &c->summary);
-    distributions_put(j, &c->figures);
+    distributions_put(j, &c->distributions);
     untested_put(j, &c->checks.variants->ledger->untested);
     checks_put_expectations(j, &c->checks);
     json_begin(j, "failed_goals", '[');

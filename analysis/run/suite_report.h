@@ -46,7 +46,7 @@ struct suite_case {
     struct objective_verdicts objectives;
     struct checks checks; /* the verdict, if it ran */
     struct problem_table summary;
-    struct distributions figures;
+    struct distributions distributions;
     struct junit tests; /* of all its runs; empty without --junit, or if it did not run */
     struct check_diagnostics *diagnostics; /* of `check --json`; otherwise NULL */
 };

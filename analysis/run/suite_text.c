@@ -57,7 +57,7 @@ void suite_print_case(const struct suite_report *r, struct arena *arena, FILE *o
     const struct suite_case *c = &r->cases[r->count - 1];
     if (has_whole_screen(r)) {
         fprintf(out, "%s\n\n", c->heading);
-        distributions_print(out, &c->figures);
+        distributions_print(out, &c->distributions);
         check_list_print(out, &c->verdict.list, 0);
         return;
     }
@@ -159,7 +159,7 @@ static void print_sections(const struct suite_case *c, struct arena *arena, FILE
     struct check_list goals = {.arena = arena};
     fprintf(out, "\nSummary of %s\n", c->summary_heading);
     problem_checks_print_all(out, arena, &c->summary, TOPIC_INVARIANTS);
-    distributions_print_all(out, &c->figures);
+    distributions_print_all(out, &c->distributions);
     for (size_t i = 0; i < c->checks.expectation_count; i++)
         check_list_add(&goals,
                        checked_goal_line(arena, &c->checks.expectations[i].all, c->checks.rules));

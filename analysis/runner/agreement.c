@@ -14,7 +14,7 @@
 #include "analysis/record/phrase_node.h"
 #include "analysis/runner/version_changes.h"
 #include "analysis/store/read/events.h"
-#include "analysis/store/read/figures.h"
+#include "analysis/store/read/metrics.h"
 #include "scenarios/language/read/describe.h"
 #include "sim/metrics.h"
 #include "sim/observe/properties.h"
@@ -210,7 +210,7 @@ static void print_metric(FILE *out, const char *name, double stored, const struc
         fprintf(out, ", now %.12g\n", now->lo);
 }
 
-static void check_metric(struct metric_check *check, const struct stored_figure *row)
+static void check_metric(struct metric_check *check, const struct stored_metric *row)
 {
     const struct agreement *a = check->agreement;
     const char *name = row->name;
@@ -234,7 +234,7 @@ bool agreement_check(const struct agreement *a, struct database *d, FILE *out, b
     struct metric_check metrics = {.agreement = a, .out = out};
     if (!check_events(a, d, out, agree, failure))
         return false;
-    struct stored_figure row;
+    struct stored_metric row;
     struct selection rows = select_metrics(d, a->id, &row, failure);
     while (selection_next(&rows))
         check_metric(&metrics, &row);

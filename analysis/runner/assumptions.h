@@ -16,7 +16,7 @@ enum coverage {
     COVERS_WRITES = 4,    /* whether writes succeed, and whether they are lost */
     COVERS_TIMEOUTS = 8,  /* how long outages take, and which stalls are harmless */
     COVERS_FAULTS = 16,   /* the scenario's own faults and stalls */
-    COVERS_WORKLOAD = 32, /* figures that grow with the scenario's own rate of writes */
+    COVERS_WORKLOAD = 32, /* values that grow with the scenario's own rate of writes */
     COVERS_NO_MORE = 64   /* only what every answer depends on */
 };
 

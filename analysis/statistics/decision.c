@@ -3,7 +3,7 @@
 #include <math.h>
 
 #define RARE_SHARE 0.1 /* the tolerance treats a rarer event as if it hit this share of the runs */
-#define ROUNDING 1e-12 /* of a figure */
+#define ROUNDING 1e-12 /* of a value */
 
 bool limit_holds(struct limit_of_values limit, double value)
 {
@@ -25,7 +25,7 @@ struct side {
     double value, weight, base, largest;
 };
 
-static struct side side_of(const struct figure *f)
+static struct side side_of(const struct measurement *f)
 {
     struct side s = {.runs = &f->runs};
     double sum = 0, affected = 0;
@@ -90,7 +90,7 @@ static struct spread spread_of(const struct errors *e, double rise, double direc
     return (struct spread){rise + excess / (n + 1), sqrt(squares / n / (n + 1))};
 }
 
-static void bound_ratios(struct figure_change *c, const struct errors *e, double z)
+static void bound_ratios(struct measurement_change *c, const struct errors *e, double z)
 {
     const struct spread low = spread_of(e, c->rise, -1), high = spread_of(e, c->rise, 1);
     c->low = low.mean - z * low.deviation;
@@ -109,24 +109,25 @@ static double root_of_squares(double a, double b)
 }
 
 /* Newcombe, Statistics in Medicine 17(8), 1998. */
-static void bound_unpaired(struct figure_change *c, struct estimate new, struct estimate old)
+static void bound_unpaired(struct measurement_change *c, struct estimate new, struct estimate old)
 {
     c->low = c->rise - root_of_squares(new.value - new.low, old.high - old.value);
     c->high = c->rise + root_of_squares(new.high - new.value, old.value - old.low);
 }
 
 /* Among all seeds, the unseen run weighs too little for a side that has few of them. */
-static void widen_unpaired(struct figure_change *c, const struct side *new, const struct side *old,
-                           double z)
+static void widen_unpaired(struct measurement_change *c, const struct side *new,
+                           const struct side *old, double z)
 {
     const struct unseen unseen = {.after_zeros = UNSEEN_FACTOR * fmax(new->largest, old->largest)};
-    const struct figure_change paired = *c;
+    const struct measurement_change paired = *c;
     bound_unpaired(c, estimate_ratio(new->runs, unseen, z), estimate_ratio(old->runs, unseen, z));
     c->low = fmin(c->low, paired.low);
     c->high = fmax(c->high, paired.high);
 }
 
-static enum ruling ruling_of_change(const struct figure_change *c, double tolerance, double base)
+static enum ruling ruling_of_change(const struct measurement_change *c, double tolerance,
+                                    double base)
 {
     const double margin = (tolerance + ROUNDING) * base;
     if (c->rise > margin && c->low > 0)
@@ -134,11 +135,11 @@ static enum ruling ruling_of_change(const struct figure_change *c, double tolera
     return c->rise <= margin && c->high <= 2 * margin ? RULING_PASS : RULING_UNDECIDED;
 }
 
-struct figure_change change_of(const struct figure *new, const struct figure *old, double tolerance,
-                               double z)
+struct measurement_change change_of(const struct measurement *new, const struct measurement *old,
+                                    double tolerance, double z)
 {
     const double endless = (double) INFINITY;
-    struct figure_change c
+    struct measurement_change c
         = {.low = -endless, .high = endless, .p_value = (double) NAN, .ruling = RULING_UNDECIDED};
     if (new->runs.count == 0 || old->runs.count == 0)
         return c;
@@ -147,9 +148,9 @@ struct figure_change change_of(const struct figure *new, const struct figure *ol
     c.base = before.base;
     c.rise = now.value - before.value;
     if (e.are_equal && c.rise == 0)
-        return (struct figure_change){.base = c.base,
-                                      .p_value = new->is_percentile ? (double) NAN : 1,
-                                      .ruling = RULING_PASS};
+        return (struct measurement_change){.base = c.base,
+                                           .p_value = new->is_percentile ? (double) NAN : 1,
+                                           .ruling = RULING_PASS};
     const bool has_enough
         = new->runs.count >= CHANGE_RUNS_MIN && old->runs.count >= CHANGE_RUNS_MIN;
     if (has_enough && new->is_percentile)
@@ -161,7 +162,7 @@ struct figure_change change_of(const struct figure *new, const struct figure *ol
     c.low = old->is_cut_off ? -endless : c.low;
     c.high = new->is_cut_off ? endless : c.high;
     if (new->more_is_better)
-        c = (struct figure_change){-c.rise, -c.high, -c.low, c.base, .p_value = c.p_value};
+        c = (struct measurement_change){-c.rise, -c.high, -c.low, c.base, .p_value = c.p_value};
     c.ruling = ruling_of_change(&c, tolerance, c.base);
     c.is_better = c.rise < -(tolerance + ROUNDING) * c.base && c.high < 0;
     c.is_rare = before.base > before.value;
@@ -169,19 +170,19 @@ struct figure_change change_of(const struct figure *new, const struct figure *ol
 }
 
 /* Of a run. The larger, the worse. */
-static double badness_of(const struct figure *f, size_t i)
+static double badness_of(const struct measurement *f, size_t i)
 {
     const struct observation o = f->runs.at(f->runs.context, i);
     return (f->more_is_better ? -o.value : o.value) / o.weight;
 }
 
-static uint64_t seed_of(const struct figure *f, size_t i)
+static uint64_t seed_of(const struct measurement *f, size_t i)
 {
     return f->runs.at(f->runs.context, i).seed;
 }
 
 /* Whether each new run is worse than the old one of its seed, or else than all old ones. */
-static bool is_worse_in_every_run(const struct figure *new, const struct figure *old,
+static bool is_worse_in_every_run(const struct measurement *new, const struct measurement *old,
                                   double tolerance)
 {
     double worst = -(double) INFINITY;
@@ -210,9 +211,9 @@ static double chance_of_rises(size_t rises, size_t falls)
     return fmin(chance, 1);
 }
 
-/* Judges an event that few old runs have, or none, by the old figure itself. Returns whether
+/* Judges an event that few old runs have, or none, by the old value itself. Returns whether
  * each new run has an old one of its seed, and is no worse. */
-static bool judge_rare_event(struct figure_change *c, const struct side *new,
+static bool judge_rare_event(struct measurement_change *c, const struct side *new,
                              const struct side *old, double tolerance, double z)
 {
     const struct errors e = errors_of(new, old);
@@ -233,10 +234,11 @@ static bool judge_rare_event(struct figure_change *c, const struct side *new,
     return is_never_worse;
 }
 
-struct figure_change regression_of(const struct figure *new, const struct figure *old,
-                                   double tolerance, double z, bool are_all)
+struct measurement_change regression_of(const struct measurement *new,
+                                        const struct measurement *old, double tolerance, double z,
+                                        bool are_all)
 {
-    struct figure_change c = change_of(new, old, tolerance, z);
+    struct measurement_change c = change_of(new, old, tolerance, z);
     const size_t runs = new->runs.count < old->runs.count ? new->runs.count : old->runs.count;
     const bool counts_events = !new->is_percentile && !new->more_is_better && !old->is_cut_off;
     bool is_never_worse = false;

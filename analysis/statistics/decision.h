@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_STATISTICS_DECISION_H
 #define CONCLAVE_STATISTICS_DECISION_H
 
-#include "analysis/statistics/figure.h"
+#include "analysis/statistics/measurement.h"
 
 enum ruling { RULING_PASS, RULING_UNDECIDED, RULING_FAIL };
 
@@ -16,29 +16,30 @@ enum ruling ruling_of_limit(struct limit_of_values limit, struct estimate estima
 
 #define CHANGE_RUNS_MIN 5u /* fewer runs show no change, and rule none out */
 
-struct figure_change {
-    double rise, low, high; /* by how much the new figure is worse, with its interval */
+struct measurement_change {
+    double rise, low, high; /* by how much the new value is worse, with its interval */
     double base;            /* the tolerance is a share of this */
     double p_value;         /* NAN for percentiles, and for too few runs */
     /* FAIL: worse by more than the tolerance, and significantly. PASS: not worse by more than the
      * tolerance, and twice that is ruled out. Equal runs pass. */
     enum ruling ruling;
     bool is_better; /* by more than the tolerance, and significantly */
-    bool is_rare;   /* `base` exceeds the old figure, because few of the old runs have the event */
+    bool is_rare;   /* `base` exceeds the old value, because few of the old runs have the event */
 };
 /* Runs with the same seed are pairs. Of a ratio, only `runs` and the flags are read. */
-struct figure_change change_of(const struct figure *new, const struct figure *old, double tolerance,
-                               double z);
+struct measurement_change change_of(const struct measurement *new, const struct measurement *old,
+                                    double tolerance, double z);
 /* The same for a regression test, with three more rules.
  * - Among few runs, the one that was not drawn hides a change of any size. So the ruling is also
  *   FAIL if every run is worse by more than the tolerance: a sign test, which errs at most once in
  *   32 times with five runs.
- * - A rare event fails if it rises by more than the tolerance of its old figure, and significantly.
+ * - A rare event fails if it rises by more than the tolerance of its old value, and significantly.
  * - Its larger `base` lets it pass only after SEQUENCE_RARE_RUNS, if the runs `are_all` that the
  *   limit of events allows, or if no seed got worse. `is_rare` stays set only if that base has
  *   decided. */
-struct figure_change regression_of(const struct figure *new, const struct figure *old,
-                                   double tolerance, double z, bool are_all);
+struct measurement_change regression_of(const struct measurement *new,
+                                        const struct measurement *old, double tolerance, double z,
+                                        bool are_all);
 
 /* If none of so many runs has an event, then with 95 % confidence, a smaller share of all runs than
  * this has it. */

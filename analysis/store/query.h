@@ -23,7 +23,7 @@ bool database_is_observed(const struct database *d);
 bool database_has_one_run(struct database *d); /* false after an error, too */
 void database_close(struct database *d);       /* NULL is fine */
 /* The metric that a command shows if the user names none. It is `name`, except that a database of
- * an earlier version may have the nearest figure under another name. */
+ * an earlier version may have the nearest metric under another name. */
 const char *database_usual_metric(const struct database *d, const char *name);
 /* SQL for a number of the row `run`. Runs with the same number differ only in their seed. Only
  * version 2 has such a number; the SQL for the others gives NULL. */

@@ -43,7 +43,7 @@ const char *caption_with_unit(struct arena *arena, const char *words, struct cap
 /* A value, given in the base unit, as a bare number in this unit, with about three digits. */
 struct phrase caption_number(double value, struct caption_unit unit);
 
-/* A sentence for readers who could misread the metric's figures; or NULL. */
+/* A sentence for readers who could misread the metric's values; or NULL. */
 const char *caption_remark(const struct metric_info *metric);
 
 #endif

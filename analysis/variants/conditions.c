@@ -174,9 +174,10 @@ static struct observation lost_time_at(const void *context, size_t i)
     return (struct observation){run->seed, run->of[SCORE_OUTAGES] + price, 1};
 }
 
-static struct figure figure_of(const struct contender *c, bool prefers)
+static struct measurement measurement_of(const struct contender *c, bool prefers)
 {
-    return prefers ? c->preferred.figure : (struct figure){.runs = {lost_time_at, c, c->run_count}};
+    return prefers ? c->preferred.measurement
+                   : (struct measurement){.runs = {lost_time_at, c, c->run_count}};
 }
 
 static double severity_of(const struct contender *c, bool prefers)
@@ -197,8 +198,8 @@ struct condition_effect condition_effect_of(const struct contender *all, size_t 
         least = fmin(least, own);
         most = fmax(most, own);
     }
-    const struct figure mild = figure_of(&all[e.mildest], prefers),
-                        harsh = figure_of(&all[e.harshest], prefers);
+    const struct measurement mild = measurement_of(&all[e.mildest], prefers),
+                             harsh = measurement_of(&all[e.harshest], prefers);
     e.clear = change_of(&harsh, &mild, prefers ? 0 : EVIDENCE_TIE, z).ruling == RULING_FAIL;
     return e;
 }

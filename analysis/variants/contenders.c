@@ -339,7 +339,7 @@ static bool read_preferred(struct gathering *g)
     for (size_t i = 0; read && i < table->count; i++) {
         const struct table_row *row = &table->rows[i];
         struct contender *c = &g->into->all[i];
-        c->preferred.figure = row->figure;
+        c->preferred.measurement = row->measurement;
         c->preferred.value = table->metric->less_is_better ? row->estimate : -row->estimate;
         c->preferred.is_missing = row->count == 0;
         c->preferred.is_unknown = row->runs == 0;

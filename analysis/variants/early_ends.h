@@ -1,4 +1,4 @@
-/* A run that ended early has no figures: its availability would be that of its first seconds. */
+/* A run that ended early has no values: its availability would be that of its first seconds. */
 #ifndef CONCLAVE_VARIANTS_EARLY_ENDS_H
 #define CONCLAVE_VARIANTS_EARLY_ENDS_H
 

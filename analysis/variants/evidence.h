@@ -1,4 +1,4 @@
-/* What the judgement knows about one of the settings that it compares: a few figures of each run,
+/* What the judgement knows about one of the settings that it compares: a few values of each run,
  * and a few facts of the scenario. */
 #ifndef CONCLAVE_VARIANTS_EVIDENCE_H
 #define CONCLAVE_VARIANTS_EVIDENCE_H
@@ -8,7 +8,7 @@
 #include "analysis/runner/run_one.h"
 #include "analysis/statistics/decision.h"
 
-/* The figures of a run. Less is better. Times are in seconds. Those that problems.h defines come
+/* The values of a run. Less is better. Times are in seconds. Those that problems.h defines come
  * from there. */
 enum score {
     SCORE_NO_LEADER,     /* 1 if no leader was ever usable */
@@ -98,12 +98,12 @@ struct contender {
     struct traits traits;
     struct scores *runs; /* at least one, by ascending seed */
     size_t run_count;
-    struct {                  /* the metric of --prefer */
-        struct figure figure; /* borrowed */
-        double value;         /* negated if more is better */
-        bool at_least;        /* it is only a lower bound */
-        bool is_missing;      /* no run has a value */
-        bool is_unknown;      /* because their version did not store it */
+    struct {                            /* the metric of --prefer */
+        struct measurement measurement; /* borrowed */
+        double value;                   /* negated if more is better */
+        bool at_least;                  /* it is only a lower bound */
+        bool is_missing;                /* no run has a value */
+        bool is_unknown;                /* because their version did not store it */
     } preferred;
     /* judge() does not need these three. */
     struct problems problems; /* of all runs */
@@ -163,8 +163,8 @@ double contender_lost_time(const struct contender *c);
 /* The number of runs in which the score is above 0. */
 size_t contender_runs_with(const struct contender *c, enum score score);
 
-#define EVIDENCE_TIE 0.10 /* figures that differ by a smaller share are equally good */
-/* Whether the figure `a` is less than `b` by more than a tie. */
+#define EVIDENCE_TIE 0.10 /* values that differ by a smaller share are equally good */
+/* Whether the value `a` is less than `b` by more than a tie. */
 bool is_noticeably_less(double a, double b);
 
 #endif

@@ -1,5 +1,5 @@
 /* Warnings that make a comparison of algorithms unfair: the scenario does not suit one of them, so
- * its figures say little about the algorithm. */
+ * its values say little about the algorithm. */
 #ifndef CONCLAVE_VARIANTS_FAIRNESS_H
 #define CONCLAVE_VARIANTS_FAIRNESS_H
 

@@ -8,7 +8,7 @@
 #include "analysis/base/memory.h"
 #include "analysis/base/phrase.h"
 #include "analysis/statistics/student.h"
-#include "analysis/store/read/figures.h"
+#include "analysis/store/read/metrics.h"
 #include "analysis/store/sweep_plan.h"
 #include "scenarios/language/expression/metric_hint.h"
 #include "scenarios/language/text/ascii.h"
@@ -85,7 +85,7 @@ bool table_z_read(struct database *d, double *z, struct failure *failure)
     return read;
 }
 
-/* ---- Figures --------------------------------------------------------------------------------- */
+/* ---- Values ---------------------------------------------------------------------------------- */
 
 /* Of equal values, the one of the first run. Any open value may yet become the worst one. */
 static struct run_value worst_of(const struct metric_info *metric, const struct ranks *r)
@@ -106,20 +106,20 @@ double metric_share(const struct metric_info *metric)
     return percentile == 0 ? 0.5 : (double) percentile / 100;
 }
 
-struct phrase figure_text(enum metric_unit unit, double value, bool at_least)
+struct phrase metric_value_text(enum metric_unit unit, double value, bool at_least)
 {
     return phrase_format("%s%s", at_least ? "≥ " : "", phrase_metric(unit, value).text);
 }
 
-struct phrase table_figure_text(const struct table *t, const struct table_row *row)
+struct phrase table_value_text(const struct table *t, const struct table_row *row)
 {
     for (size_t i = 0; t->metric->unit == UNIT_RATIO && i < t->count; i++)
         if (t->rows[i].estimate > 0.999 && t->rows[i].estimate < 1)
             return phrase_format("%s%.4f %%", row->at_least ? "≥ " : "", 100 * row->estimate);
-    return figure_text(t->metric->unit, row->estimate, row->at_least);
+    return metric_value_text(t->metric->unit, row->estimate, row->at_least);
 }
 
-struct phrase figure_interval(enum metric_unit unit, double low, double high)
+struct phrase metric_interval_text(enum metric_unit unit, double low, double high)
 {
     const bool has_low = isfinite(low) && low > 0, has_high = isfinite(high) && high > 0;
     if (!has_high)
@@ -130,16 +130,16 @@ struct phrase figure_interval(enum metric_unit unit, double low, double high)
     return phrase_format("%s .. %s", phrase_metric(unit, low).text, phrase_metric(unit, high).text);
 }
 
-struct phrase figure_with_interval(enum metric_unit unit, struct estimate q)
+struct phrase value_with_interval(enum metric_unit unit, struct estimate q)
 {
-    const struct phrase figure = figure_text(unit, q.value, q.at_least);
-    const struct phrase interval = figure_interval(unit, q.low, q.high);
-    const bool repeats_figure = q.at_least && !isfinite(q.high);
-    if (repeats_figure || *interval.text == '\0')
-        return figure;
+    const struct phrase value = metric_value_text(unit, q.value, q.at_least);
+    const struct phrase interval = metric_interval_text(unit, q.low, q.high);
+    const bool repeats_value = q.at_least && !isfinite(q.high);
+    if (repeats_value || *interval.text == '\0')
+        return value;
     const bool is_highest = !isfinite(q.high) && q.low == q.value;
 
-    return phrase_format("%s (%s)", figure.text, is_highest ? "may be higher" : interval.text);
+    return phrase_format("%s (%s)", value.text, is_highest ? "may be higher" : interval.text);
 }
 
 static bool all_equal(const struct run_value *values, size_t count, double value)
@@ -152,8 +152,9 @@ static bool all_equal(const struct run_value *values, size_t count, double value
 
 bool table_row_is_constant(const struct table_row *row)
 {
-    const bool is_complete = row->without == 0 && !row->at_least && !row->figure.is_cut_off;
-    const bool limits_rarity = row->figure.estimate.value == 0 && row->figure.estimate.high > 0;
+    const bool is_complete = row->without == 0 && !row->at_least && !row->measurement.is_cut_off;
+    const bool limits_rarity
+        = row->measurement.estimate.value == 0 && row->measurement.estimate.high > 0;
     if (row->count < 2 || !is_complete || limits_rarity)
         return false;
     return all_equal(row->values, row->count, row->estimate);
@@ -162,14 +163,14 @@ bool table_row_is_constant(const struct table_row *row)
 struct phrase table_interval_text(const struct table *t, const struct table_row *row)
 {
     return table_row_is_constant(row) ? phrase_format(ALL_RUNS_AGREE)
-                                      : figure_interval(t->metric->unit, row->low, row->high);
+                                      : metric_interval_text(t->metric->unit, row->low, row->high);
 }
 
-struct phrase table_figure_with_interval(const struct table *t, const struct table_row *row,
-                                         struct estimate q)
+struct phrase table_value_with_interval(const struct table *t, const struct table_row *row,
+                                        struct estimate q)
 {
     if (!table_row_is_constant(row))
-        return figure_with_interval(t->metric->unit, q);
+        return value_with_interval(t->metric->unit, q);
     return phrase_format("%s (" ALL_RUNS_AGREE ")", phrase_metric(t->metric->unit, q.value).text);
 }
 
@@ -185,14 +186,14 @@ static bool lacks_samples(const struct table *t, const struct table_row *row)
     return runs < row->count;
 }
 
-/* Only the metric's own figure weighs the samples that were cut off. */
+/* Only the metric's own measurement weighs the samples that were cut off. */
 static struct estimate percentile_of(const struct table *t, const struct table_row *row,
                                      const struct ranks *ranking, double share)
 {
     if (t->kind == ESTIMATE_QUANTILE && metric_share(t->metric) == share)
-        return row->figure.estimate;
+        return row->measurement.estimate;
     struct estimate e = estimate_percentile(ranking, share, t->z);
-    e.high = e.at_least || row->figure.is_cut_off ? (double) INFINITY : e.high;
+    e.high = e.at_least || row->measurement.is_cut_off ? (double) INFINITY : e.high;
     return e;
 }
 
@@ -246,7 +247,7 @@ void table_set_intervals(struct table *t, enum interval_kind kind)
     const double most = t->metric->unit == UNIT_RATIO ? 1 : (double) INFINITY;
     t->interval = kind;
     for (struct table_row *row = t->rows; row < t->rows + t->count; row++) {
-        const double margin = student_margin(&row->figure.runs, t->z);
+        const double margin = student_margin(&row->measurement.runs, t->z);
         if (row->count == 0 || isinf(margin))
             continue;
         row->low = fmax(row->estimate - margin, 0);
@@ -330,15 +331,15 @@ bool table_is_stored(const struct table *t)
     return false;
 }
 
-bool figures_alike(double a, double b)
+bool values_alike(double a, double b)
 {
     return fabs(a - b) <= SAME_SHARE * fmax(fabs(a), fabs(b));
 }
 
-struct figure_change table_change(const struct table *t, size_t a, size_t b)
+struct measurement_change table_change(const struct table *t, size_t a, size_t b)
 {
     sim_assert(a < t->count && b < t->count);
-    return change_of(&t->rows[a].figure, &t->rows[b].figure, SAME_SHARE, t->z);
+    return change_of(&t->rows[a].measurement, &t->rows[b].measurement, SAME_SHARE, t->z);
 }
 
 bool table_row_is_better(const struct table *t, size_t a, size_t b)
@@ -349,7 +350,7 @@ bool table_row_is_better(const struct table *t, size_t a, size_t b)
     if (!t->metric->less_is_better)
         return x->estimate > y->estimate && !y->at_least;
     const bool is_replaced = t->interval == INTERVAL_STANDARD && isfinite(x->high);
-    const double high = is_replaced ? x->figure.estimate.high : x->high;
+    const double high = is_replaced ? x->measurement.estimate.high : x->high;
     return x->estimate < y->estimate && (!x->at_least || high < y->estimate);
 }
 
@@ -370,11 +371,12 @@ static struct observation value_at(const void *context, size_t i)
 struct difference table_difference(const struct table *t, const struct table_row *row,
                                    const struct table_row *base)
 {
-    const struct figure new = {.runs = {value_at, row->values, row->count}},
-                        old = {.runs = {value_at, base->values, base->count}};
+    const struct measurement new = {.runs = {value_at, row->values, row->count}},
+                             old = {.runs = {value_at, base->values, base->count}};
     const bool is_pooled = t->kind == ESTIMATE_MEAN && t->of_elections;
-    const struct figure_change c = is_pooled ? change_of(&row->figure, &base->figure, 0, t->z)
-                                             : change_of(&new, &old, 0, t->z);
+    const struct measurement_change c
+        = is_pooled ? change_of(&row->measurement, &base->measurement, 0, t->z)
+                    : change_of(&new, &old, 0, t->z);
     const double margin = fmax(c.high - c.rise, c.rise - c.low);
     return (struct difference){row->count > 1 && base->count > 1,
                                row->worst.open || base->worst.open,

@@ -1,4 +1,4 @@
-/* Computes the figures of a metric for each variant, or for other groups of runs. A mean or a
+/* Computes the values of a metric for each variant, or for other groups of runs. A mean or a
  * percentile of a time is that of all samples of all runs; any other mean is that of the runs. */
 #ifndef CONCLAVE_VARIANTS_TABLE_H
 #define CONCLAVE_VARIANTS_TABLE_H
@@ -39,7 +39,7 @@ struct loss_sample {       /* of the leader */
     char entry[24];     /* of the fault behind it; or "" */
 };
 
-struct table_row {            /* the figures of one group of runs */
+struct table_row {            /* the values of one group of runs */
     const char *variant;      /* the group's name, borrowed; or NULL */
     const char *short_name;   /* the same, for a row below table.heading */
     struct run_value *values; /* one for each run that has a value, by seed; owned */
@@ -53,9 +53,9 @@ struct table_row {            /* the figures of one group of runs */
     size_t loss_count;
     double duration; /* of the longest run */
     double timeout;  /* of the cluster, for an objective; else 0 */
-    double unseen;   /* set with `figure`: the seconds of that outage, if `timeout` limits it */
+    double unseen; /* set with `measurement`: the seconds of that outage, if `timeout` limits it */
     /* For comparisons. Of an availability, it is the lost share; of `.max`, the longest per run. */
-    struct figure figure;
+    struct measurement measurement;
     bool lacks_samples; /* an earlier release stored too little for this percentile */
     uint64_t censored;  /* number of elections that had not ended when their run ended */
 
@@ -70,9 +70,9 @@ struct table_row {            /* the figures of one group of runs */
 /* Adds a run that has just finished. */
 void table_row_add(struct table_row *row, const struct metric_info *metric,
                    const struct run_record *record, int64_t id);
-/* Sets the row's `figure`. */
+/* Sets the row's `measurement`. */
 void table_row_measure(struct table_row *row, const struct metric_info *metric, double z);
-/* The estimate of that figure, as a value of the metric. */
+/* The estimate of that measurement, as a value of the metric. */
 struct estimate table_row_estimate(const struct table_row *row, const struct metric_info *metric);
 void table_row_free(struct table_row *row);
 
@@ -98,7 +98,7 @@ struct difference {
 /* The z of all intervals of a database: larger if `--runs auto` chose its seeds. */
 bool table_z_read(struct database *d, double *z, struct failure *failure);
 
-/* Computes one row for each group. A row with `count` 0 has no figures. False: *failure says why.
+/* Computes one row for each group. A row with `count` 0 has no values. False: *failure says why.
  * Call table_free() in any case, before groups_free(). */
 bool table_read(struct database *d, const struct metric_info *metric,
                 const struct run_groups *groups, struct table *table, struct failure *failure);
@@ -109,9 +109,9 @@ typedef uint32_t table_placer(const void *context, int64_t run);
 bool table_read_by(struct database *d, const struct metric_info *metric, uint32_t rows,
                    table_placer *place, const void *context, struct table *table,
                    struct failure *failure);
-/* Computes the figures of a row that table_row_add() has filled. */
+/* Computes the values of a row that table_row_add() has filled. */
 void table_row_compute(const struct table *table, struct table_row *row);
-/* With INTERVAL_STANDARD, replaces `low` and `high` of means. Comparisons use `figure`, which
+/* With INTERVAL_STANDARD, replaces `low` and `high` of means. Comparisons use `measurement`, which
  * stays. */
 void table_set_intervals(struct table *table, enum interval_kind kind);
 /* "95 % interval", with the name of a method that is not the default. */
@@ -124,30 +124,30 @@ bool table_is_stored(const struct table *table);
  * showed. Not so for a count of 0: its interval limits how rare the event is. */
 bool table_row_is_constant(const struct table_row *row);
 #define ALL_RUNS_AGREE "all runs agree"
-/* The interval of the row's estimate as figure_interval() writes it, or ALL_RUNS_AGREE. */
+/* The interval of the row's estimate as metric_interval_text() writes it, or ALL_RUNS_AGREE. */
 struct phrase table_interval_text(const struct table *table, const struct table_row *row);
 
 /* "183 ms", or "≥ 40 s". */
-struct phrase figure_text(enum metric_unit unit, double value, bool at_least);
+struct phrase metric_value_text(enum metric_unit unit, double value, bool at_least);
 /* The same for a row's estimate. All shares of a table have the same number of decimals. */
-struct phrase table_figure_text(const struct table *table, const struct table_row *row);
+struct phrase table_value_text(const struct table *table, const struct table_row *row);
 /* "170 ms .. 201 ms", "170 ms or more", "up to 201 ms"; or "" if the interval says nothing. */
-struct phrase figure_interval(enum metric_unit unit, double low, double high);
+struct phrase metric_interval_text(enum metric_unit unit, double low, double high);
 /* "183 ms (170 ms .. 201 ms)" */
-struct phrase figure_with_interval(enum metric_unit unit, struct estimate q);
+struct phrase value_with_interval(enum metric_unit unit, struct estimate q);
 
-/* The same for a figure of the row, or "183 ms (all runs agree)". */
-struct phrase table_figure_with_interval(const struct table *table, const struct table_row *row,
-                                         struct estimate q);
+/* The same for a value of the row, or "183 ms (all runs agree)". */
+struct phrase table_value_with_interval(const struct table *table, const struct table_row *row,
+                                        struct estimate q);
 
-/* Declares all figures of the row to be lower bounds. */
+/* Declares all values of the row to be lower bounds. */
 void table_leave_open(struct table_row *row);
 
-/* Whether two figures differ by at most 5 %. */
-bool figures_alike(double a, double b);
+/* Whether two values differ by at most 5 %. */
+bool values_alike(double a, double b);
 /* The change from row `b` to row `a`, with that tolerance. */
-struct figure_change table_change(const struct table *table, size_t a, size_t b);
-/* Whether both rows have figures, and `a` is significantly better. A lower bound never is. */
+struct measurement_change table_change(const struct table *table, size_t a, size_t b);
+/* Whether both rows have values, and `a` is significantly better. A lower bound never is. */
 bool table_row_is_better(const struct table *table, size_t a, size_t b);
 
 /* The row of a variant, or NULL. */

@@ -5,7 +5,7 @@
 
 #include "analysis/base/distinct.h"
 #include "analysis/problems/untested.h"
-#include "analysis/store/read/figures.h"
+#include "analysis/store/read/metrics.h"
 
 enum expected_kind { EXPECTED_ALWAYS, EXPECTED_SOMETIMES, EXPECTED_STEP, EXPECTED_KINDS };
 

@@ -8,7 +8,7 @@
 #include "analysis/base/memory.h"
 #include "analysis/record/settling.h"
 #include "analysis/runner/stored_text.h"
-#include "analysis/store/read/figures.h"
+#include "analysis/store/read/metrics.h"
 #include "analysis/store/read/runs.h"
 #include "analysis/store/stored_facts.h"
 #include "analysis/store/stored_problems.h"

@@ -27,7 +27,7 @@ static double z_of(const struct objective_runs *runs)
     return runs->is_sequential ? Z_SEQUENTIAL : Z_FIXED;
 }
 
-/* Whether the figure is infinite, because the cluster stays down in enough runs. */
+/* Whether the value is infinite, because the cluster stays down in enough runs. */
 static bool is_endless(const struct objective_runs *runs, const struct table_row *row,
                        struct objective_verdict *v)
 {
@@ -50,7 +50,7 @@ static bool is_endless(const struct objective_runs *runs, const struct table_row
     bool is_infinite = v->endless > 0;
     if (is_infinite && metric_estimate(v->metric) == ESTIMATE_QUANTILE) {
         table_row_measure(&ranked, v->metric, z_of(runs));
-        is_infinite = isinf(ranked.figure.estimate.low);
+        is_infinite = isinf(ranked.measurement.estimate.low);
     }
     table_row_free(&ranked);
     return is_infinite;
@@ -61,7 +61,7 @@ static struct estimate scaled(struct estimate e, double factor)
     return (struct estimate){e.value * factor, e.low * factor, e.high * factor, e.at_least};
 }
 
-/* Sets the figure. Returns it as it would be if all that counts had happened before `settle`. */
+/* Sets the estimate. Returns it as it would be if all that counts had happened before `settle`. */
 static struct estimate measure(const struct objective_runs *runs, struct objective_row *rows,
                                struct objective_verdict *v)
 {
@@ -76,18 +76,18 @@ static struct estimate measure(const struct objective_runs *runs, struct objecti
     table_row_measure(row, v->metric, z_of(runs));
     const bool is_percentile = metric_estimate(v->metric) == ESTIMATE_QUANTILE;
     v->samples = is_percentile && row->sample_count > 0 ? row->sample_count : row->count;
-    v->figure = table_row_estimate(row, v->metric);
+    v->estimate = table_row_estimate(row, v->metric);
     v->unseen = row->unseen;
-    v->figure.at_least &= v->metric->unit == UNIT_SECONDS && !metric_is_total_time(v->metric);
-    if (is_percentile && isinf(v->figure.high) && !row->figure.is_cut_off)
+    v->estimate.at_least &= v->metric->unit == UNIT_SECONDS && !metric_is_total_time(v->metric);
+    if (is_percentile && isinf(v->estimate.high) && !row->measurement.is_cut_off)
         v->runs_needed = percentile_runs_needed(metric_share(v->metric), z_of(runs));
     if (v->per > 0)
-        v->figure = scaled(v->figure, v->per / (is_split ? active : whole));
+        v->estimate = scaled(v->estimate, v->per / (is_split ? active : whole));
     if (v->per > 0 && !is_split)
-        return scaled(v->figure, whole / active);
+        return scaled(v->estimate, whole / active);
     if (!metric_has_flag(v->metric, METRIC_IS_AVAILABILITY))
-        return v->figure;
-    const struct estimate lost = scaled(row->figure.estimate, whole / active);
+        return v->estimate;
+    const struct estimate lost = scaled(row->measurement.estimate, whole / active);
     return (struct estimate){1 - lost.value, 1 - lost.high, .high = 1 - lost.low};
 }
 
@@ -108,19 +108,20 @@ static bool always_holds(struct limit_of_values limit, enum metric_unit unit)
     return (unit == UNIT_COUNT || unit == UNIT_RATIO) && ruling_of_limit(limit, all) == RULING_PASS;
 }
 
-static enum objective_result judge_figure(struct arena *arena, const struct objective_runs *runs,
-                                          struct limit_of_values limit, struct objective_verdict *v)
+static enum objective_result judge_estimate(struct arena *arena, const struct objective_runs *runs,
+                                            struct limit_of_values limit,
+                                            struct objective_verdict *v)
 {
     struct objective_row *rows = &runs->rows[v->metric - metric_infos];
     const struct estimate undiluted = measure(runs, rows, v);
     if (v->samples == 0)
         return OBJECTIVE_NOT_TESTED;
     if (is_endless(runs, &rows->whole, v)) {
-        v->figure.high = (double) INFINITY;
-        v->figure.at_least = true;
+        v->estimate.high = (double) INFINITY;
+        v->estimate.at_least = true;
         return limit.is_upper ? OBJECTIVE_FAIL : OBJECTIVE_PASS;
     }
-    const enum ruling ruling = ruling_of_limit(limit, v->figure);
+    const enum ruling ruling = ruling_of_limit(limit, v->estimate);
     const double interval = (double) runs->write_interval / 1e9;
     const bool limits_write_outage
         = metric_has_family(v->metric, FAMILY_WRITE_OUTAGE) && v->per == 0;
@@ -131,7 +132,7 @@ static enum objective_result judge_figure(struct arena *arena, const struct obje
     else if (rows->whole.longest_cut.is_unrecorded)
         v->obstacle = "the end of a fault or of a run can have cut failovers off, which runs "
                       "before 0.9.0 do not record; repeat the runs";
-    else if (ruling != RULING_PASS && rows->whole.figure.is_cut_off && v->endless == 0)
+    else if (ruling != RULING_PASS && rows->whole.measurement.is_cut_off && v->endless == 0)
         v->obstacle = cut_words(arena, v, &rows->whole.longest_cut);
     else if (limits_write_outage && limit.is_upper && interval > limit.value)
         v->obstacle = UNTESTED_RARE_WRITES;
@@ -197,8 +198,8 @@ static struct objective_verdict judge_bound(struct arena *arena, const struct ob
         = constant_reason(runs->constants, metric->name) != NULL && limit_holds(limit, 0);
     /* The runs that reach their end are no fair sample: a storm uses up the limit of events. */
     if (runs->ended_early == 0 && runs->seconds > 0 && !cannot_fail)
-        v.result = judge_figure(arena, runs, limit, &v);
-    /* A rate depends on `settle`, so without the scenario it has no figure, and cannot fail. */
+        v.result = judge_estimate(arena, runs, limit, &v);
+    /* A rate depends on `settle`, so without the scenario it has no value, and cannot fail. */
     const bool surely_fails = v.result == OBJECTIVE_FAIL && v.per == 0;
     if (runs->lacks_facts && !surely_fails) {
         v.samples = v.per > 0 ? 0 : v.samples;

@@ -17,18 +17,18 @@ enum objective_result {
     OBJECTIVE_FAIL          /* it holds nowhere on the interval */
 };
 
-/* With `and` or `or`, the figures are those of the comparison that decides. */
+/* With `and` or `or`, the values are those of the comparison that decides. */
 struct objective_verdict {
     const char *text; /* as written */
     enum objective_result result;
     const struct metric_info *metric;
-    double limit;           /* in the unit of `figure` */
-    double per;             /* of a rate: `figure` counts per so many seconds; otherwise 0 */
-    struct estimate figure; /* only with samples */
-    uint64_t samples;       /* single times for a percentile, and otherwise runs */
-    bool is_joined;         /* it has `and` or `or` */
-    bool is_upper;          /* the figure must stay below the limit */
-    bool is_sequential;     /* `--runs auto` made the runs */
+    double limit;             /* in the unit of `estimate` */
+    double per;               /* of a rate: `estimate` counts per so many seconds; otherwise 0 */
+    struct estimate estimate; /* only with samples */
+    uint64_t samples;         /* single times for a percentile, and otherwise runs */
+    bool is_joined;           /* it has `and` or `or` */
+    bool is_upper;            /* the value must stay below the limit */
+    bool is_sequential;       /* `--runs auto` made the runs */
     uint64_t runs, ended_early;
     uint64_t never_led;   /* runs without any leader, which fail every objective */
     uint64_t never_wrote; /* of a write outage: runs without a successful write, likewise */
@@ -38,7 +38,7 @@ struct objective_verdict {
     double uptime;        /* if that metric meets the limit that `availability` misses; else 0 */
     bool has_worst;       /* a run has a value */
     uint64_t worst_seed;
-    const char *obstacle; /* why it is not tested, although there may be a figure; or NULL */
+    const char *obstacle; /* why it is not tested, although there may be a value; or NULL */
 };
 
 struct objective_verdicts { /* of one variant, in the order of its scenario */
@@ -64,7 +64,7 @@ const char *objective_result_word(enum objective_result result);
 const char *objective_result_key(enum objective_result result);
 /* "1.34 s", "1.1/d"; "-" without samples. */
 struct phrase objective_value(const struct objective_verdict *verdict);
-/* "1.34 s, 95 % interval 1.29 s .. 1.41 s, 400 samples", or why there is no figure. */
+/* "1.34 s, 95 % interval 1.29 s .. 1.41 s, 400 samples", or why there is no value. */
 const char *objective_evidence(struct arena *arena, const struct objective_verdict *verdict);
 /* The end of that text, if `uptime` meets the limit that `availability` misses. */
 struct phrase objective_uptime_words(double uptime);

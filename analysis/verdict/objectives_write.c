@@ -57,20 +57,20 @@ struct phrase objective_value(const struct objective_verdict *v)
     if (v->samples == 0)
         return phrase_format("-");
     if (v->per == 0)
-        return figure_text(v->metric->unit, v->figure.value, v->figure.at_least);
-    return phrase_format("%s%s", v->figure.at_least ? "≥ " : "",
-                         rate_text(v, v->figure.value).text);
+        return metric_value_text(v->metric->unit, v->estimate.value, v->estimate.at_least);
+    return phrase_format("%s%s", v->estimate.at_least ? "≥ " : "",
+                         rate_text(v, v->estimate.value).text);
 }
 
 /* "" if there is none. */
 static struct phrase interval_text(const struct objective_verdict *v)
 {
     if (v->per == 0)
-        return figure_interval(v->metric->unit, v->figure.low, v->figure.high);
-    if (isinf(v->figure.high))
+        return metric_interval_text(v->metric->unit, v->estimate.low, v->estimate.high);
+    if (isinf(v->estimate.high))
         return (struct phrase){""};
-    return phrase_format("%s .. %s", rate_text(v, v->figure.low).text,
-                         rate_text(v, v->figure.high).text);
+    return phrase_format("%s .. %s", rate_text(v, v->estimate.low).text,
+                         rate_text(v, v->estimate.high).text);
 }
 
 struct phrase objective_uptime_words(double uptime)
@@ -98,8 +98,8 @@ static struct phrase caveat_of(const struct objective_verdict *v)
     return phrase_format("; use --runs auto");
 }
 
-/* Why no figure decides the objective; or NULL. */
-static const char *lack_of_figure(struct arena *arena, const struct objective_verdict *v)
+/* Why no estimate decides the objective; or NULL. */
+static const char *lack_of_estimate(struct arena *arena, const struct objective_verdict *v)
 {
     const struct phrase runs = phrase_counted(v->runs, "run");
     if (v->never_led > 0)
@@ -123,7 +123,7 @@ static const char *lack_of_figure(struct arena *arena, const struct objective_ve
 
 const char *objective_evidence(struct arena *arena, const struct objective_verdict *v)
 {
-    const char *lack = lack_of_figure(arena, v);
+    const char *lack = lack_of_estimate(arena, v);
     if (lack != NULL)
         return lack;
     const struct phrase runs = phrase_counted(v->runs, "run");
@@ -140,7 +140,8 @@ const char *objective_evidence(struct arena *arena, const struct objective_verdi
 
 struct check_line objective_line(struct arena *arena, const struct objective_verdict *v)
 {
-    struct check_line line = {results[v->result].mark, v->text, .value = lack_of_figure(arena, v)};
+    struct check_line line
+        = {results[v->result].mark, v->text, .value = lack_of_estimate(arena, v)};
     const char *word = line.mark == MARK_UNDECIDED ? results[v->result].word : "";
     if (line.value != NULL) {
         line.value = arena_format(arena, "%s%s%s", word, *word != '\0' ? ": " : "", line.value);
@@ -176,10 +177,10 @@ void objectives_put(struct json *j, const struct objective_verdicts *verdicts)
         json_text(j, "metric", v->metric->name);
         json_real(j, "limit", true, v->limit);
         json_real(j, "per_seconds", v->per > 0, v->per);
-        json_real(j, "estimate", v->samples > 0, v->figure.value);
-        json_real(j, "low", v->samples > 0 && isfinite(v->figure.low), v->figure.low);
-        json_real(j, "high", v->samples > 0 && isfinite(v->figure.high), v->figure.high);
-        json_bool(j, "at_least", v->figure.at_least);
+        json_real(j, "estimate", v->samples > 0, v->estimate.value);
+        json_real(j, "low", v->samples > 0 && isfinite(v->estimate.low), v->estimate.low);
+        json_real(j, "high", v->samples > 0 && isfinite(v->estimate.high), v->estimate.high);
+        json_bool(j, "at_least", v->estimate.at_least);
         json_unsigned(j, "samples", v->samples);
         json_end(j, '}');
     }

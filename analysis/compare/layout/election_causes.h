@@ -3,7 +3,7 @@
 #define CONCLAVE_COMPARE_LAYOUT_ELECTION_CAUSES_H
 
 #include "analysis/compare/layout/noted_grid.h"
-#include "analysis/store/read/figures.h"
+#include "analysis/store/read/metrics.h"
 
 struct election_sums { /* of the won elections with one cause, in all runs of a variant */
     uint64_t count;

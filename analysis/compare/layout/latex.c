@@ -75,7 +75,7 @@ static void put_comment(FILE *out, const char *text)
     fputc('\n', out);
 }
 
-/* ---- Figures --------------------------------------------------------------------------------- */
+/* ---- Values ---------------------------------------------------------------------------------- */
 
 static struct caption_unit unit_of(const struct table *t)
 {
@@ -92,7 +92,7 @@ static const char *heading_of(const struct printing *p, const struct table *t)
         p->arena, wording_text(words, &t->wording, caption_metric(t->metric).text), unit_of(t));
 }
 
-/* The margin has the decimals of its figure, and is rounded up. */
+/* The margin has the decimals of its value, and is rounded up. */
 static void put_with_margin(FILE *out, double value, double margin, struct caption_unit unit)
 {
     const struct phrase number = caption_number(value, unit);
@@ -220,8 +220,8 @@ static bool has_shares(const struct printing *p)
     return false;
 }
 
-static void add_figure(struct sheet *sheet, const struct printing *p, const struct table *t,
-                       uint32_t group)
+static void add_value(struct sheet *sheet, const struct printing *p, const struct table *t,
+                      uint32_t group)
 {
     const struct table_row *row = &t->rows[group];
     const struct caption_unit unit = unit_of(t);
@@ -294,7 +294,7 @@ static unsigned put_variants(const struct printing *p, const struct table *table
         const char *name = tables[0].rows[i].short_name;
         sheet_add_text(&sheet, *name == '\0' ? "(all)" : caption_variant(p->arena, name));
         for (unsigned k = 0; k < count; k++) {
-            add_figure(&sheet, p, &tables[k], i);
+            add_value(&sheet, p, &tables[k], i);
             if (baseline != NULL)
                 add_change(&sheet, &tables[k], i, table_find(&tables[k], baseline));
         }
@@ -316,7 +316,7 @@ static unsigned put_curves(const struct printing *p, const struct table *tables,
         for (unsigned i = 0; i < c->count; i++) {
             sheet_add_text(&sheet, c->names[i]);
             for (unsigned at = 0; at < c->value_count; at++)
-                add_figure(&sheet, p, t, curves_group(c, i, at));
+                add_value(&sheet, p, t, curves_group(c, i, at));
         }
         sheet_add_rule(&sheet);
     }
@@ -362,7 +362,7 @@ static unsigned put_blocks(const struct printing *p, const struct table *tables,
             for (unsigned k = 0; k < label_count; k++)
                 sheet_add_text(&sheet, curves_row_label(c, labels[k], at));
             for (unsigned i = 0; i < c->count; i++)
-                add_figure(&sheet, p, t, curves_group(c, i, at));
+                add_value(&sheet, p, t, curves_group(c, i, at));
         }
         sheet_add_rule(&sheet);
     }

@@ -9,7 +9,7 @@
 #include "analysis/base/text.h"
 #include "sim/observe/metric_traits.h"
 
-/* ---- Figures as text ------------------------------------------------------------------------- */
+/* ---- Values as text -------------------------------------------------------------------------- */
 
 static const char *name_of(const struct table_row *row)
 {
@@ -65,13 +65,13 @@ static void fill(const struct table *t, const struct table_row *row, const struc
         cells[ESTIMATE] = phrase_format("no data");
         return;
     }
-    cells[ESTIMATE] = table_figure_with_interval(
+    cells[ESTIMATE] = table_value_with_interval(
         t, row, (struct estimate){row->estimate, row->low, row->high, row->at_least});
-    cells[P50] = figure_text(unit, row->p50.value, row->p50.at_least);
-    cells[P99] = figure_with_interval(unit, t->metric->less_is_better ? row->p99 : row->p1);
-    cells[WORST]
-        = phrase_format("%s (seed %" PRIu64 ")",
-                        figure_text(unit, row->worst.value, row->worst.open).text, row->worst.seed);
+    cells[P50] = metric_value_text(unit, row->p50.value, row->p50.at_least);
+    cells[P99] = value_with_interval(unit, t->metric->less_is_better ? row->p99 : row->p1);
+    cells[WORST] = phrase_format("%s (seed %" PRIu64 ")",
+                                 metric_value_text(unit, row->worst.value, row->worst.open).text,
+                                 row->worst.seed);
     if (!t->of_elections && t->metric->less_is_better)
         cells[ABOVE_ZERO]
             = phrase_format("in %" PRIu64 " %s (%.1f .. %.1f %%)", row->above_zero,

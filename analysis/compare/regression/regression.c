@@ -1,4 +1,4 @@
-/* Judges the figures of each variant against those of the old database. */
+/* Judges the metrics of each variant against those of the old database. */
 #include "analysis/compare/regression/regression.h"
 
 #include <math.h>
@@ -78,7 +78,7 @@ static bool note_clients(const struct pairing *p, struct failure *failure)
     return true;
 }
 
-/* ---- Figures --------------------------------------------------------------------------------- */
+/* ---- Metrics --------------------------------------------------------------------------------- */
 
 static double open_share(const struct table_row *row)
 {
@@ -89,16 +89,17 @@ static double open_share(const struct table_row *row)
 }
 
 /* A run without an outage has an outage of 0, unless it never had a leader, or no client wrote. */
-static bool has_figure(const struct pairing *p, unsigned side)
+static bool has_value(const struct pairing *p, unsigned side)
 {
     const struct regression_runs *runs = &p->variant->runs[side];
     const bool is_observed = runs->has_clients || !metric_has_flag(p->metric, METRIC_OF_WRITES);
-    const bool has_zeros = p->rows[side]->figure.runs.count > 0 && runs->leaderless < runs->count;
+    const bool has_zeros
+        = p->rows[side]->measurement.runs.count > 0 && runs->leaderless < runs->count;
     return p->rows[side]->count > 0 || (has_zeros && is_observed);
 }
 
-void regression_test(const struct regression *r, struct regression_figure *f,
-                     const struct figure *new, const struct figure *old)
+void regression_test(const struct regression *r, struct regression_metric *f,
+                     const struct measurement *new, const struct measurement *old)
 {
     static const enum shift shifts[] = {[RULING_PASS] = SHIFT_SAME,
                                         [RULING_UNDECIDED] = SHIFT_UNCLEAR,
@@ -108,26 +109,27 @@ void regression_test(const struct regression *r, struct regression_figure *f,
     f->shift = f->change.is_better ? SHIFT_BETTER : shifts[f->change.ruling];
 }
 
-static struct regression_figure figure_of(const struct pairing *p)
+static struct regression_metric compare_metric(const struct pairing *p)
 {
     const struct table_row *old = p->rows[SIDE_OLD], *new = p->rows[SIDE_NEW];
-    struct regression_figure f
+    struct regression_metric f
         = {.name = p->metric->name, .unit = p->metric->unit, .worst_run = new->worst.run};
     for (unsigned side = 0; side < SIDE_COUNT; side++) {
         const struct table_row *row = p->rows[side];
         f.values[side]
-            = has_figure(p, side) ? table_row_estimate(row, p->metric).value : (double) NAN;
-        f.open[side] = row->figure.is_percentile ? row->at_least : open_share(row);
+            = has_value(p, side) ? table_row_estimate(row, p->metric).value : (double) NAN;
+        f.open[side] = row->measurement.is_percentile ? row->at_least : open_share(row);
         f.is_absent[side] = row->count == 0;
     }
-    regression_test(p->regression, &f, &new->figure, &old->figure);
+    regression_test(p->regression, &f, &new->measurement, &old->measurement);
     if (old->lacks_samples || new->lacks_samples)
         regression_decide(&f, SHIFT_UNCLEAR, "runs before 0.8.0 lack the samples; repeat them");
-    else if (!has_figure(p, SIDE_NEW))
+    else if (!has_value(p, SIDE_NEW))
         regression_decide(&f, SHIFT_NOT_COMPARED, "no new run has a value");
-    else if (!has_figure(p, SIDE_OLD))
+    else if (!has_value(p, SIDE_OLD))
         regression_decide(&f, SHIFT_NOT_COMPARED, "no old run has a value");
-    else if (f.shift == SHIFT_UNCLEAR && (old->figure.is_cut_off || new->figure.is_cut_off))
+    else if (f.shift == SHIFT_UNCLEAR
+             && (old->measurement.is_cut_off || new->measurement.is_cut_off))
         regression_decide(&f, SHIFT_NOT_COMPARED, "long times were cut off");
     return f;
 }
@@ -148,15 +150,15 @@ const char *regression_doubt(const struct regression *r, const struct regression
 }
 
 void regression_add(struct regression *r, struct regression_variant *v,
-                    struct regression_figure figure)
+                    struct regression_metric metric)
 {
-    for (unsigned i = 0; i < v->figure_count; i++)
-        if (strcmp(v->figures[i].name, figure.name) == 0)
+    for (unsigned i = 0; i < v->metric_count; i++)
+        if (strcmp(v->metrics[i].name, metric.name) == 0)
             return;
-    ARRAY_APPEND(&r->arena, v->figures, v->figure_count, figure);
+    ARRAY_APPEND(&r->arena, v->metrics, v->metric_count, metric);
 }
 
-void regression_decide(struct regression_figure *f, enum shift shift, const char *reason)
+void regression_decide(struct regression_metric *f, enum shift shift, const char *reason)
 {
     f->shift = shift;
     f->change.p_value = (double) NAN;
@@ -176,8 +178,8 @@ static bool judge_metric(const struct pairing *p, struct failure *failure)
                                     "repeat the runs, or name another metric",
                                     r->request.paths[side], p->metric->name);
     }
-    if (named || has_figure(p, SIDE_OLD))
-        regression_add(p->regression, p->variant, figure_of(p));
+    if (named || has_value(p, SIDE_OLD))
+        regression_add(p->regression, p->variant, compare_metric(p));
     return true;
 }
 
@@ -186,7 +188,7 @@ static bool judge_invariants(const struct pairing *p, struct failure *failure)
 {
     (void) failure;
     if (p->rows[SIDE_NEW]->above_zero > 0 && p->rows[SIDE_OLD]->above_zero == 0) {
-        struct regression_figure f = figure_of(p);
+        struct regression_metric f = compare_metric(p);
         regression_decide(&f, SHIFT_WORSE, "an invariant is violated, and was not before");
         regression_add(p->regression, p->variant, f);
     }
@@ -204,7 +206,7 @@ static const struct objective_verdict *find_objective(const struct objective_ver
 
 static double value_of(const struct objective_verdict *v)
 {
-    return v != NULL && v->samples > 0 ? v->figure.value : (double) NAN;
+    return v != NULL && v->samples > 0 ? v->estimate.value : (double) NAN;
 }
 
 /* More runs can decide an objective that was missed all along. */
@@ -224,7 +226,7 @@ static void judge_objective(struct regression *r, struct regression_variant *v,
 {
     if (new->result != OBJECTIVE_FAIL || (old != NULL && was_as_bad(old, new)))
         return;
-    struct regression_figure f
+    struct regression_metric f
         = {arena_format(&r->arena, "objective: %s", new->text), .unit = new->metric->unit,
            .values = {value_of(old), value_of(new)}};
     if (old == NULL)
@@ -263,7 +265,7 @@ const char *regression_version(const struct regression *r, const struct regressi
     return r->groups[side].groups[v->runs[side].group].texts[GROUP_VERSION];
 }
 
-/* Whether the figure of the old runs may be too high only because of their version. */
+/* Whether the value of the old runs may be too high only because of their version. */
 static bool was_corrected(const struct regression *r, const struct regression_variant *v,
                           const char *metric)
 {
@@ -295,9 +297,9 @@ static bool has_more_writers(const struct regression *r, const struct regression
            > REGRESSION_TOLERANCE * contender_mean(old, SCORE_OUTAGES);
 }
 
-/* Why the figure may only seem better; or NULL. */
+/* Why the metric may only seem better; or NULL. */
 static const char *doubt_of_gain(const struct regression *r, const struct regression_variant *v,
-                                 const struct regression_figure *f)
+                                 const struct regression_metric *f)
 {
     if (v->difference != NULL)
         return "the test conditions differ";
@@ -314,7 +316,7 @@ static const char *doubt_of_gain(const struct regression *r, const struct regres
 
 /* Why it may only seem worse; or NULL. */
 static const char *doubt_of_loss(const struct regression *r, const struct regression_variant *v,
-                                 const struct regression_figure *f)
+                                 const struct regression_metric *f)
 {
     const struct regression_runs *old = &v->runs[SIDE_OLD];
     if (old->leaderless == old->count)
@@ -328,7 +330,7 @@ static const char *doubt_of_loss(const struct regression *r, const struct regres
 }
 
 static void conclude(const struct regression *r, const struct regression_variant *v,
-                     struct regression_figure *f)
+                     struct regression_metric *f)
 {
     const bool is_equal = f->shift == SHIFT_SAME && f->change.low == 0 && f->change.high == 0;
     if (f->reason != NULL || is_equal)
@@ -345,10 +347,10 @@ static void conclude(const struct regression *r, const struct regression_variant
 static void conclude_all(struct regression *r)
 {
     for (uint32_t i = 0; i < r->variant_count; i++)
-        for (unsigned k = 0; k < r->variants[i].figure_count; k++) {
-            conclude(r, &r->variants[i], &r->variants[i].figures[k]);
-            r->shifts[r->variants[i].figures[k].shift]++;
-            r->doubted_gains += r->variants[i].figures[k].is_doubted_gain;
+        for (unsigned k = 0; k < r->variants[i].metric_count; k++) {
+            conclude(r, &r->variants[i], &r->variants[i].metrics[k]);
+            r->shifts[r->variants[i].metrics[k].shift]++;
+            r->doubted_gains += r->variants[i].metrics[k].is_doubted_gain;
         }
 }
 

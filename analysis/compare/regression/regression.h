@@ -19,7 +19,7 @@ struct regression_request {
     const char *const *variants; /* ends with NULL; NULL: all variants */
     const char *const *metrics;
     unsigned metric_count; /* 0: safety, outages and elections */
-    double tolerance;      /* a share of the old figure */
+    double tolerance;      /* a share of the old value */
     bool strict;           /* what was not tested, or cannot be told, fails */
     bool is_at_limit;      /* the limit of events allows no more runs */
     /* If the databases hold fresh runs of two files: these, and the settings of the new one. */
@@ -36,14 +36,14 @@ enum shift {
     SHIFT_COUNT
 };
 
-/* One figure of one variant. */
-struct regression_figure {
+/* One metric of one variant. */
+struct regression_metric {
     const char *name;
     enum metric_unit unit;
     double values[SIDE_COUNT];  /* NAN: no run has a value */
     double open[SIDE_COUNT];    /* share of the runs whose value is only a lower bound */
     bool is_absent[SIDE_COUNT]; /* no run had such an outage, and the test took that for 0 */
-    bool is_share;              /* of the runs, and no metric */
+    bool is_share;              /* of the runs; not a stored metric */
     bool is_of_expectation;     /* the share of runs that fail one */
     bool is_after_end;          /* the share of runs that are unsafe by the end of their tail */
     const char *problem;        /* of a share: the safety problem of these runs; or NULL */
@@ -52,10 +52,10 @@ struct regression_figure {
     bool is_by_length;
     double lengths[SIDE_COUNT];
 
-    struct figure_change change;
+    struct measurement_change change;
     enum shift shift;
     bool is_doubted_gain; /* it is not compared, because it may only seem better */
-    const char *reason;   /* of the shift, if the figures do not show it; or NULL */
+    const char *reason;   /* of the shift, if the values do not show it; or NULL */
     int64_t worst_run;    /* of the new database; or 0 */
 };
 
@@ -81,8 +81,8 @@ struct regression_schedule {
 struct regression_variant {
     const char *label; /* scenario and variant, without control characters */
     struct regression_runs runs[SIDE_COUNT];
-    struct regression_figure *figures;
-    unsigned figure_count;
+    struct regression_metric *metrics;
+    unsigned metric_count;
     const char *untested;   /* by the new runs, in sentences; or "" */
     const char *difference; /* between the trials, as "`faults` and `workload`"; or NULL */
     bool has_lost_faults;   /* the new scenario has other faults, and fewer of them */
@@ -105,19 +105,19 @@ struct regression {
     uint32_t *successors; /* the variant of each group of the old database */
 
     const char *missing[SIDE_COUNT]; /* see missing_runs_read() */
-    unsigned shifts[SHIFT_COUNT];    /* number of figures with each result */
+    unsigned shifts[SHIFT_COUNT];    /* number of metrics with each result */
     unsigned doubted_gains;          /* of those that are not compared; a gain fails no test */
     const char *dropped_objective;   /* one that only the old runs have; or NULL */
     struct junit_case check; /* with a `failure`: why a sweep of the new file has status 1 */
 };
 
-/* Reads both databases and judges all figures. False: *failure says why. A variant that only the
+/* Reads both databases and judges all metrics. False: *failure says why. A variant that only the
  * old database has is the user's mistake. Call regression_close() in any case. */
 bool regression_read(struct regression *r, const struct regression_request *request,
                      struct failure *failure);
 void regression_close(struct regression *r);
 
-/* Whether a figure is unclear or not compared, and no gain; or the new runs did not test
+/* Whether a metric is unclear or not compared, and no gain; or the new runs did not test
  * everything. */
 bool regression_is_undecided(const struct regression *r);
 
@@ -139,36 +139,36 @@ const char *regression_doubt(const struct regression *r, const struct regression
 /* Sets the variant's `difference` and `has_lost_faults`. */
 bool regression_compare_trials(struct regression *r, struct regression_variant *v,
                                struct failure *failure);
-/* Sets the figure's change and shift. */
-void regression_test(const struct regression *r, struct regression_figure *f,
-                     const struct figure *new, const struct figure *old);
-/* Adds the shares of runs to the figures of all variants, and sets `is_biased`. */
+/* Sets the metric's change and shift. */
+void regression_test(const struct regression *r, struct regression_metric *f,
+                     const struct measurement *new, const struct measurement *old);
+/* Adds the shares of runs to the metrics of all variants, and sets `is_biased`. */
 bool regression_judge_shares(struct regression *r, struct failure *failure);
 /* The variant's runs on one side; NULL if that database lacks the variant. */
 const struct contender *regression_contender(const struct regression *r,
                                              const struct regression_variant *v, unsigned side);
-/* The first figure of a name stays. */
+/* The first metric of a name stays. */
 void regression_add(struct regression *r, struct regression_variant *v,
-                    struct regression_figure figure);
+                    struct regression_metric metric);
 /* Lets a rule decide instead of the test. */
-void regression_decide(struct regression_figure *f, enum shift shift, const char *reason);
+void regression_decide(struct regression_metric *f, enum shift shift, const char *reason);
 
 /* ---- The result ------------------------------------------------------------------------------ */
 
 /* Whether every variant has this change. */
 bool regression_all_have(const struct regression *r, const struct regression_change *c);
-/* The command for a figure that has a `worst_run`. */
+/* The command for a metric that has a `worst_run`. */
 const char *regression_repeat(const struct regression *r, const struct regression_variant *v,
-                              const struct regression_figure *f, struct arena *arena);
+                              const struct regression_metric *f, struct arena *arena);
 
 /* The writers keep their texts in the arena. */
 void regression_write_text(const struct regression *r, bool markdown, struct arena *arena,
                            FILE *out);
-/* The command that repeats the worst run of the first figure that is worse, or else unclear; or
+/* The command that repeats the worst run of the first metric that is worse, or else unclear; or
  * NULL. */
 const char *regression_next(const struct regression *r, struct arena *arena);
 void regression_write_json(const struct regression *r, bool passed, struct arena *arena, FILE *out);
-/* Adds a test case for each figure. */
+/* Adds a test case for each metric. */
 void regression_add_cases(const struct regression *r, struct junit *tests);
 
 #endif

@@ -1,4 +1,4 @@
-/* Writes the command that repeats the worst run of a figure. */
+/* Writes the command that repeats the worst run of a metric. */
 #include <inttypes.h>
 
 #include "analysis/base/builder.h"
@@ -17,7 +17,7 @@ static void put_length(FILE *words, const struct regression_schedule *s, sim_ns 
 
 /* The databases of two files are gone when the user reads this. */
 const char *regression_repeat(const struct regression *r, const struct regression_variant *v,
-                              const struct regression_figure *f, struct arena *arena)
+                              const struct regression_metric *f, struct arena *arena)
 {
     const int64_t run = f->worst_run;
     const char *file = r->request.files[SIDE_NEW];

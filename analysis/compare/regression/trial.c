@@ -1,5 +1,5 @@
 /* Finds out whether the old and the new runs of a variant were put to the same trial. If not, a
- * lower figure may only show that the trial is milder. */
+ * lower value may only show that the trial is milder. */
 #include <string.h>
 
 #include "analysis/compare/regression/regression.h"

@@ -17,7 +17,7 @@ struct phrase flaws_in_runs(size_t some, size_t all);
 
 /* Whether a run stayed down, and not only in a storm that did not end. */
 bool flaws_stay_down(const struct problems *problems);
-/* Whether a fault missed and nothing else happened, so that a figure of 0 would mislead. */
+/* Whether a fault missed and nothing else happened, so that a value of 0 would mislead. */
 bool flaws_lack_failover(const struct contender *c);
 
 /* What a variant can fail, each with a bit in a set. The problems have their own numbers. */
@@ -40,7 +40,7 @@ void flaws_write(FILE *out, const struct contenders *all, const struct contender
 void flaws_write_losses(FILE *out, const struct contenders *all, const struct contender *c,
                         bool briefly);
 /* "; bully had split brain": the violation or split brain of two variants, if they had one. It
- * belongs beside their figures, because an unsafe variant can have the better ones. */
+ * belongs beside their values, because an unsafe variant can have the better ones. */
 void flaws_write_unsafety(FILE *out, const struct contender *a, const char *name_a,
                           const struct contender *b, const char *name_b);
 /* "; 2 of them had split brain", of the variants that no step has eliminated; or nothing. */

@@ -16,7 +16,7 @@ void adviser_open(struct adviser *a, const struct adviser_request *request)
 
 void adviser_close(struct adviser *a)
 {
-    for (struct figures *f = a->shown; f < a->shown + a->shown_count; f++) {
+    for (struct candidate_values *f = a->shown; f < a->shown + a->shown_count; f++) {
         year_free(&f->year);
         scenario_free(f->scenario);
     }
@@ -64,7 +64,7 @@ bool adviser_choose(struct adviser *a, struct failure *failure)
 
 bool adviser_add_adjustments(struct adviser *a, struct failure *failure)
 {
-    /* The figures come afterwards, and the lack of an option changes no verdict. */
+    /* The values come afterwards, and the lack of an option changes no verdict. */
     a->budget.kept = a->budget.left / 2;
     const uint32_t untried = a->budget.untried;
     const bool good = table_add_adjustments(&a->table, failure);

@@ -1,5 +1,5 @@
 /* The advice of `tune`, `review` and `survive`. It is the table of analysis/adviser/, with the
- * columns that need a testbed, the causes of its findings, and figures for the candidates that a
+ * columns that need a testbed, the causes of its findings, and values for the candidates that a
  * command shows.
  *
  *     adviser_open(&adviser, &request);
@@ -35,7 +35,7 @@ struct adviser_request {
 };
 
 /* What a command shows of a candidate. Times are in seconds. */
-struct figures {
+struct candidate_values {
     struct candidate *candidate;
     struct scenario *scenario; /* with the candidate's changes; owned */
     bool is_measured;          /* false: the budget has ended, and the rest is zero */
@@ -59,7 +59,7 @@ struct adviser {
     struct fault_groups faults;
     uint8_t blamed[FINDINGS_MAX]; /* by finding: the fault groups without which it mostly goes */
     bool outlasts_repair; /* a problem in question stays without the defects that it is blamed on */
-    struct figures shown[SHOWN_CANDIDATES_MAX]; /* the present one is the first */
+    struct candidate_values shown[SHOWN_CANDIDATES_MAX]; /* the present one is the first */
     unsigned shown_count;
     /* To --ride-out, if the choice fails that; or NULL. It is shown, too. */
     struct candidate *nearest;
@@ -105,7 +105,7 @@ bool adviser_year_of_stalls(const struct adviser *adviser, struct testbed *testb
 /* `late` selects the findings whose causes the first lines of the answer can do without. */
 bool adviser_blame(struct adviser *adviser, bool late, struct failure *failure);
 
-/* ---- figures.c */
+/* ---- values.c */
 
 /* Measures the present candidate and the choice. A choice with another timeout, and kept settings,
  * also get a shorter and a longer one beside them; with `shows_trade_off`, any choice does. `crash`
@@ -117,17 +117,17 @@ bool adviser_measure_candidates(struct adviser *adviser, bool shows_trade_off,
 bool adviser_rides_out(const struct adviser *adviser, const struct candidate *candidate);
 
 /* NULL if the candidate is not shown. */
-const struct figures *adviser_figures(const struct adviser *adviser,
-                                      const struct candidate *candidate);
+const struct candidate_values *adviser_values(const struct adviser *adviser,
+                                              const struct candidate *candidate);
 
 /* False if a recording cannot say how often its stalls come. Then no yearly value is shown. */
 bool adviser_knows_years(const struct adviser *adviser);
 /* In a year of failures and stalls. */
-double figures_time_down(const struct figures *figures);
-double figures_changes(const struct figures *figures);
-double figures_lost_time(const struct figures *figures);
+double values_time_down(const struct candidate_values *values);
+double values_changes(const struct candidate_values *values);
+double values_lost_time(const struct candidate_values *values);
 /* Whether a year can have elections that the quiet runs were too short to count. */
-bool figures_miss_elections(const struct figures *figures);
+bool values_miss_elections(const struct candidate_values *values);
 
 /* The vendor's advice that a scenario does not follow. `key` is "if", or "differs" for the advice
  * for production. NULL if there is none. *is_of_round_trip can be NULL. */

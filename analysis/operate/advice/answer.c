@@ -129,9 +129,9 @@ static void add_causes(struct advice_lines *lines, struct adviser *a)
 
 /* ---- The table ------------------------------------------------------------------------------- */
 
-enum { FIGURE_FAILOVER, FIGURE_STALL, FIGURE_TIME, FIGURE_COUNT };
+enum { VALUE_LINE_FAILOVER, VALUE_LINE_STALL, VALUE_LINE_TIME, VALUE_LINE_COUNT };
 
-static struct phrase tolerance_cell(const struct figures *f)
+static struct phrase tolerance_cell(const struct candidate_values *f)
 {
     const double shortest = tolerance_shortest(&f->tolerance);
     if (!f->elects || (isinf(shortest) && crash_stays_down(&f->crash)))
@@ -142,35 +142,35 @@ static struct phrase tolerance_cell(const struct figures *f)
 }
 
 /* Of the scenario's runs if they have faults, and else of a year. */
-static struct phrase downtime_cell(const struct adviser *a, const struct figures *f)
+static struct phrase downtime_cell(const struct adviser *a, const struct candidate_values *f)
 {
     const double of_run = cell_downtime(candidate_cell(f->candidate, COLUMN_WRITTEN));
     if (a->scenario->fault_count + a->scenario->chaos.faults > 0 || !adviser_knows_years(a))
         return isnan(of_run) ? phrase_format("-") : phrase_estimate(of_run, ROUND_NEAREST);
-    return phrase_format("%s%s", figures_miss_elections(f) ? "≥ " : "",
-                         phrase_estimate(figures_time_down(f), ROUND_NEAREST).text);
+    return phrase_format("%s%s", values_miss_elections(f) ? "≥ " : "",
+                         phrase_estimate(values_time_down(f), ROUND_NEAREST).text);
 }
 
 static void add_grid(struct advice_lines *lines, struct adviser *a)
 {
     const bool is_of_runs
         = a->scenario->fault_count + a->scenario->chaos.faults > 0 || !adviser_knows_years(a);
-    struct figure_line values[FIGURE_COUNT]
-        = {[FIGURE_FAILOVER] = {.label = crash_outage_label(&a->table)},
-           [FIGURE_STALL] = {.label = "no election for any stall up to"},
-           [FIGURE_TIME]
+    struct value_line values[VALUE_LINE_COUNT]
+        = {[VALUE_LINE_FAILOVER] = {.label = crash_outage_label(&a->table)},
+           [VALUE_LINE_STALL] = {.label = "no election for any stall up to"},
+           [VALUE_LINE_TIME]
            = {.label = is_of_runs ? LABEL_DOWNTIME " per run" : LABEL_DOWNTIME " per year"}};
     struct candidate *shown[SHOWN_CANDIDATES_MAX];
     for (unsigned i = 0; i < a->shown_count; i++) {
-        const struct figures *f = &a->shown[i];
+        const struct candidate_values *f = &a->shown[i];
         shown[i] = f->candidate;
         if (!f->is_measured)
             continue;
-        values[FIGURE_STALL].cells[i] = tolerance_cell(f);
-        values[FIGURE_FAILOVER].cells[i] = crash_median_phrase(&f->crash);
-        values[FIGURE_TIME].cells[i] = downtime_cell(a, f);
+        values[VALUE_LINE_STALL].cells[i] = tolerance_cell(f);
+        values[VALUE_LINE_FAILOVER].cells[i] = crash_median_phrase(&f->crash);
+        values[VALUE_LINE_TIME].cells[i] = downtime_cell(a, f);
     }
-    advice_add_grid(lines, &a->table, shown, a->shown_count, values, FIGURE_COUNT);
+    advice_add_grid(lines, &a->table, shown, a->shown_count, values, VALUE_LINE_COUNT);
 }
 
 /* ---- The lines ------------------------------------------------------------------------------- */
@@ -180,7 +180,7 @@ static void add_remarks(struct advice_lines *lines, struct adviser *a)
 {
     struct advice_table *t = &a->table;
     const struct value_range *main = t->bench.ranges.all;
-    const struct figures *chosen = adviser_figures(a, t->choice);
+    const struct candidate_values *chosen = adviser_values(a, t->choice);
     if (chosen != NULL && chosen->is_measured && !chosen->tolerates_recording)
         advice_add_line(lines, "Also",
                         table_worded(t, "the longest recorded stall deposes the leader"));

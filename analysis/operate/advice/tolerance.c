@@ -21,7 +21,7 @@ struct condition {
     struct failure *failure;
 };
 
-struct measurement {
+struct kept_tolerance {
     struct tolerance tolerance;
     bool is_done;
 };
@@ -197,7 +197,7 @@ bool tolerance_measure(struct testbed *testbed, unsigned phases, struct toleranc
     char question[96];
     (void) snprintf(question, sizeof question, "ride_out: %u phases, %" PRId64 ", %" PRId64, phases,
                     testbed->settled, testbed->interval);
-    struct measurement *kept
+    struct kept_tolerance *kept
         = cache_entry(testbed->budget->cache, testbed->scenario, question, sizeof *kept);
     if (kept != NULL && kept->is_done) {
         *tolerance = kept->tolerance;
@@ -212,7 +212,7 @@ bool tolerance_measure(struct testbed *testbed, unsigned phases, struct toleranc
             return false;
     }
     if (kept != NULL)
-        *kept = (struct measurement){*tolerance, true};
+        *kept = (struct kept_tolerance){*tolerance, true};
     return true;
 }
 

@@ -104,7 +104,7 @@ static bool has_stalls(const struct scenario *s)
 static enum check_answer answer_stalls(const struct review *r)
 {
     const struct advice_table *t = r->table;
-    const struct figures *now = review_figures(r);
+    const struct candidate_values *now = review_values(r);
     if (!r->checklist.knows_stalls || t->fidelity > FIDELITY_OTHER_COUNTS)
         return ANSWER_NOT_CHECKED;
     if (rule_count(t, t->present, r->adviser->stall_column, SYMPTOM_STALL).failing > 0
@@ -250,7 +250,7 @@ void checklist_answer(struct review *review)
         return;
     (void) vendor_advice_of(review->scenario, "if", review->arena, &is_short);
     c->knows_stalls
-        = review_figures(review) != NULL
+        = review_values(review) != NULL
           && (review->adviser->request.min_tolerance > 0 || has_stalls(review->scenario));
     c->answers[CHECK_ROUND_TRIP] = yes_if(review->survey->starts.unstable == 0 && !is_short
                                           && checklist_calm_problem(review) == NULL);

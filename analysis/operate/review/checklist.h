@@ -60,7 +60,7 @@ struct checklist {
 
 /* Runs the experiments, after the survey. False: *failure says why. */
 bool checklist_try(struct review *review, struct failure *failure);
-/* Answers the lines that need the figures of adviser_measure_candidates(). */
+/* Answers the lines that need the values of adviser_measure_candidates(). */
 void checklist_answer(struct review *review);
 
 /* The worst finding of the table that a "no" rests on; or NULL. */

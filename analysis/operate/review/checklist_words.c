@@ -56,7 +56,7 @@ static void write_split_brain(FILE *out, const struct review *r)
 static void write_round_trip(FILE *out, const struct review *r)
 {
     const struct starts *starts = &r->survey->starts;
-    const struct figures *now = review_figures(r);
+    const struct candidate_values *now = review_values(r);
     const struct finding *calm = checklist_calm_problem(r);
     bool is_short;
     const char *advice = vendor_advice_of(r->scenario, "if", r->arena, &is_short);
@@ -82,7 +82,7 @@ static void write_round_trip(FILE *out, const struct review *r)
 
 static void write_stalls(FILE *out, const struct review *r)
 {
-    const struct figures *now = review_figures(r);
+    const struct candidate_values *now = review_values(r);
     const struct adviser *a = r->adviser;
     const struct count asked
         = rule_count(r->table, r->table->present, a->stall_column, SYMPTOM_STALL);

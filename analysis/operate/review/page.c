@@ -328,7 +328,7 @@ static void put_review(const struct sheet *p, const struct reviews *all, const s
     put_assumptions(&w, COVERS_MACHINES | COVERS_REGIONS);
     if (r->survey->case_count > 0)
         put_failures(&w);
-    if (review_figures(r) != NULL)
+    if (review_values(r) != NULL)
         review_put_trade_off(p, r);
     put_assumptions(&w, COVERS_TIMEOUTS);
     put_checklist(&w);

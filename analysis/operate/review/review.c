@@ -70,8 +70,8 @@ void review_close(struct review *review)
     survey_close(review->survey);
 }
 
-const struct figures *review_figures(const struct review *review)
+const struct candidate_values *review_values(const struct review *review)
 {
-    const struct figures *now = adviser_figures(review->adviser, review->table->present);
+    const struct candidate_values *now = adviser_values(review->adviser, review->table->present);
     return now != NULL && now->is_measured ? now : NULL;
 }

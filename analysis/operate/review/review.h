@@ -49,7 +49,7 @@ bool review_make(struct review *review, const struct scenario *scenario, const c
                  const struct review_options *options, struct failure *failure);
 void review_close(struct review *review);
 
-/* The figures of the present settings; NULL if the budget has ended before them. */
-const struct figures *review_figures(const struct review *review);
+/* The values of the present settings; NULL if the budget has ended before them. */
+const struct candidate_values *review_values(const struct review *review);
 
 #endif

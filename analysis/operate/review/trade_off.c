@@ -14,7 +14,7 @@ struct axis {
 
 /* The measured candidates, the shortest timeout first. */
 struct points {
-    const struct figures *shown[SHOWN_CANDIDATES_MAX], *now;
+    const struct candidate_values *shown[SHOWN_CANDIDATES_MAX], *now;
     unsigned shown_count;
     const struct advice_table *table;
 };
@@ -22,8 +22,8 @@ struct points {
 static struct points points_of(const struct review *r)
 {
     const struct adviser *a = r->adviser;
-    struct points t = {.now = review_figures(r), .table = r->table};
-    for (const struct figures *f = a->shown; f < a->shown + a->shown_count; f++) {
+    struct points t = {.now = review_values(r), .table = r->table};
+    for (const struct candidate_values *f = a->shown; f < a->shown + a->shown_count; f++) {
         if (!f->is_measured)
             continue;
         unsigned at = t.shown_count++;
@@ -34,7 +34,7 @@ static struct points points_of(const struct review *r)
     return t;
 }
 
-static const char *mark_of(const struct points *t, const struct figures *c)
+static const char *mark_of(const struct points *t, const struct candidate_values *c)
 {
     if (c == t->now)
         return "now";
@@ -43,12 +43,12 @@ static const char *mark_of(const struct points *t, const struct figures *c)
     return t->table->verdict == ADVICE_TRADE ? "option" : "recommended";
 }
 
-static double stall_of(const struct figures *c)
+static double stall_of(const struct candidate_values *c)
 {
     return tolerance_shortest(&c->tolerance);
 }
 
-static bool is_drawn(const struct figures *c)
+static bool is_drawn(const struct candidate_values *c)
 {
     return isfinite(stall_of(c)) && isfinite(c->crash.median);
 }
@@ -110,7 +110,7 @@ static void draw_ring(FILE *out, const struct points *t, unsigned index, double 
 
 static void draw_point(FILE *out, const struct points *t, unsigned index, double x, double y)
 {
-    const struct figures *c = t->shown[index];
+    const struct candidate_values *c = t->shown[index];
     const char *mark = mark_of(t, c);
     /* The points rise to the right. So there is room above them on the left, and below them on the
      * right. */
@@ -132,7 +132,7 @@ static void draw_point(FILE *out, const struct points *t, unsigned index, double
 static void draw_candidate(FILE *out, const struct points *t, unsigned index, const struct axis *x,
                            const struct axis *y)
 {
-    const struct figures *c = t->shown[index];
+    const struct candidate_values *c = t->shown[index];
     const double across = x_of(x, stall_of(c)), down = y_of(y, c->crash.median);
     const double dx = across - x_of(x, stall_of(t->now));
     const double dy = down - y_of(y, t->now->crash.median);
@@ -191,7 +191,7 @@ void review_put_trade_off(const struct sheet *sheet, const struct review *r)
     GRID_ROW(&g, "settings", "tolerates",
              phrase_format("median %s after a crash", noun_of_trial_outage(r->scenario)).text);
     for (unsigned i = 0; i < t->shown_count; i++) {
-        const struct figures *c = t->shown[i];
+        const struct candidate_values *c = t->shown[i];
         const char *mark = mark_of(t, c);
         const bool is_endless = isinf(stall_of(c));
         GRID_CELL(&g, .row_kind = c == t->now ? "now" : NULL,

@@ -9,12 +9,13 @@
 /* ---- Candidates ------------------------------------------------------------------------------ */
 
 /* Without the budget for its trials, a candidate has the same keys, but no values. */
-static void put_value(struct json *j, const struct figures *f, const char *key, double value)
+static void put_value(struct json *j, const struct candidate_values *f, const char *key,
+                      double value)
 {
     json_real(j, key, f->is_measured && isfinite(value), value);
 }
 
-static void put_values(struct json *j, const struct adviser *a, const struct figures *f,
+static void put_values(struct json *j, const struct adviser *a, const struct candidate_values *f,
                        bool has_failures)
 {
     static const struct year none;
@@ -37,9 +38,9 @@ static void put_values(struct json *j, const struct adviser *a, const struct fig
     json_unsigned(j, "crashes", f->is_measured ? f->crash.problems.runs : 0);
     if (f->is_measured && !has_years)
         json_bool(j, "rides_out_recording", f->tolerates_recording);
-    json_real(j, "lost_time_per_year", has_years, figures_lost_time(f));
-    json_real(j, "leader_changes_per_year", has_years, figures_changes(f));
-    if (f->is_measured && figures_miss_elections(f))
+    json_real(j, "lost_time_per_year", has_years, values_lost_time(f));
+    json_real(j, "leader_changes_per_year", has_years, values_changes(f));
+    if (f->is_measured && values_miss_elections(f))
         json_bool(j, "year_is_lower_bound", true);
     put_value(j, f, "outage_p50", lengths_quantile(&y->outages, 0.5).value);
     put_value(j, f, "outage_p99", p99.value);
@@ -51,10 +52,10 @@ static void put_values(struct json *j, const struct adviser *a, const struct fig
     put_value(j, f, "leaders_deposed_per_month_at_most", year_deposed_per_month(y));
     put_value(j, f, "messages_per_second", y->messages_per_second);
     if (has_failures)
-        json_real(j, "minutes_without_leader_per_year", has_years, figures_time_down(f) / 60);
+        json_real(j, "minutes_without_leader_per_year", has_years, values_time_down(f) / 60);
 }
 
-static void put_candidate(struct json *j, struct tune *t, const struct figures *f)
+static void put_candidate(struct json *j, struct tune *t, const struct candidate_values *f)
 {
     struct advice_table *table = &t->adviser.table;
     const struct tune_space *space = &table->bench.ranges.space;
@@ -122,7 +123,8 @@ static void put_goals(struct json *j, struct advice_table *t, const struct candi
 /* ---- The answer ------------------------------------------------------------------------------ */
 
 /* Those of the scenario, and a crash that leaves the cluster down. */
-static void put_problems(struct json *j, const struct problems *written, const struct figures *now)
+static void put_problems(struct json *j, const struct problems *written,
+                         const struct candidate_values *now)
 {
     json_begin(j, "harms", '[');
     for (unsigned kind = 0; kind < PROBLEM_COUNT; kind++)

@@ -5,13 +5,13 @@
 #include "analysis/plot/plot.h"
 #include "analysis/plot/scatter.h"
 
-/* The candidates with finite figures, from left to right. */
+/* The candidates with finite values, from left to right. */
 static unsigned find_points(struct tune *t, struct scatter_point points[SHOWN_CANDIDATES_MAX])
 {
     struct advice_table *table = &t->adviser.table;
     unsigned count = 0;
-    for (const struct figures *f = t->adviser.shown; f < t->adviser.shown + t->adviser.shown_count;
-         f++) {
+    for (const struct candidate_values *f = t->adviser.shown;
+         f < t->adviser.shown + t->adviser.shown_count; f++) {
         const double x = tolerance_shortest(&f->tolerance), y = f->crash.median;
         const char *mark
             = f->candidate == t->best && f->candidate != table->present ? "recommended: " : "";

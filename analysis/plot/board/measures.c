@@ -100,7 +100,7 @@ static struct phrase value_words(const struct table *t, const struct table_row *
     struct table_row shown = *row;
     shown.at_least = is_bound(t, row);
     if (unit == UNIT_SECONDS || unit == UNIT_RATIO)
-        return table_figure_text(t, &shown);
+        return table_value_text(t, &shown);
     return phrase_format("%s%s", shown.at_least ? "≥ " : "", flaws_number(row->estimate).text);
 }
 

@@ -7,7 +7,7 @@
 #include "analysis/runner/sequence.h"
 #include "scenarios/language/advice/unmeasured.h"
 
-bool sweep_goals_need_figures(const struct sweep *s)
+bool sweep_goals_need_evaluation(const struct sweep *s)
 {
     bool has_goals = false;
     for (unsigned v = 0; v < s->plan->variant_count; v++)
@@ -24,7 +24,7 @@ static const char *why_always_true(const struct scenario *sc, const struct ledge
     return NULL;
 }
 
-void sweep_judge(struct sweep *s, const struct figures *figures)
+void sweep_judge(struct sweep *s, const struct evaluation *evaluation)
 {
     for (unsigned v = 0; v < s->plan->variant_count; v++) {
         const struct scenario *sc = s->plan->scenarios[v];
@@ -35,8 +35,8 @@ void sweep_judge(struct sweep *s, const struct figures *figures)
             own->goals[i].cannot_fail = why_always_true(sc, &own->goals[i]);
     }
     const struct check_rules rules = {s->request->strict, .is_shard = s->plan->shard_count > 1};
-    s->checks
-        = checks_judge(&s->arena, s->ledgers, figures->objectives, s->plan->variant_count, rules);
+    s->checks = checks_judge(&s->arena, s->ledgers, evaluation->objectives, s->plan->variant_count,
+                             rules);
 }
 
 static void add_failed_goals(struct sweep *s, unsigned v)
@@ -88,11 +88,11 @@ bool sweep_goals_explain(struct sweep *s, struct failure *failure)
     return true;
 }
 
-struct caveats sweep_caveats(struct sweep *s, const struct figures *figures, unsigned variant)
+struct caveats sweep_caveats(struct sweep *s, const struct evaluation *evaluation, unsigned variant)
 {
     struct problem_table table = {.runs = s->ledgers[variant].runs};
-    if (figures->problems[variant].runs > 0)
-        table = figures_summary(figures, variant);
+    if (evaluation->problems[variant].runs > 0)
+        table = evaluation_summary(evaluation, variant);
     return caveats_of(&s->arena, s->plan->scenarios[variant], &table);
 }
 
@@ -108,11 +108,11 @@ void sweep_print_causes(const struct sweep *s)
 }
 
 /* The table of several variants shows their split brain, and a note would stand for each one. */
-static void print_caveats(struct sweep *s, const struct figures *figures)
+static void print_caveats(struct sweep *s, const struct evaluation *evaluation)
 {
     const char *notes = "";
     for (unsigned v = 0; v < s->plan->variant_count; v++) {
-        struct caveats own = sweep_caveats(s, figures, v);
+        struct caveats own = sweep_caveats(s, evaluation, v);
         const char *name = s->plan->names[v];
         if (!s->request->quiet) { /* the rest stands above, in the warnings and the summary */
             own.notes = caveats_of_bases(&s->arena, s->plan->scenarios[v]).notes;
@@ -127,11 +127,11 @@ static void print_caveats(struct sweep *s, const struct figures *figures)
     fputs(notes, text_err());
 }
 
-void sweep_print_pass(struct sweep *s, const struct figures *figures)
+void sweep_print_pass(struct sweep *s, const struct evaluation *evaluation)
 {
     const uint64_t runs = s->checks.bounding_runs;
     (void) fflush(text_out());
-    print_caveats(s, figures);
+    print_caveats(s, evaluation);
     if (s->request->quiet || s->checks.rules.is_shard)
         return;
     if (s->checks.is_undecided)

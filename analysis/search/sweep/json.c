@@ -33,7 +33,7 @@ static void add_variant_expectations(const struct sweep *s, struct json *j, unsi
     json_end(j, ']');
 }
 
-static void add_variant(const struct sweep *s, const struct figures *figures, struct json *j,
+static void add_variant(const struct sweep *s, const struct evaluation *evaluation, struct json *j,
                         unsigned v)
 {
     json_begin(j, NULL, '{');
@@ -42,20 +42,22 @@ static void add_variant(const struct sweep *s, const struct figures *figures, st
     json_unsigned(j, "broken_runs", s->ledgers[v].invariants.tally.failed);
     add_first(s, j, v, &s->ledgers[v].invariants.tally, "first_broken_seed", "broken_command");
     untested_put(j, &s->ledgers[v].untested);
-    const struct problem_table table
-        = figures->problems[v].runs > 0 ? figures_summary(figures, v) : (struct problem_table){0};
+    const struct problem_table table = evaluation->problems[v].runs > 0
+                                           ? evaluation_summary(evaluation, v)
+                                           : (struct problem_table){0};
     problem_table_write_json(j, &table);
     add_variant_expectations(s, j, v);
-    objectives_put(j, &figures->objectives[v]);
+    objectives_put(j, &evaluation->objectives[v]);
     json_begin(j, "metrics", '{');
-    figures_write_json(figures, v, j);
+    evaluation_write_json(evaluation, v, j);
     json_end(j, '}');
     if (s->causes != NULL)
         cause_tally_json(&s->causes[v], j);
     json_end(j, '}');
 }
 
-void sweep_print_json(const struct sweep *s, const struct figures *figures, bool passed, FILE *out)
+void sweep_print_json(const struct sweep *s, const struct evaluation *evaluation, bool passed,
+                      FILE *out)
 {
     struct json j = {.out = out};
     json_begin(&j, NULL, '{');
@@ -72,13 +74,13 @@ void sweep_print_json(const struct sweep *s, const struct figures *figures, bool
     json_bool(&j, "undecided", s->checks.is_undecided);
     const uint64_t bounding = passed ? s->checks.bounding_runs : 0;
     json_real(&j, "failure_bound", bounding > 0, share_ruled_out(bounding));
-    json_text(&j, "verdict", figures->verdict.text);
-    json_text(&j, "choice", figures->choice);
-    figures_write_problems(figures, &j);
+    json_text(&j, "verdict", evaluation->verdict.text);
+    json_text(&j, "choice", evaluation->choice);
+    evaluation_write_problems(evaluation, &j);
     checks_put_expectations(&j, &s->checks);
     json_begin(&j, "variants", '[');
     for (unsigned v = 0; v < s->plan->variant_count; v++)
-        add_variant(s, figures, &j, v);
+        add_variant(s, evaluation, &j, v);
     json_end(&j, ']');
     if (s->until != NULL)
         until_write_json(s->until, s->plan->names, &j);

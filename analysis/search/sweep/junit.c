@@ -3,13 +3,14 @@
 #include "analysis/search/sweep/goals.h"
 #include "analysis/verdict/test_cases.h"
 
-static void add_variant(struct sweep *s, const struct figures *figures, unsigned v,
+static void add_variant(struct sweep *s, const struct evaluation *evaluation, unsigned v,
                         struct junit *tests)
 {
     const struct scenario *scenario = s->plan->scenarios[v];
-    const struct caveats caveats = s->checks.variants[v].has_failed
-                                       ? caveats_of_invariants(&s->arena, &figures->sums[v].excused)
-                                       : sweep_caveats(s, figures, v);
+    const struct caveats caveats
+        = s->checks.variants[v].has_failed
+              ? caveats_of_invariants(&s->arena, &evaluation->sums[v].excused)
+              : sweep_caveats(s, evaluation, v);
     const struct case_texts texts
         = {*s->plan->names[v] == '\0' ? scenario->title : s->plan->names[v],
            caveats_text(&s->arena, caveats), .scenario = scenario,
@@ -27,11 +28,12 @@ static void add_variant(struct sweep *s, const struct figures *figures, unsigned
             failed_goal_describe(tests, first, &s->failed_goals[i].goal);
 }
 
-void sweep_write_junit(struct sweep *s, const struct figures *figures, const char *error, FILE *out)
+void sweep_write_junit(struct sweep *s, const struct evaluation *evaluation, const char *error,
+                       FILE *out)
 {
     struct junit tests = {.arena = &s->arena, .strict = s->request->strict};
     for (unsigned v = 0; v < s->plan->variant_count; v++)
-        add_variant(s, figures, v, &tests);
+        add_variant(s, evaluation, v, &tests);
     if (error != NULL)
         junit_add(&tests, (struct junit_case){.classname = s->plan->scenarios[0]->title,
                                               .name = "the result is complete",

@@ -7,7 +7,7 @@
 #include "analysis/search/sweep/sweep.h"
 #include "analysis/store/identity.h"
 #include "analysis/store/inputs.h"
-#include "analysis/store/read/figures.h"
+#include "analysis/store/read/metrics.h"
 #include "analysis/store/read/runs.h"
 #include "analysis/store/stored_untested.h"
 

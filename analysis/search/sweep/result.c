@@ -13,7 +13,7 @@
 #include "analysis/search/sweep/goals.h"
 #include "scenarios/language/read/objectives.h"
 
-/* Runs that end with their steps have different lengths, so their figures rank nothing. */
+/* Runs that end with their steps have different lengths, so their values rank nothing. */
 static bool is_scripted_test(const struct sweep *s)
 {
     for (unsigned v = 0; v < s->plan->variant_count; v++)
@@ -45,13 +45,13 @@ static void print_scripted_opening(const struct sweep *s)
 }
 
 /* The marked rows of each variant's summary: steps can pass despite split brain or a storm. */
-static void print_scripted_test(struct sweep *s, const struct figures *figures)
+static void print_scripted_test(struct sweep *s, const struct evaluation *evaluation)
 {
     print_scripted_opening(s);
     for (unsigned v = 0; v < s->plan->variant_count; v++) {
-        if (figures->problems[v].runs == 0)
+        if (evaluation->problems[v].runs == 0)
             continue;
-        const struct problem_table table = figures_summary(figures, v);
+        const struct problem_table table = evaluation_summary(evaluation, v);
         sweep_print_problems(s, v, &table);
     }
     sweep_print_checks(s, false);
@@ -96,14 +96,14 @@ static void print_first_failure(struct sweep *s)
                     sweep_repeat(s, &s->arena, variant, first->first_seed));
 }
 
-static void print_variants(struct sweep *s, const struct figures *figures)
+static void print_variants(struct sweep *s, const struct evaluation *evaluation)
 {
-    const uint32_t rows = figures->overview.row_count;
+    const uint32_t rows = evaluation->overview.row_count;
     if (rows == 0) {
-        text_line(figures->verdict.sentence);
+        text_line(evaluation->verdict.sentence);
         return;
     }
-    overview_write_short(text_out(), &figures->overview, true);
+    overview_write_short(text_out(), &evaluation->overview, true);
     if (rows < s->plan->variant_count)
         text_printf("No runs of %s.\n",
                     phrase_counted(s->plan->variant_count - rows, "more variant").text);
@@ -121,18 +121,19 @@ static void print_asked_results(struct sweep *s)
 }
 
 /* A single variant has nothing to be compared with, so it gets the screen of `run`. */
-static bool has_screen_of_run(const struct sweep *s, const struct figures *figures)
+static bool has_screen_of_run(const struct sweep *s, const struct evaluation *evaluation)
 {
     const bool is_plain = !s->request->quiet && s->request->metrics.count == 0;
     return is_plain && s->plan->variant_count == 1 && !is_scripted_test(s)
-           && figures->problems[0].runs > 0;
+           && evaluation->problems[0].runs > 0;
 }
 
 /* `failure` is why the sweep fails, or NULL. */
-static void print_screen_of_run(struct sweep *s, const struct figures *figures, const char *failure)
+static void print_screen_of_run(struct sweep *s, const struct evaluation *evaluation,
+                                const char *failure)
 {
     const struct plan *plan = s->plan;
-    const struct problem_table table = figures_summary(figures, 0);
+    const struct problem_table table = evaluation_summary(evaluation, 0);
     const struct run_verdict verdict = sweep_run_verdict(s, &table, failure);
     const bool is_shard = plan->shard_count > 1;
     text_printf("%s",
@@ -142,7 +143,7 @@ static void print_screen_of_run(struct sweep *s, const struct figures *figures, 
         text_printf(", of which shard %" PRIu64 "/%" PRIu64 " has %" PRIu64, plan->shard,
                     plan->shard_count, table.runs);
     text_line("\n");
-    distributions_print(text_out(), &figures->distributions);
+    distributions_print(text_out(), &evaluation->distributions);
     check_list_print(text_out(), &verdict.list, 0);
     print_asked_results(s);
     text_line("");
@@ -152,21 +153,21 @@ static void print_screen_of_run(struct sweep *s, const struct figures *figures, 
     if (next != NULL)
         check_print_next(text_out(), next);
     else
-        print_next_step(s, &figures->overview);
+        print_next_step(s, &evaluation->overview);
 }
 
-/* The expectations are printed even if the figures could not be read. */
-static void print_text(struct sweep *s, const struct figures *figures, bool has_figures,
+/* The expectations are printed even if the evaluation could not be read. */
+static void print_text(struct sweep *s, const struct evaluation *evaluation, bool has_evaluation,
                        const char *failure)
 {
     const bool quiet = s->request->quiet, is_scripted = is_scripted_test(s);
     const bool has_next = !quiet && (!is_scripted || s->plan->shard_count > 1);
-    if (quiet || !has_figures)
+    if (quiet || !has_evaluation)
         sweep_print_checks(s, quiet);
     else if (is_scripted && s->request->metrics.count == 0)
-        print_scripted_test(s, figures);
+        print_scripted_test(s, evaluation);
     else
-        print_variants(s, figures);
+        print_variants(s, evaluation);
     sweep_print_causes(s);
     print_asked_results(s);
     if (has_next)
@@ -174,18 +175,18 @@ static void print_text(struct sweep *s, const struct figures *figures, bool has_
     if (failure != NULL)
         check_print_result(text_out(), MARK_FAIL, "FAILED",
                            arena_format(&s->arena, "; %s", failure));
-    else if (has_figures)
-        sweep_print_pass(s, figures);
+    else if (has_evaluation)
+        sweep_print_pass(s, evaluation);
     if (has_next)
-        print_next_step(s, &figures->overview);
+        print_next_step(s, &evaluation->overview);
 }
 
-static bool needs_figures(struct sweep *s)
+static bool needs_evaluation(struct sweep *s)
 {
     for (unsigned v = 0; v < s->plan->variant_count; v++)
         if (scenario_objectives(&s->arena, s->plan->scenarios[v]).count > 0)
             return true;
-    if (sweep_goals_need_figures(s))
+    if (sweep_goals_need_evaluation(s))
         return true;
     return !s->request->quiet || s->request->json || s->request->is_sequential;
 }
@@ -201,7 +202,7 @@ static const char *failure_of(const struct sweep *s)
 }
 
 /* Reports its own failure. `error` is as for sweep_write_junit(). */
-static enum exit_status write_junit(struct sweep *s, const struct figures *figures,
+static enum exit_status write_junit(struct sweep *s, const struct evaluation *evaluation,
                                     const char *error)
 {
     struct output out = {0};
@@ -210,7 +211,7 @@ static enum exit_status write_junit(struct sweep *s, const struct figures *figur
         return EXIT_WELL;
     if (!output_open(&out, s->request->junit, &failure))
         return cli_fail_with(&failure);
-    sweep_write_junit(s, figures, error, out.file);
+    sweep_write_junit(s, evaluation, error, out.file);
     return output_close(&out, true, &failure) ? EXIT_WELL : cli_fail_with(&failure);
 }
 
@@ -258,23 +259,23 @@ enum exit_status sweep_verdict(struct sweep *s, enum pool_end end)
                 s->before + s->done, s->before + s->wanted);
         return EXIT_FAILED;
     }
-    struct figures figures;
+    struct evaluation evaluation;
     struct failure failure = {0};
-    figures_init(s, &figures);
-    bool read = !needs_figures(s) || figures_read(s, &figures, &failure);
-    sweep_judge(s, &figures);
+    evaluation_init(s, &evaluation);
+    bool read = !needs_evaluation(s) || evaluation_read(s, &evaluation, &failure);
+    sweep_judge(s, &evaluation);
     read = read && sweep_goals_explain(s, &failure);
     const char *reason = failure_of(s);
     const bool passed = reason == NULL;
     const enum exit_status written
-        = write_junit(s, &figures, read ? NULL : "the stored runs could not be read");
+        = write_junit(s, &evaluation, read ? NULL : "the stored runs could not be read");
     if (s->request->json && read)
-        sweep_print_json(s, &figures, passed, stdout);
-    else if (read && has_screen_of_run(s, &figures))
-        print_screen_of_run(s, &figures, reason);
+        sweep_print_json(s, &evaluation, passed, stdout);
+    else if (read && has_screen_of_run(s, &evaluation))
+        print_screen_of_run(s, &evaluation, reason);
     else if (!s->request->json)
-        print_text(s, &figures, read, reason);
-    figures_free(&figures);
+        print_text(s, &evaluation, read, reason);
+    evaluation_free(&evaluation);
     if (!read)
         return cli_fail_with(&failure);
     return written == EXIT_WELL && !passed ? EXIT_FAILED : written;
@@ -286,8 +287,8 @@ enum exit_status sweep_verdict_unstored(struct sweep *s, bool is_complete)
     const enum exit_status status = cli_fail_with(&s->failure);
     (void) cli_say("%" PRIu64 " of %" PRIu64 " finished runs are stored",
                    s->before + s->queue.stored, s->before + s->done);
-    struct figures none;
-    figures_init(s, &none);
+    struct evaluation none;
+    evaluation_init(s, &none);
     sweep_judge(s, &none);
     none.verdict.text = "Not all runs could be stored, so metrics and objectives are missing.";
     (void) write_junit(s, &none, none.verdict.text);

@@ -54,7 +54,7 @@ void until_close(struct until *u)
     *u = (struct until){0};
 }
 
-/* ---- Figures --------------------------------------------------------------------------------- */
+/* ---- Values ---------------------------------------------------------------------------------- */
 
 void until_add(struct until *u, unsigned variant, const struct run_record *record)
 {
@@ -67,15 +67,15 @@ static size_t count_of(const struct until *u, unsigned variant)
     return u->pools_samples ? u->variants[variant].sample_count : u->variants[variant].count;
 }
 
-static struct estimate figure_of(const struct until *u, struct table_row *row)
+static struct estimate estimate_of(const struct until *u, struct table_row *row)
 {
     table_row_measure(row, u->metric, Z_FIXED);
-    if (row->figure.runs.count == 0)
+    if (row->measurement.runs.count == 0)
         return (struct estimate){.low = -(double) INFINITY, .high = (double) INFINITY};
     return table_row_estimate(row, u->metric);
 }
 
-/* More runs do not help a figure of 0, because every share of it is 0. Nor do they give an upper
+/* More runs do not help a value of 0, because every share of it is 0. Nor do they give an upper
  * end to times that are cut off. */
 static bool is_tight(const struct until *u, const struct table_row *row, struct estimate q)
 {
@@ -83,7 +83,7 @@ static bool is_tight(const struct until *u, const struct table_row *row, struct 
         return false;
     if (q.value == 0 && !u->pools_samples)
         return true;
-    if (row->figure.is_cut_off)
+    if (row->measurement.is_cut_off)
         return q.value - q.low <= u->tightness * q.value;
     return (q.high - q.low) / 2 <= u->tightness * q.value;
 }
@@ -92,17 +92,17 @@ bool until_reached(struct until *u)
 {
     bool reached = true;
     for (unsigned i = 0; reached && i < u->variant_count; i++)
-        reached = is_tight(u, &u->variants[i], figure_of(u, &u->variants[i]));
+        reached = is_tight(u, &u->variants[i], estimate_of(u, &u->variants[i]));
     return reached;
 }
 
 void until_tell(struct until *u, char *const *names, FILE *out)
 {
     for (unsigned i = 0; i < u->variant_count; i++) {
-        const struct estimate q = figure_of(u, &u->variants[i]);
+        const struct estimate q = estimate_of(u, &u->variants[i]);
         const size_t count = count_of(u, i);
         fprintf(out, "  %s %s of %zu %s%s%s%s: %s\n", u->metric->name,
-                count == 0 ? "-" : figure_with_interval(u->metric->unit, q).text, count,
+                count == 0 ? "-" : value_with_interval(u->metric->unit, q).text, count,
                 u->pools_samples ? metric_sample_noun(u->metric) : "run", plural(count, "", "s"),
                 *names[i] == '\0' ? "" : ", ", names[i],
                 is_tight(u, &u->variants[i], q) ? "narrow enough" : "not narrow enough yet");
@@ -117,7 +117,7 @@ void until_write_json(struct until *u, char *const *names, struct json *j)
     json_bool(j, "reached", until_reached(u));
     json_begin(j, "variants", '[');
     for (unsigned i = 0; i < u->variant_count; i++) {
-        struct estimate q = figure_of(u, &u->variants[i]);
+        struct estimate q = estimate_of(u, &u->variants[i]);
         json_begin(j, NULL, '{');
         json_text(j, "variant", names[i]);
         json_unsigned(j, u->pools_samples ? "elections" : "runs", count_of(u, i));

@@ -11,7 +11,7 @@
 
 struct until {
     const struct metric_info *metric;
-    double tightness; /* the largest allowed half width of the interval, as a share of the figure */
+    double tightness; /* the largest allowed half width of the interval, as a share of the value */
     bool pools_samples;
     struct table_row *variants; /* owned */
     unsigned variant_count;
@@ -25,7 +25,7 @@ void until_close(struct until *until);
 void until_add(struct until *until, unsigned variant, const struct run_record *record);
 /* Whether the 95 % interval of every variant is narrow enough. */
 bool until_reached(struct until *until);
-/* Prints a line for each variant: the figure, its interval, and whether that is narrow enough. */
+/* Prints a line for each variant: the value, its interval, and whether that is narrow enough. */
 void until_tell(struct until *until, char *const *names, FILE *out);
 /* Writes the same as the JSON member `until`. An unknown bound is null. */
 

@@ -44,7 +44,7 @@ struct run_rows {
 };
 
 /* `metric` is the name for RUN_ROWS_METRIC, and else NULL. A database of version 0.1.0 gives the
- * nearest figure that it has. False with *failure. */
+ * nearest metric that it has. False with *failure. */
 bool run_rows_open(struct run_rows *rows, struct database *d, enum run_rows_kind kind,
                    const char *metric, struct failure *failure);
 /* The next row of this run, or NULL. Ask for the runs by ascending id. */

@@ -105,13 +105,13 @@ static void fit_bell(struct bell *b, double average, double variance)
 
 /* The best and the worst time are samples. The others have the average and the deviation that these
  * two leave for them. */
-static void add_samples(struct samples *s, const double figures[COLUMNS], double answers)
+static void add_samples(struct samples *s, const double values[COLUMNS], double answers)
 {
     sim_assert(answers >= 0);
     const uint32_t count
         = answers < REPORT_SAMPLES_MAX ? (uint32_t) (answers + 0.5) : REPORT_SAMPLES_MAX;
-    const double best = figures[BEST], worst = figures[WORST], average = figures[AVERAGE];
-    const double squares = figures[DEVIATION] * figures[DEVIATION] + average * average;
+    const double best = values[BEST], worst = values[WORST], average = values[AVERAGE];
+    const double squares = values[DEVIATION] * values[DEVIATION] + average * average;
     if (count < 3) {
         for (uint32_t i = 0; i < count; i++)
             add_milliseconds(s, i == 0 ? best : worst);
@@ -177,21 +177,21 @@ static struct slice hop_text(struct slice line)
 static bool read_hop(struct tool_block *b, struct samples *s, struct slice line, struct slice hop)
 {
     struct slice words[COLUMNS];
-    double figures[COLUMNS];
+    double values[COLUMNS];
     s->count = 0; /* only the last host counts */
     if (!last_words(hop, words))
         return refuse_sample(s, line, NULL, "is not a line of `mtr --report`");
     for (unsigned i = 0; i < COLUMNS; i++)
-        if ((figures[i] = number_of(words[i])) < 0)
+        if ((values[i] = number_of(words[i])) < 0)
             return refuse_unknown(s, words[i], NULL, "is not a number");
-    if (figures[LOST] > 100)
+    if (values[LOST] > 100)
         return refuse_sample(s, words[LOST], NULL, "is a loss of more than 100%");
     b->trips.host = host_at(b->arena, next_word(&hop).text);
     const struct slice address = next_word(&hop);
     b->trips.address = slice_begins(address, "(") ? host_at(b->arena, address.text) : "";
-    b->report_sent = figures[SENT];
-    b->report_lost = figures[SENT] * (figures[LOST] / 100);
-    add_samples(s, figures, figures[SENT] * (1 - figures[LOST] / 100));
+    b->report_sent = values[SENT];
+    b->report_lost = values[SENT] * (values[LOST] / 100);
+    add_samples(s, values, values[SENT] * (1 - values[LOST] / 100));
     return true;
 }
 
@@ -208,10 +208,10 @@ bool read_mtr_report(struct tool_block *b, struct samples *s, struct slice line)
 /* ---- ping -q --------------------------------------------------------------------------------- */
 
 /* `min/avg/max/mdev = 0.4/0.5/0.9/0.1 ms`; `rest` follows the `max`. */
-static bool read_figures(struct samples *s, struct slice line, struct slice rest, double answers)
+static bool read_statistics(struct samples *s, struct slice line, struct slice rest, double answers)
 {
     static const enum column order[] = {BEST, AVERAGE, WORST, DEVIATION};
-    double figures[COLUMNS];
+    double values[COLUMNS];
     if (s->count > 0)
         return refuse_sample(s, line, "keep one in each file, or use ping without -q",
                              "is a second summary");
@@ -220,27 +220,27 @@ static bool read_figures(struct samples *s, struct slice line, struct slice rest
         size_t length = 0;
         while (length < rest.length && rest.text[length] != '/' && rest.text[length] != ' ')
             length++;
-        figures[order[i]] = number_of((struct slice){rest.text, length});
-        if (figures[order[i]] < 0)
+        values[order[i]] = number_of((struct slice){rest.text, length});
+        if (values[order[i]] < 0)
             return refuse_summary(s, line);
         rest = behind(rest, length < rest.length ? length + 1 : length);
     }
-    add_samples(s, figures, answers);
+    add_samples(s, values, answers);
     return true;
 }
 
 /* `10 packets transmitted, 9 received, 10% packet loss`, and the line with the times below it. */
-bool read_ping_figures(struct tool_block *b, struct samples *s, struct slice line)
+bool read_ping_statistics(struct tool_block *b, struct samples *s, struct slice line)
 {
     struct slice rest = after(line, "packets transmitted, ");
-    const struct slice figures = after(line, "min/avg/max");
+    const struct slice values = after(line, "min/avg/max");
     const bool total = begins_with_digit(rest);
     if (rest.text != NULL) {
         const struct slice word = next_word(&rest);
         if ((b->received = number_of(word)) < 0)
             (void) refuse_sample(s, word, NULL, "is not a number");
     }
-    if (figures.text != NULL && s->refusal.what == NULL)
-        (void) read_figures(s, line, figures, b->received);
+    if (values.text != NULL && s->refusal.what == NULL)
+        (void) read_statistics(s, line, values, b->received);
     return total;
 }

@@ -53,7 +53,7 @@ bool read_ping(struct tool_block *b, struct samples *s, struct slice line);
 bool read_fping(struct tool_block *b, struct samples *s, struct slice line);
 bool read_fping_list(struct tool_block *b, struct samples *s, struct slice line);
 bool read_mtr_raw(struct tool_block *b, struct samples *s, struct slice line);
-bool read_ping_figures(struct tool_block *b, struct samples *s, struct slice line);
+bool read_ping_statistics(struct tool_block *b, struct samples *s, struct slice line);
 bool read_other_summary(struct tool_block *b, struct samples *s, struct slice line);
 
 /* Whether another call of mtr begins with the line. */

@@ -13,7 +13,7 @@ static bool (*const readers[TOOL_FORM_COUNT])(struct tool_block *, struct sample
         [FORM_FPING] = read_fping,
         [FORM_FPING_LIST] = read_fping_list,
         [FORM_MTR_RAW] = read_mtr_raw,
-        [FORM_PING_SUMMARY] = read_ping_figures,
+        [FORM_PING_SUMMARY] = read_ping_statistics,
         [FORM_OTHER_SUMMARY] = read_other_summary,
 };
 

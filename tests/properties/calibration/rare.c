@@ -26,14 +26,14 @@ static double random_share(void)
     return (double) ((x ^ x >> 31) >> 11) / 0x1p53;
 }
 
-static struct figure grown(struct side *s, size_t runs)
+static struct measurement grown(struct side *s, size_t runs)
 {
     for (; s->count < runs; s->count++) {
         const bool has_event = random_share() < s->share;
         s->runs[s->count] = (struct observation){s->count, has_event, 1};
         s->events += has_event;
     }
-    return (struct figure){.runs = {observation_in_array, s->runs, runs}};
+    return (struct measurement){.runs = {observation_in_array, s->runs, runs}};
 }
 
 static bool passes_never(struct side *s)
@@ -51,8 +51,9 @@ static enum ruling compared(struct side *old, struct side *new)
 {
     old->count = new->count = 0;
     for (size_t runs = SEQUENCE_FIRST_LOOK;; runs *= 2) {
-        const struct figure before = grown(old, runs), now = grown(new, runs);
-        const struct figure_change c = regression_of(&now, &before, TOLERANCE, Z_SEQUENTIAL, false);
+        const struct measurement before = grown(old, runs), now = grown(new, runs);
+        const struct measurement_change c
+            = regression_of(&now, &before, TOLERANCE, Z_SEQUENTIAL, false);
         if (c.ruling != RULING_UNDECIDED || runs == SEQUENCE_RUNS_MAX)
             return c.ruling;
     }

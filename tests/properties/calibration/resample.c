@@ -1,6 +1,6 @@
 /* resample SHARE TRIALS SAMPLES: measures the errors of analysis/statistics.
  *
- * Standard input has a line "RUN VALUE" for each sample of a large sweep, by run. The figure of all
+ * Standard input has a line "RUN VALUE" for each sample of a large sweep, by run. The value of all
  * of them is the truth: their percentile SHARE, or their mean for 0. Each trial draws runs from
  * them. With `auto`, a trial also ends before it would exceed SAMPLES. Prints percentages of the
  * trials, in the order of enum column. */
@@ -34,7 +34,7 @@ struct draw {
     struct run_value *all;
     size_t count, runs;
     double factor;
-    struct figure figure;
+    struct measurement measurement;
 };
 
 static void need(bool good)
@@ -64,10 +64,10 @@ static void grow(struct draw *d, size_t runs, double z)
 {
     while (d->runs < runs)
         add_run(d, random_run());
-    const struct figure_request request
+    const struct measurement_request request
         = {{d->all, d->count}, .share = pool.share, .unseen = {1, false, true}, .z = z};
-    figure_free(&d->figure);
-    figure_make(&d->figure, &request);
+    measurement_free(&d->measurement);
+    measurement_make(&d->measurement, &request);
 }
 
 static void begin(struct draw *d, double factor)
@@ -87,14 +87,15 @@ static bool passes(struct draw *d, double limit, size_t runs)
     begin(d, 1);
     for (size_t n = runs > 0 ? runs : SEQUENCE_FIRST_LOOK;; n *= 2) {
         grow(d, n, runs > 0 ? Z_FIXED : Z_SEQUENTIAL);
-        const enum ruling r
-            = ruling_of_limit((struct limit_of_values){limit, true, false}, d->figure.estimate);
+        const enum ruling r = ruling_of_limit((struct limit_of_values){limit, true, false},
+                                              d->measurement.estimate);
         if (r != RULING_UNDECIDED || runs > 0 || !goes_on(d))
             return r == RULING_PASS;
     }
 }
 
-static struct figure_change compared(struct draw *old, struct draw *new, double factor, size_t runs)
+static struct measurement_change compared(struct draw *old, struct draw *new, double factor,
+                                          size_t runs)
 {
     const double z = runs > 0 ? Z_FIXED : Z_SEQUENTIAL;
     begin(old, 1);
@@ -102,7 +103,8 @@ static struct figure_change compared(struct draw *old, struct draw *new, double 
     for (size_t n = runs > 0 ? runs : SEQUENCE_FIRST_LOOK;; n *= 2) {
         grow(old, n, z);
         grow(new, n, z);
-        const struct figure_change c = change_of(&new->figure, &old->figure, TOLERANCE, z);
+        const struct measurement_change c
+            = change_of(&new->measurement, &old->measurement, TOLERANCE, z);
         if (c.ruling != RULING_UNDECIDED || runs > 0 || !goes_on(new))
             return c;
     }
@@ -136,7 +138,7 @@ int main(int argc, char **argv)
     for (size_t run = 0; run < pool.runs; run++)
         add_run(&old, run);
     grow(&old, pool.runs, Z_FIXED);
-    const double truth = old.figure.estimate.value;
+    const double truth = old.measurement.estimate.value;
     for (unsigned long i = 0; i < trials; i++) {
         counts[AT_LIMIT_30] += passes(&old, truth, 30);
         counts[AT_LIMIT_AUTO] += passes(&old, truth, 0);
@@ -147,7 +149,7 @@ int main(int argc, char **argv)
     }
     for (unsigned i = 0; i < COLUMNS; i++)
         printf("%.1f%c", 100.0 * counts[i] / (double) trials, i + 1 < COLUMNS ? ' ' : '\n');
-    figure_free(&old.figure);
-    figure_free(&new.figure);
+    measurement_free(&old.measurement);
+    measurement_free(&new.measurement);
     return 0;
 }

@@ -191,7 +191,7 @@ Test(compare, an_interval_assumes_no_outage_if_no_run_had_one)
     cr_expect_eq(e.high, 1);
 }
 
-Test(compare, a_picture_and_the_table_have_the_same_figure)
+Test(compare, a_picture_and_the_table_have_the_same_value)
 {
     static const char sql[] = ROW(1, "A", "t", "k=1", "raft", 1, "{\"k\":\"1\"}")
         ROW(2, "A", "t", "k=1", "raft", 2, "{\"k\":\"1\"}")

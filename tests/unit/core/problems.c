@@ -155,7 +155,7 @@ static double metric(const struct finished *f, const char *name)
     return f->record.result.metrics[metric_find(name, strlen(name))].lo;
 }
 
-Test(problems, the_figures_agree_with_the_metrics_in_any_storm)
+Test(problems, the_values_agree_with_the_metrics_in_any_storm)
 {
     for (uint64_t seed = 1; seed <= 40; seed++) {
         struct finished f

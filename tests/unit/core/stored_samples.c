@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/store/read/figures.h"
+#include "analysis/store/read/metrics.h"
 #include "analysis/store/writer.h"
 #include "sim/observe/metric_samples.h"
 #include "tests/unit/core/finished.h"

@@ -40,7 +40,7 @@ Test(text, quoted_source_stays_above_its_marker)
     expect_fit("  3 | a b c d e f\n    |         ^\n", 10, "  3 | a b c d e f\n    |         ^\n");
 }
 
-Test(text, figures_options_and_commands_stay_whole_at_every_width)
+Test(text, values_options_and_commands_stay_whole_at_every_width)
 {
     const char *const parts[] = {">= 1.5 ms", "12 345 678",          "99 %",
                                  "--seed 7",  "`conclave help run`", "conclave run a --set b=c"};

@@ -1,4 +1,4 @@
-/* The judgement and its sentences, on made-up figures. tests/data/advice asks real runs. */
+/* The judgement and its sentences, on made-up values. tests/data/advice asks real runs. */
 #include <criterion/criterion.h>
 #include <string.h>
 

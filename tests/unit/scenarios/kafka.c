@@ -1,5 +1,5 @@
 /* KRaft in whole scenarios. The tests with names like `can_elect…` have the names and the rules of
- * Kafka's own RaftEventSimulationTest. The others check the figures in scenarios/kraft.yaml. */
+ * Kafka's own RaftEventSimulationTest. The others check the values in scenarios/kraft.yaml. */
 #include <criterion/criterion.h>
 #include <stdio.h>
 #include <string.h>
@@ -77,7 +77,7 @@ Test(kafka, can_make_progress_after_back_to_back_leader_failures)
 
 /* ---- The scenario's story -------------------------------------------------------------------- */
 
-struct figures {
+struct measurements {
     double spurious, split, availability, downtime, longest;
 };
 
@@ -89,10 +89,10 @@ static double defined(const struct running *r, const char *name)
 }
 
 /* Means over ten seeds, and the longest outage of all. */
-static struct figures figures_of(const char *variant)
+static struct measurements measurements_of(const char *variant)
 {
     struct running r;
-    struct figures f = {0};
+    struct measurements f = {0};
     running_open_file(&r, "scenarios/kraft.yaml", variant, NULL, 0);
     for (uint64_t seed = 1; seed <= 10; seed++) {
         running_run(&r, seed);
@@ -110,8 +110,8 @@ static struct figures figures_of(const char *variant)
 
 Test(kafka, a_voter_that_comes_and_goes_disturbs_only_without_pre_vote)
 {
-    struct figures with = figures_of("returning"),
-                   without = figures_of("returning, without pre-vote");
+    struct measurements with = measurements_of("returning"),
+                        without = measurements_of("returning, without pre-vote");
     cr_expect_eq(with.spurious, 0);
     cr_expect_geq(without.spurious, 7);
     cr_expect_gt(with.availability, without.availability + 0.03);
@@ -120,7 +120,8 @@ Test(kafka, a_voter_that_comes_and_goes_disturbs_only_without_pre_vote)
 /* Each run has nine crashes. */
 Test(kafka, fetch_timeouts_that_are_not_random_split_most_first_votes)
 {
-    struct figures backoff = figures_of("crash, Kafka 4.0"), wait = figures_of("crash");
+    struct measurements backoff = measurements_of("crash, Kafka 4.0"),
+                        wait = measurements_of("crash");
     cr_expect_gt(backoff.split, 5);
     cr_expect_gt(wait.split, 4);
     cr_expect(backoff.downtime > 1.9 && backoff.downtime < 2.4, "%g s", backoff.downtime);
@@ -130,14 +131,16 @@ Test(kafka, fetch_timeouts_that_are_not_random_split_most_first_votes)
 /* KAFKA-20895 */
 Test(kafka, a_leader_that_leaves_is_succeeded_at_once_if_its_resignation_counts)
 {
-    struct figures now = figures_of("stop"), then = figures_of("stop, resignation counts");
+    struct measurements now = measurements_of("stop"),
+                        then = measurements_of("stop, resignation counts");
     cr_expect(now.downtime > 0.13 && now.downtime < 0.16, "%g s", now.downtime);
     cr_expect_lt(then.downtime, 0.03);
 }
 
 Test(kafka, the_centre_of_a_star_leads_when_the_leaf_has_resigned_unless_its_log_is_old)
 {
-    struct figures star = figures_of("star"), constrained = figures_of("constrained");
+    struct measurements star = measurements_of("star"),
+                        constrained = measurements_of("constrained");
     cr_expect(star.longest > 2.9 && star.longest < 3.2, "%g s", star.longest);
     cr_expect_gt(constrained.longest, 95);
 }

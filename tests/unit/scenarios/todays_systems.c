@@ -1,20 +1,20 @@
-/* Rules of the newest releases of real systems, each with the figure that the real code gives.
+/* Rules of the newest releases of real systems, each with the value that the real code gives.
  * etcd_rules.c, mongodb.c and zookeeper.c have more of them. */
 #include <criterion/criterion.h>
 #include <string.h>
 
 #include "tests/unit/scenarios/running.h"
 
-struct figures {
+struct measurements {
     double mean, least, most;
     unsigned above_zero;
 };
 
 /* One metric over several runs. A run in which the metric has no value counts as 0. */
-static struct figures measure(const char *yaml, const char *metric, unsigned runs)
+static struct measurements measure(const char *yaml, const char *metric, unsigned runs)
 {
     struct running r;
-    struct figures f = {.least = 1e9};
+    struct measurements f = {.least = 1e9};
     uint32_t index = metric_find(metric, strlen(metric));
     running_open(&r, yaml, NULL, 0);
     for (uint64_t seed = 1; seed <= runs; seed++) {
@@ -40,7 +40,7 @@ Test(todays_systems, kafkas_no_ops_make_an_idle_failover_as_slow_as_a_busy_one)
 {
     static const char idle[] = "duration: 90s\nalgorithm: kraft\ncluster: {nodes: 3}\n"
                                "faults: [{at: 30s..60s, crash: leader}]\n";
-    struct figures f = measure(idle, "failover_time.mean", 100);
+    struct measurements f = measure(idle, "failover_time.mean", 100);
     EXPECT_MEAN(f, 2.9, 3.3);
 }
 
@@ -68,7 +68,7 @@ Test(todays_systems, a_kafka_candidate_that_has_lost_waits_for_the_rest_of_its_t
 {
     static const char five[] = "duration: 60s\nalgorithm: kraft\ncluster: {nodes: 5}\n"
                                "faults: [{at: 30s..40s, crash: leader}]\n";
-    struct figures f = measure(five, "failover_time.mean", 100);
+    struct measurements f = measure(five, "failover_time.mean", 100);
     EXPECT_MEAN(f, 2.7, 3.1);
 }
 
@@ -80,7 +80,7 @@ Test(todays_systems, a_kafka_controller_that_loses_zookeeper_leads_until_the_con
     static const char cut[] = "duration: 180s\nalgorithm: kafka_controller\ncluster: {nodes: 3}\n"
                               "faults: [{at: 30s, for: 120s, block: {from: leader, to: s1}},\n"
                               "         {at: 30s, for: 120s, block: {from: s1, to: leader}}]\n";
-    struct figures f = measure(cut, "leader_overlap_time", 20);
+    struct measurements f = measure(cut, "leader_overlap_time", 20);
     cr_expect(f.least > 98 && f.most < 115, "%g to %g s", f.least, f.most);
 }
 
@@ -102,7 +102,7 @@ Test(todays_systems, with_curators_session_of_40_seconds_a_crash_costs_about_35_
     static const char curator[] = "duration: 4m\nalgorithm: zookeeper_recipe\ncluster: {nodes: 3}\n"
                                   "zookeeper_recipe: {session_timeout: 40s}\n"
                                   "faults: [{at: 60s..140s, crash: leader}]\n";
-    struct figures f = measure(curator, "failover_time.mean", 200);
+    struct measurements f = measure(curator, "failover_time.mean", 200);
     EXPECT_MEAN(f, 34, 36.5);
 }
 
@@ -113,7 +113,7 @@ Test(todays_systems, since_zookeeper_3_9_3_a_client_that_is_cut_off_does_not_act
     static const char cut[] = "duration: 180s\nalgorithm: zookeeper_recipe\ncluster: {nodes: 3}\n"
                               "zookeeper_recipe: {on_disconnect: act, client_expiry: true}\n"
                               "faults: [{at: 30s, for: 120s, isolate: leader}]\n";
-    struct figures f = measure(cut, "leader_overlap_time", 50);
+    struct measurements f = measure(cut, "leader_overlap_time", 50);
     cr_expect(f.least > 1 && f.most < 10, "%g to %g s", f.least, f.most);
 }
 
@@ -124,8 +124,8 @@ Test(todays_systems, since_zookeeper_3_9_3_a_client_that_is_cut_off_does_not_act
 /* leaderelection.go: renew() calls release() before Run() cancels the work. */
 Test(todays_systems, a_kubernetes_holder_works_on_while_its_release_waits)
 {
-    struct figures f = measure(RELEASES "faults: [{at: 30s, for: 40s, isolate: leader}]\n",
-                               "leader_overlap_time", 200);
+    struct measurements f = measure(RELEASES "faults: [{at: 30s, for: 40s, isolate: leader}]\n",
+                                    "leader_overlap_time", 200);
     cr_expect(f.above_zero > 20 && f.above_zero < 100, "%u of 200 runs", f.above_zero);
     cr_expect(f.most > 0.8 && f.most < 2.5, "%g s", f.most);
 }
@@ -133,7 +133,7 @@ Test(todays_systems, a_kubernetes_holder_works_on_while_its_release_waits)
 /* The API server is no member, but the holder's way to `all` includes the way to the API server. */
 Test(todays_systems, a_kubernetes_holder_whose_messages_to_all_are_held_up_loses_its_lease)
 {
-    struct figures f
+    struct measurements f
         = measure(RELEASES "faults: [{at: 30s, for: 15800ms, hold: {from: leader, to: all}}]\n",
                   "leader_overlap_time", 100);
     cr_expect(f.above_zero > 20 && f.above_zero < 50, "%u of 100 runs", f.above_zero);
@@ -143,7 +143,7 @@ Test(todays_systems, a_kubernetes_holder_whose_messages_to_all_are_held_up_loses
  * 10 s. */
 Test(todays_systems, a_late_kubernetes_release_gives_back_the_next_leaders_lease)
 {
-    struct figures f
+    struct measurements f
         = measure(RELEASES "faults: [{at: 30s, for: 15s, hold: {from: leader, to: s1}}]\n",
                   "leader_overlap_time", 200);
     cr_expect(f.above_zero > 40 && f.above_zero < 100, "%u of 200 runs", f.above_zero);
@@ -157,6 +157,6 @@ Test(todays_systems, an_omni_paxos_server_that_misses_some_heartbeats_deposes_no
     static const char lossy[] = "duration: 90s\nalgorithm: ballot_leader_election\n"
                                 "ballot_leader_election: {heartbeat_delay: 500ms}\n"
                                 "cluster: {nodes: 5}\nnetwork: {loss: 1%}\n";
-    struct figures f = measure(lossy, "elections", 50);
+    struct measurements f = measure(lossy, "elections", 50);
     cr_expect_eq(f.most, 0);
 }

@@ -11,14 +11,14 @@
 struct series {
     struct run_value all[MOST];
     size_t count;
-    struct figure figure;
+    struct measurement measurement;
 };
 static struct series one, other;
 
 static void clear(void)
 {
-    figure_free(&one.figure);
-    figure_free(&other.figure);
+    measurement_free(&one.measurement);
+    measurement_free(&other.measurement);
     one.count = other.count = 0;
 }
 TestSuite(statistics, .fini = clear);
@@ -38,17 +38,17 @@ static void add(struct series *s, size_t count, double first, double step, bool 
 static struct estimate measured(struct series *s, double share, double z)
 {
     const struct samples all = {s->all, s->count};
-    figure_free(&s->figure);
+    measurement_free(&s->measurement);
     const struct unseen unseen = {.after_zeros = 7, .is_sum = true};
-    figure_make(&s->figure, &(struct figure_request){all, all, share, unseen, z});
-    return s->figure.estimate;
+    measurement_make(&s->measurement, &(struct measurement_request){all, all, share, unseen, z});
+    return s->measurement.estimate;
 }
 
-static struct figure_change changed(double share)
+static struct measurement_change changed(double share)
 {
     (void) measured(&one, share, Z_FIXED);
     (void) measured(&other, share, Z_FIXED);
-    return change_of(&one.figure, &other.figure, 0.1, Z_FIXED);
+    return change_of(&one.measurement, &other.measurement, 0.1, Z_FIXED);
 }
 
 Test(statistics, a_mean_allows_for_one_run_that_was_not_drawn)
@@ -146,7 +146,7 @@ Test(statistics, a_sample_that_was_cut_off_gives_its_weight_to_the_longer_ones)
     add(&one, 200, 1, 1, false);
     add(&one, 100, 100.5, 0, true);
     const struct estimate median = measured(&one, 0.5, Z_FIXED);
-    cr_expect(median.value == 100.5 && median.at_least && !one.figure.is_cut_off);
+    cr_expect(median.value == 100.5 && median.at_least && !one.measurement.is_cut_off);
     NEAR(median.high, 137);
     NEAR(measured(&one, 0, Z_FIXED).high, 127.77237);
 }
@@ -157,9 +157,9 @@ Test(statistics, too_many_unknown_samples_leave_no_upper_end)
     add(&one, 4, 3, 0, true);
     NEAR(measured(&one, 0, Z_FIXED).high, 2.03727);
     cr_expect(isfinite(measured(&one, 0.5, Z_FIXED).high));
-    cr_expect(isinf(measured(&one, 0.99, Z_FIXED).high) && one.figure.is_cut_off);
+    cr_expect(isinf(measured(&one, 0.99, Z_FIXED).high) && one.measurement.is_cut_off);
     add(&one, 2, 3, 0, true);
-    cr_expect(isinf(measured(&one, 0, Z_FIXED).high) && one.figure.is_cut_off);
+    cr_expect(isinf(measured(&one, 0, Z_FIXED).high) && one.measurement.is_cut_off);
 }
 
 Test(statistics, a_limit_must_hold_on_the_whole_interval_or_nowhere)
@@ -175,13 +175,13 @@ Test(statistics, runs_with_the_same_seeds_are_pairs)
 {
     add(&other, 20, 1, 1, false);
     add(&one, 20, 1.3, 1.3, false);
-    const struct figure_change c = changed(0);
+    const struct measurement_change c = changed(0);
     NEAR(c.low, 1.58435);
     NEAR(c.high, 4.07196);
     cr_expect(c.ruling == RULING_FAIL && c.p_value < 0.001 && !c.is_better);
-    cr_expect(change_of(&other.figure, &one.figure, 0.1, Z_FIXED).is_better);
-    one.figure.more_is_better = true;
-    cr_expect(change_of(&one.figure, &other.figure, 0.1, Z_FIXED).is_better);
+    cr_expect(change_of(&other.measurement, &one.measurement, 0.1, Z_FIXED).is_better);
+    one.measurement.more_is_better = true;
+    cr_expect(change_of(&one.measurement, &other.measurement, 0.1, Z_FIXED).is_better);
     for (size_t i = 0; i < one.count; i++)
         one.all[i].seed += 100;
     cr_expect_eq(changed(0).ruling, RULING_UNDECIDED);
@@ -193,7 +193,7 @@ Test(statistics, a_few_other_seeds_without_a_rare_event_show_no_gain)
     add(&other, 300, 1, 0, false);
     for (uint64_t seed = 3001; seed <= 3006; seed++)
         add_to(&one, seed, 0, false);
-    const struct figure_change c = changed(0);
+    const struct measurement_change c = changed(0);
     cr_expect(!c.is_better);
     cr_expect_eq(c.ruling, RULING_UNDECIDED);
 }
@@ -222,7 +222,7 @@ Test(statistics, equal_runs_pass_and_fewer_than_five_others_cannot_tell)
 static enum ruling regressed(double share)
 {
     (void) changed(share);
-    return regression_of(&one.figure, &other.figure, 0.1, Z_FIXED, false).ruling;
+    return regression_of(&one.measurement, &other.measurement, 0.1, Z_FIXED, false).ruling;
 }
 
 Test(statistics, five_runs_that_are_all_worse_show_a_regression_and_four_do_not)
@@ -233,7 +233,7 @@ Test(statistics, five_runs_that_are_all_worse_show_a_regression_and_four_do_not)
     add(&other, 1, 2, 0, false);
     add(&one, 1, 40, 0, false);
     cr_expect(regressed(0) == RULING_FAIL && regressed(0.9) == RULING_FAIL);
-    cr_expect_eq(regression_of(&other.figure, &one.figure, 0.1, Z_FIXED, false).ruling,
+    cr_expect_eq(regression_of(&other.measurement, &one.measurement, 0.1, Z_FIXED, false).ruling,
                  RULING_UNDECIDED);
     one.all[4].value = 2.1;
     cr_expect_eq(regressed(0), RULING_UNDECIDED);
@@ -262,8 +262,8 @@ Test(statistics, a_rare_event_has_the_tolerance_of_one_in_ten_runs)
 
 /* Of the runs, `falls` have the event only on the old side, `both` on both, and `rises` only on the
  * new one. */
-static struct figure_change rare_change(size_t runs, size_t falls, size_t both, size_t rises,
-                                        bool are_all)
+static struct measurement_change rare_change(size_t runs, size_t falls, size_t both, size_t rises,
+                                             bool are_all)
 {
     clear();
     for (size_t i = 0; i < runs; i++) {
@@ -271,13 +271,13 @@ static struct figure_change rare_change(size_t runs, size_t falls, size_t both, 
         add_to(&one, i, i >= falls && i < falls + both + rises, false);
     }
     (void) changed(0);
-    return regression_of(&one.figure, &other.figure, 0.1, Z_SEQUENTIAL, are_all);
+    return regression_of(&one.measurement, &other.measurement, 0.1, Z_SEQUENTIAL, are_all);
 }
 
 Test(statistics, a_significant_rise_of_a_rare_event_is_a_regression)
 {
     cr_expect_eq(rare_change(8192, 0, 6, 36, false).ruling, RULING_FAIL);
-    const struct figure_change nine = rare_change(4096, 0, 6, 9, false);
+    const struct measurement_change nine = rare_change(4096, 0, 6, 9, false);
     cr_expect_eq(nine.ruling, RULING_FAIL);
     NEAR(nine.p_value, 2.0 / 512);
     cr_expect_eq(rare_change(4096, 0, 6, 8, false).ruling, RULING_PASS);
@@ -289,10 +289,10 @@ Test(statistics, a_significant_rise_of_a_rare_event_is_a_regression)
 Test(statistics, a_rare_event_is_the_same_only_after_4096_runs_or_at_the_limit_of_events)
 {
     cr_expect_eq(rare_change(2048, 1, 2, 2, false).ruling, RULING_UNDECIDED);
-    const struct figure_change late = rare_change(4096, 1, 2, 2, false);
+    const struct measurement_change late = rare_change(4096, 1, 2, 2, false);
     cr_expect(late.ruling == RULING_PASS && late.is_rare);
     cr_expect_eq(rare_change(2048, 1, 2, 2, true).ruling, RULING_PASS);
-    const struct figure_change never_worse = rare_change(2048, 1, 2, 0, false);
+    const struct measurement_change never_worse = rare_change(2048, 1, 2, 0, false);
     cr_expect(never_worse.ruling == RULING_PASS && never_worse.is_rare);
     cr_expect_gt(never_worse.high, 0);
 }
@@ -314,7 +314,7 @@ Test(statistics, with_a_least_unseen_value_smaller_outages_never_raise_the_upper
         add(&one, 100 - outages, 0, 0, false);
         (void) measured(&one, 0, Z_FIXED);
         const struct unseen unseen = {.after_zeros = 600, .is_sum = true, .least = 6};
-        const double high = estimate_ratio(&one.figure.runs, unseen, Z_FIXED).high;
+        const double high = estimate_ratio(&one.measurement.runs, unseen, Z_FIXED).high;
         cr_expect(high > before && high < 0.25, "%u outages: %f", outages, high);
         before = high;
     }
@@ -324,12 +324,12 @@ Test(statistics, a_change_of_a_percentile_has_the_errors_of_both_sides)
 {
     add(&other, 200, 1, 1, false);
     add(&one, 200, 2, 2, false);
-    const struct figure_change c = changed(0.5);
+    const struct measurement_change c = changed(0.5);
     NEAR(c.low, 69.98334);
     NEAR(c.high, 132.69557);
 }
 
-Test(statistics, a_new_figure_that_was_cut_off_is_never_shown_to_be_no_worse)
+Test(statistics, a_new_value_that_was_cut_off_is_never_shown_to_be_no_worse)
 {
     add(&other, 100, 1, 0, false);
     add(&one, 90, 0.9, 0, false);

@@ -91,7 +91,7 @@ struct shown_line show_remark(const struct log_timeline *t, const struct log_rem
 unsigned show_evidence(const struct log_timeline *t, const struct evidence *evidence,
                        struct shown_line lines[EVIDENCE_MAX + QUOTES_MAX]);
 
-/* The verdict with its figures, and the guesses of the scenario. They name no option. */
+/* The verdict with its values, and the guesses of the scenario. They name no option. */
 struct sentence fit_describe(const struct log_timeline *t, const struct fit *fit);
 struct sentence fit_describe_guesses(const struct log_timeline *t, const struct fit *fit);
 

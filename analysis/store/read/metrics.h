@@ -1,6 +1,6 @@
 /* Reads the metrics and expectations of stored runs. */
-#ifndef CONCLAVE_STORE_READ_FIGURES_H
-#define CONCLAVE_STORE_READ_FIGURES_H
+#ifndef CONCLAVE_STORE_READ_METRICS_H
+#define CONCLAVE_STORE_READ_METRICS_H
 
 #include "analysis/store/read/selection.h"
 
@@ -14,7 +14,7 @@ struct stored_value {
 struct selection select_values(struct database *d, const char *metric, struct stored_value *row,
                                struct failure *failure);
 
-/* Whether the metric's figures come from single times, and not from one value for each run. */
+/* Whether the metric's estimates come from single times, and not from one value for each run. */
 bool metric_is_sampled(const char *metric);
 /* The single times behind a metric such as `downtime.p99`, by run. False: the metric has no such
  * times, and *samples was not opened. */
@@ -55,14 +55,14 @@ struct stored_wins { /* the won elections of a run that have one cause, after th
 /* An election that follows the loss of the leader is a failover, also if a timeout began it. */
 struct selection select_wins(struct database *d, struct stored_wins *row, struct failure *failure);
 
-/* 0 if the run has no such figure. */
+/* 0 if the run has no such metric. */
 bool select_stale_writes(struct database *d, int64_t run, double *count, struct failure *failure);
 
-struct stored_figure {
+struct stored_metric {
     const char *name;
     double value;
 };
-struct selection select_metrics(struct database *d, int64_t run, struct stored_figure *row,
+struct selection select_metrics(struct database *d, int64_t run, struct stored_metric *row,
                                 struct failure *failure);
 
 struct stored_expectation {

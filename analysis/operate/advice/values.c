@@ -1,4 +1,4 @@
-/* The figures of the candidates that a command shows. They come after the choice, and never change
+/* The values of the candidates that a command shows. They come after the choice, and never change
  * it. */
 #include "analysis/operate/advice/adviser.h"
 
@@ -16,7 +16,7 @@
 
 /* ---- One candidate --------------------------------------------------------------------------- */
 
-static bool measure_on(struct adviser *a, struct figures *f, struct testbed *testbed,
+static bool measure_on(struct adviser *a, struct candidate_values *f, struct testbed *testbed,
                        struct failure *failure)
 {
     const bool is_full = f->candidate == a->table.present || f->candidate == a->table.choice;
@@ -37,7 +37,7 @@ static bool measure_on(struct adviser *a, struct figures *f, struct testbed *tes
 
 /* The estimate takes each stall alone. But with regular stalls, the next one of a new leader comes
  * sooner than on average. So the scenario's own runs decide if they have counted more. */
-static void correct_by_runs(const struct adviser *a, struct figures *f)
+static void correct_by_runs(const struct adviser *a, struct candidate_values *f)
 {
     const struct problems *runs = &candidate_cell(f->candidate, COLUMN_WRITTEN)->problems;
     const double counted = (double) runs->of[PROBLEM_LEADER_CHANGES].count;
@@ -52,7 +52,7 @@ static void correct_by_runs(const struct adviser *a, struct figures *f)
         = fmax(f->stalls.of[PROBLEM_OUTAGE], problems_time_down(runs) / seconds * YEAR_SECONDS);
 }
 
-static bool measure(struct adviser *a, struct figures *f, struct failure *failure)
+static bool measure(struct adviser *a, struct candidate_values *f, struct failure *failure)
 {
     const struct advice_table *t = &a->table;
     struct testbed testbed;
@@ -75,11 +75,11 @@ static bool measure(struct adviser *a, struct figures *f, struct failure *failur
 static bool add_candidate(struct adviser *a, struct candidate *candidate, const struct crash *crash,
                           struct failure *failure)
 {
-    if (adviser_figures(a, candidate) != NULL)
+    if (adviser_values(a, candidate) != NULL)
         return true;
-    struct figures *f = &a->shown[a->shown_count++];
-    *f = (struct figures){candidate,
-                          .scenario = change_require(a->scenario, &candidate->changes, failure)};
+    struct candidate_values *f = &a->shown[a->shown_count++];
+    *f = (struct candidate_values){
+        candidate, .scenario = change_require(a->scenario, &candidate->changes, failure)};
     if (crash != NULL)
         f->crash = *crash;
     candidate->crash = &f->crash;
@@ -172,9 +172,10 @@ bool adviser_measure_candidates(struct adviser *a, bool shows_trade_off, const s
            && add_neighbour(a, NEIGHBOUR_FACTOR, failure);
 }
 
-const struct figures *adviser_figures(const struct adviser *a, const struct candidate *candidate)
+const struct candidate_values *adviser_values(const struct adviser *a,
+                                              const struct candidate *candidate)
 {
-    for (const struct figures *f = a->shown; f < a->shown + a->shown_count; f++)
+    for (const struct candidate_values *f = a->shown; f < a->shown + a->shown_count; f++)
         if (f->candidate == candidate)
             return f;
     return NULL;
@@ -187,23 +188,22 @@ bool adviser_knows_years(const struct adviser *a)
     return stalls_demanded(&a->stalls) == NULL;
 }
 
-double figures_time_down(const struct figures *f)
+double values_time_down(const struct candidate_values *f)
 {
     return fmin(f->year.time_down + f->stalls.of[PROBLEM_OUTAGE], YEAR_SECONDS);
 }
 
-double figures_changes(const struct figures *f)
+double values_changes(const struct candidate_values *f)
 {
     return f->year.changes + f->stalls.of[PROBLEM_LEADER_CHANGES];
 }
 
-double figures_lost_time(const struct figures *f)
+double values_lost_time(const struct candidate_values *f)
 {
-    return figures_time_down(f)
-           + figures_changes(f) * (double) f->scenario->leader_change_cost / 1e9;
+    return values_time_down(f) + values_changes(f) * (double) f->scenario->leader_change_cost / 1e9;
 }
 
-bool figures_miss_elections(const struct figures *f)
+bool values_miss_elections(const struct candidate_values *f)
 {
     return scenario_loses_messages(f->scenario) && f->year.deposed < COUNTED_DEPOSALS;
 }

@@ -1,4 +1,4 @@
-#include "analysis/store/read/figures.h"
+#include "analysis/store/read/metrics.h"
 
 #include <sqlite3.h>
 #include <string.h>
@@ -240,7 +240,7 @@ bool select_stale_writes(struct database *d, int64_t run, double *count, struct 
                                           "metric WHERE run_id = ?1 AND name = 'stale_writes'"));
 }
 
-struct selection select_metrics(struct database *d, int64_t run, struct stored_figure *row,
+struct selection select_metrics(struct database *d, int64_t run, struct stored_metric *row,
                                 struct failure *failure)
 {
     selected_columns columns = {INTO(&row->name, "name"), INTO(&row->value, "value")};

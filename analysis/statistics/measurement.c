@@ -1,4 +1,4 @@
-#include "analysis/statistics/figure.h"
+#include "analysis/statistics/measurement.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -8,13 +8,13 @@
 #define MEAN_UNKNOWN_MAX 0.05 /* share of the samples */
 
 /* `weights` NULL: each is 1. */
-static void measure(struct figure *f, const struct figure_request *r, struct samples s,
+static void measure(struct measurement *f, const struct measurement_request *r, struct samples s,
                     const double *weights)
 {
     size_t last = 0;
     bool is_open = false;
-    *f = (struct figure){.is_percentile = r->share > 0,
-                         .owned = memory_array(s.count, sizeof *f->owned)};
+    *f = (struct measurement){.is_percentile = r->share > 0,
+                              .owned = memory_array(s.count, sizeof *f->owned)};
     for (size_t i = 0; i < s.count; i++) {
         const double weight = weights != NULL ? weights[i] : 1;
         last += i > 0 && s.all[i].run != s.all[i - 1].run;
@@ -45,7 +45,7 @@ static int by_length(const void *a, const void *b)
 }
 
 /* Fills `known` and `weights` by the places of the samples. Returns the unknown share. */
-static double redistribute(const struct figure_request *r, struct run_value *order,
+static double redistribute(const struct measurement_request *r, struct run_value *order,
                            struct run_value *known, double *weights)
 {
     const size_t count = r->censored.count;
@@ -71,23 +71,23 @@ static double redistribute(const struct figure_request *r, struct run_value *ord
     return unknown / (double) count;
 }
 
-static void raise_upper_end(struct figure *f, const struct figure_request *r)
+static void raise_upper_end(struct measurement *f, const struct measurement_request *r)
 {
     const size_t count = r->censored.count;
     struct run_value *known = memory_array(count, 2 * sizeof *known);
     double *weights = memory_array(count, sizeof *weights);
-    struct figure weighed;
+    struct measurement weighed;
     const double unknown = redistribute(r, known + count, known, weights);
     f->is_cut_off = unknown > (r->share > 0 ? 1 - r->share : MEAN_UNKNOWN_MAX);
     measure(&weighed, r, (struct samples){known, count}, weights);
     f->estimate.high
         = f->is_cut_off ? (double) INFINITY : fmax(f->estimate.high, weighed.estimate.high);
-    figure_free(&weighed);
+    measurement_free(&weighed);
     free(known);
     free(weights);
 }
 
-void figure_make(struct figure *f, const struct figure_request *r)
+void measurement_make(struct measurement *f, const struct measurement_request *r)
 {
     bool any_cut = false;
     for (size_t i = 0; i < r->censored.count; i++)
@@ -97,8 +97,8 @@ void figure_make(struct figure *f, const struct figure_request *r)
         raise_upper_end(f, r);
 }
 
-void figure_free(struct figure *f)
+void measurement_free(struct measurement *f)
 {
     free(f->owned);
-    *f = (struct figure){0};
+    *f = (struct measurement){0};
 }

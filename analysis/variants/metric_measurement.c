@@ -6,7 +6,7 @@
 #include "analysis/base/array.h"
 #include "analysis/base/memory.h"
 #include "analysis/problems/untested.h"
-#include "analysis/store/read/figures.h"
+#include "analysis/store/read/metrics.h"
 #include "analysis/variants/table.h"
 #include "scenarios/language/expression/objective.h"
 #include "sim/observe/metric_samples.h"
@@ -51,7 +51,7 @@ void table_row_add(struct table_row *row, const struct metric_info *metric,
     }
 }
 
-/* ---- The figure ------------------------------------------------------------------------------ */
+/* ---- The measurement ------------------------------------------------------------------------- */
 
 static int by_entry(const void *a, const void *b)
 {
@@ -93,7 +93,7 @@ static bool is_availability(const struct metric_info *metric)
     return metric->unit == UNIT_RATIO && !metric->less_is_better;
 }
 
-/* The seconds for which 1 of the metric's figure stands, if that adds up outages; else 0. */
+/* The seconds for which 1 of the metric's value stands, if that adds up outages; else 0. */
 static double seconds_of_unit(const struct metric_info *metric, double duration)
 {
     if (metric->unit == UNIT_SECONDS)
@@ -118,7 +118,7 @@ static struct unseen unseen_of(const struct metric_info *metric, const struct ta
 
 struct estimate table_row_estimate(const struct table_row *row, const struct metric_info *metric)
 {
-    const struct estimate e = row->figure.estimate;
+    const struct estimate e = row->measurement.estimate;
     return is_availability(metric)
                ? (struct estimate){1 - e.value, 1 - e.high, 1 - e.low, e.at_least}
                : e;
@@ -148,11 +148,11 @@ void table_row_measure(struct table_row *row, const struct metric_info *metric, 
     const enum estimate_kind kind = metric_estimate(metric);
     const size_t room = row->sample_count + row->count + row->without;
     struct run_value *values = memory_array(room + row->loss_count + 1, sizeof *values);
-    figure_free(&row->figure);
-    struct figure_request r = {{values, take_values(row, metric, values)},
-                               .share = kind == ESTIMATE_QUANTILE ? metric_share(metric) : 0,
-                               .unseen = unseen_of(metric, row),
-                               .z = z};
+    measurement_free(&row->measurement);
+    struct measurement_request r = {{values, take_values(row, metric, values)},
+                                    .share = kind == ESTIMATE_QUANTILE ? metric_share(metric) : 0,
+                                    .unseen = unseen_of(metric, row),
+                                    .z = z};
     if (row->loss_count > 0 && kind != ESTIMATE_MAX)
         r.censored = (struct samples){values + room, take_losses(row, values + room)};
     const bool tests_no_failover
@@ -161,21 +161,21 @@ void table_row_measure(struct table_row *row, const struct metric_info *metric, 
     if (r.censored.count == 0 && is_length(metric) && kind != ESTIMATE_MAX)
         r.censored = r.samples;
     if (r.samples.count > 0)
-        figure_make(&row->figure, &r);
+        measurement_make(&row->measurement, &r);
     if (tests_no_failover && r.samples.count > 0) { /* only the fastest ones could end */
-        row->figure.is_cut_off = true;
-        row->figure.estimate.high = (double) INFINITY;
+        row->measurement.is_cut_off = true;
+        row->measurement.estimate.high = (double) INFINITY;
         row->longest_cut = row->losses[0];
         row->longest_cut.has_returned = true;
     }
-    if (row->count == 0 && row->figure.is_percentile) /* of no outage at all */
-        row->figure.estimate.high = 0;
+    if (row->count == 0 && row->measurement.is_percentile) /* of no outage at all */
+        row->measurement.estimate.high = 0;
     double largest = 0;
     for (size_t i = 0; i < r.samples.count; i++)
         largest = fmax(largest, values[i].value);
     const double unseen = unseen_value(r.unseen, largest) * seconds_of_unit(metric, row->duration);
     row->unseen = r.unseen.least > 0 && unseen < row->duration ? unseen : 0;
-    row->figure.more_is_better = !metric->less_is_better && !is_availability(metric);
+    row->measurement.more_is_better = !metric->less_is_better && !is_availability(metric);
     free(values);
 }
 
@@ -185,5 +185,5 @@ void table_row_free(struct table_row *row)
     free(row->samples);
     free(row->empty);
     free(row->losses);
-    figure_free(&row->figure);
+    measurement_free(&row->measurement);
 }
