@@ -1,4 +1,4 @@
-/* The client of `lock`, with the classic mistakes of such clients as options. */
+/* The client of `lock`, with the classic bugs of such clients as options. */
 #include "algorithms/lock/client.h"
 
 static bool leads(const struct lock_client *c)

@@ -25,7 +25,7 @@ static bool is_layout(const struct fix *r)
 }
 
 /* Aim: a setting on which other things depend moves only if no other one helps, or if its value is
- * the mistake. */
+ * the misconfiguration. */
 static void note_side_effects(const struct value_ranges *ranges, struct adjustment *adjustment)
 {
     for (const struct value_range *one = ranges->all; one < ranges->all + ranges->count; one++) {

@@ -3,7 +3,7 @@
 
 #include "analysis/adviser/candidates.h"
 #include "analysis/base/builder.h"
-#include "analysis/problems/mistake.h"
+#include "analysis/problems/misconfiguration.h"
 #include "analysis/record/observed.h"
 #include "sim/assert.h"
 
@@ -30,12 +30,12 @@ static void write_differences(FILE *out, const struct advice_table *t)
                       phrase_estimate((double) logs->two_leaders / 1e9, ROUND_NEAREST).text);
 }
 
-static void write_mistakes(FILE *out, const struct mistakes *mistakes)
+static void write_misconfigurations(FILE *out, const struct misconfigurations *misconfigurations)
 {
     fputs("no timeout fixes a misconfiguration: ", out);
-    for (uint32_t i = 0; i < mistakes->count; i++) {
+    for (uint32_t i = 0; i < misconfigurations->count; i++) {
         fputs(i > 0 ? " Also, " : "", out);
-        mistake_write(out, &mistakes->list[i]);
+        misconfiguration_write(out, &misconfigurations->list[i]);
     }
     fputs(" Correct that, delete `observed` from the scenario, and rerun this command", out);
 }
@@ -101,7 +101,7 @@ static void write_fidelity(FILE *out, const struct advice_table *t)
                 logs->failed_failover);
         return;
     case FIDELITY_MISCONFIGURED:
-        write_mistakes(out, &logs->mistakes);
+        write_misconfigurations(out, &logs->mistakes);
         return;
     }
     sim_unreachable();

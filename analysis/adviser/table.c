@@ -405,7 +405,7 @@ static void note_fixes(struct advice_table *t, const struct candidate *candidate
         if (f->fix == NULL && is_measured
             && rule_grade(t, candidate, f, accepts_outlasting) < GRADE_REMAINS)
             f->fix = candidate;
-        /* The store's own outage, and a timeout that the scenario needs, are nobody's mistake. */
+        /* The store's own outage, and a timeout that the scenario needs, are nobody's error. */
         const bool is_excusable = f->symptom == SYMPTOM_STORE || f->symptom == SYMPTOM_RANGE;
         if (is_excusable && f->fix == NULL && !budget_left_out(t->bench.budget, PART_FIXES))
             f->standing = STANDING_NORMAL;

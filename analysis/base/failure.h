@@ -5,7 +5,7 @@
 
 #include <stdbool.h>
 
-/* All zero means no failure. `user`: the user made a mistake (exit status 2). Else the machine
+/* All zero means no failure. `user`: it is a user error (exit status 2). Else the machine
  * failed (exit status 3). */
 struct failure {
     char *text; /* owned */

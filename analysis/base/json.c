@@ -118,10 +118,10 @@ void json_add_diagnostics(struct json *j, const char *severity, const struct dia
     }
 }
 
-void json_diagnostics(struct json *j, const char *key, const struct diagnostics *mistakes)
+void json_diagnostics(struct json *j, const char *key, const struct diagnostics *errors)
 {
     json_begin(j, key, '[');
-    json_add_diagnostics(j, NULL, mistakes);
+    json_add_diagnostics(j, NULL, errors);
     json_end(j, ']');
 }
 

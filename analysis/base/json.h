@@ -27,8 +27,8 @@ void json_key(struct json *j, const char *key);
 void json_raw(struct json *j, const char *key, const char *json);
 
 struct diagnostics; /* scenarios/language/diagnostic.h */
-/* Writes the list of a scenario's mistakes. */
-void json_diagnostics(struct json *j, const char *key, const struct diagnostics *mistakes);
+/* Writes the list of a scenario's errors. */
+void json_diagnostics(struct json *j, const char *key, const struct diagnostics *errors);
 /* Adds each diagnostic to an open list. `severity` can be NULL. */
 void json_add_diagnostics(struct json *j, const char *severity, const struct diagnostics *list);
 

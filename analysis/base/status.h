@@ -26,7 +26,7 @@ static inline enum exit_status cli_ends_with(int said, enum exit_status status)
 /* Prints to standard error how many runs were ignored because the database has them twice. */
 void cli_say_left_out(uint64_t runs);
 
-/* Prints a failure, clears it, and returns its exit status: EXIT_USAGE for a mistake of the user,
+/* Prints a failure, clears it, and returns its exit status: EXIT_USAGE for a user error,
  * else EXIT_MACHINE. */
 enum exit_status cli_fail_with(struct failure *failure);
 

@@ -217,14 +217,14 @@ static enum log_refusal read_refusal(struct reader *r, const struct yaml *entry)
 static void read_error(struct reader *r, const struct yaml *entry, struct pattern *into)
 {
     const struct yaml *kind = yaml_find(entry, "kind", NULL);
-    struct mistake mistake = {0};
+    struct misconfiguration misconfiguration = {0};
     into->says = text_of(entry, "says");
     into->in_rollouts = is_true(entry, "in_rollouts");
     if (kind == NULL || into->says == NULL)
         complain(r, entry, NULL, "an error needs the keys `kind` and `says`");
     else
-        read_mistake_kind(r, kind, &mistake);
-    into->mistake = mistake.kind;
+        read_misconfiguration_kind(r, kind, &misconfiguration);
+    into->misconfiguration = misconfiguration.kind;
 }
 
 static bool add_pattern(struct patterns *p, struct reader *r, const struct yaml *entry,

@@ -204,12 +204,12 @@ struct pattern {
     const char *value;   /* PART_VALUE, if the line only implies it; or NULL */
     bool by_observer;    /* the writer is no candidate: a sentinel */
     enum log_refusal refusal;
-    enum mistake_kind mistake; /* of LINE_ERROR */
-    const char *says;          /* of LINE_ERROR: what happened to the writer, in the past tense */
-    const char *hint;          /* a sentence about the fix; or NULL */
-    bool in_rollouts;          /* of LINE_ERROR: healthy clusters have it for a moment */
-    bool succession;           /* of LINE_LEADS, LINE_LEAVES: another member has led before */
-    bool two_lines;            /* counts only if patterns_continue() accepts the next line */
+    enum misconfiguration_kind misconfiguration; /* of LINE_ERROR */
+    const char *says; /* of LINE_ERROR: what happened to the writer, in the past tense */
+    const char *hint; /* a sentence about the fix; or NULL */
+    bool in_rollouts; /* of LINE_ERROR: healthy clusters have it for a moment */
+    bool succession;  /* of LINE_LEADS, LINE_LEAVES: another member has led before */
+    bool two_lines;   /* counts only if patterns_continue() accepts the next line */
 };
 
 /* Adds a value to a sorted set, unless it has `most` values already. Returns the new count. */

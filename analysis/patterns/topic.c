@@ -30,10 +30,10 @@ static void visit_log_keys(file_key_visitor *visit, void *context)
         visit(context, key->name, key->about);
 }
 
-static void visit_mistakes(file_key_visitor *visit, void *context)
+static void visit_misconfigurations(file_key_visitor *visit, void *context)
 {
-    for (unsigned i = 0; i < MISTAKE_KIND_COUNT; i++)
-        visit(context, mistake_kinds[i].key, mistake_kinds[i].about);
+    for (unsigned i = 0; i < MISCONFIGURATION_KIND_COUNT; i++)
+        visit(context, misconfiguration_kinds[i].key, misconfiguration_kinds[i].about);
 }
 
 static void visit_reasons(file_key_visitor *visit, void *context)
@@ -47,7 +47,7 @@ static const struct key_list log_patterns_lists[] = {
     {"Placeholders in a pattern", visit_parts},
     {"Other keys", visit_log_keys},
     {"Values of `reason`", visit_reasons},
-    {"Values of `kind`: errors about …", visit_mistakes},
+    {"Values of `kind`: errors about …", visit_misconfigurations},
     {NULL, NULL},
 };
 

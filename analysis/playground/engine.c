@@ -23,7 +23,7 @@
 
 struct playground {
     struct document *document;
-    struct scenario *scenario; /* NULL after a mistake */
+    struct scenario *scenario; /* NULL after an error */
     struct diagnostics wrong;
     struct run_record record;
     struct endings endings;

@@ -14,7 +14,7 @@ struct playground_ask {
     uint64_t events_max;  /* ends a longer run with outcome event_limit */
 };
 
-struct playground; /* one run, or the mistakes in its text */
+struct playground; /* one run, or the errors in its text */
 
 /* NULL: the cluster exceeds its memory limit. The caller frees the result with playground_close().
  */
@@ -24,7 +24,7 @@ void playground_close(struct playground *p);
 /* Writes JSON: {"mistakes": […]}; or the run, as `run --json` prints it, and the names in its
  * rows. */
 void playground_tell(const struct playground *p, FILE *out);
-/* The rows of the run; empty after a mistake. */
+/* The rows of the run; empty after an error. */
 const struct scene *playground_scene(const struct playground *p);
 /* Writes which elections of `here` stay the same, move, vanish or appear in its counterfactual run:
  * a JSON list of {"change", "here", "there"}. The number 0 means: not in this run. */

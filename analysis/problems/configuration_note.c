@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "analysis/problems/mistake.h"
+#include "analysis/problems/misconfiguration.h"
 #include "scenarios/language/read/assumed.h"
 #include "scenarios/language/read/extends.h"
 
@@ -41,7 +41,8 @@ static void describe(struct configuration_note *note, const char *reason, const 
     append(note, suggestion, 0);
 }
 
-static void describe_mistake(struct configuration_note *note, const struct mistake *m)
+static void describe_misconfiguration(struct configuration_note *note,
+                                      const struct misconfiguration *m)
 {
     append(note, "The runs do not simulate this misconfiguration: ", 0);
     append(note, m->says, SUGGESTION_ROOM);
@@ -50,7 +51,7 @@ static void describe_mistake(struct configuration_note *note, const struct mista
         append(note, m->evidence.list[i], SUGGESTION_ROOM);
     }
     append(note, m->evidence.count > 0 ? "). " : ". ", 0);
-    append(note, mistake_check(m), 0);
+    append(note, misconfiguration_check(m), 0);
 }
 
 struct configuration_note configuration_note_of(const struct scenario *s)
@@ -63,7 +64,7 @@ struct configuration_note configuration_note_of(const struct scenario *s)
     /* A scenario's own `observed` is older than `extends`, and has always passed --strict. */
     const bool is_in_doubt = bases.observed != NULL;
     if (is_in_doubt && observed->mistakes.count > 0) {
-        describe_mistake(&note, &observed->mistakes.list[0]);
+        describe_misconfiguration(&note, &observed->mistakes.list[0]);
     } else if (bases.unread != NULL) {
         describe(&note, bases.unread, bases.fix);
     } else if (is_in_doubt && observed->question != NULL) {

@@ -51,7 +51,7 @@ struct report {
 /* A page with more variants would be slow, and nobody could read it. */
 #define REPORT_VARIANTS_MAX 40u
 
-/* Writes the page. False: report->failure says why. A database without runs is the user's mistake.
+/* Writes the page. False: report->failure says why. A database without runs is a user error.
  */
 bool report_write(struct report *report);
 

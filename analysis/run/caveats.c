@@ -5,7 +5,7 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
-#include "analysis/problems/mistake.h"
+#include "analysis/problems/misconfiguration.h"
 #include "analysis/run/suite_report.h"
 #include "analysis/runner/shipped.h"
 #include "scenarios/language/advice/advice.h"
@@ -102,7 +102,7 @@ struct caveats caveats_of(struct arena *arena, const struct scenario *s,
                           const struct problem_table *table)
 {
     const struct objectives objectives = scenario_objectives(arena, s);
-    const struct mistakes *mistakes = &scenario_provenance(s)->observed.mistakes;
+    const struct misconfigurations *misconfigurations = &scenario_provenance(s)->observed.mistakes;
     const char *excused = excused_words(arena, &table->excused);
     if (objectives.count == 0 && !suite_has_checks(s))
         return (struct caveats){"", caveats_of_bases(arena, s).notes, excused};
@@ -112,9 +112,9 @@ struct caveats caveats_of(struct arena *arena, const struct scenario *s,
     if (table->runs > 1)
         write_fixed_times(out, s);
     write_own_question(out, s);
-    for (uint32_t i = 0; i < mistakes->count; i++) {
+    for (uint32_t i = 0; i < misconfigurations->count; i++) {
         fputs("note: the runs do not simulate this misconfiguration: ", out);
-        mistake_write(out, &mistakes->list[i]);
+        misconfiguration_write(out, &misconfigurations->list[i]);
         fputc('\n', out);
     }
     const char *notes = builder_close(&b);

@@ -6,7 +6,7 @@
 #include "analysis/run/run.h"
 #include "analysis/runner/check.h"
 
-/* Both return EXIT_USAGE if a scenario has mistakes, and EXIT_FAILED if
+/* Both return EXIT_USAGE if a scenario has errors, and EXIT_FAILED if
  * one failed, if all were skipped, or if the request is strict and one was skipped. */
 
 /* Runs each scenario with `seed_count` seeds, from `load.seed` or its own seed on; or as its `runs`

@@ -169,7 +169,7 @@ static bool open_quietly(const char *path, struct loaded *loaded)
     return is_open;
 }
 
-/* By its keys alone, so also with mistakes. A file that cannot be read must get its error, too. */
+/* By its keys alone, so also if invalid. A file that cannot be read must get its error, too. */
 static bool may_be_scenario(const char *path)
 {
     struct loaded loaded = {0};
@@ -216,7 +216,7 @@ static bool has_any(const struct yaml *root, const char *const *keys)
     return false;
 }
 
-/* It asks the tree, so that a test with a mistake still counts, and gets its error. */
+/* It asks the tree, so that an invalid test still counts, and gets its error. */
 static bool is_test(const struct load_request *load, const char *path)
 {
     static const char *const goals[] = {"expect", "objectives", "steps", NULL};

@@ -15,11 +15,11 @@
 
 #define SEEDS 300u
 
-/* The mistakes, and where they are. The check ends at the first variant or seed with mistakes. */
+/* The errors, and where they are. The check ends at the first variant or seed with errors. */
 struct finding {
     struct check_diagnostics all;
     const char *variant; /* NULL: the scenario without a variant */
-    uint64_t seed;       /* the seed that draws wrong settings; 0: the mistake is in every seed */
+    uint64_t seed;       /* the seed that draws wrong settings; 0: the error is in every seed */
     unsigned warnings;   /* that fail --strict */
     bool prints_model;
 };

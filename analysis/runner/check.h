@@ -1,4 +1,4 @@
-/* `conclave check`: prints a scenario's model, and the mistakes and warnings of its variants. */
+/* `conclave check`: prints a scenario's model, and the errors and warnings of its variants. */
 #ifndef CONCLAVE_RUNNER_CHECK_H
 #define CONCLAVE_RUNNER_CHECK_H
 
@@ -21,7 +21,7 @@ struct check_diagnostics {
 void check_diagnostics_put(struct json *j, const struct check_diagnostics *all);
 void check_diagnostics_clear(struct check_diagnostics *all);
 
-/* EXIT_USAGE: there are mistakes. EXIT_FAILED: there are warnings, and the request is strict. */
+/* EXIT_USAGE: there are errors. EXIT_FAILED: there are warnings, and the request is strict. */
 enum exit_status check_variants(const struct check_request *request);
 /* The same for a suite: it prints only warnings, and counts them. The caller clears *found. It
  * never returns EXIT_FAILED. */

@@ -27,7 +27,7 @@ struct loaded {
 /* Reads and opens the document. Errors go to standard error. Returns EXIT_WELL or the error's
  * status. */
 enum exit_status load_document(const char *path, struct loaded *loaded);
-/* The same, but mistakes in the text go to *diagnostics for the caller. Only an unreadable file is
+/* The same, but errors in the text go to *diagnostics for the caller. Only an unreadable file is
  * reported on standard error. */
 enum exit_status load_document_into(const char *path, struct loaded *loaded,
                                     struct diagnostics *wrong);
@@ -55,7 +55,7 @@ struct scenario *load_asked(const struct load_request *request, struct loaded *l
 /* The seed of --seed, or else the scenario's own seed. */
 uint64_t load_seed(const struct load_request *request, const struct scenario *scenario);
 
-/* Like load_scenario(), but mistakes in the scenario go to *diagnostics for the caller. */
+/* Like load_scenario(), but errors in the scenario go to *diagnostics for the caller. */
 struct scenario *load_scenario_into(const struct load_request *request, const struct loaded *loaded,
                                     const char *variant, const struct override *more,
                                     unsigned more_count, struct diagnostics *wrong,

@@ -96,7 +96,7 @@ void not_scenario_hide(const struct source *file, struct diagnostics *wrong)
         return;
     struct arena arena = {0};
     const struct key_tally t = keys_of(file);
-    const char *mistake
+    const char *hint
         = !quotes_file(wrong->items[i].message, file->text)
               ? arena_format(&arena, "; as one, it has this error: %s", wrong->items[i].message)
               : "";
@@ -107,7 +107,7 @@ void not_scenario_hide(const struct source *file, struct diagnostics *wrong)
             wrong, file->name, first.line, first.column, NULL, 0,
             "`conclave list scenarios` shows examples; `conclave import` reads the configuration "
             "of a real system",
-            "this is not a scenario, which has keys such as `duration` and `algorithm`%s", mistake);
+            "this is not a scenario, which has keys such as `duration` and `algorithm`%s", hint);
     }
     arena_free(&arena);
 }

@@ -6,7 +6,7 @@
 #include "analysis/base/builder.h"
 #include "analysis/base/status.h"
 #include "analysis/base/text.h"
-#include "analysis/problems/mistake.h"
+#include "analysis/problems/misconfiguration.h"
 #include "analysis/runner/trial.h"
 #include "scenarios/language/read/assumed.h"
 #include "scenarios/language/systems/translation.h"
@@ -68,30 +68,31 @@ static void try_pre_vote(const struct scenario *scenario, uint64_t events,
     diagnostics_clear(&ignored);
 }
 
-static const struct mistakes *mistakes_of(const struct scenario *scenario)
+static const struct misconfigurations *misconfigurations_of(const struct scenario *scenario)
 {
     return &scenario_provenance(scenario)->observed.mistakes;
 }
 
-void warnings_print_mistakes(FILE *out, const struct scenario *scenario)
+void warnings_print_misconfigurations(FILE *out, const struct scenario *scenario)
 {
-    const struct mistakes *mistakes = mistakes_of(scenario);
-    for (uint32_t i = 0; i < mistakes->count; i++) {
+    const struct misconfigurations *misconfigurations = misconfigurations_of(scenario);
+    for (uint32_t i = 0; i < misconfigurations->count; i++) {
         fputs("Your cluster is misconfigured: ", out);
-        mistake_write(out, &mistakes->list[i]);
-        fputs(i + 1 < mistakes->count ? "\n"
-                                      : " This answer holds only for the corrected cluster.\n\n",
+        misconfiguration_write(out, &misconfigurations->list[i]);
+        fputs(i + 1 < misconfigurations->count
+                  ? "\n"
+                  : " This answer holds only for the corrected cluster.\n\n",
               out);
     }
 }
 
-static void collect_mistakes(const struct scenario *scenario, struct diagnostics *warnings)
+static void collect_misconfigurations(const struct scenario *scenario, struct diagnostics *warnings)
 {
-    const struct mistakes *mistakes = mistakes_of(scenario);
+    const struct misconfigurations *misconfigurations = misconfigurations_of(scenario);
     struct arena arena = {0};
-    for (uint32_t i = 0; i < mistakes->count; i++) {
+    for (uint32_t i = 0; i < misconfigurations->count; i++) {
         struct builder b;
-        mistake_write(builder_open(&b, &arena), &mistakes->list[i]);
+        misconfiguration_write(builder_open(&b, &arena), &misconfigurations->list[i]);
         diagnostics_add(warnings, scenario->file, 0, 0, NULL, 0, NULL,
                         "your cluster is misconfigured: %s", builder_close(&b));
     }
@@ -127,7 +128,7 @@ unsigned warnings_report(const struct load_request *request, const struct loaded
     for (unsigned i = 0; i < options.vary.count; i++)
         advice_name_option(&list, "--vary", options.vary.texts[i]);
     if (!quiet) {
-        warnings_print_mistakes(text_err(), scenarios[0]);
+        warnings_print_misconfigurations(text_err(), scenarios[0]);
         (options.is_brief ? advice_print_briefly : advice_print)(&list, text_err());
         if (options.names_variants && *scenarios[0]->variant == '\0'
             && document_variant_count(loaded->document) > 0)
@@ -135,13 +136,13 @@ unsigned warnings_report(const struct load_request *request, const struct loaded
                            "one, and `conclave sweep` compares them");
     }
     if (options.found != NULL) {
-        collect_mistakes(scenarios[0], &options.found->warnings);
+        collect_misconfigurations(scenarios[0], &options.found->warnings);
         advice_collect_apart(&list, &options.found->warnings, &options.found->notes);
     }
     /* `import` of version 0.2.0 wrote such stalls, and its scenarios must still pass --strict. */
     const unsigned warnings = advice_count_without(&list, "idle_stalls");
     advice_clear(&list);
-    return warnings + mistakes_of(scenarios[0])->count;
+    return warnings + misconfigurations_of(scenarios[0])->count;
 }
 
 void warnings_report_on_answer(struct scenario *const *scenarios, unsigned count, bool uses_faults)

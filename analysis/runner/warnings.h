@@ -5,8 +5,8 @@
 
 #include "analysis/runner/load.h"
 
-/* What warnings_report() has found. The mistakes of the real cluster are among the warnings. The
- * caller clears both lists. */
+/* What warnings_report() has found. The misconfigurations of the real cluster are among the
+ * warnings. The caller clears both lists. */
 struct found_warnings {
     struct diagnostics warnings, notes;
 };
@@ -23,13 +23,13 @@ struct warnings_options {
     struct text_list vary; /* the arguments of --vary that have made the scenarios */
 };
 
-/* Names the mistakes of the real cluster (`observed.mistakes`), because no simulated run has them.
- * Prints nothing for a scenario without such mistakes. */
-void warnings_print_mistakes(FILE *out, const struct scenario *scenario);
+/* Names the misconfigurations of the real cluster (`observed.mistakes`), because no simulated run
+ * has them. Prints nothing for a scenario without such misconfigurations. */
+void warnings_print_misconfigurations(FILE *out, const struct scenario *scenario);
 
-/* Prints the first scenario's mistakes and all warnings to standard error, each one once. A setting
- * that another variant of the document or another seed uses gives no warning. Returns the number of
- * mistakes and warnings that fail --strict. `count` is at least 1. */
+/* Prints the first scenario's misconfigurations and all warnings to standard error, each one once.
+ * A setting that another variant of the document or another seed uses gives no warning. Returns the
+ * number of misconfigurations and warnings that fail --strict. `count` is at least 1. */
 unsigned warnings_report(const struct load_request *request, const struct loaded *loaded,
                          struct scenario *const *scenarios, unsigned count,
                          struct warnings_options options);

@@ -6,7 +6,7 @@
 
 struct threshold_request {
     struct load_request load;
-    struct text_list vary; /* anything but one KEY=A..B is the user's mistake */
+    struct text_list vary; /* anything but one KEY=A..B is a user error */
     uint64_t seed_first, seed_count;
     struct pool_options pool;
     const char *condition;

@@ -15,7 +15,7 @@ struct sqlite3;
 int path_open(const char *path, int flags, struct sqlite3 **db);
 
 /* Whether results that are written to this path can be read again. False: *failure says why; it is
- * the user's mistake. */
+ * a user error. */
 bool path_keeps_results(const char *path, struct failure *failure);
 
 /* `code` is SQLite's extended code of a failure with this database. If the reason is that SQLite

@@ -13,8 +13,8 @@ struct database;
 struct database_row;
 struct database_cursor;
 
-/* Opens a database for reading. The file never changes. NULL: *failure says why. It is the user's
- * mistake if the file is not a database of Conclave, or one of a later version. */
+/* Opens a database for reading. The file never changes. NULL: *failure says why. It is a user
+ * error if the file is not a database of Conclave, or one of a later version. */
 struct database *database_open(const char *path, struct failure *failure);
 /* database_open() refuses observed runs, which come from logs. This one accepts them. */
 struct database *database_open_any(const char *path, struct failure *failure);

@@ -21,7 +21,7 @@ struct stored_run {
     unsigned override_count;
 };
 
-/* False: *failure says why. A missing run is the user's mistake. */
+/* False: *failure says why. A missing run is a user error. */
 bool stored_run_read(struct database *d, int64_t id, struct stored_run *run,
                      struct failure *failure);
 void stored_run_free(struct stored_run *run);

@@ -11,7 +11,7 @@ struct planned_variants;
 struct store;
 
 /* Opens a database for adding runs, or makes a new file. A database of an earlier version is
- * converted by the first store_begin(). NULL: *failure says why. It is the user's mistake if the
+ * converted by the first store_begin(). NULL: *failure says why. It is a user error if the
  * file is not a database of Conclave, or one of a later version, or if a sweep is writing to it. */
 struct store *store_open(const char *path, struct failure *failure);
 /* The same for a sweep, which numbers its runs itself. No other store may have the file open. */

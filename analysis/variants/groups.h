@@ -71,7 +71,7 @@ struct run_groups {
 
 /* Reads the groups with the names or variants in `wanted`, which ends with NULL. `wanted` NULL: all
  * groups, but not those that `tune` ran without faults, unless there are no others. False: *failure
- * says why; an unknown name is the user's mistake. Call groups_free() in any case. */
+ * says why; an unknown name is a user error. Call groups_free() in any case. */
 bool groups_read(struct database *database, const char *const *wanted, struct run_groups *groups,
                  struct failure *failure);
 void groups_free(struct run_groups *groups);

@@ -112,7 +112,7 @@ struct regression {
 };
 
 /* Reads both databases and judges all metrics. False: *failure says why. A variant that only the
- * old database has is the user's mistake. Call regression_close() in any case. */
+ * old database has is a user error. Call regression_close() in any case. */
 bool regression_read(struct regression *r, const struct regression_request *request,
                      struct failure *failure);
 void regression_close(struct regression *r);

@@ -490,7 +490,7 @@ static enum exit_status why_scenario(const struct why_request *request,
         struct failure failure = {0};
         struct run_record record = {0};
         const uint64_t seed = load_seed(&request->load, scenario);
-        warnings_print_mistakes(text_err(), scenario);
+        warnings_print_misconfigurations(text_err(), scenario);
         status = run_once(scenario, seed, EVENTS_MAX_DEFAULT, NULL, &record, &failure)
                      ? explain(request, &record, counterfactual, EVENTS_MAX_DEFAULT)
                      : cli_fail_with(&failure);
@@ -514,7 +514,7 @@ static enum exit_status why_stored(const struct why_request *request,
         status = counterfactual == NULL ? EXIT_USAGE : EXIT_WELL;
     }
     if (status == EXIT_WELL) {
-        warnings_print_mistakes(text_err(), stored.scenario);
+        warnings_print_misconfigurations(text_err(), stored.scenario);
         status = explain(request, &record, counterfactual, load_stored_events_max(&stored));
     }
     run_record_free(&record);

@@ -10,7 +10,7 @@
 #include "analysis/base/memory.h"
 #include "analysis/operate/import/chosen.h"
 #include "analysis/operate/import/fit.h"
-#include "analysis/operate/import/mistakes.h"
+#include "analysis/operate/import/misconfigurations.h"
 #include "analysis/operate/import/replaced.h"
 #include "analysis/operate/import/unread.h"
 #include "sim/scenario.h"
@@ -94,10 +94,10 @@ const char *given_value(const struct cluster *c, const struct given *given)
     return given->value != NULL ? given->value : setting_default(&c->profile, given->setting);
 }
 
-/* Without a scenario, only notes can carry the mistakes. */
-static void note_mistakes(struct cluster *c)
+/* Without a scenario, only notes can carry the misconfigurations. */
+static void note_misconfigurations(struct cluster *c)
 {
-    const struct mistakes all = cluster_mistakes(c, PLACES_AS_GIVEN);
+    const struct misconfigurations all = cluster_misconfigurations(c, PLACES_AS_GIVEN);
     for (uint32_t i = 0; i < all.count; i++)
         cluster_note(c, c->misfits[i].claims->item, "%s", all.list[i].says);
 }
@@ -141,7 +141,7 @@ struct cluster *cluster_read(const struct cluster_request *request, struct diagn
                               .rules = request->rules};
     if (read_all(c))
         return c;
-    note_mistakes(c);
+    note_misconfigurations(c);
     sim_assert(diagnostics_any(wrong));
     cluster_free(c);
     return NULL;

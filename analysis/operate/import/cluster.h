@@ -85,19 +85,20 @@ struct cluster {
     uint32_t setting_count;
     struct config *configs; /* of the members whose own configuration is known */
     uint32_t config_count;
-    struct misfit *misfits; /* mistakes.h puts them into words */
+    struct misfit *misfits; /* misconfigurations.h puts them into words */
     uint32_t misfit_count;
-    struct misfit *questions; /* mistakes, unless something outside the input prevents them */
+    /* misconfigurations, unless something outside the input prevents them */
+    struct misfit *questions;
     uint32_t question_count;
     const char *open_questions; /* all questions as sentences, with short places; or NULL */
     struct unread *unread;      /* see unread.h */
     uint32_t unread_count;
     const struct item **chosen; /* for each entry of `configuration.read`; see chosen.h */
-    uint32_t misnamed_count;    /* members whose mistake is another name for the cluster */
+    uint32_t misnamed_count;    /* members that have another name for the cluster */
 
     struct cluster_request request;
     struct arena arena;   /* owns everything here */
-    struct reader reader; /* has that arena, and the list of mistakes */
+    struct reader reader; /* has that arena, and the list of errors */
     struct input input;
     struct election *elections;        /* all of the input */
     struct election *election, *store; /* the chosen one; that of its store, or NULL */
@@ -129,7 +130,7 @@ void cluster_note(struct cluster *c, const struct item *item, const char *format
     __attribute__((format(printf, 3, 4)));
 /* A note about a part that is not simulated. A test that extends the configuration shows it. */
 void cluster_note_gap(struct cluster *c, const struct item *item, const char *text);
-/* Adds a mistake in the same way. Returns false. */
+/* Adds an error in the same way. Returns false. */
 bool cluster_refuse(struct cluster *c, const struct item *item, const char *suggestion,
                     const char *format, ...) __attribute__((format(printf, 4, 5)));
 

@@ -6,7 +6,7 @@
 #include "analysis/base/phrase.h"
 #include "analysis/operate/import/chosen.h"
 #include "analysis/operate/import/election.h"
-#include "analysis/operate/import/mistakes.h"
+#include "analysis/operate/import/misconfigurations.h"
 #include "analysis/operate/import/unread.h"
 
 const char *with_show(struct cluster *c, const char *suggestion)

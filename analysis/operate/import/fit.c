@@ -425,12 +425,12 @@ static bool read_rule(struct fitting *f)
     struct misfit *m = &f->rule;
     while (m->test < FIT_TEST_COUNT && (f->forms = part_of(f, test_keys[m->test])) == NULL)
         m->test++;
-    while (kind != NULL && m->kind < MISTAKE_KIND_COUNT
-           && strcmp(mistake_kinds[m->kind].key, kind->text) != 0)
+    while (kind != NULL && m->kind < MISCONFIGURATION_KIND_COUNT
+           && strcmp(misconfiguration_kinds[m->kind].key, kind->text) != 0)
         m->kind++;
     if (f->forms != NULL && f->forms->count > 0)
         m->form = f->forms->entries[0].value->text;
-    if (m->form != NULL && kind != NULL && m->kind < MISTAKE_KIND_COUNT)
+    if (m->form != NULL && kind != NULL && m->kind < MISCONFIGURATION_KIND_COUNT)
         return true;
     complain(&f->c->reader, kind != NULL && f->forms != NULL ? kind : m->rule,
              "`conclave describe system_import` explains `must_fit`", "%s",

@@ -1,9 +1,10 @@
-/* The rules of `must_fit`, applied. fit.c decides, and mistakes.c puts the result into words. */
+/* The rules of `must_fit`, applied. fit.c decides, and misconfigurations.c puts the result into
+ * words. */
 #ifndef CONCLAVE_IMPORT_FIT_H
 #define CONCLAVE_IMPORT_FIT_H
 
 #include "analysis/operate/import/election.h"
-#include "scenarios/language/read/mistake.h"
+#include "scenarios/language/read/misconfiguration.h"
 
 /* X(NAME, its key in a rule) */
 #define FIT_TESTS(X)                                                                               \
@@ -16,7 +17,8 @@
 enum fit_test { FIT_TESTS(FIT_TEST_ENUM) FIT_TEST_COUNT };
 #undef FIT_TEST_ENUM
 
-/* Why a value need not be the one that counts. Then a broken rule is a question, and no mistake. */
+/* Why a value need not be the one that counts. Then a broken rule is a question, and no
+ * misconfiguration. */
 enum claim_doubt {
     DOUBT_NONE,
     DOUBT_ABSENT,    /* the input lacks the setting, but need not be all of the configuration */
@@ -38,7 +40,7 @@ struct claim {
 struct misfit {
     const struct yaml *rule;
     enum fit_test test;
-    enum mistake_kind kind;
+    enum misconfiguration_kind kind;
     const char *form;     /* the first one of the rule's setting */
     struct claim *claims; /* the odd one first, and then those that it does not fit */
     uint32_t count;

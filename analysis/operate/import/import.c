@@ -7,12 +7,12 @@
 
 #include "analysis/base/memory.h"
 #include "analysis/operate/import/election.h"
-#include "analysis/operate/import/mistakes.h"
+#include "analysis/operate/import/misconfigurations.h"
 #include "analysis/operate/import/side_files.h"
 #include "analysis/operate/import/summary.h"
 #include "analysis/operate/import/write.h"
 
-#define MISTAKES_MAX 4u /* lines that import_recognise() skips */
+#define ERRORS_MAX 4u /* lines that import_recognise() skips */
 
 static bool make(struct cluster *c, const struct import_request *request,
                  struct import_result *result)
@@ -36,7 +36,7 @@ static bool make(struct cluster *c, const struct import_request *request,
     result->text = c->text.text;
     result->size = c->text.length;
     result->summary = summarise(c);
-    result->mistakes = cluster_mistakes(c, PLACES_AS_GIVEN);
+    result->misconfigurations = cluster_misconfigurations(c, PLACES_AS_GIVEN);
     result->is_unrecognised
         = c->input.file_count > 0 && c->election->participants == NULL && c->store == NULL;
     /* The notes have the effects, at the lines of the configuration. */
@@ -78,8 +78,8 @@ void import_free(struct import_result *result)
     *result = (struct import_result){0};
 }
 
-/* Sets *mistake to the line that makes the text unreadable, or to 0. */
-static const char *recognise(const char *text, size_t length, unsigned *mistake)
+/* Sets *error_line to the line that makes the text unreadable, or to 0. */
+static const char *recognise(const char *text, size_t length, unsigned *error_line)
 {
     struct diagnostics wrong = {0}, notes = {0};
     struct cluster c = {0};
@@ -90,7 +90,7 @@ static const char *recognise(const char *text, size_t length, unsigned *mistake)
     const char *name = first != NULL ? first->profile->system.name : NULL;
     if (is_read && first == NULL && elections_suspect(&c, &name) == NULL)
         name = NULL;
-    *mistake = wrong.count > 0 ? wrong.items[0].line : 0;
+    *error_line = wrong.count > 0 ? wrong.items[0].line : 0;
     diagnostics_clear(&wrong);
     diagnostics_clear(&notes);
     arena_free(&c.arena);
@@ -109,9 +109,8 @@ static size_t length_before(const char *text, size_t length, unsigned line)
 const char *import_recognise(const char *text, size_t length)
 {
     const char *name = NULL;
-    /* A configuration with a mistake is still one. The parts before and after the line show it. */
-    for (unsigned tries = 0, line = 0; name == NULL && length > 0 && tries < MISTAKES_MAX;
-         tries++) {
+    /* A configuration with an error is still one. The parts before and after the line show it. */
+    for (unsigned tries = 0, line = 0; name == NULL && length > 0 && tries < ERRORS_MAX; tries++) {
         name = recognise(text, length, &line);
         if (name != NULL || line == 0)
             break;

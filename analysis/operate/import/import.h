@@ -9,7 +9,7 @@
 #include "analysis/base/failure.h"
 #include "scenarios/language/advice/advice.h"
 #include "scenarios/language/language.h"
-#include "scenarios/language/read/mistake.h"
+#include "scenarios/language/read/misconfiguration.h"
 
 struct import_request {
     const char *const *files; /* paths; "-" is standard input */
@@ -31,10 +31,11 @@ struct import_request {
 struct import_result {
     const char *text; /* the scenario */
     size_t size;
-    const char *summary;      /* the members and settings with their origins, in lines */
-    struct mistakes mistakes; /* with the files' names as given; the scenario has short ones */
-    bool is_unrecognised;     /* no file configures the system, so its defaults count */
-    struct cluster *cluster;  /* owns these texts */
+    const char *summary; /* the members and settings with their origins, in lines */
+    /* with the files' names as given; the scenario has short ones */
+    struct misconfigurations misconfigurations;
+    bool is_unrecognised;    /* no file configures the system, so its defaults count */
+    struct cluster *cluster; /* owns these texts */
     struct diagnostics wrong, notes;
     struct advice_list warnings; /* those of `check`, without its short runs */
 };
@@ -46,7 +47,7 @@ bool import_make(const struct import_request *request, struct import_result *res
 bool import_save(const struct import_result *result, const char *path, struct failure *failure);
 void import_free(struct import_result *result);
 
-/* The name of the system whose configuration this text is, perhaps one with mistakes; NULL if it is
+/* The name of the system whose configuration this text is, perhaps one with errors; NULL if it is
  * none. The name is valid as long as the program runs. */
 const char *import_recognise(const char *text, size_t length);
 /* The same for a file, which may be missing. Sets *failure if it cannot tell. */

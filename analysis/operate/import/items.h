@@ -125,7 +125,7 @@ struct text {
     const char *text; /* with a NUL after it */
     size_t length;
     unsigned line;  /* of the first line of the text */
-    unsigned depth; /* 0: the whole file. Mistakes in inner texts are not reported */
+    unsigned depth; /* 0: the whole file. Errors in inner texts are not reported */
     const char *part;
     struct flow flow;
     bool searched; /* read_replica_sets() has seen it as part of an outer text */
@@ -171,7 +171,7 @@ const char *without_tags(struct input *input, struct import_file *file);
 
 /* Reads a text in the format whose parser accepts it. */
 void read_any(const struct text *given);
-/* A trial, which keeps no items and reports no mistakes. */
+/* A trial, which keeps no items and reports no errors. */
 bool is_hcl(const struct text *text);
 /* HCL, or an object of JavaScript. Returns false, and adds nothing, if the text is neither. */
 bool read_braces(const struct text *text);

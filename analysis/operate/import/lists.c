@@ -155,7 +155,7 @@ static void add_entry(struct reading *r, const char *form, const char *name, con
 
 /* Whether an open quote or a backslash has joined this word to the list, as in `a=http://a:2380
  * PASSWORD=x`. Unlike the first entry it has no port, and it has `=` or no comma before it. */
-static bool is_joined_by_mistake(const struct reading *r, const char *place, const char *text)
+static bool is_wrongly_joined(const struct reading *r, const char *place, const char *text)
 {
     const bool follows_address = r->list.first != NULL && r->list.first->member.item == r->item
                                  && r->list.first->member.port != 0;
@@ -186,7 +186,7 @@ static void add_entries(struct reading *r, const char *pattern, const char *form
         const bool for_clients
             = at > r->item->value && at[-1] == ';' && strchr(text, ':') == strrchr(text, ':');
         if (length > 0 && !for_clients && !is_one_of(text, "null \\") && !is_phantom(form, text)) {
-            if (is_joined_by_mistake(r, at, text)) {
+            if (is_wrongly_joined(r, at, text)) {
                 r->list.unclear = r->item;
                 return;
             }

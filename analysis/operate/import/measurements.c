@@ -321,10 +321,10 @@ static const char *const doubts[] = {
 };
 
 static bool refuse_line(struct reader *reader, const struct import_file *file,
-                        const struct file_mistake *mistake)
+                        const struct file_error *error)
 {
-    diagnostics_add(reader->diagnostics, file->name, mistake->line, 0, NULL, 0, mistake->hint, "%s",
-                    mistake_sentence(reader->arena, mistake));
+    diagnostics_add(reader->diagnostics, file->name, error->line, 0, NULL, 0, error->hint, "%s",
+                    file_error_sentence(reader->arena, error));
     return false;
 }
 
@@ -353,7 +353,7 @@ static bool read_json(struct reader *reader, struct measurements *into)
     if (!(m.lost >= 0 && m.lost <= 1))
         return refuse_line(
             reader, into->file,
-            &(struct file_mistake){
+            &(struct file_error){
                 m.line, {loss, strlen(loss)}, "is not a loss between 0% and 100%", NULL});
     if (average > 0 && average < 1e9)
         ARRAY_APPEND(reader->arena, m.times, m.count, (int64_t) (average * 1e6 / 2));
@@ -393,7 +393,7 @@ bool measurements_read(struct cluster *cluster, const struct import_file *file,
                        struct measurements *into)
 {
     struct reader *reader = &cluster->reader;
-    struct file_mistake mistake;
+    struct file_error error;
     uint32_t count;
     bool good = true;
     *into = (struct measurements){.file = file};
@@ -402,9 +402,9 @@ bool measurements_read(struct cluster *cluster, const struct import_file *file,
     if (read_site_table(cluster, file, into, &good))
         return good;
     const struct round_trips *trips = read_measured_trips(
-        reader->arena, (struct slice){file->text, file->length}, &count, &mistake);
+        reader->arena, (struct slice){file->text, file->length}, &count, &error);
     if (trips == NULL)
-        return refuse_line(reader, file, &mistake);
+        return refuse_line(reader, file, &error);
     for (const struct round_trips *t = trips; t < trips + count; t++) {
         const struct round_trips *first = trips;
         while (!has_same_host(first, t))

@@ -27,11 +27,11 @@ static const char *metric_for(const struct profile *profile, const char *key)
 }
 
 static bool report(const struct sources *s, const struct import_file *file,
-                   const struct file_mistake *mistake, const char *metric)
+                   const struct file_error *error, const char *metric)
 {
-    return cluster_refuse(s->c, &(struct item){.file = file, .line = mistake->line},
+    return cluster_refuse(s->c, &(struct item){.file = file, .line = error->line},
                           arena_format(&s->c->arena, HISTOGRAM_QUERY, metric), "%s",
-                          mistake_sentence(&s->c->arena, mistake));
+                          file_error_sentence(&s->c->arena, error));
 }
 
 /* Members on one host differ only by the ports of their peers, which are not those of /metrics. */
@@ -92,13 +92,13 @@ static bool read_file(struct sources *s, const char *argument)
 {
     struct cluster *c = s->c;
     struct measured_file f;
-    struct file_mistake mistake;
+    struct file_error error;
     const char *example = *s->sync != '\0' ? s->sync : s->round_trip;
     const uint32_t before = s->values.count;
     if (!measured_open(c, argument, &f))
         return false;
-    if (!buckets_read(&c->arena, without_blanks(c, f.file), &s->values, &mistake))
-        return report(s, f.file, &mistake, example);
+    if (!buckets_read(&c->arena, without_blanks(c, f.file), &s->values, &error))
+        return report(s, f.file, &error, example);
     const uint32_t end = s->values.count;
     const struct item place = {.file = f.file};
     s->values.count = before;
@@ -136,7 +136,7 @@ static bool gather(struct sources *s, const char *metric, uint32_t node, struct 
 {
     struct bucket_values own
         = {.list = arena_array(&s->c->arena, s->values.count, sizeof *own.list)};
-    struct file_mistake mistake;
+    struct file_error error;
     *place = (struct item){.file = s->first[0]};
     for (uint32_t i = 0; own.list != NULL && i < s->values.count; i++) {
         const struct bucket_value *v = &s->values.list[i];
@@ -147,8 +147,8 @@ static bool gather(struct sources *s, const char *metric, uint32_t node, struct 
         place->file = s->first[own.list->owner];
     const sim_ns unit = metric_unit(metric) > 0 ? metric_unit(metric) : SECOND;
     return own.list != NULL
-           && (histogram_of(&s->c->arena, &own, unit, into, &mistake)
-               || report(s, place->file, &mistake, metric));
+           && (histogram_of(&s->c->arena, &own, unit, into, &error)
+               || report(s, place->file, &error, metric));
 }
 
 /* `what` is "syncs" or "round trips"; these count half. */

@@ -122,10 +122,10 @@ static bool check_recording(struct cluster *c, const struct import_file *file,
                             struct machines *into)
 {
     struct stall_file stalls;
-    struct file_mistake mistake;
-    if (!stalls_read(&c->arena, (struct slice){file->text, file->length}, &stalls, &mistake))
-        return cluster_refuse(c, &(struct item){.file = file, .line = mistake.line}, NULL, "%s",
-                              mistake_sentence(&c->arena, &mistake));
+    struct file_error error;
+    if (!stalls_read(&c->arena, (struct slice){file->text, file->length}, &stalls, &error))
+        return cluster_refuse(c, &(struct item){.file = file, .line = error.line}, NULL, "%s",
+                              file_error_sentence(&c->arena, &error));
     if (stalls.end - stalls.begin > into->recorded)
         into->recorded = stalls.end - stalls.begin;
     if (stalls.counts[STALL_WAKE] + stalls.counts[STALL_FSYNC] + stalls.counts[STALL_CUT] == 0)

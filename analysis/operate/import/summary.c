@@ -7,8 +7,8 @@
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
 #include "analysis/operate/import/election.h"
-#include "analysis/operate/import/mistakes.h"
-#include "analysis/problems/mistake.h"
+#include "analysis/operate/import/misconfigurations.h"
+#include "analysis/problems/misconfiguration.h"
 
 const char *member_names(struct arena *arena, const struct cluster *c)
 {
@@ -109,7 +109,7 @@ const char *summarise(struct cluster *c)
 {
     struct builder b;
     const char *names = member_names(&c->arena, c);
-    const struct mistakes mistakes = cluster_mistakes(c, PLACES_SHORT);
+    const struct misconfigurations misconfigurations = cluster_misconfigurations(c, PLACES_SHORT);
     struct rows r = {c, builder_open(&b, &c->arena), 14};
     for (uint32_t k = 0; k < c->setting_count; k++)
         if ((int) c->given[k].setting->key->length > r.width)
@@ -117,9 +117,9 @@ const char *summarise(struct cluster *c)
     for (uint32_t k = 0; k < c->left_out_count; k++)
         if (text_width(c->left_out[k].name) > r.width)
             r.width = text_width(c->left_out[k].name);
-    for (uint32_t i = 0; i < mistakes.count; i++) {
+    for (uint32_t i = 0; i < misconfigurations.count; i++) {
         fputs("Misconfiguration: ", r.out);
-        mistake_write(r.out, &mistakes.list[i]);
+        misconfiguration_write(r.out, &misconfigurations.list[i]);
         fputc('\n', r.out);
     }
     fprintf(r.out, "%s with %u %s%s%s\n", c->profile.system.name, c->nodes.count,

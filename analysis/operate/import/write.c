@@ -5,10 +5,10 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
-#include "analysis/operate/import/mistakes.h"
+#include "analysis/operate/import/misconfigurations.h"
 #include "analysis/operate/import/side_files.h"
 #include "analysis/operate/import/summary.h"
-#include "analysis/problems/mistake.h"
+#include "analysis/problems/misconfiguration.h"
 #include "analysis/settings/fixes.h"
 #include "scenarios/language/read/assumed.h"
 #include "scenarios/language/read/inputs.h"
@@ -26,7 +26,7 @@ struct draft {
     FILE *out;
     unsigned line; /* the next one, from 1 */
     const struct item *origins[DRAFT_LINES_MAX];
-    /* For a line whose value goes on behind its first word: the mistake, without that text. */
+    /* For a line whose value goes on behind its first word: the error, without that text. */
     const char *discreet[DRAFT_LINES_MAX];
     FILE *assumed; /* takes the entries of `assumed:` */
     bool omits_guesses;
@@ -349,19 +349,20 @@ static void write_faults(struct draft *d, const struct cluster *c, sim_ns pace)
     write_fault(d, 11 * pace, pace, pace / 2, what, "an update");
 }
 
-static void write_observed(struct draft *d, const struct mistakes *mistakes, const char *question)
+static void write_observed(struct draft *d, const struct misconfigurations *misconfigurations,
+                           const char *question)
 {
-    if (mistakes->count == 0 && question == NULL)
+    if (misconfigurations->count == 0 && question == NULL)
         return;
     draft_line(d, NULL, "no run has these; delete one when you have corrected or answered it",
                "\nobserved:");
     if (question != NULL)
         draft_value(d, NULL, NULL, "  ", "question", question);
-    if (mistakes->count > 0)
+    if (misconfigurations->count > 0)
         draft_line(d, NULL, NULL, "  mistakes:");
-    for (uint32_t i = 0; i < mistakes->count; i++) {
+    for (uint32_t i = 0; i < misconfigurations->count; i++) {
         struct builder b;
-        mistake_write_yaml(builder_open(&b, d->arena), &mistakes->list[i]);
+        misconfiguration_write_yaml(builder_open(&b, d->arena), &misconfigurations->list[i]);
         draft_line(d, NULL, NULL, "    - %s", builder_close(&b));
     }
 }
@@ -423,8 +424,8 @@ struct stated cluster_write_stated(struct cluster *c)
     d->assumed = builder_open(&guesses, &c->arena);
     write_system(d, c);
     write_cluster(d, c, &(struct scenario_parts){0}, &(struct machines){0});
-    const struct mistakes mistakes = cluster_mistakes(c, PLACES_SHORT);
-    write_observed(d, &mistakes, c->open_questions);
+    const struct misconfigurations misconfigurations = cluster_misconfigurations(c, PLACES_SHORT);
+    write_observed(d, &misconfigurations, c->open_questions);
     (void) builder_close(&guesses);
     return (struct stated){builder_close(&b), d->origins, DRAFT_LINES_MAX - 1};
 }
@@ -451,7 +452,7 @@ static sim_ns outage_of(struct cluster *c)
     return value.number <= 0 ? 30 * SECOND : value.number < 24 * HOUR ? value.number : 24 * HOUR;
 }
 
-/* Mistakes in the scenario are mistakes in the configuration: they get its file and line. */
+/* Errors in the scenario are errors in the configuration: they get its file and line. */
 static bool check_draft(struct cluster *c, const struct draft *d)
 {
     struct diagnostics wrong = {0};
@@ -489,8 +490,9 @@ static bool make_draft(struct cluster *c, const struct scenario_parts *parts, si
     d.assumed = builder_open(&guesses, &c->arena);
     write_scenario(&d, c, parts, outage);
     if (parts->events == NULL) {
-        const struct mistakes mistakes = cluster_mistakes(c, PLACES_SHORT);
-        write_observed(&d, &mistakes, c->open_questions);
+        const struct misconfigurations misconfigurations
+            = cluster_misconfigurations(c, PLACES_SHORT);
+        write_observed(&d, &misconfigurations, c->open_questions);
     }
     const char *assumed = builder_close(&guesses);
     if (*assumed != '\0')

@@ -18,14 +18,14 @@ struct scenario_parts {
     const struct ping *ping;         /* NULL: a guess */
     const struct machines *machines; /* NULL: nothing was measured */
     /* Writes the caller's own faults, stalls and `observed` at the end. NULL: the usual faults,
-     * and the mistakes of the configuration. */
+     * and the misconfigurations. */
     void (*events)(struct draft *draft, const void *context);
     const void *context;
     sim_ns duration; /* of a run with `events` */
 };
 
 /* Writes the scenario into cluster->text, and reads it into cluster->scenario. Files that it names
- * must exist beside the request's `output`. A mistake is reported at the origin of its line.
+ * must exist beside the request's `output`. An error is reported at the origin of its line.
  * Returns false after a diagnostic. */
 bool cluster_write(struct cluster *cluster, const struct scenario_parts *parts);
 

@@ -145,8 +145,8 @@ static bool check_outputs(struct work *w)
 {
     const struct logs_request *r = w->request;
     const struct log_timeline *t = &w->timeline;
-    const bool carries_mistake = t->has_mistake && log_system_name(t->log) != NULL;
-    const bool can_write = r->output == NULL || (wants_scenario(r) && carries_mistake);
+    const bool carries_misconfiguration = t->is_misconfigured && log_system_name(t->log) != NULL;
+    const bool can_write = r->output == NULL || (wants_scenario(r) && carries_misconfiguration);
     /* Systems that log the same lines still differ in their timeouts. */
     const bool needs_timeouts = r->output != NULL || r->database != NULL || t->total.guessed;
     if (t->log->fitting != NULL && !t->log->is_excerpt && needs_timeouts)

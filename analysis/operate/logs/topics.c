@@ -15,7 +15,7 @@ RULE_VISITOR(LEADERSHIP_RULES)
 RULE_VISITOR(CAUSE_RULES)
 RULE_VISITOR(OUTAGE_RULES)
 RULE_VISITOR(OVERLAP_RULES)
-RULE_VISITOR(MISTAKE_RULES)
+RULE_VISITOR(MISCONFIGURATION_RULES)
 RULE_VISITOR(FINDING_RULES)
 
 static void visit_fields(file_key_visitor *visit, void *context)
@@ -44,7 +44,7 @@ static const struct key_list log_rules_lists[] = {
     {"Outages", visit_OUTAGE_RULES},
     {"Two leaders", visit_OVERLAP_RULES},
     {"Errors that are reported as the cause; the first rule that applies counts",
-     visit_MISTAKE_RULES},
+     visit_MISCONFIGURATION_RULES},
     {"Other findings; the first four rule out a healthy verdict", visit_FINDING_RULES},
     {NULL, NULL},
 };

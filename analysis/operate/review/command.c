@@ -56,7 +56,7 @@ static bool prints_text(const struct review_request *request)
 static enum exit_status conclude(const struct review_request *request, const struct reviews *all)
 {
     const struct alert_rules *alerts = &all->list[0].alerts;
-    const bool is_misconfigured = all->input.mistakes.count > 0;
+    const bool is_misconfigured = all->input.misconfigurations.count > 0;
     const bool prints = prints_text(request);
     if (request->json)
         (is_misconfigured ? misconfigured_print_json : reviews_print_json)(all);
@@ -103,8 +103,8 @@ static enum exit_status review_all(const struct review_request *request, struct 
     if (good && !request->quiet)
         print_remarks(&all->input);
     /* Each variant takes seconds, so its text does not wait for the others. */
-    const bool prints_each
-        = prints_text(request) && plan->variant_count > 1 && all->input.mistakes.count == 0;
+    const bool prints_each = prints_text(request) && plan->variant_count > 1
+                             && all->input.misconfigurations.count == 0;
     for (; good && *count < plan->variant_count; ++*count) {
         all->list[*count].survey = &all->surveys.list[*count];
         good = review_make(&all->list[*count], plan->scenarios[*count], plan->names[*count],
@@ -139,7 +139,7 @@ enum exit_status review_cluster(const struct review_request *request)
     if (status == EXIT_WELL)
         status = review_input_read(&all->input, &request->import, &request->plan, &arena);
     options.adviser.table.goals = requirements_as_goals(&options.required);
-    options.only_alerts |= all->input.mistakes.count > 0;
+    options.only_alerts |= all->input.misconfigurations.count > 0;
     options.cluster = all->input.imported.cluster;
     options.is_unrecognised = all->input.imported.is_unrecognised;
     if (status == EXIT_WELL)

@@ -107,14 +107,15 @@ static void find_warnings(struct review_input *input)
     advice_clear(&said);
 }
 
-static void find_mistakes(struct review_input *input, const struct text_list *set)
+static void find_misconfigurations(struct review_input *input, const struct text_list *set)
 {
     bool is_edited = false;
     for (unsigned i = 0; i < input->plan.variant_count && input->carried.count == 0; i++)
         input->carried = scenario_provenance(input->plan.scenarios[i])->observed.mistakes;
     for (unsigned i = 0; i < set->count; i++)
         is_edited |= strncmp(set->texts[i], "observed", strlen("observed")) == 0;
-    input->mistakes = input->is_imported && !is_edited ? input->imported.mistakes : input->carried;
+    input->misconfigurations
+        = input->is_imported && !is_edited ? input->imported.misconfigurations : input->carried;
 }
 
 enum exit_status review_input_read(struct review_input *input, const struct import_request *import,
@@ -143,7 +144,7 @@ enum exit_status review_input_read(struct review_input *input, const struct impo
         status = plan_make(&request, &input->loaded, &input->plan);
     if (status == EXIT_WELL) {
         find_warnings(input);
-        find_mistakes(input, &request.load.set);
+        find_misconfigurations(input, &request.load.set);
     }
     return status;
 }

@@ -20,7 +20,7 @@ struct review_input {
     struct diagnostics warnings;
     unsigned warning_count;
     /* The scenario's `observed.mistakes`; and the same with the files' names as given. */
-    struct mistakes carried, mistakes;
+    struct misconfigurations carried, misconfigurations;
     char *folder; /* a temporary one, with copies of recordings; owned; or NULL */
 };
 

@@ -2,7 +2,7 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/base/text.h"
-#include "analysis/problems/mistake.h"
+#include "analysis/problems/misconfiguration.h"
 
 static const char untried[] = "No timeout fixes a misconfiguration, and Conclave cannot tell what "
                               "the cluster survives with it.";
@@ -11,18 +11,20 @@ static const char way_on[] = "Correct it, and review the cluster again. If your 
 
 static const char *headline(const struct reviews *all)
 {
-    return arena_format(all->surveys.arena, "check %s first",
-                        phrase_counted(all->input.mistakes.count, "misconfiguration").text);
+    return arena_format(
+        all->surveys.arena, "check %s first",
+        phrase_counted(all->input.misconfigurations.count, "misconfiguration").text);
 }
 
 /* A sentence in each line. */
-static const char *sentences_of(const struct reviews *all, const struct mistakes *mistakes)
+static const char *sentences_of(const struct reviews *all,
+                                const struct misconfigurations *misconfigurations)
 {
     struct builder b;
     FILE *out = builder_open(&b, all->surveys.arena);
-    for (uint32_t i = 0; i < mistakes->count; i++) {
+    for (uint32_t i = 0; i < misconfigurations->count; i++) {
         fputs("Misconfiguration: ", out);
-        mistake_write(out, &mistakes->list[i]);
+        misconfiguration_write(out, &misconfigurations->list[i]);
         fputc('\n', out);
     }
     for (const struct review *r = all->list; r < all->list + all->surveys.count; r++) {
@@ -38,7 +40,7 @@ static const char *sentences_of(const struct reviews *all, const struct mistakes
 void misconfigured_print(const struct reviews *all)
 {
     text_printf("%s: %s.\n\n", all->list->scenario->title, headline(all));
-    answer_print(text_out(), "", sentences_of(all, &all->input.mistakes));
+    answer_print(text_out(), "", sentences_of(all, &all->input.misconfigurations));
     text_printf("\n%s\n%s\n", untried, way_on);
 }
 
@@ -83,7 +85,8 @@ static void json_variant(struct json *j, const struct reviews *all, const struct
     json_begin(j, NULL, '{');
     json_text(j, "variant", r->survey->name);
     json_text(j, "answer",
-              arena_format(r->arena, "%s%s\n", sentences_of(all, &all->input.mistakes), untried));
+              arena_format(r->arena, "%s%s\n", sentences_of(all, &all->input.misconfigurations),
+                           untried));
     json_bool(j, "complete", false);
     json_unsigned(j, "trials", 0);
     crash_write_json(j, &untried_crash);
@@ -103,7 +106,7 @@ void misconfigured_print_json(const struct reviews *all)
                  {"rides_out", NULL}};
     struct json j = {.out = stdout};
     json_begin(&j, NULL, '{');
-    mistakes_json(&j, &all->input.mistakes);
+    misconfigurations_json(&j, &all->input.misconfigurations);
     json_unsigned(&j, "warnings", all->input.warning_count);
     for (size_t i = 0; i < sizeof lists / sizeof *lists; i++) {
         json_begin(&j, lists[i].key, '[');

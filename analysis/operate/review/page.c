@@ -395,13 +395,13 @@ static void put_reviews(const struct sheet *sheet, const struct reviews *all)
 static void add_users_names(struct sheet *sheet, const struct reviews *all)
 {
     const struct cluster *c = all->input.imported.cluster;
-    const struct mistakes *mistakes = &all->input.carried;
+    const struct misconfigurations *misconfigurations = &all->input.carried;
     sheet_add_name(sheet, all->input.path);
     for (unsigned i = 0; c != NULL && i < c->input.file_count; i++)
         sheet_add_name(sheet, c->input.files[i]->name);
-    for (uint32_t i = 0; i < mistakes->count; i++)
-        for (uint32_t k = 0; k < mistakes->list[i].evidence.count; k++)
-            sheet_add_name(sheet, mistakes->list[i].evidence.list[k]);
+    for (uint32_t i = 0; i < misconfigurations->count; i++)
+        for (uint32_t k = 0; k < misconfigurations->list[i].evidence.count; k++)
+            sheet_add_name(sheet, misconfigurations->list[i].evidence.list[k]);
     for (unsigned i = 0; i < all->surveys.count; i++)
         sheet_add_name(sheet, all->list[i].survey->name);
 }
@@ -410,7 +410,7 @@ void review_write_page(struct sheet *sheet, const struct reviews *all)
 {
     add_users_names(sheet, all);
     sheet_begin(sheet, all->list->scenario->title, review_css);
-    if (all->input.mistakes.count > 0) {
+    if (all->input.misconfigurations.count > 0) {
         misconfigured_put(sheet, all);
         put_remarks(sheet, &all->input);
     } else {

@@ -6,7 +6,7 @@
 #include "analysis/operate/review/answer.h"
 #include "analysis/operate/review/recovery.h"
 #include "analysis/operate/survive/answer.h"
-#include "analysis/problems/mistake.h"
+#include "analysis/problems/misconfiguration.h"
 
 /* ---- The terminal ---------------------------------------------------------------------------- */
 
@@ -186,7 +186,7 @@ void reviews_print_json(const struct reviews *all)
     for (const struct review *r = all->list; r < end; r++)
         json_verdict(&j, all, r);
     json_end(&j, ']');
-    mistakes_json(&j, &all->input.mistakes);
+    misconfigurations_json(&j, &all->input.misconfigurations);
     json_unsigned(&j, "warnings", all->input.warning_count);
     for (size_t i = 0; i < sizeof lists / sizeof *lists; i++) {
         json_begin(&j, lists[i].key, '[');

@@ -68,8 +68,8 @@ static void print_variant(const struct survive_request *request, const struct su
                           const struct survey *survey, bool several)
 {
     if (survey == all->list)
-        warnings_print_mistakes(request->json || request->markdown ? text_err() : text_out(),
-                                survey->testbed.source);
+        warnings_print_misconfigurations(
+            request->json || request->markdown ? text_err() : text_out(), survey->testbed.source);
     if (!request->json)
         surveys_print_one(all, survey,
                           (struct survey_style){several, request->markdown, request->details});

@@ -3,7 +3,7 @@
 
 #include <math.h>
 
-#include "analysis/problems/mistake.h"
+#include "analysis/problems/misconfiguration.h"
 #include "analysis/problems/words.h"
 
 /* ---- Candidates ------------------------------------------------------------------------------ */
@@ -184,7 +184,7 @@ void tune_print_json(struct tune *t, FILE *out)
     json_bool(&j, "kills_leaders", t->kills.count > 0);
     json_unsigned(&j, "runs", table->bench.runs + a->runs);
     json_text(&j, "ruling", advice_verdict_keys[table->verdict]);
-    mistakes_json(&j, &scenario_provenance(a->scenario)->observed.mistakes);
+    misconfigurations_json(&j, &scenario_provenance(a->scenario)->observed.mistakes);
     json_begin(&j, "findings", '[');
     adviser_write_findings(&j, a, NULL);
     json_end(&j, ']');

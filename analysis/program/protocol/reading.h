@@ -9,7 +9,7 @@
 #include "sim/time.h"
 
 bool reading_line(const struct bytes *line, struct json_span *value, struct failure *failure);
-/* Sets values[i] to the value of keys[i], if the object has it. Other keys are mistakes. */
+/* Sets values[i] to the value of keys[i], if the object has it. Other keys are errors. */
 bool reading_object(struct json_span object, const char *what, const char *const *keys,
                     struct json_span *values, struct failure *failure);
 /* Finds the value among the names. */

@@ -90,7 +90,7 @@ static void write_json(FILE *out, const struct yaml *value)
     fputc(value->kind == YAML_MAP ? '}' : ']', out);
 }
 
-/* Reads a first line with the first `count` declarations. A mistake is in the value `latest`. */
+/* Reads a first line with the first `count` declarations. An error is in the value `latest`. */
 static bool declare(struct reader *r, const struct yaml *root, size_t count,
                     const struct yaml *latest, struct hello *hello)
 {

@@ -364,7 +364,7 @@ enum exit_status shrink_scenario(const struct shrink_request *request)
     if (status == EXIT_WELL)
         status = read == EXIT_WELL ? check_counterfactual(request, &loaded, changes, count) : read;
     if (scenario != NULL && status == EXIT_WELL && !request->quiet)
-        warnings_print_mistakes(text_err(), scenario);
+        warnings_print_misconfigurations(text_err(), scenario);
     if (scenario != NULL && status == EXIT_WELL)
         status
             = shrink_run((struct shrink_job){request, scenario, load_seed(&request->load, scenario),

@@ -33,7 +33,7 @@ static struct term *parse_or(struct parser *p);
 static void fail(struct parser *p, size_t at, const char *suggestion, const char *format, ...)
     __attribute__((format(printf, 4, 5)));
 
-/* Reports only the first mistake, because the others may follow from it. */
+/* Reports only the first error, because the others may follow from it. */
 static void fail(struct parser *p, size_t at, const char *suggestion, const char *format, ...)
 {
     if (p->failed)
@@ -151,7 +151,7 @@ static struct term *join(struct parser *p, size_t at, enum term_kind kind, struc
     if (term_compares(&t)) { /* only the whole comparison shows who converts */
         const bool converts = p->dialect != DIALECT_UNCONVERTED && !term_converts_by_hand(&t);
         p->expression->is_unconverted |= !converts && term_has_hours(&t);
-        struct operand_mistake m = {0};
+        struct operand_error m = {0};
         if (!operands_resolve(&t, p->dialect, converts, &m))
             fail(p, m.at, m.hint[0] != '\0' ? m.hint : NULL, "%s", m.message);
     }

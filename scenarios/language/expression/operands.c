@@ -26,7 +26,7 @@ static const char *mismatch_hint(const struct term *a, const struct term *b)
 
 /* Of a sum or a comparison. */
 static bool operands_fit(const struct term *t, enum dialect dialect, bool converts,
-                         struct operand_mistake *m)
+                         struct operand_error *m)
 {
     const struct term *a = t->left, *b = t->right;
     const bool limits_rate = dialect == DIALECT_OBJECTIVE && terms_are_count_and_rate(a, b);
@@ -36,7 +36,7 @@ static bool operands_fit(const struct term *t, enum dialect dialect, bool conver
                  dimension_names[a->dimension], dimension_names[b->dimension]);
         snprintf(m->hint, sizeof m->hint, "%s", mismatch_hint(a, b));
     } else if (converts && (term_needs_unit(a, b) || term_needs_unit(b, a))) {
-        *m = (struct operand_mistake){
+        *m = (struct operand_error){
             t->at, "one side mixes hours and seconds, so the number on the other side needs a unit",
             "write a count like `5/h * 1h`, a share like `1%`, or a time like `10s / 1h`"};
     } else if (is_beyond_share(a, b) || is_beyond_share(b, a)) {
@@ -49,18 +49,18 @@ static bool operands_fit(const struct term *t, enum dialect dialect, bool conver
 }
 
 bool operands_resolve(struct term *t, enum dialect dialect, bool converts,
-                      struct operand_mistake *mistake)
+                      struct operand_error *error)
 {
     if (t == NULL || t->left == NULL)
         return true;
-    if (!operands_resolve(t->left, dialect, converts, mistake)
-        || !operands_resolve(t->right, dialect, converts, mistake))
+    if (!operands_resolve(t->left, dialect, converts, error)
+        || !operands_resolve(t->right, dialect, converts, error))
         return false;
     if (t->right != NULL && !term_is_product(t)) {
         terms_align_rates(t->left, t->right);
         if (converts)
             terms_align_products(t->left, t->right);
-        if (!operands_fit(t, dialect, converts, mistake))
+        if (!operands_fit(t, dialect, converts, error))
             return false;
     }
     t->dimension = dimension_of_result(t, converts);

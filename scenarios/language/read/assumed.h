@@ -3,7 +3,7 @@
 #ifndef CONCLAVE_LANGUAGE_ASSUMED_H
 #define CONCLAVE_LANGUAGE_ASSUMED_H
 
-#include "scenarios/language/read/mistake.h"
+#include "scenarios/language/read/misconfiguration.h"
 #include "scenarios/language/text/yaml.h"
 #include "sim/time.h"
 
@@ -47,7 +47,7 @@ struct observed {
     uint32_t stalls; /* whose length a line states */
     const char
         *failed_failover; /* why one failed, if no fault of a scenario stands for it; or NULL */
-    struct mistakes mistakes;
+    struct misconfigurations mistakes;
     /* With a bit for each enum possible_fault: what the lines allow, and what the scenario has. */
     unsigned possible_faults, assumed_faults;
     sim_ns silence;          /* the longest of these faults lasted about so long; or 0 */

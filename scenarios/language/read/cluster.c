@@ -45,7 +45,7 @@ bool begin_cluster(struct reader *r)
     return true;
 }
 
-/* begin_cluster() has already read the count. This function reports the mistakes in it. */
+/* begin_cluster() has already read the count. This function reports the errors in it. */
 void read_nodes(struct reader *r, const struct yaml *value, void *base)
 {
     uint64_t count;

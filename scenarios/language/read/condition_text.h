@@ -1,4 +1,4 @@
-/* The text of a condition while condition.c parses it: its words, its signs and its mistakes. */
+/* The text of a condition while condition.c parses it: its words, its signs and its errors. */
 #ifndef CONCLAVE_LANGUAGE_CONDITION_TEXT_H
 #define CONCLAVE_LANGUAGE_CONDITION_TEXT_H
 
@@ -28,7 +28,7 @@ bool condition_take_sign(struct condition_text *t, const char *sign);
 
 /* The value, but with the column of the first word from the byte `at` on. */
 struct yaml condition_place(const struct condition_text *t, size_t at);
-/* Reports only the first mistake, because the others may follow from it. */
+/* Reports only the first error, because the others may follow from it. */
 void condition_fail(struct condition_text *t, size_t at, const char *suggestion, const char *format,
                     ...) __attribute__((format(printf, 4, 5)));
 

@@ -91,7 +91,7 @@ static void complain_unknown_kind(struct reader *r, const struct yaml *key)
              is_step ? "step" : "fault", key->text);
 }
 
-/* Other tools write `type: crash`. Returns whether the entry has this mistake. */
+/* Other tools write `type: crash`. Returns whether the entry has this error. */
 static bool complain_of_kind_as_value(struct reader *r, const struct yaml *entry)
 {
     for (uint32_t i = 0; i < entry->count; i++) {

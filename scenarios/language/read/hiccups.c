@@ -36,7 +36,7 @@ static void read_recorded(struct reader *r, struct entry *e, size_t *bytes)
 {
     const struct yaml *path = yaml_find(e->yaml, "recorded", NULL),
                       *of = yaml_find(e->yaml, "of", NULL);
-    struct file_mistake mistake;
+    struct file_error error;
     struct slice text;
     for (uint32_t i = 0; i < e->yaml->count; i++) {
         const struct yaml_entry *other = &e->yaml->entries[i];
@@ -54,9 +54,9 @@ static void read_recorded(struct reader *r, struct entry *e, size_t *bytes)
     if (*bytes > SAMPLE_BYTES_MAX)
         complain(r, path, NULL, "all recordings together can have at most %zu bytes",
                  SAMPLE_BYTES_MAX);
-    else if (!stalls_read(r->arena, text, &e->file, &mistake) && mistake.what != NULL)
-        complain(r, path, NULL, "%.200s, line %u: `%.*s` %s", path->text, mistake.line,
-                 (int) mistake.text.length, mistake.text.text, mistake.what);
+    else if (!stalls_read(r->arena, text, &e->file, &error) && error.what != NULL)
+        complain(r, path, NULL, "%.200s, line %u: `%.*s` %s", path->text, error.line,
+                 (int) error.text.length, error.text.text, error.what);
 }
 
 static sim_ns middle(struct sim_range range)

@@ -20,7 +20,7 @@ struct objectives source_objectives(struct arena *arena, const struct source *so
                                     const struct override *overrides, unsigned override_count,
                                     struct diagnostics *diagnostics);
 
-/* For the table of keys: reports the mistakes of the list. */
+/* For the table of keys: reports the errors of the list. */
 struct reader;
 void read_objectives(struct reader *r, const struct yaml *value, void *base);
 

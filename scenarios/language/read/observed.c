@@ -4,9 +4,9 @@
 #include "scenarios/language/read/reader.h"
 #include "scenarios/language/text/characters.h"
 
-#define MISTAKE_KIND_INFO(id, key, about, check) {key, about, check},
-const struct mistake_kind_info mistake_kinds[MISTAKE_KIND_COUNT]
-    = {MISTAKE_KINDS(MISTAKE_KIND_INFO)};
+#define MISCONFIGURATION_KIND_INFO(id, key, about, check) {key, about, check},
+const struct misconfiguration_kind_info misconfiguration_kinds[MISCONFIGURATION_KIND_COUNT]
+    = {MISCONFIGURATION_KINDS(MISCONFIGURATION_KIND_INFO)};
 
 #define POSSIBLE_FAULT_INFO(id, key, words) {key, words},
 const struct possible_fault_info possible_faults[POSSIBLE_FAULT_COUNT]
@@ -102,45 +102,46 @@ void read_mistakes(struct reader *r, const struct yaml *value, void *base)
     (void) base;
     if (!need_kind(r, value, YAML_LIST, "a list of misconfigurations"))
         return;
-    struct mistake *list = arena_array(r->arena, value->count, sizeof *list);
+    struct misconfiguration *list = arena_array(r->arena, value->count, sizeof *list);
     for (uint32_t i = 0; list != NULL && i < value->count; i++) {
         const struct yaml *entry = value->entries[i].value;
         if (need_kind(r, entry, YAML_MAP,
                       "a misconfiguration like {kind: disk, says: n1's disk is full}"))
-            read_map(r, entry, &mistake_keys, &list[i], NULL);
+            read_map(r, entry, &misconfiguration_keys, &list[i], NULL);
     }
     if (list != NULL)
-        r->provenance.observed.mistakes = (struct mistakes){list, value->count};
+        r->provenance.observed.mistakes = (struct misconfigurations){list, value->count};
 }
 
-void read_mistake_kind(struct reader *r, const struct yaml *value, void *base)
+void read_misconfiguration_kind(struct reader *r, const struct yaml *value, void *base)
 {
-    struct mistake *m = base;
+    struct misconfiguration *m = base;
     struct names names = {0};
     if (!need_scalar(r, value, "a kind of misconfiguration"))
         return;
-    for (m->kind = 0; m->kind < MISTAKE_KIND_COUNT; m->kind++) {
-        if (strcmp(value->text, mistake_kinds[m->kind].key) == 0)
+    for (m->kind = 0; m->kind < MISCONFIGURATION_KIND_COUNT; m->kind++) {
+        if (strcmp(value->text, misconfiguration_kinds[m->kind].key) == 0)
             return;
-        names_add(&names, mistake_kinds[m->kind].key);
+        names_add(&names, misconfiguration_kinds[m->kind].key);
     }
     complain(r, value, did_you_mean(r, value->text, value->length, &names),
              "unknown kind of misconfiguration `%.80s`", value->text);
 }
 
-void read_mistake_says(struct reader *r, const struct yaml *value, void *base)
+void read_misconfiguration_says(struct reader *r, const struct yaml *value, void *base)
 {
     if (need_scalar(r, value, "a text"))
-        ((struct mistake *) base)->says = value->text;
+        ((struct misconfiguration *) base)->says = value->text;
 }
 
-void read_mistake_check(struct reader *r, const struct yaml *value, void *base)
+void read_misconfiguration_check(struct reader *r, const struct yaml *value, void *base)
 {
     if (need_scalar(r, value, "a text"))
-        ((struct mistake *) base)->check = value->text;
+        ((struct misconfiguration *) base)->check = value->text;
 }
 
-static void read_words(struct reader *r, const struct yaml *value, struct mistake_words *into)
+static void read_words(struct reader *r, const struct yaml *value,
+                       struct misconfiguration_words *into)
 {
     if (!need_kind(r, value, YAML_LIST, "a list"))
         return;
@@ -151,12 +152,12 @@ static void read_words(struct reader *r, const struct yaml *value, struct mistak
             list[into->count++] = value->entries[i].value->text;
 }
 
-void read_mistake_members(struct reader *r, const struct yaml *value, void *base)
+void read_misconfiguration_members(struct reader *r, const struct yaml *value, void *base)
 {
-    read_words(r, value, &((struct mistake *) base)->members);
+    read_words(r, value, &((struct misconfiguration *) base)->members);
 }
 
-void read_mistake_evidence(struct reader *r, const struct yaml *value, void *base)
+void read_misconfiguration_evidence(struct reader *r, const struct yaml *value, void *base)
 {
-    read_words(r, value, &((struct mistake *) base)->evidence);
+    read_words(r, value, &((struct misconfiguration *) base)->evidence);
 }

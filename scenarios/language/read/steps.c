@@ -265,7 +265,7 @@ static void end_one(struct steps_reader *sr, const struct yaml *name)
     }
     struct scenario_step *step = &sr->steps[step_of_name(r->scenario, index) - sr->steps];
     if (step->kind == STEP_FAULT && sr->faults[step->fault].step == 0)
-        return; /* that step has a mistake */
+        return; /* that step has an error */
     if (!can_end(sr, step))
         complain(r, name, NULL, "nothing to end: the step `%s` in line %u happens in an instant",
                  name->text, step->line);

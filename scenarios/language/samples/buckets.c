@@ -10,7 +10,7 @@
 struct reading {
     struct arena *arena;
     struct bucket_values *into;
-    struct file_mistake *mistake;
+    struct file_error *error;
     struct bucket_value value;
     char labels[LABELS_MAX];
     size_t used;
@@ -18,7 +18,7 @@ struct reading {
 
 static bool refuse(struct reading *r, struct slice text, const char *what)
 {
-    *r->mistake = (struct file_mistake){r->value.line, text, what, NULL};
+    *r->error = (struct file_error){r->value.line, text, what, NULL};
     return false;
 }
 
@@ -147,13 +147,13 @@ static bool read_answer(struct reading *r, struct slice text)
 }
 
 bool buckets_read(struct arena *arena, struct slice text, struct bucket_values *into,
-                  struct file_mistake *mistake)
+                  struct file_error *error)
 {
-    struct reading r = {.arena = arena, .into = into, .mistake = mistake};
+    struct reading r = {.arena = arena, .into = into, .error = error};
     const struct slice whole = trimmed(text.text, text.length);
     const char *end = text.text + text.length;
     unsigned number = 0;
-    *mistake = (struct file_mistake){0};
+    *error = (struct file_error){0};
     if (whole.length > 0 && whole.text[0] == '{')
         return read_answer(&r, whole);
     for (const char *next = text.text; next < end;)

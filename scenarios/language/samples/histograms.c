@@ -13,10 +13,10 @@
 #define STEPS 4u      /* different times in one bucket */
 #define PARTS 1000000 /* of a count, because rate() and increase() give fractions */
 
-static bool refuse(struct file_mistake *mistake, const struct bucket_value *v, struct slice text,
+static bool refuse(struct file_error *error, const struct bucket_value *v, struct slice text,
                    const char *what)
 {
-    *mistake = (struct file_mistake){v->line, text, what, NULL};
+    *error = (struct file_error){v->line, text, what, NULL};
     return false;
 }
 
@@ -60,7 +60,7 @@ struct series {
     uint32_t buckets, scrapes;
 };
 
-static bool shape_series(struct series *s, uint32_t count, struct file_mistake *mistake)
+static bool shape_series(struct series *s, uint32_t count, struct file_error *error)
 {
     const struct bucket_value *v = s->values, *last = &v[count - 1];
     s->scrapes = 1;
@@ -68,27 +68,27 @@ static bool shape_series(struct series *s, uint32_t count, struct file_mistake *
         s->scrapes++;
     s->buckets = count / s->scrapes;
     if (last->upper != SIM_FOREVER)
-        return refuse(mistake, last, last->bound, "is the last bucket, so `+Inf` is missing");
+        return refuse(error, last, last->bound, "is the last bucket, so `+Inf` is missing");
     if (v->upper == SIM_FOREVER)
-        return refuse(mistake, last, last->bound, "is the only bucket");
+        return refuse(error, last, last->bound, "is the only bucket");
     for (uint32_t i = 1; i <= count; i++)
         if ((i == count || v[i].upper != v[i - 1].upper) != (i % s->scrapes == 0))
-            return refuse(mistake, &v[i - 1], v[i - 1].bound,
+            return refuse(error, &v[i - 1], v[i - 1].bound,
                           "has a different number of values than the other buckets");
-    return s->buckets <= BUCKETS_MAX || refuse(mistake, last, last->bound, "ends too many buckets");
+    return s->buckets <= BUCKETS_MAX || refuse(error, last, last->bound, "ends too many buckets");
 }
 
 /* Prometheus counts in each bucket also those below it. */
 static bool read_scrape(const struct series *s, uint32_t scrape, sim_ns *counts,
-                        struct file_mistake *mistake)
+                        struct file_error *error)
 {
     sim_ns below = 0, all;
     for (uint32_t i = 0; i < s->buckets; i++) {
         const struct bucket_value *v = &s->values[i * s->scrapes + scrape];
         if (!read_scaled(v->count, PARTS, NUMBER_MAX, &all))
-            return refuse(mistake, v, v->count, "is not a count");
+            return refuse(error, v, v->count, "is not a count");
         if (all + PARTS / 1000 < below)
-            return refuse(mistake, v, v->count, "is less than the count of the bucket below");
+            return refuse(error, v, v->count, "is less than the count of the bucket below");
         counts[i] = all > below ? all - below : 0;
         below += counts[i];
     }
@@ -97,12 +97,12 @@ static bool read_scrape(const struct series *s, uint32_t scrape, sim_ns *counts,
 
 /* If any bucket goes down, the server has started again, and all its buckets began at 0. */
 static bool count_series(const struct series *s, double *sums, uint32_t *restarts,
-                         struct file_mistake *mistake)
+                         struct file_error *error)
 {
     sim_ns before[BUCKETS_MAX] = {0}, now[BUCKETS_MAX];
     for (uint32_t scrape = 0; scrape < s->scrapes; scrape++) {
         bool restarted = false;
-        if (!read_scrape(s, scrape, now, mistake))
+        if (!read_scrape(s, scrape, now, error))
             return false;
         for (uint32_t i = 0; i < s->buckets; i++)
             restarted |= now[i] < before[i];
@@ -116,11 +116,11 @@ static bool count_series(const struct series *s, double *sums, uint32_t *restart
     return true;
 }
 
-static bool add_series(const struct series *s, struct histogram *h, struct file_mistake *mistake)
+static bool add_series(const struct series *s, struct histogram *h, struct file_error *error)
 {
     double sums[BUCKETS_MAX] = {0}, total = 0, below = 0;
     const bool first = h->count == 0;
-    if (!count_series(s, sums, &h->restarts, mistake))
+    if (!count_series(s, sums, &h->restarts, error))
         return false;
     h->count = first ? s->buckets : h->count;
     for (uint32_t i = 0; i < s->buckets; i++)
@@ -128,7 +128,7 @@ static bool add_series(const struct series *s, struct histogram *h, struct file_
     for (uint32_t i = 0; i < s->buckets; i++) {
         const struct bucket_value *v = &s->values[(size_t) i * s->scrapes];
         if (!first && h->buckets[i].upper != v->upper)
-            return refuse(mistake, v, v->bound, "is a bucket that the other series do not have");
+            return refuse(error, v, v->bound, "is a bucket that the other series do not have");
         h->buckets[i] = (struct bucket){v->upper, h->buckets[i].count + sums[i]};
         if (2 * below < total && 2 * (below + sums[i]) >= total) {
             h->median_min = v->upper < h->median_min ? v->upper : h->median_min;
@@ -141,10 +141,10 @@ static bool add_series(const struct series *s, struct histogram *h, struct file_
 }
 
 bool histogram_of(struct arena *arena, struct bucket_values *values, sim_ns unit,
-                  struct histogram *into, struct file_mistake *mistake)
+                  struct histogram *into, struct file_error *error)
 {
     struct bucket_value *v = values->list;
-    *mistake = (struct file_mistake){0};
+    *error = (struct file_error){0};
     *into = (struct histogram){.buckets = arena_array(arena, BUCKETS_MAX, sizeof *into->buckets),
                                .median_min = SIM_FOREVER};
     if (into->buckets == NULL)
@@ -153,14 +153,14 @@ bool histogram_of(struct arena *arena, struct bucket_values *values, sim_ns unit
         if (is_word(v[i].bound, "+Inf") || is_word(v[i].bound, "Inf"))
             v[i].upper = SIM_FOREVER;
         else if (!read_scaled(v[i].bound, unit, NUMBER_MAX, &v[i].upper))
-            return refuse(mistake, &v[i], v[i].bound, "is not the bound of a bucket");
+            return refuse(error, &v[i], v[i].bound, "is not the bound of a bucket");
     if (values->count > 0)
         qsort(v, values->count, sizeof *v, by_place);
     for (uint32_t first = 0, end = 0; first < values->count; first = end) {
         struct series s = {.values = &v[first]};
         while (end < values->count && by_series(&v[first], &v[end]) == 0)
             end++;
-        if (!shape_series(&s, end - first, mistake) || !add_series(&s, into, mistake))
+        if (!shape_series(&s, end - first, error) || !add_series(&s, into, error))
             return false;
     }
     return true;

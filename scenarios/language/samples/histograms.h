@@ -25,9 +25,9 @@ struct bucket_values {
 };
 
 /* Appends the values of all buckets in the text. The functions here return false after they have
- * set *mistake, whose `what` is NULL if there was no memory. */
+ * set *error, whose `what` is NULL if there was no memory. */
 bool buckets_read(struct arena *arena, struct slice text, struct bucket_values *into,
-                  struct file_mistake *mistake);
+                  struct file_error *error);
 
 struct bucket {
     sim_ns upper; /* SIM_FOREVER: `+Inf` */
@@ -46,7 +46,7 @@ struct histogram {
  * start of its server; one with several counts from the first to the last. A bound of 1 is `unit`.
  */
 bool histogram_of(struct arena *arena, struct bucket_values *values, sim_ns unit,
-                  struct histogram *into, struct file_mistake *mistake);
+                  struct histogram *into, struct file_error *error);
 
 /* The unit that the name of a metric ends with; 0 if it has none. */
 sim_ns metric_unit(const char *metric);

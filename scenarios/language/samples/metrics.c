@@ -29,13 +29,12 @@ const char *histogram_hint(struct samples *s, struct slice metric)
     return name != NULL ? arena_format(s->reader->arena, HISTOGRAM_QUERY, name) : NULL;
 }
 
-static bool report(struct samples *s, const struct file_mistake *mistake, const char *metric)
+static bool report(struct samples *s, const struct file_error *error, const char *metric)
 {
-    s->line = mistake->line;
-    return mistake->what != NULL
-           && refuse_sample(s, mistake->text,
-                            histogram_hint(s, (struct slice){metric, strlen(metric)}),
-                            mistake->what);
+    s->line = error->line;
+    return error->what != NULL
+           && refuse_sample(s, error->text,
+                            histogram_hint(s, (struct slice){metric, strlen(metric)}), error->what);
 }
 
 bool add_sample_remark(struct samples *s, const char *text)
@@ -62,11 +61,11 @@ bool read_histogram(struct samples *s, struct slice text)
 {
     struct arena *arena = s->reader->arena;
     struct bucket_values values = {0};
-    struct file_mistake mistake;
+    struct file_error error;
     struct histogram histogram;
     struct histogram_times times;
-    if (!buckets_read(arena, text, &values, &mistake))
-        return report(s, &mistake, "");
+    if (!buckets_read(arena, text, &values, &error))
+        return report(s, &error, "");
     if (values.count == 0)
         return true;
     const char *metric = values.list->metric;
@@ -84,8 +83,8 @@ bool read_histogram(struct samples *s, struct slice text)
     if (unit == 0)
         return refuse_sample(s, values.list->bound, "write it as in `empirical(FILE, s)`",
                              "has no unit");
-    if (!histogram_of(arena, &values, unit, &histogram, &mistake))
-        return report(s, &mistake, metric);
+    if (!histogram_of(arena, &values, unit, &histogram, &error))
+        return report(s, &error, metric);
     if (histogram.total <= 0)
         return refuse_sample(s, (struct slice){metric, strlen(metric)}, NULL,
                              "has counted nothing in this time");

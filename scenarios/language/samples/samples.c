@@ -96,9 +96,9 @@ struct slice plain_text(struct arena *arena, struct slice text)
     return (struct slice){plain, text.length};
 }
 
-/* ---- Mistakes ------------------------------------------------------------------------------ */
+/* ---- Errors ---------------------------------------------------------------------------------- */
 
-const char *mistake_sentence(struct arena *arena, const struct file_mistake *m)
+const char *file_error_sentence(struct arena *arena, const struct file_error *m)
 {
     const int length = (int) (m->text.length < QUOTE_MAX ? m->text.length : QUOTE_MAX);
     const char *sentence = m->text.text == NULL
@@ -110,7 +110,7 @@ const char *mistake_sentence(struct arena *arena, const struct file_mistake *m)
 bool refuse_sample(struct samples *s, struct slice text, const char *hint, const char *what)
 {
     if (s->refusal.what == NULL)
-        s->refusal = (struct file_mistake){s->line, text, what, hint};
+        s->refusal = (struct file_error){s->line, text, what, hint};
     return false;
 }
 
@@ -306,7 +306,7 @@ bool read_samples(struct reader *r, const struct yaml *at, const char *path, str
     }
     if (s.refusal.what != NULL)
         complain(r, at, s.refusal.hint, "%.200s, line %u: %s", path, s.refusal.line,
-                 mistake_sentence(r->arena, &s.refusal));
+                 file_error_sentence(r->arena, &s.refusal));
     else if (good && s.count == 0)
         complain(r, at, NULL, "%.200s has no samples; write one duration per line", path);
     if (!good || s.count == 0)

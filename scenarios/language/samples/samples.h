@@ -25,7 +25,7 @@ bool read_samples(struct reader *r, const struct yaml *at, const char *path, str
 
 /* What is wrong with a file. A file of the wrong kind can hold secrets, so `text` is set only if
  * the line or the lines above it have the expected form. */
-struct file_mistake {
+struct file_error {
     unsigned line;
     struct slice text; /* the wrong part of the line; its `text` is NULL if it must not be shown */
     const char *what;  /* follows the text: "is not a number"; NULL: there was no memory */
@@ -33,7 +33,7 @@ struct file_mistake {
 };
 
 /* "`slow` is not a number", or "this line is not a number". Empty if there is no memory. */
-const char *mistake_sentence(struct arena *arena, const struct file_mistake *mistake);
+const char *file_error_sentence(struct arena *arena, const struct file_error *error);
 
 enum trips_source {
     TRIPS_SINGLE,  /* the text has each time */
@@ -54,9 +54,9 @@ struct round_trips {
 
 /* trips.c: reads the output of ping, fping and mtr, or else a column as read_samples() does, with
  * milliseconds as the default unit. A host can appear several times in the list, which lies in the
- * arena. NULL: *mistake says why. */
+ * arena. NULL: *error says why. */
 struct round_trips *read_measured_trips(struct arena *arena, struct slice text, uint32_t *count,
-                                        struct file_mistake *mistake);
+                                        struct file_error *error);
 
 /* metrics.c: whether the text can have a histogram of Prometheus. */
 bool has_buckets(struct slice text);

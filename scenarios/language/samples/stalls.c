@@ -11,14 +11,14 @@ const char *const stall_faults[] = {"pause", "disk_stall", "isolate"};
 
 struct reading {
     struct stall_file *file;
-    struct file_mistake *mistake;
+    struct file_error *error;
     bool has_begin, has_end;
 };
 
-static bool refuse(struct file_mistake *mistake, struct slice text, const char *what)
+static bool refuse(struct file_error *error, struct slice text, const char *what)
 {
-    mistake->text = (struct slice){text.text, text.length < 60 ? text.length : 60};
-    mistake->what = what;
+    error->text = (struct slice){text.text, text.length < 60 ? text.length : 60};
+    error->what = what;
     return false;
 }
 
@@ -41,11 +41,11 @@ static bool read_line(struct reading *r, struct slice line)
                             : length.length > 1 && length.text[0] == '~';
     struct recorded_stall stall;
     if (length.length == 0 || rest.length > 0)
-        return refuse(r->mistake, line, "does not have the columns " STALLS_HEADING);
+        return refuse(r->error, line, "does not have the columns " STALLS_HEADING);
     if (!read_scaled(start, SECOND, INT64_MAX / 2, &stall.at))
-        return refuse(r->mistake, start, "is not a time in seconds since 1970");
+        return refuse(r->error, start, "is not a time in seconds since 1970");
     if (!read_scaled(behind(length, mark), MILLISECOND, 365 * DAY, &stall.length))
-        return refuse(r->mistake, length, "is not a length in milliseconds");
+        return refuse(r->error, length, "is not a length in milliseconds");
     f->lower_bounds |= mark > 0;
     f->begin = stall.at < f->begin ? stall.at : f->begin;
     f->end = stall.at + stall.length > f->end ? stall.at + stall.length : f->end;
@@ -58,43 +58,42 @@ static bool read_line(struct reading *r, struct slice line)
         return true;
     }
     if (!is_word(word, "begin") && !is_word(word, "end"))
-        return refuse(r->mistake, word, "is not one of wake, fsync, cut, begin and end");
+        return refuse(r->error, word, "is not one of wake, fsync, cut, begin and end");
     bool *seen = is_word(word, "begin") ? &r->has_begin : &r->has_end;
     if (*seen) /* the time between two recordings would count as calm */
-        return refuse(r->mistake, word, "comes twice; a file can hold only one recording");
+        return refuse(r->error, word, "comes twice; a file can hold only one recording");
     *seen = true;
     return true;
 }
 
 /* Only counts the stalls while the file has no room for them. */
-static bool read_lines(struct slice text, struct stall_file *f, struct file_mistake *mistake)
+static bool read_lines(struct slice text, struct stall_file *f, struct file_error *error)
 {
-    struct reading r = {f, mistake, false, false};
+    struct reading r = {f, error, false, false};
     const char *end = text.text + text.length;
     const struct slice heading = {STALLS_HEADING, strlen(STALLS_HEADING)};
     bool has_heading = false;
     memset(f->counts, 0, sizeof f->counts);
     f->begin = SIM_FOREVER;
-    f->end = mistake->line = 0;
+    f->end = error->line = 0;
     for (const char *next = text.text; next < end;) {
         const struct slice line = next_line(&next, end);
-        mistake->line++;
+        error->line++;
         if (line.length == 0 || line.text[0] == '#')
             continue;
         if (is_word(line, STALLS_HEADING))
             has_heading = true;
         else if (!has_heading) /* the file is of another kind, and can hold secrets */
-            return refuse(mistake, heading,
-                          "must be the first line, as `conclave probe` writes it");
+            return refuse(error, heading, "must be the first line, as `conclave probe` writes it");
         else if (!read_line(&r, line))
             return false;
     }
     if (!has_heading)
-        return refuse(mistake, heading, "is missing");
+        return refuse(error, heading, "is missing");
     f->has_span = r.has_begin && r.has_end;
     f->begin = (f->begin == SIM_FOREVER ? 0 : f->begin) - (r.has_begin ? 0 : STALLS_MARGIN);
     f->end += r.has_end ? 0 : STALLS_MARGIN;
-    return f->end > f->begin || refuse(mistake, (struct slice){"end", 3}, "must be after `begin`");
+    return f->end > f->begin || refuse(error, (struct slice){"end", 3}, "must be after `begin`");
 }
 
 static int by_time(const void *a, const void *b)
@@ -106,18 +105,18 @@ static int by_time(const void *a, const void *b)
 }
 
 bool stalls_read(struct arena *arena, struct slice text, struct stall_file *into,
-                 struct file_mistake *mistake)
+                 struct file_error *error)
 {
     *into = (struct stall_file){0};
-    *mistake = (struct file_mistake){0};
-    if (!read_lines(text, into, mistake))
+    *error = (struct file_error){0};
+    if (!read_lines(text, into, error))
         return false;
     for (unsigned kind = 0; kind < STALL_KIND_COUNT; kind++) {
         into->stalls[kind] = arena_array(arena, into->counts[kind], sizeof **into->stalls);
         if (into->stalls[kind] == NULL)
             return false;
     }
-    (void) read_lines(text, into, mistake);
+    (void) read_lines(text, into, error);
     for (unsigned kind = 0; kind < STALL_KIND_COUNT; kind++)
         qsort(into->stalls[kind], into->counts[kind], sizeof **into->stalls, by_time);
     return true;

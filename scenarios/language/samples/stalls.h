@@ -30,8 +30,8 @@ struct stall_file {
     bool lower_bounds;
 };
 
-/* The result lies in the arena. False: *mistake says why. */
+/* The result lies in the arena. False: *error says why. */
 bool stalls_read(struct arena *arena, struct slice text, struct stall_file *into,
-                 struct file_mistake *mistake);
+                 struct file_error *error);
 
 #endif

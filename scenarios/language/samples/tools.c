@@ -68,8 +68,8 @@ static void count_total(struct tool_block *b, unsigned number, struct slice line
     b->call = (struct tool_call){0};
     add_losses(b, sent, answers);
     if (answers > sent && b->miscount.what == NULL)
-        b->miscount = (struct file_mistake){number, line, "counts more answers than probes",
-                                            "measure again, or remove this line"};
+        b->miscount = (struct file_error){number, line, "counts more answers than probes",
+                                          "measure again, or remove this line"};
 }
 
 /* ---- ping ---------------------------------------------------------------------------------- */
@@ -120,7 +120,7 @@ bool read_ping(struct tool_block *b, struct samples *s, struct slice line)
     if (time.text == NULL)
         return false;
     if (time.text[0] == '<' && b->coarse.what == NULL)
-        b->coarse = (struct file_mistake){
+        b->coarse = (struct file_error){
             s->line, has(line, "TTL=") ? line : (struct slice){NULL, 0}, "has no exact time",
             "measure with a ping that shows fractions of a millisecond"};
     if (time.text[0] == '<' && time.text[1] != '1' && s->refusal.what == NULL)

@@ -43,7 +43,7 @@ struct tool_block {
     double received;                 /* the answers that the next summary of ping describes */
     double average;                  /* of the last summary, in milliseconds */
     unsigned summary_count;
-    struct file_mistake coarse, miscount; /* `what` is NULL if no line has this fault */
+    struct file_error coarse, miscount; /* `what` is NULL if no line has this fault */
 };
 
 /* The readers get every line, and return whether it shows that the text has their form. They leave

@@ -20,7 +20,7 @@ static bool (*const readers[TOOL_FORM_COUNT])(struct tool_block *, struct sample
 struct pass {
     struct reader *reader;
     bool by_host; /* otherwise one block takes all lines */
-    struct file_mistake *mistake;
+    struct file_error *error;
     struct tool_block *blocks[BLOCKS_MAX];
     uint32_t count;
 };
@@ -92,10 +92,9 @@ static struct tool_block *block_of(struct pass *p, const char *host, unsigned li
         if (strcmp(p->blocks[i]->trips.host, host) == 0 && !is_full(p->blocks[i]))
             return p->blocks[i];
     if (p->count == BLOCKS_MAX) {
-        *p->mistake
-            = (struct file_mistake){.line = line,
-                                    .what = "makes more than 1000 hosts or summaries",
-                                    .hint = "give only the measurements between the members"};
+        *p->error = (struct file_error){.line = line,
+                                        .what = "makes more than 1000 hosts or summaries",
+                                        .hint = "give only the measurements between the members"};
         return NULL;
     }
     struct tool_block *b = arena_take(p->reader->arena, sizeof *b);
@@ -159,7 +158,7 @@ static enum tool_form form_of(const struct tool_block *b)
 
 bool read_tool_samples(struct samples *s, struct slice text)
 {
-    struct pass p = {.reader = s->reader, .mistake = &s->refusal};
+    struct pass p = {.reader = s->reader, .error = &s->refusal};
     if (!read_blocks(&p, text))
         return false;
     const enum tool_form form = p.count > 0 ? form_of(p.blocks[0]) : TOOL_FORM_COUNT;
@@ -172,25 +171,24 @@ bool read_tool_samples(struct samples *s, struct slice text)
     return s->refusal.what == NULL;
 }
 
-/* Takes the times of the samples. False: *mistake is their refusal. */
-static bool take_halves(struct round_trips *into, const struct samples *s,
-                        struct file_mistake *mistake)
+/* Takes the times of the samples. False: *error is their refusal. */
+static bool take_halves(struct round_trips *into, const struct samples *s, struct file_error *error)
 {
     for (uint32_t i = 0; i < s->count; i++)
         s->table[i] /= 2;
     into->halves = s->table;
     into->count = s->count;
-    *mistake = s->refusal;
+    *error = s->refusal;
     return s->refusal.what == NULL && !s->reader->arena->failed;
 }
 
-static bool finish_block(struct tool_block *b, struct file_mistake *mistake)
+static bool finish_block(struct tool_block *b, struct file_error *error)
 {
     const enum tool_form form = form_of(b);
     end_block(b);
-    *mistake = b->miscount;
-    if (mistake->what != NULL || form == TOOL_FORM_COUNT)
-        return mistake->what == NULL;
+    *error = b->miscount;
+    if (error->what != NULL || form == TOOL_FORM_COUNT)
+        return error->what == NULL;
     struct samples *s = &b->forms[form];
     if ((s->count == 0 || s->refusal.what != NULL) && !has_single_times(b) && b->summary_count == 1
         && b->average > 0 && b->average < 1e9) {
@@ -202,27 +200,27 @@ static bool finish_block(struct tool_block *b, struct file_mistake *mistake)
     } else if (s->count > 0 && (form == FORM_MTR_REPORT || form == FORM_PING_SUMMARY)) {
         b->trips.source = TRIPS_SPREAD;
     }
-    return take_halves(&b->trips, s, mistake);
+    return take_halves(&b->trips, s, error);
 }
 
-/* A text without a single time has no mistake: it is no column at all. */
+/* A text without a single time has no error: it is no column at all. */
 static bool read_column(struct reader *r, struct slice text, struct round_trips *into,
-                        struct file_mistake *mistake)
+                        struct file_error *error)
 {
     struct samples s = {.reader = r};
     if (!read_other_samples(&s, text)) { /* perhaps the text names no unit */
         s = (struct samples){.reader = r, .words.unit = "ms"};
         (void) read_other_samples(&s, text);
     }
-    return s.count > 0 ? take_halves(into, &s, mistake) : !r->arena->failed;
+    return s.count > 0 ? take_halves(into, &s, error) : !r->arena->failed;
 }
 
 struct round_trips *read_measured_trips(struct arena *arena, struct slice text, uint32_t *count,
-                                        struct file_mistake *mistake)
+                                        struct file_error *error)
 {
     struct reader reader = {.arena = arena};
-    struct pass p = {.reader = &reader, .by_host = true, .mistake = mistake};
-    *mistake = (struct file_mistake){0};
+    struct pass p = {.reader = &reader, .by_host = true, .error = error};
+    *error = (struct file_error){0};
     *count = 0;
     text = plain_text(arena, text);
     if (text.text == NULL || !read_blocks(&p, text))
@@ -233,8 +231,7 @@ struct round_trips *read_measured_trips(struct arena *arena, struct slice text, 
         const bool of_tool = *b->trips.host != '\0' || form_of(b) != TOOL_FORM_COUNT;
         if (!of_tool && p.count > 1)
             continue; /* a prompt or a date above the first call of a tool */
-        if (!finish_block(b, mistake)
-            || (!of_tool && !read_column(&reader, text, &b->trips, mistake)))
+        if (!finish_block(b, error) || (!of_tool && !read_column(&reader, text, &b->trips, error)))
             return NULL;
         list[(*count)++] = b->trips;
     }

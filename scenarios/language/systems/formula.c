@@ -15,7 +15,7 @@ struct formula {
     const char *at, *end;
     const struct formula_names *names;
     unsigned depth;
-    const char *why; /* the first mistake, or NULL */
+    const char *why; /* the first error, or NULL */
 };
 
 static const char *const mixed = "a time and a plain number cannot be combined like this";

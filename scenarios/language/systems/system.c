@@ -488,7 +488,7 @@ static const struct yaml *add_network(struct translation *t, const struct yaml *
 }
 
 /* The system's price of a change of leader, where the scenario names none. The value keeps its
- * place in the system's file, so that a mistake is reported there. */
+ * place in the system's file, so that an error is reported there. */
 static const struct yaml *add_price(struct translation *t, const struct yaml *root)
 {
     static const char key[] = "leader_change_cost";

@@ -201,7 +201,7 @@ const char *nearest_name(const char *word, size_t length, const char *const *can
     if (length == 0 || length > NAME_LENGTH_MAX)
         return NULL;
     const char *nearest = NULL;
-    size_t nearest_distance = length / 3 + 2; /* allows one mistake in three letters */
+    size_t nearest_distance = length / 3 + 2; /* allows one typo in three letters */
     for (size_t i = 0; i < count; i++) {
         size_t candidate_length = strlen(candidates[i]);
         if (candidate_length > NAME_LENGTH_MAX)

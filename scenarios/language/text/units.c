@@ -248,7 +248,7 @@ static const char *why_rest(const char *text, size_t length, size_t at, const ch
     return sign > 0 && (behind == length || !is_letter(text[behind])) ? number_is_range : otherwise;
 }
 
-/* The same behind a quantity. `every: 2/day` is the likely mistake. */
+/* The same behind a quantity. `every: 2/day` is the likely error. */
 static const char *why_unit(const struct measure *measure, const char *text, size_t length,
                             size_t at)
 {

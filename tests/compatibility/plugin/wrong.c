@@ -1,4 +1,4 @@
-/* A plug-in with one mistake. The compiler's command line chooses the mistake: WRONG is a statement
+/* A plug-in with one bug. The compiler's command line chooses the bug: WRONG is a statement
  * that changes the correct algorithm `wrong`. INTERFACE and ALGORITHM_SIZE replace what the plug-in
  * says about itself. START is a statement that runs when a process starts. */
 #include "sim/plugin.h"

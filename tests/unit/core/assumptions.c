@@ -59,7 +59,7 @@ Test(assumptions, an_entry_counts_while_the_setting_has_its_value_in_any_spellin
     cr_expect_not(counts_after(text, cases[0].key, (struct override){"system", "consul"}));
 }
 
-Test(assumptions, a_mistake_in_an_entry_names_the_nearest_setting)
+Test(assumptions, an_error_in_an_entry_names_the_nearest_setting)
 {
     static const char *const cases[][2] = {{"{network.latncy: 1ms}", "`network.latency`"},
                                            {"{netwrk.latency: 1ms}", "`network.latency`"},

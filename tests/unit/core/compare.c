@@ -139,7 +139,7 @@ Test(compare, a_run_that_is_stored_twice_counts_once)
     database_close(d);
 }
 
-Test(compare, wanted_variants_leave_the_others_out_and_an_unknown_one_is_the_users_mistake)
+Test(compare, wanted_variants_leave_the_others_out_and_an_unknown_one_is_a_user_error)
 {
     struct database *d = plot_database(ROW(1, "A", "t", "calm", "raft", 1, "{\"v\":\"1\"}")
                                            ROW(2, "A", "t", "quick", "raft", 1, "{\"v\":\"2\"}")

@@ -63,7 +63,7 @@ Test(lock_incidents, an_expiry_on_a_deposed_leader_of_the_store_does_not_count)
     expect_kinds("store: replicated", "{at: 30s, isolate: store_leader}", NULL, 0);
 }
 
-Test(lock_incidents, each_mistake_of_a_client_is_named)
+Test(lock_incidents, each_bug_of_a_client_is_named)
 {
     EXPECT("steps_down: when_refused, release_checks_owner: false", PAUSE, LOCK_ENDS_EXPIRED,
            LOCK_QUITS_REFUSED, LOCK_ENDS_DELETED);

@@ -67,7 +67,7 @@ Test(playground, a_scripted_test_lists_its_steps_and_ends_with_them)
     playground_close(p);
 }
 
-Test(playground, a_mistake_has_its_line_and_a_suggestion)
+Test(playground, an_error_has_its_line_and_a_suggestion)
 {
     struct playground *p = play("duration: 10s\nalgorithm: raft\nraft: {pre_vot: true}\n");
     char *text = told(p);

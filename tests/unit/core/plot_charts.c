@@ -292,7 +292,7 @@ Test(plot_charts, an_empty_result_says_so_for_every_kind)
     database_close(d);
 }
 
-Test(plot_charts, a_metric_that_does_not_exist_is_the_users_mistake)
+Test(plot_charts, a_metric_that_does_not_exist_is_a_user_error)
 {
     struct database *d
         = plot_database(RUN_ROW(1, "", 3, "{\"a\":\"1\"}") RUN_ROW(2, "", 3, "{\"a\":\"2\"}"));

@@ -142,7 +142,7 @@ static void expect_check_says(const char *text, const char *words)
     remove_folder(folder);
 }
 
-Test(program, check_tells_machines_of_every_mistake_and_its_place)
+Test(program, check_tells_machines_of_every_error_and_its_place)
 {
     expect_says("check " QUICK " --json", 0, "\"good\": true");
     expect_says("check " QUICK " --json", 0, "\"diagnostics\": []");

@@ -10,7 +10,7 @@
 struct imported {
     bool good;
     char *scenario;
-    char messages[8192]; /* mistakes and notes, as printed, and the summary */
+    char messages[8192]; /* errors and notes, as printed, and the summary */
 };
 
 /* Imports these files; NULL ends the list. */

@@ -11,7 +11,7 @@ static void expect_errors(const char *text, unsigned expected, const char *form)
 {
     char report[REPORT_MAX];
     unsigned count = 0;
-    report_mistakes(text, strlen(text), NULL, NULL, 0, report);
+    report_errors(text, strlen(text), NULL, NULL, 0, report);
     for (const char *c = report; *c != '\0'; c++)
         count += *c == '\n';
     cr_expect(count == expected && strstr(report, form) != NULL, "%s\n%s", text, report);

@@ -93,7 +93,7 @@ Test(draw, the_parameters_contain_the_drawn_values_and_repeat_the_scenario)
 static bool is_accepted(const char *text)
 {
     char report[REPORT_MAX];
-    report_mistakes(text, strlen(text), NULL, NULL, 0, report);
+    report_errors(text, strlen(text), NULL, NULL, 0, report);
     return report[0] == '\0';
 }
 

@@ -202,7 +202,7 @@ Test(expression, signs_and_numbers_can_be_written_as_in_other_languages)
     free(metrics);
 }
 
-Test(expression, mistakes_are_reported_at_their_column)
+Test(expression, errors_are_reported_at_their_column)
 {
     static const struct {
         const char *text;

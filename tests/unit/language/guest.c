@@ -113,7 +113,7 @@ Test(guests, a_node_can_have_its_own_options_for_the_guest)
 static void expect_report(const char *text, const char *report)
 {
     char said[REPORT_MAX];
-    report_mistakes(text, strlen(text), NULL, NULL, 0, said);
+    report_errors(text, strlen(text), NULL, NULL, 0, said);
     char *choices = strstr(said, CHOICES);
     if (choices != NULL) {
         char *others = choices + strlen(CHOICES), *end = strchr(others, ')');
@@ -123,7 +123,7 @@ static void expect_report(const char *text, const char *report)
     cr_expect_str_eq(said, report, "%s\n--- said:\n%s--- expected:\n%s", text, said, report);
 }
 
-Test(guests, mistakes_are_answered_at_their_place)
+Test(guests, errors_are_answered_at_their_place)
 {
     static const char *const table[][2] = {
         {"hierarchical: {regional_election: lease}\n",

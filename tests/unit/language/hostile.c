@@ -17,7 +17,7 @@ static void report_repeated(const char *head, const char *piece, size_t length,
         memcpy(text + used, piece, strlen(piece));
         used += strlen(piece);
     }
-    report_mistakes(text, used, NULL, NULL, 0, report);
+    report_errors(text, used, NULL, NULL, 0, report);
     free(text);
 }
 
@@ -42,7 +42,7 @@ Test(hostile, a_nul_byte_is_refused_at_its_place)
 {
     static const char text[] = "duration: 1s\nabout: a\0b\n";
     char report[REPORT_MAX];
-    report_mistakes(text, sizeof text - 1, NULL, NULL, 0, report);
+    report_errors(text, sizeof text - 1, NULL, NULL, 0, report);
     cr_expect_str_eq(report, "2:9: this is not UTF-8 text; save the file as UTF-8\n");
 }
 
@@ -53,12 +53,12 @@ Test(hostile, bad_utf8_of_every_kind_is_refused)
                                       "\xe2\x82"};
     for (size_t i = 0; i < sizeof bad / sizeof *bad; i++) {
         char report[REPORT_MAX];
-        report_mistakes(bad[i], strlen(bad[i]), NULL, NULL, 0, report);
+        report_errors(bad[i], strlen(bad[i]), NULL, NULL, 0, report);
         cr_expect_str_eq(report, "1:1: this is not UTF-8 text; save the file as UTF-8\n");
     }
 }
 
-Test(hostile, more_than_twenty_mistakes_are_counted)
+Test(hostile, more_than_twenty_errors_are_counted)
 {
     struct diagnostics d = {0};
     char text[2048] = BASE "network:\n";
@@ -104,11 +104,11 @@ Test(hostile, truncated_and_damaged_scenarios_cause_no_crash)
     static const char bytes[] = "\"'[]{}:,&*!|>%@`#-?\n\t\x80(";
     char report[REPORT_MAX], text[sizeof whole];
     for (size_t i = 0; i < sizeof whole; i++)
-        report_mistakes(whole, i, NULL, NULL, 0, report);
+        report_errors(whole, i, NULL, NULL, 0, report);
     for (size_t i = 0; i + 1 < sizeof whole; i += 3)
         for (size_t j = 0; j < sizeof bytes; j++) {
             memcpy(text, whole, sizeof whole);
             text[i] = bytes[j];
-            report_mistakes(text, sizeof whole - 1, NULL, NULL, 0, report);
+            report_errors(text, sizeof whole - 1, NULL, NULL, 0, report);
         }
 }

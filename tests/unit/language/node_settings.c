@@ -79,7 +79,7 @@ Test(node_settings, the_slower_of_a_node_and_its_link_counts)
     reading_close(&r);
 }
 
-Test(node_settings, mistakes_get_the_nearest_key_as_a_suggestion)
+Test(node_settings, errors_get_the_nearest_key_as_a_suggestion)
 {
     static const struct {
         const char *setting, *report;
@@ -98,7 +98,7 @@ Test(node_settings, mistakes_get_the_nearest_key_as_a_suggestion)
         char text[256], report[REPORT_MAX];
         (void) snprintf(text, sizeof text, HEAD "cluster: {nodes: 3, overrides: {n1: {%s}}}\n",
                         table[i].setting);
-        report_mistakes(text, strlen(text), NULL, NULL, 0, report);
+        report_errors(text, strlen(text), NULL, NULL, 0, report);
         cr_expect_str_eq(report, table[i].report, "said: %s", report);
     }
 }

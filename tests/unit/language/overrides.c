@@ -60,7 +60,7 @@ Test(overrides, an_override_of_the_algorithm_allows_the_sections_of_others)
     reading_close(&r);
 }
 
-Test(overrides, mistakes_in_an_override_show_its_text)
+Test(overrides, errors_in_an_override_show_its_text)
 {
     static const struct {
         struct override override;
@@ -92,7 +92,7 @@ Test(overrides, mistakes_in_an_override_show_its_text)
     };
     for (size_t i = 0; i < sizeof table / sizeof *table; i++) {
         char report[REPORT_MAX];
-        report_mistakes(text, strlen(text), NULL, &table[i].override, 1, report);
+        report_errors(text, strlen(text), NULL, &table[i].override, 1, report);
         cr_expect_str_eq(report, table[i].report, "%s=%s said: %s", table[i].override.key,
                          table[i].override.value, report);
     }

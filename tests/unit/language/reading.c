@@ -3,9 +3,9 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
-void report_mistakes(const char *text, size_t length, const char *variant,
-                     const struct override *overrides, unsigned override_count,
-                     char report[REPORT_MAX])
+void report_errors(const char *text, size_t length, const char *variant,
+                   const struct override *overrides, unsigned override_count,
+                   char report[REPORT_MAX])
 {
     struct diagnostics diagnostics = {0};
     struct source source = {"test.yaml", text, length};

@@ -1,4 +1,4 @@
-/* Reads the text of a scenario, and writes each mistake in it on one line. */
+/* Reads the text of a scenario, and writes each error in it on one line. */
 #ifndef CONCLAVE_TESTS_LANGUAGE_READING_H
 #define CONCLAVE_TESTS_LANGUAGE_READING_H
 
@@ -12,13 +12,13 @@
 
 #define REPORT_MAX 8192
 
-/* Writes one line for each mistake into `report`: "line:column: message (suggestion)". Lines about
- * overrides begin with "--set:". Without mistakes, the report is empty. */
-void report_mistakes(const char *text, size_t length, const char *variant,
-                     const struct override *overrides, unsigned override_count,
-                     char report[REPORT_MAX]);
+/* Writes one line for each error into `report`: "line:column: message (suggestion)". Lines about
+ * overrides begin with "--set:". Without errors, the report is empty. */
+void report_errors(const char *text, size_t length, const char *variant,
+                   const struct override *overrides, unsigned override_count,
+                   char report[REPORT_MAX]);
 
-/* A document and its scenario. The text must have no mistakes. */
+/* A document and its scenario. The text must have no errors. */
 struct reading {
     struct document *document;
     struct scenario *scenario;

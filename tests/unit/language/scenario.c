@@ -1,4 +1,4 @@
-/* The contents of a scenario without mistakes. */
+/* The contents of a scenario without errors. */
 #include "sim/scenario.h"
 
 #include <criterion/criterion.h>

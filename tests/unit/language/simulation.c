@@ -78,7 +78,7 @@ Test(simulation, drawn_settings_differ_between_seeds)
     simulation_close(s);
 }
 
-Test(simulation, a_mistake_in_the_file_is_reported_with_its_place)
+Test(simulation, an_error_in_the_file_is_reported_with_its_place)
 {
     char *said;
     size_t length;

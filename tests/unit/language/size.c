@@ -119,8 +119,7 @@ Test(size, a_wrong_value_is_refused_with_the_reason)
     };
     for (size_t i = 0; i < sizeof table / sizeof *table; i++) {
         char report[REPORT_MAX];
-        report_mistakes(THREE, strlen(THREE), NULL, &(struct override){KEY, table[i][0]}, 1,
-                        report);
+        report_errors(THREE, strlen(THREE), NULL, &(struct override){KEY, table[i][0]}, 1, report);
         cr_expect_not_null(strstr(report, table[i][1]), "%s: %s", table[i][0], report);
     }
 }

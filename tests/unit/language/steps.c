@@ -1,4 +1,4 @@
-/* Mistakes in `steps:`, with the place and the text of their messages. */
+/* Errors in `steps:`, with the place and the text of their messages. */
 #include <criterion/criterion.h>
 #include <stdio.h>
 #include <string.h>
@@ -10,20 +10,20 @@ struct wrong_steps {
     const char *says;
 };
 
-static void expect_mistakes(const char *algorithm, const struct wrong_steps *cases, size_t count)
+static void expect_errors(const char *algorithm, const struct wrong_steps *cases, size_t count)
 {
     for (size_t i = 0; i < count; i++) {
         char text[512], report[REPORT_MAX];
         snprintf(text, sizeof text, "cluster: {nodes: 3}\nalgorithm: %s\nsteps: [%s]\n", algorithm,
                  cases[i].steps);
-        report_mistakes(text, strlen(text), NULL, NULL, 0, report);
+        report_errors(text, strlen(text), NULL, NULL, 0, report);
         cr_expect(strstr(report, cases[i].says) != NULL, "%s--- said:\n%s", text, report);
         cr_expect(strchr(report, '\n') == strrchr(report, '\n'), "%s--- said:\n%s", text, report);
     }
 }
 
-#define EXPECT_MISTAKES(algorithm, array)                                                          \
-    expect_mistakes(algorithm, array, sizeof(array) / sizeof *(array))
+#define EXPECT_ERRORS(algorithm, array)                                                            \
+    expect_errors(algorithm, array, sizeof(array) / sizeof *(array))
 
 Test(steps, a_wrong_step_is_reported_once_with_what_to_write)
 {
@@ -48,7 +48,7 @@ Test(steps, a_wrong_step_is_reported_once_with_what_to_write)
         {"{crash: n9, as: a}, end: a, wait: a.term > 0", "unknown node n9"},
         {"{crash: a, as: a}", "unknown node, name or region `a`"},
     };
-    EXPECT_MISTAKES("raft", cases);
+    EXPECT_ERRORS("raft", cases);
 }
 
 Test(steps, a_wrong_condition_is_reported_at_its_word)
@@ -73,7 +73,7 @@ Test(steps, a_wrong_condition_is_reported_at_its_word)
         {"wait: all syncs", "one node at a time"},
         {"wait: n1 sends Vote", "`raft` has no message `Vote` (it has RequestVote"},
     };
-    EXPECT_MISTAKES("raft", cases);
+    EXPECT_ERRORS("raft", cases);
 }
 
 Test(steps, what_the_algorithm_cannot_show_or_obey_is_refused)
@@ -84,7 +84,7 @@ Test(steps, what_the_algorithm_cannot_show_or_obey_is_refused)
         {"wait: n1 syncs", "`vrrp` stores nothing"},
         {"forget_leader: n1", "`forget_leader`"},
     };
-    EXPECT_MISTAKES("vrrp", cases);
+    EXPECT_ERRORS("vrrp", cases);
 }
 
 Test(steps, without_duration_the_limit_of_repetitions_heeds_until)

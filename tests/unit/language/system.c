@@ -205,7 +205,7 @@ Test(system, patroni_takes_a_lag_of_many_gigabytes_and_counts_it_in_writes)
     reading_close(&b);
 }
 
-Test(system, a_mistake_is_shown_where_it_is)
+Test(system, an_error_is_shown_where_it_is)
 {
     static const struct {
         const char *text, *report;
@@ -267,7 +267,7 @@ Test(system, a_mistake_is_shown_where_it_is)
     };
     for (size_t i = 0; i < sizeof table / sizeof *table; i++) {
         char report[REPORT_MAX];
-        report_mistakes(table[i].text, strlen(table[i].text), NULL, NULL, 0, report);
+        report_errors(table[i].text, strlen(table[i].text), NULL, NULL, 0, report);
         cr_expect_str_eq(report, table[i].report, "%s--- said: %s", table[i].text, report);
     }
 }

@@ -314,7 +314,7 @@ Test(topology, the_identifiers_of_a_matrix_are_the_default_priorities)
     cr_expect_eq(scenario_of(ranked)->priorities[1], 1);
 }
 
-Test(topology, a_mistake_in_a_list_of_edges_has_its_file_and_line)
+Test(topology, an_error_in_a_list_of_edges_has_its_file_and_line)
 {
     static const char *const cases[][2] = {
         {"0 1\n\n1 x\n", "g, line 3: expected a node like 7 or n7 in column 2, found `x`"},
@@ -344,7 +344,7 @@ Test(topology, a_mistake_in_a_list_of_edges_has_its_file_and_line)
         expect_refusal(ASKED(4, "edges(g)", cases[i][0]), cases[i][1]);
 }
 
-Test(topology, a_mistake_in_a_matrix_has_its_file_and_line)
+Test(topology, an_error_in_a_matrix_has_its_file_and_line)
 {
     static const char *const cases[][2] = {
         {"0 1 1\n1 0 0\n1 1 0\n", "g, line 3: the matrix is not symmetric"},

@@ -51,7 +51,7 @@ Test(typed, a_word_that_not_all_yaml_readers_take_as_true_is_refused)
 {
     static const char text[] = RAFT "raft: {check_quorum: yes}\n";
     char report[REPORT_MAX];
-    report_mistakes(text, strlen(text), NULL, NULL, 0, report);
+    report_errors(text, strlen(text), NULL, NULL, 0, report);
     cr_expect_str_eq(report, "4:22: `yes` must be true or false (only some YAML readers take this "
                              "word as true; write `true`)\n");
 }
@@ -138,12 +138,12 @@ Test(typed, an_empty_section_inside_of_set_resets_the_section)
     reading_close(&r);
 }
 
-Test(typed, a_mistake_in_a_section_inside_of_set_is_shown_where_it_stands)
+Test(typed, an_error_in_a_section_inside_of_set_is_shown_where_it_stands)
 {
     static const char text[]
         = RAFT "variants: [{name: a, set: {raft: {prevote: true}, lease: {x: 1}}}]\n";
     char report[REPORT_MAX];
-    report_mistakes(text, strlen(text), "a", NULL, 0, report);
+    report_errors(text, strlen(text), "a", NULL, 0, report);
     cr_expect_str_eq(report, "4:35: `raft` has no option `prevote` (the name in Conclave is "
                              "`pre_vote`)\n4:51: these are options of `lease`, but this scenario "
                              "runs `raft`\n");
@@ -206,7 +206,7 @@ Test(typed, a_file_in_utf_16_is_refused_with_the_cause)
                 wide[length++] = (char) (big ? c : c >> 8);
             }
             char report[REPORT_MAX];
-            report_mistakes(wide, length, NULL, NULL, 0, report);
+            report_errors(wide, length, NULL, NULL, 0, report);
             cr_expect_str_eq(report + strlen("1:1"),
                              ": this is not UTF-8 text; save the file as UTF-8\n");
         }
@@ -238,7 +238,7 @@ Test(typed, an_invisible_character_is_named)
     };
     for (size_t i = 0; i < sizeof table / sizeof *table; i++) {
         char report[REPORT_MAX];
-        report_mistakes(table[i].text, strlen(table[i].text), NULL, NULL, 0, report);
+        report_errors(table[i].text, strlen(table[i].text), NULL, NULL, 0, report);
         cr_expect_str_eq(report, table[i].report, "%s", report);
     }
 }

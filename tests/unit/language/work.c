@@ -13,7 +13,7 @@
 static void expect_refusal(const char *text, const char *words)
 {
     char report[REPORT_MAX];
-    report_mistakes(text, strlen(text), NULL, NULL, 0, report);
+    report_errors(text, strlen(text), NULL, NULL, 0, report);
     cr_expect_not_null(strstr(report, words), "%s\ngave: %s", text, report);
 }
 

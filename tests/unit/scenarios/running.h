@@ -15,7 +15,7 @@ struct running {
 };
 
 /* Open a scenario from YAML text, or from a shipped file, with `count` overrides. The test fails if
- * the scenario has mistakes. */
+ * the scenario has errors. */
 void running_open(struct running *r, const char *yaml, const struct override *overrides,
                   unsigned count);
 void running_open_file(struct running *r, const char *path, const char *variant,

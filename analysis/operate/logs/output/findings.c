@@ -4,7 +4,7 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/operate/logs/output/words.h"
-#include "analysis/problems/mistake.h"
+#include "analysis/problems/misconfiguration.h"
 #include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/wording.h"
 
@@ -53,37 +53,38 @@ struct sentence words_error(const struct log_timeline *t, const struct finding *
 
 /* ---- Misconfigurations ----------------------------------------------------------------------- */
 
-static struct mistake mistake_of(const struct log_timeline *t, const struct finding *f)
+static struct misconfiguration misconfiguration_of(const struct log_timeline *t,
+                                                   const struct finding *f)
 {
     const struct member_list all = all_of(f);
     const struct shared_id *shared = &t->log->shared_id;
     const unsigned count = f->remark != NULL ? 1 : shared->count;
     const char **texts = arena_array(t->log->arena, all.count + count, sizeof *texts);
-    struct mistake m = {MISTAKE_IDENTITY, keep(t, words_error(t, f).text),
-                        .check = "Give each member its own id."};
+    struct misconfiguration m = {MISCONFIGURATION_IDENTITY, keep(t, words_error(t, f).text),
+                                 .check = "Give each member its own id."};
     for (unsigned i = 0; i < all.count; i++)
         texts[i] = t->members[all.list[i]].name;
     for (unsigned i = 0; i < count; i++)
         texts[all.count + i]
             = keep(t, words_line(t, shared->list[i].file, shared->list[i].line).text);
-    m.members = (struct mistake_words){texts, all.count};
-    m.evidence = (struct mistake_words){texts + all.count, count};
+    m.members = (struct misconfiguration_words){texts, all.count};
+    m.evidence = (struct misconfiguration_words){texts + all.count, count};
     if (f->remark != NULL) {
         texts[all.count] = keep(t, words_line(t, f->file, f->line).text);
-        m.kind = log_error(t->log, f->remark)->mistake;
+        m.kind = log_error(t->log, f->remark)->misconfiguration;
         m.check = log_error(t->log, f->remark)->hint;
     }
     return m;
 }
 
-struct mistakes describe_mistakes(const struct log_timeline *t)
+struct misconfigurations describe_misconfigurations(const struct log_timeline *t)
 {
-    const uint32_t count = t->has_mistake ? t->blamed_count + t->configured.count : 0;
-    struct mistake *list = arena_array(t->log->arena, count, sizeof *list);
+    const uint32_t count = t->is_misconfigured ? t->blamed_count + t->configured.count : 0;
+    struct misconfiguration *list = arena_array(t->log->arena, count, sizeof *list);
     for (uint32_t i = 0; i < count; i++)
-        list[i] = i < t->blamed_count ? mistake_of(t, &t->findings[i])
+        list[i] = i < t->blamed_count ? misconfiguration_of(t, &t->findings[i])
                                       : t->configured.list[i - t->blamed_count];
-    return (struct mistakes){list, count};
+    return (struct misconfigurations){list, count};
 }
 
 static void say_problem(struct sentence *s, const struct log_timeline *t)
@@ -113,16 +114,17 @@ static void say_problem(struct sentence *s, const struct log_timeline *t)
         say(s, t, "If the cluster has problems, that is probably because");
 }
 
-static void add_mistake(struct sentence *s, const struct log_timeline *t, const struct mistake *m)
+static void add_misconfiguration(struct sentence *s, const struct log_timeline *t,
+                                 const struct misconfiguration *m)
 {
     struct builder b;
-    mistake_write(builder_open(&b, t->log->arena), m);
+    misconfiguration_write(builder_open(&b, t->log->arena), m);
     say_on(s, t, " %s", builder_close(&b));
 }
 
-void say_mistakes(struct sentence *s, const struct log_timeline *t)
+void say_misconfigurations(struct sentence *s, const struct log_timeline *t)
 {
-    const struct mistakes all = describe_mistakes(t);
+    const struct misconfigurations all = describe_misconfigurations(t);
     if (all.count > 0)
         say_problem(s, t);
     for (uint32_t i = 0; i < all.count; i++) {
@@ -130,7 +132,7 @@ void say_mistakes(struct sentence *s, const struct log_timeline *t)
             say(s, t, "%s", i > 0 ? "The configuration has an error:" : "of a misconfiguration:");
         else if (i > 0)
             say(s, t, "Also,");
-        add_mistake(s, t, &all.list[i]);
+        add_misconfiguration(s, t, &all.list[i]);
     }
 }
 
@@ -224,9 +226,9 @@ bool say_findings(struct sentence *s, const struct log_timeline *t, bool warning
             say(s, t, "%s", words_own(t, advice).text);
         advises |= advice != NULL && *advice != '\0';
     }
-    for (uint32_t i = 0; !warning_signs && !t->has_mistake && i < t->configured.count; i++) {
+    for (uint32_t i = 0; !warning_signs && !t->is_misconfigured && i < t->configured.count; i++) {
         say(s, t, "The logs do not show its effect, but the configuration has an error:");
-        add_mistake(s, t, &t->configured.list[i]);
+        add_misconfiguration(s, t, &t->configured.list[i]);
     }
     return advises;
 }
@@ -248,7 +250,7 @@ void say_excerpt(struct sentence *s, const struct log_timeline *t)
             name);
     else
         say(s, t, "These lines of %s show no election, so Conclave cannot tell who led.", name);
-    if (!t->has_mistake)
+    if (!t->is_misconfigured)
         say(s, t, "Conclave found no cause.");
     if (name == NULL)
         say(s, t,

@@ -114,13 +114,13 @@ const struct log_event *fit_foreign_refusal(const struct log_timeline *t)
 bool fit_matters(const struct log_timeline *t)
 {
     return problems_worst(&t->problems) != PROBLEM_COUNT && fit_foreign_refusal(t) == NULL
-           && !t->has_mistake;
+           && !t->is_misconfigured;
 }
 
 enum fit_verdict fit_verdict(const struct log_timeline *t, const struct fit *fit)
 {
     const struct fit_runs *runs = &fit->runs;
-    if (t->has_mistake)
+    if (t->is_misconfigured)
         return FIT_MISTAKE;
     if (fit_foreign_refusal(t) != NULL)
         return FIT_REFUSAL;

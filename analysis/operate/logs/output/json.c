@@ -2,7 +2,7 @@
 #include <inttypes.h>
 
 #include "analysis/operate/logs/output/words.h"
-#include "analysis/problems/mistake.h"
+#include "analysis/problems/misconfiguration.h"
 #include "analysis/problems/words.h"
 
 static void write_places(struct json *j, const struct log_timeline *t,
@@ -139,12 +139,12 @@ static void write_remarks(struct json *j, const struct log_timeline *t)
 
 void log_timeline_json(struct json *j, const struct log_timeline *t)
 {
-    const struct mistakes mistakes = describe_mistakes(t);
+    const struct misconfigurations misconfigurations = describe_misconfigurations(t);
     const struct notes notes = describe_notes(t, true);
     json_text(j, "system", log_system_name(t->log));
     json_text(j, "answer", describe_summary(t, true).text);
     json_number(j, "changes", t->changes);
-    mistakes_json(j, &mistakes);
+    misconfigurations_json(j, &misconfigurations);
     problems_write_json(j, &t->problems);
     json_begin(j, "periods", '[');
     for (uint32_t i = 0; i < t->period_count; i++)

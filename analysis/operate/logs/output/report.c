@@ -48,9 +48,10 @@ static void add_evidence(const struct sheet *p, const struct log_timeline *t, st
 static struct sentence title_of(const struct log_timeline *t)
 {
     const bool two = problems_have(&t->problems, PROBLEM_SPLIT_BRAIN);
-    const struct mistakes mistakes = describe_mistakes(t);
-    if (mistakes.count > 0 && problems_worst(&t->problems) > PROBLEM_OUTAGE)
-        return said(t, "The logs show errors about %s", mistake_kinds[mistakes.list->kind].about);
+    const struct misconfigurations misconfigurations = describe_misconfigurations(t);
+    if (misconfigurations.count > 0 && problems_worst(&t->problems) > PROBLEM_OUTAGE)
+        return said(t, "The logs show errors about %s",
+                    misconfiguration_kinds[misconfigurations.list->kind].about);
     if (!problems_have(&t->problems, PROBLEM_OUTAGE))
         return two ? said(t, "Split brain for %s", words_overlap(t).text)
                    : said(t, "The logs do not measure any time without a leader");

@@ -8,7 +8,7 @@
 #include "analysis/operate/import/side_files.h"
 #include "analysis/operate/import/write.h"
 #include "analysis/operate/logs/output/words.h"
-#include "analysis/problems/mistake.h"
+#include "analysis/problems/misconfiguration.h"
 #include "analysis/settings/fixes.h"
 #include "scenarios/language/systems/translation.h"
 
@@ -197,7 +197,7 @@ static void write_observed(struct draft *d, const struct writer *w)
 {
     const struct log_timeline *t = w->timeline;
     const struct log_event *refusal = fit_foreign_refusal(t);
-    const struct mistakes mistakes = describe_mistakes(t);
+    const struct misconfigurations misconfigurations = describe_misconfigurations(t);
     const sim_ns two = (sim_ns) (t->problems.of[PROBLEM_SPLIT_BRAIN].seconds * 1e9);
     const sim_ns none = problems_have(&t->problems, PROBLEM_OUTAGE) ? t->total.min : 0;
     struct builder b;
@@ -214,10 +214,10 @@ static void write_observed(struct draft *d, const struct writer *w)
         fputs(",\n  failed_failover: ", out);
         yaml_write_text(out, words_refusal(t, refusal).text);
     }
-    for (uint32_t i = 0; i < mistakes.count; i++) {
+    for (uint32_t i = 0; i < misconfigurations.count; i++) {
         fputs(i == 0 ? ",\n  mistakes: [" : ",\n    ", out);
-        mistake_write_yaml(out, &mistakes.list[i]);
-        fputs(i + 1 == mistakes.count ? "]" : "", out);
+        misconfiguration_write_yaml(out, &misconfigurations.list[i]);
+        fputs(i + 1 == misconfigurations.count ? "]" : "", out);
     }
     draft_line(d, NULL, NULL, "\nobserved: {%s}", builder_close(&b));
 }

@@ -66,7 +66,7 @@ static void say_leader(struct sentence *s, const struct log_timeline *t)
             name);
     else if (c->exact && t->log->end - c->at < failover_time_max(t))
         say(s, t, "%s became leader at %s, as the logs end.", name, words_second(t, c->at).text);
-    else if (t->ends_after_gap || t->has_mistake || timeline_has_warning_sign(t))
+    else if (t->ends_after_gap || t->is_misconfigured || timeline_has_warning_sign(t))
         say(s, t, "The logs show no successor of %s.", name);
     else
         say(s, t, "The logs show only one leader, %s,%s.", name, span_of(t).text);
@@ -251,7 +251,7 @@ static void say_explanation(struct sentence *s, const struct log_timeline *t)
     if (timeline_has_problem(t))
         (void) say_findings(s, t, true);
     const bool has_advice = say_findings(s, t, false) || (stuck && period_has_hint(t, stuck));
-    if (has_advice || t->has_mistake)
+    if (has_advice || t->is_misconfigured)
         return;
     const bool is_refused = t->last->refusal != NULL && !refusal_is_about_votes(t->last->reason);
     const bool has_reason = t->without_quorum != NULL || is_refused;
@@ -271,7 +271,7 @@ struct sentence describe_impact(const struct log_timeline *t)
 struct sentence describe_summary(const struct log_timeline *t, bool with_impact)
 {
     struct sentence s = {""};
-    say_mistakes(&s, t);
+    say_misconfigurations(&s, t);
     if (t->log->is_excerpt) {
         say_excerpt(&s, t);
         return s;

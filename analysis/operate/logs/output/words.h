@@ -72,7 +72,7 @@ struct sentence describe_summary(const struct log_timeline *t,
 struct sentence describe_cause(const struct log_timeline *t, const struct leadership *c);
 struct sentence describe_period(const struct log_timeline *t, const struct period *p);
 void say_why_it_lasted(struct sentence *s, const struct log_timeline *t, const struct period *p);
-void say_mistakes(struct sentence *s, const struct log_timeline *t);
+void say_misconfigurations(struct sentence *s, const struct log_timeline *t);
 /* Either the warning signs, or the other findings. True: one of them says what to do. */
 bool say_findings(struct sentence *s, const struct log_timeline *t, bool warning_signs);
 void say_excerpt(struct sentence *s, const struct log_timeline *t);
@@ -96,7 +96,7 @@ struct sentence fit_describe(const struct log_timeline *t, const struct fit *fit
 struct sentence fit_describe_guesses(const struct log_timeline *t, const struct fit *fit);
 
 /* What is blamed, in the arena. */
-struct mistakes describe_mistakes(const struct log_timeline *t);
+struct misconfigurations describe_misconfigurations(const struct log_timeline *t);
 
 /* What the logs lack, and what Conclave assumed. */
 struct notes {

@@ -156,7 +156,9 @@ static void classify(struct log_remark *m, struct patterns *p, const struct rema
     const bool warns = line->warns || is_error;
     m->weight = line->weight;
     const struct pattern *error = is_error ? &p->list[m->pattern] : NULL;
-    if (m->is_fatal || (is_error && (error->mistake != MISTAKE_UNREACHABLE || error->systems != 0)))
+    if (m->is_fatal
+        || (is_error
+            && (error->misconfiguration != MISCONFIGURATION_UNREACHABLE || error->systems != 0)))
         m->weight = WEIGHT_DECISIVE;
     else if (warns && is_topical && m->weight < WEIGHT_WARNING)
         m->weight = WEIGHT_WARNING;

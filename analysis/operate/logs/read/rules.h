@@ -74,7 +74,7 @@
     X(second_cluster, "two winners of one term lead separate clusters")
 
 /* The worst problem comes first. For each one, the first rule that finds an error counts. */
-#define MISTAKE_RULES(X)                                                                           \
+#define MISCONFIGURATION_RULES(X)                                                                  \
     X(outage_error, "no leader: an error with members, the store or an exit keeps its writer out") \
     X(general_error, "no leader for long, although enough members run: any new error")             \
     X(blocked_link, "no leader to the end: a member is up but unreachable, or has no address")     \
@@ -101,7 +101,7 @@
     NAME_RULES(X)                                                                                  \
     HISTORY_RULES(X)                                                                               \
     LEADERSHIP_RULES(X)                                                                            \
-    CAUSE_RULES(X) OUTAGE_RULES(X) OVERLAP_RULES(X) MISTAKE_RULES(X) FINDING_RULES(X)
+    CAUSE_RULES(X) OUTAGE_RULES(X) OVERLAP_RULES(X) MISCONFIGURATION_RULES(X) FINDING_RULES(X)
 
 #define RULE_ID(name, sentence) RULE_##name,
 enum log_rule { RULE_NONE, LOG_RULES(RULE_ID) RULE_COUNT };

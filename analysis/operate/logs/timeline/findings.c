@@ -207,7 +207,7 @@ void findings_collect(struct log_timeline *t)
     } rules[] = {FINDING_RULES(FINDING_RULE_ROW)};
     for (size_t i = 0; i < sizeof rules / sizeof *rules && !t->clocks_differ; i++) {
         struct finding f = {.rule = rules[i].rule};
-        const bool matters = !t->has_mistake || f.rule == RULE_foreign_stall;
+        const bool matters = !t->is_misconfigured || f.rule == RULE_foreign_stall;
         sim_assert(t->finding_count < FINDINGS_MAX);
         if (matters && f.rule != t->log->without && rules[i].finds(t, &f))
             t->findings[t->finding_count++] = f;

@@ -16,7 +16,7 @@ void timing_find(struct log_timeline *t);
 void overlaps_find(struct log_timeline *t);
 void outages_estimate(struct log_timeline *t);
 void periods_find(struct log_timeline *t);
-void mistakes_find_in_logs(struct log_timeline *t);
+void misconfigurations_find_in_logs(struct log_timeline *t);
 void findings_collect(struct log_timeline *t);
 void quotes_choose(struct log_timeline *t);
 

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
-#include "analysis/operate/import/mistakes.h"
+#include "analysis/operate/import/misconfigurations.h"
 #include "analysis/operate/logs/timeline/parts.h"
 
 #define LOG_CAUSE_NAME(id, name) name,
@@ -69,7 +69,7 @@ static bool read_config(struct log_timeline *t, const struct logs_request *reque
         t->config = cluster_read(&wanted, wrong, notes);
     }
     if (t->config != NULL)
-        t->configured = cluster_mistakes(t->config, PLACES_SHORT);
+        t->configured = cluster_misconfigurations(t->config, PLACES_SHORT);
     return t->config != NULL;
 }
 
@@ -119,7 +119,7 @@ bool log_timeline_make(struct log_timeline *t, const struct log_events *log,
     }
     for (struct leadership *c = t->leaderships; c <= t->ending; c++)
         change_find_possible_faults(t, c);
-    mistakes_find_in_logs(t);
+    misconfigurations_find_in_logs(t);
     findings_collect(t);
     quotes_choose(t);
     return true;

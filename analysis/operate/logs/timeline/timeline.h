@@ -133,7 +133,7 @@ struct period {
     struct evidence evidence;
 };
 
-/* What a rule of MISTAKE_RULES or FINDING_RULES has found. Unused fields are zero. */
+/* What a rule of MISCONFIGURATION_RULES or FINDING_RULES has found. Unused fields are zero. */
 struct finding {
     enum log_rule rule;
     struct member_list who, whom;
@@ -182,9 +182,10 @@ struct log_timeline {
 
     /* A wrong cause is worse than none. So a misconfiguration is blamed only for a problem that
      * crashes, shutdowns, stalls and partitions do not explain. */
-    bool has_mistake;
+    bool is_misconfigured;
     const struct period *blamed_period; /* that problem, if it is a period */
-    struct mistakes configured;         /* in the files of --config; blamed if `has_mistake` */
+    /* in the files of --config; blamed if `is_misconfigured` */
+    struct misconfigurations configured;
     struct finding findings[FINDINGS_MAX];
     unsigned finding_count, blamed_count; /* the blamed ones come first */
 

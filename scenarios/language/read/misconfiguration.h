@@ -1,14 +1,14 @@
-/* Mistakes in the set-up of a real cluster, such as a wrong certificate. No simulation has them,
+/* Misconfigurations of a real cluster, such as a wrong certificate. No simulation has them,
  * and no timeout fixes them. `logs` and `import` find them, and `observed.mistakes` carries them
  * to `tune` and `review`. */
-#ifndef CONCLAVE_LANGUAGE_MISTAKE_H
-#define CONCLAVE_LANGUAGE_MISTAKE_H
+#ifndef CONCLAVE_LANGUAGE_MISCONFIGURATION_H
+#define CONCLAVE_LANGUAGE_MISCONFIGURATION_H
 
 #include <stdint.h>
 
 /* X(IDENTIFIER, key, what the errors are about, what to check). The patterns of each kind are in
  * scenarios/systems/errors.logs.yaml. */
-#define MISTAKE_KINDS(X)                                                                           \
+#define MISCONFIGURATION_KINDS(X)                                                                  \
     X(TLS, "tls", "certificates",                                                                  \
       "Check the certificates' dates, names and CA, and that both sides use TLS.")                 \
     X(AUTH, "auth", "passwords, keys or permissions",                                              \
@@ -28,33 +28,35 @@
     X(MEMBERSHIP, "membership", "the list of members",                                             \
       "Check that all members have the same list of members, and that each is on it.")
 
-#define MISTAKE_KIND_ID(id, key, about, check) MISTAKE_##id,
-enum mistake_kind { MISTAKE_KINDS(MISTAKE_KIND_ID) MISTAKE_KIND_COUNT };
-#undef MISTAKE_KIND_ID
+#define MISCONFIGURATION_KIND_ID(id, key, about, check) MISCONFIGURATION_##id,
+enum misconfiguration_kind {
+    MISCONFIGURATION_KINDS(MISCONFIGURATION_KIND_ID) MISCONFIGURATION_KIND_COUNT
+};
+#undef MISCONFIGURATION_KIND_ID
 
-struct mistake_kind_info {
+struct misconfiguration_kind_info {
     const char *key, *about, *check;
 };
-extern const struct mistake_kind_info mistake_kinds[MISTAKE_KIND_COUNT];
+extern const struct misconfiguration_kind_info misconfiguration_kinds[MISCONFIGURATION_KIND_COUNT];
 
-struct mistake_words {
+struct misconfiguration_words {
     const char *const *list;
     uint32_t count;
 };
 
-struct mistake {
-    enum mistake_kind kind;
+struct misconfiguration {
+    enum misconfiguration_kind kind;
     /* A clause that can follow "because": "e2 and e3 reject each other's certificates". It never
      * has a secret or the text of a log's line. */
     const char *says;
-    struct mistake_words members;  /* as the user calls them */
-    struct mistake_words evidence; /* FILE:LINE */
-    const char *check;             /* sentences about what to check; NULL: those of the kind */
+    struct misconfiguration_words members;  /* as the user calls them */
+    struct misconfiguration_words evidence; /* FILE:LINE */
+    const char *check; /* sentences about what to check; NULL: those of the kind */
 };
 
 /* The likeliest first. */
-struct mistakes {
-    const struct mistake *list;
+struct misconfigurations {
+    const struct misconfiguration *list;
     uint32_t count;
 };
 

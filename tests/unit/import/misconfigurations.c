@@ -126,7 +126,7 @@ static const struct files broken[] = {
      "auth, says: \"`auth_type`"},
 };
 
-Test(mistakes, files_that_do_not_fit_are_blamed_without_their_secrets)
+Test(misconfigurations, files_that_do_not_fit_are_blamed_without_their_secrets)
 {
     for (const struct files *f = broken; f < broken + COUNT(broken); f++) {
         char entry[300];
@@ -195,7 +195,7 @@ static const struct files healthy[] = {
      "the ports of a wildcard"},
 };
 
-Test(mistakes, what_can_be_right_gets_no_blame)
+Test(misconfigurations, what_can_be_right_gets_no_blame)
 {
     for (const struct files *f = healthy; f < healthy + COUNT(healthy); f++) {
         struct imported i = import_all(f, (struct import_request){0});
@@ -226,7 +226,7 @@ static const struct files doubtful[] = {
      "have the same value?"},
 };
 
-Test(mistakes, what_something_outside_the_input_can_put_right_is_a_question)
+Test(misconfigurations, what_something_outside_the_input_can_put_right_is_a_question)
 {
     for (const struct files *f = doubtful; f < doubtful + COUNT(doubtful); f++) {
         struct imported i = import_all(f, (struct import_request){0});
@@ -238,7 +238,7 @@ Test(mistakes, what_something_outside_the_input_can_put_right_is_a_question)
     }
 }
 
-Test(mistakes, the_name_of_an_election_says_that_the_files_are_of_two_clusters)
+Test(misconfigurations, the_name_of_an_election_says_that_the_files_are_of_two_clusters)
 {
     const struct files two = {.texts = {NOMAD("north", "2"), NOMAD("south", "2")}};
     struct imported i = import_all(&two, (struct import_request){.name = "south"});
@@ -247,7 +247,7 @@ Test(mistakes, the_name_of_an_election_says_that_the_files_are_of_two_clusters)
     imported_free(&i);
 }
 
-Test(mistakes, an_import_that_fails_still_names_them)
+Test(misconfigurations, an_import_that_fails_still_names_them)
 {
     const struct files two = {.texts = {"sentinel monitor m a 6379 2\nsentinel myid 5f1c\n",
                                         "sentinel monitor m a 6379 2\nsentinel myid 5f1c\n"}};
@@ -256,7 +256,7 @@ Test(mistakes, an_import_that_fails_still_names_them)
     imported_free(&i);
 }
 
-Test(mistakes, files_with_only_an_id_are_compared)
+Test(misconfigurations, files_with_only_an_id_are_compared)
 {
     const char *paths[]
         = {scratch_file("zoo.cfg", ZOO("server.1=a", "server.2=b", "server.3=c")),

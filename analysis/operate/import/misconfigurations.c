@@ -1,4 +1,4 @@
-#include "analysis/operate/import/mistakes.h"
+#include "analysis/operate/import/misconfigurations.h"
 
 #include <ctype.h>
 #include <string.h>
@@ -50,7 +50,7 @@ static const char *label_of(struct cluster *c, const struct misfit *m, const str
     return path_matches("#", folder) || *folder == '\0' || *folder == '.' ? file : folder;
 }
 
-static void write_members(FILE *out, const struct mistake_words *members, uint32_t first)
+static void write_members(FILE *out, const struct misconfiguration_words *members, uint32_t first)
 {
     for (uint32_t i = first; i < members->count; i++)
         fprintf(out, "%s%s", join_separator(i - first, members->count - first, " and "),
@@ -68,7 +68,7 @@ static const char *setting_name(struct cluster *c, const struct misfit *m)
 }
 
 static const char *clause_of(struct cluster *c, const struct misfit *m,
-                             const struct mistake_words *members)
+                             const struct misconfiguration_words *members)
 {
     const char *name = setting_name(c, m), *provided = rule_text(m, "provided");
     struct builder b;
@@ -93,7 +93,8 @@ static const char *clause_of(struct cluster *c, const struct misfit *m,
     return builder_close(&b);
 }
 
-static struct mistake describe(struct cluster *c, const struct misfit *m, enum place_form form)
+static struct misconfiguration describe(struct cluster *c, const struct misfit *m,
+                                        enum place_form form)
 {
     const char **members = arena_array(&c->arena, m->count, sizeof *members);
     const char **places = arena_array(&c->arena, m->count, sizeof *places);
@@ -105,17 +106,18 @@ static struct mistake describe(struct cluster *c, const struct misfit *m, enum p
                                                       : item->file->name,
                                  item->line);
     }
-    struct mistake mistake = {m->kind, "", {members, m->count}, {places, m->count}, NULL};
-    mistake.says = clause_of(c, m, &mistake.members);
-    return mistake;
+    struct misconfiguration misconfiguration
+        = {m->kind, "", {members, m->count}, {places, m->count}, NULL};
+    misconfiguration.says = clause_of(c, m, &misconfiguration.members);
+    return misconfiguration;
 }
 
-struct mistakes cluster_mistakes(struct cluster *c, enum place_form form)
+struct misconfigurations cluster_misconfigurations(struct cluster *c, enum place_form form)
 {
-    struct mistake *list = arena_array(&c->arena, c->misfit_count + 1, sizeof *list);
+    struct misconfiguration *list = arena_array(&c->arena, c->misfit_count + 1, sizeof *list);
     for (uint32_t i = 0; i < c->misfit_count; i++)
         list[i] = describe(c, &c->misfits[i], form);
-    return (struct mistakes){list, c->misfit_count};
+    return (struct misconfigurations){list, c->misfit_count};
 }
 
 void cluster_ask(struct cluster *c, struct unread asked)
@@ -152,11 +154,11 @@ void cluster_note_questions(struct cluster *c)
         while (unsure->doubt == DOUBT_NONE && unsure + 1 < m->claims + m->count)
             unsure++;
         sim_assert(unsure->doubt != DOUBT_NONE);
-        const struct mistake mistake = describe(c, m, PLACES_AS_GIVEN);
+        const struct misconfiguration misconfiguration = describe(c, m, PLACES_AS_GIVEN);
         ask(c, unsure->item, m->form,
             arena_format(&c->arena, "%s%s%s? Otherwise this is a misconfiguration: %s",
                          questions[unsure->doubt][0], setting_name(c, m),
-                         questions[unsure->doubt][1], mistake.says));
+                         questions[unsure->doubt][1], misconfiguration.says));
     }
     const struct yaml *rules = profile_key(&c->profile, "questions");
     for (uint32_t i = 0; i < rules->count; i++) {

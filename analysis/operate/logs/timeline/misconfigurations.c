@@ -20,7 +20,8 @@ struct inquiry {
 /* Whether the error tells only that a member was not reached. */
 static bool is_failed_call(const struct pattern *error)
 {
-    return error->mistake == MISTAKE_NAME || error->mistake == MISTAKE_UNREACHABLE;
+    return error->misconfiguration == MISCONFIGURATION_NAME
+           || error->misconfiguration == MISCONFIGURATION_UNREACHABLE;
 }
 
 void finding_add_remark(struct finding *f, const struct log_remark *m)
@@ -88,7 +89,8 @@ static bool fits_period(const struct inquiry *q, const struct log_remark *m)
 static bool exit_error(const struct inquiry *q, const struct log_remark *m)
 {
     /* Each member that stops also fails to reach some others. */
-    const bool is_call = log_error(q->log, m)->mistake == MISTAKE_UNREACHABLE || m->target != 0;
+    const bool is_call
+        = log_error(q->log, m)->misconfiguration == MISCONFIGURATION_UNREACHABLE || m->target != 0;
     const struct member_span *down
         = history_span_in(&q->timeline->histories->of[m->who], MEMBER_DOWN, q->before_end, q->to);
     if (down == NULL || down->rule != RULE_logged_exit || m->first == TIME_NONE)
@@ -140,8 +142,8 @@ static bool blocked_link(const struct inquiry *q, const struct log_remark *m)
     const sim_ns begin = writer->start != NULL ? writer->start->at : q->log->begin;
     const bool never_joined
         = writer->joined < begin && (writer->start != NULL || q->timeline->ending->old == NULL);
-    return error->mistake == MISTAKE_NAME && m->concern == CONCERN_MEMBERS && never_joined
-           && m->first <= begin + q->log->system->max_gap;
+    return error->misconfiguration == MISCONFIGURATION_NAME && m->concern == CONCERN_MEMBERS
+           && never_joined && m->first <= begin + q->log->system->max_gap;
 }
 
 static bool rival_error(const struct inquiry *q, const struct log_remark *m)
@@ -187,17 +189,18 @@ static bool excerpt_error(const struct inquiry *q, const struct log_remark *m)
 
 /* Earlier kinds cause the errors of later ones. For example, a member with a duplicate id tries to
  * listen on the other member's address. */
-static const enum mistake_kind likeliest_first[MISTAKE_KIND_COUNT]
-    = {MISTAKE_IDENTITY,   MISTAKE_DISK,    MISTAKE_LIMITS, MISTAKE_TLS,        MISTAKE_AUTH,
-       MISTAKE_MEMBERSHIP, MISTAKE_ADDRESS, MISTAKE_NAME,   MISTAKE_UNREACHABLE};
+static const enum misconfiguration_kind likeliest_first[MISCONFIGURATION_KIND_COUNT]
+    = {MISCONFIGURATION_IDENTITY, MISCONFIGURATION_DISK, MISCONFIGURATION_LIMITS,
+       MISCONFIGURATION_TLS,      MISCONFIGURATION_AUTH, MISCONFIGURATION_MEMBERSHIP,
+       MISCONFIGURATION_ADDRESS,  MISCONFIGURATION_NAME, MISCONFIGURATION_UNREACHABLE};
 
-typedef bool mistake_rule(const struct inquiry *q, const struct log_remark *m);
+typedef bool misconfiguration_rule(const struct inquiry *q, const struct log_remark *m);
 
 /* Each kind gets one finding: that of its first pattern, which is the most exact one. */
 static void blame(struct log_timeline *t, const struct inquiry *q, enum log_rule rule,
-                  mistake_rule *blames)
+                  misconfiguration_rule *blames)
 {
-    struct finding kinds[MISTAKE_KIND_COUNT] = {0};
+    struct finding kinds[MISCONFIGURATION_KIND_COUNT] = {0};
     if (t->blamed_count > 0 || rule == t->log->without)
         return;
     for (const struct log_remark *m = t->log->remarks.list; m < t->log->remarks.end; m++) {
@@ -206,13 +209,13 @@ static void blame(struct log_timeline *t, const struct inquiry *q, enum log_rule
             = m->first != TIME_NONE ? m->last >= m->first + TRANSIENT : m->count >= LASTING_LINES;
         if (error == NULL || (error->in_rollouts && !goes_on) || !blames(q, m))
             continue;
-        struct finding *f = &kinds[error->mistake];
+        struct finding *f = &kinds[error->misconfiguration];
         if (f->remark == NULL || m->pattern < f->remark->pattern)
             *f = (struct finding){.rule = rule};
         if (f->remark == NULL || m->pattern == f->remark->pattern)
             finding_add_remark(f, m);
     }
-    for (unsigned i = 0; i < MISTAKE_KIND_COUNT && t->blamed_count < BLAMED_MAX; i++)
+    for (unsigned i = 0; i < MISCONFIGURATION_KIND_COUNT && t->blamed_count < BLAMED_MAX; i++)
         if (kinds[likeliest_first[i]].remark != NULL)
             t->findings[t->blamed_count++] = kinds[likeliest_first[i]];
 }
@@ -228,7 +231,7 @@ static void inquire(struct log_timeline *t, const struct period *p)
         q = (struct inquiry){t, t->log, .from = p->from, .to = p->to, .is_open = p->open};
     q.is_long = q.to - q.from >= failover_time_max(t);
     q.before_end = q.is_open ? q.to : q.to - TRANSIENT;
-    if (t->has_mistake)
+    if (t->is_misconfigured)
         return;
     q.members = presences_until(t->log, q.before_end);
     if (has_two) {
@@ -246,23 +249,23 @@ static void inquire(struct log_timeline *t, const struct period *p)
     const bool is_evident = (has_two || q.is_open) && q.is_long;
     /* Any configuration error can cause failed connections, and duplicate ids can cause any error.
      * So these take precedence. */
-    t->has_mistake = t->blamed_count > 0 || (is_evident && t->configured.count > 0);
+    t->is_misconfigured = t->blamed_count > 0 || (is_evident && t->configured.count > 0);
     if (t->configured.count > 0 && t->findings->rule == RULE_blocked_link
         && t->findings->whom.count)
         t->blamed_count = 0;
-    const bool has_problem = t->has_mistake || is_evident || t->log->is_excerpt;
+    const bool has_problem = t->is_misconfigured || is_evident || t->log->is_excerpt;
     if (has_problem && t->log->shared_id.id != 0 && USES(t->log, shared_id)) {
         t->findings[0] = (struct finding){.rule = RULE_shared_id};
         for (unsigned i = 0; i < t->log->shared_id.count; i++)
             member_list_add(&t->findings->who, t->log->shared_id.list[i].member);
         t->blamed_count = 1;
-        t->has_mistake = true;
+        t->is_misconfigured = true;
     }
-    t->blamed_period = t->has_mistake ? p : NULL;
+    t->blamed_period = t->is_misconfigured ? p : NULL;
 }
 
 /* The worst problem comes first. */
-void mistakes_find_in_logs(struct log_timeline *t)
+void misconfigurations_find_in_logs(struct log_timeline *t)
 {
     const struct period *problems[]
         = {t->leaderless ? t->last : NULL, timeline_longest(t, PERIOD_TWO_LEADERS),

@@ -1,13 +1,13 @@
-#include "analysis/problems/mistake.h"
+#include "analysis/problems/misconfiguration.h"
 
 #include "scenarios/language/text/yaml.h"
 
-const char *mistake_check(const struct mistake *m)
+const char *misconfiguration_check(const struct misconfiguration *m)
 {
-    return m->check != NULL ? m->check : mistake_kinds[m->kind].check;
+    return m->check != NULL ? m->check : misconfiguration_kinds[m->kind].check;
 }
 
-static void json_words(struct json *j, const char *key, struct mistake_words words)
+static void json_words(struct json *j, const char *key, struct misconfiguration_words words)
 {
     json_begin(j, key, '[');
     for (uint32_t i = 0; i < words.count; i++)
@@ -15,15 +15,15 @@ static void json_words(struct json *j, const char *key, struct mistake_words wor
     json_end(j, ']');
 }
 
-void mistakes_json(struct json *j, const struct mistakes *mistakes)
+void misconfigurations_json(struct json *j, const struct misconfigurations *misconfigurations)
 {
     json_begin(j, "mistakes", '[');
-    for (uint32_t i = 0; i < mistakes->count; i++) {
-        const struct mistake *m = &mistakes->list[i];
+    for (uint32_t i = 0; i < misconfigurations->count; i++) {
+        const struct misconfiguration *m = &misconfigurations->list[i];
         json_begin(j, NULL, '{');
-        json_text(j, "kind", mistake_kinds[m->kind].key);
+        json_text(j, "kind", misconfiguration_kinds[m->kind].key);
         json_text(j, "says", m->says);
-        json_text(j, "check", mistake_check(m));
+        json_text(j, "check", misconfiguration_check(m));
         json_words(j, "members", m->members);
         json_words(j, "evidence", m->evidence);
         json_end(j, '}');
@@ -31,7 +31,7 @@ void mistakes_json(struct json *j, const struct mistakes *mistakes)
     json_end(j, ']');
 }
 
-static void write_yaml_words(FILE *out, const char *key, struct mistake_words words)
+static void write_yaml_words(FILE *out, const char *key, struct misconfiguration_words words)
 {
     fprintf(out, ", %s: [", key);
     for (uint32_t i = 0; i < words.count; i++) {
@@ -41,9 +41,9 @@ static void write_yaml_words(FILE *out, const char *key, struct mistake_words wo
     fputc(']', out);
 }
 
-void mistake_write_yaml(FILE *out, const struct mistake *m)
+void misconfiguration_write_yaml(FILE *out, const struct misconfiguration *m)
 {
-    fprintf(out, "{kind: %s, says: ", mistake_kinds[m->kind].key);
+    fprintf(out, "{kind: %s, says: ", misconfiguration_kinds[m->kind].key);
     yaml_write_text(out, m->says);
     if (m->check != NULL) {
         fputs(", check: ", out);
@@ -54,10 +54,10 @@ void mistake_write_yaml(FILE *out, const struct mistake *m)
     fputc('}', out);
 }
 
-void mistake_write(FILE *out, const struct mistake *m)
+void misconfiguration_write(FILE *out, const struct misconfiguration *m)
 {
     fputs(m->says, out);
     for (uint32_t i = 0; i < m->evidence.count; i++)
         fprintf(out, "%s%s", i == 0 ? " (" : ", ", m->evidence.list[i]);
-    fprintf(out, "%s. %s", m->evidence.count > 0 ? ")" : "", mistake_check(m));
+    fprintf(out, "%s. %s", m->evidence.count > 0 ? ")" : "", misconfiguration_check(m));
 }

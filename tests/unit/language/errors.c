@@ -1,20 +1,20 @@
-/* Every kind of mistake in a scenario, with the place and the text of its message. */
+/* Every kind of error in a scenario, with the place and the text of its message. */
 #include <criterion/criterion.h>
 #include <string.h>
 
 #include "tests/unit/language/reading.h"
 
-struct mistake {
+struct error_case {
     const char *text, *report;
 };
 
-static void expect_reports(const struct mistake *mistakes, size_t count)
+static void expect_reports(const struct error_case *errors, size_t count)
 {
     for (size_t i = 0; i < count; i++) {
         char report[REPORT_MAX];
-        report_mistakes(mistakes[i].text, strlen(mistakes[i].text), NULL, NULL, 0, report);
-        cr_expect_str_eq(report, mistakes[i].report, "%s\n--- said:\n%s--- expected:\n%s",
-                         mistakes[i].text, report, mistakes[i].report);
+        report_errors(errors[i].text, strlen(errors[i].text), NULL, NULL, 0, report);
+        cr_expect_str_eq(report, errors[i].report, "%s\n--- said:\n%s--- expected:\n%s",
+                         errors[i].text, report, errors[i].report);
     }
 }
 
@@ -22,9 +22,9 @@ static void expect_reports(const struct mistake *mistakes, size_t count)
 
 #define RAFT "duration: 1s\ncluster: {nodes: 3}\nalgorithm: raft\n"
 
-Test(mistakes, a_misplaced_key_points_to_its_right_place)
+Test(errors, a_misplaced_key_points_to_its_right_place)
 {
-    static const struct mistake mistakes[] = {
+    static const struct error_case errors[] = {
         {BASE "loss: 5%\n", "4:1: unknown key `loss` (`loss` belongs under `network`: write "
                             "`network: {loss: 5%}`)\n"},
         {RAFT "pre_vote: true\n", "4:1: unknown key `pre_vote` (`pre_vote` belongs under `raft`: "
@@ -41,12 +41,12 @@ Test(mistakes, a_misplaced_key_points_to_its_right_place)
          "here, and write `variants: [{name: A, set: {algorithm: A}}, …]`; or run `conclave sweep` "
          "with --vary algorithm=A,B)\n"},
     };
-    EXPECT_REPORTS(mistakes);
+    EXPECT_REPORTS(errors);
 }
 
-Test(mistakes, unsupported_yaml_is_reported_at_its_place)
+Test(errors, unsupported_yaml_is_reported_at_its_place)
 {
-    static const struct mistake mistakes[] = {
+    static const struct error_case errors[] = {
         {"", "1:1: the scenario is empty (`conclave list scenarios` shows examples)\n"},
         {"# only a comment\n",
          "1:1: the scenario is empty (`conclave list scenarios` shows examples)\n"},
@@ -63,21 +63,21 @@ Test(mistakes, unsupported_yaml_is_reported_at_its_place)
         {"%YAML 9.9\n---\na: 1\n", "1:1: invalid YAML, or an unsupported version of YAML\n"},
         {"a: \"b\n", "1:5: invalid YAML: double-quoted scalar without closing quote\n"},
     };
-    EXPECT_REPORTS(mistakes);
+    EXPECT_REPORTS(errors);
 }
 
-Test(mistakes, an_unknown_key_that_resembles_no_other_gets_the_list_of_keys)
+Test(errors, an_unknown_key_that_resembles_no_other_gets_the_list_of_keys)
 {
-    static const struct mistake mistakes[] = {
+    static const struct error_case errors[] = {
         {BASE "disk: {speed: 5ms}\n",
          "4:8: unknown key `speed` (the keys here are `sync` and `lie`)\n"},
     };
-    EXPECT_REPORTS(mistakes);
+    EXPECT_REPORTS(errors);
 }
 
-Test(mistakes, a_mistake_in_yaml_comes_with_what_to_do)
+Test(errors, an_error_in_yaml_comes_with_what_to_do)
 {
-    static const struct mistake mistakes[] = {
+    static const struct error_case errors[] = {
         {"scenario: My cluster: etcd\n",
          "1:21: invalid YAML: invalid nested block mapping on the same line (put quotes around a "
          "value that contains a colon and a space)\n"},
@@ -94,12 +94,12 @@ Test(mistakes, a_mistake_in_yaml_comes_with_what_to_do)
                                    "same section must begin in "
                                    "the same column)\n"},
     };
-    EXPECT_REPORTS(mistakes);
+    EXPECT_REPORTS(errors);
 }
 
-Test(mistakes, unknown_keys_get_the_nearest_name_as_a_suggestion)
+Test(errors, unknown_keys_get_the_nearest_name_as_a_suggestion)
 {
-    static const struct mistake mistakes[] = {
+    static const struct error_case errors[] = {
         {BASE "networ: {}\n", "4:1: unknown key `networ` (did you mean `network`?)\n"},
         {BASE "network: {latncy: 5ms}\n", "4:11: unknown key `latncy` (did you mean `latency`?)\n"},
         {BASE "bully: {require_majorty: true}\n",
@@ -118,12 +118,12 @@ Test(mistakes, unknown_keys_get_the_nearest_name_as_a_suggestion)
          "4:9: `bully` has no option `majority` (did you mean `require_majority`?)\n"},
         {BASE "settle: 5s..6s\n", "4:9: `5s..6s` is a range; write a single value here\n"},
     };
-    EXPECT_REPORTS(mistakes);
+    EXPECT_REPORTS(errors);
 }
 
-Test(mistakes, options_and_values_of_other_systems_get_our_name_as_a_suggestion)
+Test(errors, options_and_values_of_other_systems_get_our_name_as_a_suggestion)
 {
-    static const struct mistake mistakes[] = {
+    static const struct error_case errors[] = {
         {BASE "bully: {quorum: majority}\n",
          "4:9: `bully` has no option `quorum` (the name in Conclave is `require_majority`)\n"},
         {"duration: 1s\ncluster: {nodes: 3}\nalgorithm: lease\nlease: {ttl: 9s}\n",
@@ -149,12 +149,12 @@ Test(mistakes, options_and_values_of_other_systems_get_our_name_as_a_suggestion)
          "algorithm: raft\n",
          "2:38: `raft` has no option `prevote` (the name in Conclave is `pre_vote`)\n"},
     };
-    EXPECT_REPORTS(mistakes);
+    EXPECT_REPORTS(errors);
 }
 
-Test(mistakes, algorithm_names_of_other_systems_get_our_name_as_a_suggestion)
+Test(errors, algorithm_names_of_other_systems_get_our_name_as_a_suggestion)
 {
-    static const struct mistake mistakes[] = {
+    static const struct error_case errors[] = {
         {"duration: 1s\ncluster: {nodes: 3}\nalgorithm: etcd\n",
          "3:12: unknown algorithm `etcd` (write `system: etcd`)\n"},
         {"duration: 1s\ncluster: {nodes: 3}\nalgorithm: RAFT\n",
@@ -168,12 +168,12 @@ Test(mistakes, algorithm_names_of_other_systems_get_our_name_as_a_suggestion)
         {"duration: 1s\ncluster: {nodes: 3}\nalgorithm: controller\n",
          "3:12: unknown algorithm `controller` (did you mean `kafka_controller`?)\n"},
     };
-    EXPECT_REPORTS(mistakes);
+    EXPECT_REPORTS(errors);
 }
 
-Test(mistakes, several_independent_mistakes_are_reported_at_once_in_order)
+Test(errors, several_independent_errors_are_reported_at_once_in_order)
 {
-    static const struct mistake mistakes[] = {
+    static const struct error_case errors[] = {
         {"duraton: 30s\ncluster: {nodez: 5}\nalgorithm: buly\n",
          "1:1: unknown key `duraton` (did you mean `duration`?)\n"
          "1:1: missing key `duration`\n"
@@ -184,12 +184,12 @@ Test(mistakes, several_independent_mistakes_are_reported_at_once_in_order)
          "1:1: missing key `algorithm` (`conclave list algorithms` shows all algorithms; or name a "
          "`system`)\n"},
     };
-    EXPECT_REPORTS(mistakes);
+    EXPECT_REPORTS(errors);
 }
 
-Test(mistakes, numbers_and_units_out_of_range_are_refused)
+Test(errors, numbers_and_units_out_of_range_are_refused)
 {
-    static const struct mistake mistakes[] = {
+    static const struct error_case errors[] = {
         {BASE "settle: 5\n", "4:9: `5` needs a unit: ns us ms s m h d\n"},
         {BASE "settle: -5s\n", "4:9: `-5s` must not be negative\n"},
         {BASE "settle: 2/day\n",
@@ -216,12 +216,12 @@ Test(mistakes, numbers_and_units_out_of_range_are_refused)
         {"duration: 1s\ncluster: {nodes: 0}\nalgorithm: bully\n",
          "2:18: a cluster must have at least 1 node\n"},
     };
-    EXPECT_REPORTS(mistakes);
+    EXPECT_REPORTS(errors);
 }
 
-Test(mistakes, impossible_faults_are_refused)
+Test(errors, impossible_faults_are_refused)
 {
-    static const struct mistake mistakes[] = {
+    static const struct error_case errors[] = {
         {BASE "faults: [{at: 1s, terminate: n1}]\n",
          "4:19: unknown fault `terminate`; the name in Conclave is `kill`\n"},
         {BASE "faults: [{at: 1s, bloc: n1}]\n",
@@ -286,12 +286,12 @@ Test(mistakes, impossible_faults_are_refused)
         {BASE "faults: [{at: 1s, for: 3s, partition: [eu, [n1]]}]\n",
          "4:44: overlapping groups: n1 is in two groups\n"},
     };
-    EXPECT_REPORTS(mistakes);
+    EXPECT_REPORTS(errors);
 }
 
-Test(mistakes, clusters_and_links_are_checked)
+Test(errors, clusters_and_links_are_checked)
 {
-    static const struct mistake mistakes[] = {
+    static const struct error_case errors[] = {
         {"duration: 1s\nalgorithm: bully\ncluster:\n  nodes: 3\n  regions: {a: [n1], b: [n1]}\n",
          "5:26: n1 is already in the region `a`\n"},
         {"duration: 1s\nalgorithm: bully\ncluster:\n  nodes: 3\n  regions: {a: [n1], b: []}\n",
@@ -307,26 +307,26 @@ Test(mistakes, clusters_and_links_are_checked)
         {BASE "network: {links: [{between: [leader, n1], loss: 5%}]}\n",
          "4:30: `leader` changes during a run; write nodes, regions or `all` here\n"},
     };
-    EXPECT_REPORTS(mistakes);
+    EXPECT_REPORTS(errors);
 }
 
-Test(mistakes, variants_are_checked_at_their_place)
+Test(errors, variants_are_checked_at_their_place)
 {
     char report[REPORT_MAX];
-    static const struct mistake mistakes[] = {
+    static const struct error_case errors[] = {
         {BASE "variants: [{name: a}, {name: a}]\n", "4:30: two variants have the name `a`\n"},
         {BASE "variants: [{set: {}}]\n", "4:12: a variant needs a `name`\n"},
         {BASE "variants: [{name: \"\"}]\n", "4:20: the name of a variant cannot be empty\n"},
     };
-    EXPECT_REPORTS(mistakes);
+    EXPECT_REPORTS(errors);
     const char *text = BASE "variants: [{name: a, set: {bully.x: 1}}]\n";
-    report_mistakes(text, strlen(text), "a", NULL, 0, report);
+    report_errors(text, strlen(text), "a", NULL, 0, report);
     cr_assert_str_eq(report, "4:34: `bully` has no option `x`\n", "%s", report);
 }
 
-Test(mistakes, sample_files_must_be_inside_the_folder_of_the_scenario)
+Test(errors, sample_files_must_be_inside_the_folder_of_the_scenario)
 {
-    static const struct mistake mistakes[] = {
+    static const struct error_case errors[] = {
         {BASE "network: {latency: empirical(/etc/passwd)}\n",
          "4:20: cannot read `/etc/passwd`: the file must be inside the scenario's folder, and its "
          "path must not contain `..`\n"},
@@ -338,12 +338,12 @@ Test(mistakes, sample_files_must_be_inside_the_folder_of_the_scenario)
         {BASE "network: {latency: empirical(tests)}\n",
          "4:20: cannot read `tests`: not a regular file\n"},
     };
-    EXPECT_REPORTS(mistakes);
+    EXPECT_REPORTS(errors);
 }
 
-Test(mistakes, mistakes_in_draw_and_heal_are_reported_at_their_place)
+Test(errors, errors_in_draw_and_heal_are_reported_at_their_place)
 {
-    static const struct mistake mistakes[] = {
+    static const struct error_case errors[] = {
         {BASE "draw: [1]\n",
          "4:7: expected a mapping like {cluster.nodes: [3, 5]}, found a list\n"},
         {BASE "draw: {cluster.nodes: 3}\n",
@@ -362,12 +362,12 @@ Test(mistakes, mistakes_in_draw_and_heal_are_reported_at_their_place)
          "4:14: expected `any`, `timeouts` or a range like 1s..5s; `long` is not a duration; write "
          "one such as 500ms, 10s or 2h\n"},
     };
-    EXPECT_REPORTS(mistakes);
+    EXPECT_REPORTS(errors);
 }
 
-Test(mistakes, a_lock_that_cannot_work_is_refused)
+Test(errors, a_lock_that_cannot_work_is_refused)
 {
-    static const struct mistake mistakes[] = {
+    static const struct error_case errors[] = {
         {BASE "workload: {kind: lok}\n",
          "4:18: `kind` takes operations | lock, not `lok` (did you mean `lock`?)\n"},
         {BASE "workload: {kind: lock}\n",
@@ -383,5 +383,5 @@ Test(mistakes, a_lock_that_cannot_work_is_refused)
          "4:44: `soon` is not a duration; write one such as 500ms, 10s or 2h\n"},
         {BASE "workload: {interval: 1s, clients: 0}\n", ""},
     };
-    EXPECT_REPORTS(mistakes);
+    EXPECT_REPORTS(errors);
 }

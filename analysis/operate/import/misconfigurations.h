@@ -1,19 +1,19 @@
 /* Finds where the files of the members do not fit together. `must_fit` in the system's file has the
  * rules. A wrong cause is worse than none, so only what the files surely set counts. */
-#ifndef CONCLAVE_IMPORT_MISTAKES_H
-#define CONCLAVE_IMPORT_MISTAKES_H
+#ifndef CONCLAVE_IMPORT_MISCONFIGURATIONS_H
+#define CONCLAVE_IMPORT_MISCONFIGURATIONS_H
 
 #include "analysis/operate/import/unread.h"
-#include "scenarios/language/read/mistake.h"
+#include "scenarios/language/read/misconfiguration.h"
 
 enum place_form {
     PLACES_AS_GIVEN,
     PLACES_SHORT /* for what travels: only the folders that tell the files apart */
 };
 
-/* The mistakes of the configuration, in the order of the rules. No text has a value of the files
+/* The misconfigurations, in the order of the rules. No text has a value of the files
  * except the names of members. The cluster's arena owns the result. */
-struct mistakes cluster_mistakes(struct cluster *c, enum place_form form);
+struct misconfigurations cluster_misconfigurations(struct cluster *c, enum place_form form);
 /* Asks about each misconfiguration that something outside the input can prevent, and about the
  * system's `questions`: adds a note for each, and sets c->open_questions. */
 void cluster_note_questions(struct cluster *c);
