@@ -26,7 +26,7 @@ enum {
     LIVENESS_TIME,
     EARLY_END,
     FAULT_KINDS,
-    OUTAGE_TIME, /* from the first leader on; NULL if no hiccup was harmless */
+    OUTAGE_TIME, /* from the first leader on; NULL if no stall was harmless */
     IS_SIMULATED,
     STORMS,
     STORM_BEGIN,

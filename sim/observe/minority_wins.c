@@ -30,7 +30,7 @@ static sim_ns before(sim_ns time, sim_ns by)
 static sim_ns longest_transit(const struct world *w)
 {
     const struct scenario *s = w->scenario;
-    const sim_ns stall = s->hiccup_count > 0 ? w->hiccups.longest : 0; /* it may have no row */
+    const sim_ns stall = s->hiccup_count > 0 ? w->stalls.longest : 0; /* it may have no row */
     return sim_add(sim_times(network_longest_delay(s), 2), stall);
 }
 

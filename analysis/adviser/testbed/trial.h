@@ -37,7 +37,7 @@ struct trial {
     sim_ns window; /* the run lasts this long after `at`, and always past `failure` */
     struct trial_fault preparation, fault;
     enum trial_load load;
-    bool keeps_stalls; /* the scenario's hiccups and chaos stay, and so does its time to settle */
+    bool keeps_stalls; /* the scenario's stalls and chaos stay, and so does its time to settle */
 };
 
 struct trial_result {

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "analysis/base/memory.h"
-#include "sim/faults/schedule/hiccups.h"
+#include "sim/faults/schedule/stall_ledger.h"
 
 #define WANTED                                                                                     \
     (INTEREST_ALL                                                                                  \

@@ -8,7 +8,7 @@
 #include "analysis/explain/history/replay.h"
 #include "analysis/record/time_scale.h"
 #include "sim/engine/inspect.h"
-#include "sim/faults/schedule/hiccups.h"
+#include "sim/faults/schedule/stall_ledger.h"
 #include "sim/steps/condition.h"
 
 #define RECORDS_MAX 130000u /* 10 MB */

@@ -11,7 +11,7 @@
 #include "sim/steps/step.h"
 
 #define FAULTS_MAX 8u
-#define HICCUPS_MAX 4u
+#define LISTED_STALLS_MAX 4u
 #define GROUPS_MAX 12u
 #define BRIEF_KINDS_MAX 6u /* in a brief with more than BRIEF_FAULTS_MAX faults */
 
@@ -448,17 +448,17 @@ static void write_faults(struct model *m)
 }
 
 /* An entry has a source for each machine and kind. Its first one stands for the others. */
-static void write_hiccups(struct model *m)
+static void write_stalls(struct model *m)
 {
     const struct scenario *s = m->s;
-    struct model_pair pairs[HICCUPS_MAX] = {0};
+    struct model_pair pairs[LISTED_STALLS_MAX] = {0};
     unsigned count = 0;
     for (uint32_t i = 0, next = 0; i < s->hiccup_count; i = next) {
         const struct hiccup_source *h = &s->hiccups[i];
         while (next < s->hiccup_count && s->hiccups[next].entry == h->entry
                && s->hiccups[next].fault.kind == h->fault.kind)
             next++;
-        if (count++ >= HICCUPS_MAX)
+        if (count++ >= LISTED_STALLS_MAX)
             continue;
         const bool is_recorded = h->recording != NULL;
         const char *what = what_happens(
@@ -473,9 +473,9 @@ static void write_hiccups(struct model *m)
                          : what};
     }
     m->label = "hiccups";
-    model_pairs(m, pairs, count < HICCUPS_MAX ? count : HICCUPS_MAX);
-    if (count > HICCUPS_MAX)
-        model_line(m, "and %u more", count - HICCUPS_MAX);
+    model_pairs(m, pairs, count < LISTED_STALLS_MAX ? count : LISTED_STALLS_MAX);
+    if (count > LISTED_STALLS_MAX)
+        model_line(m, "and %u more", count - LISTED_STALLS_MAX);
 }
 
 static const char *chaos_amount(const struct model *m)
@@ -501,7 +501,7 @@ static void write_chaos(struct model *m)
 void model_faults(struct model *m)
 {
     write_faults(m);
-    write_hiccups(m);
+    write_stalls(m);
     write_chaos(m);
     unsigned faults = 0;
     for (uint32_t i = 0; i < m->s->step_count; i++)

@@ -184,7 +184,7 @@ Test(scenario, the_keys_of_a_lock_workload_are_read)
     reading_close(&r);
 }
 
-Test(scenario, a_hiccup_with_together_keeps_each_follower_of_its_list)
+Test(scenario, a_stall_with_together_keeps_each_follower_of_its_list)
 {
     struct reading r = read_right(
         BASE "hiccups: [{pause: [follower, follower], together: true, every: 5s, for: 2s}]\n", NULL,

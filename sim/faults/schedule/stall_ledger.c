@@ -16,7 +16,7 @@ struct span {
 
 struct review {
     struct world *world;
-    struct hiccup_ledger *ledger;
+    struct stall_ledger *ledger;
     struct fault_row *rows;
     sim_ns election_timeout;
     sim_ns certain_until; /* nothing more can follow from an outage that ended earlier */
@@ -125,7 +125,7 @@ static bool blame_election(const struct review *v, const struct election_row *e)
 
 static void review_elections(const struct review *v)
 {
-    struct hiccup_ledger *l = v->ledger;
+    struct stall_ledger *l = v->ledger;
     uint32_t count;
     const struct election_row *rows = elections_rows(v->world->elections, &count);
     for (; l->done.elections < count; l->done.elections++) {
@@ -174,7 +174,7 @@ struct stretch {
 static bool is_tolerated(const struct review *v, const struct outage_row *o)
 {
     bool began = false, ended = false;
-    if (o->end - o->begin >= HICCUP_NOTICED || o->open)
+    if (o->end - o->begin >= STALL_NOTICED || o->open)
         return false;
     const struct span s = {o->begin, o->end};
     for (const struct fault_row *f = NULL; (f = next_in(v, s, f)) != NULL;) {
@@ -188,7 +188,7 @@ static bool is_tolerated(const struct review *v, const struct outage_row *o)
 
 static struct stretch next_stretch(const struct review *v, const struct lists *l)
 {
-    const sim_ns noticed = sim_add(HICCUP_NOTICED, v->world->scenario->workload.interval);
+    const sim_ns noticed = sim_add(STALL_NOTICED, v->world->scenario->workload.interval);
     /* An experiment asks whether an outage disappears, so it needs the short ones, too. */
     const bool is_experiment = v->world->options.omitted_fault_count > 0;
     struct stretch s = {.span = {SIM_FOREVER, SIM_FOREVER}, .harmless = !is_experiment};
@@ -225,7 +225,7 @@ static void blame_outage(const struct review *v, struct span s)
             keep(v, f);
 }
 
-static void move_rows(struct hiccup_ledger *ledger, struct lists *l, const struct stretch *s)
+static void move_rows(struct stall_ledger *ledger, struct lists *l, const struct stretch *s)
 {
     struct harmless_hiccups *h = &ledger->harmless;
     h->time += s->harmless ? s->span.end - s->span.begin : 0;
@@ -306,12 +306,12 @@ static void review(struct world *w)
 {
     const struct workload *load = &w->scenario->workload;
     struct review v
-        = {w, &w->hiccups, w->fault_rows.items, world_patience(w), SIM_FOREVER, SIM_FOREVER};
+        = {w, &w->stalls, w->fault_rows.items, world_patience(w), SIM_FOREVER, SIM_FOREVER};
     if (w->status == WORLD_OUT_OF_MEMORY || collector_out_of_memory(w->collector)
         || clients_out_of_memory(w->clients))
         return;
     if (!w->finished) {
-        const sim_ns reach = sim_add(sim_add(sim_times(v.election_timeout, 3), 2 * HICCUP_NOTICED),
+        const sim_ns reach = sim_add(sim_add(sim_times(v.election_timeout, 3), 2 * STALL_NOTICED),
                                      sim_add(load->timeout, sim_times(load->interval, 2)));
         v.certain_until = w->now - reach;
         v.judges_until = w->now - sim_times(reach, 2);
@@ -322,20 +322,20 @@ static void review(struct world *w)
     drop_harmless(&v);
 }
 
-void hiccups_begin_one(struct world *w)
+void stall_ledger_begin_one(struct world *w)
 {
-    if (++w->hiccups.begun % BATCH == 0)
+    if (++w->stalls.begun % BATCH == 0)
         review(w);
-    w->hiccups.harmless.count++;
+    w->stalls.harmless.count++;
 }
 
-void hiccups_finish(struct world *w)
+void stall_ledger_finish(struct world *w)
 {
     sim_assert(w->finished);
-    if (w->hiccups.begun > 0)
+    if (w->stalls.begun > 0)
         review(w);
-    w->collector->hiccup_elections = w->hiccups.elections;
-    w->collector->harmless_write_outage_time = w->hiccups.harmless_write_outage_time;
+    w->collector->hiccup_elections = w->stalls.elections;
+    w->collector->harmless_write_outage_time = w->stalls.harmless_write_outage_time;
 }
 
 uint32_t world_fault_row_number(const struct world *w, uint32_t fault)

@@ -1,7 +1,7 @@
 /* Tells the stalls that caused something from the harmless ones. A harmless stall is only
  * counted: it loses its row, and so does the short outage in which it held the leader up. */
-#ifndef CONCLAVE_SIM_HICCUPS_H
-#define CONCLAVE_SIM_HICCUPS_H
+#ifndef CONCLAVE_SIM_STALL_LEDGER_H
+#define CONCLAVE_SIM_STALL_LEDGER_H
 
 #include "sim/result.h"
 
@@ -12,10 +12,10 @@ extern "C" {
 struct world;
 
 /* An outage of this length is not harmless, even if the leader stays. */
-#define HICCUP_NOTICED SECOND
+#define STALL_NOTICED SECOND
 
 /* All zero at the start of a run. */
-struct hiccup_ledger {
+struct stall_ledger {
     struct harmless_hiccups harmless;
     sim_ns harmless_write_outage_time;
     uint64_t begun, elections;
@@ -27,9 +27,9 @@ struct hiccup_ledger {
 };
 
 /* Call this before a stall gets its row. Rows of faults and outages may move. */
-void hiccups_begin_one(struct world *w);
+void stall_ledger_begin_one(struct world *w);
 /* The run has ended, and the observers of sim/ have closed their rows. */
-void hiccups_finish(struct world *w);
+void stall_ledger_finish(struct world *w);
 
 /* For an observer's on_end(): turns record.fault into the index of its row, plus 1. Returns 0 for
  * 0, and for a stall without a row. */
