@@ -1,4 +1,4 @@
-/* Sentences about members that come and go: the same in stories, traces and pictures. */
+/* Sentences about members that come and go: the same in timelines, traces and pictures. */
 #ifndef CONCLAVE_RECORD_MEMBER_WORDS_H
 #define CONCLAVE_RECORD_MEMBER_WORDS_H
 

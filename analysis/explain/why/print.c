@@ -89,10 +89,10 @@ void why_election_to_screen(struct why_screen *screen, const struct why_election
     struct builder b;
     print_heading(builder_open(&b, &screen->overview->arena), screen->record, &found->history,
                   &found->explanation, screen->has_problem ? screen->overview->known : NO_FAULT);
-    const char *story = builder_close(&b);
+    const char *timeline = builder_close(&b);
     if (!screen->has_problem) /* the parts of the outage name the timeout */
-        story = arena_text(&screen->overview->arena, story, strcspn(story, "\n"));
-    why_screen_add_outage(screen, story, &found->account);
+        timeline = arena_text(&screen->overview->arena, timeline, strcspn(timeline, "\n"));
+    why_screen_add_outage(screen, timeline, &found->account);
     printed_print(why_section(screen, SECTION_LOG), screen->record, &found->printed);
 }
 

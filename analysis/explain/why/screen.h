@@ -38,9 +38,9 @@ void why_screen_open(struct why_screen *screen, const struct run_record *record,
 void why_screen_add_problems(struct why_screen *screen, bool is_chosen);
 /* Writes the causes of a problem of availability, and why rounds failed. */
 void why_screen_add_causes(struct why_screen *screen);
-/* Writes the largest parts of an outage. `story` has sentences, which stand in for a missing cause
- * or missing parts. */
-void why_screen_add_outage(struct why_screen *screen, const char *story,
+/* Writes the largest parts of an outage. `timeline` has sentences, which stand in for a missing
+ * cause or missing parts. */
+void why_screen_add_outage(struct why_screen *screen, const char *timeline,
                            const struct account *account);
 void why_screen_add_safety(struct why_screen *screen, const struct safety_explained *safety);
 /* Writes the fault behind a safety problem, and its test. */

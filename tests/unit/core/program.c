@@ -211,7 +211,7 @@ Test(program, describe_explains_every_cause_of_an_outage)
     }
 }
 
-Test(program, describe_keeps_the_tables_of_a_scenario_s_story)
+Test(program, describe_keeps_the_tables_of_a_scenario_s_description)
 {
     expect_says("describe hierarchical-regions", 0,
                 "\n    flat raft                   57          0.74 s");

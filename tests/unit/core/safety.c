@@ -7,7 +7,7 @@
 #include "tests/unit/core/finished.h"
 
 /* The caller clears the steps. */
-static struct safety_explained story_of(const struct finished *f, enum problem_kind problem)
+static struct safety_explained explanation_of(const struct finished *f, enum problem_kind problem)
 {
     struct safety_explained explained;
     cr_assert(safety_explain(&f->record, problem, &explained, &(struct failure){0}));
@@ -31,7 +31,7 @@ Test(safety, split_brain_is_told_by_its_longest_overlap_and_its_fault)
                                    "faults: [{at: 20s, for: 9s, isolate: n2},\n"
                                    "         {at: 60s, for: 30s, block: {from: n1, to: n2}}]\n",
                                    1);
-    struct safety_explained explained = story_of(&f, PROBLEM_SPLIT_BRAIN);
+    struct safety_explained explained = explanation_of(&f, PROBLEM_SPLIT_BRAIN);
     const struct run_result *r = &f.record.result;
     const struct overlap_row *last = &r->overlaps[r->overlap_count - 1];
     cr_expect_eq(explained.blame.fault, 1);
@@ -51,7 +51,7 @@ Test(safety, a_stale_write_is_told_with_the_pause_that_delayed_it)
                                    "workload: {interval: 200ms, duration: 50ms}\n"
                                    "faults: [{at: 60s, for: 8s, pause: leader}]\n",
                                    1);
-    struct safety_explained explained = story_of(&f, PROBLEM_SPLIT_BRAIN);
+    struct safety_explained explained = explanation_of(&f, PROBLEM_SPLIT_BRAIN);
     cr_expect_eq(explained.blame.fault, 0);
     cr_expect_eq(explained.blame.outcome, BLAME_CONFIRMED);
     cr_expect(has_step(&explained, 60 * SECOND));
@@ -74,7 +74,7 @@ Test(safety, lost_writes_begin_with_the_cut_that_kept_them_from_the_replica_not_
     cr_expect_eq(lost.node, 0);
     cr_expect_eq(lost.first / (100 * MILLISECOND), 205);
     cr_expect_eq(lost.last / (100 * MILLISECOND), 250);
-    struct safety_explained explained = story_of(&f, PROBLEM_LOST_WRITES);
+    struct safety_explained explained = explanation_of(&f, PROBLEM_LOST_WRITES);
     cr_expect_eq(explained.blame.fault, 0);
     cr_expect_eq(explained.blame.outcome, BLAME_CONFIRMED);
     cr_expect(has_step(&explained, 25200 * MILLISECOND));

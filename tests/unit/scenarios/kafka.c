@@ -75,7 +75,7 @@ Test(kafka, can_make_progress_after_back_to_back_leader_failures)
              0.3);
 }
 
-/* ---- The scenario's story -------------------------------------------------------------------- */
+/* ---- The scenario's description -------------------------------------------------------------- */
 
 struct measurements {
     double spurious, split, availability, downtime, longest;

@@ -9,7 +9,7 @@
 #include "tests/unit/scenarios/running.h"
 
 static struct running r;
-static char story[4096];
+static char timeline[4096];
 
 static void close_run(void)
 {
@@ -31,8 +31,8 @@ static const struct run_result *run(const char *head, unsigned seconds, const ch
     running_open(&r, text, NULL, 0);
     const struct run_result *result = running_run(&r, 1);
     running_assert_safe(&r);
-    memset(story, 0, sizeof story);
-    FILE *out = fmemopen(story, sizeof story - 1, "w");
+    memset(timeline, 0, sizeof timeline);
+    FILE *out = fmemopen(timeline, sizeof timeline - 1, "w");
     for (uint32_t i = 0; i < result->member_event_count; i++) {
         member_words_event(out, &result->member_events[i]);
         fputc('\n', out);
@@ -41,7 +41,7 @@ static const struct run_result *run(const char *head, unsigned seconds, const ch
     return result;
 }
 
-#define TOLD(text) cr_expect_not_null(strstr(story, text), "no `%s` in:\n%s", text, story)
+#define TOLD(text) cr_expect_not_null(strstr(timeline, text), "no `%s` in:\n%s", text, timeline)
 #define RAFT "algorithm: raft"
 #define ETCD "system: etcd"
 
@@ -149,7 +149,7 @@ Test(members, etcd_has_one_learner_and_promotes_it_when_it_has_caught_up)
 /* The real rounds had another phase, so the times can differ by one round. A real Vault server
  * needed more than 3 s to start, so the tests add it when it joined. */
 #define AS_RECORDED(number, event, seconds)                                                        \
-    cr_expect_float_eq(when(number, MEMBER_EVENT_##event), (seconds) + 20, 10, "%s", story)
+    cr_expect_float_eq(when(number, MEMBER_EVENT_##event), (seconds) + 20, 10, "%s", timeline)
 
 Test(members, a_consul_server_that_returns_has_no_vote_so_the_next_failure_is_fatal)
 {
