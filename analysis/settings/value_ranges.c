@@ -141,7 +141,7 @@ static void add_tunable(struct value_ranges *ranges, const struct scenario *s)
     }
 }
 
-static double patience_of(const struct scenario *s, const void *config)
+static double election_timeout_of(const struct scenario *s, const void *config)
 {
     const struct algorithm *a = s->algorithm;
     return a->patience != NULL ? fmax((double) a->patience(config, s->nodes), 1) : 1e9;
@@ -167,8 +167,9 @@ static void complete_timeout(struct value_ranges *ranges, const struct scenario 
     struct value_range *main = &ranges->all[0];
     main->is_off = main->present == 0 && lock_never_expires(s->algorithm, s->config);
     if (main->present == 0) /* it follows from other options, or it is off */
-        main->present = patience_of(s, s->config);
-    ranges->unit_time = is_count(&main->setting) ? patience_of(s, s->config) / main->present : 1;
+        main->present = election_timeout_of(s, s->config);
+    ranges->unit_time
+        = is_count(&main->setting) ? election_timeout_of(s, s->config) / main->present : 1;
     if (main->high == 0) {
         main->low = shipped_end(s, main, "shortest_timeout");
         main->high = shipped_end(s, main, "longest_timeout");
@@ -224,7 +225,7 @@ double value_ranges_timeout(const struct value_ranges *ranges, const struct scen
 {
     sim_assert(ranges->count > 0);
     const double size = size_in(&ranges->all[0], s);
-    return size > 0 ? size : patience_of(s, s->config);
+    return size > 0 ? size : election_timeout_of(s, s->config);
 }
 
 bool value_ranges_is_absurd(const struct value_ranges *ranges, double timeout)
@@ -236,7 +237,8 @@ bool value_ranges_is_absurd(const struct value_ranges *ranges, double timeout)
 bool value_ranges_have_absurd(const struct value_ranges *ranges, const struct scenario *s)
 {
     for (node_id id = 0; ranges->count > 0 && id < s->nodes + s->services; id++) {
-        const double factor = patience_of(s, s->configs[id]) / patience_of(s, s->config);
+        const double factor
+            = election_timeout_of(s, s->configs[id]) / election_timeout_of(s, s->config);
         if (value_ranges_is_absurd(ranges, value_ranges_timeout(ranges, s) * factor))
             return true;
     }

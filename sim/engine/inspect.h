@@ -40,7 +40,7 @@ bool world_store_lacks_leader(const struct world *w);
 
 /* The longest time that members wait for a silent leader; a second if the algorithm does not
  * say. */
-sim_ns world_patience(const struct world *w);
+sim_ns world_election_timeout(const struct world *w);
 
 /* The latest planned end of the pauses that have begun: SIM_FOREVER if one has none, 0 without any.
  */

@@ -15,7 +15,7 @@
 static sim_ns election_timeout_of(const struct world *w, node_id node)
 {
     const struct algorithm *a = w->algorithm;
-    return a->patience == NULL ? world_patience(w)
+    return a->patience == NULL ? world_election_timeout(w)
                                : a->patience(w->scenario->configs[node], w->node_count);
 }
 
@@ -79,7 +79,7 @@ static bool may_be_late(const struct silence *s)
 {
     const sim_ns latency
         = s->of_table.latency > s->of_faults.latency ? s->of_table.latency : s->of_faults.latency;
-    return slowness_times(slowness_times(latency, s->slowness), s->slowness) > s->shortest_patience;
+    return slowness_times(slowness_times(latency, s->slowness), s->slowness) > s->shortest_timeout;
 }
 
 static bool holds_or_loses_all(const struct world *w, node_id from, node_id to)
@@ -112,7 +112,7 @@ bool silence_covers(const struct world *w, node_id from, node_id to)
 
 static sim_ns soon(const struct world *w)
 {
-    return sim_add(w->now, w->silence.shortest_patience / LOOKS + 1);
+    return sim_add(w->now, w->silence.shortest_timeout / LOOKS + 1);
 }
 
 static void look_again_at(struct world *w, sim_ns at)
@@ -230,10 +230,10 @@ void silence_open(struct world *w)
             s->of_table.latency = latency;
         s->of_table.loses_all |= fate_loses_all(&w->links[i]);
     }
-    s->shortest_patience = election_timeout_of(w, 0);
+    s->shortest_timeout = election_timeout_of(w, 0);
     for (node_id id = 1; id < w->total; id++)
-        if (configs[id] != configs[id - 1] && election_timeout_of(w, id) < s->shortest_patience)
-            s->shortest_patience = election_timeout_of(w, id);
+        if (configs[id] != configs[id - 1] && election_timeout_of(w, id) < s->shortest_timeout)
+            s->shortest_timeout = election_timeout_of(w, id);
 }
 
 void silence_close(struct world *w)
@@ -316,7 +316,7 @@ void silence_note_slowness(struct world *w, uint32_t thousandths)
 
 void silence_note_busy(struct world *w, const struct fault_arguments *busy, int change)
 {
-    if (inbox_least_delay(busy) <= w->silence.shortest_patience)
+    if (inbox_least_delay(busy) <= w->silence.shortest_timeout)
         return;
     sim_assert(change > 0 || w->silence.long_busy_count > 0);
     w->silence.long_busy_count += (uint32_t) change;

@@ -30,7 +30,7 @@ struct late_link {
 struct silence {
     struct worst_link of_table, of_faults;
     uint32_t slowness;            /* of the slowest node, in thousandths */
-    sim_ns shortest_patience;     /* of all nodes */
+    sim_ns shortest_timeout;      /* of all nodes */
     sim_ns due;                   /* of the next event that silence_due() handles; or SIM_FOREVER */
     uint32_t long_busy_count;     /* targets of `busy` faults that can make a node deaf */
     bool is_possible;             /* false: no link is silent */

@@ -73,6 +73,6 @@ bool separation_delayed(const struct collector *c, const struct world *w, node_i
     const bool is_newcomer = loser->since > winner->since && loser->since >= begin;
     const sim_ns round_trip = times_round_trip_of_leaders(w, node, winner->node);
     const sim_ns age = begin - c->lost_at[node];
-    const bool is_recent = age <= world_patience(w) || age <= round_trip;
+    const bool is_recent = age <= world_election_timeout(w) || age <= round_trip;
     return is_newcomer && is_recent && c->since - begin > round_trip;
 }

@@ -17,22 +17,22 @@ void start_open(struct start *s, const struct scenario *scenario)
 
 void start_reset(struct start *s)
 {
-    *s = (struct start){.patient_until = SIM_FOREVER,
+    *s = (struct start){.first_timeout_ends = SIM_FOREVER,
                         .deadline = SIM_FOREVER,
                         .late_message_time = s->late_message_time};
 }
 
 void start_note_win(struct start *s, const struct world *w, sim_ns at)
 {
-    const sim_ns election_timeout = world_patience(w);
+    const sim_ns election_timeout = world_election_timeout(w);
     if (at >= s->series_ends)
         s->series_deadline = sim_add(at, sim_times(election_timeout, SETTLING_TIMEOUTS_MAX));
     s->series_ends = sim_add(at, election_timeout);
     if (!s->is_over)
         s->late_until = sim_add(at, s->late_message_time);
-    if (s->patient_until != SIM_FOREVER)
+    if (s->first_timeout_ends != SIM_FOREVER)
         return;
-    s->patient_until = s->series_ends;
+    s->first_timeout_ends = s->series_ends;
     s->deadline = s->series_deadline;
 }
 
@@ -69,7 +69,7 @@ bool start_takes(struct start *s, enum election_trigger trigger, const struct ca
     if (has_no_cause && opener->answers && is_soon)
         return true;
     const bool merges = trigger == TRIGGER_STARTUP || trigger == TRIGGER_TAKEOVER;
-    if (trigger == TRIGGER_TRANSFER || at > (merges ? s->deadline : s->patient_until))
+    if (trigger == TRIGGER_TRANSFER || at > (merges ? s->deadline : s->first_timeout_ends))
         s->is_over = true;
     if (s->is_over)
         s->late_until = 0;

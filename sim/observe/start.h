@@ -16,8 +16,8 @@
 
 struct start {
     bool is_over;
-    sim_ns patient_until, deadline; /* SIM_FOREVER until the first win */
-    node_id straggler;              /* the member that was last seen not to follow */
+    sim_ns first_timeout_ends, deadline; /* SIM_FOREVER until the first win */
+    node_id straggler;                   /* the member that was last seen not to follow */
     /* Wins less than a timeout apart form a series, which can have one cause. It ends unless
      * another win comes in time. Like the start, that cause explains no win after a deadline. */
     sim_ns series_ends, series_deadline;

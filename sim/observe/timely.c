@@ -25,7 +25,7 @@ static bool loses_little(const struct link_conditions *c)
     return lost / (bad + good) << 8 <= LOSS_MAX;
 }
 
-/* Circuit breakers and adaptive timeouts make the bound longer, but no node more patient. */
+/* Circuit breakers and adaptive timeouts make the bound longer, but no node's election timeout. */
 static bool suits(const struct scenario *s, sim_ns delay, sim_ns bound)
 {
     sim_assert(delay >= 0);

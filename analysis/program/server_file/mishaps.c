@@ -343,7 +343,8 @@ bool mishaps_note_polling(struct hosting *h, struct json_span polled, struct jso
         return true;
     if (!reading_time(polled, "`polled`", &added, &h->failure))
         return false;
-    if (added <= h->mishaps.added_time || added < world_patience(h->run->world) / NOTABLE_SHARE)
+    if (added <= h->mishaps.added_time
+        || added < world_election_timeout(h->run->world) / NOTABLE_SHARE)
         return true;
     if (h->mishaps.added_time == 0)
         (void) count_note(h, SERVER_POLLED);

@@ -306,7 +306,7 @@ static void review(struct world *w)
 {
     const struct workload *load = &w->scenario->workload;
     struct review v
-        = {w, &w->stalls, w->fault_rows.items, world_patience(w), SIM_FOREVER, SIM_FOREVER};
+        = {w, &w->stalls, w->fault_rows.items, world_election_timeout(w), SIM_FOREVER, SIM_FOREVER};
     if (w->status == WORLD_OUT_OF_MEMORY || collector_out_of_memory(w->collector)
         || clients_out_of_memory(w->clients))
         return;

@@ -144,7 +144,7 @@ int main(int count, char **words)
     if (has("elects-always"))
         hold_elections(network);
     const long ready = now() + TIMEOUT;
-    const long patience = has("is-patient") ? 40 * TIMEOUT : TIMEOUT;
+    const long timeout = has("is-patient") ? 40 * TIMEOUT : TIMEOUT;
     long due = 0;
     for (int leader = 0;;) {
         int peer = 0, best = me;
@@ -155,7 +155,7 @@ int main(int count, char **words)
             greet_all(network, leader);
         due = now() >= due ? now() + PAUSE : due;
         for (int i = me + 1; i <= NODES; i++)
-            if (heard[i] > 0 && (now() - heard[i] < patience || has("never-suspects")))
+            if (heard[i] > 0 && (now() - heard[i] < timeout || has("never-suspects")))
                 best = i;
         if (has("exits-as-successor") && best == me && leader > me)
             return 0;

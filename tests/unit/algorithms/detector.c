@@ -19,7 +19,7 @@ static const struct detector_options plain = {
 };
 
 /* Node n1 of three, which has only this module and no algorithm. */
-struct patient {
+struct fixture {
     struct rig *rig;
     struct node *self;
     struct detector_options options;
@@ -27,9 +27,9 @@ struct patient {
     sim_ns room[1000];
 };
 
-static struct patient *begin(struct detector_options options)
+static struct fixture *begin(struct detector_options options)
 {
-    struct patient *t = rig_zeroed(sizeof *t);
+    struct fixture *t = rig_zeroed(sizeof *t);
     t->rig = rig_create(&raft_algorithm, 3);
     t->self = rig_node(t->rig, 0);
     t->options = options;
@@ -38,7 +38,7 @@ static struct patient *begin(struct detector_options options)
     return t;
 }
 
-static void end(struct patient *t)
+static void end(struct fixture *t)
 {
     rig_destroy(t->rig);
     free(t);
@@ -52,7 +52,7 @@ static struct detector_options with_phi(void)
 }
 
 /* The leader of term 1 sends thirty heartbeats, one every `interval`. */
-static void beat(struct patient *t, sim_ns interval)
+static void beat(struct fixture *t, sim_ns interval)
 {
     for (int i = 0; i < 30; i++) {
         rig_advance(t->rig, interval);
@@ -60,7 +60,7 @@ static void beat(struct patient *t, sim_ns interval)
     }
 }
 
-static sim_ns follower(struct patient *t, node_id leader)
+static sim_ns follower(struct fixture *t, node_id leader)
 {
     return detector_draw(&t->detector, t->self, range, ROLE_FOLLOWER, leader);
 }
@@ -74,7 +74,7 @@ static bool near(sim_ns value, sim_ns expected)
 
 Test(detector, without_options_it_needs_no_memory_and_waits_as_configured)
 {
-    struct patient *t = begin(plain);
+    struct fixture *t = begin(plain);
     cr_expect_eq(detector_size(&t->options), 0);
     beat(t, 50 * MS);
     for (int i = 0; i < 100; i++)
@@ -93,7 +93,7 @@ Test(detector, fixed_timeouts_are_the_least_of_the_range)
 {
     struct detector_options o = plain;
     o.timeouts = DETECTOR_FIXED;
-    struct patient *t = begin(o);
+    struct fixture *t = begin(o);
     for (int i = 0; i < 10; i++) {
         cr_expect_eq(follower(t, 1), range.min);
         cr_expect_eq(detector_draw(&t->detector, t->self, range, ROLE_CANDIDATE, NODE_NONE),
@@ -107,7 +107,7 @@ Test(detector, fixed_timeouts_are_the_least_of_the_range)
 /* The estimate is 100 ms + 5.226 times the smallest deviation. */
 Test(detector, an_estimate_from_the_leaders_heartbeats_replaces_the_configured_timeout)
 {
-    struct patient *t = begin(with_phi());
+    struct fixture *t = begin(with_phi());
     beat(t, 100 * MS);
     cr_expect(near(detector_silence(&t->detector, 2 * S), 152 * MS));
     cr_expect(near(detector_least(&t->detector, range), 152 * MS));
@@ -118,7 +118,7 @@ Test(detector, a_list_of_two_words_switches_the_same_estimate_on)
 {
     struct detector_options o = plain;
     o.estimated = 1;
-    struct patient *t = begin(o);
+    struct fixture *t = begin(o);
     beat(t, 100 * MS);
     cr_expect(near(detector_silence(&t->detector, 2 * S), 152 * MS));
     end(t);
@@ -131,7 +131,7 @@ Test(detector, threshold_deviation_and_pause_each_make_the_estimate_longer)
     longer[1].phi.min_standard_deviation = 20 * MS;
     longer[2].phi.acceptable_pause = 30 * MS;
     for (int i = 0; i < 3; i++) {
-        struct patient *t = begin(longer[i]);
+        struct fixture *t = begin(longer[i]);
         beat(t, 100 * MS);
         cr_expect_gt(detector_silence(&t->detector, 2 * S), 160 * MS, "%d", i);
         end(t);
@@ -142,7 +142,7 @@ Test(detector, no_estimate_is_longer_than_ten_configured_timeouts)
 {
     struct detector_options o = with_phi();
     o.phi.acceptable_pause = HOUR;
-    struct patient *t = begin(o);
+    struct fixture *t = begin(o);
     cr_expect_eq(detector_silence(&t->detector, 2 * S), 20 * S);
     cr_expect_eq(detector_least(&t->detector, range), 3 * S);
     cr_expect_eq(follower(t, 1), 3 * S);
@@ -151,7 +151,7 @@ Test(detector, no_estimate_is_longer_than_ten_configured_timeouts)
 
 Test(detector, no_estimate_is_shorter_than_the_timeout_that_a_lease_needs)
 {
-    struct patient *t = begin(with_phi());
+    struct fixture *t = begin(with_phi());
     t->detector.least = range.min;
     beat(t, 50 * MS);
     cr_expect_eq(detector_least(&t->detector, range), range.min);
@@ -161,7 +161,7 @@ Test(detector, no_estimate_is_shorter_than_the_timeout_that_a_lease_needs)
 
 Test(detector, a_message_beside_the_rhythm_is_no_heartbeat)
 {
-    struct patient *t = begin(with_phi());
+    struct fixture *t = begin(with_phi());
     beat(t, 100 * MS);
     for (int i = 0; i < 50; i++)
         detector_heard(&t->detector, t->self, 1, DETECTOR_WORD);
@@ -174,7 +174,7 @@ Test(detector, a_message_beside_the_rhythm_is_no_heartbeat)
  * due in 100 ms. */
 Test(detector, a_message_that_restarts_the_rhythm_ends_no_interval_but_begins_one)
 {
-    struct patient *t = begin(with_phi());
+    struct fixture *t = begin(with_phi());
     for (int i = 0; i < 30; i++) {
         rig_advance(t->rig, 50 * MS);
         detector_heard(&t->detector, t->self, 1, DETECTOR_RESTART);
@@ -188,7 +188,7 @@ Test(detector, a_message_that_restarts_the_rhythm_ends_no_interval_but_begins_on
 /* As before the first heartbeat, the estimate is 100 ms + 5.226 times a quarter of that. */
 Test(detector, another_leader_or_another_connection_is_measured_anew)
 {
-    struct patient *t = begin(with_phi());
+    struct fixture *t = begin(with_phi());
     sim_ns first = detector_silence(&t->detector, 2 * S);
     cr_expect(near(first, 231 * MS));
     beat(t, 100 * MS);
@@ -202,7 +202,7 @@ Test(detector, another_leader_or_another_connection_is_measured_anew)
 
 Test(detector, another_rhythm_is_measured_anew_and_the_same_one_is_not)
 {
-    struct patient *t = begin(with_phi());
+    struct fixture *t = begin(with_phi());
     beat(t, 100 * MS);
     detector_expect(&t->detector, 100 * MS);
     cr_expect(near(detector_silence(&t->detector, 2 * S), 152 * MS));
@@ -215,7 +215,7 @@ Test(detector, another_rhythm_is_measured_anew_and_the_same_one_is_not)
  * twice the estimate. */
 Test(detector, a_follower_draws_from_the_estimate_on_where_it_knows_its_leader)
 {
-    struct patient *t = begin(with_phi());
+    struct fixture *t = begin(with_phi());
     beat(t, 50 * MS);
     sim_ns least = S, most = 0;
     for (int i = 0; i < 500; i++) {
@@ -235,7 +235,7 @@ Test(detector, dynatune_tunes_timeout_and_heartbeats_until_an_election_timeout)
 {
     struct detector_options o = plain;
     o.timeouts = DETECTOR_DYNATUNE;
-    struct patient *t = begin(o);
+    struct fixture *t = begin(o);
     sim_ns interval = 0;
     cr_expect_eq(detector_least(&t->detector, range), range.min);
     detector_heard(&t->detector, t->self, 1, DETECTOR_WORD);
@@ -250,7 +250,7 @@ Test(detector, dynatune_tunes_timeout_and_heartbeats_until_an_election_timeout)
 
 Test(detector, a_node_without_dynatune_asks_for_no_rhythm)
 {
-    struct patient *t = begin(with_phi());
+    struct fixture *t = begin(with_phi());
     cr_expect_eq(detector_tune(&t->detector, 1, 40 * MS), 0);
     end(t);
 }
@@ -262,7 +262,7 @@ Test(detector, after_too_many_elections_a_node_is_held_back_until_there_is_a_lea
 {
     struct detector_options o = plain;
     o.breaker.elections = 3;
-    struct patient *t = begin(o);
+    struct fixture *t = begin(o);
     for (int i = 0; i < 3; i++) {
         cr_expect_eq(detector_held_back(&t->detector, t->self), 0);
         detector_election(&t->detector, t->self);
@@ -277,11 +277,11 @@ Test(detector, after_too_many_elections_a_node_is_held_back_until_there_is_a_lea
 
 /* ---- Priorities and load --------------------------------------------------------------------- */
 
-static struct patient *with_priorities(int32_t n1, int32_t n2, int32_t n3)
+static struct fixture *with_priorities(int32_t n1, int32_t n2, int32_t n3)
 {
     struct detector_options o = plain;
     o.priority_timeouts = true;
-    struct patient *t = begin(o);
+    struct fixture *t = begin(o);
     const int32_t priorities[] = {n1, n2, n3};
     for (node_id id = 0; id < 3; id++)
         rig_set_priority(t->rig, id, priorities[id]);
@@ -301,7 +301,7 @@ Test(detector, nodes_of_higher_priority_draw_from_earlier_parts_of_the_range)
                  {1, 1, 2, 200, 300},
                  {5, 5, 5, 150, 300}};
     for (size_t i = 0; i < sizeof table / sizeof *table; i++) {
-        struct patient *t = with_priorities(table[i].n1, table[i].n2, table[i].n3);
+        struct fixture *t = with_priorities(table[i].n1, table[i].n2, table[i].n3);
         sim_ns least = S, most = 0;
         for (int k = 0; k < 500; k++) {
             sim_ns drawn = follower(t, 1);
@@ -322,7 +322,7 @@ Test(detector, a_busy_follower_waits_longer_by_its_load_but_at_most_twice_as_lon
     } table[] = {{0, 150}, {799, 150}, {800, 270}, {1000, 300}, {5000, 300}};
     struct detector_options o = plain;
     o.load.aware = true;
-    struct patient *t = begin(o);
+    struct fixture *t = begin(o);
     t->rig->draw_least = true;
     for (size_t i = 0; i < sizeof table / sizeof *table; i++) {
         rig_set_load(t->rig, 0, table[i].load);
@@ -335,7 +335,7 @@ Test(detector, a_busy_follower_waits_longer_by_its_load_but_at_most_twice_as_lon
  * chance. */
 Test(detector, a_candidate_draws_from_the_range_as_it_is)
 {
-    struct patient *t = with_priorities(3, 2, 1);
+    struct fixture *t = with_priorities(3, 2, 1);
     t->options.load.aware = true;
     rig_set_load(t->rig, 0, 1000);
     sim_ns most = 0;

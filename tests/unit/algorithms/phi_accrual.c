@@ -72,10 +72,10 @@ Test(phi_accrual, steady_heartbeats_bring_the_timeout_down_to_the_least_deviatio
 Test(phi_accrual, an_acceptable_pause_lengthens_the_timeout_by_itself)
 {
     struct phi_accrual p, q;
-    struct phi_options patient = akka;
-    patient.acceptable_pause = 3 * SECOND;
+    struct phi_options tolerant = akka;
+    tolerant.acceptable_pause = 3 * SECOND;
     phi_accrual_begin(&p, &akka, 1000 * MS, room);
-    phi_accrual_begin(&q, &patient, 1000 * MS, room + 10);
+    phi_accrual_begin(&q, &tolerant, 1000 * MS, room + 10);
     cr_expect_eq(phi_accrual_timeout(&q) - phi_accrual_timeout(&p), 3 * SECOND);
 }
 
