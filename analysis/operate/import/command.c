@@ -193,6 +193,15 @@ static void read_shell(const struct text *text, const struct word *words, unsign
     }
 }
 
+/* A sentence can begin with the name of a program, too. */
+static bool is_sentence(const struct text *text, const struct word *words, unsigned count)
+{
+    for (unsigned i = 0; i < count; i++)
+        if (is_flag(words[i].text) || assigned_name(words[i].text) > 0)
+            return false;
+    return text->role == TEXT_PROSE;
+}
+
 void read_command(const struct text *text, const struct word *words, unsigned count)
 {
     unsigned first = 0;
@@ -207,7 +216,7 @@ void read_command(const struct text *text, const struct word *words, unsigned co
         return;
     /* Each command of a script is a process, but those of a container or a unit belong together. */
     const bool starts = named && text->process->kind == PROCESS_FILE;
-    if (starts && count == 1)
+    if (starts && (count == 1 || is_sentence(text, words, count)))
         return;
     const struct text own
         = starts ? begin_process(text, PROCESS_COMMAND, "", words[first].line) : *text;

@@ -78,8 +78,9 @@ static const char *clean_text(struct arena *arena, struct source file, enum bad_
     return plain;
 }
 
-struct import_file *input_open(struct input *input, const char *path, size_t bytes_max,
-                               enum bad_bytes allowed)
+/* The text still has the fences of its code blocks. */
+static struct import_file *load_file(struct input *input, const char *path, size_t bytes_max,
+                                     enum bad_bytes allowed)
 {
     const bool standard = strcmp(path, "-") == 0;
     struct import_file *file = arena_take(input->arena, sizeof *file);
@@ -103,6 +104,21 @@ struct import_file *input_open(struct input *input, const char *path, size_t byt
         return NULL;
     if (file->text[strspn(file->text, " \t\r\n")] == '\0')
         return complain_about(input, file->name, NULL, "the file is empty"), NULL;
+    return file;
+}
+
+static struct sections remove_fences(struct input *input, struct import_file *file)
+{
+    char *text = (char *) file->text; /* our own copy */
+    return pasted_remove_fences(input->arena, text, path_has_ending(file->name, ".md .markdown"));
+}
+
+struct import_file *input_open(struct input *input, const char *path, size_t bytes_max,
+                               enum bad_bytes allowed)
+{
+    struct import_file *file = load_file(input, path, bytes_max, allowed);
+    if (file != NULL)
+        (void) remove_fences(input, file);
     return file;
 }
 
@@ -225,7 +241,7 @@ static bool open_all(struct input *input, const char *const *paths, unsigned cou
     for (unsigned i = 0; i < count; i++)
         for (unsigned k = 0; k < found[i].count; k++) {
             struct import_file *file
-                = input_open(input, found[i].list[k], IMPORT_BYTES_MAX, BAD_BYTES_FEW);
+                = load_file(input, found[i].list[k], IMPORT_BYTES_MAX, BAD_BYTES_FEW);
             const unsigned before = list->count;
             if (file == NULL)
                 return false;
@@ -407,8 +423,27 @@ static void choose_environment(struct input *input, const struct file_list *list
     }
 }
 
+/* Each section counts as a file, but sees the variables of the sections above it. */
+static void read_sections(const struct text *whole, const struct sections *sections)
+{
+    struct text text = *whole;
+    for (uint32_t i = 0; i < sections->count && input_good(text.input); i++) {
+        const struct section *section = &sections->list[i];
+        text.text = text_copy(text.input->arena, whole->text + section->begin, section->length);
+        text.length = section->length;
+        text.line = section->line;
+        if (!section->is_block)
+            text.role = TEXT_PROSE;
+        else
+            text.role = sections->block_count > 1 ? TEXT_ONE_OF_BLOCKS : TEXT_CONFIGURATION;
+        text = begin_process(&text, PROCESS_FILE, text.file->name, section->line);
+        read_any(&text);
+    }
+}
+
 static void read_file(struct input *input, struct import_file *file)
 {
+    const struct sections sections = remove_fences(input, file);
     file->line_count = 1;
     for (const char *at = file->text; *at != '\0'; at++)
         file->line_count += *at == '\n';
@@ -422,6 +457,10 @@ static void read_file(struct input *input, struct import_file *file)
                                .text = without_tags(input, file),
                                .length = file->length,
                                .line = 1};
+    if (sections.count > 1) {
+        read_sections(&whole, &sections);
+        return;
+    }
     const struct text own = begin_process(&whole, PROCESS_FILE, file->name, 0);
     read_any(&own);
     if (strcmp(file->shown, ENVIRONMENT_FILE) == 0)

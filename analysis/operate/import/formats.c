@@ -89,6 +89,16 @@ static struct text without_prompts(const struct text *text)
     return rest;
 }
 
+/* Notes also have blocks with the output of commands. */
+static void report_invalid_block(const struct text *text)
+{
+    if (import_recognise(text->text, text->length) != NULL)
+        (void) tree_parse(text, false, true);
+    else if (text->role == TEXT_ONE_OF_BLOCKS)
+        diagnostics_add(text->input->notes, text->file->name, text->line, 0, NULL, 0, NULL,
+                        "note: Conclave cannot parse this code block, and skips it");
+}
+
 /* A folder can have other files that only look like YAML, such as a Makefile. unused.c still looks
  * for settings in them. */
 static void report_invalid_yaml(const struct text *text)
@@ -97,7 +107,9 @@ static void report_invalid_yaml(const struct text *text)
     const bool claims_yaml = path_has_ending(file->name, ".yml .yaml .json .j2");
     /* A scenario can dismiss such a file, and fails --strict until it does. */
     const bool may_skip = file->is_of_folder && (!claims_yaml || text->input->rules != NULL);
-    if (text->depth > 0 || !may_skip || import_recognise(file->text, file->length) != NULL)
+    if (text->depth == 0 && text->role != TEXT_CONFIGURATION)
+        report_invalid_block(text);
+    else if (text->depth > 0 || !may_skip || import_recognise(file->text, file->length) != NULL)
         (void) tree_parse(text, false, true);
     else if (claims_yaml)
         *file->is_invalid = true;

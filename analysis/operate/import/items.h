@@ -117,6 +117,9 @@ struct input {
     bool refused;
 };
 
+/* Notes have code blocks and prose. Either can look like YAML without being a configuration. */
+enum text_role { TEXT_CONFIGURATION, TEXT_ONE_OF_BLOCKS, TEXT_PROSE };
+
 /* A text that a reader gets, and its place. It can stand inside another file. */
 struct text {
     struct input *input;
@@ -128,6 +131,7 @@ struct text {
     unsigned depth; /* 0: the whole file. Errors in inner texts are not reported */
     const char *part;
     struct flow flow;
+    enum text_role role;
     bool searched; /* read_replica_sets() has seen it as part of an outer text */
     /* If YAML has folded or escaped the lines: the text as the file has it, and its first line. */
     const char *folded;

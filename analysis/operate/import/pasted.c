@@ -3,6 +3,7 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "analysis/base/array.h"
 #include "analysis/operate/import/items.h"
 #include "scenarios/language/text/ascii.h"
 
@@ -63,10 +64,62 @@ size_t pasted_unwrap(char *text)
     for (unsigned i = 0; i < QUOTES_MAX && is_quoted(text); i++)
         remove_marks(text);
     remove_python_warning(text);
-    for (const char *line = text; *line != '\0'; line = line_after(line))
-        if (starts_with(line, "```"))
-            memset(text + (line - text), ' ', strcspn(line, "\n"));
     return strlen(text);
+}
+
+/* ---- Code blocks --------------------------------------------------------------------------- */
+
+/* In YAML, an indented fence is part of a value. */
+static bool is_fence(const char *line, bool is_markdown)
+{
+    if (!is_markdown)
+        return starts_with(line, "```");
+    line += strspn(line, " \t");
+    return starts_with(line, "```") || starts_with(line, "~~~");
+}
+
+/* A script can write Markdown with a here-document. */
+static bool is_script(const char *text)
+{
+    const char *here_document = strstr(text, "<<"), *fence = strstr(text, "```");
+    return starts_with(text, "#!")
+           || (here_document != NULL && fence != NULL && here_document < fence);
+}
+
+static void end_section(struct arena *arena, struct sections *all, struct section section,
+                        const char *text, const char *end)
+{
+    const char *begin = text + section.begin;
+    section.length = (size_t) (end - begin);
+    while (begin < end && isspace((unsigned char) *begin))
+        begin++;
+    if (begin == end)
+        return;
+    ARRAY_APPEND(arena, all->list, all->count, section);
+    all->block_count += section.is_block;
+}
+
+struct sections pasted_remove_fences(struct arena *arena, char *text, bool is_markdown)
+{
+    const bool divides = is_markdown || !is_script(text);
+    struct sections all = {0};
+    struct section open = {.line = 1};
+    unsigned number = 1;
+    for (char *line = text; *line != '\0'; line += line_after(line) - line, number++) {
+        if (!is_fence(line, is_markdown))
+            continue;
+        const size_t length = strcspn(line, "\n"), marks = strspn(line, " \t`");
+        const bool closes_itself = memchr(line + marks, '`', length - marks) != NULL;
+        memset(line, ' ', length);
+        if (!divides || closes_itself)
+            continue;
+        end_section(arena, &all, open, text, line);
+        open = (struct section){.begin = (size_t) (line_after(line) - text),
+                                .line = number + 1,
+                                .is_block = !open.is_block};
+    }
+    end_section(arena, &all, open, text, text + strlen(text));
+    return all;
 }
 
 /* ---- Terminals ----------------------------------------------------------------------------- */

@@ -4,12 +4,29 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 #include "scenarios/language/text/arena.h"
 
-/* Removes the fences ``` of code blocks, a warning of Python at the top, and the marks `>` if most
- * lines have them. Returns the new length. */
+/* Removes a warning of Python at the top, and the marks `>` if most lines have them. Returns the
+ * new length. */
 size_t pasted_unwrap(char *text);
+
+/* A code block, or the text between two of them. */
+struct section {
+    size_t begin, length;
+    unsigned line; /* the first one */
+    bool is_block;
+};
+
+struct sections {
+    struct section *list; /* without blank ones */
+    uint32_t count, block_count;
+};
+
+/* Replaces the fences of code blocks by blanks, and divides the text there. A script stays in one
+ * piece. Only Markdown can have fences that are indented, or consist of `~`. */
+struct sections pasted_remove_fences(struct arena *arena, char *text, bool is_markdown);
 
 /* Two readings of a terminal's text. Both are as long as the text. */
 struct session {

@@ -107,3 +107,69 @@ Test(pasted, a_script_that_writes_a_manifest_needs_no_first_line)
     expect_lines(&i, "system: kubernetes", "duration: 30s");
     imported_free(&i);
 }
+
+#define BLOCK(text) "```\n" text "```\n"
+#define MEMBERS "a=http://h1:2380,b=http://h2:2380,c=http://h3:2380"
+#define ETCD_FILE "name: a\nelection-timeout: 2500\ninitial-cluster: " MEMBERS "\n"
+#define ETCD_VARIABLES(name, timeout)                                                              \
+    "ETCD_NAME=" name "\nETCD_ELECTION_TIMEOUT=" timeout "\nETCD_INITIAL_CLUSTER=" MEMBERS "\n"
+
+Test(pasted, the_rest_of_the_notes_does_not_disturb_a_code_block)
+{
+    static const char *const notes[] = {
+        "Install:\n\n" BLOCK("apt install etcd-server\n") "The file.\n" BLOCK(ETCD_FILE),
+        "etcd runs here.\nNote: it's slow: really\n" BLOCK(ETCD_FILE) "keepalived is not used\n",
+        BLOCK(ETCD_FILE) "I get\n" BLOCK("Error: context: deadline exceeded\n"),
+        "1. Run:\n   ~~~sh\n   apt install etcd\n   ~~~\n2. Write:\n~~~\n" ETCD_FILE "~~~\n",
+        ETCD_VARIABLES("a", "2500") BLOCK("a line of the log\n"),
+        BLOCK("T=2500\nALL=" MEMBERS "\n")
+            BLOCK("etcd --name a --initial-cluster $ALL --election-timeout $T\n"),
+        BLOCK("export ETCD_ELECTION_TIMEOUT=2500\n")
+            BLOCK("etcd --name a --initial-cluster " MEMBERS "\n"),
+    };
+    for (size_t k = 0; k < sizeof notes / sizeof *notes; k++) {
+        struct imported i = import_text("notes.md", notes[k], (struct import_request){0});
+        expect_lines(&i, "nodes: 3  ", "election-timeout: 2500  ");
+        imported_free(&i);
+    }
+}
+
+#define PATRONI_FILE                                                                               \
+    "scope: shop\nname: db1\netcd3:\n  hosts: [h1:2379, h2:2379, h3:2379]\n"                       \
+    "bootstrap:\n  dcs:\n    ttl: 60\n"
+
+Test(pasted, each_code_block_counts_as_a_file)
+{
+    struct imported i
+        = import_text("notes", BLOCK(ETCD_VARIABLES("a", "1000")) "Then:\n" BLOCK(PATRONI_FILE),
+                      (struct import_request){.nodes = 3});
+    expect_lines(&i, "system: patroni", "ttl: 60  ", "# notes:14\n", "store_nodes: 3  ");
+    imported_free(&i);
+    i = import_text("notes", BLOCK(ETCD_VARIABLES("a", "2000")) BLOCK(ETCD_VARIABLES("b", "3000")),
+                    (struct import_request){0});
+    expect_notes(&i, "`election-timeout` is 2000 for n1, and 3000 for n2");
+    imported_free(&i);
+}
+
+Test(pasted, invalid_yaml_in_a_code_block_is_refused_at_its_line)
+{
+    struct imported i = import_text(
+        "notes.md", BLOCK(ETCD_VARIABLES("a", "1000")) BLOCK(PATRONI_FILE "   x: 1\n"),
+        (struct import_request){.nodes = 3});
+    expect_refused(&i, "notes.md:14: this is not valid YAML");
+}
+
+Test(pasted, a_fence_inside_a_configuration_does_not_divide_it)
+{
+    static const char *const texts[] = {
+        "name: a\nhelp: |\n  ```\n  x\n  ```\nelection-timeout: 2500\ninitial-cluster: " MEMBERS
+        "\n",
+        "cat >README.md <<END\n" BLOCK("x\n") "END\ncat >etcd.yml <<END\n" ETCD_FILE "END\n",
+        ETCD_FILE "```\n",
+    };
+    for (size_t k = 0; k < sizeof texts / sizeof *texts; k++) {
+        struct imported i = import_text("x", texts[k], (struct import_request){0});
+        expect_lines(&i, "nodes: 3  ", "election-timeout: 2500  ");
+        imported_free(&i);
+    }
+}
