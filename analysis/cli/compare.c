@@ -133,9 +133,8 @@ static enum exit_status run(struct cli *cli)
     if (!form_of(cli, &form) || !cli_read_view(cli, obstacle_to_view(cli, form), &view))
         return EXIT_USAGE;
     static const struct cli_option *const of_runs[]
-        = {&option_runs,   &option_seeds,      &option_set,
-           &option_jobs,   &option_max_events, &option_max_memory,
-           &option_plugin, &option_program,    &option_program_timeout};
+        = {&option_runs, &option_seeds,      &option_set,
+           &option_jobs, &option_max_events, &option_max_memory};
     for (size_t i = 0; !has_scenarios(cli) && i < sizeof of_runs / sizeof *of_runs; i++)
         if (cli_given(cli, of_runs[i]))
             return cli_fail(EXIT_USAGE,

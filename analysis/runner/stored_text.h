@@ -26,7 +26,7 @@ bool stored_text_compare(struct database *d, struct stored_scenario *stored,
                          struct stored_comparison *comparison, struct failure *failure);
 
 /* stored_scenario_rebuild() for all who say something about the settings of stored runs. It repeats
- * a run of another build, so ask about one run of each variant. If the run differs or cannot be
+ * a run of another build, so ask about few runs of each variant. If the run differs or cannot be
  * repeated, there is no `scenario`, and `doubt` is a sentence that says why; else `doubt` is NULL.
  * The `document` stays, for what the text says literally, such as its objectives. */
 bool stored_text_rebuild(struct database *d, int64_t run, struct rebuilding how,

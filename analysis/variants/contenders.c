@@ -133,6 +133,23 @@ static bool has_first_text(const struct run_groups *groups, uint32_t group)
            == groups->groups[0].texts[GROUP_SCENARIO_TEXT];
 }
 
+/* Rebuilds the scenario of the group's first run. That run can still repeat by chance, so the last
+ * run of another build must repeat, too. */
+static bool rebuild_group(struct gathering *g, const struct grouped_run *first)
+{
+    const struct rebuilding how = {.allows_stand_ins = true};
+    if (!stored_text_rebuild(g->database, first->id, how, &g->stored, g->failure))
+        return false;
+    if (g->stored.doubt != NULL || stored_text_is_of_this_build(&g->stored.run))
+        return true;
+    const struct grouped_run *last = &g->groups->runs[g->groups->run_count - 1];
+    while (last->group != first->group)
+        last--;
+    return stored_text_rebuild(g->database, last->id, how, &g->stored, g->failure)
+           && (g->stored.doubt != NULL
+               || stored_text_rebuild(g->database, first->id, how, &g->stored, g->failure));
+}
+
 /* Begins a contender with its first run, whose row is `row`. */
 static bool begin_contender(struct gathering *g, const struct grouped_run *first,
                             const struct database_row *row)
@@ -147,8 +164,7 @@ static bool begin_contender(struct gathering *g, const struct grouped_run *first
                                        .tolerates = nodes == 1 ? 0 : TOLERATES_UNKNOWN,
                                        .duration = row_real(row, RUN_ROWS_DURATION_NS) / 1e9,
                                        .change_cost = 1}};
-    const struct rebuilding how = {.allows_stand_ins = true};
-    if (!stored_text_rebuild(g->database, first->id, how, &g->stored, g->failure))
+    if (!rebuild_group(g, first))
         return false;
     const struct scenario *s = g->stored.scenario;
     struct group_facts *facts = &g->into->facts[first->group];

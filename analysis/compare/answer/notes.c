@@ -156,7 +156,8 @@ void notes_add(struct arena *arena, const struct run_groups *groups, const struc
     const struct noting n = {arena, groups, all, v};
     const char **caveats = v->answer.caveats;
     if (all->doubt != NULL)
-        caveats[CAVEAT_STORED_TEXT] = arena_format(arena, "%s", all->doubt);
+        caveats[CAVEAT_STORED_TEXT] = arena_format(
+            arena, "%s%s", all->doubt, groups->count > 1 ? " For a choice, repeat the sweep." : "");
     tell_untested(&n);
     if (groups->count > 1)
         tell_differences(&n);

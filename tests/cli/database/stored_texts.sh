@@ -55,15 +55,25 @@ inside other.html omits 'Choose algorithm' 'Settings to change' 'for 9 s'
 ends_with 0 plot other.db -o other.svg
 inside other.svg omits isolated
 
-# One variant is enough, and so is a text that this version rejects, or a missing plug-in.
+# One variant or its last run is enough, and so is a text that this version rejects, or a missing plug-in.
 as_released now.db one.db "$other_meaning WHERE algorithm = 'bully'"
+as_released now.db last.db "UPDATE leadership SET term = term + 1 WHERE run_id = 20"
 as_released now.db wrong.db "UPDATE run SET scenario_text = scenario_text || 'unknown: key'"
 as_released now.db plugin.db "UPDATE run SET algorithm = 'mine' WHERE algorithm = 'bully'"
-for db in one.db wrong.db plugin.db; do
+for db in one.db last.db wrong.db plugin.db; do
     ends_with 0 compare $db
     says 'cannot be ranked' 'version 0.14.0 stored it'
 done
 says 'from --plugin or --program'
+
+# With its program, such a run repeats.
+program=(--program "python3 $root/analysis/program/examples/my_lease.py")
+ends_with 0,1 sweep s.yaml "${program[@]}" --set workload.guard=none --vary algorithm=my_lease,raft --runs 2 --db program.db --quiet
+as_released program.db old-program.db
+ends_with 0 compare old-program.db
+says 'cannot be repeated'
+ends_with 0 compare old-program.db "${program[@]}"
+omits 'cannot be repeated' 'Repeated now'
 
 # The advice of `tune` is a choice, too.
 cat "$root/tests/data/databases/0.14.0/tuned.db" >tuned.db
