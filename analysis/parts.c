@@ -1,7 +1,6 @@
 /* The only file whose object depends on which parts are built. */
 #include "analysis/parts.h"
 
-#include "analysis/base/claims.h"
 #include "analysis/cli/hooks.h"
 
 #ifdef CONCLAVE_OPERATE
@@ -18,8 +17,6 @@ void parts_register(void)
 {
 #ifdef CONCLAVE_OPERATE
     operate_register();
-#else
-    claims_guard_outputs(cli_may_replace);
 #endif
 #ifdef CONCLAVE_REAL_CODE
     program_register();

@@ -30,18 +30,6 @@ static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static struct arena arena;
 static struct claim *claims;
 static size_t claim_count;
-static claims_recogniser *recognise;
-static claims_guard *may_replace;
-
-void claims_guard_outputs(claims_guard *guard)
-{
-    may_replace = guard;
-}
-
-void claims_protect_configurations(claims_recogniser *recogniser)
-{
-    recognise = recogniser;
-}
 
 static bool is_standard(const struct claim *c)
 {
@@ -97,22 +85,6 @@ static bool agree(const struct claim *earlier, const struct claim *c, struct fai
         second, out->path, is_standard(other) ? "standard input" : other->path);
 }
 
-/* The shell turns `--alerts etcd-*.yml` into an output and two inputs. */
-static bool spares_configuration(const struct claim *c, struct failure *failure)
-{
-    if (c->use == CLAIM_READ || is_standard(c))
-        return true;
-    if (recognise == NULL)
-        return may_replace == NULL || c->use == CLAIM_DATABASE || may_replace(c->path, failure);
-    const char *system = recognise(c->path, failure);
-    if (system == NULL)
-        return !failure->set;
-    return failure_set_user(failure,
-                            "%s would write to %s, but this file is a configuration of %s; give "
-                            "the output another name",
-                            c->option != NULL ? c->option : "the command", c->path, system);
-}
-
 /* A claim that clashes is kept, so the output stays refused if a caller ignores the failure. */
 static bool add(enum claim_use use, const char *path, const char *option, struct failure *failure)
 {
@@ -123,7 +95,6 @@ static bool add(enum claim_use use, const char *path, const char *option, struct
         good = agree(&claims[i], &c, failure) && good;
         repeated |= use == CLAIM_READ && claims[i].use == use && is_same_file(&claims[i], &c);
     }
-    good = good && spares_configuration(&c, failure);
     if (!repeated && (use != CLAIM_READ || c.identity.known)) {
         c.path = arena_format(&arena, "%s", path);
         ARRAY_APPEND(&arena, claims, claim_count, c);
@@ -162,7 +133,7 @@ bool claims_allow_output(const char *path, struct failure *failure)
     for (size_t i = 0; good && i < claim_count; i++)
         good = is_own_claim(&claims[i], path) || agree(&claims[i], &c, failure);
     (void) pthread_mutex_unlock(&lock);
-    return good && spares_configuration(&c, failure);
+    return good;
 }
 
 bool claims_include(const char *path)

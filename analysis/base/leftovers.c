@@ -31,7 +31,7 @@ int leftovers_create_file(const char *path, mode_t mode)
 {
     (void) pthread_mutex_lock(&lock);
     interrupt_defer(); /* a signal must remove our file, but not that of another process */
-    const int file = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
+    const int file = open(path, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, mode);
     const int error = errno;
     if (file >= 0)
         interrupt_remove(path);

@@ -10,8 +10,8 @@
  * database is next used. */
 _Noreturn void leftovers_exit(const char *line);
 
-/* Opens a new file for writing; a signal that ends the program removes it, too. The path must stay
- * valid until leftovers_forget_file(). Returns the descriptor, or -1 and errno. */
+/* Opens a new file to write and read; a signal that ends the program removes it, too. The path must
+ * stay valid until leftovers_forget_file(). Returns the descriptor, or -1 and errno. */
 int leftovers_create_file(const char *path, mode_t mode);
 void leftovers_forget_file(const char *path);
 

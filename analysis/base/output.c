@@ -179,19 +179,29 @@ static bool open_file(struct output *o, const char *path, struct failure *failur
     return failure_set(failure, "%s: %s", path, strerror(memory_check_error(error)));
 }
 
-bool output_open(struct output *o, const char *path, struct failure *failure)
+bool output_may_replace(const char *path, unsigned kinds, const char *option,
+                        struct failure *failure)
 {
-    *o = (struct output){0};
+    return strcmp(path, "-") == 0 || is_written_in_place(path)
+           || output_kinds_may_replace(kinds, path, option != NULL ? option : "the command",
+                                       failure);
+}
+
+bool output_open(struct output *o, const char *path, enum output_kind kind, struct failure *failure)
+{
+    *o = (struct output){.kind = kind};
     if (strcmp(path, "-") == 0) {
         o->file = stdout;
         return true;
     }
-    return claims_allow_output(path, failure) && open_file(o, path, failure);
+    return claims_allow_output(path, failure) && output_may_replace(path, kind, NULL, failure)
+           && open_file(o, path, failure);
 }
 
-bool output_open_new(struct output *o, const char *path, struct failure *failure)
+bool output_open_new(struct output *o, const char *path, enum output_kind kind,
+                     struct failure *failure)
 {
-    *o = (struct output){.is_new = true};
+    *o = (struct output){.is_new = true, .kind = kind};
     return open_file(o, path, failure);
 }
 
@@ -223,9 +233,19 @@ const char *output_choose(const char *path, struct failure *failure)
     return NULL;
 }
 
+/* Only a file on a disk can be replaced later, so only that gets a seal. False: errno says why. */
+static bool complete(struct output *o)
+{
+    const bool needs_seal = o->temporary != NULL && !o->is_complete;
+    o->is_complete = true;
+    if (needs_seal && !output_kind_seal(o->kind, o->file))
+        return false;
+    return fflush(o->file) == 0 && !ferror(o->file);
+}
+
 bool output_flush(struct output *o, struct failure *failure)
 {
-    if (o->file == NULL || (fflush(o->file) == 0 && !ferror(o->file)) || reader_left(o))
+    if (o->file == NULL || complete(o) || reader_left(o))
         return true;
     return failure_set(failure, "%s: %s", o->path == NULL ? "standard output" : o->path,
                        errno == 0 ? "could not write everything" : strerror(errno));
@@ -249,7 +269,7 @@ bool output_close(struct output *o, bool keep, struct failure *failure)
 {
     if (o->file == stdout || o->file == NULL)
         return true;
-    bool good = !ferror(o->file) && fflush(o->file) == 0;
+    bool good = !ferror(o->file) && complete(o);
     int error = errno;
     if (fclose(o->file) != 0 && good) {
         error = errno;

@@ -8,12 +8,15 @@
 #include <stdio.h>
 
 #include "analysis/base/failure.h"
+#include "analysis/base/output_kinds.h"
 
 struct output {
     FILE *file;      /* NULL: not open */
     char *path;      /* owned; symbolic links are resolved */
     char *temporary; /* owned; NULL: the target is written directly */
     bool is_new;     /* it must not replace a file */
+    enum output_kind kind;
+    bool is_complete; /* it has been flushed, and has its seal */
 };
 
 /* Opens /dev/null for each of the descriptors 0 to 2 that is closed. Otherwise a file would get
@@ -22,19 +25,26 @@ bool output_open_standard_descriptors(void);
 
 /* Whether the file could be written now. This leaves no file, and does not open a pipe. */
 bool output_check(const char *path, struct failure *failure);
+/* Whether an output of one of these kinds may take this path, by the rule of output_kinds.h. A
+ * device, a pipe and a descriptor lose nothing. `option` is for the message, and can be NULL. */
+bool output_may_replace(const char *path, unsigned kinds, const char *option,
+                        struct failure *failure);
 /* Whether anything has this name, even a broken link. */
 bool output_exists(const char *path);
 
 /* Opens a file for writing. "-" means standard output. It refuses an input of the command,
- * another output, and a configuration (see claims.h). */
-bool output_open(struct output *o, const char *path, struct failure *failure);
+ * another output, and a file that output_may_replace() protects. */
+bool output_open(struct output *o, const char *path, enum output_kind kind,
+                 struct failure *failure);
 /* Opens a file that replaces nothing: output_close() fails if the name exists by then. "-" is an
  * ordinary name. A library may write to `temporary` instead of `file`. */
-bool output_open_new(struct output *o, const char *path, struct failure *failure);
+bool output_open_new(struct output *o, const char *path, enum output_kind kind,
+                     struct failure *failure);
 /* The destination of a picture, page or trace: `path`, or standard output if `path` is NULL. NULL
  * after *failure if that is a terminal, which cannot show such output. */
 const char *output_choose(const char *path, struct failure *failure);
-/* Writes all buffered bytes, so that a full disk is noticed while the command can still undo. */
+/* Writes all buffered bytes and the seal, so that a full disk is noticed while the command can
+ * still undo. Call it only after the last write. */
 bool output_flush(struct output *o, struct failure *failure);
 /* Completes the file, and gives it its name. With `keep` false, it removes the file instead. */
 bool output_close(struct output *o, bool keep, struct failure *failure);

@@ -8,6 +8,7 @@
 #include <stdint.h>
 #include <stdio.h>
 
+#include "analysis/base/output_kinds.h"
 #include "analysis/base/status.h"
 #include "analysis/cli/shared_options.h"
 #include "scenarios/language/text/arena.h"
@@ -28,9 +29,13 @@ enum file_use {
     FILE_READ,     /* FILE or MEMBER=FILE; - is standard input */
     FILE_SCENARIO, /* read; it can also be the name of a shipped scenario */
     FILE_COMMAND,  /* a command line, whose words can be files that are read */
-    FILE_WRITTEN,  /* replaced; - is standard output */
-    FILE_PRINTED,  /* a flag that needs standard output for itself */
-    FILE_DATABASE  /* it gets runs */
+    FILE_WRITTEN,  /* replaced by what the command `writes`; - is standard output */
+    FILE_JUNIT,    /* this use and the next three are the same for one kind of output */
+    FILE_TRACE,
+    FILE_CSV,
+    FILE_ALERTS,
+    FILE_PRINTED, /* a flag that needs standard output for itself */
+    FILE_DATABASE /* it gets runs */
 };
 
 struct cli_option {
@@ -89,6 +94,7 @@ struct command {
     const char *arguments; /* "SCENARIO"; [X] is optional, X... can be repeated */
     unsigned arguments_min, arguments_max;
     enum file_use first_argument, other_arguments;
+    unsigned writes;              /* with -o: a set of enum output_kind */
     const char *implied_argument; /* what the command reads if it gets no argument; or NULL */
     const char *about;            /* one line, for the list of commands */
     const char *details;          /* more text for the command's help; or NULL */
@@ -121,7 +127,7 @@ const char *cli_text(const struct cli *cli, const struct cli_option *option);
 void cli_expand_metrics(struct cli *cli, bool with_tail);
 
 /* Claims all files that the command line names (see claims.h). Fails after a message if an output
- * is also an input or another output, is a configuration, or cannot be written. */
+ * is also an input or another output, or may not or cannot be written. */
 enum exit_status cli_claim_files(const struct cli *cli);
 
 /* The option of the command with this spelling, or NULL. */

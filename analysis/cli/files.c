@@ -1,23 +1,19 @@
 /* Claims the files of a command line, and checks its outputs, by what the command and its options
  * declare. */
-#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include "analysis/base/claims.h"
-#include "analysis/base/memory.h"
 #include "analysis/base/output.h"
 #include "analysis/cli/command.h"
-#include "analysis/cli/hooks.h"
 #include "analysis/runner/load.h"
-#include "analysis/runner/own_files.h"
 #include "analysis/store/path.h"
 #include "scenarios/language/read/inputs.h"
+#include "sim/assert.h"
 
 struct claiming {
+    const struct command *command;
     struct arena arena;
     struct failure failure;
 };
@@ -59,6 +55,10 @@ static bool claim(struct claiming *c, enum file_use use, const char *text, const
         claim_words(c, text, option);
         break;
     case FILE_WRITTEN:
+    case FILE_JUNIT:
+    case FILE_TRACE:
+    case FILE_CSV:
+    case FILE_ALERTS:
     case FILE_PRINTED:
         (void) claims_add(CLAIM_WRITE, use == FILE_PRINTED ? "-" : text, option, &c->failure);
         break;
@@ -80,13 +80,42 @@ static const char *claim_for_scenario(const char *path, struct arena *arena)
     return refusal;
 }
 
+/* The kinds of output that the file can become; 0 if it is no output. */
+static unsigned kinds_of(const struct command *command, enum file_use use)
+{
+    switch (use) {
+    case FILE_WRITTEN:
+        sim_assert(command->writes != 0);
+        return command->writes;
+    case FILE_JUNIT:
+        return OUTPUT_JUNIT;
+    case FILE_TRACE:
+        return OUTPUT_TRACE;
+    case FILE_CSV:
+        return OUTPUT_CSV;
+    case FILE_ALERTS:
+        return OUTPUT_ALERTS;
+    case FILE_NONE:
+    case FILE_READ:
+    case FILE_SCENARIO:
+    case FILE_COMMAND:
+    case FILE_PRINTED:
+    case FILE_DATABASE:
+        return 0;
+    }
+    sim_unreachable();
+}
+
+/* Opening an output checks it again, but a refusal must not cost the command's work. */
 static bool check_output(struct claiming *c, enum file_use use, const char *text,
                          const char *option)
 {
-    (void) option;
+    const unsigned kinds = kinds_of(c->command, use);
     if (use == FILE_DATABASE)
         return path_keeps_results(text, &c->failure);
-    return use != FILE_WRITTEN || output_check(text, &c->failure);
+    return kinds == 0
+           || (output_may_replace(text, kinds, option, &c->failure)
+               && output_check(text, &c->failure));
 }
 
 typedef bool file_visitor(struct claiming *c, enum file_use use, const char *text,
@@ -112,47 +141,9 @@ static bool visit_files(const struct cli *cli, file_visitor *visit, struct claim
 
 enum exit_status cli_claim_files(const struct cli *cli)
 {
-    struct claiming c = {0};
+    struct claiming c = {.command = cli->command};
     const bool good = visit_files(cli, claim, &c) && visit_files(cli, check_output, &c);
     arena_free(&c.arena);
     inputs_watch(claim_for_scenario);
     return c.failure.set ? cli_fail_with(&c.failure) : good ? EXIT_WELL : EXIT_MACHINE;
-}
-
-/* The name of a link says nothing about its target. */
-static bool is_named_as_result(const char *path)
-{
-    static const char *const endings[] = {".csv", ".gp", ".html", ".pdf", ".png", ".svg"};
-    const char *dot = strrchr(path, '.');
-    struct stat status;
-    for (size_t i = 0; dot != NULL && i < sizeof endings / sizeof *endings; i++)
-        if (strcasecmp(dot, endings[i]) == 0)
-            return lstat(path, &status) == 0 && S_ISREG(status.st_mode);
-    return false;
-}
-
-static bool is_own_file(const char *path)
-{
-    char start[16384];
-    FILE *file = fopen(path, "rb");
-    if (file == NULL) {
-        (void) memory_check_error(errno);
-        return false;
-    }
-    start[fread(start, 1, sizeof start - 1, file)] = '\0';
-    (void) fclose(file);
-    return own_file_kind(start) != NULL;
-}
-
-bool cli_may_replace(const char *path, struct failure *failure)
-{
-    struct stat status;
-    const bool has_contents
-        = stat(path, &status) == 0 && S_ISREG(status.st_mode) && status.st_size > 0;
-    if (!has_contents || is_named_as_result(path) || is_own_file(path))
-        return true;
-    return failure_set_user(failure,
-                            "%s exists, and may be a system's configuration; give the output "
-                            "another name, or remove the file. The exact check is " WITHOUT_OPERATE,
-                            path);
 }

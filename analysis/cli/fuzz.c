@@ -55,6 +55,7 @@ const struct command fuzz_command = {
     .arguments_min = 0,
     .arguments_max = 1,
     .first_argument = FILE_SCENARIO,
+    .writes = OUTPUT_SCENARIO,
     .about = "search for election bugs, and write a regression test",
     .details
     = "Tests the code of --node, --program or --plugin, or a model. With --node, it learns which\n"

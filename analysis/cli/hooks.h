@@ -10,10 +10,6 @@
 /* registry.c must keep a place for a command of this name. */
 void command_register(const struct command *command);
 
-/* Without analysis/operate, any file could be a configuration. So an output replaces only what is
- * clearly a result or a scenario. False after *failure. */
-bool cli_may_replace(const char *path, struct failure *failure);
-
 extern const struct cli_option option_node, option_server_file, option_leads,
     option_steps_down; /* of `fuzz` */
 

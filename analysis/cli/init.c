@@ -51,7 +51,8 @@ static enum exit_status create(const char *path)
     struct output out;
     if (output_exists(path))
         return cli_fail(EXIT_USAGE, "%s exists already; name a new file: conclave init FILE", path);
-    if (!output_open_new(&out, path, &failure) || !output_finish_with(&out, scenario, &failure))
+    if (!output_open_new(&out, path, OUTPUT_ORIGINAL, &failure)
+        || !output_finish_with(&out, scenario, &failure))
         return cli_fail_with(&failure);
     return EXIT_WELL;
 }

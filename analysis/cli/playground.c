@@ -19,6 +19,7 @@ const struct command playground_command = {
     .arguments_max = 1,
     .first_argument = FILE_SCENARIO,
     .implied_argument = "quickstart",
+    .writes = OUTPUT_HTML,
     .about = "write an interactive web page for injecting faults",
     .details
     = "The page shows the servers, their messages and their elections. Kill a server or block a "

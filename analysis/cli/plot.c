@@ -14,7 +14,7 @@ static const struct cli_option option_style
     = {"--style", VALUE_TEXT, FILE_NONE, "STYLE",
        "of a distribution: box (default), histogram, cdf, tail (up to 8 curves)"};
 static const struct cli_option option_csv
-    = {"--csv", VALUE_TEXT, FILE_WRITTEN, "FILE",
+    = {"--csv", VALUE_TEXT, FILE_CSV, "FILE",
        "write the data of the plot as CSV, in seconds and fractions of 1"};
 static const struct cli_option option_terminal
     = {"--terminal", VALUE_FLAG, FILE_NONE, NULL, "draw in the terminal"};
@@ -295,6 +295,7 @@ const struct command plot_command = {
     .arguments_min = 1,
     .arguments_max = 1,
     .first_argument = FILE_SCENARIO,
+    .writes = OUTPUT_PICTURE | OUTPUT_GNUPLOT,
     .about = "plot stored runs, or a run of a scenario, as SVG, PNG or PDF",
     .details
     = "`conclave list plots` shows all kinds. The extension of -o selects the format; -o NAME.gp\n"

@@ -42,7 +42,7 @@ static enum exit_status run(struct cli *cli)
         report.playground = playground = web_page_read(&failure);
         good = playground != NULL;
     }
-    good = good && output_open(&out, path, &failure);
+    good = good && output_open(&out, path, OUTPUT_HTML, &failure);
     if (good) {
         report.out = out.file;
         good = report_write(&report);
@@ -63,6 +63,7 @@ const struct command report_command = {
     .arguments_min = 1,
     .arguments_max = 1,
     .first_argument = FILE_READ,
+    .writes = OUTPUT_HTML,
     .about = "write an HTML report with a recommendation, plots and tables",
     .details
     = "The report begins with the answer of `compare`, the default plot of `plot`, and the "

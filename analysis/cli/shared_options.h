@@ -30,9 +30,9 @@
     X(all, "--all", VALUE_FLAG, FILE_NONE, NULL, "print all details")                              \
     X(strict, "--strict", VALUE_FLAG, FILE_NONE, NULL,                                             \
       "exit with status 1 also if something was not tested, or is undecided")                      \
-    X(junit, "--junit", VALUE_TEXT, FILE_WRITTEN, "FILE",                                          \
+    X(junit, "--junit", VALUE_TEXT, FILE_JUNIT, "FILE",                                            \
       "write JUnit XML, with a test case for each expectation")                                    \
-    X(trace, "--trace", VALUE_TEXT, FILE_WRITTEN, "FILE",                                          \
+    X(trace, "--trace", VALUE_TEXT, FILE_TRACE, "FILE",                                            \
       "write a line for every event of the run; - means standard output")                          \
     X(output, "-o", VALUE_TEXT, FILE_WRITTEN, "FILE",                                              \
       "output file; its ending selects the format")                                                \

@@ -33,6 +33,7 @@ const struct command shrink_command = {
     .arguments_min = 1,
     .arguments_max = 1,
     .first_argument = FILE_SCENARIO,
+    .writes = OUTPUT_SCENARIO,
     .about = "reduce a failing run to a minimal scenario",
     .details
     = "Writes a smaller scenario that shows the same problem as the run with --seed. The problem\n"

@@ -63,6 +63,7 @@ const struct command timeline_command = {
     .arguments_min = 1,
     .arguments_max = 1,
     .first_argument = FILE_SCENARIO,
+    .writes = OUTPUT_PICTURE | OUTPUT_TRACE,
     .about = "draw the messages of one run as a space-time diagram",
     .details
     = "The diagram shows one election (--election N; default: the first after the start) with the\n"

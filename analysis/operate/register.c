@@ -1,6 +1,5 @@
 #include "analysis/operate/register.h"
 
-#include "analysis/base/claims.h"
 #include "analysis/cli/hooks.h"
 #include "analysis/operate/import/base.h"
 #include "analysis/operate/import/import.h"
@@ -23,5 +22,4 @@ void operate_register(void)
     file_topic_register(&log_fields_topic);
     not_scenario_recognise_with(import_recognise);
     bases_read_configurations_with(import_as_base);
-    claims_protect_configurations(import_recognise_file);
 }

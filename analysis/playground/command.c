@@ -41,7 +41,7 @@ static bool write_to(const char *path, const char *data, struct failure *failure
 {
     struct output out = {0};
     char *page = web_page_read(failure);
-    bool good = page != NULL && output_open(&out, path, failure)
+    bool good = page != NULL && output_open(&out, path, OUTPUT_HTML, failure)
                 && web_page_write(out.file, page, data, failure);
     free(page);
     return output_close(&out, good, failure) && good;

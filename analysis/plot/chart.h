@@ -12,6 +12,7 @@
 #include <stdio.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/base/output_kinds.h"
 #include "analysis/variants/view.h"
 #include "scenarios/language/text/wording.h"
 #include "sim/metrics.h"

@@ -120,14 +120,14 @@ static bool write_all(const struct plot_kind *kind, const struct chart *chart,
 {
     const char *csv = to->csv, *picture = to->picture;
     struct output drawn = {0}, data = {0}, screen = {0};
-    bool good = (csv == NULL || output_open(&data, csv, failure))
-                && (picture == NULL || output_open(&drawn, picture, failure));
+    bool good = (csv == NULL || output_open(&data, csv, OUTPUT_CSV, failure))
+                && (picture == NULL || output_open(&drawn, picture, to->format.output, failure));
     if (good && csv != NULL)
         fwrite(chart->csv_text, 1, chart->csv_size, data.file);
     good = good && (csv == NULL || output_flush(&data, failure))
            && (picture == NULL || plot_draw(kind, chart, &to->format, drawn.file, failure));
     if (good && to->terminal)
-        good = output_open(&screen, "-", failure)
+        good = output_open(&screen, "-", OUTPUT_PICTURE, failure)
                && plot_draw(kind, chart, plot_format_find("terminal"), screen.file, failure);
     good = output_close(&screen, good, failure) && good;
     good = output_close(&drawn, good, failure) && good;

@@ -117,7 +117,7 @@ static bool walk_next(struct walk *w)
 static void write_csv(struct chart *chart, const struct plot_runs *runs,
                       const struct lengths *samples, const struct lengths *drawn)
 {
-    chart_csv_block(chart, "series,time_s,share_percent,label",
+    chart_csv_block(chart, CSV_OF_SHARES,
                     drawn != NULL ? "drawn_time_s,drawn_share_percent" : NULL);
     for (unsigned i = 0, series = 0; i < runs->series_count; i++) {
         struct walk other = {.s = drawn != NULL ? &drawn[i] : NULL, .most = POINTS_MAX};
@@ -140,7 +140,7 @@ static void write_csv(struct chart *chart, const struct plot_runs *runs,
 static void write_values(struct chart *chart, const struct plot_runs *runs,
                          const struct lengths *samples)
 {
-    chart_csv_block(chart, "label,run,value,at_least", NULL);
+    chart_csv_block(chart, CSV_OF_RUN_VALUES, NULL);
     for (unsigned i = 0; i < runs->series_count; i++)
         for (size_t k = 0; k < samples[i].count; k++) {
             const struct run_value *v = &samples[i].ranking.sorted[k];

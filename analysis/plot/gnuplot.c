@@ -15,6 +15,7 @@
 
 #include "analysis/base/leftovers.h"
 #include "analysis/base/memory.h"
+#include "analysis/base/output_kinds.h"
 #include "analysis/base/program_path.h"
 
 #define SUDO "sudo "
@@ -241,14 +242,14 @@ static void remove_date(char *picture, size_t size)
     for (size_t i = 0; i + length < size; i++)
         if (memcmp(picture + i, key, length) == 0)
             for (size_t k = i + length; k < size && isdigit((unsigned char) picture[k]); k++)
-                picture[k] = "20000101000000"[(k - i - length) % 14];
+                picture[k] = DATE_OF_PDF[(k - i - length) % 14];
 }
 
 /* In an SVG, gnuplot's diamond is a turned square, and so 1.4 times as wide as in other formats.
  * The square has its own stroke, so the scale can take the place of that attribute. */
 static void shrink_diamonds(char *picture, size_t size)
 {
-    static const char turned[] = "id='gpPt11' stroke='currentColor' transform='rotate(45)'";
+    static const char turned[] = GNUPLOT_OWN_DIAMOND;
     static const char shrunk[] = "id='gpPt11' transform='rotate(45) scale(0.75)'          ";
     _Static_assert(sizeof turned == sizeof shrunk, "the picture keeps its size");
     for (size_t i = 0; i + sizeof turned <= size; i++)

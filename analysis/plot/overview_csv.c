@@ -163,7 +163,7 @@ static bool write_rows(struct database *database, const struct plot_runs *runs, 
     const bool good = points_read(database, &p, metric, chart, failure);
     chart->has_caveats = true;
     chart->panel_metric = &metric_infos[metric];
-    chart_csv_block(chart, "label,estimate,low,high,runs", NULL);
+    chart_csv_block(chart, CSV_OF_OVERVIEW, NULL);
     for (unsigned i = 0; good && i < runs->series_count; i++) {
         chart_cell_text(chart, runs->labels[i]);
         points_write_estimate(chart, &p.table.rows[i]);

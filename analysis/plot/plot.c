@@ -244,11 +244,11 @@ bool plot_build(const struct plot_kind *kind, struct database *database,
 /* ---- Formats --------------------------------------------------------------------------------- */
 
 static const struct plot_format formats[] = {
-    {.name = "svg", .medium = MEDIUM_SVG},
-    {.name = "png", .medium = MEDIUM_PNG},
-    {.name = "pdf", .medium = MEDIUM_PDF},
-    {.name = "terminal", .medium = MEDIUM_TERMINAL},
-    {.name = "gp", .medium = MEDIUM_SVG, .is_program = true},
+    {.name = "svg", .medium = MEDIUM_SVG, .output = OUTPUT_PICTURE},
+    {.name = "png", .medium = MEDIUM_PNG, .output = OUTPUT_PICTURE},
+    {.name = "pdf", .medium = MEDIUM_PDF, .output = OUTPUT_PICTURE},
+    {.name = "terminal", .medium = MEDIUM_TERMINAL, .output = OUTPUT_PICTURE},
+    {.name = "gp", .medium = MEDIUM_SVG, .output = OUTPUT_GNUPLOT},
 };
 
 const struct plot_format *plot_format_find(const char *name)
@@ -327,7 +327,7 @@ bool plot_draw(const struct plot_kind *kind, const struct chart *chart,
     plot_write_program(kind, chart, format, builder_open(&b, &arena));
     const char *program = builder_close(&b);
     bool good = true;
-    if (format->is_program)
+    if (format->output == OUTPUT_GNUPLOT)
         fwrite(program, 1, b.size, out); /* closing the file reports an error */
     else if (format->medium == MEDIUM_TERMINAL)
         good = draw_in_terminal(program, b.size, out, failure);

@@ -74,7 +74,7 @@ bool plot_build(const struct plot_kind *kind, struct database *database,
 struct plot_format {
     const char *name; /* the ending of the file name, such as "svg"; "terminal" for the screen */
     enum canvas_medium medium;
-    bool is_program; /* write the gnuplot program itself */
+    enum output_kind output; /* OUTPUT_GNUPLOT: write the gnuplot program itself */
     struct canvas_size size;
 };
 

@@ -8,7 +8,7 @@
 static void write_csv(struct chart *chart, const struct points *p, const struct table *drawn)
 {
     chart->has_caveats = true;
-    chart_csv_block(chart, "series,x,estimate,low,high,runs,value,label",
+    chart_csv_block(chart, CSV_OF_SENSITIVITY,
                     drawn != NULL ? "drawn_metric,drawn_estimate,drawn_low,drawn_high,drawn_runs"
                                   : NULL);
     for (size_t i = 0, number = 0, last = SIZE_MAX; i < p->table.count; i++) {

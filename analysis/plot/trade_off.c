@@ -67,7 +67,7 @@ static struct scatter_value value_of(const struct table_row *row)
 static void write_csv(const struct trade *t, const struct trade *drawn, struct chart *chart)
 {
     chart->has_caveats = true;
-    chart_csv_block(chart, "series,x,x_low,x_high,y,y_low,y_high,best,runs,label",
+    chart_csv_block(chart, CSV_OF_TRADE_OFF,
                     "drawn_metric,drawn_y,drawn_y_low,drawn_y_high,drawn_best");
     for (unsigned i = 0, shown = 0; i < t->count; i++) {
         const struct point *p = &t->points[i], *q = &drawn->points[i];

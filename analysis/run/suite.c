@@ -197,7 +197,7 @@ static bool take_file(struct suite *s, const char *path)
 static bool write_junit(struct suite *s)
 {
     struct output junit = {0};
-    if (!output_open(&junit, s->junit, &s->failure))
+    if (!output_open(&junit, s->junit, OUTPUT_JUNIT, &s->failure))
         return false;
     suite_print_junit(&s->report, &s->arena, s->strict, junit.file);
     return output_close(&junit, true, &s->failure);

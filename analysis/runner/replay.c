@@ -74,7 +74,7 @@ enum exit_status replay_run(const struct replay_request *request)
     struct failure failure = {0};
     struct output file = {0};
     const bool traced = request->trace != NULL;
-    if (traced && !output_open(&file, request->trace, &failure))
+    if (traced && !output_open(&file, request->trace, OUTPUT_TRACE, &failure))
         return cli_fail_with(&failure);
     struct loaded_run stored;
     struct run_record record;

@@ -180,7 +180,7 @@ static bool open_inputs(struct merge *m, struct failure *failure)
 /* A merge that fails removes its temporary file, so it needs no journal on the disk. */
 static bool open_output(struct merge *m, struct failure *failure)
 {
-    if (!output_open_new(&m->file, m->output, failure))
+    if (!output_open_new(&m->file, m->output, OUTPUT_ORIGINAL, failure))
         return false;
     if (path_open(m->file.temporary, 0, &m->db) != SQLITE_OK)
         return failure_set(failure, "%s: %s", m->output, sqlite3_errmsg(m->db));

@@ -23,7 +23,8 @@ unset COLUMNS
 # Real time and the version differ from run to run.
 steady() {
     sed -E 's/ in [0-9.]+ [a-z]+, [0-9. kM]+ events\/s/ in TIME/; s/[0-9]+\.[0-9]+\.[0-9]+\+[0-9a-f]{8}/VERSION/g' \
-        | sed -E "s/\"build\": \"[0-9a-f]{8}/\"build\": \"DIGEST/; s|$CONCLAVE_SCENARIOS|scenarios|g"
+        | sed -E "s/\"build\": \"[0-9a-f]{8}/\"build\": \"DIGEST/; s|$CONCLAVE_SCENARIOS|scenarios|g" \
+        | sed -E '/^# Conclave replaces/s/[0-9a-f]{16}/DIGEST/'
 }
 
 record() { # NAME

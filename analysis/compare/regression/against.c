@@ -21,7 +21,7 @@ static bool write_junit(const struct regression *r, const char *path, const stru
     if (is_same_file(path, r->request.paths[SIDE_OLD])
         || is_same_file(path, r->request.paths[SIDE_NEW]))
         return failure_set_user(failure, "--junit %s would overwrite the database", path);
-    if (!output_open(&output, path, failure))
+    if (!output_open(&output, path, OUTPUT_JUNIT, failure))
         return false;
     junit_write(tests, "regressions", output.file);
     return output_close(&output, true, failure);

@@ -44,6 +44,7 @@ const struct command import_command = {
     .arguments_max = ARGUMENTS_MAX,
     .first_argument = FILE_READ,
     .other_arguments = FILE_READ,
+    .writes = OUTPUT_SCENARIO,
     .about = "convert a system's configuration into a scenario",
     .details
     = "Reads the configuration of a system such as etcd (`conclave list systems`) and writes a\n"

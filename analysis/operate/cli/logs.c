@@ -49,6 +49,7 @@ const struct command logs_command = {
     .first_argument = FILE_READ,
     .other_arguments = FILE_READ,
     .implied_argument = "-",
+    .writes = OUTPUT_SCENARIO | OUTPUT_HTML | OUTPUT_MARKDOWN,
     .about = "reconstruct leader changes and their causes from logs",
     .details
     = "Reads the logs of the members of etcd, Kubernetes components and operators, Patroni, Redis\n"

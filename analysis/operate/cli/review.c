@@ -6,7 +6,7 @@
 #include "analysis/operate/review/command.h"
 
 static const struct cli_option option_alerts
-    = {"--alerts", VALUE_TEXT, FILE_WRITTEN, "FILE", "write alerting rules for Prometheus"};
+    = {"--alerts", VALUE_TEXT, FILE_ALERTS, "FILE", "write alerting rules for Prometheus"};
 
 static bool ends_with(const char *path, const char *ending)
 {
@@ -47,6 +47,7 @@ const struct command review_command = {
     .arguments_max = ARGUMENTS_MAX,
     .first_argument = FILE_SCENARIO,
     .other_arguments = FILE_READ,
+    .writes = OUTPUT_HTML | OUTPUT_MARKDOWN,
     .about = "review a cluster's configuration, and recommend fixes",
     .details
     = "INPUT is a scenario, or what `conclave import` takes. The review combines the results of "

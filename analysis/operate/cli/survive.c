@@ -33,6 +33,7 @@ const struct command survive_command = {
     .arguments_min = 1,
     .arguments_max = 1,
     .first_argument = FILE_SCENARIO,
+    .writes = OUTPUT_PICTURE | OUTPUT_GNUPLOT,
     .about = "find the failures and stalls that a cluster survives",
     .details
     = "Ignores the scenario's faults. Tries the loss of each process, machine and region, "

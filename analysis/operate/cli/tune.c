@@ -77,6 +77,7 @@ const struct command tune_command = {
     .arguments_min = 1,
     .arguments_max = 1,
     .first_argument = FILE_SCENARIO,
+    .writes = OUTPUT_SCENARIO | OUTPUT_PICTURE | OUTPUT_GNUPLOT,
     .about = "recommend timeouts and settings, with their trade-offs",
     .details
     = "It runs the scenario and some standard failures, and looks for a change that "

@@ -157,14 +157,6 @@ static bool refuse_base(const struct reading *g)
     return false;
 }
 
-static bool is_recognised(const char *path)
-{
-    struct failure failure = {0};
-    const bool is_configuration = import_recognise_file(path, &failure) != NULL;
-    failure_clear(&failure);
-    return is_configuration;
-}
-
 /* The messages of `import` can quote their file, which here a stranger may have chosen. Once a
  * system is found, they quote only its settings. */
 static bool may_show(const struct reading *g, const struct diagnostic *d)
@@ -173,7 +165,8 @@ static bool may_show(const struct reading *g, const struct diagnostic *d)
     for (unsigned i = 0; i < g->wanted.file_count; i++)
         is_of_base |= bases_cover(g->configurations[i]->identity, d->file);
     const bool is_of_scenario = d->line_text != NULL || (!is_of_base && d->line == 0);
-    return is_of_scenario || g->has_system || (is_of_base && is_recognised(d->file));
+    return is_of_scenario || g->has_system
+           || (is_of_base && import_recognise_file(d->file) != NULL);
 }
 
 /* A suggestion of `import` speaks of its options. */

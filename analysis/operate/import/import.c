@@ -1,6 +1,5 @@
 #include "analysis/operate/import/import.h"
 
-#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -66,7 +65,8 @@ bool import_make(const struct import_request *request, struct import_result *res
 bool import_save(const struct import_result *result, const char *path, struct failure *failure)
 {
     struct output out = {0};
-    return output_open(&out, path, failure) && side_files_save(result->cluster, &out, failure);
+    return output_open(&out, path, OUTPUT_SCENARIO, failure)
+           && side_files_save(result->cluster, &out, failure);
 }
 
 void import_free(struct import_result *result)
@@ -122,41 +122,18 @@ const char *import_recognise(const char *text, size_t length)
     return name;
 }
 
-/* A configuration in another encoding is not read, but it must not be overwritten either. */
-static const char *recognise_saved(char *bytes, size_t length)
-{
-    const char *name = import_recognise(bytes, length);
-    if (name != NULL)
-        return name;
-    struct encoding_damage damage = {0};
-    length = encoding_repair(bytes, length, &damage);
-    size_t mark = 0; /* what became of a byte-order mark */
-    while (mark < length && bytes[mark] == '?')
-        mark++;
-    return encoding_is_other(&damage) ? import_recognise(bytes + mark, length - mark) : NULL;
-}
-
-const char *import_recognise_file(const char *path, struct failure *failure)
+const char *import_recognise_file(const char *path)
 {
     struct stat status;
-    if (stat(path, &status) != 0 || !S_ISREG(status.st_mode) || status.st_size == 0
+    if (stat(path, &status) != 0 || !S_ISREG(status.st_mode)
         || (uintmax_t) status.st_size > IMPORT_BYTES_MAX)
         return NULL;
     FILE *file = fopen(path, "rb");
-    if (file == NULL && errno == ENOENT) /* such as the journal of another command's database */
+    if (file == NULL)
         return NULL;
-    char *text = file != NULL ? memory_resize(NULL, (size_t) status.st_size, 1) : NULL;
-    const size_t length = text != NULL ? fread(text, 1, (size_t) status.st_size, file) : 0;
-    const char *name = NULL;
-    if (text != NULL && ferror(file) == 0)
-        name = recognise_saved(text, length);
-    else
-        (void) failure_set_user(failure,
-                                "%s: %s, so Conclave cannot tell whether this is a configuration; "
-                                "remove the file, or give the output another name",
-                                path, strerror(memory_check_error(errno)));
-    if (file != NULL)
-        (void) fclose(file);
+    char *text = memory_resize(NULL, (size_t) status.st_size, 1);
+    const char *name = import_recognise(text, fread(text, 1, (size_t) status.st_size, file));
+    (void) fclose(file);
     free(text);
     return name;
 }

@@ -50,7 +50,7 @@ void import_free(struct import_result *result);
 /* The name of the system whose configuration this text is, perhaps one with errors; NULL if it is
  * none. The name is valid as long as the program runs. */
 const char *import_recognise(const char *text, size_t length);
-/* The same for a file, which may be missing. Sets *failure if it cannot tell. */
-const char *import_recognise_file(const char *path, struct failure *failure);
+/* The same for a file, which may be missing or unreadable. */
+const char *import_recognise_file(const char *path);
 
 #endif

@@ -29,14 +29,19 @@ static bool reads_recording(struct cluster *c, const char *scenario, const char 
     return strstr(scenario, builder_close(&b)) != NULL;
 }
 
+static bool holds(struct cluster *c, const char *path, struct slice text)
+{
+    const char *old = text_of(c, path);
+    return strlen(old) == text.length && memcmp(old, text.text, text.length) == 0;
+}
+
 /* Whether the recording may have this path. */
 static bool may_take(struct cluster *c, const char *path, struct slice text)
 {
     struct stat status;
     if (lstat(path, &status) != 0) /* if it is not missing, writing tells the error */
         return true;
-    const char *old = text_of(c, path);
-    if (strlen(old) == text.length && memcmp(old, text.text, text.length) == 0)
+    if (holds(c, path, text))
         return true;
     if (!reads_recording(c, text_of(c, c->request.output), base_name(path)))
         return false;
@@ -80,7 +85,9 @@ bool side_files_save(struct cluster *c, struct output *out, struct failure *fail
 {
     bool good = put(out, &c->text, failure);
     for (struct side_file *f = c->side_files; good && f != NULL; f = f->next)
-        good = output_open(&f->out, f->path, failure) && put(&f->out, &f->content, failure);
+        if (!holds(c, f->path, (struct slice){f->content.text, f->content.length}))
+            good = output_open(&f->out, f->path, OUTPUT_RECORDING, failure)
+                   && put(&f->out, &f->content, failure);
     good = output_close(out, good, failure) && good;
     for (struct side_file *f = c->side_files; f != NULL; f = f->next)
         good = output_close(&f->out, good, failure) && good;

@@ -130,12 +130,13 @@ static bool read_timeline(struct work *w)
 static bool write_report(struct work *w)
 {
     const struct logs_request *r = w->request;
+    const bool is_markdown = path_has_ending(r->output, ".md");
     struct output out = {0};
-    if (!output_open(&out, r->output, &w->failure))
+    if (!output_open(&out, r->output, is_markdown ? OUTPUT_MARKDOWN : OUTPUT_HTML, &w->failure))
         return false;
     const bool good = log_scenario_find_fix(&w->timeline, r, &w->fit, &w->wrong);
     if (good)
-        log_report_write(out.file, &w->timeline, &w->fit, path_has_ending(r->output, ".md"));
+        log_report_write(out.file, &w->timeline, &w->fit, is_markdown);
     return output_close(&out, good, &w->failure) && good;
 }
 

@@ -16,8 +16,10 @@ struct files {
 static bool open_files(const struct review_request *request, struct files *files,
                        struct failure *failure)
 {
-    return (request->page == NULL || output_open(&files->page, request->page, failure))
-           && (request->alerts == NULL || output_open(&files->alerts, request->alerts, failure));
+    const enum output_kind kind = request->markdown ? OUTPUT_MARKDOWN : OUTPUT_HTML;
+    return (request->page == NULL || output_open(&files->page, request->page, kind, failure))
+           && (request->alerts == NULL
+               || output_open(&files->alerts, request->alerts, OUTPUT_ALERTS, failure));
 }
 
 static bool write_files(const struct review_request *request, const struct reviews *all,

@@ -4,6 +4,7 @@
 #include "analysis/base/interrupt.h"
 #include "analysis/base/output.h"
 #include "analysis/base/text.h"
+#include "analysis/plot/plot.h"
 #include "analysis/runner/warnings.h"
 
 /* Beyond these, the trials would take hours. */
@@ -124,7 +125,8 @@ static enum exit_status survey_all(const struct survive_request *request, const 
     }
     enum exit_status status = good ? conclude(request, all) : EXIT_MACHINE;
     if (status != EXIT_MACHINE && request->picture != NULL
-        && output_open(&picture, request->picture, &failure)) {
+        && output_open(&picture, request->picture, plot_format_find(request->picture)->output,
+                       &failure)) {
         const bool drawn = survive_draw(all, request->picture, picture.file, &failure);
         (void) output_close(&picture, drawn, &failure);
     }

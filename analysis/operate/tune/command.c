@@ -30,7 +30,7 @@ static bool goes_on(const char *line)
     return strchr(" \t-#\r\n", *line) != NULL;
 }
 
-/* Copies the text without its `variants:`, because the new ones replace them. */
+/* Copies the text without its seal, and without its `variants:`, which the new ones replace. */
 static void copy_text(const char *text, FILE *out)
 {
     bool leaves_out = false;
@@ -38,7 +38,7 @@ static void copy_text(const char *text, FILE *out)
         size_t length = strcspn(text, "\n");
         length += text[length] == '\n';
         leaves_out = begins_variants(text) || (leaves_out && goes_on(text));
-        if (!leaves_out)
+        if (!leaves_out && !output_kind_is_seal(text))
             fwrite(text, 1, length, out);
         text += length;
         if (*text == '\0' && text[-1] != '\n')
@@ -189,10 +189,12 @@ static enum exit_status write_file(struct tune *t, const struct tune_command_req
 {
     struct failure failure = {0};
     struct output out = {0};
-    if (!output_open(&out, path, &failure))
+    const enum output_kind kind
+        = file_name_is_yaml(path) ? OUTPUT_SCENARIO : plot_format_find(path)->output;
+    if (!output_open(&out, path, kind, &failure))
         return cli_fail_with(&failure);
     enum exit_status status = EXIT_WELL;
-    if (file_name_is_yaml(path))
+    if (kind == OUTPUT_SCENARIO)
         status = write_scenario(t, request, loaded, out.file);
     else if (!tune_draw(t, path, out.file, &failure))
         status = cli_fail_with(&failure);

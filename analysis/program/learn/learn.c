@@ -74,7 +74,7 @@ static bool save(struct learning *l, const struct choice *c)
     struct output out = {0};
     const char *text
         = arena_format(&l->arena, "%s%s%s", l->heading, l->keys, file_write_roles(&l->probes, c));
-    if (!output_open_new(&out, l->path, &l->failure)
+    if (!output_open_new(&out, l->path, OUTPUT_ORIGINAL, &l->failure)
         || !output_finish_with(&out, text, &l->failure)) {
         if (!is_for_commands(l))
             return false;

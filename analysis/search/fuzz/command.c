@@ -100,7 +100,7 @@ static bool write_junit(const char *path, const struct fuzz_result *result, stru
     struct output out;
     if (path == NULL)
         return true;
-    if (!output_open(&out, path, failure))
+    if (!output_open(&out, path, OUTPUT_JUNIT, failure))
         return false;
     fuzz_write_junit(result, out.file);
     return output_close(&out, true, failure);

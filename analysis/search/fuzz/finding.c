@@ -41,7 +41,7 @@ static bool save(struct finding *f, const char *path)
 {
     struct output out = {0};
     failure_clear(&f->unsaved);
-    if ((f->may_replace ? output_open : output_open_new)(&out, path, &f->unsaved)
+    if ((f->may_replace ? output_open : output_open_new)(&out, path, OUTPUT_SCENARIO, &f->unsaved)
         && output_finish_with(&out, f->text, &f->unsaved))
         f->may_replace = true;
     f->is_name_taken = !f->may_replace && output_exists(path);

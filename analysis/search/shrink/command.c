@@ -165,7 +165,8 @@ static enum exit_status save(struct shrink_job *j, const char *remarks, const ch
     const bool is_printed = strcmp(j->path, "-") == 0;
     const char *name = is_printed ? "standard output" : j->path;
     struct output out = {0};
-    if (!output_open(&out, j->path, &j->failure) || !output_finish_with(&out, file, &j->failure)) {
+    if (!output_open(&out, j->path, OUTPUT_SCENARIO, &j->failure)
+        || !output_finish_with(&out, file, &j->failure)) {
         const enum exit_status status = cli_fail_with(&j->failure);
         (void) cli_say("the scenario goes to standard output instead");
         fputs(file, stdout);

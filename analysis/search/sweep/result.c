@@ -209,7 +209,7 @@ static enum exit_status write_junit(struct sweep *s, const struct evaluation *ev
     struct failure failure = {0};
     if (s->request->junit == NULL)
         return EXIT_WELL;
-    if (!output_open(&out, s->request->junit, &failure))
+    if (!output_open(&out, s->request->junit, OUTPUT_JUNIT, &failure))
         return cli_fail_with(&failure);
     sweep_write_junit(s, evaluation, error, out.file);
     return output_close(&out, true, &failure) ? EXIT_WELL : cli_fail_with(&failure);

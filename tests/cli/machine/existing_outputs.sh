@@ -16,56 +16,145 @@ changes_nothing() {
     "$@"
     [ "$(state)" = "$before" ] || fail "a file has changed"
 }
-# spares FILE ARGUMENT…: the command refuses to replace this configuration.
-spares() { changes_nothing refuses "$1, but this file is a configuration of" "${@:2}"; }
-replace() { ends_with 0 run s.yaml --junit "$1"; inside "$1" says '<testsuite'; }
+# spares FILE ARGUMENT…: the command refuses to replace this file, and says what to do.
+spares() {
+    changes_nothing refuses "would replace $1, which" "${@:2}"
+    says 'remove or rename the file'
+}
 
 echo '{duration: 2s, algorithm: raft, cluster: {nodes: 3}}' >s.yaml
 gzip -dc "$root/tests/data/logs/patroni-store.log.gz" >p.log
 ends_with 0 run s.yaml --db r.db
 
-# ---- No output replaces a configuration ----
+# ---- An output replaces only an empty file, or an earlier output of its kind ----
 
 for member in a b c; do cp "$samples/etcd.conf.yml" etcd-$member.yml; done
+echo '{duration: 2s, algorithm: raft, cluster: {nodes: 3}, faults: [{at: 1s, crash: leader}], expect: [elections == 0]}' >failing.yaml
+ends_with 0 sweep s.yaml --runs 2 --db sweep.db
+mkdir earlier
+
+# The kind, whether it has a seal, the file's ending, and a command line whose last word is the option.
+writers() {
+    cat <<'END'
+junit no xml run s.yaml --junit
+junit no xml run s.yaml failing.yaml --junit
+junit no xml check s.yaml --junit
+junit no xml sweep s.yaml --runs 2 --db sweep.db --replace --junit
+junit no xml compare sweep.db --strict --junit
+junit no xml compare sweep.db --against sweep.db --junit
+junit no xml fuzz s.yaml --runs 2 --junit
+trace no txt run s.yaml --trace
+trace no txt replay r.db 1 --trace
+trace no txt timeline failing.yaml -o
+trace no json timeline failing.yaml -o
+trace no log timeline failing.yaml -o
+picture no svg timeline failing.yaml -o
+picture no png timeline failing.yaml -o
+picture no pdf timeline failing.yaml -o
+picture no svg plot r.db --kind leadership -o
+picture no png plot r.db --kind leadership -o
+picture no pdf plot r.db --kind leadership -o
+picture no svg survive s.yaml -o
+csv no csv plot r.db --kind leadership --csv
+html no html report r.db -o
+html no html logs p.log -o
+html no html review etcd-a.yml -o
+recording no csv probe --duration 1ms -o
+gnuplot yes gp plot r.db --kind leadership -o
+scenario yes yaml import etcd-a.yml -o
+scenario yes yaml logs p.log -o
+scenario yes yaml shrink failing.yaml -o
+scenario yes yaml tune quickstart -o
+markdown yes md logs p.log -o
+markdown yes md review etcd-a.yml -o
+alerts yes yml review etcd-a.yml --quiet --alerts
+END
+    if "$conclave" playground s.yaml >/dev/null 2>&1; then echo 'html no html playground s.yaml -o'; fi # not every build has the page
+}
+
+while read -r kind has_seal ending line; do
+    read -ra command <<<"$line"
+    file=file.$ending
+    for mine in s.yaml r.db etcd-a.yml; do
+        cp "$mine" "$file"
+        spares "$file" "${command[@]}" "$file"
+    done
+    : >"$file"
+    ends_with 0,1 "${command[@]}" "$file"
+    [ -s "$file" ] || fail "the file is still empty"
+    ends_with 0,1 "${command[@]}" "$file"
+    cp "$file" "earlier/$kind"
+    if [ "$has_seal" = yes ]; then
+        for edit in '1s/$/ mine/' '$a# mine' '$d'; do
+            sed "$edit" "earlier/$kind" >"$file"
+            spares "$file" "${command[@]}" "$file"
+        done
+    fi
+    rm -f file*
+done < <(writers)
+
+for file in earlier/*; do
+    [ "$file" = earlier/junit ] || spares "$file" run s.yaml --junit "$file"
+    [ "$file" = earlier/scenario ] || spares "$file" import etcd-a.yml -o "$file"
+done
+says 'another kind of output (trace)'
+
+# Each kind of plot has its own columns.
+ends_with 0 sweep failing.yaml --set 'expect=[]' --vary cluster.nodes=3,5 --vary network.loss=0%,1% --runs 3 --db grid.db
+ends_with 0 logs p.log --db night.db
+for plot in 'grid.db --kind '{overview,distribution,downtime,sensitivity,heatmap,lanes,trade-off} \
+    'r.db --kind '{leadership,storm,terms} 'night.db --kind leadership'; do
+    read -ra words <<<"$plot"
+    ends_with 0 plot "${words[@]}" --csv each.csv
+done
+
+spares failing.yaml fuzz s.yaml -o failing.yaml
+
+# The shell makes the first file the output.
 spares etcd-a.yml review --alerts etcd-*.yml
-says '--alerts would write' 'configuration of etcd'
+says '--alerts would replace'
 ln -s etcd-a.yml link.md
 spares link.md review s.yaml -o link.md
-spares etcd-a.yml import etcd-b.yml -o etcd-a.yml
-spares etcd-a.yml logs p.log -o etcd-a.yml
-spares etcd-a.yml tune s.yaml -o etcd-a.yml
-spares etcd-a.yml run s.yaml --trace etcd-a.yml
-spares etcd-a.yml run s.yaml --db etcd-a.yml
-spares etcd-a.yml plot r.db --kind downtime --csv etcd-a.yml
-cp etcd-a.yml s.db # the default of --db
-spares s.db sweep s.yaml
-rm s.db link.md
+rm link.md
+# SQLite refuses other files.
+changes_nothing ends_with 2 run s.yaml --db etcd-a.yml
 
-for file in "$samples"/* "$root"/tests/unit/import/kept/*; do
-    case ${file##*/} in
-        prom-* | stalls-*) continue ;;   # measurements
-        kafka-own-image.yaml) continue ;; # only --system tells what it is
-    esac
-    cat "$file" >real
-    refuses 'is a configuration of' run s.yaml --junit real
-    cmp "$file" real
+# Another program's file of the same format is no earlier output.
+for terminal in svg pdfcairo; do
+    gnuplot -e "set terminal $terminal; plot x" >"theirs.${terminal%cairo}"
+    spares "theirs.${terminal%cairo}" plot r.db --kind leadership -o "theirs.${terminal%cairo}"
 done
+printf '\x89PNG\r\n\x1a\n%060d' 0 >theirs.png
+spares theirs.png plot r.db --kind leadership -o theirs.png
+printf 'time,node,term,comment\n1,a,1,mine\n' >theirs.csv
+spares theirs.csv plot r.db --kind terms --csv theirs.csv
+printf '<!doctype html>\n<html lang="en">\n<head>\n<title>On Conclave</title>\n' >theirs.html
+spares theirs.html report r.db -o theirs.html
+printf '<?xml version="1.0" encoding="UTF-8"?>\n<testsuites>\n  <testsuite name="a" tests="1">\n' >theirs.xml
+spares theirs.xml run s.yaml --junit theirs.xml
 
-# A configuration with a mistake is still one, wherever the mistake is.
-for line in 1 8 '$'; do
-    sed "${line}a broken: [\"" "$samples/patroni.yml" >real
-    spares real run s.yaml --junit real
-done
-printf 'variant: flatcar\nsystemd:\n  units:\n    - contents: |\n        [Service]\n        ExecStart=/usr/bin/etcd --name a\n' >real
-spares real run s.yaml --junit real
+# Line ends and a byte order mark are no edit, and a title may have any characters.
+{ printf '\xef\xbb\xbf' && sed 's/$/\r/' earlier/scenario; } >saved.yaml
+ends_with 0 import etcd-a.yml -o saved.yaml
+for _ in 1 2; do ends_with 0 run s.yaml --set 'scenario="a \"b\"\n<c>"' --junit titled.xml; done
+
+# A copy with other variants has only its own seal.
+ends_with 0,1 tune saved.yaml -o tuned.yaml
+[ "$(grep -c 'while it is unedited' tuned.yaml)" = 1 ] || fail "not one seal" tuned.yaml
+
+# Descriptors and pipes lose nothing.
+echo mine >appended
+"$conclave" run s.yaml --quiet --junit /dev/stdout >>appended
+inside appended says mine '<testsuite'
+ends_with 0 run s.yaml --trace /dev/null --junit >(cat >/dev/null)
 
 # ---- Our own files are no configurations ----
 
-# is_ours FILE: `import` takes the file for no configuration, and an output replaces it.
+# is_ours FILE: `import` takes the file for no configuration.
 is_ours() {
     ends_with 2 import "$1"
     matches 'not the configuration of a real system|not the configuration of a system'
-    replace "$1"
+    rm "$1"
 }
 mkdir own
 systems=(etcd kubernetes)
@@ -130,7 +219,7 @@ keeps_recordings() {
     changes_nothing ends_with 0 "${command[@]}"
     omits replaces
 
-    echo 'of another night' >"$other"
+    echo 'end,1,0' >>"$other"
     ends_with 0 "${command[@]}"
     says "a new recording replaces $other"
     ends_with 0 check k.yaml
@@ -140,6 +229,10 @@ keeps_recordings() {
 }
 keeps_recordings k-store logs p.log
 keeps_recordings k import etcd-a.yml --stalls "$root/tests/unit/import/kept/stalls-quoted.csv"
+
+# The copy of a recording with a comment does not begin like an output.
+{ echo '# rack 4' && cat earlier/recording; } >"$work/noted.csv"
+for _ in 1 2; do ends_with 0 import etcd-a.yml --stalls "$work/noted.csv" -o noted.yaml; done
 
 # ---- Outputs in a folder of logs ----
 
@@ -153,7 +246,7 @@ done
 ends_with 0 logs night --json
 cmp "$work/out" story.json || fail "the outputs have changed the story"
 mv night/p.log night/log.md
-changes_nothing refuses 'would write to night/log.md' logs night -o night/log.md
+changes_nothing refuses 'would replace night/log.md' logs night -o night/log.md
 
 # ---- The user's own `harm` in an older database ----
 
@@ -207,7 +300,7 @@ fi
 trap 'chmod -R u+rwX "$work"; rm -rf "$work"' EXIT
 
 chmod 200 etcd-a.yml
-refuses 'cannot tell whether this is a configuration' run s.yaml --junit etcd-a.yml
+refuses 'which Conclave cannot read' run s.yaml --junit etcd-a.yml
 
 mkdir shelf
 cp r.db shelf/plain.db

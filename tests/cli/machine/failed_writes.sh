@@ -34,7 +34,7 @@ for command in logs run sweep tune; do refuses 'cannot make this file' $command 
 ln -s /dev/full full.yaml
 ends_with 0 shrink s.yaml --for 'availability > 0' -o small.yaml
 ends_with 3 shrink s.yaml --for 'availability > 0' -o full.yaml
-cmp out small.yaml
+sed '$d' small.yaml | cmp - out # only a file has a seal
 answers() {
     ends_with 3 "$@" --json
     says 'No space left'
@@ -56,9 +56,10 @@ omits Next
 plot=(plot r.db --kind leadership)
 ends_with 0 "${plot[@]}" -o whole.svg
 with_room 4 "$conclave" "${plot[@]}" --format svg | cmp - whole.svg
-echo old >old.svg
+ends_with 0 "${plot[@]}" --title old -o old.svg
+cp old.svg before.svg
 with_room 4 ends_with 3 "${plot[@]}" -o old.svg
-[ "$(<old.svg)" = old ] || fail "the old plot is lost"
+cmp old.svg before.svg || fail "the old plot is lost"
 
 # with_gnuplot SCRIPT CHECK…
 with_gnuplot() {

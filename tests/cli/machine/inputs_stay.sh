@@ -14,7 +14,7 @@ refused() {
     before=$(state)
     "$conclave" "$@" >../out 2>../err || status=$?
     [ $status = 2 ] || fail "status $status: $*"
-    grep -q 'is an input\|both write' ../err || fail "another message: $*"
+    grep -q "${message:-is an input\|both write}" ../err || fail "another message: $*"
     [ "$(state)" = "$before" ] || fail "a file has changed: $*"
 }
 works() { "$conclave" "$@" >../out 2>../err || fail "status $?: $*"; }
@@ -107,11 +107,12 @@ echo '{duration: 2s, algorithm: raft, cluster: {nodes: 3}, network: {latency: "e
 echo '{duration: 2s, algorithm: raft, cluster: {nodes: 3}, hiccups: [{recorded: stalls.csv, of: all}]}' >folder/h.yaml
 echo '{duration: 2s, algorithm: raft, cluster: {nodes: 3}, variants: [{name: a},
     {name: b, set: {network.latency: "empirical(times)"}}]}' >folder/v.yaml
-refused run folder/e.yaml --trace folder/times
 refused run folder/e.yaml --db folder/times
-refused sweep folder/h.yaml --junit folder/stalls.csv
+# These are no outputs of that kind, which shows before the scenario is read.
+message='would replace' refused run folder/e.yaml --trace folder/times
+message='would replace' refused sweep folder/h.yaml --junit folder/stalls.csv
 if "$conclave" playground s.yaml >../out 2>../err; then # not every build has the page
-    refused playground folder/v.yaml --variant a -o folder/times
+    message='would replace' refused playground folder/v.yaml --variant a -o folder/times
 fi
 
 cp s.yaml x.db-journal

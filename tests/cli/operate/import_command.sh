@@ -29,6 +29,7 @@ ends_with 0 run mine.yaml --quiet
 # Standard input and output.
 "$conclave" import - <"$samples/etcd-pod.yaml" >mine.yaml 2>err || fail "standard input"
 grep -q '# standard input:13: control-1' mine.yaml || fail "standard input has no name"
+rm mine.yaml
 
 # A mistake leaves no file behind, and an older one unchanged.
 echo old >kept.yaml

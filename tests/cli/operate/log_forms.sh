@@ -101,7 +101,7 @@ cp plain/c1.log plain/.hidden/c3.log
 ln -s .. plain/old/loop
 leaders plain | cut -d '|' -f 2- | diff - <(cut -d '|' -f 2- wanted) || fail 'a folder'
 echo precious >plain/old/page.html
-refuses 'is an input' logs plain -o plain/old/page.html
+refuses 'would replace' logs plain -o plain/old/page.html
 refuses 'is an input' logs plain/ --db plain/c1.log
 grep -q precious plain/old/page.html || fail 'an input was replaced'
 refuses 'has no files' logs empty

@@ -25,7 +25,7 @@ cp my_plain_raft.yaml before
 learns 0 --node 'python3 -S plain_raft.py {1..2} --forget' --node "python3 -S 'plain_raft.py' 3 \"--forget\" # last" --json
 says 'Using my_plain_raft.yaml' && is algorithm corrected
 refuses 'was not written for these commands' fuzz --node 'python3 plain_raft.py {1..3}' --server-file my_plain_raft.yaml
-refuses 'this file is an input' fuzz --node 'python3 -S plain_raft.py {1..3} --forget' -o my_plain_raft.yaml
+refuses 'would replace my_plain_raft.yaml' fuzz --node 'python3 -S plain_raft.py {1..3} --forget' -o my_plain_raft.yaml
 cmp before my_plain_raft.yaml || fail 'the server file has changed'
 
 # Times, colours and names vary. The line of a follower that names its leader is no claim.

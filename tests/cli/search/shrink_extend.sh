@@ -108,6 +108,7 @@ ends_with 0 shrink s.yaml --for 'elections > 0' --as-test --extend --quiet -o te
 ends_with 1 run t.yaml --quiet && ends_with 1 run tests/t.yaml --quiet
 sed -i 's/150ms..300ms/1s..2s/' base.yaml
 ends_with 0 run t.yaml tests/t.yaml s.yaml --quiet --strict
+rm t.yaml
 
 # ---- A shipped scenario is extended by its name ----
 ends_with 0 shrink quickstart --for 'elections > 1' --set duration=25s --as-test --extend --quiet -o t.yaml

@@ -6,8 +6,8 @@ cd "$work"
 # shrinks CONDITION LINES SECONDS: small.yaml shows the condition of s.yaml, and is no longer than this.
 shrinks() {
     ends_with 0 shrink s.yaml --for "$1" -o small.yaml --quiet
-    [ "$(wc -l <small.yaml)" -le "$2" ] || fail "more than $2 lines" small.yaml
-    [ "$(grep -c '^#' small.yaml)" = 2 ] || fail 'not two lines of comments' small.yaml
+    [ "$(sed '$d' small.yaml | wc -l)" -le "$2" ] || fail "more than $2 lines" small.yaml
+    [ "$(grep -c '^#' small.yaml)" = 3 ] || fail 'not two lines of comments and a seal' small.yaml
     rm -f small.db
     ends_with 0 run small.yaml --db small.db
     [ "$(sqlite3 small.db "SELECT duration_ns <= $3e9 FROM run")" = 1 ] || fail "longer than $3 s" small.yaml
@@ -96,5 +96,5 @@ inside small.yaml omits ' uniform\('
 
 # ---- Standard output has only the scenario, and the findings go to standard error ----
 ends_with 0 shrink s.yaml --for 'storms > 0'
-cmp out small.yaml || fail 'standard output differs from the file'
+sed '$d' small.yaml | cmp - out || fail 'standard output differs from the file by more than its seal'
 inside err says 'Cause in the small scenario'

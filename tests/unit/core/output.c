@@ -8,12 +8,16 @@
 
 #include "tests/unit/core/finished.h"
 
+/* Two traces, so that each may replace the other. */
+#define OLD "0.1 #1 old"
+#define NEW "0.2 #2 new"
+
 static void write_over(const char *path, bool keep)
 {
     struct output o;
     struct failure failure = {0};
-    cr_assert(output_open(&o, path, &failure));
-    fputs("new", o.file);
+    cr_assert(output_open(&o, path, OUTPUT_TRACE, &failure));
+    fputs(NEW, o.file);
     cr_assert(output_flush(&o, &failure));
     cr_assert(output_close(&o, keep, &failure));
 }
@@ -39,11 +43,11 @@ Test(output, a_file_appears_at_the_close_and_not_before)
     char *folder = make_folder(), *path = path_in(folder, "a");
     struct output o;
     struct failure failure = {0};
-    cr_assert(output_open(&o, path, &failure));
-    fputs("new", o.file);
+    cr_assert(output_open(&o, path, OUTPUT_TRACE, &failure));
+    fputs(NEW, o.file);
     cr_expect_neq(access(path, F_OK), 0);
     cr_assert(output_close(&o, true, &failure));
-    expect_contents(path, "new");
+    expect_contents(path, NEW);
     free(path);
     remove_folder(folder);
 }
@@ -51,9 +55,9 @@ Test(output, a_file_appears_at_the_close_and_not_before)
 Test(output, a_file_that_is_not_kept_leaves_the_old_one_and_nothing_beside_it)
 {
     char *folder = make_folder(), *path = path_in(folder, "a"), *part = path_in(folder, "a.part");
-    write_file(path, "old");
+    write_file(path, OLD);
     write_over(path, false);
-    expect_contents(path, "old");
+    expect_contents(path, OLD);
     cr_expect_neq(access(part, F_OK), 0);
     free(path);
     free(part);
@@ -78,7 +82,7 @@ Test(output, a_replaced_file_keeps_its_mode_also_while_it_is_written)
         struct output o;
         struct failure failure = {0};
         cr_assert_eq(chmod(path, modes[i]), 0);
-        cr_assert(output_open(&o, path, &failure));
+        cr_assert(output_open(&o, path, OUTPUT_TRACE, &failure));
         cr_expect_eq(mode_of(o.temporary), modes[i]);
         cr_assert(output_close(&o, true, &failure));
         cr_expect_eq(mode_of(path), modes[i]);
@@ -91,12 +95,12 @@ Test(output, a_symbolic_link_stays_one_and_its_file_is_replaced)
 {
     char *folder = make_folder(), *path = path_in(folder, "a"), *link = path_in(folder, "l");
     struct stat status;
-    write_file(path, "old");
+    write_file(path, OLD);
     cr_assert_eq(symlink(path, link), 0);
     write_over(link, true);
     cr_assert_eq(lstat(link, &status), 0);
     cr_expect(S_ISLNK(status.st_mode));
-    expect_contents(path, "new");
+    expect_contents(path, NEW);
     free(path);
     free(link);
     remove_folder(folder);
@@ -112,9 +116,9 @@ Test(output, a_pipe_or_device_is_written_directly)
     int reader = open(path, O_RDWR | O_NONBLOCK);
     cr_assert_geq(reader, 0);
     write_over(path, true);
-    char got[4] = "";
-    cr_expect_eq(read(reader, got, 3), 3);
-    cr_expect_str_eq(got, "new");
+    char got[sizeof NEW] = "";
+    cr_expect_eq(read(reader, got, sizeof NEW - 1), sizeof NEW - 1);
+    cr_expect_str_eq(got, NEW);
     cr_assert_eq(stat(path, &status), 0);
     cr_expect(S_ISFIFO(status.st_mode));
     (void) close(reader);
@@ -127,8 +131,8 @@ Test(output, of_two_new_files_with_one_name_the_first_stays)
     char *folder = make_folder(), *path = path_in(folder, "a");
     struct output first, second;
     struct failure failure = {0};
-    cr_assert(output_open_new(&first, path, &failure));
-    cr_assert(output_open_new(&second, path, &failure));
+    cr_assert(output_open_new(&first, path, OUTPUT_TRACE, &failure));
+    cr_assert(output_open_new(&second, path, OUTPUT_TRACE, &failure));
     cr_expect(!output_exists(path));
     cr_expect(output_finish_with(&first, "one", &failure));
     cr_expect(!output_finish_with(&second, "two", &failure));

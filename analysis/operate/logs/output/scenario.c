@@ -467,7 +467,7 @@ bool log_scenario_write(const struct log_timeline *t, const struct logs_request 
 {
     struct writer w = {t, request, t->log->arena, wrong, .fit = fit, .duration = HOUR};
     struct output out = {0};
-    if (!output_open(&out, request->output, t->log->failure))
+    if (!output_open(&out, request->output, OUTPUT_SCENARIO, t->log->failure))
         return false;
     const bool good = make_scenario(&w) && side_files_save(w.cluster, &out, t->log->failure);
     if (good)

@@ -1,0 +1,270 @@
+#include "analysis/base/output_kinds.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "analysis/base/memory.h"
+#include "scenarios/language/samples/stalls.h"
+#include "scenarios/language/text/digest.h"
+#include "sim/assert.h"
+
+/* Only a trace is longer, and its first line shows what it is. */
+#define READ_MAX ((size_t) 16 << 20)
+
+#define SEAL_START "Conclave replaces this file only while it is unedited"
+#define SEAL_SIZE 160
+#define REMEDY "remove or rename the file, or give the output another name"
+
+static const struct kind_info {
+    enum output_kind kind;
+    const char *name;
+    const char *seal_begin, *seal_end; /* the signs of a comment; NULL: it has no seal */
+} kind_infos[] = {
+    {OUTPUT_JUNIT, "JUnit report", NULL, NULL},
+    {OUTPUT_TRACE, "trace", NULL, NULL},
+    {OUTPUT_PICTURE, "plot", NULL, NULL},
+    {OUTPUT_CSV, "CSV file of a plot", NULL, NULL},
+    {OUTPUT_HTML, "HTML page", NULL, NULL},
+    {OUTPUT_RECORDING, "recording of stalls", NULL, NULL},
+    {OUTPUT_SCENARIO, "scenario", "# ", ""},
+    {OUTPUT_MARKDOWN, "Markdown page", "\n<!-- ", " -->"},
+    {OUTPUT_ALERTS, "alerting rules", "# ", ""},
+    {OUTPUT_GNUPLOT, "gnuplot program", "# ", ""},
+};
+#define KIND_COUNT (sizeof kind_infos / sizeof *kind_infos)
+
+/* What tells the outputs without a seal from other programs' files of the same format. In `start`,
+ * `%` is a number, and `*` is a text up to the next character of the pattern. */
+static const struct signature {
+    enum output_kind kind;
+    const char *start;
+    const char *has, *lacks; /* anywhere in the file; or NULL */
+} signatures[] = {
+    {OUTPUT_JUNIT,
+     .start = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n  <testsuite name=\"*\" "
+              "tests=\"%\" failures=\"%\" errors=\"0\" time=\"%.%\" skipped=\"%\">\n"},
+    {OUTPUT_TRACE, .start = "%.% #% "},
+    {OUTPUT_TRACE, .start = "%.% ! "},
+    {OUTPUT_TRACE, .start = "{\"displayTimeUnit\":\"ms\",\"otherData\":{\"scenario\":"},
+    {OUTPUT_TRACE, .start = "(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})\n\n"},
+    {OUTPUT_PICTURE, .start
+                     = "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 % %\" width=\"%\" "
+                       "height=\"%\" role=\"img\" font-family=\"sans-serif\">\n"},
+    /* plot/gnuplot.c changes the diamond of each SVG, and the date of each PDF. */
+    {OUTPUT_PICTURE, "<?xml ", .has = "<desc>Produced by GNUPLOT ", .lacks = GNUPLOT_OWN_DIAMOND},
+    {OUTPUT_PICTURE, "*PDF-", .has = "/CreationDate (D:" DATE_OF_PDF},
+    {OUTPUT_CSV, .start = CSV_OF_SHARES},
+    {OUTPUT_CSV, .start = CSV_OF_RUN_VALUES},
+    {OUTPUT_CSV, .start = CSV_OF_HEATMAP},
+    {OUTPUT_CSV, .start = CSV_OF_LANES},
+    {OUTPUT_CSV, .start = CSV_OF_LEADERSHIP},
+    {OUTPUT_CSV, .start = CSV_OF_OBSERVED_LEADERSHIP "\n"},
+    {OUTPUT_CSV, .start = CSV_OF_OVERVIEW},
+    {OUTPUT_CSV, .start = CSV_OF_SENSITIVITY},
+    {OUTPUT_CSV, .start = CSV_OF_STORM},
+    {OUTPUT_CSV, .start = CSV_OF_TERMS "\n"},
+    {OUTPUT_CSV, .start = CSV_OF_TRADE_OFF},
+    {OUTPUT_HTML, "<!doctype html>\n<html lang=\"en\">\n<head>\n",
+     .has = " — Conclave</title>\n<style>\n"},
+    {OUTPUT_HTML, "<!doctype html>\n<html lang=\"en\">\n<head>\n",
+     .has = "<title>Conclave</title>\n<style nonce=\"page\">"},
+    {OUTPUT_RECORDING, .start = STALLS_HEADING "\n"},
+};
+
+/* ---- Reading --------------------------------------------------------------------------------- */
+
+/* The start of the file, with a blank for each NUL. The caller frees it. NULL: errno says why. */
+static char *read_text(int file)
+{
+    struct stat status;
+    if (fstat(file, &status) != 0)
+        return NULL;
+    const size_t size = (uintmax_t) status.st_size < READ_MAX ? (size_t) status.st_size : READ_MAX;
+    char *text = memory_array(size + 1, 1);
+    const ssize_t length = pread(file, text, size, 0);
+    if (length < 0) {
+        const int error = errno;
+        free(text);
+        errno = error;
+        return NULL;
+    }
+    for (ssize_t i = 0; i < length; i++)
+        if (text[i] == '\0')
+            text[i] = ' ';
+    return text;
+}
+
+static char *read_text_at(const char *path)
+{
+    const int file = open(path, O_RDONLY | O_CLOEXEC);
+    if (file < 0)
+        return NULL;
+    char *text = read_text(file);
+    const int error = errno;
+    (void) close(file);
+    errno = error;
+    return text;
+}
+
+/* Git and editors change the line ends, and add a byte order mark. That is no edit. */
+static void normalise(char *text)
+{
+    static const char byte_order_mark[] = "\xEF\xBB\xBF";
+    const char *from = text;
+    if (strncmp(text, byte_order_mark, strlen(byte_order_mark)) == 0)
+        from += strlen(byte_order_mark);
+    for (; *from != '\0'; from++)
+        if (*from != '\r')
+            *text++ = *from;
+    *text = '\0';
+}
+
+/* ---- Seals ----------------------------------------------------------------------------------- */
+
+/* The seal for the text before it, without the end of its line. Returns its length, which does not
+ * depend on the text. */
+static size_t make_seal(char seal[SEAL_SIZE], const struct kind_info *info, const char *text,
+                        size_t length)
+{
+    struct digest digest;
+    char digits[DIGEST_TEXT_SIZE];
+    digest_begin(&digest);
+    digest_add(&digest, text, length);
+    digest_end(&digest, digits);
+    const int size = snprintf(seal, SEAL_SIZE, "%s" SEAL_START " (%s, %s).%s", info->seal_begin,
+                              info->name, digits, info->seal_end);
+    sim_assert(size < SEAL_SIZE);
+    return (size_t) size;
+}
+
+static bool has_right_seal(const struct kind_info *info, const char *text)
+{
+    char seal[SEAL_SIZE];
+    const size_t seal_length = make_seal(seal, info, "", 0);
+    size_t end = strlen(text);
+    while (end > 0 && text[end - 1] == '\n')
+        end--;
+    if (end < seal_length)
+        return false;
+    (void) make_seal(seal, info, text, end - seal_length);
+    return memcmp(text + end - seal_length, seal, seal_length) == 0;
+}
+
+static const struct kind_info *info_of(enum output_kind kind)
+{
+    for (const struct kind_info *info = kind_infos; info < kind_infos + KIND_COUNT; info++)
+        if (info->kind == kind)
+            return info;
+    return NULL;
+}
+
+bool output_kind_seal(enum output_kind kind, FILE *file)
+{
+    const struct kind_info *info = info_of(kind);
+    if (info == NULL || info->seal_begin == NULL)
+        return true;
+    char *text = fflush(file) == 0 ? read_text(fileno(file)) : NULL;
+    if (text == NULL)
+        return false;
+    normalise(text);
+    size_t length = strlen(text);
+    if (length > 0 && text[length - 1] != '\n') {
+        fputc('\n', file);
+        text[length++] = '\n'; /* in the place of the NUL */
+    }
+    char seal[SEAL_SIZE];
+    (void) make_seal(seal, info, text, length);
+    free(text);
+    return fprintf(file, "%s\n", seal) > 0;
+}
+
+bool output_kind_is_seal(const char *line)
+{
+    return strncmp(line, "# " SEAL_START, strlen("# " SEAL_START)) == 0;
+}
+
+/* ---- Signatures ------------------------------------------------------------------------------ */
+
+static bool starts_like(const char *text, const char *pattern)
+{
+    for (; *pattern != '\0'; pattern++) {
+        if (*pattern == '*') {
+            text += strcspn(text, (const char[]){pattern[1], '\0'});
+        } else if (*pattern == '%') {
+            const size_t digits = strspn(text, "0123456789");
+            if (digits == 0)
+                return false;
+            text += digits;
+        } else if (*text++ != *pattern) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static bool has_signature(const char *text, const struct signature *s)
+{
+    if (!starts_like(text, s->start) || (s->has != NULL && strstr(text, s->has) == NULL))
+        return false;
+    return s->lacks == NULL || strstr(text, s->lacks) == NULL;
+}
+
+/* Our PNG files have no mark. But gnuplot's cairo writes only a background colour between the
+ * header and the pixels, unlike cameras, screenshot tools and image editors. */
+static bool is_png_of_cairo(const char *text)
+{
+    enum { SECOND_CHUNK = 37, THIRD_CHUNK = 55, NAME_LENGTH = 4 };
+    return strlen(text) >= THIRD_CHUNK + NAME_LENGTH && memcmp(text, "\x89PNG", NAME_LENGTH) == 0
+           && memcmp(text + SECOND_CHUNK, "bKGD", NAME_LENGTH) == 0
+           && memcmp(text + THIRD_CHUNK, "IDAT", NAME_LENGTH) == 0;
+}
+
+/* ---- The rule -------------------------------------------------------------------------------- */
+
+/* NULL if the text is no unedited output of Conclave. Normalises the text. */
+static const struct kind_info *recognise(char *text)
+{
+    if (is_png_of_cairo(text))
+        return info_of(OUTPUT_PICTURE);
+    normalise(text);
+    for (size_t i = 0; i < sizeof signatures / sizeof *signatures; i++)
+        if (has_signature(text, &signatures[i]))
+            return info_of(signatures[i].kind);
+    for (const struct kind_info *info = kind_infos; info < kind_infos + KIND_COUNT; info++)
+        if (info->seal_begin != NULL && has_right_seal(info, text))
+            return info;
+    return NULL;
+}
+
+bool output_kinds_may_replace(unsigned kinds, const char *path, const char *writer,
+                              struct failure *failure)
+{
+    struct stat status;
+    if (stat(path, &status) != 0 || status.st_size == 0) /* writing tells any other error */
+        return true;
+    char *text = read_text_at(path);
+    if (text == NULL)
+        return failure_set_user(failure,
+                                "%s would replace %s, which Conclave cannot read (%s); " REMEDY,
+                                writer, path, strerror(memory_check_error(errno)));
+    const struct kind_info *found = recognise(text);
+    const bool is_edited = found == NULL && strstr(text, SEAL_START) != NULL;
+    free(text);
+    if (is_edited)
+        return failure_set_user(
+            failure, "%s would replace %s, which was edited after Conclave wrote it; " REMEDY,
+            writer, path);
+    if (found == NULL)
+        return failure_set_user(
+            failure,
+            "%s would replace %s, which Conclave does not recognise as its output; " REMEDY, writer,
+            path);
+    return (kinds & found->kind) != 0
+           || failure_set_user(failure,
+                               "%s would replace %s, which is another kind of output (%s); " REMEDY,
+                               writer, path, found->name);
+}

@@ -1,0 +1,56 @@
+/* The kinds of files that commands write, and the rule for replacing one: an output replaces only
+ * an empty file, or an earlier output of its kind. The kinds that people edit end in a seal, which
+ * is a comment with a digest of the text. Such a file is replaced only while its seal is right. */
+#ifndef CONCLAVE_BASE_OUTPUT_KINDS_H
+#define CONCLAVE_BASE_OUTPUT_KINDS_H
+
+#include <stdio.h>
+
+#include "analysis/base/failure.h"
+
+/* Each is a bit, so that `|` makes a set. */
+enum output_kind {
+    OUTPUT_ORIGINAL = 0, /* nothing replaces it: a database, or a file for the user to complete */
+    OUTPUT_JUNIT = 1 << 0,
+    OUTPUT_TRACE = 1 << 1,   /* as text, or for Perfetto or ShiViz */
+    OUTPUT_PICTURE = 1 << 2, /* SVG, PNG or PDF */
+    OUTPUT_CSV = 1 << 3,     /* of a plot */
+    OUTPUT_HTML = 1 << 4,
+    OUTPUT_RECORDING = 1 << 5, /* of stalls */
+    /* These have a seal. */
+    OUTPUT_SCENARIO = 1 << 6,
+    OUTPUT_MARKDOWN = 1 << 7,
+    OUTPUT_ALERTS = 1 << 8,
+    OUTPUT_GNUPLOT = 1 << 9
+};
+
+/* The first columns of each CSV file of a plot. A CSV file has no other place for a mark. */
+#define CSV_OF_SHARES "series,time_s,share_percent,label"
+#define CSV_OF_RUN_VALUES "label,run,value,at_least"
+#define CSV_OF_HEATMAP "x,y,estimate,low,high,runs,x_value,y_value"
+#define CSV_OF_LANES "run,label,kind,begin,end,fault,nodes"
+#define CSV_OF_LEADERSHIP "row,begin,end,term,part,node,part_name"
+#define CSV_OF_OBSERVED_LEADERSHIP "row,begin,end,node"
+#define CSV_OF_OVERVIEW "label,estimate,low,high,runs"
+#define CSV_OF_SENSITIVITY "series,x,estimate,low,high,runs,value,label"
+#define CSV_OF_STORM "panel,time,elections,needless,run,label,failed_rounds,in_storm"
+#define CSV_OF_TERMS "time,node,term"
+#define CSV_OF_TRADE_OFF "series,x,x_low,x_high,y,y_low,y_high,best,runs,label"
+
+/* In the pictures that gnuplot draws, Conclave replaces this text of an SVG, and sets this date of
+ * a PDF. */
+#define GNUPLOT_OWN_DIAMOND "id='gpPt11' stroke='currentColor' transform='rotate(45)'"
+#define DATE_OF_PDF "20000101000000"
+
+/* Whether an output of one of the `kinds` may replace this regular file, which can be missing.
+ * False after *failure, whose message begins with `writer`, such as "--junit". */
+bool output_kinds_may_replace(unsigned kinds, const char *path, const char *writer,
+                              struct failure *failure);
+
+/* Appends the seal to a complete file, if its kind has one. The stream's descriptor must allow
+ * reading. False: errno says why. */
+bool output_kind_seal(enum output_kind kind, FILE *file);
+/* Whether this line of a scenario is a seal. It does not belong into an altered copy. */
+bool output_kind_is_seal(const char *line);
+
+#endif
