@@ -116,18 +116,46 @@ static void copy_rights(int file, const struct stat *old)
     (void) fchmod(file, mode); /* some file systems have no modes */
 }
 
-/* Makes PATH.part, or else the first of PATH.1.part, PATH.2.part … that is free. */
-static int create_temporary(const char *path, mode_t mode, char *name, size_t size)
+static size_t temporary_size(const char *path)
 {
-    (void) snprintf(name, size, "%s.part", path);
-    for (unsigned n = 1;; n++) {
-        if (!claims_include(name)) {
-            const int file = leftovers_create_file(name, mode);
-            if (file >= 0 || errno != EEXIST)
-                return file;
-        }
-        (void) snprintf(name, size, "%s.%u.part", path, n);
+    return strlen(path) + sizeof ".4294967295.part";
+}
+
+/* PATH.part, PATH.1.part, PATH.2.part … */
+static void name_temporary(char *name, const char *path, unsigned number)
+{
+    if (number == 0)
+        (void) snprintf(name, temporary_size(path), "%s.part", path);
+    else
+        (void) snprintf(name, temporary_size(path), "%s.%u.part", path, number);
+}
+
+/* Takes the first name that is free. */
+static int create_temporary(const char *path, mode_t mode, char *name)
+{
+    for (unsigned number = 0;; number++) {
+        name_temporary(name, path, number);
+        if (claims_include(name))
+            continue;
+        const int file = leftovers_create_file(name, mode);
+        if (file >= 0 || errno != EEXIST)
+            return file;
     }
+}
+
+void output_remove_temporaries(const char *path, bool (*is_unfinished)(const char *temporary))
+{
+    char *name = memory_array(temporary_size(path), 1);
+    /* The first missing name was that of the caller's own file. */
+    for (unsigned number = 0, missing = 0; missing < 2; number++) {
+        struct stat status;
+        name_temporary(name, path, number);
+        if (lstat(name, &status) != 0)
+            missing++;
+        else if (S_ISREG(status.st_mode) && !claims_include(name) && is_unfinished(name))
+            (void) unlink(name);
+    }
+    free(name);
 }
 
 /* The file is private until it has the rights of the one that it will replace. Returns errno. */
@@ -135,11 +163,10 @@ static int open_temporary(struct output *o)
 {
     struct stat old;
     const bool exists = stat(o->path, &old) == 0;
-    const size_t size = strlen(o->path) + sizeof ".4294967295.part";
     if (*o->path == '\0')
         return ENOENT;
-    o->temporary = memory_array(size, 1);
-    const int file = create_temporary(o->path, exists ? 0600 : 0666, o->temporary, size);
+    o->temporary = memory_array(temporary_size(o->path), 1);
+    const int file = create_temporary(o->path, exists ? 0600 : 0666, o->temporary);
     if (file >= 0 && exists)
         copy_rights(file, &old);
     o->file = stream_of(file);

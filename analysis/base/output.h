@@ -50,6 +50,9 @@ bool output_flush(struct output *o, struct failure *failure);
 bool output_close(struct output *o, bool keep, struct failure *failure);
 /* Writes the text to an open output, and closes it. */
 bool output_finish_with(struct output *o, const char *text, struct failure *failure);
+/* After the file is complete: removes the temporary files that killed commands have left for this
+ * path. Only the function can tell them from the user's files of such a name. */
+void output_remove_temporaries(const char *path, bool (*is_unfinished)(const char *temporary));
 
 /* Flushes standard output at the end of the program. False if some bytes could not be written. */
 bool output_flush_stdout(void);

@@ -63,13 +63,22 @@ static bool has_value(const struct yaml *tree, const char *name)
     return false;
 }
 
-static bool is_taken(const struct yaml *variant)
+static bool is_named(const struct yaml *variant)
 {
     const struct text_list *taken = &added.choice.variants;
     for (unsigned i = 0; i < taken->count; i++)
         if (has_value(yaml_find(variant, "name", NULL), taken->texts[i]))
             return true;
-    return taken->count == 0 && added.choice.takes_all_variants;
+    return false;
+}
+
+/* A --variant that names none of them can name their file. */
+static bool takes_all(const struct yaml *variants)
+{
+    for (uint32_t i = 0; i < variants->count; i++)
+        if (is_named(variants->entries[i].value))
+            return false;
+    return added.choice.takes_all_variants;
 }
 
 /* The document has been opened, so its root and its variants are mappings. */
@@ -83,8 +92,9 @@ static bool document_chooses(const struct yaml *root, const char *name)
         if (!is_text && e->value != variants && has_value(e->value, name))
             return true;
     }
+    const bool is_whole = variants != NULL && takes_all(variants);
     for (uint32_t i = 0; variants != NULL && i < variants->count; i++)
-        if (is_taken(variants->entries[i].value)
+        if ((is_whole || is_named(variants->entries[i].value))
             && has_value(yaml_find(variants->entries[i].value, "set", NULL), name))
             return true;
     return false;

@@ -7,6 +7,7 @@
 #include "analysis/store/earlier.h"
 #include "analysis/store/earlier_metrics.h"
 #include "analysis/store/parameter_view.h"
+#include "analysis/store/path.h"
 #include "analysis/store/views.h"
 
 #define NEW_TABLE "conclave_converted" /* a table's name while the old one still exists */
@@ -54,7 +55,7 @@ static bool check(const struct conversion *c, int code, const char *subject)
         && sqlite3_extended_errcode(c->db) == SQLITE_CONSTRAINT_PRIMARYKEY)
         return refuse(c, subject, "a run has two rows with the same number or name");
     if (code == SQLITE_ERROR || code == SQLITE_CONSTRAINT)
-        return refuse(c, subject, sqlite3_errmsg(c->db));
+        return refuse(c, subject, path_error_text(c->db));
     return code == SQLITE_OK
            || failure_set(c->failure, "%s: converting it: %s", c->path, sqlite3_errstr(code));
 }
@@ -545,7 +546,7 @@ bool convert_file(struct sqlite3 *db, int version, const char *path, struct fail
 {
     struct conversion c = {.db = db, .version = version, .path = path, .failure = failure};
     if (!names_read(&c.names, db, version))
-        return failure_set(failure, "%s: converting it: %s", path, sqlite3_errmsg(db));
+        return failure_set(failure, "%s: converting it: %s", path, path_error_text(db));
     c.additions = earlier_additions_sql(version, &c.names);
     struct list uses = {0};
     bool good = check_names(&c) && check_metric_names(&c) && check_removed_tables(&c)

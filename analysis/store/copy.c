@@ -4,6 +4,7 @@
 #include <stddef.h>
 
 #include "analysis/store/earlier.h"
+#include "analysis/store/path.h"
 
 /* The place of this column in all of schema_tables[]. */
 enum { RUN_ID = 0 };
@@ -107,7 +108,7 @@ bool source_copy(struct copy_source *source, struct rows *target, const char *ta
         while (source->more[i] && sqlite3_column_int64(from, RUN_ID) <= run) {
             /* A row with a lower number is what a deleted run left behind. */
             if (sqlite3_column_int64(from, RUN_ID) == run && !copy_row(from, target, i))
-                return failure_set(failure, "%s: %s", target_path, sqlite3_errmsg(target->db));
+                return failure_set(failure, "%s: %s", target_path, path_error_text(target->db));
             if (!advance(source, i, failure))
                 return false;
         }

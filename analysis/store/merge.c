@@ -23,6 +23,10 @@
 #include "analysis/store/stored_recordings.h"
 #include "analysis/store/sweep_plan.h"
 
+/* PRAGMA application_id until a merge is complete: "Cnc-". It shows what `kill -9` has left. */
+#define UNFINISHED_ID 0x436e632d
+#define APPLICATION_ID_AT 68 /* in SQLite's header; the high byte comes first */
+
 struct merged_variant {
     struct variant_identity identity; /* of its first run */
     unsigned input;                   /* that has this run */
@@ -51,7 +55,7 @@ struct merge {
 
 static bool fail(const struct merge *m, struct failure *failure)
 {
-    return failure_set(failure, "%s: %s", m->output, sqlite3_errmsg(m->db));
+    return failure_set(failure, "%s: %s", m->output, path_error_text(m->db));
 }
 
 /* One database can hold any runs that `run --db` has added, and its copy mixes nothing anew. */
@@ -177,6 +181,11 @@ static bool open_inputs(struct merge *m, struct failure *failure)
     return good;
 }
 
+static bool write_application_id(const struct merge *m, int id)
+{
+    return rows_execute(m->db, sqlite3_mprintf("PRAGMA application_id = %d", id));
+}
+
 /* A merge that fails removes its temporary file, so it needs no journal on the disk. */
 static bool open_output(struct merge *m, struct failure *failure)
 {
@@ -184,12 +193,15 @@ static bool open_output(struct merge *m, struct failure *failure)
         return false;
     if (path_open(m->file.temporary, 0, &m->db) != SQLITE_OK)
         return failure_set(failure, "%s: %s", m->output, sqlite3_errmsg(m->db));
-    return (rows_configure(m->db)
-            && sqlite3_exec(m->db, "PRAGMA journal_mode = MEMORY; BEGIN IMMEDIATE", NULL, NULL,
-                            NULL)
-                   == SQLITE_OK
-            && rows_execute(m->db, schema_sql()) && numbering_write(m->db, m->offset)
-            && rows_open(&m->rows, m->db))
+    const bool has_begun
+        = rows_configure(m->db)
+          && sqlite3_exec(m->db, "PRAGMA journal_mode = MEMORY", NULL, NULL, NULL) == SQLITE_OK
+          && write_application_id(m, UNFINISHED_ID)
+          && sqlite3_exec(m->db, "BEGIN IMMEDIATE", NULL, NULL, NULL) == SQLITE_OK;
+    /* The schema sets the usual id, too early. */
+    const bool has_schema
+        = has_begun && rows_execute(m->db, schema_sql()) && write_application_id(m, UNFINISHED_ID);
+    return (has_schema && numbering_write(m->db, m->offset) && rows_open(&m->rows, m->db))
            || fail(m, failure);
 }
 
@@ -294,15 +306,19 @@ static unsigned find_next(const struct merge *m, int64_t *run, unsigned *twice)
     return first;
 }
 
+static bool each_shard_has_all_variants(const struct merge *m)
+{
+    const struct sweep_plan *plan = &m->missing.plan;
+    return plan->shard_count > 1 && plan->seed_count >= plan->shard_count;
+}
+
 /* Several files and `--vary extends=…` give the variants of one sweep different texts. If each
  * shard has all variants, it is enough that each variant has the same text in all shards. */
 static bool share_scenario_and_build(const struct merge *m, const struct variant_identity *a,
                                      const struct variant_identity *b, bool is_of_sweep)
 {
-    const struct sweep_plan *plan = &m->missing.plan;
-    const bool is_checked_by_variant = is_of_sweep && plan->shard_count > 1
-                                       && plan->seed_count >= plan->shard_count
-                                       && strcmp(a->variant, b->variant) != 0;
+    const bool is_checked_by_variant
+        = is_of_sweep && each_shard_has_all_variants(m) && strcmp(a->variant, b->variant) != 0;
     const bool vary_base
         = strstr(a->variant, "extends=") != NULL && strstr(b->variant, "extends=") != NULL;
     return strcmp(a->version, b->version) == 0
@@ -351,6 +367,8 @@ static bool admit_run(struct merge *m, unsigned input, int64_t run, struct failu
                                 "%s: has runs of another scenario or build of the program "
                                 "than the other databases; nothing was written",
                                 m->inputs[input]);
+    m->missing.earlier_count
+        += sweep_plan_follows(&m->missing.plan, run - m->offset, reader->row.seed);
     if (is_planned) {
         own.place = (uint64_t) (run - m->offset - 1) / m->missing.plan.seed_count + 1;
         missing_pass(&m->missing, run - m->offset);
@@ -370,17 +388,20 @@ static bool admit_run(struct merge *m, unsigned input, int64_t run, struct failu
     return !is_place_taken || is_same_variant(m, &own, &m->variants[number - 1], failure);
 }
 
-/* Whether each file of samples and each plug-in was the same in all runs. */
+/* Whether each file of samples and each plug-in was the same in all runs. Scenarios in two folders
+ * can give two files the same name, so each variant is checked alone if that is enough. */
 static bool inputs_agree(const struct merge *m, struct failure *failure)
 {
     sqlite3_stmt *statement;
     if (sqlite3_prepare_v2(m->db,
-                           "SELECT key FROM (SELECT DISTINCT inputs FROM origin_text),"
-                           " json_each(inputs)"
-                           " GROUP BY key HAVING count(DISTINCT value) > 1 LIMIT 1",
+                           "SELECT key FROM (SELECT DISTINCT variant, inputs FROM run"
+                           " JOIN origin ON run_id = run.id), json_each(inputs)"
+                           " GROUP BY key, CASE WHEN ?1 THEN variant END"
+                           " HAVING count(DISTINCT value) > 1 LIMIT 1",
                            -1, &statement, NULL)
         != SQLITE_OK)
         return fail(m, failure);
+    (void) sqlite3_bind_int(statement, 1, each_shard_has_all_variants(m));
     bool found = sqlite3_step(statement) == SQLITE_ROW;
     const char *file = found ? (const char *) sqlite3_column_text(statement, 0) : NULL;
     if (found)
@@ -445,6 +466,21 @@ static bool remove_orphaned_journals(const char *output, struct failure *failure
     return good;
 }
 
+/* SQLite may be unable to open such a file, so this reads its header. */
+static bool is_unfinished(const char *path)
+{
+    unsigned char header[APPLICATION_ID_AT + 4];
+    FILE *file = fopen(path, "rb");
+    if (file == NULL)
+        return false;
+    const size_t length = fread(header, 1, sizeof header, file);
+    (void) fclose(file);
+    uint32_t id = 0;
+    for (size_t i = APPLICATION_ID_AT; i < length; i++)
+        id = id << 8 | header[i];
+    return length == 0 || id == UNFINISHED_ID;
+}
+
 bool store_merge(const char *output, const char *const *inputs, unsigned count, int64_t *runs,
                  char **missing, struct failure *failure)
 {
@@ -459,13 +495,16 @@ bool store_merge(const char *output, const char *const *inputs, unsigned count, 
     bool done = open_inputs(&m, failure) && open_output(&m, failure) && copy_runs(&m, runs, failure)
                 && name_additions(&m, failure);
     done = close_readers(&m) && done;
+    done = done && (write_application_id(&m, STORE_APPLICATION_ID) || fail(&m, failure));
     *missing = NULL;
     if (done && missing_any(&m.missing))
         *missing = missing_text(&m.missing);
     close_all(&m);
     done = done && remove_orphaned_journals(output, failure);
     done = output_close(&m.file, done, failure) && done;
-    if (!done) {
+    if (done) { /* another merge that is still writing can no longer get this name */
+        output_remove_temporaries(output, is_unfinished);
+    } else {
         free(*missing);
         *missing = NULL;
     }

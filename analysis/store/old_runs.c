@@ -62,8 +62,26 @@ static const char *values_of(struct arena *arena, const char *const *texts, unsi
     return copy;
 }
 
+static const char *values_of_list(struct arena *arena, const struct text_list *list)
+{
+    return values_of(arena, list->texts, list->count);
+}
+
+/* The scenarios whose runs the database may hold: the sweep's own, then those left out. */
+static unsigned known_count(const struct sweep_scope *scope)
+{
+    return scope->count + scope->files.left_out_count;
+}
+
+static const struct scenario *known_scenario(const struct sweep_scope *scope, unsigned i)
+{
+    return i < scope->count ? scope->all[i] : scope->files.left_out[i - scope->count];
+}
+
 static const char *variants_of_file(const struct old_runs *old)
 {
+    if (old->scope->files.labels.count > 0)
+        return values_of_list(old->arena, &old->scope->files.declared);
     const struct document *file = ((const struct scenario_owner *) old->scope->scenario)->document;
     const unsigned count = document_variant_count(file);
     const char **names = (const char **) arena_array(old->arena, count + 1, sizeof *names);
@@ -84,11 +102,12 @@ static const char *own_names(const struct old_runs *old)
 static const char *own_titles(const struct old_runs *old)
 {
     const struct sweep_scope *scope = old->scope;
-    const char **titles = (const char **) arena_array(old->arena, scope->count + 1, sizeof *titles);
-    for (unsigned i = 0; i < scope->count; i++)
-        titles[i] = scope->all[i]->title;
-    titles[scope->count] = scope->scenario->title;
-    return values_of(old->arena, titles, scope->count + 1);
+    const unsigned count = known_count(scope);
+    const char **titles = (const char **) arena_array(old->arena, count + 1, sizeof *titles);
+    for (unsigned i = 0; i < count; i++)
+        titles[i] = known_scenario(scope, i)->title;
+    titles[count] = scope->scenario->title;
+    return values_of(old->arena, titles, count + 1);
 }
 
 /* The texts of the sweep's scenarios, as a list for SQL. Those of one document are one pointer. */
@@ -98,8 +117,8 @@ static const char *own_texts(const struct old_runs *old)
     struct distinct seen = {0};
     sqlite3_str *sql = sqlite3_str_new(old->db);
     sqlite3_str_appendf(sql, "%Q", scope->scenario->text);
-    for (unsigned i = 0; i < scope->count; i++) {
-        const char *const text[] = {scope->all[i]->text};
+    for (unsigned i = 0; i < known_count(scope); i++) {
+        const char *const text[] = {known_scenario(scope, i)->text};
         struct distinct_text *entry = distinct_entry(&seen, text, sizeof text);
         if (entry->value++ == 0 && *text != scope->scenario->text)
             sqlite3_str_appendf(sql, ", %Q", *text);
@@ -128,6 +147,15 @@ static const char *own_texts(const struct old_runs *old)
     "(json_type(run.parameters, '$.faults') NOT NULL"                                              \
     " AND NOT instr(run.scenario_text, run.variant))"
 
+/* All runs of a file that --variant names, whatever variants its earlier revisions had. */
+static const char *of_whole_files(const struct old_runs *old)
+{
+    const struct sweep_files *files = &old->scope->files;
+    return arena_format(old->arena, "EXISTS (SELECT 1 FROM (%s) AS v WHERE " HAS_PREFIX ")",
+                        values_of_list(old->arena, &files->whole),
+                        values_of_list(old->arena, &files->labels));
+}
+
 /* The list of names has a NULL, so IN never gives false. */
 static const char *in_scope(const struct old_runs *old)
 {
@@ -135,10 +163,10 @@ static const char *in_scope(const struct old_runs *old)
     if (variants->count == 0)
         return ALL;
     return arena_format(old->arena,
-                        "(ifnull(run.variant IN (%s), 0) OR EXISTS (SELECT 1 FROM (%s) AS v"
+                        "(ifnull(run.variant IN (%s), 0) OR %s OR EXISTS (SELECT 1 FROM (%s) AS v"
                         " WHERE run.variant = v.column1 OR (" HAS_PREFIX
                         " AND (run.scenario_text IN (%s) OR " IS_VARIED " OR " IS_DIVIDED "))))",
-                        own_names(old), values_of(old->arena, variants->texts, variants->count),
+                        own_names(old), of_whole_files(old), values_of_list(old->arena, variants),
                         variants_of_file(old), own_texts(old));
 }
 
@@ -167,16 +195,19 @@ static const char *line_words(struct arena *arena, const char *line)
     return builder_close(&b);
 }
 
-static const char *difference_words(struct arena *arena, const char *stored, const char *now)
+static const char *difference_words(struct arena *arena, const char *stored,
+                                    const struct scenario *present)
 {
+    const char *now = present->text;
+    const char *file = strcmp(present->file, "-") == 0 ? "on standard input" : present->file;
     size_t line = 1, begin = 0;
     for (size_t i = 0; stored[i] != '\0' && stored[i] == now[i]; i++)
         if (stored[i] == '\n') {
             line++;
             begin = i + 1;
         }
-    return arena_format(arena, "line %zu is %s there, and %s in your file", line,
-                        line_words(arena, stored + begin), line_words(arena, now + begin));
+    return arena_format(arena, "line %zu is %s there, and %s in your file %s", line,
+                        line_words(arena, stored + begin), line_words(arena, now + begin), file);
 }
 
 /* Counts and names the runs that meet the condition. */
@@ -219,19 +250,29 @@ static bool describe(const struct old_runs *old, const char *condition, int64_t 
 
 /* ---- Checks ---------------------------------------------------------------------------------- */
 
-/* The present text of a stored run's file: that of its variant, or else that of its title. */
-static const char *present_text(const struct sweep_scope *scope, const char *title,
-                                const char *variant)
+static size_t common_length(const char *a, const char *b)
+{
+    size_t length = 0;
+    while (a[length] != '\0' && a[length] == b[length])
+        length++;
+    return length;
+}
+
+/* What has become of a stored run's scenario: of those with its title, the one whose variant has
+ * the most similar name. That name begins with the label of its file. */
+static const struct scenario *present_scenario(const struct sweep_scope *scope, const char *title,
+                                               const char *variant)
 {
     const struct scenario *found = scope->scenario;
-    for (unsigned i = 0; i < scope->count; i++) {
-        const struct scenario *own = scope->all[i];
+    for (unsigned i = 0; i < known_count(scope); i++) {
+        const struct scenario *own = known_scenario(scope, i);
         const bool is_better
-            = strcmp(found->title, title) != 0 || strcmp(own->variant, variant) == 0;
+            = strcmp(found->title, title) != 0 || strcmp(own->variant, variant) == 0
+              || common_length(own->variant, variant) > common_length(found->variant, variant);
         if (is_better && strcmp(own->title, title) == 0)
             found = own;
     }
-    return found->text;
+    return found;
 }
 
 /* Looks for a run of another text or build, which cannot share a database with the sweep's runs.
@@ -248,9 +289,9 @@ static bool find_stranger(const struct old_runs *old, const char *condition, con
              texts, condition))
         return false;
     if (run.found) {
-        const char *text = present_text(old->scope, run.texts[1], run.texts[2]);
+        const struct scenario *present = present_scenario(old->scope, run.texts[1], run.texts[2]);
         *words = arena_format(old->arena, "a scenario with the same title but another text: %s",
-                              difference_words(old->arena, run.texts[0], text));
+                              difference_words(old->arena, run.texts[0], present));
         return true;
     }
     if (!ask(old, &schema, "PRAGMA user_version"))

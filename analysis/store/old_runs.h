@@ -12,6 +12,16 @@
 
 struct sqlite3;
 
+/* What --variant selects of several files; otherwise all zero. */
+struct sweep_files {
+    struct text_list labels;   /* of all files; each begins the names of its variants */
+    struct text_list declared; /* the variants that the files declare, as "label, name" */
+    struct text_list whole;    /* the labels that --variant names */
+    /* The scenarios of the files that --variant leaves out. Their runs can stay. */
+    struct scenario *const *left_out;
+    unsigned left_out_count;
+};
+
 /* What a sweep runs. --replace deletes the runs of these variants, with all their values of --vary
  * and failures of --each-fault. Without variants it deletes all runs. */
 struct sweep_scope {
@@ -23,6 +33,7 @@ struct sweep_scope {
     uint64_t shard, shard_count;
     uint64_t seed_count;
     bool can_resume; /* the same command would be accepted with --resume */
+    struct sweep_files files;
 };
 
 struct old_runs {

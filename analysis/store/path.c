@@ -113,6 +113,18 @@ static bool is_in_wal_mode(const char *path)
     return length == sizeof header && header[18] == 2;
 }
 
+const char *path_error_text(struct sqlite3 *db)
+{
+    const char *text = sqlite3_errmsg(db);
+    if ((sqlite3_errcode(db) & 255) != SQLITE_IOERR)
+        return text;
+    /* After a failed COMMIT, only the file itself knows the cause. */
+    int error = sqlite3_system_errno(db);
+    if (error == 0)
+        (void) sqlite3_file_control(db, "main", SQLITE_FCNTL_LAST_ERRNO, &error);
+    return error != 0 ? strerror(error) : text;
+}
+
 bool path_explain_read_only(const char *path, int code, struct failure *failure)
 {
     if (code == SQLITE_READONLY_ROLLBACK)

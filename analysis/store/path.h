@@ -18,6 +18,10 @@ int path_open(const char *path, int flags, struct sqlite3 **db);
  * a user error. */
 bool path_keeps_results(const char *path, struct failure *failure);
 
+/* The connection's last error. For SQLite's "disk I/O error", it is the cause that the system has
+ * reported, such as "File too large". */
+const char *path_error_text(struct sqlite3 *db);
+
 /* `code` is SQLite's extended code of a failure with this database. If the reason is that SQLite
  * may not write beside the file, this function says so in *failure, and returns true. */
 bool path_explain_read_only(const char *path, int code, struct failure *failure);

@@ -30,6 +30,11 @@ bool sweep_plan_has(const struct sweep_plan *plan, int64_t number, int64_t seed)
     return (uint64_t) seed == plan->seed_first + ((uint64_t) number - 1) % plan->seed_count;
 }
 
+bool sweep_plan_follows(const struct sweep_plan *plan, int64_t number, int64_t seed)
+{
+    return number < 1 && (uint64_t) seed < plan->seed_first;
+}
+
 bool sweep_plan_is_complete(const struct sweep_plan *plan, uint64_t absent)
 {
     return plan->seeds == SEEDS_FIXED ? absent == 0 : plan->seeds == SEEDS_CHOSEN;
@@ -175,7 +180,7 @@ bool missing_any(const struct missing *m)
 static void write_counts(FILE *out, const struct missing *m)
 {
     fprintf(out, "%" PRIu64 " of %" PRIu64 " runs of the sweep are missing", m->count,
-            m->plan.variant_count * m->plan.seed_count);
+            m->earlier_count + m->plan.variant_count * m->plan.seed_count);
     if (m->plan.shard_count > 1) {
         fputc(':', out);
         write_shards(out, m);
@@ -214,11 +219,13 @@ bool missing_runs_read(struct database *database, struct arena *arena, const cha
     if (!sweep_plan_read(db, &plan) || !numbering_read(db, &offset))
         return failure_set(failure, "cannot read the plan of the sweep");
     const uint64_t planned = plan.variant_count * plan.seed_count;
-    uint64_t stored = 0;
+    uint64_t stored = 0, earlier = 0;
     struct listed_run run;
     struct selection all = select_runs(database, &run, failure);
-    while (selection_next(&all))
+    while (selection_next(&all)) {
         stored += run.id > offset && sweep_plan_has(&plan, run.id - offset, run.seed);
+        earlier += run.id > 0 && sweep_plan_follows(&plan, run.id - offset, run.seed);
+    }
     if (!selection_close(&all))
         return false;
     if (sweep_plan_is_complete(&plan, planned - stored))
@@ -228,7 +235,7 @@ bool missing_runs_read(struct database *database, struct arena *arena, const cha
     else
         *clause = arena_format(arena, "the database lacks %s of %s; %s",
                                phrase_count(planned - stored).text,
-                               phrase_counted(planned, "planned run").text,
+                               phrase_counted(earlier + planned, "planned run").text,
                                plan.shard_count > 1 ? "finish all shards, and `merge` them"
                                                     : "repeat the sweep with --resume");
     return true;

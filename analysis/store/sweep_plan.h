@@ -30,6 +30,8 @@ bool sweep_plan_is_auto(const struct sweep_plan *plan);
 /* Whether the plan has a run with this number, less the offset, and this seed. `run --db` can give
  * the number of a missing run to another one. */
 bool sweep_plan_has(const struct sweep_plan *plan, int64_t number, int64_t seed);
+/* The same for a run of the seeds to which --resume has added those of the plan. */
+bool sweep_plan_follows(const struct sweep_plan *plan, int64_t number, int64_t seed);
 /* The test of completeness, for every command. `absent` runs of the plan are not stored. */
 bool sweep_plan_is_complete(const struct sweep_plan *plan, uint64_t absent);
 
@@ -52,6 +54,7 @@ struct missing {
     bool unknown;           /* no database has a plan */
     uint64_t next;          /* the number that the next run should have, minus 1 */
     uint64_t count;
+    uint64_t earlier_count; /* of stored runs that the plan follows */
     uint64_t by_shard[MISSING_SHARDS_MAX], first[MISSING_SHARDS_MAX]; /* the index of the first */
 };
 

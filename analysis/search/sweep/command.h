@@ -3,11 +3,13 @@
 #define CONCLAVE_SEARCH_SWEEP_COMMAND_H
 
 #include "analysis/runner/pool.h"
+#include "analysis/store/old_runs.h"
 #include "analysis/variants/view.h"
 
 struct sweep_request {
     struct plan_request plan;
     struct text_list files; /* the scenarios; they stand for `plan.load.path` */
+    struct sweep_files selection; /* sweep_run() derives it from the files and --variant */
     struct pool_options pool;
     const char *db;           /* NULL: named after the scenario */
     const char *junit;        /* a file, or NULL */

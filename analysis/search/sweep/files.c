@@ -113,9 +113,10 @@ bool sweep_open(struct sweep *s, uint64_t *first)
 {
     const struct sweep_request *request = s->request;
     const char *path = arena_format(&s->arena, "%s" PATH_NEW_RUNS, s->db);
-    s->scope = (struct sweep_scope){
-        s->plan->scenarios[0], request->plan.variants, s->plan->scenarios,  s->plan->variant_count,
-        s->plan->shard,        s->plan->shard_count,   s->plan->seed_count, .can_resume = false};
+    s->scope = (struct sweep_scope){s->plan->scenarios[0], request->plan.variants,
+                                    s->plan->scenarios,    s->plan->variant_count,
+                                    s->plan->shard,        s->plan->shard_count,
+                                    s->plan->seed_count,   .files = request->selection};
     s->store = store_open_alone(s->db, &s->failure);
     if (s->store == NULL)
         return false;

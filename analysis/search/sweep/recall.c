@@ -36,9 +36,35 @@ static bool omits_first_seeds(const struct sweep *s, const struct named_run *row
     return can_grow && ends_later && (uint64_t) row->seed < plan->seed_first;
 }
 
-static const char *reason_to_refuse(struct sweep *s, const struct named_run *row,
-                                    const struct sweep_plan *stored)
+/* The last stored seed, if the sweep differs from the stored one by ending before it; or 0. */
+static uint64_t omitted_last_seed(struct sweep *s, const struct recall *r)
 {
+    const struct plan *plan = s->plan;
+    const bool is_alike = r->stored.variant_count == plan->variant_count
+                          && r->stored.shard_count == 1 && plan->shard_count == 1;
+    if (!is_alike || r->stored.seeds != SEEDS_FIXED)
+        return 0;
+    uint64_t first = UINT64_MAX, last = 0;
+    struct listed_run run;
+    struct selection runs = select_runs(r->identities.database, &run, &s->failure);
+    while (selection_next(&runs)) {
+        first = (uint64_t) run.seed < first ? (uint64_t) run.seed : first;
+        last = (uint64_t) run.seed > last ? (uint64_t) run.seed : last;
+    }
+    const bool ends_earlier = first == plan->seed_first && last - first >= plan->seed_count;
+    return selection_close(&runs) && ends_earlier ? last : 0;
+}
+
+static const char *seeds_option(struct arena *arena, uint64_t first, uint64_t last)
+{
+    return first == 1 ? arena_format(arena, "--runs %" PRIu64, last)
+                      : arena_format(arena, "--seeds %" PRIu64 "..%" PRIu64, first, last);
+}
+
+static const char *reason_to_refuse(struct sweep *s, const struct named_run *row,
+                                    const struct recall *r)
+{
+    const struct sweep_plan *stored = &r->stored;
     const bool is_earlier = row->id <= s->offset;
     if (!is_earlier && !sweep_plan_has(stored, row->id - s->offset, row->seed))
         return "if `run --db` added it, delete its row from the table `run` first";
@@ -46,24 +72,26 @@ static const char *reason_to_refuse(struct sweep *s, const struct named_run *row
     if (is_earlier && stored->variant_count > 0 && (uint64_t) row->seed >= stored->seed_first)
         return "`--replace --variant` kept it from an earlier sweep, and --resume continues only "
                "the variants that were replaced";
+    const uint64_t omitted = omitted_last_seed(s, r);
+    if (omitted > 0)
+        return arena_format(&s->arena, "name all stored seeds, at least %s",
+                            seeds_option(&s->arena, s->plan->seed_first, omitted));
     if (!omits_first_seeds(s, row, stored))
         return "--resume needs the same variants, first seed and --shard, and all stored seeds. "
                "With several variants, it adds seeds only without --shard";
     const uint64_t last = s->plan->seed_first + s->plan->seed_count - 1;
-    const char *option
-        = row->seed == 1 ? "--runs " : arena_format(&s->arena, "--seeds %" PRId64 "..", row->seed);
-    return arena_format(
-        &s->arena, "to add seeds, name the stored ones, too: %s%" PRIu64 " --resume", option, last);
+    return arena_format(&s->arena, "to add seeds, name the stored ones, too: %s --resume",
+                        seeds_option(&s->arena, (uint64_t) row->seed, last));
 }
 
 static bool refuse(struct sweep *s, const struct named_run *row, const struct recall *r)
 {
     const char *variant = row->variant;
-    return failure_set_user(&s->failure,
-                            "%s: run %" PRId64 " (%s%sseed %" PRId64
-                            ") does not belong to this sweep; %s; " SUGGESTION,
-                            s->db, row->id, variant, *variant == '\0' ? "" : ", ", row->seed,
-                            reason_to_refuse(s, row, &r->stored));
+    const char *reason = reason_to_refuse(s, row, r);
+    return failure_set_user(
+        &s->failure,
+        "%s: run %" PRId64 " (%s%sseed %" PRId64 ") does not belong to this sweep; %s; " SUGGESTION,
+        s->db, row->id, variant, *variant == '\0' ? "" : ", ", row->seed, reason);
 }
 
 /* A stored scenario lacks the settings without a model, so it does not show such a change. */
@@ -188,8 +216,10 @@ static bool check_variant_count(struct sweep *s, const struct sweep_plan *before
                                s->db, before->variant_count, s->plan->variant_count);
 }
 
-/* The stored plan becomes the part if the sweep has all its seeds. A single variant needs no parts,
- * because more seeds do not change its numbers. A replacement is always one part. */
+/* The stored plan becomes the part, as far as the sweep has its seeds. With fewer seeds, the runs
+ * of the first variant keep their numbers, so an interrupted part can still end. A single variant
+ * needs no parts, because more seeds do not change its numbers. A replacement is always one
+ * part. */
 static void choose_part(struct sweep *s, const struct sweep_plan *stored)
 {
     const struct plan *plan = s->plan;
@@ -197,15 +227,14 @@ static void choose_part(struct sweep *s, const struct sweep_plan *stored)
     const bool is_unsharded = stored->shard_count == 1 && plan->shard_count == 1;
     const bool replaces = s->request->replace || s->old_store != NULL;
     const bool has_same_variants = stored->variant_count == plan->variant_count;
-    const bool has_its_seeds
-        = stored->seed_count > 0 && stored->seed_count <= plan->seed_count
-          && stored->seed_first >= plan->seed_first
-          && stored->seed_first - plan->seed_first <= plan->seed_count - stored->seed_count;
+    const bool reaches_it = stored->seed_first >= plan->seed_first
+                            && stored->seed_first - plan->seed_first <= plan->seed_count;
     if (replaces || plan->variant_count == 1 || !has_same_variants)
         return;
-    if (has_fixed_seeds && is_unsharded && has_its_seeds) {
+    if (has_fixed_seeds && is_unsharded && reaches_it) {
+        const uint64_t left = plan->seed_count - (stored->seed_first - plan->seed_first);
         s->part.seed_first = stored->seed_first;
-        s->part.seed_count = stored->seed_count;
+        s->part.seed_count = stored->seed_count < left ? stored->seed_count : left;
     }
 }
 

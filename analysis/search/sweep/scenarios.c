@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "analysis/base/array.h"
 #include "analysis/runner/warnings.h"
 #include "scenarios/language/read/extends.h"
 #include "scenarios/language/read/variants.h"
@@ -29,11 +30,10 @@ static const char *label_of(struct arena *arena, const struct text_list *paths, 
     return is_distinct ? stem : path;
 }
 
-static enum exit_status add_file(const struct sweep_request *request, struct swept_files *files)
+static enum exit_status load_file(const struct sweep_request *request, struct swept_files *files)
 {
     const unsigned place = files->count++;
     struct swept_file *f = &files->all[place];
-    struct plan *plan = &files->plan;
     f->request = request->plan;
     f->request.load.path = request->files.texts[place];
     if (request->files.count > 1) {
@@ -41,26 +41,173 @@ static enum exit_status add_file(const struct sweep_request *request, struct swe
         if (f->request.label == NULL)
             return EXIT_USAGE;
     }
-    enum exit_status status = load_document(f->request.load.path, &f->loaded);
-    if (status == EXIT_WELL)
-        status = (place == 0 ? plan_make : plan_add_file)(&f->request, &f->loaded, plan);
-    f->end = f->request.each_fault ? plan->undivided_count : plan->variant_count;
+    return load_document(f->request.load.path, &f->loaded);
+}
+
+/* ---- What --variant selects of several files ---- */
+
+struct name_list {
+    const char **all;
+    unsigned count;
+};
+
+static bool name_list_has(const struct name_list *names, const char *name)
+{
+    for (unsigned i = 0; i < names->count; i++)
+        if (strcmp(names->all[i], name) == 0)
+            return true;
+    return false;
+}
+
+static void name_list_add(struct arena *arena, struct name_list *names, const char *name)
+{
+    ARRAY_APPEND(arena, names->all, names->count, name);
+}
+
+static struct text_list list_of(struct arena *arena, struct name_list names)
+{
+    if (names.count == 0)
+        return (struct text_list){0};
+    name_list_add(arena, &names, NULL);
+    return (struct text_list){names.all, names.count - 1};
+}
+
+static const char *full_name(struct arena *arena, const struct swept_file *f, const char *variant)
+{
+    return arena_format(arena, "%s, %s", f->request.label, variant);
+}
+
+static bool declares(const struct swept_file *f, const char *variant)
+{
+    for (unsigned i = 0; i < document_variant_count(f->loaded.document); i++)
+        if (strcmp(document_variant_name(f->loaded.document, i), variant) == 0)
+            return true;
+    return false;
+}
+
+static unsigned declaring_count(const struct swept_files *files, const char *variant)
+{
+    unsigned count = 0;
+    for (unsigned i = 0; i < files->count; i++)
+        count += declares(&files->all[i], variant);
+    return count;
+}
+
+struct variant_choice {
+    struct swept_files *files;
+    struct name_list known;  /* each label and each full name */
+    struct name_list wanted; /* of those */
+};
+
+/* Adds the known names that one --variant stands for. A variant of all files comes first. */
+static enum exit_status want(struct variant_choice *s, const char *name)
+{
+    struct swept_files *files = s->files;
+    if (declaring_count(files, name) == files->count) {
+        for (unsigned i = 0; i < files->count; i++)
+            name_list_add(&files->arena, &s->wanted,
+                          full_name(&files->arena, &files->all[i], name));
+        return EXIT_WELL;
+    }
+    if (name_list_has(&s->known, name)) {
+        name_list_add(&files->arena, &s->wanted, name);
+        return EXIT_WELL;
+    }
+    for (const struct swept_file *f = files->all; f < files->all + files->count; f++) {
+        if (declares(f, name))
+            return cli_fail(EXIT_USAGE, "not all files have the variant `%s`; did you mean `%s`?",
+                            name, full_name(&files->arena, f, name));
+        if (strcmp(f->request.load.path, name) == 0)
+            return cli_fail(EXIT_USAGE, "unknown variant `%s`; did you mean `%s`?", name,
+                            f->request.label);
+    }
+    const char *nearest = nearest_name(name, strlen(name), s->known.all, s->known.count);
+    if (nearest != NULL)
+        return cli_fail(EXIT_USAGE, "unknown variant `%s`; did you mean `%s`?", name, nearest);
+    return cli_fail(EXIT_USAGE, "unknown variant `%s`; each file is a variant, such as `%s`", name,
+                    files->all[0].request.label);
+}
+
+/* Gives the file the wanted ones of its own variants, in the order of the command line. */
+static void select_in_file(const struct variant_choice *s, struct swept_file *f,
+                           struct name_list *whole)
+{
+    struct arena *arena = &s->files->arena;
+    struct name_list own = {0};
+    f->request.variants = (struct text_list){0};
+    if (name_list_has(&s->wanted, f->request.label)) {
+        name_list_add(arena, whole, f->request.label);
+        return;
+    }
+    const char *prefix = full_name(arena, f, "");
+    for (unsigned i = 0; i < s->wanted.count; i++) {
+        const char *name = s->wanted.all[i];
+        if (strncmp(name, prefix, strlen(prefix)) == 0 && declares(f, name + strlen(prefix)))
+            name_list_add(arena, &own, name + strlen(prefix));
+    }
+    f->request.variants = list_of(arena, own);
+    f->is_left_out = own.count == 0;
+}
+
+static enum exit_status select_variants(struct swept_files *files)
+{
+    struct arena *arena = &files->arena;
+    struct variant_choice s = {.files = files};
+    struct name_list labels = {0}, declared = {0}, whole = {0};
+    for (const struct swept_file *f = files->all; f < files->all + files->count; f++) {
+        name_list_add(arena, &labels, f->request.label);
+        name_list_add(arena, &s.known, f->request.label);
+        for (unsigned i = 0; i < document_variant_count(f->loaded.document); i++) {
+            const char *name = full_name(arena, f, document_variant_name(f->loaded.document, i));
+            name_list_add(arena, &declared, name);
+            name_list_add(arena, &s.known, name);
+        }
+    }
+    for (unsigned i = 0; i < files->variants.count; i++) {
+        const enum exit_status status = want(&s, files->variants.texts[i]);
+        if (status != EXIT_WELL)
+            return status;
+    }
+    for (unsigned i = 0; i < files->count; i++)
+        select_in_file(&s, &files->all[i], &whole);
+    files->variants = list_of(arena, s.wanted);
+    files->selection = (struct sweep_files){.labels = list_of(arena, labels),
+                                            .declared = list_of(arena, declared),
+                                            .whole = list_of(arena, whole)};
+    return EXIT_WELL;
+}
+
+/* ---- The plan ---- */
+
+static enum exit_status plan_file(struct swept_files *files, struct swept_file *f)
+{
+    struct plan *plan = f->is_left_out ? &files->left_out : &files->plan;
+    const enum exit_status status
+        = (plan->variant_count == 0 ? plan_make : plan_add_file)(&f->request, &f->loaded, plan);
+    f->end = f->request.each_fault ? files->plan.undivided_count : files->plan.variant_count;
     return status;
 }
 
 enum exit_status swept_files_open(const struct sweep_request *request, struct swept_files *files)
 {
     enum exit_status status = EXIT_WELL;
-    *files = (struct swept_files){0};
+    *files = (struct swept_files){.variants = request->plan.variants};
     files->all = arena_array(&files->arena, request->files.count, sizeof *files->all);
     while (status == EXIT_WELL && files->count < request->files.count)
-        status = add_file(request, files);
+        status = load_file(request, files);
+    if (status == EXIT_WELL && files->count > 1 && files->variants.count > 0)
+        status = select_variants(files);
+    for (unsigned i = 0; status == EXIT_WELL && i < files->count; i++)
+        status = plan_file(files, &files->all[i]);
+    files->selection.left_out = files->left_out.scenarios;
+    files->selection.left_out_count = files->left_out.variant_count;
     return status;
 }
 
 void swept_files_close(struct swept_files *files)
 {
     plan_free(&files->plan);
+    plan_free(&files->left_out);
     for (unsigned i = 0; i < files->count; i++)
         load_free(&files->all[i].loaded);
     arena_free(&files->arena);
@@ -134,6 +281,8 @@ void swept_files_advise(const struct swept_files *files, bool quiet)
 {
     unsigned begin = 0;
     for (const struct swept_file *f = files->all; f < files->all + files->count; f++) {
+        if (f->is_left_out)
+            continue;
         struct scenario *const *all
             = f->request.each_fault ? files->plan.undivided : files->plan.scenarios;
         struct comparison_of_bases c = {all + begin, f->end - begin, .file = f->loaded.source.name};

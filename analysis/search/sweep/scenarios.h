@@ -1,4 +1,5 @@
-/* The scenario files of a sweep. Each of several files is a variant, named like the file. */
+/* The scenario files of a sweep. Each of several files is a variant, named like the file.
+ * --variant names a file, one variant of a file as "file, variant", or a variant of all files. */
 #ifndef CONCLAVE_SEARCH_SWEEP_SCENARIOS_H
 #define CONCLAVE_SEARCH_SWEEP_SCENARIOS_H
 
@@ -7,13 +8,16 @@
 struct swept_file {
     struct plan_request request;
     struct loaded loaded;
+    bool is_left_out; /* by --variant */
     unsigned end; /* of its scenarios in the plan; with --each-fault, of the undivided ones */
 };
 
 struct swept_files {
     struct swept_file *all;
     unsigned count;
-    struct plan plan;
+    struct plan plan, left_out;
+    struct text_list variants; /* those of --variant, each with the label of its file */
+    struct sweep_files selection;
     struct arena arena;
 };
 
