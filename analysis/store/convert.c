@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "analysis/base/phrase.h"
 #include "analysis/store/earlier.h"
 #include "analysis/store/earlier_metrics.h"
 #include "analysis/store/parameter_view.h"
@@ -103,19 +104,39 @@ static bool check_first_version(const struct conversion *c)
     return good;
 }
 
-/* Such a view would silently lose its rows. A quote precedes the name, or the stem of a LIKE. */
+/* Whether a quoted text in `sql`, as a name or as a pattern, selects only the old name. */
+static bool selects_old_name(const char *sql, const struct renamed_metric *m)
+{
+    bool selects = false;
+    const char *end = sql;
+    for (const char *quote; !selects && (quote = strpbrk(end, "'\"")) != NULL; end++) {
+        if ((end = strchr(quote + 1, *quote)) == NULL)
+            break;
+        char *text = sqlite3_mprintf("%.*s", (int) (end - quote - 1), quote + 1);
+        selects
+            = (sqlite3_strlike(text, m->before, 0) == 0 && sqlite3_strlike(text, m->now, 0) != 0)
+              || (sqlite3_strglob(text, m->before) == 0 && sqlite3_strglob(text, m->now) != 0);
+        sqlite3_free(text);
+    }
+    return selects;
+}
+
+/* Such a view would silently lose its rows. */
 static bool check_metric_names(const struct conversion *c)
 {
     const struct renamed_metric *m;
-    bool good = true;
-    for (unsigned n = 0; good && (m = earlier_metric_at(c->version, n)) != NULL; n++) {
-        const int before = (int) strcspn(m->before, "."), now = (int) strcspn(m->now, ".");
-        good = refuse_any(
-            c, sqlite3_mprintf("SELECT " SUBJECT ", 'it uses the metric %.*s, which is"
-                               " now called %.*s' FROM (%s) WHERE type <> 'table'"
-                               " AND sql GLOB '*[''\"]%.*s[.%%''\"]*'",
-                               before, m->before, now, m->now, c->additions, before, m->before));
-    }
+    struct list code = {0};
+    bool good = read_list(
+        c, &code,
+        sqlite3_mprintf("SELECT " SUBJECT ", sql FROM (%s) WHERE type <> 'table'", c->additions));
+    for (int i = 0; good && i < code.count; i++)
+        for (unsigned n = 0; good && (m = earlier_metric_at(c->version, n)) != NULL; n++)
+            if (selects_old_name(text_at(&code, i), m))
+                good = refuse(c, subject_at(&code, i),
+                              phrase_format("it uses the metric %s, which is now called %s",
+                                            m->before, m->now)
+                                  .text);
+    sqlite3_free_table(code.cells);
     return good;
 }
 

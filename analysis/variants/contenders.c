@@ -133,8 +133,17 @@ static bool has_first_text(const struct run_groups *groups, uint32_t group)
            == groups->groups[0].texts[GROUP_SCENARIO_TEXT];
 }
 
-/* Rebuilds the scenario of the group's first run. That run can still repeat by chance, so the last
- * run of another build must repeat, too. */
+/* How many further runs of a group to repeat: at least one, and more as far as all groups together
+ * take about a quarter of a second. */
+static uint64_t further_repetitions(const struct gathering *g)
+{
+    const double all_events = 2e6, events_of_loading = 1e4, most = 20;
+    const double events = events_of_loading + (double) g->stored.run.events;
+    return (uint64_t) fmax(1, fmin(most, all_events / events / g->groups->count));
+}
+
+/* Rebuilds the scenario of the group's first run. A changed default can leave many seeds as they
+ * were, so the last runs of another build must repeat, too. */
 static bool rebuild_group(struct gathering *g, const struct grouped_run *first)
 {
     const struct rebuilding how = {.allows_stand_ins = true};
@@ -142,12 +151,18 @@ static bool rebuild_group(struct gathering *g, const struct grouped_run *first)
         return false;
     if (g->stored.doubt != NULL || stored_text_is_of_this_build(&g->stored.run))
         return true;
+    uint64_t left = further_repetitions(g);
     const struct grouped_run *last = &g->groups->runs[g->groups->run_count - 1];
-    while (last->group != first->group)
-        last--;
-    return stored_text_rebuild(g->database, last->id, how, &g->stored, g->failure)
-           && (g->stored.doubt != NULL
-               || stored_text_rebuild(g->database, first->id, how, &g->stored, g->failure));
+    for (const struct grouped_run *run = last; left > 0 && run->id > first->id; run--) {
+        if (run->group != first->group)
+            continue;
+        left--;
+        if (!stored_text_rebuild(g->database, run->id, how, &g->stored, g->failure))
+            return false;
+        if (g->stored.doubt != NULL)
+            return true;
+    }
+    return stored_text_rebuild(g->database, first->id, how, &g->stored, g->failure);
 }
 
 /* Begins a contender with its first run, whose row is `row`. */

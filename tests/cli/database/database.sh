@@ -149,6 +149,7 @@ SELECT kind || ' ' || target AS entry, count(*) FROM fault GROUP BY entry
 SELECT * FROM election JOIN outage USING (run_id, number)
 SELECT cause FROM (SELECT * FROM election JOIN outage USING (run_id, number))
 SELECT DISTINCT "hit" AS text FROM fault
+SELECT count(*) FROM metric WHERE name LIKE '%elections' OR name = 'availability'
 SELECT seed % 2 AS drawn, count(*) FROM run GROUP BY drawn
 END
 
@@ -213,6 +214,8 @@ obstacle 0.1.0 'trigger save' 'CREATE TABLE saved AS SELECT * FROM run;
     CREATE TRIGGER save BEFORE DELETE ON run BEGIN INSERT INTO saved SELECT * FROM run WHERE id = OLD.id; END'
 obstacle 0.5.0 'column outage.conclave_open' 'ALTER TABLE outage ADD COLUMN conclave_open'
 obstacle 0.14.0 'view moves' "CREATE VIEW moves AS SELECT * FROM metric WHERE name = 'leader_moves'"
+obstacle 0.14.0 'metric split_brain_events' "CREATE VIEW v AS SELECT 'x', value FROM metric WHERE name GLOB 'split_brain_*'"
+obstacle 0.14.0 'metric needless_elections' "CREATE VIEW v AS SELECT value FROM metric WHERE name LIKE 'needless%'"
 obstacle 0.14.0 'view excuses' 'CREATE VIEW excuses AS SELECT excused FROM conclave_invariants'
 obstacle 0.14.0 'column conclave_tail.note' 'ALTER TABLE conclave_tail ADD COLUMN note'
 obstacle 0.14.0 'index keys' 'CREATE INDEX keys ON conclave_drawn (key)'

@@ -55,9 +55,9 @@ inside other.html omits 'Choose algorithm' 'Settings to change' 'for 9 s'
 ends_with 0 plot other.db -o other.svg
 inside other.svg omits isolated
 
-# One variant or its last run is enough, and so is a text that this version rejects, or a missing plug-in.
+# One variant or one of its last runs is enough, and so is a text that this version rejects, or a missing plug-in.
 as_released now.db one.db "$other_meaning WHERE algorithm = 'bully'"
-as_released now.db last.db "UPDATE leadership SET term = term + 1 WHERE run_id = 20"
+as_released now.db last.db "UPDATE leadership SET term = term + 1 WHERE run_id = 15"
 as_released now.db wrong.db "UPDATE run SET scenario_text = scenario_text || 'unknown: key'"
 as_released now.db plugin.db "UPDATE run SET algorithm = 'mine' WHERE algorithm = 'bully'"
 for db in one.db last.db wrong.db plugin.db; do
