@@ -46,7 +46,7 @@ static const struct signature {
 } signatures[] = {
     {OUTPUT_JUNIT,
      .start = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n  <testsuite name=\"*\" "
-              "tests=\"%\" failures=\"%\" errors=\"0\" time=\"%.%\" skipped=\"%\">\n"},
+              "tests=\"%\" failures=\"%\" errors=\"0\" "},
     {OUTPUT_TRACE, .start = "%.% #% "},
     {OUTPUT_TRACE, .start = "%.% ! "},
     {OUTPUT_TRACE, .start = "{\"displayTimeUnit\":\"ms\",\"otherData\":{\"scenario\":"},

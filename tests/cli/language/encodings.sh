@@ -81,7 +81,7 @@ refuses "suite/b.yaml:1:1: $advice" run suite
 
 # ---- A configuration in another encoding is not overwritten ---------------------------------------------
 iconv -f UTF-8 -t UTF-16 clean.configuration | tee etcd.yml >before
-refuses 'configuration' import clean.configuration -o etcd.yml
+refuses 'would replace etcd.yml' import clean.configuration -o etcd.yml
 cmp before etcd.yml
 
 # ---- Columns line up with wide characters ---------------------------------------------------------------
