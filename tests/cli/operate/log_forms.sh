@@ -72,6 +72,7 @@ array "json_object('@timestamp', iso, '@message', json_object('log', text, 'kube
 rows "iso || ' ' || who || ' ' || text" | same 'aws logs tail'
 rows "who || ' scheduler ' || text" | same stern
 rows "'kube-system ' || who || ' scheduler ' || iso || ' ' || text" | same 'stern in all namespaces'
+rows "printf('time=\"%s\" level=info msg=%s pod=%s', datetime(iso), json_quote(text), who)" | same 'klog in logfmt'
 
 # ---- The outputs of journalctl ----------------------------------------------------------------------
 short() { rows "$2 || ' ' || who || ' scheduler[7]: ' || text" "${3:-rowid}" | same "$1"; }
@@ -126,6 +127,23 @@ table "'Dec 25, 2026 @ ' || at AS '@timestamp', who AS 'host.name', text AS mess
 array "json_set(text, '\$.kubernetes.pod_name', who)" "$newest" | same 'etcd as fields'
 tac plain/m1.log >m1.log
 same 'newest line first' m1.log plain/m2.log plain/m3.log
+logfmt="printf('time=\"%s\" level=info msg=%s component=etcd', datetime(iso), json_quote(text))"
+rows "$logfmt || ' host=' || who" | same 'etcd in logfmt'
+rows "'Dec 25 ' || substr(at, 1, 8) || ' ' || who || ' k0s[7]: ' || $logfmt" | same 'etcd in logfmt in syslog'
+rows "json_object('MESSAGE', $logfmt, '_HOSTNAME', who)" | same 'etcd in logfmt in JSON'
+rows "json_object('level', 'info', 'msg', text, 'host', who, 'time', datetime(iso))" | same 'etcd in JSON'
+rows "who || ' | ' || json_object('log', text || char(10), 'time', iso)" | same 'etcd in JSON behind a label'
+# JSON that is only a detail, or an id that looks like a time, leaves the line as it is.
+while read -r detail; do
+    echo "time=\"2026-03-02 10:00:00\" level=info $detail" >detail.log
+    tell detail.log --system etcd --json
+    is 'leaders[0].at' 2026-03-02T10:00:00.000000Z
+done <<'END'
+msg="aa became leader at term 2" body="{\"a\":1}"
+msg="aa became leader at term 2" state="{\"a\":1}"
+msg="3562159200abcdef became leader at term 2"
+aa became leader at term 2 msg="{\"a\":1}"
+END
 load mongodb
 table 'ms AS timestamp, who AS host, text AS message' | same 'MongoDB in CSV'
 load zookeeper

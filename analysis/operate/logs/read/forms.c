@@ -6,6 +6,7 @@
 #include "analysis/base/memory.h"
 #include "analysis/operate/import/pasted.h"
 #include "analysis/operate/logs/read/order.h"
+#include "analysis/operate/logs/read/quoted.h"
 #include "analysis/operate/logs/read/record_json.h"
 #include "analysis/operate/logs/read/record_table.h"
 #include "scenarios/language/text/ascii.h"
@@ -24,7 +25,7 @@ struct forms {
     bool in_message, wants_bytes; /* of the journal */
     unsigned own_lines;
     char own_start[6];
-    struct record_json json, inner;
+    struct record_json json, inner, quoted;
     struct record_table table;
     struct export_record entry;
 };
@@ -51,6 +52,7 @@ static void pass(struct forms *f, struct log_line *line, char *text, size_t leng
     }
     text[length] = '\0';
     line->wrapped.message = wrapper_clean(text, length);
+    quoted_unwrap(&line->wrapped, &f->quoted);
     line->may_be_last = f->may_be_last;
     /* An empty line must not separate an exception from the line that announces it. */
     if (line->wrapped.message.length > 0)

@@ -37,9 +37,9 @@ static char ascii_for(long code)
     return (char) (is_no_break_space ? ' ' : code == 0xb5 ? 'u' : '?');
 }
 
-static struct span unescape(struct record_json *j)
+struct span record_json_unescape(struct span text, char *room)
 {
-    const char *at = j->text + j->token_begin, *end = j->text + j->length;
+    const char *at = text.text, *end = at + text.length;
     if (memchr(at, '\\', (size_t) (end - at)) == NULL)
         return (struct span){at, (size_t) (end - at)};
     size_t kept = 0;
@@ -53,9 +53,15 @@ static struct span unescape(struct record_json *j)
             c = *++at;
             c = (char) (c == 'n' ? '\n' : c == 't' ? '\t' : c == 'r' ? ' ' : c);
         }
-        j->value[kept++] = c;
+        room[kept++] = c;
     }
-    return (struct span){j->value, kept};
+    return (struct span){room, kept};
+}
+
+static struct span unescape(struct record_json *j)
+{
+    const struct span token = {j->text + j->token_begin, j->length - j->token_begin};
+    return record_json_unescape(token, j->value);
 }
 
 static void set(struct record_json *j, const struct record_key *key, struct span value,

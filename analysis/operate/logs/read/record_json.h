@@ -46,4 +46,8 @@ bool record_json_end_line(struct record_json *j);
 bool record_json_is_own_line(const struct record_json *j);
 struct wrapped record_json_line(struct record_json *j, bool is_own_line);
 
+/* The value of a string, given without its quotes. `room` must be as long as the text. The result
+ * points into one of the two. */
+struct span record_json_unescape(struct span text, char *room);
+
 #endif
