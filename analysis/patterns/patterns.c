@@ -161,7 +161,7 @@ static bool find_anchor(struct compiled *c, const char *at)
     return c->anchor_length >= ANCHOR_MIN;
 }
 
-static pcre2_code *compile(struct reader *r, const struct yaml *value)
+static const char *expression_of(struct reader *r, const struct yaml *value)
 {
     const char *text = value->text;
     for (unsigned i = 0; i < PART_COUNT; i++) {
@@ -172,6 +172,12 @@ static pcre2_code *compile(struct reader *r, const struct yaml *value)
             text = arena_format(r->arena, "%.*s(?<%s>%s)%s", (int) (at - text), text,
                                 line_parts[i].name, line_parts[i].expression, at + strlen(mark));
     }
+    return text;
+}
+
+static pcre2_code *compile(struct reader *r, const struct yaml *value)
+{
+    const char *text = expression_of(r, value);
     int error;
     size_t offset;
     pcre2_code *code = pcre2_compile((PCRE2_SPTR) text, PCRE2_ZERO_TERMINATED,
@@ -238,6 +244,7 @@ static bool add_pattern(struct patterns *p, struct reader *r, const struct yaml 
     }
     struct compiled *c = &p->matcher->list[p->count];
     p->list[p->count++] = (struct pattern){.kind = kind,
+                                           .expression = expression_of(r, value),
                                            .systems = 1u << p->system_count,
                                            .setting = text_of(entry, "name"),
                                            .value = text_of(entry, "value"),

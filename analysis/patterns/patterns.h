@@ -199,6 +199,7 @@ struct log_system {
 
 struct pattern {
     enum line_kind kind;
+    const char *expression; /* for PCRE2, with groups in place of the placeholders */
     uint32_t systems;    /* a bit for each system that writes such lines */
     const char *setting; /* the name of PART_VALUE; of LINE_FOREIGN, that of the system */
     const char *value;   /* PART_VALUE, if the line only implies it; or NULL */

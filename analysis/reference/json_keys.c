@@ -585,7 +585,7 @@ static const struct json_key {
     {NULL, "unmatched_warnings.count", "warnings and errors that match no pattern"},
     {NULL, "unmatched_warnings.first", "FILE:LINE, or null"},
     {NULL, "quotes[].place", "FILE:LINE of the most informative line about a problem"},
-    {NULL, "quotes[].text", "that line, shortened and with secrets masked"},
+    {NULL, "quotes[].text", "the parts of that line that a pattern matches; or null"},
     {NULL, "quotes[].meaning", "who wrote it, and what it means if a pattern knows it"},
     {NULL, "quotes[].count", "number of equal lines in its series"},
     {NULL, "notes[]", "what is missing, and what Conclave assumed"},

@@ -12,6 +12,7 @@
 #include "analysis/store/read/kept_values.h"
 #include "analysis/variants/contenders.h"
 #include "scenarios/language/read/catalog.h"
+#include "scenarios/language/text/ascii.h"
 #include "sim/assert.h"
 
 extern const char page_css[], page_js[]; /* page.css and page.js, by the build */
@@ -208,6 +209,23 @@ static bool write_timeline(struct report *r, int64_t id, const char *timeline, c
     return good;
 }
 
+/* Up to 0.14.0, a stored timeline quoted whole lines of the logs, each behind this mark. They can
+ * have secrets, and a report is meant to be shared. */
+#define WHOLE_LINE_MARK "      > "
+
+static const char *without_whole_lines(struct arena *arena, const char *timeline)
+{
+    char *kept = arena_take(arena, strlen(timeline) + 1), *end = kept;
+    for (const char *line = timeline, *next; *line != '\0'; line = next) {
+        next = line_after(line);
+        if (starts_with(line, WHOLE_LINE_MARK))
+            continue;
+        memcpy(end, line, (size_t) (next - line));
+        end += next - line;
+    }
+    return kept;
+}
+
 static bool report_observed(struct report *r)
 {
     struct listed_run run;
@@ -217,7 +235,8 @@ static bool report_observed(struct report *r)
         struct run_contents contents;
         struct selection one = select_contents(r->database, run.id, &contents, r->failure);
         good = !selection_next(&one)
-               || write_timeline(r, run.id, contents.scenario_text, i == 0 ? "h1" : "h2");
+               || write_timeline(r, run.id, without_whole_lines(&r->arena, contents.scenario_text),
+                                 i == 0 ? "h1" : "h2");
         good = selection_close(&one) && good;
     }
     return selection_close(&runs) && good;

@@ -56,8 +56,8 @@ const struct command logs_command = {
       "Sentinel, MongoDB, Consul, Vault, Nomad, ZooKeeper, Kafka or keepalived. FILE is text, "
       "gzip\n"
       "or a folder, also from journalctl, kubectl, stern or Docker, or as CSV or JSON from a log\n"
-      "platform; - is standard input. The output quotes the lines that show each cause. It masks\n"
-      "passwords and tokens, but can still hold secrets, so read it before you share it.\n"
+      "platform; - is standard input. The terminal shows the lines about each cause, and can show\n"
+      "secrets. Reports, --json and --db quote only the words that a pattern matches.\n"
       "-o FILE.html writes an HTML report for the postmortem, -o FILE.md the same for a ticket, "
       "and\n"
       "-o FILE.yaml a scenario that tries to reproduce the incident.",

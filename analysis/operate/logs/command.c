@@ -182,7 +182,7 @@ static bool run(struct work *w)
             fit_json(&j, &w->timeline, &w->fit);
         json_end(&j, '}');
     } else if (!r->quiet) {
-        log_timeline_print(text_out(), &w->timeline, r->all, text_columns());
+        log_timeline_print(text_out(), &w->timeline, AUDIENCE_TERMINAL, r->all, text_columns());
         if (has_scenario)
             fit_print(text_out(), &w->timeline, &w->fit, r->output);
     }

@@ -104,6 +104,7 @@ says 'could not resolve the name a.example'
 # An unknown warning is quoted, but not blamed.
 outage 100 'etcdserver: something new is wrong'
 blames nothing ./?.log
+ends_with 0 logs ./?.log
 says 'something new is wrong'
 
 # One line is enough if its writer exits with it, but not if the member takes part again.

@@ -5,12 +5,21 @@ reports=$root/tests/data/logs/reports
 cd "$work"
 
 tell() { ends_with 0 logs --year 2026 "$reports/$1"/*.log* "${@:2}"; }
-quotes() { holds "EXISTS (SELECT 1 FROM json_each(j, '\$.quotes') WHERE instr(value ->> 'text', '$1') AND value ->> 'count' = ${2:-1})"; }
+# quotes TEXT COUNT ARGUMENT…: the terminal shows a line with this text, and the JSON cites that line.
+quotes() {
+    local place places
+    ends_with 0 logs --year 2026 --all "${@:3}"
+    mapfile -t places < <(grep -B 1 -F -e "$1" out | grep -B 1 '^      > ' | grep -oE '[^(]+:[0-9]+(,.*)?\)$' | grep -oE '^[^,)]+')
+    ends_with 0 logs --year 2026 --json "${@:3}"
+    for place in "${places[@]}"; do
+        [ "$(query "SELECT value ->> 'count' FROM answer, json_each(j, '\$.quotes') WHERE value ->> 'place' = '$place'")" != "$2" ] || return 0
+    done
+    fail "no quote has $2 lines with: $1"
+}
 
 # ---- The decisive line is quoted, whether a pattern knows it or not -----------------------------------
 while read -r name count text; do
-    tell "$name" --json
-    quotes "$text" "$count"
+    quotes "$text" "$count" "$reports/$name"/*.log*
     omits 'do not tell why' ' in 0 s' 'only one'
 done <<'END'
 newer-term 1 peer has newer term
@@ -40,16 +49,14 @@ line() { printf '2026-03-01 10:%02d:%02d.000000 %s\n' $(($1 / 60)) $(($1 % 60)) 
     for word in alpha beta gamma delta epsilon zeta; do line 211 "W | rafthttp: $word went wrong with a peer"; done
     line 212 'W | raft: aa stepped down to follower since quorum is not active'
 } >added.log
-ends_with 0 logs added.log --json
-quotes 'added member bb'
+quotes 'added member bb' 1 added.log
 
 # Warnings are quoted without an election, a level or a known system, also in a long file.
 tell sync-in-syslog --json
 is system etcd
-quotes 'sync duration of 3.5'
+quotes 'sync duration of 3.5' 1 "$reports"/sync-in-syslog/*.log
 { printf 'Mar  3 08:16:%s kv-a store: saved\n' {10..59} && sed 's/etcd:/store:/' "$reports"/sync-in-syslog/*.log && printf 'Mar  3 09:16:%s kv-a store: saved\n' {10..59}; } >unknown.log
-ends_with 0 logs unknown.log --json
-quotes 'sync duration of 3.5'
+quotes 'sync duration of 3.5' 1 unknown.log
 
 # A quote drops the stack trace, and keeps the whole message, whatever follows it.
 tell long-stack-trace
@@ -71,7 +78,7 @@ for log in "$root"/tests/data/logs/rules/{outage_error,blocked_link,leaderless_e
     omits 'show no leader|No leader'
 done
 
-# ---- Secrets are masked in every output ----------------------------------------------------------------
+# ---- Secrets are masked on the terminal ----------------------------------------------------------------
 while read -r secret; do
     { line 1 'I | raft: aa became leader at term 2' && line 2 "W | rafthttp: a peer failed: $secret"; } >secret.log
     ends_with 0 logs secret.log
@@ -93,7 +100,8 @@ ALTER ROLE a PASSWORD 'hunter2'
 hvs.CAESIhunter2Fq9s8d7f6g5h4j3k2l1
 END
 line 3 $'W | rafthttp: peer <script> \033]0;title\a password=hunter2' >>secret.log
-ends_with 0 logs secret.log -o page.html --db secret.db
+cp secret.log '<script>.log'
+ends_with 0 logs '<script>.log' -o page.html --db secret.db
 inside page.html says '&lt;script'
 ! grep -a -e hunter2 -e $'\033' -e '<script>.*title' page.html || fail 'the page has a raw line'
 ! grep -a -e hunter2 -e $'\033]' out secret.db || fail 'the answer has a raw line'
@@ -153,7 +161,7 @@ says 'won an election'
 redis X 01:00 '+sdown master m 192.0.2.1 6379' X 01:20 '-sdown master m 192.0.2.1 6379' >missed.log
 ends_with 0 logs missed.log --json
 is 'periods[0].state' unknown
-quotes '-sdown master' # it is not merged with `+sdown`
+quotes '-sdown master' 1 missed.log # it is not merged with `+sdown`
 
 # ---- No value from an unknown setting, and no "keep" without evidence -----------------------------------
 recommends_nothing() {
@@ -252,7 +260,7 @@ is ruling keep
 # ---- The log of a standby shows its takeover, but a start is no leader change ------------------------
 ends_with 0 logs "$root/tests/data/logs/rules/farewell.log" --json
 is changes 1
-quotes 'priority 0'
+quotes 'priority 0' 1 "$root/tests/data/logs/rules/farewell.log"
 ends_with 0 logs "$root/tests/data/logs/rules/farewell.log" -o farewell.yaml --json
 is fit.verdict same
 inside farewell.yaml says 'stop: leader'

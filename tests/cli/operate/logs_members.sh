@@ -114,7 +114,7 @@ is 'leaders[0].member' leader
 printf '2026/03/01 10:00:0%s\n' '1 [INFO] raft: Node at 192.0.2.4:8300 [Candidate] entering Candidate state in term 15' \
     '2 [ERR] raft: Failed to make RequestVote RPC to {Voter 192.0.2.9:8300 192.0.2.9:8300}: dial tcp 192.0.2.9:8300: getsockopt: connection timed out' >stale.log
 tell stale.log --system consul
-says 'Failed to make RequestVote RPC to {Voter 192.0.2.9:8300' 'Conclave found no cause'
+says 'Failed to make RequestVote RPC…{Voter 192.0.2.9:8300' 'Conclave found no cause'
 
 # ---- No all-clear without evidence --------------------------------------------------------------------
 tell "$logs/members/patroni-failsafe.log.gz" -o failsafe.yaml

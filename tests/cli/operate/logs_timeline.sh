@@ -202,7 +202,9 @@ refuses Elasticsearch logs elasticsearch.log
 echo '[2025-03-04 02:11:00,000] ERROR The disk is on fire' | tee "$work/fire.log" | cat kafka-controller.log - | tell
 is unmatched_warnings '{"count":1,"first":"stdin:3"}'
 tell "$work/fire.log"
-is 'quotes[0].text' 'ERROR The disk is on fire'
+is 'quotes[0].place' "$work/fire.log:1"
+ends_with 0 logs "$work/fire.log"
+says '> ERROR The disk is on fire'
 
 # ---- Recordings ---------------------------------------------------------------------------------------
 echo 'log,led,min,estimate,max' >"$work/found.csv"

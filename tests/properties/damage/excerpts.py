@@ -81,8 +81,7 @@ def with_names(incident: Incident, text: str) -> str:
 def wrong_quotes(timeline: dict[str, Any], excerpt: str) -> list[str]:
     lines = excerpt.splitlines()
     return [f"{quote['place']} is not {quote['text']}" for quote in timeline["quotes"]
-            if not set(re.findall(r"\w+", quote["text"].split("…")[0].split(" / ")[0])[1:-1])
-            <= set(re.findall(r"\w+", lines[int(quote["place"].split(":")[1]) - 1]))]
+            if not all(part in lines[int(quote["place"].split(":")[1]) - 1] for part in re.split(r"…|\*\*\*", quote["text"] or ""))]
 
 
 def outages(conclave: str, scenario: str, settings: list[dict[str, str]]) -> float:

@@ -48,7 +48,7 @@ static const char *timeline_of(struct arena *texts, struct patterns *patterns, e
         histories_find(&histories, log);
     if (is_prepared
         && log_timeline_make(&timeline, log, &histories, &(struct logs_request){0}, NULL))
-        log_timeline_print(out, &timeline, true, 1000);
+        log_timeline_print(out, &timeline, AUDIENCE_TERMINAL, true, 1000);
     const char *text = simplify(texts, builder_close(&b));
     log_timeline_close(&timeline);
     histories_close(&histories);

@@ -31,7 +31,7 @@ static bool end_row(struct row *row)
 static bool write_run(struct rows *rows, const struct log_timeline *t)
 {
     struct builder b;
-    log_timeline_print(builder_open(&b, t->log->arena), t, true, INT_MAX);
+    log_timeline_print(builder_open(&b, t->log->arena), t, AUDIENCE_FILE, true, INT_MAX);
     const char *text = builder_close(&b);
     const char *parameters
         = arena_format(t->log->arena, "{\"begin\":\"%s\"}", stamp_text(t->log->begin, 'T').text);

@@ -122,7 +122,7 @@ static void write_remarks(struct json *j, const struct log_timeline *t)
         first = m->is_unmatched && (first == NULL || m->first < first->first) ? m : first;
         if (!t->is_quoted[m - t->log->remarks.list])
             continue;
-        const struct shown_line line = show_remark(t, m);
+        const struct shown_line line = show_remark(t, m, AUDIENCE_FILE);
         json_begin(j, NULL, '{');
         json_text(j, "place", line.place);
         json_text(j, "text", line.quote);

@@ -5,8 +5,12 @@
 #include "analysis/operate/logs/output/fit.h"
 #include "analysis/store/writer.h"
 
+/* The parts of a line that no pattern matches can be secrets, so only the terminal shows them. */
+enum audience { AUDIENCE_FILE, AUDIENCE_TERMINAL };
+
 /* Without `all`, a long timeline is shortened. */
-void log_timeline_print(FILE *out, const struct log_timeline *t, bool all, int columns);
+void log_timeline_print(FILE *out, const struct log_timeline *t, enum audience audience, bool all,
+                        int columns);
 /* Writes keys into an open object. */
 void log_timeline_json(struct json *j, const struct log_timeline *t);
 

@@ -25,7 +25,7 @@ static void add_evidence(const struct sheet *p, const struct log_timeline *t, st
     struct builder b;
     FILE *out = builder_open(&b, p->arena);
     struct shown_line lines[EVIDENCE_MAX + QUOTES_MAX];
-    const unsigned count = show_evidence(t, evidence, lines);
+    const unsigned count = show_evidence(t, evidence, AUDIENCE_FILE, lines);
     for (const struct shown_line *l = lines; l < lines + count; l++) {
         const struct sentence says = said(t, "%s %s", l->time, l->says);
         const struct sentence source

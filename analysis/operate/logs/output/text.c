@@ -1,4 +1,4 @@
-/* Writes the timeline for the terminal. */
+/* Writes the timeline as text, for the terminal or a database. */
 #include <inttypes.h>
 
 #include "analysis/base/grid.h"
@@ -30,30 +30,35 @@ static void write_table(FILE *out, const struct log_timeline *t, bool all, int c
     wording_print(out, &t->log->wording, WORDS_LEGEND "\n");
 }
 
-static void write_evidence(FILE *out, const struct log_timeline *t, const struct evidence *evidence)
+static void write_evidence(FILE *out, const struct log_timeline *t, enum audience audience,
+                           const struct evidence *evidence)
 {
     struct shown_line lines[EVIDENCE_MAX + QUOTES_MAX];
-    const unsigned count = show_evidence(t, evidence, lines);
+    const unsigned count = show_evidence(t, evidence, audience, lines);
     for (const struct shown_line *l = lines; l < lines + count; l++) {
-        fprintf(out, "  %s%s%s (%s%s)\n", l->time, *l->time != '\0' ? "  " : "", l->says, l->place,
+        fprintf(out, "  %s%s%s (%s%s", l->time, *l->time != '\0' ? "  " : "", l->says, l->place,
                 l->repeats);
-        if (l->quote != NULL)
-            fprintf(out, "      > %s\n", l->quote);
+        if (l->quote == NULL)
+            fputs(")\n", out);
+        else if (audience == AUDIENCE_TERMINAL)
+            fprintf(out, ")\n      > %s\n", l->quote);
+        else
+            fprintf(out, ": %s)\n", l->quote);
     }
 }
 
 /* Ends the paragraph about a change or a period with the faults that look alike, and the lines. */
-static void write_case(FILE *out, const struct log_timeline *t, struct sentence *s,
-                       unsigned possible, const struct evidence *evidence)
+static void write_case(FILE *out, const struct log_timeline *t, enum audience audience,
+                       struct sentence *s, unsigned possible, const struct evidence *evidence)
 {
     if (__builtin_popcount(possible) > 1)
         say(s, t, "The logs are consistent with %s.", words_faults(t, possible).text);
     fprintf(out, "\n%s\n", s->text);
-    write_evidence(out, t, evidence);
+    write_evidence(out, t, audience, evidence);
 }
 
 /* These functions return true if they leave something out. */
-static bool write_periods(FILE *out, const struct log_timeline *t, bool all)
+static bool write_periods(FILE *out, const struct log_timeline *t, enum audience audience, bool all)
 {
     unsigned shown[PERIOD_UNKNOWN + 1] = {0};
     bool shortened = false;
@@ -69,12 +74,13 @@ static bool write_periods(FILE *out, const struct log_timeline *t, bool all)
         if (p->state == PERIOD_NO_LEADER)
             say_on(&s, t, " (%s)", words_bounds(&p->outage).text);
         say_on(&s, t, ". %s", describe_period(t, p).text);
-        write_case(out, t, &s, p->leadership == t->ending ? t->ending->possible : 0, &p->evidence);
+        write_case(out, t, audience, &s, p->leadership == t->ending ? t->ending->possible : 0,
+                   &p->evidence);
     }
     return shortened;
 }
 
-static bool write_changes(FILE *out, const struct log_timeline *t, bool all)
+static bool write_changes(FILE *out, const struct log_timeline *t, enum audience audience, bool all)
 {
     bool shown[LOG_CAUSE_COUNT] = {0}, shortened = false;
     for (const struct leadership *c = t->leaderships; c < t->ending; c++) {
@@ -86,7 +92,7 @@ static bool write_changes(FILE *out, const struct log_timeline *t, bool all)
         struct sentence s = {""};
         say(&s, t, "%s is the leader %s %s. %s", t->members[c->member].title,
             c->exact ? "from" : "by", words_time(t, c->at).text, describe_cause(t, c).text);
-        write_case(out, t, &s, c->possible, &c->evidence);
+        write_case(out, t, audience, &s, c->possible, &c->evidence);
         shown[c->cause] = true;
     }
     return shortened;
@@ -104,7 +110,8 @@ static bool write_absences(FILE *out, const struct log_timeline *t, bool all)
     return !all && count > ABSENCES_SHOWN;
 }
 
-void log_timeline_print(FILE *out, const struct log_timeline *t, bool all, int columns)
+void log_timeline_print(FILE *out, const struct log_timeline *t, enum audience audience, bool all,
+                        int columns)
 {
     const struct notes notes = describe_notes(t, true);
     fprintf(out, "%s\n", describe_summary(t, true).text);
@@ -112,11 +119,11 @@ void log_timeline_print(FILE *out, const struct log_timeline *t, bool all, int c
         fprintf(out, "\n%s\n", words_scope(t).text);
     if (t->ending->old != NULL)
         write_table(out, t, all, columns);
-    bool shortened = write_periods(out, t, all);
-    shortened |= write_changes(out, t, all);
+    bool shortened = write_periods(out, t, audience, all);
+    shortened |= write_changes(out, t, audience, all);
     if (t->other_lines.quote_count > 0)
         fputs("\nNotable lines:\n", out);
-    write_evidence(out, t, &t->other_lines);
+    write_evidence(out, t, audience, &t->other_lines);
     shortened |= write_absences(out, t, all);
     if (shortened || notes.count > 0)
         fputc('\n', out);

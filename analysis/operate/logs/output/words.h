@@ -84,12 +84,13 @@ struct shown_line {
     sim_ns at;
     const char *time, *says;
     const char *place, *repeats; /* "a.log:5", and ", 3 times until 10:00:37" or "" */
-    const char *quote;           /* without secrets; or NULL */
+    const char *quote;           /* as much of the line as the audience may see; or NULL */
 };
-struct shown_line show_remark(const struct log_timeline *t, const struct log_remark *m);
+struct shown_line show_remark(const struct log_timeline *t, const struct log_remark *m,
+                              enum audience audience);
 /* The events and the quotes in the order of time. Returns their number. */
 unsigned show_evidence(const struct log_timeline *t, const struct evidence *evidence,
-                       struct shown_line lines[EVIDENCE_MAX + QUOTES_MAX]);
+                       enum audience audience, struct shown_line lines[EVIDENCE_MAX + QUOTES_MAX]);
 
 /* The verdict with its values, and the guesses of the scenario. They name no option. */
 struct sentence fit_describe(const struct log_timeline *t, const struct fit *fit);
