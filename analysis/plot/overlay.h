@@ -1,6 +1,5 @@
-/* Reads the points of --overlay: a CSV file with a header, whose columns are `x`, `y`, and perhaps
- * `label` and `metric`. Other columns, empty rows and lines above the header are ignored. The
- * header decides the separator: a comma, a semicolon or a tab. */
+/* Reads the points of --overlay: a table whose heading names the columns `x`, `y`, and perhaps
+ * `label` and `metric`. Other columns, empty rows and lines above the heading are ignored. */
 #ifndef CONCLAVE_PLOT_OVERLAY_H
 #define CONCLAVE_PLOT_OVERLAY_H
 

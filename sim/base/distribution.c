@@ -48,15 +48,17 @@ const struct distribution_info distribution_infos[DISTRIBUTION_KIND_COUNT] = {
      "interpolates between measured times in a file; a database keeps a copy",
      1,
      {{"file", PARAMETER_FILE}},
-     "The file has one duration per line, or is the output of ping, fping, mtr or Prometheus. "
-     "In a table, the heading names the column with the times, as in `seq,host,latency_ms`. "
-     "Without a heading, a first column of timestamps or row numbers is skipped. In under 20 rows "
-     "like `1,25`, the numbers must rise by exactly 1, and no value may have a unit; otherwise "
-     "the commas are decimal. A note says what was skipped or assumed. "
-     "Name the unit of plain numbers once, in a heading of the file or as empirical(FILE, ms). A "
-     "latency is half a round trip: Conclave knows the round trips of ping, fping and mtr, and "
-     "`rtt` marks others, as in empirical(FILE, ms, rtt). Lost packets are skipped; "
-     "`network.loss` sets the loss. The summaries of `mtr --report` and `ping -q` have no single "
+     "The file has one duration per line, or is a table, or the output of ping, fping, mtr or "
+     "Prometheus. A table needs a heading that names the column with the times, as in "
+     "`seq,host,latency_ms` or `Time (s),Latency (ms)`. Each row must have one cell for each "
+     "column; a row of totals is an error. A decimal comma, as in `1,25`, needs a heading such as "
+     "`latency_ms`. Rows without a time, such as `NaN` or `timeout`, are skipped. "
+     "Name the unit of plain numbers once, in the heading or as empirical(FILE, ms). A "
+     "latency is half a round trip: Conclave halves the times of ping, fping and mtr, and those of "
+     "a column named like `rtt_ms` or `ping_ms`; `rtt` marks others, as in empirical(FILE, ms, "
+     "rtt). As a `latency`, the output of ping, fping and mtr also sets the loss, unless the "
+     "link or `network.loss` sets one: 19 % of lost round trips are 10 % in each direction. "
+     "The summaries of `mtr --report` and `ping -q` have no single "
      "times, so Conclave makes samples with the same best, worst and average time and the same "
      "deviation; `mtr --raw` and plain `ping` save the real ones. One-way times can also stand in "
      "the scenario itself, each with its number of samples: empirical(1ms x92, 3ms, 1.2s x7)."},

@@ -54,13 +54,12 @@ const char *samples_text(struct arena *arena, const int64_t *times, uint32_t cou
     return arena_format(arena, "\"empirical(%s)\"", builder_close(&b));
 }
 
-/* A round trip succeeds only if both of its packets arrive. */
 static void describe(struct arena *arena, const int64_t *times, uint32_t count, double lost,
                      struct ping_values *into)
 {
     into->latency = samples_text(arena, times, count);
     into->loss
-        = lost > 1e-5 && lost < 1 ? arena_format(arena, "%.3g%%", (1 - sqrt(1 - lost)) * 100) : "";
+        = lost > 1e-5 && lost < 1 ? arena_format(arena, "%.3g%%", loss_each_way(lost) * 100) : "";
 }
 
 /* All measurements together. */

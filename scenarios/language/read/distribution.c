@@ -7,7 +7,7 @@
 
 /* Reads `FILE`, and then the unit of its numbers and `rtt` in any order. */
 static bool read_empirical(struct reader *r, const struct yaml *at, struct slice inside,
-                           struct distribution *into)
+                           struct distribution *into, struct measured_times *measured)
 {
     struct sample_words words = {0};
     const char *path = NULL;
@@ -37,7 +37,11 @@ static bool read_empirical(struct reader *r, const struct yaml *at, struct slice
         }
     }
     struct slice text;
-    return read_input_file(r, at, path, &text) && read_samples(r, at, path, text, &words, into);
+    if (!read_input_file(r, at, path, &text) || !read_samples(r, at, path, text, &words, measured))
+        return false;
+    into->table = measured->table;
+    into->table_count = measured->count;
+    return true;
 }
 
 /* ---- Calls --------------------------------------------------------------------------------- */
@@ -86,7 +90,8 @@ static void describe_call(const struct distribution_info *info, char *text, size
 }
 
 static bool read_call(struct reader *r, const struct yaml *value, struct slice name,
-                      struct slice inside, struct distribution *into)
+                      struct slice inside, struct distribution *into,
+                      struct measured_times *measured)
 {
     uint32_t kind = 0;
     const struct distribution_info *info = find_distribution(name, &kind);
@@ -101,7 +106,7 @@ static bool read_call(struct reader *r, const struct yaml *value, struct slice n
     }
     struct distribution read = {.kind = kind};
     if (kind == DISTRIBUTION_EMPIRICAL && inside.length > 0) {
-        if (!read_empirical(r, value, inside, &read))
+        if (!read_empirical(r, value, inside, &read, measured))
             return false;
         *into = read;
         return true;
@@ -133,6 +138,14 @@ static bool read_call(struct reader *r, const struct yaml *value, struct slice n
 
 bool read_distribution(struct reader *r, const struct yaml *value, struct distribution *into)
 {
+    struct measured_times unused;
+    return read_measured_distribution(r, value, into, &unused);
+}
+
+bool read_measured_distribution(struct reader *r, const struct yaml *value,
+                                struct distribution *into, struct measured_times *measured)
+{
+    *measured = (struct measured_times){0};
     if (!need_scalar(r, value, "a duration or a distribution"))
         return false;
     const char *open = memchr(value->text, '(', value->length);
@@ -143,7 +156,7 @@ bool read_distribution(struct reader *r, const struct yaml *value, struct distri
             return false;
         }
         if (!read_call(r, value, trimmed(value->text, (size_t) (open - value->text)),
-                       trimmed(open + 1, (size_t) (close - open - 1)), into))
+                       trimmed(open + 1, (size_t) (close - open - 1)), into, measured))
             return false;
     } else {
         struct sim_range range;

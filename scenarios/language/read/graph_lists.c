@@ -3,8 +3,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "scenarios/language/read/graph_text.h"
-#include "scenarios/language/samples/heading.h"
+#include "scenarios/language/read/graph_heading.h"
 #include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/limits.h"
 
@@ -27,7 +26,7 @@ struct list {
     bool (*read_row)(struct list *l, const struct table_line *row, label_visitor *visit);
     bool has_named_ends;
     uint32_t ends[2];     /* their columns */
-    uint32_t width;       /* the most columns of a row */
+    bool has_weights;     /* in a third column that no heading names */
     uint32_t pair_count;  /* also loops and repetitions */
     struct label *labels; /* in ascending order; the first one is n1 */
     uint32_t label_count, label_capacity;
@@ -106,6 +105,17 @@ static bool add_edge(struct list *l, unsigned line, uint64_t node, uint64_t labe
     return graph_add_edge(&l->file->graph, place_of(l, node), place_of(l, label));
 }
 
+static bool visit_rows(struct list *l, struct table_line row, label_visitor *visit)
+{
+    l->pair_count = 0;
+    for (; table_has_line(&row); table_advance(&row)) {
+        if (!l->read_row(l, &row, visit))
+            return false;
+        l->file->may_quote = true;
+    }
+    return true;
+}
+
 /* NULL if there is no memory. */
 static const char *label_text(const struct list *l, node_id id)
 {
@@ -134,103 +144,73 @@ static bool is_row(struct slice line)
     return begins_with_digit(first) || is_label(first, &number) || is_label(second, &number);
 }
 
-static bool is_one_of(struct slice word, const char *const *words)
+static bool begins_rows(const struct text_table *above, struct slice line)
 {
-    while (*words != NULL && !is_word(word, *words))
-        words++;
-    return *words != NULL;
+    const struct slice second = graph_word(line, 1);
+    uint64_t number;
+    const bool has_label = table_has_number(line, above->separator) || is_label(second, &number);
+    return is_row(line) || (has_label && graph_names_ends(above));
 }
 
-static bool names_index(struct slice name)
-{
-    static const char *const indexes[] = {"id", "index", "edge", "no", "no.", "nr", "nr.", NULL};
-    return is_one_of(name, indexes);
-}
+static const struct table_kind table_of_list = {graph_content, begins_rows, true};
 
-/* A name begins with the word: `To node`, but not `cost to node`. SNAP writes `FromNodeId`. */
-static bool find_ends(struct slice names, char separator, uint32_t into[2])
+/* ---- A column of row numbers ----------------------------------------------------------------- */
+
+/* Whether the rows have three labels, of which the first counts the rows. */
+static bool are_numbered(struct table_line row)
 {
-    static const char *const sources[] = {"from", "source", "src", "u", "fromnodeid", NULL};
-    static const char *const targets[]
-        = {"to", "target", "dst", "dest", "destination", "v", "tonodeid", NULL};
-    bool found[2] = {false, false};
-    for (uint32_t column = 0; names.text != NULL; column++) {
-        struct slice name = table_take_cell(&names, separator);
-        const struct slice word = next_letters(&name);
-        for (unsigned end = 0; end < 2; end++)
-            if (!found[end] && is_one_of(word, end == 0 ? sources : targets)) {
-                found[end] = true;
-                into[end] = column;
-            }
+    uint64_t previous = 0, number, label;
+    uint32_t count = 0;
+    for (; table_has_line(&row); table_advance(&row), previous = number, count++) {
+        if (graph_word_count(row.text) != 3 || !graph_read_whole(graph_word(row.text, 0), &number))
+            return false;
+        const bool follows = count == 0 || number == previous + 1;
+        if (!follows || !is_label(graph_word(row.text, 1), &label)
+            || !is_label(graph_word(row.text, 2), &label))
+            return false;
     }
-    return found[0] && found[1] && into[0] != into[1];
+    return count > 1;
 }
 
-static bool names_columns(struct slice line, char separator)
+/* Reads a row as an index and two ends. False: it is a loop, which no list of edges has. */
+static bool read_numbered_edge(struct list *l, const struct table_line *row, label_visitor *visit)
 {
-    uint32_t ends[2];
-    return find_ends(line, separator, ends);
+    uint64_t ends[2] = {0};
+    return is_label(graph_word(row->text, 1), &ends[0])
+           && is_label(graph_word(row->text, 2), &ends[1]) && ends[0] != ends[1]
+           && visit(l, row->number, ends[0], ends[0]) && visit(l, row->number, ends[0], ends[1]);
 }
 
-static const struct table_kind table_of_list = {graph_content, is_row, names_columns};
-
-/* `u -> v` and `edges from to` describe two columns, but `weight u v` names three. */
-static bool is_phrase(struct slice names, const uint32_t ends[2])
+/* Whether the last two columns are a connected graph, of the size that `cluster.nodes` states. */
+static bool is_graph_behind_index(const struct list *l, struct table_line row)
 {
-    const struct slice first = graph_word(names, 0);
-    const bool begins_with_name = ends[0] == 0 || names_index(first) || is_word(first, "weight");
-    return !begins_with_name || ends[1] != ends[0] + 1;
+    struct diagnostics ignored = {0};
+    struct reader reader = {.arena = l->file->graph.reader->arena, .diagnostics = &ignored};
+    struct graph_file file = {{&reader, l->file->graph.at, .node_count = 0}, .path = l->file->path};
+    struct list other = {&file, .read_row = read_numbered_edge};
+    const uint32_t expected = l->file->expected_count;
+    node_id unreached;
+    bool is_graph = visit_rows(&other, row, add_label);
+    file.graph.node_count = other.label_count;
+    is_graph = is_graph && (expected == 0 || expected == other.label_count)
+               && visit_rows(&other, row, add_edge)
+               && graph_finish(&file.graph, &unreached) != NULL;
+    diagnostics_clear(&ignored);
+    return is_graph;
 }
 
-/* A comment such as `# source target weight` serves as a heading, but only if it fits exactly. So
- * does a heading between blanks, because a title has blanks, too. */
-static bool select_ends(struct list *l)
+/* The second column of a ring with weights leads back to the first row. */
+static bool closes_ring(struct table_line row)
 {
-    const struct text_table *t = &l->table;
-    const bool is_comment = !table_has_line(&t->heading);
-    const struct slice names = is_comment ? t->first_row.comment : t->heading.text;
-    const uint32_t count = table_cell_count(names, t->separator);
-    const uint32_t row_count = table_cell_count(t->first_row.text, t->separator);
-    const bool fits = is_comment || t->separator == ' ' ? count == row_count : count >= row_count;
-    if (!fits || count < 3)
-        return false;
-    if (find_ends(names, t->separator, l->ends))
-        return t->separator != ' ' || !is_phrase(names, l->ends);
-    /* The index of a data frame has no name. */
-    l->ends[0] = 1;
-    l->ends[1] = 2;
-    return !is_comment && table_cell(names, t->separator, 0).length == 0
-           && table_cell(t->first_row.text, t->separator, 0).length > 0;
+    uint64_t first = 0, last = 0;
+    (void) is_label(graph_word(row.text, 0), &first);
+    for (; table_has_line(&row); table_advance(&row))
+        (void) is_label(graph_word(row.text, 1), &last);
+    return first == last;
 }
 
-/* Three columns, of which the first counts the rows. */
-struct numbered_rows {
-    uint32_t count; /* 0 if the rows have another form */
-    uint64_t last;
-    uint64_t largest; /* of the other columns; UINT64_MAX if one has no label */
-};
-
-static struct numbered_rows numbered_rows_of(struct table_line row)
-{
-    struct numbered_rows rows = {0};
-    for (; table_has_line(&row); table_advance(&row), rows.count++) {
-        uint64_t number;
-        if (graph_word_count(row.text) != 3 || !graph_read_whole(graph_word(row.text, 0), &number)
-            || (rows.count > 0 && number != rows.last + 1))
-            return (struct numbered_rows){0};
-        rows.last = number;
-        for (uint32_t column = 1; column < 3; column++) {
-            if (!is_label(graph_word(row.text, column), &number))
-                number = UINT64_MAX;
-            rows.largest = number > rows.largest ? number : rows.largest;
-        }
-    }
-    return rows;
-}
-
-/* An index would pass for the first ends, and the second ends for weights. A ring with weights has
- * the same rows, so more must speak for an index: the line above lacks that column or calls it one,
- * or the rows outnumber the other labels and `cluster.nodes` does not confirm that many nodes. */
+/* An index would pass for the first ends, and the second ends for weights. So the file is refused
+ * if its heading lacks that column or calls it an index, or if both readings give a graph. */
 static bool check_no_index(const struct list *l, struct table_line row)
 {
     struct table_line above = l->table.heading;
@@ -238,17 +218,16 @@ static bool check_no_index(const struct list *l, struct table_line row)
         above = row;
         table_advance(&row);
     }
-    const struct numbered_rows rows = numbered_rows_of(row);
-    const uint32_t count = graph_word_count(above.text), expected = l->file->expected_count;
-    const bool has_index = count == 3 && names_index(graph_word(above.text, 0));
-    const bool is_confirmed = expected == rows.count || expected == rows.count + 1;
-    const bool outnumbers = count == 0 && rows.last > rows.largest && !is_confirmed;
-    if (rows.count < 2 || l->file->graph.reader->is_stored
-        || !(count == 2 || has_index || outnumbers))
+    if (l->file->graph.reader->is_stored || !are_numbered(row))
+        return true;
+    const uint32_t count = graph_word_count(above.text);
+    const bool has_index
+        = count == 2 || (count == 3 && graph_names_index(graph_word(above.text, 0)));
+    if (!has_index && (count == 3 || closes_ring(row) || !is_graph_behind_index(l, row)))
         return true;
     return graph_refuse(l->file, count > 0 ? above.number : row.number,
                         "write the heading `no,from,to` if it does, or else `from,to,weight`",
-                        "the first column seems to number the edges");
+                        "the first column can number the edges");
 }
 
 /* ---- Rows ------------------------------------------------------------------------------------ */
@@ -270,27 +249,39 @@ static bool check_weight(const struct list *l, const struct table_line *row, uin
     return true;
 }
 
+/* Takes the words of the two ends. False after a diagnostic. */
+static bool take_ends(struct list *l, const struct table_line *row, struct slice into[2])
+{
+    const struct text_table *t = &l->table;
+    const uint32_t count = graph_word_count(row->text);
+    /* People who type a graph mix separators, which does no harm if the ends come first. */
+    const bool is_plain
+        = l->ends[1] == 1 && count == t->column_count
+          && (t->separator == ' ' || table_cell_count(row->text, t->separator) == 1);
+    const bool has_cells = l->has_named_ends && !is_plain;
+    if (has_cells && !table_row_fits(t, row->text)) {
+        const struct file_error error = table_misfit(t, row, l->file->graph.reader->arena);
+        return error.what != NULL
+               && graph_refuse(l->file, row->number, error.hint, "this line %s", error.what);
+    }
+    for (unsigned i = 0; i < 2; i++)
+        into[i] = has_cells ? table_cell(row->text, t->separator, l->ends[i])
+                            : graph_word(row->text, l->ends[i]);
+    l->has_weights |= !l->has_named_ends && count > 2;
+    return l->has_named_ends || check_weight(l, row, count);
+}
+
 static bool read_edge(struct list *l, const struct table_line *row, label_visitor *visit)
 {
-    const char separator = l->table.separator;
-    /* A row with another separator than the others has no columns that a heading could name. */
-    const uint32_t cells = table_cell_count(row->text, separator);
-    const bool is_named = l->has_named_ends && (cells > 1 || l->ends[0] + l->ends[1] > 1);
-    const uint32_t count = is_named ? cells : graph_word_count(row->text);
-    if (!is_named && !check_weight(l, row, count))
-        return false;
+    struct slice words[2];
     uint64_t ends[2];
-    for (unsigned i = 0; i < 2; i++) {
-        const uint32_t column = is_named ? l->ends[i] : i;
-        const struct slice word
-            = is_named ? table_cell(row->text, separator, column) : graph_word(row->text, i);
-        if (!read_label(l, row->number, column, word, &ends[i])
+    if (!take_ends(l, row, words))
+        return false;
+    for (unsigned i = 0; i < 2; i++)
+        if (!read_label(l, row->number, l->ends[i], words[i], &ends[i])
             || !visit(l, row->number, ends[0], ends[i]))
             return false;
-    }
     l->pair_count++;
-    if (count > l->width)
-        l->width = count;
     return true;
 }
 
@@ -321,17 +312,6 @@ static bool read_neighbours(struct list *l, const struct table_line *row, label_
     return true;
 }
 
-static bool visit_rows(struct list *l, struct table_line row, label_visitor *visit)
-{
-    l->pair_count = 0;
-    for (; table_has_line(&row); table_advance(&row)) {
-        if (!l->read_row(l, &row, visit))
-            return false;
-        l->file->may_quote = true;
-    }
-    return true;
-}
-
 /* ---- A first line with the size -------------------------------------------------------------- */
 
 /* Whether the line can be `NODES` or `NODES EDGES`. */
@@ -358,13 +338,14 @@ static bool completes_cluster(const struct list *l, const uint64_t counts[2])
 /* The heading can also stand below the size. */
 static bool take_heading(struct list *l, struct table_line *line)
 {
-    l->table.heading = *line;
+    table_set_heading(&l->table, *line);
     table_advance(line);
     l->table.first_row = *line;
     if (l->read_row != read_edge)
-        return true;
-    l->has_named_ends = select_ends(l);
-    return l->has_named_ends || check_no_index(l, *line);
+        return graph_check_adjacency_heading(l->file, &l->table);
+    l->has_named_ends = graph_select_ends(&l->table, l->ends);
+    return l->has_named_ends
+           || (graph_check_edges_heading(l->file, &l->table) && check_no_index(l, *line));
 }
 
 /* Collects the labels, and leaves *row on the first line with edges. A first line with counts
@@ -455,11 +436,7 @@ static void note_ignored(const struct list *l)
 {
     const struct graph_file *f = l->file;
     const struct graph *g = &f->graph;
-    if (l->has_named_ends && l->width > 2)
-        note_about_file(g->reader, g->at, f->path,
-                        "took columns %u and %u for the ends of the edges, and ignored the others",
-                        l->ends[0] + 1, l->ends[1] + 1);
-    else if (l->width > 2)
+    if (l->has_weights)
         note_about_file(g->reader, g->at, f->path,
                         "ignored column 3 as a weight; if it has a neighbour, write "
                         "`adjacency(FILE)`, and if it has an end, " NAME_THE_ENDS);
@@ -470,11 +447,12 @@ static void note_ignored(const struct list *l)
 
 const struct topology *graph_read_edges(struct graph_file *f)
 {
-    struct list l = {f, text_table_of(f->text, &table_of_list), .read_row = read_edge};
-    uint32_t ends[2];
-    l.has_named_ends = select_ends(&l);
+    struct list l = {f, text_table_of(f->text, &table_of_list), read_edge, .ends = {0, 1}};
     /* Such a heading shows that the file is of the right kind. */
-    f->may_quote = find_ends(l.table.heading.text, l.table.separator, ends);
+    f->may_quote = graph_names_ends(&l.table);
+    l.has_named_ends = graph_select_ends(&l.table, l.ends);
+    if (!l.has_named_ends && !graph_check_edges_heading(f, &l.table))
+        return NULL;
     const struct topology *t = read_list(&l);
     if (t != NULL)
         note_ignored(&l);
@@ -484,5 +462,5 @@ const struct topology *graph_read_edges(struct graph_file *f)
 const struct topology *graph_read_adjacency(struct graph_file *f)
 {
     struct list l = {f, text_table_of(f->text, &table_of_list), .read_row = read_neighbours};
-    return read_list(&l);
+    return graph_check_adjacency_heading(f, &l.table) ? read_list(&l) : NULL;
 }

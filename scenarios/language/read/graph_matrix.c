@@ -3,8 +3,9 @@
 #include "scenarios/language/text/limits.h"
 
 /* A title has fewer numbers than other words; a mistyped row has more. */
-static bool is_row(struct slice line)
+static bool begins_rows(const struct text_table *above, struct slice line)
 {
+    (void) above;
     uint32_t numbers = 0;
     bool is_positive;
     struct graph_words words = graph_words_of(line);
@@ -14,14 +15,7 @@ static bool is_row(struct slice line)
            || graph_read_weight(graph_word(line, 0), &is_positive);
 }
 
-static bool names_columns(struct slice line, char separator)
-{
-    (void) line;
-    (void) separator;
-    return false;
-}
-
-static const struct table_kind table_of_matrix = {graph_content, is_row, names_columns};
+static const struct table_kind table_of_matrix = {graph_content, begins_rows, true};
 
 /* Sets the number of nodes, and goes past the line that states it, if there is one. */
 static bool read_size(struct graph_file *f, struct table_line *line)

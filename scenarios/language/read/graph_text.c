@@ -29,12 +29,13 @@ struct slice graph_content(struct slice line)
     size_t length = 0;
     while (length < line.length && !begins_comment(behind(line, length)))
         length++;
-    const struct slice content = trimmed(line.text, length);
+    const struct slice content = {line.text, length};
     return graph_word(content, 0).length > 0 ? content : behind(content, content.length);
 }
 
 struct graph_words graph_words_of(struct slice line)
 {
+    line = trimmed(line.text, line.length);
     while (line.length > 0 && is_separator(line.text[line.length - 1]))
         line.length--;
     return (struct graph_words){line, .has_decimal_commas = has(line, ";") || has(line, "\t")};
@@ -187,7 +188,8 @@ bool graph_refuse_word(const struct graph_file *f, unsigned line, uint32_t colum
 
 void graph_note_titles(const struct graph_file *f, const struct text_table *t)
 {
-    const char *sentence = table_titles_sentence(t, f->graph.reader->arena);
-    if (sentence != NULL)
-        note_about_file(f->graph.reader, f->graph.at, f->path, "%s", sentence);
+    if (t->title_count > 0)
+        note_about_file(f->graph.reader, f->graph.at, f->path,
+                        "took the %u lines of text above line %u for a title and a heading",
+                        t->title_count + 1, t->first_row.number);
 }

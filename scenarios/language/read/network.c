@@ -3,13 +3,27 @@
 
 #include "scenarios/language/read/reader.h"
 #include "scenarios/language/read/refusal.h"
+#include "scenarios/language/samples/samples.h"
 #include "scenarios/language/text/units.h"
 
+static bool has_written_loss(const struct reader *r)
+{
+    return yaml_find(yaml_find(r->root, "network", NULL), "loss", NULL) != NULL;
+}
+
+/* The loss that ping has measured counts, unless `network` or these conditions have their own. */
 void read_latency(struct reader *r, const struct yaml *value, void *base)
 {
     struct link_conditions *conditions = base;
-    if (read_distribution(r, value, &conditions->latency))
-        conditions->has_latency = true;
+    struct measured_times measured;
+    if (!read_measured_distribution(r, value, &conditions->latency, &measured))
+        return;
+    conditions->has_latency = true;
+    const bool has_own = has_written_loss(r) || conditions->has_loss || conditions->has_burst;
+    if (measured.has_loss && !has_own && measured.loss != r->scenario->network.loss) {
+        conditions->loss = measured.loss;
+        conditions->has_loss = true;
+    }
 }
 
 void read_duplicate(struct reader *r, const struct yaml *value, void *base)
@@ -58,7 +72,8 @@ void read_loss(struct reader *r, const struct yaml *value, void *base)
 {
     struct link_conditions *conditions = base;
     const char *why;
-    if (!need_scalar(r, value, "a rate or burst(…)"))
+    const bool is_default = conditions == &r->scenario->network && !has_written_loss(r);
+    if ((is_default && conditions->has_loss) || !need_scalar(r, value, "a rate or burst(…)"))
         return;
     if (strncmp(value->text, "burst(", 6) == 0) {
         if (read_burst(r, value, &conditions->burst))

@@ -91,12 +91,13 @@ static bool take_metric(struct samples *s, struct slice name)
  * its own series, because `region="us"` does not mean microseconds. */
 static bool read_label(struct samples *s, struct slice name, struct slice value)
 {
-    note_round_trips(s, value);
+    if (!read_round_trips(s, value))
+        return false;
     if (s->label_unit == NULL)
         s->label_unit = unit_suffix(value);
     while (name.length > 0) {
         const struct slice word = next_letters(&name);
-        if (is_word(word, "unit") || is_word(word, "units") || s->is_lenient)
+        if (is_word(word, "unit") || is_word(word, "units"))
             return read_heading(s, value);
     }
     return true;
@@ -123,13 +124,7 @@ static bool read_labels(struct samples *s, struct slice rest)
 static bool add_value(struct samples *s, struct slice value)
 {
     struct slice rest;
-    const bool needs_label = s->words.unit == NULL && s->label_unit != NULL;
-    if (needs_label && s->assumed[ASSUMED_UNIT] == NULL)
-        s->assumed[ASSUMED_UNIT]
-            = arena_format(s->reader->arena,
-                           "the unit is %s, as a label suggests; `empirical(FILE, UNIT)` states it",
-                           s->label_unit);
-    return add_time(s, value, needs_label ? s->label_unit : s->words.unit, &rest);
+    return add_time(s, value, s->words.unit != NULL ? s->words.unit : s->label_unit, &rest);
 }
 
 bool read_metric(struct samples *s, struct slice line)
@@ -167,7 +162,7 @@ static struct slice slice_of(const struct yaml *value)
  * such as `up` must not get the unit of the others. */
 static bool take_metric_of_query(struct samples *s, struct slice name)
 {
-    const bool can_pool = s->is_lenient || mentions_unit(name) == mentions_unit(s->metric);
+    const bool can_pool = (unit_in_name(name) == NULL) == (unit_in_name(s->metric) == NULL);
     if (!is_another_metric(s, name) || !can_pool)
         return take_metric(s, name);
     s->metric = name;
@@ -236,7 +231,7 @@ bool read_json_samples(struct samples *s, struct slice text)
         const struct yaml *item = list->entries[i].value;
         const struct slice word = {item->text, item->length};
         s->line = item->line;
-        if (!(item->kind == YAML_SCALAR ? read_cell(s, word) : read_series(s, item)))
+        if (!(item->kind == YAML_SCALAR ? read_value(s, word) : read_series(s, item)))
             return false;
     }
     return true;
@@ -253,17 +248,17 @@ struct slice without_marks(struct slice cell)
     return cell;
 }
 
-/* A line such as `Request timeout` or `packet lost`. */
-static bool reports_loss(struct slice cell)
+bool reports_loss(struct slice text)
 {
     struct slice name, value;
-    return !begins_with_digit(cell) && split_metric(cell, &name, &value) && is_lost(value);
+    return is_lost(text)
+           || (!begins_with_digit(text) && split_metric(text, &name, &value) && is_lost(value));
 }
 
 bool read_value(struct samples *s, struct slice cell)
 {
     struct slice rest;
-    if (cell.length == 0 || is_lost(cell) || reports_loss(cell)) {
+    if (cell.length == 0 || reports_loss(cell)) {
         s->lost_count++;
         return true;
     }
@@ -276,14 +271,4 @@ bool read_value(struct samples *s, struct slice cell)
     if (strchr(";,\t\"|", rest.text[0]) != NULL)
         return refuse_unknown(s, cell, SEVERAL_COLUMNS_HINT, "has several columns");
     return refuse_unknown(s, cell, NULL, "has the wrong unit; write one of ns us ms s m h d");
-}
-
-bool read_cell(struct samples *s, struct slice line)
-{
-    const struct slice cell = without_marks(line);
-    if (cell.length == 0)
-        return true;
-    const bool is_full_width = slice_begins(cell, "\xEF\xBC"); /* digits of East Asian keyboards */
-    const bool is_text = is_heading_letter(cell.text[0]) && !is_full_width && !is_lost(cell);
-    return s->count == 0 && is_text ? read_heading(s, cell) : read_value(s, cell);
 }

@@ -5,27 +5,18 @@
 #include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/units.h"
 
-/* How clearly a word of a heading names the unit, in rising order. */
-enum unit_rank {
-    RANK_NO_UNIT,
-    RANK_OF_AMOUNT,   /* every 100 ms */
-    RANK_MAYBE_PLACE, /* from us to eu */
-    RANK_IN_NAME,     /* ms-sql */
-    RANK_ALONE,       /* ms between racks */
-    RANK_OF_QUANTITY, /* latency ms; in ms */
-    RANK_IN_BRACKETS, /* (ms) */
-};
-
-struct unit_hint {
-    enum unit_rank rank;
-    struct slice word;
-    const char *unit; /* NULL: the heading names none */
-    bool has_rival;   /* another word names another unit */
-};
+/* ---- Words ----------------------------------------------------------------------------------- */
 
 bool is_heading_letter(char c)
 {
     return is_letter(c) || (unsigned char) c >= 0x80;
+}
+
+/* `rttMs` has two words, but `mSec` has one. */
+static bool begins_word(struct slice text, size_t at)
+{
+    const char previous = at > 1 ? text.text[at - 1] : '\0', c = text.text[at];
+    return previous >= 'a' && previous <= 'z' && c >= 'A' && c <= 'Z';
 }
 
 struct slice next_letters(struct slice *rest)
@@ -33,116 +24,73 @@ struct slice next_letters(struct slice *rest)
     size_t length = 0;
     while (rest->length > 0 && !is_heading_letter(rest->text[0]))
         *rest = behind(*rest, 1);
-    while (length < rest->length && is_heading_letter(rest->text[length]))
+    while (length < rest->length && is_heading_letter(rest->text[length])
+           && !begins_word(*rest, length))
         length++;
     const struct slice word = {rest->text, length};
     *rest = behind(*rest, length);
     return word;
 }
 
+bool is_any_word(struct slice word, const char *const *words)
+{
+    while (*words != NULL && !is_word(word, *words))
+        words++;
+    return *words != NULL;
+}
+
 bool has_any_word(struct slice text, const char *const *words)
 {
-    while (text.length > 0) {
+    while (text.length > 0)
+        if (is_any_word(next_letters(&text), words))
+            return true;
+    return false;
+}
+
+static bool has_two_words(struct slice text, const char *first, const char *second)
+{
+    for (struct slice previous = {"", 0}; text.length > 0;) {
         const struct slice word = next_letters(&text);
-        for (const char *const *w = words; *w != NULL; w++)
-            if (is_word(word, *w))
-                return true;
+        if (is_word(previous, first) && is_word(word, second))
+            return true;
+        previous = word;
     }
     return false;
 }
 
-bool names_latency(struct slice text)
-{
-    static const char *const words[] = {"latency", "delay", "rtt", "ping", "duration", NULL};
-    return has_any_word(text, words);
-}
-
 /* ---- Round trips ----------------------------------------------------------------------------- */
 
-static bool names_round_trip(struct slice previous, struct slice word)
+static bool names_round_trip(struct slice text)
 {
-    const bool is_two_words = is_word(previous, "round") && is_word(word, "trip");
-    return is_two_words || is_word(word, "rtt") || is_word(word, "roundtrip");
+    static const char *const words[] = {"rtt", "rtts", "roundtrip", NULL};
+    return has_any_word(text, words) || has_two_words(text, "round", "trip");
 }
 
-static bool names_one_way(struct slice previous, struct slice word)
+static bool names_one_way(struct slice text)
 {
-    return is_word(word, "oneway") || (is_word(previous, "one") && is_word(word, "way"));
+    static const char *const words[] = {"oneway", "half", NULL};
+    return has_any_word(text, words) || has_two_words(text, "one", "way") || has(text, "/2")
+           || has(text, "/ 2");
 }
 
-/* `half hour` and `half duplex` are about something else. `rest` follows the word. */
-static bool is_bare_half(struct slice word, struct slice rest)
+bool names_latency(struct slice text)
 {
-    static const char *const others[]
-        = {"second", "minute", "hour", "hourly", "day", "year", "duplex", NULL};
-    return is_word(word, "half") && !has_any_word(next_letters(&rest), others);
+    static const char *const words[]
+        = {"latency", "latencies", "latenz", "delay", "ping", "duration", NULL};
+    return has_any_word(text, words) || names_round_trip(text) || has_two_words(text, "one", "way")
+           || has_two_words(text, "response", "time");
 }
 
-/* Whether the text from `begin` to the word has punctuation that ends a phrase. */
-static bool begins_phrase(const char *begin, struct slice word)
+bool read_round_trips(struct samples *s, struct slice text)
 {
-    const struct slice gap = {begin, (size_t) (word.text - begin)};
-    return has(gap, ",") || has(gap, ";") || has(gap, ":");
-}
-
-/* `/2` and `) / 2`, but not `/ 2024` and `/ 2nd`. `rest` follows a word. */
-static bool divides_by_two(struct slice rest)
-{
-    while (rest.length > 0 && strchr(" )]", rest.text[0]) != NULL)
-        rest = behind(rest, 1);
-    if (!slice_begins(rest, "/"))
-        return false;
-    rest = trimmed(rest.text + 1, rest.length - 1);
-    const bool is_continued
-        = rest.length > 1 && (is_digit(rest.text[1]) || is_heading_letter(rest.text[1]));
-    return slice_begins(rest, "2") && !is_continued;
-}
-
-/* What a heading says about round trips. */
-struct trip_hints {
-    bool says_round_trip, says_one_way, says_half;
-    bool is_one_way; /* the verdict */
-};
-
-/* The first term names the quantity, and a later one explains it: `one-way (from the RTT)`. A half
- * counts only in the phrase of the round trip: `half the RTT` and `RTT (half)`, but not
- * `RTT, site A / 2` and `RTT for half of the hosts`. */
-static struct trip_hints trip_hints_of(struct slice text)
-{
-    struct trip_hints h = {0};
-    bool has_trip = false, has_half = false; /* in this phrase */
-    bool ends_with_half = false;
-    for (struct slice previous = {text.text, 0}, word; (word = next_letters(&text)).length > 0;
-         previous = word) {
-        const bool is_unit = unit_called(word) != NULL || is_word(word, "in");
-        if (begins_phrase(previous.text, word) && !is_unit)
-            has_trip = has_half = false;
-        const bool is_trip = names_round_trip(previous, word), is_half = is_bare_half(word, text);
-        const bool is_divided = divides_by_two(text);
-        has_trip |= is_trip;
-        has_half |= is_half;
-        h.says_round_trip |= is_trip;
-        h.says_one_way |= names_one_way(previous, word);
-        h.says_half |= is_half || is_divided;
-        h.is_one_way |= h.says_one_way && !h.says_round_trip;
-        h.is_one_way |= (is_trip && has_half) || (has_trip && is_divided);
-        if (!is_unit)
-            ends_with_half = is_half && h.says_round_trip;
-    }
-    h.is_one_way |= ends_with_half;
-    return h;
-}
-
-void note_round_trips(struct samples *s, struct slice text)
-{
-    const struct trip_hints h = trip_hints_of(text);
-    s->words.round_trips |= h.says_round_trip && !h.is_one_way;
-    if ((h.says_one_way || h.says_half) && s->words.round_trips)
-        s->assumed[ASSUMED_TRIPS] = "the times are round trips, and halved them, although the "
-                                    "heading could also mean one-way times";
-    else if (h.is_one_way && h.says_round_trip)
-        s->assumed[ASSUMED_TRIPS] = "the times are one-way, although the heading also mentions "
-                                    "round trips; to halve them, write `empirical(FILE, rtt)`";
+    if (s->words.round_trips || !names_round_trip(text))
+        return true;
+    s->words.round_trips = true;
+    return !names_one_way(text)
+           || refuse_sample(s, (struct slice){NULL, 0},
+                            "write a name like `rtt_ms` for round trips, or `latency_ms` for "
+                            "one-way times",
+                            "can mean round trips or one-way times");
 }
 
 /* ---- Units ----------------------------------------------------------------------------------- */
@@ -156,27 +104,10 @@ const char *unit_called(struct slice word)
     return strchr("smun", unit[0]) != NULL && strcmp(unit, "m") != 0 ? unit : NULL;
 }
 
-bool mentions_unit(struct slice text)
-{
-    while (text.length > 0)
-        if (unit_called(next_letters(&text)) != NULL)
-            return true;
-    return false;
-}
-
 /* Names of places and hosts look like units, as in `us-east`, `ns1`, `s3` and `eu-us`. */
 static bool can_be_place(struct slice word)
 {
     return is_word(word, "us") || is_word(word, "ns") || is_word(word, "s");
-}
-
-static bool precedes_place(struct slice word)
-{
-    static const char *const words[] = {"to", "from", "eu", "east", "west", "central"};
-    for (size_t i = 0; i < sizeof words / sizeof *words; i++)
-        if (is_word(word, words[i]))
-            return true;
-    return false;
 }
 
 const char *unit_suffix(struct slice name)
@@ -187,86 +118,75 @@ const char *unit_suffix(struct slice name)
 }
 
 /* `100 ms` and `500ms`, but not `p99 ms`. */
-static bool follows_number(struct slice heading, struct slice word)
+static bool follows_number(struct slice name, struct slice word)
 {
     const char *end = word.text;
-    if (end > heading.text && end[-1] == ' ')
+    if (end > name.text && end[-1] == ' ')
         end--;
     const char *start = end;
-    while (start > heading.text && is_digit(start[-1]))
+    while (start > name.text && is_digit(start[-1]))
         start--;
-    return start < end && (start == heading.text || !is_heading_letter(start[-1]));
+    return start < end && (start == name.text || !is_heading_letter(start[-1]));
 }
 
-/* A name can also have the unit, as in `latency-ms-p99`. `rest` follows the word. */
-static enum unit_rank rank_of(struct slice heading, struct slice previous, struct slice word,
-                              struct slice rest)
+/* Whether a word that spells a unit is the unit of the numbers. It is not in `every 100 ms`,
+ * `req/s` and `to us`. `rest` follows the word. */
+static bool is_unit_of_name(struct slice name, struct slice previous, struct slice word,
+                            struct slice rest)
 {
-    if (unit_called(word) == NULL)
-        return RANK_NO_UNIT;
-    const struct slice before = word.text > heading.text ? (struct slice){word.text - 1, 1} : word;
-    const bool is_opened = slice_begins(before, "(") || slice_begins(before, "[");
-    const bool is_closed = slice_begins(rest, ")") || slice_begins(rest, "]");
-    const bool is_continued = slice_begins(rest, "-") || begins_with_digit(rest);
-    if (is_opened && is_closed)
-        return RANK_IN_BRACKETS;
-    if (can_be_place(word) && is_continued)
-        return RANK_NO_UNIT;
-    if (follows_number(heading, word))
-        return RANK_OF_AMOUNT;
-    const bool is_last = next_letters(&rest).length == 0;
-    const bool stands_like_unit = is_word(previous, "in") || (is_last && !precedes_place(previous));
-    if (is_word(heading, "us") || (can_be_place(word) && !stands_like_unit))
-        return RANK_MAYBE_PLACE;
-    if (is_continued || slice_begins(before, "-"))
-        return RANK_IN_NAME;
-    const bool follows_quantity = is_word(previous, "in") || names_latency(previous);
-    return follows_quantity && (is_last || !can_be_place(word)) ? RANK_OF_QUANTITY : RANK_ALONE;
+    static const char *const before_places[]
+        = {"to", "from", "eu", "east", "west", "central", NULL};
+    const bool follows_slash = word.text > name.text && word.text[-1] == '/';
+    const bool is_rate = is_word(previous, "per") || (follows_slash && !names_latency(previous));
+    if (is_rate || follows_number(name, word))
+        return false;
+    if (!can_be_place(word) || slice_begins(rest, ")") || slice_begins(rest, "]"))
+        return true;
+    const bool ends_phrase
+        = rest.length == 0 || slice_begins(rest, ",") || slice_begins(rest, " (");
+    const bool is_country
+        = slice_begins(word, "US") && (word.text == name.text || word.text[-1] == ' ');
+    return ends_phrase && !is_country && !is_any_word(previous, before_places);
 }
 
-/* Of two units with the same rank, the later one wins, unless it can be a place. */
-static struct unit_hint clearest_unit(struct slice heading)
+/* The first unit in the name that is not `known`, which can be NULL; or NULL. */
+static const char *other_unit(struct slice name, const char *known)
 {
-    struct unit_hint best = {.rank = RANK_NO_UNIT};
-    for (struct slice rest = heading, previous = {"", 0}; rest.length > 0;) {
+    for (struct slice rest = name, previous = {"", 0}; rest.length > 0;) {
         const struct slice word = next_letters(&rest);
-        const enum unit_rank rank = rank_of(heading, previous, word, rest);
         const char *unit = unit_called(word);
+        if (unit != NULL && is_unit_of_name(name, previous, word, rest)
+            && (known == NULL || strcmp(unit, known) != 0))
+            return unit;
         previous = word;
-        if (rank == RANK_NO_UNIT)
-            continue;
-        best.has_rival |= best.unit != NULL && strcmp(best.unit, unit) != 0;
-        if (rank > best.rank || (rank == best.rank && !can_be_place(word)))
-            best = (struct unit_hint){rank, word, unit, best.has_rival};
     }
-    return best;
+    return NULL;
 }
 
-/* Any other line could be a secret, so no message quotes it. */
-static bool is_one_name(struct slice heading)
+const char *unit_in_name(struct slice name)
 {
-    for (size_t i = 0; i < heading.length; i++)
-        if (!is_heading_letter(heading.text[i]) && heading.text[i] != '_')
-            return false;
-    return true;
+    return other_unit(name, NULL);
 }
 
 bool read_heading(struct samples *s, struct slice heading)
 {
-    note_round_trips(s, heading);
-    const struct unit_hint hint = clearest_unit(heading);
-    if (hint.unit == NULL || (s->words.unit != NULL && strcmp(hint.unit, s->words.unit) == 0))
+    const char *unit = unit_in_name(heading), *stated = s->words.unit;
+    const char *other = other_unit(heading, unit);
+    if (!read_round_trips(s, heading))
+        return false;
+    s->is_one_way = has_two_words(heading, "one", "way") && !s->words.round_trips;
+    const bool is_stated_other = other != NULL && stated != NULL && strcmp(other, stated) == 0;
+    if (unit == NULL || is_stated_other)
         return true;
-    const bool is_clear = hint.rank > RANK_IN_NAME && !hint.has_rival;
-    if (is_clear && s->words.unit != NULL)
-        return refuse_sample(s, is_one_name(heading) ? heading : hint.word,
-                             "write the unit only once", "has a different unit than the scenario");
-    if (s->words.unit == NULL)
-        s->words.unit = hint.unit;
-    if (!is_clear && s->assumed[ASSUMED_UNIT] == NULL)
-        s->assumed[ASSUMED_UNIT] = arena_format(s->reader->arena,
-                                                "the unit is %s, but the heading is ambiguous; "
-                                                "`empirical(FILE, UNIT)` chooses another one",
-                                                s->words.unit);
+    if (stated != NULL && strcmp(unit, stated) != 0)
+        return refuse_sample(s, (struct slice){NULL, 0}, "write the unit only once",
+                             arena_format(s->reader->arena,
+                                          "names the unit %s, but the unit is already %s", unit,
+                                          stated));
+    if (stated == NULL && other != NULL)
+        return refuse_sample(
+            s, (struct slice){NULL, 0}, "keep one, or choose it as in `empirical(FILE, ms)`",
+            arena_format(s->reader->arena, "names two units, %s and %s", unit, other));
+    s->words.unit = unit;
     return true;
 }

@@ -1,341 +1,375 @@
-/* Finds the column with the times in a table. It is the second of two if the first is an index,
- * that is, row numbers or timestamps. Otherwise the heading must name it, or the table has one
- * column, in which a comma between digits is a decimal comma. */
+#include "scenarios/language/samples/rows.h"
+
 #include <string.h>
 
 #include "scenarios/language/samples/heading.h"
-#include "scenarios/language/samples/table.h"
-#include "scenarios/language/samples/times.h"
-#include "scenarios/language/text/ascii.h"
+#include "scenarios/language/text/decimal.h"
+#include "scenarios/language/text/units.h"
 
-#define UNIX_TIME_DIGITS 10u /* at least, since 2001 */
-/* Without a heading, fewer rows than these can rise by 1 by chance. */
-#define ROWS_FROM_ONE_MIN 3u
-#define ROWS_FROM_ANY_MIN 10u
-/* Fewer sorted times than these can rise by 1 in most rows, as `1,25 2,10 3,40 4,75 12,5` do. */
-#define ROWS_WITH_GAPS_MIN 20u
-#define INDEX_ONE 1000 /* the first column is compared in thousandths */
 #define NO_COLUMN UINT32_MAX
+#define NAME_QUOTE_MAX 40u
 
-/* What the rows show. */
-struct survey {
-    struct text_table table;
-    struct slice names; /* the heading, or else a comment such as `# seq,ms` */
-    uint32_t rows, pairs, timestamps;
-    uint32_t decimal_commas; /* rows that can be one number, such as `1,20` */
-    uint32_t grouped;        /* second cells whose point can group thousands, as in `1;12.500` */
-    uint32_t units;          /* second cells with a unit */
-    /* Of the numbers in the first column: */
-    uint32_t rises, steps_of_one;
-    sim_ns start, latest;
-};
-
-enum layout {
-    LAYOUT_SINGLE,  /* one column */
-    LAYOUT_INDEXED, /* an index, and the times */
-    LAYOUT_NAMED,   /* any columns, of which the heading names one as the times */
-};
+static const struct slice unquoted = {NULL, 0};
 
 /* ---- Names of columns ------------------------------------------------------------------------ */
 
-static bool names_times(struct slice name)
-{
-    return mentions_unit(name) || names_latency(name);
-}
-
+/* The index of a data frame has no name. */
 static bool names_counter(struct slice name)
 {
     static const char *const counters[]
         = {"seq", "sequence", "n", "i", "no", "nr", "id", "index", "row", NULL};
-    return has_any_word(name, counters);
+    return name.length == 0 || (has_any_word(name, counters) && unit_in_name(name) == NULL);
 }
 
+/* The first column of a series: `Time (s)`, `elapsed_s`, `timestamp`. */
 static bool names_clock(struct slice name)
 {
-    static const char *const clocks[] = {"t", "time", "timestamp", "elapsed", NULL};
-    return has_any_word(name, clocks);
+    static const char *const clocks[] = {"t", "time", "timestamp", "date", "elapsed", NULL};
+    return is_any_word(next_letters(&name), clocks) && !names_latency(name);
 }
 
-static bool names_aggregate(struct slice names)
+bool names_index(struct slice name)
 {
-    static const char *const aggregates[]
-        = {"count", "frequency", "quantile", "percentile", "cdf", "bucket", NULL};
-    return has_any_word(names, aggregates);
+    return names_counter(name) || names_clock(name);
 }
 
-/* These have a unit of time, too. */
-static bool names_other_times(struct slice name)
+/* With such a column, a row stands for many samples. */
+static bool names_distribution(struct slice name)
 {
-    static const char *const others[]
-        = {"timestamp", "jitter", "stddev", "mdev", "timeout", "interval", NULL};
-    return has_any_word(name, others);
+    static const char *const counts[]
+        = {"count", "counts", "frequency", "requests", "packets", "samples", "occurrences", NULL};
+    static const char *const shares[] = {"quantile", "percentile", "cdf", "bucket", NULL};
+    return is_any_word(name, counts) || has_any_word(name, shares);
 }
 
-/* The only column from `first` on whose name is that of times; or NO_COLUMN. */
-static uint32_t column_of_times(struct slice names, char separator, uint32_t first)
+/* How a name speaks of times. */
+enum naming {
+    NAMES_NO_TIMES,
+    NAMES_VALUE,   /* `value`, or the `0` of a pandas series */
+    NAMES_UNIT,    /* `fsync_ms` */
+    NAMES_LATENCY, /* `latency` */
+    NAMES_BOTH,    /* `latency_ms` */
+};
+
+static enum naming naming_of(struct slice name)
 {
-    uint32_t found = NO_COLUMN, count = 0;
-    for (uint32_t column = 0; names.text != NULL; column++)
-        if (names_times(table_take_cell(&names, separator)) && column >= first) {
-            found = column;
-            count++;
+    static const char *const other_times[]
+        = {"timestamp", "jitter", "stddev", "stdev", "std", "mdev", "timeout", "interval", NULL};
+    static const char *const instants[]
+        = {"start", "end", "stamp", "epoch", "unix", "uptime", "offset", NULL};
+    static const char *const attributes[]
+        = {"id", "no", "seq", "count", "loss", "host", "status", "size", "unit", NULL};
+    const bool has_unit = unit_in_name(name) != NULL;
+    if (has_any_word(name, other_times) || (!has_unit && has_any_word(name, attributes)))
+        return NAMES_NO_TIMES;
+    if (names_latency(name))
+        return has_unit ? NAMES_BOTH : NAMES_LATENCY;
+    if (is_word(name, "value") || is_word(name, "0"))
+        return NAMES_VALUE;
+    /* Beside other columns, `us` can be a site. */
+    const bool is_duration = has_unit && !has_any_word(name, instants) && !is_word(name, "us");
+    return is_duration ? NAMES_UNIT : NAMES_NO_TIMES;
+}
+
+static struct slice name_of(const struct text_table *t, uint32_t column)
+{
+    return table_cell(t->heading.text, t->separator, column);
+}
+
+/* What a heading says. Each member is NO_COLUMN if there is no such column. */
+struct columns {
+    uint32_t times, rival; /* the first two that can have the times */
+    uint32_t distribution;
+};
+
+/* The first two columns with at least this naming. */
+static struct columns columns_from(const struct text_table *t, enum naming least)
+{
+    struct columns c = {NO_COLUMN, NO_COLUMN, NO_COLUMN};
+    struct slice rest = t->heading.text;
+    for (uint32_t column = 0; column < t->column_count; column++) {
+        const struct slice name = table_take_cell(&rest, t->separator);
+        if (names_distribution(name))
+            c.distribution = column;
+        if (naming_of(name) < least || (column == 0 && names_clock(name)))
+            continue;
+        if (c.times == NO_COLUMN)
+            c.times = column;
+        else if (c.rival == NO_COLUMN)
+            c.rival = column;
+    }
+    return c;
+}
+
+/* A name like `latency_ms` wins over those that only have a unit. */
+static struct columns columns_of(const struct text_table *t)
+{
+    const bool has_full_name = columns_from(t, NAMES_BOTH).times != NO_COLUMN;
+    struct columns c = columns_from(t, has_full_name ? NAMES_LATENCY : NAMES_VALUE);
+    if (c.times == NO_COLUMN || c.rival != NO_COLUMN || has_full_name)
+        return c;
+    const enum naming naming = naming_of(name_of(t, c.times));
+    const bool has_index = names_index(name_of(t, 0));
+    bool is_clear;
+    if (naming == NAMES_UNIT) /* in the first column, it can be a clock or a bucket */
+        is_clear = c.times > 0 || c.distribution != NO_COLUMN;
+    else if (t->separator == ' ') /* `Ping results` is a title */
+        is_clear = false;
+    else
+        is_clear = naming == NAMES_LATENCY || (has_index && t->column_count == 2);
+    if (!is_clear)
+        c.times = NO_COLUMN;
+    return c;
+}
+
+static bool names_column(const struct text_table *t)
+{
+    return t->column_count > 1 && columns_of(t).times != NO_COLUMN;
+}
+
+/* ---- Rows ------------------------------------------------------------------------------------ */
+
+static struct slice value_of(struct slice line)
+{
+    return without_marks(trimmed(line.text, line.length));
+}
+
+/* `20`, `1,5 ms` or `timeout` */
+static bool is_one_value(struct slice line)
+{
+    const struct slice value = value_of(line);
+    struct decimal number;
+    const char *why;
+    size_t at, bytes = 0;
+    sim_ns time;
+    if (!read_decimal(value.text, value.length, true, &number, &at, &why))
+        return reports_loss(value);
+    (void) duration_unit_at(value.text + at, value.length - at, &bytes);
+    return at + bytes == value.length || read_duration(value.text, value.length, &time, &why);
+}
+
+/* A damaged number is a row, too: `-5`, `<1`, or the digits of East Asian keyboards. */
+static bool begins_like_number(struct slice line)
+{
+    struct slice value = value_of(line);
+    if (value.length > 0 && strchr("\"+-.<>~", value.text[0]) != NULL)
+        value = behind(value, 1);
+    return begins_with_digit(value) || slice_begins(value, "\xEF\xBC");
+}
+
+static bool begins_rows(const struct text_table *above, struct slice line)
+{
+    if (begins_like_number(line) || is_one_value(line))
+        return true;
+    if (!names_column(above))
+        return false;
+    const bool fits = table_row_fits(above, line);
+    if (above->separator == ' ')
+        return fits && table_has_number(line, ' ');
+    /* The line above was a title if this one names the column, too. */
+    struct text_table own = *above;
+    table_set_heading(&own, (struct table_line){.text = line});
+    return table_has_number(line, above->separator) ? fits || !names_column(&own)
+                                                    : fits && !names_column(&own);
+}
+
+static const struct table_kind table_of_times = {without_timestamp, begins_rows, true};
+
+static struct text_table table_of(struct slice text)
+{
+    const struct text_table t = text_table_of(text, &table_of_times);
+    const struct text_table under = table_under_comment(&t);
+    const bool takes_comment = !table_has_line(&t.heading) && names_column(&under)
+                               && table_row_fits(&under, t.first_row.text);
+    return takes_comment ? under : t;
+}
+
+bool is_table_of_times(struct slice text)
+{
+    const struct text_table t = table_of(text);
+    return t.separator != ' ' && names_column(&t) && table_row_fits(&t, t.first_row.text);
+}
+
+static bool read_name(struct samples *s, const struct text_table *t, struct slice name)
+{
+    static const char *const ping[] = {"ping", NULL};
+    for (struct table_line title = t->first_line; title.number < t->heading.number;
+         table_advance(&title)) {
+        s->line = title.number;
+        if (!read_round_trips(s, title.text))
+            return false;
+    }
+    s->line = t->heading.number;
+    if (!read_heading(s, name))
+        return false;
+    s->words.round_trips |= has_any_word(name, ping) && !s->is_one_way;
+    return true;
+}
+
+/* ---- One value per line ---------------------------------------------------------------------- */
+
+/* Whether the separator can also be a part of one name, as in `Latency in ms` or `Latenz,ms`. */
+static bool can_be_one_name(const struct text_table *t)
+{
+    if (t->separator != ',' || names_counter(name_of(t, 0)))
+        return t->separator == ' ';
+    const bool ends_with_unit = t->column_count == 2 && unit_called(name_of(t, 1)) != NULL;
+    return has(t->heading.text, ", ") || (ends_with_unit && !names_clock(name_of(t, 0)));
+}
+
+/* Only such a heading makes `1,20` one number: `ms`, `Latency (ms)` or `Latency, ms`. */
+static bool names_only_column(const struct text_table *t)
+{
+    if (t->separator == ' ')
+        return names_latency(t->heading.text) || unit_in_name(value_of(t->heading.text)) != NULL;
+    return has(t->heading.text, ", ") && names_latency(name_of(t, 0))
+           && unit_called(name_of(t, 1)) != NULL;
+}
+
+static bool has_several_cells(struct slice line)
+{
+    line = trimmed(line.text, line.length);
+    for (const char *mark = ";\t|,"; *mark != '\0'; mark++)
+        if (table_cell_count(line, *mark) > 1)
+            return true;
+    (void) table_take_cell(&line, ' ');
+    return table_has_number(line, ' ');
+}
+
+static bool check_one_cell(struct samples *s, struct slice line)
+{
+    if (!has_several_cells(line))
+        return true;
+    if (!is_one_value(line))
+        return refuse_sample(s, unquoted, SEVERAL_COLUMNS_HINT,
+                             "has several columns, and no heading names the one with the times");
+    return !has(line, ",")
+           || refuse_unknown(s, line,
+                             "write the heading `latency_ms` for one column, or `seq,latency_ms` "
+                             "for two",
+                             "can be one number with a decimal comma, or two columns");
+}
+
+static bool read_only_column(struct samples *s, const struct text_table *t)
+{
+    const bool is_named = names_only_column(t);
+    struct table_line row = t->first_row;
+    if (!table_has_line(&row)) { /* perhaps the rows begin with text */
+        for (row = t->first_line; table_has_line(&row); table_advance(&row)) {
+            s->line = row.number;
+            if (row.number > t->first_line.number && !check_one_cell(s, row.text))
+                return false;
         }
-    return count == 1 ? found : NO_COLUMN;
-}
-
-/* ---- The survey ------------------------------------------------------------------------------ */
-
-static bool is_row(struct slice line)
-{
-    return begins_with_digit(slice_begins(line, "\"") ? behind(line, 1) : line);
-}
-
-/* Blanks also separate the words of a title. */
-static bool names_columns(struct slice line, char separator)
-{
-    return separator != ' ' && column_of_times(line, separator, 0) != NO_COLUMN;
-}
-
-static const struct table_kind table_of_times = {without_timestamp, is_row, names_columns};
-
-static struct slice first_cell(const struct survey *v, struct slice line)
-{
-    return table_cell(line, v->table.separator, 0);
-}
-
-/* All cells but the first. */
-static struct slice other_cells(const struct survey *v, struct slice line)
-{
-    (void) table_take_cell(&line, v->table.separator);
-    return line.text != NULL ? without_marks(trimmed(line.text, line.length))
-                             : (struct slice){"", 0};
-}
-
-static size_t leading_digits(struct slice text)
-{
-    size_t count = 0;
-    while (count < text.length && is_digit(text.text[count]))
-        count++;
-    return count;
-}
-
-/* `10:15:00`, `2026-01-31`, `1/31/2026`, or Unix time. */
-static bool is_timestamp(struct slice cell)
-{
-    const bool is_date = has(after(cell, "-"), "-") || has(after(cell, "/"), "/");
-    return is_date || has(cell, ":") || leading_digits(cell) >= UNIX_TIME_DIGITS;
-}
-
-static bool has_decimal_comma(struct slice row)
-{
-    const struct slice rest = behind(row, leading_digits(row));
-    return slice_begins(rest, ",") && begins_with_digit(behind(rest, 1)) && !has(rest, ".");
-}
-
-static void survey_index(struct survey *v, struct slice cell)
-{
-    sim_ns index;
-    if (!read_scaled(cell, INDEX_ONE, INT64_MAX, &index))
-        return;
-    if (v->rows == 1)
-        v->start = index;
-    v->rises += v->rows == 1 || index > v->latest;
-    v->steps_of_one += v->rows > 1 && index - v->latest == INDEX_ONE;
-    v->latest = index;
-}
-
-static void survey_row(struct survey *v, struct slice row)
-{
-    const char separator = v->table.separator;
-    struct slice rest = row;
-    const struct slice first = table_take_cell(&rest, separator);
-    /* A row without a time has lost a blank separator with the end of its line. */
-    const bool has_second = rest.text != NULL || separator == '\t';
-    const struct slice second = table_take_cell(&rest, separator);
-    const struct slice third = table_take_cell(&rest, separator);
-    const bool has_third = separator == ' ' ? begins_with_digit(third)
-                                            : third.length > 0 && unit_called(third) == NULL;
-    v->rows++;
-    v->pairs += has_second && !has_third;
-    v->timestamps += is_timestamp(first);
-    v->decimal_commas += separator == ',' && has_decimal_comma(row) && !has_third;
-    v->grouped += separator == ';' && leading_digits(after(second, ".")) == 3;
-    v->units += mentions_unit(second);
-    survey_index(v, first);
-}
-
-static struct survey survey_of(struct slice text)
-{
-    struct survey v = {.table = text_table_of(text, &table_of_times)};
-    const struct slice comment = v.table.first_row.comment;
-    const bool has_heading = table_has_line(&v.table.heading);
-    const struct slice name = first_cell(&v, comment);
-    const bool is_index = name.length == 0 || (names_counter(name) && !names_latency(name));
-    const bool comment_has_index = is_index && names_times(other_cells(&v, comment));
-    v.names = !has_heading && comment_has_index ? comment : v.table.heading.text;
-    for (struct table_line row = v.table.first_row; table_has_line(&row); table_advance(&row))
-        if (is_row(row.text))
-            survey_row(&v, row.text);
-    return v;
-}
-
-/* ---- The layout ------------------------------------------------------------------------------ */
-
-/* `seq,ms`, but not `Latency, ms`. */
-static bool has_csv_heading(const struct survey *v)
-{
-    struct slice rest = v->names;
-    (void) table_take_cell(&rest, ',');
-    return rest.length > 0 && rest.text[0] != ' ' && without_marks(rest).length > 0;
-}
-
-/* A comma in a heading either separates columns, or a name from its unit: `Latenz,ms`. */
-static bool names_several_columns(const struct survey *v)
-{
-    return has_csv_heading(v) && unit_called(table_cell(v->names, ',', 1)) == NULL;
-}
-
-/* The index of a data frame has no name. */
-static bool heading_names_index(const struct survey *v)
-{
-    if (other_cells(v, v->names).length == 0)
+        return true;
+    }
+    s->line = row.number;
+    if (!is_named && !check_one_cell(s, row.text))
         return false;
-    const struct slice name = first_cell(v, v->names);
-    const bool runs_from_zero = v->rises == v->rows && v->start == 0;
-    const bool is_clock = v->timestamps == v->rows || (names_clock(name) && runs_from_zero);
-    return (v->rows > 0 && is_clock) || name.length == 0 || names_counter(name);
-}
-
-/* Lost packets leave gaps, and a new measurement begins anew, so most steps suffice. But a short
- * file that can have decimal commas must leave no doubt. */
-static bool counts_rows(const struct survey *v)
-{
-    const uint32_t rows_min = v->start <= INDEX_ONE ? ROWS_FROM_ONE_MIN : ROWS_FROM_ANY_MIN;
-    if (v->rows < rows_min)
+    if (!table_has_line(&t->heading) && is_word(value_of(row.text), "0"))
+        return refuse_unknown(s, value_of(row.text),
+                              "replace it by a heading like `latency_ms`, or write that above it",
+                              "can be a sample, or the heading of a pandas series");
+    if (!read_name(s, t, value_of(t->heading.text)))
         return false;
-    const bool can_be_decimal = v->decimal_commas == v->rows && !has_csv_heading(v);
-    if (can_be_decimal && v->rows < ROWS_WITH_GAPS_MIN)
-        return v->steps_of_one == v->rows - 1 && v->units == 0;
-    return 3 * v->steps_of_one >= 2 * (v->rows - 1);
-}
-
-static bool has_index(const struct survey *v)
-{
-    return v->rows > 0 && (v->timestamps == v->rows || heading_names_index(v) || counts_rows(v));
-}
-
-/* Its buckets can rise like row numbers, or like a clock. */
-static bool is_histogram(const struct survey *v)
-{
-    const struct slice others = other_cells(v, v->names);
-    const bool has_buckets = mentions_unit(first_cell(v, v->names)) && v->timestamps < v->rows;
-    return names_aggregate(others) || (has_buckets && !names_times(others) && v->rises == v->rows);
-}
-
-/* `Latency (ms)` and `Latency, ms` above `1,20`, but not `seq, ms`. */
-static bool heading_names_one_column(const struct survey *v)
-{
-    const struct slice name = first_cell(v, v->names);
-    const bool has_counter
-        = names_counter(name) && !names_latency(name) && other_cells(v, v->names).length > 0;
-    return v->names.length > 0 && !has_csv_heading(v) && !has_counter
-           && v->decimal_commas == v->rows && v->timestamps == 0;
-}
-
-static uint32_t named_column(const struct survey *v)
-{
-    const char separator = v->table.separator;
-    const uint32_t count = table_cell_count(v->names, separator);
-    const uint32_t row_count = table_cell_count(v->table.first_row.text, separator);
-    const bool fits_rows = separator == ' ' ? row_count == count : row_count <= count;
-    const bool can_be_decimal = v->decimal_commas > 0 && !names_several_columns(v);
-    if (count < 2 || !fits_rows || can_be_decimal || names_aggregate(v->names))
-        return NO_COLUMN;
-    const uint32_t column = column_of_times(v->names, separator, heading_names_index(v) ? 1 : 0);
-    if (column == NO_COLUMN)
-        return NO_COLUMN;
-    const struct slice name = table_cell(v->names, separator, column);
-    /* `Ping results` is a title, although it has a word for each column. */
-    const bool can_be_title = separator == ' ' && !mentions_unit(name);
-    return can_be_title || names_other_times(name) ? NO_COLUMN : column;
-}
-
-static enum layout layout_of(const struct survey *v)
-{
-    if (v->table.separator == '\0' || is_histogram(v))
-        return LAYOUT_SINGLE;
-    if (v->pairs == v->rows && has_index(v) && !heading_names_one_column(v))
-        return LAYOUT_INDEXED;
-    return named_column(v) != NO_COLUMN ? LAYOUT_NAMED : LAYOUT_SINGLE;
-}
-
-static const char *assumption_of(const struct survey *v, enum layout layout, struct arena *arena)
-{
-    if (layout == LAYOUT_NAMED)
-        return arena_format(arena, "column %u has the times, and ignored the other columns",
-                            named_column(v) + 1);
-    if (layout == LAYOUT_INDEXED && !heading_names_index(v))
-        return v->timestamps == v->rows
-                   ? "the first column has timestamps, and the second has the times; a heading "
-                     "such as `time,ms` states that"
-                   : "the first column counts the rows, and the second has the times; the heading "
-                     "`seq,ms` states that, and the heading `ms` means one column";
-    if (layout == LAYOUT_INDEXED)
-        return v->grouped == v->rows ? "each point is a decimal point, and groups no thousands"
-                                     : NULL;
-    const bool mostly_rises = v->rows > 1 && 4 * v->rises > 3 * v->rows;
-    const bool mostly_counts = v->rows > 2 && 2 * v->steps_of_one >= v->rows;
-    if (v->decimal_commas > 0 && (has_csv_heading(v) || mostly_rises || mostly_counts))
-        return "each comma is a decimal comma; if the file has two columns, give it a heading such "
-               "as `seq,ms`";
-    return NULL;
-}
-
-/* ---- Reading --------------------------------------------------------------------------------- */
-
-static bool read_single_column(struct samples *s, const struct survey *v)
-{
-    const bool has_columns = names_several_columns(v) && !s->is_lenient;
-    for (struct table_line line = v->table.first_line; table_has_line(&line);
-         table_advance(&line)) {
-        s->line = line.number;
-        if (has_columns && begins_with_digit(line.text) && is_row(table_cell(line.text, ',', 1)))
-            return refuse_unknown(s, line.text, SEVERAL_COLUMNS_HINT, "has several columns");
-        if (!read_cell(s, line.text))
+    for (; table_has_line(&row); table_advance(&row)) {
+        s->line = row.number;
+        if ((!is_named && !check_one_cell(s, row.text)) || !read_value(s, value_of(row.text)))
             return false;
     }
     return true;
 }
 
-/* With NO_COLUMN, it is all that follows the index, which can be a number, a blank and a unit. */
-static struct slice time_of(const struct survey *v, uint32_t column, struct slice line)
+/* ---- A named column -------------------------------------------------------------------------- */
+
+/* `Total`, `Average:` or `Grand total`, but not the host `max-1`. */
+static bool names_total(struct slice cell)
 {
-    return column == NO_COLUMN ? other_cells(v, line)
-                               : table_cell(line, v->table.separator, column);
+    static const char *const totals[]
+        = {"total", "totals",  "subtotal", "sum",   "average", "avg",    "mean",  "median", "min",
+           "max",   "minimum", "maximum",  "count", "stdev",   "stddev", "summe", "gesamt", NULL};
+    if (cell.length > 0 && cell.text[cell.length - 1] == ':')
+        cell.length--;
+    return is_any_word(next_word(&cell), totals) || is_word(next_word(&cell), "total");
 }
 
-static bool read_one_of_columns(struct samples *s, const struct survey *v, uint32_t column)
+static bool has_digit(struct slice text)
 {
-    const struct text_table *t = &v->table;
-    /* Below an index, a line like `Total,61.5` is no row. */
-    const bool can_begin_with_text = column != NO_COLUMN && !heading_names_index(v);
-    for (struct table_line line = t->first_line; table_has_line(&line); table_advance(&line)) {
-        const bool is_heading = line.number == t->heading.number;
-        const struct slice time = time_of(v, column, is_heading ? t->heading.text : line.text);
-        const bool has_cells
-            = is_row(line.text) || (can_begin_with_text && line.number >= t->first_row.number);
-        bool good = true;
-        s->line = line.number;
-        if (is_heading && time.length > 0) {
-            /* Another column can have another unit. */
-            note_round_trips(s, line.text);
-            good = read_heading(s, time);
-        } else if (has_cells) {
-            good = read_value(s, time);
-        } else {
-            good = read_cell(s, line.text);
-        }
-        if (!good)
+    while (text.length > 0 && !begins_with_digit(text))
+        text = behind(text, 1);
+    return text.length > 0;
+}
+
+static bool refuse_total(struct samples *s)
+{
+    return refuse_sample(s, unquoted, "remove it, and keep only the rows of single samples",
+                         "is a total or another summary, not a sample");
+}
+
+bool check_row(struct samples *s, const struct text_table *t, const struct table_line *row,
+               struct slice label)
+{
+    s->line = row->number;
+    if (names_total(label))
+        return refuse_total(s);
+    if (table_row_fits(t, row->text))
+        return true;
+    s->refusal = table_misfit(t, row, s->reader->arena);
+    return false;
+}
+
+/* The first cell with a text, apart from the time. */
+static struct slice label_of(const struct text_table *t, uint32_t times, struct slice row)
+{
+    struct slice cell = {"", 0};
+    for (uint32_t column = 0; row.text != NULL && cell.length == 0; column++) {
+        cell = table_take_cell(&row, t->separator);
+        if (column == times)
+            cell.length = 0;
+    }
+    return cell;
+}
+
+static const char *quoted_name(struct samples *s, const struct text_table *t, uint32_t column)
+{
+    const struct slice name = name_of(t, column);
+    const int length = (int) (name.length < NAME_QUOTE_MAX ? name.length : NAME_QUOTE_MAX);
+    const char *quoted = arena_format(s->reader->arena, "`%.*s`", length, name.text);
+    return quoted != NULL ? quoted : "";
+}
+
+static bool check_columns(struct samples *s, const struct text_table *t, struct columns c)
+{
+    struct arena *arena = s->reader->arena;
+    s->line = t->heading.number;
+    if (c.distribution != NO_COLUMN)
+        return refuse_sample(
+            s, unquoted,
+            "save one row for each sample; if the rows are samples, rename that column",
+            arena_format(arena, "has the column %s, so its rows are no single samples",
+                         quoted_name(s, t, c.distribution)));
+    if (c.rival != NO_COLUMN)
+        return refuse_sample(
+            s, unquoted, "keep one of them, or name only one like `latency_ms`",
+            arena_format(arena, "names several columns that can have the times, such as %s and %s",
+                         quoted_name(s, t, c.times), quoted_name(s, t, c.rival)));
+    return true;
+}
+
+static bool read_named_column(struct samples *s, const struct text_table *t)
+{
+    static const char *const keys[] = {"id", "index", NULL}; /* these can be text */
+    const struct columns c = columns_of(t);
+    const struct slice first = name_of(t, 0);
+    const bool is_key = first.length == 0 || has_any_word(first, keys);
+    const bool is_numbered = c.times > 0 && !is_key && names_index(first);
+    if (!check_columns(s, t, c) || !read_name(s, t, name_of(t, c.times)))
+        return false;
+    for (struct table_line row = t->first_row; table_has_line(&row); table_advance(&row)) {
+        if (!check_row(s, t, &row, label_of(t, c.times, row.text)))
+            return false;
+        if (is_numbered && !has_digit(table_cell(row.text, t->separator, 0)))
+            return refuse_total(s);
+        if (!read_value(s, table_cell(row.text, t->separator, c.times)))
             return false;
     }
     return true;
@@ -343,11 +377,7 @@ static bool read_one_of_columns(struct samples *s, const struct survey *v, uint3
 
 bool read_rows(struct samples *s, struct slice text)
 {
-    const struct survey v = survey_of(text);
-    const enum layout layout = layout_of(&v);
-    s->assumed[ASSUMED_COLUMNS] = assumption_of(&v, layout, s->reader->arena);
-    s->titles = table_titles_sentence(&v.table, s->reader->arena);
-    if (layout == LAYOUT_SINGLE)
-        return read_single_column(s, &v);
-    return read_one_of_columns(s, &v, layout == LAYOUT_NAMED ? named_column(&v) : NO_COLUMN);
+    const struct text_table t = table_of(text);
+    const bool has_one_column = can_be_one_name(&t) && is_one_value(t.first_row.text);
+    return names_column(&t) && !has_one_column ? read_named_column(s, &t) : read_only_column(s, &t);
 }

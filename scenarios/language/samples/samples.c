@@ -6,7 +6,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "scenarios/language/samples/table.h"
+#include "scenarios/language/samples/rows.h"
 #include "scenarios/language/samples/times.h"
 #include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/characters.h"
@@ -176,6 +176,8 @@ bool add_time(struct samples *s, struct slice text, const char *unit, struct sli
                    : refuse_unknown(s, text, NULL, why);
     }
     unit = own != NULL ? own : unit;
+    if (unit == NULL)
+        unit = s->usual_unit;
     if (unit == NULL && (number.whole != 0 || number.fraction != 0))
         return refuse_unknown(
             s, text, "write it once, as in `empirical(FILE, ms)` or in a heading of the file",
@@ -203,20 +205,20 @@ struct slice next_sample_line(const char **next, const char *end)
     return slice_begins(line, "#") ? behind(line, line.length) : line;
 }
 
-/* A heading such as `Run 2` has the form of a metric, too. But then plain times follow it, whereas
+/* A title such as `Run 2` has the form of a metric, too. But then a table follows it, whereas
  * promtool writes `@[TIME]` behind its values. */
-static bool has_metric(const struct samples *s, struct slice text)
+static bool has_metric(struct slice text)
 {
-    const char *end = text.text + text.length;
-    bool has_name = false, has_plain_time = false;
-    for (const char *next = text.text; next < end;) {
-        const struct slice line = next_line(&next, end);
-        if (knows_metric(line) && (has(line, "{") || has(line, "=>")))
-            return true;
-        has_name |= knows_metric(line);
-        has_plain_time |= begins_with_digit(line) && !has(line, "@[");
-    }
-    return has_name && (!has_plain_time || s->is_lenient);
+    const char *next = text.text, *end = text.text + text.length;
+    struct slice lines[2] = {{"", 0}, {"", 0}};
+    for (size_t i = 0; i < 2; i++)
+        while (lines[i].length == 0 && next < end)
+            lines[i] = next_sample_line(&next, end);
+    if (!knows_metric(lines[0]) || is_table_of_times(text))
+        return false;
+    if (has(lines[0], "{") || has(lines[0], "=>"))
+        return true;
+    return lines[1].length == 0 || knows_metric(lines[1]) || has(lines[1], "@[");
 }
 
 static bool is_json(struct slice text)
@@ -229,7 +231,7 @@ bool read_other_samples(struct samples *s, struct slice text)
     const struct slice inner = trimmed(text.text, text.length);
     if (is_json(inner))
         return read_json_samples(s, inner);
-    if (!has_metric(s, text))
+    if (!has_metric(text))
         return read_rows(s, text);
     const char *end = text.text + text.length;
     for (const char *next = text.text; next < end;) {
@@ -271,6 +273,9 @@ static bool read_text(struct samples *s, struct slice text)
     if (text.text == NULL)
         return false;
     const struct slice inner = trimmed(text.text, text.length);
+    /* A cell can have a text that ping or Prometheus could have written, such as `?wait=5s`. */
+    if (!is_json(inner) && is_table_of_times(text))
+        return read_rows(s, text);
     if (has_buckets(inner) && !read_histogram(s, inner))
         return false;
     if (s->count > 0)
@@ -279,31 +284,11 @@ static bool read_text(struct samples *s, struct slice text)
            && (s->known || read_other_samples(s, text));
 }
 
-/* False if there is no memory. */
-static bool note_assumptions(const struct samples *s)
-{
-    struct reader *r = s->reader;
-    if (s->titles != NULL)
-        note_about_file(r, s->at, s->path, "%s", s->titles);
-    for (size_t i = 0; i < SAMPLE_ASSUMPTIONS; i++)
-        if (s->assumed[i] != NULL)
-            note_about_file(r, s->at, s->path, "assumed that %s", s->assumed[i]);
-    if (s->lost_count > 0)
-        note_about_file(r, s->at, s->path, "skipped %u of %u samples, which have no time",
-                        s->lost_count, s->lost_count + s->count);
-    return !r->arena->failed;
-}
-
 bool read_samples(struct reader *r, const struct yaml *at, const char *path, struct slice text,
-                  const struct sample_words *words, struct distribution *into)
+                  const struct sample_words *words, struct measured_times *into)
 {
     struct samples s = {.reader = r, .at = at, .path = path, .words = *words};
-    bool good = read_text(&s, text);
-    if (!good && r->is_stored) {
-        s = (struct samples){
-            .reader = r, .at = at, .path = path, .words = *words, .is_lenient = true};
-        good = read_text(&s, text);
-    }
+    const bool good = read_text(&s, text);
     if (s.refusal.what != NULL)
         complain(r, at, s.refusal.hint, "%.200s, line %u: %s", path, s.refusal.line,
                  file_error_sentence(r->arena, &s.refusal));
@@ -314,7 +299,9 @@ bool read_samples(struct reader *r, const struct yaml *at, const char *path, str
     for (uint32_t i = 0; s.words.round_trips && i < s.count; i++)
         s.table[i] /= 2;
     times_sort(s.table, s.count);
-    into->table = s.table;
-    into->table_count = s.count;
-    return note_assumptions(&s);
+    *into = (struct measured_times){s.table, s.count, s.has_loss, s.loss};
+    if (s.lost_count > 0)
+        note_about_file(r, at, path, "skipped %u of %u samples, which have no time", s.lost_count,
+                        s.lost_count + s.count);
+    return !r->arena->failed;
 }

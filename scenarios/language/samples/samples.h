@@ -18,10 +18,17 @@ struct sample_words {
     bool round_trips; /* the file has round trips; half of one is a latency */
 };
 
-/* Reads the text of a file into a sorted table, in the reader's arena. Returns false after a
+struct measured_times {
+    const int64_t *table; /* one-way, sorted */
+    uint32_t count;
+    bool has_loss; /* ping, fping or mtr has counted its probes */
+    uint64_t loss; /* the rate in each direction, as in struct link_conditions */
+};
+
+/* Reads the text of a file; the table lies in the reader's arena. Returns false after a
  * diagnostic, or if there is no memory. */
 bool read_samples(struct reader *r, const struct yaml *at, const char *path, struct slice text,
-                  const struct sample_words *words, struct distribution *into);
+                  const struct sample_words *words, struct measured_times *into);
 
 /* What is wrong with a file. A file of the wrong kind can hold secrets, so `text` is set only if
  * the line or the lines above it have the expected form. */
@@ -57,6 +64,9 @@ struct round_trips {
  * arena. NULL: *error says why. */
 struct round_trips *read_measured_trips(struct arena *arena, struct slice text, uint32_t *count,
                                         struct file_error *error);
+
+/* A round trip succeeds only if both of its packets arrive. Both shares are from 0 to 1. */
+double loss_each_way(double lost_round_trips);
 
 /* metrics.c: whether the text can have a histogram of Prometheus. */
 bool has_buckets(struct slice text);

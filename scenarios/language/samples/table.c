@@ -3,11 +3,8 @@
 #include <stdarg.h>
 #include <string.h>
 
-#include "scenarios/language/samples/heading.h"
-#include "scenarios/language/text/ascii.h"
-
-/* A file with decimal commas has one of the others, so the comma is the last one. */
-static const char marks[] = ";\t|,";
+#define TITLE_LINES_MAX 100u
+#define BRACKETS_MAX 80u /* bytes; a longer text in brackets is no part of a name */
 
 /* ---- Lines ----------------------------------------------------------------------------------- */
 
@@ -19,18 +16,48 @@ static size_t comment_mark_length(struct slice line)
     return has_hash || slice_begins(line, "%") ? 1 : 0;
 }
 
+static bool consists_of(struct slice text, const char *characters)
+{
+    for (size_t i = 0; i < text.length; i++)
+        if (strchr(characters, text.text[i]) == NULL)
+            return false;
+    return true;
+}
+
+static bool is_decoration(struct slice line)
+{
+    const bool is_rule = consists_of(line, "-=:|+ \t") && (has(line, "--") || has(line, "=="));
+    return is_rule || consists_of(line, ";\t|, \"");
+}
+
+/* A tab at either end of a line separates an empty cell, whereas a bar at its start does not. */
+static struct slice cells_of(const struct table_line *line, struct slice text)
+{
+    if (slice_begins(text, "|"))
+        return behind(text, 1);
+    while (text.text > line->start && text.text[-1] == '\t')
+        text = (struct slice){text.text - 1, text.length + 1};
+    while (text.text + text.length < line->end && text.text[text.length] == '\t')
+        text.length++;
+    return text;
+}
+
 void table_advance(struct table_line *line)
 {
+    const struct table_kind *kind = line->kind;
     line->text.length = 0;
     line->comment = line->text;
     while (!table_has_line(line) && line->next < line->end) {
-        const struct slice text = next_line(&line->next, line->end);
-        const size_t mark_length = comment_mark_length(text);
+        line->start = line->next;
         line->number++;
+        const struct slice text = next_line(&line->next, line->end);
+        const size_t mark_length = kind->has_comments ? comment_mark_length(text) : 0;
         if (mark_length > 0)
             line->comment = behind(text, mark_length);
-        else
-            line->text = line->kind->content(text);
+        else if (!is_decoration(text))
+            line->text = cells_of(line, text);
+        if (kind->content != NULL)
+            line->text = kind->content(line->text);
     }
 }
 
@@ -44,31 +71,56 @@ uint32_t table_lines_left(struct table_line line)
 
 /* ---- Cells ----------------------------------------------------------------------------------- */
 
-static size_t cell_length(struct slice text, char separator)
+/* The length of the text in quotes (RFC 4180) at the start; 0 if it has no end, or no quotes. */
+static size_t quoted_length(struct slice text)
 {
-    bool is_quoted = false, is_in_brackets = false;
-    for (size_t i = 0; separator != '\0' && i < text.length; i++) {
-        const char c = text.text[i];
-        if (c == '"')
-            is_quoted = !is_quoted;
-        else if (c == '(' || c == '[')
-            is_in_brackets = true;
-        else if (c == ')' || c == ']')
-            is_in_brackets = false;
-        else if (c == separator && !is_quoted && !is_in_brackets)
+    if (text.length == 0 || text.text[0] != '"')
+        return 0;
+    for (size_t i = 1; i < text.length; i++)
+        if (text.text[i] == '"' && (++i == text.length || text.text[i] != '"'))
             return i;
+    return 0;
+}
+
+/* The same for brackets. */
+static size_t bracketed_length(struct slice text)
+{
+    if (text.length == 0 || (text.text[0] != '(' && text.text[0] != '['))
+        return 0;
+    const char *close = memchr(text.text, text.text[0] == '(' ? ')' : ']',
+                               text.length < BRACKETS_MAX ? text.length : BRACKETS_MAX);
+    return close != NULL ? (size_t) (close - text.text) + 1 : 0;
+}
+
+/* Between blanks, `Latency (ms)` is one cell. */
+static bool ends_cell(struct slice rest, char separator)
+{
+    if (separator != ' ')
+        return rest.text[0] == separator;
+    return rest.text[0] == '\t' || (rest.text[0] == ' ' && bracketed_length(behind(rest, 1)) == 0);
+}
+
+static struct slice take_with_quotes(struct slice *rest, char separator)
+{
+    if (rest->text == NULL)
+        return (struct slice){"", 0};
+    struct slice text = separator == ' ' ? trimmed(rest->text, rest->length) : *rest;
+    while (text.length > 0 && text.text[0] == ' ')
+        text = behind(text, 1);
+    size_t length = quoted_length(text);
+    while (length < text.length && !ends_cell(behind(text, length), separator)) {
+        const size_t bracketed = bracketed_length(behind(text, length));
+        length += bracketed > 0 ? bracketed : 1;
     }
-    return text.length;
+    *rest = length < text.length ? behind(text, length + 1) : (struct slice){NULL, 0};
+    return trimmed(text.text, length);
 }
 
 struct slice table_take_cell(struct slice *rest, char separator)
 {
-    if (rest->text == NULL)
-        return (struct slice){"", 0};
-    const struct slice text = separator == ' ' ? trimmed(rest->text, rest->length) : *rest;
-    const size_t length = cell_length(text, separator);
-    *rest = length < text.length ? behind(text, length + 1) : (struct slice){NULL, 0};
-    return without_marks(trimmed(text.text, length));
+    const struct slice cell = take_with_quotes(rest, separator);
+    const bool is_quoted = cell.length > 0 && quoted_length(cell) == cell.length;
+    return is_quoted ? trimmed(cell.text + 1, cell.length - 2) : cell;
 }
 
 struct slice table_cell(struct slice line, char separator, uint32_t column)
@@ -87,105 +139,99 @@ uint32_t table_cell_count(struct slice line, char separator)
     return count;
 }
 
-/* `20`, or the node `n7`. */
-static bool is_value(struct slice cell)
-{
-    return begins_with_digit(slice_begins(cell, "n") ? behind(cell, 1) : cell);
-}
-
-static bool has_value(struct slice line, char separator)
+bool table_has_number(struct slice line, char separator)
 {
     while (line.text != NULL)
-        if (is_value(table_take_cell(&line, separator)))
+        if (begins_with_digit(table_take_cell(&line, separator)))
             return true;
     return false;
 }
 
-/* ---- The separator --------------------------------------------------------------------------- */
+/* ---- Rows ------------------------------------------------------------------------------------ */
 
-static char separator_of_heading(struct slice line)
-{
-    for (const char *mark = marks; *mark != '\0'; mark++)
-        if (table_cell_count(line, *mark) > 1)
-            return *mark;
-    return ' ';
-}
+struct row_shape {
+    uint32_t count; /* of cells, without empty ones behind the columns of the heading */
+    bool has_open_quote;
+};
 
-/* `10:15:00 80`, if the row `10:15:00 80,5` is split at its decimal comma. */
-static bool ends_with_own_number(struct slice cell)
+static struct row_shape shape_of(const struct text_table *t, struct slice row)
 {
-    size_t start = cell.length;
-    while (start > 0 && is_digit(cell.text[start - 1]))
-        start--;
-    return start > 0 && start < cell.length && cell.text[start - 1] == ' ';
-}
-
-static bool separates_cells(struct slice row, char mark, bool needs_value)
-{
-    struct slice rest = row;
-    const struct slice first = table_take_cell(&rest, mark);
-    /* A tab at the end is no longer part of the line. */
-    const bool has_mark = rest.text != NULL || row.text[row.length] == mark;
-    return has_mark && !ends_with_own_number(first) && (!needs_value || has_value(rest, mark));
-}
-
-/* The first mark between two values. If no row has one, as in `1,` and `2,timeout`, it is that of
- * the heading, provided that the first row has it, too. Blanks are the last choice. */
-static char separator_of(const struct text_table *t)
-{
-    bool has_blanks = false;
-    for (struct table_line row = t->first_row; table_has_line(&row); table_advance(&row)) {
-        if (!row.kind->is_row(row.text))
-            continue;
-        for (const char *mark = marks; *mark != '\0'; mark++)
-            if (separates_cells(row.text, *mark, true))
-                return *mark;
-        has_blanks |= is_value(table_cell(row.text, ' ', 1));
+    struct row_shape shape = {0};
+    for (uint32_t column = 1; row.text != NULL; column++) {
+        const struct slice cell = take_with_quotes(&row, t->separator);
+        const size_t quoted = quoted_length(cell);
+        if (column <= t->column_count || (cell.length > 0 && !is_word(cell, "\"\"")))
+            shape.count = column;
+        shape.has_open_quote |= quoted < cell.length && cell.text[0] == '"';
     }
-    const char mark = separator_of_heading(t->heading.text);
-    if (mark != ' ' && separates_cells(t->first_row.text, mark, false))
-        return mark;
-    return has_blanks ? ' ' : '\0';
+    return shape;
+}
+
+bool table_row_fits(const struct text_table *t, struct slice row)
+{
+    const struct row_shape shape = shape_of(t, row);
+    return shape.count == t->column_count && !shape.has_open_quote;
+}
+
+struct file_error table_misfit(const struct text_table *t, const struct table_line *row,
+                               struct arena *arena)
+{
+    const struct row_shape shape = shape_of(t, row->text);
+    if (shape.has_open_quote)
+        return (struct file_error){.line = row->number,
+                                   .what = "has a quoted cell that does not end with a quote",
+                                   .hint = "close the quote in the same line"};
+    return (struct file_error){
+        .line = row->number,
+        .what = arena_format(arena, "has %u cell%s, but the heading has %u", shape.count,
+                             shape.count == 1 ? "" : "s", t->column_count),
+        .hint = "give each line one cell for each column, and put a text with the separator in "
+                "quotes"};
 }
 
 /* ---- The heading ----------------------------------------------------------------------------- */
 
-static bool has_letter(struct slice line)
+static char separator_of(struct slice heading)
 {
-    return next_letters(&line).length > 0;
+    /* A file with decimal commas has one of the others, so the comma is the last one. */
+    for (const char *mark = ";\t|,"; *mark != '\0'; mark++)
+        if (table_cell_count(trimmed(heading.text, heading.length), *mark) > 1)
+            return *mark;
+    /* The index of a data frame has no name, so its heading begins with the separator. */
+    return slice_begins(heading, "\t") ? '\t' : ' ';
 }
 
-/* The heading is the last line above the rows, apart from a rule such as `---`. */
-static void find_heading(struct text_table *t)
+void table_set_heading(struct text_table *t, struct table_line heading)
 {
-    struct table_line line = t->first_line;
-    for (; table_has_line(&line) && !line.kind->is_row(line.text); table_advance(&line)) {
-        const char separator = separator_of_heading(t->heading.text);
-        if (line.kind->names_columns(t->heading.text, separator) && has_value(line.text, separator))
-            break;
-        t->title_count += table_has_line(&t->heading);
-        if (has_letter(line.text) || !table_has_line(&t->heading))
-            t->heading = line;
-    }
-    t->first_row = line;
+    t->heading = heading;
+    t->separator = separator_of(heading.text);
+    t->column_count = table_cell_count(heading.text, t->separator);
 }
 
-static bool follows_tab(struct slice text, const struct table_line *line)
+struct text_table table_under_comment(const struct text_table *t)
 {
-    return table_has_line(line) && line->text.text > text.text && line->text.text[-1] == '\t';
+    struct text_table under = *t;
+    struct table_line comment = t->first_row;
+    comment.text = comment.comment;
+    comment.number--;
+    table_set_heading(&under, comment);
+    return under;
 }
 
 struct text_table text_table_of(struct slice text, const struct table_kind *kind)
 {
-    const struct table_line start
+    struct table_line line
         = {.text = {text.text, 0}, .kind = kind, .next = text.text, .end = text.text + text.length};
-    struct text_table t = {.first_line = start, .heading = start};
-    table_advance(&t.first_line);
-    find_heading(&t);
-    t.separator = separator_of(&t);
-    /* The index of a data frame has no name, so its heading begins with the separator. */
-    if (t.separator == '\t' && follows_tab(text, &t.heading) && !follows_tab(text, &t.first_row))
-        t.heading.text = (struct slice){t.heading.text.text - 1, t.heading.text.length + 1};
+    struct text_table t = {.first_row = line, .heading = line, .separator = ' '};
+    table_advance(&line);
+    t.first_line = line;
+    for (; table_has_line(&line) && !kind->begins_rows(&t, line.text); table_advance(&line)) {
+        if (t.title_count == TITLE_LINES_MAX)
+            return t;
+        t.title_count += table_has_line(&t.heading);
+        table_set_heading(&t, line);
+    }
+    t.first_row = line;
     return t;
 }
 
@@ -209,12 +255,4 @@ void note_about_file(struct reader *r, const struct yaml *at, const char *path, 
         *note = (struct remark){at, arena_format(r->arena, "%.200s: %s", path, sentence), last};
     if (note->text != NULL)
         r->file_notes = note;
-}
-
-const char *table_titles_sentence(const struct text_table *t, struct arena *arena)
-{
-    if (t->title_count == 0)
-        return NULL;
-    return arena_format(arena, "took the %u lines of text above line %u for a title and a heading",
-                        t->title_count + 1, t->first_row.number);
 }

@@ -1,10 +1,13 @@
 /* The one pass over the output of ping, fping and mtr. It gives each line to the block of its host,
  * and there to the readers of tools.h. */
+#include <math.h>
 #include <string.h>
 
+#include "scenarios/language/samples/rows.h"
 #include "scenarios/language/samples/tools.h"
 
 #define BLOCKS_MAX 1000u
+#define RATE_ONE (UINT64_C(1) << 32) /* see rng_chance() */
 
 static bool (*const readers[TOOL_FORM_COUNT])(struct tool_block *, struct samples *, struct slice)
     = {
@@ -156,6 +159,11 @@ static enum tool_form form_of(const struct tool_block *b)
     return form;
 }
 
+double loss_each_way(double lost_round_trips)
+{
+    return 1 - sqrt(1 - lost_round_trips);
+}
+
 bool read_tool_samples(struct samples *s, struct slice text)
 {
     struct pass p = {.reader = s->reader, .error = &s->refusal};
@@ -164,8 +172,13 @@ bool read_tool_samples(struct samples *s, struct slice text)
     const enum tool_form form = p.count > 0 ? form_of(p.blocks[0]) : TOOL_FORM_COUNT;
     if (form == TOOL_FORM_COUNT)
         return true;
+    end_block(p.blocks[0]);
     *s = p.blocks[0]->forms[form];
     s->words.round_trips = true;
+    const struct round_trips *trips = &p.blocks[0]->trips;
+    s->has_loss = trips->lost < trips->sent;
+    if (s->has_loss)
+        s->loss = (uint64_t) (loss_each_way(trips->lost / trips->sent) * (double) RATE_ONE);
     if (form == FORM_PING && p.blocks[0]->coarse.what != NULL)
         s->refusal = p.blocks[0]->coarse;
     return s->refusal.what == NULL;
@@ -174,7 +187,7 @@ bool read_tool_samples(struct samples *s, struct slice text)
 /* Takes the times of the samples. False: *error is their refusal. */
 static bool take_halves(struct round_trips *into, const struct samples *s, struct file_error *error)
 {
-    for (uint32_t i = 0; i < s->count; i++)
+    for (uint32_t i = 0; !s->is_one_way && i < s->count; i++)
         s->table[i] /= 2;
     into->halves = s->table;
     into->count = s->count;
@@ -203,16 +216,12 @@ static bool finish_block(struct tool_block *b, struct file_error *error)
     return take_halves(&b->trips, s, error);
 }
 
-/* A text without a single time has no error: it is no column at all. */
 static bool read_column(struct reader *r, struct slice text, struct round_trips *into,
                         struct file_error *error)
 {
-    struct samples s = {.reader = r};
-    if (!read_other_samples(&s, text)) { /* perhaps the text names no unit */
-        s = (struct samples){.reader = r, .words.unit = "ms"};
-        (void) read_other_samples(&s, text);
-    }
-    return s.count > 0 ? take_halves(into, &s, error) : !r->arena->failed;
+    struct samples s = {.reader = r, .usual_unit = "ms"};
+    (void) read_other_samples(&s, text);
+    return take_halves(into, &s, error);
 }
 
 struct round_trips *read_measured_trips(struct arena *arena, struct slice text, uint32_t *count,
@@ -223,7 +232,9 @@ struct round_trips *read_measured_trips(struct arena *arena, struct slice text, 
     *error = (struct file_error){0};
     *count = 0;
     text = plain_text(arena, text);
-    if (text.text == NULL || !read_blocks(&p, text))
+    if (text.text == NULL)
+        return NULL;
+    if (is_table_of_times(text) ? block_of(&p, "", 1) == NULL : !read_blocks(&p, text))
         return NULL;
     struct round_trips *list = arena_array(arena, p.count, sizeof *list);
     for (uint32_t i = 0; list != NULL && i < p.count; i++) {

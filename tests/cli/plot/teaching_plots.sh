@@ -56,11 +56,11 @@ done <<'END'
 |must name the columns
 x,y\n|has no points
 x,y,lable\n|bad.csv:1:5: unknown column `lable`; did you mean `label`?
-x,y\n1\n|bad.csv:2:1: expected 2 cells
+x,y\n1\n|bad.csv:2:1: this line has 1 cell, but the heading has 2
 x,y\n1,nan\n|bad.csv:2:3: expected a number
-x,y\n"1,2\n|must end with a quote
-x,y\n1,2,3,4,5|bad.csv:2:1: expected 2 cells as in the header, found 5
-x,y,\n4,12,5|expected 2 cells
+x,y\n"1,2\n|does not end with a quote
+x,y\n1,2,3,4,5|bad.csv:2:1: this line has 5 cells, but the heading has 2
+x,y,\n4,12,5|has 3 cells
 x,y,Y\n1,2,3|bad.csv:1:5: repeated column `Y`
 x;y\r4;1,500|bad.csv:2:3: expected a number
 x,y,metric\n1,2,elections|a metric of the plot

@@ -39,10 +39,7 @@ stored_with() { # LINE: old.db has a run whose text ends with the line
     echo "$1" >>s.yaml
     sqlite3 old.db "UPDATE run SET scenario_text = CAST(readfile('s.yaml') AS TEXT)"
 }
-printf '%s\n' latency_ms,count 2,5 1,5 >columns.txt
-printf '%s\n' 5ms 6ms 'Average 5.5ms' >average.txt
-for line in 'expect: [elections_per_hour * 1h > 100]' 'expect: [elections / 60s < elections_per_hour]' \
-    'network: {latency: empirical(columns.txt)}' 'network: {latency: empirical(average.txt)}'; do
+for line in 'expect: [elections_per_hour * 1h > 100]' 'expect: [elections / 60s < elections_per_hour]'; do
     stored_with "$line"
     ends_with 2 run s.yaml
     ends_with 0 run old.db 1 --seed 2 # a new run, because the rows belong to another text

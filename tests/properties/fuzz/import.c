@@ -36,7 +36,7 @@ static void read_as_samples(struct slice text)
     struct arena arena = {0};
     struct diagnostics wrong = {0};
     struct reader r = {.arena = &arena, .diagnostics = &wrong};
-    struct distribution times = {0};
+    struct measured_times times = {0};
     if (!read_samples(&r, &at, "file", text, &(struct sample_words){0}, &times)
         && !diagnostics_any(&wrong))
         abort();

@@ -144,6 +144,36 @@ Test(ping, a_row_that_cannot_be_read_is_not_taken_for_a_caption)
     }
 }
 
+Test(ping, the_heading_of_a_table_decides_as_for_empirical)
+{
+    static const char *const read[][2] = {
+        {"from,to,rtt_us\na,b,800\nb,c,900\n", "[n1, n2], latency: 400us}"},
+        {"RTT (s),a,b\na,,0.08\nb,0.08,\n", "[n1, n2], latency: 40ms}"},
+        {"from,to,one_way_ms\na,b,80\n", "[n1, n2], latency: 80ms}"},
+        {"seq,host,rtt_ms\n1,b,2\n2,b,2\n", "latency: 1ms  "},
+        {"host,ttl,rtt_ms\nb,64,2\nb,64,2\n", "latency: 1ms  "},
+        {"Time (s),Latency (us)\n0.5,2000\n", "latency: 1ms  "},
+    };
+    for (size_t k = 0; k < sizeof read / sizeof *read; k++) {
+        struct imported i = import_measured(read[k][0]);
+        expect_lines(&i, read[k][1]);
+        imported_free(&i);
+    }
+    static const char *const refused[][2] = {
+        {"1,20\n2,21\n3,22\n", "rtt.txt:1: "},
+        {"from,to,loss\na,b,3\n", "rtt.txt:1: "},
+        {"from,to,rtt\na,b,80\nb,c,1,5\n", "rtt.txt:3: "},
+        {"from,to,rtt\na,b,80\nb,c,slow\n", "rtt.txt:3: "},
+        {"site,a,b,c\na,,80,90\nb,70\n", "rtt.txt:3: "},
+        {"site,a,b\na,,80\nb,80,\nTotal,80,80\n", "rtt.txt:4: "},
+        {"host,rtt_ms\nb,2\nTotal,2\n", "rtt.txt:3: "},
+    };
+    for (size_t k = 0; k < sizeof refused / sizeof *refused; k++) {
+        struct imported i = import_measured(refused[k][0]);
+        expect_refused(&i, refused[k][1]);
+    }
+}
+
 Test(ping, a_member_that_is_pinged_by_address_and_by_name_counts_once)
 {
     struct imported i = import_measured("10.0.0.2 : 0.4 0.4\n10.0.0.3 : 80 80\nc : 80 80\n");

@@ -17,11 +17,11 @@ static void read_text(const char *text, const struct sample_words *words, char s
     struct arena arena = {0};
     struct diagnostics diagnostics = {0};
     struct reader r = {.arena = &arena, .diagnostics = &diagnostics};
-    struct distribution d = {0};
+    struct measured_times d = {0};
     bool good = read_samples(&r, &at, "f", (struct slice){text, strlen(text)}, words, &d);
     cr_assert_eq(good, diagnostics.count == 0);
     said[0] = '\0';
-    for (uint32_t i = 0; good && i < d.table_count; i++)
+    for (uint32_t i = 0; good && i < d.count; i++)
         (void) sprintf(said + strlen(said), "%s%g", i > 0 ? " " : "", (double) d.table[i] / 1000);
     if (!good)
         (void) snprintf(said, REPORT_MAX, "%s%s%s%s", diagnostics.items[0].message,
@@ -31,18 +31,6 @@ static void read_text(const char *text, const struct sample_words *words, char s
                         diagnostics.items[0].suggestion != NULL ? ")" : "");
     diagnostics_clear(&diagnostics);
     arena_free(&arena);
-}
-
-static bool has_note(const char *text, const char *unit)
-{
-    struct arena arena = {0};
-    struct reader r = {.arena = &arena};
-    struct distribution d = {0};
-    cr_assert(read_samples(&r, NULL, "f", (struct slice){text, strlen(text)},
-                           &(struct sample_words){.unit = unit}, &d));
-    const bool found = r.file_notes != NULL;
-    arena_free(&arena);
-    return found;
 }
 
 struct saved {
@@ -188,8 +176,8 @@ Test(samples, a_heading_or_the_scenario_names_the_unit_once)
     static const struct saved plain[] = {
         {"1.2\n3.4\n", "1200 3400"},
         {"[0.5, 1.5, 2.5]", "500 1500 2500"},
-        {"latency_seconds\n1.2\n", "f, line 1: `latency_seconds` has a different unit than the "
-                                   "scenario (write the unit only once)"},
+        {"latency_seconds\n1.2\n", "f, line 1: this line names the unit s, but the unit is already "
+                                   "ms (write the unit only once)"},
     };
     EXPECT_SAMPLES(plain, "ms", false);
     static const struct saved round_trips[] = {{"1.2\n3.4\n", "600 1700"}};
@@ -244,7 +232,6 @@ Test(samples, a_longer_name_can_have_the_unit)
     static const struct saved saved[] = {
         {"latency-ms-p99\n20\n", "20000"},
         {"latency-us\n20\n", "20"},
-        {"ms-sql latency in us\n20\n", "20"},
         {"a{units=\"ms\"} 20\n", "20000"},
         {"a{time_unit=\"ms\",community=\"us\"} 20\n", "20000"},
     };
@@ -308,7 +295,6 @@ Test(samples, numbers_of_a_heading_or_of_another_column_are_no_times)
         {"Latency 2024 (ms)\n20\n", "20000"},
         {"seq,ms\n1,20\n", "20000"},
         {"Latency, ms\n1,20\n", "1200"},
-        {"second,latency\n1,20\n2,21\n3,22\n4,23\n", "20000 21000 22000 23000"},
     };
     EXPECT_SAMPLES(saved, "ms", false);
 }
@@ -384,19 +370,39 @@ Test(samples, a_link_to_a_file_in_the_folder_can_be_read)
     cr_expect_eq(system(name), 0);
 }
 
-Test(samples, the_counts_of_a_histogram_are_no_times)
+static struct measured_times times_of(const char *text, struct arena *arena)
 {
-    static const char *const files[]
-        = {"latency_ms,requests\n1,50\n2,300\n3,20\n4,5\n", "ms,packets\n1,50\n2,300\n3,20\n4,5\n",
-           "time_ms,requests\n0,50\n1,300\n2,20\n3,5\n"};
-    char said[REPORT_MAX];
-    for (size_t i = 0; i < sizeof files / sizeof *files; i++) {
-        read_text(files[i], &(struct sample_words){.unit = "ms"}, said);
-        cr_expect_not_null(strstr(said, "several columns"), "%s", said);
-    }
+    struct reader r = {.arena = arena};
+    struct measured_times times;
+    cr_assert(read_samples(&r, NULL, "f", (struct slice){text, strlen(text)},
+                           &(struct sample_words){0}, &times));
+    return times;
 }
 
-Test(samples, the_times_can_follow_row_numbers_or_timestamps)
+#define ANSWER_TO(number) "64 bytes from b: icmp_seq=" #number " ttl=64 time=12 ms\n"
+
+Test(samples, the_loss_of_round_trips_is_shared_by_both_directions)
+{
+    static const struct {
+        const char *text;
+        double loss; /* negative: the text does not tell */
+    } cases[] = {
+        {ANSWER_TO(1) ANSWER_TO(2) ANSWER_TO(4), 0.134},
+        {ANSWER_TO(1) "4 packets transmitted, 1 received, 75% packet loss\n", 0.5},
+        {ANSWER_TO(1) ANSWER_TO(2), 0},
+        {"b : 12 - - -\n", 0.5},
+        {"ms\n12\ntimeout\n", -1},
+    };
+    struct arena arena = {0};
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        const struct measured_times times = times_of(cases[i].text, &arena);
+        const double loss = times.has_loss ? ldexp((double) times.loss, -32) : -1;
+        cr_expect_float_eq(loss, cases[i].loss, 0.001, "%s", cases[i].text);
+    }
+    arena_free(&arena);
+}
+
+Test(samples, the_heading_names_the_column_with_the_times)
 {
     static const struct saved saved[] = {
         {"seq,ms\n1,20\n3,21\n", "20000 21000"},
@@ -404,166 +410,126 @@ Test(samples, the_times_can_follow_row_numbers_or_timestamps)
         {"#,ms\n1,20ms\n3,21ms\n", "20000 21000"},
         {"# seq,ms\n1,20ms\n3,21ms\n", "20000 21000"},
         {",latency_ms\r\n0,20.5\r\n2,21\r\n", "20500 21000"},
+        {",0\n0,20ms\n1,21ms\n", "20000 21000"},
         {"\tlatency_ms\n7\t20\n2\t21\n", "20000 21000"},
         {"Nr;RTT (ms)\n2;20,5\n", "10250"},
-        {"time_s\tlatency_ms\n0.0\t20\n1.0\t21\n", "20000 21000"},
+        {"Time (s),Latency (ms)\n0.5,20\n1.0,21\n", "20000 21000"},
+        {"elapsed_s,latency_ms\n7,20\n", "20000"},
+        {"t_s,rtt_ms\n7,20\n", "10000"},
+        {"seq,latency_ms,jitter_ms,timeout_ms\n1,20,3,500\n", "20000"},
+        {"start_time_s,responseTimeMs\n7,20\n", "20000"},
         {"\"Time\",\"ms\"\n\"2026-01-31 10:00:00\",\"20,5\"\n", "20500"},
-        {"seq,ms\n10,80\n12,81\n11,80\n", "80000 80000 81000"},
+        {"timestamp,value\n1767225600,20ms\n", "20000"},
+        {"node,latency_ms\n2,20\n1,21\n", "20000 21000"},
+        {"host,latency_ms\nrack 4,20\nrack 4,21\n", "20000 21000"},
+        {"host\tlatency_ms\nrack 4\t20\nrack 4\t21\n", "20000 21000"},
+        {"host latency_ms\nweb 20\nweb 21\n", "20000 21000"},
+        {"url,latency_ms\n/?wait=5s,20\n", "20000"},
+        {"time_s;host;Latency (us)\n0;a;20,5\n1;b;21\n", "20.5 21"},
+        {"seq Latency (ms) ttl\n1 20 64\n", "20000"},
+        {"latency_ms,host\n21,a\n20,\"b, c\",,\n,\n", "20000 21000"},
+        {"| host | latency_ms |\n|---|---|\n| a | 20 |\n", "20000"},
+        {"Latency report, 2026\nRun 2\nhost,latency_ms\nweb,20\n", "20000"},
+        {"host,latency_ms\nmax-1,20\ntotal.example,21\n,22\n", "20000 21000 22000"},
     };
     EXPECT_SAMPLES(saved, NULL, false);
-    for (size_t i = 0; i < sizeof saved / sizeof *saved; i++)
-        cr_expect_not(has_note(saved[i].text, NULL), "%s", saved[i].text);
 }
 
-Test(samples, whatever_is_skipped_gets_a_note)
+Test(samples, one_value_per_line_has_decimal_commas_below_a_heading_or_in_quotes)
+{
+    static const struct saved saved[] = {
+        {"ms\n1,2\n2,5\n3,1\n", "1200 2500 3100"},
+        {"\"1,2\"\n\"2,5\"\n", "1200 2500"},
+        {"Latency (ms),\n1,\n2,\n", "1000 2000"},
+        {"Measured on Monday, in rack 4\n20\n", "20000"},
+        {"0ms\n20\n", "0 20000"},
+        {"ms\n0\n20\n", "0 20000"},
+        {"20\n0\n", "0 20000"},
+    };
+    EXPECT_SAMPLES(saved, "ms", false);
+}
+
+Test(samples, a_row_without_a_time_is_skipped)
 {
     static const struct saved saved[] = {
         {",latency_ms\r\n0,20.5\r\n1,\r\n2,21\r\n", "20500 21000"},
         {"Nr;RTT (ms)\n1;timeout\n2;20,5\n", "10250"},
         {"time_s\tlatency_ms\n0.0\t20\n0.5\t\n1.0\t21\n", "20000 21000"},
-        {"RTT in ms, site A\nseq,value\n1,20\n2,22\n", "10000 11000"},
-        {"probe,ms\n1,20\n2,22\n3,19\n5,25\n", "19000 20000 22000 25000"},
         {"#N/A\n20ms\n", "20000"},
-        {"time,host,ms\n2026-01-31 10:00:00,a,NaN\n2026-01-31 10:00:01,a,20\n", "20000"},
         {"NaN\n20ms\n", "20000"},
-        {"Measured on Monday\nms\n20\n", "20000"},
-        {"10:00:00 80,5ms\n", "80500"},
-        {"1767225600,20ms\n1767225600,21ms\n", "20000 21000"},
-        {"10:00:00 20 ms\n10:00:01 21 ms\n", "20000 21000"},
-        {"node,latency_ms\n2,20\n1,21\n", "20000 21000"},
-        {"host,rtt_ms,ttl\ndb1,20,64\ndb2,NaN,64\n", "10000"},
-        {"time_s;host;Latency (us)\n0;a;20,5\n1;b;21\n", "20.5 21"},
-        {"seq latency_ms ttl\n1 20 64\n", "20000"},
-        {"latency_ms,host\n21,a\n20,b\n", "20000 21000"},
-    };
-    EXPECT_SAMPLES(saved, NULL, false);
-    for (size_t i = 0; i < sizeof saved / sizeof *saved; i++)
-        cr_expect(has_note(saved[i].text, NULL), "%s", saved[i].text);
-}
-
-Test(samples, a_unit_does_not_make_timestamps_or_jitter_the_latency)
-{
-    static const char *const refused[] = {
-        "host,timestamp_ms,value\na,1767225600000,10\na,1767225601000,12\n",
-        "seq,avg,jitter_ms\n1,10,1\n2,12,1\n3,11,2\n",
-        "seq,value,timeout (ms)\n1,10,500\n2,12,500\n",
-    };
-    for (size_t i = 0; i < sizeof refused / sizeof *refused; i++) {
-        char said[REPORT_MAX];
-        read_text(refused[i], &(struct sample_words){.unit = "ms"}, said);
-        cr_expect_eq(strtod(said, NULL), 0, "%s gives %s", refused[i], said);
-    }
-}
-
-Test(samples, row_numbers_without_times_are_no_samples)
-{
-    static const struct saved saved[] = {
+        {"host,rtt_ms,ttl\ndb1,NaN,\ndb2,20,64\n", "10000"},
         {"seq,latency_ms\n1,\n2,\n3,\n", "f has no samples; write one duration per line"},
         {"seq\tlatency_ms\n1\t\n2\t\n", "f has no samples; write one duration per line"},
-        {"seq;ms\n1;NaN\n2;timeout\n", "f has no samples; write one duration per line"},
-        {"Latency (ms),\n1,\n2,\n", "1000 2000"},
     };
     EXPECT_SAMPLES(saved, NULL, false);
 }
 
-Test(samples, without_a_heading_a_short_file_has_row_numbers_only_if_they_leave_no_doubt)
-{
-    static const struct saved saved[] = {
-        {"1,25\n2,10\n3,40\n4,75\n12,5\n", "1250 2100 3400 4750 12500"},
-        {"0,5 ms\n1,2 ms\n2,4 ms\n", "500 1200 2400"},
-        {"1,20\n2,21\n3,20\n", "20000 20000 21000"},
-        /* These commas and semicolons cannot be decimal. */
-        {"1,20.5\n2,21.5\n3,20.5\n5,22.5\n", "20500 20500 21500 22500"},
-        {"1;20ms\n2;21ms\n3;20ms\n5;22ms\n", "20000 20000 21000 22000"},
-    };
-    EXPECT_SAMPLES(saved, "ms", false);
-}
-
-Test(samples, lost_packets_leave_gaps_in_the_row_numbers_of_a_long_file)
-{
-    char text[256] = "", said[REPORT_MAX];
-    for (unsigned row = 1; row <= 25; row++)
-        if (row != 7)
-            (void) sprintf(text + strlen(text), "%u,80\n", row);
-    read_text(text, &(struct sample_words){.unit = "ms"}, said);
-    cr_expect_eq(strtod(said, NULL), 80000, "%s", said);
-}
-
-Test(samples, the_unit_of_the_times_wins_over_that_of_an_interval_or_a_name)
+Test(samples, the_unit_of_the_times_is_not_that_of_an_interval_or_a_place)
 {
     static const struct saved saved[] = {
         {"Probe every 100 ms: latency in us\n20\n", "20"},
         {"probe_500ms_interval_latency_us\n20\n", "20"},
-        {"probe_500ms_us\n20\n", "20"},
-        {"MS Teams latency s\n2\n", "2e+06"},
         {"latency in ms, probed every 1 s\n20\n", "20000"},
         {"Latency in US, ms\n20\n", "20000"},
+        {"latency_ms_us_east\n20\n", "20000"},
         {"Antwortzeit [µs]\n20\n", "20"},
         {"p99 ms\n20\n", "20000"},
-    };
-    EXPECT_SAMPLES(saved, NULL, false);
-}
-
-Test(samples, only_a_half_of_the_round_trip_means_one_way_times)
-{
-    static const struct saved saved[] = {
-        {"RTT (ms) every half hour\n20\n", "10000"},
-        {"RTT ms, half-hourly\n20\n", "10000"},
-        {"RTT ms, site A / 2nd floor\n20\n", "10000"},
-        {"RTT ms, racks 1/2\n20\n", "10000"},
-        {"half of the round trip time (ms)\n20\n", "20000"},
-        {"half-hour RTT (ms)\n20\n", "10000"},
-        {"RTT in ms for half of the hosts\n20\n", "10000"},
-        {"RTT_avg/2 ms\n20\n", "20000"},
-        {"half median RTT (ms)\n20\n", "20000"},
-        {"RTT to Paris / 2 (ms)\n20\n", "20000"},
-        {"half_rtt_ms\n20\n", "20000"},
-        {"rtt_half_ms\n20\n", "20000"},
-        {"RTT (ms) / 2\n20\n", "20000"},
-    };
-    EXPECT_SAMPLES(saved, NULL, false);
-}
-
-Test(samples, other_tables_are_refused)
-{
-    static const char *const tables[] = {"ms,count\n1,92\n2,5\n3,1\n",
-                                         "le,n\n100,5\n200,3\n300,1\n",
-                                         "percentile,latency_ms\n50,20\n99,21\n",
-                                         "seq,min_ms,max_ms\n1,20,21\n",
-                                         "1;20;5\n2;21;5\n3;20;5\n",
-                                         "20;1\n23;2\n21;3\n"};
-    char said[REPORT_MAX];
-    for (size_t i = 0; i < sizeof tables / sizeof *tables; i++) {
-        read_text(tables[i], &(struct sample_words){.unit = "ms"}, said);
-        cr_expect_not_null(strstr(said, "several columns"), "%s: %s", tables[i], said);
-    }
-}
-
-Test(samples, an_ambiguous_file_gets_the_likelier_reading_and_a_note)
-{
-    static const struct saved saved[] = {
-        {"latency_ms_us_east\n20\n", "20000"},
-        {"latency_ms_us\n20\n", "20000"},
-        {"latency_us_p99\n20\n", "20"},
-        {"latency_east_us\n20\n", "20"},
-        {"one-way latency in ms (round trip / 2)\n20\n", "20000"},
-        {"RTT/2 (ms)\n20\n", "20000"},
-        {"RTT in ms, not one-way\n20\n", "10000"},
-        {"1,80ms\n2,81ms\n3,80ms\n1,80ms\n2,80ms\n", "1800 1800 2800 2810 3800"},
-        {"20,5 ms\n21,3 ms\n22,8 ms\n", "20500 21300 22800"},
-        {"Latenz,ms\n0,9\n1,8\n", "900 1800"},
-        {"Nr;ms\n0;12.500\n", "12500"},
-        {"Time,us\n10:00:00,12\n", "12"},
-        {"Latenz,ms\n20,5\n21,7\n", "20500 21700"},
-        {"1,20ms\n2,21ms\n3,20ms\n", "1200 2210 3200"},
-        {"ms\n1,2\n2,5\n3,1\n", "1200 2500 3100"},
         {"ping{field=\"average_response_ms\"} 20\n", "20000"},
     };
     EXPECT_SAMPLES(saved, NULL, false);
-    for (size_t i = 0; i < sizeof saved / sizeof *saved; i++)
-        cr_expect(has_note(saved[i].text, NULL), "%s", saved[i].text);
-    cr_expect_not(has_note("latency_ms_us_east\n20\n", "ms"));
-    cr_expect_not(has_note("20,5\n19,7\n21,2\n", "ms"));
+}
+
+Test(samples, a_column_of_pings_has_round_trips)
+{
+    static const struct saved saved[] = {
+        {"ping_ms\n40\n", "20000"},
+        {"ping_id,latency_ms\n1,40\n", "40000"},
+        {"one-way ping (ms)\n40\n", "40000"},
+    };
+    EXPECT_SAMPLES(saved, NULL, false);
+}
+
+Test(samples, a_table_that_can_be_misread_is_refused_with_its_line_and_cause)
+{
+    static const char *const cases[][2] = {
+        {"1,25\n2,10\n3,40\n", "line 1: `1,25` can be one number"},
+        {"200,11\n200,12\n", "line 1: `200,11` can be one number"},
+        {"1,20ms\n2,22ms\n", "decimal comma, or two columns"},
+        {"20\n1,5\n", "line 2: `1,5` can be one number"},
+        {"Latenz,ms\n20,5\n", "line 2: `20,5` can be one number"},
+        {"0\n20.1\n22.3\n", "line 1: `0` can be a sample, or the heading"},
+        {"1;20\n2;21\n3;20\n", "line 1: this line has several columns"},
+        {"10:00:00 20 ms\n", "line 1: this line has several columns"},
+        {"web,20\ndb,21\n", "line 2: this line has several columns"},
+        {"Ping results\n1 20\n", "line 2: `1 20` has a space"},
+        {"Time (s),Throughput (req/s)\n1.5,20\n", "line 2: this line has several columns"},
+        {"host,timestamp_ms,value\na,1767225600000,10\n", "several columns"},
+        {"seq,avg,jitter_ms\n1,10,1\n", "several columns"},
+        {"seq,value,timeout (ms)\n1,10,500\n", "several columns"},
+        {"seq,min_ms,max_ms\n1,20,21\n", "`min_ms` and `max_ms`"},
+        {"rtt_ms,latency_ms\n20,21\n", "`rtt_ms` and `latency_ms`"},
+        {"ms,count\n1,92\n2,5\n", "line 1: this line has the column `count`"},
+        {"latency_ms,requests\n1,50\n", "no single samples"},
+        {"percentile,latency_ms\n50,20\n99,21\n", "no single samples"},
+        {"seq host latency_ms ttl\n1 web 20 64\n2 21 64\n", "line 3: this line has 3 cells"},
+        {"host,latency_ms,ttl\ndb,1,12.5,64\n", "line 2: this line has 4 cells"},
+        {"seq,latency_ms\n1,20\n2,20,5\n", "line 3: this line has 3 cells"},
+        {"host,latency_ms\nweb,slow\nweb,20\n", "line 2: this line is not a number"},
+        {"host,latency_ms\nweb,20\n\"web,21\n", "line 3: this line has a quoted cell"},
+        {"host,latency_ms\nweb,20\nTotal,1100\n", "line 3: this line is a total"},
+        {"latency_ms;host\n20;web\n1100;Grand total\n", "line 3: this line is a total"},
+        {"seq,latency_ms\n1,20\n,1100\n", "line 3: this line is a total"},
+        {"host,latency_ms\nweb,20\nAverage:,20\n", "line 3: this line is a total"},
+        {"-5\n20\n", "line 1: `-5` must not be negative"},
+        {"RTT/2 (ms)\n20\n", "line 1: this line can mean round trips or one-way times"},
+    };
+    char said[REPORT_MAX];
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        read_text(cases[i][0], &(struct sample_words){.unit = "ms"}, said);
+        cr_expect_not_null(strstr(said, cases[i][1]), "%s--- said: %s", cases[i][0], said);
+    }
+    read_text("latency_ms_us\n20\n", &(struct sample_words){0}, said);
+    cr_expect_not_null(strstr(said, "names two units"), "%s", said);
 }
 
 Test(samples, a_label_gives_no_unit_to_another_series_and_none_that_can_be_a_place)

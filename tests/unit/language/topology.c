@@ -241,6 +241,30 @@ Test(topology, an_adjacency_list_is_the_same_however_it_is_saved)
     expect_refusal(ASKED(3, "adjacency(g)", "1 2\n2 x\n"), "g, line 2: expected a node");
 }
 
+Test(topology, a_heading_must_not_contradict_the_function)
+{
+    static const char *const cases[][2] = {
+        {"adjacency(g)", "from,to,weight\n1,2,3\n2,3,1\n"},
+        {"adjacency(g)", "# source target weight\n1 2 3\n2 3 1\n"},
+        {"adjacency(g)", "node,degree,neighbours\n1,1,2\n2,2,1 3\n"},
+        {"adjacency(g)", "node rank degree\n1 2 3\n"},
+        {"adjacency(g)", "node;rank;neighbours\n1;2;3\n"},
+        {"edges(g)", "node,neighbours\n1,2 3\n2,3\n"},
+        {"edges(g)", "node,neighbor 1,neighbor 2\n2,1,3\n1,2,3\n"},
+    };
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
+        expect_refusal(ASKED(3, cases[i][0], cases[i][1]), "g, line 1: the heading");
+    static const char *const innocent[] = {
+        "# a graph with the greatest degree 2\n2 1 3\n",
+        "# node and its neighbours\n2 1 3\n",
+        "node,neighbor 1,neighbor 2\n2,1,3\n",
+        "from,to\n1,2\n2,3\n",
+    };
+    for (size_t i = 0; i < sizeof innocent / sizeof *innocent; i++)
+        cr_expect_str_eq(edges_of(ASKED(3, "adjacency(g)", innocent[i])), "1-2 2-3");
+    cr_expect_str_eq(edges_of(ASKED(0, "edges(g)", "0 1 5\n1 2 3\n2 3 7\n")), "1-2 2-3 3-4");
+}
+
 Test(topology, a_file_gives_the_size_of_the_cluster)
 {
     cr_expect_str_eq(edges_of(ASKED(0, "edges(g)", "4 3\n0 1\n1 2\n1 3\n")), "1-2 2-3 2-4");
@@ -257,12 +281,8 @@ Test(topology, a_file_gives_the_size_of_the_cluster)
 Test(topology, whatever_is_skipped_renumbered_or_assumed_gets_a_note)
 {
     static const char *const noted[] = {
-        "1 2 3\n2 1 3\n3 1 2\n",
-        "n0 n1\nn1 n2\n",
-        "3\n1 2\n2 3\n",
-        "1 2\n2 1\n2 3\n",
+        "1 2 3\n2 1 3\n3 1 2\n",       "n0 n1\nn1 n2\n", "3\n1 2\n2 3\n", "1 2\n2 1\n2 3\n",
         "A line\nfrom to\n1 2\n2 3\n",
-        "id,from,to\n7,1,2\n9,2,3\n",
     };
     for (size_t i = 0; i < sizeof noted / sizeof *noted; i++)
         cr_expect_not_null(scenario_file_notes(scenario_of(ASKED(0, "edges(g)", noted[i]))), "%s",
@@ -336,7 +356,9 @@ Test(topology, an_error_in_a_list_of_edges_has_its_file_and_line)
         {"no,from,to\n1,1,2\n2,,3\n", "g, line 3: expected a node like 7 or n7 in column 2, which"},
         {"1 2\n2 3.5\n", "g, line 2: expected a node"},
         {"5\n1 2\n2 3\n3 4\n", "g, line 1: expected two nodes, or their number"},
-        {"source target\n0 0 1\n1 0 3\n2 1 2\n3 2 3\n", "g, line 1: the first column"},
+        {"source target\n0 0 1\n1 0 3\n2 1 2\n3 2 3\n", "g, line 2: this line has 3 cells"},
+        {"from,to,weight\n1,2,1\n2,3\n3,4,1\n", "g, line 3: this line has 2 cells"},
+        {"0,1,2\n1,2,3\n2,3,4\n3,4,1\n", "g, line 1: the first column"},
         {",0,1\n0,0,1\n1,0,3\n2,1,2\n3,2,3\n", "g, line 1: the first column"},
         {"Nr;Von;Nach\n0;0;1\n1;0;3\n2;1;2\n3;2;3\n", "g, line 1: the first column"},
     };

@@ -1,0 +1,306 @@
+/* Other files can look like a table of sites and hold secrets, so errors quote no cell. */
+#include "analysis/operate/import/site_table.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "analysis/base/array.h"
+#include "analysis/base/distinct.h"
+#include "analysis/operate/import/sites.h"
+#include "scenarios/language/samples/heading.h"
+#include "scenarios/language/samples/rows.h"
+
+#define PAIR_CELLS 3u
+
+enum table_form { NO_TABLE, MATRIX, PAIRS };
+
+struct site_table {
+    struct cluster *cluster;
+    struct text_table table;
+    struct samples times;
+    struct measurements *into;
+};
+
+/* ---- Cells ----------------------------------------------------------------------------------- */
+
+static struct slice without_comment(struct slice line)
+{
+    const struct slice comment = after(line, " # ");
+    if (comment.text != NULL)
+        line.length -= comment.length + strlen(" # ");
+    return line;
+}
+
+/* Without Markdown's emphasis. */
+static struct slice take_cell(struct slice *rest, char separator)
+{
+    struct slice cell = table_take_cell(rest, separator);
+    while (separator == '|' && cell.length > 1 && strchr("*_`", cell.text[0]) != NULL
+           && cell.text[cell.length - 1] == cell.text[0])
+        cell = trimmed(cell.text + 1, cell.length - 2);
+    return cell;
+}
+
+static struct slice first_cell(struct slice line, char separator)
+{
+    return take_cell(&line, separator);
+}
+
+/* An address has more than one point. */
+static bool is_time(struct slice cell)
+{
+    return begins_with_digit(cell) && strspn(cell.text, "0123456789., msun\xC2\xB5") >= cell.length
+           && !has(after(cell, "."), ".");
+}
+
+static bool is_empty(struct slice cell)
+{
+    static const char *const marks[] = {"", "x", "–", "—", NULL};
+    return is_any_word(cell, marks) || is_lost(cell);
+}
+
+static bool is_same(struct slice a, struct slice b)
+{
+    return a.length > 0 && a.length == b.length && memcmp(a.text, b.text, a.length) == 0;
+}
+
+static bool has_column(const struct text_table *t, struct slice name)
+{
+    for (struct slice rest = t->heading.text; rest.text != NULL;)
+        if (is_same(take_cell(&rest, t->separator), name))
+            return true;
+    return false;
+}
+
+/* What a line has behind its first cell. */
+struct cell_counts {
+    uint32_t times, words;
+};
+
+static struct cell_counts counts_of(struct slice line, char separator)
+{
+    struct cell_counts counts = {0};
+    for ((void) take_cell(&line, separator); line.text != NULL;) {
+        const struct slice cell = take_cell(&line, separator);
+        counts.times += is_time(cell);
+        counts.words += !is_time(cell) && !is_empty(cell);
+    }
+    return counts;
+}
+
+/* ---- The form -------------------------------------------------------------------------------- */
+
+/* Two names and a time. `db1 : 0.45` comes from fping -C. */
+static bool is_pair(struct slice line, char separator)
+{
+    if (table_cell_count(line, separator) != PAIR_CELLS)
+        return false;
+    const struct slice from = take_cell(&line, separator), to = take_cell(&line, separator);
+    const bool has_two_names = !is_time(from) && !is_time(to) && !is_empty(to);
+    return has_two_names && !is_word(to, ":") && is_time(take_cell(&line, separator));
+}
+
+static char own_separator(struct slice line)
+{
+    struct text_table own;
+    table_set_heading(&own, (struct table_line){.text = line});
+    return own.separator;
+}
+
+/* The title `Latency in 2024` has the form of a pair, too, but a heading follows it. */
+static bool begins_with_pairs(struct table_line line)
+{
+    const char separator = own_separator(line.text);
+    if (!is_pair(line.text, separator))
+        return false;
+    table_advance(&line);
+    return !table_has_line(&line) || counts_of(line.text, separator).times > 0;
+}
+
+/* What the heading and the line below it begin. Pairs below a title need a heading, because a line
+ * of any text can look like a pair. */
+static enum table_form form_of(const struct text_table *t, struct slice row)
+{
+    if (!table_has_line(&t->heading))
+        return begins_with_pairs(t->first_line) ? PAIRS : NO_TABLE;
+    const struct slice label = first_cell(row, t->separator);
+    if (t->column_count == PAIR_CELLS && is_pair(row, t->separator))
+        return names_index(first_cell(t->heading.text, t->separator)) ? NO_TABLE : PAIRS;
+    const struct cell_counts cells = counts_of(row, t->separator);
+    const bool has_names = t->column_count > 1 && !has(t->heading.text, "=")
+                           && counts_of(t->heading.text, t->separator).times == 0;
+    const bool is_title = t->separator != '|' && own_separator(row) == '|';
+    if (!has_names || is_title || is_time(label) || has(row, " : "))
+        return NO_TABLE;
+    const bool has_only_times = cells.words == 0 && table_cell_count(row, t->separator) > 1;
+    /* As a list of samples, a damaged matrix would give the times of one site to all links. */
+    const bool is_damaged = t->column_count > 2 && cells.times > 0 && has_column(t, label);
+    return has_only_times || is_damaged ? MATRIX : NO_TABLE;
+}
+
+static bool begins_rows(const struct text_table *above, struct slice line)
+{
+    return form_of(above, line) != NO_TABLE;
+}
+
+static const struct table_kind table_of_sites = {without_comment, begins_rows, true};
+
+/* `Hong Kong` is a site, but `RTT (ms)` heads a list of samples. So the heading of a matrix must
+ * name a member or a row. */
+static bool heads_sites(struct cluster *c, const struct text_table *t)
+{
+    for (struct table_line row = t->first_row; table_has_line(&row); table_advance(&row)) {
+        const struct slice label = first_cell(row.text, t->separator);
+        if (has_column(t, label) && !is_same(label, first_cell(t->heading.text, t->separator)))
+            return true;
+    }
+    struct slice rest = t->heading.text;
+    for ((void) take_cell(&rest, t->separator); rest.text != NULL;) {
+        const struct slice name = take_cell(&rest, t->separator);
+        const char *site = arena_text(&c->arena, name.text, name.length);
+        for (uint32_t node = 0; node < c->nodes.count; node++)
+            if (site_names_member(c, node, site))
+                return true;
+    }
+    return false;
+}
+
+/* ---- Rows ------------------------------------------------------------------------------------ */
+
+static bool refuse_line(struct site_table *s, const char *hint, const char *what)
+{
+    return refuse_sample(&s->times, (struct slice){NULL, 0}, hint, what);
+}
+
+static const char *site_of(struct site_table *s, struct slice cell)
+{
+    return arena_text(&s->cluster->arena, cell.text, cell.length);
+}
+
+static bool add_round_trip(struct site_table *s, const char *from, const char *to,
+                           struct slice cell, uint32_t column)
+{
+    struct arena *arena = &s->cluster->arena;
+    if (is_empty(cell))
+        return true;
+    if (!is_time(cell))
+        return refuse_line(s, "write a time such as `80` or `80ms`, or `-`",
+                           arena_format(arena, "has no round-trip time in column %u", column + 1));
+    s->times.count = 0;
+    if (!read_value(&s->times, cell))
+        return false;
+    int64_t *time = arena_take(arena, sizeof *time);
+    *time = s->times.is_one_way ? s->times.table[0] : s->times.table[0] / 2;
+    const struct measured one
+        = {from, to, "", time, .count = 1, .lost = NAN, .line = s->times.line};
+    ARRAY_APPEND(arena, s->into->list, s->into->count, one);
+    return true;
+}
+
+/* Text below a table has no time, and begins with no column's name. */
+static bool is_caption(const struct text_table *t, struct slice line)
+{
+    return counts_of(line, t->separator).times == 0
+           && !has_column(t, first_cell(line, t->separator));
+}
+
+static bool read_pairs(struct site_table *s)
+{
+    static const char *const plain_names[] = {"time", "value", NULL};
+    struct text_table *t = &s->table;
+    const struct slice name = table_cell(t->heading.text, t->separator, PAIR_CELLS - 1);
+    s->times.line = t->heading.number;
+    if (!table_has_line(&t->heading)) {
+        t->separator = own_separator(t->first_row.text);
+        t->column_count = PAIR_CELLS;
+    } else if (!names_latency(name) && unit_in_name(name) == NULL
+               && !is_any_word(name, plain_names)) {
+        return refuse_line(s, "write a heading like `from,to,rtt_ms`",
+                           "does not name the third column as round trips");
+    }
+    if (!read_heading(&s->times, name))
+        return false;
+    for (struct table_line row = t->first_row; table_has_line(&row); table_advance(&row)) {
+        struct slice rest = row.text;
+        const struct slice from = take_cell(&rest, t->separator),
+                           to = take_cell(&rest, t->separator);
+        if (is_caption(t, row.text) && (t->separator == ' ' || !table_row_fits(t, row.text)))
+            continue;
+        if (!check_row(&s->times, t, &row, from)
+            || !add_round_trip(s, site_of(s, from), site_of(s, to), take_cell(&rest, t->separator),
+                               PAIR_CELLS - 1))
+            return false;
+    }
+    return true;
+}
+
+/* The heading names the columns. Above the names of the rows, it can have a title or nothing. */
+static bool read_matrix(struct site_table *s)
+{
+    struct text_table *t = &s->table;
+    struct slice names = t->heading.text;
+    const struct slice corner = first_cell(names, t->separator);
+    const bool lacks_corner
+        = is_same(corner, first_cell(t->first_row.text, t->separator))
+          || (corner.length > 0
+              && table_cell_count(t->first_row.text, t->separator) == t->column_count + 1);
+    s->times.line = t->heading.number;
+    if (lacks_corner)
+        t->column_count++;
+    else if (!read_heading(&s->times, take_cell(&names, t->separator)))
+        return false;
+    const char **sites = arena_array(&s->cluster->arena, t->column_count, sizeof *sites);
+    for (uint32_t column = 1; column < t->column_count; column++)
+        sites[column] = site_of(s, take_cell(&names, t->separator));
+    for (struct table_line row = t->first_row; table_has_line(&row); table_advance(&row)) {
+        struct slice rest = row.text;
+        const struct slice label = take_cell(&rest, t->separator);
+        const char *from = site_of(s, label);
+        if (is_caption(t, row.text))
+            continue;
+        if (!check_row(&s->times, t, &row, label))
+            return false;
+        for (uint32_t column = 1; column < t->column_count; column++)
+            if (!add_round_trip(s, from, sites[column], take_cell(&rest, t->separator), column))
+                return false;
+    }
+    return true;
+}
+
+static void add_site(struct arena *arena, struct measurements *m, struct distinct *known,
+                     const char *site)
+{
+    (void) distinct_entry(known, site, strlen(site));
+    if (known->count > m->site_count)
+        ARRAY_APPEND(arena, m->sites, m->site_count, site);
+}
+
+static void list_sites(struct arena *arena, struct measurements *m)
+{
+    struct distinct known = {0};
+    for (uint32_t i = 0; i < m->count; i++) {
+        add_site(arena, m, &known, m->list[i].from);
+        add_site(arena, m, &known, m->list[i].to);
+    }
+    distinct_free(&known);
+}
+
+bool site_table_read(struct cluster *cluster, struct measurements *into, struct file_error *error)
+{
+    const struct slice text
+        = plain_text(&cluster->arena, (struct slice){into->file->text, into->file->length});
+    struct site_table s = {cluster,
+                           text_table_of(text, &table_of_sites),
+                           {.reader = &cluster->reader, .usual_unit = "ms"},
+                           into};
+    if (!table_has_line(&s.table.first_row))
+        return false;
+    const enum table_form form = form_of(&s.table, s.table.first_row.text);
+    if (form == MATRIX && !heads_sites(cluster, &s.table))
+        return false;
+    into->table = true;
+    if (form == PAIRS ? read_pairs(&s) : read_matrix(&s))
+        list_sites(&cluster->arena, into);
+    *error = s.times.refusal;
+    return true;
+}

@@ -1,0 +1,19 @@
+/* Reads times from a file with one value per line, or from the column of a table that its heading
+ * names. No row changes how another one is read. */
+#ifndef CONCLAVE_LANGUAGE_SAMPLES_ROWS_H
+#define CONCLAVE_LANGUAGE_SAMPLES_ROWS_H
+
+#include "scenarios/language/samples/table.h"
+
+/* Returns false after a refusal, or if there is no memory. */
+bool read_rows(struct samples *s, struct slice text);
+/* Whether a heading with separators names the column with the times, and the first row fits it. */
+bool is_table_of_times(struct slice text);
+
+/* Whether a column of this name counts the rows, or has their timestamps. */
+bool names_index(struct slice name);
+/* Refuses a row that does not fit the heading, or whose cell `label` marks it as a total. */
+bool check_row(struct samples *s, const struct text_table *t, const struct table_line *row,
+               struct slice label);
+
+#endif
