@@ -340,6 +340,7 @@ static bool read_fix(struct listing *l, const struct yaml *entry, struct fix *r)
                       .cost = yaml_text_of(entry, "cost"),
                       .how = yaml_text_of(entry, "how"),
                       .source = yaml_text_of(entry, "source"),
+                      .pastes = yaml_find(entry, "pastes", NULL),
                       .kind = FIX_ADDS};
     if (problems != NULL && !check_problems(l, problems))
         return false;

@@ -45,6 +45,7 @@ struct fix {
     const char *cost;           /* a clause: what a simulation cannot see; or NULL */
     const char *source;         /* or NULL */
     const char *how, *paste;    /* `where` and `lines` of struct rollout_step; or NULL */
+    const struct yaml *pastes;  /* names of further settings whose values `paste` has; or NULL */
     enum fix_kind kind;
     struct fix_changes replaced; /* the user's values that it suspects; else empty */
     bool is_default;             /* all its values are the defaults */

@@ -1,9 +1,31 @@
 """A change of `review --json`: its edits of the real cluster's files, its commands, and the restarts after it."""
 import shlex
 from collections.abc import Callable
+from pathlib import Path
 from typing import Any
 
+import yaml  # type: ignore[import]
+
 from drill import Step, Trial, eventually, others, require, stop
+
+SYSTEMS = Path(__file__).resolve().parents[2] / "scenarios/systems"
+
+
+class Remedy:
+    def __init__(self, trial: Trial, key: str) -> None:
+        """The instructions of the remedy in the system's file that sets this key."""
+        remedies = yaml.safe_load((SYSTEMS / f"{trial.system}.yaml").read_text(encoding="utf8"))["remedies"]
+        self.trial = trial
+        self.how: str = next(remedy["how"] for remedy in remedies if key in remedy.get("set", {}))
+        trial.has_begun = True
+
+    def says(self, words: str) -> None:
+        require(words in self.how, f"the remedy does not say: {words}")
+
+    def quotes(self, code: str) -> str:
+        self.says(f"`{code}`")
+        self.trial.seen.add(code)
+        return code
 
 
 class Change:
@@ -51,9 +73,11 @@ class Change:
 
     def restart_each(self, works: Callable[[str], object], start: Callable[[str], object] | None = None,
                      wait: Callable[[str], object] | None = None) -> None:
-        """The leader comes last. While a member is down, another one must work."""
+        """The leader comes last. While a member is down, another one must work. `wait` gets the member that has started last."""
         cluster = self.trial.cluster
         leader = cluster.wait_until_calm()
+        if wait:
+            wait(leader)
         for server in [*others(cluster, leader), leader]:
             stop(cluster, server)
             eventually(lambda: any(map(works, others(cluster, server))), f"the cluster works without {server}")

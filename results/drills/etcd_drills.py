@@ -39,6 +39,7 @@ initial-cluster: {self.members()}
 initial-cluster-token: {self.token}
 heartbeat-interval: 100
 pre-vote: true
+enable-grpc-gateway: true # a file of 3.4 has it off by default
 """ + f"wal-dir: {self.wal_dir(server)}\n" * self.has_wal_dir)
 
     def files(self) -> list[str]:
@@ -58,6 +59,10 @@ pre-vote: true
         """With their revisions, which show a write that was applied twice."""
         request = {"key": "AA==", "range_end": "AA==", "serializable": True}
         return (ask(self.clients[server], "POST", "/v3/kv/range", request) or {}).get("kvs", [])
+
+    def revision(self) -> int:
+        answer: Any = eventually(lambda: ask(self.clients["n1"], "POST", "/v3/kv/range", {"key": "AA=="}), "etcd answers")
+        return int(answer["header"]["revision"])
 
     def content(self, server: str) -> dict[str, str]:
         return {b64decode(pair["key"]).decode(): b64decode(pair["value"]).decode() for pair in self.pairs(server)}

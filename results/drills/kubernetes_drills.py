@@ -4,6 +4,7 @@ import re
 import signal
 import subprocess
 import time
+from typing import Any
 
 import core
 import kube_scheduler
@@ -44,6 +45,10 @@ class Kubernetes(Ledger, kube_scheduler.KubeScheduler):
         words = ("replace", "--raw", f"{CONFIG_MAPS}/{key}") if self.acknowledged.get(key) else ("create", "--raw", CONFIG_MAPS)
         return self.kubectl(*words, "-f", "-", text=text) is not None
 
+    def lease(self) -> Any:
+        """None while there is none."""
+        return json.loads(self.kubectl("get", "lease", LEASE["LEASE"], "-n", LEASE["NAMESPACE"], "-o", "json") or "null")
+
     def content(self, server: str) -> dict[str, str]:
         items = json.loads(self.kubectl("get", "--raw", CONFIG_MAPS) or "{}").get("items", [])
         return {item["metadata"]["name"]: item["data"]["value"] for item in items}
@@ -63,6 +68,7 @@ def check(trial: Trial, cluster: Kubernetes) -> None:
 def no_store(trial: Trial, cluster: Kubernetes) -> None:
     procedure, store = trial.procedure("no_store"), cluster.store
     fill(trial, cluster)
+    token = int(cluster.lease()["metadata"]["resourceVersion"])
     since, survivor = len(cluster.log.lines), store.lose_quorum()
     procedure.sign.logged("failed to renew lease", cluster.servers, since)
     require(procedure.sign.attempt(**LEASE)[0] != 0, "the lease can be read")
@@ -74,6 +80,8 @@ def no_store(trial: Trial, cluster: Kubernetes) -> None:
     stop(cluster, "api")
     stop(store, survivor)
     store.restore(procedure, pairs)
+    procedure.step("verify that etcd's revision exceeds the highest token")
+    require(store.revision() > token, "the revision has not been bumped")
     procedure.step("Start the API servers")
     cluster.start_api()
     kill(cluster, *cluster.servers)

@@ -1,17 +1,13 @@
 """Applications that elect with a lock: a new timeout for their clients, and persistence for Redis."""
 import json
-import re
 import signal
 import time
-from pathlib import Path
 
-import yaml  # type: ignore[import]
-
-from change import Change
-from drill import PATIENCE, Trial, drill, kill, require, stop
+from change import Change, Remedy
+from core import HOST
+from drill import PATIENCE, Trial, drill, eventually, kill, require, stop
 from locks.stores import SERVER, Consul, Etcd, Postgres, Redis, Store
 
-SYSTEMS = Path(__file__).resolve().parents[2] / "scenarios/systems"
 START_UP = 2.0  # seconds for a new client to ask for its lock
 
 
@@ -107,32 +103,47 @@ def restart(store: Store) -> None:
     require(store.log.wait_for(store.ready, since, {SERVER}, PATIENCE), "the server does not come back")
 
 
-@drill("redis_lock", "rollout", "`appendonly` and `appendfsync` in redis.conf; a restart", Redis)
-def persistence_rollout(trial: Trial, store: Redis) -> None:
-    ttl = 600  # no lock expires during the drill
-    remedies = yaml.safe_load((SYSTEMS / "redis_lock.yaml").read_text(encoding="utf8"))["remedies"]
-    lines = re.findall("`([^`]*)`", next(remedy["how"] for remedy in remedies if "redis_lock.stored_as" in remedy["set"]))
-    trial.has_begun = True
+class RedisWithSnapshots(Redis):
+    """It has the default persistence, and keeps its redis.conf."""
 
+    def start(self, server: str) -> None:
+        if server not in self.processes:
+            self.write("redis.conf", f"bind {HOST}\nport {self.port}\n")
+        self.launch(server, ["redis-server", self.path("redis.conf")])
+
+
+@drill("redis_lock", "rollout", "`appendonly` and `appendfsync` by commands; a restart", RedisWithSnapshots)
+def persistence_rollout(trial: Trial, store: RedisWithSnapshots) -> None:
+    ttl = 600  # no lock expires during the drill
+    how = Remedy(trial, "redis_lock.stored_as")
+
+    def redis(command: str) -> str:
+        return trial.do(f"redis-cli -p {store.port} {command}").strip()
+
+    def run(command: str) -> str:
+        return redis(how.quotes(command))
+
+    redis("MSET " + " ".join(f"key{number} first" for number in range(50)))
+    redis("SAVE")
     start_holder(store, 0, ttl)
     restart(store)
-    require(Client(store, 0, ttl).gets_lock(), "a lock survives a restart without persistence")
+    require(Client(store, 0, ttl).gets_lock(), "a lock survives a crash without the append-only file")
 
-    store.configuration = "".join(f"{line}\n" for line in lines)
-    restart(store)
-    for line in lines:
-        name, value = line.split()
-        require(trial.do(f"redis-cli -p {store.port} CONFIG GET {name}").split() == [name, value], f"Redis lacks `{line}`")
-        trial.seen.add(line)
+    holder, token = start_holder(store, 1, ttl), int(redis("INCR token"))
+    owner, keys = redis("GET lock1"), redis("DBSIZE")
+    require([run("CONFIG SET appendonly yes"), run("CONFIG SET appendfsync always")] == ["OK"] * 2, "Redis refuses a setting")
+    states = {how.quotes(state) for state in ("aof_rewrite_in_progress:0", "aof_rewrite_scheduled:0", "aof_last_bgrewrite_status:ok")}
+    eventually(lambda: states <= set(run("INFO persistence").split()), "the append-only file is complete")
+    require(run("CONFIG REWRITE") == "OK", "Redis cannot write its file")
 
-    holder = start_holder(store, 1, ttl)
-    read_owner = f"redis-cli -p {store.port} GET lock1"
-    owner = trial.do(read_owner)
     restart(store)
+    require(redis("CONFIG GET appendfsync").split()[-1] == "always", "the restart has lost the setting")
+    require(redis("DBSIZE") == keys and redis("GET key49") == "first", "the restart has lost keys")
+    require(int(redis("INCR token")) > token, "a fencing token is issued twice")
     rival = Client(store, 1, ttl)
     time.sleep(START_UP)
     require(rival.is_waiting(), "the restart has lost the lock")
-    require(trial.do(read_owner) == owner, "the lock has another owner")
+    require(redis("GET lock1") == owner, "the lock has another owner")
     stop(store, holder.name)
     require(rival.gets_lock(), "the holder cannot release its lock after the restart")
-    trial.data = "the lock and its owner"
+    trial.data = "50 keys, the fencing counter, the lock and its owner"

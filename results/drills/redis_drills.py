@@ -28,11 +28,15 @@ class Redis(Ledger, drivers.RedisSentinel):
         for number, (server, sentinel) in enumerate(zip(self.servers, self.sentinels), 1):
             own_address(number, self.ports[server], self.ports[sentinel])
             self.configure(server, f"appendonly yes\n{ADVICE}" + (server != "n1") * self.replica_lines("n1"))
-            self.configure(sentinel, f"""sentinel monitor group {self.address("n1")} {self.quorum}
-sentinel down-after-milliseconds group 5000
+            self.start_sentinel(sentinel, 5000)
+
+    def start_sentinel(self, sentinel: str, down_after_ms: int) -> None:
+        """With a new file, and so with a new id."""
+        self.configure(sentinel, f"""sentinel monitor group {self.address("n1")} {self.quorum}
+sentinel down-after-milliseconds group {down_after_ms}
 sentinel failover-timeout group 60000
 """)
-            self.launch(sentinel, ["redis-server", sentinel + ".conf", "--sentinel"])
+        self.launch(sentinel, ["redis-server", sentinel + ".conf", "--sentinel"])
 
     def replica_lines(self, master: str) -> str:
         return f"replicaof {self.address(master)}\nreplica-priority {self.replica_priority}\n"

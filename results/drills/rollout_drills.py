@@ -1,8 +1,11 @@
 """One change for each system. `review` reads the files of the running cluster, and must ride out longer hiccups."""
 import json
+import os
 import re
+import shlex
 import signal
 import time
+from collections.abc import Callable
 from contextlib import suppress
 
 import core
@@ -12,7 +15,7 @@ import kubernetes_drills
 import zookeeper_clients
 from change import Change
 from core import Cluster, ask, host_at
-from drill import Trial, drill, eventually, require
+from drill import HERE, Trial, drill, eventually, kill, own_address, require, stop
 from etcd_drills import Etcd
 from hashicorp_drills import Consul, Nomad, Vault
 from java import JAVA, jars
@@ -40,6 +43,10 @@ def etcd_rollout(trial: Trial, cluster: Etcd) -> None:
     cluster.write_history("n1", cluster.servers)
     change.edit()
     change.says("restart one server at a time")
+    change.says("Before each restart")
+    kill(cluster, "n3")
+    require(change.wait_for().attempt()[1].count(" is healthy") < 3, "the command allows a restart that would lose quorum")
+    cluster.start("n3")
     change.restart_each(lambda server: cluster.put(server, "meanwhile"), wait=lambda _: change.wait_for().until(
         lambda output: output.count(" is healthy") == 3, "all are healthy"))
     change.has_effect(lambda server: last_logged(cluster, server, r'"election-timeout":"([\d.]+)s"'), f"{int(change.value) / 1000:g}")
@@ -84,9 +91,9 @@ def vault_rollout(trial: Trial, cluster: Vault) -> None:
     change.edit()
     change.says("restart and unseal one server at a time, the active one last")
 
-    def wait(server: str) -> None:
-        change.wait_for().until(lambda output: (server, "true") in re.findall(r"(?s)Name: +(\w+).*?Healthy: +(\w+)", output),
-                                f"{server} is healthy")
+    def wait(_: str) -> None:
+        change.wait_for().until(lambda output: re.findall(r"(?s)Name: +\w+.*?Healthy: +(\w+)", output) == ["true"] * 3,
+                                "all are healthy")
 
     change.restart_each(lambda server: cluster.put(server, "meanwhile"), cluster.start_and_unseal, wait)
     change.has_effect(lambda server: last_logged(cluster, server, r"LeaderLeaseTimeout:(\d+)"), int(change.value) * 500_000_000)
@@ -129,17 +136,23 @@ def kafka_rollout(trial: Trial, cluster: kafka_drills.Kafka) -> None:
 class KafkaZooKeeper(zookeeper_clients.KafkaZooKeeper):
     nice_at_start = 0
 
+    def topic(self, trial: Trial, action: str) -> str:
+        """Runs Topic.java, and returns its last line."""
+        brokers = ",".join(f"{self.addresses[server]}:9092" for server in self.servers)
+        words = self.java("kafka_zookeeper", os.path.join(HERE, "Topic.java"), brokers, action)
+        return trial.do(shlex.join(words) + " | tail -n 1").strip()
+
 
 class Curator(zookeeper_clients.Curator):
     nice_at_start = 0
 
 
-def restart_clients(cluster: zookeeper_clients.ZooKeeperClients, change: Change) -> None:
+def restart_clients(cluster: zookeeper_clients.ZooKeeperClients, change: Change, wait: Callable[[str], object] | None = None) -> None:
     def leads(server: str) -> bool:
         pattern = cluster.stages["leader"]
         return [writer for _, writer, text in cluster.log.lines if re.search(pattern, text)][-1] == server
 
-    change.restart_each(leads)
+    change.restart_each(leads, wait=wait)
     change.has_effect(lambda server: last_logged(cluster, server, r"negotiated timeout = (\d+)"))
 
 
@@ -148,7 +161,11 @@ def kafka_zookeeper_rollout(trial: Trial, cluster: KafkaZooKeeper) -> None:
     change = Change(trial, "zookeeper.session.timeout.ms", *files(cluster, ".properties"), "--ride-out=10s")
     change.edit()
     change.says("restart one broker at a time, the controller last")
-    restart_clients(cluster, change)
+    change.says("Before each restart, wait until no partition is under-replicated")
+    cluster.topic(trial, "fill")
+    restart_clients(cluster, change, lambda _: eventually(lambda: cluster.topic(trial, "under-replicated") == "0", "all replicas are in sync"))
+    require(cluster.topic(trial, "count") == "50", "the topic has lost messages")
+    trial.data = "the 50 messages of a topic"
 
 
 @drill("curator", "rollout", "`sessionTimeoutMs` in the program; restarts", Curator)
@@ -222,6 +239,38 @@ def timeout_rollout(trial: Trial, cluster: Redis) -> None:
 @drill("redis_sentinel", "rollout", "`quorum` by a command", RedisWithHighQuorum)
 def quorum_rollout(trial: Trial, cluster: Redis) -> None:
     set_on_sentinels(trial, cluster, "quorum")
+
+
+def known_sentinels(cluster: Redis, sentinel: str) -> int:
+    """0 while it starts."""
+    with suppress(OSError):
+        return int(re.findall(r"sentinels=(\d+)", cluster.ask(sentinel, "INFO sentinel"))[0])
+    return 0
+
+
+@drill("redis_sentinel", "rollout", "`down-after-milliseconds` for containers; new sentinels at new addresses", Redis)
+def container_rollout(trial: Trial, cluster: Redis) -> None:
+    compose = {"services": {"sentinel": {"image": "bitnami/redis-sentinel", "deploy": {"replicas": 3},
+                                         "environment": {"REDIS_SENTINEL_DOWN_AFTER_MILLISECONDS": 5000}}}}
+    change = Change(trial, "down-after-milliseconds", cluster.write("compose.json", json.dumps(compose)), "--nodes=3", "--ride-out=10s")
+    change.says("replace one sentinel's container at a time")
+    cluster.fill()
+    for number, sentinel in enumerate(cluster.sentinels, 21):
+        stop(cluster, sentinel)
+        own_address(number, cluster.ports[sentinel])
+        os.rmdir(cluster.path(sentinel))
+        cluster.start_sentinel(sentinel, int(change.value))
+        eventually(lambda: known_sentinels(cluster, sentinel) >= 3, "the new sentinel knows the others")
+    eventually(lambda: known_sentinels(cluster, "s1") == 5, "the first new sentinel counts the replaced ones")
+
+    change.says(f"`{(reset := 'SENTINEL RESET *')}` on each sentinel, 30 s apart")
+    for sentinel in cluster.sentinels:
+        require(cluster.ask(sentinel, reset).startswith(":1"), "the sentinel refuses the reset")
+        time.sleep(30)
+    trial.seen.add(reset)
+    require([known_sentinels(cluster, sentinel) for sentinel in cluster.sentinels] == [3] * 3, "a replaced sentinel still counts")
+    kill(cluster, "n1", "s3")
+    cluster.verify(trial, leader := cluster.successor("s1"), [leader])
 
 
 def edit_config(trial: Trial, cluster: Patroni, setting: str) -> str:

@@ -56,8 +56,8 @@ leader_change_cost:
 
 remedies:
   - set: {raft_prevote_disabled: false}
-    how: in the configuration of every server, then restart one server at a time. Before the next one, wait until
-      /v1/operator/autopilot/health reports all servers as healthy
+    how: in the configuration of every server, then restart one server at a time, keeping its data directory. Before each restart,
+      wait until /v1/operator/autopilot/health reports all servers as healthy
     paste: raft_prevote_disabled = false
     for: [leader_changes, outage]
     source: Consul's default ever since it introduced pre-vote
@@ -92,7 +92,8 @@ longest_timeout: {value: 10, source: that is Consul's maximum}
 tunable: [raft_multiplier]
 change:
   where: in the configuration of every server
-  then: restart one server at a time. Before the next one, wait until /v1/operator/autopilot/health reports all servers as healthy
+  then: restart one server at a time, keeping its data directory. Before each restart, wait until
+    /v1/operator/autopilot/health reports all servers as healthy
   each: "performance { {name} = {value} }"
   meanwhile: servers with a smaller raft_multiplier start elections earlier, and can depose a leader that is merely slow
   ways:

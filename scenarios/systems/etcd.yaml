@@ -83,7 +83,7 @@ timing:
   heartbeat-interval: {sensible: 50..500, share: 0..1/5}
 change:
   where: in the configuration file of every server
-  then: restart one server at a time
+  then: restart one server at a time, keeping its data directory
   wait_for: etcdctl endpoint health --cluster
   until: reports all endpoints as healthy
   each: "{name}: {value}"
@@ -96,7 +96,7 @@ change:
     - {if: [replicaCount, nameOverride=etcd, removeMemberOnContainerTermination, "image.repository=*/etcd"], owner: chart}
     - if: ["*etcd.local.*", "*etcd.extraArgs.*", "etcd-arg.*", cluster-init]
       where: in etcd's arguments
-      then: apply it to one server at a time, and wait until that one is healthy
+      then: apply it to one server at a time. Before each one, wait until all are healthy
     - {beside: [initial-cluster, listen-peer-urls, listen-client-urls, advertise-client-urls, name], as: [key, flag, variable]}
 
 advice:
@@ -147,6 +147,8 @@ recovery:
       - say: Take a snapshot before you stop anything; this works without quorum. Use the surviving member whose status shows the
           highest raft index. Fall back to an older backup only if no member still has its data.
         run: [etcdctl --endpoints=<URL> snapshot save <FILE>]
+      - A member that has restarted without quorum does not respond. If that is your best one, stop it, and use a copy of
+        `member/snap/db` from its data directory as the snapshot; the restore then needs `--skip-hash-check`.
       - Make sure that the lost members stay down. Stop the clients (under Kubernetes, the API servers), then stop all members. Keep
         their data and their WALs.
       - warning: this step loses all writes that are not in the snapshot.

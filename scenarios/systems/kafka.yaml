@@ -90,7 +90,8 @@ timing:
   controller.quorum.election.timeout.ms: {sensible: 500..5000, share: 0..1/2}
 change:
   where: in server.properties of every controller
-  then: restart one controller at a time, the active one last. Before the next one, wait until it has caught up with the active one
+  then: restart one controller at a time, the active one last, keeping its log directories. Before each restart, wait until all
+    controllers have caught up with the active one and, if they are brokers too, until no partition is under-replicated
   each: "{name}={value}"
   meanwhile: controllers with a shorter fetch timeout start elections earlier, and can depose an active controller that is merely
     slow

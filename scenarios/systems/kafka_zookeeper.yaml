@@ -42,7 +42,8 @@ timing:
   tickTime: {share: 1/20..1/2}
 change:
   where: in server.properties of every broker
-  then: restart one broker at a time, the controller last
+  then: restart one broker at a time, the controller last, keeping its log directories. Before each restart, wait until no
+    partition is under-replicated
   each: "{name}={value}"
   meanwhile: each broker has its own session, so mixed values have no side effects
   ways:

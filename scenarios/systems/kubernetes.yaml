@@ -64,9 +64,10 @@ remedies:
     say: fencing
     for: [two_writers]
     cost: the program and every resource that it writes to must support the token
-    how: send the lease's leaseTransitions as a fencing token with each write, and make the resource reject any token below the
-      highest that it has seen
-    source: Kleppmann 2016, "How to do distributed locking"
+    how: read the lease once after acquiring it, without a cache, and check that its holderIdentity is yours. Send its
+      resourceVersion, as a number, as a fencing token with each write, and make the resource reject any token below the highest that
+      it has seen. leaseTransitions is no such token, because it begins at 0 again after the lease is deleted
+    source: Kleppmann 2016, "How to do distributed locking"; KEP-5504, "Comparable Resource Version"
 
 shortest_timeout: {value: 5, source: kube-vip ships it}
 longest_timeout: {value: 270, source: OpenShift's operators ship it for single-node clusters}
@@ -149,6 +150,8 @@ recovery:
       - say: Take a snapshot from that member before you stop anything; this works without quorum. Fall back to an older backup only
           if no member still has its data.
         run: [etcdctl --endpoints=<URL> snapshot save <FILE>]
+      - A member that has restarted without quorum does not respond. If that is your best one, stop it, and use a copy of
+        `member/snap/db` from its data directory as the snapshot; the restore then needs `--skip-hash-check`.
       - Make sure that the lost members stay down. Stop all API servers, then all members. Keep their data and their WALs.
       - warning: this step loses all changes that are not in the snapshot.
         say: Restore the same snapshot on every member. If you omit the name and the URLs, each member silently forms its own
@@ -164,6 +167,8 @@ recovery:
         say: Make etcd's user the owner of the new directories. Point `data-dir` at the new directory, and also `wal-dir` if the
           member sets it. Then start all members. Verify that the member list is complete.
         run: [etcdctl --endpoints=<URL> member list]
+      - If you use fencing, verify that etcd's revision exceeds the highest token that the resource has seen. If it does not, write
+        to a key outside Kubernetes' prefix until it does; each write adds 1.
       - Start the API servers, and restart the controllers.
     tried_with: kube-scheduler 1.34.3, etcd 3.7.5
     tried_versions: {kubernetes: "1.34", etcd: "3.7"}

@@ -80,7 +80,8 @@ longest_timeout: {value: 10, source: that is Nomad's maximum}
 tunable: [raft_multiplier]
 change:
   where: in the configuration of every server
-  then: restart one server at a time. Before the next one, wait until /v1/operator/autopilot/health reports all servers as healthy
+  then: restart one server at a time, keeping its data directory. Before each restart, wait until
+    /v1/operator/autopilot/health reports all servers as healthy
   each: "server { {name} = {value} }"
   meanwhile: servers with a smaller raft_multiplier start elections earlier, and can depose a leader that is merely slow
   ways:

@@ -109,7 +109,10 @@ change:
       where: in redis.conf of every Redis server, or as a flag like `--min-replicas-to-write 1`
       then: set the same on each running server with CONFIG SET, which needs no restart
     # A new container starts from its variables, or from a fresh copy of the file.
-    - {if: "@image", where: for every sentinel, then: replace one sentinel's container at a time}
+    - if: "@image"
+      where: for every sentinel
+      then: replace one sentinel's container at a time, with the address of the current master. The others still count a replaced
+        sentinel towards the majority. So afterwards, while all servers are up, run `SENTINEL RESET *` on each sentinel, 30 s apart
 advice:
   - {say: "at least three sentinels should run, on separate machines", if: sentinels < 3}
   - {say: "quorum should be at most the number of sentinels, or a failover can never start", if: quorum > sentinels}

@@ -72,8 +72,8 @@ remedies:
   - version: "1.18"
     for: [leader_changes, outage]
     cost: all servers need the upgrade, which adds pre-vote
-    how: upgrade, restart and unseal one server at a time, the active one last. Before the next one, wait until `vault operator raft
-      autopilot state` reports it as healthy
+    how: upgrade, restart and unseal one server at a time, the active one last, keeping its data directory. Before each restart, wait
+      until `vault operator raft autopilot state` reports all servers as healthy
     source: Vault's changelog, 1.18.0
   - layout: third_site
     say: one server in a third site
@@ -89,9 +89,9 @@ longest_timeout: {value: 10, source: that is Vault's documented maximum}
 tunable: [performance_multiplier]
 change:
   where: in storage "raft" of every server's configuration
-  then: restart and unseal one server at a time, the active one last
+  then: restart and unseal one server at a time, the active one last, keeping its data directory
   wait_for: vault operator raft autopilot state
-  until: reports it as healthy
+  until: reports all servers as healthy
   each: "{name} = {value}"
   meanwhile: servers with a smaller performance_multiplier start elections earlier, and can depose a leader that is merely slow
   ways:
@@ -99,7 +99,8 @@ change:
       settings: [performance_multiplier]
       beside: [storage.raft.path, storage.raft.node_id]
       where: in storage "raft" of the chart's values
-      then: upgrade the chart, and replace and unseal one pod at a time, the active one last. Wait until each is healthy
+      then: upgrade the chart, and replace and unseal one pod at a time, the active one last. Before each one, wait until all
+        are healthy
     - {if: kind=Vault, settings: [performance_multiplier], owner: operator, beside: ["*storage.raft.path"]}
     - settings: [performance_multiplier]
       beside: ["*storage.raft.path", "*storage.raft.node_id", "*storage.0.raft.path", backend.raft.path]

@@ -82,7 +82,8 @@ timing:
   initLimit: {sensible: 5..60}
 change:
   where: in zoo.cfg of every server
-  then: restart one server at a time, the leader last. Before the next one, wait until it follows the leader again
+  then: restart one server at a time, the leader last, keeping its data directories. Before each restart, wait until all other
+    servers follow the leader
   each: "{name}={value}"
   keeps: {tickTime: {minSessionTimeout: 2, maxSessionTimeout: 20}}
   meanwhile:

@@ -7,6 +7,7 @@
 #include "analysis/base/builder.h"
 #include "scenarios/language/systems/translation.h"
 #include "scenarios/language/text/units.h"
+#include "sim/cluster/needs.h"
 
 struct writing {
     const struct tune_space *space;
@@ -51,12 +52,22 @@ static void write_kept(const struct yaml *change, const struct tune_setting *s, 
     }
 }
 
+static bool pastes_setting(const struct fix *r, const struct tune_setting *s)
+{
+    for (uint32_t i = 0; r->pastes != NULL && i < r->pastes->count; i++)
+        if (strcmp(r->pastes->entries[i].value->text, s->name) == 0)
+            return true;
+    return false;
+}
+
 /* NULL if the setting stays, or if the step of a fix changes it. */
 static const char *new_value(const struct writing *w, const struct tune_setting *s)
 {
     const char *value = NULL;
     for (unsigned i = 0; i < w->adjustment_count; i++) {
         const struct fix *r = &w->adjustments[i]->fix;
+        if (pastes_setting(r, s))
+            return NULL;
         if (fix_changes_value(&r->changes, s->key) != NULL)
             value = r->paste == NULL ? fix_changes_value(&r->changes, s->key) : NULL;
     }
@@ -139,13 +150,21 @@ static const char *other_settings(const struct writing *w, const struct fix *r, 
     return builder_close(&b);
 }
 
-const char *rollout_restarts(const struct yaml *change, struct arena *arena)
+const char *rollout_restarts(const struct scenario *scenario, struct arena *arena)
 {
-    if (*yaml_text_or(change, "wait_for", "") == '\0')
-        return yaml_text_or(change, "then", "");
-    return arena_format(arena, "%s. Before the next one, wait until `%s` %s",
-                        yaml_text_or(change, "then", ""), yaml_text_or(change, "wait_for", ""),
-                        yaml_text_or(change, "until", ""));
+    const struct yaml *change = yaml_find(system_file_of(scenario), "change", NULL);
+    const char *then = yaml_text_or(change, "then", "");
+    if (*then == '\0')
+        return then;
+    if (*yaml_text_or(change, "wait_for", "") != '\0')
+        then = arena_format(arena, "%s. Before each restart, wait until `%s` %s", then,
+                            yaml_text_or(change, "wait_for", ""),
+                            yaml_text_or(change, "until", ""));
+    if (needs_of(scenario).what != NEEDS_MAJORITY || scenario_first_members(scenario) > 2)
+        return then;
+    return arena_format(
+        arena, "%s. With fewer than three members, each restart loses quorum, so plan for downtime",
+        then);
 }
 
 struct rollout rollout_of(struct advice_table *table, const struct candidate *candidate,
@@ -173,7 +192,7 @@ struct rollout rollout_of(struct advice_table *table, const struct candidate *ca
             changed[changed_count++] = w.space->settings[i].name;
     if (w.change == NULL || changed_count == 0)
         return rollout;
-    const char *then = rollout_restarts(w.change, arena);
+    const char *then = rollout_restarts(table->bench.scenario, arena);
     const char *where = arena_format(arena, "%s%s%s", yaml_text_or(w.change, "where", ""),
                                      *then != '\0' ? ", then " : "", then);
     struct builder b;

@@ -27,8 +27,8 @@ struct rollout rollout_of(struct advice_table *table, const struct candidate *ca
                           unsigned first);
 
 /* What follows the edit, from `change` in the system's file: "restart one server at a time. Before
- * the next one, wait until …"; or "". */
-const char *rollout_restarts(const struct yaml *change, struct arena *arena);
+ * each restart, wait until …"; or "". */
+const char *rollout_restarts(const struct scenario *scenario, struct arena *arena);
 
 /* What happens while the members differ in the settings with these names, from `change` in the
  * system's file; or NULL. */

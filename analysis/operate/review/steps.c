@@ -91,7 +91,7 @@ static const char *place_of(const struct planning *p, const struct yaml *way, co
                             e->count > 0 ? ", so that its lines change like this" : "");
     const char *then = yaml_text_of(way, "then");
     if (then == NULL)
-        then = rollout_restarts(p->change, arena);
+        then = rollout_restarts(p->table->bench.scenario, arena);
     if (e->count > 0)
         where = e->lacks_members ? "in the lines below, and likewise for the other members"
                                  : "in the lines below";

@@ -85,11 +85,9 @@ class Redis(Store):
     ttl = 6
     period = 2.0
     ready = "Ready to accept connections"
-    configuration = ""  # the text of redis.conf
 
     def start(self, server: str) -> None:
-        file = self.write("redis.conf", self.configuration)
-        self.launch(server, ["redis-server", file, "--bind", HOST, "--port", str(self.port), "--save", ""], executable=REDIS)
+        self.launch(server, ["redis-server", "--bind", HOST, "--port", str(self.port), "--save", ""], executable=REDIS)
 
 
 def create_database(folder: str, name: str) -> dict[str, Any]:

@@ -323,6 +323,9 @@ static const struct system_key remedy_keys[] = {
     {"paste", SHAPE_TEXT,
      "the lines that make the change, unless `change` fits; a brace before a space is no formula",
      NULL},
+    {"pastes", SHAPE_TEXTS,
+     "further settings whose values `paste` has. If they change too, `change` gives them no line",
+     NULL},
     {"how", SHAPE_TEXT, "where to paste them; without `paste`, a clause that says what to do",
      NULL},
     {"source", SHAPE_TEXT, "who recommends it", NULL},
@@ -353,7 +356,7 @@ static const struct system_key way_keys[] = {
 static const struct system_key change_keys[] = {
     {"where", SHAPE_TEXT, "continues \"Make the change\"", NULL},
     {"then", SHAPE_TEXT, "what to do afterwards: restart one server at a time", NULL},
-    {"wait_for", SHAPE_TEXT, "the command that shows when the next member can restart", NULL},
+    {"wait_for", SHAPE_TEXT, "the command that shows when a member can restart", NULL},
     {"until", SHAPE_TEXT, "what that command then does: reports all members as healthy", NULL},
     {"run_in", SHAPE_TEXT,
      "lines that start with `begin` are commands for this program, such as `shell`", NULL},

@@ -11,7 +11,7 @@ fix_is() {
 }
 
 # Fencing needs a counter that survives a restart of Redis.
-scenario 'system: redis_lock, redis_lock: {sleep: 2000}, duration: 3m, workload: {interval: 1s, duration: 900ms},
+scenario 'system: redis_lock, redis_lock: {sleep: 2}, duration: 3m, workload: {interval: 1s, duration: 900ms},
   faults: [{at: 30s..40s, for: 50s, pause: leader}], expect: [stale_writes == 0]'
 ends_with 0 tune s.yaml --json
 fix_is redis_lock.stored_as=key workload.guard=fencing

@@ -63,7 +63,7 @@ ends_with 0 survive s.yaml --set network.keep_alive=4m --json
 holds "(SELECT NOT value ->> 'stuck' FROM json_each(j, '\$.rides_out') WHERE value ->> 'hiccup' = 'cut')"
 
 # The margin of a fix has a larger clock jump.
-echo '{system: redis_lock, redis_lock: {stored_as: key, sleep: 1000}, duration: 3m, cluster: {nodes: 2},
+echo '{system: redis_lock, redis_lock: {stored_as: key, sleep: 1}, duration: 3m, cluster: {nodes: 2},
   workload: {guard: fencing}, faults: [{at: 1m..2m, clock_jump: store, by: 25s}], expect: [leader_changes == 0]}' >s.yaml
 ends_with 0 tune s.yaml --json
 ends_with 0 run s.yaml --seeds 1..20 --set "$(json 'set[0]')" --set faults.0.by=37500ms

@@ -16,7 +16,7 @@ in_order() {
 restore=('snapshot save' warning: 'snapshot restore' --wal-dir --name --initial-advertise-peer-urls --initial-cluster
     'also `wal-dir`' 'member list')
 in_order etcd lost_quorum "${restore[@]}"
-in_order kubernetes no_store "${restore[@]}"
+in_order kubernetes no_store "${restore[@]}" 'highest token' 'Start the API servers'
 in_order zookeeper lost_quorum dataLogDir warning: 'Mode: follower' warning: 'only if no server has any data'
 in_order kafka_zookeeper no_store dataLogDir warning: 'is a follower'
 in_order curator no_store dataLogDir warning: 'is a follower'
@@ -35,8 +35,8 @@ in_order redis_sentinel no_candidate SAVE warning: 'REPLICAOF NO ONE' "${lift[@]
 for emergency in two_leaders lost_writes; do
     in_order redis_sentinel $emergency --rdb warning: 'epair the network'
 done
-in_order consul_lock no_store 'Stop all instances' 'back up' warning: 'highest token'
-in_order etcd_lock no_store 'Take a snapshot' 'Stop all instances' warning: 'highest token'
+in_order consul_lock no_store 'Stop all instances' 'back up' warning: 'highest token' 'different value'
+in_order etcd_lock no_store 'Take a snapshot' 'Stop all instances' warning: 'highest token' 'unrelated key'
 in_order postgres_lock no_store 'Stop the holder' warning: Promote 'highest token'
 in_order postgres_lock no_candidate 'holder has stopped' warning: 'Terminate that backend'
 in_order redis_lock no_store 'Stop all instances' warning: 'highest token'

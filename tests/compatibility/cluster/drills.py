@@ -139,7 +139,7 @@ class Record(unittest.TestCase):
             self.assertEqual(drill["failure"], "", name)
 
     def test_can_be_made_again_because_the_drills_find_their_steps(self) -> None:
-        said = "\n".join(text for file in FILES.values() for text in texts([file.get("recovery", []), file["change"]]))
+        said = "\n".join(text for file in FILES.values() for text in texts([file.get("recovery", []), file["change"], file["remedies"]]))
         for path in (ROOT / "results/drills").glob("*_drills.py"):
             sought = re.findall(r'\.(?:step|says)\("([^"]+)"', path.read_text(encoding="utf8"))
             self.assertEqual([words for words in sought if words not in said], [], path.name)
