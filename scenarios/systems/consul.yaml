@@ -190,6 +190,10 @@ import:
   addresses: [advertise_addr, advertise, bind_addr, bind]
   spelling: {datacenter: any case, dc: any case}
   must_fit:
+    - conflicting: ["bootstrap=true & bootstrap_expect=#", "bootstrap=true & bootstrap-expect=#"]
+      unless: [bootstrap_expect=0, bootstrap_expect=1, bootstrap-expect=0, bootstrap-expect=1]
+      say: both `bootstrap` and `bootstrap_expect`
+      kind: membership
     - {different: [node_id, node-id], kind: identity}
     - {different: [node_name, node], kind: identity}
     - {equal: [datacenter], default: {server=true: dc1}, kind: identity, if_new: true}

@@ -212,6 +212,11 @@ import:
   addresses: [initial-advertise-peer-urls, listen-peer-urls, advertise-client-urls]
   whole_if: ["initial-advertise-peer-urls & name"] # etcd ignores flags and variables beside a file
   must_fit:
+    - {listed: [name], at: initial-advertise-peer-urls, kind: membership, if_new: true}
+    - conflicting: ["discovery=http* & initial-cluster=*=*", "discovery-srv=*.* & initial-cluster=*=*"]
+      unless: config-file
+      say: both `initial-cluster` and a setting for discovery
+      kind: membership
     - {different: [name], kind: identity, if_new: true}
     - {equal: [initial-cluster], with_addresses: true, kind: membership, if_new: true, unless: initial-cluster-state=existing}
     - {equal: [initial-cluster-token], default: {"initial-cluster & !@image": etcd-cluster}, kind: identity, if_new: true,

@@ -175,7 +175,17 @@ import:
     controller.quorum.retry.backoff.ms, metadata.max.idle.interval.ms]
   outage: 3 * controller.quorum.fetch.timeout.ms
   addresses: [advertised.listeners, listeners]
+  whole_if: ["process.roles & listeners & log.dirs & !@image"]
   must_fit:
+    - {required: [controller.listener.names], if: ["process.roles & listeners", "process.roles & log.dirs"], kind: address}
+    - {required: [listeners], if: "process.roles & log.dirs & !@image", kind: address}
+    - {required: [node.id, broker.id], if: "process.roles & listeners & log.dirs & !@image", asks: true, kind: identity}
+    - required: [controller.quorum.voters, controller.quorum.bootstrap.servers]
+      if: "process.roles & listeners & log.dirs & !@image"
+      say: "`controller.quorum.voters` or `controller.quorum.bootstrap.servers`"
+      kind: membership
+    - {schemes: [controller.listener.names], at: listeners, kind: address}
+    - {listed: [node.id], kind: membership}
     - {different: [node.id], kind: identity}
     - {equal: [controller.quorum.voters], kind: membership, if_new: true}
     - {equal: [CLUSTER_ID, KAFKA_CLUSTER_ID, KAFKA_KRAFT_CLUSTER_ID], kind: identity, if_new: true}

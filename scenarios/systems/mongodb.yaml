@@ -245,6 +245,7 @@ import:
     - {equal: [MONGODB_REPLICA_SET_KEY], kind: auth}
     - {not_loopback: [net.bindIp, bind_ip], default: {replication.replSetName: localhost, replSet: localhost}, kind: address,
       unless: [net.bindIpAll=true, bind_ip_all, "@image"]}
+    - {not_loopback: ["members.#.host"], say: the list of members, kind: address}
   left_out:
     secondaryDelaySecs: {default: 0, does: this member applies and acknowledges writes late}
     slaveDelay: {default: 0, does: this member applies and acknowledges writes late}

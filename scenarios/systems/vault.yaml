@@ -196,6 +196,10 @@ import:
   notes: {"@image=*openbao*": "OpenBao is treated as the Vault version with the same election behaviour; it has pre-vote since 2.1"}
   addresses: [cluster_addr, VAULT_CLUSTER_ADDR, api_addr, VAULT_API_ADDR]
   must_fit:
+    # The data is below /vault in containers, where the chart sets the variable.
+    - required: [cluster_addr, VAULT_CLUSTER_ADDR]
+      if: "storage.raft.path & listener.tcp.address & !@image & !storage.raft.path=/vault/*"
+      kind: address
     - {different: ["%.raft.node_id", VAULT_RAFT_NODE_ID], kind: identity, if_new: true}
     - {not_loopback: [cluster_addr, VAULT_CLUSTER_ADDR], kind: address, unless: "@image"}
   left_out:

@@ -190,6 +190,8 @@ import:
       file: myid
       default: {"@image=zookeeper & ZOO_SERVERS & !ZOO_MY_ID & !@mount & !@include & !@program & !@workload": 1}
       kind: identity
+    - {listed: [ZOO_MY_ID, ZOO_SERVER_ID, ZOOKEEPER_SERVER_ID], file: myid, say: id, kind: membership,
+      unless: dynamicConfigFile, provided: these files belong to one ensemble}
     - {equal: ["server.#", ZOO_SERVERS, ZOOKEEPER_SERVERS], say: the list of servers, kind: membership, if_new: true}
     - {not_loopback: ["server.#", ZOO_SERVERS, ZOOKEEPER_SERVERS], say: the list of servers, kind: address,
       unless: [quorumListenOnAllIPs, "*LISTEN_ALLIPS*", "*=*quorumListenOnAllIPs*"]}

@@ -116,7 +116,7 @@ static bool read_all(struct cluster *c)
         *c->request.has_system
             = c->election->participants != NULL || c->store != NULL || c->chosen[0] != NULL;
     replaced_drop_of_bases(c);
-    if (!chosen_check(c) || !cluster_check_fit(c))
+    if (!chosen_check(c) || !cluster_check_fit(c) || !cluster_check_startup(c))
         return false;
     cluster_note_questions(c);
     election_note_idle_files(c);

@@ -87,6 +87,7 @@ struct cluster {
     uint32_t config_count;
     struct misfit *misfits; /* misconfigurations.h puts them into words */
     uint32_t misfit_count;
+    const struct misfit *fatal_misfit; /* the first one with which a member does not start */
     /* misconfigurations, unless something outside the input prevents them */
     struct misfit *questions;
     uint32_t question_count;

@@ -5,6 +5,7 @@
 
 #include "analysis/base/array.h"
 #include "analysis/operate/import/addresses.h"
+#include "analysis/operate/import/own_files.h"
 
 #define CLAIMS_MAX 64u /* of one rule; the rest is not compared */
 
@@ -37,7 +38,7 @@ static bool hides_real_value(const char *value)
     return is_crossed_out || is_redacted || is_filled_in_later || strcmp(value, "null") == 0;
 }
 
-static bool is_certain(const struct item *item)
+bool item_is_certain(const struct item *item)
 {
     return item_doubt(item) == NULL && !item->flow.repeats && !hides_real_value(item->value);
 }
@@ -92,7 +93,7 @@ static const struct item *setting_of(const struct fitting *f, const struct proce
         for (uint32_t i = 0; i < p->count; i++) {
             const struct item *item = p->items[i];
             if (is_same_setting(profile, item, last))
-                *is_clear &= (is_certain(item) || is_one_variable(item))
+                *is_clear &= (item_is_certain(item) || is_one_variable(item))
                              && (is_list(f, item) || strcmp(item->value, found->value) == 0);
         }
     }
@@ -137,6 +138,16 @@ static void add_default(struct fitting *f, const struct participant *participant
     }
 }
 
+static void add_absence(struct fitting *f, const struct participant *participant)
+{
+    const struct item *sign
+        = process_meets(&f->c->profile, part_of(f, "if"), &participant->process);
+    const bool is_sure = part_of(f, "asks") == NULL && has_whole_configuration(f->c, participant);
+    if (sign != NULL)
+        add_claim(f, (struct claim){participant, sign, "", .is_default = true,
+                                    .doubt = is_sure ? DOUBT_NONE : DOUBT_ABSENT});
+}
+
 static void add_value(struct fitting *f, const struct participant *participant,
                       const struct item *item)
 {
@@ -168,7 +179,9 @@ static void add_participant(struct fitting *f, const struct participant *partici
         return;
     bool is_clear;
     const struct item *item = setting_of(f, p, &is_clear);
-    if (item == NULL)
+    if (item == NULL && f->rule.test == FIT_REQUIRED)
+        add_absence(f, participant);
+    else if (item == NULL)
         add_default(f, participant);
     else if (is_clear)
         add_value(f, participant, item);
@@ -261,7 +274,7 @@ static const struct item *loopback_of(const struct fitting *f, const struct clai
 {
     if (!claim->is_default && is_list(f, claim->item)) {
         for (const struct listed *e = claim->participant->listed.first; e != NULL; e = e->next)
-            if (is_loopback(e->member.host) && is_certain(e->member.item))
+            if (is_loopback(e->member.host) && item_is_certain(e->member.item))
                 return e->member.item;
         return NULL;
     }
@@ -298,7 +311,7 @@ static bool share(const struct cluster *c, const struct yaml *paths, const struc
     for (uint32_t k = 0; k < paths->count; k++)
         for (uint32_t i = 0; i < a->count; i++) {
             const char *path = paths->entries[k].value->text;
-            if (!item_is(&c->profile, path, a->items[i]) || !is_certain(a->items[i]))
+            if (!item_is(&c->profile, path, a->items[i]) || !item_is_certain(a->items[i]))
                 continue;
             for (uint32_t j = 0; j < b->count; j++)
                 if (item_is(&c->profile, path, b->items[j])
@@ -355,16 +368,17 @@ static bool are_peers(const struct fitting *f, const struct claim *a, const stru
     const struct item *left = profile_finds(&f->c->profile, "own_name", p, NULL),
                       *right = profile_finds(&f->c->profile, "own_name", q, NULL);
     const bool has_names = left != NULL && right != NULL;
-    const bool same_name = has_names && is_certain(left) && strcmp(left->value, right->value) == 0
+    const bool same_name = has_names && item_is_certain(left)
+                           && strcmp(left->value, right->value) == 0
                            && strcmp(left->value, "0.0.0.0") != 0;
     /* One file can take part in several elections. */
     return !same_name && !(names_cluster(f) && p->file == q->file && p->line == q->line);
 }
 
-static bool has_ids(const struct member_list *list)
+bool list_has_ids(const struct member_list *list)
 {
     for (const struct listed *e = list->first; e != NULL; e = e->next)
-        if (*e->member.name == '\0' || !is_certain(e->member.item))
+        if (*e->member.name == '\0' || !item_is_certain(e->member.item))
             return false;
     return list->count > 0 && list->unclear == NULL;
 }
@@ -382,7 +396,7 @@ static bool conflict(const struct fitting *f, const struct claim *a, const struc
         return false;
     if (a->participant != NULL && !a->is_default && is_list(f, a->item)) {
         const struct member_list *left = &a->participant->listed, *right = &b->participant->listed;
-        return has_ids(left) && has_ids(right)
+        return list_has_ids(left) && list_has_ids(right)
                && lists_contradict(left, right, part_of(f, "with_addresses") != NULL);
     }
     const struct yaml *length = part_of(f, "length");
@@ -436,9 +450,23 @@ static bool read_rule(struct fitting *f)
              "`conclave describe system_import` explains `must_fit`", "%s",
              f->forms != NULL
                  ? "this rule needs a known `kind` of misconfiguration"
-                 : "this rule needs `equal`, `different`, `not_loopback` or `local_if`");
+                 : "this rule needs a test, such as `equal`, `different` or `required`");
     f->c->input.refused = true;
     return false;
+}
+
+static void find_in_own_files(struct fitting *f, struct misfit *m)
+{
+    for (const struct claim *claim = f->claims; claim < f->claims + f->count; claim++)
+        if (counts(f, claim) && claim_breaks_own_files(f->c, m, claim))
+            ARRAY_APPEND(&f->c->arena, m->claims, m->count, *claim);
+}
+
+/* Whether the system does not start in any case, if the files break the rule. */
+static bool is_fatal(const struct fitting *f)
+{
+    return is_test_of_own_files(f->rule.test) && part_of(f, "if_new") == NULL
+           && part_of(f, "provided") == NULL;
 }
 
 static struct misfit find_misfit(struct fitting *f, bool with_doubts)
@@ -447,6 +475,8 @@ static struct misfit find_misfit(struct fitting *f, bool with_doubts)
     f->with_doubts = with_doubts;
     if (m.test == FIT_EQUAL || m.test == FIT_DIFFERENT)
         find_conflict(f, &m);
+    else if (is_test_of_own_files(m.test))
+        find_in_own_files(f, &m);
     else
         find_local(f, &m);
     return m;
@@ -470,6 +500,12 @@ static void apply_rule(struct cluster *c, const struct yaml *rule)
     const struct misfit m = find_misfit(&f, false);
     if (m.count > own && f.count > own)
         c->misnamed_count = m.count - own;
+    if (m.count > 0 && is_fatal(&f)) {
+        struct misfit *fatal = arena_take(&c->arena, sizeof *fatal);
+        *fatal = m;
+        c->fatal_misfit = fatal;
+        return;
+    }
     if (m.count > 0) {
         ARRAY_APPEND(&c->arena, c->misfits, c->misfit_count, m);
         return;
@@ -482,7 +518,7 @@ static void apply_rule(struct cluster *c, const struct yaml *rule)
 bool cluster_check_fit(struct cluster *c)
 {
     const struct yaml *rules = profile_key(&c->profile, "must_fit");
-    for (uint32_t i = 0; i < rules->count && input_good(&c->input); i++)
+    for (uint32_t i = 0; i < rules->count && input_good(&c->input) && c->fatal_misfit == NULL; i++)
         apply_rule(c, rules->entries[i].value);
     return input_good(&c->input);
 }

@@ -11,7 +11,11 @@
     X(EQUAL, "equal")                                                                              \
     X(DIFFERENT, "different")                                                                      \
     X(NOT_LOOPBACK, "not_loopback")                                                                \
-    X(LOCAL_IF, "local_if")
+    X(LOCAL_IF, "local_if")                                                                        \
+    X(REQUIRED, "required")                                                                        \
+    X(CONFLICTING, "conflicting")                                                                  \
+    X(LISTED, "listed")                                                                            \
+    X(SCHEMES, "schemes")
 
 #define FIT_TEST_ENUM(name, key) FIT_##name,
 enum fit_test { FIT_TESTS(FIT_TEST_ENUM) FIT_TEST_COUNT };
@@ -46,7 +50,13 @@ struct misfit {
     uint32_t count;
 };
 
-/* Fills in c->misfits, c->questions and c->misnamed_count. It needs only the chosen election. */
+/* Whether the item surely counts, with the value that it shows. */
+bool item_is_certain(const struct item *item);
+/* Whether the list is surely complete, and each of its entries has an id. */
+bool list_has_ids(const struct member_list *list);
+
+/* Fills in c->misfits, c->fatal_misfit, c->questions and c->misnamed_count. It needs only the
+ * chosen election. */
 bool cluster_check_fit(struct cluster *c);
 /* Whether a rule compares the file as a whole, or blames one of its lines. */
 bool fit_reads_file(const struct cluster *c, const struct import_file *file);

@@ -6,6 +6,7 @@
 #include "analysis/base/builder.h"
 #include "analysis/base/join.h"
 #include "analysis/operate/import/fit.h"
+#include "analysis/operate/import/own_files.h"
 #include "sim/assert.h"
 
 #define NEW_CLUSTER "these members are meant to form one new cluster"
@@ -67,6 +68,20 @@ static const char *setting_name(struct cluster *c, const struct misfit *m)
     return arena_format(&c->arena, "`%s`", set < end ? clean_name(set->item->name) : m->form);
 }
 
+/* What is wrong with the files of a single member. It follows "has". */
+static const char *own_fault(struct cluster *c, const struct misfit *m)
+{
+    const char *name = setting_name(c, m), *at = rule_text(m, "at");
+    if (m->test == FIT_REQUIRED)
+        return arena_format(&c->arena, "no %s", name);
+    if (m->test == FIT_CONFLICTING)
+        return name;
+    if (m->test == FIT_SCHEMES)
+        return arena_format(&c->arena, "a name in %s that is not in `%s`", name, or_empty(at));
+    return arena_format(&c->arena, "no entry with the same %s%s in the list of members", name,
+                        at != NULL ? arena_format(&c->arena, " and `%s`", at) : "");
+}
+
 static const char *clause_of(struct cluster *c, const struct misfit *m,
                              const struct misconfiguration_words *members)
 {
@@ -83,6 +98,9 @@ static const char *clause_of(struct cluster *c, const struct misfit *m,
         fprintf(out, "each member needs its own %s, but ", name);
         write_members(out, members, 0);
         fputs(m->claims->is_default ? " have its default" : " have the same", out);
+    } else if (is_test_of_own_files(m->test)) {
+        write_members(out, members, 0);
+        fprintf(out, " %s %s", members->count > 1 ? "have" : "has", own_fault(c, m));
     } else {
         write_members(out, members, 0);
         fprintf(out, " %s %s%s%s, but the members are on several machines",
@@ -118,6 +136,19 @@ struct misconfigurations cluster_misconfigurations(struct cluster *c, enum place
     for (uint32_t i = 0; i < c->misfit_count; i++)
         list[i] = describe(c, &c->misfits[i], form);
     return (struct misconfigurations){list, c->misfit_count};
+}
+
+bool cluster_check_startup(struct cluster *c)
+{
+    const struct misfit *m = c->fatal_misfit;
+    if (m == NULL)
+        return true;
+    const struct item *item = m->claims->item, whole_file = {.file = item->file};
+    const bool is_absent = m->test == FIT_REQUIRED;
+    return cluster_refuse(
+        c, is_absent ? &whole_file : item,
+        is_absent ? "add the line, or give the file or the flag that has it" : NULL,
+        "%s does not start, because this member has %s", c->profile.system.name, own_fault(c, m));
 }
 
 void cluster_ask(struct cluster *c, struct unread asked)

@@ -14,6 +14,8 @@ enum place_form {
 /* The misconfigurations, in the order of the rules. No text has a value of the files
  * except the names of members. The cluster's arena owns the result. */
 struct misconfigurations cluster_misconfigurations(struct cluster *c, enum place_form form);
+/* Refuses the files with which a member does not start. False after such a diagnostic. */
+bool cluster_check_startup(struct cluster *c);
 /* Asks about each misconfiguration that something outside the input can prevent, and about the
  * system's `questions`: adds a note for each, and sets c->open_questions. */
 void cluster_note_questions(struct cluster *c);

@@ -39,6 +39,22 @@ static const struct system_key fit_keys[] = {
      "conditions under which a member accepts only connections from its own machine. They count "
      "like `not_loopback`",
      NULL},
+    {"required", SHAPE_TEXTS,
+     "the paths of a setting without which a member does not start. Without `whole_if`, its "
+     "absence leads to a question",
+     NULL},
+    {"conflicting", SHAPE_TEXTS, "conditions under which a member does not start", NULL},
+    {"listed", SHAPE_TEXTS, "the paths of an id that must be on the member's own list of `members`",
+     NULL},
+    {"schemes", SHAPE_TEXTS,
+     "the paths of a list of names, each of which must begin an entry NAME://ADDRESS in `at`",
+     NULL},
+    {"if", SHAPE_IF, "for `required`: conditions under which a member needs the setting", NULL},
+    {"asks", SHAPE_TEXT,
+     "for `required`. `true`: its absence is always a question, because scripts often add it",
+     NULL},
+    {"at", SHAPE_TEXT,
+     "the path of the member's own addresses. For `listed`, its entry must have one of them", NULL},
     {"kind", SHAPE_TEXT, "the kind of misconfiguration, such as `auth`, `identity` or `membership`",
      NULL},
     {"say", SHAPE_TEXT, "what messages call the setting. Without it, its name", NULL},
@@ -167,7 +183,8 @@ const struct system_key system_import_keys[] = {
      NULL},
     {"must_fit", SHAPE_ENTRIES,
      "how the files of the members must fit together. Each rule has a `kind`, and one of the "
-     "first four keys",
+     "keys from `equal` to `schemes`. Files that break `required`, `conflicting`, `listed` or "
+     "`schemes` are refused, unless the rule has `if_new` or `provided`",
      fit_keys},
     {"votes_if", SHAPE_TEXTS, "conditions under which a process is a voter", NULL},
     {"without", SHAPE_VALUES,

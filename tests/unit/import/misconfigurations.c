@@ -39,6 +39,16 @@
 #define KAFKA(id, voters)                                                                          \
     "process.roles=controller\nnode.id=" id "\ncontroller.quorum.voters=" voters
 
+#define VOTERS "controller.quorum.voters=1@k1:9093,2@k2:9093,3@k3:9093\n"
+#define LISTENERS "listeners=PLAINTEXT://k1:9092, CONTROLLER://k1:9093\n"
+#define NAMES "controller.listener.names=CONTROLLER\n"
+#define CONTROLLER(lines) "process.roles=broker,controller\nlog.dirs=/data\n" lines
+#define KAFKA_SERVICE(more)                                                                        \
+    "services:\n  k1:\n    image: apache/kafka\n    environment:\n      KAFKA_NODE_ID: 1\n"        \
+    "      KAFKA_PROCESS_ROLES: controller\n      KAFKA_LISTENERS: CONTROLLER://:9093\n"           \
+    "      KAFKA_CONTROLLER_QUORUM_VOTERS: 1@k1:9093,2@k2:9093,3@k3:9093\n" more
+#define ADVERTISES(address) "initial-advertise-peer-urls: http://" address ":2380\n" LISTENS
+
 struct files {
     const char *texts[3]; /* the last ones can be NULL */
     const char *blame;    /* how the entry in the scenario begins */
@@ -124,6 +134,13 @@ static const struct files broken[] = {
       "vrrp_instance VI {\n virtual_router_id 51\n authentication {\n auth_type AH\n"
       " auth_pass SECRET\n }\n virtual_ipaddress {\n 10.0.0.9\n }\n}\n"},
      "auth, says: \"`auth_type`"},
+    {{ETCD("d", THREE, "")}, "membership, " IF_NEW "d has no entry with the same `name`"},
+    {{ETCD("b", THREE, ADVERTISES("10.0.0.1"))}, "membership"},
+    {{"services:\n" ZOO_SERVICE("a", ", ZOO_MY_ID: 1") ZOO_SERVICE("b", ", ZOO_MY_ID: 3")},
+     "membership"},
+    {{"{_id: 'rs0', members: [{_id: 0, host: 'localhost:27017'}, {_id: 1, host: 'b:27017'}, "
+      "{_id: 2, host: 'c:27017'}]}"},
+     "address"},
 };
 
 Test(misconfigurations, files_that_do_not_fit_are_blamed_without_their_secrets)
@@ -205,6 +222,65 @@ Test(misconfigurations, what_can_be_right_gets_no_blame)
     }
 }
 
+static const struct files fatal[] = {
+    {{CONTROLLER("node.id=1\n" VOTERS LISTENERS)}, "has no `controller.listener.names`"},
+    {{CONTROLLER("node.id=1\n" LISTENERS NAMES)}, "has no `controller.quorum.voters` or"},
+    {{CONTROLLER("node.id=4\n" VOTERS LISTENERS NAMES)}, "no entry with the same `node.id`"},
+    {{CONTROLLER("node.id=1\n" VOTERS NAMES "listeners=PLAINTEXT://k1:9092\n")},
+     "a name in `controller.listener.names` that is not in `listeners`"},
+    {{CONTROLLER("node.id=1\n" VOTERS LISTENERS NAMES), CONTROLLER("node.id=2\n" VOTERS LISTENERS)},
+     "two: kafka does not start"},
+    {{KAFKA_SERVICE("      KAFKA_CONTROLLER_LISTENER_NAMES: CONTROL\n")}, "not in `listeners`"},
+    {{CONSUL("a", "bootstrap = true\nbootstrap_expect = 3")}, "both `bootstrap` and"},
+    {{ETCD("a", THREE, "discovery-srv: example.com")}, "both `initial-cluster` and"},
+};
+
+Test(misconfigurations, files_with_which_a_member_does_not_start_are_refused)
+{
+    for (const struct files *f = fatal; f < fatal + COUNT(fatal); f++) {
+        struct imported i = import_all(f, (struct import_request){0});
+        expect_refused(&i, "does not start", f->blame);
+        imported_free(&i);
+    }
+}
+
+static const struct files starting[] = {
+    {{CONTROLLER("node.id=1\n" VOTERS LISTENERS NAMES)}, "a whole file"},
+    {{CONTROLLER("broker.id=1\n" VOTERS LISTENERS NAMES)}, "the older name of the id"},
+    {{"process.roles=controller\nnode.id=1\n" VOTERS}, "an excerpt"},
+    {{CONTROLLER("node.id=${ID}\n" VOTERS LISTENERS NAMES)}, "a placeholder for the id"},
+    {{CONTROLLER("node.id=1\n" VOTERS NAMES "listeners=${LISTENERS}\n")}, "one for the listeners"},
+    {{CONTROLLER("node.id=4\n" LISTENERS NAMES
+                 "controller.quorum.bootstrap.servers=k1:9093,k2:9093,k3:9093\n")},
+     "a dynamic quorum"},
+    {{CONTROLLER("node.id=1\n" VOTERS LISTENERS NAMES),
+      "process.roles=broker\nnode.id=4\nlog.dirs=/data\nlisteners=PLAINTEXT://k4:9092\n" VOTERS
+          NAMES},
+     "a broker, which is no voter and has no such listener"},
+    {{KAFKA_SERVICE("      KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER\n")}, "variables"},
+    {{CONSUL("a", "bootstrap = false\nbootstrap_expect = 3")}, "bootstrap that is off"},
+    {{CONSUL("a", "bootstrap = true\nbootstrap_expect = 1")}, "two ways to say one server"},
+    {{CONSUL("a", "bootstrap = ${FIRST}\nbootstrap_expect = 3")}, "bootstrap that a tool sets"},
+    {{ETCD("a", THREE, "discovery:\ndiscovery-srv: ''\ndiscovery-fallback: proxy\n")},
+     "the empty keys of the sample file"},
+    {{ETCD("a", THREE, ADVERTISES("10.0.0.1"))}, "the listed address"},
+    {{ETCD("a", THREE, ADVERTISES("a.example.com"))}, "a name that can mean the listed address"},
+    {{ETCD("a", THREE ",a=http://10.0.1.1:2380", ADVERTISES("10.0.1.1:2380,http://10.0.0.1"))},
+     "two addresses"},
+    {{"services:\n" ZOO_SERVICE("a", " server.3=c:2888:3888:observer, ZOO_MY_ID: 3")},
+     "an observer"},
+};
+
+Test(misconfigurations, files_with_which_a_member_can_start_get_neither_blame_nor_a_question)
+{
+    for (const struct files *f = starting; f < starting + COUNT(starting); f++) {
+        struct imported i = import_all(f, (struct import_request){0});
+        cr_assert(i.good, "%s: %s", f->blame, i.messages);
+        cr_expect_null(strstr(i.messages, "isconfiguration"), "%s: %s", f->blame, i.messages);
+        imported_free(&i);
+    }
+}
+
 #define REDIS_SERVICE(name, password)                                                              \
     "  " name ": {image: bitnami/redis, environment: [\"REDIS_PASSWORD=" password "\"]}\n"
 
@@ -224,6 +300,9 @@ static const struct files doubtful[] = {
     {{"services:\n" REDIS_SERVICE("a", "${ONE}")
           REDIS_SERVICE("b", "${TWO}") "  s: {image: bitnami/redis-sentinel}\n"},
      "have the same value?"},
+    {{CONTROLLER(VOTERS LISTENERS NAMES)}, "set `node.id`?"},
+    {{CONTROLLER("node.id=1\n" VOTERS NAMES)}, "set `listeners`?"},
+    {{KAFKA_SERVICE("")}, "set `controller.listener.names`?"},
 };
 
 Test(misconfigurations, what_something_outside_the_input_can_put_right_is_a_question)
@@ -267,6 +346,35 @@ Test(misconfigurations, files_with_only_an_id_are_compared)
     cr_expect_null(strstr(others.messages, "myid"), "%s", others.messages);
     imported_free(&same);
     imported_free(&others);
+    for (size_t k = 0; k < COUNT(paths); k++)
+        scratch_remove(paths[k]);
+}
+
+Test(misconfigurations, vault_without_a_cluster_address_gets_a_question_unless_a_chart_sets_it)
+{
+#define RAFT_STORAGE(path)                                                                         \
+    "listener \"tcp\" {\n address = \"0.0.0.0:8200\"\n}\nstorage \"raft\" {\n path = \"" path      \
+    "\"\n}\n"
+    const struct import_request three = {.nodes = 3};
+    struct imported lacks = import_text("a.hcl", RAFT_STORAGE("/data"), three);
+    struct imported has
+        = import_text("a.hcl", RAFT_STORAGE("/data") "cluster_addr = \"https://a:8201\"\n", three);
+    struct imported chart = import_text("a.hcl", RAFT_STORAGE("/vault/data"), three);
+    expect_notes(&lacks, "set `cluster_addr`?");
+    cr_expect(has.good && strstr(has.messages, "cluster_addr") == NULL, "%s", has.messages);
+    cr_expect(chart.good && strstr(chart.messages, "cluster_addr") == NULL, "%s", chart.messages);
+    imported_free(&lacks);
+    imported_free(&has);
+    imported_free(&chart);
+}
+
+Test(misconfigurations, a_file_with_an_id_that_is_not_listed_is_blamed)
+{
+    const char *paths[] = {scratch_file("zoo.cfg", ZOO("server.1=a", "server.2=b", "server.3=c")),
+                           scratch_file("myid", "4\n")};
+    struct imported i = import_files(paths[0], paths[1]);
+    expect_notes(&i, "myid has no entry with the same id in the list of members");
+    imported_free(&i);
     for (size_t k = 0; k < COUNT(paths); k++)
         scratch_remove(paths[k]);
 }
