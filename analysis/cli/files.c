@@ -9,6 +9,7 @@
 #include "analysis/cli/command.h"
 #include "analysis/runner/load.h"
 #include "analysis/store/path.h"
+#include "scenarios/language/read/input_cache.h"
 #include "scenarios/language/read/inputs.h"
 #include "sim/assert.h"
 
@@ -145,5 +146,6 @@ enum exit_status cli_claim_files(const struct cli *cli)
     const bool good = visit_files(cli, claim, &c) && visit_files(cli, check_output, &c);
     arena_free(&c.arena);
     inputs_watch(claim_for_scenario);
+    input_cache_enable();
     return c.failure.set ? cli_fail_with(&c.failure) : good ? EXIT_WELL : EXIT_MACHINE;
 }

@@ -6,6 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "analysis/base/array.h"
 #include "analysis/base/json.h"
 #include "analysis/base/memory.h"
 #include "analysis/base/program_path.h"
@@ -67,10 +68,55 @@ static void write_pair(struct json *j, const char *first, const char *second)
     json_end(j, ']');
 }
 
-static void write_inputs(struct json *j, const struct scenario *scenario)
+/* What the scenarios need of their files, each part once. */
+struct parts {
+    struct arena arena;
+    struct shared_input *all;
+    unsigned count;
+};
+
+static void add_parts(struct parts *parts, const struct scenario *scenario)
 {
-    for (const struct input_place *p = scenario_inputs(scenario); p != NULL; p = p->next)
-        write_pair(j, p->path, p->text);
+    for (const struct shared_input *s = scenario_shared_inputs(scenario); s != NULL; s = s->next) {
+        bool is_known = false;
+        for (unsigned i = 0; i < parts->count; i++)
+            is_known |= strcmp(parts->all[i].path, s->path) == 0
+                        && strcmp(parts->all[i].excerpt, s->excerpt) == 0;
+        if (!is_known)
+            ARRAY_APPEND(&parts->arena, parts->all, parts->count, *s);
+    }
+}
+
+/* The whole file if a scenario needs that, or else its excerpts. */
+static const char *text_of_file(struct parts *parts, const char *path)
+{
+    const char *text = "";
+    for (const struct shared_input *s = parts->all; s < parts->all + parts->count; s++) {
+        if (strcmp(s->path, path) != 0)
+            continue;
+        if (*s->excerpt == '\0')
+            return s->text;
+        text = arena_format(&parts->arena, "%s%s", text, s->text);
+    }
+    return text;
+}
+
+static void write_inputs(struct json *j, const struct scenario *scenario,
+                         struct scenario *const *others, unsigned other_count)
+{
+    struct parts parts = {0};
+    add_parts(&parts, scenario);
+    for (unsigned i = 0; i < other_count; i++)
+        if (others[i] != NULL)
+            add_parts(&parts, others[i]);
+    for (unsigned i = 0; i < parts.count; i++) {
+        unsigned first = 0;
+        while (strcmp(parts.all[first].path, parts.all[i].path) != 0)
+            first++;
+        if (first == i)
+            write_pair(j, parts.all[i].path, text_of_file(&parts, parts.all[i].path));
+    }
+    arena_free(&parts.arena);
 }
 
 char *web_page_data(const struct scenario *scenario, const char *name, const uint64_t *seed,
@@ -94,10 +140,7 @@ char *web_page_data(const struct scenario *scenario, const char *name, const uin
         write_pair(&j, changes[i].key, changes[i].value);
     json_end(&j, ']');
     json_begin(&j, "files", '[');
-    write_inputs(&j, scenario);
-    for (unsigned i = 0; i < other_count; i++)
-        if (others[i] != NULL)
-            write_inputs(&j, others[i]);
+    write_inputs(&j, scenario, others, other_count);
     json_end(&j, ']');
     json_end(&j, '}');
     (void) fclose(out);

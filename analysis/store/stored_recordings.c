@@ -9,31 +9,25 @@
 #include "analysis/base/memory.h"
 #include "scenarios/language/read/inputs.h"
 #include "scenarios/language/text/characters.h"
-#include "scenarios/language/text/digest.h"
 
-typedef bool file_visitor(void *context, const struct source *file);
+typedef bool file_visitor(void *context, const char *key, const struct source *file);
 
-static bool insert(void *db, const struct source *file)
+static bool insert(void *db, const char *key, const struct source *file)
 {
     static const char table[]
         = "CREATE TABLE IF NOT EXISTS recording_text (digest TEXT PRIMARY KEY, text BLOB NOT NULL)";
     static const char row[] = "INSERT OR IGNORE INTO recording_text VALUES (?1, ?2)";
-    char digits[DIGEST_TEXT_SIZE];
-    struct digest digest;
     sqlite3_stmt *statement;
-    digest_begin(&digest);
-    digest_add(&digest, file->text, file->length);
-    digest_end(&digest, digits);
     if (sqlite3_exec(db, table, NULL, NULL, NULL) != SQLITE_OK
         || sqlite3_prepare_v2(db, row, -1, &statement, NULL) != SQLITE_OK)
         return false;
-    (void) sqlite3_bind_text(statement, 1, digits, -1, SQLITE_STATIC);
+    (void) sqlite3_bind_text(statement, 1, key, -1, SQLITE_STATIC);
     (void) sqlite3_bind_blob(statement, 2, file->text, (int) file->length, SQLITE_STATIC);
     (void) sqlite3_step(statement);
     return sqlite3_finalize(statement) == SQLITE_OK;
 }
 
-/* `sql` selects a name and a text; its parameter, if it has one, is `run`. */
+/* `sql` selects a name, a text and a key; its parameter, if it has one, is `run`. */
 static bool each_file(sqlite3 *db, const char *sql, int64_t run, file_visitor *visit, void *context)
 {
     sqlite3_stmt *rows;
@@ -47,22 +41,29 @@ static bool each_file(sqlite3 *db, const char *sql, int64_t run, file_visitor *v
         struct source file
             = {(const char *) sqlite3_column_text(rows, 0), sqlite3_column_blob(rows, 1), 0};
         file.length = (size_t) sqlite3_column_bytes(rows, 1);
-        good = file.name != NULL && file.text != NULL && visit(context, &file);
+        const char *key = (const char *) sqlite3_column_text(rows, 2);
+        good = file.name != NULL && file.text != NULL && key != NULL && visit(context, key, &file);
     }
     return sqlite3_finalize(rows) == SQLITE_OK && good;
 }
 
 bool stored_recordings_write(struct sqlite3 *db, const struct scenario *scenario)
 {
-    for (const struct input_place *p = scenario_inputs(scenario); p != NULL; p = p->next)
-        if (!insert(db, &(struct source){p->path, p->saved, p->saved_length}))
-            return false;
-    return true;
+    bool good = true;
+    for (const struct shared_input *s = scenario_shared_inputs(scenario); good && s != NULL;
+         s = s->next) {
+        char *key
+            = sqlite3_mprintf("%s%s%s", s->digest, *s->excerpt != '\0' ? " " : "", s->excerpt);
+        good = insert(db, memory_needed(key), &(struct source){s->path, s->text, s->length});
+        sqlite3_free(key);
+    }
+    return good;
 }
 
 bool stored_recordings_copy(struct sqlite3 *from, struct sqlite3 *to)
 {
-    return each_file(from, "SELECT digest, text FROM recording_text ORDER BY rowid", 0, insert, to);
+    return each_file(from, "SELECT digest, text, digest FROM recording_text ORDER BY rowid", 0,
+                     insert, to);
 }
 
 /* ---- Encodings that releases up to 0.14.0 read ----------------------------------------------- */
@@ -98,6 +99,10 @@ static bool convert(const char *encoding, const char *bytes, size_t length, char
 static bool convert_bad_bytes(const struct source *file, char **to)
 {
     for (const char *at = file->text, *end = at + file->length; at < end;) {
+        if (*at != '\0' && (unsigned char) *at < 0x80) { /* nearly all, so they must be quick */
+            *(*to)++ = *at++;
+            continue;
+        }
         const size_t size = utf8_length((const unsigned char *) at, (size_t) (end - at));
         if (size == 0 && !convert("ISO-8859-1", at, 1, to))
             return false;
@@ -109,13 +114,15 @@ static bool convert_bad_bytes(const struct source *file, char **to)
 }
 
 /* A file in UTF-8 stays as it is. */
-static bool add_to_document(void *document, const struct source *file)
+static bool add_to_document(void *document, const char *digest, const struct source *file)
 {
     const char *utf16 = utf16_of(file);
     char *text = memory_resize(NULL, file->length + 1, 2), *end = text;
-    const bool good = (utf16 != NULL ? convert(utf16, file->text, file->length, &end)
-                                     : convert_bad_bytes(file, &end))
-                      && document_add_converted_input(document, file, text, (size_t) (end - text));
+    const bool good
+        = (utf16 != NULL ? convert(utf16, file->text, file->length, &end)
+                         : convert_bad_bytes(file, &end))
+          && document_add_stored_input(
+              document, &(struct source){file->name, text, (size_t) (end - text)}, digest);
     free(text);
     return good;
 }
@@ -123,8 +130,12 @@ static bool add_to_document(void *document, const struct source *file)
 bool stored_recordings_read(struct database *d, int64_t run, struct document *document,
                             struct failure *failure)
 {
-    static const char sql[] = "SELECT key, text FROM origin, json_each(inputs), recording_text "
-                              "WHERE run_id = ?1 AND digest = value";
+    /* A whole file serves for every way of reading it. `!` follows the blank in ASCII. */
+    static const char sql[]
+        = "SELECT * FROM (SELECT key, coalesce((SELECT text FROM recording_text WHERE digest = "
+          "value), (SELECT group_concat(text, '') FROM recording_text WHERE digest > value || ' ' "
+          "AND digest < value || '!')) AS content, value FROM origin, json_each(inputs) "
+          "WHERE run_id = ?1) WHERE content IS NOT NULL";
     int version;
     return each_file(database_connection(d, &version), sql, run, add_to_document, document)
            || failure_set(failure, "cannot read the stored input files: the database is damaged");

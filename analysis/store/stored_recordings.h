@@ -3,8 +3,9 @@
  * hold passwords. Before schema 10, only recordings were stored.
  *
  * The private table `recording_text` exists only if a run has such a file. Its keys are the digests
- * in `origin.inputs`. It holds the bytes as they were saved, so a file of any schema can have
- * UTF-16 or Latin-1 from runs up to 0.14.0. Reading converts these, and keeps their digests. */
+ * in `origin.inputs`. Of a table, it holds only excerpts (see excerpt.h), each under the digest, a
+ * blank and its name. Runs up to 0.14.0 stored whole tables, and their files can have UTF-16 or
+ * Latin-1. Reading converts these, and keeps their digests. */
 #ifndef CONCLAVE_STORE_STORED_RECORDINGS_H
 #define CONCLAVE_STORE_STORED_RECORDINGS_H
 

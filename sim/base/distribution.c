@@ -45,7 +45,7 @@ const struct distribution_info distribution_infos[DISTRIBUTION_KIND_COUNT] = {
      {{"scale", PARAMETER_DURATION}, {"shape", PARAMETER_NUMBER}},
      NULL},
     {"empirical",
-     "interpolates between measured times in a file; a database keeps a copy",
+     "interpolates between measured times in a file; a database keeps the times",
      1,
      {{"file", PARAMETER_FILE}},
      "The file has one duration per line, or is a table, or the output of ping, fping, mtr or "

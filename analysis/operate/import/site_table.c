@@ -46,11 +46,12 @@ static struct slice first_cell(struct slice line, char separator)
     return take_cell(&line, separator);
 }
 
-/* An address has more than one point. */
+/* An address has more than one point, and a date more than one hyphen. */
 static bool is_time(struct slice cell)
 {
-    return begins_with_digit(cell) && strspn(cell.text, "0123456789., msun\xC2\xB5") >= cell.length
-           && !has(after(cell, "."), ".");
+    return begins_with_digit(cell)
+           && strspn(cell.text, "0123456789.,eE+- msun\xC2\xB5") >= cell.length
+           && !has(after(cell, "."), ".") && !has(after(cell, "-"), "-");
 }
 
 static bool is_empty(struct slice cell)

@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "scenarios/language/read/reader.h"
-#include "scenarios/language/samples/samples.h"
+#include "scenarios/language/samples/excerpt.h"
 #include "scenarios/language/text/units.h"
 
 /* Reads `FILE`, and then the unit of its numbers and `rtt` in any order. */
@@ -36,9 +36,10 @@ static bool read_empirical(struct reader *r, const struct yaml *at, struct slice
             return false;
         }
     }
-    struct slice text;
-    if (!read_input_file(r, at, path, &text) || !read_samples(r, at, path, text, &words, measured))
+    const struct measured_times *times = read_sample_file(r, at, path, &words);
+    if (times == NULL)
         return false;
+    *measured = *times;
     into->table = measured->table;
     into->table_count = measured->count;
     return true;
@@ -176,11 +177,24 @@ bool read_measured_distribution(struct reader *r, const struct yaml *value,
     return wrong == NULL;
 }
 
+/* A draw interpolates between two neighbouring samples, and each pair is equally likely. */
+static sim_ns mean_of_samples(const struct distribution *d)
+{
+    if (d->table_count == 1)
+        return d->table[0];
+    rng_word sum = 0;
+    for (uint32_t i = 1; i < d->table_count; i++)
+        sum += (uint64_t) d->table[i - 1] + (uint64_t) d->table[i];
+    return (sim_ns) (sum / (2 * (rng_word) (d->table_count - 1)));
+}
+
 sim_ns distribution_mean(const struct distribution *d)
 {
     enum { DRAWS = 256 };
     if (d->kind == DISTRIBUTION_EXPONENTIAL)
         return d->a;
+    if (d->kind == DISTRIBUTION_EMPIRICAL)
+        return mean_of_samples(d);
     struct rng stream = rng_stream(0, RNG_FAULT, 0, 0);
     rng_word sum = 0;
     for (unsigned i = 0; i < DRAWS; i++)

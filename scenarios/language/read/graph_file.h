@@ -33,4 +33,17 @@ graph_reader graph_read_adjacency;
 /* graph_matrix.c: an adjacency matrix. */
 graph_reader graph_read_matrix;
 
+struct file_graph {
+    const struct topology *topology;
+    uint32_t node_count;
+    const int32_t *identifiers; /* both as in struct graph_file */
+    const char **labels;
+};
+
+/* graph_file.c: reads the file that a function such as "edges" names, with one of these readers.
+ * Returns NULL after a diagnostic, or if there is no memory. */
+const struct file_graph *graph_read_file(struct reader *r, const struct yaml *at, const char *path,
+                                         const char *function, graph_reader *read,
+                                         uint32_t expected_count);
+
 #endif

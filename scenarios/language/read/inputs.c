@@ -5,7 +5,6 @@
 
 #include "scenarios/language/read/document.h"
 #include "scenarios/language/read/parameters.h"
-#include "scenarios/language/text/digest.h"
 
 static input_watcher *present_watcher;
 
@@ -60,7 +59,7 @@ static void tell_watcher(struct reader *r, const char *path)
 }
 
 /* False if the path is there already, or if memory is out. */
-static bool add_digest(struct reader *r, const char *path, const char *text, size_t length)
+static bool add_digest(struct reader *r, const char *path, const char *digits)
 {
     const char *before = r->scenario->inputs;
     sim_assert(before != NULL);
@@ -73,69 +72,90 @@ static bool add_digest(struct reader *r, const char *path, const char *text, siz
     (void) strcpy(end, ":");
     if (strstr(before, entry) != NULL)
         return false;
-    struct digest digest;
-    char digits[DIGEST_TEXT_SIZE];
-    digest_begin(&digest);
-    digest_add(&digest, text, length);
-    digest_end(&digest, digits);
     (void) sprintf(inputs, "%.*s%s%s\"%s\"}", (int) kept, before, kept > 1 ? "," : "", entry,
                    digits);
     r->scenario->inputs = inputs;
     return true;
 }
 
-void note_input(struct reader *r, const char *path, const char *text, size_t length)
+void input_digest(const char *text, size_t length, char digest[DIGEST_TEXT_SIZE])
 {
-    if (add_digest(r, path, text, length) && present_watcher != NULL)
-        tell_watcher(r, path);
+    struct digest sum;
+    digest_begin(&sum);
+    digest_add(&sum, text, length);
+    digest_end(&sum, digest);
 }
 
-bool note_input_place(struct reader *r, const struct yaml *at, struct input_place place)
+const struct input_place *note_input_place(struct reader *r, const struct yaml *at,
+                                           struct input_place place)
 {
     const struct input_place *known = place_of(r->places, place.path);
     const bool is_other_file = known != NULL && strcmp(known->owner, place.owner) != 0;
     /* The text of the merged scenario has only the path. */
-    if (is_other_file
-        && (known->length != place.length || memcmp(known->text, place.text, place.length) != 0)) {
+    if (is_other_file && strcmp(known->digest, place.digest) != 0) {
         complain(r, at, "rename one of them", "`%.100s` is another file here than in %.200s",
                  place.path, known->owner);
-        return false;
+        return NULL;
     }
+    struct input_place *added = arena_take(r->arena, sizeof *added);
+    if (added == NULL)
+        return NULL;
+    *added = place;
     if (known == NULL) {
-        struct input_place *added = arena_take(r->arena, sizeof *added);
-        if (added == NULL)
-            return false;
-        *added = place;
         added->next = r->places;
         r->places = added;
     }
-    note_input(r, place.path, place.saved, place.saved_length);
-    return true;
+    if (add_digest(r, place.path, place.digest) && present_watcher != NULL)
+        tell_watcher(r, place.path);
+    return added;
+}
+
+void share_input(struct reader *r, const struct input_place *place, const char *excerpt,
+                 const char *text)
+{
+    for (const struct shared_input *s = r->shared; s != NULL; s = s->next)
+        if (strcmp(s->path, place->path) == 0 && strcmp(s->excerpt, excerpt) == 0)
+            return;
+    struct shared_input *added = arena_take(r->arena, sizeof *added);
+    if (added == NULL)
+        return;
+    *added = (struct shared_input){place->path,
+                                   place->digest,
+                                   excerpt,
+                                   text != NULL ? text : place->text,
+                                   text != NULL ? strlen(text) : place->length,
+                                   r->shared};
+    r->shared = added;
+}
+
+const struct shared_input *scenario_shared_inputs(const struct scenario *scenario)
+{
+    return ((const struct scenario_owner *) scenario)->shared;
 }
 
 bool document_add_input(struct document *document, const struct source *file)
 {
-    return document_add_converted_input(document, file, file->text, file->length);
+    char digest[DIGEST_TEXT_SIZE];
+    input_digest(file->text, file->length, digest);
+    return document_add_stored_input(document, file, digest);
 }
 
-bool document_add_converted_input(struct document *document, const struct source *saved,
-                                  const char *text, size_t length)
+bool document_add_stored_input(struct document *document, const struct source *file,
+                               const char *digest)
 {
     struct arena *arena = &document->arena;
     struct input_place *added = arena_take(arena, sizeof *added);
-    const char *path = arena_text(arena, saved->name, strlen(saved->name));
-    const char *bytes = arena_text(arena, saved->text, saved->length);
-    const char *copy = text == saved->text ? bytes : arena_text(arena, text, length);
-    if (added == NULL || path == NULL || bytes == NULL || copy == NULL)
+    const char *path = arena_text(arena, file->name, strlen(file->name));
+    const char *text = arena_text(arena, file->text, file->length);
+    if (added == NULL || path == NULL || text == NULL)
         return false;
     *added = (struct input_place){.path = path,
                                   .owner = document->source.name,
-                                  .text = copy,
-                                  .length = length,
-                                  .saved = bytes,
-                                  .saved_length = saved->length,
+                                  .text = text,
+                                  .length = file->length,
                                   .next = document->places,
                                   .is_copy = true};
+    (void) snprintf(added->digest, sizeof added->digest, "%s", digest);
     document->places = added;
     return true;
 }
@@ -145,6 +165,6 @@ const struct input_place *use_input_copy(struct reader *r, const char *path)
     const struct input_place *place = place_of(r->places, path);
     if (place == NULL || !place->is_copy)
         return NULL;
-    (void) add_digest(r, path, place->saved, place->saved_length);
+    (void) add_digest(r, path, place->digest);
     return place;
 }

@@ -3,26 +3,26 @@
 #define CONCLAVE_LANGUAGE_INPUTS_H
 
 #include "scenarios/language/read/reader.h"
+#include "scenarios/language/text/digest.h"
 
-/* Adds a digest of the file's text to scenario->inputs, as {"latencies":"3a7bd3e2360a3d29"}. A path
- * that is there already stays as it is. Does nothing if memory is out; the arena knows that. */
-void note_input(struct reader *r, const char *path, const char *text, size_t length);
+void input_digest(const char *text, size_t length, char digest[DIGEST_TEXT_SIZE]);
 
 /* A file that a scenario has read. */
 struct input_place {
     const char *path;  /* as written */
     const char *owner; /* the scenario or the base in whose folder it lies */
-    const char *text;
+    const char *text;  /* with a NUL behind it */
     size_t length;
-    const char *saved; /* the bytes that the digest covers; see document_add_converted_input() */
-    size_t saved_length;
+    char digest[DIGEST_TEXT_SIZE]; /* of the file as it was saved */
     const struct input_place *next;
     bool is_copy; /* see document_add_input() */
 };
 /* The file in whose folder a path lies that stands at `at`. */
 const char *input_owner(const struct reader *r, const struct yaml *at, const char *path);
-/* Notes the file, also as note_input() does. False after a diagnostic, or if memory is out. */
-bool note_input_place(struct reader *r, const struct yaml *at, struct input_place place);
+/* Notes the file, and adds its digest to scenario->inputs, as {"latencies":"3a7bd3e2360a3d29"}.
+ * Returns a copy of the place; NULL after a diagnostic, or if memory is out. */
+const struct input_place *note_input_place(struct reader *r, const struct yaml *at,
+                                           struct input_place place);
 /* The files that the scenario has read; NULL if there are none. */
 const struct input_place *scenario_inputs(const struct scenario *scenario);
 /* For a document whose text was written from the scenario, which must outlive it: it finds the
@@ -31,11 +31,25 @@ void document_borrow_inputs(struct document *document, const struct scenario *sc
 /* From now on, the document's scenarios read a copy of this text instead of the file with its name.
  * False: out of memory. */
 bool document_add_input(struct document *document, const struct source *file);
-/* The same for a file that was saved in another encoding. It keeps the digest of its bytes. */
-bool document_add_converted_input(struct document *document, const struct source *saved,
-                                  const char *text, size_t length);
+/* The same for a text that stands for a file with this digest: its excerpts, or a conversion. */
+bool document_add_stored_input(struct document *document, const struct source *file,
+                               const char *digest);
 /* Such a copy, whose digest it notes; or NULL. No file is read, so the watcher hears nothing. */
 const struct input_place *use_input_copy(struct reader *r, const char *path);
+
+/* What a database or a page needs of a file to repeat the scenario. */
+struct shared_input {
+    const char *path, *digest;
+    const char *excerpt; /* its name (see excerpt.h); "": the text is the whole file */
+    const char *text;
+    size_t length;
+    const struct shared_input *next;
+};
+/* Adds an excerpt, or with "" and NULL the whole file, unless the scenario has that already. Does
+ * nothing if memory is out; the arena knows that. */
+void share_input(struct reader *r, const struct input_place *place, const char *excerpt,
+                 const char *text);
+const struct shared_input *scenario_shared_inputs(const struct scenario *scenario);
 
 /* The watcher hears the path of every such file, from any thread. It returns NULL, or a text that
  * says why the scenario must not use the file. Call this before the first scenario is read. */

@@ -9,6 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "scenarios/language/read/input_cache.h"
 #include "scenarios/language/read/inputs.h"
 #include "scenarios/language/samples/samples.h"
 #include "scenarios/language/text/arena_failure.h"
@@ -42,9 +43,9 @@ static int open_below(const char *folder, char *path, const char **why)
 
 /* Opens a file after resolving its links, which must stay inside the folder. Kubernetes mounts each
  * file of a ConfigMap as a link to `..data/`. */
-static int open_inside(struct reader *r, const char *folder, const char *path, const char **why)
+static int open_inside(struct arena *arena, const char *folder, const char *path, const char **why)
 {
-    const char *joined = arena_format(r->arena, "%s/%s", folder, path);
+    const char *joined = arena_format(arena, "%s/%s", folder, path);
     char *real_folder = realpath(folder, NULL);
     char *real_path = joined != NULL && real_folder != NULL ? realpath(joined, NULL) : NULL;
     if (real_path == NULL && errno == ENOMEM)
@@ -64,7 +65,8 @@ static int open_inside(struct reader *r, const char *folder, const char *path, c
 }
 
 /* Reads a whole file. Returns NULL and sets *why if this fails. */
-static char *read_all(struct arena *arena, int file, size_t *length, const char **why)
+static char *read_all(struct arena *arena, int file, size_t *length, char limit[LIMIT_TEXT_MAX],
+                      const char **why)
 {
     struct stat status;
     if (fstat(file, &status) != 0 || !S_ISREG(status.st_mode)) {
@@ -72,8 +74,7 @@ static char *read_all(struct arena *arena, int file, size_t *length, const char 
         return NULL;
     }
     if ((uintmax_t) status.st_size > SAMPLE_BYTES_MAX) {
-        char *limit = arena_take(arena, LIMIT_TEXT_MAX);
-        *why = limit == NULL ? "out of memory" : limit_write(limit, LIMIT_SAMPLES);
+        *why = limit_write(limit, LIMIT_SAMPLES);
         return NULL;
     }
     const size_t size = (size_t) status.st_size;
@@ -112,12 +113,21 @@ static const char *folder_of(struct reader *r, const char *file)
     return slash == file ? "/" : arena_text(r->arena, file, (size_t) (slash - file));
 }
 
+/* Its key in the cache; NULL if there is no memory. */
+static const char *key_of(struct reader *r, const char *folder, const char *path)
+{
+    return folder != NULL ? arena_format(r->arena, "file %s/%s", folder, path) : NULL;
+}
+
 static bool exists_beside(struct reader *r, const char *owner, const char *path)
 {
     const char *folder = folder_of(r, owner);
     const char *joined = folder != NULL ? arena_format(r->arena, "%s/%s", folder, path) : NULL;
-    if (joined == NULL)
+    const char *key = key_of(r, folder, path);
+    if (joined == NULL || key == NULL)
         return false;
+    if (input_cache_find(key) != NULL)
+        return true;
     /* The playground's file system has no access() or stat(). */
     const int file = open(joined, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
     if (file < 0)
@@ -137,7 +147,7 @@ static const char *owner_of(struct reader *r, const struct yaml *at, const char 
                                                                                       : owner;
 }
 
-static bool take_text(struct reader *r, const struct input_place *place, struct slice *text)
+bool decode_input(struct reader *r, const struct input_place *place, struct slice *text)
 {
     struct source file = {place->path, place->text, place->length};
     const bool good = encoding_read(r->arena, &file, BAD_BYTES_NONE, r->diagnostics);
@@ -145,35 +155,67 @@ static bool take_text(struct reader *r, const struct input_place *place, struct 
     return good;
 }
 
-bool read_input_file(struct reader *r, const struct yaml *at, const char *path, struct slice *text)
+struct file_request {
+    const char *folder, *path;
+    const char *why; /* it cannot be read */
+    char limit[LIMIT_TEXT_MAX];
+};
+
+/* Makes a place with only the text and its digest. */
+static const void *load_file(struct arena *arena, void *context)
+{
+    struct file_request *request = context;
+    struct input_place *place = arena_take(arena, sizeof *place);
+    const int file
+        = place != NULL ? open_inside(arena, request->folder, request->path, &request->why) : -1;
+    if (file < 0)
+        return NULL;
+    place->text = read_all(arena, file, &place->length, request->limit, &request->why);
+    close(file);
+    if (place->text == NULL)
+        return NULL;
+    input_digest(place->text, place->length, place->digest);
+    return place;
+}
+
+const struct input_place *find_input(struct reader *r, const struct yaml *at, const char *path)
 {
     if (!path_is_inside(path)) {
         complain(r, at, NULL,
                  "cannot read `%.200s`: the file must be inside the scenario's folder, and its "
                  "path must not contain `..`",
                  path);
-        return false;
+        return NULL;
     }
     const struct input_place *copy = use_input_copy(r, path);
     if (copy != NULL)
-        return take_text(r, copy, text);
-    const char *owner = owner_of(r, at, path), *folder = folder_of(r, owner), *why = NULL;
-    if (folder == NULL)
-        return false;
-    int file = open_inside(r, folder, path, &why);
-    text->text = file >= 0 ? read_all(r->arena, file, &text->length, &why) : NULL;
-    if (file >= 0)
-        close(file);
-    if (text->text == NULL) {
+        return copy;
+    const char *owner = owner_of(r, at, path), *folder = folder_of(r, owner);
+    const char *key = key_of(r, folder, path);
+    if (key == NULL)
+        return NULL;
+    struct file_request request = {folder, path, .why = "out of memory"};
+    const struct input_place *loaded = input_cache_get(r->arena, key, load_file, &request);
+    if (loaded == NULL) {
         const bool is_elsewhere = strcmp(folder, ".") != 0 && !exists_beside(r, owner, path);
         complain(r, at,
                  is_elsewhere
                      ? arena_format(r->arena, "put it into the scenario's folder, %.200s", folder)
                      : NULL,
-                 "cannot read `%.200s`: %s", path, why);
-        return false;
+                 "cannot read `%.200s`: %s", path, request.why);
+        return NULL;
     }
-    const struct input_place place = {
-        path, owner, text->text, text->length, .saved = text->text, .saved_length = text->length};
-    return note_input_place(r, at, place) && take_text(r, &place, text);
+    struct input_place place = *loaded;
+    place.path = path;
+    place.owner = owner;
+    return note_input_place(r, at, place);
+}
+
+bool read_input_file(struct reader *r, const struct yaml *at, const char *path, struct slice *text)
+{
+    const struct input_place *place = find_input(r, at, path);
+    if (place == NULL)
+        return false;
+    share_input(r, place, "", NULL);
+    return decode_input(r, place, text);
 }

@@ -161,16 +161,18 @@ static bool begins_rows(const struct text_table *above, struct slice line)
 {
     if (begins_like_number(line) || is_one_value(line))
         return true;
+    /* The line above was a title if this one names the times, too. */
+    struct text_table own = *above;
+    table_set_heading(&own, (struct table_line){.text = line});
+    if (above->column_count == 1 && naming_of(value_of(above->heading.text)) >= NAMES_UNIT)
+        return own.separator == ' ' && naming_of(value_of(line)) == NAMES_NO_TIMES;
     if (!names_column(above))
         return false;
     const bool fits = table_row_fits(above, line);
+    const bool has_number = table_has_number(line, above->separator);
     if (above->separator == ' ')
-        return fits && table_has_number(line, ' ');
-    /* The line above was a title if this one names the column, too. */
-    struct text_table own = *above;
-    table_set_heading(&own, (struct table_line){.text = line});
-    return table_has_number(line, above->separator) ? fits || !names_column(&own)
-                                                    : fits && !names_column(&own);
+        return fits && has_number;
+    return names_column(&own) ? fits && has_number : fits || has_number;
 }
 
 static const struct table_kind table_of_times = {without_timestamp, begins_rows, true};

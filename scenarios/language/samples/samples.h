@@ -77,9 +77,12 @@ bool are_listed_samples(struct slice text);
 bool read_listed_samples(struct reader *r, const struct yaml *at, struct slice text,
                          struct distribution *into);
 
-/* file.c: reads a file in the scenario's folder; one that `--set` names can also be in the current
- * folder. *text is a result of encoding_read(). Returns false after a diagnostic, or if there is no
- * memory. */
+/* file.c: finds a file in the scenario's folder; one that `--set` names can also be in the current
+ * folder. Returns NULL after a diagnostic, or if there is no memory. */
+const struct input_place *find_input(struct reader *r, const struct yaml *at, const char *path);
+/* *text is a result of encoding_read(). False after a diagnostic, or if there is no memory. */
+bool decode_input(struct reader *r, const struct input_place *place, struct slice *text);
+/* Both, for a file that databases and pages keep whole. For a table, see excerpt.h. */
 bool read_input_file(struct reader *r, const struct yaml *at, const char *path, struct slice *text);
 
 #endif

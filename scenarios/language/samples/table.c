@@ -27,7 +27,7 @@ static bool consists_of(struct slice text, const char *characters)
 static bool is_decoration(struct slice line)
 {
     const bool is_rule = consists_of(line, "-=:|+ \t") && (has(line, "--") || has(line, "=="));
-    return is_rule || consists_of(line, ";\t|, \"");
+    return is_rule || slice_begins(line, "```") || consists_of(line, ";\t|, \"");
 }
 
 /* A tab at either end of a line separates an empty cell, whereas a bar at its start does not. */

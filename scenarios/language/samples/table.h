@@ -50,7 +50,7 @@ static inline bool table_has_line(const struct table_line *line)
 {
     return line->text.length > 0;
 }
-/* Goes to the next line that is no comment, empty row or rule such as `|---|---|`. */
+/* Goes to the next line that is no comment, empty row, code fence or rule like `|---|`. */
 void table_advance(struct table_line *line);
 /* The number of such lines from this one on. */
 uint32_t table_lines_left(struct table_line line);

@@ -29,6 +29,46 @@ network: {links: [{from: n1, to: all, latency: empirical(lossy.txt), loss: 1%}]}
 network: {latency: empirical(lossy.txt), links: [{from: n1, to: all, latency: empirical(whole.txt)}]}|network: {latency: empirical(times.txt), loss: 50%, links: [{from: n1, to: all, latency: empirical(times.txt), loss: 0%}]}
 END
 
+# ---- A database has only what was understood, and repeats its runs without the files ----
+mkdir own
+printf '%s\n' '# token=CANARY' url,latency /?token=CANARY,12 /?token=CANARY,14.5 /,14.5 >own/requests.csv
+printf '%s\n' from,to,label 10,20,CANARY 20,30,CANARY 30,40,CANARY >own/graph.csv
+cp lossy.txt own
+printf '%s%s\n' "$head" 'network: {latency: "empirical(requests.csv, ms, rtt)"}
+disk: {sync: "empirical(requests.csv, us)"}
+variants: [{name: table}, {name: ping, set: {network.latency: empirical(lossy.txt)}}]' >own/times.yaml
+echo '{duration: 2s, algorithm: echo, network: {topology: edges(graph.csv)}}' >own/graph.yaml
+ends_with 0 sweep own/times.yaml --runs 1 --db times.db
+ends_with 0 run own/graph.yaml --db graph.db
+digest=$(sha256sum own/requests.csv | cut -c1-16)
+rm -r own
+ends_with 0 merge merged.db times.db
+if grep -qa 'CANARY\|icmp_seq' times.db graph.db merged.db; then fail "a database has ignored text"; fi
+[ "$(sqlite3 times.db "SELECT inputs ->> '\$.\"requests.csv\"' FROM origin WHERE run_id = 1")" = "$digest" ] \
+    || fail "the digest is not that of the file"
+for run in 1 2; do ends_with 0 replay merged.db "$run"; done
+ends_with 0 replay graph.db 1
+ends_with 2 run times.db 1 --set 'network.latency=empirical(requests.csv, s)'
+says 'read in another way'
+sqlite3 times.db "UPDATE recording_text SET text = text || '1 1' || char(10)"
+ends_with 1 run times.db 1
+says 'are damaged'
+
+# ---- A command sees one version of a file ----
+printf '%snetwork: {latency: empirical(growing.txt)}\n' "$head" >growing.yaml
+echo 1ms >growing.txt
+while echo 2ms >>growing.txt; do sleep 0.001; done &
+writer=$!
+status=0
+"$conclave" sweep growing.yaml --vary cluster.nodes=3..40 --runs 1 --db growing.db --quiet >out || status=$?
+kill "$writer"
+[ "$status" = 0 ] || fail "the sweep has failed"
+[ "$(sqlite3 growing.db 'SELECT count(DISTINCT inputs) FROM origin')" = 1 ] || fail "the variants have other samples"
+
+# ---- The mean includes rare samples: 2 * (994 * 1ms + 500.5ms + 4 * 1s) / 999 ----
+ends_with 0 check plain.yaml --set 'network.latency=empirical(1ms x995, 1s x5)'
+says '11 ms on average'
+
 # ---- An old database with a file that is now refused ----
 printf '%snetwork: {latency: "empirical(times.txt, ms)"}\n' "$head" >s.yaml
 ends_with 0 sweep s.yaml --vary cluster.nodes=3,5 --runs 3 --db old.db

@@ -149,6 +149,7 @@ Test(ping, the_heading_of_a_table_decides_as_for_empirical)
     static const char *const read[][2] = {
         {"from,to,rtt_us\na,b,800\nb,c,900\n", "[n1, n2], latency: 400us}"},
         {"RTT (s),a,b\na,,0.08\nb,0.08,\n", "[n1, n2], latency: 40ms}"},
+        {"from,to,rtt\na,b,8e+01\n", "[n1, n2], latency: 40ms}"},
         {"from,to,one_way_ms\na,b,80\n", "[n1, n2], latency: 80ms}"},
         {"seq,host,rtt_ms\n1,b,2\n2,b,2\n", "latency: 1ms  "},
         {"host,ttl,rtt_ms\nb,64,2\nb,64,2\n", "latency: 1ms  "},

@@ -442,6 +442,7 @@ Test(samples, one_value_per_line_has_decimal_commas_below_a_heading_or_in_quotes
         {"\"1,2\"\n\"2,5\"\n", "1200 2500"},
         {"Latency (ms),\n1,\n2,\n", "1000 2000"},
         {"Measured on Monday, in rack 4\n20\n", "20000"},
+        {"```csv\nLatency\nms\n20\n```\n", "20000"},
         {"0ms\n20\n", "0 20000"},
         {"ms\n0\n20\n", "0 20000"},
         {"20\n0\n", "0 20000"},
@@ -520,6 +521,7 @@ Test(samples, a_table_that_can_be_misread_is_refused_with_its_line_and_cause)
         {"latency_ms;host\n20;web\n1100;Grand total\n", "line 3: this line is a total"},
         {"seq,latency_ms\n1,20\n,1100\n", "line 3: this line is a total"},
         {"host,latency_ms\nweb,20\nAverage:,20\n", "line 3: this line is a total"},
+        {"latency_ms\nabout 5\n20\n", "line 2: this line is not a number"},
         {"-5\n20\n", "line 1: `-5` must not be negative"},
         {"RTT/2 (ms)\n20\n", "line 1: this line can mean round trips or one-way times"},
     };
