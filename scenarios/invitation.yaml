@@ -15,7 +15,7 @@ about: |
       are longer: 0.15 s on average instead of 0.05 s.
     - `bully`: the split brain lasts 10.0 s. Bully needs 49 messages per second instead of
       127, because Invitation's coordinators look for other groups all the time.
-    - `slow network`: the latency sometimes exceeds the 10 ms that Bully assumes as its limit.
+    - `slow network`: the latency sometimes exceeds 10 ms, which Bully is told is its limit.
       Invitation has 0.4 spurious elections in a run, and none on the fast network.
     - `slow network, bully`: Bully has 87 spurious elections on the same network.
     - `no delay`: all coordinators invite each other at the same time, and none of them
@@ -52,7 +52,7 @@ variants:
   - {name: bully, set: {algorithm: bully}}
   - {name: slow network, set: {network.latency: "exponential(12ms)"}}
   # `check` warns of it: messages are slower than Bully assumes. This variant tests exactly that.
-  - {name: "slow network, bully", set: {algorithm: bully, network.latency: "exponential(12ms)"}}
+  - {name: "slow network, bully", set: {algorithm: bully, bully.message_delay: 10ms, network.latency: "exponential(12ms)"}}
 
 expect:
   - safety_violations == 0

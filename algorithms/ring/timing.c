@@ -4,7 +4,9 @@ static const char *const rank_words[] = {"priority", "id", NULL};
 
 const struct field ring_options[RING_OPTIONS] = {
     FIELD(struct ring_config, message_delay, FIELD_DURATION, "10ms",
-          "upper bound on the message delay", NULL),
+          "upper bound on the message delay; if it is not set, the highest usual latency of the "
+          "network (3 times that over TCP, for the handshake), but at least this default",
+          NULL),
     FIELD(struct ring_config, processing_delay, FIELD_DURATION, "1ms",
           "longest time to handle a message; a node waits 2 * message_delay + processing_delay for "
           "an acknowledgement",

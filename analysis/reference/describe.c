@@ -138,11 +138,9 @@ static void print_scaled_times(const struct algorithm *a)
         return;
     text_line("\n`failure_timeout: T` sets");
     for (const struct scaled_time *t = a->scaled_times; t->option != NULL; t++) {
-        text_printf("  %-20s ", t->option);
         if (t->bounds_latency)
-            text_printf("the highest latency (3 times that over TCP), but at least the default");
-        else
-            text_printf("%g T", t->percent / 100.0);
+            continue;
+        text_printf("  %-20s %g T", t->option, t->percent / 100.0);
         if (t->max_percent > 0)
             text_printf(" to %g T", t->max_percent / 100.0);
         if (t->in_whole_seconds && failure_timeout_rounding_option(a) != NULL)

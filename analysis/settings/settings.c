@@ -7,6 +7,7 @@
 #include "scenarios/language/read/catalog.h"
 #include "scenarios/language/read/describe.h"
 #include "scenarios/language/read/failure_timeout.h"
+#include "scenarios/language/read/latency_bound.h"
 #include "scenarios/language/systems/size.h"
 #include "scenarios/language/systems/translation.h"
 #include "sim/assert.h"
@@ -44,14 +45,15 @@ static void read_option(struct tune_setting *t, const struct scenario *s, const 
         t->present.max = t->present.min;
         write_duration(t->written, t->present.min);
     }
+    if (latency_bound_follows_network(scenario_tree(s), s->algorithm, field->name))
+        write_duration(t->standard, t->present.min);
+    else if (field->default_text != NULL)
+        (void) snprintf(t->standard, sizeof t->standard, "%s", field->default_text);
     struct sim_range standard = {0};
     const char *why;
-    if (t->kind != TUNE_SWITCH && field->default_text != NULL
-        && read_range(field->default_text, strlen(field->default_text), &standard, &why)
+    if (t->kind != TUNE_SWITCH && read_range(t->standard, strlen(t->standard), &standard, &why)
         && standard.min > 0)
         t->of_default = (double) t->present.min / (double) standard.min;
-    if (field->default_text != NULL)
-        (void) snprintf(t->standard, sizeof t->standard, "%s", field->default_text);
     t->is_default = strcmp(t->standard, t->written) == 0
                     || (t->of_default == 1 && t->present.max == standard.max);
 }

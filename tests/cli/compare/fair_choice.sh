@@ -87,14 +87,14 @@ sweep defaults 20 --set 'faults=[]' --vary raft.heartbeat_interval=20ms,50ms
 chooses raft.heartbeat_interval=50ms
 
 # ---- A latency above `message_delay` fails nothing, but supports no recommendation ----
-late=(--set network.latency=5ms..15ms)
+late=(--set network.latency=5ms..15ms --set bully.message_delay=10ms)
 ends_with 0 check defaults.yaml --strict --set algorithm=bully "${late[@]}"
 says 'note: `message_delay`' '--set bully.message_delay=15ms'
-ends_with 0 check defaults.yaml --set algorithm=ring --set 'network.links=[{between: [n2, n3], latency: 1ms..12ms}]'
+ends_with 0 check defaults.yaml --set algorithm=ring --set ring.message_delay=10ms --set 'network.links=[{between: [n2, n3], latency: 1ms..12ms}]'
 says '--set ring.message_delay=12ms'
-ends_with 0 check defaults.yaml --set algorithm=bully --set network.latency=1ms..10.02ms # below 1 %
+ends_with 0 check defaults.yaml --set algorithm=bully --set bully.message_delay=10ms --set network.latency=1ms..10.02ms # below 1 %
 omits 'upper bound'
-ends_with 0 check crash.yaml --set algorithm=bully --set 'network.latency=exponential(10ms)' # fitted by failure_timeout
+ends_with 0 check crash.yaml --set algorithm=bully --set 'network.latency=exponential(10ms)' # fitted to the network
 omits 'upper bound'
 sweep defaults 20 "${late[@]}" --vary algorithm=raft,bully
 chooses_nothing

@@ -24,7 +24,9 @@ for algorithm in "${algorithms[@]}"; do
     latency=8s
     [ "$algorithm" != manual_failover ] || latency=1h
     scenario "algorithm: $algorithm"
-    call check cluster.yaml --set network.latency=$latency; matches 'warning: .* is shorter than'
+    slow=(--set "network.latency=$latency")
+    case $algorithm in bully | ring | hirschberg_sinclair) slow+=(--set "$algorithm.message_delay=10ms") ;; esac
+    call check cluster.yaml "${slow[@]}"; matches 'warning: .* is shorter than'
     call check cluster.yaml; omits 'is shorter than'
 done
 

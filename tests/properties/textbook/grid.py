@@ -48,6 +48,8 @@ class Cell(NamedTuple):
             "network": {"latency": self.latency, "loss": f"{self.loss}%", "duplicate": f"{self.duplicates}%"},
             "variants": [{"name": "model"}, {"name": "textbook", "set": {"algorithm": f"textbook_{self.algorithm}"}}],
         }
+        if self.algorithm == "bully":
+            scenario["bully"] = {"message_delay": "10ms"}  # the textbook's timeouts do not follow the network
         if self.algorithm == "lease":
             scenario["lease"] = {"identity": "node"}  # client-go leaves the holder's name to its caller
         if self.fault == "lost reply":

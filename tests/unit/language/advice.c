@@ -275,7 +275,8 @@ Test(advice, a_warning_about_a_short_timeout_names_the_slowest_pair)
                      "network: {latency: 80ms, links: [{between: [all, all], latency: 5ms}]}\n");
     expect_no_advice(HEAD "network: {latency: 75ms}\n");
     expect_advice(HEAD "network: {latency: 76ms}\n", "round trip");
-    expect_advice("duration: 30s\ncluster: {nodes: 3}\nalgorithm: bully\nnetwork: {latency: 11ms}",
+    expect_advice("duration: 30s\ncluster: {nodes: 3}\nalgorithm: bully\nnetwork: {latency: 11ms}\n"
+                  "bully: {message_delay: 10ms}",
                   "`message_delay` (10ms) is shorter than the latency from n1 to n2 (11ms)");
 }
 
