@@ -389,7 +389,7 @@ static enum exit_status answer(const struct search *s, unsigned low, const char 
     return fails_strictly ? EXIT_FAILED : EXIT_WELL;
 }
 
-/* The varied key itself can be idle, or can turn `failure_timeout` off. */
+/* The varied key itself can be idle. */
 static enum exit_status advise_on_ends(const struct search *s)
 {
     enum exit_status status;

@@ -58,8 +58,7 @@ static void read_option(struct tune_setting *t, const struct scenario *s, const 
                     || (t->of_default == 1 && t->present.max == standard.max);
 }
 
-/* The key stands for each option that it sets, because a change of one option would reset the
- * others to their defaults. */
+/* The key stands for each option that it sets, so that a change keeps their ratios. */
 static void read_failure_timeout(struct tune_setting *t, const struct scenario *s)
 {
     const bool is_rounded
@@ -163,8 +162,8 @@ bool tune_setting_read(struct tune_setting *setting, const struct scenario *scen
         return false;
     (void) snprintf(setting->key, sizeof setting->key, "%.70s.%.80s", settings_owner(scenario),
                     name);
-    const bool is_shorthand
-        = scenario->failure_timeout > 0 && strcmp(name, FAILURE_TIMEOUT_KEY) == 0;
+    const bool is_shorthand = failure_timeout_applies(scenario_tree(scenario), scenario->algorithm)
+                              && strcmp(name, FAILURE_TIMEOUT_KEY) == 0;
     if (is_shorthand
         || failure_timeout_behind(scenario_tree(scenario), scenario->algorithm, name) != NULL) {
         read_failure_timeout(setting, scenario);

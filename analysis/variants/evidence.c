@@ -161,15 +161,12 @@ static bool silences(const struct scenario *s, sim_ns election_timeout)
 
 static sim_ns applied_failure_timeout(const struct scenario *s)
 {
-    const bool applies = s->failure_timeout > 0
-                         && failure_timeout_conflict(scenario_tree(s), s->algorithm) == NULL;
-    return applies ? s->failure_timeout : 0;
+    return failure_timeout_applies(scenario_tree(s), s->algorithm) ? s->failure_timeout : 0;
 }
 
 static bool takes_failure_timeout(const struct scenario *s)
 {
-    const bool has_rule = *s->system == '\0' && s->algorithm->scaled_times != NULL;
-    return has_rule && failure_timeout_conflict(scenario_tree(s), s->algorithm) == NULL;
+    return *s->system == '\0' && failure_timeout_can_apply(scenario_tree(s), s->algorithm);
 }
 
 static bool keeps_own_times(const struct scenario *s)

@@ -51,7 +51,7 @@ struct traits {
     uint32_t tolerates; /* so many members may fail, whichever they are; or TOLERATES_UNKNOWN */
     double duration;    /* of a run */
     double election_timeout; /* how long a node waits for a silent leader; 0: unknown */
-    double failure_timeout;  /* if it sets the times of the algorithm; else 0 */
+    double failure_timeout;  /* if it sets the timeout of the algorithm; else 0 */
     double least_timeout;    /* the shortest stall that can depose its leader; 0: unknown */
     double handover;    /* two leaders that overlap no longer than this are only handing over */
     double interval;    /* between two writes; 0: there are none */
@@ -76,7 +76,7 @@ struct traits {
     bool voids_invariants; /* a fault erases a disk, and the algorithm assumes durable storage */
     bool silences;        /* a fault cuts links in other words: by total loss, or by a huge delay */
     bool ends_with_steps; /* so each run has its own length */
-    bool keeps_own_times; /* the scenario has a `failure_timeout`, which does not set them */
+    bool keeps_own_times; /* the scenario has a `failure_timeout`, which is not its timeout */
     bool takes_failure_timeout; /* that key would set its times */
     bool knows_least_timeout;   /* else `least_timeout` is only `election_timeout` */
     bool has_convergence;       /* see convergence_applies() */

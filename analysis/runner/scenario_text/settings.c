@@ -137,9 +137,16 @@ static void write_overrides(struct model *m, const struct translation *t)
 
 bool model_has_failure_timeout(const struct model *m)
 {
+    return failure_timeout_applies(m->root, m->s->algorithm);
+}
+
+static bool writes_scaled_time(const struct model *m)
+{
     const struct algorithm *a = m->s->algorithm;
-    return a->scaled_times != NULL
-           && failure_timeout_behind(m->root, a, a->scaled_times->option) != NULL;
+    for (const struct scaled_time *t = a->scaled_times; t->option != NULL; t++)
+        if (failure_timeout_behind(m->root, a, t->option) == NULL)
+            return true;
+    return false;
 }
 
 void model_settings(struct model *m)
@@ -163,7 +170,8 @@ void model_settings(struct model *m)
     const bool is_scaled = model_has_failure_timeout(m);
     m->label = "times";
     model_line(m, "%s%s", l.times,
-               is_scaled ? TEXT(m, " (from " FAILURE_TIMEOUT_KEY " %s)",
+               is_scaled ? TEXT(m, " (%sfrom " FAILURE_TIMEOUT_KEY " %s)",
+                                writes_scaled_time(m) ? "partly " : "",
                                 model_time(s->failure_timeout).text)
                          : "");
     if (scaled == NULL && s->algorithm->patience != NULL)

@@ -18,16 +18,8 @@ void look_at_failure_timeout(struct look *l)
              "`failure_timeout` has no rule for `%s`; an algorithm or a system without one keeps "
              "its own times",
              *l->scenario->system != '\0' ? l->scenario->system : a->name);
-    if (timeout == 0)
+    if (!failure_timeout_applies(l->root, a))
         return;
-    const char *own = failure_timeout_conflict(l->root, a);
-    if (own != NULL) {
-        tell(l, warn_about(l, p, own, NULL),
-             "`failure_timeout` sets no time of %s, because the scenario sets `%s.%s`; times that "
-             "it does not set keep their defaults",
-             a->name, a->name, own);
-        return;
-    }
     const char *fix = failure_timeout_rounding_option(a) != NULL ? "; `" WHOLE_SECONDS_OPTION
                                                                    ": false` avoids that"
                                                                  : "";

@@ -35,15 +35,22 @@ means bully "$bully, message_delay: 90ms" --set network.latency=10ms..30ms --set
 means bully "$bully, message_delay: 80ms" --set 'cluster.overrides={n1: {network.latency: 80ms}, n2: {bully.detection_timeout: 4s}}'
 means bully "$bully, message_delay: 30ms" --set network.latency=30ms --set 'cluster.overrides={n2: {bully.message_delay: 10ms}}'
 
-# One time of the scenario's own turns the key off, but only for that algorithm.
-means raft '' --set raft.heartbeat_interval=50ms
-says 'warning:' 'sets no time of raft' raft.heartbeat_interval
-means bully "$bully" --set raft.heartbeat_interval=50ms
-omits 'sets no time'
+# A time of the scenario's own overrides only itself, and only for its algorithm.
+means raft 'election_timeout: 5s..10s' --set raft.heartbeat_interval=100ms
+omits warning
+means bully "$bully" --set raft.heartbeat_interval=100ms
+means bully "$bully" --set bully.message_delay=20ms --set network.latency=15ms
+refuses 'retry_period' check equal.yaml --set algorithm=lease --set failure_timeout=1s --set lease.retry_period=2s
+# The other times derive from a main timeout of its own, unless that one is automatic.
+means raft 'heartbeat_interval: 40ms' --set raft.election_timeout=200ms..400ms
+omits warning
+means lease 'renew_deadline: 1800ms, retry_period: 600ms, request_timeout: 600ms, whole_seconds: false' --set lease.lease_duration=3s
+omits warning
+means bully 'heartbeat_interval: 1s' --set bully.detection_timeout=0s
 
 ends_with 0 sweep plain.yaml --vary failure_timeout=5s,10s --vary algorithm=raft,bully,lease --seed 1 --db varied.db --quiet
 [ "$(sqlite3 varied.db 'SELECT count(DISTINCT settings) FROM origin')" = 6 ] || fail "the key cannot be varied"
-ends_with 0 check equal.yaml --set algorithm=lease --set failure_timeout=4s
+ends_with 0 check equal.yaml --set algorithm=lease --set failure_timeout=4s --set lease.whole_seconds=true
 says 'below 5s'
 ends_with 0 check equal.yaml --set network.latency=6s
 matches '^equal.yaml:5:18: warning'
@@ -82,7 +89,7 @@ sed 's/algorithm: raft/system: etcd/' equal.yaml >etcd.yaml
 refuses 'has no rule' check etcd.yaml
 says etcd.election-timeout
 
-# A search varies the key, because a single option would turn it off.
+# A search varies the key, which stands for all its options.
 ends_with 0,1 tune equal.yaml --set 'faults=[{every: 20s, for: 7s, pause: leader}]' --set algorithm=bully --vary failure_timeout=5s..12s --jobs 1
 says failure_timeout=
 omits 'bully\.[a-z_]+='

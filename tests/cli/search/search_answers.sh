@@ -19,10 +19,10 @@ ends_with 1 hunt crash.yaml --for 'downtime.max > 10s' --runs 20 --json
 holds "j ->> 'match_bound' < 0.15"
 
 scenario s.yaml 'failure_timeout: 1500ms'
-ends_with 1 hunt s.yaml --set raft.heartbeat_interval=50ms --for 'elections > 0' --runs 2
-matches 'warning.*failure_timeout'
-ends_with 1 threshold s.yaml --vary raft.heartbeat_interval=20ms..50ms --for 'elections > 0' --runs 2
-matches 'warning.*failure_timeout'
+ends_with 1 hunt s.yaml --set raft.heartbeat_interval=2s --for 'elections > 9' --runs 2
+matches 'warning: with a heartbeat every 2s'
+ends_with 1 threshold s.yaml --vary raft.heartbeat_interval=20ms..2s --for 'elections > 9' --runs 2
+matches 'warning: with a heartbeat every 2s'
 
 threshold() { ends_with 0,1 threshold calm.yaml --for 'elections > 0' --runs 4 "$@"; }
 threshold --set network.latency=1ms..10ms --vary network.latency=1ms..50ms
