@@ -9,6 +9,7 @@
 
 struct options {
     sim_ns lease_duration, renew_deadline, retry_period, request_timeout;
+    bool whole_seconds;
 };
 
 struct record {
@@ -92,7 +93,9 @@ static bool is_valid(const struct elector *e)
 static void begin_attempt(struct elector *e, struct node *self)
 {
     e->attempt_at = node_monotonic(self);
-    e->renew_time = node_wall(self) / SECOND * SECOND; /* client-go compares whole seconds */
+    e->renew_time = node_wall(self);
+    if (e->options->whole_seconds) /* client-go compares no fractions */
+        e->renew_time -= e->renew_time % SECOND;
     if (e->record.holder == node_self(self) && is_valid(e))
         claim(e, self, WRITING_BLINDLY);
     else
@@ -257,6 +260,7 @@ static const struct field options[] = {
     FIELD(struct options, renew_deadline, FIELD_DURATION, "10s", "time limit of a renewal", NULL),
     FIELD(struct options, retry_period, FIELD_DURATION, "2s", "wait between attempts", NULL),
     FIELD(struct options, request_timeout, FIELD_DURATION, "5s", "wait for a reply", NULL),
+    FIELD(struct options, whole_seconds, FIELD_BOOL, "true", "round the renew time down", NULL),
 };
 static const struct field fields[] = {
     FIELD_NAMED("version", struct packet, record.version, FIELD_UINT64, NULL, NULL, NULL),

@@ -4,9 +4,6 @@
 #include "scenarios/language/advice/look.h"
 #include "scenarios/language/read/assumed.h"
 
-/* Below this, an error of one second is more than a heartbeat interval of a fifth. */
-#define WHOLE_SECONDS_MIN 5
-
 void look_at_failure_timeout(struct look *l)
 {
     const sim_ns timeout = l->scenario->failure_timeout;
@@ -25,14 +22,14 @@ void look_at_failure_timeout(struct look *l)
                                                                  : "";
     for (const struct scaled_time *t = a->scaled_times; t->option != NULL; t++) {
         if (!failure_timeout_is_rounded(a, t, l->scenario->config)
-            || failure_timeout_share(timeout, t->percent) >= WHOLE_SECONDS_MIN * SECOND)
+            || failure_timeout_share(timeout, t->percent) >= WHOLE_SECONDS_FROM * SECOND)
             continue;
         const struct yaml *at = warn_about(l, p, t->option, NULL);
         tell(l, at,
              "`failure_timeout` sets `%s.%s` below %ds. It is measured in whole seconds, so it "
              "can end up to 1s early, while the leader still acts%s",
-             a->name, t->option, WHOLE_SECONDS_MIN, fix);
+             a->name, t->option, WHOLE_SECONDS_FROM, fix);
         tell_briefly(l, at, "`%s.%s` can end 1s early; make it %ds or more", a->name, t->option,
-                     WHOLE_SECONDS_MIN);
+                     WHOLE_SECONDS_FROM);
     }
 }

@@ -11,9 +11,11 @@ expect: [leader_overlap_time == 0s, leader_changes == 1]
 YAML
 
 # An isolated holder stops before its successor starts, unless the scenario asks for rounding.
-for timeout in 300ms 1s 2s 3500ms; do
-    ends_with 0 run s.yaml --seeds 1..30 --set failure_timeout=$timeout
-    omits warning
+for timeout in 300ms 1s 2s 3s 3500ms 4s 5s 6s; do
+    for algorithm in lease lock; do
+        ends_with 0 run s.yaml --seeds 1..30 --set failure_timeout=$timeout --set algorithm=$algorithm
+        omits warning
+    done
 done
 ends_with 1 run s.yaml --seeds 1..30 --set failure_timeout=1s --set lease.whole_seconds=true
 ends_with 0 run s.yaml --seeds 1..30 --set failure_timeout=300ms --set 'faults=[{at: 10s..11s, crash: leader}]' \
@@ -23,11 +25,7 @@ ends_with 0 run s.yaml --seeds 1..30 --set failure_timeout=300ms --set 'faults=[
 ends_with 0 timeline s.yaml --set failure_timeout=900ms --from 1s --to 2s -o /dev/stdout
 says 'renewed until' && omits 'has expired'
 
-# From 3 s on, and with times of its own, a scenario has to turn the rounding off itself.
-ends_with 0 check s.yaml --set failure_timeout=3s
-says 'whole_seconds: false'
-ends_with 0 check s.yaml --set failure_timeout=3s --set lease.whole_seconds=false
-omits warning
+# With times of its own, a scenario has to turn the rounding off itself.
 short=(s.yaml --set 'lease={lease_duration: 300ms, renew_deadline: 180ms, retry_period: 60ms}')
 refuses 'whole_seconds: false' check "${short[@]}"
 ends_with 0 run "${short[@]}" --set lease.whole_seconds=false
