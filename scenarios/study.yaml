@@ -5,9 +5,8 @@ about: |
       conclave sweep study --vary algorithm=raft,bully,lease --vary network.loss=0%,5%,10%,20% \
           --vary network.latency=1ms,50ms,200ms --vary cluster.nodes=3,5,9
 
-  The timeouts are equal, but only Raft has a guard against the writes of an old leader. Messages
-  are datagrams, which is unfair to the lease: its real clients use TCP, which retransmits before
-  a request times out. For a fair comparison, use `loss-study`.
+  The timeouts are equal, but only Raft has a guard against the writes of an old leader. Only the
+  lease uses TCP. For a fair comparison, use `loss-study`.
 duration: 5m
 
 cluster: {nodes: 5}

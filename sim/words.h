@@ -45,7 +45,7 @@ struct algorithm_words {
     const char *voting_services;
     /* The real protocol has neither terms nor votes: the model's terms only number the leaders. */
     bool without_terms;
-    /* The real protocol relies on TCP to retransmit, so the loss of datagrams gets a note. */
+    /* The real protocol relies on TCP to retransmit, so that is the default transport. */
     bool needs_tcp;
     /* A campaign begins with the answer to a read of the store. The election counts both. */
     bool reads_before_campaign;

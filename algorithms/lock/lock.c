@@ -436,6 +436,7 @@ static const struct algorithm_words words = {
     .timers = timer_words,
     .gave_up = "it could not renew the lock",
     .without_terms = true,
+    .needs_tcp = true,
     .reads_before_campaign = true,
     .obstacle = lock_obstacle,
     .candidacy_age = lock_candidacy_age,

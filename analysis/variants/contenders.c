@@ -60,8 +60,6 @@ static void note_setup(struct gathering *g, uint32_t group, struct fingerprint *
     const bool complete = s != NULL && !g->stored.has_stand_ins;
     if (complete && g->into->differ_in_algorithm)
         handicaps_add(&g->into->handicaps, g->groups, group, s);
-    if (complete)
-        handicaps_note_transport(&g->into->handicaps, s);
     struct fingerprint changes = {0};
     for (unsigned i = 0; !complete && i < run->override_count; i++)
         fingerprint_add(&changes, run->variant, run->overrides[i].key, run->overrides[i].value);

@@ -38,21 +38,6 @@ void handicaps_add(struct handicaps *list, const struct run_groups *groups, uint
     advice_clear(&advice);
 }
 
-void handicaps_note_transport(struct handicaps *list, const struct scenario *scenario)
-{
-    if (list->transport_note != NULL || scenario->services == 0)
-        return;
-    struct advice_list advice = {.skipped = ~(unsigned) ADVICE_ON_GAPS};
-    advice_add(&advice, scenario, true);
-    for (size_t i = 0; i < advice.count; i++) {
-        struct warning w = {0};
-        (void) advice_warning(&advice, i, &w); /* false for a note */
-        if (w.kind != NULL && strcmp(w.kind->name, "needs_tcp") == 0)
-            list->transport_note = arena_format(&list->arena, "Note: %s.", w.words);
-    }
-    advice_clear(&advice);
-}
-
 static bool is_shared(const struct handicaps *list, const struct handicap *h, uint32_t all)
 {
     uint32_t variants = 0;

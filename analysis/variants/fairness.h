@@ -19,16 +19,12 @@ struct handicap { /* one kind of warning about the variants of one algorithm */
 struct handicaps { /* all zero is an empty list */
     struct handicap *all;
     unsigned count;
-    const char *transport_note; /* a sentence; or NULL */
     struct arena arena;
 };
 
 /* Adds the warnings about the scenario of a group. */
 void handicaps_add(struct handicaps *list, const struct run_groups *groups, uint32_t group,
                    const struct scenario *scenario);
-
-/* Sets `transport_note` if the scenario loses datagrams that the real system would retransmit. */
-void handicaps_note_transport(struct handicaps *list, const struct scenario *scenario);
 
 /* Names the first handicap, and counts the others; NULL if there are none. A warning that all
  * variants have is no handicap. */

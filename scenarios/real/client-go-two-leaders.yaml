@@ -13,7 +13,7 @@ duration: 45s
 settle: 0s
 cluster: {nodes: 9}
 algorithm: lease
-network: {latency: "uniform(1ms, 3ms)"}
+network: {transport: datagram, latency: "uniform(1ms, 3ms)"}
 faults:
   - {at: 9s, for: 2s, isolate: leader, direction: in}
   - {at: 16s, isolate: leader}

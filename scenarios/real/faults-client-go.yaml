@@ -9,7 +9,7 @@ duration: 70s
 settle: 0s
 cluster: {nodes: 3}
 algorithm: lease
-network: {latency: "uniform(1ms, 3ms)"}
+network: {transport: datagram, latency: "uniform(1ms, 3ms)"}
 variants:
   - {name: crash, set: {faults: [{at: 10s..20s, for: 30s, crash: leader}]}}
   - {name: pause, set: {faults: [{at: 10s..20s, for: 30s, pause: leader}]}}

@@ -28,7 +28,7 @@ seed: 183
 cluster: {nodes: 3}
 algorithm: lease
 lease: {release_on_cancel: true}
-network: {latency: 2ms}
+network: {transport: datagram, latency: 2ms}
 workload: {interval: 100ms, guard: none}
 faults:
   - {at: 30s, for: 15s, hold: {from: leader, to: s1}}

@@ -113,8 +113,6 @@ static void tell_differences(const struct noting *n)
     if (guards_hide_late_writes(n->all, groups))
         caveats[CAVEAT_LATE_WRITES]
             = LATE_WRITES_NOTE "; add `workload: {interval: 100ms, guard: auto}`.";
-    if (handicaps->transport_note != NULL)
-        caveats[CAVEAT_TRANSPORT] = arena_format(n->arena, "%s", handicaps->transport_note);
 }
 
 /* ---- Which notes matter ---------------------------------------------------------------------- */
@@ -143,7 +141,7 @@ static void find_minor(const struct noting *n)
 static void drop_advice(struct verdict *v)
 {
     static const enum caveat for_operators[]
-        = {CAVEAT_UNFAIR,      CAVEAT_TRANSPORT,  CAVEAT_GUARD, CAVEAT_OTHER_GUARDS,
+        = {CAVEAT_UNFAIR,      CAVEAT_GUARD,      CAVEAT_OTHER_GUARDS,
            CAVEAT_LATE_WRITES, CAVEAT_LATE_START, CAVEAT_SIZES};
     for (size_t i = 0; i < sizeof for_operators / sizeof *for_operators; i++)
         v->answer.caveats[for_operators[i]] = NULL;

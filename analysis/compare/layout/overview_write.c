@@ -392,8 +392,6 @@ static void write_short(FILE *out, const struct overview *whole, bool has_warned
 {
     const struct verdict *v = whole->verdict;
     struct answer answer = shown_answer(whole);
-    if (has_warned)
-        answer.caveats[CAVEAT_TRANSPORT] = NULL;
     if (is_plain_curve(whole, &answer)) {
         const struct overview_notes notes = write_values(out, whole, GRID_AS_TEXT, answer);
         fputc('\n', out);

@@ -5,6 +5,7 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/record/origins.h"
+#include "analysis/runner/summary/own_words.h"
 #include "analysis/search/shrink/sketch.h"
 #include "scenarios/language/read/catalog.h"
 #include "scenarios/language/read/inputs.h"
@@ -333,6 +334,8 @@ void target_write_sections(FILE *out, const struct target *t, uint32_t nodes, ui
     write_duration(keep_alive, s->keep_alive);
     if (s->transport == TRANSPORT_TCP)
         fprintf(out, ", transport: tcp, keep_alive: %s", keep_alive);
+    else if (own_words(s)->needs_tcp)
+        fputs(", transport: datagram", out);
     fputs("}\n", out);
 }
 

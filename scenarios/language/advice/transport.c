@@ -1,10 +1,7 @@
-/* Advice for algorithms that get a transport which the real protocol does not use. */
+/* Advice about options that need TCP. */
 #include "algorithms/techniques.h"
 #include "scenarios/language/advice/look.h"
 #include "scenarios/language/systems/translation.h"
-#include "sim/words.h"
-
-#define USE_TCP "real clients of `%s` use TCP; set `network.transport: tcp`"
 
 static bool is_lossy(const struct link_conditions *c)
 {
@@ -19,15 +16,7 @@ bool has_lossy_links(const struct scenario *s)
     return loses;
 }
 
-static bool loses_messages(const struct scenario *s)
-{
-    bool loses = has_lossy_links(s);
-    for (uint32_t i = 0; i < s->fault_count; i++)
-        loses |= (fault_kinds[s->faults[i].kind]->effects & FAULT_LOSES) != 0;
-    return loses;
-}
-
-static void look_at_options(struct look *l)
+void look_at_transport(struct look *l)
 {
     const struct part *p = &l->parts[0];
     for (uint32_t i = 0; p->section != NULL && i < p->section->count; i++) {
@@ -40,19 +29,6 @@ static void look_at_options(struct look *l)
         else
             tell_idle(l, key, "`%s` has no effect: it needs `transport: tcp`", key->text);
     }
-}
-
-void look_at_transport(struct look *l)
-{
-    const struct scenario *s = l->scenario;
-    look_at_options(l);
-    const bool needs_tcp = s->algorithm->words != NULL && s->algorithm->words->needs_tcp;
-    if (!needs_tcp || s->transport != TRANSPORT_DATAGRAM || !loses_messages(s))
-        return;
-    const struct yaml *at = yaml_find(l->root, "algorithm", NULL);
-    tell(l, at, "with datagrams, each lost message costs a request timeout, but " USE_TCP,
-         s->algorithm->name);
-    tell_briefly(l, at, USE_TCP, s->algorithm->name);
 }
 
 void look_at_connections(struct look *l)

@@ -5,6 +5,7 @@
 #include "scenarios/language/read/refusal.h"
 #include "scenarios/language/samples/samples.h"
 #include "scenarios/language/text/units.h"
+#include "sim/words.h"
 
 static bool has_written_loss(const struct reader *r)
 {
@@ -102,6 +103,14 @@ void read_transport(struct reader *r, const struct yaml *value, void *base)
     (void) base;
     if (read_field(r, &transport, value, &index))
         r->scenario->transport = index;
+}
+
+void choose_transport(struct reader *r)
+{
+    const struct algorithm *a = r->scenario->algorithm;
+    const bool needs_tcp = a != NULL && a->words != NULL && a->words->needs_tcp;
+    if (needs_tcp && yaml_find(yaml_find(r->root, "network", NULL), "transport", NULL) == NULL)
+        r->scenario->transport = TRANSPORT_TCP;
 }
 
 void read_keep_alive(struct reader *r, const struct yaml *value, void *base)

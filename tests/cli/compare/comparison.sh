@@ -50,7 +50,7 @@ ends_with 0 sweep "${short[@]}" --set duration=30s --set 'faults=[{at: 5s, for: 
 matches ' write ' ' outage ' '^  3 nodes +0 s .* (9\.[0-9]+|10[0-9.]*) s '
 
 # ---- A trade-off has no winner, unless the user decides it ----
-lossy=("${short[@]}" --set network.loss=20% --vary 'algorithm=raft,lease' --runs 8 --db lossy.db --replace)
+lossy=("${short[@]}" --set network.loss=20% --set network.transport=datagram --vary 'algorithm=raft,lease' --runs 8 --db lossy.db --replace)
 ends_with 0 sweep "${lossy[@]}" --json
 is choice ''
 says 'There is a trade-off between downtime and leader changes' 'lease is better only if an election costs more than'

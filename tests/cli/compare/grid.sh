@@ -10,7 +10,7 @@ algorithm: raft
 cluster: {nodes: 5}
 duration: 5m
 failure_timeout: 1s
-network: {latency: 1ms..5ms}
+network: {transport: datagram, latency: 1ms..5ms}
 faults:
   - {every: 60s, for: 10s, crash: leader}
 END
@@ -22,10 +22,10 @@ ends_with 0 sweep loss.yaml --vary algorithm=raft,bully,lease --vary network.los
 matches '^  Packet loss +0% +5% .* 30%$' '^  bully +[0-9.]+ s\*' '^  bully .* s!' '^  \* clearly lowest without split brain, .*! split brain'
 says 'may be unfair to lease' 'plot loss.db -o loss.svg'
 omits '^.{101}' ' $' 'k/n' 'hides outages' '^ +\^$'
-[ "$(cat out err | grep -c 'two leaders may act\|use TCP')" = 2 ] || fail "not each warning once"
+[ "$(cat out err | grep -c 'two leaders may act\|can end 1s early')" = 2 ] || fail "not each warning once"
 
 ends_with 0 compare loss.db --all
-says 'k/n: in k of n runs' 'Split brain hides outages' 'among the rivals' 'a holder that loses the store' 'use TCP'
+says 'k/n: in k of n runs' 'Split brain hides outages' 'among the rivals' 'a holder that loses the store'
 matches '^  lease, 30% loss .* [0-9]+/10'
 
 # Bully has the least downtime under loss, but only Raft has no split brain.

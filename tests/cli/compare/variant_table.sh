@@ -104,9 +104,3 @@ for kind in storm leadership; do
 done
 ends_with 0 report early.db -o page.html
 inside page.html omits '>2ms, 3 nodes</th>.*data-label="(availability|downtime)" data-value="[0-9]'
-
-# ---- A lease that loses datagrams gets a note ----
-lossy=(s.yaml --runs 2 --vary 'algorithm=raft,lease' --set network.loss=5% --db lossy.db --replace)
-ends_with 0 sweep "${lossy[@]}" && says 'set `network.transport: tcp`'
-ends_with 0 compare lossy.db && says 'set `network.transport: tcp`'
-ends_with 0 sweep "${lossy[@]}" --set network.transport=tcp && omits 'use TCP'

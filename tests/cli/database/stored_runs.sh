@@ -54,7 +54,7 @@ rm 1
 
 cat "$root/tests/data/databases/0.7.0/runs.db" >released.db
 for command in 'run r.db 1' 'why r.db 1 --election 1' 'timeline r.db 1 -o t.svg' 'report r.db -o r.html' \
-    'plot r.db 1 --kind terms --csv t.csv' 'timeline released.db 7 -o t.svg'; do
+    'plot r.db 1 --kind terms --csv t.csv' 'timeline released.db 3 -o t.svg'; do
     read -ra words <<<"$command"
     ends_with 0 "${words[@]}"
     omits 'differs'

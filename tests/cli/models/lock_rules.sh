@@ -72,7 +72,7 @@ ends_with 0 run manual.yaml --runs 5
 # ---- Warnings ----
 warns() { ends_with 0 check lock.yaml "${@:2}" && says warning: "$1"; }
 is_clean() { ends_with 0 check "$@" --strict && omits warning:; }
-warns '`network.transport: tcp`' --set lock.stored_as=connection --set 'network={}'
+warns '`network.transport: tcp`' --set lock.stored_as=connection --set network.transport=datagram
 warns '(`renew_deadline`)' --set lock.renew_interval=14s
 warns '(`ttl`)' --set lock.renew_interval=15s --set lock.steps_down=when_refused
 warns 'two leaders' --set lock.renew_deadline=16s

@@ -11,7 +11,7 @@ says 'raft.election_timeout=150ms..300ms'
 omits 'follower isolated' 'no recovery'
 
 # The trial of a longer timeout is longer, so its count needs its time.
-echo '{algorithm: lease, lease: {lease_duration: 4s, renew_deadline: 2s, retry_period: 500ms}, cluster: {nodes: 3},
+echo '{algorithm: lease, lease: {lease_duration: 4s, renew_deadline: 2s, retry_period: 500ms}, cluster: {nodes: 3}, network: {transport: datagram},
   duration: 150s, faults: [{at: 20s, for: 100s, busy: store, delay: "lognormal(700ms, 0.7)"}]}' >s.yaml
 ends_with 0 why s.yaml --seed 1
 matches '^Remains .*[0-9] in [0-9.]+ min instead of [0-9.]+ in [0-9.]+ s'

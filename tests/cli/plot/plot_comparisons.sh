@@ -16,7 +16,7 @@ draws() { # options of plot; the gnuplot program is in plot.gp
 }
 
 # ---- A logarithmic y axis takes x along, unless the user chooses ----
-ends_with 0 sweep crash.yaml "${all[@]}" --vary failure_timeout=1s,2s,30s --db timeouts.db
+ends_with 0 sweep crash.yaml "${all[@]}" --vary failure_timeout=500ms,2s,30s --db timeouts.db
 draws timeouts.db --kind sensitivity
 inside plot.gp matches '^set logscale x' '^set logscale y'
 draws timeouts.db --kind sensitivity --x-range 0s..30s --y-range 0s..40s

@@ -48,7 +48,7 @@ settle: 30s
 seed: 4
 cluster: {nodes: 5}
 algorithm: lease
-network: {latency: 1ms..5ms, loss: 20%}
+network: {transport: datagram, latency: 1ms..5ms, loss: 20%}
 faults: [{at: 20s..25s, crash: leader}]
 YAML
 says 'the run ended during an outage' run lossy.yaml

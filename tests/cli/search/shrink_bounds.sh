@@ -36,7 +36,7 @@ fails_with bully.detection_timeout=470ms
 
 # ---- Downtime must not replace a storm ----
 tests 'storms > 0' 'algorithm: lease' 'lease: {lease_duration: 3s, renew_deadline: 2s, retry_period: 500ms}' \
-    'cluster: {nodes: 3}' 'duration: 6m' 'faults: [{at: 1m, for: 4m, loss: 20%}]'
+    'cluster: {nodes: 3}' 'network: {transport: datagram}' 'duration: 6m' 'faults: [{at: 1m, for: 4m, loss: 20%}]'
 passes_with lease.lease_duration=30s lease.renew_deadline=20s lease.request_timeout=500ms
 fails_with lease.lease_duration=30s
 

@@ -74,7 +74,7 @@ is 'variants[0].figures[0].result' not_compared
 
 # ---- A red test says what failed, by how much, and why, once ----
 mkdir tests
-write lease.yaml 'algorithm: lease' 'lease: {lease_duration: 60s}' 'cluster: {nodes: 2}'
+write lease.yaml 'algorithm: lease' 'lease: {lease_duration: 60s}' 'cluster: {nodes: 2}' 'network: {transport: datagram}'
 write tests/crash.yaml 'extends: ../lease.yaml' 'runs: 5' 'duration: 2m' 'faults: [{at: 20s..30s, crash: leader}]' \
     'expect: [elections > 0 and failover_time.max < 25s]'
 ends_with 1 run tests --strict --json && is 'scenarios[0].failed_goals[0].metric' failover_time.max

@@ -165,7 +165,7 @@ refuses 'with --runs auto' sweep s.yaml --runs 65536 "${auto[@]:4}" --db two.db 
 ends_with 1 "${auto[@]}" --db two.db --json --resume --jobs 1 && cmp out whole.json
 
 # ---- The winner never has more split brain ----
-printf '%s\n' 'duration: 100s' 'algorithm: lease' 'cluster: {nodes: 2}' 'settle: 40s' \
+printf '%s\n' 'duration: 100s' 'algorithm: lease' 'cluster: {nodes: 2}' 'network: {transport: datagram}' 'settle: 40s' \
     'faults: [{at: 20s..30s, for: "lognormal(6s, 0.9)", pause: leader}]' >lease.yaml
 ends_with 0 sweep lease.yaml --runs 400 --vary lease.lease_duration=30s,15s && says 'trade-off between safety and availability'
 

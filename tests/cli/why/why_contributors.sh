@@ -27,7 +27,7 @@ for seed in 1 2 3 4 5 6; do
 done
 
 # ---- Conditions are found among harmless ones, also on single links and nodes -------------------------
-scenario lease 5 2m 'network: {loss: 30%, duplicate: 1%}' 'disk: {sync: 1ms}' 'clock: {drift: 50ppm}'
+scenario lease 5 2m 'network: {transport: datagram, loss: 30%, duplicate: 1%}' 'disk: {sync: 1ms}' 'clock: {drift: 50ppm}'
 ask
 names network.loss
 scenario raft 3 30s 'network: {links: [{from: all, to: all, loss: 30%}]}'

@@ -11,7 +11,7 @@ part() { # INDEX MILLISECONDS PATTERN
     is "outage_parts[$1].duration_ns" "${2}000000"
     holds "j ->> '\$.outage_parts[$1].what' LIKE '$3'"
 }
-raft='algorithm: raft, duration: 30s' lease='algorithm: lease, duration: 60s'
+raft='algorithm: raft, duration: 30s' lease='network: {transport: datagram}, algorithm: lease, duration: 60s'
 
 # ---- A lost quorum has a row for each reason, and for each fault that keeps it lost ----
 first='{at: 5s, for: 1s, crash: [n1, n3]}, {at: 5.2s, duplicate: 1%}'
@@ -46,7 +46,7 @@ why "$raft" '{at: 5s, latency: 1m}' --election 2
 says 'ten seconds'
 
 # ---- A lease that the store has lost has not expired ----
-why "$lease, lease: {retry_period: 5s}, network: {transport: tcp}" '{at: 20s, crash: leader}, {at: 25s, wipe: store}'
+why 'algorithm: lease, duration: 60s, lease: {retry_period: 5s}' '{at: 20s, crash: leader}, {at: 25s, wipe: store}'
 ends_with 0,1 why s.yaml --no-advice --election 2 && says 'lost its data' && omits 'expired'
 ends_with 0,1 why s.yaml --no-advice --seed 46 --election 2 --set duration=2m --set 'faults=[{at: 60s, wipe: store}]'
 says 'lost its data' && omits 'expired' 'too late'

@@ -45,7 +45,7 @@ class Cell(NamedTuple):
         scenario: dict[str, Any] = {
             "algorithm": self.algorithm,
             "cluster": {"nodes": self.nodes},
-            "network": {"latency": self.latency, "loss": f"{self.loss}%", "duplicate": f"{self.duplicates}%"},
+            "network": {"transport": "datagram", "latency": self.latency, "loss": f"{self.loss}%", "duplicate": f"{self.duplicates}%"},
             "variants": [{"name": "model"}, {"name": "textbook", "set": {"algorithm": f"textbook_{self.algorithm}"}}],
         }
         if self.algorithm == "bully":

@@ -262,7 +262,8 @@ Test(problems, a_run_that_has_waited_tells_a_storm_from_a_cluster_that_stays_dow
 Test(problems, a_cluster_that_needs_luck_to_lead_again_does_not_stay_down)
 {
     static const char *const scenarios[]
-        = {"algorithm: lease\ncluster: {nodes: 5}\nduration: 90s\nnetwork: {loss: 30%}\n",
+        = {"algorithm: lease\ncluster: {nodes: 5}\nduration: 90s\n"
+           "network: {transport: datagram, loss: 30%}\n",
            "system: etcd\ncluster: {nodes: 3}\nduration: 100s\nnetwork: {latency: 2ms}\n"
            "faults: [{at: 30s, loss: 55%}]\n"};
     for (unsigned i = 0; i < 2; i++) {

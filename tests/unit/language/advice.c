@@ -246,14 +246,6 @@ Test(advice, a_lease_that_is_written_wrongly_gets_a_warning)
                   "the first renewal of each second");
 }
 
-Test(advice, a_lease_that_loses_datagrams_gets_a_note)
-{
-    expect_advice(LEASE "network: {loss: 5%}\n", "note: with datagrams");
-    expect_advice(LEASE "faults: [{at: 1s, for: 9s, loss: 5%}]\n", "note: with datagrams");
-    expect_no_advice(LEASE "network: {loss: 5%, transport: tcp}\n");
-    expect_no_advice(HEAD "network: {loss: 5%}\n");
-}
-
 Test(advice, heartbeats_that_are_too_rare_get_a_warning_at_the_interval)
 {
     expect_advice(HEAD "raft: {heartbeat_interval: 150ms}\n",

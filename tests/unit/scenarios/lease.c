@@ -34,10 +34,13 @@ Test(lease, a_holder_that_gives_up_after_its_lease_has_expired_causes_split_brai
 
 Test(lease, a_hung_renewal_causes_split_brain_only_if_the_deadline_is_not_enforced)
 {
-    cr_expect_float_eq(leader_overlap_time(ISOLATED(
-                           "1m") "lease: {request_timeout: 60s, enforce_deadline: false}\n"),
+    cr_expect_float_eq(leader_overlap_time(
+                           ISOLATED("1m") "lease: {request_timeout: 60s, enforce_deadline: false}\n"
+                                          "network: {transport: datagram}\n"),
                        43, 5);
-    cr_expect_eq(leader_overlap_time(ISOLATED("1m") "lease: {request_timeout: 60s}\n"), 0);
+    cr_expect_eq(leader_overlap_time(ISOLATED("1m") "lease: {request_timeout: 60s}\n"
+                                                    "network: {transport: datagram}\n"),
+                 0);
 }
 
 Test(lease, a_renewal_that_succeeds_after_an_unenforced_deadline_keeps_the_leader)

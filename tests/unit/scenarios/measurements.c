@@ -5,6 +5,7 @@
 
 #define RAFT "algorithm: raft\ncluster: {nodes: 3}\n"
 #define LEASE "algorithm: lease\ncluster: {nodes: 3}\n"
+#define DATAGRAMS "network: {transport: datagram}\n"
 #define BULLY "algorithm: bully\ncluster: {nodes: 3}\n"
 
 static struct running r;
@@ -73,7 +74,7 @@ Test(measurements, agreement_time_ignores_the_vacancy_of_a_failed_election)
 
 Test(measurements, tiny_pauses_excuse_no_spurious_election)
 {
-    run(LEASE "duration: 20m\nnetwork: {loss: 15%}\n"
+    run(LEASE "duration: 20m\nnetwork: {transport: datagram, loss: 15%}\n"
               "hiccups: [{every: 10s, for: 1ms, pause: all}]\n",
         1);
     cr_expect_geq(metric("spurious_elections"), 25);
@@ -81,8 +82,9 @@ Test(measurements, tiny_pauses_excuse_no_spurious_election)
 
 Test(measurements, a_tiny_pause_does_not_take_the_blame_from_a_partition)
 {
-    run(LEASE "duration: 1m\n"
-              "faults: [{at: 20s, for: 9s, isolate: leader}, {at: 30s, for: 1ms, pause: all}]\n",
+    run(LEASE DATAGRAMS
+        "duration: 1m\n"
+        "faults: [{at: 20s, for: 9s, isolate: leader}, {at: 30s, for: 1ms, pause: all}]\n",
         1);
     cr_expect_eq(election(2)->trigger, TRIGGER_PARTITION);
 }
@@ -169,9 +171,10 @@ Test(measurements, a_candidate_that_wins_a_past_term_is_not_the_newest_leader)
 
 Test(measurements, a_store_that_restarts_with_its_data_still_orders_the_leaders)
 {
-    run(LEASE "duration: 300s\nworkload: {interval: 500ms, guard: none}\n"
-              "faults: [{at: 3s, for: 100ms, crash: store}, {at: 20s, for: 100s, crash: leader},\n"
-              "  {at: 19s, when: n1 campaigns, for: 50s, pause: it}]\n",
+    run(LEASE DATAGRAMS
+        "duration: 300s\nworkload: {interval: 500ms, guard: none}\n"
+        "faults: [{at: 3s, for: 100ms, crash: store}, {at: 20s, for: 100s, crash: leader},\n"
+        "  {at: 19s, when: n1 campaigns, for: 50s, pause: it}]\n",
         1);
     cr_assert_eq(result->leadership_count, 3);
     cr_assert_lt(result->leaderships[2].term, result->leaderships[1].term);
@@ -227,7 +230,7 @@ Test(measurements, candidacies_that_late_messages_cause_belong_to_the_start)
 
 Test(measurements, a_slow_network_does_not_put_a_failover_into_the_start)
 {
-    run(LEASE "duration: 120s\nnetwork: {latency: 'lognormal(1s, 1.5)'}\n", 1);
+    run(LEASE "duration: 120s\nnetwork: {transport: datagram, latency: 'lognormal(1s, 1.5)'}\n", 1);
     cr_assert_gt(election(2)->vacant, 30 * SECOND);
     cr_expect_neq(election(2)->trigger, TRIGGER_STARTUP);
     cr_expect_eq(metric("elections"), 1);
@@ -364,7 +367,7 @@ Test(measurements, a_retransmission_is_a_disturbance)
 
 Test(measurements, recovery_lasts_through_an_outage_that_begins_after_the_heal)
 {
-    run(LEASE "duration: 2m\nfaults: [{at: 20s, for: 9s, isolate: leader}]\n", 1);
+    run(LEASE DATAGRAMS "duration: 2m\nfaults: [{at: 20s, for: 9s, isolate: leader}]\n", 1);
     cr_assert_eq(result->outage_count, 3);
     cr_expect_float_eq(metric("recovery_time"), end_of_last_outage() - 29, 1e-6);
 }

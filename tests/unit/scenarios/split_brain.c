@@ -65,7 +65,8 @@ Test(split_brain, without_a_store_only_the_configured_link_between_the_leaders_m
 
 Test(split_brain, the_overlaps_of_the_same_two_leaderships_add_up)
 {
-    const double count = incidents(LEASE "faults: [{at: 20s, for: 40s, pause: n3},\n"
+    const double count = incidents(LEASE "network: {transport: datagram}\n"
+                                         "faults: [{at: 20s, for: 40s, pause: n3},\n"
                                          "  {at: 10s, every: 100ms, for: 50ms, pause: n3}]\n");
     cr_expect_gt(result->overlap_count, 1);
     cr_expect_eq(count, result->overlap_count);

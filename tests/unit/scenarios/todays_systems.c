@@ -119,7 +119,7 @@ Test(todays_systems, since_zookeeper_3_9_3_a_client_that_is_cut_off_does_not_act
 
 #define RELEASES                                                                                   \
     "duration: 90s\nsettle: 0s\nalgorithm: lease\ncluster: {nodes: 3}\n"                           \
-    "network: {latency: 2ms}\nlease: {release_on_cancel: true}\n"
+    "network: {transport: datagram, latency: 2ms}\nlease: {release_on_cancel: true}\n"
 
 /* leaderelection.go: renew() calls release() before Run() cancels the work. */
 Test(todays_systems, a_kubernetes_holder_works_on_while_its_release_waits)
