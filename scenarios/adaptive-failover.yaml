@@ -39,7 +39,6 @@ network:
 
 workload:
   interval: 100ms
-  guard: quorum
 
 faults:
   - {at: 60s, for: 20s, crash: leader}

@@ -50,7 +50,6 @@ network:
 
 workload:
   interval: 100ms
-  guard: quorum
 
 faults:
   - {at: 30s, for: 5s, crash: leader}

@@ -61,7 +61,6 @@ network:
 
 workload:
   interval: 50ms
-  guard: quorum
 
 faults:
   - {at: 5s, transfer: n3}

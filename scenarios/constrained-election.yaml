@@ -30,7 +30,6 @@ network:
 
 workload:
   interval: 20ms
-  guard: quorum
 
 faults:
   - {at: 5s, transfer: n3}

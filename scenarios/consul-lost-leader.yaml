@@ -30,7 +30,6 @@ network:
 
 workload:
   interval: 100ms
-  guard: quorum
 
 faults:
   - {every: 55s..65s, for: 30s, isolate: leader}

@@ -45,7 +45,6 @@ network:
 
 workload:
   interval: 50ms
-  guard: quorum
 
 variants:
   - name: start

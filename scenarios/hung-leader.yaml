@@ -11,7 +11,7 @@ seed: 1
 algorithm: raft
 failure_timeout: 5s
 cluster: {nodes: 3}
-workload: {interval: 1s, guard: auto, warm_up: "lognormal(40s, 0.5)", watchdog: 60s}
+workload: {interval: 1s, warm_up: "lognormal(40s, 0.5)", watchdog: 60s}
 
 faults:
   - {every: 15m, hang: leader}

@@ -41,7 +41,6 @@ network:
 
 workload:
   interval: 100ms
-  guard: quorum
 
 variants:
   - name: returning

@@ -41,7 +41,6 @@ network:
 
 workload:
   interval: 50ms
-  guard: quorum
 
 faults:
   - {at: 3s, transfer: n1}

@@ -38,7 +38,6 @@ disk:
 
 workload:
   interval: 100ms
-  guard: quorum
 
 faults:
   - {at: 40s..42s, crash: leader}

@@ -33,7 +33,6 @@ network:
 
 workload:
   interval: 1s
-  guard: quorum
 
 faults:
   - {every: 165s..175s, for: 10s..15s, isolate: random}

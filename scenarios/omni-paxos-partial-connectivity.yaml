@@ -48,7 +48,6 @@ network:
 
 workload:
   interval: 50ms
-  guard: quorum
 
 variants:
   - name: quorum-loss

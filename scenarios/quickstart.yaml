@@ -34,7 +34,6 @@ network:
 
 workload:
   interval: 100ms
-  guard: quorum
 
 faults:
   - {at: 5s, for: 4s, crash: leader}

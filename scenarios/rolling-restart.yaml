@@ -26,7 +26,6 @@ network:
 
 workload:
   interval: 50ms
-  guard: quorum
 
 faults:
   - {at: 10s, for: 3s, stop: n1}

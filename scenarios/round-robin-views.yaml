@@ -30,7 +30,6 @@ network:
 
 workload:
   interval: 50ms
-  guard: quorum
 
 faults:
   - {at: 10s, crash: n1}

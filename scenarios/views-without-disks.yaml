@@ -29,7 +29,6 @@ network:
 
 workload:
   interval: 50ms
-  guard: quorum
 
 faults:
   - {at: 20s, for: 100ms, crash: [n3, n4, n5]}

@@ -16,7 +16,7 @@ const char *const problem_keys[] = {PROBLEM_TOPICS(KEY)};
 const char *const problem_labels[] = {PROBLEM_TOPICS(LABEL)};
 
 #define HIDDEN_STEP_DOWNS "the log does not show every step-down"
-#define ADD_WORKLOAD "add `workload: {interval: 100ms, guard: auto}`"
+#define ADD_WORKLOAD "add `workload: {interval: 100ms}`"
 #define START_SHARE_MIN 0.1 /* of the downtime; a shorter start hardly changes the availability */
 
 struct row_writer {
@@ -179,8 +179,6 @@ static void say_guard(const struct row_writer *w, const struct problem *h)
     if (w->row.topic == TOPIC_LOST_WRITES && w->sums->skips_quorum)
         SAY(w, "\nno quorum acknowledges them; write `guard: auto`"
                "\nif they go outside the cluster, write `acknowledged_by: resource` instead");
-    else if (w->sums->lacks_guard)
-        SAY(w, "\nbecause workload.guard is none; write `guard: auto`");
 }
 
 static void say_overlaps(const struct row_writer *w, const struct problem *h)

@@ -4,7 +4,7 @@
 
 #include "analysis/record/labels.h"
 #include "analysis/record/work.h"
-#include "scenarios/language/advice/advice.h"
+#include "scenarios/language/read/guard.h"
 #include "sim/cluster/times.h"
 #include "sim/faults/fault.h"
 #include "sim/metrics.h"
@@ -220,7 +220,7 @@ bool problems_skip_quorum(const struct scenario *s)
 {
     const struct workload *load = &s->workload;
     const bool guard_decides = load->interval > 0 && load->acknowledged_by == ACKNOWLEDGED_BY_AUTO;
-    return guard_decides && load->guard != GUARD_QUORUM && advice_guard(s) == GUARD_QUORUM;
+    return guard_decides && load->guard != GUARD_QUORUM && guard_default(s) == GUARD_QUORUM;
 }
 
 struct problem_sums problem_sums_of(const struct run_record *record,
@@ -233,7 +233,7 @@ struct problem_sums problem_sums_with_timeout(const struct run_record *record,
                                               const struct problems *problems, sim_ns timeout)
 {
     const struct run_result *r = &record->result;
-    struct problem_sums p = {.runs = 1, .lacks_guard = advice_misses_guard(record->scenario)};
+    struct problem_sums p = {.runs = 1};
     p.skips_quorum = problems_skip_quorum(record->scenario);
     p.ended_early = incidence_of(r->status != WORLD_ENDED, seconds(r->ended_at), r->seed);
     problem_sums_cover(&p, r->coverage);
@@ -310,7 +310,6 @@ void problem_sums_add(struct problem_sums *all, const struct problem_sums *more)
     all->write_outage_is_open |= more->write_outage_is_open;
     all->has_degradation |= more->has_degradation;
     all->hides_split_brain |= more->hides_split_brain;
-    all->lacks_guard |= more->lacks_guard;
     all->skips_quorum |= more->skips_quorum;
     all->stale_leader_time += more->stale_leader_time;
     all->stalls += more->stalls;

@@ -44,7 +44,6 @@ struct problem_sums {
     /* A run had this problem, and nothing in the scenario made it fail for that. */
     bool allows_split_brain, allows_lost_writes;
     bool hides_split_brain; /* `split_brain` has no value in some run */
-    bool lacks_guard;       /* see scenario_leaves_guard_out() */
     bool skips_quorum;      /* see problems_skip_quorum() */
     uint64_t stalls; /* of a leader that stayed the leader; they are downtime, but no outages */
     bool has_stalls; /* a database does not have their number */

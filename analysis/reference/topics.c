@@ -155,7 +155,7 @@ static const struct topic topics[] = {
      "no `choice`. `failure_timeout` gives them equal timeouts.\n"
      "\n"
      "There is also no `choice` if safety costs much downtime, if a default `leader_change_cost` "
-     "or `workload.guard` would decide, or if the variants differ in conditions, such as the "
+     "would decide, or if the variants differ in conditions, such as the "
      "network or the faults.\n"
      "\n"
      "In a grid, `*` marks the clearly best number among the rivals without split brain, under one "

@@ -181,8 +181,9 @@ static void find_write_concern(const struct finder *f)
     const struct scenario *s = f->scenario;
     const struct field *arbiters = option_named(s, "arbiters");
     const bool majority = workload_asks_majority(&s->workload);
+    const bool guard_decides = s->workload.guard_written && s->workload.guard != GUARD_FENCING;
     if (arbiters == NULL || arbiters->type != FIELD_COUNT || option_value(s, arbiters) == 0
-        || s->workload.guard_written || is_written(f, "workload", "acknowledged_by"))
+        || guard_decides || is_written(f, "workload", "acknowledged_by"))
         return;
     add(f, (struct assumed){
                .key = "workload.acknowledged_by",

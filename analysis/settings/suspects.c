@@ -6,8 +6,8 @@
 #include "analysis/base/builder.h"
 #include "analysis/settings/option_roles.h"
 #include "analysis/settings/space.h"
-#include "scenarios/language/advice/advice.h"
 #include "scenarios/language/read/catalog.h"
+#include "scenarios/language/read/guard.h"
 #include "scenarios/language/systems/translation.h"
 
 #define SMALLER_COUNTS 3 /* lower values to try before a count that protects returns to 0 */
@@ -117,16 +117,17 @@ static void add_settings(const struct listing *l)
 bool suspects_have_guard(const struct scenario *scenario)
 {
     const struct workload *w = &scenario->workload;
-    const uint32_t own = advice_guard(scenario);
+    const uint32_t own = guard_default(scenario);
     const bool is_in_use = w->interval > 0 || w->guard_written;
-    const bool is_weaker = w->guard != own && (w->guard == GUARD_NONE || own == GUARD_QUORUM);
+    const bool skips_quorum = own == GUARD_QUORUM && !workload_asks_majority(w);
+    const bool is_weaker = w->guard != own && (w->guard == GUARD_NONE || skips_quorum);
     return is_in_use && is_weaker;
 }
 
 static void add_guard(const struct listing *l)
 {
     const struct workload *w = &l->scenario->workload;
-    const uint32_t guard = advice_guard(l->scenario);
+    const uint32_t guard = guard_default(l->scenario);
     /* Work that outlasts the role goes to a resource outside the cluster, which has no quorum. */
     const bool is_possible = guard != GUARD_QUORUM || distribution_upper(&w->wind_down) == 0;
     if (is_possible && suspects_have_guard(l->scenario))

@@ -68,12 +68,12 @@ static void note_setup(struct gathering *g, uint32_t group, struct fingerprint *
     print->conditions += changes.conditions;
 }
 
-static void note_facts(const struct scenario *s, const struct traits *traits,
-                       struct group_facts *facts)
+static void note_facts(const struct scenario *s, struct group_facts *facts)
 {
     const struct yaml *key, *price = yaml_find(scenario_tree(s), "leader_change_cost", &key);
     facts->priced = price != NULL && !is_system_default(scenario_translation(s), key);
-    facts->guarded = !s->workload.guard_written && !traits->guard_left_out
+    const bool has_plain_workload = s->workload.interval > 0 && *s->system == '\0';
+    facts->guarded = !s->workload.guard_written && !has_plain_workload
                      && scenario_natural_guard(s) == GUARD_QUORUM;
 }
 
@@ -191,7 +191,7 @@ static bool begin_contender(struct gathering *g, const struct grouped_run *first
         facts->place = place_in_file(g->stored.document, g->stored.run.variant);
     if (s != NULL) {
         c->traits = traits_of(s);
-        note_facts(s, &c->traits, facts);
+        note_facts(s, facts);
     } else {
         c->traits.suits_election = study_text_suits_election(&g->stored);
     }
@@ -327,7 +327,6 @@ static bool add_run(struct gathering *g, const struct grouped_run *run)
     if (sums.runs > 0 && !problems_have(&problems, PROBLEM_SPLIT_BRAIN))
         sums.handover_time = fmax(r.of[READING_SPLIT_BRAIN], 0);
     problem_sums_add(&c->sums, &sums);
-    c->sums.lacks_guard = c->traits.guard_left_out;
     c->sums.skips_quorum = c->traits.skips_quorum;
     struct scores *scores = &c->runs[c->run_count++];
     *scores = scores_from(&r, &problems, &c->traits);

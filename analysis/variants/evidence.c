@@ -228,7 +228,6 @@ struct traits traits_of(const struct scenario *s)
                            .writes_outside = workload_writes_outside(&s->workload),
                            .pauses = has_fault_that(FAULT_PAUSES, s),
                            .replicates = scenario_replicates_writes(s) || a->has_client,
-                           .guard_left_out = advice_misses_guard(s),
                            .skips_quorum = problems_skip_quorum(s),
                            .voids_invariants = voids_invariants(s)};
 }

@@ -71,7 +71,6 @@ struct traits {
     bool fenced;         /* its guard is fencing */
     bool replicates;     /* the algorithm has a log, so that lost writes can be counted */
     /* The workload has no guard only because the scenario names none: the algorithm has one. */
-    bool guard_left_out;
     bool skips_quorum;     /* see problems_skip_quorum() */
     bool voids_invariants; /* a fault erases a disk, and the algorithm assumes durable storage */
     bool silences;        /* a fault cuts links in other words: by total loss, or by a huge delay */

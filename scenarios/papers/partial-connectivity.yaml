@@ -33,7 +33,6 @@ network:
 
 workload:
   interval: 20ms
-  guard: quorum
 
 variants:
   - name: quorum-loss

@@ -52,13 +52,6 @@ sim_ns scenario_disk_upper(const struct scenario *s)
     return upper;
 }
 
-bool scenario_leaves_guard_out(const struct scenario *s)
-{
-    const struct workload *load = &s->workload;
-    const bool is_unguarded = load->interval > 0 && load->guard == GUARD_NONE;
-    return is_unguarded && !load->guard_written && scenario_auto_guard(s) != GUARD_NONE;
-}
-
 bool scenario_has_effect(const struct scenario *s, uint32_t effects)
 {
     uint32_t found = 0;

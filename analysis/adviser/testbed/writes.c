@@ -1,7 +1,6 @@
 #include "analysis/adviser/testbed/writes.h"
 
 #include "analysis/base/builder.h"
-#include "scenarios/language/advice/advice.h"
 #include "sim/cluster/times.h"
 
 #define SYNCS_APART 2 /* else the writes pile up, and all of them fail */
@@ -23,16 +22,11 @@ sim_ns writes_allowed_interval(const struct scenario *scenario, sim_ns interval)
 void writes_add(struct fix_changes *changes, const struct scenario *scenario, sim_ns interval,
                 struct arena *arena)
 {
-    const uint32_t guard = advice_guard(scenario);
     if (scenario->workload.kind != WORKLOAD_OPERATIONS)
         return;
     interval = writes_allowed_interval(scenario, interval);
     const char *text = arena_format(arena, "%s", exact_time(interval).text);
     fix_changes_set(changes, "workload.interval", text);
-    /* A system's file already sets the guard. */
-    const bool has_guard = scenario->workload.guard_written || *scenario->system != '\0';
-    if (interval != 0 && !has_guard && guard != GUARD_NONE)
-        fix_changes_set(changes, "workload.guard", operation_guard_names[guard]);
 }
 
 void writes_add_missing(struct fix_changes *changes, const struct scenario *scenario,

@@ -111,8 +111,7 @@ static void tell_differences(const struct noting *n)
         caveats[CAVEAT_OTHER_GUARDS]
             = arena_format(n->arena, "`workload.guard` differs: %s.", guards);
     if (guards_hide_late_writes(n->all, groups))
-        caveats[CAVEAT_LATE_WRITES]
-            = LATE_WRITES_NOTE "; add `workload: {interval: 100ms, guard: auto}`.";
+        caveats[CAVEAT_LATE_WRITES] = LATE_WRITES_NOTE "; add `workload: {interval: 100ms}`.";
 }
 
 /* ---- Which notes matter ---------------------------------------------------------------------- */
@@ -141,8 +140,7 @@ static void find_minor(const struct noting *n)
 static void drop_advice(struct verdict *v)
 {
     static const enum caveat for_operators[]
-        = {CAVEAT_UNFAIR,      CAVEAT_GUARD,      CAVEAT_OTHER_GUARDS,
-           CAVEAT_LATE_WRITES, CAVEAT_LATE_START, CAVEAT_SIZES};
+        = {CAVEAT_UNFAIR, CAVEAT_OTHER_GUARDS, CAVEAT_LATE_WRITES, CAVEAT_LATE_START, CAVEAT_SIZES};
     for (size_t i = 0; i < sizeof for_operators / sizeof *for_operators; i++)
         v->answer.caveats[for_operators[i]] = NULL;
     v->unfairness = NULL;

@@ -8,7 +8,6 @@
 #define VOID_INVARIANTS                                                                            \
     "The algorithm assumes durable storage, so no violation counts after a disk is wiped."
 #define TRY_MORE_RUNS "The result is not statistically significant: try `sweep --runs auto`."
-#define NO_GUARD "A stale leader can commit, because workload.guard is none; write `guard: auto`."
 
 /* "0.23", "4.6", "120": two digits are enough. */
 struct phrase flaws_number(double value);

@@ -8,6 +8,7 @@
 #include "analysis/operate/review/review.h"
 #include "scenarios/language/advice/advice.h"
 #include "scenarios/language/read/assumed.h"
+#include "scenarios/language/read/guard.h"
 
 #define LEADER_TRIALS 15u
 #define CLEARLY 2.0 /* an outage that is this many times shorter has not waited for a timeout */
@@ -76,7 +77,7 @@ static enum check_answer survives(const struct outcome *outcome)
 static enum operation_guard guard_of(const struct scenario *s)
 {
     const struct workload *w = &s->workload;
-    const uint32_t natural = advice_guard(s);
+    const uint32_t natural = guard_default(s);
     const uint32_t guard = w->guard_written || *s->system != '\0' ? w->guard : natural;
     const bool is_real = natural == GUARD_QUORUM && w->acknowledged_by != ACKNOWLEDGED_BY_LEADER;
     return guard == GUARD_QUORUM && !is_real ? GUARD_NONE : guard;

@@ -6,7 +6,7 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/search/fuzz/strategy.h"
-#include "scenarios/language/advice/advice.h"
+#include "scenarios/language/read/guard.h"
 #include "scenarios/language/read/reader.h"
 #include "scenarios/language/text/units.h"
 #include "sim/cluster/times.h"
@@ -234,7 +234,7 @@ static void write_workload(FILE *out, const struct draft *d)
     const struct yaml *own = yaml_find(scenario_tree(s), "workload", NULL);
     const bool has_own = s->workload.interval > 0;
     const uint32_t guard
-        = has_own || s->workload.guard_written ? s->workload.guard : advice_guard(s);
+        = has_own || s->workload.guard_written ? s->workload.guard : guard_default(s);
     const bool is_useful = guard != GUARD_NONE || scenario_replicates_writes(s);
     const bool adds_writes
         = !has_own && is_useful && d->write_interval > 0 && !scenario_has_client(s);

@@ -3,6 +3,7 @@
 
 #include "algorithms/techniques.h"
 #include "scenarios/language/advice/look.h"
+#include "scenarios/language/read/guard.h"
 #include "sim/members.h"
 
 const struct field *quorum_of(const struct algorithm *a)
@@ -70,29 +71,12 @@ void look_at_weighted_quorum(struct look *l)
     }
 }
 
-static bool has_no_log(const struct scenario *s)
-{
-    const struct field *f = option_of(s->algorithm, "replication");
-    return f != NULL && f->type == FIELD_BOOL && scenario_replicates_writes(s)
-           && !*(const bool *) ((const char *) s->config + f->offset);
-}
-
-uint32_t advice_guard(const struct scenario *s)
-{
-    return has_no_log(s) ? GUARD_NONE : scenario_auto_guard(s);
-}
-
-bool advice_misses_guard(const struct scenario *s)
-{
-    return scenario_leaves_guard_out(s) && advice_guard(s) != GUARD_NONE;
-}
-
 void look_at_replication(struct look *l)
 {
     const struct workload *load = &l->scenario->workload;
     const bool awaits_quorum
         = load->interval > 0 && load->kind == WORKLOAD_OPERATIONS && workload_asks_majority(load);
-    if (awaits_quorum && has_no_log(l->scenario))
+    if (awaits_quorum && guard_lacks_log(l->scenario))
         tell(l, warn_about(l, &l->parts[0], "replication", NULL),
              "without replication, no write reaches a quorum, so none is acknowledged; set "
              "`replication: true`, or use `guard: fencing` and let the leader acknowledge");

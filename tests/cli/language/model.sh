@@ -179,7 +179,7 @@ ends_with 0 plot storms.db --kind storm --terminal --seed 3
 omits 'largest storm'
 
 # The model shows how a leader's work differs from its role, and no `delay` that was left out.
-ends_with 0 check calm.yaml --set 'workload={interval: 1s, warm_up: 2s, wind_down: 3s, watchdog: 7s}' \
+ends_with 0 check calm.yaml --set 'workload={interval: 1s, warm_up: 2s, wind_down: 3s, guard: none, watchdog: 7s}' \
     --set 'faults=[{when: any leads, while_leading: true, busy: it}]'
 says 'warms up for 2 s' 'working for 3 s' 'after 7 s' 'restart after 10 s' 'while that node leads'
 omits 'delay:'

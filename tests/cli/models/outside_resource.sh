@@ -12,11 +12,9 @@ faults: [{at: 1s, for: 1s, isolate: leader}]
 END
 outside=(--set workload.acknowledged_by=resource)
 
-# By default the writes enter Raft's log, which loses them. The hint names both choices.
-for guard in none fencing; do
-    ends_with 0 run s.yaml --set "workload.guard=$guard"
-    says 'WARN  lost_writes' 'guard: auto' 'acknowledged_by: resource'
-done
+# Without a guard, the writes still enter Raft's log, which loses them. The hint names both choices.
+ends_with 0 run s.yaml --set workload.guard=none
+says 'WARN  lost_writes' 'guard: auto' 'acknowledged_by: resource'
 
 # No quorum guards the resource, so nothing may advise one.
 ends_with 0 run s.yaml "${outside[@]}" --json && warns_of split_brain

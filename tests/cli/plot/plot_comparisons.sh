@@ -62,7 +62,7 @@ algorithm: raft
 failure_timeout: 5s
 cluster: {nodes: 3}
 bully: {require_majority: true}
-workload: {interval: 100ms, duration: 100ms, guard: fencing}
+workload: {interval: 100ms, duration: 100ms, guard: fencing, acknowledged_by: leader}
 duration: 100s
 faults:
   - {name: isolation, at: 20s, for: 20s, isolate: leader}

@@ -58,7 +58,7 @@ marks leader_changes && says 'conclave why' && both_say 'flapping: 10'
 # ---- Writes ----
 loss="$raft, raft: {pre_vote: true}, faults: [{at: 10s, for: 40s, loss: 99%}]"
 run "$loss"
-both_say 'writes were not measured' 'workload: {interval: 100ms, guard: auto}'
+both_say 'writes were not measured' 'workload: {interval: 100ms}'
 run "$loss, workload: {interval: 100ms, guard: auto}"
 marks downtime && says 'write outage' && omits 'not measured'
 run "$raft, workload: {interval: 100ms, guard: auto}, faults: [{at: 5s, for: 1s, crash: all}, {at: 20s, crash: all}]" --runs 2
@@ -66,12 +66,11 @@ matches 'write outage ≥ 41[.0-9]* s per run' && both_say 'write outage ≥ 41'
 
 # ---- The guard ----
 run "$raft, workload: {interval: 100ms}, faults: [{at: 5s, for: 5s, isolate: leader}]"
-marks 'split_brain lost_writes' && both_say 'because workload.guard is none; write `guard: auto`'
-ends_with 0 check s.yaml --strict && says 'note: workload.guard is none'
-ends_with 0 run s.yaml --set workload.guard=none --json && warns_of 'split_brain lost_writes' && omits 'because workload.guard'
+marks ''
+ends_with 0 run s.yaml --set workload.guard=none --json && warns_of 'split_brain lost_writes'
 [ "$(grep -c 'guard: auto' out)" = 1 ] || fail "a written guard gets a hint only for lost writes" out
 ends_with 0 run s.yaml --set algorithm=bully --json && is 'summary[0].topic' split_brain && is 'summary[0].problem_runs' 1 && omits 'guard: auto'
-ends_with 0 sweep s.yaml --set workload.guard=auto --vary algorithm=raft,bully --seeds 1..2 --db auto.db
+ends_with 0 sweep s.yaml --vary algorithm=raft,bully --seeds 1..2 --db auto.db
 [ "$(sqlite3 auto.db "SELECT DISTINCT algorithm FROM run JOIN metric ON run_id = id
     WHERE metric.name = 'split_brain' AND value > 0")" = bully ] || fail "auto is not each algorithm's own guard"
 

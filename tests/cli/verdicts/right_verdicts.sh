@@ -44,6 +44,6 @@ cause --set 'faults=[{at: 10s, for: 1s, crash: leader}, {at: 20s, for: 1s, crash
 # In a script, a switch needs the agreement of other seeds, too.
 cause --set 'faults=[]' --set 'steps=[{wait: 10s}, {isolate: follower, for: 5s}, {wait: 20s}]' && says config.yaml:5
 
-isolation=(--set 'faults=[{at: 10s, for: 10s, isolate: leader}]' --set workload.interval=100ms)
+isolation=(--set 'faults=[{at: 10s, for: 10s, isolate: leader}]' --set workload.interval=100ms --set workload.guard=none)
 cause "${isolation[@]}" --set 'expect=[split_brain == 0]' && matches '^workload.guard.*guard: auto' && omits election_timeout
-cause "${isolation[@]}" --set 'expect=[lost_writes == 0]' --set workload.guard=fencing && matches '^workload.guard.*guard: auto'
+cause "${isolation[@]}" --set 'expect=[lost_writes == 0]' && matches '^workload.guard.*guard: auto'

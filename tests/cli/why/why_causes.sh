@@ -115,8 +115,8 @@ ask --json
 is 'harms[0].harm' lost_writes
 is 'harms[0].by_design' 0
 is story.setting workload.guard
-# Also if the run leaves no time for other seeds, if it needs no fault, and for any guard below a quorum.
-for change in duration=6h workload.guard=fencing workload.wind_down=1s; do
+# Also if the run leaves no time for other seeds, and if it needs no fault.
+for change in duration=6h workload.wind_down=1s; do
     ask --json --for 'lost_writes > 0' --set raft={} --set $change
     is story.setting workload.guard
 done

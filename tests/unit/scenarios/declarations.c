@@ -61,11 +61,11 @@ Test(natural_guard, a_leader_that_acknowledges_alone_is_not_stopped_by_the_quoru
                             "workload: {interval: 1s, guard: quorum, acknowledged_by: leader}\n"));
 }
 
-Test(natural_guard, it_is_the_default_for_the_workload_of_a_system_but_not_of_an_algorithm)
+Test(natural_guard, it_is_the_default_for_the_workload_of_a_system_and_of_an_algorithm)
 {
     cr_expect_eq(workload_of(THREE "system: etcd\n" WRITES).guard, GUARD_QUORUM);
     cr_expect_eq(workload_of(THREE "system: kubernetes\n" WRITES).guard, GUARD_NONE);
-    cr_expect_eq(workload_of(THREE "algorithm: raft\n" WRITES).guard, GUARD_NONE);
+    cr_expect_eq(workload_of(THREE "algorithm: raft\n" WRITES).guard, GUARD_QUORUM);
     cr_expect_not(workload_of(THREE "system: etcd\n" WRITES).guard_written);
 }
 

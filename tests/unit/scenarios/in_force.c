@@ -80,7 +80,8 @@ Test(in_force, a_property_needs_something_to_check)
         {RAFT, 0},
         {RAFT "settle: 1s\n", 0},
         {RAFT "settle: 10s\n", EVENTUAL_LEADER},
-        {RAFT "workload: {interval: 100ms, guard: fencing}\n", FENCING_MONOTONIC},
+        {RAFT "workload: {interval: 100ms, guard: fencing}\n",
+         FENCING_MONOTONIC | WRITE_DURABILITY},
         {RAFT "workload: {interval: 100ms, guard: quorum}\n", WRITE_DURABILITY},
         {RAFT "workload: {interval: 100ms, kind: lock}\n", LOCK_TOKEN_INCREASES},
     };

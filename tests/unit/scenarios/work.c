@@ -188,7 +188,7 @@ Test(work, the_watchdog_catches_a_pause_but_rests_during_settle)
 
 Test(work, a_wind_down_is_a_split_brain_unless_a_majority_acknowledges_writes)
 {
-    run(RAFT LOAD("wind_down: 5s") "faults: [{at: 20s, isolate: leader}]");
+    run(RAFT LOAD("wind_down: 5s, guard: none") "faults: [{at: 20s, isolate: leader}]");
     expect_period(0, WORK_WIND_DOWN, 5 * SECOND, WORK_END_ON_TIME);
     cr_assert_eq(result->overlap_count, 1);
     cr_expect_eq(result->overlaps[0].end, result->work_periods[0].end);
@@ -220,9 +220,9 @@ Test(work, a_process_that_exits_by_itself_has_no_wind_down)
 
 Test(work, a_win_during_the_wind_down_needs_no_warm_up)
 {
-    run(RAFT LOAD("warm_up: 5s, wind_down: 20s") "campaigns: manual\n"
-                                                 "faults: [{at: 1s, campaign: n1}, {at: 20s, for: "
-                                                 "2s, isolate: n1}, {at: 25s, campaign: n1}]");
+    run("campaigns: manual\n"
+        "faults: [{at: 1s, campaign: n1}, {at: 20s, for: 2s, isolate: n1},\n"
+        "  {at: 25s, campaign: n1}]\n" RAFT LOAD("warm_up: 5s, wind_down: 20s, guard: none"));
     cr_assert_eq(result->work_period_count, 2);
     cr_expect_eq(result->work_periods[1].end_reason, WORK_END_WIN);
     cr_expect_eq(result->outages[1].end, result->leaderships[1].begin);
