@@ -46,7 +46,7 @@ void newest_leader_replace(struct newest_leader *l, node_id node, uint32_t elect
     l->node = node;
     l->election = election;
     l->setback = (struct setback){0};
-    l->lost = l->was_lost = l->deposed = l->charged = l->won_cut_off = false;
+    l->lost = l->was_lost = l->deposed = l->charged = l->won_cut_off = l->awaits_follower = false;
     l->vacant_since = TIME_NONE;
     l->followers = l->following = 0;
 }
@@ -56,6 +56,7 @@ void newest_leader_restore(struct newest_leader *l, node_id node, uint32_t elect
     memset(l->followed, 0, l->members * sizeof *l->followed);
     l->election = 0;
     newest_leader_replace(l, node, election);
+    l->awaits_follower = true;
 }
 
 /* ---- Followers ---------------------------------------------------------------------------------

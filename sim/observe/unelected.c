@@ -36,10 +36,54 @@ static bool has_majority(const struct world *w, const struct record *followed)
     return following > world_reach(w, leader) / 2;
 }
 
-bool unelected_has_taken_over(const struct world *w, const struct record *followed, node_id rival)
+/* Whether the leader of this record FOLLOWED has announced itself after `rival`, with a higher
+ * term, and has a majority of the members that it reaches. A term alone is not enough: two leaders
+ * can outbid each other many times while their members stay. Both leaders must run. */
+static bool has_taken_over(const struct world *w, const struct record *followed, node_id rival)
 {
     const node_id leader = followed->peer;
     const bool has_outbid = world_newest_leader(w) == leader
                             && world_view(w, leader).term > world_view(w, rival).term;
     return has_outbid && has_majority(w, followed);
+}
+
+bool unelected_is_comeback(const struct elections *e, const struct world *w,
+                           const struct record *followed)
+{
+    const struct newest_leader *l = &e->leader;
+    const node_id node = followed->peer;
+    if (!elections_are_without_votes(e) || node == l->node || node >= e->scenario->nodes)
+        return false;
+    if (!leaderships_has(&e->leaderships, node) || !world_acts(w, node))
+        return false;
+    return !world_acts(w, l->node) || has_taken_over(w, followed, l->node);
+}
+
+node_id unelected_remaining_leader(const struct elections *e, const struct world *w)
+{
+    const struct newest_leader *l = &e->leader;
+    sim_assert(l->lost);
+    if (!elections_are_without_votes(e))
+        return NODE_NONE;
+    for (node_id id = 0; id < e->scenario->nodes; id++) {
+        const bool leads = id != l->node && leaderships_has(&e->leaderships, id);
+        if (leads && world_acts(w, id) && sides_is_in_majority(w, id))
+            return id;
+    }
+    return NODE_NONE;
+}
+
+void unelected_note_follower(struct elections *e, const struct record *followed)
+{
+    struct newest_leader *l = &e->leader;
+    if (!l->awaits_follower || followed->peer != l->node || followed->node == l->node)
+        return;
+    l->awaits_follower = false;
+    if (!e->start.is_over)
+        return;
+    if (memory_reserve(e->memory, &e->comebacks, &e->comeback_capacity, sizeof followed->at,
+                       e->comeback_count + 1))
+        ((sim_ns *) e->comebacks)[e->comeback_count++] = followed->at;
+    else
+        e->rows.out_of_memory = true;
 }

@@ -7,9 +7,15 @@
 /* The record LED is of a leader that only announces itself again, or else of an old leader: see
  * old_leaders.h. */
 void unelected_begin(struct elections *e, const struct record *led, bool announces_again);
-/* Whether the leader of this record FOLLOWED has announced itself after `rival`, with a higher
- * term, and has a majority of the members that it reaches. A term alone is not enough: two leaders
- * can outbid each other many times while their members stay. Both leaders must run. */
-bool unelected_has_taken_over(const struct world *w, const struct record *followed, node_id rival);
+
+/* Without votes, two leaders can coexist, and the older one can outlast or displace the other.
+ * Whether this record FOLLOWED names such an older leader. */
+bool unelected_is_comeback(const struct elections *e, const struct world *w,
+                           const struct record *followed);
+/* The newest leader has just been lost. Returns an older one that still leads a majority of the members, so
+ * that no failover begins; or NODE_NONE. */
+node_id unelected_remaining_leader(const struct elections *e, const struct world *w);
+/* The return to an older leader is a leader change once a member follows that leader again. */
+void unelected_note_follower(struct elections *e, const struct record *followed);
 
 #endif

@@ -389,7 +389,7 @@ Test(elections, stability_is_the_share_of_the_longest_leadership)
     TOY_SCRIPT_OF(&t, TOY_FIRST_LEADER, {500 * MS, 1, TOY_STAND, 2, 0},
                   {510 * MS, 1, TOY_LEAD, 2, 0});
     toy_run(&t);
-    toy_near(toy_metric(&t, "stability"), 0.490);
+    toy_near(toy_metric(&t, "stability"), 490.0 / 890);
     toy_close(&t);
 }
 
