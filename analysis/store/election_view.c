@@ -14,10 +14,12 @@ char *election_view_sql(const struct names *names)
         " e.started_ns / 1e6 AS started_ms,"
         " e.decided_ns / 1e6 AS decided_ms,"
         " e.recognized_ns / 1e6 AS recognized_ms,"
-        " CASE WHEN e.started_ns >= e.vacant_ns THEN (e.started_ns - e.vacant_ns) / 1e6 END"
+        " CASE WHEN e.started_ns >= e.vacant_ns AND " ELECTION_IS_FAILOVER
+        " THEN (e.started_ns - e.vacant_ns) / 1e6 END"
         " AS detection_ms,"
         " (e.decided_ns - e.started_ns) / 1e6 AS election_ms,"
-        " (e.decided_ns - e.vacant_ns) / 1e6 AS failover_ms,"
+        " CASE WHEN " ELECTION_IS_FAILOVER " THEN (e.decided_ns - e.vacant_ns) / 1e6 END"
+        " AS failover_ms,"
         " r.duration_ns / 1e6 AS run_end_ms"
         " FROM election AS e JOIN run AS r ON r.id = e.run_id"
         " LEFT JOIN fault AS f ON f.run_id = e.run_id AND f.%snumber = e.%sfault",

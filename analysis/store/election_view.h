@@ -8,6 +8,12 @@
 #define ELECTION_VIEW "conclave_election"
 #define ELECTION_VIEW_SINCE 10
 
+/* election_is_failover() in SQL, for the table `election AS e`. Logs, and runs before 0.15.0, also
+ * have failovers after a timeout; they are the runs without the metric `flapping`. */
+#define ELECTION_IS_FAILOVER                                                                       \
+    "e.vacant_ns IS NOT NULL AND (e.trigger IS NOT 'timeout' OR NOT EXISTS"                        \
+    " (SELECT 1 FROM metric m WHERE m.run_id = e.run_id AND m.name = 'flapping'))"
+
 /* The statement that makes the view; free it with sqlite3_free(). A conversion must have chosen the
  * names of its new columns. */
 char *election_view_sql(const struct names *names);

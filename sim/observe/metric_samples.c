@@ -37,17 +37,24 @@ static void walk_reelections(const struct walk *w, const struct run_result *r)
             until_decided(w, r->elections[i].started, &r->elections[i]);
 }
 
+bool election_is_failover(const struct election_row *e)
+{
+    return e->vacant != TIME_NONE && e->trigger != TRIGGER_TIMEOUT;
+}
+
 static void walk_detections(const struct walk *w, const struct run_result *r)
 {
     for (uint32_t i = 0; i < r->election_count; i++)
-        sample(w, r->elections[i].vacant, r->elections[i].started);
+        if (election_is_failover(&r->elections[i]))
+            sample(w, r->elections[i].vacant, r->elections[i].started);
     sample(w, r->vacant_since, TIME_NONE);
 }
 
 static void walk_failovers(const struct walk *w, const struct run_result *r)
 {
     for (uint32_t i = 0; i < r->election_count; i++)
-        until_decided(w, r->elections[i].vacant, &r->elections[i]);
+        if (election_is_failover(&r->elections[i]))
+            until_decided(w, r->elections[i].vacant, &r->elections[i]);
     sample(w, r->vacant_since, TIME_NONE);
 }
 

@@ -9,6 +9,10 @@
 extern "C" {
 #endif
 
+/* Whether the election followed the loss of a leader. One with the trigger `timeout` is spurious,
+ * even if the leader gave up first. */
+bool election_is_failover(const struct election_row *e);
+
 /* What one sample of the metric is: "failover", "outage". NULL if the metric has no samples, but
  * one value for each run, as counts and downtime.total do. */
 const char *metric_sample_noun(const struct metric_info *metric);

@@ -1,5 +1,6 @@
 #include "analysis/explain/why/subject.h"
 
+#include "sim/observe/metric_samples.h"
 #include "sim/observe/metric_traits.h"
 
 /* The first row counts that one of the metrics is about. */
@@ -139,7 +140,7 @@ bool scope_has_election(const struct scope *scope, const struct election_row *ro
 static bool is_failover(const struct run_result *r, const struct outage *o)
 {
     const struct election_row *row = outage_election(r, o);
-    return o->open || (row != NULL && row->vacant != TIME_NONE);
+    return o->open || (row != NULL && election_is_failover(row));
 }
 
 bool scope_has_outage(const struct scope *scope, const struct outage *o)

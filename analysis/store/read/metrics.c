@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/store/earlier_metrics.h"
+#include "analysis/store/election_view.h"
 #include "analysis/store/read/kept_values.h"
 #include "sim/faults/fault.h"
 #include "sim/observe/metric_traits.h"
@@ -51,15 +52,16 @@ static const struct sampled {
      "SELECT run_id, started_ns AS since, decided_ns AS till FROM election"
      " WHERE outcome <> 'failed' AND trigger IS NOT 'startup'"},
     {FAMILY_DETECTION_TIME, STATISTIC_OF_SAMPLES,
-     "SELECT run_id, vacant_ns AS since, started_ns AS till FROM election"
-     " WHERE started_ns >= vacant_ns" OR_VACANCY("outcome = 'open' OR started_ns >= begin_ns")},
+     "SELECT run_id, vacant_ns AS since, started_ns AS till FROM election e"
+     " WHERE started_ns >= vacant_ns AND " ELECTION_IS_FAILOVER OR_VACANCY(
+         "outcome = 'open' OR started_ns >= begin_ns")},
     {FAMILY_DOWNTIME, STATISTIC_OF_SAMPLES,
      "SELECT run_id, begin_ns AS since,"
      " CASE WHEN NOT ifnull(open, end_ns = duration_ns) THEN end_ns END AS till"
      " FROM outage CROSS JOIN run ON id = run_id WHERE number > 0"},
     {FAMILY_FAILOVER_TIME, STATISTIC_OF_SAMPLES,
-     "SELECT run_id, vacant_ns AS since, decided_ns AS till FROM election"
-     " WHERE vacant_ns IS NOT NULL AND outcome <> 'failed'" OR_VACANCY(
+     "SELECT run_id, vacant_ns AS since, decided_ns AS till FROM election e"
+     " WHERE outcome <> 'failed' AND " ELECTION_IS_FAILOVER OR_VACANCY(
          "outcome = 'open' AND vacant_ns IS NOT NULL")},
     /* The maximum needs no samples, so runs before 0.8.0 have it, too. */
     {FAMILY_WRITE_OUTAGE, STATISTIC_MEAN | STATISTIC_PERCENTILES, WRITE_OUTAGES},
@@ -227,8 +229,8 @@ struct selection select_wins(struct database *d, struct stored_wins *row, struct
         d, columns, ALL_RUNS, failure,
         "(SELECT run_id, started_ns, decided_ns, messages,"
         " CASE WHEN trigger = 'takeover' THEN %d WHEN trigger = 'transfer' THEN %d"
-        " WHEN trigger = 'timeout' AND vacant_ns IS NULL THEN %d ELSE %d END AS cause"
-        " FROM election WHERE outcome = 'won' AND trigger IS NOT 'startup')"
+        " WHEN trigger = 'timeout' AND NOT (" ELECTION_IS_FAILOVER ") THEN %d ELSE %d END AS cause"
+        " FROM election e WHERE outcome = 'won' AND trigger IS NOT 'startup')"
         " GROUP BY run_id, cause",
         WON_TAKEOVER, WON_TRANSFER, WON_SPURIOUS, WON_FAILOVER);
 }
