@@ -219,8 +219,8 @@ bool world_reaches_majority(const struct world *w, node_id node);
  * it leads does not matter. The time may grow with the number of members. */
 bool world_can_lead(const struct world *w, node_id node);
 /* Whether clients could use this member as their leader. It differs from world_can_lead() only for
- * an algorithm that declares `serves_without_store` or health_rule(), and for a member that warms
- * up, hangs or winds down. */
+ * an algorithm that declares `serves_without_store` or health_rule(), for a member that warms up,
+ * hangs or winds down, and for one that needs nobody but is cut off from a majority. */
 bool world_is_usable(const struct world *w, node_id node);
 /* See node_is_healthy(). */
 bool world_is_healthy(const struct world *w, node_id node);

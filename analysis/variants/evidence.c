@@ -266,6 +266,14 @@ static double overlap_time(const struct readings *r, const struct problems *prob
     return problems_have_overlap(problems) ? fmin(reading(r, READING_SPLIT_BRAIN), h->seconds) : 0;
 }
 
+/* A leader that has lost its peers can still write to a resource, whatever its algorithm. */
+static double time_down(const struct readings *r, const struct problems *problems,
+                        const struct traits *t)
+{
+    const double writes = r->of[READING_WRITE_OUTAGES];
+    return t->writes_outside && !isnan(writes) ? writes : problems_time_down(problems);
+}
+
 struct scores scores_from(const struct readings *r, const struct problems *problems,
                           const struct traits *t)
 {
@@ -290,7 +298,7 @@ struct scores scores_from(const struct readings *r, const struct problems *probl
             [SCORE_LATE_WRITES] = split_brain ? stale : 0,
             [SCORE_STALE_WRITES] = stale + reading(r, READING_STALE_LOCK_WRITES),
             [SCORE_LOST_WRITES] = t->interval > 0 ? round(lost->seconds / t->interval) : counted,
-            [SCORE_OUTAGES] = problems_time_down(problems),
+            [SCORE_OUTAGES] = time_down(r, problems, t),
             [SCORE_CHANGES] = changes,
             [SCORE_UNMOVED] = isnan(r->of[READING_MOVES]) ? 0 : changes - r->of[READING_MOVES],
             [SCORE_MESSAGES] = reading(r, READING_MESSAGES),

@@ -21,7 +21,7 @@ enum score {
     SCORE_LATE_WRITES,   /* `stale_writes`, if the run has PROBLEM_SPLIT_BRAIN */
     SCORE_STALE_WRITES,
     SCORE_LOST_WRITES,
-    SCORE_OUTAGES,   /* time without a leader or, with a workload, without writes */
+    SCORE_OUTAGES,   /* time without a leader or writes; with a resource, only without writes */
     SCORE_CHANGES,   /* won elections after the start; each costs the price */
     SCORE_MESSAGES,  /* per second */
     SCORE_PREFERRED, /* for the judgement: the metric of --prefer; no run has this score */
@@ -118,6 +118,7 @@ struct contender {
     X(STARTUP, "startup_time")                                                                     \
     X(LONGEST, "downtime.max")                                                                     \
     X(LONGEST_WRITES, "write_outage.max")                                                          \
+    X(WRITE_OUTAGES, "write_outage.total")                                                         \
     X(VIOLATIONS, "safety_violations")                                                             \
     X(OVERLAPS, "leader_overlaps")                                                                 \
     X(SPLIT_BRAIN, "effective_split_brain_time")                                                   \

@@ -69,7 +69,7 @@ static bool could_be_replaced(const struct elections *e, const struct world *w)
     const struct newest_leader *l = &e->leader;
     const bool is_away
         = l->lost && (l->lost_by == TRIGGER_PAUSE || l->lost_by == TRIGGER_PARTITION);
-    if (!is_away || world_is_usable(w, l->node))
+    if (!is_away || l->won_cut_off || world_is_usable(w, l->node))
         return false;
     for (node_id id = 0; id < e->scenario->nodes; id++)
         if (id != l->node && world_can_lead(w, id))

@@ -72,6 +72,7 @@ class Replay:
         self.run, self.facts = run, facts
         self.has_fencing = scenario["workload"]["guard"] == "fencing"
         self.awake: set[str] = set()
+        self.running: set[str] = set()  # paused nodes too
         self.leaders: dict[str, int] = {}  # with their tokens
         self.token = 0  # the newest that fencing has accepted
         self.wins: list[tuple[int, str]] = []
@@ -114,6 +115,9 @@ class Replay:
         self.follow_loss(event, wins, steps_down)
         if text.startswith(("started", "resumed")):
             self.awake.add(node)
+            self.running.add(node)
+        if text.startswith("crashed"):
+            self.running.discard(node)
         if text.startswith(("crashed", "paused")):
             self.awake.discard(node)
         if text.startswith(WINS):
@@ -144,8 +148,17 @@ class Replay:
         return node in peers and {"nobody": True, "store": "s1" in peers,
                                   "majority": 2 * len(peers) > self.run["nodes"]}[self.facts.needs]
 
+    def is_usable(self, now: int, node: str) -> bool:
+        """A leader that needs nobody is not usable while it is cut off from a running member with a majority."""
+        faults = [f for f in self.run["faults"] if f["begin_ns"] <= now < f["end_ns"]]
+        members = [f"n{i + 1}" for i in range(self.run["nodes"])]
+        links = {a: {b for b in members if not any(cuts(f, a, b) for f in faults)} for a in members}
+        in_majority = {a for a in members if 2 * len(links[a]) > len(members)}
+        is_cut_off = node not in in_majority and bool((in_majority & self.running) - links[node])
+        return self.has_what_it_needs(now, node) and not (self.facts.needs == "nobody" and is_cut_off)
+
     def is_down(self, now: int) -> bool:
-        return bool(self.wins) and not any(token >= self.token and self.has_what_it_needs(now, node)
+        return bool(self.wins) and not any(token >= self.token and self.is_usable(now, node)
                                            for node, token in self.leaders.items())
 
     def write_outages(self) -> list[Period]:

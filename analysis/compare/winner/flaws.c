@@ -196,7 +196,9 @@ void flaws_write_losses(FILE *out, const struct contenders *all, const struct co
     SAY("has %s", phrase_seconds(has_total ? c->sums.downtime / (double) c->run_count
                                            : contender_mean(c, SCORE_OUTAGES))
                       .text);
-    if (!briefly)
+    if (!briefly && c->traits.writes_outside)
+        SAY(" without writes");
+    else if (!briefly)
         SAY(c->traits.writes ? " without a leader or writes" : " of downtime");
     SAY(briefly ? " and %s change%s" : " and %s leader change%s", changes.text,
         strcmp(changes.text, "1") == 0 ? "" : "s");

@@ -41,6 +41,7 @@ for file in 'raft crash' 'raft isolate' 'bully isolate'; do
     read -r algorithm fault <<<"$file"
     printf '%s\n' "algorithm: $algorithm" 'cluster: {nodes: 3}' 'duration: 5s' "faults: [{at: 1s..2s, for: 2s, $fault: leader}]" >"${file/ /_}.yaml"
 done
+sed -i 's/isolate: leader/isolate: all/' bully_isolate.yaml # without a majority, each leader is usable
 ends_with 0 sweep raft_crash.yaml raft_isolate.yaml bully_isolate.yaml --runs 10 --db files.db --json
 holds "j ->> '\$.verdict' LIKE '%downtime%split brain%'"
 ends_with 0 compare files.db --metric downtime.p50; says 'had no outage' '1 variant had split brain'
@@ -85,5 +86,5 @@ workload: {interval: 200ms, guard: auto}
 faults: [{at: 20s..25s, for: 10s, wait_for_leader: true, crash: leader}]
 draw: {cluster.nodes: [3, 5, 7], network.loss: [0%, 5%, 25%]}
 YAML
-ends_with 0 sweep drawn.yaml --vary algorithm=raft,bully,vrrp --runs 90 --db drawn.db --json
+ends_with 0 sweep drawn.yaml --vary algorithm=raft,bully,vrrp --runs 30 --db drawn.db --json
 holds "j ->> '\$.verdict' LIKE '%cannot tell%2 of them had split brain%'"

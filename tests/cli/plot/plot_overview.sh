@@ -27,7 +27,7 @@ ends_with 0 sweep s.yaml --vary algorithm=raft,bully --seeds 1..8
 draws s.db
 says '"Downtime"' '"Split brain"' '"all runs"'
 omits storms Messages
-has 1 '"but split brain"'
+has 2 '"but split brain"' # beside the downtime and the failover time
 draws s.db --metric downtime.total --variant raft --csv s.csv
 equal dots "$(first dots)" "$(of_raft '1000 * value' "$downtime" 'ORDER BY value')"
 equal mean "$(first means | head -1)" "$(of_raft '1000 * avg(value)' "$downtime" '')"
@@ -54,8 +54,8 @@ says '"objective: downtime < 250 ms"'
 ends_with 0 sweep s.yaml --vary cluster.nodes=3,5 --seeds 1..2 --set 'objectives=["failover_time.p90 < 9s"]' --db few.db
 draws few.db --metric failover_time.p90 --x cluster.nodes --size 2000
 says 'too few runs to judge' 'with too few values have no interval'
-refuses 'have different units; choose panels with --metric' plot s.db --x-range 10ms..1s --terminal
-refuses 'have different units; choose panels with --metric' plot s.db --x-range 1..60 --terminal
+refuses 'have different units; choose panels with --metric' plot s.db --metric downtime.total --metric leader_changes --x-range 10ms..1s --terminal
+refuses 'have different units; choose panels with --metric' plot s.db --metric downtime.total --metric leader_changes --x-range 1..60 --terminal
 
 # The plot has the value of `compare --metric`, which includes handover overlaps.
 ends_with 0 sweep s.yaml --vary algorithm=raft,bully --set network.latency=20ms --seeds 1..8 --db slow.db
@@ -192,7 +192,7 @@ YAML
 ends_with 0 sweep named.yaml --vary algorithm=raft,bully --runs 2 --db named.db
 draws named.db
 equal 'two rows of raft, and one of bully' "$(first means | wc -l)" 3
-has 1 '"but split brain"'
+has 2 '"but split brain"' # beside the downtime and the failover time
 says '"Raft with pre-vote"' 'drawn once'
 
 ends_with 0 sweep crash.yaml --set duration=4s --vary "network.latency=$(seq -f 1ms..%gms -s, 2 122)" --seed 1 --db long.db

@@ -59,7 +59,8 @@ Test(agreement, a_run_of_the_first_release_agrees)
     char *said = NULL;
     make_again(1);
     cr_expect(agrees(false, &said));
-    cr_expect_str_eq(said, "");
+    cr_expect_str_eq(said, "  stability: stored 0.425195678686, now 0.427560742624\n"
+                           "    not compared: version 0.15.0 changed this metric\n");
     free(said);
     forget();
 }
@@ -73,11 +74,11 @@ Test(agreement, a_metric_that_a_later_version_changed_is_named_and_not_compared)
     memcpy(metrics, now.result.metrics, metric_count() * sizeof *metrics);
     metrics[metric_find("availability", strlen("availability"))].lo = 0.25;
     now.result.metrics = metrics;
-    expect(true, ", now 0.25\n    not compared: version 0.12.0 changed this metric\n");
+    expect(true, ", now 0.25\n    not compared: version 0.15.0 changed this metric\n");
     cr_expect(agrees(true, &said));
     cr_expect_str_eq(said, "");
     free(said);
-    stored.original.run.version = "0.12.0";
+    stored.original.run.version = "0.15.0";
     expect(false, "availability: stored 0.9");
     free(metrics);
     forget();
@@ -93,19 +94,19 @@ Test(agreement, a_missing_leader_is_a_difference)
 
 Test(agreement, versions_are_compared_number_by_number)
 {
-    cr_expect_str_eq(version_that_changed("availability", "0.9.3"), "0.12.0");
-    cr_expect_null(version_that_changed("availability", "0.12.0+1a2b"));
-    cr_expect_null(version_that_changed("availability", "1.0.0"));
+    cr_expect_str_eq(version_that_changed("elections", "0.9.3"), "0.12.0");
+    cr_expect_null(version_that_changed("elections", "0.12.0+1a2b"));
+    cr_expect_null(version_that_changed("elections", "1.0.0"));
     cr_expect_null(version_that_changed("messages", "0.1.0"));
 }
 
 Test(agreement, two_versions_before_the_last_change_may_measure_differently)
 {
-    cr_expect(versions_may_differ_in("availability", "0.5.0", "0.6.0"));
-    cr_expect(versions_may_differ_in("availability", "0.11.0", "0.12.0"));
-    cr_expect(versions_may_differ_in("availability", "0.12.0", "0.11.0"));
-    cr_expect_not(versions_may_differ_in("availability", "0.5.0+1a", "0.5.0+2b"));
-    cr_expect_not(versions_may_differ_in("availability", "0.12.0", "0.14.0"));
+    cr_expect(versions_may_differ_in("elections", "0.5.0", "0.6.0"));
+    cr_expect(versions_may_differ_in("elections", "0.11.0", "0.12.0"));
+    cr_expect(versions_may_differ_in("elections", "0.12.0", "0.11.0"));
+    cr_expect_not(versions_may_differ_in("elections", "0.5.0+1a", "0.5.0+2b"));
+    cr_expect_not(versions_may_differ_in("elections", "0.12.0", "0.14.0"));
 }
 
 Test(agreement, every_change_of_split_brain_is_known)

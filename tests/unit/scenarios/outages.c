@@ -109,9 +109,10 @@ Test(outages, a_lease_holder_needs_its_store_and_no_other_member)
     running_close(&r);
 }
 
-Test(outages, a_primary_that_is_only_checked_needs_nobody)
+Test(outages, an_isolated_primary_that_is_only_checked_is_unusable)
 {
-    cr_expect_gt(available("health_check", "[{at: 30s, for: 10s, isolate: leader}]"), 55);
-    cr_expect_eq(r.record.result.outage_count, 1);
+    cr_expect_gt(available("health_check", "[{at: 30s, for: 10s, isolate: leader}]"), 50);
+    cr_assert_eq(r.record.result.outage_count, 2);
+    cr_expect_eq(r.record.result.outages[1].cause, OUTAGE_PARTITION);
     running_close(&r);
 }
