@@ -142,13 +142,9 @@ static void describe_changes(struct arena *arena, const struct wording *wording,
         *line = (struct check_line){MARK_WARN, "spurious_elections", .value = spurious};
         return;
     }
-    const struct phrase what
-        = phrase_format(" replaced a running leader (%d or more)", FLAPPING_ELECTIONS);
-    *line = (struct check_line){MARK_WARN, "elections",
-                                .value
-                                = arena_format(arena, "flapping%s %s", t->runs == 1 ? ":" : "",
-                                               count_words(arena, t, &p->marked_changes,
-                                                           wording_text(own, wording, what.text)))};
+    const char *what = wording_text(own, wording, " elections replaced a running leader");
+    *line = (struct check_line){MARK_WARN, "flapping",
+                                .value = count_words(arena, t, &p->marked_changes, what)};
     if (p->spurious.runs > 0)
         line->details = arena_format(arena, "spurious_elections: %s", spurious);
 }

@@ -141,24 +141,10 @@ static void mark_downtime(struct problem_sums *p, const struct run_record *recor
             = incidence_of(count > 0 ? count : 1, fmax(longest, p->slow_starts.worst), r->seed);
 }
 
-static uint64_t count_takeovers(const struct run_result *r)
+static void mark_changes(struct problem_sums *p, const struct run_result *r)
 {
-    uint64_t count = 0;
-    for (uint32_t i = 0; i < r->election_count; i++)
-        count += r->elections[i].trigger == TRIGGER_TAKEOVER
-                 && r->elections[i].outcome == ELECTION_WON;
-    return count;
-}
-
-/* A crashed leader must be replaced, so only elections that replace a running one are flapping. */
-static void mark_changes(struct problem_sums *p, const struct run_record *record)
-{
-    const double hours = full_length(record) / seconds(HOUR);
-    const double avoidable = (double) (p->without_crash.count + count_takeovers(&record->result));
-    const bool flaps = avoidable >= FLAPPING_ELECTIONS * fmax(hours, 1);
-    p->marked_changes = flaps && avoidable > p->spurious.worst
-                            ? counted(avoidable, record->result.seed)
-                            : p->spurious;
+    const double flapping = metric_of_run(r, "flapping")->lo;
+    p->marked_changes = flapping > p->spurious.worst ? counted(flapping, r->seed) : p->spurious;
 }
 
 /* Whether an expectation about one of these metrics has not passed. */
@@ -248,7 +234,7 @@ struct problem_sums problem_sums_with_timeout(const struct run_record *record,
     /* A scripted test makes its outages and leader changes on purpose. */
     if (record->scenario->step_count == 0) {
         mark_downtime(&p, record, problems, timeout);
-        mark_changes(&p, record);
+        mark_changes(&p, r);
     }
     p.hides_split_brain = !metric_of_run(r, "split_brain")->defined;
     p.stale_leader_time = metric_of_run(r, "leader_overlap_time")->lo

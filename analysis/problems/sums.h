@@ -7,7 +7,6 @@
 #include "analysis/problems/problems.h"
 
 #define OUTAGE_SHARE_MAX 0.05 /* of the run */
-#define FLAPPING_ELECTIONS 10 /* in the run, and in each of its hours on average */
 
 /* Something that happened in some runs. */
 struct incidence {

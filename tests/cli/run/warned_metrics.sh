@@ -1,0 +1,27 @@
+#!/usr/bin/env bash
+# warned_metrics.sh CONCLAVE: an expectation fails for the events that `run` warns of.
+source "$(dirname "$0")/../../library"
+cd "$work"
+
+# ---- Flapping ----
+cat >flaps.yaml <<'END'
+algorithm: raft
+raft: {election_timeout: 150ms..300ms}
+cluster: {nodes: 3}
+duration: 35m
+faults: [{every: 169s, for: 2s, isolate: leader}]
+expect: [storms == 0, flapping == 0]
+END
+for timeout in 150ms..300ms 600ms..800ms; do
+    ends_with 1 run flaps.yaml --set raft.election_timeout=$timeout --json
+    is metrics.storms 0 && is metrics.flapping 12
+done
+ends_with 0 run flaps.yaml --set 'expect=[]' && matches '^WARN +flapping '
+ends_with 0 run flaps.yaml --set 'faults=[{every: 169s, for: 2s, crash: leader}]'
+ends_with 0 run flaps.yaml --set duration=20m
+ends_with 0 run flaps.yaml --set duration=2h --set faults.0.every=10m
+
+# Earlier runs lack the metric, which is not 0.
+cp "$root/tests/data/databases/0.14.0/sweep.db" old.db
+ends_with 0,1 compare old.db --metric flapping --json
+holds "json_type(j, '\$[0].variants[0].mean') = 'null'"
