@@ -32,6 +32,7 @@ struct run_advice {
 static const char *const topic_metrics[TOPIC_COUNT + 1]
     = {[TOPIC_INVARIANTS] = "safety_violations",
        [TOPIC_SPLIT_BRAIN] = "effective_split_brain_time",
+       [TOPIC_DOUBLE_GRANTS] = "double_grants",
        [TOPIC_LOST_WRITES] = "lost_writes",
        [TOPIC_STORMS] = "storms",
        [TOPIC_DOWNTIME] = "downtime.total",

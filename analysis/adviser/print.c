@@ -47,6 +47,7 @@ static const char *what_was_tested(struct advice_table *t)
 static const char *const mark_words[TOPIC_COUNT]
     = {[TOPIC_INVARIANTS] = "an invariant violation",
        [TOPIC_SPLIT_BRAIN] = "split brain",
+       [TOPIC_DOUBLE_GRANTS] = "double grants",
        [TOPIC_LOST_WRITES] = "lost writes",
        [TOPIC_STORMS] = "an election storm",
        [TOPIC_DOWNTIME] = "so much downtime that `conclave run` reports it as a problem",

@@ -221,13 +221,10 @@ static void say_split_brain(const struct row_writer *w, const struct problem *h)
 static void write_split_brain(struct row_writer *w)
 {
     const struct problem *h = &w->problems->of[PROBLEM_SPLIT_BRAIN];
-    const struct incidence *locks = &w->sums->double_grants;
     if (h->runs > 0) {
         mark(w, h->runs, h->seed);
         say_split_brain(w, h);
         say_guard(w, h);
-    } else if (locks->runs > 0) {
-        mark(w, locks->runs, locks->seed);
     } else if (w->sums->hides_split_brain) {
         SAY(w, "not measured, because " HIDDEN_STEP_DOWNS);
         w->row.unchecked = LABEL_SPLIT_BRAIN " (" HIDDEN_STEP_DOWNS ")";
@@ -239,15 +236,24 @@ static void write_split_brain(struct row_writer *w)
     }
     if (w->row.runs == 0 && w->sums->handover_time > 0)
         SAY(w, "; handover overlaps took %s", time_per_run(w, w->sums->handover_time).text);
-    if (locks->runs > 0) {
-        SAY(w, "%stwo clients held the lock at once%s", h->runs > 0 ? "\n" : "",
-            is_single(w) ? "" : " ");
-        if (!is_single(w))
-            say_runs(w, locks->runs);
-        SAY(w, "%s", seed_of(w, locks->seed).text);
-    }
     if (w->sums->allows_split_brain)
         w->row.missing_expectation = "split_brain == 0";
+}
+
+static void write_double_grants(struct row_writer *w)
+{
+    const struct incidence *grants = &w->sums->double_grants;
+    mark(w, grants->runs, grants->seed);
+    SAY(w, "two clients held the lock at once");
+    if (is_single(w)) {
+        SAY(w, ", after %s", phrase_counted(grants->count, "grant").text);
+    } else {
+        SAY(w, " ");
+        say_runs(w, grants->runs);
+        SAY(w, "%s", seed_of(w, grants->seed).text);
+    }
+    if (w->sums->allows_double_grants)
+        w->row.missing_expectation = "double_grants == 0";
 }
 
 static void write_lost_writes(struct row_writer *w)
@@ -501,9 +507,13 @@ static struct problem_row problem_row_of(struct arena *arena, const struct wordi
                                          const struct problem_sums *sums, enum problem_topic topic)
 {
     static void (*const writers[TOPIC_COUNT])(struct row_writer *)
-        = {[TOPIC_INVARIANTS] = write_invariants,   [TOPIC_SPLIT_BRAIN] = write_split_brain,
-           [TOPIC_LOST_WRITES] = write_lost_writes, [TOPIC_STORMS] = write_storms,
-           [TOPIC_DOWNTIME] = write_downtime,       [TOPIC_LEADER_CHANGES] = write_leader_changes};
+        = {[TOPIC_INVARIANTS] = write_invariants,
+           [TOPIC_SPLIT_BRAIN] = write_split_brain,
+           [TOPIC_DOUBLE_GRANTS] = write_double_grants,
+           [TOPIC_LOST_WRITES] = write_lost_writes,
+           [TOPIC_STORMS] = write_storms,
+           [TOPIC_DOWNTIME] = write_downtime,
+           [TOPIC_LEADER_CHANGES] = write_leader_changes};
     struct builder b;
     struct row_writer w
         = {arena, builder_open(&b, arena), wording, problems, sums, {.topic = topic}};
@@ -525,6 +535,8 @@ struct problem_table problem_table_of(struct arena *arena, const struct wording 
         = sums->runs_checking_writes > 0 || problems_have(problems, PROBLEM_LOST_WRITES);
     for (unsigned topic = 0; topic < TOPIC_COUNT; topic++) {
         if (topic == TOPIC_LOST_WRITES && !measures_writes)
+            continue;
+        if (topic == TOPIC_DOUBLE_GRANTS && sums->double_grants.runs == 0)
             continue;
         const struct problem_row row = problem_row_of(arena, wording, problems, sums, topic);
         const unsigned at = row.runs > 0 ? table.problem_count++ : table.count;

@@ -12,6 +12,7 @@
 #define PROBLEM_TOPICS(X)                                                                          \
     X(INVARIANTS, "invariants", LABEL_INVARIANTS)                                                  \
     X(SPLIT_BRAIN, "split_brain", LABEL_SPLIT_BRAIN)                                               \
+    X(DOUBLE_GRANTS, "double_grants", "double grants")                                             \
     X(LOST_WRITES, "lost_writes", LABEL_LOST_WRITES)                                               \
     X(STORMS, "storms", "election storms")                                                         \
     X(DOWNTIME, "downtime", LABEL_DOWNTIME)                                                        \
@@ -37,7 +38,7 @@ struct problem_row {
 struct problem_table {
     uint64_t runs;
     struct problem_row rows[TOPIC_COUNT]; /* the problems first */
-    unsigned count, problem_count;        /* lost writes have a row only if they were measured */
+    unsigned count, problem_count;        /* see summary_row_of() for the missing rows */
     struct excused excused;               /* the row of invariants has it in words */
     struct problems problems;             /* from which the rows were made, as is the next one */
     struct problem_sums sums;
@@ -52,7 +53,8 @@ struct problem_table problem_table_of_run(struct arena *arena, const struct run_
 
 /* TOPIC_COUNT if the table marks no problem. */
 enum problem_topic summary_worst_topic(const struct problem_table *table);
-/* The row of this topic; NULL for lost writes that were not measured. */
+/* The row of this topic; NULL for lost writes that were not measured, and for double grants that
+ * did not occur. */
 const struct problem_row *summary_row_of(const struct problem_table *table,
                                          enum problem_topic topic);
 /* The row to show if none is marked: the downtime, or else the leader changes. Plain failovers can

@@ -170,11 +170,13 @@ static void find_allowed(struct problem_sums *p, const struct run_record *record
                                                  "stale_writes",
                                                  "effective_split_brain_time",
                                                  NULL};
+    static const char *const of_double_grants[] = {"double_grants", "double_grant_time", NULL};
     static const char *const of_lost_writes[] = {"lost_writes", NULL};
     if (problems_have(problems, PROBLEM_VIOLATION))
         return; /* the run fails anyway */
     p->allows_split_brain
         = problems_have(problems, PROBLEM_SPLIT_BRAIN) && !fails_for(record, of_split_brain);
+    p->allows_double_grants = p->double_grants.runs > 0 && !fails_for(record, of_double_grants);
     p->allows_lost_writes = p->lost_writes.runs > 0 && !fails_for(record, of_lost_writes);
 }
 
@@ -314,6 +316,7 @@ void problem_sums_add(struct problem_sums *all, const struct problem_sums *more)
     }
     excused_add(&all->excused, &more->excused);
     all->allows_split_brain |= more->allows_split_brain;
+    all->allows_double_grants |= more->allows_double_grants;
     all->allows_lost_writes |= more->allows_lost_writes;
 }
 

@@ -41,7 +41,7 @@ struct problem_sums {
     sim_ns liveness_time[LIVENESS_STATE_COUNT]; /* their largest invariant_coverage.time */
     struct excused excused;
     /* A run had this problem, and nothing in the scenario made it fail for that. */
-    bool allows_split_brain, allows_lost_writes;
+    bool allows_split_brain, allows_double_grants, allows_lost_writes;
     bool hides_split_brain; /* `split_brain` has no value in some run */
     bool skips_quorum;      /* see problems_skip_quorum() */
     uint64_t stalls; /* of a leader that stayed the leader; they are downtime, but no outages */

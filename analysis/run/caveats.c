@@ -17,6 +17,9 @@
 
 static bool is_about(const char *goal, enum problem_topic topic)
 {
+    if (topic == TOPIC_DOUBLE_GRANTS)
+        return metric_stem_is_in(goal, "double_grants")
+               || metric_stem_is_in(goal, "double_grant_time");
     const unsigned subject = topic == TOPIC_LOST_WRITES ? ABOUT_LOST_WRITES : ABOUT_SPLIT_BRAIN;
     return (metric_traits_in(goal).subject & subject) != 0;
 }

@@ -46,6 +46,7 @@ static const struct {
     {PROBLEM_SPLIT_BRAIN, SCORE_SPLIT_BRAIN, STEP_WRITES},
     {PROBLEM_LOST_WRITES, SCORE_LOST_WRITES, STEP_WRITES},
     {FLAW_STALE_WRITES, SCORE_STALE_WRITES, STEP_WRITES},
+    {FLAW_DOUBLE_GRANTS, SCORE_DOUBLE_GRANTS, STEP_WRITES},
     {FLAW_DEFECT, SCORE_COUNT, STEP_WORKS},
     {FLAW_EXPECTATION, SCORE_FAILED, STEP_EXPECTATIONS},
 };
@@ -161,6 +162,8 @@ static void say_flaw(FILE *out, const struct contenders *all, const struct conte
         SAY("accepted writes from a stale leader %s (%s per run)",
             how_often(c, SCORE_STALE_WRITES).text,
             flaws_number(contender_mean(c, SCORE_STALE_WRITES)).text);
+    else if (flaw == FLAW_DOUBLE_GRANTS)
+        SAY("let two clients hold the lock at once %s", how_often(c, SCORE_DOUBLE_GRANTS).text);
     else
         SAY("failed `%s` %s", failed->text, flaws_in_runs(failed->runs, c->run_count).text);
 }

@@ -20,7 +20,7 @@ bool flaws_stay_down(const struct problems *problems);
 bool flaws_lack_failover(const struct contender *c);
 
 /* What a variant can fail, each with a bit in a set. The problems have their own numbers. */
-enum { FLAW_DEFECT = PROBLEM_COUNT, FLAW_EXPECTATION, FLAW_STALE_WRITES };
+enum { FLAW_DEFECT = PROBLEM_COUNT, FLAW_EXPECTATION, FLAW_STALE_WRITES, FLAW_DOUBLE_GRANTS };
 #define FLAW(number) (1u << (number))
 
 /* The flaws of a variant with this defect. Outages and leader changes are none. */

@@ -46,6 +46,7 @@ enum subject subject_of_topic(const struct run_record *record, enum problem_topi
     const struct problem_sums sums = problem_sums_of(record, &problems);
     switch (topic) {
     case TOPIC_SPLIT_BRAIN:
+    case TOPIC_DOUBLE_GRANTS:
         return OF_SPLIT_BRAIN;
     case TOPIC_LOST_WRITES:
         return OF_LOST_WRITES;

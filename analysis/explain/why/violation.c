@@ -60,8 +60,7 @@ static void print_problem(FILE *out, const struct run_record *record,
     fputs(".\n", out);
     /* The outages of a run that has exposed a bug would only distract from that bug. */
     for (unsigned i = 0; i < summary->problem_count; i++)
-        if (summary->rows[i].topic == TOPIC_SPLIT_BRAIN
-            || summary->rows[i].topic == TOPIC_LOST_WRITES)
+        if (summary->rows[i].topic != TOPIC_INVARIANTS && summary->rows[i].topic < TOPIC_STORMS)
             why_print_problem(out, record, summary, &summary->rows[i], false);
 }
 

@@ -25,3 +25,20 @@ ends_with 0 run flaps.yaml --set duration=2h --set faults.0.every=10m
 cp "$root/tests/data/databases/0.14.0/sweep.db" old.db
 ends_with 0,1 compare old.db --metric flapping --json
 holds "json_type(j, '\$[0].variants[0].mean') = 'null'"
+
+# ---- Double grants ----
+cat >lock.yaml <<'END'
+algorithm: raft
+failure_timeout: 2s
+cluster: {nodes: 5}
+network: {transport: tcp}
+duration: 90s
+workload: {kind: lock, interval: 100ms, hold: 5s, guard: fencing, new_leader: grants}
+faults: [{every: 15s..20s, for: 5s, crash: leader}]
+END
+ends_with 0 run lock.yaml --runs 5 --set 'expect=[split_brain == 0]'
+matches '^WARN +double_grants ' && says 'double_grants == 0' && omits '^WARN +split_brain'
+ends_with 1 run lock.yaml --runs 5 --set 'expect=[double_grants == 0]'
+ends_with 0 run lock.yaml --runs 5 --set workload.new_leader=waits && omits double_grants
+ends_with 0 sweep lock.yaml --vary workload.new_leader=waits,grants --runs 40 --json
+holds "j ->> '\$.verdict.choice' = 'workload.new_leader=waits'"
