@@ -1,7 +1,7 @@
 scenario: "Swarm test of members that come and go"
 about: |
-  This scenario searches for bugs in membership changes. Look at `safety_violations`: it must
-  be 0. Each seed draws the rules (Raft's thesis, etcd, or hashicorp/raft with or without
+  This scenario searches for bugs in membership changes. No run may violate an invariant.
+  Each seed draws the rules (Raft's thesis, etcd, or hashicorp/raft with or without
   autopilot), the cluster, the requests of an operator, and other faults.
 
       conclave sweep swarm-members --seeds 1..10000
@@ -51,5 +51,3 @@ draw:
   hashicorp_raft.stop_transfers: [false, true]
   hashicorp_raft.autopilot: {false: 1, true: 2}
   hashicorp_raft.gossip: [false, true]
-expect:
-  - safety_violations == 0

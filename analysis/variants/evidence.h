@@ -14,7 +14,7 @@ enum score {
     SCORE_NO_LEADER,     /* 1 if no leader was ever usable */
     SCORE_MISSED_FAULTS, /* share of the faults, or of the run, before the first leader */
     SCORE_LONGEST,       /* the longest outage */
-    SCORE_BROKEN,        /* 1 if an invariant was violated */
+    SCORE_BROKEN,        /* 1 if an invariant was violated, even with an excuse */
     SCORE_STAYS_DOWN,    /* 1 if the cluster stays down */
     SCORE_FAILED,        /* number of expectations that failed */
     SCORE_SPLIT_BRAIN,   /* time with two leaders that can write, unless overlaps were brief */

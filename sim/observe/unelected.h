@@ -12,8 +12,8 @@ void unelected_begin(struct elections *e, const struct record *led, bool announc
  * Whether this record FOLLOWED names such an older leader. */
 bool unelected_is_comeback(const struct elections *e, const struct world *w,
                            const struct record *followed);
-/* The newest leader has just been lost. Returns an older one that still leads a majority of the members, so
- * that no failover begins; or NODE_NONE. */
+/* The newest leader has just been lost. Returns an older one that still leads a majority of the
+ * members, so that no failover begins; or NODE_NONE. */
 node_id unelected_remaining_leader(const struct elections *e, const struct world *w);
 /* The return to an older leader is a leader change once a member follows that leader again. */
 void unelected_note_follower(struct elections *e, const struct record *followed);

@@ -29,6 +29,7 @@ def of_run(figure: str, rows: str) -> str:
 
 END = "(SELECT duration_ns FROM run WHERE id = m.run_id)"
 MOVES = of_run("count(*)", "reelection") + " AND winner <> previous_leader"
+EXCUSED = "SELECT run_id FROM conclave_summary WHERE invariants_violated <> ''"
 # By the number of the rule: queries for the runs that break it.
 RULES = {
     1: ["SELECT run_id FROM election WHERE (outcome = 'won') <> (winner NOTNULL) OR (winner ISNULL) <> (decided_ns ISNULL)",
@@ -66,7 +67,8 @@ RULES = {
     11: [differs("messages", of_run("total(sent)", "traffic")),
          differs("messages", of_run("total(messages)", "election"), "m.value < ({})"),
          "SELECT run_id FROM traffic WHERE delivered + lost > sent + duplicated"],
-    12: [differs("safety_violations", of_run("count(*)", "violation"))],
+    12: [differs("safety_violations", of_run("count(*)", "violation")) + f" AND run_id NOT IN ({EXCUSED})",
+         differs("safety_violations", of_run("count(*)", "violation"), "m.value <= ({})") + f" AND run_id IN ({EXCUSED})"],
     13: ["SELECT run_id FROM won e WHERE 1 <> (SELECT count(*) FROM conclave_candidacy WHERE run_id = e.run_id"
          " AND election = e.number AND outcome = 'won' AND node = winner AND term = e.term AND end_ns = decided_ns)",
          "SELECT run_id FROM conclave_candidacy c WHERE outcome = 'won' AND NOT EXISTS"

@@ -51,10 +51,18 @@ struct suspect search_suspect(struct arena *arena, const struct search *s,
                             .is_warning = !is_bug};
 }
 
+/* A violation that a broken assumption excuses is no bug. */
+static bool is_excused(const struct run_record *record, const struct expectation *e)
+{
+    return run_record_broken(record) == 0 && record->result.invariants.violated != 0
+           && expression_has_metric(e->expression, "safety_violations");
+}
+
 const struct expectation *search_failed_expectation(const struct run_record *record)
 {
     for (uint32_t i = 0; i < record->scenario->expectation_count; i++)
-        if (record->expectations[i].truth == TRUTH_FALSE)
+        if (record->expectations[i].truth == TRUTH_FALSE
+            && !is_excused(record, &record->scenario->expectations[i]))
             return &record->scenario->expectations[i];
     return NULL;
 }

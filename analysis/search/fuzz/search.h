@@ -54,7 +54,7 @@ bool search_knows(const struct search *s, const struct run_record *record);
 /* Of one of the samples of `s->done`. Any other than `failed` is a warning. */
 struct suspect search_suspect(struct arena *arena, const struct search *s,
                               const struct sample *which);
-/* The first expectation that the run shows to be false, or NULL. */
+/* The first expectation that the run shows to be false, except by an excused violation; or NULL. */
 const struct expectation *search_failed_expectation(const struct run_record *record);
 
 #endif

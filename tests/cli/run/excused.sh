@@ -4,7 +4,7 @@ source "$(dirname "$0")/../../library"
 cd "$work"
 
 # The wiped majority elects a second leader of term 1 if the isolated one is n2.
-printf '%s\n' 'algorithm: raft' 'cluster: {nodes: 3}' 'duration: 4s' 'expect: [safety_violations == 0]' \
+printf '%s\n' 'algorithm: raft' 'cluster: {nodes: 3}' 'duration: 4s' 'expect: [leader_changes < 9]' \
     'faults: [{at: 2s, isolate: leader}, {at: 2001ms, wipe: [n1, n3]}]' >wipe.yaml
 row() { query "SELECT value ->> '\$.$1' FROM answer, json_tree(j) WHERE type = 'object' AND value ->> 'topic' = 'invariants'"; } # PATH
 has() { [ "$(row "excused.$1")" = "$2" ] || fail "excused.$1 is '$(row "excused.$1")', not '$2'"; }                               # PATH VALUE
@@ -14,6 +14,11 @@ has runs 1 && has violated_runs 1 && has 'violated[0]' election_safety && has as
 line=$(row text | tail -1)
 inside one.xml says "$line"
 ends_with 0 run wipe.yaml --seed 1 --quiet && says "$line"
+
+# The excuse lifts only the automatic failure.
+ends_with 1 run wipe.yaml --seed 1 --json --set 'expect=[safety_violations == 0]'
+holds "j ->> '\$.metrics.safety_violations' > 0"
+ends_with 0 run wipe.yaml --seed 1 --set 'expect=[safety_violations == 0]' --set 'faults=[{at: 2s, crash: n1}]'
 
 # ---- Many runs, also when they are read back ----
 ends_with 0 run wipe.yaml --runs 5 --json --strict

@@ -31,4 +31,4 @@ workload: {interval: 100ms, guard: fencing, acknowledged_by: resource}
 faults: [{at: 20s..25s, for: 30s, isolate: leader}]
 END
 ends_with 0 sweep fence.yaml --vary algorithm=raft,bully --runs 40 --json
-holds "j ->> '\$.verdict.choice' = 'algorithm=raft'"
+is choice algorithm=raft

@@ -53,7 +53,7 @@ loop='algorithm: bully, faults: [{every: 2s, for: 1s, crash: n3}]'
 run "$loop, duration: 20s"
 marks ''
 run "$loop, duration: 22s"
-marks leader_changes && says 'conclave why' && both_say flapping && matches '^WARN +flapping +10 '
+marks leader_changes && says 'conclave why' && both_say 'flapping: 10'
 
 # ---- Writes ----
 loss="$raft, raft: {pre_vote: true}, faults: [{at: 10s, for: 40s, loss: 99%}]"

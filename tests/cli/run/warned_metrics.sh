@@ -24,7 +24,7 @@ ends_with 0 run flaps.yaml --set duration=2h --set faults.0.every=10m
 # Earlier runs lack the metric, which is not 0.
 cp "$root/tests/data/databases/0.14.0/sweep.db" old.db
 ends_with 0,1 compare old.db --metric flapping --json
-holds "json_type(j, '\$[0].variants[0].mean') = 'null'"
+holds "json_type(j, '\$[0].variants[0].estimate') = 'null'"
 
 # ---- Double grants ----
 cat >lock.yaml <<'END'
@@ -41,4 +41,4 @@ matches '^WARN +double_grants ' && says 'double_grants == 0' && omits '^WARN +sp
 ends_with 1 run lock.yaml --runs 5 --set 'expect=[double_grants == 0]'
 ends_with 0 run lock.yaml --runs 5 --set workload.new_leader=waits && omits double_grants
 ends_with 0 sweep lock.yaml --vary workload.new_leader=waits,grants --runs 40 --json
-holds "j ->> '\$.verdict.choice' = 'workload.new_leader=waits'"
+is choice workload.new_leader=waits

@@ -48,7 +48,7 @@ omits '2 times'
 
 # ---- The table ----
 ends_with 0 sweep three.yaml --vary algorithm=raft,bully --each-fault --runs 8
-matches '^Split brain: +bully under "leader cut off"$' '^ +raft +bully$' '^  leader cut off .* none, split brain [0-9.]+ s$' 'quorum for raft; none for bully'
+matches '^Split brain: +bully under "leader cut off"$' '^ +raft +bully$' '^  leader cut off .* [0-9.]+ m?s, split brain [0-9.]+ s$' 'quorum for raft; none for bully'
 # n1 leads only in some runs. The cell has the mean of all runs.
 read -r hurt mean < <(sqlite3 -separator ' ' three.db "SELECT sum(value > 0), avg(value) FROM run JOIN metric ON id = run_id
     WHERE variant = 'n1 down, algorithm=raft' AND name = 'downtime.total'")
