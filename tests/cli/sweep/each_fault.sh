@@ -80,7 +80,7 @@ matches '^  late quorum +none, no leader in [1-9] runs? ' '^  no quorum +no lead
 matches '^Split brain: +bully under "[^"]*"$' '^Stays down: +raft under "[^"]*"$'
 
 ends_with 0 sweep three.yaml --set algorithm=bully --each-fault --runs 2 --db single.db
-matches '^Split brain: +under "leader cut off"$' '^ +bully$' '^  leader cut off +none, split brain'
+matches '^Split brain: +under "leader cut off"$' '^ +bully$' '^  leader cut off +[0-9.]+ m?s, split brain'
 
 # Named variants that differ in conditions give the same table.
 { cat base.yaml && echo 'variants: [{name: calm}, {name: lossy, set: {network.loss: 5%}}]'; } >named.yaml
@@ -132,7 +132,7 @@ inside panels.svg says '>Leader changes<' '>Split brain<'
 ends_with 0 plot text.db -o text.svg
 inside text.svg omits '<b>'
 ends_with 0 report text.db -o text.html
-inside text.html matches '<th scope="row">&lt;b&gt;a' 'data-label="bully">none<br><mark>split brain'
+inside text.html matches '<th scope="row">&lt;b&gt;a' 'data-label="bully">[0-9.]+[^<]*s<br><mark>split brain'
 inside text.html omits '<b>a\|'
 [ ! -e x ] || fail "a name ran as a command"
 
