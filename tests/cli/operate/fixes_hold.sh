@@ -62,7 +62,7 @@ ends_with 0 why s.yaml --json
 holds "j ->> '\$.changes_tried.metric' = 'downtime.total'"
 
 # A lease that is nearly as long as the scenario must also hold in a longer run.
-echo '{algorithm: lease, cluster: {nodes: 5}, duration: 2m, network: {loss: 30%}}' >s.yaml
+echo '{algorithm: lease, cluster: {nodes: 5}, duration: 2m, network: {transport: datagram, loss: 30%}}' >s.yaml
 ends_with 0 why s.yaml --json
 mapfile -t fix < <(query "SELECT '--set=' || value FROM answer, json_each(j, '\$.changes[0].set')")
 ends_with 0 run s.yaml --seeds 5001..5040 "${fix[@]}" --set duration=1h --set 'expect=[elections == 0]'

@@ -46,6 +46,6 @@ ends_with 0 tune s.yaml --for 'elections > 0'
 says 'in a longer run'
 
 # With more loss, the runs end during an outage. That is no sign of a stable service.
-echo '{algorithm: lease, cluster: {nodes: 5}, duration: 2m, network: {loss: 30%}}' >s.yaml
+echo '{algorithm: lease, cluster: {nodes: 5}, duration: 2m, network: {transport: datagram, loss: 30%}}' >s.yaml
 ends_with 0 why s.yaml
 matches 'times as severe +long outages +0 of'
