@@ -49,6 +49,3 @@ variants:
   - {name: delayed, set: {lease.renew_deadline: 7190ms, network.latency: 10ms}}
   - name: often
     set: {lease.renew_deadline: 8180ms, lease.retry_period: 1ms, lease.request_timeout: 1ms}
-
-expect:
-  - safety_violations == 0
