@@ -188,19 +188,20 @@ bool adviser_knows_years(const struct adviser *a)
     return stalls_demanded(&a->stalls) == NULL;
 }
 
-double values_time_down(const struct candidate_values *f)
+double values_time_down(const struct candidate_values *values)
 {
-    return fmin(f->year.time_down + f->stalls.of[PROBLEM_OUTAGE], YEAR_SECONDS);
+    return fmin(values->year.time_down + values->stalls.of[PROBLEM_OUTAGE], YEAR_SECONDS);
 }
 
-double values_changes(const struct candidate_values *f)
+double values_changes(const struct candidate_values *values)
 {
-    return f->year.changes + f->stalls.of[PROBLEM_LEADER_CHANGES];
+    return values->year.changes + values->stalls.of[PROBLEM_LEADER_CHANGES];
 }
 
-double values_lost_time(const struct candidate_values *f)
+double values_lost_time(const struct candidate_values *values)
 {
-    return values_time_down(f) + values_changes(f) * (double) f->scenario->leader_change_cost / 1e9;
+    return values_time_down(values)
+           + values_changes(values) * (double) values->scenario->leader_change_cost / 1e9;
 }
 
 bool values_miss_elections(const struct candidate_values *f)

@@ -138,13 +138,13 @@ static bool read_answer(struct sweep *s, struct database *d, struct evaluation *
     return distributions_read(&evaluation->distributions, d, variant_of, evaluation, failure);
 }
 
-void evaluation_init(struct sweep *s, struct evaluation *f)
+void evaluation_init(struct sweep *s, struct evaluation *evaluation)
 {
     const unsigned count = s->plan->variant_count;
-    *f = (struct evaluation){.plan = s->plan, .arena = &s->arena};
-    f->problems = arena_array(f->arena, count, sizeof *f->problems);
-    f->sums = arena_array(f->arena, count, sizeof *f->sums);
-    f->objectives = arena_array(f->arena, count, sizeof *f->objectives);
+    *evaluation = (struct evaluation){.plan = s->plan, .arena = &s->arena};
+    evaluation->problems = arena_array(evaluation->arena, count, sizeof *evaluation->problems);
+    evaluation->sums = arena_array(evaluation->arena, count, sizeof *evaluation->sums);
+    evaluation->objectives = arena_array(evaluation->arena, count, sizeof *evaluation->objectives);
 }
 
 bool evaluation_read(struct sweep *s, struct evaluation *evaluation, struct failure *failure)

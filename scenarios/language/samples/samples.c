@@ -98,12 +98,13 @@ struct slice plain_text(struct arena *arena, struct slice text)
 
 /* ---- Errors ---------------------------------------------------------------------------------- */
 
-const char *file_error_sentence(struct arena *arena, const struct file_error *m)
+const char *file_error_sentence(struct arena *arena, const struct file_error *error)
 {
-    const int length = (int) (m->text.length < QUOTE_MAX ? m->text.length : QUOTE_MAX);
-    const char *sentence = m->text.text == NULL
-                               ? arena_format(arena, "this line %s", m->what)
-                               : arena_format(arena, "`%.*s` %s", length, m->text.text, m->what);
+    const int length = (int) (error->text.length < QUOTE_MAX ? error->text.length : QUOTE_MAX);
+    const char *sentence
+        = error->text.text == NULL
+              ? arena_format(arena, "this line %s", error->what)
+              : arena_format(arena, "`%.*s` %s", length, error->text.text, error->what);
     return sentence != NULL ? sentence : "";
 }
 
