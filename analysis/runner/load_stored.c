@@ -10,6 +10,7 @@
 #include "analysis/runner/run_one.h"
 #include "analysis/store/stored_untested.h"
 #include "scenarios/language/read/catalog.h"
+#include "scenarios/language/read/inputs.h"
 
 static struct loaded_run *loaded_runs; /* only the main thread loads runs */
 
@@ -91,10 +92,11 @@ static enum exit_status load(const char *path, int64_t id, const uint64_t *seed,
     if (loaded->scenario != NULL)
         return EXIT_WELL;
     diagnostics_print(&loaded->original.wrong, text_err());
-    const bool has_files = strchr(loaded->original.run.inputs, ':') != NULL;
+    const bool lacks_files = strchr(loaded->original.run.inputs, ':') != NULL
+                             && !document_has_inputs(loaded->original.document);
     return cli_fail(
         EXIT_FAILED, "run %" PRId64 " cannot be repeated because of the errors above%s", id,
-        has_files ? ". A run before 0.12.0 needs its input files beside the database" : "");
+        lacks_files ? ". A run before 0.12.0 needs its input files beside the database" : "");
 }
 
 enum exit_status load_stored(const char *path, int64_t id, struct loaded_run *loaded)

@@ -160,6 +160,11 @@ bool document_add_stored_input(struct document *document, const struct source *f
     return true;
 }
 
+bool document_has_inputs(const struct document *document)
+{
+    return document != NULL && document->places != NULL;
+}
+
 const struct input_place *use_input_copy(struct reader *r, const char *path)
 {
     const struct input_place *place = place_of(r->places, path);

@@ -34,7 +34,9 @@ bool document_add_input(struct document *document, const struct source *file);
 /* The same for a text that stands for a file with this digest: its excerpts, or a conversion. */
 bool document_add_stored_input(struct document *document, const struct source *file,
                                const char *digest);
-/* Such a copy, whose digest it notes; or NULL. No file is read, so the watcher hears nothing. */
+/* Whether any file was added or borrowed. `document` can be NULL. */
+bool document_has_inputs(const struct document *document);
+/* An added copy, whose digest it notes; or NULL. It reads no file, and tells no watcher. */
 const struct input_place *use_input_copy(struct reader *r, const char *path);
 
 /* What a database or a page needs of a file to repeat the scenario. */

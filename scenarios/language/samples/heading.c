@@ -15,7 +15,9 @@ bool is_heading_letter(char c)
 /* `rttMs` has two words, but `mSec` has one. */
 static bool begins_word(struct slice text, size_t at)
 {
-    const char previous = at > 1 ? text.text[at - 1] : '\0', c = text.text[at];
+    if (at < 2)
+        return false;
+    const char previous = text.text[at - 1], c = text.text[at];
     return previous >= 'a' && previous <= 'z' && c >= 'A' && c <= 'Z';
 }
 

@@ -44,7 +44,7 @@ struct slice after(struct slice line, const char *word)
 {
     const size_t size = strlen(word);
     for (size_t i = 0; i + size <= line.length; i++)
-        if (memcmp(line.text + i, word, size) == 0)
+        if (line.text[i] == word[0] && memcmp(line.text + i, word, size) == 0)
             return behind(line, i + size);
     return (struct slice){NULL, 0};
 }

@@ -80,3 +80,4 @@ ends_with 0 plot old.db -o old.svg
 ends_with 0 report old.db -o old.html
 ends_with 1 run old.db 1
 says 'times.txt, line 1' 'cannot be repeated'
+omits 'beside the database'
