@@ -63,7 +63,8 @@ const struct command sweep_command = {
     .other_arguments = FILE_SCENARIO,
     .about = "run many seeds and variants on all cores",
     .details
-    = "Runs seeds 1..100 (or --runs, --seeds, or the scenario's `runs`) of every variant and of "
+    = "Runs seeds 1..100 (or --runs, --seeds, or the scenario's `runs` from its `seed` on) of "
+      "every variant and of "
       "every combination of "
       "--vary. One variant gets the screen of `run`. Several get a recommendation (`conclave "
       "describe verdict`) and a table of downtime, failover time, leader changes, storms and "

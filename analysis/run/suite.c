@@ -66,20 +66,15 @@ static void note_variants(struct suite *s, const struct scenario *scenario, unsi
 
 bool suite_takes_runs(const struct run_request *request, const struct scenario *scenario)
 {
-    const struct wanted_runs runs = scenario_runs(scenario);
-    for (unsigned i = 0; i < request->load.set.count; i++)
-        if (load_changes_key(request->load.set.texts[i], "seed"))
-            return false;
-    return request->leaves_seeds_open && (runs.count > 0 || runs.is_auto);
+    return request->leaves_seeds_open && runs_are_wanted(scenario_runs(scenario));
 }
 
 static struct seed_range seeds_of(const struct suite *s, const struct scenario *scenario)
 {
     const struct wanted_runs runs = scenario_runs(scenario);
-    if (suite_takes_runs(s->run, scenario) && runs.count == 1)
-        return (struct seed_range){scenario->seed, 1, false};
     if (suite_takes_runs(s->run, scenario))
-        return (struct seed_range){1, runs.is_auto ? SEQUENCE_RUNS_MAX : runs.count, runs.is_auto};
+        return (struct seed_range){runs.first_seed, runs.is_auto ? SEQUENCE_RUNS_MAX : runs.count,
+                                   runs.is_auto};
     if (s->run->is_sequential)
         return (struct seed_range){1, SEQUENCE_RUNS_MAX, true};
     return (struct seed_range){load_seed(&s->run->load, scenario), s->seed_count, false};

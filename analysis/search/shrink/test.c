@@ -194,6 +194,7 @@ static void choose_seeds(struct shrink_test *t, bool has_runs)
     t->adds_settle = false;
     set_duration(t, s->scenario->duration);
     s->expectation = goal_as_test(&s->arena, goal, goal->text);
+    s->seed = has_runs ? 1 : t->job->seed;
     set_runs(t, SEEDS_MAX);
     if (!has_runs)
         sketch_keep(s, "runs", NULL, false);
@@ -245,7 +246,7 @@ static void begin(struct shrink_test *t)
     if (weakness == NULL)
         return;
     fprintf(t->job->remarks, "The test is weak: it has only seed %" PRIu64 ", because %s.\n",
-            s->seed, weakness);
+            t->job->seed, weakness);
     choose_seeds(t, false);
 }
 
@@ -268,13 +269,18 @@ static void add_runs(struct shrink_test *t)
         set_runs(t, t->sums.runs);
 }
 
-/* The first match must stay. */
-static void limit_runs(struct shrink_test *t)
+/* The test begins at its first match, which `why` then explains. It gets no seeds beyond those
+ * that were tried, because only these are known to pass with the fix. */
+static void trim_runs(struct shrink_test *t)
 {
-    const uint64_t most = runs_within(t, TEST_SHARES);
-    t->is_limited = most < t->sums.runs;
-    if (t->is_limited)
-        set_runs(t, most > t->sums.first_match ? most : t->sums.first_match);
+    if (t->sums.matches == 0)
+        return;
+    const uint64_t left = t->sums.runs - (t->sums.first_match - t->sketch.seed);
+    const uint64_t affordable = runs_within(t, TEST_SHARES);
+    const uint64_t most = affordable > 0 ? affordable : 1;
+    t->is_limited = most < left;
+    t->sketch.seed = t->sums.first_match;
+    set_runs(t, t->is_limited ? most : left);
 }
 
 /* ---- The user's limits ----------------------------------------------------------------------- */
@@ -437,8 +443,7 @@ void shrink_make_test(struct shrink_job *j)
         t.misses = untested_words(&t.sketch.arena, &t.sums.untested, UNTESTED_MISSES);
         if (j->scenario->step_count == 0)
             t.bounds = fixes_bound_test(j, &t.sketch, &t.sums);
-        limit_runs(&t);
-        t.sketch.seed = t.sums.first_match; /* for `why` */
+        trim_runs(&t);
     }
     finish(&t);
     if (interrupt_came())

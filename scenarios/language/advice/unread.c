@@ -8,7 +8,6 @@
 #include "scenarios/language/read/corrections.h"
 #include "scenarios/language/read/document.h"
 #include "scenarios/language/read/failure_timeout.h"
-#include "scenarios/language/read/runs.h"
 #include "scenarios/language/read/sections.h"
 #include "scenarios/language/systems/system.h"
 #include "scenarios/language/systems/translation.h"
@@ -253,22 +252,4 @@ void look_at_own_draws(struct look *l)
         if (value != NULL && rank_of(o->document, value) == rank_of(o->document, key))
             tell(l, value, "this value has no effect, because `draw` sets `%.80s`", key->text);
     }
-}
-
-void look_at_seed(struct look *l)
-{
-    const struct yaml *seed = yaml_find(l->root, "seed", NULL);
-    const struct wanted_runs runs = scenario_runs(l->scenario);
-    /* A test from `shrink` has one of its seeds there, which `why` then explains. */
-    const bool is_among_runs = l->scenario->seed >= 1 && l->scenario->seed <= runs.count;
-    if (seed == NULL || (!runs.is_auto && runs.count <= 1))
-        return;
-    if (yaml_is_from_set(seed)) /* `run` ignores `runs` then, but `sweep` ignores the seed */
-        tell(l, seed,
-             "only one of `--set seed` and `runs` applies; to choose the seeds, give --seed N or "
-             "--seeds A..B");
-    else if (!is_among_runs)
-        tell(l, seed,
-             "with `runs`, the seeds begin at 1, whatever `seed` says; to run only this seed, "
-             "remove `runs`, or give --seed");
 }

@@ -1,7 +1,9 @@
 #include "scenarios/language/read/runs.h"
 
+#include <inttypes.h>
 #include <string.h>
 
+#include "scenarios/language/read/draw.h"
 #include "scenarios/language/read/reader.h"
 #include "scenarios/language/text/units.h"
 
@@ -19,7 +21,20 @@ static struct wanted_runs runs_of(const struct yaml *value)
 
 struct wanted_runs scenario_runs(const struct scenario *scenario)
 {
-    return runs_of(yaml_find(scenario_tree(scenario), "runs", NULL));
+    struct wanted_runs runs = runs_of(yaml_find(scenario_tree(scenario), "runs", NULL));
+    runs.first_seed = scenario->seed;
+    return runs;
+}
+
+/* The last seed must not wrap around to 0. */
+static void check_last_seed(struct reader *r, const struct yaml *value, struct wanted_runs runs)
+{
+    const uint64_t count = runs.is_auto ? limit_infos[LIMIT_RUNS].most : runs.count;
+    const uint64_t highest = UINT64_MAX - (count - 1);
+    if (draw_seed(r->root, NULL, NULL, 0) > highest)
+        complain(r, value, NULL,
+                 "the runs begin at `seed`, so with `runs: %.80s` it can be at most %" PRIu64,
+                 value->text, highest);
 }
 
 void read_runs(struct reader *r, const struct yaml *value, void *base)
@@ -28,9 +43,9 @@ void read_runs(struct reader *r, const struct yaml *value, void *base)
     if (yaml_is_empty(value) || !need_scalar(r, value, "a number of runs, or `auto`"))
         return;
     const struct wanted_runs runs = runs_of(value);
-    if (runs.count > 0)
-        (void) keeps_limit(r, value, LIMIT_RUNS, runs.count);
-    else if (!runs.is_auto)
+    if (!runs_are_wanted(runs))
         complain(r, value, nearly_same(value->text, "auto") ? "did you mean `auto`?" : NULL,
                  "`runs` must be a number above 0, or `auto`, not `%.80s`", value->text);
+    else if (keeps_limit(r, value, LIMIT_RUNS, runs.count))
+        check_last_seed(r, value, runs);
 }

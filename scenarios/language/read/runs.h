@@ -4,8 +4,10 @@
 
 #include "scenarios/language/language.h"
 
-struct wanted_runs { /* all zero: the scenario does not say */
-    uint64_t count;  /* 0 with `auto` */
+/* Without the key, `count` is 0 and `is_auto` is false. */
+struct wanted_runs {
+    uint64_t first_seed; /* the scenario's `seed`; the other runs have the following seeds */
+    uint64_t count;      /* 0 with `auto` */
     bool is_auto;
 };
 struct wanted_runs scenario_runs(const struct scenario *scenario);
@@ -13,5 +15,11 @@ struct wanted_runs scenario_runs(const struct scenario *scenario);
 /* For the table of keys: reports a wrong value. */
 struct reader;
 void read_runs(struct reader *r, const struct yaml *value, void *base);
+
+/* Whether the scenario has the key. */
+static inline bool runs_are_wanted(struct wanted_runs runs)
+{
+    return runs.count > 0 || runs.is_auto;
+}
 
 #endif

@@ -15,13 +15,6 @@ refuses '--vary algorithm=' compare s.yaml --algorithms raft,bully
 refuses 'expect: [failover_time' run s.yaml --set 'expect={max_failover: 2s}'
 refuses 'expect: [failover_time' run s.yaml --set 'expect=[{max_failover: 2s}]'
 
-# ---- `seed` beside `runs` gets a note, which fails nothing ----
-{ cat s.yaml; printf 'seed: 7\nruns: 3\n'; } >seed.yaml
-ends_with 0 check seed.yaml --strict && says 'the seeds begin at 1'
-ends_with 0 check seed.yaml --set runs=1 && omits 'the seeds begin at 1'
-ends_with 0 check seed.yaml --set runs=7 && omits 'the seeds begin at 1'
-ends_with 0 run s.yaml --set seed=500 --set runs=5 && says 'seed 500,' '--seeds' && omits 'the seeds begin at 1'
-
 # ---- The strongest storm is the one with the most rounds ----
 ends_with 0 hunt s.yaml --set network.loss=35% --for 'storms > 0' --runs 40 --strongest --limit 40
 grep -o '[0-9]* rounds' out >rounds

@@ -88,7 +88,7 @@ Test(overrides, errors_in_an_override_show_its_text)
          "`{` needs a `}`, every `[` needs a `]`, and commas separate the entries)\n"},
         {{"seed", ""},
          "--set:1:6: expected a whole number, found nothing (`seed`: seed of all random draws; "
-         "--seed replaces this value)\n"},
+         "with `runs`, the first seed. --seed replaces this value)\n"},
     };
     for (size_t i = 0; i < sizeof table / sizeof *table; i++) {
         char report[REPORT_MAX];
