@@ -27,6 +27,12 @@ static bool leader_has_yielded(const struct elections *e)
     return false; /* memory is out */
 }
 
+/* The candidate's takeover began first, and has cost the leader its quorum. */
+static bool has_yielded_to(const struct newest_leader *l, const struct candidacy *c)
+{
+    return c->reason == CAMPAIGN_TAKEOVER && l->lost_by == TRIGGER_TIMEOUT && c->at < l->lost_at;
+}
+
 /* A candidate that still leads itself takes over from the newest leader. */
 static enum election_trigger usual_trigger(const struct elections *e, const struct candidacy *c)
 {
@@ -34,7 +40,7 @@ static enum election_trigger usual_trigger(const struct elections *e, const stru
     if (l->node == NODE_NONE)
         return TRIGGER_STARTUP;
     if (l->lost)
-        return l->lost_by;
+        return has_yielded_to(l, c) ? TRIGGER_TAKEOVER : l->lost_by;
     if (l->unbegun > 0 || c->at <= l->all_begun)
         return TRIGGER_STARTUP;
     if (c->reason == CAMPAIGN_TRANSFER || leader_has_yielded(e))
