@@ -248,6 +248,8 @@ static void on_start(void *state, struct node *self, const void *config, const v
     s->primary = NODE_NONE;
     node_follow(self, 0, NODE_NONE);
     send_checks(s, self);
+    const sim_ns interval = s->config->check_interval;
+    node_set_timer(self, HEALTH_TIMER_CHECK, interval - node_phase(self, interval));
 }
 
 static void on_admin(void *state, struct node *self, enum admin_command command, node_id target)
@@ -385,6 +387,5 @@ const struct algorithm health_check_algorithm = {
     .needs = needs_nobody,
     .timing = timing,
     .view_lacks = VIEW_VOTE | VIEW_LOG,
-    .has_fixed_phase = true,
     .facts = &facts,
 };

@@ -332,8 +332,9 @@ static void on_start(void *state, struct node *self, const void *config, const v
     node_follow(self, 0, NODE_NONE);
     if (!is_in_fault(v))
         come_up(v, self);
+    const sim_ns interval = v->config->script_interval;
     if (v->config->track_script)
-        node_set_timer(self, VRRP_TIMER_SCRIPT, v->config->script_interval);
+        node_set_timer(self, VRRP_TIMER_SCRIPT, interval - node_phase(self, interval));
 }
 
 static void on_message(void *state, struct node *self, const struct message *message)
@@ -538,6 +539,6 @@ const struct algorithm vrrp_algorithm = {
     .needs = needs_nobody,
     .health_rule = health_rule,
     .view_lacks = VIEW_VOTE | VIEW_LOG,
-    .has_fixed_phase = true,
+    .has_fixed_phase = true, /* a new master sets its Adver_Timer (RFC 5798, 6.4.2) */
     .facts = &facts,
 };

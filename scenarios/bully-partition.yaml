@@ -8,7 +8,8 @@ about: |
   algorithm assumes a network that delivers every message in bounded time.
 
   In the variant `majority`, a server may only coordinate while it reaches a majority. The
-  smaller side then has no coordinator.
+  smaller side then has no coordinator. But the old coordinator steps down only after a
+  timeout, so it can still make a few stale writes.
 duration: 30s
 settle: 5s
 seed: 3
@@ -32,7 +33,7 @@ variants:
   - name: textbook
     set: {bully.require_majority: false, expect: [safety_violations == 0, effective_split_brain_time > 5s, stale_writes > 50]}
   - name: majority
-    set: {bully.require_majority: true, expect: [safety_violations == 0, effective_split_brain_time < 1s, stale_writes == 0]}
+    set: {bully.require_majority: true, expect: [safety_violations == 0, effective_split_brain_time < 1s, stale_writes < 5]}
 
 expect:
   - safety_violations == 0

@@ -70,7 +70,7 @@ variants:
     set:
       network.loss: 20%
       faults: []
-      expect: [safety_violations == 0, spurious_elections > 80, stale_writes > 80]
+      expect: [safety_violations == 0, spurious_elections > 80, split_brain > 20]
   - name: a fifth lost, an operator
     set:
       algorithm: manual_failover

@@ -90,6 +90,9 @@ static void on_start(void *state, struct node *self, const void *config, const v
     b->leader = NODE_NONE;
     b->durable.seen.pid = NODE_NONE;
     rule_of(b)->start(b, self, durable);
+    /* The phase lengthens the first round, because a shorter one could miss the leader's reply. */
+    const sim_ns round = b->config->heartbeat_delay;
+    node_set_timer(self, BLE_TIMER_ROUND, sim_add(round, node_phase(self, round)));
 }
 
 static void on_message(void *state, struct node *self, const struct message *m)
@@ -254,6 +257,5 @@ const struct algorithm ballot_leader_election_algorithm = {
     .natural_guard = natural_guard,
     .timing = timing,
     .view_lacks = VIEW_VOTE | VIEW_LOG,
-    .has_fixed_phase = true,
     .facts = &ballot_leader_election_facts,
 };

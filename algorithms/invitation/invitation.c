@@ -590,6 +590,6 @@ const struct algorithm invitation_algorithm = {
     .needs = invitation_needs,
     .timing = invitation_timing,
     .view_lacks = VIEW_LOG,
-    .has_fixed_phase = true,
+    .has_fixed_phase = true, /* IceStorm's members begin to ask when they join */
     .facts = &invitation_facts,
 };

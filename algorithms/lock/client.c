@@ -178,11 +178,14 @@ static void on_granted(struct lock_client *c, struct node *self, const struct lo
     c->confirmed = answer->sent;
     c->view.lease_until = has_deadline(c) ? sim_add(node_monotonic(self), left) : SIM_FOREVER;
     node_view_changed(self);
-    if (!leads(c))
+    sim_ns interval = lock_renew_interval(c->config);
+    if (!leads(c)) {
         lead(c, self, answer);
+        /* Clients of etcd and Consul renew a session, which began before they got the lock. */
+        interval -= node_phase(self, interval);
+    }
     if (has_deadline(c))
         node_set_timer(self, LOCK_TIMER_DEADLINE, left);
-    const sim_ns interval = lock_renew_interval(c->config);
     node_clear_timer(self, LOCK_TIMER_RETRY);
     node_set_timer(self, LOCK_TIMER_RENEWAL, age < interval ? interval - age : 0);
 }

@@ -494,7 +494,6 @@ const struct algorithm lock_algorithm = {
     .store_term = lock_store_term,
     .serves_without_store = true,
     .only_holds_lock = true,
-    .has_fixed_phase = true,
     .timing = timing,
     .scaled_times = scaled_times,
     .obeys = OBEYS_CAMPAIGN | OBEYS_MANUAL_CAMPAIGNS,

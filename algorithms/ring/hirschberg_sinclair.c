@@ -372,6 +372,5 @@ const struct algorithm hirschberg_sinclair_algorithm = {
     .obeys = OBEYS_CAMPAIGN | OBEYS_MANUAL_CAMPAIGNS | OBEYS_INITIAL_TERM | OBEYS_RING,
     .view_lacks = VIEW_VOTE | VIEW_LOG,
     .on_campaign = ring_on_campaign,
-    .has_fixed_phase = true,
     .facts = &hirschberg_sinclair_facts,
 };

@@ -153,7 +153,8 @@ void ring_win(struct ring *r, struct node *self, uint64_t highest)
     uint64_t known = highest > r->durable.counter ? highest : r->durable.counter;
     end_participation(r, self);
     coordinate(r, self, known + 1);
-    node_set_timer(self, TIMER_HEARTBEAT, r->config->heartbeat_interval);
+    const sim_ns interval = r->config->heartbeat_interval;
+    node_set_timer(self, TIMER_HEARTBEAT, interval - node_phase(self, interval));
     hand_on(r, self, ELECTED, own_message(r, self, r->term));
 }
 
@@ -581,6 +582,5 @@ const struct algorithm ring_algorithm = {
     .obeys = OBEYS_CAMPAIGN | OBEYS_MANUAL_CAMPAIGNS | OBEYS_INITIAL_TERM | OBEYS_RING,
     .view_lacks = VIEW_VOTE | VIEW_LOG,
     .on_campaign = ring_on_campaign,
-    .has_fixed_phase = true,
     .facts = &ring_facts,
 };

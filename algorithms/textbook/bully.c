@@ -53,7 +53,8 @@ static void win(struct process *p, struct node *self)
     p->coordinator = node_self(self);
     node_lead(self, NO_TERM);
     send_to_range(self, 0, node_self(self), COORDINATOR);
-    enter(p, self, LEADING, p->options->heartbeat_interval);
+    sim_ns interval = p->options->heartbeat_interval; /* the seed decides when heartbeats begin */
+    enter(p, self, LEADING, interval - node_phase(self, interval));
 }
 
 static void start_election(struct process *p, struct node *self, enum campaign_reason why)

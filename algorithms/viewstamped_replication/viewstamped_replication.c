@@ -130,7 +130,8 @@ static void become_primary(struct vr *v, struct node *self)
     node_clear_timer(self, VR_TIMER_VIEW_CHANGE);
     node_lead(self, vr_term_of(v->durable.view));
     vr_send_to_others(v, self, VR_START_VIEW);
-    node_set_timer(self, VR_TIMER_COMMIT, v->config->commit_interval);
+    const sim_ns interval = v->config->commit_interval;
+    node_set_timer(self, VR_TIMER_COMMIT, interval - node_phase(self, interval));
 }
 
 static void on_do_view_change(struct vr *v, struct node *self, node_id from)
@@ -527,6 +528,5 @@ const struct algorithm viewstamped_replication_algorithm = {
     .timing = timing,
     .obeys = OBEYS_TRANSFER,
     .view_lacks = VIEW_LOG,
-    .has_fixed_phase = true,
     .facts = &viewstamped_replication_facts,
 };

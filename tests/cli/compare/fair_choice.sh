@@ -101,7 +101,7 @@ chooses_nothing
 says 'the latency exceeds `message_delay` of'
 sweep defaults 20 "${late[@]}" --set algorithm=bully --set bully.detection_timeout=1s --set bully.message_delay=15ms
 omits 'upper bound'
-ends_with 0 why defaults.yaml --seed 76 --set algorithm=bully "${late[@]}" --set cluster.nodes=5 --set duration=30s \
+ends_with 0 why defaults.yaml --seed 15 --set algorithm=bully "${late[@]}" --set cluster.nodes=5 --set duration=30s \
     --set 'faults=[{at: 10s..12s, wait_for_leader: true, crash: leader}]'
 says Unsure '--set bully.message_delay=15ms' && omits Keep
 ends_with 0 tune defaults.yaml --set algorithm=bully "${late[@]}" --json

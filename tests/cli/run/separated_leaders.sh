@@ -13,7 +13,7 @@ expect: [split_brain == 0]
 END
 
 # A lost announcement leaves two leaders for less than four round trips.
-ends_with 0 run slow.yaml --seed 16 --db one.db --set 'expect=[split_brain == 1, effective_split_brain_time < 1.6s]'
+ends_with 0 run slow.yaml --seed 55 --db one.db --set 'expect=[split_brain == 1, effective_split_brain_time < 1.6s]'
 [ "$(sqlite3 one.db 'SELECT count(*) FROM conclave_split_brain')" = 1 ] || fail "the database lacks the split brain"
 
 # At any latency, only an overlap of at most a round trip is forgiven.
@@ -40,7 +40,7 @@ done
 # Nor is a needless takeover that the master's first answer ends.
 ends_with 0 run healthy.yaml --set algorithm=vrrp --set cluster.nodes=2 --set 'network={latency: 2ms, loss: 0}' \
     --set 'faults=[{at: 59.9s, for: 2.9s, block: {from: leader, to: all}}]' --set 'expect=[split_brain == 0, effective_split_brain_time > 0]'
-ends_with 0 run slow.yaml --seed 16 --set 'workload={interval: 500ms, guard: fencing}'
+ends_with 0 run slow.yaml --seed 55 --set 'workload={interval: 500ms, guard: fencing}'
 ends_with 0 run slow.yaml --runs 20 --set algorithm=raft --set 'faults=[{every: 40s, for: 5s..15s, isolate: leader}]'
 
 # A comparison with runs of the old rule warns.

@@ -4,15 +4,15 @@ source "$(dirname "$0")/../../library"
 export LC_ALL=C.UTF-8
 cd "$work"
 
-printf 'duration: 1m\ncluster: {nodes: 3}\nalgorithm: bully\nfailure_timeout: 5s\nfaults: [{at: 30s, crash: leader}]\n' >phase.yaml
+printf 'duration: 1m\ncluster: {nodes: 3}\nalgorithm: vrrp\nfaults: [{at: 30s, crash: leader}]\n' >phase.yaml
 for command in 'check' 'run --runs 2' 'sweep --runs 2 --vary cluster.nodes=3,4 --db phase.db'; do
     # shellcheck disable=SC2086 # the command has several words
     ends_with 0 $command phase.yaml
-    [ "$(grep -c 'write `at: 30s..35s`' err)" = 1 ] || fail "the note must come once"
+    [ "$(grep -c 'write `at: 30s..34s`' err)" = 1 ] || fail "the note must come once"
 done
 ends_with 0 check phase.yaml --strict
 says 'No errors, 1 note.'
-for other in '' '--runs 2 --set algorithm=raft' '--runs 2 --set faults=[{at:\ 30s..35s,crash:\ leader}]'; do
+for other in '' '--runs 2 --set algorithm=raft' '--runs 2 --set algorithm=bully' '--runs 2 --set faults=[{at:\ 30s..35s,crash:\ leader}]'; do
     # shellcheck disable=SC2162 # a backslash protects a blank
     read -a options <<<"$other"
     ends_with 0 run phase.yaml "${options[@]}"

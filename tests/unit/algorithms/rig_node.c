@@ -175,6 +175,13 @@ sim_ns node_random_range(struct node *n, struct sim_range range)
     return range.min + (sim_ns) node_random(n, (uint64_t) (range.max - range.min) + 1);
 }
 
+/* A test on the rig decides the order of events, as a scenario with `campaigns: manual` does. */
+sim_ns node_phase(struct node *n, sim_ns period)
+{
+    (void) n, (void) period;
+    return 0;
+}
+
 /* ---- Messages, the disk, timers and the workspace -------------------------------------------- */
 
 static struct sent_message message_of(struct node *n, node_id to, unsigned kind, const void *body)

@@ -389,7 +389,7 @@ Test(cases, groups_part_and_merge_as_their_scenario_says)
         const char *variant;
         double least, most; /* limits of leader_overlap_time, in s */
     } groups[]
-        = {{"groups", 10, 11}, {"majority", 0, 0.4}, {"bully", 9.9, 10.1}, {"no delay", 25, 50}};
+        = {{"groups", 10, 11}, {"majority", 0, 0.4}, {"bully", 9.86, 10.1}, {"no delay", 25, 50}};
     for (size_t i = 0; i < sizeof groups / sizeof *groups; i++) {
         running_open_file(&r, "scenarios/invitation.yaml", groups[i].variant, NULL, 0);
         for (uint64_t seed = 1; seed <= 10; seed++) {

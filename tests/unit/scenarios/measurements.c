@@ -66,10 +66,12 @@ Test(measurements, a_vacancy_ends_when_the_leader_is_back_for_a_timeout)
 Test(measurements, agreement_time_ignores_the_vacancy_of_a_failed_election)
 {
     run(BULLY "duration: 10m\nfailure_timeout: 5s\n"
-              "faults: [{at: 10500ms, for: 4515ms, pause: leader}, {at: 9m, crash: leader}]\n",
+              "faults:\n"
+              "  - {when: n3 sends Heartbeat, at: 10s, until: 11s, for: 5015ms, pause: n3}\n"
+              "  - {when: n3 sends Heartbeat, at: 9m, crash: n3}\n",
         1);
     cr_assert_eq(election(2)->outcome, ELECTION_FAILED);
-    cr_expect_float_eq(metric("agreement_time"), 4, 0.1);
+    cr_expect_float_eq(metric("agreement_time"), 5, 0.1);
 }
 
 Test(measurements, tiny_pauses_excuse_no_spurious_election)
@@ -412,5 +414,6 @@ Test(measurements, a_stale_leader_that_resumes_and_steps_down_is_no_recovery)
               "  - {at: 17s, for: 13s, pause: n2}\n"
               "  - {at: 29s, crash: n3}\n",
         1);
-    cr_expect_float_eq(metric("recovery_time"), 3.04, 0.01);
+    cr_expect_float_eq(metric("recovery_time"), end_of_last_outage() - 30, 1e-6);
+    cr_expect_gt(metric("recovery_time"), 3); /* n3's last heartbeat left after 28 s */
 }

@@ -92,7 +92,8 @@ Test(split_brain, a_stale_write_is_excused_by_its_own_duration_and_not_by_the_lo
 Test(split_brain, fencing_does_not_excuse_leaders_with_the_same_token)
 {
     cr_expect_eq(incidents(BULLY "workload: {interval: 10s, guard: fencing}\n"
-                                 "faults: [{at: 15s, for: 9s, isolate: all}]\n"),
+                                 "faults: [{when: n3 sends Heartbeat, at: 15s, until: 16s, "
+                                 "for: 8999ms, isolate: all}]\n"),
                  1);
     cr_assert_eq(result->stale_write_count, 1);
     cr_expect(result->stale_writes[0].is_late);
