@@ -165,6 +165,18 @@ static unsigned fragility(const struct advice_table *t, const struct candidate *
     return rule_margin(t, candidate).failure_count;
 }
 
+/* Aim: to wait out a long fault is no lighter a step than to add a machine against it. An outage of
+ * the store does not count as a long outage, so there the downtime shows the wait. */
+static bool waits_out_fault(const struct advice_table *t, const struct candidate *candidate)
+{
+    const struct count outages = rule_count(t, candidate, COLUMN_WRITTEN, SYMPTOM_LONG_OUTAGE);
+    if (outages.failing == outages.runs && outages.runs >= SCREEN_RUNS
+        && rule_is_new(t, candidate, COLUMN_WRITTEN, SYMPTOM_LONG_OUTAGE))
+        return true;
+    return candidate != t->present && outages.amount > LONG_TIME / 1e9
+           && fails(t, t->present, COLUMN_WRITTEN, SYMPTOM_STORE);
+}
+
 static bool drops_change(const struct candidate *candidate, const struct candidate *kept)
 {
     for (unsigned i = 0; kept != NULL && i < kept->changes.count; i++)
@@ -199,10 +211,7 @@ struct candidate_score rule_score(const struct advice_table *t, const struct can
     for (unsigned i = 0; i < candidate->adjustment_count; i++)
         score.heavy
             += candidate->adjustments[i]->is_heavy || candidate->adjustments[i]->is_last_resort;
-    /* Aim: to wait out a long fault is no lighter a step than to add a machine against it. */
-    const struct count outages = rule_count(t, candidate, COLUMN_WRITTEN, SYMPTOM_LONG_OUTAGE);
-    score.heavy += outages.failing == outages.runs && outages.runs >= SCREEN_RUNS
-                   && rule_is_new(t, candidate, COLUMN_WRITTEN, SYMPTOM_LONG_OUTAGE);
+    score.heavy += waits_out_fault(t, candidate);
     if (aim.needs_margin)
         score.fragile = fragility(t, candidate);
     /* Aim: an answer to another question is no help. */
