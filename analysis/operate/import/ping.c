@@ -311,7 +311,7 @@ static const struct distinct_text *find_place(struct cluster *c, struct ping *p,
     return place;
 }
 
-/* Both directions of a pair share their round trip, so the first measurement counts. */
+/* Both directions of a pair share their round trip, so the first direction counts. */
 static void add_link(struct cluster *c, struct ping *p, struct sites *s, const struct measured *one,
                      const struct distinct_text *from, const struct distinct_text *to)
 {
@@ -324,7 +324,7 @@ static void add_link(struct cluster *c, struct ping *p, struct sites *s, const s
     struct arena *arena = &c->arena;
     struct ping_link *link = new_link(p, arena_text(arena, from->text, from->length),
                                       arena_text(arena, to->text, to->length));
-    describe(arena, one->times, 1, 0, &link->values);
+    describe(arena, one->times, one->count, 0, &link->values);
 }
 
 static void match_cells(struct cluster *c, const struct measurements *m, struct ping *into,

@@ -9,16 +9,29 @@
 #include "analysis/operate/import/sites.h"
 #include "scenarios/language/samples/heading.h"
 #include "scenarios/language/samples/rows.h"
+#include "scenarios/language/samples/times.h"
+#include "scenarios/language/text/ascii.h"
 
 #define PAIR_CELLS 3u
 
-enum table_form { NO_TABLE, MATRIX, PAIRS };
+enum table_form {
+    NO_TABLE,
+    MATRIX,
+    UNQUOTED_MATRIX, /* blanks separate the cells, and also the words of a name */
+    PAIRS,           /* two names and a time, in this order */
+    NAMED_PAIRS,     /* the heading names these columns, and can have others */
+};
+
+struct pair_columns {
+    uint32_t from, to, time;
+};
 
 struct site_table {
     struct cluster *cluster;
     struct text_table table;
     struct samples times;
     struct measurements *into;
+    const char *title_unit; /* one that the heading does not have; or NULL */
 };
 
 /* ---- Cells ----------------------------------------------------------------------------------- */
@@ -118,12 +131,61 @@ static bool begins_with_pairs(struct table_line line)
     return !table_has_line(&line) || counts_of(line.text, separator).times > 0;
 }
 
+/* The first column whose name begins with one of the words; without one, the number of columns. */
+static uint32_t column_called(const struct text_table *t, const char *const *words)
+{
+    uint32_t column = 0;
+    for (struct slice rest = t->heading.text; column < t->column_count; column++) {
+        struct slice name = take_cell(&rest, t->separator);
+        if (is_any_word(next_letters(&name), words))
+            break;
+    }
+    return column;
+}
+
+static struct pair_columns named_ends(const struct text_table *t)
+{
+    static const char *const from[] = {"from", "source", "src", "origin", NULL};
+    static const char *const to[] = {"to", "target", "destination", "dest", "dst", NULL};
+    return (struct pair_columns){.from = column_called(t, from), .to = column_called(t, to)};
+}
+
+/* The title `RTT (ms) from a to b` has these words, too, but no such row follows it. */
+static bool heads_named_pairs(const struct text_table *t, struct slice row)
+{
+    const struct pair_columns ends = named_ends(t);
+    if (ends.from == t->column_count || ends.to == t->column_count || !names_column_of_times(t))
+        return false;
+    if (t->separator == ' ')
+        return table_row_fits(t, row) && table_has_number(row, ' ') && !has(row, " : ");
+    return table_row_fits(t, row) || table_cell_count(row, t->separator) >= PAIR_CELLS;
+}
+
+/* With `West US 2`, a heading seems to have a time. The row has words of it, and then times. */
+static bool has_unquoted_names(const struct text_table *t, struct slice row)
+{
+    const struct cell_counts names = counts_of(t->heading.text, ' ');
+    if (t->separator != ' ' || names.times == 0 || names.words < 2 || has(row, " : "))
+        return false;
+    const struct cell_counts cells = counts_of(row, ' ');
+    for (uint32_t i = 0; i <= cells.words; i++) {
+        const struct slice word = take_cell(&row, ' ');
+        if (is_time(word) || !has_column(t, word))
+            return false;
+    }
+    return cells.times > 0 && table_cell_count(row, ' ') > 1;
+}
+
 /* What the heading and the line below it begin. Pairs below a title need a heading, because a line
  * of any text can look like a pair. */
 static enum table_form form_of(const struct text_table *t, struct slice row)
 {
     if (!table_has_line(&t->heading))
         return begins_with_pairs(t->first_line) ? PAIRS : NO_TABLE;
+    if (heads_named_pairs(t, row))
+        return NAMED_PAIRS;
+    if (has_unquoted_names(t, row))
+        return UNQUOTED_MATRIX;
     const struct slice label = first_cell(row, t->separator);
     if (t->column_count == PAIR_CELLS && is_pair(row, t->separator))
         return names_index(first_cell(t->heading.text, t->separator)) ? NO_TABLE : PAIRS;
@@ -178,6 +240,38 @@ static const char *site_of(struct site_table *s, struct slice cell)
     return arena_text(&s->cluster->arena, cell.text, cell.length);
 }
 
+/* A unit in a title or a comment that the times would not get; or NULL. Such text is free, as in
+ * `Latency between us`, so it cannot decide. */
+static const char *unit_of_title(const struct site_table *s)
+{
+    const struct text_table *t = &s->table;
+    if (s->times.words.unit != NULL)
+        return NULL;
+    for (struct table_line line = t->first_line;; table_advance(&line)) {
+        const char *unit = line.number < t->heading.number ? unit_in_name(line.text) : NULL;
+        if (unit == NULL)
+            unit = unit_in_name(line.comment);
+        if (unit != NULL && strcmp(unit, s->times.usual_unit) != 0)
+            return unit;
+        if (line.number >= t->first_row.number)
+            return NULL;
+    }
+}
+
+static bool refuse_title_unit(struct site_table *s)
+{
+    struct arena *arena = &s->cluster->arena;
+    const char *unit = s->title_unit;
+    return refuse_line(
+        s,
+        arena_format(arena,
+                     "write the unit in the heading, as in `rtt_%s,a,b` or `from,to,rtt_%s`, "
+                     "or behind each time",
+                     unit, unit),
+        arena_format(arena, "has a time without a unit, and only the title names the unit %s",
+                     unit));
+}
+
 static bool add_round_trip(struct site_table *s, const char *from, const char *to,
                            struct slice cell, uint32_t column)
 {
@@ -187,6 +281,8 @@ static bool add_round_trip(struct site_table *s, const char *from, const char *t
     if (!is_time(cell))
         return refuse_line(s, "write a time such as `80` or `80ms`, or `-`",
                            arena_format(arena, "has no round-trip time in column %u", column + 1));
+    if (s->title_unit != NULL && is_digit(cell.text[cell.length - 1]))
+        return refuse_title_unit(s);
     s->times.count = 0;
     if (!read_value(&s->times, cell))
         return false;
@@ -205,11 +301,39 @@ static bool is_caption(const struct text_table *t, struct slice line)
            && !has_column(t, first_cell(line, t->separator));
 }
 
-static bool read_pairs(struct site_table *s)
+static struct slice cell_at(const struct text_table *t, struct slice line, uint32_t column)
+{
+    for (; column > 0; column--)
+        (void) take_cell(&line, t->separator);
+    return take_cell(&line, t->separator);
+}
+
+static bool read_pairs(struct site_table *s, struct pair_columns columns)
+{
+    const struct text_table *t = &s->table;
+    if (!read_heading(&s->times, table_cell(t->heading.text, t->separator, columns.time)))
+        return false;
+    s->title_unit = unit_of_title(s);
+    for (struct table_line row = t->first_row; table_has_line(&row); table_advance(&row)) {
+        const struct slice from = cell_at(t, row.text, columns.from),
+                           to = cell_at(t, row.text, columns.to),
+                           time = cell_at(t, row.text, columns.time);
+        if (!is_time(time) && is_caption(t, row.text)
+            && (t->separator == ' ' || !table_row_fits(t, row.text)))
+            continue;
+        if (!check_row(&s->times, t, &row, from)
+            || !add_round_trip(s, site_of(s, from), site_of(s, to), time, columns.time))
+            return false;
+    }
+    return true;
+}
+
+static bool read_plain_pairs(struct site_table *s)
 {
     static const char *const plain_names[] = {"time", "value", NULL};
+    static const struct pair_columns columns = {0, 1, 2};
     struct text_table *t = &s->table;
-    const struct slice name = table_cell(t->heading.text, t->separator, PAIR_CELLS - 1);
+    const struct slice name = table_cell(t->heading.text, t->separator, columns.time);
     s->times.line = t->heading.number;
     if (!table_has_line(&t->heading)) {
         t->separator = own_separator(t->first_row.text);
@@ -219,20 +343,13 @@ static bool read_pairs(struct site_table *s)
         return refuse_line(s, "write a heading like `from,to,rtt_ms`",
                            "does not name the third column as round trips");
     }
-    if (!read_heading(&s->times, name))
-        return false;
-    for (struct table_line row = t->first_row; table_has_line(&row); table_advance(&row)) {
-        struct slice rest = row.text;
-        const struct slice from = take_cell(&rest, t->separator),
-                           to = take_cell(&rest, t->separator);
-        if (is_caption(t, row.text) && (t->separator == ' ' || !table_row_fits(t, row.text)))
-            continue;
-        if (!check_row(&s->times, t, &row, from)
-            || !add_round_trip(s, site_of(s, from), site_of(s, to), take_cell(&rest, t->separator),
-                               PAIR_CELLS - 1))
-            return false;
-    }
-    return true;
+    return read_pairs(s, columns);
+}
+
+static bool read_named_pairs(struct site_table *s)
+{
+    struct pair_columns columns = named_ends(&s->table);
+    return find_column_of_times(&s->times, &s->table, &columns.time) && read_pairs(s, columns);
 }
 
 /* The heading names the columns. Above the names of the rows, it can have a title or nothing. */
@@ -250,6 +367,7 @@ static bool read_matrix(struct site_table *s)
         t->column_count++;
     else if (!read_heading(&s->times, take_cell(&names, t->separator)))
         return false;
+    s->title_unit = unit_of_title(s);
     const char **sites = arena_array(&s->cluster->arena, t->column_count, sizeof *sites);
     for (uint32_t column = 1; column < t->column_count; column++)
         sites[column] = site_of(s, take_cell(&names, t->separator));
@@ -266,6 +384,41 @@ static bool read_matrix(struct site_table *s)
                 return false;
     }
     return true;
+}
+
+static bool read_form(struct site_table *s, enum table_form form)
+{
+    if (form == UNQUOTED_MATRIX) {
+        s->times.line = s->table.heading.number;
+        return refuse_line(s, "put such names in quotes, as in `\"West US 2\"`, or use commas",
+                           "has blanks both between its names and inside them");
+    }
+    if (form == MATRIX)
+        return read_matrix(s);
+    return form == PAIRS ? read_plain_pairs(s) : read_named_pairs(s);
+}
+
+/* A series has many rows for each pair. They become one measurement. */
+static void join_repeated_pairs(struct arena *arena, struct measurements *m)
+{
+    struct distinct pairs = {0};
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < m->count; i++) {
+        const struct measured row = m->list[i];
+        const char *key = arena_format(arena, "%s\n%s", row.from, row.to);
+        struct measured *pair = &m->list[distinct_entry(&pairs, key, strlen(key))->number];
+        if (pairs.count > kept) {
+            *pair = row;
+            pair->times = NULL;
+            pair->count = 0;
+            kept++;
+        }
+        ARRAY_APPEND(arena, pair->times, pair->count, row.times[0]);
+    }
+    distinct_free(&pairs);
+    m->count = kept;
+    for (uint32_t i = 0; i < m->count; i++)
+        times_sort(m->list[i].times, m->list[i].count);
 }
 
 static void add_site(struct arena *arena, struct measurements *m, struct distinct *known,
@@ -293,15 +446,18 @@ bool site_table_read(struct cluster *cluster, struct measurements *into, struct 
     struct site_table s = {cluster,
                            text_table_of(text, &table_of_sites),
                            {.reader = &cluster->reader, .usual_unit = "ms"},
-                           into};
+                           .into = into};
     if (!table_has_line(&s.table.first_row))
         return false;
     const enum table_form form = form_of(&s.table, s.table.first_row.text);
     if (form == MATRIX && !heads_sites(cluster, &s.table))
         return false;
     into->table = true;
-    if (form == PAIRS ? read_pairs(&s) : read_matrix(&s))
+    if (read_form(&s, form)) {
+        if (form != MATRIX)
+            join_repeated_pairs(&cluster->arena, into);
         list_sites(&cluster->arena, into);
+    }
     *error = s.times.refusal;
     return true;
 }

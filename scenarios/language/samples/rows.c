@@ -122,7 +122,7 @@ static struct columns columns_of(const struct text_table *t)
     return c;
 }
 
-static bool names_column(const struct text_table *t)
+bool names_column_of_times(const struct text_table *t)
 {
     return t->column_count > 1 && columns_of(t).times != NO_COLUMN;
 }
@@ -166,13 +166,13 @@ static bool begins_rows(const struct text_table *above, struct slice line)
     table_set_heading(&own, (struct table_line){.text = line});
     if (above->column_count == 1 && naming_of(value_of(above->heading.text)) >= NAMES_UNIT)
         return own.separator == ' ' && naming_of(value_of(line)) == NAMES_NO_TIMES;
-    if (!names_column(above))
+    if (!names_column_of_times(above))
         return false;
     const bool fits = table_row_fits(above, line);
     const bool has_number = table_has_number(line, above->separator);
     if (above->separator == ' ')
         return fits && has_number;
-    return names_column(&own) ? fits && has_number : fits || has_number;
+    return names_column_of_times(&own) ? fits && has_number : fits || has_number;
 }
 
 static const struct table_kind table_of_times = {without_timestamp, begins_rows, true};
@@ -181,7 +181,7 @@ static struct text_table table_of(struct slice text)
 {
     const struct text_table t = text_table_of(text, &table_of_times);
     const struct text_table under = table_under_comment(&t);
-    const bool takes_comment = !table_has_line(&t.heading) && names_column(&under)
+    const bool takes_comment = !table_has_line(&t.heading) && names_column_of_times(&under)
                                && table_row_fits(&under, t.first_row.text);
     return takes_comment ? under : t;
 }
@@ -189,7 +189,7 @@ static struct text_table table_of(struct slice text)
 bool is_table_of_times(struct slice text)
 {
     const struct text_table t = table_of(text);
-    return t.separator != ' ' && names_column(&t) && table_row_fits(&t, t.first_row.text);
+    return t.separator != ' ' && names_column_of_times(&t) && table_row_fits(&t, t.first_row.text);
 }
 
 static bool read_name(struct samples *s, const struct text_table *t, struct slice name)
@@ -357,6 +357,13 @@ static bool check_columns(struct samples *s, const struct text_table *t, struct 
     return true;
 }
 
+bool find_column_of_times(struct samples *s, const struct text_table *t, uint32_t *column)
+{
+    const struct columns c = columns_of(t);
+    *column = c.times;
+    return check_columns(s, t, c);
+}
+
 static bool read_named_column(struct samples *s, const struct text_table *t)
 {
     static const char *const keys[] = {"id", "index", NULL}; /* these can be text */
@@ -381,5 +388,6 @@ bool read_rows(struct samples *s, struct slice text)
 {
     const struct text_table t = table_of(text);
     const bool has_one_column = can_be_one_name(&t) && is_one_value(t.first_row.text);
-    return names_column(&t) && !has_one_column ? read_named_column(s, &t) : read_only_column(s, &t);
+    return names_column_of_times(&t) && !has_one_column ? read_named_column(s, &t)
+                                                        : read_only_column(s, &t);
 }

@@ -10,6 +10,11 @@ bool read_rows(struct samples *s, struct slice text);
 /* Whether a heading with separators names the column with the times, and the first row fits it. */
 bool is_table_of_times(struct slice text);
 
+/* Whether the heading has several columns, and names one with times. */
+bool names_column_of_times(const struct text_table *t);
+/* For such a heading: finds that column. False after a refusal: the heading is ambiguous. */
+bool find_column_of_times(struct samples *s, const struct text_table *t, uint32_t *column);
+
 /* Whether a column of this name counts the rows, or has their timestamps. */
 bool names_index(struct slice name);
 /* Refuses a row that does not fit the heading, or whose cell `label` marks it as a total. */

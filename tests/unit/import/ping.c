@@ -133,6 +133,54 @@ Test(ping, a_table_of_sites_gives_each_pair_its_latency)
     }
 }
 
+Test(ping, the_heading_of_pairs_can_have_other_columns)
+{
+    static const char *const tables[] = {
+        ",from,to,rtt_ms\n0,a,b,80\n1,b,c,120\n2,a,c,160\n",
+        "from,to,rtt_ms,loss\na,a,,1\na,b,80,0\nb,c,120,0\na,c,160,0\n",
+        "Time,from,to,rtt_ms\n10:00,a,b,80\n10:00,b,c,120\n10:00,a,c,160\n",
+        "rtt_ms jitter_ms src_host dst_host\n80 1 a b\n120 1 b c\n160 1 a c\n",
+    };
+    for (size_t k = 0; k < sizeof tables / sizeof *tables; k++) {
+        struct imported i = import_measured(tables[k]);
+        expect_lines(&i, "[n1, n2], latency: 40ms}", "[n2, n3], latency: 60ms}");
+        imported_free(&i);
+    }
+    struct imported i = import_measured("from,to,min_rtt,max_rtt\na,b,80,90\n");
+    expect_refused(&i, "rtt.txt:1: ", "several columns");
+}
+
+Test(ping, all_rows_of_a_pair_count)
+{
+    struct imported i = import_measured("seq,from,to,rtt_ms\n1,a,b,90\n1,b,c,120\n2,a,b,80\n");
+    expect_lines(&i, "[n1, n2], latency: \"empirical(40ms, 45ms)\"}", "[n2, n3], latency: 60ms}");
+    imported_free(&i);
+}
+
+Test(ping, a_unit_that_only_the_title_has_is_not_dropped)
+{
+    static const char *const refused[] = {
+        "Round trips (s)\nsite,a,b\na,,0.08\n",
+        "# in microseconds\nsite,a,b\na,,80000\n",
+        "Round trips (us)\nfrom,to,rtt\na,b,80000\n",
+    };
+    for (size_t k = 0; k < sizeof refused / sizeof *refused; k++) {
+        struct imported i = import_measured(refused[k]);
+        expect_refused(&i, "rtt.txt:3: ", "only the title");
+    }
+    static const char *const read[] = {
+        "Round trips (ms)\nsite,a,b\na,,80\n",
+        "Round trips (s)\nrtt_s,a,b\na,,0.08\n",
+        "Round trips (s)\nsite,a,b\na,,0.08s\n",
+        "Pings in the US, every 10 s\nsite,a,b\na,,80\n",
+    };
+    for (size_t k = 0; k < sizeof read / sizeof *read; k++) {
+        struct imported i = import_measured(read[k]);
+        expect_lines(&i, "[n1, n2], latency: 40ms}");
+        imported_free(&i);
+    }
+}
+
 Test(ping, a_row_that_cannot_be_read_is_not_taken_for_a_caption)
 {
     static const char *const tables[]
@@ -217,6 +265,8 @@ Test(ping, a_table_of_sites_is_never_read_as_samples)
     expect_refused(&i, "no two of its sites are members");
     i = import_measured("from a b c Central US\na - 90 160 110\nb 90 - 230 140\n");
     expect_refused(&i, "rtt.txt:2: ", "in quotes");
+    i = import_measured("East US  West US 2\nEast US  -  68\nWest US 2  68  -\n");
+    expect_refused(&i, "rtt.txt:1: ", "in quotes");
 }
 
 Test(ping, a_heading_with_blanks_can_still_head_samples)
@@ -224,6 +274,8 @@ Test(ping, a_heading_with_blanks_can_still_head_samples)
     static const char *const texts[] = {
         "time,RTT (ms)\n10:15:00,2\n10:15:01,2\n",
         "host,round trip (ms)\nb,2\nb,2\n",
+        "rtt_ms from a to b\n2\n2\n",
+        "seq,target,rtt_ms,loss\n1,b,2,0\n2,b,2,0\n",
         "$ fping -C2 -q b\nb : 2.0 2.0\n",
     };
     for (size_t k = 0; k < sizeof texts / sizeof *texts; k++) {
