@@ -168,6 +168,25 @@ static void add_value(struct fitting *f, const struct participant *participant,
     add_claim(f, claim);
 }
 
+/* A command in a script can start a member without being merged with its file. Whether such a
+ * command has a setting of the rule. */
+static bool has_loose_flag(const struct fitting *f)
+{
+    const struct profile *profile = &f->c->profile;
+    const struct yaml *at = part_of(f, "at");
+    FOR_EACH_PARTICIPANT (other, f->c->election) {
+        const struct process *p = &other->process;
+        const bool is_loose
+            = other->role == PARTICIPANT_TOOL || other->role == PARTICIPANT_UNSTATED;
+        if (!is_loose || (other->evidence & EVIDENCE_PROGRAM) == 0 || has_file(p))
+            continue;
+        if (process_meets(profile, f->forms, p) != NULL
+            || (at != NULL && process_has(profile, or_empty(at->text), p) != NULL))
+            return true;
+    }
+    return false;
+}
+
 static void add_participant(struct fitting *f, const struct participant *participant)
 {
     const struct process *p = &participant->process;
@@ -176,6 +195,8 @@ static void add_participant(struct fitting *f, const struct participant *partici
         return;
     /* A file that is not among the input can replace any value. */
     if (participant_unread(participant) != NULL && f->rule.test == FIT_LOCAL_IF)
+        return;
+    if (is_test_of_own_files(f->rule.test) && p->kind == PROCESS_FILE && has_loose_flag(f))
         return;
     bool is_clear;
     const struct item *item = setting_of(f, p, &is_clear);

@@ -222,7 +222,11 @@ Test(misconfigurations, what_can_be_right_gets_no_blame)
     }
 }
 
+#define START(flags) "kafka-server-start.sh server.properties " flags "\n"
+
 static const struct files fatal[] = {
+    {{CONTROLLER("node.id=1\n" VOTERS LISTENERS), START("--override log.dirs=/d")},
+     "has no `controller.listener.names`"},
     {{CONTROLLER("node.id=1\n" VOTERS LISTENERS)}, "has no `controller.listener.names`"},
     {{CONTROLLER("node.id=1\n" LISTENERS NAMES)}, "has no `controller.quorum.voters` or"},
     {{CONTROLLER("node.id=4\n" VOTERS LISTENERS NAMES)}, "no entry with the same `node.id`"},
@@ -246,6 +250,14 @@ Test(misconfigurations, files_with_which_a_member_does_not_start_are_refused)
 
 static const struct files starting[] = {
     {{CONTROLLER("node.id=1\n" VOTERS LISTENERS NAMES)}, "a whole file"},
+    {{CONTROLLER("node.id=1\n" VOTERS LISTENERS), START("--override " NAMES)},
+     "a script that adds the setting"},
+    {{CONTROLLER("node.id=99\n" VOTERS LISTENERS NAMES),
+      START("--override node.id=1") START("--override node.id=2")},
+     "a script that replaces the id"},
+    {{CONTROLLER("node.id=1\n" VOTERS NAMES "listeners=PLAINTEXT://k1:9092\n"),
+      START("--override listeners=CONTROLLER://k1:9093")},
+     "a script that replaces the listeners"},
     {{CONTROLLER("broker.id=1\n" VOTERS LISTENERS NAMES)}, "the older name of the id"},
     {{"process.roles=controller\nnode.id=1\n" VOTERS}, "an excerpt"},
     {{CONTROLLER("node.id=${ID}\n" VOTERS LISTENERS NAMES)}, "a placeholder for the id"},
