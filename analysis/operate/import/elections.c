@@ -247,6 +247,32 @@ static bool says_something(const struct profile *profile, const struct process *
     return false;
 }
 
+static bool configures_system(const struct search *s, const struct process *p)
+{
+    for (unsigned i = 0; p->count > 0 && i < s->count; i++) {
+        const unsigned evidence = evidence_for(s->profiles[i], p);
+        if ((evidence & EVIDENCE_KEY) != 0 || (evidence > 0 && says_something(s->profiles[i], p)))
+            return true;
+    }
+    return false;
+}
+
+/* If notes have a configuration in a code block, the rest only talks about it, as in `Never run
+ * etcd --election-timeout=500`. Beside a block with a log, the rest can be the configuration. */
+static void drop_prose(struct search *s)
+{
+    for (struct process *first = s->c->input.first, *end; first != NULL; first = end) {
+        bool has_prose = false, has_configuration = false;
+        for (end = first; end != NULL && end->file == first->file; end = end->next)
+            has_prose |= end->is_prose;
+        for (const struct process *p = first; has_prose && p != end; p = p->next)
+            has_configuration = has_configuration || (!p->is_prose && configures_system(s, p));
+        for (struct process *p = first; has_configuration && p != end; p = p->next)
+            if (p->is_prose)
+                p->count = 0;
+    }
+}
+
 static bool has_system(const struct search *s, const struct profile *profile)
 {
     const struct election *e = s->first;
@@ -350,6 +376,7 @@ struct election *elections_find(struct cluster *c, const struct profile *wanted)
     struct search s = {.c = c, .wanted = wanted};
     bool shown[SYSTEMS_MAX];
     load_profiles(&s);
+    drop_prose(&s);
     hand_down_variables(&s);
     /* A system of the user's own can be a relative of any other one. */
     if (wanted != NULL && !system_exists(wanted->system.name, strlen(wanted->system.name)))

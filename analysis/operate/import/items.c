@@ -66,7 +66,8 @@ struct text begin_process(const struct text *text, enum process_kind kind, const
                           .line = line,
                           .flow = flow_at(text, line),
                           .replicas = 1,
-                          .script = text->process};
+                          .script = text->process,
+                          .is_prose = text->role == TEXT_PROSE};
     *(input->last != NULL ? &input->last->next : &input->first) = p;
     own.process = input->last = p;
     return own;

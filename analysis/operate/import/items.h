@@ -97,6 +97,7 @@ struct process {
     struct item **items;
     uint32_t count, capacity;
     struct process *script; /* the one that starts or writes it; or NULL */
+    bool is_prose;          /* it stands in notes, outside their code blocks */
     bool absorbed;          /* other processes have its items now */
     struct process *next;
 };

@@ -119,6 +119,11 @@ Test(pasted, the_rest_of_the_notes_does_not_disturb_a_code_block)
     static const char *const notes[] = {
         "Install:\n\n" BLOCK("apt install etcd-server\n") "The file.\n" BLOCK(ETCD_FILE),
         "etcd runs here.\nNote: it's slow: really\n" BLOCK(ETCD_FILE) "keepalived is not used\n",
+        BLOCK(ETCD_FILE) "Never run etcd --election-timeout=500 here.\n",
+        BLOCK(ETCD_FILE) "We used to start etcd with --election-timeout=500, which failed.\n",
+        "etcd --election-timeout=600 was our old setting.\n" BLOCK(ETCD_FILE),
+        BLOCK(ETCD_FILE) "Before, we had\nETCD_ELECTION_TIMEOUT=500\n",
+        ETCD_VARIABLES("a", "2500") BLOCK("etcd --version\n"),
         BLOCK(ETCD_FILE) "I get\n" BLOCK("Error: context: deadline exceeded\n"),
         "1. Run:\n   ~~~sh\n   apt install etcd\n   ~~~\n2. Write:\n~~~\n" ETCD_FILE "~~~\n",
         ETCD_VARIABLES("a", "2500") BLOCK("a line of the log\n"),
