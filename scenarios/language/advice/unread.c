@@ -168,6 +168,16 @@ void look_at_overrides(struct look *l)
 
 /* ---- Changes --------------------------------------------------------------------------------- */
 
+static void look_at_timeout_change(struct look *l, const struct yaml *key)
+{
+    const struct algorithm *a = l->scenario->algorithm;
+    if (failure_timeout_is_overridden(l->root, a, l->scenario->config))
+        tell_idle(l, key, "`%s` has no effect, because `%s.%s` overrides it; change that option",
+                  key->text, a->name, a->scaled_times->option);
+    else
+        is_used(l, key);
+}
+
 static void look_at_change(struct look *l, const struct yaml *key)
 {
     const struct section section = section_of_path(key->text);
@@ -206,6 +216,8 @@ void look_at_changes(struct look *l)
             continue;
         if (path_is_within(path_without_node(path), "cluster.overrides"))
             look_at_node_changes(l, c->value, strcmp(path, "cluster.overrides") == 0);
+        else if (strcmp(path, FAILURE_TIMEOUT_KEY) == 0)
+            look_at_timeout_change(l, c->key);
         else
             look_at_change(l, c->key);
     }

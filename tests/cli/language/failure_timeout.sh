@@ -48,6 +48,20 @@ means lease 'renew_deadline: 1800ms, retry_period: 600ms, request_timeout: 600ms
 omits warning
 means bully 'heartbeat_interval: 1s' --set bully.detection_timeout=0s
 
+# A change of the key gets a warning if a main timeout overrides it in all runs.
+{ cat equal.yaml && echo 'raft: {election_timeout: 1s..2s}'; } >own.yaml
+{ cat own.yaml && echo 'variants: [{name: slow, set: {failure_timeout: 9s}}]'; } >variant.yaml
+ends_with 0 sweep own.yaml --vary failure_timeout=5s,10s --seed 1 --db own.db
+says '--vary failure_timeout: warning' raft.election_timeout
+ends_with 1 check own.yaml --strict --set failure_timeout=9s
+ends_with 1 check variant.yaml --strict
+says variant.yaml:7 raft.election_timeout
+ends_with 0 check own.yaml --strict
+ends_with 0 check equal.yaml --strict --set failure_timeout=9s --set raft.heartbeat_interval=100ms
+ends_with 0 check equal.yaml --strict --set failure_timeout=9s --set algorithm=bully --set bully.detection_timeout=0s
+ends_with 0 sweep own.yaml --set failure_timeout=9s --vary algorithm=raft,bully --seed 1 --db shared.db
+omits 'has no effect'
+
 ends_with 0 sweep plain.yaml --vary failure_timeout=5s,10s --vary algorithm=raft,bully,lease --seed 1 --db varied.db --quiet
 [ "$(sqlite3 varied.db 'SELECT count(DISTINCT settings) FROM origin')" = 6 ] || fail "the key cannot be varied"
 ends_with 0 check equal.yaml --set algorithm=lease --set failure_timeout=4s --set lease.whole_seconds=true
