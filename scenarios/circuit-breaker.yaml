@@ -20,9 +20,9 @@ about: |
       election, and the breakers of the healthy servers close. n1 fails again, and its breaker
       opens again. One disruption per cool-down remains.
     - The breaker limits the damage, but it does not remove the cause. Pre-vote does.
-    - The breaker also delays a necessary election. In `crash in the cool-down`, the leader
-      crashes after the breakers have opened. The cluster then has no leader for 5.1 s, the
-      rest of the cool-down, instead of 0.16 s.
+    - The breaker also delays a necessary election. In `crash in the cool-down`, five
+      transfers of the leadership open the breakers, and then the leader crashes. The cluster
+      has no leader for 6.2 s, the rest of the cool-down, instead of 0.18 s.
     - KRaft without its pre-vote, and with equally short timeouts, has the same storm: 106
       elections and 85.8 % availability. With the breaker there are 7.3 elections and 93.5 %
       availability.
@@ -83,17 +83,15 @@ variants:
     set:
       raft.breaker_elections: 0
       faults:
-        - {at: 5s, transfer: n3}
-        - {at: 10s, for: 3s, block: {from: [n2, n3, n4, n5], to: n1}}
+        - {at: 10s, every: 500ms, until: 12100ms, transfer: follower}
         - {at: 16s, for: 20s, crash: leader}
       expect: [safety_violations == 0, downtime.max < 1s]
   - name: crash in the cool-down
     set:
       faults:
-        - {at: 5s, transfer: n3}
-        - {at: 10s, for: 3s, block: {from: [n2, n3, n4, n5], to: n1}}
+        - {at: 10s, every: 500ms, until: 12100ms, transfer: follower}
         - {at: 16s, for: 20s, crash: leader}
-      expect: [safety_violations == 0, downtime.max < 11s, {sometimes: downtime.max > 4s}]
+      expect: [safety_violations == 0, failover_time.max > 5s, downtime.max < 11s]
   - name: KRaft, storm
     set:
       algorithm: kraft

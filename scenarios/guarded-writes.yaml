@@ -24,9 +24,9 @@ bully: {takeover: false}   # as in the others, a node that returns leaves the le
 workload: {interval: 100ms, duration: 100ms, guard: none, acknowledged_by: resource}
 
 faults:
-  - {name: leader crashes, at: 25s..30s, wait_for_leader: true, for: 25s, crash: leader}
-  - {name: leader isolated, at: 70s..75s, wait_for_leader: true, for: 25s, isolate: leader}
-  - {name: leader pauses, at: 115s..120s, wait_for_leader: true, for: 25s, pause: leader}
+  - {name: leader crashes, at: 25s..30s, for: 25s, crash: leader}
+  - {name: leader isolated, at: 70s..75s, for: 25s, isolate: leader}
+  - {name: leader pauses, at: 115s..120s, for: 25s, pause: leader}
 
 variants:
   - {name: Raft + quorum, set: {workload.guard: quorum, workload.acknowledged_by: majority}}

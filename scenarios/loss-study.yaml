@@ -22,4 +22,4 @@ bully: {takeover: false}   # as in the others, a node that returns leaves the le
 workload: {guard: none, acknowledged_by: resource}
 
 faults:
-  - {at: 60s..70s, wait_for_leader: true, crash: leader}
+  - {at: 60s..70s, crash: leader}

@@ -37,8 +37,8 @@ lease: {store: replicated, store_nodes: 3}
 workload: {interval: 100ms, duration: 100ms, guard: none, acknowledged_by: resource}
 
 faults:
-  - {name: leader crashes, at: 30s..35s, wait_for_leader: true, for: 30s, crash: leader}
-  - {name: leader pauses, at: 75s..80s, wait_for_leader: true, for: 30s, pause: leader}
+  - {name: leader crashes, at: 30s..35s, for: 30s, crash: leader}
+  - {name: leader pauses, at: 75s..80s, for: 30s, pause: leader}
   - {name: dc1 isolated, at: 120s..125s, for: 30s, partition: [dc1, [dc2, witness]]}
   - {name: dc2 loses power, at: 165s..170s, for: 30s, crash: dc2}
   - {name: witness down, at: 210s..215s, for: 30s, crash: witness}

@@ -202,7 +202,7 @@ struct watchdog_row {
     /* A fault with `when` and `while_leading` did not begin, because `it` did not lead. */        \
     X(NOT_LEADING, "not_leading")                                                                  \
     X(TCP, "tcp") /* it duplicates messages, and TCP delivers each one once */                     \
-    /* Only in a miss_row: a fault with `wait_for_leader` was due, but never began. */             \
+    /* Only in a miss_row: a fault waited for a leader, and never began. */                        \
     X(NO_USABLE_LEADER, "no_usable_leader")
 #define MISS_ENUM(name, word) MISS_##name,
 enum fault_miss { FAULT_MISSES(MISS_ENUM) };

@@ -71,7 +71,8 @@ struct scenario *meanwhile_scenario(const struct scenario *source,
                                           .has_for = own->has_for,
                                           .lasting = {length, length},
                                           .arguments = own->arguments,
-                                          .wait_for_leader = own->wait_for_leader};
+                                          .wait_for_leader = own->wait_for_leader,
+                                          .never_waits = own->never_waits};
     faults[count++] = s->faults[0];
     for (const struct fault_spec *f = source->faults; f < source->faults + source->fault_count; f++)
         if (f != own && degrades(f) && f->when == NULL) {

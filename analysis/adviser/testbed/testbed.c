@@ -116,7 +116,7 @@ static sim_ns testbed_fault_length(const struct testbed *testbed, const struct f
 
 struct experiment testbed_single(const struct testbed *testbed, struct fault_spec *fault)
 {
-    fault->recurring = fault->wait_for_leader = false;
+    fault->recurring = fault->wait_for_leader = fault->never_waits = false;
     fault->gaps = NULL;
     fault->named_before = 0;
     fault->at = (struct sim_range){testbed->settled, testbed->settled + testbed->timeout};

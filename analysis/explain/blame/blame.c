@@ -210,6 +210,16 @@ static bool may_replace(const struct run_result *r, const struct blame *b, sim_n
     return b->symptom.begin <= begin && begin <= last;
 }
 
+/* Whether a one-time fault was due by this time, but began later, because it waited for a leader. */
+static bool waits_at(const struct run_record *record, uint32_t fault, sim_ns time)
+{
+    const struct fault_row *row = &record->result.faults[fault];
+    if (row->spec >= record->scenario->fault_count || row->begin <= time)
+        return false;
+    const struct fault_spec *spec = &record->scenario->faults[row->spec];
+    return !spec->recurring && spec->step == 0 && spec->at.min <= time && spec->at.max < row->begin;
+}
+
 /* The symptom remains without the traced fault, so look for another sufficient cause. */
 static void find_other_cause(struct counterfactuals *x, struct blame *b)
 {
@@ -221,6 +231,10 @@ static void find_other_cause(struct counterfactuals *x, struct blame *b)
         if (confirm_pair(x, b, b->fault, s.faults[i]))
             return;
     }
+    /* Without the traced fault, a waiting one hits the same leader in its place. */
+    for (uint32_t i = 0; i < r->fault_count && b->outcome == BLAME_UNCONFIRMED; i++)
+        if (waits_at(x->record, i, b->symptom.caused_by))
+            (void) confirm_pair(x, b, b->fault, i);
 }
 
 static void find_untraced(struct counterfactuals *x, struct blame *b)

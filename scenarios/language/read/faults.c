@@ -423,6 +423,7 @@ void read_fault(struct reader *r, const struct yaml *entry, struct fault_spec *i
         into->at = (struct sim_range){0, 0};
     }
     into->has_for = yaml_find(entry, "for", NULL) != NULL;
+    into->never_waits = !into->wait_for_leader && yaml_find(entry, "wait_for_leader", NULL) != NULL;
     const bool has_right_keys = find_kind_of(r, entry, &named, &into->kind);
     if (named == NULL)
         return;

@@ -3,31 +3,59 @@
 #include "sim/observe/collector.h"
 #include "sim/observe/elections.h"
 
+static bool selects_leader(const struct selector *s)
+{
+    for (uint32_t i = 0; i < s->count; i++)
+        if (s->items[i].kind == SELECTOR_LEADER || s->items[i].kind == SELECTOR_LEADER_REGION)
+            return true;
+    return false;
+}
+
+static bool names_leader(const struct fault_arguments *a)
+{
+    for (uint32_t i = 0; i < a->groups.count; i++)
+        if (selects_leader(&a->groups.listed[i]))
+            return true;
+    return selects_leader(&a->target) || selects_leader(&a->from) || selects_leader(&a->to)
+           || selects_leader(&a->between.ends[0]) || selects_leader(&a->between.ends[1])
+           || selects_leader(&a->groups.of);
+}
+
+static bool can_wait(const struct fault_spec *f)
+{
+    const bool is_one_time = !f->recurring && f->step == 0;
+    return f->wait_for_leader || (is_one_time && !f->never_waits && names_leader(&f->arguments));
+}
+
 uint64_t leader_wait_interest(const struct world *w)
 {
     for (uint32_t spec = 0; spec < w->scenario->fault_count; spec++)
-        if (w->scenario->faults[spec].wait_for_leader)
+        if (can_wait(&w->scenario->faults[spec]))
             return collector_observer(w->collector).interest;
     return 0;
 }
 
 /* A fault that hits one of the start's several leaders would test no failover. */
-static bool may_have_leader(const struct world *w)
+static bool ends_wait(const struct world *w, const struct fault_spec *f)
 {
-    return collector_has_usable_leader(w->collector) && !elections_start_is_contested(w->elections);
+    if (elections_start_is_contested(w->elections))
+        return false;
+    return f->wait_for_leader ? collector_has_usable_leader(w->collector)
+                              : select_leader(w) != NODE_NONE;
 }
 
 /* The machine of a killed leader can still serve, but the selector `leader` does not find it. */
-static bool has_leader(const struct world *w)
+static bool has_leader(const struct world *w, const struct fault_spec *f)
 {
-    return may_have_leader(w) && select_leader(w) != NODE_NONE;
+    return select_leader(w) != NODE_NONE && (!f->wait_for_leader || ends_wait(w, f));
 }
 
 bool leader_wait_defers(struct world *w, uint32_t spec)
 {
-    sim_assert(spec < w->scenario->fault_count);
-    sim_assert(w->scenario->faults[spec].wait_for_leader);
-    if (has_leader(w))
+    if (spec >= w->scenario->fault_count) /* of `chaos` or `hiccups` */
+        return false;
+    const struct fault_spec *f = &w->scenario->faults[spec];
+    if (!can_wait(f) || has_leader(w, f))
         return false;
     misses_note_wait(w, spec);
     uint32_t *waiting = world_append(w, &w->leader_waits, sizeof *waiting);
@@ -38,14 +66,15 @@ bool leader_wait_defers(struct world *w, uint32_t spec)
 
 void leader_wait_look(struct world *w)
 {
-    if (w->leader_waits.count == 0 || !may_have_leader(w))
-        return;
     const sim_ns due = w->now + 1;
-    const uint32_t *waiting = w->leader_waits.items;
+    uint32_t *waiting = w->leader_waits.items;
+    uint32_t kept = 0;
     for (uint32_t i = 0; i < w->leader_waits.count; i++) {
-        const sim_ns until = w->scenario->faults[waiting[i]].until;
-        if (due < w->scenario->duration && (until == 0 || due < until))
+        const struct fault_spec *f = &w->scenario->faults[waiting[i]];
+        if (!ends_wait(w, f))
+            waiting[kept++] = waiting[i];
+        else if (due < w->scenario->duration && (f->until == 0 || due < f->until))
             world_push(w, due, EVENT_FAULT_BEGIN, waiting[i]);
     }
-    w->leader_waits.count = 0;
+    w->leader_waits.count = kept;
 }

@@ -19,7 +19,7 @@ struct reaction_rate {
 
 struct reaction_rate reactions_rate(const struct world *w);
 
-/* It also serves leader_wait.h. Its interest is 0 if no fault has `when` or `wait_for_leader`. */
+/* It also serves leader_wait.h. Its interest is 0 if no fault has `when` or can wait. */
 struct observer reactions_observer(struct world *w);
 void reactions_reset(struct world *w);
 void reactions_destroy(struct world *w);

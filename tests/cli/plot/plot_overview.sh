@@ -265,7 +265,7 @@ draws goals.db
 omits 'objective: failover_time'
 
 # A fault without a target needs its note, unless the picture says that nobody was elected.
-ends_with 0 sweep crash.yaml --set 'faults=[{at: 1ms, crash: leader}]' --vary network.latency=1ms,400ms --runs 2 --db missed.db
+ends_with 0 sweep crash.yaml --set 'faults=[{at: 1ms, wait_for_leader: false, crash: leader}]' --vary network.latency=1ms,400ms --runs 2 --db missed.db
 draws missed.db --size 2000
 says 'never elects a leader' 'had no target'
 

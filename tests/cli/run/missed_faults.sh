@@ -20,10 +20,10 @@ hits() { # FAULTS [ALGORITHM]
 
 for fault in 'crash: leader' 'for: 1s, block: {from: all, to: leader}' 'for: 1s, loss: 50%, of: leader' 'transfer: n2' \
     'for: 1s, partition: [[leader]]' 'for: 1s, partition: {bridge: leader}' 'for: 1s, rolling_restart: leader'; do
-    misses no_leader_yet "{at: 1ms, $fault}"
+    misses no_leader_yet "{at: 1ms, wait_for_leader: false, $fault}"
     hits "{at: 2s, $fault}"
 done
-misses no_leader '{at: 2s, crash: leader}, {at: 2001ms, crash: leader}'
+misses no_leader '{at: 2s, crash: leader}, {at: 2001ms, wait_for_leader: false, crash: leader}'
 misses starting '{at: 1ms, for: 1s, pause: leader}' invitation # each node begins as a leader
 hits '{at: 20s, for: 1s, pause: leader}' invitation
 misses nobody '{at: 2s, crash: learner}'
@@ -43,8 +43,8 @@ hits '{at: 2s, transfer: n1}, {at: 4s, transfer: n1}'
 hits '{at: 1s, crash: n5}, {at: 2s, for: 1s, crash: [n4, n5]}'
 
 # The miss is on the screen. Only --strict makes it a failure.
-scenario raft '{at: 1ms, crash: leader}'
-sentence='The crash at 1 ms had no target, because no leader existed yet. Crash it later, or add `wait_for_leader: true`.'
+scenario raft '{at: 1ms, wait_for_leader: false, crash: leader}'
+sentence='The crash at 1 ms had no target, because no leader existed yet. Crash it later, or set `wait_for_leader: true`.'
 for command in run why; do
     ends_with 0 $command s.yaml
     says "$sentence"

@@ -36,7 +36,7 @@ threshold 1 300ms..10s 'downtime.max > 2s' --strict
 threshold 0 300ms..2s 'downtime.max > 1s' --strict
 threshold 0 1s..10s 'missed_faults > 0'
 # A fault that misses everywhere changes nothing, and does not hide the misses of another one.
-always='faults=[{at: 1ms, pause: leader, for: 1s}, {at: 5s, crash: leader}]'
+always='faults=[{at: 1ms, wait_for_leader: false, pause: leader, for: 1s}, {at: 5s, crash: leader}]'
 threshold 0 300ms..2s 'downtime.max > 1s' --set "$always"
 says 'had no target'
 threshold 1 2500ms..10s 'downtime.max > 2s' --set "$always"

@@ -60,7 +60,7 @@ if "${sweep[@]}" --db "$work/one.db" 2> "$work/log"; then fail "overwrote a swee
 
 # A fault without a node, for example because there is no leader yet, has an empty target.
 "$conclave" run scenarios/quickstart.yaml --quiet --db "$work/nobody.db" \
-    --set 'faults=[{at: 1ms, for: 1s, block: {from: leader, to: leader}}]'
+    --set 'faults=[{at: 1ms, wait_for_leader: false, for: 1s, block: {from: leader, to: leader}}]'
 [ "$(sqlite3 "$work/nobody.db" 'SELECT count(*) FROM fault')" = 1 ] || fail "lost a fault"
 
 # Tables of the sweep, and repetitions of its runs.

@@ -41,7 +41,7 @@ ends_with 1 run "$early" --set "duration=$(query "SELECT 1 + CAST($untested.need
 
 # ---- An outage at the end excuses no earlier miss, and fails no run ----
 write miss.yaml "${raft[@]}" 'duration: 3s' 'expect: [split_brain == 0]' \
-    'faults: [{at: 0s..1s, for: 500ms, crash: leader}, {at: 2990ms, crash: leader}]'
+    'faults: [{at: 0s..1s, wait_for_leader: false, for: 500ms, crash: leader}, {at: 2990ms, every: 1m, crash: leader}]'
 all_end_with 1 miss.yaml --runs 40 && is 'scenarios[0].untested.open' 40
 holds "j ->> '\$.scenarios[0].failed_runs' = $untested.missed'"
 

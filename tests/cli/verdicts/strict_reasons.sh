@@ -21,5 +21,5 @@ ends_with 1 compare again.db --strict && says 'Failover is paused.'
 ends_with 1 plot again.db --kind downtime -o empty.svg && says 'no outages' && omits paused
 
 # ---- A scripted sweep has no ranking, and still says what it did not test ----
-echo '{algorithm: raft, cluster: {nodes: 3}, faults: [{at: 1ms, crash: leader}], steps: [wait: leaders == 1]}' >scripted.yaml
+echo '{algorithm: raft, cluster: {nodes: 3}, faults: [{at: 1ms, wait_for_leader: false, crash: leader}], steps: [wait: leaders == 1]}' >scripted.yaml
 ends_with 1 sweep scripted.yaml --runs 2 --strict --db scripted.db && says 'no target'

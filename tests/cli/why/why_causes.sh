@@ -138,7 +138,7 @@ holds "j ->> '\$.outage_parts[0].duration_ns' > 40e9"
 lacks outage_parts what reconnect
 
 # ---- The worst problem comes before the remark about a fault without effect ---------------------------
-scenario 'algorithm: raft' 'cluster: {nodes: 3}' 'duration: 20s' 'faults: [{at: 1ms, crash: leader}, {at: 5s, crash: all}]'
+scenario 'algorithm: raft' 'cluster: {nodes: 3}' 'duration: 20s' 'faults: [{at: 1ms, wait_for_leader: false, crash: leader}, {at: 5s, crash: all}]'
 ask
 inside <(head -n 2 out) says 'stays down'
 says 'had no target'

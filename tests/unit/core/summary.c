@@ -71,10 +71,11 @@ Test(summary, a_fault_that_hit_nobody_says_so_and_why)
 {
     struct finished f = finish_run(
         "duration: 9s\ncluster: {nodes: 5}\nalgorithm: raft\nfaults:\n"
-        "  - {at: 1ms, for: 3s, crash: leader}\n"
+        "  - {at: 1ms, wait_for_leader: false, for: 3s, crash: leader}\n"
         "  - {at: 2ms, for: 3s, block: {from: n2, to: n2}}\n"
-        "  - {at: 3ms, for: 3s, hold: {from: leader, to: [n1, n2]}}\n"
-        "  - {at: 4ms, restart: crashed}\n  - {at: 5ms, for: 1s, partition: [[leader]]}\n"
+        "  - {at: 3ms, wait_for_leader: false, for: 3s, hold: {from: leader, to: [n1, n2]}}\n"
+        "  - {at: 4ms, restart: crashed}\n"
+        "  - {at: 5ms, wait_for_leader: false, for: 1s, partition: [[leader]]}\n"
         "  - {at: 6ms, for: 1s, loss: 1%}\n  - {at: 7ms, for: 1s, block: {from: n1, to: n2}}\n",
         1);
     char *text = summary_of(&f.record);

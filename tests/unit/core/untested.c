@@ -55,9 +55,9 @@ static void expect_words(const char *text, const char *words)
 Test(untested, records_and_the_database_tell_the_same)
 {
     expect_words(HEAD "faults: [{at: 1s, crash: leader}]\n", "");
-    expect_words(HEAD "faults: [{at: 5ms, crash: leader}]\n",
+    expect_words(HEAD "faults: [{at: 5ms, wait_for_leader: false, crash: leader}]\n",
                  "The crash at 5 ms had no target in 4 of 4 runs, because no leader existed yet. "
-                 "Crash it later, or add `wait_for_leader: true`.");
+                 "Crash it later, or set `wait_for_leader: true`.");
     expect_words(
         HEAD "faults: [{at: 1s, crash: all}]\n",
         "An outage lasted to the end in 4 of 4 runs, so its length is only a lower bound.");

@@ -176,8 +176,9 @@ Test(fault_targets, over_tcp_a_crash_hits_the_machine_of_a_killed_process_but_a_
 
 Test(fault_targets, a_majority_or_a_bridge_misses_if_an_item_of_its_list_finds_no_node)
 {
-    static const char *const faults[] = {"[{at: 1ms, partition: {majority: [leader, n1]}}]",
-                                         "[{at: 1ms, partition: {bridge: [leader, n1]}}]"};
+    static const char *const faults[]
+        = {"[{at: 1ms, wait_for_leader: false, partition: {majority: [leader, n1]}}]",
+           "[{at: 1ms, wait_for_leader: false, partition: {bridge: [leader, n1]}}]"};
     for (unsigned i = 0; i < COUNT(faults); i++) {
         open_with(faults[i]);
         cr_expect_eq(result_missed_faults(running_run(&r, 1)), 1, "%s", faults[i]);

@@ -1,4 +1,4 @@
-/* Faults with `wait_for_leader`. */
+/* Faults that wait for a leader, by default or with `wait_for_leader`. */
 #include <criterion/criterion.h>
 
 #include "tests/unit/scenarios/running.h"
@@ -119,4 +119,54 @@ Test(leader_wait, the_awaited_leader_owns_a_fault_and_the_next_one_begins_a_roll
     cr_expect_eq(result->faults[1].begin, result->leaderships[1].begin + 1);
     cr_expect_eq(result->faults[2].begin, result->faults[1].end);
     cr_expect_eq(result->miss_count, 0);
+}
+
+Test(leader_wait, without_the_key_a_one_time_fault_waits_wherever_it_names_the_leader)
+{
+    static const char *const faults[]
+        = {"[{at: 0s, crash: leader}]",
+           "[{at: 0s, isolate: leader_region}]",
+           "[{at: 0s, block: {from: n1, to: [n2, leader]}}]",
+           "[{at: 0s, partition: [[n1], [leader]]}]",
+           "[{at: 0s, partition: {bridge: leader}}]"};
+    for (size_t i = 0; i < sizeof faults / sizeof *faults; i++) {
+        running_close(&r);
+        running_open(&r,
+                     "duration: 2s\nalgorithm: raft\n"
+                     "cluster: {nodes: 3, regions: {eu: [n1], us: [n2, n3]}}\n",
+                     &(struct override){"faults", faults[i]}, 1);
+        const struct run_result *result = running_run(&r, 1);
+        cr_assert_eq(result->fault_count, 1, "%s", faults[i]);
+        cr_expect_eq(result->faults[0].begin, result->leaderships[0].begin + 1, "%s", faults[i]);
+        cr_expect_eq(result->miss_count, 0, "%s", faults[i]);
+    }
+}
+
+Test(leader_wait, without_the_key_a_fault_waits_for_a_paused_leader_to_resume)
+{
+    const struct run_result *result
+        = run(RAFT "faults: [{at: 5s, for: 20ms, pause: leader}, {at: 5010ms, crash: leader}]");
+    cr_assert_eq(result->fault_count, 2);
+    cr_expect_eq(result->faults[1].begin, 5020 * MILLISECOND + 1);
+}
+
+Test(leader_wait, without_the_key_a_second_fault_hits_the_leader_that_the_first_has_isolated)
+{
+    const struct run_result *result
+        = run(RAFT "faults: [{at: 5s, isolate: leader}, {at: 5010ms, slow: leader}]");
+    cr_assert_eq(result->fault_count, 2);
+    cr_expect_eq(result->faults[1].begin, 5010 * MILLISECOND);
+    cr_expect_eq(result->fault_targets[0], result->fault_targets[1]);
+}
+
+Test(leader_wait, a_fault_on_a_follower_a_recurring_one_and_one_with_false_do_not_wait)
+{
+    const struct run_result *result
+        = run(RAFT "faults: [{at: 5s, crash: leader}, {at: 5010ms, for: 1s, crash: follower},\n"
+                   "  {at: 5020ms, every: 1m, crash: leader},\n"
+                   "  {at: 5030ms, wait_for_leader: false, crash: leader}]");
+    cr_assert_eq(result->fault_count, 4);
+    cr_expect_eq(result->faults[1].begin, 5010 * MILLISECOND);
+    cr_expect_eq(result->faults[2].miss, MISS_NO_LEADER);
+    cr_expect_eq(result->faults[3].miss, MISS_NO_LEADER);
 }

@@ -402,7 +402,8 @@ Test(measurements, a_restart_is_a_heal_if_a_node_is_down)
 Test(measurements, the_end_of_a_fault_without_a_target_is_no_heal)
 {
     run(LEASE "duration: 3m\n"
-              "faults: [{at: 30s, for: 30s, crash: all}, {at: 50s, for: 40s, pause: leader}]\n",
+              "faults: [{at: 30s, for: 30s, crash: all},\n"
+              "  {at: 50s, wait_for_leader: false, for: 40s, pause: leader}]\n",
         1);
     cr_expect_float_eq(metric("recovery_time"), end_of_last_outage() - 60, 1e-6);
 }

@@ -44,6 +44,7 @@ Test(conditions, the_loss_of_a_node_applies_to_what_the_node_sends_and_receives)
 Test(conditions, the_loss_of_a_leader_that_does_not_exist_hits_no_node)
 {
     begin("loss")->target = leader;
+    t.faults[0].never_waits = true;
     toy_run(&t);
     cr_expect_eq(toy_count(&t, RECORD_LOST, 0), 0);
     cr_expect_eq(t.result->faults[0].target_count, 1, "no target at all is the whole network");

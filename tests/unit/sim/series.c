@@ -12,6 +12,7 @@ static void restart_in_order(const struct selector_item *items, uint32_t count)
         = toy_fault(&t, "rolling_restart", 100 * MILLISECOND, 50 * MILLISECOND, NODE_NONE);
     f->arguments.target = (struct selector){items, count};
     f->arguments.pause_between = 100 * MILLISECOND;
+    f->never_waits = true; /* the toy has no leader */
     toy_run(&t);
 }
 
