@@ -1,7 +1,7 @@
 /* Partition: the members fall into groups that do not hear each other. Nodes that the scenario puts
- * in no group (services too) form one more group; in drawn shapes a service stays with the member
- * on its machine. Without one, it joins the first of two groups, and reaches all of a bridge or
- * ring. */
+ * in no group (services too) form one more group, unless group_of_services() places the services.
+ * Then, and in drawn shapes, a service stays with the member on its machine. Without one, it joins
+ * the largest listed group or the first drawn one, and reaches all of a bridge or ring. */
 #include "sim/cluster/membership.h"
 #include "sim/cluster/select_list.h"
 #include "sim/faults/fault.h"
@@ -50,17 +50,84 @@ static void name_members(struct world *w, const struct node_set *set, bool first
             schedule_name_target(w, id);
 }
 
+/* The first member on the machine of a service, or NODE_NONE. */
+static node_id member_beside(const struct world *w, node_id service)
+{
+    const struct scenario *s = world_scenario(w);
+    for (node_id id = 0; s->host_count > 0 && id < world_node_count(w); id++)
+        if (scenario_same_host(s, id, service))
+            return id;
+    return NODE_NONE;
+}
+
+/* Adds the services on the machines of the set's members. */
+static void add_own_services(const struct world *w, struct node_set *set)
+{
+    for (node_id id = world_node_count(w); id < total(w); id++) {
+        const node_id member = member_beside(w, id);
+        if (member != NODE_NONE && node_set_has(set, member))
+            node_set_add(set, id);
+    }
+}
+
+/* Adds these, and the services that share no machine with a member. */
+static void add_services(const struct world *w, struct node_set *set)
+{
+    add_own_services(w, set);
+    for (node_id id = world_node_count(w); id < total(w); id++)
+        if (member_beside(w, id) == NODE_NONE)
+            node_set_add(set, id);
+}
+
+#define NO_GROUP UINT32_MAX
+
+/* If the lists divide all members and name no service, the services would be alone, which nobody
+ * means. Returns the largest group then, or the first of equal ones; else NO_GROUP. */
+static uint32_t group_of_services(struct world *w, struct fault_instance *fault)
+{
+    const struct groups *g = &fault->arguments->groups;
+    if (world_service_count(w) == 0)
+        return NO_GROUP;
+    struct rng preview = *fault->stream;
+    struct grouping grouping = grouping_open(w, g, &preview);
+    uint32_t largest = NO_GROUP, most = 0, listed = 0, members = 0;
+    bool names_service = false;
+    for (uint32_t i = 0; i < g->count; i++) {
+        uint32_t size = 0;
+        clear(&fault->from);
+        grouping_select(&grouping, &g->listed[i], &preview, &fault->from);
+        for (node_id id = 0; id < world_node_count(w); id++)
+            size += node_set_has(&fault->from, id) && membership_has(w, id);
+        names_service |= node_set_next(&fault->from, world_node_count(w)) != NODE_NONE;
+        listed += size;
+        if (size > most) {
+            most = size;
+            largest = i;
+        }
+    }
+    grouping_close(&grouping);
+    for (node_id id = 0; id < world_node_count(w); id++)
+        members += membership_has(w, id);
+    const bool divides_all = listed == members && most < members;
+    return divides_all && !names_service ? largest : NO_GROUP;
+}
+
 /* Each listed group keeps to itself; both directions are cut as each side is `from` once. */
 static void begin_listed(struct world *w, struct fault_instance *fault)
 {
     const struct groups *g = &fault->arguments->groups;
     enum fault_miss miss = MISS_NO_LINK;
     bool divides = false;
+    const uint32_t with_services = group_of_services(w, fault);
     struct grouping grouping = grouping_open(w, g, fault->stream);
     clear(&fault->target); /* gathers everyone who is in a group */
     for (uint32_t i = 0; i < g->count; i++) {
         clear(&fault->from);
         grouping_select(&grouping, &g->listed[i], fault->stream, &fault->from);
+        if (i == with_services)
+            add_services(w, &fault->from);
+        else if (with_services != NO_GROUP)
+            add_own_services(w, &fault->from);
         complement(w, &fault->from, &fault->to);
         name_members(w, &fault->from, i == 0);
         if (node_set_next(&fault->from, 0) == NODE_NONE)
@@ -92,35 +159,6 @@ static void begin_two(struct world *w, struct fault_instance *fault)
     name_members(w, &fault->from, true);
     name_members(w, &fault->to, false);
     cut_both_ways(w, fault);
-}
-
-/* The first member on the machine of a service, or NODE_NONE. */
-static node_id member_beside(const struct world *w, node_id service)
-{
-    const struct scenario *s = world_scenario(w);
-    for (node_id id = 0; s->host_count > 0 && id < world_node_count(w); id++)
-        if (scenario_same_host(s, id, service))
-            return id;
-    return NODE_NONE;
-}
-
-/* Adds the services on the machines of the set's members. */
-static void add_own_services(const struct world *w, struct node_set *set)
-{
-    for (node_id id = world_node_count(w); id < total(w); id++) {
-        const node_id member = member_beside(w, id);
-        if (member != NODE_NONE && node_set_has(set, member))
-            node_set_add(set, id);
-    }
-}
-
-/* Adds these, and the services that share no machine with a member. */
-static void add_services(const struct world *w, struct node_set *set)
-{
-    add_own_services(w, set);
-    for (node_id id = world_node_count(w); id < total(w); id++)
-        if (member_beside(w, id) == NODE_NONE)
-            node_set_add(set, id);
 }
 
 static bool some_node(const struct node_set *set, node_id *id)

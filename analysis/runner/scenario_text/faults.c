@@ -56,6 +56,48 @@ static const char *rest_of(const struct model *m, bool *is_left, const unsigned 
     return m->is_brief && *rest != '\0' ? "the rest" : rest;
 }
 
+/* The group that the services join because no group names one, as in sim/faults/partition.c; or
+ * NULL. `is_left` and `drawn` are those of take_group(), after all groups. */
+static const struct selector *group_of_services(const struct model *m, const struct groups *g,
+                                                const bool *is_left, const unsigned *drawn)
+{
+    const struct scenario *s = m->s;
+    unsigned left[CLASS_COUNT] = {0}, count = 0;
+    for (node_id id = 0; id < s->nodes + s->services; id++)
+        left[model_class(m, id)] += is_left[id];
+    const struct selector *largest = g->listed;
+    for (const struct selector *group = g->listed; group < g->listed + g->count; group++) {
+        count += selector_size(s, group) > 0;
+        if (selector_size(s, group) > selector_size(s, largest))
+            largest = group;
+    }
+    const bool names_service = left[CLASS_SERVICE] < s->services || drawn[CLASS_SERVICE] > 0;
+    const bool divides_all = count > 1 && left[CLASS_MEMBER] <= drawn[CLASS_MEMBER];
+    return s->services > 0 && divides_all && !names_service ? largest : NULL;
+}
+
+static bool is_beside_member(const struct scenario *s, node_id service)
+{
+    for (node_id id = 0; s->host_count > 0 && id < s->nodes; id++)
+        if (scenario_same_host(s, id, service))
+            return true;
+    return false;
+}
+
+/* Takes the services on the machines of members, or else the others, out of `is_left`, and names
+ * them. */
+static const char *take_services(const struct model *m, bool *is_left, bool beside_members)
+{
+    const struct scenario *s = m->s;
+    bool *is_taken = arena_array(m->arena, s->nodes + s->services, sizeof *is_taken);
+    for (node_id id = s->nodes; id < s->nodes + s->services; id++)
+        if (is_beside_member(s, id) == beside_members) {
+            is_taken[id] = true;
+            is_left[id] = false;
+        }
+    return model_nodes(m, is_taken);
+}
+
 static const char *listed_groups(const struct model *m, const struct groups *g, const char *length)
 {
     const struct scenario *s = m->s;
@@ -64,17 +106,22 @@ static const char *listed_groups(const struct model *m, const struct groups *g, 
     unsigned count = 0, drawn[CLASS_COUNT] = {0};
     for (node_id id = 0; id < s->nodes + s->services; id++)
         is_left[id] = true;
-    for (const struct selector *group = g->listed; group < g->listed + g->count; group++) {
+    for (const struct selector *group = g->listed; group < g->listed + g->count; group++)
         take_group(m, group, is_left, drawn);
+    const struct selector *with_services = group_of_services(m, g, is_left, drawn);
+    for (const struct selector *group = g->listed; group < g->listed + g->count; group++) {
+        const char *services = group == with_services ? take_services(m, is_left, false) : "";
+        const char *nodes = model_join(m, model_selector(m, group, NULL), " with ", services);
         if (selector_size(s, group) > 0 && count++ <= GROUPS_MAX)
-            text = model_join(m, text, " | ",
-                              count > GROUPS_MAX ? "…" : model_selector(m, group, NULL));
+            text = model_join(m, text, " | ", count > GROUPS_MAX ? "…" : nodes);
     }
+    const char *beside = with_services != NULL ? take_services(m, is_left, true) : "";
     const char *rest = rest_of(m, is_left, drawn);
     count += *rest != '\0';
     if (count < 2)
         return "nothing is partitioned: all nodes are in one group";
-    return TEXT(m, "%u groups%s: %s", count, length, model_join(m, text, " | ", rest));
+    text = TEXT(m, "%u groups%s: %s", count, length, model_join(m, text, " | ", rest));
+    return *beside == '\0' ? text : TEXT(m, "%s; %s with the member on its machine", text, beside);
 }
 
 static const char *groups_text(const struct model *m, const struct groups *g, const char *length)

@@ -117,8 +117,16 @@ static bool leaves_out_a_member(const struct scenario *s, const struct groups *g
     return unnamed > roles;
 }
 
-/* Nodes that are in none of the listed groups form one more group. If that has services but no
- * member, the user has probably forgotten them. A single listed group is meant to lose the rest. */
+static bool names_a_service(const struct scenario *s, const struct groups *g)
+{
+    for (node_id id = s->nodes; id < s->nodes + s->services; id++)
+        if (is_in_a_group(s, g, id))
+            return true;
+    return false;
+}
+
+/* If the groups name some services, the others form one more group. If that has no member, the user
+ * has probably forgotten them. A single listed group is meant to lose the rest. */
 void look_at_groups(struct look *l)
 {
     const struct scenario *s = l->scenario;
@@ -126,14 +134,14 @@ void look_at_groups(struct look *l)
         const struct field *value = &fault_kinds[s->faults[i].kind]->fields[0];
         const struct groups *g = &s->faults[i].arguments.groups;
         if (value->type != FIELD_GROUPS || g->kind != GROUPS_LISTED || g->count < 2
-            || s->services == 0 || leaves_out_a_member(s, g))
+            || !names_a_service(s, g) || leaves_out_a_member(s, g))
             continue;
         for (node_id id = s->nodes; id < s->nodes + s->services; id++) {
             if (is_in_a_group(s, g, id))
                 continue;
             tell(l, yaml_find(entry_of(l, i), value->name, NULL),
                  "no node can reach s%u, the service of `%s`, because s%u is in none of these "
-                 "groups; add `store` to a group",
+                 "groups; add it to one",
                  id - s->nodes + 1, s->algorithm->name, id - s->nodes + 1);
         }
     }

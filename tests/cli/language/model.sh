@@ -21,7 +21,7 @@ printf 'duration: 1m\ncluster: {nodes: 3}\nalgorithm: raft\n' >calm.yaml
 # The model has the effective values, both directions of a link, every group, and what the end cuts short.
 ends_with 0 check wan.yaml
 says 'wan.yaml: Lease, 5 nodes, 10 min, then 30 s without faults' 'in no region: the store s1' 'renew_deadline 3 s' \
-    '(from failure_timeout 5 s)' '91..93 ms (90 ms there, 1..3 ms back)' '3 groups for 45 s: n1 n2 | n3 n4 n5 | the store s1' \
+    '(from failure_timeout 5 s)' '91..93 ms (90 ms there, 1..3 ms back)' '2 groups for 45 s: n1 n2 | n3 n4 n5 with the store s1' \
     'n1 n2 are isolated from all nodes and each other (incoming messages are dropped, outgoing ones arrive) for 5 s, not 60 s'
 matches 'inside a region, and to the store +2\.\.6 ms' 'eu - us +80\.\.120 ms' 'us - ap +2\.\.6 ms' \
     'about 6 times, every 60\.\.120 s until 10 min:? +the leader pauses for 1\.\.6 s'
@@ -120,6 +120,7 @@ modelled() { # FAULTS TEXT OPTION…
 }
 modelled '{at: 5s, for: 1s, partition: [majority, minority]}' '2 groups for 1 s'
 modelled '{at: 5s, for: 1s, partition: [[leader]]}' 'the leader | the rest with the store s1' --set algorithm=lease
+modelled '{at: 5s, for: 1s, partition: [[leader, n1], [n2, n3, n4]]}' '2 groups for 1 s: the leader and n1 | n2 n3 n4 with the store s1' --set algorithm=lease
 modelled '{at: 5s, for: 1s, partition: [all, store]}' '2 groups for 1 s: all members | the store s1' --set algorithm=lease
 modelled '{at: 5s, for: 1s, partition: [[leader, store], follower]}' 'No errors.'
 modelled '{at: 5s, for: 1s, partition: [n1, [n2, n3]]}' 'n1 | n2 n3 | the spares n4 n5' --set 'cluster={nodes: 3, spares: 2}'

@@ -422,7 +422,7 @@ Test(advice, a_guard_decides_about_split_brain_also_without_writes)
     expect_no_advice(HEAD "workload: {guard: quorum}\n");
 }
 
-Test(advice, a_partition_that_cuts_off_the_service_from_all_nodes_gets_a_warning)
+Test(advice, a_partition_that_leaves_out_the_only_service_gets_no_warning)
 {
     static const char head[] = "duration: 30s\nalgorithm: lease\n"
                                "cluster: {nodes: 3, regions: {eu: [n1, s1], us: [n2, n3]}}\n"
@@ -430,9 +430,7 @@ Test(advice, a_partition_that_cuts_off_the_service_from_all_nodes_gets_a_warning
                                "faults:\n";
     char text[256];
     (void) snprintf(text, sizeof text, "%s  - {at: 1s, partition: [[n1], [n2, n3]]}\n", head);
-    expect_advice(text,
-                  "6:25: warning: no node can reach s1, the service of `lease`, because s1 is in "
-                  "none of these groups; add `store` to a group");
+    expect_no_advice(text); /* s1 joins n2 and n3 */
     (void) snprintf(text, sizeof text, "%s  - {at: 1s, partition: [eu, us]}\n", head);
     expect_no_advice(text);
     (void) snprintf(text, sizeof text, "%s  - {at: 1s, partition: [[n1], [n2]]}\n", head);

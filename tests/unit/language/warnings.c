@@ -54,11 +54,17 @@ Test(warnings, a_restart_can_start_a_node_that_the_watchdog_has_killed)
     "duration: 30s\ncluster: {nodes: 3}\nalgorithm: lease\n"                                       \
     "faults: [{at: 5s, for: 5s, partition: " groups "}]\n"
 
-Test(warnings, a_role_in_a_partition_does_not_place_the_store)
+Test(warnings, a_partition_with_a_role_need_not_place_the_store)
 {
-    expect_warning(LEASE_GROUPS("[[leader], [n2, n3]]"), "left_out_services");
+    expect_warning(LEASE_GROUPS("[[leader], [n2, n3]]"), NULL);
     expect_warning(LEASE_GROUPS("[[leader], [n2, n3, store]]"), NULL);
     expect_warning(LEASE_GROUPS("[[leader], [n2]]"), NULL);
+}
+
+Test(warnings, a_partition_that_names_only_some_services_leaves_the_others_alone)
+{
+    expect_warning(LEASE_GROUPS("[[n1, s1], [n2, n3, s2]]") "lease: {store: replicated}\n",
+                   "left_out_services");
 }
 
 #define NODE_OF(system, settings)                                                                  \
