@@ -70,7 +70,9 @@ void progress_show(void *progress, const struct world *world)
         return;
     const double took = seconds_now() - p->begun;
     const double share = (double) world_now(world) / (double) scenario_end(world_scenario(world));
-    if (share > 0)
+    if (share >= 1)
+        progress_say(p, "100 %% simulated, finishing");
+    else if (share > 0)
         progress_say(p, "%.4g %% simulated, %s left", 100 * share,
                      phrase_seconds(took / share - took).text);
     else

@@ -168,7 +168,9 @@ void playground_tell(const struct playground *p, FILE *out)
         json_text(&j, "about", s->about);
         json_text(&j, "algorithm", s->algorithm->title);
         json_text(&j, "system", s->system);
-        json_number(&j, "end_ns", s->step_count > 0 ? p->record.result.ended_at : scenario_end(s));
+        json_number(&j, "end_ns",
+                    s->step_count > 0 || p->record.is_extended ? p->record.result.ended_at
+                                                               : scenario_end(s));
         json_number(&j, "settle_ns", steps_failed(&p->record.result) == NULL ? s->settle : 0);
         json_number(&j, "complete_until_ns", p->scene.complete_until);
         json_unsigned(&j, "members", s->nodes);

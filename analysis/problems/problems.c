@@ -213,7 +213,8 @@ static bool shows_instability(const struct problems *problems, const struct run_
 {
     return record->prognosis == PROGNOSIS_UNSTABLE
            && (problems_have_many_changes(problems)
-               || record->result.ended_at > scenario_end(record->scenario));
+               || (record->result.ended_at > scenario_end(record->scenario)
+                   && !record->is_extended));
 }
 
 /* Needs the leader changes. */

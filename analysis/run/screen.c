@@ -175,10 +175,14 @@ void screen_print(FILE *out, struct arena *arena, const struct run_screen *s)
     const struct run_record *record = s->record;
     const struct check_list *list = &s->verdict->list;
     const uint64_t seed = record->result.seed;
+    const char *extension = "";
+    if (record->is_extended)
+        extension = arena_format(arena, "Extended beyond %s to show the effects of a fault.\n",
+                                 phrase_time(scenario_end(record->scenario)).text);
     const char *heading
-        = arena_format(arena, "%s, hash %016" PRIx64 "\n",
+        = arena_format(arena, "%s, hash %016" PRIx64 "\n%s",
                        heading_of(arena, record->scenario, record->result.ended_at, seed, seed),
-                       run_record_hash(record));
+                       run_record_hash(record), extension);
     fprintf(out, "%s\n", heading);
     events_print(out, record, s->endings, s->table, lines_for_events(arena, s, heading));
     fputc('\n', out);

@@ -43,10 +43,10 @@ struct worker *worker_create_with(const struct scenario *scenario,
 struct worker *worker_create(const struct scenario *scenario, uint64_t memory_max,
                              const struct observer *observers, uint32_t observer_count);
 void worker_free(struct worker *worker);
-/* Runs one seed to its end, or to `events_max` events. False: a program cannot be hosted, the
- * history is too long, interrupt_came(), or assertion_caught(); after the last, the worker can only
- * be freed. A run that needs more than `memory_max` bytes is no failure, because it would need them
- * on every machine: the result's status shows it. */
+/* Runs one seed to its end (see extension.h), or to `events_max` events. False: a program cannot be
+ * hosted, the history is too long, interrupt_came(), or assertion_caught(); after the last, the
+ * worker can only be freed. A run that needs more than `memory_max` bytes is no failure, because it
+ * would need them on every machine: the result's status shows it. */
 bool worker_run(struct worker *worker, uint64_t seed, uint64_t events_max,
                 struct run_record *record);
 /* Says in *failure why worker_run() has failed, and returns false. */

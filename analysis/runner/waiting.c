@@ -117,7 +117,8 @@ static void on_record(void *context, const struct world *world, const struct rec
 struct observer waiting_open(struct waiting *w, const struct scenario *scenario, sim_ns calm,
                              struct world_options *options)
 {
-    *w = (struct waiting){.scenario = scenario, .timeout = times_timeout(scenario)};
+    *w = (struct waiting){
+        .scenario = scenario, .end = scenario_end(scenario), .timeout = times_timeout(scenario)};
     w->calm = calm > 0 ? calm : CALM_TIMEOUTS * w->timeout;
     w->max_wait = max_wait_of(w);
     w->luck = later(luck_of(scenario), luck_of_warm_up(scenario, w->timeout));
@@ -182,7 +183,7 @@ static bool is_over(const struct waiting *w, const struct world *world, sim_ns n
 
 bool waiting_goes_on(struct waiting *w, const struct world *world, sim_ns *until)
 {
-    const sim_ns now = *until, end = scenario_end(w->scenario), healed = world_faults_end(world);
+    const sim_ns now = *until, end = w->end, healed = world_faults_end(world);
     const sim_ns begin = healed - end < FAULT_END_MAX ? later(healed, end) : end;
     if (now == end)
         w->work_at_end = work_of(w, world);
@@ -238,5 +239,5 @@ static bool is_unstable(const struct run_record *record)
 
 bool waiting_is_needed(const struct run_record *record)
 {
-    return problems_end_in_outage(record) || is_unstable(record);
+    return problems_end_in_outage(record) || record->is_extended || is_unstable(record);
 }

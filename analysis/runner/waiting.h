@@ -17,6 +17,7 @@
 
 struct waiting {
     const struct scenario *scenario;
+    sim_ns end; /* of the run before the wait: that of the scenario, unless the caller changes it */
     sim_ns timeout, calm, max_wait;
     sim_ns luck; /* so much longer is the wait for a cluster that does not serve at all */
     /* Of the present run: */
@@ -38,13 +39,14 @@ struct observer waiting_open(struct waiting *w, const struct scenario *scenario,
 sim_ns waiting_calm_after_run(const struct scenario *scenario);
 /* Before each run. */
 void waiting_reset(struct waiting *w);
-/* Call this when the world has run until *until, which is the scenario's end at first. True: *until
+/* Call this when the world has run until *until, which is `end` at first. True: *until
  * is the time of the next look. False: the wait is over. */
 bool waiting_goes_on(struct waiting *w, const struct world *world, sim_ns *until);
 /* The answer, for the record of the run that has waited. */
 enum prognosis waiting_prognosis(const struct waiting *w, const struct run_record *record);
 
-/* Whether a finished run ends in an outage, or with a leader that keeps changing. */
+/* Whether a finished run ends in an outage or right after one, or with a leader that keeps
+ * changing. */
 bool waiting_is_needed(const struct run_record *record);
 
 #endif

@@ -332,7 +332,7 @@ static void write_summary(struct rows *rows, const struct run_record *record)
     stored_sums_put(&row, &sums);
     row_integer(&row, 1); /* has_periods */
     row_time(&row, record->result.vacant_since);
-    stored_facts_put(&row, record->scenario);
+    stored_facts_put(&row, record);
     stored_invariants_put(&row, record->result.invariants);
     stored_problems_put_last_outage(&row, &problems);
     stored_untested_put(&row, record);

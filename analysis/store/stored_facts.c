@@ -21,6 +21,14 @@ struct scenario_facts scenario_facts_of(const struct scenario *s)
                                    .constants = scenario_constants(s)};
 }
 
+struct scenario_facts scenario_facts_of_run(const struct run_record *record)
+{
+    struct scenario_facts facts = scenario_facts_of(record->scenario);
+    if (record->is_extended)
+        facts.extension = record->result.ended_at - scenario_end(record->scenario);
+    return facts;
+}
+
 /* A list can have the same text with and without `sometimes`. */
 bool stored_facts_is_sometimes(const struct scenario *s, uint32_t expectation)
 {
@@ -33,13 +41,14 @@ bool stored_facts_is_sometimes(const struct scenario *s, uint32_t expectation)
     return true;
 }
 
-void stored_facts_put(struct row *row, const struct scenario *s)
+void stored_facts_put(struct row *row, const struct run_record *record)
 {
-    const struct scenario_facts facts = scenario_facts_of(s);
+    const struct scenario_facts facts = scenario_facts_of_run(record);
     row_integer(row, facts.settle);
     row_integer(row, facts.timeout);
     row_integer(row, facts.write_interval);
     row_integer(row, facts.constants);
+    row_integer(row, facts.extension);
 }
 
 void stored_facts_put_drawn(struct row *row, const struct scenario *s)
@@ -72,7 +81,8 @@ struct scenario_facts stored_facts_next(struct run_rows *rows, int64_t run)
                                    .settle = row_number(row, 1),
                                    .timeout = row_number(row, 2),
                                    .write_interval = row_number(row, 3),
-                                   .constants = (unsigned) row_number(row, 4)};
+                                   .constants = (unsigned) row_number(row, 4),
+                                   .extension = row_number(row, 5)};
 }
 
 struct scenario_facts stored_facts_rebuilt(const struct stored_scenario *stored)

@@ -3,6 +3,7 @@
 #ifndef CONCLAVE_STORE_STORED_FACTS_H
 #define CONCLAVE_STORE_STORED_FACTS_H
 
+#include "analysis/record/run_record.h"
 #include "analysis/store/read/run_rows.h"
 #include "analysis/store/rows.h"
 #include "analysis/store/stored_scenario.h"
@@ -12,12 +13,15 @@ struct scenario_facts {
     bool is_known; /* false: the other members are 0 */
     sim_ns settle, timeout, write_interval;
     unsigned constants; /* scenario_constants() */
+    sim_ns extension;   /* of one run; see runner/extension.h */
 };
 
 struct scenario_facts scenario_facts_of(const struct scenario *scenario);
+/* The same, with the extension of this run. */
+struct scenario_facts scenario_facts_of_run(const struct run_record *record);
 
-/* Puts the columns of the table `conclave_summary` from `settle_ns` to `constant_metrics`. */
-void stored_facts_put(struct row *row, const struct scenario *scenario);
+/* Puts the columns of the table `conclave_summary` from `settle_ns` to `extension_ns`. */
+void stored_facts_put(struct row *row, const struct run_record *record);
 /* Puts the column `drawn` of the table `run`. */
 void stored_facts_put_drawn(struct row *row, const struct scenario *scenario);
 /* The column `sometimes` of an expectation. */

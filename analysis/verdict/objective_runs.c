@@ -91,6 +91,7 @@ static void note_facts(struct objective_runs *runs, struct scenario_facts facts)
 {
     runs->lacks_facts |= !facts.is_known;
     runs->constants = runs->count == 0 ? facts.constants : runs->constants & facts.constants;
+    runs->extension_seconds += (double) facts.extension / 1e9;
     runs->settle_seconds += (double) facts.settle / 1e9;
     if (facts.timeout > runs->timeout)
         runs->timeout = facts.timeout;
@@ -130,7 +131,7 @@ void objective_runs_add(struct objective_runs *runs, const struct run_record *re
     const struct run_result *r = &record->result;
     const struct untested untested = untested_of(record);
     const struct problems problems = problems_of(record, 0);
-    note_facts(runs, scenario_facts_of(record->scenario));
+    note_facts(runs, scenario_facts_of_run(record));
     count_run(runs, &untested, (double) r->ended_at / 1e9);
     note_problems(runs, (int64_t) runs->count, &problems);
     for (uint32_t metric = 0; metric < metric_count(); metric++) {

@@ -23,6 +23,7 @@ struct objective_runs {
     bool lacks_facts;               /* of some run: see stored_facts.h */
     sim_ns write_interval, timeout; /* the longest of all runs; 0: none, or unknown */
     double settle_seconds;          /* of all runs */
+    double extension_seconds;       /* the part of `seconds` that rates do not refer to */
     uint64_t count, never_led, ended_early;
     double seconds;     /* simulated by all runs */
     unsigned constants; /* scenario_constants() of all runs */

@@ -65,12 +65,12 @@ static struct estimate scaled(struct estimate e, double factor)
 static struct estimate measure(const struct objective_runs *runs, struct objective_row *rows,
                                struct objective_verdict *v)
 {
-    const double whole = runs->seconds / (double) runs->count;
+    const double whole = (runs->seconds - runs->extension_seconds) / (double) runs->count;
     const double settle = runs->settle_seconds / (double) runs->count,
                  active = whole > settle ? whole - settle : whole;
     const bool is_split = v->per > 0 && rows->before_settle.count > 0;
     struct table_row *row = is_split ? &rows->before_settle : &rows->whole;
-    row->duration = whole;
+    row->duration = runs->seconds / (double) runs->count;
     /* Without a known timeout, nothing but the end of a run limits an unseen outage. */
     row->timeout = runs->timeout > 0 ? (double) runs->timeout / 1e9 : whole;
     table_row_measure(row, v->metric, z_of(runs));

@@ -210,7 +210,7 @@ static bool may_replace(const struct run_result *r, const struct blame *b, sim_n
     return b->symptom.begin <= begin && begin <= last;
 }
 
-/* Whether a one-time fault was due by this time, but began later, because it waited for a leader. */
+/* Whether a one-time fault was due by this time, but still waited for a leader. */
 static bool waits_at(const struct run_record *record, uint32_t fault, sim_ns time)
 {
     const struct fault_row *row = &record->result.faults[fault];

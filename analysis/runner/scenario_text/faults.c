@@ -3,149 +3,20 @@
 #include <math.h>
 #include <string.h>
 
+#include "analysis/runner/scenario_text/groups.h"
 #include "analysis/runner/scenario_text/model.h"
 #include "analysis/runner/scenario_text/rows.h"
 #include "scenarios/language/read/describe.h"
 #include "scenarios/language/read/links.h"
 #include "scenarios/language/read/reader.h"
+#include "sim/engine/run_end.h"
 #include "sim/steps/step.h"
 
 #define FAULTS_MAX 8u
 #define LISTED_STALLS_MAX 4u
-#define GROUPS_MAX 12u
 #define BRIEF_KINDS_MAX 6u /* in a brief with more than BRIEF_FAULTS_MAX faults */
 
 /* ---- What happens ---------------------------------------------------------------------------- */
-
-/* Takes the nodes that the group names out of `is_left`. Adds to `drawn` how many more nodes of
- * each class its words select. */
-static void take_group(const struct model *m, const struct selector *group, bool *is_left,
-                       unsigned drawn[CLASS_COUNT])
-{
-    const struct scenario *s = m->s;
-    for (const struct selector_item *item = group->items; item < group->items + group->count;
-         item++) {
-        const struct selector one = {item, 1};
-        if (item->kind == SELECTOR_NODE)
-            is_left[item->index] = false;
-        else if (is_fixed_item(item))
-            for (node_id id = 0; id < s->nodes + s->services; id++)
-                is_left[id] = is_left[id] && !names_node(s, &one, id);
-        else if (item->kind == SELECTOR_STORE_LEADER)
-            drawn[CLASS_SERVICE]++;
-        else
-            drawn[item->kind == SELECTOR_SPARE ? CLASS_SPARE : CLASS_MEMBER]
-                += selector_size(s, &one);
-    }
-}
-
-/* The nodes that no group selects; "" if there are none. It names those that no word can draw. */
-static const char *rest_of(const struct model *m, bool *is_left, const unsigned drawn[CLASS_COUNT])
-{
-    const node_id end = m->s->nodes + m->s->services;
-    unsigned left[CLASS_COUNT] = {0};
-    bool is_exact = true;
-    for (node_id id = 0; id < end; id++)
-        left[model_class(m, id)] += is_left[id];
-    for (node_id id = 0; id < end; id++) {
-        const enum node_class own = model_class(m, id);
-        is_exact &= drawn[own] == 0 || left[own] <= drawn[own];
-        is_left[id] = is_left[id] && drawn[own] == 0;
-    }
-    const char *rest = model_join(m, is_exact ? "" : "the rest", " with ", model_nodes(m, is_left));
-    return m->is_brief && *rest != '\0' ? "the rest" : rest;
-}
-
-/* The group that the services join because no group names one, as in sim/faults/partition.c; or
- * NULL. `is_left` and `drawn` are those of take_group(), after all groups. */
-static const struct selector *group_of_services(const struct model *m, const struct groups *g,
-                                                const bool *is_left, const unsigned *drawn)
-{
-    const struct scenario *s = m->s;
-    unsigned left[CLASS_COUNT] = {0}, count = 0;
-    for (node_id id = 0; id < s->nodes + s->services; id++)
-        left[model_class(m, id)] += is_left[id];
-    const struct selector *largest = g->listed;
-    for (const struct selector *group = g->listed; group < g->listed + g->count; group++) {
-        count += selector_size(s, group) > 0;
-        if (selector_size(s, group) > selector_size(s, largest))
-            largest = group;
-    }
-    const bool names_service = left[CLASS_SERVICE] < s->services || drawn[CLASS_SERVICE] > 0;
-    const bool divides_all = count > 1 && left[CLASS_MEMBER] <= drawn[CLASS_MEMBER];
-    return s->services > 0 && divides_all && !names_service ? largest : NULL;
-}
-
-static bool is_beside_member(const struct scenario *s, node_id service)
-{
-    for (node_id id = 0; s->host_count > 0 && id < s->nodes; id++)
-        if (scenario_same_host(s, id, service))
-            return true;
-    return false;
-}
-
-/* Takes the services on the machines of members, or else the others, out of `is_left`, and names
- * them. */
-static const char *take_services(const struct model *m, bool *is_left, bool beside_members)
-{
-    const struct scenario *s = m->s;
-    bool *is_taken = arena_array(m->arena, s->nodes + s->services, sizeof *is_taken);
-    for (node_id id = s->nodes; id < s->nodes + s->services; id++)
-        if (is_beside_member(s, id) == beside_members) {
-            is_taken[id] = true;
-            is_left[id] = false;
-        }
-    return model_nodes(m, is_taken);
-}
-
-static const char *listed_groups(const struct model *m, const struct groups *g, const char *length)
-{
-    const struct scenario *s = m->s;
-    bool *is_left = arena_array(m->arena, s->nodes + s->services, sizeof *is_left);
-    const char *text = "";
-    unsigned count = 0, drawn[CLASS_COUNT] = {0};
-    for (node_id id = 0; id < s->nodes + s->services; id++)
-        is_left[id] = true;
-    for (const struct selector *group = g->listed; group < g->listed + g->count; group++)
-        take_group(m, group, is_left, drawn);
-    const struct selector *with_services = group_of_services(m, g, is_left, drawn);
-    for (const struct selector *group = g->listed; group < g->listed + g->count; group++) {
-        const char *services = group == with_services ? take_services(m, is_left, false) : "";
-        const char *nodes = model_join(m, model_selector(m, group, NULL), " with ", services);
-        if (selector_size(s, group) > 0 && count++ <= GROUPS_MAX)
-            text = model_join(m, text, " | ", count > GROUPS_MAX ? "…" : nodes);
-    }
-    const char *beside = with_services != NULL ? take_services(m, is_left, true) : "";
-    const char *rest = rest_of(m, is_left, drawn);
-    count += *rest != '\0';
-    if (count < 2)
-        return "nothing is partitioned: all nodes are in one group";
-    text = TEXT(m, "%u groups%s: %s", count, length, model_join(m, text, " | ", rest));
-    return *beside == '\0' ? text : TEXT(m, "%s; %s with the member on its machine", text, beside);
-}
-
-static const char *groups_text(const struct model *m, const struct groups *g, const char *length)
-{
-    const char *of = model_selector(m, &g->of, NULL);
-    const char *services = m->s->services > 0 ? TEXT(m, " with %s", model_services(m)) : "";
-    switch ((enum groups_kind) g->kind) {
-    case GROUPS_LISTED:
-        return listed_groups(m, g, length);
-    case GROUPS_BRIDGE:
-        if (m->is_in_run)
-            return TEXT(m, "%s | %s, joined only by %s", model_selector(m, &g->listed[0], NULL),
-                        model_selector(m, &g->listed[1], NULL), of);
-        return TEXT(m, "2 random halves%s, joined only by %s", length, of);
-    case GROUPS_RING:
-        return TEXT(m, "a ring%s: each member reaches only its two neighbours", length);
-    case GROUPS_HALVES:
-        return TEXT(m, "2 groups%s: a random half%s | the rest", length, services);
-    case GROUPS_MAJORITY:
-        return TEXT(m, "2 groups%s: a random majority%s%s | the rest", length,
-                    g->of.count > 0 ? TEXT(m, " around %s", of) : "", services);
-    }
-    sim_unreachable();
-}
 
 static const char *message_names(const struct model *m, const struct message_names *only)
 {
@@ -392,6 +263,8 @@ static const char *length_of(const struct model *m, const struct fault_spec *f)
         return TEXT(m, "%s, for at most %s", leads, each);
     if (!fault_is_cut_short(s, f))
         return TEXT(m, duration == FAULT_ONE_BY_ONE ? ", each down for %s" : " for %s", each);
+    if (fault_may_outlast_duration(s, f))
+        return TEXT(m, " for %s, or until the run ends", each);
     const sim_ns latest = f->wait_for_leader ? s->duration : f->at.max;
     const struct sim_range left = {s->duration - latest, s->duration - f->at.min};
     if (duration != FAULT_ONE_BY_ONE)

@@ -13,9 +13,9 @@ next_has_split_brain() {
     holds "j ->> '\$.metrics.effective_split_brain_time' > 0"
 }
 
-# ---- Safety after the end ----
+# ---- Safety after the end. The faults recur, because a one-time fault would extend the run. ----
 lease=('algorithm: lease' 'cluster: {nodes: 3}' 'duration: 60s')
-pause='faults: [{at: 30s..35s, for: 30s, pause: leader}]'
+pause='faults: [{at: 30s..35s, every: 1h, for: 30s, pause: leader}]'
 write fenced.yaml "${lease[@]}" "$pause" 'workload: {interval: 1s, guard: fencing}'
 write unfenced.yaml "${lease[@]}" "$pause" 'workload: {interval: 1s, guard: none}'
 against 1 unfenced.yaml fenced.yaml 20
@@ -30,13 +30,13 @@ write sooner.yaml "${lease[@]}" "${pause/30s..35s/10s..15s}" 'workload: {interva
 against 0 unfenced.yaml sooner.yaml 20 --metric safety_violations && figure runs_that_turn_unsafe old 1
 
 # ---- Outages at the end ----
-write late.yaml 'system: kubernetes' 'cluster: {nodes: 2}' 'duration: 2m' 'faults: [{at: 99s..103s, crash: leader}]'
+write late.yaml 'system: kubernetes' 'cluster: {nodes: 2}' 'duration: 2m' 'faults: [{at: 99s..103s, every: 1h, crash: leader}]'
 longer=--set=kubernetes.leader-elect-lease-duration
 against 0 late.yaml late.yaml 200 "$longer=16s" --metric downtime.max
 figure runs_with_open_outage result "'same'"
 holds "j ->> '\$.variants[0].figures[0].new' > 1.2 * (j ->> '\$.variants[0].figures[0].old')"
 # Every outage is cut off after the same time, so only its whole length shows the regression.
-write cut.yaml 'system: kubernetes' 'cluster: {nodes: 2}' 'duration: 1m' 'faults: [{at: 55s, crash: leader}]'
+write cut.yaml 'system: kubernetes' 'cluster: {nodes: 2}' 'duration: 1m' 'faults: [{at: 55s, every: 1h, crash: leader}]'
 against 1 cut.yaml cut.yaml 20 "$longer=60s"
 figure runs_with_open_outage old 1
 figure runs_with_open_outage result "'worse'"
@@ -47,7 +47,7 @@ figure runs_with_open_outage result "'worse'"
 figure runs_with_open_outage reason NULL
 # A longer outage that ends within the run is left to the metrics that the user chose.
 write two.yaml 'algorithm: raft' 'failure_timeout: 1s' 'cluster: {nodes: 3}' 'duration: 60s' \
-    'faults: [{at: 10s, for: 10s, crash: all}, {at: 58s..59s, crash: leader}]'
+    'faults: [{at: 10s, for: 10s, crash: all}, {at: 58s..59s, every: 1h, crash: leader}]'
 against 0 two.yaml two.yaml 100 --set faults.0.for=15s --metric safety_violations
 against 1 two.yaml two.yaml 100 --set faults.0.for=15s --metric downtime.max
 against 0 late.yaml late.yaml 100 "$longer=30s" --set duration=4m --metric safety_violations

@@ -49,7 +49,7 @@ done
 # The report has the same text.
 ends_with 0 run wan.yaml --db wan.db --quiet
 ends_with 0 report wan.db -o wan.html
-inside wan.html says '3 groups for 45 s: n1 n2 | n3 n4 n5 | the store s1'
+inside wan.html says '2 groups for 45 s: n1 n2 | n3 n4 n5 with the store s1'
 
 # `store` gives the services a place, and selects nothing for an algorithm without them.
 placed=(wan.yaml --set 'cluster.regions={eu: [n1, n2], us: [n3, n4, store], ap: [n5], witness: [store]}')
@@ -96,7 +96,8 @@ noted 'write `between: [a, b]`' 'network.links=[{from: a, to: b, latency: 9ms}]'
     'network.links=[{from: a, to: b, latency: 9ms}, {from: b, to: a, latency: 7ms}]' "${regions[@]}"
 noted 'no link sets a latency' 'network.latency=1ms' "$both" "${regions[@]}"
 noted 'write `partition: [[n1, n2]]`' 'faults=[{at: 5s, partition: [n1, n2]}]' 'faults=[{at: 5s, partition: [n1, n2, n3]}]'
-noted 'write `duration: 66s`' 'faults=[{at: 55s, for: 10s, pause: n1}]' 'faults=[{at: 45s..55s, for: 10s, pause: n1}]'
+noted 'write `duration: 66s`' 'faults=[{at: 55s, for: 10s, pause: n1}]' 'faults=[{at: 55s, for: 10s, pause: leader}]'
+noted 'write `duration: 65s`' 'faults=[{at: 55s, for: 10s, pause: n1}]' 'faults=[{at: 45s..55s, for: 10s, pause: n1}]' --set settle=10s
 noted 'test `elections_without_crash`' 'faults=[{at: 5s, for: 1s, pause: leader}]' \
     'faults=[{at: 5s, for: 1s, isolate: follower}]' --set 'expect=[spurious_elections == 0]'
 ends_with 0 check calm.yaml --set 'faults=[{at: 5s, load: leader, to: 90%}]'

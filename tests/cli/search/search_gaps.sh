@@ -8,7 +8,7 @@ duration: 30s
 cluster: {nodes: 3}
 algorithm: raft
 raft: {election_timeout: 1s..2s, heartbeat_interval: 200ms}
-faults: [{at: 5s, crash: leader}]
+faults: [{at: 5s, wait_for_leader: false, crash: leader}]
 YAML
 
 hunt=(hunt s.yaml --seeds 1..4 --vary 'raft.election_timeout=1s..2s,6s..9s' --for 'elections < 2')

@@ -10,7 +10,7 @@ cat >gate.yaml <<'YAML'
 duration: 5s
 cluster: {nodes: 3}
 algorithm: raft
-faults: [{at: 1s, for: 2s, crash: leader}]
+faults: [{at: 1s, wait_for_leader: false, for: 2s, crash: leader}]
 expect: [downtime.max < 2s]
 YAML
 late=(--set raft.election_timeout=1100ms..2s)

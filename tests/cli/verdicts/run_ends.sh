@@ -20,8 +20,8 @@ for file in "$cases"/note/*.yaml; do
     all_end_with 0 "$file"
     holds "$untested.late_fault' + $untested.ended_by_settle' > 0"
 done
-ends_with 0 run "$cases/note/total-is-cut-off.yaml" --quiet && says 'faults.1'
-ends_with 0 sweep "$cases/note/total-is-cut-off.yaml" --quiet && says 'faults.1'
+ends_with 0 run "$cases/note/late-disk-stall.yaml" --quiet && says 'faults.0'
+ends_with 0 sweep "$cases/note/late-disk-stall.yaml" --quiet && says 'faults.0'
 
 # ---- The tail decides an expectation, and changes no metric ----
 over=$cases/last-outage-over-limit.yaml
@@ -33,8 +33,16 @@ ends_with 0 why "$over" --seed 365 --set 'expect=[downtime.max < 7s]' --json && 
 ends_with 0 shrink "$over" --seed 365 -o small.yaml
 ends_with 1 run small.yaml --json
 
-# ---- A test that ended too early names a duration that shows the failure ----
-early=$cases/fail/pause-ends-too-late.yaml
+# ---- A one-time fault extends the run, and all commands see the same run ----
+ends_with 1 run "$cases/fail/pause-ends-too-late.yaml" --seed 1 --db extended.db && says 'Extended beyond'
+ends_with 0 replay extended.db 1
+ends_with 0 why extended.db 1 && says 'split brain'
+[ "$(sqlite3 extended.db 'SELECT duration_ns - extension_ns FROM run, conclave_summary')" = 120000000000 ] \
+    || fail 'the extension is not stored'
+
+# ---- After a recurring fault, a test that ended too early names a duration that shows the failure ----
+early=early.yaml
+sed 's/for: 1m/every: 1h, &/' "$cases/fail/pause-ends-too-late.yaml" >"$early"
 ends_with 0 run "$early" --quiet && says 'stale_writes == 0'
 ends_with 0 run "$early" --json
 ends_with 1 run "$early" --set "duration=$(query "SELECT 1 + CAST($untested.needed_seconds' AS INT) FROM answer")s"

@@ -40,7 +40,7 @@ scenario 'duration: 5s' 'faults: [{at: 2s..3s, for: 180ms, pause: leader}]' 'obj
 judges_old not_tested 1 && says 'before 0.9.0' && inside old.json is '[0].variants[0].objectives[0].high' ''
 scenario 'duration: 5s' 'faults: [{at: 2s..3s, for: 180ms, pause: leader}]' 'objectives: [failover_time.p90 < 10ms]'
 judges_old failed 1
-scenario 'duration: 3s' 'faults: [{at: 1s..2990ms, crash: leader}]' 'objectives: [failover_time.p50 < 1s]'
+scenario 'duration: 3s' 'faults: [{at: 1s..2990ms, every: 1m, crash: leader}]' 'objectives: [failover_time.p50 < 1s]'
 judges_old not_tested 1
 # keepalived's paused master keeps its address, so these runs have no outage.
 printf '%s\n' 'algorithm: vrrp' 'cluster: {nodes: 2}' 'duration: 30s' 'faults: [{at: 10s..11s, for: 1s..9s, pause: leader}]' \

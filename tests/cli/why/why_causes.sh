@@ -28,7 +28,7 @@ is problem_seeds_without_faults 0
 
 # ---- A fault that missed can take effect once another one is omitted, so the control omits both -------
 raft=('duration: 20s' 'algorithm: raft' 'cluster: {nodes: 3}')
-scenario "${raft[@]}" 'faults: [{at: 5s, for: 10s, crash: all}, {at: 6s, for: 9s, hang: leader}]'
+scenario "${raft[@]}" 'faults: [{at: 5s, for: 10s, crash: all}, {at: 6s, wait_for_leader: false, for: 9s, hang: leader}]'
 ask --json
 is 'attributions[0].kind' several
 scenario "${raft[@]}" 'faults: [{at: 5s, crash: all}, {at: 6s, wait_for_leader: true, isolate: all}]'

@@ -39,7 +39,8 @@ Test(problems, a_cluster_without_a_majority_stays_down_and_that_outage_has_no_le
 
 Test(problems, a_run_that_ends_during_a_failover_has_only_an_outage)
 {
-    const struct problems h = problems_from(ETCD "faults: [{at: 59.5s, crash: leader}]\n", 0);
+    const struct problems h
+        = problems_from(ETCD "faults: [{at: 59.5s, every: 1m, crash: leader}]\n", 0);
     cr_expect_eq(problems_worst(&h), PROBLEM_OUTAGE);
     cr_expect_eq(h.of[PROBLEM_OUTAGE].unfinished, 1);
 }

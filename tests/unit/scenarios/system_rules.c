@@ -277,14 +277,15 @@ Test(system_rules, the_failover_of_the_majority_goes_on_while_its_members_are_do
 
 Test(system_rules, the_failover_of_the_majority_can_be_open_at_the_end)
 {
-    always(WITH_MINORITY("{at: 118s, crash: n1}"), "failover_time.max", 2, 2);
+    always(WITH_MINORITY("{at: 118s, every: 1m, crash: n1}"), "failover_time.max", 2, 2);
     always(WITH_MINORITY("{at: 50s, crash: n2}, {at: 60s, crash: n1}"), "failover_time.max", 60,
            60);
 }
 
 Test(system_rules, the_crash_of_a_master_in_the_minority_begins_no_failover)
 {
-    always(WITH_MINORITY("{at: 40s, crash: n3}, {at: 118s, crash: n1}"), "failover_time.max", 2, 2);
+    always(WITH_MINORITY("{at: 40s, crash: n3}, {at: 118s, every: 1m, crash: n1}"),
+           "failover_time.max", 2, 2);
     always(WITH_MINORITY("{at: 40s, for: 30s, crash: n3}, {at: 90s, crash: n1}"),
            "failover_time.max", 2, 4);
 }

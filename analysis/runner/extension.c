@@ -1,0 +1,182 @@
+#include "analysis/runner/extension.h"
+
+#include "analysis/problems/problems.h"
+#include "analysis/record/origins.h"
+#include "analysis/runner/quorum.h"
+#include "analysis/runner/waiting.h"
+#include "sim/cluster/times.h"
+#include "sim/engine/run_end.h"
+#include "sim/engine/vacancy.h"
+#include "sim/faults/fault.h"
+#include "sim/faults/schedule/lengths.h"
+
+/* After its last fault, a cluster has so long to recover. Otherwise its run ends as written. */
+#define RECOVERY_TIMEOUTS 100
+#define LOOKS_PER_TIMEOUT 4
+
+static sim_ns later(sim_ns a, sim_ns b)
+{
+    return a > b ? a : b;
+}
+
+static sim_ns write_time(const struct scenario *s)
+{
+    const struct workload *load = &s->workload;
+    return load->interval > 0 ? sim_add(load->interval, load->timeout) : 0;
+}
+
+sim_ns extension_effect_time(const struct scenario *s)
+{
+    return sim_add(waiting_calm_after_run(s), write_time(s));
+}
+
+bool extension_leaves_out(const struct metric_info *metric)
+{
+    return metric->unit != UNIT_SECONDS && metric->unit != UNIT_COUNT;
+}
+
+sim_ns extension_decision_time(const struct scenario *s)
+{
+    return scenario_end(s) - 1;
+}
+
+static bool is_one_time(const struct scenario *s, uint32_t spec)
+{
+    return spec < s->fault_count && !s->faults[spec].recurring;
+}
+
+/* A user's code may have global state, so two of its runs cannot take turns in one thread. */
+sim_ns extension_max(const struct scenario *s)
+{
+    bool has_one_time_fault = false;
+    for (uint32_t spec = 0; spec < s->fault_count; spec++)
+        has_one_time_fault |= is_one_time(s, spec);
+    if (!has_one_time_fault || !scenario_has_open_end(s) || plugin_origin_of(s) != NULL
+        || s->duration == 0)
+        return 0;
+    const sim_ns recovery = sim_times(times_timeout(s), RECOVERY_TIMEOUTS);
+    const sim_ns most = sim_add(sim_add(s->duration, extension_effect_time(s)), recovery);
+    return sim_add(s->duration, most) < DISTRIBUTION_MAX ? most : 0;
+}
+
+/* ---- Whether to look ahead ------------------------------------------------------------------- */
+
+/* When the fault last changes the cluster: at its end, or at its begin if it stays. */
+static sim_ns last_change(const struct world *world, const struct fault_row *f)
+{
+    const struct scenario *s = world_scenario(world);
+    if (f->end != SIM_FOREVER)
+        return f->end;
+    if (lengths_is_endless(s, &s->faults[f->spec]))
+        return f->begin;
+    const sim_ns end = world_fault_ends_at(world, f);
+    return end - f->begin < s->duration ? end : f->begin;
+}
+
+/* Whether the fault does nothing more to the nodes that run. */
+static bool is_over(const struct fault_row *f)
+{
+    const bool ends_process
+        = (fault_kinds[f->kind]->effects & (FAULT_CRASHES | FAULT_SHUTS_DOWN)) != 0;
+    return ends_process || (f->lasts && f->end != SIM_FOREVER);
+}
+
+struct late_effects extension_late_effects(const struct world *world)
+{
+    const struct scenario *s = world_scenario(world);
+    struct late_effects late = {0};
+    if (world_newest_leader(world) == NODE_NONE)
+        return late;
+    const sim_ns end = scenario_end(s), down_since = world_down_since(world);
+    const sim_ns effect_time = extension_effect_time(s);
+    /* Most runs end with one usable leader, a timeout after their faults. They pay nothing. */
+    const bool is_at_rest = down_since == TIME_NONE && world_leader_count(world) == 1;
+    const sim_ns rest_time = sim_add(times_timeout(s), write_time(s));
+    uint32_t count;
+    const struct fault_row *rows = world_fault_rows(world, &count);
+    for (uint32_t i = 0; i < count; i++) {
+        const struct fault_row *f = &rows[i];
+        const bool precedes_outage = down_since != TIME_NONE && f->begin <= down_since;
+        if (f->miss != MISS_NONE)
+            continue;
+        if (!is_one_time(s, f->spec)) {
+            late.has_outage &= !precedes_outage; /* the newest fault before it is its cause */
+            continue;
+        }
+        const sim_ns change = last_change(world, f), shown = sim_add(change, effect_time);
+        late.has_outage |= precedes_outage && down_since <= shown;
+        if (shown > end && !(is_at_rest && is_over(f) && sim_add(change, rest_time) <= end))
+            late.until = later(late.until, shown);
+    }
+    if (late.has_outage)
+        late.until = later(late.until, end);
+    return late;
+}
+
+/* ---- The look ahead -------------------------------------------------------------------------- */
+
+static bool has_lost_quorum(const struct world *world)
+{
+    const struct scenario *s = world_scenario(world);
+    return s->nodes + s->services <= QUORUM_NODES_MAX && world_faults_end(world) <= world_now(world)
+           && quorum_loss_now(world).nodes != NULL;
+}
+
+bool extension_looks_on(struct look_ahead *look, const struct world *world, sim_ns *until)
+{
+    const struct scenario *s = world_scenario(world);
+    const sim_ns now = *until;
+    if (now < look->late.until) {
+        *until = look->late.until;
+        return true;
+    }
+    *until = sim_add(now, times_timeout(s) / LOOKS_PER_TIMEOUT + 1);
+    if (!look->late.has_outage)
+        return false;
+    if (world_down_since(world) != TIME_NONE) {
+        look->serves_since = 0;
+        return !has_lost_quorum(world);
+    }
+    if (look->serves_since == 0)
+        look->serves_since = now;
+    /* A write that times out shows only later. */
+    return now - look->serves_since < write_time(s);
+}
+
+/* ---- What it has found ----------------------------------------------------------------------- */
+
+/* Split brain that the run shows already is no reason to go on. */
+static bool has_late_split_brain(const struct run_result *r, const struct problems *late,
+                                 sim_ns end)
+{
+    for (uint32_t i = 0; i < r->overlap_count; i++)
+        if (r->overlaps[i].is_split_brain && r->overlaps[i].begin < end && r->overlaps[i].end > end)
+            return false;
+    return problems_have(late, PROBLEM_SPLIT_BRAIN);
+}
+
+sim_ns extension_end(const struct late_effects *late, const struct run_record *ahead)
+{
+    const sim_ns written = scenario_end(ahead->scenario);
+    const struct problems after = problems_of(ahead, written);
+    sim_ns end = written;
+    if (problems_have(&after, PROBLEM_VIOLATION) || problems_have(&after, PROBLEM_LOST_WRITES)
+        || has_late_split_brain(&ahead->result, &after, written))
+        end = problems_end_in_outage(ahead) ? late->until : ahead->result.ended_at;
+    const sim_ns recovery = problems_recovery(ahead, written);
+    if (late->has_outage && recovery != TIME_NONE)
+        end = later(end, recovery + 1);
+    return end;
+}
+
+bool extension_is_clean(const struct run_record *ahead)
+{
+    const struct run_result *r = &ahead->result;
+    const sim_ns end = scenario_end(ahead->scenario);
+    bool is_clean = true;
+    for (uint32_t i = 0; i < r->overlap_count; i++)
+        is_clean &= r->overlaps[i].end < end;
+    for (uint32_t i = 0; i < r->stale_write_count; i++)
+        is_clean &= r->stale_writes[i].end < end;
+    return is_clean && r->violation_count == 0 && r->write_loss_count == 0;
+}

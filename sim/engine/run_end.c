@@ -1,0 +1,66 @@
+#include "sim/engine/run_end.h"
+
+#include "sim/engine/world_state.h"
+#include "sim/faults/schedule/lengths.h"
+#include "sim/observe/clients.h"
+#include "sim/observe/collector.h"
+
+bool scenario_has_open_end(const struct scenario *s)
+{
+    return s->step_count == 0 && s->campaigns != CAMPAIGNS_MANUAL && s->settle == 0;
+}
+
+bool fault_may_outlast_duration(const struct scenario *s, const struct fault_spec *spec)
+{
+    return scenario_has_open_end(s) && !spec->recurring && !lengths_is_endless(s, spec)
+           && fault_kinds[spec->kind]->duration != FAULT_ONE_BY_ONE;
+}
+
+uint64_t world_event_count(const struct world *w)
+{
+    return w->events;
+}
+
+sim_ns world_fault_ends_at(const struct world *w, const struct fault_row *row)
+{
+    const struct active_fault *faults = w->faults.items;
+    for (uint32_t slot = 0; slot < w->faults.count; slot++)
+        if (faults[slot].active && faults[slot].occurrence == row->occurrence)
+            return faults[slot].ends_at;
+    sim_unreachable();
+}
+
+sim_ns world_down_since(const struct world *w)
+{
+    uint32_t count, *write_outage_count;
+    sim_ns failing_since;
+    (void) clients_outages(w->clients, &write_outage_count, &failing_since);
+    const struct outage_row *outages = collector_outages(w->collector, &count);
+    if (collector_has_usable_leader(w->collector) || count == 0)
+        return failing_since;
+    const sim_ns begin = outages[count - 1].begin;
+    return failing_since != TIME_NONE && failing_since < begin ? failing_since : begin;
+}
+
+uint32_t world_leader_count(const struct world *w)
+{
+    uint32_t count = 0;
+    for (node_id id = 0; id < w->node_count; id++)
+        count += w->nodes[id].leads || world_holds_office(w, id);
+    return count;
+}
+
+void world_keep_endless_faults(struct world *w)
+{
+    const struct scenario *s = w->scenario;
+    w->faults_end = w->now;
+    for (uint32_t slot = 0; slot < w->faults.count; slot++) {
+        struct active_fault *f = schedule_fault(w, slot);
+        if (!f->active || f->ends_at == SIM_FOREVER)
+            continue;
+        if (f->spec < s->fault_count && lengths_is_endless(s, &s->faults[f->spec]))
+            f->ends_at = SIM_FOREVER; /* schedule_end_on_time() then ignores its event */
+        else if (f->ends_at > w->faults_end)
+            w->faults_end = f->ends_at;
+    }
+}

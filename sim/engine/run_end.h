@@ -1,0 +1,24 @@
+/* For a caller that decides during a run when the run ends; see world_end_now(). */
+#ifndef CONCLAVE_SIM_RUN_END_H
+#define CONCLAVE_SIM_RUN_END_H
+
+#include "sim/world.h"
+
+/* False if the author has said how a run ends: with steps, manual campaigns or `settle`. */
+bool scenario_has_open_end(const struct scenario *s);
+/* Whether a run goes on until the fault's end if its effects matter. */
+bool fault_may_outlast_duration(const struct scenario *s, const struct fault_spec *spec);
+
+/* The events that the run has handled. */
+uint64_t world_event_count(const struct world *w);
+/* When the `for` of this fault is over, which must still last. SIM_FOREVER: it has none. */
+sim_ns world_fault_ends_at(const struct world *w, const struct fault_row *row);
+/* The begin of the outage or write outage that is open now; or TIME_NONE. */
+sim_ns world_down_since(const struct world *w);
+/* The members that take themselves for the leader, also paused ones. */
+uint32_t world_leader_count(const struct world *w);
+
+/* The present faults whose `for` is at least `duration` lose their end. */
+void world_keep_endless_faults(struct world *w);
+
+#endif

@@ -1,0 +1,91 @@
+/* A run goes on if its end would hide the effects of a one-time fault. */
+#include <criterion/criterion.h>
+#include <stdio.h>
+
+#include "tests/unit/scenarios/running.h"
+
+static struct running r;
+
+#define LEASE "algorithm: lease\ncluster: {nodes: 3}\nduration: 60s\n"
+#define RAFT "algorithm: raft\ncluster: {nodes: 3}\nduration: 10s\n"
+
+static const struct run_result *run(const char *yaml)
+{
+    running_close(&r);
+    running_open(&r, yaml, NULL, 0);
+    return running_run(&r, 1);
+}
+
+static void finish(void)
+{
+    running_close(&r);
+}
+
+TestSuite(extension, .fini = finish);
+
+Test(extension, a_leader_that_resumes_after_the_end_causes_split_brain_in_the_run)
+{
+    const struct run_result *result = run(LEASE "faults: [{at: 30s, for: 35s, pause: leader}]");
+    cr_expect_eq(result->faults[0].end, 65 * SECOND);
+    cr_expect_eq(running_metric(&r, "split_brain"), 1);
+    cr_expect_not(result->overlaps[result->overlap_count - 1].open);
+}
+
+Test(extension, an_open_outage_counts_whole_but_shares_refer_to_the_duration)
+{
+    const struct run_result *result = run(LEASE "faults: [{at: 54s, crash: leader}]");
+    const struct outage_row *start = &result->outages[0], *last = &result->outages[1];
+    cr_assert_eq(result->outage_count, 2);
+    cr_expect_not(last->open);
+    cr_expect_eq(result->ended_at, last->end + 1);
+    cr_expect_gt(running_metric(&r, "downtime.total"), 10);
+    cr_expect_float_eq(running_metric(&r, "availability"), (54 - (double) start->end / 1e9) / 60,
+                       1e-9);
+}
+
+Test(extension, an_extended_run_is_the_run_of_a_longer_scenario)
+{
+    const struct run_result *result = run(LEASE "faults: [{at: 54s, crash: leader}]");
+    const uint64_t hash = result->trace_hash;
+    char duration[32];
+    (void) snprintf(duration, sizeof duration, "%lldns", (long long) result->ended_at);
+    cr_expect_eq(running_run(&r, 1)->trace_hash, hash);
+    running_close(&r);
+    running_open(&r, LEASE "faults: [{at: 54s, crash: leader}]",
+                 &(struct override){"duration", duration}, 1);
+    cr_expect_eq(running_run(&r, 1)->trace_hash, hash);
+    cr_expect_not(r.record.is_extended);
+}
+
+Test(extension, an_outage_goes_on_until_its_fault_ends)
+{
+    (void) run(RAFT "faults: [{at: 5s, for: 8s, crash: all}]");
+    cr_expect_gt(running_metric(&r, "downtime.total"), 8);
+}
+
+Test(extension, a_fault_as_long_as_the_run_lasts_through_the_extension)
+{
+    const struct run_result *result
+        = run(LEASE "faults: [{at: 0s, for: 60s, slow: n1}, {at: 54s, crash: leader}]");
+    cr_expect_gt(result->ended_at, 60 * SECOND);
+    cr_expect_eq(result->faults[0].end, result->ended_at);
+}
+
+Test(extension, other_runs_end_as_written)
+{
+    static const char *const scenarios[] = {
+        RAFT "faults: [{at: 5s, for: 1h, crash: [n1, n2]}]",
+        RAFT "faults: [{at: 9990ms, crash: all}]",
+        RAFT "faults: [{at: 9990ms, every: 1m, crash: leader}]",
+        RAFT "faults: [{at: 9990ms, for: 2s, crash: follower}]",
+        RAFT "faults: [{at: 9900ms, for: 2s, slow: follower}, {every: 9990ms, crash: leader}]",
+    };
+    for (size_t i = 0; i < sizeof scenarios / sizeof *scenarios; i++)
+        cr_expect_eq(run(scenarios[i])->ended_at, 10 * SECOND, "%s", scenarios[i]);
+}
+
+Test(extension, a_run_that_has_come_to_rest_is_simulated_only_once)
+{
+    (void) run(LEASE "faults: [{at: 20s, crash: leader}]");
+    cr_expect_eq(r.record.prognosis_events, 0);
+}
