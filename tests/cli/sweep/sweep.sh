@@ -142,7 +142,7 @@ cmp "$work/until1" "$work/until3"
 # failure.
 "$conclave" sweep scenarios/quickstart.yaml --seeds 1..20 --vary network.loss=0%,30% --set 'expect=[split_votes == 0, {sometimes: elections > 3}]' \
     --quiet --db "$work/junit.db" --junit "$work/junit.xml" 2> "$work/log" > "$work/log" && fail "junit: nothing failed"
-[ "$(grep -c '<testcase' "$work/junit.xml")" = 7 ] || { cat "$work/junit.xml"; exit 1; }
+[ "$(grep -c '<testcase' "$work/junit.xml")" = 6 ] || { cat "$work/junit.xml"; exit 1; }
 grep -q 'repeat it with: conclave run scenarios/quickstart.yaml --seed [0-9]* .*--set network.loss=30%' "$work/junit.xml" \
     || { cat "$work/junit.xml"; exit 1; }
 
