@@ -283,15 +283,40 @@ static bool read_only_column(struct samples *s, const struct text_table *t)
 
 /* ---- A named column -------------------------------------------------------------------------- */
 
-/* `Total`, `Average:` or `Grand total`, but not the host `max-1`. */
-static bool names_total(struct slice cell)
+static struct slice without_colon(struct slice label)
 {
-    static const char *const totals[]
-        = {"total", "totals",  "subtotal", "sum",   "average", "avg",    "mean",  "median", "min",
-           "max",   "minimum", "maximum",  "count", "stdev",   "stddev", "summe", "gesamt", NULL};
-    if (cell.length > 0 && cell.text[cell.length - 1] == ':')
-        cell.length--;
-    return is_any_word(next_word(&cell), totals) || is_word(next_word(&cell), "total");
+    label.length -= label.length > 0 && label.text[label.length - 1] == ':';
+    return label;
+}
+
+/* `Total:`, `Grand total`, or the subtotal `web Total`, but not the host `total-1`. */
+static bool names_total(struct slice label)
+{
+    static const char *const first[]
+        = {"total", "totals", "subtotal", "gesamt", "gesamtergebnis", "teilergebnis", NULL};
+    static const char *const second[] = {"total", "ergebnis", NULL};
+    label = without_colon(label);
+    return is_any_word(next_word(&label), first) || is_any_word(next_word(&label), second);
+}
+
+/* These can also name a user or an operation. `All` is the margin of a pandas table. */
+static bool names_statistic(struct slice label)
+{
+    static const char *const statistics[]
+        = {"all", "overall", "sum",     "average", "avg",    "mean",     "median",     "min",
+           "max", "minimum", "maximum", "count",   "std",    "stdev",    "stddev",     "p50",
+           "p90", "p95",     "p99",     "summe",   "anzahl", "ergebnis", "mittelwert", NULL};
+    label = without_colon(label);
+    return is_any_word(next_word(&label), statistics);
+}
+
+/* A caption can follow the last row. */
+static bool is_last_row(const struct text_table *t, struct table_line row)
+{
+    for (table_advance(&row); table_has_line(&row); table_advance(&row))
+        if (table_row_fits(t, row.text) && table_has_number(row.text, t->separator))
+            return false;
+    return true;
 }
 
 static bool has_digit(struct slice text)
@@ -313,6 +338,10 @@ bool check_row(struct samples *s, const struct text_table *t, const struct table
     s->line = row->number;
     if (names_total(label))
         return refuse_total(s);
+    if (names_statistic(label) && is_last_row(t, *row))
+        return refuse_sample(s, unquoted,
+                             "remove the summaries at the end; if it is a sample, move it up",
+                             "is a total or another summary, judging by its name and its place");
     if (table_row_fits(t, row->text))
         return true;
     s->refusal = table_misfit(t, row, s->reader->arena);
@@ -364,6 +393,15 @@ bool find_column_of_times(struct samples *s, const struct text_table *t, uint32_
     return check_columns(s, t, c);
 }
 
+/* Between commas, a cell like `"1,2"` is more often a list. */
+static bool shows_decimal_comma(const struct text_table *t, struct slice row)
+{
+    while (t->separator != ',' && row.text != NULL)
+        if (has_decimal_comma(table_take_cell(&row, t->separator)))
+            return true;
+    return false;
+}
+
 static bool read_named_column(struct samples *s, const struct text_table *t)
 {
     static const char *const keys[] = {"id", "index", NULL}; /* these can be text */
@@ -378,6 +416,7 @@ static bool read_named_column(struct samples *s, const struct text_table *t)
             return false;
         if (is_numbered && !has_digit(table_cell(row.text, t->separator, 0)))
             return refuse_total(s);
+        s->has_decimal_comma |= has(row.text, ",") && shows_decimal_comma(t, row.text);
         if (!read_value(s, table_cell(row.text, t->separator, c.times)))
             return false;
     }

@@ -1,5 +1,5 @@
 /* Reads times from a file with one value per line, or from the column of a table that its heading
- * names. No row changes how another one is read. */
+ * names. No row changes the value of another one. */
 #ifndef CONCLAVE_LANGUAGE_SAMPLES_ROWS_H
 #define CONCLAVE_LANGUAGE_SAMPLES_ROWS_H
 
@@ -17,7 +17,8 @@ bool find_column_of_times(struct samples *s, const struct text_table *t, uint32_
 
 /* Whether a column of this name counts the rows, or has their timestamps. */
 bool names_index(struct slice name);
-/* Refuses a row that does not fit the heading, or whose cell `label` marks it as a total. */
+/* Refuses a row that does not fit the heading, or whose cell `label` marks it as a total. A name
+ * like `max` does so only in the last row. */
 bool check_row(struct samples *s, const struct text_table *t, const struct table_line *row,
                struct slice label);
 

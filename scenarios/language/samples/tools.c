@@ -42,23 +42,49 @@ static void add_losses(struct tool_block *b, double sent, double answers)
     b->trips.lost += sent > answers ? sent - answers : 0;
 }
 
-/* Without a total, the gaps in the numbers of the answers show the loss. */
+/* Without a total, only the lines that report a loss count. A gap in the numbers proves nothing,
+ * because people thin out long outputs. But only numbers without gaps rule out a loss. */
 void end_call(struct tool_block *b)
 {
-    if (b->call.begun)
-        add_losses(b, b->call.last - b->call.first + 1, b->call.answers);
+    const struct tool_call *call = &b->call;
+    /* A column of times can have the line `Request timeout`, too. */
+    const bool of_tool = call->is_numbered || b->forms[FORM_PING].known || *b->trips.host != '\0'
+                         || b->forms[FORM_FPING].known;
+    if (of_tool && (call->lost > 0 || (call->is_numbered && call->skipped <= 0)))
+        add_losses(b, call->sent, call->sent - call->lost);
+    b->has_gaps |= call->skipped > 0;
     b->call = (struct tool_call){0};
 }
 
-static void count_probe(struct tool_block *b, double number, bool answered)
+static void count_probe(struct tool_call *call, bool answered)
 {
-    struct tool_call *call = &b->call;
-    if (number == call->first || number + REORDERED_MAX < call->last)
-        end_call(b);
-    call->first = !call->begun || number < call->first ? number : call->first;
-    call->last = number > call->last ? number : call->last;
-    call->answers += answered;
-    call->begun = true;
+    call->sent++;
+    call->lost += !answered;
+}
+
+/* ping can report a probe twice, and an answer can follow its timeout. */
+static void count_numbered_probe(struct tool_call *call, double number, bool answered)
+{
+    const unsigned place = (unsigned) number % PROBE_NUMBERS;
+    uint8_t *byte = &call->overdue[place / 8];
+    const uint8_t bit = (uint8_t) (1u << place % 8);
+    const bool has_wrapped = number + REORDERED_MAX < call->previous;
+    if (!has_wrapped && (*byte & bit) != 0) {
+        call->lost -= answered;
+        *byte = answered ? (uint8_t) (*byte & ~bit) : *byte;
+        return;
+    }
+    if (!call->is_numbered || has_wrapped || number == call->first) {
+        memset(call->overdue, 0, sizeof call->overdue);
+        call->first = number;
+    } else {
+        call->skipped += number - call->previous - 1;
+    }
+    call->is_numbered = true;
+    call->previous = number;
+    if (!answered)
+        *byte |= bit;
+    count_probe(call, answered);
 }
 
 /* A total replaces what the single probes above it have shown. */
@@ -106,17 +132,35 @@ static bool is_total_of_windows(struct slice line, double *sent, double *answers
            && find_count(&line, " = ", &lost) && *sent > 0 && *sent - *answers == lost;
 }
 
+/* The words of Windows, macOS, and Linux with -O. */
+static bool reports_no_answer(struct slice line)
+{
+    return has(line, "Request timed out") || has(line, "Request timeout")
+           || has(line, "berschreitung der Anforderung") || has(line, "no answer yet")
+           || (has(line, "Destination ") && has(line, "nreachable") && !has(line, "bytes from"));
+}
+
+static void count_line_of_ping(struct tool_call *call, struct slice line, bool answered)
+{
+    struct slice rest = line;
+    double number;
+    if (find_count(&rest, has(line, "seq=") ? "seq=" : "icmp_seq ", &number))
+        count_numbered_probe(call, number, answered);
+    else
+        count_probe(call, answered);
+}
+
 bool read_ping(struct tool_block *b, struct samples *s, struct slice line)
 {
     const struct slice time = ping_time(line);
     struct slice rest = line;
-    double number, sent, answers;
+    double sent, answers;
     if (has(line, "DUP!"))
         return time.text != NULL;
     if (is_total_of_ping(line, &sent, &answers) || is_total_of_windows(line, &sent, &answers))
         count_total(b, s->line, line, sent, answers);
-    else if (find_count(&rest, "seq=", &number) && has(rest, "ms"))
-        count_probe(b, number, true);
+    else if (time.text != NULL ? !is_summary(line) : reports_no_answer(line))
+        count_line_of_ping(&b->call, line, time.text != NULL);
     if (time.text == NULL)
         return false;
     if (time.text[0] == '<' && b->coarse.what == NULL)
@@ -141,7 +185,8 @@ bool read_fping(struct tool_block *b, struct samples *s, struct slice line)
         count_total(b, s->line, line, sent, answers);
     } else if (find_count(&probe, " : [", &number)) {
         time = after(probe, " bytes, ");
-        count_probe(b, number, time.text != NULL);
+        count_probe(&b->call, time.text != NULL);
+        b->call.is_numbered = true;
     }
     if (begins_with_digit(time))
         (void) add_time(s, time, "ms", &probe);

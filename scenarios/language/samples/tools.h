@@ -24,10 +24,15 @@ struct mtr_hop {
     double sent, answers;
 };
 
-/* The answers of one call of ping or fping whose total has not come yet. */
+#define PROBE_NUMBERS 65536u
+
+/* The probes of one call of ping or fping whose total has not come yet. */
 struct tool_call {
-    double first, last, answers;
-    bool begun;
+    double sent, lost;
+    bool is_numbered;
+    double first, previous;             /* numbers of probes */
+    double skipped;                     /* numbers without a line */
+    uint8_t overdue[PROBE_NUMBERS / 8]; /* a bit for each number that counts as lost */
 };
 
 /* What the lines about one host have shown so far. */
@@ -36,6 +41,7 @@ struct tool_block {
     struct round_trips trips;
     struct samples forms[TOOL_FORM_COUNT];
     struct tool_call call;
+    bool has_gaps;                   /* a call without a total has left out some numbers */
     struct mtr_hop *hops;            /* or NULL */
     unsigned last_hop;               /* the farthest one with an address */
     unsigned long probe;             /* the number of mtr's last probe */

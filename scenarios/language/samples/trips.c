@@ -124,6 +124,8 @@ static struct tool_block *choose_block(struct pass *p, struct tool_block *before
         }
         return b;
     }
+    if (before != NULL && begins_ping(line))
+        end_call(before);
     if (p->by_host && names_host(line))
         return block_of(p, host_at(arena, line.text), number);
     return before == NULL || (p->by_host && begins_mtr(before, line)) ? block_of(p, "", number)
@@ -164,6 +166,37 @@ double loss_each_way(double lost_round_trips)
     return 1 - sqrt(1 - lost_round_trips);
 }
 
+static bool has_answered(const struct pass *p, const char *host)
+{
+    for (uint32_t i = 0; i < p->count; i++) {
+        const struct tool_block *b = p->blocks[i];
+        const enum tool_form form = form_of(b);
+        if (strcmp(b->trips.host, host) == 0 && form < TOOL_FORM_COUNT && b->forms[form].count > 0)
+            return true;
+    }
+    return false;
+}
+
+/* Counts the probes again, without the hosts that never answer. They are down or behind a filter,
+ * which says nothing about the links to the others. */
+static bool count_without_silent_hosts(struct samples *s, struct slice text,
+                                       struct round_trips *all)
+{
+    struct pass p = {.reader = s->reader, .by_host = true, .error = &s->refusal};
+    if (!read_blocks(&p, text))
+        return false;
+    all->sent = all->lost = 0;
+    for (uint32_t i = 0; i < p.count; i++) {
+        struct tool_block *b = p.blocks[i];
+        end_block(b);
+        if (has_answered(&p, b->trips.host)) {
+            all->sent += b->trips.sent;
+            all->lost += b->trips.lost;
+        }
+    }
+    return true;
+}
+
 bool read_tool_samples(struct samples *s, struct slice text)
 {
     struct pass p = {.reader = s->reader, .error = &s->refusal};
@@ -175,7 +208,12 @@ bool read_tool_samples(struct samples *s, struct slice text)
     end_block(p.blocks[0]);
     *s = p.blocks[0]->forms[form];
     s->words.round_trips = true;
-    const struct round_trips *trips = &p.blocks[0]->trips;
+    s->has_gaps = p.blocks[0]->has_gaps;
+    struct round_trips *trips = &p.blocks[0]->trips;
+    const bool has_one_host = form == FORM_MTR_REPORT || form == FORM_MTR_RAW;
+    if (trips->lost > 0 && !has_one_host && s->refusal.what == NULL
+        && !count_without_silent_hosts(s, text, trips))
+        return false;
     s->has_loss = trips->lost < trips->sent;
     if (s->has_loss)
         s->loss = (uint64_t) (loss_each_way(trips->lost / trips->sent) * (double) RATE_ONE);

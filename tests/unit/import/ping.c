@@ -343,6 +343,7 @@ Test(ping, a_file_without_answers_is_refused)
 
 #define PING_HEAD "PING 10.0.0.2 (10.0.0.2) 56(84) bytes of data.\n"
 #define REPLY(number) "64 bytes from 10.0.0.2: icmp_seq=" #number " ttl=64 time=2.00 ms\n"
+#define TIMEOUT(number) "no answer yet for icmp_seq=" #number "\n"
 #define TOTAL(sent, received, share)                                                               \
 #sent " packets transmitted, " #received " received, " #share "% packet loss, time 9ms\n"
 #define TIMES(ms) "rtt min/avg/max/mdev = " #ms "/" #ms "/" #ms "/0.0 ms\n"
@@ -375,9 +376,11 @@ Test(ping, the_loss_comes_from_the_counts_because_tools_round_the_percentage)
                 "loss: 0.401%");
 }
 
-Test(ping, without_a_summary_the_numbers_of_the_probes_give_the_loss)
+Test(ping, without_a_summary_only_reported_timeouts_give_the_loss)
 {
-    expect_loss(PING_HEAD REPLY(1) REPLY(2) REPLY(4), "loss: 13.4%");
+    expect_loss(PING_HEAD REPLY(1) REPLY(2) TIMEOUT(3) REPLY(4), "loss: 13.4%");
+    expect_loss(PING_HEAD REPLY(1) REPLY(11) REPLY(21), NULL);
+    expect_loss("2.0\nRequest timeout\n2.0\n", NULL);
     expect_loss(PING_HEAD REPLY(65534) REPLY(65535) REPLY(0) REPLY(1), NULL);
     expect_loss("b : [0], 64 bytes, 2.0 ms (2.0 avg, 0% loss)\n"
                 "b : [1], 64 bytes, 2.0 ms (2.0 avg, 0% loss)\n"
@@ -397,7 +400,7 @@ Test(ping, all_measurements_of_one_host_count)
 {
     expect_loss(PING_HEAD REPLY(1) TOTAL(2, 1, 50) PING_HEAD REPLY(1) REPLY(2) TOTAL(2, 2, 0),
                 "loss: 13.4%");
-    expect_loss(PING_HEAD REPLY(1) REPLY(3) PING_HEAD REPLY(2), "loss: 13.4%");
+    expect_loss(PING_HEAD REPLY(1) TIMEOUT(2) REPLY(3) PING_HEAD REPLY(2), "loss: 13.4%");
     expect_loss(PING_HEAD TOTAL(1, 0, 100) PING_HEAD TOTAL(3, 3, 0) TIMES(2), "loss: 13.4%");
     expect_loss("b : 2.0 -\nb : 2.0 2.0\n", "loss: 13.4%");
     expect_loss(REPORT_HEAD " 1.|-- b 100.0 10   0.0   0.0   0.0   0.0   0.0\n" REPORT_HEAD

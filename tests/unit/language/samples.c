@@ -387,7 +387,21 @@ Test(samples, the_loss_of_round_trips_is_shared_by_both_directions)
         const char *text;
         double loss; /* negative: the text does not tell */
     } cases[] = {
-        {ANSWER_TO(1) ANSWER_TO(2) ANSWER_TO(4), 0.134},
+        {ANSWER_TO(1) ANSWER_TO(11) ANSWER_TO(21), -1},
+        {ANSWER_TO(1) ANSWER_TO(2) "Request timeout for icmp_seq 3\n" ANSWER_TO(4), 0.134},
+        {ANSWER_TO(1) "no answer yet for icmp_seq=2\n" ANSWER_TO(3) ANSWER_TO(2), 0},
+        {ANSWER_TO(1) "no answer yet for icmp_seq=2\n" ANSWER_TO(3)
+             ANSWER_TO(4) "From a icmp_seq=2 Destination Host Unreachable\n",
+         0.134},
+        {"Request timed out.\nReply from b: bytes=32 time=10ms TTL=64\nRequest timed out.\n"
+         "Request timed out.\n",
+         0.5},
+        {"PING a\n" ANSWER_TO(1) "PING b\n3 packets transmitted, 0 received, 100% packet loss\n",
+         0},
+        {"PING b\n" ANSWER_TO(1) "PING b\n3 packets transmitted, 0 received, 100% packet loss\n",
+         0.5},
+        {"a : - - - -\nb : 12 - - -\n", 0.5},
+        {"a : [0], timed out\nb : [0], 64 bytes, 2.0 ms (2.0 avg, 0% loss)\n", 0},
         {ANSWER_TO(1) "4 packets transmitted, 1 received, 75% packet loss\n", 0.5},
         {ANSWER_TO(1) ANSWER_TO(2), 0},
         {"b : 12 - - -\n", 0.5},
@@ -431,6 +445,11 @@ Test(samples, the_heading_names_the_column_with_the_times)
         {"| host | latency_ms |\n|---|---|\n| a | 20 |\n", "20000"},
         {"Latency report, 2026\nRun 2\nhost,latency_ms\nweb,20\n", "20000"},
         {"host,latency_ms\nmax-1,20\ntotal.example,21\n,22\n", "20000 21000 22000"},
+        {"op,latency_ms\nget,12\ncount,13\nput,14\n", "12000 13000 14000"},
+        {"user,latency_ms\nmax,12\nall,13\nallan,14\n", "12000 13000 14000"},
+        {"seq;latency_ms\n1;1.250\n2;12.5\n", "1250 12500"},
+        {"seq;latency_ms\n1;0.250\n2;1.25\n3;12,5\n", "250 1250 12500"},
+        {"nodes,latency_ms\n\"1,2\",1.250\n", "1250"},
     };
     EXPECT_SAMPLES(saved, NULL, false);
 }
@@ -521,6 +540,14 @@ Test(samples, a_table_that_can_be_misread_is_refused_with_its_line_and_cause)
         {"latency_ms;host\n20;web\n1100;Grand total\n", "line 3: this line is a total"},
         {"seq,latency_ms\n1,20\n,1100\n", "line 3: this line is a total"},
         {"host,latency_ms\nweb,20\nAverage:,20\n", "line 3: this line is a total"},
+        {"host,latency_ms\na,12\nb,13\nAll,25\n", "line 4: this line is a total"},
+        {"Host;Latenz (ms)\na;12\nGesamtergebnis;12\n", "line 3: this line is a total"},
+        {"host,latency_ms\na,12\na Total,12\nb,13\n", "line 3: this line is a total"},
+        {"seq;latency_ms\n1;12,5\n2;1.250\n", "line 3: `1.250` has a point that could group"},
+        {"latency_ms\n1.250\n12,5\n", "line 2: `1.250` has a point that could group"},
+        {"Time (s);latency_ms\n0,5;950\n1;1.250\n", "line 3: `1.250` has a point"},
+        {",latency\n0,0 days 00:00:00.012000\n", "line 2: this line has a time in the format"},
+        {"seq,latency\n1,00:00:00.012\n", "line 2: this line has a time in the format"},
         {"latency_ms\nabout 5\n20\n", "line 2: this line is not a number"},
         {"-5\n20\n", "line 1: `-5` must not be negative"},
         {"RTT/2 (ms)\n20\n", "line 1: this line can mean round trips or one-way times"},
