@@ -6,6 +6,7 @@
 #include "analysis/base/array.h"
 #include "analysis/base/memory.h"
 #include "scenarios/language/diagnostic.h"
+#include "scenarios/language/samples/heading.h"
 #include "scenarios/language/samples/table.h"
 #include "scenarios/language/text/encoding.h"
 
@@ -97,12 +98,36 @@ static bool check_column(struct reading *r, struct slice name, uint32_t place)
     return true;
 }
 
+/* Refuses a heading like `x,y (ms)`. */
+static bool check_plain_names(struct reading *r)
+{
+    struct text_table t = r->table;
+    for (struct table_line line = t.first_line; table_has_line(&line); table_advance(&line)) {
+        table_set_heading(&t, line);
+        for (struct slice cells = line.text; cells.text != NULL;) {
+            const struct slice name = table_take_cell(&cells, t.separator);
+            struct slice rest = name;
+            const struct slice axis = next_letters(&rest);
+            const bool has_unit = unit_in_name(rest) != NULL || has(rest, "(") || has(rest, "[");
+            if (!has_unit || !(is_word(axis, "x") || is_word(axis, "y")))
+                continue;
+            const struct overlay_cell cell = cell_of(r, &line, name);
+            return failure_set_user(r->failure,
+                                    "%s:%u:%u: the heading `%.80s` has a unit; name the column "
+                                    "`%c`, and write each time with its unit, as in `12ms`",
+                                    r->path, cell.line, cell.column, cell.text, axis.text[0]);
+        }
+    }
+    return true;
+}
+
 static bool find_columns(struct reading *r)
 {
     const struct text_table *t = &r->table;
     if (!names_x_and_y(t))
-        return failure_set_user(r->failure, "%s:1:1: the first line must name the columns x and y",
-                                r->path);
+        return check_plain_names(r)
+               && failure_set_user(r->failure,
+                                   "%s:1:1: the first line must name the columns x and y", r->path);
     for (unsigned k = 0; k < OVERLAY_COLUMNS; k++)
         r->places[k] = find_column(t, column_names[k]);
     struct slice rest = t->heading.text;

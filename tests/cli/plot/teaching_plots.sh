@@ -54,6 +54,7 @@ while IFS='|' read -r text message; do
     refuses "$message" "${plot[@]}" --overlay bad.csv
 done <<'END'
 |must name the columns
+x,y (ms)\n4,12|bad.csv:1:3: the heading `y (ms)` has a unit
 x,y\n|has no points
 x,y,lable\n|bad.csv:1:5: unknown column `lable`; did you mean `label`?
 x,y\n1\n|bad.csv:2:1: this line has 1 cell, but the heading has 2
