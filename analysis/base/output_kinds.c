@@ -29,11 +29,11 @@ static const struct kind_info {
     {OUTPUT_PICTURE, "plot", NULL, NULL},
     {OUTPUT_CSV, "CSV file of a plot", NULL, NULL},
     {OUTPUT_HTML, "HTML page", NULL, NULL},
-    {OUTPUT_RECORDING, "recording of stalls", NULL, NULL},
     {OUTPUT_SCENARIO, "scenario", "# ", ""},
     {OUTPUT_MARKDOWN, "Markdown page", "\n<!-- ", " -->"},
     {OUTPUT_ALERTS, "alerting rules", "# ", ""},
     {OUTPUT_GNUPLOT, "gnuplot program", "# ", ""},
+    {OUTPUT_PROBE, "recording of stalls", "# ", ""},
 };
 #define KIND_COUNT (sizeof kind_infos / sizeof *kind_infos)
 
@@ -72,7 +72,6 @@ static const struct signature {
      .has = " — Conclave</title>\n<style>\n"},
     {OUTPUT_HTML, "<!doctype html>\n<html lang=\"en\">\n<head>\n",
      .has = "<title>Conclave</title>\n<style nonce=\"page\">"},
-    {OUTPUT_RECORDING, .start = STALLS_HEADING "\n"},
 };
 
 /* ---- Reading --------------------------------------------------------------------------------- */
@@ -253,7 +252,11 @@ bool output_kinds_may_replace(unsigned kinds, const char *path, const char *writ
                                 writer, path, strerror(memory_check_error(errno)));
     const struct kind_info *found = recognise(text);
     const bool is_edited = found == NULL && strstr(text, SEAL_START) != NULL;
+    /* Users write this heading, too, so it is no signature. */
+    const bool is_copy = (kinds & OUTPUT_RECORDING) != 0 && starts_like(text, STALLS_HEADING "\n");
     free(text);
+    if (is_copy)
+        return true;
     if (is_edited)
         return failure_set_user(
             failure, "%s would replace %s, which was edited after Conclave wrote it; " REMEDY,

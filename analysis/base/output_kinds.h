@@ -16,12 +16,13 @@ enum output_kind {
     OUTPUT_PICTURE = 1 << 2, /* SVG, PNG or PDF */
     OUTPUT_CSV = 1 << 3,     /* of a plot */
     OUTPUT_HTML = 1 << 4,
-    OUTPUT_RECORDING = 1 << 5, /* of stalls */
+    OUTPUT_RECORDING = 1 << 5, /* of stalls, beside a scenario; the caller knows if it is its own */
     /* These have a seal. */
     OUTPUT_SCENARIO = 1 << 6,
     OUTPUT_MARKDOWN = 1 << 7,
     OUTPUT_ALERTS = 1 << 8,
-    OUTPUT_GNUPLOT = 1 << 9
+    OUTPUT_GNUPLOT = 1 << 9,
+    OUTPUT_PROBE = 1 << 10 /* the recording of `probe` */
 };
 
 /* The first columns of each CSV file of a plot. A CSV file has no other place for a mark. */

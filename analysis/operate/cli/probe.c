@@ -35,7 +35,7 @@ static enum exit_status run(struct cli *cli)
 const struct command probe_command = {
     .name = "probe",
     .arguments = "",
-    .writes = OUTPUT_RECORDING,
+    .writes = OUTPUT_PROBE,
     .about = "record this machine's scheduling and fsync stalls",
     .details
     = "Records each wake-up that is 20 ms late, and each sync that takes 20 ms or more. Run it\n"

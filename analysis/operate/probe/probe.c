@@ -225,7 +225,7 @@ enum exit_status probe_machine(const struct probe_request *request)
     struct probe *p = memory_array(1, sizeof *p);
     interrupt_catch();
     const int scratch = open_scratch(request->folder, &failure);
-    if (scratch >= 0 && output_open(&output, request->output, OUTPUT_RECORDING, &failure)) {
+    if (scratch >= 0 && output_open(&output, request->output, OUTPUT_PROBE, &failure)) {
         if (is_in_memory(scratch))
             cli_say("warning: `%s` is in memory, so this measures no disk; give --dir a folder on "
                     "the disk of your data",

@@ -59,7 +59,7 @@ csv no csv plot r.db --kind leadership --csv
 html no html report r.db -o
 html no html logs p.log -o
 html no html review etcd-a.yml -o
-recording no csv probe --duration 1ms -o
+recording yes csv probe --duration 1ms -o
 gnuplot yes gp plot r.db --kind leadership -o
 scenario yes yaml import etcd-a.yml -o
 scenario yes yaml logs p.log -o
@@ -98,6 +98,8 @@ for file in earlier/*; do
     [ "$file" = earlier/scenario ] || spares "$file" import etcd-a.yml -o "$file"
 done
 says 'another kind of output (trace)'
+printf '%s\n' kind,start_unix,length_ms begin,1000.0000,0.0 wake,1001.0000,500.0 end,1003.0000,0.0 >by-hand.csv
+spares by-hand.csv probe --duration 1ms -o by-hand.csv
 
 # Each kind of plot has its own columns.
 ends_with 0 sweep failing.yaml --set 'expect=[]' --vary cluster.nodes=3,5 --vary network.loss=0%,1% --runs 3 --db grid.db
