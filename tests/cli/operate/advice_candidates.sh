@@ -38,7 +38,7 @@ fix_is postgres_lock.idle_session_timeout=40000 postgres_lock.steps_down=at_dead
 # PostgreSQL has no lock delay.
 scenario 'system: postgres_lock, postgres_lock: {idle_session_timeout: 15s, steps_down: at_deadline}, duration: 2m,
   workload: {interval: 1s}, faults: [{at: 60s..70s, for: 1s, kill: store}], expect: [split_brain == 0]'
-ends_with 0,1 why s.yaml --seed 2 --json
+ends_with 0,1 why s.yaml --json
 is 'changes[0].set' '["workload.guard=fencing"]'
 
 # The file of etcd has no entry for fencing.

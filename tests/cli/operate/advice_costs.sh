@@ -30,8 +30,16 @@ ends_with 0,1 survive s.yaml
 says 'with the fix, it does not survive the loss of the store' 'no recovery (the loss of the store)' 'a partition of at least'
 omits 'any length' 'no limit'
 
-# With more VRRP routers, more of them take over at once after a crash.
+# A holder that steps down while its store pauses changes the leader more often.
+echo '{system: redis_lock, redis_lock: {timeout: 30, renew_interval: 10s, steps_down: never}, cluster: {nodes: 2},
+  duration: 6m, workload: {interval: 1s}, expect: [split_brain == 0],
+  faults: [{every: 90s..100s, for: 47s, pause: store}, {at: 30s, for: 40s, isolate: leader}]}' >s.yaml
+ends_with 0 tune s.yaml
+says redis_lock.steps_down=at_deadline 'the mean number of leader changes rises'
+
+# VRRP routers that take over at once leave no stale writes, so the fix needs no more routers and adds no leader changes.
 echo '{system: keepalived, cluster: {nodes: 3}, duration: 77445ms, workload: {interval: 403ms}, expect: [stale_writes == 0],
   faults: [{every: 16134ms..22588ms, until: 54857ms, for: 6454ms..9681ms, crash: leader}]}' >s.yaml
 ends_with 0,1 tune s.yaml
-says cluster.nodes=5 'the mean number of leader changes rises'
+says keepalived.track_script=true
+omits cluster.nodes 'the mean number of leader changes rises'

@@ -11,12 +11,17 @@ is 'changes[0].set' '["patroni.failsafe_mode=true"]'
 ends_with 0 why s.yaml --set 'expect=[downtime.max < 5m]' --json
 is changes '[]'
 
-# With a longer interval, nobody leads yet when the fault begins.
+# With a longer interval, nobody leads yet when the fault begins, so a fault that does not wait tests nothing.
 echo '{algorithm: health_check, cluster: {nodes: 3}, duration: 3m, workload: {interval: 1s, guard: fencing},
-  faults: [{at: 60s..70s, for: 45s, isolate: leader}], expect: [leader_changes == 0]}' >s.yaml
+  faults: [{at: 60s..70s, for: 45s, isolate: leader, wait_for_leader: false}], expect: [leader_changes == 0]}' >s.yaml
 ends_with 1 tune s.yaml --ride-out 45s --json
 is ruling no_cure
 holds "j ->> 'notes' LIKE '%check_interval above 15s%'"
+# One that waits tests the longer interval, which leaves the isolated leader in place.
+sed -i 's/, wait_for_leader: false//' s.yaml
+ends_with 0 tune s.yaml --ride-out 45s --json
+is set '["health_check.check_interval=30s"]'
+holds "j ->> '\$.cures[0].cost' LIKE '%downtime of a run rises%'"
 
 # The standard failures write less often, but a pause must meet a write as often as in the scenario.
 echo '{system: consul_lock, consul_lock: {steps_down: at_deadline, renew_deadline: 27s}, duration: 20s,
