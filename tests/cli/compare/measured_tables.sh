@@ -140,7 +140,8 @@ for form in text markdown latex; do
 done
 
 # ---- The note counts the runs of the column, whatever made the fault miss ----
-sweep missed 30 --vary algorithm=raft,lease --set network.loss=30% --set faults.0.at=2s --metric failover_time.p50
+sweep missed 30 --vary algorithm=raft,lease --set network.loss=30% --set faults.0.at=2s \
+    --set faults.0.wait_for_leader=false --metric failover_time.p50
 in_column=$(grep -oE '[0-9]+/30$' out | awk -F/ '{ sum += $1 } END { print sum }')
 says "no effect in $in_column of 60 runs"
 

@@ -65,7 +65,7 @@ strictly 0 --set 'expect=[elections > 0]'
 strictly 1 --set 'expect=[elections == 0]'
 strictly 1 --set 'expect=[stale_writes == 0]'
 strictly 1 --set 'expect=[sometimes: elections > 99]'
-strictly 1 --set faults.0.at=1ms
+strictly 1 --set faults.0.at=1ms --set faults.0.wait_for_leader=false
 ends_with 1 report strict.db --strict -o page.html && says 'had no target'
 
 # ---- An incomplete sweep has no winner ----

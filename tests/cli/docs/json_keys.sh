@@ -13,16 +13,17 @@ printed() {
             s/causes\..*/causes.CAUSE/' | sed "s/^/$1 /" >>printed.txt
 }
 
+missed=(--set faults.0.at=1ms --set faults.0.wait_for_leader=false) # a fault without a target
 printed run quickstart --set runs=2 --trace /dev/null
 printed run quickstart --set network.loss=1% --set 'objectives=[availability > 50%]'
-printed run quickstart --set faults.0.at=1ms
-printed run quickstart --set faults.0.at=1ms --runs 2
+printed run quickstart "${missed[@]}"
+printed run quickstart "${missed[@]}" --runs 2
 printed run quickstart --set 'faults=[{at: 1s, wipe: n1}]'
 printed run quickstart --set 'faults=[{at: 1s, wipe: n1}]' --runs 2
 printed sweep quickstart --set 'faults=[{at: 1s, wipe: n1}]' --runs 2 --db wiped.db
 printed compare wiped.db
 printed run fixed-timeouts --set duration=20s
-printed why quickstart --set faults.0.at=1ms
+printed why quickstart "${missed[@]}"
 # Two plug-ins: one makes a forbidden call, which breaks a promise, and one ends its own process.
 for start in 'node_set_timer(self, BEAT, -1)' 'node_exit(self)'; do
     ${CC:-cc} -std=c17 -shared -fPIC -I"$root" -I"$(dirname "$conclave")/generated/headers" -DWRONG='(void) 0' -DSTART="$start" \
@@ -34,7 +35,7 @@ printed run runs.db 1
 printed why runs.db 1 --election 1
 printed compare runs.db
 printed compare runs.db --against runs.db
-printed sweep quickstart --seeds 1..2 --set faults.0.at=1ms --db missed.db
+printed sweep quickstart --seeds 1..2 "${missed[@]}" --db missed.db
 printed compare missed.db --against missed.db
 printed compare quickstart --against quickstart --runs 2 --set network.loss=1%
 printed why quickstart --twin raft.pre_vote=true
@@ -54,8 +55,8 @@ printed fuzz --set algorithm=vrrp --runs 1
 printed fuzz --plugin ./votes.so --set votes.mistake=never_writes
 printed hunt quickstart --seeds 1..20 --for 'elections > 1'
 printed hunt quickstart --seeds 1..3 --for 'elections > 100'
-printed hunt quickstart --seeds 1..3 --for 'elections > 0' --set faults.0.at=1ms
-printed threshold quickstart --seeds 1..4 --vary network.loss=1%..60% --for 'elections > 4' --set faults.0.at=1ms
+printed hunt quickstart --seeds 1..3 --for 'elections > 0' "${missed[@]}"
+printed threshold quickstart --seeds 1..4 --vary network.loss=1%..60% --for 'elections > 4' "${missed[@]}"
 printed threshold lease-fast-clock --variant 'slow holder' --seeds 1..20 --vary faults.0.to=-400000ppm..0ppm \
     --level any --for 'leader_overlaps > 0'
 printed survive "$root/tests/data/transcripts/scenarios/operator-slow-api.yaml"

@@ -16,7 +16,7 @@ is_like 'eu: [n1, n5], us: [n2, n3, n4]' 'partition: [leader_region]' eu
 is_like 'eu: [n1, n2]' 'crash: leader_region' n5
 is_like 'leader_region: [n1, n2], us: [n3, n4, n5]' 'crash: leader_region' '[n1, n2]'
 
-scenario 'eu: [n1, n2, n3], us: [n4, n5]' '1ms, crash: leader_region'
+scenario 'eu: [n1, n2, n3], us: [n4, n5]' '1ms, wait_for_leader: false, crash: leader_region'
 ends_with 0 run s.yaml --set algorithm=raft --json && holds "j ->> '\$.metrics.missed_faults' = 1"
 for guess in 'action: isolate, region: leader' 'isolate: {region: leader}' 'partition: [{region: leader}]'; do
     scenario 'eu: [n1, n2, n3], us: [n4, n5]' "3s, $guess" && refuses leader_region check s.yaml

@@ -8,7 +8,7 @@ cat >s.yaml <<'YAML'
 duration: 12s
 cluster: {nodes: 3}
 algorithm: raft
-faults: [{at: 5s, crash: leader}]
+faults: [{at: 5s, wait_for_leader: false, crash: leader}]
 YAML
 draws() { ends_with 0 plot "$@" -o - --format gp --no-notes; }
 at_least='\342\211\245'
