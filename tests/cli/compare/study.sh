@@ -35,7 +35,10 @@ refuses '`network.loss`' sweep s.yaml --vary network.loss=0%,1% --x network.los 
 variance=$(sqlite3 s.db "SELECT (sum(v * v) - sum(v) * avg(v)) / 3 FROM $cell")
 margin=$(awk -v variance="$variance" 'BEGIN { print int(3.1824 * sqrt(variance / 4)) + 1 }')
 ends_with 0 compare s.db --format latex --interval standard
-says '{lllrr}' " & 5 & 1ms & \$$mean \\pm $margin\$" Student
+says '{lllr}' " & 5 & 1ms & \$$mean \\pm $margin\$" Student
+has 2 '^Packet loss & ' # side by side, the two algorithms would be wider than the page
+ends_with 0 compare s.db --format latex --interval standard --metric leader_changes
+says '{lllrr}' '& raft & bully'
 draws s.db --metric downtime.total --interval standard --csv s.csv
 equal 'the bar' "$(awk -F, '/=0%, raft, .*=1ms, .*=5"/ { print int(1000 * ($7 - $5)) + 1 }' s.csv)" "$margin"
 

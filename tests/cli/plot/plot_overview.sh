@@ -44,9 +44,12 @@ equal 'the order of --variant' "$(order)" '"Bully" "Raft"'
 draws s.db --kind sensitivity --metric availability
 says '"Split brain"' 'Hollow: '
 
+ends_with 0 sweep s.yaml --vary algorithm=raft,bully --seeds 1..8 --set 'objectives=["downtime.total < 320ms"]' --db crossed.db
+draws crossed.db
+has 1 'nohead back .*objective' # it would cross the words "but split brain"
 ends_with 1 sweep s.yaml --vary algorithm=raft,bully --seeds 1..8 --set 'objectives=["downtime.total < 250ms"]' --db goal.db
 draws goal.db
-has 1 'nohead back .*objective' # it would cross the words "but split brain"
+has 2 'nohead back .*objective'
 has 1 ' FAIL"'
 draws goal.db --kind sensitivity --metric downtime.total
 has 1 'point pointtype 6 '

@@ -157,6 +157,7 @@ variants:
   - {name: raft}
   - {name: "[1] \\input{x} 5% & $_#^~\n\\end{tabular}", set: {algorithm: bully, bully.message_delay: 10ms}}
   - {name: lease, set: {algorithm: lease}}
+  - {name: ring, set: {algorithm: ring, ring.message_delay: 10ms}} # the second warning
 END
 ends_with 0 sweep homework.yaml --seeds 1..5
 says 'The comparison may be unfair to' 'is shorter than the latency'
@@ -165,7 +166,7 @@ inside out says 'The comparison may be unfair to' 'is shorter than the latency' 
 ends_with 0 report homework.db -o page.html
 inside page.html says '<p class="doubt">The comparison may be unfair' 'data-topic="split_brain" class="problem"' 'without a leader or writes, plus the assumed cost of'
 inside page.html omits 'data-label="availability"[^/]*/b> <i>best'
-sed '/name: lease/d; s/, bully.message_delay: 10ms//; s/partition: .*\]\]/isolate: leader/' homework.yaml >pair.yaml
+sed '/name: lease/d; /name: ring/d; s/, bully.message_delay: 10ms//; s/partition: .*\]\]/isolate: leader/' homework.yaml >pair.yaml
 ends_with 0 sweep pair.yaml --seeds 1..10 --set failure_timeout=1s --db pair.db
 ends_with 0 report pair.db -o page.html
 inside page.html says '<dt>Set</dt><dd><code>algorithm=raft'
