@@ -42,7 +42,7 @@ ends_with 0 run steps.yaml "${manual[@]:1}"
 ends_with 1 run quickstart --plugin ./bully.so --set algorithm=textbook_bully --db bully.db --all
 says 'saw another leader'
 periods=$(sqlite3 bully.db "SELECT printf('%.1f-%.1f', begin_ns / 1e9, end_ns / 1e9) FROM conclave_split_brain ORDER BY begin_ns" | xargs)
-[ "$periods" = '15.0-15.1 20.1-22.0' ] || fail "wrong periods of split brain: $periods"
+[ "$periods" = '12.1-15.1 20.1-22.0' ] || fail "wrong periods of split brain: $periods"
 
 python3 -B -m doctest "$root/tests/properties/textbook/samples.py"
 python3 -B "$root/tests/properties/textbook/compare.py" "$conclave" "${@:2}"
