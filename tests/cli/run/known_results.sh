@@ -26,6 +26,6 @@ in_full 0 run bully-turns.yaml && omits 'newer term'
 
 # ---- `why` follows a fault with `when` to its action, and gives the entry one row ----
 in_full 0 why successor-hangs.yaml --no-advice && says 'session had to expire'
-in_full 0 why blocked-winners.yaml --no-advice
+in_full 0 why blocked-winners.yaml --no-advice --set faults.0.every=1h # so the run ends in the outage
 says 'any node leads' 'without new faults' && omits 'began only after'
 [ "$(sed '1,/^Details$/d' "$work/out" | grep -c 'was possible')" = 1 ] || fail "one entry should have one row"

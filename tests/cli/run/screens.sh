@@ -32,7 +32,7 @@ ends_with 1 run s.yaml --runs 2 && matches '^  downtime.total +≥ 4.* ≥ 4'
 ends_with 0 why s.yaml --no-advice && says 'it is ≥ 4 s' 'In one of the outages'
 ends_with 0 shrink s.yaml && says 'the left side is ≥ ' && matches '^  WARN  downtime.total'
 
-scenario 'algorithm: raft, duration: 10s, raft: {election_timeout: 1s..2s}, faults: [{at: 9.5s, crash: leader}]'
+scenario 'algorithm: raft, duration: 10s, raft: {election_timeout: 1s..2s}, faults: [{at: 9.5s, every: 1h, crash: leader}]'
 ends_with 0 why s.yaml --no-advice && says 'at least 500 ms'
 
 # ---- The median of a maximum is over the runs, and not over their outages ----

@@ -49,7 +49,7 @@ seed: 4
 cluster: {nodes: 5}
 algorithm: lease
 network: {transport: datagram, latency: 1ms..5ms, loss: 20%}
-faults: [{at: 20s..25s, crash: leader}]
+faults: [{at: 20s..25s, crash: leader, wait_for_leader: false}]
 YAML
 says 'the run ended during an outage' run lossy.yaml
 lacks 'stays down|keep returning|keeps changing'

@@ -32,7 +32,7 @@ ends_with 0 timeline one.db 1 --from 0s --to 20s -o one.svg
 inside one.svg says '>n1 down<'
 ends_with 0,1 why three.yaml --election 2
 says '"leader crashes"'
-ends_with 0 run three.yaml --set faults.0.at=1ms
+ends_with 0 run three.yaml --set faults.0.at=1ms --set faults.0.wait_for_leader=false
 says 'The crash at 1 ms ("leader crashes") had no target'
 ends_with 0,1 shrink three.yaml --set algorithm=bully --for 'split_brain > 0' -o small.yaml
 inside small.yaml says '{name: leader cut off, at: '
