@@ -18,10 +18,10 @@ shows ' downtime +none after the start' --set 'faults=[]'
 grep -q '^  term_growth ' "$work/said" || fail "--all lacks a metric"
 ! grep -q ' -$' "$work/said" || fail "a figure without a value is shown"
 shows 'stays down: it never had a usable leader' --set network.loss=100% --set settle=0s --set 'faults=[]'
-shows '^WARN  The crash at 5 s had no target' --set network.loss=100% --set settle=0s
+shows '^WARN  The crash at 5 s did not happen' --set network.loss=100% --set settle=0s
 grep -q 'stays down: it never had a usable leader' "$work/said" || fail "the misses hide the answer"
 prints '^WARN +downtime.total +never had a usable leader' --set duration=10ms --set 'faults=[]' --set settle=0s
-prints 'the run ended during an outage' --set 'faults=[{at: 5s, crash: leader}]' --set duration=5001ms --set settle=0s
+prints 'the run ended during an outage' --set 'faults=[{at: 5s, crash: leader}]' --set duration=5001ms --set settle=0s --set faults.0.every=1h
 shows 'stays down: it did not recover in the remaining' --set 'faults=[{at: 5s, crash: all}]' --set settle=0s
 prints '^WARN +split_brain +two leaders could commit' --set algorithm=bully --set workload.guard=none
 prints '^FAIL  The run ended early' --max-events 500

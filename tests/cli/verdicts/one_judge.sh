@@ -62,6 +62,6 @@ scenario 'steps: [{wait: leaders == 1}, {crash: all}, {wait: leaders == 1}]' 'ex
 ends_with 1 sweep s.yaml --runs 3 --vary cluster.nodes=3,5 && omits '500s` did not hold'
 
 # ---- A test that fails just after its end bounds no failure rate ----
-scenario 'duration: 10s' 'faults: [{at: 9.99s, isolate: leader}]' 'expect: [split_brain == 0]'
+scenario 'duration: 10s' 'faults: [{at: 9.99s, every: 1h, isolate: leader}]' 'expect: [split_brain == 0]'
 ends_with 0 run s.yaml --set algorithm=bully --runs 20 --json && holds "j ->> '\$.scenarios[0].failure_bound' IS NULL"
 ends_with 0 run s.yaml --set algorithm=bully --set 'faults=[]' --runs 20 --json && holds "j ->> '\$.scenarios[0].failure_bound' > 0"

@@ -70,8 +70,8 @@ holder() {
 }
 holder lock '' 'ttl: 40s, lock_delay: 20s'
 says 'had to expire after ttl (40 s)' 'during lock_delay (20 s)' 'freed the lock after lock_delay (20 s)'
-holder lock 'watch: false, retry_interval: 1s' 'ttl: 18s'
-says 'had expired after ttl (18 s)'
+holder lock 'watch: false, retry_interval: 1s' 'ttl: 28s'
+says 'had expired after ttl (28 s)'
 holder lease '' 'lease_duration: 20s'
 says 'lease expired after lease_duration (20 s)' 'had expired after lease_duration (20 s)'
 
