@@ -26,7 +26,8 @@ const struct leadership_row *elections_leaderships(const struct elections *e, ui
 void elections_put_result(struct elections *e, struct run_result *r);
 /* Whether a leader needs neither votes nor a store, as in Bully and VRRP. */
 bool elections_are_without_votes(const struct elections *e);
-/* When the newest leader was lost, if there has been no candidate since; or TIME_NONE. */
+/* When the newest leader was lost, if there has been no candidate since; or TIME_NONE. A
+ * healthy leader that gave up does not count, because the election after that is spurious. */
 sim_ns elections_vacant_since(const struct elections *e);
 /* The reason why this record cost the cluster its usable leader. The observer must have got the
  * record before. */

@@ -344,6 +344,18 @@ Test(elections, a_healthy_leader_that_gives_up_by_itself_leaves_a_vacancy)
     toy_close(&t);
 }
 
+Test(elections, a_healthy_leader_that_gives_up_at_the_end_begins_no_failover)
+{
+    toy_init(&t, 3);
+    TOY_SCRIPT_OF(&t, TOY_FIRST_LEADER, {700 * MS, 0, TOY_LOSE_QUORUM, 1, 0});
+    toy_run(&t);
+    cr_assert_eq(t.result->vacant_since, TIME_NONE);
+    cr_assert_not(toy_metric_value(&t, "failover_time.max")->defined);
+    cr_assert(toy_metric_value(&t, "failover_time.max")->unbounded);
+    toy_near(toy_metric_value(&t, "downtime.max")->lo, 0.3);
+    toy_close(&t);
+}
+
 Test(elections, the_successor_of_a_healthy_leader_that_gives_up_needs_one_election)
 {
     toy_init(&t, 3);
