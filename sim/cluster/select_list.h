@@ -9,6 +9,10 @@
 /* Whether the item draws its nodes. All others are fixed. */
 bool select_is_random(const struct selector_item *item);
 
+/* The node that `leader` names: select_leader(), or the one that the beginning fault shares with
+ * others of the same `at`. NODE_NONE if there is none. */
+node_id select_named_leader(const struct world *w);
+
 /* Below, false means that an item lacks a node, as `leader` does without a leader. */
 
 /* As select_nodes(). Random items also avoid the nodes that `set` has already. */

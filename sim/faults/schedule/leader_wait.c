@@ -1,5 +1,6 @@
 #include "sim/faults/schedule/leader_wait.h"
 
+#include "sim/cluster/select_list.h"
 #include "sim/observe/collector.h"
 #include "sim/observe/elections.h"
 
@@ -21,10 +22,18 @@ static bool names_leader(const struct fault_arguments *a)
            || selects_leader(&a->groups.of);
 }
 
+static bool is_one_time(const struct fault_spec *f)
+{
+    return !f->recurring && f->step == 0;
+}
+
+/* A restart acts only on nodes that are down, and the next leader would not be one of them. */
 static bool can_wait(const struct fault_spec *f)
 {
-    const bool is_one_time = !f->recurring && f->step == 0;
-    return f->wait_for_leader || (is_one_time && !f->never_waits && names_leader(&f->arguments));
+    if (f->wait_for_leader)
+        return true;
+    const bool only_starts = fault_kinds[f->kind]->effects == FAULT_STARTS;
+    return is_one_time(f) && !f->never_waits && !only_starts && names_leader(&f->arguments);
 }
 
 uint64_t leader_wait_interest(const struct world *w)
@@ -47,7 +56,20 @@ static bool ends_wait(const struct world *w, const struct fault_spec *f)
 /* The machine of a killed leader can still serve, but the selector `leader` does not find it. */
 static bool has_leader(const struct world *w, const struct fault_spec *f)
 {
-    return select_leader(w) != NODE_NONE && (!f->wait_for_leader || ends_wait(w, f));
+    return select_named_leader(w) != NODE_NONE && (!f->wait_for_leader || ends_wait(w, f));
+}
+
+void leader_wait_share(struct world *w, uint32_t spec)
+{
+    if (spec >= w->scenario->fault_count) /* of `chaos` or `hiccups` */
+        return;
+    const struct fault_spec *f = &w->scenario->faults[spec];
+    struct shared_leader *shared = &w->shared_leader;
+    if (!is_one_time(f) || f->at.min != f->at.max)
+        return;
+    if (shared->node == NODE_NONE || shared->at != f->at.min || shared->found != w->now)
+        *shared = (struct shared_leader){f->at.min, w->now, .node = select_leader(w)};
+    shared->applies = shared->node != NODE_NONE && !f->wait_for_leader;
 }
 
 bool leader_wait_defers(struct world *w, uint32_t spec)

@@ -1,5 +1,6 @@
 #include "sim/faults/schedule/misses.h"
 
+#include "sim/cluster/select_list.h"
 #include "sim/cluster/times.h"
 #include "sim/engine/world_state.h"
 #include "sim/faults/schedule/chaos.h"
@@ -48,7 +49,7 @@ enum fault_miss schedule_why_nobody(const struct world *w, const struct selector
     for (uint32_t i = 0; i < selector->count; i++) {
         const uint32_t kind = selector->items[i].kind;
         const bool needs_leader = kind == SELECTOR_LEADER || kind == SELECTOR_LEADER_REGION;
-        if (needs_leader && select_leader(w) == NODE_NONE)
+        if (needs_leader && select_named_leader(w) == NODE_NONE)
             return schedule_without_leader(w);
     }
     return MISS_NOBODY;

@@ -170,3 +170,41 @@ Test(leader_wait, a_fault_on_a_follower_a_recurring_one_and_one_with_false_do_no
     cr_expect_eq(result->faults[2].miss, MISS_NO_LEADER);
     cr_expect_eq(result->faults[3].miss, MISS_NO_LEADER);
 }
+
+Test(leader_wait, faults_with_the_same_fixed_time_mean_the_same_leader)
+{
+    static const char *const faults[]
+        = {"[{at: 5s, crash: leader}, {at: 5s, isolate: leader_region}]",
+           "[{at: 5s, pause: leader}, {at: 5s, isolate: leader}]",
+           "[{at: 0s, crash: leader}, {at: 0s, isolate: leader}]"};
+    for (size_t i = 0; i < sizeof faults / sizeof *faults; i++) {
+        running_close(&r);
+        running_open(&r,
+                     "duration: 8s\nalgorithm: raft\n"
+                     "cluster: {nodes: 3, regions: {a: [n1], b: [n2], c: [n3]}}\n",
+                     &(struct override){"faults", faults[i]}, 1);
+        const struct run_result *result = running_run(&r, 1);
+        cr_assert_eq(result->fault_count, 2, "%s", faults[i]);
+        cr_expect_eq(result->faults[1].begin, result->faults[0].begin, "%s", faults[i]);
+        cr_expect_eq(result->fault_targets[1], result->fault_targets[0], "%s", faults[i]);
+        cr_expect_eq(result->miss_count, 0, "%s", faults[i]);
+    }
+}
+
+Test(leader_wait, waiting_faults_with_different_times_hit_one_leader_after_the_other)
+{
+    const struct run_result *result
+        = run(RAFT "faults: [{at: 1ms, crash: leader}, {at: 2ms, crash: leader}]");
+    cr_assert_eq(result->fault_count, 2);
+    cr_expect_eq(result->faults[1].begin, result->leaderships[1].begin + 1);
+    cr_expect_eq(result->miss_count, 0);
+}
+
+Test(leader_wait, a_restart_does_not_wait_for_the_successor_of_a_crashed_leader)
+{
+    const struct run_result *result
+        = run(RAFT "faults: [{at: 5s, crash: leader}, {at: 5010ms, restart: leader}]");
+    cr_assert_eq(result->fault_count, 2);
+    cr_expect_eq(result->faults[1].begin, 5010 * MILLISECOND);
+    cr_expect_eq(result->faults[1].target_count, 0);
+}
