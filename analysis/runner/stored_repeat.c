@@ -30,8 +30,12 @@ static enum exit_status refuse(const struct loaded_run *stored)
     fprintf(out, " %" PRId64, stored->id);
     plugin_put_options(out, stored->scenario);
     fputc('\n', out);
-    if (strcmp(run->version, CONCLAVE_VERSION) != 0)
+    if (strcmp(run->version, CONCLAVE_VERSION) != 0) {
+        fputs("  If a default has changed, --set with the old value can bring the run back;\n"
+              "  see analysis/manual/changes.md.\n",
+              out);
         fprintf(out, STORED_REPEAT_USE_VERSION, run->version);
+    }
     fprintf(out, "  For a new run, give the file of the scenario and --seed %" PRIu64 ".\n",
             run->seed);
     (void) fflush(out);
@@ -63,8 +67,7 @@ static enum exit_status try_loaded(struct loaded_run *stored)
 }
 
 /* --set can write down the defaults that the run had. */
-static enum exit_status admit_restored(const struct load_request *request,
-                                       const struct loaded_run *original)
+static enum exit_status admit_restored(const struct load_request *request)
 {
     struct load_request with_own_seed = *request;
     struct loaded_run changed;
@@ -73,7 +76,7 @@ static enum exit_status admit_restored(const struct load_request *request,
     if (status == EXIT_WELL)
         status = try_loaded(&changed);
     if (status == EXIT_WELL && changed.comparison.differs)
-        status = refuse(original);
+        status = refuse(&changed);
     load_stored_free(&changed);
     return status;
 }
@@ -85,7 +88,7 @@ enum exit_status stored_repeat_admit(const struct load_request *request)
     if (status == EXIT_WELL && !stored_text_is_of_this_build(&original.original.run))
         status = try_loaded(&original);
     if (status == EXIT_WELL && original.comparison.differs)
-        status = request->set.count > 0 ? admit_restored(request, &original) : refuse(&original);
+        status = request->set.count > 0 ? admit_restored(request) : refuse(&original);
     load_stored_free(&original);
     return status;
 }

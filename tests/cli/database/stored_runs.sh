@@ -91,8 +91,13 @@ echo '{algorithm: bully, cluster: {nodes: 5}, network: {latency: 20ms..40ms}, du
 ends_with 0 run bully.yaml --set bully.message_delay=1ms --db default.db
 sqlite3 default.db "UPDATE run SET version = '0.14.0', parameters = '{}'"
 ends_with 1 why default.db 1
-says 'bully.message_delay was 1ms and is now' 'version 0.14.0 stored it'
+says 'bully.message_delay was 1ms and is now' 'version 0.14.0 stored it' '--set with the old value' changes.md
 ends_with 1 run default.db 1 --set bully.message_delay=2ms
+says 'bully.message_delay was 1ms and is now 2ms'
+cp default.db rule.db
+sqlite3 rule.db 'UPDATE leadership SET term = term + 1'
+ends_with 1 why rule.db 1 --set bully.message_delay=1ms
+first_line err 'differs from the stored run: version 0.14.0 stored it'
 ends_with 0 run default.db 1 --set bully.message_delay=1ms --json
 is trace_hash "$(sqlite3 default.db 'SELECT trace_hash FROM run')"
 ends_with 0 run default.db 1 --set bully.message_delay=1ms --seeds 8..9
