@@ -190,3 +190,8 @@ omits 'delay:'
 ends_with 0 check calm.yaml --set system=etcd --set etcd.election_timeout=8s..9s
 says 'heartbeat-interval 100 ms' 'election_timeout 8s..9s'
 omits 'election-timeout'
+
+# A store without a region is near to every region, and that can decide a comparison.
+echo '{algorithm: raft, duration: 5s, cluster: {nodes: 3, regions: {a: [n1, n2], b: [n3]}}}' >unplaced.yaml
+ends_with 0 sweep unplaced.yaml --vary algorithm=raft,lease --runs 1 --db unplaced.db
+says 'has the local latency to every region'
