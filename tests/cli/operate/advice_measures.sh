@@ -94,10 +94,12 @@ for goal in 'downtime.max < 5s' 'failover_time.max < 5s' 'elections - hiccup_ele
     is ruling keep
 done
 
-# The runs end before the outage can reach the limit of --for.
-echo '{system: kubernetes, cluster: {nodes: 3}, duration: 1m, faults: [{at: 50s, crash: leader}]}' >s.yaml
+# The runs end before the outage can reach the limit of --for. Only a one-time fault extends them.
+echo '{system: kubernetes, cluster: {nodes: 3}, duration: 1m, faults: [{at: 50s, every: 1m, for: 30s, crash: leader}]}' >s.yaml
 ends_with 1 tune s.yaml --for 'downtime.max > 12s' --json
 is ruling cannot_tell
+ends_with 0 tune s.yaml --set 'faults=[{at: 50s, crash: leader}]' --for 'downtime.max > 12s' --json
+is ruling choose
 
 # A TTL that outlasts the isolation does not help a failover that is too slow already.
 echo '{system: consul_lock, cluster: {nodes: 3}, duration: 200s, faults: [{at: 60s, isolate: leader, for: 60s}]}' >s.yaml
