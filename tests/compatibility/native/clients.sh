@@ -45,7 +45,11 @@ checks 1 run --strict
 says 'No loss was tested, because the client ended at 20.000 s without `done`' 'my last words'
 is_untested "$writes" 'echo done' 'the client reads back only during `settle`' --set settle=0s
 checks 0 check --set settle=0s
-says 'without `settle`, the client never reads its writes back'
+says 'the client never reads its writes back'
+grep -v settle one.yaml >default.yaml
+has_client "$writes" 'echo found 1; echo found 3; echo found 4; echo done'
+ends_with 0 run default.yaml --program trial.yaml --program-timeout 120s --json
+is metrics.unread_writes 0 && is metrics.lost_writes 0
 is_untested "$writes" 'sleep 9.5; echo found 1; sleep 1000' 'The client was still reading'
 is_untested "$writes" 'echo tried 5; echo tried 6; sleep 1000' 'went on writing after SIGTERM'
 checks 1 sweep --seeds 1..2 --strict --db sweep.db
