@@ -73,12 +73,48 @@ static sim_ns last_change(const struct world *world, const struct fault_row *f)
     return end - f->begin < s->duration ? end : f->begin;
 }
 
+static bool ends_process(const struct fault_row *f)
+{
+    return (fault_kinds[f->kind]->effects & (FAULT_CRASHES | FAULT_SHUTS_DOWN)) != 0;
+}
+
 /* Whether the fault does nothing more to the nodes that run. */
 static bool is_over(const struct fault_row *f)
 {
-    const bool ends_process
-        = (fault_kinds[f->kind]->effects & (FAULT_CRASHES | FAULT_SHUTS_DOWN)) != 0;
-    return ends_process || (f->lasts && f->end != SIM_FOREVER);
+    return ends_process(f) || (f->lasts && f->end != SIM_FOREVER);
+}
+
+/* Whether the fault is over, and was too short to cost a healthy leader its role. */
+static bool was_brief(const struct scenario *s, const struct fault_row *f)
+{
+    return f->lasts && f->end != SIM_FOREVER && !ends_process(f)
+           && f->end - f->begin < times_timeout(s);
+}
+
+/* When a one-time fault must have begun to be the cause of the open outage. */
+struct onset {
+    sim_ns earliest, latest;
+};
+
+/* A recurring fault is the cause only if the outage began with it. A brief one explains no more
+ * than its own time, so the rest of the outage has another cause. */
+static struct onset onset_of_outage(const struct world *world)
+{
+    const struct scenario *s = world_scenario(world);
+    const sim_ns down_since = world_down_since(world);
+    struct onset onset = {0, down_since};
+    uint32_t count;
+    const struct fault_row *rows = world_fault_rows(world, &count);
+    for (uint32_t i = 0; i < count; i++) {
+        const struct fault_row *f = &rows[i];
+        if (f->miss != MISS_NONE || is_one_time(s, f->spec) || f->begin != down_since)
+            continue;
+        if (was_brief(s, f))
+            onset.latest = later(onset.latest, f->end);
+        else
+            onset.earliest = down_since;
+    }
+    return onset;
 }
 
 struct late_effects extension_late_effects(const struct world *world)
@@ -92,17 +128,15 @@ struct late_effects extension_late_effects(const struct world *world)
     /* Most runs end with one usable leader, a timeout after their faults. They pay nothing. */
     const bool is_at_rest = down_since == TIME_NONE && world_leader_count(world) == 1;
     const sim_ns rest_time = sim_add(times_timeout(s), write_time(s));
+    const struct onset onset = onset_of_outage(world);
     uint32_t count;
     const struct fault_row *rows = world_fault_rows(world, &count);
     for (uint32_t i = 0; i < count; i++) {
         const struct fault_row *f = &rows[i];
-        const bool precedes_outage = down_since != TIME_NONE && f->begin <= down_since;
-        if (f->miss != MISS_NONE)
+        if (f->miss != MISS_NONE || !is_one_time(s, f->spec))
             continue;
-        if (!is_one_time(s, f->spec)) {
-            late.has_outage &= !precedes_outage; /* the newest fault before it is its cause */
-            continue;
-        }
+        const bool precedes_outage
+            = down_since != TIME_NONE && onset.earliest <= f->begin && f->begin <= onset.latest;
         const sim_ns change = last_change(world, f), shown = sim_add(change, effect_time);
         late.has_outage |= precedes_outage && down_since <= shown;
         if (shown > end && !(is_at_rest && is_over(f) && sim_add(change, rest_time) <= end))

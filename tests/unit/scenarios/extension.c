@@ -71,6 +71,22 @@ Test(extension, a_fault_as_long_as_the_run_lasts_through_the_extension)
     cr_expect_eq(result->faults[0].end, result->ended_at);
 }
 
+Test(extension, a_harmless_recurring_fault_does_not_hide_an_open_outage)
+{
+    static const char *const scenarios[] = {
+        LEASE "faults: [{at: 54s, crash: leader}, {every: 2s, for: 10ms, pause: follower}]",
+        LEASE "faults: [{at: 54s, crash: leader}, {every: 54s, for: 20s, slow: follower}]",
+        LEASE "faults: [{at: 54005ms, crash: all, for: 9s}, {every: 2s, for: 10ms, pause: all}]",
+        LEASE "faults: [{at: 47s, for: 50s, loss: 95%, from: leader, to: store}]\n"
+              "hiccups: [{every: 2s, for: 10ms, pause: all}]",
+    };
+    for (size_t i = 0; i < sizeof scenarios / sizeof *scenarios; i++) {
+        const struct run_result *result = run(scenarios[i]);
+        cr_expect_gt(result->ended_at, 60 * SECOND, "%s", scenarios[i]);
+        cr_expect_not(result->outages[result->outage_count - 1].open, "%s", scenarios[i]);
+    }
+}
+
 Test(extension, other_runs_end_as_written)
 {
     static const char *const scenarios[] = {
