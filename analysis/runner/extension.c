@@ -129,6 +129,7 @@ struct late_effects extension_late_effects(const struct world *world)
     const bool is_at_rest = down_since == TIME_NONE && world_leader_count(world) == 1;
     const sim_ns rest_time = sim_add(times_timeout(s), write_time(s));
     const struct onset onset = onset_of_outage(world);
+    const sim_ns overlap_since = world_overlap_since(world);
     uint32_t count;
     const struct fault_row *rows = world_fault_rows(world, &count);
     for (uint32_t i = 0; i < count; i++) {
@@ -139,10 +140,14 @@ struct late_effects extension_late_effects(const struct world *world)
             = down_since != TIME_NONE && onset.earliest <= f->begin && f->begin <= onset.latest;
         const sim_ns change = last_change(world, f), shown = sim_add(change, effect_time);
         late.has_outage |= precedes_outage && down_since <= shown;
+        /* An overlap that has outlasted the effects of a fault that stays will not end. */
+        const bool may_end = f->end != SIM_FOREVER || shown > end;
+        late.has_overlap |= overlap_since != TIME_NONE && f->begin <= overlap_since
+                            && overlap_since <= shown && may_end;
         if (shown > end && !(is_at_rest && is_over(f) && sim_add(change, rest_time) <= end))
             late.until = later(late.until, shown);
     }
-    if (late.has_outage)
+    if (late.has_outage || late.has_overlap)
         late.until = later(late.until, end);
     return late;
 }
@@ -165,6 +170,9 @@ bool extension_looks_on(struct look_ahead *look, const struct world *world, sim_
         return true;
     }
     *until = sim_add(now, times_timeout(s) / LOOKS_PER_TIMEOUT + 1);
+    const sim_ns overlap_since = world_overlap_since(world);
+    if (look->late.has_overlap && overlap_since != TIME_NONE && overlap_since < scenario_end(s))
+        return true;
     if (!look->late.has_outage)
         return false;
     if (world_down_since(world) != TIME_NONE) {
@@ -179,24 +187,31 @@ bool extension_looks_on(struct look_ahead *look, const struct world *world, sim_
 
 /* ---- What it has found ----------------------------------------------------------------------- */
 
-/* Split brain that the run shows already is no reason to go on. */
-static bool has_late_split_brain(const struct run_result *r, const struct problems *late,
-                                 sim_ns end)
+/* The overlap that the scenario's end cuts in two; or NULL. */
+static const struct overlap_row *cut_overlap(const struct run_result *r, sim_ns end)
 {
     for (uint32_t i = 0; i < r->overlap_count; i++)
-        if (r->overlaps[i].is_split_brain && r->overlaps[i].begin < end && r->overlaps[i].end > end)
-            return false;
-    return problems_have(late, PROBLEM_SPLIT_BRAIN);
+        if (r->overlaps[i].begin < end && r->overlaps[i].end > end)
+            return &r->overlaps[i];
+    return NULL;
 }
 
 sim_ns extension_end(const struct late_effects *late, const struct run_record *ahead)
 {
     const sim_ns written = scenario_end(ahead->scenario);
     const struct problems after = problems_of(ahead, written);
+    const struct overlap_row *cut = cut_overlap(&ahead->result, written);
+    const bool cuts_split_brain = cut != NULL && cut->is_split_brain;
+    /* Split brain that the run shows already is no reason to go on if it recurs or never ends. */
+    const bool hides_split_brain = cuts_split_brain ? late->has_overlap && !cut->open
+                                                    : problems_have(&after, PROBLEM_SPLIT_BRAIN);
+    const bool never_rests = problems_end_in_outage(ahead) || (cut != NULL && cut->open);
     sim_ns end = written;
     if (problems_have(&after, PROBLEM_VIOLATION) || problems_have(&after, PROBLEM_LOST_WRITES)
-        || has_late_split_brain(&ahead->result, &after, written))
-        end = problems_end_in_outage(ahead) ? late->until : ahead->result.ended_at;
+        || hides_split_brain)
+        end = never_rests ? late->until : ahead->result.ended_at;
+    if (cuts_split_brain && hides_split_brain)
+        end = later(end, cut->end + 1);
     const sim_ns recovery = problems_recovery(ahead, written);
     if (late->has_outage && recovery != TIME_NONE)
         end = later(end, recovery + 1);

@@ -1,7 +1,7 @@
-/* Extends a run whose end would hide what a one-time fault causes: an outage that is still open, or
- * split brain, a violation or lost writes after the end. No fault begins in the extension, and one
- * whose `for` is at least `duration` stays. Everything else is as in any run, so rows, trace and
- * hash agree. The rules are in manual/ci.md.
+/* Extends a run whose end would hide what a one-time fault causes: an outage or split brain that is
+ * still open, or split brain, a violation or lost writes after the end. No fault begins in the
+ * extension, and one whose `for` is at least `duration` stays. Everything else is as in any run, so
+ * rows, trace and hash agree. The rules are in manual/ci.md.
  *
  * A world cannot be copied. So if a fault is late, a second world repeats the run, and looks ahead.
  * worker_run() does all this; what it does not cover is left to tail.h. */
@@ -26,6 +26,7 @@ sim_ns extension_decision_time(const struct scenario *s);
 struct late_effects {
     sim_ns until; /* they have shown by then; 0: there are none, and the run needs no look ahead */
     bool has_outage; /* of a one-time fault, and open */
+    bool has_overlap; /* likewise; it may be split brain */
 };
 
 /* For a world at extension_decision_time(). */

@@ -4,6 +4,7 @@
 #include "sim/faults/schedule/lengths.h"
 #include "sim/observe/clients.h"
 #include "sim/observe/collector.h"
+#include "sim/observe/handover.h"
 
 bool scenario_has_open_end(const struct scenario *s)
 {
@@ -40,6 +41,11 @@ sim_ns world_down_since(const struct world *w)
         return failing_since;
     const sim_ns begin = outages[count - 1].begin;
     return failing_since != TIME_NONE && failing_since < begin ? failing_since : begin;
+}
+
+sim_ns world_overlap_since(const struct world *w)
+{
+    return handover_overlap_since(w->collector);
 }
 
 uint32_t world_leader_count(const struct world *w)

@@ -15,6 +15,8 @@ uint64_t world_event_count(const struct world *w);
 sim_ns world_fault_ends_at(const struct world *w, const struct fault_row *row);
 /* The begin of the outage or write outage that is open now; or TIME_NONE. */
 sim_ns world_down_since(const struct world *w);
+/* The begin of the overlap of leaders that is open now; or TIME_NONE. */
+sim_ns world_overlap_since(const struct world *w);
 /* The members that take themselves for the leader, also paused ones. */
 uint32_t world_leader_count(const struct world *w);
 

@@ -53,6 +53,14 @@ static struct overlap_row *last_row(const struct collector *c)
     return (struct overlap_row *) c->overlaps + (c->overlap_count - 1);
 }
 
+sim_ns handover_overlap_since(const struct collector *c)
+{
+    if (c->effective < 2)
+        return TIME_NONE;
+    const bool has_row = c->overlap_count > 0 && last_row(c)->end == c->since;
+    return has_row ? last_row(c)->begin : c->since;
+}
+
 static bool have_same_leaders(const struct overlap_row *a, const struct overlap_row *b)
 {
     if (a->older == b->older)

@@ -23,4 +23,7 @@ void handover_note_lost_message(struct collector *c);
 bool handover_is_late_write(const struct collector *c, const struct world *w,
                             const struct record *write);
 
+/* The begin of the open overlap, which may have no row yet; or TIME_NONE. */
+sim_ns handover_overlap_since(const struct collector *c);
+
 #endif

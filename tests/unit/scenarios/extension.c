@@ -7,6 +7,7 @@
 static struct running r;
 
 #define LEASE "algorithm: lease\ncluster: {nodes: 3}\nduration: 60s\n"
+#define BULLY "algorithm: bully\nfailure_timeout: 1s\ncluster: {nodes: 3}\nduration: 10s\n"
 #define RAFT "algorithm: raft\ncluster: {nodes: 3}\nduration: 10s\n"
 
 static const struct run_result *run(const char *yaml)
@@ -29,6 +30,32 @@ Test(extension, a_leader_that_resumes_after_the_end_causes_split_brain_in_the_ru
     cr_expect_eq(result->faults[0].end, 65 * SECOND);
     cr_expect_eq(running_metric(&r, "split_brain"), 1);
     cr_expect_not(result->overlaps[result->overlap_count - 1].open);
+}
+
+Test(extension, open_split_brain_counts_whole)
+{
+    (void) run(LEASE "faults: [{at: 20s, for: 30s, pause: leader}]");
+    const double whole = running_metric(&r, "leader_overlap_time");
+    (void) run(LEASE "faults: [{at: 20s, for: 39s, pause: leader}]");
+    cr_expect_float_eq(running_metric(&r, "leader_overlap_time"), whole, 0.1);
+    (void) run(BULLY "faults: [{at: 5s, for: 8s, isolate: leader}]");
+    cr_expect_gt(running_metric(&r, "leader_overlap_time"), 6);
+}
+
+Test(extension, split_brain_that_recurs_or_never_ends_is_cut_off)
+{
+    static const char *const scenarios[] = {
+        BULLY "faults: [{at: 2s, isolate: leader}]",
+        BULLY "faults: [{at: 8s, isolate: leader}]",
+        BULLY "faults: [{at: 5s, for: 8s, crash: n1}, {at: 5s, isolate: leader}]",
+        BULLY "faults: [{every: 6s, for: 5s, isolate: leader}, {at: 9s, for: 2s, slow: n1}]",
+    };
+    for (size_t i = 0; i < sizeof scenarios / sizeof *scenarios; i++) {
+        const struct run_result *result = run(scenarios[i]);
+        cr_expect_eq(result->ended_at, 10 * SECOND, "%s", scenarios[i]);
+        cr_assert_gt(result->overlap_count, 0, "%s", scenarios[i]);
+        cr_expect(result->overlaps[result->overlap_count - 1].open, "%s", scenarios[i]);
+    }
 }
 
 Test(extension, an_open_outage_counts_whole_but_shares_refer_to_the_duration)
