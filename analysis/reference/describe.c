@@ -15,6 +15,7 @@
 #include "analysis/reference/systems.h"
 #include "analysis/reference/techniques.h"
 #include "analysis/reference/topics.h"
+#include "analysis/runner/extension.h"
 #include "analysis/runner/load.h"
 #include "analysis/runner/shipped.h"
 #include "scenarios/language/expression/metric_hint.h"
@@ -215,6 +216,10 @@ static void describe_metric(const struct metric_info *m)
     text_print_sentence(m->about);
     text_line("");
     text_print(m->definition, 0, 94);
+    if (extension_leaves_out(m))
+        text_print("If a late fault extends a run beyond `duration`, this metric leaves out the "
+                   "extension. Counts and times include it.",
+                   0, 94);
 }
 
 static void describe_property(const struct property_info *p)

@@ -171,6 +171,10 @@ bool case_describe(struct run_sums *sums, bool is_brief, struct suite_case *c,
 
     c->summary_heading = summary_title(arena, scenario);
     c->heading = screen_heading(arena, scenario, c->seeds.first, c->seeds.first + c->runs - 1);
+    if (sums->extended > 0)
+        c->heading = arena_format(
+            arena, "%s\n%s extended beyond %s to show the effects of a fault.", c->heading,
+            phrase_counted(sums->extended, "run").text, phrase_time(scenario_end(scenario)).text);
     c->summary = problem_table_of(arena, &scenario->wording, &sums->problems, &sums->summary);
     c->caveats = caveats_of_invariants(arena, &c->summary.excused);
     if (c->outcome == SUITE_PASSED) {

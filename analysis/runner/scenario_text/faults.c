@@ -264,7 +264,9 @@ static const char *length_of(const struct model *m, const struct fault_spec *f)
     if (!fault_is_cut_short(s, f))
         return TEXT(m, duration == FAULT_ONE_BY_ONE ? ", each down for %s" : " for %s", each);
     if (fault_may_outlast_duration(s, f))
-        return TEXT(m, " for %s, or until the run ends", each);
+        return TEXT(m, " for %s (the run goes on if its end would hide a problem)", each);
+    if (scenario_has_open_end(s) && duration != FAULT_ONE_BY_ONE)
+        return TEXT(m, " until the run ends, not for %s", each);
     const sim_ns latest = f->wait_for_leader ? s->duration : f->at.max;
     const struct sim_range left = {s->duration - latest, s->duration - f->at.min};
     if (duration != FAULT_ONE_BY_ONE)

@@ -126,6 +126,8 @@ modelled '{at: 5s, for: 1s, partition: [all, store]}' '2 groups for 1 s: all mem
 modelled '{at: 5s, for: 1s, partition: [[leader, store], follower]}' 'No errors.'
 modelled '{at: 5s, for: 1s, partition: [n1, [n2, n3]]}' 'n1 | n2 n3 | the spares n4 n5' --set 'cluster={nodes: 3, spares: 2}'
 modelled '{at: 30s, for: 10s, rolling_restart: all}' 'each down for 10 s; cut short after 30 s of 90 s'
+modelled '{at: 55s, for: 10s, pause: leader}' 'the run goes on'
+modelled '{at: 55s, for: 1h, pause: leader}' 'until the run ends'
 modelled '{at: 5s, crash: n1}' 'down until the end'
 modelled '{at: 5s, crash: n1}, {at: 9s, restart: n1}' 'down until a `restart` or `settle`' --set settle=9s
 modelled '{at: 5s, for: 1s, crash: c}' '`crash` has no target' --set 'cluster.regions={a: [n1, n2, n3, n4, n5], c: store}'

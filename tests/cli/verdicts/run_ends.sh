@@ -35,6 +35,7 @@ ends_with 1 run small.yaml --json
 
 # ---- A one-time fault extends the run, and all commands see the same run ----
 ends_with 1 run "$cases/fail/pause-ends-too-late.yaml" --seed 1 --db extended.db && says 'Extended beyond'
+ends_with 1 run "$cases/fail/pause-ends-too-late.yaml" --runs 2 && says '2 runs extended'
 ends_with 0 replay extended.db 1
 ends_with 0 why extended.db 1 && says 'split brain'
 [ "$(sqlite3 extended.db 'SELECT duration_ns - extension_ns FROM run, conclave_summary')" = 120000000000 ] \
