@@ -192,6 +192,15 @@ static void note_summary(const struct running *x, const struct run_record *recor
     cell->leader = cell->problems.runs == 0 || leader == cell->leader ? leader : NODE_NONE;
 }
 
+/* A fault that has waited for a late start can hit one of the start's several leaders. */
+static bool has_untested_faults(const struct run_result *r)
+{
+    for (uint32_t i = 0; i < r->miss_count; i++)
+        if (r->misses[i].reason == MISS_STARTING)
+            return true;
+    return faults_precede_leaders(r);
+}
+
 static uint64_t faults_met_by(const struct run_record *record)
 {
     uint64_t bits = 0;
@@ -226,7 +235,7 @@ static bool add_run(void *context, const struct run_record *record)
         return false;
 
     cell->seconds += (double) record->result.ended_at / 1e9;
-    cell->unled_runs += faults_precede_leaders(&record->result);
+    cell->unled_runs += has_untested_faults(&record->result);
     struct problems all = cell->problems;
     const struct problems own = problems_of(record, 0);
     cell->lacks_store |= problems_have(&own, PROBLEM_STAYS_DOWN) && record->has_lost_store;

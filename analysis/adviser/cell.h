@@ -28,7 +28,7 @@ struct cell {
     struct seeds seeds;      /* of its runs */
     uint64_t events;         /* that they have cost */
     double seconds;          /* that they have simulated */
-    uint64_t unled_runs;     /* in which every fault began before the first leader */
+    uint64_t unled_runs;     /* whose faults began before the cluster had agreed on a leader */
     uint64_t unexcused_runs; /* with clearly long outages, but no failover that had to be */
     bool lacks_store;        /* a run stays down because the store has lost its quorum */
     uint64_t digest;      /* of the first runs: it differs if a change has had any effect on them */
