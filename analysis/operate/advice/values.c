@@ -52,6 +52,15 @@ static void correct_by_runs(const struct adviser *a, struct candidate_values *f)
         = fmax(f->stalls.of[PROBLEM_OUTAGE], problems_time_down(runs) / seconds * YEAR_SECONDS);
 }
 
+/* Without the budget for its own trials, a crash may still be known to leave the cluster down. */
+static void complete_crash(struct candidate_values *f)
+{
+    const struct problems *crashes = &candidate_cell(f->candidate, COLUMN_CRASH)->problems;
+    const bool stays_down = 2 * crashes->of[PROBLEM_STAYS_DOWN].runs > crashes->runs;
+    if (!crash_is_known(&f->crash) && stays_down)
+        f->crash = (struct crash){*crashes, .median = INFINITY, .bound = INFINITY};
+}
+
 static bool measure(struct adviser *a, struct candidate_values *f, struct failure *failure)
 {
     const struct advice_table *t = &a->table;
@@ -63,6 +72,7 @@ static bool measure(struct adviser *a, struct candidate_values *f, struct failur
     a->runs += testbed.runs;
     testbed_close(&testbed);
     correct_by_runs(a, f);
+    complete_crash(f);
     /* The measured lengths are rounded down, and the user's own length has had its own test. */
     const struct count stall = rule_count(t, f->candidate, a->stall_column, SYMPTOM_STALL);
     for (unsigned i = 0; i < STALL_TYPE_COUNT && stall.runs > 0; i++) {
