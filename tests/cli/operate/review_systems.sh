@@ -88,7 +88,7 @@ verdict change
 change_has etcd.election-timeout optional 0
 
 # A guard that the algorithm does not have prevents no split brain.
-review 0 quickstart --set algorithm=bully --set cluster.nodes=2 --set faults=[] --json
+review 0 quickstart --set algorithm=bully --set workload.guard=quorum --set cluster.nodes=2 --set faults=[] --json
 answers split_brain by_timing
 
 # The output of a status command is no configuration.
