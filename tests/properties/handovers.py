@@ -91,7 +91,7 @@ def stop(cluster: Cluster) -> Iterator[Check]:
     # In Garcia-Molina's invitation, each node that loses its coordinator first leads a group of its own.
     if cluster.algorithm.name == "invitation" and not cluster.options.get("require_majority"):
         return
-    result, text = cluster.run({"stop": "leader"})
+    result, text = cluster.run({"stop": "leader", "wait_for_leader": False})
     begin = result["faults"][0]["begin_ns"]
     if result["faults"][0]["hit"] and won_since(result, begin):
         for first, second in combinations(result["leaderships"], 2):

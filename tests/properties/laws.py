@@ -92,11 +92,16 @@ def same_trace(case: Case) -> Iterator[Check]:
 
 def idle_fault(case: Case) -> Iterator[Check]:
     """A fault without a target changes nothing."""
-    idle = [row for row in case.result["faults"] if not row["hit"] and not row["target"]]
-    for fault in case.scenario["faults"]:
-        at = milliseconds(fault["at"]) * MS
+    begins = {row["begin_ns"] for row in case.result["faults"]}
+    for waiting in case.scenario["faults"]:
+        at = milliseconds(waiting["at"]) * MS
+        if "leader" not in waiting.values() or "when" in waiting or at in begins:
+            continue
+        fault = {**waiting, "wait_for_leader": False}
+        missed = Case(case.program, replaced(case.scenario, waiting, fault))
+        idle = [row for row in missed.result["faults"] if not row["hit"] and not row["target"]]
         if any(fault.get(row["kind"]) == "leader" and row["begin_ns"] == at for row in idle):
-            yield case.agrees_with(replaced(case.scenario, fault))
+            yield missed.agrees_with(replaced(missed.scenario, fault))
 
 
 def halves(case: Case) -> Iterator[Check]:
@@ -132,16 +137,20 @@ def longer_run(case: Case) -> Iterator[Check]:
     """A longer run keeps the closed rows of a shorter one, and at least its problems."""
     duration = ms(milliseconds(case.scenario["duration"]) * 0.65)  # just after the last fault can begin
     short = case.run({**case.scenario, "duration": duration})
+    # If the short run goes on to show the effects of a fault, no new fault begins there, unlike in the longer one.
+    end = milliseconds(duration) * MS
+    early = {table: [row for row in short[table] if all((row[key] or 0) <= end for key in row if key.endswith("_ns"))]
+             for table in ("elections", "outages", "leaderships")}
     # A majority can still come to follow the last winner, even if another election has begun.
-    last_won = [row for row in short["elections"] if row["outcome"] == "won"][-1:]
+    last_won = [row for row in early["elections"] if row["outcome"] == "won"][-1:]
     unfinished = [row for row in last_won if row["recognized_ns"] is None]
-    closed = {"elections": [row for row in short["elections"][:-1] if row not in unfinished],
-              "outages": [row for row in short["outages"] if not row["open"]],
-              "leaderships": [row for row in short["leaderships"] if row["end_reason"] != "run_ended"]}
+    closed = {"elections": [row for row in early["elections"][:-1] if row not in unfinished],
+              "outages": [row for row in early["outages"] if not row["open"]],
+              "leaderships": [row for row in early["leaderships"] if row["end_reason"] != "run_ended"]}
     for table, rows in closed.items():
         for row in rows:
             yield row in case.result[table], f"only a run of {duration} has {row}"
-    for name in CUMULATIVE_METRICS:
+    for name in CUMULATIVE_METRICS if short["duration_ns"] <= end else []:
         yield (short["metrics"][name] or 0) <= (case.metrics[name] or 0), f"a run of {duration} has more {name}"
 
 
