@@ -53,9 +53,13 @@ static bool ends_wait(const struct world *w, const struct fault_spec *f)
                               : select_leader(w) != NODE_NONE;
 }
 
-/* The machine of a killed leader can still serve, but the selector `leader` does not find it. */
-static bool has_leader(const struct world *w, const struct fault_spec *f)
+/* The machine of a killed leader can still serve, but the selector `leader` does not find it.
+ * A second leader of the start can appear between the end of a wait and the fault. */
+static bool has_leader(const struct world *w, uint32_t spec)
 {
+    const struct fault_spec *f = &w->scenario->faults[spec];
+    if (misses_is_waiting(w, spec) && elections_start_is_contested(w->elections))
+        return false;
     return select_named_leader(w) != NODE_NONE && (!f->wait_for_leader || ends_wait(w, f));
 }
 
@@ -77,7 +81,7 @@ bool leader_wait_defers(struct world *w, uint32_t spec)
     if (spec >= w->scenario->fault_count) /* of `chaos` or `hiccups` */
         return false;
     const struct fault_spec *f = &w->scenario->faults[spec];
-    if (!can_wait(f) || has_leader(w, f))
+    if (!can_wait(f) || has_leader(w, spec))
         return false;
     misses_note_wait(w, spec);
     uint32_t *waiting = world_append(w, &w->leader_waits, sizeof *waiting);

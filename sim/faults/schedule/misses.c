@@ -239,6 +239,12 @@ void misses_note_wait(struct world *w, uint32_t spec)
     m->at = w->now;
 }
 
+bool misses_is_waiting(const struct world *w, uint32_t spec)
+{
+    const struct miss_row *m = &w->misses[row_of(w->scenario, spec)];
+    return m->reason == MISS_NO_USABLE_LEADER && m->hit == 0 && m->missed == 0;
+}
+
 bool misses_comes_too_early(const struct world *w, const struct fault_spec *spec)
 {
     const struct selector *target = &spec->arguments.target;

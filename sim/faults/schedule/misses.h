@@ -23,6 +23,8 @@ bool misses_comes_too_early(const struct world *w, const struct fault_spec *spec
 void misses_note_shortfall(struct world *w, enum fault_miss reason);
 /* A written fault waits for a leader. That is why it is missed, if no occurrence ever begins. */
 void misses_note_wait(struct world *w, uint32_t spec);
+/* Whether it has waited, and none of its occurrences has begun since. */
+bool misses_is_waiting(const struct world *w, uint32_t spec);
 /* Counts an occurrence that has begun. An omitted one stays a hit, whatever follows. */
 void misses_count(struct world *w, struct fault_row *row, bool is_too_early, bool is_omitted);
 /* The fault of this number (as record.fault) has met a message, or its node starts again. Only
