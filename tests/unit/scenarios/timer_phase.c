@@ -43,8 +43,8 @@ Test(timer_phase, a_crash_at_a_fixed_time_has_the_failovers_of_one_at_a_random_t
         "algorithm: bully\nfailure_timeout: 5s\nbully: {require_majority: true}",
         "algorithm: ring\nfailure_timeout: 5s",
         "algorithm: hirschberg_sinclair\nfailure_timeout: 5s",
-        "algorithm: viewstamped_replication\n"
-        "viewstamped_replication: {commit_interval: 1s, view_change_timeout: 5s}",
+        ("algorithm: viewstamped_replication\n"
+         "viewstamped_replication: {commit_interval: 1s, view_change_timeout: 5s}"),
         "algorithm: ballot_leader_election\nballot_leader_election: {heartbeat_delay: 1s}",
         "algorithm: health_check",
         "algorithm: lock",
