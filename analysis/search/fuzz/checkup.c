@@ -178,7 +178,13 @@ static bool has_unseen_outage(const struct run_result *r)
     return false;
 }
 
-/* A leader that needs nobody stays usable while it is isolated, but not for the other nodes. */
+static bool needs_nobody(const struct target *t)
+{
+    return t->kind >= TARGET_SERVER && needs_of(t->base).what == NEEDS_NOBODY;
+}
+
+/* A leader that needs nobody keeps its role while it is isolated. The others may elect a successor
+ * without a line that says so, or never suspect it; neither violates a property. */
 static void judge_succession(struct trial *trial, const struct run_record *record)
 {
     const struct run_result *r = &record->result;
@@ -246,6 +252,12 @@ static void judge_step(struct trial *trial, const struct checkup *c, struct chec
         trial->row.is_open = false;
         return;
     }
+    const struct run_result *r = &record->result;
+    if (is_of_leader && c->row_count == TEST_ISOLATE_LEADER && needs_nobody(t) && r->fault_count > 0
+        && r->faults[0].end >= r->ended_at) {
+        judge_succession(trial, record);
+        return;
+    }
     const char *doubt
         = is_of_leader ? doubt_missing_leader(trial, t, record) : suspect_hidden_role(record);
     if (doubt != NULL) {
@@ -287,17 +299,16 @@ static void judge_pass(struct trial *trial, const struct checkup *c,
 {
     const enum checkup_test test = c->row_count;
     const struct target *t = c->target;
-    const bool needs_nobody = t->kind >= TARGET_SERVER && needs_of(t->base).what == NEEDS_NOBODY;
     if (test == TEST_START && hides_step_downs(t))
         decide(trial, CHECKUP_NOTE, NULL,
                "without a pattern `steps_down`, no test checks agreement");
     else if (test == TEST_CRASH_LEADER && t->failovers.dead_peer != NULL)
         decide(trial, CHECKUP_NOTE, NULL, t->failovers.dead_peer);
-    else if (test == TEST_ISOLATE_LEADER && needs_nobody)
+    else if (test == TEST_ISOLATE_LEADER && needs_nobody(t))
         judge_succession(trial, record);
     else if (!hides_step_downs(t) && availability_note(test, record) != NULL)
         decide(trial, CHECKUP_NOTE, NULL, availability_note(test, record));
-    if (hides_step_downs(t) && !needs_nobody && has_unseen_outage(&record->result)) {
+    if (hides_step_downs(t) && !needs_nobody(t) && has_unseen_outage(&record->result)) {
         if (trial->row.result == CHECKUP_OK)
             decide(trial, CHECKUP_NOTE, NULL,
                    "a leader is deposed; without `steps_down`, that outage is not measured");

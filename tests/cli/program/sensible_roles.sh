@@ -47,7 +47,7 @@ inside my_greeter.yaml matches 'steps_down: .*entering follower' && inside my_gr
 # A call to a port that is no peer's excuses nothing.
 fuzzes 1 './greeter {1..3} never-suspects sends-metrics re-elects' --leads 'am the leader' --steps-down 'steps down' --json
 row 'crash leader' fail && is bug.check no_leader && holds "j ->> '\$.checkup[1].longest_outage_ns' >= 300e9"
-row 'isolate leader' fail # its own re-election is no takeover
+holds "j ->> '\$.not_checked' LIKE '%isolate leader%'" # its own re-election is no takeover
 # These nodes do fail over, but only name the successor.
 fuzzes 2 './greeter {1..3} names-successor' --leads 'am the leader' --json
 row 'crash leader' note && is bug ''
