@@ -51,13 +51,18 @@ build/core_with_operate import --system etcd -o "$work/etcd.yaml"
 build/core_alone check "$work/etcd.yaml"
 build/core_with_real_code describe go_module
 
-# Without the parsers of configurations, an output replaces only Conclave's own kinds of files.
+# An output replaces only an earlier output of its kind. That rule needs no optional part.
+keeps_file() { # a command
+    local said status=0
+    said=$("$@" 2>&1) || status=$?
+    [[ $status = 2 && $said == *"would replace"* ]] || die "$*: status $status: $said"
+}
 printf 'tickTime=2000\ninitLimit=10\nsyncLimit=5\n' | tee "$work/zoo.cfg" >"$work/original"
 ln -s zoo.cfg "$work/link.svg"
 for program in build/core_{alone,with_real_code}; do
-    names_option CONCLAVE_OPERATE "$program" report "$work/demo/three.db" -o "$work/zoo.cfg"
-    names_option CONCLAVE_OPERATE "$program" run quickstart --trace "$work/zoo.cfg"
-    names_option CONCLAVE_OPERATE "$program" timeline quickstart -o "$work/link.svg"
+    keeps_file "$program" report "$work/demo/three.db" -o "$work/zoo.cfg"
+    keeps_file "$program" run quickstart --trace "$work/zoo.cfg"
+    keeps_file "$program" timeline quickstart -o "$work/link.svg"
     ! "$program" run quickstart --db "$work/zoo.cfg" &>/dev/null || die "$program takes a configuration for a database"
     cmp "$work/zoo.cfg" "$work/original"
     # The second program finds the outputs of the first.
