@@ -21,6 +21,7 @@ enum {
     LOST_WRITES,
     ALLOWS_SPLIT_BRAIN,
     ALLOWS_LOST_WRITES,
+    ALLOWS_DOUBLE_GRANTS,
     HAS_SAFETY,
     LIVENESS,
     LIVENESS_TIME,
@@ -188,7 +189,7 @@ struct problem_sums stored_sums_next(struct stored_sums *reader, int64_t run, ui
         .runs_checking_writes = !row_is_null(row, LOST_WRITES),
         .lost_writes = counted(row, LOST_WRITES, seed),
         .allows_split_brain = row_number(row, ALLOWS_SPLIT_BRAIN) != 0,
-        .allows_double_grants = row_number(row, DOUBLE_GRANTS) > 0,
+        .allows_double_grants = row_number(row, ALLOWS_DOUBLE_GRANTS) != 0,
         .allows_lost_writes = row_number(row, ALLOWS_LOST_WRITES) != 0};
     problem_sums_cover(&p, coverage_at(row));
     p.excused = stored_invariants_next(&reader->excused, run, seed);

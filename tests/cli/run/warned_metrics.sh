@@ -38,7 +38,11 @@ faults: [{every: 15s..20s, for: 5s, crash: leader}]
 END
 ends_with 0 run lock.yaml --runs 5 --set 'expect=[split_brain == 0]'
 matches '^WARN +double_grants ' && says 'double_grants == 0' && omits '^WARN +split_brain'
-ends_with 1 run lock.yaml --runs 5 --set 'expect=[double_grants == 0]'
+ends_with 0 sweep lock.yaml --runs 5 --db allowed.db && says 'add `double_grants == 0`'
+for command in run sweep; do
+    ends_with 1 $command lock.yaml --runs 5 --set 'expect=[double_grants == 0]' --db $command.db
+    omits 'add `double_grants == 0`'
+done
 ends_with 0 run lock.yaml --runs 5 --set workload.new_leader=waits && omits double_grants
 ends_with 0 sweep lock.yaml --vary workload.new_leader=waits,grants --runs 40 --json
 is choice workload.new_leader=waits
