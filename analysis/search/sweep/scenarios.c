@@ -5,6 +5,7 @@
 #include "analysis/base/array.h"
 #include "analysis/runner/warnings.h"
 #include "scenarios/language/read/extends.h"
+#include "scenarios/language/read/sections.h"
 #include "scenarios/language/read/variants.h"
 #include "scenarios/language/text/yaml_path.h"
 
@@ -128,6 +129,28 @@ static enum exit_status want(struct variant_choice *s, const char *name)
                     files->all[0].request.label);
 }
 
+/* Those KEY=VALUE that name no option of an algorithm or a system. */
+static struct text_list without_options(struct arena *arena, struct text_list changes)
+{
+    struct name_list kept = {0};
+    for (unsigned i = 0; i < changes.count; i++) {
+        const char *change = changes.texts[i];
+        if (!section_is_known(arena_text(arena, change, strcspn(change, ".="))))
+            name_list_add(arena, &kept, change);
+    }
+    return list_of(arena, kept);
+}
+
+/* The file is planned only for its titles and texts, by which its stored runs are known. Options
+ * and --each-fault change neither, and need to suit only the files that run. */
+static void leave_out(struct arena *arena, struct swept_file *f)
+{
+    f->is_left_out = true;
+    f->request.each_fault = false;
+    f->request.load.set = without_options(arena, f->request.load.set);
+    f->request.vary = without_options(arena, f->request.vary);
+}
+
 /* Gives the file the wanted ones of its own variants, in the order of the command line. */
 static void select_in_file(const struct variant_choice *s, struct swept_file *f,
                            struct name_list *whole)
@@ -146,7 +169,8 @@ static void select_in_file(const struct variant_choice *s, struct swept_file *f,
             name_list_add(arena, &own, name + strlen(prefix));
     }
     f->request.variants = list_of(arena, own);
-    f->is_left_out = own.count == 0;
+    if (own.count == 0)
+        leave_out(arena, f);
 }
 
 static enum exit_status select_variants(struct swept_files *files)
@@ -184,7 +208,8 @@ static enum exit_status plan_file(struct swept_files *files, struct swept_file *
     struct plan *plan = f->is_left_out ? &files->left_out : &files->plan;
     const enum exit_status status
         = (plan->variant_count == 0 ? plan_make : plan_add_file)(&f->request, &f->loaded, plan);
-    f->end = f->request.each_fault ? files->plan.undivided_count : files->plan.variant_count;
+    const struct plan *runs = &files->plan; /* only --each-fault makes undivided scenarios */
+    f->end = runs->undivided_count > 0 ? runs->undivided_count : runs->variant_count;
     return status;
 }
 

@@ -89,6 +89,20 @@ write two.yaml 'runs: 2'
 ends_with 0 sweep a.yaml two.yaml --variant two --db two.db
 [ "$(rows two.db | wc -l)" = 2 ] || fail "not the file's own runs"
 
+# Nor must it have the algorithm whose options change, or faults to divide. Its runs stay.
+write raft.yaml 'faults: [{at: 500ms, crash: leader}]'
+printf '%s\n' 'algorithm: bully' 'duration: 1s' 'cluster: {nodes: 3}' >bully.yaml
+mixed=(sweep raft.yaml bully.yaml --runs 2)
+ends_with 0 "${mixed[@]}"
+for change in --set=raft.pre_vote=true --vary=raft.pre_vote=true,false --each-fault; do
+    ends_with 0 "${mixed[@]}" --variant raft --replace "$change"
+    [ "$(rows raft.db seed "variant = 'bully'" | wc -l)" = 2 ] || fail "$change has cost the other file's runs"
+done
+refuses 'options of `raft`' "${mixed[@]}" --variant bully --replace --set raft.pre_vote=true
+# It still gets the other changes, which can give it another title.
+ends_with 0 "${mixed[@]}" --set scenario=Both --db titled.db
+ends_with 0 "${mixed[@]}" --set scenario=Both --db titled.db --variant raft --replace
+
 # Files can have variants of their own.
 write c.yaml 'variants: [{name: x}, {name: y, set: {duration: 2s}}]'
 write d.yaml 'variants: [{name: x}, {name: z, set: {duration: 2s}}]'
