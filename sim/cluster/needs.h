@@ -10,6 +10,8 @@ extern const char *const leader_need_texts[];
 
 /* With the cluster's own options. */
 struct leader_needs needs_of(const struct scenario *scenario);
+/* Whether neither members nor a service elect the leader, as in Bully and VRRP. */
+bool needs_no_votes(const struct scenario *scenario);
 
 /* Whether a member reaches what a leader needs, if delayed links count as connected. Ask only if no
  * member reaches it otherwise. */

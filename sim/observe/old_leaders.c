@@ -1,5 +1,6 @@
 #include "sim/observe/old_leaders.h"
 
+#include "sim/cluster/needs.h"
 #include "sim/engine/world_state.h"
 #include "sim/observe/invariants_state.h"
 
@@ -48,7 +49,7 @@ bool old_leaders_forgets_terms(const struct world *w, node_id node)
 static bool terms_order_leaders(const struct world *w)
 {
     const struct assumptions *a = &w->invariants->assumptions;
-    const bool are_shared = w->needs.what != NEEDS_NOBODY || w->scenario->services > 0;
+    const bool are_shared = !needs_no_votes(w->scenario);
     const bool are_unique
         = (a->properties & ELECTION_SAFETY) != 0 && !w->algorithm->only_holds_lock;
     const bool may_repeat

@@ -38,8 +38,7 @@ bool own_words_have_terms(const struct scenario *s)
 
 bool own_words_yield_to_terms(const struct scenario *s)
 {
-    const bool is_without_votes = needs_of(s).what == NEEDS_NOBODY && s->services == 0;
-    return own_words_have_terms(s) && !is_without_votes;
+    return own_words_have_terms(s) && !needs_no_votes(s);
 }
 
 bool own_words_hide_step_down(const struct scenario *s, enum step_down_reason reason)
