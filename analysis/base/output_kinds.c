@@ -17,7 +17,7 @@
 
 #define SEAL_START "Conclave replaces this file only while it is unedited"
 #define SEAL_SIZE 160
-#define REMEDY "remove or rename the file, or give the output another name"
+#define FIX "remove or rename the file, or give the output another name"
 
 static const struct kind_info {
     enum output_kind kind;
@@ -37,11 +37,10 @@ static const struct kind_info {
 };
 #define KIND_COUNT (sizeof kind_infos / sizeof *kind_infos)
 
-/* What tells the outputs without a seal from other programs' files of the same format. In `start`,
- * `%` is a number, and `*` is a text up to the next character of the pattern. */
+/* What tells the outputs without a seal from other programs' files of the same format. */
 static const struct signature {
     enum output_kind kind;
-    const char *start;
+    const char *start;       /* for output_starts_like() */
     const char *has, *lacks; /* anywhere in the file; or NULL */
 } signatures[] = {
     {OUTPUT_JUNIT,
@@ -129,11 +128,8 @@ static void normalise(char *text)
 static size_t make_seal(char seal[SEAL_SIZE], const struct kind_info *info, const char *text,
                         size_t length)
 {
-    struct digest digest;
     char digits[DIGEST_TEXT_SIZE];
-    digest_begin(&digest);
-    digest_add(&digest, text, length);
-    digest_end(&digest, digits);
+    digest_of(text, length, digits);
     const int size = snprintf(seal, SEAL_SIZE, "%s" SEAL_START " (%s, %s).%s", info->seal_begin,
                               info->name, digits, info->seal_end);
     sim_assert(size < SEAL_SIZE);
@@ -188,7 +184,7 @@ bool output_kind_is_seal(const char *line)
 
 /* ---- Signatures ------------------------------------------------------------------------------ */
 
-static bool starts_like(const char *text, const char *pattern)
+bool output_starts_like(const char *text, const char *pattern)
 {
     for (; *pattern != '\0'; pattern++) {
         if (*pattern == '*') {
@@ -207,7 +203,7 @@ static bool starts_like(const char *text, const char *pattern)
 
 static bool has_signature(const char *text, const struct signature *s)
 {
-    if (!starts_like(text, s->start) || (s->has != NULL && strstr(text, s->has) == NULL))
+    if (!output_starts_like(text, s->start) || (s->has != NULL && strstr(text, s->has) == NULL))
         return false;
     return s->lacks == NULL || strstr(text, s->lacks) == NULL;
 }
@@ -248,26 +244,26 @@ bool output_kinds_may_replace(unsigned kinds, const char *path, const char *writ
     char *text = read_text_at(path);
     if (text == NULL)
         return failure_set_user(failure,
-                                "%s would replace %s, which Conclave cannot read (%s); " REMEDY,
+                                "%s would replace %s, which Conclave cannot read (%s); " FIX,
                                 writer, path, strerror(memory_check_error(errno)));
     const struct kind_info *found = recognise(text);
     const bool is_edited = found == NULL && strstr(text, SEAL_START) != NULL;
     /* Users write this heading, too, so it is no signature. */
-    const bool is_copy = (kinds & OUTPUT_RECORDING) != 0 && starts_like(text, STALLS_HEADING "\n");
+    const bool is_copy
+        = (kinds & OUTPUT_RECORDING) != 0 && output_starts_like(text, STALLS_HEADING "\n");
     free(text);
     if (is_copy)
         return true;
     if (is_edited)
         return failure_set_user(
-            failure, "%s would replace %s, which was edited after Conclave wrote it; " REMEDY,
-            writer, path);
+            failure, "%s would replace %s, which was edited after Conclave wrote it; " FIX, writer,
+            path);
     if (found == NULL)
         return failure_set_user(
-            failure,
-            "%s would replace %s, which Conclave does not recognise as its output; " REMEDY, writer,
-            path);
+            failure, "%s would replace %s, which Conclave does not recognise as its output; " FIX,
+            writer, path);
     return (kinds & found->kind) != 0
            || failure_set_user(failure,
-                               "%s would replace %s, which is another kind of output (%s); " REMEDY,
+                               "%s would replace %s, which is another kind of output (%s); " FIX,
                                writer, path, found->name);
 }

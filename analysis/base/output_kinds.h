@@ -38,7 +38,7 @@ enum output_kind {
 #define CSV_OF_TERMS "time,node,term"
 #define CSV_OF_TRADE_OFF "series,x,x_low,x_high,y,y_low,y_high,best,runs,label"
 
-/* In the pictures that gnuplot draws, Conclave replaces this text of an SVG, and sets this date of
+/* In the plots that gnuplot draws, Conclave replaces this text of an SVG, and sets this date of
  * a PDF. */
 #define GNUPLOT_OWN_DIAMOND "id='gpPt11' stroke='currentColor' transform='rotate(45)'"
 #define DATE_OF_PDF "20000101000000"
@@ -47,6 +47,9 @@ enum output_kind {
  * False after *failure, whose message begins with `writer`, such as "--junit". */
 bool output_kinds_may_replace(unsigned kinds, const char *path, const char *writer,
                               struct failure *failure);
+
+/* In the pattern, `%` is a number, and `*` is a text up to the next character of the pattern. */
+bool output_starts_like(const char *text, const char *pattern);
 
 /* Appends the seal to a complete file, if its kind has one. The stream's descriptor must allow
  * reading. False: errno says why. */

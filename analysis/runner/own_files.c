@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "analysis/base/output_kinds.h"
 #include "analysis/base/phrase.h"
 #include "scenarios/language/read/catalog.h"
 #include "scenarios/language/read/reader.h"
@@ -82,7 +83,7 @@ bool own_file_keys_show_scenario(struct key_tally tally)
 #define RULES "a file of alerting rules"
 #define FIRST_KEY(key) "{\n  \"" key "\": "
 
-/* How each output begins, in this and in earlier releases. `*` is the rest of a line. Outputs
+/* How each output begins, in this and in earlier releases; see output_starts_like(). Outputs
  * that quote neither settings nor the scenario's title need no row. */
 static const struct {
     const char *start, *kind;
@@ -101,16 +102,6 @@ static const struct {
     {FIRST_KEY("system") "*\n  \"answer\": ", RESULT},
 };
 
-static bool starts_like(const char *text, const char *start)
-{
-    for (; *start != '\0'; start++)
-        if (*start == '*')
-            text += strcspn(text, "\n");
-        else if (*text++ != *start)
-            return false;
-    return true;
-}
-
 /* Users edit these files, so the comments at the top do not count. */
 static bool has_rules(const char *text)
 {
@@ -122,7 +113,7 @@ static bool has_rules(const char *text)
 const char *own_file_kind(const char *text)
 {
     for (size_t i = 0; i < sizeof outputs / sizeof *outputs; i++)
-        if (starts_like(text, outputs[i].start))
+        if (output_starts_like(text, outputs[i].start))
             return outputs[i].kind;
     if (has_rules(text))
         return RULES;

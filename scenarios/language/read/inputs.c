@@ -78,14 +78,6 @@ static bool add_digest(struct reader *r, const char *path, const char *digits)
     return true;
 }
 
-void input_digest(const char *text, size_t length, char digest[DIGEST_TEXT_SIZE])
-{
-    struct digest sum;
-    digest_begin(&sum);
-    digest_add(&sum, text, length);
-    digest_end(&sum, digest);
-}
-
 const struct input_place *note_input_place(struct reader *r, const struct yaml *at,
                                            struct input_place place)
 {
@@ -136,7 +128,7 @@ const struct shared_input *scenario_shared_inputs(const struct scenario *scenari
 bool document_add_input(struct document *document, const struct source *file)
 {
     char digest[DIGEST_TEXT_SIZE];
-    input_digest(file->text, file->length, digest);
+    digest_of(file->text, file->length, digest);
     return document_add_stored_input(document, file, digest);
 }
 

@@ -5,8 +5,6 @@
 #include "scenarios/language/read/reader.h"
 #include "scenarios/language/text/digest.h"
 
-void input_digest(const char *text, size_t length, char digest[DIGEST_TEXT_SIZE]);
-
 /* A file that a scenario has read. */
 struct input_place {
     const char *path;  /* as written */

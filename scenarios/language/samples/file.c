@@ -174,7 +174,7 @@ static const void *load_file(struct arena *arena, void *context)
     close(file);
     if (place->text == NULL)
         return NULL;
-    input_digest(place->text, place->length, place->digest);
+    digest_of(place->text, place->length, place->digest);
     return place;
 }
 

@@ -94,3 +94,11 @@ void digest_end(struct digest *d, char text[DIGEST_TEXT_SIZE])
     sim_assert(d->length % 64 == 0);
     (void) snprintf(text, DIGEST_TEXT_SIZE, "%08" PRIx32 "%08" PRIx32, d->state[0], d->state[1]);
 }
+
+void digest_of(const void *data, size_t length, char text[DIGEST_TEXT_SIZE])
+{
+    struct digest digest;
+    digest_begin(&digest);
+    digest_add(&digest, data, length);
+    digest_end(&digest, text);
+}

@@ -17,5 +17,7 @@ struct digest {
 void digest_begin(struct digest *digest);
 void digest_add(struct digest *digest, const void *data, size_t length);
 void digest_end(struct digest *digest, char text[DIGEST_TEXT_SIZE]);
+/* All three at once. */
+void digest_of(const void *data, size_t length, char text[DIGEST_TEXT_SIZE]);
 
 #endif
