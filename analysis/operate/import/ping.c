@@ -16,6 +16,7 @@
 #define PINGS_ENOUGH 100u
 #define TIMES_SHORT 24u /* so many different times fit a few lines */
 #define GUESSED_NODES_MAX 32u
+#define NO_PLACE 0u /* of a site without a member */
 /* One-way latencies of a ping to the own machine. Windows shows no round trip below 1 ms. */
 #define LOOPBACK_USUAL (50 * MICROSECOND)
 #define LOOPBACK_MAX (500 * MICROSECOND)
@@ -281,50 +282,50 @@ static const char *place_of(struct cluster *c, struct ping *p, const struct meas
     return site;
 }
 
+/* The cells of two places. Only one-way times can be in `back`, as both directions of a pair share
+ * their round trip. */
+struct pair {
+    uint32_t from, to; /* numbers of places, as in the first cell */
+    struct measurements forth, back;
+};
+
 /* What the table has named so far. A table of 200 sites has 40 000 cells, so nothing may be
  * searched for each of them. */
 struct sites {
     const struct measurements *table;
     struct distinct names;  /* `value` is the number of the place */
-    struct distinct places; /* names in the scenario; the first one is "": no member */
-    struct distinct pairs;  /* two places, the lower number first */
+    struct distinct places; /* names in the scenario; NO_PLACE is "" */
+    struct distinct keys;   /* of `pairs`: two places, the lower number first */
+    struct pair *pairs;
+    uint32_t pair_count;
     struct item *strangers; /* the name and line of each site without a member */
     uint32_t stranger_count;
 };
 
-/* The place of a site. */
-static const struct distinct_text *find_place(struct cluster *c, struct ping *p, struct sites *s,
-                                              unsigned line, const char *site)
+/* The number of the site's place. */
+static uint32_t find_place(struct cluster *c, struct ping *p, struct sites *s, unsigned line,
+                           const char *site)
 {
     const uint32_t known = s->names.count;
     struct distinct_text *name = distinct_entry(&s->names, site, strlen(site));
     (void) distinct_entry(&s->places, "", 0);
     if (s->names.count == known)
-        return &s->places.texts[name->value];
+        return name->value;
     const char *text = place_of(c, p, s->table, site);
     if (text == NULL)
         ARRAY_APPEND(&c->arena, s->strangers, s->stranger_count,
                      (struct item){.name = site, .line = line});
-    const struct distinct_text *place
-        = distinct_entry(&s->places, or_empty(text), strlen(or_empty(text)));
-    name->value = place->number;
-    return place;
+    name->value = distinct_entry(&s->places, or_empty(text), strlen(or_empty(text)))->number;
+    return name->value;
 }
 
-/* Both directions of a pair share their round trip, so the first direction counts. */
-static void add_link(struct cluster *c, struct ping *p, struct sites *s, const struct measured *one,
-                     const struct distinct_text *from, const struct distinct_text *to)
+static struct pair *find_pair(struct arena *arena, struct sites *s, uint32_t from, uint32_t to)
 {
-    const uint32_t pair[] = {from->number < to->number ? from->number : to->number,
-                             from->number < to->number ? to->number : from->number};
-    const uint32_t known = s->pairs.count;
-    (void) distinct_entry(&s->pairs, pair, sizeof pair);
-    if (s->pairs.count == known)
-        return;
-    struct arena *arena = &c->arena;
-    struct ping_link *link = new_link(p, arena_text(arena, from->text, from->length),
-                                      arena_text(arena, to->text, to->length));
-    describe(arena, one->times, one->count, 0, &link->values);
+    const uint32_t key[] = {from < to ? from : to, from < to ? to : from};
+    const uint32_t number = distinct_entry(&s->keys, key, sizeof key)->number;
+    if (number == s->pair_count)
+        ARRAY_APPEND(arena, s->pairs, s->pair_count, (struct pair){.from = from, .to = to});
+    return &s->pairs[number];
 }
 
 static void match_cells(struct cluster *c, const struct measurements *m, struct ping *into,
@@ -332,15 +333,33 @@ static void match_cells(struct cluster *c, const struct measurements *m, struct 
 {
     for (uint32_t i = 0; i < m->count; i++) {
         const struct measured *one = &m->list[i];
-        const uint32_t from = find_place(c, into, s, one->line, one->from)->number;
-        const struct distinct_text *to = find_place(c, into, s, one->line, one->to);
-        if (s->places.texts[from].length == 0 || to->length == 0)
+        const uint32_t from = find_place(c, into, s, one->line, one->from);
+        const uint32_t to = find_place(c, into, s, one->line, one->to);
+        if (from == NO_PLACE || to == NO_PLACE)
             continue;
-        if (from != to->number)
-            add_link(c, into, s, one, &s->places.texts[from], to);
-        else
-            ARRAY_APPEND(&c->arena, inside->list, inside->count, *one);
+        struct measurements *cells = inside;
+        if (from != to) {
+            struct pair *pair = find_pair(&c->arena, s, from, to);
+            cells = m->is_one_way && from != pair->from ? &pair->back : &pair->forth;
+        }
+        ARRAY_APPEND(&c->arena, cells->list, cells->count, *one);
     }
+}
+
+static void link_pair(struct arena *arena, struct ping *p, const struct sites *s,
+                      const struct pair *pair)
+{
+    const char *from = arena_format(arena, "%s", s->places.texts[pair->from].text);
+    const char *to = arena_format(arena, "%s", s->places.texts[pair->to].text);
+    struct ping_link *forth = new_link(p, from, to);
+    struct ping_values back;
+    describe_all(arena, &pair->forth, &forth->values);
+    if (pair->back.count == 0)
+        return;
+    describe_all(arena, &pair->back, &back);
+    forth->is_directed = strcmp(forth->values.latency, back.latency) != 0;
+    if (forth->is_directed)
+        p->links[p->link_count++] = (struct ping_link){to, from, back, .is_directed = true};
 }
 
 static bool match_sites(struct cluster *c, const struct measurements *m, struct ping *into)
@@ -348,18 +367,20 @@ static bool match_sites(struct cluster *c, const struct measurements *m, struct 
     struct measurements inside = {.file = m->file};
     struct sites sites = {.table = m};
     match_cells(c, m, into, &sites, &inside);
+    for (uint32_t i = 0; i < sites.pair_count; i++)
+        link_pair(&c->arena, into, &sites, &sites.pairs[i]);
     /* Without any link, the file can be of another kind, and its words can be secrets. */
     for (uint32_t i = 0; into->link_count > 0 && i < sites.stranger_count; i++)
         diagnostics_add(c->input.notes, m->file->name, sites.strangers[i].line, 0, NULL, 0, NULL,
                         "note: `%.60s` is not a member of the cluster", sites.strangers[i].name);
     const uint64_t places = sites.places.count > 0 ? sites.places.count - 1 : 0;
     if (into->link_count > 0
-        && (into->link_count < places * (places - 1) / 2 || into->placed < c->nodes.count))
+        && (sites.pair_count < places * (places - 1) / 2 || into->placed < c->nodes.count))
         cluster_note(c, &(struct item){.file = m->file},
                      "some links were not measured; they get the latency inside a site");
     distinct_free(&sites.names);
     distinct_free(&sites.places);
-    distinct_free(&sites.pairs);
+    distinct_free(&sites.keys);
     if (into->link_count == 0) {
         diagnostics_add(c->input.wrong, m->file->name, 0, 0, NULL, 0,
                         "name the rows and columns like the members, or n1, n2, …",

@@ -22,6 +22,7 @@ struct measurements {
     struct measured *list;
     uint32_t count;
     bool table; /* between sites, and not from one machine */
+    bool is_one_way;    /* the times of a table belong to one direction */
     const char **sites; /* the different names in a table */
     uint32_t site_count;
 };
@@ -35,6 +36,7 @@ struct ping_link {
     const char *from, *to; /* n1, or the name of a region */
     struct ping_values values;
     const char *comment; /* or NULL */
+    bool is_directed;
 };
 
 struct ping_region {

@@ -9,8 +9,6 @@
 #include "analysis/operate/import/sites.h"
 #include "scenarios/language/samples/heading.h"
 #include "scenarios/language/samples/rows.h"
-#include "scenarios/language/samples/times.h"
-#include "scenarios/language/text/ascii.h"
 
 #define PAIR_CELLS 3u
 
@@ -20,6 +18,7 @@ enum table_form {
     UNQUOTED_MATRIX, /* blanks separate the cells, and also the words of a name */
     PAIRS,           /* two names and a time, in this order */
     NAMED_PAIRS,     /* the heading names these columns, and can have others */
+    UNNAMED_PAIRS,   /* two columns have names, and the heading does not say what they are */
 };
 
 struct pair_columns {
@@ -31,7 +30,6 @@ struct site_table {
     struct text_table table;
     struct samples times;
     struct measurements *into;
-    const char *title_unit; /* one that the heading does not have; or NULL */
 };
 
 /* ---- Cells ----------------------------------------------------------------------------------- */
@@ -110,8 +108,8 @@ static bool is_pair(struct slice line, char separator)
     if (table_cell_count(line, separator) != PAIR_CELLS)
         return false;
     const struct slice from = take_cell(&line, separator), to = take_cell(&line, separator);
-    const bool has_two_names = !is_time(from) && !is_time(to) && !is_empty(to);
-    return has_two_names && !is_word(to, ":") && is_time(take_cell(&line, separator));
+    const bool has_ends = !is_time(from) && !is_time(to) && !is_empty(to);
+    return has_ends && !is_word(to, ":") && is_time(take_cell(&line, separator));
 }
 
 static char own_separator(struct slice line)
@@ -131,23 +129,57 @@ static bool begins_with_pairs(struct table_line line)
     return !table_has_line(&line) || counts_of(line.text, separator).times > 0;
 }
 
-/* The first column whose name begins with one of the words; without one, the number of columns. */
-static uint32_t column_called(const struct text_table *t, const char *const *words)
+/* `src`, `src_host` or `site_from`, but not `client_ms` or `local_time`. */
+static bool names_role(struct slice name, const char *const *roles)
+{
+    static const char *const others[] = {"time", "timestamp", "date", "port", "bytes", NULL};
+    return has_any_word(name, roles) && !has_any_word(name, others) && unit_in_name(name) == NULL
+           && !names_latency(name);
+}
+
+/* `site_a`, `Region A` or `node1`, for the marks "aA1". */
+static bool names_marked_site(struct slice name, const char *marks)
+{
+    static const char *const sites[] = {"site", "region", "zone",   "az",     "dc",       "city",
+                                        "host", "node",   "member", "server", "location", NULL};
+    if (name.length == 0 || strchr(marks, name.text[--name.length]) == NULL)
+        return false;
+    return is_any_word(next_letters(&name), sites) && next_letters(&name).length == 0;
+}
+
+/* The first column other than `taken` for this end of a pair; without one, the number of columns. */
+static uint32_t column_of_end(const struct text_table *t, const char *const *roles,
+                              const char *marks, uint32_t taken)
 {
     uint32_t column = 0;
     for (struct slice rest = t->heading.text; column < t->column_count; column++) {
-        struct slice name = take_cell(&rest, t->separator);
-        if (is_any_word(next_letters(&name), words))
+        const struct slice name = take_cell(&rest, t->separator);
+        if (column != taken && (names_role(name, roles) || names_marked_site(name, marks)))
             break;
     }
     return column;
 }
 
+/* The later pairs of words are weaker: a table with `src` and `dst` can have a `server`, too. */
 static struct pair_columns named_ends(const struct text_table *t)
 {
-    static const char *const from[] = {"from", "source", "src", "origin", NULL};
-    static const char *const to[] = {"to", "target", "destination", "dest", "dst", NULL};
-    return (struct pair_columns){.from = column_called(t, from), .to = column_called(t, to)};
+    static const struct {
+        const char *from[5], *to[6], *from_marks, *to_marks;
+    } ends[] = {
+        {{"from", "source", "src", "origin"},
+         {"to", "target", "destination", "dest", "dst"},
+         "",
+         ""},
+        {{"client", "sender", "local"}, {"server", "receiver", "remote", "peer"}, "aA1", "bB2"},
+    };
+    struct pair_columns c = {0};
+    for (size_t i = 0; i < sizeof ends / sizeof *ends; i++) {
+        c.from = column_of_end(t, ends[i].from, ends[i].from_marks, t->column_count);
+        c.to = column_of_end(t, ends[i].to, ends[i].to_marks, c.from);
+        if (c.from < t->column_count && c.to < t->column_count)
+            break;
+    }
+    return c;
 }
 
 /* The title `RTT (ms) from a to b` has these words, too, but no such row follows it. */
@@ -208,6 +240,15 @@ static bool begins_rows(const struct text_table *above, struct slice line)
 
 static const struct table_kind table_of_sites = {without_comment, begins_rows, true};
 
+static bool names_member(struct cluster *c, struct slice cell)
+{
+    const char *site = arena_text(&c->arena, cell.text, cell.length);
+    for (uint32_t node = 0; node < c->nodes.count; node++)
+        if (site_names_member(c, node, site))
+            return true;
+    return false;
+}
+
 /* `Hong Kong` is a site, but `RTT (ms)` heads a list of samples. So the heading of a matrix must
  * name a member or a row. */
 static bool heads_sites(struct cluster *c, const struct text_table *t)
@@ -218,14 +259,47 @@ static bool heads_sites(struct cluster *c, const struct text_table *t)
             return true;
     }
     struct slice rest = t->heading.text;
-    for ((void) take_cell(&rest, t->separator); rest.text != NULL;) {
-        const struct slice name = take_cell(&rest, t->separator);
-        const char *site = arena_text(&c->arena, name.text, name.length);
-        for (uint32_t node = 0; node < c->nodes.count; node++)
-            if (site_names_member(c, node, site))
-                return true;
-    }
+    for ((void) take_cell(&rest, t->separator); rest.text != NULL;)
+        if (names_member(c, take_cell(&rest, t->separator)))
+            return true;
     return false;
+}
+
+/* Whether the cell can name a site. `heading` is that of its column. */
+static bool is_name(struct cluster *c, struct slice heading, struct slice cell)
+{
+    static const char *const attributes[]
+        = {"status", "result", "error", "protocol", "proto", "method",  "type",
+           "unit",   "url",    "path",  "note",     "notes", "comment", NULL};
+    static const char *const addresses[] = {"ip", "address", NULL}; /* of the host beside it */
+    if (is_time(cell) || is_empty(cell) || has_any_word(heading, attributes)
+        || is_any_word(heading, addresses))
+        return false;
+    return (is_heading_letter(cell.text[0]) && !names_index(heading)) || names_member(c, cell);
+}
+
+static bool has_two_names(struct cluster *c, const struct text_table *t, struct slice row)
+{
+    uint32_t count = 0;
+    for (struct slice headings = t->heading.text; row.text != NULL;) {
+        const struct slice heading = take_cell(&headings, t->separator);
+        count += is_name(c, heading, take_cell(&row, t->separator));
+    }
+    return count >= 2;
+}
+
+/* For a table that would otherwise be read as samples, which gives all links the same latency. */
+static enum table_form form_of_samples(struct cluster *c, const struct text_table *t)
+{
+    const bool can_be_tool = t->separator == ' ' && table_has_number(t->heading.text, ' ');
+    if (can_be_tool || !names_column_of_times(t) || !table_row_fits(t, t->first_row.text))
+        return NO_TABLE;
+    if (heads_named_pairs(t, t->first_row.text))
+        return NAMED_PAIRS;
+    for (struct table_line row = t->first_row; table_has_line(&row); table_advance(&row))
+        if (has_two_names(c, t, row.text))
+            return UNNAMED_PAIRS;
+    return NO_TABLE;
 }
 
 /* ---- Rows ------------------------------------------------------------------------------------ */
@@ -240,36 +314,10 @@ static const char *site_of(struct site_table *s, struct slice cell)
     return arena_text(&s->cluster->arena, cell.text, cell.length);
 }
 
-/* A unit in a title or a comment that the times would not get; or NULL. Such text is free, as in
- * `Latency between us`, so it cannot decide. */
-static const char *unit_of_title(const struct site_table *s)
+static bool read_name_of_times(struct site_table *s, struct slice name)
 {
-    const struct text_table *t = &s->table;
-    if (s->times.words.unit != NULL)
-        return NULL;
-    for (struct table_line line = t->first_line;; table_advance(&line)) {
-        const char *unit = line.number < t->heading.number ? unit_in_name(line.text) : NULL;
-        if (unit == NULL)
-            unit = unit_in_name(line.comment);
-        if (unit != NULL && strcmp(unit, s->times.usual_unit) != 0)
-            return unit;
-        if (line.number >= t->first_row.number)
-            return NULL;
-    }
-}
-
-static bool refuse_title_unit(struct site_table *s)
-{
-    struct arena *arena = &s->cluster->arena;
-    const char *unit = s->title_unit;
-    return refuse_line(
-        s,
-        arena_format(arena,
-                     "write the unit in the heading, as in `rtt_%s,a,b` or `from,to,rtt_%s`, "
-                     "or behind each time",
-                     unit, unit),
-        arena_format(arena, "has a time without a unit, and only the title names the unit %s",
-                     unit));
+    s->times.line = s->table.heading.number;
+    return read_heading(&s->times, name) && check_titles(&s->times, &s->table, name);
 }
 
 static bool add_round_trip(struct site_table *s, const char *from, const char *to,
@@ -281,8 +329,6 @@ static bool add_round_trip(struct site_table *s, const char *from, const char *t
     if (!is_time(cell))
         return refuse_line(s, "write a time such as `80` or `80ms`, or `-`",
                            arena_format(arena, "has no round-trip time in column %u", column + 1));
-    if (s->title_unit != NULL && is_digit(cell.text[cell.length - 1]))
-        return refuse_title_unit(s);
     s->times.count = 0;
     if (!read_value(&s->times, cell))
         return false;
@@ -311,9 +357,8 @@ static struct slice cell_at(const struct text_table *t, struct slice line, uint3
 static bool read_pairs(struct site_table *s, struct pair_columns columns)
 {
     const struct text_table *t = &s->table;
-    if (!read_heading(&s->times, table_cell(t->heading.text, t->separator, columns.time)))
+    if (!read_name_of_times(s, table_cell(t->heading.text, t->separator, columns.time)))
         return false;
-    s->title_unit = unit_of_title(s);
     for (struct table_line row = t->first_row; table_has_line(&row); table_advance(&row)) {
         const struct slice from = cell_at(t, row.text, columns.from),
                            to = cell_at(t, row.text, columns.to),
@@ -334,7 +379,6 @@ static bool read_plain_pairs(struct site_table *s)
     static const struct pair_columns columns = {0, 1, 2};
     struct text_table *t = &s->table;
     const struct slice name = table_cell(t->heading.text, t->separator, columns.time);
-    s->times.line = t->heading.number;
     if (!table_has_line(&t->heading)) {
         t->separator = own_separator(t->first_row.text);
         t->column_count = PAIR_CELLS;
@@ -362,12 +406,10 @@ static bool read_matrix(struct site_table *s)
         = is_same(corner, first_cell(t->first_row.text, t->separator))
           || (corner.length > 0
               && table_cell_count(t->first_row.text, t->separator) == t->column_count + 1);
-    s->times.line = t->heading.number;
-    if (lacks_corner)
-        t->column_count++;
-    else if (!read_heading(&s->times, take_cell(&names, t->separator)))
+    t->column_count += lacks_corner;
+    if (!read_name_of_times(s, lacks_corner ? behind(corner, corner.length)
+                                            : take_cell(&names, t->separator)))
         return false;
-    s->title_unit = unit_of_title(s);
     const char **sites = arena_array(&s->cluster->arena, t->column_count, sizeof *sites);
     for (uint32_t column = 1; column < t->column_count; column++)
         sites[column] = site_of(s, take_cell(&names, t->separator));
@@ -388,37 +430,18 @@ static bool read_matrix(struct site_table *s)
 
 static bool read_form(struct site_table *s, enum table_form form)
 {
-    if (form == UNQUOTED_MATRIX) {
-        s->times.line = s->table.heading.number;
+    s->times.line = s->table.heading.number;
+    if (form == UNQUOTED_MATRIX)
         return refuse_line(s, "put such names in quotes, as in `\"West US 2\"`, or use commas",
                            "has blanks both between its names and inside them");
-    }
+    if (form == UNNAMED_PAIRS)
+        return refuse_line(s,
+                           "if they are the ends of each link, name them `from` and `to`; "
+                           "otherwise remove one of them",
+                           "heads several columns of names, and does not say what they are");
     if (form == MATRIX)
         return read_matrix(s);
     return form == PAIRS ? read_plain_pairs(s) : read_named_pairs(s);
-}
-
-/* A series has many rows for each pair. They become one measurement. */
-static void join_repeated_pairs(struct arena *arena, struct measurements *m)
-{
-    struct distinct pairs = {0};
-    uint32_t kept = 0;
-    for (uint32_t i = 0; i < m->count; i++) {
-        const struct measured row = m->list[i];
-        const char *key = arena_format(arena, "%s\n%s", row.from, row.to);
-        struct measured *pair = &m->list[distinct_entry(&pairs, key, strlen(key))->number];
-        if (pairs.count > kept) {
-            *pair = row;
-            pair->times = NULL;
-            pair->count = 0;
-            kept++;
-        }
-        ARRAY_APPEND(arena, pair->times, pair->count, row.times[0]);
-    }
-    distinct_free(&pairs);
-    m->count = kept;
-    for (uint32_t i = 0; i < m->count; i++)
-        times_sort(m->list[i].times, m->list[i].count);
 }
 
 static void add_site(struct arena *arena, struct measurements *m, struct distinct *known,
@@ -447,17 +470,18 @@ bool site_table_read(struct cluster *cluster, struct measurements *into, struct 
                            text_table_of(text, &table_of_sites),
                            {.reader = &cluster->reader, .usual_unit = "ms"},
                            .into = into};
-    if (!table_has_line(&s.table.first_row))
-        return false;
-    const enum table_form form = form_of(&s.table, s.table.first_row.text);
-    if (form == MATRIX && !heads_sites(cluster, &s.table))
+    enum table_form form
+        = table_has_line(&s.table.first_row) ? form_of(&s.table, s.table.first_row.text) : NO_TABLE;
+    if (form == NO_TABLE || (form == MATRIX && !heads_sites(cluster, &s.table))) {
+        s.table = sample_table_of(text);
+        form = form_of_samples(cluster, &s.table);
+    }
+    if (form == NO_TABLE)
         return false;
     into->table = true;
-    if (read_form(&s, form)) {
-        if (form != MATRIX)
-            join_repeated_pairs(&cluster->arena, into);
+    if (read_form(&s, form))
         list_sites(&cluster->arena, into);
-    }
+    into->is_one_way = s.times.is_one_way;
     *error = s.times.refusal;
     return true;
 }

@@ -270,9 +270,11 @@ static void write_network(struct draft *d, const struct cluster *c,
         draft_line(d, NULL, NULL, "  links:");
     for (uint32_t i = 0; i < ping->link_count; i++) {
         const struct ping_link *l = &ping->links[i];
-        draft_line(d, NULL, l->comment, "    - {between: [%s, %s], latency: %s%s%s}", l->from,
-                   l->to, l->values.latency, *l->values.loss != '\0' ? ", loss: " : "",
-                   l->values.loss);
+        const char *ends = l->is_directed
+                               ? arena_format(d->arena, "from: %s, to: %s", l->from, l->to)
+                               : arena_format(d->arena, "between: [%s, %s]", l->from, l->to);
+        draft_line(d, NULL, l->comment, "    - {%s, latency: %s%s%s}", ends, l->values.latency,
+                   *l->values.loss != '\0' ? ", loss: " : "", l->values.loss);
     }
 }
 

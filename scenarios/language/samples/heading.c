@@ -62,24 +62,30 @@ static bool has_two_words(struct slice text, const char *first, const char *seco
 
 /* ---- Round trips ----------------------------------------------------------------------------- */
 
-static bool names_round_trip(struct slice text)
+bool names_round_trip(struct slice text)
 {
     static const char *const words[] = {"rtt", "rtts", "roundtrip", NULL};
     return has_any_word(text, words) || has_two_words(text, "round", "trip");
 }
 
-static bool names_one_way(struct slice text)
+bool names_one_way(struct slice text)
 {
-    static const char *const words[] = {"oneway", "half", NULL};
-    return has_any_word(text, words) || has_two_words(text, "one", "way") || has(text, "/2")
-           || has(text, "/ 2");
+    static const char *const words[] = {"oneway", "owd", NULL};
+    return has_any_word(text, words) || has_two_words(text, "one", "way")
+           || has_two_words(text, "half", "rtt") || has(text, "RTT/2") || has(text, "rtt/2");
+}
+
+static bool names_half(struct slice text)
+{
+    static const char *const words[] = {"half", NULL};
+    return has_any_word(text, words) || has(text, "/2") || has(text, "/ 2");
 }
 
 bool names_latency(struct slice text)
 {
     static const char *const words[]
         = {"latency", "latencies", "latenz", "delay", "ping", "duration", NULL};
-    return has_any_word(text, words) || names_round_trip(text) || has_two_words(text, "one", "way")
+    return has_any_word(text, words) || names_round_trip(text) || names_one_way(text)
            || has_two_words(text, "response", "time");
 }
 
@@ -88,7 +94,7 @@ bool read_round_trips(struct samples *s, struct slice text)
     if (s->words.round_trips || !names_round_trip(text))
         return true;
     s->words.round_trips = true;
-    return !names_one_way(text)
+    return (!names_one_way(text) && !names_half(text))
            || refuse_sample(s, (struct slice){NULL, 0},
                             "write a name like `rtt_ms` for round trips, or `latency_ms` for "
                             "one-way times",
@@ -176,7 +182,7 @@ bool read_heading(struct samples *s, struct slice heading)
     const char *other = other_unit(heading, unit);
     if (!read_round_trips(s, heading))
         return false;
-    s->is_one_way = has_two_words(heading, "one", "way") && !s->words.round_trips;
+    s->is_one_way = names_one_way(heading) && !s->words.round_trips;
     const bool is_stated_other = other != NULL && stated != NULL && strcmp(other, stated) == 0;
     if (unit == NULL || is_stated_other)
         return true;

@@ -20,6 +20,8 @@ const char *unit_called(struct slice word);
 const char *unit_in_name(struct slice name);
 /* Whether the text has a word like `latency` or `RTT`. */
 bool names_latency(struct slice text);
+bool names_round_trip(struct slice text);
+bool names_one_way(struct slice text);
 /* The unit at the end of a name such as `response_ms`, unless it can be a place; or NULL. */
 const char *unit_suffix(struct slice name);
 

@@ -175,11 +175,11 @@ static bool begins_rows(const struct text_table *above, struct slice line)
     return names_column_of_times(&own) ? fits && has_number : fits || has_number;
 }
 
-static const struct table_kind table_of_times = {without_timestamp, begins_rows, true};
+static const struct table_kind table_of_samples = {without_timestamp, begins_rows, true};
 
-static struct text_table table_of(struct slice text)
+struct text_table sample_table_of(struct slice text)
 {
-    const struct text_table t = text_table_of(text, &table_of_times);
+    const struct text_table t = text_table_of(text, &table_of_samples);
     const struct text_table under = table_under_comment(&t);
     const bool takes_comment = !table_has_line(&t.heading) && names_column_of_times(&under)
                                && table_row_fits(&under, t.first_row.text);
@@ -188,23 +188,47 @@ static struct text_table table_of(struct slice text)
 
 bool is_table_of_times(struct slice text)
 {
-    const struct text_table t = table_of(text);
+    const struct text_table t = sample_table_of(text);
     return t.separator != ' ' && names_column_of_times(&t) && table_row_fits(&t, t.first_row.text);
+}
+
+/* ---- Titles ---------------------------------------------------------------------------------- */
+
+bool check_titles(struct samples *s, const struct text_table *t, struct slice name)
+{
+    const bool is_decided = names_one_way(name) || names_round_trip(name);
+    const char *next = t->start;
+    for (s->line = 1; s->line < t->first_row.number; s->line++) {
+        const struct slice title = next_line(&next, t->first_row.end);
+        if (s->line == t->heading.number)
+            continue;
+        const char *unit = unit_in_name(title);
+        if (s->title_unit == NULL && unit != NULL && strcmp(unit, s->usual_unit) != 0)
+            s->title_unit = unit;
+        if (!is_decided && names_one_way(title))
+            return refuse_sample(s, unquoted,
+                                 "write `one_way_ms` or `rtt_ms` in the heading; in a matrix, that "
+                                 "is the first cell",
+                                 "speaks of one-way times, but the heading does not");
+    }
+    return true;
 }
 
 static bool read_name(struct samples *s, const struct text_table *t, struct slice name)
 {
     static const char *const ping[] = {"ping", NULL};
+    s->line = t->heading.number;
+    if (!read_heading(s, name) || (s->usual_unit != NULL && !check_titles(s, t, name)))
+        return false;
+    if (s->is_one_way)
+        return true;
     for (struct table_line title = t->first_line; title.number < t->heading.number;
          table_advance(&title)) {
         s->line = title.number;
         if (!read_round_trips(s, title.text))
             return false;
     }
-    s->line = t->heading.number;
-    if (!read_heading(s, name))
-        return false;
-    s->words.round_trips |= has_any_word(name, ping) && !s->is_one_way;
+    s->words.round_trips |= has_any_word(name, ping);
     return true;
 }
 
@@ -425,7 +449,7 @@ static bool read_named_column(struct samples *s, const struct text_table *t)
 
 bool read_rows(struct samples *s, struct slice text)
 {
-    const struct text_table t = table_of(text);
+    const struct text_table t = sample_table_of(text);
     const bool has_one_column = can_be_one_name(&t) && is_one_value(t.first_row.text);
     return names_column_of_times(&t) && !has_one_column ? read_named_column(s, &t)
                                                         : read_only_column(s, &t);

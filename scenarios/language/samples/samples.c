@@ -158,6 +158,17 @@ sim_ns unit_size(const char *unit)
     return size;
 }
 
+static bool refuse_title_unit(struct samples *s)
+{
+    struct arena *arena = s->reader->arena;
+    return refuse_sample(
+        s, (struct slice){NULL, 0},
+        arena_format(arena, "write the unit in the heading, as in `rtt_%s`, or behind each time",
+                     s->title_unit),
+        arena_format(arena, "has a time without a unit, and only the title names the unit %s",
+                     s->title_unit));
+}
+
 bool add_time(struct samples *s, struct slice text, const char *unit, struct slice *rest)
 {
     struct decimal number;
@@ -177,6 +188,8 @@ bool add_time(struct samples *s, struct slice text, const char *unit, struct sli
                    : refuse_unknown(s, text, NULL, why);
     }
     unit = own != NULL ? own : unit;
+    if (unit == NULL && s->title_unit != NULL)
+        return refuse_title_unit(s);
     if (unit == NULL)
         unit = s->usual_unit;
     if (unit == NULL && (number.whole != 0 || number.fraction != 0))

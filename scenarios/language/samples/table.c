@@ -222,7 +222,7 @@ struct text_table text_table_of(struct slice text, const struct table_kind *kind
 {
     struct table_line line
         = {.text = {text.text, 0}, .kind = kind, .next = text.text, .end = text.text + text.length};
-    struct text_table t = {.first_row = line, .heading = line, .separator = ' '};
+    struct text_table t = {text.text, .first_row = line, .heading = line, .separator = ' '};
     table_advance(&line);
     t.first_line = line;
     for (; table_has_line(&line) && !kind->begins_rows(&t, line.text); table_advance(&line)) {

@@ -33,6 +33,7 @@ struct table_line {
 };
 
 struct text_table {
+    const char *start; /* of the text */
     struct table_line first_line, first_row;
     struct table_line heading; /* the last line above the rows; its text is empty without one */
     uint32_t title_count;      /* the other lines above the rows */

@@ -139,6 +139,12 @@ Test(ping, the_heading_of_pairs_can_have_other_columns)
         ",from,to,rtt_ms\n0,a,b,80\n1,b,c,120\n2,a,c,160\n",
         "from,to,rtt_ms,loss\na,a,,1\na,b,80,0\nb,c,120,0\na,c,160,0\n",
         "Time,from,to,rtt_ms\n10:00,a,b,80\n10:00,b,c,120\n10:00,a,c,160\n",
+        "site_a,site_b,rtt_ms,loss\na,b,80,0\nb,c,120,0\n",
+        "client,server,rtt_ms,loss\na,b,80,0\nb,c,120,0\n",
+        "Node 1;Node 2;Loss;RTT (ms)\na;b;0;80\nb;c;0;120\n",
+        "server1,server2,rtt_ms,loss\na,b,80,0\nb,c,120,0\n",
+        "server,site_from,site_to,rtt_ms\nx,a,b,80\nx,b,c,120\n",
+        "# seq,src,dst,rtt_ms\n1,a,b,80\n2,b,c,120\n",
         "rtt_ms jitter_ms src_host dst_host\n80 1 a b\n120 1 b c\n160 1 a c\n",
     };
     for (size_t k = 0; k < sizeof tables / sizeof *tables; k++) {
@@ -157,12 +163,84 @@ Test(ping, all_rows_of_a_pair_count)
     imported_free(&i);
 }
 
+Test(ping, both_directions_of_a_pair_count)
+{
+    static const char *const read[][2] = {
+        {"from,to,rtt_ms\na,b,80\nb,a,90\n", "[n1, n2], latency: \"empirical(40ms, 45ms)\"}"},
+        {"site,a,b\na,,80\nb,90,\n", "[n1, n2], latency: \"empirical(40ms, 45ms)\"}"},
+        {"a b 80\na 10.0.0.2 90\n", "[n1, n2], latency: \"empirical(40ms, 45ms)\"}"},
+        {"one_way_ms,a,b\na,,10\nb,10,\n", "{between: [n1, n2], latency: 10ms}"},
+        {"one_way_ms,a,b\na,,10\nb,70,\n", "{from: n1, to: n2, latency: 10ms}"},
+        {"one_way_ms,a,b\na,,10\nb,70,\n", "{from: n2, to: n1, latency: 70ms}"},
+    };
+    for (size_t k = 0; k < sizeof read / sizeof *read; k++) {
+        struct imported i = import_measured(read[k][0]);
+        expect_lines(&i, read[k][1]);
+        imported_free(&i);
+    }
+}
+
+Test(ping, two_columns_of_names_are_never_pooled)
+{
+    static const char *const refused[] = {
+        "here,there,rtt_ms,loss\na,b,80,0\nb,c,120,0\n",
+        "here there rtt_ms loss\nParis Rome 80 0\n",
+        "seq;node_id;other_id;RTT (ms)\n1;a;;1\n2;10.0.0.1;10.0.0.2;80\n",
+        "# seq,here,there,rtt_ms\n1,a,b,80\n",
+    };
+    for (size_t k = 0; k < sizeof refused / sizeof *refused; k++) {
+        struct imported i = import_measured(refused[k]);
+        expect_refused(&i, "rtt.txt:1: ", "`from` and `to`");
+    }
+    static const char *const samples[] = {
+        "seq,host,status,rtt_ms\n1,b,ok,2\n",
+        "seq,host,ip,rtt_ms\n1,b,10.0.0.2,2\n",
+        "date,host,ttl,rtt_ms\nMon Jan 4,b,64,2\n",
+        "seq,client_ms,server_ms,rtt_ms\n1,1,1,2\n",
+        "local_time,server,ttl,rtt_ms\n10:00:00,b,64,2\n",
+    };
+    for (size_t k = 0; k < sizeof samples / sizeof *samples; k++) {
+        struct imported i = import_measured(samples[k]);
+        expect_lines(&i, "latency: 1ms  ");
+        imported_free(&i);
+    }
+}
+
+Test(ping, one_way_times_are_never_halved)
+{
+    static const char *const refused[] = {
+        "One-way latency (ms)\nsite,a,b\na,,40\n",
+        "# one way\n# in May\n\nfrom,to,latency_ms\na,b,40\n",
+        "RTT/2\na b\na - 40\n",
+        "One-way delays\nlatency_ms\n40\n",
+        "# one-way\n40\n",
+    };
+    for (size_t k = 0; k < sizeof refused / sizeof *refused; k++) {
+        struct imported i = import_measured(refused[k]);
+        expect_refused(&i, "rtt.txt:1: ", "`one_way_ms`");
+    }
+    static const char *const read[] = {
+        "from,to,oneway_ms\na,b,40\n",
+        "Round trips and more\nseq,one_way_ms\n1,40\n",
+        "One-way latency\nOne-way (ms),a,b\na,,40\n",
+        "After the one-way partition\nfrom,to,rtt_ms\na,b,80\n",
+        "Round trips, first half of 1/2026\nsite,a,b\na,,80\n",
+        "# after the one-way partition\nb : 80 80\n",
+    };
+    for (size_t k = 0; k < sizeof read / sizeof *read; k++) {
+        struct imported i = import_measured(read[k]);
+        expect_lines(&i, "latency: 40ms");
+        imported_free(&i);
+    }
+}
+
 Test(ping, a_unit_that_only_the_title_has_is_not_dropped)
 {
     static const char *const refused[] = {
         "Round trips (s)\nsite,a,b\na,,0.08\n",
         "# in microseconds\nsite,a,b\na,,80000\n",
         "Round trips (us)\nfrom,to,rtt\na,b,80000\n",
+        "Round trips (us)\nseq,rtt\n1,80000\n",
     };
     for (size_t k = 0; k < sizeof refused / sizeof *refused; k++) {
         struct imported i = import_measured(refused[k]);
