@@ -1,5 +1,5 @@
-/* The excerpt of a list of edges or of an adjacency list is an adjacency list. A matrix has only
- * numbers, and is kept whole. */
+/* The excerpt of a list of edges or of an adjacency list is an adjacency list. That of a matrix has
+ * its size, its identifiers, and 0 or 1 in each cell. */
 #include "scenarios/language/read/graph_file.h"
 
 #include <stdio.h>
@@ -32,8 +32,8 @@ static const void *read_table(struct reader *r, const struct table_reading *how,
     return read_with(*read, r, how, text);
 }
 
-static const void *read_excerpt(struct reader *r, const struct table_reading *how,
-                                struct slice text)
+static const void *read_list_excerpt(struct reader *r, const struct table_reading *how,
+                                     struct slice text)
 {
     return read_with(graph_read_adjacency, r, how, text);
 }
@@ -45,7 +45,7 @@ static char *write_label(char *end, const struct file_graph *graph, node_id id)
                                     : sprintf(end, "%u ", id + 1));
 }
 
-static const char *write_excerpt(struct arena *arena, const void *value)
+static const char *write_list_excerpt(struct arena *arena, const void *value)
 {
     const struct file_graph *graph = value;
     const struct topology *t = graph->topology;
@@ -61,15 +61,48 @@ static const char *write_excerpt(struct arena *arena, const void *value)
     return text;
 }
 
+static const void *read_matrix_excerpt(struct reader *r, const struct table_reading *how,
+                                       struct slice text)
+{
+    const void *graph = read_with(graph_read_matrix, r, how, text);
+    r->file_notes = NULL; /* they would cite lines that the user's file does not have */
+    return graph;
+}
+
+static const char *write_matrix_excerpt(struct arena *arena, const void *value)
+{
+    const struct file_graph *graph = value;
+    const struct topology *t = graph->topology;
+    const size_t size = graph->node_count;
+    char *text = arena_array(arena, size + 1, 2 * size + LABEL_MAX_BYTES);
+    if (text == NULL)
+        return NULL;
+    char *end = text + sprintf(text, "%zu\n", size);
+    for (node_id id = 0; graph->identifiers != NULL && id < size; id++)
+        end += sprintf(end, "%d ", graph->identifiers[id]);
+    end[-1] = '\n';
+    for (node_id id = 0; id < size; id++) {
+        char *row = end;
+        for (size_t column = 0; column < size; column++) {
+            *end++ = '0';
+            *end++ = ' ';
+        }
+        end[-1] = '\n';
+        for (uint32_t i = t->first[id]; i < t->first[id + 1]; i++)
+            row[2 * (size_t) t->neighbours[i]] = '1';
+    }
+    return text;
+}
+
 const struct file_graph *graph_read_file(struct reader *r, const struct yaml *at, const char *path,
                                          const char *function, graph_reader *read,
                                          uint32_t expected_count)
 {
-    struct table_reading how
-        = {at, path, function, expected_count, &read, read_table, read_excerpt, write_excerpt};
+    struct table_reading how = {at,    path,       function,          expected_count,
+                                &read, read_table, read_list_excerpt, write_list_excerpt};
     if (read == graph_read_matrix) {
-        how.read_excerpt = NULL;
-        how.write_excerpt = NULL;
+        how.read_excerpt = read_matrix_excerpt;
+        how.write_excerpt = write_matrix_excerpt;
     }
     return read_table_file(r, &how);
 }

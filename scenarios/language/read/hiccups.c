@@ -1,7 +1,7 @@
 /* Reads `hiccups:`. Each entry becomes one source for each machine and kind of stall. */
 #include <string.h>
 
-#include "scenarios/language/samples/stalls.h"
+#include "scenarios/language/samples/excerpt.h"
 
 #define OWNER_SERVICES (UINT32_C(1) << 24) /* s1 has this number, however many members there are */
 
@@ -36,8 +36,6 @@ static void read_recorded(struct reader *r, struct entry *e, size_t *bytes)
 {
     const struct yaml *path = yaml_find(e->yaml, "recorded", NULL),
                       *of = yaml_find(e->yaml, "of", NULL);
-    struct file_error error;
-    struct slice text;
     for (uint32_t i = 0; i < e->yaml->count; i++) {
         const struct yaml_entry *other = &e->yaml->entries[i];
         if (other->value != path && other->value != of)
@@ -47,16 +45,16 @@ static void read_recorded(struct reader *r, struct entry *e, size_t *bytes)
     if (of == NULL)
         complain(r, e->yaml, "write for example `of: n1` or `of: all`", "`recorded` needs `of`");
     if (of == NULL || !read_selector(r, of, &e->fault.arguments.target)
-        || !need_scalar(r, path, "the name of a file") || *bytes > SAMPLE_BYTES_MAX
-        || !read_input_file(r, path, path->text, &text))
+        || !need_scalar(r, path, "the name of a file") || *bytes > SAMPLE_BYTES_MAX)
         return;
-    *bytes += text.length;
+    const struct stall_file *file = read_stall_file(r, path, path->text);
+    if (file == NULL)
+        return;
+    e->file = *file;
+    *bytes += file->text.length;
     if (*bytes > SAMPLE_BYTES_MAX)
         complain(r, path, NULL, "all recordings together can have at most %zu bytes",
                  SAMPLE_BYTES_MAX);
-    else if (!stalls_read(r->arena, text, &e->file, &error) && error.what != NULL)
-        complain(r, path, NULL, "%.200s, line %u: `%.*s` %s", path->text, error.line,
-                 (int) error.text.length, error.text.text, error.what);
 }
 
 static sim_ns middle(struct sim_range range)
@@ -225,16 +223,17 @@ static bool take_recording(struct reader *r, const struct entry *e, unsigned kin
 {
     const struct stall_file *f = &e->file;
     struct recording *made = arena_take(r->arena, sizeof *made);
-    if (made == NULL)
+    struct recorded_stall *stalls = arena_array(r->arena, f->counts[kind], sizeof *stalls);
+    if (made == NULL || stalls == NULL)
         return false;
-    *made
-        = (struct recording){f->stalls[kind], f->counts[kind], f->end - f->begin, f->lower_bounds};
+    *made = (struct recording){stalls, f->counts[kind], f->end - f->begin, f->lower_bounds};
     into->recording = made;
     into->fault.recurring = into->fault.has_for = true;
     into->fault.at.min = into->fault.at.max
         = made->period / (made->count > 0 ? made->count : 1) + 1;
     for (uint32_t i = 0; i < made->count; i++) {
-        f->stalls[kind][i].at -= f->begin;
+        stalls[i] = f->stalls[kind][i];
+        stalls[i].at -= f->begin;
         if (made->stalls[i].length > into->fault.lasting.max)
             into->fault.lasting.max = made->stalls[i].length;
     }

@@ -9,7 +9,7 @@
 
 struct result {
     const void *value;
-    const char *excerpt; /* with its first line; NULL: the whole text is kept */
+    const char *excerpt; /* with its first line */
     const struct remark *remarks, *notes;
 };
 
@@ -52,14 +52,13 @@ static const void *make_result(struct arena *arena, void *context)
     struct slice text;
     if (result == NULL || first_line == NULL)
         return NULL;
-    if (how->read_excerpt != NULL && has_excerpts(job->place))
+    if (has_excerpts(job->place))
         result->value = read_from_excerpts(&r, job, first_line);
     else if (decode_input(&r, job->place, &text))
         result->value = how->read_table(&r, how, text);
     if (result->value == NULL)
         return NULL;
-    const char *lines
-        = how->write_excerpt != NULL ? how->write_excerpt(arena, result->value) : NULL;
+    const char *lines = how->write_excerpt(arena, result->value);
     if (lines != NULL)
         result->excerpt = arena_format(arena, "%s%s", first_line, lines);
     result->remarks = r.remarks;
@@ -96,6 +95,6 @@ const void *read_table_file(struct reader *r, const struct table_reading *how)
         return NULL;
     repeat_remarks(r, how->at, result->remarks, &r->remarks);
     repeat_remarks(r, how->at, result->notes, &r->file_notes);
-    share_input(r, job.place, result->excerpt != NULL ? how->name : "", result->excerpt);
+    share_input(r, job.place, how->name, result->excerpt);
     return r->arena->failed ? NULL : result->value;
 }

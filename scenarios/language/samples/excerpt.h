@@ -8,7 +8,7 @@
 #ifndef CONCLAVE_LANGUAGE_SAMPLES_EXCERPT_H
 #define CONCLAVE_LANGUAGE_SAMPLES_EXCERPT_H
 
-#include "scenarios/language/samples/samples.h"
+#include "scenarios/language/samples/stalls.h"
 
 /* The functions get a reader that has only an arena, diagnostics and `is_stored`. Its notes and
  * remarks are kept with the value. They return NULL after a diagnostic, or if memory is out. */
@@ -19,7 +19,7 @@ struct table_reading {
     uint32_t variety;      /* anything else that the value depends on */
     const void *arguments; /* for the functions */
     const void *(*read_table)(struct reader *r, const struct table_reading *how, struct slice text);
-    /* Both are NULL if the whole text is kept. An excerpt ends with a line end. */
+    /* An excerpt ends with a line end. */
     const void *(*read_excerpt)(struct reader *r, const struct table_reading *how,
                                 struct slice text);
     const char *(*write_excerpt)(struct arena *arena, const void *value);
@@ -32,5 +32,7 @@ const void *read_table_file(struct reader *r, const struct table_reading *how);
 /* sample_file.c: read_samples() for a file, with the same errors. */
 const struct measured_times *read_sample_file(struct reader *r, const struct yaml *at,
                                               const char *path, const struct sample_words *words);
+/* stalls.c: stalls_read() for a file. Other scenarios can share the result. */
+const struct stall_file *read_stall_file(struct reader *r, const struct yaml *at, const char *path);
 
 #endif

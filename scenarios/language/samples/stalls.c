@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "scenarios/language/samples/excerpt.h"
 #include "scenarios/language/samples/lines.h"
 #include "scenarios/language/samples/times.h"
 
@@ -66,6 +67,11 @@ static bool read_line(struct reading *r, struct slice line)
     return true;
 }
 
+static bool is_ignored(struct slice line)
+{
+    return line.length == 0 || line.text[0] == '#';
+}
+
 /* Only counts the stalls while the file has no room for them. */
 static bool read_lines(struct slice text, struct stall_file *f, struct file_error *error)
 {
@@ -79,7 +85,7 @@ static bool read_lines(struct slice text, struct stall_file *f, struct file_erro
     for (const char *next = text.text; next < end;) {
         const struct slice line = next_line(&next, end);
         error->line++;
-        if (line.length == 0 || line.text[0] == '#')
+        if (is_ignored(line))
             continue;
         if (is_word(line, STALLS_HEADING))
             has_heading = true;
@@ -107,7 +113,7 @@ static int by_time(const void *a, const void *b)
 bool stalls_read(struct arena *arena, struct slice text, struct stall_file *into,
                  struct file_error *error)
 {
-    *into = (struct stall_file){0};
+    *into = (struct stall_file){.text = text};
     *error = (struct file_error){0};
     if (!read_lines(text, into, error))
         return false;
@@ -120,4 +126,42 @@ bool stalls_read(struct arena *arena, struct slice text, struct stall_file *into
     for (unsigned kind = 0; kind < STALL_KIND_COUNT; kind++)
         qsort(into->stalls[kind], into->counts[kind], sizeof **into->stalls, by_time);
     return true;
+}
+
+/* ---- Files of scenarios ---------------------------------------------------------------------- */
+
+static const void *read_table(struct reader *r, const struct table_reading *how, struct slice text)
+{
+    struct stall_file *file = arena_take(r->arena, sizeof *file);
+    struct file_error error;
+    if (file == NULL || stalls_read(r->arena, text, file, &error))
+        return file;
+    if (error.what != NULL)
+        complain(r, how->at, NULL, "%.200s, line %u: %s", how->path, error.line,
+                 file_error_sentence(r->arena, &error));
+    return NULL;
+}
+
+/* The recording without its comments. Each cell of the other lines was understood. */
+static const char *write_excerpt(struct arena *arena, const void *value)
+{
+    const struct slice text = ((const struct stall_file *) value)->text;
+    char *excerpt = arena_take(arena, text.length + 2), *to = excerpt;
+    const char *next = text.text, *end = text.text + text.length;
+    while (excerpt != NULL && next < end) {
+        const struct slice line = next_line(&next, end);
+        if (is_ignored(line))
+            continue;
+        memcpy(to, line.text, line.length);
+        to += line.length;
+        *to++ = '\n';
+    }
+    return excerpt;
+}
+
+const struct stall_file *read_stall_file(struct reader *r, const struct yaml *at, const char *path)
+{
+    const struct table_reading how
+        = {at, path, "stalls", .read_table = read_table, .read_excerpt = read_table, write_excerpt};
+    return read_table_file(r, &how);
 }

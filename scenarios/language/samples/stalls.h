@@ -28,6 +28,7 @@ struct stall_file {
     sim_ns begin, end;
     bool has_span; /* the file has the lines `begin` and `end` */
     bool lower_bounds;
+    struct slice text; /* that was read */
 };
 
 /* The result lies in the arena. False: *error says why. */

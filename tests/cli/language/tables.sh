@@ -40,14 +40,20 @@ variants: [{name: table}, {name: ping, set: {network.latency: empirical(lossy.tx
 echo '{duration: 2s, algorithm: echo, network: {topology: edges(graph.csv)}}' >own/graph.yaml
 ends_with 0 sweep own/times.yaml --runs 1 --db times.db
 ends_with 0 run own/graph.yaml --db graph.db
+printf '%s\n' 'Links of CANARY' '# CANARY' '7 3 5' '0 4711 0 # CANARY' '4711 0 1' '0 1 0' >own/matrix.txt
+echo '{duration: 2s, algorithm: echo, network: {topology: matrix(matrix.txt)}}' >own/matrix.yaml
+ends_with 0 run own/matrix.yaml --db matrix.db
+printf '%s\n' '# CANARY' kind,start_unix,length_ms begin,100,0 'wake,101,>=900' '# CANARY' end,103,0 >own/stalls.csv
+printf '%s%s\n' "$head" 'hiccups: [{recorded: stalls.csv, of: n1}, {recorded: stalls.csv, of: n2}]' >own/stalls.yaml
+ends_with 0 run own/stalls.yaml --db stalls.db
 digest=$(sha256sum own/requests.csv | cut -c1-16)
 rm -r own
 ends_with 0 merge merged.db times.db
-if grep -qa 'CANARY\|icmp_seq' times.db graph.db merged.db; then fail "a database has ignored text"; fi
+if grep -qa 'CANARY\|icmp_seq' times.db graph.db matrix.db stalls.db merged.db; then fail "a database has ignored text"; fi
 [ "$(sqlite3 times.db "SELECT inputs ->> '\$.\"requests.csv\"' FROM origin WHERE run_id = 1")" = "$digest" ] \
     || fail "the digest is not that of the file"
 for run in 1 2; do ends_with 0 replay merged.db "$run"; done
-ends_with 0 replay graph.db 1
+for name in graph matrix stalls; do ends_with 0 replay "$name.db" 1; done
 ends_with 2 run times.db 1 --set 'network.latency=empirical(requests.csv, s)'
 says 'read in another way'
 sqlite3 times.db "UPDATE recording_text SET text = text || '1 1' || char(10)"
