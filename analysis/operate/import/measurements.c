@@ -18,8 +18,8 @@ static const char *const doubts[] = {
                       "average, and no spikes; use plain `ping`, `fping -C` or `mtr --raw`",
 };
 
-static bool refuse_line(struct reader *reader, const struct import_file *file,
-                        const struct file_error *error)
+static bool report_error(struct reader *reader, const struct import_file *file,
+                         const struct file_error *error)
 {
     diagnostics_add(reader->diagnostics, file->name, error->line, 0, NULL, 0, error->hint, "%s",
                     file_error_sentence(reader->arena, error));
@@ -49,7 +49,7 @@ static bool read_json(struct reader *reader, struct measurements *into)
                          .sent = (uint32_t) strtoul(tree_text(hops->last, "Snt"), NULL, 10),
                          .doubt = doubts[TRIPS_AVERAGE]};
     if (!(m.lost >= 0 && m.lost <= 1))
-        return refuse_line(
+        return report_error(
             reader, into->file,
             &(struct file_error){
                 m.line, {loss, strlen(loss)}, "is not a loss between 0% and 100%", NULL});
@@ -97,11 +97,11 @@ bool measurements_read(struct cluster *cluster, const struct import_file *file,
     if (file->text[strspn(file->text, " \r\n")] == '{')
         return read_json(reader, into);
     if (site_table_read(cluster, into, &error))
-        return error.what == NULL || refuse_line(reader, file, &error);
+        return error.what == NULL || report_error(reader, file, &error);
     const struct round_trips *trips = read_measured_trips(
         reader->arena, (struct slice){file->text, file->length}, &count, &error);
     if (trips == NULL)
-        return refuse_line(reader, file, &error);
+        return report_error(reader, file, &error);
     for (const struct round_trips *t = trips; t < trips + count; t++) {
         const struct round_trips *first = trips;
         while (!has_same_host(first, t))

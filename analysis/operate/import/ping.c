@@ -112,7 +112,7 @@ static void note_doubts(struct cluster *c, const struct item *place, const struc
                      sent, plural(sent, "ping says", "pings say"), PINGS_ENOUGH);
 }
 
-/* Leaves out hosts that did not answer, and strangers if there are members, too. */
+/* Leaves out hosts that did not answer, and other hosts if there are members, too. */
 static void keep_members(struct cluster *c, struct measurements *m)
 {
     bool known = true, matched = false;
@@ -124,14 +124,15 @@ static void keep_members(struct cluster *c, struct measurements *m)
     for (uint32_t i = 0; i < m->count; i++) {
         const struct measured *one = &m->list[i];
         const struct item place = {.file = m->file, .line = one->line};
-        const bool stranger = known && *one->to != '\0' && find_member(c, one) == c->nodes.count;
+        const bool is_unmatched
+            = known && *one->to != '\0' && find_member(c, one) == c->nodes.count;
         if (one->count == 0 && *one->to != '\0')
             cluster_note(c, &place, "`%.60s` did not answer", one->to);
-        else if (stranger)
+        else if (is_unmatched)
             cluster_note(c, &place, "`%.60s` is not a member of the cluster, %s", one->to,
                          matched ? "so its times are left out"
                                  : "but its times stand for all links");
-        if (one->count == 0 || (stranger && matched))
+        if (one->count == 0 || (is_unmatched && matched))
             continue;
         note_doubts(c, &place, one);
         m->list[kept++] = *one;
@@ -298,8 +299,8 @@ struct sites {
     struct distinct keys;   /* of `pairs`: two places, the lower number first */
     struct pair *pairs;
     uint32_t pair_count;
-    struct item *strangers; /* the name and line of each site without a member */
-    uint32_t stranger_count;
+    struct item *unmatched; /* the name and line of each site without a member */
+    uint32_t unmatched_count;
 };
 
 /* The number of the site's place. */
@@ -313,7 +314,7 @@ static uint32_t find_place(struct cluster *c, struct ping *p, struct sites *s, u
         return name->value;
     const char *text = place_of(c, p, s->table, site);
     if (text == NULL)
-        ARRAY_APPEND(&c->arena, s->strangers, s->stranger_count,
+        ARRAY_APPEND(&c->arena, s->unmatched, s->unmatched_count,
                      (struct item){.name = site, .line = line});
     name->value = distinct_entry(&s->places, or_empty(text), strlen(or_empty(text)))->number;
     return name->value;
@@ -370,9 +371,9 @@ static bool match_sites(struct cluster *c, const struct measurements *m, struct 
     for (uint32_t i = 0; i < sites.pair_count; i++)
         link_pair(&c->arena, into, &sites, &sites.pairs[i]);
     /* Without any link, the file can be of another kind, and its words can be secrets. */
-    for (uint32_t i = 0; into->link_count > 0 && i < sites.stranger_count; i++)
-        diagnostics_add(c->input.notes, m->file->name, sites.strangers[i].line, 0, NULL, 0, NULL,
-                        "note: `%.60s` is not a member of the cluster", sites.strangers[i].name);
+    for (uint32_t i = 0; into->link_count > 0 && i < sites.unmatched_count; i++)
+        diagnostics_add(c->input.notes, m->file->name, sites.unmatched[i].line, 0, NULL, 0, NULL,
+                        "note: `%.60s` is not a member of the cluster", sites.unmatched[i].name);
     const uint64_t places = sites.places.count > 0 ? sites.places.count - 1 : 0;
     if (into->link_count > 0
         && (sites.pair_count < places * (places - 1) / 2 || into->placed < c->nodes.count))

@@ -6,8 +6,8 @@
 
 /* The round trips to one host, or between two sites. */
 struct measured {
-    const char *from,
-        *to;             /* names as in the file; `from` is "" if this is the machine that asked */
+    const char *from; /* as in the file; "": the machine that sent the pings */
+    const char *to;
     const char *address; /* the address behind the name; or "" */
     int64_t *times;      /* one-way latencies in ns, sorted */
     uint32_t count;

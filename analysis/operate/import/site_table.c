@@ -42,19 +42,23 @@ static struct slice without_comment(struct slice line)
     return line;
 }
 
-/* Without Markdown's emphasis. */
-static struct slice take_cell(struct slice *rest, char separator)
+/* Markdown can have `**db1**`. */
+static struct slice without_emphasis(struct slice cell, char separator)
 {
-    struct slice cell = table_take_cell(rest, separator);
     while (separator == '|' && cell.length > 1 && strchr("*_`", cell.text[0]) != NULL
            && cell.text[cell.length - 1] == cell.text[0])
         cell = trimmed(cell.text + 1, cell.length - 2);
     return cell;
 }
 
-static struct slice first_cell(struct slice line, char separator)
+static struct slice take_cell(struct slice *rest, char separator)
 {
-    return take_cell(&line, separator);
+    return without_emphasis(table_take_cell(rest, separator), separator);
+}
+
+static struct slice cell_at(const struct text_table *t, struct slice line, uint32_t column)
+{
+    return without_emphasis(table_cell(line, t->separator, column), t->separator);
 }
 
 /* An address has more than one point, and a date more than one hyphen. */
@@ -73,7 +77,7 @@ static bool is_empty(struct slice cell)
 
 static bool is_same(struct slice a, struct slice b)
 {
-    return a.length > 0 && a.length == b.length && memcmp(a.text, b.text, a.length) == 0;
+    return a.length > 0 && slices_equal(a, b);
 }
 
 static bool has_column(const struct text_table *t, struct slice name)
@@ -112,17 +116,10 @@ static bool is_pair(struct slice line, char separator)
     return has_ends && !is_word(to, ":") && is_time(take_cell(&line, separator));
 }
 
-static char own_separator(struct slice line)
-{
-    struct text_table own;
-    table_set_heading(&own, (struct table_line){.text = line});
-    return own.separator;
-}
-
 /* The title `Latency in 2024` has the form of a pair, too, but a heading follows it. */
 static bool begins_with_pairs(struct table_line line)
 {
-    const char separator = own_separator(line.text);
+    const char separator = table_separator(line.text);
     if (!is_pair(line.text, separator))
         return false;
     table_advance(&line);
@@ -147,7 +144,7 @@ static bool names_marked_site(struct slice name, const char *marks)
     return is_any_word(next_letters(&name), sites) && next_letters(&name).length == 0;
 }
 
-/* The first column other than `taken` for this end of a pair; without one, the number of columns. */
+/* The first column for this end of a pair, except `taken`; or else the number of columns. */
 static uint32_t column_of_end(const struct text_table *t, const char *const *roles,
                               const char *marks, uint32_t taken)
 {
@@ -208,8 +205,8 @@ static bool has_unquoted_names(const struct text_table *t, struct slice row)
     return cells.times > 0 && table_cell_count(row, ' ') > 1;
 }
 
-/* What the heading and the line below it begin. Pairs below a title need a heading, because a line
- * of any text can look like a pair. */
+/* The form of a table that begins with this heading and row. Pairs below a title need a heading,
+ * because a line of any text can look like a pair. */
 static enum table_form form_of(const struct text_table *t, struct slice row)
 {
     if (!table_has_line(&t->heading))
@@ -218,13 +215,13 @@ static enum table_form form_of(const struct text_table *t, struct slice row)
         return NAMED_PAIRS;
     if (has_unquoted_names(t, row))
         return UNQUOTED_MATRIX;
-    const struct slice label = first_cell(row, t->separator);
+    const struct slice label = cell_at(t, row, 0);
     if (t->column_count == PAIR_CELLS && is_pair(row, t->separator))
-        return names_index(first_cell(t->heading.text, t->separator)) ? NO_TABLE : PAIRS;
+        return names_index(cell_at(t, t->heading.text, 0)) ? NO_TABLE : PAIRS;
     const struct cell_counts cells = counts_of(row, t->separator);
     const bool has_names = t->column_count > 1 && !has(t->heading.text, "=")
                            && counts_of(t->heading.text, t->separator).times == 0;
-    const bool is_title = t->separator != '|' && own_separator(row) == '|';
+    const bool is_title = t->separator != '|' && table_separator(row) == '|';
     if (!has_names || is_title || is_time(label) || has(row, " : "))
         return NO_TABLE;
     const bool has_only_times = cells.words == 0 && table_cell_count(row, t->separator) > 1;
@@ -254,8 +251,8 @@ static bool names_member(struct cluster *c, struct slice cell)
 static bool heads_sites(struct cluster *c, const struct text_table *t)
 {
     for (struct table_line row = t->first_row; table_has_line(&row); table_advance(&row)) {
-        const struct slice label = first_cell(row.text, t->separator);
-        if (has_column(t, label) && !is_same(label, first_cell(t->heading.text, t->separator)))
+        const struct slice label = cell_at(t, row.text, 0);
+        if (has_column(t, label) && !is_same(label, cell_at(t, t->heading.text, 0)))
             return true;
     }
     struct slice rest = t->heading.text;
@@ -304,11 +301,6 @@ static enum table_form form_of_samples(struct cluster *c, const struct text_tabl
 
 /* ---- Rows ------------------------------------------------------------------------------------ */
 
-static bool refuse_line(struct site_table *s, const char *hint, const char *what)
-{
-    return refuse_sample(&s->times, (struct slice){NULL, 0}, hint, what);
-}
-
 static const char *site_of(struct site_table *s, struct slice cell)
 {
     return arena_text(&s->cluster->arena, cell.text, cell.length);
@@ -327,7 +319,7 @@ static bool add_round_trip(struct site_table *s, const char *from, const char *t
     if (is_empty(cell))
         return true;
     if (!is_time(cell))
-        return refuse_line(s, "write a time such as `80` or `80ms`, or `-`",
+        return refuse_line(&s->times, "write a time such as `80` or `80ms`, or `-`",
                            arena_format(arena, "has no round-trip time in column %u", column + 1));
     s->times.count = 0;
     if (!read_value(&s->times, cell))
@@ -343,15 +335,7 @@ static bool add_round_trip(struct site_table *s, const char *from, const char *t
 /* Text below a table has no time, and begins with no column's name. */
 static bool is_caption(const struct text_table *t, struct slice line)
 {
-    return counts_of(line, t->separator).times == 0
-           && !has_column(t, first_cell(line, t->separator));
-}
-
-static struct slice cell_at(const struct text_table *t, struct slice line, uint32_t column)
-{
-    for (; column > 0; column--)
-        (void) take_cell(&line, t->separator);
-    return take_cell(&line, t->separator);
+    return counts_of(line, t->separator).times == 0 && !has_column(t, cell_at(t, line, 0));
 }
 
 static bool read_pairs(struct site_table *s, struct pair_columns columns)
@@ -380,11 +364,11 @@ static bool read_plain_pairs(struct site_table *s)
     struct text_table *t = &s->table;
     const struct slice name = table_cell(t->heading.text, t->separator, columns.time);
     if (!table_has_line(&t->heading)) {
-        t->separator = own_separator(t->first_row.text);
+        t->separator = table_separator(t->first_row.text);
         t->column_count = PAIR_CELLS;
     } else if (!names_latency(name) && unit_in_name(name) == NULL
                && !is_any_word(name, plain_names)) {
-        return refuse_line(s, "write a heading like `from,to,rtt_ms`",
+        return refuse_line(&s->times, "write a heading like `from,to,rtt_ms`",
                            "does not name the third column as round trips");
     }
     return read_pairs(s, columns);
@@ -401,9 +385,9 @@ static bool read_matrix(struct site_table *s)
 {
     struct text_table *t = &s->table;
     struct slice names = t->heading.text;
-    const struct slice corner = first_cell(names, t->separator);
+    const struct slice corner = cell_at(t, names, 0);
     const bool lacks_corner
-        = is_same(corner, first_cell(t->first_row.text, t->separator))
+        = is_same(corner, cell_at(t, t->first_row.text, 0))
           || (corner.length > 0
               && table_cell_count(t->first_row.text, t->separator) == t->column_count + 1);
     t->column_count += lacks_corner;
@@ -432,13 +416,14 @@ static bool read_form(struct site_table *s, enum table_form form)
 {
     s->times.line = s->table.heading.number;
     if (form == UNQUOTED_MATRIX)
-        return refuse_line(s, "put such names in quotes, as in `\"West US 2\"`, or use commas",
+        return refuse_line(&s->times,
+                           "put such names in quotes, as in `\"West US 2\"`, or use commas",
                            "has blanks both between its names and inside them");
     if (form == UNNAMED_PAIRS)
-        return refuse_line(s,
+        return refuse_line(&s->times,
                            "if they are the ends of each link, name them `from` and `to`; "
                            "otherwise remove one of them",
-                           "heads several columns of names, and does not say what they are");
+                           "does not say what the two columns of names mean");
     if (form == MATRIX)
         return read_matrix(s);
     return form == PAIRS ? read_plain_pairs(s) : read_named_pairs(s);

@@ -96,17 +96,10 @@ static bool read_line(struct reading *r, struct slice line, unsigned number)
     return r->value.bound.text == NULL || add_value(r, next_word(&rest));
 }
 
-static struct slice slice_of(const struct yaml *scalar)
-{
-    return scalar != NULL && scalar->kind == YAML_SCALAR
-               ? (struct slice){scalar->text, scalar->length}
-               : (struct slice){"", 0};
-}
-
 /* [TIME, "VALUE"] */
 static bool add_pair(struct reading *r, const struct yaml *pair)
 {
-    return add_value(r, slice_of(pair->count == 2 ? pair->entries[1].value : NULL));
+    return add_value(r, scalar_text(pair->count == 2 ? pair->entries[1].value : NULL));
 }
 
 static bool read_series(struct reading *r, const struct yaml *series)
@@ -116,10 +109,11 @@ static bool read_series(struct reading *r, const struct yaml *series)
     const struct yaml *many = yaml_find(series, "values", NULL);
     if (yaml_find(labels, "le", NULL) == NULL)
         return true;
-    begin_series(r, slice_of(yaml_find(labels, "__name__", NULL)), series->line);
+    begin_series(r, scalar_text(yaml_find(labels, "__name__", NULL)), series->line);
     bool good = r->value.metric != NULL;
     for (uint32_t i = 0; good && i < labels->count; i++)
-        good = add_label(r, slice_of(labels->entries[i].key), slice_of(labels->entries[i].value));
+        good = add_label(r, scalar_text(labels->entries[i].key),
+                         scalar_text(labels->entries[i].value));
     if (good && many != NULL && *r->value.metric == '\0')
         return refuse(r, (struct slice){"values", 6},
                       "has no metric, so its numbers can be counters or rates");

@@ -95,10 +95,10 @@ bool read_round_trips(struct samples *s, struct slice text)
         return true;
     s->words.round_trips = true;
     return (!names_one_way(text) && !names_half(text))
-           || refuse_sample(s, (struct slice){NULL, 0},
-                            "write a name like `rtt_ms` for round trips, or `latency_ms` for "
-                            "one-way times",
-                            "can mean round trips or one-way times");
+           || refuse_line(s,
+                          "write a name like `rtt_ms` for round trips, or `latency_ms` for "
+                          "one-way times",
+                          "can mean round trips or one-way times");
 }
 
 /* ---- Units ----------------------------------------------------------------------------------- */
@@ -187,13 +187,13 @@ bool read_heading(struct samples *s, struct slice heading)
     if (unit == NULL || is_stated_other)
         return true;
     if (stated != NULL && strcmp(unit, stated) != 0)
-        return refuse_sample(s, (struct slice){NULL, 0}, "write the unit only once",
-                             arena_format(s->reader->arena,
-                                          "names the unit %s, but the unit is already %s", unit,
-                                          stated));
+        return refuse_line(s, "write the unit only once",
+                           arena_format(s->reader->arena,
+                                        "names the unit %s, but the unit is already %s", unit,
+                                        stated));
     if (stated == NULL && other != NULL)
-        return refuse_sample(
-            s, (struct slice){NULL, 0}, "keep one, or choose it as in `empirical(FILE, ms)`",
+        return refuse_line(
+            s, "keep one, or choose it as in `empirical(FILE, ms)`",
             arena_format(s->reader->arena, "names two units, %s and %s", unit, other));
     s->words.unit = unit;
     return true;

@@ -1,6 +1,7 @@
 /* Reads samples that stand in the scenario itself: `empirical(1ms x92, 3ms, 1.2s x7)`. */
 #include <string.h>
 
+#include "scenarios/language/samples/lines.h"
 #include "scenarios/language/samples/times.h"
 #include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/units.h"
@@ -13,11 +14,8 @@ struct sample {
 
 static struct sample take_sample(struct slice *rest)
 {
-    const char *comma = memchr(rest->text, ',', rest->length), *why;
-    const size_t length = comma != NULL ? (size_t) (comma - rest->text) : rest->length;
-    struct sample s = {.text = trimmed(rest->text, length)};
-    rest->text += length + (comma != NULL);
-    rest->length -= length + (comma != NULL);
+    const char *why;
+    struct sample s = {.text = next_item(rest)};
     const char *times = memchr(s.text.text, 'x', s.text.length), *end = s.text.text + s.text.length;
     const struct slice time
         = trimmed(s.text.text, (size_t) ((times != NULL ? times : end) - s.text.text));
@@ -36,8 +34,7 @@ static struct sample take_sample(struct slice *rest)
 bool are_listed_samples(struct slice text)
 {
     const struct sample first = take_sample(&text), second = take_sample(&text);
-    return first.count > 1
-           || (first.count == 1 && second.text.length > 0 && is_digit(*second.text.text));
+    return first.count > 1 || (first.count == 1 && begins_with_digit(second.text));
 }
 
 bool read_listed_samples(struct reader *r, const struct yaml *at, struct slice text,

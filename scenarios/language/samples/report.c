@@ -59,14 +59,14 @@ static void add_milliseconds(struct samples *s, double milliseconds)
     (void) add_sample(s, (int64_t) (milliseconds * 1e6 + 0.5));
 }
 
-/* Times from a normal distribution, cut off at the best and the worst time. */
-struct bell {
+/* Times from a normal distribution, clipped at the best and the worst time. */
+struct clipped_normal {
     double z[REPORT_SAMPLES_MAX]; /* quantiles of the standard normal one; z[0] is the farthest */
     uint32_t count;
     double best, worst, centre, width;
 };
 
-static double bell_time(const struct bell *b, uint32_t i)
+static double normal_time(const struct clipped_normal *b, uint32_t i)
 {
     const double time = b->centre + b->width * b->z[i];
     if (time < b->best)
@@ -75,7 +75,7 @@ static double bell_time(const struct bell *b, uint32_t i)
 }
 
 /* Moves the centre until the times have this average. */
-static void fit_centre(struct bell *b, double average)
+static void fit_centre(struct clipped_normal *b, double average)
 {
     const double reach = b->width * b->z[0];
     double low = b->best - reach, high = b->worst + reach;
@@ -83,14 +83,14 @@ static void fit_centre(struct bell *b, double average)
         double sum = 0;
         b->centre = (low + high) / 2;
         for (uint32_t i = 0; i < b->count; i++)
-            sum += bell_time(b, i);
+            sum += normal_time(b, i);
         *(sum < average * b->count ? &low : &high) = b->centre;
     }
 }
 
-/* Cutting off changes the average and the variance, most of all for a few outliers above a low
+/* Clipping changes the average and the variance, most of all for a few outliers above a low
  * average. This restores both. If no times can have both, the average wins. */
-static void fit_bell(struct bell *b, double average, double variance)
+static void fit_normal(struct clipped_normal *b, double average, double variance)
 {
     double low = 0, high = (b->worst - b->best) * b->count;
     for (unsigned step = 0; step < BISECTIONS; step++) {
@@ -98,7 +98,7 @@ static void fit_bell(struct bell *b, double average, double variance)
         b->width = (low + high) / 2;
         fit_centre(b, average);
         for (uint32_t i = 0; i < b->count; i++)
-            squares += (bell_time(b, i) - average) * (bell_time(b, i) - average);
+            squares += (normal_time(b, i) - average) * (normal_time(b, i) - average);
         *(squares < variance * b->count ? &low : &high) = b->width;
     }
 }
@@ -121,17 +121,18 @@ static void add_samples(struct samples *s, const double values[COLUMNS], double 
     const double middle = (count * average - best - worst) / others;
     const double variance
         = (count * squares - best * best - worst * worst) / others - middle * middle;
-    struct bell bell = {.count = others, .best = best, .worst = worst, .centre = middle};
+    struct clipped_normal normal
+        = {.count = others, .best = best, .worst = worst, .centre = middle};
     for (uint32_t i = 0; i < others; i++) {
         const uint64_t share = UINT64_MAX / (2 * (uint64_t) others) * (2 * (uint64_t) i + 1);
-        bell.z[i] = (double) fixed_normal(share) / (double) FIXED_ONE;
+        normal.z[i] = (double) fixed_normal(share) / (double) FIXED_ONE;
     }
     if (variance > 0 && best < middle && middle < worst)
-        fit_bell(&bell, middle, variance);
+        fit_normal(&normal, middle, variance);
     add_milliseconds(s, best);
     add_milliseconds(s, worst);
     for (uint32_t i = 0; i < others; i++)
-        add_milliseconds(s, bell_time(&bell, i));
+        add_milliseconds(s, normal_time(&normal, i));
 }
 
 bool is_summary(struct slice line)

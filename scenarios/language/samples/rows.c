@@ -9,8 +9,6 @@
 #define NO_COLUMN UINT32_MAX
 #define NAME_QUOTE_MAX 40u
 
-static const struct slice unquoted = {NULL, 0};
-
 /* ---- Names of columns ------------------------------------------------------------------------ */
 
 /* The index of a data frame has no name. */
@@ -78,7 +76,7 @@ static struct slice name_of(const struct text_table *t, uint32_t column)
 
 /* What a heading says. Each member is NO_COLUMN if there is no such column. */
 struct columns {
-    uint32_t times, rival; /* the first two that can have the times */
+    uint32_t times, second; /* the first two that can have the times */
     uint32_t distribution;
 };
 
@@ -95,8 +93,8 @@ static struct columns columns_from(const struct text_table *t, enum naming least
             continue;
         if (c.times == NO_COLUMN)
             c.times = column;
-        else if (c.rival == NO_COLUMN)
-            c.rival = column;
+        else if (c.second == NO_COLUMN)
+            c.second = column;
     }
     return c;
 }
@@ -106,7 +104,7 @@ static struct columns columns_of(const struct text_table *t)
 {
     const bool has_full_name = columns_from(t, NAMES_BOTH).times != NO_COLUMN;
     struct columns c = columns_from(t, has_full_name ? NAMES_LATENCY : NAMES_VALUE);
-    if (c.times == NO_COLUMN || c.rival != NO_COLUMN || has_full_name)
+    if (c.times == NO_COLUMN || c.second != NO_COLUMN || has_full_name)
         return c;
     const enum naming naming = naming_of(name_of(t, c.times));
     const bool has_index = names_index(name_of(t, 0));
@@ -129,9 +127,15 @@ bool names_column_of_times(const struct text_table *t)
 
 /* ---- Rows ------------------------------------------------------------------------------------ */
 
+/* Spreadsheets put quotes around a cell, or a separator behind it. */
 static struct slice value_of(struct slice line)
 {
-    return without_marks(trimmed(line.text, line.length));
+    struct slice cell = trimmed(line.text, line.length);
+    while (cell.length > 0 && strchr(";,\t ", cell.text[cell.length - 1]) != NULL)
+        cell.length--;
+    if (cell.length > 1 && cell.text[0] == '"' && cell.text[cell.length - 1] == '"')
+        cell = trimmed(cell.text + 1, cell.length - 2);
+    return cell;
 }
 
 /* `20`, `1,5 ms` or `timeout` */
@@ -206,10 +210,10 @@ bool check_titles(struct samples *s, const struct text_table *t, struct slice na
         if (s->title_unit == NULL && unit != NULL && strcmp(unit, s->usual_unit) != 0)
             s->title_unit = unit;
         if (!is_decided && names_one_way(title))
-            return refuse_sample(s, unquoted,
-                                 "write `one_way_ms` or `rtt_ms` in the heading; in a matrix, that "
-                                 "is the first cell",
-                                 "speaks of one-way times, but the heading does not");
+            return refuse_line(s,
+                               "write `one_way_ms` or `rtt_ms` in the heading; in a matrix, that "
+                               "is the first cell",
+                               "speaks of one-way times, but the heading does not");
     }
     return true;
 }
@@ -255,9 +259,8 @@ static bool names_only_column(const struct text_table *t)
 static bool has_several_cells(struct slice line)
 {
     line = trimmed(line.text, line.length);
-    for (const char *mark = ";\t|,"; *mark != '\0'; mark++)
-        if (table_cell_count(line, *mark) > 1)
-            return true;
+    if (table_separator(line) != ' ')
+        return true;
     (void) table_take_cell(&line, ' ');
     return table_has_number(line, ' ');
 }
@@ -267,8 +270,8 @@ static bool check_one_cell(struct samples *s, struct slice line)
     if (!has_several_cells(line))
         return true;
     if (!is_one_value(line))
-        return refuse_sample(s, unquoted, SEVERAL_COLUMNS_HINT,
-                             "has several columns, and no heading names the one with the times");
+        return refuse_line(s, SEVERAL_COLUMNS_HINT,
+                           "has several columns, and no heading names the one with the times");
     return !has(line, ",")
            || refuse_unknown(s, line,
                              "write the heading `latency_ms` for one column, or `seq,latency_ms` "
@@ -352,8 +355,8 @@ static bool has_digit(struct slice text)
 
 static bool refuse_total(struct samples *s)
 {
-    return refuse_sample(s, unquoted, "remove it, and keep only the rows of single samples",
-                         "is a total or another summary, not a sample");
+    return refuse_line(s, "remove it, and keep only the rows of single samples",
+                       "is a total or another summary, not a sample");
 }
 
 bool check_row(struct samples *s, const struct text_table *t, const struct table_line *row,
@@ -363,9 +366,8 @@ bool check_row(struct samples *s, const struct text_table *t, const struct table
     if (names_total(label))
         return refuse_total(s);
     if (names_statistic(label) && is_last_row(t, *row))
-        return refuse_sample(s, unquoted,
-                             "remove the summaries at the end; if it is a sample, move it up",
-                             "is a total or another summary, judging by its name and its place");
+        return refuse_line(s, "remove the summaries at the end; if it is a sample, move it up",
+                           "is a total or another summary, judging by its name and its place");
     if (table_row_fits(t, row->text))
         return true;
     s->refusal = table_misfit(t, row, s->reader->arena);
@@ -397,16 +399,15 @@ static bool check_columns(struct samples *s, const struct text_table *t, struct 
     struct arena *arena = s->reader->arena;
     s->line = t->heading.number;
     if (c.distribution != NO_COLUMN)
-        return refuse_sample(
-            s, unquoted,
-            "save one row for each sample; if the rows are samples, rename that column",
+        return refuse_line(
+            s, "save one row for each sample; if the rows are samples, rename that column",
             arena_format(arena, "has the column %s, so its rows are no single samples",
                          quoted_name(s, t, c.distribution)));
-    if (c.rival != NO_COLUMN)
-        return refuse_sample(
-            s, unquoted, "keep one of them, or name only one like `latency_ms`",
+    if (c.second != NO_COLUMN)
+        return refuse_line(
+            s, "keep one of them, or name only one like `latency_ms`",
             arena_format(arena, "names several columns that can have the times, such as %s and %s",
-                         quoted_name(s, t, c.times), quoted_name(s, t, c.rival)));
+                         quoted_name(s, t, c.times), quoted_name(s, t, c.second)));
     return true;
 }
 

@@ -59,6 +59,11 @@ bool slice_begins(struct slice text, const char *start)
     return text.length >= strlen(start) && memcmp(text.text, start, strlen(start)) == 0;
 }
 
+bool slices_equal(struct slice a, struct slice b)
+{
+    return a.length == b.length && (a.length == 0 || memcmp(a.text, b.text, a.length) == 0);
+}
+
 bool begins_with_digit(struct slice text)
 {
     return text.length > 0 && is_digit(text.text[0]);
@@ -78,6 +83,15 @@ struct slice next_word(struct slice *rest)
     const struct slice word = {rest->text, length};
     *rest = behind(*rest, length);
     return word;
+}
+
+struct slice next_item(struct slice *rest)
+{
+    const char *comma = memchr(rest->text, ',', rest->length);
+    const size_t length = comma != NULL ? (size_t) (comma - rest->text) : rest->length;
+    const struct slice item = trimmed(rest->text, length);
+    *rest = behind(*rest, length + (comma != NULL));
+    return item;
 }
 
 struct slice without_timestamp(struct slice line)
@@ -113,6 +127,11 @@ bool refuse_sample(struct samples *s, struct slice text, const char *hint, const
     if (s->refusal.what == NULL)
         s->refusal = (struct file_error){s->line, text, what, hint};
     return false;
+}
+
+bool refuse_line(struct samples *s, const char *hint, const char *what)
+{
+    return refuse_sample(s, (struct slice){NULL, 0}, hint, what);
 }
 
 bool refuse_unknown(struct samples *s, struct slice text, const char *hint, const char *what)
@@ -161,8 +180,8 @@ sim_ns unit_size(const char *unit)
 static bool refuse_title_unit(struct samples *s)
 {
     struct arena *arena = s->reader->arena;
-    return refuse_sample(
-        s, (struct slice){NULL, 0},
+    return refuse_line(
+        s,
         arena_format(arena, "write the unit in the heading, as in `rtt_%s`, or behind each time",
                      s->title_unit),
         arena_format(arena, "has a time without a unit, and only the title names the unit %s",
@@ -213,7 +232,8 @@ struct slice next_line(const char **next, const char *end)
     return trimmed(begin, (size_t) (stop - begin));
 }
 
-struct slice next_sample_line(const char **next, const char *end)
+/* The line without its timestamp; empty for a comment. */
+static struct slice next_sample_line(const char **next, const char *end)
 {
     const struct slice line = without_timestamp(next_line(next, end));
     return slice_begins(line, "#") ? behind(line, line.length) : line;
@@ -228,11 +248,11 @@ static bool has_metric(struct slice text)
     for (size_t i = 0; i < 2; i++)
         while (lines[i].length == 0 && next < end)
             lines[i] = next_sample_line(&next, end);
-    if (!knows_metric(lines[0]) || is_table_of_times(text))
+    if (!is_metric_line(lines[0]) || is_table_of_times(text))
         return false;
     if (has(lines[0], "{") || has(lines[0], "=>"))
         return true;
-    return lines[1].length == 0 || knows_metric(lines[1]) || has(lines[1], "@[");
+    return lines[1].length == 0 || is_metric_line(lines[1]) || has(lines[1], "@[");
 }
 
 static bool is_json(struct slice text)

@@ -18,28 +18,17 @@ struct reading {
 
 static bool refuse(struct file_error *error, struct slice text, const char *what)
 {
-    error->text = (struct slice){text.text, text.length < 60 ? text.length : 60};
+    error->text = text;
     error->what = what;
     return false;
-}
-
-static struct slice next_cell(struct slice *rest)
-{
-    const char *comma = memchr(rest->text, ',', rest->length);
-    const size_t length = comma != NULL ? (size_t) (comma - rest->text) : rest->length;
-    const struct slice cell = trimmed(rest->text, length);
-    *rest = behind(*rest, length + (comma != NULL));
-    return cell;
 }
 
 static bool read_line(struct reading *r, struct slice line)
 {
     struct stall_file *f = r->file;
     struct slice rest = line;
-    const struct slice word = next_cell(&rest), start = next_cell(&rest), length = next_cell(&rest);
-    const size_t mark = length.length > 2 && memcmp(length.text, ">=", 2) == 0
-                            ? 2
-                            : length.length > 1 && length.text[0] == '~';
+    const struct slice word = next_item(&rest), start = next_item(&rest), length = next_item(&rest);
+    const size_t mark = slice_begins(length, ">=") ? 2 : slice_begins(length, "~");
     struct recorded_stall stall;
     if (length.length == 0 || rest.length > 0)
         return refuse(r->error, line, "does not have the columns " STALLS_HEADING);

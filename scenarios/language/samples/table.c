@@ -191,7 +191,7 @@ struct file_error table_misfit(const struct text_table *t, const struct table_li
 
 /* ---- The heading ----------------------------------------------------------------------------- */
 
-static char separator_of(struct slice heading)
+char table_separator(struct slice heading)
 {
     /* A file with decimal commas has one of the others, so the comma is the last one. */
     for (const char *mark = ";\t|,"; *mark != '\0'; mark++)
@@ -204,7 +204,7 @@ static char separator_of(struct slice heading)
 void table_set_heading(struct text_table *t, struct table_line heading)
 {
     t->heading = heading;
-    t->separator = separator_of(heading.text);
+    t->separator = table_separator(heading.text);
     t->column_count = table_cell_count(heading.text, t->separator);
 }
 

@@ -42,6 +42,8 @@ struct text_table {
 };
 
 struct text_table text_table_of(struct slice text, const struct table_kind *kind);
+/* The separator of a table with this heading. */
+char table_separator(struct slice heading);
 /* Also sets the separator and the number of columns. */
 void table_set_heading(struct text_table *t, struct table_line heading);
 /* The table with the comment above its first row as its heading, as numpy and SNAP write it. */

@@ -10,6 +10,7 @@
 #include "scenarios/language/text/units.h"
 
 #define DIGITS_MAX 9u
+#define HOPS_MAX 256u
 #define REORDERED_MAX 30000     /* a greater step back means that the numbers began again */
 #define MTR_FIRST_PROBE 33000ul /* mtr numbers its probes from here to 65535, and then again */
 #define MTR_LAST_PROBE 65535ul
@@ -247,8 +248,7 @@ bool begins_mtr(const struct tool_block *before, struct slice line)
 static bool is_last_host(const struct tool_block *b, struct slice address)
 {
     const struct slice last = b->hops[b->last_hop].address;
-    return address.length == last.length && last.length > 0
-           && memcmp(address.text, last.text, last.length) == 0;
+    return last.length > 0 && slices_equal(address, last);
 }
 
 bool read_mtr_raw(struct tool_block *b, struct samples *s, struct slice line)
