@@ -10,7 +10,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** Topic BROKERS fill|under-replicated|count: a topic with one partition, three replicas and 50 messages. */
+/** Topic BROKERS fill|add|under-replicated|count: a topic with one partition, three replicas and 50 messages. */
 public class Topic {
     static final String NAME = "drill";
     static final int MESSAGES = 50;
@@ -19,6 +19,7 @@ public class Topic {
         Map<String, Object> settings = Map.of("bootstrap.servers", arguments[0]);
         switch (arguments[1]) {
             case "fill" -> fill(settings);
+            case "add" -> add(settings);
             case "under-replicated" -> System.out.println(underReplicated(settings));
             case "count" -> System.out.println(count(settings));
             default -> throw new IllegalArgumentException(arguments[1]);
@@ -32,6 +33,13 @@ public class Topic {
             for (int number = 0; number < MESSAGES; number++)
                 producer.send(new ProducerRecord<>(NAME, "message" + number)).get();
         }
+    }
+
+    static void add(Map<String, Object> settings) throws Exception {
+        try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+            producer.send(new ProducerRecord<>(NAME, "another message")).get();
+        }
+        System.out.println("added");
     }
 
     static long underReplicated(Map<String, Object> settings) throws Exception {

@@ -1,8 +1,10 @@
 """Fencing tokens: the one that Conclave advises must keep rising where the obvious one does not."""
 import json
 import os
+import re
 import shutil
 import signal
+import subprocess
 from contextlib import closing
 from typing import Any
 
@@ -12,11 +14,11 @@ import hashicorp_drills
 import kubernetes_drills
 from change import Remedy
 from core import HOST, ask
-from drill import PATIENCE, Trial, drill, eventually, kill, others, require, stop
-from locks.stores import SERVER, Postgres
+from drill import HERE, PATIENCE, Trial, drill, eventually, kill, others, require, stop
+from java import jars
+from locks.stores import CONNECTIONS_MAX, SERVER, Postgres, Redis
+from patroni import postgresql_programs
 from rollout_drills import Curator
-
-EXISTS = 3  # ZooKeeper's operation that returns the stat of a znode
 
 
 def crash_backend(store: Postgres, backend: int) -> None:
@@ -68,31 +70,161 @@ def lease_fencing(trial: Trial, cluster: kubernetes_drills.Kubernetes) -> None:
     kubernetes_drills.check(trial, cluster)
 
 
-def latch_numbers(cluster: Curator) -> tuple[int, int]:
-    """The sequence number and the czxid of the leader's znode."""
-    znode = min(cluster.children("/latch"), key=lambda name: name[-10:])
-    return int(znode[-10:]), int.from_bytes(cluster.ask(EXISTS, "/latch/" + znode)[:8], "big")
+@drill("kubernetes", "no_store", "two of three members of etcd are lost, with the newest tokens; no revision bump",
+       kubernetes_drills.Kubernetes)
+def raise_revision(trial: Trial, cluster: kubernetes_drills.Kubernetes) -> None:
+    def token() -> int:
+        lease: Any = eventually(cluster.lease, "the lease can be read")
+        return int(lease["metadata"]["resourceVersion"])
+
+    procedure, store = trial.procedure("no_store"), cluster.store
+    kubernetes_drills.fill(trial, cluster)
+    stop(store, "n1")
+    lagging = token()
+    eventually(lambda: token() > lagging + 10, "the lease is renewed")
+    stop(cluster, cluster.wait_until_calm())
+    eventually(lambda: cluster.that_wrote(cluster.stages["leader"]), "a replica takes over")
+    highest = token()
+    kill(store, "n2", "n3")
+    store.start("n1")
+
+    step = procedure.step("has restarted without quorum")
+    require(trial.shell(f"timeout 10 etcdctl --endpoints={store.url('n1')} snapshot save snapshot.db")[0] != 0, "it responds")
+    kill(store, "n1")
+    step.quotes("member/snap/db")
+    step.quotes("--skip-hash-check")
+    trial.do(f"cp {store.data_dir('n1')}/member/snap/db snapshot.db")
+    procedure.step("Stop all API servers")
+    stop(cluster, "api")
+    procedure.step("Restore the same snapshot")
+    store.prefix = "new-"
+    for server in store.servers:
+        trial.do(f"etcdutl snapshot restore snapshot.db --skip-hash-check --data-dir {store.data_dir(server)} "
+                 f"--wal-dir {store.wal_dir(server)} --name {server} --initial-advertise-peer-urls {store.peers[server]} "
+                 f"--initial-cluster {store.members()}")
+    store.start_in_new_directories()
+    store.wait_until_calm()
+
+    procedure.step("write to a key outside Kubernetes' prefix until it does; each write adds 1")
+    require((behind := highest - store.revision()) > 0, "the restore has lost no token")
+    for _ in range(behind + 1):
+        require(store.put("n1", "unrelated"), "etcd takes no write")
+    require(store.revision() > highest, "a write does not raise the revision")
+    procedure.step("Start the API servers")
+    cluster.start_api()
+    kill(cluster, *cluster.servers)
+    for server in cluster.servers:
+        cluster.start(server)
+    kubernetes_drills.check(trial, cluster)
+    require(token() > highest, "a token does not rise")
 
 
-@drill("curator", "rollout", "fencing with `czxid`; all instances stop", Curator)
-def latch_fencing(trial: Trial, cluster: Curator) -> None:
-    Remedy(trial, "workload.guard").says("read the czxid of your own znode")
-    first, leader = latch_numbers(cluster), cluster.wait_until_calm()
-    stop(cluster, leader)
-    second = latch_numbers(cluster)
-    stop(cluster, *others(cluster, leader))
+class FencedCurator(Curator):
+    def prepare(self) -> None:
+        subprocess.run(["javac", "-proc:none", "-cp", jars("curator"), "-d", self.folder,
+                        os.path.join(HERE, "FencedLatch.java")], check=True)
+        super().prepare()
+
+    def start(self, server: str) -> None:
+        self.launch_java(server, "curator", "FencedLatch", self.store, self.session_timeout, server)
+
+    def token(self, server: str, method: str = "getLastPathIsLeader") -> int:
+        """The next one that the instance reads. 0 if the znode is gone."""
+        since = len(self.log.lines)
+        return int(eventually(lambda: [found[1] for _, writer, text in self.log.lines[since:]
+                                       if writer == server and (found := re.search(method + r"=(\d+)", text))], "a token")[0])
+
+    def sequence_number(self) -> int:
+        return min(int(name[-10:]) for name in self.children("/latch"))
+
+
+@drill("curator", "rollout", "fencing with `czxid`; the leader stalls, then all instances stop", FencedCurator)
+def latch_fencing(trial: Trial, cluster: FencedCurator) -> None:
+    Remedy(trial, "workload.guard").says("read the czxid of the znode that getLastPathIsLeader names")
+    old = cluster.wait_until_calm()
+    first = cluster.token(old)
+    core.send(cluster.family(old), signal.SIGSTOP)
+    eventually(lambda: len(cluster.children("/latch")) == 2, "the session expires")
+    core.send(cluster.family(old), signal.SIGCONT)
+    second, number = cluster.token(cluster.wait_until_calm()), cluster.sequence_number()
+    eventually(lambda: cluster.token(old, "getOurPath") > second, "getOurPath outbids the new leader")
+    require(cluster.token(old) == 0, "the old leader gets a token")
+
+    stop(cluster, *cluster.servers)
     eventually(lambda: "latch" not in cluster.children("/"), "ZooKeeper removes the empty path")
     for server in cluster.servers:
         cluster.start(server)
-    cluster.wait_until_calm()
-    third = latch_numbers(cluster)
-    require(third[0] < second[0], "the sequence number survives the removal")
-    require(first[1] < second[1] < third[1], "a token does not rise")
+    third = cluster.token(cluster.wait_until_calm())
+    require(cluster.sequence_number() < number, "the sequence number survives the removal")
+    require(0 < first < second < third, "a token does not rise")
+
+
+@drill("redis_lock", "rollout", "fencing with a counter; a holder stalls before it increments", Redis)
+def counter_fencing(trial: Trial, store: Redis) -> None:
+    import redis  # type: ignore[import]
+
+    Remedy(trial, "workload.guard").says("after acquiring the lock, and then check that the lock is still yours")
+    client = redis.Redis(HOST, store.port)
+
+    def draw(lock: Any) -> tuple[int, bool]:
+        return int(client.incr("token")), bool(lock.owned())
+
+    stalled, successor, last = (client.lock("lock", timeout=2, blocking_timeout=PATIENCE) for _ in range(3))
+    require(stalled.acquire() and successor.acquire(), "the lock does not expire")
+    require(draw(successor) == (1, True), "the holder gets no token")
+    require(draw(stalled) == (2, False), "the check lets the old holder outbid the new one")
+    require(last.acquire() and draw(last) == (3, True), "a token does not rise")
+    trial.data = "the counter"
 
 
 def lock_scenario(cluster: core.Cluster, system: str) -> list[str]:
     scenario = {"duration": "1m", "system": system, "cluster": {"nodes": 2}}
     return [core.Cluster.write(cluster, "review.yaml", json.dumps(scenario))]  # a driver would take it for a server's file
+
+
+class PostgresOfLock(Postgres):
+    def files(self) -> list[str]:
+        return lock_scenario(self, "postgres_lock")
+
+    def start_standby(self) -> None:
+        """It takes the name of the server, and gets a new port."""
+        since, self.port = len(self.log.lines), core.free_ports(1)[0]
+        self.launch(SERVER, [postgresql_programs() + "/postgres", "-D", "standby", "-h", HOST, "-p", str(self.port), "-k", "",
+                             "-N", str(CONNECTIONS_MAX)], user="postgres", group="postgres", extra_groups=[])
+        require(self.log.wait_for("ready to accept read-only connections", since, {SERVER}, PATIENCE), "the standby does not start")
+
+
+@drill("postgres_lock", "no_store", "the server is lost, with the newest tokens; the promoted standby crashes", PostgresOfLock)
+def advance_sequence(trial: Trial, store: PostgresOfLock) -> None:
+    import psycopg2
+
+    def sql(command: str) -> str:
+        return trial.do(f'psql -h {HOST} -p {store.port} -U postgres -Atc "{command}"').strip()
+
+    def advance_and_crash(commits: bool) -> int:
+        """Returns the next token."""
+        with closing(psycopg2.connect(host=HOST, port=store.port, user="postgres")) as connection:
+            connection.cursor().execute("SELECT setval('token', %s)", [highest + 1])
+            if commits:
+                connection.commit()
+            crash_backend(store, connection.get_backend_pid())
+        return int(sql("SELECT nextval('token') FROM pg_advisory_lock(1)"))
+
+    procedure = trial.procedure("no_store")
+    sql("CREATE SEQUENCE token; CREATE TABLE kept AS SELECT nextval('token') FROM generate_series(1, 50)")
+    trial.do(f"runuser -u postgres -- {postgresql_programs()}/pg_basebackup -h {HOST} -p {store.port} -D standby -R -c fast")
+    highest = int(sql("SELECT max(nextval('token')) FROM generate_series(1, 1000)"))
+    kill(store, SERVER)
+
+    procedure.step("Promote a standby")
+    store.start_standby()
+    require(sql("SELECT pg_promote()") == "t", "the standby is not promoted")
+    sql("CHECKPOINT")  # otherwise the one that follows a promotion can flush an uncommitted change
+    procedure.step("advance the sequence beyond the highest token that the resource has seen, and commit")
+    require(advance_and_crash(commits=False) <= highest, "the commit is not needed")
+    require(advance_and_crash(commits=True) > highest, "a token does not rise")
+    require(sql("SELECT count(*) FROM kept") == "50", "the standby has lost rows")
+    trial.data = "the sequence, and the 50 rows of a table"
 
 
 class EtcdOfLock(etcd_drills.OneDirectory):

@@ -1,5 +1,6 @@
 """Applications that elect with a lock: a new timeout for their clients, and persistence for Redis."""
 import json
+import os
 import signal
 import time
 
@@ -111,6 +112,37 @@ class RedisWithSnapshots(Redis):
             self.write("redis.conf", f"bind {HOST}\nport {self.port}\n")
         self.launch(server, ["redis-server", self.path("redis.conf")])
 
+    def keep_settings(self, how: Remedy, rewritten: str) -> None:
+        """`rewritten` is the answer to CONFIG REWRITE."""
+        require(rewritten == "OK", "Redis cannot write its file")
+
+
+class RedisWithFlags(RedisWithSnapshots):
+    flags: tuple[str, ...] = ()
+
+    def start(self, server: str) -> None:
+        self.launch(server, ["redis-server", "--bind", HOST, "--port", str(self.port), *self.flags])
+
+    def keep_settings(self, how: Remedy, rewritten: str) -> None:
+        require(rewritten != "OK", "Redis has a file")
+        how.says("if flags or a read-only file configure Redis, put both settings there instead")
+        self.flags = ("--appendonly", "yes", "--appendfsync", "always")
+
+
+class RedisWithReadOnlyFile(RedisWithSnapshots):
+    """It sees the file through a read-only mount, as in a container."""
+
+    def start(self, server: str) -> None:
+        if server not in self.processes:
+            os.mkdir(self.path("etc"))
+            self.write("etc/redis.conf", f"bind {HOST}\nport {self.port}\n")
+        self.launch(server, ["unshare", "--mount", "sh", "-c", "mount --bind -o ro etc etc && exec redis-server etc/redis.conf"])
+
+    def keep_settings(self, how: Remedy, rewritten: str) -> None:
+        require(rewritten != "OK", "Redis can write its file")
+        how.says("if flags or a read-only file configure Redis, put both settings there instead")
+        self.write("etc/redis.conf", f"bind {HOST}\nport {self.port}\nappendonly yes\nappendfsync always\n")
+
 
 @drill("redis_lock", "rollout", "`appendonly` and `appendfsync` by commands; a restart", RedisWithSnapshots)
 def persistence_rollout(trial: Trial, store: RedisWithSnapshots) -> None:
@@ -134,7 +166,7 @@ def persistence_rollout(trial: Trial, store: RedisWithSnapshots) -> None:
     require([run("CONFIG SET appendonly yes"), run("CONFIG SET appendfsync always")] == ["OK"] * 2, "Redis refuses a setting")
     states = {how.quotes(state) for state in ("aof_rewrite_in_progress:0", "aof_rewrite_scheduled:0", "aof_last_bgrewrite_status:ok")}
     eventually(lambda: states <= set(run("INFO persistence").split()), "the append-only file is complete")
-    require(run("CONFIG REWRITE") == "OK", "Redis cannot write its file")
+    store.keep_settings(how, run("CONFIG REWRITE"))
 
     restart(store)
     require(redis("CONFIG GET appendfsync").split()[-1] == "always", "the restart has lost the setting")
@@ -147,3 +179,13 @@ def persistence_rollout(trial: Trial, store: RedisWithSnapshots) -> None:
     stop(store, holder.name)
     require(rival.gets_lock(), "the holder cannot release its lock after the restart")
     trial.data = "50 keys, the fencing counter, the lock and its owner"
+
+
+@drill("redis_lock", "rollout", "`appendonly` and `appendfsync` by commands and flags; a restart", RedisWithFlags)
+def persistence_by_flags(trial: Trial, store: RedisWithFlags) -> None:
+    persistence_rollout(trial, store)
+
+
+@drill("redis_lock", "rollout", "`appendonly` and `appendfsync` by commands and a read-only file; a restart", RedisWithReadOnlyFile)
+def persistence_by_file(trial: Trial, store: RedisWithReadOnlyFile) -> None:
+    persistence_rollout(trial, store)

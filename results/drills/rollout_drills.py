@@ -9,6 +9,7 @@ from collections.abc import Callable
 from contextlib import suppress
 
 import core
+import etcd_drills
 import hashicorp_drills
 import kafka_drills
 import kubernetes_drills
@@ -18,7 +19,7 @@ from core import Cluster, ask, host_at
 from drill import HERE, Trial, drill, eventually, kill, own_address, require, stop
 from etcd_drills import Etcd
 from hashicorp_drills import Consul, Nomad, Vault
-from java import JAVA, jars
+from java import JAVA, JavaCluster, jars
 from keepalived_drills import Keepalived
 from mongodb_drills import MongoDB
 from patroni_drills import Patroni
@@ -49,6 +50,34 @@ def etcd_rollout(trial: Trial, cluster: Etcd) -> None:
     cluster.start("n3")
     change.restart_each(lambda server: cluster.put(server, "meanwhile"), wait=lambda _: change.wait_for().until(
         lambda output: output.count(" is healthy") == 3, "all are healthy"))
+    change.has_effect(lambda server: last_logged(cluster, server, r'"election-timeout":"([\d.]+)s"'), f"{int(change.value) / 1000:g}")
+    cluster.verify(trial, "n1", cluster.servers)
+
+
+class EtcdWithArguments(etcd_drills.OneDirectory):
+    """There is neither k3s nor a kubelet, so this takes the arguments from k3s's file at each start."""
+
+    def prepare(self) -> None:
+        super().prepare()
+        self.write("k3s.yaml", "cluster-init: true\netcd-arg:\n  - heartbeat-interval=100\n  - election-timeout=1000\n")
+
+    def start(self, server: str, data: str | None = None) -> None:
+        with open(self.path("k3s.yaml"), encoding="utf8") as file:
+            self.flags = tuple("--" + argument for argument in re.findall(r"(?m)^  - (\S+)$", file.read()))
+        self.launch(server, ["etcd", "--name", server, "--data-dir", self.data_dir(server), *self.flags,
+                             "--listen-client-urls", self.url(server), "--advertise-client-urls", self.url(server),
+                             "--listen-peer-urls", self.peers[server], "--initial-advertise-peer-urls", self.peers[server],
+                             "--initial-cluster", self.members()])
+
+
+@drill("etcd", "rollout", "`election-timeout` in arguments that another program passes on; restarts", EtcdWithArguments)
+def arguments_rollout(trial: Trial, cluster: EtcdWithArguments) -> None:
+    change = Change(trial, "election-timeout", "k3s.yaml", "--nodes=3", "--ride-out=3s")
+    cluster.write_history("n1", cluster.servers)
+    change.edit()
+    change.says("restart one server at a time with the new arguments, keeping its data directory")
+    change.restart_each(lambda server: cluster.put(server, "meanwhile"), wait=lambda _: eventually(
+        lambda: trial.shell(f"etcdctl --endpoints={cluster.url('n1')} endpoint health --cluster")[0] == 0, "all are healthy"))
     change.has_effect(lambda server: last_logged(cluster, server, r'"election-timeout":"([\d.]+)s"'), f"{int(change.value) / 1000:g}")
     cluster.verify(trial, "n1", cluster.servers)
 
@@ -133,14 +162,47 @@ def kafka_rollout(trial: Trial, cluster: kafka_drills.Kafka) -> None:
     change.has_effect(lambda server: last_logged(cluster, server, setting + r" = (\d+)"))
 
 
+def topic(trial: Trial, cluster: JavaCluster, action: str) -> str:
+    """Runs Topic.java, and returns its last line."""
+    brokers = ",".join(f"{cluster.addresses[server]}:9092" for server in cluster.servers)
+    words = cluster.java(cluster.profiles[0], os.path.join(HERE, "Topic.java"), brokers, action)
+    return trial.do(shlex.join(words) + " | tail -n 1").strip()
+
+
+class KafkaWithBrokers(kafka_drills.Kafka):
+    """Each controller is a broker too."""
+    settings = "log.cleaner.dedupe.buffer.size=2097152\nmin.insync.replicas=2\n"
+
+    def write(self, name: str, text: str) -> str:
+        text = text.replace("process.roles=controller", "process.roles=broker,controller")
+        return super().write(name, re.sub(r"(?m)^listeners=CONTROLLER://(.*):\d+$", r"\g<0>,PLAINTEXT://\1:9092", text))
+
+
+@drill("kafka", "rollout", "likewise, with controllers that are brokers too", KafkaWithBrokers)
+def combined_rollout(trial: Trial, cluster: KafkaWithBrokers) -> None:
+    setting = "controller.quorum.fetch.timeout.ms"
+    change = Change(trial, setting, *files(cluster, ".properties"), "--ride-out=3s")
+    topic(trial, cluster, "fill")
+    change.edit()
+    change.says("if they are brokers too, until no partition is under-replicated")
+
+    def takes_a_write(_: str) -> bool:
+        require(topic(trial, cluster, "add") == "added", "the topic takes no message")
+        require(topic(trial, cluster, "under-replicated") == "1", "the check allows a second restart")
+        return True
+
+    def wait(_: str) -> None:
+        eventually(cluster.leader, "all controllers have caught up")
+        eventually(lambda: topic(trial, cluster, "under-replicated") == "0", "all replicas are in sync")
+
+    change.restart_each(takes_a_write, wait=wait)
+    change.has_effect(lambda server: last_logged(cluster, server, setting + r" = (\d+)"))
+    require(topic(trial, cluster, "count") == "53", "the topic has lost messages")
+    trial.data = "the 50 messages of a topic, and one from each restart"
+
+
 class KafkaZooKeeper(zookeeper_clients.KafkaZooKeeper):
     nice_at_start = 0
-
-    def topic(self, trial: Trial, action: str) -> str:
-        """Runs Topic.java, and returns its last line."""
-        brokers = ",".join(f"{self.addresses[server]}:9092" for server in self.servers)
-        words = self.java("kafka_zookeeper", os.path.join(HERE, "Topic.java"), brokers, action)
-        return trial.do(shlex.join(words) + " | tail -n 1").strip()
 
 
 class Curator(zookeeper_clients.Curator):
@@ -162,9 +224,9 @@ def kafka_zookeeper_rollout(trial: Trial, cluster: KafkaZooKeeper) -> None:
     change.edit()
     change.says("restart one broker at a time, the controller last")
     change.says("Before each restart, wait until no partition is under-replicated")
-    cluster.topic(trial, "fill")
-    restart_clients(cluster, change, lambda _: eventually(lambda: cluster.topic(trial, "under-replicated") == "0", "all replicas are in sync"))
-    require(cluster.topic(trial, "count") == "50", "the topic has lost messages")
+    topic(trial, cluster, "fill")
+    restart_clients(cluster, change, lambda _: eventually(lambda: topic(trial, cluster, "under-replicated") == "0", "all replicas are in sync"))
+    require(topic(trial, cluster, "count") == "50", "the topic has lost messages")
     trial.data = "the 50 messages of a topic"
 
 

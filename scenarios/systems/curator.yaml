@@ -34,9 +34,10 @@ remedies:
     say: fencing
     for: [two_writers]
     cost: the program and every resource that it writes to must support the token
-    how: read the czxid of your own znode (getOurPath) after becoming the leader. Send it as a fencing token with each write, and make
-      the resource reject any token below the highest that it has seen. The znode's sequence number is no such token, because it
-      begins at 0 again after ZooKeeper has removed the empty latch path
+    how: after becoming the leader, read the czxid of the znode that getLastPathIsLeader names; if that znode is gone, you no longer
+      lead. Send the czxid as a fencing token with each write, and make the resource reject any token below the highest that it has
+      seen. Do not use getOurPath, which names a newer znode than the leader's after your session has expired. The znode's sequence
+      number is no token either, because it begins at 0 again after ZooKeeper has removed the empty latch path
     source: Kleppmann 2016, "How to do distributed locking"
   - set: {curator.on_disconnect: stop}
     for: [two_writers]

@@ -96,7 +96,8 @@ change:
     - {if: [replicaCount, nameOverride=etcd, removeMemberOnContainerTermination, "image.repository=*/etcd"], owner: chart}
     - if: ["*etcd.local.*", "*etcd.extraArgs.*", "etcd-arg.*", cluster-init]
       where: in etcd's arguments
-      then: apply it to one server at a time. Before each one, wait until all are healthy
+      then: restart one server at a time with the new arguments, keeping its data directory. Before each restart, wait until all are
+        healthy
     - {beside: [initial-cluster, listen-peer-urls, listen-client-urls, advertise-client-urls, name], as: [key, flag, variable]}
 
 advice:
