@@ -133,25 +133,43 @@ def spellings(case: Case) -> Iterator[Check]:
                 yield case.agrees_with(replaced(case.scenario, fault, *steps))
 
 
+def fault_begins(result: Json) -> list[tuple[int, str, str]]:
+    return [(row["begin_ns"], row["kind"], row["target"]) for row in result["faults"]]
+
+
+def continuation(case: Case, extended: Json, extended_from: str) -> Json | None:
+    """A run that outlasts the extended one, and has the same faults. No fault begins in an extension, so recurring ones
+    end there, and those that still waited for their leader are left out."""
+    duration = max(milliseconds(case.scenario["duration"]), (extended["duration_ns"] + case.timeout) // MS)
+    faults = [{**fault, "until": extended_from} if "when" in fault else fault for fault in case.scenario["faults"]]
+    for count in range(len(faults), 0, -1):
+        for kept in combinations(faults, count):
+            result = case.run({**case.scenario, "duration": ms(duration), "faults": kept})
+            if fault_begins(result) == fault_begins(extended):
+                return result
+    return None
+
+
 def longer_run(case: Case) -> Iterator[Check]:
-    """A longer run keeps the closed rows of a shorter one, and at least its problems."""
+    """A longer run keeps the closed rows of a shorter one, and at least its problems, also those of its extension."""
     duration = ms(milliseconds(case.scenario["duration"]) * 0.65)  # just after the last fault can begin
     short = case.run({**case.scenario, "duration": duration})
-    # If the short run goes on to show the effects of a fault, no new fault begins there, unlike in the longer one.
-    end = milliseconds(duration) * MS
-    early = {table: [row for row in short[table] if all((row[key] or 0) <= end for key in row if key.endswith("_ns"))]
-             for table in ("elections", "outages", "leaderships")}
+    is_extended = short["duration_ns"] > milliseconds(duration) * MS
+    longer = continuation(case, short, duration) if is_extended else case.result
+    if longer is None:
+        yield False, f"only a run of {duration} has the faults {fault_begins(short)}"
+        return
     # A majority can still come to follow the last winner, even if another election has begun.
-    last_won = [row for row in early["elections"] if row["outcome"] == "won"][-1:]
+    last_won = [row for row in short["elections"] if row["outcome"] == "won"][-1:]
     unfinished = [row for row in last_won if row["recognized_ns"] is None]
-    closed = {"elections": [row for row in early["elections"][:-1] if row not in unfinished],
-              "outages": [row for row in early["outages"] if not row["open"]],
-              "leaderships": [row for row in early["leaderships"] if row["end_reason"] != "run_ended"]}
+    closed = {"elections": [row for row in short["elections"][:-1] if row not in unfinished],
+              "outages": [row for row in short["outages"] if not row["open"]],
+              "leaderships": [row for row in short["leaderships"] if row["end_reason"] != "run_ended"]}
     for table, rows in closed.items():
         for row in rows:
-            yield row in case.result[table], f"only a run of {duration} has {row}"
-    for name in CUMULATIVE_METRICS if short["duration_ns"] <= end else []:
-        yield (short["metrics"][name] or 0) <= (case.metrics[name] or 0), f"a run of {duration} has more {name}"
+            yield row in longer[table], f"only a run of {duration} has {row}"
+    for name in CUMULATIVE_METRICS:
+        yield (short["metrics"][name] or 0) <= (longer["metrics"][name] or 0), f"a run of {duration} has more {name}"
 
 
 def guards(case: Case) -> Iterator[Check]:
