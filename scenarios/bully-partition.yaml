@@ -8,8 +8,9 @@ about: |
   algorithm assumes a network that delivers every message in bounded time.
 
   In the variant `majority`, a server may only coordinate while it reaches a majority. The
-  smaller side then has no coordinator. But the old coordinator steps down only after a
-  timeout, so it can still make a few stale writes.
+  smaller side then has no coordinator. But the old coordinator counts its supporters in
+  rounds of 142 ms, and steps down only after a whole round without a majority. So it leads
+  for up to 284 ms into the partition, in which it can make two stale writes.
 duration: 30s
 settle: 5s
 seed: 3
@@ -33,7 +34,7 @@ variants:
   - name: textbook
     set: {bully.require_majority: false, expect: [safety_violations == 0, effective_split_brain_time > 5s, stale_writes > 50]}
   - name: majority
-    set: {bully.require_majority: true, expect: [safety_violations == 0, effective_split_brain_time < 1s, stale_writes < 5]}
+    set: {bully.require_majority: true, expect: [safety_violations == 0, effective_split_brain_time < 284ms, stale_writes <= 2]}
 
 expect:
   - safety_violations == 0

@@ -66,12 +66,12 @@ holder() {
     scenario "algorithm: $1" "$1: {$2}" 'duration: 2m' "cluster: {nodes: 3, overrides: {n1: {$1: {$3}}}}" \
         'faults: [{at: 0s, for: 5s, pause: [n2, n3]}, {at: 60s, crash: n1}]'
     ask --outage 1
-    omits '\(15 s\)' '\(0 ms\)'
+    omits '[a-z]{2} \(15 s\)' '\(0 ms\)' # the defaults, after an option's name; the outage itself may last 15 s
 }
 holder lock '' 'ttl: 40s, lock_delay: 20s'
 says 'had to expire after ttl (40 s)' 'during lock_delay (20 s)' 'freed the lock after lock_delay (20 s)'
-holder lock 'watch: false, retry_interval: 1s' 'ttl: 28s'
-says 'had expired after ttl (28 s)'
+holder lock 'watch: false, retry_interval: 1s' 'ttl: 18s'
+says 'had expired after ttl (18 s)'
 holder lease '' 'lease_duration: 20s'
 says 'lease expired after lease_duration (20 s)' 'had expired after lease_duration (20 s)'
 

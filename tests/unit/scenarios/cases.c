@@ -382,14 +382,18 @@ Test(cases, an_election_over_a_store_costs_four_messages_however_long_the_run_go
 }
 
 /* With a cut, each side has a leader, unless the option requires a majority. Without merge_delay,
- * groups never merge. */
+ * groups never merge.
+ *
+ * With Bully, the last heartbeat reaches n3 at most 5 ms into the cut. n3 leads 132 ms later:
+ * 111 ms to detect the loss, and 21 ms for answers. It yields at the earliest 1 ms after the cut,
+ * to a heartbeat of n5. So it leads for at least 10 s - 137 ms + 1 ms. */
 Test(cases, groups_part_and_merge_as_their_scenario_says)
 {
     static const struct {
         const char *variant;
         double least, most; /* limits of leader_overlap_time, in s */
     } groups[]
-        = {{"groups", 10, 11}, {"majority", 0, 0.4}, {"bully", 9.86, 10.1}, {"no delay", 25, 50}};
+        = {{"groups", 10, 11}, {"majority", 0, 0.4}, {"bully", 9.864, 10.1}, {"no delay", 25, 50}};
     for (size_t i = 0; i < sizeof groups / sizeof *groups; i++) {
         running_open_file(&r, "scenarios/invitation.yaml", groups[i].variant, NULL, 0);
         for (uint64_t seed = 1; seed <= 10; seed++) {
