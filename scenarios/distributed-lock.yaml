@@ -18,8 +18,8 @@ about: |
       already seen a newer token.
     - `lease, none`: after a pause, a leader of Kubernetes' client-go continues to lead for up
       to renew_deadline. Two leaders grant the lock at once, and a waiting new leader does not
-      help. This causes 47 double grants, 123 s with two lock holders, and 19 stale writes.
-    - `lease, fencing`: two clients still hold the lock, but the resource refuses the 19 stale
+      help. This causes 48 double grants, 126 s with two lock holders, and 20 stale writes.
+    - `lease, fencing`: two clients still hold the lock, but the resource refuses the 20 stale
       writes (Kleppmann 2016).
     - `slow clients, quorum`: a client can stall between the check of its lease and its write
       (median 20 ms, with a long tail). Another client may then hold the lock. No lock service

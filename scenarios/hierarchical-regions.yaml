@@ -34,9 +34,9 @@ about: |
       voting regions              15          1.03 s           18          1.42 s
       regional raft               15          1.04 s           18          1.42 s
       regional bully              11          0.90 s           16          1.25 s
-      regional views              14          1.01 s           12          1.10 s
-      regional ballots            13          0.91 s           15          1.26 s
-      regional standby            19          1.17 s           20          1.41 s
+      regional views              14          1.04 s           12          1.10 s
+      regional ballots            13          0.92 s           15          1.24 s
+      regional standby            19          1.18 s           20          1.45 s
       flat, 15 servers           109          0.71 s          201          1.67 s
       hierarchical, 15            17          1.00 s           20          1.31 s
 

@@ -13,13 +13,13 @@ about: |
     - `majority`: a coordinator leads only while its group has a majority, as in IceStorm. The
       split brain lasts 0.27 s, until the old coordinator notices its lost quorum. But outages
       are longer: 0.15 s on average instead of 0.05 s.
-    - `bully`: the split brain lasts 10.0 s. Bully needs 49 messages per second instead of
+    - `bully`: the split brain lasts 10.0 s. Bully needs 50 messages per second instead of
       127, because Invitation's coordinators look for other groups all the time.
     - `slow network`: the latency sometimes exceeds 10 ms, which Bully is told is its limit.
       Invitation has 0.4 spurious elections in a run, and none on the fast network.
-    - `slow network, bully`: Bully has 87 spurious elections on the same network.
+    - `slow network, bully`: Bully has 89 spurious elections on the same network.
     - `no delay`: all coordinators invite each other at the same time, and none of them
-      accepts. The groups never merge: availability is 60 %, and there are 940 elections. The
+      accepts. The groups never merge: availability is 48 %, and there are 940 elections. The
       default `merge_delay` prevents this. A coordinator waits longer if others have a better
       claim to lead.
 
@@ -59,4 +59,4 @@ expect:
   - sometimes: leader_overlap_time > 10s
   - sometimes: leader_overlap_time < 400ms
   - sometimes: spurious_elections > 50
-  - sometimes: availability < 61%
+  - sometimes: availability < 49%

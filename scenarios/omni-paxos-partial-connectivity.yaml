@@ -10,19 +10,19 @@ about: |
 
   This works in three partial partitions:
     - `quorum-loss`: n1 is the centre of a star, and the leader n5 is a leaf. n1 becomes the
-      leader, n5 steps down, and 98 % of the operations are committed.
+      leader, n5 steps down, and 97 % of the operations are committed.
     - `constrained`: n5 is completely isolated, and the log of n1 is old. n1 leads. Raft has
       no leader in this network; see `constrained-election`.
     - `chained`: the leader and one other server lose their link. The leadership changes once.
 
   In `constrained` and `chained`, the old leader does not learn of the new one. It remains
-  a stale leader until the network heals (59 s), but no quorum accepts its writes.
+  a stale leader until the network heals (almost 60 s), but no quorum accepts its writes.
 
   `takeover: alone` is the rule of the paper's artifact: a server that reaches a majority but not
   the leader raises its own ballot. So in the other three networks the leadership changes often:
     - `lossy`: the algorithm needs links that lose nothing, such as TCP connections. If the
       answer of the leader is lost in one round, the leader is deposed. A loss of 1 % causes
-      about twelve spurious elections in 90 s.
+      about 13 spurious elections in 90 s.
     - `straggler`: one server is 100 times slower than the others. It sometimes misses the
       leader's answers and then tries to lead. This causes 19 elections.
     - `circle`: n3, n4 and n5 each hear only one of the other two. Each deposes the server
@@ -64,7 +64,7 @@ variants:
   - name: chained
     set:
       faults: [{at: 10s, for: 60s, block: {from: [n4, n5], to: [n4, n5]}}]
-      expect: [safety_violations == 0, elections == 1, availability > 99%, leader_overlap_time > 30s,
+      expect: [safety_violations == 0, elections == 1, uptime == 100%, leader_overlap_time > 30s,
                effective_split_brain_time == 0s, stale_writes == 0]
   - name: lossy
     set:
@@ -85,9 +85,9 @@ variants:
     set:
       ballot_leader_election.takeover: agreed
       faults: [{at: 10s, for: 60s, block: {from: [n4, n5], to: [n4, n5]}}]
-      expect: [safety_violations == 0, elections == 0, client_availability > 99%]
+      expect: [safety_violations == 0, elections == 0, uptime == 100%, write_outage.total == 0s]
   - name: lossy, omnipaxos 0.2.2
     set:
       ballot_leader_election.takeover: agreed
       network.loss: 1%
-      expect: [safety_violations == 0, elections == 0, client_availability > 99%]
+      expect: [safety_violations == 0, elections == 0, uptime == 100%, write_outage.total == 0s]

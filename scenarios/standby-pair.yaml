@@ -7,7 +7,7 @@ about: |
     - `crash`: after three missed checks, the standby takes over in 3 to 4 s. An operator needs
       6 to 20 minutes. Raft needs both servers, so it stops for the 20 minutes of the crash.
     - `cut`: a standby cannot distinguish a crash from a partition. It becomes a second
-      primary, and 1198 writes of the old primary are stale. An operator who reacts before the
+      primary, and 1197 writes of the old primary are stale. An operator who reacts before the
       partition heals does the same. Raft has no split brain, because nobody can
       commit.
     - `hiccups`: the primary pauses for 5 s, every five minutes. Health checks cause a

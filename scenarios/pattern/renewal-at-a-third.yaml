@@ -25,7 +25,7 @@ cluster: {nodes: 3}
 algorithm: lease
 # `check` warns of it: with a renewal every 5 s or more, the holder gives up too late.
 lease: {lease_duration: 15s, renew_deadline: 10s}
-network: {latency: "uniform(1ms, 5ms)", loss: 20%, transport: tcp}
+network: {latency: "uniform(1ms, 5ms)", loss: 20%}
 
 variants:
   - name: every 1 s, a fifth lost
