@@ -97,7 +97,7 @@ def idle_fault(case: Case) -> Iterator[Check]:
         at = milliseconds(waiting["at"]) * MS
         if "leader" not in waiting.values() or "when" in waiting or at in begins:
             continue
-        fault = {**waiting, "wait_for_leader": False}
+        fault: Json = {**waiting, "wait_for_leader": False}
         missed = Case(case.program, replaced(case.scenario, waiting, fault))
         idle = [row for row in missed.result["faults"] if not row["hit"] and not row["target"]]
         if any(fault.get(row["kind"]) == "leader" and row["begin_ns"] == at for row in idle):
