@@ -85,6 +85,11 @@ done <"$work/ring-formula"
 
 # ---- Leases ------------------------------------------------------------------------------------------------
 
+# D in seconds, from the renew_deadline that `threshold` found. That is written as 7222ms or as 7.22s.
+first_overlap() {
+    awk -F'"' '$2 == "confident_high" { print 1 + ($4 ~ /ms$/ ? $4 / 1000 : $4) }' "$work/threshold"
+}
+
 for variant in "8.18181 s" "8.19 s" delayed often; do
     sweep tight "$tight" --variant "$variant" --seeds 1..40
     sql tight "SELECT max(value) FROM metric WHERE name = 'leader_overlap_time'" >"$work/overlap-${variant%% *}"
@@ -100,7 +105,7 @@ for e in 1 5 10 20; do
     "$conclave" threshold "$tight" --vary "lease.renew_deadline=$((middle - 500))ms..$((middle + 500))ms" \
         --set "faults.1.to=-${e}0000ppm" --set "faults.2.to=${e}0000ppm" \
         --for 'leader_overlaps > 0' --level any --seeds 1..40 --json >"$work/threshold"
-    first=$(awk '/"confident_high":/ { gsub(/[^0-9]/, ""); print 1 + $0 / 1000 }' "$work/threshold")
+    first=$(first_overlap)
     echo "$e $bound $first" >>"$work/rates"
     [ $e != 10 ] || found=$first
     check LEASE-tight "e = $e %: first overlap at D" "$bound" 0.005 "$first" s
@@ -112,7 +117,7 @@ check LEASE-delay "D = 8.19 s, 10 ms one way: longest overlap in 40 runs" 0 0 "$
 for delay in 10 50 100; do
     "$conclave" threshold "$tight" --vary "lease.renew_deadline=7000ms..8000ms" --set "network.latency=${delay}ms" \
         --for 'leader_overlaps > 0' --level any --seeds 1..40 --json >"$work/threshold"
-    first=$(awk '/"confident_high":/ { gsub(/[^0-9]/, ""); print 1 + $0 / 1000 }' "$work/threshold")
+    first=$(first_overlap)
     echo "$delay $first" >>"$work/delays"
     check LEASE-delay "e = 10 %, $delay ms one way: first overlap, not before the bound" 8.1818 least "$first" s
 done
