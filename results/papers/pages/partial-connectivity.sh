@@ -6,8 +6,8 @@ seeds=20
 
 # ---- The five cuts ---------------------------------------------------------------------------------------
 
-# Ballot leader election draws nothing: all rounds would begin together, and each cut would come at the same instant of one.
-# So that it may come at any, each server begins at an instant of its own within a round, on a clock of its own.
+# Servers of ballot leader election that start together also begin their rounds together. So each server starts at an instant of
+# its own within a round, on a clock of its own.
 phases() { # ROUND_MS < SCENARIO
     awk -v round="$1" '
         /^duration:/ { print "clock: {drift: -20ppm..20ppm}" }
@@ -22,13 +22,13 @@ phases() { # ROUND_MS < SCENARIO
 # For each cut, over the runs in which it took the leader: how many, the longest until the leader that stays, from the cut, and
 # from when the old leader began its first round in the cut (what it asked before was answered, so that the cut cannot spoil it),
 # and in how many that is more than four rounds; clocks of 20 ppm may add that much to a round's begin.
+# A leadership begins at the end of a round, which gives the phase of the old leader's rounds.
 longest() { # NAME ROUND_MS CUT_S
-    sql "$1" "WITH old AS (SELECT run_id, node AS was, max(begin_ns) FROM leadership WHERE begin_ns < ${3}e9 GROUP BY run_id),
+    sql "$1" "WITH old AS (SELECT run_id, max(begin_ns) AS begin_ns FROM leadership WHERE begin_ns < ${3}e9 GROUP BY run_id),
         new AS (SELECT run_id, max(begin_ns) AS b FROM leadership GROUP BY run_id),
-        start AS (SELECT run_id, target, begin_ns FROM fault WHERE kind = 'restart'),
         took AS (SELECT variant, (b - ${3}000000000) / 1e9 AS cut, (b - ${3}000000000
             - ((begin_ns - ${3}000000000) % ${2}000000 + ${2}000000) % ${2}000000) / 1e9 AS round
-        FROM run JOIN old ON old.run_id = id JOIN new ON new.run_id = id JOIN start ON start.run_id = id AND target = was
+        FROM run JOIN old ON old.run_id = id JOIN new ON new.run_id = id
         WHERE b > ${3}e9)
         SELECT variant, count(*), max(cut), max(round), sum(round > 4 * $2 / 1e3 + 40e-6 * ($3 + 4 * $2 / 1e3)) FROM took GROUP BY variant"
 }
