@@ -45,14 +45,12 @@ static bool is_one_time(const struct scenario *s, uint32_t spec)
     return spec < s->fault_count && !s->faults[spec].recurring;
 }
 
-/* A user's code may have global state, so two of its runs cannot take turns in one thread. */
 sim_ns extension_max(const struct scenario *s)
 {
     bool has_one_time_fault = false;
     for (uint32_t spec = 0; spec < s->fault_count; spec++)
         has_one_time_fault |= is_one_time(s, spec);
-    if (!has_one_time_fault || !scenario_has_open_end(s) || plugin_origin_of(s) != NULL
-        || s->duration == 0)
+    if (!has_one_time_fault || !scenario_has_open_end(s) || s->duration == 0)
         return 0;
     const sim_ns recovery = sim_times(times_timeout(s), RECOVERY_TIMEOUTS);
     const sim_ns most = sim_add(sim_add(s->duration, extension_effect_time(s)), recovery);
@@ -117,6 +115,13 @@ static struct onset onset_of_outage(const struct world *world)
     return onset;
 }
 
+/* Without a line for its step-down, a server's old leader seems to lead forever. */
+static sim_ns known_overlap_since(const struct world *world)
+{
+    const struct plugin_origin *origin = plugin_origin_of(world_scenario(world));
+    return origin != NULL && origin->hides_step_downs ? TIME_NONE : world_overlap_since(world);
+}
+
 struct late_effects extension_late_effects(const struct world *world)
 {
     const struct scenario *s = world_scenario(world);
@@ -129,7 +134,7 @@ struct late_effects extension_late_effects(const struct world *world)
     const bool is_at_rest = down_since == TIME_NONE && world_leader_count(world) == 1;
     const sim_ns rest_time = sim_add(times_timeout(s), write_time(s));
     const struct onset onset = onset_of_outage(world);
-    const sim_ns overlap_since = world_overlap_since(world);
+    const sim_ns overlap_since = known_overlap_since(world);
     uint32_t count;
     const struct fault_row *rows = world_fault_rows(world, &count);
     for (uint32_t i = 0; i < count; i++) {
@@ -205,7 +210,8 @@ sim_ns extension_end(const struct late_effects *late, const struct run_record *a
     /* Split brain that the run shows already is no reason to go on if it recurs or never ends. */
     const bool hides_split_brain = cuts_split_brain ? late->has_overlap && !cut->open
                                                     : problems_have(&after, PROBLEM_SPLIT_BRAIN);
-    const bool never_rests = problems_end_in_outage(ahead) || (cut != NULL && cut->open);
+    const bool never_rests = ahead->result.status == WORLD_ENDED
+                             && (problems_end_in_outage(ahead) || (cut != NULL && cut->open));
     sim_ns end = written;
     if (problems_have(&after, PROBLEM_VIOLATION) || problems_have(&after, PROBLEM_LOST_WRITES)
         || hides_split_brain)

@@ -8,7 +8,7 @@
 
 bool scenario_has_open_end(const struct scenario *s)
 {
-    return s->step_count == 0 && s->campaigns != CAMPAIGNS_MANUAL && s->settle == 0;
+    return !s->ends_with_steps && s->campaigns != CAMPAIGNS_MANUAL && s->settle == 0;
 }
 
 bool fault_may_outlast_duration(const struct scenario *s, const struct fault_spec *spec)

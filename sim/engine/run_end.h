@@ -4,7 +4,7 @@
 
 #include "sim/world.h"
 
-/* False if the author has said how a run ends: with steps, manual campaigns or `settle`. */
+/* False if the author says how a run ends: with its last step, manual campaigns or `settle`. */
 bool scenario_has_open_end(const struct scenario *s);
 /* Whether a run goes on until the fault's end if its effects matter. */
 bool fault_may_outlast_duration(const struct scenario *s, const struct fault_spec *spec);

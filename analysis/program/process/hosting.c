@@ -119,6 +119,8 @@ static void trace(const struct hosting *h, node_id node, const char *words, cons
 
 void hosting_note_line(const struct hosting *h, const struct span *line, bool is_incidental)
 {
+    if (h->outer != NULL)
+        return;
     program_notes_add(&(struct program_note){.kind = NOTE_LINE_PRINTED,
                                              .node = h->turn.node,
                                              .at = h->turn.at,
@@ -219,7 +221,8 @@ void hosting_note(const struct hosting *h, const struct program_note *note)
                                         [NOTE_KEY_DELETED] = "deletes",
                                         [NOTE_KEY_EXPIRED] = "drops the expired"};
     char key[64], words[128] = "stores";
-    program_notes_add(note);
+    if (h->outer == NULL)
+        program_notes_add(note);
     if (h->run->trace == NULL)
         return;
     if (note->kind == NOTE_FILE_LOST)
@@ -379,9 +382,9 @@ void hosting_fail(struct hosting *h)
         = h->failure.user ? distinct_entry(&p->reasons, text, strlen(text)) : NULL;
     const char *reason = entry != NULL ? entry->text : "the machine failed";
     if (!end_run(h, reason, is_stuck)) {
-        p->excused_runs++;
+        p->excused_runs += h->outer == NULL;
     } else if (entry != NULL) {
-        p->failed_runs++;
+        p->failed_runs += h->outer == NULL;
         p->has_differed = p->has_differed || differs;
         if (entry->value++ == 0 && (p->told_count++ < TOLD_MAX || differs))
             tell(h, reason);
@@ -445,16 +448,18 @@ bool hosting_run(struct program *program, const struct hosted_run *run)
     h.groups = groups_of(world_scenario(run->world));
     h.shared = take_idle(program);
     repetition_begin(&h);
+    h.outer = present;
     present = &h;
     run->work(run->context);
     for (node_id id = 0; id < nodes; id++)
         hosting_end_life(id);
-    present = NULL;
+    present = h.outer;
     if (program->server != NULL)
         run_folder_note_host_files(&h.folder, &h.failure);
     if (program->is_lab)
         note_second_vote(program, run->world);
-    repetition_check(&h);
+    if (h.outer == NULL)
+        repetition_check(&h);
     mishaps_end(&h);
     const bool good = !h.failure.set || h.failure.user;
     core_release();

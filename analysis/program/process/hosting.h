@@ -71,6 +71,9 @@ struct life {
 struct hosting {
     struct program *program;
     const struct hosted_run *run;
+    /* The run that waits while this one looks ahead for it; or NULL. Only that one is checked,
+     * counted and explained. */
+    struct hosting *outer;
     const struct guest_groups *groups; /* if it runs inside another algorithm; else NULL */
     struct bytes event;                /* the line for hosting_ask() */
     struct failure failure;            /* of the user: it continues the words "the program" */

@@ -132,3 +132,14 @@ Test(extension, a_run_that_has_come_to_rest_is_simulated_only_once)
     (void) run(LEASE "faults: [{at: 20s, crash: leader}]");
     cr_expect_eq(r.record.prognosis_events, 0);
 }
+
+Test(extension, steps_with_a_duration_are_extended_unless_one_fails)
+{
+    (void) run(LEASE "steps: [{wait: 30s}, {pause: leader, for: 35s}]");
+    cr_expect_eq(running_metric(&r, "split_brain"), 1);
+    cr_expect_eq(run(LEASE "steps: [{wait: 5s}, {pause: leader, for: 1s}]")->ended_at, 60 * SECOND);
+    cr_expect_eq(
+        run(LEASE "steps: [{wait: 30s}, {pause: leader, for: 35s}, {wait: 40s}]")->ended_at,
+        60 * SECOND);
+    cr_expect_eq(running_metric(&r, "failed_steps"), 1);
+}
