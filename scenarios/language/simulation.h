@@ -27,16 +27,21 @@ struct simulation *simulation_open(const char *path, FILE *errors);
 /* NULL is fine. */
 void simulation_close(struct simulation *s);
 
-/* Runs the scenario to its end. The same file and seed always give the same result. The simulation
- * owns the result, which stays valid until the next run. Returns NULL after a message if memory is
- * out, or if the values that the seed draws (`draw:`) do not fit. */
+/* Runs the scenario for exactly its `duration` and `settle`, or until its steps end it. The same
+ * file and seed always give the same result. The simulation owns the result, which stays valid
+ * until the next run. Returns NULL after a message if memory is out, or if the values that the seed
+ * draws (`draw:`) do not fit.
+ *
+ * The trace hash is that of `conclave run`, unless the program extends the run because its end
+ * would hide the effects of a fault. The library simulates nothing after the end: sums of time stop
+ * there, `stays_down` has no value, and a limit on an open outage is undecided. */
 const struct run_result *simulation_run(struct simulation *s, uint64_t seed);
 
 /* A metric of the last run, in seconds, as a share of 1, as a count, or per hour; see `conclave
  * list metrics`. NAN: there is no metric with this name, or the run had nothing to measure. */
 double simulation_metric(const struct simulation *s, const char *name);
 /* Whether the last run ended well: each line of `expect:` holds, except those marked `sometimes`,
- * and the algorithm kept its invariants. */
+ * and the algorithm kept its invariants. It says nothing about the time after the end. */
 bool simulation_passed(const struct simulation *s);
 
 #ifdef __cplusplus

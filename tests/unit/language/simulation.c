@@ -102,3 +102,15 @@ Test(simulation, a_file_that_does_not_exist_is_reported)
     cr_expect_str_eq(said, "/nowhere/mine.yaml: No such file or directory\n");
     free(said);
 }
+
+Test(simulation, a_run_ends_with_its_duration_and_an_open_outage_passes_no_limit)
+{
+    struct simulation *s = open_text("duration: 3s\ncluster: {nodes: 3}\nalgorithm: raft\n"
+                                     "faults: [{at: 2990ms, crash: leader}]\n"
+                                     "expect: [downtime.max < 1s]\n",
+                                     stderr);
+    cr_assert_not_null(s);
+    cr_expect_eq(simulation_run(s, 1)->ended_at, 3 * SECOND);
+    cr_expect_not(simulation_passed(s));
+    simulation_close(s);
+}
