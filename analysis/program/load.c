@@ -388,7 +388,7 @@ enum exit_status programs_end(enum exit_status status)
                            phrase_time(p->second_vote.at).text, p->second_vote.seed);
         if (p->excused_runs > 0)
             (void) cli_say("`%s` crashed in %s after a broken assumption, such as a wiped disk; "
-                           "that is no violation",
+                           "that is excused",
                            p->command, phrase_counted(p->excused_runs, "run").text);
         if (p->unsupported_runs > 0)
             status = cli_fail(EXIT_MACHINE, "%s of `%s` could not be simulated to the end",

@@ -70,8 +70,10 @@ class Fragile(conclave.Node):
         self.store({})
 conclave.run(Fragile, name="fragile", invariants=["one_leader"])
 END
-printf 'duration: 2s\nalgorithm: raft\ncluster: {nodes: 3}\nexpect: [safety_violations == 0]\n' >fragile.yaml
+printf 'duration: 2s\nalgorithm: raft\ncluster: {nodes: 3}\n' >fragile.yaml
 ends_with 0 run fragile.yaml --program 'python3 fragile.py' --set 'faults=[{at: 1s, wipe: n1}]' && says 'after a broken assumption'
+ends_with 1 run fragile.yaml --program 'python3 fragile.py' --set 'faults=[{at: 1s, wipe: n1}]' --set 'expect=[safety_violations == 0]' --json
+is metrics.safety_violations 1 && is violations '[]'
 ends_with 1 run fragile.yaml --program 'python3 fragile.py' --set 'faults=[{at: 1s, for: 1ms, crash: n1}]' && says legal_calls
 
 # ---- A shrunk test is still a fair test ----
