@@ -145,10 +145,11 @@ struct late_effects extension_late_effects(const struct world *world)
             = down_since != TIME_NONE && onset.earliest <= f->begin && f->begin <= onset.latest;
         const sim_ns change = last_change(world, f), shown = sim_add(change, effect_time);
         late.has_outage |= precedes_outage && down_since <= shown;
-        /* An overlap that has outlasted the effects of a fault that stays will not end. */
+        const bool precedes_overlap
+            = overlap_since != TIME_NONE && f->begin <= overlap_since && overlap_since <= shown;
         const bool may_end = f->end != SIM_FOREVER || shown > end;
-        late.has_overlap |= overlap_since != TIME_NONE && f->begin <= overlap_since
-                            && overlap_since <= shown && may_end;
+        late.has_overlap |= precedes_overlap && may_end;
+        late.overlap_stays |= precedes_overlap && !may_end;
         if (shown > end && !(is_at_rest && is_over(f) && sim_add(change, rest_time) <= end))
             late.until = later(late.until, shown);
     }

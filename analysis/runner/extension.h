@@ -27,6 +27,7 @@ struct late_effects {
     sim_ns until; /* they have shown by then; 0: there are none, and the run needs no look ahead */
     bool has_outage; /* of a one-time fault, and open */
     bool has_overlap; /* likewise; it may be split brain */
+    bool overlap_stays; /* the same, but it has outlasted the effects of a fault that stays */
 };
 
 /* For a world at extension_decision_time(). */

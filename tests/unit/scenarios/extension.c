@@ -2,6 +2,7 @@
 #include <criterion/criterion.h>
 #include <stdio.h>
 
+#include "analysis/record/labels.h"
 #include "tests/unit/scenarios/running.h"
 
 static struct running r;
@@ -56,6 +57,21 @@ Test(extension, split_brain_that_recurs_or_never_ends_is_cut_off)
         cr_assert_gt(result->overlap_count, 0, "%s", scenarios[i]);
         cr_expect(result->overlaps[result->overlap_count - 1].open, "%s", scenarios[i]);
     }
+}
+
+static bool has_open_overlap_time(const char *yaml)
+{
+    return metric_of_run(run(yaml), "leader_overlap_time")->unbounded;
+}
+
+Test(extension, only_split_brain_that_never_ends_is_a_lower_bound)
+{
+    cr_expect(has_open_overlap_time(BULLY "faults: [{at: 2s, isolate: leader}]"));
+    cr_expect(has_open_overlap_time(BULLY "faults: [{at: 8s, isolate: leader}]"));
+    cr_expect(has_open_overlap_time(BULLY "faults: [{at: 9900ms, isolate: leader}]"));
+    cr_expect_not(has_open_overlap_time(BULLY "faults: [{at: 5s, for: 8s, isolate: leader}]"));
+    cr_expect_not(has_open_overlap_time(BULLY "faults: [{every: 6s, for: 5s, isolate: leader}]"));
+    cr_expect_not(has_open_overlap_time(BULLY "settle: 5s\nfaults: [{at: 2s, isolate: leader}]"));
 }
 
 Test(extension, an_open_outage_counts_whole_but_shares_refer_to_the_duration)
