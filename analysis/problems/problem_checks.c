@@ -99,6 +99,8 @@ static void describe_outages(struct arena *arena, const struct problem_table *t,
             problem_share_words(p->slow_starts.runs, t->runs, p->slow_starts.seed).text);
     const bool has_threshold = *threshold_words(p).text != '\0';
     line->subject = is_of_writes(t) ? "write_outage.total" : "downtime.total";
+    if (down->runs == row->runs)
+        line->subject = problem_kind_keys[PROBLEM_STAYS_DOWN];
     line->details = row->work;
     if (p->never_led == row->runs) {
         line->value = arena_format(arena, "never had a usable leader%s", share.text);

@@ -1,6 +1,7 @@
 #include "analysis/runner/waiting.h"
 
 #include "analysis/problems/problems.h"
+#include "analysis/record/labels.h"
 #include "analysis/record/origins.h"
 #include "analysis/runner/quorum.h"
 #include "sim/cluster/times.h"
@@ -240,4 +241,16 @@ static bool is_unstable(const struct run_record *record)
 bool waiting_is_needed(const struct run_record *record)
 {
     return problems_end_in_outage(record) || record->is_extended || is_unstable(record);
+}
+
+void waiting_set_metric(struct run_record *record)
+{
+    const struct run_result *r = &record->result;
+    if (r->status != WORLD_ENDED)
+        return;
+    const struct problems problems = problems_of(record, 0);
+    const bool is_down = problems_have(&problems, PROBLEM_STAYS_DOWN);
+    if (is_down || record->prognosis != PROGNOSIS_UNKNOWN || !waiting_is_needed(record))
+        *(struct metric_value *) (uintptr_t) metric_of_run(r, WAITING_METRIC)
+            = (struct metric_value){.defined = true, .lo = is_down, .hi = is_down};
 }

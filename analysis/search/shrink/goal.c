@@ -9,6 +9,7 @@
 #include "analysis/record/labels.h"
 #include "analysis/record/phrase_node.h"
 #include "analysis/runner/summary/steps.h"
+#include "analysis/runner/waiting.h"
 #include "scenarios/language/expression/reading.h"
 #include "sim/observe/metric_aliases.h"
 #include "sim/observe/metric_traits.h"
@@ -112,6 +113,18 @@ static bool fails_alike(const struct goal *goal, const struct run_record *record
     return truth == goal->truth || (lacks_tail && truth == TRUTH_UNDECIDED);
 }
 
+/* Likewise, an open outage stands for a cluster that stays down. */
+static bool shows_expression(const struct goal *goal, const struct run_record *record)
+{
+    const struct metric_value *metrics = record->result.metrics;
+    if (record->prognosis == PROGNOSIS_UNKNOWN && !record->is_extended
+        && record->result.status == WORLD_ENDED && !record->scenario->ends_with_steps
+        && expression_has_metric(goal->expression, WAITING_METRIC)
+        && expression_evaluate(goal->expression, metrics) == TRUTH_UNDECIDED)
+        return true;
+    return expression_shows(goal->expression, metrics);
+}
+
 bool goal_met(const struct goal *goal, const struct run_record *record)
 {
     const bool ends_alike = failed_step_is_alike(&goal->end, record);
@@ -121,7 +134,7 @@ bool goal_met(const struct goal *goal, const struct run_record *record)
     case GOAL_STEP:
         return ends_alike;
     case GOAL_EXPRESSION:
-        return expression_shows(goal->expression, record->result.metrics);
+        return shows_expression(goal, record);
     case GOAL_VIOLATION:
         return goal_violation(record, goal->property) != NULL;
     case GOAL_EXPECTATION:

@@ -7,6 +7,7 @@
 #include "analysis/base/interrupt.h"
 #include "analysis/base/phrase.h"
 #include "analysis/record/labels.h"
+#include "analysis/runner/waiting.h"
 #include "scenarios/language/read/failure_timeout.h"
 
 #define EVENTS_MAX UINT64_C(20000000) /* of one attempt; a run with more events is not small */
@@ -120,6 +121,8 @@ static void show_progress(void *shrinker, const struct world *world)
 /* Otherwise a smaller run could end in an outage with which `run` passes. */
 static bool needs_tail(const struct goal *goal, const struct run_record *record)
 {
+    if (goal->expression != NULL && expression_has_metric(goal->expression, WAITING_METRIC))
+        return true;
     const bool is_open = goal->is_from_tail || goal->truth == TRUTH_UNDECIDED;
     return goal->kind == GOAL_EXPECTATION && is_open
            && expression_judge(goal->expression, &record->result) == TRUTH_UNDECIDED;

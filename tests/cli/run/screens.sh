@@ -30,7 +30,7 @@ scenario 'algorithm: raft, duration: 9s, faults: [{at: 2s, crash: leader}, {at: 
 ends_with 1 run s.yaml && matches '^FAIL .* is ≥ 4 s$' '^PASS .* is [0-9]+ ms$'
 ends_with 1 run s.yaml --runs 2 && matches '^  downtime.total +≥ 4.* ≥ 4'
 ends_with 0 why s.yaml --no-advice && says 'it is ≥ 4 s' 'In one of the outages'
-ends_with 0 shrink s.yaml && says 'the left side is ≥ ' && matches '^  WARN  downtime.total'
+ends_with 0 shrink s.yaml && says 'the left side is ≥ ' && matches '^  WARN  stays_down'
 
 scenario 'algorithm: raft, duration: 10s, raft: {election_timeout: 1s..2s}, faults: [{at: 9.5s, every: 1h, crash: leader}]'
 ends_with 0 why s.yaml --no-advice && says 'at least 500 ms'

@@ -26,6 +26,27 @@ cp "$root/tests/data/databases/0.14.0/sweep.db" old.db
 ends_with 0,1 compare old.db --metric flapping --json
 holds "json_type(j, '\$[0].variants[0].estimate') = 'null'"
 
+# ---- Staying down ----
+cat >down.yaml <<'END'
+algorithm: raft
+cluster: {nodes: 3}
+duration: 10s
+faults: [{at: 2s, for: 1s, crash: follower}, {at: 5s, crash: [n1, n2]}]
+expect: [stays_down == 0]
+END
+ends_with 0 run down.yaml --set 'expect=[]' && matches '^WARN +stays_down '
+ends_with 1 run down.yaml --db down.db --json && is metrics.stays_down 1 && is 'expectations[0].outcome' failed
+ends_with 0 replay down.db 1
+ends_with 0 run down.yaml --set 'expect=[stays_down == 1]' --runs 3
+ends_with 0 hunt down.yaml --for 'stays_down > 0' --runs 3
+ends_with 0 shrink down.yaml --for 'stays_down > 0' --quiet && omits 'crash: follower'
+ends_with 0 shrink down.yaml --quiet && omits 'crash: follower'
+for recovers in '{at: 5s, crash: leader}' '{at: 9990ms, crash: leader}' '{every: 9990ms, crash: leader}' '{at: 5s, for: 8s, crash: all}'; do
+    ends_with 0 run down.yaml --set "faults=[$recovers]" --json && is metrics.stays_down 0
+done
+ends_with 0,1 compare old.db --metric stays_down --json
+holds "json_type(j, '\$[0].variants[0].estimate') = 'null'"
+
 # ---- Double grants ----
 cat >lock.yaml <<'END'
 algorithm: raft
