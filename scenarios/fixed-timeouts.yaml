@@ -31,4 +31,5 @@ variants:
 expect:
   - safety_violations == 0
   - sometimes: split_votes > 50
+  - sometimes: availability < 1%
   - sometimes: availability > 95%

@@ -49,3 +49,4 @@ variants:
 
 expect:
   - safety_violations == 0
+  - downtime.max > 39s

@@ -16,19 +16,14 @@ static void put_class(FILE *out, const char *name)
     xml_escape(out, name);
 }
 
-static void judge(struct junit_case *c, bool strict)
-{
-    if (c->failure == NULL && strict) {
-        c->failure = c->skipped;
-        c->is_undecided = c->skipped != NULL;
-    }
-    if (c->failure != NULL)
-        c->skipped = NULL;
-}
-
 void junit_add(struct junit *tests, struct junit_case c)
 {
-    judge(&c, tests->strict);
+    if (c.failure == NULL && c.skipped != NULL && c.is_undecided)
+        c.failure = c.skipped;
+    else
+        c.is_undecided = false;
+    if (c.failure != NULL)
+        c.skipped = NULL;
     ARRAY_APPEND(tests->arena, tests->cases, tests->count, c);
 }
 

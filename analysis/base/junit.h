@@ -17,13 +17,12 @@ struct junit_case { /* its texts are borrowed */
     const char *detail;  /* more about the failure; or NULL */
     const char *command; /* repeats the failure; or NULL */
     double seconds;      /* run time */
-    bool is_undecided;   /* it has a failure only because of `strict`; junit_add() sets this */
+    bool is_undecided;   /* the test needs a result, so `skipped` becomes its failure */
     const char *output;  /* what the reader of a passed case must know; or NULL */
 };
 
 struct junit {
     struct arena *arena; /* if it fails, cases are missing */
-    bool strict;         /* a test without a result fails */
     struct junit_case *cases;
     size_t count;
 };

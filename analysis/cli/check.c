@@ -4,16 +4,12 @@
 #include "analysis/run/suite.h"
 #include "analysis/run/suite_files.h"
 
-static const struct cli_option option_strict_warnings
-    = {"--strict", VALUE_FLAG, FILE_NONE, NULL, "exit with status 1 if there are warnings, for CI"};
-
 static enum exit_status run(struct cli *cli)
 {
     const struct check_request request = {
         .load = cli_load_request(cli),
         .json = cli_given(cli, &option_json),
         .quiet = cli_given(cli, &option_quiet),
-        .strict = cli_given(cli, &option_strict_warnings),
     };
     const struct text_list arguments = {cli->arguments, cli->argument_count};
     if (suite_is_meant(arguments) || cli_given(cli, &option_junit))
@@ -46,10 +42,10 @@ const struct command check_command = {
       "(from 1; 0: no place), a message and the nearest valid name.\n"
       "Several scenarios, a folder, or --junit make a suite, as for `run`.",
     .example = "conclave check my-cluster.yaml",
-    .options = OPTIONS(
-        TAKES(option_set), TAKES(option_json), TAKES(option_quiet), TAKES(option_strict_warnings),
-        TAKES_AS(option_junit, "FILE", "write one test for each scenario as JUnit XML"),
-        TAKES_PLUGINS),
+    .options
+    = OPTIONS(TAKES(option_set), TAKES(option_json), TAKES(option_quiet), TAKES(option_strict),
+              TAKES_AS(option_junit, "FILE", "write one test for each scenario as JUnit XML"),
+              TAKES_PLUGINS),
     .has_verdicts = true,
     .run = run,
 };

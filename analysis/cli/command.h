@@ -86,6 +86,7 @@ struct cli {
     const char **arguments; /* the arguments that are not options, such as the scenario's path */
     unsigned argument_count;
     struct option_value *values; /* one for each option of the command */
+    unsigned *strict_warnings;   /* see struct load_request */
     struct arena arena;
 };
 

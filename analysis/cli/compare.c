@@ -80,7 +80,6 @@ static enum exit_status run_against(const struct cli *cli, bool markdown)
         .metrics = cli_get(cli, &option_metric)->texts,
         .metric_count = cli_get(cli, &option_metric)->count,
         .tolerance = REGRESSION_TOLERANCE,
-        .strict = cli_given(cli, &option_strict),
     };
     if (cli_given(cli, &option_baseline) || cli_given(cli, &option_prefer))
         return cli_fail(EXIT_USAGE, "--against compares each variant with its old runs, so it "
@@ -157,7 +156,6 @@ static enum exit_status run(struct cli *cli)
         .baseline = cli_text(cli, &option_baseline),
         .prefer = cli_text(cli, &option_prefer),
         .junit = cli_text(cli, &option_junit),
-        .strict = cli_given(cli, &option_strict),
         .all = cli_given(cli, &option_all),
         .json = cli_given(cli, &option_json),
     };

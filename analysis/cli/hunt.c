@@ -27,7 +27,6 @@ static enum exit_status run(struct cli *cli)
         .strongest = cli_given(cli, &option_strongest),
         .json = cli_given(cli, &option_json),
         .quiet = cli_given(cli, &option_quiet),
-        .strict = cli_given(cli, &option_strict),
     };
     return hunt_seeds(&request);
 }

@@ -13,6 +13,7 @@
 #include "analysis/parts.h"
 #include "analysis/plugin/plugin.h"
 #include "analysis/runner/load_added.h"
+#include "analysis/runner/warnings.h"
 #include "scenarios/language/advice/metric_names.h"
 #include "scenarios/language/expression/rates.h"
 
@@ -108,7 +109,11 @@ static enum exit_status run(struct cli *cli)
     if (status != EXIT_WELL)
         return status;
     watch_added_code(cli);
+    if (cli_given(cli, &option_strict))
+        cli->strict_warnings = arena_take(&cli->arena, sizeof *cli->strict_warnings);
     status = cli->command->run(cli);
+    if (status == EXIT_WELL && cli->strict_warnings != NULL && *cli->strict_warnings > 0)
+        status = cli_fail(EXIT_FAILED, STRICT_REASON);
     if (status == EXIT_WELL || status == EXIT_FAILED) {
         load_added_end();
         note_misleading_metrics(cli);

@@ -11,16 +11,14 @@ static const struct cli_option option_playground
     = {"--playground", VALUE_FLAG, FILE_NONE, NULL,
        "let readers replay the worst runs in their browser; the file grows by 1.5 MB"};
 
-static enum exit_status status_of(const struct report *r, bool strict)
+static enum exit_status status_of(const struct report *r)
 {
-    if (!strict)
-        return r->objectives == OBJECTIVE_FAIL ? cli_fail(EXIT_FAILED, OBJECTIVES_UNMET)
-                                               : EXIT_WELL;
     struct arena arena = {0};
-    struct junit tests = {.arena = &arena, .strict = true};
-    const enum exit_status status = test_cases_read(r->database, &r->groups, &tests, r->failure)
-                                        ? test_cases_status(&tests)
-                                        : cli_fail_with(r->failure);
+    struct junit tests = {.arena = &arena};
+    const enum exit_status status
+        = test_cases_read(r->database, &r->groups, (struct check_rules){0}, &tests, r->failure)
+              ? test_cases_status(&tests)
+              : cli_fail_with(r->failure);
     arena_free(&arena);
     return status;
 }
@@ -49,8 +47,7 @@ static enum exit_status run(struct cli *cli)
         good = output_close(&out, good, &failure) && good;
     }
     cli_say_left_out(report.groups.twice);
-    const enum exit_status status
-        = good ? status_of(&report, cli_given(cli, &option_strict)) : cli_fail_with(&failure);
+    const enum exit_status status = good ? status_of(&report) : cli_fail_with(&failure);
     groups_free(&report.groups);
     database_close(report.database);
     free(playground);
@@ -74,10 +71,8 @@ const struct command report_command = {
       "after the report is written.\n\n"
       "This command needs gnuplot.",
     .example = "conclave report results.db -o report.html",
-    .options = OPTIONS(
-        TAKES_AS(option_output, "FILE", "write the report to this HTML file"), TAKES(option_series),
-        TAKES(option_x_axis), TAKES(option_interval), TAKES(option_playground),
-        TAKES_AS(option_strict, NULL, "exit with status 1 if `compare --strict` does"),
-        TAKES_PLUGINS),
+    .options = OPTIONS(TAKES_AS(option_output, "FILE", "write the report to this HTML file"),
+                       TAKES(option_series), TAKES(option_x_axis), TAKES(option_interval),
+                       TAKES(option_playground), TAKES(option_strict), TAKES_PLUGINS),
     .run = run,
 };

@@ -27,6 +27,7 @@ struct load_request cli_load_request(const struct cli *cli)
         .counterfactual = cli_list(cli, &option_twin),
         .seed = cli_number(cli, &option_seed),
         .run = cli_number(cli, &option_run),
+        .strict_warnings = cli->strict_warnings,
     };
 }
 

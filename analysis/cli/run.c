@@ -83,7 +83,6 @@ static enum exit_status run(struct cli *cli)
         .metrics = cli_list(cli, &option_metric),
         .all = cli_given(cli, &option_all),
         .is_sequential = cli_runs_are_auto(cli),
-        .strict = cli_given(cli, &option_strict),
         .quiet = cli_given(cli, &option_quiet),
     };
     struct failure failure = {0};

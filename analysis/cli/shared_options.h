@@ -29,7 +29,7 @@
     X(quiet, "--quiet", VALUE_FLAG, FILE_NONE, NULL, "print only problems")                        \
     X(all, "--all", VALUE_FLAG, FILE_NONE, NULL, "print all details")                              \
     X(strict, "--strict", VALUE_FLAG, FILE_NONE, NULL,                                             \
-      "exit with status 1 also if something was not tested, or is undecided")                      \
+      "exit with status 1 also for a warning about the file")                                      \
     X(junit, "--junit", VALUE_TEXT, FILE_JUNIT, "FILE",                                            \
       "write JUnit XML, with a test case for each expectation")                                    \
     X(trace, "--trace", VALUE_TEXT, FILE_TRACE, "FILE",                                            \

@@ -44,7 +44,6 @@ static enum exit_status run(struct cli *cli)
         .quiet = cli_given(cli, &option_quiet),
         .is_sequential = cli_runs_are_auto(cli),
         .leaves_seeds_open = !cli_given(cli, &option_seeds) && !cli_given(cli, &option_seed),
-        .strict = cli_given(cli, &option_strict),
         .metrics = cli_list(cli, &option_metric),
     };
     request.plan.each_fault = cli_given(cli, &option_each_fault);

@@ -25,7 +25,6 @@ static enum exit_status run(struct cli *cli)
         .level = cli_text(cli, &option_level),
         .json = cli_given(cli, &option_json),
         .quiet = cli_given(cli, &option_quiet),
-        .strict = cli_given(cli, &option_strict),
     };
     return threshold_find(&request);
 }

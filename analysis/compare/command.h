@@ -14,7 +14,6 @@ struct compare_request {
     struct view view;
     enum table_form form;
     const char *junit; /* a file for the objectives; or NULL */
-    bool strict;       /* every case of test_cases.h must pass */
     bool all;          /* a table for each usual metric, also in text */
     bool json;         /* instead of `form` */
 };

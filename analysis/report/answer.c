@@ -352,9 +352,6 @@ bool report_judge(struct report *r)
     r->checks = &v->checks;
     r->verdict = v;
     r->source->runs.objectives = v->checks.objectives;
-    for (uint32_t i = 0; i < r->groups.count; i++)
-        if (objectives_worst(&v->checks.objectives[i]) > r->objectives)
-            r->objectives = objectives_worst(&v->checks.objectives[i]);
     if (!election_causes_read(r->database, &v->ends.complete, &r->arena, &r->causes, r->failure))
         return false;
     choose_variants(r, v);

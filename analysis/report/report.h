@@ -40,7 +40,6 @@ struct report {
     const bool *shown;
     const char **sample; /* the names of those with a lane, up to NULL; NULL: all */
     struct election_causes causes;
-    enum objective_result objectives;       /* the worst of all variants; report_judge() sets it */
     const struct writer_time *writer_times; /* of all runs, by id; see report_writer_time() */
     size_t writer_time_count;
     size_t picture_bytes;            /* of the pictures so far */

@@ -14,8 +14,7 @@ static const char *repeat_all(const struct run_sums *sums, const struct suite_ca
     struct builder b;
     FILE *out = builder_open(&b, sums->arena);
     repeat_write(out, &(struct repeat){.scenario = sums->scenario});
-    fprintf(out, " --seeds %" PRIu64 "..%" PRIu64 "%s", c->seeds.first,
-            c->seeds.first + c->runs - 1, sums->request->strict ? " --strict" : "");
+    fprintf(out, " --seeds %" PRIu64 "..%" PRIu64, c->seeds.first, c->seeds.first + c->runs - 1);
     return builder_close(&b);
 }
 
@@ -44,43 +43,25 @@ static void add_failed_runs(const struct failed_runs *f, struct suite_case *c)
     c->setup_failures += f->setup_failures;
 }
 
-/* Why --strict fails, although no single run is to blame. */
-static const char *strict_lines(struct arena *arena, const struct checked_variant *v)
+/* Why the test fails, although no single run is to blame. */
+static const char *gap_lines(struct arena *arena, const struct checked_variant *v)
 {
     const struct untested *untested = &v->ledger->untested;
     if (untested_is_incomplete(untested))
-        return arena_format(arena, "--strict: %s\n", untested_words(arena, untested, UNTESTED_ALL));
+        return arena_format(arena, "%s\n", untested_words(arena, untested, UNTESTED_ALL));
     struct builder b;
     FILE *out = builder_open(&b, arena);
     const struct phrase runs = phrase_counted(untested->runs, "run");
     if (configuration_note_exists(&untested->configuration))
-        fprintf(out, "--strict: %s\n", untested->configuration.text);
+        fprintf(out, "%s\n", untested->configuration.text);
     if (untested_never_hit(untested))
-        fprintf(out, "--strict: %s\n", untested_words(arena, untested, UNTESTED_MISSES));
+        fprintf(out, "%s\n", untested_words(arena, untested, UNTESTED_MISSES));
     for (size_t i = 0; i < v->ledger->goal_count; i++) {
         const struct checked_goal *goal = &v->goals[i];
-        if (goal->result == CHECK_SKIPPED && goal->kind == EXPECTED_SOMETIMES)
-            fprintf(out, "--strict: `sometimes: %s` held in none of %s.\n", goal->text, runs.text);
-        else if (goal->result == CHECK_SKIPPED)
-            fprintf(out, "--strict: none of %s tested `%s`: %s.\n", runs.text, goal->text,
-                    goal->skipped);
+        if (goal->is_untested)
+            fprintf(out, "None of %s tested `%s`: %s.\n", runs.text, goal->text, goal->skipped);
     }
     return builder_close(&b);
-}
-
-/* A single seed rarely shows a `sometimes`, so that is no news. */
-static const char *untested_lines(struct arena *arena, const struct checked_variant *v)
-{
-    const char *lines
-        = untested_words(arena, &v->ledger->untested,
-                         UNTESTED_MISSES | UNTESTED_ENDED_EARLY | UNTESTED_CLIENT | UNTESTED_TAIL);
-    for (size_t i = 0; v->ledger->runs > 1 && i < v->ledger->goal_count; i++)
-        if (v->goals[i].kind == EXPECTED_SOMETIMES && v->goals[i].result == CHECK_SKIPPED)
-            lines = arena_format(arena,
-                                 "%s%sNo run showed `sometimes: %s`. `sweep` fails for that; "
-                                 "`run` does so only with --strict.",
-                                 lines, *lines == '\0' ? "" : "\n", v->goals[i].text);
-    return lines;
 }
 
 static void describe_goals(const struct run_sums *sums, struct suite_case *c)
@@ -107,10 +88,9 @@ static void describe_objectives(const struct run_sums *sums, struct suite_case *
                          failed_objective(arena, sums->scenario, v));
     }
     const enum objective_result worst = objectives_worst(&c->objectives);
-    const bool strict = sums->request->strict;
     c->was_stopped = sums->is_auto && c->checks.variants->has_failed;
-    if (objective_fails(worst, strict))
-        blame_all(sums, worst == OBJECTIVE_FAIL ? "" : "--strict: an objective is undecided.\n", c);
+    if (worst == OBJECTIVE_FAIL || (worst != OBJECTIVE_PASS && !c->checks.skips_objectives))
+        blame_all(sums, worst == OBJECTIVE_FAIL ? "" : "An objective is undecided.\n", c);
 }
 
 /* ---- The case -------------------------------------------------------------------------------- */
@@ -125,11 +105,8 @@ static void make_tests(const struct run_sums *sums, struct suite_case *c)
         .gap_command = sums->gap_command,
         .scenario = s,
         .events_max = sums->request->events_max};
-    c->tests = (struct junit){sums->arena, .strict = sums->request->strict};
+    c->tests = (struct junit){.arena = sums->arena};
     test_cases_add(&c->tests, &c->checks, 0, &texts);
-    /* An objective that lacks runs only because another goal has failed is no second failure. */
-    c->tests.strict &= !c->was_stopped;
-    objectives_add_cases(&c->tests, &c->objectives, texts.classname, texts.command);
     for (size_t i = 0; i < c->goal_count; i++)
         failed_goal_describe(&c->tests, 0, &c->goals[i]);
 }
@@ -162,11 +139,11 @@ bool case_describe(struct run_sums *sums, bool is_brief, struct suite_case *c,
     c->outcome = c->checks.failure == NULL ? SUITE_PASSED : SUITE_FAILED;
     describe_goals(sums, c);
     add_failed_runs(&sums->failed, c);
-    const bool is_rejected = sums->request->strict && c->checks.is_untested;
+    const bool is_rejected = c->checks.is_untested;
     if (is_rejected && (sums->is_single_run || untested_misses_too_often(&sums->ledger->untested)))
         add_failed_runs(&sums->doubtful, c);
     if (is_rejected)
-        blame_all(sums, strict_lines(arena, c->checks.variants), c);
+        blame_all(sums, gap_lines(arena, c->checks.variants), c);
     describe_objectives(sums, c);
 
     c->summary_heading = summary_title(arena, scenario);
@@ -178,7 +155,9 @@ bool case_describe(struct run_sums *sums, bool is_brief, struct suite_case *c,
     c->summary = problem_table_of(arena, &scenario->wording, &sums->problems, &sums->summary);
     c->caveats = caveats_of_invariants(arena, &c->summary.excused);
     if (c->outcome == SUITE_PASSED) {
-        c->detail = untested_lines(arena, c->checks.variants);
+        c->detail = untested_words(arena, &sums->ledger->untested,
+                                   UNTESTED_MISSES | UNTESTED_ENDED_EARLY | UNTESTED_CLIENT
+                                       | UNTESTED_TAIL);
         c->caveats = caveats_of(arena, scenario, &c->summary);
         c->bounding_runs
             = c->runs > 1 || scenario_expect_count(scenario) > 0 ? c->checks.bounding_runs : 0;

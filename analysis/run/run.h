@@ -15,7 +15,6 @@ struct run_request {
     bool json, quiet, all;
     bool is_sequential;     /* --runs auto, for a suite */
     bool leaves_seeds_open; /* so the scenario's `runs` counts */
-    bool strict;            /* EXIT_FAILED also if the run left something untested */
 };
 
 /* A scenario with `runs` becomes a suite of its own, unless it is traced.

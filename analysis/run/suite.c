@@ -177,6 +177,8 @@ static bool take_file(struct suite *s, const char *path)
     struct suite_case c = case_of(path);
     struct check_diagnostics found = {0};
     struct loaded loaded = {0};
+    if (s->run != NULL && s->strict) /* each file has its own verdict */
+        *s->run->load.strict_warnings = 0;
     const bool is_stored = s->run != NULL && s->run->load.run != NULL;
     enum exit_status status
         = is_stored ? run_stored(s, &c) : load_document_into(path, &loaded, &found.errors);
@@ -272,7 +274,7 @@ static struct suite suite_of(const struct run_request *request, bool is_one_file
                           .junit = request->junit,
                           .json = request->json,
                           .quiet = request->quiet,
-                          .strict = request->strict};
+                          .strict = request->load.strict_warnings != NULL};
 }
 
 enum exit_status suite_run(const struct run_request *request, struct text_list arguments,
@@ -306,6 +308,6 @@ enum exit_status suite_check(const struct check_request *request, struct text_li
                       .junit = junit,
                       .json = request->json,
                       .quiet = request->quiet,
-                      .strict = request->strict};
+                      .strict = request->load.strict_warnings != NULL};
     return take_all(&s, arguments);
 }

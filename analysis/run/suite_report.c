@@ -110,14 +110,15 @@ static struct junit tests_of(const struct suite_case *c, struct arena *arena, bo
 {
     static const char *const failures[SUITE_OUTCOME_COUNT]
         = {[SUITE_FAILED] = "the scenario failed", [SUITE_WRONG] = "the scenario has errors"};
-    struct junit tests = {.arena = arena, .strict = strict};
+    struct junit tests = {.arena = arena};
     if (c->tests.count > 0)
         return c->tests;
     junit_add(&tests, (struct junit_case){.classname = c->file,
                                           .name = c->title,
                                           .failure = failures[c->outcome],
                                           .skipped = c->outcome == SUITE_SKIPPED ? c->detail : NULL,
-                                          .detail = c->detail});
+                                          .detail = c->detail,
+                                          .is_undecided = strict});
     return tests;
 }
 

@@ -12,6 +12,7 @@
 #include "analysis/runner/next.h"
 #include "analysis/runner/sequence.h"
 #include "analysis/runner/summary/summary.h"
+#include "analysis/runner/warnings.h"
 #include "scenarios/language/expression/reading.h"
 #include "scenarios/language/text/ascii.h"
 
@@ -109,11 +110,7 @@ static void add_expectation(struct making *m, const struct checked_goal *goal)
 {
     const struct check_rules rules = m->in->checks->rules;
     struct check_line line = checked_goal_line(m->arena, goal, rules);
-    const bool is_unshown = goal->kind == EXPECTED_SOMETIMES && line.mark == MARK_SKIP
-                            && !rules.strict && !rules.is_shard;
-    if (is_unshown && m->ledger->runs > 1)
-        line.details = "`sweep` fails for that; `run` does so only with --strict";
-    else if (is_unshown && m->in->is_brief)
+    if (goal->kind == EXPECTED_SOMETIMES && line.mark == MARK_SKIP && m->in->is_brief)
         return; /* a single seed rarely shows it */
     if (m->in->record != NULL)
         take_value_of_run(m, goal, &line);
@@ -254,15 +251,17 @@ static void add_incidents(const struct making *m)
 }
 
 /* Its details are the gaps that have no line of their own. */
-static void add_strict(const struct making *m)
+static void add_untested(const struct making *m)
 {
     const struct checks *c = m->in->checks;
-    if (c->rules.strict && c->is_untested && !c->variants->has_failed)
+    if (c->is_untested && !c->variants->has_failed)
         check_list_add(
-            m->list, (struct check_line){MARK_FAIL, STRICT_REASON,
+            m->list, (struct check_line){MARK_FAIL, UNTESTED_REASON,
                                          .details = gap_words(m, UNTESTED_NEVER_LED | UNTESTED_OPEN
                                                                      | UNTESTED_CONFIGURATION),
                                          .command = m->in->command});
+    if (c->rules.is_warned)
+        check_list_add_text(m->list, MARK_FAIL, STRICT_REASON);
 }
 
 static void add_notes(const struct making *m)
@@ -302,7 +301,7 @@ struct run_verdict run_verdict_of(struct arena *arena, const struct verdict_inpu
     add_incidents(&m);
     add_problems(&m);
     add_goals(&m);
-    add_strict(&m);
+    add_untested(&m);
     add_notes(&m);
     if (in->is_brief)
         return v;
@@ -329,7 +328,7 @@ static void write_failures(FILE *out, const struct run_verdict *v)
     if (v->failed_step > 0)
         fprintf(out, " at step %" PRIu32, v->failed_step);
     else if (failed == 0)
-        fputs(", because --strict rejects an undecided objective", out);
+        fputs(", because an objective is undecided", out);
     else if (all > 1)
         fprintf(out, ", %zu of %zu checks", failed, all);
     if (v->down != NULL)
@@ -368,7 +367,7 @@ void run_verdict_print_result(FILE *out, const struct run_verdict *v, enum exit_
         mark = MARK_UNDECIDED;
     }
     if (mark == MARK_UNDECIDED && status == EXIT_WELL)
-        fputs(" (exit status 0; 1 with --strict)", rest);
+        fputs("; one seed cannot decide it (exit status 0)", rest);
     else if ((mark <= MARK_WARN || status != EXIT_WELL) && !v->has_ended_early)
         fprintf(rest, " (exit status %d)", (int) status);
     const bool has_tested = v->has_goals && v->skipped == 0 && v->down == NULL;

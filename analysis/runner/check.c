@@ -72,10 +72,8 @@ static enum exit_status check_all(const struct check_request *request, const str
     struct scenario **all = memory_array((size_t) variants + 1, sizeof(struct scenario *));
     struct found_warnings *advice = &finding->all.advice;
     const bool needs_advice = request->json || !request->quiet;
-    const struct warnings_options options = {.quiet = request->quiet,
-                                             .strict = request->strict,
-                                             .tries = true,
-                                             .found = needs_advice ? advice : NULL};
+    const struct warnings_options options
+        = {.quiet = request->quiet, .tries = true, .found = needs_advice ? advice : NULL};
     const unsigned first = document_needs_variant(document) ? 1 : 0;
     enum exit_status status
         = first == 0 ? check_one(request, loaded, NULL, finding, &all[0]) : EXIT_WELL;
@@ -180,7 +178,5 @@ enum exit_status check_variants(const struct check_request *request)
     }
     check_diagnostics_clear(&finding.all);
     load_free(&loaded);
-    if (status == EXIT_WELL && finding.warnings > 0 && request->strict)
-        return EXIT_FAILED;
     return status;
 }

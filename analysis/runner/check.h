@@ -8,7 +8,7 @@
 
 struct check_request {
     struct load_request load;
-    bool json, quiet, strict;
+    bool json, quiet;
 };
 
 /* All that the check of one file has to say. All zero is empty. */
@@ -21,7 +21,7 @@ struct check_diagnostics {
 void check_diagnostics_put(struct json *j, const struct check_diagnostics *all);
 void check_diagnostics_clear(struct check_diagnostics *all);
 
-/* EXIT_USAGE: there are errors. EXIT_FAILED: there are warnings, and the request is strict. */
+/* EXIT_USAGE: there are errors. */
 enum exit_status check_variants(const struct check_request *request);
 /* The same for a suite: it prints only warnings, and counts them. The caller clears *found. It
  * never returns EXIT_FAILED. */

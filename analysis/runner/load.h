@@ -16,7 +16,14 @@ struct load_request {
     struct text_list set, counterfactual; /* KEY=VALUE of --set and --twin */
     const uint64_t *seed;                 /* NULL: the scenario's own */
     const uint64_t *run;                  /* a stored run, for load_stored_asked(); or NULL */
+    unsigned *strict_warnings;            /* with --strict, warnings_report() adds to it; or NULL */
 };
+
+/* Whether --strict has found a warning about the file, which gives the exit status 1. */
+static inline bool load_is_warned(const struct load_request *request)
+{
+    return request->strict_warnings != NULL && *request->strict_warnings > 0;
+}
 
 struct loaded {
     struct source source;

@@ -104,8 +104,8 @@ unsigned warnings_report(const struct load_request *request, const struct loaded
                          struct warnings_options options)
 {
     struct advice_list list = {.sums_seeds = !options.is_single_run};
-    const bool quiet = options.quiet;
-    if (quiet && !options.strict && options.found == NULL)
+    const bool is_strict = request->strict_warnings != NULL;
+    if (options.quiet && !is_strict && options.found == NULL)
         return 0;
     list.skipped
         = shipped_is_ours(scenario_tree(scenarios[0])->source->name) ? ADVICE_FOR_AUTHOR : 0;
@@ -127,7 +127,12 @@ unsigned warnings_report(const struct load_request *request, const struct loaded
         add_variants(&list, request, loaded);
     for (unsigned i = 0; i < options.vary.count; i++)
         advice_name_option(&list, "--vary", options.vary.texts[i]);
-    if (!quiet) {
+    /* `import` of version 0.2.0 wrote such stalls, and its scenarios must still pass --strict. */
+    const unsigned warnings
+        = advice_count_without(&list, "idle_stalls") + misconfigurations_of(scenarios[0])->count;
+    if (is_strict)
+        *request->strict_warnings += warnings;
+    if (!options.quiet || (is_strict && warnings > 0 && options.found == NULL)) {
         warnings_print_misconfigurations(text_err(), scenarios[0]);
         (options.is_brief ? advice_print_briefly : advice_print)(&list, text_err());
         if (options.names_variants && *scenarios[0]->variant == '\0'
@@ -139,10 +144,8 @@ unsigned warnings_report(const struct load_request *request, const struct loaded
         collect_misconfigurations(scenarios[0], &options.found->warnings);
         advice_collect_apart(&list, &options.found->warnings, &options.found->notes);
     }
-    /* `import` of version 0.2.0 wrote such stalls, and its scenarios must still pass --strict. */
-    const unsigned warnings = advice_count_without(&list, "idle_stalls");
     advice_clear(&list);
-    return warnings + misconfigurations_of(scenarios[0])->count;
+    return warnings;
 }
 
 void warnings_report_on_answer(struct scenario *const *scenarios, unsigned count, bool uses_faults)

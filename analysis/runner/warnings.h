@@ -5,6 +5,8 @@
 
 #include "analysis/runner/load.h"
 
+#define STRICT_REASON "--strict: the file has a warning"
+
 /* What warnings_report() has found. The misconfigurations of the real cluster are among the
  * warnings. The caller clears both lists. */
 struct found_warnings {
@@ -13,7 +15,6 @@ struct found_warnings {
 
 struct warnings_options {
     bool quiet;          /* print nothing */
-    bool strict;         /* count the warnings even if `quiet` */
     bool tries;          /* short runs show whether the simulation agrees with a system's makers */
     bool is_single_run;  /* so there are no notes about metrics over several seeds */
     bool names_variants; /* a note says if the runs leave out the variants of the file */
@@ -29,7 +30,8 @@ void warnings_print_misconfigurations(FILE *out, const struct scenario *scenario
 
 /* Prints the first scenario's misconfigurations and all warnings to standard error, each one once.
  * A setting that another variant of the document or another seed uses gives no warning. Returns the
- * number of misconfigurations and warnings that fail --strict. `count` is at least 1. */
+ * number of misconfigurations and warnings that fail --strict, and counts them in the request. With
+ * --strict, `quiet` does not hide them. `count` is at least 1. */
 unsigned warnings_report(const struct load_request *request, const struct loaded *loaded,
                          struct scenario *const *scenarios, unsigned count,
                          struct warnings_options options);

@@ -10,10 +10,10 @@ struct hunt_request {
     const char *condition;
     uint64_t limit; /* stop after so many matches; at least 1 */
     bool strongest; /* search all seeds instead, and list the `limit` strongest matches */
-    bool json, quiet, strict;
+    bool json, quiet;
 };
 
-/* Prints the matches. EXIT_FAILED: there is none, or, with `strict`, something was not tested. */
+/* Prints the matches. EXIT_FAILED: there is none, or see checks_reject_search(). */
 enum exit_status hunt_seeds(const struct hunt_request *request);
 
 #endif

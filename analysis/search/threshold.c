@@ -14,6 +14,7 @@
 #include "analysis/search/condition.h"
 #include "analysis/search/threshold_range.h"
 #include "analysis/statistics/estimate.h"
+#include "analysis/verdict/checks.h"
 #include "scenarios/language/text/units.h"
 
 #define RESOLUTION 1000 /* the search ends at this part of the range */
@@ -23,16 +24,16 @@
 
 #define GAPS_MAX 8u /* runs with more gaps count as having so many */
 
-struct tally {
+struct point_tally {
     uint64_t shown, runs;
     uint64_t undecided; /* beside `runs`; see search_condition_in() */
 };
 
 struct point {
     int64_t value;
-    struct tally all;
+    struct point_tally all;
     /* By the number of entries that never hit, plus one if the run never had a leader. */
-    struct tally by_gaps[GAPS_MAX + 1];
+    struct point_tally by_gaps[GAPS_MAX + 1];
 };
 
 struct search {
@@ -47,6 +48,7 @@ struct search {
     unsigned count;
     struct point *running;    /* takes the runs of the present batch */
     struct untested untested; /* of all points */
+    bool has_goals;
     /* A fault that misses at all values, in every run, explains no change. So runs count if they
      * have no more gaps than the best run at an end of the range. */
     unsigned usual_gaps;
@@ -88,9 +90,9 @@ static bool count_run(void *context, const struct run_record *record)
 }
 
 /* The runs that count. */
-static struct tally tested(const struct search *s, const struct point *p)
+static struct point_tally tested(const struct search *s, const struct point *p)
 {
-    struct tally sum = {0};
+    struct point_tally sum = {0};
     for (unsigned gaps = 0; gaps <= s->usual_gaps; gaps++) {
         sum.runs += p->by_gaps[gaps].runs;
         sum.shown += p->by_gaps[gaps].shown;
@@ -141,7 +143,7 @@ enum side { SIDE_BELOW, SIDE_REACHED, SIDE_UNKNOWN }; /* of the level */
 /* The few runs that are left where most did not test the scenario are no fair sample. */
 static enum side side_of(const struct search *s, const struct point *p)
 {
-    const struct tally t = tested(s, p);
+    const struct point_tally t = tested(s, p);
     if (s->any && t.shown > 0)
         return SIDE_REACHED;
     if (t.runs == 0 || 2 * t.runs < s->usual_runs)
@@ -190,7 +192,7 @@ static enum exit_status bisect(struct search *s, unsigned *low)
 /* An undecided run can belong to either side. */
 static struct estimate interval_of(const struct search *s, const struct point *p)
 {
-    const struct tally t = tested(s, p);
+    const struct point_tally t = tested(s, p);
     if (t.runs == 0)
         return (struct estimate){.high = 1};
     const uint64_t runs = t.runs + t.undecided;
@@ -254,7 +256,7 @@ static void print_points(const struct search *s)
                 apart ? "  not tested" : "", "true for", "share");
     for (unsigned i = 0; i < s->count; i++) {
         const struct point *p = &s->points[i];
-        const struct tally t = tested(s, p);
+        const struct point_tally t = tested(s, p);
         const struct estimate w = interval_of(s, p);
         text_printf("  %-24s", range_setting(&s->range, p->value).text);
         if (apart)
@@ -374,10 +376,10 @@ static enum exit_status refuse(const struct search *s, unsigned low, const char 
 static enum exit_status answer(const struct search *s, unsigned low, const char *expression)
 {
     const enum side before = side_of(s, &s->points[low]), after = side_of(s, &s->points[low + 1]);
-    const bool fails_strictly = s->request->strict && untested_any(&s->untested);
+    const bool is_untested = checks_reject_search(s->has_goals, &s->untested);
     if (before == after || before == SIDE_UNKNOWN || after == SIDE_UNKNOWN)
         return refuse(s, low, expression);
-    print_opening(s, fails_strictly);
+    print_opening(s, is_untested);
     if (s->request->json)
         print_json(s, low, expression);
     else if (!s->request->quiet)
@@ -386,7 +388,7 @@ static enum exit_status answer(const struct search *s, unsigned low, const char 
         fprintf(text_err(),
                 "note: the share rises and falls within the range, so there may be other "
                 "thresholds\n");
-    return fails_strictly ? EXIT_FAILED : EXIT_WELL;
+    return is_untested ? EXIT_FAILED : EXIT_WELL;
 }
 
 /* The varied key itself can be idle. */
@@ -418,6 +420,7 @@ static enum exit_status search(struct search *s, const char *expression)
     if (own == NULL)
         return status;
     range_fit(&s->range, own);
+    s->has_goals = checks_have_goals(own);
     scenario_free(own);
     status = advise_on_ends(s);
     if (status == EXIT_WELL)

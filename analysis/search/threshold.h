@@ -11,11 +11,10 @@ struct threshold_request {
     struct pool_options pool;
     const char *condition;
     const char *level; /* a share of the seeds, or "any"; NULL: half of them */
-    bool json, quiet, strict;
+    bool json, quiet;
 };
 
-/* Prints the threshold. EXIT_FAILED: the range has none, or, with `strict`, something was not
- * tested. */
+/* Prints the threshold. EXIT_FAILED: the range has none, or see checks_reject_search(). */
 enum exit_status threshold_find(const struct threshold_request *request);
 
 #endif

@@ -1,8 +1,12 @@
 #include "analysis/verdict/checks.h"
 
+#include <math.h>
 #include <string.h>
 
 #include "analysis/base/array.h"
+#include "analysis/runner/warnings.h"
+#include "scenarios/language/read/objectives.h"
+#include "sim/observe/metric_traits.h"
 
 static enum check_result worse(enum check_result a, enum check_result b)
 {
@@ -77,20 +81,28 @@ static void take_goals(struct arena *arena, struct checks *c, struct distinct *p
     add_tally(&c->invariants.tally, &v->ledger->invariants.tally);
 }
 
+static bool has_one_seed(const struct checks *c)
+{
+    for (uint32_t i = 0; i < c->variant_count; i++)
+        if (c->variants[i].ledger->runs > 1)
+            return false;
+    return true;
+}
+
 /* One run of any variant is enough for a `sometimes`. Returns the worst result. */
 static enum check_result judge_goals(struct arena *arena, struct checks *c, struct distinct *places,
                                      struct checked_variant *v)
 {
     const struct ledger *ledger = v->ledger;
     enum check_result worst = CHECK_PASSED;
+    const bool lacks_runs = c->skips_objectives || c->rules.lacks_variants;
     uint64_t failed_steps = 0;
     for (size_t i = 0; i < ledger->goal_count; i++)
         failed_steps += v->goals[i].kind == EXPECTED_STEP ? v->goals[i].tally.failed : 0;
     for (size_t i = 0; i < ledger->goal_count; i++) {
         struct checked_goal *goal = &v->goals[i];
         struct checked_expectation *shared = shared_goal(arena, c, places, &ledger->goals[i]);
-        const bool may_be_shown
-            = c->rules.is_shard || c->rules.skips_unshown || shared->all.tally.passed > 0;
+        const bool may_be_shown = lacks_runs || shared->all.tally.passed > 0;
         goal->result = result_of(goal, may_be_shown);
         goal->is_cut_short
             = goal->result == CHECK_UNDECIDED && goal->tally.undecided <= failed_steps;
@@ -100,11 +112,57 @@ static enum check_result judge_goals(struct arena *arena, struct checks *c, stru
         if (shared->all.result == CHECK_SKIPPED && shared->all.skipped == NULL)
             shared->all.skipped = goal->skipped;
         shared->worst = worse(shared->worst, goal->result);
-        v->is_untested |= goal->result == CHECK_SKIPPED && !c->rules.is_shard;
+        goal->is_untested = goal->result == CHECK_SKIPPED && goal->kind != EXPECTED_SOMETIMES
+                            && !c->rules.is_shard;
+        shared->all.is_untested |= goal->is_untested;
+        v->is_untested |= goal->is_untested;
         v->has_failed |= checked_goal_blames_runs(goal) || goal->tally.unreached > 0;
         worst = worse(worst, goal->result);
     }
     return worst;
+}
+
+/* Whether the goal would be false without downtime, whatever the other metrics are. */
+static bool needs_downtime(struct arena *arena, const char *goal)
+{
+    const unsigned outages = ABOUT_START | ABOUT_OUTAGES | ABOUT_ANY_OUTAGE | ABOUT_WRITE_OUTAGES
+                             | ABOUT_STUCK_CLUSTER;
+    struct metric_value *values = arena_array(arena, metric_count(), sizeof *values);
+    for (uint32_t i = 0; i < metric_count(); i++) {
+        const double best = metric_infos[i].unit == UNIT_RATIO ? 1 : 0;
+        values[i] = (metric_traits_of(&metric_infos[i]).subject & outages) != 0
+                        ? (struct metric_value){true, false, best, best}
+                        : (struct metric_value){true, true, 0, (double) INFINITY};
+    }
+    struct diagnostics ignored = {0}; /* a step is no expression */
+    struct expression *e = expression_parse(goal, strlen(goal), "", 0, 0, NULL, 0, &ignored);
+    const bool is_false = e != NULL && expression_evaluate(e, values) == TRUTH_FALSE;
+    expression_free(e);
+    diagnostics_clear(&ignored);
+    return is_false;
+}
+
+static bool expects_downtime(struct arena *arena, const struct checks *c, uint32_t variant)
+{
+    const struct ledger *ledger = c->variants[variant].ledger;
+    bool expects = false;
+    for (size_t i = 0; i < ledger->goal_count; i++)
+        expects |= needs_downtime(arena, ledger->goals[i].text);
+    for (size_t i = 0; i < c->objectives[variant].count; i++)
+        expects |= needs_downtime(arena, c->objectives[variant].all[i].text);
+    return expects;
+}
+
+static bool has_gaps(struct arena *arena, const struct checks *c, uint32_t variant)
+{
+    struct untested u = c->variants[variant].ledger->untested;
+    if (u.open + u.never_led > 0 && expects_downtime(arena, c, variant))
+        untested_drop_downtime(&u);
+    if (c->rules.lacks_variants || c->rules.is_shard)
+        untested_drop_shared(&u, NULL);
+    for (uint32_t i = 0; i < c->variant_count && u.entry_count > 0; i++)
+        untested_drop_shared(&u, &c->variants[i].ledger->untested);
+    return untested_any(&u);
 }
 
 static void judge_variant(struct arena *arena, struct checks *c, struct distinct *places,
@@ -114,7 +172,8 @@ static void judge_variant(struct arena *arena, struct checks *c, struct distinct
     const enum objective_result objective = objectives_worst(&c->objectives[variant]);
     const bool fails = objective == OBJECTIVE_FAIL || v->ledger->invariants.tally.failed > 0;
     v->has_failed = fails || v->ledger->limited > 0;
-    v->is_untested = v->has_gaps = untested_any(&v->ledger->untested);
+    v->has_goals = c->rules.is_compared || v->ledger->goal_count + c->objectives[variant].count > 0;
+    v->is_untested = v->has_gaps = v->has_goals && has_gaps(arena, c, variant);
     enum check_result result = judge_goals(arena, c, places, v);
     if (objective != OBJECTIVE_PASS || v->ledger->untested.ended_early > 0)
         result = worse(result, CHECK_UNDECIDED);
@@ -135,6 +194,31 @@ static const struct checked_goal *worst_goal(const struct checks *c)
     return worst;
 }
 
+/* NULL: no objective gives the status 1. */
+static const char *objective_failure(struct arena *arena, const struct checks *c)
+{
+    const struct objective_verdict *worst = NULL;
+    uint32_t failed = 0;
+    for (const struct objective_verdicts *own = c->objectives;
+         own < c->objectives + c->variant_count; own++) {
+        failed += objectives_worst(own) == OBJECTIVE_FAIL;
+        for (size_t k = 0; k < own->count; k++)
+            if (worst == NULL || own->all[k].result > worst->result)
+                worst = &own->all[k];
+    }
+    if (worst == NULL || worst->result == OBJECTIVE_PASS)
+        return NULL;
+    if (failed > 0 && failed < c->variant_count)
+        return arena_format(arena, "in %u of %u variants, an objective is not met, such as `%s`",
+                            failed, c->variant_count, worst->text);
+    if (failed > 0)
+        return arena_format(arena, "the objective `%s` is not met", worst->text);
+    if (c->skips_objectives)
+        return NULL;
+    return arena_format(arena, "the objective `%s` is undecided (%s)", worst->text,
+                        objective_result_word(worst->result));
+}
+
 static const char *failure_of(struct arena *arena, const struct checks *c)
 {
     if (c->invariants.result == CHECK_FAILED)
@@ -149,12 +233,12 @@ static const char *failure_of(struct arena *arena, const struct checks *c)
     for (size_t i = 0; i < c->expectation_count; i++)
         if (c->expectations[i].all.tally.unreached > 0)
             return "runs ended before their last step";
-    /* A shard has too few runs by design; `compare --strict` judges the merged ones. */
-    const char *objective = checks_objective_failure(arena, c->objectives, c->variant_count,
-                                                     c->rules.strict && !c->rules.is_shard);
+    const char *objective = objective_failure(arena, c);
     if (objective != NULL)
         return objective;
-    return c->rules.strict && c->is_untested ? STRICT_REASON : NULL;
+    if (c->is_untested)
+        return UNTESTED_REASON;
+    return c->rules.is_warned ? STRICT_REASON : NULL;
 }
 
 static uint64_t bounding_runs_of(const struct checks *c)
@@ -192,6 +276,7 @@ struct checks checks_judge(struct arena *arena, const struct ledger *ledgers,
         c.variants[i].ledger = &ledgers[i];
         take_goals(arena, &c, places, i);
     }
+    c.skips_objectives = rules.is_shard || has_one_seed(&c);
     for (uint32_t i = 0; i < count; i++)
         judge_variant(arena, &c, places, i);
     for (unsigned kind = 0; kind < EXPECTED_KINDS; kind++)
@@ -201,6 +286,22 @@ struct checks checks_judge(struct arena *arena, const struct ledger *ledgers,
     c.is_undecided = is_undecided(&c);
     c.bounding_runs = c.failure == NULL ? bounding_runs_of(&c) : 0;
     return c;
+}
+
+bool checks_have_goals(const struct scenario *scenario)
+{
+    struct arena arena = {0};
+    const size_t objectives = scenario_objectives(&arena, scenario).count;
+    arena_free(&arena);
+    return scenario->expectation_count + objectives > 0;
+}
+
+/* A search looks for failures, so the way in which its runs end is a result, and no gap. */
+bool checks_reject_search(bool has_goals, const struct untested *untested)
+{
+    return has_goals
+           && (untested_misses_too_often(untested) || untested_never_hit(untested)
+               || configuration_note_exists(&untested->configuration));
 }
 
 enum sequence_need checks_need(const struct checks *c, uint32_t group, uint64_t runs)
@@ -240,27 +341,4 @@ const char *checks_words(struct arena *arena, const struct checks *c, uint32_t v
         return arena_format(arena, "No variant meets all %s", kinds_of(c));
     return arena_format(arena, "%u of %u variants %s all %s", passed, variants,
                         plural(passed, "meets", "meet"), kinds_of(c));
-}
-
-const char *checks_objective_failure(struct arena *arena,
-                                     const struct objective_verdicts *objectives, uint32_t count,
-                                     bool strict)
-{
-    const struct objective_verdict *worst = NULL;
-    for (uint32_t i = 0; i < count; i++)
-        for (size_t k = 0; k < objectives[i].count; k++)
-            if (worst == NULL || objectives[i].all[k].result > worst->result)
-                worst = &objectives[i].all[k];
-    if (worst == NULL || !objective_fails(worst->result, strict))
-        return NULL;
-    uint32_t failed = 0;
-    for (uint32_t i = 0; i < count; i++)
-        failed += objectives_worst(&objectives[i]) == OBJECTIVE_FAIL;
-    if (failed > 0 && failed < count)
-        return arena_format(arena, "in %u of %u variants, an objective is not met, such as `%s`",
-                            failed, count, worst->text);
-    if (failed > 0)
-        return arena_format(arena, "the objective `%s` is not met", worst->text);
-    return arena_format(arena, "--strict: the objective `%s` is undecided (%s)", worst->text,
-                        objective_result_word(worst->result));
 }

@@ -1,5 +1,8 @@
 /* The one judge of objectives, expectations, steps and invariants. Text, JSON, JUnit, HTML and the
- * exit status only read its verdict, which is a `struct checks`. */
+ * exit status only read its verdict, which is a `struct checks`.
+ *
+ * The status is 0 if every goal was tested and held, in every variant. A variant without goals is
+ * an experiment: it fails only if an invariant is violated, or a limit ends a run. */
 #ifndef CONCLAVE_VERDICT_CHECKS_H
 #define CONCLAVE_VERDICT_CHECKS_H
 
@@ -7,8 +10,7 @@
 #include "analysis/verdict/ledger.h"
 #include "analysis/verdict/objectives.h"
 
-#define OBJECTIVES_UNMET "not every variant meets its objectives"
-#define STRICT_REASON "--strict: not everything was tested"
+#define UNTESTED_REASON "not everything was tested"
 
 /* From the best to the worst. */
 enum check_result {
@@ -20,9 +22,10 @@ enum check_result {
 
 /* All that differs between the commands. */
 struct check_rules {
-    bool strict;
-    bool is_shard;      /* other runs may yet show, measure or decide a goal */
-    bool skips_unshown; /* a `sometimes` that no run shows is skipped, and does not fail */
+    bool is_shard;       /* other seeds may yet show, measure or decide a goal */
+    bool lacks_variants; /* some did not run, and they may show a `sometimes` or test a fault */
+    bool is_compared;    /* --against is a goal of every variant */
+    bool is_warned;      /* see load_is_warned() */
 };
 
 struct checked_goal { /* an expectation or a step */
@@ -31,15 +34,17 @@ struct checked_goal { /* an expectation or a step */
     struct tally tally;
     enum check_result result;
     const char *skipped; /* with CHECK_SKIPPED: why, as a clause; else NULL */
+    bool is_untested;    /* it is skipped, and that gives the status 1 */
     bool is_cut_short;   /* it is undecided only in runs that ended at a failed step */
 };
 
 struct checked_variant {
     const struct ledger *ledger;
     struct checked_goal *goals; /* one for each goal of the ledger */
-    bool has_failed;            /* whatever more runs would show, and also without --strict */
-    bool has_gaps;              /* see untested_any() */
-    bool is_untested;           /* it has gaps, or skips a goal */
+    bool has_goals;
+    bool has_failed;  /* whatever more runs would show */
+    bool has_gaps;    /* it has goals, and its runs did not test the whole scenario */
+    bool is_untested; /* it has gaps, or an untested goal */
 };
 
 struct checked_expectation {
@@ -59,8 +64,9 @@ struct checks {
     size_t expectation_count;
     struct checked_goal invariants;
     bool has_objectives, has_gaps, is_untested; /* some variant */
-    const char *failure; /* why the exit status is 1, as a clause; NULL: it is 0 */
-    bool is_undecided;   /* nothing has failed but --strict, and an objective has not passed */
+    bool skips_objectives; /* those that one seed or a shard leaves undecided */
+    const char *failure;   /* why the exit status is 1, as a clause; NULL: it is 0 */
+    bool is_undecided;     /* nothing has failed, but an objective has not passed */
     /* Without a failure: the fewest runs of a variant that passed a goal which each run must pass.
      * Otherwise, or without such a goal, 0. */
     uint64_t bounding_runs;
@@ -78,6 +84,11 @@ struct ledger *ledgers_read(struct database *database, const struct run_groups *
 bool checks_read(struct database *database, const struct run_groups *groups,
                  const struct contenders *contenders, struct check_rules rules, struct arena *arena,
                  struct checks *checks, struct failure *failure);
+
+/* False: the scenario is an experiment. */
+bool checks_have_goals(const struct scenario *scenario);
+/* Whether what the runs of `hunt` or `threshold` left untested gives the status 1. */
+bool checks_reject_search(bool has_goals, const struct untested *untested);
 
 /* Whether single runs are to blame for the goal, so that it has a first seed. */
 static inline bool checked_goal_blames_runs(const struct checked_goal *goal)
@@ -98,10 +109,5 @@ enum sequence_need checks_need(const struct checks *checks, uint32_t group, uint
 bool checks_admit(const struct checks *checks, uint32_t group);
 /* "1 of 3 variants meets all objectives" */
 const char *checks_words(struct arena *arena, const struct checks *checks, uint32_t variants);
-/* The first objective of one of `count` variants that gives the exit status 1, as a reason for
- * that; or NULL. */
-const char *checks_objective_failure(struct arena *arena,
-                                     const struct objective_verdicts *objectives, uint32_t count,
-                                     bool strict);
 
 #endif

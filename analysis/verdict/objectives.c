@@ -256,8 +256,3 @@ bool objectives_need_runs(const struct objective_verdicts *verdicts)
         any |= verdicts->all[i].result == OBJECTIVE_TOO_FEW_RUNS;
     return any && objectives_worst(verdicts) != OBJECTIVE_FAIL;
 }
-
-bool objective_fails(enum objective_result result, bool strict)
-{
-    return strict ? result != OBJECTIVE_PASS : result == OBJECTIVE_FAIL;
-}

@@ -55,8 +55,6 @@ struct objective_verdicts *objectives_read(struct database *d, const struct run_
 enum objective_result objectives_worst(const struct objective_verdicts *verdicts);
 /* Whether none has failed, and more runs could decide one. */
 bool objectives_need_runs(const struct objective_verdicts *verdicts);
-/* Whether the result gives the exit status 1. */
-bool objective_fails(enum objective_result result, bool strict);
 
 /* "PASS", "too few runs", "not tested", "FAIL" */
 const char *objective_result_word(enum objective_result result);
@@ -75,8 +73,5 @@ void objectives_add_lines(struct check_list *list, const struct objective_verdic
 /* Writes the key "objectives". */
 void objectives_put(struct json *j, const struct objective_verdicts *verdicts);
 const char *objective_case_name(struct arena *arena, const char *text);
-/* Adds a case for each objective. `classname` and `command`, which can be NULL, are borrowed. */
-void objectives_add_cases(struct junit *tests, const struct objective_verdicts *verdicts,
-                          const char *classname, const char *command);
 
 #endif

@@ -192,21 +192,3 @@ const char *objective_case_name(struct arena *arena, const char *text)
 {
     return arena_format(arena, "objective: %s", text);
 }
-
-void objectives_add_cases(struct junit *tests, const struct objective_verdicts *verdicts,
-                          const char *classname, const char *command)
-{
-    for (size_t i = 0; i < verdicts->count; i++) {
-        const struct objective_verdict *v = &verdicts->all[i];
-        const char *message = arena_format(tests->arena, "%s: %s", results[v->result].word,
-                                           objective_evidence(tests->arena, v));
-        struct junit_case c = {.classname = classname,
-                               .name = objective_case_name(tests->arena, v->text),
-                               .command = command};
-        if (v->result == OBJECTIVE_FAIL)
-            c.failure = message;
-        else if (v->result != OBJECTIVE_PASS)
-            c.skipped = message;
-        junit_add(tests, c);
-    }
-}

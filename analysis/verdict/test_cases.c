@@ -3,6 +3,7 @@
 #include <inttypes.h>
 
 #include "analysis/base/text.h"
+#include "analysis/runner/warnings.h"
 #include "analysis/store/sweep_plan.h"
 
 /* All cases of a variant share its runs, so each gets the same part of their time. CI servers add
@@ -30,13 +31,38 @@ static void blame_runs(struct arena *arena, const struct ledger *ledger,
             = ledger_repeat(arena, ledger, texts->scenario, t->first_seed, texts->events_max);
 }
 
-static void add_gaps(struct junit *tests, const struct untested *u, const struct case_texts *texts)
+static void add_gaps(struct junit *tests, const struct checked_variant *v,
+                     const struct case_texts *texts)
 {
+    const struct untested *u = &v->ledger->untested;
+    if (!v->has_gaps && (v->has_goals || !untested_any(u)) && u->ended_early == 0)
+        return;
     const char *words = untested_words(tests->arena, u, UNTESTED_ALL);
     const char *command = texts->gap_command != NULL ? texts->gap_command : texts->command;
-    junit_add(tests, (struct junit_case){texts->classname, JUNIT_UNTESTED,
-                                         .failure = u->ended_early > 0 ? words : NULL,
-                                         .skipped = words, .command = command});
+    junit_add(tests,
+              (struct junit_case){texts->classname, JUNIT_UNTESTED,
+                                  .failure = u->ended_early > 0 ? words : NULL, .skipped = words,
+                                  .command = command, .is_undecided = v->has_gaps});
+}
+
+static void add_objectives(struct junit *tests, const struct checks *checks, uint32_t variant,
+                           const struct case_texts *texts)
+{
+    const struct objective_verdicts *all = &checks->objectives[variant];
+    for (const struct objective_verdict *v = all->all; v < all->all + all->count; v++) {
+        const char *message = arena_format(tests->arena, "%s: %s", objective_result_word(v->result),
+                                           objective_evidence(tests->arena, v));
+        /* To lack runs only because another goal has failed is no second failure. */
+        const bool was_stopped = v->is_sequential && checks->variants[variant].has_failed;
+        if (checks->rules.is_shard && v->result != OBJECTIVE_FAIL)
+            continue;
+        junit_add(tests,
+                  (struct junit_case){texts->classname, objective_case_name(tests->arena, v->text),
+                                      .failure = v->result == OBJECTIVE_FAIL ? message : NULL,
+                                      .skipped = v->result != OBJECTIVE_PASS ? message : NULL,
+                                      .command = texts->command,
+                                      .is_undecided = !checks->skips_objectives && !was_stopped});
+    }
 }
 
 void test_cases_add(struct junit *tests, const struct checks *checks, uint32_t variant,
@@ -47,8 +73,8 @@ void test_cases_add(struct junit *tests, const struct checks *checks, uint32_t v
     const struct untested *u = &ledger->untested;
     /* An outage that has failed a goal is the news, and not that it lasted to the end. */
     const bool are_gaps_last = v->has_failed && u->open > 0 && u->missed + u->ended_early == 0;
-    if (v->has_gaps && !are_gaps_last)
-        add_gaps(tests, u, texts);
+    if (!are_gaps_last)
+        add_gaps(tests, v, texts);
     struct junit_case c = case_of(ledger, texts, "promises of the algorithm");
     const char *notes = untested_words(tests->arena, u, UNTESTED_LATE);
     c.output = texts->caveats;
@@ -70,33 +96,37 @@ void test_cases_add(struct junit *tests, const struct checks *checks, uint32_t v
             c.failure = "no run showed it";
         else if (!checks->rules.is_shard)
             c.skipped = goal->skipped;
+        c.is_undecided = goal->is_untested;
         junit_add(tests, c);
     }
-    if (v->has_gaps && are_gaps_last)
-        add_gaps(tests, u, texts);
+    if (are_gaps_last)
+        add_gaps(tests, v, texts);
+    add_objectives(tests, checks, variant, texts);
+    if (checks->rules.is_warned && variant == 0)
+        junit_add(tests, (struct junit_case){texts->classname, "the file has no warning",
+                                             .failure = STRICT_REASON});
 }
 
 bool test_cases_read(struct database *database, const struct run_groups *groups,
-                     struct junit *tests, struct failure *failure)
+                     struct check_rules rules, struct junit *tests, struct failure *failure)
 {
     struct contenders all;
     struct checks checks;
-    const struct check_rules rules = {.strict = tests->strict};
     const char *missing = NULL;
     sim_assert(groups->count > 0);
     const bool good = contenders_read(database, groups, NULL, &all, failure)
                       && checks_read(database, groups, &all, rules, tests->arena, &checks, failure)
                       && missing_runs_read(database, tests->arena, &missing, failure);
     if (missing != NULL)
-        junit_add(tests, (struct junit_case){groups->groups[0].texts[GROUP_SCENARIO],
-                                             SWEEP_COMPLETE_CASE, .skipped = missing});
+        junit_add(tests,
+                  (struct junit_case){groups->groups[0].texts[GROUP_SCENARIO], SWEEP_COMPLETE_CASE,
+                                      .skipped = missing, .is_undecided = true});
     for (uint32_t i = 0; good && i < groups->count; i++) {
         const struct run_group *g = &groups->groups[i];
         const struct case_texts texts
             = {*g->name != '\0' ? g->name : g->texts[GROUP_SCENARIO],
                .caveats = excused_words(tests->arena, &all.all[i].sums.excused)};
         test_cases_add(tests, &checks, i, &texts);
-        objectives_add_cases(tests, &checks.objectives[i], texts.classname, NULL);
     }
     contenders_free(&all);
     return good;
@@ -123,8 +153,7 @@ enum exit_status test_cases_status(const struct junit *tests)
     if (c == NULL)
         return EXIT_WELL;
     if (c->is_undecided)
-        return cli_fail(EXIT_FAILED, "--strict: %s leaves the check `%s` undecided: %s",
-                        c->classname, c->name, c->failure);
-    return cli_fail(EXIT_FAILED, "%s%s fails the check `%s`: %s", tests->strict ? "--strict: " : "",
-                    c->classname, c->name, c->failure);
+        return cli_fail(EXIT_FAILED, "%s leaves the check `%s` undecided: %s", c->classname,
+                        c->name, c->failure);
+    return cli_fail(EXIT_FAILED, "%s fails the check `%s`: %s", c->classname, c->name, c->failure);
 }

@@ -15,14 +15,14 @@ struct case_texts { /* all are borrowed, and all but the first can be NULL */
     uint64_t events_max;
 };
 
-/* Adds a variant's invariants, expectations and steps, and what it left untested. */
+/* Adds a variant's invariants and goals, and what it left untested. */
 void test_cases_add(struct junit *tests, const struct checks *checks, uint32_t variant,
                     const struct case_texts *texts);
-/* Adds those and the objectives of each group, and the runs that the sweep lacks. The cases borrow
+/* Adds those of each group, and the runs that the sweep lacks. The cases borrow
  * from the groups. False with *failure. */
 bool test_cases_read(struct database *database, const struct run_groups *groups,
-                     struct junit *tests, struct failure *failure);
-/* The first case that has failed, or else the first that `strict` rejects; or NULL. */
+                     struct check_rules rules, struct junit *tests, struct failure *failure);
+/* The first case that has failed, or else the first that is undecided; or NULL. */
 const struct junit_case *test_cases_failure(const struct junit *tests);
 /* EXIT_FAILED if a case has failed. Then it names that one on standard error. */
 enum exit_status test_cases_status(const struct junit *tests);

@@ -34,8 +34,9 @@ static bool check_completeness(struct regression *r, struct junit *tests, struct
         if (!missing_runs_read(r->databases[side], &r->arena, &r->missing[side], failure))
             return false;
         if (r->missing[side] != NULL)
-            junit_add(tests, (struct junit_case){r->request.paths[side], SWEEP_COMPLETE_CASE,
-                                                 .skipped = r->missing[side]});
+            junit_add(tests,
+                      (struct junit_case){r->request.paths[side], SWEEP_COMPLETE_CASE,
+                                          .skipped = r->missing[side], .is_undecided = true});
     }
     return true;
 }
@@ -44,9 +45,10 @@ static bool check_completeness(struct regression *r, struct junit *tests, struct
 static enum exit_status answer(struct regression *r, const struct against_outputs *to,
                                struct arena *arena, struct failure *failure)
 {
-    struct junit tests = {.arena = arena, .strict = r->request.strict};
+    struct junit tests = {.arena = arena};
+    const struct check_rules rules = {.is_compared = true};
     if (r->request.files[SIDE_NEW] != NULL
-        && !test_cases_read(r->databases[SIDE_NEW], &r->groups[SIDE_NEW], &tests, failure))
+        && !test_cases_read(r->databases[SIDE_NEW], &r->groups[SIDE_NEW], rules, &tests, failure))
         return cli_fail_with(failure);
     const struct junit_case *failed = test_cases_failure(&tests);
     if (failed != NULL)

@@ -20,7 +20,6 @@ struct regression_request {
     const char *const *metrics;
     unsigned metric_count; /* 0: safety, outages and elections */
     double tolerance;      /* a share of the old value */
-    bool strict;           /* what was not tested, or cannot be told, fails */
     bool is_at_limit;      /* the limit of events allows no more runs */
     /* If the databases hold fresh runs of two files: these, and the settings of the new one. */
     const char *files[SIDE_COUNT];

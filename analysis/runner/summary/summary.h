@@ -29,10 +29,10 @@ void summary_print_json(const struct run_record *record, const struct endings *e
 void summary_put_json(struct json *j, const struct run_record *record,
                       const struct endings *endings, bool passed);
 
-/* Says why a run that has not failed does not pass with --strict. `topics` are those of untested.h
+/* Says why a run that has not failed does not pass. `topics` are those of untested.h
  * that the user has not seen yet. */
-void summary_print_strict(const struct run_record *record, unsigned topics, struct arena *arena,
-                          FILE *out);
+void summary_print_untested(const struct run_record *record, unsigned topics, struct arena *arena,
+                            FILE *out);
 
 /* The reason why the run could not decide this expectation, and what to do about it. */
 const char *summary_undecided_text(const struct run_record *record, uint32_t expectation);

@@ -54,13 +54,15 @@ static void add_invariants(struct sweep *s, struct check_list *list)
 
 static void add_gaps(struct sweep *s, struct check_list *list, unsigned said)
 {
-    if (!s->request->strict || !s->checks.has_gaps)
+    if (!s->checks.has_gaps)
         return;
     struct gap *gaps = arena_array(&s->arena, s->plan->variant_count, sizeof *gaps);
+    unsigned count = 0;
     for (unsigned v = 0; v < s->plan->variant_count; v++)
-        gaps[v] = (struct gap){s->plan->names[v], s->ledgers[v].untested};
-    const char *words = gaps_words(&s->arena, gaps, s->plan->variant_count, UNTESTED_ALL & ~said);
-    check_list_add(list, (struct check_line){MARK_FAIL, STRICT_REASON, .details = words});
+        if (s->checks.variants[v].has_gaps)
+            gaps[count++] = (struct gap){s->plan->names[v], s->ledgers[v].untested};
+    const char *words = gaps_words(&s->arena, gaps, count, UNTESTED_ALL & ~said);
+    check_list_add(list, (struct check_line){MARK_FAIL, UNTESTED_REASON, .details = words});
 }
 
 static void print_of_variant(const struct sweep *s, unsigned variant, const struct check_list *list)
@@ -74,8 +76,6 @@ static void print_of_variant(const struct sweep *s, unsigned variant, const stru
 void sweep_print_checks(struct sweep *s, bool quiet)
 {
     const struct check_rules rules = s->checks.rules;
-    const enum check_result failing
-        = rules.strict && !rules.is_shard ? CHECK_SKIPPED : CHECK_UNDECIDED;
     /* A shard has too few runs by design. */
     const enum objective_result news = rules.is_shard ? OBJECTIVE_FAIL : OBJECTIVE_TOO_FEW_RUNS;
     const enum objective_result from = quiet ? news : OBJECTIVE_PASS;
@@ -84,7 +84,7 @@ void sweep_print_checks(struct sweep *s, bool quiet)
     for (size_t i = 0; i < s->checks.expectation_count; i++) {
         const struct checked_expectation *e = &s->checks.expectations[i];
         const bool is_unshown = e->all.kind == EXPECTED_SOMETIMES && e->all.result != CHECK_PASSED;
-        if (!quiet || e->worst >= failing || is_unshown)
+        if (!quiet || e->worst >= CHECK_UNDECIDED || e->all.is_untested || is_unshown)
             add_expectation(s, &list, e);
     }
     add_gaps(s, &list, 0);

@@ -19,7 +19,6 @@ struct sweep_request {
     bool resume, replace, fail_fast, causes, json, quiet;
     bool is_sequential;     /* --runs auto; the plan has the most seeds that it may need */
     bool leaves_seeds_open; /* so the scenario's `runs` counts */
-    bool strict;            /* what was not tested fails */
 };
 
 /* Prints the result. EXIT_FAILED: the runs did not pass, or a signal interrupted them. */

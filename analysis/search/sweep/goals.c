@@ -34,7 +34,9 @@ void sweep_judge(struct sweep *s, const struct evaluation *evaluation)
         for (size_t i = 0; i < own->goal_count; i++)
             own->goals[i].cannot_fail = why_always_true(sc, &own->goals[i]);
     }
-    const struct check_rules rules = {s->request->strict, .is_shard = s->plan->shard_count > 1};
+    const struct check_rules rules = {.is_shard = s->plan->shard_count > 1,
+                                      .lacks_variants = s->request->plan.variants.count > 0,
+                                      .is_warned = load_is_warned(&s->request->plan.load)};
     s->checks = checks_judge(&s->arena, s->ledgers, evaluation->objectives, s->plan->variant_count,
                              rules);
 }
@@ -135,7 +137,7 @@ void sweep_print_pass(struct sweep *s, const struct evaluation *evaluation)
     if (s->request->quiet || s->checks.rules.is_shard)
         return;
     if (s->checks.is_undecided)
-        check_print_result(text_out(), MARK_UNDECIDED, "UNDECIDED", "; --strict fails for that");
+        check_print_result(text_out(), MARK_UNDECIDED, "UNDECIDED", "; one seed cannot decide it");
     else if (runs > 1)
         check_print_result(text_out(), MARK_PASS, "PASSED",
                            arena_format(&s->arena, "; %s %s",

@@ -17,12 +17,6 @@ static void add_variant(struct sweep *s, const struct evaluation *evaluation, un
            .events_max = s->request->pool.events_max};
     const size_t first = tests->count;
     test_cases_add(tests, &s->checks, v, &texts);
-    const struct objective_verdicts *own = &s->checks.objectives[v];
-    /* The other shards may decide what this one leaves open. */
-    for (size_t i = 0; i < own->count; i++)
-        if (!s->checks.rules.is_shard || own->all[i].result == OBJECTIVE_FAIL)
-            objectives_add_cases(tests, &(struct objective_verdicts){&own->all[i], 1},
-                                 texts.classname, NULL);
     for (size_t i = 0; i < s->failed_goal_count; i++)
         if (s->failed_goals[i].variant == v)
             failed_goal_describe(tests, first, &s->failed_goals[i].goal);
@@ -31,7 +25,7 @@ static void add_variant(struct sweep *s, const struct evaluation *evaluation, un
 void sweep_write_junit(struct sweep *s, const struct evaluation *evaluation, const char *error,
                        FILE *out)
 {
-    struct junit tests = {.arena = &s->arena, .strict = s->request->strict};
+    struct junit tests = {.arena = &s->arena};
     for (unsigned v = 0; v < s->plan->variant_count; v++)
         add_variant(s, evaluation, v, &tests);
     if (error != NULL)

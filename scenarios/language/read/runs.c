@@ -22,6 +22,8 @@ static struct wanted_runs runs_of(const struct yaml *value)
 struct wanted_runs scenario_runs(const struct scenario *scenario)
 {
     struct wanted_runs runs = runs_of(yaml_find(scenario_tree(scenario), "runs", NULL));
+    const struct yaml *objectives = yaml_find(scenario_tree(scenario), "objectives", NULL);
+    runs.is_auto |= runs.count == 0 && objectives != NULL && objectives->count > 0;
     runs.first_seed = scenario->seed;
     return runs;
 }

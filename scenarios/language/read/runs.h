@@ -4,7 +4,7 @@
 
 #include "scenarios/language/language.h"
 
-/* Without the key, `count` is 0 and `is_auto` is false. */
+/* Without the key, `count` is 0 and `is_auto` tells whether there are objectives. */
 struct wanted_runs {
     uint64_t first_seed; /* the scenario's `seed`; the other runs have the following seeds */
     uint64_t count;      /* 0 with `auto` */
@@ -16,7 +16,7 @@ struct wanted_runs scenario_runs(const struct scenario *scenario);
 struct reader;
 void read_runs(struct reader *r, const struct yaml *value, void *base);
 
-/* Whether the scenario has the key. */
+/* Whether the scenario has the key, or objectives. */
 static inline bool runs_are_wanted(struct wanted_runs runs)
 {
     return runs.count > 0 || runs.is_auto;
