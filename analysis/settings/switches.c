@@ -49,8 +49,8 @@ static unsigned add(const struct technique *t, const struct scenario *s,
     entry->option = option->name;
     write_option_key(entry->key, sizeof entry->key, s, option->name);
     (void) snprintf(entry->value, sizeof entry->value, "%s", word);
-    entry->has_setting = *s->system == '\0' || own_words_setting(s, option->name) != NULL;
-    entry->upgrade = entry->has_setting ? NULL : own_words_upgrade(s, option->name, word);
+    const bool has_setting = *s->system == '\0' || own_words_setting(s, option->name) != NULL;
+    entry->upgrade = has_setting ? NULL : own_words_upgrade(s, option->name, word);
     return 1;
 }
 

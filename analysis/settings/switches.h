@@ -12,7 +12,6 @@ struct technique_switch {
     const char *option;          /* "pre_vote" */
     char key[SWITCH_TEXT_MAX];   /* "raft.pre_vote", or "etcd.pre-vote" */
     char value[SWITCH_TEXT_MAX]; /* "true" */
-    bool has_setting;            /* else only the model of the scenario's system has the option */
     /* If the system has no such setting, the version with the technique; or NULL. Borrowed. */
     const char *upgrade;
 };

@@ -46,11 +46,9 @@ void contributors_print_names(FILE *out, const struct scenario *scenario,
 
 struct phrase contributors_effect(const struct contributor_finding *f)
 {
-    const char *decrease
-        = f->mostly_gone == f->improved ? "falls to a third or less" : "is smaller";
     return phrase_format("the problem %s in %" PRIu32 " of %s",
-                         f->gone == f->improved ? "disappears" : decrease, f->improved,
-                         phrase_counted(f->seeds, "affected run").text);
+                         f->gone == f->improved ? "disappears" : "falls to a third or less",
+                         f->improved, phrase_counted(f->seeds, "affected run").text);
 }
 
 static void put_evidence(FILE *out, const struct contributor_finding *f, bool omits_faults)
@@ -84,6 +82,17 @@ void contributors_print(FILE *out, const char *label, const struct run_record *r
         put_evidence(out, f, !found->keeps_faults && fault_spec_count(record->scenario) > 0);
         put_remarks(out, record->scenario, &f->contributors);
         fputc('\n', out);
+    }
+}
+
+void contributors_print_briefly(FILE *out, const struct scenario *scenario,
+                                const struct contributor_findings *found)
+{
+    for (unsigned i = 0; i < found->count; i++) {
+        fputs(" " CONTRIBUTORS_LABEL, out);
+        put_names(out, &found->all[i].contributors);
+        fputc('.', out);
+        put_remarks(out, scenario, &found->all[i].contributors);
     }
 }
 

@@ -20,6 +20,10 @@ struct phrase contributors_effect(const struct contributor_finding *finding);
 /* Writes a line with the evidence for each finding; the first begins with `label`. */
 void contributors_print(FILE *out, const char *label, const struct run_record *record,
                         const struct contributor_findings *found);
+/* Continues a line with the findings. It leaves out the values with which they were tested, which
+ * a reader would take for a fix that nobody has verified. */
+void contributors_print_briefly(FILE *out, const struct scenario *scenario,
+                                const struct contributor_findings *found);
 /* Adds an element for each finding to the open list. `of` names the problem. */
 void contributors_json(struct json *j, const char *of, const struct contributor_findings *found);
 

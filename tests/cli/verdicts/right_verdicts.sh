@@ -30,19 +30,15 @@ write config.yaml 'algorithm: raft' 'cluster: {nodes: 3}' 'raft:' '  election_ti
 write test.yaml 'extends: config.yaml' 'runs: 10' 'duration: 90s' 'faults: [{every: 20s, for: 5s, isolate: follower}]' \
     'expect: [leader_changes == 0]'
 cause() { ends_with 1 run test.yaml --json "$@" && json 'scenarios[0].failed_goals[0].cause' >cause && mv cause out; }
-cause && says config.yaml:5 && omits election_timeout
-cause --set 'faults=[{at: 40s, for: 3s, pause: leader}]' && says config.yaml:4 && omits pre_vote
+# The search for a fix is the adviser's, so a default or a longer timeout is no cause.
+cause && says faults.0 'raised its term' && omits config.yaml pre_vote
+cause --set 'faults=[{at: 40s, for: 3s, pause: leader}]' && says faults.0 && omits config.yaml 'Together with'
 cause --set 'faults=[{at: 40s, crash: leader}]' && omits config.yaml
-# A longer timeout that only moves the election past the end, or past the next crash, is no cure.
-cause --set 'faults=[{at: 80s, crash: leader}]' && omits config.yaml
-cause --set 'faults=[{every: 12s, for: 4s, crash: leader}]' && omits config.yaml
-# Defaults are suspects, too, and so is a switch that removes only a part of the problem.
-cause --set 'faults=[{at: 40s, for: 500ms, pause: leader}]' --set 'raft={}' && says 'raft.election_timeout: 150ms..300ms'
-cause --set 'raft={}' && says raft.pre_vote && omits election_timeout
-cause --set 'faults=[{at: 10s, for: 1s, crash: leader}, {at: 20s, for: 1s, crash: leader}, {at: 40s, for: 5s, isolate: follower}]' --set 'raft={}' &&
-    says raft.pre_vote
-# In a script, a switch needs the agreement of other seeds, too.
-cause --set 'faults=[]' --set 'steps=[{wait: 10s}, {isolate: follower, for: 5s}, {wait: 20s}]' && says config.yaml:5
+cause --set 'faults=[{at: 40s, for: 500ms, pause: leader}]' --set 'raft={}' && says faults.0 && omits 'Together with' '600ms'
+# A changed setting is a cause, but the value with which that was tested is no fix.
+write short.yaml 'system: etcd' 'cluster: {nodes: 3}' 'etcd: {election-timeout: 700}'
+cause --set extends=short.yaml --set duration=20s --set 'faults=[{at: 8s..10s, for: 800ms, pause: leader}]' &&
+    says 'etcd.election-timeout: 700' short.yaml:3 && omits 1000
 
 isolation=(--set 'faults=[{at: 10s, for: 10s, isolate: leader}]' --set workload.interval=100ms --set workload.guard=none)
 cause "${isolation[@]}" --set 'expect=[split_brain == 0]' && matches '^workload.guard.*guard: auto' && omits election_timeout
