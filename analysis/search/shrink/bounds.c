@@ -166,6 +166,31 @@ void bounds_write_success(FILE *out, const struct run_costs *costs)
               out);
 }
 
+/* A change also changes the luck of each seed. This adds two standard deviations of a count. */
+static double count_with_room(double worst)
+{
+    return worst + fmax(1, ceil(2 * sqrt(worst)));
+}
+
+/* What counts as a storm depends on the timeout, so a shorter one can hide a storm and keep all its
+ * elections. Hence a test of storms allows only their present mean, which about half of the runs of
+ * such a change exceed. A fix of another problem can leave the elections as they are. */
+void bounds_write_elections(FILE *out, const struct bounds *b, const char *condition)
+{
+    const bool is_of_storms = (metric_traits_in(condition).subject & ABOUT_STORMS) != 0;
+    const bool has_fix = b->basis == BOUNDS_FIXES;
+    /* A cluster that fails to fail over has fewer elections than any fix. */
+    if (!has_fix && !is_of_storms)
+        return;
+    const double before = has_fix && is_of_storms
+                              ? floor(b->mean_elections)
+                              : count_with_room(b->original.worst[COST_ELECTIONS]);
+    const double with_fix = has_fix ? count_with_room(b->allowed.worst[COST_ELECTIONS]) : 0;
+    fprintf(out, "  - %s <= %.0f   # %s\n", cost_metrics[COST_ELECTIONS], fmax(before, with_fix),
+            with_fix > before ? "little more than with the fix"
+                              : "a change must not make them more frequent");
+}
+
 void bounds_write(FILE *out, const struct bounds *b, const char *condition)
 {
     const bool *is_unknown = b->allowed.is_unknown;
@@ -187,5 +212,6 @@ void bounds_write(FILE *out, const struct bounds *b, const char *condition)
     /* The other limits count only from the first leader on. */
     if (!is_unknown[COST_STARTUP])
         (void) write_limit(out, b, COST_STARTUP);
+    bounds_write_elections(out, b, condition);
     bounds_write_success(out, &b->allowed);
 }

@@ -1,6 +1,6 @@
 /* The expectations of a regression test besides its condition. They fail a change that trades the
- * problem for downtime, a slow failover or a safety problem. They come from the runs of the
- * recommended change and of --twin, and leave room for similar fixes. */
+ * problem for downtime, a slow failover, more elections or a safety problem. They come from the
+ * runs of the recommended change and of --twin, and leave room for similar fixes. */
 #ifndef CONCLAVE_SEARCH_SHRINK_BOUNDS_H
 #define CONCLAVE_SEARCH_SHRINK_BOUNDS_H
 
@@ -14,7 +14,8 @@
     X(LOST_WRITES, "lost_writes")                                                                  \
     X(DOWNTIME, "downtime.total")                                                                  \
     X(FAILOVER, "failover_time.max")                                                               \
-    X(STARTUP, "startup_time")
+    X(STARTUP, "startup_time")                                                                     \
+    X(ELECTIONS, "elections")
 
 #define COST_ENUM(name, metric) COST_##name,
 enum run_cost { COSTS(COST_ENUM) COST_COUNT };
@@ -44,6 +45,7 @@ struct bounds {
     enum bounds_basis basis;
     struct run_costs allowed;  /* of all settings that must pass */
     struct run_costs original; /* of the present settings */
+    double mean_elections;     /* in a run with the present settings */
     double longest_timeout;    /* that is sensible, in seconds */
     bool is_for_safety;        /* the condition is about safety */
     sim_ns crash_length;       /* of the leader, in each run; 0: the test adds no crash */
@@ -62,6 +64,10 @@ void bounds_write_uptime(FILE *out, double least);
 /* Writes the item of `expect:` that fails a cluster which serves no client, if all these runs meet
  * it. Such a cluster can have a usable leader, and loses no writes. */
 void bounds_write_success(FILE *out, const struct run_costs *costs);
+
+/* Writes the item of `expect:` that fails a change with more elections, unless nothing shows how
+ * many a fix needs. The basis can be BOUNDS_NONE. */
+void bounds_write_elections(FILE *out, const struct bounds *bounds, const char *condition);
 
 /* Writes items of `expect:`, each with its reason. The basis is not BOUNDS_NONE. `condition` is the
  * text of the test's own condition. */

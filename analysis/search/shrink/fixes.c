@@ -260,6 +260,7 @@ static void survey(struct fix_survey *s, struct trial_sums *sums)
     add_known(s, shrink_job_fix(j, s->plain_text), sums->runs / FLAWED_ONE_IN);
     const struct added_faults added = add_faults(s, sums);
     s->bounds.original = sums->costs;
+    s->bounds.mean_elections = sums->elections / (double) sums->runs;
     if (s->bounds.basis == BOUNDS_NONE)
         allow_without_fix(s, &longest);
     if (j->failure.set)

@@ -61,6 +61,7 @@ static const char *guarded(struct shrink_test *t, const char *text, const struct
     if (!is_scripted && startup < (double) s->duration / 1e9)
         fprintf(out, "  - startup_time < %s   # nor one that gets its first leader very late\n",
                 exact_time((sim_ns) startup * SECOND).text);
+    bounds_write_elections(out, &(struct bounds){.original = sums->costs}, t->job->goal.text);
     bounds_write_success(out, &sums->costs);
     return builder_close(&b);
 }

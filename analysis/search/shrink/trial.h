@@ -38,6 +38,7 @@ struct trial_sums {
     uint64_t flawed;      /* runs that skipped a part of the scenario, or violated an invariant */
     double values;        /* of the condition, summed over all runs */
     double margins;       /* relative to the limit, summed over the matches */
+    double elections;     /* summed over all runs */
     double uptime_min;
     struct run_costs costs;
     bool lacks_witness; /* in some run; see goal_lacks_witness() */

@@ -34,6 +34,13 @@ passes_with bully.detection_timeout=2s bully.message_delay=300ms
 fails_with bully.detection_timeout=2s # with this latency, a failover still causes split brain
 fails_with bully.detection_timeout=470ms
 
+# ---- A short timeout hides this storm, but has more elections ----
+tests 'storms > 0' 'system: mongodb' 'cluster: {nodes: 3}' 'duration: 1h' 'network: {latency: 1ms..3ms}' \
+    'faults: [{every: "exponential(30s)", for: 5s..25s, isolate: random}]'
+passes_with mongodb.electionTimeoutMillis=50000
+fails_with mongodb.electionTimeoutMillis=1000 mongodb.heartbeatIntervalMillis=250
+matches 'FAIL +elections <=' && omits 'FAIL +storms'
+
 # ---- Downtime must not replace a storm ----
 tests 'storms > 0' 'algorithm: lease' 'lease: {lease_duration: 3s, renew_deadline: 2s, retry_period: 500ms}' \
     'cluster: {nodes: 3}' 'network: {transport: datagram}' 'duration: 6m' 'faults: [{at: 1m, for: 4m, loss: 20%}]'
