@@ -6,8 +6,10 @@
 #include "analysis/base/array.h"
 #include "analysis/base/builder.h"
 #include "analysis/base/text.h"
+#include "scenarios/language/read/merge.h"
 #include "scenarios/language/read/reader.h"
 #include "scenarios/language/text/ascii.h"
+#include "scenarios/language/text/yaml_path.h"
 
 #define NO_ENTRY UINT32_MAX
 
@@ -184,7 +186,7 @@ static const char *drawn_fault_key(const struct scenario *s)
     const struct yaml *draws = yaml_find(scenario_tree(s), "draw", NULL);
     for (uint32_t i = 0; draws != NULL && i < draws->count; i++) {
         const char *key = draws->entries[i].key->text;
-        if (strcmp(key, "faults") == 0 || starts_with(key, "faults."))
+        if (path_is_within(key, "faults") || strcmp(key, ADD_FAULTS_KEY) == 0)
             return key;
     }
     return NULL;

@@ -17,9 +17,9 @@ bool changes_add(struct reader *r, struct changes *changes, const struct yaml *k
                  const struct yaml *value);
 /* Adds `--set KEY=VALUE`. Returns false after a diagnostic. */
 bool changes_add_override(struct reader *r, struct changes *changes, const struct override *o);
-/* Makes r->root the tree with all changes, later ones over earlier ones. Returns false after a
- * diagnostic. */
-bool changes_apply(struct reader *r, const struct changes *changes);
+/* Makes r->root the tree with all changes, later ones over earlier ones. A change of `add_faults`
+ * becomes one of `faults`. Returns false after a diagnostic. */
+bool changes_apply(struct reader *r, struct changes *changes);
 
 /* The value of one top-level key of r->root after the overrides that concern it. This needs none of
  * the scenario's files and plug-ins. NULL if there is no such key, or after a diagnostic. */
