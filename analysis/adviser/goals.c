@@ -265,7 +265,7 @@ static bool fails_with_one_more_election(const struct user_goal *goal,
     return fails;
 }
 
-/* For a goal that holds in the run. The rule is that of `run --strict`. What --for rejects is also
+/* For a goal that holds in the run. The rule is that of `run`. What --for rejects is also
  * absent if the run has nothing of its kind. */
 static bool is_vacuous(const struct user_goal *goal, const struct run_record *record)
 {

@@ -173,9 +173,8 @@ const struct command compare_command = {
     = "Prints one sentence (`conclave describe verdict`), and a table with a row for each variant. "
       "Variants that pass come first. Each objective, expectation and --metric has a column, "
       "and so has each problem that occurred. Without objectives and --metric, the table has "
-      "availability, failover time and leader changes, as far as they fit. A failed objective "
-      "gives status 1; with --strict, so do an incomplete sweep and anything that fails `sweep "
-      "--strict`.\n\n"
+      "availability, failover time and leader changes, as far as they fit. The exit status is "
+      "that of the sweep, and 1 if it is incomplete.\n\n"
       "--all, --baseline and Markdown add a table for each metric, with these columns:\n"
       "  runs      number of runs\n"
       "  no data   runs with nothing to measure\n"
@@ -195,7 +194,7 @@ const struct command compare_command = {
       "interval of each --metric.\n\n"
       "`compare NEW.yaml --against OLD.yaml` is a regression test. It runs both files with --runs "
       "auto; --set changes only the new one. The status is 1 if a metric is worse, or if a sweep "
-      "of the new file would fail; with --strict, also if the runs cannot tell. It also takes two "
+      "of the new file would fail, or if the runs cannot tell. It also takes two "
       "databases. See `conclave describe compare_rules`.",
     .example
     = "conclave compare storm.db --baseline plain --metric elections --metric availability",

@@ -45,6 +45,8 @@ const struct command hunt_command = {
       "--strongest ranks matches for `storms` by the rounds of their largest storm.\n"
       "Runs are counted separately if a fault had no effect, no leader was elected, or they ended "
       "early.\n"
+      "The status is 1 without a match, or if the scenario has goals and its faults or its "
+      "configuration were not tested.\n"
       "The number of jobs does not change the matches.\n"
       "In a Slurm array or an indexed Kubernetes job, each task searches its own part of the runs, "
       "as\n"

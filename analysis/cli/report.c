@@ -16,7 +16,7 @@ static enum exit_status status_of(const struct report *r)
     struct arena arena = {0};
     struct junit tests = {.arena = &arena};
     const enum exit_status status
-        = test_cases_read(r->database, &r->groups, (struct check_rules){0}, &tests, r->failure)
+        = test_cases_add_groups(r->database, &r->groups, r->checks, r->sums, &tests, r->failure)
               ? test_cases_status(&tests)
               : cli_fail_with(r->failure);
     arena_free(&arena);
@@ -67,8 +67,8 @@ const struct command report_command = {
       "table of `compare`; a single variant gets the summary of `run`. Folded sections "
       "have the expectations, the worst run with its lanes and a space-time diagram, all "
       "metrics with more plots and alerts, and the commands that repeat "
-      "the runs. It is one file, and needs no network. A failed objective gives status 1, "
-      "after the report is written.\n\n"
+      "the runs. It is one file, and needs no network. The exit status is that of "
+      "`compare`, and the report is written in any case.\n\n"
       "This command needs gnuplot.",
     .example = "conclave report results.db -o report.html",
     .options = OPTIONS(TAKES_AS(option_output, "FILE", "write the report to this HTML file"),

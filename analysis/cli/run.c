@@ -110,14 +110,13 @@ const struct command run_command = {
       "(`conclave describe summary`). With --runs, --seeds or the scenario's `runs`, it covers all "
       "runs, and names the worst seeds. --all appends the other events and metrics, the elections "
       "and the steps.\n"
-      "--strict also fails a run in which a fault had no target or no effect, that never had a "
-      "leader, that stays down, or that ends too early. `conclave describe extends` has the "
-      "reasons that "
-      "concern a configuration.\n"
+      "Status 0 means that every goal was tested and held. So a scenario with goals also fails if "
+      "a fault had no target or no effect, or if the cluster never had a leader or stays down. One "
+      "without goals fails only if an invariant is violated, or a limit ends the run.\n"
       "--db adds the runs to a database, which may hold others. Ctrl-C keeps the finished runs.\n"
       "Several scenarios, or a folder such as `stories`, make a suite, which shows the problems "
       "of each scenario. A suite skips a scenario that needs something that the algorithm "
-      "lacks; with --strict, that is a failure.",
+      "lacks. With --strict, that fails, and so does a scenario without goals.",
     .example = "conclave run quickstart --seed 7 --set raft.pre_vote=true --db results.db",
     .options = OPTIONS(
         TAKES(option_seed),

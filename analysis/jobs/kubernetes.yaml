@@ -3,7 +3,7 @@
 #     kubectl apply -f kubernetes.yaml
 #     kubectl wait --for=condition=complete --timeout=24h job/conclave-sweep
 #     kubectl patch job/conclave-merge -p '{"spec": {"suspend": false}}'
-# No shard fails for an objective or an expectation. The job conclave-merge has the status of `compare --strict`.
+# No shard fails for an objective or an expectation. The job conclave-merge has the status of `compare`.
 # To repeat the sweep, delete both jobs first. The earlier all.db stays on the volume, with a suffix.
 apiVersion: batch/v1
 kind: Job
@@ -49,4 +49,4 @@ spec:
             - |
               [ ! -e all.db ] || mv all.db "$(mktemp all.db.XXXXXX)"
               conclave merge --quiet all.db all.shard*.db
-              conclave compare all.db --strict
+              conclave compare all.db

@@ -2,7 +2,7 @@
 #SBATCH --job-name=conclave-merge
 #SBATCH --output=%x-%j.log
 # Merges the databases of all shards into OUT, removes them, and judges the runs: merge.sbatch OUT SHARDS.
-# No shard fails for an objective or an expectation, so this job has the status of `compare --strict`.
+# No shard fails for an objective or an expectation, so this job has the status of `compare`.
 # If runs are missing, merge says which. Then the databases of the shards stay, and OUT.incomplete holds
 # the runs that are there.
 set -eu
@@ -17,4 +17,4 @@ rm -f -- "$out.incomplete"
 "${CONCLAVE:-conclave}" merge --quiet "$out.incomplete" "${shards[@]}"
 mv -- "$out.incomplete" "$out"
 rm -- "${shards[@]}"
-"${CONCLAVE:-conclave}" compare "$out" --strict
+"${CONCLAVE:-conclave}" compare "$out"

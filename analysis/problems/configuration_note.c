@@ -3,11 +3,19 @@
 #include <string.h>
 
 #include "analysis/problems/misconfiguration.h"
+#include "scenarios/language/advice/unmeasured.h"
 #include "scenarios/language/read/assumed.h"
 #include "scenarios/language/read/extends.h"
 
 #define ELLIPSIS "…"
 #define SUGGESTION_ROOM 200u /* bytes that a long reason leaves for the suggestion */
+
+#define SHORT_CHAOS                                                                                \
+    "No fault of `chaos` can outlast the timeout. Write `for: timeouts` in `chaos`, or another "   \
+    "`for`."
+#define UNPLACED_SERVICES                                                                          \
+    "A fault hits a region, but services that are in no region escape it. Add them, or `store`, "  \
+    "to `cluster.regions`."
 
 static bool continues_character(char byte)
 {
@@ -54,14 +62,26 @@ static void describe_misconfiguration(struct configuration_note *note,
     append(note, misconfiguration_check(m), 0);
 }
 
-struct configuration_note configuration_note_of(const struct scenario *s)
+struct configuration_note configuration_note_of_faults(const struct scenario *scenario)
 {
-    if (scenario_stored_note(s) != NULL)
-        return configuration_note_from(scenario_stored_note(s));
+    if (region_faults_miss_services(scenario))
+        return configuration_note_from(UNPLACED_SERVICES);
+    return configuration_note_from(chaos_is_too_short(scenario) ? SHORT_CHAOS : "");
+}
+
+static struct configuration_note note_of_bases(const struct scenario *s)
+{
+    const char *stored = scenario_stored_note(s);
+    /* --set can change the faults of a stored run. */
+    if (stored != NULL
+        && (strcmp(stored, SHORT_CHAOS) == 0 || strcmp(stored, UNPLACED_SERVICES) == 0))
+        stored = "";
+    if (stored != NULL)
+        return configuration_note_from(stored);
     const struct bases bases = scenario_bases(s);
     struct configuration_note note = {""};
     const struct observed *observed = &scenario_provenance(s)->observed;
-    /* A scenario's own `observed` is older than `extends`, and has always passed --strict. */
+    /* A scenario's own `observed` is older than `extends`, and has never failed a test. */
     const bool is_in_doubt = bases.observed != NULL;
     if (is_in_doubt && observed->mistakes.count > 0) {
         describe_misconfiguration(&note, &observed->mistakes.list[0]);
@@ -73,6 +93,12 @@ struct configuration_note configuration_note_of(const struct scenario *s)
                  bases.fix != NULL ? bases.fix : "Remove it from `observed` when it is answered.");
     }
     return note;
+}
+
+struct configuration_note configuration_note_of(const struct scenario *scenario)
+{
+    const struct configuration_note note = note_of_bases(scenario);
+    return configuration_note_exists(&note) ? note : configuration_note_of_faults(scenario);
 }
 
 struct configuration_note configuration_note_from(const char *text)

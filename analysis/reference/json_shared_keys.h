@@ -70,7 +70,7 @@
     {NULL, at "untested.faults[].reason", "as in the table conclave_miss of a database"}, \
     {NULL, at "untested.faults[].runs", "runs in which it had no effect for this reason"}, \
     {NULL, at "untested.servers[]", "errors of real servers: kind, runs, seed, text, last_line"}, \
-    {NULL, at "untested.configuration", "why `extends` fails --strict; or null"}
+    {NULL, at "untested.configuration", "why `extends` or the faults test too little; or null"}
 #define FAILED_STEP_KEYS \
     {NULL, "failed_step.number", "the step that failed, from 1; only with `steps`"}, \
     {NULL, "failed_step.line", "its line in the scenario"}, \

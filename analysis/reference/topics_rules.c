@@ -159,9 +159,9 @@ const struct topic rule_topics[] = {
      "A metric is \"not compared\" if one side has no value, old runs ended early, or long "
      "times are censored (`conclave describe statistics`). Nor is a gain that may mislead: if the "
      "faults, the workload, `leader_change_cost` or `duration` differ, a run of another version "
-     "does not repeat, more runs left something untested, or split brain lasts longer. Neither "
-     "this nor \"cannot tell\" gives status 1, "
-     "except with --strict. Even then a gain fails only if the new scenario has lost faults.\n\n"
+     "does not repeat, more runs left something untested, or split brain lasts longer. Both "
+     "this and \"cannot tell\" give status 1, but a gain fails only if the new scenario has lost "
+     "faults.\n\n"
      "The status is 2 if a variant of the old runs is missing, or if a database is older than "
      "a --metric. In databases of earlier versions, a corrected model shows as a change. "
      "Against version 0.1.0, `failover_time` is used in place of `downtime`.\n",

@@ -84,10 +84,10 @@ static enum exit_status run_made(struct suite *s, const struct loaded *loaded,
                                  struct scenario *scenario, struct suite_case *c)
 {
     const struct seed_range seeds = seeds_of(s, scenario);
-    warnings_report(
-        &s->run->load, loaded, &scenario, 1,
-        (struct warnings_options){s->quiet, .is_single_run = seeds.count == 1,
-                                  .names_variants = s->is_one_file && s->run->load.run == NULL});
+    warnings_report(&s->run->load, loaded, &scenario, 1,
+                    (struct warnings_options){
+                        s->quiet, .is_single_run = seeds.count == 1, .is_test = !s->is_one_file,
+                        .names_variants = s->is_one_file && s->run->load.run == NULL});
     return suite_run_seeds(s, scenario, seeds, c) ? EXIT_WELL : EXIT_MACHINE;
 }
 

@@ -9,6 +9,7 @@
 #include "analysis/problems/misconfiguration.h"
 #include "analysis/runner/trial.h"
 #include "scenarios/language/read/assumed.h"
+#include "scenarios/language/read/objectives.h"
 #include "scenarios/language/systems/translation.h"
 #include "scenarios/language/text/yaml.h"
 
@@ -99,6 +100,19 @@ static void collect_misconfigurations(const struct scenario *scenario, struct di
     arena_free(&arena);
 }
 
+static bool has_goals(const struct load_request *request, const struct loaded *loaded,
+                      const struct scenario *scenario)
+{
+    bool has = scenario_has_goals(scenario);
+    for (unsigned i = 0; !has && i < document_variant_count(loaded->document); i++) {
+        struct scenario *s
+            = load_if_right(request, loaded, document_variant_name(loaded->document, i));
+        has = s != NULL && scenario_has_goals(s);
+        scenario_free(s);
+    }
+    return has;
+}
+
 unsigned warnings_report(const struct load_request *request, const struct loaded *loaded,
                          struct scenario *const *scenarios, unsigned count,
                          struct warnings_options options)
@@ -127,14 +141,19 @@ unsigned warnings_report(const struct load_request *request, const struct loaded
         add_variants(&list, request, loaded);
     for (unsigned i = 0; i < options.vary.count; i++)
         advice_name_option(&list, "--vary", options.vary.texts[i]);
+    const bool lacks_goals = options.is_test && !has_goals(request, loaded, scenarios[0]);
     /* `import` of version 0.2.0 wrote such stalls, and its scenarios must still pass --strict. */
-    const unsigned warnings
-        = advice_count_without(&list, "idle_stalls") + misconfigurations_of(scenarios[0])->count;
+    const unsigned warnings = advice_count_without(&list, "idle_stalls")
+                              + misconfigurations_of(scenarios[0])->count + lacks_goals;
     if (is_strict)
         *request->strict_warnings += warnings;
     if (!options.quiet || (is_strict && warnings > 0 && options.found == NULL)) {
         warnings_print_misconfigurations(text_err(), scenarios[0]);
         (options.is_brief ? advice_print_briefly : advice_print)(&list, text_err());
+        if (lacks_goals)
+            fprintf(text_err(),
+                    "%s: warning: this test has no goal; add `expect` or `objectives`\n",
+                    loaded->source.name);
         if (options.names_variants && *scenarios[0]->variant == '\0'
             && document_variant_count(loaded->document) > 0)
             (void) cli_say("note: these runs use none of the file's variants; --variant NAME runs "

@@ -21,6 +21,7 @@ struct warnings_options {
     struct found_warnings *found; /* gets the advice, even if `quiet`; or NULL */
     bool is_brief;                /* each warning takes one line */
     bool omits_notes;
+    bool is_test;          /* it runs in a suite, so it needs a goal */
     struct text_list vary; /* the arguments of --vary that have made the scenarios */
 };
 

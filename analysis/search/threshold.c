@@ -15,6 +15,7 @@
 #include "analysis/search/threshold_range.h"
 #include "analysis/statistics/estimate.h"
 #include "analysis/verdict/checks.h"
+#include "scenarios/language/read/objectives.h"
 #include "scenarios/language/text/units.h"
 
 #define RESOLUTION 1000 /* the search ends at this part of the range */
@@ -420,7 +421,7 @@ static enum exit_status search(struct search *s, const char *expression)
     if (own == NULL)
         return status;
     range_fit(&s->range, own);
-    s->has_goals = checks_have_goals(own);
+    s->has_goals = scenario_has_goals(own);
     scenario_free(own);
     status = advise_on_ends(s);
     if (status == EXIT_WELL)

@@ -34,6 +34,7 @@ struct group_facts {
     bool guarded;   /* it names no guard, and gets the quorum by nature */
     bool priced;    /* it sets leader_change_cost, and not through its system */
     unsigned place; /* of its variant in the file, from 1; 0: it has none */
+    unsigned places; /* the number of variants in that file */
     struct binding_expectations binding;
     const char *doubt; /* see contenders_doubt() */
 };
@@ -189,8 +190,11 @@ static bool begin_contender(struct gathering *g, const struct grouped_run *first
     g->into->are_lone_failures &= is_lone_failure(g->stored.document, &g->stored.run);
     if (has_first_text(g->groups, first->group))
         facts->place = place_in_file(g->stored.document, g->stored.run.variant);
+    if (g->stored.document != NULL && has_first_text(g->groups, first->group))
+        facts->places = document_variant_count(g->stored.document);
     if (s != NULL) {
         c->traits = traits_of(s);
+        c->untested.configuration = configuration_note_of_faults(s); /* older runs lack it */
         note_facts(s, facts);
     } else {
         c->traits.suits_election = study_text_suits_election(&g->stored);
@@ -208,6 +212,18 @@ static bool begin_contender(struct gathering *g, const struct grouped_run *first
 }
 
 /* ---- Runs ------------------------------------------------------------------------------------ */
+
+bool contenders_lack_variants(const struct contenders *c)
+{
+    for (unsigned place = 1; c->count > 0 && place <= c->facts[0].places; place++) {
+        size_t i = 0;
+        while (i < c->count && c->facts[i].place != place)
+            i++;
+        if (i == c->count)
+            return true;
+    }
+    return false;
+}
 
 bool contenders_is_binding(const struct contenders *c, uint32_t group, const char *expectation)
 {

@@ -60,6 +60,9 @@ const char *contenders_doubt(const struct contenders *contenders, uint32_t group
 /* Whether the runs of two groups differ in their length by more than a tie. */
 bool contenders_differ_in_duration(const struct contenders *contenders);
 
+/* Whether the file of the first group has a variant without runs. */
+bool contenders_lack_variants(const struct contenders *c);
+
 /* Whether each run of the group must meet an expectation with this text. */
 bool contenders_is_binding(const struct contenders *contenders, uint32_t group,
                            const char *expectation);

@@ -5,7 +5,6 @@
 
 #include "analysis/base/array.h"
 #include "analysis/runner/warnings.h"
-#include "scenarios/language/read/objectives.h"
 #include "sim/observe/metric_traits.h"
 
 static enum check_result worse(enum check_result a, enum check_result b)
@@ -286,14 +285,6 @@ struct checks checks_judge(struct arena *arena, const struct ledger *ledgers,
     c.is_undecided = is_undecided(&c);
     c.bounding_runs = c.failure == NULL ? bounding_runs_of(&c) : 0;
     return c;
-}
-
-bool checks_have_goals(const struct scenario *scenario)
-{
-    struct arena arena = {0};
-    const size_t objectives = scenario_objectives(&arena, scenario).count;
-    arena_free(&arena);
-    return scenario->expectation_count + objectives > 0;
 }
 
 /* A search looks for failures, so the way in which its runs end is a result, and no gap. */

@@ -85,8 +85,6 @@ bool checks_read(struct database *database, const struct run_groups *groups,
                  const struct contenders *contenders, struct check_rules rules, struct arena *arena,
                  struct checks *checks, struct failure *failure);
 
-/* False: the scenario is an experiment. */
-bool checks_have_goals(const struct scenario *scenario);
 /* Whether what the runs of `hunt` or `threshold` left untested gives the status 1. */
 bool checks_reject_search(bool has_goals, const struct untested *untested);
 

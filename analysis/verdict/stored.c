@@ -75,6 +75,7 @@ bool checks_read(struct database *database, const struct run_groups *groups,
     const struct objective_verdicts *objectives = objectives_read(database, groups, arena, failure);
     const struct ledger *ledgers
         = objectives != NULL ? ledgers_read(database, groups, contenders, arena, failure) : NULL;
+    rules.lacks_variants |= contenders_lack_variants(contenders);
     *checks = checks_judge(arena, ledgers, objectives, ledgers != NULL ? groups->count : 0, rules);
     return ledgers != NULL;
 }

@@ -107,29 +107,39 @@ void test_cases_add(struct junit *tests, const struct checks *checks, uint32_t v
                                              .failure = STRICT_REASON});
 }
 
+bool test_cases_add_groups(struct database *database, const struct run_groups *groups,
+                           const struct checks *checks, const struct problem_sums *sums,
+                           struct junit *tests, struct failure *failure)
+{
+    const char *missing = NULL;
+    sim_assert(groups->count > 0);
+    if (!missing_runs_read(database, tests->arena, &missing, failure))
+        return false;
+    if (missing != NULL)
+        junit_add(tests,
+                  (struct junit_case){groups->groups[0].texts[GROUP_SCENARIO], SWEEP_COMPLETE_CASE,
+                                      .skipped = missing, .is_undecided = true});
+    for (uint32_t i = 0; i < groups->count; i++) {
+        const struct run_group *g = &groups->groups[i];
+        const struct case_texts texts = {*g->name != '\0' ? g->name : g->texts[GROUP_SCENARIO],
+                                         .caveats = excused_words(tests->arena, &sums[i].excused)};
+        test_cases_add(tests, checks, i, &texts);
+    }
+    return true;
+}
+
 bool test_cases_read(struct database *database, const struct run_groups *groups,
                      struct check_rules rules, struct junit *tests, struct failure *failure)
 {
     struct contenders all;
     struct checks checks;
-    const char *missing = NULL;
-    sim_assert(groups->count > 0);
+    struct problem_sums *sums = arena_array(tests->arena, groups->count, sizeof *sums);
     const bool good = contenders_read(database, groups, NULL, &all, failure)
-                      && checks_read(database, groups, &all, rules, tests->arena, &checks, failure)
-                      && missing_runs_read(database, tests->arena, &missing, failure);
-    if (missing != NULL)
-        junit_add(tests,
-                  (struct junit_case){groups->groups[0].texts[GROUP_SCENARIO], SWEEP_COMPLETE_CASE,
-                                      .skipped = missing, .is_undecided = true});
-    for (uint32_t i = 0; good && i < groups->count; i++) {
-        const struct run_group *g = &groups->groups[i];
-        const struct case_texts texts
-            = {*g->name != '\0' ? g->name : g->texts[GROUP_SCENARIO],
-               .caveats = excused_words(tests->arena, &all.all[i].sums.excused)};
-        test_cases_add(tests, &checks, i, &texts);
-    }
+                      && checks_read(database, groups, &all, rules, tests->arena, &checks, failure);
+    for (uint32_t i = 0; good && i < groups->count; i++)
+        sums[i] = all.all[i].sums;
     contenders_free(&all);
-    return good;
+    return good && test_cases_add_groups(database, groups, &checks, sums, tests, failure);
 }
 
 const struct junit_case *test_cases_failure(const struct junit *tests)

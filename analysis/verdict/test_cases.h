@@ -20,6 +20,10 @@ void test_cases_add(struct junit *tests, const struct checks *checks, uint32_t v
                     const struct case_texts *texts);
 /* Adds those of each group, and the runs that the sweep lacks. The cases borrow
  * from the groups. False with *failure. */
+bool test_cases_add_groups(struct database *database, const struct run_groups *groups,
+                           const struct checks *checks, const struct problem_sums *sums,
+                           struct junit *tests, struct failure *failure);
+/* The same, but it judges the groups first. */
 bool test_cases_read(struct database *database, const struct run_groups *groups,
                      struct check_rules rules, struct junit *tests, struct failure *failure);
 /* The first case that has failed, or else the first that is undecided; or NULL. */

@@ -10,9 +10,8 @@ struct against_outputs {
     bool json, markdown; /* the form on standard output; neither: text */
 };
 
-/* Prints what got better and worse. EXIT_FAILED: something is worse, or undecided with
- * --strict; with `files`, also
- * if a sweep of the new one would fail. */
+/* Prints what got better and worse. EXIT_FAILED: something is worse or undecided; with `files`,
+ * also if a sweep of the new one would fail. */
 enum exit_status compare_against(const struct regression_request *request,
                                  const struct against_outputs *to);
 

@@ -105,7 +105,7 @@ static void report_invalid_yaml(const struct text *text)
 {
     const struct import_file *file = text->file;
     const bool claims_yaml = path_has_ending(file->name, ".yml .yaml .json .j2");
-    /* A scenario can dismiss such a file, and fails --strict until it does. */
+    /* A scenario can dismiss such a file, and its goals fail until it does. */
     const bool may_skip = file->is_of_folder && (!claims_yaml || text->input->rules != NULL);
     if (text->depth == 0 && text->role != TEXT_CONFIGURATION)
         report_invalid_block(text);

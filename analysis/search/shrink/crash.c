@@ -158,7 +158,7 @@ static sim_ns time_after_limit(const struct scenario *s, const struct long_fault
 }
 
 /* Later in the fault, even a fixed cluster can be between two leaders. The crash would then have no
- * target, which fails --strict. But a fault from the start has no leader to begin with. */
+ * target, which fails a test. But a fault from the start has no leader to begin with. */
 static sim_ns time_as_fault_begins(const struct long_fault *fault)
 {
     return later(fault->begin.max, LONG_TIME);

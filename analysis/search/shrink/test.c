@@ -208,7 +208,7 @@ static void choose_seeds(struct shrink_test *t, bool has_runs)
         return;
     if (has_runs)
         set_runs(t, t->sums.runs);
-    /* --strict accepts a run without an outage to measure, but not one without an election. */
+    /* A test accepts a run without an outage to measure, but not one without an election. */
     if (!t->sums.lacks_witness)
         s->expectation
             = goal_as_test(&s->arena, goal, goal_with_witnesses(&s->arena, goal, "elections"));
@@ -318,7 +318,7 @@ static void tell_own_limit(const struct shrink_test *t, const struct own_limit *
                 left_out != NULL ? left_out : "and so does the test");
     if (result != NULL && *result == OWN_UNDECIDED)
         fprintf(out, "With %s, these runs do not decide your limit `%s`, %s.\n", fix, limit->text,
-                left_out != NULL ? left_out : "which fails --strict");
+                left_out != NULL ? left_out : "which fails the test");
     if (limit->is_per_time && is_longer && (is_met || left_out == NULL))
         fprintf(out, "Its runs are longer than yours, so they can meet `%s` more easily.\n",
                 limit->text);
@@ -363,7 +363,7 @@ static void tell_weaknesses(struct shrink_test *t, bool has_run)
     if (yaml_find(scenario_tree(s->scenario), "draw", NULL) != NULL)
         fputs("It has the settings that the seed of the original run drew.\n", out);
     if (*misses != '\0')
-        fprintf(out, "With --strict, it can also fail for this reason: %s\n", misses);
+        fprintf(out, "It can also fail for this reason: %s\n", misses);
 }
 
 /* In the job's arena. */

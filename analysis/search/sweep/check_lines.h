@@ -7,7 +7,7 @@
 
 /* `quiet`: only what fails or is undecided, and what another shard must show. */
 void sweep_print_checks(struct sweep *s, bool quiet);
-/* Only why --strict fails, if it does. `said`: the topics of untested.h that the output has
+/* Only what was not tested, if that fails. `said`: the topics of untested.h that the output has
  * already. */
 void sweep_print_gaps(struct sweep *s, unsigned said);
 /* Only what more runs could not change. */

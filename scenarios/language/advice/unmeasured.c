@@ -1,4 +1,4 @@
-/* Advice about expectations that test nothing. Such an expectation fails only with --strict, so a
+/* Advice about expectations that test nothing. Such an expectation fails only after the runs, so a
  * forgotten workload looks like success. */
 #include "scenarios/language/advice/unmeasured.h"
 

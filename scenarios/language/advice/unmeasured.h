@@ -23,4 +23,11 @@ const char *constant_reason(unsigned set, const char *metric);
 const char *valueless_reason(const struct scenario *s, const char *metric);
 #define ALWAYS_TRUE "the condition is true for every value"
 
+/* Faults that cannot test the goals; these are in misreadings.c. `chaos` has no `for`, and none of
+ * its faults can outlast the timeout. */
+bool chaos_is_too_short(const struct scenario *s);
+/* A fault names a region, and one of several services is in none. A single one, such as a managed
+ * store, lies outside all regions. */
+bool region_faults_miss_services(const struct scenario *s);
+
 #endif

@@ -41,6 +41,17 @@ struct objectives scenario_objectives(struct arena *arena, const struct scenario
     return read;
 }
 
+bool scenario_has_objectives(const struct scenario *scenario)
+{
+    const struct yaml *list = yaml_find(scenario_tree(scenario), key, NULL);
+    return list != NULL && list->count > 0;
+}
+
+bool scenario_has_goals(const struct scenario *scenario)
+{
+    return scenario->expectation_count > 0 || scenario_has_objectives(scenario);
+}
+
 struct objectives source_objectives(struct arena *arena, const struct source *source,
                                     const struct override *overrides, unsigned override_count,
                                     struct diagnostics *diagnostics)

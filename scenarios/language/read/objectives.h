@@ -20,6 +20,11 @@ struct objectives source_objectives(struct arena *arena, const struct source *so
                                     const struct override *overrides, unsigned override_count,
                                     struct diagnostics *diagnostics);
 
+/* Whether it has objectives, expectations, or steps that check something. Otherwise it is an
+ * experiment. */
+bool scenario_has_goals(const struct scenario *scenario);
+bool scenario_has_objectives(const struct scenario *scenario);
+
 /* For the table of keys: reports the errors of the list. */
 struct reader;
 void read_objectives(struct reader *r, const struct yaml *value, void *base);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "scenarios/language/read/draw.h"
+#include "scenarios/language/read/objectives.h"
 #include "scenarios/language/read/reader.h"
 #include "scenarios/language/text/units.h"
 
@@ -22,8 +23,7 @@ static struct wanted_runs runs_of(const struct yaml *value)
 struct wanted_runs scenario_runs(const struct scenario *scenario)
 {
     struct wanted_runs runs = runs_of(yaml_find(scenario_tree(scenario), "runs", NULL));
-    const struct yaml *objectives = yaml_find(scenario_tree(scenario), "objectives", NULL);
-    runs.is_auto |= runs.count == 0 && objectives != NULL && objectives->count > 0;
+    runs.is_auto |= runs.count == 0 && scenario_has_objectives(scenario);
     runs.first_seed = scenario->seed;
     return runs;
 }
