@@ -9,13 +9,14 @@
 #include "analysis/cli/requests.h"
 #include "analysis/compare/command.h"
 #include "analysis/compare/regression/against.h"
-#include "analysis/search/sweep/against.h"
+#include "analysis/search/against/pair.h"
+#include "analysis/search/against/suite.h"
 
 static const struct cli_option option_baseline
     = {"--baseline", VALUE_TEXT, FILE_NONE, "VARIANT", "compare the other variants with this one"};
 static const struct cli_option option_against
-    = {"--against", VALUE_TEXT, FILE_READ, "FILE",
-       "exit with status 1 if a metric is worse than with this earlier scenario or database"};
+    = {"--against", VALUE_TEXT, FILE_READ, "FILE|REV",
+       "exit with status 1 if a metric is worse than with this file, folder or git revision"};
 static const struct cli_option option_tolerance
     = {"--tolerance", VALUE_TEXT, FILE_NONE, "SHARE",
        "with --against: how much worse a metric may get; default 10%"};
@@ -52,23 +53,46 @@ static bool is_scenario(const char *path)
     return strchr(path, '.') == NULL ? access(path, F_OK) != 0 : file_name_is_yaml(path);
 }
 
+/* Whether --against has a folder or a git revision. A file that is missing is no revision. */
+static bool is_folder_or_revision(const char *old)
+{
+    if (access(old, F_OK) == 0)
+        return file_name_is_folder(old);
+    char *shipped = load_find_shipped(old);
+    const bool is_shipped = shipped != NULL;
+    free(shipped);
+    return !is_shipped && !file_name_is_yaml(old) && strcmp(old, "-") != 0;
+}
+
+static bool has_suite(const struct cli *cli)
+{
+    const char *new = cli->arguments[0], *old = cli_text(cli, &option_against);
+    if (old == NULL)
+        return false;
+    if (file_name_is_folder(new))
+        return file_name_is_yaml(old) || is_folder_or_revision(old);
+    return file_name_is_yaml(new) && is_folder_or_revision(old);
+}
+
 static bool has_scenarios(const struct cli *cli)
 {
-    return cli_given(cli, &option_against) && is_scenario(cli_text(cli, &option_against))
-           && is_scenario(cli->arguments[0]);
+    const char *old = cli_text(cli, &option_against);
+    return has_suite(cli) || (old != NULL && is_scenario(old) && is_scenario(cli->arguments[0]));
 }
 
 static enum exit_status run_scenarios(const struct cli *cli, struct regression_request request,
                                       const struct against_outputs *to)
 {
-    const struct sweep_request sweep
-        = {.plan = cli_plan_request(cli, SEQUENCE_RUNS_MAX),
-           .pool = cli_pool_options(cli),
-           .is_sequential = cli_runs_are_auto(cli) || !cli_given(cli, &option_seeds)};
+    const bool has_seeds = cli_runs_are_auto(cli) || cli_given(cli, &option_seeds);
+    const struct sweep_request sweep = {.plan = cli_plan_request(cli, SEQUENCE_RUNS_MAX),
+                                        .pool = cli_pool_options(cli),
+                                        .is_sequential = cli_runs_are_auto(cli) || !has_seeds,
+                                        .leaves_seeds_open = !has_seeds};
     request.files[SIDE_OLD] = request.paths[SIDE_OLD];
     request.files[SIDE_NEW] = request.paths[SIDE_NEW];
-    request.set = sweep.plan.load.set;
-    return cli_check_jobs(cli) ? sweep_against(&sweep, request, to) : EXIT_USAGE;
+    if (!cli_check_jobs(cli))
+        return EXIT_USAGE;
+    return has_suite(cli) ? against_suite(&sweep, request, to) : against_file(&sweep, &request, to);
 }
 
 static enum exit_status run_against(const struct cli *cli, bool markdown)
@@ -84,17 +108,19 @@ static enum exit_status run_against(const struct cli *cli, bool markdown)
     if (cli_given(cli, &option_baseline) || cli_given(cli, &option_prefer))
         return cli_fail(EXIT_USAGE, "--against compares each variant with its old runs, so it "
                                     "takes neither --baseline nor --prefer");
-    if (cli_given(cli, &option_all))
-        return cli_fail(EXIT_USAGE, "--against takes no --all; to see unchanged metrics, name them "
+    if (cli_given(cli, &option_all) && !has_suite(cli))
+        return cli_fail(EXIT_USAGE, "two files take no --all; to see unchanged metrics, name them "
                                     "with --metric, or use --json");
     if (tolerance != NULL && !read_tolerance(tolerance, &request.tolerance))
         return cli_fail(EXIT_USAGE, "--tolerance takes a share such as 10%%, not `%s`", tolerance);
-    const struct against_outputs to
-        = {.junit = junit, .json = cli_given(cli, &option_json), .markdown = markdown};
+    const struct against_outputs to = {.junit = junit,
+                                       .json = cli_given(cli, &option_json),
+                                       .markdown = markdown,
+                                       .all = cli_given(cli, &option_all)};
     if (has_scenarios(cli))
         return run_scenarios(cli, request, &to);
     for (unsigned side = 0; side < SIDE_COUNT; side++)
-        if (is_scenario(request.paths[side]) && strchr(request.paths[side], '.') != NULL)
+        if (file_name_is_yaml(request.paths[side]))
             return cli_fail(
                 EXIT_USAGE,
                 "--against needs two scenarios or two databases, but only `%s` is a scenario",
@@ -193,9 +219,12 @@ const struct command compare_command = {
       "--format latex prints one `tabular` that needs no package, with the estimate and the "
       "interval of each --metric.\n\n"
       "`compare NEW.yaml --against OLD.yaml` is a regression test. It runs both files with --runs "
-      "auto; --set changes only the new one. The status is 1 if a metric is worse, or if a sweep "
-      "of the new file would fail, or if the runs cannot tell. It also takes two "
-      "databases. See `conclave describe compare_rules`.",
+      "auto; --set changes only the new one. The status is 1 if a metric is worse, if the runs "
+      "cannot tell, or if a sweep of the new file would fail. It also takes two databases. "
+      "See `conclave describe compare_rules`.\n\n"
+      "`compare tests/ --against HEAD^` compares each test with its version in a git revision, or "
+      "in another folder. A test that is new or unchanged, or whose old version is invalid, is "
+      "only run. The table has the median failover, or the first --metric.",
     .example
     = "conclave compare storm.db --baseline plain --metric elections --metric availability",
     .options = OPTIONS(
@@ -203,9 +232,11 @@ const struct command compare_command = {
         TAKES_AS(option_format, "FORMAT", "text, markdown, csv or latex; default text"),
         TAKES(option_series), TAKES(option_x_axis), TAKES(option_interval), TAKES(option_baseline),
         TAKES(option_against), TAKES(option_tolerance), TAKES(option_prefer), TAKES(option_strict),
-        TAKES_AS(option_all, NULL, "also print a table for each metric"),
-        TAKES_AS(option_runs, "N", "with two scenarios: run the seeds 1..N; default auto"),
-        TAKES_AS(option_seeds, "A..B", "with two scenarios: run these seeds"), TAKES(option_set),
+        TAKES_AS(option_all, NULL, "also print a table for each metric; in a suite, for each test"),
+        TAKES_AS(
+            option_runs, "N",
+            "with scenarios: run the seeds 1..N; default auto, or in a suite each test's `runs`"),
+        TAKES_AS(option_seeds, "A..B", "with scenarios: run these seeds"), TAKES(option_set),
         TAKES(option_jobs), TAKES(option_max_events), TAKES(option_max_memory), TAKES_PLUGINS),
     .chooses_runs = true,
     .many_variants = true,

@@ -239,6 +239,18 @@ static const struct json_key {
     {NULL, "variants[].figures[].p_value", "of the change; or null"},
     {NULL, "variants[].figures[].reason", "the rule that decided instead of the test, or null"},
 
+    {"compare FOLDER --against OLD, or FILE with a folder or a revision", "passed",
+     "whether the exit status is 0"},
+    {NULL, "next", "repeats the failure of the worst test; or null"},
+    {NULL, "files[].file", "path of the new test"},
+    {NULL, "files[].outcome", "passed, undecided, failed, worse, or wrong if it has errors"},
+    {NULL, "files[].failure", "its first failure; or null"},
+    {NULL, "files[].runs", "number of new runs, of the variant that has most"},
+    {NULL, "files[].old", "compared; or unchanged, missing or invalid if it was only run; or null"},
+    {NULL, "files[].old_error", "the first error of an invalid old version; or null"},
+    {NULL, "files[].comparison", "the object above; null if the test was only run"},
+    {NULL, "removed[]", "a test or a variant that only the old version has"},
+
     {"why", "election", "number of the election; null: the run has none"},
     STORED_RUN_KEYS,
     {NULL, "problem", "without an option: the worst `topic` of the summary of `run`, or null"},

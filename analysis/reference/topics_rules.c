@@ -142,7 +142,8 @@ const struct topic rule_topics[] = {
      "Without `--metric`, the metrics are `safety_violations`, `effective_split_brain_time`, "
      "`stale_writes`, `lost_writes`, `double_grants`, `downtime.max`, `write_outage.max`, "
      "`availability`, `client_availability`, `elections`, `spurious_elections` and `lost_time`, "
-     "as far as the old runs have them. The shares of runs that have a fault without effect, "
+     "as far as the old runs have them. The median failover, `failover_time.p50`, counts if most "
+     "old and most new runs have a failover. The shares of runs that have a fault without effect, "
      "fail an expectation, stay down, or have split brain, stale or lost writes, or double "
      "grants always count.\n\n"
      "`runs_with_open_outage` is judged by the mean longest outage per run, simulated to its "
@@ -162,9 +163,10 @@ const struct topic rule_topics[] = {
      "does not repeat, more runs left something untested, or split brain lasts longer. Both "
      "this and \"cannot tell\" give status 1, but a gain fails only if the new scenario has lost "
      "faults.\n\n"
-     "The status is 2 if a variant of the old runs is missing, or if a database is older than "
-     "a --metric. In databases of earlier versions, a corrected model shows as a change. "
-     "Against version 0.1.0, `failover_time` is used in place of `downtime`.\n",
+     "The status is 2 if a variant of the old runs is missing; a suite only names that variant. "
+     "It is also 2 if a database is older than a --metric. In databases of earlier versions, a "
+     "corrected model shows as a change. Against version 0.1.0, `failover_time` is used in place "
+     "of `downtime`.\n",
      NULL},
     {"repetition", "when the scenario of a stored run still counts",
      "Stored rows are facts, and a stored scenario counts only if repeating it gives these rows. "

@@ -21,6 +21,7 @@
 #define BASE_BYTES_MAX ((size_t) 16 << 20)
 
 static configuration_reader *importer;
+static char other_working_folder[PATH_MAX]; /* a real path, or "" */
 
 void bases_read_configurations_with(configuration_reader *reader)
 {
@@ -55,6 +56,12 @@ bool bases_cover(const char *identity, const char *path)
     return false;
 }
 
+void bases_add_working_folder(const char *folder)
+{
+    if (realpath(folder, other_working_folder) == NULL)
+        *other_working_folder = '\0';
+}
+
 const char *bases_folder_of(struct arena *arena, const char *file)
 {
     const char *slash = strrchr(file, '/');
@@ -74,6 +81,9 @@ static const char *fence_of(struct arena *arena, const char *file, const char *b
             && lstat(arena_format(arena, "%.*s/.git", (int) length, folder), &status) == 0)
             return arena_text(arena, folder, length);
     }
+    const char *other = other_working_folder;
+    if (*other != '\0' && folder != NULL && lies_in(other, folder) && lies_in(other, base))
+        return other;
     const char *working = real_path(arena, ".");
     const bool has_base = working != NULL && lies_in(working, base);
     return has_base || folder == NULL ? working : folder;

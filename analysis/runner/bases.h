@@ -11,6 +11,9 @@ extern const struct base_readers bases_readers;
 /* Without this call, a base that is no scenario is an error. */
 void bases_read_configurations_with(configuration_reader *reader);
 
+/* This folder counts like the working folder, in place of the one of an earlier call. */
+void bases_add_working_folder(const char *folder);
+
 /* For a file of the base's folder. False after a diagnostic. */
 bool bases_allow(struct reader *r, const struct base *base, const char *path);
 

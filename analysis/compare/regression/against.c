@@ -41,21 +41,28 @@ static bool check_completeness(struct regression *r, struct junit *tests, struct
     return true;
 }
 
+bool against_judge(struct regression *r, struct junit *tests, struct failure *failure)
+{
+    const struct check_rules rules = {.is_compared = true, .is_warned = r->request.is_warned};
+    if (r->request.files[SIDE_NEW] != NULL
+        && !test_cases_read(r->databases[SIDE_NEW], &r->groups[SIDE_NEW], rules, tests, failure))
+        return false;
+    const struct junit_case *failed = test_cases_failure(tests);
+    if (failed != NULL)
+        r->check = *failed;
+    if (r->request.files[SIDE_NEW] == NULL && !check_completeness(r, tests, failure))
+        return false;
+    regression_add_cases(r, tests);
+    return true;
+}
+
 /* The cases of the JUnit file decide, so the status always agrees with it. */
 static enum exit_status answer(struct regression *r, const struct against_outputs *to,
                                struct arena *arena, struct failure *failure)
 {
     struct junit tests = {.arena = arena};
-    const struct check_rules rules = {.is_compared = true};
-    if (r->request.files[SIDE_NEW] != NULL
-        && !test_cases_read(r->databases[SIDE_NEW], &r->groups[SIDE_NEW], rules, &tests, failure))
+    if (!against_judge(r, &tests, failure))
         return cli_fail_with(failure);
-    const struct junit_case *failed = test_cases_failure(&tests);
-    if (failed != NULL)
-        r->check = *failed;
-    if (r->request.files[SIDE_NEW] == NULL && !check_completeness(r, &tests, failure))
-        return cli_fail_with(failure);
-    regression_add_cases(r, &tests);
     const bool is_written = to->junit == NULL || write_junit(r, to->junit, &tests, failure);
     if (to->json)
         regression_write_json(r, test_cases_failure(&tests) == NULL, arena, stdout);

@@ -8,10 +8,14 @@
 struct against_outputs {
     const char *junit;   /* a file, or NULL */
     bool json, markdown; /* the form on standard output; neither: text */
+    bool all;            /* a suite also shows the comparison of each test */
 };
 
-/* Prints what got better and worse. EXIT_FAILED: something is worse or undecided; with `files`,
- * also if a sweep of the new one would fail. */
+/* Adds a test case for each metric. With `files`, it adds those of a sweep of the new one, too. The
+ * cases borrow from `r`. False with *failure. */
+bool against_judge(struct regression *r, struct junit *tests, struct failure *failure);
+
+/* Prints what got better and worse. EXIT_FAILED: one of those cases has failed, or is undecided. */
 enum exit_status compare_against(const struct regression_request *request,
                                  const struct against_outputs *to);
 

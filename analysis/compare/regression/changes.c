@@ -182,3 +182,14 @@ bool regression_all_have(const struct regression *r, const struct regression_cha
             return false;
     return true;
 }
+
+const char *regression_change_line(const struct regression_change *c, const char *end,
+                                   struct arena *arena)
+{
+    const char *old = c->values[SIDE_OLD], *new = c->values[SIDE_NEW];
+    char *line = arena_format(arena, "Changed: %s is %s, and was %s%s", c->key,
+                              new != NULL ? new : "not set", old != NULL ? old : "not set", end);
+    for (char *at = strchr(line, '\n'); at != NULL; at = strchr(at, '\n'))
+        *at = ' ';
+    return line;
+}

@@ -15,12 +15,13 @@
 
 /* In the order of the output: safety, then what users measure themselves. `downtime.mean` is not
  * among them: it grows if a change removes the short outages. */
-static const char *const usual[] = {"safety_violations",   "effective_split_brain_time",
-                                    "stale_writes",        "lost_writes",
-                                    "double_grants",       "downtime.max",
-                                    "write_outage.max",    "availability",
-                                    "client_availability", "elections",
-                                    "spurious_elections",  "lost_time"};
+static const char *const usual[] = {"safety_violations", "effective_split_brain_time",
+                                    "stale_writes",      "lost_writes",
+                                    "double_grants",     "downtime.max",
+                                    "write_outage.max",  REGRESSION_FAILOVER,
+                                    "availability",      "client_availability",
+                                    "elections",         "spurious_elections",
+                                    "lost_time"};
 #define USUAL_COUNT ((unsigned) (sizeof usual / sizeof *usual))
 
 /* ---- Reading --------------------------------------------------------------------------------- */
@@ -165,6 +166,18 @@ void regression_decide(struct regression_metric *f, enum shift shift, const char
     f->reason = reason;
 }
 
+/* The median of a few failovers is never certain, and a change may well remove them all. The
+ * outages then decide. */
+static bool has_usual_failovers(const struct pairing *p)
+{
+    for (unsigned side = 0; side < SIDE_COUNT; side++) {
+        const struct table_row *row = p->rows[side];
+        if (row->lacks_samples || row->at_least || 2 * row->count <= p->variant->runs[side].count)
+            return false;
+    }
+    return true;
+}
+
 static bool judge_metric(const struct pairing *p, struct failure *failure)
 {
     const struct regression *r = p->regression;
@@ -178,7 +191,8 @@ static bool judge_metric(const struct pairing *p, struct failure *failure)
                                     "repeat the runs, or name another metric",
                                     r->request.paths[side], p->metric->name);
     }
-    if (named || has_value(p, SIDE_OLD))
+    const bool is_median = strcmp(p->metric->name, REGRESSION_FAILOVER) == 0;
+    if (named || (is_median ? has_usual_failovers(p) : has_value(p, SIDE_OLD)))
         regression_add(p->regression, p->variant, compare_metric(p));
     return true;
 }

@@ -5,12 +5,14 @@
 #define CONCLAVE_COMPARE_REGRESSION_H
 
 #include "analysis/base/junit.h"
+#include "analysis/base/phrase.h"
 #include "analysis/base/text_list.h"
 #include "analysis/variants/contenders.h"
 #include "scenarios/language/text/arena.h"
 #include "sim/metrics.h"
 
 #define REGRESSION_TOLERANCE 0.1
+#define REGRESSION_FAILOVER "failover_time.p50"
 
 enum regression_side { SIDE_OLD, SIDE_NEW, SIDE_COUNT };
 
@@ -20,6 +22,7 @@ struct regression_request {
     const char *const *metrics;
     unsigned metric_count; /* 0: safety, outages and elections */
     double tolerance;      /* a share of the old value */
+    bool is_warned;        /* --strict has found a warning about the new file */
     bool is_at_limit;      /* the limit of events allows no more runs */
     /* If the databases hold fresh runs of two files: these, and the settings of the new one. */
     const char *files[SIDE_COUNT];
@@ -159,6 +162,12 @@ bool regression_all_have(const struct regression *r, const struct regression_cha
 /* The command for a metric that has a `worst_run`. */
 const char *regression_repeat(const struct regression *r, const struct regression_variant *v,
                               const struct regression_metric *f, struct arena *arena);
+
+/* "1.12 s", "none" or "-" */
+struct phrase regression_value_text(const struct regression_metric *f, enum regression_side side);
+/* "Changed: KEY is NEW, and was OLD", and then `end`. */
+const char *regression_change_line(const struct regression_change *c, const char *end,
+                                   struct arena *arena);
 
 /* The writers keep their texts in the arena. */
 void regression_write_text(const struct regression *r, bool markdown, struct arena *arena,

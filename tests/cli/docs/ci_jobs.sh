@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# ci_jobs.sh CONCLAVE: the test of each job in ci.md judges the commit that adds the scenario, and later changes.
+# ci_jobs.sh CONCLAVE: the test of each job in ci.md judges the commit that adds a suite, and later changes.
 source "$(dirname "$0")/../../library"
 needs git
 cd "$work"
@@ -16,9 +16,11 @@ test_of failover.yml >github
 test_of .gitlab-ci.yml >gitlab
 
 commits() { # Raft's election timeout, the limit for the median failover, and more lines
-    printf '%s\n' 'duration: 10s' 'algorithm: raft' "raft: {election_timeout: $1}" 'cluster: {nodes: 3}' \
-        'faults: [{at: 4s, crash: leader}]' "objectives: [failover_time.p50 < $2]" "${@:3}" >cluster.yaml
-    git add cluster.yaml
+    mkdir -p tests
+    printf '%s\n' 'duration: 10s' 'algorithm: raft' "raft: {election_timeout: $1}" 'cluster: {nodes: 3}' 'runs: 200' >cluster.yaml
+    printf '%s\n' 'extends: ../cluster.yaml' 'faults: [{at: 4s, crash: leader}]' "objectives: [failover_time.p50 < $2]" \
+        "${@:3}" >tests/crash.yaml
+    git add cluster.yaml tests
     git -c user.name=test -c user.email=test@localhost commit -qm change
 }
 
@@ -30,16 +32,19 @@ ends() { # status, job…
         temporary=$(mktemp -d -p "$work")
         ln -s "$work/bin" "$temporary/bin"
         RUNNER_TEMP=$temporary TMPDIR=$temporary GITHUB_STEP_SUMMARY=$work/summary \
-            CI_MERGE_REQUEST_DIFF_BASE_SHA=$(git rev-parse -q --verify HEAD^ || true) \
+            CI_MERGE_REQUEST_DIFF_BASE_SHA=${base:-$(git rev-parse -q --verify HEAD^ || true)} \
             bash -e "$work/$job" >"$work/out" 2>"$work/err" || status=$?
         [ $status = "$1" ] || fail "$job: the status is $status, not $1"
-        inside regressions.xml says '<testcase'
+        [ $status = 2 ] || inside regressions.xml says '<testcase'
     done
 }
 
 git init -q first && cd first
 commits 150ms..300ms 1ms
 ends 1 github # the first commit of a repository has no parent, and no merge request
+git init -q ../good && cd ../good
+commits 150ms..300ms 9s
+ends 0 github
 
 git init -q ../later && cd ../later
 git -c user.name=test -c user.email=test@localhost commit -qm start --allow-empty
@@ -48,12 +53,23 @@ ends 1 github gitlab
 git reset -q --hard HEAD^
 commits 150ms..300ms 9s
 ends 0 github gitlab
+commits 155ms..305ms 9s
+ends 0 github gitlab # a harmless change
 commits 600ms..1200ms 9s
 ends 1 github gitlab # only the comparison fails
+inside "$work/summary" matches 'crash.yaml .*WORSE'
+
+git clone -q --depth 2 "file://$work/later" ../two && cd ../two
+ends 1 github gitlab # the depth of the job for GitHub
+git clone -q --depth 1 "file://$work/later" ../one && cd ../one
+base=$(git -C ../later rev-parse HEAD^) ends 2 github gitlab
+says 'shallow clone'
+
+cd ../later
 commits '[' 9s
 commits 150ms..300ms 9s
 ends 0 github gitlab # the repair of an invalid file
 commits '[' 9s
 commits 150ms..300ms 9s 'network: {keep_alive: 5s}'
-ends 1 github gitlab # only `check` fails, because datagrams have no keep-alive
+ends 1 github gitlab # only --strict fails, because datagrams have no keep-alive
 echo 'the jobs judge each commit'

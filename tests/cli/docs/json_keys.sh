@@ -38,6 +38,8 @@ printed compare runs.db --against runs.db
 printed sweep quickstart --seeds 1..2 "${missed[@]}" --db missed.db
 printed compare missed.db --against missed.db
 printed compare quickstart --against quickstart --runs 2 --set network.loss=1%
+mkdir new old && cp "$root/scenarios/quickstart.yaml" new/added.yaml && cp new/added.yaml old/removed.yaml
+printed compare new --against old --runs 2
 printed why quickstart --twin raft.pre_vote=true
 printed why quickstart --set network.loss=40%
 printed why quickstart --outage 1
@@ -90,7 +92,7 @@ printed check wrong.yaml quickstart
 
 "$conclave" describe json | awk '
     /^conclave / { command = $2 }
-    /^  / && command != "" { print command " " $1 }' | LC_ALL=C sort >described.sorted
+    /^  / && command != "" { print command " " $1 }' | LC_ALL=C sort -u >described.sorted
 # `review` also prints the keys of `survive`, and the list has them only once.
 sed -n 's/^survive /review /p' described.sorted >shared.txt
 grep -vxFf shared.txt printed.txt | LC_ALL=C sort -u >printed.sorted

@@ -1,0 +1,232 @@
+#define _XOPEN_SOURCE 700 /* realpath() */
+
+#include "analysis/search/against/pair.h"
+
+#include <errno.h>
+#include <limits.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "analysis/base/interrupt.h"
+#include "analysis/base/leftovers.h"
+#include "analysis/base/text.h"
+#include "analysis/run/caveats.h"
+#include "analysis/runner/sequence.h"
+#include "analysis/runner/warnings.h"
+#include "analysis/search/against/earlier.h"
+#include "analysis/verdict/checks.h"
+
+const char *pair_make_folder(struct arena *arena, struct failure *failure)
+{
+    char real[PATH_MAX];
+    const char *root = getenv("TMPDIR");
+    root = root == NULL || *root == '\0' ? "/tmp" : root;
+    int error = realpath(root, real) == NULL ? errno : 0;
+    char *folder = arena_format(arena, "%s/conclave-XXXXXX", error == 0 ? real : root);
+    interrupt_catch();
+    if (error == 0)
+        error = leftovers_make_folder(folder);
+    if (error == 0)
+        return folder;
+    failure_set(failure, "%s: cannot make a folder for the runs: %s; set TMPDIR", root,
+                strerror(error));
+    return NULL;
+}
+
+void pair_open(struct pair *p, const struct sweep_request *sweep,
+               const struct regression_request *request, const char *folder)
+{
+    static const char *const names[] = {[SIDE_OLD] = "old", [SIDE_NEW] = "new"};
+    *p = (struct pair){.request = *request};
+    p->request.set = sweep->plan.load.set;
+    for (unsigned i = 0; i < SIDE_COUNT; i++) {
+        struct sweep_request *own = &p->sides[i].request;
+        *own = *sweep;
+        own->db = p->request.paths[i] = arena_format(&p->arena, "%s/%s.db", folder, names[i]);
+        own->plan.load.path = request->files[i];
+        own->plan.shard_count = 1; /* also in an array job */
+    }
+    p->sides[SIDE_OLD].request.plan.load.set = (struct text_list){0};
+    if (sweep->plan.load.strict_warnings != NULL)
+        p->sides[SIDE_NEW].request.plan.load.strict_warnings = &p->warnings;
+}
+
+enum exit_status pair_load(struct pair *p, enum regression_side side)
+{
+    struct pair_side *own = &p->sides[side];
+    enum exit_status status = load_document(own->request.plan.load.path, &own->loaded);
+    if (status == EXIT_WELL)
+        status = plan_make(&own->request.plan, &own->loaded, &own->plan);
+    own->has_plan = status == EXIT_WELL;
+    return status;
+}
+
+void pair_close(struct pair *p)
+{
+    for (struct pair_side *side = p->sides; side < p->sides + SIDE_COUNT; side++) {
+        if (side->has_plan)
+            plan_free(&side->plan);
+        load_free(&side->loaded);
+    }
+    arena_free(&p->arena);
+}
+
+/* ---- The runs -------------------------------------------------------------------------------- */
+
+static enum exit_status begin(struct pair_side *side)
+{
+    struct sweep *s = &side->sweep;
+    side->has_sweep = true;
+    const bool is_ready
+        = sweep_begin(s, &side->request, &side->plan, side->request.db)
+          && sweep_store_plan(s, side->request.is_sequential ? SEEDS_CHOSEN : SEEDS_FIXED);
+    return is_ready ? EXIT_WELL : cli_fail_with(&s->failure);
+}
+
+static enum exit_status status_after(struct sweep *s, enum pool_end end)
+{
+    progress_end(&s->progress);
+    if (s->failure.set)
+        return cli_fail_with(&s->failure);
+    if (end == POOL_INTERRUPTED)
+        return cli_fail(EXIT_FAILED, "interrupted");
+    return end == POOL_DONE ? EXIT_WELL : cli_fail_with(&s->run_failure);
+}
+
+static enum exit_status extend(struct sweep *s, uint64_t seeds)
+{
+    s->progress = progress_begin(false);
+    return status_after(s, sweep_extend(s, seeds));
+}
+
+static enum exit_status run_alone(struct sweep *s)
+{
+    if (!s->request->is_sequential)
+        return extend(s, s->plan->seed_count);
+    s->progress = progress_begin(false);
+    return status_after(s, sweep_run_sequence(s));
+}
+
+/* A failure ends the comparison of the metrics. The objectives of a variant get runs until they are
+ * decided, or until that variant fails a check, as in a sweep. */
+static bool look(const struct regression_request *request, uint64_t seeds, enum sequence_need *need,
+                 struct failure *failure)
+{
+    struct regression r;
+    struct checks checks;
+    const struct check_rules rules = {.is_shard = true};
+    const bool good = regression_read(&r, request, failure)
+                      && checks_read(r.databases[SIDE_NEW], &r.groups[SIDE_NEW],
+                                     &r.contenders[SIDE_NEW], rules, &r.arena, &checks, failure);
+    const bool has_failed
+        = !good || r.shifts[SHIFT_WORSE] > 0 || checks.variants_with[CHECK_FAILED] > 0;
+    /* "No regression" is an expectation, too: that no rare failure is new. */
+    *need = sequence_need_of((struct sequence_state){.runs = seeds,
+                                                     .has_failed = has_failed,
+                                                     .is_undecided = r.shifts[SHIFT_UNCLEAR] > 0,
+                                                     .has_expectations = true});
+    for (uint32_t i = 0; good && i < r.variant_count; i++) {
+        const enum sequence_need own = checks_need(&checks, i, r.variants[i].runs[SIDE_NEW].count);
+        if (own > *need && (own == SEQUENCE_NEEDS_DECISION || !has_failed))
+            *need = own;
+    }
+    regression_close(&r);
+    return good;
+}
+
+/* Each file may have as many events as in a sweep of its own. */
+static enum sequence_limit limit_of(const struct sweep *old, const struct sweep *new,
+                                    uint64_t seeds, uint64_t events_max)
+{
+    const uint64_t of_old = sweep_next_events(old, seeds), of_new = sweep_next_events(new, seeds);
+    return sequence_limit_of(seeds, of_old > of_new ? of_old : of_new, events_max);
+}
+
+static enum exit_status run_both(struct pair *p)
+{
+    struct sweep *old = &p->sides[SIDE_OLD].sweep, *new = &p->sides[SIDE_NEW].sweep;
+    struct regression_request *request = &p->request;
+    const bool is_sequential = new->request->is_sequential;
+    const uint64_t most = sweep_events_max(new);
+    for (uint64_t seeds = is_sequential ? 1 : new->plan->seed_count;; seeds *= 2) {
+        enum exit_status status = extend(old, seeds);
+        if (status == EXIT_WELL)
+            status = extend(new, seeds);
+        if (status != EXIT_WELL || !is_sequential)
+            return status;
+        const enum sequence_limit limit = limit_of(old, new, seeds, most);
+        enum sequence_need need = SEQUENCE_NEEDS_DECISION;
+        request->is_at_limit = limit != SEQUENCE_GOES_ON;
+        const bool looks = seeds >= SEQUENCE_FIRST_LOOK || limit != SEQUENCE_GOES_ON;
+        if (looks && !look(request, seeds, &need, &new->failure))
+            return cli_fail_with(&new->failure);
+        if (need == SEQUENCE_NEEDS_RARE_RUNS && p->rare_runs > 0 && seeds >= p->rare_runs)
+            return EXIT_WELL;
+        if (!sequence_goes_on(need, limit, seeds, most))
+            return EXIT_WELL;
+    }
+}
+
+/* Runs cannot show a change in a part of the configuration that is not simulated. */
+static void print_notes_of_bases(const struct plan *plan)
+{
+    struct arena arena = {0};
+    const char *notes = "";
+    for (unsigned v = 0; v < plan->variant_count; v++)
+        notes
+            = caveats_join_notes(&arena, notes, caveats_of_bases(&arena, plan->scenarios[v]).notes);
+    fputs(notes, text_err());
+    arena_free(&arena);
+}
+
+enum exit_status pair_run(struct pair *p)
+{
+    struct pair_side *new = &p->sides[SIDE_NEW];
+    const bool has_old = p->sides[SIDE_OLD].has_plan;
+    enum exit_status status = EXIT_WELL;
+    warnings_report(&new->request.plan.load, &new->loaded, new->plan.scenarios,
+                    new->plan.variant_count, (struct warnings_options){0});
+    print_notes_of_bases(&new->plan);
+    p->request.is_warned = load_is_warned(&new->request.plan.load);
+    for (unsigned i = has_old ? SIDE_OLD : SIDE_NEW; status == EXIT_WELL && i < SIDE_COUNT; i++) {
+        p->sides[i].request.pool.watches_safety = has_old;
+        status = begin(&p->sides[i]);
+    }
+    if (status == EXIT_WELL)
+        status = has_old ? run_both(p) : run_alone(&new->sweep);
+    for (unsigned i = 0; i < SIDE_COUNT; i++)
+        if (p->sides[i].has_sweep)
+            sweep_end(&p->sides[i].sweep, false);
+    return status;
+}
+
+static enum exit_status compare_pair(struct pair *p, const struct against_outputs *to)
+{
+    enum exit_status status = pair_load(p, SIDE_OLD);
+    if (status == EXIT_WELL)
+        status = pair_load(p, SIDE_NEW);
+    if (status == EXIT_WELL)
+        status = pair_run(p);
+    return status == EXIT_WELL ? compare_against(&p->request, to) : status;
+}
+
+enum exit_status against_file(const struct sweep_request *sweep,
+                              const struct regression_request *request,
+                              const struct against_outputs *to)
+{
+    struct arena arena = {0};
+    struct failure failure = {0};
+    struct pair p;
+    const char *folder = pair_make_folder(&arena, &failure);
+    if (folder == NULL) {
+        arena_free(&arena);
+        return cli_fail_with(&failure);
+    }
+    earlier_allow_bases(&arena, request->files[SIDE_NEW], request->files[SIDE_OLD]);
+    pair_open(&p, sweep, request, folder);
+    const enum exit_status status = compare_pair(&p, to);
+    pair_close(&p);
+    leftovers_remove_folder(folder);
+    arena_free(&arena);
+    return status;
+}

@@ -1,0 +1,115 @@
+#!/usr/bin/env bash
+# against_suite.sh CONCLAVE: `compare --against` compares a suite with a folder, a file or a git revision.
+source "$(dirname "$0")/../../library"
+needs git
+cd "$work"
+mkdir temporary
+export TMPDIR=$work/temporary GIT_CONFIG_GLOBAL=/dev/null GIT_CEILING_DIRECTORIES=$work
+
+commit() { git add -A && git -c user.name=test -c user.email=test@localhost commit -qm "${1:-change}"; }
+base() { # Raft's election timeout, and more lines
+    printf '%s\n' 'algorithm: raft' "raft: {election_timeout: $1}" 'cluster: {nodes: 3}' 'duration: 4s' 'runs: 20' "${@:2}" >base.yaml
+}
+test_file() { # its name, and more lines
+    printf '%s\n' 'extends: ../base.yaml' 'faults: [{at: 1s..1500ms, crash: leader}]' 'expect: [split_brain == 0]' "${@:2}" >"tests/$1"
+}
+# suite STATUS 'OUTCOME/OLD …' ARGUMENT…: the tests, sorted by name, end like this.
+suite() {
+    ends_with "$1" compare "${@:3}" --json
+    local found
+    found=$(query "SELECT group_concat((value ->> 'outcome') || '/' || coalesce(value ->> 'old', ''), ' ') FROM answer, json_each(j, '\$.files')")
+    [ "$found" = "$2" ] || fail "the tests are '$found', not '$2'"
+}
+
+# ---- Folders and files ----
+mkdir -p new/tests && cd new
+base 150ms..300ms
+test_file crash.yaml
+test_file 'with loss.yaml' 'network: {loss: 1%}'
+cp -r . ../old
+suite 0 'passed/unchanged passed/unchanged' tests --against ../old/tests && is 'files[0].runs' 20
+base 200ms..400ms
+suite 1 'worse/compared worse/compared' tests/ --against ../old/tests/
+suite 1 'worse/compared' tests/crash.yaml --against ../old/tests
+suite 1 'worse/compared passed/missing' tests --against ../old/tests/crash.yaml
+ends_with 1 compare tests/crash.yaml --against ../old/tests/crash.yaml --runs 50
+cd ..
+suite 1 'worse/compared worse/compared' new/tests --against old --runs 50 # the tests have moved
+refuses 'missing.yaml' compare new/tests --against missing.yaml
+refuses 'git finds no repository' compare new/tests --against HEAD^
+
+# ---- A first commit, and revisions that do not exist ----
+mkdir -p repository/service && git init -q repository && cp -r old/. repository/service && cd repository/service
+commit
+for revision in HEAD^ HEAD~1; do suite 0 'passed/missing passed/missing' tests --against $revision; done
+suite 1 'failed/missing failed/missing' tests --against HEAD^ --set 'expect=[elections == 0]'
+for revision in HEAD^^ HEAD~2 HEAD^2 HAED^ '' 'HEAD^{tree}' ^HEAD 1111111111111111111111111111111111111111 --all; do
+    refuses 'no such revision' compare tests --against="$revision"
+done
+
+# ---- The old tests see the old base, from any folder, and the checkout stays as it is ----
+base 200ms..400ms && commit 'slower failover'
+echo '# not committed' >>base.yaml
+state() { find .. -type f -exec cksum {} + | sort; }
+before=$(state)
+ends_with 1 compare tests/ --against HEAD^ --junit "$work/result.xml"
+matches '^Changed: raft.election_timeout is 200ms..400ms, and was 150ms..300ms \(base.yaml:2\)$' \
+    '^crash.yaml +[0-9]+ ms +[0-9]+ ms +\+3[0-9] % +WORSE$' '^Result: FAILED; 2 of 2 tests got worse'
+inside "$work/result.xml" says '<testsuite name="tests/with loss.yaml"' 'WORSE: failover_time.p50'
+[ "$(state)" = "$before" ] || fail 'the repository has changed'
+ends_with 1 compare tests --against HEAD^ --format markdown && matches '^\| crash.yaml .*WORSE' '^### with loss.yaml'
+ends_with 1 compare tests --against HEAD^ --all && says 'crash.yaml: Regression'
+(cd .. && suite 1 'worse/compared' service/tests/crash.yaml --against HEAD^)
+(cd tests && GIT_DIR=$work/repository/.git suite 1 'worse/compared worse/compared' . --against HEAD^) # as in a hook
+suite 0 'passed/unchanged passed/unchanged' tests --against ':/slower'
+suite 1 'undecided/compared undecided/compared' tests --against HEAD^ --runs 3
+
+# ---- A shallow clone is no first commit ----
+git clone -q --depth 1 "file://$work/repository" "$work/shallow"
+refuses 'shallow clone' compare "$work/shallow/service/tests" --against HEAD^
+
+# ---- Harmless changes, new tests, removed tests and invalid ones ----
+base 205ms..410ms
+suite 0 'passed/compared passed/compared' tests --against HEAD && is 'files[0].runs' 256
+git checkout -q base.yaml
+test_file broken.yaml 'network: {los: 1%}' && commit
+suite 2 'wrong/ passed/unchanged passed/unchanged' tests --against HEAD^
+test_file broken.yaml && test_file added.yaml && rm 'tests/with loss.yaml'
+suite 0 'passed/missing passed/invalid passed/unchanged' tests --against HEAD && is removed '["with loss.yaml"]'
+holds "j ->> '\$.files[1].old_error' LIKE 'service/tests/broken.yaml:4: %'"
+rm tests/added.yaml tests/broken.yaml
+
+# ---- Variants ----
+test_file crash.yaml 'variants: [{name: three}, {name: five, set: {cluster.nodes: 5}}]' && commit
+test_file crash.yaml 'variants: [{name: three}]'
+suite 0 'passed/unchanged' tests --against HEAD && is removed '["crash.yaml [five]"]'
+test_file crash.yaml 'variants: [{name: three}, {name: five, set: {cluster.nodes: 5, raft.election_timeout: 400ms..800ms}}]'
+ends_with 1 compare tests --against HEAD && matches '^crash.yaml \[three\] .* PASS$' '^crash.yaml \[five\] .* WORSE$'
+
+# ---- With --strict, only the warnings of the new file count ----
+test_file crash.yaml 'network: {keep_alive: 5s}' && commit
+suite 0 'passed/unchanged' tests --against HEAD
+suite 1 'failed/unchanged' tests --against HEAD --strict
+test_file crash.yaml
+suite 0 'passed/compared' tests --against HEAD --strict
+
+# ---- The old tests see their old data, also in a submodule ----
+git init -q measured && cd measured
+printf '%s\n' 1ms 2ms >delays.txt && echo 'network: {latency: empirical(delays.txt)}' >network.yaml && commit && cd ..
+test_file crash.yaml && sed -i 's|^extends: .*|extends: [../base.yaml, ../measured/network.yaml]|' tests/crash.yaml
+commit 2>/dev/null
+suite 0 'passed/unchanged' tests --against HEAD
+printf '%s\n' 20ms 30ms >measured/delays.txt
+suite 1 'worse/compared' tests --against HEAD
+
+# ---- The median failover counts beside a longer outage, but only if most runs have a failover ----
+cd "$work"
+printf '%s\n' 'algorithm: raft' 'cluster: {nodes: 5}' 'duration: 20s' \
+    'faults: [{at: 2s, for: 1s, crash: leader}, {at: 4s, for: 1s, crash: leader}, {at: 6s, for: 10s, crash: [n1, n2, n3]}]' >masked.yaml
+ends_with 1 compare masked.yaml --against masked.yaml --set raft.election_timeout=200ms..400ms --runs 50
+says '1 got worse' 'failover_time.p50 went from'
+printf '%s\n' 'algorithm: raft' 'cluster: {nodes: 3}' 'duration: 5s' 'faults: [{at: 3s, for: 400ms, pause: leader}]' >pause.yaml
+ends_with 0 compare pause.yaml --against pause.yaml --set raft.election_timeout=600ms..800ms --runs 50 --tolerance 300%
+
+[ -z "$(ls -A temporary)" ] || fail "temporary files are left: $(ls -A temporary)"
+echo 'suites are compared with their earlier versions'
