@@ -13,10 +13,12 @@ static const struct cli_option option_playground
 
 static enum exit_status status_of(const struct report *r)
 {
+    if (database_is_observed(r->database)) /* logs have no goals */
+        return EXIT_WELL;
     struct arena arena = {0};
     struct junit tests = {.arena = &arena};
     const enum exit_status status
-        = test_cases_add_groups(r->database, &r->groups, r->checks, r->sums, &tests, r->failure)
+        = test_cases_read(r->database, &r->groups, (struct check_rules){0}, &tests, r->failure)
               ? test_cases_status(&tests)
               : cli_fail_with(r->failure);
     arena_free(&arena);

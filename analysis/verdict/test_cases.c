@@ -85,6 +85,7 @@ void test_cases_add(struct junit *tests, const struct checks *checks, uint32_t v
         c.failure = "an invariant was violated";
     }
     junit_add(tests, c);
+    bool has_failure = c.failure != NULL; /* then a step that no run reached is no second one */
     for (size_t i = 0; i < ledger->goal_count; i++) {
         const struct checked_goal *goal = &v->goals[i];
         c = case_of(ledger, texts, goal->text);
@@ -96,7 +97,8 @@ void test_cases_add(struct junit *tests, const struct checks *checks, uint32_t v
             c.failure = "no run showed it";
         else if (!checks->rules.is_shard)
             c.skipped = goal->skipped;
-        c.is_undecided = goal->is_untested;
+        has_failure |= c.failure != NULL;
+        c.is_undecided = goal->is_untested && !(goal->kind == EXPECTED_STEP && has_failure);
         junit_add(tests, c);
     }
     if (are_gaps_last)
