@@ -53,15 +53,15 @@ static bool is_scenario(const char *path)
     return strchr(path, '.') == NULL ? access(path, F_OK) != 0 : file_name_is_yaml(path);
 }
 
-/* Whether --against has a folder or a git revision. A file that is missing is no revision. */
-static bool is_folder_or_revision(const char *old)
+/* A scenario that is missing is no revision. */
+static bool is_folder_or_revision(const char *name)
 {
-    if (access(old, F_OK) == 0)
-        return file_name_is_folder(old);
-    char *shipped = load_find_shipped(old);
+    if (access(name, F_OK) == 0)
+        return file_name_is_folder(name);
+    char *shipped = load_find_shipped(name);
     const bool is_shipped = shipped != NULL;
     free(shipped);
-    return !is_shipped && !file_name_is_yaml(old) && strcmp(old, "-") != 0;
+    return !is_shipped && !file_name_is_yaml(name) && strcmp(name, "-") != 0;
 }
 
 static bool has_suite(const struct cli *cli)
@@ -69,7 +69,7 @@ static bool has_suite(const struct cli *cli)
     const char *new = cli->arguments[0], *old = cli_text(cli, &option_against);
     if (old == NULL)
         return false;
-    if (file_name_is_folder(new))
+    if (is_folder_or_revision(new)) /* also a misspelt folder */
         return file_name_is_yaml(old) || is_folder_or_revision(old);
     return file_name_is_yaml(new) && is_folder_or_revision(old);
 }

@@ -156,6 +156,7 @@ bool earlier_find(struct arena *arena, const struct load_request *load, const ch
     const char *folder
         = file_name_is_folder(new) ? new : arena_format(arena, "%s.", bases_folder_of(arena, new));
     if (access(against, F_OK) == 0) {
+        earlier_allow_bases(arena, new, against);
         if (!match(arena, new, against, suite, failure))
             return false;
         for (const struct test_versions *t = suite->tests; t < suite->tests + suite->count; t++)

@@ -36,6 +36,7 @@ ends_with 1 compare tests/crash.yaml --against ../old/tests/crash.yaml --runs 50
 cd ..
 suite 1 'worse/compared worse/compared' new/tests --against old --runs 50 # the tests have moved
 refuses 'missing.yaml' compare new/tests --against missing.yaml
+refuses 'new/test: No such file' compare new/test --against HEAD^
 refuses 'git finds no repository' compare new/tests --against HEAD^
 
 # ---- A first commit, and revisions that do not exist ----
