@@ -139,12 +139,16 @@ static struct wanted_runs runs_of(const struct plan *plan)
     return most;
 }
 
-/* A comparison may need more runs than the test asks for, but not to look for rare failures. */
+/* A comparison may need more runs than the test asks for, but not to look for rare failures. That
+ * search is for changes, so an unchanged test without `runs` has one seed, as with `run`. */
 static void take_runs(struct trial *t)
 {
-    const struct wanted_runs runs = runs_of(&t->pair.sides[SIDE_NEW].plan);
-    if (!runs_are_wanted(runs))
+    const struct plan *new = &t->pair.sides[SIDE_NEW].plan;
+    struct wanted_runs runs = runs_of(new);
+    if (!runs_are_wanted(runs) && t->outcome.old != OLD_UNCHANGED)
         return;
+    if (!runs_are_wanted(runs))
+        runs = (struct wanted_runs){.first_seed = new->scenarios[0]->seed, .count = 1};
     const bool is_fixed = !runs.is_auto && t->outcome.old != OLD_DIFFERS;
     t->pair.rare_runs = runs.count;
     for (struct pair_side *s = t->pair.sides; s < t->pair.sides + SIDE_COUNT; s++) {

@@ -79,6 +79,9 @@ test_file broken.yaml && test_file added.yaml && rm 'tests/with loss.yaml'
 suite 0 'passed/missing passed/invalid passed/unchanged' tests --against HEAD && is removed '["with loss.yaml"]'
 holds "j ->> '\$.files[1].old_error' LIKE 'service/tests/broken.yaml:4: %'"
 rm tests/added.yaml tests/broken.yaml
+sed -i '/^runs/d' base.yaml && commit && sed 's/split_brain/elections/' tests/crash.yaml >tests/added.yaml
+suite 1 'failed/missing passed/unchanged' tests --against HEAD && is 'files[0].runs' 256 && is 'files[1].runs' 1
+rm tests/added.yaml && base 200ms..400ms
 
 # ---- Variants ----
 test_file crash.yaml 'variants: [{name: three}, {name: five, set: {cluster.nodes: 5}}]' && commit
