@@ -119,6 +119,6 @@ done
 cp "$root/tests/data/databases/0.1.0/runs.db" first.db
 ends_with 0 merge copy.db first.db
 for db in first.db copy.db; do
-    ends_with 0 compare $db --json
+    ends_with 1 compare $db --json
     holds "json_extract(j, '\$[0].metric') = 'failover_time.mean'"
 done

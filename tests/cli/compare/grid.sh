@@ -67,12 +67,12 @@ ends_with 1 run suite/a.yaml
 matches '^FAIL  availability < 1%' '^Result: FAILED'
 ends_with 1 run suite/b.yaml --set objectives=[] --max-events 10
 matches '^FAIL  The run ended early' '^Result: FAILED'
-ends_with 1 run suite --strict
+ends_with 1 run suite
 matches '^Result: FAILED; 2 files failed' '^Next: conclave why suite/a.yaml'
-ends_with 1 run suite/b.yaml suite/a.yaml --strict
+ends_with 1 run suite/b.yaml suite/a.yaml --runs 2
 matches '^suite/b.yaml .* FAIL$' '^  UNDECIDED +availability < 1%'
 
 # A skipped expectation has the reason that the user can act on.
-ends_with 0 run loss.yaml --set duration=1m --set 'workload={interval: 20s, guard: auto}' --set 'faults=[{at: 21s, crash: leader}]' \
+ends_with 1 run loss.yaml --set duration=1m --set 'workload={interval: 20s, guard: auto}' --set 'faults=[{at: 21s, crash: leader}]' \
     --set 'expect=[write_outage.max < 100ms]'
 matches 'SKIP .*`workload.interval` exceeds the limit'

@@ -48,7 +48,7 @@ figure runs_with_open_outage reason NULL
 # A longer outage that ends within the run is left to the metrics that the user chose.
 write two.yaml 'algorithm: raft' 'failure_timeout: 1s' 'cluster: {nodes: 3}' 'duration: 60s' \
     'faults: [{at: 10s, for: 10s, crash: all}, {at: 58s..59s, every: 1h, crash: leader}]'
-against 0 two.yaml two.yaml 100 --set faults.0.for=15s --metric safety_violations
+against 1 two.yaml two.yaml 100 --set faults.0.for=15s --metric safety_violations
 against 1 two.yaml two.yaml 100 --set faults.0.for=15s --metric downtime.max
 against 0 late.yaml late.yaml 100 "$longer=30s" --set duration=4m --metric safety_violations
 figure runs_with_open_outage new 0

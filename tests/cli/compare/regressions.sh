@@ -35,15 +35,16 @@ alarms=0
 for block in {1..20}; do
     sweep "a$block" "${block}00..${block}29"
     sweep "b$block" "${block}50..${block}79"
-    "$conclave" compare "a$block.db" --against "b$block.db" --tolerance 0% >out || alarms=$((alarms + 1))
+    "$conclave" compare "a$block.db" --against "b$block.db" --tolerance 0% >out 2>err || [ $? = 1 ] || fail "compare has failed"
+    ! grep -q WORSE out || alarms=$((alarms + 1))
 done
 [ "$alarms" -le 2 ] || fail "$alarms false alarms in 20 comparisons"
 
 # One run shows nothing, and the answer says so.
 sweep one 1
 sweep one-slow 1 "${slow[@]}"
-compare 0 one-slow one --junit result.xml; matches '^Cannot tell'; says '--runs auto'
-grep -q '<skipped' result.xml || fail "JUnit takes an unclear figure for a pass"
+compare 1 one-slow one --junit result.xml; matches '^Cannot tell'; says '--runs auto'
+grep -q '<failure' result.xml || fail "JUnit takes an unclear figure for a pass"
 
 # Outages are worse than none.
 sweep calm 1..50 --set 'faults=[]'
@@ -53,7 +54,7 @@ compare 1 old calm --metric downtime.p99
 sweep dead 1..50 --set network.loss=100%
 compare 1 dead old; matches 'no run has a usable leader'; omits '^  better'
 compare 1 dead old --metric elections; omits '^  better'
-compare 0 old dead; matches 'better +runs_without_leader'
+compare 1 old dead; matches 'better +runs_without_leader'
 sweep stopped 1..50 --max-events 100
 compare 1 stopped old --metric elections; matches 'runs end early'; omits '^  better'
 
@@ -86,7 +87,7 @@ ends_with 0,1 "${quickstart[@]}" --db now-slow.db --set raft.election_timeout=2s
 for version in 0.1.0 0.2.0; do
     cp "$released/$version/sweep.db" "$version.db"
     compare 0 now "$version"; matches 'Different versions'
-    compare 1 now-slow "$version" --metric downtime.max --strict; matches 'cannot tell .* 182 ms'
+    compare 1 now-slow "$version" --metric downtime.max; matches 'cannot tell .* 182 ms'
     compare 2 now "$version" --metric lost_time; matches 'did not measure'
     ends_with 0 compare "$version.db" --all; omits '^lost_time'
 done

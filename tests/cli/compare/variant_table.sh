@@ -22,7 +22,7 @@ ends_with 1 sweep "${four[@]}" "${median[@]}" --resume --json && is passed 0
 of_sweep=$(json 'variants[0].objectives')
 ends_with 1 compare s.db --json --metric failover_time.p50 && is '[0].variants[0].objectives' "$of_sweep"
 is '[0].variants[0].objectives[0].estimate' "$(json '[0].variants[0].estimate')"
-ends_with 0 compare s.db --variant raft.election_timeout=300ms..400ms --strict
+ends_with 0 compare s.db --variant raft.election_timeout=300ms..400ms
 ends_with 1 report s.db -o page.html
 inside page.html matches '<p class="lead">2 of 4 variants meet all objectives' '>700ms..1s</th>.* ms FAIL</mark>'
 
@@ -32,58 +32,57 @@ ends_with 0 merge merged.db s.shard0.db s.shard1.db
 ends_with 1 compare merged.db --junit merged.xml && failures_are merged.xml 2
 cmp -s out of_sweep || fail "sweep has another answer" out of_sweep
 
-# ---- Too few runs fail only --strict, and not in a shard ----
+# ---- Too few runs fail a sweep, but not a shard ----
 few=(s.yaml --runs 6 --set 'objectives=[failover_time.p99 < 2s]')
-ends_with 0 sweep "${few[@]}" --db few.db && says 'too few runs'
-ends_with 1 sweep "${few[@]}" --db few.db --resume --strict --quiet --junit few.xml && says 'too few runs'
+ends_with 1 sweep "${few[@]}" --db few.db && says 'too few runs'
+ends_with 1 sweep "${few[@]}" --db few.db --resume --quiet --junit few.xml && says 'too few runs'
 failures_are few.xml 1
-ends_with 0 sweep "${few[@]}" --db shard.db --shard 0/2 --strict --junit few.xml && failures_are few.xml 0
-ends_with 0 compare few.db && says 'The runs cannot tell whether the cluster meets all objectives.'
-ends_with 1 compare few.db --strict
-ends_with 1 report few.db --strict -o page.html
+ends_with 0 sweep "${few[@]}" --db shard.db --shard 0/2 --junit few.xml && failures_are few.xml 0
+ends_with 1 compare few.db && says 'The runs cannot tell whether the cluster meets all objectives.'
+ends_with 1 report few.db -o page.html
 
 # ---- A variant that fails is never the best ----
 slow=("${four[@]}" --set 'expect=[startup_time > 500ms]' --db slow.db)
 ends_with 1 sweep "${slow[@]}" && matches '^  150ms..300ms +FAIL [0-9]+/20 '
 eval "ends_with 1 $(sed -n 's/^First failed run: conclave //p' out)"
 ends_with 1 sweep "${slow[@]}" --resume --json && is choice raft.election_timeout=700ms..1s
-ends_with 0 compare slow.db --metric downtime.total && says 'is lowest with raft.election_timeout=700ms..1s'
-ends_with 0 compare slow.db --prefer downtime.total && says 'raft.election_timeout=700ms..1s does best, but'
+ends_with 1 compare slow.db --metric downtime.total && says 'is lowest with raft.election_timeout=700ms..1s'
+ends_with 1 compare slow.db --prefer downtime.total && says 'raft.election_timeout=700ms..1s does best, but'
 ends_with 1 sweep "${four[@]}" --set 'expect=[elections == 0]' --db none.db --json && is choice ''
-refuses 'or runs with `objectives:`' compare slow.db --junit slow.xml
+ends_with 1 compare slow.db --junit slow.xml && failures_are slow.xml 3
 
-# ---- With --strict, stored runs fail for the same reasons as their sweep ----
+# ---- Stored runs fail for the same reasons as their sweep ----
 strictly() { # FAILURES OPTION…
     local status=$(($1 > 0))
     rm -f strict.db
-    ends_with $status sweep s.yaml --runs 3 --db strict.db --strict --junit strict.xml --set 'objectives=[availability > 1%]' "${@:2}"
+    ends_with $status sweep s.yaml --runs 3 --db strict.db --junit strict.xml --set 'objectives=[availability > 1%]' "${@:2}"
     failures_are strict.xml "$1"
-    ends_with $status compare strict.db --strict --json --junit strict.xml && failures_are strict.xml "$1"
-    ends_with 0 compare strict.db
+    ends_with $status compare strict.db --json --junit strict.xml && failures_are strict.xml "$1"
+    ends_with $status compare strict.db
 }
 strictly 0 --set 'expect=[elections > 0]'
 strictly 1 --set 'expect=[elections == 0]'
 strictly 1 --set 'expect=[stale_writes == 0]'
 strictly 1 --set 'expect=[sometimes: elections > 99]'
 strictly 1 --set faults.0.at=1ms --set faults.0.wait_for_leader=false
-ends_with 1 report strict.db --strict -o page.html && says 'had no target'
+ends_with 1 report strict.db -o page.html && says 'had no target'
 
 # ---- An incomplete sweep has no winner ----
 ends_with 0 sweep "${four[@]}" --db cut.db && says 'none is clearly best' && omits 'includes the start'
 ends_with 0 compare cut.db --format markdown --metric availability && says 'Availability includes the start.'
-ends_with 0 compare cut.db --strict --format markdown --metric downtime.total && omits 'includes the start'
+ends_with 0 compare cut.db --format markdown --metric downtime.total && omits 'includes the start'
 sqlite3 cut.db 'UPDATE sweep SET variants = 5'
-ends_with 0 compare cut.db && says 'The sweep is incomplete' 'lacks 20 of 100' && omits 'clearly best'
-ends_with 1 compare cut.db --strict --format csv && says 'The sweep is incomplete'
-ends_with 1 report cut.db --strict -o page.html && inside page.html says '<p class="lead">The sweep is incomplete'
+ends_with 1 compare cut.db && says 'The sweep is incomplete' 'lacks 20 of 100' && omits 'clearly best'
+ends_with 1 compare cut.db --format csv && says 'The sweep is incomplete'
+ends_with 1 report cut.db -o page.html && inside page.html says '<p class="lead">The sweep is incomplete'
 
 # ---- Any number of metrics fits ----
-ends_with 0 compare slow.db --metric={failover_time,downtime,election_time}.{mean,p50,p99} --metric leader_changes
+ends_with 1 compare slow.db --metric={failover_time,downtime,election_time}.{mean,p50,p99} --metric leader_changes
 says 'leader' 'failover_time.mean is lowest'
 
 # ---- A variant that failed is best in nothing ----
 ends_with 1 sweep s.yaml --runs 10 --vary raft.election_timeout=150ms..300ms,2s..3s --set 'expect=[downtime.max > 1s]' --db failed.db
-ends_with 0 report failed.db -o failed.html
+ends_with 1 report failed.db -o failed.html
 inside failed.html matches '>2s..3s</th>.*<i>worst'
 inside failed.html omits '>150ms..300ms</th>.*<i>best'
 
@@ -91,7 +90,7 @@ inside failed.html omits '>150ms..300ms</th>.*<i>best'
 ends_with 1 sweep s.yaml --runs 2 --vary raft.heartbeat_interval=2ms,50ms --vary cluster.nodes=3,5 --max-events 8000 --db early.db
 matches '^  2ms, 3 nodes( +-)+ +2/2$' '^  50ms, 3 nodes +[0-9.]+ ms '
 says 'No values from 4 runs that ended early, the first at 3.' 'of its messages were AppendEntries'
-ends_with 0 compare early.db --metric availability --format csv && matches '=2ms.*",2,2,,,,' '=50ms.*",2,0,,2,0\.9'
+ends_with 1 compare early.db --metric availability --format csv && matches '=2ms.*",2,2,,,,' '=50ms.*",2,0,,2,0\.9'
 ends_with 1 sweep s.yaml --seeds 1..2 --vary raft.heartbeat_interval=2ms,50ms --max-events 8000 --until 'availability ± 1%' --db json.db --json
 is 'variants[0].metrics.availability' '' && is 'until.variants[0].value' '' && matches '"availability": 0\.9'
 ends_with 0 plot early.db --kind heatmap --metric availability --csv - && matches '^[12],[12],,,,0,.*"2ms"'

@@ -92,8 +92,8 @@ ends_with 0 list metrics --all --json
 metrics=$(query "SELECT group_concat(value ->> 'name') FROM answer, json_each(j, '\$.metrics')")
 
 # Prints each metric's number of runs and estimate in each variant.
-estimates_in() { # FILE
-    ends_with 0 compare "$1" --metric "$metrics" --json
+estimates_in() { # FILE; its runs may have failed
+    ends_with 0,1 compare "$1" --metric "$metrics" --json
     query "SELECT m.value ->> 'metric', v.value ->> 'runs', v.value ->> 'samples', v.value ->> 'estimate'
         FROM answer, json_each(j) AS m, json_each(m.value, '\$.variants') AS v"
 }
@@ -153,5 +153,5 @@ done
 ends_with 0 run spellings.db 1 --json
 is 'expectations[0].text' 'leader_changes == 1' && is 'expectations[3].text' 'effective_split_brain_time < 1s'
 refuses leader_changes run spellings.db 1 --set 'expect=[leader_moves == 1]'
-ends_with 0 compare "$samples/0.14.0/objectives.db" --strict --json
+ends_with 0 compare "$samples/0.14.0/objectives.db" --json
 holds "(SELECT group_concat(value ->> 'verdict') FROM json_each(j, '\$[0].variants[0].objectives')) = 'passed,passed'"

@@ -39,7 +39,7 @@ rm -r far
 ends_with 0 merge merged.db 0.db 1.db
 omits warning
 for file in replaced.db merged.db; do
-    ends_with 1 compare $file --strict --json
+    ends_with 1 compare $file --json
     has_objective "$expected"
     ends_with 0 replay $file "$(sqlite3 $file 'SELECT max(id) FROM run')"
 done
@@ -51,13 +51,13 @@ ends_with 0 replay again.db 1
 lose_algorithm replaced.db
 make_old merged.db
 for file in replaced.db merged.db; do
-    ends_with 1 compare $file --strict --json
+    ends_with 1 compare $file --json
     has_objective "$expected"
 done
 ends_with 1 replay merged.db 1
 says 'beside the database'
 make_old replaced.db
-ends_with 1 compare replaced.db --strict --json
+ends_with 1 compare replaced.db --json
 has_objective not_tested
 
 # ---- With `draw`, --set counts, and each run has its own `settle` ----
@@ -76,8 +76,8 @@ ends_with 1 sweep binding.yaml --runs 10
 cp binding.db deleted.db
 for change in true make_old lose_algorithm; do
     $change binding.db
-    ends_with 1 compare binding.db --strict
-    ends_with 0 compare binding.db --strict --variant lenient
+    ends_with 1 compare binding.db
+    ends_with 0 compare binding.db --variant lenient
 done
 gives deleted.db 'DELETE FROM run; SELECT run_id FROM conclave_summary' ''
 

@@ -6,7 +6,7 @@ cd "$work"
 ends() { # KEYS SECONDS: when the faults ended
     echo "{algorithm: raft, cluster: {nodes: 3}, duration: 9s, $1}" >s.yaml
     rm -f s.db
-    in_full 0 run s.yaml --db s.db --strict
+    in_full 0 run s.yaml --db s.db --set 'expect=[messages > 0]'
     found=$(sqlite3 s.db 'SELECT end_ns / 1000000000 FROM fault ORDER BY begin_ns' | xargs)
     [ "$found" = "$2" ] || fail "$1: the faults ended at $found"
 }

@@ -6,7 +6,7 @@ printf 'algorithm: raft\ncluster: {nodes: 3}\nduration: 60s\nnetwork: {transport
 printf 'system: etcd\ncluster: {nodes: 3}\nduration: 60s\n' >etcd.yaml
 
 passes() { # FILE EXPECTATION FAULTS
-    ends_with 0 run "$1" --runs 5 --strict --set "expect=[$2]" --set "faults=[$3]"
+    ends_with 0 run "$1" --runs 5 --set "expect=[$2]" --set "faults=[$3]"
 }
 
 # Without acknowledgements, the leader cannot keep sending to a follower.

@@ -28,7 +28,7 @@ refuses network check calm.yaml --set algorithm=bully --set cluster.overrides.n1
 for name in raft2 paxos flock; do
     scenario s.yaml "$name: {timeout: 1s}"
     warns $name s.yaml --set algorithm=bully
-    ends_with 0 run s.yaml --set algorithm=bully --strict
+    ends_with 0 run s.yaml --set algorithm=bully
 done
 refuses rfat check calm.yaml --set algorithm=raft --set cluster.overrides.n1.rfat.pre_vote=true
 scenario s.yaml 'raft: {pre_vote: true}'

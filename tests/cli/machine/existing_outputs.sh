@@ -40,7 +40,7 @@ junit no xml run s.yaml --junit
 junit no xml run s.yaml failing.yaml --junit
 junit no xml check s.yaml --junit
 junit no xml sweep s.yaml --runs 2 --db sweep.db --replace --junit
-junit no xml compare sweep.db --strict --junit
+junit no xml compare sweep.db --junit
 junit no xml compare sweep.db --against sweep.db --junit
 junit no xml fuzz s.yaml --runs 2 --junit
 trace no txt run s.yaml --trace

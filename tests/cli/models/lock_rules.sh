@@ -26,7 +26,8 @@ fails_over 'stored_as: volatile_key' "$restart" 9s 10.6s
 
 # ---- Only a key depends on the store's wall clock, and on its disk for a renewal ----
 for fault in '{at: 32s, clock_jump: store, by: 1m}' '{at: 30s, for: 20s, disk_stall: store}'; do
-    gives 'stored_as: session' "$fault" 'elections == 0' --set disk.sync=1ms
+    ends_with 0,1 run lock.yaml --runs 20 --set lock.stored_as=session --set "faults=[$fault]" --set 'expect=[elections == 0]' --set disk.sync=1ms --json
+    is 'scenarios[0].expectations[0].passed_runs' 20 # the stall meets no write, which gives status 1
     gives 'stored_as: key' "$fault" 'elections > 0' --set disk.sync=1ms
 done
 

@@ -1,17 +1,17 @@
 #!/usr/bin/env bash
-# extends_deployed.sh CONCLAVE: a test uses the configuration that is deployed, or fails --strict.
+# extends_deployed.sh CONCLAVE: a test uses the configuration that is deployed, or fails.
 # shellcheck disable=SC2016 # Compose fills the variables in
 source "$(dirname "$0")/../../library"
 cd "$work"
 write() { mkdir -p "$(dirname "$1")" && printf '%s\n' "${@:2}" >"$1"; }
 test_of() { write test.yaml "extends: $1" 'duration: 4m' 'faults: [{at: 70s..80s, crash: leader}]' 'expect: [failover_time.max < 25s]' "${@:2}"; }
-passes() { ends_with 0 run test.yaml --strict; }
+passes() { ends_with 0 run test.yaml; }
 is_slow() {
     ends_with 1 run test.yaml --json
     is untested.configuration ''
 }
 is_unread() { # TEXT…
-    ends_with 1 run test.yaml --strict --json && omits sesame
+    ends_with 1 run test.yaml --json && omits sesame
     json untested.configuration >note
     inside note says "$@"
 }
@@ -24,7 +24,7 @@ for container in 'name: m, image: op' 'name: m'; do
     manifest base.yaml "name: m, image: op, command: [op], args: [$slow]"
     manifest prod.yaml "$container, args: [--leader-elect]" && passes
     manifest prod.yaml "$container, command: [other]" && is_slow
-    manifest prod.yaml "$container, args: []" && ends_with 1,2 run test.yaml --strict --set expect=null
+    manifest prod.yaml "$container, args: []" && ends_with 1,2 run test.yaml --set expect=null
     manifest base.yaml "name: m, image: op, command: [op, $slow], args: [--v=1]"
     manifest prod.yaml "$container, args: [--leader-elect-retry-period=3s]" && is_slow
     manifest prod.yaml "$container, command: [op, --leader-elect]" && passes
@@ -136,7 +136,7 @@ pod() { # name, state, members
         "spec: {containers: [{name: etcd, image: etcd, command: [etcd, --name=$1, ${2:+--initial-cluster-state=$2,} '--initial-cluster=$3']}]}"
 }
 joined() { pod a '' "${members%%,*}" && pod b existing "${members%,*}" && pod c existing "$members"; }
-is_lone() { ends_with 1,2 run test.yaml --strict && says a.yaml:3; }
+is_lone() { ends_with 1,2 run test.yaml && says a.yaml:3; }
 for base in pods '[pods/c.yaml, pods/b.yaml, pods/a.yaml]'; do
     test_of "$base"
     joined && passes
@@ -164,8 +164,8 @@ write z/compose.yaml services: "$(for i in 1 2 3; do
 done)"
 override() { write z/prod.yaml services: "  z3: {environment: {$1}}"; }
 test_of '[z/compose.yaml, z/prod.yaml]'
-for list in '' server.3=z3:2888:3888; do override "ZOO_SERVERS: '$list'" && ends_with 1,2 run test.yaml --strict && says prod.yaml:2; done
-override 'ZOO_MY_ID: 2' && ends_with 1,2 run test.yaml --strict && says prod.yaml:2
+for list in '' server.3=z3:2888:3888; do override "ZOO_SERVERS: '$list'" && ends_with 1,2 run test.yaml && says prod.yaml:2; done
+override 'ZOO_MY_ID: 2' && ends_with 1,2 run test.yaml && says prod.yaml:2
 override 'ZOO_MY_ID: 3' && passes
 sed -i '/z3: /s/{image/{profiles: [ha], image/' z/compose.yaml && is_unread z/compose.yaml:4
 sed -i 's/{image/{profiles: [ha], image/' z/compose.yaml && passes
@@ -211,10 +211,10 @@ for i in 1 2; do
         'vrrp_instance web {' 'virtual_router_id 7' "priority 1${i}0" 'track_script { alive }' '}'
 done
 ends_with 0 import lb -o imported.yaml && inside imported.yaml says 'unhealthy: leader'
-ends_with 0 run imported.yaml --strict
+ends_with 0 run imported.yaml
 write tests/script.yaml 'extends: ../lb' 'duration: 2m' 'faults: [{at: 50s..60s, unhealthy: leader}]' 'expect: [downtime.max < 10s]'
-ends_with 0 run tests/ --strict
+ends_with 0 run tests/
 ends_with 0 check tests/ --strict
 sed -i 's/priority 120/priority 160/' lb/2.conf && ends_with 1 check tests/ --strict
-sed -i 's/priority 160/priority 120/; /track_script/d' lb/*.conf && ends_with 1 run tests/ --strict
+sed -i 's/priority 160/priority 120/; /track_script/d' lb/*.conf && ends_with 1 run tests/
 ends_with 0 import lb && omits unhealthy

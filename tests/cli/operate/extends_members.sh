@@ -6,10 +6,10 @@ write() { mkdir -p "$(dirname "$1")" && printf '%s\n' "${@:2}" >"$1"; }
 test_of() { # BASES LONGEST-FAILOVER [LINE…]
     write test.yaml "extends: [$1]" 'duration: 4m' 'faults: [{at: 1m, crash: leader}]' "expect: [failover_time.max < $2]" "${@:3}"
 }
-passes() { test_of "$@" && ends_with 0 run test.yaml --strict; }
+passes() { test_of "$@" && ends_with 0 run test.yaml; }
 fails() { test_of "$@" && ends_with 1 run test.yaml --runs 2; }
 asks() { # BASES NAME-FOR-IGNORE
-    test_of "$1" 2m && ends_with 1 run test.yaml --strict
+    test_of "$1" 2m && ends_with 1 run test.yaml
     passes "$1" 2m "configuration: {ignore: [$2]}"
 }
 run_alike() { # BASES…
@@ -31,7 +31,7 @@ zoo west/zoo.cfg 2000 && zoo north/zoo.cfg 9000 && zoo east/zoo.cfg 9000
 cp -r west z && cp -r north y && cp -r east x && write z/myid 1 && write y/myid 2 && write x/myid 3
 run_alike a.cfg,b.cfg,c.cfg b.cfg,a.cfg,c.cfg c.cfg,b.cfg,a.cfg east,west,north x,y,z west,north north,west
 
-# ---- They are layers unless each member has one, and --strict asks if that matters ----
+# ---- They are layers unless each member has one, and the test asks if that matters ----
 fails a.cfg,b.cfg 30s
 passes b.cfg,a.cfg 30s 'configuration: {ignore: [layered_files]}'
 asks a.cfg,b.cfg layered_files

@@ -29,7 +29,7 @@ member a a 9000 && member b b 8000 && member c c 1100 && member newer a 1700
 is_like_import a.yml b.yml c.yml
 merged '[a.yml, b.yml, c.yml]' && says 9000 8000 1100
 merged '[a.yml, b.yml, newer.yml]' && says 1700 8000 && omits 9000
-ends_with 0 run test.yaml --strict --set duration=30s
+ends_with 0 run test.yaml --set duration=30s
 write all.yml 'election-timeout: 2500' 'heartbeat-interval: 125'
 merged '[a.yml, b.yml, all.yml]' && says 2500 && omits '9000|8000'
 merged '[all.yml, a.yml, b.yml]' && says 9000 8000 125 && omits 2500

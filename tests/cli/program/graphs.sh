@@ -5,7 +5,7 @@ source "$(dirname "$0")/library"
 printf 'duration: 2s\ncluster: {nodes: 8}\nalgorithm: bully\nnetwork: {latency: 1ms}\n' >one.yaml
 # elects PROGRAM NODES LEADER EXPECTATIONS [OPTION…]: the run meets the expectations, and all nodes follow this leader.
 elects() {
-    ends_with 0 run one.yaml --program "$1" --strict --set "cluster.nodes=$2" --set "expect=[$4]" \
+    ends_with 0 run one.yaml --program "$1" --set "cluster.nodes=$2" --set "expect=[$4]" \
         --set "steps=[{wait: 1s}, {check: all.leader == $3}]" "${@:5}"
 }
 unruly=(--set network.latency=1ms..9ms --set network.duplicate=20% --seeds 1..3)
@@ -41,7 +41,7 @@ elects 'python3 franklin.py' 8 n1 '' --set "$worst" "${unruly[@]}"
 
 # ---- The modified Bully takes 3n - 3 messages if the highest node is down ----
 for n in 3 8 20; do
-    ends_with 0 run one.yaml --program 'python3 modified_bully.py' --strict --set cluster.nodes=$n --set campaigns=manual \
+    ends_with 0 run one.yaml --program 'python3 modified_bully.py' --set cluster.nodes=$n --set campaigns=manual \
         --set cluster.priorities=shuffled --set 'faults=[{at: 0s, crash: highest}, {at: 1ms, campaign: lowest}]' \
         --set "expect=[election_messages == $((3 * n - 3)), convergence_time == 52ms]"
 done
@@ -80,9 +80,9 @@ cp square.txt sized
 printf '%s\n' 'algorithm: echo' 'duration: 1s' 'network: {topology: adjacency(square.txt)}' 'expect: [election_messages < 1]' >sized/fails.yaml
 sed 's/< 1/> 1/' sized/fails.yaml >sized/passes.yaml
 ends_with 1 run sized
-ends_with 0 run sized/passes.yaml --strict && says 'n4 leads (70'
+ends_with 0 run sized/passes.yaml && says 'n4 leads (70'
 { cat sized/passes.yaml && echo 'cluster:'; } >sized/emptied.yaml
-ends_with 0 run sized/emptied.yaml --strict
+ends_with 0 run sized/emptied.yaml
 ends_with 0 sweep count-echo --vary 'network.topology=adjacency(square.txt),edges(triangle.txt)' --runs 1 --db sizes.db
 says 'note: square.txt' 'note: triangle.txt'
 [ "$(sqlite3 sizes.db 'SELECT nodes FROM run ORDER BY id' | xargs)" = '4 3' ] || fail "the files do not give the sizes"
@@ -146,7 +146,7 @@ sed 's/int(self.id\[1:\])/(& + 3) % 8/g' blind.py >wrong.py
 sed 's/int(self.id\[1:\])/-&/g' blind.py >lowest.py
 descending=(--set cluster.priorities=descending --set settle=2s)
 ends_with 0 run one.yaml "${descending[@]}" --program 'python3 reads.py' && omits 'cannot read'
-ends_with 0 run one.yaml "${descending[@]}" --program 'python3 blind.py' --strict && says 'cannot read the priorities'
+ends_with 0 run one.yaml "${descending[@]}" --program 'python3 blind.py' && says 'cannot read the priorities'
 ends_with 0 run one.yaml "${descending[@]}" --program 'python3 lowest.py'
 ends_with 0 check one.yaml "${descending[@]}" --program 'python3 blind.py' --strict
 ends_with 0 check one.yaml --set cluster.priorities=ascending --program 'python3 blind.py' && omits 'cannot read'
@@ -167,7 +167,7 @@ liveness_is partial_graph --set settle=4s --set network.topology=ring --set heal
 # ---- Without terms, a node counts as a follower even if it follows before the win ----
 sed 's/self.send(self.best, "Grant", None)/[self.send(node, "Coordinator", self.best) for node in self.nodes]/
      s/self.accept(sender)/self.accept(body)/' modified_bully.py >announces.py
-ends_with 0 run one.yaml --program 'python3 announces.py' --strict --set campaigns=manual --db early.db \
+ends_with 0 run one.yaml --program 'python3 announces.py' --set campaigns=manual --db early.db \
     --set 'faults=[{at: 1ms, campaign: n1}, {at: 1s, crash: leader}, {at: 1001ms, campaign: n1}]' \
     --set 'expect=[agreement_time > 51ms, agreement_time < 53ms]'
 [ "$(sqlite3 early.db 'SELECT count(recognized_ns) FROM election')" = 2 ] || fail "an election was not recognized"

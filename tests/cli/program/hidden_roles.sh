@@ -14,7 +14,7 @@ printf 'duration: 40s\ncluster: {nodes: 3}\nalgorithm: trial\nfaults: [{at: 5s, 
 
 builds 's/if (next != role)/if (next != role \&\& role != LEADER)/' 'leads: "leader {term}"' "$steps_down"
 fuzzes 0 && says 'no line says that it stepped down' Inconclusive 'has neither ${nodes}'
-in_full 1 run isolate.yaml --program trial.yaml --strict && says 'The log seems to hide a step-down' 'not measured, because'
+in_full 1 run isolate.yaml --program trial.yaml --set 'expect=[elections < 99]' && says 'The log seems to hide a step-down' 'not measured, because'
 sed -i /steps_down/d trial.yaml
 in_full 0 run isolate.yaml --program trial.yaml --db hidden.db && says 'not measured, because' && omits 'could commit'
 ends_with 0 report hidden.db --program trial.yaml -o hidden.html && inside hidden.html says 'not measured, because'

@@ -21,7 +21,7 @@ holds "j ->> '\$.metrics.safety_violations' > 0"
 ends_with 0 run wipe.yaml --seed 1 --set 'expect=[safety_violations == 0]' --set 'faults=[{at: 2s, crash: n1}]'
 
 # ---- Many runs, also when they are read back ----
-ends_with 0 run wipe.yaml --runs 5 --json --strict
+ends_with 0 run wipe.yaml --runs 5 --json
 has runs 5 && has first_seed 1
 line=$(row text | tail -1) numbers=$(row excused)
 tells() { # STATUS ARGUMENT…
@@ -31,7 +31,7 @@ tells() { # STATUS ARGUMENT…
     inside tests.xml says "$line"
 }
 cp wipe.yaml again.yaml
-tells 0 run wipe.yaml --runs 5 --strict
+tells 0 run wipe.yaml --runs 5
 tells 0 run wipe.yaml --runs 5 --quiet
 tells 0 run wipe.yaml again.yaml --runs 5
 tells 1 run wipe.yaml --runs 5 --set 'expect=[elections == 0]'
@@ -40,7 +40,7 @@ tells 0 sweep wipe.yaml --runs 5 --db quiet.db --quiet --set 'expect=[]'
 tells 0 sweep wipe.yaml --runs 5 --db s.db
 tells 0 sweep wipe.yaml --runs 5 --db s.db --resume --quiet
 ends_with 0 merge merged.db s.db
-tells 0 compare merged.db --strict
+tells 0 compare merged.db
 ends_with 0 sweep wipe.yaml --runs 5 --db s.db --resume --json
 [ "$(row excused)" = "$numbers" ] || fail 'the stored runs give other numbers'
 ends_with 0 compare merged.db --json

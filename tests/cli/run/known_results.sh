@@ -8,7 +8,7 @@ for file in *.yaml; do
 done
 
 # ---- A leader that nobody replaced leaves a shorter limit undecided ----
-ends_with 1 run stop-after-partition.yaml --strict --set 'expect=[failover_time.max < 6s]' \
+ends_with 1 run stop-after-partition.yaml --set 'expect=[failover_time.max < 6s]' \
     --set 'faults=[{at: 10s..12s, stop: leader}, {at: 30s, for: 8s, pause: leader}]'
 says 'nobody replaced it'
 

@@ -66,16 +66,17 @@ ends_with 0,1 run suite/b --variant large && omits 'Only the base'
 # ---- Only runs that met a goal, or had no problem, end with PASS ----
 printf '%s\n' 'duration: 20s' 'algorithm: raft' 'cluster: {nodes: 3}' 'faults: [{at: 1s, crash: [n1, n2]}]' >down.yaml
 ends_with 0 run down.yaml --runs 3 && says 'Result: NO EXPECTATIONS, but' && omits PASS
-ends_with 0 run down.yaml --runs 3 --set 'expect=[split_brain == 0]' && says 'Result: PASSED, but'
+ends_with 1 run down.yaml --runs 3 --set 'expect=[split_brain == 0]' && says 'not everything was tested'
 ends_with 0 run down.yaml --runs 3 --set 'faults=[]' && matches '^Result: NO EXPECTATIONS$'
 
-# ---- In a suite, a file without expectations is no PASS, but its status stays ----
+# ---- In a suite, a file without expectations is no PASS, and fails only with --strict ----
 mkdir bare
 printf '%s\n' 'algorithm: raft' 'cluster: {nodes: 3}' 'duration: 2s' >bare/none.yaml
-ends_with 0 run bare --strict && matches 'none.yaml .* NO EXPECTATIONS$' '^Result: NO EXPECTATIONS' && omits PASS
+ends_with 0 run bare && matches 'none.yaml .* NO EXPECTATIONS$' '^Result: NO EXPECTATIONS' && omits PASS && says 'has no goal'
+ends_with 1 run bare --strict
 ends_with 0 check bare && omits 'NO EXPECTATIONS'
 ends_with 0 run bare --json && is 'scenarios[0].outcome' passed
 { cat bare/none.yaml && echo 'expect: [split_brain == 0]'; } >bare/one.yaml
 ends_with 0 run bare && matches '^Result: PASSED; 1 file passed, 1 without expectations'
-ends_with 0 run quickstart --runs 2 --set 'objectives=[failover_time.p99 < 2s]' && says 'Result: UNDECIDED'
+ends_with 1 run quickstart --runs 2 --set 'objectives=[failover_time.p99 < 2s]' && says 'an objective is undecided'
 ends_with 2 run down.yaml --runs atuo && says 'a whole number or `auto`'

@@ -18,7 +18,7 @@ ends_with 0 run slow.yaml --seed 55 --db one.db --set 'expect=[split_brain == 1,
 
 # At any latency, only an overlap of at most a round trip is forgiven.
 for latency in 1ms 200ms 100ms..200ms; do
-    ends_with 0 run slow.yaml --runs 100 --strict --set network.latency=$latency --db $latency.db --set 'expect=[sometimes: split_brain > 0]'
+    ends_with 0 run slow.yaml --runs 100 --set network.latency=$latency --db $latency.db --set 'expect=[sometimes: split_brain > 0]'
     one_way=${latency#*..}
     sqlite3 $latency.db >too_long "
         SELECT seed, min(a.end_ns, b.end_ns) - max(a.begin_ns, b.begin_ns) AS overlap_ns
@@ -34,7 +34,7 @@ ends_with 0 run slow.yaml --set network.loss=0 --set 'faults=[{at: 60s, for: 6s,
 # A takeover on a healthy network is no split brain, nor is an overlap that a guard makes harmless.
 grep -v failure_timeout slow.yaml >healthy.yaml
 for algorithm in bully vrrp; do
-    ends_with 0 run healthy.yaml --runs 10 --strict --set algorithm=$algorithm --set 'network={latency: 2ms, loss: 0}' --set faults.0.for=30s \
+    ends_with 0 run healthy.yaml --runs 10 --set algorithm=$algorithm --set 'network={latency: 2ms, loss: 0}' --set faults.0.for=30s \
         --set 'expect=[split_brain == 0, sometimes: effective_split_brain_time > 0]'
 done
 # Nor is a needless takeover that the master's first answer ends.

@@ -21,7 +21,7 @@ steps:
   - check: leaders == 1
 END
 
-ends_with 0 run story.yaml --set raft.pre_vote=true --strict
+ends_with 0 run story.yaml --set raft.pre_vote=true
 says 'PASS  9 steps'
 
 ends_with 1 run story.yaml --quiet --junit run.xml --db run.db
@@ -41,7 +41,7 @@ ends_with 1 sweep story.yaml --seeds 1..5 --vary raft.pre_vote=false,true --db s
 says 'A step failed in 5 of 10 runs'
 omits 'Choose' 'FAIL +step 9'
 inside sweep.xml says 'tests="20"' 'failures="1"'
-ends_with 0 compare sweep.db
+ends_with 1 compare sweep.db
 omits 'Choose'
 ends_with 0 hunt story.yaml --seeds 1..5 --for 'failed_steps > 0'
 ends_with 1 hunt story.yaml --seeds 1..5 --for 'failed_steps > 0' --set raft.pre_vote=true
@@ -70,8 +70,8 @@ says 'step 8 FAILED'
 
 # A story that ends without a leader has left nothing untested, also for a reader of its database.
 echo '{cluster: {nodes: 3}, algorithm: raft, steps: [isolate: all, {check: leaders == 0, for: 1s}]}' >down.yaml
-ends_with 0 sweep down.yaml --seeds 1..2 --strict --db down.db
-ends_with 0 sweep down.yaml --seeds 1..2 --strict --db down.db --resume
+ends_with 0 sweep down.yaml --seeds 1..2 --db down.db
+ends_with 0 sweep down.yaml --seeds 1..2 --db down.db --resume
 
 for command in tune survive review; do
     refuses 'steps' "$command" story.yaml

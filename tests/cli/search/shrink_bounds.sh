@@ -8,7 +8,7 @@ tests() {
     printf '%s\n' "${@:2}" >s.yaml
     ends_with 0 shrink s.yaml --for "$1" --as-test -o t.yaml --quiet
 }
-passes_with() { ends_with 0 run t.yaml --quiet --strict "${@/#/--set=}"; }
+passes_with() { ends_with 0 run t.yaml --quiet "${@/#/--set=}"; }
 fails_with() { ends_with 1 run t.yaml --quiet "${@/#/--set=}"; }
 
 # ---- A timeout that only outlasts the partition fails. A fix that costs downtime passes ----

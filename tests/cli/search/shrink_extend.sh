@@ -11,7 +11,7 @@ copies() {
     ends_with 1 run t.yaml --quiet
 }
 extends() { copies "$@" --extend && inside t.yaml matches '^extends: s.yaml$'; }
-passes_with() { ends_with 0 run t.yaml --quiet --strict "${@/#/--set=}"; }
+passes_with() { ends_with 0 run t.yaml --quiet "${@/#/--set=}"; }
 fails_with() { ends_with 1 run t.yaml --quiet "${@/#/--set=}"; }
 is_copy() { head -n 1 "$1" | grep -q '^# This test is a copy' || fail 'the first comment does not call it a copy' "$1"; }
 
@@ -64,7 +64,7 @@ fails_with $fix && matches 'FAIL +startup_time < 500ms'
 write s.yaml 'algorithm: raft' 'cluster: {nodes: 3}' 'duration: 5s' 'faults: [{at: 2s, for: 1s, crash: all}]' 'expect: [elections >= 1, startup_time < 1s]'
 copies 'downtime.total > 900ms'
 inside t.yaml matches '^#.*`elections >= 1` demands a problem' '^  - startup_time < 1s'
-ends_with 0 run t.yaml --quiet --set 'faults=[]'
+ends_with 1 run t.yaml --quiet --set 'faults=[]' && says 'SKIP  failover_time.max' && omits violated
 
 # ---- If only the added crash breaks a limit, the test has no crash ----
 isolated=('algorithm: raft' 'cluster: {nodes: 3}' 'duration: 8s' 'faults: [{at: 3s, for: 1s, isolate: follower}]')
@@ -107,7 +107,7 @@ ends_with 0 shrink s.yaml --for 'elections > 0' --as-test --extend --quiet -o - 
 ends_with 0 shrink s.yaml --for 'elections > 0' --as-test --extend --quiet -o tests/t.yaml
 ends_with 1 run t.yaml --quiet && ends_with 1 run tests/t.yaml --quiet
 sed -i 's/150ms..300ms/1s..2s/' base.yaml
-ends_with 0 run t.yaml tests/t.yaml s.yaml --quiet --strict
+ends_with 0 run t.yaml tests/t.yaml s.yaml --quiet
 rm t.yaml
 
 # ---- A shipped scenario is extended by its name ----

@@ -11,7 +11,7 @@ with() {
     for group in "${@:3}"; do
         options=()
         for setting in $group; do options+=(--set "$setting"); done
-        ends_with "$1" run "$2" --quiet --strict "${options[@]}"
+        ends_with "$1" run "$2" --quiet "${options[@]}"
     done
 }
 # tests CONDITION [OPTION…]: writes t.yaml for s.yaml, which fails as it is.
@@ -61,7 +61,7 @@ write goals.yaml 'extends: s.yaml' 'expect: [storms == 0]'
 ends_with 0 shrink s.yaml --for 'elections > 0' --as-test -o tests/linked.yaml --quiet
 ends_with 1 run tests/linked.yaml --quiet && inside tests/linked.yaml omits 'needs the file'
 sed -i 's/150ms..300ms/1s..1500ms/' common/base.yaml
-ends_with 0 run tests/linked.yaml --quiet --strict
+ends_with 0 run tests/linked.yaml --quiet
 # A base with goals of its own is merged.
 write more.yaml 'extends: goals.yaml'
 ends_with 0 shrink more.yaml --set "$timeout=150ms..300ms" --for 'elections > 0' --as-test -o tests/merged.yaml --quiet

@@ -23,7 +23,7 @@ write 'workload: {warm_up: 100s}' 'faults: [{at: 10s, for: 30s, isolate: followe
 ends_with 0 shrink work.yaml --set duration=4m --seed 1 --for 'spurious_elections > 0' --as-test --twin raft.pre_vote=true --quiet -o test.yaml
 inside test.yaml matches 'at: 1[4-9][0-9]s\.\.1[4-9][0-9]s, for: 1[1-9][0-9]s, crash: leader'
 ends_with 1 run test.yaml
-ends_with 0 run test.yaml --set raft.pre_vote=true --strict
+ends_with 0 run test.yaml --set raft.pre_vote=true
 
 # `fuzz` keeps a warm-up without `interval`, and does not claim to have checked writes that nobody made.
 write 'workload: {warm_up: 10h}'

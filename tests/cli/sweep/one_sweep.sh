@@ -71,11 +71,11 @@ ends_with 0 run crash.yaml --db planless.db
 ends_with 0 sweep crash.yaml --runs 4 --shard 1/2 --db odd.db
 ends_with 1 merge before.db planless.db odd.db
 ends_with 1 merge after.db odd.db planless.db
-ends_with 1 compare after.db --strict
+ends_with 1 compare after.db
 ends_with 0 sweep two.yaml --runs 4 --db whole.db
 ends_with 0 sweep two.yaml --runs 4 --shard 0/2 --db half.db
 for pair in half:whole whole:half; do
-    ends_with 1 compare ${pair%:*}.db --against ${pair#*:}.db --strict --json
+    ends_with 1 compare ${pair%:*}.db --against ${pair#*:}.db --json
     holds "j ->> 'verdict' LIKE 'The sweep is incomplete%'"
 done
 ends_with 0 plot half.db -o half.gp && says 'lacks 4 of 8' && inside half.gp says 'The sweep is incomplete'
@@ -86,7 +86,7 @@ done
 cp part.db filled.db
 for seed in 4 99; do
     ends_with 0 run two.yaml --variant a --seed $seed --db filled.db
-    ends_with 1 compare filled.db --strict
+    ends_with 1 compare filled.db
 done
 # --replace must not hide that a shard is missing, or that it has not stored a run yet.
 ends_with 2 sweep two.yaml --runs 1 --variant a --shard 0/2 --db half.db --replace
@@ -94,7 +94,7 @@ sqlite3 half.db 'DELETE FROM run'
 ends_with 2 sweep two.yaml --runs 4 --variant a --shard 0/2 --db half.db --replace
 ends_with 0 sweep two.yaml --runs 4 --variant a --variant 'a, b' --shard 0/2 --db half.db --replace
 ends_with 0 sweep two.yaml --runs 4 --variant 'a, b' --db part.db --replace
-ends_with 0 compare part.db --strict
+ends_with 0 compare part.db
 
 # So does one with --until, up to its end.
 "$conclave" sweep crash.yaml --runs 1000000 --until 'failover_time.p99 ± 0.001%' --jobs 1 --db until.db >out 2>err &
@@ -102,9 +102,9 @@ while kill -0 $! && [ "$(sqlite3 -readonly until.db 'SELECT 1 FROM run LIMIT 1' 
 kill -TERM $!
 wait $! && fail "the sweep was not interrupted"
 says --replace && omits --resume
-ends_with 1 compare until.db --strict && says 'The sweep is incomplete'
+ends_with 1 compare until.db && says 'The sweep is incomplete'
 ends_with 0 sweep crash.yaml --runs 1000 --until 'failover_time.p50 ± 50%' --db until.db --replace
-ends_with 0 compare until.db --strict
+ends_with 0 compare until.db
 
 # ---- --causes --resume stores the causes of the earlier runs, too ----
 sed 's/pause: leader/loss: 90%/' crash.yaml >loss.yaml

@@ -46,19 +46,20 @@ printf '%s\n' 'duration: 3s' 'algorithm: raft' 'cluster: {nodes: 3}' 'faults: [{
     'objectives: [failover_time.p50 < 1s]' >mine.yaml
 for command in sweep run; do
     ends_with 0 $command mine.yaml --runs auto --db $command.db
-    ends_with 0 merge $command-copy.db $command.db && matches 'PASS +failover_time.p50'
+    ends_with 0 merge $command-copy.db $command.db && ends_with 0 compare $command-copy.db --all && says PASS
     [ "$(sqlite3 $command.db .dump | sha256sum)" = "$(sqlite3 $command-copy.db .dump | sha256sum)" ] || fail "merge changed the runs of $command"
 done
 ends_with 0 sweep mine.yaml --runs 300 --shard 299/300 --db fixed.db
 refuses 'without --runs auto' merge mixed.db sweep.db fixed.db
 sqlite3 sweep.db 'UPDATE sweep SET shards = -1'
 ends_with 1 merge growing.db sweep.db && says '--resume'
-ends_with 1 compare growing.db --strict
+ends_with 1 compare growing.db
 
 # No shard judges an objective. merge prints the verdict, and keeps its status.
 sed 's/< 1s/< 10ms/' mine.yaml >unmet.yaml
 for i in 0 1; do ends_with 0 sweep unmet.yaml --runs 20 --shard $i/2 --db unmet$i.db; done
-ends_with 0 merge unmet.db unmet0.db unmet1.db && matches 'FAIL +failover_time.p50 < 10ms' && says 'conclave compare unmet.db --strict'
+ends_with 0 merge unmet.db unmet0.db unmet1.db && says 'conclave compare unmet.db'
+ends_with 1 compare unmet.db && says 'failover_time.p50 < 10ms'
 ends_with 0 merge quiet.db unmet0.db unmet1.db --quiet && omits .
 ends_with 1 merge half.db unmet0.db && omits 'failover_time'
 

@@ -43,7 +43,7 @@ stops_after() {
 # ends_at SEEDS DB: --resume gives the result of one sweep with these seeds.
 ends_at() {
     ends_with 0 "${both[@]}" --runs "$1" --db "$2" --resume --causes
-    ends_with 0 compare "$2" --strict
+    ends_with 0 compare "$2"
     rm -f once.db copy.db
     ends_with 0 "${both[@]}" --runs "$1" --db once.db
     same_runs "$2" once.db
@@ -79,7 +79,7 @@ ends_with 0 "${both[@]}" --runs 3 --variant b --replace
 rows a.db 'id, trace_hash' "variant = 'a'" | cmp - kept || fail "the other file's runs have changed"
 ends_with 0 "${both[@]}" --runs 3 --db edited.db
 same_runs a.db edited.db
-ends_with 0 compare a.db --strict
+ends_with 0 compare a.db
 ends_with 0 "${both[@]}" --runs 5 --variant b --resume
 refuses 'did you mean `b`' "${both[@]}" --variant b.yaml
 refuses 'such as `a`' "${both[@]}" --variant nothing
@@ -135,7 +135,7 @@ done
 cp a.db killed.db.1.part
 ends_with 0 merge killed.db large.db
 [ "$(echo killed.db*)" = 'killed.db killed.db.1.part' ] || fail "not only the unfinished file is gone"
-ends_with 0 compare killed.db --strict
+ends_with 0 compare killed.db
 
 for blocks in 20 400; do
     (

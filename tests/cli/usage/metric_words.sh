@@ -20,7 +20,7 @@ ends_with 0 list metrics --all
 says leader_overlap_time spurious_elections failover_time.p99
 
 # ---- A metric has one name. An old name is an error that gives the new one ----
-ends_with 0 run pause.yaml --strict --set 'expect=[leader_changes == 1, spurious_elections == 0]'
+ends_with 0 run pause.yaml --set 'expect=[leader_changes == 1, spurious_elections == 0]'
 ends_with 0 sweep pause.yaml --seeds 1..3 --vary raft.election_timeout=150ms..300ms,1500ms..1600ms --db pause.db
 for pair in leader_moves:leader_changes needless_elections:spurious_elections split_brain_events:leader_overlaps \
     split_brain_time:leader_overlap_time; do
@@ -72,7 +72,7 @@ is '[0].variants[0].estimate' '' && is '[1].variants[0].samples' 3
 ends_with 0 compare pause.db --prefer write_outage.p50 && says 'cannot be ranked' 'n/a'
 cp pause.db earlier.db
 ends_with 0 compare pause.db --against earlier.db --metric write_outage.p50 && says 'lack the samples'
-ends_with 1 compare pause.db --against earlier.db --metric write_outage.p50 --strict
+ends_with 1 compare pause.db --against earlier.db --metric write_outage.p50
 
 # ---- A note is no warning ----
 for metric in 'election_time.max < 1s' 'failover_time.p99 < 1s'; do

@@ -21,14 +21,14 @@ refuses 'only `objectives:`' check s.yaml --set 'expect=[elections < 1/d]'
 # ---- Verdicts ----
 judges() { # VERDICT OBJECTIVE RUNS [OPTION…]
     local status=0
-    [ "$1" != failed ] || status=1
+    [ "$1" = passed ] || status=1
     scenario "$2"
     ends_with $status run s.yaml --runs "${@:3}" --json && is 'scenarios[0].objectives[0].verdict' "$1"
 }
 judges too_few_runs 'failover_time.p99 < 1.9s' 365
-in_full 1 run s.yaml --runs 365 --strict --junit r.xml && says '365 samples; needs up to 366 runs: use --runs auto' '--seeds 1..365 --strict'
+in_full 1 run s.yaml --runs 365 --junit r.xml && says '365 samples; needs up to 366 runs: use --runs auto' '--seeds 1..365'
 inside r.xml says 'objective: failover_time.p99 &lt; 1.9s' '<failure'
-judges passed 'failover_time.p99 < 1.9s' 366 --strict
+judges passed 'failover_time.p99 < 1.9s' 366
 judges failed 'failover_time.p50 < 100ms' 30 && is 'scenarios[0].failed_runs' 0
 ends_with 1 run s.yaml quickstart --runs 30 --quiet && matches 'FAIL +failover_time.p50'
 judges passed 'not (100ms > failover_time.p50 or availability < 50%)' 30
@@ -45,9 +45,9 @@ judges too_few_runs 'downtime.total < 60ms' 50 --set 'faults=[]'
 # What cannot fail is not tested.
 judges not_tested 'availability >= 0%' 5
 judges not_tested 'stale_writes < 1/s' 5 --db constant.db
-ends_with 1 compare constant.db --strict && says 'is always 0 without a `workload`'
+ends_with 1 compare constant.db && says 'is always 0 without a `workload`'
 judges passed 'stale_writes < 1/s' 5 --set workload.interval=100ms --db writes.db
-ends_with 0 compare writes.db --strict
+ends_with 0 compare writes.db
 
 # An open failover counts only beyond the limit, or if the cluster stays down.
 stays_down=(--set cluster.nodes=2)
@@ -69,17 +69,17 @@ judges not_tested 'failover_time.p50 < 1s' 3 --set 'faults=[]'
 ends_with 0,1 run s.yaml --runs 30 --max-events 150 && matches 'not tested: .* ended early'
 
 # ---- A single run ----
-ends_with 0 run s.yaml --junit r.xml && matches '^UNDECIDED +failover_time.p50' 'too few runs' && inside r.xml says '<skipped'
-ends_with 1 run s.yaml --strict --json && is passed 0 && is 'objectives[0].samples' 1
-ends_with 1 run s.yaml --set network.loss=100% --quiet && says '1 of 1 run never had a leader'
+ends_with 0 run s.yaml --seed 1 --junit r.xml && matches '^UNDECIDED +failover_time.p50' 'too few runs' && inside r.xml says '<skipped'
+ends_with 0 run s.yaml --seed 1 --json && is passed 1 && is 'objectives[0].samples' 1
+ends_with 1 run s.yaml --seed 1 --set network.loss=100% --quiet && says '1 of 1 run never had a leader'
 echo 'no database' >junk.db
 refuses junk.db run s.yaml --db junk.db --trace - && inside out omits .
 
 # ---- What only all runs together leave untested is no failure of the last one ----
 scenario ''
-ends_with 1 run s.yaml --runs 20 --strict --set 'expect=[sometimes: storms > 0]' --json
-says 'held in none of 20 runs' && is 'scenarios[0].failed_runs' 0
-ends_with 1 run s.yaml --runs 5 --strict --set 'faults=[{when: any votes, chance: 0.01%, crash: it}]' --json && is 'scenarios[0].failed_runs' 0
+ends_with 1 run s.yaml --runs 20 --set 'expect=[sometimes: storms > 0]' --json
+says '"outcome": "failed"' && is 'scenarios[0].failed_runs' 0
+ends_with 1 run s.yaml --runs 5 --set 'faults=[{when: any votes, chance: 0.01%, crash: it}]' --set 'expect=[messages > 0]' --json && is 'scenarios[0].failed_runs' 0
 
 # ---- `compare --against` has the percentiles of `compare` ----
 ends_with 0 sweep s.yaml --runs 1000 --db old.db --set raft.election_timeout=200ms..400ms
@@ -91,7 +91,7 @@ ends_with 1 compare new.db --against old.db --metric failover_time.p99 --json
 is 'variants[0].figures[#-1].result' worse && is 'variants[0].figures[#-1].new' "$p99"
 ends_with 0 compare old.db --against old.db --metric failover_time.p99 && matches '^  same'
 ends_with 0 compare few.db --against few.db --metric failover_time.p99 && matches '^  same'
-ends_with 0 compare few.db --against old.db --metric failover_time.p99 && matches '^  cannot tell'
+ends_with 1 compare few.db --against old.db --metric failover_time.p99 && matches '^  cannot tell'
 
 # ---- `tune` leaves settings that fail an objective ----
 scenario 'failover_time.p50 < 150ms'

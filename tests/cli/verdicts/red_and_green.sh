@@ -18,31 +18,31 @@ ends_with 1 hunt never.yaml --runs 100 --for 'elections > 0' --json && holds "j 
 
 # ---- An outage at the end of a run is compared with the limit ----
 write open.yaml "${raft[@]}" 'duration: 4s' 'faults: [{every: 900ms..1200ms, for: 500ms, crash: leader}]' 'expect: [downtime.max < 2s]'
-ends_with 0 run open.yaml --runs 40 --strict --junit r.xml && inside r.xml omits '<failure'
-ends_with 0 sweep open.yaml --runs 40 --strict --json --junit r.xml && inside r.xml omits '<failure'
+ends_with 0 run open.yaml --runs 40 --junit r.xml && inside r.xml omits '<failure'
+ends_with 0 sweep open.yaml --runs 40 --json --junit r.xml && inside r.xml omits '<failure'
 holds "j ->> '\$.expectations[0].passed_runs' = 40 AND j ->> '\$.variants[0].untested.recovered' > 0"
-ends_with 0 sweep open.yaml --runs 40 --strict --quiet --resume
-ends_with 0 compare open.db --strict
+ends_with 0 sweep open.yaml --runs 40 --quiet --resume
+ends_with 0 compare open.db
 # No quorum is up at the end, but it returns in time.
 write lost.yaml "${raft[@]}" 'duration: 4s' 'expect: [downtime.max < 2s]' \
     'faults: [{at: 1s, for: 1s, crash: all}, {every: 3800ms..4200ms, for: 1s, crash: majority}]'
-ends_with 0 run lost.yaml --runs 40
-ends_with 0 sweep lost.yaml --runs 40
-ends_with 1 compare lost.db --strict && says 'did not happen' # in half of the runs
+ends_with 1 run lost.yaml --runs 40 && matches '^PASS +downtime.max' && says 'did not happen'
+ends_with 1 sweep lost.yaml --runs 40 && matches '^PASS +downtime.max' && says 'did not happen'
+ends_with 1 compare lost.db && says 'did not happen' # in half of the runs
 ends_with 1 run lost.yaml --runs 40 --set faults.1.for=3s && says 'quorum lost'
-ends_with 0 run lost.yaml --runs 40 --set 'faults.1={every: 3800ms..4200ms, for: 1s, crash: leader}'
+ends_with 1 run lost.yaml --runs 40 --set 'faults.1={every: 3800ms..4200ms, for: 1s, crash: leader}' && matches '^PASS +downtime.max' && says 'did not happen'
 # Here a quorum is up, but the outage would last far longer than those that ended.
 write long.yaml "${raft[@]}" 'duration: 10s' 'workload: {interval: 50ms, timeout: 200ms, guard: auto}' 'expect: [write_outage.max < 4s]' \
     'faults: [{at: 1s, for: 2s, crash: all}, {at: 9s, disk_stall: all}]' 'draw: {faults.1.for: [60ms, 10s]}'
 ends_with 1 run long.yaml --runs 10
 ends_with 1 sweep long.yaml --runs 10
-ends_with 1 compare long.db --strict
+ends_with 1 compare long.db
 ends_with 1 run long.yaml --runs auto
 # A long fault that does no harm changes nothing.
 ends_with 0 run lost.yaml --runs 40 \
     --set 'faults=[{every: 900ms..1200ms, for: 500ms, crash: leader}, {at: 100ms, for: 1h, latency: 2ms}]'
 # No finished outage is longer than these, but they keep the limit.
-ends_with 0 run lost.yaml --runs 40 --set 'faults=[{every: 3950ms..4050ms, crash: leader}]'
+ends_with 1 run lost.yaml --runs 40 --set 'faults=[{every: 3950ms..4050ms, crash: leader}]' && matches '^PASS +downtime.max' && says 'did not happen'
 
 # ---- `uptime` leaves out the start and `settle` ----
 write calm.yaml "${raft[@]}" 'duration: 4s' 'settle: 2s'
@@ -64,12 +64,12 @@ mkdir far
 write far/times.txt 1ms 2ms
 write far/budget.yaml "${raft[@]}" 'duration: 4s' 'network: {latency: empirical(times.txt)}' \
     'faults: [{at: 2s, for: 10ms, pause: leader}]' 'objectives: [downtime.total < 10s/10m]'
-ends_with 1 run far/budget.yaml --runs 20 --strict
-ends_with 1 sweep far/budget.yaml --runs 20 --strict
+ends_with 1 run far/budget.yaml --runs 20
+ends_with 1 sweep far/budget.yaml --runs 20
 
 # ---- A gain never fails a test ----
 write short.yaml "${raft[@]}" 'duration: 2s' 'faults: [{at: 1s, crash: leader}]'
-ends_with 0 compare short.yaml --against short.yaml --set duration=4s --runs 20 --strict --metric availability --json
+ends_with 0 compare short.yaml --against short.yaml --set duration=4s --runs 20 --metric availability --json
 is 'variants[0].figures[0].result' not_compared
 
 # ---- A red test says what failed, by how much, and why, once ----
@@ -77,7 +77,7 @@ mkdir tests
 write lease.yaml 'algorithm: lease' 'lease: {lease_duration: 60s}' 'cluster: {nodes: 2}' 'network: {transport: datagram}'
 write tests/crash.yaml 'extends: ../lease.yaml' 'runs: 5' 'duration: 2m' 'faults: [{at: 20s..30s, crash: leader}]' \
     'expect: [elections > 0 and failover_time.max < 25s]'
-ends_with 1 run tests --strict --json && is 'scenarios[0].failed_goals[0].metric' failover_time.max
+ends_with 1 run tests --json && is 'scenarios[0].failed_goals[0].metric' failover_time.max
 holds "j ->> '\$.scenarios[0].failed_goals[0].cause' LIKE '%lease_duration%lease.yaml:2%'"
 seed=$(json 'scenarios[0].failed_goals[0].seed')
 ends_with 1 hunt tests/crash.yaml --runs 5 --for 'failover_time.max > 1h' --json && is nearest.seed "$seed"
@@ -98,10 +98,10 @@ write storm.yaml 'algorithm: raft' 'raft: {election_timeout: 150ms..160ms}' 'clu
 ends_with 1 run storm.yaml --runs 2 --json
 holds "j ->> '\$.scenarios[0].failed_goals[0].cause' LIKE '%faults.1%'"
 # The failed goal comes before the remark that its outage lasted to the end.
-ends_with 1 run tests --strict --set cluster.nodes=1 --junit r.xml
+ends_with 1 run tests --set cluster.nodes=1 --junit r.xml
 [[ $(grep -m1 '<failure' r.xml) == *failover_time.max* ]] || fail 'the goal is not the first failure'
 # An objective that lacks runs because another goal has failed is no second failure.
-ends_with 1 run tests --runs auto --strict --set 'objectives=[failover_time.p99 < 5m]' --junit r.xml && inside r.xml says 'failures="1"'
+ends_with 1 run tests --runs auto --set 'objectives=[failover_time.p99 < 5m]' --junit r.xml && inside r.xml says 'failures="1"'
 
 # ---- A green test hides nothing ----
 write split.yaml 'algorithm: bully' 'cluster: {nodes: 3}' 'duration: 3s' 'faults: [{at: 1s..1500ms, for: 1s, isolate: leader}]' 'expect: [storms == 0]'

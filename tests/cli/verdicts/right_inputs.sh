@@ -11,7 +11,7 @@ crash='{at: 5s..6s, for: 3s, crash: leader}'
 # The run has 60 elections per hour, each with an outage of about 0.2 s.
 while read -r status expectation; do
     scenario "faults: [$crash]" "expect: ['$expectation']"
-    ends_with "$status" run s.yaml --strict
+    ends_with "$status" run s.yaml
     [ "$status" = 2 ] || { ends_with 0 check s.yaml --strict && says 'computed as written'; }
 done <<'END'
 1 elections_per_hour * downtime.mean / 3600 < 0.1%
@@ -56,7 +56,7 @@ ends_with 1 run old.db 1 && says 'cannot be repeated'
 while read -r status target; do
     scenario 'workload: {interval: 1s, guard: quorum}' 'expect: [write_outage.max < 5s]' \
         "faults: [{at: 5s..6s, for: 5s, isolate: leader}, {at: 20.2s, for: 100ms, pause: $target}]"
-    ends_with "$status" run s.yaml --strict --runs 10
+    ends_with "$status" run s.yaml --runs 10
 done <<'END'
 0 follower
 0 [follower, follower]

@@ -7,12 +7,12 @@ write() { printf '%s\n' "${@:2}" >"$1"; }
 # ---- Options that show more do not test less. Seed 1 passes, but half of the others fail. ----
 write runs.yaml 'system: etcd' 'etcd: {election-timeout: 700}' 'cluster: {nodes: 3}' 'runs: 20' 'duration: 20s' \
     'faults: [{at: 8s..10s, for: 800ms, pause: leader}]' 'expect: [elections_without_crash == 0]'
-ends_with 1 run runs.yaml --strict --all --json && is 'scenarios[0].runs' 20
-ends_with 0 run runs.yaml --strict --all --seed 1
+ends_with 1 run runs.yaml --all --json && is 'scenarios[0].runs' 20
+ends_with 0 run runs.yaml --all --seed 1
 ends_with 0 run runs.yaml --trace t.txt && says '--seed'
-ends_with 1 run runs.yaml --trace t.txt --strict --junit r.xml --json && is runs_dropped 1 && inside r.xml says '<failure'
-ends_with 0 run runs.yaml --trace t.txt --strict --seed 1
-ends_with 0 run runs.yaml --trace t.txt --strict --set runs=1
+ends_with 1 run runs.yaml --trace t.txt --junit r.xml --json && is runs_dropped 1 && inside r.xml says '<failure'
+ends_with 0 run runs.yaml --trace t.txt --seed 1
+ends_with 0 run runs.yaml --trace t.txt --set runs=1
 
 # ---- "No regression" needs as many runs as an expectation ----
 write calm.yaml 'algorithm: raft' 'cluster: {nodes: 1}' 'duration: 400ms'
@@ -21,9 +21,9 @@ ends_with 0 compare calm.yaml --against calm.yaml --json && is 'variants[0].new_
 # ---- A run that ends during short pauses of a majority has not lost its quorum ----
 write pauses.yaml 'system: zookeeper' 'cluster: {nodes: 3}' 'duration: 20s' 'expect: [downtime.max < 10s]' \
     'hiccups: [{pause: all, every: "exponential(1s)", for: 100ms..300ms}]'
-ends_with 0 run pauses.yaml --runs 100 --strict
-ends_with 0 run pauses.yaml --runs 100 --strict --set 'faults=[{at: 5s, for: 10m, latency: 2ms}]'
-ends_with 1 run pauses.yaml --runs 100 --strict --set 'faults=[{every: 19900ms..20100ms, for: 1m, pause: majority}]'
+ends_with 0 run pauses.yaml --runs 100
+ends_with 0 run pauses.yaml --runs 100 --set 'faults=[{at: 5s, for: 10m, latency: 2ms}]'
+ends_with 1 run pauses.yaml --runs 100 --set 'faults=[{every: 19900ms..20100ms, for: 1m, pause: majority}]'
 
 # ---- A setting is blamed only if a counterfactual run supports that ----
 write config.yaml 'algorithm: raft' 'cluster: {nodes: 3}' 'raft:' '  election_timeout: 1s..2s' '  pre_vote: false' '  check_quorum: true'

@@ -8,9 +8,9 @@ write() { printf '%s\n' "${@:2}" >"$1"; }
 raft=('algorithm: raft' 'cluster: {nodes: 3}')
 all_end_with() { # STATUS FILE OPTION…
     rm -f s.db
-    ends_with "$1" sweep "${@:2}" --strict --quiet --db s.db
-    ends_with "$1" compare s.db --strict
-    ends_with "$1" run "${@:2}" --strict --json
+    ends_with "$1" sweep "${@:2}" --quiet --db s.db
+    ends_with "$1" compare s.db
+    ends_with "$1" run "${@:2}" --json
 }
 untested="j ->> '\$.scenarios[0].untested"
 
@@ -44,8 +44,8 @@ ends_with 0 why extended.db 1 && says 'split brain'
 # ---- After a recurring fault, a test that ended too early names a duration that shows the failure ----
 early=early.yaml
 sed 's/for: 1m/every: 1h, &/' "$cases/fail/pause-ends-too-late.yaml" >"$early"
-ends_with 0 run "$early" --quiet && says 'stale_writes == 0'
-ends_with 0 run "$early" --json
+ends_with 1 run "$early" --quiet && says 'stale_writes == 0'
+ends_with 1 run "$early" --json
 ends_with 1 run "$early" --set "duration=$(query "SELECT 1 + CAST($untested.needed_seconds' AS INT) FROM answer")s"
 
 # ---- An outage at the end excuses no earlier miss, and fails no run ----
@@ -60,14 +60,14 @@ ends_with 0 sweep open.yaml --runs 100 --db new.db --quiet
 cp new.db old.db
 sqlite3 old.db 'UPDATE expectation SET passed = NULL WHERE run_id IN (SELECT run_id FROM conclave_summary WHERE tail_cuts_goals NOT NULL);
     UPDATE conclave_summary SET tail_cuts_goals = NULL'
-ends_with 0 compare old.db --strict
+ends_with 0 compare old.db
 ends_with 0 compare old.db --against new.db --json && omits runs_failing
 sqlite3 old.db 'UPDATE conclave_summary SET last_outage_whole_ns = 60e9 WHERE last_outage_whole_ns NOT NULL'
-ends_with 1 compare old.db --strict
+ends_with 1 compare old.db
 
 # ---- A database of schema 10 gets the new tables ----
 cp "$root/tests/data/databases/0.12.0/sweep.db" ten.db
-ends_with 0 run "$early" --seed 1 --db ten.db --quiet
-ends_with 0 run "$cases/fail/drawn-fault-never-happens.yaml" --seed 1 --db ten.db --quiet
+ends_with 1 run "$early" --seed 1 --db ten.db --quiet
+ends_with 1 run "$cases/fail/drawn-fault-never-happens.yaml" --seed 1 --db ten.db --quiet
 [ "$(sqlite3 ten.db 'PRAGMA user_version; SELECT count(tail_broken) FROM conclave_summary; SELECT count(*) FROM conclave_alternative')" = $'13\n1\n1' ] \
     || fail 'the converted database lacks its new rows'

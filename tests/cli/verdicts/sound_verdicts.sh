@@ -19,7 +19,7 @@ rows() { [ "$(sqlite3 "$1" "$2")" = "$3" ] || fail "$2 gives $(sqlite3 "$1" "$2"
 scenario "$slow" 'duration: 5m' 'settle: 30s' 'faults: [{every: 30s, for: 4s, isolate: leader}]' 'objectives: [failover_time.p90 < 5s]'
 judges not_tested 50
 rows s.db 'SELECT DISTINCT outcome, entry FROM conclave_leader_loss ORDER BY 1' $'returned|faults.0\nsuccessor|faults.0'
-ends_with 1 compare s.db --strict && says 'slow failovers were cut off by the end of faults.0'
+ends_with 1 compare s.db && says 'slow failovers were cut off by the end of faults.0'
 # The leader always returns after these pauses, so they test no failover. A restarted leader does not return.
 scenario 'raft: {election_timeout: 1s..2s, heartbeat_interval: 300ms}' 'duration: 30s' 'objectives: [failover_time.p90 < 6s]' \
     'faults: [{at: 10s, for: 10ms, crash: leader}, {at: 20s, for: 100ms, pause: leader}]'
@@ -34,7 +34,7 @@ judges_old() { # VERDICT STATUS-WITH-STRICT
     sqlite3 s.db "DELETE FROM conclave_leader_loss; UPDATE run SET version = '0.8.0'"
     ends_with 0,1 compare s.db --metric failover_time.p90 --json && is '[0].variants[0].objectives[0].verdict' "$1"
     mv out old.json
-    ends_with "$2" compare s.db --strict
+    ends_with "$2" compare s.db
 }
 scenario 'duration: 5s' 'faults: [{at: 2s..3s, for: 180ms, pause: leader}]' 'objectives: [failover_time.p90 < 250ms]'
 judges_old not_tested 1 && says 'before 0.9.0' && inside old.json is '[0].variants[0].objectives[0].high' ''
@@ -73,7 +73,7 @@ judges not_tested 100
 
 # ---- Faults that meet no write ----
 scenario 'duration: 10s' 'faults: [{at: 3s, for: 3s, disk_stall: leader}]'
-ends_with 0 run s.yaml && ends_with 1 sweep s.yaml --runs 3 --db idle.db --strict && says 'met no write'
+ends_with 0 run s.yaml && ends_with 1 sweep s.yaml --runs 3 --db idle.db && says 'met no write'
 matches '^FAIL  --strict' '^Result: FAILED'
 ends_with 0 sweep s.yaml --runs 3 --each-fault --vary algorithm=raft,bully --db cells.db \
     --set 'faults=[{at: 3s, for: 3s, disk_stall: leader}, {at: 3s, crash: leader}]'
@@ -87,58 +87,58 @@ ends_with 0 sweep "${beside[@]}" --db rare.db --set 'faults=[{at: 10s..12s, cras
 matches '^Least downtime: +raft in all cases$' && omits 'had no effect'
 ends_with 0 sweep "${beside[@]}" --db beside.db --set 'faults=[{at: 3s, for: 3s, disk_stall: leader}, {at: 10s..12s, crash: leader}]'
 matches '^Least downtime: +raft in all cases$'
-ends_with 0 run s.yaml --strict --set workload.interval=100ms
+ends_with 0 run s.yaml --set workload.interval=100ms
 scenario 'duration: 20s' 'workload: {interval: 5s, guard: auto}' 'faults: [{at: 11s, for: 1s, isolate: leader}]'
-ends_with 0 run s.yaml --strict
-ends_with 1 run s.yaml --strict --set 'expect=[lost_writes == 0]' && says 'met no write'
-ends_with 1 run s.yaml --strict --set 'expect=[write_outage.max < 1s]' --set 'faults=[]'
-ends_with 0 run s.yaml --strict --set 'expect=[write_outage.max < 6s]' --set 'faults=[]'
+ends_with 0 run s.yaml
+ends_with 1 run s.yaml --set 'expect=[lost_writes == 0]' && says 'met no write'
+ends_with 1 run s.yaml --set 'expect=[write_outage.max < 1s]' --set 'faults=[]'
+ends_with 0 run s.yaml --set 'expect=[write_outage.max < 6s]' --set 'faults=[]'
 # A write that meets one fault says nothing about another one.
 for kind in pause disk_stall; do
     scenario 'duration: 9s' 'workload: {interval: 1s, guard: auto}' 'expect: [lost_writes == 0]' \
         "faults: [{at: 1500ms, for: 1s, $kind: all}, {at: 4300ms, for: 50ms, $kind: all}]"
-    ends_with 1 run s.yaml --strict --json && is 'untested.faults[0].entry' faults.1
-    ends_with 0 run s.yaml --strict --set faults.1.for=1s
+    ends_with 1 run s.yaml --json && is 'untested.faults[0].entry' faults.1
+    ends_with 0 run s.yaml --set faults.1.for=1s
 done
 # One occurrence without a target does not excuse the others.
 for kind in pause disk_stall; do
     scenario 'duration: 4s' 'workload: {interval: 1s, guard: auto}' 'expect: [lost_writes == 0]' \
         "faults: [{every: 130ms, for: 1ms, $kind: leader}]"
-    ends_with 1 run s.yaml --strict --json && is 'untested.faults[0].reason' no_write
-    ends_with 0 run s.yaml --strict --set workload.interval=10ms
+    ends_with 1 run s.yaml --json && is 'untested.faults[0].reason' no_write
+    ends_with 0 run s.yaml --set workload.interval=10ms
 done
 # Neither do the runs in which `chance` left the fault out.
 scenario 'duration: 4s' 'workload: {interval: 1s, guard: auto}' 'expect: [lost_writes == 0]' \
     'faults: [{when: any leads, chance: 50%, for: 1ms, pause: it}]'
-ends_with 1 run s.yaml --strict --runs 10 && says 'met no write'
-ends_with 0 run s.yaml --strict --runs 10 --set faults.0.for=50ms --set workload.interval=10ms
+ends_with 1 run s.yaml --runs 10 && says 'met no write'
+ends_with 0 run s.yaml --runs 10 --set faults.0.for=50ms --set workload.interval=10ms
 # Nor do the runs that have drawn other faults.
 crash='{at: 2s, crash: leader}' stall='{at: 2s, for: 50ms, disk_stall: leader}'
 for draw in "faults: [[$stall], [$crash]]" "faults: [[$stall], []]" "faults: [[$stall], [$crash, $stall]]" \
     'faults: [[{when: any leads, chance: 0.001%, crash: it}], []]' 'hiccups: [[{pause: all, every: 100h, for: 1s}], []]'; do
     scenario 'duration: 4s' "draw: {$draw}"
     rm -f s.db
-    ends_with 1 run s.yaml --strict --runs 10 --db s.db
-    ends_with 1 compare s.db --strict
+    ends_with 1 run s.yaml --runs 10 --db s.db
+    ends_with 1 compare s.db
 done
 scenario 'duration: 4s' 'network: {transport: tcp}' 'draw: {chaos: [{faults: 3, kinds: [duplicate]}, {faults: 0}]}'
-ends_with 1 run s.yaml --strict --runs 10 --db chaos.db
-ends_with 1 compare chaos.db --strict
+ends_with 1 run s.yaml --runs 10 --db chaos.db
+ends_with 1 compare chaos.db
 scenario 'duration: 4s' "draw: {faults: [[$stall], [$crash]]}"
 ends_with 0 sweep s.yaml --runs 10 --db drawn.db
 ends_with 0 compare drawn.db --metric elections && says 6/10
 rows drawn.db "SELECT count(*) FROM conclave_summary WHERE drawn_faults = 'faults.0=disk_stall'" 6
 # One run in which a drawn fault meets a write has tested it.
 scenario 'duration: 4s' 'workload: {interval: 100ms}' "draw: {faults: [[${stall/2s/1s..2s}], [$crash]]}"
-ends_with 0 sweep s.yaml --strict --runs 20 --db met.db
+ends_with 0 sweep s.yaml --runs 20 --db met.db
 rows met.db "SELECT count(*) > 0 FROM conclave_miss WHERE reason = 'no_write'" 1
-ends_with 0 compare met.db --strict
+ends_with 0 compare met.db
 # A stall has met a write, even if the run or the process ends before the stall does.
 scenario 'duration: 4s' 'workload: {interval: 100ms}' 'faults: [{at: 2s, disk_stall: follower}]'
-ends_with 0 run s.yaml --strict
-ends_with 0 run s.yaml --strict --set 'faults=[{at: 2s, for: 1s, disk_stall: n1}, {at: 2500ms, for: 1s, crash: n1}]'
-ends_with 1 run s.yaml --strict --set workload.interval=3s --set faults.0.at=3500ms
-ends_with 1 run s.yaml --strict --json --set 'faults=[{at: 1s, disk_stall: n1}, {at: 2050ms, for: 1ms, disk_stall: n2}]' &&
+ends_with 0 run s.yaml
+ends_with 0 run s.yaml --set 'faults=[{at: 2s, for: 1s, disk_stall: n1}, {at: 2500ms, for: 1s, crash: n1}]'
+ends_with 1 run s.yaml --set workload.interval=3s --set faults.0.at=3500ms
+ends_with 1 run s.yaml --json --set 'faults=[{at: 1s, disk_stall: n1}, {at: 2050ms, for: 1ms, disk_stall: n2}]' &&
     is 'untested.faults[0].entry' faults.1
 
 # ---- --runs auto ----
@@ -174,7 +174,7 @@ scenario 'duration: 5s' 'faults: [{at: 2s..3s, for: "lognormal(200ms, 0.6)", pau
 { echo 'scenario: renamed'; cat s.yaml; } >new.yaml
 mkdir temporary
 export TMPDIR=$work/temporary
-ends_with 0 compare new.yaml --against s.yaml --strict && says 'No regression found' '4096 old, 4096 new'
+ends_with 0 compare new.yaml --against s.yaml && says 'No regression found' '4096 old, 4096 new'
 # Failovers become rarer, but each takes twice as long.
 ends_with 1 compare new.yaml --against s.yaml --set raft.election_timeout=300ms..600ms --metric failover_time.mean --junit r.xml
 matches 'WORSE +failover_time.mean' && inside r.xml says 'conclave run new.yaml --seed'
@@ -193,9 +193,9 @@ ends_with 1 compare s.yaml --against s.yaml --set raft.election_timeout=3s..6s -
 ends_with 0 compare s.yaml --against s.yaml --set raft.election_timeout=3s..6s --runs 4 && matches '^Cannot tell'
 # An objective gets the runs that it needs, also after a regression. An undecided one has not failed.
 scenario 'duration: 3s' 'faults: [{at: 1s, crash: leader}]' 'objectives: [failover_time.p99 < 2s]'
-ends_with 1 compare s.yaml --against s.yaml --set raft.election_timeout=200ms..400ms --strict --json
+ends_with 1 compare s.yaml --against s.yaml --set raft.election_timeout=200ms..400ms --json
 is 'variants[0].new_runs' 1024 && omits 'failover_time.p99'
-ends_with 1 compare s.yaml --against s.yaml --runs 20 --strict && matches '^A check is undecided' && omits 'fails'
+ends_with 1 compare s.yaml --against s.yaml --runs 20 && matches '^A check is undecided' && omits 'fails'
 refuses 'two scenarios or two databases' compare new.yaml --against auto.db
 refuses 'needs two scenarios' compare auto.db --against auto.db --runs 5
 refuses missing.yaml compare new.yaml --against missing.yaml

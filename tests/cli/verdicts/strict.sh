@@ -1,18 +1,20 @@
 #!/usr/bin/env bash
-# strict.sh CONCLAVE: --strict fails for faults without an effect and for expectations that cannot fail, in every command alike.
+# strict.sh CONCLAVE: a test fails for faults without an effect and for expectations that cannot fail, in every command alike.
 source "$(dirname "$0")/../../library"
 cd "$work"
 
-scenario() { printf '%s\n' 'cluster: {nodes: 3}' "algorithm: ${algorithm:-raft}" "$@" >s.yaml; } # LINE…
-steps() { scenario "steps: [wait: all.leader == leader, $1]" "${@:2}"; }                          # STEPS [LINE…]
-is_tested() { ends_with 0 check s.yaml --strict && ends_with 0 run s.yaml --runs 5 --strict; }
+scenario() { # LINE…; it has a goal
+    printf '%s\n' 'cluster: {nodes: 3}' "algorithm: ${algorithm:-raft}" "$@" >s.yaml
+    [[ $* == *expect:* ]] || echo 'expect: [messages > 0]' >>s.yaml
+}
+steps() { scenario "steps: [wait: all.leader == leader, $1]" "${@:2}"; } # STEPS [LINE…]
+is_tested() { ends_with 0 check s.yaml --strict && ends_with 0 run s.yaml --runs 5; }
 is_untested() { # TEXT
-    ends_with 0 run s.yaml
-    ends_with 1 run s.yaml --strict --junit run.xml && says "$1"
+    ends_with 1 run s.yaml --junit run.xml && says "$1"
     inside run.xml matches '<failure'
-    ends_with 1 run s.yaml --runs 3 --strict && says "$1"
-    ends_with 0 sweep s.yaml --runs 3 --jobs 1 --db s.db --replace
-    ends_with 1 sweep s.yaml --runs 3 --jobs 1 --db s.db --resume --strict --junit sweep.xml --quiet
+    ends_with 1 run s.yaml --runs 3 && says "$1"
+    ends_with 1 sweep s.yaml --runs 3 --jobs 1 --db s.db --replace
+    ends_with 1 sweep s.yaml --runs 3 --jobs 1 --db s.db --resume --junit sweep.xml --quiet
     says "$1"
     inside sweep.xml says "$1"
 }
@@ -29,12 +31,12 @@ sed -i 's/wait: leaders/wait: usable_leaders/' s.yaml
 is_tested
 for last in 'crash: follower' 'stop: follower' 'transfer: follower' 'pause: follower' 'loss: 50%'; do
     steps "$last, wait: leaders == 1"
-    ends_with 1 run s.yaml --strict --json && is 'untested.faults[0].reason' no_time && is metrics.missed_faults 1
+    ends_with 1 run s.yaml --json && is 'untested.faults[0].reason' no_time && is metrics.missed_faults 1
 done
 steps 'isolate: follower' 'settle: 1s'
-ends_with 1 run s.yaml --strict && says 'had no effect'
+ends_with 1 run s.yaml && says 'had no effect'
 scenario 'steps: [crash: n1, check: leaders == 0]'
-ends_with 1 run s.yaml --strict && says 'had no effect'
+ends_with 1 run s.yaml && says 'had no effect'
 # An expectation stays decided, because 0s is a usual control case.
 scenario 'duration: 2s' 'faults: [{at: 1s, for: 0s, isolate: leader}]' 'expect: [downtime.max < 1s]'
 is_untested 'Give it a longer `for`'
@@ -53,7 +55,7 @@ ends_with 1 run s.yaml --json && is metrics.missed_faults 0
 # ---- Other faults without an effect ----
 steps '{block: {from: all, to: all, only: PreVote}}, wait: 1s'
 is_untested 'no node ever sent a message that its `only` names'
-ends_with 0 run s.yaml --strict --set raft.pre_vote=true
+ends_with 0 run s.yaml --set raft.pre_vote=true
 steps '{rolling_restart: all, for: 1s, pause_between: 1s}, wait: 3s'
 is_untested 'did not reach all nodes'
 sed -i 's/wait: 3s/wait: 6s/' s.yaml
@@ -67,24 +69,24 @@ for chance in '' ', chance: 50%'; do
 done
 reacts 'any leads, chance: 0.001%'
 is_untested 'its `chance` selected none of the actions'
-ends_with 1 hunt s.yaml --runs 3 --for 'elections > 0' --strict && says 'Raise `chance`'
-ends_with 1 compare s.db --against s.db --strict
+ends_with 1 hunt s.yaml --runs 3 --for 'elections > 0' && says 'Raise `chance`'
+ends_with 1 compare s.db --against s.db
 for action in 'any leads, chance: 20%' 'n1 leads, chance: 50%'; do
     reacts "$action"
-    ends_with 0 run s.yaml --runs 20 --strict --junit run.xml && omits 'did not happen'
+    ends_with 0 run s.yaml --runs 20 --junit run.xml && omits 'did not happen'
     inside run.xml omits '<failure|<skipped'
-    ends_with 0 sweep s.yaml --runs 20 --db s.db --replace --strict && omits 'did not happen'
-    ends_with 0 sweep s.yaml --runs 20 --db s.db --resume --strict
-    ends_with 0 compare s.db --against s.db --strict
-    ends_with 0 hunt s.yaml --runs 20 --for 'elections > 0' --strict
+    ends_with 0 sweep s.yaml --runs 20 --db s.db --replace && omits 'did not happen'
+    ends_with 0 sweep s.yaml --runs 20 --db s.db --resume
+    ends_with 0 compare s.db --against s.db
+    ends_with 0 hunt s.yaml --runs 20 --for 'elections > 0'
 done
-ends_with 1 sweep s.yaml --runs 20 --vary faults.0.chance=50%,0.001% --db two.db --strict && says 'in 20 of 20 runs'
-ends_with 1 hunt s.yaml --runs 20 --vary faults.0.chance=0.001%,50% --for 'elections > 0' --strongest --strict
+ends_with 1 sweep s.yaml --runs 20 --vary faults.0.chance=50%,0.001% --db two.db && says 'in 20 of 20 runs'
+ends_with 1 hunt s.yaml --runs 20 --vary faults.0.chance=0.001%,50% --for 'elections > 0' --strongest
 says 'in 20 of 20 runs'
 reacts 'n1 leads'
-ends_with 1 run s.yaml --runs 20 --strict && says 'never occurred'
+ends_with 1 run s.yaml --runs 20 && says 'never occurred'
 scenario 'duration: 1s' 'faults:' '- {when: any leads, chance: '{2{0..8},0.001}'%, latency: 1ms, for: 100ms}'
-ends_with 1 run s.yaml --runs 40 --strict && says '`faults.9` did not happen in 40 of 40 runs'
+ends_with 1 run s.yaml --runs 40 && says '`faults.9` did not happen in 40 of 40 runs'
 
 # ---- Expectations that cannot fail ----
 cannot_fail() { # EXPECTATION TEXT
@@ -100,16 +102,16 @@ cannot_fail 'stale_writes == 0' 'is always 0 without a `workload`'
 ends_with 1 run s.yaml --set workload.interval=100ms && matches 'FAIL +stale_writes'
 
 scenario 'duration: 2s' 'expect: [sometimes: elections > 3]'
-ends_with 0 run s.yaml --runs 3 && says 'SKIP  sometimes: elections > 3' '`sweep` fails for that'
-ends_with 1 run s.yaml --runs 3 --strict
+ends_with 0 run s.yaml --seed 2 && says 'SKIP  sometimes: elections > 3'
+ends_with 1 run s.yaml --runs 3
 # No run shows both of these, but each is shown.
 scenario 'duration: 2s' 'expect: [sometimes: startup_time < 190ms, sometimes: startup_time > 190ms]'
-ends_with 0 run s.yaml --runs 20 --strict --json && is 'scenarios[0].detail' ''
+ends_with 0 run s.yaml --runs 20 --json && is 'scenarios[0].detail' ''
 
 # ---- Liveness that was not checked is no failure, but the summary says why ----
 scenario 'duration: 1s'
 unchecked() { # TEXT OPTION…
-    ends_with 0 run s.yaml --strict "${@:2}" && says "not checked: liveness ($1"
+    ends_with 0 run s.yaml "${@:2}" && says "not checked: liveness ($1"
     ends_with 0 sweep s.yaml --runs 2 --jobs 1 --db s.db --replace "${@:2}" && says "not checked: liveness ($1"
 }
 unchecked 'it needs `settle: 8s`' --set settle=5s
@@ -129,4 +131,4 @@ in_full 0 run s.yaml --set algorithm=bully --set 'faults=[{at: 990ms, crash: lea
 steps '{isolate: leader, as: first}, {wait: leader != first, within: 10s}'
 ends_with 0 sweep s.yaml --runs 60 --jobs 1 --db old.db
 ends_with 0 sweep s.yaml --runs 60 --jobs 1 --db new.db --set raft.election_timeout=120ms..240ms
-ends_with 0 compare new.db --against old.db --strict && omits 'differ in'
+ends_with 0 compare new.db --against old.db && omits 'differ in'

@@ -10,7 +10,7 @@ scenario calm.yaml
 scenario s.yaml 'expect: [sometimes: downtime.max > 5s]'
 ends_with 1 sweep s.yaml --runs 3 --db never.db
 sqlite3 never.db 'UPDATE expectation SET passed = 1' # as 0.11.0 stored it
-ends_with 1 compare never.db --strict
+ends_with 1 compare never.db
 says FAIL
 # reports DATABASE VERDICT: the report's section of expectations has this verdict.
 reports() {
@@ -20,7 +20,7 @@ reports() {
 reports never.db FAIL
 ends_with 0 sweep calm.yaml --set 'expect=[failover_time.max > 1ms]' --runs 3 --db skipped.db
 reports skipped.db SKIP
-ends_with 0 sweep s.yaml --set 'expect=[sometimes: downtime.max < 5s]' --runs 3 --strict --db calm.db
+ends_with 0 sweep s.yaml --set 'expect=[sometimes: downtime.max < 5s]' --runs 3 --db calm.db
 
 # One text with and without `sometimes`: the stored runs get the verdict of the sweep.
 scenario both.yaml 'faults: [{at: 2s, crash: leader}]' 'draw: {faults.0.crash: [leader, follower]}' \
@@ -29,10 +29,10 @@ for _ in new resumed; do
     ends_with 0 sweep both.yaml --runs 10 --resume
     ends_with 1 sweep both.yaml --runs 3 --resume --set faults.0.crash=follower --db unshown.db
 done
-ends_with 0 compare both.db --strict
+ends_with 0 compare both.db
 reports both.db PASS
 
-expecting() { ends_with "$1" run "$2" --strict --set "expect=[$3]"; }
+expecting() { ends_with "$1" run "$2" --set "expect=[$3]"; }
 scenario isolated.yaml 'faults: [{at: 2s, isolate: follower}]'
 expecting 1 isolated.yaml 'term_growth / elections < 2'
 expecting 0 isolated.yaml 'elections == 0 or term_growth / elections < 2'

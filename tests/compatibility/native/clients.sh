@@ -9,14 +9,14 @@ has_client() { # BEFORE AFTER [LINE…]
 }
 declare_writes_survive() { sed -i 's/^invariants: .*/invariants: [writes_survive]/' trial.yaml; }
 checks() { in_full "$1" "$2" settles.yaml --program trial.yaml --program-timeout 120s "${@:3}"; } # STATUS COMMAND [OPTION…]
-sed 's/settle: 0s/settle: 20s/' one.yaml >settles.yaml
+sed 's/settle: 0s/settle: 20s/' one.yaml >settles.yaml && echo 'expect: [elections < 99]' >>settles.yaml
 writes='sleep 1; echo tried 1; echo acknowledged 1 by 10.0.0.1:80 in term 7; echo tried 2; echo tried 3; echo found 3 servers
     sleep 2; echo tried 4; echo acknowledged 4; echo acknowledged 3'
 
 # A write without an answer may or may not survive. One with a late answer must.
 has_client "$writes" 'echo found 4; echo found 1; echo found 3; echo done'
 declare_writes_survive
-checks 0 run --strict --set 'expect=[lost_writes == 0, acknowledged_writes == 3, unread_writes == 0, client_availability == 50%]'
+checks 0 run --set 'expect=[lost_writes == 0, acknowledged_writes == 3, unread_writes == 0, client_availability == 50%]'
 says 'The client found all 3 acknowledged writes.'
 has_client "$writes" 'echo found 2; echo found 4; echo done'
 declare_writes_survive
@@ -27,11 +27,11 @@ checks 0 why
 says 'n1 acknowledged write 1 in term 7, the first of the lost writes.' \
     'The cluster acknowledged write 3, the last of them. At that time, n1 led.'
 
-# What was not checked passes only without --strict, and has no lost_writes.
+# What was not checked fails, and has no lost_writes.
 is_untested() { # BEFORE AFTER TEXT [OPTION…]
     has_client "$1" "$2"
     declare_writes_survive
-    checks 1 run --strict "${@:4}"
+    checks 1 run "${@:4}"
     grep -m 1 ^WARN out | grep -qF "$3" || fail "the first warning lacks: $3"
     ! grep -q '^ *lost_writes\|writes_survive' out || fail 'a client that did not finish has lost writes'
 }
@@ -41,7 +41,7 @@ is_untested "$writes" 'echo "found b<1>"; echo found 3; echo found 4; echo done'
 says 'a line of the client: `found b<1>`'
 is_untested 'echo tried 1' 'echo done' 'the client tried 1 write, and none was acknowledged'
 has_client "$writes" 'echo found 1; echo my last words'
-checks 1 run --strict
+checks 1 run
 says 'No loss was tested, because the client ended at 20.000 s without `done`' 'my last words'
 is_untested "$writes" 'echo done' 'the client reads back only during `settle`' --set settle=0s
 checks 0 check --set settle=0s
@@ -52,17 +52,17 @@ ends_with 0 run default.yaml --program trial.yaml --program-timeout 120s --json
 is metrics.unread_writes 0 && is metrics.lost_writes 0
 is_untested "$writes" 'sleep 9.5; echo found 1; sleep 1000' 'The client was still reading'
 is_untested "$writes" 'echo tried 5; echo tried 6; sleep 1000' 'went on writing after SIGTERM'
-checks 1 sweep --seeds 1..2 --strict --db sweep.db
+checks 1 sweep --seeds 1..2 --db sweep.db
 says 'The client did not read all of its writes back in 2 of 2 runs'
-checks 1 sweep --seeds 1..2 --strict --db sweep.db --resume
+checks 1 sweep --seeds 1..2 --db sweep.db --resume
 says 'The client did not read all of its writes back in 2 of 2 runs'
 
 # Faults must meet a write. These are acknowledged at about 1 s and 3 s, and a timeout is 1 s.
 has_client "$writes" 'echo found 3 values; echo found 1; echo found 3; echo found 4; echo done'
-checks 0 run --strict --set 'faults=[{at: 3500ms, for: 1s, crash: n1}, {at: 8s, for: 1s, crash: n1}]'
-checks 1 run --strict --set 'faults=[{at: 4500ms, for: 1s, crash: n1}]'
+checks 0 run --set 'faults=[{at: 3500ms, for: 1s, crash: n1}, {at: 8s, for: 1s, crash: n1}]'
+checks 1 run --set 'faults=[{at: 4500ms, for: 1s, crash: n1}]'
 says 'The crash at 4.5 s tested no loss'
-checks 1 run --strict --set 'steps=[wait: leaders == 1, crash: n1, restart: n1, wait: leaders == 1]'
+checks 1 run --set 'steps=[wait: leaders == 1, crash: n1, restart: n1, wait: leaders == 1]'
 says 'The crash of `steps.1` tested no loss'
 
 # A leader without a majority commits nothing. So the logs of two leaders alone prove no second writer.
@@ -70,9 +70,9 @@ has_client "$writes" 'echo found 1; echo found 3; echo found 4; echo done'
 declare_writes_survive
 sed -i '/^needs:/d; s/^logs: ./&steps_down: resigns, /' trial.yaml
 apart=(--set settle=0s --set cluster.nodes=3 --set 'faults=[{at: 0s, partition: [[n1], [n2], [n3]]}]' --set 'expect=[effective_split_brain_time < 1s]')
-checks 0 run "${apart[@]}"
+checks 1 run "${apart[@]}" && matches '^PASS +effective_split_brain_time'
 echo 'needs: nobody' >>trial.yaml
-checks 1 run "${apart[@]}"
+checks 1 run "${apart[@]}" && matches '^FAIL +effective_split_brain_time'
 
 # A line that we misread could hide a loss.
 is_wrong() { has_client "$1" "$2" && checks 1 run && says "$3"; } # BEFORE AFTER TEXT
@@ -104,7 +104,7 @@ refuses_server '`a` is also under `files`' 'files: {a: b}' 'first_files: {a: c}'
 serves 'python3 ${here}/notebook.py serve' 'client: {command: "python3 ${here}/notebook.py write n1"}' \
     'overrides: {n2: {command: sleep 1000}}'
 declare_writes_survive
-checks 0 run --strict --set cluster.nodes=2 --set 'expect=[client_availability > 90%, lost_writes == 0]' \
+checks 0 run --set cluster.nodes=2 --set 'expect=[client_availability > 90%, lost_writes == 0]' \
     --set 'faults=[{at: 1s, for: 2s, isolate: n1}, {at: 3s, for: 3s, partition: [[n1], [n2]]}, {at: 6s, block: {from: all, to: n1}}]'
 checks 0 why --set cluster.nodes=2 --set 'faults=[{at: 2s, for: 1s, pause: n2}, {at: 5s, for: 1s, kill: n1}]'
 says 'The client does not say which node did. At that time, n1 led.' '`faults.1`: the process of n1 is killed' 'n1 won election 2' \

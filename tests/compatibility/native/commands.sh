@@ -24,7 +24,7 @@ tries 0 && says '3 clip' '2 strip' '4 keep' '3 first' 'prints [v]'
 # ---- Reports are UTF-8, whatever a server prints ----
 printf '%s\n' 'echo I lead; sleep 2' "printf 'bad \\377 byte\\n'; exit 3" >bytes.sh
 serves 'sh ${here}/bytes.sh'
-ends_with 1 run one.yaml --program trial.yaml --strict --json --junit junit.xml
+ends_with 1 run one.yaml --program trial.yaml --set 'expect=[elections < 99]' --json --junit junit.xml
 is 'untested.servers[0].last_line' $'bad \xef\xbf\xbd byte'
 python3 -c 'import sys; [open(name, encoding="utf-8").read() for name in sys.argv[1:]]' out junit.xml
 

@@ -101,11 +101,11 @@ runs_script 'setup: sh ${here}/setup.sh 3' <<<'sleep 4; echo I lead; sleep 99'
 tries 0 --set 'faults=[{at: 500ms, for: 3s, crash: all}]' --set cluster.nodes=2 --set 'workload={interval: 1s}'
 matches '^2\..* client prints conclave: setup has succeeded' && omits 'n[12] prints conclave: setup' 'I lead +4' 'never succeeded' 'of the client'
 serves 'sleep 99' 'setup: {command: "sh ${here}/setup.sh 0", environment: {WORD: try}}'
-ends_with 1 run "${trial[@]}" --strict
+ends_with 1 run "${trial[@]}" --set 'expect=[elections < 99]'
 [[ $(grep -m 1 ^WARN out) = 'WARN  The command `setup` never succeeded: 10 attempts failed, the last one with status 1'* ]] \
     || fail 'the answer does not begin with the setup'
 says '| I lead try 10'
-ends_with 1 run "${trial[@]}" --strict --json && is 'untested.servers[0].kind' setup && is metrics.elections 0
+ends_with 1 run "${trial[@]}" --set 'expect=[elections < 99]' --json && is 'untested.servers[0].kind' setup && is metrics.elections 0
 runs_script 'setup: sh ${here}/setup.sh 2' "client: {command: [sh, -c, 'echo the client starts; exec sleep 99']}" <<<'echo I lead; sleep 99'
 tries 0 && matches '^1\..* prints the client starts' && omits 'n[12] prints conclave: setup'
 serves 'sleep 99' 'setup: "false"' 'client: {command: sleep 99}'

@@ -12,13 +12,13 @@ runs_script "$dies" 'start_spread: 0s'
 ends_with 0 run "${trial[@]}"
 begins_with 'A server ended by itself: n1 exited with status 3 at 2'
 says '| 14 | 15' '| no more lease' '`expected_exits`' && omits '\| 13$'
-ends_with 1 run "${trial[@]}" --strict --json
+ends_with 1 run "${trial[@]}" --set 'expect=[elections < 99]' --json
 is 'untested.servers[0].kind' exited && is 'untested.servers[0].last_line' 'no more lease'
 ends_with 0 why "${trial[@]}" && begins_with 'A server ended by itself'
-swept=(sweep "${trial[@]}" --db exits.db)
-ends_with 0 "${swept[@]}" --seeds 4..5
+swept=(sweep "${trial[@]}" --db exits.db --set 'expect=[elections < 99]')
+ends_with 1 "${swept[@]}" --seeds 4..5
 says 'A server ended by itself in 2 of 2 runs. With seed 4, n1 exited with status 3'
-ends_with 1 "${swept[@]}" --seeds 4..5 --resume --strict && says 'A server ended by itself in 2 of 2 runs'
+ends_with 1 "${swept[@]}" --seeds 4..5 --resume && says 'A server ended by itself in 2 of 2 runs'
 
 for pattern in 'more lease' 'exits with status 3'; do
     runs_script "$dies" "expected_exits: [other, '$pattern']"
@@ -29,7 +29,7 @@ ends_with 0 run "${trial[@]}" && says 'A server ended'
 runs_script "$dies" "expected_exits: ['(']"
 refuses 'trial.yaml:7:19: wrong pattern' run "${trial[@]}"
 runs_script 'echo I lead; sleep 99'
-ends_with 0 run "${trial[@]}" --set 'faults=[{at: 2s, for: 1s, stop: n1}]' --strict && omits 'A server ended'
+ends_with 0 run "${trial[@]}" --set 'faults=[{at: 2s, for: 1s, stop: n1}]' --set 'expect=[elections < 99]' && omits 'A server ended'
 
 # ---- Patterns ----
 runs_script 'echo I am the leader; sleep 99'
@@ -41,15 +41,15 @@ done
 sed -i 's/^logs.*/logs: [leads: leader, steps_down: resigns, ignore: never]/' trial.yaml
 ends_with 0 run "${trial[@]}" && inside out says 'No line matched `steps_down: resigns`' && omits 'never`' 'saw no leader'
 [ "$(cat out err | grep -c 'steps_down: resigns')" = 1 ] || fail 'the pattern is named twice'
-ends_with 0 run "${trial[@]}" --strict --json && is 'unused_patterns[0].pattern' resigns
-ends_with 0 run "${trial[@]}" --runs 2 --strict && inside err says 'no line matched `steps_down: resigns`'
+ends_with 0 run "${trial[@]}" --set 'expect=[elections < 99]' --json && is 'unused_patterns[0].pattern' resigns
+ends_with 0 run "${trial[@]}" --runs 2 --set 'expect=[elections < 99]' && inside err says 'no line matched `steps_down: resigns`'
 runs_script 'echo I lead; sleep 1; echo Stepping down; sleep 99'
 sed -i 's/^logs.*/logs: [leads: I lead, steps_down: stepped down]/' trial.yaml
-ends_with 1 run "${trial[@]}" --strict
+ends_with 1 run "${trial[@]}" --set 'expect=[elections < 99]'
 begins_with 'A pattern seems misspelled: no line matched `steps_down: stepped down`, but a server printed `Stepping down`'
 sed -i 's/^logs: ./&ignore: Stepping, /' trial.yaml
-in_full 0 run "${trial[@]}" --strict && says 'none declared, so none checked'
-ends_with 1 run "${trial[@]}" --strict --set 'expect=[safety_violations == 0]' && says 'declares no invariants'
+in_full 0 run "${trial[@]}" --set 'expect=[elections < 99]' && says 'none declared, so none checked'
+ends_with 1 run "${trial[@]}" --set 'expect=[safety_violations == 0]' && says 'declares no invariants'
 sed -i 's/^logs.*/logs: hashicorp/' trial.yaml
 refuses 'consul, ' run "${trial[@]}"
 
@@ -59,7 +59,7 @@ elects() { # TERM [SED_SCRIPT]
     sed -i "s/^logs: ./&stands: 'term {term}', steps_down: resigns, /; s/^invariants.*/invariants: [election_safety]/; ${2:-}" trial.yaml
 }
 apart=(run "${trial[@]}" --set cluster.nodes=3 --set 'faults=[{at: 0s, isolate: all}]' --set 'expect=[split_brain == 0]')
-elects '7${number}' /^needs/d && in_full 0 "${apart[@]}" && says 'n2 leads, term 72'
+elects '7${number}' /^needs/d && in_full 1 "${apart[@]}" && says 'n2 leads, term 72'
 elects '7${number}' && in_full 1 "${apart[@]}" && omits election_safety
 elects 7 /^needs/d && ends_with 1 "${apart[@]}" && says election_safety
 runs_script 'echo looking; sleep 1; echo I lead 1; sleep 99'

@@ -29,7 +29,7 @@ done
 manual=(calm.yaml --plugin ./bully.so --set algorithm=textbook_bully --set campaigns=manual --set network.latency=1ms)
 for n in 3 8 20; do
     for case in "lowest $((n * n - n - 1))" "highest $((n - 1))"; do
-        ends_with 0 run "${manual[@]}" --strict --set cluster.nodes=$n --set "expect=[election_messages == ${case#* }]" \
+        ends_with 0 run "${manual[@]}" --set cluster.nodes=$n --set "expect=[election_messages == ${case#* }]" \
             --set "faults=[{at: 0s, crash: highest}, {at: 1ms, campaign: ${case% *}}]"
     done
 done

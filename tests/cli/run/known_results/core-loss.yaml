@@ -7,4 +7,4 @@ cluster: {nodes: 3}
 algorithm: raft
 faults:
   - {at: 5s, loss: 100%, from: all, to: n3}
-expect: [safety_violations == 0]
+expect: [safety_violations == 0, {sometimes: stays_down == 1}]

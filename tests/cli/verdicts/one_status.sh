@@ -1,0 +1,60 @@
+#!/usr/bin/env bash
+# one_status.sh CONCLAVE: status 0 means that every goal was tested and held, whichever command judges.
+source "$(dirname "$0")/../../library"
+cd "$work"
+
+scenario() { printf '%s\n' "$@" >s.yaml; } # LINE…
+all_give() { # STATUS [OPTION…]
+    rm -f s.db
+    ends_with "$1" sweep s.yaml --runs 3 --quiet "${@:2}"
+    ends_with "$1" compare s.db --json
+}
+raft=('algorithm: raft' 'cluster: {nodes: 3}' 'duration: 4s')
+
+# ---- Staying down fails a test, unless a goal needs downtime. An experiment passes. ----
+scenario "${raft[@]}" 'faults: [{at: 1s, crash: majority}]'
+all_give 0
+all_give 1 --set 'expect=[split_brain == 0]'
+if installed gnuplot; then ends_with 1 report s.db -o page.html; fi
+all_give 1 --set 'expect=[uptime > 1%]'
+for goal in 'stays_down == 1' 'uptime < 50%' 'downtime.max > 2s'; do all_give 0 --set "expect=[$goal]"; done
+
+# ---- One variant is enough for a `sometimes`, and for a fault that an algorithm ignores ----
+scenario "${raft[@]}" 'faults: [{at: 2s, transfer: follower}]' 'expect: [sometimes: term_growth > 0, messages > 0]' \
+    'variants: [{name: raft, set: {algorithm: raft}}, {name: bully, set: {algorithm: bully}}]'
+all_give 0
+all_give 0 --variant bully
+all_give 1 --set 'expect=[sometimes: storms > 5]'
+sed -i /^variants/d s.yaml
+all_give 1 --set algorithm=bully --set 'expect=[messages > 0]'
+
+# ---- Objectives get `runs: auto`, and one seed skips them ----
+scenario "${raft[@]}" 'faults: [{at: 1s..2s, crash: leader}]' 'objectives: [failover_time.p90 < 2s]'
+all_give 1
+ends_with 0 run s.yaml --json && is 'scenarios[0].objectives[0].verdict' passed
+ends_with 0 run s.yaml --seed 3
+
+# ---- `chaos` must be able to outlast the timeout ----
+scenario 'algorithm: lease' 'cluster: {nodes: 3}' 'duration: 2m' 'settle: 1m' 'chaos: {faults: 4}' 'expect: [messages > 0]'
+all_give 1
+ends_with 0 run s.db 1 --set chaos.for=1s
+all_give 0 --set chaos.for=timeouts
+all_give 0 --set 'expect=[]'
+
+# ---- Several services need regions if a fault hits one ----
+scenario 'system: redis_sentinel' 'cluster: {nodes: 3, regions: {east: [n1, n2], west: [n3]}}' 'duration: 3m' \
+    'faults: [{at: 60s..70s, crash: west}]' 'expect: [downtime.max < 60s]'
+all_give 1
+all_give 0 --set 'cluster.regions={east: [n1, n2, s1, s2], west: [n3, s3]}'
+all_give 0 --set faults.0.crash=n3
+all_give 0 --set system=kubernetes # its single store lies outside all regions
+
+# ---- With --strict, a warning about the file fails, too ----
+scenario "${raft[@]}" 'faults: [{at: 1s..2s, crash: leader}]' 'expect: [messages > 0]' 'chaos: {faults: 0, for: 1s}'
+for command in check run 'run --runs 2' 'sweep --runs 2 --replace' 'hunt --runs 2 --for elections>0' \
+    'threshold --runs 4 --vary duration=4s..40s --for messages>500' 'compare --against s.yaml --runs 20 --metric messages'; do
+    read -ra words <<<"$command"
+    ends_with 0 "${words[@]}" s.yaml
+    ends_with 1 "${words[@]}" s.yaml --strict && says warning
+done
+ends_with 1 run s.yaml --strict --json --junit r.xml && is passed 0 && inside r.xml says '<failure'
