@@ -100,6 +100,11 @@ struct phrase phrase_count(uint64_t count)
     return p;
 }
 
+struct phrase phrase_rough(double number)
+{
+    return phrase_format(number < 10 ? "%.2g" : "%.0f", number);
+}
+
 struct phrase phrase_counted(uint64_t count, const char *noun)
 {
     return phrase_format("%s %s%s", phrase_count(count).text, noun, plural(count, "", "s"));

@@ -44,6 +44,8 @@ struct phrase phrase_estimate(double seconds, enum rounding rounding);
 struct phrase phrase_count(uint64_t count);
 /* A mean of counts, with two digits: "2.5". */
 struct phrase phrase_number(double number);
+/* "0.23", "4.6", "120": two digits are enough. */
+struct phrase phrase_rough(double number);
 
 /* "1 run", "3 runs". The plural of the noun must end in a plain s. */
 struct phrase phrase_counted(uint64_t count, const char *noun);

@@ -10,7 +10,7 @@ struct compare_request {
     const char *db;
     struct text_list metrics;      /* none: the usual ones */
     struct text_list variants;     /* none: all */
-    const char *baseline, *prefer; /* see verdict_read() */
+    const char *baseline, *prefer; /* a variant and a metric; or NULL */
     struct view view;
     enum table_form form;
     const char *junit; /* a file for the objectives; or NULL */

@@ -92,12 +92,15 @@ static void write_headlines(struct report *r, const struct headlines *h)
 static void write_lead(struct report *r, const struct overview *o)
 {
     const struct verdict *v = o->verdict;
-    if (v->is_advice)
-        report_element(r->out, "<p class=\"lead\">", v->answer.headline, ".</p>\n");
-    else if (v->headlines.count > 0)
+    if (v->is_advice) {
+        report_element(r->out, "<p class=\"lead\">", v->advice_headline, ".</p>\n");
+        return;
+    }
+    report_element(r->out, "<p class=\"lead\">", v->sentence, "</p>\n");
+    for (unsigned i = 0; i < v->detail_count; i++)
+        report_element(r->out, "<p>", v->details[i], "</p>\n");
+    if (v->headlines.count > 0)
         write_headlines(r, &v->headlines);
-    else
-        report_element(r->out, "<p class=\"lead\">", overview_sentence(o), "</p>\n");
 }
 
 /* The plot stands between the answer and the notes, so the gravest ones are announced above it. */
@@ -109,7 +112,7 @@ static void write_doubt(struct report *r, bool has_table)
         doubt = v->untested;
     else if (v->untested != NULL)
         doubt = "The runs did not test everything; see the table and its notes.";
-    else if (v->answer.caveats[CAVEAT_UNFAIR] != NULL)
+    else if (v->caveats[CAVEAT_UNFAIR] != NULL)
         doubt = "The comparison may be unfair; see the notes below the table.";
     if (doubt != NULL)
         report_element(r->out, "<p class=\"doubt\">", doubt, "</p>\n");
@@ -200,14 +203,14 @@ static void write_choice(struct report *r, uint32_t choice)
 /* Advice has settings that the table lacks, so it is open. */
 static void write_recommendation(struct report *r, const struct verdict *v)
 {
-    const bool has_choice = v->decision == VERDICT_CHOOSE && v->curves.count == 0;
+    const bool has_choice = v->outcome.choice != GROUP_NONE && v->curves.count == 0;
     if (!v->is_advice && !has_choice)
         return;
     report_section(r, "Settings to change", v->is_advice);
     for (const char *rest = v->sentence; v->is_advice && *rest != '\0';)
         rest = write_paragraph(r->out, rest);
     if (has_choice)
-        write_choice(r, v->choice);
+        write_choice(r, v->outcome.choice);
     fputs("</details>\n", r->out);
 }
 

@@ -3,8 +3,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/compare/answer/leaders.h"
-#include "analysis/compare/winner/flaws.h"
+#include "analysis/compare/winner/defect.h"
 #include "analysis/record/labels.h"
 #include "analysis/report/report.h"
 #include "analysis/statistics/estimate.h"
@@ -26,7 +25,7 @@ struct column_tables {
     bool replaced[COLUMN_COUNT];     /* by a better metric that the runs have */
     const struct problems *problems; /* of each variant; borrowed */
     const struct checks *checks;     /* borrowed */
-    const bool *stars[COLUMN_COUNT]; /* NULL unless the variants form a grid */
+    const bool *stars[COLUMN_COUNT];
     uint32_t *places;   /* of each shown variant among all, as in `checks` and `stars` */
     uint64_t *untested; /* the runs of each variant that skipped something; in the report's arena */
     double usual_untested; /* the lowest share of such runs in any variant */
@@ -132,7 +131,7 @@ static bool read_stars(struct report *r, struct column_tables *tables, size_t co
     const bool good = shows_all || read_column(r, &r->verdict->ends.complete, column, &whole);
     if (good)
         tables->stars[column]
-            = leaders_stars(&r->arena, r->verdict, shows_all ? &tables->of[column] : &whole);
+            = verdict_stars(&r->arena, r->verdict, shows_all ? &tables->of[column] : &whole);
     table_free(&whole);
     return good;
 }
@@ -147,7 +146,7 @@ static bool columns_read(struct report *r, struct column_tables *tables)
     bool good = early_ends_read(r->database, &r->groups, &r->arena, &ends, r->failure);
     for (size_t i = 0; good && i < COLUMN_COUNT; i++) {
         good = read_column(r, &ends.complete, i, &tables->of[i]);
-        if (good && r->verdict->first_rival != NULL)
+        if (good)
             good = read_stars(r, tables, i);
         if (good)
             table_set_intervals(&tables->of[i], r->view.interval);
@@ -188,7 +187,7 @@ static enum bias columns_bias(const struct column_tables *tables, size_t column,
         return BIAS_UNTESTED;
     /* A cluster that stays down loses more time after its run, and holds no elections. */
     const bool down
-        = flaws_stay_down(&tables->problems[variant]) && columns[column].part != PART_PROBLEMS;
+        = defect_stays_down(&tables->problems[variant]) && columns[column].part != PART_PROBLEMS;
     return down || has_open_outage(tables, column, variant) ? BIAS_OPEN_OUTAGE : BIAS_NONE;
 }
 
@@ -198,58 +197,17 @@ static bool columns_known(const struct column_tables *tables, size_t column, siz
     return !tables->replaced[column] && tables->of[column].rows[variant].count > 0;
 }
 
-/* Whether `a` is better than `b` by more than chance. Both must have a value. */
-static bool columns_better(const struct column_tables *tables, size_t column, size_t a, size_t b)
-{
-    const struct table *t = &tables->of[column];
-    return columns[column].is_ranked && table_row_is_better(t, a, b);
-}
-
 /* ---- The tables ------------------------------------------------------------------------------ */
-
-/* Returns "best" or "worst" if the row is as good or as bad as any row of the list; else NULL. A
- * difference that may be chance gets no mark. A biased value is no yardstick for the others,
- * and can only be the worst. But no value is called the best beside a better one. */
-static const char *mark_in_list(const struct column_tables *tables, size_t column, size_t row)
-{
-    const struct table *t = &tables->of[column];
-    const double sign = t->metric->less_is_better ? 1 : -1;
-    size_t best = row, worst = row;
-    bool beaten = false;
-    for (size_t i = 0; i < t->count; i++) {
-        if (!columns_known(tables, column, i))
-            continue;
-        const bool looks_better = sign * t->rows[i].estimate < sign * t->rows[row].estimate;
-        beaten |= columns_better(tables, column, i, row)
-                  || (looks_better && columns_bias(tables, column, i) != BIAS_NONE);
-        if (sign * t->rows[i].estimate > sign * t->rows[worst].estimate)
-            worst = i;
-        if (sign * t->rows[i].estimate < sign * t->rows[best].estimate
-            && columns_bias(tables, column, i) == BIAS_NONE)
-            best = i;
-    }
-    const bool is_best = !table_row_is_better(t, best, row),
-               is_worst = !table_row_is_better(t, row, worst);
-    if (is_best == is_worst || !columns_better(tables, column, best, worst))
-        return NULL;
-    if (is_worst)
-        return "worst";
-    const bool competes = checks_admit(tables->checks, tables->places[row])
-                          && columns_bias(tables, column, row) == BIAS_NONE;
-    return competes && !beaten ? "best" : NULL;
-}
 
 static const char *mark_of(const struct column_tables *tables, size_t column, size_t row)
 {
     const bool *stars = tables->stars[column];
-    if (stars == NULL)
-        return mark_in_list(tables, column, row);
     return columns[column].is_ranked && stars[tables->places[row]] ? "best" : NULL;
 }
 
 static struct phrase per_run(const struct problems *h, uint64_t count, const char *noun)
 {
-    const struct phrase n = flaws_number((double) count / (double) h->runs);
+    const struct phrase n = phrase_rough((double) count / (double) h->runs);
     return phrase_format("%s %s%s", n.text, noun, strcmp(n.text, "1") == 0 ? "" : "s");
 }
 

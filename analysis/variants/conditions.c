@@ -1,6 +1,5 @@
 #include "analysis/variants/conditions.h"
 
-#include <math.h>
 #include <string.h>
 
 #include "scenarios/language/language.h"
@@ -146,60 +145,4 @@ struct fingerprint fingerprint_of(const struct scenario *scenario, const char *v
     if (scenario_tree(scenario) != NULL)
         settings_visit(scenario_tree(scenario), add_setting, &f);
     return f.print;
-}
-
-/* ---- Variants -------------------------------------------------------------------------------- */
-
-enum variation variation_of(const struct contender *all, size_t count)
-{
-    bool setups = false, conditions = false;
-    for (size_t i = 1; i < count; i++) {
-        setups |= all[i].fingerprint.setup != all[0].fingerprint.setup;
-        conditions |= all[i].fingerprint.conditions != all[0].fingerprint.conditions;
-    }
-    if (!conditions || !setups)
-        return conditions ? VARIES_CONDITIONS : VARIES_SETUP;
-    for (size_t i = 1; i < count; i++)
-        for (size_t k = 0; k < i; k++)
-            if (all[i].fingerprint.conditions == all[k].fingerprint.conditions)
-                return VARIES_GRID;
-    return VARIES_BOTH;
-}
-
-static struct observation lost_time_at(const void *context, size_t i)
-{
-    const struct contender *c = context;
-    const struct scores *run = &c->runs[i];
-    const double price = c->traits.change_cost * run->of[SCORE_CHANGES];
-    return (struct observation){run->seed, run->of[SCORE_OUTAGES] + price, 1};
-}
-
-static struct measurement measurement_of(const struct contender *c, bool prefers)
-{
-    return prefers ? c->preferred.measurement
-                   : (struct measurement){.runs = {lost_time_at, c, c->run_count}};
-}
-
-static double severity_of(const struct contender *c, bool prefers)
-{
-    return prefers ? c->preferred.value : contender_lost_time(c);
-}
-
-struct condition_effect condition_effect_of(const struct contender *all, size_t count, bool prefers,
-                                            double z)
-{
-    struct condition_effect e = {0};
-    sim_assert(count > 1);
-    double least = severity_of(all, prefers), most = least;
-    for (size_t i = 1; i < count; i++) {
-        const double own = severity_of(&all[i], prefers);
-        e.mildest = own < least ? i : e.mildest;
-        e.harshest = own >= most ? i : e.harshest;
-        least = fmin(least, own);
-        most = fmax(most, own);
-    }
-    const struct measurement mild = measurement_of(&all[e.mildest], prefers),
-                             harsh = measurement_of(&all[e.harshest], prefers);
-    e.clear = change_of(&harsh, &mild, prefers ? 0 : EVIDENCE_TIE, z).ruling == RULING_FAIL;
-    return e;
 }

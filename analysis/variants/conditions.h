@@ -25,21 +25,4 @@ bool key_lies_in(const char *path, const char *pattern);
 /* Whether the setting, as `--vary` names it, is a condition. */
 bool is_condition(const char *key);
 
-enum variation {
-    VARIES_SETUP,      /* all variants meet the same conditions */
-    VARIES_CONDITIONS, /* all have the same setup */
-    VARIES_GRID,       /* both differ, and several variants meet the same conditions */
-    VARIES_BOTH        /* each variant has conditions of its own */
-};
-enum variation variation_of(const struct contender *all, size_t count);
-
-/* What the conditions do to the lost time, or to the preferred metric. */
-struct condition_effect {
-    size_t mildest, harshest; /* two different contenders */
-    bool clear;               /* their difference is more than a tie, and significant */
-};
-/* For at least two contenders. */
-struct condition_effect condition_effect_of(const struct contender *all, size_t count, bool prefers,
-                                            double z);
-
 #endif

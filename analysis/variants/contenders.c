@@ -23,7 +23,7 @@ enum {
     ROWS_RUN = READING_COUNT,
     ROWS_FAULTS,
     ROWS_FAILED,
-
+    ROWS_TRIGGERS,
     ROWS_PROBLEMS,
     ROWS_OUTAGES,
     ROWS_COUNT
@@ -330,6 +330,10 @@ static bool add_run(struct gathering *g, const struct grouped_run *run)
         r.of[i] = run_rows_metric(&g->rows[i], run->id).value;
     while ((row = run_rows_next(&g->rows[ROWS_FAULTS], run->id)) != NULL)
         add_fault(g, row, &r);
+    while ((row = run_rows_next(&g->rows[ROWS_TRIGGERS], run->id)) != NULL) {
+        c->was_isolated |= row_number(row, RUN_ROWS_IS_PAUSE) == 0;
+        c->was_paused |= row_number(row, RUN_ROWS_IS_PAUSE) != 0;
+    }
     if (!count_failed(g, run, &r))
         return false;
     /* Versions without lost_time knew no natural guards: they let a cut-off Raft leader write. */
@@ -342,6 +346,8 @@ static bool add_run(struct gathering *g, const struct grouped_run *run)
     struct problem_sums sums = stored_sums_next(&g->sums, run->id, run->seed);
     if (sums.runs > 0 && !problems_have(&problems, PROBLEM_SPLIT_BRAIN))
         sums.handover_time = fmax(r.of[READING_SPLIT_BRAIN], 0);
+    if (isnan(r.of[READING_FLAPPING])) /* runs before 0.15.0 have only the mark */
+        r.of[READING_FLAPPING] = sums.marked_changes.count > sums.spurious.count;
     problem_sums_add(&c->sums, &sums);
     c->sums.skips_quorum = c->traits.skips_quorum;
     struct scores *scores = &c->runs[c->run_count++];
@@ -362,6 +368,7 @@ static bool read_runs(struct gathering *g)
 {
     bool good = open_rows(g, ROWS_RUN, RUN_ROWS_RUN, NULL)
                 && open_rows(g, ROWS_FAULTS, RUN_ROWS_FAULTS, NULL)
+                && open_rows(g, ROWS_TRIGGERS, RUN_ROWS_TRIGGERS, NULL)
                 && open_rows(g, ROWS_PROBLEMS, RUN_ROWS_PROBLEMS, NULL)
                 && stored_sums_open(&g->sums, g->database, g->failure)
                 && open_rows(g, ROWS_FAILED, RUN_ROWS_FAILED, NULL)

@@ -216,6 +216,7 @@ struct traits traits_of(const struct scenario *s)
                            .guard = s->workload.guard,
                            .knows_guard = true,
                            .fenced = fenced,
+                           .can_fence = s->workload.guard == GUARD_NONE,
                            .change_cost = seconds(s->leader_change_cost),
                            .store_away = store_away(s),
                            .warm_up = seconds(distribution_upper(&s->workload.warm_up)),
@@ -304,6 +305,9 @@ struct scores scores_from(const struct readings *r, const struct problems *probl
             [SCORE_MESSAGES] = reading(r, READING_MESSAGES),
             [SCORE_OVERLAP]
             = fmax(reading(r, READING_SPLIT_BRAIN), problems->of[PROBLEM_SPLIT_BRAIN].seconds),
+            [SCORE_FALSE_FAILOVERS]
+            = reading(r, READING_SPURIOUS) + reading(r, READING_HICCUP_ELECTIONS) > 0,
+            [SCORE_FLAPPING] = reading(r, READING_FLAPPING),
             [SCORE_DOUBLE_GRANTS] = reading(r, READING_DOUBLE_GRANTS),
         }};
 }

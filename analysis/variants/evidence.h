@@ -28,6 +28,8 @@ enum score {
     SCORE_UNMOVED,   /* SCORE_CHANGES less leader_changes: the same node can win again */
     SCORE_OVERLAP,   /* SCORE_SPLIT_BRAIN with the brief overlaps */
     SCORE_DOUBLE_GRANTS,
+    SCORE_FALSE_FAILOVERS, /* 1 if an election was spurious, or a hiccup caused it */
+    SCORE_FLAPPING,
     SCORE_MISSED_ENTRY, /* these three are 1 or 0, as in struct untested; only of stored runs */
     SCORE_OPEN,
     SCORE_ENDED_EARLY,
@@ -69,6 +71,7 @@ struct traits {
     bool asynchronous;   /* the leader alone acknowledges them */
     bool needs_nobody;   /* a node can lead without any other */
     bool fenced;         /* its guard is fencing */
+    bool can_fence;      /* it has no guard, and fencing would stop a replaced leader */
     bool replicates;     /* the algorithm has a log, so that lost writes can be counted */
     /* The workload has no guard only because the scenario names none: the algorithm has one. */
     bool skips_quorum;     /* see problems_skip_quorum() */
@@ -104,7 +107,7 @@ struct contender {
         bool is_missing;                /* no run has a value */
         bool is_unknown;                /* because their version did not store it */
     } preferred;
-    /* judge() does not need these three. */
+    bool was_isolated, was_paused; /* its leader was, and an election followed */
     struct problems problems; /* of all runs */
     struct problem_sums sums; /* the same */
     struct fingerprint fingerprint;
@@ -126,6 +129,9 @@ struct contender {
     X(STALE_LOCK_WRITES, "stale_lock_writes")                                                      \
     X(LOST_WRITES, "lost_writes")                                                                  \
     X(MOVES, "leader_changes")                                                                     \
+    X(SPURIOUS, "spurious_elections")                                                              \
+    X(HICCUP_ELECTIONS, "hiccup_elections")                                                        \
+    X(FLAPPING, "flapping")                                                                        \
     X(DOUBLE_GRANTS, "double_grants")                                                              \
     X(LOST_TIME, "lost_time") X(ELECTIONS, "elections") X(MESSAGES, "messages_per_second")
 #define READING_ENUM(name, metric) READING_##name,

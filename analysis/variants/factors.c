@@ -199,16 +199,6 @@ static bool competes(const struct factor *factor)
     return factor->competes;
 }
 
-bool factor_separates_rivals(const struct factors *f, const struct factor *factor)
-{
-    static const enum factor_role roles[] = {FACTOR_SERIES, FACTOR_X, FACTOR_PANEL};
-    for (size_t i = 0; i < sizeof roles / sizeof *roles; i++)
-        for (const struct factor *one = f->all; one < f->all + f->count; one++)
-            if (one->role == roles[i] && competes(one))
-                return factor->role == roles[i] && competes(factor);
-    return false;
-}
-
 static bool is_number(const struct factor *factor)
 {
     return factor->kind != VALUES_NAMES;

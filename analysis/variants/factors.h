@@ -52,9 +52,6 @@ const struct factor *factors_find(const struct factors *factors, const char *key
  * differ only in conditions. */
 const struct factor *factors_find_wanted(const struct factors *factors, const char *key);
 unsigned factors_count(const struct factors *factors, enum factor_role role);
-/* Whether the rivals of a grid differ in this factor. They are the series if a user chooses between
- * those; else the places on the x axis, or else the panels. */
-bool factor_separates_rivals(const struct factors *factors, const struct factor *factor);
 /* Whether the factor is the algorithm or the system. */
 bool factor_is_design(const struct factor *factor);
 

@@ -197,6 +197,19 @@ static struct estimate percentile_of(const struct table *t, const struct table_r
     return e;
 }
 
+/* Whether the samples that did not end can move the percentile noticeably, however long they are.
+ * One among hundreds moves a median only to its neighbour. */
+static bool can_move(const struct ranks *ranking, struct estimate e)
+{
+    size_t open = 0, at = 0;
+    for (; at < ranking->count && ranking->sorted[at].value <= e.value; at++)
+        open += ranking->sorted[at].open;
+    for (; at < ranking->count && open > 0; at++)
+        open -= !ranking->sorted[at].open;
+    const double most = ranking->sorted[at - 1].value;
+    return open > 0 || most > e.high || !values_alike(most, e.value);
+}
+
 static void summarize(const struct table *t, struct table_row *row, const struct ranks *ranking)
 {
     row->p1 = percentile_of(t, row, ranking, 0.01);
@@ -207,6 +220,10 @@ static void summarize(const struct table *t, struct table_row *row, const struct
     if (t->kind == ESTIMATE_MAX)
         e = (struct estimate){row->worst.value, row->worst.value, (double) INFINITY,
                               row->worst.open};
+    if (t->kind == ESTIMATE_QUANTILE && e.at_least)
+        e.at_least = can_move(ranking, e);
+    if (row->p50.at_least)
+        row->p50.at_least = can_move(ranking, row->p50);
     row->estimate = e.value;
     row->low = e.low;
     row->high = e.high;

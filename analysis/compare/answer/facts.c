@@ -32,14 +32,12 @@ static uint64_t count_stale_runs(const struct contender *c)
     return count;
 }
 
-static struct variant_facts facts_of(const struct contender *c, const struct standing *standing,
-                                     bool uses_failure_timeout)
+static struct variant_facts facts_of(const struct contender *c, bool uses_failure_timeout)
 {
     const double runs = (double) c->run_count;
     return (struct variant_facts){
         .missed = c->untested.missed,
         .ended_early = c->untested.ended_early,
-        .rank = standing->rank,
         .timeout = uses_failure_timeout ? c->traits.failure_timeout : c->traits.election_timeout,
         .conditions = c->fingerprint.conditions,
         .overlap_time = runs * contender_mean(c, SCORE_SPLIT_BRAIN),
@@ -48,9 +46,11 @@ static struct variant_facts facts_of(const struct contender *c, const struct sta
         .only_late_runs = count_only_late_runs(c),
         .stale_runs = count_stale_runs(c),
         .double_grant_runs = contender_runs_with(c, SCORE_DOUBLE_GRANTS),
+        .false_failover_runs = contender_runs_with(c, SCORE_FALSE_FAILOVERS),
+        .flapping_runs = contender_runs_with(c, SCORE_FLAPPING),
         .counts_lost_writes
         = c->sums.runs > 0 ? c->sums.runs_checking_writes > 0 : c->traits.replicates,
-        .defect = standing->defect,
+        .defect = defect_of(c),
         .idle_runs = untested_idle_runs(&c->untested)};
 }
 
@@ -107,8 +107,7 @@ static bool shows_late_writes(const struct variant_facts *facts, size_t count, s
     return false;
 }
 
-void facts_gather(struct arena *arena, const struct contenders *all,
-                  const struct judgement *judgement, struct verdict *v)
+void facts_gather(struct arena *arena, const struct contenders *all, struct verdict *v)
 {
     const size_t count = all->count;
     struct problems *problems = arena_array(arena, count, sizeof *problems);
@@ -116,8 +115,6 @@ void facts_gather(struct arena *arena, const struct contenders *all,
     struct variant_facts *facts = arena_array(arena, count, sizeof *facts);
     /* The upper end of Raft's range would hide that the timeouts are equal. */
     const bool uses_failure_timeout = all_have_failure_timeout(all);
-    v->is_best = arena_array(arena, count, sizeof *v->is_best);
-    v->is_top = arena_array(arena, count, sizeof *v->is_top);
     v->needs_runs = arena_array(arena, count, sizeof *v->needs_runs);
     for (size_t i = 0; i < count; i++) {
         const struct contender *c = &all->all[i];
@@ -125,7 +122,7 @@ void facts_gather(struct arena *arena, const struct contenders *all,
                            && objectives_need_runs(&v->checks.objectives[i]);
         problems[i] = c->problems;
         sums[i] = c->sums;
-        facts[i] = facts_of(c, &judgement->standings[i], uses_failure_timeout);
+        facts[i] = facts_of(c, uses_failure_timeout);
     }
     for (size_t i = 0; i < count; i++)
         facts[i].shows_late_writes = shows_late_writes(facts, count, i);
@@ -139,6 +136,24 @@ void facts_gather(struct arena *arena, const struct contenders *all,
     sum_up_facts(v, count);
 }
 
+static bool ranks_before(const struct verdict *v, const struct table *t, uint32_t a, uint32_t b)
+{
+    const enum exclusion of_a = v->outcome.standings[a].out, of_b = v->outcome.standings[b].out;
+    const double x = t->rows[a].estimate, y = t->rows[b].estimate;
+    if (of_a != of_b)
+        return of_a < of_b;
+    if (x != y)
+        return t->metric->less_is_better == (x < y);
+    return a < b;
+}
+
+void facts_rank(struct verdict *v, const struct table *t)
+{
+    for (uint32_t i = 0; i < v->count; i++)
+        for (uint32_t k = 0; k < i; k++)
+            v->facts[ranks_before(v, t, k, i) ? i : k].rank++;
+}
+
 bool facts_show_no_outage(const struct verdict *v, const struct table *t, uint32_t group)
 {
     const bool lacks_value = t->rows[group].runs > 0 && t->rows[group].count == 0;
@@ -147,14 +162,6 @@ bool facts_show_no_outage(const struct verdict *v, const struct table *t, uint32
     const bool had_leader
         = v->sums[group].never_led == 0 && v->facts[group].defect != DEFECT_NO_LEADER;
     return metric_is_outage(t->metric) && lacks_value && is_observed && had_leader;
-}
-
-const bool *facts_outage_free(struct arena *arena, const struct verdict *v, const struct table *t)
-{
-    bool *is_free = arena_array(arena, t->count, sizeof *is_free);
-    for (uint32_t i = 0; i < t->count; i++)
-        is_free[i] = facts_show_no_outage(v, t, i);
-    return is_free;
 }
 
 uint64_t verdict_runs_without_effect(const struct verdict *v, const struct run_groups *groups,

@@ -4,17 +4,14 @@
 
 #include "analysis/compare/answer/verdict.h"
 
-/* Fills the verdict's arrays, and the flags that follow from them. Needs its `checks`. `judgement`
- * is that of all contenders. */
-void facts_gather(struct arena *arena, const struct contenders *all,
-                  const struct judgement *judgement, struct verdict *verdict);
+/* Fills the verdict's arrays, and the flags that follow from them. Needs its `checks`. */
+void facts_gather(struct arena *arena, const struct contenders *all, struct verdict *verdict);
+/* Sets the ranks. Needs the verdict's outcome; `table` has the deciding metric. */
+void facts_rank(struct verdict *verdict, const struct table *table);
 
 /* Whether the group's row of the table has no value only because its runs had no outage. Runs
  * without a leader have none either, and so do runs without a workload for write outages. */
 bool facts_show_no_outage(const struct verdict *v, const struct table *table, uint32_t group);
-/* The same for each group. */
-const bool *facts_outage_free(struct arena *arena, const struct verdict *v,
-                              const struct table *table);
 
 /* Whether the write outage says more than the downtime. */
 bool facts_prefer_write_outage(const struct contenders *all);

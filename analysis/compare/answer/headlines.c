@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "analysis/base/join.h"
-#include "analysis/compare/answer/verdict.h"
+#include "analysis/compare/answer/entrants.h"
 #include "analysis/variants/captions.h"
 
 #define NAMED_MAX 4u /* variants in one entry */
@@ -227,32 +227,28 @@ static struct headline failure_line(const struct grid_cells *g, const struct ver
     return line;
 }
 
-static unsigned count_marked_variants(const struct grid_cells *g, const bool *marked)
+static bool is_condition_of(const struct factor *factor, const struct factor *also)
 {
-    bool *is_counted = arena_array(g->arena, g->variant_count, sizeof *is_counted);
-    unsigned count = 0;
-    for (uint32_t i = 0; i < g->count; i++) {
-        count += marked[i] && !is_counted[g->variant_of[i]];
-        is_counted[g->variant_of[i]] |= marked[i];
-    }
-    return count;
+    return !entrants_differ_by(factor) || factor == also;
 }
 
-/* The result borrows from `factors`. */
-static struct grid_cells cells_of(struct arena *arena, const struct factors *factors,
-                                  uint32_t count)
+/* `also` counts as a condition, and can be NULL. The result borrows from the verdict. */
+static struct grid_cells cells_of(struct arena *arena, const struct verdict *v,
+                                  const struct factor *also)
 {
+    const struct factors *factors = &v->factors;
+    const uint32_t count = v->count;
     struct grid_cells g
         = {arena, count, *factors, .variant_of = arena_array(arena, count, sizeof *g.variant_of)};
     const struct factor *x = factors_first(factors, FACTOR_X);
     for (unsigned i = 0; i < factors->count; i++) {
         const struct factor *factor = &factors->all[i];
-        const bool is_condition = !factor_separates_rivals(factors, factor);
+        const bool is_condition = is_condition_of(factor, also);
         g.factors.all[i].role = is_condition ? FACTOR_PANEL : FACTOR_SERIES;
         if (is_condition && factor != x)
             g.conditions[g.condition_count++] = factor;
     }
-    if (x != NULL && !factor_separates_rivals(factors, x))
+    if (x != NULL && is_condition_of(x, also))
         g.conditions[g.condition_count++] = x;
     for (uint32_t i = 0; i < count; i++) {
         g.variant_of[i] = factors_level_of(&g.factors, FACTOR_SERIES, i);
@@ -262,36 +258,32 @@ static struct grid_cells cells_of(struct arena *arena, const struct factors *fac
     return g;
 }
 
-/* Only one variant has stars, so the line has one entry. Stars compare only cells with the same
- * timeout; without the remark, the line would seem to name the best timeout. */
-static struct headline star_line(const struct grid_cells *g, const char *label, const bool *is_best)
+const char *headlines_of_stars(struct arena *arena, const struct verdict *v)
 {
-    struct headline line = line_of(g, label, is_best);
-    for (unsigned k = 0; k < g->condition_count; k++)
-        if (strcmp(g->conditions[k]->key, "failure_timeout") == 0)
-            line.entries[0]
-                = arena_format(g->arena, "%s (comparing only equal timeouts)", line.entries[0]);
-    return line;
+    const struct grid_cells g = cells_of(arena, v, NULL);
+    bool *stars = arena_array(arena, g.count, sizeof *stars);
+    for (uint32_t i = 0; i < g.count; i++)
+        stars[i] = v->outcome.standings[i].has_star;
+    const struct headline line = line_of(&g, NULL, stars);
+    return line.count > 0 ? headline_joined(arena, &line) : NULL;
 }
 
-struct headlines headlines_find(struct arena *arena, const struct verdict *v, uint32_t group_count,
-                                const char *star_label)
+struct headlines headlines_find(struct arena *arena, const struct verdict *v)
 {
-    const struct grid_cells g = cells_of(arena, &v->factors, group_count);
+    const struct grid_cells g = cells_of(arena, v, factors_find(&v->factors, v->timeout_key));
     struct headlines lines = {.count = 0};
-    bool has_failure = false;
-    for (enum failure_mark mark = 0; mark < FAILURE_MARK_COUNT; mark++) {
+    bool is_needed = false;
+    for (uint32_t i = 0; i < g.count; i++)
+        is_needed |= v->outcome.standings[i].has_star;
+    for (enum failure_mark mark = 0; g.condition_count > 0 && mark < FAILURE_MARK_COUNT; mark++) {
+        if (mark_words[mark].label == NULL)
+            continue;
         const struct headline line = failure_line(&g, v, mark);
-        has_failure |= line.is_failure;
+        is_needed |= line.is_failure;
         if (line.count > 0)
             lines.all[lines.count++] = line;
     }
-    const unsigned starred = count_marked_variants(&g, v->is_best);
-    if (starred == 1)
-        lines.all[lines.count++] = star_line(&g, star_label, v->is_best);
-    if (starred == 0 && !has_failure)
-        lines.count = 0;
-    return lines;
+    return is_needed ? lines : (struct headlines){.count = 0};
 }
 
 const char *headline_joined(struct arena *arena, const struct headline *line)
@@ -299,14 +291,5 @@ const char *headline_joined(struct arena *arena, const struct headline *line)
     const char *text = line->entries[0];
     for (unsigned i = 1; i < line->count; i++)
         text = arena_format(arena, "%s; %s", text, line->entries[i]);
-    return text;
-}
-
-const char *headlines_sentence(struct arena *arena, const struct headlines *lines)
-{
-    const char *text = "";
-    for (unsigned i = 0; i < lines->count; i++)
-        text = arena_format(arena, "%s%s%s: %s", text, i > 0 ? ". " : "", lines->all[i].label,
-                            headline_joined(arena, &lines->all[i]));
     return text;
 }

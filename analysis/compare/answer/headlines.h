@@ -10,27 +10,26 @@
 
 struct headline {
     const char *label; /* "Split brain" */
-    bool is_failure;   /* false for the stars, and for "Split brain: none" */
+    bool is_failure;   /* false for "Split brain: none" */
     /* Such as `raft and bully with 5% to 30% loss`, in the order of the table. These are plain
      * texts with users' names in them. There is at least one. */
     const char *entries[HEADLINE_ENTRIES_MAX];
     unsigned count;
 };
 
-/* The failures, worst first; split brain has a line even if no run had it. Then the stars, if one
- * variant has them all. A grid without any failure or star has no lines. */
+/* The failures, worst first; split brain has a line even if no run had it. */
 struct headlines {
-    struct headline all[FAILURE_MARK_COUNT + 1];
+    struct headline all[FAILURE_MARK_COUNT];
     unsigned count;
 };
 
-/* Needs the verdict's facts, factors and `is_best`. All texts live in the arena. */
-struct headlines headlines_find(struct arena *arena, const struct verdict *verdict,
-                                uint32_t group_count, const char *star_label);
+/* No lines unless a factor is a condition, and a cell has a failure or a star. Needs the verdict's
+ * facts, factors and outcome. All texts live in the arena. */
+struct headlines headlines_find(struct arena *arena, const struct verdict *verdict);
+/* "raft with 0% to 10% loss; lease with 20% loss": who has the stars. NULL if there are none. */
+const char *headlines_of_stars(struct arena *arena, const struct verdict *verdict);
 
 /* The entries of a line, with semicolons between them. */
 const char *headline_joined(struct arena *arena, const struct headline *line);
-/* All lines as sentences, without the last full stop. */
-const char *headlines_sentence(struct arena *arena, const struct headlines *lines);
 
 #endif

@@ -1,25 +1,53 @@
 #include "analysis/compare/answer/marks.h"
 
+#include "analysis/base/join.h"
 #include "analysis/compare/answer/verdict.h"
-#include "analysis/compare/winner/flaws.h"
 #include "analysis/record/labels.h"
 #include "sim/assert.h"
 
 const struct mark_words mark_words[FAILURE_MARK_COUNT] = {
-    [FAILURE_VIOLATION] = {"Invariant violated", "invariant violated", "#"},
-    [FAILURE_SPLIT_BRAIN] = {"Split brain", LABEL_SPLIT_BRAIN, "!"},
-    [FAILURE_LATE_WRITES] = {"Late writes", "late writes", "@"},
-    [FAILURE_DOUBLE_GRANTS] = {"Double grants", "double grants", "+"},
-    [FAILURE_STALE_WRITES] = {"Stale writes", "stale writes", "$"},
-    [FAILURE_LOST_WRITES] = {"Lost writes", LABEL_LOST_WRITES, "&"},
-    [FAILURE_STAYS_DOWN] = {"Stays down", "stays down", "^"},
-    [FAILURE_UNSTABLE] = {"Unstable", "unstable", "="},
-    [FAILURE_STORMS] = {"Election storms", LABEL_STORMS, "~"},
+    [FAILURE_VIOLATION]
+    = {"Invariant violated", "invariant violated", "a violated invariant", SIGN_UNSAFE},
+    [FAILURE_SPLIT_BRAIN] = {"Split brain", LABEL_SPLIT_BRAIN, LABEL_SPLIT_BRAIN, SIGN_UNSAFE},
+    [FAILURE_LATE_WRITES] = {"Late writes", "late writes", "late writes", SIGN_UNSAFE},
+    [FAILURE_DOUBLE_GRANTS] = {"Double grants", "double grants", "double grants", SIGN_UNSAFE},
+    [FAILURE_STALE_WRITES] = {"Stale writes", "stale writes", "stale writes", SIGN_UNSAFE},
+    [FAILURE_LOST_WRITES] = {"Lost writes", LABEL_LOST_WRITES, LABEL_LOST_WRITES, SIGN_UNSAFE},
+    [FAILURE_STAYS_DOWN] = {"Stays down", "stays down", "no recovery", SIGN_MISSED},
+    [FAILURE_MISSED_GOAL] = {NULL, "missed goal", "a missed goal", SIGN_MISSED},
+    [FAILURE_OPEN_GOAL] = {NULL, "undecided goal", "an undecided goal", SIGN_MISSED},
+    [FAILURE_UNSTABLE] = {"Unstable", "unstable", "recurring outages", SIGN_UNSTABLE},
+    [FAILURE_STORMS] = {"Election storms", LABEL_STORMS, LABEL_STORMS, SIGN_UNSTABLE},
+    [FAILURE_FALSE_FAILOVERS] = {NULL, "false failovers", "false failovers", SIGN_UNSTABLE},
+    [FAILURE_FLAPPING] = {NULL, "flapping", "flapping", SIGN_UNSTABLE},
 };
 
 static uint64_t larger(uint64_t a, uint64_t b)
 {
     return a > b ? a : b;
+}
+
+static uint64_t runs_missing_goal(const struct verdict *v, uint32_t group)
+{
+    const struct checked_variant *own = &v->checks.variants[group];
+    uint64_t runs = 0;
+    for (size_t i = 0; i < own->ledger->goal_count; i++) {
+        const struct checked_goal *goal = &own->goals[i];
+        if (goal->result == CHECK_FAILED)
+            runs = larger(runs, checked_goal_blames_runs(goal) && goal->tally.failed > 0
+                                    ? goal->tally.failed
+                                    : v->problems[group].runs);
+    }
+    return objectives_worst(&v->checks.objectives[group]) == OBJECTIVE_FAIL
+               ? v->problems[group].runs
+               : runs;
+}
+
+static bool has_open_goal(const struct verdict *v, uint32_t group)
+{
+    const struct checked_variant *own = &v->checks.variants[group];
+    return own->has_goals && runs_missing_goal(v, group) == 0
+           && (own->is_untested || v->checks.results[group] == CHECK_UNDECIDED);
 }
 
 uint64_t marks_runs(const struct verdict *v, uint32_t group, enum failure_mark mark)
@@ -40,13 +68,85 @@ uint64_t marks_runs(const struct verdict *v, uint32_t group, enum failure_mark m
     case FAILURE_LOST_WRITES: /* as in the summary of `run` */
         return larger(of[PROBLEM_LOST_WRITES].runs, v->sums[group].lost_writes.runs);
     case FAILURE_STAYS_DOWN:
-        return flaws_stay_down(&v->problems[group]) ? of[PROBLEM_STAYS_DOWN].runs : 0;
+        return defect_stays_down(&v->problems[group]) ? of[PROBLEM_STAYS_DOWN].runs : 0;
     case FAILURE_UNSTABLE:
         return v->sums[group].storms.runs == 0 ? v->problems[group].unstable_runs : 0;
     case FAILURE_STORMS:
         return v->sums[group].storms.runs;
+    case FAILURE_MISSED_GOAL:
+        return runs_missing_goal(v, group);
+    case FAILURE_OPEN_GOAL:
+        return has_open_goal(v, group) ? v->problems[group].runs : 0;
+    case FAILURE_FALSE_FAILOVERS:
+        return facts->false_failover_runs;
+    case FAILURE_FLAPPING:
+        return facts->false_failover_runs == 0 ? facts->flapping_runs : 0;
     case FAILURE_MARK_COUNT:
         break;
     }
     sim_unreachable();
+}
+
+enum failure_mark marks_worst(const struct verdict *v, uint32_t group)
+{
+    enum failure_mark mark = 0;
+    while (mark < FAILURE_MARK_COUNT && marks_runs(v, group, mark) == 0)
+        mark++;
+    return mark;
+}
+
+bool marks_have_sign(const struct verdict *v, uint32_t group, char sign)
+{
+    const enum failure_mark mark = marks_worst(v, group);
+    return mark < FAILURE_MARK_COUNT && mark_words[mark].sign == sign;
+}
+
+const char *marks_signs(struct arena *arena, const struct verdict *v, uint32_t group, bool has_star)
+{
+    const enum failure_mark mark = marks_worst(v, group);
+    const char *star = has_star ? "*" : "";
+    if (mark == FAILURE_MARK_COUNT)
+        return star;
+    const char sign = mark_words[mark].sign; /* a letter must not join the unit */
+    return arena_format(arena, "%s%s%c", star, sign == SIGN_MISSED ? " " : "", sign);
+}
+
+static const char *list_marks(struct arena *arena, const struct verdict *v, char sign,
+                              const bool *among, bool as_nouns)
+{
+    const char *nouns[FAILURE_MARK_COUNT];
+    unsigned count = 0;
+    bool all_have_all = true;
+    for (enum failure_mark mark = 0; mark < FAILURE_MARK_COUNT; mark++) {
+        bool some_have = false, all_have = true;
+        for (uint32_t i = 0; mark_words[mark].sign == sign && i < v->count; i++) {
+            some_have |= among[i] && marks_runs(v, i, mark) > 0;
+            all_have &= !among[i] || marks_runs(v, i, mark) > 0;
+        }
+        if (some_have)
+            nouns[count++] = as_nouns ? mark_words[mark].noun : mark_words[mark].heading;
+        all_have_all &= all_have || !some_have;
+    }
+    return join_list(arena, nouns, count, all_have_all ? " and " : " or ");
+}
+
+const char *marks_nouns(struct arena *arena, const struct verdict *v, char sign, const bool *among)
+{
+    return list_marks(arena, v, sign, among, true);
+}
+
+const char *marks_legend(struct arena *arena, const struct verdict *v, const char *star)
+{
+    static const char signs[] = {SIGN_UNSTABLE, SIGN_MISSED, SIGN_UNSAFE};
+    const char *legend = star != NULL ? arena_format(arena, "* %s", star) : "";
+    bool *has_sign = arena_array(arena, v->count, sizeof *has_sign);
+    for (size_t k = 0; k < sizeof signs; k++) {
+        for (uint32_t i = 0; i < v->count; i++)
+            has_sign[i] = marks_have_sign(v, i, signs[k]);
+        const char *nouns = list_marks(arena, v, signs[k], has_sign, false);
+        if (*nouns != '\0')
+            legend = arena_format(arena, "%s%s%c %s", legend, *legend != '\0' ? ", " : "", signs[k],
+                                  nouns);
+    }
+    return legend;
 }

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "analysis/runner/version_changes.h"
-#include "analysis/variants/conditions.h"
 #include "analysis/variants/gaps.h"
 #include "analysis/variants/guards.h"
 
@@ -73,15 +72,15 @@ static void tell_untested(const struct noting *n)
     if (*missed == '\0') /* a fault with `chance` may have missed in only one variant */
         missed = gaps_words(n->arena, gaps, c->count, UNTESTED_MISSES);
     if (*missed != '\0')
-        v->answer.caveats[CAVEAT_MISSED] = arena_format(
+        v->caveats[CAVEAT_MISSED] = arena_format(
             n->arena, most == least ? "%.*s" : "%.*s Most affected: %s.",
             (int) strcspn(missed, "\n"), missed, n->groups->groups[most].spoken_name);
-    v->answer.caveats[CAVEAT_ENDED_EARLY] = v->ends.words;
+    v->caveats[CAVEAT_ENDED_EARLY] = v->ends.words;
     const unsigned topic = sum.tails.too_short > 0 ? UNTESTED_TOO_SHORT : UNTESTED_LATE;
     const char *tail = gaps_words(n->arena, gaps, c->count, topic);
-    v->answer.caveats[CAVEAT_TAIL] = *tail == '\0' ? NULL : tail;
+    v->caveats[CAVEAT_TAIL] = *tail == '\0' ? NULL : tail;
     const char *configuration = gaps_words(n->arena, gaps, c->count, UNTESTED_CONFIGURATION);
-    v->answer.caveats[CAVEAT_CONFIGURATION] = *configuration == '\0' ? NULL : configuration;
+    v->caveats[CAVEAT_CONFIGURATION] = *configuration == '\0' ? NULL : configuration;
 }
 
 static const char *untested_faults(const struct contenders *c)
@@ -99,7 +98,7 @@ static void tell_differences(const struct noting *n)
 {
     const struct run_groups *groups = n->groups;
     const struct handicaps *handicaps = &n->all->handicaps;
-    const char **caveats = n->verdict->answer.caveats;
+    const char **caveats = n->verdict->caveats;
     for (uint32_t i = 1; i < groups->count; i++)
         if (versions_differ_in_split_brain(groups->groups[0].texts[GROUP_VERSION],
                                            groups->groups[i].texts[GROUP_VERSION]))
@@ -114,6 +113,86 @@ static void tell_differences(const struct noting *n)
         caveats[CAVEAT_LATE_WRITES] = LATE_WRITES_NOTE "; add `workload: {interval: 100ms}`.";
 }
 
+/* ---- What no column shows -------------------------------------------------------------------- */
+
+/* The worst defect, and how many variants have it. Only the lack of a leader concerns a study of
+ * one election. */
+static const char *defect_caveat(const struct noting *n)
+{
+    const struct contenders *c = n->all;
+    const struct contender *worst = NULL;
+    enum defect defect = c->study.kind == STUDY_OF_ELECTION ? DEFECT_NO_LEADER : DEFECT_NO_FAILOVER;
+    size_t count = 0;
+    for (size_t i = 0; i < c->count; i++) {
+        const enum defect own = n->verdict->facts[i].defect;
+        if (own < defect || own == DEFECT_STAYS_DOWN || c->all[i].untested.ended_early > 0)
+            continue;
+        if (own > defect || worst == NULL) {
+            worst = &c->all[i];
+            defect = own;
+            count = 0;
+        }
+        count++;
+    }
+    const uint32_t choice = n->verdict->outcome.choice;
+    if (choice != GROUP_NONE && n->verdict->facts[choice].defect != DEFECT_NONE)
+        return arena_format(n->arena, "Even the choice %s.",
+                            defect_words(n->arena, &c->all[choice]));
+    if (worst == NULL)
+        return NULL;
+    const char *name = worst->short_name == NULL ? "The cluster" : worst->name;
+    const char *others
+        = count > 1 ? arena_format(n->arena, " (the first of %zu such variants)", count) : "";
+    return arena_format(n->arena, "%s %s%s.", name, defect_words(n->arena, worst), others);
+}
+
+static bool is_excused_more(const struct excused *a, const struct excused *b)
+{
+    if (a->violated_runs != b->violated_runs)
+        return a->violated_runs > b->violated_runs;
+    return a->runs > b->runs;
+}
+
+/* One sentence for all variants, with the seed of the one that it names; or NULL. */
+static const char *excused_caveat(struct arena *arena, const struct contenders *c)
+{
+    struct excused sum = {0};
+    size_t most = 0;
+    for (size_t i = 0; i < c->count; i++) {
+        excused_add(&sum, &c->all[i].sums.excused);
+        if (is_excused_more(&c->all[i].sums.excused, &c->all[most].sums.excused))
+            most = i;
+    }
+    if (sum.runs == 0)
+        return NULL;
+    sum.seed = c->all[most].sums.excused.seed;
+    const char *words = excused_words(arena, &sum);
+    const bool are_alike = sum.runs == sum.known_runs && sum.violated_runs == 0;
+    if (c->count == 1 || are_alike)
+        return arena_format(arena, "%s.", words);
+    return arena_format(arena, "%s. Most affected: %s.", words, c->all[most].name);
+}
+
+static void tell_hidden(const struct noting *n)
+{
+    const struct contenders *c = n->all;
+    const char **caveats = n->verdict->caveats;
+    bool all_are_late = c->limited == 0;
+    caveats[CAVEAT_DEFECT] = defect_caveat(n);
+    caveats[CAVEAT_EXCUSED] = excused_caveat(n->arena, c);
+    for (const struct contender *own = c->all; own < c->all + c->count; own++) {
+        /* Runs before 0.12.0 did not store what they excused, so their scenario must tell. */
+        if (own->traits.voids_invariants && own->sums.excused.known_runs < own->problems.runs)
+            caveats[CAVEAT_VOID_INVARIANTS] = "The algorithm assumes durable storage, so no "
+                                              "violation counts after a disk is wiped.";
+        all_are_late
+            &= contender_mean(own, SCORE_MISSED_FAULTS) > 0.5 && defect_of(own) != DEFECT_NO_LEADER;
+    }
+    if (all_are_late)
+        caveats[CAVEAT_LATE_START]
+            = "Most of the scenario is over before the first leader is elected.";
+}
+
 /* ---- Which notes matter ---------------------------------------------------------------------- */
 
 /* A partition gives such a variant a leader on each side. */
@@ -121,18 +200,16 @@ static bool favours_variant_without_quorum(const struct noting *n)
 {
     const struct verdict *v = n->verdict;
     for (uint32_t i = 0; i < n->groups->count; i++)
-        if ((i == v->choice || v->is_best[i]) && n->all->all[i].traits.needs_nobody)
+        if (v->outcome.standings[i].has_star && n->all->all[i].traits.needs_nobody)
             return true;
     return false;
 }
 
-/* Other caveats exist only if they matter, such as CAVEAT_PRICE. */
+/* Other caveats exist only if they matter, such as CAVEAT_TAIL. */
 static void find_minor(const struct noting *n)
 {
     bool *is_minor = n->verdict->is_minor;
-    const struct answer *answer = &n->verdict->answer;
-    is_minor[CAVEAT_OWN_FLAW] = answer->reason != NULL && answer->reason_has_own_flaws;
-    is_minor[CAVEAT_OTHER_GUARDS] = !guards_matter(n->all);
+    is_minor[CAVEAT_OTHER_GUARDS] = !guards_matter(n->all) || n->verdict->suggests_fencing;
     is_minor[CAVEAT_FAULTS] = n->all->had_crash && !favours_variant_without_quorum(n);
 }
 
@@ -140,9 +217,9 @@ static void find_minor(const struct noting *n)
 static void drop_advice(struct verdict *v)
 {
     static const enum caveat for_operators[]
-        = {CAVEAT_UNFAIR, CAVEAT_OTHER_GUARDS, CAVEAT_LATE_WRITES, CAVEAT_LATE_START, CAVEAT_SIZES};
+        = {CAVEAT_UNFAIR, CAVEAT_OTHER_GUARDS, CAVEAT_LATE_WRITES, CAVEAT_LATE_START};
     for (size_t i = 0; i < sizeof for_operators / sizeof *for_operators; i++)
-        v->answer.caveats[for_operators[i]] = NULL;
+        v->caveats[for_operators[i]] = NULL;
     v->unfairness = NULL;
 }
 
@@ -150,22 +227,29 @@ void notes_add(struct arena *arena, const struct run_groups *groups, const struc
                bool is_of_metric, struct verdict *v)
 {
     const struct noting n = {arena, groups, all, v};
-    const char **caveats = v->answer.caveats;
+    const char **caveats = v->caveats;
     if (all->doubt != NULL)
         caveats[CAVEAT_STORED_TEXT] = arena_format(
             arena, "%s%s", all->doubt, groups->count > 1 ? " For a choice, repeat the sweep." : "");
     tell_untested(&n);
+    tell_hidden(&n);
     if (groups->count > 1)
         tell_differences(&n);
     if (all->study.kind == STUDY_OF_ELECTION)
         drop_advice(v);
+    v->text = v->sentence;
     if (groups->count == 1)
         return;
-    if (is_of_metric && contenders_differ_in_duration(all))
+    if (contenders_differ_in_duration(all) && (is_of_metric || v->obstacle == NULL))
         caveats[CAVEAT_DURATIONS] = "The variants have different durations.";
-    if (!is_of_metric && variation_of(all->all, all->count) != VARIES_CONDITIONS)
+    if (!is_of_metric && all->study.kind != STUDY_OF_ELECTION && v->outcome.contest_count > 0)
         caveats[CAVEAT_FAULTS] = untested_faults(all);
     find_minor(&n);
+    for (unsigned i = 0; i < v->detail_count; i++)
+        v->text = arena_format(arena, "%s %s", v->text, v->details[i]);
+    for (unsigned i = 0; i < v->headlines.count; i++)
+        v->text = arena_format(arena, "%s %s: %s.", v->text, v->headlines.all[i].label,
+                               headline_joined(arena, &v->headlines.all[i]));
     for (unsigned i = 0; i < CAVEAT_COUNT; i++)
         if (caveats[i] != NULL)
             v->text = arena_format(arena, "%s %s", v->text, caveats[i]);

@@ -5,8 +5,8 @@
 
 #include "analysis/compare/answer/verdict.h"
 
-/* For a verdict that has its answer. Adds caveats to that, and sets `is_minor`, `untested`,
- * `unfairness` and `text`. `is_of_metric`: the question only asks for the values of a metric. */
+/* For a verdict that has its answer. Sets `caveats`, `is_minor`, `untested`, `unfairness` and
+ * `text`. `is_of_metric`: the user has named the deciding metric. */
 void notes_add(struct arena *arena, const struct run_groups *groups, const struct contenders *all,
                bool is_of_metric, struct verdict *verdict);
 

@@ -3,59 +3,81 @@
 #define CONCLAVE_COMPARE_ANSWER_VERDICT_H
 
 #include "analysis/compare/answer/headlines.h"
-#include "analysis/compare/winner/sentences.h"
+#include "analysis/compare/winner/choice.h"
+#include "analysis/compare/winner/defect.h"
 #include "analysis/variants/curves.h"
 #include "analysis/variants/early_ends.h"
 #include "analysis/verdict/checks.h"
 #include "scenarios/language/text/arena.h"
 
-enum verdict_decision {
-    VERDICT_OPEN,     /* no variant is the choice */
-    VERDICT_RESERVED, /* `choice` does best, but the text has a reservation, or nothing changes */
-    VERDICT_CHOOSE,   /* the text advises `choice` */
-    VERDICT_EFFECT    /* the variants meet different conditions, which nobody chooses */
+#define DETAILS_MAX 8u
+
+enum caveat { /* in the order of their lines below the table */
+              CAVEAT_STORED_TEXT,
+              CAVEAT_CONFIGURATION,
+              CAVEAT_VERSIONS,
+              CAVEAT_ENDED_EARLY,
+              CAVEAT_TAIL,
+              CAVEAT_MISSED,
+              CAVEAT_UNFAIR,
+              CAVEAT_DEFECT,
+              CAVEAT_OTHER_GUARDS,
+              CAVEAT_LATE_WRITES,
+              CAVEAT_VOID_INVARIANTS,
+              CAVEAT_EXCUSED,
+              CAVEAT_LATE_START,
+              CAVEAT_DURATIONS,
+              CAVEAT_FAULTS,
+              CAVEAT_COUNT
 };
 
-struct verdict_question { /* each text can be NULL */
-    const char *prefer;   /* the name of the metric that decides first */
-    const char *metric;   /* asks only which variant has the best value of this metric */
-    const char *baseline; /* the name of the variant to compare the winner with */
+struct verdict_question {
+    const char *metric;   /* the known name of the metric that decides; NULL: the outages do */
     bool is_shard;        /* the database has only a part of the runs */
     struct view view;
 };
 
 struct variant_facts {
     uint64_t missed, ended_early; /* runs */
-    uint32_t rank;                /* by the judgement; 0 is the best */
+    uint32_t rank;                /* those that pass come first; 0 is the best */
     double timeout;               /* `failure_timeout` if all variants have one; else their own */
     uint64_t conditions;          /* equal for variants that meet the same conditions */
     double overlap_time, late_writes;   /* SCORE_SPLIT_BRAIN and SCORE_LATE_WRITES of all runs */
     uint64_t late_runs, only_late_runs; /* with late writes; and those without an overlap */
     bool shows_late_writes;             /* its cell has their mark */
     uint64_t stale_runs;                /* with other stale writes, such as those under a lock */
-    uint64_t double_grant_runs;
+    uint64_t double_grant_runs, false_failover_runs, flapping_runs;
     bool counts_lost_writes;
     enum defect defect;
     uint64_t idle_runs; /* see untested_idle_runs() */
 };
 
 struct verdict {
-    enum verdict_decision decision;
-    uint32_t choice; /* a group that has failed no check, or GROUP_NONE */
-    struct answer answer;
-    const char *sentence;        /* above the table: the answer, in at most three lines */
-    struct headlines headlines;  /* of a grid; if there are any, `sentence` only joins them */
-    const char *summary;         /* without a winner: one line that can replace it; else NULL */
-    const char *text;            /* for JSON: the sentence and all of its caveats */
+    uint32_t count; /* of the groups */
+    /* The choice or the reason why there is none, and each group's star. With `is_advice`, only its
+     * `choice` counts. */
+    struct outcome outcome;
+    const char *metric;      /* the name of the metric that decides */
+    const char *timeout_key; /* the varied key that sets the timeout; or NULL */
+    const char *obstacle;    /* why the runs cannot be compared, as a clause; or NULL */
+    const char *failover;    /* the median of the choice, such as "2.31 s"; or NULL */
+
+    /* The answer has these parts, in this order. All are plain texts with code in backquotes. */
+    const char *sentence; /* "Choose …", "No choice: …" or "Best of those that pass: …" */
+    const char *details[DETAILS_MAX]; /* sentences: why, and what to try */
+    unsigned detail_count;
+    struct headlines headlines;        /* the failures in a grid of several conditions */
+    const char *caveats[CAVEAT_COUNT]; /* sentences below the table; NULL: does not apply */
+    const char *text;                  /* for JSON: all of these parts */
     bool is_minor[CAVEAT_COUNT]; /* it cannot change the conclusion; only JSON and --all have it */
     const char *untested;        /* what the runs did not test, in full; or NULL */
     bool is_advice;              /* `sentence` is the whole answer that `tune` has stored */
-    bool messages_decide;        /* `choice` only sends fewer messages than its rival */
+    const char *advice_headline; /* of that answer, without a full stop */
+    bool suggests_fencing;
     bool hides_timeouts;         /* they differ, and the names of the variants do not show it */
     bool measures_losses_unequally; /* a variant lost writes, and another one cannot count them */
     bool shows_write_outage;        /* it says more than the downtime */
     const char *outage_metric;      /* what a grid shows unless the user names a metric */
-    const char *best_words;         /* what `is_best` marks: "lowest downtime" */
     struct study study;             /* of the contenders; tables ask verdict_costs() */
     struct checks checks;
     struct early_ends ends;
@@ -67,10 +89,8 @@ struct verdict {
     /* These have a place for each group. */
     const struct problems *problems;
     const struct problem_sums *sums;
-    const struct variant_facts *facts;
-    const uint32_t *first_rival; /* equal for rivals; NULL unless the answer describes a grid */
-    bool *is_best;               /* it has a star in the first table of that grid */
-    bool *is_top;                /* without a winner: no other variant clearly beats it */
+    struct variant_facts *facts;
+    const struct entrant *entrants;
     bool *needs_runs;            /* to decide one of its objectives, or whether it wins */
 };
 
@@ -79,10 +99,16 @@ bool verdict_read(struct database *database, const struct run_groups *groups,
                   const struct verdict_question *question, struct arena *arena,
                   struct verdict *verdict, struct failure *failure);
 
-/* The same for contenders that are already read, with the question's `prefer`. */
+/* The same for contenders that are already read. */
 bool verdict_judge(struct database *database, const struct run_groups *groups,
                    const struct contenders *contenders, const struct verdict_question *question,
                    struct arena *arena, struct verdict *verdict, struct failure *failure);
+
+/* For each group, whether it would have a star if this table's metric decided. */
+const bool *verdict_stars(struct arena *arena, const struct verdict *verdict,
+                          const struct table *table);
+/* Writes the keys `choice` and `no_choice`. `choice` is the name that the JSON gives that group. */
+void verdict_put_choice(struct json *j, const struct verdict *verdict, const char *choice);
 
 /* Makes the grid smaller, with factors_fix_last(). False: it has no panels. */
 bool verdict_fix_factor(struct verdict *verdict, const struct run_groups *groups,

@@ -2,8 +2,6 @@
  * far below the cost of a failover. */
 #include "analysis/compare/layout/election_causes.h"
 
-#include "analysis/compare/winner/flaws.h"
-
 #define COLUMNS_PER_CAUSE 3
 
 static const struct {
@@ -78,14 +76,14 @@ static void add_cause(struct grid *g, const struct election_sums *sums, uint64_t
     if (runs == 0)
         GRID_CELL(g, .text = "-", .order = "");
     else
-        add_value(g, flaws_number(count / (double) runs), count / (double) runs);
+        add_value(g, phrase_rough(count / (double) runs), count / (double) runs);
     if (sums->count == 0) {
         GRID_CELL(g, .text = "-", .order = "");
         GRID_CELL(g, .text = "-", .order = "");
         return;
     }
     add_value(g, phrase_seconds(sums->seconds / count), sums->seconds / count);
-    add_value(g, flaws_number(sums->messages / count), sums->messages / count);
+    add_value(g, phrase_rough(sums->messages / count), sums->messages / count);
 }
 
 struct noted_grid election_causes_table(const struct election_causes *causes, enum grid_form form)

@@ -4,10 +4,9 @@
 #include <string.h>
 
 #include "analysis/base/latex_text.h"
-#include "analysis/compare/answer/leaders.h"
 #include "analysis/compare/layout/latex_sheet.h"
 #include "analysis/compare/layout/overview.h"
-#include "analysis/compare/winner/flaws.h"
+#include "analysis/compare/winner/defect.h"
 #include "analysis/variants/captions.h"
 
 /* What a superscript can say about a value. The first one is a star; the others get letters. */
@@ -163,7 +162,7 @@ static bool has_mark(const struct printing *p, const struct table *t, uint32_t g
         return is_first && verdict_runs_without_effect(v, p->request->groups, group) > 0;
     case MARK_OPEN:
         return (t->of_elections && row->censored > 0)
-               || (is_distorted && flaws_stay_down(problems));
+               || (is_distorted && defect_stays_down(problems));
     case MARK_CONSTANT:
         return table_row_is_constant(row);
     case MARK_COUNT:
@@ -440,9 +439,11 @@ static const char *comment_of(const struct printing *p)
 {
     const struct verdict *v = p->verdict;
     const char *text = v->sentence;
+    for (unsigned i = 0; i < v->detail_count; i++)
+        text = arena_format(p->arena, "%s %s", text, v->details[i]);
     for (unsigned i = 0; i < CAVEAT_COUNT; i++)
-        if (v->answer.caveats[i] != NULL && (p->request->has_all_notes || !v->is_minor[i]))
-            text = arena_format(p->arena, "%s %s", text, v->answer.caveats[i]);
+        if (v->caveats[i] != NULL && (p->request->has_all_notes || !v->is_minor[i]))
+            text = arena_format(p->arena, "%s %s", text, v->caveats[i]);
     return text;
 }
 
@@ -453,7 +454,7 @@ void latex_print(FILE *out, struct arena *arena, const struct latex_request *r)
     char words[WORDING_TEXT_MAX];
     p.stars = (const bool **) arena_array(arena, r->count, sizeof *p.stars);
     for (unsigned i = 0; i < r->count; i++)
-        p.stars[i] = leaders_stars(arena, r->verdict, &r->tables[i]);
+        p.stars[i] = verdict_stars(arena, r->verdict, &r->tables[i]);
     assign_signs(&p);
     put_comment(out, comment_of(&p));
     const unsigned columns = put_values(&p, r->tables, r->count, r->baseline);

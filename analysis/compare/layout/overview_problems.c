@@ -5,7 +5,6 @@
 
 #include "analysis/compare/answer/marks.h"
 #include "analysis/compare/layout/overview_columns.h"
-#include "analysis/compare/winner/flaws.h"
 #include "analysis/record/labels.h"
 
 static struct overview_cell in_runs(const struct overview *o, uint32_t group, uint64_t some)
@@ -52,7 +51,7 @@ static void describe_late_writes(const struct overview *o, uint32_t group,
         cell->is_problem = false;
         return;
     }
-    const struct phrase mean = flaws_number(facts->late_writes / (double) facts->late_runs);
+    const struct phrase mean = phrase_rough(facts->late_writes / (double) facts->late_runs);
     cell->detail = cell->finding.words = arena_format(o->arena, "%s late write%s", mean.text,
                                                       strcmp(mean.text, "1") == 0 ? "" : "s");
 }
@@ -82,9 +81,12 @@ static const struct {
     {FAILURE_LOST_WRITES, SEVERITY_UNSAFE, describe_lost_writes},
     {FAILURE_STAYS_DOWN, SEVERITY_STAYS_DOWN, NULL},
     {FAILURE_UNSTABLE, SEVERITY_STAYS_DOWN, NULL},
+    {FAILURE_FALSE_FAILOVERS, SEVERITY_STORM, NULL},
+    {FAILURE_FLAPPING, SEVERITY_STORM, NULL},
 };
-_Static_assert(sizeof failure_columns / sizeof *failure_columns == FAILURE_MARK_COUNT,
-               "each failure has a column");
+#define FAILURE_COLUMNS (sizeof failure_columns / sizeof *failure_columns)
+_Static_assert(FAILURE_COLUMNS + 2 == FAILURE_MARK_COUNT,
+               "each failure has a column; the two of goals have those of the goals");
 
 /* The cell can already have better words than its heading. */
 static void add_finding(const struct overview *o, uint32_t group, const char *heading,
@@ -110,14 +112,13 @@ static void add_column(struct overview *o, struct overview_column column, enum s
         return;
     memcpy(overview_add(o, column.heading, occurs ? column.need : NEED_ALL_CLEAR), column.cells,
            o->row_count * sizeof *column.cells);
-    o->columns[o->column_count - 1].sign = occurs ? column.sign : NULL;
 }
 
 void overview_add_problems(struct overview *o, bool has_usual)
 {
     const struct verdict *v = o->verdict;
     struct overview_cell *cells = arena_array(o->arena, o->row_count, sizeof *cells);
-    for (size_t k = 0; k < FAILURE_MARK_COUNT; k++) {
+    for (size_t k = 0; k < FAILURE_COLUMNS; k++) {
         const enum failure_mark mark = failure_columns[k].mark;
         for (uint32_t i = 0; i < o->row_count; i++) {
             cells[i] = in_runs(o, i, marks_runs(v, i, mark));
@@ -129,7 +130,7 @@ void overview_add_problems(struct overview *o, bool has_usual)
         /* A variant is not less safe than those that cannot show the same problem. */
         const bool is_one_sided = mark == FAILURE_LOST_WRITES && v->measures_losses_unequally;
         const struct overview_column column
-            = {mark_words[mark].heading, NEED_ALWAYS, cells, .sign = mark_words[mark].sign};
+            = {mark_words[mark].heading, NEED_ALWAYS, .cells = cells};
         add_column(o, column, is_one_sided ? SEVERITY_DOUBT : failure_columns[k].severity,
                    has_usual && is_usual);
     }
@@ -137,7 +138,7 @@ void overview_add_problems(struct overview *o, bool has_usual)
     /* Faults without effect also have a line below the table. */
     for (uint32_t i = 0; i < o->row_count; i++)
         cells[i] = in_runs(o, i, verdict_runs_without_effect(v, o->groups, i));
-    add_column(o, (struct overview_column){"fault had no effect", NEED_CONTEXT, cells, .sign = "?"},
+    add_column(o, (struct overview_column){"fault had no effect", NEED_CONTEXT, .cells = cells},
                SEVERITY_DOUBT, false);
     for (uint32_t i = 0; i < o->row_count; i++)
         cells[i] = in_runs(o, i, v->facts[i].ended_early);

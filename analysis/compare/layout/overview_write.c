@@ -31,14 +31,11 @@ static const char *const remarks[REMARK_COUNT] = {
     [REMARK_UNEQUAL_LOGS]
     = "Lost writes are not measured for the variants without a replicated log.",
     [REMARK_NOT_STORED] = "n/a: the version that made these runs did not measure this.",
-    [REMARK_BEST]
-    = "*: clearly the best value among the rivals without split brain, under one condition.",
-    [REMARK_TOP] = "top: no other variant is clearly better.",
     [REMARK_PER_RUN] = "k/n: in k of n runs. Counts are means per run.",
 };
 
 /* `describe verdict` has these, too. */
-#define USUAL_REMARKS (REMARK(SPLIT_BRAIN) | REMARK(BEST) | REMARK(PER_RUN))
+#define USUAL_REMARKS (REMARK(SPLIT_BRAIN) | REMARK(PER_RUN))
 
 static unsigned remarks_of(const struct overview *o, const struct overview_column *columns,
                            size_t count)
@@ -55,22 +52,19 @@ static unsigned remarks_of_grid(const struct overview *o)
     return remarks_of(o, &o->grid, 1) | remarks_of(o, o->further, o->further_count);
 }
 
-/* The answer with the caveats that the reader gets. */
-static struct answer shown_answer(const struct overview *o)
+/* The caveats that the reader gets. */
+static struct overview_notes caveats_of(const struct overview *o)
 {
-    struct answer answer = o->verdict->answer;
-    for (unsigned i = 0; !o->has_all_notes && i < CAVEAT_COUNT; i++)
-        if (o->verdict->is_minor[i])
-            answer.caveats[i] = NULL;
-    return answer;
-}
-
-static struct overview_notes notes_of(const struct answer *answer, unsigned needed)
-{
+    const struct verdict *v = o->verdict;
     struct overview_notes notes = {.count = 0};
     for (unsigned i = 0; i < CAVEAT_COUNT; i++)
-        if (answer->caveats[i] != NULL)
-            notes.lines[notes.count++] = answer->caveats[i];
+        if (v->caveats[i] != NULL && (o->has_all_notes || !v->is_minor[i]))
+            notes.lines[notes.count++] = v->caveats[i];
+    return notes;
+}
+
+static struct overview_notes with_remarks(struct overview_notes notes, unsigned needed)
+{
     for (unsigned i = 0; i < REMARK_COUNT; i++)
         if ((needed >> i & 1) != 0)
             notes.lines[notes.count++] = remarks[i];
@@ -237,12 +231,36 @@ static void write_part(FILE *out, const struct overview *o, size_t first, enum g
         grid_write_text(out, &g, text_columns());
 }
 
+/* Appends the signs to the values of the column that has them. In text, the values end in line. */
+static void add_signs(struct overview *o, enum grid_form form)
+{
+    for (struct overview_column *c = o->columns; c < o->columns + o->column_count; c++) {
+        if (!c->has_signs)
+            continue;
+        const uint32_t count = o->groups->count;
+        struct overview_cell *cells = arena_array(o->arena, count, sizeof *cells);
+        const char **signs = (const char **) arena_array(o->arena, count, sizeof *signs);
+        int width = 0;
+        for (uint32_t i = 0; i < count; i++) {
+            signs[i] = marks_signs(o->arena, o->verdict, i, c->cells[i].has_star);
+            width = larger(width, form == GRID_AS_TEXT ? (int) strlen(signs[i]) : 0);
+        }
+        for (uint32_t i = 0; i < count; i++) {
+            cells[i] = c->cells[i];
+            cells[i].value = arena_format(o->arena, "%s%-*s", cells[i].value, width, signs[i]);
+        }
+        c->cells = cells;
+    }
+}
+
 /* Context goes column by column, from the right. Intervals go together: one alone would mislead. */
-static struct overview fitted(const struct overview *whole, int width)
+static struct overview fitted(const struct overview *whole, enum grid_form form, int width)
 {
     struct overview o = *whole;
     o.columns = arena_array(o.arena, o.column_count, sizeof *o.columns);
     memcpy(o.columns, whole->columns, o.column_count * sizeof *o.columns);
+    o.grid.cells = NULL;
+    add_signs(&o, form);
     for (enum column_need need = NEED_ALL_CLEAR;
          need > NEED_ALWAYS && table_width(&o, true) > width; need--)
         for (size_t c = o.column_count; c-- > 0;)
@@ -280,37 +298,44 @@ static void write_headlines(FILE *out, const struct overview *o, enum grid_form 
             continue;
         }
         for (unsigned i = 0; i < line->count; i++, label = "")
-            write_line(
-                out, form, "",
-                arena_format(o->arena, "%-*s%s", text_field(label, width), label, line->entries[i]),
-                "");
+            write_line(out, form, "",
+                       arena_format(o->arena, "  %-*s%s", text_field(label, width), label,
+                                    line->entries[i]),
+                       "");
     }
 }
 
-/* The headlines if there are any, and else the sentence. */
 static void write_answer(FILE *out, const struct overview *o, enum grid_form form)
 {
-    if (o->verdict->headlines.count > 0)
-        write_headlines(out, o, form);
-    else
-        write_line(out, form, "**", o->verdict->sentence, "**");
+    const struct verdict *v = o->verdict;
+    const bool is_markdown = form == GRID_AS_MARKDOWN;
+    write_line(out, form, "**", v->sentence, "**");
+    if (is_markdown && v->detail_count + v->headlines.count > 0)
+        fputc('\n', out);
+    for (unsigned i = 0; i < v->detail_count; i++)
+        write_line(out, form, "- ",
+                   arena_format(o->arena, "%s%s", is_markdown ? "" : "  ", v->details[i]), "");
+    write_headlines(out, o, form);
 }
 
 /* Returns the remarks of the columns that it has room for. */
 static unsigned write_columns(FILE *out, const struct overview *whole, enum grid_form form)
 {
-    if (whole->verdict->headlines.count > 0)
+    const bool is_comparison = whole->groups->count > 1 && !whole->verdict->is_advice;
+    if (is_comparison)
         overview_write_title(out, form,
                              phrase_format("Variants (%s)", verdict_runs(whole->groups).text).text);
     const bool has_width = form == GRID_AS_TEXT && text_columns() != INT_MAX;
     const int width = has_width ? text_columns() : PIPE_COLUMNS;
-    const struct overview o = form == GRID_AS_MARKDOWN ? *whole : fitted(whole, width);
+    const struct overview o = fitted(whole, form, form == GRID_AS_MARKDOWN ? INT_MAX : width);
     const bool wraps
         = form == GRID_AS_TEXT && table_width(&o, false) > text_columns_up_to(NOTED_COLUMNS);
     for (size_t first = 0; first < o.column_count; first += PART_COLUMNS) {
         fputs(first > 0 ? "\n" : "", out);
         write_part(out, &o, first, form, wraps);
     }
+    if (is_comparison)
+        overview_write_legend(out, &o, o.columns, o.column_count, form);
     return remarks_of(&o, o.columns, o.column_count);
 }
 
@@ -321,92 +346,54 @@ static unsigned write_table(FILE *out, const struct overview *whole, enum grid_f
     return write_columns(out, whole, form);
 }
 
-static void write_notes(FILE *out, enum grid_form form, const struct overview_notes *notes)
+static void write_notes(FILE *out, enum grid_form form, struct overview_notes notes)
 {
-    fputs(notes->count > 0 ? "\n" : "", out);
-    for (unsigned i = 0; i < notes->count; i++)
-        write_line(out, form, "- ", notes->lines[i], "");
-}
-
-static void write_caveats(FILE *out, enum grid_form form, const struct answer *answer,
-                          unsigned needed)
-{
-    const struct overview_notes notes = notes_of(answer, needed);
-    write_notes(out, form, &notes);
+    fputs(notes.count > 0 ? "\n" : "", out);
+    for (unsigned i = 0; i < notes.count; i++)
+        write_line(out, form, "- ", notes.lines[i], "");
 }
 
 void overview_write(FILE *out, const struct overview *whole, enum grid_form form)
 {
-    const struct answer answer = shown_answer(whole);
+    struct overview_notes notes = caveats_of(whole);
     write_answer(out, whole, form);
-    if (!overview_has_series_columns(whole)) {
-        write_caveats(out, form, &answer, write_table(out, whole, form));
-        return;
+    if (overview_has_series_columns(whole)) {
+        fputc('\n', out);
+        overview_write_grid(out, whole, form);
+        write_notes(out, form, with_remarks(notes, remarks_of_grid(whole)));
+        notes.count = 0;
     }
-    fputc('\n', out);
-    overview_write_grid(out, whole, form);
-    write_caveats(out, form, &answer, remarks_of_grid(whole));
-    write_caveats(out, form, &(struct answer){0}, write_table(out, whole, form));
-}
-
-/* Without a winner and without a failure, the values are the answer, and need no warning. */
-static bool is_plain_curve(const struct overview *o, const struct answer *answer)
-{
-    const unsigned doubts = REMARK(OPEN) | REMARK(MIXED) | REMARK(NOT_STORED);
-    bool is_plain
-        = o->verdict->summary != NULL && (remarks_of(o, o->columns, o->column_count) & doubts) == 0;
-    for (unsigned i = 0; i < CAVEAT_NO_CHOICE; i++)
-        is_plain &= answer->caveats[i] == NULL;
-    for (uint32_t i = 0; is_plain && i < o->row_count; i++)
-        is_plain = overview_findings(o, i).count == 0;
-    return is_plain;
+    write_notes(out, form, with_remarks(notes, write_table(out, whole, form)));
 }
 
 /* Writes the grid if there is one, and else the table. Returns the notes of the short text. */
-static struct overview_notes write_values(FILE *out, const struct overview *o, enum grid_form form,
-                                          struct answer answer)
+static struct overview_notes write_values(FILE *out, const struct overview *whole,
+                                          enum grid_form form, bool has_warned)
 {
-    const bool has_grid = o->grid.cells != NULL;
+    struct verdict v = *whole->verdict;
+    struct overview o = *whole;
+    o.verdict = &v;
+    if (has_warned && v.unfairness != NULL)
+        v.caveats[CAVEAT_UNFAIR] = arena_format(o.arena, "%s: see the warnings.", v.unfairness);
+    if (overview_has_named_grid(&o))
+        v.caveats[CAVEAT_MISSED] = NULL; /* the cells say so */
+    const bool has_grid = o.grid.cells != NULL;
     if (has_grid)
-        overview_write_grid(out, o, form);
-    const unsigned needed = has_grid ? remarks_of_grid(o) : write_columns(out, o, form);
-    if (is_plain_curve(o, &answer))
-        return notes_of(&(struct answer){0}, needed & (REMARK(START) | REMARK(SOME_RUNS)));
-    if (has_grid)
-        answer.caveats[CAVEAT_MISSED] = NULL; /* the cells say so */
-    return notes_of(&answer, needed & ~USUAL_REMARKS);
-}
-
-const char *overview_sentence(const struct overview *o)
-{
-    const struct answer answer = shown_answer(o);
-    return is_plain_curve(o, &answer) ? o->verdict->summary : o->verdict->sentence;
+        overview_write_grid(out, &o, form);
+    const unsigned needed = has_grid ? remarks_of_grid(&o) : write_columns(out, &o, form);
+    return with_remarks(caveats_of(&o), needed & ~USUAL_REMARKS);
 }
 
 struct overview_notes overview_write_html(FILE *out, const struct overview *o)
 {
-    return write_values(out, o, GRID_AS_HTML, shown_answer(o));
+    return write_values(out, o, GRID_AS_HTML, false);
 }
 
 static void write_short(FILE *out, const struct overview *whole, bool has_warned)
 {
-    const struct verdict *v = whole->verdict;
-    struct answer answer = shown_answer(whole);
-    if (is_plain_curve(whole, &answer)) {
-        const struct overview_notes notes = write_values(out, whole, GRID_AS_TEXT, answer);
-        fputc('\n', out);
-        for (unsigned i = 0; i < notes.count; i++)
-            write_line(out, GRID_AS_TEXT, "", notes.lines[i], "");
-        write_line(out, GRID_AS_TEXT, "", v->summary, "");
-        return;
-    }
-    if (has_warned && v->unfairness != NULL)
-        answer.caveats[CAVEAT_UNFAIR]
-            = arena_format(whole->arena, "%s: see the warnings.", v->unfairness);
     write_answer(out, whole, GRID_AS_TEXT);
     fputc('\n', out);
-    const struct overview_notes notes = write_values(out, whole, GRID_AS_TEXT, answer);
-    write_notes(out, GRID_AS_TEXT, &notes);
+    write_notes(out, GRID_AS_TEXT, write_values(out, whole, GRID_AS_TEXT, has_warned));
 }
 
 static bool fits_screen(const struct overview *o, bool has_warned)

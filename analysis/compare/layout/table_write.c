@@ -209,24 +209,29 @@ static void print_csv(const struct table *t, const struct table_row *base, bool 
 }
 
 void table_print_json(struct json *j, const struct table *t, const struct table_row *base,
-                      const struct objective_verdicts *objectives, const struct excused *excused)
+                      const struct verdict *verdict, bool decides, const struct excused *excused)
 {
     static const char *const kinds[] = {"mean", "quantile", "max"};
     struct number numbers[NUMBERS_MAX];
     json_begin(j, NULL, '{');
     json_text(j, "metric", t->metric->name);
     json_text(j, "estimate_is", kinds[t->kind]);
+    const uint32_t choice = verdict->outcome.choice;
+    if (decides)
+        verdict_put_choice(j, verdict, choice != GROUP_NONE ? t->rows[choice].variant : NULL);
     json_begin(j, "variants", '[');
     for (size_t i = 0; i < t->count; i++) {
         unsigned count = numbers_of(t, &t->rows[i], base, numbers);
         json_begin(j, NULL, '{');
         json_text(j, "variant", t->rows[i].variant);
+        if (decides)
+            json_bool(j, "star", verdict->outcome.standings[i].has_star);
         for (unsigned k = 0; k < count; k++)
             if (numbers[k].known && numbers[k].seed != NULL)
                 json_unsigned(j, numbers[k].name, *numbers[k].seed);
             else
                 json_real(j, numbers[k].name, numbers[k].known, numbers[k].value);
-        objectives_put(j, &objectives[i]);
+        objectives_put(j, &verdict->checks.objectives[i]);
         if (excused[i].known_runs > 0)
             excused_write_json(j, &excused[i]);
         json_end(j, '}');

@@ -3,8 +3,8 @@
 #define CONCLAVE_COMPARE_LAYOUT_TABLE_WRITE_H
 
 #include "analysis/base/json.h"
+#include "analysis/compare/answer/verdict.h"
 #include "analysis/problems/excused.h"
-#include "analysis/verdict/objectives.h"
 
 enum table_form {
     TABLE_AS_TEXT,
@@ -16,8 +16,8 @@ enum table_form {
 /* Prints to standard output. In CSV, only the `first` table has headings. */
 void table_print(const struct table *t, const struct table_row *base, enum table_form form,
                  bool first);
-/* `objectives` and `excused` have an entry for each row. */
+/* `excused` has an entry for each row. If the metric `decides`, the object has the choice. */
 void table_print_json(struct json *j, const struct table *t, const struct table_row *base,
-                      const struct objective_verdicts *objectives, const struct excused *excused);
+                      const struct verdict *verdict, bool decides, const struct excused *excused);
 
 #endif

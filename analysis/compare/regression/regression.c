@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
-#include "analysis/compare/winner/flaws.h"
+#include "analysis/compare/winner/defect.h"
 #include "analysis/runner/version_changes.h"
 #include "analysis/store/stored_overlap.h"
 #include "analysis/variants/gaps.h"
@@ -335,7 +335,7 @@ static const char *doubt_of_loss(const struct regression *r, const struct regres
     const struct regression_runs *old = &v->runs[SIDE_OLD];
     if (old->leaderless == old->count)
         return "no old run had a usable leader";
-    const bool hits_at_last = flaws_lack_failover(regression_contender(r, v, SIDE_OLD))
+    const bool hits_at_last = defect_lacks_failover(regression_contender(r, v, SIDE_OLD))
                               && regression_contender(r, v, SIDE_NEW)->untested.missed == 0;
     if (hits_at_last && f->values[SIDE_OLD] == 0 && !f->is_share)
         return "the old runs had no failover to measure";

@@ -7,7 +7,7 @@
 #include "analysis/plot/chart.h"
 #include "analysis/plot/sheet.h"
 
-#define BOARD_PANELS_MAX 20u /* for the metrics, and for every kind of failure */
+#define BOARD_PANELS_MAX 24u /* for the metrics, and for every kind of failure */
 #define BOARD_GUIDES 3u
 #define BOARD_ENDS_MAX 8u /* with more curves, the ends have no texts */
 

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "analysis/compare/answer/marks.h"
-#include "analysis/compare/winner/flaws.h"
+#include "analysis/compare/winner/defect.h"
 #include "analysis/plot/board/reading.h"
 
 #define Z_95 1.959964
@@ -48,7 +48,7 @@ static struct run_failures failures_of(const struct plot_run *run, const struct 
 {
     const double *of = scores->of;
     const bool is_down = of[SCORE_STAYS_DOWN] > 0;
-    const bool stays_down = run->never_led || (is_down && flaws_stay_down(&group->problems));
+    const bool stays_down = run->never_led || (is_down && defect_stays_down(&group->problems));
     const double in_other_panels = of[SCORE_LATE_WRITES] + of[SCORE_LOST_WRITES];
     struct run_failures failures
         = {.sizes = {
@@ -92,7 +92,7 @@ static const char *size_words(struct chart *chart, const struct kind *kind, cons
         return "";
     if (*kind->noun == '\0')
         return chart_words(chart, "for %s%s", bound, phrase_seconds(size).text);
-    const struct phrase number = flaws_number(size);
+    const struct phrase number = phrase_rough(size);
     return chart_words(chart, "%s%s %s%s", bound, number.text, kind->noun,
                        strcmp(number.text, "1") == 0 ? "" : "s");
 }

@@ -3,7 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/compare/winner/flaws.h"
 #include "analysis/plot/board/reading.h"
 #include "analysis/plot/legend.h"
 #include "sim/observe/metric_traits.h"
@@ -101,7 +100,7 @@ static struct phrase value_words(const struct table *t, const struct table_row *
     shown.at_least = is_bound(t, row);
     if (unit == UNIT_SECONDS || unit == UNIT_RATIO)
         return table_value_text(t, &shown);
-    return phrase_format("%s%s", shown.at_least ? "≥ " : "", flaws_number(row->estimate).text);
+    return phrase_format("%s%s", shown.at_least ? "≥ " : "", phrase_rough(row->estimate).text);
 }
 
 /* Evenly by rank, with both extremes. */
@@ -304,8 +303,8 @@ static void explain_rate(const struct board_reading *r, struct board_panel *pane
     if (isinf(least))
         return;
     const bool is_time = panel->metric->unit == UNIT_SECONDS;
-    const struct phrase from = is_time ? phrase_seconds(least) : flaws_number(least);
-    const struct phrase to = is_time ? phrase_seconds(most) : flaws_number(most);
+    const struct phrase from = is_time ? phrase_seconds(least) : phrase_rough(least);
+    const struct phrase to = is_time ? phrase_seconds(most) : phrase_rough(most);
     const struct phrase limit
         = strcmp(from.text, to.text) == 0 ? to : phrase_format("%s to %s", from.text, to.text);
     panel->gloss = chart_words(r->chart, "the objective's rate equals %s per run", limit.text);

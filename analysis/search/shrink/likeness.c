@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "analysis/base/memory.h"
-#include "analysis/compare/winner/judgement.h"
+#include "analysis/compare/winner/defect.h"
 #include "analysis/explain/blame/reasons.h"
 #include "analysis/explain/ranking/ranking.h"
 
@@ -120,16 +120,8 @@ static bool still_works(const struct run_record *before, const struct run_record
         both[i] = (struct contender){
             .traits = traits_of(records[i]->scenario), .runs = &scores[i], .run_count = 1};
         scores[i] = scores_of(records[i], &both[i].traits);
-        /* A scenario that shows a problem often expects that problem. */
-        scores[i].of[SCORE_FAILED] = 0;
     }
-    struct judgement j;
-    judge(&(struct judgement_request){.contenders = both, .count = 2, .z = Z_FIXED}, &j);
-    const bool works = j.standings[1].out_at != STEP_WORKS
-                       && j.standings[1].defect <= j.standings[0].defect
-                       && j.standings[1].defect != DEFECT_NO_LEADER;
-    judgement_free(&j);
-    return works;
+    return defect_is_no_worse(&both[0], &both[1]);
 }
 
 static bool counterfactual_fixes(const struct likeness *likeness, const struct goal *goal,

@@ -119,8 +119,8 @@ static bool read_answer(struct sweep *s, struct database *d, struct evaluation *
         if (objectives_worst(&v->checks.objectives[i]) >= objectives_worst(own))
             *own = v->checks.objectives[i];
     }
-    if (v->choice != GROUP_NONE)
-        evaluation->choice = evaluation->groups.groups[v->choice].texts[GROUP_VARIANT];
+    if (v->outcome.choice != GROUP_NONE)
+        evaluation->choice = evaluation->groups.groups[v->outcome.choice].texts[GROUP_VARIANT];
     if (s->request->json)
         return read_tables(d, evaluation, failure);
     if (s->request->quiet || evaluation->groups.count == 0)

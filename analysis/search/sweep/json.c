@@ -38,6 +38,11 @@ static void add_variant(const struct sweep *s, const struct evaluation *evaluati
 {
     json_begin(j, NULL, '{');
     json_text(j, "variant", s->plan->names[v]);
+    bool has_star = false;
+    for (uint32_t i = 0; i < evaluation->verdict.count; i++)
+        has_star
+            |= evaluation->variants[i] == v && evaluation->verdict.outcome.standings[i].has_star;
+    json_bool(j, "star", has_star);
     json_unsigned(j, "runs", s->ledgers[v].runs);
     json_unsigned(j, "broken_runs", s->ledgers[v].invariants.tally.failed);
     add_first(s, j, v, &s->ledgers[v].invariants.tally, "first_broken_seed", "broken_command");
@@ -75,7 +80,8 @@ void sweep_print_json(const struct sweep *s, const struct evaluation *evaluation
     const uint64_t bounding = passed ? s->checks.bounding_runs : 0;
     json_real(&j, "failure_bound", bounding > 0, share_ruled_out(bounding));
     json_text(&j, "verdict", evaluation->verdict.text);
-    json_text(&j, "choice", evaluation->choice);
+    verdict_put_choice(&j, &evaluation->verdict, evaluation->choice);
+    json_text(&j, "metric", evaluation->verdict.metric);
     evaluation_write_problems(evaluation, &j);
     checks_put_expectations(&j, &s->checks);
     json_begin(&j, "variants", '[');

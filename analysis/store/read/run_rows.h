@@ -9,6 +9,7 @@ enum run_rows_kind {
     RUN_ROWS_METRIC,
     RUN_ROWS_FAULTS,
     RUN_ROWS_FAILED,
+    RUN_ROWS_TRIGGERS, /* of the won elections that followed a partition or a pause */
     RUN_ROWS_OUTAGES,
     RUN_ROWS_PROBLEMS,
     RUN_ROWS_SUMMARY,
@@ -29,6 +30,7 @@ enum { RUN_ROWS_DURATION_NS = 1, RUN_ROWS_NODES, RUN_ROWS_LIMITED /* a limit end
 enum { RUN_ROWS_VALUE = 1, RUN_ROWS_AT_LEAST };  /* of a metric */
 enum { RUN_ROWS_BEGIN_NS = 1, RUN_ROWS_END_NS }; /* of an outage; a fault has only the first */
 enum { RUN_ROWS_KIND = 2, RUN_ROWS_HIT };        /* of a fault */
+enum { RUN_ROWS_IS_PAUSE = 1 };                  /* of a trigger */
 enum { RUN_ROWS_TEXT = 1 }; /* of a failed expectation, a note, or drawn faults */
 
 struct run_metric {

@@ -1,181 +1,226 @@
-/* The judgement and its sentences, on made-up values. tests/data/advice asks real runs. */
+/* The rule of the choice, on made-up values. tests/cli asks real runs. */
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "analysis/compare/winner/sentences.h"
+#include "analysis/base/array.h"
+#include "analysis/compare/winner/choice.h"
+#include "analysis/compare/winner/defect.h"
 #include "analysis/variants/earlier_problems.h"
 
-#define VARIANTS_MAX 6
+#define VARIANTS_MAX 8
 #define RUNS 100
 
-struct field_of_variants {
-    struct scores runs[VARIANTS_MAX][RUNS];
-    struct contender all[VARIANTS_MAX];
-    size_t count;
-};
-static struct field_of_variants field;
+static struct entrant entrants[VARIANTS_MAX];
+static struct table_row rows[VARIANTS_MAX];
+static struct table table;
+static struct arena arena;
 
-/* Adds a cluster of three, whose runs all have these outages and leader changes. */
-static struct contender *add(const char *name, double outages, double changes)
+static void clear(void)
 {
-    struct scores *runs = field.runs[field.count];
-    for (unsigned i = 0; i < RUNS; i++)
-        runs[i] = (struct scores){
-            i, .of = {[SCORE_OUTAGES] = outages, [SCORE_CHANGES] = changes, [SCORE_MESSAGES] = 40}};
-    field.all[field.count] = (struct contender){
-        .name = name,
-        .traits
-        = {.nodes = 3, .tolerates = 1, .duration = 600, .election_timeout = 1, .change_cost = 1},
-        .runs = runs,
-        .run_count = RUNS};
-    return &field.all[field.count++];
-}
-
-static struct contender *set(struct contender *c, enum score score, double value, unsigned runs)
-{
-    for (unsigned i = 0; i < runs; i++)
-        c->runs[i].of[score] = value;
-    return c;
-}
-
-static struct judgement judged(void)
-{
-    struct judgement j;
-    judge(&(struct judgement_request){.contenders = field.all, .count = field.count, .z = Z_FIXED},
-          &j);
-    return j;
-}
-
-static void says(const char *beginning)
-{
-    char expectation[] = "elections < 3";
-    struct failed_expectation failed[VARIANTS_MAX];
-    for (size_t i = 0; i < field.count; i++)
-        failed[i] = (struct failed_expectation){expectation,
-                                                contender_runs_with(&field.all[i], SCORE_FAILED)};
-    struct judgement j = judged();
-    struct arena arena = {0};
-    const struct answer a = sentences_answer(
-        &arena, &(struct contenders){field.all, failed, .count = field.count, .z = Z_FIXED}, &j, 0);
-    const char *text
-        = arena_format(&arena, a.reason == NULL ? "%s." : "%s: %s.", a.headline, a.reason);
-    cr_expect(strncmp(text, beginning, strlen(beginning)) == 0, "%s", text);
-    judgement_free(&j);
+    for (size_t i = 0; i < table.count; i++) {
+        table_row_free(&rows[i]);
+        rows[i] = (struct table_row){0};
+    }
     arena_free(&arena);
+    table = (struct table){0};
 }
 
-Test(verdict, a_cluster_that_elects_nobody_is_not_safe)
+TestSuite(verdict, .fini = clear);
+
+static void use_metric(const char *name)
 {
-    set(add("dead", 0, 0), SCORE_NO_LEADER, 1, RUNS);
-    add("alive", 9, 3);
-    says("Choose alive: dead had no usable leader in all 100 runs.");
+    table.metric = &metric_infos[metric_find(name, strlen(name))];
+    table.kind = metric_estimate(table.metric);
+    table.rows = rows;
+    table.z = Z_FIXED;
 }
 
-Test(verdict, a_late_start_does_not_spare_a_variant_the_faults)
+static void add_run(struct table_row *row, double value, bool is_open)
 {
-    set(add("late", 1, 1), SCORE_MISSED_FAULTS, 0.75, RUNS);
-    add("early", 4, 4);
-    says("Choose early: late elects its first leader so late that it misses 75 % of the scenario.");
+    const struct run_value run = {value, row->runs, (int64_t) row->runs, is_open};
+    ARRAY_APPEND(NULL, row->values, row->count, run);
+    row->runs++;
+    row->duration = 600;
 }
 
-Test(verdict, one_violation_outweighs_any_speed)
+/* Adds a guarded algorithm of its own, without runs. */
+static struct entrant *add_empty(void)
 {
-    set(add("fast", 1, 1), SCORE_BROKEN, 1, 1);
-    add("slow", 50, 1);
-    says("Choose slow: fast violated an invariant in 1 of 100 runs; slow in none of 100 runs.");
+    const uint32_t i = (uint32_t) table.count++;
+    use_metric("downtime.total");
+    entrants[i] = (struct entrant){0,
+                                   i,
+                                   i,
+                                   i,
+                                   .timeout = 1,
+                                   .longest_timeout = 1,
+                                   .has_value = true,
+                                   .counts_lost_writes = true};
+    return &entrants[i];
 }
 
-Test(verdict, nothing_is_chosen_if_all_violate_invariants)
+static struct entrant *add(double downtime)
 {
-    set(add("a", 1, 1), SCORE_BROKEN, 1, 50);
-    set(add("b", 9, 1), SCORE_BROKEN, 1, 50);
-    says("No variant maintains the invariants: a violated an invariant in 50 of 100 runs.");
+    for (unsigned i = 0; i < RUNS; i++)
+        add_run(&rows[table.count], downtime, false);
+    return add_empty();
 }
 
-Test(verdict, an_expectation_that_all_fail_comes_first)
+/* Adds another timeout of the variant. */
+static struct entrant *add_timeout(const struct entrant *first, double timeout, double downtime)
 {
-    set(add("a", 9, 5), SCORE_FAILED, 1, RUNS);
-    set(add("b", 1, 5), SCORE_FAILED, 1, RUNS);
-    says("No variant passes the expectations: b failed `elections < 3` in all 100 runs.");
+    struct entrant *e = add(downtime);
+    e->variant = e->family = e->algorithm = first->variant;
+    e->timeout = e->longest_timeout = timeout;
+    return e;
 }
 
-Test(verdict, a_rare_failure_of_the_faster_variant_leaves_the_question_open)
+static struct outcome decided(void)
 {
-    add("slow", 9, 1);
-    set(add("fast", 1, 1), SCORE_FAILED, 1, 2);
-    says("The runs cannot tell which of slow and fast is best.");
+    for (size_t i = 0; i < table.count; i++)
+        table_row_compute(&table, &rows[i]);
+    return choice_decide(&arena, entrants, &table);
 }
 
-Test(verdict, safe_writes_that_more_than_double_the_lost_time_are_a_trade)
+Test(verdict, the_clearly_least_downtime_wins)
 {
-    struct contender *safe = add("safe", 2.5, 1);
-    set(add("bully", 1, 1), SCORE_SPLIT_BRAIN, 30, RUNS);
-    says("Choose safe: bully is faster, but had split brain in all 100 runs");
-    set(safe, SCORE_OUTAGES, 3.5, RUNS);
-    says("There is a trade-off between safety and availability: bully is faster, but had split "
-         "brain");
+    add(2);
+    add(1);
+    cr_expect_eq(decided().choice, 1);
 }
 
-Test(verdict, a_variant_without_a_log_does_not_bring_back_one_that_loses_writes)
+Test(verdict, a_difference_of_a_few_percent_is_a_tie)
 {
-    add("sync", 2, 1)->traits.replicates = true;
-    set(add("async", 1.2, 1), SCORE_LOST_WRITES, 30, RUNS)->traits.replicates = true;
-    struct contender *lease = add("lease", 1.9, 1);
-    says("The runs show no relevant difference between sync and lease.");
-    set(lease, SCORE_MESSAGES, 10, RUNS);
-    says("Choose lease");
-    set(lease, SCORE_OUTAGES, 3, RUNS);
-    says("Choose sync");
+    add(1.03);
+    add(1);
+    cr_expect_eq(decided().no_choice, NO_CHOICE_TIE);
+    cr_expect_not(decided().standings[1].is_open);
 }
 
-Test(verdict, an_assumed_price_makes_no_winner_of_the_variant_with_more_downtime)
+Test(verdict, one_unsafe_run_outweighs_any_speed)
 {
-    add("nervous", 1, 30);
-    add("calm", 2, 1);
-    says("There is a trade-off between downtime and leader changes: nervous is down for less time, "
-         "and calm is better only if an election costs more than 34.5 ms.");
+    add(0.1)->is_unsafe = true;
+    struct entrant *slow = add(100);
+    cr_expect_eq(decided().choice, 1);
+    slow->is_unsafe = true;
+    cr_expect_eq(decided().no_choice, NO_CHOICE_UNSAFE);
 }
 
-Test(verdict, equal_lost_time_with_unequal_downtime_is_no_tie)
+Test(verdict, an_unsafe_variant_is_out_at_every_timeout)
 {
-    add("nervous", 2, 90);
-    struct contender *calm = add("calm", 85, 7);
-    says("There is a trade-off between downtime");
-    set(calm, SCORE_MESSAGES, 3, RUNS);
-    says("There is a trade-off between downtime");
+    struct entrant *lease = add(1);
+    lease->is_unsafe = true;
+    add_timeout(lease, 5, 2);
+    add(30);
+    cr_expect_eq(decided().choice, 2);
 }
 
-Test(verdict, less_downtime_with_split_brain_is_no_trade_off_in_leader_changes)
+Test(verdict, an_unsafe_variant_is_out_under_every_condition)
 {
-    set(add("unsafe", 1, 30), SCORE_SPLIT_BRAIN, 30, RUNS);
-    add("calm", 2, 1);
-    says("Choose calm");
+    add(1)->is_unsafe = true;
+    add(2);
+    *add(1) = (struct entrant){2, 0, 2, 0, .has_value = true};
+    *add(2) = (struct entrant){2, 1, 3, 1, .has_value = true};
+    const struct outcome o = decided();
+    cr_expect_eq(o.no_choice, NO_CHOICE_CONDITIONS);
+    cr_expect(o.standings[1].has_star && o.standings[3].has_star && !o.standings[2].has_star);
 }
 
-Test(verdict, a_price_that_the_user_has_set_decides)
+Test(verdict, missed_goals_and_staying_down_exclude_a_variant)
 {
-    add("nervous", 1, 30);
-    add("calm", 2, 1);
-    struct judgement j;
-    const struct judgement_request request
-        = {.contenders = field.all, .count = field.count, .has_own_price = true, .z = Z_FIXED};
-    judge(&request, &j);
-    cr_expect_eq(j.decision, DECISION_WINNER);
-    cr_expect_eq(j.best, 1);
-    cr_expect(j.price_decides);
-    judgement_free(&j);
+    add(1)->stays_down = true;
+    struct entrant *other = add(2);
+    cr_expect_eq(decided().choice, 1);
+    other->misses_goal = true;
+    cr_expect_eq(decided().no_choice, NO_CHOICE_GOALS);
 }
 
-Test(verdict, messages_decide_only_if_the_lost_time_differs_by_less_than_a_tenth)
+Test(verdict, storms_exclude_a_variant_only_beside_a_calm_one)
 {
-    add("a", 10, 0);
-    struct contender *b = add("b", 10.9, 0);
-    says("The runs show no relevant difference between a and b.");
-    set(b, SCORE_MESSAGES, 20, RUNS);
-    says("Choose b: it has about the same `lost_time` as a, and sends 20 messages per second "
-         "instead of 40");
-    set(b, SCORE_OUTAGES, 12, RUNS);
-    says("Choose a");
+    add(1)->has_storms = true;
+    struct entrant *other = add(2);
+    cr_expect_eq(decided().choice, 1);
+    other->flaps = true;
+    cr_expect_eq(decided().choice, 0);
+}
+
+Test(verdict, a_timeout_needs_twice_the_longest_one_with_false_failovers)
+{
+    struct entrant *raft = add(1);
+    raft->has_false_failovers = true;
+    add_timeout(raft, 1.5, 2);
+    cr_expect_eq(decided().no_choice, NO_CHOICE_SHORT_TIMEOUT);
+    add_timeout(raft, 5, 9);
+    add_timeout(raft, 2, 4);
+    cr_expect_eq(decided().choice, 3);
+}
+
+Test(verdict, a_limit_on_elections_replaces_the_margin)
+{
+    struct entrant *raft = add(1);
+    raft->has_false_failovers = raft->misses_goal = raft->limits_elections = true;
+    struct entrant *longer = add_timeout(raft, 1.5, 2);
+    longer->has_false_failovers = longer->limits_elections = true;
+    cr_expect_eq(decided().choice, 1);
+}
+
+Test(verdict, the_shortest_timeout_does_not_win_if_nothing_disturbed_it)
+{
+    add_timeout(add(1), 2, 2);
+    cr_expect_eq(decided().no_choice, NO_CHOICE_UNDISTURBED);
+}
+
+Test(verdict, an_algorithm_without_a_guard_wins_only_after_an_isolation_and_a_pause)
+{
+    struct entrant *bully = add(1);
+    add(2);
+    bully->needs_guard = bully->was_isolated = true;
+    cr_expect_eq(decided().no_choice, NO_CHOICE_UNTESTED);
+    cr_expect_not(decided().standings[0].has_star);
+    bully->was_paused = true;
+    cr_expect_eq(decided().choice, 0);
+}
+
+Test(verdict, a_variant_does_not_win_because_faults_missed_it)
+{
+    add(0)->missed = 1;
+    add(2);
+    cr_expect_eq(decided().no_choice, NO_CHOICE_UNTESTED);
+}
+
+Test(verdict, a_variant_without_a_log_does_not_beat_one_that_loses_writes)
+{
+    struct entrant *raft = add(1);
+    raft->is_unsafe = raft->loses_writes = true;
+    add(2)->counts_lost_writes = false;
+    cr_expect_eq(decided().no_choice, NO_CHOICE_UNTESTED);
+}
+
+Test(verdict, an_open_value_makes_a_median_a_lower_bound_only_if_it_can_move_it)
+{
+    table.count = 2;
+    use_metric("downtime.p50");
+    for (unsigned i = 0; i < RUNS; i++) {
+        add_run(&rows[0], 2 + 0.01 * i, i == 0);
+        add_run(&rows[1], i < RUNS / 2 ? 2 : 9, i == 0);
+    }
+    table_row_compute(&table, &rows[0]);
+    table_row_compute(&table, &rows[1]);
+    cr_expect_not(rows[0].at_least || rows[0].p50.at_least);
+    cr_expect(rows[1].at_least && rows[1].p50.at_least);
+}
+
+Test(verdict, a_cluster_that_elects_nobody_or_too_late_does_not_work)
+{
+    struct scores runs[2] = {0};
+    const struct traits traits = {.tolerates = 1, .duration = 600, .election_timeout = 1};
+    const struct contender before = {.traits = traits, .runs = &runs[0], .run_count = 1},
+                           after = {.traits = traits, .runs = &runs[1], .run_count = 1};
+    cr_expect(defect_is_no_worse(&before, &after));
+    runs[1] = (struct scores){.of[SCORE_NO_LEADER] = 1};
+    cr_expect_not(defect_is_no_worse(&before, &after));
+    runs[1] = (struct scores){.of[SCORE_MISSED_FAULTS] = 1};
+    cr_expect_not(defect_is_no_worse(&before, &after));
 }
 
 Test(verdict, in_an_earlier_database_overlaps_of_a_few_round_trips_are_no_split_brain)
@@ -194,14 +239,13 @@ Test(verdict, in_an_earlier_database_overlaps_of_a_few_round_trips_are_no_split_
 #define SWEEPS 200u
 
 /* Each of 20 faults deposes the leader with a chance of `percent`, for 1 to 2 s. */
-static void draw_run(struct scores *run, struct rng *stream, unsigned percent, double scale)
+static double draw_downtime(struct rng *stream, unsigned percent)
 {
+    double downtime = 0;
     for (unsigned fault = 0; fault < 20; fault++)
         if (rng_below(stream, 100) < percent)
-            run->of[SCORE_OUTAGES] += scale * (1 + (double) rng_below(stream, 1000) / 1000);
-    /* A rare failure that differs between variants would leave no winner at a later step. */
-    run->of[SCORE_FAILED] = rng_below(stream, 5) == 0 && percent < 10;
-    run->of[SCORE_MESSAGES] = 20 + (double) rng_below(stream, 40);
+            downtime += 1 + (double) rng_below(stream, 1000) / 1000;
+    return downtime;
 }
 
 /* In how many sweeps is there a winner? All variants but the first lose `scale` times as much. */
@@ -210,29 +254,28 @@ static unsigned winners(size_t variants, size_t seeds, unsigned percent, double 
     unsigned count = 0;
     for (unsigned sweep = 0; sweep < SWEEPS; sweep++) {
         struct rng stream = rng_stream(sweep, RNG_LINK, 0, 0);
-        for (field.count = 0; field.count < variants;) {
-            struct contender *c = add("", 0, 0);
-            c->run_count = seeds;
+        for (size_t v = 0; v < variants; v++) {
+            add_empty();
             for (size_t i = 0; i < seeds; i++)
-                draw_run(&c->runs[i], &stream, percent, field.count == 1 ? 1 : scale);
+                add_run(&rows[v], (v == 0 ? 1 : scale) * draw_downtime(&stream, percent), false);
         }
-        struct judgement j = judged();
-        count += j.decision == DECISION_WINNER && (scale == 1 || j.best == 0);
-        judgement_free(&j);
+        const uint32_t choice = decided().choice;
+        count += scale == 1 ? choice != GROUP_NONE : choice == 0;
+        clear();
     }
     return count;
 }
 
 Test(verdict, equivalent_variants_get_a_winner_in_at_most_one_of_twenty_sweeps)
 {
-    for (size_t variants = 2; variants <= VARIANTS_MAX; variants += 4)
+    for (size_t variants = 2; variants <= 6; variants += 4)
         for (size_t seeds = 4; seeds <= RUNS; seeds *= 5) {
             const unsigned found = winners(variants, seeds, 5, 1);
             cr_expect_leq(found, SWEEPS / 20, "%u with %zu x %zu", found, variants, seeds);
         }
 }
 
-Test(verdict, a_hundred_seeds_find_a_quarter_more_lost_time)
+Test(verdict, a_hundred_seeds_find_a_quarter_more_downtime)
 {
     const unsigned found = winners(2, RUNS, 30, 1.25);
     cr_expect_geq(found, SWEEPS * 9 / 10, "%u", found);

@@ -1,0 +1,166 @@
+#include "analysis/compare/answer/entrants.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "analysis/compare/answer/marks.h"
+#include "scenarios/language/text/ascii.h"
+
+struct sorting {
+    const struct run_groups *groups;
+    const struct contender *all;
+    const struct factors *factors;
+    const struct factor *timeout; /* or NULL */
+};
+
+bool entrants_differ_by(const struct factor *factor)
+{
+    return factor->competes && strcmp(factor->key, "cluster.nodes") != 0
+           && strcmp(factor->key, "duration") != 0;
+}
+
+/* ---- Which groups belong together ------------------------------------------------------------ */
+
+typedef bool likeness_test(const struct sorting *s, uint32_t a, uint32_t b);
+
+static uint32_t first_like(const struct sorting *s, uint32_t group, likeness_test *are_alike)
+{
+    uint32_t first = 0;
+    while (first < group && !are_alike(s, first, group))
+        first++;
+    return first;
+}
+
+static bool share_condition(const struct sorting *s, uint32_t a, uint32_t b)
+{
+    const struct traits *x = &s->all[a].traits, *y = &s->all[b].traits;
+    const bool differ_in_duration = is_noticeably_less(x->duration, y->duration)
+                                    || is_noticeably_less(y->duration, x->duration);
+    return s->all[a].fingerprint.conditions == s->all[b].fingerprint.conditions
+           && x->nodes == y->nodes && (x->ends_with_steps || !differ_in_duration);
+}
+
+static bool share_factors(const struct sorting *s, uint32_t a, uint32_t b, bool also_conditions)
+{
+    for (const struct factor *f = s->factors->all; f < s->factors->all + s->factors->count; f++)
+        if (f->of_group[a] != f->of_group[b] && f != s->timeout
+            && (also_conditions || entrants_differ_by(f)))
+            return false;
+    return true;
+}
+
+static bool share_family(const struct sorting *s, uint32_t a, uint32_t b)
+{
+    return share_factors(s, a, b, true) && share_condition(s, a, b);
+}
+
+/* Named variants can have the same settings under different conditions. */
+static bool share_variant(const struct sorting *s, uint32_t a, uint32_t b)
+{
+    return share_factors(s, a, b, false)
+           || (s->all[a].fingerprint.setup == s->all[b].fingerprint.setup
+               && s->all[a].fingerprint.conditions != s->all[b].fingerprint.conditions);
+}
+
+static bool share_algorithm(const struct sorting *s, uint32_t a, uint32_t b)
+{
+    const struct run_group *groups = s->groups->groups;
+    return groups[a].texts[GROUP_ALGORITHM] == groups[b].texts[GROUP_ALGORITHM];
+}
+
+/* The first varied number that changes the election timeout, if all else stays the same. */
+static const struct factor *find_timeout(struct sorting s)
+{
+    for (s.timeout = s.factors->all; s.timeout < s.factors->all + s.factors->count; s.timeout++) {
+        if (s.timeout->kind == VALUES_NAMES || !entrants_differ_by(s.timeout))
+            continue;
+        for (uint32_t i = 0; i < s.groups->count; i++)
+            if (s.all[first_like(&s, i, share_family)].traits.election_timeout
+                != s.all[i].traits.election_timeout)
+                return s.timeout;
+    }
+    return NULL;
+}
+
+/* ---- One group ------------------------------------------------------------------------------- */
+
+/* Such as `elections_without_crash <= 1`, or `leader_changes < 5/day`. */
+static bool is_limit_on_elections(const char *goal)
+{
+    static const char *const counts[]
+        = {"elections", "elections_per_hour", "elections_without_crash", "leader_changes"};
+    for (size_t i = 0; i < sizeof counts / sizeof *counts; i++)
+        for (const char *at = goal; (at = strstr(at, counts[i])) != NULL; at++) {
+            const char *rest = at + strlen(counts[i]);
+            rest += strspn(rest, " ");
+            if (*rest == '<' || starts_with(rest, "=="))
+                return true;
+        }
+    return false;
+}
+
+static bool limits_elections(const struct checks *checks, uint32_t group)
+{
+    const struct checked_variant *own = &checks->variants[group];
+    bool limits = false;
+    for (size_t i = 0; i < own->ledger->goal_count; i++)
+        limits |= own->goals[i].kind != EXPECTED_SOMETIMES && own->goals[i].kind != EXPECTED_STEP
+                  && is_limit_on_elections(own->goals[i].text);
+    for (size_t i = 0; i < checks->objectives[group].count; i++)
+        limits |= is_limit_on_elections(checks->objectives[group].all[i].text);
+    return limits;
+}
+
+/* These runs lack an outage that they should have had, so they lower the mean. */
+static double missed_share(const struct contender *c, const struct variant_facts *facts)
+{
+    const uint64_t spared = facts->missed > facts->idle_runs ? facts->missed : facts->idle_runs;
+    return fmax((double) (spared + facts->ended_early) / (double) c->run_count,
+                contender_mean(c, SCORE_MISSED_FAULTS));
+}
+
+/* In a study of one election, no leader is lost, so neither timeouts nor guards matter. */
+static struct entrant entrant_of(const struct verdict *v, const struct contender *c, uint32_t group)
+{
+    const struct traits *t = &c->traits;
+    const bool has_failovers = v->study.kind != STUDY_OF_ELECTION;
+    const double timeout = t->failure_timeout > 0 ? t->failure_timeout : t->least_timeout;
+    return (struct entrant){
+        .timeout = has_failovers ? timeout : 0,
+        .longest_timeout = t->election_timeout,
+        .missed = has_failovers ? missed_share(c, &v->facts[group]) : 0,
+        .is_unsafe = marks_have_sign(v, group, SIGN_UNSAFE),
+        .misses_goal = marks_runs(v, group, FAILURE_MISSED_GOAL) > 0
+                       || marks_runs(v, group, FAILURE_OPEN_GOAL) > 0,
+        .stays_down = problems_have(&c->problems, PROBLEM_STAYS_DOWN) || c->sums.never_led > 0
+                      || v->facts[group].defect == DEFECT_NO_LEADER,
+        .has_storms = c->sums.storms.runs > 0,
+        .flaps = v->facts[group].flapping_runs > 0,
+        .has_false_failovers = v->facts[group].false_failover_runs > 0,
+        .limits_elections = limits_elections(&v->checks, group),
+        .needs_guard = has_failovers && (!t->knows_guard || t->guard == GUARD_NONE),
+        .was_isolated = c->was_isolated,
+        .was_paused = c->was_paused,
+        .loses_writes = marks_runs(v, group, FAILURE_LOST_WRITES) > 0,
+        .counts_lost_writes = v->facts[group].counts_lost_writes};
+}
+
+void entrants_gather(struct arena *arena, const struct run_groups *groups,
+                     const struct contenders *all, struct verdict *v)
+{
+    struct entrant *entrants = arena_array(arena, groups->count, sizeof *entrants);
+    struct sorting s = {groups, all->all, &v->factors, NULL};
+    s.timeout = v->study.kind == STUDY_OF_ELECTION ? NULL : find_timeout(s);
+    for (uint32_t i = 0; i < groups->count; i++) {
+        struct entrant *e = &entrants[i];
+        *e = entrant_of(v, &all->all[i], i);
+        /* Likeness is not transitive, so a group joins the set of the first one that is like it. */
+        e->condition = e->variant = e->family = i;
+        e->condition = entrants[first_like(&s, i, share_condition)].condition;
+        e->family = entrants[first_like(&s, i, share_family)].family;
+        e->variant = entrants[e->family < i ? e->family : first_like(&s, i, share_variant)].variant;
+        e->algorithm = first_like(&s, i, share_algorithm);
+    }
+    v->entrants = entrants;
+    v->timeout_key = s.timeout != NULL ? s.timeout->key : NULL;
+}

@@ -1,0 +1,16 @@
+/* Gathers what the rule of winner/choice.h needs to know about each group. */
+#ifndef CONCLAVE_COMPARE_ANSWER_ENTRANTS_H
+#define CONCLAVE_COMPARE_ANSWER_ENTRANTS_H
+
+#include "analysis/compare/answer/verdict.h"
+
+/* Sets `entrants` and `timeout_key`. Needs the verdict's facts and factors. `has_value` stays
+ * false, since it depends on a table. */
+void entrants_gather(struct arena *arena, const struct run_groups *groups,
+                     const struct contenders *all, struct verdict *verdict);
+
+/* Whether a user chooses between the factor's values. Nobody chooses a loss rate, and clusters of
+ * different sizes tolerate different failures. */
+bool entrants_differ_by(const struct factor *factor);
+
+#endif

@@ -1,0 +1,264 @@
+#include "analysis/compare/winner/choice.h"
+
+#include <math.h>
+
+#define MISSED_SLACK 0.1 /* a variant with a few more missed faults is still comparable */
+#define ROUNDING 1e-9    /* s */
+
+const char *const no_choice_keys[NO_CHOICE_COUNT] = {
+    [NO_CHOICE_UNSAFE] = "unsafe",
+    [NO_CHOICE_STAYS_DOWN] = "stays_down",
+    [NO_CHOICE_GOALS] = "goals",
+    [NO_CHOICE_SHORT_TIMEOUT] = "short_timeout",
+    [NO_CHOICE_UNDISTURBED] = "undisturbed",
+    [NO_CHOICE_TIE] = "tie",
+    [NO_CHOICE_UNTESTED] = "untested",
+    [NO_CHOICE_CONDITIONS] = "conditions",
+    [NO_CHOICE_INCOMPARABLE] = "incomparable",
+};
+
+struct lineup {
+    const struct entrant *all;
+    struct standing *standings;
+    uint32_t count;
+    const struct table *table;
+};
+
+/* ---- Who is out ------------------------------------------------------------------------------ */
+
+static bool is_disturbed(const struct entrant *e)
+{
+    return !e->limits_elections && (e->flaps || e->has_false_failovers);
+}
+
+static bool is_unstable(const struct entrant *e)
+{
+    return e->has_storms || (e->flaps && !e->limits_elections);
+}
+
+/* `b` can be GROUP_NONE. */
+static bool waits_longer(const struct lineup *l, uint32_t a, uint32_t b)
+{
+    return b == GROUP_NONE || l->all[a].longest_timeout > l->all[b].longest_timeout;
+}
+
+/* What the other timeouts and conditions of the group's variant show. */
+static struct standing standing_of(const struct lineup *l, uint32_t group)
+{
+    const struct entrant *own = &l->all[group];
+    struct standing s = {.disturbed = GROUP_NONE, .shorter = GROUP_NONE};
+    for (uint32_t i = 0; i < l->count; i++) {
+        const struct entrant *other = &l->all[i];
+        if (other->variant != own->variant)
+            continue;
+        s.is_unsafe |= other->is_unsafe;
+        s.was_isolated |= other->was_isolated;
+        s.was_paused |= other->was_paused;
+        if (other->family != own->family)
+            continue;
+        s.has_longer |= waits_longer(l, i, group);
+        if (waits_longer(l, group, i) && waits_longer(l, i, s.shorter))
+            s.shorter = i;
+        if (is_disturbed(other) && waits_longer(l, i, s.disturbed))
+            s.disturbed = i;
+    }
+    if (!s.has_longer && s.shorter == GROUP_NONE) /* nobody asked for its timeout */
+        s.disturbed = GROUP_NONE;
+    return s;
+}
+
+static enum exclusion own_exclusion(const struct lineup *l, uint32_t group)
+{
+    const struct entrant *e = &l->all[group];
+    const struct standing *s = &l->standings[group];
+    if (s->is_unsafe)
+        return OUT_UNSAFE;
+    if (e->misses_goal)
+        return OUT_GOALS;
+    if (e->stays_down)
+        return OUT_STAYS_DOWN;
+    const double least = s->disturbed == GROUP_NONE ? 0 : l->all[s->disturbed].timeout;
+    return e->timeout + ROUNDING < CHOICE_MARGIN * least ? OUT_SHORT_TIMEOUT : OUT_NOT;
+}
+
+static bool competes(const struct lineup *l, uint32_t group, uint32_t condition)
+{
+    return l->all[group].condition == condition && l->standings[group].out == OUT_NOT;
+}
+
+static void rule_out(const struct lineup *l)
+{
+    struct standing *s = l->standings;
+    for (uint32_t i = 0; i < l->count; i++) {
+        s[i] = standing_of(l, i);
+        s[i].out = own_exclusion(l, i);
+    }
+    for (uint32_t i = 0; i < l->count; i++)
+        for (uint32_t k = 0; k < l->count && s[i].out == OUT_NOT && is_unstable(&l->all[i]); k++)
+            if (competes(l, k, l->all[i].condition) && !is_unstable(&l->all[k]))
+                s[i].out = OUT_UNSTABLE;
+    for (uint32_t i = 0; i < l->count; i++)
+        for (uint32_t k = s[i].shorter; k != GROUP_NONE && s[i].out == OUT_NOT; k = s[k].shorter)
+            if (s[k].out == OUT_NOT)
+                s[i].out = OUT_LONG_TIMEOUT;
+}
+
+/* ---- Who wins under one condition ------------------------------------------------------------ */
+
+static bool is_ahead(const struct table *t, uint32_t a, uint32_t b)
+{
+    const double x = t->rows[a].estimate, y = t->rows[b].estimate;
+    return t->metric->less_is_better ? x < y : x > y;
+}
+
+enum order { ORDER_BETTER, ORDER_TIED, ORDER_OPEN };
+
+/* `best` is not behind `other`. */
+static enum order order_of(const struct lineup *l, uint32_t best, uint32_t other)
+{
+    const struct table_row *a = &l->table->rows[best], *b = &l->table->rows[other];
+    if (a->at_least && a->high >= b->low)
+        return ORDER_TIED;
+    const enum ruling of_other = table_change(l->table, other, best).ruling;
+    if (of_other != RULING_FAIL) {
+        const bool are_close
+            = of_other == RULING_PASS && table_change(l->table, best, other).ruling == RULING_PASS;
+        return are_close && !b->at_least ? ORDER_TIED : ORDER_OPEN;
+    }
+    /* A timeout that the margin chose moves with the seeds. So a win that may rest on it needs the
+     * same margin. */
+    const struct entrant *e = &l->all[best];
+    const bool rests_on_timeout = l->standings[best].shorter != GROUP_NONE && !e->limits_elections
+                                  && e->timeout < l->all[other].timeout;
+    const double x = a->measurement.estimate.value, y = b->measurement.estimate.value;
+    const bool is_narrow = fmax(x, y) < CHOICE_MARGIN * fmin(x, y);
+    return rests_on_timeout && is_narrow ? ORDER_TIED : ORDER_BETTER;
+}
+
+/* Nobody is left. The longest timeout of each variant tells what to try, and the variant that got
+ * furthest gives the reason. */
+static struct contest without_entrants(const struct lineup *l, uint32_t condition)
+{
+    static const enum no_choice reasons[] = {[OUT_SHORT_TIMEOUT] = NO_CHOICE_SHORT_TIMEOUT,
+                                             [OUT_GOALS] = NO_CHOICE_GOALS,
+                                             [OUT_STAYS_DOWN] = NO_CHOICE_STAYS_DOWN,
+                                             [OUT_UNSAFE] = NO_CHOICE_UNSAFE};
+    const struct standing *s = l->standings;
+    uint32_t best = GROUP_NONE;
+    for (uint32_t i = condition; i < l->count; i++) {
+        if (l->all[i].condition != condition || s[i].has_longer)
+            continue;
+        const bool are_short
+            = best != GROUP_NONE && s[i].out == OUT_SHORT_TIMEOUT && s[best].out == s[i].out;
+        if (best == GROUP_NONE || s[i].out < s[best].out
+            || (are_short && l->all[s[i].disturbed].timeout < l->all[s[best].disturbed].timeout))
+            best = i;
+    }
+    return (struct contest){condition, reasons[s[best].out], best, LACK_NOTHING};
+}
+
+/* A shorter timeout always has less downtime, so it wins only if a still shorter one has failed. */
+static bool wins_by_timeout(const struct lineup *l, uint32_t group)
+{
+    const struct entrant *own = &l->all[group];
+    if (l->standings[group].shorter != GROUP_NONE || own->timeout == 0)
+        return false;
+    for (uint32_t i = own->condition; i < l->count; i++) {
+        const struct entrant *other = &l->all[i];
+        const bool is_beaten = other->condition == own->condition && !l->standings[i].is_top
+                               && l->standings[i].out <= OUT_LONG_TIMEOUT;
+        if (is_beaten && other->timeout > own->timeout
+            && !values_alike(other->timeout, own->timeout))
+            return true;
+    }
+    return false;
+}
+
+static enum lack lack_of(const struct lineup *l, uint32_t group)
+{
+    const struct entrant *own = &l->all[group];
+    const struct standing *s = &l->standings[group];
+    const bool may_hide_split_brain = own->needs_guard && !(s->was_isolated && s->was_paused);
+    enum lack lack = LACK_NOTHING;
+    for (uint32_t i = own->condition; i < l->count; i++) {
+        const struct entrant *rival = &l->all[i];
+        if (rival->condition != own->condition)
+            continue;
+        if (rival->loses_writes && !own->counts_lost_writes)
+            return LACK_LOG;
+        if (l->standings[i].out == OUT_NOT && own->missed > rival->missed + MISSED_SLACK)
+            return LACK_FAULTS;
+        if (may_hide_split_brain && rival->algorithm != own->algorithm)
+            lack = LACK_GUARD;
+    }
+    return lack;
+}
+
+/* Marks `best`, and the rivals that it does not clearly beat. Returns their number. */
+static uint32_t mark_top(const struct lineup *l, uint32_t best)
+{
+    uint32_t count = 1;
+    l->standings[best].is_top = true;
+    for (uint32_t i = 0; i < l->count; i++) {
+        if (i == best || !competes(l, i, l->all[best].condition))
+            continue;
+        const enum order order = order_of(l, best, i);
+        l->standings[i].is_top = order != ORDER_BETTER;
+        l->standings[i].is_open = order == ORDER_OPEN;
+        l->standings[best].is_open |= order == ORDER_OPEN;
+        count += order != ORDER_BETTER;
+    }
+    return count;
+}
+
+static struct contest decide(const struct lineup *l, uint32_t condition)
+{
+    uint32_t best = GROUP_NONE, unmeasured = GROUP_NONE, left = 0;
+    for (uint32_t i = condition; i < l->count; i++) {
+        if (!competes(l, i, condition))
+            continue;
+        left++;
+        unmeasured = l->all[i].has_value ? unmeasured : i;
+        best = best == GROUP_NONE || is_ahead(l->table, i, best) ? i : best;
+    }
+    if (left == 0)
+        return without_entrants(l, condition);
+    if (left > 1 && unmeasured != GROUP_NONE)
+        return (struct contest){condition, NO_CHOICE_INCOMPARABLE, unmeasured, LACK_NOTHING};
+    const bool is_tie = mark_top(l, best) > 1;
+    struct contest c = {condition, is_tie ? NO_CHOICE_TIE : CHOICE_MADE, best, LACK_NOTHING};
+    for (uint32_t i = condition; i < l->count; i++) {
+        if (!competes(l, i, condition) || !l->standings[i].is_top)
+            continue;
+        if (wins_by_timeout(l, i))
+            return (struct contest){condition, NO_CHOICE_UNDISTURBED, i, LACK_NOTHING};
+        if (c.lack == LACK_NOTHING && lack_of(l, i) != LACK_NOTHING)
+            c = (struct contest){condition, NO_CHOICE_UNTESTED, i, lack_of(l, i)};
+    }
+    l->standings[best].has_star = !is_tie && c.lack <= LACK_GUARD;
+    return c;
+}
+
+struct outcome choice_decide(struct arena *arena, const struct entrant *entrants,
+                             const struct table *table)
+{
+    const uint32_t count = (uint32_t) table->count;
+    struct outcome o = {GROUP_NONE, NO_CHOICE_CONDITIONS,
+                        .standings = arena_array(arena, count, sizeof *o.standings),
+                        .contests = arena_array(arena, count, sizeof *o.contests)};
+    const struct lineup l = {entrants, o.standings, count, table};
+    uint32_t *sizes = arena_array(arena, count, sizeof *sizes);
+    rule_out(&l);
+    for (uint32_t i = 0; i < count; i++)
+        o.condition_count += sizes[entrants[i].condition]++ == 0;
+    for (uint32_t condition = 0; condition < count; condition++)
+        if (sizes[condition] > 1)
+            o.contests[o.contest_count++] = decide(&l, condition);
+    if (o.condition_count > 1)
+        return o;
+    o.no_choice = o.contest_count == 0 ? NO_CHOICE_INCOMPARABLE : o.contests->reason;
+    o.choice = o.no_choice == CHOICE_MADE ? o.contests->subject : GROUP_NONE;
+    for (uint32_t i = 0; i < count; i++) /* with one condition, a star is advice */
+        o.standings[i].has_star = i == o.choice;
+    return o;
+}

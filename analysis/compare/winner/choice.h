@@ -1,0 +1,96 @@
+/* The one rule that says which variant is best, for `sweep`, `compare` and `report`. Users find it
+ * in `conclave describe verdict` and compare.md. The advice has its own rule. */
+#ifndef CONCLAVE_COMPARE_WINNER_CHOICE_H
+#define CONCLAVE_COMPARE_WINNER_CHOICE_H
+
+#include "analysis/variants/table.h"
+
+/* A timeout must be so many times the longest one with false failovers or flapping. */
+#define CHOICE_MARGIN 2
+
+enum no_choice {
+    CHOICE_MADE,
+    NO_CHOICE_UNSAFE,
+    NO_CHOICE_STAYS_DOWN,
+    NO_CHOICE_GOALS,
+    NO_CHOICE_SHORT_TIMEOUT,
+    NO_CHOICE_UNDISTURBED, /* the best variant may only have the shorter timeout */
+    NO_CHOICE_TIE,
+    NO_CHOICE_UNTESTED,
+    NO_CHOICE_CONDITIONS,
+    NO_CHOICE_INCOMPARABLE,
+    NO_CHOICE_COUNT
+};
+/* For JSON; NULL for CHOICE_MADE. */
+extern const char *const no_choice_keys[NO_CHOICE_COUNT];
+
+enum exclusion { /* why a variant does not compete; the worst reason last */
+                 OUT_NOT,
+                 OUT_LONG_TIMEOUT, /* a shorter one passes */
+                 OUT_UNSTABLE,
+                 OUT_SHORT_TIMEOUT,
+                 OUT_GOALS,
+                 OUT_STAYS_DOWN,
+                 OUT_UNSAFE
+};
+
+enum lack { /* what the runs have not shown about a variant */
+            LACK_NOTHING,
+            LACK_GUARD, /* it has none, and its leader was not both isolated and paused */
+            LACK_LOG,   /* a rival lost writes, and this variant cannot count them */
+            LACK_FAULTS /* more faults missed it than a rival */
+};
+
+/* What the rule knows about one group of runs. */
+struct entrant {
+    /* Each is the first group that has the same one. */
+    uint32_t condition; /* with the size of the cluster and the duration; rivals share it */
+    uint32_t variant;   /* the same settings, at any timeout and under any condition */
+    uint32_t family;    /* the same variant and condition: only the varied timeout differs */
+    uint32_t algorithm;
+
+    double timeout;         /* s; of a range, the lower end. 0: unknown, or irrelevant */
+    double longest_timeout; /* s; orders a family */
+    double missed;          /* the share of its runs that a fault missed */
+    bool has_value;         /* of the deciding metric; no outage counts as 0 */
+    bool is_unsafe, misses_goal, stays_down, has_storms, flaps, has_false_failovers;
+    bool limits_elections; /* a goal does; it excuses flapping and false failovers */
+    bool needs_guard, was_isolated, was_paused;
+    bool loses_writes, counts_lost_writes;
+};
+
+/* What the rule finds about that group. */
+struct standing {
+    enum exclusion out;
+    /* Of its family: the longest timeout with false failovers or flapping, and the next shorter
+     * timeout. Each can be GROUP_NONE. */
+    uint32_t disturbed, shorter;
+    bool has_longer;
+    bool is_unsafe;                /* these three are of its variant, in any run */
+    bool was_isolated, was_paused; /* and another node was elected */
+    bool is_top;                   /* no rival clearly beats it */
+    bool is_open;                  /* more runs may break its tie */
+    bool has_star;
+};
+
+/* The result under one condition that several groups share. */
+struct contest {
+    uint32_t condition;
+    enum no_choice reason;
+    uint32_t subject; /* the winner, or the group that the reason is about; or GROUP_NONE */
+    enum lack lack;   /* with NO_CHOICE_UNTESTED */
+};
+
+struct outcome {
+    uint32_t choice;            /* GROUP_NONE unless `no_choice` is CHOICE_MADE */
+    enum no_choice no_choice;   /* NO_CHOICE_CONDITIONS if there are several */
+    struct standing *standings; /* by group */
+    struct contest *contests;
+    uint32_t contest_count, condition_count;
+};
+
+/* `table` has the deciding metric, and a row for each entrant. The result lives in the arena. */
+struct outcome choice_decide(struct arena *arena, const struct entrant *entrants,
+                             const struct table *table);
+
+#endif
