@@ -56,3 +56,4 @@ variants:
 
 expect:
   - safety_violations == 0
+  - sometimes: availability < 50%

@@ -12,6 +12,6 @@ algorithm: raft
 faults:
   - {at: 5s, remove_member: follower}
 variants:
-  - {name: unprotected, set: {expect: [safety_violations == 0, elections > 10]}}
+  - {name: unprotected, set: {expect: [safety_violations == 0, elections > 10, downtime.total > 0s]}}
   - {name: ignore candidates, set: {raft.follower_lease: true, expect: [lost_time == 0s]}}
   - {name: pre-vote, set: {raft.pre_vote: true, expect: [lost_time == 0s]}}

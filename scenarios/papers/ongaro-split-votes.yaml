@@ -44,3 +44,4 @@ variants:
 
 expect:
   - safety_violations == 0
+  - sometimes: availability == 0%

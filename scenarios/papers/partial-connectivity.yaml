@@ -71,3 +71,4 @@ variants:
 
 expect:
   - safety_violations == 0
+  - sometimes: stays_down == 1

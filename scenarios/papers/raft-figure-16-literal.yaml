@@ -54,3 +54,4 @@ variants:
 
 expect:
   - safety_violations == 0
+  - sometimes: stays_down == 1

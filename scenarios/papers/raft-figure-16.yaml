@@ -54,3 +54,4 @@ variants:
 
 expect:
   - safety_violations == 0
+  - sometimes: downtime.max > 10s

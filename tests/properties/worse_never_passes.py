@@ -1,7 +1,7 @@
-"""worse_never_passes.py CONCLAVE CASES [--lenient]: draws scenarios whose gate fails, and makes each of them worse.
+"""worse_never_passes.py CONCLAVE CASES: draws scenarios whose gate fails, and makes each of them worse.
 
-`sweep --strict` must still fail, and `compare --against` must not find something better unless it also finds something worse.
-The cases take the algorithms and the kinds of sabotage in turn. --lenient leaves out --strict, which old versions lack.
+`sweep` must still fail, and `compare --against` must not find something better unless it also finds something worse.
+The cases take the algorithms and the kinds of sabotage in turn.
 """
 import json
 import random
@@ -13,7 +13,6 @@ from typing import Any, Callable
 
 Scenario = dict[str, Any]
 CONCLAVE = sys.argv[1]
-STRICT = [] if '--lenient' in sys.argv else ['--strict']
 SEEDS = '1..12'
 GATES = ['{metric} < {limit}', 'not ({metric} >= {limit})', '{metric} < {limit} and safety_violations == 0']
 
@@ -89,7 +88,7 @@ def try_case(number: int, algorithms: list[dict[str, Any]], folder: str) -> list
         return None
     sabotage = SABOTAGES[(number + number // len(algorithms) * (len(algorithms) + 1)) % len(SABOTAGES)]
     words = sabotage(dice, scenario, conclave('run', '-', scenario=scenario)[1]['events'])
-    status = sweep(scenario, new, *STRICT, *words)[0]
+    status = sweep(scenario, new, *words)[0]
     if status == 2:
         return None
     wrong = ['the sweep passes'] if status == 0 else []

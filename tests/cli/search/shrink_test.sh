@@ -5,7 +5,7 @@ mkdir -p "$work"/repo/{.git,common,tests}
 cd "$work/repo"
 
 write() { printf '%s\n' "${@:2}" >"$1"; }
-# with STATUS FILE SETTINGS…: `run --strict` ends with this status for each group of settings.
+# with STATUS FILE SETTINGS…: `run` ends with this status for each group of settings.
 with() {
     local group setting options
     for group in "${@:3}"; do

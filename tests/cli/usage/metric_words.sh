@@ -31,7 +31,7 @@ for pair in leader_moves:leader_changes needless_elections:spurious_elections sp
     refuses "\`$name\`" run pause.yaml --metric "$old"
     refuses "\`$name\`" compare pause.db --prefer "$old"
     refuses "\`$name\`" describe "$old"
-    ends_with 0 run pause.yaml --set "expect=[$name >= 0]" --metric "$name" && says "$name"
+    ends_with 1 run pause.yaml --set "expect=[$name >= 0]" --metric "$name" && says "$name" 'true for every value'
     ends_with 0 compare pause.db --json --metric "$name" && is '[0].metric' "$name"
     ends_with 0 compare pause.db --format csv --metric "$name" && says "$name"
     for table in metric conclave_metric; do
@@ -71,8 +71,7 @@ ends_with 0 compare pause.db --metric write_outage.p50 --metric write_outage.max
 is '[0].variants[0].estimate' '' && is '[1].variants[0].samples' 3
 ends_with 0 compare pause.db --prefer write_outage.p50 && says 'cannot be ranked' 'n/a'
 cp pause.db earlier.db
-ends_with 0 compare pause.db --against earlier.db --metric write_outage.p50 && says 'lack the samples'
-ends_with 1 compare pause.db --against earlier.db --metric write_outage.p50
+ends_with 1 compare pause.db --against earlier.db --metric write_outage.p50 && says 'lack the samples'
 
 # ---- A note is no warning ----
 for metric in 'election_time.max < 1s' 'failover_time.p99 < 1s'; do

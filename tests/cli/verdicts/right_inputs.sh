@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Right inputs pass --strict, although they resemble wrong ones, which still fail.
+# Right inputs pass, although they resemble wrong ones, which still fail.
 # shellcheck source=tests/library
 source "$(dirname "$0")/../../library"
 cd "$work"

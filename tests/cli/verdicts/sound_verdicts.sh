@@ -72,9 +72,10 @@ scenario "$slow" 'duration: 5m' 'settle: 20s' 'faults: [{every: 20s, for: 1500ms
 judges not_tested 100
 
 # ---- Faults that meet no write ----
+goal=(--set 'expect=[messages > 0]')
 scenario 'duration: 10s' 'faults: [{at: 3s, for: 3s, disk_stall: leader}]'
-ends_with 0 run s.yaml && ends_with 1 sweep s.yaml --runs 3 --db idle.db && says 'met no write'
-matches '^FAIL  --strict' '^Result: FAILED'
+ends_with 0 run s.yaml && ends_with 1 sweep s.yaml --runs 3 --db idle.db "${goal[@]}" && says 'met no write'
+matches '^FAIL  not everything was tested' '^Result: FAILED'
 ends_with 0 sweep s.yaml --runs 3 --each-fault --vary algorithm=raft,bully --db cells.db \
     --set 'faults=[{at: 3s, for: 3s, disk_stall: leader}, {at: 3s, crash: leader}]'
 says 'fault had no effect'
@@ -87,9 +88,9 @@ ends_with 0 sweep "${beside[@]}" --db rare.db --set 'faults=[{at: 10s..12s, cras
 matches '^Least downtime: +raft in all cases$' && omits 'had no effect'
 ends_with 0 sweep "${beside[@]}" --db beside.db --set 'faults=[{at: 3s, for: 3s, disk_stall: leader}, {at: 10s..12s, crash: leader}]'
 matches '^Least downtime: +raft in all cases$'
-ends_with 0 run s.yaml --set workload.interval=100ms
+ends_with 0 run s.yaml "${goal[@]}" --set workload.interval=100ms
 scenario 'duration: 20s' 'workload: {interval: 5s, guard: auto}' 'faults: [{at: 11s, for: 1s, isolate: leader}]'
-ends_with 0 run s.yaml
+ends_with 0 run s.yaml "${goal[@]}"
 ends_with 1 run s.yaml --set 'expect=[lost_writes == 0]' && says 'met no write'
 ends_with 1 run s.yaml --set 'expect=[write_outage.max < 1s]' --set 'faults=[]'
 ends_with 0 run s.yaml --set 'expect=[write_outage.max < 6s]' --set 'faults=[]'
@@ -118,11 +119,11 @@ for draw in "faults: [[$stall], [$crash]]" "faults: [[$stall], []]" "faults: [[$
     'faults: [[{when: any leads, chance: 0.001%, crash: it}], []]' 'hiccups: [[{pause: all, every: 100h, for: 1s}], []]'; do
     scenario 'duration: 4s' "draw: {$draw}"
     rm -f s.db
-    ends_with 1 run s.yaml --runs 10 --db s.db
+    ends_with 1 run s.yaml "${goal[@]}" --runs 10 --db s.db
     ends_with 1 compare s.db
 done
 scenario 'duration: 4s' 'network: {transport: tcp}' 'draw: {chaos: [{faults: 3, kinds: [duplicate]}, {faults: 0}]}'
-ends_with 1 run s.yaml --runs 10 --db chaos.db
+ends_with 1 run s.yaml "${goal[@]}" --runs 10 --db chaos.db
 ends_with 1 compare chaos.db
 scenario 'duration: 4s' "draw: {faults: [[$stall], [$crash]]}"
 ends_with 0 sweep s.yaml --runs 10 --db drawn.db
@@ -130,15 +131,15 @@ ends_with 0 compare drawn.db --metric elections && says 6/10
 rows drawn.db "SELECT count(*) FROM conclave_summary WHERE drawn_faults = 'faults.0=disk_stall'" 6
 # One run in which a drawn fault meets a write has tested it.
 scenario 'duration: 4s' 'workload: {interval: 100ms}' "draw: {faults: [[${stall/2s/1s..2s}], [$crash]]}"
-ends_with 0 sweep s.yaml --runs 20 --db met.db
+ends_with 0 sweep s.yaml "${goal[@]}" --runs 20 --db met.db
 rows met.db "SELECT count(*) > 0 FROM conclave_miss WHERE reason = 'no_write'" 1
 ends_with 0 compare met.db
 # A stall has met a write, even if the run or the process ends before the stall does.
 scenario 'duration: 4s' 'workload: {interval: 100ms}' 'faults: [{at: 2s, disk_stall: follower}]'
-ends_with 0 run s.yaml
-ends_with 0 run s.yaml --set 'faults=[{at: 2s, for: 1s, disk_stall: n1}, {at: 2500ms, for: 1s, crash: n1}]'
-ends_with 1 run s.yaml --set workload.interval=3s --set faults.0.at=3500ms
-ends_with 1 run s.yaml --json --set 'faults=[{at: 1s, disk_stall: n1}, {at: 2050ms, for: 1ms, disk_stall: n2}]' &&
+ends_with 0 run s.yaml "${goal[@]}"
+ends_with 0 run s.yaml "${goal[@]}" --set 'faults=[{at: 2s, for: 1s, disk_stall: n1}, {at: 2500ms, for: 1s, crash: n1}]'
+ends_with 1 run s.yaml "${goal[@]}" --set workload.interval=3s --set faults.0.at=3500ms
+ends_with 1 run s.yaml "${goal[@]}" --json --set 'faults=[{at: 1s, disk_stall: n1}, {at: 2050ms, for: 1ms, disk_stall: n2}]' &&
     is 'untested.faults[0].entry' faults.1
 
 # ---- --runs auto ----
@@ -190,7 +191,7 @@ matches 'WORSE +objective'
 # Five runs show a large regression; fewer do not.
 scenario 'duration: 30s' 'faults: [{at: 15s..16s, crash: leader}]'
 ends_with 1 compare s.yaml --against s.yaml --set raft.election_timeout=3s..6s --runs 5 && matches 'WORSE +downtime.max'
-ends_with 0 compare s.yaml --against s.yaml --set raft.election_timeout=3s..6s --runs 4 && matches '^Cannot tell'
+ends_with 1 compare s.yaml --against s.yaml --set raft.election_timeout=3s..6s --runs 4 && matches '^Cannot tell'
 # An objective gets the runs that it needs, also after a regression. An undecided one has not failed.
 scenario 'duration: 3s' 'faults: [{at: 1s, crash: leader}]' 'objectives: [failover_time.p99 < 2s]'
 ends_with 1 compare s.yaml --against s.yaml --set raft.election_timeout=200ms..400ms --json

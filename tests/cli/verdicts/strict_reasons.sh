@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# strict_reasons.sh CONCLAVE: a reason for --strict to fail reaches every run made from a stored one, and every form of the output.
+# strict_reasons.sh CONCLAVE: the reason why a goal was not tested reaches every run made from a stored one, and every form of the output.
 source "$(dirname "$0")/../../library"
 cd "$work"
 
@@ -10,11 +10,10 @@ sqlite3 runs.db "UPDATE conclave_summary SET configuration_note = 'Failover is p
 for options in '' '--seed 9' '--set cluster.nodes=5' '--runs 4'; do
     read -ra words <<<"$options"
     ends_with 1 run runs.db 2 "${words[@]}" && says 'Failover is paused.'
-    ends_with 0 run runs.db 2 "${words[@]}"
 done
 for id in 1 3; do ends_with 0 run runs.db $id; done
-ends_with 0 run runs.db 2 --json && is untested.configuration 'Failover is paused.'
-ends_with 0 run runs.db 2 --runs 4 --db again.db
+ends_with 1 run runs.db 2 --json && is untested.configuration 'Failover is paused.'
+ends_with 1 run runs.db 2 --runs 4 --db again.db
 ends_with 1 compare again.db && says 'Failover is paused.'
 
 # ---- The note is no reason for an empty chart ----

@@ -35,7 +35,7 @@ scenario s.yaml 'seed: 7' 'runs: 1'
 ends_with 0 run s.yaml --db seed.db
 [ "$(sqlite3 seed.db 'SELECT seed FROM run')" = 7 ] || fail "the only run does not have the scenario's seed"
 
-scenario s.yaml 'faults: [{at: 10ms, wait_for_leader: false, crash: leader}]'
+scenario s.yaml 'faults: [{at: 10ms, wait_for_leader: false, crash: leader}]' 'expect: [messages > 0]'
 ends_with 1 run s.yaml --runs 2
 read -ra repeat < <(sed -n 's/^Next: conclave //p' out)
 ends_with 1 "${repeat[@]}"

@@ -14,11 +14,11 @@ ends_with 1 compare never.db
 says FAIL
 # reports DATABASE VERDICT: the report's section of expectations has this verdict.
 reports() {
-    ends_with 0 report "$1" -o report.html
+    ends_with 1 report "$1" -o report.html
     inside report.html says "<strong>$2</strong>"
 }
 reports never.db FAIL
-ends_with 0 sweep calm.yaml --set 'expect=[failover_time.max > 1ms]' --runs 3 --db skipped.db
+ends_with 1 sweep calm.yaml --set 'expect=[failover_time.max > 1ms]' --runs 3 --db skipped.db
 reports skipped.db SKIP
 ends_with 0 sweep s.yaml --set 'expect=[sometimes: downtime.max < 5s]' --runs 3 --db calm.db
 
