@@ -46,6 +46,19 @@ static void add_expectation(struct user_goals *g, const struct expectation *e, u
     }
 }
 
+static void drop_required(struct user_goals *g, const struct goal_options *options)
+{
+    unsigned kept = 0;
+    for (const struct user_goal *goal = g->all; goal < g->all + g->count; goal++) {
+        bool is_required = false;
+        for (unsigned i = 0; goal->kind == USER_EXPECTS && i < options->required_count; i++)
+            is_required |= strcmp(goal->text, options->required_texts[i]) == 0;
+        if (!is_required)
+            g->all[kept++] = *goal;
+    }
+    g->count = kept;
+}
+
 struct user_goals user_goals_of(const struct scenario *s, const struct goal_options *options,
                                 struct arena *arena)
 {
@@ -65,6 +78,7 @@ struct user_goals user_goals_of(const struct scenario *s, const struct goal_opti
     for (uint32_t i = 0; i < s->expectation_count; i++)
         if (!s->expectations[i].sometimes)
             add_expectation(&g, &s->expectations[i], i);
+    drop_required(&g, options);
     for (uint32_t i = 0; i < options->required_count; i++)
         g.all[g.count++]
             = (struct user_goal){USER_REQUIRES, options->required_texts[i], options->required[i],

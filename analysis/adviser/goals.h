@@ -29,7 +29,7 @@ struct user_goal {
 struct goal_options {
     const struct expression *unwanted;
     const char *unwanted_text;
-    struct expression *const *required;
+    const struct expression *const *required;
     const char *const *required_texts;
     unsigned required_count;
     bool is_surveyed; /* the command also judges `required` in trials with writes and failures */
@@ -43,7 +43,8 @@ struct user_goals {
     struct arena *arena; /* has the goals and their results */
 };
 
-/* `sometimes:` is no goal, because no run fails for it. */
+/* `sometimes:` is no goal, because no run fails for it. An expectation that is also required counts
+ * once, as a requirement. */
 struct user_goals user_goals_of(const struct scenario *scenario, const struct goal_options *options,
                                 struct arena *arena);
 /* Finds out what the runs of this scenario can measure: sets `need_writes` and each obstacle. */

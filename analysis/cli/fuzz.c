@@ -43,8 +43,9 @@ static enum exit_status run(struct cli *cli)
                            || cli_given(cli, &option_leads) || cli_given(cli, &option_steps_down);
     if (program_hooks == NULL && has_nodes)
         return cli_fail(EXIT_USAGE, "--node is " WITHOUT_REAL_CODE);
-    const enum exit_status status = fuzz_code(&request);
-    if (status == EXIT_FAILED && program_hooks != NULL)
+    bool has_bug = false;
+    const enum exit_status status = fuzz_code(&request, &has_bug);
+    if (status == EXIT_FAILED && has_bug && program_hooks != NULL)
         program_hooks->forget_unsupported();
     return status;
 }
@@ -64,7 +65,8 @@ const struct command fuzz_command = {
       "faults that the code obeys and claims to survive. Of a SCENARIO, it keeps the algorithm,\n"
       "its options, the cluster, the workload, and the expectations about safety.\n"
       "For each different failure, it writes a scenario on which `conclave run` fails, and it\n"
-      "exits with status 1. Otherwise it lists what it tried and checked.\n"
+      "exits with status 1. Otherwise it lists what it tried and checked. If it could check\n"
+      "nothing, the status is 1, too.\n"
       "The number of jobs does not change the result. Ctrl-C keeps what it has found.",
     .example = "conclave fuzz --node 'python3 server.py {1..3}'",
     .options = OPTIONS(
@@ -79,7 +81,7 @@ const struct command fuzz_command = {
         TAKES_AS(option_output, "FILE",
                  "write the first test to this file; default ALGORITHM-bug.yaml"),
         TAKES_AS(option_junit, "FILE", "write JUnit XML, with the check-up and the search"),
-        TAKES(option_jobs), TAKES(option_shard), TAKES(option_json), TAKES(option_quiet),
-        TAKES_PLUGINS),
+        TAKES(option_jobs), TAKES(option_shard), TAKES(option_strict), TAKES(option_json),
+        TAKES(option_quiet), TAKES_PLUGINS),
     .run = run,
 };

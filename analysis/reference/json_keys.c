@@ -714,7 +714,7 @@ static const struct json_key {
     {NULL, "failures[].at", "time of the failure in the worst trial, in seconds"},
     {NULL, "failures[].reason", "why, in a few words"},
     {NULL, "failures[].leader", "the leader at the start of the worst trial"},
-    {NULL, "failures[].passed", "whether all trials met --require"},
+    {NULL, "failures[].passed", "whether all trials met --require and the expectations"},
     {NULL, "failures[].cures[].settings[].key",
      "what a fix changes, as for --set; the best is first"},
     {NULL, "failures[].cures[].settings[].value", "its new value"},

@@ -167,6 +167,13 @@ unsigned warnings_report(const struct load_request *request, const struct loaded
     return warnings;
 }
 
+bool warnings_report_if_strict(const struct load_request *request, const struct loaded *loaded,
+                               struct scenario *const *scenarios, unsigned count)
+{
+    const struct warnings_options options = {.quiet = true, .tries = true};
+    return warnings_report(request, loaded, scenarios, count, options) > 0;
+}
+
 void warnings_report_on_answer(struct scenario *const *scenarios, unsigned count, bool uses_faults)
 {
     struct advice_list list = {.skipped = ADVICE_ON_FILE | (uses_faults ? 0 : ADVICE_ON_FAULTS)};

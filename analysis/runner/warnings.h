@@ -37,6 +37,10 @@ unsigned warnings_report(const struct load_request *request, const struct loaded
                          struct scenario *const *scenarios, unsigned count,
                          struct warnings_options options);
 
+/* With --strict, calls warnings_report(). Returns whether that has found and printed a warning. */
+bool warnings_report_if_strict(const struct load_request *request, const struct loaded *loaded,
+                               struct scenario *const *scenarios, unsigned count);
+
 /* For commands that answer a question with runs of their own: prints the warnings that concern the
  * answer to standard error, each one once. These are the warnings about the cluster, and about the
  * scenario's own faults if the answer uses them. */

@@ -14,7 +14,14 @@ enum exit_status requirements_read(struct requirements *required, const struct t
 void requirements_close(const struct requirements *required)
 {
     for (unsigned i = 0; i < required->count; i++)
-        expression_free(required->list[i]);
+        expression_free((struct expression *) (uintptr_t) required->list[i]);
+}
+
+struct goal_options requirements_as_goals(const struct requirements *required)
+{
+    return (struct goal_options){.required = required->list,
+                                 .required_texts = required->texts,
+                                 .required_count = required->count};
 }
 
 bool requirements_are_met(const struct requirements *required, const struct run_record *record)

@@ -57,14 +57,15 @@ const struct command review_command = {
       "trade-off "
       "between stall tolerance and the cost of a crash, a production checklist, and procedures for "
       "manual recovery.\n"
-      "The exit status is 0 if the review is complete, even if the cluster needs changes.",
+      "The exit status is 0 if the present settings meet every goal. Without goals, only a "
+      "violated invariant gives status 1.",
     .example = "conclave review /etc/etcd/etcd.conf.yml -o review.html",
     .options = OPTIONS(
         TAKES_AS(option_output, "FILE", "write the report as .html or .md; - prints Markdown"),
         TAKES(option_alerts),
         TAKES_AS(option_require, "EXPRESSION",
                  "exit with 1 unless this holds in every failure; repeatable"),
-        TAKES(option_ride_out), TAKES(option_budget),
+        TAKES(option_strict), TAKES(option_ride_out), TAKES(option_budget),
         TAKES_AS(option_set, "KEY=VALUE",
                  "change a field of the scenario, or a setting of the configuration; repeatable"),
         TAKES(option_vary), TAKES(option_variant), TAKES(option_system), TAKES(option_name),

@@ -41,11 +41,12 @@ const struct command survive_command = {
       "down for\n"
       "maintenance. Tries each with the leader in every place, and reports the worst outcome.\n"
       "A cluster that has a leader but cannot write counts as down.\n"
-      "The exit status is 0 if the table is complete, even if the cluster does not survive.",
+      "The exit status is 0 if the expectations and --require hold in every case. Without goals, "
+      "only a violated invariant gives status 1.",
     .example = "conclave survive layouts --variant 2+1",
     .options
     = OPTIONS(TAKES(option_set), TAKES(option_vary), TAKES(option_variant), TAKES(option_jobs),
-              TAKES(option_json), TAKES(option_quiet),
+              TAKES(option_strict), TAKES(option_json), TAKES(option_quiet),
               TAKES_AS(option_all, NULL, "with several variants, also show the cases of each"),
               TAKES_AS(option_output, "FILE", "plot the outcomes in this .svg, .png or .pdf file"),
               TAKES_AS(option_format, "FORMAT", "text or markdown; default text"),

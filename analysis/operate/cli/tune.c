@@ -89,6 +89,8 @@ const struct command tune_command = {
       "them only if yours are longer than vendors ship, or if you ask for a faster failover with a "
       "goal, --prefer or --vary. It keeps the goals that your settings meet, and never chooses "
       "values that the system refuses or that add a warning in `conclave check`.\n"
+      "The exit status is 0 if the recommended settings meet every goal, and violate no "
+      "invariant.\n"
       "With --vary, a setting of a system needs no unit: etcd.election-timeout=500..2000. If the\n"
       "setting is a range, FROM..TO sets its lower end, and the upper end keeps its ratio to it.",
     .example = "conclave tune quickstart --ride-out 300ms -o tuned.yaml",
@@ -106,7 +108,7 @@ const struct command tune_command = {
                  "look for the best value of this metric, such as lost_time"),
         TAKES_AS(option_condition, "EXPRESSION",
                  "the problem to remove, for example 'downtime.max > 1s'"),
-        TAKES(option_require), TAKES(option_ride_out), TAKES(option_budget), TAKES(option_failures),
-        TAKES_PLUGINS),
+        TAKES(option_require), TAKES(option_strict), TAKES(option_ride_out), TAKES(option_budget),
+        TAKES(option_failures), TAKES_PLUGINS),
     .run = run,
 };

@@ -8,6 +8,7 @@
 #include "analysis/operate/review/misconfigured.h"
 #include "analysis/operate/review/page.h"
 #include "analysis/operate/survive/command.h"
+#include "analysis/runner/warnings.h"
 
 struct files {
     struct output page, alerts;
@@ -70,11 +71,14 @@ static enum exit_status conclude(const struct review_request *request, const str
         alert_rule_write_words(text_err(), alerts, ALERT_NO_LEADER);
         fputc('\n', text_err());
     }
-    return surveys_status(&all->surveys);
+    enum exit_status status = EXIT_WELL;
+    for (unsigned i = 0; i < all->surveys.count && status == EXIT_WELL; i++)
+        status = survey_status(all->list[i].survey, all->list[i].verdict == REVIEW_CANNOT_TELL);
+    return status;
 }
 
 /* The lines of an imported scenario are in no file that the user could open. */
-static void print_remarks(const struct review_input *input)
+static void print_remarks(const struct review_request *request, const struct review_input *input)
 {
     const struct cluster *c = input->imported.cluster;
     /* The answer quotes these files, and their escape codes would pass with the colours. */
@@ -82,7 +86,12 @@ static void print_remarks(const struct review_input *input)
         text_distrust(c->input.files[i]->name);
         text_distrust(or_empty(c->input.files[i]->text));
     }
-    diagnostics_print(&input->imported.notes, text_err());
+    if (!request->quiet)
+        diagnostics_print(&input->imported.notes, text_err());
+    if (warnings_report_if_strict(&request->plan.load, &input->loaded, input->plan.scenarios,
+                                  input->plan.variant_count)
+        || request->quiet)
+        return;
     if (!input->is_imported)
         diagnostics_print(&input->warnings, text_err());
     for (unsigned i = 0; input->is_imported && i < input->warnings.count; i++)
@@ -102,8 +111,8 @@ static enum exit_status review_all(const struct review_request *request, struct 
     bool good = surveys_fit(plan, "review", &failure);
     if (request->alerts != NULL && plan->variant_count > 1)
         good = failure_set_user(&failure, "--alerts needs one cluster; choose it with --variant");
-    if (good && !request->quiet)
-        print_remarks(&all->input);
+    if (good)
+        print_remarks(request, &all->input);
     /* Each variant takes seconds, so its text does not wait for the others. */
     const bool prints_each = prints_text(request) && plan->variant_count > 1
                              && all->input.misconfigurations.count == 0;
@@ -130,24 +139,26 @@ enum exit_status review_cluster(const struct review_request *request)
 {
     struct arena arena = {0};
     struct progress progress = progress_begin(request->quiet);
-    struct review_options options
-        = {{{.jobs = request->jobs, .progress = &progress},
-            .budget = request->budget,
-            .min_tolerance = request->min_tolerance},
-           &arena,
-           .only_alerts = request->quiet && !request->json && request->page == NULL};
+    struct review_options options = {{{.jobs = request->jobs, .progress = &progress},
+                                      .budget = request->budget,
+                                      .min_tolerance = request->min_tolerance},
+                                     &arena,
+                                     .only_alerts = request->alerts != NULL && request->quiet
+                                                    && !request->json && request->page == NULL};
+    struct requirements required = {0};
     struct reviews *all = arena_take(&arena, sizeof *all);
-    enum exit_status status = requirements_read(&options.required, &request->require, &arena);
+    enum exit_status status = requirements_read(&required, &request->require, &arena);
     if (status == EXIT_WELL)
         status = review_input_read(&all->input, &request->import, &request->plan, &arena);
-    options.adviser.table.goals = requirements_as_goals(&options.required);
-    options.only_alerts |= all->input.misconfigurations.count > 0;
+    options.adviser.table.goals = requirements_as_goals(&required);
+    options.adviser.is_imported = all->input.is_imported;
+    options.is_misconfigured = all->input.misconfigurations.count > 0;
     options.cluster = all->input.imported.cluster;
     options.is_unrecognised = all->input.imported.is_unrecognised;
     if (status == EXIT_WELL)
         status = review_all(request, all, &options);
     review_input_close(&all->input);
-    requirements_close(&options.required);
+    requirements_close(&required);
     arena_free(&arena);
     return status;
 }

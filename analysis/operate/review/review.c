@@ -1,5 +1,6 @@
 #include "analysis/operate/review/review.h"
 
+#include "analysis/operate/advice/status.h"
 #include "analysis/operate/survive/answer.h"
 
 #define KEY(name, key) key,
@@ -48,11 +49,13 @@ bool review_make(struct review *review, const struct scenario *scenario, const c
     survey_open(v, name, &request, review->arena);
     review->adviser = v->adviser;
     review->table = &v->adviser->table;
-    if ((!options->only_alerts && !adviser_choose(v->adviser, failure))
-        || !survey_make(v, &options->required, failure)
+    const bool only_alerts
+        = options->is_misconfigured || (options->only_alerts && !advice_has_goals(&request));
+    review->verdict = REVIEW_CANNOT_TELL;
+    if ((!only_alerts && !adviser_choose(v->adviser, failure)) || !survey_make(v, failure)
         || !alert_rules_plan(&review->alerts, v, review->arena, failure))
         return false;
-    if (options->only_alerts)
+    if (only_alerts)
         return true;
     survey_add_columns(v);
     if (!checklist_try(review, failure) || !adviser_blame(v->adviser, true, failure)

@@ -37,8 +37,8 @@ struct review {
 struct review_options {
     struct adviser_request adviser; /* but for the scenario */
     struct arena *arena;
-    struct requirements required;
-    bool only_alerts;     /* the answer needs no trials, so the survey and the alerts are enough */
+    bool only_alerts;      /* without goals, the survey and the alerts are enough */
+    bool is_misconfigured; /* the answer then needs no trials, either */
     bool is_unrecognised; /* the user's files show nothing of the system */
     struct cluster *cluster; /* what `import` has read; NULL: the user gave a scenario */
 };

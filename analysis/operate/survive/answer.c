@@ -163,10 +163,10 @@ const char *answer_crash_error(const struct survey *v)
 struct phrase answer_unmet(const struct survey *survey)
 {
     if (survey_unmet(survey) > 0)
-        return phrase_format("%zu of %zu cases do not meet --require", survey_unmet(survey),
+        return phrase_format("%zu of %zu cases do not meet your goals", survey_unmet(survey),
                              survey->case_count);
     return phrase_format("%s", survey->is_undecided
-                                   ? "--require is undecided, because not all cases were tried"
+                                   ? "your goals are undecided, because not all cases were tried"
                                    : "");
 }
 

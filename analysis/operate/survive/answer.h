@@ -24,7 +24,7 @@ void answer_print(FILE *out, const char *indent, const char *text);
 
 /* The known error of the outage after a crash against real clusters, as sentences; or NULL. */
 const char *answer_crash_error(const struct survey *v);
-/* "3 of 20 cases do not meet --require"; or "". */
+/* "3 of 20 cases do not meet your goals"; or "". */
 struct phrase answer_unmet(const struct survey *survey);
 /* "the leader survives a pause of 850 ms and …"; or nothing. */
 void answer_write_tolerance(FILE *out, const struct survey *v);

@@ -4,6 +4,8 @@
 #include "analysis/base/interrupt.h"
 #include "analysis/base/output.h"
 #include "analysis/base/text.h"
+#include "analysis/operate/advice/status.h"
+#include "analysis/operate/survive/answer.h"
 #include "analysis/plot/plot.h"
 #include "analysis/runner/warnings.h"
 
@@ -34,34 +36,15 @@ bool surveys_fit(const struct plan *plan, const char *command, struct failure *f
     return true;
 }
 
-struct goal_options requirements_as_goals(const struct requirements *required)
+enum exit_status survey_status(const struct survey *v, bool is_unsure)
 {
-    return (struct goal_options){.required = required->list,
-                                 .required_texts = required->texts,
-                                 .required_count = required->count,
-                                 .is_surveyed = true};
-}
-
-/* The adviser tries --require on more crashes than the survey does. */
-static bool fails_requirement(const struct advice_table *t)
-{
-    const struct user_goals *goals = &t->bench.symptoms.goals;
-    for (unsigned i = 0; i < goals->count; i++)
-        if (goals->all[i].kind == USER_REQUIRES && rule_why_unmeasured(t, t->present, i) != NULL)
-            return true;
-    for (const struct finding *f = t->findings; f < t->findings + t->finding_count; f++)
-        if (symptom_of(t, f)->goal != NULL && symptom_of(t, f)->goal->kind == USER_REQUIRES)
-            return true;
-    return false;
-}
-
-enum exit_status surveys_status(const struct surveys *all)
-{
-    for (unsigned i = 0; i < all->count; i++)
-        if (all->list[i].is_unstable || all->list[i].is_undecided || survey_unmet(&all->list[i]) > 0
-            || fails_requirement(&all->list[i].adviser->table))
-            return EXIT_FAILED;
-    return EXIT_WELL;
+    (void) fflush(text_out());
+    if (problems_have(&v->problems, PROBLEM_VIOLATION))
+        return cli_fail(EXIT_FAILED, "a trial violated an invariant");
+    if (survey_unmet(v) > 0)
+        return cli_fail(EXIT_FAILED, "%s", answer_unmet(v).text);
+    return advice_status(v->adviser, v->adviser->table.present,
+                         is_unsure || v->is_unstable || v->is_undecided);
 }
 
 /* Each variant takes seconds, so its text does not wait for the others. */
@@ -82,15 +65,17 @@ static enum exit_status conclude(const struct survive_request *request, const st
         surveys_print_json(all);
     else if (!request->quiet && all->count > 1)
         surveys_print_comparison(all, request->markdown);
-    return surveys_status(all);
+    enum exit_status status = EXIT_WELL;
+    for (const struct survey *v = all->list; v < all->list + all->count && status == EXIT_WELL; v++)
+        status = survey_status(v, v->adviser->table.verdict == ADVICE_CANNOT_TELL);
+    return status;
 }
 
 /* The table of timeouts is the subject of `tune`, so it appears only beside a change. */
-static bool survey_one(struct survey *survey, const struct requirements *required,
-                       struct failure *failure)
+static bool survey_one(struct survey *survey, struct failure *failure)
 {
     struct adviser *a = survey->adviser;
-    if (!adviser_choose(a, failure) || !survey_make(survey, required, failure))
+    if (!adviser_choose(a, failure) || !survey_make(survey, failure))
         return false;
     survey_add_columns(survey);
     return adviser_blame(a, true, failure) && adviser_add_adjustments(a, failure)
@@ -118,7 +103,7 @@ static enum exit_status survey_all(const struct survive_request *request, const 
         struct survey *survey = &all->list[all->count];
         each.table.scenario = plan->scenarios[all->count];
         survey_open(survey, plan->names[all->count], &each, arena);
-        good = survey_one(survey, required, &failure);
+        good = survey_one(survey, &failure);
         progress_end(&progress);
         if (good && !request->quiet)
             print_variant(request, all, survey, plan->variant_count > 1);
@@ -148,7 +133,10 @@ enum exit_status survive_scenario(const struct survive_request *request)
         status = requirements_read(&required, &request->require, &arena);
     if (status == EXIT_WELL)
         status = plan_make(&request->plan, &loaded, &plan);
-    if (status == EXIT_WELL && !request->quiet)
+    if (status == EXIT_WELL
+        && !warnings_report_if_strict(&request->plan.load, &loaded, plan.scenarios,
+                                      plan.variant_count)
+        && !request->quiet)
         warnings_report_on_answer(plan.scenarios, plan.variant_count, false);
     if (status == EXIT_WELL)
         status = survey_all(request, &plan, &required, &arena);

@@ -18,9 +18,7 @@ enum exit_status survive_scenario(const struct survive_request *request);
 
 /* Whether surveys can be made of these variants. False: *failure says why, and names `command`. */
 bool surveys_fit(const struct plan *plan, const char *command, struct failure *failure);
-/* The result borrows from *required. */
-struct goal_options requirements_as_goals(const struct requirements *required);
-/* EXIT_FAILED: a cluster does not work even without failures, or --require is not met. */
-enum exit_status surveys_status(const struct surveys *all);
+/* As advice_status() for the present settings, and with the trials of the survey. */
+enum exit_status survey_status(const struct survey *survey, bool is_unsure);
 
 #endif

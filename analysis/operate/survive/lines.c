@@ -53,6 +53,8 @@ static void write_question(FILE *out, const struct survey *v)
 static void write_unmet(FILE *out, const struct survey *v)
 {
     fputs(answer_unmet(v).text, out);
+    for (unsigned i = 0; survey_unmet(v) > 0 && i < v->required.count; i++)
+        fprintf(out, "%s%s", i == 0 ? ": " : " and ", v->required.texts[i]);
 }
 
 /* ---- What the cluster survives --------------------------------------------------------------- */
@@ -237,6 +239,10 @@ struct advice_lines survey_lines(const struct survey *survey, const char *doubt)
     struct advice_lines lines = {.count = 0};
     add_written(&lines, "Confirm", survey, write_question);
     advice_add_line(&lines, "Unsure", doubt);
+    /* A goal that fails in the user's own scenario comes first. */
+    const bool fails_first = advice.count > 0 && strcmp(advice.all[0].label, "FAIL") == 0;
+    if (fails_first)
+        advice_add_line(&lines, advice.all[0].label, advice.all[0].text);
     add_written(&lines, "FAIL", survey, write_unmet);
     if (survey->adviser->table.verdict == ADVICE_KEEP)
         add_late_problems(&lines, survey);
@@ -245,7 +251,7 @@ struct advice_lines survey_lines(const struct survey *survey, const char *doubt)
     /* The table would mark the present settings as the choice. */
     const bool is_outdated
         = survey->adviser->table.verdict == ADVICE_KEEP && survey_problems(survey) != 0;
-    for (unsigned i = 0; i <= advice.count; i++) {
+    for (unsigned i = fails_first; i <= advice.count; i++) {
         if (i == advice.before_grid && !is_outdated)
             lines.grid = advice.grid;
         if (i < advice.count && (may_reassure || strcmp(advice.all[i].label, "Keep") != 0))

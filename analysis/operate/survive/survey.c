@@ -7,6 +7,7 @@
 #include "analysis/explain/outage/quorum_loss.h"
 #include "analysis/operate/survive/answer.h"
 #include "scenarios/language/language.h"
+#include "scenarios/language/read/assumed.h"
 
 #define WINDOW_GROWTH 4
 #define REPLACEMENT_WINDOWS 64 /* the time that a new member may take to become a voter */
@@ -349,17 +350,51 @@ static bool try_cases(struct survey *v, const struct crash_sample *crashes, stru
     return true;
 }
 
+/* Safety must hold in any failure. But a count, or a time that was chosen for the scenario's own
+ * faults, says nothing about the loss of a region. The adviser judges it with these faults. */
+static bool is_for_every_failure(const struct adviser_request *request, const struct symptom *s)
+{
+    const struct scenario *scenario = request->table.scenario;
+    if (s->goal->kind != USER_EXPECTS)
+        return s->goal->kind == USER_REQUIRES;
+    if (request->is_imported || s->goal->needs_problem || s->goal->expression == NULL)
+        return false;
+    const bool has_own_faults = has_any_fault(scenario) && !scenario_faults_are_invented(scenario);
+    return request->ignores_faults || s->rank == RANK_SAFETY
+           || (s->is_of_failover && !has_own_faults);
+}
+
+static struct requirements requirements_of(const struct adviser_request *request,
+                                           struct arena *arena)
+{
+    const struct symptoms list = symptoms_of(request->table.scenario, &request->table.goals, arena);
+    const char **texts = arena_array(arena, list.count, sizeof *texts);
+    struct requirements required
+        = {arena_array(arena, list.count, sizeof(struct expression *)), .texts = texts};
+    for (const struct symptom *s = list.all + SYMPTOM_FIRST_GOAL; s < list.all + list.count; s++) {
+        if (!is_for_every_failure(request, s))
+            continue;
+        texts[required.count] = s->goal->text;
+        required.list[required.count++] = s->goal->expression;
+    }
+    return required;
+}
+
 void survey_open(struct survey *survey, const char *name, const struct adviser_request *request,
                  struct arena *arena)
 {
     *survey = (struct survey){name, arena_take(arena, sizeof *survey->adviser), arena,
+                              requirements_of(request, arena),
                               .testbed.source = request->table.scenario};
-    adviser_open(survey->adviser, request);
+    struct adviser_request surveyed = *request;
+    surveyed.table.goals = requirements_as_goals(&survey->required);
+    surveyed.table.goals.is_surveyed = true;
+    adviser_open(survey->adviser, &surveyed);
 }
 
-bool survey_make(struct survey *survey, const struct requirements *required,
-                 struct failure *failure)
+bool survey_make(struct survey *survey, struct failure *failure)
 {
+    const struct requirements *required = &survey->required;
     struct budget *budget = &survey->adviser->budget;
     struct arena *arena = survey->arena;
     struct starts *starts = &survey->starts;

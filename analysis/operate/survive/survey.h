@@ -10,13 +10,14 @@ struct survey {
     const char *name;        /* of the variant, or "" */
     struct adviser *adviser; /* in the arena; its budget also pays for the survey */
     struct arena *arena;
+    struct requirements required; /* must hold in every trial; borrows its expressions */
     struct testbed testbed;
     struct starts starts;
     struct failure_case *cases;
     struct outcome *outcomes; /* by case */
     size_t case_count;        /* of the kinds that the budget has sufficed for */
     bool is_unstable;  /* the cluster does not work even without failures, so there are no cases */
-    bool is_undecided; /* the budget has ended before all cases had met --require */
+    bool is_undecided; /* the budget has ended before all cases had met `required` */
     struct problems problems; /* of all trials; `runs` is their number */
     struct crash crash;
     struct tolerance tolerance;
@@ -29,8 +30,7 @@ struct survey {
  * survey_close() afterwards. */
 void survey_open(struct survey *survey, const char *name, const struct adviser_request *request,
                  struct arena *arena);
-bool survey_make(struct survey *survey, const struct requirements *required,
-                 struct failure *failure);
+bool survey_make(struct survey *survey, struct failure *failure);
 /* Adds up the problems of a changed cluster in the line that this case begins. It tries each
  * failure of that kind, because a fix may only move the single point of failure. But it skips the
  * cases of other lines that are as bad. */

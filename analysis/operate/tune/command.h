@@ -14,7 +14,7 @@ struct tune_command_request {
     bool json, quiet;
 };
 
-/* EXIT_FAILED: it can recommend no settings. */
+/* EXIT_FAILED: the settings that it recommends fail; see advice/status.h. */
 enum exit_status tune_scenario(const struct tune_command_request *request);
 
 #endif

@@ -74,7 +74,7 @@ static void put_candidate(struct json *j, struct tune *t, const struct candidate
     json_bool(j, "now", f->candidate == table->present);
     json_bool(j, "recommended", f->candidate == t->best);
     const bool is_calm = !f->is_measured || (f->elects && f->year.deposed == 0);
-    json_bool(j, "allowed", is_calm && !tune_fails_options(table, f->candidate));
+    json_bool(j, "allowed", is_calm && advice_missed(table, f->candidate) == NULL);
     json_text(j, "ignored_advice", vendor_advice_of(f->scenario, "if", &table->arena, NULL));
     put_values(j, &t->adviser, f, t->has_failures);
     json_end(j, '}');

@@ -4,6 +4,7 @@
 
 #include "analysis/operate/advice/answer.h"
 #include "analysis/operate/advice/rollout.h"
+#include "analysis/operate/advice/status.h"
 #include "analysis/record/observed.h"
 #include "analysis/runner/assumptions.h"
 #include "analysis/store/writer.h"
@@ -31,7 +32,7 @@ struct other_faults {
 struct tune {
     struct adviser adviser;
     /* The settings to apply: the choice, or the present ones. NULL: no candidate meets the
-     * options. */
+     * goals. */
     const struct candidate *best;
     const struct problems *problems; /* of the scenario as written, with the present settings */
     struct advice_lines lines;
@@ -59,9 +60,6 @@ void tune_close(struct tune *t);
 /* Adds the causes of rare findings, which take many runs, and which only JSON has. Call it after
  * tune_make(), so that the answer gets the same budget in every format. */
 bool tune_find_all_causes(struct tune *t, struct failure *failure);
-
-/* Whether the candidate fails --ride-out, --vary, or a goal other than an expectation. */
-bool tune_fails_options(const struct advice_table *table, const struct candidate *candidate);
 
 /* `kills`, and then the candidate's own changes. */
 struct fix_changes tune_changes_of(const struct tune *t, const struct candidate *candidate);

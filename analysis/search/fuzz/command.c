@@ -9,7 +9,9 @@
 #include "analysis/base/output.h"
 #include "analysis/record/origins.h"
 #include "analysis/runner/assertion.h"
+#include "analysis/runner/warnings.h"
 #include "analysis/search/fuzz/report.h"
+#include "analysis/search/fuzz/verdict.h"
 #include "scenarios/language/read/catalog.h"
 
 /* ---- The code under test --------------------------------------------------------------------- */
@@ -133,14 +135,11 @@ static enum exit_status report(const struct fuzz_request *request, const struct 
         return cli_fail_with(&failure);
     if (unsaved != EXIT_WELL)
         return unsaved;
+    (void) fflush(stdout);
     if (result->interrupted)
         (void) cli_say("interrupted after %s", phrase_counted(done->runs, "run").text);
     if (result->bug_count > 0)
         return EXIT_FAILED;
-    const bool is_void = done->runs > 0 && (done->led == 0 || done->unfinished == done->runs);
-    if (is_void && !result->interrupted)
-        return cli_fail(EXIT_USAGE, "the search tested nothing: no run %s",
-                        done->led == 0 ? "had a leader" : "finished");
     static const char other_line[]
         = ". If a successor prints another line than the first leader, add a pattern `leads` for "
           "it to the server file; with --node, remove that file, and name a part that both lines "
@@ -153,7 +152,8 @@ static enum exit_status report(const struct fuzz_request *request, const struct 
                         "right with these settings, declare the election timeout as `patience`%s",
                         t->kind >= TARGET_SERVER ? "according to the log, " : "",
                         t->kind >= TARGET_SERVER && !t->has_successor ? other_line : "");
-    return EXIT_WELL;
+    const char *untested = result->interrupted ? NULL : verdict_why_untested(result);
+    return untested != NULL ? cli_fail(EXIT_FAILED, "%s", untested) : EXIT_WELL;
 }
 
 struct fuzzing {
@@ -248,7 +248,8 @@ static bool find_bugs(struct fuzzing *z)
 }
 
 static enum exit_status fuzz_scenario(const struct fuzz_request *request, const struct plan *plan,
-                                      const struct scenario *base, struct arena *arena)
+                                      const struct scenario *base, struct arena *arena,
+                                      bool *has_bug)
 {
     struct fuzzing z = {request, arena, .is_verbose = !request->json && !request->quiet};
     struct fuzz_result *r = &z.result;
@@ -271,6 +272,7 @@ static enum exit_status fuzz_scenario(const struct fuzz_request *request, const 
     good = good && find_bugs(&z);
     progress_set_current(NULL);
     progress_end(&progress);
+    *has_bug = r->bug_count > 0;
     r->interrupted = interrupt_came();
     r->seconds = seconds_now() - progress.begun;
     enum exit_status status = good || r->bug_count > 0 ? report(request, r) : EXIT_WELL;
@@ -284,7 +286,7 @@ static enum exit_status fuzz_scenario(const struct fuzz_request *request, const 
     return status;
 }
 
-enum exit_status fuzz_code(const struct fuzz_request *request)
+enum exit_status fuzz_code(const struct fuzz_request *request, bool *has_bug)
 {
     const struct load_request *load = &request->plan.load;
     struct arena arena = {0};
@@ -297,8 +299,10 @@ enum exit_status fuzz_code(const struct fuzz_request *request)
                                     : load_default(load, &arena, &loaded);
     if (status == EXIT_WELL)
         base = load_scenario(load, &loaded, load->variant, NULL, 0, &status);
+    if (base != NULL && load->path != NULL)
+        (void) warnings_report_if_strict(load, &loaded, &base, 1);
     if (base != NULL)
-        status = fuzz_scenario(request, &plan, base, &arena);
+        status = fuzz_scenario(request, &plan, base, &arena, has_bug);
     scenario_free(base);
     load_free(&loaded);
     arena_free(&arena);

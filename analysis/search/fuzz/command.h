@@ -14,7 +14,7 @@ struct fuzz_request {
     bool json, quiet;
 };
 
-/* EXIT_FAILED: it found a bug. */
-enum exit_status fuzz_code(const struct fuzz_request *request);
+/* EXIT_FAILED: it checked nothing, or it found a bug, and has set *has_bug. */
+enum exit_status fuzz_code(const struct fuzz_request *request, bool *has_bug);
 
 #endif

@@ -428,12 +428,14 @@ void fuzz_write_junit(const struct fuzz_result *r, FILE *out)
         c.failure = f->problem;
         c.detail = f->text;
         c.command = f->command;
+    } else if (!r->interrupted && verdict_why_untested(r) != NULL) {
+        c.failure = verdict_why_untested(r);
     } else if (!r->interrupted && r->search.runs == 0) {
         c.skipped = "the search could only have found crashes";
     } else if (!r->interrupted && r->search.done.runs == 0) {
         c.skipped = "this shard has no run";
-    } else if (r->interrupted || r->search.done.led == 0) {
-        c.skipped = r->interrupted ? "the search was interrupted" : "no run had a leader";
+    } else if (r->interrupted) {
+        c.skipped = "the search was interrupted";
     } else if (!verdict_has_checked(&r->search)) {
         c.skipped = "only crashes were checked";
     } else if (verdict.gap_count > 0) {

@@ -18,6 +18,31 @@ bool verdict_has_checked(const struct search *s)
     return has_check && c->led > 0 && c->unfinished < c->runs;
 }
 
+static bool has_checkup_result(const struct checkup *c)
+{
+    for (const struct checkup_row *row = c->rows; row < c->rows + c->row_count; row++)
+        if (row->result != CHECKUP_SKIPPED && !row->is_open)
+            return true;
+    return false;
+}
+
+const char *verdict_why_untested(const struct fuzz_result *r)
+{
+    const struct search *s = &r->search;
+    const struct coverage_of_runs *c = &s->done;
+    if (s->shard > 0 && s->runs > 0 && c->runs == 0)
+        return NULL; /* the other shards have all runs */
+    if (c->runs > 0 && c->led == 0)
+        return "the search tested nothing: no run had a leader";
+    if (c->runs > 0 && c->unfinished == c->runs)
+        return "the search tested nothing: no run finished";
+    if (!verdict_has_checked(s) && !has_checkup_result(&r->checkup))
+        return "neither the check-up nor the search tested an invariant or a liveness property";
+    if (s->target->expectation_count > 0 && c->warming == c->led)
+        return "the search did not test the expectations";
+    return NULL;
+}
+
 static void add_gap(struct verdict *v, struct phrase gap)
 {
     sim_assert(v->gap_count < VERDICT_GAPS_MAX);

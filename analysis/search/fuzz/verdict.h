@@ -18,6 +18,9 @@ void verdict_write_gaps(FILE *out, const struct verdict *v);
 int verdict_invariant_count(const struct search *s);
 /* Whether any run of the search could have failed in another way than by a crash. */
 bool verdict_has_checked(const struct search *s);
+/* Why a result without a bug is no pass: nothing was checked, or not the scenario's expectations.
+ * NULL: it passes. */
+const char *verdict_why_untested(const struct fuzz_result *r);
 /* Prints the last line. */
 void verdict_tell(const struct fuzz_result *r);
 

@@ -29,7 +29,7 @@ is ruling cannot_tell
 
 # Writes that the adviser adds must not break a limit on messages.
 echo '{algorithm: raft, cluster: {nodes: 3}, duration: 30s, expect: [messages_per_second < 100, lost_writes == 0]}' >messages.yaml
-ends_with 0 tune messages.yaml --json
+ends_with 1 tune messages.yaml --json
 is ruling cannot_tell
 
 # The trials of `survive` have writes and failures in any case.
@@ -41,7 +41,7 @@ ends_with 0 tune s.yaml --set 'faults=[]' --set workload.interval=1s --json
 holds "j -> 'assumptions' LIKE '%workload.duration%'"
 
 # A lease that outlasts the run only hides the failover.
-ends_with 0 tune s.yaml --set 'faults=[{at: 40s..60s, crash: leader}]' --set 'expect=[leader_changes == 0]' --json
+ends_with 1 tune s.yaml --set 'faults=[{at: 40s..60s, crash: leader}]' --set 'expect=[leader_changes == 0]' --json
 is ruling no_cure
 is cures '[]'
 

@@ -37,14 +37,14 @@ fix_is etcd.election-timeout=4000
 # No lease helps against an isolation that never ends.
 echo '{system: kubernetes, duration: 100s, cluster: {nodes: 2}, faults: [{at: 60s..70s, isolate: leader}],
   workload: {interval: 1s, guard: fencing}, expect: [elections_without_crash == 0]}' >s.yaml
-ends_with 0 tune s.yaml --json
+ends_with 1 tune s.yaml --json
 is ruling no_cure
 holds "json_array_length(j, '\$.cures') = 0"
 # Nor does it help beside harmless faults that recur, or if the isolation itself may recur.
 isolation='{at: 60s..70s, isolate: leader}'
 for faults in "$isolation, {every: 20s..30s, for: 10ms, pause: follower}" "$isolation, {every: 1h, for: 10ms, pause: follower}" \
     '{every: 60s..70s, for: 1h, isolate: leader}'; do
-    ends_with 0 tune s.yaml --set "faults=[$faults]" --json
+    ends_with 1 tune s.yaml --set "faults=[$faults]" --json
     is ruling no_cure
 done
 # Nor does it help if the isolation recurs often, and lasts beyond the end of the run or until the next one.

@@ -31,7 +31,7 @@ knows_recovery
 
 # A cluster that cannot work gets no praise.
 echo '{duration: 1m, algorithm: raft, cluster: {nodes: 3}, network: {loss: 100%}}' >dead.yaml
-review 1 dead.yaml -o page.html --json
+review 0 dead.yaml -o page.html --json
 verdict no_cure
 is failures '[]'
 answers split_brain not_checked

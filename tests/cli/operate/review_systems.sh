@@ -67,14 +67,14 @@ change_has kubernetes.LeaderElectionReleaseOnCancel optional ''
 echo '{duration: 2m, algorithm: bully, cluster: {nodes: 5}, expect: ["split_brain == 0"],
     bully: {detection_timeout: 1s, heartbeat_interval: 200ms}, network: {latency: 1ms..3ms},
     faults: [{at: 40s..50s, for: 5s..10s, partition: [[n1, n2, n3], [n4, n5]]}]}' >bully.yaml
-review 0 bully.yaml --json
+review 1 bully.yaml --json
 change_has bully.require_majority optional 0
 mapfile -t all < <(query "SELECT '--set=' || (s.value ->> 'key') || '=' || (s.value ->> 'value')
     FROM answer, json_each(j, '\$.changes') AS c, json_each(c.value, '\$.settings') AS s")
 ends_with 0 sweep bully.yaml "${all[@]}" --seeds 7001..7050 --db bully.db
 
 # The standard fixes down_timer_adverts, so the interval grows. The terminal must show what that risks during the rollout.
-review 0 --system keepalived --nodes 2 --set track_script=true --ride-out 5s
+review 1 --system keepalived --nodes 2 --set track_script=true --ride-out 5s
 says 'keepalived.advert_int' 'two masters until the last machine' 'strict_mode off'
 
 # A harm by design is no reason to change, but too short timeouts are.

@@ -139,7 +139,7 @@ survive 0 'system: patroni, patroni: {failsafe_mode: true}, cluster: {nodes: 2}'
 outcome store store unaffected
 
 # A cluster that never works gets no verdict on failures.
-survive 1 'algorithm: raft, cluster: {nodes: 3}' --set network.latency=1s --json
+survive 0 'algorithm: raft, cluster: {nodes: 3}' --set network.latency=1s --json
 is 'variants[0].complete' 0
 
 # The known error of a model follows the figures to which it applies.

@@ -85,7 +85,7 @@ ends_with 0 run waits.yaml "${votes[@]}" --runs 20
 
 # A pinned key excuses only the outages that it causes, and then the result is no pass.
 ends_with 1 fuzz --plugin ./edited.so --runs 1 -o waits.yaml --set disk.sync=1ms
-ends_with 0,2 fuzz --set algorithm=raft --runs 1 --set network.loss=100% --quiet
+ends_with 1 fuzz --set algorithm=raft --runs 1 --set network.loss=100% --quiet
 says 'the test `start` is inconclusive' 'only with --set'
 
 # Code that stores nothing is searched without restarts, which reveals the bug behind that one.

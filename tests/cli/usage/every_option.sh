@@ -90,7 +90,7 @@ uses 0 threshold "${small[@]}" --vary raft.election_timeout=150ms..900ms "${slow
 with_own_code 0 threshold "${lowest[@]}" --vary lowest.timeout=450ms..1s "${slow[@]}" --runs 4 --strict --quiet
 uses 0 shrink "${small[@]}" --seed 3 --for 'elections > 0' --twin 'faults=[]' --steps -o shrunk.yaml
 with_own_code 0 shrink "${lowest[@]}" --for 'elections > 0' --as-test --extend -o test.yaml --quiet
-uses 0 fuzz "${small[@]}" --runs 4 --seed 2 --jobs 1 -o bug.yaml --junit fuzz.xml --json
+uses 0 fuzz "${small[@]}" --runs 4 --seed 2 --jobs 1 -o bug.yaml --strict --junit fuzz.xml --json
 # Shard 1 of 2 does not have the one random run, which takes seconds with real processes.
 with_own_code 0 fuzz small.yaml --set algorithm=my_raft --runs 1 --shard 1/2 --quiet
 uses 0 fuzz --node 'python3 plain_raft.py {1..3}' --leads 'became leader' --steps-down 'became follower' \
@@ -111,15 +111,15 @@ uses 0 logs lease.log --name a/b --year 2026 --time-zone +02:00 --db logs.db --a
 uses 0 logs etcd.log --system etcd --config etcd.yml --nodes 3 -o incident.yaml --quiet
 
 safe=(--require 'safety_violations == 0' --budget 1h --jobs 2)
-with_own_code 0 survive "${lowest[@]}" --vary cluster.nodes=1,2 "${safe[@]}" --json
-uses 0 survive "${small[@]}" --set cluster.nodes=1 --budget 1h --all --format markdown -o survive.svg --quiet
+with_own_code 1 survive "${lowest[@]}" --vary cluster.nodes=1,2 "${safe[@]}" --json
+uses 0 survive "${small[@]}" --set cluster.nodes=1 --budget 1h --strict --all --format markdown -o survive.svg --quiet
 with_own_code 0 tune "${small[@]}" --set algorithm=raft --vary raft.election_timeout=500ms..2s "${safe[@]}" \
     --failures 12/year --db tune.db --json
-uses 0 tune "${small[@]}" --for 'downtime.max > 1m' --budget 1h
+uses 0 tune "${small[@]}" --for 'downtime.max > 1m' --budget 1h --strict
 uses 0 tune "${small[@]}" --vary raft.election_timeout=500ms..2s --ride-out 300ms --prefer availability --budget 1h -o tuned.yaml --quiet
-uses 0 review "${measured[@]}" --budget 1h --alerts alerts.yml -o review.md --quiet
+uses 0 review "${measured[@]}" --budget 1h --strict --alerts alerts.yml -o review.md --quiet
 uses 0 review keepalived.conf --name two --nodes 2 --ride-out 1s --budget 1h
-with_own_code 0 review "${lowest[@]}" --vary cluster.nodes=1,2 "${safe[@]}" --json
+with_own_code 1 review "${lowest[@]}" --vary cluster.nodes=1,2 "${safe[@]}" --json
 
 # ---- Reference ----
 with_own_code 0 list algorithms --all --json

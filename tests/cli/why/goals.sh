@@ -46,7 +46,7 @@ is failed_goal 'downtime.max < 600ms' && omits 'pre_vote=true'
 write two.yaml 'algorithm: lease' 'duration: 2m' 'cluster: {nodes: 3}' 'faults: [{at: 20s..30s, stop: leader}, {at: 70s..80s, crash: leader}]'
 ends_with 0 tune two.yaml --for 'downtime.total > 14s' --json
 is ruling choose && is 'goals[0].met' 1 && holds "j ->> 'set' LIKE '%lease_duration%' AND j ->> 'set' NOT LIKE '%nodes%'"
-ends_with 0 tune slow.yaml --set 'expect=[downtime.max < 1ms]' --json
+ends_with 1 tune slow.yaml --set 'expect=[downtime.max < 1ms]' --json
 is ruling no_cure && is 'goals[0].met' 0 && is set '[]'
 ends_with 0 tune slow.yaml --prefer messages --json
 is ruling choose && is 'goals[0].met' 1
@@ -65,13 +65,13 @@ for case in 'stalled.yaml:lease.request_timeout=' 'storm.yaml:raft.pre_vote=true
 done
 
 # `review` gives the fix for a failed goal.
-ends_with 0 review slow.yaml --json && is 'verdicts[0].verdict' change
+ends_with 1 review slow.yaml --json && is 'verdicts[0].verdict' change
 holds "j ->> '\$.verdicts[0].headline' LIKE '%downtime.max < 10s%'"
 is 'changes[0].settings[0].key' kubernetes.leader-elect-lease-duration && is 'changes[0].optional' 0
 # More members meet this goal, but the overlap of the restarts stays the cause.
 printf '%s\n' 'duration: 2m' 'system: etcd' 'cluster: {nodes: 3}' 'expect: [downtime.max < 5s]' \
     'faults: [{at: 30s, for: 30s, crash: n1}, {at: 35s, for: 30s, crash: n2}]' >overlap.yaml
-ends_with 0 review overlap.yaml && says 'restart one member at a time'
+ends_with 1 review overlap.yaml && says 'restart one member at a time'
 
 # For a failed objective, `run` names the seed to ask about.
 ends_with 1 run plain.yaml --set 'objectives=[downtime.p50 < 10s]' --runs 30

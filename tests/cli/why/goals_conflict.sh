@@ -30,7 +30,7 @@ lowers() {
 databases=0
 
 # A review begins with the user's goals, and never calls a failure or a mark "nothing to change".
-ends_with 0 review conflict.yaml
+ends_with 1 review conflict.yaml
 head -n 1 out >first
 inside first matches '^FAIL .*downtime.max < 3s' 'leader_changes <= 1' 'split_brain == 0'
 matches '^No fix '
@@ -41,11 +41,11 @@ holds "j ->> '\$.verdicts[0].headline' LIKE '%downtime.max < 200ms%'" && is 'ver
 # Only a goal allows a shorter timeout, and the answer says so.
 ends_with 0 tune pauses.yaml --set zookeeper.syncLimit=10 --json
 is ruling no_cure && holds "j ->> 'notes' LIKE '%shorter timeouts%'"
-ends_with 0 review pauses.yaml --set zookeeper.syncLimit=10 --set 'expect=[downtime.max < 8s]' --json
+ends_with 1 review pauses.yaml --set zookeeper.syncLimit=10 --set 'expect=[downtime.max < 8s]' --json
 is 'verdicts[0].verdict' change
 
 # No command offers a timeout that outlasts the pause, or a change that does nothing for the goals.
-ends_with 0 tune conflict.yaml --json
+ends_with 1 tune conflict.yaml --json
 is ruling no_cure && is set '[]'
 holds "j ->> 'cures' NOT LIKE '%advert_int%' AND j ->> 'cures' NOT LIKE '%nopreempt%'"
 ends_with 0 why conflict.yaml --json

@@ -1,0 +1,41 @@
+#!/usr/bin/env bash
+# advice_status.sh CONCLAVE: `tune`, `survive` and `review` give status 0 only if every goal was tested and held.
+source "$(dirname "$0")/../../library"
+cd "$work"
+write() { printf '%s\n' "${@:2}" >"$1"; }
+
+# ---- `tune` judges the settings that it recommends, wherever a goal is written ----
+write crash.yaml 'algorithm: raft' 'cluster: {nodes: 3}' 'duration: 8s' 'faults: [{at: 3s..4s, crash: leader}]'
+ends_with 0 tune crash.yaml
+ends_with 1 tune crash.yaml --require 'failover_time.max < 1ms' --json && is found 0
+ends_with 1 tune crash.yaml --set 'expect=[failover_time.max < 1ms]' --json && is found 0
+write pause.yaml 'extends: crash.yaml' 'faults: [{at: 3s..4s, for: 200ms, pause: leader}]' 'expect: [elections_without_crash == 0]'
+ends_with 0 tune pause.yaml --json && is ruling choose
+ends_with 0 tune pause.yaml --set 'expect=[sometimes: elections > 0, elections >= 0]'
+ends_with 1 tune crash.yaml --set 'expect=[messages_per_second < 1000, lost_writes == 0]' --json && is ruling cannot_tell
+
+# ---- `review` judges the present settings. Safety must hold in every failure, and other limits with the file's faults ----
+ends_with 1 review pause.yaml --quiet
+ends_with 0 review crash.yaml --set 'expect=[elections == 1, downtime.max < 3s, split_brain == 0]'
+write bully.yaml 'algorithm: bully' 'cluster: {nodes: 3}' 'duration: 20s'
+for command in survive review; do
+    ends_with 0 $command bully.yaml
+    ends_with 1 $command bully.yaml --set 'expect=[split_brain == 0]'
+done
+ends_with 1 review bully.yaml --set 'expect=[split_brain == 0]' --set 'faults=[{at: 10s, crash: leader}]'
+
+# ---- `survive` has only its own failures. An expectation that demands a problem is no goal ----
+ends_with 1 survive crash.yaml --set 'expect=[failover_time.max < 1ms]'
+ends_with 1 survive crash.yaml --set 'objectives=[failover_time.p50 < 1ms]'
+ends_with 0 survive crash.yaml --set 'expect=[elections > 0, split_brain == 0]'
+
+# ---- A cluster that never works tests no goal, but is a valid experiment ----
+ends_with 0 survive crash.yaml --set network.loss=100%
+ends_with 1 survive crash.yaml --set network.loss=100% --set 'expect=[split_brain == 0]'
+
+# ---- --strict fails a warning about the file ----
+for command in tune survive review 'fuzz --runs 20'; do
+    read -ra words <<<"$command"
+    ends_with 0 "${words[@]}" crash.yaml --strict --quiet
+    ends_with 1 "${words[@]}" crash.yaml --strict --quiet --set raft.heartbeat_interval=160ms && says warning
+done
