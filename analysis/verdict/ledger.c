@@ -1,6 +1,7 @@
 #include "analysis/verdict/ledger.h"
 
 #include <inttypes.h>
+#include <math.h>
 #include <string.h>
 
 #include "analysis/base/array.h"
@@ -15,6 +16,7 @@ struct outcome { /* of one goal in one run */
     bool measured;
     uint64_t seed;
     int64_t run; /* the id of a stored run; other runs count down from -1 */
+    double margin;
 };
 
 /* A database has only the text of a step: "step 2: crash: leader". No expression begins so. */
@@ -31,6 +33,16 @@ struct ledger_goal *ledger_goal(struct ledger *ledger, const char *text, bool so
         place->value = (uint32_t) ledger->goal_count;
     }
     return &ledger->goals[place->value - 1];
+}
+
+static bool is_worst(const struct tally *t, struct outcome o)
+{
+    const bool is_undecided = o.truth == TRUTH_UNDECIDED;
+    if (t->failed > 0 && is_undecided)
+        return false;
+    if (t->failed == 0 && (!is_undecided || t->undecided == 0))
+        return true;
+    return o.margin == t->worst_margin ? o.seed < t->worst_seed : o.margin < t->worst_margin;
 }
 
 /* Returns whether this is now the goal's first run that did not pass. */
@@ -52,6 +64,10 @@ static bool count(struct ledger_goal *goal, struct outcome o)
         return false;
     }
     const bool is_first = tally_unmet(t) == 0 || o.seed < t->first_seed;
+    if (is_worst(t, o)) {
+        t->worst_seed = o.seed;
+        t->worst_margin = o.margin;
+    }
     t->undecided += o.truth == TRUTH_UNDECIDED;
     t->failed += o.truth != TRUTH_UNDECIDED;
     if (is_first) {
@@ -66,7 +82,18 @@ bool ledger_add_ending(struct ledger *ledger, const struct stored_ending *row)
     ledger->runs++;
     ledger->limited += row->limited;
     return count(&ledger->invariants, (struct outcome){row->broken ? TRUTH_FALSE : TRUTH_TRUE, true,
-                                                       (uint64_t) row->seed, row->run});
+                                                       (uint64_t) row->seed, row->run, 0});
+}
+
+/* The limit comes from the run without its tail, because a database has only those metrics. */
+static double margin_of(const struct run_record *record, const struct expectation *e,
+                        const struct expectation_outcome *o)
+{
+    double margin;
+    const bool is_known
+        = o->truth != TRUTH_TRUE && e->step == 0 && o->has_value
+          && expression_margin_at(e->expression, o->value, record->result.metrics, &margin);
+    return is_known ? margin : (double) INFINITY;
 }
 
 struct untested ledger_add(struct ledger *ledger, const struct run_record *record)
@@ -90,7 +117,8 @@ struct untested ledger_add(struct ledger *ledger, const struct run_record *recor
         struct ledger_goal *goal = ledger_goal(ledger, e->text, e->sometimes);
         if (o->truth == TRUTH_TRUE && !o->measured && ledger->keeps_details)
             goal->cannot_fail = untested_cannot_fail(record, i);
-        if (!count(goal, (struct outcome){o->truth, o->measured, seed, ending.run}) || e->step == 0)
+        const struct outcome own = {o->truth, o->measured, seed, ending.run, margin_of(record, e, o)};
+        if (!count(goal, own) || e->step == 0)
             continue;
         goal->text = arena_format(ledger->arena, "%s", e->text);
         if (!ledger->keeps_details)
@@ -103,12 +131,12 @@ struct untested ledger_add(struct ledger *ledger, const struct run_record *recor
     return untested;
 }
 
-void ledger_add_row(struct ledger *ledger, const struct stored_expectation *row)
+void ledger_add_row(struct ledger *ledger, const struct stored_expectation *row, double margin)
 {
     struct ledger_goal *goal = ledger_goal(ledger, row->text, row->sometimes);
     const enum truth unmet = row->undecided ? TRUTH_UNDECIDED : TRUTH_FALSE;
     if (count(goal, (struct outcome){row->passed ? TRUTH_TRUE : unmet, row->measured,
-                                     (uint64_t) row->seed, row->run}))
+                                     (uint64_t) row->seed, row->run, margin}))
         goal->text = arena_format(ledger->arena, "%s", row->text);
 }
 

@@ -18,6 +18,10 @@ struct tally {
     uint64_t cut_off;    /* for that: stored runs that are undecided, and end in an outage */
     uint64_t first_seed; /* the lowest one that failed or is undecided */
     int64_t first_run;   /* its id, if it comes from a database */
+    /* A failed run is worse than an undecided one. Then the least margin decides, and then the
+     * lowest seed. See expression_margin(). */
+    uint64_t worst_seed;
+    double worst_margin;
 };
 
 static inline uint64_t tally_unmet(const struct tally *t)
@@ -60,7 +64,8 @@ struct ledger {
 struct untested ledger_add(struct ledger *ledger, const struct run_record *record);
 /* The parts of a stored run; the caller adds its `untested`. True: it is the first violation. */
 bool ledger_add_ending(struct ledger *ledger, const struct stored_ending *row);
-void ledger_add_row(struct ledger *ledger, const struct stored_expectation *row);
+/* `margin` is INFINITY if it is not known. */
+void ledger_add_row(struct ledger *ledger, const struct stored_expectation *row, double margin);
 
 /* Finds the goal, or adds it without runs. It moves when another one is added. */
 struct ledger_goal *ledger_goal(struct ledger *ledger, const char *text, bool sometimes);

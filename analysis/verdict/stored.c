@@ -1,4 +1,5 @@
 /* Fills the ledgers from a database of any version. */
+#include <math.h>
 #include <stdlib.h>
 
 #include "analysis/verdict/checks.h"
@@ -35,7 +36,7 @@ static bool read_rows(struct database *database, const struct run_groups *groups
             struct ledger_goal *goal = ledger_goal(&ledgers[group], row.text, row.sometimes);
             goal->tally.cut_off += goal->last_run != row.run;
         }
-        ledger_add_row(&ledgers[group], &row);
+        ledger_add_row(&ledgers[group], &row, (double) INFINITY);
     }
     return selection_close(&rows);
 }

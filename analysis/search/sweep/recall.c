@@ -1,9 +1,11 @@
 /* Continues a sweep: reads the runs that its database already holds. */
 #include <inttypes.h>
+#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "analysis/base/array.h"
+#include "analysis/base/memory.h"
 #include "analysis/search/sweep/sweep.h"
 #include "analysis/store/identity.h"
 #include "analysis/store/inputs.h"
@@ -306,6 +308,45 @@ static bool is_unmarked_sometimes(const struct scenario *sc, uint32_t place, con
     return false;
 }
 
+/* Most limits are numbers, and need no metrics. */
+static double margin_in(struct sweep *s, struct database *d, const struct expression *e,
+                        const struct stored_expectation *row)
+{
+    struct metric_value *metrics = memory_array(metric_count(), sizeof *metrics);
+    double margin;
+    bool is_known = expression_margin_at(e, row->value, metrics, &margin);
+    if (!is_known) {
+        struct stored_metric metric;
+        struct selection rows = select_metrics(d, row->run, &metric, &s->failure);
+        while (selection_next(&rows)) {
+            const uint32_t i = metric_find(metric.name, strlen(metric.name));
+            if (i < metric_count())
+                metrics[i] = (struct metric_value){true, .lo = metric.value, .hi = metric.value};
+        }
+        is_known = selection_close(&rows) && expression_margin_at(e, row->value, metrics, &margin);
+    }
+    free(metrics);
+    return is_known ? margin : (double) INFINITY;
+}
+
+/* See ledger_add_row(). A seed can draw its expectations. */
+static double margin_of(struct sweep *s, struct database *d, const struct scenario *sc,
+                        uint32_t place, const struct stored_expectation *row)
+{
+    double margin = (double) INFINITY;
+    if (row->passed || row->sometimes || !row->has_value)
+        return margin;
+    struct diagnostics ignored = {0};
+    struct scenario *drawn
+        = scenario_draws(sc) ? scenario_of_seed(sc, (uint64_t) row->seed, &ignored) : NULL;
+    const struct scenario *own = drawn != NULL ? drawn : sc;
+    if (place < own->expectation_count && own->expectations[place].step == 0)
+        margin = margin_in(s, d, own->expectations[place].expression, row);
+    scenario_free(drawn);
+    diagnostics_clear(&ignored);
+    return margin;
+}
+
 static bool recall_outcomes(struct sweep *s, struct database *d)
 {
     uint64_t index;
@@ -327,9 +368,9 @@ static bool recall_outcomes(struct sweep *s, struct database *d)
             continue;
         const unsigned v = plan_variant(s->plan, index);
         row.sometimes |= is_unmarked_sometimes(s->plan->scenarios[v], place, row.text);
-        ledger_add_row(&s->ledgers[v], &row);
+        ledger_add_row(&s->ledgers[v], &row, margin_of(s, d, s->plan->scenarios[v], place, &row));
     }
-    return selection_close(&rows);
+    return selection_close(&rows) && !s->failure.set;
 }
 
 bool sweep_recall(struct sweep *s)

@@ -258,6 +258,8 @@ struct selection select_expectations(struct database *d, struct stored_expectati
                                 INTO(&row->passed, "passed"),
                                 INTO(&row->undecided, "passed IS NULL"),
                                 INTO(&row->measured, "measured IS NOT 0"),
+                                INTO(&row->has_value, "value IS NOT NULL"),
+                                INTO(&row->value, "value"),
                                 INTO(&row->sometimes, "sometimes IS 1"),
                                 INTO(&row->knows_kind, "sometimes IS NOT NULL")};
     return selection_open(d, columns, ALL_RUNS, failure,

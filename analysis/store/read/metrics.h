@@ -69,6 +69,8 @@ struct stored_expectation {
     int64_t run, seed;
     const char *text;
     bool passed, undecided, measured;
+    bool has_value;
+    double value;    /* see expression_value() */
     bool sometimes;  /* false if the run also has this text without `sometimes` */
     bool knows_kind; /* runs before schema 10 do not record `sometimes` */
 };

@@ -305,16 +305,20 @@ bool expression_value(const struct expression *expression, const struct metric_v
     return measured;
 }
 
-static bool margin_of(const struct term *t, const struct metric_value *metrics, bool is_negated,
-                      double *margin)
+bool expression_margin_at(const struct expression *expression, double value,
+                          const struct metric_value *metrics, double *margin)
 {
-    const struct interval a = measure(t->left, metrics), b = measure(t->right, metrics);
-    if (!a.defined || !b.defined || undefined_in(t, metrics) != NULL)
+    const struct term *t = expression->root;
+    bool is_negated = false;
+    for (; !term_compares(t); t = t->left)
+        is_negated ^= t->kind == TERM_NOT;
+    const struct interval limit = measure(t->right, metrics);
+    if (!limit.defined || undefined_in(t->right, metrics) != NULL)
         return false;
     const bool is_equality = t->kind == TERM_EQUAL || t->kind == TERM_NOT_EQUAL;
     const bool wants_less
         = t->kind == TERM_LESS || t->kind == TERM_LESS_EQUAL || t->kind == TERM_EQUAL;
-    const double excess = is_equality ? fabs(a.lo - b.lo) : a.lo - b.lo;
+    const double excess = is_equality ? fabs(value - limit.lo) : value - limit.lo;
     *margin = wants_less != is_negated ? -excess : excess;
     return !isnan(*margin);
 }
@@ -322,11 +326,9 @@ static bool margin_of(const struct term *t, const struct metric_value *metrics, 
 bool expression_margin(const struct expression *expression, const struct metric_value *metrics,
                        double *margin)
 {
-    const struct term *t = expression->root;
-    bool is_negated = false;
-    for (; !term_compares(t); t = t->left)
-        is_negated ^= t->kind == TERM_NOT;
-    return margin_of(t, metrics, is_negated, margin);
+    double value;
+    return expression_value(expression, metrics, &value)
+           && expression_margin_at(expression, value, metrics, margin);
 }
 
 static bool has_metric(const struct term *t, const char *name)

@@ -55,6 +55,9 @@ bool expression_value(const struct expression *expression, const struct metric_v
  * expression true, negative on the other. Returns false if one of its sides is not defined. */
 bool expression_margin(const struct expression *expression, const struct metric_value *metrics,
                        double *margin);
+/* The same for a known expression_value(). Only the right side reads the metrics. */
+bool expression_margin_at(const struct expression *expression, double value,
+                          const struct metric_value *metrics, double *margin);
 /* The unit of expression_value(). Returns false if it has none, like a quotient of two times. */
 bool expression_value_unit(const struct expression *expression, enum metric_unit *unit);
 /* Whether the expression contains a metric with this unit. */
