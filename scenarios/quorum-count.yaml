@@ -11,8 +11,8 @@ about: |
     - `count 2`: two votes are enough, so both sides of the partition elect a leader. Both
       lead for 9.8 s, in 195 of 200 seeds even in the same term (`election_safety`). A
       resource without a guard accepts about 196 writes of the older leader. Committed entries
-      can be lost (`leader_has_quorum`). This run ends with status 1, because the violations
-      are its result.
+      can be lost (`leader_has_quorum`). The variant expects these violations, so they do
+      not fail it.
     - `all`: this is safe, but one failed server prevents every election. Availability is 56.9
       %.
     - `weighted, n5 heavy`: n5 has four of eight votes. Without n5, the other servers have no

@@ -27,7 +27,8 @@ static enum exit_status run_suite(const struct cli *cli, struct run_request requ
     }
     if (seeds->given)
         request.load.seed = &seeds->number;
-    return suite_run(&request, arguments, seeds->last - seeds->number + 1);
+    request.seed_count = seeds->last - seeds->number + 1;
+    return suite_run(&request, arguments);
 }
 
 /* In `DB N`, the second argument is a number that names no file or folder. */
@@ -82,6 +83,7 @@ static enum exit_status run(struct cli *cli)
         .json = cli_given(cli, &option_json),
         .metrics = cli_list(cli, &option_metric),
         .all = cli_given(cli, &option_all),
+        .seed_count = 1,
         .is_sequential = cli_runs_are_auto(cli),
         .quiet = cli_given(cli, &option_quiet),
     };
@@ -113,7 +115,10 @@ const struct command run_command = {
       "Status 0 means that every goal was tested and held. So a scenario with goals also fails if "
       "a fault had no target or no effect, or if the cluster never had a leader or stays down. One "
       "without goals fails only if an invariant is violated, or a limit ends the run.\n"
-      "--db adds the runs to a database, which may hold others. Ctrl-C keeps the finished runs.\n"
+      "If the file has goals, each of its variants is tested, too, and gets a line among the "
+      "checks. --variant selects one.\n"
+      "--db adds the runs to a database, which may hold others; from the screen of one run, it "
+      "takes only that run. Ctrl-C keeps the finished runs.\n"
       "Several scenarios, or a folder such as `stories`, make a suite, which shows the problems "
       "of each scenario. A suite skips a scenario that needs something that the algorithm "
       "lacks. With --strict, that fails, and so does a scenario without goals.",

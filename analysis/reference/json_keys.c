@@ -8,6 +8,15 @@
 #define UNDECIDED "whether no goal failed, but an objective has too few runs or is not tested"
 #define FAILURE_BOUND "95 % upper bound of the share of runs that fail an expectation; or null"
 
+#define FAILED_GOAL_KEYS(prefix)                                                                   \
+    {NULL, prefix "failed_goals[].text", "an expectation or objective that failed"},               \
+        {NULL, prefix "failed_goals[].metric", "the metric that fails it, or null"},               \
+        {NULL, prefix "failed_goals[].seed", "of its worst run, or null"},                         \
+        {NULL, prefix "failed_goals[].cause", "why that run failed, as text; or null"},            \
+    {                                                                                              \
+        NULL, prefix "failed_goals[].command", "explains that run; or null"                        \
+    }
+
 /* `[]` stands for each element of a list, and NAME for a key that is the name of something. */
 static const struct json_key {
     const char *command; /* NULL: the same as above */
@@ -62,11 +71,12 @@ static const struct json_key {
     {NULL, "scenarios[].expectations[].runs", "runs that were evaluated"},
     {NULL, "scenarios[].expectations[].undecided_runs", "runs in which it was undecided"},
     {NULL, "scenarios[].expectations[].unmeasured_runs", "runs that passed without a value"},
-    {NULL, "scenarios[].failed_goals[].text", "an expectation or objective that failed"},
-    {NULL, "scenarios[].failed_goals[].metric", "the metric that fails it, or null"},
-    {NULL, "scenarios[].failed_goals[].seed", "of its worst run, or null"},
-    {NULL, "scenarios[].failed_goals[].cause", "why that run failed, as text; or null"},
-    {NULL, "scenarios[].failed_goals[].command", "explains that run; or null"},
+    FAILED_GOAL_KEYS("scenarios[]."),
+    {NULL, "scenarios[].variant",
+     "name of the variant that these keys describe; empty for the base"},
+    {NULL, "scenarios[].variants[]",
+     "each further variant, with these keys; if one fails, so does `outcome` of its file"},
+    {NULL, "variants[]", "after one run: the same list"},
     {NULL, "scenarios[].failure_bound", FAILURE_BOUND},
     {NULL, "scenarios[].caveats", "what a pass does not cover, as text; or null"},
     {NULL, "elections[].number", "from 1"},
@@ -172,6 +182,7 @@ static const struct json_key {
     UNTESTED_KEYS("variants[]."),
     SUMMARY_KEYS("variants[]."),
     OBJECTIVE_KEYS("variants[]."),
+    FAILED_GOAL_KEYS("variants[]."),
     {NULL, "variants[].expectations[].text", "the expectation, for this variant"},
     {NULL, "variants[].expectations[].sometimes", "whether one run is enough"},
     {NULL, "variants[].expectations[].outcome", "passed, failed or undecided"},

@@ -1,13 +1,18 @@
-/* Turns the verdict on the runs of one scenario into its case of the suite. */
+/* Turns the verdict on the runs of a file into its case of the suite. */
 #ifndef CONCLAVE_RUN_CASE_H
 #define CONCLAVE_RUN_CASE_H
 
+#include "analysis/run/series.h"
 #include "analysis/run/suite_report.h"
-#include "analysis/run/sums.h"
 
-/* There must be a run, and the case must have its `seeds`. It repeats the worst run of each failed
- * goal. `is_brief`: see struct verdict_input. False with *failure. */
-bool case_describe(struct run_sums *sums, bool is_brief, struct suite_case *c,
-                   struct failure *failure);
+/* The case is that of the first scenario, and has the others as its variants. Call it after
+ * series_explain(). `is_brief`: see struct verdict_input. */
+void case_describe(const struct series *series, const struct run_request *request, bool is_brief,
+                   struct suite_case *c);
+/* Only sets its `variants`. */
+void case_describe_variants(const struct series *series, const struct run_request *request,
+                            struct suite_case *c);
+/* Adds a check for each of them. */
+void case_add_variants(const struct suite_case *c, struct run_verdict *verdict);
 
 #endif

@@ -134,6 +134,7 @@ bool distributions_read(struct distributions *d, struct database *database, tabl
         }
         table_free(&table); /* the numbers stay */
     }
+    d->was_read = true;
     return read;
 }
 
@@ -300,7 +301,7 @@ void distributions_put(struct json *j, const struct distributions *d)
 
 void distributions_close(struct distributions *d)
 {
-    for (size_t i = 0; i < d->count; i++) {
+    for (size_t i = 0; !d->was_read && i < d->count; i++) {
         struct table_row lists = d->all[i].row; /* the numbers stay */
         table_row_free(&lists);
     }

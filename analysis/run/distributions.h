@@ -12,6 +12,7 @@ struct distributions { /* all zero: there are none, and the functions do nothing
     bool has_table;        /* a scripted test has none */
     bool is_of_election;   /* see study_suits_election() */
     bool has_idle_leaders; /* in some run, a leader warmed up or hung */
+    bool was_read;         /* from a database, so only the numbers are left */
     struct summed_metric *all;
     size_t count;
     uint64_t runs; /* that did not end early */
@@ -23,8 +24,7 @@ struct distributions distributions_open(struct arena *arena, const struct run_re
 void distributions_add(struct distributions *d, const struct run_record *record);
 /* Call it once, after the last run. The next three then also work after distributions_close(). */
 void distributions_compute(struct distributions *d);
-/* Replaces the last two for stored runs: those that `place` puts into row 0. It needs no
- * distributions_close(). False with *failure. */
+/* Replaces the last two for stored runs: those that `place` puts into row 0. False with *failure. */
 bool distributions_read(struct distributions *d, struct database *database, table_placer *place,
                         const void *context, struct failure *failure);
 /* Prints the table of the usual metrics, and the lines of --metric; each before an empty line. */

@@ -12,7 +12,7 @@
 #include "analysis/verdict/checks.h"
 #include "analysis/verdict/objectives.h"
 
-#define FAILED_GOALS_EXPLAINED 8u /* of one scenario or sweep; more get no cause */
+#define FAILED_GOALS_EXPLAINED 8u /* of one file or sweep; more get no cause */
 
 struct failed_goal {  /* no text is NULL */
     const char *text; /* as written */
@@ -44,9 +44,9 @@ void failed_goal_measure(struct arena *arena, const struct run_record *record,
  * *failure. */
 bool failed_goal_explain(struct arena *arena, const struct run_record *record,
                          struct failed_goal *goal, struct failure *failure);
-/* Repeats that run for both, except with a program. False with *failure. */
+/* Repeats that run for the value, and if asked for the cause, except with a program. False with *failure. */
 bool failed_goal_repeat(struct arena *arena, const struct scenario *scenario,
-                        const struct pool_options *limits, struct failed_goal *goal,
+                        const struct pool_options *limits, bool explains, struct failed_goal *goal,
                         struct failure *failure);
 
 /* The first line, without "FAIL". */

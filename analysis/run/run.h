@@ -2,9 +2,7 @@
 #ifndef CONCLAVE_RUN_RUN_H
 #define CONCLAVE_RUN_RUN_H
 
-#include "analysis/record/run_record.h"
 #include "analysis/runner/load.h"
-#include "scenarios/language/text/arena.h"
 
 struct run_request {
     struct load_request load;
@@ -13,6 +11,7 @@ struct run_request {
     const char *db, *junit, *trace; /* files to write, or NULL */
     struct text_list metrics;       /* known names, which the screen also shows */
     bool json, quiet, all;
+    uint64_t seed_count;    /* of the command line, from `load.seed` on; at least 1 */
     bool is_sequential;     /* --runs auto, for a suite */
     bool leaves_seeds_open; /* so the scenario's `runs` counts */
 };
@@ -20,9 +19,6 @@ struct run_request {
 /* A scenario with `runs` becomes a suite of its own, unless it is traced.
  * EXIT_FAILED: see run_record_failed(). */
 enum exit_status run_scenario(const struct run_request *request);
-/* The command that repeats the run, with the limit of events if that has ended it. */
-const char *run_repeat_command(struct arena *arena, const struct run_request *request,
-                               const struct run_record *record);
 /* After runs of a scenario were stored: says so if the database also has runs of another text
  * with the same title and variant. */
 void run_note_other_texts(const char *db);

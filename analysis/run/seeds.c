@@ -2,27 +2,192 @@
 
 #include <inttypes.h>
 
+#include "analysis/base/array.h"
 #include "analysis/base/interrupt.h"
-#include "analysis/base/progress.h"
 #include "analysis/run/case.h"
-#include "analysis/run/distributions.h"
-#include "analysis/run/sums.h"
-#include "analysis/runner/pool.h"
-#include "analysis/runner/sequence.h"
 #include "analysis/store/queue.h"
-#include "analysis/store/writer.h"
+#include "scenarios/language/read/runs.h"
+#include "scenarios/language/read/variants.h"
+#include "scenarios/language/text/yaml.h"
 
-/* The seeds of one scenario on their way through the pool. */
+/* ---- Variants -------------------------------------------------------------------------------- */
+
+/* A variant can have goals that its base lacks. */
+static bool has_goals(const struct load_request *load, const struct loaded *loaded,
+                      const struct scenario *base)
+{
+    bool has = base != NULL && scenario_has_goals(base);
+    for (unsigned i = 0; !has && i < document_variant_count(loaded->document); i++) {
+        struct scenario *s
+            = load_if_right(load, loaded, document_variant_name(loaded->document, i));
+        has = s != NULL && scenario_has_goals(s);
+        scenario_free(s);
+    }
+    return has;
+}
+
+/* A base or --set can have the key that the file leaves to its variants. */
+static bool needs_variant(const struct load_request *load, const struct loaded *loaded)
+{
+    if (!document_needs_variant(loaded->document))
+        return false;
+    struct diagnostics ignored = {0};
+    const struct document *whole = load_with_bases(load, loaded, NULL, 0, &ignored);
+    struct scenario *base = load_if_right(load, loaded, NULL);
+    const bool needs = base == NULL && whole != NULL && document_needs_variant(whole);
+    scenario_free(base);
+    diagnostics_clear(&ignored);
+    return needs;
+}
+
+static enum exit_status add_scenario(const struct load_request *load, const struct loaded *loaded,
+                                     const char *variant, struct plan *plan,
+                                     struct diagnostics *wrong)
+{
+    enum exit_status status;
+    struct scenario *s = load_scenario_into(load, loaded, variant, NULL, 0, wrong, &status);
+    if (s == NULL)
+        return status;
+    ARRAY_APPEND(&plan->arena, plan->scenarios, plan->variant_count, s);
+    return EXIT_WELL;
+}
+
+enum exit_status seeds_plan(const struct run_request *request, const struct loaded *loaded,
+                            struct plan *plan, struct diagnostics *wrong)
+{
+    const struct load_request *load = &request->load;
+    const struct document *document = loaded->document;
+    const bool selects = load->variant != NULL;
+    const bool lacks_base
+        = !selects && needs_variant(load, loaded) && has_goals(load, loaded, NULL);
+    enum exit_status status
+        = lacks_base ? EXIT_WELL : add_scenario(load, loaded, load->variant, plan, wrong);
+    if (status != EXIT_WELL || selects)
+        return status;
+    if (!lacks_base && !has_goals(load, loaded, plan->scenarios[0]))
+        return EXIT_WELL;
+    for (unsigned i = 0; status == EXIT_WELL && i < document_variant_count(document); i++)
+        status = add_scenario(load, loaded, document_variant_name(document, i), plan, wrong);
+    if (plan->variant_count > 0)
+        wrong->unfit = 0; /* to skip the file would hide the scenarios that can run */
+    return status;
+}
+
+void seeds_note_variants(const struct plan *plan, const struct loaded *loaded,
+                         struct check_list *list)
+{
+    const unsigned count = document_variant_count(loaded->document);
+    if (count > 0 && plan->variant_count == 1 && *plan->scenarios[0]->variant == '\0')
+        check_list_add_text(
+            list, MARK_NOTE,
+            arena_format(list->arena, "none of the %s ran; use --variant NAME, or `conclave sweep`",
+                         count == 1 ? "variants" : phrase_counted(count, "variant").text));
+}
+
+/* ---- Seeds ----------------------------------------------------------------------------------- */
+
+bool seeds_follow_runs(const struct run_request *request, const struct scenario *scenario)
+{
+    return request->leaves_seeds_open && runs_are_wanted(scenario_runs(scenario));
+}
+
+static struct wanted_runs seeds_of(const struct run_request *request,
+                                   const struct scenario *scenario)
+{
+    if (seeds_follow_runs(request, scenario))
+        return scenario_runs(scenario);
+    if (request->is_sequential)
+        return (struct wanted_runs){1, .is_auto = true};
+    return (struct wanted_runs){load_seed(&request->load, scenario), request->seed_count, false};
+}
+
+void seeds_open(struct series *series, const struct run_request *request, struct plan *plan)
+{
+    series->plan = plan;
+    series->keeps_details = true;
+    series->options = (struct pool_options){.jobs = request->jobs,
+                                            .events_max = request->events_max,
+                                            .memory_max = request->memory_max,
+                                            .with_candidacies = request->db != NULL,
+                                            .finds_tails = true,
+                                            .tells_of_pauses = true};
+    series->progress = progress_begin(request->quiet);
+    series_open(series);
+    plan->shard_count = 1;
+    for (struct run_sums *own = series->sums; own < series->sums + plan->variant_count; own++) {
+        const struct wanted_runs runs = seeds_of(request, own->scenario);
+        const uint64_t most = runs.is_auto ? SEQUENCE_RUNS_MAX : runs.count;
+        plan->seed_count = most > plan->seed_count ? most : plan->seed_count;
+        series->wanted += runs.count;
+        own->first_seed = runs.first_seed;
+        own->wanted = runs.count;
+        own->is_decided = !runs.is_auto;
+        own->objectives.objectives = scenario_objectives(series->arena, own->scenario);
+        own->objectives.is_sequential = runs.is_auto;
+    }
+    if (plan->seed_count == 1) { /* the progress then shows how far each run is */
+        series->options.jobs = 0;
+        series->options.progress = series->progress.hidden ? NULL : &series->progress;
+    }
+}
+
+static bool look(struct series *series, enum sequence_need *need)
+{
+    for (struct run_sums *own = series->sums; own < series->sums + series->plan->variant_count;
+         own++) {
+        if (own->is_decided)
+            continue;
+        struct arena arena = {0};
+        const struct objective_verdicts objectives = objectives_judge(&arena, &own->objectives);
+        const struct checks checks
+            = checks_judge(&arena, own->ledger, &objectives, 1, (struct check_rules){0});
+        const enum sequence_need its = sequence_need_of((struct sequence_state){
+            .runs = own->wanted,
+            .has_failed = checks.variants->has_failed,
+            .is_undecided = objectives_need_runs(&objectives),
+            /* Without any goal, the runs look for a violated invariant. */
+            .has_expectations = checks.expectation_count > 0 || objectives.count == 0});
+        arena_free(&arena);
+        own->is_decided = its == SEQUENCE_NEEDS_NOTHING;
+        *need = its > *need ? its : *need;
+    }
+    return true;
+}
+
+enum pool_end seeds_run(struct series *series, const struct run_request *request)
+{
+    const unsigned count = series->plan->variant_count;
+    bool is_auto = false;
+    for (unsigned v = 0; v < count; v++)
+        is_auto |= !series->sums[v].is_decided;
+    /* The variants must not cost the base any runs, so each adds to the limit. */
+    const enum pool_end end = is_auto
+                                  ? series_run_auto(series, count * series_events_max(series), look)
+                                  : series_extend(series, 0);
+    progress_end(&series->progress);
+    if (end == POOL_INTERRUPTED)
+        (void) failure_set(series->failure, "interrupted");
+    if (end != POOL_DONE)
+        return end;
+    for (unsigned v = 0; v < count; v++) {
+        series->objectives[v] = objectives_judge(series->arena, &series->sums[v].objectives);
+        distributions_compute(&series->sums[v].distributions);
+    }
+    const struct scenario *first = series->plan->scenarios[0];
+    const bool has_variants
+        = *first->variant != '\0' || yaml_find(scenario_tree(first), "variants", NULL) != NULL;
+    series_judge(series, (struct check_rules){.lacks_variants = has_variants && count == 1,
+                                              .is_warned = load_is_warned(&request->load)});
+    return POOL_DONE;
+}
+
+/* ---- The database ---------------------------------------------------------------------------- */
+
+/* The runs of one file on their way to the database. */
 struct seed_work {
     struct suite *suite;
-    const struct scenario *scenario;
-    struct suite_case *result;
-    uint64_t first_seed;
-    struct pool_options options;
-    struct progress progress;
-    uint64_t planned; /* with `auto`, the runs of the present step */
-    struct run_sums sums;
-    struct distributions distributions;
+    const char *file;
+    struct series series;
     struct store_queue queue;
     struct failure db_failure;
 };
@@ -39,29 +204,10 @@ static bool go_on_without_db(struct seed_work *w)
     s->db_has_failed = true;
     if (w->db_failure.user)
         return failure_set_user(&s->failure, "%s", failure_text(&w->db_failure));
-    progress_end(&w->progress);
+    progress_end(&w->series.progress);
     (void) cli_say("%s; stored %s, and continuing without --db", failure_text(&w->db_failure),
                    phrase_counted(s->stored + w->queue.stored, "run").text);
     return true;
-}
-
-/* `--runs auto`: whether the runs so far should be doubled. Names a limit that forbids it. */
-static bool needs_more_runs(struct run_sums *sums)
-{
-    const uint64_t runs = sums->ledger->runs, most = sequence_events_max(sums->scenario);
-    const enum sequence_limit limit = sequence_limit_of(runs, 2 * sums->events, most);
-    if (runs < SEQUENCE_FIRST_LOOK && limit == SEQUENCE_GOES_ON)
-        return true;
-    struct arena arena = {0};
-    const struct checks checks = run_sums_judge(sums, &arena);
-    const struct sequence_state state
-        = {.runs = runs,
-           .has_failed = checks.variants->has_failed,
-           .is_undecided = objectives_need_runs(checks.objectives),
-           /* Without any goal, the runs look for a violated invariant. */
-           .has_expectations = checks.expectation_count > 0 || !checks.has_objectives};
-    arena_free(&arena);
-    return sequence_goes_on(sequence_need_of(state), limit, runs, most);
 }
 
 /* Notes `auto` in a database that has no sweep. False with *failure. */
@@ -76,106 +222,58 @@ static bool record_auto(bool is_auto, struct store *store, struct failure *failu
     return plan.variant_count > 0 || store_plan(store, &own, NULL, failure);
 }
 
-static bool run_seed(void *context, uint64_t number, struct pool_job *job)
-{
-    const struct seed_work *w = context;
-    return pool_job_run(job, w->scenario, w->first_seed + number, &w->options);
-}
-
-static bool consume(void *context, uint64_t number, struct run_record *record)
+static bool keep(void *context, uint64_t index, struct run_record *record)
 {
     struct seed_work *w = context;
     struct suite *s = w->suite;
+    (void) index;
     if (record == NULL)
         return !is_storing(s) || store_queue_try(&w->queue) || go_on_without_db(w);
     if (record->result.status == WORLD_OUT_OF_MEMORY)
         return failure_set(&s->failure, "%s: the run needs more memory than --max-memory allows",
-                           w->result->file);
-    run_sums_add(&w->sums, record);
-    distributions_add(&w->distributions, record);
-    w->result->runs = number + 1;
-    if (w->sums.is_auto && w->result->runs == w->planned) {
-        progress_end(&w->progress); /* a note may follow */
-        w->planned *= needs_more_runs(&w->sums) ? 2 : 1;
-    }
-    progress_count_runs(&w->progress, w->result->runs, w->planned, w->sums.failed.count);
-    const bool is_kept
-        = !is_storing(s) || store_queue_add(&w->queue, record, 0) || go_on_without_db(w);
-    return is_kept && (!w->sums.is_auto || w->result->runs < w->planned);
-}
-
-static void run_seeds(struct seed_work *w)
-{
-    struct suite *s = w->suite;
-    const uint64_t most = w->result->seeds.count;
-    const bool is_one_run = most == 1;
-    const unsigned jobs = most < s->run->jobs ? (unsigned) most : s->run->jobs;
-    w->options = (struct pool_options){.events_max = s->run->events_max,
-                                       .memory_max = s->run->memory_max,
-                                       .with_candidacies = s->run->db != NULL,
-                                       .finds_tails = true,
-                                       .progress
-                                       = is_one_run && !w->progress.hidden ? &w->progress : NULL};
-    const struct pool_work work = {run_seed,
-                                   consume,
-                                   w,
-                                   .end = most,
-                                   .threads = is_one_run ? 0 : jobs,
-                                   .tells_of_pauses = true};
-    (void) pool_work(&work, &s->failure);
-    progress_end(&w->progress);
-    if (is_storing(s)
-        && !(store_queue_flush(&w->queue)
-             && record_auto(w->sums.is_auto, w->queue.store, &w->db_failure)))
-        (void) go_on_without_db(w);
+                           w->file);
+    return !is_storing(s) || store_queue_add(&w->queue, record, 0) || go_on_without_db(w);
 }
 
 static void tell_interrupted(const struct seed_work *w)
 {
     const struct suite *s = w->suite;
-    const uint64_t stored = w->queue.stored;
+    const struct series *series = &w->series;
+    const uint64_t stored = w->queue.stored, first = series->sums->first_seed;
+    uint64_t planned = 0;
+    for (unsigned v = 0; v < series->plan->variant_count; v++)
+        planned += series->sums[v].wanted;
     fprintf(text_err(), "interrupted: %" PRIu64 " of %" PRIu64 " runs are stored in %s", stored,
-            w->planned, s->run->db);
+            planned, s->run->db);
     if (!s->is_one_file)
-        fprintf(text_err(), " for %s, and %" PRIu64 " for earlier scenarios", w->result->file,
+        fprintf(text_err(), " for %s, and %" PRIu64 " for earlier scenarios", w->file,
                 s->stored - stored);
-    else if (stored < w->planned)
-        fprintf(text_err(), "; --seeds %" PRIu64 "..%" PRIu64 " adds the others",
-                w->first_seed + stored, w->first_seed + w->planned - 1);
+    else if (stored < planned && series->plan->variant_count == 1)
+        fprintf(text_err(), "; --seeds %" PRIu64 "..%" PRIu64 " adds the others", first + stored,
+                first + planned - 1);
     fputc('\n', text_err());
 }
 
-static bool fits_in_memory(struct suite *s, const struct scenario *scenario, const char *file)
-{
-    struct worker *worker = worker_create(scenario, s->run->memory_max, NULL, 0);
-    if (worker == NULL)
-        return failure_set(&s->failure,
-                           "%s: the cluster needs more memory than --max-memory allows", file);
-    worker_free(worker);
-    return true;
-}
-
 /* A store remembers its scenarios, so it must not outlive one. */
-bool suite_run_seeds(struct suite *s, const struct scenario *scenario, struct seed_range seeds,
-                     struct suite_case *c)
+bool suite_run_seeds(struct suite *s, struct plan *plan, struct suite_case *c)
 {
-    c->seeds = seeds;
-    struct seed_work w = {s, scenario, c, seeds.first, .progress = progress_begin(s->quiet)};
+    struct seed_work w = {s, c->file, .series = {&s->arena, .failure = &s->failure, .keep = keep}};
+    w.series.context = &w;
     w.queue = (struct store_queue){.path = s->run->db, .failure = &w.db_failure};
-    w.planned = seeds.is_auto ? 1 : seeds.count;
-    w.sums = (struct run_sums){&s->arena, s->run, scenario, seeds.is_auto,
-                               .is_single_run = seeds.count == 1};
-    run_sums_open(&w.sums);
-    if (s->report.is_single || s->json)
-        w.distributions = distributions_open(&s->arena, s->run, scenario);
-    if (!fits_in_memory(s, scenario, c->file))
-        return false;
+    seeds_open(&w.series, s->run, plan);
+    for (unsigned v = 0; (s->report.is_single || s->json) && v < plan->variant_count; v++)
+        w.series.sums[v].distributions = distributions_open(&s->arena, s->run, plan->scenarios[v]);
     if (is_storing(s)) {
         w.queue.store = store_open(s->run->db, s->stored == 0 ? &s->failure : &w.db_failure);
         interrupt_catch();
     }
-    if (!s->failure.set && (!w.db_failure.set || go_on_without_db(&w)))
-        run_seeds(&w);
+    if (!s->failure.set && (!w.db_failure.set || go_on_without_db(&w))) {
+        const bool is_auto = w.series.sums->objectives.is_sequential;
+        (void) seeds_run(&w.series, s->run);
+        if (is_storing(s)
+            && !(store_queue_flush(&w.queue) && record_auto(is_auto, w.queue.store, &w.db_failure)))
+            (void) go_on_without_db(&w);
+    }
     s->stored += w.queue.stored;
     store_queue_close(&w.queue);
     store_close(w.queue.store);
@@ -187,11 +285,9 @@ bool suite_run_seeds(struct suite *s, const struct scenario *scenario, struct se
     } else if (!s->failure.set) {
         if (is_storing(s))
             run_note_other_texts(s->run->db);
-        distributions_compute(&w.distributions);
-        c->distributions = w.distributions;
-        (void) case_describe(&w.sums, !s->report.is_single, c, &s->failure);
+        if (series_explain(&w.series, NULL, &s->failure))
+            case_describe(&w.series, s->run, !s->report.is_single, c);
     }
-    distributions_close(&w.distributions);
-    run_sums_close(&w.sums);
+    series_close(&w.series);
     return !is_interrupted && !s->failure.set;
 }

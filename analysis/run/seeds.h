@@ -1,16 +1,16 @@
-/* Runs the seeds of one scenario of a suite, stores them, and judges them. */
+/* Chooses the variants and seeds of a file for `run`, runs them, and stores them. */
 #ifndef CONCLAVE_RUN_SEEDS_H
 #define CONCLAVE_RUN_SEEDS_H
 
 #include "analysis/base/text.h"
 #include "analysis/run/run.h"
+#include "analysis/run/series.h"
 #include "analysis/run/suite_report.h"
 #include "analysis/runner/check.h"
 
 struct suite {
     const struct run_request *run; /* one of these two is NULL */
     const struct check_request *check;
-    uint64_t seed_count; /* of the command line */
     const char *junit;
     bool json, quiet, strict;
     bool is_one_file; /* with several seeds */
@@ -27,8 +27,23 @@ static inline FILE *suite_stream(const struct suite *s)
     return s->quiet ? text_err() : text_out();
 }
 
-/* Fills in the case. False: a signal came, or s->failure says what ends the suite. */
-bool suite_run_seeds(struct suite *s, const struct scenario *scenario, struct seed_range seeds,
-                     struct suite_case *c);
+/* Makes the plan's scenarios: that of the request, and without --variant also the
+ * variants of a file with goals. Call plan_free() in any case. */
+enum exit_status seeds_plan(const struct run_request *request, const struct loaded *loaded,
+                            struct plan *plan, struct diagnostics *wrong);
+/* Adds a note if the plan leaves out the variants of the file. */
+void seeds_note_variants(const struct plan *plan, const struct loaded *loaded,
+                         struct check_list *list);
+/* Whether the scenario's `runs` selects the seeds of this request. */
+bool seeds_follow_runs(const struct run_request *request, const struct scenario *scenario);
+
+/* Opens a series that has its `arena` and `failure`, with the seeds that each scenario wants. */
+void seeds_open(struct series *series, const struct run_request *request, struct plan *plan);
+/* Makes the runs that it lacks, and judges all. */
+enum pool_end seeds_run(struct series *series, const struct run_request *request);
+
+/* Both, with the database. Fills in the case. False: a signal came, or s->failure says what ends
+ * the suite. */
+bool suite_run_seeds(struct suite *s, struct plan *plan, struct suite_case *c);
 
 #endif

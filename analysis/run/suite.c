@@ -9,11 +9,8 @@
 #include "analysis/run/suite_files.h"
 #include "analysis/run/suite_text.h"
 #include "analysis/runner/next.h"
-#include "analysis/runner/repeat.h"
 #include "analysis/runner/stored_repeat.h"
 #include "analysis/runner/warnings.h"
-#include "analysis/statistics/decision.h"
-#include "scenarios/language/read/runs.h"
 #include "scenarios/language/read/variants.h"
 
 #define NAME_WIDTH_MAX 58 /* a longer file does not push the other results to the right */
@@ -48,61 +45,30 @@ static void take_names(struct suite *s, const struct loaded *loaded, struct suit
 
 /* ---- `run` ----------------------------------------------------------------------------------- */
 
-static void note_variants(struct suite *s, const struct scenario *scenario, unsigned count,
-                          struct suite_case *c)
+static enum exit_status run_made(struct suite *s, const struct loaded *loaded, struct plan *plan,
+                                 struct suite_case *c)
 {
-    if (s->is_one_file || count == 0 || *scenario->variant != '\0')
-        return;
-    struct builder b;
-    FILE *out = builder_open(&b, &s->arena);
-    fprintf(out,
-            "Only the base scenario ran. To run its %s: ", phrase_counted(count, "variant").text);
-    repeat_write(out, &(struct repeat){scenario, .command = "sweep"});
-    const char *note = builder_close(&b);
-    c->detail = arena_format(&s->arena, "%s%s%s", note, *c->detail == '\0' ? "" : "\n", c->detail);
-    if (c->verdict.list.arena != NULL)
-        check_list_add_text(&c->verdict.list, MARK_NOTE, note);
-}
-
-bool suite_takes_runs(const struct run_request *request, const struct scenario *scenario)
-{
-    return request->leaves_seeds_open && runs_are_wanted(scenario_runs(scenario));
-}
-
-static struct seed_range seeds_of(const struct suite *s, const struct scenario *scenario)
-{
-    const struct wanted_runs runs = scenario_runs(scenario);
-    if (suite_takes_runs(s->run, scenario))
-        return (struct seed_range){runs.first_seed, runs.is_auto ? SEQUENCE_RUNS_MAX : runs.count,
-                                   runs.is_auto};
-    if (s->run->is_sequential)
-        return (struct seed_range){1, SEQUENCE_RUNS_MAX, true};
-    return (struct seed_range){load_seed(&s->run->load, scenario), s->seed_count, false};
-}
-
-static enum exit_status run_made(struct suite *s, const struct loaded *loaded,
-                                 struct scenario *scenario, struct suite_case *c)
-{
-    const struct seed_range seeds = seeds_of(s, scenario);
-    warnings_report(&s->run->load, loaded, &scenario, 1,
-                    (struct warnings_options){
-                        s->quiet, .is_single_run = seeds.count == 1, .is_test = !s->is_one_file,
-                        .names_variants = s->is_one_file && s->run->load.run == NULL});
-    return suite_run_seeds(s, scenario, seeds, c) ? EXIT_WELL : EXIT_MACHINE;
+    const struct run_request *r = s->run;
+    const bool is_single_run
+        = r->seed_count == 1 && !r->is_sequential && !seeds_follow_runs(r, plan->scenarios[0]);
+    warnings_report(&r->load, loaded, plan->scenarios, plan->variant_count,
+                    (struct warnings_options){s->quiet, .is_single_run = is_single_run,
+                                              .is_test = !s->is_one_file});
+    if (!suite_run_seeds(s, plan, c))
+        return EXIT_MACHINE;
+    if (r->load.run == NULL)
+        seeds_note_variants(plan, loaded, &c->verdict.list);
+    return EXIT_WELL;
 }
 
 static enum exit_status run_file(struct suite *s, const struct loaded *loaded,
                                  struct diagnostics *wrong, struct suite_case *c)
 {
-    const struct load_request *load = &s->run->load;
-    enum exit_status status;
-    struct scenario *scenario
-        = load_scenario_into(load, loaded, load->variant, NULL, 0, wrong, &status);
-    if (scenario == NULL)
-        return status;
-    status = run_made(s, loaded, scenario, c);
-    note_variants(s, scenario, document_variant_count(loaded->document), c);
-    scenario_free(scenario);
+    struct plan plan = {0};
+    enum exit_status status = seeds_plan(s->run, loaded, &plan, wrong);
+    if (status == EXIT_WELL)
+        status = run_made(s, loaded, &plan, c);
+    plan_free(&plan);
     return status;
 }
 
@@ -113,7 +79,7 @@ static enum exit_status run_stored(struct suite *s, struct suite_case *c)
     if (status == EXIT_WELL) {
         const struct loaded file = load_stored_file(&stored);
         c->title = arena_format(&s->arena, "%s", stored.scenario->title);
-        status = run_made(s, &file, stored.scenario, c);
+        status = run_made(s, &file, &(struct plan){&stored.scenario, .variant_count = 1}, c);
     }
     load_stored_free(&stored);
     return status == EXIT_FAILED ? EXIT_USAGE : status; /* its scenario has errors */
@@ -138,12 +104,7 @@ static enum exit_status check_file(struct suite *s, const struct loaded *loaded,
 static struct suite_case case_of(const char *path)
 {
     text_distrust(path);
-    return (struct suite_case){.file = path,
-                               .title = path,
-                               .detail = "",
-                               .command = "",
-                               .detail_command = "",
-                               .caveats = {"", "", NULL}};
+    return suite_case_of(path, path);
 }
 
 /* Takes *found over. False: the machine has failed, and standard error says how. */
@@ -162,8 +123,8 @@ static bool add_case(struct suite *s, struct suite_case c, enum exit_status stat
         return false;
     s->report.counts[c.outcome]++;
     const bool is_failure = c.outcome != SUITE_PASSED && (c.outcome != SUITE_SKIPPED || s->strict);
-    const bool is_shown
-        = !s->quiet || is_failure || c.checks.is_undecided || caveats_exist(c.caveats);
+    const bool is_shown = !s->quiet || is_failure || c.verdict.is_undecided
+                          || c.verdict.has_variant_news || caveats_exist(c.caveats);
     if (!s->json && !is_only_error && is_shown) {
         suite_print_case(&s->report, &s->arena, suite_stream(s));
         (void) fflush(text_out());
@@ -218,7 +179,7 @@ static void conclude(struct suite *s, enum exit_status status)
 {
     const bool is_only_error = s->is_one_file && s->report.counts[SUITE_WRONG] > 0;
     if (s->json) {
-        suite_print_json(&s->report, &s->arena, stdout);
+        suite_print_json(&s->report, stdout);
     } else if (s->quiet && s->report.counts[SUITE_FAILED] > 0) {
         suite_print_next(&s->report, &s->arena, text_err());
     } else if (!s->quiet && !is_only_error) {
@@ -277,26 +238,24 @@ static struct suite suite_of(const struct run_request *request, bool is_one_file
                           .strict = request->load.strict_warnings != NULL};
 }
 
-enum exit_status suite_run(const struct run_request *request, struct text_list arguments,
-                           uint64_t seed_count)
+enum exit_status suite_run(const struct run_request *request, struct text_list arguments)
 {
     const enum exit_status admitted
         = request->load.run != NULL ? stored_repeat_admit(&request->load) : EXIT_WELL;
     if (admitted != EXIT_WELL)
         return admitted;
     struct suite s = suite_of(request, !suite_is_meant(arguments));
-    s.seed_count = seed_count;
     return take_all(&s, arguments);
 }
 
 enum exit_status suite_run_loaded(const struct run_request *request, const struct loaded *loaded,
-                                  struct scenario *scenario)
+                                  struct plan *plan)
 {
     struct suite s = suite_of(request, true);
     struct suite_case c = case_of(request->load.path);
     struct check_diagnostics none = {0};
     take_names(&s, loaded, &c);
-    const enum exit_status status = run_made(&s, loaded, scenario, &c);
+    const enum exit_status status = run_made(&s, loaded, plan, &c);
     return finish(&s, add_case(&s, c, status, &none));
 }
 

@@ -36,31 +36,68 @@ static const char *or_null(const char *text)
     return *text == '\0' ? NULL : text;
 }
 
-static void put_runs(struct json *j, struct arena *arena, const struct suite_case *c)
+struct suite_case suite_case_of(const char *file, const char *title)
 {
-    json_bool(j, "undecided", c->checks.is_undecided);
-    problem_table_write_json(j, &c->summary);
-    distributions_put(j, &c->distributions);
-    untested_put(j, &c->checks.variants->ledger->untested);
-    checks_put_expectations(j, &c->checks);
-    json_begin(j, "failed_goals", '[');
-    for (size_t i = 0; i < c->goal_count; i++)
-        failed_goal_put(j, &c->goals[i]);
-    json_end(j, ']');
+    return (struct suite_case){.file = file,
+                               .title = title,
+                               .variant = "",
+                               .detail = "",
+                               .command = "",
+                               .detail_command = "",
+                               .caveats = {"", "", NULL}};
+}
+
+static void put_runs(struct json *j, const struct suite_case *c)
+{
+    const struct run_sums *sums = c->sums;
+    json_text(j, "variant", c->variant);
+    json_bool(j, "undecided", c->verdict.is_undecided);
+    run_sums_put(j, sums);
+    distributions_put(j, &sums->distributions);
+    checks_put_expectations(j, &sums->checks);
     json_real(j, "failure_bound", c->bounding_runs > 0, share_ruled_out(c->bounding_runs));
-    json_text(j, "caveats", caveats_text(arena, c->caveats));
+    json_text(j, "caveats", caveats_text(sums->arena, c->caveats));
+    if (sums->checks.has_objectives)
+        objectives_put(j, sums->checks.objectives);
 }
 
-static const char *detail_with_goals(const struct suite_case *c, struct arena *arena)
+static const char *detail_with_goals(const struct suite_case *c)
 {
-    if (c->goal_count == 0)
-        return c->detail;
-    const size_t length = strlen(c->detail);
-    const char *gap = length == 0 || c->detail[length - 1] == '\n' ? "" : "\n";
-    return arena_format(arena, "%s%s%s", c->detail, gap, c->goal_lines);
+    const char *text = c->detail;
+    for (size_t i = 0; c->runs > 0 && i < c->sums->goal_count; i++) {
+        const char *gap = *text == '\0' || text[strlen(text) - 1] == '\n' ? "" : "\n";
+        text = arena_format(c->sums->arena, "%s%s%s", text, gap,
+                            failed_goal_lines(c->sums->arena, c->sums->goals, i));
+    }
+    return text;
 }
 
-void suite_print_json(const struct suite_report *r, struct arena *arena, FILE *out)
+static void put_case(struct json *j, const struct suite_case *c)
+{
+    json_text(j, "outcome", outcome_keys[c->outcome]);
+    json_text(j, "detail", or_null(detail_with_goals(c)));
+    json_text(j, "command", or_null(c->command));
+    json_unsigned(j, "runs", c->runs);
+    json_unsigned(j, "failed_runs", c->failed_runs);
+    json_unsigned(j, "setup_failures", c->setup_failures);
+    if (c->runs > 0)
+        put_runs(j, c);
+}
+
+void suite_put_variants(struct json *j, const struct suite_case *c)
+{
+    if (c->variant_count == 0)
+        return;
+    json_begin(j, "variants", '[');
+    for (size_t i = 0; i < c->variant_count; i++) {
+        json_begin(j, NULL, '{');
+        put_case(j, &c->variants[i]);
+        json_end(j, '}');
+    }
+    json_end(j, ']');
+}
+
+void suite_print_json(const struct suite_report *r, FILE *out)
 {
     struct json j = {.out = out};
     json_begin(&j, NULL, '{');
@@ -69,16 +106,8 @@ void suite_print_json(const struct suite_report *r, struct arena *arena, FILE *o
         json_begin(&j, NULL, '{');
         json_text(&j, "file", c->file);
         json_text(&j, "title", c->title);
-        json_text(&j, "outcome", outcome_keys[c->outcome]);
-        json_text(&j, "detail", or_null(detail_with_goals(c, arena)));
-        json_text(&j, "command", or_null(c->command));
-        json_unsigned(&j, "runs", c->runs);
-        json_unsigned(&j, "failed_runs", c->failed_runs);
-        json_unsigned(&j, "setup_failures", c->setup_failures);
-        if (c->runs > 0)
-            put_runs(&j, arena, c);
-        if (c->objectives.count > 0)
-            objectives_put(&j, &c->objectives);
+        put_case(&j, c);
+        suite_put_variants(&j, c);
         if (c->diagnostics != NULL)
             check_diagnostics_put(&j, c->diagnostics);
         json_end(&j, '}');

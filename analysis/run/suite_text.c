@@ -40,7 +40,7 @@ static enum file_standing standing_of(const struct suite_case *c)
         return c->failed_runs > 0 && c->setup_failures == c->failed_runs ? NOT_SET_UP : FAILED;
     if (c->outcome != SUITE_PASSED)
         return c->outcome == SUITE_WRONG ? WITH_ERRORS : SKIPPED;
-    if (c->checks.is_undecided)
+    if (c->verdict.is_undecided)
         return UNDECIDED;
     if (c->runs > 0 && !c->verdict.has_goals) /* `check` runs nothing */
         return WITHOUT_GOALS;
@@ -57,7 +57,7 @@ void suite_print_case(const struct suite_report *r, struct arena *arena, FILE *o
     const struct suite_case *c = &r->cases[r->count - 1];
     if (has_whole_screen(r)) {
         fprintf(out, "%s\n\n", c->heading);
-        distributions_print(out, &c->distributions);
+        distributions_print(out, &c->sums->distributions);
         check_list_print(out, &c->verdict.list, 0);
         return;
     }
@@ -158,19 +158,19 @@ static void print_sections(const struct suite_case *c, struct arena *arena, FILE
 {
     struct check_list goals = {.arena = arena};
     fprintf(out, "\nSummary of %s\n", c->summary_heading);
-    problem_checks_print_all(out, arena, &c->summary, TOPIC_INVARIANTS);
-    distributions_print_all(out, &c->distributions);
-    for (size_t i = 0; i < c->checks.expectation_count; i++)
-        check_list_add(&goals,
-                       checked_goal_line(arena, &c->checks.expectations[i].all, c->checks.rules));
+    problem_checks_print_all(out, arena, &c->sums->table, TOPIC_INVARIANTS);
+    distributions_print_all(out, &c->sums->distributions);
+    for (size_t i = 0; i < c->sums->checks.expectation_count; i++)
+        check_list_add(&goals, checked_goal_line(arena, &c->sums->checks.expectations[i].all,
+                                                 c->sums->checks.rules));
     fputs(goals.count > 0 ? "\nExpectations\n" : "", out);
     check_list_print(out, &goals, 2);
-    run_verdict_print_objectives(out, arena, &c->objectives);
-    if (c->outcome != SUITE_FAILED)
+    run_verdict_print_objectives(out, arena, c->sums->checks.objectives);
+    if (c->sums->checks.failure == NULL)
         return;
     fputs("\nFailures\n", out);
-    for (size_t i = 0; i < c->goal_count; i++)
-        fprintf(out, "  %s: %s\n", c->goals[i].text, c->goals[i].command);
+    for (size_t i = 0; i < c->sums->goal_count; i++)
+        fprintf(out, "  %s: %s\n", c->sums->goals[i].text, c->sums->goals[i].command);
     text_indent(out, c->detail, 2);
     if (*c->detail != '\0')
         fprintf(out, "  Repeat it: %s\n", c->detail_command);
@@ -178,7 +178,10 @@ static void print_sections(const struct suite_case *c, struct arena *arena, FILE
 
 void suite_print_sections(const struct suite_report *r, struct arena *arena, FILE *out)
 {
-    for (size_t i = 0; i < r->count; i++)
-        if (r->cases[i].runs > 0)
-            print_sections(&r->cases[i], arena, out);
+    for (const struct suite_case *c = r->cases; c < r->cases + r->count; c++) {
+        if (c->runs > 0)
+            print_sections(c, arena, out);
+        for (size_t i = 0; i < c->variant_count; i++)
+            print_sections(&c->variants[i], arena, out);
+    }
 }

@@ -22,6 +22,7 @@
 struct making {
     struct arena *arena;
     const struct verdict_input *in;
+    const struct run_sums *sums;
     const struct ledger *ledger;
     struct run_verdict *verdict;
     struct check_list *list, passes;
@@ -30,7 +31,7 @@ struct making {
 
 static const char *why(const struct making *m, uint64_t seed)
 {
-    return next_command(m->arena, "why", m->in->scenario, &seed, "");
+    return next_command(m->arena, "why", m->sums->scenario, &seed, "");
 }
 
 /* The first lines of a text of the ledger, without their indents. */
@@ -58,12 +59,12 @@ static void add_goal(struct making *m, struct check_line line)
 static const struct failed_goal *explain(const struct making *m, struct check_line *line,
                                          bool is_objective)
 {
-    for (size_t i = 0; i < m->in->goal_count; i++) {
-        const struct failed_goal *goal = &m->in->goals[i];
+    for (size_t i = 0; m->in->record == NULL && i < m->sums->goal_count; i++) {
+        const struct failed_goal *goal = &m->sums->goals[i];
         if (goal->is_objective != is_objective || strcmp(goal->text, line->subject) != 0)
             continue;
         check_line_explain(m->arena, line, goal->hint + strspn(goal->hint, "; "));
-        check_line_explain(m->arena, line, failed_goal_cause(m->arena, m->in->goals, i));
+        check_line_explain(m->arena, line, failed_goal_cause(m->arena, m->sums->goals, i));
         return goal;
     }
     return NULL;
@@ -95,7 +96,7 @@ static void blame_seed(const struct making *m, const struct checked_goal *goal,
                        struct check_line *line)
 {
     const struct failed_goal *worst = explain(m, line, false);
-    const uint64_t seed = worst != NULL ? worst->seed : goal->tally.first_seed;
+    const uint64_t seed = goal->tally.worst_seed;
     const char *value = worst != NULL ? worst->value : "";
     const struct untested *u = &m->ledger->untested;
     if (m->in->record == NULL)
@@ -108,7 +109,7 @@ static void blame_seed(const struct making *m, const struct checked_goal *goal,
 
 static void add_expectation(struct making *m, const struct checked_goal *goal)
 {
-    const struct check_rules rules = m->in->checks->rules;
+    const struct check_rules rules = m->sums->checks.rules;
     struct check_line line = checked_goal_line(m->arena, goal, rules);
     if (goal->kind == EXPECTED_SOMETIMES && line.mark == MARK_SKIP && m->in->is_brief)
         return; /* a single seed rarely shows it */
@@ -127,13 +128,14 @@ static void add_objective(struct making *m, const struct objective_verdict *v)
 {
     struct check_line line = objective_line(m->arena, v);
     const bool needs_runs = v->result == OBJECTIVE_TOO_FEW_RUNS;
-    if (needs_runs && m->in->was_stopped && m->in->is_brief)
+    const bool was_stopped = v->is_sequential && m->sums->checks.variants->has_failed;
+    if (needs_runs && was_stopped && m->in->is_brief)
         return;
     (void) explain(m, &line, true);
     if (v->result == OBJECTIVE_FAIL && v->has_worst)
         line.command = why(m, v->worst_seed);
     else if (needs_runs && !v->is_sequential)
-        line.command = next_command(m->arena, "run", m->in->scenario, NULL, "--runs auto");
+        line.command = next_command(m->arena, "run", m->sums->scenario, NULL, "--runs auto");
     add_goal(m, line);
 }
 
@@ -141,7 +143,7 @@ static void add_steps(struct making *m)
 {
     uint32_t passed = 0, first_unreached = 0;
     for (size_t i = 0; i < m->ledger->goal_count; i++) {
-        const struct checked_goal *goal = &m->in->checks->variants->goals[i];
+        const struct checked_goal *goal = &m->sums->checks.variants->goals[i];
         if (goal->kind != EXPECTED_STEP)
             continue;
         const uint32_t number = (uint32_t) strtoul(goal->text + strlen("step "), NULL, 10);
@@ -173,7 +175,7 @@ static void add_steps(struct making *m)
 
 static void add_goals(struct making *m)
 {
-    const struct checks *checks = m->in->checks;
+    const struct checks *checks = &m->sums->checks;
     add_steps(m);
     for (size_t i = 0; i < m->ledger->goal_count; i++)
         if (checks->variants->goals[i].kind != EXPECTED_STEP)
@@ -194,26 +196,29 @@ static void add_goals(struct making *m)
 
 static void add_problem(const struct making *m, const struct problem_row *row)
 {
-    struct check_line line = problem_check(m->arena, &m->in->scenario->wording, m->in->table, row);
+    struct check_line line
+        = problem_check(m->arena, &m->sums->scenario->wording, &m->sums->table, row);
     problem_check_add_hint(m->arena, &line, row);
     const char *violations = m->ledger->invariants.detail; /* below a heading */
     if (row->topic == TOPIC_INVARIANTS && violations != NULL)
         line.details = first_lines(m->arena, strchr(violations, '\n'), VIOLATIONS_MAX);
+    if (row->topic == TOPIC_INVARIANTS && !m->sums->checks.variants->breaks_invariants)
+        line.mark = MARK_WARN; /* the scenario expects them */
     line.command = why(m, row->seed);
     check_list_add(m->list, line);
 }
 
 static void add_problems(const struct making *m)
 {
-    const struct problem_table *table = m->in->table;
+    const struct problem_table *table = &m->sums->table;
     /* A failed goal has told its own problem. */
-    const bool only_safety = m->in->is_brief && m->in->goal_count > 0;
+    const bool only_safety = m->in->is_brief && m->in->record == NULL && m->sums->goal_count > 0;
     for (unsigned i = 0; i < table->problem_count; i++)
         if (!only_safety || table->rows[i].topic < TOPIC_STORMS)
             add_problem(m, &table->rows[i]);
-    if (problem_has_only_stale_writes(table, m->in->scenario)) {
+    if (problem_has_only_stale_writes(table, m->sums->scenario)) {
         struct check_line line = problem_check_of_stale_writes(m->arena, table);
-        line.command = next_why_for(m->arena, m->in->scenario, table->sums.stale_writes.seed,
+        line.command = next_why_for(m->arena, m->sums->scenario, table->sums.stale_writes.seed,
                                     "stale_writes > 0");
         check_list_add(m->list, line);
     }
@@ -253,7 +258,7 @@ static void add_incidents(const struct making *m)
 /* Its details are the gaps that have no line of their own. */
 static void add_untested(const struct making *m)
 {
-    const struct checks *c = m->in->checks;
+    const struct checks *c = &m->sums->checks;
     if (c->is_untested && !c->variants->has_failed)
         check_list_add(
             m->list, (struct check_line){MARK_FAIL, UNTESTED_REASON,
@@ -287,15 +292,17 @@ static void add_notes_of_servers(const struct making *m, const struct run_record
 
 struct run_verdict run_verdict_of(struct arena *arena, const struct verdict_input *in)
 {
+    const struct run_sums *sums = in->sums;
     struct run_verdict v
         = {.list.arena = arena,
-           .has_goals = suite_has_checks(in->scenario) || in->checks->has_objectives,
-           .is_undecided = in->checks->is_undecided,
-           .down = problem_down_words(in->table),
-           .bounding_runs = in->checks->bounding_runs};
-    struct making m = {arena, in, in->checks->variants->ledger, &v, &v.list, .passes.arena = arena};
-    const uint64_t down = in->table->problems.of[PROBLEM_STAYS_DOWN].runs;
-    if (down > 0 && down < in->table->runs)
+           .is_brief = in->is_brief,
+           .has_goals = suite_has_checks(sums->scenario) || sums->checks.has_objectives,
+           .is_undecided = sums->checks.is_undecided,
+           .down = problem_down_words(&sums->table),
+           .bounding_runs = sums->checks.bounding_runs};
+    struct making m = {arena, in, sums, sums->ledger, &v, &v.list, .passes.arena = arena};
+    const uint64_t down = sums->table.problems.of[PROBLEM_STAYS_DOWN].runs;
+    if (down > 0 && down < sums->table.runs)
         v.down = arena_format(arena, "%s in %s", v.down, phrase_counted(down, "run").text);
     v.has_ended_early = m.ledger->untested.ended_early > 0;
     add_incidents(&m);
@@ -305,15 +312,15 @@ struct run_verdict run_verdict_of(struct arena *arena, const struct verdict_inpu
     add_notes(&m);
     if (in->is_brief)
         return v;
-    if (m.ledger->untested.open > 0 && in->table->sums.marked_outages.runs == 0)
+    if (m.ledger->untested.open > 0 && sums->table.sums.marked_outages.runs == 0)
         check_list_add_each(&v.list, MARK_NOTE,
                             phrase_format("%s ended during an outage",
                                           m.ledger->runs == 1
                                               ? "the run"
                                               : phrase_counted(m.ledger->untested.open, "run").text)
                                 .text);
-    problem_checks_add_unchecked(&v.list, in->table, m.unreached);
-    problem_checks_add_absent(&v.list, in->table);
+    problem_checks_add_unchecked(&v.list, &sums->table, m.unreached);
+    problem_checks_add_absent(&v.list, &sums->table);
     if (in->record != NULL)
         add_notes_of_servers(&m, in->record);
     return v;

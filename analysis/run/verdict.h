@@ -3,28 +3,23 @@
 #define CONCLAVE_RUN_VERDICT_H
 
 #include "analysis/base/status.h"
-#include "analysis/problems/problem_table.h"
-#include "analysis/run/failed_goal.h"
+#include "analysis/run/sums.h"
 
 struct verdict_input {
-    const struct scenario *scenario;
-    const struct checks *checks; /* of one variant */
-    const struct problem_table *table;
+    const struct run_sums *sums;     /* after series_judge() */
     const char *notes;               /* as in struct caveats */
     bool is_brief;                   /* for a folder and --quiet: nothing about what went well */
     const struct run_record *record; /* of the only run; NULL in a suite, which has the rest */
-    const struct failed_goal *goals;
-    size_t goal_count;
     const char *incidents, *command; /* of the first run that fails for more than its goals */
-    bool was_stopped;                /* a failure has ended `--runs auto` */
 };
 
 struct run_verdict {
     struct check_list list; /* the caller can add to it */
     size_t passed, skipped; /* goals */
     uint32_t failed_step;   /* from 1; or 0 */
-    bool has_goals, is_undecided;
+    bool is_brief, has_goals, is_undecided;
     bool has_incidents;   /* such as a missed fault */
+    bool has_variant_news; /* which --quiet prints, too */
     const char *down;     /* see problem_down_words() */
     bool has_ended_early; /* a program that failed can then change the exit status */
     uint64_t bounding_runs;

@@ -100,19 +100,6 @@ static void collect_misconfigurations(const struct scenario *scenario, struct di
     arena_free(&arena);
 }
 
-static bool has_goals(const struct load_request *request, const struct loaded *loaded,
-                      const struct scenario *scenario)
-{
-    bool has = scenario_has_goals(scenario);
-    for (unsigned i = 0; !has && i < document_variant_count(loaded->document); i++) {
-        struct scenario *s
-            = load_if_right(request, loaded, document_variant_name(loaded->document, i));
-        has = s != NULL && scenario_has_goals(s);
-        scenario_free(s);
-    }
-    return has;
-}
-
 unsigned warnings_report(const struct load_request *request, const struct loaded *loaded,
                          struct scenario *const *scenarios, unsigned count,
                          struct warnings_options options)
@@ -141,7 +128,9 @@ unsigned warnings_report(const struct load_request *request, const struct loaded
         add_variants(&list, request, loaded);
     for (unsigned i = 0; i < options.vary.count; i++)
         advice_name_option(&list, "--vary", options.vary.texts[i]);
-    const bool lacks_goals = options.is_test && !has_goals(request, loaded, scenarios[0]);
+    bool lacks_goals = options.is_test;
+    for (unsigned i = 0; lacks_goals && i < count; i++)
+        lacks_goals = !scenario_has_goals(scenarios[i]);
     /* `import` of version 0.2.0 wrote such stalls, and its scenarios must still pass --strict. */
     const unsigned warnings = advice_count_without(&list, "idle_stalls")
                               + misconfigurations_of(scenarios[0])->count + lacks_goals;
@@ -154,10 +143,6 @@ unsigned warnings_report(const struct load_request *request, const struct loaded
             fprintf(text_err(),
                     "%s: warning: this test has no goal; add `expect` or `objectives`\n",
                     loaded->source.name);
-        if (options.names_variants && *scenarios[0]->variant == '\0'
-            && document_variant_count(loaded->document) > 0)
-            (void) cli_say("note: these runs use none of the file's variants; --variant NAME runs "
-                           "one, and `conclave sweep` compares them");
     }
     if (options.found != NULL) {
         collect_misconfigurations(scenarios[0], &options.found->warnings);

@@ -17,7 +17,6 @@ struct warnings_options {
     bool quiet;          /* print nothing */
     bool tries;          /* short runs show whether the simulation agrees with a system's makers */
     bool is_single_run;  /* so there are no notes about metrics over several seeds */
-    bool names_variants; /* a note says if the runs leave out the variants of the file */
     struct found_warnings *found; /* gets the advice, even if `quiet`; or NULL */
     bool is_brief;                /* each warning takes one line */
     bool omits_notes;

@@ -77,7 +77,6 @@ static void take_goals(struct arena *arena, struct checks *c, struct distinct *p
         add_tally(&shared->all.tally, &t);
     }
     sim_assert(tally_judged(&v->ledger->invariants.tally) == v->ledger->runs);
-    add_tally(&c->invariants.tally, &v->ledger->invariants.tally);
 }
 
 static bool has_one_seed(const struct checks *c)
@@ -121,15 +120,14 @@ static enum check_result judge_goals(struct arena *arena, struct checks *c, stru
     return worst;
 }
 
-/* Whether the goal would be false without downtime, whatever the other metrics are. */
-static bool needs_downtime(struct arena *arena, const char *goal)
+/* Whether the goal would be false without the problems of these subjects, whatever the other
+ * metrics are. */
+static bool needs_problem(struct arena *arena, const char *goal, unsigned subjects)
 {
-    const unsigned outages = ABOUT_START | ABOUT_OUTAGES | ABOUT_ANY_OUTAGE | ABOUT_WRITE_OUTAGES
-                             | ABOUT_STUCK_CLUSTER;
     struct metric_value *values = arena_array(arena, metric_count(), sizeof *values);
     for (uint32_t i = 0; i < metric_count(); i++) {
         const double best = metric_infos[i].unit == UNIT_RATIO ? 1 : 0;
-        values[i] = (metric_traits_of(&metric_infos[i]).subject & outages) != 0
+        values[i] = (metric_traits_of(&metric_infos[i]).subject & subjects) != 0
                         ? (struct metric_value){true, false, best, best}
                         : (struct metric_value){true, true, 0, (double) INFINITY};
     }
@@ -143,12 +141,14 @@ static bool needs_downtime(struct arena *arena, const char *goal)
 
 static bool expects_downtime(struct arena *arena, const struct checks *c, uint32_t variant)
 {
+    const unsigned outages = ABOUT_START | ABOUT_OUTAGES | ABOUT_ANY_OUTAGE | ABOUT_WRITE_OUTAGES
+                             | ABOUT_STUCK_CLUSTER;
     const struct ledger *ledger = c->variants[variant].ledger;
     bool expects = false;
     for (size_t i = 0; i < ledger->goal_count; i++)
-        expects |= needs_downtime(arena, ledger->goals[i].text);
+        expects |= needs_problem(arena, ledger->goals[i].text, outages);
     for (size_t i = 0; i < c->objectives[variant].count; i++)
-        expects |= needs_downtime(arena, c->objectives[variant].all[i].text);
+        expects |= needs_problem(arena, c->objectives[variant].all[i].text, outages);
     return expects;
 }
 
@@ -164,12 +164,24 @@ static bool has_gaps(struct arena *arena, const struct checks *c, uint32_t varia
     return untested_any(&u);
 }
 
+/* Whether each run must pass an expectation such as `safety_violations > 0`. */
+static bool expects_violation(struct arena *arena, const struct ledger *ledger)
+{
+    for (const struct ledger_goal *g = ledger->goals; g < ledger->goals + ledger->goal_count; g++)
+        if (g->kind == EXPECTED_ALWAYS && g->runs == ledger->runs
+            && needs_problem(arena, g->text, ABOUT_VIOLATIONS))
+            return true;
+    return false;
+}
+
 static void judge_variant(struct arena *arena, struct checks *c, struct distinct *places,
                           uint32_t variant)
 {
     struct checked_variant *v = &c->variants[variant];
     const enum objective_result objective = objectives_worst(&c->objectives[variant]);
-    const bool fails = objective == OBJECTIVE_FAIL || v->ledger->invariants.tally.failed > 0;
+    v->breaks_invariants
+        = v->ledger->invariants.tally.failed > 0 && !expects_violation(arena, v->ledger);
+    const bool fails = objective == OBJECTIVE_FAIL || v->breaks_invariants;
     v->has_failed = fails || v->ledger->limited > 0;
     v->has_goals = c->rules.is_compared || v->ledger->goal_count + c->objectives[variant].count > 0;
     v->is_untested = v->has_gaps = v->has_goals && has_gaps(arena, c, variant);
@@ -177,10 +189,6 @@ static void judge_variant(struct arena *arena, struct checks *c, struct distinct
     if (objective != OBJECTIVE_PASS || v->ledger->untested.ended_early > 0)
         result = worse(result, CHECK_UNDECIDED);
     c->results[variant] = fails ? CHECK_FAILED : result;
-    c->variants_with[c->results[variant]]++;
-    c->has_objectives |= c->objectives[variant].count > 0;
-    c->has_gaps |= v->has_gaps;
-    c->is_untested |= v->is_untested;
 }
 
 /* A failed step leaves the expectations undecided, and is their reason. NULL without a goal. */
@@ -263,6 +271,23 @@ static bool is_undecided(const struct checks *c)
     return is_open && !has_failed;
 }
 
+static void conclude(struct arena *arena, struct checks *c)
+{
+    for (uint32_t i = 0; i < c->variant_count; i++) {
+        const struct checked_variant *v = &c->variants[i];
+        c->variants_with[c->results[i]]++;
+        c->has_objectives |= c->objectives[i].count > 0;
+        c->has_gaps |= v->has_gaps;
+        c->is_untested |= v->is_untested;
+        add_tally(&c->invariants.tally, &v->ledger->invariants.tally);
+        if (v->breaks_invariants)
+            c->invariants.result = CHECK_FAILED;
+    }
+    c->failure = failure_of(arena, c);
+    c->is_undecided = is_undecided(c);
+    c->bounding_runs = c->failure == NULL ? bounding_runs_of(c) : 0;
+}
+
 struct checks checks_judge(struct arena *arena, const struct ledger *ledgers,
                            const struct objective_verdicts *objectives, uint32_t count,
                            struct check_rules rules)
@@ -280,10 +305,26 @@ struct checks checks_judge(struct arena *arena, const struct ledger *ledgers,
         judge_variant(arena, &c, places, i);
     for (unsigned kind = 0; kind < EXPECTED_KINDS; kind++)
         distinct_free(&places[kind]);
-    c.invariants.result = c.invariants.tally.failed > 0 ? CHECK_FAILED : CHECK_PASSED;
-    c.failure = failure_of(arena, &c);
-    c.is_undecided = is_undecided(&c);
-    c.bounding_runs = c.failure == NULL ? bounding_runs_of(&c) : 0;
+    conclude(arena, &c);
+    return c;
+}
+
+struct checks checks_of_variant(struct arena *arena, const struct checks *all, uint32_t variant)
+{
+    struct checked_variant *v = &all->variants[variant];
+    struct checks c = {all->rules,
+                       1,
+                       v,
+                       &all->objectives[variant],
+                       &all->results[variant],
+                       .invariants.text = all->invariants.text,
+                       .skips_objectives = all->skips_objectives};
+    c.rules.is_warned &= variant == 0;
+    for (size_t i = 0; i < v->ledger->goal_count; i++) {
+        const struct checked_expectation own = {v->goals[i], .worst = v->goals[i].result};
+        ARRAY_APPEND(arena, c.expectations, c.expectation_count, own);
+    }
+    conclude(arena, &c);
     return c;
 }
 
@@ -306,7 +347,8 @@ enum sequence_need checks_need(const struct checks *c, uint32_t group, uint64_t 
 
 bool checks_admit(const struct checks *c, uint32_t group)
 {
-    return c->results[group] <= CHECK_SKIPPED;
+    const bool is_safe = c->variants[group].ledger->invariants.tally.failed == 0;
+    return is_safe && c->results[group] <= CHECK_SKIPPED;
 }
 
 static const char *kinds_of(const struct checks *c)

@@ -42,6 +42,7 @@ struct checked_variant {
     const struct ledger *ledger;
     struct checked_goal *goals; /* one for each goal of the ledger */
     bool has_goals;
+    bool breaks_invariants; /* without an expectation such as `safety_violations > 0` */
     bool has_failed;  /* whatever more runs would show */
     bool has_gaps;    /* it has goals, and its runs did not test the whole scenario */
     bool is_untested; /* it has gaps, or an untested goal */
@@ -76,6 +77,9 @@ struct checks {
 struct checks checks_judge(struct arena *arena, const struct ledger *ledgers,
                            const struct objective_verdicts *objectives, uint32_t count,
                            struct check_rules rules);
+/* The part of that verdict that concerns one variant. The first one has the file's warnings. Its
+ * expectations have no `of`. */
+struct checks checks_of_variant(struct arena *arena, const struct checks *all, uint32_t variant);
 /* A ledger for each group of a database, in the arena. NULL with *failure. */
 struct ledger *ledgers_read(struct database *database, const struct run_groups *groups,
                             const struct contenders *contenders, struct arena *arena,

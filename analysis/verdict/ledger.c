@@ -117,7 +117,8 @@ struct untested ledger_add(struct ledger *ledger, const struct run_record *recor
         struct ledger_goal *goal = ledger_goal(ledger, e->text, e->sometimes);
         if (o->truth == TRUTH_TRUE && !o->measured && ledger->keeps_details)
             goal->cannot_fail = untested_cannot_fail(record, i);
-        const struct outcome own = {o->truth, o->measured, seed, ending.run, margin_of(record, e, o)};
+        const struct outcome own
+            = {o->truth, o->measured, seed, ending.run, margin_of(record, e, o)};
         if (!count(goal, own) || e->step == 0)
             continue;
         goal->text = arena_format(ledger->arena, "%s", e->text);

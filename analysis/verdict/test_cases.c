@@ -28,7 +28,7 @@ static void blame_runs(struct arena *arena, const struct ledger *ledger,
                              goal->detail != NULL ? goal->detail : "", counts, t->first_seed);
     if (texts->scenario != NULL)
         c->command
-            = ledger_repeat(arena, ledger, texts->scenario, t->first_seed, texts->events_max);
+            = ledger_repeat(arena, ledger, texts->scenario, t->worst_seed, texts->events_max);
 }
 
 static void add_gaps(struct junit *tests, const struct checked_variant *v,
@@ -80,7 +80,7 @@ void test_cases_add(struct junit *tests, const struct checks *checks, uint32_t v
     c.output = texts->caveats;
     if (*notes != '\0')
         c.output = arena_format(tests->arena, "%s\n%s", notes, c.output != NULL ? c.output : "");
-    if (ledger->invariants.tally.failed > 0) {
+    if (v->breaks_invariants) {
         blame_runs(tests->arena, ledger, &ledger->invariants, texts, &c);
         c.failure = "an invariant was violated";
     }

@@ -33,4 +33,4 @@ expect:
   - safety_violations == 0
 variants:
   - {name: raft, set: {algorithm: raft}}
-  - {name: libraft, set: {algorithm: libraft}}
+  - {name: libraft, set: {algorithm: libraft, expect: [safety_violations > 0]}}

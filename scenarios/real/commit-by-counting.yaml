@@ -40,4 +40,4 @@ expect:
   - recovery_time < 1s # counted from the end of the last fault, 5.1 s before the end
 variants:
   - {name: raft, set: {algorithm: raft}}
-  - {name: libraft, set: {algorithm: libraft}}
+  - {name: libraft, set: {algorithm: libraft, expect: [safety_violations > 0, recovery_time > 1s]}}

@@ -32,4 +32,4 @@ expect:
   - downtime.max < 2500ms # n1 is down for the last 3 s
 variants:
   - {name: raft, set: {algorithm: raft}}
-  - {name: etcd_raft, set: {algorithm: etcd_raft}}
+  - {name: etcd_raft, set: {algorithm: etcd_raft, expect: [downtime.max > 2500ms]}}

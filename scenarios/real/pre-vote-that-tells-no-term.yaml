@@ -37,5 +37,5 @@ expect:
   - recovery_time < 10s # counted from the end of the last fault, at 15 s
 variants:
   - {name: raft, set: {algorithm: raft}}
-  - {name: libraft, set: {algorithm: libraft}}
+  - {name: libraft, set: {algorithm: libraft, expect: [safety_violations == 0, recovery_time > 10s]}}
   - {name: libraft without pre-vote, set: {algorithm: libraft, libraft.pre_vote: false}}

@@ -115,6 +115,7 @@ class Verdict:
     status: int
     goals: dict[tuple[str, str], bool]  # by variant and goal: whether it passes with --strict
     answer: Any
+    failures: dict[tuple[str, str], str] = field(compare=False)  # the message and the details of each failed expectation
 
 
 @dataclass
@@ -135,10 +136,13 @@ class Trial:
         done = self.call(*arguments, "--strict", "--json", "--junit=cases.xml")
         cases = ElementTree.parse(self.folder / "cases.xml").iter("testcase")
         goals: dict[tuple[str, str], bool] = {}
+        failures: dict[tuple[str, str], str] = {}
         for case in cases:
             key = (case.attrib["classname"], case.attrib["name"])
             goals[key] = goals.get(key, True) and case.find("failure") is None
-        return Verdict(done.returncode, goals, json.loads(done.stdout))
+            if key[1] in EXPECTATIONS:
+                failures[key] = failures.get(key, "") + "".join(f"{f.attrib['message']}\n{f.text}" for f in case.iter("failure"))
+        return Verdict(done.returncode, goals, json.loads(done.stdout), failures)
 
     def sql(self, database: str, statement: str) -> list[Any]:
         with closing(sqlite3.connect(self.folder / database, isolation_level=None)) as connection:
@@ -162,8 +166,31 @@ def run_agrees(t: Trial, swept: Verdict) -> None:
     each = [t.judge("run", SCENARIO, *t.study.options, "--db=run.db", *([f"--variant={name}"] if name else []))
             for name in t.study.variants]
     same("objectives of run", objectives(swept.answer["variants"]), objectives([v.answer["scenarios"][0] for v in each]))
-    same("goals of run", swept.goals, {goal: passes for v in each for goal, passes in v.goals.items()})
-    same("status of run", swept.status, max(v.status for v in each))
+    # --variant skips a `sometimes`, because another variant may show it.
+    expected = swept.goals | {(v["variant"], e["text"]): all(o["sometimes"] or o["outcome"] != "failed"
+                                                             for o in v["expectations"] if o["text"] == e["text"])
+                              for v in swept.answer["variants"] for e in v["expectations"] if v["variant"] and e["sometimes"]}
+    same("goals of run", expected, {goal: passes for v in each for goal, passes in v.goals.items()})
+    if expected == swept.goals:
+        same("status of run", swept.status, max(v.status for v in each))
+
+
+def run_tests_all_variants(t: Trial, swept: Verdict) -> None:
+    ran = t.judge("run", SCENARIO, *t.study.options)
+    [base] = ran.answer["scenarios"]
+    has_goals = swept.answer["expectations"] or any(objectives(swept.answer["variants"]))
+    if t.study.variants != [""] and not has_goals and "variants" not in base:
+        return  # an experiment
+    variants = base.get("variants", [base])
+    same("variants of run", t.study.variants, [v["variant"] for v in variants])
+    same("worst seeds of run", *([[(g["text"], g["seed"]) for g in v["failed_goals"]] for v in side]
+                                 for side in (swept.answer["variants"], variants)))
+    # The runs of the base can show a `sometimes`, too.
+    shown = {e["text"] for e in base["expectations"] if base["variant"] not in t.study.variants and e["sometimes"] and e["passed_runs"]}
+    expected = {goal: passes for goal, passes in swept.goals.items() if goal[1] not in shown}
+    same("goals of all variants", expected, {goal: ran.goals.get(goal) for goal in expected})
+    same("failures of run", *({goal: side.get(goal) for goal in expected} for side in (swept.failures, ran.failures)))
+    same("status of run", int(not all(ran.goals.values())), ran.status)
 
 
 def shards_merge(t: Trial, count: int) -> None:
@@ -183,6 +210,7 @@ def resumed_sweep_agrees(t: Trial, swept: Verdict, stored: int) -> None:
     t.call(*t.sweep("resumed.db"), "--resume", "--set=duration=5s", statuses=(2,))
     resumed = t.judge(*t.sweep("resumed.db"), "--resume")
     same("verdict after --resume", (swept.status, swept.goals), (resumed.status, resumed.goals))
+    same("failures after --resume", swept.failures, resumed.failures)
     for key, value in (swept.answer | {"database": "resumed.db"}).items():
         same(f"`{key}` after --resume", value, resumed.answer[key])
 
@@ -235,6 +263,7 @@ def status_of_all_ways(program: Program, seed: int) -> int | None:
         try:
             swept = t.judge(*t.sweep("sweep.db"))
             run_agrees(t, swept)
+            run_tests_all_variants(t, swept)
             shards_merge(t, rng.randint(2, 3))
             resumed_sweep_agrees(t, swept, rng.randrange(1, study.run_count))
             if shutil.which("gnuplot"):

@@ -85,7 +85,7 @@ static enum exit_status begin(struct pair_side *side)
 
 static enum exit_status status_after(struct sweep *s, enum pool_end end)
 {
-    progress_end(&s->progress);
+    progress_end(&s->series.progress);
     if (s->failure.set)
         return cli_fail_with(&s->failure);
     if (end == POOL_INTERRUPTED)
@@ -95,15 +95,15 @@ static enum exit_status status_after(struct sweep *s, enum pool_end end)
 
 static enum exit_status extend(struct sweep *s, uint64_t seeds)
 {
-    s->progress = progress_begin(false);
-    return status_after(s, sweep_extend(s, seeds));
+    s->series.progress = progress_begin(false);
+    return status_after(s, series_extend(&s->series, seeds));
 }
 
 static enum exit_status run_alone(struct sweep *s)
 {
     if (!s->request->is_sequential)
         return extend(s, s->plan->seed_count);
-    s->progress = progress_begin(false);
+    s->series.progress = progress_begin(false);
     return status_after(s, sweep_run_sequence(s));
 }
 
@@ -138,7 +138,8 @@ static bool look(const struct regression_request *request, uint64_t seeds, enum 
 static enum sequence_limit limit_of(const struct sweep *old, const struct sweep *new,
                                     uint64_t seeds, uint64_t events_max)
 {
-    const uint64_t of_old = sweep_next_events(old, seeds), of_new = sweep_next_events(new, seeds);
+    const uint64_t of_old = series_next_events(&old->series, seeds),
+                   of_new = series_next_events(&new->series, seeds);
     return sequence_limit_of(seeds, of_old > of_new ? of_old : of_new, events_max);
 }
 
@@ -147,7 +148,7 @@ static enum exit_status run_both(struct pair *p)
     struct sweep *old = &p->sides[SIDE_OLD].sweep, *new = &p->sides[SIDE_NEW].sweep;
     struct regression_request *request = &p->request;
     const bool is_sequential = new->request->is_sequential;
-    const uint64_t most = sweep_events_max(new);
+    const uint64_t most = series_events_max(&new->series);
     for (uint64_t seeds = is_sequential ? 1 : new->plan->seed_count;; seeds *= 2) {
         enum exit_status status = extend(old, seeds);
         if (status == EXIT_WELL)

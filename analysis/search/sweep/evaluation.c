@@ -2,7 +2,6 @@
 
 #include <string.h>
 
-#include "analysis/problems/words.h"
 #include "analysis/store/read/kept_values.h"
 
 static const char *const metrics[EVALUATION_TABLES]
@@ -77,7 +76,7 @@ bool sweep_read_groups(struct sweep *s, struct database *d, struct run_groups *g
         return groups_read(d, NULL, groups, failure);
     const char **wanted = arena_array(&s->arena, s->plan->variant_count + 1, sizeof *wanted);
     for (unsigned v = 0, count = 0; v < s->plan->variant_count; v++)
-        if (s->ledgers[v].runs > 0)
+        if (s->series.ledgers[v].runs > 0)
             wanted[count++] = s->plan->names[v];
     return groups_read(d, wanted, groups, failure);
 }
@@ -109,13 +108,18 @@ static bool read_answer(struct sweep *s, struct database *d, struct evaluation *
     struct verdict *v = &evaluation->verdict;
     if (!verdict_read(d, &evaluation->groups, &question, evaluation->arena, v, failure))
         return false;
+    struct run_sums *sums = s->series.sums;
+    for (unsigned i = 0; i < s->plan->variant_count; i++) { /* the database also has these runs */
+        sums[i].problems = (struct problems){0};
+        sums[i].summary = (struct problem_sums){0};
+    }
     for (uint32_t i = 0; i < evaluation->groups.count; i++) {
         const uint32_t variant = evaluation->variants[i];
         if (variant == GROUP_NONE)
             continue;
-        problems_add(&evaluation->problems[variant], &v->problems[i]);
-        problem_sums_add(&evaluation->sums[variant], &v->sums[i]);
-        struct objective_verdicts *own = &evaluation->objectives[variant];
+        problems_add(&sums[variant].problems, &v->problems[i]);
+        problem_sums_add(&sums[variant].summary, &v->sums[i]);
+        struct objective_verdicts *own = &s->series.objectives[variant];
         if (objectives_worst(&v->checks.objectives[i]) >= objectives_worst(own))
             *own = v->checks.objectives[i];
     }
@@ -128,27 +132,18 @@ static bool read_answer(struct sweep *s, struct database *d, struct evaluation *
     if (!evaluation_has_distributions(s))
         return overview_read(d, &evaluation->groups, v, asked, NULL, evaluation->arena,
                              &evaluation->overview, failure);
-    if (s->distributions.count > 0) {
-        distributions_compute(&s->distributions);
-        evaluation->distributions = s->distributions;
+    if (sums->distributions.count > 0) {
+        distributions_compute(&sums->distributions);
         return true;
     }
-    evaluation->distributions
+    sums->distributions
         = distributions_open(evaluation->arena, &(struct run_request){0}, s->plan->scenarios[0]);
-    return distributions_read(&evaluation->distributions, d, variant_of, evaluation, failure);
-}
-
-void evaluation_init(struct sweep *s, struct evaluation *evaluation)
-{
-    const unsigned count = s->plan->variant_count;
-    *evaluation = (struct evaluation){.plan = s->plan, .arena = &s->arena};
-    evaluation->problems = arena_array(evaluation->arena, count, sizeof *evaluation->problems);
-    evaluation->sums = arena_array(evaluation->arena, count, sizeof *evaluation->sums);
-    evaluation->objectives = arena_array(evaluation->arena, count, sizeof *evaluation->objectives);
+    return distributions_read(&sums->distributions, d, variant_of, evaluation, failure);
 }
 
 bool evaluation_read(struct sweep *s, struct evaluation *evaluation, struct failure *failure)
 {
+    *evaluation = (struct evaluation){.plan = s->plan, .arena = &s->arena};
     struct database *d = database_open(s->db, failure);
     bool read = d != NULL && sweep_read_groups(s, d, &evaluation->groups, failure);
     if (read)
@@ -175,22 +170,6 @@ static const struct table_row *row_of(const struct evaluation *evaluation, size_
 {
     const struct table *t = &evaluation->tables[columns[column].table];
     return variant < t->count && t->rows[variant].count > 0 ? &t->rows[variant] : NULL;
-}
-
-struct problem_table evaluation_summary(const struct evaluation *evaluation, unsigned variant)
-{
-    return problem_table_of(evaluation->arena, &evaluation->plan->scenarios[variant]->wording,
-                            &evaluation->problems[variant], &evaluation->sums[variant]);
-}
-
-void evaluation_write_problems(const struct evaluation *evaluation, struct json *j)
-{
-    json_begin(j, "harms", '[');
-    for (unsigned kind = 0; kind < PROBLEM_COUNT; kind++)
-        for (unsigned v = 0; v < evaluation->plan->variant_count; v++)
-            if (problems_have(&evaluation->problems[v], kind))
-                problem_write_json(j, &evaluation->problems[v], kind, evaluation->plan->names[v]);
-    json_end(j, ']');
 }
 
 void evaluation_write_json(const struct evaluation *evaluation, unsigned variant, struct json *j)

@@ -1,5 +1,6 @@
 /* The result of a sweep as JSON. */
-#include "analysis/search/sweep/goals.h"
+#include "analysis/problems/words.h"
+#include "analysis/search/sweep/evaluation.h"
 
 /* The lowest seed that failed, and the command that repeats its run; null if no run failed. */
 static void add_first(const struct sweep *s, struct json *j, unsigned variant,
@@ -22,8 +23,8 @@ static void add_first(const struct sweep *s, struct json *j, unsigned variant,
 static void add_variant_expectations(const struct sweep *s, struct json *j, unsigned v)
 {
     json_begin(j, "expectations", '[');
-    for (size_t i = 0; i < s->ledgers[v].goal_count; i++) {
-        const struct checked_goal *goal = &s->checks.variants[v].goals[i];
+    for (size_t i = 0; i < s->series.ledgers[v].goal_count; i++) {
+        const struct checked_goal *goal = &s->series.checks.variants[v].goals[i];
         json_begin(j, NULL, '{');
         checked_goal_put(j, goal);
         add_first(s, j, v, checked_goal_blames_runs(goal) ? &goal->tally : NULL,
@@ -43,22 +44,30 @@ static void add_variant(const struct sweep *s, const struct evaluation *evaluati
         has_star
             |= evaluation->variants[i] == v && evaluation->verdict.outcome.standings[i].has_star;
     json_bool(j, "star", has_star);
-    json_unsigned(j, "runs", s->ledgers[v].runs);
-    json_unsigned(j, "broken_runs", s->ledgers[v].invariants.tally.failed);
-    add_first(s, j, v, &s->ledgers[v].invariants.tally, "first_broken_seed", "broken_command");
-    untested_put(j, &s->ledgers[v].untested);
-    const struct problem_table table = evaluation->problems[v].runs > 0
-                                           ? evaluation_summary(evaluation, v)
-                                           : (struct problem_table){0};
-    problem_table_write_json(j, &table);
+    json_unsigned(j, "runs", s->series.ledgers[v].runs);
+    json_unsigned(j, "broken_runs", s->series.ledgers[v].invariants.tally.failed);
+    add_first(s, j, v, &s->series.ledgers[v].invariants.tally, "first_broken_seed",
+              "broken_command");
+    run_sums_put(j, &s->series.sums[v]);
     add_variant_expectations(s, j, v);
-    objectives_put(j, &evaluation->objectives[v]);
+    objectives_put(j, &s->series.objectives[v]);
     json_begin(j, "metrics", '{');
     evaluation_write_json(evaluation, v, j);
     json_end(j, '}');
     if (s->causes != NULL)
         cause_tally_json(&s->causes[v], j);
     json_end(j, '}');
+}
+
+/* Those of all variants, the worst first. */
+static void add_problems(const struct sweep *s, struct json *j)
+{
+    json_begin(j, "harms", '[');
+    for (unsigned kind = 0; kind < PROBLEM_COUNT; kind++)
+        for (unsigned v = 0; v < s->plan->variant_count; v++)
+            if (problems_have(&s->series.sums[v].problems, kind))
+                problem_write_json(j, &s->series.sums[v].problems, kind, s->plan->names[v]);
+    json_end(j, ']');
 }
 
 void sweep_print_json(const struct sweep *s, const struct evaluation *evaluation, bool passed,
@@ -71,19 +80,19 @@ void sweep_print_json(const struct sweep *s, const struct evaluation *evaluation
     json_text(&j, "database", s->db);
     json_unsigned(&j, "shard", s->plan->shard);
     json_unsigned(&j, "shards", s->plan->shard_count);
-    json_unsigned(&j, "runs", s->before + s->done);
+    json_unsigned(&j, "runs", s->before + s->series.done);
     json_unsigned(&j, "broken_runs", s->broken_runs);
     json_unsigned(&j, "limited_runs", s->limited_runs);
     json_unsigned(&j, "replaced_runs", s->replaced);
     json_bool(&j, "passed", passed);
-    json_bool(&j, "undecided", s->checks.is_undecided);
-    const uint64_t bounding = passed ? s->checks.bounding_runs : 0;
+    json_bool(&j, "undecided", s->series.checks.is_undecided);
+    const uint64_t bounding = passed ? s->series.checks.bounding_runs : 0;
     json_real(&j, "failure_bound", bounding > 0, share_ruled_out(bounding));
     json_text(&j, "verdict", evaluation->verdict.text);
     verdict_put_choice(&j, &evaluation->verdict, evaluation->choice);
     json_text(&j, "metric", evaluation->verdict.metric);
-    evaluation_write_problems(evaluation, &j);
-    checks_put_expectations(&j, &s->checks);
+    add_problems(s, &j);
+    checks_put_expectations(&j, &s->series.checks);
     json_begin(&j, "variants", '[');
     for (unsigned v = 0; v < s->plan->variant_count; v++)
         add_variant(s, evaluation, &j, v);

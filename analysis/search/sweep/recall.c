@@ -131,7 +131,7 @@ static bool count_run(struct sweep *s, const struct named_run *row, struct recal
     const struct untested untested = stored_untested_next(&r->untested, row->id);
     if (!check_configuration(s, row->id, &untested.configuration, s->plan->scenarios[variant]))
         return false;
-    untested_add(&s->ledgers[variant].untested, &untested);
+    untested_add(&s->series.ledgers[variant].untested, &untested);
     return check_identity(s, r, row->id, variant);
 }
 
@@ -354,7 +354,7 @@ static bool recall_outcomes(struct sweep *s, struct database *d)
     struct selection rows = select_endings(d, &ending, &s->failure);
     while (selection_next(&rows))
         if (find_index(s, ending.run, &index)) {
-            (void) ledger_add_ending(&s->ledgers[plan_variant(s->plan, index)], &ending);
+            (void) ledger_add_ending(&s->series.ledgers[plan_variant(s->plan, index)], &ending);
             s->broken_runs += ending.broken;
         }
     if (!selection_close(&rows))
@@ -368,7 +368,8 @@ static bool recall_outcomes(struct sweep *s, struct database *d)
             continue;
         const unsigned v = plan_variant(s->plan, index);
         row.sometimes |= is_unmarked_sometimes(s->plan->scenarios[v], place, row.text);
-        ledger_add_row(&s->ledgers[v], &row, margin_of(s, d, s->plan->scenarios[v], place, &row));
+        ledger_add_row(&s->series.ledgers[v], &row,
+                       margin_of(s, d, s->plan->scenarios[v], place, &row));
     }
     return selection_close(&rows) && !s->failure.set;
 }
@@ -402,8 +403,8 @@ void sweep_recall_forget(struct sweep *s)
     s->recalled = 0;
     s->before = s->kept = s->limited_runs = s->broken_runs = 0;
     for (unsigned v = 0; v < s->plan->variant_count; v++) {
-        ledger_close(&s->ledgers[v]);
-        s->ledgers[v] = (struct ledger){.arena = &s->arena};
+        ledger_close(&s->series.ledgers[v]);
+        s->series.ledgers[v] = (struct ledger){.arena = &s->arena};
     }
 }
 
@@ -448,7 +449,7 @@ static enum pool_end repeat_stored_runs(struct sweep *s, const struct pool_optio
     enum pool_end end = POOL_DONE;
     for (unsigned v = 0; end == POOL_DONE && v < s->plan->variant_count; v++) {
         again.first = v * s->plan->seed_count;
-        again.end = again.first + s->ledgers[v].runs;
+        again.end = again.first + s->series.ledgers[v].runs;
         end = again.first < again.end ? pool_run(s->plan, &again, add_causes, &r, &s->run_failure)
                                       : POOL_DONE;
     }

@@ -10,7 +10,8 @@
 #include "analysis/base/text.h"
 #include "analysis/run/screen.h"
 #include "analysis/search/sweep/check_lines.h"
-#include "analysis/search/sweep/goals.h"
+#include "analysis/search/sweep/evaluation.h"
+#include "scenarios/language/advice/unmeasured.h"
 #include "scenarios/language/read/objectives.h"
 
 /* Runs that end with their steps have different lengths, so their values rank nothing. */
@@ -26,7 +27,7 @@ static void print_scripted_opening(const struct sweep *s)
 {
     uint64_t runs = 0, failed = 0, passed = 0;
     for (unsigned v = 0; v < s->plan->variant_count; v++) {
-        const struct ledger *own = &s->ledgers[v];
+        const struct ledger *own = &s->series.ledgers[v];
         uint64_t unfinished = 0;
         for (size_t i = 0; i < own->goal_count; i++) {
             const struct tally *t = &own->goals[i].tally;
@@ -45,15 +46,11 @@ static void print_scripted_opening(const struct sweep *s)
 }
 
 /* The marked rows of each variant's summary: steps can pass despite split brain or a storm. */
-static void print_scripted_test(struct sweep *s, const struct evaluation *evaluation)
+static void print_scripted_test(struct sweep *s)
 {
     print_scripted_opening(s);
-    for (unsigned v = 0; v < s->plan->variant_count; v++) {
-        if (evaluation->problems[v].runs == 0)
-            continue;
-        const struct problem_table table = evaluation_summary(evaluation, v);
-        sweep_print_problems(s, v, &table);
-    }
+    for (unsigned v = 0; v < s->plan->variant_count; v++)
+        sweep_print_problems(s, v);
     sweep_print_checks(s, false);
 }
 
@@ -79,21 +76,21 @@ static void print_next_step(struct sweep *s, const struct overview *overview)
 }
 
 /* The table counts the failures. --quiet, JSON and JUnit have a command for each. */
-static void print_first_failure(struct sweep *s)
+static void print_failed_run(struct sweep *s)
 {
     const struct tally *first = NULL;
     unsigned variant = 0;
     for (unsigned v = 0; first == NULL && v < s->plan->variant_count; v++) {
-        const struct checked_variant *own = &s->checks.variants[v];
+        const struct checked_variant *own = &s->series.checks.variants[v];
         variant = v;
-        first = own->ledger->invariants.tally.failed > 0 ? &own->ledger->invariants.tally : NULL;
+        first = own->breaks_invariants ? &own->ledger->invariants.tally : NULL;
         for (size_t i = 0; first == NULL && i < own->ledger->goal_count; i++)
             if (checked_goal_blames_runs(&own->goals[i]))
                 first = &own->goals[i].tally;
     }
     if (first != NULL)
-        text_printf("First failed run: %s\n",
-                    sweep_repeat(s, &s->arena, variant, first->first_seed));
+        text_printf("Worst failed run: %s\n",
+                    sweep_repeat(s, &s->arena, variant, first->worst_seed));
 }
 
 static void print_variants(struct sweep *s, const struct evaluation *evaluation)
@@ -107,7 +104,7 @@ static void print_variants(struct sweep *s, const struct evaluation *evaluation)
     if (rows < s->plan->variant_count)
         text_printf("No runs of %s.\n",
                     phrase_counted(s->plan->variant_count - rows, "more variant").text);
-    print_first_failure(s);
+    print_failed_run(s);
     sweep_print_gaps(s, GAPS_FIRST);
 }
 
@@ -121,11 +118,11 @@ static void print_asked_results(struct sweep *s)
 }
 
 /* A single variant has nothing to be compared with, so it gets the screen of `run`. */
-static bool has_screen_of_run(const struct sweep *s, const struct evaluation *evaluation)
+static bool has_screen_of_run(const struct sweep *s)
 {
     const bool is_plain = !s->request->quiet && s->request->metrics.count == 0;
     return is_plain && s->plan->variant_count == 1 && !is_scripted_test(s)
-           && evaluation->problems[0].runs > 0;
+           && s->series.sums->problems.runs > 0;
 }
 
 /* `failure` is why the sweep fails, or NULL. */
@@ -133,17 +130,22 @@ static void print_screen_of_run(struct sweep *s, const struct evaluation *evalua
                                 const char *failure)
 {
     const struct plan *plan = s->plan;
-    const struct problem_table table = evaluation_summary(evaluation, 0);
-    const struct run_verdict verdict = sweep_run_verdict(s, &table, failure);
+    const struct run_sums *sums = s->series.sums;
+    struct verdict_input input = {sums, .notes = caveats_of_bases(&s->arena, sums->scenario).notes};
+    if (sums->summary.ended_early.runs > 0)
+        input.command = sweep_repeat(s, &s->arena, 0, sums->summary.ended_early.seed);
+    struct run_verdict verdict = run_verdict_of(&s->arena, &input);
+    if (failure != NULL && s->series.checks.failure == NULL) /* no goal is to blame */
+        check_list_add_text(&verdict.list, MARK_FAIL, failure);
     const bool is_shard = plan->shard_count > 1;
     text_printf("%s",
                 screen_heading(&s->arena, plan->scenarios[0], plan_seed(plan, plan_mine(plan, 0)),
-                               plan_seed(plan, plan_mine(plan, table.runs - 1))));
+                               plan_seed(plan, plan_mine(plan, sums->table.runs - 1))));
     if (is_shard)
         text_printf(", of which shard %" PRIu64 "/%" PRIu64 " has %" PRIu64, plan->shard,
-                    plan->shard_count, table.runs);
+                    plan->shard_count, sums->table.runs);
     text_line("\n");
-    distributions_print(text_out(), &evaluation->distributions);
+    distributions_print(text_out(), &sums->distributions);
     check_list_print(text_out(), &verdict.list, 0);
     print_asked_results(s);
     text_line("");
@@ -165,7 +167,7 @@ static void print_text(struct sweep *s, const struct evaluation *evaluation, boo
     if (quiet || !has_evaluation)
         sweep_print_checks(s, quiet);
     else if (is_scripted && s->request->metrics.count == 0)
-        print_scripted_test(s, evaluation);
+        print_scripted_test(s);
     else
         print_variants(s, evaluation);
     sweep_print_causes(s);
@@ -176,7 +178,7 @@ static void print_text(struct sweep *s, const struct evaluation *evaluation, boo
         check_print_result(text_out(), MARK_FAIL, "FAILED",
                            arena_format(&s->arena, "; %s", failure));
     else if (has_evaluation)
-        sweep_print_pass(s, evaluation);
+        sweep_print_pass(s);
     if (has_next)
         print_next_step(s, &evaluation->overview);
 }
@@ -186,24 +188,47 @@ static bool needs_evaluation(struct sweep *s)
     for (unsigned v = 0; v < s->plan->variant_count; v++)
         if (scenario_objectives(&s->arena, s->plan->scenarios[v]).count > 0)
             return true;
-    if (sweep_goals_need_evaluation(s))
+    if (s->before > 0) /* only the database knows the earlier runs */
         return true;
     return !s->request->quiet || s->request->json || s->request->is_sequential;
+}
+
+static const char *why_always_true(const struct scenario *sc, const struct ledger_goal *goal)
+{
+    for (uint32_t i = 0; goal->tally.unmeasured > 0 && i < sc->expectation_count; i++)
+        if (!sc->expectations[i].sometimes && strcmp(sc->expectations[i].text, goal->text) == 0)
+            return expectation_cannot_fail(sc, i);
+    return NULL;
+}
+
+static void judge_series(struct sweep *s)
+{
+    for (unsigned v = 0; v < s->plan->variant_count; v++) {
+        const struct scenario *sc = s->plan->scenarios[v];
+        struct ledger *own = &s->series.ledgers[v];
+        for (uint32_t i = 0; own->runs == 0 && i < sc->expectation_count; i++)
+            (void) ledger_goal(own, sc->expectations[i].text, sc->expectations[i].sometimes);
+        for (size_t i = 0; i < own->goal_count; i++)
+            own->goals[i].cannot_fail = why_always_true(sc, &own->goals[i]);
+    }
+    const struct check_rules rules = {.is_shard = s->plan->shard_count > 1,
+                                      .lacks_variants = s->request->plan.variants.count > 0,
+                                      .is_warned = load_is_warned(&s->request->plan.load)};
+    series_judge(&s->series, rules);
 }
 
 /* Why the sweep fails; or NULL. */
 static const char *failure_of(const struct sweep *s)
 {
-    if (s->checks.failure != NULL)
-        return s->checks.failure;
+    if (s->series.checks.failure != NULL)
+        return s->series.checks.failure;
     return s->until == NULL || until_reached(s->until)
                ? NULL
                : "the interval of --until is still too wide";
 }
 
-/* Reports its own failure. `error` is as for sweep_write_junit(). */
-static enum exit_status write_junit(struct sweep *s, const struct evaluation *evaluation,
-                                    const char *error)
+/* Reports its own failure. `error` is why the result is incomplete, or NULL. */
+static enum exit_status write_junit(struct sweep *s, const char *error)
 {
     struct output out = {0};
     struct failure failure = {0};
@@ -211,7 +236,16 @@ static enum exit_status write_junit(struct sweep *s, const struct evaluation *ev
         return EXIT_WELL;
     if (!output_open(&out, s->request->junit, OUTPUT_JUNIT, &failure))
         return cli_fail_with(&failure);
-    sweep_write_junit(s, evaluation, error, out.file);
+    const char *title = s->plan->scenarios[0]->title;
+    struct junit tests = {.arena = &s->arena};
+    for (unsigned v = 0; v < s->plan->variant_count; v++)
+        series_add_cases(&s->series, v, &tests);
+    if (error != NULL)
+        junit_add(&tests, (struct junit_case){title, "the result is complete", .failure = error});
+    if (s->until != NULL && !until_reached(s->until))
+        junit_add(&tests, (struct junit_case){title, s->request->until,
+                                              .failure = "the interval is not narrow enough"});
+    junit_write(&tests, title, out.file);
     return output_close(&out, true, &failure) ? EXIT_WELL : cli_fail_with(&failure);
 }
 
@@ -219,17 +253,18 @@ static enum exit_status write_junit(struct sweep *s, const struct evaluation *ev
  * named the database knows where they are. */
 static void tell_running(const struct sweep *s)
 {
-    double took = seconds_now() - s->progress.begun;
+    double took = seconds_now() - s->series.progress.begun;
     bool known = s->request->quiet && s->request->db != NULL;
     const double rate = took > 0 ? (double) s->events / took : 0;
     const struct phrase speed
         = rate >= 1e6 ? phrase_format("%.1f M", rate / 1e6) : phrase_count((uint64_t) rate);
     if (!known)
-        fprintf(text_err(), "%" PRIu64 " %s in %s, %s events/s; stored in %s\n", s->done,
-                plural(s->done, "run", "runs"), phrase_seconds(took).text, speed.text, s->db);
+        fprintf(text_err(), "%" PRIu64 " %s in %s, %s events/s; stored in %s\n", s->series.done,
+                plural(s->series.done, "run", "runs"), phrase_seconds(took).text, speed.text,
+                s->db);
     uint64_t stuck = 0; /* the answer tells of these */
     for (unsigned v = 0; v < s->plan->variant_count; v++)
-        stuck += server_tally_ended_early(&s->ledgers[v].untested.servers);
+        stuck += server_tally_ended_early(&s->series.ledgers[v].untested.servers);
     if (s->limited_runs > stuck)
         fprintf(text_err(), "%" PRIu64 " runs ended early at --max-events\n",
                 s->limited_runs - stuck);
@@ -246,32 +281,32 @@ enum exit_status sweep_verdict(struct sweep *s, enum pool_end end)
             EXIT_FAILED,
             "interrupted: %" PRIu64
             " runs are stored; --until cannot continue, so repeat the command with --replace",
-            s->done);
+            s->series.done);
     if (end == POOL_INTERRUPTED && s->request->is_sequential)
         return cli_fail(EXIT_FAILED,
                         "interrupted: %" PRIu64
                         " runs are stored; repeat the command with --resume to continue",
-                        s->before + s->done);
+                        s->before + s->series.done);
     if (end == POOL_INTERRUPTED) {
         fprintf(text_err(),
                 "interrupted: %" PRIu64 " of %" PRIu64 " runs are stored; repeat the command with "
                 "--resume to continue\n",
-                s->before + s->done, s->before + s->wanted);
+                s->before + s->series.done, s->before + s->wanted);
         return EXIT_FAILED;
     }
-    struct evaluation evaluation;
+    struct evaluation evaluation = {0};
     struct failure failure = {0};
-    evaluation_init(s, &evaluation);
     bool read = !needs_evaluation(s) || evaluation_read(s, &evaluation, &failure);
-    sweep_judge(s, &evaluation);
-    read = read && sweep_goals_explain(s, &failure);
+    judge_series(s);
+    if (read && (sweep_prints_causes(s) || s->request->json || s->request->junit != NULL))
+        read = series_explain(&s->series, NULL, &failure);
     const char *reason = failure_of(s);
     const bool passed = reason == NULL;
     const enum exit_status written
-        = write_junit(s, &evaluation, read ? NULL : "the stored runs could not be read");
+        = write_junit(s, read ? NULL : "the stored runs could not be read");
     if (s->request->json && read)
         sweep_print_json(s, &evaluation, passed, stdout);
-    else if (read && has_screen_of_run(s, &evaluation))
+    else if (read && has_screen_of_run(s))
         print_screen_of_run(s, &evaluation, reason);
     else if (!s->request->json)
         print_text(s, &evaluation, read, reason);
@@ -286,12 +321,11 @@ enum exit_status sweep_verdict_unstored(struct sweep *s, bool is_complete)
 {
     const enum exit_status status = cli_fail_with(&s->failure);
     (void) cli_say("%" PRIu64 " of %" PRIu64 " finished runs are stored",
-                   s->before + s->queue.stored, s->before + s->done);
-    struct evaluation none;
-    evaluation_init(s, &none);
-    sweep_judge(s, &none);
+                   s->before + s->queue.stored, s->before + s->series.done);
+    struct evaluation none = {0};
+    judge_series(s);
     none.verdict.text = "Not all runs could be stored, so metrics and objectives are missing.";
-    (void) write_junit(s, &none, none.verdict.text);
+    (void) write_junit(s, none.verdict.text);
     if (s->request->json) {
         sweep_print_json(s, &none, false, stdout);
     } else if (is_complete) {

@@ -1,7 +1,5 @@
-/* `--runs auto`: doubles the seeds of the variants that are not decided. Each step depends only on
- * the stored runs of the steps before it, so neither jobs nor interruptions change the result. */
+/* What the stored runs of `--runs auto` still need; see series_run_auto(). */
 #include "analysis/compare/answer/verdict.h"
-#include "analysis/runner/sequence.h"
 #include "analysis/search/sweep/sweep.h"
 #include "analysis/store/read/runs.h"
 
@@ -16,7 +14,7 @@ static bool is_reached(const struct sweep *s, int64_t id)
     const bool is_own = id > s->offset && (uint64_t) (id - s->offset) <= plan_run_count(s->plan);
     return is_own
            && (uint64_t) (id - s->offset - 1) % s->plan->seed_count
-                  < s->shares[variant_of_run(s, id)].wanted;
+                  < s->series.sums[variant_of_run(s, id)].wanted;
 }
 
 static bool count_events(struct sweep *s)
@@ -27,38 +25,19 @@ static bool count_events(struct sweep *s)
     struct listed_run run;
     struct selection runs = select_runs(d, &run, &s->failure);
     for (unsigned v = 0; v < s->plan->variant_count; v++)
-        s->shares[v].events = 0;
+        s->series.sums[v].events = 0;
     while (selection_next(&runs))
         if (is_reached(s, run.id) && run.events > 0)
-            s->shares[variant_of_run(s, run.id)].events += (uint64_t) run.events;
+            s->series.sums[variant_of_run(s, run.id)].events += (uint64_t) run.events;
     const bool good = selection_close(&runs);
     database_close(d);
     return good;
 }
 
-enum pool_end sweep_extend(struct sweep *s, uint64_t seeds)
+bool sweep_end_step(void *sweep)
 {
-    enum pool_end end = POOL_DONE;
-    for (unsigned v = 0; end == POOL_DONE && v < s->plan->variant_count; v++) {
-        struct seed_share *own = &s->shares[v];
-        struct pool_options options = s->options;
-        own->wanted = own->is_decided ? own->wanted : seeds;
-        const uint64_t stored = s->ledgers[v].runs;
-        options.first = v * s->plan->seed_count + stored;
-        options.end = v * s->plan->seed_count + own->wanted;
-        if (options.first < options.end)
-            end = pool_run(s->plan, &options, sweep_consume, s, &s->run_failure);
-    }
-    const bool is_stored = !s->failure.set && store_queue_flush(&s->queue) && count_events(s);
-    return end == POOL_DONE && !is_stored ? POOL_STOPPED : end;
-}
-
-uint64_t sweep_next_events(const struct sweep *s, uint64_t seeds)
-{
-    uint64_t events = 0;
-    for (const struct seed_share *v = s->shares; v < s->shares + s->plan->variant_count; v++)
-        events += v->is_decided ? v->events : v->events * (2 * seeds / v->wanted);
-    return events;
+    struct sweep *s = sweep;
+    return !s->failure.set && store_queue_flush(&s->queue) && count_events(s);
 }
 
 /* Keeps the runs that the steps so far have asked for. Returns the variant of each group. */
@@ -79,9 +58,10 @@ static unsigned *keep_reached(const struct sweep *s, struct run_groups *groups, 
     return variants;
 }
 
-/* Sets `is_decided` of each variant, and the strongest need. False with s->failure. */
-static bool look(struct sweep *s, enum sequence_need *need)
+/* The choice between the variants can need runs, too. False with s->failure. */
+static bool look(struct series *series, enum sequence_need *need)
 {
+    struct sweep *s = series->context;
     struct arena arena = {0};
     struct run_groups groups = {0};
     struct verdict verdict;
@@ -92,10 +72,9 @@ static bool look(struct sweep *s, enum sequence_need *need)
                       && verdict_read(d, &groups, &(struct verdict_question){.is_shard = true},
                                       &arena, &verdict, &s->failure);
     for (unsigned v = 0; v < s->plan->variant_count; v++)
-        s->shares[v].is_decided = true;
-    *need = SEQUENCE_NEEDS_NOTHING;
+        s->series.sums[v].is_decided = true;
     for (uint32_t i = 0; good && i < groups.count; i++) {
-        struct seed_share *share = &s->shares[variants[i]];
+        struct run_sums *share = &s->series.sums[variants[i]];
         const enum sequence_need own = verdict.needs_runs[i]
                                            ? SEQUENCE_NEEDS_DECISION
                                            : checks_need(&verdict.checks, i, share->wanted);
@@ -108,31 +87,8 @@ static bool look(struct sweep *s, enum sequence_need *need)
     return good;
 }
 
-uint64_t sweep_events_max(const struct sweep *s)
-{
-    uint64_t most = SEQUENCE_EVENTS_MAX;
-    for (unsigned v = 0; v < s->plan->variant_count; v++)
-        if (sequence_events_max(s->plan->scenarios[v]) < most)
-            most = sequence_events_max(s->plan->scenarios[v]);
-    return most;
-}
-
 enum pool_end sweep_run_sequence(struct sweep *s)
 {
-    const uint64_t most = sweep_events_max(s);
-    for (uint64_t seeds = 1;; seeds *= 2) {
-        const enum pool_end end = sweep_extend(s, seeds);
-        if (end != POOL_DONE)
-            return end;
-        if (seeds < SEQUENCE_FIRST_LOOK && sweep_next_events(s, seeds) <= most)
-            continue;
-        enum sequence_need need;
-        if (!look(s, &need))
-            return POOL_STOPPED;
-        const enum sequence_limit limit
-            = sequence_limit_of(seeds, sweep_next_events(s, seeds), most);
-        progress_end(&s->progress);
-        if (!sequence_goes_on(need, limit, seeds, most))
-            return sweep_store_plan(s, SEEDS_CHOSEN) ? POOL_DONE : POOL_STOPPED;
-    }
+    const enum pool_end end = series_run_auto(&s->series, series_events_max(&s->series), look);
+    return end != POOL_DONE || sweep_store_plan(s, SEEDS_CHOSEN) ? end : POOL_STOPPED;
 }

@@ -305,13 +305,9 @@ bool expression_value(const struct expression *expression, const struct metric_v
     return measured;
 }
 
-bool expression_margin_at(const struct expression *expression, double value,
-                          const struct metric_value *metrics, double *margin)
+static bool margin_of(const struct term *t, double value, const struct metric_value *metrics,
+                      bool is_negated, double *margin)
 {
-    const struct term *t = expression->root;
-    bool is_negated = false;
-    for (; !term_compares(t); t = t->left)
-        is_negated ^= t->kind == TERM_NOT;
     const struct interval limit = measure(t->right, metrics);
     if (!limit.defined || undefined_in(t->right, metrics) != NULL)
         return false;
@@ -321,6 +317,16 @@ bool expression_margin_at(const struct expression *expression, double value,
     const double excess = is_equality ? fabs(value - limit.lo) : value - limit.lo;
     *margin = wants_less != is_negated ? -excess : excess;
     return !isnan(*margin);
+}
+
+bool expression_margin_at(const struct expression *expression, double value,
+                          const struct metric_value *metrics, double *margin)
+{
+    const struct term *t = expression->root;
+    bool is_negated = false;
+    for (; !term_compares(t); t = t->left)
+        is_negated ^= t->kind == TERM_NOT;
+    return margin_of(t, value, metrics, is_negated, margin);
 }
 
 bool expression_margin(const struct expression *expression, const struct metric_value *metrics,
@@ -421,7 +427,9 @@ static struct comparison_reading
 read_comparison(const struct term *t, const struct metric_value *metrics, bool is_negated)
 {
     struct comparison_reading r = {.has_value = true};
-    if (!margin_of(t, metrics, is_negated, &r.margin))
+    const struct interval left = measure(t->left, metrics);
+    if (!left.defined || undefined_in(t->left, metrics) != NULL
+        || !margin_of(t, left.lo, metrics, is_negated, &r.margin))
         return (struct comparison_reading){0};
     const struct term *side = is_reversed(t) ? t->right : t->left;
     const double limit = measure(is_reversed(t) ? t->left : t->right, metrics).lo;

@@ -44,7 +44,7 @@ ends_with 1 report few.db -o page.html
 # ---- A variant that fails is never the best ----
 slow=("${four[@]}" --set 'expect=[startup_time > 500ms]' --db slow.db)
 ends_with 1 sweep "${slow[@]}" && matches '^  150ms..300ms +FAIL [0-9]+/20 '
-eval "ends_with 1 $(sed -n 's/^First failed run: conclave //p' out)"
+eval "ends_with 1 $(sed -n 's/^Worst failed run: conclave //p' out)"
 ends_with 1 sweep "${slow[@]}" --resume --json && is choice raft.election_timeout=700ms..1s
 ends_with 1 compare slow.db --metric downtime.total && says 'is lowest with raft.election_timeout=700ms..1s'
 ends_with 1 compare slow.db --prefer downtime.total && says 'raft.election_timeout=700ms..1s does best, but'

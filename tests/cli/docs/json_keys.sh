@@ -10,7 +10,8 @@ printed() {
     "$conclave" "$@" --json >out.json 2>err || [ -s out.json ] || { cat err; exit 1; }
     sqlite3 :memory: "SELECT fullkey FROM json_tree(readfile('out.json')) WHERE atom IS NOT NULL OR type = 'null'" |
         sed -E 's/^\$\.?//; s/"//g; s/\[[0-9]+\]/[]/g; s/metrics\..*/metrics.METRIC/; s/parameters\..*/parameters.KEY/
-            s/causes\..*/causes.CAUSE/' | sed "s/^/$1 /" >>printed.txt
+            s/causes\..*/causes.CAUSE/' | sed "s/^/$1 /" |
+        sed -E 's/^(run (scenarios\[\]\.)?variants\[\])(.*)/\1\nrun scenarios[]\3/' >>printed.txt
 }
 
 missed=(--set faults.0.at=1ms --set faults.0.wait_for_leader=false) # a fault without a target
@@ -23,6 +24,8 @@ printed run quickstart --set 'faults=[{at: 1s, wipe: n1}]' --runs 2
 printed sweep quickstart --set 'faults=[{at: 1s, wipe: n1}]' --runs 2 --db wiped.db
 printed compare wiped.db
 printed run fixed-timeouts --set duration=20s
+printed run bully-partition --runs 2
+printed sweep quickstart --runs 2 --set 'expect=[elections == 0]' --db failed.db
 printed why quickstart "${missed[@]}"
 # Two plug-ins: one makes a forbidden call, which breaks a promise, and one ends its own process.
 for start in 'node_set_timer(self, BEAT, -1)' 'node_exit(self)'; do

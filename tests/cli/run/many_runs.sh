@@ -56,12 +56,12 @@ cp s.yaml suite/a/t.yaml
 { cat s.yaml && echo 'variants: [{name: small}, {name: large, set: {cluster.nodes: 5}}]'; } >suite/b/t.yaml
 for folder in suite ./suite "$(pwd -P)/suite"; do
     ends_with 0,1 run "$folder" --junit suite.xml
-    says "Only the base scenario ran. To run its 2 variants: conclave sweep $folder/b/t.yaml"
+    inside suite.xml says 'classname="suite/b/t·yaml: '{small,large}'"'
     inside suite.xml says 'classname="suite/'{a,b}'/t·yaml"' '<testsuite name="suite/'{a,b}'/t.yaml"'
 done
 ends_with 0,1 run suite --set scenario=same --junit suite.xml
 inside suite.xml says 'classname="suite/'{a,b}'/t·yaml: same"'
-ends_with 0,1 run suite/b --variant large && omits 'Only the base'
+ends_with 0,1 run suite/b --variant large --junit suite.xml && inside suite.xml omits small
 
 # ---- Only runs that met a goal, or had no problem, end with PASS ----
 printf '%s\n' 'duration: 20s' 'algorithm: raft' 'cluster: {nodes: 3}' 'faults: [{at: 1s, crash: [n1, n2]}]' >down.yaml

@@ -21,9 +21,9 @@ done
 
 echo 'variants: [{name: small, set: {cluster.nodes: 2}}]' >>phase.yaml
 ends_with 0 run phase.yaml --runs 2
-says "note: these runs use none of the file's variants"
+says 'none of the variants ran'
 ends_with 0 run phase.yaml --runs 2 --variant small
-omits 'these runs use none'
+omits 'none of the'
 
 ends_with 0 list
 omits '^.{101}'

@@ -83,23 +83,23 @@ YAML
 sweep failed "two, of=a kind.yaml" --quiet --seeds 1..40 --set raft.election_timeout=150ms..180ms \
     --vary "network.latency=1ms,uniform(5ms, 20ms)" --vary "network.loss=0%,10%"
 grep -A4 'FAIL  split_votes == 0 ' "$work/failed.out" > "$work/lines"
-[ "$(grep -c ': failed in [0-9]* of 40, first: conclave run' "$work/lines")" = 4 ] || fail "failed: not 4 variants that failed" "$work/failed.out"
+[ "$(grep -c ': failed in [0-9]* of 40, worst: conclave run' "$work/lines")" = 4 ] || fail "failed: not 4 variants that failed" "$work/failed.out"
 # Each printed command must fail the same expectation.
 while IFS= read -r line; do
-    command=${line##*first: conclave } status=0
+    command=${line##*worst: conclave } status=0
     (cd "$work" && eval "'$conclave' $command") > "$work/out" 2>&1 || status=$?
     { [ $status = 1 ] && grep -q 'FAIL  *split_votes == 0 ' "$work/out"; } || fail "failed: $line shows it not" "$work/out"
 done < <(grep ': failed in ' "$work/failed.out")
 grep -A1 'FAIL  sometimes: elections > 99 ' "$work/failed.out" | grep -q 'failed in' && fail "sometimes: one run that failed" "$work/failed.out"
 grep -q 'failed in 0 of' "$work/failed.out" && fail "passed: a run that failed" "$work/failed.out"
-# The first failed seed is the lowest one in the database.
-first=$(sqlite3 "$work/failed.db" "SELECT min(seed) FROM run JOIN expectation ON run_id = id WHERE passed = 0 AND text = 'split_votes == 0'
-    AND variant = 'plain, old, network.latency=1ms, network.loss=0%'")
-grep -q "        plain, old, network.latency=1ms, network.loss=0%: failed in [0-9]* of 40, first: .* --seed $first --variant 'plain, old' .*--set network.latency=1ms --set network.loss=0%\$" \
-    "$work/failed.out" || fail "failed: not the first seed, $first" "$work/failed.out"
+# The worst seed has the greatest value in the database.
+worst=$(sqlite3 "$work/failed.db" "SELECT seed FROM run JOIN expectation ON run_id = id WHERE passed = 0 AND text = 'split_votes == 0'
+    AND variant = 'plain, old, network.latency=1ms, network.loss=0%' ORDER BY value DESC, seed LIMIT 1")
+grep -q "        plain, old, network.latency=1ms, network.loss=0%: failed in [0-9]* of 40, worst: .* --seed $worst --variant 'plain, old' .*--set network.latency=1ms --set network.loss=0%\$" \
+    "$work/failed.out" || fail "failed: not the worst seed, $worst" "$work/failed.out"
 # A broken promise has its own line in the result.
 sweep whole "${broken[@]}" --quiet
-grep -A1 '^FAIL  invariants  ' "$work/whole.out" | grep -q '  raft.quorum=2: violated in [0-9]* of 30, first: conclave run' \
+grep -A1 '^FAIL  invariants  ' "$work/whole.out" | grep -q '  raft.quorum=2: violated in [0-9]* of 30, worst: conclave run' \
     || fail "broken: no line of it" "$work/whole.out"
 [ "$(grep -c 'FAIL  invariants' "$work/resumed.out")" = 0 ] || fail "kept promises are told" "$work/resumed.out"
 echo "what failed comes with its command"

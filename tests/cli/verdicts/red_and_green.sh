@@ -91,7 +91,6 @@ for command in 'sweep tests/crash.yaml' 'run tests/crash.yaml --seed 2'; do
     # shellcheck disable=SC2086
     ends_with 1 $command --junit r.xml && inside r.xml matches 'message="[^"]* is 6[0-9.]* s[^"]*">.*lease_duration'
 done
-ends_with 1 sweep tests/crash.yaml --replace --junit r.xml && inside r.xml says 'the first is shown'
 # The cause of a storm is that of one of its elections, not of an earlier one.
 write storm.yaml 'algorithm: raft' 'raft: {election_timeout: 150ms..160ms}' 'cluster: {nodes: 3}' 'duration: 30s' 'expect: [storms == 0]' \
     'faults: [{at: 2s, for: 1s, pause: leader}, {at: 20s, for: 5s, latency: 100ms..250ms}]'
