@@ -53,6 +53,6 @@ ends_with 0 compare runs.db
 omits cluster.nodes # drawn settings make no variants
 printf '%s\n' 'duration: 5s' 'algorithm: raft' 'cluster: {nodes: 3}' 'expect: [elections > 9] # not sometimes: elections > 9' >comment.yaml
 status=1 sweep comment.yaml --seeds 1..2
-ends_with 0 compare runs.db
+ends_with 1 compare runs.db
 says 'The cluster failed' # a comment excuses no expectation
 echo "the harms are stored"

@@ -7,7 +7,7 @@ write() { printf '%s\n' "${@:2}" >"$1"; }
 # ---- A follower that deposes the leader much later causes a spurious election ----
 write failed.yaml 'algorithm: raft' 'cluster: {nodes: 5}' 'duration: 60s' 'expect: [spurious_elections == 1]' \
     'faults: [{at: 4s, for: 3s, crash: n5}, {at: 5s, transfer: n5}, {at: 40s, for: 2s, isolate: n1}]'
-ends_with 0 run failed.yaml
+ends_with 1 run failed.yaml && says 'PASS  spurious_elections == 1' 'transfer at 5 s had no target'
 
 # ---- A busy leader passes over the least busy follower if that cannot take over ----
 for fault in 'crash: n1' 'pause: n1' 'disk_stall: n1'; do

@@ -34,7 +34,7 @@ done
 
 # ---- A client stays with its server ----
 for fault in pause crash; do
-    gives etcd_lock 'store: replicated' "{at: 60s, $fault: s2}" 'sometimes: elections > 0, sometimes: elections == 0'
+    gives etcd_lock 'store: replicated' "{at: 60s, $fault: s2}" 'sometimes: elections > 0, sometimes: elections == 0, sometimes: downtime.total > 0s'
 done
 gives etcd_lock 'store: replicated' '{at: 60s, kill: s2}' 'elections == 0'
 gives consul_lock 'store: replicated' "$in_order, {at: 60s, crash: s1}" 'leader_overlap_time > 1m'

@@ -98,7 +98,7 @@ ends_with 0 plot storm.db --kind terms --x-range 50s..130s -o drawn.gp
 inside drawn.gp says "$(sqlite3 storm.db 'SELECT rounds FROM conclave_storm') disruptive rounds"
 [ "$(awk 'NF == 2 && $1 == "1.00000"' drawn.gp | sort -u | wc -l)" = 1 ] || fail 'equal terms are drawn apart'
 
-ends_with 0 run latency-storm --set duration=5s --set 'faults=[]' --set network.loss=100% --db none.db
+ends_with 1 run latency-storm --set duration=5s --set 'faults=[]' --set network.loss=100% --db none.db
 ends_with 0 plot none.db --kind lanes --terminal
 says 'no leader, ≥ 5 s'
 

@@ -44,7 +44,7 @@ equal 'the order of --variant' "$(order)" '"Bully" "Raft"'
 draws s.db --kind sensitivity --metric availability
 says '"Split brain"' 'Hollow: '
 
-ends_with 0 sweep s.yaml --vary algorithm=raft,bully --seeds 1..8 --set 'objectives=["downtime.total < 320ms"]' --db crossed.db
+ends_with 1 sweep s.yaml --vary algorithm=raft,bully --seeds 1..8 --set 'objectives=["downtime.total < 320ms"]' --db crossed.db
 draws crossed.db
 has 1 'nohead back .*objective' # it would cross the words "but split brain"
 ends_with 1 sweep s.yaml --vary algorithm=raft,bully --seeds 1..8 --set 'objectives=["downtime.total < 250ms"]' --db goal.db
@@ -54,7 +54,7 @@ has 1 ' FAIL"'
 draws goal.db --kind sensitivity --metric downtime.total
 has 1 'point pointtype 6 '
 says '"objective: downtime < 250 ms"'
-ends_with 0 sweep s.yaml --vary cluster.nodes=3,5 --seeds 1..2 --set 'objectives=["failover_time.p90 < 9s"]' --db few.db
+ends_with 1 sweep s.yaml --vary cluster.nodes=3,5 --seeds 1..2 --set 'objectives=["failover_time.p90 < 9s"]' --db few.db
 draws few.db --metric failover_time.p90 --x cluster.nodes --size 2000
 says 'too few runs to judge' 'with too few values have no interval'
 refuses 'have different units; choose panels with --metric' plot s.db --metric downtime.total --metric leader_changes --x-range 10ms..1s --terminal
@@ -298,7 +298,7 @@ ends_with 0 plot corner.db --terminal
 matches '^ Network latency +time without'
 
 # ---- Curves that lie close together ----
-ends_with 0 sweep crash.yaml --vary raft.pre_vote=false,true --vary raft.check_quorum=false,true --vary network.loss=0%,1%,2% --set 'objectives=["failover_time.p99 < 9s"]' --runs 2 --db four.db
+ends_with 1 sweep crash.yaml --vary raft.pre_vote=false,true --vary raft.check_quorum=false,true --vary network.loss=0%,1%,2% --set 'objectives=["failover_time.p99 < 9s"]' --runs 2 --db four.db
 draws four.db --metric failover_time.p99
 equal 'four variants of one algorithm' "$(curves)" '#0072B2 #009E73 #B5589A #D55E00'
 equal 'places of the signs' "$(grep -o '^set label "?" at screen [0-9.]*, screen [0-9.]*' out | sort -u | wc -l)" 8
@@ -354,7 +354,7 @@ draws recurring.db --metric failover_time.mean --size 2000
 matches 'cut short [0-9]+ of [0-9]+ measurements'
 
 # ---- Objectives ----
-ends_with 0 sweep crash.yaml --vary network.loss=0%,10%,20% --set 'objectives=["elections < 36000/h", "failover_time.p90 < 9s"]' --runs 4 --db rate.db
+ends_with 1 sweep crash.yaml --vary network.loss=0%,10%,20% --set 'objectives=["elections < 36000/h", "failover_time.p90 < 9s"]' --runs 4 --db rate.db
 draws rate.db --size 2000
 says 'equals 100 per run' 'Percentiles and maxima' 'Other points: means'
 draws rate.db --metric elections --interval conservative

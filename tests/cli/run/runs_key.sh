@@ -14,7 +14,7 @@ ends_with 0 run suite/a.yaml --seeds 9..15 --json && mv out asked.json
 ends_with 0 run suite/a.yaml --json --db a.db && cmp out asked.json
 ends_with 0 run - --json <suite/a.yaml && is 'scenarios[0].runs' 7
 ends_with 0 run suite --json && is 'scenarios[0].runs' 7 && is 'scenarios[1].runs' 256 && is 'scenarios[2].runs' 1
-ends_with 0 run suite --runs 2 --json && is 'scenarios[0].runs' 2 && is 'scenarios[1].runs' 2
+ends_with 1 run suite --runs 2 --json && is 'scenarios[0].runs' 2 && is 'scenarios[1].runs' 2
 ends_with 0 run suite --seed 3 --json && is 'scenarios[0].runs' 1 && is 'scenarios[1].runs' 1
 ends_with 0 run suite/c.yaml --set runs=3 --json && is 'scenarios[0].runs' 3
 

@@ -75,8 +75,8 @@ ends_with 0 sweep s.yaml --runs 6 --shard 1/3 --db shard.db && says 'seeds 2..5,
 
 # ---- --quiet is silent about a pass, but not about an undecided objective ----
 scenario 'algorithm: raft, duration: 3s, faults: [{at: 1s..2s, crash: leader}], objectives: [failover_time.p99 < 2s]'
-ends_with 0 run s.yaml --quiet && matches ^UNDECIDED
-ends_with 0 sweep s.yaml --runs 2 --quiet && matches ^UNDECIDED
+ends_with 0 run s.yaml --seed 1 --quiet && matches ^UNDECIDED
+ends_with 1 sweep s.yaml --runs 2 --quiet && matches ^UNDECIDED
 ends_with 0 run s.yaml --quiet --set 'objectives=[]' && omits .
 
 # ---- A hint leads to a key that does what was meant ----

@@ -15,8 +15,8 @@ ends_with 0 run loss.yaml --json
 holds "j ->> '\$.metrics.spurious_elections' > 0"
 is 'metrics."failover_time.max"' '' && is 'metrics."detection_time.max"' ''
 limit=(--set 'expect=[failover_time.max < 10ms]' --json)
-ends_with 0 run loss.yaml "${limit[@]}" && is 'expectations[0].outcome' passed && is 'expectations[0].measured' 0
-ends_with 0 run loss.yaml "${limit[@]}" --set 'faults=[]' && is 'expectations[0].outcome' passed && is 'expectations[0].measured' 0
+ends_with 1 run loss.yaml "${limit[@]}" && is 'expectations[0].outcome' passed && is 'expectations[0].measured' 0
+ends_with 1 run loss.yaml "${limit[@]}" --set 'faults=[]' && is 'expectations[0].outcome' passed && is 'expectations[0].measured' 0
 ends_with 1 run loss.yaml "${limit[@]}" --set 'faults=[{at: 5s, for: 300ms, pause: leader}]'
 is 'expectations[0].outcome' undecided
 

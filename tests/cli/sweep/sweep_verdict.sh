@@ -27,7 +27,7 @@ dump() { sqlite3 "$work/$1.db" .dump | sha256sum; }
 
 # ---- Going on forgets nothing ----------------------------------------------------------------------
 # shellcheck disable=SC2054 # the commas are part of the values
-broken=("$root/scenarios/quickstart.yaml" --set 'chaos={faults: 20}' --set 'expect=[elections >= 0]'
+broken=("$root/scenarios/quickstart.yaml" --set 'chaos={faults: 20}' --set 'expect=[messages > 0]'
     --vary raft.quorum=2,3 --seeds 1..30)
 sweep whole "${broken[@]}"
 grep -q '<testsuite .* failures="1"' "$work/whole.xml" || fail "whole: not one failure" "$work/whole.xml"

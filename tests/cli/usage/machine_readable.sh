@@ -35,7 +35,7 @@ done
 printf 'scenario: "a \\uFFFE \\uFFFF é"\nduration: 5s\ncluster: {nodes: 3}\nalgorithm: raft\nexpect: [elections > 100]\nvariants: [{name: "é\\uFFFF"}, {name: b, set: {raft.pre_vote: true}}]\n' >$'odd\xff.yaml'
 "$conclave" run $'odd\xff.yaml' --junit odd-run.xml --db odd.db --quiet >log 2>&1 || [ $? = 1 ] || fail "no JUnit file" log
 "$conclave" sweep $'odd\xff.yaml' --seeds 1..20 --junit odd-sweep.xml --db odds.db >log 2>&1 || [ $? = 1 ] || fail "no JUnit file" log
-"$conclave" report odds.db -o odd.html >log 2>&1 || fail "no report" log
+"$conclave" report odds.db -o odd.html >log 2>&1 || [ $? = 1 ] || fail "no report" log
 "$conclave" timeline $'odd\xff.yaml' -o odd-run.svg >log 2>&1 || [ $? = 1 ] || fail "no timeline" log
 pictures=(odd-run.svg)
 if command -v gnuplot >log; then

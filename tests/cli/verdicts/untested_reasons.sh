@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# strict_reasons.sh CONCLAVE: the reason why a goal was not tested reaches every run made from a stored one, and every form of the output.
+# untested_reasons.sh CONCLAVE: the reason why a goal was not tested reaches every run made from a stored one, and every form of the output.
 source "$(dirname "$0")/../../library"
 cd "$work"
 

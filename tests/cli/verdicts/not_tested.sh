@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# strict.sh CONCLAVE: a test fails for faults without an effect and for expectations that cannot fail, in every command alike.
+# not_tested.sh CONCLAVE: a test fails for faults without an effect and for expectations that cannot fail, in every command alike.
 source "$(dirname "$0")/../../library"
 cd "$work"
 
