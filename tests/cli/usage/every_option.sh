@@ -68,7 +68,7 @@ uses 0 compare merged.db --baseline plain --prefer availability --metric spuriou
 uses 0 compare grid.db --series cluster.nodes --x network.loss --interval standard
 uses 0 compare merged.db --against merged.db --variant plain --tolerance 5% --junit compare.xml --json
 uses 0 compare small.yaml --against small.yaml --runs 2 --jobs 1 "${limits[@]}"
-with_own_code 0 compare small.yaml --against small.yaml --seeds 1..2 --set algorithm=lowest
+with_own_code 1 compare small.yaml --against small.yaml --seeds 1..2 --set algorithm=lowest # two runs cannot tell
 
 printf 'x,y,label\n4,2,a paper\n' >paper.csv
 uses 0 plot grid.db --kind sensitivity --metric elections --x cluster.nodes --series network.loss --interval conservative \
