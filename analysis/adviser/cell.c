@@ -338,7 +338,6 @@ static bool run_up_to(struct running *x, const struct scenario *s, uint64_t runs
                           budget_memory_max(s),
                           events - cell->events,
                           .without_hash = true,
-                          .keeps_draw = true,
                           .finds_prognoses = true};
     return batch_run(&batch, add_run, x, x->job->failure) && !x->job->failure->set;
 }

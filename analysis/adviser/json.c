@@ -105,6 +105,7 @@ static void write_needs(struct json *j, struct advice_table *t)
         json_begin(j, "set", '[');
         changes_write_set(j, t, &r->candidate->changes);
         json_end(j, ']');
+        json_text(j, "reason", loss_keys[r->loss]);
         json_text(j, "trial", r->column < COLUMNS_MAX ? t->columns[r->column].name : NULL);
         json_text(j, "text", rival_words(t, r));
         json_end(j, '}');

@@ -232,7 +232,11 @@ static void add_needs(struct advice_lines *lines, struct advice_table *t)
     struct rival rivals[RIVALS_MAX];
     const unsigned count = rule_rivals(t, rivals);
     for (unsigned i = 0; i < count; i++)
-        advice_add_line(lines, "Needed", rival_words(t, &rivals[i]));
+        if (!rival_is_open(&rivals[i]))
+            advice_add_line(lines, "Needed", rival_words(t, &rivals[i]));
+    for (unsigned i = 0; i < count; i++)
+        if (rival_is_open(&rivals[i]))
+            advice_add_line(lines, "Untried", rival_words(t, &rivals[i]));
 }
 
 static const char *untried_words(struct advice_table *t)

@@ -1,6 +1,9 @@
-/* Why no smaller change will do: the trials that the neighbours of the choice have failed. */
+/* Why the neighbours of the choice lose: no smaller change will do, or none is worth it. */
 #include "analysis/adviser/candidates.h"
 #include "analysis/adviser/rule_parts.h"
+
+#define LOSS_KEY(name, key) key,
+const char *const loss_keys[] = {LOSSES(LOSS_KEY)};
 
 /* Why a candidate loses against the choice, in the order in which score_is_better() asks. */
 enum objection {
@@ -42,6 +45,9 @@ static enum objection objection_to(const struct advice_table *t, const struct ca
             return OBJECTION_FORBIDDEN;
         return rank == RANK_DOWN ? OBJECTION_PROBLEM : OBJECTION_SIDE_EFFECT;
     }
+    /* Only a new problem counts against a change that has nothing to fix. */
+    if (t->choice == t->present)
+        return OBJECTION_NONE;
     const uint64_t asked = rule_findings(t, STANDING_ASKED) & ~rule_set_aside(t);
     bool counts = column == COLUMN_MEANWHILE && rule_counts_meanwhile(t, candidate, symptom);
     EACH_FINDING (f, t) {
@@ -61,6 +67,31 @@ static enum objection objection_to(const struct advice_table *t, const struct ca
                                                                     : OBJECTION_NONE;
 }
 
+static enum loss loss_of(const struct advice_table *t, const struct rival *r)
+{
+    const struct candidate *candidate = r->candidate;
+    const bool keeps = t->choice == t->present, prefers = t->request.preferred != NULL;
+    if (candidate->is_refused)
+        return LOSS_INVALID;
+    if (r->column < COLUMNS_MAX)
+        return LOSS_TRIAL;
+    if (r->adjustment != NULL && r->adjustment->fix.corrects_bug)
+        return LOSS_BUG;
+    if (rule_leaves_range(t, candidate) && !rule_leaves_range(t, t->choice))
+        return LOSS_RANGE;
+    if (keeps && !prefers)
+        return LOSS_UNASKED;
+    if (candidate->is_unfinished)
+        return LOSS_BUDGET;
+    if (!candidate->is_tried)
+        return LOSS_UNTRIED;
+    if (keeps)
+        return LOSS_SMALL_GAIN;
+    if (prefers && rule_preferred_cost(t, candidate) > rule_preferred_cost(t, t->choice))
+        return LOSS_PREFERRED;
+    return LOSS_SCORE;
+}
+
 /* The first objection decides, and within it the worst symptom. */
 static struct rival judged(const struct advice_table *t, struct rival r)
 {
@@ -78,7 +109,13 @@ static struct rival judged(const struct advice_table *t, struct rival r)
             r.column = column;
             r.symptom = symptom;
         }
+    r.loss = loss_of(t, &r);
     return r;
+}
+
+struct rival rule_rival(const struct advice_table *t, const struct candidate *candidate)
+{
+    return judged(t, (struct rival){.candidate = candidate});
 }
 
 unsigned rule_rivals(struct advice_table *t, struct rival rivals[RIVALS_MAX])

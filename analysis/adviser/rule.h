@@ -15,14 +15,41 @@ enum { GRADE_GONE = 0, GRADE_REMAINS = 8 };
 
 #define RIVALS_MAX (2 * ADJUSTMENTS_MAX + 1)
 
-/* A candidate that is one step smaller than the choice, and the trial in which it is worse. */
+/* Why a candidate is not the choice. X(NAME, key in JSON) */
+#define LOSSES(X)                                                                                  \
+    X(INVALID, "invalid")       /* the scenario does not accept it */                              \
+    X(TRIAL, "trial")           /* it is worse in a trial */                                       \
+    X(BUG, "bug")               /* it leaves a bug that has a part in the problem */               \
+    X(RANGE, "range")           /* its timeout is outside the sensible range */                    \
+    X(UNASKED, "unasked")       /* no problem and no preference has called for a search */         \
+    X(BUDGET, "budget")         /* the budget has ended before its trials */                       \
+    X(UNTRIED, "untried")       /* no search has run it */                                         \
+    X(SMALL_GAIN, "small_gain") /* it ties with the present settings in the preferred metric */    \
+    X(PREFERRED, "preferred")   /* it is worse than the choice in that metric */                   \
+    X(SCORE, "score")           /* it only has a worse score */
+
+#define LOSS_ENUM(name, key) LOSS_##name,
+enum loss { LOSSES(LOSS_ENUM) LOSS_COUNT };
+#undef LOSS_ENUM
+
+extern const char *const loss_keys[LOSS_COUNT];
+
+/* A candidate that a user might take instead of the choice, and why it loses. */
 struct rival {
     const struct candidate *candidate;
-    const struct adjustment *adjustment; /* of the choice; the candidate lacks it */
+    /* Of the choice; the candidate lacks it. NULL: the choice is the present candidate. */
+    const struct adjustment *adjustment;
     /* The next shorter value, or the adjustment of table->undone; or NULL. */
     const struct adjustment *instead;
-    unsigned column, symptom; /* COLUMNS_MAX: no trial has told the two apart */
+    enum loss loss;
+    unsigned column, symptom; /* of LOSS_TRIAL; else the column is COLUMNS_MAX */
 };
+
+/* Whether the rival loses only for lack of runs, so that it may be as good as the choice. */
+static inline bool rival_is_open(const struct rival *r)
+{
+    return r->loss == LOSS_BUDGET || r->loss == LOSS_UNTRIED;
+}
 
 /* The findings by which candidates are compared. */
 struct aim {
@@ -174,6 +201,11 @@ uint64_t rule_returning(const struct advice_table *table, const struct candidate
 /* Lists the choice without each of its adjustments, and with each longer time at its next shorter
  * value, and table->undone, and returns their number. This needs no runs. */
 unsigned rule_rivals(struct advice_table *table, struct rival rivals[RIVALS_MAX]);
+/* Why the present settings are kept, and this candidate does not replace them. */
+struct rival rule_rival(const struct advice_table *table, const struct candidate *candidate);
+
+/* What the candidate costs in the metric of --prefer. Less is better. NAN: it has no value. */
+double rule_preferred_cost(const struct advice_table *table, const struct candidate *candidate);
 
 struct candidate_score rule_score(const struct advice_table *table,
                                   const struct candidate *candidate, struct aim aim);

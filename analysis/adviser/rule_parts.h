@@ -50,6 +50,9 @@ static inline double mean_of(const struct candidate *candidate, unsigned column,
 /* Whether a candidate is out if it adds the symptom. */
 bool rule_is_forbidden(const struct advice_table *table, unsigned symptom);
 
+/* Whether the candidate takes the timeout out of its sensible range, and --vary has not asked. */
+bool rule_leaves_range(const struct advice_table *table, const struct candidate *candidate);
+
 /* Whether the symptom counts against the candidate if the leader crashes during the faults. */
 bool rule_counts_meanwhile(const struct advice_table *table, const struct candidate *candidate,
                            unsigned symptom);

@@ -87,21 +87,20 @@ static double price_of_thin_margin(const struct advice_table *t, const struct ca
     return has_trace + (longer > OFTEN_SHARE) + MUCH * longer;
 }
 
-/* Aim: even for a goal, a timeout that vendors ship is better. */
-static double price_of_range(const struct advice_table *t, const struct candidate *candidate)
+bool rule_leaves_range(const struct advice_table *t, const struct candidate *candidate)
 {
     const struct value_range *main = t->bench.ranges.all;
     const double size = candidate->pace.size;
     const bool is_inside = size >= main->low && size <= main->high;
     const bool is_chosen_by_user = size == main->present || t->bench.ranges.is_limited;
-    return size == 0 || is_inside || is_chosen_by_user ? 0 : MUCH;
+    return size != 0 && !is_inside && !is_chosen_by_user;
 }
 
-/* Less is better. Shares near 100 % would all be ties, so what is missing counts. */
-static double preferred_cost(const struct advice_table *t, const struct candidate *candidate)
+/* Shares near 100 % would all be ties, so what is missing counts. */
+double rule_preferred_cost(const struct advice_table *t, const struct candidate *candidate)
 {
     const struct metric_info *metric = t->request.preferred;
-    const double value = cell_mean(candidate_cell(candidate, t->preferred_column), metric);
+    const double value = candidate_preferred(t, candidate);
     if (metric->less_is_better)
         return value;
     return metric->unit == UNIT_RATIO ? 1 - value : 1 / value;
@@ -118,7 +117,7 @@ static double price_of_adjustments(const struct advice_table *t, const struct ca
     const double most = MUCH * MUCH * MUCH; /* of a gain, so that a value of 0 has a price */
     if (!candidate_has_depth(candidate, t->preferred_column, DEPTH_SCREEN))
         return price - most;
-    const double own = preferred_cost(t, candidate), now = preferred_cost(t, t->present);
+    const double own = rule_preferred_cost(t, candidate), now = rule_preferred_cost(t, t->present);
     const double change = own == now ? 0 : log(own / now) / log(TIE_FACTOR);
     return price + (isnan(change) ? most : fmax(change, -most));
 }
@@ -160,7 +159,7 @@ static unsigned fragility(const struct advice_table *t, const struct candidate *
 {
     const struct finding *worst = rule_worst_problem(t);
     const bool leaves_worst = worst != NULL && rule_grade(t, candidate, worst, false) != GRADE_GONE;
-    if (leaves_worst || price_of_range(t, candidate) > 0)
+    if (leaves_worst || rule_leaves_range(t, candidate))
         return candidate == t->present ? 0 : MARGIN_COLUMNS;
     return rule_margin(t, candidate).failure_count;
 }
@@ -218,7 +217,10 @@ struct candidate_score rule_score(const struct advice_table *t, const struct can
     score.is_out |= has_own ? !helps_own : !helps;
     /* Aim: no credit for a start that lasts until the faults are over. */
     score.is_out |= rule_evades_faults(t, candidate);
-    score.price = price_of_adjustments(t, candidate) + price_of_range(t, candidate);
+    score.price = price_of_adjustments(t, candidate);
+    /* Aim: even for a goal, a timeout that vendors ship is better. */
+    if (rule_leaves_range(t, candidate))
+        score.price += MUCH;
     if (aim.rounds_up)
         score.price += price_of_thin_margin(t, candidate, aim.asked);
     if (candidate != t->present)

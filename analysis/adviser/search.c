@@ -217,6 +217,7 @@ static bool advance(struct search *s, struct entry *e)
 {
     const struct stage stage = s->stages[e->stage++];
     e->candidate->is_tried = true;
+    e->candidate->is_unfinished = false;
     if (!table_fill(s->table, e->candidate, stage.column, stage.depth, s->failure))
         return false;
     const bool good = e->candidate->is_refused
@@ -279,7 +280,7 @@ static bool find_best(struct search *s, struct candidate **best)
                      phrase_counted(table_candidates_tried(t), "change").text);
         if (!can_afford(s, e)) {
             t->bench.budget->untried |= 1u << PART_FIXES;
-            e->score.is_out = true;
+            e->score.is_out = e->candidate->is_unfinished = true;
         } else if (e->stage == s->sample_count) {
             *best = e->candidate;
             return true;

@@ -38,6 +38,13 @@ double candidate_failover(const struct candidate *candidate)
                                                                         : (double) NAN;
 }
 
+double candidate_preferred(const struct advice_table *t, const struct candidate *candidate)
+{
+    if (t->request.preferred == NULL)
+        return NAN;
+    return cell_mean(candidate_cell(candidate, t->preferred_column), t->request.preferred);
+}
+
 bool table_fill(struct advice_table *t, struct candidate *candidate, unsigned column,
                 enum depth depth, struct failure *failure)
 {
@@ -106,8 +113,7 @@ static bool run_once_with(struct advice_table *t, const struct candidate *candid
                           struct failure *failure)
 {
     struct scenario *s = change_require(t->bench.scenario, &candidate->changes, failure);
-    struct batch batch = {
-        s, {1, 1}, 1, cell_run_events(t->bench.budget), .without_hash = true, .keeps_draw = true};
+    struct batch batch = {s, {1, 1}, 1, cell_run_events(t->bench.budget), .without_hash = true};
     struct first_run x = {&t->bench, t->bench.duration < 0, failure};
     const bool good = s != NULL && batch_run(&batch, note_first_run, &x, failure) && !failure->set;
     scenario_free(s);

@@ -57,6 +57,7 @@ struct candidate {
     struct fix_changes changes; /* of all adjustments */
     bool is_refused;            /* the scenario does not accept them */
     bool is_tried;              /* by a search; other candidates are controls, or only shown */
+    bool is_unfinished;         /* a search had no budget for its next trial */
     struct pace pace;
     /* Of a candidate that is printed, after the choice; borrowed, or NULL. */
     const struct crash *crash;
@@ -108,7 +109,7 @@ struct addition {
 
 /* Only the first two are needed. All pointers must outlive the table. */
 struct table_request {
-    const struct scenario *scenario; /* without `steps` */
+    const struct scenario *scenario; /* without `steps`; its seeds may differ only in priorities */
     struct budget *budget;           /* its size also decides how many runs a cell gets */
     struct goal_options goals;
     const struct metric_info *preferred; /* --prefer */
@@ -181,6 +182,9 @@ bool candidate_has_depth(const struct candidate *candidate, unsigned column, enu
 /* The median write outage after a crash, as every command prints it; see testbed/crash.h. In
  * seconds. INFINITY: the cluster stays down. NAN: the candidate has no sample. */
 double candidate_failover(const struct candidate *candidate);
+
+/* The mean of the metric of --prefer over the runs that compare it. NAN: there is none. */
+double candidate_preferred(const struct advice_table *table, const struct candidate *candidate);
 
 /* The number of other candidates that were tried. */
 unsigned table_candidates_tried(const struct advice_table *table);

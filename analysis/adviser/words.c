@@ -10,6 +10,7 @@
 #include "analysis/base/shell.h"
 #include "analysis/record/labels.h"
 #include "scenarios/language/systems/translation.h"
+#include "sim/assert.h"
 
 #define CLAUSES_MAX 3u /* of a list of findings; JSON has them all */
 
@@ -428,21 +429,16 @@ const char *candidate_margin_words(struct advice_table *t, const struct candidat
     return list;
 }
 
-static const char *objection_words(struct advice_table *t, const struct rival *r)
+static const char *trial_words(struct advice_table *t, const struct rival *r)
 {
-    if (r->candidate->is_refused)
-        return "the settings are invalid";
-    if (r->column == COLUMNS_MAX && r->adjustment->fix.corrects_bug)
-        return "the bug remains";
-    if (r->column == COLUMNS_MAX)
-        return candidate_has_depth(r->candidate, COLUMN_WRITTEN, DEPTH_GLANCE)
-                   ? "no trial has failed"
-                   : "not tried";
     const char *words = finding_words(t, r->column, r->symptom);
     const struct count count = rule_count(t, r->candidate, r->column, r->symptom);
     /* The words of a warning have the values of the first candidate that had it. */
     if (r->column == COLUMN_CHECK)
         return arena_format(&t->arena, "a warning like \"%s\"", words);
+    /* Such a column has one result, and no share of runs. */
+    if (t->columns[r->column].words != NULL)
+        return words;
     if (count.touched == 0)
         return arena_format(&t->arena, "%s in another trial", words);
     return arena_format(&t->arena, "%s%s in %" PRIu64 " of %s", words,
@@ -450,9 +446,44 @@ static const char *objection_words(struct advice_table *t, const struct rival *r
                         count.touched, phrase_counted(count.runs, "run").text);
 }
 
+static const char *loss_words(struct advice_table *t, const struct rival *r)
+{
+    const struct value_range *main = t->bench.ranges.all;
+    switch (r->loss) {
+    case LOSS_INVALID:
+        return "the settings are invalid";
+    case LOSS_TRIAL:
+        return trial_words(t, r);
+    case LOSS_BUG:
+        return "the bug remains";
+    case LOSS_RANGE:
+        return arena_format(&t->arena, "the timeout is outside the usual %s to %s",
+                            value_range_text(main, main->low).text,
+                            value_range_text(main, main->high).text);
+    case LOSS_UNASKED:
+        return "no problem calls for a change; to optimize, give --prefer and --ride-out";
+    case LOSS_BUDGET:
+        return "it may be enough, but the budget ended before its last trials";
+    case LOSS_UNTRIED:
+        return "the search has not run it";
+    case LOSS_SMALL_GAIN:
+        return arena_format(&t->arena, "the search saw no gain in %s by a factor of " TIE_WORDS,
+                            t->request.preferred->name);
+    case LOSS_PREFERRED:
+        return arena_format(&t->arena, "%s is worse", t->request.preferred->name);
+    case LOSS_SCORE:
+        return "it fails no trial, but ranks below the fix";
+    case LOSS_COUNT:
+        break;
+    }
+    sim_unreachable();
+}
+
 const char *rival_words(struct advice_table *t, const struct rival *r)
 {
+    if (r->adjustment == NULL)
+        return arena_format(&t->arena, "%s: %s", candidate_name(t, r->candidate), loss_words(t, r));
     return arena_format(&t->arena, "%s %s: %s", r->instead != NULL ? "with only" : "without",
                         adjustment_name(t, r->instead != NULL ? r->instead : r->adjustment),
-                        objection_words(t, r));
+                        loss_words(t, r));
 }

@@ -362,6 +362,9 @@ static const struct json_key {
     {NULL, "cures[].needed[].set[]",
      "the chosen fix without a change, or with a shorter value; or only a setting undone that the "
      "fix works around"},
+    {NULL, "cures[].needed[].reason",
+     "why that loses: trial, invalid, bug, range, preferred or score; or budget or untried, if "
+     "it may be enough"},
     {NULL, "cures[].needed[].trial", "the trial that fails with that; or null"},
     {NULL, "cures[].needed[].text", "the same in words"},
     {NULL, "cures[].cost", "drawbacks of the fix, as text"},
@@ -502,6 +505,9 @@ static const struct json_key {
     {NULL, "cures[].needed[].set[]",
      "the chosen fix without a change, or with a shorter value; or only a setting undone that the "
      "fix works around"},
+    {NULL, "cures[].needed[].reason",
+     "why that loses: trial, invalid, bug, range, preferred or score; or budget or untried, if "
+     "it may be enough"},
     {NULL, "cures[].needed[].trial", "the trial that fails with that; or null"},
     {NULL, "cures[].needed[].text", "the same in words"},
     {NULL, "cures[].cost", "drawbacks of the fix, as text"},
@@ -525,6 +531,10 @@ static const struct json_key {
     {NULL, "candidates[].recommended", "whether these are the settings to choose"},
     {NULL, "candidates[].allowed", "whether they deposed no healthy leader and meet your options"},
     {NULL, "candidates[].ignored_advice", "advice of the vendor that they do not follow; or null"},
+    {NULL, "candidates[].rejected",
+     "why `keep` passes over these settings, if they look better: trial, range, unasked, "
+     "small_gain or untried; or null"},
+    {NULL, "candidates[].preferred", "mean of the metric of --prefer; or null"},
     {NULL, "candidates[].rides_out",
      "longest stall of any kind that causes no leader change, in seconds"},
     {NULL, "candidates[].hiccups[].hiccup", "pause, disk_stall, cut or store"},
@@ -735,6 +745,9 @@ static const struct json_key {
     {NULL, "failures[].cures[].needed[].set[]",
      "the chosen fix without a change, or with a shorter value; or only a setting undone that the "
      "fix works around"},
+    {NULL, "failures[].cures[].needed[].reason",
+     "why that loses: trial, invalid, bug, range, preferred or score; or budget or untried, if "
+     "it may be enough"},
     {NULL, "failures[].cures[].needed[].trial", "the trial that fails with that; or null"},
     {NULL, "failures[].cures[].needed[].text", "the same in words"},
     {NULL, "failures[].cures[].cost", "drawbacks of the fix, as text"},

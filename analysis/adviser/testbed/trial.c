@@ -253,6 +253,23 @@ bool trial_observe(const struct trial *trial, const struct run_record *record,
     return true;
 }
 
+/* A trial must have the leader that starts_find() has seen with its seed, so it also needs the
+ * priorities that this seed shuffles. */
+static struct scenario *scenario_to_run(const struct testbed *testbed, const struct trial *trial,
+                                        struct failure *failure)
+{
+    struct scenario *s = trial_scenario(testbed, trial, failure);
+    if (s == NULL || !scenario_draws(s))
+        return s;
+    struct diagnostics wrong = {0};
+    struct scenario *shuffled = scenario_of_seed(s, trial->seed, &wrong);
+    if (shuffled == NULL)
+        (void) run_failed(failure);
+    diagnostics_clear(&wrong);
+    scenario_free(s);
+    return shuffled;
+}
+
 /* `calm`: see trial_wait(); 0: the run ends with its window. */
 static bool run_trial(const struct testbed *testbed, const struct trial *trial, sim_ns calm,
                       struct run_record *record, struct failure *failure)
@@ -260,7 +277,7 @@ static bool run_trial(const struct testbed *testbed, const struct trial *trial, 
     *record = (struct run_record){0};
     if (!budget_spend(testbed->budget, PARSE_EVENTS, failure))
         return false;
-    struct scenario *s = trial_scenario(testbed, trial, failure);
+    struct scenario *s = scenario_to_run(testbed, trial, failure);
     if (s == NULL)
         return false;
     const uint64_t memory = budget_memory_max(s);

@@ -129,7 +129,13 @@ static void add_causes(struct advice_lines *lines, struct adviser *a)
 
 /* ---- The table ------------------------------------------------------------------------------- */
 
-enum { VALUE_LINE_FAILOVER, VALUE_LINE_STALL, VALUE_LINE_TIME, VALUE_LINE_COUNT };
+enum {
+    VALUE_LINE_FAILOVER,
+    VALUE_LINE_STALL,
+    VALUE_LINE_TIME,
+    VALUE_LINE_PREFERRED,
+    VALUE_LINE_COUNT
+};
 
 static struct phrase tolerance_cell(const struct candidate_values *f)
 {
@@ -141,20 +147,32 @@ static struct phrase tolerance_cell(const struct candidate_values *f)
     return phrase_estimate(shortest, ROUND_DOWN);
 }
 
-/* Of the scenario's runs if they have faults, and else of a year. */
 static struct phrase downtime_cell(const struct adviser *a, const struct candidate_values *f)
 {
-    const double of_run = cell_downtime(candidate_cell(f->candidate, COLUMN_WRITTEN));
-    if (a->scenario->fault_count + a->scenario->chaos.faults > 0 || !adviser_knows_years(a))
-        return isnan(of_run) ? phrase_format("-") : phrase_estimate(of_run, ROUND_NEAREST);
-    return phrase_format("%s%s", values_miss_elections(f) ? "≥ " : "",
-                         phrase_estimate(values_time_down(f), ROUND_NEAREST).text);
+    const double downtime = adviser_downtime(a, f);
+    if (isnan(downtime))
+        return phrase_format("-");
+    return phrase_format("%s%s", adviser_shows_years(a) && values_miss_elections(f) ? "≥ " : "",
+                         phrase_estimate(downtime, ROUND_NEAREST).text);
+}
+
+static struct value_line preferred_line(struct adviser *a)
+{
+    struct advice_table *t = &a->table;
+    const struct metric_info *metric = t->request.preferred;
+    struct value_line line
+        = {.label = arena_format(&t->arena, "%s (mean of the runs%s)", metric->name,
+                                 t->preferred_column == COLUMN_CRASH ? " with a crash" : "")};
+    for (unsigned i = 0; i < a->shown_count; i++) {
+        const double value = candidate_preferred(t, a->shown[i].candidate);
+        line.cells[i] = isnan(value) ? phrase_format("-") : phrase_metric(metric->unit, value);
+    }
+    return line;
 }
 
 static void add_grid(struct advice_lines *lines, struct adviser *a)
 {
-    const bool is_of_runs
-        = a->scenario->fault_count + a->scenario->chaos.faults > 0 || !adviser_knows_years(a);
+    const bool is_of_runs = !adviser_shows_years(a), prefers = a->table.request.preferred != NULL;
     struct value_line values[VALUE_LINE_COUNT]
         = {[VALUE_LINE_FAILOVER] = {.label = crash_outage_label(&a->table)},
            [VALUE_LINE_STALL] = {.label = "no election for any stall up to"},
@@ -170,7 +188,10 @@ static void add_grid(struct advice_lines *lines, struct adviser *a)
         values[VALUE_LINE_FAILOVER].cells[i] = crash_median_phrase(&f->crash);
         values[VALUE_LINE_TIME].cells[i] = downtime_cell(a, f);
     }
-    advice_add_grid(lines, &a->table, shown, a->shown_count, values, VALUE_LINE_COUNT);
+    if (prefers)
+        values[VALUE_LINE_PREFERRED] = preferred_line(a);
+    advice_add_grid(lines, &a->table, shown, a->shown_count, values,
+                    prefers ? VALUE_LINE_COUNT : VALUE_LINE_PREFERRED);
 }
 
 /* ---- The lines ------------------------------------------------------------------------------- */
@@ -241,6 +262,16 @@ void adviser_add_evidence(struct advice_lines *lines, struct adviser *a)
         add_grid(lines, a);
     advice_add_caveats(lines, &a->table);
     add_remarks(lines, a);
+}
+
+void adviser_add_rejections(struct advice_lines *lines, struct adviser *a)
+{
+    for (const struct candidate_values *f = a->shown; f < a->shown + a->shown_count; f++) {
+        if (!adviser_passes_over(a, f))
+            continue;
+        const struct rival rival = rule_rival(&a->table, f->candidate);
+        advice_add_line(lines, "Rejected", rival_words(&a->table, &rival));
+    }
 }
 
 struct advice_lines adviser_lines(struct adviser *a)

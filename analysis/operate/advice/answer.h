@@ -14,6 +14,9 @@ struct advice_lines adviser_lines(struct adviser *adviser);
 void adviser_add_answer(struct advice_lines *lines, struct adviser *adviser);
 void adviser_add_evidence(struct advice_lines *lines, struct adviser *adviser);
 
+/* Says why the settings are kept, for each candidate of the table that looks better. */
+void adviser_add_rejections(struct advice_lines *lines, struct adviser *adviser);
+
 /* Adds a line for each addition of the table that the answer has not named. */
 void adviser_add_additions(struct advice_lines *lines, struct adviser *adviser);
 

@@ -174,20 +174,46 @@ static bool lower(const struct condition *c, unsigned phases, unsigned lowest, u
     return true;
 }
 
+/* The longest tolerated length up to that of `step`. */
+static bool longest_from(struct testbed *testbed, const struct fault_spec *fault, unsigned phases,
+                         unsigned step, double *seconds, struct failure *failure)
+{
+    const unsigned lowest = step_from(testbed->timeout / SHORTEST_SHARE);
+    struct condition conditions[CONDITIONS_MAX];
+    const unsigned count
+        = testbed->elects ? list_conditions(testbed, fault, failure, conditions) : 0;
+    for (unsigned i = 0; i < count; i++)
+        if (!lower(&conditions[i], phases, lowest, &step))
+            return false;
+    *seconds = testbed->elects && step > lowest ? (double) length_at(step) / 1e9 : 0;
+    return true;
+}
+
 bool tolerance_longest(struct testbed *testbed, const struct fault_spec *fault, unsigned phases,
                        double *seconds, struct failure *failure)
 {
-    const unsigned lowest = step_from(testbed->timeout / SHORTEST_SHARE);
-    unsigned step = testbed->elects ? step_from(ENDLESS_TIMEOUTS * testbed->timeout) : lowest;
-    struct condition conditions[CONDITIONS_MAX];
-    const unsigned count = list_conditions(testbed, fault, failure, conditions);
+    const unsigned step = step_from(ENDLESS_TIMEOUTS * testbed->timeout);
     bool endless;
-    if (!tolerance_holds(testbed, fault, INFINITY, phases, &endless, failure))
-        return false;
-    for (unsigned i = 0; !endless && i < count; i++)
-        if (!lower(&conditions[i], phases, lowest, &step))
+    *seconds = INFINITY;
+    return tolerance_holds(testbed, fault, INFINITY, phases, &endless, failure)
+           && (endless || longest_from(testbed, fault, phases, step, seconds, failure));
+}
+
+bool tolerance_correct(struct testbed *testbed, double seconds, struct tolerance *tolerance,
+                       struct failure *failure)
+{
+    const unsigned phases = tolerance_phases(testbed), step = step_from(llround(seconds * 1e9));
+    for (unsigned i = 0; i < STALL_TYPE_COUNT && step > 0; i++) {
+        const struct fault_spec *stall = testbed->stalls[i];
+        bool holds;
+        if (stall == NULL || tolerance->seconds[i] < seconds)
+            continue;
+        if (!tolerance_holds(testbed, stall, seconds, phases, &holds, failure))
             return false;
-    *seconds = endless ? INFINITY : step > lowest ? (double) length_at(step) / 1e9 : 0;
+        if (!holds
+            && !longest_from(testbed, stall, phases, step - 1, &tolerance->seconds[i], failure))
+            return false;
+    }
     return true;
 }
 

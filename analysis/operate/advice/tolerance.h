@@ -24,7 +24,11 @@ unsigned tolerance_phases(const struct testbed *testbed);
 /* Measures all kinds for the scenario of the testbed; its faults do not count. */
 bool tolerance_measure(struct testbed *testbed, unsigned phases, struct tolerance *tolerance,
                        struct failure *failure);
-/* The same for any fault that can have a `for`. Lengths are rounded down to two digits. */
+/* Tries a stall of this length at all phases. Each kind that fails gets a tolerance below it. */
+bool tolerance_correct(struct testbed *testbed, double seconds, struct tolerance *tolerance,
+                       struct failure *failure);
+/* Like tolerance_measure(), for any fault that can have a `for`. Lengths are rounded down to two
+ * digits. */
 bool tolerance_longest(struct testbed *testbed, const struct fault_spec *fault, unsigned phases,
                        double *seconds, struct failure *failure);
 /* Whether the cluster tolerates the fault with this length. INFINITY stands for ten timeouts. */

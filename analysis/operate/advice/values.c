@@ -16,6 +16,18 @@
 
 /* ---- One candidate --------------------------------------------------------------------------- */
 
+/* A neighbour gets fewer phases, and a longer stall can end at a luckier moment. Its tolerance must
+ * not contradict the trial of --ride-out. */
+static bool measure_tolerance(const struct adviser *a, struct candidate_values *f,
+                              struct testbed *testbed, unsigned phases, struct failure *failure)
+{
+    if (!tolerance_measure(testbed, phases, &f->tolerance, failure))
+        return false;
+    const struct count stall = rule_count(&a->table, f->candidate, a->stall_column, SYMPTOM_STALL);
+    return stall.failing == 0 || tolerance_shortest(&f->tolerance) < a->request.min_tolerance
+           || tolerance_correct(testbed, a->request.min_tolerance, &f->tolerance, failure);
+}
+
 static bool measure_on(struct adviser *a, struct candidate_values *f, struct testbed *testbed,
                        struct failure *failure)
 {
@@ -28,7 +40,7 @@ static bool measure_on(struct adviser *a, struct candidate_values *f, struct tes
     f->elects = testbed->elects = testbed->elects && !rule_never_works(&a->table, f->candidate);
     const struct year_request year
         = {a->request.failures, phases, YEARS_MAX / part, a->request.budget, &f->crash};
-    return tolerance_measure(testbed, phases, &f->tolerance, failure)
+    return measure_tolerance(a, f, testbed, phases, failure)
            && adviser_try_recordings(a, testbed, phases, &f->tolerates_recording, failure)
            && year_measure(&f->year, testbed, &year, failure)
            && (!stalls_have_rates(&a->stalls)
@@ -120,6 +132,7 @@ static bool add_neighbour(struct adviser *a, double factor, struct failure *fail
         return true;
     for (unsigned column = COLUMN_WRITTEN; column < t->column_count; column++) {
         bool is_shown = column == a->stall_column
+                        || (column == t->preferred_column && t->request.preferred != NULL)
                         || (column == COLUMN_WRITTEN && has_any_fault(a->scenario))
                         || (column >= COLUMN_LONGER && column <= COLUMN_EXTENDED
                             && candidate_has_depth(t->choice, column, DEPTH_SAMPLE));
@@ -196,6 +209,30 @@ const struct candidate_values *adviser_values(const struct adviser *a,
 bool adviser_knows_years(const struct adviser *a)
 {
     return stalls_demanded(&a->stalls) == NULL;
+}
+
+bool adviser_passes_over(const struct adviser *a, const struct candidate_values *values)
+{
+    const struct advice_table *t = &a->table;
+    const struct candidate_values *now = &a->shown[0];
+    if (t->verdict != ADVICE_KEEP || !values->is_measured || !now->is_measured)
+        return false;
+    if (t->request.preferred != NULL)
+        return rule_preferred_cost(t, values->candidate) < rule_preferred_cost(t, t->present);
+    return values->crash.median < now->crash.median
+           || adviser_downtime(a, values) < adviser_downtime(a, now);
+}
+
+bool adviser_shows_years(const struct adviser *a)
+{
+    return a->scenario->fault_count + a->scenario->chaos.faults == 0 && adviser_knows_years(a);
+}
+
+double adviser_downtime(const struct adviser *a, const struct candidate_values *values)
+{
+    return adviser_shows_years(a)
+               ? values_time_down(values)
+               : cell_downtime(candidate_cell(values->candidate, COLUMN_WRITTEN));
 }
 
 double values_time_down(const struct candidate_values *values)

@@ -76,6 +76,11 @@ static void put_candidate(struct json *j, struct tune *t, const struct candidate
     const bool is_calm = !f->is_measured || (f->elects && f->year.deposed == 0);
     json_bool(j, "allowed", is_calm && advice_missed(table, f->candidate) == NULL);
     json_text(j, "ignored_advice", vendor_advice_of(f->scenario, "if", &table->arena, NULL));
+    const bool is_passed_over = adviser_passes_over(&t->adviser, f);
+    json_text(j, "rejected",
+              is_passed_over ? loss_keys[rule_rival(table, f->candidate).loss] : NULL);
+    const double preferred = candidate_preferred(table, f->candidate);
+    json_real(j, "preferred", isfinite(preferred), preferred);
     put_values(j, &t->adviser, f, t->has_failures);
     json_end(j, '}');
 }

@@ -213,7 +213,8 @@ static bool weigh(const struct weighing *w, const struct stall_class *c, bool of
 
 /* ---- Where the leader is --------------------------------------------------------------------- */
 
-/* *preferred becomes the member that always takes leadership back, or NODE_NONE. */
+/* *preferred becomes the member that always takes leadership back, or NODE_NONE. With shuffled
+ * priorities, each seed has its own such member, and *preferred is that of the last one. */
 static bool find_preferred(const struct weighing *w, node_id *preferred)
 {
     const sim_ns timeout = w->testbed->timeout;
@@ -223,13 +224,15 @@ static bool find_preferred(const struct weighing *w, node_id *preferred)
         if (!try_once(w, *w->testbed->stalls[STALL_PAUSE], 4 * timeout, LONGEST_TIMEOUTS * timeout,
                       seed, &o))
             return false;
-        *preferred = seed == 1 || o.returned == *preferred ? o.returned : NODE_NONE;
+        const bool may_differ = seed == 1 || scenario_draws(w->testbed->source);
+        *preferred = may_differ || o.returned == *preferred ? o.returned : NODE_NONE;
     }
     return true;
 }
 
 /* A member that often stalls soon loses leadership, after which its stalls cost little. So each
- * member is weighted by the expected length of its leaderships. */
+ * member is weighted by the expected length of its leaderships. But if shuffled priorities decide,
+ * each member is the preferred one equally often. */
 static struct problem_sizes mix(const struct weighing *w, const struct problem_sizes *common,
                                 const struct problem_sizes *while_leading, node_id preferred)
 {
@@ -240,7 +243,8 @@ static struct problem_sizes mix(const struct weighing *w, const struct problem_s
         const double changes
             = common->of[PROBLEM_LEADER_CHANGES] + while_leading[id].of[PROBLEM_LEADER_CHANGES];
         const bool leads = preferred == NODE_NONE ? s->priorities[id] >= 0 : id == preferred;
-        const double share = (leads ? 1 : 1e-12) / (w->sample.failures + fmax(changes, 0));
+        const double length = (leads ? 1 : 1e-12) / (w->sample.failures + fmax(changes, 0));
+        const double share = preferred != NODE_NONE && scenario_draws(s) ? 1 : length;
         add_cost(&sum, &while_leading[id], share);
         shares += share;
     }
