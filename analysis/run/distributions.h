@@ -24,7 +24,8 @@ struct distributions distributions_open(struct arena *arena, const struct run_re
 void distributions_add(struct distributions *d, const struct run_record *record);
 /* Call it once, after the last run. The next three then also work after distributions_close(). */
 void distributions_compute(struct distributions *d);
-/* Replaces the last two for stored runs: those that `place` puts into row 0. False with *failure. */
+/* Replaces the last two for stored runs: those that `place` puts into row 0. False with
+ * *failure. */
 bool distributions_read(struct distributions *d, struct database *database, table_placer *place,
                         const void *context, struct failure *failure);
 /* Prints the table of the usual metrics, and the lines of --metric; each before an empty line. */

@@ -44,7 +44,8 @@ void failed_goal_measure(struct arena *arena, const struct run_record *record,
  * *failure. */
 bool failed_goal_explain(struct arena *arena, const struct run_record *record,
                          struct failed_goal *goal, struct failure *failure);
-/* Repeats that run for the value, and if asked for the cause, except with a program. False with *failure. */
+/* Repeats that run for the value, and if asked for the cause, except with a program.
+ * False with *failure. */
 bool failed_goal_repeat(struct arena *arena, const struct scenario *scenario,
                         const struct pool_options *limits, bool explains, struct failed_goal *goal,
                         struct failure *failure);

@@ -123,8 +123,9 @@ static bool add_case(struct suite *s, struct suite_case c, enum exit_status stat
         return false;
     s->report.counts[c.outcome]++;
     const bool is_failure = c.outcome != SUITE_PASSED && (c.outcome != SUITE_SKIPPED || s->strict);
-    const bool is_shown = !s->quiet || is_failure || c.verdict.is_undecided
-                          || c.verdict.has_variant_news || caveats_exist(c.caveats);
+    const bool has_news
+        = c.verdict.is_undecided || c.verdict.has_variant_news || caveats_exist(c.caveats);
+    const bool is_shown = !s->quiet || is_failure || has_news;
     if (!s->json && !is_only_error && is_shown) {
         suite_print_case(&s->report, &s->arena, suite_stream(s));
         (void) fflush(text_out());
