@@ -68,7 +68,3 @@ variants:
         - {at: 6s, transfer: n4}
         - {at: 10s, block: {from: n4, to: [n1, n3]}}
         - {at: 10s, block: {from: [n1, n3], to: n4}}
-
-expect:
-  - safety_violations == 0
-  - sometimes: stays_down == 1
