@@ -49,7 +49,7 @@ ends_with 1 sweep "${slow[@]}" --resume --json && is choice raft.election_timeou
 ends_with 1 compare slow.db --metric downtime.total && says 'is lowest with raft.election_timeout=700ms..1s'
 ends_with 1 compare slow.db --prefer downtime.total && says 'raft.election_timeout=700ms..1s does best, but'
 ends_with 1 sweep "${four[@]}" --set 'expect=[elections == 0]' --db none.db --json && is choice ''
-ends_with 1 compare slow.db --junit slow.xml && failures_are slow.xml 3
+ends_with 1 compare slow.db --junit slow.xml && failures_are slow.xml 2
 
 # ---- Stored runs fail for the same reasons as their sweep ----
 strictly() { # FAILURES OPTION…
@@ -101,5 +101,5 @@ ends_with 0 plot early.db --kind downtime -o downtime.gp && inside downtime.gp s
 for kind in storm leadership; do
     ends_with 0 plot early.db --kind "$kind" -o "$kind.gp" && inside "$kind.gp" says 'early, at 3.'
 done
-ends_with 0 report early.db -o page.html
+ends_with 1 report early.db -o page.html
 inside page.html omits '>2ms, 3 nodes</th>.*data-label="(availability|downtime)" data-value="[0-9]'

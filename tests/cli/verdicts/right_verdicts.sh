@@ -9,7 +9,7 @@ write runs.yaml 'system: etcd' 'etcd: {election-timeout: 700}' 'cluster: {nodes:
     'faults: [{at: 8s..10s, for: 800ms, pause: leader}]' 'expect: [elections_without_crash == 0]'
 ends_with 1 run runs.yaml --all --json && is 'scenarios[0].runs' 20
 ends_with 0 run runs.yaml --all --seed 1
-ends_with 0 run runs.yaml --trace t.txt && says '--seed'
+ends_with 1 run runs.yaml --trace t.txt && says '--seed'
 ends_with 1 run runs.yaml --trace t.txt --junit r.xml --json && is runs_dropped 1 && inside r.xml says '<failure'
 ends_with 0 run runs.yaml --trace t.txt --seed 1
 ends_with 0 run runs.yaml --trace t.txt --set runs=1

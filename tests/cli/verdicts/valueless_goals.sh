@@ -14,7 +14,7 @@ ends_with 1 compare never.db
 says FAIL
 # reports DATABASE VERDICT: the report's section of expectations has this verdict.
 reports() {
-    ends_with 1 report "$1" -o report.html
+    ends_with "$([ "$2" = PASS ] && echo 0 || echo 1)" report "$1" -o report.html
     inside report.html says "<strong>$2</strong>"
 }
 reports never.db FAIL

@@ -6,4 +6,4 @@ workload: {interval: 1s}
 faults:
   - {when: n2 leads, while_leading: true, hang: it}
   - {at: 60s..70s, for: 2m, kill: n1}
-expect: [leader_changes == 1]
+expect: [leader_changes == 1, stays_down == 1]
