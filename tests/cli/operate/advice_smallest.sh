@@ -49,7 +49,7 @@ for faults in "$isolation, {every: 20s..30s, for: 10ms, pause: follower}" "$isol
 done
 # Nor does it help if the isolation recurs often, and lasts beyond the end of the run or until the next one.
 for fault in '{every: 20s, for: 1h, isolate: leader}' '{every: 5s, for: 10s, isolate: leader}'; do
-    ends_with 0 tune s.yaml --set "faults=[$fault]" --set 'expect=[leader_changes == 0]' --json
+    ends_with 1 tune s.yaml --set "faults=[$fault]" --set 'expect=[leader_changes == 0]' --json
     is ruling no_cure
 done
 # The end of the run cuts off random faults, too. The lease must outlast them, and not only the run.
@@ -91,7 +91,7 @@ holds "j ->> '\$.cures[0].cost' NOT LIKE '%split brain%'"
 # A safety problem that was not asked about adds nothing to the fix, but `review` has its change.
 ends_with 0 why quorum-count --variant 'count 2' --json
 fix_is raft.quorum=majority,raft.pre_vote=true
-ends_with 0 review quorum-count --variant 'count 2'
+ends_with 1 review quorum-count --variant 'count 2'
 matches '^Then .*workload.guard=quorum'
 
 # A fix that works around a setting names it, and the trial that fails if it is only undone.

@@ -159,7 +159,7 @@ refuses 'no line is about elections' logs nothing.log
 advises_nothing() {
     ends_with 0 logs "${@:3}" -o night.yaml
     says 'does not reproduce the incident'
-    ends_with 0 tune night.yaml --json
+    ends_with "$([ "$1" = cannot_tell ] && echo 1 || echo 0)" tune night.yaml --json
     is ruling "$1"
     holds "j ->> 'answer' LIKE '%$2%' AND json_array_length(j, '\$.cures') = 0 AND json_array_length(j, '\$.candidates') = 1"
 }
@@ -196,7 +196,7 @@ advises_nothing cannot_tell 'This scenario does not reproduce your logs: they en
 
 ends_with 0 logs "$excerpts/k3s-slow-fdatasync.log" --time-zone +01:00 -o k3s.yaml
 says 'It assumes an outage of the API server'
-ends_with 0 tune k3s.yaml
+ends_with 1 tune k3s.yaml
 says 'recommends no value' 'raise the timeouts'
 
 # If only the counts differ, it advises with a caveat.

@@ -165,7 +165,7 @@ quotes '-sdown master' 1 missed.log # it is not merged with `+sdown`
 
 # ---- No value from an unknown setting, and no "keep" without evidence -----------------------------------
 recommends_nothing() {
-    ends_with 0 tune "$1" --json
+    ends_with 1 tune "$1" --json
     is ruling cannot_tell
     is cures '[]'
     says "${@:2}"
@@ -242,7 +242,7 @@ inside ended.yaml omits unexplained
 # `import` raises no timeout that it only assumes. A default in a given file is known.
 stalls=(--set 'faults=[{every: 20s, for: 2500ms, pause: leader}]' --json)
 ends_with 0 import --system etcd --nodes 3 --quiet -o assumed.yaml
-ends_with 0 tune assumed.yaml "${stalls[@]}"
+ends_with 1 tune assumed.yaml "${stalls[@]}"
 is ruling cannot_tell
 says 'only assumed' 'raise the timeouts' 'conclave import'
 ends_with 0 import defaults.yml --quiet -o known.yaml

@@ -61,7 +61,7 @@ fits other_changes "$incidents"/etcd-returning-follower-?.log --config etcd.yml
 for name in zookeeper-initlimit sentinel-not-elected patroni-lagging-replica sentinel-hostname; do
     fits lacks_refusal "$incidents/$name.log"
     [ $name = sentinel-hostname ] && continue # its logs measure no outage
-    ends_with 0 tune s.yaml --json
+    ends_with 1 tune s.yaml --json
     is ruling cannot_tell
 done
 page refused.html "$incidents/sentinel-not-elected.log"

@@ -29,11 +29,12 @@ inside my_greeter.yaml matches 'leads: .*I am the leader' 'steps_down: .*I have 
 row 'crash leader' ok && is 'checkup[7].test' 'slow start' && lacks_only_search
 holds "j ->> '\$.checkup[2].longest_outage_ns' > 5e8" # the others wait for an isolated leader, too
 refuses 'has other lines than --leads' fuzz --node './greeter {1..3}' --leads 'the leader' # a part of the learned line
-fuzzes 0 './greeter {1..3}' --leads 'a new leader' --json
+fuzzes 1 './greeter {1..3}' --leads 'a new leader' --json
 no_row_is_ok && is 'checkup[1].longest_outage_ns' ''
-ends_with 0 fuzz --program my_greeter.yaml --junit open.xml "${slow[@]}"
+ends_with 1 fuzz --program my_greeter.yaml --junit open.xml "${slow[@]}"
 last_line '^Not checked: .*`crash leader`' && omits 'No bug found'
-[ "$(grep -c '<skipped' open.xml)" = 9 ] || fail 'JUnit passes an inconclusive test'
+[ "$(grep -c '<skipped' open.xml)" = 8 ] || fail 'JUnit passes an inconclusive test'
+inside open.xml says '<failure'
 fuzzes 0 './greeter {1..3} speaks-german' --leads 'ordne mich unter' --steps-down x --json && no_row_is_ok
 fuzzes 2 './greeter {1..3} elects-always' && omits 'No node wins'
 fuzzes 2 './greeter {1..3} exits-as-successor' --leads 'am the leader' --steps-down 'new leader' --json
