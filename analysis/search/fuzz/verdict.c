@@ -30,8 +30,8 @@ const char *verdict_why_untested(const struct fuzz_result *r)
 {
     const struct search *s = &r->search;
     const struct coverage_of_runs *c = &s->done;
-    if (s->shard > 0 && s->runs > 0 && c->runs == 0)
-        return NULL; /* the other shards have all runs */
+    if (s->shard > 0 && c->runs == 0)
+        return NULL; /* the other shards have the check-up and all runs */
     if (c->runs > 0 && c->led == 0)
         return "the search tested nothing: no run had a leader";
     if (c->runs > 0 && c->unfinished == c->runs)

@@ -35,7 +35,7 @@ ends_with 1 fuzz --program my_greeter.yaml --junit open.xml "${slow[@]}"
 last_line '^Not checked: .*`crash leader`' && omits 'No bug found'
 [ "$(grep -c '<skipped' open.xml)" = 8 ] || fail 'JUnit passes an inconclusive test'
 inside open.xml says '<failure'
-fuzzes 0 './greeter {1..3} speaks-german' --leads 'ordne mich unter' --steps-down x --json && no_row_is_ok
+fuzzes 1 './greeter {1..3} speaks-german' --leads 'ordne mich unter' --steps-down x --json && no_row_is_ok
 fuzzes 2 './greeter {1..3} elects-always' && omits 'No node wins'
 fuzzes 2 './greeter {1..3} exits-as-successor' --leads 'am the leader' --steps-down 'new leader' --json
 holds "j ->> '\$.not_checked' LIKE '%restart each%'"
