@@ -19,6 +19,13 @@ if installed gnuplot; then ends_with 1 report s.db -o page.html; fi
 all_give 1 --set 'expect=[uptime > 1%]'
 for goal in 'stays_down == 1' 'uptime < 50%' 'downtime.max > 2s'; do all_give 0 --set "expect=[$goal]"; done
 
+# ---- A limit on the recovery is not tested unless a fault heals ----
+scenario "${raft[@]}" 'faults: [{at: 1s, crash: leader}]' 'expect: [recovery_time < 1s]'
+all_give 1
+all_give 0 --set faults.0.for=1s
+all_give 0 --set 'faults=[{at: 1s, for: 1s, crash: follower}]'
+all_give 0 --set 'faults=[]' --set 'expect=[downtime.max < 1s]'
+
 # ---- One variant is enough for a `sometimes`, and for a fault that an algorithm ignores ----
 scenario "${raft[@]}" 'faults: [{at: 2s, transfer: follower}]' 'expect: [sometimes: term_growth > 0, messages > 0]' \
     'variants: [{name: raft, set: {algorithm: raft}}, {name: bully, set: {algorithm: bully}}]'
