@@ -47,7 +47,7 @@
     X(run, "--run", VALUE_NUMBER, FILE_NONE, "ID", "use this run of the database")                 \
     X(format, "--format", VALUE_TEXT, FILE_NONE, "FORMAT", "output format")                        \
     X(prefer, "--prefer", VALUE_TEXT, FILE_NONE, "METRIC",                                         \
-      "choose the variant by this metric first; see `conclave describe verdict`")                  \
+      "choose the variant by this metric; see `conclave describe verdict`")                        \
     X(require, "--require", VALUE_LIST, FILE_NONE, "EXPRESSION",                                   \
       "keep only settings for which this holds in every run; repeatable")                          \
     X(twin, "--twin", VALUE_LIST, FILE_NONE, "KEY=VALUE",                                          \

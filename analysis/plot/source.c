@@ -9,7 +9,7 @@ bool plot_source_read(struct database *database, const struct run_groups *groups
     *source = (struct plot_source){.whole = NULL};
     bool good = runs_load(database, groups, one_run, runs, failure);
     if (good && !one_run && runs->count > 0)
-        good = contenders_read(database, groups, NULL, &source->contenders, failure)
+        good = contenders_read(database, groups, &source->contenders, failure)
                && runs_find_writers(database, &source->contenders, runs, failure)
                && fairness_read(database, runs, failure);
     return good && (database_is_observed(database) || runs_find_untested(database, runs, failure));

@@ -6,6 +6,11 @@
 #include <string.h>
 
 #define UNDECIDED "whether no goal failed, but an objective has too few runs or is not tested"
+#define CHOICE "name of the variant to choose; or null"
+#define NO_CHOICE                                                                                  \
+    "why `choice` is null: unsafe, goals, stays_down, short_timeout, undisturbed, tie, untested, " \
+    "conditions or incomparable; else null"
+#define STAR "whether it is the choice, or the best of those that pass under its conditions"
 #define FAILURE_BOUND "95 % upper bound of the share of runs that fail an expectation; or null"
 
 #define FAILED_GOAL_KEYS(prefix)                                                                   \
@@ -157,8 +162,9 @@ static const struct json_key {
     {NULL, "passed", "whether all expectations passed"},
     {NULL, "undecided", UNDECIDED},
     {NULL, "verdict", "which variant to choose, as a sentence: see `conclave describe verdict`"},
-    {NULL, "choice",
-     "name of the variant that wins; null for a tie or a trade-off, or if conditions differ"},
+    {NULL, "choice", CHOICE},
+    {NULL, "no_choice", NO_CHOICE},
+    {NULL, "metric", "name of the metric that decides"},
     PROBLEM_KEYS,
     {NULL, "harms[].variant", "name of the variant that has this problem"},
     {NULL, "expectations[].text", "the expectation, over all variants"},
@@ -169,6 +175,7 @@ static const struct json_key {
     {NULL, "expectations[].undecided_runs", "runs in which it was undecided"},
     {NULL, "expectations[].unmeasured_runs", "runs that passed without a value"},
     {NULL, "variants[].variant", "name of the variant"},
+    {NULL, "variants[].star", STAR},
     {NULL, "variants[].runs", "runs of the variant"},
     {NULL, "variants[].broken_runs", "runs with a violation"},
     {NULL, "variants[].first_broken_seed", "the first of these seeds, or null"},
@@ -195,7 +202,10 @@ static const struct json_key {
 
     {"compare", "[].metric", "name of the metric"},
     {NULL, "[].estimate_is", "what `estimate` is: mean, or a quantile"},
+    {NULL, "[].choice", "only of the first metric, which decides: " CHOICE},
+    {NULL, "[].no_choice", "only of the first metric: " NO_CHOICE},
     {NULL, "[].variants[].variant", "name of the variant"},
+    {NULL, "[].variants[].star", "only of the first metric: " STAR},
     OBJECTIVE_KEYS("[].variants[]."),
     EXCUSED_KEYS("[].variants[]."),
     {NULL, "[].variants[].runs", "number of runs"},

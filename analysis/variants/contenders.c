@@ -15,9 +15,7 @@
 #include "analysis/variants/gaps.h"
 #include "analysis/variants/short_names.h"
 #include "scenarios/language/language.h"
-#include "scenarios/language/systems/translation.h"
 #include "scenarios/language/text/ascii.h"
-#include "scenarios/language/text/yaml.h"
 
 enum {
     ROWS_RUN = READING_COUNT,
@@ -26,13 +24,13 @@ enum {
     ROWS_TRIGGERS,
     ROWS_PROBLEMS,
     ROWS_OUTAGES,
+    ROWS_SHARED_TERMS,
     ROWS_COUNT
 };
 
 /* What the scenario of a group says, if this program can read it. */
 struct group_facts {
     bool guarded;   /* it names no guard, and gets the quorum by nature */
-    bool priced;    /* it sets leader_change_cost, and not through its system */
     unsigned place; /* of its variant in the file, from 1; 0: it has none */
     unsigned places; /* the number of variants in that file */
     struct binding_expectations binding;
@@ -71,8 +69,6 @@ static void note_setup(struct gathering *g, uint32_t group, struct fingerprint *
 
 static void note_facts(const struct scenario *s, struct group_facts *facts)
 {
-    const struct yaml *key, *price = yaml_find(scenario_tree(s), "leader_change_cost", &key);
-    facts->priced = price != NULL && !is_system_default(scenario_translation(s), key);
     const bool has_plain_workload = s->workload.interval > 0 && *s->system == '\0';
     facts->guarded = !s->workload.guard_written && !has_plain_workload
                      && scenario_natural_guard(s) == GUARD_QUORUM;
@@ -95,13 +91,6 @@ static unsigned place_in_file(const struct document *document, const char *varia
         }
     }
     return place;
-}
-
-bool contenders_comes_before(const struct contenders *c, uint32_t group, uint32_t other)
-{
-    const unsigned own = c->facts[group].place, others = c->facts[other].place;
-    const bool file_decides = own != 0 && others != 0 && own != others;
-    return file_decides ? own < others : group < other;
 }
 
 const char *contenders_doubt(const struct contenders *c, uint32_t group)
@@ -203,7 +192,6 @@ static bool begin_contender(struct gathering *g, const struct grouped_run *first
         c->traits.tolerates = TOLERATES_UNKNOWN;
         c->traits.election_timeout = c->traits.failure_timeout = c->traits.least_timeout = 0;
         c->traits.knows_guard = false;
-        c->traits.broken_bound = NULL;
         if (first->seed != g->groups->runs[0].seed) /* its draw does not compare with the first */
             c->fingerprint.conditions = g->into->all[0].fingerprint.conditions;
         facts->guarded = false;
@@ -232,21 +220,13 @@ bool contenders_is_binding(const struct contenders *c, uint32_t group, const cha
 
 static bool count_failed(struct gathering *g, const struct grouped_run *run, struct readings *r)
 {
-    struct failed_expectation *failed = &g->into->failed[run->group];
     const struct database_row *row;
-    bool fails_first = false;
     while ((row = run_rows_next(&g->rows[ROWS_FAILED], run->id)) != NULL) {
         const char *text = row_text(row, RUN_ROWS_TEXT);
         if (text == NULL)
             return failure_set(g->failure, "the database has an expectation without a text");
-        if (!contenders_is_binding(g->into, run->group, text))
-            continue;
-        if (failed->text == NULL)
-            failed->text = arena_text(&g->into->arena, text, strlen(text));
-        fails_first = fails_first || strcmp(failed->text, text) == 0;
-        r->failed_expectations++;
+        r->failed_expectations += contenders_is_binding(g->into, run->group, text);
     }
-    failed->runs += fails_first;
     return true;
 }
 
@@ -273,6 +253,18 @@ static bool find_problems(struct gathering *g, const struct grouped_run *run,
         *problems = earlier_problems(r, &outages, traits);
     }
     problems->of_writes = traits->writes || !isnan(r->of[READING_CLIENTS]);
+    return true;
+}
+
+/* Few runs have split brain, so the rows are read only on demand. False with a failure. */
+static bool find_shared_term(struct gathering *g, const struct grouped_run *run)
+{
+    struct run_rows *rows = &g->rows[ROWS_SHARED_TERMS];
+    if (rows->cursor == NULL && !open_rows(g, ROWS_SHARED_TERMS, RUN_ROWS_SHARED_TERMS, NULL))
+        return false;
+    struct contender *c = &g->into->all[run->group];
+    const struct database_row *row = run_rows_next(rows, run->id);
+    c->shares_terms |= row != NULL && row_real(row, RUN_ROWS_VALUE) > c->traits.handover;
     return true;
 }
 
@@ -342,6 +334,8 @@ static bool add_run(struct gathering *g, const struct grouped_run *run)
     struct problems problems;
     if (!find_problems(g, run, &r, end, &problems))
         return false;
+    if (problems_have_overlap(&problems) && !find_shared_term(g, run))
+        return false;
     problems_add(&c->problems, &problems);
     struct problem_sums sums = stored_sums_next(&g->sums, run->id, run->seed);
     if (sums.runs > 0 && !problems_have(&problems, PROBLEM_SPLIT_BRAIN))
@@ -383,57 +377,31 @@ static bool read_runs(struct gathering *g)
     return stored_untested_close(&g->untested, g->failure) && good;
 }
 
-static bool read_preferred(struct gathering *g)
-{
-    struct table *table = &g->into->preferred_table;
-    const bool read = table_read(g->database, g->into->preferred, g->groups, table, g->failure);
-    for (size_t i = 0; read && i < table->count; i++) {
-        const struct table_row *row = &table->rows[i];
-        struct contender *c = &g->into->all[i];
-        c->preferred.measurement = row->measurement;
-        c->preferred.value = table->metric->less_is_better ? row->estimate : -row->estimate;
-        c->preferred.is_missing = row->count == 0;
-        c->preferred.is_unknown = row->runs == 0;
-        c->preferred.at_least = row->at_least;
-    }
-    return read;
-}
-
 int scores_by_seed(const void *a, const void *b)
 {
     const struct scores *x = a, *y = b;
     return (x->seed > y->seed) - (x->seed < y->seed);
 }
 
-bool contenders_read(struct database *database, const struct run_groups *groups, const char *prefer,
+bool contenders_read(struct database *database, const struct run_groups *groups,
                      struct contenders *into, struct failure *failure)
 {
-    *into
-        = (struct contenders){.wording = groups->wording, .have_heading = *groups->shared != '\0'};
-    uint32_t metric = 0;
-    if (prefer != NULL && !metric_named(prefer, strlen(prefer), &metric, failure))
-        return false;
+    *into = (struct contenders){.wording = groups->wording};
     struct gathering g = {.database = database, .groups = groups, .into = into, .failure = failure};
     const size_t room = (size_t) groups->count + 1;
     into->differ_in_algorithm = groups_differ_in_algorithm(groups);
-    into->preferred = prefer == NULL ? NULL : &metric_infos[metric];
     into->all = arena_array(&into->arena, room, sizeof *into->all);
-    into->failed = arena_array(&into->arena, room, sizeof *into->failed);
     into->facts = arena_array(&into->arena, room, sizeof *into->facts);
     into->run_gaps = arena_array(&into->arena, groups->run_count + 1, sizeof *into->run_gaps);
     into->count = groups->count;
     into->are_lone_failures = true;
-    const bool good = table_z_read(database, &into->z, failure) && read_runs(&g)
-                      && (prefer == NULL || read_preferred(&g));
+    const bool good = table_z_read(database, &into->z, failure) && read_runs(&g);
     for (size_t i = 0; good && i < into->count; i++)
         if (into->all[i].runs != NULL)
             qsort(into->all[i].runs, into->all[i].run_count, sizeof(struct scores), scores_by_seed);
     for (size_t i = 0; good && i < into->count; i++)
         gaps_excuse_earlier(&into->all[i].untested, &into->all[i].problems,
                             into->z == Z_SEQUENTIAL);
-    into->has_own_price = good;
-    for (size_t i = 0; good && i < into->count; i++)
-        into->has_own_price &= into->facts[i].priced;
     if (into->doubt != NULL) /* the unknown scenarios may have the same handicaps */
         into->handicaps.count = 0;
     note_tested_faults(&g);
@@ -453,7 +421,6 @@ bool contenders_differ_in_duration(const struct contenders *c)
 
 void contenders_free(struct contenders *c)
 {
-    table_free(&c->preferred_table);
     arena_free(&c->handicaps.arena);
     arena_free(&c->arena);
     *c = (struct contenders){0};

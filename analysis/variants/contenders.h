@@ -8,12 +8,6 @@
 #include "analysis/variants/table.h"
 #include "scenarios/language/language.h"
 
-/* The first expectation that a variant failed. */
-struct failed_expectation {
-    char *text; /* or NULL */
-    size_t runs;
-};
-
 /* What one run left untested. */
 struct run_gaps {
     bool skips; /* see untested_skips() */
@@ -25,20 +19,15 @@ struct run_gaps run_gaps_of(const struct untested *one);
 struct group_facts;
 
 struct contenders {
-    struct contender *all;             /* one for each group; they borrow its name */
-    struct failed_expectation *failed; /* one for each group */
+    struct contender *all; /* one for each group; they borrow its name */
     size_t count;
-    const struct metric_info *preferred; /* or NULL */
-    struct table preferred_table;
     double z;         /* of all intervals */
     uint64_t limited; /* runs that a limit of events or memory ended */
     struct wording wording;
     struct handicaps handicaps;    /* none if all groups have the same algorithm */
     bool had_crash, had_partition; /* such a fault took effect in some run */
     bool differ_in_algorithm;
-    bool have_heading;         /* their short names leave out a key or a setting */
     bool are_lone_failures;    /* all groups come from --each-fault */
-    bool has_own_price;        /* every scenario sets leader_change_cost */
     struct group_facts *facts; /* one for each group */
     struct untested untested;  /* of all runs */
     struct run_gaps *run_gaps; /* one for each run of the groups, in their order */
@@ -47,9 +36,8 @@ struct contenders {
     struct arena arena;
 };
 
-/* `prefer` is the name of a metric, or NULL. False with *failure. Call contenders_free() in any
- * case. */
-bool contenders_read(struct database *database, const struct run_groups *groups, const char *prefer,
+/* False with *failure. Call contenders_free() in any case. */
+bool contenders_read(struct database *database, const struct run_groups *groups,
                      struct contenders *contenders, struct failure *failure);
 void contenders_free(struct contenders *contenders);
 
@@ -66,9 +54,6 @@ bool contenders_lack_variants(const struct contenders *c);
 /* Whether each run of the group must meet an expectation with this text. */
 bool contenders_is_binding(const struct contenders *contenders, uint32_t group,
                            const char *expectation);
-
-/* The order of the scenario's file. That of the groups can differ, after `sweep --replace`. */
-bool contenders_comes_before(const struct contenders *contenders, uint32_t group, uint32_t other);
 
 /* The order of a contender's runs, for qsort() and bsearch(). */
 int scores_by_seed(const void *a, const void *b);

@@ -5,9 +5,6 @@
 
 #include "algorithms/lock/lock.h"
 #include "analysis/variants/study.h"
-#include "scenarios/language/advice/advice.h"
-#include "scenarios/language/read/assumed.h"
-#include "scenarios/language/read/describe.h"
 #include "scenarios/language/read/failure_timeout.h"
 #include "scenarios/language/text/yaml.h"
 #include "sim/cluster/needs.h"
@@ -98,36 +95,6 @@ uint64_t evidence_mix(uint64_t hash, const char *text)
     return mix(hash, 0);
 }
 
-static uint64_t mix_tree(uint64_t hash, const struct yaml *value)
-{
-    if (value == NULL || value->kind == YAML_SCALAR)
-        return evidence_mix(hash, value == NULL ? "" : value->text);
-    for (uint32_t i = 0; i < value->count; i++)
-        hash = mix_tree(mix_tree(hash, value->entries[i].key), value->entries[i].value);
-    return mix(hash, value->count);
-}
-
-/* Counts can be timeouts, too: ticks, or missed heartbeats. The counts that are not show in what a
- * leader needs, and in the number of services. */
-static uint64_t design_of(const struct scenario *s)
-{
-    static const char *const surroundings[]
-        = {"cluster", "network", "clock", "disk", "workload", "faults", "chaos"};
-    uint64_t hash = evidence_mix(EVIDENCE_HASH_START, s->algorithm->name);
-    for (size_t i = 0; i < sizeof surroundings / sizeof *surroundings; i++)
-        hash = mix_tree(hash, yaml_find(scenario_tree(s), surroundings[i], NULL));
-    for (uint32_t i = 0; i < s->algorithm->option_count; i++) {
-        const struct field *option = &s->algorithm->options[i];
-        char text[64];
-        if (option->type == FIELD_DURATION || option->type == FIELD_RANGE
-            || option->type == FIELD_COUNT)
-            continue;
-        field_write(text, sizeof text, option, s->config, s);
-        hash = evidence_mix(hash, text);
-    }
-    return mix(mix(hash, s->services), tolerated_failures(s)) | 1;
-}
-
 static bool has_fault_that(uint32_t effect, const struct scenario *s)
 {
     for (uint32_t i = 0; i < s->fault_count; i++)
@@ -164,31 +131,9 @@ static sim_ns applied_failure_timeout(const struct scenario *s)
     return failure_timeout_applies(scenario_tree(s), s->algorithm) ? s->failure_timeout : 0;
 }
 
-static bool takes_failure_timeout(const struct scenario *s)
-{
-    return *s->system == '\0' && failure_timeout_can_apply(scenario_tree(s), s->algorithm);
-}
-
-static bool keeps_own_times(const struct scenario *s)
-{
-    return scenario_provenance(s)->dropped_timeout != NULL
-           || applied_failure_timeout(s) != s->failure_timeout;
-}
-
 static uint64_t model_of(const struct scenario *s)
 {
     return evidence_mix(EVIDENCE_HASH_START, *s->system != '\0' ? s->system : s->algorithm->name);
-}
-
-bool is_only_faster(const struct contender *a, const struct contender *b)
-{
-    return a->traits.design != 0 && a->traits.design == b->traits.design
-           && a->traits.election_timeout < b->traits.election_timeout;
-}
-
-bool traits_miss_equal_timeouts(const struct traits *a, const struct traits *b)
-{
-    return a->model != b->model && (a->keeps_own_times || b->keeps_own_times);
 }
 
 struct traits traits_of(const struct scenario *s)
@@ -205,9 +150,6 @@ struct traits traits_of(const struct scenario *s)
                            .election_timeout = seconds(election_timeout),
                            .failure_timeout = seconds(applied_failure_timeout(s)),
                            .least_timeout = seconds(implied > 0 ? implied : election_timeout),
-                           .knows_least_timeout = implied > 0,
-                           .takes_failure_timeout = takes_failure_timeout(s),
-                           .broken_bound = advice_broken_bound(s).option,
                            .silences = silences(s, election_timeout),
                            .handover = seconds(times_handover(s)),
                            .interval = seconds(s->workload.interval),
@@ -216,13 +158,11 @@ struct traits traits_of(const struct scenario *s)
                            .guard = s->workload.guard,
                            .knows_guard = true,
                            .fenced = fenced,
-                           .can_fence = s->workload.guard == GUARD_NONE,
+                           .has_hiccups = s->hiccup_count > 0,
                            .change_cost = seconds(s->leader_change_cost),
                            .store_away = store_away(s),
                            .warm_up = seconds(distribution_upper(&s->workload.warm_up)),
-                           .design = design_of(s),
                            .model = model_of(s),
-                           .keeps_own_times = keeps_own_times(s),
                            .has_convergence = convergence_applies(s),
                            .suits_election = study_suits_election(s),
                            .writes = writes,
@@ -301,8 +241,6 @@ struct scores scores_from(const struct readings *r, const struct problems *probl
             [SCORE_LOST_WRITES] = t->interval > 0 ? round(lost->seconds / t->interval) : counted,
             [SCORE_OUTAGES] = time_down(r, problems, t),
             [SCORE_CHANGES] = changes,
-            [SCORE_UNMOVED] = isnan(r->of[READING_MOVES]) ? 0 : changes - r->of[READING_MOVES],
-            [SCORE_MESSAGES] = reading(r, READING_MESSAGES),
             [SCORE_OVERLAP]
             = fmax(reading(r, READING_SPLIT_BRAIN), problems->of[PROBLEM_SPLIT_BRAIN].seconds),
             [SCORE_FALSE_FAILOVERS]
@@ -345,12 +283,6 @@ double contender_mean(const struct contender *c, enum score score)
     for (size_t i = 0; i < c->run_count; i++)
         sum += c->runs[i].of[score];
     return sum / (double) c->run_count;
-}
-
-double contender_lost_time(const struct contender *c)
-{
-    return contender_mean(c, SCORE_OUTAGES)
-           + c->traits.change_cost * contender_mean(c, SCORE_CHANGES);
 }
 
 size_t contender_runs_with(const struct contender *c, enum score score)

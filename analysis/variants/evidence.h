@@ -1,4 +1,4 @@
-/* What the judgement knows about one of the settings that it compares: a few values of each run,
+/* What a comparison knows about one of the settings that it compares: a few values of each run,
  * and a few facts of the scenario. */
 #ifndef CONCLAVE_VARIANTS_EVIDENCE_H
 #define CONCLAVE_VARIANTS_EVIDENCE_H
@@ -21,12 +21,9 @@ enum score {
     SCORE_LATE_WRITES,   /* `stale_writes`, if the run has PROBLEM_SPLIT_BRAIN */
     SCORE_STALE_WRITES,
     SCORE_LOST_WRITES,
-    SCORE_OUTAGES,   /* time without a leader or writes; with a resource, only without writes */
-    SCORE_CHANGES,   /* won elections after the start; each costs the price */
-    SCORE_MESSAGES,  /* per second */
-    SCORE_PREFERRED, /* for the judgement: the metric of --prefer; no run has this score */
-    SCORE_UNMOVED,   /* SCORE_CHANGES less leader_changes: the same node can win again */
-    SCORE_OVERLAP,   /* SCORE_SPLIT_BRAIN with the brief overlaps */
+    SCORE_OUTAGES, /* time without a leader or writes; with a resource, only without writes */
+    SCORE_CHANGES, /* won elections after the start; each costs the price */
+    SCORE_OVERLAP, /* SCORE_SPLIT_BRAIN with the brief overlaps */
     SCORE_DOUBLE_GRANTS,
     SCORE_FALSE_FAILOVERS, /* 1 if an election was spurious, or a hiccup caused it */
     SCORE_FLAPPING,
@@ -35,7 +32,6 @@ enum score {
     SCORE_ENDED_EARLY,
     SCORE_TURNS_UNSAFE, /* 1 if safety is lost in the tail; only of stored runs */
     SCORE_WHOLE_OUTAGE, /* the longest outage, with the open one simulated to its end */
-    SCORE_TIME_DOWN, /* for the judgement: SCORE_OUTAGES without a price; no run has this score */
     SCORE_COUNT
 };
 
@@ -60,27 +56,22 @@ struct traits {
     double change_cost; /* leader_change_cost */
     double store_away;  /* the longest fault that takes the whole store away, and then ends */
     double warm_up;     /* the longest that a new leader is expected to need */
-    const char *broken_bound; /* the option of advice_broken_bound(); or NULL */
-    uint64_t design;     /* equal for settings that differ at most in their timeouts; 0: unknown */
     uint64_t model;      /* equal for the same system, or else the same algorithm; 0: unknown */
     uint32_t guard;      /* enum operation_guard */
     bool knows_guard;    /* the scenario is known, and has this guard with every seed */
     bool writes;         /* there is a workload */
     bool writes_outside; /* see workload_writes_outside() */
     bool pauses;         /* a fault pauses processes */
+    bool has_hiccups;
     bool asynchronous;   /* the leader alone acknowledges them */
     bool needs_nobody;   /* a node can lead without any other */
     bool fenced;         /* its guard is fencing */
-    bool can_fence;      /* it has no guard, and fencing would stop a replaced leader */
     bool replicates;     /* the algorithm has a log, so that lost writes can be counted */
     /* The workload has no guard only because the scenario names none: the algorithm has one. */
     bool skips_quorum;     /* see problems_skip_quorum() */
     bool voids_invariants; /* a fault erases a disk, and the algorithm assumes durable storage */
     bool silences;        /* a fault cuts links in other words: by total loss, or by a huge delay */
     bool ends_with_steps; /* so each run has its own length */
-    bool keeps_own_times; /* the scenario has a `failure_timeout`, which is not its timeout */
-    bool takes_failure_timeout; /* that key would set its times */
-    bool knows_least_timeout;   /* else `least_timeout` is only `election_timeout` */
     bool has_convergence;       /* see convergence_applies() */
     bool suits_election;        /* see study_suits_election() */
 };
@@ -100,13 +91,7 @@ struct contender {
     struct traits traits;
     struct scores *runs; /* at least one, by ascending seed */
     size_t run_count;
-    struct {                            /* the metric of --prefer */
-        struct measurement measurement; /* borrowed */
-        double value;                   /* negated if more is better */
-        bool at_least;                  /* it is only a lower bound */
-        bool is_missing;                /* no run has a value */
-        bool is_unknown;                /* because their version did not store it */
-    } preferred;
+    bool shares_terms; /* two leaders of one term overlapped, and not only in a handover */
     bool was_isolated, was_paused; /* its leader was, and an election followed */
     struct problems problems; /* of all runs */
     struct problem_sums sums; /* the same */
@@ -128,12 +113,11 @@ struct contender {
     X(STALE_WRITES, "stale_writes")                                                                \
     X(STALE_LOCK_WRITES, "stale_lock_writes")                                                      \
     X(LOST_WRITES, "lost_writes")                                                                  \
-    X(MOVES, "leader_changes")                                                                     \
     X(SPURIOUS, "spurious_elections")                                                              \
     X(HICCUP_ELECTIONS, "hiccup_elections")                                                        \
     X(FLAPPING, "flapping")                                                                        \
     X(DOUBLE_GRANTS, "double_grants")                                                              \
-    X(LOST_TIME, "lost_time") X(ELECTIONS, "elections") X(MESSAGES, "messages_per_second")
+    X(LOST_TIME, "lost_time") X(ELECTIONS, "elections")
 #define READING_ENUM(name, metric) READING_##name,
 enum reading_id { READINGS(READING_ENUM) READING_COUNT };
 #undef READING_ENUM
@@ -155,17 +139,11 @@ struct scores scores_from(const struct readings *readings, const struct problems
                           const struct traits *traits);
 
 struct traits traits_of(const struct scenario *scenario);
-/* Whether `a` differs from `b` only by shorter timeouts. */
-bool is_only_faster(const struct contender *a, const struct contender *b);
-/* Whether `failure_timeout` was to give two algorithms or systems equal timeouts, and did not. */
-bool traits_miss_equal_timeouts(const struct traits *a, const struct traits *b);
 /* The scores of a finished run of a scenario with these traits. */
 struct scores scores_of(const struct run_record *record, const struct traits *traits);
 
 /* The mean over the runs. */
 double contender_mean(const struct contender *c, enum score score);
-/* The mean of the outages and of the price for the leader changes. */
-double contender_lost_time(const struct contender *c);
 /* The number of runs in which the score is above 0. */
 size_t contender_runs_with(const struct contender *c, enum score score);
 

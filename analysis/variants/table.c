@@ -359,18 +359,6 @@ struct measurement_change table_change(const struct table *t, size_t a, size_t b
     return change_of(&t->rows[a].measurement, &t->rows[b].measurement, SAME_SHARE, t->z);
 }
 
-bool table_row_is_better(const struct table *t, size_t a, size_t b)
-{
-    const struct table_row *x = &t->rows[a], *y = &t->rows[b];
-    if (x->count == 0 || y->count == 0 || table_change(t, b, a).ruling != RULING_FAIL)
-        return false;
-    if (!t->metric->less_is_better)
-        return x->estimate > y->estimate && !y->at_least;
-    const bool is_replaced = t->interval == INTERVAL_STANDARD && isfinite(x->high);
-    const double high = is_replaced ? x->measurement.estimate.high : x->high;
-    return x->estimate < y->estimate && (!x->at_least || high < y->estimate);
-}
-
 const struct table_row *table_find(const struct table *t, const char *variant)
 {
     for (size_t i = 0; variant != NULL && i < t->count; i++)

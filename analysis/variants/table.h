@@ -147,8 +147,6 @@ void table_leave_open(struct table_row *row);
 bool values_alike(double a, double b);
 /* The change from row `b` to row `a`, with that tolerance. */
 struct measurement_change table_change(const struct table *table, size_t a, size_t b);
-/* Whether both rows have values, and `a` is significantly better. A lower bound never is. */
-bool table_row_is_better(const struct table *table, size_t a, size_t b);
 
 /* The row of a variant, or NULL. */
 const struct table_row *table_find(const struct table *table, const char *variant);

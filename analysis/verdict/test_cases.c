@@ -136,7 +136,7 @@ bool test_cases_read(struct database *database, const struct run_groups *groups,
     struct contenders all;
     struct checks checks;
     struct problem_sums *sums = arena_array(tests->arena, groups->count, sizeof *sums);
-    const bool good = contenders_read(database, groups, NULL, &all, failure)
+    const bool good = contenders_read(database, groups, &all, failure)
                       && checks_read(database, groups, &all, rules, tests->arena, &checks, failure);
     for (uint32_t i = 0; good && i < groups->count; i++)
         sums[i] = all.all[i].sums;

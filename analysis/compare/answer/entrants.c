@@ -125,24 +125,26 @@ static struct entrant entrant_of(const struct verdict *v, const struct contender
     const struct traits *t = &c->traits;
     const bool has_failovers = v->study.kind != STUDY_OF_ELECTION;
     const double timeout = t->failure_timeout > 0 ? t->failure_timeout : t->least_timeout;
-    return (struct entrant){
-        .timeout = has_failovers ? timeout : 0,
-        .longest_timeout = t->election_timeout,
-        .missed = has_failovers ? missed_share(c, &v->facts[group]) : 0,
-        .is_unsafe = marks_have_sign(v, group, SIGN_UNSAFE),
-        .misses_goal = marks_runs(v, group, FAILURE_MISSED_GOAL) > 0
-                       || marks_runs(v, group, FAILURE_OPEN_GOAL) > 0,
-        .stays_down = problems_have(&c->problems, PROBLEM_STAYS_DOWN) || c->sums.never_led > 0
-                      || v->facts[group].defect == DEFECT_NO_LEADER,
-        .has_storms = c->sums.storms.runs > 0,
-        .flaps = v->facts[group].flapping_runs > 0,
-        .has_false_failovers = v->facts[group].false_failover_runs > 0,
-        .limits_elections = limits_elections(&v->checks, group),
-        .needs_guard = has_failovers && (!t->knows_guard || t->guard == GUARD_NONE),
-        .was_isolated = c->was_isolated,
-        .was_paused = c->was_paused,
-        .loses_writes = marks_runs(v, group, FAILURE_LOST_WRITES) > 0,
-        .counts_lost_writes = v->facts[group].counts_lost_writes};
+    const bool misses_goal = marks_runs(v, group, FAILURE_MISSED_GOAL) > 0
+                             || marks_runs(v, group, FAILURE_OPEN_GOAL) > 0;
+    const bool never_led = c->sums.never_led > 0 || v->facts[group].defect == DEFECT_NO_LEADER;
+    const bool needs_guard = has_failovers && (!t->knows_guard || t->guard == GUARD_NONE);
+    return (struct entrant){.timeout = has_failovers ? timeout : 0,
+                            .longest_timeout = t->election_timeout,
+                            .missed = has_failovers ? missed_share(c, &v->facts[group]) : 0,
+                            .is_unsafe = marks_have_sign(v, group, SIGN_UNSAFE),
+                            .misses_goal = misses_goal,
+                            .stays_down
+                            = never_led || problems_have(&c->problems, PROBLEM_STAYS_DOWN),
+                            .has_storms = c->sums.storms.runs > 0,
+                            .flaps = v->facts[group].flapping_runs > 0,
+                            .has_false_failovers = v->facts[group].false_failover_runs > 0,
+                            .limits_elections = limits_elections(&v->checks, group),
+                            .needs_guard = needs_guard,
+                            .was_isolated = c->was_isolated,
+                            .was_paused = c->was_paused,
+                            .loses_writes = marks_runs(v, group, FAILURE_LOST_WRITES) > 0,
+                            .counts_lost_writes = v->facts[group].counts_lost_writes};
 }
 
 void entrants_gather(struct arena *arena, const struct run_groups *groups,

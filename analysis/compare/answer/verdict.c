@@ -6,7 +6,7 @@
 #include "analysis/compare/answer/entrants.h"
 #include "analysis/compare/answer/facts.h"
 #include "analysis/compare/answer/notes.h"
-#include "analysis/compare/winner/sentences.h"
+#include "analysis/compare/answer/sentences.h"
 #include "analysis/store/stored_advice.h"
 #include "analysis/store/sweep_plan.h"
 #include "sim/observe/metric_traits.h"
@@ -258,10 +258,11 @@ bool verdict_judge(struct database *database, const struct run_groups *groups,
     uint32_t advised = GROUP_NONE;
     const char *missing = NULL;
     struct table table = {0};
-    bool good = (q->metric != NULL || all->doubt != NULL || read_advice(&d, &advised))
-                && (q->is_shard || missing_runs_read(database, arena, &missing, failure))
-                && verdict_table(database, v, metric_of(v->metric), &table, failure)
-                && decide(&d, &table, missing);
+    const bool takes_advice = q->metric == NULL && all->doubt == NULL;
+    bool good = !takes_advice || read_advice(&d, &advised);
+    good = good && (q->is_shard || missing_runs_read(database, arena, &missing, failure));
+    good = good && verdict_table(database, v, metric_of(v->metric), &table, failure)
+           && decide(&d, &table, missing);
     table_free(&table);
     if (advised != GROUP_NONE) {
         v->outcome.choice = advised;
@@ -284,7 +285,7 @@ bool verdict_read(struct database *database, const struct run_groups *groups,
 {
     struct contenders all = {0};
     *v = (struct verdict){.outcome.choice = GROUP_NONE};
-    const bool good = (groups->count == 0 || contenders_read(database, groups, NULL, &all, failure))
+    const bool good = (groups->count == 0 || contenders_read(database, groups, &all, failure))
                       && verdict_judge(database, groups, &all, q, arena, v, failure);
     contenders_free(&all);
     return good;

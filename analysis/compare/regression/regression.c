@@ -385,8 +385,7 @@ static bool judge_all(struct regression *r, struct failure *failure)
     const unsigned count = named ? r->request.metric_count : USUAL_COUNT;
     bool good = true;
     for (unsigned side = 0; good && side < SIDE_COUNT; side++)
-        good = contenders_read(r->databases[side], &r->groups[side], NULL, &r->contenders[side],
-                               failure);
+        good = contenders_read(r->databases[side], &r->groups[side], &r->contenders[side], failure);
     for (uint32_t i = 0; good && i < r->variant_count; i++)
         good = note_runs(r, &r->variants[i], failure);
     good = good && judge_objectives(r, failure) && regression_judge_shares(r, failure)

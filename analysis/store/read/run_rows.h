@@ -9,7 +9,8 @@ enum run_rows_kind {
     RUN_ROWS_METRIC,
     RUN_ROWS_FAULTS,
     RUN_ROWS_FAILED,
-    RUN_ROWS_TRIGGERS, /* of the won elections that followed a partition or a pause */
+    RUN_ROWS_TRIGGERS,     /* of the won elections that followed a partition or a pause */
+    RUN_ROWS_SHARED_TERMS, /* its value: the longest overlap of two leaders of one term, in s */
     RUN_ROWS_OUTAGES,
     RUN_ROWS_PROBLEMS,
     RUN_ROWS_SUMMARY,

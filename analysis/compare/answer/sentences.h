@@ -1,6 +1,6 @@
-/* Puts the outcome of choice.h into words. */
-#ifndef CONCLAVE_COMPARE_WINNER_SENTENCES_H
-#define CONCLAVE_COMPARE_WINNER_SENTENCES_H
+/* Puts the outcome of winner/choice.h into words. */
+#ifndef CONCLAVE_COMPARE_ANSWER_SENTENCES_H
+#define CONCLAVE_COMPARE_ANSWER_SENTENCES_H
 
 #include "analysis/compare/answer/verdict.h"
 

@@ -1,4 +1,4 @@
-#include "analysis/compare/winner/sentences.h"
+#include "analysis/compare/answer/sentences.h"
 
 #include <string.h>
 
@@ -108,18 +108,22 @@ static const char *best_value(const struct telling *t)
 
 /* ---- Unsafe variants ------------------------------------------------------------------------- */
 
-/* Fencing stops the writes of a replaced leader. It restores no lost write and no invariant. */
+/* Fencing stops the writes of a leader with an older term. It cannot tell two leaders of one term
+ * apart, and it restores no lost write and no invariant. */
 static bool fencing_helps(const struct telling *t, uint32_t variant)
 {
-    const struct verdict *v = t->verdict;
+    static const enum failure_mark remaining[]
+        = {FAILURE_VIOLATION, FAILURE_LOST_WRITES, FAILURE_DOUBLE_GRANTS};
     for (uint32_t i = variant; i < t->groups->count; i++) {
+        const struct contender *c = &t->all->all[i];
         if (t->entrants[i].variant != variant || !t->entrants[i].is_unsafe)
             continue;
-        if (!t->all->all[i].traits.can_fence || marks_runs(v, i, FAILURE_VIOLATION) > 0
-            || marks_runs(v, i, FAILURE_LOST_WRITES) > 0
-            || marks_runs(v, i, FAILURE_DOUBLE_GRANTS) > 0
-            || marks_runs(v, i, FAILURE_STALE_WRITES) > 0)
+        const bool has_no_guard = c->traits.knows_guard && c->traits.guard == GUARD_NONE;
+        if (!has_no_guard || c->shares_terms)
             return false;
+        for (size_t k = 0; k < sizeof remaining / sizeof *remaining; k++)
+            if (marks_runs(t->verdict, i, remaining[k]) > 0)
+                return false;
     }
     return true;
 }
@@ -171,9 +175,10 @@ static const char *about_timeout(const struct telling *t, uint32_t choice)
         const uint64_t runs = v->facts[bad].false_failover_runs;
         const bool is_twice
             = values_alike(t->entrants[choice].timeout, CHOICE_MARGIN * t->entrants[bad].timeout);
+        const char *what = runs > 0 ? "a false failover" : "flapping";
+        const uint64_t some = runs > 0 ? runs : v->facts[bad].flapping_runs;
         return TEXT("With %s, %s %s %s; the choice has %stwice that timeout.", timeout_text(t, bad),
-                    runs_with(t, bad, runs > 0 ? runs : v->facts[bad].flapping_runs),
-                    runs == 1 ? "has" : "have", runs > 0 ? "a false failover" : "flapping",
+                    runs_with(t, bad, some), some == 1 ? "has" : "have", what,
                     is_twice ? "" : "over ");
     }
     const enum failure_mark mark = marks_worst(v, shorter);
@@ -207,7 +212,8 @@ static void tell_choice(const struct telling *t, uint32_t choice)
     if (mark != FAILURE_MARK_COUNT && (own->has_storms || !own->limits_elections))
         add_detail(t, TEXT("The choice has %s in %s. " ASK_WHY, mark_words[mark].noun,
                            runs_with(t, choice, marks_runs(v, choice, mark))));
-    const bool had_stalls = t->standings[choice].was_paused || t->all->all[choice].traits.pauses;
+    const struct traits *traits = &t->all->all[choice].traits;
+    const bool had_stalls = traits->has_hiccups || traits->pauses;
     if (t->standings[choice].shorter != GROUP_NONE && !had_stalls)
         add_detail(t, "No stalls were tested: a pause as long as the timeout deposes the leader.");
 }
@@ -301,12 +307,12 @@ static struct refusal lack_words(const struct telling *t, const struct contest *
                                 "Try --set workload.acknowledged_by=resource."};
     if (c->lack == LACK_FAULTS)
         return (struct refusal){"more faults missed it", "Add `wait_for_leader: true`."};
-    return (struct refusal){
-        TEXT("it has no guard, and no run %s its leader",
-             joined(t, s->was_isolated ? "" : "isolated", " or ", s->was_paused ? "" : "paused")),
-        TEXT("Add %s, for longer than the timeout.",
-             joined(t, s->was_isolated ? "" : "`isolate: leader`", " and ",
-                    s->was_paused ? "" : "`pause: leader`"))};
+    const char *faults = joined(t, s->was_isolated ? "" : "`isolate: leader`", " and ",
+                                s->was_paused ? "" : "`pause: leader`");
+    const char *verbs
+        = joined(t, s->was_isolated ? "" : "isolated", " or ", s->was_paused ? "" : "paused");
+    return (struct refusal){TEXT("it has no guard, and no run %s its leader", verbs),
+                            TEXT("Add %s, for longer than the timeout.", faults)};
 }
 
 static struct refusal refusal_of(const struct telling *t, const struct contest *c)
@@ -424,7 +430,9 @@ void sentences_answer(struct arena *arena, const struct run_groups *groups,
                                          "To choose, vary a setting under equal conditions."});
     if (groups->count == 1)
         return;
-    const bool all_are_unsafe = o->contest_count > 0 && o->contests->reason == NO_CHOICE_UNSAFE;
+    bool all_are_unsafe = true;
+    for (uint32_t i = 0; i < groups->count; i++)
+        all_are_unsafe &= o->standings[i].is_unsafe;
     if (v->obstacle == NULL && (o->condition_count == 1 || all_are_unsafe))
         tell_unsafe(t, o->condition_count == 1);
     if (v->obstacle == NULL && all_are_unsafe && !v->suggests_fencing)
