@@ -54,18 +54,19 @@ static bool share_family(const struct sorting *s, uint32_t a, uint32_t b)
     return share_factors(s, a, b, true) && share_condition(s, a, b);
 }
 
-/* Named variants can have the same settings under different conditions. */
-static bool share_variant(const struct sorting *s, uint32_t a, uint32_t b)
-{
-    return share_factors(s, a, b, false)
-           || (s->all[a].fingerprint.setup == s->all[b].fingerprint.setup
-               && s->all[a].fingerprint.conditions != s->all[b].fingerprint.conditions);
-}
-
 static bool share_algorithm(const struct sorting *s, uint32_t a, uint32_t b)
 {
     const struct run_group *groups = s->groups->groups;
     return groups[a].texts[GROUP_ALGORITHM] == groups[b].texts[GROUP_ALGORITHM];
+}
+
+/* Named variants can have the same settings under different conditions. */
+static bool share_variant(const struct sorting *s, uint32_t a, uint32_t b)
+{
+    const struct fingerprint *x = &s->all[a].fingerprint, *y = &s->all[b].fingerprint;
+    if (x->setup == y->setup && x->conditions != y->conditions)
+        return true;
+    return share_algorithm(s, a, b) && share_factors(s, a, b, false);
 }
 
 /* The first varied number that changes the election timeout, if all else stays the same. */
@@ -128,7 +129,7 @@ static struct entrant entrant_of(const struct verdict *v, const struct contender
     const bool misses_goal = marks_runs(v, group, FAILURE_MISSED_GOAL) > 0
                              || marks_runs(v, group, FAILURE_OPEN_GOAL) > 0;
     const bool never_led = c->sums.never_led > 0 || v->facts[group].defect == DEFECT_NO_LEADER;
-    const bool needs_guard = has_failovers && (!t->knows_guard || t->guard == GUARD_NONE);
+    const bool needs_guard = has_failovers && t->guard == GUARD_NONE;
     return (struct entrant){.timeout = has_failovers ? timeout : 0,
                             .longest_timeout = t->election_timeout,
                             .missed = has_failovers ? missed_share(c, &v->facts[group]) : 0,

@@ -184,6 +184,8 @@ static const char *about_timeout(const struct telling *t, uint32_t choice)
     const enum failure_mark mark = marks_worst(v, shorter);
     if (mark == FAILURE_MARK_COUNT)
         return TEXT("With %s, some runs have no leader.", timeout_text(t, shorter));
+    if (mark == FAILURE_MISSED_GOAL)
+        return TEXT("With %s, it misses a goal.", timeout_text(t, shorter));
     return TEXT("With %s, it has %s.", timeout_text(t, shorter), mark_words[mark].noun);
 }
 
@@ -430,7 +432,7 @@ void sentences_answer(struct arena *arena, const struct run_groups *groups,
                                          "To choose, vary a setting under equal conditions."});
     if (groups->count == 1)
         return;
-    bool all_are_unsafe = true;
+    bool all_are_unsafe = o->contest_count > 0;
     for (uint32_t i = 0; i < groups->count; i++)
         all_are_unsafe &= o->standings[i].is_unsafe;
     if (v->obstacle == NULL && (o->condition_count == 1 || all_are_unsafe))

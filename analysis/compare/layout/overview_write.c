@@ -228,7 +228,7 @@ static void write_part(FILE *out, const struct overview *o, size_t first, enum g
     else if (form == GRID_AS_MARKDOWN)
         grid_write_markdown(out, &g);
     else
-        grid_write_text(out, &g, text_columns());
+        overview_write_text(out, &g, text_columns());
 }
 
 /* Appends the signs to the values of the column that has them. In text, the values end in line. */

@@ -227,6 +227,8 @@ static struct contest decide(const struct lineup *l, uint32_t condition)
         return (struct contest){condition, NO_CHOICE_INCOMPARABLE, unmeasured, LACK_NOTHING};
     const bool is_tie = mark_top(l, best) > 1;
     struct contest c = {condition, is_tie ? NO_CHOICE_TIE : CHOICE_MADE, best, LACK_NOTHING};
+    if (is_tie && l->table->rows[best].estimate == 0) /* nothing happened that could be doubted */
+        return c;
     for (uint32_t i = condition; i < l->count; i++) {
         if (!competes(l, i, condition) || !l->standings[i].is_top)
             continue;

@@ -12,13 +12,13 @@ algorithm: raft
 faults: [{at: 2s..2.5s, crash: leader}]
 YAML
 
-# The price of the leader change does not hide that one outage is twice as long.
+# Unequal timeouts decide the downtime, but not the messages of an election.
 sweep two 1..20 --vary algorithm=raft,bully
-begins 'The variants cannot be ranked, because the timeouts differ'
-ends_with 0 compare two.db --metric messages_per_election
-begins 'messages_per_election is lowest with raft ('; omits 'Choose|lost.time'
-ends_with 0 compare two.db --metric invariant_violations; says invariant_violations; omits safety_violations
-ends_with 0 compare two.db --metric recovery_time; begins 'recovery_time has no value in any run ('
+begins 'No choice: bully has the least downtime, but also a shorter timeout'
+ends_with 0 compare two.db --metric messages_per_election --json
+is '[0].choice' algorithm=raft
+ends_with 0 compare two.db --metric invariant_violations; says 'invariant violations'; omits safety_violations
+ends_with 0 compare two.db --metric recovery_time --json; is '[0].no_choice' incomparable
 
 # The usual tables leave the start out, and tell leader changes from elections.
 ends_with 0 compare two.db --all; matches '^reelection_time.mean' '^messages_per_reelection' '^leader_changes'; omits '^election_time'
@@ -27,14 +27,14 @@ matches '^  leader_changes +0 +0$'
 ends_with 0 report same.db -o - && says 'none; re-elections of the same leader: 1 per run'
 cp "$root/tests/data/databases/0.5.0/sweep.db" old.db
 ends_with 0 compare old.db --all; matches '^election_time.mean' '^elections_per_hour'
-ends_with 0 compare old.db --metric leader_changes; begins 'The version that made these runs did not measure leader_changes ('
+ends_with 0 compare old.db --metric leader_changes; begins 'No choice: the version that made these runs did not measure leader_changes'
 
 # Two writers follow at once, and writes that nobody counted are not 0.
 sweep cut 1..10 --vary algorithm=raft,bully --set 'workload={interval: 50ms, guard: none}' --set 'faults=[{at: 1s, for: 2s, isolate: leader}]'
 matches '^  bully .* n/a$'; says 'lost writes need a replicated log'
 ends_with 0 compare cut.db --metric availability
-begins 'availability is highest with bully'; matches '^  bully .* 10/10 '; says 'it had split brain, which hides outages'
-ends_with 0 compare cut.db --prefer lost_writes; says 'bully has no value for lost_writes'
+begins 'No choice: every variant is unsafe'; matches '^  bully .*! .* 10/10 '
+ends_with 0 compare cut.db --prefer lost_writes --json; is '[0].no_choice' unsafe
 
 # No answer quotes the downtime of a variant without its split brain, whatever the files have in common.
 for file in 'raft crash' 'raft isolate' 'bully isolate'; do
@@ -43,24 +43,22 @@ for file in 'raft crash' 'raft isolate' 'bully isolate'; do
 done
 sed -i 's/isolate: leader/isolate: all/' bully_isolate.yaml # without a majority, each leader is usable
 ends_with 0 sweep raft_crash.yaml raft_isolate.yaml bully_isolate.yaml --runs 10 --db files.db --json
-holds "j ->> '\$.verdict' LIKE '%downtime%split brain%'"
-ends_with 0 compare files.db --metric downtime.p50; says 'had no outage' '1 variant had split brain'
+holds "j ->> '\$.verdict' LIKE '%Split brain: under _bully_isolate%'"
+ends_with 0 compare files.db --metric downtime.p50; matches '^  bully_isolate .* -! '
 ends_with 0 sweep bully_isolate.yaml --runs 10 --db alone.db
-ends_with 0 compare alone.db --metric downtime.total; says 'it had split brain'
+ends_with 0 compare alone.db --metric downtime.total; says 'has split brain'
 ends_with 0 sweep bully_isolate.yaml --vary cluster.nodes=3,5 --runs 10 --db sizes.db --json
 holds "j ->> '\$.verdict' LIKE '%split brain%'"
 
-# Total loss and a huge delay are partitions, too. If all variants are down, the first sentence names more than one.
+# Total loss and a huge delay are partitions, too. Long outages are named, even if all variants have them.
 for fault in 'loss: 100%' 'latency: 40s' 'slow: all, by: 1000x'; do
     sweep deaf 1..5 --replace --vary raft.check_quorum=false,true --set duration=40s --set "faults=[{at: 1s, for: 30s, $fault}]"
-    [[ $(tr '\n' ' ' <out) =~ ^No\ variant\ is\ highly\ available[^\;]*outage[^\;]*\;[^\;]*outage.*No\ crash\ was ]] || fail "$fault is no partition"
+    says 'has outages of up to' '2 such variants' 'No crash was tested'
 done
 
 # Too few runs show no tie.
-sweep few 1..2 --vary cluster.nodes=5,7; says 'No variant is clearly best (2 runs each); try `sweep --runs auto`.'
-ends_with 0 compare few.db --all; begins 'The runs cannot tell which of 5 nodes and 7 nodes is best'
-ends_with 0 compare few.db --metric downtime.mean --all; begins 'The runs cannot tell whether downtime.mean'
-sweep many 1..30 --vary raft.check_quorum=false,true; says 'The runs show no relevant difference'
+sweep few 1..2 --vary raft.election_timeout=150ms..300ms --vary raft.pre_vote=false,true --set network.latency=5ms..30ms; says 'Add --runs auto.'
+sweep many 1..30 --vary raft.check_quorum=false,true; says 'Take any'
 
 # What the names share stands once. Scripts still get whole names.
 sweep long 1..10 --vary raft.election_timeout=150ms..300ms,600ms..900ms --vary cluster.nodes=5
@@ -69,13 +67,13 @@ ends_with 0 compare long.db --format csv --metric elections; matches '^elections
 
 # Curves are compared at each value.
 sweep grid 1..10 --vary algorithm=raft,bully --vary cluster.nodes=5,9
-ends_with 0 compare grid.db --metric messages_per_election; matches '^Fewest messages per election: +raft in all cases$'
+ends_with 0 compare grid.db --metric messages_per_election; matches '^Best of those that pass: raft in all cases'
 
-# A star compares equal timeouts, so its line must not seem to name the best timeout.
+# The shortest timeout is no choice if nothing disturbed it.
 sweep timeouts 1..20 --vary algorithm=raft,bully --vary failure_timeout=200ms,600ms --set cluster.nodes=3 --json
-holds "j ->> '\$.verdict' LIKE '%Least downtime: bully%equal timeouts%'"
+is no_choice undisturbed
 
-# If the runs cannot tell whether safety is worth its downtime, the answer still names the split brain.
+# The answer names split brain also if each seed draws its own cluster.
 cat >drawn.yaml <<'YAML'
 algorithm: raft
 failure_timeout: 1s
@@ -87,4 +85,4 @@ faults: [{at: 20s..25s, for: 10s, wait_for_leader: true, crash: leader}]
 draw: {cluster.nodes: [3, 5, 7], network.loss: [0%, 5%, 25%]}
 YAML
 ends_with 0 sweep drawn.yaml --vary algorithm=raft,bully,vrrp --runs 30 --db drawn.db --json
-holds "j ->> '\$.verdict' LIKE '%cannot tell%2 of them had split brain%'"
+holds "j ->> '\$.verdict' LIKE 'Choose raft%bully and vrrp have split brain%'"

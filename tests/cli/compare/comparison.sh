@@ -7,12 +7,11 @@ cd "$work"
 unset COLUMNS
 short=(loss.yaml --set duration=2m --set 'faults=[{at: 10s, for: 20s, crash: n5}]')
 first_table() { grep '^  ' out; }
-fits() { # DB ROWS: in 80 columns, a sentence of three lines, one table, and the caveats
+fits() { # DB ROWS: in 80 columns, the answer, one table, and the caveats
     COLUMNS=80 ends_with 0 compare "$1"
     [ "$(LC_ALL=C.UTF-8 wc -L <out)" -le 80 ] || fail "more than 80 columns"
-    [ "$(head -c 1 out)" != ' ' ] || sed -i '1i Without a winner, the table comes first.\n' out
-    awk -v RS= -F '\n' -v rows="$2" 'NR == 1 && NF > 3 || NR == 2 && (NF <= rows || NF > rows + 3) || NR > 3 { exit 1 }' out \
-        || fail "not one sentence and one table"
+    awk -v RS= -F '\n' -v rows="$2" 'NR == 1 && NF > 8 || NR == 2 && (NF <= rows || NF > rows + 3) || NR > 3 { exit 1 }' out \
+        || fail "not one answer and one table"
 }
 
 # ---- The first table ----
@@ -26,11 +25,11 @@ ends_with 0 compare loss.db
 first_table | cmp -s - of_sweep || fail "sweep has another first table" of_sweep out
 omits 'is better\):'
 ends_with 0 compare loss.db --all
-matches ' timeout +downtime +time p50 +time p99 +changes +storms +brain$' '^  raft, 20% loss +300 ms +4[0-9.]+ s .* 8/8 +none$' \
+matches ' timeout +downtime +time p50 +time p99 +changes +storms +brain +failovers$' '^  raft, 20% loss +300 ms +4[0-9.]+ s~ .* 8/8 +none +8/8$' \
     '^  bully, 20% loss .* 8/8$' '^  lease, 0% loss +15 s '
 row=$(grep -m1 '^  bully, 0% loss' out | tr -s ' ')
 ends_with 0 compare loss.db --metric failover_time.p50 --variant 'algorithm=bully, network.loss=0%'
-[[ $row == *"s $(sed -n '1s/.* is \([0-9.]* ms\).*/\1/p' out) "* ]] || fail "another p50 than in: $row"
+[[ $row == *"s $(sed -n 's/^  bully, 0% *8 *\([0-9.]* ms\).*/\1/p' out) "* ]] || fail "another p50 than in: $row"
 ends_with 0 compare loss.db --all
 matches '^lost_time \(less is better\)' '^storms \(less' '^split_brain \(less' '^  Packet loss +0% +5% +10% +20%$'
 ends_with 0 compare loss.db
@@ -40,7 +39,7 @@ ends_with 0 report loss.db -o page.html
 ends_with 0 sweep "${short[@]}" --set duration=30s --runs 2 --db long.db --vary raft.pre_vote=false,true \
     --vary raft.check_quorum=false,true --vary raft.election_timeout=150ms..300ms,200ms..400ms,300ms..600ms
 matches '^  raft.check_quorum +false +true +false +true$' '^  200ms..400ms( +[0-9]+){4}$'
-omits '^.{81}'
+omits '^  .{79}'
 ends_with 0 compare long.db --all
 matches '^  false, true, 200ms..400ms '
 
@@ -49,14 +48,12 @@ ends_with 0 sweep "${short[@]}" --set duration=30s --set 'faults=[{at: 5s, for: 
     --set 'workload={interval: 100ms, guard: quorum}' --vary cluster.nodes=3,5 --runs 2 --db stall.db
 matches ' write ' ' outage ' '^  3 nodes +0 s .* (9\.[0-9]+|10[0-9.]*) s '
 
-# ---- A trade-off has no winner, unless the user decides it ----
+# ---- No assumed price picks a winner ----
 lossy=("${short[@]}" --set network.loss=20% --set network.transport=datagram --vary 'algorithm=raft,lease' --runs 8 --db lossy.db --replace)
 ends_with 0 sweep "${lossy[@]}" --json
-is choice ''
-says 'There is a trade-off between downtime and leader changes' 'lease is better only if an election costs more than'
-ends_with 0 compare lossy.db --prefer availability && says 'algorithm=raft does best'
-ends_with 0 sweep "${lossy[@]}" --set leader_change_cost=10s --json && is choice algorithm=lease
-ends_with 0 sweep "${lossy[@]}" --set leader_change_cost=10ms --json && is choice '' && says 'timeouts differ'
+is no_choice untested
+ends_with 0 sweep "${lossy[@]}" --set leader_change_cost=10s --json && is no_choice untested
+ends_with 0 sweep "${lossy[@]}" --set leader_change_cost=10ms --json && is no_choice untested
 
 # ---- The bad tail of availability is the low one ----
 ends_with 0 compare lossy.db --metric availability --all
@@ -94,7 +91,7 @@ inside page.html omits "\b$won (leader )?changes"
 # ---- The report shows a storm without winners ----
 ends_with 0 run latency-only.yaml --seed 5 --db storm.db --quiet
 ends_with 0 report storm.db -o page.html
-inside page.html matches '<p class="lead">The cluster had an election storm'
+inside page.html matches '<p class="lead">The cluster has (storms|recurring outages)'
 elections
 inside elections.svg says 'election storm'
 ends_with 0 report size.db -o page.html

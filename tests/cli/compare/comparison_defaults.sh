@@ -18,32 +18,32 @@ matches '^  variant +downtime ' '^  raft +0 s ' '^  bully +0 s '
 # The guards are named if they differ, and only then.
 pause=(calm.yaml --set 'faults=[{at: 5s, for: 5s, isolate: leader}]' --vary 'algorithm=raft,bully' --runs 2 --replace --db guard.db)
 ends_with 0 sweep "${pause[@]}"
-says '`workload.guard` differs: quorum for raft; none for bully.'
+says 'To make it safe, try --set workload.guard=fencing.'
 ends_with 0 plot guard.db -o guard.gp
 inside guard.gp says 'quorum for Raft'
 ends_with 0 sweep "${pause[@]}" --set workload.guard=none
-omits workload.guard
+omits 'guard. differs'
 
 # Several variants pass. If none is chosen, a line says why. Their order does not matter.
 passing=(calm.yaml "${crash[@]}" --set 'objectives=[downtime.total < 9s]' --runs 30 --replace --db order.db)
 for order in 1s,300ms 300ms,1s; do
     ends_with 0 sweep "${passing[@]}" --vary failure_timeout=$order
-    says 'None is chosen: failure_timeout=300ms does best, but'
+    says 'nothing disturbed raft, even at 300 ms'
 done
 # The file's own timeout is not recommended for its speed, either.
 ends_with 0 sweep "${passing[@]}" --vary failure_timeout=3s,1s
-says 'None is chosen: failure_timeout=1s does best, but'
+says 'nothing disturbed raft, even at 1 s'
 # Nor does the order count if no variant has the file's timeout.
 ends_with 0 sweep "${passing[@]}" --vary failure_timeout=300ms,2s
-says 'None is chosen: failure_timeout=300ms does best, but'
+says 'nothing disturbed raft, even at 300 ms'
 ends_with 0 compare order.db --baseline failure_timeout=300ms
-says 'None is chosen: failure_timeout=300ms does best, but'
+says 'nothing disturbed raft, even at 300 ms'
 
 # A curve without a winner and without a failure begins with its table, and has one line after it.
 for values in network.latency=1ms,2ms,3ms failure_timeout=1000ms,1010ms,1020ms; do
     ends_with 0 sweep calm.yaml "${crash[@]}" --vary "$values" --runs 4 --replace --db curve.db
     ends_with 0 compare curve.db && omits lost_time
-    [ "$(grep -v '^  ' out | grep -c .)" = 1 ] && [ "$(head -c 2 out)" = '  ' ] || fail "not a table and one line"
+    matches '^No choice: the variants differ in their conditions' && omits '\*'
 done
 
 # ---- Curves in several panels have one key ----

@@ -27,8 +27,7 @@ variants:
 YAML
 sweep logs 100
 chooses_nothing
-says 'no relevant difference between sync and lease' # as between these two alone
-omits 'lease in none'
+is no_choice untested
 
 # ---- An algorithm that ignores `failure_timeout` neither wins nor loses by speed ----
 sweep crash 20 --vary algorithm=raft,vrrp
@@ -48,20 +47,20 @@ omits 'does best'
 sweep crash 20 --vary algorithm=raft,vrrp --set 'faults=[{at: 4s, isolate: leader, for: 4s}]' --set leader_change_cost=5s
 chooses algorithm=raft
 sweep crash 20 --set algorithm=vrrp --vary vrrp.down_timer_adverts=2,3
-ends_with 0 compare crash.db --prefer downtime.total
-says 'does best, but'
+ends_with 0 compare crash.db --prefer downtime.total --json
+is '[0].no_choice' undisturbed
 
 # ---- Default timeouts do not choose an algorithm, in any order ----
 grep -v failure_timeout crash.yaml >defaults.yaml
 for order in raft,bully bully,raft; do
     sweep defaults 20 --vary algorithm=$order
     chooses_nothing
-    says 'bully waits 111 ms, and raft 150 ms' '--set failure_timeout=1s'
+    is no_choice undisturbed
 done
-ends_with 0 compare defaults.db --prefer downtime.total
-says 'bully does best, but' && omits Choose
+ends_with 0 compare defaults.db --prefer downtime.total --json
+is '[0].no_choice' undisturbed
 
-# One variant of the slower algorithm that waits no longer makes the comparison fair.
+# A rival with a longer timeout leaves the question open, even if another one has the same timeout.
 cat >matched.yaml <<'YAML'
 extends: crash.yaml
 variants:
@@ -70,21 +69,19 @@ variants:
   - {name: bully, set: {algorithm: bully}}
 YAML
 sweep matched 100
-chooses bully
-says 'Choose bully'
+is no_choice undisturbed
 
-# Within one algorithm, the shorter timeout is the `choice`, but it is not recommended.
+# Within one algorithm, too, the shorter timeout wins only if a still shorter one failed.
 for order in 1s,2s 2s,1s; do
     sweep crash 20 --set algorithm=lease --vary failure_timeout=$order
-    chooses failure_timeout=1s
-    says 'shorter stalls would depose' && omits Choose
+    is no_choice undisturbed
 done
 
-# ---- Messages break a tie only within one algorithm ----
+# ---- Messages break no tie ----
 sweep crash 20 --set 'faults=[]' --vary algorithm=raft,bully,lease
 chooses_nothing
 sweep defaults 20 --set 'faults=[]' --vary raft.heartbeat_interval=20ms,50ms
-chooses raft.heartbeat_interval=50ms
+is no_choice tie
 
 # ---- A latency above `message_delay` fails nothing, but supports no recommendation ----
 late=(--set network.latency=5ms..15ms --set bully.message_delay=10ms)
@@ -98,7 +95,7 @@ ends_with 0 check crash.yaml --set algorithm=bully --set 'network.latency=expone
 omits 'upper bound'
 sweep defaults 20 "${late[@]}" --vary algorithm=raft,bully
 chooses_nothing
-says 'the latency exceeds `message_delay` of'
+says 'may be unfair to bully'
 sweep defaults 20 "${late[@]}" --set algorithm=bully --set bully.detection_timeout=1s --set bully.message_delay=15ms
 omits 'upper bound'
 ends_with 0 why defaults.yaml --seed 15 --set algorithm=bully "${late[@]}" --set cluster.nodes=5 --set duration=30s \
@@ -112,7 +109,7 @@ sweep crash 20 --set workload.interval=100ms --set 'faults=[{at: 4s, pause: lead
 chooses_nothing
 for values in hold=100ms,3s clients=1,4; do
     sweep crash 2 --set 'workload={kind: lock, interval: 100ms, guard: quorum}' --vary "workload.$values"
-    says 'nothing to choose'
+    is no_choice conditions
 done
 
 # ---- A copy of a database of 0.1.0 has the same default metrics ----
@@ -120,5 +117,5 @@ cp "$root/tests/data/databases/0.1.0/runs.db" first.db
 ends_with 0 merge copy.db first.db
 for db in first.db copy.db; do
     ends_with 1 compare $db --json
-    holds "json_extract(j, '\$[0].metric') = 'failover_time.mean'"
+    holds "json_extract(j, '\$[1].metric') = 'failover_time.mean'"
 done

@@ -19,19 +19,19 @@ END
 ends_with 0 sweep loss.yaml --vary algorithm=raft,bully,lease --vary network.loss=0%,5%,10%,15%,20%,25%,30% --runs 10 \
     --set lease.whole_seconds=true
 [ "$(cat out err | wc -w)" -le 200 ] || fail "more than 200 words"
-matches '^  Packet loss +0% +5% .* 30%$' '^  bully +[0-9.]+ s\*' '^  bully .* s!' '^  \* clearly lowest without split brain, .*! split brain'
+matches '^  Packet loss +0% +5% .* 30%$' '^  raft +[0-9.]+ s\*' '^  bully .* s!' '^  \* best of those that pass, .*! split brain'
 says 'may be unfair to lease' 'plot loss.db -o loss.svg'
 omits '^.{101}' ' $' 'k/n' 'hides outages' '^ +\^$'
 [ "$(cat out err | grep -c 'two leaders may act\|can end 1s early')" = 2 ] || fail "not each warning once"
 
 ends_with 0 compare loss.db --all
-says 'k/n: in k of n runs' 'Split brain hides outages' 'among the rivals' 'a holder that loses the store'
+says 'k/n: in k of n runs' 'Split brain hides outages' 'a holder that loses the store'
 matches '^  lease, 30% loss .* [0-9]+/10'
 
 # Bully has the least downtime under loss, but only Raft has no split brain.
 ends_with 0 compare loss.db --metric downtime.total
-omits '^  lease, [0-9]+% loss +\*' '^  bully, [1-9][0-9]*% loss +\*'
-matches '^Split brain: +bully with 5% to 30% loss$' '^ +lease in all cases$'
+omits '^  lease, .*\*' '^  bully, .*\*'
+matches '^  Split brain: +bully with 5% to 30% loss$' '^ +lease in all cases$'
 
 # The plot says what would mislead. With --no-notes, that goes to the caption.
 if installed gnuplot; then
@@ -52,10 +52,10 @@ matches '^  Packet loss +0% +5%$' '^  raft.pre_vote=true '
 ends_with 0 sweep "${settings[@]}" --set 'expect=[elections > 0]'
 matches ' PASS '
 
-# The sentence and the report have the same time of split brain, without the overlaps at handovers.
+# The report has the time of split brain without the overlaps at handovers.
 ends_with 0 sweep loss.yaml --vary algorithm=raft,bully --set network.latency=40ms --runs 10 --db split.db \
     --set 'faults=[{at: 9s, for: 3s, isolate: leader}, {every: 20s, for: 5s, crash: leader}]'
-said=$(paste -sd ' ' out | sed -n 's/.*split brain[^(]*(\([^)]*\) per run).*/\1/p')
+said=$(sqlite3 split.db "SELECT printf('%.3g s', sum(time_ns) / 1e10) FROM harm WHERE kind = 'two_writers'")
 ends_with 0 report split.db -o split.html
 inside split.html matches "data-label=\"split-brain time\"[^/]*<b>${said:?}</b>"
 

@@ -17,14 +17,14 @@ faults:
 END
 ends_with 0 sweep lock.yaml --vary workload.new_leader=waits,grants --runs 4
 runs_with() { sqlite3 lock.db "SELECT count(*) FROM metric WHERE name = '$1' AND value > 0"; }
-matches ' double +stale$' '^  waits .* none +none$' \
-    "^  grants .* none +$(runs_with double_grants)/4 +$(runs_with stale_lock_writes)/4\$"
+matches ' double +stale$' '^  waits .* none +none +4/4$' \
+    "^  grants .* none +$(runs_with double_grants)/4 +$(runs_with stale_lock_writes)/4 +4/4\$"
 ends_with 0 compare lock.db --format latex
 says 'Two clients held the lock at once.' 'Stale writes were accepted.'
 
 ends_with 0 sweep lock.yaml --vary workload.new_leader=waits,grants --vary network.latency=1ms,5ms --runs 4 --db grid.db
-matches '^Split brain: +none$' '^Double grants: +workload.new_leader=grants in all cases$' '^Stale writes: ' \
-    '^  workload.new_leader=grants .*s~?\+\$' '\+ double grants, \$ stale writes'
+matches '^  Split brain: +none$' '^  Double grants: +workload.new_leader=grants in all cases$' '^  Stale writes: ' \
+    '^  workload.new_leader=grants .*s!$' '! double grants and stale writes'
 omits 'grants .*\*'
 
 # ---- A cell without a leader changes neither the metric nor the stars of other cells ----
@@ -37,15 +37,15 @@ faults:
   - {at: 10s..12s, wait_for_leader: true, crash: leader}
 END
 ends_with 0 sweep crash.yaml --vary algorithm=raft,lease --vary network.latency=10ms,50ms,100ms --runs 100
-matches '^Downtime per run \(100 runs each\):$' '^  lease .* no leader\^' '^Stays down: +lease with 100ms latency$' \
-    '^Least downtime: +raft with 50ms latency$'
+matches '^Downtime per run \(100 runs each\):$' '^  lease .* no leader x$' '^  Stays down: +lease with 100ms latency$' \
+    '^Best of those that pass: raft with 50ms or 100ms latency'
 ends_with 0 compare crash.db --all
-matches '^  lease .* \^no leader$'
+matches '^  lease .* x no leader$'
 
 # ---- An interval assumes no outage that fills a run ----
 calm=(crash.yaml --set 'faults=[]' --vary 'algorithm=raft,bully' --vary 'network.latency=1ms,5ms' --runs 10 --db calm.db)
 ends_with 0 sweep "${calm[@]}" --metric availability
-matches '^  bully, 1ms latency +\* +[0-9.]+ % +all runs agree'
+matches '^  bully, 1ms latency +[0-9.]+ %\* +all runs agree'
 says 'Availability includes the start.'
 ends_with 0 compare calm.db --metric downtime.total --format csv
 [ "$(awk -F, 'NR > 1 { print $9, $10 }' out | sort -u)" = '0 0' ] || fail "runs without downtime have an interval"

@@ -19,7 +19,7 @@ YAML
 sweep timeouts 20 "${two[@]}" --vary failure_timeout=1s,200ms --json
 holds "json_type(j, '\$.choice') = 'null'"
 ends_with 0 compare timeouts.db
-says 'bully with failure_timeout=200ms' && omits 'longest timeout'
+says 'even at 200 ms' && omits 'longest timeout'
 sweep timeouts 20 "${two[@]}" --vary failure_timeout=1s,200ms --set 'expect=[split_brain == 0]' --json
 holds "json_type(j, '\$.choice') = 'null'"
 
@@ -27,7 +27,7 @@ holds "json_type(j, '\$.choice') = 'null'"
 for key in warm_up wind_down; do
     sweep work 10 --vary "workload.$key=100ms,3s" --set workload.guard=none --json
     holds "json_type(j, '\$.choice') = 'null'"
-    says 'nothing to choose'
+    is no_choice conditions
 done
 
 # ---- Nor how the lost time is measured ----
@@ -55,17 +55,17 @@ YAML
 ends_with 0 sweep spared.yaml --runs 10 --vary network.latency=1ms,5ms --db spared.db
 for metric in downtime.max downtime.mean; do
     ends_with 0 compare spared.db --metric $metric
-    matches '^Lowest .*: +spared in all cases$'
+    matches '^No choice: spared has the lowest .*, but also a shorter timeout'
 done
 
 ends_with 0 compare spared.db --metric downtime.max --variant 'quick, network.latency=1ms' --variant 'spared, network.latency=1ms'
-says 'had no outage'
+says 'Choose spared'
 
 # ---- Without a leader or a workload, a missing outage is no absent one ----
 sweep never 2 --vary failure_timeout=1s,30s --metric downtime.max
-says 'had no value' && omits 'no outage'
+matches '^Choose failure_timeout=1s' && omits 'no outage'
 sweep idle 2 --vary workload.interval=0s,100ms --metric write_outage.max
-says 'had no value' && omits 'no outage'
+matches '^  0s +-$' && omits 'no outage'
 sweep idle 2 "${two[@]}" --each-fault --metric write_outage.max \
     --set 'faults=[{name: crash, at: 4s..5s, crash: leader}, {name: stop, at: 4s..5s, stop: leader}]'
 matches '^ +crash +- +-$'
@@ -86,7 +86,7 @@ says 'may be unfair' && omits 'unfair to'
 unguarded=(--vary 'algorithm=raft,bully,lease' --each-fault --set 'workload={interval: 100ms, duration: 100ms, guard: none}'
     --set duration=20s --set 'faults=[{name: pause, at: 6s, for: 8s, pause: leader}, {name: cut, at: 6s, for: 8s, isolate: leader}, {name: crash, at: 6s, crash: leader}]')
 sweep late 6 "${unguarded[@]}"
-matches '^Split brain: +raft and bully under "[^"]*"$' '^ +lease under "[^"]*"$' '^Late writes: +raft, bully and lease under "[^"]*"$'
+matches '^  Split brain: +raft and bully under "[^"]*"$' '^ +lease under "[^"]*"$' '^  Late writes: +raft, bully and lease under "[^"]*"$'
 ends_with 0 compare late.db --format markdown
 matches '^\| pause \| [0-9.]+ m?s, [12] late writes?[ ,]' '^\| pause .*split brain [0-9]+ ms, [0-9]+ late writes'
 ends_with 0 sweep s.yaml --runs 6 --db pause.db "${two[@]}" --set 'workload={interval: 100ms, duration: 100ms, guard: none}' \
@@ -99,13 +99,13 @@ omits 'hides outages'
 # A lost write does not hide it.
 paused=(--set 'workload={interval: 100ms, duration: 100ms, guard: none}' --set 'faults=[{at: 4s, for: 6s, pause: leader}]')
 sweep alone 6 "${paused[@]}" --json
-holds "json_extract(j, '\$.verdict') LIKE '%stale leader%'"
+holds "json_extract(j, '\$.verdict') LIKE '%late writes%'"
 sweep signs 6 "${paused[@]}" "${two[@]}" --vary network.loss=0%,1%
-matches '^ +raft +[0-9.]+ m?s@'
+matches '^ +raft +[0-9.]+ m?s!'
 ends_with 0 compare signs.db --all
-matches '^ +raft +&@[0-9.]+ m?s +&@'
+matches '^ +raft +![0-9.]+ m?s +!'
 sweep faster 10 "${paused[@]}" --vary failure_timeout=1s,200ms --metric downtime.total
-says 'is lowest' && omits 'hides outages'
+says 'every variant is unsafe' && omits 'hides outages'
 
 # Only Raft can count lost writes.
 ends_with 0 compare late.db --format markdown
@@ -124,7 +124,7 @@ sweep rare 10 "${two[@]}" --set 'faults=[{at: 4s, crash: n1}]'
 ends_with 0 compare rare.db --format latex --metric downtime.total
 matches '^raft & \$[0-9.]+\\ \[[0-9.]+, [0-9.]+\]' '^bully & \$0\\rlap' 'All runs agree'
 ends_with 0 compare timeouts.db --format latex --metric downtime.total --interval standard
-says '\mathrm{*}}$Clearly best' Student && omits Fay
+says Student && omits Fay 'Clearly best'
 
 # Columns that would be wider than the page are folded, and a change stays beside its value.
 ends_with 0 compare rare.db --format latex --baseline algorithm=raft --metric downtime.total --metric downtime.mean --metric availability --metric messages
@@ -133,7 +133,7 @@ ends_with 0 compare rare.db --format latex --baseline algorithm=raft --metric do
 
 # ---- Without downtime, the table has the messages. A constant has no interval. ----
 sweep calm 4 --set 'faults=[]' "${two[@]}" --vary cluster.nodes=3,5
-matches '^Messages per election' '^No variant had downtime' && omits ' 0 s'
+matches '^Messages per election' '^No choice: .* have no outage' && omits ' 0 s'
 for form in text markdown latex; do
     ends_with 0 compare timeouts.db --metric leader_changes --format $form
     matches '[Aa]ll runs agree'
@@ -153,7 +153,7 @@ matches 'points, unavailability \+[0-9.]+ %$'
 
 # ---- A note does not repeat the headline ----
 ends_with 0 sweep three-faults --runs 20 --variant raft --variant 'bully with majority' --db three.db
-says 'stale leader' && omits Even
+says 'late writes' && omits Even
 
 # ---- Notes that cannot change the conclusion are only in JSON and --all ----
 notes=('`workload.guard` differs' 'No partition was tested')

@@ -47,7 +47,7 @@ omits 'owntime'
 ends_with 0 compare sizes.db --format latex
 says 'lection messages' 'onvergence rounds'
 ends_with 0 compare sizes.db --json
-holds "j ->> '\$[0].metric' = 'downtime.mean' AND j ->> '\$[#-3].metric' = 'election_messages' AND j ->> '\$[#-1].metric' = 'convergence_time'"
+holds "j ->> '\$[0].metric' = 'election_messages' AND j ->> '\$[1].metric' = 'downtime.mean' AND j ->> '\$[#-1].metric' = 'convergence_time'"
 ends_with 0 plot sizes.db --csv sizes.csv
 [ "$(csv_metrics sizes.csv)" = "messages_per_second ${costs[*]}" ] || fail "the CSV has $(csv_metrics sizes.csv)"
 draws sizes.db --x cluster.nodes
@@ -63,9 +63,9 @@ fi
 
 # Nothing is recommended, unless the user asks for it. The smallest cluster wins nothing.
 ends_with 0 sweep manual.yaml --vary algorithm=bully,ring --runs 5 --db list.db --json
-holds "j ->> '\$.choice' IS NULL AND j ->> '\$.verdict' LIKE 'election_messages is lowest with ring%'"
+is choice ring && is metric election_messages
 ends_with 0 compare list.db --prefer convergence_time
-says 'Choose algorithm=bully'
+says 'Choose bully'
 sweeps initiators.db manual.yaml --vary faults.0.campaign=lowest,highest --vary cluster.nodes=4,8
 matches 'highest +3 +7$'
 omits 'smallest' '\*'
@@ -77,7 +77,7 @@ omits rounds
 # Split brain stays visible, in the first sentence, in the table and in the plot.
 parted='faults=[{at: 0s, for: 250ms, partition: [[n1, n2]]}, {at: 1ms, campaign: all}]'
 sweeps parted.db manual.yaml --vary algorithm=bully,ring --set "$parted"
-matches 'had split brain' 'bully .* 301 +301 ms +5/5$'
+matches 'has split brain' 'bully .* 301 +301 ms +5/5$'
 draws parted.db
 says 'Election messages' 'Split brain'
 
@@ -122,7 +122,7 @@ is 'attributions[0].kind' one && is 'causes[0].kind' crash
 # Failed elections are cheap, so a variant that often elects nobody does not win.
 ends_with 0 sweep manual.yaml --set cluster.nodes=5 --set 'network={loss: 30%}' --set faults.0.campaign=n1 \
     --vary algorithm=raft,bully --runs 20 --db lossy.db
-says 'cannot be ranked' 'never had a leader'
+says 'No choice: every safe variant stays down'
 ends_with 0 sweep manual.yaml --set algorithm=raft --set 'network={loss: 30%}' --set faults.0.campaign=n1 \
     --vary raft.pre_vote=true,false --vary cluster.nodes=5,7 --runs 40 --db lossy-grid.db
 omits '^(Least|Lowest|Fewest) '

@@ -23,7 +23,7 @@ first_screen() { sed -n '/<header>/,/<\/header>/p' "$1"; }
 words() { sed -E 's/<\/?(i|mark|code)>//g; s/<[^>]*>/ /g; s/&lt;/</g; s/&gt;/>/g; s/&quot;/"/g' | tr -d '`:' | tr -s ' \n' '\n' | sed '/^$/d'; }
 text_words() { tr -d '`:' | tr -s ' \n' '\n' | sed '/^$/d'; }
 picture() { first_screen "$1" | sed -n "s/.* $2=\"[^,]*base64,\([^\"]*\)\".*/\1/p" | base64 -d; } # PAGE ATTRIBUTE
-equal 'the sentence' "$(grep '<p class="lead">' "$work/page.html" | words)" "$("$conclave" compare "$work/it's.db" | tail -1 | text_words)"
+equal 'the sentence' "$(grep '<p class="lead">' "$work/page.html" | words)" "$("$conclave" compare "$work/it's.db" | head -1 | text_words)"
 [ "$(first_screen "$work/page.html" | grep -oE '<(h1|figure|table|details)' | tr -d '\n')" = '<h1<figure<table' ]
 if grep '<h2>' "$work/page.html" | grep -v '<details class="folded"><summary>'; then fail "a section is not folded"; fi
 [[ $(grep -o "<h2>[^<]*" "$work/page.html" | tr -d '\n') == *"<h2>Expectations<h2>The worst run<h2>All metrics, and more plots<h2>Repeat these runs" ]]

@@ -35,7 +35,7 @@ refuses '`network.loss`' sweep s.yaml --vary network.loss=0%,1% --x network.los 
 variance=$(sqlite3 s.db "SELECT (sum(v * v) - sum(v) * avg(v)) / 3 FROM $cell")
 margin=$(awk -v variance="$variance" 'BEGIN { print int(3.1824 * sqrt(variance / 4)) + 1 }')
 ends_with 0 compare s.db --format latex --interval standard
-says '{lllr}' " & 5 & 1ms & \$$mean \\pm $margin\$" Student
+says '{lllr}' " & 5 & 1ms & \$$mean \\pm $margin" Student
 has 2 '^Packet loss & ' # side by side, the two algorithms would be wider than the page
 ends_with 0 compare s.db --format latex --interval standard --metric leader_changes
 says '{lllrr}' '& raft & bully'
@@ -63,7 +63,7 @@ equal 'the beginning of the report' "$(grep -o '<figure>\|<table class="[a-z]*"'
 ends_with 0 sweep s.yaml --runs 1 --vary algorithm=raft,bully --vary network.latency=1ms,2ms,3ms,4ms,5ms,6ms \
     --vary network.loss=0%,1%,2%,3%,4%,5% --vary cluster.nodes=4,3,5 --db many.db
 [ "$(wc -l <out)" -le 50 ] || fail "more than 50 lines"
-matches '4 nodes.*--all' 'not shown: 72 '
+matches '4 nodes.*--all' 'not shown: [0-9]+ '
 ends_with 0 compare many.db --all --metric downtime.total
 has 18 '^  *6ms '
 draws many.db
@@ -83,14 +83,14 @@ matches "^  one +$(sqlite3 faults.db "SELECT printf('%.3g', avg(v)) FROM $cell")
 # ---- The headline counts the cells with split brain, and these get no star ----
 crash=(s.yaml --set 'faults=[{at: 1s..2s, crash: leader}]' --set failure_timeout=200ms --vary 'algorithm=raft,bully')
 ends_with 0 sweep "${crash[@]}" --runs 40 --vary network.loss=0%,50% --vary cluster.nodes=3,5 --metric downtime.total --db lucky.db
-matches '^  3 +0% .* ms$' '^Split brain: +bully with 50% loss$'
-omits '50% .*\*' 'bully does best'
+matches '^  3 +0% .* ms( !)?$' '^  Split brain: +bully with 50% loss$'
+omits '\*!' 'bully does best'
 two=(s.yaml --runs 3 --each-fault --vary 'algorithm=raft,bully' --set duration=9s
     --set 'faults=[{at: 4s, for: 500ms, isolate: leader}, {at: 4s, crash: leader}]')
 ends_with 0 sweep "${two[@]}" --vary failure_timeout=200ms,300ms --db short.db
-matches '^Split brain: +bully under "[^"]*"$'
+matches '^  Split brain: +bully under "[^"]*"$'
 ends_with 0 sweep "${two[@]}" --vary failure_timeout=200ms,1s --db long.db
-matches '^Split brain: +bully under "[^"]*" with failure_timeout=200ms$'
+matches '^  Split brain: +bully under "[^"]*" with failure_timeout=200ms$'
 ends_with 0 compare short.db --interval standard
 matches '± [0-9.]+ ms, split brain'
 draws short.db --x variant

@@ -12,8 +12,8 @@ failures_are() { [ "$(grep -c '<failure' "$1")" = "$2" ] || fail "not $2 failure
 
 # ---- Variants that pass come first, in the order of --vary ----
 ends_with 1 sweep "${four[@]}" "${median[@]}" --junit sweep.xml
-matches '^2 of 4 variants meet all objectives \(20 runs each\)' '^  raft.election_timeout +failover_time.p50 < 600ms$' \
-    '^  300ms..400ms +3[0-9]+ ms +PASS$' '^  700ms..1s +[78][0-9]+ ms +FAIL$'
+matches '^  2 of 4 variants meet all objectives' '^  raft.election_timeout +failover_time.p50 < 600ms +downtime$' \
+    '^  300ms..400ms +3[0-9]+ ms +PASS ' '^  700ms..1s +[78][0-9]+ ms +FAIL .* x$'
 rows_are '300ms..400ms 150ms..300ms 2s..3s 700ms..1s'
 failures_are sweep.xml 2
 head -n -3 out >of_sweep
@@ -24,7 +24,7 @@ ends_with 1 compare s.db --json --metric failover_time.p50 && is '[0].variants[0
 is '[0].variants[0].objectives[0].estimate' "$(json '[0].variants[0].estimate')"
 ends_with 0 compare s.db --variant raft.election_timeout=300ms..400ms
 ends_with 1 report s.db -o page.html
-inside page.html matches '<p class="lead">2 of 4 variants meet all objectives' '>700ms..1s</th>.* ms FAIL</mark>'
+inside page.html matches '>2 of 4 variants meet all objectives' '>700ms..1s</th>.* ms FAIL</mark>'
 
 # ---- Merged shards get the same answer ----
 for shard in 0 1; do ends_with 0 sweep "${four[@]}" "${median[@]}" --shard $shard/2 --quiet; done
@@ -46,8 +46,8 @@ slow=("${four[@]}" --set 'expect=[startup_time > 500ms]' --db slow.db)
 ends_with 1 sweep "${slow[@]}" && matches '^  150ms..300ms +FAIL [0-9]+/20 '
 eval "ends_with 1 $(sed -n 's/^Worst failed run: conclave //p' out)"
 ends_with 1 sweep "${slow[@]}" --resume --json && is choice raft.election_timeout=700ms..1s
-ends_with 1 compare slow.db --metric downtime.total && says 'is lowest with raft.election_timeout=700ms..1s'
-ends_with 1 compare slow.db --prefer downtime.total && says 'raft.election_timeout=700ms..1s does best, but'
+ends_with 1 compare slow.db --metric downtime.total && says 'Choose raft.election_timeout=700ms..1s'
+ends_with 1 compare slow.db --prefer downtime.total && says 'Choose raft.election_timeout=700ms..1s'
 ends_with 1 sweep "${four[@]}" --set 'expect=[elections == 0]' --db none.db --json && is choice ''
 ends_with 1 compare slow.db --junit slow.xml && failures_are slow.xml 2
 
@@ -68,22 +68,22 @@ strictly 1 --set faults.0.at=1ms --set faults.0.wait_for_leader=false
 ends_with 1 report strict.db -o page.html && says 'had no target'
 
 # ---- An incomplete sweep has no winner ----
-ends_with 0 sweep "${four[@]}" --db cut.db && says 'none is clearly best' && omits 'includes the start'
+ends_with 0 sweep "${four[@]}" --db cut.db && says 'No choice: nothing disturbed' && omits 'includes the start'
 ends_with 0 compare cut.db --format markdown --metric availability && says 'Availability includes the start.'
 ends_with 0 compare cut.db --format markdown --metric downtime.total && omits 'includes the start'
 sqlite3 cut.db 'UPDATE sweep SET variants = 5'
-ends_with 1 compare cut.db && says 'The sweep is incomplete' 'lacks 20 of 100' && omits 'clearly best'
+ends_with 1 compare cut.db && says 'No choice: the sweep is incomplete' 'lacks 20 of 100' && omits 'clearly best'
 ends_with 1 compare cut.db --format csv && says 'The sweep is incomplete'
-ends_with 1 report cut.db -o page.html && inside page.html says '<p class="lead">The sweep is incomplete'
+ends_with 1 report cut.db -o page.html && inside page.html says '<p class="lead">No choice: the sweep is incomplete'
 
 # ---- Any number of metrics fits ----
 ends_with 1 compare slow.db --metric={failover_time,downtime,election_time}.{mean,p50,p99} --metric leader_changes
-says 'leader' 'failover_time.mean is lowest'
+says 'leader' 'Choose raft.election_timeout=700ms..1s'
 
 # ---- A variant that failed is best in nothing ----
 ends_with 1 sweep s.yaml --runs 10 --vary raft.election_timeout=150ms..300ms,2s..3s --set 'expect=[downtime.max > 1s]' --db failed.db
 ends_with 1 report failed.db -o failed.html
-inside failed.html matches '>2s..3s</th>.*<i>worst'
+inside failed.html omits '<i>worst'
 inside failed.html omits '>150ms..300ms</th>.*<i>best'
 
 # ---- A run that ended early has no values ----

@@ -48,12 +48,12 @@ omits '2 times'
 
 # ---- The table ----
 ends_with 0 sweep three.yaml --vary algorithm=raft,bully --each-fault --runs 8
-matches '^Split brain: +bully under "leader cut off"$' '^ +raft +bully$' '^  leader cut off .* [0-9.]+ m?s, split brain [0-9.]+ s$' 'quorum for raft; none for bully'
+matches '^  Split brain: +bully under "leader cut off"$' '^ +raft +bully$' '^  leader cut off .* [0-9.]+ m?s, split brain [0-9.]+ s$' 'quorum for raft; none for bully'
 # n1 leads only in some runs. The cell has the mean of all runs.
 read -r hurt mean < <(sqlite3 -separator ' ' three.db "SELECT sum(value > 0), avg(value) FROM run JOIN metric ON id = run_id
     WHERE variant = 'n1 down, algorithm=raft' AND name = 'downtime.total'")
 ((hurt > 0 && hurt < 8)) || fail "n1 leads in $hurt runs"
-read -r value unit < <(sed -nE "s/^  n1 down +([0-9.]+) (m?s) .*/\1 \2/p" out) || fail "the cell has no value"
+read -r value unit < <(sed -nE "s/^  n1 down +([0-9.]+) (m?s)[*]? .*/\1 \2/p" out) || fail "the cell has no value"
 awk -v shown="$value" -v unit="$unit" -v mean="$mean" 'BEGIN { ratio = shown / (unit == "ms" ? 1000 : 1) / mean; exit ratio < 0.99 || ratio > 1.01 }' \
     || fail "the cell does not have the mean $mean"
 
@@ -77,10 +77,10 @@ matches '^  crash \[n1, n2\] +15 s, stays down +none'
 with late '{name: late quorum, at: 0s, for: 18700ms, crash: [n1, n2]}' '{name: no quorum, at: 0s, crash: [n1, n2]}' '{name: cut, at: 5s, isolate: leader}'
 ends_with 0 sweep late.yaml --vary algorithm=raft,bully --each-fault --runs 10
 matches '^  late quorum +none, no leader in [1-9] runs? ' '^  no quorum +no leader, stays down '
-matches '^Split brain: +bully under "[^"]*"$' '^Stays down: +raft under "[^"]*"$'
+matches '^  Split brain: +bully under "[^"]*"$' '^  Stays down: +raft under "[^"]*"$'
 
 ends_with 0 sweep three.yaml --set algorithm=bully --each-fault --runs 2 --db single.db
-matches '^Split brain: +under "leader cut off"$' '^ +bully$' '^  leader cut off +[0-9.]+ m?s, split brain'
+matches '^  Split brain: +under "leader cut off"$' '^ +bully$' '^  leader cut off +[0-9.]+ m?s, split brain'
 
 # Named variants that differ in conditions give the same table.
 { cat base.yaml && echo 'variants: [{name: calm}, {name: lossy, set: {network.loss: 5%}}]'; } >named.yaml

@@ -115,7 +115,7 @@ cmp "$work/whole.out" "$work/resumed.out" || fail "figures: by --resume" "$work/
 [ "$(grep -A1 '  downtime  ' "$work/whole.out" | awk 'NR == 2 { print $1 }')" = plain ] \
     || fail "figures: no row of the first variant" "$work/whole.out"
 variants=$(sqlite3 "$work/whole.db" 'SELECT count(DISTINCT variant) FROM run')
-[ "$(grep -c '^  .* [0-9.]* s  .* none$' "$work/whole.out")" = "$variants" ] || fail "figures: not a row a variant" "$work/whole.out"
+[ "$(grep -c '^  .* [0-9.]* s[*~ ]*  .* none' "$work/whole.out")" = "$variants" ] || fail "figures: not a row a variant" "$work/whole.out"
 [ "$(tail -1 "$work/whole.out")" = "Next: conclave plot runs.db -o runs.svg" ] || fail "figures: no next step" "$work/whole.out"
 # These figures equal those of `compare`.
 outputs=("$work/json.out") # for `is` and `json`
