@@ -11,6 +11,7 @@
 #define COLOUR_FAINT "#8B949E"
 #define COLOUR_GRID "#E3E6EA"
 #define COLOUR_ALARM "#A3341B" /* words about a failure */
+#define COLOUR_NO_PROBLEM "#F1F3F5" /* a cell of a board's strip */
 
 enum colour_meaning {
     /* the cluster */

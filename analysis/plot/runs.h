@@ -13,6 +13,8 @@
 #include "analysis/verdict/objectives.h"
 #include "scenarios/language/text/arena.h"
 
+struct verdict;
+
 struct plot_parameter {
     const char *key, *value; /* "raft.election_timeout", "150ms..300ms" */
 };
@@ -61,7 +63,7 @@ struct plot_runs {
     struct untested untested;                    /* of all runs */
     const struct run_groups *groups;             /* borrowed */
     const struct contenders *contenders;         /* borrowed; NULL in a plot of one run */
-    const struct objective_verdicts *objectives; /* borrowed; see runs_objectives() */
+    const struct verdict *verdict; /* of the contenders, or NULL; see runs_verdict() */
     struct plot_runs *whole; /* all runs of the database if these are only some; or NULL */
     struct arena arena;      /* holds everything but `runs` */
 };
@@ -83,6 +85,10 @@ bool runs_find_writers(struct database *database, const struct contenders *all,
 const struct objective_verdicts *runs_objectives(struct database *database,
                                                  const struct plot_runs *runs, struct arena *arena,
                                                  struct failure *failure);
+
+/* Unless the runs have it, it is read into their arena. NULL: *failure says why. */
+const struct verdict *runs_verdict(struct database *database, struct plot_runs *runs,
+                                   struct failure *failure);
 
 /* Sets what the runs did not test. After runs_find_writers(), that needs no query.
  * False: *failure says why. */

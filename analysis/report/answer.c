@@ -354,7 +354,7 @@ bool report_judge(struct report *r)
     r->sums = v->sums;
     r->checks = &v->checks;
     r->verdict = v;
-    r->source->runs.objectives = v->checks.objectives;
+    r->source->runs.verdict = v;
     if (!election_causes_read(r->database, &v->ends.complete, &r->arena, &r->causes, r->failure))
         return false;
     choose_variants(r, v);

@@ -13,7 +13,6 @@
 
 #define BUT_SPLIT_BRAIN "but split brain"
 #define BUT_LOST_WRITES "but lost writes"
-#define UP_TO "up to " /* before the largest of the failure sizes along a curve */
 
 enum cell_state {
     CELL_ABSENT,    /* there is no such variant */
@@ -48,7 +47,7 @@ struct board_range { /* the user's; both 0: the data choose it */
 
 struct board_panel {
     const char *title, *gloss;
-    const struct metric_info *metric; /* NULL: it shows the share of the runs with a failure */
+    const struct metric_info *metric; /* NULL: rows show the share of the runs with a failure */
     struct board_cell *cells;         /* see board_cell() */
     bool shows_means;                 /* and not percentiles or maxima */
     bool uses_student;                /* for its intervals */
@@ -70,8 +69,34 @@ struct board_facet {     /* or a block of rows */
     const char *colour;  /* of all its series; or NULL */
 };
 
+/* ---- The strip below curves, which counts the runs with a problem ---- */
+
+struct strip_problem {
+    const char *name;       /* follows "Runs with" */
+    const char *fill, *ink; /* "#RRGGBB", of its cells and of their numbers */
+};
+
+struct strip_cell {
+    const char *text;                    /* the number of runs; NULL: nothing is drawn */
+    double share;                        /* of the cell's runs */
+    const struct strip_problem *problem; /* or NULL */
+};
+
+struct strip_row { /* a series has several if one of its variants has several problems */
+    unsigned series;
+    struct strip_cell *cells; /* for each facet, those of all values of x */
+};
+
+struct board_strip {
+    struct strip_problem *problems; /* those that a cell shows, the worst first */
+    unsigned problem_count;
+    struct strip_row *rows;
+    unsigned row_count; /* 0: the board has no strip */
+};
+
 struct board {
     bool has_curves;
+    struct board_strip strip;
     struct board_panel panels[BOARD_PANELS_MAX];
     unsigned panel_count;
     struct board_series *series; /* the curves of a facet, or the rows of a block */

@@ -6,12 +6,12 @@
 #include "analysis/plot/board/layout.h"
 
 #define WIDE 62.0        /* the usual width of curves that stand side by side */
+#define STRIP_WIDTH 55.0 /* the same for one panel with a strip */
 #define FACET_WIDTH 14.0 /* the least one, with the texts at the ends */
 #define AXIS_MIN 7.0     /* the least length of an x axis */
 #define COLUMN_GAP 1.4
 #define NAMED_MAX 6u    /* more curves get a key */
 #define NAME_WIDTH 7.0  /* so do longer names */
-#define NAMES_BYTES 24u /* a remark has no room for more */
 #define HEADING_GAP 1.0 /* the highest number of the y axis reaches into it */
 #define TICK_PITCH 1.8  /* the least distance of two numbers of a y axis */
 
@@ -56,55 +56,27 @@ static double write_key(const struct page *g, double top)
     return top + height + pen_space(s, 0.7);
 }
 
-static bool has_curve(const struct board *b, const struct board_panel *p, unsigned series)
+static const char *remark_on(const struct board_panel *p)
 {
-    for (unsigned facet = 0; facet < b->facet_count; facet++)
-        if (board_shows(b, p, facet, series))
-            return true;
-    return false;
+    return p->is_logarithmic ? "log scale" : "";
 }
 
-/* Says whose curves a failure has, if some are missing. */
-static struct phrase remark_on(const struct board *b, const struct board_panel *p)
+static bool has_strip(const struct board *b, const struct board_panel *p)
 {
-    if (p->metric != NULL)
-        return phrase_format("%s", p->is_logarithmic ? "log scale" : "");
-    struct phrase with = {""}, without = {""};
-    size_t with_bytes = 0, without_bytes = 0; /* without the quotes */
-    unsigned count = 0;
-    for (unsigned series = 0; series < b->series_count; series++) {
-        struct phrase *list = has_curve(b, p, series) ? &with : &without;
-        size_t *bytes = list == &with ? &with_bytes : &without_bytes;
-        const char *comma = *list->text != '\0' ? ", " : "", *name = b->series[series].name;
-        *list = phrase_format("%s%s“%s”", list->text, comma, name);
-        *bytes += strlen(comma) + strlen(name);
-        count += list == &with;
-    }
-    if (count == b->series_count)
-        return phrase_format("%s", "");
-    if (with_bytes <= NAMES_BYTES && 2 * count <= b->series_count)
-        return phrase_format("%s only", with.text);
-    if (without_bytes <= NAMES_BYTES)
-        return phrase_format("none for %s", without.text);
-    return phrase_format("in %u of %u curves", count, b->series_count);
+    return p == b->panels && b->strip.row_count > 0;
 }
 
 static struct facet facet_of(const struct page *g, const struct board_panel *p, unsigned index)
 {
-    return (struct facet){g->board,
-                          g->sheet,
-                          p,
-                          index,
-                          .names_x = true,
-                          .names_y = true,
-                          .names_curves = g->names_curves};
+    return (struct facet){g->board, g->sheet,        p,
+                          index,    .names_y = true, .names_curves = g->names_curves};
 }
 
 static struct ruler ruler_for(const struct page *g, const struct board_panel *p, unsigned first,
                               unsigned count, double height)
 {
     const struct extent extent = ruler_extent(g->board, p, first, count);
-    const double most = p->metric != NULL ? 5 + p->is_logarithmic : 2 + 2 * (height > 10);
+    const double most = 5 + p->is_logarithmic;
     return ruler_make(p, &extent, (unsigned) fmin(height / TICK_PITCH + 0.2, most));
 }
 
@@ -127,16 +99,11 @@ static struct gutters gutters_of(const struct page *g, const struct board_panel 
                     most.left
                         = fmax(most.left, pen_width(g->sheet, y.ticks[i].label.text, 0) + 0.6);
             }
+            if (has_strip(g->board, p))
+                most.left = fmax(most.left, strip_name_width(&f));
             most.right = fmax(most.right, facet_end_width(&f));
         }
     return most;
-}
-
-static double x_numbers_height(const struct page *g, double left, double right)
-{
-    struct sheet measure = *g->sheet;
-    measure.out = NULL;
-    return facet_write_x(g->board, &measure, left, right, 0);
 }
 
 /* Centres the label below the axis, as far as the column allows. Returns its height. */
@@ -154,8 +121,7 @@ static double write_x_label(const struct page *g, struct area column, double mid
 static double write_heading(const struct page *g, const struct board_panel *p, struct area column,
                             double top)
 {
-    return pen_heading(g->sheet, column.left, top, column.right - column.left, p,
-                       remark_on(g->board, p).text);
+    return pen_heading(g->sheet, column.left, top, column.right - column.left, p, remark_on(p));
 }
 
 /* Writes panels below each other, each with axes of this height. Returns the bottom. */
@@ -168,17 +134,22 @@ static double write_stack(const struct page *g, const struct board_panel *panels
     double y = column.top;
     for (const struct board_panel *p = panels; p < panels + count; p++) {
         struct facet f = facet_of(g, p, 0);
-        const bool is_minor = p->metric == NULL && panels->metric != NULL;
-        const double own
-            = pen_space(s, fmax(is_minor ? 0.6 * height : height, facet_least_height(&f)));
+        const double own = pen_space(s, fmax(height, facet_least_height(&f)));
         y += p > panels ? pen_space(s, 0.9) : 0;
         y += fmax(write_heading(g, p, column, y), p == panels ? g->heading : 0);
         y += s->cells ? SHEET_LINE / 2 : HEADING_GAP;
         f.area = (struct area){left, y, right, y + own};
         f.y = ruler_for(g, p, 0, 1, own);
-        f.names_x = !s->is_short || p + 1 == panels + count;
         facet_write(&f);
-        y += own + (f.names_x ? x_numbers_height(g, left, right) : 0);
+        y += own;
+        if (has_strip(g->board, p)) {
+            column.top = y + (s->cells ? SHEET_LINE / 2 : 0.9);
+            y = column.top + strip_write_key(g->board, s, column);
+            strip_write(&f, y);
+            y += strip_height(g->board, s) - (s->cells ? SHEET_LINE / 2 : 0);
+        }
+        if (!s->is_short || p + 1 == panels + count)
+            y += facet_write_x(g->board, s, left, right, y);
         y -= s->cells ? SHEET_LINE / 2 : 0;
     }
     return y + write_x_label(g, column, (left + right) / 2, y);
@@ -199,7 +170,7 @@ static double write_stacks(const struct page *g, double top)
     const unsigned rest = b->panel_count - first;
     const struct area left = {whole.left, top, .right = middle - COLUMN_GAP / 2};
     const struct area right = {middle + COLUMN_GAP / 2, top, .right = whole.right};
-    const double height = g->stretch * (rest == 1 ? 15 : 6.5);
+    const double height = g->stretch * (rest == 1 ? 15 : 6.5) + strip_height(b, g->sheet) / rest;
     struct sheet measure = *g->sheet;
     measure.out = NULL;
     struct page trial = {b, &measure, g->stretch, g->names_curves, 0}, page = *g;
@@ -254,7 +225,7 @@ static double write_grid_row(const struct page *g, const struct grid *grid, unsi
     const unsigned count = (unsigned) fmin(grid->columns, b->facet_count - first);
     const double left = SHEET_EDGE + grid->gutters.left, room = grid->pitch - COLUMN_GAP;
     const double length = room - grid->gutters.right;
-    double headings = 0, height = g->stretch * (p->metric != NULL ? 7 : 3.6);
+    double headings = 0, height = g->stretch * 7;
     height *= grid->rows == 1 ? 1.6 : 1;
     for (unsigned i = 0; i < count; i++) {
         const struct facet f = facet_of(g, p, first + i);
@@ -265,22 +236,26 @@ static double write_grid_row(const struct page *g, const struct grid *grid, unsi
     }
     top += headings + (s->cells ? SHEET_LINE / 2 : 0.7);
     height = pen_space(s, height);
-    const struct ruler y = p->metric != NULL ? ruler_for(g, p, first, count, height)
-                                             : ruler_for(g, p, 0, b->facet_count, height);
+    const struct ruler y = ruler_for(g, p, first, count, height);
+    const double strip_top = top + height + (s->cells ? SHEET_LINE / 2 : 0.7);
+    double bottom = top + height, numbers = 0;
+    if (has_strip(b, p))
+        bottom = strip_top + strip_height(b, s) - (s->cells ? SHEET_LINE / 2 : 0);
     for (unsigned i = 0; i < count; i++) {
         struct facet f = facet_of(g, p, first + i);
         const double x = left + i * grid->pitch;
         f.area = (struct area){x, top, x + length, top + height};
         f.y = y;
-        f.names_x = is_last || first + i + grid->columns >= b->facet_count;
         f.names_y = i == 0;
         facet_write(&f);
+        if (has_strip(b, p))
+            strip_write(&f, strip_top);
+        if (is_last || first + i + grid->columns >= b->facet_count)
+            numbers = facet_write_x(b, s, x, x + length, bottom);
         if (!board_shows_facet(b, p, first + i))
             pen_text(s, x + length / 2, top + 0.3 * height, "none", COLOUR_FAINT, TYPE_CENTRE);
     }
-    const bool has_numbers = is_last || first + count + grid->columns > b->facet_count;
-    const double numbers = has_numbers ? x_numbers_height(g, left, left + length) : 0;
-    return top + height + numbers + (s->cells ? SHEET_LINE / 2 : is_last ? 0 : 1);
+    return bottom + numbers + (s->cells ? SHEET_LINE / 2 : is_last ? 0 : 1);
 }
 
 static double write_grid(const struct page *g, const struct grid *grid, double top)
@@ -294,15 +269,15 @@ static double write_grid(const struct page *g, const struct grid *grid, double t
             shown++;
             last = row;
         }
-    const struct phrase own = remark_on(b, grid->panel);
-    const char *more = shown < grid->rows ? "omitted cases are unaffected" : "";
-    if (grid->panel->metric != NULL && grid->panel->range.to == 0 && shown > 1)
-        more = "each row has its own scale";
-    const bool has_both = *own.text != '\0' && *more != '\0';
+    const char *own = remark_on(grid->panel);
+    const char *more = grid->panel->range.to == 0 && shown > 1 ? "each row has its own scale" : "";
+    const bool has_both = *own != '\0' && *more != '\0';
     pen_rule(s, whole, COLOUR_FAINT);
     top += pen_space(s, 0.4);
     top += pen_heading(s, whole.left, top, whole.right - whole.left, grid->panel,
-                       phrase_format("%s%s%s", own.text, has_both ? "; " : "", more).text);
+                       phrase_format("%s%s%s", own, has_both ? "; " : "", more).text);
+    if (has_strip(b, grid->panel))
+        top += strip_write_key(b, s, (struct area){whole.left, top, .right = whole.right});
     top += pen_space(s, 0.5);
     for (unsigned row = 0; row < grid->rows; row++)
         if (has_row(b, grid, row))
@@ -316,7 +291,7 @@ static double write_grid(const struct page *g, const struct grid *grid, double t
 double curves_usual_width(const struct board *b)
 {
     if (b->facet_count == 1 && b->panel_count == 1)
-        return 0; /* one column */
+        return b->strip.row_count > 0 ? STRIP_WIDTH : 0; /* 0: one column */
     return b->facet_columns > 4 ? WIDE + FACET_WIDTH : WIDE;
 }
 

@@ -82,21 +82,18 @@ static struct end end_of(const struct facet *f, unsigned series, unsigned x, boo
 {
     const struct board_cell *cell = cell_at(f, series, x);
     const struct board_series *s = &f->board->series[series];
-    const bool is_failure = f->panel->metric == NULL;
     struct end end = {f->names_curves ? s->name : "",
                       "",
                       "",
                       board_colour(f->board, f->index, series),
                       .x = place_of(f->board, series, x),
                       .value = cell->value};
-    if (!is_last || (is_failure && cell->value == 0))
+    if (!is_last)
         return end;
     end.text = cell->text;
     end.is_flattered = cell->state == CELL_FLATTERED;
-    if (f->names_curves)
-        end.below = is_failure || end.is_flattered ? cell->detail : "";
-    else if (is_failure && *cell->detail != '\0') /* the axis has its share */
-        end.text = cell->detail;
+    if (f->names_curves && end.is_flattered)
+        end.below = cell->detail;
     return end;
 }
 
@@ -224,7 +221,7 @@ double facet_least_height(const struct facet *f)
     double height = 0;
     for (unsigned i = 0; i < ends.count; i++)
         height += end_height(&ends.all[i]);
-    height = fmax(height - SHEET_LINE, f->panel->metric != NULL ? 4 : 3);
+    height = fmax(height - SHEET_LINE, 4);
     for (unsigned series = 0; series < f->board->series_count; series++)
         height += has_band(f, series) ? BAND_LINE : 0;
     return height + room_for_signs(f);
@@ -316,8 +313,6 @@ static void write_axes(const struct facet *f)
 {
     const struct sheet *s = f->sheet;
     const struct area a = f->area;
-    if (f->panel->metric == NULL)
-        pen_box(s, a, PEN_TINT);
     for (const struct tick *t = f->y.ticks; t < f->y.ticks + f->y.count; t++) {
         const double y = y_of(f, t->at);
         pen_rule(s, (struct area){a.left, y, a.right, y}, COLOUR_GRID);
@@ -325,8 +320,6 @@ static void write_axes(const struct facet *f)
             pen_text(s, a.left - 0.5, y, t->label.text, COLOUR_QUIET, TYPE_RIGHT);
     }
     pen_rule(s, (struct area){a.left, a.bottom, a.right, a.bottom}, COLOUR_FAINT);
-    if (f->names_x)
-        (void) facet_write_x(f->board, s, a.left, a.right, a.bottom);
     if (f->board->timeout > 0 && is_on_x(f->board, f->board->timeout)) {
         const double x = x_of(f, f->board->timeout);
         pen_line(s, (struct area){x, a.top, x, a.bottom},
@@ -419,8 +412,7 @@ static void write_markers(const struct facet *f, unsigned series)
     const char *colour = board_colour(f->board, f->index, series);
     for (unsigned i = 0; i < f->board->x_count; i++) {
         const struct board_cell *cell = cell_at(f, series, i);
-        const bool is_none = f->panel->metric == NULL && cell->value == 0;
-        if (!is_drawn(f, series, i) || !ruler_holds(&f->y, cell->value) || is_none)
+        if (!is_drawn(f, series, i) || !ruler_holds(&f->y, cell->value))
             continue;
         const double x = x_of(f, place_of(f->board, series, i)), y = y_of(f, cell->value);
         const double size = marker_size(f, series, i);
@@ -510,8 +502,7 @@ static void write_plot(const struct facet *f)
     for (unsigned series = 0; series < b->series_count && count < CHART_LOOKS; series++)
         if (board_shows(b, f->panel, f->index, series))
             shown[count++] = series;
-    fprintf(out, "# %s: x, value, low, high\n",
-            f->panel->metric != NULL ? f->panel->metric->name : "share of the runs");
+    fprintf(out, "# %s: x, value, low, high\n", f->panel->metric->name);
     for (unsigned i = 0; i < count; i++) {
         write_points(f, shown[i]);
         for (enum stroke k = 0; k < STROKE_COUNT; k++)

@@ -1,12 +1,13 @@
-/* The panels of failures: the share of the runs that had one, and its mean size in these runs. */
+/* The failures of a board. Rows have a panel for each kind, with the share of the runs that had it,
+ * and its mean size in these runs. Curves have a strip that counts these runs. */
 #include <math.h>
 #include <string.h>
 
 #include "analysis/compare/answer/marks.h"
+#include "analysis/compare/answer/verdict.h"
 #include "analysis/compare/winner/defect.h"
 #include "analysis/plot/board/reading.h"
-
-#define Z_95 1.959964
+#include "analysis/plot/colours.h"
 
 /* Besides the marks of the tables. */
 enum { ENDED_EARLY = FAILURE_MARK_COUNT, FAILED_TEST, KIND_COUNT };
@@ -85,31 +86,47 @@ static const struct run_failures *read_failures(const struct board_reading *r)
     return all;
 }
 
-static const char *size_words(struct chart *chart, const struct kind *kind, const char *bound,
-                              double size)
+static const char *size_words(struct chart *chart, const struct kind *kind, double size)
 {
     if (kind->noun == NULL)
         return "";
     if (*kind->noun == '\0')
-        return chart_words(chart, "for %s%s", bound, phrase_seconds(size).text);
+        return chart_words(chart, "for %s", phrase_seconds(size).text);
     const struct phrase number = phrase_rough(size);
-    return chart_words(chart, "%s%s %s%s", bound, number.text, kind->noun,
+    return chart_words(chart, "%s %s%s", number.text, kind->noun,
                        strcmp(number.text, "1") == 0 ? "" : "s");
 }
 
-struct tally {
+struct failure_sum {
     unsigned hits;
     double size;
 };
 
-/* An end of Wilson's score interval: the lower one for a negative z. */
-static double wilson_end(double hits, double runs, double z)
+/* For each cell. */
+static const struct failure_sum *tally_up(const struct board_reading *r,
+                                          const struct run_failures *all, unsigned kind)
 {
-    const double spread = z * sqrt(hits * (runs - hits) / runs + z * z / 4);
-    return fmin((hits + z * z / 2 + spread) / (runs + z * z), 1);
+    struct failure_sum *tallies
+        = arena_array(&r->chart->arena, board_cell_count(r->board), sizeof *tallies);
+    for (unsigned i = 0; i < r->plan->runs->count; i++)
+        if (all[i].sizes[kind] > 0) {
+            tallies[r->places[i]].hits++;
+            tallies[r->places[i]].size += all[i].sizes[kind];
+        }
+    return tallies;
 }
 
-static struct board_cell cell_of(const struct board_reading *r, unsigned kind, struct tally t,
+static bool is_unmeasured(const struct board_reading *r, unsigned kind, const struct caveats *c)
+{
+    if (kind != FAILURE_LOST_WRITES || !c->unmeasured_losses)
+        return false;
+    chart_caution(r->chart, "Lost writes were not measured in all variants");
+    return true;
+}
+
+/* ---- The panels of rows ---------------------------------------------------------------------- */
+
+static struct board_cell cell_of(const struct board_reading *r, unsigned kind, struct failure_sum t,
                                  const struct caveats *caveats)
 {
     const unsigned runs = caveats->runs;
@@ -117,43 +134,18 @@ static struct board_cell cell_of(const struct board_reading *r, unsigned kind, s
         = {CELL_ABSENT, NAN, NAN, NAN, .text = "none", .detail = "", .sign = "", NAN};
     if (runs == 0)
         return cell;
-    if (kind == FAILURE_LOST_WRITES && caveats->unmeasured_losses) {
-        chart_caution(r->chart, "Lost writes were not measured in all variants");
+    if (is_unmeasured(r, kind, caveats)) {
         cell.state = CELL_EMPTY;
         cell.text = "not measured";
         return cell;
     }
     cell.state = CELL_PLAIN;
-    cell.value = (double) t.hits / runs;
-    /* A band would make a failure that never occurred look as if it had. */
-    const bool has_band = runs > 1 && t.hits > 0;
-    cell.low = has_band ? wilson_end(t.hits, runs, -Z_95) : cell.value;
-    cell.high = has_band ? wilson_end(t.hits, runs, Z_95) : cell.value;
+    cell.low = cell.high = cell.value = (double) t.hits / runs;
     if (t.hits == 0)
         return cell;
     cell.text = t.hits == runs ? "all runs" : chart_words(r->chart, "%u of %u", t.hits, runs);
+    cell.detail = size_words(r->chart, &kinds[kind], t.size / t.hits);
     return cell;
-}
-
-/* A curve has one text for the sizes at all its points. A row is a curve with one point. */
-static const char *sizes_along(struct chart *chart, const struct kind *kind,
-                               const struct tally *points, unsigned count)
-{
-    double least = INFINITY, most = 0;
-    for (const struct tally *t = points; t < points + count; t++)
-        if (t->hits > 0) {
-            least = fmin(least, t->size / t->hits);
-            most = fmax(most, t->size / t->hits);
-        }
-    const char *largest = size_words(chart, kind, "", most);
-    const bool are_alike = strcmp(size_words(chart, kind, "", least), largest) == 0;
-    return are_alike ? largest : size_words(chart, kind, UP_TO, most);
-}
-
-static const char *gloss_of(struct chart *chart, unsigned kind)
-{
-    char words[WORDING_TEXT_MAX];
-    return chart_words(chart, "%s", wording_text(words, &chart->wording, kinds[kind].gloss));
 }
 
 static void add_panel(const struct board_reading *r, const struct run_failures *all, unsigned kind)
@@ -161,21 +153,12 @@ static void add_panel(const struct board_reading *r, const struct run_failures *
     struct board *b = r->board;
     struct arena *arena = &r->chart->arena;
     const unsigned count = board_cell_count(b);
-    struct tally *tallies = arena_array(arena, count, sizeof *tallies);
+    const struct failure_sum *tallies = tally_up(r, all, kind);
     struct board_cell *cells = arena_array(arena, count, sizeof *cells);
-    for (unsigned i = 0; i < r->plan->runs->count; i++)
-        if (all[i].sizes[kind] > 0) {
-            tallies[r->places[i]].hits++;
-            tallies[r->places[i]].size += all[i].sizes[kind];
-        }
-    for (unsigned i = 0; i < count; i++) {
-        const struct tally *curve = &tallies[i - i % b->x_count];
+    for (unsigned i = 0; i < count; i++)
         cells[i] = cell_of(r, kind, tallies[i], &r->caveats[i]);
-        if (cells[i].value > 0)
-            cells[i].detail = sizes_along(r->chart, &kinds[kind], curve, b->x_count);
-    }
-    b->panels[b->panel_count++]
-        = (struct board_panel){title_of(kind), gloss_of(r->chart, kind), .cells = cells};
+    b->panels[b->panel_count++] = (struct board_panel){
+        title_of(kind), board_words(r->chart, kinds[kind].gloss), .cells = cells};
 }
 
 static bool occurs(const struct run_failures *all, unsigned count, unsigned kind)
@@ -205,20 +188,138 @@ static bool can_be_sentence(unsigned kind)
     return kind == FAILURE_LATE_WRITES || kind == FAILURE_STALE_WRITES || kind == FAILED_TEST;
 }
 
+/* If a worse failure has exactly the same runs, the footer says so instead. */
+static bool tell_in_footer(const struct board_reading *r, const struct run_failures *all,
+                           unsigned kind)
+{
+    const unsigned count = r->plan->runs->count, alike = first_alike(all, count, kind);
+    if (alike == kind || !can_be_sentence(kind))
+        return false;
+    chart_caution(r->chart, chart_words(r->chart, "%s: in the same runs as “%s”", title_of(kind),
+                                        title_of(alike)));
+    return true;
+}
+
+static void add_panels(const struct board_reading *r, const struct run_failures *all)
+{
+    for (unsigned kind = 0; kind < KIND_COUNT; kind++)
+        if (occurs(all, r->plan->runs->count, kind) && !tell_in_footer(r, all, kind))
+            add_panel(r, all, kind);
+}
+
+/* ---- The strip of curves --------------------------------------------------------------------- */
+
+#define WHITE "#FFFFFF"
+
+static const struct strip_problem problems[KIND_COUNT] = {
+    [FAILURE_VIOLATION] = {"a violated invariant", "#3D0A14", WHITE},
+    [FAILURE_SPLIT_BRAIN] = {"split brain", "#A52A14", WHITE},
+    [FAILURE_LATE_WRITES] = {"late writes", "#EE9480", COLOUR_INK},
+    [FAILURE_DOUBLE_GRANTS] = {"double grants", "#B8327A", WHITE},
+    [FAILURE_STALE_WRITES] = {"stale writes", "#EBB0D2", COLOUR_INK},
+    [FAILURE_LOST_WRITES] = {"lost writes", "#6A2C82", WHITE},
+    [FAILURE_STAYS_DOWN] = {"a cluster that stays down", "#3A4148", WHITE},
+    [FAILURE_UNSTABLE] = {"recurring outages", "#8A6A1C", WHITE},
+    [FAILURE_STORMS] = {"election storms", "#E9A93A", COLOUR_INK},
+    [ENDED_EARLY] = {"an early end", "#AEB6BF", COLOUR_INK},
+    [FAILED_TEST] = {"a missed goal", "#B9CDEB", COLOUR_INK},
+};
+
+/* The verdict counts the runs of a variant, but not those of a part with one drawn setting. And
+ * for runs that never had a leader, the table has words instead of a mark. */
+static unsigned count_runs(const struct board_reading *r, unsigned kind, unsigned at,
+                           const struct failure_sum *tallies)
+{
+    const struct caveats *c = &r->caveats[at];
+    if (c->runs == 0 || is_unmeasured(r, kind, c))
+        return 0;
+    const uint32_t group = c->run->group;
+    const bool is_part = c->runs != r->plan->runs->groups->groups[group].runs;
+    const bool lacks_leader = kind == FAILURE_STAYS_DOWN && c->never_led > 0;
+    if (kind >= FAILURE_MARK_COUNT || is_part || lacks_leader)
+        return tallies[at].hits;
+    return (unsigned) marks_runs(r->verdict, group, kind);
+}
+
+static struct strip_row *add_row(const struct board_reading *r, unsigned series)
+{
+    struct board *b = r->board;
+    struct strip_row *row = &b->strip.rows[b->strip.row_count++];
+    row->series = series;
+    row->cells
+        = arena_array(&r->chart->arena, (size_t) b->facet_count * b->x_count, sizeof *row->cells);
+    return row;
+}
+
+/* The cell at this place in the first row from `first` on in which it shows no problem yet. */
+static struct strip_cell *free_cell(const struct board_reading *r, struct strip_row *first,
+                                    unsigned place)
+{
+    const struct board_strip *strip = &r->board->strip;
+    for (struct strip_row *row = first; row < strip->rows + strip->row_count; row++)
+        if (row->cells[place].problem == NULL)
+            return &row->cells[place];
+    return &add_row(r, first->series)->cells[place];
+}
+
+/* `counts` and `shown` have a place for each kind; those of `counts` have one for each cell. */
+static void add_series(const struct board_reading *r, unsigned series, unsigned *const *counts,
+                       const struct strip_problem *const *shown)
+{
+    struct board *b = r->board;
+    const unsigned length = b->facet_count * b->x_count, start = series * length;
+    struct strip_row *first = add_row(r, series);
+    bool has_problem = false;
+    for (unsigned i = 0; i < length; i++)
+        if (r->caveats[start + i].runs > 0)
+            first->cells[i].text = "0";
+    for (unsigned kind = 0; kind < KIND_COUNT; kind++)
+        for (unsigned i = 0; shown[kind] != NULL && i < length; i++) {
+            const unsigned count = counts[kind][start + i];
+            if (count == 0)
+                continue;
+            has_problem = true;
+            *free_cell(r, first, i)
+                = (struct strip_cell){chart_words(r->chart, "%u", count),
+                                      (double) count / r->caveats[start + i].runs, shown[kind]};
+        }
+    if (!has_problem && b->series_count > BOARD_ENDS_MAX)
+        b->strip.row_count--;
+}
+
+static void add_strip(const struct board_reading *r, const struct run_failures *all)
+{
+    struct board *b = r->board;
+    struct board_strip *strip = &b->strip;
+    struct arena *arena = &r->chart->arena;
+    const struct strip_problem *shown[KIND_COUNT] = {NULL};
+    unsigned *counts[KIND_COUNT];
+    strip->problems = arena_array(arena, KIND_COUNT, sizeof *strip->problems);
+    strip->rows = arena_array(arena, (size_t) KIND_COUNT * b->series_count, sizeof *strip->rows);
+    for (unsigned kind = 0; kind < KIND_COUNT; kind++) {
+        const struct failure_sum *tallies = tally_up(r, all, kind);
+        bool has_runs = false;
+        counts[kind] = arena_array(arena, board_cell_count(b), sizeof **counts);
+        for (unsigned at = 0; at < board_cell_count(b); at++) {
+            counts[kind][at] = count_runs(r, kind, at, tallies);
+            has_runs |= counts[kind][at] > 0;
+        }
+        if (!has_runs || tell_in_footer(r, all, kind))
+            continue;
+        struct strip_problem *problem = &strip->problems[strip->problem_count++];
+        *problem = problems[kind];
+        problem->name = board_words(r->chart, problem->name);
+        shown[kind] = problem;
+    }
+    for (unsigned i = 0; i < b->series_count && strip->problem_count > 0; i++)
+        add_series(r, i, counts, shown);
+}
+
 bool failures_add(const struct board_reading *r)
 {
     const struct plot_runs *runs = r->plan->runs;
     const struct run_failures *all = read_failures(r);
-    for (unsigned kind = 0; kind < KIND_COUNT; kind++) {
-        if (!occurs(all, runs->count, kind))
-            continue;
-        const unsigned alike = first_alike(all, runs->count, kind);
-        if (alike == kind || !can_be_sentence(kind))
-            add_panel(r, all, kind);
-        else
-            chart_caution(r->chart, chart_words(r->chart, "%s: in the same runs as “%s”",
-                                                title_of(kind), title_of(alike)));
-    }
+    (r->board->has_curves ? add_strip : add_panels)(r, all);
     const bool can_split = runs->contenders->study.kind != STUDY_OF_ELECTION;
     /* The metric `split_brain` also counts a late write. */
     const bool had_some = occurs(all, runs->count, FAILURE_SPLIT_BRAIN)

@@ -9,7 +9,7 @@
 
 struct drawn {
     bool means, percentiles;
-    bool student, conservative, wilson; /* intervals */
+    bool student, conservative;         /* intervals */
     bool wide_interval;                 /* of a metric */
     bool cut_interval, missing_interval;
     bool zeros, sizes, ring;
@@ -46,12 +46,8 @@ static void look_at_metric(const struct board *b, const struct board_panel *p, s
 
 static void look_at_failure(const struct board *b, const struct board_panel *p, struct drawn *d)
 {
-    for (const struct board_cell *cell = p->cells; cell < p->cells + board_cell_count(b); cell++) {
-        d->wilson |= b->has_curves && cell->high > cell->low;
-        const bool has_text = !b->has_curves || is_end(b, p, cell);
-        const bool needs_note = cell->value < 1 || strstr(cell->detail, UP_TO) != NULL;
-        d->sizes |= has_text && needs_note && *cell->detail != '\0';
-    }
+    for (const struct board_cell *cell = p->cells; cell < p->cells + board_cell_count(b); cell++)
+        d->sizes |= cell->value < 1 && *cell->detail != '\0';
 }
 
 static void explain_intervals(const struct board *b, const struct drawn *d, struct chart *chart)
@@ -60,13 +56,8 @@ static void explain_intervals(const struct board *b, const struct drawn *d, stru
     const char *method = d->student ? "Student's t" : "confidence intervals";
     if (d->student && d->conservative)
         method = "confidence intervals, Student's t for means without an objective";
-    /* Narrow intervals need no note of their own, but must not pass for Wilson's. */
-    const bool has_metric_interval = d->student || d->conservative;
-    if (d->wide_interval || (has_metric_interval && d->wilson))
-        chart_note(chart, "%s: 95\u00a0%% %s%s.", marks, method,
-                   d->wilson ? "; Wilson for shares" : "");
-    else if (d->wilson)
-        chart_note(chart, "%s: 95\u00a0%% Wilson.", marks);
+    if (d->wide_interval)
+        chart_note(chart, "%s: 95\u00a0%% %s.", marks, method);
     if (d->missing_interval)
         chart_note(chart, "%s with too few values have no interval.",
                    b->has_curves ? "Points" : "Rows");

@@ -22,7 +22,7 @@ struct facet {
     unsigned index;
     struct area area; /* between the axes, with the band for "no leader" */
     struct ruler y;
-    bool names_x, names_y; /* the axis has its numbers */
+    bool names_y;          /* that axis has its numbers, and the strip its names */
     bool names_curves;     /* else a key does */
 };
 
@@ -33,5 +33,16 @@ double facet_least_height(const struct facet *f);
 double facet_write_x(const struct board *b, const struct sheet *s, double left, double right,
                      double top);
 void facet_write(const struct facet *whole);
+
+/* ---- The strip below the curves of the first panel: strip.c ---------------------------------- */
+
+/* Makes room on the x axis for the cells at its ends. */
+void strip_widen_axis(struct board *b);
+/* The room that the names left of the rows need. */
+double strip_name_width(const struct facet *f);
+double strip_height(const struct board *b, const struct sheet *s);
+/* Explains the colours at the top of the column. Returns the height. */
+double strip_write_key(const struct board *b, const struct sheet *s, struct area column);
+void strip_write(const struct facet *f, double top);
 
 #endif

@@ -51,7 +51,7 @@ bool measure_read(const struct board_reading *r, uint32_t metric, struct points 
     return true;
 }
 
-static const char *system_words(struct chart *chart, const char *text)
+const char *board_words(struct chart *chart, const char *text)
 {
     char words[WORDING_TEXT_MAX];
     return chart_words(chart, "%s", wording_text(words, &chart->wording, text));
@@ -59,15 +59,15 @@ static const char *system_words(struct chart *chart, const char *text)
 
 static void give_heading(struct chart *chart, struct board_panel *panel)
 {
-    panel->title = system_words(chart, caption_metric(panel->metric).text);
+    panel->title = board_words(chart, caption_metric(panel->metric).text);
     panel->gloss = "";
     for (size_t i = 0; i < sizeof headings / sizeof *headings; i++)
         if (strcmp(headings[i].metric, panel->metric->name) == 0) {
-            panel->title = system_words(chart, headings[i].title);
-            panel->gloss = system_words(chart, headings[i].gloss);
+            panel->title = board_words(chart, headings[i].title);
+            panel->gloss = board_words(chart, headings[i].gloss);
         }
     if (*panel->gloss == '\0' && caption_remark(panel->metric) != NULL)
-        chart_note(chart, "%s", system_words(chart, caption_remark(panel->metric)));
+        chart_note(chart, "%s", board_words(chart, caption_remark(panel->metric)));
 }
 
 /* ---- Cells ----------------------------------------------------------------------------------- */

@@ -130,6 +130,12 @@ static unsigned count_metrics(const struct board *b)
     return count;
 }
 
+/* Each problem of a strip takes the place of a panel. */
+static unsigned count_parts(const struct board *b)
+{
+    return b->panel_count + b->strip.problem_count;
+}
+
 static bool has_metric(const struct board *b, uint32_t metric)
 {
     for (unsigned i = 0; i < b->panel_count; i++)
@@ -202,11 +208,11 @@ static bool add_further(const struct board_reading *r, bool has_failures)
     const char *const costs[]
         = {"leader_changes", "messages_per_reelection", "messages_per_second"};
     const size_t cost_count = has_failures && !varies_size ? 1 : sizeof costs / sizeof *costs;
-    bool good = b->panel_count >= FILLED_PANELS
+    bool good = count_parts(b) >= FILLED_PANELS
                 || add_if(r, metric_of("failover_time.mean"), outages_repeat);
-    const unsigned before = b->panel_count;
+    const unsigned before = count_parts(b);
     for (size_t i = 0; good && i < cost_count; i++)
-        if (b->panel_count == before && before < FILLED_PANELS)
+        if (count_parts(b) == before && before < FILLED_PANELS)
             good = add_if(r, metric_of(costs[i]), differs);
     return good;
 }
@@ -229,7 +235,7 @@ static bool add_panels(const struct board_reading *r, bool *is_safe)
         has_failures |= r->caveats[i].never_led > 0;
     const unsigned before = b->panel_count;
     *is_safe = failures_add(r);
-    has_failures |= b->panel_count > before;
+    has_failures |= count_parts(b) > before;
     if (r->plan->metric_count > 0)
         return true;
     const bool is_grid = b->has_curves && b->facet_count > 1;

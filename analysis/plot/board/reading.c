@@ -5,7 +5,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/plot/board/ruler.h"
+#include "analysis/plot/board/layout.h"
 #include "analysis/plot/legend.h"
 #include "analysis/variants/short_names.h"
 #include "scenarios/language/text/ascii.h"
@@ -265,6 +265,7 @@ static void make_x_axis(const struct board_reading *r)
         b->x.label = "Number of nodes n";
     if (b->x.logarithmic)
         b->x.label = chart_words(r->chart, "%s, log\u00a0scale", b->x.label);
+    strip_widen_axis(b);
     b->timeout = timeout_on_x(plan) * b->x.factor;
 }
 
@@ -367,6 +368,8 @@ bool board_read(struct database *database, struct board_plan *plan,
     if (!has_room(&r))
         return false;
     place_runs(&r);
+    if (b->has_curves && (r.verdict = runs_verdict(database, plan->runs, failure)) == NULL)
+        return false;
     if (b->divides_variants || (request->title != NULL && *request->title == '\0'))
         note_runs(&r);
     name_series(&r);
@@ -387,6 +390,6 @@ bool board_read(struct database *database, struct board_plan *plan,
     panel->board = b;
     panel->height = 0;
     chart->script = "";
-    chart->wide = b->panel_count > 1 || b->facet_count > 1;
+    chart->wide = b->panel_count > 1 || b->facet_count > 1 || b->strip.row_count > 0;
     return true;
 }

@@ -21,6 +21,7 @@ struct board_reading {
     const uint32_t *places;        /* the cell of each of the plan's runs; or GROUP_NONE */
     const struct scores **scores;  /* of each of these runs */
     const struct caveats *caveats; /* of each cell */
+    const struct verdict *verdict; /* NULL for rows */
 };
 
 /* panels.c: chooses the panels, and notes what needs none. False with r->failure. */
@@ -31,9 +32,12 @@ bool measure_read(const struct board_reading *r, uint32_t metric, struct points 
 /* Appends the panel of such points, with its notes. */
 struct board_panel *measure_add(const struct board_reading *r, const struct points *p);
 
-/* failures.c: appends a panel for each kind of failure that occurred. The first panel must be
- * there, if the board gets one for a metric. Returns whether split brain was possible, but did
- * not occur. */
+/* A text of ours in the system's words, which lives in the chart. */
+const char *board_words(struct chart *chart, const char *text);
+
+/* failures.c: gives curves their strip, and rows a panel for each kind of failure that occurred.
+ * The first panel must be there, if the board gets one for a metric. Returns whether split brain
+ * was possible, but did not occur. */
 bool failures_add(const struct board_reading *r);
 
 /* key.c: explains the marks of the finished panels in the footer. */

@@ -151,12 +151,10 @@ static struct ruler within(enum metric_unit unit, const struct board_panel *p, u
 
 struct ruler ruler_make(const struct board_panel *p, const struct extent *e, unsigned steps)
 {
-    const enum metric_unit unit = p->metric != NULL ? p->metric->unit : UNIT_RATIO;
+    const enum metric_unit unit = p->metric->unit;
     steps = steps < 2 ? 2 : steps;
     if (p->range.to > 0)
         return within(unit, p, steps);
-    if (p->metric == NULL)
-        return linear(unit, 0, e->high > 0 ? e->high : 1, steps);
     /* The wide interval of a few runs must not squeeze the curves. */
     const double high = fmin(e->high, SCALE_BAR_SPAN * e->most);
     if (p->is_logarithmic && e->positive > 0)

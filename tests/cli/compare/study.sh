@@ -45,17 +45,17 @@ equal 'the bar' "$(awk -F, '/=0%, raft, .*=1ms, .*=5"/ { print int(1000 * ($7 - 
 # ---- Panels ----
 for kind in overview:4 sensitivity:4 messages:6; do
     draws s.db --kind "${kind%:*}"
-    has $((2 * ${kind#*:})) '^.curve2 <<' # bully has a curve in each facet, and split brain
+    has "${kind#*:}" '^.curve2 <<' # bully has a curve in each facet
     has 1 '"Bully"'
-    says '"Split brain"' '"\342\200\234Bully\342\200\235 only'
+    has 1 '"split brain"'
 done
 draws s.db
 # The first row is that of 0% loss, and the second column that of 5 nodes.
 equal 'the first point of the second facet' "$(awk '/^.curve1 <</ && ++facet == 2 { getline; printf "%.0f", 1000 * $2 }' out)" "$mean"
 draws s.db --metric leader_changes --metric elections --y-range 0..7 --y-range 0..9
-equal 'the ranges of the facets' "$(sed -n 's/^set yrange .0:\(.\).$/\1/p' out | paste -sd ' ')" '7 7 7 7 9 9 9 9 1 1 1 1'
+equal 'the ranges of the facets' "$(sed -n 's/^set yrange .0:\(.\).$/\1/p' out | paste -sd ' ')" '7 7 7 7 9 9 9 9'
 draws s.db --series network.latency --x cluster.nodes
-has 6 '^.curve3 <<' # four facets, and the two of bully with split brain
+has 4 '^.curve3 <<' # one in each facet
 ends_with 0 report s.db -o s.html
 equal 'the beginning of the report' "$(grep -o '<figure>\|<table class="[a-z]*"' s.html | sed -n 1,2p | paste -sd ' ')" '<figure> <table class="blocks"'
 
@@ -100,4 +100,4 @@ ends_with 0 sweep s.yaml --runs 8 --set 'faults=[]' --vary network.loss=0%,1%,2%
     --vary raft.election_timeout=3s..8s,6s..9s --db late.db
 matches '^  3s..8s +0% +0 s, no leader in [1-7] run' '^  6s..9s +0% +no leader +no leader'
 draws late.db
-says '"no leader"' '"Stays down"'
+says '"no leader"' '"a cluster that stays down"'

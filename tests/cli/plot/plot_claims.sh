@@ -91,7 +91,7 @@ ends_with 0 sweep gap.yaml --vary faults.2.at=3s,4s,8s,12s,13s --vary bully.requ
 draws lines.db --kind trade-off --x downtime.max --y messages_per_second
 inside plot.gp says 'Small to large' 'without a value'
 
-# ---- The narrow band of a mean is not called Wilson's ----
+# ---- A strip counts each problem of a variant, also the second one ----
 cat >redis.yaml <<'YAML'
 duration: 70s
 system: redis_sentinel
@@ -99,23 +99,18 @@ cluster: {nodes: 3}
 workload: {interval: 100ms}
 faults: [{at: 10s..12s, isolate: leader, for: 35s}]
 YAML
-ends_with 0 sweep redis.yaml --vary redis_sentinel.down-after-milliseconds=2000,5000,20000 \
-    --vary redis_sentinel.min-replicas-to-write=0,1 --runs 20 --db redis.db
-draws redis.db
-inside plot.gp says 'Student' 'Wilson for shares'
-
-# ---- The end of a curve has the largest size of its failure, which here is at the first point ----
-inside plot.gp matches '"for up to 4[0-9.]+.s"' '"up to [0-9]+ writes"' 'Failure sizes: means'
-ends_with 0 sweep pause.yaml --set algorithm=lease --vary faults.0.for=5s,25s,30s --vary workload.guard=none,fencing --runs 2 --db guards.db
-draws guards.db
-inside plot.gp matches '"for [0-9.]+.s"' # equal sizes
+ends_with 0 sweep redis.yaml --vary faults.0.for=1s,20s,35s --runs 7 --db redis.db
+runs_with() { # METRIC: for each length of the fault
+    sqlite3 redis.db "SELECT sum(value > 0) FROM run JOIN metric ON id = run_id AND name = '$1' GROUP BY variant ORDER BY min(id)" | paste -sd ' '
+}
+[ "$(runs_with split_brain), $(runs_with lost_writes)" = '0 0 7, 0 0 7' ] || fail "other runs: $(runs_with split_brain), $(runs_with lost_writes)"
+if installed gnuplot; then
+    ends_with 0 plot redis.db --metric downtime.total --terminal
+    matches 'Runs with +a: split brain +b: lost writes' '^ +0 +0 +7a *$' '^ +7b *$'
+fi
 
 # ---- The limit that a rate gives has the unit of its metric ----
 cat isolation.yaml - >rates.yaml <<<'objectives: [downtime.total < 3s/100s, leader_changes < 90/h]'
 ends_with 0 sweep rates.yaml --vary network.latency=1ms,2ms,3ms --runs 2 --db rates.db
 draws rates.db --metric downtime.total --metric leader_changes
 inside plot.gp matches 'equals 6.s per run' 'equals 5 per run'
-
-# ---- The name of a curve stands apart from the words around it ----
-draws guards.db
-inside plot.gp says '\342\200\234guard: none\342\200\235 only'

@@ -42,7 +42,7 @@ equal 'the order of --vary' "$(order)" '"Raft" "Bully"'
 draws s.db --variant bully --variant raft
 equal 'the order of --variant' "$(order)" '"Bully" "Raft"'
 draws s.db --kind sensitivity --metric availability
-says '"Split brain"' 'Hollow: '
+says '"Runs with"' '"split brain"' 'Hollow: '
 
 ends_with 1 sweep s.yaml --vary algorithm=raft,bully --seeds 1..8 --set 'objectives=["downtime.total < 320ms"]' --db crossed.db
 draws crossed.db
@@ -111,7 +111,7 @@ has 2 '"never elects a leader"'
 has 2 'point pointtype 2 .*#0072B2'
 says '"3 nodes"' '"5 nodes"'
 omits 'had no target' # the band says it
-says '"Split brain"' '"\342\200\234Bully\342\200\235 only'
+has 1 '"split brain"' # one key serves the strips of both sizes
 one=(grid.db --kind sensitivity --x network.latency --metric failover_time.p50 --variant '3 nodes' --log none)
 draws "${one[@]}"
 range=$(grep yrange out)
@@ -124,7 +124,7 @@ looks() { awk '/^look/ { print $3 }' out | paste -sd ' '; }
 draws grid.db --kind downtime --variant '1ms latency'
 equal 'two shapes in the colour of each algorithm' "$(looks)" '1 9 2 10'
 draws grid.db --variant '3 nodes' --y algorithm --metric availability
-curves() { sed -n 's/.*solid[0-9]* with.*\(#[0-9A-F]*\).*/\1/p' out | sort -u | paste -sd ' '; }
+curves() { sed -n 's/.* with lines.*\(#[0-9A-F]*\).*/\1/p' out | sort -u | paste -sd ' '; }
 equal 'the colours of facets' "$(curves)" '#0072B2 #D55E00'
 omits '"all"'
 draws grid.db --kind distribution --style tail
@@ -240,13 +240,10 @@ ends_with 1 sweep goals.yaml --runs 8 --db goals.db
 draws goals.db --metric failover_time.p99 --size 2000
 matches 'uptime > 99.9%.* fails' 's \?"'
 
-# Wilson's interval for 8 of 8 begins at 67.6 %.
 ends_with 0 sweep s.yaml --vary algorithm=raft,bully --vary cluster.nodes=3,5,7 --vary network.latency=1ms,2ms --runs 8 --db shares.db
 draws shares.db
-matches '^3 1 0\.67559[0-9]* 1$'
+has 6 '^set label "8" .*#FFFFFF' # each variant of bully has split brain in all runs
 
-draws shares.db --y algorithm --series network.latency --size 390
-says 'omitted cases are unaffected'
 draws part.db
 says '"Latency 1'
 
@@ -377,7 +374,7 @@ matches 'ynchronous.* off"'
 ends_with 0 sweep s.yaml --vary algorithm=raft,bully --vary cluster.nodes=3,4,5,6 --vary network.loss=0%,1%,2%,3%,4% --seed 1 --db columns.db
 draws columns.db
 equal 'columns of a grid' "$(widths)" 4
-omits brackets 'label "for '
+omits brackets
 draws columns.db --size 8.5cm
 equal 'columns of a narrow grid' "$(widths)" 2
 
