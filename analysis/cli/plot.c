@@ -302,6 +302,7 @@ const struct command plot_command = {
       "writes the gnuplot program with its data, for you to edit.\n"
       "A scenario, a single stored run or --seed gives a plot over time, --style a distribution,\n"
       "and anything else the overview. The run of a scenario is not stored.\n"
+      "The overview of a sweep over timeouts has the answer of `compare` as its title.\n"
       "--variant, repeatable, selects variants by the names that `conclave compare` prints,\n"
       "or by a part of these names: --variant raft. A scenario needs whole names.\n"
       "--size 8.5cm fits one column of a paper. An axis is logarithmic if its values are\n"

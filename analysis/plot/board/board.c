@@ -40,7 +40,7 @@ bool board_has_ends(const struct board *b)
 {
     /* In four columns, they would take as much room as the curves. */
     const bool has_room = b->series_count <= BOARD_ENDS_MAX && b->facet_columns != 4;
-    return b->has_curves && b->joins_points && has_room;
+    return b->has_curves && b->joins_points && has_room && !b->has_answer;
 }
 
 bool board_shows(const struct board *b, const struct board_panel *p, unsigned facet,

@@ -33,7 +33,8 @@ struct board_cell {
     const char *sign;   /* beside its point: "≥" for a bound, "†" if it is not fully tested */
     double limit;       /* of an objective; or NAN */
     const char *limit_style;
-    bool fails; /* that objective */
+    bool fails;     /* that objective */
+    bool is_chosen; /* by the board's answer */
 };
 
 struct board_point { /* of an overlay; in rows, `x` is the value, and `y` counts the rows from 1 */
@@ -96,6 +97,7 @@ struct board_strip {
 
 struct board {
     bool has_curves;
+    bool has_answer; /* its x axis is the timeout, and its title says what to choose */
     struct board_strip strip;
     struct board_panel panels[BOARD_PANELS_MAX];
     unsigned panel_count;

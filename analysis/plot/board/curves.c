@@ -26,8 +26,10 @@ struct page {
 static bool names_curves(const struct board *b, const struct sheet *s)
 {
     bool are_short = b->series_heading == NULL && b->series_count <= NAMED_MAX;
+    /* With an answer, only the rows of the strip have the names, so there is more room. */
+    const double room = b->has_answer ? fmax(s->width / 4, NAME_WIDTH) : NAME_WIDTH;
     for (unsigned i = 0; i < b->series_count; i++)
-        are_short &= pen_width(s, b->series[i].name, TYPE_LEFT) <= NAME_WIDTH;
+        are_short &= pen_width(s, b->series[i].name, TYPE_LEFT) <= room;
     return are_short && b->facet_count == 1 && b->joins_points;
 }
 

@@ -62,6 +62,13 @@ static bool is_drawn(const struct facet *f, unsigned series, unsigned x)
     return has_place(f, series, x) && is_on_x(f->board, place_of(f->board, series, x));
 }
 
+bool facet_point(const struct facet *f, unsigned series, unsigned x, struct spot *spot)
+{
+    *spot = (struct spot){x_of(f, place_of(f->board, series, x)),
+                          y_of(f, cell_at(f, series, x)->value)};
+    return is_drawn(f, series, x) && ruler_holds(&f->y, cell_at(f, series, x)->value);
+}
+
 /* ---- The texts at the ends ------------------------------------------------------------------- */
 
 struct end {
@@ -546,6 +553,7 @@ void facet_write(const struct facet *whole)
     write_limits(&f);
     for (unsigned series = 0; series < b->series_count; series++)
         write_markers(&f, series);
+    rings_write(&f);
     for (size_t i = 0; i < f.panel->overlay_count; i++) {
         const struct board_point *p = &f.panel->overlay[i];
         if (is_on_x(b, p->x) && ruler_holds(&f.y, p->y))

@@ -10,7 +10,7 @@
 #include "analysis/plot/colours.h"
 
 /* Besides the marks of the tables. */
-enum { ENDED_EARLY = FAILURE_MARK_COUNT, FAILED_TEST, KIND_COUNT };
+enum { ENDED_EARLY = FAILURE_MARK_COUNT, KIND_COUNT };
 
 static const struct kind {
     const char *gloss;
@@ -28,7 +28,7 @@ static const struct kind {
     [FAILURE_UNSTABLE] = {.gloss = "runs in which outages keep returning"},
     [FAILURE_STORMS] = {.gloss = "runs with 10+ rounds in a row"},
     [ENDED_EARLY] = {"runs that gave no values", .title = "Ended early"},
-    [FAILED_TEST] = {"runs that failed an expectation", .title = "Failed tests"},
+    [FAILURE_MISSED_GOAL] = {"runs that failed an expectation", .title = "Failed tests"},
 };
 _Static_assert(KIND_COUNT + PLOT_METRICS_MAX + 3 <= BOARD_PANELS_MAX, "each kind has its panel");
 
@@ -62,10 +62,14 @@ static struct run_failures failures_of(const struct plot_run *run, const struct 
                [FAILURE_STAYS_DOWN] = stays_down,
                [FAILURE_UNSTABLE] = is_down && !stays_down,
                [FAILURE_STORMS] = run->storms,
+               [FAILURE_FALSE_FAILOVERS] = of[SCORE_FALSE_FAILOVERS],
+               [FAILURE_FLAPPING] = of[SCORE_FLAPPING],
                [ENDED_EARLY] = run->ended_early,
-               [FAILED_TEST] = of[SCORE_FAILED],
+               [FAILURE_MISSED_GOAL] = of[SCORE_FAILED],
            }};
     failures.is_told[FAILURE_UNSTABLE] = group->sums.storms.runs > 0;
+    /* Only a strip has room for these two. */
+    failures.is_told[FAILURE_FALSE_FAILOVERS] = failures.is_told[FAILURE_FLAPPING] = true;
     return failures;
 }
 
@@ -185,7 +189,8 @@ static unsigned first_alike(const struct run_failures *all, unsigned count, unsi
 /* Lost writes and violations are too grave for a sentence in the footer. */
 static bool can_be_sentence(unsigned kind)
 {
-    return kind == FAILURE_LATE_WRITES || kind == FAILURE_STALE_WRITES || kind == FAILED_TEST;
+    return kind == FAILURE_LATE_WRITES || kind == FAILURE_STALE_WRITES
+           || kind == FAILURE_MISSED_GOAL;
 }
 
 /* If a worse failure has exactly the same runs, the footer says so instead. */
@@ -211,34 +216,51 @@ static void add_panels(const struct board_reading *r, const struct run_failures 
 
 #define WHITE "#FFFFFF"
 
-static const struct strip_problem problems[KIND_COUNT] = {
-    [FAILURE_VIOLATION] = {"a violated invariant", "#3D0A14", WHITE},
-    [FAILURE_SPLIT_BRAIN] = {"split brain", "#A52A14", WHITE},
-    [FAILURE_LATE_WRITES] = {"late writes", "#EE9480", COLOUR_INK},
-    [FAILURE_DOUBLE_GRANTS] = {"double grants", "#B8327A", WHITE},
-    [FAILURE_STALE_WRITES] = {"stale writes", "#EBB0D2", COLOUR_INK},
-    [FAILURE_LOST_WRITES] = {"lost writes", "#6A2C82", WHITE},
-    [FAILURE_STAYS_DOWN] = {"a cluster that stays down", "#3A4148", WHITE},
-    [FAILURE_UNSTABLE] = {"recurring outages", "#8A6A1C", WHITE},
-    [FAILURE_STORMS] = {"election storms", "#E9A93A", COLOUR_INK},
-    [ENDED_EARLY] = {"an early end", "#AEB6BF", COLOUR_INK},
-    [FAILED_TEST] = {"a missed goal", "#B9CDEB", COLOUR_INK},
+static const struct look {
+    const char *fill, *ink;
+    bool is_minor; /* as in the table, a failure with a worse sign hides it */
+} looks[KIND_COUNT] = {
+    [FAILURE_VIOLATION] = {"#3D0A14", WHITE, false},
+    [FAILURE_SPLIT_BRAIN] = {"#A52A14", WHITE, false},
+    [FAILURE_LATE_WRITES] = {"#EE9480", COLOUR_INK, false},
+    [FAILURE_DOUBLE_GRANTS] = {"#B8327A", WHITE, false},
+    [FAILURE_STALE_WRITES] = {"#EBB0D2", COLOUR_INK, false},
+    [FAILURE_LOST_WRITES] = {"#6A2C82", WHITE, false},
+    [FAILURE_STAYS_DOWN] = {"#3A4148", WHITE, false},
+    [FAILURE_MISSED_GOAL] = {"#4A6491", WHITE, true},
+    [FAILURE_OPEN_GOAL] = {"#CBD8EE", COLOUR_INK, true},
+    [FAILURE_UNSTABLE] = {"#8A6A1C", WHITE, false},
+    [FAILURE_STORMS] = {"#E9A93A", COLOUR_INK, false},
+    [FAILURE_FALSE_FAILOVERS] = {"#F6DFAE", COLOUR_INK, true},
+    [FAILURE_FLAPPING] = {"#D8CC7A", COLOUR_INK, true},
+    [ENDED_EARLY] = {"#AEB6BF", COLOUR_INK, false},
 };
 
-/* The verdict counts the runs of a variant, but not those of a part with one drawn setting. And
- * for runs that never had a leader, the table has words instead of a mark. */
-static unsigned count_runs(const struct board_reading *r, unsigned kind, unsigned at,
-                           const struct failure_sum *tallies)
+/* What a cell says of one kind; without a text if its runs did not have it. `hits` are those of its
+ * own runs. They serve where the verdict has no count: for a part of a variant with one drawn
+ * setting, for runs that never had a leader, and for the runs that failed any expectation. */
+static struct strip_cell count_runs(const struct board_reading *r, unsigned kind,
+                                    const struct caveats *c, unsigned hits)
 {
-    const struct caveats *c = &r->caveats[at];
+    const struct strip_cell none = {.text = NULL};
     if (c->runs == 0 || is_unmeasured(r, kind, c))
-        return 0;
+        return none;
     const uint32_t group = c->run->group;
+    if (looks[kind].is_minor && !marks_have_sign(r->verdict, group, mark_words[kind].sign))
+        return none;
     const bool is_part = c->runs != r->plan->runs->groups->groups[group].runs;
     const bool lacks_leader = kind == FAILURE_STAYS_DOWN && c->never_led > 0;
-    if (kind >= FAILURE_MARK_COUNT || is_part || lacks_leader)
-        return tallies[at].hits;
-    return (unsigned) marks_runs(r->verdict, group, kind);
+    uint64_t count = hits;
+    if (kind < FAILURE_MARK_COUNT && !is_part && !lacks_leader)
+        count = marks_runs(r->verdict, group, kind);
+    if (count == 0)
+        return none;
+    /* An objective is about all runs together, so no number of runs has missed it. */
+    if (kind == FAILURE_OPEN_GOAL || (kind == FAILURE_MISSED_GOAL && hits == 0))
+        return (struct strip_cell){kind == FAILURE_OPEN_GOAL ? "?" : "×", .share = 1};
+    count = kind == FAILURE_MISSED_GOAL ? hits : count;
+    return (struct strip_cell){chart_words(r->chart, "%u", (unsigned) count),
+                               .share = (double) count / c->runs};
 }
 
 static struct strip_row *add_row(const struct board_reading *r, unsigned series)
@@ -262,28 +284,24 @@ static struct strip_cell *free_cell(const struct board_reading *r, struct strip_
     return &add_row(r, first->series)->cells[place];
 }
 
-/* `counts` and `shown` have a place for each kind; those of `counts` have one for each cell. */
-static void add_series(const struct board_reading *r, unsigned series, unsigned *const *counts,
-                       const struct strip_problem *const *shown)
+/* For each problem of the strip, `found` has a cell for each one of the board. */
+static void add_series(const struct board_reading *r, unsigned series,
+                       struct strip_cell *const *found)
 {
     struct board *b = r->board;
     const unsigned length = b->facet_count * b->x_count, start = series * length;
     struct strip_row *first = add_row(r, series);
     bool has_problem = false;
-    for (unsigned i = 0; i < length; i++)
+    for (unsigned i = 0; i < length; i++) {
         if (r->caveats[start + i].runs > 0)
             first->cells[i].text = "0";
-    for (unsigned kind = 0; kind < KIND_COUNT; kind++)
-        for (unsigned i = 0; shown[kind] != NULL && i < length; i++) {
-            const unsigned count = counts[kind][start + i];
-            if (count == 0)
-                continue;
-            has_problem = true;
-            *free_cell(r, first, i)
-                = (struct strip_cell){chart_words(r->chart, "%u", count),
-                                      (double) count / r->caveats[start + i].runs, shown[kind]};
-        }
-    if (!has_problem && b->series_count > BOARD_ENDS_MAX)
+        for (unsigned k = 0; k < b->strip.problem_count; k++)
+            if (found[k][start + i].text != NULL) {
+                has_problem = true;
+                *free_cell(r, first, i) = found[k][start + i];
+            }
+    }
+    if (!has_problem && !b->has_answer && b->series_count > BOARD_ENDS_MAX)
         b->strip.row_count--;
 }
 
@@ -292,27 +310,28 @@ static void add_strip(const struct board_reading *r, const struct run_failures *
     struct board *b = r->board;
     struct board_strip *strip = &b->strip;
     struct arena *arena = &r->chart->arena;
-    const struct strip_problem *shown[KIND_COUNT] = {NULL};
-    unsigned *counts[KIND_COUNT];
+    struct strip_cell *found[KIND_COUNT];
     strip->problems = arena_array(arena, KIND_COUNT, sizeof *strip->problems);
     strip->rows = arena_array(arena, (size_t) KIND_COUNT * b->series_count, sizeof *strip->rows);
     for (unsigned kind = 0; kind < KIND_COUNT; kind++) {
         const struct failure_sum *tallies = tally_up(r, all, kind);
+        struct strip_problem *problem = &strip->problems[strip->problem_count];
+        struct strip_cell *cells = arena_array(arena, board_cell_count(b), sizeof *cells);
         bool has_runs = false;
-        counts[kind] = arena_array(arena, board_cell_count(b), sizeof **counts);
         for (unsigned at = 0; at < board_cell_count(b); at++) {
-            counts[kind][at] = count_runs(r, kind, at, tallies);
-            has_runs |= counts[kind][at] > 0;
+            cells[at] = count_runs(r, kind, &r->caveats[at], tallies[at].hits);
+            cells[at].problem = problem;
+            has_runs |= cells[at].text != NULL;
         }
-        if (!has_runs || tell_in_footer(r, all, kind))
+        if (!has_runs || (kind != FAILURE_MISSED_GOAL && tell_in_footer(r, all, kind)))
             continue;
-        struct strip_problem *problem = &strip->problems[strip->problem_count++];
-        *problem = problems[kind];
-        problem->name = board_words(r->chart, problem->name);
-        shown[kind] = problem;
+        const char *name = kind == ENDED_EARLY ? "an early end" : mark_words[kind].noun;
+        *problem = (struct strip_problem){board_words(r->chart, name), looks[kind].fill,
+                                          looks[kind].ink};
+        found[strip->problem_count++] = cells;
     }
-    for (unsigned i = 0; i < b->series_count && strip->problem_count > 0; i++)
-        add_series(r, i, counts, shown);
+    for (unsigned i = 0; i < b->series_count && (strip->problem_count > 0 || b->has_answer); i++)
+        add_series(r, i, found);
 }
 
 bool failures_add(const struct board_reading *r)

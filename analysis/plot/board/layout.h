@@ -26,6 +26,12 @@ struct facet {
     bool names_curves;     /* else a key does */
 };
 
+struct spot {
+    double x, y;
+};
+
+/* The place of a point on the sheet. False: it is not drawn. */
+bool facet_point(const struct facet *f, unsigned series, unsigned x, struct spot *spot);
 /* The room that the texts right of the curves need. */
 double facet_end_width(const struct facet *f);
 double facet_least_height(const struct facet *f);
@@ -33,6 +39,8 @@ double facet_least_height(const struct facet *f);
 double facet_write_x(const struct board *b, const struct sheet *s, double left, double right,
                      double top);
 void facet_write(const struct facet *whole);
+/* rings.c: marks the chosen points. */
+void rings_write(const struct facet *f);
 
 /* ---- The strip below the curves of the first panel: strip.c ---------------------------------- */
 

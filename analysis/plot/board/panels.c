@@ -239,7 +239,7 @@ static bool add_panels(const struct board_reading *r, bool *is_safe)
     if (r->plan->metric_count > 0)
         return true;
     const bool is_grid = b->has_curves && b->facet_count > 1;
-    const bool is_complete = is_grid || has_objectives(r->plan)
+    const bool is_complete = is_grid || b->has_answer || has_objectives(r->plan)
                              || r->plan->runs->contenders->study.kind != STUDY_OF_OUTAGES;
     if (!add_wanted(r) || (!is_complete && !add_further(r, has_failures)))
         return false;

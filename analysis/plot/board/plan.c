@@ -106,7 +106,8 @@ static void give_roles_of_rows(struct factors *f)
 bool plan_choose_form(struct board_plan *plan, const struct plot_request *request, const char *key,
                       struct failure *failure)
 {
-    const bool is_wanted = request->x != NULL || (key != NULL && describes_axes(request));
+    const bool is_wanted
+        = request->x != NULL || plan->answer != NULL || (key != NULL && describes_axes(request));
     if (!is_wanted) {
         key = longest_number(&plan->factors, request);
         if (key != NULL && !plan_assign(plan, request, key, failure))

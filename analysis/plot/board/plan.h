@@ -14,6 +14,7 @@ struct board_plan {
     unsigned metric_count; /* 0: the data choose the panels */
     enum chart_log x_log, y_log;
     const struct objective_verdicts *objectives; /* by group */
+    const struct verdict *answer; /* the board shows its choice of a timeout; or NULL */
     bool has_guides; /* for growth with n, n log n and n², whatever the metric */
 };
 

@@ -5,6 +5,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "analysis/compare/answer/verdict.h"
 #include "analysis/plot/board/layout.h"
 #include "analysis/plot/legend.h"
 #include "analysis/variants/short_names.h"
@@ -249,13 +250,31 @@ static double timeout_on_x(const struct board_plan *plan)
     return timeout > plan->x.at[0] && timeout < plan->x.at[plan->x.count - 1] ? timeout : 0;
 }
 
+/* The ratio of the largest step to the smallest one. */
+static double unevenness(const struct axis *x, bool is_logarithmic)
+{
+    double least = INFINITY, most = 0;
+    for (unsigned i = 1; i < x->count; i++) {
+        const double step = is_logarithmic ? log(x->at[i] / x->at[i - 1]) : x->at[i] - x->at[i - 1];
+        least = fmin(least, step);
+        most = fmax(most, step);
+    }
+    return most / least;
+}
+
+/* Such as timeouts that double. */
+static bool grows_by_factors(const struct axis *x)
+{
+    return x->at[0] > 0 && unevenness(x, true) < unevenness(x, false);
+}
+
 /* A power of x is a straight line only if both axes are logarithmic. */
 static void make_x_axis(const struct board_reading *r)
 {
     struct board *b = r->board;
     const struct board_plan *plan = r->plan;
     const struct extent e = axis_extent(&plan->x);
-    bool shows_power = false;
+    bool shows_power = b->has_answer && grows_by_factors(&plan->x);
     for (unsigned i = 0; i < b->panel_count; i++)
         shows_power |= b->panels[i].is_logarithmic && e.least > 0;
     b->x = axis_to_scale(&plan->x, r->chart, wish_for(r, OVERLAY_X, shows_power));
@@ -344,6 +363,22 @@ static bool apply_wishes(const struct board_reading *r)
     return good;
 }
 
+/* ---- The answer ------------------------------------------------------------------------------ */
+
+static void show_answer(const struct board_reading *r)
+{
+    const struct verdict *v = r->plan->answer;
+    char *title = arena_take(&r->chart->arena, strlen(v->sentence) + 1), *end = title;
+    for (const char *c = v->sentence; *c != '\0'; c++)
+        if (*c != '`') /* a picture has no code font */
+            *end++ = *c;
+    r->chart->title = title;
+    for (unsigned at = 0; at < board_cell_count(r->board); at++)
+        if (r->caveats[at].runs > 0)
+            r->board->panels->cells[at].is_chosen
+                = v->outcome.standings[r->caveats[at].run->group].has_star;
+}
+
 /* ---- The whole ------------------------------------------------------------------------------- */
 
 bool board_read(struct database *database, struct board_plan *plan,
@@ -352,6 +387,7 @@ bool board_read(struct database *database, struct board_plan *plan,
     struct board *b = arena_array(&chart->arena, 1, sizeof *b);
     struct board_reading r = {database, plan, request, chart, failure, .board = b};
     b->has_curves = plan->x.count > 0;
+    b->has_answer = plan->answer != NULL;
     if (b->has_curves && plan->x_log == LOG_YES && plan->x.kind >= VALUES_RANGES)
         return failure_set_user(failure,
                                 "the values of %s are no numbers, so their axis cannot be "
@@ -378,6 +414,8 @@ bool board_read(struct database *database, struct board_plan *plan,
         return false;
     if (plan->metric_count == 0 && is_empty(b))
         return chart_empty(chart, "no run has a headline metric");
+    if (b->has_answer)
+        show_answer(&r);
     b->shows_untested = shows_untested(&r);
     for (struct board_panel *p = b->panels; p < b->panels + b->panel_count; p++)
         if (p->metric != NULL)

@@ -123,6 +123,15 @@ static void write_cell(const struct facet *f, const struct strip_cell *cell, str
         sheet_put_text(s, has_room ? count.text : letter.text, type, x, y, "center");
 }
 
+static void write_frame(const struct sheet *s, struct area a)
+{
+    if (!s->cells)
+        fprintf(s->out,
+                "set object rectangle from %s to %s front noclip fillstyle empty border rgb "
+                "'" COLOUR_INK "' linewidth 1.8\n",
+                sheet_place(s, a.left, a.top).text, sheet_place(s, a.right, a.bottom).text);
+}
+
 static void write_row(const struct facet *f, const struct strip_row *row, double top)
 {
     const struct board *b = f->board;
@@ -138,6 +147,8 @@ static void write_row(const struct facet *f, const struct strip_row *row, double
                f->area.left + fmin(place + reach, 1) * length - joint,
                top + row_height(f->sheet) - joint};
         write_cell(f, cell, box);
+        if (board_cell(b, b->panels, f->index, row->series, x)->is_chosen)
+            write_frame(f->sheet, box);
     }
 }
 

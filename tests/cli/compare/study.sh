@@ -100,4 +100,4 @@ ends_with 0 sweep s.yaml --runs 8 --set 'faults=[]' --vary network.loss=0%,1%,2%
     --vary raft.election_timeout=3s..8s,6s..9s --db late.db
 matches '^  3s..8s +0% +0 s, no leader in [1-7] run' '^  6s..9s +0% +no leader +no leader'
 draws late.db
-says '"no leader"' '"a cluster that stays down"'
+says '"no leader"' '"no recovery"'

@@ -63,7 +63,7 @@ refuses 'have different units; choose panels with --metric' plot s.db --metric d
 # The plot has the value of `compare --metric`, which includes handover overlaps.
 ends_with 0 sweep s.yaml --vary algorithm=raft,bully --set network.latency=20ms --seeds 1..8 --db slow.db
 ends_with 0 compare slow.db --metric effective_split_brain_time
-figure=$(awk '$1 == "bully" { print $4, $5 }' out)
+figure=$(awk '$1 == "bully" && $2 ~ /^[0-9]/ { sub(/!$/, "", $5); print $4, $5 }' out)
 draws slow.db --metric effective_split_brain_time
 says "\"${figure:?}\""
 
@@ -298,7 +298,7 @@ matches '^ Network latency +time without'
 ends_with 1 sweep crash.yaml --vary raft.pre_vote=false,true --vary raft.check_quorum=false,true --vary network.loss=0%,1%,2% --set 'objectives=["failover_time.p99 < 9s"]' --runs 2 --db four.db
 draws four.db --metric failover_time.p99
 equal 'four variants of one algorithm' "$(curves)" '#0072B2 #009E73 #B5589A #D55E00'
-equal 'places of the signs' "$(grep -o '^set label "?" at screen [0-9.]*, screen [0-9.]*' out | sort -u | wc -l)" 8
+equal 'places of the signs' "$(grep -o '^set label "?" at screen [0-9.]*, screen [0-9.]* left' out | sort -u | wc -l)" 8
 
 # A pause after the end of the election changes nothing, so the curves coincide.
 ends_with 0 sweep crash.yaml --set 'faults=[{at: 1s, crash: leader}, {at: 5s, for: 1ms, pause: follower}]' --vary faults.1.for=1ms,2ms --vary cluster.nodes=3,5,7 --seed 1 --db same.db
@@ -342,7 +342,7 @@ says 'A round takes 2' 'of the whole run'
 ends_with 0 sweep rounds.yaml --vary cluster.nodes=4,8,16 --vary network.latency=1ms,2ms --runs 1 --db delays.db
 draws delays.db
 matches '^# convergence_time'
-ends_with 0 sweep crash.yaml --set 'faults=[{at: 3s, for: 1s, pause: leader}]' --vary failure_timeout=200ms,2s --runs 3 --db stall.db
+ends_with 0 sweep crash.yaml --set 'faults=[{at: 3s, for: 1s, pause: leader}]' --set failure_timeout=200ms --vary faults.0.for=10ms,1s --runs 3 --db stall.db
 draws stall.db
 equal 'only one variant fails over' "$(panels)" 'downtime.total leader_changes'
 draws stall.db --interval standard --size 2000

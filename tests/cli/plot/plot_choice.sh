@@ -1,0 +1,71 @@
+#!/usr/bin/env bash
+# plot_choice.sh CONCLAVE: the default plot of a sweep over timeouts shows the answer of the screen, and the counts that SQL finds.
+source "$(dirname "$0")/../../library"
+needs sqlite3 gnuplot
+cd "$work"
+
+cat >s.yaml <<'YAML'
+duration: 90s
+algorithm: raft
+raft: {pre_vote: true, check_quorum: true}
+cluster: {nodes: 3}
+hiccups: [{pause: all, every: "exponential(30s)", for: 100ms..1s}]
+faults: [{at: 40s..50s, for: 20s, wait_for_leader: true, isolate: leader}]
+YAML
+draws() { ends_with 0 plot "$@" -o - --format gp; }
+has() { [ "$(grep -c -- "$2" out)" = "$1" ] || fail "not $1 lines with $2"; }
+rings() { has "$1" 'pointtype 6 pointsize 2.3'; }
+# row ALGORITHM METRICS LETTER: the runs in which one of the metrics is above 0, as a terminal shows them
+row() {
+    sqlite3 s.db "SELECT count(DISTINCT iif(value > 0, id, NULL)) FROM run JOIN metric ON id = run_id AND name IN ($2)
+                  WHERE algorithm = '$1' GROUP BY variant ORDER BY min(id)" | sed "s/^[1-9].*/&$3/; s/^/ +/" | tr -d '\n'
+}
+
+# ---- A choice ----
+ends_with 0 sweep s.yaml --vary algorithm=raft,bully --vary failure_timeout=250ms,500ms,1s,2s,4s --runs 12
+answer=$(head -1 out)
+[[ $answer == 'Choose raft with '* ]] || fail "the sweep chooses nothing"
+downtime=$(sed -n 's/.* \([0-9.]* s\)\*.*/\1/p' out)
+draws s.db
+says "\"$answer\"" "\"${downtime:?}\"" 'set logscale x'
+rings 1
+has 1 'fillstyle empty'
+ends_with 0 plot s.db --terminal
+matches 'a: split brain +b: false failovers' '\[A\]' \
+    "Raft A$(row raft "'spurious_elections', 'hiccup_elections'" b) *\$" "Bully B$(row bully "'split_brain'" a) *\$"
+for format in svg png pdf; do
+    ends_with 0 plot s.db --size 8.5cm -o "s.$format"
+    [ ! -s err ] || fail "a warning about the $format"
+done
+
+# ---- The report begins with both ----
+ends_with 0 report s.db -o s.html
+sed -n '/<header>/,/<figure>/p' s.html >top
+inside top says "<p class=\"lead\">$answer</p>"
+sed -n 's/.* src="[^,]*base64,\([^"]*\)".*/\1/p' top | base64 -d >top.svg
+inside top.svg says '>false failovers<' ">$downtime<"
+
+# ---- The user's own view has no answer, which would rest on runs that it does not show ----
+for view in --variant=bully --metric=leader_changes --x=algorithm; do
+    draws s.db "$view"
+    omits Choose 'No choice'
+    rings 0
+done
+draws s.db --title Mine --log none
+omits Choose 'set logscale x'
+rings 1
+
+# ---- No choice; equal steps keep a linear axis ----
+ends_with 0 sweep s.yaml --vary failure_timeout=200ms,300ms,400ms --runs 4 --db short.db
+answer=$(head -1 out)
+[[ $answer == 'No choice: '* ]] || fail "the sweep chooses a short timeout"
+draws short.db
+says "\"$answer\""
+omits 'set logscale x'
+rings 0
+
+# ---- An objective is about all runs together, so its cell has no number ----
+ends_with 1 sweep s.yaml --vary failure_timeout=2s,4s,8s --set 'objectives=[downtime.total < 100ms]' --runs 12 --db goal.db
+draws goal.db
+says '"a missed goal"'
+has 3 'label "\\303\\227"'
