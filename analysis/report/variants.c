@@ -7,7 +7,6 @@
 #include "analysis/record/labels.h"
 #include "analysis/report/report.h"
 #include "analysis/statistics/estimate.h"
-#include "analysis/verdict/checks.h"
 
 /* The metrics by which the report compares variants. */
 enum column_part { PART_DOWNTIME, PART_ELECTIONS, PART_PROBLEMS }; /* a table each */
@@ -24,9 +23,9 @@ struct column_tables {
     struct table of[COLUMN_COUNT];
     bool replaced[COLUMN_COUNT];     /* by a better metric that the runs have */
     const struct problems *problems; /* of each variant; borrowed */
-    const struct checks *checks;     /* borrowed */
+    const struct entrant *entrants;  /* the verdict's */
     const bool *stars[COLUMN_COUNT];
-    uint32_t *places;   /* of each shown variant among all, as in `checks` and `stars` */
+    uint32_t *places;   /* of each shown variant among all, as in `entrants` and `stars` */
     uint64_t *untested; /* the runs of each variant that skipped something; in the report's arena */
     double usual_untested; /* the lowest share of such runs in any variant */
 };
@@ -140,7 +139,7 @@ static bool read_stars(struct report *r, struct column_tables *tables, size_t co
 static bool columns_read(struct report *r, struct column_tables *tables)
 {
     *tables = (struct column_tables){
-        .problems = r->problems, .checks = r->checks, .places = find_places(r)};
+        .problems = r->problems, .entrants = r->verdict->entrants, .places = find_places(r)};
     struct early_ends ends;
     count_untested(r, tables);
     bool good = early_ends_read(r->database, &r->groups, &r->arena, &ends, r->failure);
@@ -199,10 +198,23 @@ static bool columns_known(const struct column_tables *tables, size_t column, siz
 
 /* ---- The tables ------------------------------------------------------------------------------ */
 
+/* The only variant that passes has the star of every metric. But no value is called the best beside
+ * an equal or a better one. */
 static const char *mark_of(const struct column_tables *tables, size_t column, size_t row)
 {
-    const bool *stars = tables->stars[column];
-    return columns[column].is_ranked && stars[tables->places[row]] ? "best" : NULL;
+    const struct table *t = &tables->of[column];
+    const double sign = t->metric->less_is_better ? 1 : -1;
+    const uint32_t condition = tables->entrants[tables->places[row]].condition;
+    if (!columns[column].is_ranked || !tables->stars[column][tables->places[row]])
+        return NULL;
+    for (size_t i = 0; i < t->count; i++) {
+        const bool is_rival
+            = i != row && tables->entrants[tables->places[i]].condition == condition;
+        if (is_rival && columns_known(tables, column, i)
+            && sign * t->rows[i].estimate <= sign * t->rows[row].estimate)
+            return NULL;
+    }
+    return "best";
 }
 
 static struct phrase per_run(const struct problems *h, uint64_t count, const char *noun)
@@ -331,11 +343,9 @@ bool report_variants(struct report *r)
               "successful writes, "
               "plus an assumed cost for each election. So it can exceed the length of the run. "
               "Availability "
-              "includes the start; outages do not. The mean outage is never marked best or worst, "
-              "because a storm's "
-              "many short outages lower it. Split brain hides outages, so such a variant is never "
-              "best in downtime. In a grid, only the clearly best rival under each condition has a "
-              "mark.</p>\n"
+              "includes the start; outages do not. “Best” marks the best value among rivals, if "
+              "that variant passes. The mean outage has no such mark, because a storm's many short "
+              "outages lower it.</p>\n"
               "<p class=\"note\">Click a heading to sort the table. The small numbers are 95 % "
               "confidence intervals",
               r->out);

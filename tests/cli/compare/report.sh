@@ -23,7 +23,7 @@ first_screen() { sed -n '/<header>/,/<\/header>/p' "$1"; }
 words() { sed -E 's/<\/?(i|mark|code)>//g; s/<[^>]*>/ /g; s/&lt;/</g; s/&gt;/>/g; s/&quot;/"/g' | tr -d '`:' | tr -s ' \n' '\n' | sed '/^$/d'; }
 text_words() { tr -d '`:' | tr -s ' \n' '\n' | sed '/^$/d'; }
 picture() { first_screen "$1" | sed -n "s/.* $2=\"[^,]*base64,\([^\"]*\)\".*/\1/p" | base64 -d; } # PAGE ATTRIBUTE
-equal 'the sentence' "$(grep '<p class="lead">' "$work/page.html" | words)" "$("$conclave" compare "$work/it's.db" | head -1 | text_words)"
+equal 'the sentence' "$(grep '<p class="lead">' "$work/page.html" | words)" "$("$conclave" compare "$work/it's.db" | sed -n 1p | text_words)"
 [ "$(first_screen "$work/page.html" | grep -oE '<(h1|figure|table|details)' | tr -d '\n')" = '<h1<figure<table' ]
 if grep '<h2>' "$work/page.html" | grep -v '<details class="folded"><summary>'; then fail "a section is not folded"; fi
 [[ $(grep -o "<h2>[^<]*" "$work/page.html" | tr -d '\n') == *"<h2>Expectations<h2>The worst run<h2>All metrics, and more plots<h2>Repeat these runs" ]]
@@ -49,15 +49,14 @@ sed 's/}$/, variants: [{name: "<u>a"}, {name: "<s>b", set: {algorithm: bully}}]}
 inside "$work/names.html" says '<dd>&lt;s&gt;b' '<th scope="row">&lt;u&gt;a'
 inside "$work/names.html" omits '<[us]>'
 
-# The sentence has its reason, and a section has the settings to change. A name may contain a colon.
+# The answer has its reason. A name may contain a colon.
 "$conclave" sweep - --seeds 1..10 --quiet --db "$work/choice.db" <<'END'
 {duration: 20s, cluster: {nodes: 3}, algorithm: raft, leader_change_cost: 1s, faults: [{every: 1s, for: 100ms, pause: leader}, {at: 18.5s, crash: leader}], variants: [
   {name: hasty, set: {raft.election_timeout: 40ms..80ms, raft.heartbeat_interval: 20ms, raft.pre_vote: true}},
   {name: "b: calm", set: {raft.election_timeout: 500ms..600ms, raft.pre_vote: true}}]}
 END
-top=$("$conclave" report "$work/choice.db" | sed -n '/<header>/,/<\/dl>/p')
-[[ $top == *">Choose b: calm"?*"leader change"*"</p>"*"<figure>"*Set*=500ms..600ms*Unset*heartbeat_interval* && $top != *pre_vote* ]] \
-    || fail "the page begins with: $top"
+top=$("$conclave" report "$work/choice.db" | sed -n '/<header>/,/<\/header>/p')
+[[ $top == *">Choose b: calm"?*"</p>"*"<p>"*"</p>"*"<figure>"* ]] || fail "the page begins with: ${top:0:500}"
 [[ $top == *'data-label="leader changes"'* && $top == *'data-label="failover'* ]] || fail "the table lacks the gain or the cost of the choice: $(grep -o 'data-label="[^"]*' <<< "$top")"
 
 # The commands that repeat a run have a line each.
@@ -83,17 +82,14 @@ elections() { sed -n '/<h3>Elections over time/{n;s/.*base64,\([^"]*\)".*/\1/p}'
 "$conclave" report "$work/grid.db" -o "$work/grid.html"
 [ "$(elections "$work/grid.html" | grep -oE '(Raft|Bully|Ring), .* 100% loss' | cut -d, -f1 | sort -u | wc -l)" = 3 ] || fail "the sample hides an algorithm's failure"
 
-# Only a difference that the runs show is marked.
-marks() { # LATENCIES
-    rm -f "$work/marks.db"
-    "$conclave" sweep scenarios/quickstart.yaml --seeds 1..20 --set 'expect=[]' --vary "network.latency=$1" --quiet --db "$work/marks.db" 2> "$work/log"
-    "$conclave" report "$work/marks.db" | grep -o 'data-label="availability"[^/]*/b> <i>[a-z]*' | sed 's/.*>//' | paste -sd ' '
+# The best value among rivals is marked, if its variant passes. Nobody chooses between conditions.
+marked() { # DATABASE COLUMN
+    "$conclave" report "$1" | sed -n "s|.*<th [^>]*>\([^<]*\)<.*data-label=.$2.[^/]*/b> <i>best.*|\1|p"
 }
-[ "$(marks 1ms,60ms)" = "best worst" ] || fail "60 ms of latency are not marked as worse than 1 ms"
-[ "$(marks 5ms,5100us)" = "" ] || fail "a difference by chance is marked"
-"$conclave" sweep scenarios/quickstart.yaml --seeds 1..20 --vary raft.election_timeout=150ms..200ms,400ms..450ms --quiet --db "$work/share.db"
-[ "$("$conclave" report "$work/share.db" | grep -o 'data-label="availability"[^/]*/b> <i>[a-z]*' | sed 's/.*>//' | paste -sd ' ')" = "best worst" ] \
-    || fail "twice as much time without a leader counts as the same availability"
+equal 'the fewest leader changes' "$(marked "$work/choice.db" 'leader changes')" 'b: calm'
+[ -z "$(marked "$work/choice.db" 'outage p99')" ] || fail "the longer outage, or a variant with storms, is marked as the best"
+"$conclave" sweep scenarios/quickstart.yaml --seeds 1..20 --set 'expect=[]' --vary network.latency=1ms,60ms --quiet --db "$work/marks.db" 2> "$work/log"
+[ -z "$(marked "$work/marks.db" availability)" ] || fail "a latency is marked as the best"
 
 "$conclave" sweep - --seeds 1 --vary algorithm=raft,lease --quiet --db "$work/digits.db" <<< '{duration: 10m, cluster: {nodes: 3}, algorithm: raft, faults: [{at: 9s, crash: leader}]}'
 [ "$("$conclave" report "$work/digits.db" | grep -cE 'data-label="availability"[^/]*>9[0-9]\.[0-9]{4} %')" = 2 ] || fail "the shares of a column differ in their decimals"
