@@ -63,7 +63,7 @@ top=$("$conclave" report "$work/choice.db" | sed -n '/<header>/,/<\/header>/p')
 grep -q "<code>stale_writes == 0</code></td><td><strong>PASS" "$work/page.html"
 if grep -E "conclave replay .*conclave timeline|conclave timeline .*conclave replay" "$work/page.html"; then fail "two commands on one line"; fi
 "$conclave" sweep scenarios/quickstart.yaml --seeds 1..3 --set algorithm=bully --quiet --db "$work/bully.db" > "$work/log" 2>&1 || true
-"$conclave" report "$work/bully.db" -o "$work/bully.html"
+ends_with 1 report "$work/bully.db" -o "$work/bully.html"
 grep -q ' open><summary><h2>Expectations' "$work/bully.html" || fail "a failed expectation is folded"
 grep -q "FAIL in 3 of 3 runs, first seed 1: <code>conclave why .* --run 1</code>" "$work/bully.html"
 
@@ -132,7 +132,9 @@ lanes=$(sed -n '/<h2>The worst run/,$p' "$work/many.html" | sed -n '/<figure>/{p
 
 # Databases of version 0.1.0 give the same page.
 for old in runs sweep; do
-    "$conclave" report "tests/data/databases/0.1.0/$old.db" -o "$work/old.html" 2> "$work/log"
+    expected=0
+    "$conclave" compare "tests/data/databases/0.1.0/$old.db" > "$work/log" 2>&1 || expected=$?
+    ends_with "$expected" report "tests/data/databases/0.1.0/$old.db" -o "$work/old.html"
     grep -q '<figcaption>Outage durations' "$work/old.html"
     if grep -q 'data-label="runs" data-value="0"' "$work/old.html"; then fail "$old.db: a variant without runs"; fi
 done
@@ -160,7 +162,7 @@ done
 # vacancy or needless candidacies.
 "$conclave" run scenarios/quickstart.yaml --seed 2 --set 'expect=[downtime.max < 1ms, availability >= 99.999%, spurious_elections == 0, elections < 1]' \
     --set 'faults=[{at: 4s, crash: leader, for: 2s}, {at: 10s, for: 2s, isolate: n2}, {at: 20s, for: 2s, crash: leader}]' --quiet --db "$work/failed.db" > "$work/log" 2>&1 || true
-"$conclave" report "$work/failed.db" -o "$work/failed.html"
+ends_with 1 report "$work/failed.db" -o "$work/failed.html"
 longest=$(sqlite3 "$work/failed.db" "SELECT number FROM election WHERE vacant_ns NOT NULL ORDER BY decided_ns - vacant_ns DESC LIMIT 1")
 needless=$(sqlite3 "$work/failed.db" "SELECT min(number) FROM election WHERE trigger = 'timeout'")
 [ "$longest $needless" = "4 3" ]

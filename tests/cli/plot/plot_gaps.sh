@@ -45,7 +45,7 @@ ends_with 0 report down.db -o down.html
 sed -n 's/.*alt="Outage durations[^>]*base64,\([^"]*\)".*/\1/p' down.html | base64 -d >outages.svg
 inside outages.svg says 'p50 ≥ 7 s'
 ends_with 0 report late.db -o late.html
-grep -A1 '<p class="lead">\|<ul class="note">' late.html >first
+{ sed '/<figure>/,$d' late.html; grep -A1 '<ul class="note">' late.html; } >first
 inside first says 'did not test everything' 'The crash at 5 s had no target'
 [ "$(grep -ci 'The crash at 5 s had no target' late.html)" = 1 ] || fail "the report repeats itself"
 inside late.html says '4 not fully tested'
