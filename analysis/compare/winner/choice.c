@@ -167,8 +167,9 @@ static bool wins_by_timeout(const struct lineup *l, uint32_t group)
         const struct entrant *other = &l->all[i];
         const bool is_beaten = other->condition == own->condition && !l->standings[i].is_top
                                && l->standings[i].out <= OUT_LONG_TIMEOUT;
-        if (is_beaten && other->timeout > own->timeout
-            && !values_alike(other->timeout, own->timeout))
+        const bool waits_more
+            = other->timeout > own->timeout && !values_alike(other->timeout, own->timeout);
+        if (is_beaten && (waits_more || other->family == own->family))
             return true;
     }
     return false;

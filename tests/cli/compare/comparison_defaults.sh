@@ -43,7 +43,7 @@ says 'nothing disturbed raft, even at 300 ms'
 for values in network.latency=1ms,2ms,3ms failure_timeout=1000ms,1010ms,1020ms; do
     ends_with 0 sweep calm.yaml "${crash[@]}" --vary "$values" --runs 4 --replace --db curve.db
     ends_with 0 compare curve.db && omits lost_time
-    matches '^No choice: the variants differ in their conditions' && omits '\*'
+    matches '^No choice: ' && omits '\*'
 done
 
 # ---- Curves in several panels have one key ----

@@ -63,7 +63,7 @@ fi
 
 # Nothing is recommended, unless the user asks for it. The smallest cluster wins nothing.
 ends_with 0 sweep manual.yaml --vary algorithm=bully,ring --runs 5 --db list.db --json
-is choice ring && is metric election_messages
+is choice algorithm=ring && is metric election_messages
 ends_with 0 compare list.db --prefer convergence_time
 says 'Choose bully'
 sweeps initiators.db manual.yaml --vary faults.0.campaign=lowest,highest --vary cluster.nodes=4,8

@@ -35,7 +35,7 @@ printf '20ms\n40ms\n' >latencies
 "$conclave" plot r.db --kind election-time --csv plot.csv >out 2>err || fail "no plot"
 [ "$(cut -d, -f4 plot.csv | sort -u | grep -c '^"latencies=[0-9a-f]*"$')" = 2 ] || fail "a plot pooled runs with different samples"
 "$conclave" compare r.db >out 2>err
-head -1 out | grep -q '^The variants cannot be ranked' || fail "compare chooses between files of samples"
+head -1 out | grep -q '^No choice: the runs used different' || fail "compare chooses between files of samples"
 
 # --resume and merge also notice the new samples. So does replay, unless the database has the old ones.
 "$conclave" sweep mine.yaml --seeds 1..6 --db shard.db --resume >out 2>err && fail "--resume mixed different samples"

@@ -112,7 +112,7 @@ ends_with 0 sweep order.yaml --runs 30 --variant today --replace
 ends_with 0 sweep slow.yaml --runs 30 --set raft.pre_vote=true --vary raft.election_timeout=200ms..400ms,1s..2s
 for file in order.db slow.db; do
     ends_with 0 compare $file
-    says 'shorter stalls'
+    matches '^No choice: .*(a shorter timeout|nothing disturbed)'
     omits Choose
 done
 

@@ -22,14 +22,14 @@ ends_with 0 sweep s.yaml --vary algorithm=raft,bully --runs 20 --db now.db --qui
 # ---- Runs that still repeat keep their answer, also if a metric was corrected since ----
 
 ends_with 0 compare now.db
-says 'Choose algorithm=raft' workload.guard
+says 'Choose raft' workload.guard
 cp out answer
 as_released now.db same.db
 ends_with 0 compare same.db
 cmp out answer || fail 'the version has changed the answer'
 as_released now.db corrected.db "UPDATE run SET version = '0.13.0'; UPDATE metric SET value = value + 1 WHERE name = 'lost_time'"
 ends_with 0 compare corrected.db
-says 'Choose algorithm=raft'
+says 'Choose raft'
 ends_with 0 plot same.db -o same.svg
 inside same.svg says isolated
 
@@ -39,7 +39,7 @@ as_released now.db other.db "$other_meaning"
 for options in '' --all '--prefer availability' '--format markdown' '--format latex'; do
     read -ra words <<<"$options"
     ends_with 0 compare other.db "${words[@]}"
-    says 'cannot be ranked' 'Repeated now'
+    says 'No choice: some stored runs' 'Repeated now'
     omits Choose 'workload.guard'
 done
 for options in --json '--format csv'; do
@@ -62,7 +62,7 @@ as_released now.db wrong.db "UPDATE run SET scenario_text = scenario_text || 'un
 as_released now.db plugin.db "UPDATE run SET algorithm = 'mine' WHERE algorithm = 'bully'"
 for db in one.db last.db wrong.db plugin.db; do
     ends_with 0 compare $db
-    says 'cannot be ranked' 'version 0.14.0 stored it'
+    says 'No choice: some stored runs' 'version 0.14.0 stored it'
 done
 says 'from --plugin or --program'
 
