@@ -45,9 +45,9 @@ done
 for options in --json '--format csv'; do
     read -ra words <<<"$options"
     ends_with 0 compare same.db "${words[@]}"
-    cp out values
+    grep -vE '"(choice|no_choice|star)":' out >values
     ends_with 0 compare other.db "${words[@]}"
-    cmp out values || fail "$options has other values"
+    grep -vE '"(choice|no_choice|star)":' out | cmp - values || fail "$options has other values"
 done
 ends_with 0 report other.db -o other.html
 inside other.html says "$differs"

@@ -5,7 +5,7 @@ cd "$work"
 
 # The heads of the first table, without those of the variants. A head can have several lines, and columns are two spaces apart.
 heads() {
-    awk 'NF == 0 { last = 0; next } { lines[++last] = $0 } /^  variant / { exit }
+    awk 'NF == 0 || /^Variants/ { last = 0; next } { lines[++last] = $0 } /^  variant / { exit }
         END {
             for (n = 1; n <= last; n++)
                 for (i = 1; i <= length(lines[n]); i++)
