@@ -9,7 +9,7 @@ from dataclasses import dataclass
 RIVALS = ["algorithm=raft,bully,lease", "raft.pre_vote=false,true", "failure_timeout=300ms,1s,2s,4s"]
 CONDITIONS = ["network.loss=0%,10%,30%", "network.loss=0%,20%", "network.latency=1ms,80ms"]
 METRICS: list[list[str]] = [[], ["downtime.total", "messages_per_reelection"], ["availability", "leader_changes"]]
-LABELS = {"*": "Least|Highest", "!": "Split brain", "~": "Election storms", "^": "Stays down"}
+LINES = {"*": r"^\*\*Best of those that pass: (.*)\.\*\*", "!": r"^- \*\*Split brain:\*\* (.*)"}
 UNITS = {"us": 1e-6, "ms": 1e-3, "min": 60}
 
 
@@ -32,18 +32,21 @@ def cells_of(table: str, are_rivals_columns: bool) -> list[Cell]:
             number = re.match(r"(?:≥ )?([\d.]+) ?(\w*)", text)
             value = float(number[1]) * UNITS.get(number[2], 1) if number else float("nan")
             rival, condition = (column, label) if are_rivals_columns else (label, column)
-            cells.append(Cell(rival.split("=")[-1], (block, condition), value, re.sub(r"[^*!~^]", "", text)))
+            cells.append(Cell(rival.split("=")[-1], (block, condition), value, re.sub(r"[^*!~x]", "", text)))
     return cells
 
 
-def check_stars(cells: list[Cell], is_more_better: bool) -> None:
+def check_stars(cells: list[Cell], is_more_better: bool, are_timeouts: bool) -> None:
     sign = -1 if is_more_better else 1
+    unsafe = {cell.rival for cell in cells if "!" in cell.signs}
     for star in (cell for cell in cells if "*" in cell.signs):
-        assert "!" not in star.signs, f"{star} has split brain"
+        assert star.rival not in unsafe and "x" not in star.signs, f"{star} does not pass"
+        if are_timeouts:
+            assert not unsafe and "~" not in star.signs, f"{star} has no margin"
+            continue
         for other in cells:
-            if other is not star and other.condition == star.condition and "!" not in other.signs:
+            if other.condition == star.condition and other.rival not in unsafe and not other.signs:
                 assert not sign * other.value <= sign * star.value, f"{other} is as good as {star}"
-                assert set(star.signs) - set(other.signs) == {"*"}, f"{star} has a problem that {other} lacks"
 
 
 def cells_named(entry: str, cells: list[Cell]) -> list[Cell]:
@@ -61,12 +64,9 @@ def cells_named(entry: str, cells: list[Cell]) -> list[Cell]:
 
 
 def check_headline(headline: str, cells: list[Cell]) -> None:
-    for sign, label in LABELS.items():
+    for sign, pattern in LINES.items():
         marked = [cell for cell in cells if sign in cell.signs]
-        line = re.search(rf"^- \*\*(?:{label}).*:\*\* (.*)", headline, re.MULTILINE)
-        if sign == "*" and len({cell.rival for cell in marked}) > 1:
-            assert not line, "the stars of several variants have a line"
-            continue
+        line = re.search(pattern, headline, re.MULTILINE)
         covered = []
         for entry in line[1].split("; ") if line and line[1] != "none" else []:
             named = cells_named(entry, cells)
@@ -89,12 +89,16 @@ def check_sweep(conclave: str, seed: int) -> str:
     view = [f"--series={series.split('=')[0]}", f"--x={x.split('=')[0]}", *(f"--metric={name}" for name in metrics)]
     text = subprocess.check_output([conclave, "compare", f"{seed}.db", "--format=markdown", *view], text=True)
     headline, *paragraphs = text.replace("\\", "").split("\n\n")
+    if paragraphs[0].startswith("- "):
+        headline += "\n" + paragraphs.pop(0)
+    are_timeouts = rivals.startswith("failure_timeout")
     titles, tables = paragraphs[::2], paragraphs[1::2][:max(len(metrics), 1)]
     print(f"seed {seed}", headline, *tables, sep="\n")
     for title, table in zip(titles, tables):
-        check_stars(cells_of(table, are_rivals_columns), title.startswith("Availability"))
+        check_stars(cells_of(table, are_rivals_columns), title.startswith("Availability"), are_timeouts)
     first = cells_of(tables[0], are_rivals_columns)
-    check_headline(headline, first)
+    if not are_timeouts:  # the lines name ranges of timeouts
+        check_headline(headline, first)
     return "".join(cell.signs for cell in first)
 
 

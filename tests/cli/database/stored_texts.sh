@@ -39,7 +39,7 @@ as_released now.db other.db "$other_meaning"
 for options in '' --all '--prefer availability' '--format markdown' '--format latex'; do
     read -ra words <<<"$options"
     ends_with 0 compare other.db "${words[@]}"
-    says 'No choice: some stored runs' 'Repeated now'
+    says 'No choice: some stored runs' 'run 1 differs from the stored run'
     omits Choose 'workload.guard'
 done
 for options in --json '--format csv'; do

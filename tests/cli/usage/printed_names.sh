@@ -34,7 +34,7 @@ mapfile -t names < <(grep -vE '[<>=]|expectations|^runs$' names | sort -u)
 [ ${#names[@]} -ge 10 ] || fail "too few names: ${names[*]}"
 for name in "${names[@]}"; do
     case $name in
-    'longest timeout' | 'invariant violated' | 'late writes' | 'stays down' | unstable)
+    'longest timeout' | 'invariant violated' | 'late writes' | 'false failovers' | 'stays down' | unstable)
         refuses 'that column' run quickstart --metric "$name"
         ;;
     *) ends_with 0 run quickstart --metric "$name" && ends_with 0 describe "$name" ;;

@@ -85,9 +85,9 @@ matches 'disk_stall leader .* none, fault had no effect'
 # Beside a crash, neither a rare stall nor an idle fault hides the winner.
 beside=(s.yaml --runs 20 --vary 'algorithm=raft,lease' --vary 'cluster.nodes=3,5' --vary 'network.loss=0%,1%' --set duration=30s)
 ends_with 0 sweep "${beside[@]}" --db rare.db --set 'faults=[{at: 10s..12s, crash: leader}]' --set 'hiccups=[{pause: all, every: "exponential(30d)", for: 1s}]'
-matches '^Best of those that pass: raft in all cases' && omits 'had no effect'
+matches '^No choice: raft has the least downtime, but also a shorter timeout' && omits 'had no effect'
 ends_with 0 sweep "${beside[@]}" --db beside.db --set 'faults=[{at: 3s, for: 3s, disk_stall: leader}, {at: 10s..12s, crash: leader}]'
-matches '^Best of those that pass: raft in all cases'
+matches '^No choice: raft has the least downtime, but also a shorter timeout'
 ends_with 0 run s.yaml "${goal[@]}" --set workload.interval=100ms
 scenario 'duration: 20s' 'workload: {interval: 5s, guard: auto}' 'faults: [{at: 11s, for: 1s, isolate: leader}]'
 ends_with 0 run s.yaml "${goal[@]}"
@@ -168,7 +168,7 @@ ends_with 1 "${auto[@]}" --db two.db --json --resume --jobs 1 && cmp out whole.j
 # ---- The winner never has more split brain ----
 printf '%s\n' 'duration: 100s' 'algorithm: lease' 'cluster: {nodes: 2}' 'network: {transport: datagram}' 'settle: 40s' \
     'faults: [{at: 20s..30s, for: "lognormal(6s, 0.9)", pause: leader}]' >lease.yaml
-ends_with 0 sweep lease.yaml --runs 400 --vary lease.lease_duration=30s,15s && says 'trade-off between safety and availability'
+ends_with 0 sweep lease.yaml --runs 400 --vary lease.lease_duration=30s,15s && says 'No choice: every variant is unsafe'
 
 # ---- A regression test is one command ----
 scenario 'duration: 5s' 'faults: [{at: 2s..3s, for: "lognormal(200ms, 0.6)", pause: leader}]'
