@@ -268,7 +268,8 @@ static bool find_shared_term(struct gathering *g, const struct grouped_run *run)
     return true;
 }
 
-static void add_fault(struct gathering *g, const struct database_row *row, struct readings *r)
+static void add_fault(struct gathering *g, const struct database_row *row, bool has_hiccups,
+                      struct readings *r)
 {
     const char *name = row_text(row, RUN_ROWS_KIND);
     const struct fault_kind *kind = NULL;
@@ -281,6 +282,9 @@ static void add_fault(struct gathering *g, const struct database_row *row, struc
     g->any_fault = true;
     if (kind != NULL)
         g->effects |= kind->effects;
+    /* A leader with a stalled disk counts as healthy, but replacing it is no false failover. */
+    if (kind != NULL && strcmp(kind->name, "disk_stall") == 0 && !has_hiccups)
+        r->of[READING_SPURIOUS] = 0;
 }
 
 /* Every algorithm claims to survive crashes, and partitions tell them apart. */
@@ -321,7 +325,7 @@ static bool add_run(struct gathering *g, const struct grouped_run *run)
     for (unsigned i = 0; i < READING_COUNT; i++)
         r.of[i] = run_rows_metric(&g->rows[i], run->id).value;
     while ((row = run_rows_next(&g->rows[ROWS_FAULTS], run->id)) != NULL)
-        add_fault(g, row, &r);
+        add_fault(g, row, c->traits.has_hiccups, &r);
     while ((row = run_rows_next(&g->rows[ROWS_TRIGGERS], run->id)) != NULL) {
         c->was_isolated |= row_number(row, RUN_ROWS_IS_PAUSE) == 0;
         c->was_paused |= row_number(row, RUN_ROWS_IS_PAUSE) != 0;

@@ -15,10 +15,11 @@ faults:
 END
 python3 -B "$root/tests/properties/stars.py" "$conclave" 12
 
-# The only cell without split brain has a star if its number is the lowest, too.
+# Split brain at one timeout leaves the others without a star.
 ends_with 0 sweep crash.yaml --vary failure_timeout=150ms,2s --vary network.loss=0%,20% --runs 10 --db lone.db \
     --set network.transport=tcp --set workload.guard=none
-matches '^  failure_timeout=150ms .*!$' '^  failure_timeout=2s .*\*$'
+matches '^  failure_timeout=150ms .*!$' '^No choice: every variant is unsafe'
+omits '\*'
 
 # A campaign that begins the first election is not missed. Each metric has its own stars, in LaTeX too.
 cat >initiator.yaml <<'END'
