@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "analysis/base/array.h"
 #include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
 #include "scenarios/language/read/parameters.h"
@@ -44,6 +45,15 @@ void drawn_entries_note(struct drawn_entries *one, struct fault_entry entry, uin
         add_entry(one, new);
 }
 
+static const char *text_of(struct arena *arena, const struct yaml *value, uint32_t index)
+{
+    if (value->kind == YAML_LIST && index < value->count)
+        value = value->entries[index].value;
+    struct builder b;
+    yaml_write(builder_open(&b, arena), value);
+    return builder_close(&b);
+}
+
 const char *drawn_entry_text(struct arena *arena, const struct scenario *s,
                              struct fault_entry entry)
 {
@@ -53,13 +63,7 @@ const char *drawn_entry_text(struct arena *arena, const struct scenario *s,
     for (const char *const *key = scenario_drawn_keys(s); *key != NULL; key++)
         if (path_is_within(path.text, *key))
             value = scenario_drawn_value(s, *key);
-    if (value == NULL)
-        return NULL;
-    if (value->kind == YAML_LIST && entry.index < value->count)
-        value = value->entries[entry.index].value;
-    struct builder b;
-    yaml_write(builder_open(&b, arena), value);
-    return builder_close(&b);
+    return value != NULL ? text_of(arena, value, entry.index) : NULL;
 }
 
 void drawn_entries_name(struct drawn_entries *one, struct fault_entry entry, const char *text)
@@ -119,4 +123,30 @@ uint64_t drawn_entries_runs_without(const struct drawn_entries *d, struct drawn_
         return 0;
     const uint32_t place = place_of(d, entry);
     return d->runs - (place < d->count ? d->all[place].runs : 0);
+}
+
+struct written_entries written_entries_of(struct arena *arena, const struct scenario *s)
+{
+    struct written_entries w = {0};
+    struct arena scratch = {0};
+    for (uint32_t list = 0; scenario_tree(s) != NULL && entry_list_names[list] != NULL; list++) {
+        const struct yaml *value = yaml_find(scenario_tree(s), entry_list_names[list], NULL);
+        if (value == NULL)
+            continue;
+        for (uint32_t i = 0; i < (value->kind == YAML_LIST ? value->count : 1); i++) {
+            const char *text = text_of(&scratch, value, i);
+            const struct written_entry new = {{list, i}, rng_key(text, strlen(text))};
+            ARRAY_APPEND(arena, w.all, w.count, new);
+        }
+    }
+    arena_free(&scratch);
+    return w;
+}
+
+uint64_t written_entries_text(const struct written_entries *w, struct fault_entry entry)
+{
+    for (size_t i = 0; i < w->count; i++)
+        if (w->all[i].entry.list == entry.list && w->all[i].entry.index == entry.index)
+            return w->all[i].text;
+    return 0;
 }

@@ -1,4 +1,5 @@
-/* If `draw` changes the faults, an entry exists only in some runs. This counts those runs. */
+/* If `draw` changes the faults, an entry exists only in some runs. This counts those runs,
+ * and tells the entries of several variants apart. */
 #ifndef CONCLAVE_PROBLEMS_DRAWN_ENTRIES_H
 #define CONCLAVE_PROBLEMS_DRAWN_ENTRIES_H
 
@@ -35,6 +36,19 @@ const char *drawn_entry_text(struct arena *arena, const struct scenario *s,
 /* Gives that text to an entry of a single run. */
 void drawn_entries_name(struct drawn_entries *one, struct fault_entry entry, const char *text);
 uint64_t drawn_entries_alternative(const struct drawn_entries *one, struct fault_entry entry);
+
+/* Each entry of a scenario, with a hash of its YAML. Variants can have other faults at the same
+ * place, so only the text shows that they share one. */
+struct written_entries {
+    struct written_entry {
+        struct fault_entry entry;
+        uint64_t text;
+    } * all;
+    size_t count;
+};
+struct written_entries written_entries_of(struct arena *arena, const struct scenario *s);
+/* The hash of this entry; or 0. */
+uint64_t written_entries_text(const struct written_entries *w, struct fault_entry entry);
 
 /* The number of runs that are known to lack this entry. Its `runs` do not matter. */
 uint64_t drawn_entries_runs_without(const struct drawn_entries *d, struct drawn_entry entry);

@@ -184,6 +184,7 @@ static bool begin_contender(struct gathering *g, const struct grouped_run *first
     if (s != NULL) {
         c->traits = traits_of(s);
         c->untested.configuration = configuration_note_of_faults(s); /* older runs lack it */
+        c->untested.written = written_entries_of(&g->into->arena, s);
         note_facts(s, facts);
     } else {
         c->traits.suits_election = study_text_suits_election(&g->stored);

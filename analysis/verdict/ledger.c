@@ -105,6 +105,8 @@ struct untested ledger_add(struct ledger *ledger, const struct run_record *recor
            !run_record_is_complete(record)};
     struct builder b;
     ledger->seconds += record->took;
+    if (ledger->runs == 0)
+        ledger->untested.written = written_entries_of(ledger->arena, record->scenario);
     untested_add(&ledger->untested, &untested);
     if (ledger_add_ending(ledger, &ending) && ledger->keeps_details) {
         summary_print_violations(record, builder_open(&b, ledger->arena));

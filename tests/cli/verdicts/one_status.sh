@@ -34,6 +34,14 @@ all_give 0 --variant bully
 all_give 1 --set 'expect=[sometimes: storms > 5]'
 sed -i /^variants/d s.yaml
 all_give 1 --set algorithm=bully --set 'expect=[messages > 0]'
+# That variant must have the same fault, at any place of its list.
+others() { # the faults of Raft
+    scenario "${raft[@]}" 'faults: [{at: 2s, transfer: follower}]' 'expect: [messages > 0]' 'algorithm: bully' \
+        "variants: [{name: bully}, {name: raft, set: {algorithm: raft, faults: [$1]}}]"
+    sed -i 1d s.yaml
+}
+for faults in '' '{at: 2s, crash: leader}'; do others "$faults" && all_give 1 && ends_with 1 run s.yaml; done
+others '{at: 1s, for: 10ms, pause: n1}, {at: 2s, transfer: follower}' && all_give 0 && ends_with 0 run s.yaml
 
 # ---- Objectives get `runs: auto`, and one seed skips them ----
 scenario "${raft[@]}" 'faults: [{at: 1s..2s, crash: leader}]' 'objectives: [failover_time.p90 < 2s]'
