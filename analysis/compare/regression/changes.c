@@ -73,7 +73,9 @@ static void compare_values(struct walk *w, const char *key, const struct yaml *o
 {
     if (is_ignored(w, key))
         return;
-    if (is_map_or_absent(old) && is_map_or_absent(new)) {
+    const struct yaml *alone = old == NULL ? new : new == NULL ? old : NULL;
+    const bool is_empty = alone != NULL && alone->count == 0; /* `{}` can turn a part on */
+    if (is_map_or_absent(old) && is_map_or_absent(new) && !is_empty) {
         compare_maps(w, key, old, new);
         return;
     }

@@ -110,6 +110,24 @@ void regression_test(const struct regression *r, struct regression_metric *f,
     f->shift = f->change.is_better ? SHIFT_BETTER : shifts[f->change.ruling];
 }
 
+/* At least so many runs never had a leader, stayed down, or ended early. */
+static uint64_t dead_runs(const struct contender *c)
+{
+    const struct untested *u = &c->untested;
+    const uint64_t down = u->open > u->tails.recovered ? u->open - u->tails.recovered : 0;
+    const uint64_t most = u->never_led > down ? u->never_led : down;
+    return u->ended_early > most ? u->ended_early : most;
+}
+
+/* Whether more than this share of the old runs were dead, and no new run is. */
+static bool is_repaired(const struct regression *r, const struct regression_variant *v,
+                        double share)
+{
+    const struct contender *old = regression_contender(r, v, SIDE_OLD);
+    return old != NULL && (double) dead_runs(old) > share * (double) old->run_count
+           && dead_runs(regression_contender(r, v, SIDE_NEW)) == 0;
+}
+
 static struct regression_metric compare_metric(const struct pairing *p)
 {
     const struct table_row *old = p->rows[SIDE_OLD], *new = p->rows[SIDE_NEW];
@@ -132,6 +150,10 @@ static struct regression_metric compare_metric(const struct pairing *p)
     else if (f.shift == SHIFT_UNCLEAR
              && (old->measurement.is_cut_off || new->measurement.is_cut_off))
         regression_decide(&f, SHIFT_NOT_COMPARED, "long times were cut off");
+    const bool is_no_higher = !has_value(p, SIDE_OLD) || f.values[SIDE_NEW] <= f.values[SIDE_OLD];
+    const bool is_known = has_value(p, SIDE_NEW) && !new->measurement.is_cut_off;
+    if (f.shift == SHIFT_NOT_COMPARED && is_known)
+        f.is_excused = is_no_higher && is_repaired(p->regression, p->variant, 0);
     return f;
 }
 
@@ -162,6 +184,7 @@ void regression_add(struct regression *r, struct regression_variant *v,
 void regression_decide(struct regression_metric *f, enum shift shift, const char *reason)
 {
     f->shift = shift;
+    f->is_excused = false;
     f->change.p_value = (double) NAN;
     f->reason = reason;
 }
@@ -328,6 +351,22 @@ static const char *doubt_of_gain(const struct regression *r, const struct regres
     return was_corrected(r, v, f->name) ? "the versions may measure it differently" : NULL;
 }
 
+static bool hits_at_last(const struct regression *r, const struct regression_variant *v)
+{
+    return defect_lacks_failover(regression_contender(r, v, SIDE_OLD))
+           && regression_contender(r, v, SIDE_NEW)->untested.missed == 0;
+}
+
+/* A dead cluster holds no elections, so a count rises by as much as its dead runs lacked. */
+static bool rises_by_repair(const struct regression *r, const struct regression_variant *v,
+                            const struct regression_metric *f)
+{
+    const struct contender *old = regression_contender(r, v, SIDE_OLD);
+    const double alive = 1 - (double) dead_runs(old) / (double) old->run_count;
+    return f->unit == UNIT_COUNT && is_repaired(r, v, 0)
+           && alive * f->values[SIDE_NEW] <= (1 + r->request.tolerance) * f->values[SIDE_OLD];
+}
+
 /* Why it may only seem worse; or NULL. */
 static const char *doubt_of_loss(const struct regression *r, const struct regression_variant *v,
                                  const struct regression_metric *f)
@@ -335,10 +374,10 @@ static const char *doubt_of_loss(const struct regression *r, const struct regres
     const struct regression_runs *old = &v->runs[SIDE_OLD];
     if (old->leaderless == old->count)
         return "no old run had a usable leader";
-    const bool hits_at_last = defect_lacks_failover(regression_contender(r, v, SIDE_OLD))
-                              && regression_contender(r, v, SIDE_NEW)->untested.missed == 0;
-    if (hits_at_last && f->values[SIDE_OLD] == 0 && !f->is_share)
+    if (hits_at_last(r, v) && f->values[SIDE_OLD] == 0 && !f->is_share)
         return "the old runs had no failover to measure";
+    if (rises_by_repair(r, v, f))
+        return "old runs stayed down";
     const bool has_recovered = f->open[SIDE_OLD] > 0.5 && f->open[SIDE_NEW] == 0;
     return has_recovered ? "the old value is only a lower bound" : NULL;
 }
@@ -353,8 +392,12 @@ static void conclude(const struct regression *r, const struct regression_variant
         f->reason = "old runs ended early";
     else if (f->shift != SHIFT_SAME)
         f->reason = f->shift == SHIFT_BETTER ? doubt_of_gain(r, v, f) : doubt_of_loss(r, v, f);
-    /* A test that has lost faults guards less, which its gains must not hide. */
-    f->is_doubted_gain = f->reason != NULL && f->shift == SHIFT_BETTER && !v->has_lost_faults;
+    /* A test that has lost faults guards less, which its gains must not hide. A repair has nothing
+     * to be compared with, but the shares of runs still guard its safety. */
+    const bool is_repair = is_repaired(r, v, f->shift == SHIFT_SAME ? 0 : 0.5) || hits_at_last(r, v)
+                           || rises_by_repair(r, v, f);
+    const bool is_harmless = f->shift == SHIFT_BETTER || (is_repair && !f->is_share);
+    f->is_excused = f->reason != NULL && is_harmless && !v->has_lost_faults;
     f->shift = f->reason != NULL ? SHIFT_NOT_COMPARED : f->shift;
 }
 
@@ -364,7 +407,7 @@ static void conclude_all(struct regression *r)
         for (unsigned k = 0; k < r->variants[i].metric_count; k++) {
             conclude(r, &r->variants[i], &r->variants[i].metrics[k]);
             r->shifts[r->variants[i].metrics[k].shift]++;
-            r->doubted_gains += r->variants[i].metrics[k].is_doubted_gain;
+            r->excused += r->variants[i].metrics[k].is_excused;
         }
 }
 
@@ -419,7 +462,7 @@ bool regression_is_undecided(const struct regression *r)
     for (uint32_t i = 0; i < r->variant_count; i++)
         if (*r->variants[i].untested != '\0')
             return true;
-    return r->shifts[SHIFT_UNCLEAR] + r->shifts[SHIFT_NOT_COMPARED] > r->doubted_gains;
+    return r->shifts[SHIFT_UNCLEAR] + r->shifts[SHIFT_NOT_COMPARED] > r->excused;
 }
 
 void regression_close(struct regression *r)

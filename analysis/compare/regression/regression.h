@@ -13,6 +13,8 @@
 
 #define REGRESSION_TOLERANCE 0.1
 #define REGRESSION_FAILOVER "failover_time.p50"
+#define REGRESSION_CHANGES_MAX 8u /* in one list of the text; JSON has all */
+#define REGRESSION_MORE_CHANGES "Changed: %zu more; --json lists all."
 
 enum regression_side { SIDE_OLD, SIDE_NEW, SIDE_COUNT };
 
@@ -56,7 +58,9 @@ struct regression_metric {
 
     struct measurement_change change;
     enum shift shift;
-    bool is_doubted_gain; /* it is not compared, because it may only seem better */
+    /* It is not compared, but fails no test: it may only seem better, or the old cluster did not
+     * work, and the new one does. */
+    bool is_excused;
     const char *reason;   /* of the shift, if the values do not show it; or NULL */
     int64_t worst_run;    /* of the new database; or 0 */
 };
@@ -108,7 +112,7 @@ struct regression {
 
     const char *missing[SIDE_COUNT]; /* see missing_runs_read() */
     unsigned shifts[SHIFT_COUNT];    /* number of metrics with each result */
-    unsigned doubted_gains;          /* of those that are not compared; a gain fails no test */
+    unsigned excused;                /* of those that are not compared */
     const char *dropped_objective;   /* one that only the old runs have; or NULL */
     struct junit_case check; /* with a `failure`: why a sweep of the new file has status 1 */
 };
@@ -119,7 +123,7 @@ bool regression_read(struct regression *r, const struct regression_request *requ
                      struct failure *failure);
 void regression_close(struct regression *r);
 
-/* Whether a metric is unclear or not compared, and no gain; or the new runs did not test
+/* Whether a metric is unclear or not compared, and not excused; or the new runs did not test
  * everything. */
 bool regression_is_undecided(const struct regression *r);
 
@@ -159,6 +163,8 @@ void regression_decide(struct regression_metric *f, enum shift shift, const char
 
 /* Whether every variant has this change. */
 bool regression_all_have(const struct regression *r, const struct regression_change *c);
+/* Appends the options with which `run` repeats the new side. */
+void regression_put_options(const struct regression_request *request, FILE *words);
 /* The command for a metric that has a `worst_run`. */
 const char *regression_repeat(const struct regression *r, const struct regression_variant *v,
                               const struct regression_metric *f, struct arena *arena);

@@ -15,6 +15,15 @@ static void put_length(FILE *words, const struct regression_schedule *s, sim_ns 
         fprintf(words, " --set duration=%" PRId64 "s", needed / SECOND + 1);
 }
 
+void regression_put_options(const struct regression_request *request, FILE *words)
+{
+    for (unsigned i = 0; i < request->set.count; i++) {
+        fputs(" --set", words);
+        shell_put_word(words, request->set.texts[i]);
+    }
+    plugin_put_options(words, NULL);
+}
+
 /* The databases of two files are gone when the user reads this. */
 const char *regression_repeat(const struct regression *r, const struct regression_variant *v,
                               const struct regression_metric *f, struct arena *arena)
@@ -36,12 +45,8 @@ const char *regression_repeat(const struct regression *r, const struct regressio
         fputs(" --variant", words);
         shell_put_word(words, variant);
     }
-    for (unsigned i = 0; i < r->request.set.count; i++) {
-        fputs(" --set", words);
-        shell_put_word(words, r->request.set.texts[i]);
-    }
+    regression_put_options(&r->request, words);
     if (f->is_after_end)
         put_length(words, &v->schedule, c->untested.tails.unsafe_by);
-    plugin_put_options(words, NULL);
     return builder_close(&command);
 }

@@ -54,7 +54,7 @@ compare 1 old calm --metric downtime.p99
 sweep dead 1..50 --set network.loss=100%
 compare 1 dead old; matches 'no run has a usable leader'; omits '^  better'
 compare 1 dead old --metric elections; omits '^  better'
-compare 1 old dead; matches 'better +runs_without_leader'
+compare 0 old dead; matches 'better +runs_without_leader'
 sweep stopped 1..50 --max-events 100
 compare 1 stopped old --metric elections; matches 'runs end early'; omits '^  better'
 

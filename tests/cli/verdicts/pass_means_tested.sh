@@ -23,8 +23,8 @@ ends_with 1 compare missed.db; matches '^The crash at 1 s had no target'; omits 
 ends_with 1 compare missed.db --json; inside err says 'had no target'
 ends_with 1 run gate.yaml "${late[@]}" --junit run.xml; matches '^FAIL .* undecided'; cases run 2 0
 compare 1 missed good --metric downtime.max; matches 'WORSE +runs_with_missed_fault' 'downtime.max, .* none '; omits '^  better'
-# The repair of such a scenario is no regression, but the runs cannot compare all metrics.
-compare 1 good missed; says 'the old runs had no failover to measure'; omits WORSE
+# The repair of such a scenario is no regression, although the runs cannot compare all metrics.
+compare 0 good missed; says 'the old runs had no failover to measure'; omits WORSE
 # An experiment passes, also after --resume. But --against is a goal, even if the old runs missed, too.
 sweep 0 gate lax "${late[@]}" --set 'expect=[]'; cases lax 0 1
 sweep 0 gate lax "${late[@]}" --set 'expect=[]' --resume --quiet; cases lax 0 1
