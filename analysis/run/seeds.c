@@ -27,7 +27,7 @@ static bool has_goals(const struct load_request *load, const struct loaded *load
 }
 
 /* A base or --set can have the key that the file leaves to its variants. */
-static bool needs_variant(const struct load_request *load, const struct loaded *loaded)
+bool seeds_need_variant(const struct load_request *load, const struct loaded *loaded)
 {
     if (!document_needs_variant(loaded->document))
         return false;
@@ -59,7 +59,7 @@ enum exit_status seeds_plan(const struct run_request *request, const struct load
     const struct document *document = loaded->document;
     const bool selects = load->variant != NULL;
     const bool lacks_base
-        = !selects && needs_variant(load, loaded) && has_goals(load, loaded, NULL);
+        = !selects && seeds_need_variant(load, loaded) && has_goals(load, loaded, NULL);
     enum exit_status status
         = lacks_base ? EXIT_WELL : add_scenario(load, loaded, load->variant, plan, wrong);
     if (status != EXIT_WELL || selects)

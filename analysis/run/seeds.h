@@ -31,6 +31,8 @@ static inline FILE *suite_stream(const struct suite *s)
  * variants of a file with goals. Call plan_free() in any case. */
 enum exit_status seeds_plan(const struct run_request *request, const struct loaded *loaded,
                             struct plan *plan, struct diagnostics *wrong);
+/* Whether the file cannot run without one of its variants. */
+bool seeds_need_variant(const struct load_request *load, const struct loaded *loaded);
 /* Adds a note if the plan leaves out the variants of the file. */
 void seeds_note_variants(const struct plan *plan, const struct loaded *loaded,
                          struct check_list *list);

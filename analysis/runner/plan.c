@@ -265,7 +265,7 @@ static enum exit_status refuse_repeated(const struct text_list *variants)
     enum exit_status status = EXIT_WELL;
     for (unsigned i = 0; status == EXIT_WELL && i < variants->count; i++) {
         const char *name = variants->texts[i];
-        if (distinct_entry(&seen, name, strlen(name))->value++ > 0)
+        if (name != NULL && distinct_entry(&seen, name, strlen(name))->value++ > 0)
             status = cli_fail(EXIT_USAGE, "--variant names `%s` twice", name);
     }
     distinct_free(&seen);

@@ -21,7 +21,7 @@ struct plan {
 
 struct plan_request {
     struct load_request load;
-    struct text_list variants; /* none: all variants of the scenario */
+    struct text_list variants; /* none: all variants of the scenario; NULL among them: its base */
     struct text_list vary;     /* KEY=V1,V2,… */
     uint64_t seed_first, seed_count;
     uint64_t shard, shard_count; /* shard_count 0: the environment of an array job decides */

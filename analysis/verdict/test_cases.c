@@ -109,6 +109,11 @@ void test_cases_add(struct junit *tests, const struct checks *checks, uint32_t v
                                              .failure = STRICT_REASON});
 }
 
+const char *test_cases_class(const struct run_group *group)
+{
+    return *group->name != '\0' ? group->name : group->texts[GROUP_SCENARIO];
+}
+
 bool test_cases_add_groups(struct database *database, const struct run_groups *groups,
                            const struct checks *checks, const struct problem_sums *sums,
                            struct junit *tests, struct failure *failure)
@@ -122,8 +127,7 @@ bool test_cases_add_groups(struct database *database, const struct run_groups *g
                   (struct junit_case){groups->groups[0].texts[GROUP_SCENARIO], SWEEP_COMPLETE_CASE,
                                       .skipped = missing, .is_undecided = true});
     for (uint32_t i = 0; i < groups->count; i++) {
-        const struct run_group *g = &groups->groups[i];
-        const struct case_texts texts = {*g->name != '\0' ? g->name : g->texts[GROUP_SCENARIO],
+        const struct case_texts texts = {test_cases_class(&groups->groups[i]),
                                          .caveats = excused_words(tests->arena, &sums[i].excused)};
         test_cases_add(tests, checks, i, &texts);
     }

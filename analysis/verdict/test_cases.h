@@ -31,4 +31,7 @@ const struct junit_case *test_cases_failure(const struct junit *tests);
 /* EXIT_FAILED if a case has failed. Then it names that one on standard error. */
 enum exit_status test_cases_status(const struct junit *tests);
 
+/* The `classname` of the cases of a group. */
+const char *test_cases_class(const struct run_group *group);
+
 #endif

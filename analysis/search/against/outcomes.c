@@ -16,8 +16,6 @@
 #include "analysis/verdict/test_cases.h"
 #include "sim/observe/metric_traits.h"
 
-#define CHANGES_MAX 8u /* in the text; JSON has all */
-
 static const struct {
     const char *key, *mark, *counted;
 } results[TEST_RESULTS] = {
@@ -84,7 +82,7 @@ static void judge_case(struct suite_outcomes *s, struct outcome_row *row,
 static bool is_of_variant(const struct junit_case *c, const struct run_groups *groups,
                           const struct regression *r, uint32_t variant)
 {
-    return groups->count == 1 || c->classname == groups->groups[variant].name
+    return groups->count == 1 || c->classname == test_cases_class(&groups->groups[variant])
            || (r != NULL && c->classname == r->variants[variant].label);
 }
 
@@ -253,9 +251,9 @@ static struct grid table_of(const struct suite_outcomes *s)
 
 static const char *change_line(const struct suite_outcomes *s, size_t i)
 {
-    return i < CHANGES_MAX ? s->changes[i]
-                           : arena_format(s->arena, "Changed: %zu more; --json lists all.",
-                                          s->change_count - CHANGES_MAX);
+    return i < REGRESSION_CHANGES_MAX ? s->changes[i]
+                                      : arena_format(s->arena, REGRESSION_MORE_CHANGES,
+                                                     s->change_count - REGRESSION_CHANGES_MAX);
 }
 
 /* The table is the whole screen, so it lacks the indent of a grid. */
@@ -276,7 +274,7 @@ static void write_text(const struct suite_outcomes *s, FILE *out)
 {
     const struct check_list remarks = remarks_of(s);
     const bool has_passed = status_of(s) == EXIT_WELL;
-    for (size_t i = 0; i < s->change_count && i <= CHANGES_MAX; i++)
+    for (size_t i = 0; i < s->change_count && i <= REGRESSION_CHANGES_MAX; i++)
         fprintf(out, "%s\n", change_line(s, i));
     fputs(s->change_count > 0 ? "\n" : "", out);
     write_table(s, out);
@@ -304,7 +302,7 @@ static void write_markdown(const struct suite_outcomes *s, FILE *out)
     const struct grid table = table_of(s);
     fprintf(out, "**Result: %s%s**\n", status_of(s) == EXIT_WELL ? "PASSED" : "FAILED",
             counts_of(s));
-    for (size_t i = 0; i < s->change_count && i <= CHANGES_MAX; i++)
+    for (size_t i = 0; i < s->change_count && i <= REGRESSION_CHANGES_MAX; i++)
         write_markdown_line("\n", change_line(s, i), out);
     fputc('\n', out);
     grid_write_markdown(out, &table);

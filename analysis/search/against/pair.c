@@ -11,10 +11,12 @@
 #include "analysis/base/leftovers.h"
 #include "analysis/base/text.h"
 #include "analysis/run/caveats.h"
+#include "analysis/run/seeds.h"
 #include "analysis/runner/sequence.h"
 #include "analysis/runner/warnings.h"
 #include "analysis/search/against/earlier.h"
 #include "analysis/verdict/checks.h"
+#include "scenarios/language/read/variants.h"
 
 const char *pair_make_folder(struct arena *arena, struct failure *failure)
 {
@@ -51,10 +53,24 @@ void pair_open(struct pair *p, const struct sweep_request *sweep,
         p->sides[SIDE_NEW].request.plan.load.strict_warnings = &p->warnings;
 }
 
+static void select_base_and_variants(struct arena *arena, struct pair_side *own)
+{
+    struct plan_request *request = &own->request.plan;
+    const unsigned count = document_variant_count(own->loaded.document);
+    if (request->variants.count > 0 || seeds_need_variant(&request->load, &own->loaded))
+        return;
+    const char **names = arena_array(arena, (size_t) count + 2, sizeof *names);
+    for (unsigned i = 0; i < count; i++)
+        names[i + 1] = document_variant_name(own->loaded.document, i);
+    request->variants = (struct text_list){names, count + 1};
+}
+
 enum exit_status pair_load(struct pair *p, enum regression_side side)
 {
     struct pair_side *own = &p->sides[side];
     enum exit_status status = load_document(own->request.plan.load.path, &own->loaded);
+    if (status == EXIT_WELL && p->tests_base)
+        select_base_and_variants(&p->arena, own);
     if (status == EXIT_WELL)
         status = plan_make(&own->request.plan, &own->loaded, &own->plan);
     own->has_plan = status == EXIT_WELL;
@@ -109,13 +125,13 @@ static enum exit_status run_alone(struct sweep *s)
 
 /* A failure ends the comparison of the metrics. The objectives of a variant get runs until they are
  * decided, or until that variant fails a check, as in a sweep. */
-static bool look(const struct regression_request *request, uint64_t seeds, enum sequence_need *need,
+static bool look(const struct pair *p, uint64_t seeds, enum sequence_need *need,
                  struct failure *failure)
 {
     struct regression r;
     struct checks checks;
     const struct check_rules rules = {.is_shard = true};
-    const bool good = regression_read(&r, request, failure)
+    const bool good = regression_read(&r, &p->request, failure)
                       && checks_read(r.databases[SIDE_NEW], &r.groups[SIDE_NEW],
                                      &r.contenders[SIDE_NEW], rules, &r.arena, &checks, failure);
     const bool has_failed
@@ -130,6 +146,8 @@ static bool look(const struct regression_request *request, uint64_t seeds, enum 
         if (own > *need && (own == SEQUENCE_NEEDS_DECISION || !has_failed))
             *need = own;
     }
+    if (p->rare_runs > 0 && *need != SEQUENCE_NEEDS_DECISION && !has_failed)
+        *need = seeds < p->rare_runs ? SEQUENCE_NEEDS_RARE_RUNS : SEQUENCE_NEEDS_NOTHING;
     regression_close(&r);
     return good;
 }
@@ -159,10 +177,8 @@ static enum exit_status run_both(struct pair *p)
         enum sequence_need need = SEQUENCE_NEEDS_DECISION;
         request->is_at_limit = limit != SEQUENCE_GOES_ON;
         const bool looks = seeds >= SEQUENCE_FIRST_LOOK || limit != SEQUENCE_GOES_ON;
-        if (looks && !look(request, seeds, &need, &new->failure))
+        if (looks && !look(p, seeds, &need, &new->failure))
             return cli_fail_with(&new->failure);
-        if (need == SEQUENCE_NEEDS_RARE_RUNS && p->rare_runs > 0 && seeds >= p->rare_runs)
-            return EXIT_WELL;
         if (!sequence_goes_on(need, limit, seeds, most))
             return EXIT_WELL;
     }

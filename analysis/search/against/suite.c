@@ -8,7 +8,7 @@
 #include "analysis/base/leftovers.h"
 #include "analysis/base/shell.h"
 #include "analysis/base/text.h"
-#include "analysis/record/origins.h"
+#include "analysis/run/seeds.h"
 #include "analysis/search/against/outcomes.h"
 #include "analysis/search/against/pair.h"
 #include "analysis/verdict/test_cases.h"
@@ -44,14 +44,12 @@ static const char *first_error(const struct suite_outcomes *s, const struct diag
     return text;
 }
 
-/* A file without variants has the one that is called "". */
 static bool has_variant(const struct document *document, const char *name)
 {
-    const unsigned count = document_variant_count(document);
-    for (unsigned i = 0; i < count; i++)
+    for (unsigned i = 0; i < document_variant_count(document); i++)
         if (strcmp(document_variant_name(document, i), name) == 0)
             return true;
-    return count == 0 && *name == '\0';
+    return false;
 }
 
 static void note_removed_variants(struct trial *t, const struct document *old)
@@ -65,17 +63,14 @@ static void note_removed_variants(struct trial *t, const struct document *old)
     }
 }
 
-/* All that decides about its runs, apart from the seed. The tree has its variant's settings. */
-static const char *definition_of(struct arena *arena, const struct scenario *scenario)
+static bool differ(struct arena *arena, const struct scenario *old, const struct scenario *new)
 {
-    struct builder text;
-    FILE *out = builder_open(&text, arena);
-    yaml_write(out, yaml_without(arena, scenario_written_tree(scenario), "variants"));
-    fputs(scenario->inputs, out);
-    return builder_close(&text);
+    struct regression_variant v = {0};
+    regression_list_changes(arena, old, new, &v);
+    return v.change_count > 0 || strcmp(old->inputs, new->inputs) != 0;
 }
 
-/* Selects those variants of the old file that the new one has, too. */
+/* Selects the base and those variants of the old file that the new one has, too. */
 static enum old_version match_variants(struct trial *t, const struct loaded *loaded,
                                        struct diagnostics *wrong)
 {
@@ -87,22 +82,22 @@ static enum old_version match_variants(struct trial *t, const struct loaded *loa
     for (unsigned v = 0; v < new->variant_count; v++) {
         const char *name = *new->names[v] != '\0' ? new->names[v] : NULL;
         enum exit_status status;
-        if (!has_variant(loaded->document, new->names[v]))
+        if (name != NULL ? !has_variant(loaded->document, name)
+                         : seeds_need_variant(&wanted->load, loaded))
             continue;
         struct scenario *old
             = load_scenario_into(&wanted->load, loaded, name, NULL, 0, wrong, &status);
         if (old == NULL)
             return OLD_INVALID;
-        const char *before = definition_of(&t->arena, old);
+        const bool is_changed = differ(&t->arena, old, new->scenarios[v]);
         scenario_free(old);
-        if (strcmp(before, definition_of(&t->arena, new->scenarios[v])) != 0)
+        if (is_changed)
             version = OLD_DIFFERS;
         else if (version == OLD_MISSING)
             version = OLD_UNCHANGED;
-        if (name != NULL)
-            names[wanted->variants.count++] = name;
+        names[wanted->variants.count++] = name;
     }
-    const bool has_added = *new->names[0] != '\0' && wanted->variants.count < new->variant_count;
+    const bool has_added = wanted->variants.count < new->variant_count;
     return version == OLD_UNCHANGED && has_added ? OLD_DIFFERS : version;
 }
 
@@ -139,16 +134,26 @@ static struct wanted_runs runs_of(const struct plan *plan)
     return most;
 }
 
-/* A comparison may need more runs than the test asks for, but not to look for rare failures. That
- * search is for changes, so an unchanged test without `runs` has one seed, as with `run`. */
+static bool has_expectations(const struct plan *plan)
+{
+    for (unsigned v = 0; v < plan->variant_count; v++)
+        if (plan->scenarios[v]->expectation_count > 0)
+            return true;
+    return false;
+}
+
+/* A comparison may need more runs than the test asks for, but not to look for rare failures. A test
+ * without `runs` begins with the seed of `run`. It gets that search only if it is new, or if a
+ * change could break an expectation. */
 static void take_runs(struct trial *t)
 {
     const struct plan *new = &t->pair.sides[SIDE_NEW].plan;
     struct wanted_runs runs = runs_of(new);
-    if (!runs_are_wanted(runs) && t->outcome.old != OLD_UNCHANGED)
-        return;
-    if (!runs_are_wanted(runs))
-        runs = (struct wanted_runs){.first_seed = new->scenarios[0]->seed, .count = 1};
+    if (!runs_are_wanted(runs)) {
+        const bool searches = t->outcome.old == OLD_DIFFERS ? has_expectations(new)
+                                                            : t->outcome.old != OLD_UNCHANGED;
+        runs = (struct wanted_runs){new->scenarios[0]->seed, searches ? 0 : 1, searches};
+    }
     const bool is_fixed = !runs.is_auto && t->outcome.old != OLD_DIFFERS;
     t->pair.rare_runs = runs.count;
     for (struct pair_side *s = t->pair.sides; s < t->pair.sides + SIDE_COUNT; s++) {
@@ -196,18 +201,13 @@ static void note_changes(struct trial *t, const struct regression *r)
 static const char *repeat_all(const struct trial *t)
 {
     const struct pair_side *new = &t->pair.sides[SIDE_NEW];
-    const struct text_list set = new->request.plan.load.set;
     struct builder command;
     FILE *words = builder_open(&command, t->suite->arena);
     fputs("conclave run", words);
     shell_put_path(words, t->outcome.versions.files[SIDE_NEW]);
     fprintf(words, " --seeds %" PRIu64 "..%" PRIu64, new->plan.seed_first,
             new->plan.seed_first + t->outcome.runs - 1);
-    for (unsigned i = 0; i < set.count; i++) {
-        fputs(" --set", words);
-        shell_put_word(words, set.texts[i]);
-    }
-    plugin_put_options(words, NULL);
+    regression_put_options(&t->pair.request, words);
     return builder_close(&command);
 }
 
@@ -304,6 +304,7 @@ static enum exit_status try_all(struct suite_outcomes *s, const struct sweep_req
         text_distrust(t.outcome.versions.name);
         memcpy(request.files, t.outcome.versions.files, sizeof request.files);
         pair_open(&t.pair, sweep, &request, folder);
+        t.pair.tests_base = true;
         status = try_test(&t);
         ARRAY_APPEND(s->arena, s->tests, s->count, t.outcome);
         pair_close(&t.pair);

@@ -89,6 +89,39 @@ test_file crash.yaml 'variants: [{name: three}]'
 suite 0 'passed/unchanged' tests --against HEAD && is removed '["crash.yaml [five]"]'
 test_file crash.yaml 'variants: [{name: three}, {name: five, set: {cluster.nodes: 5, raft.election_timeout: 400ms..800ms}}]'
 ends_with 1 compare tests --against HEAD && matches '^crash.yaml \[three\] .* PASS$' '^crash.yaml \[five\] .* WORSE$'
+# The base counts as with `run`, even if each variant overrides the change.
+test_file crash.yaml 'variants: [{name: five, set: {cluster.nodes: 5}}]' && commit
+sed -i 's/nodes: 3/nodes: 2/' base.yaml
+ends_with 1 run tests
+ends_with 1 compare tests --against HEAD && matches '^crash.yaml  .* WORSE$' '^crash.yaml \[five\] .* PASS$'
+suite 0 'passed/unchanged' tests --against HEAD --variant five
+
+# ---- A repair passes, unless it costs safety ----
+commit && git checkout -q HEAD^ base.yaml
+suite 0 'passed/compared' tests --against HEAD
+base 20s..30s && commit && base 200ms..400ms
+suite 0 'passed/compared' tests --against HEAD
+printf '%s\n' 'algorithm: raft' 'cluster: {nodes: 3}' 'duration: 5s' \
+    'faults: [{at: 1s..2s, crash: leader}, {when: any votes, chance: 5%, crash: it}]' >"$work/sometimes.yaml"
+mend() { ends_with "$1" compare "$work/sometimes.yaml" --against "$work/sometimes.yaml" --set faults.1.for=200ms --runs 100 "${@:2}"; }
+mend 0 # a sixth of the old runs stay down
+mend 1 --set raft.heartbeat_interval=200ms --metric elections && matches 'WORSE +elections'
+printf '%s\n' 'algorithm: bully' 'cluster: {nodes: 3}' 'duration: 20s' 'faults: [{at: 5s, for: 5s, isolate: leader}]' >"$work/unsafe.yaml"
+sed 's/^algorithm.*/algorithm: raft\nraft: {election_timeout: 1m..2m}/' "$work/unsafe.yaml" >"$work/dead.yaml"
+ends_with 1 compare "$work/unsafe.yaml" --against "$work/dead.yaml" --runs 20 && says runs_with_two_writers
+
+# ---- A comparison has the seeds of `run`, and looks for rare failures only if a goal needs it ----
+printf '%s\n' 'algorithm: raft' 'cluster: {nodes: 3}' 'duration: 600ms' >"$work/idle.yaml"
+mkdir "$work/idle" && cp "$work/idle.yaml" "$work/idle"
+idle() { suite "$1" "$2/compared" "$work/idle.yaml" --against "$work/idle" --set duration=2s --metric safety_violations "${@:3}"; }
+suite 0 'passed/unchanged' "$work/idle.yaml" --against "$work/idle" --set scenario=renamed
+suite 0 'passed/compared' "$work/idle.yaml" --against "$work/idle" --set 'workload={}' --metric elections
+idle 0 passed && is 'files[0].runs' 256
+idle 0 passed --set runs=4100 && is 'files[0].runs' 8192
+idle 1 failed --set seed=70000 --set 'expect=[sometimes: elections > 99]' && says '--seeds 70000..'
+# A file can leave its algorithm to the variants.
+printf '%s\n' 'cluster: {nodes: 3}' 'duration: 2s' 'variants: [{name: raft, set: {algorithm: raft}}]' | tee "$work/idle/idle.yaml" >"$work/idle.yaml"
+idle 0 passed --set network.loss=0%
 
 # ---- With --strict, only the warnings of the new file count ----
 test_file crash.yaml 'network: {keep_alive: 5s}' && commit
