@@ -50,8 +50,8 @@ const struct command threshold_command = {
       "which the threshold lies.\n"
       "The shares exclude runs that tested less than others: a fault had no effect, no leader was "
       "elected, or the run ended before it decided the condition. Where only these runs change, "
-      "there is no threshold. The status is 1 without one, or if the scenario has goals and its "
-      "faults or its configuration were not tested.",
+      "there is no threshold. The status is 1 without one. A search does not judge the "
+      "scenario's goals.",
     .example = "conclave threshold lease-fast-clock --variant 'slow holder' --vary "
                "faults.0.to=-400000ppm..0ppm --for 'leader_overlaps > 0'",
     .options = OPTIONS(

@@ -14,7 +14,6 @@
 #include "analysis/search/condition.h"
 #include "analysis/search/threshold_range.h"
 #include "analysis/statistics/estimate.h"
-#include "analysis/verdict/checks.h"
 #include "scenarios/language/read/objectives.h"
 #include "scenarios/language/text/units.h"
 
@@ -49,7 +48,6 @@ struct search {
     unsigned count;
     struct point *running;    /* takes the runs of the present batch */
     struct untested untested; /* of all points */
-    bool has_goals;
     /* A fault that misses at all values, in every run, explains no change. So runs count if they
      * have no more gaps than the best run at an end of the range. */
     unsigned usual_gaps;
@@ -377,10 +375,9 @@ static enum exit_status refuse(const struct search *s, unsigned low, const char 
 static enum exit_status answer(const struct search *s, unsigned low, const char *expression)
 {
     const enum side before = side_of(s, &s->points[low]), after = side_of(s, &s->points[low + 1]);
-    const bool is_untested = checks_reject_search(s->has_goals, &s->untested);
     if (before == after || before == SIDE_UNKNOWN || after == SIDE_UNKNOWN)
         return refuse(s, low, expression);
-    print_opening(s, is_untested);
+    print_opening(s, false);
     if (s->request->json)
         print_json(s, low, expression);
     else if (!s->request->quiet)
@@ -389,7 +386,7 @@ static enum exit_status answer(const struct search *s, unsigned low, const char 
         fprintf(text_err(),
                 "note: the share rises and falls within the range, so there may be other "
                 "thresholds\n");
-    return is_untested ? EXIT_FAILED : EXIT_WELL;
+    return EXIT_WELL;
 }
 
 /* The varied key itself can be idle. */
@@ -421,7 +418,6 @@ static enum exit_status search(struct search *s, const char *expression)
     if (own == NULL)
         return status;
     range_fit(&s->range, own);
-    s->has_goals = scenario_has_goals(own);
     scenario_free(own);
     status = advise_on_ends(s);
     if (status == EXIT_WELL)

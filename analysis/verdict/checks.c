@@ -139,16 +139,21 @@ static bool needs_problem(struct arena *arena, const char *goal, unsigned subjec
     return is_false;
 }
 
-static bool expects_downtime(struct arena *arena, const struct checks *c, uint32_t variant)
+bool checks_goal_needs_downtime(struct arena *arena, const char *goal)
 {
     const unsigned outages = ABOUT_START | ABOUT_OUTAGES | ABOUT_ANY_OUTAGE | ABOUT_WRITE_OUTAGES
                              | ABOUT_STUCK_CLUSTER;
+    return needs_problem(arena, goal, outages);
+}
+
+static bool expects_downtime(struct arena *arena, const struct checks *c, uint32_t variant)
+{
     const struct ledger *ledger = c->variants[variant].ledger;
     bool expects = false;
     for (size_t i = 0; i < ledger->goal_count; i++)
-        expects |= needs_problem(arena, ledger->goals[i].text, outages);
+        expects |= checks_goal_needs_downtime(arena, ledger->goals[i].text);
     for (size_t i = 0; i < c->objectives[variant].count; i++)
-        expects |= needs_problem(arena, c->objectives[variant].all[i].text, outages);
+        expects |= checks_goal_needs_downtime(arena, c->objectives[variant].all[i].text);
     return expects;
 }
 
@@ -326,14 +331,6 @@ struct checks checks_of_variant(struct arena *arena, const struct checks *all, u
     }
     conclude(arena, &c);
     return c;
-}
-
-/* A search looks for failures, so the way in which its runs end is a result, and no gap. */
-bool checks_reject_search(bool has_goals, const struct untested *untested)
-{
-    return has_goals
-           && (untested_misses_too_often(untested) || untested_never_hit(untested)
-               || configuration_note_exists(&untested->configuration));
 }
 
 enum sequence_need checks_need(const struct checks *c, uint32_t group, uint64_t runs)

@@ -89,8 +89,8 @@ bool checks_read(struct database *database, const struct run_groups *groups,
                  const struct contenders *contenders, struct check_rules rules, struct arena *arena,
                  struct checks *checks, struct failure *failure);
 
-/* Whether what the runs of `hunt` or `threshold` left untested gives the status 1. */
-bool checks_reject_search(bool has_goals, const struct untested *untested);
+/* Whether the goal is false without downtime. A test with such a goal may stay down. */
+bool checks_goal_needs_downtime(struct arena *arena, const char *goal);
 
 /* Whether single runs are to blame for the goal, so that it has a first seed. */
 static inline bool checked_goal_blames_runs(const struct checked_goal *goal)

@@ -14,6 +14,7 @@
 #include "analysis/runner/warnings.h"
 #include "analysis/search/shrink/findings.h"
 #include "analysis/search/shrink/job.h"
+#include "analysis/verdict/checks.h"
 
 /* A violation is a bug in any run, and a failed step ends the run before its metrics do. */
 static bool is_test_for_condition(const struct shrink_job *j)
@@ -66,6 +67,10 @@ static void take_result(struct shrink_job *j, struct shrinker *s)
     if (has_best)
         j->heading = arena_format(&j->arena, "%s", s->best.problem);
     j->text = arena_format(&j->arena, "%s", has_best ? s->best.text : sketch_text(&s->sketch));
+    /* `run` fails a cluster that stays down, unless the file expects that. */
+    if (s->expects_problem && s->best.ends_in_outage
+        && !checks_goal_needs_downtime(&j->arena, s->sketch.expectation))
+        j->text = arena_format(&j->arena, "%s  - downtime.total > 0s\n", j->text);
     j->size = size_of(j, s);
     j->is_cut = budget_is_spent(&j->budget);
     written_tell_files(j->remarks, &s->sketch, j->path, j->text);

@@ -63,8 +63,10 @@ static uint32_t count_early_faults(const struct sketch *t, const struct run_resu
 static struct attempt describe(struct shrinker *s, const struct run_record *record)
 {
     const struct scenario *scenario = record->scenario;
+    const struct run_result *r = &record->result;
     struct attempt a = {
         .text = sketch_text(&s->sketch),
+        .ends_in_outage = r->outage_count > 1 && r->outages[r->outage_count - 1].open,
         .latency_is_constant = scenario->network.latency.kind == DISTRIBUTION_CONSTANT,
         .step_count = scenario->step_count,
         .fault_count = record->result.fault_count,

@@ -18,6 +18,7 @@ struct attempt {
     const char *text;    /* the scenario; NULL: there was no attempt yet */
     const char *problem; /* how the run shows the problem, from goal_tell() */
     bool latency_is_constant;
+    bool ends_in_outage; /* after the cluster has had a leader */
     uint32_t step_count, fault_count, nodes;
     uint32_t early_faults; /* they began before the first leader */
     uint32_t entry_count;  /* of `faults:`, with each fault of `chaos:` */

@@ -16,7 +16,7 @@ hunt=(hunt s.yaml --seeds 1..4 --vary 'raft.election_timeout=1s..2s,6s..9s' --fo
 ends_with 0 "${hunt[@]}"
 head -1 out | grep -q '^The crash at 5 s had no target in 4 of 8 runs' || fail "the miss does not come first"
 says 'tested the whole scenario: 4 of 4; among the others: 4 of 4' '(not fully tested)'
-ends_with 1 "${hunt[@]}" "${goal[@]}" --json
+ends_with 0 "${hunt[@]}" "${goal[@]}" --json # a search does not judge the goals
 is matched 8 && is matched_tested 4 && is untested.missed 4
 ends_with 0 hunt s.yaml --seeds 1..4 --for 'downtime.max > 1ms' "${goal[@]}"
 matches '^ +[0-9]+ +[0-9.]+ m?s$'
@@ -33,7 +33,7 @@ says 'cannot tell' 'ended early'
 # The misses at one end hide no threshold.
 threshold 0 300ms..10s 'downtime.max > 2s' --json
 [[ $(json low) =~ ^1[0-9]{3}ms$|^1\.[0-9]+s$ ]] || fail "the threshold is not between 1 s and 2 s"
-threshold 1 300ms..10s 'downtime.max > 2s' "${goal[@]}"
+threshold 0 300ms..10s 'downtime.max > 2s' "${goal[@]}"
 threshold 0 300ms..2s 'downtime.max > 1s' "${goal[@]}"
 threshold 0 1s..10s 'missed_faults > 0'
 # A fault that misses everywhere changes nothing, and does not hide the misses of another one.

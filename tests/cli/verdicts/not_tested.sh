@@ -81,7 +81,7 @@ for action in 'any leads, chance: 20%' 'n1 leads, chance: 50%'; do
     ends_with 0 hunt s.yaml --runs 20 --for 'elections > 0'
 done
 ends_with 1 sweep s.yaml --runs 20 --vary faults.0.chance=50%,0.001% --db two.db && says 'in 20 of 20 runs'
-ends_with 1 hunt s.yaml --runs 20 --vary faults.0.chance=0.001%,50% --for 'elections > 0' --strongest
+ends_with 0 hunt s.yaml --runs 20 --vary faults.0.chance=0.001%,50% --for 'elections > 0' --strongest
 says 'in 20 of 20 runs'
 reacts 'n1 leads'
 ends_with 1 run s.yaml --runs 20 && says 'never occurred'

@@ -17,5 +17,5 @@ fuzzes 1 'exits-deposed exits-restarted' "$all" && says 'is deposed' 'has restar
 fuzzes 1 'retires waits' "$all" 'expected_exits: [retires]' && matches 'start +FAIL .*no usable leader'
 says 'fails before its fault' && inside trial-bug.yaml omits all.leader
 follows="${all%]}, follows: 'following {peer}']"
-fuzzes 0 names-itself "$follows" && says inconclusive '`id: ${index}`' && omits 'No bug found'
+fuzzes 1 names-itself "$follows" && says inconclusive '`id: ${index}`' && omits 'No bug found'
 fuzzes 0 names-itself "$follows" 'id: ${index}' && omits inconclusive
