@@ -17,6 +17,7 @@
 #include "analysis/search/fuzz/target.h"
 #include "analysis/search/shrink/shrink.h"
 #include "analysis/search/shrink/sketch.h"
+#include "scenarios/language/read/objectives.h"
 
 #define LEADERS_SHOWN 5u
 
@@ -143,9 +144,10 @@ static void describe(struct finding *f, struct arena *arena, const struct target
     f->nodes = record->scenario->nodes;
     f->faults = record->result.fault_count;
     f->seed = record->result.seed;
-    f->command
-        = arena_format(arena, "%s%s", command_for(arena, t, "run"),
-                       run_record_failed(record) || f->suspect.is_warning ? "" : " --strict");
+    const bool needs_goal = !run_record_failed(record) && !f->suspect.is_warning
+                            && !scenario_has_goals(record->scenario);
+    f->command = arena_format(arena, "%s%s", command_for(arena, t, "run"),
+                              needs_goal ? " --set 'expect=[elections > 0]'" : "");
     if (goal->kind == GOAL_EXPECTATION)
         f->check = arena_format(arena, "%s", goal->text);
     for (size_t i = 0; goal->expression != NULL && i < sizeof hints / sizeof *hints; i++)
@@ -219,7 +221,7 @@ static bool find_cause(struct finding *f, struct arena *arena, const struct goal
 
 /* ---- The test of an exit --------------------------------------------------------------------- */
 
-/* An unexpected exit fails `conclave run` only with --strict, which rejects what is normal with
+/* An unexpected exit fails `conclave run` only with a goal, which also rejects what is normal with
  * random faults. So its test has fixed faults, and a step that checks that the node runs. */
 
 #define WATCHED_TIMEOUTS 5

@@ -149,10 +149,15 @@ ends_with 1 "${alone[@]}" --runs 1 -o scripted.yaml --junit exit.xml
 says 'test `restart all`' 'n1 exited with status 3' '| panic' && inside exit.xml says '<failure'
 ends_with 1 "${alone[@]}" --runs 100 --shard 1/2 -o drawn.yaml --json && is bug.check unexpected_exit
 for file in scripted drawn; do ends_with 1 run $file.yaml "${trial[@]:1}"; done
+# Without the steps that watch the node, the exit needs the goal that `fuzz` then adds to its command.
+sed '/^steps:/,$d' drawn.yaml >goalless.yaml
+ends_with 0 run goalless.yaml "${trial[@]:1}" --strict
+ends_with 1 run goalless.yaml "${trial[@]:1}" --set 'expect=[elections > 0]'
 panics 'echo panic && exit 3' 'expected_exits: [panic]'
 ends_with 0 "${alone[@]}" --runs 2 && says 'exits on purpose'
 panics true
 for file in scripted drawn; do ends_with 0 run $file.yaml "${trial[@]:1}"; done
+ends_with 0 run goalless.yaml "${trial[@]:1}" --set 'expect=[elections > 0]'
 runs_script 'exit 3'
 ends_with 2 "${alone[@]}"
 
@@ -183,7 +188,7 @@ time.sleep(1000)
 END
 serves 'python3 -S ${here}/joins.py ${node}' 'options: {timeout: 1s}' 'patience: timeout'
 # Only the first shard has the check-up, in which nobody would replace n1. This one has a cold start.
-ends_with 0 fuzz --program trial.yaml --set cluster.nodes=3 --runs 13 --shard 12/13 -o joins.yaml --program-timeout 120s
+ends_with 1 fuzz --program trial.yaml --set cluster.nodes=3 --runs 13 --shard 12/13 -o joins.yaml --program-timeout 120s
 says 'can only find crashes' 'a fault kept a server from starting in 1 run' 'exited' 'conclave run joins.yaml'
 # A failover of minutes is rarely the election timeout.
 runs_script '[ ${node} = n1 ] || sleep 200; echo I lead; sleep 9999'
