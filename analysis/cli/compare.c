@@ -184,6 +184,7 @@ static enum exit_status run(struct cli *cli)
         .junit = cli_text(cli, &option_junit),
         .all = cli_given(cli, &option_all),
         .json = cli_given(cli, &option_json),
+        .strict_warnings = cli->strict_warnings,
     };
     return compare_variants(&request);
 }

@@ -5,22 +5,26 @@
 #include "analysis/cli/requests.h"
 #include "analysis/playground/web_page.h"
 #include "analysis/report/report.h"
+#include "analysis/verdict/stored_warnings.h"
 #include "analysis/verdict/test_cases.h"
 
 static const struct cli_option option_playground
     = {"--playground", VALUE_FLAG, FILE_NONE, NULL,
        "let readers replay the worst runs in their browser; the file grows by 1.5 MB"};
 
-static enum exit_status status_of(const struct report *r)
+static enum exit_status status_of(const struct cli *cli, const struct report *r)
 {
     if (database_is_observed(r->database)) /* logs have no goals */
         return EXIT_WELL;
     struct arena arena = {0};
     struct junit tests = {.arena = &arena};
-    const enum exit_status status
+    const struct load_request load = {r->path, .strict_warnings = cli->strict_warnings};
+    enum exit_status status
         = test_cases_read(r->database, &r->groups, (struct check_rules){0}, &tests, r->failure)
-              ? test_cases_status(&tests)
+              ? stored_warnings_add(&load, &r->groups, &tests)
               : cli_fail_with(r->failure);
+    if (status == EXIT_WELL)
+        status = test_cases_status(&tests);
     arena_free(&arena);
     return status;
 }
@@ -49,7 +53,7 @@ static enum exit_status run(struct cli *cli)
         good = output_close(&out, good, &failure) && good;
     }
     cli_say_left_out(report.groups.twice);
-    const enum exit_status status = good ? status_of(&report) : cli_fail_with(&failure);
+    const enum exit_status status = good ? status_of(cli, &report) : cli_fail_with(&failure);
     groups_free(&report.groups);
     database_close(report.database);
     free(playground);

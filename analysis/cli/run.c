@@ -92,6 +92,7 @@ static enum exit_status run(struct cli *cli)
         return cli_fail_with(&failure);
     request.load.run = is_stored ? &id : NULL;
     request.leaves_seeds_open = leaves_seeds_open(cli, &request);
+    request.selects_seed = !request.leaves_seeds_open && !cli_given(cli, &option_seeds);
     return is_suite ? run_suite(cli, request, arguments) : run_scenario(&request);
 }
 
@@ -116,7 +117,7 @@ const struct command run_command = {
       "a fault had no target or no effect, or if the cluster never had a leader or stays down. One "
       "without goals fails only if an invariant is violated, or a limit ends the run.\n"
       "If the file has goals, each of its variants is tested, too, and gets a line among the "
-      "checks. --variant selects one.\n"
+      "checks. --variant selects one, and of a suite the files that have it.\n"
       "--db adds the runs to a database, which may hold others; from the screen of one run, it "
       "takes only that run. Ctrl-C keeps the finished runs.\n"
       "Several scenarios, or a folder such as `stories`, make a suite, which shows the problems "

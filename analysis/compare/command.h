@@ -16,6 +16,7 @@ struct compare_request {
     const char *junit; /* a file for the objectives; or NULL */
     bool all;          /* a table for each usual metric, also in text */
     bool json;         /* instead of `form` */
+    unsigned *strict_warnings; /* see struct load_request */
 };
 
 /* Prints the comparison. EXIT_FAILED: the database has no runs, or an objective fails. */

@@ -182,7 +182,7 @@ static const struct topic topics[] = {
      "`run` prints the events of a single run, the main metrics, the checks, the result, and the "
      "command for the worst check. The checks have these marks:\n"
      "  FAIL       it gives the exit status 1\n"
-     "  UNDECIDED  the runs cannot decide an objective; status 1, except for one seed\n"
+     "  UNDECIDED  the runs cannot decide an objective; status 1, except with --seed\n"
      "  WARN       a problem, or a fault that missed\n"
      "  SKIP       it was not checked; for an expectation, that gives status 1\n"
      "  NOTE       another caveat\n"

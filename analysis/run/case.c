@@ -160,6 +160,6 @@ void case_describe(const struct series *series, const struct run_request *reques
         c->command = c->variants[i].command;
     }
     c->tests = (struct junit){.arena = series->arena};
-    for (unsigned v = 0; request->junit != NULL && v < series->plan->variant_count; v++)
-        series_add_cases(series, v, &c->tests);
+    if (request->junit != NULL)
+        series_add_cases(series, &c->tests);
 }

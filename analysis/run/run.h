@@ -14,6 +14,7 @@ struct run_request {
     uint64_t seed_count;    /* of the command line, from `load.seed` on; at least 1 */
     bool is_sequential;     /* --runs auto, for a suite */
     bool leaves_seeds_open; /* so the scenario's `runs` counts */
+    bool selects_seed;      /* --seed, or a stored run; see struct check_rules */
 };
 
 /* A scenario with `runs` becomes a suite of its own, unless it is traced.

@@ -12,18 +12,34 @@
 
 /* ---- Variants -------------------------------------------------------------------------------- */
 
-/* A variant can have goals that its base lacks. */
-static bool has_goals(const struct load_request *load, const struct loaded *loaded,
-                      const struct scenario *base)
+static bool is_valid_as_written(const struct loaded *loaded, const char *variant)
 {
-    bool has = base != NULL && scenario_has_goals(base);
-    for (unsigned i = 0; !has && i < document_variant_count(loaded->document); i++) {
-        struct scenario *s
-            = load_if_right(load, loaded, document_variant_name(loaded->document, i));
-        has = s != NULL && scenario_has_goals(s);
+    struct scenario *s = load_if_right(&(struct load_request){0}, loaded, variant);
+    const bool is_valid = s != NULL;
+    scenario_free(s);
+    return is_valid;
+}
+
+/* --set is meant for the base of an experiment, and need not suit the variants that do not run. */
+static bool is_fault_of_file(const struct load_request *load, const struct loaded *loaded,
+                             const char *invalid)
+{
+    return load->set.count == 0
+           || (!is_valid_as_written(loaded, invalid) && is_valid_as_written(loaded, NULL));
+}
+
+/* They matter if the base or one of them has goals, or if one makes the file invalid. */
+static bool variants_matter(const struct load_request *load, const struct loaded *loaded,
+                            const struct scenario *base)
+{
+    bool matter = base != NULL && scenario_has_goals(base);
+    for (unsigned i = 0; !matter && i < document_variant_count(loaded->document); i++) {
+        const char *name = document_variant_name(loaded->document, i);
+        struct scenario *s = load_if_right(load, loaded, name);
+        matter = s != NULL ? scenario_has_goals(s) : is_fault_of_file(load, loaded, name);
         scenario_free(s);
     }
-    return has;
+    return matter;
 }
 
 /* A base or --set can have the key that the file leaves to its variants. */
@@ -59,12 +75,12 @@ enum exit_status seeds_plan(const struct run_request *request, const struct load
     const struct document *document = loaded->document;
     const bool selects = load->variant != NULL;
     const bool lacks_base
-        = !selects && seeds_need_variant(load, loaded) && has_goals(load, loaded, NULL);
+        = !selects && seeds_need_variant(load, loaded) && variants_matter(load, loaded, NULL);
     enum exit_status status
         = lacks_base ? EXIT_WELL : add_scenario(load, loaded, load->variant, plan, wrong);
     if (status != EXIT_WELL || selects)
         return status;
-    if (!lacks_base && !has_goals(load, loaded, plan->scenarios[0]))
+    if (!lacks_base && !variants_matter(load, loaded, plan->scenarios[0]))
         return EXIT_WELL;
     for (unsigned i = 0; status == EXIT_WELL && i < document_variant_count(document); i++)
         status = add_scenario(load, loaded, document_variant_name(document, i), plan, wrong);
@@ -80,8 +96,9 @@ void seeds_note_variants(const struct plan *plan, const struct loaded *loaded,
     if (count > 0 && plan->variant_count == 1 && *plan->scenarios[0]->variant == '\0')
         check_list_add_text(
             list, MARK_NOTE,
-            arena_format(list->arena, "none of the %s ran; use --variant NAME, or `conclave sweep`",
-                         count == 1 ? "variants" : phrase_counted(count, "variant").text));
+            arena_format(list->arena,
+                         "only the base ran; for its %s, use --variant or `conclave sweep`",
+                         phrase_counted(count, "variant").text));
 }
 
 /* ---- Seeds ----------------------------------------------------------------------------------- */
@@ -177,7 +194,8 @@ enum pool_end seeds_run(struct series *series, const struct run_request *request
     const bool has_variants
         = *first->variant != '\0' || yaml_find(scenario_tree(first), "variants", NULL) != NULL;
     series_judge(series, (struct check_rules){.lacks_variants = has_variants && count == 1,
-                                              .is_warned = load_is_warned(&request->load)});
+                                              .is_warned = load_is_warned(&request->load),
+                                              .selects_seed = request->selects_seed});
     return POOL_DONE;
 }
 
@@ -255,10 +273,11 @@ static void tell_interrupted(const struct seed_work *w)
 }
 
 /* A store remembers its scenarios, so it must not outlive one. */
-bool suite_run_seeds(struct suite *s, struct plan *plan, struct suite_case *c)
+bool suite_run_seeds(struct suite *s, struct plan *plan, const char *warnings, struct suite_case *c)
 {
     struct seed_work w = {s, c->file, .series = {&s->arena, .failure = &s->failure, .keep = keep}};
     w.series.context = &w;
+    w.series.warnings = warnings;
     w.queue = (struct store_queue){.path = s->run->db, .failure = &w.db_failure};
     seeds_open(&w.series, s->run, plan);
     for (unsigned v = 0; (s->report.is_single || s->json) && v < plan->variant_count; v++)

@@ -27,8 +27,8 @@ static inline FILE *suite_stream(const struct suite *s)
     return s->quiet ? text_err() : text_out();
 }
 
-/* Makes the plan's scenarios: that of the request, and without --variant also the
- * variants of a file with goals. Call plan_free() in any case. */
+/* Makes the plan's scenarios: that of the request, and without --variant also the variants of a
+ * file with goals. Those of an experiment must only be valid. Call plan_free() in any case. */
 enum exit_status seeds_plan(const struct run_request *request, const struct loaded *loaded,
                             struct plan *plan, struct diagnostics *wrong);
 /* Whether the file cannot run without one of its variants. */
@@ -44,8 +44,9 @@ void seeds_open(struct series *series, const struct run_request *request, struct
 /* Makes the runs that it lacks, and judges all. */
 enum pool_end seeds_run(struct series *series, const struct run_request *request);
 
-/* Both, with the database. Fills in the case. False: a signal came, or s->failure says what ends
- * the suite. */
-bool suite_run_seeds(struct suite *s, struct plan *plan, struct suite_case *c);
+/* Both, with the database. `warnings` is that of the series. Fills in the case. False: a signal
+ * came, or s->failure says what ends the suite. */
+bool suite_run_seeds(struct suite *s, struct plan *plan, const char *warnings,
+                     struct suite_case *c);
 
 #endif

@@ -140,7 +140,7 @@ bool series_explain(struct series *s, const struct run_record *first, struct fai
     return good;
 }
 
-void series_add_cases(const struct series *s, unsigned variant, struct junit *tests)
+static void add_variant(const struct series *s, unsigned variant, struct junit *tests)
 {
     const struct run_sums *own = &s->sums[variant];
     const struct scenario *scenario = own->scenario;
@@ -157,4 +157,13 @@ void series_add_cases(const struct series *s, unsigned variant, struct junit *te
     test_cases_add(tests, &own->checks, 0, &texts);
     for (size_t i = 0; i < own->goal_count; i++)
         failed_goal_describe(tests, first, &own->goals[i]);
+}
+
+void series_add_cases(const struct series *s, struct junit *tests)
+{
+    for (unsigned v = 0; v < s->plan->variant_count; v++)
+        add_variant(s, v, tests);
+    if (s->checks.rules.is_warned)
+        test_cases_add_warnings(tests, arena_format(s->arena, "%s", s->plan->scenarios[0]->title),
+                                s->warnings);
 }

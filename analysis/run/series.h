@@ -18,6 +18,7 @@ struct series {
     void *context;           /* of the next two, which can be NULL */
     pool_consumer *keep;     /* gets each run after the sums; its index is that in `running` */
     bool (*end_step)(void *context); /* after series_extend(); false stops the runs */
+    const char *warnings;            /* the `copy` of warnings_report(); or NULL */
 
     struct run_sums *sums; /* these three have an entry for each variant */
     struct ledger *ledgers;
@@ -52,7 +53,7 @@ void series_judge(struct series *s, struct check_rules rules);
 /* Then sets the failed goals of each variant, and repeats their worst runs to find the causes.
  * `first` is the only run of the first variant, or NULL. False with *failure. */
 bool series_explain(struct series *s, const struct run_record *first, struct failure *failure);
-/* Adds the cases of a judged variant. */
-void series_add_cases(const struct series *s, unsigned variant, struct junit *tests);
+/* Adds the cases of all judged variants. */
+void series_add_cases(const struct series *s, struct junit *tests);
 
 #endif

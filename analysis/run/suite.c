@@ -51,10 +51,12 @@ static enum exit_status run_made(struct suite *s, const struct loaded *loaded, s
     const struct run_request *r = s->run;
     const bool is_single_run
         = r->seed_count == 1 && !r->is_sequential && !seeds_follow_runs(r, plan->scenarios[0]);
+    struct builder b;
     warnings_report(&r->load, loaded, plan->scenarios, plan->variant_count,
                     (struct warnings_options){s->quiet, .is_single_run = is_single_run,
-                                              .is_test = !s->is_one_file});
-    if (!suite_run_seeds(s, plan, c))
+                                              .is_test = !s->is_one_file,
+                                              .copy = builder_open(&b, &s->arena)});
+    if (!suite_run_seeds(s, plan, builder_close(&b), c))
         return EXIT_MACHINE;
     if (r->load.run == NULL)
         seeds_note_variants(plan, loaded, &c->verdict.list);
@@ -218,6 +220,8 @@ static enum exit_status take_all(struct suite *s, struct text_list arguments)
     if (good)
         s->report.base_count
             = suite_drop_bases(&s->arena, s->run != NULL ? &s->run->load : &s->check->load, &files);
+    if (good && !s->is_one_file && s->run != NULL && s->run->load.variant != NULL)
+        suite_select_variant(s->run->load.variant, &files);
     for (size_t i = 0; good && i < files.count; i++) {
         const int width = text_width(next_name(&s->arena, files.paths[i]));
         if (width > s->report.name_width && width <= NAME_WIDTH_MAX)

@@ -246,3 +246,30 @@ size_t suite_drop_bases(struct arena *arena, const struct load_request *load,
             files->paths[files->count++] = files->paths[i];
     return count - files->count;
 }
+
+/* ---- --variant ------------------------------------------------------------------------------- */
+
+/* TRUTH_UNDECIDED: the file cannot be opened. */
+static enum truth has_variant(const char *path, const char *variant)
+{
+    struct loaded loaded;
+    enum truth has = open_quietly(path, &loaded) ? TRUTH_FALSE : TRUTH_UNDECIDED;
+    for (unsigned i = 0; has == TRUTH_FALSE && i < document_variant_count(loaded.document); i++)
+        if (strcmp(document_variant_name(loaded.document, i), variant) == 0)
+            has = TRUTH_TRUE;
+    load_free(&loaded);
+    return has;
+}
+
+void suite_select_variant(const char *variant, struct suite_files *files)
+{
+    size_t first = 0, kept = 0;
+    while (first < files->count && has_variant(files->paths[first], variant) != TRUTH_TRUE)
+        first++;
+    if (first == files->count)
+        return;
+    for (size_t i = 0; i < files->count; i++)
+        if (has_variant(files->paths[i], variant) != TRUTH_FALSE)
+            files->paths[kept++] = files->paths[i];
+    files->count = kept;
+}

@@ -27,6 +27,9 @@ bool suite_find_files(struct arena *arena, struct text_list arguments, struct su
 size_t suite_drop_bases(struct arena *arena, const struct load_request *load,
                         struct suite_files *files);
 
+/* Takes out the files that lack the variant. If none has it, all stay, and get their errors. */
+void suite_select_variant(const char *variant, struct suite_files *files);
+
 /* The path from the current folder or from the shipped scenarios, if the file is below one of
  * them. It is the same in every checkout. The result points into `path`. */
 const char *suite_relative_path(const char *path);

@@ -113,7 +113,7 @@ static void add_expectation(struct making *m, const struct checked_goal *goal)
     struct check_line line = checked_goal_line(m->arena, goal, rules);
     if (goal->kind == EXPECTED_SOMETIMES && line.mark == MARK_SKIP && m->in->is_brief)
         return; /* a single seed rarely shows it */
-    if (m->in->record != NULL)
+    if (m->in->record != NULL && !goal->holds_elsewhere)
         take_value_of_run(m, goal, &line);
     if (goal->is_cut_short)
         line = (struct check_line){MARK_SKIP, goal->text,

@@ -100,6 +100,17 @@ static void collect_misconfigurations(const struct scenario *scenario, struct di
     arena_free(&arena);
 }
 
+/* `goalless` is the name of a test that lacks a goal, or NULL. */
+static void print_all(FILE *out, const struct advice_list *list, const struct scenario *first,
+                      bool is_brief, const char *goalless)
+{
+    warnings_print_misconfigurations(out, first);
+    (is_brief ? advice_print_briefly : advice_print)(list, out);
+    if (goalless != NULL)
+        fprintf(out, "%s: warning: this test has no goal; add `expect` or `objectives`\n",
+                goalless);
+}
+
 unsigned warnings_report(const struct load_request *request, const struct loaded *loaded,
                          struct scenario *const *scenarios, unsigned count,
                          struct warnings_options options)
@@ -136,14 +147,11 @@ unsigned warnings_report(const struct load_request *request, const struct loaded
                               + misconfigurations_of(scenarios[0])->count + lacks_goals;
     if (is_strict)
         *request->strict_warnings += warnings;
-    if (!options.quiet || (is_strict && warnings > 0 && options.found == NULL)) {
-        warnings_print_misconfigurations(text_err(), scenarios[0]);
-        (options.is_brief ? advice_print_briefly : advice_print)(&list, text_err());
-        if (lacks_goals)
-            fprintf(text_err(),
-                    "%s: warning: this test has no goal; add `expect` or `objectives`\n",
-                    loaded->source.name);
-    }
+    const char *goalless = lacks_goals ? loaded->source.name : NULL;
+    if (!options.quiet || (is_strict && warnings > 0 && options.found == NULL))
+        print_all(text_err(), &list, scenarios[0], options.is_brief, goalless);
+    if (is_strict && warnings > 0 && options.copy != NULL)
+        print_all(options.copy, &list, scenarios[0], true, goalless);
     if (options.found != NULL) {
         collect_misconfigurations(scenarios[0], &options.found->warnings);
         advice_collect_apart(&list, &options.found->warnings, &options.found->notes);

@@ -22,6 +22,7 @@ struct warnings_options {
     bool omits_notes;
     bool is_test;          /* it runs in a suite, so it needs a goal */
     struct text_list vary; /* the arguments of --vary that have made the scenarios */
+    FILE *copy;            /* also gets the warnings if they fail --strict; or NULL */
 };
 
 /* Names the misconfigurations of the real cluster (`observed.mistakes`), because no simulated run

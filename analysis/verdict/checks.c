@@ -93,7 +93,7 @@ static enum check_result judge_goals(struct arena *arena, struct checks *c, stru
 {
     const struct ledger *ledger = v->ledger;
     enum check_result worst = CHECK_PASSED;
-    const bool lacks_runs = c->skips_objectives || c->rules.lacks_variants;
+    const bool lacks_runs = c->rules.is_shard || c->rules.lacks_variants || has_one_seed(c);
     uint64_t failed_steps = 0;
     for (size_t i = 0; i < ledger->goal_count; i++)
         failed_steps += v->goals[i].kind == EXPECTED_STEP ? v->goals[i].tally.failed : 0;
@@ -106,6 +106,8 @@ static enum check_result judge_goals(struct arena *arena, struct checks *c, stru
             = goal->result == CHECK_UNDECIDED && goal->tally.undecided <= failed_steps;
         if (goal->result == CHECK_SKIPPED)
             goal->skipped = skip_reason(ledger, &ledger->goals[i], &shared->all.tally);
+        goal->holds_elsewhere = goal->result == CHECK_SKIPPED && goal->kind == EXPECTED_SOMETIMES
+                                && shared->all.tally.passed > 0;
         shared->all.result = result_of(&shared->all, may_be_shown);
         if (shared->all.result == CHECK_SKIPPED && shared->all.skipped == NULL)
             shared->all.skipped = goal->skipped;
@@ -305,7 +307,7 @@ struct checks checks_judge(struct arena *arena, const struct ledger *ledgers,
         c.variants[i].ledger = &ledgers[i];
         take_goals(arena, &c, places, i);
     }
-    c.skips_objectives = rules.is_shard || has_one_seed(&c);
+    c.skips_objectives = rules.is_shard || rules.selects_seed;
     for (uint32_t i = 0; i < count; i++)
         judge_variant(arena, &c, places, i);
     for (unsigned kind = 0; kind < EXPECTED_KINDS; kind++)

@@ -26,6 +26,7 @@ struct check_rules {
     bool lacks_variants; /* some did not run, and they may show a `sometimes` or test a fault */
     bool is_compared;    /* --against is a goal of every variant */
     bool is_warned;      /* see load_is_warned() */
+    bool selects_seed;   /* the user asks about one run, which need not decide an objective */
 };
 
 struct checked_goal { /* an expectation or a step */
@@ -36,6 +37,7 @@ struct checked_goal { /* an expectation or a step */
     const char *skipped; /* with CHECK_SKIPPED: why, as a clause; else NULL */
     bool is_untested;    /* it is skipped, and that gives the status 1 */
     bool is_cut_short;   /* it is undecided only in runs that ended at a failed step */
+    bool holds_elsewhere; /* a `sometimes` that only other variants have shown */
 };
 
 struct checked_variant {
@@ -65,7 +67,7 @@ struct checks {
     size_t expectation_count;
     struct checked_goal invariants;
     bool has_objectives, has_gaps, is_untested; /* some variant */
-    bool skips_objectives; /* those that one seed or a shard leaves undecided */
+    bool skips_objectives; /* those that a selected seed or a shard leaves undecided */
     const char *failure;   /* why the exit status is 1, as a clause; NULL: it is 0 */
     bool is_undecided;     /* nothing has failed, but an objective has not passed */
     /* Without a failure: the fewest runs of a variant that passed a goal which each run must pass.

@@ -51,6 +51,8 @@ struct check_line checked_goal_line(struct arena *arena, const struct checked_go
         line.subject = arena_format(arena, "sometimes: %s", goal->text);
     else if (goal->result == CHECK_SKIPPED)
         line.value = goal->skipped;
+    if (goal->holds_elsewhere)
+        return (struct check_line){MARK_PASS, line.subject, .value = goal->skipped};
     if (is_open(goal) && rules.is_shard)
         line.details = "another shard must show it";
     return line;

@@ -104,9 +104,12 @@ void test_cases_add(struct junit *tests, const struct checks *checks, uint32_t v
     if (are_gaps_last)
         add_gaps(tests, v, texts);
     add_objectives(tests, checks, variant, texts);
-    if (checks->rules.is_warned && variant == 0)
-        junit_add(tests, (struct junit_case){texts->classname, "the file has no warning",
-                                             .failure = STRICT_REASON});
+}
+
+void test_cases_add_warnings(struct junit *tests, const char *title, const char *warnings)
+{
+    junit_add(tests, (struct junit_case){title, "the file has no warning", .failure = STRICT_REASON,
+                                         .detail = warnings});
 }
 
 const char *test_cases_class(const struct run_group *group)
@@ -131,6 +134,8 @@ bool test_cases_add_groups(struct database *database, const struct run_groups *g
                                          .caveats = excused_words(tests->arena, &sums[i].excused)};
         test_cases_add(tests, checks, i, &texts);
     }
+    if (checks->rules.is_warned)
+        test_cases_add_warnings(tests, groups->groups[0].texts[GROUP_SCENARIO], NULL);
     return true;
 }
 

@@ -18,6 +18,8 @@ struct case_texts { /* all are borrowed, and all but the first can be NULL */
 /* Adds a variant's invariants and goals, and what it left untested. */
 void test_cases_add(struct junit *tests, const struct checks *checks, uint32_t variant,
                     const struct case_texts *texts);
+/* Adds the failure of --strict, which belongs to no variant. `warnings` can be NULL. */
+void test_cases_add_warnings(struct junit *tests, const char *title, const char *warnings);
 /* Adds those of each group, and the runs that the sweep lacks. The cases borrow
  * from the groups. False with *failure. */
 bool test_cases_add_groups(struct database *database, const struct run_groups *groups,

@@ -19,6 +19,7 @@ struct sweep_request {
     bool resume, replace, fail_fast, causes, json, quiet;
     bool is_sequential;     /* --runs auto; the plan has the most seeds that it may need */
     bool leaves_seeds_open; /* so the scenario's `runs` counts */
+    const char *warnings;   /* sweep_run() sets it; see struct series */
 };
 
 /* Prints the result. EXIT_FAILED: the runs did not pass, or a signal interrupted them. */

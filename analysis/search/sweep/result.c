@@ -190,6 +190,8 @@ static bool needs_evaluation(struct sweep *s)
             return true;
     if (s->before > 0) /* only the database knows the earlier runs */
         return true;
+    if (s->request->plan.variants.count > 0) /* the evaluation knows whether these are all */
+        return true;
     return !s->request->quiet || s->request->json || s->request->is_sequential;
 }
 
@@ -201,7 +203,8 @@ static const char *why_always_true(const struct scenario *sc, const struct ledge
     return NULL;
 }
 
-static void judge_series(struct sweep *s)
+/* `stored` is the verdict on the database, which the table shows; or NULL. */
+static void judge_series(struct sweep *s, const struct checks *stored)
 {
     for (unsigned v = 0; v < s->plan->variant_count; v++) {
         const struct scenario *sc = s->plan->scenarios[v];
@@ -211,9 +214,12 @@ static void judge_series(struct sweep *s)
         for (size_t i = 0; i < own->goal_count; i++)
             own->goals[i].cannot_fail = why_always_true(sc, &own->goals[i]);
     }
-    const struct check_rules rules = {.is_shard = s->plan->shard_count > 1,
-                                      .lacks_variants = s->request->plan.variants.count > 0,
-                                      .is_warned = load_is_warned(&s->request->plan.load)};
+    const struct plan_request *asked = &s->request->plan;
+    const struct check_rules rules = {
+        .is_shard = s->plan->shard_count > 1,
+        .lacks_variants = stored != NULL ? stored->rules.lacks_variants : asked->variants.count > 0,
+        .is_warned = load_is_warned(&asked->load),
+        .selects_seed = asked->load.seed != NULL && s->plan->seed_count == 1};
     series_judge(&s->series, rules);
 }
 
@@ -238,8 +244,7 @@ static enum exit_status write_junit(struct sweep *s, const char *error)
         return cli_fail_with(&failure);
     const char *title = s->plan->scenarios[0]->title;
     struct junit tests = {.arena = &s->arena};
-    for (unsigned v = 0; v < s->plan->variant_count; v++)
-        series_add_cases(&s->series, v, &tests);
+    series_add_cases(&s->series, &tests);
     if (error != NULL)
         junit_add(&tests, (struct junit_case){title, "the result is complete", .failure = error});
     if (s->until != NULL && !until_reached(s->until))
@@ -297,7 +302,7 @@ enum exit_status sweep_verdict(struct sweep *s, enum pool_end end)
     struct evaluation evaluation = {0};
     struct failure failure = {0};
     bool read = !needs_evaluation(s) || evaluation_read(s, &evaluation, &failure);
-    judge_series(s);
+    judge_series(s, read && evaluation.groups.count > 0 ? &evaluation.verdict.checks : NULL);
     if (read && (sweep_prints_causes(s) || s->request->json || s->request->junit != NULL))
         read = series_explain(&s->series, NULL, &failure);
     const char *reason = failure_of(s);
@@ -323,7 +328,7 @@ enum exit_status sweep_verdict_unstored(struct sweep *s, bool is_complete)
     (void) cli_say("%" PRIu64 " of %" PRIu64 " finished runs are stored",
                    s->before + s->queue.stored, s->before + s->series.done);
     struct evaluation none = {0};
-    judge_series(s);
+    judge_series(s, NULL);
     none.verdict.text = "Not all runs could be stored, so metrics and objectives are missing.";
     (void) write_junit(s, none.verdict.text);
     if (s->request->json) {

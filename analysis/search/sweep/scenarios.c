@@ -3,8 +3,10 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
+#include "analysis/base/builder.h"
 #include "analysis/runner/warnings.h"
 #include "scenarios/language/read/extends.h"
+#include "scenarios/language/read/objectives.h"
 #include "scenarios/language/read/sections.h"
 #include "scenarios/language/read/variants.h"
 #include "scenarios/language/text/yaml_path.h"
@@ -302,8 +304,23 @@ static void note_hidden_keys(struct comparison_of_bases *c, const struct yaml *m
     }
 }
 
-void swept_files_advise(const struct swept_files *files, bool quiet)
+/* A variant without `set` stands for the base. */
+static bool leaves_base_untested(const struct swept_file *f, const struct scenario *first)
 {
+    const struct document *document = f->loaded.document;
+    const struct yaml *variants = yaml_find(document_tree(document), "variants", NULL);
+    if (variants == NULL || f->request.variants.count > 0 || document_needs_variant(document))
+        return false;
+    for (uint32_t i = 0; i < variants->count; i++)
+        if (yaml_find(variants->entries[i].value, "set", NULL) == NULL)
+            return false;
+    return variants->count > 0 && scenario_has_goals(first);
+}
+
+const char *swept_files_advise(struct swept_files *files, bool quiet)
+{
+    struct builder b;
+    FILE *copy = builder_open(&b, &files->arena);
     unsigned begin = 0;
     for (const struct swept_file *f = files->all; f < files->all + files->count; f++) {
         if (f->is_left_out)
@@ -313,11 +330,17 @@ void swept_files_advise(const struct swept_files *files, bool quiet)
         struct comparison_of_bases c = {all + begin, f->end - begin, .file = f->loaded.source.name};
         warnings_report(
             &f->request.load, &f->loaded, c.scenarios, c.count,
-            (struct warnings_options){.quiet = quiet, .is_brief = true, .vary = f->request.vary});
+            (struct warnings_options){
+                .quiet = quiet, .is_brief = true, .vary = f->request.vary, .copy = copy});
+        if (!quiet && leaves_base_untested(f, c.scenarios[0]))
+            (void) cli_say("note: a sweep tests only the variants of %s; `conclave run` also tests "
+                           "its base",
+                           c.file);
         for (unsigned i = 0; !quiet && i < f->request.vary.count; i++)
             if (load_changes_key(f->request.vary.texts[i], "extends"))
                 note_hidden_keys(&c, document_tree(f->loaded.document), "");
         arena_free(&c.arena);
         begin = f->end;
     }
+    return builder_close(&b);
 }

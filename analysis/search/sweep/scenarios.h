@@ -25,8 +25,8 @@ struct swept_files {
  * any case. */
 enum exit_status swept_files_open(const struct sweep_request *request, struct swept_files *files);
 void swept_files_close(struct swept_files *files);
-/* Prints the warnings and notes of each file. */
-void swept_files_advise(const struct swept_files *files, bool quiet);
+/* Prints the warnings and notes of each file. Returns the warnings that fail --strict. */
+const char *swept_files_advise(struct swept_files *files, bool quiet);
 /* "storm" for "scenarios/storm.yaml". */
 const char *swept_file_stem(struct arena *arena, const char *path);
 

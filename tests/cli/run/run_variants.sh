@@ -42,7 +42,7 @@ ends_with 0 run suite/t.yaml --variant fast && omits slow
 
 # ---- An experiment runs only its base; one goal of a variant makes it a test ----
 test_file experiment.yaml 'algorithm: raft' "$variants"
-ends_with 0 run experiment.yaml && says 'none of the 2 variants ran'
+ends_with 0 run experiment.yaml && says 'only the base ran; for its 2 variants'
 test_file own.yaml 'algorithm: raft' 'variants: [{name: a}, {name: b, set: {expect: [elections == 0], runs: 3}}]'
 ends_with 1 run own.yaml --json
 is 'variants[1].failed_runs' 3
@@ -55,6 +55,25 @@ is 'variants[0].variant' b
 test_file wrong.yaml 'algorithm: raft' 'expect: [elections > 0]' 'variants: [{name: a, set: {cluster.nodes: 0}}]'
 ends_with 2 run wrong.yaml
 ends_with 2 run wrong.yaml open.yaml
+test_file typo.yaml 'algorithm: raft' 'variants: [{name: a}, {name: b, set: {raft.prevote: true}}]'
+ends_with 2 run typo.yaml && says pre_vote
+ends_with 2 run typo.yaml --set duration=20s
+ends_with 0 run typo.yaml --variant a
+test_file narrow.yaml 'algorithm: raft' 'variants: [{name: a, set: {faults.0.crash: n3}}]'
+ends_with 0 run narrow.yaml --set cluster.nodes=2
+
+# ---- In a suite, --variant selects the files that have it ----
+test_file suite/plain.yaml 'algorithm: raft' 'expect: [elections == 0]'
+ends_with 0 run suite --variant fast --json && is 'scenarios[0].variant' fast && omits plain.yaml
+ends_with 1 run suite --variant slow
+ends_with 2 run suite --variant fats
+echo '[' >suite/plain.yaml
+ends_with 2 run suite --variant fast
+
+# ---- A sweep says that it leaves out the base, unless a variant is the base ----
+test_file changed.yaml 'algorithm: raft' 'expect: [elections > 0]' 'variants: [{name: a, set: {raft.pre_vote: true}}]'
+ends_with 0 sweep changed.yaml --runs 2 && says 'also tests its base'
+ends_with 1 sweep suite/t.yaml --replace && omits 'its base'
 
 # ---- `sometimes` needs one run of any variant, and one seed skips it ----
 test_file shown.yaml 'algorithm: raft' 'runs: 5' 'expect: [sometimes: failover_time.max > 3s]' "$variants"
@@ -64,6 +83,12 @@ for command in run sweep; do
     ends_with 1 "$command" unshown.yaml
 done
 ends_with 0 run unshown.yaml --seed 1
+ends_with 0 run unshown.yaml --runs 1
+ends_with 0 run shown.yaml && matches '^PASS  sometimes' && omits SKIP skipped
+ends_with 0 sweep unshown.yaml --db part.db --variant fast
+for quiet in --json --quiet; do
+    ends_with 1 sweep unshown.yaml --db both.db --replace --variant fast --variant slow "$quiet"
+done
 
 # ---- The worst seed is the same after --resume, also if the limit is a metric ----
 for goal in 'failover_time.max < 300ms' 'failover_time.max < startup_time' 'availability > 99 %'; do

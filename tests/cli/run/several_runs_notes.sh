@@ -21,7 +21,7 @@ done
 
 echo 'variants: [{name: small, set: {cluster.nodes: 2}}]' >>phase.yaml
 ends_with 0 run phase.yaml --runs 2
-says 'none of the variants ran'
+says 'only the base ran'
 ends_with 0 run phase.yaml --runs 2 --variant small
 omits 'none of the'
 

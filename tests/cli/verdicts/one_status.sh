@@ -43,11 +43,19 @@ others() { # the faults of Raft
 for faults in '' '{at: 2s, crash: leader}'; do others "$faults" && all_give 1 && ends_with 1 run s.yaml; done
 others '{at: 1s, for: 10ms, pause: n1}, {at: 2s, transfer: follower}' && all_give 0 && ends_with 0 run s.yaml
 
-# ---- Objectives get `runs: auto`, and one seed skips them ----
+# ---- Objectives get `runs: auto`, and only --seed skips them ----
 scenario "${raft[@]}" 'faults: [{at: 1s..2s, crash: leader}]' 'objectives: [failover_time.p90 < 2s]'
 all_give 1
 ends_with 0 run s.yaml --json && is 'scenarios[0].objectives[0].verdict' passed
 ends_with 0 run s.yaml --seed 3
+ends_with 0 run s.db 1
+ends_with 0 sweep s.yaml --seed 3 --db seed.db
+for one in --runs=1 --set=runs=1; do
+    ends_with 1 run s.yaml "$one" --junit r.xml && inside r.xml says '<failure' '--seeds 1..1'
+    ends_with 1 sweep s.yaml "$one" --db one.db --replace
+    ends_with 1 compare one.db
+done
+ends_with 1 run s.yaml --set runs=1 --all
 
 # ---- `chaos` must be able to outlast the timeout ----
 scenario 'algorithm: lease' 'cluster: {nodes: 3}' 'duration: 2m' 'settle: 1m' 'chaos: {faults: 4}' 'expect: [messages > 0]'
@@ -72,4 +80,15 @@ for command in check run 'run --runs 2' 'sweep --runs 2 --replace' 'hunt --runs 
     ends_with 0 "${words[@]}" s.yaml
     ends_with 1 "${words[@]}" s.yaml --strict && says warning
 done
-ends_with 1 run s.yaml --strict --json --junit r.xml && is passed 0 && inside r.xml says '<failure'
+ends_with 1 run s.yaml --strict --json --junit r.xml && is passed 0 && inside r.xml says '<failure' 'warning: '
+
+# ---- That also holds for a database, and the warning belongs to the file, not to a variant ----
+scenario "${raft[@]}" 'scenario: title' 'expect: [messages > 0]' 'variants: [{name: a}, {name: b, set: {raft.heartbeat_interval: 200ms}}]'
+ends_with 1 sweep s.yaml --runs 2 --strict --db warned.db --junit sweep.xml
+ends_with 0 compare warned.db
+ends_with 0 compare warned.db --strict --variant a
+ends_with 1 compare warned.db --strict --junit compare.xml && says 'heartbeat every 200ms'
+for file in sweep.xml compare.xml; do
+    inside "$file" says 'classname="title" name="the file has no warning"' 'heartbeat every 200ms' 'failures="1"'
+done
+if installed gnuplot; then ends_with 1 report warned.db --strict -o page.html; fi
