@@ -12,6 +12,7 @@
 #include "analysis/base/output.h"
 #include "analysis/base/text.h"
 #include "analysis/run/suite_files.h"
+#include "analysis/runner/warnings.h"
 #include "analysis/variants/table.h"
 #include "analysis/verdict/test_cases.h"
 #include "sim/observe/metric_traits.h"
@@ -72,8 +73,9 @@ static void judge_case(struct suite_outcomes *s, struct outcome_row *row,
         row->result = result;
     if (f != NULL && is_implied(f, metric_named_in(v, s->metric)))
         return;
-    const char *words = f != NULL ? arena_format(s->arena, "%s", c->failure)
-                                  : arena_format(s->arena, "%s: %s", c->name, c->failure);
+    const bool names_itself = f != NULL || strcmp(c->failure, STRICT_REASON) == 0;
+    const char *words = names_itself ? arena_format(s->arena, "%s", c->failure)
+                                     : arena_format(s->arena, "%s: %s", c->name, c->failure);
     check_list_add(&s->reasons, (struct check_line){c->is_undecided ? MARK_UNDECIDED : MARK_FAIL,
                                                     row->label, .value = words});
 }
