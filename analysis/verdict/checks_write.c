@@ -5,7 +5,8 @@
 
 static bool is_open(const struct checked_goal *goal)
 {
-    return goal->kind == EXPECTED_SOMETIMES && goal->result == CHECK_SKIPPED;
+    return goal->kind == EXPECTED_SOMETIMES && goal->result == CHECK_SKIPPED
+           && !goal->holds_elsewhere;
 }
 
 static struct phrase unmet_words(const struct tally *t)

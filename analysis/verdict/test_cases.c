@@ -95,7 +95,7 @@ void test_cases_add(struct junit *tests, const struct checks *checks, uint32_t v
             blame_runs(tests->arena, ledger, &ledger->goals[i], texts, &c);
         else if (goal->result == CHECK_FAILED)
             c.failure = "no run showed it";
-        else if (!checks->rules.is_shard)
+        else if (!checks->rules.is_shard && !goal->holds_elsewhere)
             c.skipped = goal->skipped;
         has_failure |= c.failure != NULL;
         c.is_undecided = goal->is_untested && !(goal->kind == EXPECTED_STEP && has_failure);

@@ -85,6 +85,8 @@ done
 ends_with 0 run unshown.yaml --seed 1
 ends_with 0 run unshown.yaml --runs 1
 ends_with 0 run shown.yaml && matches '^PASS  sometimes' && omits SKIP skipped
+ends_with 0 run shown.yaml --json --junit shown.xml && is 'scenarios[0].expectations[0].outcome' passed
+inside shown.xml omits '<skipped'
 ends_with 0 sweep unshown.yaml --db part.db --variant fast
 for quiet in --json --quiet; do
     ends_with 1 sweep unshown.yaml --db both.db --replace --variant fast --variant slow "$quiet"
