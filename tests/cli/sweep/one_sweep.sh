@@ -102,7 +102,7 @@ while kill -0 $! && [ "$(sqlite3 -readonly until.db 'SELECT 1 FROM run LIMIT 1' 
 kill -TERM $!
 wait $! && fail "the sweep was not interrupted"
 says --replace && omits --resume
-ends_with 1 compare until.db && says 'The sweep is incomplete'
+ends_with 1 compare until.db && says 'the sweep is incomplete'
 ends_with 0 sweep crash.yaml --runs 1000 --until 'failover_time.p50 ± 50%' --db until.db --replace
 ends_with 0 compare until.db
 

@@ -59,7 +59,7 @@ if "$conclave" merge "$work/twice.db" "$work"/shard{0,0}.db 2> "$work/log"; then
 if "${sweep[@]}" --db "$work/one.db" 2> "$work/log"; then fail "overwrote a sweep"; fi
 
 # A fault without a node, for example because there is no leader yet, has an empty target.
-"$conclave" run scenarios/quickstart.yaml --quiet --db "$work/nobody.db" \
+"$conclave" run scenarios/quickstart.yaml --quiet --db "$work/nobody.db" --set 'expect=[]' \
     --set 'faults=[{at: 1ms, wait_for_leader: false, for: 1s, block: {from: leader, to: leader}}]'
 [ "$(sqlite3 "$work/nobody.db" 'SELECT count(*) FROM fault')" = 1 ] || fail "lost a fault"
 
@@ -73,7 +73,7 @@ if "${sweep[@]}" --db "$work/one.db" 2> "$work/log"; then fail "overwrote a swee
     || fail "compare: cells do not stand below their heading"
 # Each algorithm has its own row, even without variants. A run that is stored twice counts once.
 for algorithm in raft bully raft; do
-    "$conclave" run scenarios/quickstart.yaml --set algorithm=$algorithm --quiet --db "$work/several.db" > "$work/log" || true
+    "$conclave" run scenarios/quickstart.yaml --set algorithm=$algorithm --set 'expect=[]' --quiet --db "$work/several.db" > "$work/log"
 done
 "$conclave" compare "$work/several.db" --metric availability --format csv > "$work/csv" 2> "$work/log"
 [ "$(cut -d, -f1-3 "$work/csv")" = $'metric,variant,runs\navailability,"raft",1\navailability,"bully",1' ] || fail "compare: pooled two algorithms"
@@ -156,7 +156,7 @@ variants:
   - {name: b, set: {expect: [elections < 5, availability > 10%, split_votes < 0]}}
 END
 "$conclave" sweep "$work/own.yaml" --seeds 1..7 --db "$work/own.db" > "$work/out" 2> "$work/log" && fail "own: passed"
-matches '^  a +PASS +0 s ' '^  b +PASS +PASS +FAIL 7/7 '
+matches '^  a +PASS +0 s\* ' '^  b +PASS +PASS +FAIL 7/7 '
 
 # If the CSV file cannot be written, the picture is not kept.
 if "$conclave" plot "$work/one.db" --kind downtime -o "$work/p.SVG" --csv /nowhere/p.csv 2> "$work/log"; then exit 1; fi
@@ -197,7 +197,7 @@ for options in '' '--max-events 250' '--vary raft.pre_vote=false,true' '--metric
     rm -f "$work/summary.db"
     read -ra words <<<"$options"
     ends_with 0,1 sweep "$work/summary.yaml" --runs 120 --db "$work/summary.db" "${words[@]}"
-    says downtime
+    says 'longest outage'
     mv "$work/out" "$work/from-records"
     ends_with 0,1 sweep "$work/summary.yaml" --runs 120 --db "$work/summary.db" "${words[@]}" --resume
     diff "$work/from-records" "$work/out" || fail "the summary differs with '$options'"

@@ -49,7 +49,7 @@ sweep 1 gate empty "${vacuous[@]}" --resume --json; says '"passed": false'
 
 # `sometimes` names the variants that never showed it.
 some=(--set 'expect=[{sometimes: elections > 0}]' --vary 'faults.0.for=1ms,2s' --set 'faults.0={at: 1s, for: 1s, pause: leader}')
-sweep 0 gate some "${some[@]}"; matches '^  1ms +not shown '; cases some 0 1
+sweep 0 gate some "${some[@]}"; matches '^  1ms +not shown '; cases some 0 0
 
 # A milder trial is not better, and the answer names the difference.
 compare 1 calm good; says "differ in \`faults\`"; omits '^  better'
