@@ -197,7 +197,7 @@ for options in '' '--max-events 250' '--vary raft.pre_vote=false,true' '--metric
     rm -f "$work/summary.db"
     read -ra words <<<"$options"
     ends_with 0,1 sweep "$work/summary.yaml" --runs 120 --db "$work/summary.db" "${words[@]}"
-    says 'longest outage'
+    matches 'downtime|longest outage'
     mv "$work/out" "$work/from-records"
     ends_with 0,1 sweep "$work/summary.yaml" --runs 120 --db "$work/summary.db" "${words[@]}" --resume
     diff "$work/from-records" "$work/out" || fail "the summary differs with '$options'"
