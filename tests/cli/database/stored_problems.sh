@@ -16,7 +16,7 @@ is 'harms[0].harm' stays_down
 is 'harms[0].variant' cluster.nodes=3
 is 'harms[0].longest' ''
 is 'harms[0].remaining' 40
-is choice cluster.nodes=5
+is choice '' && is no_choice conditions
 same "its rows" "$(sqlite3 runs.db "SELECT count(*) FROM harm WHERE kind = 'stays_down' AND detail = 'no_leader'")" 4
 same "runs without a row" "$(sqlite3 runs.db 'SELECT count(*) FROM run WHERE id NOT IN (SELECT run_id FROM harm)')" 0
 ends_with 0 compare runs.db
@@ -54,5 +54,5 @@ omits cluster.nodes # drawn settings make no variants
 printf '%s\n' 'duration: 5s' 'algorithm: raft' 'cluster: {nodes: 3}' 'expect: [elections > 9] # not sometimes: elections > 9' >comment.yaml
 status=1 sweep comment.yaml --seeds 1..2
 ends_with 1 compare runs.db
-says 'The cluster failed' # a comment excuses no expectation
+says 'FAIL 2/2' # a comment excuses no expectation
 echo "the harms are stored"

@@ -5,7 +5,10 @@ source "$(dirname "$0")/../../library"
 cd "$work"
 
 for scenario in "$cases"/*.yaml; do
-    ends_with 0 run "$scenario"
+    status=0
+    if grep -q 'missed_faults == [1-9]' "$scenario"; then status=1; fi # that fault was not tested
+    ends_with "$status" run "$scenario" --json
+    holds "NOT EXISTS (SELECT 1 FROM json_each(j, '\$.expectations') WHERE value ->> 'outcome' != 'passed')"
 done
 
 ends_with 0 check "$cases/duplicate-tcp.yaml"

@@ -277,7 +277,7 @@ while IFS='|' read -r release table mine; do
     [ "$(sqlite3 merged.db 'SELECT * FROM harm')" = "$(sql "SELECT * FROM $table")" ] || fail "merge loses harms"
     sql "UPDATE $table SET kind = 'stays_down', detail = 'restless'"
     ends_with 0 compare x.db
-    says 'Outages keep returning'
+    says 'recurring outages'
     gives "$own" "$before"
 done <<'END'
 0.3.0|conclave_harm|CREATE TABLE harm (run_id, mine); INSERT INTO harm VALUES (1, 2); CREATE VIEW mine AS SELECT * FROM harm

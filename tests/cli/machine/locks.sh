@@ -10,7 +10,7 @@ runs_of() { sqlite3 -cmd '.timeout 20000' "$1" 'SELECT count(*) FROM run'; }
 sweep=$!
 until [ -s busy.db ] && [ "$(runs_of busy.db 2>err || echo 0)" -gt 0 ]; do sleep 0.1; done
 for ((i = 0; i < 10; i++)); do
-    "$conclave" compare busy.db --metric downtime.p50 >out 2>err || fail "could not read while a sweep writes"
+    ends_with 1 compare busy.db --metric downtime.p50 && says 'the sweep is incomplete' 'outage p50'
 done
 
 # The sweep goes on while a reader holds a lock for longer than SQLite waits by default. Only the large sample

@@ -24,7 +24,7 @@ for container in 'name: m, image: op' 'name: m'; do
     manifest base.yaml "name: m, image: op, command: [op], args: [$slow]"
     manifest prod.yaml "$container, args: [--leader-elect]" && passes
     manifest prod.yaml "$container, command: [other]" && is_slow
-    manifest prod.yaml "$container, args: []" && ends_with 1,2 run test.yaml --set expect=null
+    manifest prod.yaml "$container, args: []" && ends_with 1,2 run test.yaml --set 'expect=[elections > 0]'
     manifest base.yaml "name: m, image: op, command: [op, $slow], args: [--v=1]"
     manifest prod.yaml "$container, args: [--leader-elect-retry-period=3s]" && is_slow
     manifest prod.yaml "$container, command: [op, --leader-elect]" && passes

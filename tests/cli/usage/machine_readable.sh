@@ -15,7 +15,7 @@ cd "$work"
 "$conclave" sweep names.yaml --seeds 1..2 --db names.db --junit names.xml --json >names.json 2>log || [ $? = 1 ] || fail "the sweep failed" log
 
 # ---- CSV: no cell is a formula -------------------------------------------------------------------------
-"$conclave" compare names.db --metric availability --format csv >compare.csv
+"$conclave" compare names.db --metric availability --format csv >compare.csv 2>log || [ $? = 1 ] || fail "no CSV" log
 "$conclave" plot names.db --kind election-time --csv plot.csv 2>log || fail "no CSV of a plot" log
 [ "$(wc -l <compare.csv)" = $((count + 1)) ] || fail "not one line for each variant" compare.csv
 for file in compare.csv plot.csv; do
