@@ -84,7 +84,7 @@ void key_write(const struct board *b, struct chart *chart)
     if (d.sizes)
         chart_note(chart, "Failure sizes: means of affected runs.");
     if (d.ring && b->has_curves)
-        chart_caution(chart, "Ring: the objective fails");
+        chart_caution(chart, "Red ring: the objective fails");
     const char *marks = d.brackets ? "Hollow or in brackets" : "Hollow";
     if (d.split_brain && b->has_curves)
         chart_caution(chart,

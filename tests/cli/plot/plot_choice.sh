@@ -55,6 +55,11 @@ draws s.db --title Mine --log none
 omits Choose 'set logscale x'
 rings 1
 
+# ---- The ring of the choice is not the ring of a failed objective ----
+ends_with 1 sweep s.yaml --vary failure_timeout=250ms,500ms,1s,2s,8s --runs 12 --db goal.db --set 'objectives=[failover_time.mean < 4s]'
+draws goal.db
+says 'Choose ' 'Red ring: the objective fails'
+
 # ---- No choice; equal steps keep a linear axis ----
 ends_with 0 sweep s.yaml --vary failure_timeout=200ms,300ms,400ms --runs 4 --db short.db
 answer=$(head -1 out)
