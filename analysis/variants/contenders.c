@@ -15,6 +15,7 @@
 #include "analysis/variants/gaps.h"
 #include "analysis/variants/short_names.h"
 #include "scenarios/language/language.h"
+#include "scenarios/language/read/failure_timeout.h"
 #include "scenarios/language/text/ascii.h"
 
 enum {
@@ -72,6 +73,13 @@ static void note_facts(const struct scenario *s, struct group_facts *facts)
     const bool has_plain_workload = s->workload.interval > 0 && *s->system == '\0';
     facts->guarded = !s->workload.guard_written && !has_plain_workload
                      && scenario_natural_guard(s) == GUARD_QUORUM;
+}
+
+static const char *owner_of_times(struct arena *arena, const struct scenario *s)
+{
+    if (*s->system == '\0' && failure_timeout_can_apply(scenario_tree(s), s->algorithm))
+        return NULL;
+    return arena_format(arena, "%s", *s->system != '\0' ? s->system : s->algorithm->name);
 }
 
 /* --vary and --each-fault append to a variant's name after a comma. Names can have commas, too, so
@@ -183,6 +191,7 @@ static bool begin_contender(struct gathering *g, const struct grouped_run *first
         facts->places = document_variant_count(g->stored.document);
     if (s != NULL) {
         c->traits = traits_of(s);
+        c->has_own_times = owner_of_times(&g->into->arena, s);
         c->untested.configuration = configuration_note_of_faults(s); /* older runs lack it */
         c->untested.written = written_entries_of(&g->into->arena, s);
         note_facts(s, facts);

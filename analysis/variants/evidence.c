@@ -10,6 +10,7 @@
 #include "sim/cluster/needs.h"
 #include "sim/cluster/times.h"
 #include "sim/metrics.h"
+#include "sim/observe/assumptions.h"
 #include "sim/observe/convergence.h"
 
 #define READING_METRIC(name, metric) metric,
@@ -136,6 +137,13 @@ static uint64_t model_of(const struct scenario *s)
     return evidence_mix(EVIDENCE_HASH_START, *s->system != '\0' ? s->system : s->algorithm->name);
 }
 
+static bool has_unique_terms(const struct scenario *s)
+{
+    struct assumptions declared;
+    assumptions_open(&declared, s);
+    return (declared.properties & ELECTION_SAFETY) != 0;
+}
+
 struct traits traits_of(const struct scenario *s)
 {
     const struct algorithm *a = s->algorithm;
@@ -158,6 +166,7 @@ struct traits traits_of(const struct scenario *s)
                            .guard = s->workload.guard,
                            .knows_guard = true,
                            .fenced = fenced,
+                           .unique_terms = has_unique_terms(s),
                            .has_hiccups = s->hiccup_count > 0,
                            .change_cost = seconds(s->leader_change_cost),
                            .store_away = store_away(s),

@@ -66,6 +66,7 @@ struct traits {
     bool asynchronous;   /* the leader alone acknowledges them */
     bool needs_nobody;   /* a node can lead without any other */
     bool fenced;         /* its guard is fencing */
+    bool unique_terms;   /* with these options, the algorithm promises ELECTION_SAFETY */
     bool replicates;     /* the algorithm has a log, so that lost writes can be counted */
     /* The workload has no guard only because the scenario names none: the algorithm has one. */
     bool skips_quorum;     /* see problems_skip_quorum() */
@@ -88,6 +89,8 @@ uint64_t evidence_mix(uint64_t hash, const char *text);
 struct contender {
     const char *name;
     const char *short_name; /* for a text that has used a whole name; NULL: the same */
+    /* The system or algorithm, if `failure_timeout` cannot set its timeout; else NULL. */
+    const char *has_own_times;
     struct traits traits;
     struct scores *runs; /* at least one, by ascending seed */
     size_t run_count;

@@ -132,6 +132,7 @@ static struct entrant entrant_of(const struct verdict *v, const struct contender
     const bool needs_guard = has_failovers && t->guard == GUARD_NONE;
     return (struct entrant){.timeout = has_failovers ? timeout : 0,
                             .longest_timeout = t->election_timeout,
+                            .shown_timeout = v->facts[group].timeout,
                             .missed = has_failovers ? missed_share(c, &v->facts[group]) : 0,
                             .is_unsafe = marks_have_sign(v, group, SIGN_UNSAFE),
                             .misses_goal = misses_goal,
@@ -141,7 +142,9 @@ static struct entrant entrant_of(const struct verdict *v, const struct contender
                             .flaps = v->facts[group].flapping_runs > 0,
                             .has_false_failovers = v->facts[group].false_failover_runs > 0,
                             .limits_elections = limits_elections(&v->checks, group),
+                            .fails_over_late = v->facts[group].defect == DEFECT_NO_FAILOVER,
                             .needs_guard = needs_guard,
+                            .may_share_terms = has_failovers && !t->unique_terms,
                             .was_isolated = c->was_isolated,
                             .was_paused = c->was_paused,
                             .loses_writes = marks_runs(v, group, FAILURE_LOST_WRITES) > 0,

@@ -84,7 +84,12 @@ static const char *names_text(const struct telling *t, struct names names)
 {
     if (names.count > NAMED_MAX)
         return TEXT("%zu variants", names.count);
-    return join_list(t->arena, names.all, names.count, " and ");
+    const char *items[NAMED_MAX];
+    for (size_t i = 0; i < names.count; i++) { /* the "and" of a name is not that of the list */
+        const bool is_compound = names.count > 1 && strstr(names.all[i], " and ") != NULL;
+        items[i] = is_compound ? TEXT("\"%s\"", names.all[i]) : names.all[i];
+    }
+    return join_list(t->arena, items, names.count, " and ");
 }
 
 static const char *timeout_text(const struct telling *t, uint32_t group)
@@ -155,6 +160,29 @@ static void tell_unsafe(const struct telling *t, bool says_why)
                     says_why && fenced.count == unsafe.count ? pronoun : names_text(t, fenced)));
 }
 
+/* Why a variant is not safe by design. */
+static const char *design_gap(const struct telling *t, uint32_t group)
+{
+    return t->entrants[group].needs_guard
+               ? "no guard stops a replaced leader"
+               : "two leaders can get the same term, and then the guard accepts both";
+}
+
+static void tell_out_by_design(const struct telling *t, bool needs_guard)
+{
+    struct names out = {0};
+    const char *gap = NULL;
+    for (uint32_t i = 0; i < t->groups->count; i++) {
+        if (t->standings[i].out != OUT_DESIGN || t->entrants[i].needs_guard != needs_guard)
+            continue;
+        add_name(t, &out, name_of(t, i, false));
+        gap = design_gap(t, i);
+    }
+    if (gap != NULL)
+        add_detail(t, TEXT("%s showed no split brain here, but %s not safe by design: %s.",
+                           names_text(t, out), out.count == 1 ? "is" : "are", gap));
+}
+
 /* ---- A choice -------------------------------------------------------------------------------- */
 
 static const char *runs_with(const struct telling *t, uint32_t group, uint64_t some)
@@ -189,26 +217,52 @@ static const char *about_timeout(const struct telling *t, uint32_t choice)
     return TEXT("With %s, it has %s.", timeout_text(t, shorter), mark_words[mark].noun);
 }
 
+/* The other variants that were safe. */
+static struct names safe_rivals(const struct telling *t, uint32_t choice)
+{
+    struct names names = {0};
+    for (uint32_t i = 0; i < t->groups->count; i++)
+        if (t->entrants[i].family != t->entrants[choice].family && !t->standings[i].is_unsafe)
+            add_name(t, &names, name_of(t, i, false));
+    return names;
+}
+
+/* Whether another variant under the group's condition has no worse exclusion than `most`. */
+static bool has_rival(const struct telling *t, uint32_t group, enum exclusion most)
+{
+    const struct entrant *own = &t->entrants[group];
+    for (uint32_t i = 0; i < t->groups->count; i++)
+        if (t->entrants[i].condition == own->condition && t->entrants[i].family != own->family
+            && t->standings[i].out <= most)
+            return true;
+    return false;
+}
+
+/* Why the choice beats the variants that were safe; or NULL. */
+static const char *about_rivals(const struct telling *t, uint32_t choice)
+{
+    bool some_fail = false;
+    for (uint32_t i = 0; i < t->groups->count; i++)
+        some_fail |= t->standings[i].out > OUT_LONG_TIMEOUT;
+    if (has_rival(t, choice, OUT_NOT))
+        return TEXT("It has the %s%s.", best_value(t), some_fail ? " of those that pass" : "");
+    if (has_rival(t, choice, OUT_DESIGN) || !has_rival(t, choice, OUT_STAYS_DOWN))
+        return NULL;
+    if (t->verdict->timeout_key == NULL)
+        return "No other variant passes.";
+    return TEXT("No timeout of %s passes.", names_text(t, safe_rivals(t, choice)));
+}
+
 static void tell_choice(const struct telling *t, uint32_t choice)
 {
     struct verdict *v = t->verdict;
     const struct entrant *own = &t->entrants[choice];
-    bool has_rival = false, some_fail = false, has_safe_rival = false;
-    for (uint32_t i = 0; i < t->groups->count; i++) {
-        const enum exclusion out = t->standings[i].out;
-        const bool is_other = t->entrants[i].family != own->family;
-        has_rival |= is_other && out == OUT_NOT;
-        has_safe_rival |= is_other && out != OUT_UNSAFE;
-        some_fail |= out > OUT_LONG_TIMEOUT;
-    }
     v->sentence = TEXT("Choose %s.", name_of(t, choice, true));
     if (v->failover != NULL)
         v->sentence = TEXT("%s A failover takes %s (median).", v->sentence, v->failover);
-    if (has_rival)
-        add_detail(t,
-                   TEXT("It has the %s%s.", best_value(t), some_fail ? " of those that pass" : ""));
-    else if (has_safe_rival)
-        add_detail(t, "No other variant passes.");
+    add_detail(t, about_rivals(t, choice));
+    if (!choice_is_safe_by_design(own))
+        add_detail(t, TEXT("Its safety rests only on these runs: %s.", design_gap(t, choice)));
     add_detail(t, about_timeout(t, choice));
     const enum failure_mark mark = marks_worst(v, choice);
     if (mark != FAILURE_MARK_COUNT && (own->has_storms || !own->limits_elections))
@@ -256,22 +310,41 @@ static struct refusal refuse_short_timeout(const struct telling *t, uint32_t gro
              phrase_seconds(CHOICE_MARGIN * t->entrants[bad].timeout).text)};
 }
 
-static struct refusal refuse_undisturbed(const struct telling *t, uint32_t group)
+/* `failure_timeout` does not reach systems and some algorithms. */
+static const char *how_to_equalize(const struct telling *t, uint32_t group)
 {
-    if (t->standings[group].has_longer)
-        return (struct refusal){TEXT("nothing disturbed %s, even at %s", name_of(t, group, false),
-                                     timeout_text(t, group)),
-                                "Add your machines' stalls (`hiccups`), or shorter timeouts."};
-    return (struct refusal){
-        TEXT("%s has the %s, but also a shorter timeout", name_of(t, group, true), best_value(t)),
-        "Make the timeouts equal, or vary them with --vary."};
+    const char *owner = t->all->all[group].has_own_times;
+    for (uint32_t i = 0; owner == NULL && i < t->groups->count; i++)
+        if (t->entrants[i].condition == t->entrants[group].condition
+            && t->standings[i].out <= OUT_LONG_TIMEOUT)
+            owner = t->all->all[i].has_own_times;
+    if (owner == NULL)
+        return "Make the timeouts equal with `failure_timeout`, or vary that with --vary.";
+    return TEXT("Make the timeouts equal. %s has its own settings for that: see "
+                "`conclave describe %s`.",
+                owner, owner);
 }
 
-static struct names top_of(const struct telling *t, const struct contest *c)
+static struct refusal refuse_undisturbed(const struct telling *t, uint32_t group)
+{
+    const char *name = name_of(t, group, false);
+    if (!t->standings[group].has_longer)
+        return (struct refusal){TEXT("%s has the %s, but also a shorter timeout",
+                                     name_of(t, group, true), best_value(t)),
+                                how_to_equalize(t, group)};
+    const bool is_left = has_rival(t, group, OUT_UNSAFE) && !has_rival(t, group, OUT_NOT);
+    const char *what = is_left ? TEXT("only %s passes, but nothing disturbed it", name)
+                               : TEXT("nothing disturbed %s", name);
+    return (struct refusal){TEXT("%s, even at %s", what, timeout_text(t, group)),
+                            "Add your machines' stalls (`hiccups`), or shorter timeouts."};
+}
+
+/* `without` can be GROUP_NONE. */
+static struct names top_of(const struct telling *t, const struct contest *c, uint32_t without)
 {
     struct names top = {0};
     for (uint32_t i = c->condition; i < t->groups->count; i++) {
-        if (t->entrants[i].condition != c->condition || !t->standings[i].is_top)
+        if (t->entrants[i].condition != c->condition || !t->standings[i].is_top || i == without)
             continue;
         const char *name = name_of(t, i, false);
         add_name(t, &top,
@@ -283,7 +356,7 @@ static struct names top_of(const struct telling *t, const struct contest *c)
 
 static struct refusal refuse_tie(const struct telling *t, const struct contest *c)
 {
-    const char *names = names_text(t, top_of(t, c));
+    const char *names = names_text(t, top_of(t, c, GROUP_NONE));
     bool had_outage = false;
     for (uint32_t i = c->condition; i < t->groups->count; i++)
         had_outage |= t->entrants[i].condition == c->condition && t->standings[i].is_top
@@ -297,6 +370,9 @@ static struct refusal refuse_tie(const struct telling *t, const struct contest *
         hint = "Long times were cut off: let the faults or the runs last longer.";
     else if (t->standings[c->subject].is_open)
         hint = "Add --runs auto.";
+    else if (t->standings[c->subject].is_narrow)
+        hint = TEXT("%s is ahead only with a shorter timeout, which other seeds can double. %s",
+                    name_of(t, c->subject, false), hint);
     return (struct refusal){TEXT("%s tie", names), hint};
 }
 
@@ -317,6 +393,17 @@ static struct refusal lack_words(const struct telling *t, const struct contest *
                             TEXT("Add %s, for longer than the timeout.", faults)};
 }
 
+static struct refusal refuse_untested(const struct telling *t, const struct contest *c)
+{
+    const struct names rivals = top_of(t, c, c->subject);
+    const struct refusal lack = lack_words(t, c);
+    const char *name = name_of(t, c->subject, false);
+    if (rivals.count == 0)
+        return (struct refusal){TEXT("%s does best, but %s", name, lack.reason), lack.hint};
+    return (struct refusal){
+        TEXT("%s ties with %s, but %s", name, names_text(t, rivals), lack.reason), lack.hint};
+}
+
 static struct refusal refusal_of(const struct telling *t, const struct contest *c)
 {
     const char *name = name_of(t, c->subject, false);
@@ -324,7 +411,10 @@ static struct refusal refusal_of(const struct telling *t, const struct contest *
     case NO_CHOICE_UNSAFE:
         return (struct refusal){"every variant is unsafe", NULL};
     case NO_CHOICE_STAYS_DOWN:
-        return (struct refusal){"every safe variant stays down", ASK_WHY};
+        return (struct refusal){t->standings[c->subject].out == OUT_STAYS_DOWN
+                                    ? "every safe variant stays down"
+                                    : "no safe variant is highly available in this scenario",
+                                ASK_WHY};
     case NO_CHOICE_GOALS:
         return refuse_goals(t, c);
     case NO_CHOICE_SHORT_TIMEOUT:
@@ -334,10 +424,7 @@ static struct refusal refusal_of(const struct telling *t, const struct contest *
     case NO_CHOICE_TIE:
         return refuse_tie(t, c);
     case NO_CHOICE_UNTESTED:
-        return (struct refusal){TEXT("%s %s, but %s", name,
-                                     top_of(t, c).count > 1 ? "ties for first" : "does best",
-                                     lack_words(t, c).reason),
-                                lack_words(t, c).hint};
+        return refuse_untested(t, c);
     case NO_CHOICE_INCOMPARABLE:
         return (struct refusal){TEXT("%s has no value for %s", name, t->table->metric->name),
                                 "Name another metric, or add what this one measures."};
@@ -367,18 +454,56 @@ static const char *condition_of(const struct telling *t, uint32_t group)
     return name;
 }
 
+/* Doubts about the first star that has some. */
+static const char *about_stars(const struct telling *t)
+{
+    const struct outcome *o = &t->verdict->outcome;
+    for (const struct contest *c = o->contests; c < o->contests + o->contest_count; c++) {
+        const struct entrant *e = &t->entrants[c->subject];
+        const char *name = name_of(t, c->subject, false);
+        if (!t->standings[c->subject].has_star)
+            continue;
+        if (c->lack != LACK_NOTHING)
+            return TEXT("%s may be unsafe: %s. %s", name, lack_words(t, c).reason,
+                        lack_words(t, c).hint);
+        if (!choice_is_safe_by_design(e))
+            return TEXT("The safety of %s rests only on these runs: %s.", name,
+                        design_gap(t, c->subject));
+    }
+    return NULL;
+}
+
+/* Why some conditions have no star; or NULL. `said` is the detail before it, or NULL. */
+static const char *about_open_cases(const struct telling *t, const char *said)
+{
+    const struct outcome *o = &t->verdict->outcome;
+    const struct contest *first = NULL;
+    uint32_t count = 0;
+    for (const struct contest *c = o->contests; c < o->contests + o->contest_count; c++)
+        if (!t->standings[c->subject].has_star && count++ == 0)
+            first = c;
+    if (first == NULL)
+        return NULL;
+    const struct refusal why = refusal_of(t, first);
+    const char *condition = condition_of(t, first->condition);
+    const char *opening = count == 1 ? TEXT("One case has no star (%s):", condition)
+                                     : TEXT("%u of %u cases have no star. For example (%s),", count,
+                                            o->contest_count, condition);
+    /* Beside other cases, a tie is a result, and needs no remedy. */
+    const bool has_hint = why.hint != NULL && first->reason != NO_CHOICE_TIE
+                          && (said == NULL || strstr(said, why.hint) == NULL);
+    return joined(t, TEXT("%s %s.", opening, why.reason), " ", has_hint ? why.hint : "");
+}
+
 static void tell_grid(const struct telling *t)
 {
     const struct outcome *o = &t->verdict->outcome;
     const char *best = headlines_of_stars(t->arena, t->verdict);
     if (best != NULL) {
         t->verdict->sentence = TEXT("Best of those that pass: %s.", best);
-        for (const struct contest *c = o->contests; c < o->contests + o->contest_count; c++)
-            if (c->lack != LACK_NOTHING && t->standings[c->subject].has_star) {
-                add_detail(t, TEXT("%s may be unsafe: %s. %s", name_of(t, c->subject, false),
-                                   lack_words(t, c).reason, lack_words(t, c).hint));
-                break;
-            }
+        const char *doubt = about_stars(t);
+        add_detail(t, doubt);
+        add_detail(t, about_open_cases(t, doubt));
         return;
     }
     struct refusal first = refusal_of(t, o->contests);
@@ -435,6 +560,10 @@ void sentences_answer(struct arena *arena, const struct run_groups *groups,
     bool all_are_unsafe = o->contest_count > 0;
     for (uint32_t i = 0; i < groups->count; i++)
         all_are_unsafe &= o->standings[i].is_unsafe;
+    if (v->obstacle == NULL) {
+        tell_out_by_design(t, true);
+        tell_out_by_design(t, false);
+    }
     if (v->obstacle == NULL && (o->condition_count == 1 || all_are_unsafe))
         tell_unsafe(t, o->condition_count == 1);
     if (v->obstacle == NULL && all_are_unsafe && !v->suggests_fencing)

@@ -10,7 +10,7 @@
 #include "analysis/verdict/checks.h"
 #include "scenarios/language/text/arena.h"
 
-#define DETAILS_MAX 8u
+#define DETAILS_MAX 10u
 
 enum caveat { /* in the order of their lines below the table */
               CAVEAT_STORED_TEXT,

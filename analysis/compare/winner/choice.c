@@ -2,6 +2,8 @@
 
 #include <math.h>
 
+#include "analysis/variants/evidence.h"
+
 #define MISSED_SLACK 0.1 /* a variant with a few more missed faults is still comparable */
 #define ROUNDING 1e-9    /* s */
 
@@ -34,6 +36,18 @@ static bool is_disturbed(const struct entrant *e)
 static bool is_unstable(const struct entrant *e)
 {
     return e->has_storms || (e->flaps && !e->limits_elections);
+}
+
+bool choice_is_safe_by_design(const struct entrant *e)
+{
+    return !e->needs_guard && !e->may_share_terms;
+}
+
+/* The faults that show what its lack of a guard costs are missing. */
+static bool may_hide_split_brain(const struct lineup *l, uint32_t group)
+{
+    const struct standing *s = &l->standings[group];
+    return l->all[group].needs_guard && !(s->was_isolated && s->was_paused);
 }
 
 /* `b` can be GROUP_NONE. */
@@ -86,6 +100,18 @@ static bool competes(const struct lineup *l, uint32_t group, uint32_t condition)
     return l->all[group].condition == condition && l->standings[group].out == OUT_NOT;
 }
 
+/* Runs without split brain are weaker evidence than a guarantee. A variant whose runs lack the
+ * decisive faults stays in, so that the answer can ask for them; lack_of() denies it the choice. */
+static bool loses_by_design(const struct lineup *l, uint32_t group)
+{
+    if (choice_is_safe_by_design(&l->all[group]) || may_hide_split_brain(l, group))
+        return false;
+    for (uint32_t i = 0; i < l->count; i++)
+        if (competes(l, i, l->all[group].condition) && choice_is_safe_by_design(&l->all[i]))
+            return true;
+    return false;
+}
+
 static void rule_out(const struct lineup *l)
 {
     struct standing *s = l->standings;
@@ -97,6 +123,9 @@ static void rule_out(const struct lineup *l)
         for (uint32_t k = 0; k < l->count && s[i].out == OUT_NOT && is_unstable(&l->all[i]); k++)
             if (competes(l, k, l->all[i].condition) && !is_unstable(&l->all[k]))
                 s[i].out = OUT_UNSTABLE;
+    for (uint32_t i = 0; i < l->count; i++)
+        if (s[i].out == OUT_NOT && loses_by_design(l, i))
+            s[i].out = OUT_DESIGN;
     for (uint32_t i = 0; i < l->count; i++)
         for (uint32_t k = s[i].shorter; k != GROUP_NONE && s[i].out == OUT_NOT; k = s[k].shorter)
             if (s[k].out == OUT_NOT)
@@ -111,7 +140,14 @@ static bool is_ahead(const struct table *t, uint32_t a, uint32_t b)
     return t->metric->less_is_better ? x < y : x > y;
 }
 
-enum order { ORDER_BETTER, ORDER_TIED, ORDER_OPEN };
+enum order { ORDER_BETTER, ORDER_NARROW, ORDER_TIED, ORDER_OPEN };
+
+/* Tables show the upper end of a range. Within one algorithm, the lower end compares, too. */
+static bool has_shorter_timeout(const struct entrant *a, const struct entrant *b)
+{
+    return a->algorithm == b->algorithm ? is_noticeably_less(a->timeout, b->timeout)
+                                        : is_noticeably_less(a->shown_timeout, b->shown_timeout);
+}
 
 /* `best` is not behind `other`. */
 static enum order order_of(const struct lineup *l, uint32_t best, uint32_t other)
@@ -129,10 +165,10 @@ static enum order order_of(const struct lineup *l, uint32_t best, uint32_t other
      * same margin. */
     const struct entrant *e = &l->all[best];
     const bool rests_on_timeout = l->standings[best].shorter != GROUP_NONE && !e->limits_elections
-                                  && e->timeout < l->all[other].timeout;
+                                  && has_shorter_timeout(e, &l->all[other]);
     const double x = a->measurement.estimate.value, y = b->measurement.estimate.value;
     const bool is_narrow = fmax(x, y) < CHOICE_MARGIN * fmin(x, y);
-    return rests_on_timeout && is_narrow ? ORDER_TIED : ORDER_BETTER;
+    return rests_on_timeout && is_narrow ? ORDER_NARROW : ORDER_BETTER;
 }
 
 /* Nobody is left. The longest timeout of each variant tells what to try, and the variant that got
@@ -167,9 +203,7 @@ static bool wins_by_timeout(const struct lineup *l, uint32_t group)
         const struct entrant *other = &l->all[i];
         const bool is_beaten = other->condition == own->condition && !l->standings[i].is_top
                                && l->standings[i].out <= OUT_LONG_TIMEOUT;
-        const bool waits_more
-            = other->timeout > own->timeout && !values_alike(other->timeout, own->timeout);
-        if (is_beaten && (waits_more || other->family == own->family))
+        if (is_beaten && (has_shorter_timeout(own, other) || other->family == own->family))
             return true;
     }
     return false;
@@ -178,8 +212,6 @@ static bool wins_by_timeout(const struct lineup *l, uint32_t group)
 static enum lack lack_of(const struct lineup *l, uint32_t group)
 {
     const struct entrant *own = &l->all[group];
-    const struct standing *s = &l->standings[group];
-    const bool may_hide_split_brain = own->needs_guard && !(s->was_isolated && s->was_paused);
     enum lack lack = LACK_NOTHING;
     for (uint32_t i = own->condition; i < l->count; i++) {
         const struct entrant *rival = &l->all[i];
@@ -189,7 +221,8 @@ static enum lack lack_of(const struct lineup *l, uint32_t group)
             return LACK_LOG;
         if (l->standings[i].out == OUT_NOT && own->missed > rival->missed + MISSED_SLACK)
             return LACK_FAULTS;
-        if (may_hide_split_brain && rival->algorithm != own->algorithm)
+        const bool is_safer = l->standings[i].out == OUT_NOT && choice_is_safe_by_design(rival);
+        if (may_hide_split_brain(l, group) && (is_safer || rival->algorithm != own->algorithm))
             lack = LACK_GUARD;
     }
     return lack;
@@ -207,6 +240,7 @@ static uint32_t mark_top(const struct lineup *l, uint32_t best)
         l->standings[i].is_top = order != ORDER_BETTER;
         l->standings[i].is_open = order == ORDER_OPEN;
         l->standings[best].is_open |= order == ORDER_OPEN;
+        l->standings[best].is_narrow |= order == ORDER_NARROW;
         count += order != ORDER_BETTER;
     }
     return count;
@@ -214,11 +248,12 @@ static uint32_t mark_top(const struct lineup *l, uint32_t best)
 
 static struct contest decide(const struct lineup *l, uint32_t condition)
 {
-    uint32_t best = GROUP_NONE, unmeasured = GROUP_NONE, left = 0;
+    uint32_t best = GROUP_NONE, unmeasured = GROUP_NONE, left = 0, late = 0;
     for (uint32_t i = condition; i < l->count; i++) {
         if (!competes(l, i, condition))
             continue;
         left++;
+        late += l->all[i].fails_over_late;
         unmeasured = l->all[i].has_value ? unmeasured : i;
         best = best == GROUP_NONE || is_ahead(l->table, i, best) ? i : best;
     }
@@ -230,6 +265,8 @@ static struct contest decide(const struct lineup *l, uint32_t condition)
     struct contest c = {condition, is_tie ? NO_CHOICE_TIE : CHOICE_MADE, best, LACK_NOTHING};
     if (is_tie && l->table->rows[best].estimate == 0) /* nothing happened that could be doubted */
         return c;
+    if (is_tie && late == left) /* the faults set the length of the outages */
+        return (struct contest){condition, NO_CHOICE_STAYS_DOWN, best, LACK_NOTHING};
     for (uint32_t i = condition; i < l->count; i++) {
         if (!competes(l, i, condition) || !l->standings[i].is_top)
             continue;

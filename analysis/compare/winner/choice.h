@@ -27,6 +27,7 @@ extern const char *const no_choice_keys[NO_CHOICE_COUNT];
 enum exclusion { /* why a variant does not compete; the worst reason last */
                  OUT_NOT,
                  OUT_LONG_TIMEOUT, /* a shorter one passes */
+                 OUT_DESIGN,       /* a rival that passes is safe by design, and it is not */
                  OUT_UNSTABLE,
                  OUT_SHORT_TIMEOUT,
                  OUT_GOALS,
@@ -51,11 +52,14 @@ struct entrant {
 
     double timeout;         /* s; of a range, the lower end. 0: unknown, or irrelevant */
     double longest_timeout; /* s; orders a family */
+    double shown_timeout;   /* s; what tables show, and so what compares two algorithms */
     double missed;          /* the share of its runs that a fault missed */
     bool has_value;         /* of the deciding metric; no outage counts as 0 */
     bool is_unsafe, misses_goal, stays_down, has_storms, flaps, has_false_failovers;
     bool limits_elections; /* a goal does; it excuses flapping and false failovers */
+    bool fails_over_late;  /* its outages last far longer than a failover */
     bool needs_guard, was_isolated, was_paused;
+    bool may_share_terms; /* two of its leaders may, and no guard can tell those apart */
     bool loses_writes, counts_lost_writes;
 };
 
@@ -70,6 +74,7 @@ struct standing {
     bool was_isolated, was_paused; /* and another node was elected */
     bool is_top;                   /* no rival clearly beats it */
     bool is_open;                  /* more runs may break its tie */
+    bool is_narrow;                /* it is ahead, but not by the margin that its timeout needs */
     bool has_star;
 };
 
@@ -88,6 +93,9 @@ struct outcome {
     struct contest *contests;
     uint32_t contest_count, condition_count;
 };
+
+/* Whether a guard stops every replaced leader, also in runs that nobody has simulated. */
+bool choice_is_safe_by_design(const struct entrant *e);
 
 /* `table` has the deciding metric, and a row for each entrant. The result lives in the arena. */
 struct outcome choice_decide(struct arena *arena, const struct entrant *entrants,

@@ -29,6 +29,46 @@ sweep logs 100
 chooses_nothing
 is no_choice untested
 
+# ---- Fencing makes only those algorithms safe whose terms are unique ----
+cat >fenced.yaml <<'YAML'
+extends: crash.yaml
+cluster: {nodes: 3, priorities: shuffled}
+workload: {guard: fencing}
+YAML
+sweep fenced 60 --vary algorithm=raft,bully
+chooses algorithm=raft
+says 'bully showed no split brain here, but is not safe by design'
+sweep fenced 60 --vary algorithm=raft,bully --set bully.require_majority=true
+chooses algorithm=bully
+omits 'by design' 'rests only'
+ends_with 1 sweep fenced.yaml --replace --json --runs 60 --vary algorithm=raft,bully --set 'expect=[failover_time.max < 1.2s]'
+chooses algorithm=bully
+says 'rests only on these runs'
+
+# ---- The advice for unequal timeouts can be followed ----
+cat >systems.yaml <<'YAML'
+system: etcd
+cluster: {nodes: 3}
+duration: 60s
+faults: [{at: 30s..32s, crash: leader}]
+YAML
+sweep systems 20 --vary system=etcd,consul
+is no_choice undisturbed
+says 'conclave describe etcd' && omits '--vary'
+sweep systems 40 --vary system=etcd,consul --set etcd.election-timeout=1100 --set consul.raft_multiplier=1
+chooses system=etcd
+
+# ---- Each answer names what it is about ----
+sweep crash 20 --vary algorithm=raft,lease --set cluster.nodes=9
+says 'lease ties with raft'
+flaky=(--set 'faults=[{at: 2s..3s, isolate: follower, for: 3s}, {at: 9s, crash: leader}]' --vary raft.pre_vote=false,true)
+sweep crash 10 "${flaky[@]}" --vary failure_timeout=150ms,300ms
+says 'only raft.pre_vote=true passes'
+sweep crash 10 "${flaky[@]}" --vary failure_timeout=100ms,400ms,800ms --set 'hiccups=[{pause: all, every: 2s, for: 200ms}]'
+says 'No timeout of raft.pre_vote=false passes'
+sweep crash 20 --vary failure_timeout=100ms,1s --vary network.loss=0%,50%
+says 'One case has no star'
+
 # ---- An algorithm that ignores `failure_timeout` neither wins nor loses by speed ----
 sweep crash 20 --vary algorithm=raft,vrrp
 chooses_nothing

@@ -54,6 +54,7 @@ static struct entrant *add_empty(void)
                                    i,
                                    .timeout = 1,
                                    .longest_timeout = 1,
+                                   .shown_timeout = 1,
                                    .has_value = true,
                                    .counts_lost_writes = true};
     return &entrants[i];
@@ -71,7 +72,7 @@ static struct entrant *add_timeout(const struct entrant *first, double timeout, 
 {
     struct entrant *e = add(downtime);
     e->variant = e->family = e->algorithm = first->variant;
-    e->timeout = e->longest_timeout = timeout;
+    e->timeout = e->longest_timeout = e->shown_timeout = timeout;
     return e;
 }
 
@@ -173,12 +174,48 @@ Test(verdict, the_shortest_timeout_does_not_win_if_nothing_disturbed_it)
 Test(verdict, an_algorithm_without_a_guard_wins_only_after_an_isolation_and_a_pause)
 {
     struct entrant *bully = add(1);
-    add(2);
+    add(2)->needs_guard = true;
     bully->needs_guard = bully->was_isolated = true;
     cr_expect_eq(decided().no_choice, NO_CHOICE_UNTESTED);
     cr_expect_not(decided().standings[0].has_star);
     bully->was_paused = true;
     cr_expect_eq(decided().choice, 0);
+}
+
+Test(verdict, a_variant_that_is_not_safe_by_design_wins_only_if_no_safe_one_passes)
+{
+    add(1)->may_share_terms = true;
+    struct entrant *unguarded = add(2);
+    unguarded->needs_guard = unguarded->was_isolated = unguarded->was_paused = true;
+    struct entrant *safe = add(30);
+    cr_expect_eq(decided().choice, 2);
+    safe->misses_goal = true;
+    cr_expect_eq(decided().choice, 0);
+}
+
+Test(verdict, an_untested_variant_does_not_beat_the_same_algorithm_with_a_guard)
+{
+    add(1)->needs_guard = true;
+    add(2)->algorithm = 0;
+    cr_expect_eq(decided().no_choice, NO_CHOICE_UNTESTED);
+}
+
+Test(verdict, algorithms_compare_the_timeouts_that_tables_show)
+{
+    struct entrant *fast = add(1);
+    add(2);
+    fast->timeout = 0.5;
+    fast->shown_timeout = 0.92;
+    cr_expect_eq(decided().choice, 0);
+    fast->shown_timeout = 0.8;
+    cr_expect_eq(decided().no_choice, NO_CHOICE_UNDISTURBED);
+}
+
+Test(verdict, variants_that_all_fail_over_late_do_not_merely_tie)
+{
+    add(300)->fails_over_late = true;
+    add(300)->fails_over_late = true;
+    cr_expect_eq(decided().no_choice, NO_CHOICE_STAYS_DOWN);
 }
 
 Test(verdict, a_variant_does_not_win_because_faults_missed_it)
