@@ -56,8 +56,8 @@ omits Choose 'set logscale x'
 rings 1
 
 # ---- The ring of the choice is not the ring of a failed objective ----
-ends_with 1 sweep s.yaml --vary failure_timeout=250ms,500ms,1s,2s,8s --runs 12 --db goal.db --set 'objectives=[failover_time.mean < 4s]'
-draws goal.db
+ends_with 1 sweep s.yaml --vary failure_timeout=250ms,500ms,1s,2s,8s --runs 12 --db rings.db --set 'objectives=[failover_time.mean < 4s]'
+draws rings.db
 says 'Choose ' 'Red ring: the objective fails'
 
 # ---- No choice; equal steps keep a linear axis ----
