@@ -293,7 +293,7 @@ static void add_fault(struct gathering *g, const struct database_row *row, bool 
     if (kind != NULL)
         g->effects |= kind->effects;
     /* A leader with a stalled disk counts as healthy, but replacing it is no false failover. */
-    if (kind != NULL && strcmp(kind->name, "disk_stall") == 0 && !has_hiccups)
+    if (kind != NULL && (kind->effects & FAULT_STALLS) != 0 && !has_hiccups)
         r->of[READING_SPURIOUS] = 0;
 }
 

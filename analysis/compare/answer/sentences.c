@@ -310,14 +310,21 @@ static struct refusal refuse_short_timeout(const struct telling *t, uint32_t gro
              phrase_seconds(CHOICE_MARGIN * t->entrants[bad].timeout).text)};
 }
 
-/* `failure_timeout` does not reach systems and some algorithms. */
+/* One key can vary the timeouts only if all rivals have it. `failure_timeout` does not reach
+ * systems and some algorithms. */
 static const char *how_to_equalize(const struct telling *t, uint32_t group)
 {
-    const char *owner = t->all->all[group].has_own_times;
-    for (uint32_t i = 0; owner == NULL && i < t->groups->count; i++)
-        if (t->entrants[i].condition == t->entrants[group].condition
-            && t->standings[i].out <= OUT_LONG_TIMEOUT)
-            owner = t->all->all[i].has_own_times;
+    const struct contender *own = &t->all->all[group];
+    const char *owner = own->has_own_times;
+    bool are_alike = true;
+    for (uint32_t i = 0; i < t->groups->count; i++) {
+        if (t->entrants[i].condition != t->entrants[group].condition)
+            continue;
+        are_alike &= t->all->all[i].traits.model == own->traits.model;
+        owner = owner != NULL ? owner : t->all->all[i].has_own_times;
+    }
+    if (are_alike)
+        return "Make the timeouts equal, or vary them with --vary.";
     if (owner == NULL)
         return "Make the timeouts equal with `failure_timeout`, or vary that with --vary.";
     return TEXT("Make the timeouts equal. %s has its own settings for that: see "
