@@ -19,6 +19,12 @@ if installed gnuplot; then ends_with 1 report s.db -o page.html; fi
 all_give 1 --set 'expect=[uptime > 1%]'
 for goal in 'stays_down == 1' 'uptime < 50%' 'downtime.max > 2s'; do all_give 0 --set "expect=[$goal]"; done
 
+# ---- The end of the run cuts an outage off. That cannot make a lower limit on a total false. ----
+scenario "${raft[@]}" 'faults: [{at: 2s, for: 10s, crash: majority}]' 'expect: [downtime.total > 1s]'
+all_give 0
+all_give 1 --set 'expect=[downtime.total > 1s, elections < 5]'
+all_give 1 --set 'expect=[uptime > 10%]'
+
 # ---- A limit on the recovery is not tested unless a fault heals ----
 scenario "${raft[@]}" 'faults: [{at: 1s, crash: leader}]' 'expect: [recovery_time < 1s]'
 all_give 1
