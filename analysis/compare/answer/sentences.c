@@ -138,6 +138,7 @@ static void tell_unsafe(const struct telling *t, bool says_why)
 {
     struct names unsafe = {0}, fenced = {0};
     bool *has_it = arena_array(t->arena, t->groups->count, sizeof *has_it), hides_it = false;
+    bool cures = false; /* fencing makes some variant safe by design */
     for (uint32_t i = 0; i < t->groups->count; i++) {
         has_it[i] = t->entrants[i].is_unsafe;
         hides_it
@@ -145,8 +146,10 @@ static void tell_unsafe(const struct telling *t, bool says_why)
         if (!t->standings[i].is_unsafe || t->entrants[i].variant != i)
             continue;
         add_name(t, &unsafe, name_of(t, i, false));
-        if (fencing_helps(t, i))
-            add_name(t, &fenced, name_of(t, i, false));
+        if (!fencing_helps(t, i))
+            continue;
+        add_name(t, &fenced, name_of(t, i, false));
+        cures |= !t->entrants[i].may_share_terms;
     }
     if (says_why && unsafe.count > 0)
         add_detail(t, TEXT("%s %s %s%s.", names_text(t, unsafe), unsafe.count == 1 ? "has" : "have",
@@ -155,9 +158,10 @@ static void tell_unsafe(const struct telling *t, bool says_why)
     t->verdict->suggests_fencing = fenced.count > 0;
     const char *pronoun = fenced.count == 1 ? "it" : "them";
     if (fenced.count > 0)
-        add_detail(
-            t, TEXT("To make %s safe, try --set workload.guard=fencing.",
-                    says_why && fenced.count == unsafe.count ? pronoun : names_text(t, fenced)));
+        add_detail(t,
+                   TEXT("To make %s %s, try --set workload.guard=fencing.",
+                        says_why && fenced.count == unsafe.count ? pronoun : names_text(t, fenced),
+                        cures ? "safe" : "safer"));
 }
 
 /* Why a variant is not safe by design. */

@@ -169,8 +169,7 @@ inside page.html omits 'data-label="availability"[^/]*/b> <i>best'
 sed '/name: lease/d; /name: ring/d; s/, bully.message_delay: 10ms//; s/partition: .*\]\]/isolate: leader/' homework.yaml >pair.yaml
 ends_with 0 sweep pair.yaml --seeds 1..10 --set failure_timeout=1s --db pair.db
 ends_with 0 report pair.db -o page.html
-inside page.html says '<dt>Set</dt><dd><code>algorithm=raft'
-inside page.html omits Unset
+inside page.html says '<p class="lead">Choose raft.'
 ends_with 0 compare homework.db --format latex
 says '{[}1] \textbackslash{}input\{x\} 5\% \& \$\_\#\textasciicircum{}\textasciitilde{} \textbackslash{}end\{tabular\} & $'
 matches '^% .*unfair' '^raft & \$1\\rlap[^&]*\\\\$'
