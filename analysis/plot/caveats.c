@@ -9,10 +9,8 @@
 #include "analysis/store/read/metrics.h"
 #include "sim/observe/metric_traits.h"
 
-#define NAMED_MAX 3u    /* series in the legend's entry of the ring */
+#define NAMED_MAX 3u    /* series in the legend's entry of hollow symbols */
 #define HOLE_SHARE 0.55 /* of the width of a hollow symbol */
-#define RING "linecolor rgb black linewidth 1 pointtype ring pointsize 2 * dot"
-#define DIAMOND "linecolor rgb black linewidth 1 pointtype diamond pointsize 2.4 * dot"
 
 void caveats_add(struct caveats *caveats, const struct plot_run *run)
 {
@@ -84,35 +82,46 @@ const char *caveats_words(struct chart *chart, struct caveats c)
     return words;
 }
 
+static const char *sign_if(struct chart *chart, bool applies, const char *sign, const char *words)
+{
+    if (applies)
+        chart_caution(chart, chart_words(chart, "%s: %s", sign, words));
+    return applies ? sign : "";
+}
+
+const char *caveats_signs(struct chart *chart, struct caveats c, bool can_be_hollow)
+{
+    const bool has_led = !caveats_never_led(c);
+    const char *split = sign_if(chart, c.split_brain && !can_be_hollow, "!", LABEL_SPLIT_BRAIN);
+    const char *late = sign_if(chart, c.late_writes, "‡", LATE_WRITES_LABEL);
+    const char *lost = sign_if(chart, c.lost_writes, "§", LABEL_LOST_WRITES);
+    const char *storms = sign_if(chart, c.storms > 0 && has_led, "~", LABEL_STORMS);
+    const bool is_untested = has_led && (c.untested > 0 || c.never_led > 0);
+    return chart_words(chart, "%s%s%s%s%s", split, late, lost, storms,
+                       sign_if(chart, is_untested, "†", "not fully tested"));
+}
+
 void caveats_mark(struct chart *chart, struct chart_panel *panel, struct point_marks *marks,
                   struct marked_point point)
 {
     const struct caveats *c = &point.caveats;
-    const bool is_untested = c->untested > 0 || c->never_led > 0;
-    struct chart_dot dot = {point.x, point.y, .style = RING};
-    const bool has_ring = c->split_brain || c->late_writes || c->lost_writes;
-    if (c->storms > 0 && !has_ring) {
-        const struct chart_dot diamond = {point.x, point.y, .style = DIAMOND};
-        ARRAY_APPEND(&chart->arena, panel->dots, panel->dot_count, diamond);
-        marks->storms = true;
-    }
-    if (has_ring) {
-        marks->split_brain |= c->split_brain;
-        marks->late_writes |= c->late_writes;
-        marks->lost_writes |= c->lost_writes;
-        marks->ringed_bounds += point.is_bound;
-        if (c->run->series < CHART_LOOKS)
-            marks->has_ring[c->run->series] = true;
-    } else if (point.is_bound || is_untested) {
-        marks->bound |= point.is_bound;
-        marks->untested |= is_untested;
-        dot.style = arena_format(&chart->arena,
-                                 "linecolor rgb 'white' pointtype hollow(%u) pointsize %.2f * dot",
-                                 point.look + 1, HOLE_SHARE * point.size);
-    } else {
+    const char *bound = sign_if(chart, point.is_bound, "≥", "a lower bound");
+    const struct chart_dot signs
+        = {point.x, point.y,
+           .signs = chart_words(chart, "%s%s", bound, caveats_signs(chart, *c, true))};
+    if (*signs.signs != '\0')
+        ARRAY_APPEND(&chart->arena, panel->dots, panel->dot_count, signs);
+    if (!c->split_brain)
         return;
-    }
-    ARRAY_APPEND(&chart->arena, panel->dots, panel->dot_count, dot);
+    marks->split_brain = true;
+    if (c->run->series < CHART_LOOKS)
+        marks->is_hollow[c->run->series] = true;
+    const struct chart_dot hole
+        = {point.x, point.y,
+           .style = arena_format(&chart->arena,
+                                 "linecolor rgb 'white' pointtype hollow(%u) pointsize %.2f * dot",
+                                 point.look + 1, HOLE_SHARE * point.size)};
+    ARRAY_APPEND(&chart->arena, panel->dots, panel->dot_count, hole);
 }
 
 void caveats_count(struct point_marks *marks, struct caveats caveats)
@@ -124,51 +133,32 @@ void caveats_count(struct point_marks *marks, struct caveats caveats)
     marks->without_leader += caveats.never_led > 0;
 }
 
-static const char *either(struct chart *chart, bool has_a, const char *a, bool has_b, const char *b)
+/* Points can cover each other, and then a hole alone does not show whose it is. */
+static const char *hollow_text(struct chart *chart, const struct point_marks *m,
+                               const struct plot_runs *runs)
 {
-    if (has_a && has_b)
-        return chart_words(chart, "%s or %s", a, b);
-    return has_a ? a : b;
-}
-
-/* Points can cover each other, and then a ring alone does not show whose it is. */
-static const char *ring_text(struct chart *chart, const struct point_marks *m,
-                             const struct plot_runs *runs)
-{
-    const char *writes
-        = either(chart, m->late_writes, LATE_WRITES_LABEL, m->lost_writes, LABEL_LOST_WRITES);
-    const char *meaning = either(chart, m->split_brain, LABEL_SPLIT_BRAIN,
-                                 m->late_writes || m->lost_writes, writes);
+    const char *meaning = "hollow: " LABEL_SPLIT_BRAIN;
     const char *text = meaning;
     unsigned count = 0;
     if (runs == NULL || runs->series_count > CHART_LOOKS)
         return meaning;
     for (unsigned i = 0; i < runs->series_count; i++)
-        if (m->has_ring[i])
-            text = chart_words(chart, "%s%s %s", text, count++ > 0 ? ";" : ":",
+        if (m->is_hollow[i])
+            text = chart_words(chart, "%s%s %s", text, count++ > 0 ? ";" : " of",
                                names_of_series(chart, runs, i));
     return count <= NAMED_MAX && count < runs->series_count ? text : meaning;
 }
 
 void caveats_explain(struct chart *chart, const struct point_marks *m, const struct plot_runs *runs)
 {
-    if (m->split_brain || m->late_writes || m->lost_writes)
-        chart_entry(chart, (struct chart_entry){ring_text(chart, m, runs), .point = RING});
-    if (m->storms)
-        chart_entry(chart, (struct chart_entry){LABEL_STORMS, .point = DIAMOND});
-    if (m->bound || m->untested) {
-        const char *meaning
-            = either(chart, m->bound, "a lower bound", m->untested, "not fully tested");
+    if (m->split_brain)
         chart_entry(chart, (struct chart_entry){
-                               chart_words(chart, "hollow: %s", meaning),
+                               hollow_text(chart, m, runs),
                                .point = "linecolor rgb grey pointtype outline pointsize dot"});
-    }
     if (m->with_unmarked_losses > 0)
         chart_caution(chart,
                       chart_words(chart, "Lost writes in %u of %u variants; not measured in %u",
                                   m->with_unmarked_losses, m->variants, m->with_unmeasured_losses));
-    if (m->ringed_bounds > 0)
-        chart_note(chart, "Lower bounds with a ring: %u.", m->ringed_bounds);
     if (m->with_storms > 0)
         chart_note(chart, "Election storms in %u of %u variants.", m->with_storms, m->variants);
     if (m->without_leader > 0)

@@ -45,21 +45,21 @@ struct marked_point {
 };
 
 struct point_marks { /* of a whole chart; all zero at first */
-    /* A mark has been drawn for this reason. */
-    bool split_brain, late_writes, lost_writes, bound, untested, storms;
-    bool has_ring[CHART_LOOKS]; /* by series */
-    unsigned ringed_bounds;     /* points whose ring hides that they are bounds */
+    bool split_brain;            /* some symbol is hollow */
+    bool is_hollow[CHART_LOOKS]; /* by series */
     unsigned variants, with_storms, without_leader, with_unmarked_losses, with_unmeasured_losses;
 };
 
-/* Gives a point a ring for split brain, late writes or lost writes. Without one, it gets a diamond
- * for storms, and a hollow symbol for a lower bound or an untested value. */
+/* The signs that follow a value, such as "~†"; or "". Explains them in the footer. Split brain gets
+ * the sign of the tables unless a hollow symbol can show it. */
+const char *caveats_signs(struct chart *chart, struct caveats caveats, bool can_be_hollow);
+/* Makes a point hollow for split brain, and gives it the signs of its other caveats. */
 void caveats_mark(struct chart *chart, struct chart_panel *panel, struct point_marks *marks,
                   struct marked_point point);
 /* Counts the caveats of a variant that get no mark. */
 void caveats_count(struct point_marks *marks, struct caveats caveats);
 /* Explains the marks in the legend, and puts the counts into the notes. With `runs`, which can be
- * NULL, the legend says whose the rings are, if only a few series have them. */
+ * NULL, the legend says whose the hollow symbols are, if only a few series have them. */
 void caveats_explain(struct chart *chart, const struct point_marks *marks,
                      const struct plot_runs *runs);
 

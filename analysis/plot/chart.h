@@ -67,6 +67,7 @@ struct chart_tag {
 struct chart_dot {
     double x, y;
     const char *style; /* in gnuplot's words */
+    const char *signs; /* stand beside its place, instead of a symbol; or NULL */
 };
 
 /* Half of an error bar: from the estimate to one end of its interval. */

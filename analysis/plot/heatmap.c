@@ -26,13 +26,6 @@ static void write_csv(struct chart *chart, const struct points *p)
     }
 }
 
-static const char *sign_if(struct chart *chart, bool applies, const char *sign, const char *words)
-{
-    if (applies)
-        chart_caution(chart, chart_words(chart, "%s %s", sign, words));
-    return applies ? sign : "";
-}
-
 /* Writes the colour and the text of each cell. Returns the width of the widest text. */
 static double write_values(struct chart *chart, const struct points *p, const struct scale *colours,
                            bool turned)
@@ -44,12 +37,7 @@ static double write_values(struct chart *chart, const struct points *p, const st
         const struct caveats c = p->caveats[i];
         const bool led = !caveats_never_led(c), has_colour = cell->count > 0 && led;
         const char *bound = caveats_bound(chart, cell->at_least && led);
-        const char *split = sign_if(chart, c.split_brain, "*", "split brain");
-        const char *late = sign_if(chart, c.late_writes, "‡", LATE_WRITES_LABEL);
-        const char *storms = sign_if(chart, c.storms > 0 && led, "~", "storms");
-        const char *signs
-            = chart_words(chart, "%s%s%s%s", split, late, storms,
-                          sign_if(chart, c.untested > 0 && led, "†", "not fully tested"));
+        const char *signs = caveats_signs(chart, c, false);
         const struct phrase number = caption_number(cell->estimate, colours->unit);
         const char *missing = caveats_rule_out(c, p->table.metric) ? "none" : "no value";
         const char *text = chart_words(

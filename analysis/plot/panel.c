@@ -344,7 +344,12 @@ static void write_dots(const struct sheet *s, const struct chart_panel *p)
 {
     for (size_t i = 0; i < p->dot_count; i++) {
         const struct chart_dot *dot = &p->dots[i];
-        if (is_on(&p->x, dot->x) && is_on(&p->y, dot->y))
+        if (!is_on(&p->x, dot->x) || !is_on(&p->y, dot->y))
+            continue;
+        if (dot->signs != NULL)
+            fprintf(s->out, "set label \"%s\" at %.9g, %.9g right offset -0.7, 0.6 front\n",
+                    dot->signs, dot->x, dot->y);
+        else
             fprintf(s->out, "set label \"\" at %.9g, %.9g point %s front\n", dot->x, dot->y,
                     dot->style);
     }

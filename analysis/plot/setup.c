@@ -15,7 +15,9 @@
 #include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/yaml.h"
 
-#define LISTED_MAX 4u   /* drawn or changed settings */
+#define LISTED_MAX 4u   /* drawn settings */
+#define CHANGES_MAX 12u /* between two files */
+#define LONE_BYTES 330u /* of a list of faults; about three lines */
 #define VALUE_BYTES 24u /* a longer value is a list or a mapping */
 
 /* What the variants have in common. A text in which they differ is NULL. */
@@ -26,6 +28,9 @@ struct common {
     const char *draws; /* see list_draws() */
     bool has_loss;     /* some variant loses packets */
     bool is_drawn;     /* so one seed does not stand for the others */
+    const char *users[2];  /* the designs with datagrams, and those with TCP; see with_once() */
+    bool mixes_transports; /* some design has both */
+    const char *lone;  /* the different faults of the variants, for `are_lone` */
     bool are_lone;     /* each variant has one of the faults */
 };
 
@@ -60,6 +65,36 @@ static struct model_brief brief_of_run(struct arena *arena, const struct plot_ru
            [FACT_NODES] = arena_format(arena, "%s", phrase_counted(run->nodes, "node").text)}};
 }
 
+/* Each item of such a list follows a "; ". NULL is the empty one. */
+static bool has_item(struct arena *arena, const char *list, const char *item)
+{
+    return list != NULL
+           && strstr(arena_format(arena, "%s;", list), arena_format(arena, "; %s;", item)) != NULL;
+}
+
+static const char *with_once(struct arena *arena, const char *list, const char *item)
+{
+    if (item == NULL || *item == '\0' || has_item(arena, list, item))
+        return list;
+    return arena_format(arena, "%s; %s", list != NULL ? list : "", item);
+}
+
+static void add_transport(struct arena *arena, struct common *c, const struct model_brief *own,
+                          bool has_tcp)
+{
+    const char *design = caption_algorithm(arena, own->facts[FACT_DESIGN]);
+    c->users[has_tcp] = with_once(arena, c->users[has_tcp], design);
+    c->mixes_transports |= has_item(arena, c->users[!has_tcp], design);
+}
+
+/* "datagrams (Raft; Bully) or TCP (Lease)": no name shows the transport that a design brings. */
+static const char *transports_clause(struct arena *arena, const struct common *c)
+{
+    if (c->users[0] == NULL || c->users[1] == NULL || c->mixes_transports)
+        return c->brief.facts[FACT_TRANSPORT];
+    return arena_format(arena, "datagrams (%s) or TCP (%s)", c->users[0] + 2, c->users[1] + 2);
+}
+
 static bool read_common(struct database *database, const struct plot_runs *runs,
                         struct arena *arena, struct common *c, struct failure *failure)
 {
@@ -79,6 +114,10 @@ static bool read_common(struct database *database, const struct plot_runs *runs,
             stored.scenario->wording = runs->groups->wording; /* "primary" makes no other fault */
         const struct model_brief own = stored.scenario != NULL ? model_brief(arena, stored.scenario)
                                                                : brief_of_run(arena, run);
+        if (c->are_lone)
+            c->lone = with_once(arena, c->lone, own.faults[0]);
+        if (stored.scenario != NULL)
+            add_transport(arena, c, &own, stored.scenario->transport == TRANSPORT_TCP);
         add_variant(c, &own, group != NULL ? group->runs : 1);
         c->is_drawn |= group != NULL && group->drawn && runs->count > 1;
     }
@@ -112,7 +151,7 @@ static const char *capitalised(struct arena *arena, const char *clause)
 }
 
 /* NULL: they differ, which the names of the variants show. */
-static const char *faults_clause(const struct common *c)
+static const char *faults_clause(struct arena *arena, const struct common *c)
 {
     const char *shared = NULL; /* the first form that all have leaves out the fewest times */
     for (unsigned i = 0; shared == NULL && i < BRIEF_FORMS; i++)
@@ -123,6 +162,8 @@ static const char *faults_clause(const struct common *c)
         return shared;
     if (shared != NULL && !c->is_drawn)
         return c->has_loss ? "packet loss is the only fault" : "no faults";
+    if (c->are_lone && c->lone != NULL && strlen(c->lone) <= LONE_BYTES)
+        return arena_format(arena, "each run has one failure:%s", c->lone + 1);
     return c->are_lone ? "each run has one failure" : NULL;
 }
 
@@ -188,7 +229,7 @@ static const char *list_draws(struct arena *arena, const struct plot_runs *runs)
 static struct setup describe(struct arena *arena, const struct common *c, bool counts_runs)
 {
     const char *design = c->is_drawn ? NULL : c->brief.facts[FACT_DESIGN];
-    const char *list = "", *faults = faults_clause(c);
+    const char *list = "", *faults = faults_clause(arena, c);
     for (unsigned i = 0; i < FACT_COUNT && !c->is_drawn; i++) {
         const bool is_name = i == FACT_DESIGN && design != NULL;
         list = with_item(arena, list,
@@ -207,23 +248,37 @@ static struct setup describe(struct arena *arena, const struct common *c, bool c
 
 /* ---- Two compared files ---------------------------------------------------------------------- */
 
-/* "lease duration 6 s, retry period 1 s": the second scenario's values where it differs. */
+/* The key `lease.lease_duration` repeats a word. */
+static const char *said_once(const char *words)
+{
+    const size_t first = strcspn(words, " ") + 1;
+    return words[first - 1] == ' ' && strncmp(words, words + first, first) == 0 ? words + first
+                                                                                : words;
+}
+
+/* "lease duration 6 s; removed: retry period 1 s": where the second scenario differs. */
 static const char *list_changes(struct arena *arena, const struct scenario *old,
                                 const struct scenario *new)
 {
     struct regression_variant v = {0};
     regression_list_changes(arena, old, new, &v);
-    const char *list = "";
-    for (unsigned i = 0; i < v.change_count && i < LISTED_MAX; i++) {
-        const char *value = v.changes[i].values[SIDE_NEW];
-        value = value == NULL ? "unset" : value;
-        const char *setting = arena_format(arena, "%s=%s", v.changes[i].key,
-                                           strlen(value) <= VALUE_BYTES ? value : "changed");
-        list = with_item(arena, list,
-                         name_in_words(arena, caption_variant(arena, setting), new->system));
+    const char *list = "", *removed = "";
+    for (unsigned i = 0; i < v.change_count && i < CHANGES_MAX; i++) {
+        const bool is_set = v.changes[i].values[SIDE_NEW] != NULL;
+        const char *value = v.changes[i].values[is_set ? SIDE_NEW : SIDE_OLD];
+        const bool is_short = value != NULL && strlen(value) <= VALUE_BYTES;
+        const char *setting
+            = arena_format(arena, "%s=%s", v.changes[i].key, is_short ? value : "changed");
+        const char *words = is_set || is_short ? caption_variant(arena, setting)
+                                               : caption_key(arena, v.changes[i].key);
+        const char **own = is_set ? &list : &removed;
+        *own = with_item(arena, *own,
+                         said_once(name_in_words(arena, words, (is_set ? new : old)->system)));
     }
-    if (v.change_count > LISTED_MAX)
-        list = arena_format(arena, "%s and %u more", list, v.change_count - LISTED_MAX);
+    if (*removed != '\0')
+        list = arena_format(arena, "%s%sremoved: %s", list, *list != '\0' ? "; " : "", removed);
+    if (v.change_count > CHANGES_MAX)
+        list = arena_format(arena, "%s; and %u more", list, v.change_count - CHANGES_MAX);
     return list;
 }
 
@@ -263,6 +318,7 @@ bool setup_describe(struct database *database, const struct plot_runs *shown, bo
         = {.are_lone = shown->contenders != NULL && shown->contenders->are_lone_failures};
     if (!read_common(database, shown, &chart->arena, &c, failure))
         return false;
+    c.brief.facts[FACT_TRANSPORT] = transports_clause(&chart->arena, &c);
     c.draws = c.is_drawn ? list_draws(&chart->arena, shown) : NULL;
     const struct setup setup = describe(&chart->arena, &c, counts_runs);
     chart->faults = setup.faults;

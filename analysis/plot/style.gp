@@ -3,12 +3,11 @@
 # Conclave has placed the axes, the title and the legend; a script draws only the data.
 set encoding utf8
 black = '#1B1F24'; grey = '#777777'
-# All shapes are filled, because a hollow one marks a lower bound. A terminal shows shapes as letters.
+# All shapes are filled, because a hollow one marks split brain. A terminal shows shapes as letters.
 array shapes[6] = [7, 5, 9, 13, 15, 11]
 has_letters = GPVAL_TERM eq "dumb"
 shape(n) = has_letters ? n : shapes[((n - 1) % 8 + 2 * ((n - 1) / 8)) % 6 + 1]
 ring = has_letters ? 26 : 6
-diamond = has_letters ? 24 : 12
 outline = has_letters ? 25 : 4
 hollow(n) = has_letters ? outline : shape(n)
 set linetype 1 linecolor rgb colours[1] linewidth 1.6 dashtype solid        pointtype shape(1) pointsize dot

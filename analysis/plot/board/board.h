@@ -19,22 +19,23 @@ enum cell_state {
     CELL_EMPTY,     /* its runs have no value; `text` says why */
     CELL_NO_LEADER, /* none of its runs elected a leader */
     CELL_PLAIN,
-    CELL_FLATTERED /* a failure makes its value look better; `detail` says which */
+    CELL_FLATTERED /* a failure makes its value look better; in curves, `detail` says which */
 };
 
 /* What a panel shows of one variant. Values are in the base unit. */
 struct board_cell {
     enum cell_state state;
     double value, low, high; /* with its interval; NAN unless it is plain or flattered */
-    const double *dots;      /* the values of its runs, ascending; only in rows */
+    const double *dots;      /* the values behind `value`, ascending; only in rows */
     unsigned dot_count;
-    const char *text;   /* "1.13 s", "16 of 40" */
-    const char *detail; /* "for 600 ms"; or "" */
+    const char *text;   /* "1.13 s", "storms in 16 of 40 runs" */
+    const char *detail; /* "0 s in 3 of 40"; or "" */
     const char *sign;   /* beside its point: "≥" for a bound, "†" if it is not fully tested */
     double limit;       /* of an objective; or NAN */
     const char *limit_style;
     bool fails;     /* that objective */
     bool is_chosen; /* by the board's answer */
+    bool is_hollow; /* some run had split brain */
 };
 
 struct board_point { /* of an overlay; in rows, `x` is the value, and `y` counts the rows from 1 */
@@ -48,9 +49,10 @@ struct board_range { /* the user's; both 0: the data choose it */
 
 struct board_panel {
     const char *title, *gloss;
-    const struct metric_info *metric; /* NULL: rows show the share of the runs with a failure */
+    const struct metric_info *metric; /* NULL: a failure, whose texts stand in their rows */
     struct board_cell *cells;         /* see board_cell() */
     bool shows_means;                 /* and not percentiles or maxima */
+    bool pools_events;                /* a dot is an event such as a failover, and not a run */
     bool uses_student;                /* for its intervals */
     bool lacks_interval;              /* a cell has too few values for one */
     bool is_logarithmic;
@@ -112,6 +114,7 @@ struct board {
     bool joins_points;      /* something lies between two values of x */
     bool shows_intervals;   /* curves always do, and rows for --interval */
     const char *no_leader, *never_elects; /* the short and the long words for CELL_NO_LEADER */
+    bool is_bare;          /* the user named its metrics, so curves have no strip and no alarm */
     bool shows_untested;   /* such cells have all runs that did not test the scenario */
     bool omits_runs;       /* some of the chosen runs are in no cell */
     bool divides_variants; /* a cell has only a part of a variant's runs */

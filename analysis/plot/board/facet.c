@@ -99,7 +99,7 @@ static struct end end_of(const struct facet *f, unsigned series, unsigned x, boo
         return end;
     end.text = cell->text;
     end.is_flattered = cell->state == CELL_FLATTERED;
-    if (f->names_curves && end.is_flattered)
+    if (f->names_curves && end.is_flattered && !f->board->is_bare)
         end.below = cell->detail;
     return end;
 }
@@ -423,17 +423,15 @@ static void write_markers(const struct facet *f, unsigned series)
             continue;
         const double x = x_of(f, place_of(f->board, series, i)), y = y_of(f, cell->value);
         const double size = marker_size(f, series, i);
-        const bool is_hollow = cell->state == CELL_FLATTERED && !s->cells;
+        const bool is_hollow = cell->is_hollow && !s->cells;
         if (!f->board->joins_points)
             pen_rule(s, (struct area){x, y_of(f, cell->high), x, y_of(f, cell->low)}, colour);
         const bool has_end
             = i + 1 == f->board->x_count && board_has_ends(f->board); /* with its sign */
         if (*cell->sign != '\0' && !has_end)
             write_sign(f, series, i);
-        if (cell->fails && s->cells) /* the marker fills its cell, so the ring needs two more */
-            pen_text(s, x, y, "( )", COLOUR_ALARM, TYPE_CENTRE);
-        else if (cell->fails)
-            pen_point(s, x, y, "pointtype 6 pointsize 1.9 * dot linecolor rgb '" COLOUR_ALARM "'");
+        if (cell->is_hollow && s->cells) /* a letter has no hole, so it gets the tables' sign */
+            pen_text(s, x + LETTERS_CELL, y, "!", COLOUR_ALARM, TYPE_CENTRE);
         pen_marker(s, x, y, series, is_hollow ? 1.12 * size : size, colour);
         if (is_hollow)
             pen_marker(s, x, y, series, 0.55 * size, "#FFFFFF");

@@ -1,5 +1,5 @@
-/* The failures of a board. Rows have a panel for each kind, with the share of the runs that had it,
- * and its mean size in these runs. Curves have a strip that counts these runs. */
+/* The failures of a board. A row says in words how many of its runs had each kind, and its mean
+ * size in these runs. Curves have a strip that counts these runs. */
 #include <math.h>
 #include <string.h>
 
@@ -12,23 +12,11 @@
 /* Besides the marks of the tables. */
 enum { ENDED_EARLY = FAILURE_MARK_COUNT, KIND_COUNT };
 
-static const struct kind {
-    const char *gloss;
-    const char *noun;  /* of its size; "": that is a time; NULL: it has none */
-    const char *title; /* NULL: that of its mark */
-} kinds[KIND_COUNT] = {
-    [FAILURE_VIOLATION] = {.gloss = "runs that violated an invariant"},
-    [FAILURE_SPLIT_BRAIN] = {"runs in which two leaders could commit", .noun = ""},
-    [FAILURE_LATE_WRITES] = {"runs in which a replaced leader wrote", .noun = "write"},
-    [FAILURE_DOUBLE_GRANTS] = {"runs in which two clients held the lock", .noun = "grant"},
-    [FAILURE_STALE_WRITES]
-    = {"runs with a stale write, not counting late or lost ones", .noun = "write"},
-    [FAILURE_LOST_WRITES] = {"runs that lost an acknowledged write", .noun = "write"},
-    [FAILURE_STAYS_DOWN] = {.gloss = "runs that never elect or never recover"},
-    [FAILURE_UNSTABLE] = {.gloss = "runs in which outages keep returning"},
-    [FAILURE_STORMS] = {.gloss = "runs with 10+ rounds in a row"},
-    [ENDED_EARLY] = {"runs that gave no values", .title = "Ended early"},
-    [FAILURE_MISSED_GOAL] = {"runs that failed an expectation", .title = "Failed tests"},
+/* The noun of a kind's size; "": that is a time; NULL: it has none. */
+static const char *const size_nouns[KIND_COUNT] = {
+    [FAILURE_SPLIT_BRAIN] = "",        [FAILURE_LATE_WRITES] = "write",
+    [FAILURE_DOUBLE_GRANTS] = "grant", [FAILURE_STALE_WRITES] = "write",
+    [FAILURE_LOST_WRITES] = "write",
 };
 _Static_assert(KIND_COUNT + PLOT_METRICS_MAX + 3 <= BOARD_PANELS_MAX, "each kind has its panel");
 
@@ -40,7 +28,14 @@ struct run_failures {
 
 static const char *title_of(unsigned kind)
 {
-    return kinds[kind].title != NULL ? kinds[kind].title : mark_words[kind].label;
+    if (kind == FAILURE_MISSED_GOAL)
+        return "Failed tests";
+    return kind == ENDED_EARLY ? "Ended early" : mark_words[kind].label;
+}
+
+static const char *noun_of(struct chart *chart, unsigned kind)
+{
+    return board_words(chart, kind == ENDED_EARLY ? "an early end" : mark_words[kind].noun);
 }
 
 /* Those that no other panel tells of are the ones that marks_runs() counts. */
@@ -90,15 +85,16 @@ static const struct run_failures *read_failures(const struct board_reading *r)
     return all;
 }
 
-static const char *size_words(struct chart *chart, const struct kind *kind, double size)
+static struct phrase size_words(const char *noun, double size, unsigned runs)
 {
-    if (kind->noun == NULL)
-        return "";
-    if (*kind->noun == '\0')
-        return chart_words(chart, "for %s", phrase_seconds(size).text);
+    const char *mean = runs > 1 ? "mean " : "";
+    if (noun == NULL)
+        return (struct phrase){""};
+    if (*noun == '\0')
+        return phrase_format(", %s%s", mean, phrase_seconds(size).text);
     const struct phrase number = phrase_rough(size);
-    return chart_words(chart, "%s %s%s", number.text, kind->noun,
-                       strcmp(number.text, "1") == 0 ? "" : "s");
+    return phrase_format(", %s%s %s%s", mean, number.text, noun,
+                         strcmp(number.text, "1") == 0 ? "" : "s");
 }
 
 struct failure_sum {
@@ -128,27 +124,29 @@ static bool is_unmeasured(const struct board_reading *r, unsigned kind, const st
     return true;
 }
 
-/* ---- The panels of rows ---------------------------------------------------------------------- */
+/* ---- The texts of rows ----------------------------------------------------------------------- */
 
 static struct board_cell cell_of(const struct board_reading *r, unsigned kind, struct failure_sum t,
                                  const struct caveats *caveats)
 {
     const unsigned runs = caveats->runs;
     struct board_cell cell
-        = {CELL_ABSENT, NAN, NAN, NAN, .text = "none", .detail = "", .sign = "", NAN};
+        = {CELL_ABSENT, NAN, NAN, NAN, .text = "", .detail = "", .sign = "", NAN};
     if (runs == 0)
         return cell;
     if (is_unmeasured(r, kind, caveats)) {
         cell.state = CELL_EMPTY;
-        cell.text = "not measured";
+        cell.text = "lost writes not measured";
         return cell;
     }
     cell.state = CELL_PLAIN;
     cell.low = cell.high = cell.value = (double) t.hits / runs;
     if (t.hits == 0)
         return cell;
-    cell.text = t.hits == runs ? "all runs" : chart_words(r->chart, "%u of %u", t.hits, runs);
-    cell.detail = size_words(r->chart, &kinds[kind], t.size / t.hits);
+    const char *noun = kind == FAILURE_MISSED_GOAL ? "a failed test" : noun_of(r->chart, kind);
+    cell.text
+        = chart_words(r->chart, "%s in %u of %s%s", noun, t.hits, phrase_counted(runs, "run").text,
+                      size_words(size_nouns[kind], t.size / t.hits, t.hits).text);
     return cell;
 }
 
@@ -161,8 +159,7 @@ static void add_panel(const struct board_reading *r, const struct run_failures *
     struct board_cell *cells = arena_array(arena, count, sizeof *cells);
     for (unsigned i = 0; i < count; i++)
         cells[i] = cell_of(r, kind, tallies[i], &r->caveats[i]);
-    b->panels[b->panel_count++] = (struct board_panel){
-        title_of(kind), board_words(r->chart, kinds[kind].gloss), .cells = cells};
+    b->panels[b->panel_count++] = (struct board_panel){title_of(kind), "", .cells = cells};
 }
 
 static bool occurs(const struct run_failures *all, unsigned count, unsigned kind)
@@ -305,6 +302,22 @@ static void add_series(const struct board_reading *r, unsigned series,
         b->strip.row_count--;
 }
 
+/* Bare curves have marks for split brain and objectives. The footer has the other grave kinds. */
+static void tell_instead(const struct board_reading *r, unsigned kind,
+                         const struct strip_cell *cells)
+{
+    unsigned points = 0, hits = 0;
+    if (kind == FAILURE_SPLIT_BRAIN || looks[kind].is_minor)
+        return;
+    for (unsigned at = 0; at < board_cell_count(r->board); at++) {
+        points += r->caveats[at].runs > 0;
+        hits += cells[at].text != NULL;
+    }
+    chart_caution(r->chart,
+                  chart_words(r->chart, "%u of %s had %s", hits,
+                              phrase_counted(points, "point").text, noun_of(r->chart, kind)));
+}
+
 static void add_strip(const struct board_reading *r, const struct run_failures *all)
 {
     struct board *b = r->board;
@@ -325,9 +338,12 @@ static void add_strip(const struct board_reading *r, const struct run_failures *
         }
         if (!has_runs || (kind != FAILURE_MISSED_GOAL && tell_in_footer(r, all, kind)))
             continue;
-        const char *name = kind == ENDED_EARLY ? "an early end" : mark_words[kind].noun;
-        *problem = (struct strip_problem){board_words(r->chart, name), looks[kind].fill,
-                                          looks[kind].ink};
+        if (b->is_bare) {
+            tell_instead(r, kind, cells);
+            continue;
+        }
+        *problem
+            = (struct strip_problem){noun_of(r->chart, kind), looks[kind].fill, looks[kind].ink};
         found[strip->problem_count++] = cells;
     }
     for (unsigned i = 0; i < b->series_count && (strip->problem_count > 0 || b->has_answer); i++)

@@ -12,7 +12,8 @@ struct drawn {
     bool student, conservative;         /* intervals */
     bool wide_interval;                 /* of a metric */
     bool cut_interval, missing_interval;
-    bool zeros, sizes, ring;
+    bool runs, events; /* as dots */
+    bool zeros, hollow, cross;
     bool split_brain, lost_writes, brackets; /* of flattered cells */
 };
 
@@ -29,25 +30,21 @@ static void look_at_metric(const struct board *b, const struct board_panel *p, s
         highest = fmax(highest, cell->value);
         highest_end = fmax(highest_end, cell->high);
         widest = fmax(widest, cell->high - cell->low);
-        d->zeros |= cell->state == CELL_PLAIN && *cell->detail != '\0';
-        d->ring |= cell->fails;
+        d->zeros |= cell->dot_count > 1 && cell->dots[0] == 0 && *cell->detail != '\0';
+        d->hollow |= cell->is_hollow;
+        d->cross |= cell->fails;
         d->split_brain |= strcmp(cell->detail, BUT_SPLIT_BRAIN) == 0;
         d->lost_writes |= strcmp(cell->detail, BUT_LOST_WRITES) == 0;
         d->brackets |= cell->state == CELL_FLATTERED && is_end(b, p, cell);
     }
     d->wide_interval |= widest > (p->metric->unit == UNIT_RATIO ? 0 : VISIBLE_BAND * highest);
     d->means |= p->shows_means && (widest > 0 || !b->has_curves);
+    *(p->pools_events ? &d->events : &d->runs) = true;
     d->percentiles |= !p->shows_means;
     d->student |= widest > 0 && p->uses_student;
     d->conservative |= widest > 0 && !p->uses_student;
     d->missing_interval |= p->lacks_interval;
     d->cut_interval |= highest_end > SCALE_BAR_SPAN * highest;
-}
-
-static void look_at_failure(const struct board *b, const struct board_panel *p, struct drawn *d)
-{
-    for (const struct board_cell *cell = p->cells; cell < p->cells + board_cell_count(b); cell++)
-        d->sizes |= cell->value < 1 && *cell->detail != '\0';
 }
 
 static void explain_intervals(const struct board *b, const struct drawn *d, struct chart *chart)
@@ -69,8 +66,11 @@ void key_write(const struct board *b, struct chart *chart)
 {
     struct drawn d = {0};
     for (const struct board_panel *p = b->panels; p < b->panels + b->panel_count; p++)
-        (p->metric != NULL ? look_at_metric : look_at_failure)(b, p, &d);
-    if (!b->has_curves && (d.means || d.percentiles))
+        if (p->metric != NULL)
+            look_at_metric(b, p, &d);
+    if (!b->has_curves && d.events)
+        chart_note(chart, "Dots: %ssingle events.", d.runs ? "runs or " : "");
+    else if (!b->has_curves)
         chart_note(chart, "Dots: runs.");
     if (d.percentiles)
         chart_note(chart, "Percentiles and maxima: of all runs together.");
@@ -81,14 +81,13 @@ void key_write(const struct board *b, struct chart *chart)
                    d.zeros ? " of all runs, also those with 0 s" : "");
     if (b->shows_intervals)
         explain_intervals(b, &d, chart);
-    if (d.sizes)
-        chart_note(chart, "Failure sizes: means of affected runs.");
-    if (d.ring && b->has_curves)
-        chart_caution(chart, "Red ring: the objective fails");
-    const char *marks = d.brackets ? "Hollow or in brackets" : "Hollow";
-    if (d.split_brain && b->has_curves)
-        chart_caution(chart,
-                      chart_words(chart, "%s: with split brain, which hides outages", marks));
-    if (d.lost_writes && b->has_curves)
+    if (d.cross && b->has_curves)
+        chart_caution(chart, "×: the objective fails");
+    if (d.hollow)
+        chart_caution(chart, "Hollow: split brain in at least one run");
+    const char *marks = d.brackets ? "Dashed or in brackets" : "Dashed";
+    if (d.split_brain && b->joins_points)
+        chart_caution(chart, chart_words(chart, "%s: split brain hides outages", marks));
+    if (d.lost_writes)
         chart_caution(chart, chart_words(chart, "%s: lost writes count as successful", marks));
 }

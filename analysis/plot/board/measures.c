@@ -18,7 +18,7 @@ static const struct {
     {"downtime.total", "Downtime", "time without a usable leader, per run"},
     {"write_outage.total", "Write outage",
      "time in which writes fail, even with a leader, per run"},
-    {"failover_time.mean", "Failover time", "from one leader to the next, mean of a run"},
+    {"failover_time.mean", "Failover time", "from one leader to the next"},
     {"availability", "Availability", "share of the time with a usable leader, with start-up"},
     {"leader_changes", "Leader changes", "per run; 0: no failover"},
     {"messages_per_reelection", "Messages per re-election", "without heartbeats"},
@@ -103,23 +103,27 @@ static struct phrase value_words(const struct table *t, const struct table_row *
     return phrase_format("%s%s", shown.at_least ? "≥ " : "", phrase_rough(row->estimate).text);
 }
 
-/* Evenly by rank, with both extremes. */
-static void take_dots(const struct board_reading *r, const struct table_row *row,
-                      struct board_cell *cell)
+/* Evenly by rank, with both extremes. One that the
+ * end of its run cut off below all finished ones says nothing, and must not set the axis. */
+void measure_take_dots(const struct board_reading *r, const struct run_value *values, size_t all,
+                       struct board_cell *cell)
 {
-    struct arena *arena = &r->chart->arena;
     const size_t most = (size_t) fmin(fmax(ALL_DOTS / board_cell_count(r->board), 20), DOTS_MAX);
-    double *dots = arena_array(arena, row->count, sizeof *dots);
-    for (size_t i = 0; i < row->count; i++)
-        dots[i] = row->values[i].value;
-    qsort(dots, row->count, sizeof *dots, seconds_ascending);
-    size_t count = row->count < most ? row->count : most;
-    if (dots[0] == dots[row->count - 1])
+    double *dots = arena_array(&r->chart->arena, all, sizeof *dots), least = INFINITY;
+    size_t kept = 0;
+    for (size_t i = 0; i < all; i++)
+        least = values[i].open ? least : fmin(least, values[i].value);
+    for (size_t i = 0; i < all; i++)
+        if (values[i].value >= least || isinf(least))
+            dots[kept++] = values[i].value;
+    qsort(dots, kept, sizeof *dots, seconds_ascending);
+    size_t count = kept < most ? kept : most;
+    if (dots[0] == dots[kept - 1])
         count = 1;
-    else if (count < row->count)
-        chart_note(r->chart, "A row shows %zu runs, evenly by rank, with both extremes.", most);
+    else if (count < kept)
+        chart_note(r->chart, "A row shows %zu dots, evenly by rank, with both extremes.", most);
     for (size_t i = 1; i < count; i++)
-        dots[i] = dots[(uint64_t) i * (row->count - 1) / (count - 1)];
+        dots[i] = dots[(uint64_t) i * (kept - 1) / (count - 1)];
     cell->dots = dots;
     cell->dot_count = (unsigned) count;
 }
@@ -166,6 +170,7 @@ static struct board_cell cell_of(const struct board_reading *r, const struct poi
     }
     cell.state = CELL_PLAIN;
     cell.value = row->estimate;
+    cell.is_hollow = p->caveats[at].split_brain;
     cell.fails = limit.result == OBJECTIVE_FAIL;
     const char *doubt = p->caveats[at].untested > p->caveats[at].never_led ? "†" : "";
     const char *verdict = cell.fails ? " FAIL" : is_undecided ? " ?" : "";
@@ -174,7 +179,9 @@ static struct board_cell cell_of(const struct board_reading *r, const struct poi
         verdict = " PASS";
     cell.text = chart_words(chart, "%s%s%s", value_words(&p->table, row).text, doubt, verdict);
     cell.sign = chart_words(chart, "%s%s%s", is_bound(&p->table, row) ? "≥" : "", doubt,
-                            is_undecided ? "?" : "");
+                            cell.fails     ? "×"
+                            : is_undecided ? "?"
+                                           : "");
     if (is_undecided)
         chart_caution(chart, limit.result == OBJECTIVE_TOO_FEW_RUNS
                                  ? "?: too few runs to judge the objective"
@@ -182,8 +189,10 @@ static struct board_cell cell_of(const struct board_reading *r, const struct poi
     if (*doubt != '\0')
         chart_caution(chart, "†: not fully tested");
     take_interval(&p->table, row, &cell);
+    const bool has_samples = p->table.of_elections && row->sample_count > 0;
     if (!r->board->has_curves)
-        take_dots(r, row, &cell);
+        measure_take_dots(r, has_samples ? row->samples : row->values,
+                          has_samples ? row->sample_count : row->count, &cell);
     const bool some_had_none = row->above_zero > 0 && row->above_zero < row->count;
     if (some_had_none && metric_has_statistic(p->table.metric, STATISTIC_TOTAL))
         cell.detail = chart_words(chart, "0 s in %zu of %zu", row->count - (size_t) row->above_zero,
@@ -222,7 +231,8 @@ static void mark_flattered(const struct board_reading *r, const struct board_pan
     if (cell_has_value(cell)
         && (has_two_leaders || gains_from_lost_writes(&r->caveats[at], p->metric))) {
         cell->state = CELL_FLATTERED;
-        cell->detail = has_two_leaders ? BUT_SPLIT_BRAIN : BUT_LOST_WRITES;
+        if (r->board->has_curves) /* a row has the text of the failure itself */
+            cell->detail = has_two_leaders ? BUT_SPLIT_BRAIN : BUT_LOST_WRITES;
     }
 }
 
@@ -315,6 +325,7 @@ struct board_panel *measure_add(const struct board_reading *r, const struct poin
     struct board *b = r->board;
     struct board_panel panel = {.metric = p->table.metric,
                                 .shows_means = p->table.kind == ESTIMATE_MEAN,
+                                .pools_events = p->table.of_elections,
                                 .uses_student = p->table.interval == INTERVAL_STANDARD};
     sim_assert(b->panel_count < BOARD_PANELS_MAX);
     panel.cells = arena_array(&r->chart->arena, p->table.count, sizeof *panel.cells);

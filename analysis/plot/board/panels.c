@@ -1,6 +1,6 @@
 /* Chooses the panels of a board: the time without service, each failure that occurred, the metrics
  * of the objectives or, without any, what else tells the variants apart. The user's metrics replace
- * all but the failures. */
+ * all of them. */
 #include <math.h>
 #include <string.h>
 
@@ -9,6 +9,7 @@
 
 #define FILLED_PANELS 3u /* further ones are only for failures and objectives */
 #define DIFFERENCE 1.5   /* a smaller ratio is not worth a panel */
+#define PROPORTION 1.1   /* quotients of two panels that differ by less are the same */
 #define COUNT_MIN 2.0    /* smaller counts differ by that ratio too easily */
 
 struct span {
@@ -67,6 +68,31 @@ static bool has_outages(const struct board_reading *r, const struct points *p)
     return false;
 }
 
+/* Whether the values are those of the first panel, times one factor. */
+static bool repeats_first(const struct board *b, const struct points *p)
+{
+    double least = INFINITY, most = 0;
+    unsigned count = 0;
+    if (b->panel_count == 0 || b->panels->metric == NULL)
+        return false;
+    for (size_t i = 0; i < p->table.count; i++) {
+        const double first = b->panels->cells[i].value, own = p->table.rows[i].estimate;
+        if (!points_have_value(p, i) || (first == 0 && own == 0))
+            continue;
+        if (!(first > 0))
+            return false;
+        least = fmin(least, own / first);
+        most = fmax(most, own / first);
+        count++;
+    }
+    return count > 1 && most < PROPORTION * least;
+}
+
+static bool adds_cost(const struct board_reading *r, const struct points *p)
+{
+    return differs(r, p) && !repeats_first(r->board, p);
+}
+
 /* With one outage in a run, its length is the first panel again. */
 static bool outages_repeat(const struct board_reading *r, const struct points *p)
 {
@@ -77,7 +103,7 @@ static bool outages_repeat(const struct board_reading *r, const struct points *p
         repeat = total->cells[i].state == CELL_ABSENT
                  || (points_have_value(p, i)
                      && total->cells[i].value >= DIFFERENCE * p->table.rows[i].estimate);
-    return repeat;
+    return repeat && !repeats_first(r->board, p);
 }
 
 /* The time of a round, if the last panel has the rounds and the time is the same in all; or 0. */
@@ -213,7 +239,7 @@ static bool add_further(const struct board_reading *r, bool has_failures)
     const unsigned before = count_parts(b);
     for (size_t i = 0; good && i < cost_count; i++)
         if (count_parts(b) == before && before < FILLED_PANELS)
-            good = add_if(r, metric_of(costs[i]), differs);
+            good = add_if(r, metric_of(costs[i]), adds_cost);
     return good;
 }
 
@@ -239,7 +265,8 @@ static bool add_panels(const struct board_reading *r, bool *is_safe)
     if (r->plan->metric_count > 0)
         return true;
     const bool is_grid = b->has_curves && b->facet_count > 1;
-    const bool is_complete = is_grid || b->has_answer || has_objectives(r->plan)
+    const bool is_large = is_grid || faults_have_blocks(r);
+    const bool is_complete = is_large || b->has_answer || has_objectives(r->plan)
                              || r->plan->runs->contenders->study.kind != STUDY_OF_OUTAGES;
     if (!add_wanted(r) || (!is_complete && !add_further(r, has_failures)))
         return false;

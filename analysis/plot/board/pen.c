@@ -3,9 +3,6 @@
 #include <math.h>
 #include <string.h>
 
-#define PIE_RADIUS 0.52
-#define PIE_SHARE_MIN 0.04 /* a thinner slice would not show */
-
 static struct type type_of(const char *colour, unsigned flags)
 {
     return (struct type){.colour = colour, .is_bold = (flags & TYPE_BOLD) != 0};
@@ -99,23 +96,6 @@ void pen_box(const struct sheet *s, struct area box, const char *colour)
                 "fillcolor rgb '%s'\n",
                 sheet_place(s, box.left, box.top).text, sheet_place(s, box.right, box.bottom).text,
                 colour);
-}
-
-static void write_slice(const struct sheet *s, double x, double y, double share, const char *colour)
-{
-    const struct phrase arc = phrase_format(" arc [%.1f:450]", 450 - 360 * share);
-    fprintf(s->out,
-            "set object circle at %s size screen %.5f%s front noclip fillstyle solid noborder "
-            "fillcolor rgb '%s'\n",
-            sheet_place(s, x, y).text, PIE_RADIUS / s->width, share < 1 ? arc.text : "", colour);
-}
-
-void pen_pie(const struct sheet *s, double x, double y, double share, const char *colour)
-{
-    if (!draws_shapes(s))
-        return;
-    write_slice(s, x, y, 1, colour_mix(colour, 0.75).text);
-    write_slice(s, x, y, fmax(share, PIE_SHARE_MIN), colour);
 }
 
 void pen_point(const struct sheet *s, double x, double y, const char *style)

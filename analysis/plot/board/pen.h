@@ -33,7 +33,6 @@ double pen_space(const struct sheet *s, double height);
 void pen_line(const struct sheet *s, struct area ends, const char *style);
 void pen_rule(const struct sheet *s, struct area ends, const char *colour);
 void pen_box(const struct sheet *s, struct area box, const char *colour);
-void pen_pie(const struct sheet *s, double x, double y, double share, const char *colour);
 void pen_point(const struct sheet *s, double x, double y, const char *style);
 /* The symbol of a series; 1 is the usual size. */
 void pen_marker(const struct sheet *s, double x, double y, unsigned series, double size,

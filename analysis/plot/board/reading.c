@@ -388,6 +388,7 @@ bool board_read(struct database *database, struct board_plan *plan,
     struct board_reading r = {database, plan, request, chart, failure, .board = b};
     b->has_curves = plan->x.count > 0;
     b->has_answer = plan->answer != NULL;
+    b->is_bare = request->metric_count > 0;
     if (b->has_curves && plan->x_log == LOG_YES && plan->x.kind >= VALUES_RANGES)
         return failure_set_user(failure,
                                 "the values of %s are no numbers, so their axis cannot be "
@@ -410,13 +411,14 @@ bool board_read(struct database *database, struct board_plan *plan,
         note_runs(&r);
     name_series(&r);
     name_facets(&r);
-    if (!panels_choose(&r))
+    if (!faults_read(&r) || !panels_choose(&r))
         return false;
     if (plan->metric_count == 0 && is_empty(b))
         return chart_empty(chart, "no run has a headline metric");
     if (b->has_answer)
         show_answer(&r);
     b->shows_untested = shows_untested(&r);
+    faults_split(&r);
     for (struct board_panel *p = b->panels; p < b->panels + b->panel_count; p++)
         if (p->metric != NULL)
             choose_scale(&r, p);

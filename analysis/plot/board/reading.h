@@ -22,6 +22,7 @@ struct board_reading {
     const struct scores **scores;  /* of each of these runs */
     const struct caveats *caveats; /* of each cell */
     const struct verdict *verdict; /* NULL for rows */
+    const struct causes *causes;   /* of the outages; see faults.c */
 };
 
 /* panels.c: chooses the panels, and notes what needs none. False with r->failure. */
@@ -35,10 +36,21 @@ struct board_panel *measure_add(const struct board_reading *r, const struct poin
 /* A text of ours in the system's words, which lives in the chart. */
 const char *board_words(struct chart *chart, const char *text);
 
-/* failures.c: gives curves their strip, and rows a panel for each kind of failure that occurred.
+/* failures.c: gives curves their strip, and rows the texts of each failure that occurred.
  * The first panel must be there, if the board gets one for a metric. Returns whether split brain
  * was possible, but did not occur. */
 bool failures_add(const struct board_reading *r);
+
+/* faults.c: sets r->causes. False with r->failure. */
+bool faults_read(struct board_reading *r);
+/* Whether each of several faults will get a block. The first panel must be there. */
+bool faults_have_blocks(const struct board_reading *r);
+/* Says in how many runs a fault hit the leader, if rows begin with the downtime, and adds these
+ * blocks. That moves the cells, so all panels must be there. */
+void faults_split(struct board_reading *r);
+/* measures.c: gives the cell its dots. */
+void measure_take_dots(const struct board_reading *r, const struct run_value *values, size_t all,
+                       struct board_cell *cell);
 
 /* key.c: explains the marks of the finished panels in the footer. */
 void key_write(const struct board *b, struct chart *chart);

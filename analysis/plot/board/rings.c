@@ -55,6 +55,8 @@ static void write_ring(const struct facet *f, unsigned series, unsigned x, bool 
         pen_point(s, at.x, at.y,
                   "pointtype 6 pointsize 2.3 * dot linewidth 1.6 linecolor '" COLOUR_INK "'");
     pen_marker(s, at.x, at.y, series, 0.85, colour); /* again, because later curves can cover it */
+    if (cell->is_hollow && !s->cells)
+        pen_marker(s, at.x, at.y, series, 0.47, "#FFFFFF");
     if (is_alone && !s->cells)
         write_value(f, at.x, at.y, cell->text, colour);
 }

@@ -1,5 +1,5 @@
 /* Lays a board out as rows: the names at the left, and as many panels beside them as fit. Further
- * panels repeat the rows below. */
+ * panels repeat the rows below. The failures of a row follow its first marks. */
 #include <math.h>
 #include <string.h>
 
@@ -7,7 +7,6 @@
 
 #define PANEL_GAP 1.5
 #define WORD_GAP 0.6
-#define PIE_ROOM 1.5
 #define AXIS_MIN 9.0
 #define STEPS_MAX 5u
 #define AXIS_SPARE 8.0  /* the first axis is so much longer if the board chooses its width */
@@ -23,11 +22,19 @@ struct column { /* of a panel */
     double left, width;
 };
 
+struct row_axis {
+    const struct board_panel *panel;
+    struct area area;
+    struct ruler ruler;
+};
+
 struct table_part { /* the panels that stand side by side */
     const struct board *board;
     const struct sheet *sheet;
     struct column columns[BOARD_PANELS_MAX];
     unsigned count;
+    struct row_axis first; /* without its height */
+    bool has_failures;     /* only the first part has their texts */
     double names;   /* their width */
     double pitch;   /* of the rows */
     unsigned rows;  /* of the whole board */
@@ -69,46 +76,19 @@ static double mark_room(const struct sheet *s)
     return s->cells ? pen_width(s, " ", TYPE_LEFT) : 0;
 }
 
-/* The words of a flattered cell follow its marks. So far can they reach beyond the axis. */
-static double overhang_of(const struct board *b, const struct sheet *s, const struct board_panel *p,
-                          const struct board_cell *cell)
-{
-    const struct extent extent = ruler_extent(b, p, 0, b->facet_count);
-    double place = 0;
-    for (unsigned steps = 2; steps <= STEPS_MAX; steps++) {
-        const struct ruler ruler = ruler_make(p, &extent, steps);
-        place = fmax(place, ruler_place(&ruler, ruler_clip(&ruler, last_mark(b, cell))));
-    }
-    return mark_room(s) + pen_width(s, cell->detail, TYPE_BOLD) - (1 - place) * AXIS_MIN;
-}
-
 /* With its least width. */
 static struct column column_of(const struct board *b, const struct sheet *s,
                                const struct board_panel *p)
 {
     struct column c = {.panel = p};
-    double absence = 0; /* the width of the words in place of a value */
     for (const struct board_cell *cell = p->cells; cell < p->cells + board_cell_count(b); cell++) {
-        if (cell->state == CELL_EMPTY)
-            absence = fmax(absence, pen_width(s, cell->text, TYPE_LEFT));
         if (!cell_has_value(cell))
             continue;
-        const bool is_bold = cell->fails || (p->metric == NULL && cell->value > 0);
-        c.before = fmax(c.before, pen_width(s, cell->text, is_bold ? TYPE_BOLD : 0) + WORD_GAP);
-        c.after
-            = fmax(c.after, cell->state == CELL_FLATTERED ? overhang_of(b, s, p, cell)
-                                                          : pen_width(s, cell->detail, TYPE_LEFT));
+        c.before = fmax(c.before, pen_width(s, cell->text, cell->fails ? TYPE_BOLD : 0) + WORD_GAP);
+        c.after = fmax(c.after, pen_width(s, cell->detail, TYPE_LEFT));
     }
-    if (p->metric != NULL) {
-        c.after = fmax(c.after + WORD_GAP, 1.6); /* the last number of the axis overhangs */
-        c.width = c.before + AXIS_MIN + c.after;
-    } else {
-        if (s->cells) /* rounding to its columns can swallow the gap */
-            c.before += pen_width(s, " ", TYPE_LEFT);
-        c.width
-            = fmax(PIE_ROOM + fmax(c.before + c.after, absence), pen_width(s, p->title, TYPE_BOLD));
-        c.width = fmax(c.width, pen_width(s, p->gloss, TYPE_LEFT) / 3 + 2);
-    }
+    c.after = fmax(c.after + WORD_GAP, 1.6); /* the last number of the axis overhangs */
+    c.width = c.before + AXIS_MIN + c.after;
     return c;
 }
 
@@ -116,7 +96,8 @@ double rows_least_width(const struct board *b, const struct sheet *s)
 {
     double widest = 0;
     for (unsigned i = 0; i < b->panel_count; i++)
-        widest = fmax(widest, column_of(b, s, &b->panels[i]).width);
+        if (b->panels[i].metric != NULL)
+            widest = fmax(widest, column_of(b, s, &b->panels[i]).width);
     return 2 * SHEET_EDGE + names_width(b, s) + 1 + widest;
 }
 
@@ -125,41 +106,70 @@ double rows_usual_width(const struct board *b)
     const struct sheet s = {.width = NAME_WIDTH / NAME_SHARE};
     double width = 2 * SHEET_EDGE + names_width(b, &s) + 1 - PANEL_GAP + AXIS_SPARE;
     for (unsigned i = 0; i < b->panel_count; i++)
-        width += column_of(b, &s, &b->panels[i]).width + PANEL_GAP;
+        if (b->panels[i].metric != NULL)
+            width += column_of(b, &s, &b->panels[i]).width + PANEL_GAP;
     return width;
 }
 
-/* Takes the panels from `first` on that fit. The first axis gets most of the spare room. */
-static void fill_part(struct table_part *t, unsigned first)
+static double x_of(const struct row_axis *a, double value)
+{
+    return a->area.left + ruler_place(&a->ruler, value) * (a->area.right - a->area.left);
+}
+
+static bool have_room(const struct sheet *s, const struct row_axis *a)
+{
+    const double gap = s->cells ? 2 * LETTERS_CELL : 0.8; /* rounding to cells can take one */
+    for (const struct tick *t = a->ruler.ticks + 1; t < a->ruler.ticks + a->ruler.count; t++) {
+        const double texts = pen_width(s, t->label.text, 0) + pen_width(s, t[-1].label.text, 0);
+        if (x_of(a, t->at) - x_of(a, t[-1].at) < texts / 2 + gap)
+            return false;
+    }
+    return true;
+}
+
+/* With as many ticks as have room. */
+static struct row_axis axis_of(const struct table_part *t, const struct column *c)
+{
+    const struct extent extent = ruler_extent(t->board, c->panel, 0, t->board->facet_count);
+    struct row_axis a
+        = {c->panel, .area = {.left = c->left + c->before, .right = c->left + c->width - c->after}};
+    unsigned steps = STEPS_MAX;
+    do
+        a.ruler = ruler_make(c->panel, &extent, steps--);
+    while (steps >= 2 && !have_room(t->sheet, &a));
+    return a;
+}
+
+/* Takes the metrics from panel `next` on that fit, and returns the first panel that remains. The
+ * first axis gets most of the spare room. */
+static unsigned fill_part(struct table_part *t, unsigned next)
 {
     const double left = SHEET_EDGE + t->names + 1;
-    double spare = t->sheet->width - SHEET_EDGE - left + PANEL_GAP, claims = 0;
-    for (t->count = 0; first + t->count < t->board->panel_count; t->count++) {
-        const struct column c = column_of(t->board, t->sheet, &t->board->panels[first + t->count]);
+    double spare = t->sheet->width - SHEET_EDGE - left + PANEL_GAP;
+    t->has_failures = next == 0;
+    for (t->count = 0; next < t->board->panel_count; next++) {
+        if (t->board->panels[next].metric == NULL)
+            continue;
+        const struct column c = column_of(t->board, t->sheet, &t->board->panels[next]);
         if (t->count > 0 && c.width + PANEL_GAP > spare)
             break;
-        t->columns[t->count] = c;
+        t->columns[t->count++] = c;
         spare -= c.width + PANEL_GAP;
     }
-    double claim[BOARD_PANELS_MAX] = {0};
-    for (unsigned i = 0; i < t->count; i++) {
-        claim[i] = t->columns[i].panel->metric == NULL ? 0.5 : i == 0 ? 3 : 2;
-        claims += claim[i];
-    }
     for (struct column *c = t->columns; c < t->columns + t->count; c++) {
-        c->width += spare * claim[c - t->columns] / claims;
+        c->width += spare * (c == t->columns ? 3 : 2) / (2 * t->count + 1);
         c->left = c == t->columns ? left : c[-1].left + c[-1].width + PANEL_GAP;
     }
+    t->first = axis_of(t, t->columns);
+    return next;
 }
 
 /* ---- Heights --------------------------------------------------------------------------------- */
 
-/* Failures that stand alone leave out the rows in which they are known not to have occurred. */
 static bool has_row(const struct table_part *t, unsigned facet, unsigned series)
 {
     for (const struct column *c = t->columns; c < t->columns + t->count; c++)
-        if (board_shows(t->board, c->panel, facet, series)
-            || board_cell(t->board, c->panel, facet, series, 0)->state == CELL_EMPTY)
+        if (board_shows(t->board, c->panel, facet, series))
             return true;
     return false;
 }
@@ -174,8 +184,57 @@ static double heading_height(const struct table_part *t, unsigned facet)
 struct row { /* all zero: before the first one */
     unsigned facet, series, number;
     bool begins_block;
-    double top, bottom; /* from the top of the first block */
+    double top, bottom;              /* of its marks, from the top of the first block */
+    double end;                      /* of the texts below them */
+    const struct board_cell *beside; /* the failure whose text follows the marks; or NULL */
 };
+
+/* The text that a panel adds to the row; or NULL. */
+static const struct board_cell *failure_of(const struct table_part *t, const struct row *row,
+                                           unsigned panel)
+{
+    const struct board_panel *p = &t->board->panels[panel];
+    const struct board_cell *cell = board_cell(t->board, p, row->facet, row->series, 0);
+    return t->has_failures && p->metric == NULL && *cell->text != '\0' ? cell : NULL;
+}
+
+/* Of the first panel; infinite if the row has words instead. */
+static double end_of_marks(const struct table_part *t, const struct row *row)
+{
+    const struct row_axis *a = &t->first;
+    const struct board_cell *cell = board_cell(t->board, a->panel, row->facet, row->series, 0);
+    if (!cell_has_value(cell))
+        return INFINITY;
+    const double last = fmax(last_mark(t->board, cell), cell->limit);
+    return x_of(a, ruler_clip(&a->ruler, last)) + mark_room(t->sheet);
+}
+
+static double failure_room(const struct table_part *t)
+{
+    return t->sheet->width - SHEET_EDGE - t->columns->left;
+}
+
+static void place_failures(const struct table_part *t, struct row *row)
+{
+    const struct column *c = t->columns;
+    const bool has_detail
+        = *board_cell(t->board, c->panel, row->facet, row->series, 0)->detail != '\0';
+    const double right = has_detail ? t->first.area.right : c->left + c->width;
+    row->end = row->bottom;
+    for (unsigned i = 0; i < t->board->panel_count; i++) {
+        const struct board_cell *cell = failure_of(t, row, i);
+        if (cell == NULL)
+            continue;
+        const double width = WORD_GAP + pen_width(t->sheet, cell->text, TYPE_LEFT);
+        const bool is_first = row->beside == NULL && row->end == row->bottom;
+        if (is_first && end_of_marks(t, row) + width <= right)
+            row->beside = cell;
+        else
+            row->end += pen_paragraph_height(t->sheet, failure_room(t), cell->text, TYPE_LEFT);
+    }
+    if (row->end > row->bottom)
+        row->end += pen_space(t->sheet, 0.3);
+}
 
 /* Moves on to the next row. False: there is none. */
 static bool next_row(const struct table_part *t, struct row *row)
@@ -187,13 +246,15 @@ static bool next_row(const struct table_part *t, struct row *row)
         if (!has_row(t, facet, series))
             continue;
         const bool begins_block = row->number == 0 || facet != row->facet;
-        double top = row->bottom;
+        double top = row->end;
         if (begins_block)
             top += heading_height(t, facet) + (row->number > 0 ? pen_space(t->sheet, 0.4) : 0);
         const double name
             = pen_paragraph_height(t->sheet, t->names, b->series[series].name, name_type(b));
         const double height = fmax(t->pitch, name + pen_space(t->sheet, 0.2));
-        *row = (struct row){facet, series, row->number + 1, begins_block, top, top + height};
+        *row = (struct row){facet,        series, row->number + 1,
+                            begins_block, top,    .bottom = top + height};
+        place_failures(t, row);
         return true;
     }
     return false;
@@ -227,43 +288,23 @@ static void write_names(const struct table_part *t, double top)
     }
 }
 
-static void write_failure(const struct table_part *t, const struct column *c, double top)
+static void write_failures(const struct table_part *t, double top)
 {
-    const struct sheet *s = t->sheet;
     for (struct row row = {0}; next_row(t, &row);) {
-        const struct board_cell *cell = board_cell(t->board, c->panel, row.facet, row.series, 0);
-        const double y = top + middle_of(t, &row), x = c->left + PIE_ROOM;
-        if (cell->value > 0) {
-            pen_pie(s, c->left + 0.55, y, cell->value,
-                    board_colour(t->board, row.facet, row.series));
-            pen_text(s, x, y, cell->text, COLOUR_ALARM, TYPE_BOLD);
-            pen_text(s, x + c->before, y, cell->detail, COLOUR_INK, TYPE_LEFT);
-        } else {
-            pen_text(s, x, y, cell->text, COLOUR_FAINT, TYPE_LEFT);
+        double y = top + row.bottom - pen_space(t->sheet, 0.15);
+        for (unsigned i = 0; i < t->board->panel_count; i++) {
+            const struct board_cell *cell = failure_of(t, &row, i);
+            if (cell == NULL)
+                continue;
+            const char *colour = cell->value > 0 ? COLOUR_ALARM : COLOUR_QUIET;
+            if (cell == row.beside)
+                pen_text(t->sheet, end_of_marks(t, &row) + WORD_GAP, top + middle_of(t, &row),
+                         cell->text, colour, TYPE_LEFT);
+            else
+                y += pen_paragraph(t->sheet, t->columns->left, y, failure_room(t), cell->text,
+                                   colour, TYPE_LEFT);
         }
     }
-}
-
-struct row_axis {
-    const struct board_panel *panel;
-    struct area area;
-    struct ruler ruler;
-};
-
-static double x_of(const struct row_axis *a, double value)
-{
-    return a->area.left + ruler_place(&a->ruler, value) * (a->area.right - a->area.left);
-}
-
-static bool have_room(const struct sheet *s, const struct row_axis *a)
-{
-    const double gap = s->cells ? 2 * LETTERS_CELL : 0.8; /* rounding to cells can take one */
-    for (const struct tick *t = a->ruler.ticks + 1; t < a->ruler.ticks + a->ruler.count; t++) {
-        const double texts = pen_width(s, t->label.text, 0) + pen_width(s, t[-1].label.text, 0);
-        if (x_of(a, t->at) - x_of(a, t[-1].at) < texts / 2 + gap)
-            return false;
-    }
-    return true;
 }
 
 static double half_height(const struct table_part *t)
@@ -284,13 +325,6 @@ static void write_whisker(const struct sheet *s, double left, double right, doub
             sheet_place(s, left, y).text, sheet_place(s, right, y).text, 0.25 / s->width);
 }
 
-static const char *colour_of(const struct table_part *t, const struct row *row,
-                             const struct board_cell *cell)
-{
-    return cell->state == CELL_PLAIN ? board_colour(t->board, row->facet, row->series)
-                                     : COLOUR_FAINT;
-}
-
 /* The texts of a row, and the marks that are no data. */
 static void write_row(const struct table_part *t, const struct row_axis *a, const struct row *row)
 {
@@ -301,13 +335,9 @@ static void write_row(const struct table_part *t, const struct row_axis *a, cons
     const char *colour = cell->state == CELL_PLAIN ? COLOUR_INK : COLOUR_FAINT;
     pen_text(s, left - WORD_GAP, y, cell->text, cell->fails ? COLOUR_ALARM : colour,
              TYPE_RIGHT | (cell->fails ? TYPE_BOLD : 0));
-    double end = a->area.right; /* of the grid; the detail follows it */
-    if (cell->state == CELL_FLATTERED) {
-        end = x_of(a, ruler_clip(&a->ruler, last_mark(t->board, cell)));
-        pen_text(s, end + mark_room(s) + WORD_GAP, y, cell->detail, COLOUR_ALARM, TYPE_BOLD);
-    } else {
-        pen_text(s, end + WORD_GAP, y, cell->detail, COLOUR_QUIET, TYPE_LEFT);
-    }
+    pen_text(s, a->area.right + WORD_GAP, y, cell->detail, COLOUR_QUIET, TYPE_LEFT);
+    const bool has_text = row->beside != NULL && a->panel == t->first.panel;
+    const double end = has_text ? end_of_marks(t, row) : a->area.right; /* of the grid */
     for (unsigned i = 0; i < a->ruler.count; i++) {
         const double x = x_of(a, a->ruler.ticks[i].at);
         if (x < end + WORD_GAP / 2)
@@ -316,11 +346,11 @@ static void write_row(const struct table_part *t, const struct row_axis *a, cons
     if (a->ruler.from == 0 && cell->value > 0)
         pen_box(
             s, (struct area){left, y - half, x_of(a, ruler_clip(&a->ruler, cell->value)), y + half},
-            colour_mix(colour_of(t, row, cell), PEN_PALE).text);
+            colour_mix(board_colour(t->board, row->facet, row->series), PEN_PALE).text);
     if (has_whisker(t, cell) && !s->cells)
         write_whisker(s, x_of(a, ruler_clip(&a->ruler, cell->low)),
                       x_of(a, ruler_clip(&a->ruler, cell->high)), y);
-    if (ruler_holds(&a->ruler, cell->limit) && x_of(a, cell->limit) < end + WORD_GAP / 2)
+    if (ruler_holds(&a->ruler, cell->limit))
         pen_line(s, (struct area){x_of(a, cell->limit), top, x_of(a, cell->limit), bottom},
                  cell->limit_style);
     for (size_t i = 0; i < a->panel->overlay_count; i++) {
@@ -367,20 +397,27 @@ static void write_letters(const struct table_part *t, const struct row_axis *a)
     }
 }
 
+static void write_dots(const struct table_part *t, const struct row_axis *a)
+{
+    for (struct row row = {0}; next_row(t, &row);) {
+        const struct board_cell *cell = board_cell(t->board, a->panel, row.facet, row.series, 0);
+        const bool is_alone = cell->dot_count == 1;
+        const double size = is_alone ? 0.8 : cell->is_hollow ? 0.52 : 0.38;
+        for (unsigned i = 0; i < cell->dot_count; i++)
+            fprintf(t->sheet->out, "%.9g %.2f %.2f 0x%s%s %d\n", cell->dots[i],
+                    middle_of(t, &row) + 1.7 * half_height(t) * spread_of(&a->ruler, cell, i), size,
+                    is_alone || cell->is_hollow ? "00" : "70",
+                    board_colour(t->board, row.facet, row.series) + 1, cell->is_hollow ? 6 : 7);
+    }
+}
+
 static void write_data(const struct table_part *t, const struct row_axis *a)
 {
     FILE *out = t->sheet->out;
     const double half = half_height(t);
-    fprintf(out, "# %s: value, place, size, colour\n$dots << END_OF_DATA\n",
+    fprintf(out, "# %s: value, place, size, colour, shape\n$dots << END_OF_DATA\n",
             a->panel->metric->name);
-    for (struct row row = {0}; next_row(t, &row);) {
-        const struct board_cell *cell = board_cell(t->board, a->panel, row.facet, row.series, 0);
-        const bool is_alone = cell->dot_count == 1;
-        for (unsigned i = 0; i < cell->dot_count; i++)
-            fprintf(out, "%.9g %.2f %.2f 0x%s%s\n", cell->dots[i],
-                    middle_of(t, &row) + 1.7 * half * spread_of(&a->ruler, cell, i),
-                    is_alone ? 0.8 : 0.42, is_alone ? "00" : "70", colour_of(t, &row, cell) + 1);
-    }
+    write_dots(t, a);
     fputs("END_OF_DATA\n$means << END_OF_DATA\n", out);
     for (struct row row = {0}; next_row(t, &row);) {
         const struct board_cell *cell = board_cell(t->board, a->panel, row.facet, row.series, 0);
@@ -391,8 +428,8 @@ static void write_data(const struct table_part *t, const struct row_axis *a)
     pen_begin_plot(t->sheet, a->area, &a->ruler,
                    &(struct ruler){.from = a->area.bottom - a->area.top});
     fprintf(out,
-            ", $dots using 1:2:($3 * dot):4 with points pointtype 7 pointsize variable "
-            "linewidth 0.1 linecolor rgb variable, \\\n"
+            ", $dots using 1:2:($3 * dot):5:4 with points pointtype variable pointsize variable "
+            "linewidth 0.6 linecolor rgb variable, \\\n"
             "    $means using 1:($2 - %.2f):(0):(%.2f) with vectors nohead linewidth 1.6 "
             "dashtype solid "
             "linecolor rgb '" COLOUR_INK "'",
@@ -406,12 +443,9 @@ static void write_metric(const struct table_part *t, const struct column *c, dou
     const struct board *b = t->board;
     const struct sheet *s = t->sheet;
     const struct extent extent = ruler_extent(b, c->panel, 0, b->facet_count);
-    struct row_axis a
-        = {c->panel, .area = {c->left + c->before, top, c->left + c->width - c->after, bottom}};
-    unsigned steps = STEPS_MAX;
-    do
-        a.ruler = ruler_make(c->panel, &extent, steps--);
-    while (steps >= 2 && !have_room(s, &a));
+    struct row_axis a = axis_of(t, c);
+    a.area.top = top;
+    a.area.bottom = bottom;
     const unsigned every = have_room(s, &a) ? 1 : a.ruler.count - 1; /* else only the ends */
     for (unsigned i = 0; extent.count > 0 && i < a.ruler.count; i += every) {
         const struct tick *tick = &a.ruler.ticks[i];
@@ -447,15 +481,12 @@ static double write_part(const struct table_part *t, double top)
 {
     const struct sheet *s = t->sheet;
     double headings = 0, label = 0;
-    bool has_axis = false;
     struct row last = {0};
     while (next_row(t, &last))
         continue;
     for (const struct column *c = t->columns; c < t->columns + t->count; c++) {
         const char *remark = c->panel->is_logarithmic ? "log scale" : "";
-        if (last.number < t->rows)
-            remark = "none in other rows";
-        const bool has_numbers = c->panel->metric != NULL && t->rows > MANY_ROWS;
+        const bool has_numbers = t->rows > MANY_ROWS;
         headings = fmax(headings, pen_heading(s, c->left, top, c->width, c->panel, remark)
                                       + (has_numbers ? pen_space(s, 0.2) + SHEET_LINE : 0));
     }
@@ -463,21 +494,18 @@ static double write_part(const struct table_part *t, double top)
         pen_text(s, SHEET_EDGE, top + headings - SHEET_LINE / 2, t->board->series_heading,
                  COLOUR_QUIET, TYPE_LEFT);
     top += headings + pen_space(s, 0.4);
-    const double bottom = top + last.bottom, numbers = pen_space(s, 0.3) + SHEET_LINE;
-    if (s->out != NULL)
+    const double bottom = top + last.end, numbers = pen_space(s, 0.3) + SHEET_LINE;
+    if (s->out != NULL) {
         write_names(t, top);
+        write_failures(t, top);
+    }
     for (const struct column *c = t->columns; c < t->columns + t->count; c++) {
-        if (c->panel->metric == NULL) {
-            write_failure(t, c, top);
-            continue;
-        }
-        has_axis = true;
         if (s->out != NULL)
             write_metric(t, c, top, bottom);
         label = fmax(label, pen_paragraph(s, c->left + c->width / 2, bottom + numbers, c->width,
                                           t->board->x.label, COLOUR_QUIET, TYPE_CENTRE));
     }
-    return bottom + (has_axis ? numbers + label : 0);
+    return bottom + numbers + label;
 }
 
 double rows_write(const struct board *b, const struct sheet *s, double top, double stretch)
@@ -492,9 +520,10 @@ double rows_write(const struct board *b, const struct sheet *s, double top, doub
     if (b->facet_count > 1 && !has_corner(&t))
         top += pen_paragraph(s, SHEET_EDGE, top, s->width - 2 * SHEET_EDGE, b->series_heading,
                              COLOUR_QUIET, TYPE_LEFT);
-    for (unsigned first = 0; first < b->panel_count; first += t.count) {
-        fill_part(&t, first);
-        top = write_part(&t, top + (first > 0 ? pen_space(s, 1) : 0));
+    for (unsigned next = 0; next < b->panel_count;) {
+        top += next > 0 ? pen_space(s, 1) : 0;
+        next = fill_part(&t, next);
+        top = write_part(&t, top);
     }
     return top;
 }

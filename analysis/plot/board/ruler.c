@@ -75,15 +75,14 @@ static struct ruler linear(enum metric_unit unit, double low, double high, unsig
 /* The ticks of a logarithmic scale, from the densest to the sparsest. */
 static const struct pattern {
     double digits[3];
-    int count, decades;
-} patterns[] = {{{1, 2, 5}, 3, 1}, {{1, 3}, 2, 1}, {{1}, 1, 1}, {{1}, 1, 2},
-                {{1}, 1, 3},       {{1}, 1, 6},    {{1}, 1, 15}};
+    int count;
+} patterns[] = {{{1, 2, 5}, 3}, {{1, 3}, 2}, {{1}, 1}};
 #define PATTERNS (sizeof patterns / sizeof *patterns)
 #define LEAST_EXPONENT (-30)
 
 static double tick_of(const struct pattern *p, int index)
 {
-    const int exponent = LEAST_EXPONENT + index / p->count * p->decades;
+    const int exponent = LEAST_EXPONENT + index / p->count;
     return p->digits[index % p->count] * pow(10, exponent);
 }
 
@@ -105,8 +104,10 @@ static struct ruler logarithmic(enum metric_unit unit, double low, double high, 
         if (last - first <= (int) steps || p + 1 == patterns + PATTERNS)
             break;
     }
+    const int stride = (last - first + (int) steps - 1) / (int) steps; /* skips decades */
+    last += (stride - (last - first) % stride) % stride;
     struct ruler r = {tick_of(p, first), tick_of(p, last), .is_logarithmic = true};
-    for (int i = first; i <= last; i++)
+    for (int i = first; i <= last; i += stride)
         add_tick(&r, unit, tick_of(p, i), tick_of(p, i) * (1 + SLACK));
     return r;
 }
@@ -119,25 +120,6 @@ static struct ruler cut(const struct ruler *whole, double from, double to, bool 
         if (ruler_holds(&r, whole->ticks[i].at))
             r.ticks[r.count++] = whole->ticks[i];
     return r;
-}
-
-/* Sparse ticks could add a decade at each end. So the densest ones give the ends, and the ticks are
- * the densest ones that have room between them. */
-static struct ruler tight_logarithmic(enum metric_unit unit, double low, double high,
-                                      unsigned steps)
-{
-    int first, last;
-    enclose(patterns, low, high, &first, &last);
-    for (unsigned more = 2;; more--) {
-        const struct ruler whole = logarithmic(unit, low, high, steps + more);
-        const struct ruler r = cut(&whole, fmax(tick_of(patterns, first), whole.from),
-                                   fmin(tick_of(patterns, last), whole.to), true);
-        const double kept = log(r.to / r.from) / log(whole.to / whole.from);
-        if (r.count >= 2 && kept * (whole.count - 1) < steps + 0.9)
-            return r;
-        if (more == 0)
-            return whole;
-    }
 }
 
 static struct ruler within(enum metric_unit unit, const struct board_panel *p, unsigned steps)
@@ -158,7 +140,7 @@ struct ruler ruler_make(const struct board_panel *p, const struct extent *e, uns
     /* The wide interval of a few runs must not squeeze the curves. */
     const double high = fmin(e->high, SCALE_BAR_SPAN * e->most);
     if (p->is_logarithmic && e->positive > 0)
-        return tight_logarithmic(unit, e->least_positive, high, steps);
+        return logarithmic(unit, e->least_positive, high, steps + 1);
     if (unit == UNIT_RATIO)
         return linear(unit, e->least < 1 - 1e-7 ? e->least : 0.99, 1, steps);
     return linear(unit, 0, high > 0 ? high : 1, steps);

@@ -370,6 +370,24 @@ static void write_faults(struct model *m)
 }
 
 /* An entry has a source for each machine and kind. Its first one stands for the others. */
+static uint32_t next_stall(const struct scenario *s, uint32_t first)
+{
+    const struct hiccup_source *h = &s->hiccups[first];
+    uint32_t next = first;
+    while (next < s->hiccup_count && s->hiccups[next].entry == h->entry
+           && s->hiccups[next].fault.kind == h->fault.kind)
+        next++;
+    return next;
+}
+
+static const char *stall_of(const struct model *m, const struct hiccup_source *h)
+{
+    return what_happens(m, &h->fault,
+                        h->recording != NULL
+                            ? TEXT(m, " for up to %s", phrase_time(h->fault.lasting.max).text)
+                            : length_of(m, &h->fault));
+}
+
 static void write_stalls(struct model *m)
 {
     const struct scenario *s = m->s;
@@ -377,16 +395,11 @@ static void write_stalls(struct model *m)
     unsigned count = 0;
     for (uint32_t i = 0, next = 0; i < s->hiccup_count; i = next) {
         const struct hiccup_source *h = &s->hiccups[i];
-        while (next < s->hiccup_count && s->hiccups[next].entry == h->entry
-               && s->hiccups[next].fault.kind == h->fault.kind)
-            next++;
+        next = next_stall(s, i);
         if (count++ >= LISTED_STALLS_MAX)
             continue;
         const bool is_recorded = h->recording != NULL;
-        const char *what = what_happens(
-            m, &h->fault,
-            is_recorded ? TEXT(m, " for up to %s", phrase_time(h->fault.lasting.max).text)
-                        : length_of(m, &h->fault));
+        const char *what = stall_of(m, h);
         pairs[count - 1] = (struct model_pair){
             is_recorded ? TEXT(m, "as recorded, %u in %s", h->recording->count,
                                phrase_time(h->recording->period).text)
@@ -475,6 +488,13 @@ static const char *fault_briefly(const struct model *m, const struct fault_spec 
     return with_times ? with_limits(m, f, what, end_of(m->s, f) < m->s->duration) : what;
 }
 
+const char *model_fault_briefly(struct arena *arena, const struct scenario *scenario,
+                                uint32_t entry, bool with_times)
+{
+    const struct model m = {scenario, scenario_tree(scenario), .arena = arena, .is_brief = true};
+    return fault_briefly(&m, &scenario->faults[entry], with_times);
+}
+
 static const char *few_faults(const struct model *m, unsigned untimed)
 {
     const char *text = "";
@@ -507,11 +527,29 @@ static const char *many_faults(const struct model *m)
                 count > BRIEF_KINDS_MAX ? "; and others" : "");
 }
 
+static const char *stalls_briefly(const struct model *m, unsigned untimed)
+{
+    const struct scenario *s = m->s;
+    const char *text = "";
+    if ((untimed & 1u << BRIEF_FAULTS_MAX) != 0)
+        return "hiccups";
+    for (uint32_t i = 0, count = 0; i < s->hiccup_count; i = next_stall(s, i)) {
+        const struct hiccup_source *h = &s->hiccups[i];
+        if (count++ == BRIEF_FAULTS_MAX)
+            return TEXT(m, "hiccups: %s; and others", text);
+        const char *when
+            = h->recording != NULL ? "as recorded" : TEXT(m, "every %s", gap_of(m, &h->fault));
+        const char *others = next_stall(s, i) > i + 1 ? ", as do others" : "";
+        text = model_join(m, text, "; ", TEXT(m, "%s, %s%s", stall_of(m, h), when, others));
+    }
+    return TEXT(m, "hiccups: %s", text);
+}
+
 const char *model_faults_briefly(const struct model *m, unsigned untimed)
 {
     const struct scenario *s = m->s;
     const char *text = s->fault_count > BRIEF_FAULTS_MAX ? many_faults(m) : few_faults(m, untimed);
     if (s->chaos.faults > 0)
         text = model_join(m, text, "; ", chaos_amount(m));
-    return s->hiccup_count > 0 ? model_join(m, text, "; ", "hiccups") : text;
+    return s->hiccup_count > 0 ? model_join(m, text, "; ", stalls_briefly(m, untimed)) : text;
 }

@@ -100,7 +100,8 @@ static const char *listed_groups(const struct model *m, const struct groups *g, 
     const struct selector *with_services = group_of_services(m, g, is_left, drawn);
     for (const struct selector *group = g->listed; group < g->listed + g->count; group++) {
         const char *services = group == with_services ? take_services(m, is_left, false) : "";
-        const char *nodes = model_join(m, model_selector(m, group, NULL), " with ", services);
+        const char *nodes
+            = model_join(m, model_selector(m, group, NULL), " with ", m->is_brief ? "" : services);
         if (selector_size(s, group) > 0 && count++ <= GROUPS_MAX)
             text = model_join(m, text, " | ", count > GROUPS_MAX ? "…" : nodes);
     }
@@ -110,7 +111,9 @@ static const char *listed_groups(const struct model *m, const struct groups *g, 
     if (count < 2)
         return "nothing is partitioned: all nodes are in one group";
     text = TEXT(m, "%u groups%s: %s", count, length, model_join(m, text, " | ", rest));
-    return *beside == '\0' ? text : TEXT(m, "%s; %s with the member on its machine", text, beside);
+    return *beside == '\0' || m->is_brief
+               ? text
+               : TEXT(m, "%s; %s with the member on its machine", text, beside);
 }
 
 const char *groups_text(const struct model *m, const struct groups *g, const char *length)

@@ -5,6 +5,7 @@
 
 #include "analysis/base/text.h"
 #include "analysis/runner/scenario_text/rows.h"
+#include "scenarios/language/read/reader.h"
 #include "scenarios/language/text/characters.h"
 #include "sim/cluster/needs.h"
 
@@ -282,18 +283,48 @@ const char *model_text(struct arena *arena, const struct scenario *scenario)
 
 /* ---- In brief -------------------------------------------------------------------------------- */
 
-static const char *latency_briefly(const struct model *m)
+static bool has_only_regions(const struct selector *selector)
 {
-    for (uint32_t i = 0; i < m->s->link_count; i++)
-        if (m->s->links[i].conditions.has_latency)
-            return "";
-    return TEXT(m, "latency %s", model_distribution(m, &m->s->network.latency));
+    for (uint32_t i = 0; i < selector->count; i++)
+        if (selector->items[i].kind != SELECTOR_REGION)
+            return false;
+    return selector->count > 0;
+}
+
+static bool joins_regions(const struct link_rule *rule)
+{
+    return has_only_regions(&rule->from) && has_only_regions(&rule->to)
+           && rule->from.items->index != rule->to.items->index;
+}
+
+/* The range of the links' own latencies. One that has no bounds counts with its mean. */
+static const char *links_briefly(const struct model *m)
+{
+    struct sim_range all = {SIM_FOREVER, 0};
+    bool are_between_regions = true, has_means = false;
+    for (uint32_t i = 0; i < m->s->link_count; i++) {
+        const struct link_rule *rule = &m->s->links[i];
+        const struct distribution *d = &rule->conditions.latency;
+        if (!rule->conditions.has_latency)
+            continue;
+        const bool is_range = d->kind == DISTRIBUTION_UNIFORM;
+        const sim_ns least = is_range ? d->a : distribution_mean(d), most = is_range ? d->b : least;
+        all.min = least < all.min ? least : all.min;
+        all.max = most > all.max ? most : all.max;
+        has_means |= !is_range && d->kind != DISTRIBUTION_CONSTANT;
+        are_between_regions &= joins_regions(rule);
+    }
+    if (all.min > all.max)
+        return "";
+    return TEXT(m, "%s%s %s", model_range(all).text, has_means ? " on average" : "",
+                are_between_regions ? "between regions" : "on some links");
 }
 
 struct model_brief model_brief(struct arena *arena, const struct scenario *s)
 {
     const struct model m = {s, scenario_tree(s), .arena = arena, .is_brief = true};
     const bool has_timeout = model_has_failure_timeout(&m);
+    const char *transport = s->transport == TRANSPORT_TCP ? "TCP" : "datagrams";
     struct model_brief brief
         = {.facts
            = {[FACT_DESIGN] = TEXT(&m, "%s", *s->system != '\0' ? s->system : s->algorithm->title),
@@ -302,7 +333,9 @@ struct model_brief model_brief(struct arena *arena, const struct scenario *s)
               = scenario_has_topology(s) ? TEXT(&m, "topology %s", s->topology_name) : "",
               [FACT_TIMEOUT]
               = has_timeout ? TEXT(&m, "timeout %s", model_time(s->failure_timeout).text) : "",
-              [FACT_LATENCY] = latency_briefly(&m),
+              [FACT_TRANSPORT] = transport,
+              [FACT_LATENCY] = TEXT(&m, "latency %s", model_distribution(&m, &s->network.latency)),
+              [FACT_LINKS] = links_briefly(&m),
               [FACT_LOSS] = model_loss_briefly(&m)},
            .duration = s->ends_with_steps ? "" : TEXT(&m, "%s", model_time(s->duration).text)};
     for (unsigned untimed = 0; untimed < BRIEF_FORMS; untimed++)

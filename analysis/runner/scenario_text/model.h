@@ -20,27 +20,32 @@ const char *model_fault(struct arena *arena, const struct scenario *scenario,
  * "whenever any node leads, ". "" if the entry has no `when`. */
 const char *model_fault_trigger(struct arena *arena, const struct scenario *scenario,
                                 uint32_t entry);
+/* This entry of `faults:` as the subtitle of a plot has it: "the leader crashes for 20 s". */
+const char *model_fault_briefly(struct arena *arena, const struct scenario *scenario,
+                                uint32_t entry, bool with_times);
 /* Whether the value of this kind is a quantity, as that of `loss` or `latency`. */
 bool model_fault_has_value(const struct fault_kind *kind);
 
 /* The parts of a brief, in the order in which a sentence lists them. */
 enum model_fact {
-    FACT_DESIGN,   /* the system, or else the algorithm */
-    FACT_NODES,    /* "5 nodes" */
-    FACT_TOPOLOGY, /* "topology ring" */
-    FACT_TIMEOUT,  /* "timeout 1 s" */
-    FACT_LATENCY,  /* "latency 1..5 ms", if all links have it */
-    FACT_LOSS,     /* "2 % loss" */
+    FACT_DESIGN,    /* the system, or else the algorithm */
+    FACT_NODES,     /* "5 nodes" */
+    FACT_TOPOLOGY,  /* "topology ring" */
+    FACT_TIMEOUT,   /* "timeout 1 s" */
+    FACT_TRANSPORT, /* "TCP" */
+    FACT_LATENCY,   /* "latency 1..5 ms", where no link has its own */
+    FACT_LINKS,     /* "40..130 ms between regions" */
+    FACT_LOSS,      /* "2 % loss" */
     FACT_COUNT
 };
 
 #define BRIEF_FAULTS_MAX 3u /* a brief lists more without their times */
-#define BRIEF_FORMS (1u << BRIEF_FAULTS_MAX)
+#define BRIEF_FORMS (2u << BRIEF_FAULTS_MAX)
 
 /* The same model in a few words, for the subtitle of a plot. "": there is nothing to say. */
 struct model_brief {
     /* "the leader crashes for 30 s, then n2 pauses for 1 s". Bit i of the index leaves out the
-     * length and the interval of fault i. */
+     * length and the interval of fault i, and the highest bit all details of the hiccups. */
     const char *faults[BRIEF_FORMS];
     const char *facts[FACT_COUNT];
     const char *duration; /* of a run */

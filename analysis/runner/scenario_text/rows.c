@@ -255,6 +255,11 @@ const char *model_selector(const struct model *m, const struct selector *selecto
             count += words[item->kind].is_plural ? 2 : 1;
             continue;
         }
+        if (m->is_brief && item->kind == SELECTOR_REGION) { /* its nodes can differ by variant */
+            roles = model_join(m, roles, " and ", s->regions[item->index].name);
+            count++;
+            continue;
+        }
         const bool is_node = item->kind == SELECTOR_NODE;
         const node_id first = is_node ? item->index : 0;
         for (node_id id = first; id < (is_node ? first + 1 : s->nodes + s->services); id++)

@@ -55,10 +55,11 @@ draws s.db --title Mine --log none
 omits Choose 'set logscale x'
 rings 1
 
-# ---- The ring of the choice is not the ring of a failed objective ----
+# ---- Only the choice has a ring; a failed objective has a cross ----
 ends_with 1 sweep s.yaml --vary failure_timeout=250ms,500ms,1s,2s,8s --runs 12 --db rings.db --set 'objectives=[failover_time.mean < 4s]'
 draws rings.db
-says 'Choose ' 'Red ring: the objective fails'
+says 'Choose ' '\303\227: the objective fails'
+rings 1
 
 # ---- No choice; equal steps keep a linear axis ----
 ends_with 0 sweep s.yaml --vary failure_timeout=200ms,300ms,400ms --runs 4 --db short.db
@@ -73,4 +74,4 @@ rings 0
 ends_with 1 sweep s.yaml --vary failure_timeout=2s,4s,8s --set 'objectives=[downtime.total < 100ms]' --runs 12 --db goal.db
 draws goal.db
 says '"a missed goal"'
-has 3 'label "\\303\\227"'
+has 3 'label "\\303\\227".* center' # and three more above the points

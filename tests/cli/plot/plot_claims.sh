@@ -105,8 +105,11 @@ runs_with() { # METRIC: for each length of the fault
 }
 [ "$(runs_with split_brain), $(runs_with lost_writes)" = '0 0 7, 0 0 7' ] || fail "other runs: $(runs_with split_brain), $(runs_with lost_writes)"
 if installed gnuplot; then
-    ends_with 0 plot redis.db --metric downtime.total --terminal
+    ends_with 0 plot redis.db --terminal
     matches 'Runs with +a: split brain +b: lost writes' '^ +0 +0 +7a *$' '^ +7b *$'
+    ends_with 0 plot redis.db --metric downtime.total --terminal
+    says 'A!' '1 of 3 points had lost writes'
+    omits 'Runs with'
 fi
 
 # ---- The limit that a rate gives has the unit of its metric ----

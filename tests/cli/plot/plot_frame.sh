@@ -18,11 +18,23 @@ draws() { # options of plot; the gnuplot program is in plot.gp, and its texts ar
 }
 sweeps() { ends_with 0 sweep s.yaml --runs 2 --quiet --replace --db s.db "$@"; }
 
+# ---- The subtitle states the experiment ----
+sweeps --vary algorithm=raft,lease --set 'hiccups=[{pause: all, every: exponential(2s), for: 10ms..20ms}]'
+draws s.db
+inside texts says 'datagrams (Raft) or TCP (Lease)' 'pauses for 10' 'every 2 s on average'
+sweeps --vary network.transport=tcp,datagram
+draws s.db
+inside texts omits 'or TCP'
+sweeps --vary 'cluster.regions={eu: [n1], us: [n2, n3]},{eu: [n1, n2], us: [n3]}' \
+    --set 'network.links=[{between: [eu, us], latency: 40ms}]' --set 'faults=[{at: 2s, for: 1s, partition: [eu, us]}]'
+draws s.db
+inside texts says 'for 1 s: eu ' 'latency 2 ms, 40 ms between regions'
+
 # ---- The subtitle states what all runs share, and nothing else ----
 sweeps --vary cluster.nodes=3,5
 for kind in distribution downtime election-time trade-off lanes storm; do
     draws s.db --kind $kind
-    inside texts says 'A pause The leader pauses for 1 s. Raft, timeout 300 ms, latency 2 ms'
+    inside texts says 'A pause The leader pauses for 1 s. Raft, timeout 300 ms, datagrams, latency 2 ms'
 done
 draws s.db --kind leadership
 inside texts says 'Raft, 3 nodes, timeout 300 ms'
@@ -106,7 +118,7 @@ inside texts says 'loss leader 30%'
 
 # ---- A timeline has the same subtitle ----
 ends_with 0 timeline s.yaml -o t.svg
-inside t.svg says '>A pause, seed 1<' '>The leader pauses for 1 s.<' '>Raft, 3 nodes, timeout 300 ms, latency 2 ms.<' '>timer fired<'
+inside t.svg says '>A pause, seed 1<' '>The leader pauses for 1 s.<' '>Raft, 3 nodes, timeout 300 ms, datagrams, latency 2 ms.<' '>timer fired<'
 
 # ---- A timeline ends near its last message, and labels the messages ----
 printf '%s\n' 'duration: 1s' 'algorithm: echo' 'cluster: {nodes: 6}' 'network: {latency: 1ms, topology: ring}' >echo.yaml

@@ -25,34 +25,41 @@ failover() { of_raft '(decided_ns - vacant_ns) / 1e6' "election ON election.outc
 # ---- Rows ----
 ends_with 0 sweep s.yaml --vary algorithm=raft,bully --seeds 1..8
 draws s.db
-says '"Downtime"' '"Split brain"' '"all runs"'
-omits storms Messages
-has 2 '"but split brain"' # beside the downtime and the failover time
+says '"Downtime"' '"Whole run"' '"The leader is isolated for 2 s"' '"The leader crashes"'
+omits storms Messages '"none"'
+has 1 '"split brain in 8 of 8 runs, mean '
+of_fault() { of_raft "$1" "outage o ON o.fault = $2" ''; }
+equal 'the downtime of each fault' "$(first means | sed -n '3p; 5p')" "$(for n in 1 2; do of_fault 'avg(end_ns - begin_ns) / 1e6' $n; done)"
+has "$(sqlite3 s.db 'SELECT count(*) FROM (SELECT 1 FROM outage JOIN run ON id = run_id WHERE fault > 0 GROUP BY variant, fault HAVING count(DISTINCT id) = 8)')" '"hit the leader in 8 of 8"'
 draws s.db --metric downtime.total --variant raft --csv s.csv
 equal dots "$(first dots)" "$(of_raft '1000 * value' "$downtime" 'ORDER BY value')"
 equal mean "$(first means | head -1)" "$(of_raft '1000 * avg(value)' "$downtime" '')"
 equal CSV "$(awk -F, 'NR == 2 { printf "%.3f", 1000 * $2 }' s.csv)" "$(first means | head -1)"
 draws s.db --metric failover_time.p50
 equal 'the median of all 16 failovers' "$(first means | head -1)" "$(failover 7)"
+equal 'its dots are these failovers' "$(first dots | sed -n 8p)" "$(failover 7)"
+equal 'only Bully is hollow' "$(awk 'NF == 5 && /0x/ { print substr($4, 5), $5 }' out | sort -u | paste -sd ' ')" '0072B2 7 D55E00 6'
 
 draws s.db --metric lost_writes
 has 2 '"no value"'
 order() { grep -o '"Raft"\|"Bully"' out | paste -sd ' '; }
 equal 'the order of --vary' "$(order)" '"Raft" "Bully"'
-draws s.db --variant bully --variant raft
+draws s.db --variant bully --variant raft --metric downtime.total
 equal 'the order of --variant' "$(order)" '"Bully" "Raft"'
 draws s.db --kind sensitivity --metric availability
-says '"Runs with"' '"split brain"' 'Hollow: '
+says 'Hollow: '
+omits '"Runs with"' 'but split brain'
 
 ends_with 1 sweep s.yaml --vary algorithm=raft,bully --seeds 1..8 --set 'objectives=["downtime.total < 320ms"]' --db crossed.db
 draws crossed.db
-has 1 'nohead back .*objective' # it would cross the words "but split brain"
+has 2 'nohead back .*objective' # not in the blocks of the faults
 ends_with 1 sweep s.yaml --vary algorithm=raft,bully --seeds 1..8 --set 'objectives=["downtime.total < 250ms"]' --db goal.db
 draws goal.db
 has 2 'nohead back .*objective'
 has 1 ' FAIL"'
 draws goal.db --kind sensitivity --metric downtime.total
-has 1 'point pointtype 6 '
+omits 'point pointtype 6 ' # a ring is the choice
+says 'the objective fails'
 says '"objective: downtime < 250 ms"'
 ends_with 1 sweep s.yaml --vary cluster.nodes=3,5 --seeds 1..2 --set 'objectives=["failover_time.p90 < 9s"]' --db few.db
 draws few.db --metric failover_time.p90 --x cluster.nodes --size 2000
@@ -69,8 +76,8 @@ says "\"${figure:?}\""
 
 # All variants stay down, and so do not differ.
 ends_with 0 sweep s.yaml --set 'faults=[{at: 2s, crash: all}]' --vary raft.pre_vote=true,false --seed 1 --db down.db
-draws down.db
-says '"Downtime"' '"Stays down"' 'a lower bound'
+draws down.db --size 2000
+says '"Downtime"' '"no recovery in 1 of 1 run"' 'a lower bound'
 draws down.db --kind distribution --style tail
 has 2 '^0 100$'
 
@@ -111,6 +118,7 @@ has 2 '"never elects a leader"'
 has 2 'point pointtype 2 .*#0072B2'
 says '"3 nodes"' '"5 nodes"'
 omits 'had no target' # the band says it
+draws grid.db
 has 1 '"split brain"' # one key serves the strips of both sizes
 one=(grid.db --kind sensitivity --x network.latency --metric failover_time.p50 --variant '3 nodes' --log none)
 draws "${one[@]}"
@@ -142,7 +150,7 @@ inside grid.svg says '100%'
 ends_with 0 sweep s.yaml --set duration=1s --set 'faults=[]' --seeds 1..1300 --db many.db
 draws many.db --metric startup_time
 equal 'the budget of dots' "$(first dots | wc -l)" 200
-says 'A row shows 200 runs'
+says 'A row shows 200 dots'
 ends_with 0 sweep s.yaml --vary "network.latency=$(seq -f %gms -s, 61)" --seed 1 --db rows.db
 draws rows.db --kind distribution
 says 'The first 60 of 61 variants'
@@ -180,8 +188,9 @@ done
 # The end of a run cuts off a few of the recurring outages, which is no failure.
 ends_with 0 sweep crash.yaml "${three[@]}" --set duration=60s --set 'faults=[{every: 2s..3s, for: 1s, crash: leader}]' --db recurring.db
 draws recurring.db
-matches '^# downtime.total' '^# failover_time.mean' 'ended during an outage'
-omits '"Stays down"' '342.211.245' # no lower bound
+matches '^# downtime.total' 'ended during an outage'
+omits '# failover_time.mean' # it is proportional to the downtime
+omits 'no recovery' '342.211.245' # no lower bound
 
 # A study of one election has curves over the size, also with named variants.
 ends_with 0 sweep count-bully --vary algorithm=bully,ring --vary cluster.nodes=4,8,16 --runs 1 --db count.db
@@ -194,8 +203,8 @@ variants: [{name: plain}, {name: same, set: {algorithm: bully}}, {name: raft wit
 YAML
 ends_with 0 sweep named.yaml --vary algorithm=raft,bully --runs 2 --db named.db
 draws named.db
-equal 'two rows of raft, and one of bully' "$(first means | wc -l)" 3
-has 2 '"but split brain"' # beside the downtime and the failover time
+equal 'two rows of raft, and one of bully' "$(first means | wc -l)" 9 # in three blocks
+has 1 '"split brain in '
 says '"Raft with pre-vote"' 'drawn once'
 
 ends_with 0 sweep crash.yaml --set duration=4s --vary "network.latency=$(seq -f 1ms..%gms -s, 2 122)" --seed 1 --db long.db
@@ -228,10 +237,10 @@ faults:
 YAML
 ends_with 0 sweep stale.yaml --each-fault --runs 8 --db stale.db
 draws stale.db
-says '"Stale writes"' '"1 of 8"'
-has 1 '"all runs"'
+says '"stale writes in 1 of 8 runs'
+has 1 ' in 8 of 8 runs'
 ends_with 0 plot stale.db --terminal
-matches 'all runs +for'
+matches '8 of 8 runs, mean'
 
 cat s.yaml - >goals.yaml <<'YAML'
 objectives: [uptime > 99.9%, failover_time.p99 < 10s]
@@ -245,7 +254,7 @@ draws shares.db
 has 6 '^set label "8" .*#FFFFFF' # each variant of bully has split brain in all runs
 
 draws part.db
-says '"Latency 1'
+says '"Datagrams, latency 1'
 
 cat s.yaml - >drawn.yaml <<<'draw: {network.loss: [0%, 1%, 2%]}'
 ends_with 0 sweep drawn.yaml --vary algorithm=raft,bully --runs 12 --db drawn.db
@@ -258,7 +267,7 @@ ends_with 0 sweep crash.yaml --set workload.interval=100ms --vary workload.guard
 draws words.db
 says '"Guard: none, PreVote off"' '"CheckQuorum on"'
 ends_with 0 sweep s.yaml --vary algorithm=raft,bully,ring,hirschberg_sinclair --vary network.latency=1ms,2ms --runs 2 --db titles.db
-ends_with 0 plot titles.db -o titles.svg
+ends_with 0 plot titles.db -o titles.svg --metric downtime.total
 inside titles.svg says '>Hirschberg–Sinclair<' '>1 ms latency<' 'quorum for Raft; none for the others'
 inside titles.svg omits hirschberg_sinclair
 draws goals.db
@@ -287,8 +296,7 @@ equal 'the order of drawn rows' "$(grep -o '"[0-9]* [mu]s latency' out | cut -c2
 draws long.db --metric downtime.total
 has 2 '^set label "0" ' # many rows have the numbers of their axis at both ends
 draws titles.db --metric downtime.total --size 390
-says 'none in other rows'
-has 2 '"Raft"' # only for its downtime at each latency
+has 2 '"Raft"' # a failure does not repeat the rows
 
 ends_with 0 sweep crash.yaml --vary 'network.latency=uniform(1ms,5ms),exponential(20ms)' --vary raft.heartbeat_interval=20ms,50ms --runs 2 --db corner.db
 ends_with 0 plot corner.db --terminal
@@ -318,13 +326,15 @@ faults: [{at: 30s, isolate: leader}]
 YAML
 ends_with 0 sweep lost.yaml --vary system=etcd,patroni --runs 2 --db lost.db
 draws lost.db --metric write_outage.total
-has 1 '"but lost writes"'
+has 1 '"lost writes in '
+grey() { grep -c '^set label "[0-9.]* m\?s" .* right .*#8B949E' out || true; }
+equal 'outages that lost writes flatter' "$(grey)" 1
 draws lost.db --metric downtime.total
-omits 'but lost writes'
+equal 'downtimes that they flatter' "$(grey)" 0
 draws s.db --kind sensitivity --metric availability
 omits brackets
 draws shares.db --size 2000
-matches 'Hollow or in brackets' '^set label "\([0-9]'
+matches 'Dashed or in brackets' '^set label "\([0-9]'
 
 # ---- Each panel adds something ----
 cat >rounds.yaml <<'YAML'
@@ -349,6 +359,23 @@ draws stall.db --interval standard --size 2000
 omits 'too few values'
 draws recurring.db --metric failover_time.mean --size 2000
 matches 'cut short [0-9]+ of [0-9]+ measurements'
+
+# ---- A fault that misses the leader says so; loss has no such count ----
+ends_with 0 sweep crash.yaml --set 'faults=[{at: 3s, crash: n1}]' --runs 12 --db n1.db
+draws n1.db
+says "\"hit the leader in $(sqlite3 n1.db 'SELECT count(DISTINCT run_id) FROM outage WHERE fault = 1') of 12\""
+ends_with 0 sweep crash.yaml --set 'faults=[{at: 3s, for: 5s, loss: 60%}]' --runs 4 --db loss.db
+draws loss.db
+omits 'hit the leader'
+
+# ---- Ticks enclose the data, and a heatmap has the sign of the tables ----
+ends_with 0 sweep crash.yaml --set duration=700s --set 'faults=[{at: 3s, for: 1s, crash: leader}, {at: 9s, for: 10m, crash: all}]' --runs 2 --db wait.db
+draws wait.db
+says '"1000 s"'
+draws shares.db --kind heatmap --x algorithm --y cluster.nodes --variant '1ms latency'
+says '!: split brain'
+draws s.db --kind trade-off
+says 'hollow: split brain' 'pointtype hollow(2)'
 
 # ---- Objectives ----
 ends_with 1 sweep crash.yaml --vary network.loss=0%,10%,20% --set 'objectives=["elections < 36000/h", "failover_time.p90 < 9s"]' --runs 4 --db rate.db
@@ -382,5 +409,5 @@ equal 'columns of a narrow grid' "$(widths)" 2
 ends_with 0 sweep s.yaml --vary algorithm=raft,lease --set 'faults=[{at: 2s..3s, for: 2s, partition: [leader]}, {at: 6s..7s, crash: leader}]' \
     --set failure_timeout=500ms --set workload.guard=fencing --runs 5 --db store.db
 draws store.db --csv store.csv
-says 'Failover time' 'A partition'
-equal 'rows of the mean failover time' "$(grep -c ',failover_time.mean,' store.csv)" 2
+says 'Downtime' 'A partition'
+inside store.csv says downtime.total

@@ -78,7 +78,7 @@ if installed gnuplot; then
     ends_with 0,1 sweep before.yaml --vary etcd.election-timeout=500,1000,2000 --runs 20 --quiet --db ring.db \
         --set 'objectives=["downtime.p50 < 1ms"]'
     COLUMNS=70 ends_with 0 plot ring.db --terminal
-    inside out says '(A)' 'Red ring: the objective fails'
+    inside out says '×: the objective fails'
     plots graph.yaml --vary algorithm=raft,bully,lease --set 'faults=[{at: 2s, crash: leader}]'
     for columns in {56..72..2}; do
         COLUMNS=$columns ends_with 0 plot runs.db --terminal --metric downtime.mean --metric election_time.mean

@@ -1,0 +1,266 @@
+/* Splits the downtime of rows by the fault behind each outage. */
+#include <ctype.h>
+#include <math.h>
+#include <string.h>
+
+#include "analysis/plot/board/reading.h"
+#include "analysis/runner/scenario_text/model.h"
+#include "analysis/runner/stored_text.h"
+#include "analysis/store/read/events.h"
+#include "scenarios/language/text/ascii.h"
+
+#define FAULTS_MAX 8u
+#define SPLIT_ROWS_MAX 48u
+
+/* Entries of `faults:` with the same words are one cause. These two follow them. */
+enum { CAUSE_OTHER = FAULTS_MAX, CAUSE_NONE, CAUSE_COUNT };
+
+struct causes {
+    const char *words[CAUSE_COUNT]; /* NULL: there is no such cause */
+    unsigned of_entry[FAULTS_MAX];
+    unsigned entry_count, fault_count; /* 0: the variants have no common faults */
+    unsigned list[CAUSE_COUNT], count; /* the causes that have words */
+    struct run_value *times;           /* for each of the plan's runs, those of all causes */
+};
+
+/* ---- Reading --------------------------------------------------------------------------------- */
+
+/* Clears the words in which this scenario differs from the earlier ones. */
+static void keep_common(struct arena *arena, const struct scenario *s, bool is_first,
+                        const char *words[FAULTS_MAX][2])
+{
+    for (uint32_t i = 0; i < s->fault_count; i++)
+        for (unsigned with_times = 0; with_times < 2; with_times++) {
+            const char *own = model_fault_briefly(arena, s, i, with_times);
+            const char **common = &words[i][with_times];
+            if (s->faults[i].name != NULL)
+                own = arena_format(arena, "%s: %s", s->faults[i].name, own);
+            *common = is_first || (*common != NULL && strcmp(*common, own) == 0) ? own : NULL;
+        }
+}
+
+static void name_causes(const char *words[FAULTS_MAX][2], struct causes *c)
+{
+    for (unsigned i = 0; i < c->entry_count; i++) {
+        const char *own = words[i][1] != NULL ? words[i][1] : words[i][0];
+        if (own == NULL) {
+            c->fault_count = 0;
+            return;
+        }
+        unsigned cause = 0;
+        while (cause < c->fault_count && strcmp(c->words[cause], own) != 0)
+            cause++;
+        c->words[cause] = own;
+        c->of_entry[i] = cause;
+        c->fault_count += cause == c->fault_count;
+    }
+}
+
+/* Loss and delay cause outages only through timeouts, which `outage` attributes to no fault. So a
+ * scenario with such a fault has no causes; nor has one whose seeds draw settings. */
+static bool read_causes(const struct board_reading *r, struct causes *c)
+{
+    const struct plot_runs *runs = r->plan->runs;
+    const char *words[FAULTS_MAX][2] = {{NULL}};
+    struct stored_scenario stored = {0};
+    bool good = true, is_common = true;
+    for (unsigned at = 0; is_common && at < board_cell_count(r->board); at++) {
+        const struct plot_run *run = r->caveats[at].run;
+        if (run == NULL)
+            continue;
+        good = stored_text_rebuild(r->database, run->id, (struct rebuilding){0}, &stored,
+                                   r->failure);
+        struct scenario *s = good ? stored.scenario : NULL;
+        const bool is_known = s != NULL && !runs->groups->groups[run->group].drawn;
+        const uint32_t count = is_known ? s->fault_count : 0;
+        const bool is_alike = c->entry_count == 0 || c->entry_count == count;
+        is_common = count > 0 && count <= FAULTS_MAX && is_alike;
+        if (!is_common)
+            break;
+        for (uint32_t i = 0; i < s->fault_count; i++)
+            is_common &= !model_fault_has_value(fault_kinds[s->faults[i].kind]);
+        s->wording = runs->groups->wording;
+        keep_common(&r->chart->arena, s, c->entry_count == 0, words);
+        c->entry_count = s->fault_count;
+    }
+    stored_scenario_free(&stored);
+    if (is_common)
+        name_causes(words, c);
+    return good;
+}
+
+static bool read_times(const struct board_reading *r, struct causes *c)
+{
+    const struct plot_runs *runs = r->plan->runs;
+    struct stored_downtime row;
+    struct selection rows = select_downtimes(r->database, &row, r->failure);
+    c->times = arena_array(&r->chart->arena, (size_t) runs->count * CAUSE_COUNT, sizeof *c->times);
+    while (selection_next(&rows)) {
+        const struct plot_run *run = caveats_complete_run(runs, row.run);
+        if (run == NULL || r->places[run - runs->runs] == GROUP_NONE)
+            continue;
+        unsigned cause = row.entry == ENTRY_NONE ? CAUSE_NONE : CAUSE_OTHER;
+        if (row.entry >= 0 && row.entry < c->entry_count)
+            cause = c->of_entry[row.entry];
+        else
+            c->words[cause]
+                = cause == CAUSE_NONE ? "other outages" : "other faults, such as hiccups";
+        if (row.entry == ENTRY_UNKNOWN)
+            c->fault_count = 0;
+        struct run_value *time = &c->times[(run - runs->runs) * CAUSE_COUNT + cause];
+        time->value += row.length;
+        time->open |= row.open;
+    }
+    return selection_close(&rows);
+}
+
+/* ---- Cells ----------------------------------------------------------------------------------- */
+
+/* Fills `hits`, which has room for the cell's runs. Returns their number. */
+static unsigned find_hits(const struct board_reading *r, const struct causes *c, unsigned cause,
+                          unsigned at, struct run_value *hits)
+{
+    unsigned count = 0;
+    for (size_t i = 0; i < r->plan->runs->count; i++)
+        if (r->places[i] == at && c->times[i * CAUSE_COUNT + cause].value > 0)
+            hits[count++] = c->times[i * CAUSE_COUNT + cause];
+    return count;
+}
+
+static const char *hit_words(const struct board_reading *r, unsigned cause, unsigned at,
+                             unsigned hits)
+{
+    const unsigned runs = r->caveats[at].runs - r->caveats[at].ended_early;
+    const char *what = cause == CAUSE_NONE ? "in" : board_words(r->chart, "hit the leader in");
+    return chart_words(r->chart, "%s %u of %u", what, hits, runs);
+}
+
+static struct board_cell cell_of(const struct board_reading *r, const struct causes *c,
+                                 unsigned cause, unsigned at, struct run_value *hits)
+{
+    struct board_cell cell
+        = {CELL_ABSENT, NAN, NAN, NAN, .text = "", .detail = "", .sign = "", NAN};
+    if (!cell_has_value(&r->board->panels->cells[at]))
+        return cell;
+    const unsigned count = find_hits(r, c, cause, at, hits);
+    if (count == 0) {
+        cell.state = CELL_EMPTY;
+        cell.text = cause == CAUSE_NONE ? "none" : hit_words(r, cause, at, 0);
+        return cell;
+    }
+    double sum = 0;
+    bool is_open = false;
+    for (unsigned i = 0; i < count; i++) {
+        sum += hits[i].value;
+        is_open |= hits[i].open;
+    }
+    if (is_open)
+        chart_caution(r->chart, "≥: a lower bound");
+    cell.state = CELL_PLAIN;
+    cell.low = cell.high = cell.value = sum / count;
+    cell.is_hollow = r->caveats[at].split_brain;
+    cell.text
+        = chart_words(r->chart, "%s", metric_value_text(UNIT_SECONDS, cell.value, is_open).text);
+    cell.detail = hit_words(r, cause, at, count);
+    measure_take_dots(r, hits, count, &cell);
+    return cell;
+}
+
+/* If it hit the leader in all runs, the count would add nothing. */
+static void count_hits(const struct board_reading *r, const struct causes *c,
+                       struct run_value *hits)
+{
+    struct board_cell *cells = r->board->panels->cells;
+    bool has_missed = false;
+    for (unsigned at = 0; at < board_cell_count(r->board); at++)
+        has_missed
+            |= cell_has_value(&cells[at])
+               && find_hits(r, c, 0, at, hits) < r->caveats[at].runs - r->caveats[at].ended_early;
+    for (unsigned at = 0; has_missed && at < board_cell_count(r->board); at++)
+        if (cell_has_value(&cells[at]))
+            cells[at].detail = hit_words(r, 0, at, find_hits(r, c, 0, at, hits));
+    if (has_missed)
+        chart_note(r->chart, "%s", board_words(r->chart, "Hit the leader: began an outage."));
+}
+
+/* ---- Blocks ---------------------------------------------------------------------------------- */
+
+static const char *heading_of(struct chart *chart, const char *facet, const char *words)
+{
+    if (*facet != '\0')
+        return chart_words(chart, "%s: %s", facet, words);
+    const bool is_word = starts_with(words, "the ") || starts_with(words, "a ")
+                         || starts_with(words, "whole ") || starts_with(words, "other ");
+    return chart_words(chart, "%c%s", is_word ? toupper((unsigned char) *words) : *words,
+                       words + 1);
+}
+
+/* Each block is followed by one for each cause. */
+static void add_blocks(struct board_reading *r, const struct causes *c, struct run_value *hits)
+{
+    struct board *b = r->board;
+    struct arena *arena = &r->chart->arena;
+    const size_t each = c->count + 1, before = board_cell_count(b);
+    const struct board_cell absent
+        = {CELL_ABSENT, NAN, NAN, NAN, .text = "", .detail = "", .sign = "", NAN};
+    for (struct board_panel *p = b->panels; p < b->panels + b->panel_count; p++) {
+        struct board_cell *cells = arena_array(arena, before * each, sizeof *cells);
+        for (unsigned at = 0; at < before; at++) {
+            cells[at * each] = p->cells[at];
+            for (unsigned i = 0; i < c->count; i++)
+                cells[at * each + 1 + i]
+                    = p == b->panels ? cell_of(r, c, c->list[i], at, hits) : absent;
+        }
+        p->cells = cells;
+    }
+    struct board_facet *facets = arena_array(arena, b->facet_count * each, sizeof *facets);
+    for (size_t i = 0; i < b->facet_count * each; i++) {
+        const char *words = i % each == 0 ? "whole run" : c->words[c->list[i % each - 1]];
+        facets[i] = b->facets[i / each];
+        facets[i].heading = heading_of(r->chart, facets[i].heading, words);
+    }
+    b->facets = facets;
+    b->facet_count *= c->count + 1;
+    struct caveats *caveats = arena_array(arena, before * each, sizeof *caveats);
+    for (size_t at = 0; at < before * each; at++)
+        caveats[at] = r->caveats[at / each];
+    r->caveats = caveats;
+    r->places = NULL; /* a run is now in several cells */
+    chart_note(r->chart, "%s",
+               board_words(r->chart, "Below a fault: only the runs in which it began an outage."));
+}
+
+bool faults_read(struct board_reading *r)
+{
+    struct causes *c = arena_array(&r->chart->arena, 1, sizeof *c);
+    r->causes = c;
+    if (r->board->has_curves || r->plan->metric_count > 0 || r->request->overlay != NULL)
+        return true;
+    if (!read_causes(r, c) || (c->fault_count > 0 && !read_times(r, c)))
+        return false;
+    for (unsigned cause = 0; cause < CAUSE_COUNT; cause++)
+        if (c->words[cause] != NULL)
+            c->list[c->count++] = cause;
+    return true;
+}
+
+static bool begins_with_downtime(const struct board *b)
+{
+    return b->panel_count > 0 && b->panels->metric != NULL
+           && strcmp(b->panels->metric->name, "downtime.total") == 0;
+}
+
+bool faults_have_blocks(const struct board_reading *r)
+{
+    return r->causes->fault_count > 1 && begins_with_downtime(r->board)
+           && board_cell_count(r->board) * (r->causes->count + 1) <= SPLIT_ROWS_MAX;
+}
+
+void faults_split(struct board_reading *r)
+{
+    struct run_value *hits = arena_array(&r->chart->arena, r->plan->runs->count, sizeof *hits);
+    if (faults_have_blocks(r))
+        add_blocks(r, r->causes, hits);
+    else if (r->causes->fault_count == 1 && begins_with_downtime(r->board))
+        count_hits(r, r->causes, hits);
+}
