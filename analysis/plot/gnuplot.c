@@ -259,10 +259,32 @@ static void shrink_diamonds(char *picture, size_t size)
         }
 }
 
-static bool hand_over(struct received *picture, FILE *to, struct failure *failure)
+/* gnuplot can stop in the middle of a picture, without a message and with status 0. For example,
+ * version 6 writes only the first line of a PDF if no font has a character of the title. */
+static bool is_complete(const struct received *picture, enum canvas_medium medium)
+{
+    static const char *const endings[] = {[MEDIUM_SVG] = "</svg>",
+                                          [MEDIUM_PNG] = "IEND\xAE\x42\x60\x82",
+                                          [MEDIUM_PDF] = "%%EOF",
+                                          [MEDIUM_TERMINAL] = ""};
+    const size_t length = strlen(endings[medium]);
+    size_t end = picture->size;
+    while (end > 0 && (picture->bytes[end - 1] == '\n' || picture->bytes[end - 1] == '\r'))
+        end--;
+    return end >= length && memcmp(picture->bytes + end - length, endings[medium], length) == 0;
+}
+
+static bool hand_over(struct received *picture, enum canvas_medium medium, FILE *to,
+                      struct failure *failure)
 {
     if (picture->size == 0)
         return failure_set(failure, "gnuplot ended without a plot");
+    if (!is_complete(picture, medium))
+        return failure_set(
+            failure, "gnuplot wrote an incomplete picture of %zu bytes%s", picture->size,
+            medium == MEDIUM_SVG ? ""
+                                 : "; if no font has a character of a title or name, "
+                                   "install one that has it, or write SVG");
     remove_date(picture->bytes, picture->size);
     shrink_diamonds(picture->bytes, picture->size);
     return fwrite(picture->bytes, 1, picture->size, to) == picture->size
@@ -295,12 +317,13 @@ static bool draw(struct exchange *x, struct failure *failure)
     return ended_well(x->messages.bytes, status, failure);
 }
 
-bool gnuplot_draw(const char *program, size_t size, FILE *picture, struct failure *failure)
+bool gnuplot_draw(const char *program, size_t size, enum canvas_medium medium, FILE *picture,
+                  struct failure *failure)
 {
     struct exchange x = {.unsent = program, .unsent_size = size};
     for (int i = 0; i < CHANNEL_COUNT; i++)
         x.ours[i].fd = x.theirs[i] = -1;
-    const bool good = draw(&x, failure) && hand_over(&x.picture, picture, failure);
+    const bool good = draw(&x, failure) && hand_over(&x.picture, medium, picture, failure);
     free(x.picture.bytes);
     free(x.messages.bytes);
     return good;

@@ -301,7 +301,8 @@ static bool draw_in_terminal(const char *program, size_t size, FILE *out, struct
 {
     struct arena arena = {0};
     struct builder b;
-    const bool good = gnuplot_draw(program, size, builder_open(&b, &arena), failure);
+    const bool good
+        = gnuplot_draw(program, size, MEDIUM_TERMINAL, builder_open(&b, &arena), failure);
     for (const char *rest = builder_close(&b); good && *rest != '\0'; rest = line_after(rest)) {
         rest += *rest == '\f';
         const char *line = without_fillers(arena_text(&arena, rest, strcspn(rest, "\n")));
@@ -332,7 +333,7 @@ bool plot_draw(const struct plot_kind *kind, const struct chart *chart,
     else if (format->medium == MEDIUM_TERMINAL)
         good = draw_in_terminal(program, b.size, out, failure);
     else
-        good = gnuplot_draw(program, b.size, out, failure);
+        good = gnuplot_draw(program, b.size, format->medium, out, failure);
     arena_free(&arena);
     return good;
 }

@@ -127,7 +127,8 @@ static bool write_with_gnuplot(FILE *out, const struct painter *painter, const s
     struct builder b;
     timeline_paint(builder_open(&b, &arena), painter, t, record);
     const char *program = builder_close(&b);
-    const bool good = gnuplot_draw(program, b.size, out, failure);
+    const enum canvas_medium medium = painter == &pdf_painter ? MEDIUM_PDF : MEDIUM_PNG;
+    const bool good = gnuplot_draw(program, b.size, medium, out, failure);
     arena_free(&arena);
     return good;
 }

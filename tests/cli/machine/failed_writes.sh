@@ -67,12 +67,35 @@ with_gnuplot() {
     chmod +x folder/gnuplot
     PATH=$work/folder:$PATH "${@:2}"
 }
-with_gnuplot 'seq 99999 >&2; seq 99999; cat >/dev/null' ends_with 0 "${plot[@]}" --format svg
-seq 99999 | cmp - out
+with_gnuplot 'seq 99999 >&2; seq 99999; cat >/dev/null; echo "</svg>"' ends_with 0 "${plot[@]}" --format svg
+{ seq 99999 && echo '</svg>'; } | cmp - out
 with_gnuplot 'echo half; echo broken >&2; exit 1' ends_with 3 "${plot[@]}" --format svg
 says '(exit status 1): broken'
 omits half
 with_gnuplot true ends_with 3 "${plot[@]}" --format svg
+
+# ---- A truncated picture is an error, although gnuplot reports nothing ----
+
+mkdir broken
+for format in svg png pdf; do
+    ends_with 0 "${plot[@]}" -o "whole.$format"
+    cp "whole.$format" "kept.$format"
+    with_gnuplot "cat whole.$format" ends_with 0 "${plot[@]}" -o "copy.$format"
+    for size in 3 15 $(($(wc -c <"whole.$format") - 4)); do
+        truncates="head -c $size whole.$format"
+        with_gnuplot "$truncates" ends_with 3 "${plot[@]}" -o "broken/new.$format" --csv broken/new.csv
+        says "incomplete picture of $size bytes"
+    done
+    with_gnuplot "$truncates" ends_with 3 "${plot[@]}" -o "kept.$format"
+    cmp "kept.$format" "whole.$format" || fail "the old plot is lost"
+    with_gnuplot "$truncates" ends_with 3 "${plot[@]}" --format "$format"
+    [ ! -s out ] || fail "a part of the picture was printed"
+done
+for format in png pdf; do
+    with_gnuplot "head -c 99 whole.$format" ends_with 3 timeline r.db 1 -o "broken/timeline.$format"
+done
+with_gnuplot 'head -c 99 whole.svg' ends_with 3 report r.db -o broken/report.html
+[ -z "$(ls -A broken)" ] || fail "a broken picture leaves files"
 
 # ---- merge leaves no journal, and does not inherit one ----
 

@@ -343,7 +343,8 @@ static char *draw(const char *kind, struct database *d, const char *format)
     plot_write_program(plot_find(kind), &chart, plot_format_find(format), out);
     cr_assert_eq(fclose(out), 0);
     out = open_memstream(&picture, &size);
-    cr_assert(gnuplot_draw(program, program_size, out, &failure), "%s", failure_text(&failure));
+    cr_assert(gnuplot_draw(program, program_size, plot_format_find(format)->medium, out, &failure),
+              "%s", failure_text(&failure));
     cr_assert_eq(fclose(out), 0);
     cr_expect_gt(size, 1000);
     free(program);
@@ -422,7 +423,8 @@ Test(plot_charts, a_pdf_is_the_same_in_every_time_zone)
         struct failure failure = {0};
         cr_assert_eq(setenv("TZ", zones[i], 1), 0);
         out = open_memstream(&pictures[i], &sizes[i]);
-        cr_assert(gnuplot_draw(program, program_size, out, &failure), "%s", failure_text(&failure));
+        cr_assert(gnuplot_draw(program, program_size, MEDIUM_PDF, out, &failure), "%s",
+                  failure_text(&failure));
         cr_assert_eq(fclose(out), 0);
     }
     cr_assert_eq(sizes[0], sizes[1]);
@@ -438,7 +440,7 @@ Test(plot_charts, without_gnuplot_the_package_is_named)
 {
     struct failure failure = {0};
     cr_assert_eq(setenv("PATH", "/nonexistent", 1), 0);
-    cr_expect(!gnuplot_draw("", 0, stdout, &failure));
+    cr_expect(!gnuplot_draw("", 0, MEDIUM_SVG, stdout, &failure));
     cr_expect(!failure.user);
     expect_holds(failure_text(&failure), "gnuplot-nox");
     failure_clear(&failure);
