@@ -26,17 +26,15 @@ enum output_kind {
 };
 
 /* The first columns of each CSV file of a plot. A CSV file has no other place for a mark. */
-#define CSV_OF_SHARES "series,time_s,share_percent,label"
+#define CSV_OF_BOARD "metric,facet,series,x,estimate,low,high,runs,at_least,untested_runs"
 #define CSV_OF_RUN_VALUES "label,run,value,at_least"
 #define CSV_OF_HEATMAP "x,y,estimate,low,high,runs,x_value,y_value"
 #define CSV_OF_LANES "run,label,kind,begin,end,fault,nodes"
 #define CSV_OF_LEADERSHIP "row,begin,end,term,part,node,part_name"
 #define CSV_OF_OBSERVED_LEADERSHIP "row,begin,end,node"
-#define CSV_OF_OVERVIEW "label,estimate,low,high,runs"
-#define CSV_OF_SENSITIVITY "series,x,estimate,low,high,runs,value,label"
 #define CSV_OF_STORM "panel,time,elections,needless,run,label,failed_rounds,in_storm"
 #define CSV_OF_TERMS "time,node,term"
-#define CSV_OF_TRADE_OFF "series,x,x_low,x_high,y,y_low,y_high,best,runs,label"
+#define CSV_OF_TRADE_OFF "label,x,x_low,x_high,y,y_low,y_high,chosen,runs,x_metric,y_metric"
 
 /* In the plots that gnuplot draws, Conclave replaces this text of an SVG, and sets this date of
  * a PDF. */

@@ -183,13 +183,12 @@ void chart_number(struct chart *chart, const char *name, double value)
     fprintf(chart->program, "%s = %.9g\n", name, value);
 }
 
-void chart_csv_block(struct chart *chart, const char *columns, const char *last_columns)
+void chart_csv_block(struct chart *chart, const char *columns)
 {
     chart->in_csv = true;
     if (!chart->has_columns)
-        fprintf(chart->csv, "%s%s%s%s%s\n", columns, chart->panel_metric != NULL ? ",metric" : "",
-                chart->has_caveats ? ",at_least,untested_runs" : "",
-                last_columns != NULL ? "," : "", last_columns != NULL ? last_columns : "");
+        fprintf(chart->csv, "%s%s%s\n", columns, chart->panel_metric != NULL ? ",metric" : "",
+                chart->has_caveats ? ",at_least,untested_runs" : "");
     chart->has_columns = true;
 }
 

@@ -52,7 +52,8 @@ enum tag_place {
     TAG_ABOVE,
     TAG_ON,     /* x NAN: in the middle of the panel */
     TAG_BESIDE, /* at the right if there is room */
-    TAG_LEFT
+    TAG_LEFT,
+    TAG_CORNER /* at a free corner of its point; without one, it is left out */
 };
 
 /* A short text that belongs to a place. */
@@ -186,9 +187,8 @@ void chart_number(struct chart *chart, const char *name, double value);
 
 /* Begins gnuplot's data block $NAME, up to chart_block_end(). */
 void chart_block(struct chart *chart, const char *name);
-/* Sends the next rows to the CSV. `last_columns`, which can be NULL, follow those of
- * chart_caveat_cells(). Each row calls that function, and ends with chart_csv_row_end(). */
-void chart_csv_block(struct chart *chart, const char *columns, const char *last_columns);
+/* Sends the next rows to the CSV. The columns of chart_caveat_cells() follow `columns`. */
+void chart_csv_block(struct chart *chart, const char *columns);
 /* Writes the CSV's cells `metric`, `at_least` and `untested_runs`, as far as it has them. */
 void chart_caveat_cells(struct chart *chart, bool at_least, unsigned untested);
 void chart_csv_row_end(struct chart *chart);

@@ -185,7 +185,6 @@ enum exit_status plot_to_files(const char *db, const struct plot_kind *kind,
     struct database *database = database_open_any(db, &failure);
     bool good = database != NULL && choice_expand(database, &request.variants, &arena, &failure);
     request.path = db;
-    request.ignores_csv = to->csv == NULL;
     if (good && plot_build(kind, database, &request, &chart, &failure))
         status = show(kind, &chart, to);
     else

@@ -1,5 +1,5 @@
-/* The plot `distribution`: all values of a metric, for each variant. `downtime` and `election-time`
- * are its CDFs of outages and elections, in the form of figure 16 in Ongaro's thesis. */
+/* The plot `distribution`: all values of a metric, for each variant. Its CDF has the form of
+ * figure 16 in Ongaro's thesis. */
 #include <ctype.h>
 #include <math.h>
 #include <stdlib.h>
@@ -16,8 +16,8 @@
 #include "analysis/record/labels.h"
 #include "analysis/store/read/events.h"
 #include "analysis/store/read/metrics.h"
+#include "sim/observe/metric_traits.h"
 
-#define POINTS_MAX 1000u   /* of a curve in the CSV */
 #define DRAWN_MAX 600u     /* steps of all curves in the picture; each has two corners */
 #define LETTER_SHARE 0.022 /* of the axis, in a plot of the usual size */
 
@@ -25,11 +25,11 @@ extern const char distribution_gp[];
 
 /* What a plot shows. */
 struct subject {
-    const struct metric_info *metric; /* NULL: periods of `kind` */
+    const struct metric_info *metric;
     bool of_times; /* the single times behind the metric, and not its value in each run */
-    enum period_kind kind, csv_kind; /* of the plot, and of the first columns of the CSV */
-    const char *words, *share;       /* the labels of the axes */
-    const char *noun;                /* of one value */
+    const char *words, *share; /* the labels of the axes */
+    const char *noun;          /* of one value */
+    const char *if_empty;      /* why there is nothing to draw */
     enum plot_style style;
 };
 
@@ -57,14 +57,17 @@ static bool read_samples(struct database *database, const struct plot_runs *runs
     struct stored_period period = {0};
     struct stored_value value = {0};
     struct selection rows;
-    if (subject->metric == NULL)
-        rows = select_periods(database, ALL_RUNS, subject->kind, &period, failure);
+    /* Unlike the samples, the periods also have the outages of version 0.1.0. */
+    const bool of_outages
+        = subject->of_times && metric_has_family(subject->metric, FAMILY_DOWNTIME);
+    if (of_outages)
+        rows = select_periods(database, ALL_RUNS, PERIOD_OUTAGE, &period, failure);
     else if (!subject->of_times
              || !select_samples(database, subject->metric->name, &value, &rows, failure))
         rows = select_values(database, subject->metric->name, &value, failure);
     while (selection_next(&rows)) {
         struct run_value v = {period.length, .run = period.run, .open = period.open};
-        if (subject->metric != NULL)
+        if (!of_outages)
             v = (struct run_value){value.value, .run = value.run, .open = value.open};
         const struct plot_run *run = caveats_complete_run(runs, v.run);
         if (run == NULL || isnan(v.value))
@@ -112,35 +115,10 @@ static bool walk_next(struct walk *w)
     return true;
 }
 
-/* With `drawn`, each row also has a point of the plotted curve. That curve has a subset of the
- * elections, so its cells can end before the rows do. */
-static void write_csv(struct chart *chart, const struct plot_runs *runs,
-                      const struct lengths *samples, const struct lengths *drawn)
-{
-    chart_csv_block(chart, CSV_OF_SHARES,
-                    drawn != NULL ? "drawn_time_s,drawn_share_percent" : NULL);
-    for (unsigned i = 0, series = 0; i < runs->series_count; i++) {
-        struct walk other = {.s = drawn != NULL ? &drawn[i] : NULL, .most = POINTS_MAX};
-        series += samples[i].count > 0;
-        for (struct walk w = {.s = &samples[i], .most = POINTS_MAX}; walk_next(&w);) {
-            chart_cell(chart, series);
-            chart_cell(chart, w.time);
-            chart_cell(chart, w.share);
-            chart_cell_text(chart, runs->labels[i]);
-            if (drawn != NULL) {
-                const bool has_point = walk_next(&other);
-                chart_cell(chart, has_point ? other.time : (double) NAN);
-                chart_cell(chart, has_point ? other.share : (double) NAN);
-            }
-            chart_csv_row_end(chart);
-        }
-    }
-}
-
 static void write_values(struct chart *chart, const struct plot_runs *runs,
                          const struct lengths *samples)
 {
-    chart_csv_block(chart, CSV_OF_RUN_VALUES, NULL);
+    chart_csv_block(chart, CSV_OF_RUN_VALUES);
     for (unsigned i = 0; i < runs->series_count; i++)
         for (size_t k = 0; k < samples[i].count; k++) {
             const struct run_value *v = &samples[i].ranking.sorted[k];
@@ -183,7 +161,7 @@ static const char *summary(const struct sample_plot *d, unsigned series, bool is
     const struct lengths *s = &d->samples[series];
     const struct caveats caveats = caveats_of_series(d->runs, series);
     const struct metric_info *metric = d->subject->metric;
-    if (s->count == 0 && metric != NULL && !caveats_rule_out(caveats, metric))
+    if (s->count == 0 && !caveats_rule_out(caveats, metric))
         return caveats_absence(d->chart, caveats, "no value");
     if (s->count == 0)
         return caveats_absence(
@@ -320,11 +298,6 @@ static void write_curves(const struct sample_plot *d)
     chart_note(chart, "Marks: percentiles.");
 }
 
-static const char *metric_name(const struct plot_request *request)
-{
-    return request->metric_count > 0 ? request->metrics[0] : "failover_time";
-}
-
 static bool write_chart(struct sample_plot *d, const struct plot_request *request,
                         struct failure *failure)
 {
@@ -337,13 +310,10 @@ static bool write_chart(struct sample_plot *d, const struct plot_request *reques
         least = s->count > 0 && s->count < least ? s->count : least;
         most = s->count > most ? s->count : most;
     }
-    if (most == 0 && subject->metric != NULL)
-        return chart_empty(d->chart, "no run has a value of %s", metric_name(request));
     if (most == 0)
-        return chart_empty(d->chart, "no %ss ended in these runs", subject->noun);
-    d->x = scale_make(d->chart, &extent,
-                      subject->metric != NULL ? subject->metric->unit : UNIT_SECONDS,
-                      subject->words, wishes_log(request, OVERLAY_X, LOG_AUTOMATIC));
+        return chart_empty(d->chart, "%s", subject->if_empty);
+    d->x = scale_make(d->chart, &extent, subject->metric->unit, subject->words,
+                      wishes_log(request, OVERLAY_X, LOG_AUTOMATIC));
     /* The bins of a histogram divide the range that is shown. */
     if (request->x_range != NULL
         && !wishes_set_range(d->chart, &d->x.axis, 'x', request->x_range, failure))
@@ -352,8 +322,7 @@ static bool write_chart(struct sample_plot *d, const struct plot_request *reques
         d->chart->warning
             = chart_words(d->chart, "more than %u curves become boxes; choose fewer with --variant",
                           CHART_COLOURS);
-    if (subject->metric != NULL)
-        d->x.axis.label = scale_heading(&d->x, &d->x.axis);
+    d->x.axis.label = scale_heading(&d->x, &d->x.axis);
     d->least_share = fmin(50 / (double) most, 0.8);
     if (subject->style < STYLE_CDF || d->runs->series_count > CHART_COLOURS)
         write_rows(d);
@@ -365,36 +334,20 @@ static bool write_chart(struct sample_plot *d, const struct plot_request *reques
     return true;
 }
 
-static bool build(struct database *database, struct plot_runs *runs, const struct subject *subject,
-                  const struct plot_request *request, struct chart *chart, struct failure *failure)
+/* The field's word for one of the times behind a metric; or NULL. */
+static const char *noun_of_time(const struct metric_info *metric)
 {
-    runs_group(runs, NULL, 0);
-    struct lengths *samples = arena_array(&chart->arena, runs->series_count, 2 * sizeof *samples);
-    struct lengths *in_csv
-        = subject->csv_kind != subject->kind ? samples + runs->series_count : samples;
-    const bool good
-        = read_samples(database, runs, subject, samples, failure)
-          && (in_csv == samples
-              || read_samples(database, runs, &(struct subject){.kind = subject->csv_kind}, in_csv,
-                              failure))
-          && write_chart(&(struct sample_plot){chart, runs, samples, .subject = subject}, request,
-                         failure);
-    if (good && subject->metric != NULL)
-        write_values(chart, runs, samples);
-    else if (good)
-        write_csv(chart, runs, in_csv, subject->kind == PERIOD_OUTAGE ? NULL : samples);
-    for (unsigned i = 0; i < 2 * runs->series_count; i++) {
-        free(samples[i].all);
-        ranks_free(&samples[i].ranking);
-    }
-    return good;
+    if (metric_has_family(metric, FAMILY_DOWNTIME))
+        return "outage";
+    if (metric_has_family(metric, FAMILY_REELECTION_TIME))
+        return "re-election";
+    return metric_has_family(metric, FAMILY_ELECTION_TIME) ? "election" : NULL;
 }
 
-static bool build_any(struct database *database, struct plot_runs *runs,
-                      const struct plot_request *request, struct chart *chart,
-                      struct failure *failure)
+static bool find_subject(const struct plot_request *request, struct chart *chart,
+                         struct subject *subject, struct failure *failure)
 {
-    const char *name = metric_name(request);
+    const char *name = request->metric_count > 0 ? request->metrics[0] : "failover_time";
     const char *median = chart_words(chart, "%s.p50", name);
     uint32_t metric = metric_find(median, strlen(median));
     const bool of_times = metric != UINT32_MAX && metric_is_sampled(median);
@@ -405,62 +358,43 @@ static bool build_any(struct database *database, struct plot_runs *runs,
     words.text[0] = (char) toupper((unsigned char) words.text[0]);
     char buffer[WORDING_TEXT_MAX];
     const bool is_statistic = !of_times && metric_is_sampled(info->name);
-    const struct subject subject
-        = {info,
-           of_times,
-           .words = chart_words(chart, is_statistic ? "%s of each run" : "%s",
-                                wording_text(buffer, &chart->wording, words.text)),
-           .share = request->style == STYLE_TAIL ? "Share above this value (%)"
-                                                 : "Share up to this value (%)",
-           .noun = of_times ? "sample" : "run",
-           .style = request->style};
-    return build(database, runs, &subject, request, chart, failure);
+    *subject
+        = (struct subject){info,
+                           of_times,
+                           .words = chart_words(chart, is_statistic ? "%s of each run" : "%s",
+                                                wording_text(buffer, &chart->wording, words.text)),
+                           .share = request->style == STYLE_TAIL ? "Share above this value (%)"
+                                                                 : "Share up to this value (%)",
+                           .noun = of_times ? "sample" : "run",
+                           .if_empty = chart_words(chart, "no run has a value of %s", name),
+                           .style = request->style};
+    if (of_times && noun_of_time(info) != NULL) {
+        subject->noun = noun_of_time(info);
+        subject->words = chart_words(chart, "Length of the %s", subject->noun);
+        subject->if_empty = chart_words(chart, "no %ss ended in these runs", subject->noun);
+    }
+    return true;
 }
 
-static bool build_downtime(struct database *database, struct plot_runs *runs,
-                           const struct plot_request *request, struct chart *chart,
-                           struct failure *failure)
+static bool build(struct database *database, struct plot_runs *runs,
+                  const struct plot_request *request, struct chart *chart, struct failure *failure)
 {
-    const struct subject subject = {.kind = PERIOD_OUTAGE,
-                                    PERIOD_OUTAGE,
-                                    "Length of the outage",
-                                    "Outages that ended (%)",
-                                    "outage",
-                                    .style = STYLE_CDF};
-    return build(database, runs, &subject, request, chart, failure);
-}
-
-static bool build_election_time(struct database *database, struct plot_runs *runs,
-                                const struct plot_request *request, struct chart *chart,
-                                struct failure *failure)
-{
-    const char *name = request->metric_count > 0 ? request->metrics[0] : NULL;
-    bool after_start = name != NULL && strcmp(name, "reelection_time") == 0;
-    if (name != NULL && !after_start && strcmp(name, "election_time") != 0)
-        return failure_set_user(failure,
-                                "plot kind `election-time` takes --metric reelection_time or "
-                                "election_time, which includes the start; not `%s`",
-                                name);
-    if (name == NULL && !metric_has_reelections(database, runs, &after_start, failure))
+    struct subject subject;
+    if (!find_subject(request, chart, &subject, failure))
         return false;
-    /* Scripts read the CSV, so the data must not choose the elections of its first columns. */
-    const enum period_kind in_csv
-        = name != NULL && after_start ? PERIOD_REELECTION : PERIOD_ELECTION;
-    const struct subject all = {.kind = PERIOD_ELECTION,
-                                in_csv,
-                                "Length of the election",
-                                "Elections that ended (%)",
-                                "election",
-                                .style = STYLE_CDF};
-    const struct subject later = {.kind = PERIOD_REELECTION,
-                                  in_csv,
-                                  "Length of the re-election",
-                                  "Re-elections that ended (%)",
-                                  "re-election",
-                                  .style = STYLE_CDF};
-    if (!after_start)
-        chart_note(chart, "The start of each run is included.");
-    return build(database, runs, after_start ? &later : &all, request, chart, failure);
+    runs_group(runs, NULL, 0);
+    struct lengths *samples = arena_array(&chart->arena, runs->series_count, sizeof *samples);
+    const bool good
+        = read_samples(database, runs, &subject, samples, failure)
+          && write_chart(&(struct sample_plot){chart, runs, samples, .subject = &subject}, request,
+                         failure);
+    if (good)
+        write_values(chart, runs, samples);
+    for (unsigned i = 0; i < runs->series_count; i++) {
+        free(samples[i].all);
+        ranks_free(&samples[i].ranking);
+    }
+    return good;
 }
 
 const struct plot_kind distribution_plot = {
@@ -471,22 +405,5 @@ const struct plot_kind distribution_plot = {
     .needs_all_runs = true,
     .has_scales = true,
     .names_variants = true,
-    .build = build_any,
-};
-
-const struct plot_kind downtime_plot = {
-    .name = "downtime",
-    .about = "cumulative distribution of outage lengths for each variant, with p50, p90, p99",
-    .has_scales = true,
-    .names_variants = true,
-    .build = build_downtime,
-};
-
-const struct plot_kind election_time_plot = {
-    .name = "election-time",
-    .about = "cumulative distribution of re-election times for each variant, with p50, p90, p99",
-    .metrics_max = 1,
-    .has_scales = true,
-    .names_variants = true,
-    .build = build_election_time,
+    .build = build,
 };

@@ -13,7 +13,7 @@
 static void write_csv(struct chart *chart, const struct points *p)
 {
     chart->has_caveats = true;
-    chart_csv_block(chart, CSV_OF_HEATMAP, NULL);
+    chart_csv_block(chart, CSV_OF_HEATMAP);
     for (unsigned i = 0; i < p->table.count; i++) {
         const unsigned column = i % p->x->count, row = i / p->x->count;
         chart_cell(chart, column + 1);

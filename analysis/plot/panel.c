@@ -13,6 +13,7 @@
 #define NAME_SHARE 0.41 /* of the panel's width, for the names of rows */
 #define SLANT_PITCH 1.7 /* slanted names need so much room each; else they stand upright */
 #define TAGS_MAX 64u    /* further ones are left out */
+#define CORNER_GAP 0.7  /* from a point to its tag */
 #define LABEL_LINES 3u  /* of a label or a heading */
 
 #define ARROW_LENGTH 0.02 /* as a share of the axis */
@@ -117,6 +118,42 @@ static void write_leader_line(const struct sheet *s, double x, double from, doub
             sheet_place(s, x, from).text, sheet_place(s, x, to).text);
 }
 
+/* A place between the axes, on the sheet. */
+static struct spot spot_of(const struct chart_panel *p, const struct panel_box *box, double x,
+                           double y)
+{
+    return (struct spot){box->x + box->left + ticks_place(&p->x, x) * inner_width(box),
+                         box->y + box->top + (1 - ticks_place(&p->y, y)) * box->inner, 0};
+}
+
+/* Whether a text there would lie within the axes, and clear of the points that have bars. */
+static bool is_clear(const struct chart_panel *p, const struct panel_box *box, struct spot text)
+{
+    for (const struct chart_bar *bar = p->bars; bar < p->bars + p->bar_count; bar++)
+        if (!is_free(&text, 1, spot_of(p, box, bar->x, bar->y)))
+            return false;
+    const struct spot from = spot_of(p, box, p->x.from, p->y.from);
+    return text.x > from.x && text.x + text.width < from.x + inner_width(box)
+           && text.y + SHEET_LINE / 2 < from.y;
+}
+
+/* Moves the text to the first free corner of the tag's point. False: it has none. */
+static bool find_corner(const struct chart_panel *p, const struct panel_box *box,
+                        const struct chart_tag *tag, const struct spot *taken, unsigned count,
+                        struct spot *text)
+{
+    const struct spot point = spot_of(p, box, tag->x, tag->y);
+    const double right = point.x + CORNER_GAP, left = point.x - CORNER_GAP - text->width;
+    const double above = point.y - CORNER_GAP, below = point.y + CORNER_GAP;
+    const double corners[][2] = {{right, above}, {left, below}, {left, above}, {right, below}};
+    for (size_t i = 0; i < sizeof corners / sizeof *corners; i++) {
+        *text = (struct spot){corners[i][0], corners[i][1], text->width};
+        if (is_free(taken, count, *text) && is_clear(p, box, *text))
+            return true;
+    }
+    return false;
+}
+
 /* Each tag moves up until it is free. Returns the height that the tags need above the panel. */
 static double write_tags(const struct sheet *s, const struct chart_panel *p,
                          const struct panel_box *box)
@@ -141,10 +178,12 @@ static double write_tags(const struct sheet *s, const struct chart_panel *p,
                                                                          : x - 0.8 - text.width;
         struct spot spot = {fmin(fmax(begin, left + 0.2), end - text.width - 0.2),
                             y - SHEET_LINE / 2, text.width};
+        if (tag->place == TAG_CORNER && !find_corner(p, box, tag, taken, count, &spot))
+            continue;
         while (!is_free(taken, count, spot))
             spot.y -= SHEET_LINE;
         taken[count++] = spot;
-        if (spot.y < y - SHEET_LINE)
+        if (tag->place != TAG_CORNER && spot.y < y - SHEET_LINE)
             write_leader_line(s, x, y, spot.y + 0.5);
         (void) sheet_put_lines(
             s, &text, spot.x, spot.y - SHEET_LINE / 2,

@@ -12,6 +12,7 @@
 #include "analysis/plot/frame.h"
 #include "analysis/plot/gnuplot.h"
 #include "analysis/plot/legend.h"
+#include "analysis/plot/presets.h"
 #include "analysis/plot/setup.h"
 #include "analysis/plot/strips.h"
 #include "analysis/store/read/kept_values.h"
@@ -25,21 +26,19 @@ extern const char style_gp[];
 #define PLOTS(X)                                                                                   \
     X(overview)                                                                                    \
     X(distribution)                                                                                \
-    X(downtime)                                                                                    \
-    X(election_time)                                                                               \
     X(heatmap)                                                                                     \
-    X(sensitivity)                                                                                 \
     X(lanes)                                                                                       \
     X(terms)                                                                                       \
     X(storm)                                                                                       \
     X(leadership)                                                                                  \
-    X(messages)                                                                                    \
     X(trade_off)
 
 #define DECLARE(name) extern const struct plot_kind name##_plot;
 PLOTS(DECLARE)
 #define ENTRY(name) &name##_plot,
-const struct plot_kind *const plot_kinds[] = {PLOTS(ENTRY) NULL};
+const struct plot_kind *const plot_kinds[]
+    = {PLOTS(ENTRY) plot_presets + PRESET_DOWNTIME, plot_presets + PRESET_ELECTION_TIME,
+       plot_presets + PRESET_SENSITIVITY, plot_presets + PRESET_MESSAGES, NULL};
 
 const struct plot_kind *plot_find(const char *name)
 {
@@ -129,13 +128,21 @@ static bool begin_chart(struct database *database, const struct plot_request *re
            && (request->one_run || note_missing_runs(database, chart, failure));
 }
 
+static bool build_kind(const struct plot_kind *kind, struct database *database,
+                       struct plot_runs *runs, const struct plot_request *request,
+                       struct chart *chart, struct failure *failure)
+{
+    return kind->build != NULL ? kind->build(database, runs, request, chart, failure)
+                               : preset_build(kind, database, runs, request, chart, failure);
+}
+
 static bool build_chart(const struct plot_kind *kind, struct database *database,
                         const struct plot_request *request, struct plot_runs *runs,
                         struct chart *chart, struct failure *failure)
 {
     const bool is_observed = database_is_observed(database);
-    const bool fits_logs
-        = kind == &leadership_plot || kind == &storm_plot || kind == &election_time_plot;
+    const bool fits_logs = kind == &leadership_plot || kind == &storm_plot
+                           || kind == &plot_presets[PRESET_ELECTION_TIME];
     bool good;
     chart->left_out = request->one_run ? 0 : runs->groups->twice;
     const struct plot_run *first = request->one_run ? runs_find(runs, request->run) : runs->runs;
@@ -156,9 +163,9 @@ static bool build_chart(const struct plot_kind *kind, struct database *database,
         good = chart_empty(chart, "the logs cover only one instant");
     else if (request->one_run && !kind->over_time)
         good = keep_only(database, first, runs, chart, failure)
-               && kind->build(database, runs, request, chart, failure);
+               && build_kind(kind, database, runs, request, chart, failure);
     else
-        good = kind->build(database, runs, request, chart, failure);
+        good = build_kind(kind, database, runs, request, chart, failure);
     if (good)
         note_untested(kind, chart, runs);
     if (good && chart->empty == NULL && !request->one_run && !kind->over_time)

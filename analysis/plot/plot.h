@@ -1,5 +1,6 @@
 /* Plots of a database. Each kind has a file NAME.c, which reads the data into a chart, and a
- * gnuplot script NAME.gp, which draws the chart. A new kind also needs one line in plot.c. */
+ * gnuplot script NAME.gp, which draws the chart. A new kind also needs one line in plot.c.
+ * A kind that only chooses options of another one is a row in presets.c. */
 #ifndef CONCLAVE_PLOT_PLOT_H
 #define CONCLAVE_PLOT_PLOT_H
 
@@ -11,10 +12,18 @@
 
 enum plot_style { STYLE_BOX, STYLE_HISTOGRAM, STYLE_CDF, STYLE_TAIL };
 
+enum plot_curves {
+    CURVES_IF_USEFUL,    /* else the variants are rows */
+    CURVES_OVER_SETTING, /* --x, or a varied one */
+    CURVES_OVER_SIZE     /* of the cluster, however it was set; with guides for its growth */
+};
+
 struct plot_request {
+    enum plot_curves curves;    /* of the plot `overview` */
     enum plot_style style;      /* of the plot `distribution` */
     const char *const *metrics; /* --metric, in order */
     unsigned metric_count;
+    bool has_usual_metric; /* a preset has chosen it, and not the user */
     const char *x, *y;  /* --x and --y, or NULL */
     const char *series; /* --series, or NULL */
     enum interval_kind interval;
@@ -35,10 +44,18 @@ struct plot_request {
     const char *const *labels; /* VARIANT=TEXT */
     unsigned label_count;
     const struct overlay *overlay; /* or NULL */
-    bool ignores_csv;              /* so the plot need not read metrics that only its CSV has */
     bool prefers_seed; /* like `has_seed`, but a variant without that seed shows its first one */
     /* Runs that are already read; or NULL. With them, only a plot over time takes `variants`. */
     const struct plot_source *source;
+};
+
+struct plot_preset {
+    const struct plot_kind *kind;
+    const char *metric;     /* unless --metric is given; NULL: that of metric_choose() */
+    const char *with_start; /* replaces it if no run has a re-election; or NULL */
+    enum plot_style style;
+    enum plot_curves curves;
+    enum chart_log log; /* of both axes, unless --log is given */
 };
 
 struct plot_kind {
@@ -58,6 +75,7 @@ struct plot_kind {
      * is at least one run. False: *failure says why. */
     bool (*build)(struct database *database, struct plot_runs *runs,
                   const struct plot_request *request, struct chart *chart, struct failure *failure);
+    struct plot_preset preset; /* for a kind without build() */
 };
 
 extern const struct plot_kind *const plot_kinds[]; /* all kinds; ends with NULL */

@@ -3,13 +3,14 @@
 #include <math.h>
 #include <string.h>
 
+#include "analysis/base/array.h"
 #include "analysis/plot/legend.h"
 #include "analysis/plot/scale.h"
 #include "sim/assert.h"
 
 #define NAME_BYTES 24u  /* a longer name stands in the legend, and not at its point */
 #define NAME_LIFT 0.045 /* as a share of the axis */
-#define FRONT "linecolor rgb '#aaaaaa' linewidth 3" /* as in trade-off.gp */
+#define CHOICE "linecolor rgb black linewidth 1.6 pointtype ring pointsize 2.3 * dot"
 
 /* On the axis. Without a whole interval, both ends lie at the estimate. */
 static struct scatter_value placed(const struct scale *scale, struct scatter_value v)
@@ -18,33 +19,6 @@ static struct scatter_value placed(const struct scale *scale, struct scatter_val
     if (!isfinite(v.low) || !isfinite(v.high))
         return (struct scatter_value){value, value, value};
     return (struct scatter_value){value, scale_end(scale, v.low), scale_end(scale, v.high)};
-}
-
-/* The next of the best points, to the right of `after`. */
-static const struct scatter_point *next_best(const struct scatter *s,
-                                             const struct scatter_point *after)
-{
-    const struct scatter_point *next = NULL;
-    for (const struct scatter_point *p = s->points; p < s->points + s->count; p++)
-        if (p->best && (after == NULL || p->x.estimate > after->x.estimate)
-            && (next == NULL || p->x.estimate < next->x.estimate))
-            next = p;
-    return next;
-}
-
-static void write_front(struct chart *chart, const struct scatter *s)
-{
-    unsigned count = 0;
-    chart_block(chart, "front");
-    for (const struct scatter_point *p = next_best(s, NULL); p != NULL; p = next_best(s, p)) {
-        CHART_ROW(chart, scale_value(&s->x, p->x.estimate), scale_value(&s->y, p->y.estimate));
-        count++;
-    }
-    if (count == 0)
-        fputs("NaN NaN\n", chart->program); /* gnuplot warns of a block without rows */
-    chart_block_end(chart);
-    if (count > 1)
-        chart_entry(chart, (struct chart_entry){"Pareto front", .line = FRONT});
 }
 
 static double distance(const struct scale *scale, double a, double b)
@@ -96,13 +70,13 @@ static bool has_place(const struct scatter *s, const struct scatter_point *p)
 
 /* The name stands a little higher than its point, or lower at the top, clear of the error bar. */
 static void write_name(struct chart *chart, struct chart_panel *panel, const struct scatter *s,
-                       const struct scatter_point *p)
+                       const struct scatter_point *p, const char *text)
 {
     const double place = ticks_place(&panel->y, scale_value(&s->y, p->y.estimate));
     const double y
         = ticks_value(&panel->y, place + (place + NAME_LIFT < 1 ? NAME_LIFT : -NAME_LIFT));
     chart_add_tag(chart, panel,
-                  (struct chart_tag){scale_value(&s->x, p->x.estimate), y, p->name, TAG_BESIDE,
+                  (struct chart_tag){scale_value(&s->x, p->x.estimate), y, text, TAG_BESIDE,
                                      legend_style(chart, p->look)});
 }
 
@@ -114,33 +88,45 @@ static void write_entry(struct chart *chart, const struct scatter *s, const stru
                 (struct chart_entry){text, .line = s->joined ? style : NULL, .point = style});
 }
 
-static unsigned count_lines(const struct scatter *s)
+static void mark_choice(struct chart *chart, struct chart_panel *panel, const struct scatter *s,
+                        const struct scatter_point *p)
 {
-    unsigned count = 0;
-    for (unsigned i = 0; i < s->count; i++)
-        count += i == 0 || s->points[i - 1].look != s->points[i].look;
-    return count;
+    const struct chart_dot ring
+        = {scale_value(&s->x, p->x.estimate), scale_value(&s->y, p->y.estimate), .style = CHOICE};
+    ARRAY_APPEND(&chart->arena, panel->dots, panel->dot_count, ring);
+    chart_entry(chart, (struct chart_entry){s->choice, .point = CHOICE});
+    if (s->joined)
+        write_name(chart, panel, s, p, chart_words(chart, "choice: %s", p->step));
+}
+
+static void write_steps(struct chart *chart, struct chart_panel *panel, const struct scatter *s)
+{
+    for (const struct scatter_point *p = s->points; p < s->points + s->count; p++)
+        if (!p->is_chosen && has_place(s, p))
+            chart_add_tag(chart, panel,
+                          (struct chart_tag){scale_value(&s->x, p->x.estimate),
+                                             scale_value(&s->y, p->y.estimate), p->step, TAG_CORNER,
+                                             legend_style(chart, p->look)});
 }
 
 void scatter_write(struct chart *chart, const struct scatter *s)
 {
     struct chart_panel *panel = chart_panel(chart);
     const bool numbered = !s->joined && needs_numbers(s);
-    /* The user's range can cut off the end of a line, where its name would stand. */
-    const bool needs_legend
-        = numbered || (s->joined && (count_lines(s) > CHART_COLOURS || chart->axes_may_change));
+    const bool needs_legend = numbered || s->joined;
     unsigned series = 0;
     panel->x = s->x.axis;
     panel->y = s->y.axis;
-    panel->height = 17;
+    panel->height = s->joined ? 28 : 17; /* the steps need room */
+    chart->wide |= s->joined;
     fprintf(chart->program, "array look[%u]\n", s->count);
     for (unsigned i = 0; i < s->count; i++) {
         const struct scatter_point *p = &s->points[i];
         if (s->joined && i + 1 < s->count && p[1].look == p->look)
-            continue; /* a line has its name at its last point */
+            continue; /* a line has one entry */
         fprintf(chart->program, "look[%u] = %u\n", ++series, p->look + 1);
         if (!needs_legend && has_place(s, p) && strlen(p->name) <= NAME_BYTES)
-            write_name(chart, panel, s, p);
+            write_name(chart, panel, s, p, p->name);
         else
             write_entry(chart, s, p,
                         numbered ? chart_words(chart, "%u: %s", i + 1, p->name) : p->name);
@@ -160,7 +146,11 @@ void scatter_write(struct chart *chart, const struct scatter *s)
             chart_series_end(chart);
     }
     chart_block_end(chart);
-    write_front(chart, s);
+    for (const struct scatter_point *p = s->points; p < s->points + s->count; p++)
+        if (p->is_chosen && has_place(s, p))
+            mark_choice(chart, panel, s, p);
+    if (s->joined && s->count <= SCATTER_NAMES_MAX)
+        write_steps(chart, panel, s);
     if (numbered)
         write_numbers(chart, panel, s);
 }

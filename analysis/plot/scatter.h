@@ -14,8 +14,9 @@ struct scatter_point {
     struct scatter_value x, y;
     const char *name; /* lives as long as the chart */
     unsigned look;    /* from 0 */
-    bool best;        /* it is on the Pareto front */
+    bool is_chosen;
     double size;      /* on a line: from 0 for its first point to 1 for its last one */
+    const char *step; /* on a line: its value of the setting that changes along it */
 };
 
 struct scatter {
@@ -25,12 +26,14 @@ struct scatter {
     /* Lines join neighbours with the same look. Otherwise each point has a name of its own, and
      * there are at most SCATTER_NAMES_MAX. */
     bool joined;
+    const char *choice; /* the legend's words for a chosen point */
 };
 
 /* The size of a symbol, for the `size` of its point; 1 is the usual one. */
 double scatter_symbol_size(const struct scatter *scatter, double size);
 
-/* Writes a panel and its legend. Points have numbers if their looks do not tell them apart. */
+/* Writes a panel and its legend. Points have their names, or numbers if their looks do not tell
+ * them apart. Up to SCATTER_NAMES_MAX points on lines have their steps, where there is room. */
 void scatter_write(struct chart *chart, const struct scatter *scatter);
 
 #endif

@@ -97,7 +97,7 @@ static void write_csv(const struct strips *s, unsigned index, const struct round
                       const char *label)
 {
     struct chart *chart = s->chart;
-    chart_csv_block(chart, CSV_OF_STORM, NULL);
+    chart_csv_block(chart, CSV_OF_STORM);
     for (unsigned i = 0; i < r->count; i++) {
         bool in_storm = false;
         EACH_SPAN (storm, s->runs[index].history.storms)

@@ -155,7 +155,7 @@ static bool build(struct database *database, struct plot_runs *runs,
         w.nodes[i]
             = (struct node_terms){{chart_words(chart, "n%u", i + 1), .named_at = -1}, .term = NAN};
     bool is_same = false, has_terms = false;
-    chart_csv_block(chart, CSV_OF_TERMS, NULL);
+    chart_csv_block(chart, CSV_OF_TERMS);
     const struct observer observer = {&w, EVENTS, on_record, read_last};
     const struct plot_repeat repeat = {.observer = &observer};
     if (!plot_repeat_run(request->path, run->id, repeat, &is_same, failure))

@@ -1,8 +1,6 @@
 # trade-off: two metrics, a point per variant.
 #   $points   x, x low, x high, y, y low, y high, size; one index for each of the `series`
-#   $front    x, y of the variants that none beats in both, from left to right
-plot $front using 1:2 with lines linecolor rgb '#aaaaaa' linewidth 3, \
-     for [i = 1:series] $points index i - 1 using 1:4:2:3:5:6 with xyerrorbars \
+plot for [i = 1:series] $points index i - 1 using 1:4:2:3:5:6 with xyerrorbars \
          linetype look[i] linewidth 0.8 dashtype solid pointtype -1, \
      for [i = 1:series] $points index i - 1 using 1:4 with lines linetype look[i], \
      for [i = 1:series] $points index i - 1 using 1:4:($7 * dot) with points \

@@ -3,6 +3,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "analysis/compare/answer/verdict.h"
 #include "analysis/plot/caveats.h"
 #include "analysis/plot/legend.h"
 #include "analysis/plot/plot.h"
@@ -11,33 +12,13 @@
 
 #define DEFAULT_Y "spurious_elections"
 #define SECOND_Y "messages_per_second" /* if no variant has spurious elections */
+#define OUTLIER 5                      /* times most other values */
 
 struct point {
     const struct table_row *x, *y;
-    bool competes; /* it has both values, and nothing biases them */
     struct caveats caveats;
-    bool best; /* no other variant is better in one metric and at least as good in the other */
+    bool is_chosen; /* by the verdict */
 };
-
-static bool no_worse(uint32_t metric, double a, double b)
-{
-    return metric_infos[metric].less_is_better ? a <= b : a >= b;
-}
-
-static void mark_front(struct point *points, unsigned count, uint32_t x, uint32_t y)
-{
-    for (unsigned i = 0; i < count; i++) {
-        points[i].best = points[i].competes;
-        for (unsigned k = 0; k < count && points[i].best; k++) {
-            const struct point *p = &points[i], *q = &points[k];
-            if (!q->competes)
-                continue;
-            bool same = q->x->estimate == p->x->estimate && q->y->estimate == p->y->estimate;
-            points[i].best = same || !no_worse(x, q->x->estimate, p->x->estimate)
-                             || !no_worse(y, q->y->estimate, p->y->estimate);
-        }
-    }
-}
 
 struct trade {
     struct plot_runs *runs;
@@ -63,25 +44,32 @@ static struct scatter_value value_of(const struct table_row *row)
     return (struct scatter_value){row->estimate, bar.low, bar.high};
 }
 
-/* `t` has the default or named metrics, and `drawn` those of the plot. */
-static void write_csv(const struct trade *t, const struct trade *drawn, struct chart *chart)
+static void write_csv_value(struct chart *chart, const struct table_row *row)
+{
+    const struct scatter_value v = value_of(row);
+    const bool has_bar = isfinite(v.low) && isfinite(v.high);
+    chart_cell(chart, v.estimate);
+    chart_cell(chart, has_bar ? v.low : (double) NAN);
+    chart_cell(chart, has_bar ? v.high : (double) NAN);
+}
+
+static void write_csv(const struct trade *t, struct chart *chart)
 {
     chart->has_caveats = true;
-    chart_csv_block(chart, CSV_OF_TRADE_OFF,
-                    "drawn_metric,drawn_y,drawn_y_low,drawn_y_high,drawn_best");
-    for (unsigned i = 0, shown = 0; i < t->count; i++) {
-        const struct point *p = &t->points[i], *q = &drawn->points[i];
+    chart_csv_block(chart, CSV_OF_TRADE_OFF);
+    for (unsigned i = 0; i < t->count; i++) {
+        const struct point *p = &t->points[i];
         if (!is_drawn(p))
             continue;
-        const double cells[]
-            = {++shown,   p->x->estimate, p->x->low, p->x->high,          p->y->estimate,
-               p->y->low, p->y->high,     p->best,   (double) p->x->count};
-        for (size_t k = 0; k < sizeof cells / sizeof *cells; k++)
-            chart_cell(chart, cells[k]);
         chart_cell_text(chart, t->runs->labels[i]);
+        write_csv_value(chart, p->x);
+        write_csv_value(chart, p->y);
+        chart_cell(chart, p->is_chosen);
+        chart_cell(chart, (double) p->x->count);
+        chart_cell_text(chart, t->xs->metric->name);
+        chart_cell_text(chart, t->ys->metric->name);
         chart_caveat_cells(chart, is_bound(p), p->caveats.untested);
-        chart_cell_text(chart, drawn->ys->metric->name);
-        CHART_ROW(chart, q->y->estimate, q->y->low, q->y->high, q->best);
+        chart_csv_row_end(chart);
     }
 }
 
@@ -104,6 +92,14 @@ static bool find_lines(struct trade *t, struct axis *axis)
     return false;
 }
 
+/* "1.5 s" is shorter than the user's "1500ms". */
+static const char *step_text(const struct axis *axis, unsigned at, struct chart *chart)
+{
+    return axis->kind == VALUES_DURATIONS
+               ? chart_words(chart, "%s", phrase_seconds(axis->at[at]).text)
+               : caption_values(&chart->arena, axis->texts[at]);
+}
+
 static void list_lines(const struct trade *t, const struct axis *axis, struct scatter *s,
                        struct chart *chart)
 {
@@ -114,9 +110,14 @@ static void list_lines(const struct trade *t, const struct axis *axis, struct sc
             for (const struct point *p = t->points; p < t->points + t->count; p++)
                 if (is_drawn(p) && p->caveats.run->series == series
                     && axis_find(axis, p->caveats.run) == at)
-                    s->points[s->count++] = (struct scatter_point){
-                        value_of(p->x), value_of(p->y), name, .look = legend_look(t->runs, series),
-                        .size = at / (axis->count - 1.0)};
+                    s->points[s->count++]
+                        = (struct scatter_point){value_of(p->x),
+                                                 value_of(p->y),
+                                                 name,
+                                                 .look = legend_look(t->runs, series),
+                                                 .is_chosen = p->is_chosen,
+                                                 .size = at / (axis->count - 1.0),
+                                                 .step = step_text(axis, at, chart)};
         if (s->count == before)
             chart_remark(chart, legend_text(chart, t->runs, series, "no value"));
     }
@@ -137,7 +138,7 @@ static void list_points(const struct trade *t, struct scatter *s, struct chart *
         if (is_drawn(p))
             s->points[s->count++] = (struct scatter_point){
                 value_of(p->x), value_of(p->y), legend_text(chart, t->runs, i, NULL),
-                .look = legend_look(t->runs, i), .best = p->best};
+                .look = legend_look(t->runs, i), .is_chosen = p->is_chosen};
     }
 }
 
@@ -173,34 +174,50 @@ static void tag_caveats(const struct trade *t, const struct axis *axis, const st
     caveats_explain(chart, &marks, s->joined ? t->runs : NULL);
 }
 
-static void find_points(struct trade *t, struct chart *chart)
+/* A plot of some variants marks no choice, which would rest on others than it shows. */
+static bool find_points(struct database *database, struct trade *t, struct chart *chart,
+                        struct failure *failure)
 {
-    const struct metric_info *x = t->xs->metric, *y = t->ys->metric;
-    const bool is_biased = metric_gains_from_split_brain(x) || metric_gains_from_split_brain(y);
+    const struct verdict *v = NULL;
+    if (t->runs->whole == NULL && (v = runs_verdict(database, t->runs, failure)) == NULL)
+        return false;
     t->points = arena_array(&chart->arena, t->count, sizeof *t->points);
     for (unsigned i = 0; i < t->count; i++) {
         struct point *p = &t->points[i];
-        p->x = &t->xs->rows[i];
-        p->y = &t->ys->rows[i];
-        p->caveats = caveats_of_series(t->runs, i);
-        const bool is_unsafe = p->caveats.split_brain || p->caveats.late_writes;
-        const bool may_be_worse
-            = is_bound(p) || p->caveats.untested > 0 || (is_biased && is_unsafe);
-        p->competes = is_drawn(p) && !may_be_worse;
+        *p = (struct point){&t->xs->rows[i], &t->ys->rows[i],
+                            .caveats = caveats_of_series(t->runs, i)};
+        const uint32_t group = p->caveats.run->group;
+        if (v != NULL && group != GROUP_NONE)
+            p->is_chosen
+                = v->is_advice ? v->outcome.choice == group : v->outcome.standings[group].has_star;
     }
-    mark_front(t->points, t->count, (uint32_t) (x - metric_infos), (uint32_t) (y - metric_infos));
+    return true;
+}
+
+/* On a linear axis, a few large values would squeeze most others into one corner. */
+static struct scale scale_of(const struct trade *t, enum overlay_column axis, struct chart *chart)
+{
+    const struct table *table = axis == OVERLAY_X ? t->xs : t->ys;
+    struct extent e = {.keeps_zero = true};
+    unsigned small = 0;
+    for (unsigned i = 0; i < t->count; i++)
+        if (is_drawn(&t->points[i]))
+            extent_add(&e, table->rows[i].estimate, table->rows[i].low, table->rows[i].high);
+    for (unsigned i = 0; i < t->count; i++) {
+        const double value = table->rows[i].estimate;
+        small += is_drawn(&t->points[i]) && value > 0 && OUTLIER * value < e.most;
+    }
+    const enum chart_log usual = 2 * small > e.positive ? LOG_YES : LOG_AUTOMATIC;
+    return scale_of_metric(chart, &e, table->metric, wishes_log(t->request, axis, usual));
 }
 
 static bool write_chart(struct trade *t, struct chart *chart, struct failure *failure)
 {
     const struct metric_info *x = t->xs->metric, *y = t->ys->metric;
-    struct extent xs = {0}, ys = {0};
+    unsigned drawn = 0;
     for (const struct point *p = t->points; p < t->points + t->count; p++)
-        if (is_drawn(p)) {
-            extent_add(&xs, p->x->estimate, p->x->low, p->x->high);
-            extent_add(&ys, p->y->estimate, p->y->low, p->y->high);
-        }
-    if (xs.count == 0)
+        drawn += is_drawn(p);
+    if (drawn == 0)
         return chart_empty(chart, "no variant has values of both %s and %s", x->name, y->name);
 
     chart_note(chart, "The %s %s is better.", y->less_is_better ? "lower" : "upper",
@@ -209,10 +226,10 @@ static bool write_chart(struct trade *t, struct chart *chart, struct failure *fa
     points_note_constants(chart, t->ys);
     struct axis axis;
     struct scatter s = {.points = arena_array(&chart->arena, t->count, sizeof *s.points)};
-    s.x = scale_of_metric(chart, &xs, t->xs->metric,
-                          wishes_log(t->request, OVERLAY_X, LOG_AUTOMATIC));
-    s.y = scale_of_metric(chart, &ys, t->ys->metric,
-                          wishes_log(t->request, OVERLAY_Y, LOG_AUTOMATIC));
+    s.x = scale_of(t, OVERLAY_X, chart);
+    s.y = scale_of(t, OVERLAY_Y, chart);
+    s.choice = "the choice of “conclave compare”";
+    write_csv(t, chart); /* while each variant is a series */
     s.joined = find_lines(t, &axis);
     if (!s.joined && t->count > SCATTER_NAMES_MAX)
         return failure_set_user(failure,
@@ -262,7 +279,7 @@ static bool build(struct database *database, struct plot_runs *runs,
         return false;
     runs_group(runs, NULL, 0);
     struct points xs = {.runs = runs}, ys = xs, second = xs;
-    struct trade t = {runs, request, &xs.table, &ys.table, .count = runs->series_count}, drawn = t;
+    struct trade t = {runs, request, &xs.table, &ys.table, .count = runs->series_count};
     bool good = points_read(database, &xs, x, chart, failure)
                 && points_read(database, &ys, y, chart, failure);
     /* Spurious elections that no variant has would put all points on one line. */
@@ -270,14 +287,9 @@ static bool build(struct database *database, struct plot_runs *runs,
     if (good && chooses_y && strcmp(t.xs->metric->name, SECOND_Y) != 0 && has_values(&ys, 0)) {
         y = metric_find(SECOND_Y, strlen(SECOND_Y));
         good = points_read(database, &second, y, chart, failure);
-        drawn.ys = good && has_values(&second, INFINITY) ? &second.table : t.ys;
+        t.ys = good && has_values(&second, INFINITY) ? &second.table : t.ys;
     }
-    if (good) {
-        find_points(&t, chart);
-        find_points(&drawn, chart);
-        write_csv(&t, &drawn, chart);
-        good = write_chart(&drawn, chart, failure);
-    }
+    good = good && find_points(database, &t, chart, failure) && write_chart(&t, chart, failure);
     table_free(&xs.table);
     table_free(&ys.table);
     table_free(&second.table);

@@ -13,18 +13,18 @@ static unsigned find_points(struct tune *t, struct scatter_point points[SHOWN_CA
     for (const struct candidate_values *f = t->adviser.shown;
          f < t->adviser.shown + t->adviser.shown_count; f++) {
         const double x = tolerance_shortest(&f->tolerance), y = f->crash.median;
-        const char *mark
-            = f->candidate == t->best && f->candidate != table->present ? "recommended: " : "";
+        const bool is_chosen = f->candidate == t->best && f->candidate != table->present;
         if (!f->is_measured || isinf(x) || isinf(y))
             continue;
         unsigned at = count++;
         for (; at > 0 && x < points[at - 1].x.estimate; at--)
             points[at] = points[at - 1];
-        points[at] = (struct scatter_point){
-            {x, x, x},
-            {y, y, y},
-            arena_format(&table->arena, "%s%s", mark, candidate_name(table, f->candidate)),
-            .best = true};
+        points[at] = (struct scatter_point){{x, x, x},
+                                            {y, y, y},
+                                            arena_format(&table->arena, "%s%s",
+                                                         is_chosen ? "recommended: " : "",
+                                                         candidate_name(table, f->candidate)),
+                                            .is_chosen = is_chosen};
     }
     return count;
 }
@@ -35,8 +35,6 @@ static void write_chart(struct scatter_point *drawn, unsigned count, struct char
     for (unsigned i = 0; i < count; i++) {
         const double x = drawn[i].x.estimate, y = drawn[i].y.estimate;
         drawn[i].look = i;
-        for (unsigned k = i + 1; k < count; k++)
-            drawn[i].best = drawn[i].best && drawn[k].y.estimate >= y;
         extent_add(&xs, x, x, x);
         extent_add(&ys, y, y, y);
     }
@@ -47,7 +45,7 @@ static void write_chart(struct scatter_point *drawn, unsigned count, struct char
     chart->title = "Stall tolerance against the cost of a crash";
     chart->wide = true;
     chart_note(chart, "Worst kind of stall; median outage. The lower right is better.");
-    scatter_write(chart, &(struct scatter){drawn, count, x, y, false});
+    scatter_write(chart, &(struct scatter){drawn, count, x, y, .choice = "recommended"});
 }
 
 bool tune_draw(struct tune *t, const char *path, FILE *file, struct failure *failure)

@@ -1,4 +1,4 @@
-/* A board is the body of the plots `overview`, `sensitivity` and `messages`: panels that show the
+/* A board is the body of the plot `overview` and of its presets: panels that show the
  * same variants, as rows or as curves. It has all values and words, but no size. reading.h makes
  * it, and rows.c and curves.c lay it out for the width of a sheet. All of it lives in the chart. */
 #ifndef CONCLAVE_PLOT_BOARD_H
@@ -36,6 +36,9 @@ struct board_cell {
     bool fails;     /* that objective */
     bool is_chosen; /* by the board's answer */
     bool is_hollow; /* some run had split brain */
+    bool is_bound;  /* its value is a lower bound */
+    bool has_interval; /* else `low` and `high` are only its value again */
+    unsigned runs;     /* that gave its value */
 };
 
 struct board_point { /* of an overlay; in rows, `x` is the value, and `y` counts the rows from 1 */
@@ -51,6 +54,7 @@ struct board_panel {
     const char *title, *gloss;
     const struct metric_info *metric; /* NULL: a failure, whose texts stand in their rows */
     struct board_cell *cells;         /* see board_cell() */
+    const char *problem;              /* that failure; it follows "runs with" */
     bool shows_means;                 /* and not percentiles or maxima */
     bool pools_events;                /* a dot is an event such as a failover, and not a run */
     bool uses_student;                /* for its intervals */
@@ -83,6 +87,7 @@ struct strip_cell {
     const char *text;                    /* the number of runs; NULL: nothing is drawn */
     double share;                        /* of the cell's runs */
     const struct strip_problem *problem; /* or NULL */
+    bool is_verdict;                     /* on all runs together, so `share` counts none */
 };
 
 struct strip_row { /* a series has several if one of its variants has several problems */

@@ -140,6 +140,7 @@ static struct board_cell cell_of(const struct board_reading *r, unsigned kind, s
         return cell;
     }
     cell.state = CELL_PLAIN;
+    cell.runs = runs;
     cell.low = cell.high = cell.value = (double) t.hits / runs;
     if (t.hits == 0)
         return cell;
@@ -159,7 +160,8 @@ static void add_panel(const struct board_reading *r, const struct run_failures *
     struct board_cell *cells = arena_array(arena, count, sizeof *cells);
     for (unsigned i = 0; i < count; i++)
         cells[i] = cell_of(r, kind, tallies[i], &r->caveats[i]);
-    b->panels[b->panel_count++] = (struct board_panel){title_of(kind), "", .cells = cells};
+    b->panels[b->panel_count++] = (struct board_panel){title_of(kind), "", .cells = cells,
+                                                       .problem = noun_of(r->chart, kind)};
 }
 
 static bool occurs(const struct run_failures *all, unsigned count, unsigned kind)
@@ -254,7 +256,8 @@ static struct strip_cell count_runs(const struct board_reading *r, unsigned kind
         return none;
     /* An objective is about all runs together, so no number of runs has missed it. */
     if (kind == FAILURE_OPEN_GOAL || (kind == FAILURE_MISSED_GOAL && hits == 0))
-        return (struct strip_cell){kind == FAILURE_OPEN_GOAL ? "?" : "×", .share = 1};
+        return (struct strip_cell){kind == FAILURE_OPEN_GOAL ? "?" : "×", .share = 1,
+                                   .is_verdict = true};
     count = kind == FAILURE_MISSED_GOAL ? hits : count;
     return (struct strip_cell){chart_words(r->chart, "%u", (unsigned) count),
                                .share = (double) count / c->runs};

@@ -158,6 +158,8 @@ static struct board_cell cell_of(const struct board_reading *r, const struct cau
         chart_caution(r->chart, "≥: a lower bound");
     cell.state = CELL_PLAIN;
     cell.low = cell.high = cell.value = sum / count;
+    cell.runs = count;
+    cell.is_bound = is_open;
     cell.is_hollow = r->caveats[at].split_brain;
     cell.text
         = chart_words(r->chart, "%s", metric_value_text(UNIT_SECONDS, cell.value, is_open).text);

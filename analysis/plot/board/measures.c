@@ -136,6 +136,7 @@ static void take_interval(const struct table *t, const struct table_row *row,
     const bool is_mirrored = t->interval == INTERVAL_STANDARD && row->count > 1 && isinf(bar.high);
     const double high = is_mirrored ? 2 * row->estimate - bar.low : bar.high;
     const bool is_known = isfinite(bar.low) && isfinite(high);
+    cell->has_interval = is_known;
     cell->low = is_known ? bar.low : row->estimate;
     cell->high = is_known ? high : row->estimate;
 }
@@ -171,6 +172,8 @@ static struct board_cell cell_of(const struct board_reading *r, const struct poi
     cell.state = CELL_PLAIN;
     cell.value = row->estimate;
     cell.is_hollow = p->caveats[at].split_brain;
+    cell.runs = (unsigned) row->count;
+    cell.is_bound = is_bound(&p->table, row);
     cell.fails = limit.result == OBJECTIVE_FAIL;
     const char *doubt = p->caveats[at].untested > p->caveats[at].never_led ? "†" : "";
     const char *verdict = cell.fails ? " FAIL" : is_undecided ? " ?" : "";
@@ -178,7 +181,7 @@ static struct board_cell cell_of(const struct board_reading *r, const struct poi
     if (!isnan(limit.value) && limit.result == OBJECTIVE_PASS && !r->board->has_curves)
         verdict = " PASS";
     cell.text = chart_words(chart, "%s%s%s", value_words(&p->table, row).text, doubt, verdict);
-    cell.sign = chart_words(chart, "%s%s%s", is_bound(&p->table, row) ? "≥" : "", doubt,
+    cell.sign = chart_words(chart, "%s%s%s", cell.is_bound ? "≥" : "", doubt,
                             cell.fails     ? "×"
                             : is_undecided ? "?"
                                            : "");

@@ -124,6 +124,49 @@ bool plan_choose_form(struct board_plan *plan, const struct plot_request *reques
                "the variants are rows here, so --y and --log y do not apply; --x KEY draws curves");
 }
 
+/* An overlay, and a label such as "raft, 3 nodes=small", refer to the curves of a single panel. */
+static bool needs_one_panel(const struct plot_request *request)
+{
+    bool needs = request->overlay != NULL;
+    for (unsigned i = 0; i < request->label_count; i++) {
+        const char *comma = strstr(request->labels[i], ", ");
+        needs |= comma != NULL && strchr(comma, '=') != NULL;
+    }
+    return needs && request->series == NULL;
+}
+
+bool plan_curves(struct board_plan *plan, const struct plot_request *request, struct chart *chart,
+                 struct failure *failure)
+{
+    const char *key = NULL, *keys[2];
+    plan->has_guides = request->curves == CURVES_OVER_SIZE;
+    if (plan->has_guides) {
+        axis_read(&plan->x, plan->runs, NULL);
+        if (plan->x.count == 1)
+            return chart_empty(chart,
+                               "all clusters have %.0f nodes; simulate other sizes with `conclave "
+                               "sweep … --vary cluster.nodes=3,5,9`",
+                               plan->x.at[0]);
+    } else {
+        const bool skips_first
+            = runs_varied(plan->runs, keys, 2) == 2 && strcmp(keys[0], "algorithm") == 0;
+        key = varied_key(plan->runs, request->x, skips_first, "sensitivity", failure);
+        if (key == NULL)
+            return false;
+    }
+    /* A range or a label is for the first varied setting, whichever one suits the axis best. */
+    const bool describes_x
+        = request->series == NULL && (request->x_range != NULL || request->x_label != NULL);
+    const bool keeps_key
+        = plan->has_guides || request->x != NULL || needs_one_panel(request) || describes_x;
+    if (!keeps_key && !plan_assign(plan, request, NULL, failure))
+        return false;
+    if (plan_x_key(plan) != NULL)
+        return axis_read_varied(&plan->x, plan->runs, plan_x_key(plan), failure);
+    return axis_read_varied(&plan->x, plan->runs, key, failure)
+           && (needs_one_panel(request) || plan_assign(plan, request, plan->x.key, failure));
+}
+
 /* ---- Variants that are left out -------------------------------------------------------------- */
 
 /* For each algorithm and name, a digest of the runs and the guards of its variants. */

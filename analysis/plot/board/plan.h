@@ -33,6 +33,11 @@ bool plan_find_axis(struct board_plan *plan, const struct plot_request *request,
 bool plan_choose_form(struct board_plan *plan, const struct plot_request *request, const char *key,
                       struct failure *failure);
 
+/* Replaces both if the request insists on `curves`. It can call chart_empty(). False: *failure says
+ * why. */
+bool plan_curves(struct board_plan *plan, const struct plot_request *request, struct chart *chart,
+                 struct failure *failure);
+
 /* Divides the runs into series and facets. Leaves out the variants that only repeat others, or that
  * find no room, and says so in the chart. */
 void plan_group(struct board_plan *plan, struct chart *chart);

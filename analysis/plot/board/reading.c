@@ -388,7 +388,7 @@ bool board_read(struct database *database, struct board_plan *plan,
     struct board_reading r = {database, plan, request, chart, failure, .board = b};
     b->has_curves = plan->x.count > 0;
     b->has_answer = plan->answer != NULL;
-    b->is_bare = request->metric_count > 0;
+    b->is_bare = request->metric_count > 0 && !request->has_usual_metric;
     if (b->has_curves && plan->x_log == LOG_YES && plan->x.kind >= VALUES_RANGES)
         return failure_set_user(failure,
                                 "the values of %s are no numbers, so their axis cannot be "
@@ -426,6 +426,7 @@ bool board_read(struct database *database, struct board_plan *plan,
         make_x_axis(&r);
     if (!apply_wishes(&r))
         return false;
+    board_write_csv(&r);
     struct chart_panel *panel = chart_panel(chart);
     panel->board = b;
     panel->height = 0;

@@ -52,6 +52,9 @@ void faults_split(struct board_reading *r);
 void measure_take_dots(const struct board_reading *r, const struct run_value *values, size_t all,
                        struct board_cell *cell);
 
+/* csv.c: writes what the finished board draws into the chart's CSV. */
+void board_write_csv(const struct board_reading *r);
+
 /* key.c: explains the marks of the finished panels in the footer. */
 void key_write(const struct board *b, struct chart *chart);
 

@@ -90,8 +90,7 @@ enum period_kind {
     PERIOD_START,       /* until the first usable leader */
     PERIOD_SPLIT_BRAIN, /* two leaders could commit; stored since 0.8.0, like the next */
     PERIOD_LATE_WRITE,  /* from a new leader until the last stale write of an old one */
-    PERIOD_ELECTION,    /* from the first candidacy; without elections that failed */
-    PERIOD_REELECTION   /* the same without the start of a run */
+    PERIOD_ELECTION     /* from the first candidacy; without elections that failed */
 };
 struct stored_period {
     int64_t run;

@@ -19,7 +19,7 @@ costs=(election_messages convergence_rounds convergence_time)
 sweeps() { ends_with 0 sweep "${@:2}" --runs 5 --db "$1"; }
 n_log_n='n log\342\202\202 n'
 draws() { ends_with 0 plot "$@" -o - --format gp; }
-csv_metrics() { awk -F, 'NR > 1 { print $(NF - 2) }' "$1" | uniq | xargs; }
+csv_metrics() { awk -F, 'NR > 1 { print $1 }' "$1" | uniq | xargs; }
 
 # `run` prints the costs in place of zeros, for one seed and for many.
 for runs in 1 3; do
@@ -49,7 +49,7 @@ says 'lection messages' 'onvergence rounds'
 ends_with 0 compare sizes.db --json
 holds "j ->> '\$[0].metric' = 'election_messages' AND j ->> '\$[1].metric' = 'downtime.mean' AND j ->> '\$[#-1].metric' = 'convergence_time'"
 ends_with 0 plot sizes.db --csv sizes.csv
-[ "$(csv_metrics sizes.csv)" = "messages_per_second ${costs[*]}" ] || fail "the CSV has $(csv_metrics sizes.csv)"
+[ "$(csv_metrics sizes.csv)" = "election_messages convergence_rounds" ] || fail "the CSV has $(csv_metrics sizes.csv)"
 draws sizes.db --x cluster.nodes
 says 'Election messages' 'Convergence rounds' 'A round takes 1 ms' "$n_log_n"
 omits 'Convergence time' 'owntime' 'Unequal timeouts'
@@ -96,7 +96,7 @@ sweeps rings.db rings.yaml --vary algorithm=ring,hirschberg_sinclair --vary clus
     --vary cluster.nodes=4,16,128
 says 'Messages per election'
 ends_with 0 plot rings.db --csv rings.csv
-[ "$(csv_metrics rings.csv)" = "messages_per_second messages_per_election" ] || fail "the CSV has $(csv_metrics rings.csv)"
+[ "$(csv_metrics rings.csv)" = "messages_per_election messages_per_second" ] || fail "the CSV has $(csv_metrics rings.csv)"
 draws rings.db
 says 'Messages per election' 'No run had any downtime'
 omits '"Downtime"'

@@ -40,7 +40,7 @@ has 2 '^Packet loss & ' # side by side, the two algorithms would be wider than t
 ends_with 0 compare s.db --format latex --interval standard --metric leader_changes
 says '{lllrr}' '& raft & bully'
 draws s.db --metric downtime.total --interval standard --csv s.csv
-equal 'the bar' "$(awk -F, '/=0%, raft, .*=1ms, .*=5"/ { print int(1000 * ($7 - $5)) + 1 }' s.csv)" "$margin"
+equal 'the bar' "$(awk -F, '/0%.* 5 nodes","Raft",0.001,/ { print int(1000 * ($(NF - 3) - $(NF - 5))) + 1 }' s.csv)" "$margin"
 
 # ---- Panels ----
 for kind in overview:4 sensitivity:4 messages:6; do

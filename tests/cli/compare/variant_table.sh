@@ -94,7 +94,9 @@ ends_with 1 compare early.db --metric availability --format csv && matches '=2ms
 ends_with 1 sweep s.yaml --seeds 1..2 --vary raft.heartbeat_interval=2ms,50ms --max-events 8000 --until 'availability ± 1%' --db json.db --json
 is 'variants[0].metrics.availability' '' && is 'until.variants[0].value' '' && matches '"availability": 0\.9'
 ends_with 0 plot early.db --kind heatmap --metric availability --csv - && matches '^[12],[12],,,,0,.*"2ms"'
-for kind in sensitivity messages trade-off downtime election-time; do
+ends_with 0 plot early.db --kind sensitivity --csv - && matches ',0.002,,,,0,' ',0.05,[0-9]'
+ends_with 0 plot early.db --kind messages --csv - && matches '2 ms.*,,,,0,' '50 ms.*,2,0,0$'
+for kind in trade-off downtime election-time; do
     ends_with 0 plot early.db --kind "$kind" --csv - && says 50ms && omits 2ms
 done
 ends_with 0 plot early.db --kind downtime -o downtime.gp && inside downtime.gp says ': ended early'

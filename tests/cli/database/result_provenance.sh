@@ -33,7 +33,7 @@ printf '20ms\n40ms\n' >latencies
 
 # A plot has a curve for each set of samples, and no sentence recommends one of them.
 "$conclave" plot r.db --kind election-time --csv plot.csv >out 2>err || fail "no plot"
-[ "$(cut -d, -f4 plot.csv | sort -u | grep -c '^"latencies=[0-9a-f]*"$')" = 2 ] || fail "a plot pooled runs with different samples"
+[ "$(cut -d, -f1 plot.csv | sort -u | grep -c '^"latencies=[0-9a-f]*"$')" = 2 ] || fail "a plot pooled runs with different samples"
 "$conclave" compare r.db >out 2>err
 head -1 out | grep -q '^No choice: the runs used different' || fail "compare chooses between files of samples"
 

@@ -44,7 +44,7 @@ ends_with 0 sweep three-faults --runs 3 --db many.db --quiet
 draws lanes many.db --seed 2
 draws distribution many.db --metric failover_time --style cdf
 draws overview many.db --csv many.csv
-inside many.csv says downtime.total write_outage.total
+inside many.csv says write_outage.total
 
 # Storms have a panel.
 ends_with 0,1 sweep quickstart --vary raft.pre_vote=false,true --vary network.loss=0%,30% --runs 3 --db loss.db --quiet

@@ -25,8 +25,8 @@ says ': not fully tested' '"no leader"' 'no target in 16 of 24 runs'
 draws late.db --kind downtime
 says '(not fully tested): none in' 'no target in 16 of 24 runs'
 draws late.db --kind trade-off --csv points.csv
-[ "$(sqlite3 :memory: '.import --csv points.csv p' 'SELECT sum(best) FROM p WHERE untested_runs > 0')" = 0 ] \
-    || fail "a variant that tested nothing is on the front" points.csv
+[ "$(sqlite3 :memory: '.import --csv points.csv p' 'SELECT sum(chosen) FROM p WHERE untested_runs > 0')" = 0 ] \
+    || fail "a variant that tested nothing is the choice" points.csv
 draws late.db --kind downtime --variant 'raft.election_timeout=1s..2s, cluster.nodes=3'
 omits 'had no target' 'not fully tested'
 ends_with 1 plot late.db --kind downtime --variant 'raft.election_timeout=6s..9s, cluster.nodes=3' --csv none.csv
@@ -38,7 +38,7 @@ draws down.db --kind downtime
 says "p50 $at_least 7 s"
 draws down.db --kind sensitivity --metric downtime.max --csv longest.csv
 says "set label \"$at_least\"" 'a lower bound'
-inside longest.csv matches '^1,2,7,.*,1,0$' '^1,3,.*,0,0$'
+inside longest.csv matches '"",2,7,.*,1,0$' '"",3,.*,0,0$'
 
 needs gnuplot
 ends_with 0 report down.db -o down.html

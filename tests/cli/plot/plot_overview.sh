@@ -34,7 +34,7 @@ has "$(sqlite3 s.db 'SELECT count(*) FROM (SELECT 1 FROM outage JOIN run ON id =
 draws s.db --metric downtime.total --variant raft --csv s.csv
 equal dots "$(first dots)" "$(of_raft '1000 * value' "$downtime" 'ORDER BY value')"
 equal mean "$(first means | head -1)" "$(of_raft '1000 * avg(value)' "$downtime" '')"
-equal CSV "$(awk -F, 'NR == 2 { printf "%.3f", 1000 * $2 }' s.csv)" "$(first means | head -1)"
+equal CSV "$(awk -F, 'NR == 2 { printf "%.3f", 1000 * $5 }' s.csv)" "$(first means | head -1)"
 draws s.db --metric failover_time.p50
 equal 'the median of all 16 failovers' "$(first means | head -1)" "$(failover 7)"
 equal 'its dots are these failovers' "$(first dots | sed -n 8p)" "$(failover 7)"

@@ -24,8 +24,8 @@ ends_with 0 plot two.db --kind sensitivity --csv curves.csv
     || fail "not two curves of three points" curves.csv
 
 # --run shows that run alone, or is refused.
-for values in downtime:1 election-time:2; do # the first election is in the CSV, too
-    ends_with 0 plot two.db --kind ${values%:*} --run 3 --csv one.csv
-    [ "$(tail -n +2 one.csv | cut -d, -f2 | sort -u | wc -l)" = ${values#*:} ] || fail "not the values of this run" one.csv
+for kind in downtime election-time; do
+    ends_with 0 plot two.db --kind $kind --run 3 --csv one.csv
+    [ "$(sqlite3 :memory: '.import --csv one.csv c' 'SELECT run FROM c')" = 3 ] || fail "not the values of this run" one.csv
 done
 for kind in sensitivity messages heatmap trade-off; do refuses 'takes no --run' plot two.db --kind $kind --run 3 --csv one.csv; done

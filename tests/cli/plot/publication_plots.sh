@@ -46,24 +46,20 @@ omits 110
 ends_with 0 plot paper.db --kind sensitivity --terminal
 says 'Lost time per run' 'Viewstamped Replication'
 
-# ---- The plot is the same with --csv, which has the plotted values in its last columns ----
+# ---- The plot is the same with --csv, and a preset equals its options ----
 for kind in messages trade-off election-time; do
     ends_with 0 plot paper.db --kind $kind -o alone.gp
     ends_with 0 plot paper.db --kind $kind -o both.gp --csv $kind.csv
     cmp -s alone.gp both.gp || fail "--csv changes the plot $kind"
 done
-# same KIND COLUMNS NAMED OPTION…: these columns of the default CSV equal the columns NAMED with the options.
+# same KIND OPTION…: the options give the CSV of this kind, but --metric leaves out the strip.
 same() {
-    ends_with 0 plot paper.db --kind "$1" --csv named.csv "${@:4}"
-    cmp -s <(tail -n +2 "$1.csv" | cut -d, -f"$2" | grep '[0-9]') <(tail -n +2 named.csv | cut -d, -f"$3") \
-        || fail "the columns $2 of $1 differ from ${*:4}" "$1.csv" named.csv
+    ends_with 0 plot paper.db --csv named.csv "${@:2}"
+    cmp -s <(grep -v '^"share of' "$1.csv") named.csv || fail "$1 differs from ${*:2}" "$1.csv" named.csv
 }
-same messages 1-10 1-10 --metric messages_per_election
-same messages 12-15 3-6 --metric messages_per_reelection
-same trade-off 1-8 1-8 --y spurious_elections
-same trade-off 15-18 5-8 --y messages_per_second
-same election-time 1-3 1-3 --metric election_time
-same election-time 6-7 2-3 --metric reelection_time
+same messages --metric messages_per_reelection --x cluster.nodes --log xy
+same trade-off --kind trade-off --y messages_per_second
+same election-time --metric reelection_time --style cdf
 
 # ---- An interval that leaves the axis says so ----
 ends_with 0 plot paper.db --kind sensitivity -o - --format gp
@@ -129,11 +125,11 @@ sed '/<\/header>/q' page.html >top.html
 inside top.html matches '<figure>' 'class="caption">Downtime per run' '>raft</th>.*data-label="5%"'
 [ "$(sed '/<details class="folded">/q' page.html | grep -c 'Which election rounds')" = 0 ] || fail "a variant's strip is not folded away"
 
-# ---- The CSV of `sensitivity` has a series for each algorithm; `--x algorithm` gives the form of 0.4.0 ----
+# ---- The CSV of `sensitivity` has a series for each algorithm, unless that is on the x axis ----
 ends_with 0 plot paper.db --kind sensitivity --csv -
-matches '^series,x,estimate,low,high,runs,value,label,at_least,untested_runs$' '^[1-5],9,.*,"9","raft",0,0$'
+matches '^metric,facet,series,x,estimate,low,high,runs,at_least,untested_runs$' '^"lost_time","","Raft",9,.*,3,0,0$'
 ends_with 0 plot paper.db --kind sensitivity --x algorithm --csv -
-matches '^series,x,estimate,low,high,runs,value,label,at_least,untested_runs$' '^[1-5],3,.*,"raft","cluster.nodes=9",0,0$'
+matches '^metric,facet,series,x,estimate,low,high,runs,at_least,untested_runs$' '^"lost_time",.*9.*,"Raft",.*,3,0,0$'
 
 # ---- Numbers in SQL ----
 numbers() { sqlite3 "$1" "SELECT DISTINCT $2 FROM parameter_value WHERE key = '$3' ORDER BY $2" | paste -sd ' '; }

@@ -145,7 +145,7 @@ def check_plot(q: Inquiry, runs: list[Any], kind: str, columns: dict[str, str], 
     if None in values.values() or not is_measured:
         return
     answer = q.ask("plot", "words.db", "--kind", kind, *options, "--csv", "-")
-    rows = list(csv.DictReader(answer.text.splitlines()))
+    rows = [row for row in csv.DictReader(answer.text.splitlines()) if not row.get("metric", "").startswith("share of")]
     for column, value in values.items():
         drawn = [float(row[column]) for row in rows]
         agrees = len(drawn) == 2 and all(math.isclose(d, value or 0, rel_tol=1e-5, abs_tol=1e-9) for d in drawn)

@@ -194,17 +194,18 @@ Test(compare, an_interval_assumes_no_outage_if_no_run_had_one)
 Test(compare, a_picture_and_the_table_have_the_same_value)
 {
     static const char sql[] = ROW(1, "A", "t", "k=1", "raft", 1, "{\"k\":\"1\"}")
-        ROW(2, "A", "t", "k=1", "raft", 2, "{\"k\":\"1\"}")
-            ROW(3, "A", "t", "k=2", "raft", 1, "{\"k\":\"2\"}") METRIC(1, "downtime.p50", 9)
-                METRIC(2, "downtime.p50", 1) METRIC(3, "downtime.p50", 2) ELECTION(1, 0, 9000000000)
-                    ELECTION(2, 0, 1000000000) ELECTION(2, 0, 1000000000)
-                        ELECTION(3, 0, 2000000000);
+        ROW(2, "A", "t", "k=1", "raft", 2, "{\"k\":\"1\"}") ROW(3, "A", "t", "k=2", "raft", 1,
+                                                                "{\"k\":\"2\"}")
+            METRIC(1, "downtime.p50", 9) METRIC(2, "downtime.p50", 1) METRIC(3, "downtime.p50", 2)
+                ELECTION(1, 0, 9000000000) ELECTION(2, 0, 1000000000) ELECTION(2, 0, 1000000000)
+                    ELECTION(3, 0, 2000000000) "INSERT INTO leadership SELECT id, 'n2', 1, "
+                                               "9000000000, duration_ns, 'crash', NULL FROM run;";
     const char *const metric = "downtime.p50";
     struct database *d = plot_database(sql);
     struct chart chart = plot_chart("sensitivity", d,
                                     &(struct plot_request){.metrics = &metric, .metric_count = 1});
-    cr_expect_not_null(strstr(chart.csv_text, "\n1,1,1,"), "not the median of 1, 1, 9 in:\n%s",
-                       chart.csv_text);
+    cr_expect_not_null(strstr(chart.csv_text, "\"downtime.p50\",\"\",\"\",1,1,"),
+                       "not the median of 1, 1, 9 in:\n%s", chart.csv_text);
     chart_free(&chart);
     database_close(d);
 }

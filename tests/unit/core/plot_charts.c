@@ -15,6 +15,10 @@
     "000000000,'crash',NULL);"
 #define METRIC(run, name, value)                                                                   \
     "INSERT INTO metric (run_id, name, value) VALUES (" #run ",'" name "'," #value ");"
+/* A row of the CSV, for the only curve and one run. */
+#define POINT(metric, x, value) "\"" metric "\",\"\",\"\"," #x "," #value ",,,1,0,0\n"
+#define TRADE_OFF CSV_OF_TRADE_OFF ",at_least,untested_runs\n"
+#define USUAL_AXES "\"lost_time\",\"spurious_elections\",0,0\n"
 
 static const struct plot_request plain = {0};
 
@@ -39,7 +43,7 @@ Test(plot_charts, an_open_vacancy_keeps_the_curve_below_all)
                RUN_ROW(1, "v", 3, "{}") ELECTION(1, 1, "crash", "won", 0, 1, 2000000000)
                    ELECTION(1, 2, "crash", "open", 5, 6, NULL)
                        ELECTION(1, 3, "timeout", "won", NULL, 6, 9),
-               "series,time_s,share_percent,label\n1,2,0,\"v\"\n1,2,50,\"v\"\n1,60,50,\"v\"\n");
+               CSV_OF_RUN_VALUES "\n\"v\",1,2,0\n\"v\",1,60,1\n");
 }
 
 Test(plot_charts, an_outage_is_drawn_whatever_its_cause_and_the_start_is_not)
@@ -49,7 +53,7 @@ Test(plot_charts, an_outage_is_drawn_whatever_its_cause_and_the_start_is_not)
         RUN_ROW(1, "v", 3, "{}") "INSERT INTO outage VALUES (1,0,'startup',0,1000000000,NULL,0),"
                                  "(1,1,'timeout',2000000000,5000000000,NULL,0);" ELECTION(
                                      1, 1, "crash", "won", 0, 1, 2000000000),
-        "series,time_s,share_percent,label\n1,3,0,\"v\"\n1,3,100,\"v\"\n");
+        CSV_OF_RUN_VALUES "\n\"v\",1,3,0\n");
 }
 
 Test(plot_charts, two_leaders_at_once_are_split_brain_on_both_rows)
@@ -105,8 +109,7 @@ Test(plot_charts, a_mean_over_a_varied_parameter_has_a_row_a_value)
     expect_csv("sensitivity",
                RUN_ROW(1, "k=2", 3, "{\"k\":\"2\"}") RUN_ROW(2, "k=10", 3, "{\"k\":\"10\"}")
                    METRIC(1, "lost_time", 3) METRIC(2, "lost_time", 4),
-               "series,x,estimate,low,high,runs,value,label,at_least,untested_runs\n"
-               "1,2,3,,,1,\"2\",\"raft\",0,0\n1,10,4,,,1,\"10\",\"raft\",0,0\n");
+               CSV_OF_BOARD "\n" POINT("lost_time", 2, 3) POINT("lost_time", 10, 4));
 }
 
 /* The pictures use milliseconds and minutes. */
@@ -115,14 +118,11 @@ Test(plot_charts, csv_has_seconds_and_shares_whatever_the_picture_s_units_are)
     expect_csv("sensitivity",
                RUN_ROW(1, "k=2", 3, "{\"k\":\"2\"}") RUN_ROW(2, "k=10", 3, "{\"k\":\"10\"}")
                    METRIC(1, "lost_time", 0.003) METRIC(2, "lost_time", 0.004),
-               "series,x,estimate,low,high,runs,value,label,at_least,untested_runs\n"
-               "1,2,0.003,,,1,\"2\",\"raft\",0,0\n1,10,0.004,,,1,\"10\",\"raft\",0,0\n");
+               CSV_OF_BOARD "\n" POINT("lost_time", 2, 0.003) POINT("lost_time", 10, 0.004));
     expect_csv("trade-off",
                RUN_ROW(1, "v", 3, "{}") METRIC(1, "lost_time", 0.003)
                    METRIC(1, "spurious_elections", 2),
-               "series,x,x_low,x_high,y,y_low,y_high,best,runs,label,at_least,untested_runs,"
-               "drawn_metric,drawn_y,drawn_y_low,drawn_y_high,drawn_best\n"
-               "1,0.003,,,2,,,1,1,\"v\",0,0,\"spurious_elections\",2,,,1\n");
+               TRADE_OFF "\"v\",0.003,,,2,,,0,1," USUAL_AXES);
     expect_csv("leadership",
                RUN_ROW(1, "", 2, "{}") "UPDATE run SET duration_ns = 600000000000;" LED(1, "n1", 1,
                                                                                         0, 600),
@@ -154,18 +154,15 @@ Test(plot_charts, nearly_equal_cells_of_a_heatmap_have_one_shade)
     database_close(d);
 }
 
-Test(plot_charts, a_variant_that_another_one_beats_in_both_metrics_is_not_on_the_front)
+Test(plot_charts, good_values_of_two_metrics_alone_make_no_choice)
 {
     expect_csv("trade-off",
                RUN_ROW(1, "quick", 3, "{}") RUN_ROW(2, "calm", 3, "{}") RUN_ROW(3, "bad", 3, "{}")
                    METRIC(1, "lost_time", 1) METRIC(1, "spurious_elections", 9)
                        METRIC(2, "lost_time", 5) METRIC(2, "spurious_elections", 0)
                            METRIC(3, "lost_time", 5) METRIC(3, "spurious_elections", 9),
-               "series,x,x_low,x_high,y,y_low,y_high,best,runs,label,at_least,untested_runs,"
-               "drawn_metric,drawn_y,drawn_y_low,drawn_y_high,drawn_best\n"
-               "1,1,,,9,,,1,1,\"quick\",0,0,\"spurious_elections\",9,,,1\n"
-               "2,5,,,0,,,1,1,\"calm\",0,0,\"spurious_elections\",0,,,1\n"
-               "3,5,,,9,,,0,1,\"bad\",0,0,\"spurious_elections\",9,,,0\n");
+               TRADE_OFF "\"quick\",1,,,9,,,0,1," USUAL_AXES "\"calm\",5,,,0,,,0,1," USUAL_AXES
+                         "\"bad\",5,,,9,,,0,1," USUAL_AXES);
 }
 
 #define CALM_AND_STORMY                                                                            \
@@ -177,15 +174,13 @@ Test(plot_charts, a_variant_that_another_one_beats_in_both_metrics_is_not_on_the
 Test(plot_charts, a_storm_of_short_outages_looks_worse_than_one_long_outage)
 {
     expect_csv("sensitivity", CALM_AND_STORMY METRIC(1, "lost_time", 1) METRIC(2, "lost_time", 35),
-               "series,x,estimate,low,high,runs,value,label,at_least,untested_runs\n"
-               "1,0,1,,,1,\"0\",\"raft\",0,0\n1,20,35,,,1,\"20\",\"raft\",0,0\n");
+               CSV_OF_BOARD "\n" POINT("lost_time", 0, 1) POINT("lost_time", 20, 35));
 }
 
 Test(plot_charts, availability_stands_in_if_a_run_has_no_lost_time)
 {
     expect_csv("sensitivity", CALM_AND_STORMY METRIC(1, "lost_time", 1),
-               "series,x,estimate,low,high,runs,value,label,at_least,untested_runs\n"
-               "1,0,0.99,,,1,\"0\",\"raft\",0,0\n1,20,0.9,,,1,\"20\",\"raft\",0,0\n");
+               CSV_OF_BOARD "\n" POINT("availability", 0, 0.99) POINT("availability", 20, 0.9));
 }
 
 Test(plot_charts, a_variant_keeps_its_colour_and_one_without_a_value_is_named)
@@ -226,7 +221,7 @@ Test(plot_charts, a_percentile_is_that_of_the_table)
     chart_free(&chart);
     chart = plot_chart("trade-off", d,
                        &(struct plot_request){.x = "election_time.p50", .y = "election_time.p50"});
-    expect_holds(chart.csv_text, "\n1,1,");
+    expect_holds(chart.csv_text, "\n\"v\",1,");
     chart_free(&chart);
     database_close(d);
 }
@@ -237,10 +232,8 @@ Test(plot_charts, messages_are_averaged_by_size_of_the_cluster)
                RUN_ROW(1, "cluster.nodes=5", 5, "{\"cluster.nodes\":\"5\"}")
                    RUN_ROW(2, "cluster.nodes=3", 3, "{\"cluster.nodes\":\"3\"}")
                        METRIC(1, "messages_per_election", 8) METRIC(2, "messages_per_election", 4),
-               "series,x,estimate,low,high,runs,value,label,at_least,untested_runs,"
-               "drawn_metric,drawn_estimate,drawn_low,drawn_high,drawn_runs\n"
-               "1,3,4,,,1,\"\",\"raft\",0,0,\"messages_per_election\",4,,,1\n"
-               "1,5,8,,,1,\"\",\"raft\",0,0,\"messages_per_election\",8,,,1\n");
+               CSV_OF_BOARD "\n" POINT("messages_per_election", 3, 4)
+                   POINT("messages_per_election", 5, 8));
 }
 
 Test(plot_charts, clusters_of_a_single_size_show_no_growth)
@@ -272,8 +265,7 @@ Test(plot_charts, more_variants_than_colours_have_a_row_each)
     chart_free(&chart);
     chart = plot_chart("downtime", d,
                        &(struct plot_request){.variants = (const char *const[]){"i", NULL}});
-    cr_expect_str_eq(chart.csv_text, "series,time_s,share_percent,label\n1,3,0,\"i\"\n"
-                                     "1,3,100,\"i\"\n");
+    cr_expect_str_eq(chart.csv_text, CSV_OF_RUN_VALUES "\n\"i\",9,3,0\n");
     chart_free(&chart);
     database_close(d);
 }
@@ -377,9 +369,7 @@ Test(plot_charts, an_election_that_took_no_time_is_told_as_it_was)
     struct database *d = plot_database(RUN_ROW(1, "v", 3, "{}") ELECTION(
         1, 1, "crash", "won", 0, 7, 7) ELECTION(1, 2, "crash", "won", 0, 1000, 1500));
     struct chart chart = plot_chart("election-time", d, &plain);
-    cr_expect_str_eq(chart.csv_text,
-                     "series,time_s,share_percent,label,drawn_time_s,drawn_share_percent\n"
-                     "1,0,0,\"v\",0,0\n1,0,50,\"v\",0,50\n1,5e-07,100,\"v\",5e-07,100\n");
+    cr_expect_str_eq(chart.csv_text, CSV_OF_RUN_VALUES "\n\"v\",1,0,0\n\"v\",1,5e-07,0\n");
     expect_holds(chart.legend[0].text, "v: p50 0 s");
     chart_free(&chart);
     database_close(d);

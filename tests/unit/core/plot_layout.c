@@ -159,11 +159,13 @@ Test(plot_layout, several_metrics_have_a_panel_each_which_stand_side_by_side_unl
     struct chart chart = plot_chart("sensitivity", d,
                                     &(struct plot_request){.metrics = metrics, .metric_count = 2});
     cr_expect(chart.panels->board->panel_count == 2);
-    cr_expect_str_eq(chart.csv_text,
-                     "series,x,estimate,low,high,runs,value,label,metric,at_least,untested_runs\n"
-                     "1,1,5,,,1,\"1\",\"a\",lost_time,0,0\n1,2,9,,,1,\"2\",\"a\",lost_time,0,0\n"
-                     "2,1,9,,,1,\"1\",\"b\",lost_time,0,0\n1,1,1,,,1,\"1\",\"a\",elections,0,0\n"
-                     "1,2,2,,,1,\"2\",\"a\",elections,0,0\n2,1,3,,,1,\"1\",\"b\",elections,0,0\n");
+    cr_expect_str_eq(chart.csv_text, CSV_OF_BOARD "\n"
+                                                  "\"lost_time\",\"\",\"a\",1,5,,,1,0,0\n"
+                                                  "\"lost_time\",\"\",\"a\",2,9,,,1,0,0\n"
+                                                  "\"lost_time\",\"\",\"b\",1,9,,,1,0,0\n"
+                                                  "\"elections\",\"\",\"a\",1,1,,,1,0,0\n"
+                                                  "\"elections\",\"\",\"a\",2,2,,,1,0,0\n"
+                                                  "\"elections\",\"\",\"b\",1,3,,,1,0,0\n");
     struct canvas canvas = canvas_make(&chart, MEDIUM_PDF, (struct canvas_size){240, 0, true, 0});
     cr_expect(canvas.frame.sheet.height > 30 && canvas.font == 7, "in one column");
     canvas = canvas_make(&chart, MEDIUM_PDF, (struct canvas_size){500, 200, true, 0});
