@@ -305,8 +305,8 @@ static bool write_chart(struct sample_plot *d, const struct plot_request *reques
     struct extent extent = {.keeps_zero = true};
     size_t least = SIZE_MAX, most = 0;
     for (const struct lengths *s = d->samples; s < d->samples + d->runs->series_count; s++) {
-        for (size_t i = 0; i < s->count; i++)
-            extent_add(&extent, s->all[i].value, NAN, NAN);
+        for (size_t i = spread_first(s->ranking.sorted, s->count); i < s->count; i++)
+            extent_add(&extent, s->ranking.sorted[i].value, NAN, NAN);
         least = s->count > 0 && s->count < least ? s->count : least;
         most = s->count > most ? s->count : most;
     }

@@ -31,6 +31,14 @@ unsigned spread_row_count(struct chart *chart, const struct plot_runs *runs)
     return SPREAD_ROWS_MAX;
 }
 
+size_t spread_first(const struct run_value *sorted, size_t count)
+{
+    size_t first = 0;
+    while (4 * (first + 1) < count && sorted[first].open)
+        first++;
+    return first;
+}
+
 /* By nearest rank, as in the tables. */
 static double x_at(const struct row_writing *w, double share)
 {
@@ -40,7 +48,8 @@ static double x_at(const struct row_writing *w, double share)
 
 static void write_box(const struct row_writing *w)
 {
-    const double least = x_at(w, 0), most = x_at(w, 1);
+    const struct run_value *first = &w->row->sorted[spread_first(w->row->sorted, w->row->count)];
+    const double least = scale_value(w->scale, first->value), most = x_at(w, 1);
     CHART_ROW(w->chart, SHAPE_BOX, least, most, w->y, 0, 0, w->colour);
     CHART_ROW(w->chart, SHAPE_BOX, least, least, w->y, 0.08, 0.08, w->colour);
     CHART_ROW(w->chart, SHAPE_BOX, most, most, w->y, 0.08, 0.08, w->colour);

@@ -23,4 +23,8 @@ struct chart_panel *spread_write(struct chart *chart, const struct plot_runs *ru
                                  const struct spread_row *rows, const struct scale *scale,
                                  enum plot_style style);
 
+/* The first value that an axis must hold. Shorter ones were cut off by the end of their runs, and
+ * lie below the first quartile. */
+size_t spread_first(const struct run_value *sorted, size_t count);
+
 #endif

@@ -368,6 +368,14 @@ ends_with 0 sweep crash.yaml --set 'faults=[{at: 3s, for: 5s, loss: 60%}]' --run
 draws loss.db
 omits 'hit the leader'
 
+# ---- A failover that the end of its run cuts off after 10 ms sets no axis ----
+ends_with 0 sweep crash.yaml --set 'faults=[{every: 1500ms, until: 8s, for: 1s, crash: leader}, {at: 9990ms, crash: leader}]' --runs 2 --db cut.db
+draws cut.db --metric failover_time.mean
+omits 'log scale'
+draws cut.db --kind distribution
+says 'did'
+equal 'whiskers that begin below 100 ms' "$(marks 1 2 | awk '$1 < 100' | wc -l)" 0
+
 # ---- Ticks enclose the data, and a heatmap has the sign of the tables ----
 ends_with 0 sweep crash.yaml --set duration=700s --set 'faults=[{at: 3s, for: 1s, crash: leader}, {at: 9s, for: 10m, crash: all}]' --runs 2 --db wait.db
 draws wait.db
