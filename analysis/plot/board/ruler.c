@@ -3,6 +3,7 @@
 #include <math.h>
 
 #define SLACK 1e-9 /* for the rounding of a value that lies on a tick */
+#define END_ROOM 0.6 /* of a step, between the tick at an end and the next one */
 
 static void add_cell(struct extent *e, const struct board *b, const struct board_cell *cell)
 {
@@ -122,6 +123,28 @@ static struct ruler cut(const struct ruler *whole, double from, double to, bool 
     return r;
 }
 
+/* Sparse ticks could add a decade at each end. So the densest ones give the ends, which have ticks
+ * of their own; between them stand the densest ones that have room. */
+static struct ruler tight_logarithmic(enum metric_unit unit, double low, double high,
+                                      unsigned steps)
+{
+    int first, last;
+    enclose(patterns, low, high, &first, &last);
+    const double margin = END_ROOM / steps;
+    for (unsigned most = steps + 1;; most--) {
+        const struct ruler whole = logarithmic(unit, low, high, most);
+        struct ruler r
+            = {tick_of(patterns, first), tick_of(patterns, last), .is_logarithmic = true};
+        add_tick(&r, unit, r.from, r.from * (1 + SLACK));
+        for (const struct tick *t = whole.ticks; t < whole.ticks + whole.count; t++)
+            if (fabs(ruler_place(&r, t->at) - 0.5) < 0.5 - margin)
+                r.ticks[r.count++] = *t;
+        add_tick(&r, unit, r.to, r.to * (1 + SLACK));
+        if (r.count <= steps + 1)
+            return r;
+    }
+}
+
 static struct ruler within(enum metric_unit unit, const struct board_panel *p, unsigned steps)
 {
     const struct board_range range = p->range;
@@ -140,7 +163,7 @@ struct ruler ruler_make(const struct board_panel *p, const struct extent *e, uns
     /* The wide interval of a few runs must not squeeze the curves. */
     const double high = fmin(e->high, SCALE_BAR_SPAN * e->most);
     if (p->is_logarithmic && e->positive > 0)
-        return logarithmic(unit, e->least_positive, high, steps + 1);
+        return tight_logarithmic(unit, e->least_positive, high, steps);
     if (unit == UNIT_RATIO)
         return linear(unit, e->least < 1 - 1e-7 ? e->least : 0.99, 1, steps);
     return linear(unit, 0, high > 0 ? high : 1, steps);

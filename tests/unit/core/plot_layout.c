@@ -77,6 +77,7 @@ Test(plot_layout, a_logarithmic_ruler_wastes_no_decade_and_keeps_its_numbers_apa
         cr_assert(ruler_holds(&r, e.least) && ruler_holds(&r, e.most), "case %u", i);
         cr_assert(r.from >= e.least / 2.5 && r.to <= 2.5 * e.most, "case %u", i);
         cr_assert(r.count >= 2 && r.count <= steps + 1, "case %u", i);
+        cr_assert(r.ticks[0].at == r.from && r.ticks[r.count - 1].at == r.to, "case %u", i);
     }
 }
 
