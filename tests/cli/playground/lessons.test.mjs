@@ -15,7 +15,7 @@ const claims = {
   "Why clusters have odd sizes": [["Neither", 0, 1, (now) => now.remarks.includes("no quorum")], ["Yes", 1, undefined, (now) => now.follower.length >= 2]],
   "A leader that stood still": [["No", 1, 1, (now) => now.remarks.includes("is frozen")], ["The old leader", 1, 0, (now) => now.follower.length === 4]],
   "Two leaders and a fencing token": [
-    ["Both", 2, 0, (now) => /accepts \d\d+ stale writes/.test(now.said) && now.rival.length === 2 && /^Writes accepted: \d\d by n4, \d\d by n5\.$/.test(now.remarks)],
+    ["Both", 1, 1, (now) => /accepts \d\d+ stale writes/.test(now.said) && now.rival.length === 2 && /^Writes accepted: \d\d by n4, \d\d by n5\.$/.test(now.remarks)],
     ["Yes", 1, 1, (now) => now.said.includes("accepts 0 stale writes") && now.rival.length === 0 && /accepted: \d\d by n4\. Writes refused: \d\d by n5/.test(now.remarks)]],
   "A lease and a slow clock": [
     ["No", 1, 1, (now) => now.remarks.match(/'s lease/g).length === 2 && /accepted: \d by n1, \d by n2/.test(now.remarks)],
