@@ -1,5 +1,8 @@
 // The page's side of the worker.
+import { askOf, type PageData } from "./data";
+import { twinChanges } from "./edit";
 import type { Ask, Both, Causes, Schema } from "./engine";
+import { withFaultsInText } from "./faults";
 import type { Request, Response } from "./worker";
 
 type Call = Request extends infer R ? (R extends { id: number } ? Omit<R, "id"> : never) : never;
@@ -34,11 +37,18 @@ export class Client {
     });
   }
 
-  // Begins a run that simulate() will soon ask for.
-  prepare(ask: Ask, twin: [string, string][]): void {
+  // Begins a run that simulate() will soon ask for, and gives its trace hash.
+  private begin(data: PageData): Promise<string | undefined> {
+    const [ask, twin] = [askOf(data), twinChanges(data.twin)];
     const answer = this.call({ what: "simulate", ask, twin }) as Promise<Both>;
-    answer.catch(() => undefined);
     this.ahead = { question: JSON.stringify([ask, twin]), answer };
+    return answer.then(({ main }) => main.told?.run.trace_hash, () => undefined);
+  }
+  // Begins the first run. Its faults move from the settings into the text, unless that would change the run.
+  async prepare(given: PageData): Promise<PageData> {
+    const hash = this.begin(given);
+    const moved = { ...given, ...withFaultsInText(given) };
+    return moved.text !== given.text && (await hash) === (await this.begin(moved)) ? moved : given;
   }
   simulate(ask: Ask, twin: [string, string][]): Promise<Both> {
     const { ahead } = this;

@@ -1,4 +1,5 @@
 // What the file contains besides the program: the scenario, the engine, and all shipped scenarios.
+import type { Ask } from "./engine";
 
 export interface PageData {
   name: string; // of the scenario, for the title and for commands
@@ -8,6 +9,10 @@ export interface PageData {
   changes: [string, string][]; // those of --set
   files: [string, string][]; // path and text of the scenario's samples
   twin: string; // KEY=VALUE, or ""
+}
+
+export function askOf({ name, text, variant, changes, seed, files }: PageData): Ask {
+  return { name, text, variant, changes, seed, files };
 }
 
 export function textOf(id: string): string {

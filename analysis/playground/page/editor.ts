@@ -4,11 +4,12 @@ import { defaultKeymap, history, historyKeymap, isolateHistory, indentWithTab, r
 import { yaml } from "@codemirror/lang-yaml";
 import { HighlightStyle, syntaxHighlighting, syntaxTree } from "@codemirror/language";
 import { lintGutter, setDiagnostics, type Diagnostic } from "@codemirror/lint";
-import { EditorState, StateEffect, StateField, Transaction } from "@codemirror/state";
+import { EditorState, StateEffect, StateField, type Extension } from "@codemirror/state";
 import { Decoration, EditorView, keymap, lineNumbers, type DecorationSet } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
 import type { TextChange } from "./edit";
 import type { Mistake, Schema } from "./engine";
+import { withCode } from "./panels";
 
 const flash = StateEffect.define<{ from: number; to: number } | undefined>();
 
@@ -84,6 +85,7 @@ export function inWords({ message, suggestion }: Mistake): string {
 
 export class Editor {
   private readonly view: EditorView;
+  private readonly extensions: Extension;
   private schema: Schema = {};
   private names: [string, string][] = [];
 
@@ -99,20 +101,16 @@ export class Editor {
       const options = this.names.map(([label, info]) => ({ label, info, boost: here.has(label) ? 99 : -99 }));
       return { from, options, validFor: /^[\w-]*$/ };
     };
-    this.view = new EditorView({
-      parent: host,
-      state: EditorState.create({
-        extensions: [
-          EditorView.cspNonce.of(nonce),
-          history(), lineNumbers(), lintGutter(), yaml(), syntaxHighlighting(colours), flashed,
-          autocompletion({ override: [complete] }),
-          keymap.of([...defaultKeymap, ...historyKeymap, indentWithTab]),
-          EditorView.lineWrapping,
-          EditorView.contentAttributes.of({ "aria-label": "Scenario" }),
-          EditorView.updateListener.of((update) => { if (update.docChanged) this.onChange(); }),
-        ],
-      }),
-    });
+    this.extensions = [
+      EditorView.cspNonce.of(nonce),
+      history(), lineNumbers(), lintGutter(), yaml(), syntaxHighlighting(colours), flashed,
+      autocompletion({ override: [complete] }),
+      keymap.of([...defaultKeymap, ...historyKeymap, indentWithTab]),
+      EditorView.lineWrapping,
+      EditorView.contentAttributes.of({ "aria-label": "Scenario" }),
+      EditorView.updateListener.of((update) => { if (update.docChanged) this.onChange(); }),
+    ];
+    this.view = new EditorView({ parent: host, extensions: this.extensions });
   }
 
   useSchema(schema: Schema): void {
@@ -124,12 +122,9 @@ export class Editor {
     return this.view.state.doc.toString();
   }
 
-  // Another scenario; undo does not go back to the old one.
+  // Another scenario, with an empty history.
   set text(text: string) {
-    this.view.dispatch({
-      changes: { from: 0, to: this.view.state.doc.length, insert: text },
-      annotations: Transaction.addToHistory.of(false),
-    });
+    this.view.setState(EditorState.create({ doc: text, extensions: this.extensions }));
   }
 
   // Adds lines, marks them, and scrolls to them.
@@ -143,7 +138,7 @@ export class Editor {
     });
   }
 
-  remove(changes: TextChange[]): void {
+  change(changes: TextChange[]): void {
     this.view.dispatch({ changes, annotations: isolateHistory.of("full") });
   }
 
@@ -152,7 +147,7 @@ export class Editor {
     const { doc } = this.view.state;
     const mark = (lineNumber: number, column: number, severity: "error" | "warning", message: string): Diagnostic => {
       const line = doc.line(Math.min(Math.max(1, lineNumber), doc.lines));
-      return { from: Math.min(line.from + Math.max(0, column - 1), line.to), to: line.to, severity, message };
+      return { from: Math.min(line.from + Math.max(0, column - 1), line.to), to: line.to, severity, message, renderMessage: () => withCode(message) };
     };
     const errors = mistakes.map((one) => mark(one.line, one.column, "error", inWords(one)));
     const doubts = [...warnings.matchAll(/:(\d+):(\d+): warning: (.*)$/gm)].map(([, line, column, message = ""]) =>

@@ -40,7 +40,7 @@ export interface Outage {
 export interface RunResult {
   trace_hash: string;
   algorithm: string;
-  seed: number;
+  seed: string; // a number would round large seeds
   outcome: string;
   events: number;
   messages: number;
@@ -191,7 +191,7 @@ export class Engine {
     if (run !== 0) this.runs.push(run);
     const json = run === 0 ? undefined : this.taken(this.wasm.run_tell(run));
     if (json === undefined) throw new Error("The run needs more memory than a web page has.");
-    const told = JSON.parse(json) as Told & { mistakes?: Mistake[] };
+    const told = JSON.parse(json.replace(/("seed": ?)(\d+)/g, '$1"$2"')) as Told & { mistakes?: Mistake[] };
     return { mistakes: told.mistakes ?? [], told: told.mistakes === undefined ? told : undefined, rows: this.rowsOf(run) };
   }
 

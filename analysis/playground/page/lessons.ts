@@ -117,7 +117,7 @@ export class Lessons {
   show(scene: Scene, ask: Ask): void {
     const { loaded, onRun } = this;
     if (loaded === undefined) return;
-    if (ask.text === loaded.text && ask.seed === "") {
+    if (ask.text === loaded.text && ask.seed === "" && ask.changes.length === 0) {
       this.onRun = undefined;
       onRun?.(scene);
     } else if (onRun === undefined) {

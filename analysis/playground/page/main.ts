@@ -2,20 +2,22 @@
 // text, and each change of the text runs the scenario again from the start.
 import { twinIdeas } from "./actions";
 import { Client } from "./client";
-import { loadData, loadScenarios, textOf, type PageData } from "./data";
-import { addFaults, instant, removeFaults, twinChanges, twinName, type TextChange } from "./edit";
+import { askOf, loadData, loadScenarios, textOf, type PageData } from "./data";
+import { Drafts } from "./drafts";
+import { instant, twinChanges, twinMistake, twinName } from "./edit";
 import { Editor, inWords } from "./editor";
 import type { Answer, Ask, Both, Pair, Span } from "./engine";
+import { addFaults, endLinkFaults, removeFaults } from "./faults";
 import { hintFor, restingTime } from "./hint";
 import { Lessons } from "./lessons";
 import { Menu } from "./menu";
-import { Messages, Story, Why, seconds, showFigures } from "./panels";
+import { Messages, Story, Why, seconds, showFigures, withCode } from "./panels";
 import { picture, vectorPicture, type View } from "./picture";
 import { Player } from "./player";
 import { Scene } from "./scene";
 import { cluster, remarks, situation, voting } from "./sentences";
 import { command, copy, pack, save, unpackLink } from "./share";
-import { Stage } from "./stage";
+import { Stage, button } from "./stage";
 import { Switch } from "./switch";
 import { TimeBar } from "./timebar";
 import { ideaButtons, twinList } from "./twin";
@@ -26,15 +28,12 @@ declare const WORKER: string; // the worker's program, put in by the build
 // The folders of the shipped scenarios.
 const GROUPS = [["", "Examples"], ["pattern/", "Rules of thumb"], ["papers/", "From papers"], ["real/", "Next to real libraries"]] as const;
 const SIZES = ["1", "2", "3", "4", "5", "6", "7", "9", "15", "25"];
+const SEED_MAX = 2n ** 64n - 1n;
 
 function get<T extends HTMLElement>(id: string, type: new () => T): T {
   const found = document.getElementById(id);
   if (!(found instanceof type)) throw new Error(`the page has no ${id}`);
   return found;
-}
-
-function askOf({ name, text, variant, changes, seed, files }: PageData): Ask {
-  return { name, text, variant, changes, seed, files };
 }
 
 class Page {
@@ -46,12 +45,16 @@ class Page {
   private running = false;
   private changed = false;
   private isFresh = false; // the next run is the first one of its scenario
+  private opened = ""; // the text before the visitor's edits
+  private injected: string | undefined; // the text with a new fault, until its run is shown
+  private readonly drafts = new Drafts();
 
   private readonly situation = get("situation", HTMLElement);
   private readonly remarks = get("remarks", HTMLElement);
   private readonly votes = get("votes", HTMLElement);
   private readonly twinVotes = get("twin-votes", HTMLElement);
   private readonly problem = get("problem", HTMLElement);
+  private readonly notice = get("notice", HTMLElement);
   private readonly hint = get("hint", HTMLElement);
   private readonly clock = get("clock", HTMLElement);
   private readonly playButton = get("play", HTMLButtonElement);
@@ -62,7 +65,7 @@ class Page {
   private readonly sizes = new Switch(get("set-nodes", HTMLSelectElement), "cluster.nodes", (changes) => this.override(changes));
   private readonly still = window.matchMedia("(prefers-reduced-motion: reduce)");
   private readonly player = new Player(() => this.scene, (time, speed) => this.draw(time, speed));
-  private readonly menu = new Menu(get("menu", HTMLDialogElement), (entries) => this.act(entries));
+  private readonly menu = new Menu(get("menu", HTMLDialogElement), (entries) => this.act(entries), (ways) => this.restorer(ways));
   private readonly stage = new Stage((node, peer) => this.pick(this.scene, node, peer), () => this.player.ask());
   private readonly twinStage = new Stage((node, peer) => this.pick(this.twin, node, peer), () => this.player.ask());
   private readonly timeBar = new TimeBar(get("time", HTMLInputElement), get("marks", HTMLElement), (time) => this.go(time));
@@ -91,11 +94,13 @@ class Page {
     this.messages = new Messages(get("messages", HTMLElement), client);
   }
 
-  async start(): Promise<void> {
+  async start(isLinkDamaged: boolean): Promise<void> {
     get("stage", HTMLElement).append(this.stage.element, this.twinStage.element);
     this.twinStage.element.hidden = true;
     this.connect();
     this.open();
+    this.offerDraft(this.drafts.all.length - 1);
+    if (isLinkDamaged) this.notify("This link is incomplete or damaged, so the page shows its own scenario instead. Ask for the whole link.");
     this.scenarios = await loadScenarios();
     for (const [folder, label] of GROUPS) {
       const group = document.createElement("optgroup");
@@ -118,13 +123,35 @@ class Page {
   private showChoices(): void {
     this.algorithms.show(this.data.changes);
     this.sizes.show(this.data.changes);
-    this.shipped.value = this.scenarios.has(this.data.name) ? this.data.name : "";
+    const overrides = get("overrides", HTMLElement);
+    overrides.hidden = this.data.changes.length === 0;
+    overrides.replaceChildren(withCode(`These settings override the text: ${this.data.changes.map(([key, value]) => `\`${key}=${value}\``).join(", ")}.`));
+    const { all, present } = this.drafts;
+    const drafts = get("drafts", HTMLOptGroupElement);
+    drafts.hidden = all.length === 0;
+    drafts.replaceChildren(...all.map(({ name }, index) => new Option(`edit ${index + 1}: ${name}`, `#${index}`)));
+    if (present !== undefined) this.shipped.value = `#${present}`;
+    else this.shipped.value = this.scenarios.has(this.data.name) ? this.data.name : "";
   }
 
-  // Another scenario.
-  private load(data: Partial<PageData>): void {
+  // Another scenario. `draft` is its number, if it is one.
+  private load(data: Partial<PageData>, draft?: number): void {
+    const left = this.drafts.present;
+    this.drafts.present = draft;
     this.data = { name: "", text: "", seed: "", variant: "", changes: [], files: [], twin: "", ...data };
     this.open();
+    this.notify();
+    if (left !== undefined && draft === undefined) this.offerDraft(left);
+  }
+
+  private offerDraft(index: number): void {
+    const draft = this.drafts.all[index];
+    if (draft !== undefined) this.notify("Your edited scenario is kept under “Your edits” in the list of scenarios. ", button("Return to it", () => this.load(draft, index)));
+  }
+
+  private notify(...parts: (string | HTMLElement)[]): void {
+    this.notice.replaceChildren(...parts, " ", button("Close", () => this.notify()));
+    this.notice.hidden = parts.length === 0;
   }
 
   private startPlaying(): void {
@@ -137,6 +164,7 @@ class Page {
     this.rewind();
     this.showChoices();
     this.editor.text = this.data.text;
+    this.opened = this.editor.text;
     this.simulate();
   }
 
@@ -157,22 +185,29 @@ class Page {
   }
 
   private showHint(scene: Scene): void {
-    const removal = (): TextChange[] | undefined => removeFaults(this.editor.text, this.data.changes);
     const calm = (): void => {
       this.rewind();
-      this.editor.remove(removal() ?? []);
+      this.editor.change(removeFaults(this.ask) ?? []);
     };
-    this.hint.replaceChildren(...hintFor(scene, removal() === undefined ? undefined : calm));
+    this.hint.replaceChildren(...hintFor(scene, removeFaults(this.ask) === undefined ? undefined : calm));
   }
 
   // ---- The run -------------------------------------------------------------------------------
 
+  private get edited(): PageData {
+    return { ...this.data, text: this.editor.text };
+  }
+
   private get ask(): Ask {
-    return askOf({ ...this.data, text: this.editor.text, seed: this.seed.value });
+    return askOf(this.edited);
   }
 
   // Runs the scenario again. Changes that come meanwhile are simulated together afterwards.
   private simulate(): void {
+    if (this.drafts.present !== undefined || this.editor.text !== this.opened) {
+      this.drafts.keep(this.edited);
+      this.showChoices();
+    }
     this.changed = true;
     if (!this.running) void this.runAll();
   }
@@ -186,6 +221,7 @@ class Page {
         const { ask } = this;
         this.show(ask, await this.client.simulate(ask, twinChanges(this.data.twin)));
       } catch (error) {
+        delete document.body.dataset["traceHash"];
         this.say(error instanceof Error ? error.message : String(error));
       }
     }
@@ -204,6 +240,7 @@ class Page {
 
   private show(ask: Ask, { main: answer, twin, pairs }: Both): void {
     this.pairs = pairs;
+    this.showButtons();
     this.editor.show(answer.mistakes, answer.told?.warnings ?? "");
     const [mistake] = answer.mistakes;
     const { told } = answer;
@@ -213,16 +250,19 @@ class Page {
       return;
     }
     const scene = new Scene({ ...answer, told });
+    const before = this.scene?.told.run;
+    const isIgnored = ask.text === this.injected && before?.trace_hash === told.run.trace_hash && before.faults.length === told.run.faults.length;
+    this.injected = undefined;
     this.scene = scene;
     document.body.dataset["traceHash"] = told.run.trace_hash;
     document.title = `${told.title} – Conclave`;
     get("title", HTMLElement).textContent = told.title;
     get("algorithm", HTMLElement).textContent = cluster(scene);
-    this.seed.placeholder = String(told.run.seed);
+    this.seed.placeholder = told.run.seed;
     for (const place of document.querySelectorAll<HTMLElement>("[data-word]"))
       place.textContent = place.dataset["word"] === "leader" ? told.words.leader : told.words.follower;
     this.showVariants(told.variants);
-    this.say(this.limits(scene));
+    this.say(isIgnored ? "The new fault is not in this run: the run ends before it, or `draw` or a setting replaces the list of faults." : this.limits(scene));
     this.stage.show(scene);
     this.showTwin(twin);
     this.timeBar.show(scene);
@@ -233,7 +273,6 @@ class Page {
     this.lessons.show(scene, ask);
     for (const panel of ["story", "figures"]) this.stale.add(panel);
     this.showPanels();
-    this.showButtons();
     this.player.go(this.player.time);
   }
 
@@ -264,7 +303,7 @@ class Page {
   }
 
   private say(problem: string): void {
-    this.problem.textContent = problem;
+    this.problem.replaceChildren(withCode(problem));
     this.problem.hidden = problem === "";
   }
 
@@ -341,6 +380,7 @@ class Page {
     if (scene === undefined) return;
     const field = get("twin-changes", HTMLTextAreaElement);
     field.value = this.data.twin;
+    field.setCustomValidity("");
     get("twin-ideas", HTMLElement).replaceChildren(...ideaButtons(field, twinIdeas(scene)));
     get("twin-dialog", HTMLDialogElement).showModal();
   }
@@ -361,7 +401,8 @@ class Page {
     }
     const at = instant(time, this.player.pace < 0.02);
     try {
-      this.editor.add(addFaults(this.editor.text, entries.map((entry) => `{at: ${at}, ${entry}}`)));
+      this.editor.add(addFaults(this.editor.text, this.data.variant, entries.map((entry) => `{at: ${at}, ${entry}}`)));
+      this.injected = this.editor.text;
     } catch (error) {
       this.say(error instanceof Error ? error.message : String(error));
       return;
@@ -370,13 +411,30 @@ class Page {
     this.startPlaying();
   }
 
+  private restorer(ways: [string, string][]): (() => void) | undefined {
+    const changes = endLinkFaults(this.ask, ways, this.player.time);
+    if (changes.length === 0) return undefined;
+    return () => {
+      this.editor.change(changes);
+      this.startPlaying();
+    };
+  }
+
+  private useSeed(seed: string): void {
+    const isValid = /^\d*$/.test(seed) && BigInt(seed) <= SEED_MAX;
+    if (isValid) this.data.seed = seed;
+    this.seed.value = this.data.seed;
+    if (isValid) this.simulate();
+    else this.say(`\`${seed}\` is not a seed. Write a whole number from 0 to ${SEED_MAX}. The run keeps its seed.`);
+  }
+
   private showButtons(): void {
     get("undo", HTMLButtonElement).disabled = !this.editor.canUndo;
     get("redo", HTMLButtonElement).disabled = !this.editor.canRedo;
   }
 
   private async copyLink(): Promise<void> {
-    const link = `${location.href.replace(/#.*/, "")}#${await pack({ ...this.data, text: this.editor.text, seed: this.seed.value })}`;
+    const link = `${location.href.replace(/#.*/, "")}#${await pack(this.edited)}`;
     this.showCopied(link, await copy(link), "this link: it opens this page with your scenario");
   }
 
@@ -403,12 +461,12 @@ class Page {
   }
 
   private async copyCommand(): Promise<void> {
-    const { scene } = this;
-    if (scene === undefined) return;
     // After a mistake, the picture shows another run.
-    const seed = document.body.dataset["traceHash"] === undefined ? this.seed.value : String(scene.told.run.seed);
-    const text = command(this.ask, seed, this.scenarios.get(this.data.name));
-    this.showCopied(text, await copy(text), "this command: in a terminal, it repeats exactly this run");
+    const run = document.body.dataset["traceHash"] === undefined ? undefined : this.scene?.told.run;
+    const text = command(this.ask, this.data.seed === "" ? run?.seed ?? "" : this.data.seed, this.scenarios.get(this.data.name));
+    this.showCopied(text, await copy(text), run === undefined
+      ? "this command. The page cannot run its scenario, so the command does not repeat the run that you see"
+      : "this command: in a terminal, it repeats exactly this run");
   }
 
   // ---- Controls ------------------------------------------------------------------------------
@@ -431,8 +489,10 @@ class Page {
     });
     this.on("cluster", () => this.scene !== undefined && this.menu.forCluster(this.scene));
     this.on("twin", () => this.askForTwin());
-    get("twin-form", HTMLFormElement).addEventListener("submit", (event) =>
-      this.useTwin(event.submitter?.id === "twin-remove" ? "" : get("twin-changes", HTMLTextAreaElement).value));
+    const settings = get("twin-changes", HTMLTextAreaElement);
+    this.on("twin-show", () => settings.setCustomValidity(twinMistake(settings.value)));
+    settings.addEventListener("input", () => settings.setCustomValidity(""));
+    get("twin-form", HTMLFormElement).addEventListener("submit", (event) => this.useTwin(event.submitter?.id === "twin-remove" ? "" : settings.value));
     this.on("copy", () => void this.copyCommand());
     this.on("link", () => void this.copyLink());
     get("link", HTMLButtonElement).hidden = !location.protocol.startsWith("http");
@@ -440,21 +500,17 @@ class Page {
     this.on("vector", () => void this.savePicture(true));
     this.on("show-licences", () => get("licences", HTMLDialogElement).showModal());
     this.on("save", () => save(`${this.data.name.replace(/.*\/|\.yaml$/g, "")}.yaml`, "application/yaml", this.editor.text));
-    this.on("dice", () => {
-      this.seed.value = String(1 + Math.floor(Math.random() * 99999));
-      this.simulate();
-    });
-    this.seed.addEventListener("change", () => {
-      if (!/^\d{0,19}$/.test(this.seed.value)) this.seed.value = "";
-      this.simulate();
-    });
+    this.on("dice", () => this.useSeed(String(1 + Math.floor(Math.random() * 99999))));
+    this.seed.addEventListener("change", () => this.useSeed(this.seed.value.trim()));
     this.variant.addEventListener("change", () => {
       this.data.variant = this.variant.value;
       this.simulate();
     });
     this.shipped.addEventListener("change", () => {
       const name = this.shipped.value;
-      if (name !== "") this.load({ name, text: this.scenarios.get(name) ?? "" });
+      const draft = Number(/^#(\d+)$/.exec(name)?.[1]);
+      if (draft in this.drafts.all) this.load({ ...this.drafts.all[draft] }, draft);
+      else if (name !== "") this.load({ name, text: this.scenarios.get(name) ?? "" });
     });
     const speed = get("speed", HTMLSelectElement);
     speed.addEventListener("change", () => { player.speed = Number(speed.value); });
@@ -515,10 +571,10 @@ class Page {
 async function start(): Promise<void> {
   const client = new Client(WORKER, textOf("engine"));
   const fragment = location.hash.slice(1);
-  const data = (fragment === "" ? undefined : await unpackLink(fragment)) ?? (await loadData());
-  client.prepare(askOf(data), twinChanges(data.twin));
+  const linked = fragment === "" ? undefined : await unpackLink(fragment);
+  const data = await client.prepare(linked ?? (await loadData()));
   await client.awake;
-  await new Page(client, data).start();
+  await new Page(client, data).start(fragment !== "" && linked === undefined);
 }
 
 start().catch((error: unknown) => {

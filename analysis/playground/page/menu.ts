@@ -1,7 +1,7 @@
 // The menu of actions beside a server. A dialogue, so that it also works by touch and with the keyboard.
 import { clusterActions, linkActions, serverActions, type Action, type Given } from "./actions";
 import type { Scene } from "./scene";
-import { element } from "./stage";
+import { button, element } from "./stage";
 
 const DURATION = "[0-9.]+(ns|us|ms|s|m|h|d)";
 const LENGTHS = ["100ms", "1s", "3s", "10s", "1m"];
@@ -23,7 +23,9 @@ export class Menu {
   private length = "3s";
   private readonly given: Given = { length: "", value: "", ways: [], group: [] };
 
-  constructor(private readonly dialog: HTMLDialogElement, private readonly act: (entries: string[]) => void) {
+  // `restorer` gives what ends the faults on these ways now; undefined: the page can end none.
+  constructor(private readonly dialog: HTMLDialogElement, private readonly act: (entries: string[]) => void,
+    private readonly restorer: (ways: Given["ways"]) => (() => void) | undefined) {
     dialog.addEventListener("click", (event) => { if (event.target === dialog) dialog.close(); });
   }
 
@@ -38,7 +40,7 @@ export class Menu {
     const list = element("div", "actions");
     for (const action of actions) list.append(this.entry(action, length.input));
     this.dialog.replaceChildren(head, ...first, list, ...more);
-    if (actions.some((one) => one.lasts === true)) this.dialog.append(length.label);
+    if (actions.some((one) => one.lasts === true)) list.before(length.label);
     if (!this.dialog.open) this.dialog.showModal();
     list.querySelector<HTMLButtonElement>("button:enabled")?.focus();
   }
@@ -93,11 +95,19 @@ export class Menu {
     const label = element("label", "length", "Messages ");
     const select = element("select");
     for (const [words] of ways) select.append(new Option(words));
-    const choose = (): void => { this.given.ways = ways[select.selectedIndex]?.[1] ?? []; };
+    const restore = button("Restore", () => {
+      this.dialog.close();
+      this.restorer(this.given.ways)?.();
+    }, "main");
+    restore.title = "The faults that block or hold these messages end now.";
+    const choose = (): void => {
+      this.given.ways = ways[select.selectedIndex]?.[1] ?? [];
+      restore.hidden = this.restorer(this.given.ways) === undefined;
+    };
     select.addEventListener("change", choose);
     choose();
     label.append(select);
-    this.fill(`Messages between ${a} and ${b}`, linkActions, [], [label]);
+    this.fill(`Messages between ${a} and ${b}`, linkActions, [], [label, restore]);
   }
 
   forCluster(scene: Scene): void {

@@ -1,5 +1,6 @@
 // The panels beside the picture: what happened, the figures, and the messages around this moment.
 import type { Client } from "./client";
+import type { Told } from "./engine";
 import { lastUpTo, type Scene } from "./scene";
 import { button, element } from "./stage";
 
@@ -11,7 +12,7 @@ export function seconds(time: number, digits = 3): string {
 }
 
 // The engine writes for a terminal, with names between backquotes.
-function withCode(text: string): HTMLElement {
+export function withCode(text: string): HTMLElement {
   const line = element("span");
   line.append(...text.split(/`([^`]+)`/).map((part, index) => (index % 2 === 0 ? part : element("code", "", part))));
   return line;
@@ -99,6 +100,12 @@ export class Why {
   }
 }
 
+// A row for the end of each fault that blocks or holds messages.
+function restoredLinks({ told }: Scene): Told["happenings"] {
+  return told.run.faults.flatMap(({ kind, target, begin_ns, end_ns }) =>
+    (["block", "hold"].includes(kind) && end_ns > begin_ns && end_ns < told.end_ns ? [{ at_ns: end_ns, text: `fault ends: ${kind} ${target}`, leader: null }] : []));
+}
+
 export class Story {
   private lines: Moments | undefined;
 
@@ -107,7 +114,8 @@ export class Story {
   // `above` stands before the story.
   show(scene: Scene, above: HTMLElement[]): void {
     const lines = (this.lines = new Moments(this.go, 3));
-    for (const { at_ns, text, leader } of scene.told.happenings.slice(0, ROWS_MAX)) {
+    const rows = [...scene.told.happenings, ...restoredLinks(scene)].sort((a, b) => a.at_ns - b.at_ns);
+    for (const { at_ns, text, leader } of rows.slice(0, ROWS_MAX)) {
       const item = lines.add(at_ns, text);
       const election = scene.told.run.elections.find((one) => one.decided_ns === at_ns && leader !== null && one.winner === leader);
       if (election !== undefined) item.append(this.why.button(election.number, item));

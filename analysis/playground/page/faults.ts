@@ -1,0 +1,167 @@
+// Changes the faults in the scenario's text. Everything else in the text stays as it is, comments included.
+import { yamlLanguage } from "@codemirror/lang-yaml";
+import { instant, type TextChange } from "./edit";
+import type { Ask } from "./engine";
+
+type Node = ReturnType<typeof yamlLanguage.parser.parse>["topNode"];
+
+const OF_FAULTS = /^(add_)?faults(\.|$)/; // the keys that change the list of faults
+const UNITS: Record<string, number> = { ns: 1, us: 1e3, ms: 1e6, s: 1e9, m: 60e9, h: 3600e9, d: 86400e9 };
+
+// The syntax tree of a YAML text.
+class Tree {
+  readonly root: Node | undefined;
+
+  constructor(readonly text: string) {
+    this.root = this.inside(yamlLanguage.parser.parse(text).topNode.getChild("Document") ?? undefined);
+  }
+
+  // The value of a document, a pair or an item.
+  inside(node: Node | undefined): Node | undefined {
+    for (let part = node?.firstChild ?? null; part !== null; part = part.nextSibling) {
+      if (part.name === "Anchored") return this.inside(part);
+      if (/Mapping|Sequence|Literal|Alias/.test(part.name)) return part;
+    }
+    return undefined;
+  }
+
+  // The end without trailing comments and blanks.
+  end(node: Node): number {
+    let last = node.lastChild;
+    while (last?.name === "Comment") last = last.prevSibling;
+    return last === null ? node.from + this.text.slice(node.from, node.to).trimEnd().length : this.end(last);
+  }
+
+  source(node: Node | undefined): string {
+    return node === undefined ? "" : this.text.slice(node.from, this.end(node));
+  }
+  word(node: Node | undefined): string {
+    return this.source(node).replace(/^(["'])(.*)\1$/, "$2");
+  }
+  key(pair: Node): string {
+    return this.word(pair.getChild("Key") ?? undefined);
+  }
+  pair(map: Node | undefined, key: string): Node | undefined {
+    return map?.getChildren("Pair").find((one) => this.key(one) === key);
+  }
+  value(map: Node | undefined, key: string): Node | undefined {
+    return this.inside(this.pair(map, key));
+  }
+  items(list: Node | undefined): Node[] {
+    return list?.getChildren("Item") ?? [];
+  }
+  // As many blanks as the node has letters before it in its line.
+  indent(node: Node): string {
+    return " ".repeat(node.from - this.text.slice(0, node.from).lastIndexOf("\n") - 1);
+  }
+
+  // The mappings that can set the run's faults: the scenario, and then the `set` of its variant.
+  layers(variant: string): Node[] {
+    const chosen = this.items(this.value(this.root, "variants")).map((item) => this.inside(item))
+      .find((one) => variant !== "" && this.word(this.value(one, "name")) === variant);
+    return [this.root, this.value(chosen, "set")].filter((map) => map !== undefined);
+  }
+
+  // The pairs whose lists make up the run's faults, in their order.
+  faultLists(variant: string): Node[] {
+    let lists: Node[] = [];
+    for (const map of this.layers(variant)) {
+      const [all, added] = [this.pair(map, "faults"), this.pair(map, "add_faults")];
+      if (all !== undefined) lists = [all];
+      if (added !== undefined) lists.push(added);
+    }
+    return lists;
+  }
+
+  // A list as the value of a pair, in the style of the pair's mapping.
+  listFor(pair: Node, entries: string[]): string {
+    if (entries.length === 0 || pair.parent?.name === "FlowMapping") return ` [${entries.join(", ")}]`;
+    return entries.map((entry) => `\n${this.indent(pair)}  - ${entry}`).join("");
+  }
+}
+
+const insertion = (at: number, insert: string): TextChange => ({ from: at, to: at, insert });
+
+function newList(tree: Tree, key: string, entries: string[]): TextChange {
+  const last = tree.root?.getChildren("Pair").at(-1);
+  if (last === undefined) throw new Error("The scenario has no keys.");
+  const pair = `${key}:${tree.listFor(last, entries)}`;
+  if (tree.root?.name === "FlowMapping") return insertion(tree.end(last), `, ${pair}`);
+  return insertion(tree.text.length, `${tree.text.endsWith("\n") ? "" : "\n"}\n${tree.indent(last)}${pair}\n`);
+}
+
+// Adds entries after the run's last fault. So the faults that are there already keep their draws.
+export function addFaults(text: string, variant: string, entries: string[]): TextChange {
+  const tree = new Tree(text);
+  const pair = tree.faultLists(variant).at(-1);
+  if (pair === undefined) return newList(tree, tree.pair(tree.root, "extends") === undefined ? "faults" : "add_faults", entries);
+  const list = tree.inside(pair);
+  const last = tree.items(list).at(-1);
+  if (list?.name === "Alias") throw new Error(`The faults are the alias \`${tree.source(list)}\`. Add the fault to its list in the text.`);
+  if (list === undefined || last === undefined) return { from: pair.from, to: tree.end(pair), insert: `${tree.key(pair)}:${tree.listFor(pair, entries)}` };
+  if (list.name === "FlowSequence") return insertion(tree.end(last), entries.map((entry) => `, ${entry}`).join(""));
+  const lineEnd = `${text}\n`.indexOf("\n", tree.end(last));
+  return insertion(lineEnd, entries.map((entry) => `\n${tree.indent(list)}- ${entry}`).join(""));
+}
+
+// Makes these entries the run's only faults, in the last mapping that sets any.
+function replaceFaults(tree: Tree, variant: string, entries: string[]): TextChange[] {
+  const pairs = tree.layers(variant).map((map) => map.getChildren("Pair").filter((pair) => OF_FAULTS.test(tree.key(pair))));
+  const [first, ...others] = pairs.filter((some) => some.length > 0).at(-1) ?? [];
+  if (first === undefined) return [newList(tree, "faults", entries)];
+  const removal = (pair: Node): TextChange => ({ from: pair.from, to: pair.nextSibling?.name === "," ? pair.nextSibling.to : tree.end(pair), insert: "" });
+  return [{ from: first.from, to: tree.end(first), insert: `faults:${tree.listFor(first, entries)}` }, ...others.map(removal)];
+}
+
+// Moves the lists of `--set faults=…` and `--set add_faults=…` into the text, where the visitor can see and change them.
+export function withFaultsInText({ text, variant, changes }: Ask): Pick<Ask, "text" | "changes"> {
+  let kept: Ask["changes"] = [];
+  for (const [key, value] of changes) {
+    const [tree, given] = [new Tree(text), new Tree(value)];
+    const hasPlace = tree.root?.name.endsWith("Mapping") === true && tree.inside(tree.faultLists(variant).at(-1))?.name !== "Alias";
+    if ((key !== "faults" && key !== "add_faults") || given.root?.name !== "FlowSequence" || !hasPlace) {
+      kept.push([key, value]);
+      continue;
+    }
+    const entries = given.items(given.root).map((item) => given.source(item));
+    if (key === "faults") kept = kept.filter(([earlier]) => !OF_FAULTS.test(earlier));
+    const edits = key === "faults" ? replaceFaults(tree, variant, entries) : [addFaults(text, variant, entries)];
+    for (const { from, to, insert } of edits.reverse()) text = text.slice(0, from) + insert + text.slice(to);
+  }
+  return { text, changes: kept };
+}
+
+// Removes the run's faults and `chaos:`. Undefined: the text has neither, or a variant or a setting needs the list.
+export function removeFaults({ text, variant, changes }: Ask): TextChange[] | undefined {
+  if (/\bfaults\.\d/.test(text) || changes.some(([key]) => OF_FAULTS.test(key))) return undefined;
+  const blocks = [...text.matchAll(/^(?:faults|add_faults|chaos):.*(?:\n+[ \t\]}#-].*)*\n*/gm)];
+  const own = (block: string): string => block.replace(/(?<=\n)(?:#.*\n*)+$/, ""); // the last comments belong to the next key
+  const edits = blocks.map(({ index, 0: block }) => ({ from: index, to: index + own(block).length, insert: "" }));
+  const tree = new Tree(text);
+  if (tree.faultLists(variant).some((pair) => pair.parent?.from !== tree.root?.from)) edits.push(...replaceFaults(tree, variant, []));
+  return edits.length === 0 ? undefined : edits;
+}
+
+// In nanoseconds. NaN: the duration is drawn, or has several units.
+function duration(word: string): number {
+  const [, number, unit = ""] = /^([\d.]+) ?([a-z]+)$/.exec(word) ?? [];
+  return Number(number) * (UNITS[unit] ?? NaN);
+}
+
+// Sets `for` so that each `block` and `hold` on one of these ways (sender, receiver) ends at `time`.
+// Finds only faults that name their servers and begin at a fixed time.
+export function endLinkFaults({ text, variant }: Ask, ways: [string, string][], time: number): TextChange[] {
+  const tree = new Tree(text);
+  const faults = tree.faultLists(variant).flatMap((pair) => tree.items(tree.inside(pair))).map((item) => tree.inside(item));
+  return faults.flatMap((fault) => {
+    const link = tree.value(fault, "block") ?? tree.value(fault, "hold");
+    const names = (key: string): string[] => tree.source(tree.value(link, key)).split(/[\s,[\]"']+/);
+    const [at, length] = [tree.pair(fault, "at"), tree.value(fault, "for")];
+    const elapsed = time - duration(tree.word(tree.inside(at)));
+    const isActive = elapsed >= 0 && (length === undefined || elapsed < duration(tree.word(length)));
+    if (at === undefined || !isActive || !ways.some(([from, to]) => names("from").includes(from) && names("to").includes(to))) return [];
+    const lasts = instant(Math.max(elapsed, 1));
+    if (length !== undefined) return [{ from: length.from, to: tree.end(length), insert: lasts }];
+    return [insertion(tree.end(at), `${fault?.name === "FlowMapping" ? ", " : `\n${tree.indent(at)}`}for: ${lasts}`)];
+  });
+}
