@@ -369,7 +369,7 @@ static void say_outages(const struct row_writer *w)
         SAY(w, " %s %s", p->outages.count > 0 ? "and" : "in",
             p->stalls > 0 ? phrase_counted(p->stalls, "stall").text : "some stalls");
     if (p->outages.runs > 0 && (p->outages.worst < p->downtime || !is_single(w)))
-        SAY(w, ", longest %s%s%s", bound_of(w, p->outages.worst),
+        SAY(w, ", longest %s%s%s%s", is_single(w) ? "" : "outage ", bound_of(w, p->outages.worst),
             phrase_seconds(p->outages.worst).text, seed_of(w, p->outages.seed).text);
     say_availability(w);
     if (p->slow_starts.runs > 0)
@@ -382,7 +382,8 @@ static void say_total(const struct row_writer *w, const char *what, double total
 {
     SAY(w, "%s %s%s", what, is_open ? "≥ " : "", time_per_run(w, total).text);
     if (longest > 0 && (total - longest > 1e-9 || !is_single(w)))
-        SAY(w, ", longest %s%s", is_open ? bound_of(w, longest) : "", phrase_seconds(longest).text);
+        SAY(w, ", longest %s%s%s", is_single(w) ? "" : "outage ",
+            is_open ? bound_of(w, longest) : "", phrase_seconds(longest).text);
 }
 
 /* For runs that lack the metrics. */

@@ -4,8 +4,10 @@
 #include <string.h>
 
 #include "analysis/base/json.h"
+#include "analysis/base/phrase.h"
 #include "analysis/problems/words.h"
 #include "analysis/report/report.h"
+#include "analysis/store/stored_problems.h"
 
 /* More pictures of single runs would make the page slow. The worst variant always has them. */
 #define DETAILED_MAX 6u
@@ -89,20 +91,41 @@ uint32_t report_worst_variant(const struct report *r)
     return worst;
 }
 
-/* Writes a problem of a variant as a sentence, after the name of the variant if there are
- * several. */
-static void write_problem(struct report *r, uint32_t group, enum problem_kind kind)
+/* Writes a problem as a sentence, after the name of the variant if there are several. */
+static void write_problem(struct report *r, uint32_t group, const struct problems *problems,
+                          enum problem_kind kind)
 {
     struct builder b;
     FILE *words = builder_open(&b, &r->arena);
     if (r->groups.count > 1) {
         fprintf(r->out, "<b>%s</b>: ", report_variant(r, group));
-        problem_write(words, &r->groups.wording, &r->problems[group], kind);
+        problem_write(words, &r->groups.wording, problems, kind);
         fputc('.', words);
     } else {
-        problem_write_sentence(words, &r->groups.wording, &r->problems[group], kind);
+        problem_write_sentence(words, &r->groups.wording, problems, kind);
     }
     xml_escape(r->out, builder_close(&b));
+}
+
+/* The values are those of the run itself. Old databases have only those of its variant. */
+static bool write_problem_of_run(struct report *r, uint32_t group, enum problem_kind kind)
+{
+    const struct problems *all = &r->problems[group];
+    const struct grouped_run *run = run_of(r, group, (int64_t) all->of[kind].seed);
+    struct run_rows rows = {0};
+    struct problems own = {0};
+    const bool good = run_rows_open(&rows, r->database, RUN_ROWS_PROBLEMS, NULL, r->failure);
+    const bool is_known = good && run != NULL && all->runs > 1
+                          && stored_problems_next(&rows, run->id, run->seed, &own)
+                          && problems_have(&own, kind);
+    own.of_writes = all->of_writes;
+    write_problem(r, group, is_known ? &own : all, kind);
+    if (is_known)
+        fprintf(r->out, " This problem occurs in %s of %s.", phrase_count(all->of[kind].runs).text,
+                phrase_counted(all->runs, "run").text);
+    else if (all->of[kind].runs > 1)
+        fputs(" These values describe all those runs, and not only this seed.", r->out);
+    return run_rows_close(&rows, r->failure) && good;
 }
 
 int64_t report_worst_seed(const struct report *r)
@@ -117,10 +140,11 @@ bool report_worst_problem(struct report *r)
     const uint32_t worst = report_worst_variant(r);
     const enum problem_kind kind = problems_worst(&r->problems[worst]);
     fprintf(r->out, "<p>Seed %" PRId64 ". ", report_worst_seed(r));
+    bool good = true;
     if (kind == PROBLEM_COUNT)
         wording_put(r->out, &r->groups.wording, "No run had an outage or a leader change.");
     else
-        write_problem(r, worst, kind);
+        good = write_problem_of_run(r, worst, kind);
     fputs("</p>\n", r->out);
-    return true;
+    return good;
 }

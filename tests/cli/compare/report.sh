@@ -29,6 +29,11 @@ if grep '<h2>' "$work/page.html" | grep -v '<details class="folded"><summary>'; 
 [[ $(grep -o "<h2>[^<]*" "$work/page.html" | tr -d '\n') == *"<h2>Expectations<h2>The worst run<h2>All metrics, and more plots<h2>Repeat these runs" ]]
 grep -q "<p>This is a first scenario to run" "$work/page.html" || fail "the page does not say what the scenario is about"
 
+# The worst run has its own values, and not the means of its variant.
+"$conclave" sweep four-failures --set algorithm=bully --each-fault --runs 5 --quiet --db "$work/worst.db"
+worst=$("$conclave" report "$work/worst.db" | sed -n 's/^<p>Seed \([0-9]*\)\..* could commit for \([0-9.]* s\).*/longest \2 (seed \1)/p')
+equal 'the worst run' "$worst" "$("$conclave" report "$work/worst.db" | grep -o 'runs; longest [0-9.]* s (seed [0-9]*)' | cut -d' ' -f2-)"
+
 # Above and below the plot, a grid has exactly the words of the terminal. The plot has a wide and a narrow form.
 echo '{duration: 20s, cluster: {nodes: 3}, algorithm: raft, faults: [{at: 5s, for: 5s, isolate: leader}]}' > "$work/cut.yaml"
 for factors in network.latency=1ms,5ms,9ms 'network.latency=1ms,5ms --vary cluster.nodes=3,5'; do
