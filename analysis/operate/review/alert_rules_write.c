@@ -156,7 +156,7 @@ static void write_head(FILE *out, const struct alert_rules *rules)
         write_comment(out, rules->setup);
 }
 
-static void write_rule(FILE *out, const struct alert_rules *rules, enum alert_rule_kind kind)
+void alert_rule_write_yaml(FILE *out, const struct alert_rules *rules, enum alert_rule_kind kind)
 {
     const struct alert_rule *rule = &rules->of[kind];
     fprintf(out, "      - alert: %s\n        expr: |-\n          ", rule->name);
@@ -196,7 +196,7 @@ void alert_rules_write(FILE *out, const struct alert_rules *rules)
             ALERT_SCRAPE_SECONDS / 2);
     for (enum alert_rule_kind kind = 0; kind < ALERT_RULE_COUNT; kind++)
         if (rules->of[kind].gap == ALERT_GAP_NONE) {
-            write_rule(out, rules, kind);
+            alert_rule_write_yaml(out, rules, kind);
         } else {
             fputs("      # ", out);
             write_gap(out, rules, kind);

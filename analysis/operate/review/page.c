@@ -184,27 +184,50 @@ static void add_failure(struct grid *g, const struct review *r, size_t index,
                               && !outcome_is_fatal(line);
     grid_add(g, "%s", keeps_writes ? "none" : lost_writes_phrase(line).text);
     grid_add(g, "%s", wording_text(worded, wording, outcome_reason(line)));
-    grid_add(g, "%s", fix_of_line(r, index));
+}
+
+static bool has_fixes(const struct review *r)
+{
+    struct outcome line;
+    for (size_t i = 0; i < r->survey->case_count; i++)
+        if (case_begins_line(r->survey, i, &line) && *fix_of_line(r, i) != '\0')
+            return true;
+    return false;
 }
 
 static void put_failures(struct writer *w)
 {
     const struct sheet *p = w->sheet;
     const struct survey *v = w->review->survey;
-    struct grid g = {p->arena, "lllll", .heading_count = 1, .labelled = true};
+    const bool shows_fixes = has_fixes(w->review);
+    struct grid g
+        = {p->arena, shows_fixes ? "lllll" : "llll", .heading_count = 1, .labelled = true};
     struct outcome line;
     struct builder b;
     GRID_ROW(&g, "failure",
              phrase_format("longest %s", noun_of_trial_outage(v->testbed.source)).text,
-             "lost writes", "what happens", "fix");
-    for (size_t i = 0; i < v->case_count; i++)
-        if (case_begins_line(v, i, &line))
-            add_failure(&g, w->review, i, &line);
+             "lost writes", "what happens", shows_fixes ? "fix" : NULL);
+    for (size_t i = 0; i < v->case_count; i++) {
+        if (!case_begins_line(v, i, &line))
+            continue;
+        add_failure(&g, w->review, i, &line);
+        if (shows_fixes)
+            grid_add(&g, "%s", fix_of_line(w->review, i));
+    }
     sheet_put(p, SHEET_HEADING, "Failures");
     sheet_put_table(p, &g, "Failures");
     FILE *out = builder_open(&b, p->arena);
     fprintf(out, "The table comes from %s. Each failure lasts until the end of its trial. ",
             phrase_counted(v->problems.runs, "trial").text);
+    if (v->problems.of_writes)
+        wording_put(out, &w->review->scenario->wording,
+                    "An outage joins the time without a usable leader and the time in which writes "
+                    "fail, so it can exceed `write_outage.max` of its run. ");
+    fputs("The table rounds up. ", out);
+    if (v->problems.of_writes && crash_is_known(&v->crash) && !crash_stays_down(&v->crash))
+        fprintf(out, "The bound for a crash, %s, also adds one write interval of %s. ",
+                phrase_estimate(v->crash.bound, ROUND_UP).text,
+                phrase_time(trial_interval(&v->testbed)).text);
     answer_write_limits(out, v);
     put_lines(p, SHEET_NOTE, builder_close(&b));
     put_assumptions(w, COVERS_WRITES);
@@ -221,14 +244,16 @@ static void put_checklist(const struct writer *w)
     GRID_ROW(&g, "question", "answer", "evidence");
     for (unsigned check = 0; check < CHECK_COUNT; check++) {
         const enum check_answer answer = w->review->checklist.answers[check];
-        /* Colour marks what needs attention. A yes that loses writes is not shown as good. */
+        /* Red marks what needs attention, unlike a no that is normal for such a cluster. A yes that
+         * loses writes is not shown as good. */
         const struct finding *finding = check_finding(w->review, check);
         const bool loses
             = check == CHECK_PARTITIONS
               && problems_have(&w->review->checklist.partitions.problems, PROBLEM_LOST_WRITES);
         const bool is_plain = finding != NULL ? finding->standing == STANDING_NORMAL : loses;
+        const char *plain = answer == ANSWER_NO ? "limit" : NULL;
         GRID_CELL(&g, .text = check_question(w->review, check),
-                  .row_kind = is_plain ? NULL : kinds[answer]);
+                  .row_kind = is_plain ? plain : kinds[answer]);
         GRID_CELL(&g, .text = check_answer_words[answer].words, .bold = true);
         sheet_add_marked(p, &g, check_evidence(w->review, check));
     }
@@ -251,9 +276,20 @@ static void put_alerts(const struct writer *w)
         struct builder b;
         alert_rule_write_words(builder_open(&b, p->arena), rules, kind);
         sheet_put_marked(p, SHEET_PARAGRAPH, builder_close(&b));
+        if (rules->of[kind].gap != ALERT_GAP_NONE)
+            continue;
+        alert_rule_write_yaml(builder_open(&b, p->arena), rules, kind);
+        sheet_put_code(p, builder_close(&b));
     }
-    if (rules->count > 0)
-        sheet_put_marked(p, SHEET_NOTE, "`--alerts FILE` writes these rules for Prometheus.");
+    if (rules->count == 0)
+        return;
+    sheet_put(p, SHEET_NOTE,
+              "The rules assume that the job \"%s\" scrapes each member of this cluster, and "
+              "nothing else, at least every %u s.",
+              rules->job, ALERT_SCRAPE_SECONDS);
+    if (rules->setup != NULL)
+        sheet_put_marked(p, SHEET_NOTE, rules->setup);
+    sheet_put_marked(p, SHEET_NOTE, "`--alerts FILE` writes these rules for Prometheus.");
 }
 
 /* ---- Reproducing the trials ------------------------------------------------------------------ */

@@ -25,6 +25,14 @@ for series in "${recordings[@]}"; do
     promtool test rules stories.json >out 2>&1 || fail "$series fires other alerts"
 done
 
+# The report has each line of the rules, to copy. Its checklist colours every "no", and it has no column without content.
+ends_with 0,1 review a.yaml --alerts rules.yml -o a.md --quiet
+if grep '^      ' rules.yml | grep -vxFf a.md; then fail "the report lacks these lines of the rules"; fi
+echo '{duration: 1m, system: etcd, cluster: {nodes: 3}}' >a.yaml
+ends_with 0,1 review a.yaml -o a.html --quiet
+grep -q '<tr class="limit">.*<b>no</b>' a.html || fail "a no has no colour"
+if grep -q 'data-label="fix"' a.html; then fail "the column of fixes is empty"; fi
+
 # The thresholds follow from the cluster.
 rules 4 "system: patroni, cluster: {nodes: 3, overrides: {n3: {patroni.nofailover: true}}}, patroni: {ttl: 120}"
 [ "$(wait_of NoLeader)" = 5m ] || fail "a failover of 2 minutes does not give a wait of 5"
