@@ -70,8 +70,9 @@ function otherLeaders(scene: Scene, time: number): string[] {
     const work = workOf(scene.stateOf(node, time));
     if (work !== undefined) return [`${name} ${work.remark}.`];
     const why = hindrance(scene, node, time);
-    const { serves, running, paused } = scene.stateOf(node, time);
-    if (why !== undefined) return [`${name} still ${words.leads}, but ${why}.`];
+    const { serves, running, paused, obstacle } = scene.stateOf(node, time);
+    const needsNoQuorum = obstacle === Obstacle.noQuorum && scene.splitAt(time).includes(node); // it commits without one
+    if (why !== undefined && !needsNoQuorum) return [`${name} still ${words.leads}, but ${why}.`];
     if (serves && (paused || !running)) return [`${name}'s process is ${running ? "frozen" : "down"}, but clients still go to its machine.`];
     return serves && !named.includes(node) ? [`${name} ${words.leads} too.`] : [];
   }).slice(0, NAMES_MAX);
