@@ -94,7 +94,8 @@ static void mark_choice(struct chart *chart, struct chart_panel *panel, const st
     const struct chart_dot ring
         = {scale_value(&s->x, p->x.estimate), scale_value(&s->y, p->y.estimate), .style = CHOICE};
     ARRAY_APPEND(&chart->arena, panel->dots, panel->dot_count, ring);
-    chart_entry(chart, (struct chart_entry){s->choice, .point = CHOICE});
+    if (s->choice != NULL)
+        chart_entry(chart, (struct chart_entry){s->choice, .point = CHOICE});
     if (s->joined)
         write_name(chart, panel, s, p, chart_words(chart, "choice: %s", p->step));
 }
@@ -125,7 +126,8 @@ void scatter_write(struct chart *chart, const struct scatter *s)
         if (s->joined && i + 1 < s->count && p[1].look == p->look)
             continue; /* a line has one entry */
         fprintf(chart->program, "look[%u] = %u\n", ++series, p->look + 1);
-        if (!needs_legend && has_place(s, p) && strlen(p->name) <= NAME_BYTES)
+        const unsigned longest = p->is_chosen ? 2 * NAME_BYTES : NAME_BYTES;
+        if (!needs_legend && has_place(s, p) && strlen(p->name) <= longest)
             write_name(chart, panel, s, p, p->name);
         else
             write_entry(chart, s, p,

@@ -26,7 +26,7 @@ struct scatter {
     /* Lines join neighbours with the same look. Otherwise each point has a name of its own, and
      * there are at most SCATTER_NAMES_MAX. */
     bool joined;
-    const char *choice; /* the legend's words for a chosen point */
+    const char *choice; /* the legend's words for a chosen point; NULL: its name says so */
 };
 
 /* The size of a symbol, for the `size` of its point; 1 is the usual one. */

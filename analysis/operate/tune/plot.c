@@ -45,7 +45,7 @@ static void write_chart(struct scatter_point *drawn, unsigned count, struct char
     chart->title = "Stall tolerance against the cost of a crash";
     chart->wide = true;
     chart_note(chart, "Worst kind of stall; median outage. The lower right is better.");
-    scatter_write(chart, &(struct scatter){drawn, count, x, y, .choice = "recommended"});
+    scatter_write(chart, &(struct scatter){drawn, count, x, y, .choice = NULL});
 }
 
 bool tune_draw(struct tune *t, const char *path, FILE *file, struct failure *failure)
