@@ -26,6 +26,6 @@ is 'matches[0].seed' "$(seed_of DESC)"
 
 echo 'variants: [{name: a}, {name: b, set: {algorithm: bully}}]' >>s.yaml
 "$conclave" run s.yaml >out
-grep -q 'none of the 2 variants' out || fail "$(cat out)"
+grep -q 'only the base ran' out || fail "$(cat out)"
 "$conclave" run s.yaml --variant a >out
-! grep -q "of the 2 variants" out || fail "$(cat out)"
+! grep -q 'only the base ran' out || fail "$(cat out)"
