@@ -30,6 +30,7 @@ struct common {
     bool is_drawn;     /* so one seed does not stand for the others */
     const char *users[2];  /* the designs with datagrams, and those with TCP; see with_once() */
     bool mixes_transports; /* some design has both */
+    bool begins_with_region; /* the text of the faults does, so it keeps its case */
     const char *lone;  /* the different faults of the variants, for `are_lone` */
     bool are_lone;     /* each variant has one of the faults */
 };
@@ -54,6 +55,16 @@ static void add_variant(struct common *c, const struct model_brief *own, uint64_
     c->has_loss |= own->facts[FACT_LOSS] != NULL && *own->facts[FACT_LOSS] != '\0';
     c->fewest_runs = runs < c->fewest_runs ? runs : c->fewest_runs;
     c->most_runs = runs > c->most_runs ? runs : c->most_runs;
+}
+
+static bool begins_with_region(const struct scenario *s, const char *text)
+{
+    for (uint32_t i = 0; i < s->region_count; i++) {
+        const char *name = s->regions[i].name;
+        if (starts_with(text, name) && !isalpha((unsigned char) text[strlen(name)]))
+            return true;
+    }
+    return false;
 }
 
 /* The scenario of a program or a plug-in cannot be rebuilt without it, but the run knows this. */
@@ -116,8 +127,10 @@ static bool read_common(struct database *database, const struct plot_runs *runs,
                                                                : brief_of_run(arena, run);
         if (c->are_lone)
             c->lone = with_once(arena, c->lone, own.faults[0]);
-        if (stored.scenario != NULL)
+        if (stored.scenario != NULL) {
             add_transport(arena, c, &own, stored.scenario->transport == TRANSPORT_TCP);
+            c->begins_with_region |= begins_with_region(stored.scenario, own.faults[0]);
+        }
         add_variant(c, &own, group != NULL ? group->runs : 1);
         c->is_drawn |= group != NULL && group->drawn && runs->count > 1;
     }
@@ -242,7 +255,9 @@ static struct setup describe(struct arena *arena, const struct common *c, bool c
     const bool begins_with_name = design != NULL && *design != '\0'; /* such as "etcd" */
     if (*list != '\0' && !begins_with_name)
         list = capitalised(arena, list);
-    return (struct setup){faults != NULL ? sentence(arena, capitalised(arena, faults)) : NULL,
+    if (faults != NULL && (!c->begins_with_region || starts_with(faults, "each ")))
+        faults = capitalised(arena, faults);
+    return (struct setup){faults != NULL ? sentence(arena, faults) : NULL,
                           *list != '\0' ? sentence(arena, list) : NULL};
 }
 
@@ -331,6 +346,7 @@ struct setup setup_of_scenario(struct arena *arena, const struct scenario *scena
     struct common c = {0};
     const struct model_brief brief = model_brief(arena, scenario);
     add_variant(&c, &brief, 1);
+    c.begins_with_region = begins_with_region(scenario, brief.faults[0]);
     return describe(arena, &c, false);
 }
 

@@ -187,9 +187,11 @@ static void write_ends(const struct facet *f)
         const double from = x_of(f, end->x) + 0.5, y = y_of(f, end->value);
         const struct area leader = {from, y, x - 0.2, end->y};
         const bool stops_early = *end->text == '\0' && from < f->area.right - 2;
-        if (stops_early && !s->cells) /* a solid line would continue the curve */
-            pen_line(s, leader, "linewidth 0.8 dashtype (1,6) linecolor rgb '" COLOUR_FAINT "'");
-        else if (fabs(end->y - y) > 0.2)
+        if (stops_early && !s->cells) { /* any line to the margin would continue the curve */
+            pen_text(s, from, end->y - SHEET_LINE / 2, end->name, end->colour, TYPE_BOLD);
+            continue;
+        }
+        if (fabs(end->y - y) > 0.2)
             pen_rule(s, leader, colour_mix(end->colour, 0.5).text);
         const bool has_alarm = end->is_flattered && *end->below != '\0';
         pen_text(s, x, end->y, end->name, end->colour, TYPE_BOLD);

@@ -30,7 +30,9 @@ static const char *title_of(unsigned kind)
 {
     if (kind == FAILURE_MISSED_GOAL)
         return "Failed tests";
-    return kind == ENDED_EARLY ? "Ended early" : mark_words[kind].label;
+    if (kind == ENDED_EARLY)
+        return "Ended early";
+    return mark_words[kind].label != NULL ? mark_words[kind].label : mark_words[kind].heading;
 }
 
 static const char *noun_of(struct chart *chart, unsigned kind)
@@ -38,7 +40,6 @@ static const char *noun_of(struct chart *chart, unsigned kind)
     return board_words(chart, kind == ENDED_EARLY ? "an early end" : mark_words[kind].noun);
 }
 
-/* Those that no other panel tells of are the ones that marks_runs() counts. */
 static struct run_failures failures_of(const struct plot_run *run, const struct scores *scores,
                                        const struct contender *group)
 {
@@ -62,9 +63,7 @@ static struct run_failures failures_of(const struct plot_run *run, const struct 
                [ENDED_EARLY] = run->ended_early,
                [FAILURE_MISSED_GOAL] = of[SCORE_FAILED],
            }};
-    failures.is_told[FAILURE_UNSTABLE] = group->sums.storms.runs > 0;
-    /* Only a strip has room for these two. */
-    failures.is_told[FAILURE_FALSE_FAILOVERS] = failures.is_told[FAILURE_FLAPPING] = true;
+    failures.is_told[FAILURE_FLAPPING] = of[SCORE_FALSE_FAILOVERS] > 0;
     return failures;
 }
 
@@ -145,9 +144,11 @@ static struct board_cell cell_of(const struct board_reading *r, unsigned kind, s
     if (t.hits == 0)
         return cell;
     const char *noun = kind == FAILURE_MISSED_GOAL ? "a failed test" : noun_of(r->chart, kind);
-    cell.text
-        = chart_words(r->chart, "%s in %u of %s%s", noun, t.hits, phrase_counted(runs, "run").text,
-                      size_words(size_nouns[kind], t.size / t.hits, t.hits).text);
+    const bool is_mean_of_some = size_nouns[kind] != NULL && t.hits > 1 && t.hits < runs;
+    cell.text = chart_words(r->chart, "%s in %u of %s%s%s", noun, t.hits,
+                            phrase_counted(runs, "run").text,
+                            size_words(size_nouns[kind], t.size / t.hits, t.hits).text,
+                            is_mean_of_some ? " in those" : "");
     return cell;
 }
 
@@ -237,7 +238,8 @@ static const struct look {
 
 /* What a cell says of one kind; without a text if its runs did not have it. `hits` are those of its
  * own runs. They serve where the verdict has no count: for a part of a variant with one drawn
- * setting, for runs that never had a leader, and for the runs that failed any expectation. */
+ * setting, for runs that never had a leader, for recurring outages beside storms, and for the runs
+ * that failed any expectation. */
 static struct strip_cell count_runs(const struct board_reading *r, unsigned kind,
                                     const struct caveats *c, unsigned hits)
 {
@@ -245,15 +247,19 @@ static struct strip_cell count_runs(const struct board_reading *r, unsigned kind
     if (c->runs == 0 || is_unmeasured(r, kind, c))
         return none;
     const uint32_t group = c->run->group;
-    if (looks[kind].is_minor && !marks_have_sign(r->verdict, group, mark_words[kind].sign))
-        return none;
     const bool is_part = c->runs != r->plan->runs->groups->groups[group].runs;
     const bool lacks_leader = kind == FAILURE_STAYS_DOWN && c->never_led > 0;
+    const bool is_beside_storms = kind == FAILURE_UNSTABLE && c->storms > 0;
     uint64_t count = hits;
-    if (kind < FAILURE_MARK_COUNT && !is_part && !lacks_leader)
+    if (kind < FAILURE_MARK_COUNT && !is_part && !lacks_leader && !is_beside_storms)
         count = marks_runs(r->verdict, group, kind);
     if (count == 0)
         return none;
+    if (looks[kind].is_minor && !marks_have_sign(r->verdict, group, mark_words[kind].sign)) {
+        if (!r->board->is_bare)
+            chart_note(r->chart, "In the strip, a worse problem hides lesser ones.");
+        return none;
+    }
     /* An objective is about all runs together, so no number of runs has missed it. */
     if (kind == FAILURE_OPEN_GOAL || (kind == FAILURE_MISSED_GOAL && hits == 0))
         return (struct strip_cell){kind == FAILURE_OPEN_GOAL ? "?" : "×", .share = 1,

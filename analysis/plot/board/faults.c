@@ -131,7 +131,7 @@ static const char *hit_words(const struct board_reading *r, unsigned cause, unsi
                              unsigned hits)
 {
     const unsigned runs = r->caveats[at].runs - r->caveats[at].ended_early;
-    const char *what = cause == CAUSE_NONE ? "in" : board_words(r->chart, "hit the leader in");
+    const char *what = cause == CAUSE_NONE ? "in" : "began an outage in";
     return chart_words(r->chart, "%s %u of %u", what, hits, runs);
 }
 
@@ -168,7 +168,7 @@ static struct board_cell cell_of(const struct board_reading *r, const struct cau
     return cell;
 }
 
-/* If it hit the leader in all runs, the count would add nothing. */
+/* If it began an outage in all runs, the count would add nothing. */
 static void count_hits(const struct board_reading *r, const struct causes *c,
                        struct run_value *hits)
 {
@@ -181,8 +181,6 @@ static void count_hits(const struct board_reading *r, const struct causes *c,
     for (unsigned at = 0; has_missed && at < board_cell_count(r->board); at++)
         if (cell_has_value(&cells[at]))
             cells[at].detail = hit_words(r, 0, at, find_hits(r, c, 0, at, hits));
-    if (has_missed)
-        chart_note(r->chart, "%s", board_words(r->chart, "Hit the leader: began an outage."));
 }
 
 /* ---- Blocks ---------------------------------------------------------------------------------- */
@@ -195,6 +193,16 @@ static const char *heading_of(struct chart *chart, const char *facet, const char
                          || starts_with(words, "whole ") || starts_with(words, "other ");
     return chart_words(chart, "%c%s", is_word ? toupper((unsigned char) *words) : *words,
                        words + 1);
+}
+
+/* The whole run contains its parts, which follow it. */
+static void inherit_bound(struct chart *chart, struct board_cell *whole, unsigned parts)
+{
+    for (unsigned i = 1; i <= parts; i++)
+        if (whole[i].is_bound && !whole->is_bound) {
+            whole->is_bound = true;
+            whole->text = chart_words(chart, "≥ %s", whole->text);
+        }
 }
 
 /* Each block is followed by one for each cause. */
@@ -212,6 +220,7 @@ static void add_blocks(struct board_reading *r, const struct causes *c, struct r
             for (unsigned i = 0; i < c->count; i++)
                 cells[at * each + 1 + i]
                     = p == b->panels ? cell_of(r, c, c->list[i], at, hits) : absent;
+            inherit_bound(r->chart, &cells[at * each], c->count);
         }
         p->cells = cells;
     }

@@ -45,7 +45,7 @@ bool failures_add(const struct board_reading *r);
 bool faults_read(struct board_reading *r);
 /* Whether each of several faults will get a block. The first panel must be there. */
 bool faults_have_blocks(const struct board_reading *r);
-/* Says in how many runs a fault hit the leader, if rows begin with the downtime, and adds these
+/* Says in how many runs a fault began an outage, if rows begin with the downtime, and adds these
  * blocks. That moves the cells, so all panels must be there. */
 void faults_split(struct board_reading *r);
 /* measures.c: gives the cell its dots. */

@@ -119,7 +119,9 @@ static const char *listed_groups(const struct model *m, const struct groups *g, 
 const char *groups_text(const struct model *m, const struct groups *g, const char *length)
 {
     const char *of = model_selector(m, &g->of, NULL);
-    const char *services = m->s->services > 0 ? TEXT(m, " with %s", model_services(m)) : "";
+    /* A brief text must be the same for designs with and without a service. */
+    const bool names_services = m->s->services > 0 && !m->is_brief;
+    const char *services = names_services ? TEXT(m, " with %s", model_services(m)) : "";
     switch ((enum groups_kind) g->kind) {
     case GROUPS_LISTED:
         return listed_groups(m, g, length);

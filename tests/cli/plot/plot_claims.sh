@@ -117,3 +117,40 @@ cat isolation.yaml - >rates.yaml <<<'objectives: [downtime.total < 3s/100s, lead
 ends_with 0 sweep rates.yaml --vary network.latency=1ms,2ms,3ms --runs 2 --db rates.db
 draws rates.db --metric downtime.total --metric leader_changes
 inside plot.gp matches 'equals 6.s per run' 'equals 5 per run'
+
+# ---- Rows count false failovers, and name the faults of designs with and without a store ----
+cat >several.yaml <<'YAML'
+algorithm: raft
+failure_timeout: 1s
+duration: 60s
+cluster: {nodes: 5, priorities: shuffled}
+faults: [{at: 10s..12s, crash: leader, for: 5s}, {at: 25s, pause: random, for: 4s}, {at: 40s, partition: halves, for: 6s}]
+YAML
+ends_with 0 sweep several.yaml --vary algorithm=raft,lease --runs 10 --db several.db
+disturbed=$(sed -n 's|^ *raft .* \([0-9]*\)/10$|\1|p' out) # the table's last column
+draws several.db
+inside plot.gp says "false failovers in $disturbed of 10 runs" '"Whole run"' '"A partition ('
+inside plot.gp matches 'split brain in [2-9] of 10 runs, mean .* in those'
+
+# ---- A strip says that it hides lesser problems ----
+ends_with 0 sweep several.yaml --set algorithm=bully --vary network.latency=1ms,2ms,3ms --runs 4 --db hidden.db
+draws hidden.db --size 2000
+inside plot.gp says 'a worse problem hides'
+
+# ---- Storms do not hide recurring outages, and no line continues a curve that stops ----
+ends_with 0 sweep several.yaml --set 'faults=[{at: 20s..25s, crash: leader, for: 10s}]' --vary algorithm=raft,lease --vary network.latency=5ms,100ms,700ms --runs 5 --db slow.db
+draws slow.db --csv slow.csv
+inside slow.csv says '"share of runs with recurring outages","","Raft",0.7,0.2,'
+inside plot.gp omits 'dashtype (1,6)'
+
+# ---- A follower's crash can begin an outage, and a bound of a part is one of the whole ----
+ends_with 0 sweep several.yaml --set 'faults=[{at: 20s, crash: leader}, {at: 40s, crash: follower}]' --set cluster.nodes=3 --runs 2 --db quorum.db
+draws quorum.db --csv quorum.csv
+inside plot.gp says 'began an outage in 2 of 2'
+inside plot.gp omits 'hit the leader'
+inside quorum.csv matches '^"downtime.total","Whole run",.*,2,1,[0-9]+$'
+
+# ---- A region keeps its case, and unequal timeouts begin at the setting ----
+ends_with 0 sweep several.yaml --set 'cluster.regions={asia: [n1, n2], us: [n3, n4, n5]}' --set 'faults=[{at: 20s, crash: asia}]' --vary algorithm=raft,vrrp --runs 2 --db regions.db
+draws regions.db --size 2000
+inside plot.gp says '"asia ' 'Unequal timeouts: Raft 1 s to 2 s'

@@ -30,7 +30,7 @@ omits storms Messages '"none"'
 has 1 '"split brain in 8 of 8 runs, mean '
 of_fault() { of_raft "$1" "outage o ON o.fault = $2" ''; }
 equal 'the downtime of each fault' "$(first means | sed -n '3p; 5p')" "$(for n in 1 2; do of_fault 'avg(end_ns - begin_ns) / 1e6' $n; done)"
-has "$(sqlite3 s.db 'SELECT count(*) FROM (SELECT 1 FROM outage JOIN run ON id = run_id WHERE fault > 0 GROUP BY variant, fault HAVING count(DISTINCT id) = 8)')" '"hit the leader in 8 of 8"'
+has "$(sqlite3 s.db 'SELECT count(*) FROM (SELECT 1 FROM outage JOIN run ON id = run_id WHERE fault > 0 GROUP BY variant, fault HAVING count(DISTINCT id) = 8)')" '"began an outage in 8 of 8"'
 draws s.db --metric downtime.total --variant raft --csv s.csv
 equal dots "$(first dots)" "$(of_raft '1000 * value' "$downtime" 'ORDER BY value')"
 equal mean "$(first means | head -1)" "$(of_raft '1000 * avg(value)' "$downtime" '')"
@@ -363,10 +363,10 @@ matches 'cut short [0-9]+ of [0-9]+ measurements'
 # ---- A fault that misses the leader says so; loss has no such count ----
 ends_with 0 sweep crash.yaml --set 'faults=[{at: 3s, crash: n1}]' --runs 12 --db n1.db
 draws n1.db
-says "\"hit the leader in $(sqlite3 n1.db 'SELECT count(DISTINCT run_id) FROM outage WHERE fault = 1') of 12\""
+says "\"began an outage in $(sqlite3 n1.db 'SELECT count(DISTINCT run_id) FROM outage WHERE fault = 1') of 12\""
 ends_with 0 sweep crash.yaml --set 'faults=[{at: 3s, for: 5s, loss: 60%}]' --runs 4 --db loss.db
 draws loss.db
-omits 'hit the leader'
+omits 'began an outage'
 
 # ---- A failover that the end of its run cuts off after 10 ms sets no axis ----
 ends_with 0 sweep crash.yaml --set 'faults=[{every: 1500ms, until: 8s, for: 1s, crash: leader}, {at: 9990ms, crash: leader}]' --runs 2 --db cut.db
