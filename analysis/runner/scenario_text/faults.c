@@ -527,6 +527,17 @@ static const char *many_faults(const struct model *m)
                 count > BRIEF_KINDS_MAX ? "; and others" : "");
 }
 
+static const char *others_stalling(const struct scenario *s, uint32_t first)
+{
+    const uint32_t end = next_stall(s, first);
+    uint32_t nodes = 0;
+    for (uint32_t i = first; i < end; i++)
+        nodes += s->hiccups[i].owner < s->nodes;
+    if (end == first + 1)
+        return "";
+    return nodes == s->nodes ? ", as does every other node" : ", as do others";
+}
+
 static const char *stalls_briefly(const struct model *m, unsigned untimed)
 {
     const struct scenario *s = m->s;
@@ -539,7 +550,7 @@ static const char *stalls_briefly(const struct model *m, unsigned untimed)
             return TEXT(m, "hiccups: %s; and others", text);
         const char *when
             = h->recording != NULL ? "as recorded" : TEXT(m, "every %s", gap_of(m, &h->fault));
-        const char *others = next_stall(s, i) > i + 1 ? ", as do others" : "";
+        const char *others = others_stalling(s, i);
         text = model_join(m, text, "; ", TEXT(m, "%s, %s%s", stall_of(m, h), when, others));
     }
     return TEXT(m, "hiccups: %s", text);

@@ -141,7 +141,7 @@ inside plot.gp says 'a worse problem hides'
 ends_with 0 sweep several.yaml --set 'faults=[{at: 20s..25s, crash: leader, for: 10s}]' --vary algorithm=raft,lease --vary network.latency=5ms,100ms,700ms --runs 5 --db slow.db
 draws slow.db --csv slow.csv
 inside slow.csv says '"share of runs with recurring outages","","Raft",0.7,0.2,'
-inside plot.gp omits 'dashtype (1,6)'
+inside plot.gp omits 'dashtype \(1,6\)'
 
 # ---- A follower's crash can begin an outage, and a bound of a part is one of the whole ----
 ends_with 0 sweep several.yaml --set 'faults=[{at: 20s, crash: leader}, {at: 40s, crash: follower}]' --set cluster.nodes=3 --runs 2 --db quorum.db
@@ -154,3 +154,13 @@ inside quorum.csv matches '^"downtime.total","Whole run",.*,2,1,[0-9]+$'
 ends_with 0 sweep several.yaml --set 'cluster.regions={asia: [n1, n2], us: [n3, n4, n5]}' --set 'faults=[{at: 20s, crash: asia}]' --vary algorithm=raft,vrrp --runs 2 --db regions.db
 draws regions.db --size 2000
 inside plot.gp says '"asia ' 'Unequal timeouts: Raft 1 s to 2 s'
+
+# ---- Hiccups of all nodes differ from those of some ----
+stalls() { # NODES DATABASE
+    ends_with 0 sweep isolation.yaml --set "hiccups=[{pause: $1, every: 30s, for: 10ms}]" --vary algorithm=raft,lease --runs 1 --db "$2"
+    draws "$2" --size 2000
+}
+stalls all all.db
+inside plot.gp says 'every other node'
+stalls '[n1, n2]' some.db
+inside plot.gp says 'as do others'
