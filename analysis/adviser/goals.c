@@ -49,7 +49,7 @@ static void add_expectation(struct user_goals *g, const struct expectation *e, u
 static void drop_required(struct user_goals *g, const struct goal_options *options)
 {
     unsigned kept = 0;
-    for (const struct user_goal *goal = g->all; goal < g->all + g->count; goal++) {
+    for (const struct user_goal *goal = g->all; goal != NULL && goal < g->all + g->count; goal++) {
         bool is_required = false;
         for (unsigned i = 0; goal->kind == USER_EXPECTS && i < options->required_count; i++)
             is_required |= strcmp(goal->text, options->required_texts[i]) == 0;
@@ -140,7 +140,7 @@ void user_goals_fit(struct user_goals *g, const struct scenario *s)
 {
     struct fix_changes writes = {0};
     bool counts_messages = false; /* the added writes would then break the goal */
-    for (const struct user_goal *goal = g->all; goal < g->all + g->count; goal++) {
+    for (const struct user_goal *goal = g->all; goal != NULL && goal < g->all + g->count; goal++) {
         const struct metric_traits traits = user_goal_traits(g, goal);
         g->need_writes |= (traits.flags & METRIC_TESTS_WORKLOAD) != 0;
         counts_messages |= (traits.subject & ABOUT_MESSAGES) != 0 && !goal->is_surveyed;

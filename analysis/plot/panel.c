@@ -129,7 +129,7 @@ static struct spot spot_of(const struct chart_panel *p, const struct panel_box *
 /* Whether a text there would lie within the axes, and clear of the points that have bars. */
 static bool is_clear(const struct chart_panel *p, const struct panel_box *box, struct spot text)
 {
-    for (const struct chart_bar *bar = p->bars; bar < p->bars + p->bar_count; bar++)
+    for (const struct chart_bar *bar = p->bars; bar != NULL && bar < p->bars + p->bar_count; bar++)
         if (!is_free(&text, 1, spot_of(p, box, bar->x, bar->y)))
             return false;
     const struct spot from = spot_of(p, box, p->x.from, p->y.from);

@@ -513,7 +513,7 @@ void runs_group_by_roles(struct plot_runs *runs, const struct factors *f, const 
     const char *keys[FACTORS_MAX + 1] = {x};
     unsigned count = 1;
     bool needs_joining = factors_find(f, "system") != NULL; /* which also sets the algorithm */
-    for (const struct factor *one = f->all; one < f->all + f->count; one++) {
+    for (const struct factor *one = f->all; one != NULL && one < f->all + f->count; one++) {
         if (one->role == FACTOR_SERIES)
             continue;
         keys[count++] = one->key;

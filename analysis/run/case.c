@@ -134,7 +134,8 @@ static struct check_line line_of_variant(struct arena *arena, const struct suite
 
 void case_add_variants(const struct suite_case *c, struct run_verdict *verdict)
 {
-    for (const struct suite_case *own = c->variants; own < c->variants + c->variant_count; own++) {
+    for (const struct suite_case *own = c->variants;
+         own != NULL && own < c->variants + c->variant_count; own++) {
         const struct check_line line = line_of_variant(verdict->list.arena, own);
         verdict->passed += line.mark == MARK_PASS;
         verdict->has_goals |= own->verdict.has_goals;

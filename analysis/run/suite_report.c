@@ -102,7 +102,7 @@ void suite_print_json(const struct suite_report *r, FILE *out)
     struct json j = {.out = out};
     json_begin(&j, NULL, '{');
     json_begin(&j, "scenarios", '[');
-    for (const struct suite_case *c = r->cases; c < r->cases + r->count; c++) {
+    for (const struct suite_case *c = r->cases; c != NULL && c < r->cases + r->count; c++) {
         json_begin(&j, NULL, '{');
         json_text(&j, "file", c->file);
         json_text(&j, "title", c->title);
@@ -154,7 +154,7 @@ static struct junit tests_of(const struct suite_case *c, struct arena *arena, bo
 void suite_print_junit(const struct suite_report *r, struct arena *arena, bool strict, FILE *out)
 {
     junit_write_begin(out);
-    for (const struct suite_case *c = r->cases; c < r->cases + r->count; c++) {
+    for (const struct suite_case *c = r->cases; c != NULL && c < r->cases + r->count; c++) {
         const struct junit tests = tests_of(c, arena, strict);
         for (size_t i = 0; i < tests.count; i++)
             tests.cases[i].classname = class_of(c, tests.cases[i].classname, arena);

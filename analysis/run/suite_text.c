@@ -146,7 +146,7 @@ void suite_print_result(const struct suite_report *r, struct arena *arena, enum 
 void suite_print_next(const struct suite_report *r, struct arena *arena, FILE *out)
 {
     struct check_list all = {.arena = arena};
-    for (const struct suite_case *c = r->cases; c < r->cases + r->count; c++) {
+    for (const struct suite_case *c = r->cases; c != NULL && c < r->cases + r->count; c++) {
         const bool is_of_result = r->counts[SUITE_FAILED] == 0 || c->outcome == SUITE_FAILED;
         for (size_t i = 0; is_of_result && i < c->verdict.list.count; i++)
             check_list_add(&all, c->verdict.list.lines[i]);
@@ -178,7 +178,7 @@ static void print_sections(const struct suite_case *c, struct arena *arena, FILE
 
 void suite_print_sections(const struct suite_report *r, struct arena *arena, FILE *out)
 {
-    for (const struct suite_case *c = r->cases; c < r->cases + r->count; c++) {
+    for (const struct suite_case *c = r->cases; c != NULL && c < r->cases + r->count; c++) {
         if (c->runs > 0)
             print_sections(c, arena, out);
         for (size_t i = 0; i < c->variant_count; i++)

@@ -234,7 +234,7 @@ static const struct factor *longest(const struct factors *f, const struct view *
                                     factor_test *test)
 {
     const struct factor *best = NULL;
-    for (const struct factor *one = f->all; one < f->all + f->count; one++) {
+    for (const struct factor *one = f->all; one != NULL && one < f->all + f->count; one++) {
         if (!is_free(one, view) || !test(one))
             continue;
         if (best == NULL || one->count > best->count)
@@ -402,7 +402,7 @@ unsigned factors_levels(const struct factors *f, enum factor_role role)
 unsigned factors_level_of(const struct factors *f, enum factor_role role, uint32_t group)
 {
     unsigned level = 0;
-    for (const struct factor *one = f->all; one < f->all + f->count; one++)
+    for (const struct factor *one = f->all; one != NULL && one < f->all + f->count; one++)
         if (one->role == role)
             level = level * one->count + one->of_group[group];
     return level;

@@ -174,7 +174,8 @@ static bool has_gaps(struct arena *arena, const struct checks *c, uint32_t varia
 /* Whether each run must pass an expectation such as `safety_violations > 0`. */
 static bool expects_violation(struct arena *arena, const struct ledger *ledger)
 {
-    for (const struct ledger_goal *g = ledger->goals; g < ledger->goals + ledger->goal_count; g++)
+    for (const struct ledger_goal *g = ledger->goals;
+         g != NULL && g < ledger->goals + ledger->goal_count; g++)
         if (g->kind == EXPECTED_ALWAYS && g->runs == ledger->runs
             && needs_problem(arena, g->text, ABOUT_VIOLATIONS))
             return true;

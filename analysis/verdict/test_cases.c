@@ -49,7 +49,8 @@ static void add_objectives(struct junit *tests, const struct checks *checks, uin
                            const struct case_texts *texts)
 {
     const struct objective_verdicts *all = &checks->objectives[variant];
-    for (const struct objective_verdict *v = all->all; v < all->all + all->count; v++) {
+    for (const struct objective_verdict *v = all->all; v != NULL && v < all->all + all->count;
+         v++) {
         const char *message = arena_format(tests->arena, "%s: %s", objective_result_word(v->result),
                                            objective_evidence(tests->arena, v));
         /* To lack runs only because another goal has failed is no second failure. */

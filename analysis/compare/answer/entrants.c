@@ -42,7 +42,8 @@ static bool share_condition(const struct sorting *s, uint32_t a, uint32_t b)
 
 static bool share_factors(const struct sorting *s, uint32_t a, uint32_t b, bool also_conditions)
 {
-    for (const struct factor *f = s->factors->all; f < s->factors->all + s->factors->count; f++)
+    for (const struct factor *f = s->factors->all;
+         f != NULL && f < s->factors->all + s->factors->count; f++)
         if (f->of_group[a] != f->of_group[b] && f != s->timeout
             && (also_conditions || entrants_differ_by(f)))
             return false;

@@ -50,7 +50,7 @@ static const char *name_of(const struct telling *t, uint32_t group, bool with_ti
     const struct factors *f = &t->verdict->factors;
     const struct factor *timeout = factors_find(f, t->verdict->timeout_key);
     const char *subject = "", *settings = "";
-    for (const struct factor *one = f->all; one < f->all + f->count; one++) {
+    for (const struct factor *one = f->all; one != NULL && one < f->all + f->count; one++) {
         const char *value = one->values[one->of_group[group]];
         if (!entrants_differ_by(one) || (one == timeout && !with_timeout))
             continue;
@@ -459,7 +459,7 @@ static const char *condition_of(const struct telling *t, uint32_t group)
 {
     const struct factors *f = &t->verdict->factors;
     const char *name = "";
-    for (const struct factor *one = f->all; one < f->all + f->count; one++)
+    for (const struct factor *one = f->all; one != NULL && one < f->all + f->count; one++)
         if (!entrants_differ_by(one))
             name = joined(t, name, ", ", factor_caption(one, one->of_group[group], t->arena));
     return name;

@@ -333,7 +333,7 @@ static void add_series_name(struct sheet *sheet, const struct printing *p, unsig
         return;
     }
     FILE *out = sheet_begin_cell(sheet);
-    for (const struct factor *one = f->all; one < f->all + f->count; one++) {
+    for (const struct factor *one = f->all; one != NULL && one < f->all + f->count; one++) {
         if (one->role != FACTOR_SERIES)
             continue;
         fputs(before, out);

@@ -266,7 +266,8 @@ void adviser_add_evidence(struct advice_lines *lines, struct adviser *a)
 
 void adviser_add_rejections(struct advice_lines *lines, struct adviser *a)
 {
-    for (const struct candidate_values *f = a->shown; f < a->shown + a->shown_count; f++) {
+    for (const struct candidate_values *f = a->shown; f != NULL && f < a->shown + a->shown_count;
+         f++) {
         if (!adviser_passes_over(a, f))
             continue;
         const struct rival rival = rule_rival(&a->table, f->candidate);

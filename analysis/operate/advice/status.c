@@ -9,7 +9,7 @@ bool advice_has_goals(const struct adviser_request *request)
     const struct user_goals goals
         = user_goals_of(request->table.scenario, &request->table.goals, &arena);
     bool has_one = request->min_tolerance > 0;
-    for (const struct user_goal *g = goals.all; g < goals.all + goals.count; g++)
+    for (const struct user_goal *g = goals.all; g != NULL && g < goals.all + goals.count; g++)
         has_one |= g->kind != USER_EXPECTS || !(g->needs_problem || request->is_imported);
     arena_free(&arena);
     return has_one;

@@ -83,7 +83,8 @@ static void write_problem(const struct board_reading *r, const struct strip_prob
 {
     const struct board *b = r->board;
     struct csv_row row = {name_of_problem(r->chart, problem->name), .low = NAN, .high = NAN};
-    for (const struct strip_row *s = b->strip.rows; s < b->strip.rows + b->strip.row_count; s++)
+    for (const struct strip_row *s = b->strip.rows;
+         s != NULL && s < b->strip.rows + b->strip.row_count; s++)
         for (unsigned i = 0; i < b->facet_count * b->x_count; i++) {
             if (s->cells[i].problem != problem)
                 continue;

@@ -83,7 +83,7 @@ bool plan_find_axis(struct board_plan *plan, const struct plot_request *request,
 static const char *longest_number(const struct factors *f, const struct plot_request *request)
 {
     const struct factor *best = NULL;
-    for (const struct factor *one = f->all; one < f->all + f->count; one++) {
+    for (const struct factor *one = f->all; one != NULL && one < f->all + f->count; one++) {
         if (one->kind >= VALUES_RANGES || one->count < CURVE_VALUES_MIN || !is_free(one, request))
             continue;
         if (best == NULL || one->count > best->count || one->role == FACTOR_X)

@@ -137,7 +137,7 @@ static void name_facets(const struct board_reading *r)
     struct arena *arena = &r->chart->arena;
     b->facets = arena_array(arena, b->facet_count, sizeof *b->facets);
     bool has_designs = false;
-    for (const struct factor *one = f->all; one < f->all + f->count; one++)
+    for (const struct factor *one = f->all; one != NULL && one < f->all + f->count; one++)
         if (one->role == FACTOR_PANEL) {
             b->facet_columns = one->count;
             has_designs |= factor_is_design(one);

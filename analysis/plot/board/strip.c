@@ -61,7 +61,8 @@ double strip_name_width(const struct facet *f)
 {
     const struct board_strip *strip = &f->board->strip;
     double width = 0;
-    for (const struct strip_row *row = strip->rows; row < strip->rows + strip->row_count; row++)
+    for (const struct strip_row *row = strip->rows;
+         row != NULL && row < strip->rows + strip->row_count; row++)
         width = fmax(width, pen_width(f->sheet, name_of(f, row), TYPE_BOLD) + MARKER_ROOM + 0.3);
     return width;
 }

@@ -126,7 +126,8 @@ void outcomes_judge(struct suite_outcomes *s, struct test_outcome *test,
                                   .has_metric = shown != NULL};
         if (shown != NULL)
             row.metric = *shown;
-        for (const struct junit_case *c = cases->cases; c < cases->cases + cases->count; c++)
+        for (const struct junit_case *c = cases->cases;
+             c != NULL && c < cases->cases + cases->count; c++)
             if (c->failure != NULL && is_of_variant(c, groups, r, i))
                 judge_case(s, &row, v, c);
         ARRAY_APPEND(s->arena, test->rows, test->row_count, row);
@@ -240,7 +241,8 @@ static struct grid table_of(const struct suite_outcomes *s)
     else
         GRID_ROW(&g, "test");
     for (const struct test_outcome *t = s->tests; t < s->tests + s->count; t++)
-        for (const struct outcome_row *row = t->rows; row < t->rows + t->row_count; row++) {
+        for (const struct outcome_row *row = t->rows; row != NULL && row < t->rows + t->row_count;
+             row++) {
             const struct regression_metric *f = &row->metric;
             grid_add(&g, "%s", row->label);
             for (unsigned side = 0; side < SIDE_COUNT; side++)
@@ -309,7 +311,8 @@ static void write_markdown(const struct suite_outcomes *s, FILE *out)
     fputc('\n', out);
     grid_write_markdown(out, &table);
     fputs(remarks.count > 0 ? "\n" : "", out);
-    for (const struct check_line *l = remarks.lines; l < remarks.lines + remarks.count; l++)
+    for (const struct check_line *l = remarks.lines; l != NULL && l < remarks.lines + remarks.count;
+         l++)
         write_markdown_line(
             "- ",
             l->value != NULL ? arena_format(s->arena, "%s: %s", l->subject, l->value) : l->subject,

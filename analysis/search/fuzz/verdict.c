@@ -20,7 +20,8 @@ bool verdict_has_checked(const struct search *s)
 
 static bool has_checkup_result(const struct checkup *c)
 {
-    for (const struct checkup_row *row = c->rows; row < c->rows + c->row_count; row++)
+    for (const struct checkup_row *row = c->rows; row != NULL && row < c->rows + c->row_count;
+         row++)
         if (row->result != CHECKUP_SKIPPED && !row->is_open)
             return true;
     return false;

@@ -146,7 +146,8 @@ void sweep_print_causes(const struct sweep *s)
     for (unsigned v = 0; sweep_prints_causes(s) && v < s->plan->variant_count; v++) {
         const struct run_sums *own = &s->series.sums[v];
         const char *name = s->plan->names[v];
-        for (const struct failed_goal *g = own->goals; g < own->goals + own->goal_count; g++)
+        for (const struct failed_goal *g = own->goals;
+             g != NULL && g < own->goals + own->goal_count; g++)
             if (*g->cause != '\0')
                 text_printf("Cause of `%s`%s%s%s: %s\n  %s\n", g->text, *name != '\0' ? " in " : "",
                             name, g->hint, g->cause, g->command);
