@@ -103,7 +103,7 @@ ends_with 0 list scenarios --all && says 'The conformance suite' 'stories/raft/o
 refuses 'failed_steps > 0' hunt deaf.yaml
 sed 's/isolate: follower/block: {from: n1, to: n2}/' deaf.yaml >beside.yaml
 refuses 'belongs inside the braces of' check beside.yaml
-printf 'algorithm: raft\ncluster: {nodes: 3, spares: 1}\nsteps: [wait: leaders == 1, {add_member: n4, as: learner}, wait: 1s, promote_member: learner]\n' >learner.yaml
+printf 'algorithm: raft\ncluster: {nodes: 3, spares: 1}\nsteps: [wait: leaders == 1, {add_member: n4, as: learner}, wait: 1s, promote_member: learner, wait: 1s]\n' >learner.yaml
 ends_with 0 run learner.yaml
 
 # ---- Without campaigns, a cluster is no subject for advice ----

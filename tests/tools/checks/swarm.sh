@@ -17,9 +17,10 @@ swarm() { # name, runs, then the scenario and options
     [ -z "$negative" ] || die "these runs of $1 have a negative duration: $negative"
 }
 # The mix must reach calm and wild runs. The scenario does not ask for that, because users also run it with one algorithm.
+# A goal that needs downtime also permits the runs that stay down.
 mix='disturbances > 0, sometimes: liveness_checks > 1, sometimes: leader_overlaps > 0, sometimes: split_votes > 10'
 swarm swarm "$runs" swarm --set "expect=[$mix, sometimes: availability < 20%, sometimes: availability > 99%]"
-swarm swarm-systems $(((runs + 9) / 10)) swarm-systems --set 'expect=[sometimes: liveness_checks > 0]'
+swarm swarm-systems $(((runs + 9) / 10)) swarm-systems --set 'expect=[sometimes: liveness_checks > 0, sometimes: downtime.total > 0s]'
 swarm swarm-members $(((runs + 9) / 10)) swarm-members
 swarm swarm-locks $(((runs + 2) / 3)) swarm-locks
 swarm swarm-lock-systems $(((runs + 99) / 100)) swarm-systems --vary system=consul_lock,etcd_lock,postgres_lock,redis_lock --quiet
