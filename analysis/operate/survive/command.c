@@ -36,15 +36,15 @@ bool surveys_fit(const struct plan *plan, const char *command, struct failure *f
     return true;
 }
 
-enum exit_status survey_status(const struct survey *v, bool is_unsure)
+enum exit_status survey_status(const struct survey *survey, bool is_unsure)
 {
     (void) fflush(text_out());
-    if (problems_have(&v->problems, PROBLEM_VIOLATION))
+    if (problems_have(&survey->problems, PROBLEM_VIOLATION))
         return cli_fail(EXIT_FAILED, "a trial violated an invariant");
-    if (survey_unmet(v) > 0)
-        return cli_fail(EXIT_FAILED, "%s", answer_unmet(v).text);
-    return advice_status(v->adviser, v->adviser->table.present,
-                         is_unsure || v->is_unstable || v->is_undecided);
+    if (survey_unmet(survey) > 0)
+        return cli_fail(EXIT_FAILED, "%s", answer_unmet(survey).text);
+    return advice_status(survey->adviser, survey->adviser->table.present,
+                         is_unsure || survey->is_unstable || survey->is_undecided);
 }
 
 /* Each variant takes seconds, so its text does not wait for the others. */
