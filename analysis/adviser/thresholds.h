@@ -54,7 +54,6 @@
 
 /* Two values of a metric within this factor are a tie. */
 #define TIE_FACTOR 1.25
-#define TIE_WORDS "1.25"
 
 /* The advice names a rise of the downtime or the leader changes by this factor as a cost. */
 #define COST_FACTOR 1.1

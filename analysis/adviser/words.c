@@ -461,14 +461,16 @@ static const char *loss_words(struct advice_table *t, const struct rival *r)
                             value_range_text(main, main->low).text,
                             value_range_text(main, main->high).text);
     case LOSS_UNASKED:
-        return "no problem calls for a change; to optimize, give --prefer and --ride-out";
+        return arena_format(&t->arena,
+                            "no problem calls for a change; to optimize, give --prefer%s",
+                            t->request.stall > 0 ? "" : " and --ride-out");
     case LOSS_BUDGET:
         return "it may be enough, but the budget ended before its last trials";
     case LOSS_UNTRIED:
         return "the search has not run it";
     case LOSS_SMALL_GAIN:
-        return arena_format(&t->arena, "the search saw no gain in %s by a factor of " TIE_WORDS,
-                            t->request.preferred->name);
+        return arena_format(&t->arena, "the search saw no gain in %s by a factor of %g",
+                            t->request.preferred->name, TIE_FACTOR);
     case LOSS_PREFERRED:
         return arena_format(&t->arena, "%s is worse", t->request.preferred->name);
     case LOSS_SCORE:
