@@ -85,9 +85,10 @@ static const char *names_text(const struct telling *t, struct names names)
     if (names.count > NAMED_MAX)
         return TEXT("%zu variants", names.count);
     const char *items[NAMED_MAX];
-    for (size_t i = 0; i < names.count; i++) { /* the "and" of a name is not that of the list */
-        const bool is_compound = names.count > 1 && strstr(names.all[i], " and ") != NULL;
-        items[i] = is_compound ? TEXT("\"%s\"", names.all[i]) : names.all[i];
+    for (size_t i = 0; i < names.count; i++) { /* a name's "and" or comma is not the list's */
+        const char *name = names.all[i];
+        const bool is_compound = strstr(name, " and ") != NULL || strstr(name, ", ") != NULL;
+        items[i] = is_compound && names.count > 1 ? TEXT("\"%s\"", name) : name;
     }
     return join_list(t->arena, items, names.count, " and ");
 }
@@ -195,6 +196,14 @@ static const char *runs_with(const struct telling *t, uint32_t group, uint64_t s
                 phrase_counted(t->groups->groups[group].runs, "run").text);
 }
 
+/* Continues a sentence about a variant with this failure. */
+static const char *predicate_of(const struct telling *t, enum failure_mark mark)
+{
+    if (mark == FAILURE_MISSED_GOAL)
+        return "misses a goal";
+    return mark == FAILURE_STAYS_DOWN ? "stays down" : TEXT("has %s", mark_words[mark].noun);
+}
+
 /* Why the choice has no shorter timeout; or NULL. */
 static const char *about_timeout(const struct telling *t, uint32_t choice)
 {
@@ -216,9 +225,7 @@ static const char *about_timeout(const struct telling *t, uint32_t choice)
     const enum failure_mark mark = marks_worst(v, shorter);
     if (mark == FAILURE_MARK_COUNT)
         return TEXT("With %s, some runs have no leader.", timeout_text(t, shorter));
-    if (mark == FAILURE_MISSED_GOAL)
-        return TEXT("With %s, it misses a goal.", timeout_text(t, shorter));
-    return TEXT("With %s, it has %s.", timeout_text(t, shorter), mark_words[mark].noun);
+    return TEXT("With %s, it %s.", timeout_text(t, shorter), predicate_of(t, mark));
 }
 
 /* The other variants that were safe. */
@@ -531,10 +538,10 @@ static void tell_single(const struct telling *t)
 {
     struct verdict *v = t->verdict;
     const enum failure_mark mark = marks_worst(v, 0);
-    if (v->checks.has_objectives)
+    if (v->checks.has_objectives || mark == FAILURE_OPEN_GOAL)
         v->sentence = TEXT("%s.", checks_words(t->arena, &v->checks, 1));
     else if (mark != FAILURE_MARK_COUNT)
-        v->sentence = TEXT("The cluster has %s in %s.", mark_words[mark].noun,
+        v->sentence = TEXT("The cluster %s in %s.", predicate_of(t, mark),
                            runs_with(t, 0, marks_runs(v, 0, mark)));
     else
         v->sentence = "There is only one variant, so there is nothing to choose.";

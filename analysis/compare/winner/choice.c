@@ -271,8 +271,9 @@ static struct contest decide(const struct lineup *l, uint32_t condition)
         if (!competes(l, i, condition) || !l->standings[i].is_top)
             continue;
         if (wins_by_timeout(l, i))
-            return (struct contest){condition, NO_CHOICE_UNDISTURBED, i, LACK_NOTHING};
-        if (c.lack == LACK_NOTHING && lack_of(l, i) != LACK_NOTHING)
+            return (struct contest){condition, NO_CHOICE_UNDISTURBED,
+                                    wins_by_timeout(l, best) ? best : i, LACK_NOTHING};
+        if ((c.lack == LACK_NOTHING || i == best) && lack_of(l, i) != LACK_NOTHING)
             c = (struct contest){condition, NO_CHOICE_UNTESTED, i, lack_of(l, i)};
     }
     l->standings[best].has_star = !is_tie && c.lack <= LACK_GUARD;
