@@ -241,6 +241,7 @@ static void write_table(struct report *r, const struct overview *whole)
     struct overview o = *whole;
     struct verdict shown = *o.verdict;
     o.verdict = &shown;
+    shown.is_minor[CAVEAT_MISSED] = false; /* write_doubt() refers to it */
     bool can_shrink = overview_has_series_columns(&o);
     while (can_shrink && shown.grid.value_count > TABLE_ROWS_MAX)
         can_shrink = verdict_fix_factor(&shown, &r->groups, &r->arena);

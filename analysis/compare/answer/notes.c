@@ -211,6 +211,14 @@ static void find_minor(const struct noting *n)
     bool *is_minor = n->verdict->is_minor;
     is_minor[CAVEAT_OTHER_GUARDS] = !guards_matter(n->all) || n->verdict->suggests_fencing;
     is_minor[CAVEAT_FAULTS] = n->all->had_crash && !favours_variant_without_quorum(n);
+    /* Faults without effect make a variant look better, which does not help an unsafe one. */
+    bool helps_some = false, misses_some = false;
+    for (uint32_t i = 0; i < n->groups->count; i++) {
+        const bool misses = verdict_runs_without_effect(n->verdict, n->groups, i) > 0;
+        misses_some |= misses;
+        helps_some |= misses && !n->verdict->entrants[i].is_unsafe;
+    }
+    is_minor[CAVEAT_MISSED] = misses_some && !helps_some;
 }
 
 /* These are about failovers and writes, which a study of one election does not have. */

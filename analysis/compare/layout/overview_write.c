@@ -339,13 +339,6 @@ static unsigned write_columns(FILE *out, const struct overview *whole, enum grid
     return remarks_of(&o, o.columns, o.column_count);
 }
 
-/* The same after an empty line. */
-static unsigned write_table(FILE *out, const struct overview *whole, enum grid_form form)
-{
-    fputc('\n', out);
-    return write_columns(out, whole, form);
-}
-
 static void write_notes(FILE *out, enum grid_form form, struct overview_notes notes)
 {
     fputs(notes.count > 0 ? "\n" : "", out);
@@ -363,7 +356,8 @@ void overview_write(FILE *out, const struct overview *whole, enum grid_form form
         write_notes(out, form, with_remarks(notes, remarks_of_grid(whole)));
         notes.count = 0;
     }
-    write_notes(out, form, with_remarks(notes, write_table(out, whole, form)));
+    fputc('\n', out);
+    write_notes(out, form, with_remarks(notes, write_columns(out, whole, form)));
 }
 
 /* Writes the grid if there is one, and else the table. Returns the notes of the short text. */

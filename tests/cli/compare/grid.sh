@@ -18,7 +18,7 @@ END
 # The whole answer fits on a screen, and has each warning once, in one line.
 ends_with 0 sweep loss.yaml --vary algorithm=raft,bully,lease --vary network.loss=0%,5%,10%,15%,20%,25%,30% --runs 10 \
     --set lease.whole_seconds=true
-[ "$(cat out err | wc -w)" -le 250 ] || fail "more than 250 words"
+[ "$(cat out err | wc -w)" -le 200 ] || fail "more than 200 words"
 matches '^  Packet loss +0% +5% .* 30%$' '^  raft +[0-9.]+ s\*' '^  bully .* s!' '^  \* best of those that pass, .*! split brain'
 says 'may be unfair to lease' 'plot loss.db -o loss.svg'
 omits '^.{101}' ' $' 'k/n' 'hides outages' '^ +\^$'
