@@ -77,6 +77,32 @@ static bool take_losses(struct database *d, struct table *t, table_placer *place
     return selection_close(&losses);
 }
 
+/* A total is a lower bound if a noticeable part of it is from outages that had not ended. Under
+ * recurring faults, the end of a run cuts off one of many, which says nothing about the rest. */
+static bool find_open_totals(struct database *d, struct table *t, table_placer *place,
+                             const void *context, struct failure *failure)
+{
+    const bool of_writes = metric_has_family(t->metric, FAMILY_WRITE_OUTAGE);
+    struct stored_value outage;
+    struct selection outages;
+    if (!select_samples(d, of_writes ? "write_outage.mean" : "downtime.mean", &outage, &outages,
+                        failure))
+        sim_unreachable();
+    double *open = memory_array(t->count + 1, sizeof *open);
+    while (selection_next(&outages)) {
+        const uint32_t at = place(context, outage.run);
+        if (at < t->count && outage.open)
+            open[at] += outage.value;
+    }
+    for (size_t i = 0; i < t->count; i++) {
+        struct table_row *row = &t->rows[i];
+        const double total = row->estimate * (double) row->count;
+        row->at_least |= row->count > 0 && open[i] > SAME_SHARE * total;
+    }
+    free(open);
+    return selection_close(&outages);
+}
+
 bool table_z_read(struct database *d, double *z, struct failure *failure)
 {
     struct sweep_plan plan;
@@ -311,6 +337,8 @@ bool table_read_by(struct database *d, const struct metric_info *metric, uint32_
         good = take_losses(d, t, place, context, failure);
     for (size_t i = 0; good && i < t->count; i++)
         table_row_compute(t, &t->rows[i]);
+    if (good && metric_is_total_outage(metric))
+        good = find_open_totals(d, t, place, context, failure);
     return good;
 }
 
@@ -410,4 +438,10 @@ bool metric_is_outage(const struct metric_info *metric)
 {
     return metric_has_family(metric, FAMILY_DOWNTIME | FAMILY_WRITE_OUTAGE)
            && metric_has_statistic(metric, STATISTIC_OF_SAMPLES);
+}
+
+bool metric_is_total_outage(const struct metric_info *metric)
+{
+    return metric_has_family(metric, FAMILY_DOWNTIME | FAMILY_WRITE_OUTAGE)
+           && metric_has_statistic(metric, STATISTIC_TOTAL);
 }

@@ -25,6 +25,8 @@ bool metric_mixes_elections(const struct metric_info *metric);
 bool metric_is_failover(const struct metric_info *metric);
 /* Whether the metric is a length of outages, so that a run without a value had none. */
 bool metric_is_outage(const struct metric_info *metric);
+/* Whether the metric adds up the outages of a run. */
+bool metric_is_total_outage(const struct metric_info *metric);
 
 /* How the estimate is computed. The metric's name decides. */
 enum estimate_kind { ESTIMATE_MEAN, ESTIMATE_QUANTILE, ESTIMATE_MAX };

@@ -70,7 +70,7 @@ uint64_t marks_runs(const struct verdict *v, uint32_t group, enum failure_mark m
     case FAILURE_STAYS_DOWN:
         return defect_stays_down(&v->problems[group]) ? of[PROBLEM_STAYS_DOWN].runs : 0;
     case FAILURE_UNSTABLE:
-        return v->sums[group].storms.runs == 0 ? v->problems[group].unstable_runs : 0;
+        return problems_are_unstable(&v->problems[group]) ? of[PROBLEM_STAYS_DOWN].runs : 0;
     case FAILURE_STORMS:
         return v->sums[group].storms.runs;
     case FAILURE_MISSED_GOAL:

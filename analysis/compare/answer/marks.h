@@ -19,7 +19,7 @@ enum failure_mark { /* the worst first */
                     FAILURE_STAYS_DOWN,
                     FAILURE_MISSED_GOAL,
                     FAILURE_OPEN_GOAL, /* it is undecided or untested, and none has failed */
-                    FAILURE_UNSTABLE,  /* outages keep returning, but form no storm */
+                    FAILURE_UNSTABLE,  /* outages keep returning, and no run stays down */
                     FAILURE_STORMS,
                     FAILURE_FALSE_FAILOVERS, /* spurious elections, and those of hiccups */
                     FAILURE_FLAPPING,        /* of a variant without false failovers */

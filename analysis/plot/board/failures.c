@@ -238,8 +238,7 @@ static const struct look {
 
 /* What a cell says of one kind; without a text if its runs did not have it. `hits` are those of its
  * own runs. They serve where the verdict has no count: for a part of a variant with one drawn
- * setting, for runs that never had a leader, for recurring outages beside storms, and for the runs
- * that failed any expectation. */
+ * setting, for runs that never had a leader, and for the runs that failed any expectation. */
 static struct strip_cell count_runs(const struct board_reading *r, unsigned kind,
                                     const struct caveats *c, unsigned hits)
 {
@@ -249,9 +248,8 @@ static struct strip_cell count_runs(const struct board_reading *r, unsigned kind
     const uint32_t group = c->run->group;
     const bool is_part = c->runs != r->plan->runs->groups->groups[group].runs;
     const bool lacks_leader = kind == FAILURE_STAYS_DOWN && c->never_led > 0;
-    const bool is_beside_storms = kind == FAILURE_UNSTABLE && c->storms > 0;
     uint64_t count = hits;
-    if (kind < FAILURE_MARK_COUNT && !is_part && !lacks_leader && !is_beside_storms)
+    if (kind < FAILURE_MARK_COUNT && !is_part && !lacks_leader)
         count = marks_runs(r->verdict, group, kind);
     if (count == 0)
         return none;

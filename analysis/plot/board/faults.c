@@ -154,8 +154,7 @@ static struct board_cell cell_of(const struct board_reading *r, const struct cau
         sum += hits[i].value;
         is_open |= hits[i].open;
     }
-    if (is_open)
-        chart_caution(r->chart, "≥: a lower bound");
+    is_open &= r->board->panels->cells[at].is_bound; /* a bound of a part is one of the whole */
     cell.state = CELL_PLAIN;
     cell.low = cell.high = cell.value = sum / count;
     cell.runs = count;
@@ -195,16 +194,6 @@ static const char *heading_of(struct chart *chart, const char *facet, const char
                        words + 1);
 }
 
-/* The whole run contains its parts, which follow it. */
-static void inherit_bound(struct chart *chart, struct board_cell *whole, unsigned parts)
-{
-    for (unsigned i = 1; i <= parts; i++)
-        if (whole[i].is_bound && !whole->is_bound) {
-            whole->is_bound = true;
-            whole->text = chart_words(chart, "≥ %s", whole->text);
-        }
-}
-
 /* Each block is followed by one for each cause. */
 static void add_blocks(struct board_reading *r, const struct causes *c, struct run_value *hits)
 {
@@ -220,7 +209,6 @@ static void add_blocks(struct board_reading *r, const struct causes *c, struct r
             for (unsigned i = 0; i < c->count; i++)
                 cells[at * each + 1 + i]
                     = p == b->panels ? cell_of(r, c, c->list[i], at, hits) : absent;
-            inherit_bound(r->chart, &cells[at * each], c->count);
         }
         p->cells = cells;
     }

@@ -254,8 +254,7 @@ static bool lacks_interval(const struct board_panel *p, const struct table *t)
 
 static bool sums_outages(const struct metric_info *metric)
 {
-    return metric != NULL && metric_has_family(metric, FAMILY_DOWNTIME | FAMILY_WRITE_OUTAGE)
-           && metric_has_statistic(metric, STATISTIC_TOTAL);
+    return metric != NULL && metric_is_total_outage(metric);
 }
 
 static uint64_t count_unfinished_runs(const struct board_reading *r)

@@ -139,12 +139,15 @@ inside plot.gp says 'a worse problem hides'
 
 # ---- Storms do not hide recurring outages, and no line continues a curve that stops ----
 ends_with 0 sweep several.yaml --set 'faults=[{at: 20s..25s, crash: leader, for: 10s}]' --vary algorithm=raft,lease --vary network.latency=5ms,100ms,700ms --runs 5 --db slow.db
+matches '^  Unstable: +raft' '^  Election storms: +raft'
 draws slow.db --csv slow.csv
 inside slow.csv says '"share of runs with recurring outages","","Raft",0.7,0.2,'
 inside plot.gp omits 'dashtype \(1,6\)'
 
 # ---- A follower's crash can begin an outage, and a bound of a part is one of the whole ----
 ends_with 0 sweep several.yaml --set 'faults=[{at: 20s, crash: leader}, {at: 40s, crash: follower}]' --set cluster.nodes=3 --runs 2 --db quorum.db
+ends_with 0 compare quorum.db --metric downtime.total --json
+holds "j ->> '\$[0].variants[0].at_least' = 1"
 draws quorum.db --csv quorum.csv
 inside plot.gp says 'began an outage in 2 of 2'
 inside plot.gp omits 'hit the leader'

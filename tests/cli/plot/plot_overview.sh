@@ -191,6 +191,8 @@ draws recurring.db
 matches '^# downtime.total' 'ended during an outage'
 omits '# failover_time.mean' # it is proportional to the downtime
 omits 'no recovery' '342.211.245' # no lower bound
+ends_with 0 compare recurring.db --metric downtime.total --json
+holds "(SELECT sum(value ->> 'at_least') FROM json_each(j, '\$[0].variants')) = 0"
 
 # A study of one election has curves over the size, also with named variants.
 ends_with 0 sweep count-bully --vary algorithm=bully,ring --vary cluster.nodes=4,8,16 --runs 1 --db count.db
