@@ -71,7 +71,7 @@ ends_with 1 sweep three.yaml --vary algorithm=raft,vrrp --each-fault --runs 2 --
 matches '^  leader crashes +≥ ' 'still down at the end' 'fails split_brain == 0' '^three.yaml:7:[0-9]+: note: a fixed time'
 ends_with 0 sweep base.yaml --vary algorithm=raft,bully --each-fault --runs 1 --db down.db \
     --set 'faults=[{at: 5s, crash: [n1, n2]}, {at: 5s, crash: n3}]'
-matches '^  crash \[n1, n2\] +15 s, stays down +none'
+matches '^  crash \[n1, n2\] +≥ 15 s, stays down +none'
 
 # Runs that never had a leader have no downtime, and the cell says so. Wins do not hide split brain.
 with late '{name: late quorum, at: 0s, for: 18700ms, crash: [n1, n2]}' '{name: no quorum, at: 0s, crash: [n1, n2]}' '{name: cut, at: 5s, isolate: leader}'
