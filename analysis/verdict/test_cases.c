@@ -2,6 +2,7 @@
 
 #include <inttypes.h>
 
+#include "analysis/base/output.h"
 #include "analysis/base/text.h"
 #include "analysis/runner/warnings.h"
 #include "analysis/store/sweep_plan.h"
@@ -152,6 +153,18 @@ bool test_cases_read(struct database *database, const struct run_groups *groups,
         sums[i] = all.all[i].sums;
     contenders_free(&all);
     return good && test_cases_add_groups(database, groups, &checks, sums, tests, failure);
+}
+
+bool test_cases_write(const struct junit *tests, const char *suite, const char *path,
+                      struct failure *failure)
+{
+    struct output out = {0};
+    if (path == NULL)
+        return true;
+    if (!output_open(&out, path, OUTPUT_JUNIT, failure))
+        return false;
+    junit_write(tests, suite, out.file);
+    return output_close(&out, true, failure);
 }
 
 const struct junit_case *test_cases_failure(const struct junit *tests)

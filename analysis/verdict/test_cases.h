@@ -28,6 +28,9 @@ bool test_cases_add_groups(struct database *database, const struct run_groups *g
 /* The same, but it judges the groups first. */
 bool test_cases_read(struct database *database, const struct run_groups *groups,
                      struct check_rules rules, struct junit *tests, struct failure *failure);
+/* Writes a JUnit file with one suite, unless `path` is NULL. False with *failure. */
+bool test_cases_write(const struct junit *tests, const char *suite, const char *path,
+                      struct failure *failure);
 /* The first case that has failed, or else the first that is undecided; or NULL. */
 const struct junit_case *test_cases_failure(const struct junit *tests);
 /* EXIT_FAILED if a case has failed. Then it names that one on standard error. */

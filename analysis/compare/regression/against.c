@@ -1,31 +1,9 @@
 #include "analysis/compare/regression/against.h"
 
-#include <sys/stat.h>
-
 #include "analysis/base/check_list.h"
-#include "analysis/base/output.h"
 #include "analysis/base/text.h"
 #include "analysis/store/sweep_plan.h"
 #include "analysis/verdict/test_cases.h"
-
-static bool is_same_file(const char *a, const char *b)
-{
-    struct stat x, y;
-    return stat(a, &x) == 0 && stat(b, &y) == 0 && x.st_dev == y.st_dev && x.st_ino == y.st_ino;
-}
-
-static bool write_junit(const struct regression *r, const char *path, const struct junit *tests,
-                        struct failure *failure)
-{
-    struct output output = {0};
-    if (is_same_file(path, r->request.paths[SIDE_OLD])
-        || is_same_file(path, r->request.paths[SIDE_NEW]))
-        return failure_set_user(failure, "--junit %s would overwrite the database", path);
-    if (!output_open(&output, path, OUTPUT_JUNIT, failure))
-        return false;
-    junit_write(tests, "regressions", output.file);
-    return output_close(&output, true, failure);
-}
 
 /* The runs that are missing on either side could show a regression. */
 static bool check_completeness(struct regression *r, struct junit *tests, struct failure *failure)
@@ -63,7 +41,7 @@ static enum exit_status answer(struct regression *r, const struct against_output
     struct junit tests = {.arena = arena};
     if (!against_judge(r, &tests, failure))
         return cli_fail_with(failure);
-    const bool is_written = to->junit == NULL || write_junit(r, to->junit, &tests, failure);
+    const bool is_written = test_cases_write(&tests, "regressions", to->junit, failure);
     if (to->json)
         regression_write_json(r, test_cases_failure(&tests) == NULL, arena, stdout);
     else

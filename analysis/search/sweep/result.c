@@ -3,7 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/base/output.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/progress.h"
 #include "analysis/base/shell.h"
@@ -11,6 +10,7 @@
 #include "analysis/run/screen.h"
 #include "analysis/search/sweep/check_lines.h"
 #include "analysis/search/sweep/evaluation.h"
+#include "analysis/verdict/test_cases.h"
 #include "scenarios/language/advice/unmeasured.h"
 #include "scenarios/language/read/objectives.h"
 
@@ -236,22 +236,19 @@ static const char *failure_of(const struct sweep *s)
 /* Reports its own failure. `error` is why the result is incomplete, or NULL. */
 static enum exit_status write_junit(struct sweep *s, const char *error)
 {
-    struct output out = {0};
     struct failure failure = {0};
     if (s->request->junit == NULL)
         return EXIT_WELL;
-    if (!output_open(&out, s->request->junit, OUTPUT_JUNIT, &failure))
-        return cli_fail_with(&failure);
     const char *title = s->plan->scenarios[0]->title;
     struct junit tests = {.arena = &s->arena};
     series_add_cases(&s->series, &tests);
     if (error != NULL)
-        junit_add(&tests, (struct junit_case){title, "the result is complete", .failure = error});
+        junit_add(&tests, (struct junit_case){title, SWEEP_COMPLETE_CASE, .failure = error});
     if (s->until != NULL && !until_reached(s->until))
         junit_add(&tests, (struct junit_case){title, s->request->until,
                                               .failure = "the interval is not narrow enough"});
-    junit_write(&tests, title, out.file);
-    return output_close(&out, true, &failure) ? EXIT_WELL : cli_fail_with(&failure);
+    const bool is_written = test_cases_write(&tests, title, s->request->junit, &failure);
+    return is_written ? EXIT_WELL : cli_fail_with(&failure);
 }
 
 /* Prints to standard error how long the sweep took and where the runs are. A quiet user who has
