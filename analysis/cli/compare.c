@@ -125,7 +125,7 @@ static enum exit_status run_against(const struct cli *cli, bool markdown)
                 EXIT_USAGE,
                 "--against needs two scenarios or two databases, but only `%s` is a scenario",
                 request.paths[side]);
-    return compare_against(&request, &to);
+    return compare_against(&request, &to, cli->strict_warnings);
 }
 
 /* The option whose output has a fixed layout and fixed intervals; or NULL. */

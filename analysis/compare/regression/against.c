@@ -3,6 +3,7 @@
 #include "analysis/base/check_list.h"
 #include "analysis/base/text.h"
 #include "analysis/store/sweep_plan.h"
+#include "analysis/verdict/stored_warnings.h"
 #include "analysis/verdict/test_cases.h"
 
 /* The runs that are missing on either side could show a regression. */
@@ -36,9 +37,15 @@ bool against_judge(struct regression *r, struct junit *tests, struct failure *fa
 
 /* The cases of the JUnit file decide, so the status always agrees with it. */
 static enum exit_status answer(struct regression *r, const struct against_outputs *to,
-                               struct arena *arena, struct failure *failure)
+                               unsigned *strict_warnings, struct arena *arena,
+                               struct failure *failure)
 {
     struct junit tests = {.arena = arena};
+    const struct load_request load
+        = {r->request.paths[SIDE_NEW], .strict_warnings = strict_warnings};
+    const enum exit_status loaded = stored_warnings_add(&load, &r->groups[SIDE_NEW], &tests);
+    if (loaded != EXIT_WELL)
+        return loaded;
     if (!against_judge(r, &tests, failure))
         return cli_fail_with(failure);
     const bool is_written = test_cases_write(&tests, "regressions", to->junit, failure);
@@ -53,13 +60,13 @@ static enum exit_status answer(struct regression *r, const struct against_output
 }
 
 enum exit_status compare_against(const struct regression_request *request,
-                                 const struct against_outputs *to)
+                                 const struct against_outputs *to, unsigned *strict_warnings)
 {
     struct failure failure = {0};
     struct arena arena = {0};
     struct regression r;
     const enum exit_status status = regression_read(&r, request, &failure)
-                                        ? answer(&r, to, &arena, &failure)
+                                        ? answer(&r, to, strict_warnings, &arena, &failure)
                                         : cli_fail_with(&failure);
     arena_free(&arena);
     regression_close(&r);

@@ -15,8 +15,9 @@ struct against_outputs {
  * cases borrow from `r`. False with *failure. */
 bool against_judge(struct regression *r, struct junit *tests, struct failure *failure);
 
-/* Prints what got better and worse. EXIT_FAILED: one of those cases has failed, or is undecided. */
+/* Prints what got better and worse. EXIT_FAILED: one of those cases has failed, or is undecided.
+ * With `strict_warnings` (see struct load_request), it checks the scenarios of the new database. */
 enum exit_status compare_against(const struct regression_request *request,
-                                 const struct against_outputs *to);
+                                 const struct against_outputs *to, unsigned *strict_warnings);
 
 #endif

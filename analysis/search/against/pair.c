@@ -224,7 +224,7 @@ static enum exit_status compare_pair(struct pair *p, const struct against_output
         status = pair_load(p, SIDE_NEW);
     if (status == EXIT_WELL)
         status = pair_run(p);
-    return status == EXIT_WELL ? compare_against(&p->request, to) : status;
+    return status == EXIT_WELL ? compare_against(&p->request, to, NULL) : status;
 }
 
 enum exit_status against_file(const struct sweep_request *sweep,

@@ -90,11 +90,14 @@ ends_with 1 run s.yaml --strict --json --junit r.xml && is passed 0 && inside r.
 
 # ---- That also holds for a database, and the warning belongs to the file, not to a variant ----
 scenario "${raft[@]}" 'scenario: title' 'expect: [messages > 0]' 'variants: [{name: a}, {name: b, set: {raft.heartbeat_interval: 200ms}}]'
-ends_with 1 sweep s.yaml --runs 2 --strict --db warned.db --junit sweep.xml
+ends_with 1 sweep s.yaml --runs 10 --strict --db warned.db --junit sweep.xml
 ends_with 0 compare warned.db
 ends_with 0 compare warned.db --strict --variant a
 ends_with 1 compare warned.db --strict --junit compare.xml && says 'heartbeat every 200ms'
-for file in sweep.xml compare.xml; do
+ends_with 0 compare warned.db --against warned.db --metric messages
+ends_with 0 compare warned.db --against warned.db --metric messages --strict --variant a
+ends_with 1 compare warned.db --against warned.db --metric messages --strict --junit against.xml --json && is passed 0
+for file in sweep.xml compare.xml against.xml; do
     inside "$file" says 'classname="title" name="the file has no warning"' 'heartbeat every 200ms' 'failures="1"'
 done
 if installed gnuplot; then ends_with 1 report warned.db --strict -o page.html; fi
