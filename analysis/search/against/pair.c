@@ -146,8 +146,8 @@ static bool look(const struct pair *p, uint64_t seeds, enum sequence_need *need,
         if (own > *need && (own == SEQUENCE_NEEDS_DECISION || !has_failed))
             *need = own;
     }
-    if (p->rare_runs > 0 && *need != SEQUENCE_NEEDS_DECISION && !has_failed)
-        *need = seeds < p->rare_runs ? SEQUENCE_NEEDS_RARE_RUNS : SEQUENCE_NEEDS_NOTHING;
+    if (p->own_runs > 0 && *need != SEQUENCE_NEEDS_DECISION && !has_failed)
+        *need = seeds < p->own_runs ? SEQUENCE_NEEDS_RARE_RUNS : SEQUENCE_NEEDS_NOTHING;
     regression_close(&r);
     return good;
 }
@@ -167,13 +167,18 @@ static enum exit_status run_both(struct pair *p)
     struct regression_request *request = &p->request;
     const bool is_sequential = new->request->is_sequential;
     const uint64_t most = series_events_max(&new->series);
-    for (uint64_t seeds = is_sequential ? 1 : new->plan->seed_count;; seeds *= 2) {
+    for (uint64_t seeds = is_sequential ? 1 : new->plan->seed_count;;) {
         enum exit_status status = extend(old, seeds);
         if (status == EXIT_WELL)
             status = extend(new, seeds);
         if (status != EXIT_WELL || !is_sequential)
             return status;
         const enum sequence_limit limit = limit_of(old, new, seeds, most);
+        /* The limits are those of `--runs auto`, and must not cut the test's own runs. */
+        if (limit != SEQUENCE_GOES_ON && seeds < p->own_runs) {
+            seeds = p->own_runs;
+            continue;
+        }
         enum sequence_need need = SEQUENCE_NEEDS_DECISION;
         request->is_at_limit = limit != SEQUENCE_GOES_ON;
         const bool looks = seeds >= SEQUENCE_FIRST_LOOK || limit != SEQUENCE_GOES_ON;
@@ -181,6 +186,7 @@ static enum exit_status run_both(struct pair *p)
             return cli_fail_with(&new->failure);
         if (!sequence_goes_on(need, limit, seeds, most))
             return EXIT_WELL;
+        seeds *= 2;
     }
 }
 

@@ -25,9 +25,9 @@ struct pair_side {
 struct pair {
     struct regression_request request; /* after pair_run(), it is ready for regression_read() */
     struct pair_side sides[SIDE_COUNT];
-    uint64_t rare_runs; /* end the search for rare failures; 0: as with --runs auto */
-    bool tests_base;    /* beside its variants, as `run` does */
-    unsigned warnings;  /* about the new file, with --strict */
+    uint64_t own_runs; /* replace the search for rare failures; 0: as with --runs auto */
+    bool tests_base;   /* beside its variants, as `run` does */
+    unsigned warnings; /* about the new file, with --strict */
     struct arena arena;
 };
 

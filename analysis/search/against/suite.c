@@ -155,11 +155,12 @@ static void take_runs(struct trial *t)
         runs = (struct wanted_runs){new->scenarios[0]->seed, searches ? 0 : 1, searches};
     }
     const bool is_fixed = !runs.is_auto && t->outcome.old != OLD_DIFFERS;
-    t->pair.rare_runs = runs.count;
+    t->pair.own_runs = runs.count;
     for (struct pair_side *s = t->pair.sides; s < t->pair.sides + SIDE_COUNT; s++) {
         s->request.is_sequential = !is_fixed;
         s->plan.seed_first = runs.first_seed;
-        s->plan.seed_count = is_fixed ? runs.count : s->plan.seed_count;
+        if (is_fixed || runs.count > s->plan.seed_count)
+            s->plan.seed_count = runs.count;
     }
 }
 

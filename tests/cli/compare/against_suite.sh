@@ -118,6 +118,7 @@ suite 0 'passed/unchanged' "$work/idle.yaml" --against "$work/idle" --set scenar
 suite 0 'passed/compared' "$work/idle.yaml" --against "$work/idle" --set 'workload={}' --metric elections
 idle 0 passed && is 'files[0].runs' 256
 idle 0 passed --set runs=4100 && is 'files[0].runs' 8192
+if is_large_sample; then idle 0 passed --set runs=65540 && is 'files[0].runs' 65540; fi # more than `auto` takes
 idle 1 failed --set seed=70000 --set 'expect=[sometimes: elections > 99]' && says '--seeds 70000..'
 # A file can leave its algorithm to the variants.
 printf '%s\n' 'cluster: {nodes: 3}' 'duration: 2s' 'variants: [{name: raft, set: {algorithm: raft}}]' | tee "$work/idle/idle.yaml" >"$work/idle.yaml"
