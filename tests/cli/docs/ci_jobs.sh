@@ -32,7 +32,7 @@ ends() { # status, job…
         temporary=$(mktemp -d -p "$work")
         ln -s "$work/bin" "$temporary/bin"
         RUNNER_TEMP=$temporary TMPDIR=$temporary GITHUB_STEP_SUMMARY=$work/summary \
-            CI_MERGE_REQUEST_DIFF_BASE_SHA=${base:-$(git rev-parse -q --verify HEAD^ || true)} \
+            CI_MERGE_REQUEST_DIFF_BASE_SHA=${base-$(git rev-parse -q --verify HEAD^ || true)} \
             bash -e "$work/$job" >"$work/out" 2>"$work/err" || status=$?
         [ $status = "$1" ] || fail "$job: the status is $status, not $1"
         [ $status = 2 ] || inside regressions.xml says '<testcase'
@@ -41,10 +41,10 @@ ends() { # status, job…
 
 git init -q first && cd first
 commits 150ms..300ms 1ms
-ends 1 github # the first commit of a repository has no parent, and no merge request
+ends 1 github gitlab # the first commit of a repository has no parent, and no merge request
 git init -q ../good && cd ../good
 commits 150ms..300ms 9s
-ends 0 github
+ends 0 github gitlab
 
 git init -q ../later && cd ../later
 git -c user.name=test -c user.email=test@localhost commit -qm start --allow-empty
@@ -58,12 +58,14 @@ ends 0 github gitlab # a harmless change
 commits 600ms..1200ms 9s
 ends 1 github gitlab # only the comparison fails
 inside "$work/summary" matches 'crash.yaml .*WORSE'
+base='' ends 1 gitlab # a push has no merge request
 
 git clone -q --depth 2 "file://$work/later" ../two && cd ../two
 ends 1 github gitlab # the depth of the job for GitHub
 git clone -q --depth 1 "file://$work/later" ../one && cd ../one
 base=$(git -C ../later rev-parse HEAD^) ends 2 github gitlab
 says 'shallow clone'
+base='' ends 2 gitlab && says 'shallow clone'
 
 cd ../later
 commits '[' 9s
