@@ -56,6 +56,7 @@ ends_with 0 run s.yaml --json && is 'scenarios[0].objectives[0].verdict' passed
 ends_with 0 run s.yaml --seed 3
 ends_with 0 run s.db 1
 ends_with 0 sweep s.yaml --seed 3 --db seed.db
+ends_with 1 compare seed.db # it selects no seed, so the objective counts
 for one in --runs=1 --set=runs=1; do
     ends_with 1 run s.yaml "$one" --junit r.xml && inside r.xml says '<failure' '--seeds 1..1'
     ends_with 1 sweep s.yaml "$one" --db one.db --replace
