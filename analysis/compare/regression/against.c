@@ -6,25 +6,24 @@
 #include "analysis/verdict/stored_warnings.h"
 #include "analysis/verdict/test_cases.h"
 
-/* The runs that are missing on either side could show a regression. */
+/* The runs that are missing on either side could show a regression. The cases of the new database
+ * have its own. */
 static bool check_completeness(struct regression *r, struct junit *tests, struct failure *failure)
 {
-    for (unsigned side = 0; side < SIDE_COUNT; side++) {
+    for (unsigned side = 0; side < SIDE_COUNT; side++)
         if (!missing_runs_read(r->databases[side], &r->arena, &r->missing[side], failure))
             return false;
-        if (r->missing[side] != NULL)
-            junit_add(tests,
-                      (struct junit_case){r->request.paths[side], SWEEP_COMPLETE_CASE,
-                                          .skipped = r->missing[side], .is_undecided = true});
-    }
+    if (r->missing[SIDE_OLD] != NULL)
+        junit_add(tests,
+                  (struct junit_case){r->request.paths[SIDE_OLD], SWEEP_COMPLETE_CASE,
+                                      .skipped = r->missing[SIDE_OLD], .is_undecided = true});
     return true;
 }
 
 bool against_judge(struct regression *r, struct junit *tests, struct failure *failure)
 {
     const struct check_rules rules = {.is_compared = true, .is_warned = r->request.is_warned};
-    if (r->request.files[SIDE_NEW] != NULL
-        && !test_cases_read(r->databases[SIDE_NEW], &r->groups[SIDE_NEW], rules, tests, failure))
+    if (!test_cases_read(r->databases[SIDE_NEW], &r->groups[SIDE_NEW], rules, tests, failure))
         return false;
     const struct junit_case *failed = test_cases_failure(tests);
     if (failed != NULL)

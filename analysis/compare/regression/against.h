@@ -11,8 +11,8 @@ struct against_outputs {
     bool all;            /* a suite also shows the comparison of each test */
 };
 
-/* Adds a test case for each metric. With `files`, it adds those of a sweep of the new one, too. The
- * cases borrow from `r`. False with *failure. */
+/* Adds the test cases of the new side's sweep, and one for each metric. The cases borrow from `r`.
+ * False with *failure. */
 bool against_judge(struct regression *r, struct junit *tests, struct failure *failure);
 
 /* Prints what got better and worse. EXIT_FAILED: one of those cases has failed, or is undecided.

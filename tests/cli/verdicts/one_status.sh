@@ -19,6 +19,10 @@ if installed gnuplot; then ends_with 1 report s.db -o page.html; fi
 all_give 1 --set 'expect=[uptime > 1%]'
 for goal in 'stays_down == 1' 'uptime < 50%' 'downtime.max > 2s'; do all_give 0 --set "expect=[$goal]"; done
 
+# ---- A goal that failed before still fails ----
+all_give 1 --set 'faults=[]' --set 'expect=[messages == 0]' --set duration=2s
+ends_with 1 compare s.db --against s.db --metric messages --junit r.xml && inside r.xml says 'name="messages == 0"'
+
 # ---- The end of the run cuts an outage off. That cannot make a lower limit on a total false. ----
 scenario "${raft[@]}" 'faults: [{at: 2s, for: 10s, crash: majority}]' 'expect: [downtime.total > 1s]'
 all_give 0

@@ -59,7 +59,7 @@ compare 0 free good; says "\`leader_change_cost\` (0 s, before 1 s)"; omits '^  
 # An expectation that fails now is worse, although no figure changed. So is a rare harm.
 sweep 1 gate tight --set 'expect=[downtime.max < 1ms]'
 compare 1 tight good; matches 'WORSE +runs_failing downtime.max < 1ms'
-compare 0 tight tight
+compare 1 tight tight; omits WORSE # it is no regression, but still fails
 cp good.db rare.db
 sqlite3 rare.db "INSERT INTO harm (run_id, kind, count, time_ns) SELECT id, 'two_writers', 1, 1000 * id * id * id FROM run WHERE id <= 10"
 compare 1 rare good --metric elections --tolerance 1000%; matches 'WORSE +runs_with_two_writers'
