@@ -242,6 +242,8 @@ static bool add_run(void *context, const struct run_record *record)
     count_add(&cell->counts[SYMPTOM_SPURIOUS],
               metric_of_run(&record->result, "spurious_elections")->lo);
     if (x->counting.is_scenario) {
+        const struct untested untested = untested_of(record);
+        untested_add(&cell->untested, &untested);
         count_scenario(x, record, &own);
         note_summary(x, record);
         cell->faults_met |= faults_met_by(record);

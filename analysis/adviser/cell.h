@@ -6,6 +6,7 @@
 #include "analysis/adviser/symptoms.h"
 #include "analysis/adviser/testbed/budget.h"
 #include "analysis/problems/problem_table.h"
+#include "analysis/problems/untested.h"
 #include "analysis/settings/value_ranges.h"
 
 #define FAULT_BITS 64u
@@ -42,6 +43,7 @@ struct cell {
         uint64_t runs; /* that have a value */
     } * metrics;       /* by metric */
     /* Of the scenario and its variations: */
+    struct untested untested;
     uint64_t marks[TOPIC_COUNT];        /* runs with this mark of the summary */
     uint64_t marked_seeds[TOPIC_COUNT]; /* of the first such run */
     uint64_t faults_met; /* bits for the first FAULT_BITS entries of `faults` that any run had */

@@ -2,6 +2,7 @@
 
 #include "analysis/adviser/rule.h"
 #include "analysis/base/text.h"
+#include "analysis/verdict/checks.h"
 
 bool advice_has_goals(const struct adviser_request *request)
 {
@@ -47,6 +48,31 @@ const struct symptom *advice_missed(const struct advice_table *t, const struct c
     return NULL;
 }
 
+static bool expects_downtime(const struct advice_table *t)
+{
+    const struct user_goals *goals = &t->bench.symptoms.goals;
+    for (unsigned i = 0; i < goals->count; i++)
+        if (checks_goal_needs_downtime(t->bench.arena, goals->all[i].text))
+            return true;
+    return false;
+}
+
+/* Why `run` would not count the goals as tested, although they hold; or NULL. */
+static const char *gap_of(const struct advice_table *t, const struct candidate *settings)
+{
+    const struct cell *cell = candidate_cell(settings, COLUMN_WRITTEN);
+    struct untested u = cell->untested;
+    untested_drop_shared(&u, NULL); /* another variant may test these faults */
+    if (expects_downtime(t))
+        untested_drop_downtime(&u);
+    else if (problems_have(&cell->problems, PROBLEM_STAYS_DOWN))
+        return "The cluster stays down in your scenario.";
+    const bool has_gap = untested_misses_too_often(&u) || untested_never_hit(&u)
+                         || configuration_note_exists(&u.configuration);
+    return has_gap ? untested_words(t->bench.arena, &u, UNTESTED_MISSES | UNTESTED_CONFIGURATION)
+                   : NULL;
+}
+
 enum exit_status advice_status(const struct adviser *a, const struct candidate *settings,
                                bool is_unsure)
 {
@@ -58,7 +84,10 @@ enum exit_status advice_status(const struct adviser *a, const struct candidate *
         return cli_fail(EXIT_FAILED, "--ride-out is not met");
     if (missed != NULL)
         return cli_fail(EXIT_FAILED, "%s", missed->words);
-    if (is_unsure && advice_has_goals(&a->request))
+    if (!advice_has_goals(&a->request))
+        return EXIT_WELL;
+    if (is_unsure)
         return cli_fail(EXIT_FAILED, "cannot tell whether the cluster meets your goals");
-    return EXIT_WELL;
+    const char *gap = settings != NULL ? gap_of(&a->table, settings) : NULL;
+    return gap == NULL ? EXIT_WELL : cli_fail(EXIT_FAILED, UNTESTED_REASON ". %s", gap);
 }

@@ -15,7 +15,8 @@ const struct symptom *advice_missed(const struct advice_table *table,
                                     const struct candidate *candidate);
 
 /* Judges these settings, and says on standard error why they fail. `is_unsure`: the answer is
- * "cannot tell", which fails if there are goals. `settings` is NULL if the adviser has not run. */
+ * "cannot tell", which fails if there are goals. So does a fault that misses, or a cluster that
+ * stays down. `settings` is NULL if the adviser has not run. */
 enum exit_status advice_status(const struct adviser *adviser, const struct candidate *settings,
                                bool is_unsure);
 

@@ -33,6 +33,14 @@ ends_with 0 survive crash.yaml --set 'expect=[elections > 0, split_brain == 0]'
 ends_with 0 survive crash.yaml --set network.loss=100%
 ends_with 1 survive crash.yaml --set network.loss=100% --set 'expect=[split_brain == 0]'
 
+# ---- As with `run`, a goal is not tested if a fault misses or the cluster stays down ----
+write missed.yaml 'extends: crash.yaml' 'duration: 3s' 'faults: [{at: 1s, crash: n1}, {at: 2s, crash: n1}]'
+ends_with 0 tune missed.yaml
+for command in tune review; do ends_with 1 $command missed.yaml --require 'split_brain == 0' && says 'had no target'; done
+write down.yaml 'extends: missed.yaml' 'faults: [{at: 1s, crash: all}]' 'expect: [split_brain == 0]'
+ends_with 1 tune down.yaml
+ends_with 0 tune down.yaml --set 'expect=[split_brain == 0, stays_down == 1]'
+
 # ---- --strict fails a warning about the file ----
 for command in tune survive review 'fuzz --runs 20'; do
     read -ra words <<<"$command"
