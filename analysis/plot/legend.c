@@ -100,6 +100,11 @@ static const char *with_captions(struct arena *arena, const struct plot_runs *ru
     return name;
 }
 
+const char *names_of_key(struct arena *arena, const struct plot_runs *runs, const char *key)
+{
+    return with_captions(arena, runs, caption_key(arena, key));
+}
+
 static const char *in_words(struct arena *arena, const struct plot_runs *runs, const char *name)
 {
     return with_captions(arena, runs, name_in_words(arena, name, only_design(runs)));
@@ -195,7 +200,7 @@ static const char *heading_in_words(struct arena *arena, const struct plot_runs 
         if (strcmp(last, only_design(runs)) == 0)
             return before;
         return arena_format(arena, "%s%s%s", before, *before != '\0' ? ", " : "",
-                            with_captions(arena, runs, caption_key(arena, last)));
+                            names_of_key(arena, runs, last));
     }
     return in_words(arena, runs, heading);
 }

@@ -8,6 +8,9 @@
 
 const char *const board_guide_names[BOARD_GUIDES] = {"n", "n log₂ n", "n²"};
 
+const struct board_cell absent_cell
+    = {CELL_ABSENT, NAN, NAN, NAN, .text = "", .detail = "", .sign = "", .limit = NAN};
+
 double board_guide(unsigned guide, double n)
 {
     const double heights[BOARD_GUIDES] = {n, n * log2(fmax(n, 2)), n * n};
@@ -33,14 +36,14 @@ const char *board_colour(const struct board *b, unsigned facet, unsigned series)
 
 bool cell_has_value(const struct board_cell *cell)
 {
-    return cell->state == CELL_PLAIN || cell->state == CELL_FLATTERED;
+    return cell->state == CELL_VALUE;
 }
 
 bool board_has_ends(const struct board *b)
 {
     /* In four columns, they would take as much room as the curves. */
     const bool has_room = b->series_count <= BOARD_ENDS_MAX && b->facet_columns != 4;
-    return b->has_curves && b->joins_points && has_room && !b->has_answer;
+    return b->has_curves && b->joins_points && has_room;
 }
 
 bool board_shows(const struct board *b, const struct board_panel *p, unsigned facet,
@@ -48,7 +51,7 @@ bool board_shows(const struct board *b, const struct board_panel *p, unsigned fa
 {
     for (unsigned x = 0; x < b->x_count; x++) {
         const struct board_cell *cell = board_cell(b, p, facet, series, x);
-        if (p->metric != NULL ? cell->state != CELL_ABSENT : cell->value > 0)
+        if (p->metric != NULL ? cell->state != CELL_ABSENT : *cell->text != '\0')
             return true;
     }
     return false;

@@ -11,35 +11,38 @@
 #define BOARD_GUIDES 3u
 #define BOARD_ENDS_MAX 8u /* with more curves, the ends have no texts */
 
-#define BUT_SPLIT_BRAIN "but split brain"
-#define BUT_LOST_WRITES "but lost writes"
-
 enum cell_state {
     CELL_ABSENT,    /* there is no such variant */
     CELL_EMPTY,     /* its runs have no value; `text` says why */
     CELL_NO_LEADER, /* none of its runs elected a leader */
-    CELL_PLAIN,
-    CELL_FLATTERED /* a failure makes its value look better; in curves, `detail` says which */
+    CELL_VALUE
+};
+
+struct board_dot {
+    double value;
+    bool is_hollow; /* its run had split brain */
 };
 
 /* What a panel shows of one variant. Values are in the base unit. */
 struct board_cell {
     enum cell_state state;
-    double value, low, high; /* with its interval; NAN unless it is plain or flattered */
-    const double *dots;      /* the values behind `value`, ascending; only in rows */
+    double value, low, high;      /* with its interval; NAN without a value */
+    const struct board_dot *dots; /* the values behind `value`, ascending; only in rows */
     unsigned dot_count;
-    const char *text;   /* "1.13 s", "storms in 16 of 40 runs" */
-    const char *detail; /* "0 s in 3 of 40"; or "" */
+    const char *text;   /* "1.13 s", "16 of 40" */
+    const char *detail; /* the mean size of a problem, such as "28 s"; or "" */
     const char *sign;   /* beside its point: "≥" for a bound, "†" if it is not fully tested */
     double limit;       /* of an objective; or NAN */
     const char *limit_style;
-    bool fails;     /* that objective */
-    bool is_chosen; /* by the board's answer */
-    bool is_hollow; /* some run had split brain */
-    bool is_bound;  /* its value is a lower bound */
+    bool fails;        /* that objective */
+    bool is_chosen;    /* by the board's answer */
+    bool is_hollow;    /* some run had split brain */
+    bool is_bound;     /* its value is a lower bound */
     bool has_interval; /* else `low` and `high` are only its value again */
     unsigned runs;     /* that gave its value */
 };
+
+extern const struct board_cell absent_cell;
 
 struct board_point { /* of an overlay; in rows, `x` is the value, and `y` counts the rows from 1 */
     double x, y;
@@ -52,9 +55,9 @@ struct board_range { /* the user's; both 0: the data choose it */
 
 struct board_panel {
     const char *title, *gloss;
-    const struct metric_info *metric; /* NULL: a failure, whose texts stand in their rows */
+    const struct metric_info *metric; /* NULL: the share of each row's runs with a problem */
     struct board_cell *cells;         /* see board_cell() */
-    const char *problem;              /* that failure; it follows "runs with" */
+    const char *problem, *fill;       /* its name follows "runs with"; the colour of its bars */
     bool shows_means;                 /* and not percentiles or maxima */
     bool pools_events;                /* a dot is an event such as a failover, and not a run */
     bool uses_student;                /* for its intervals */
@@ -80,6 +83,7 @@ struct board_facet {     /* or a block of rows */
 
 struct strip_problem {
     const char *name;       /* follows "Runs with" */
+    const char *words;      /* the name with its definition */
     const char *fill, *ink; /* "#RRGGBB", of its cells and of their numbers */
 };
 
@@ -104,7 +108,7 @@ struct board_strip {
 
 struct board {
     bool has_curves;
-    bool has_answer; /* its x axis is the timeout, and its title says what to choose */
+    bool has_answer; /* its x axis is the timeout, and a ring marks the choice */
     struct board_strip strip;
     struct board_panel panels[BOARD_PANELS_MAX];
     unsigned panel_count;
@@ -119,7 +123,7 @@ struct board {
     bool joins_points;      /* something lies between two values of x */
     bool shows_intervals;   /* curves always do, and rows for --interval */
     const char *no_leader, *never_elects; /* the short and the long words for CELL_NO_LEADER */
-    bool is_bare;          /* the user named its metrics, so curves have no strip and no alarm */
+    bool is_bare;          /* the user named its metrics, so only the notes count problems */
     bool shows_untested;   /* such cells have all runs that did not test the scenario */
     bool omits_runs;       /* some of the chosen runs are in no cell */
     bool divides_variants; /* a cell has only a part of a variant's runs */
@@ -133,7 +137,7 @@ const char *board_colour(const struct board *b, unsigned facet, unsigned series)
 bool cell_has_value(const struct board_cell *cell);
 /* Whether its curves have texts at their ends. */
 bool board_has_ends(const struct board *b);
-/* Whether the panel has anything to show of a series in a facet: a failure needs a run. */
+/* Whether the panel has anything to show of a series in a facet: a share needs a text. */
 bool board_shows(const struct board *b, const struct board_panel *p, unsigned facet,
                  unsigned series);
 bool board_shows_facet(const struct board *b, const struct board_panel *p, unsigned facet);

@@ -26,10 +26,8 @@ struct page {
 static bool names_curves(const struct board *b, const struct sheet *s)
 {
     bool are_short = b->series_heading == NULL && b->series_count <= NAMED_MAX;
-    /* With an answer, only the rows of the strip have the names, so there is more room. */
-    const double room = b->has_answer ? fmax(s->width / 4, NAME_WIDTH) : NAME_WIDTH;
     for (unsigned i = 0; i < b->series_count; i++)
-        are_short &= pen_width(s, b->series[i].name, TYPE_LEFT) <= room;
+        are_short &= pen_width(s, b->series[i].name, TYPE_LEFT) <= NAME_WIDTH;
     return are_short && b->facet_count == 1 && b->joins_points;
 }
 
@@ -254,8 +252,6 @@ static double write_grid_row(const struct page *g, const struct grid *grid, unsi
             strip_write(&f, strip_top);
         if (is_last || first + i + grid->columns >= b->facet_count)
             numbers = facet_write_x(b, s, x, x + length, bottom);
-        if (!board_shows_facet(b, p, first + i))
-            pen_text(s, x + length / 2, top + 0.3 * height, "none", COLOUR_FAINT, TYPE_CENTRE);
     }
     return bottom + numbers + (s->cells ? SHEET_LINE / 2 : is_last ? 0 : 1);
 }

@@ -74,7 +74,6 @@ bool facet_point(const struct facet *f, unsigned series, unsigned x, struct spot
 struct end {
     const char *name, *text, *below; /* each can be "" */
     const char *colour;
-    bool is_flattered;
     double x, value; /* of its point */
     double y;        /* of its first line */
 };
@@ -95,12 +94,11 @@ static struct end end_of(const struct facet *f, unsigned series, unsigned x, boo
                       board_colour(f->board, f->index, series),
                       .x = place_of(f->board, series, x),
                       .value = cell->value};
-    if (!is_last)
+    if (!is_last || f->board->has_answer) /* the value at the ring is the one that matters */
         return end;
     end.text = cell->text;
-    end.is_flattered = cell->state == CELL_FLATTERED;
-    if (f->names_curves && end.is_flattered && !f->board->is_bare)
-        end.below = cell->detail;
+    if (f->names_curves && cell->is_hollow && f->panel == f->board->panels && !f->board->is_bare)
+        end.below = "with split brain";
     return end;
 }
 
@@ -138,18 +136,13 @@ static double name_width(const struct facet *f, const struct end *end)
     return *end->name != '\0' ? pen_width(f->sheet, end->name, TYPE_BOLD) + 0.6 : 0;
 }
 
-static struct phrase value_words(const struct end *end)
-{
-    return phrase_format(end->is_flattered ? "(%s)" : "%s", end->text);
-}
-
 double facet_end_width(const struct facet *f)
 {
     const struct ends ends = find_ends(f);
     double width = 0;
     for (const struct end *end = ends.all; end < ends.all + ends.count; end++) {
-        width = fmax(width, name_width(f, end) + pen_width(f->sheet, value_words(end).text, 0));
-        width = fmax(width, pen_width(f->sheet, end->below, end->is_flattered ? TYPE_BOLD : 0));
+        width = fmax(width, name_width(f, end) + pen_width(f->sheet, end->text, 0));
+        width = fmax(width, pen_width(f->sheet, end->below, TYPE_LEFT));
     }
     return width + END_GAP;
 }
@@ -186,19 +179,17 @@ static void write_ends(const struct facet *f)
     for (const struct end *end = ends.all; end < ends.all + ends.count; end++) {
         const double from = x_of(f, end->x) + 0.5, y = y_of(f, end->value);
         const struct area leader = {from, y, x - 0.2, end->y};
-        const bool stops_early = *end->text == '\0' && from < f->area.right - 2;
+        const bool stops_early
+            = *end->text == '\0' && from < f->area.right - 2 && !f->board->has_answer;
         if (stops_early && !s->cells) { /* any line to the margin would continue the curve */
             pen_text(s, from, end->y - SHEET_LINE / 2, end->name, end->colour, TYPE_BOLD);
             continue;
         }
         if (fabs(end->y - y) > 0.2)
             pen_rule(s, leader, colour_mix(end->colour, 0.5).text);
-        const bool has_alarm = end->is_flattered && *end->below != '\0';
         pen_text(s, x, end->y, end->name, end->colour, TYPE_BOLD);
-        pen_text(s, x + name_width(f, end), end->y, value_words(end).text,
-                 has_alarm ? COLOUR_FAINT : end->colour, TYPE_LEFT);
-        pen_text(s, x, end->y + SHEET_LINE, end->below, has_alarm ? COLOUR_ALARM : end->colour,
-                 has_alarm ? TYPE_BOLD : TYPE_LEFT);
+        pen_text(s, x + name_width(f, end), end->y, end->text, end->colour, TYPE_LEFT);
+        pen_text(s, x, end->y + SHEET_LINE, end->below, COLOUR_ALARM, TYPE_LEFT);
     }
 }
 
@@ -456,38 +447,23 @@ static void write_points(const struct facet *f, unsigned series)
     fputs("END_OF_DATA\n", out);
 }
 
-/* A line grows like a marker. The line to a flattered point is dashed. */
-enum stroke { STROKE_SOLID, STROKE_WIDE, STROKE_WIDEST, STROKE_DASHED, STROKE_COUNT };
-
-static const struct {
-    const char *name, *dashes;
-    double width;
-} strokes[STROKE_COUNT] = {{"solid", "solid", 1},
-                           {"wide_solid", "solid", 2.4},
-                           {"widest_solid", "solid", 3.8},
-                           {"dashed", "(4,5)", 1}};
-
-static enum stroke stroke_of(const struct facet *f, unsigned series, unsigned from, unsigned to)
-{
-    if (cell_at(f, series, to)->state == CELL_FLATTERED)
-        return STROKE_DASHED;
-    const unsigned covers = count_covers(f, series, from, to);
-    return covers == 0 ? STROKE_SOLID : covers == 1 ? STROKE_WIDE : STROKE_WIDEST;
-}
+/* Like a marker, a line grows with the number of later ones that cover it. */
+static const double strokes[] = {1, 2.4, 3.8};
+#define STROKE_COUNT (sizeof strokes / sizeof *strokes)
 
 /* False: there is no such line. */
-static bool write_lines(const struct facet *f, unsigned series, enum stroke stroke)
+static bool write_lines(const struct facet *f, unsigned series, unsigned stroke)
 {
     FILE *out = f->sheet->out;
     const struct chart_mark *marks = f->board->x.marks;
     bool has_lines = false;
-    fprintf(out, "$%s%u << END_OF_DATA\n", strokes[stroke].name, series + 1);
+    fprintf(out, "$line%u_%u << END_OF_DATA\n", series + 1, stroke);
     for (unsigned x = 1, before = 0; x < f->board->x_count; x++) {
         const struct board_cell *cell = cell_at(f, series, x);
         if (cell->state == CELL_ABSENT)
             continue;
         const bool is_joined = has_place(f, series, before) && has_place(f, series, x);
-        if (is_joined && stroke_of(f, series, before, x) == stroke) {
+        if (is_joined && fmin(count_covers(f, series, before, x), STROKE_COUNT - 1) == stroke) {
             has_lines = true;
             fprintf(out, "%.9g %.9g\n%.9g %.9g\n\n", marks[before].at,
                     cell_at(f, series, before)->value, marks[x].at, cell->value);
@@ -512,7 +488,7 @@ static void write_plot(const struct facet *f)
     fprintf(out, "# %s: x, value, low, high\n", f->panel->metric->name);
     for (unsigned i = 0; i < count; i++) {
         write_points(f, shown[i]);
-        for (enum stroke k = 0; k < STROKE_COUNT; k++)
+        for (unsigned k = 0; k < STROKE_COUNT; k++)
             has_lines[i][k] = write_lines(f, shown[i], k);
     }
     pen_begin_plot(f->sheet, f->area, &x, &f->y);
@@ -527,13 +503,12 @@ static void write_plot(const struct facet *f)
         fprintf(out, ", \\\n    %s linewidth 1.1 dashtype (6,6) linecolor rgb '" COLOUR_FAINT "'",
                 guides[i]);
     for (unsigned i = 0; b->joins_points && i < count; i++)
-        for (enum stroke k = 0; k < STROKE_COUNT; k++)
+        for (unsigned k = 0; k < STROKE_COUNT; k++)
             if (has_lines[i][k])
                 fprintf(out,
-                        ", \\\n    $%s%u with lines linetype 1 linewidth %g dashtype %s "
+                        ", \\\n    $line%u_%u with lines linetype 1 linewidth %g dashtype solid "
                         "linecolor rgb '%s'",
-                        strokes[k].name, shown[i] + 1, weight * strokes[k].width, strokes[k].dashes,
-                        board_colour(b, f->index, shown[i]));
+                        shown[i] + 1, k, weight * strokes[k], board_colour(b, f->index, shown[i]));
     pen_end_plot(f->sheet);
 }
 

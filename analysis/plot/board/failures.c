@@ -1,5 +1,5 @@
-/* The failures of a board. A row says in words how many of its runs had each kind, and its mean
- * size in these runs. Curves have a strip that counts these runs. */
+/* The failures of a board. Rows have a panel for each kind, with the share of their runs that had
+ * it. Curves have a strip that counts these runs. */
 #include <math.h>
 #include <string.h>
 
@@ -12,11 +12,29 @@
 /* Besides the marks of the tables. */
 enum { ENDED_EARLY = FAILURE_MARK_COUNT, KIND_COUNT };
 
-/* The noun of a kind's size; "": that is a time; NULL: it has none. */
-static const char *const size_nouns[KIND_COUNT] = {
-    [FAILURE_SPLIT_BRAIN] = "",        [FAILURE_LATE_WRITES] = "write",
-    [FAILURE_DOUBLE_GRANTS] = "grant", [FAILURE_STALE_WRITES] = "write",
-    [FAILURE_LOST_WRITES] = "write",
+#define WHITE "#FFFFFF"
+
+static const struct {
+    const char *fill, *ink;
+    const char *meaning; /* follows "runs with"; NULL: its name says enough */
+    const char *size;    /* the noun of its size; "": that is a time; NULL: it has none */
+    bool is_minor;       /* in the strip, any worse failure hides it */
+} kinds[KIND_COUNT] = {
+    [FAILURE_VIOLATION] = {"#3D0A14", WHITE},
+    [FAILURE_SPLIT_BRAIN] = {"#A52A14", WHITE, "two leaders at once", ""},
+    [FAILURE_LATE_WRITES] = {"#EE9480", COLOUR_INK, "writes by a replaced leader", "write"},
+    [FAILURE_DOUBLE_GRANTS] = {"#B8327A", WHITE, "two holders of a lock", "grant"},
+    [FAILURE_STALE_WRITES]
+    = {"#EBB0D2", COLOUR_INK, "writes by a former holder or leader", "write"},
+    [FAILURE_LOST_WRITES] = {"#6A2C82", WHITE, "acknowledged writes lost", "write"},
+    [FAILURE_STAYS_DOWN] = {"#3A4148", WHITE, "an outage to the end"},
+    [FAILURE_MISSED_GOAL] = {"#4A6491", WHITE, .is_minor = true},
+    [FAILURE_OPEN_GOAL] = {"#CBD8EE", COLOUR_INK, .is_minor = true},
+    [FAILURE_UNSTABLE] = {"#8A6A1C", WHITE},
+    [FAILURE_STORMS] = {"#E9A93A", COLOUR_INK, "10+ election rounds in a row"},
+    [FAILURE_FALSE_FAILOVERS] = {"#F0CF86", COLOUR_INK, "a live leader deposed", .is_minor = true},
+    [FAILURE_FLAPPING] = {"#D8CC7A", COLOUR_INK, "10+ live leaders replaced", .is_minor = true},
+    [ENDED_EARLY] = {"#AEB6BF", COLOUR_INK},
 };
 _Static_assert(KIND_COUNT + PLOT_METRICS_MAX + 3 <= BOARD_PANELS_MAX, "each kind has its panel");
 
@@ -32,7 +50,9 @@ static const char *title_of(unsigned kind)
         return "Failed tests";
     if (kind == ENDED_EARLY)
         return "Ended early";
-    return mark_words[kind].label != NULL ? mark_words[kind].label : mark_words[kind].heading;
+    if (mark_words[kind].label != NULL)
+        return mark_words[kind].label;
+    return kind == FAILURE_FLAPPING ? "Flapping" : "False failovers";
 }
 
 static const char *noun_of(struct chart *chart, unsigned kind)
@@ -84,16 +104,13 @@ static const struct run_failures *read_failures(const struct board_reading *r)
     return all;
 }
 
-static struct phrase size_words(const char *noun, double size, unsigned runs)
+static const char *size_words(struct chart *chart, const char *noun, double size)
 {
-    const char *mean = runs > 1 ? "mean " : "";
-    if (noun == NULL)
-        return (struct phrase){""};
     if (*noun == '\0')
-        return phrase_format(", %s%s", mean, phrase_seconds(size).text);
+        return chart_words(chart, "%s", phrase_seconds(size).text);
     const struct phrase number = phrase_rough(size);
-    return phrase_format(", %s%s %s%s", mean, number.text, noun,
-                         strcmp(number.text, "1") == 0 ? "" : "s");
+    return chart_words(chart, "%s %s%s", number.text, noun,
+                       strcmp(number.text, "1") == 0 ? "" : "s");
 }
 
 struct failure_sum {
@@ -115,54 +132,77 @@ static const struct failure_sum *tally_up(const struct board_reading *r,
     return tallies;
 }
 
-static bool is_unmeasured(const struct board_reading *r, unsigned kind, const struct caveats *c)
+/* A bare board has only a note on each grave kind. Its curves have a mark for split brain. */
+static void tell_instead(const struct board_reading *r, unsigned kind, unsigned hits)
 {
-    if (kind != FAILURE_LOST_WRITES || !c->unmeasured_losses)
-        return false;
-    chart_caution(r->chart, "Lost writes were not measured in all variants");
-    return true;
+    const bool has_curves = r->board->has_curves;
+    unsigned cells = 0;
+    if ((has_curves && kind == FAILURE_SPLIT_BRAIN) || kinds[kind].is_minor)
+        return;
+    for (unsigned at = 0; at < board_cell_count(r->board); at++)
+        cells += r->caveats[at].runs > 0;
+    chart_caution(r->chart, chart_words(r->chart, "%u of %s had %s", hits,
+                                        phrase_counted(cells, has_curves ? "point" : "row").text,
+                                        noun_of(r->chart, kind)));
 }
 
-/* ---- The texts of rows ----------------------------------------------------------------------- */
+/* ---- The panels of rows ---------------------------------------------------------------------- */
+
+struct board_cell share_cell(struct chart *chart, unsigned hits, unsigned runs)
+{
+    struct board_cell cell = absent_cell;
+    cell.state = CELL_VALUE;
+    cell.runs = runs;
+    cell.value = (double) hits / runs;
+    cell.text = chart_words(chart, "%u of %u", hits, runs);
+    return cell;
+}
 
 static struct board_cell cell_of(const struct board_reading *r, unsigned kind, struct failure_sum t,
                                  const struct caveats *caveats)
 {
-    const unsigned runs = caveats->runs;
-    struct board_cell cell
-        = {CELL_ABSENT, NAN, NAN, NAN, .text = "", .detail = "", .sign = "", NAN};
-    if (runs == 0)
+    struct board_cell cell = absent_cell;
+    if (caveats->runs == 0)
         return cell;
-    if (is_unmeasured(r, kind, caveats)) {
+    if (kind == FAILURE_LOST_WRITES && caveats->unmeasured_losses) {
         cell.state = CELL_EMPTY;
-        cell.text = "lost writes not measured";
+        cell.text = "not measured";
         return cell;
     }
-    cell.state = CELL_PLAIN;
-    cell.runs = runs;
-    cell.low = cell.high = cell.value = (double) t.hits / runs;
+    cell = share_cell(r->chart, t.hits, caveats->runs);
     if (t.hits == 0)
-        return cell;
-    const char *noun = kind == FAILURE_MISSED_GOAL ? "a failed test" : noun_of(r->chart, kind);
-    const bool is_mean_of_some = size_nouns[kind] != NULL && t.hits > 1 && t.hits < runs;
-    cell.text = chart_words(r->chart, "%s in %u of %s%s%s", noun, t.hits,
-                            phrase_counted(runs, "run").text,
-                            size_words(size_nouns[kind], t.size / t.hits, t.hits).text,
-                            is_mean_of_some ? " in those" : "");
+        cell.text = "";
+    else if (kinds[kind].size != NULL)
+        cell.detail = size_words(r->chart, kinds[kind].size, t.size / t.hits);
     return cell;
+}
+
+static const char *gloss_of(struct chart *chart, unsigned kind)
+{
+    if (kinds[kind].meaning == NULL)
+        return kind == FAILURE_UNSTABLE ? "runs with recurring outages" : "runs";
+    const char *size = kinds[kind].size, *mean = "";
+    if (size != NULL)
+        mean = *size == '\0' ? "; mean length" : "; mean count";
+    return board_words(chart, chart_words(chart, "runs with %s%s", kinds[kind].meaning, mean));
 }
 
 static void add_panel(const struct board_reading *r, const struct run_failures *all, unsigned kind)
 {
     struct board *b = r->board;
-    struct arena *arena = &r->chart->arena;
-    const unsigned count = board_cell_count(b);
     const struct failure_sum *tallies = tally_up(r, all, kind);
-    struct board_cell *cells = arena_array(arena, count, sizeof *cells);
-    for (unsigned i = 0; i < count; i++)
+    struct board_cell *cells = arena_array(&r->chart->arena, board_cell_count(b), sizeof *cells);
+    unsigned hits = 0;
+    for (unsigned i = 0; i < board_cell_count(b); i++) {
         cells[i] = cell_of(r, kind, tallies[i], &r->caveats[i]);
-    b->panels[b->panel_count++] = (struct board_panel){title_of(kind), "", .cells = cells,
-                                                       .problem = noun_of(r->chart, kind)};
+        hits += tallies[i].hits > 0;
+    }
+    if (b->is_bare)
+        tell_instead(r, kind, hits);
+    else
+        b->panels[b->panel_count++]
+            = (struct board_panel){title_of(kind), gloss_of(r->chart, kind), .cells = cells,
+                                   .problem = noun_of(r->chart, kind), .fill = kinds[kind].fill};
 }
 
 static bool occurs(const struct run_failures *all, unsigned count, unsigned kind)
@@ -173,68 +213,30 @@ static bool occurs(const struct run_failures *all, unsigned count, unsigned kind
     return false;
 }
 
-/* The first kind that exactly the same runs had. */
-static unsigned first_alike(const struct run_failures *all, unsigned count, unsigned kind)
+/* Whether exactly the same runs had a worse failure, of which this one is then only the effect. */
+static bool follows_worse(const struct run_failures *all, unsigned count, unsigned kind)
 {
+    if (kind != FAILURE_LATE_WRITES && kind != FAILURE_STALE_WRITES)
+        return false;
     for (unsigned other = 0; other < kind; other++) {
         unsigned i = 0;
         while (i < count && (all[i].sizes[other] > 0) == (all[i].sizes[kind] > 0))
             i++;
-        if (i == count && occurs(all, count, other))
-            return other;
+        if (i == count)
+            return true;
     }
-    return kind;
-}
-
-/* Lost writes and violations are too grave for a sentence in the footer. */
-static bool can_be_sentence(unsigned kind)
-{
-    return kind == FAILURE_LATE_WRITES || kind == FAILURE_STALE_WRITES
-           || kind == FAILURE_MISSED_GOAL;
-}
-
-/* If a worse failure has exactly the same runs, the footer says so instead. */
-static bool tell_in_footer(const struct board_reading *r, const struct run_failures *all,
-                           unsigned kind)
-{
-    const unsigned count = r->plan->runs->count, alike = first_alike(all, count, kind);
-    if (alike == kind || !can_be_sentence(kind))
-        return false;
-    chart_caution(r->chart, chart_words(r->chart, "%s: in the same runs as “%s”", title_of(kind),
-                                        title_of(alike)));
-    return true;
+    return false;
 }
 
 static void add_panels(const struct board_reading *r, const struct run_failures *all)
 {
+    const unsigned count = r->plan->runs->count;
     for (unsigned kind = 0; kind < KIND_COUNT; kind++)
-        if (occurs(all, r->plan->runs->count, kind) && !tell_in_footer(r, all, kind))
+        if (occurs(all, count, kind) && !follows_worse(all, count, kind))
             add_panel(r, all, kind);
 }
 
 /* ---- The strip of curves --------------------------------------------------------------------- */
-
-#define WHITE "#FFFFFF"
-
-static const struct look {
-    const char *fill, *ink;
-    bool is_minor; /* as in the table, a failure with a worse sign hides it */
-} looks[KIND_COUNT] = {
-    [FAILURE_VIOLATION] = {"#3D0A14", WHITE, false},
-    [FAILURE_SPLIT_BRAIN] = {"#A52A14", WHITE, false},
-    [FAILURE_LATE_WRITES] = {"#EE9480", COLOUR_INK, false},
-    [FAILURE_DOUBLE_GRANTS] = {"#B8327A", WHITE, false},
-    [FAILURE_STALE_WRITES] = {"#EBB0D2", COLOUR_INK, false},
-    [FAILURE_LOST_WRITES] = {"#6A2C82", WHITE, false},
-    [FAILURE_STAYS_DOWN] = {"#3A4148", WHITE, false},
-    [FAILURE_MISSED_GOAL] = {"#4A6491", WHITE, true},
-    [FAILURE_OPEN_GOAL] = {"#CBD8EE", COLOUR_INK, true},
-    [FAILURE_UNSTABLE] = {"#8A6A1C", WHITE, false},
-    [FAILURE_STORMS] = {"#E9A93A", COLOUR_INK, false},
-    [FAILURE_FALSE_FAILOVERS] = {"#F6DFAE", COLOUR_INK, true},
-    [FAILURE_FLAPPING] = {"#D8CC7A", COLOUR_INK, true},
-    [ENDED_EARLY] = {"#AEB6BF", COLOUR_INK, false},
-};
 
 /* What a cell says of one kind; without a text if its runs did not have it. `hits` are those of its
  * own runs. They serve where the verdict has no count: for a part of a variant with one drawn
@@ -243,8 +245,12 @@ static struct strip_cell count_runs(const struct board_reading *r, unsigned kind
                                     const struct caveats *c, unsigned hits)
 {
     const struct strip_cell none = {.text = NULL};
-    if (c->runs == 0 || is_unmeasured(r, kind, c))
+    if (c->runs == 0)
         return none;
+    if (kind == FAILURE_LOST_WRITES && c->unmeasured_losses) {
+        chart_caution(r->chart, "Lost writes were not measured in all variants");
+        return none;
+    }
     const uint32_t group = c->run->group;
     const bool is_part = c->runs != r->plan->runs->groups->groups[group].runs;
     const bool lacks_leader = kind == FAILURE_STAYS_DOWN && c->never_led > 0;
@@ -253,11 +259,6 @@ static struct strip_cell count_runs(const struct board_reading *r, unsigned kind
         count = marks_runs(r->verdict, group, kind);
     if (count == 0)
         return none;
-    if (looks[kind].is_minor && !marks_have_sign(r->verdict, group, mark_words[kind].sign)) {
-        if (!r->board->is_bare)
-            chart_note(r->chart, "In the strip, a worse problem hides lesser ones.");
-        return none;
-    }
     /* An objective is about all runs together, so no number of runs has missed it. */
     if (kind == FAILURE_OPEN_GOAL || (kind == FAILURE_MISSED_GOAL && hits == 0))
         return (struct strip_cell){kind == FAILURE_OPEN_GOAL ? "?" : "×", .share = 1,
@@ -305,24 +306,8 @@ static void add_series(const struct board_reading *r, unsigned series,
                 *free_cell(r, first, i) = found[k][start + i];
             }
     }
-    if (!has_problem && !b->has_answer && b->series_count > BOARD_ENDS_MAX)
+    if (!has_problem && b->series_count > BOARD_ENDS_MAX)
         b->strip.row_count--;
-}
-
-/* Bare curves have marks for split brain and objectives. The footer has the other grave kinds. */
-static void tell_instead(const struct board_reading *r, unsigned kind,
-                         const struct strip_cell *cells)
-{
-    unsigned points = 0, hits = 0;
-    if (kind == FAILURE_SPLIT_BRAIN || looks[kind].is_minor)
-        return;
-    for (unsigned at = 0; at < board_cell_count(r->board); at++) {
-        points += r->caveats[at].runs > 0;
-        hits += cells[at].text != NULL;
-    }
-    chart_caution(r->chart,
-                  chart_words(r->chart, "%u of %s had %s", hits,
-                              phrase_counted(points, "point").text, noun_of(r->chart, kind)));
 }
 
 static void add_strip(const struct board_reading *r, const struct run_failures *all)
@@ -330,30 +315,39 @@ static void add_strip(const struct board_reading *r, const struct run_failures *
     struct board *b = r->board;
     struct board_strip *strip = &b->strip;
     struct arena *arena = &r->chart->arena;
+    const unsigned count = r->plan->runs->count;
     struct strip_cell *found[KIND_COUNT];
     strip->problems = arena_array(arena, KIND_COUNT, sizeof *strip->problems);
     strip->rows = arena_array(arena, (size_t) KIND_COUNT * b->series_count, sizeof *strip->rows);
+    bool *is_taken = arena_array(arena, board_cell_count(b), sizeof *is_taken);
     for (unsigned kind = 0; kind < KIND_COUNT; kind++) {
         const struct failure_sum *tallies = tally_up(r, all, kind);
         struct strip_problem *problem = &strip->problems[strip->problem_count];
         struct strip_cell *cells = arena_array(arena, board_cell_count(b), sizeof *cells);
-        bool has_runs = false;
+        unsigned hits = 0;
         for (unsigned at = 0; at < board_cell_count(b); at++) {
             cells[at] = count_runs(r, kind, &r->caveats[at], tallies[at].hits);
             cells[at].problem = problem;
-            has_runs |= cells[at].text != NULL;
+            if (cells[at].text != NULL && is_taken[at] && kinds[kind].is_minor && !b->is_bare) {
+                chart_note(r->chart, "A cell omits lesser problems.");
+                cells[at].text = NULL;
+            }
+            is_taken[at] |= cells[at].text != NULL;
+            hits += cells[at].text != NULL;
         }
-        if (!has_runs || (kind != FAILURE_MISSED_GOAL && tell_in_footer(r, all, kind)))
+        if (hits == 0 || (occurs(all, count, kind) && follows_worse(all, count, kind)))
             continue;
         if (b->is_bare) {
-            tell_instead(r, kind, cells);
+            tell_instead(r, kind, hits);
             continue;
         }
-        *problem
-            = (struct strip_problem){noun_of(r->chart, kind), looks[kind].fill, looks[kind].ink};
+        const char *name = noun_of(r->chart, kind), *meaning = kinds[kind].meaning;
+        const char *words = meaning != NULL ? arena_format(arena, "%s (%s)", name, meaning) : name;
+        *problem = (struct strip_problem){name, board_words(r->chart, words), kinds[kind].fill,
+                                          kinds[kind].ink};
         found[strip->problem_count++] = cells;
     }
-    for (unsigned i = 0; i < b->series_count && (strip->problem_count > 0 || b->has_answer); i++)
+    for (unsigned i = 0; i < b->series_count && strip->problem_count > 0; i++)
         add_series(r, i, found);
 }
 

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/plot/board/reading.h"
+#include "analysis/plot/colours.h"
 #include "analysis/runner/scenario_text/model.h"
 #include "analysis/runner/stored_text.h"
 #include "analysis/store/read/events.h"
@@ -11,6 +12,7 @@
 
 #define FAULTS_MAX 8u
 #define SPLIT_ROWS_MAX 48u
+#define DIFFERENCE 1.5 /* with a smaller ratio of their downtimes, faults would get equal blocks */
 
 /* Entries of `faults:` with the same words are one cause. These two follow them. */
 enum { CAUSE_OTHER = FAULTS_MAX, CAUSE_NONE, CAUSE_COUNT };
@@ -108,6 +110,7 @@ static bool read_times(const struct board_reading *r, struct causes *c)
         if (row.entry == ENTRY_UNKNOWN)
             c->fault_count = 0;
         struct run_value *time = &c->times[(run - runs->runs) * CAUSE_COUNT + cause];
+        time->run = row.run;
         time->value += row.length;
         time->open |= row.open;
     }
@@ -127,25 +130,16 @@ static unsigned find_hits(const struct board_reading *r, const struct causes *c,
     return count;
 }
 
-static const char *hit_words(const struct board_reading *r, unsigned cause, unsigned at,
-                             unsigned hits)
-{
-    const unsigned runs = r->caveats[at].runs - r->caveats[at].ended_early;
-    const char *what = cause == CAUSE_NONE ? "in" : "began an outage in";
-    return chart_words(r->chart, "%s %u of %u", what, hits, runs);
-}
-
 static struct board_cell cell_of(const struct board_reading *r, const struct causes *c,
                                  unsigned cause, unsigned at, struct run_value *hits)
 {
-    struct board_cell cell
-        = {CELL_ABSENT, NAN, NAN, NAN, .text = "", .detail = "", .sign = "", NAN};
+    struct board_cell cell = absent_cell;
     if (!cell_has_value(&r->board->panels->cells[at]))
         return cell;
     const unsigned count = find_hits(r, c, cause, at, hits);
     if (count == 0) {
         cell.state = CELL_EMPTY;
-        cell.text = cause == CAUSE_NONE ? "none" : hit_words(r, cause, at, 0);
+        cell.text = "none";
         return cell;
     }
     double sum = 0;
@@ -155,31 +149,37 @@ static struct board_cell cell_of(const struct board_reading *r, const struct cau
         is_open |= hits[i].open;
     }
     is_open &= r->board->panels->cells[at].is_bound; /* a bound of a part is one of the whole */
-    cell.state = CELL_PLAIN;
+    cell.state = CELL_VALUE;
     cell.low = cell.high = cell.value = sum / count;
     cell.runs = count;
     cell.is_bound = is_open;
-    cell.is_hollow = r->caveats[at].split_brain;
     cell.text
         = chart_words(r->chart, "%s", metric_value_text(UNIT_SECONDS, cell.value, is_open).text);
-    cell.detail = hit_words(r, cause, at, count);
     measure_take_dots(r, hits, count, &cell);
     return cell;
 }
 
-/* If it began an outage in all runs, the count would add nothing. */
-static void count_hits(const struct board_reading *r, const struct causes *c,
-                       struct run_value *hits)
+/* A panel for the share of the runs in which a cause began an outage, unless that is all of them
+ * everywhere. With blocks, a variant has `each` cells, of which the first is for whole runs. */
+static struct board_panel count_hits(const struct board_reading *r, unsigned each,
+                                     struct run_value *hits)
 {
-    struct board_cell *cells = r->board->panels->cells;
+    const unsigned count = board_cell_count(r->board) * each;
+    struct board_cell *cells = arena_array(&r->chart->arena, count, sizeof *cells);
     bool has_missed = false;
-    for (unsigned at = 0; at < board_cell_count(r->board); at++)
-        has_missed
-            |= cell_has_value(&cells[at])
-               && find_hits(r, c, 0, at, hits) < r->caveats[at].runs - r->caveats[at].ended_early;
-    for (unsigned at = 0; has_missed && at < board_cell_count(r->board); at++)
-        if (cell_has_value(&cells[at]))
-            cells[at].detail = hit_words(r, 0, at, find_hits(r, c, 0, at, hits));
+    for (unsigned i = 0; i < count; i++) {
+        const unsigned at = i / each, block = i % each;
+        cells[i] = absent_cell;
+        if (!cell_has_value(&r->board->panels->cells[at]) || (each > 1 && block == 0))
+            continue;
+        const unsigned cause = each > 1 ? r->causes->list[block - 1] : 0;
+        cells[i] = share_cell(r->chart, find_hits(r, r->causes, cause, at, hits),
+                              r->caveats[at].runs - r->caveats[at].ended_early);
+        has_missed |= cells[i].value < 1;
+    }
+    const char *gloss = each > 1 ? "with downtime from this cause" : "with downtime from the fault";
+    return (struct board_panel){"Affected runs", gloss, .cells = has_missed ? cells : NULL,
+                                .problem = "an outage from the fault", .fill = COLOUR_FAINT};
 }
 
 /* ---- Blocks ---------------------------------------------------------------------------------- */
@@ -200,15 +200,13 @@ static void add_blocks(struct board_reading *r, const struct causes *c, struct r
     struct board *b = r->board;
     struct arena *arena = &r->chart->arena;
     const size_t each = c->count + 1, before = board_cell_count(b);
-    const struct board_cell absent
-        = {CELL_ABSENT, NAN, NAN, NAN, .text = "", .detail = "", .sign = "", NAN};
     for (struct board_panel *p = b->panels; p < b->panels + b->panel_count; p++) {
         struct board_cell *cells = arena_array(arena, before * each, sizeof *cells);
         for (unsigned at = 0; at < before; at++) {
             cells[at * each] = p->cells[at];
             for (unsigned i = 0; i < c->count; i++)
                 cells[at * each + 1 + i]
-                    = p == b->panels ? cell_of(r, c, c->list[i], at, hits) : absent;
+                    = p == b->panels ? cell_of(r, c, c->list[i], at, hits) : absent_cell;
         }
         p->cells = cells;
     }
@@ -225,8 +223,6 @@ static void add_blocks(struct board_reading *r, const struct causes *c, struct r
         caveats[at] = r->caveats[at / each];
     r->caveats = caveats;
     r->places = NULL; /* a run is now in several cells */
-    chart_note(r->chart, "%s",
-               board_words(r->chart, "Below a fault: only the runs in which it began an outage."));
 }
 
 bool faults_read(struct board_reading *r)
@@ -249,17 +245,39 @@ static bool begins_with_downtime(const struct board *b)
            && strcmp(b->panels->metric->name, "downtime.total") == 0;
 }
 
+static bool differ(const struct board_reading *r, const struct causes *c)
+{
+    for (unsigned at = 0; at < board_cell_count(r->board); at++) {
+        double least = INFINITY, most = 0;
+        for (unsigned i = 0; i < c->count; i++) {
+            double sum = 0;
+            for (size_t run = 0; run < r->plan->runs->count; run++)
+                sum += r->places[run] == at ? c->times[run * CAUSE_COUNT + c->list[i]].value : 0;
+            least = i < c->fault_count ? fmin(least, sum) : least;
+            most = fmax(most, sum);
+        }
+        if (most > DIFFERENCE * least)
+            return true;
+    }
+    return false;
+}
+
 bool faults_have_blocks(const struct board_reading *r)
 {
     return r->causes->fault_count > 1 && begins_with_downtime(r->board)
-           && board_cell_count(r->board) * (r->causes->count + 1) <= SPLIT_ROWS_MAX;
+           && board_cell_count(r->board) * (r->causes->count + 1) <= SPLIT_ROWS_MAX
+           && differ(r, r->causes);
 }
 
 void faults_split(struct board_reading *r)
 {
+    const bool has_blocks = faults_have_blocks(r);
+    if (!has_blocks && (r->causes->fault_count != 1 || !begins_with_downtime(r->board)))
+        return;
     struct run_value *hits = arena_array(&r->chart->arena, r->plan->runs->count, sizeof *hits);
-    if (faults_have_blocks(r))
+    const struct board_panel shares = count_hits(r, has_blocks ? r->causes->count + 1 : 1, hits);
+    if (has_blocks)
         add_blocks(r, r->causes, hits);
-    else if (r->causes->fault_count == 1 && begins_with_downtime(r->board))
-        count_hits(r, r->causes, hits);
+    if (shares.cells != NULL)
+        r->board->panels[r->board->panel_count++] = shares;
 }

@@ -1,6 +1,5 @@
 /* Explains the marks of a board in its footer: each one once, and only if it is drawn. */
 #include <math.h>
-#include <string.h>
 
 #include "analysis/plot/board/reading.h"
 #include "analysis/plot/scale.h"
@@ -9,19 +8,13 @@
 
 struct drawn {
     bool means, percentiles;
-    bool student, conservative;         /* intervals */
-    bool wide_interval;                 /* of a metric */
+    bool student, conservative; /* intervals */
+    bool wide_interval;         /* of a metric */
     bool cut_interval, missing_interval;
     bool runs, events; /* as dots */
-    bool zeros, hollow, cross;
-    bool split_brain, lost_writes, brackets; /* of flattered cells */
+    bool hollow, cross;
+    bool hides_outages; /* a hollow mark is one of a time that split brain shortens */
 };
-
-static bool is_end(const struct board *b, const struct board_panel *p,
-                   const struct board_cell *cell)
-{
-    return board_has_ends(b) && (size_t) (cell - p->cells + 1) % b->x_count == 0;
-}
 
 static void look_at_metric(const struct board *b, const struct board_panel *p, struct drawn *d)
 {
@@ -30,12 +23,9 @@ static void look_at_metric(const struct board *b, const struct board_panel *p, s
         highest = fmax(highest, cell->value);
         highest_end = fmax(highest_end, cell->high);
         widest = fmax(widest, cell->high - cell->low);
-        d->zeros |= cell->dot_count > 1 && cell->dots[0] == 0 && *cell->detail != '\0';
         d->hollow |= cell->is_hollow;
         d->cross |= cell->fails;
-        d->split_brain |= strcmp(cell->detail, BUT_SPLIT_BRAIN) == 0;
-        d->lost_writes |= strcmp(cell->detail, BUT_LOST_WRITES) == 0;
-        d->brackets |= cell->state == CELL_FLATTERED && is_end(b, p, cell);
+        d->hides_outages |= cell->is_hollow && metric_gains_from_split_brain(p->metric);
     }
     d->wide_interval |= widest > (p->metric->unit == UNIT_RATIO ? 0 : VISIBLE_BAND * highest);
     d->means |= p->shows_means && (widest > 0 || !b->has_curves);
@@ -50,7 +40,7 @@ static void look_at_metric(const struct board *b, const struct board_panel *p, s
 static void explain_intervals(const struct board *b, const struct drawn *d, struct chart *chart)
 {
     const char *marks = b->has_curves && b->joins_points ? "Bands" : "Whiskers";
-    const char *method = d->student ? "Student's t" : "confidence intervals";
+    const char *method = d->student ? "intervals (Student's t)" : "confidence intervals";
     if (d->student && d->conservative)
         method = "confidence intervals, Student's t for means without an objective";
     if (d->wide_interval)
@@ -60,6 +50,16 @@ static void explain_intervals(const struct board *b, const struct drawn *d, stru
                    b->has_curves ? "Points" : "Rows");
     if (d->cut_interval)
         chart_note(chart, "An interval that reaches the edge continues beyond it.");
+}
+
+static void explain_hollow(const struct board *b, const struct drawn *d, struct chart *chart)
+{
+    const char *text
+        = chart_words(chart, "%s split brain%s", b->has_curves ? "some runs had" : "run with",
+                      d->hides_outages ? ", which can hide outages" : "");
+    chart_entry(
+        chart, (struct chart_entry){text, .letter = "!",
+                                    .point = "linecolor rgb grey pointtype 6 pointsize 0.7 * dot"});
 }
 
 void key_write(const struct board *b, struct chart *chart)
@@ -77,17 +77,11 @@ void key_write(const struct board *b, struct chart *chart)
     if (d.means && b->has_curves)
         chart_note(chart, "%s: means.", d.percentiles ? "Other points" : "Points");
     else if (d.means)
-        chart_note(chart, "%s lines: means%s.", d.percentiles ? "Other black" : "Black",
-                   d.zeros ? " of all runs, also those with 0 s" : "");
+        chart_note(chart, "%s lines: means.", d.percentiles ? "Other black" : "Black");
     if (b->shows_intervals)
         explain_intervals(b, &d, chart);
     if (d.cross && b->has_curves)
         chart_caution(chart, "×: the objective fails");
     if (d.hollow)
-        chart_caution(chart, "Hollow: split brain in at least one run");
-    const char *marks = d.brackets ? "Dashed or in brackets" : "Dashed";
-    if (d.split_brain && b->joins_points)
-        chart_caution(chart, chart_words(chart, "%s: split brain hides outages", marks));
-    if (d.lost_writes)
-        chart_caution(chart, chart_words(chart, "%s: lost writes count as successful", marks));
+        explain_hollow(b, &d, chart);
 }

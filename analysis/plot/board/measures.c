@@ -9,18 +9,16 @@
 
 #define DOTS_MAX 200u   /* of a row */
 #define ALL_DOTS 3000.0 /* of a panel */
-#define OPEN_SHARE 0.1
 
 /* Any other metric has its caption, and no gloss. */
 static const struct {
     const char *metric, *title, *gloss;
 } headings[] = {
     {"downtime.total", "Downtime", "time without a usable leader, per run"},
-    {"write_outage.total", "Write outage",
-     "time in which writes fail, even with a leader, per run"},
+    {"write_outage.total", "Write outage", "time in which writes fail, per run"},
     {"failover_time.mean", "Failover time", "from one leader to the next"},
     {"availability", "Availability", "share of the time with a usable leader, with start-up"},
-    {"leader_changes", "Leader changes", "per run; 0: no failover"},
+    {"leader_changes", "Leader changes", "per run"},
     {"messages_per_reelection", "Messages per re-election", "without heartbeats"},
     {"messages_per_second", "Messages per second", "of all nodes"},
     {"election_messages", "Election messages", "of the whole run, without heartbeats"},
@@ -72,35 +70,19 @@ static void give_heading(struct chart *chart, struct board_panel *panel)
 
 /* ---- Cells ----------------------------------------------------------------------------------- */
 
-/* Of the row's elections, or else of its runs. */
-static uint64_t count_open(const struct table *t, const struct table_row *row)
-{
-    uint64_t open = 0;
-    for (size_t i = 0; i < row->count; i++)
-        open += row->values[i].open;
-    return t->of_elections ? row->censored : open;
-}
-
-/* Under recurring faults, the end of a run cuts off a few ordinary outages, which the footer
- * counts. They make a value a bound only if they are more than a tenth of the values above it. */
-static bool is_bound(const struct table *t, const struct table_row *row)
-{
-    double above = t->kind == ESTIMATE_MEAN ? 0.5 : 0;
-    if (t->kind == ESTIMATE_QUANTILE)
-        above = 1 - metric_share(t->metric);
-    const double all = (double) (t->of_elections ? row->sample_count : row->count);
-    const double open = (double) count_open(t, row);
-    return row->at_least && (open == 0 || open > OPEN_SHARE * above * all);
-}
-
 static struct phrase value_words(const struct table *t, const struct table_row *row)
 {
     const enum metric_unit unit = t->metric->unit;
-    struct table_row shown = *row;
-    shown.at_least = is_bound(t, row);
     if (unit == UNIT_SECONDS || unit == UNIT_RATIO)
-        return table_value_text(t, &shown);
-    return phrase_format("%s%s", shown.at_least ? "≥ " : "", phrase_rough(row->estimate).text);
+        return table_value_text(t, row);
+    return phrase_format("%s%s", row->at_least ? "≥ " : "", phrase_rough(row->estimate).text);
+}
+
+static int dots_ascending(const void *a, const void *b)
+{
+    const struct board_dot *left = a, *right = b;
+    const int order = seconds_ascending(&left->value, &right->value);
+    return order != 0 ? order : left->is_hollow - right->is_hollow;
 }
 
 /* Evenly by rank, with both extremes. One that the
@@ -108,17 +90,21 @@ static struct phrase value_words(const struct table *t, const struct table_row *
 void measure_take_dots(const struct board_reading *r, const struct run_value *values, size_t all,
                        struct board_cell *cell)
 {
+    const struct plot_runs *runs = r->plan->runs;
     const size_t most = (size_t) fmin(fmax(ALL_DOTS / board_cell_count(r->board), 20), DOTS_MAX);
-    double *dots = arena_array(&r->chart->arena, all, sizeof *dots), least = INFINITY;
+    struct board_dot *dots = arena_array(&r->chart->arena, all, sizeof *dots);
+    double least = INFINITY;
     size_t kept = 0;
     for (size_t i = 0; i < all; i++)
         least = values[i].open ? least : fmin(least, values[i].value);
-    for (size_t i = 0; i < all; i++)
+    for (size_t i = 0; i < all; i++) {
+        const struct scores *own = r->scores[runs_find(runs, values[i].run) - runs->runs];
         if (values[i].value >= least || isinf(least))
-            dots[kept++] = values[i].value;
-    qsort(dots, kept, sizeof *dots, seconds_ascending);
+            dots[kept++] = (struct board_dot){values[i].value, own->of[SCORE_SPLIT_BRAIN] > 0};
+    }
+    qsort(dots, kept, sizeof *dots, dots_ascending);
     size_t count = kept < most ? kept : most;
-    if (dots[0] == dots[kept - 1])
+    if (dots_ascending(dots, dots + kept - 1) == 0)
         count = 1;
     else if (count < kept)
         chart_note(r->chart, "A row shows %zu dots, evenly by rank, with both extremes.", most);
@@ -154,8 +140,8 @@ static struct board_cell cell_of(const struct board_reading *r, const struct poi
     struct chart *chart = r->chart;
     const struct table_row *row = &p->table.rows[at];
     const struct limit limit = points_limit(p, at);
-    struct board_cell cell
-        = {CELL_ABSENT, NAN, NAN, NAN, .text = "", .detail = "", .sign = "", limit.value};
+    struct board_cell cell = absent_cell;
+    cell.limit = limit.value;
     if (p->caveats[at].runs == 0)
         return cell;
     if (!isnan(limit.value))
@@ -169,11 +155,11 @@ static struct board_cell cell_of(const struct board_reading *r, const struct poi
                                   : caveats_absence(chart, p->caveats[at], absence_words(p, at));
         return cell;
     }
-    cell.state = CELL_PLAIN;
+    cell.state = CELL_VALUE;
     cell.value = row->estimate;
     cell.is_hollow = p->caveats[at].split_brain;
     cell.runs = (unsigned) row->count;
-    cell.is_bound = is_bound(&p->table, row);
+    cell.is_bound = row->at_least;
     cell.fails = limit.result == OBJECTIVE_FAIL;
     const char *doubt = p->caveats[at].untested > p->caveats[at].never_led ? "†" : "";
     const char *verdict = cell.fails ? " FAIL" : is_undecided ? " ?" : "";
@@ -189,6 +175,8 @@ static struct board_cell cell_of(const struct board_reading *r, const struct poi
         chart_caution(chart, limit.result == OBJECTIVE_TOO_FEW_RUNS
                                  ? "?: too few runs to judge the objective"
                                  : "?: the objective has no verdict");
+    if (cell.is_bound)
+        chart_caution(chart, "≥: a lower bound, because a run ended first");
     if (*doubt != '\0')
         chart_caution(chart, "†: not fully tested");
     take_interval(&p->table, row, &cell);
@@ -196,47 +184,7 @@ static struct board_cell cell_of(const struct board_reading *r, const struct poi
     if (!r->board->has_curves)
         measure_take_dots(r, has_samples ? row->samples : row->values,
                           has_samples ? row->sample_count : row->count, &cell);
-    const bool some_had_none = row->above_zero > 0 && row->above_zero < row->count;
-    if (some_had_none && metric_has_statistic(p->table.metric, STATISTIC_TOTAL))
-        cell.detail = chart_words(chart, "0 s in %zu of %zu", row->count - (size_t) row->above_zero,
-                                  row->count);
     return cell;
-}
-
-/* A second leader serves where a safe cluster has an outage, so its time can look best. */
-static bool gains_from_split_brain(const struct board_reading *r, const struct board_panel *p,
-                                   size_t at)
-{
-    const struct board *b = r->board;
-    const size_t stride = (size_t) b->facet_count * b->x_count;
-    const double sign = p->metric->less_is_better ? 1 : -1;
-    if (!r->caveats[at].split_brain)
-        return false;
-    for (size_t rival = at % stride; rival < board_cell_count(b); rival += stride)
-        if (!r->caveats[rival].split_brain
-            && sign * p->cells[rival].value < sign * p->cells[at].value)
-            return false;
-    return metric_gains_from_split_brain(p->metric);
-}
-
-/* A write that is lost later has counted as a success, whatever the rivals do. */
-static bool gains_from_lost_writes(const struct caveats *c, const struct metric_info *metric)
-{
-    const bool counts_successes
-        = metric_gains_from_split_brain(metric) && metric_has_flag(metric, METRIC_OF_WRITES);
-    return counts_successes && (c->lost_writes || c->unmarked_losses);
-}
-
-static void mark_flattered(const struct board_reading *r, const struct board_panel *p, size_t at)
-{
-    struct board_cell *cell = &p->cells[at];
-    const bool has_two_leaders = gains_from_split_brain(r, p, at);
-    if (cell_has_value(cell)
-        && (has_two_leaders || gains_from_lost_writes(&r->caveats[at], p->metric))) {
-        cell->state = CELL_FLATTERED;
-        if (r->board->has_curves) /* a row has the text of the failure itself */
-            cell->detail = has_two_leaders ? BUT_SPLIT_BRAIN : BUT_LOST_WRITES;
-    }
 }
 
 /* ---- Notes ----------------------------------------------------------------------------------- */
@@ -252,47 +200,22 @@ static bool lacks_interval(const struct board_panel *p, const struct table *t)
     return false;
 }
 
-static bool sums_outages(const struct metric_info *metric)
-{
-    return metric != NULL && metric_is_total_outage(metric);
-}
-
-static uint64_t count_unfinished_runs(const struct board_reading *r)
-{
-    uint64_t count = 0;
-    for (unsigned i = 0; i < r->plan->runs->count; i++)
-        count += r->places[i] != GROUP_NONE && r->scores[i]->of[SCORE_OPEN] > 0
-                 && !r->plan->runs->runs[i].never_led;
-    return count;
-}
-
 static void note_gaps(const struct board_reading *r, const struct board_panel *p,
                       const struct points *points)
 {
     struct chart *chart = r->chart;
     const struct table *t = &points->table;
-    uint64_t runs = 0, values = 0, open = 0, without = 0;
+    const bool counts_successes
+        = metric_gains_from_split_brain(p->metric) && metric_has_flag(p->metric, METRIC_OF_WRITES);
+    uint64_t runs = 0, without = 0;
     for (size_t i = 0; i < t->count; i++) {
         if (p->cells[i].state == CELL_NO_LEADER)
             continue;
         runs += t->rows[i].runs;
-        values += t->of_elections ? t->rows[i].sample_count : t->rows[i].count;
-        open += count_open(t, &t->rows[i]);
         without += t->of_elections && t->rows[i].count > 0 ? 0 : t->rows[i].runs - t->rows[i].count;
-        if (cell_has_value(&p->cells[i]) && is_bound(t, &t->rows[i]))
-            chart_caution(chart, "≥: a lower bound");
+        if (counts_successes && (r->caveats[i].lost_writes || r->caveats[i].unmarked_losses))
+            chart_caution(chart, "Lost writes count as successful");
     }
-    const uint64_t unfinished = count_unfinished_runs(r);
-    const bool is_told
-        = unfinished > 0 && (sums_outages(t->metric) || sums_outages(r->board->panels->metric));
-    if (unfinished > 0 && sums_outages(t->metric))
-        chart_caution(chart,
-                      chart_words(chart,
-                                  "%s of %s ended during an outage, so their time is a lower bound",
-                                  phrase_count(unfinished).text, phrase_counted(runs, "run").text));
-    if (open > 0 && !is_told)
-        chart_note(chart, "%s: the end of the run cut short %s of %s.", p->title,
-                   phrase_count(open).text, phrase_counted(values, "measurement").text);
     if (without > 0)
         chart_caution(chart,
                       chart_words(chart, "%s: no value in %s of %s", p->title,
@@ -333,8 +256,6 @@ struct board_panel *measure_add(const struct board_reading *r, const struct poin
     panel.cells = arena_array(&r->chart->arena, p->table.count, sizeof *panel.cells);
     for (size_t i = 0; i < p->table.count; i++)
         panel.cells[i] = cell_of(r, p, i);
-    for (size_t i = 0; i < p->table.count; i++)
-        mark_flattered(r, &panel, i);
     panel.lacks_interval = lacks_interval(&panel, &p->table);
     give_heading(r->chart, &panel);
     explain_rate(r, &panel, p);

@@ -226,14 +226,14 @@ static bool add_wanted(const struct board_reading *r)
     return good;
 }
 
-/* The messages of a cluster that fails say little, unless the study is one of sizes. */
+/* The costs of a cluster that fails say little, unless the study is one of sizes. */
 static bool add_further(const struct board_reading *r, bool has_failures)
 {
     const struct board *b = r->board;
     const bool varies_size = factors_find(&r->plan->factors, "cluster.nodes") != NULL;
     const char *const costs[]
         = {"leader_changes", "messages_per_reelection", "messages_per_second"};
-    const size_t cost_count = has_failures && !varies_size ? 1 : sizeof costs / sizeof *costs;
+    const size_t cost_count = has_failures && !varies_size ? 0 : sizeof costs / sizeof *costs;
     bool good = count_parts(b) >= FILLED_PANELS
                 || add_if(r, metric_of("failover_time.mean"), outages_repeat);
     const unsigned before = count_parts(b);

@@ -53,7 +53,7 @@ double pen_heading(const struct sheet *s, double x, double top, double room,
         pen_text(s, x + indent, top + SHEET_LINE / 2, remark, COLOUR_QUIET, TYPE_LEFT);
     else
         y += pen_paragraph(s, x, y, room, remark, COLOUR_QUIET, TYPE_LEFT);
-    if (s->is_short && p->metric != NULL) /* a failure's gloss also says what its share is of */
+    if (s->is_short && p->metric != NULL) /* a problem's gloss also says what its share is of */
         return y - top;
     const struct type small = {sheet_small(s), .colour = COLOUR_QUIET};
     return y + sheet_put_paragraph(s, p->gloss, small, x, y, room) - top;

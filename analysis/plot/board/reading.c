@@ -5,6 +5,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "analysis/base/file_names.h"
 #include "analysis/compare/answer/verdict.h"
 #include "analysis/plot/board/layout.h"
 #include "analysis/plot/legend.h"
@@ -274,7 +275,7 @@ static void make_x_axis(const struct board_reading *r)
     struct board *b = r->board;
     const struct board_plan *plan = r->plan;
     const struct extent e = axis_extent(&plan->x);
-    bool shows_power = b->has_answer && grows_by_factors(&plan->x);
+    bool shows_power = plan->x.kind == VALUES_DURATIONS && grows_by_factors(&plan->x);
     for (unsigned i = 0; i < b->panel_count; i++)
         shows_power |= b->panels[i].is_logarithmic && e.least > 0;
     b->x = axis_to_scale(&plan->x, r->chart, wish_for(r, OVERLAY_X, shows_power));
@@ -363,20 +364,63 @@ static bool apply_wishes(const struct board_reading *r)
     return good;
 }
 
-/* ---- The answer ------------------------------------------------------------------------------ */
+/* ---- The title ------------------------------------------------------------------------------- */
 
 static void show_answer(const struct board_reading *r)
 {
     const struct verdict *v = r->plan->answer;
-    char *title = arena_take(&r->chart->arena, strlen(v->sentence) + 1), *end = title;
-    for (const char *c = v->sentence; *c != '\0'; c++)
-        if (*c != '`') /* a picture has no code font */
-            *end++ = *c;
-    r->chart->title = title;
+    const struct plot_runs *runs = r->plan->runs;
+    const uint32_t choice = v->outcome.choice;
+    if (choice == GROUP_NONE) {
+        chart_note(r->chart, "Circled: the best variant under each condition.");
+    } else {
+        const struct standing *own = &v->outcome.standings[choice];
+        r->chart->title
+            = chart_words(r->chart, "Recommended (circled): %s",
+                          names_own_or_given(r->chart, runs,
+                                             caption_variant(&r->chart->arena,
+                                                             runs->groups->groups[choice].name)));
+        /* The strip shows no problem that would explain why the next shorter timeout loses. */
+        if (own->shorter != GROUP_NONE && own->shorter != own->disturbed
+            && v->outcome.standings[own->shorter].out == OUT_SHORT_TIMEOUT)
+            chart_note(
+                r->chart,
+                "The choice needs %d times the longest timeout with false failovers or flapping.",
+                CHOICE_MARGIN);
+    }
     for (unsigned at = 0; at < board_cell_count(r->board); at++)
         if (r->caveats[at].runs > 0)
             r->board->panels->cells[at].is_chosen
                 = v->outcome.standings[r->caveats[at].run->group].has_star;
+}
+
+/* A key such as "Packet loss" within a sentence; "PreVote" keeps its case. */
+static const char *in_sentence(struct arena *arena, const char *words)
+{
+    const size_t rest = strspn(words + 1, "abcdefghijklmnopqrstuvwxyz-");
+    const bool is_plain = strchr(" ", words[1 + rest]) != NULL && !starts_with(words, "Raft");
+    return is_plain ? arena_format(arena, "%c%s", tolower((unsigned char) *words), words + 1)
+                    : words;
+}
+
+/* "Downtime and split brain by algorithm", in place of the name of a file. */
+static const char *title_from_panels(const struct board_reading *r)
+{
+    const struct board *b = r->board;
+    const struct factors *f = &r->plan->factors;
+    struct arena *arena = &r->chart->arena;
+    const char *title = b->panels->title, *joint = " by ";
+    const char *second = b->strip.problem_count > 0 ? b->strip.problems->name : NULL;
+    if (second == NULL && b->panel_count > 1)
+        second = in_sentence(arena, b->panels[1].title);
+    if (second != NULL)
+        title = arena_format(arena, "%s and %s", title, second);
+    for (unsigned i = 0; i < f->count; i++) {
+        const char *key = names_of_key(arena, r->plan->runs, f->all[i].key);
+        title = arena_format(arena, "%s%s%s", title, joint, in_sentence(arena, key));
+        joint = i + 2 < f->count ? ", " : " and ";
+    }
+    return title;
 }
 
 /* ---- The whole ------------------------------------------------------------------------------- */
@@ -415,6 +459,8 @@ bool board_read(struct database *database, struct board_plan *plan,
         return false;
     if (plan->metric_count == 0 && is_empty(b))
         return chart_empty(chart, "no run has a headline metric");
+    if (file_name_is_yaml(runs_title(plan->runs, &chart->arena)))
+        chart->title = title_from_panels(&r);
     if (b->has_answer)
         show_answer(&r);
     b->shows_untested = shows_untested(&r);

@@ -36,17 +36,20 @@ struct board_panel *measure_add(const struct board_reading *r, const struct poin
 /* A text of ours in the system's words, which lives in the chart. */
 const char *board_words(struct chart *chart, const char *text);
 
-/* failures.c: gives curves their strip, and rows the texts of each failure that occurred.
+/* failures.c: gives curves their strip, and rows a panel for each failure that occurred.
  * The first panel must be there, if the board gets one for a metric. Returns whether split brain
  * was possible, but did not occur. */
 bool failures_add(const struct board_reading *r);
+/* A cell of such a panel: "3 of 40". */
+struct board_cell share_cell(struct chart *chart, unsigned hits, unsigned runs);
 
 /* faults.c: sets r->causes. False with r->failure. */
 bool faults_read(struct board_reading *r);
-/* Whether each of several faults will get a block. The first panel must be there. */
+/* Whether several faults differ in their downtime, so that each gets a block.
+ * The first panel must be there. */
 bool faults_have_blocks(const struct board_reading *r);
-/* Says in how many runs a fault began an outage, if rows begin with the downtime, and adds these
- * blocks. That moves the cells, so all panels must be there. */
+/* Adds these blocks if rows begin with the downtime, and a panel for the runs in which a fault
+ * began an outage. That moves the cells, so all panels must be there. */
 void faults_split(struct board_reading *r);
 /* measures.c: gives the cell its dots. */
 void measure_take_dots(const struct board_reading *r, const struct run_value *values, size_t all,

@@ -23,15 +23,17 @@ static bool is_free(const struct facet *f, struct area box)
     return fits_width && box.top > a.top && box.bottom < a.bottom;
 }
 
-/* At the first free corner of its point, if there is one. */
+/* At the first free corner of its point, or beside it, if there is room. */
 static void write_value(const struct facet *f, double x, double y, const char *text,
                         const char *colour)
 {
     const double width = pen_width(f->sheet, text, TYPE_BOLD), near = 0.8, far = near + SHEET_LINE;
-    const struct area corners[] = {{x - width, y - far, x, y - near},
-                                   {x, y + near, x + width, y + far},
-                                   {x, y - far, x + width, y - near},
-                                   {x - width, y + near, x, y + far}};
+    const struct area corners[]
+        = {{x - width, y - far, x, y - near},
+           {x, y + near, x + width, y + far},
+           {x, y - far, x + width, y - near},
+           {x - width, y + near, x, y + far},
+           {x + far, y - SHEET_LINE / 2, x + far + width, y + SHEET_LINE / 2}};
     for (size_t i = 0; i < sizeof corners / sizeof *corners; i++)
         if (is_free(f, corners[i])) {
             pen_text(f->sheet, corners[i].left, corners[i].top + SHEET_LINE / 2, text, colour,

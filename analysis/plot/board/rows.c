@@ -1,5 +1,5 @@
 /* Lays a board out as rows: the names at the left, and as many panels beside them as fit. Further
- * panels repeat the rows below. The failures of a row follow its first marks. */
+ * panels repeat the rows below. */
 #include <math.h>
 #include <string.h>
 
@@ -8,8 +8,11 @@
 #define PANEL_GAP 1.5
 #define WORD_GAP 0.6
 #define AXIS_MIN 9.0
+#define BAR_WIDTH 3.0  /* of a share of all runs */
+#define LEAST_BAR 0.15 /* so that a single run shows */
+#define SHARE_MIN 9.5  /* the width of such a panel, for its heading */
 #define STEPS_MAX 5u
-#define AXIS_SPARE 8.0  /* the first axis is so much longer if the board chooses its width */
+#define AXIS_SPARE 10.0 /* the first axis is so much longer if the board chooses its width */
 #define NAME_SHARE 0.33 /* of the sheet; longer names get more lines */
 #define NAME_WIDTH 17.0
 #define FEW_ROWS 6u   /* so many get more room */
@@ -33,8 +36,6 @@ struct table_part { /* the panels that stand side by side */
     const struct sheet *sheet;
     struct column columns[BOARD_PANELS_MAX];
     unsigned count;
-    struct row_axis first; /* without its height */
-    bool has_failures;     /* only the first part has their texts */
     double names;   /* their width */
     double pitch;   /* of the rows */
     unsigned rows;  /* of the whole board */
@@ -63,19 +64,6 @@ static double names_width(const struct board *b, const struct sheet *s)
     return fmin(width, fmin(NAME_SHARE * s->width, NAME_WIDTH));
 }
 
-/* The value of the last mark of a row. */
-static double last_mark(const struct board *b, const struct board_cell *cell)
-{
-    const double value = b->shows_intervals ? cell->high : cell->value;
-    return fmax(value, cell->dots[cell->dot_count - 1]);
-}
-
-/* In a terminal, the last mark fills a column. */
-static double mark_room(const struct sheet *s)
-{
-    return s->cells ? pen_width(s, " ", TYPE_LEFT) : 0;
-}
-
 /* With its least width. */
 static struct column column_of(const struct board *b, const struct sheet *s,
                                const struct board_panel *p)
@@ -87,7 +75,11 @@ static struct column column_of(const struct board *b, const struct sheet *s,
         c.before = fmax(c.before, pen_width(s, cell->text, cell->fails ? TYPE_BOLD : 0) + WORD_GAP);
         c.after = fmax(c.after, pen_width(s, cell->detail, TYPE_LEFT));
     }
-    c.after = fmax(c.after + WORD_GAP, 1.6); /* the last number of the axis overhangs */
+    if (p->metric == NULL) {
+        c.width = fmax(c.before + BAR_WIDTH + WORD_GAP + c.after, SHARE_MIN);
+        return c;
+    }
+    c.after = 1.6; /* the last number of the axis overhangs */
     c.width = c.before + AXIS_MIN + c.after;
     return c;
 }
@@ -96,8 +88,7 @@ double rows_least_width(const struct board *b, const struct sheet *s)
 {
     double widest = 0;
     for (unsigned i = 0; i < b->panel_count; i++)
-        if (b->panels[i].metric != NULL)
-            widest = fmax(widest, column_of(b, s, &b->panels[i]).width);
+        widest = fmax(widest, column_of(b, s, &b->panels[i]).width);
     return 2 * SHEET_EDGE + names_width(b, s) + 1 + widest;
 }
 
@@ -106,8 +97,7 @@ double rows_usual_width(const struct board *b)
     const struct sheet s = {.width = NAME_WIDTH / NAME_SHARE};
     double width = 2 * SHEET_EDGE + names_width(b, &s) + 1 - PANEL_GAP + AXIS_SPARE;
     for (unsigned i = 0; i < b->panel_count; i++)
-        if (b->panels[i].metric != NULL)
-            width += column_of(b, &s, &b->panels[i]).width + PANEL_GAP;
+        width += column_of(b, &s, &b->panels[i]).width + PANEL_GAP;
     return width;
 }
 
@@ -140,27 +130,26 @@ static struct row_axis axis_of(const struct table_part *t, const struct column *
     return a;
 }
 
-/* Takes the metrics from panel `next` on that fit, and returns the first panel that remains. The
- * first axis gets most of the spare room. */
+/* Takes the panels from panel `next` on that fit, and returns the first panel that remains. The
+ * axes share the spare room, and the first one gets most. */
 static unsigned fill_part(struct table_part *t, unsigned next)
 {
     const double left = SHEET_EDGE + t->names + 1;
     double spare = t->sheet->width - SHEET_EDGE - left + PANEL_GAP;
-    t->has_failures = next == 0;
+    unsigned axes = 0;
     for (t->count = 0; next < t->board->panel_count; next++) {
-        if (t->board->panels[next].metric == NULL)
-            continue;
         const struct column c = column_of(t->board, t->sheet, &t->board->panels[next]);
         if (t->count > 0 && c.width + PANEL_GAP > spare)
             break;
         t->columns[t->count++] = c;
         spare -= c.width + PANEL_GAP;
+        axes += c.panel->metric != NULL;
     }
     for (struct column *c = t->columns; c < t->columns + t->count; c++) {
-        c->width += spare * (c == t->columns ? 3 : 2) / (2 * t->count + 1);
+        if (c->panel->metric != NULL)
+            c->width += spare * (c == t->columns ? 3 : 2) / (2 * axes + 1);
         c->left = c == t->columns ? left : c[-1].left + c[-1].width + PANEL_GAP;
     }
-    t->first = axis_of(t, t->columns);
     return next;
 }
 
@@ -184,57 +173,8 @@ static double heading_height(const struct table_part *t, unsigned facet)
 struct row { /* all zero: before the first one */
     unsigned facet, series, number;
     bool begins_block;
-    double top, bottom;              /* of its marks, from the top of the first block */
-    double end;                      /* of the texts below them */
-    const struct board_cell *beside; /* the failure whose text follows the marks; or NULL */
+    double top, bottom; /* from the top of the first block */
 };
-
-/* The text that a panel adds to the row; or NULL. */
-static const struct board_cell *failure_of(const struct table_part *t, const struct row *row,
-                                           unsigned panel)
-{
-    const struct board_panel *p = &t->board->panels[panel];
-    const struct board_cell *cell = board_cell(t->board, p, row->facet, row->series, 0);
-    return t->has_failures && p->metric == NULL && *cell->text != '\0' ? cell : NULL;
-}
-
-/* Of the first panel; infinite if the row has words instead. */
-static double end_of_marks(const struct table_part *t, const struct row *row)
-{
-    const struct row_axis *a = &t->first;
-    const struct board_cell *cell = board_cell(t->board, a->panel, row->facet, row->series, 0);
-    if (!cell_has_value(cell))
-        return INFINITY;
-    const double last = fmax(last_mark(t->board, cell), cell->limit);
-    return x_of(a, ruler_clip(&a->ruler, last)) + mark_room(t->sheet);
-}
-
-static double failure_room(const struct table_part *t)
-{
-    return t->sheet->width - SHEET_EDGE - t->columns->left;
-}
-
-static void place_failures(const struct table_part *t, struct row *row)
-{
-    const struct column *c = t->columns;
-    const bool has_detail
-        = *board_cell(t->board, c->panel, row->facet, row->series, 0)->detail != '\0';
-    const double right = has_detail ? t->first.area.right : c->left + c->width;
-    row->end = row->bottom;
-    for (unsigned i = 0; i < t->board->panel_count; i++) {
-        const struct board_cell *cell = failure_of(t, row, i);
-        if (cell == NULL)
-            continue;
-        const double width = WORD_GAP + pen_width(t->sheet, cell->text, TYPE_LEFT);
-        const bool is_first = row->beside == NULL && row->end == row->bottom;
-        if (is_first && end_of_marks(t, row) + width <= right)
-            row->beside = cell;
-        else
-            row->end += pen_paragraph_height(t->sheet, failure_room(t), cell->text, TYPE_LEFT);
-    }
-    if (row->end > row->bottom)
-        row->end += pen_space(t->sheet, 0.3);
-}
 
 /* Moves on to the next row. False: there is none. */
 static bool next_row(const struct table_part *t, struct row *row)
@@ -246,7 +186,7 @@ static bool next_row(const struct table_part *t, struct row *row)
         if (!has_row(t, facet, series))
             continue;
         const bool begins_block = row->number == 0 || facet != row->facet;
-        double top = row->end;
+        double top = row->bottom;
         if (begins_block)
             top += heading_height(t, facet) + (row->number > 0 ? pen_space(t->sheet, 0.4) : 0);
         const double name
@@ -254,7 +194,6 @@ static bool next_row(const struct table_part *t, struct row *row)
         const double height = fmax(t->pitch, name + pen_space(t->sheet, 0.2));
         *row = (struct row){facet,        series, row->number + 1,
                             begins_block, top,    .bottom = top + height};
-        place_failures(t, row);
         return true;
     }
     return false;
@@ -288,28 +227,33 @@ static void write_names(const struct table_part *t, double top)
     }
 }
 
-static void write_failures(const struct table_part *t, double top)
-{
-    for (struct row row = {0}; next_row(t, &row);) {
-        double y = top + row.bottom - pen_space(t->sheet, 0.15);
-        for (unsigned i = 0; i < t->board->panel_count; i++) {
-            const struct board_cell *cell = failure_of(t, &row, i);
-            if (cell == NULL)
-                continue;
-            const char *colour = cell->value > 0 ? COLOUR_ALARM : COLOUR_QUIET;
-            if (cell == row.beside)
-                pen_text(t->sheet, end_of_marks(t, &row) + WORD_GAP, top + middle_of(t, &row),
-                         cell->text, colour, TYPE_LEFT);
-            else
-                y += pen_paragraph(t->sheet, t->columns->left, y, failure_room(t), cell->text,
-                                   colour, TYPE_LEFT);
-        }
-    }
-}
-
 static double half_height(const struct table_part *t)
 {
     return fmin(0.32 * t->pitch, 0.9);
+}
+
+/* A bar for the share of each row's runs. */
+static void write_shares(const struct table_part *t, const struct column *c, double top)
+{
+    const struct sheet *s = t->sheet;
+    const double left = c->left + c->before, right = left + BAR_WIDTH, half = half_height(t);
+    for (struct row row = {0}; next_row(t, &row);) {
+        const struct board_cell *cell = board_cell(t->board, c->panel, row.facet, row.series, 0);
+        const double y = top + middle_of(t, &row);
+        if (!cell_has_value(cell)) {
+            pen_text(s, c->left, y, cell->text, COLOUR_QUIET, TYPE_LEFT);
+            continue;
+        }
+        pen_box(s, (struct area){left, y - half, right, y + half}, COLOUR_NO_PROBLEM);
+        if (cell->value > 0)
+            pen_box(s,
+                    (struct area){left, y - half, left + fmax(cell->value * BAR_WIDTH, LEAST_BAR),
+                                  y + half},
+                    c->panel->fill);
+        pen_text(s, left - WORD_GAP, y, *cell->text != '\0' ? cell->text : "0", COLOUR_INK,
+                 TYPE_RIGHT);
+        pen_text(s, right + WORD_GAP, y, cell->detail, COLOUR_INK, TYPE_LEFT);
+    }
 }
 
 static bool has_whisker(const struct table_part *t, const struct board_cell *cell)
@@ -332,17 +276,10 @@ static void write_row(const struct table_part *t, const struct row_axis *a, cons
     const struct board_cell *cell = board_cell(t->board, a->panel, row->facet, row->series, 0);
     const double left = a->area.left, y = a->area.top + middle_of(t, row), half = half_height(t);
     const double top = a->area.top + row->top, bottom = a->area.top + row->bottom;
-    const char *colour = cell->state == CELL_PLAIN ? COLOUR_INK : COLOUR_FAINT;
-    pen_text(s, left - WORD_GAP, y, cell->text, cell->fails ? COLOUR_ALARM : colour,
+    pen_text(s, left - WORD_GAP, y, cell->text, cell->fails ? COLOUR_ALARM : COLOUR_INK,
              TYPE_RIGHT | (cell->fails ? TYPE_BOLD : 0));
-    pen_text(s, a->area.right + WORD_GAP, y, cell->detail, COLOUR_QUIET, TYPE_LEFT);
-    const bool has_text = row->beside != NULL && a->panel == t->first.panel;
-    const double end = has_text ? end_of_marks(t, row) : a->area.right; /* of the grid */
-    for (unsigned i = 0; i < a->ruler.count; i++) {
-        const double x = x_of(a, a->ruler.ticks[i].at);
-        if (x < end + WORD_GAP / 2)
-            pen_rule(s, (struct area){x, top, x, bottom}, COLOUR_GRID);
-    }
+    for (const struct tick *tick = a->ruler.ticks; tick < a->ruler.ticks + a->ruler.count; tick++)
+        pen_rule(s, (struct area){x_of(a, tick->at), top, x_of(a, tick->at), bottom}, COLOUR_GRID);
     if (a->ruler.from == 0 && cell->value > 0)
         pen_box(
             s, (struct area){left, y - half, x_of(a, ruler_clip(&a->ruler, cell->value)), y + half},
@@ -363,12 +300,12 @@ static void write_row(const struct table_part *t, const struct row_axis *a, cons
 /* From -0.5 to 0.5. A dot stays in the middle of its row unless it has neighbours. */
 static double spread_of(const struct ruler *r, const struct board_cell *cell, unsigned dot)
 {
-    const double own = ruler_place(r, cell->dots[dot]);
+    const double own = ruler_place(r, cell->dots[dot].value);
     const unsigned enough = 12;
     unsigned near = 0;
     for (unsigned i = dot > enough ? dot - enough : 0; i <= dot + enough && i < cell->dot_count;
          i++)
-        near += i != dot && fabs(ruler_place(r, cell->dots[i]) - own) < CROWD;
+        near += i != dot && fabs(ruler_place(r, cell->dots[i].value) - own) < CROWD;
     return (fmod(0.618034 * dot, 1) - 0.5) * pow(fmin((double) near / enough, 1), 0.6);
 }
 
@@ -388,7 +325,7 @@ static void write_letters(const struct table_part *t, const struct row_axis *a)
         if (!cell_has_value(cell))
             continue;
         for (unsigned i = 0; i < cell->dot_count; i++)
-            write_letter(t, a, &row, cell->dots[i], ".");
+            write_letter(t, a, &row, cell->dots[i].value, cell->dots[i].is_hollow ? "!" : ".");
         if (has_whisker(t, cell)) {
             write_letter(t, a, &row, cell->low, "[");
             write_letter(t, a, &row, cell->high, "]");
@@ -402,12 +339,14 @@ static void write_dots(const struct table_part *t, const struct row_axis *a)
     for (struct row row = {0}; next_row(t, &row);) {
         const struct board_cell *cell = board_cell(t->board, a->panel, row.facet, row.series, 0);
         const bool is_alone = cell->dot_count == 1;
-        const double size = is_alone ? 0.8 : cell->is_hollow ? 0.52 : 0.38;
-        for (unsigned i = 0; i < cell->dot_count; i++)
-            fprintf(t->sheet->out, "%.9g %.2f %.2f 0x%s%s %d\n", cell->dots[i],
-                    middle_of(t, &row) + 1.7 * half_height(t) * spread_of(&a->ruler, cell, i), size,
-                    is_alone || cell->is_hollow ? "00" : "70",
-                    board_colour(t->board, row.facet, row.series) + 1, cell->is_hollow ? 6 : 7);
+        for (unsigned i = 0; i < cell->dot_count; i++) {
+            const bool is_hollow = cell->dots[i].is_hollow;
+            const double size = is_hollow ? 0.52 : 0.38;
+            fprintf(t->sheet->out, "%.9g %.2f %.2f 0x%s%s %d\n", cell->dots[i].value,
+                    middle_of(t, &row) + 1.7 * half_height(t) * spread_of(&a->ruler, cell, i),
+                    is_alone ? 0.8 : size, is_alone || is_hollow ? "00" : "70",
+                    board_colour(t->board, row.facet, row.series) + 1, is_hollow ? 6 : 7);
+        }
     }
 }
 
@@ -461,7 +400,7 @@ static void write_metric(const struct table_part *t, const struct column *c, dou
             write_row(t, &a, &row);
         else
             pen_text(s, c->left, top + middle_of(t, &row), cell->text,
-                     is_alarm ? COLOUR_ALARM : COLOUR_FAINT, is_alarm ? TYPE_BOLD : TYPE_LEFT);
+                     is_alarm ? COLOUR_ALARM : COLOUR_QUIET, is_alarm ? TYPE_BOLD : TYPE_LEFT);
     }
     if (s->cells)
         write_letters(t, &a);
@@ -486,7 +425,7 @@ static double write_part(const struct table_part *t, double top)
         continue;
     for (const struct column *c = t->columns; c < t->columns + t->count; c++) {
         const char *remark = c->panel->is_logarithmic ? "log scale" : "";
-        const bool has_numbers = t->rows > MANY_ROWS;
+        const bool has_numbers = t->rows > MANY_ROWS && c->panel->metric != NULL;
         headings = fmax(headings, pen_heading(s, c->left, top, c->width, c->panel, remark)
                                       + (has_numbers ? pen_space(s, 0.2) + SHEET_LINE : 0));
     }
@@ -494,12 +433,14 @@ static double write_part(const struct table_part *t, double top)
         pen_text(s, SHEET_EDGE, top + headings - SHEET_LINE / 2, t->board->series_heading,
                  COLOUR_QUIET, TYPE_LEFT);
     top += headings + pen_space(s, 0.4);
-    const double bottom = top + last.end, numbers = pen_space(s, 0.3) + SHEET_LINE;
-    if (s->out != NULL) {
+    const double bottom = top + last.bottom, numbers = pen_space(s, 0.3) + SHEET_LINE;
+    if (s->out != NULL)
         write_names(t, top);
-        write_failures(t, top);
-    }
     for (const struct column *c = t->columns; c < t->columns + t->count; c++) {
+        if (c->panel->metric == NULL) {
+            write_shares(t, c, top);
+            continue;
+        }
         if (s->out != NULL)
             write_metric(t, c, top, bottom);
         label = fmax(label, pen_paragraph(s, c->left + c->width / 2, bottom + numbers, c->width,

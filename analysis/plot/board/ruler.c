@@ -2,7 +2,7 @@
 
 #include <math.h>
 
-#define SLACK 1e-9 /* for the rounding of a value that lies on a tick */
+#define SLACK 1e-9   /* for the rounding of a value that lies on a tick */
 #define END_ROOM 0.6 /* of a step, between the tick at an end and the next one */
 
 static void add_cell(struct extent *e, const struct board *b, const struct board_cell *cell)
@@ -13,7 +13,7 @@ static void add_cell(struct extent *e, const struct board *b, const struct board
     } else if (cell_has_value(cell)) {
         extent_add(e, cell->value, NAN, b->shows_intervals ? cell->high : (double) NAN);
         for (unsigned i = 0; i < cell->dot_count; i++)
-            extent_add(e, cell->dots[i], NAN, NAN);
+            extent_add(e, cell->dots[i].value, NAN, NAN);
     }
 }
 

@@ -29,7 +29,7 @@ static struct phrase letter_of(const struct board_strip *strip, const struct str
 double strip_write_key(const struct board *b, const struct sheet *s, struct area column)
 {
     const struct board_strip *strip = &b->strip;
-    const char *title = strip->problem_count > 0 ? "Runs with" : "Runs with a problem";
+    const char *title = "Runs with";
     if (strip->row_count == 0)
         return 0;
     double x = column.left + pen_width(s, title, TYPE_BOLD) + 1.2, y = column.top + SHEET_LINE / 2;
@@ -37,7 +37,12 @@ double strip_write_key(const struct board *b, const struct sheet *s, struct area
     for (unsigned i = 0; i < strip->problem_count; i++) {
         const struct strip_problem *problem = &strip->problems[i];
         const double indent = s->cells ? 3 * LETTERS_CELL : SWATCH + 0.4;
-        const double width = indent + pen_width(s, problem->name, TYPE_LEFT);
+        const char *words
+            = indent + pen_width(s, problem->words, TYPE_LEFT) <= column.right - column.left
+                      && !s->cells
+                  ? problem->words
+                  : problem->name;
+        const double width = indent + pen_width(s, words, TYPE_LEFT);
         if (x + width > column.right) {
             x = column.left;
             y += SHEET_LINE;
@@ -46,7 +51,7 @@ double strip_write_key(const struct board *b, const struct sheet *s, struct area
         if (s->cells)
             pen_text(s, x, y, phrase_format("%s:", letter_of(strip, problem).text).text, COLOUR_INK,
                      TYPE_LEFT);
-        pen_text(s, x + indent, y, problem->name, COLOUR_QUIET, TYPE_LEFT);
+        pen_text(s, x + indent, y, words, COLOUR_QUIET, TYPE_LEFT);
         x += width + 1.2;
     }
     return y + SHEET_LINE / 2 + pen_space(s, 0.4) - column.top;

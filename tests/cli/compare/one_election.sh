@@ -79,7 +79,7 @@ parted='faults=[{at: 0s, for: 250ms, partition: [[n1, n2]]}, {at: 1ms, campaign:
 sweeps parted.db manual.yaml --vary algorithm=bully,ring --set "$parted"
 matches 'has split brain' 'bully .* 301 +301 ms +5/5$'
 draws parted.db
-says 'Election messages' 'split brain in 5 of 5 runs'
+says 'Election messages' '"Split brain"' '"5 of 5"'
 
 # A lost leader, and runs without these metrics, keep the usual table.
 sweeps failover.db manual.yaml --vary algorithm=bully,ring --set "$failover"

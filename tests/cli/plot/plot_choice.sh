@@ -27,7 +27,8 @@ answer=$(head -1 out)
 [[ $answer == 'Choose raft with '* ]] || fail "the sweep chooses nothing"
 downtime=$(sed -n 's/.* \([0-9.]* s\)\*.*/\1/p' out)
 draws s.db
-says "\"$answer\"" "\"${downtime:?}\"" 'set logscale x'
+timeout=$(sed -E 's/.*failure_timeout=([0-9]+)(m?s).*/\1 \2/' <<<"$answer")
+says "\"Recommended (circled): Raft, failure timeout $timeout\"" "\"${downtime:?}\"" 'set logscale x'
 rings 1
 has 1 'fillstyle empty'
 ends_with 0 plot s.db --terminal
@@ -43,22 +44,22 @@ ends_with 0 report s.db -o s.html
 sed -n '/<header>/,/<figure>/p' s.html >top
 inside top says "<p class=\"lead\">$answer</p>"
 sed -n 's/.* src="[^,]*base64,\([^"]*\)".*/\1/p' top | base64 -d >top.svg
-inside top.svg says '>false failovers<' ">$downtime<"
+inside top.svg says '>false failovers (' ">$downtime<"
 
 # ---- The user's own view has no answer, which would rest on runs that it does not show ----
 for view in --variant=bully --metric=leader_changes --x=algorithm; do
     draws s.db "$view"
-    omits Choose 'No choice'
+    omits Recommended
     rings 0
 done
 draws s.db --title Mine --log none
-omits Choose 'set logscale x'
+omits Recommended 'set logscale x'
 rings 1
 
 # ---- Only the choice has a ring; a failed objective has a cross ----
 ends_with 1 sweep s.yaml --vary failure_timeout=250ms,500ms,1s,2s,8s --runs 12 --db rings.db --set 'objectives=[failover_time.mean < 4s]'
 draws rings.db
-says 'Choose ' '\303\227: the objective fails'
+says Recommended '\303\227: the objective fails'
 rings 1
 
 # ---- No choice; equal steps keep a linear axis ----
@@ -66,7 +67,7 @@ ends_with 0 sweep s.yaml --vary failure_timeout=200ms,300ms,400ms --runs 4 --db 
 answer=$(head -1 out)
 [[ $answer == 'No choice: '* ]] || fail "the sweep chooses a short timeout"
 draws short.db
-says "\"$answer\""
+says ' by failure timeout"'
 omits 'set logscale x'
 rings 0
 

@@ -85,7 +85,7 @@ faults:
 YAML
 ends_with 0 sweep gap.yaml --vary faults.2.at=4s,8s,12s --runs 2 --db gap.db
 draws gap.db --kind sensitivity --metric downtime.max
-[ "$(sed -n '/^.solid1 <</,/^END/p' plot.gp | wc -l)" = 2 ] || fail "a line passes over the gap" plot.gp
+[ "$(sed -n '/^.line1_0 <</,/^END/p' plot.gp | wc -l)" = 2 ] || fail "a line passes over the gap" plot.gp
 inside plot.gp matches '^4 [0-9.]+ ' '^12 [0-9.]+ ' 'no value in 2 of 6 runs'
 ends_with 0 sweep gap.yaml --vary faults.2.at=3s,4s,8s,12s,13s --vary bully.require_majority=false,true --runs 1 --db lines.db
 draws lines.db --kind trade-off --x downtime.max --y messages_per_second
@@ -129,13 +129,13 @@ YAML
 ends_with 0 sweep several.yaml --vary algorithm=raft,lease --runs 10 --db several.db
 disturbed=$(sed -n 's|^ *raft .* \([0-9]*\)/10$|\1|p' out) # the table's last column
 draws several.db
-inside plot.gp says "false failovers in $disturbed of 10 runs" '"Whole run"' '"A partition ('
-inside plot.gp matches 'split brain in [2-9] of 10 runs, mean .* in those'
+inside plot.gp says '"False failovers"' "\"$disturbed of 10\"" '"Whole run"' '"A partition ('
+inside plot.gp matches '"Split brain"' '"[2-9] of 10"'
 
 # ---- A strip says that it hides lesser problems ----
 ends_with 0 sweep several.yaml --set algorithm=bully --vary network.latency=1ms,2ms,3ms --runs 4 --db hidden.db
 draws hidden.db --size 2000
-inside plot.gp says 'a worse problem hides'
+inside plot.gp says 'omits lesser problems'
 
 # ---- Storms do not hide recurring outages, and no line continues a curve that stops ----
 ends_with 0 sweep several.yaml --set 'faults=[{at: 20s..25s, crash: leader, for: 10s}]' --vary algorithm=raft,lease --vary network.latency=5ms,100ms,700ms --runs 5 --db slow.db
@@ -149,7 +149,8 @@ ends_with 0 sweep several.yaml --set 'faults=[{at: 20s, crash: leader}, {at: 40s
 ends_with 0 compare quorum.db --metric downtime.total --json
 holds "j ->> '\$[0].variants[0].at_least' = 1"
 draws quorum.db --csv quorum.csv
-inside plot.gp says 'began an outage in 2 of 2'
+inside plot.gp says 'follower crashes"'
+inside plot.gp omits '"none"'
 inside plot.gp omits 'hit the leader'
 inside quorum.csv matches '^"downtime.total","Whole run",.*,2,1,[0-9]+$'
 

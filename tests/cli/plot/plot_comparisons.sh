@@ -70,20 +70,20 @@ faults:
 YAML
 ends_with 0 sweep writes.yaml "${all[@]}" --each-fault --db fenced.db
 draws fenced.db --size 830
-inside plot.gp says '"lost writes in ' '"lost writes not measured"'
+inside plot.gp says '"Lost writes"' '"not measured"'
 ends_with 0 sweep writes.yaml "${all[@]}" --vary cluster.nodes=3,5 --db sizes.db
 draws sizes.db --kind sensitivity
-inside plot.gp says '"lost writes"' 'Lost writes were not measured in all variants'
+inside plot.gp says '"lost writes (' 'Lost writes were not measured in all variants'
 draws sizes.db --kind sensitivity --variant raft
-inside plot.gp says '"lost writes"'
+inside plot.gp says '"lost writes ('
 inside plot.gp omits 'not measured'
 draws sizes.db --variant cluster.nodes=3
-inside plot.gp says '"lost writes not measured"'
+inside plot.gp says '"not measured"'
 
 # ---- A late write without an overlap is a count, as in the table ----
 ends_with 0 sweep writes.yaml "${all[@]}" --each-fault --set workload.guard=none --db late.db
 draws late.db --size 1200 --variant raft --variant lease
-inside plot.gp matches '^set label "late writes in .*[12] writes?"' # the paused Raft leader
+inside plot.gp matches '"Late writes"' '^set label "[12] writes?"' # the paused Raft leader
 
 # ---- Bold text in an SVG has the fonts of the other text ----
 if installed gnuplot; then

@@ -49,4 +49,4 @@ inside many.csv says write_outage.total
 # Storms have a panel.
 ends_with 0,1 sweep quickstart --vary raft.pre_vote=false,true --vary network.loss=0%,30% --runs 3 --db loss.db --quiet
 draws overview loss.db
-inside default.gp says '"storms in '
+inside default.gp says '"Election storms"'

@@ -25,12 +25,9 @@ failover() { of_raft '(decided_ns - vacant_ns) / 1e6' "election ON election.outc
 # ---- Rows ----
 ends_with 0 sweep s.yaml --vary algorithm=raft,bully --seeds 1..8
 draws s.db
-says '"Downtime"' '"Whole run"' '"The leader is isolated for 2 s"' '"The leader crashes"'
-omits storms Messages '"none"'
-has 1 '"split brain in 8 of 8 runs, mean '
-of_fault() { of_raft "$1" "outage o ON o.fault = $2" ''; }
-equal 'the downtime of each fault' "$(first means | sed -n '3p; 5p')" "$(for n in 1 2; do of_fault 'avg(end_ns - begin_ns) / 1e6' $n; done)"
-has "$(sqlite3 s.db 'SELECT count(*) FROM (SELECT 1 FROM outage JOIN run ON id = run_id WHERE fault > 0 GROUP BY variant, fault HAVING count(DISTINCT id) = 8)')" '"began an outage in 8 of 8"'
+says '"Downtime and split brain by algorithm"' '"Split brain"' # the scenario has no title
+omits storms Messages '"none"' s.yaml 'Whole run' # both faults cause the same downtime
+has 1 '"8 of 8"'
 draws s.db --metric downtime.total --variant raft --csv s.csv
 equal dots "$(first dots)" "$(of_raft '1000 * value' "$downtime" 'ORDER BY value')"
 equal mean "$(first means | head -1)" "$(of_raft '1000 * avg(value)' "$downtime" '')"
@@ -47,12 +44,12 @@ equal 'the order of --vary' "$(order)" '"Raft" "Bully"'
 draws s.db --variant bully --variant raft --metric downtime.total
 equal 'the order of --variant' "$(order)" '"Bully" "Raft"'
 draws s.db --kind sensitivity --metric availability
-says 'Hollow: '
-omits '"Runs with"' 'but split brain'
+says 'some runs had split brain'
+omits '"Runs with"' '"with split brain'
 
 ends_with 1 sweep s.yaml --vary algorithm=raft,bully --seeds 1..8 --set 'objectives=["downtime.total < 320ms"]' --db crossed.db
 draws crossed.db
-has 2 'nohead back .*objective' # not in the blocks of the faults
+has 2 'nohead back .*objective'
 ends_with 1 sweep s.yaml --vary algorithm=raft,bully --seeds 1..8 --set 'objectives=["downtime.total < 250ms"]' --db goal.db
 draws goal.db
 has 2 'nohead back .*objective'
@@ -77,7 +74,7 @@ says "\"${figure:?}\""
 # All variants stay down, and so do not differ.
 ends_with 0 sweep s.yaml --set 'faults=[{at: 2s, crash: all}]' --vary raft.pre_vote=true,false --seed 1 --db down.db
 draws down.db --size 2000
-says '"Downtime"' '"no recovery in 1 of 1 run"' 'a lower bound'
+says '"Downtime"' '"Stays down"' '"1 of 1"' 'a lower bound'
 draws down.db --kind distribution --style tail
 has 2 '^0 100$'
 
@@ -85,6 +82,15 @@ printf '%s\n' 'system: etcd' 'duration: 5s' 'cluster: {nodes: 3}' >etcd.yaml
 ends_with 0 run etcd.yaml --db etcd.db
 draws etcd.db --kind overview
 says '"etcd"'
+
+# Faults that differ get a block each.
+ends_with 1 sweep s.yaml --set 'faults=[{at: 2s, for: 2s, isolate: leader}, {at: 6s, for: 2s, crash: all}]' --seeds 1..8 --db blocks.db --set 'objectives=["downtime.total < 1s"]'
+draws blocks.db
+says '"Whole run"' '"The leader is isolated for 2 s"'
+equal 'the downtime of each fault' "$(first means | sed -n '2,3p')" \
+    "$(sqlite3 blocks.db "SELECT printf('%.3f', sum(end_ns - begin_ns) / 8e6) FROM outage WHERE fault > 0 GROUP BY fault")"
+has 1 'nohead back .*objective' # not in the blocks of the faults
+omits 'Affected runs'           # each fault began an outage in all runs
 
 # ---- Distributions ----
 draws s.db --kind distribution --csv all.csv
@@ -119,7 +125,7 @@ has 2 'point pointtype 2 .*#0072B2'
 says '"3 nodes"' '"5 nodes"'
 omits 'had no target' # the band says it
 draws grid.db
-has 1 '"split brain"' # one key serves the strips of both sizes
+has 1 '"split brain (' # one key serves the strips of both sizes
 one=(grid.db --kind sensitivity --x network.latency --metric failover_time.p50 --variant '3 nodes' --log none)
 draws "${one[@]}"
 range=$(grep yrange out)
@@ -188,9 +194,9 @@ done
 # The end of a run cuts off a few of the recurring outages, which is no failure.
 ends_with 0 sweep crash.yaml "${three[@]}" --set duration=60s --set 'faults=[{every: 2s..3s, for: 1s, crash: leader}]' --db recurring.db
 draws recurring.db
-matches '^# downtime.total' 'ended during an outage'
+matches '^# downtime.total'
 omits '# failover_time.mean' # it is proportional to the downtime
-omits 'no recovery' '342.211.245' # no lower bound
+omits 'Stays down' '342.211.245' # no lower bound
 ends_with 0 compare recurring.db --metric downtime.total --json
 holds "(SELECT sum(value ->> 'at_least') FROM json_each(j, '\$[0].variants')) = 0"
 
@@ -205,8 +211,8 @@ variants: [{name: plain}, {name: same, set: {algorithm: bully}}, {name: raft wit
 YAML
 ends_with 0 sweep named.yaml --vary algorithm=raft,bully --runs 2 --db named.db
 draws named.db
-equal 'two rows of raft, and one of bully' "$(first means | wc -l)" 9 # in three blocks
-has 1 '"split brain in '
+equal 'two rows of raft, and one of bully' "$(first means | wc -l)" 3
+has 1 '"2 of 2"'
 says '"Raft with pre-vote"' 'drawn once'
 
 ends_with 0 sweep crash.yaml --set duration=4s --vary "network.latency=$(seq -f 1ms..%gms -s, 2 122)" --seed 1 --db long.db
@@ -239,10 +245,10 @@ faults:
 YAML
 ends_with 0 sweep stale.yaml --each-fault --runs 8 --db stale.db
 draws stale.db
-says '"stale writes in 1 of 8 runs'
-has 1 ' in 8 of 8 runs'
+says '"Stale writes"' '"1 of 8"'
+has 1 '"8 of 8"'
 ends_with 0 plot stale.db --terminal
-matches '8 of 8 runs, mean'
+matches '8 of 8 +[0-9.]+ s' '! +run with split brain'
 
 cat s.yaml - >goals.yaml <<'YAML'
 objectives: [uptime > 99.9%, failover_time.p99 < 10s]
@@ -314,7 +320,7 @@ equal 'places of the signs' "$(grep -o '^set label "?" at screen [0-9.]*, screen
 ends_with 0 sweep crash.yaml --set 'faults=[{at: 1s, crash: leader}, {at: 5s, for: 1ms, pause: follower}]' --vary faults.1.for=1ms,2ms --vary cluster.nodes=3,5,7 --seed 1 --db same.db
 draws same.db --metric downtime.total
 equal 'two variants of one algorithm' "$(curves)" '#0072B2 #D55E00'
-equal 'widths of coincident curves' "$(grep -o 'solid[12] with.*linewidth [0-9.]*' out | awk '{ print $NF }' | sort -u | wc -l)" 2
+equal 'widths of coincident curves' "$(grep -o 'line[12]_[0-9] with.*linewidth [0-9.]*' out | awk '{ print $NF }' | sort -u | wc -l)" 2
 
 # ---- False results ----
 draws s.db --metric downtime.total
@@ -328,15 +334,17 @@ faults: [{at: 30s, isolate: leader}]
 YAML
 ends_with 0 sweep lost.yaml --vary system=etcd,patroni --runs 2 --db lost.db
 draws lost.db --metric write_outage.total
-has 1 '"lost writes in '
-grey() { grep -c '^set label "[0-9.]* m\?s" .* right .*#8B949E' out || true; }
-equal 'outages that lost writes flatter' "$(grey)" 1
+says '1 of 2 rows had lost writes' 'Lost writes count as successful'
 draws lost.db --metric downtime.total
-equal 'downtimes that they flatter' "$(grey)" 0
-draws s.db --kind sensitivity --metric availability
-omits brackets
-draws shares.db --size 2000
-matches 'Dashed or in brackets' '^set label "\([0-9]'
+omits 'count as successful'
+ends_with 0 sweep s.yaml --vary algorithm=raft,bully --vary cluster.nodes=3,5,7 --runs 2 --db ends.db
+draws ends.db
+says '"with split brain"'
+
+# Only the runs with split brain are hollow.
+ends_with 0 sweep crash.yaml --set algorithm=bully --set 'faults=[{at: 3s, for: 10ms..600ms, isolate: leader}]' --runs 12 --db some.db
+draws some.db --metric startup_time --metric downtime.total
+equal 'hollow dots' "$(awk '/^\$dots/ { n++ } n == 2 && NF == 5 && $5 == 6' out | wc -l)" "$(sqlite3 some.db "SELECT sum(value > 0) FROM metric WHERE name = 'split_brain'")"
 
 # ---- Each panel adds something ----
 cat >rounds.yaml <<'YAML'
@@ -359,16 +367,17 @@ draws stall.db
 equal 'only one variant fails over' "$(panels)" 'downtime.total leader_changes'
 draws stall.db --interval standard --size 2000
 omits 'too few values'
-draws recurring.db --metric failover_time.mean --size 2000
-matches 'cut short [0-9]+ of [0-9]+ measurements'
+draws recurring.db --metric failover_time.mean --csv bounds.csv
+ends_with 0 compare recurring.db --metric failover_time.mean --json
+holds "(SELECT sum(value ->> 'at_least') FROM json_each(j, '\$[0].variants')) = $(awk -F, '{ n += $9 == 1 } END { print n }' bounds.csv)"
 
 # ---- A fault that misses the leader says so; loss has no such count ----
 ends_with 0 sweep crash.yaml --set 'faults=[{at: 3s, crash: n1}]' --runs 12 --db n1.db
 draws n1.db
-says "\"began an outage in $(sqlite3 n1.db 'SELECT count(DISTINCT run_id) FROM outage WHERE fault = 1') of 12\""
+says '"Affected runs"' "\"$(sqlite3 n1.db 'SELECT count(DISTINCT run_id) FROM outage WHERE fault = 1') of 12\""
 ends_with 0 sweep crash.yaml --set 'faults=[{at: 3s, for: 5s, loss: 60%}]' --runs 4 --db loss.db
 draws loss.db
-omits 'began an outage'
+omits 'Affected runs'
 
 # ---- A failover that the end of its run cuts off after 10 ms sets no axis ----
 ends_with 0 sweep crash.yaml --set 'faults=[{every: 1500ms, until: 8s, for: 1s, crash: leader}, {at: 9990ms, crash: leader}]' --runs 2 --db cut.db
@@ -411,7 +420,6 @@ matches 'ynchronous.* off"'
 ends_with 0 sweep s.yaml --vary algorithm=raft,bully --vary cluster.nodes=3,4,5,6 --vary network.loss=0%,1%,2%,3%,4% --seed 1 --db columns.db
 draws columns.db
 equal 'columns of a grid' "$(widths)" 4
-omits brackets
 draws columns.db --size 8.5cm
 equal 'columns of a narrow grid' "$(widths)" 2
 

@@ -26,7 +26,8 @@ inside plot.gp omits 'after\.yaml' 'Several scenarios'
 
 for name in a b c; do sed 1d before.yaml >$name.yaml; done
 plots a.yaml b.yaml c.yaml
-inside plot.gp says '"a.yaml vs. b.yaml vs. c.yaml"'
+inside plot.gp says ' by variant"' '"a"' '"b"' '"c"'
+inside plot.gp omits 'a\.yaml'
 
 # ---- Systems have their own spelling, and their words for a leader make no other fault ----
 plots before.yaml --vary system=etcd,zookeeper,patroni --set 'faults=[{at: 20s, isolate: leader, for: 45s}]'

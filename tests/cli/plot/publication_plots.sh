@@ -38,7 +38,7 @@ draw --kind messages --metric messages_per_election
 matches '^Messages per election$' '^Bully$' '^Viewstamped Replication$'
 # These two curves overlap, so each needs its own colour.
 ends_with 0 plot paper.db --kind messages --metric messages_per_election -o - --format gp
-[ "$(awk '/^ *.solid[0-9] with/ { print $NF == "\\" ? $(NF - 1) : $NF }' out | tr -d , | sort -u | wc -l)" = 5 ] || fail "two algorithms have one look"
+[ "$(awk '/^ *.line[0-9]_0 with/ { print $NF == "\\" ? $(NF - 1) : $NF }' out | tr -d , | sort -u | wc -l)" = 5 ] || fail "two algorithms have one look"
 draw --kind sensitivity --metric availability --metric downtime.mean
 matches '^Availability$' 'start-up' '^100%$' '^Mean outage$' '^100 ms$' '^Number of nodes'
 omits 110

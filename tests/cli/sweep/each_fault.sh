@@ -126,9 +126,9 @@ says "$name"
 # ---- The picture and the report ----
 needs gnuplot
 ends_with 0 plot three.db -o three.svg --label raft=Raft
-inside three.svg says '>leader cut off<' '>Raft<' '>split brain in 8 of 8 runs, mean ' 'Each run has one failure: ' '8 runs of' 'quorum for Raft'
+inside three.svg says '>leader cut off<' '>Raft<' '>Split brain<' '>8 of 8<' 'Each run has one failure: ' '8 runs of' 'quorum for Raft'
 ends_with 0 plot three.db -o panels.svg --metric downtime.total --metric leader_changes
-inside panels.svg says '>Leader changes<' '>split brain in 8 of 8 runs'
+inside panels.svg says '>Leader changes<' '>run with split brain'
 ends_with 0 plot text.db -o text.svg
 inside text.svg omits '<b>'
 ends_with 0 report text.db -o text.html
