@@ -22,7 +22,7 @@ execFileSync("build/conclave", ["playground", "-", "-o", file], { input });
 const browser = await chromium.launch({ executablePath: "/usr/bin/chromium-headless-shell" });
 const page = await browser.newPage({ viewport: { width: 1320, height: 800 }, reducedMotion: "reduce" });
 await page.goto(pathToFileURL(file).href);
-const election = page.locator("#story li:has(.why)").nth(2);
+const election = page.locator("#events li:has(.why)").nth(2);
 await election.locator(".why").click();
 await page.locator(".causes").waitFor();
 await page.locator(".server.believer").waitFor();

@@ -161,7 +161,7 @@ void playground_tell(const struct playground *p, FILE *out)
     struct arena arena = {0};
     json_begin(&j, NULL, '{');
     if (p->scenario == NULL) {
-        json_diagnostics(&j, "mistakes", &p->wrong);
+        json_diagnostics(&j, "errors", &p->wrong);
     } else {
         const struct scenario *s = p->scenario;
         json_text(&j, "title", s->title);

@@ -21,7 +21,7 @@ struct playground; /* one run, or the errors in its text */
 struct playground *playground_open(const struct playground_ask *ask);
 void playground_close(struct playground *p);
 
-/* Writes JSON: {"mistakes": […]}; or the run, as `run --json` prints it, and the names in its
+/* Writes JSON: {"errors": […]}; or the run, as `run --json` prints it, and the names in its
  * rows. */
 void playground_tell(const struct playground *p, FILE *out);
 /* The rows of the run; empty after an error. */

@@ -111,8 +111,8 @@ export function clusterActions(scene: Scene): Action[] {
   ];
 }
 
-// Changes that are worth a look for a twin of this cluster.
-export function twinIdeas(scene: Scene): string[] {
+// Changes that are worth a look for a counterfactual run of this cluster.
+export function counterfactualIdeas(scene: Scene): string[] {
   const name = scene.told.run.algorithm;
   const own = name === "raft" ? ["raft.pre_vote=true", "raft.election_timeout=1s..2s", "raft.timeouts=fixed"] : [];
   const others = ["raft", "bully", "lease"].filter((other) => other !== name).map((other) => `algorithm=${other}`);

@@ -1,6 +1,6 @@
 // The page's side of the worker.
 import { askOf, type PageData } from "./data";
-import { twinChanges } from "./edit";
+import { counterfactualChanges } from "./edit";
 import type { Ask, Both, Causes, Schema } from "./engine";
 import { withFaultsInText } from "./faults";
 import type { Request, Response } from "./worker";
@@ -39,9 +39,9 @@ export class Client {
 
   // Begins a run that simulate() will soon ask for, and gives its trace hash.
   private begin(data: PageData): Promise<string | undefined> {
-    const [ask, twin] = [askOf(data), twinChanges(data.twin)];
-    const answer = this.call({ what: "simulate", ask, twin }) as Promise<Both>;
-    this.ahead = { question: JSON.stringify([ask, twin]), answer };
+    const [ask, counterfactual] = [askOf(data), counterfactualChanges(data.twin)];
+    const answer = this.call({ what: "simulate", ask, counterfactual }) as Promise<Both>;
+    this.ahead = { question: JSON.stringify([ask, counterfactual]), answer };
     return answer.then(({ main }) => main.told?.run.trace_hash, () => undefined);
   }
   // Begins the first run. Its faults move from the settings into the text, unless that would change the run.
@@ -50,17 +50,17 @@ export class Client {
     const moved = { ...given, ...withFaultsInText(given) };
     return moved.text !== given.text && (await hash) === (await this.begin(moved)) ? moved : given;
   }
-  simulate(ask: Ask, twin: [string, string][]): Promise<Both> {
+  simulate(ask: Ask, counterfactual: [string, string][]): Promise<Both> {
     const { ahead } = this;
     this.ahead = undefined;
-    if (ahead?.question === JSON.stringify([ask, twin])) return ahead.answer;
-    return this.call({ what: "simulate", ask, twin }) as Promise<Both>;
+    if (ahead?.question === JSON.stringify([ask, counterfactual])) return ahead.answer;
+    return this.call({ what: "simulate", ask, counterfactual }) as Promise<Both>;
   }
-  explain(election: number, inTwin: boolean): Promise<Causes | undefined> {
-    return this.call({ what: "explain", election, inTwin }) as Promise<Causes | undefined>;
+  explain(election: number, inCounterfactual: boolean): Promise<Causes | undefined> {
+    return this.call({ what: "explain", election, inCounterfactual }) as Promise<Causes | undefined>;
   }
-  draw(from: number, to: number, inTwin: boolean): Promise<string | undefined> {
-    return this.call({ what: "draw", from, to, inTwin }) as Promise<string | undefined>;
+  draw(from: number, to: number, inCounterfactual: boolean): Promise<string | undefined> {
+    return this.call({ what: "draw", from, to, inCounterfactual }) as Promise<string | undefined>;
   }
   schema(): Promise<Schema> {
     return this.call({ what: "schema" }) as Promise<Schema>;

@@ -8,7 +8,7 @@ export interface PageData {
   variant: string;
   changes: [string, string][]; // those of --set
   files: [string, string][]; // path and text of the scenario's samples
-  twin: string; // KEY=VALUE, or ""
+  twin: string; // the lines KEY=VALUE of the counterfactual run, as for `why --twin`; links have this name
 }
 
 export function askOf({ name, text, variant, changes, seed, files }: PageData): Ask {

@@ -15,20 +15,20 @@ export function instant(nanoseconds: number, fine = false): string {
   return `${text.replace(/\.?0+$/, "")}s`;
 }
 
-// The changes of a twin: a line `KEY=VALUE` for each.
-export function twinChanges(lines: string): [string, string][] {
+// The changes of a counterfactual: a line `KEY=VALUE` for each.
+export function counterfactualChanges(lines: string): [string, string][] {
   return lines.split("\n").filter((line) => line.includes("=")).map((line) => {
     const equals = line.indexOf("=");
     return [line.slice(0, equals).trim(), line.slice(equals + 1).trim()];
   });
 }
 
-// What is wrong with the lines of a twin, or "".
-export function twinMistake(lines: string): string {
+// What is wrong with the lines of a counterfactual run, or "".
+export function counterfactualError(lines: string): string {
   const wrong = lines.split("\n").map((line) => line.trim()).find((line) => line !== "" && !/^[^=:#]+=|^#[^=]*$/.test(line));
   return wrong === undefined ? "" : `“${wrong}” is not a setting. Write KEY=VALUE, such as raft.pre_vote=true.`;
 }
 
-export function twinName(lines: string): string {
-  return twinChanges(lines).map((change) => change.join("=")).join(", ");
+export function counterfactualName(lines: string): string {
+  return counterfactualChanges(lines).map((change) => change.join("=")).join(", ");
 }

@@ -8,7 +8,7 @@ import { EditorState, StateEffect, StateField, type Extension } from "@codemirro
 import { Decoration, EditorView, keymap, lineNumbers, type DecorationSet } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
 import type { TextChange } from "./edit";
-import type { Mistake, Schema } from "./engine";
+import type { ScenarioError, Schema } from "./engine";
 import { withCode } from "./panels";
 
 const flash = StateEffect.define<{ from: number; to: number } | undefined>();
@@ -79,7 +79,7 @@ function namesBelow(schema: Schema, keys: string[]): { keys: string[]; values: s
   return { keys: Object.keys(part?.properties ?? {}), values: (part?.enum ?? []).filter((word) => typeof word === "string") };
 }
 
-export function inWords({ message, suggestion }: Mistake): string {
+export function inWords({ message, suggestion }: ScenarioError): string {
   return suggestion === null ? message : `${message}; ${suggestion}`;
 }
 
@@ -143,16 +143,16 @@ export class Editor {
   }
 
   // `warnings` is what `conclave check` prints.
-  show(mistakes: Mistake[], warnings: string): void {
+  show(errors: ScenarioError[], warnings: string): void {
     const { doc } = this.view.state;
     const mark = (lineNumber: number, column: number, severity: "error" | "warning", message: string): Diagnostic => {
       const line = doc.line(Math.min(Math.max(1, lineNumber), doc.lines));
       return { from: Math.min(line.from + Math.max(0, column - 1), line.to), to: line.to, severity, message, renderMessage: () => withCode(message) };
     };
-    const errors = mistakes.map((one) => mark(one.line, one.column, "error", inWords(one)));
+    const marks = errors.map((one) => mark(one.line, one.column, "error", inWords(one)));
     const doubts = [...warnings.matchAll(/:(\d+):(\d+): warning: (.*)$/gm)].map(([, line, column, message = ""]) =>
       mark(Number(line), Number(column), "warning", message));
-    const found = [...errors, ...doubts].sort((a, b) => a.from - b.from);
+    const found = [...marks, ...doubts].sort((a, b) => a.from - b.from);
     this.view.dispatch(setDiagnostics(this.view.state, found));
   }
 

@@ -1,7 +1,7 @@
 // Calls the engine, which is WebAssembly. Works in a worker and in node.
 import { System, type Files } from "./wasi";
 
-export interface Mistake {
+export interface ScenarioError {
   file: string;
   line: number; // from 1; 0: unknown
   column: number;
@@ -88,12 +88,12 @@ export interface Ask {
 export type Rows = Record<(typeof ROWS)[number][0], ArrayBuffer>;
 
 export interface Answer {
-  mistakes: Mistake[];
+  errors: ScenarioError[];
   told: Told | undefined;
   rows: Rows;
 }
 
-// What becomes of an election in the twin. 0: the election is not in this run.
+// What becomes of an election in the counterfactual run. 0: the election is not in this run.
 export interface Pair {
   change: "same" | "moves" | "vanishes" | "appears";
   here: number;
@@ -102,7 +102,7 @@ export interface Pair {
 
 export interface Both {
   main: Answer;
-  twin: Answer | undefined;
+  counterfactual: Answer | undefined;
   pairs: Pair[];
 }
 
@@ -145,7 +145,7 @@ const ROWS = [["time", 8], ["flight", 32], ["vote", 24], ["write", 16], ["state"
 const EVENTS_MAX = 5_000_000; // an endless storm ends here
 
 export class Engine {
-  private runs: number[] = []; // the present one, and its twin
+  private runs: number[] = []; // the present one, and its counterfactual run
   private kept: number[] = []; // texts that the runs point into
 
   private constructor(private readonly wasm: Exports, private readonly system: System) {}
@@ -191,31 +191,31 @@ export class Engine {
     if (run !== 0) this.runs.push(run);
     const json = run === 0 ? undefined : this.taken(this.wasm.run_tell(run));
     if (json === undefined) throw new Error("The run needs more memory than a web page has.");
-    const told = JSON.parse(json.replace(/("seed": ?)(\d+)/g, '$1"$2"')) as Told & { mistakes?: Mistake[] };
-    return { mistakes: told.mistakes ?? [], told: told.mistakes === undefined ? told : undefined, rows: this.rowsOf(run) };
+    const told = JSON.parse(json.replace(/("seed": ?)(\d+)/g, '$1"$2"')) as Told & { errors?: ScenarioError[] };
+    return { errors: told.errors ?? [], told: told.errors === undefined ? told : undefined, rows: this.rowsOf(run) };
   }
 
-  // Runs a scenario, and its twin with these changes (none: no twin). Keeps the runs for the other functions.
-  simulate(ask: Ask, twinChanges: [string, string][]): Both {
+  // Runs a scenario, and its counterfactual run with these changes, if there are any. Keeps the runs for the other functions.
+  simulate(ask: Ask, counterfactualChanges: [string, string][]): Both {
     this.system.files = new Map(ask.files) satisfies Files;
     for (const run of this.runs) this.wasm.run_close(run);
     for (const word of this.kept) this.wasm.memory_free(word);
     this.runs = [];
     this.kept = [];
     const main = this.open(ask);
-    const twin = twinChanges.length === 0 ? undefined : this.open({ ...ask, changes: [...ask.changes, ...twinChanges] });
-    if (main.told === undefined || twin?.told === undefined) return { main, twin, pairs: [] };
+    const counterfactual = counterfactualChanges.length === 0 ? undefined : this.open({ ...ask, changes: [...ask.changes, ...counterfactualChanges] });
+    if (main.told === undefined || counterfactual?.told === undefined) return { main, counterfactual, pairs: [] };
     const pairs = this.taken(this.wasm.run_compare(this.runs[0] ?? 0, this.runs[1] ?? 0));
-    return { main, twin, pairs: JSON.parse(pairs ?? "[]") as Pair[] };
+    return { main, counterfactual, pairs: JSON.parse(pairs ?? "[]") as Pair[] };
   }
 
-  explain(election: number, inTwin: boolean): Causes | undefined {
-    const json = this.taken(this.wasm.run_explain(this.runs[inTwin ? 1 : 0] ?? 0, election));
+  explain(election: number, inCounterfactual: boolean): Causes | undefined {
+    const json = this.taken(this.wasm.run_explain(this.runs[inCounterfactual ? 1 : 0] ?? 0, election));
     return json === undefined ? undefined : (JSON.parse(json) as Causes);
   }
 
-  draw(from: number, to: number, inTwin: boolean): string | undefined {
-    return this.taken(this.wasm.run_draw(this.runs[inTwin ? 1 : 0] ?? 0, from, to));
+  draw(from: number, to: number, inCounterfactual: boolean): string | undefined {
+    return this.taken(this.wasm.run_draw(this.runs[inCounterfactual ? 1 : 0] ?? 0, from, to));
   }
 
   // The JSON schema, and in it the names of algorithms and systems.

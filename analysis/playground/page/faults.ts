@@ -1,7 +1,8 @@
 // Changes the faults in the scenario's text. Everything else in the text stays as it is, comments included.
 import { yamlLanguage } from "@codemirror/lang-yaml";
 import { instant, type TextChange } from "./edit";
-import type { Ask } from "./engine";
+import type { Ask, Fault } from "./engine";
+import type { Scene } from "./scene";
 
 type Node = ReturnType<typeof yamlLanguage.parser.parse>["topNode"];
 
@@ -148,20 +149,39 @@ function duration(word: string): number {
   return Number(number) * (UNITS[unit] ?? NaN);
 }
 
-// Sets `for` so that each `block` and `hold` on one of these ways (sender, receiver) ends at `time`.
-// Finds only faults that name their servers and begin at a fixed time.
-export function endLinkFaults({ text, variant }: Ask, ways: [string, string][], time: number): TextChange[] {
+const OF_LINKS = ["block", "hold", "loss", "duplicate", "latency", "isolate", "partition"];
+
+// Whether a fault of the run acts on the messages of a way. Its target is "n1 n2 | n3": groups, or senders and receivers.
+function actsOn(scene: Scene, { kind, target }: Fault, [from, to]: [string, string], isBothWays: boolean, time: number): boolean {
+  const { nodes, members } = scene.told;
+  const groups = target.split(" | ").map((group) => group.split(" "));
+  const [first = [], second] = groups;
+  const isCut = scene.linksAt(time).some((link) => link.cut && nodes[link.from]?.name === from && nodes[link.to]?.name === to);
+  const isRing = first.length === members;
+  if (kind === "partition") return isCut && (isRing || groups.some((group) => group.includes(from) !== group.includes(to)));
+  if (kind === "isolate" && !isCut) return false;
+  if (second === undefined) return target === "" || first.includes(from) || first.includes(to);
+  return (first.includes(from) && second.includes(to)) || (isBothWays && first.includes(to) && second.includes(from));
+}
+
+// Sets `for` so that each fault on one of these ways (sender, receiver) ends at `time`. The run says whom a fault has hit.
+// Finds only faults that begin once, at a fixed time.
+export function endLinkFaults({ text, variant }: Ask, scene: Scene, ways: [string, string][], time: number): TextChange[] {
   const tree = new Tree(text);
-  const faults = tree.faultLists(variant).flatMap((pair) => tree.items(tree.inside(pair))).map((item) => tree.inside(item));
-  return faults.flatMap((fault) => {
-    const link = tree.value(fault, "block") ?? tree.value(fault, "hold");
-    const names = (key: string): string[] => tree.source(tree.value(link, key)).split(/[\s,[\]"']+/);
-    const [at, length] = [tree.pair(fault, "at"), tree.value(fault, "for")];
-    const elapsed = time - duration(tree.word(tree.inside(at)));
-    const isActive = elapsed >= 0 && (length === undefined || elapsed < duration(tree.word(length)));
-    if (at === undefined || !isActive || !ways.some(([from, to]) => names("from").includes(from) && names("to").includes(to))) return [];
-    const lasts = instant(Math.max(elapsed, 1));
+  const entries = tree.faultLists(variant).flatMap((pair) => tree.items(tree.inside(pair))).map((item) => tree.inside(item));
+  const unmatched = new Set(scene.told.run.faults); // those that begin together have the order of their entries
+  return entries.flatMap((entry) => {
+    const kind = OF_LINKS.find((key) => tree.pair(entry, key) !== undefined);
+    const [at, length] = [tree.pair(entry, "at"), tree.value(entry, "for")];
+    const begin = Math.round(duration(tree.word(tree.inside(at))));
+    const fault = [...unmatched].find((one) => one.kind === kind && one.begin_ns === begin);
+    if (at === undefined || fault === undefined) return [];
+    unmatched.delete(fault);
+    const isBothWays = [entry, tree.value(entry, fault.kind)].some((map) => tree.pair(map, "between") !== undefined);
+    const isActive = begin <= time && time < fault.end_ns && tree.pair(entry, "every") === undefined;
+    if (!isActive || !ways.some((way) => actsOn(scene, fault, way, isBothWays, time))) return [];
+    const lasts = instant(Math.max(time - begin, 1));
     if (length !== undefined) return [{ from: length.from, to: tree.end(length), insert: lasts }];
-    return [insertion(tree.end(at), `${fault?.name === "FlowMapping" ? ", " : `\n${tree.indent(at)}`}for: ${lasts}`)];
+    return [insertion(tree.end(at), `${entry?.name === "FlowMapping" ? ", " : `\n${tree.indent(at)}`}for: ${lasts}`)];
   });
 }

@@ -1,17 +1,17 @@
 // Connects the parts of the page. The text of the scenario is the only truth: each action changes the
 // text, and each change of the text runs the scenario again from the start.
-import { twinIdeas } from "./actions";
+import { counterfactualIdeas } from "./actions";
 import { Client } from "./client";
 import { askOf, loadData, loadScenarios, textOf, type PageData } from "./data";
 import { Drafts } from "./drafts";
-import { instant, twinChanges, twinMistake, twinName } from "./edit";
+import { instant, counterfactualChanges, counterfactualError, counterfactualName } from "./edit";
 import { Editor, inWords } from "./editor";
 import type { Answer, Ask, Both, Pair, Span } from "./engine";
 import { addFaults, endLinkFaults, removeFaults } from "./faults";
 import { hintFor, restingTime } from "./hint";
 import { Lessons } from "./lessons";
 import { Menu } from "./menu";
-import { Messages, Story, Why, seconds, showFigures, withCode } from "./panels";
+import { Messages, EventList, Why, seconds, showFigures, withCode } from "./panels";
 import { picture, vectorPicture, type View } from "./picture";
 import { Player } from "./player";
 import { Scene } from "./scene";
@@ -20,7 +20,7 @@ import { command, copy, pack, save, unpackLink } from "./share";
 import { Stage, button } from "./stage";
 import { Switch } from "./switch";
 import { TimeBar } from "./timebar";
-import { ideaButtons, twinList } from "./twin";
+import { ideaButtons, counterfactualList } from "./counterfactual";
 import type { Pen } from "./vector";
 
 declare const WORKER: string; // the worker's program, put in by the build
@@ -39,7 +39,7 @@ function get<T extends HTMLElement>(id: string, type: new () => T): T {
 class Page {
   private readonly stale = new Set(["scenario-panel"]); // panels that do not show the present run yet
   private scene: Scene | undefined;
-  private twin: Scene | undefined; // the same run with other settings
+  private counterfactual: Scene | undefined; // the same run with other settings
   private pairs: Pair[] = []; // the elections of both
   private scenarios = new Map<string, string>();
   private running = false;
@@ -52,7 +52,7 @@ class Page {
   private readonly situation = get("situation", HTMLElement);
   private readonly remarks = get("remarks", HTMLElement);
   private readonly votes = get("votes", HTMLElement);
-  private readonly twinVotes = get("twin-votes", HTMLElement);
+  private readonly counterfactualVotes = get("counterfactual-votes", HTMLElement);
   private readonly problem = get("problem", HTMLElement);
   private readonly notice = get("notice", HTMLElement);
   private readonly hint = get("hint", HTMLElement);
@@ -65,12 +65,12 @@ class Page {
   private readonly sizes = new Switch(get("set-nodes", HTMLSelectElement), "cluster.nodes", (changes) => this.override(changes));
   private readonly still = window.matchMedia("(prefers-reduced-motion: reduce)");
   private readonly player = new Player(() => this.scene, (time, speed) => this.draw(time, speed));
-  private readonly menu = new Menu(get("menu", HTMLDialogElement), (entries) => this.act(entries), (ways) => this.restorer(ways));
+  private readonly menu = new Menu(get("menu", HTMLDialogElement), (entries) => this.act(entries), (scene, ways) => this.restorer(scene, ways));
   private readonly stage = new Stage((node, peer) => this.pick(this.scene, node, peer), () => this.player.ask());
-  private readonly twinStage = new Stage((node, peer) => this.pick(this.twin, node, peer), () => this.player.ask());
+  private readonly counterfactualStage = new Stage((node, peer) => this.pick(this.counterfactual, node, peer), () => this.player.ask());
   private readonly timeBar = new TimeBar(get("time", HTMLInputElement), get("marks", HTMLElement), (time) => this.go(time));
   private readonly why: Why;
-  private readonly story: Story;
+  private readonly eventList: EventList;
   private readonly messages: Messages;
   private readonly editor = new Editor(get("editor", HTMLElement), () => this.simulate(), "page");
 
@@ -87,16 +87,16 @@ class Page {
   constructor(private readonly client: Client, private data: PageData) {
     this.why = new Why(client, {
       go: (time) => this.go(time),
-      showElection: (election, inTwin) => this.showElection(election, inTwin),
-      showMessages: (election, inTwin) => this.showMessages(election, inTwin),
+      showElection: (election, inCounterfactual) => this.showElection(election, inCounterfactual),
+      showMessages: (election, inCounterfactual) => this.showMessages(election, inCounterfactual),
     });
-    this.story = new Story(get("story", HTMLElement), this.why, (time) => this.go(time));
+    this.eventList = new EventList(get("events", HTMLElement), this.why, (time) => this.go(time));
     this.messages = new Messages(get("messages", HTMLElement), client);
   }
 
   async start(isLinkDamaged: boolean): Promise<void> {
-    get("stage", HTMLElement).append(this.stage.element, this.twinStage.element);
-    this.twinStage.element.hidden = true;
+    get("stage", HTMLElement).append(this.stage.element, this.counterfactualStage.element);
+    this.counterfactualStage.element.hidden = true;
     this.connect();
     this.open();
     this.offerDraft(this.drafts.all.length - 1);
@@ -219,7 +219,7 @@ class Page {
       this.changed = false;
       try {
         const { ask } = this;
-        this.show(ask, await this.client.simulate(ask, twinChanges(this.data.twin)));
+        this.show(ask, await this.client.simulate(ask, counterfactualChanges(this.data.twin)));
       } catch (error) {
         delete document.body.dataset["traceHash"];
         this.say(error instanceof Error ? error.message : String(error));
@@ -228,24 +228,24 @@ class Page {
     this.running = false;
   }
 
-  private showTwin(answer: Answer | undefined): void {
+  private showCounterfactual(answer: Answer | undefined): void {
     const told = answer?.told;
-    this.twin = answer === undefined || told === undefined ? undefined : new Scene({ ...answer, told });
-    this.twinStage.element.hidden = this.twin === undefined;
-    if (this.twin !== undefined) this.twinStage.show(this.twin);
-    const [mistake] = answer?.mistakes ?? [];
-    if (mistake !== undefined) this.say(`The counterfactual run with ${twinName(this.data.twin)}: ${inWords(mistake)}`);
-    get("twin", HTMLButtonElement).textContent = this.data.twin === "" ? "Compare other settings…" : "Change the other settings…";
+    this.counterfactual = answer === undefined || told === undefined ? undefined : new Scene({ ...answer, told });
+    this.counterfactualStage.element.hidden = this.counterfactual === undefined;
+    if (this.counterfactual !== undefined) this.counterfactualStage.show(this.counterfactual);
+    const [error] = answer?.errors ?? [];
+    if (error !== undefined) this.say(`The counterfactual run with ${counterfactualName(this.data.twin)}: ${inWords(error)}`);
+    get("counterfactual", HTMLButtonElement).textContent = this.data.twin === "" ? "Compare other settings…" : "Change the other settings…";
   }
 
-  private show(ask: Ask, { main: answer, twin, pairs }: Both): void {
+  private show(ask: Ask, { main: answer, counterfactual, pairs }: Both): void {
     this.pairs = pairs;
     this.showButtons();
-    this.editor.show(answer.mistakes, answer.told?.warnings ?? "");
-    const [mistake] = answer.mistakes;
+    this.editor.show(answer.errors, answer.told?.warnings ?? "");
+    const [error] = answer.errors;
     const { told } = answer;
     if (told === undefined) {
-      this.say(mistake === undefined ? "The scenario is wrong." : `${mistake.line > 0 ? `Line ${mistake.line}: ` : ""}${inWords(mistake)}. The view shows the last valid scenario.`);
+      this.say(error === undefined ? "The scenario is wrong." : `${error.line > 0 ? `Line ${error.line}: ` : ""}${inWords(error)}. The view shows the last valid scenario.`);
       delete document.body.dataset["traceHash"];
       return;
     }
@@ -264,14 +264,14 @@ class Page {
     this.showVariants(told.variants);
     this.say(isIgnored ? "The new fault is not in this run: the run ends before it, or `draw` or a setting replaces the list of faults." : this.limits(scene));
     this.stage.show(scene);
-    this.showTwin(twin);
+    this.showCounterfactual(counterfactual);
     this.timeBar.show(scene);
     this.showKeys(scene);
     this.showHint(scene);
     this.player.rest = undefined;
     if (this.isFresh) this.begin(scene);
     this.lessons.show(scene, ask);
-    for (const panel of ["story", "figures"]) this.stale.add(panel);
+    for (const panel of ["events", "figures"]) this.stale.add(panel);
     this.showPanels();
     this.player.go(this.player.time);
   }
@@ -279,7 +279,7 @@ class Page {
   // The legends leave out what this run cannot show.
   private showKeys(scene: Scene): void {
     const length = (spans: Span[]): number => spans.reduce((sum, one) => sum + Math.min(one.end_ns, scene.end) - Math.min(one.begin_ns, scene.end), 0);
-    get("vote-key", HTMLElement).hidden = !scene.hasVotes && this.twin?.hasVotes !== true;
+    get("vote-key", HTMLElement).hidden = !scene.hasVotes && this.counterfactual?.hasVotes !== true;
     get("split-key", HTMLElement).hidden = scene.told.overlaps.length === 0;
     get("rivalry-key", HTMLElement).hidden = length(scene.rivalries) <= length(scene.told.overlaps);
   }
@@ -289,7 +289,7 @@ class Page {
     const { scene } = this;
     if (scene === undefined) return;
     const isDue = (panel: string): boolean => !get(panel, HTMLElement).hidden && this.stale.delete(panel);
-    if (isDue("story")) this.story.show(scene, this.twin === undefined ? [] : [twinList(scene, this.twin, this.pairs, this.why, (time) => this.go(time))]);
+    if (isDue("events")) this.eventList.show(scene, this.counterfactual === undefined ? [] : [counterfactualList(scene, this.counterfactual, this.pairs, this.why, (time) => this.go(time))]);
     if (isDue("scenario-panel")) void this.client.schema().then((schema) => this.editor.useSchema(schema));
     if (isDue("figures")) showFigures(get("figures", HTMLElement), scene);
   }
@@ -319,17 +319,17 @@ class Page {
     const { scene } = this;
     if (scene === undefined) return;
     // A caption of another height arranges its stage anew, which clears the canvas. So the captions come first.
-    this.stage.caption(this.twin === undefined ? "" : "as written", scene, time);
-    if (this.twin !== undefined) this.twinStage.caption(twinName(this.data.twin), this.twin, time);
+    this.stage.caption(this.counterfactual === undefined ? "" : "as written", scene, time);
+    if (this.counterfactual !== undefined) this.counterfactualStage.caption(counterfactualName(this.data.twin), this.counterfactual, time);
     const ballot = this.stage.draw(time, speed, this.still.matches);
     this.votes.textContent = voting(scene, ballot);
-    this.twinVotes.hidden = this.twin === undefined;
-    if (this.twin !== undefined) this.twinVotes.textContent = voting(this.twin, this.twinStage.draw(time, speed, this.still.matches));
-    this.situation.hidden = this.remarks.hidden = this.twin !== undefined;
+    this.counterfactualVotes.hidden = this.counterfactual === undefined;
+    if (this.counterfactual !== undefined) this.counterfactualVotes.textContent = voting(this.counterfactual, this.counterfactualStage.draw(time, speed, this.still.matches));
+    this.situation.hidden = this.remarks.hidden = this.counterfactual !== undefined;
     this.timeBar.move(time);
-    this.story.move(time);
+    this.eventList.move(time);
     this.lessons.move(time);
-    this.messages.move(time, scene, this.twin);
+    this.messages.move(time, scene, this.counterfactual);
     this.clock.textContent = seconds(time, speed < 0.1 ? 4 : 2);
     const factor = speed >= 1 ? `${Math.round(speed)} × real time` : `slow motion 1 : ${Math.round(1 / speed)}`;
     get("pace", HTMLElement).textContent = this.player.playing ? factor : "";
@@ -345,17 +345,17 @@ class Page {
     this.situation.classList.toggle("split", scene.splitAt(time).length > 1);
   }
 
-  private showElection(number: number, inTwin: boolean): void {
-    const election = (inTwin ? this.twin : this.scene)?.told.run.elections[number - 1];
+  private showElection(number: number, inCounterfactual: boolean): void {
+    const election = (inCounterfactual ? this.counterfactual : this.scene)?.told.run.elections[number - 1];
     if (election === undefined) return;
     this.go(election.decided_ns ?? election.started_ns);
-    window.scrollTo(0, 0); // on a phone, the story is far below the cluster
+    window.scrollTo(0, 0); // on a phone, the list of events is far below the cluster
   }
 
-  private showMessages(number: number, inTwin: boolean): void {
-    const election = (inTwin ? this.twin : this.scene)?.told.run.elections[number - 1];
+  private showMessages(number: number, inCounterfactual: boolean): void {
+    const election = (inCounterfactual ? this.counterfactual : this.scene)?.told.run.elections[number - 1];
     if (election === undefined) return;
-    this.messages.chooseElection(inTwin);
+    this.messages.chooseElection(inCounterfactual);
     document.querySelector<HTMLButtonElement>("[role=tab][aria-controls=messages]")?.click();
     this.go(election.started_ns);
     get("messages", HTMLElement).scrollIntoView({ block: "nearest" });
@@ -375,17 +375,17 @@ class Page {
     else this.menu.forLink(scene, node, peer);
   }
 
-  private askForTwin(): void {
+  private askForCounterfactual(): void {
     const { scene } = this;
     if (scene === undefined) return;
-    const field = get("twin-changes", HTMLTextAreaElement);
+    const field = get("counterfactual-changes", HTMLTextAreaElement);
     field.value = this.data.twin;
     field.setCustomValidity("");
-    get("twin-ideas", HTMLElement).replaceChildren(...ideaButtons(field, twinIdeas(scene)));
-    get("twin-dialog", HTMLDialogElement).showModal();
+    get("counterfactual-ideas", HTMLElement).replaceChildren(...ideaButtons(field, counterfactualIdeas(scene)));
+    get("counterfactual-dialog", HTMLDialogElement).showModal();
   }
 
-  private useTwin(change: string): void {
+  private useCounterfactual(change: string): void {
     this.data.twin = change.trim();
     this.simulate();
   }
@@ -411,8 +411,8 @@ class Page {
     this.startPlaying();
   }
 
-  private restorer(ways: [string, string][]): (() => void) | undefined {
-    const changes = endLinkFaults(this.ask, ways, this.player.time);
+  private restorer(scene: Scene, ways: [string, string][]): (() => void) | undefined {
+    const changes = endLinkFaults(this.ask, scene, ways, this.player.time);
     if (changes.length === 0) return undefined;
     return () => {
       this.editor.change(changes);
@@ -448,7 +448,7 @@ class Page {
     const { scene } = this;
     if (scene === undefined) return;
     const { time, pace } = this.player;
-    const stages = [this.stage, this.twinStage].map((stage) =>
+    const stages = [this.stage, this.counterfactualStage].map((stage) =>
       ({ element: stage.element, paint: (pen: Pen) => { stage.paint(pen, time, pace, this.still.matches); } }));
     const view: View = { area: get("stage", HTMLElement), title: scene.told.title, below: `${seconds(time)}: ${situation(scene, time)}. ${remarks(scene, time)}`, stages };
     const name = `${scene.told.run.trace_hash}-${seconds(time).replace(" ", "")}`;
@@ -461,7 +461,7 @@ class Page {
   }
 
   private async copyCommand(): Promise<void> {
-    // After a mistake, the picture shows another run.
+    // After an error, the picture shows another run.
     const run = document.body.dataset["traceHash"] === undefined ? undefined : this.scene?.told.run;
     const text = command(this.ask, this.data.seed === "" ? run?.seed ?? "" : this.data.seed, this.scenarios.get(this.data.name));
     this.showCopied(text, await copy(text), run === undefined
@@ -488,11 +488,11 @@ class Page {
       more.setAttribute("aria-expanded", String(more.getAttribute("aria-expanded") !== "true"));
     });
     this.on("cluster", () => this.scene !== undefined && this.menu.forCluster(this.scene));
-    this.on("twin", () => this.askForTwin());
-    const settings = get("twin-changes", HTMLTextAreaElement);
-    this.on("twin-show", () => settings.setCustomValidity(twinMistake(settings.value)));
+    this.on("counterfactual", () => this.askForCounterfactual());
+    const settings = get("counterfactual-changes", HTMLTextAreaElement);
+    this.on("counterfactual-show", () => settings.setCustomValidity(counterfactualError(settings.value)));
     settings.addEventListener("input", () => settings.setCustomValidity(""));
-    get("twin-form", HTMLFormElement).addEventListener("submit", (event) => this.useTwin(event.submitter?.id === "twin-remove" ? "" : settings.value));
+    get("counterfactual-form", HTMLFormElement).addEventListener("submit", (event) => this.useCounterfactual(event.submitter?.id === "counterfactual-remove" ? "" : settings.value));
     this.on("copy", () => void this.copyCommand());
     this.on("link", () => void this.copyLink());
     get("link", HTMLButtonElement).hidden = !location.protocol.startsWith("http");
@@ -520,12 +520,12 @@ class Page {
     this.connectKeys();
     new ResizeObserver(() => {
       this.stage.arrange();
-      this.twinStage.arrange();
+      this.counterfactualStage.arrange();
       player.ask();
     }).observe(this.stage.element);
     window.matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => {
       this.stage.readColours();
-      this.twinStage.readColours();
+      this.counterfactualStage.readColours();
       player.ask();
     });
   }

@@ -25,7 +25,7 @@ export class Menu {
 
   // `restorer` gives what ends the faults on these ways now; undefined: the page can end none.
   constructor(private readonly dialog: HTMLDialogElement, private readonly act: (entries: string[]) => void,
-    private readonly restorer: (ways: Given["ways"]) => (() => void) | undefined) {
+    private readonly restorer: (scene: Scene, ways: Given["ways"]) => (() => void) | undefined) {
     dialog.addEventListener("click", (event) => { if (event.target === dialog) dialog.close(); });
   }
 
@@ -97,12 +97,12 @@ export class Menu {
     for (const [words] of ways) select.append(new Option(words));
     const restore = button("Restore", () => {
       this.dialog.close();
-      this.restorer(this.given.ways)?.();
+      this.restorer(scene, this.given.ways)?.();
     }, "main");
-    restore.title = "The faults that block or hold these messages end now.";
+    restore.title = "The faults that act on these messages end now, also for other servers.";
     const choose = (): void => {
       this.given.ways = ways[select.selectedIndex]?.[1] ?? [];
-      restore.hidden = this.restorer(this.given.ways) === undefined;
+      restore.hidden = this.restorer(scene, this.given.ways) === undefined;
     };
     select.addEventListener("change", choose);
     choose();

@@ -50,8 +50,8 @@ class Moments {
 // What "Why?" does with the page.
 interface WhyControls {
   go: (time: number) => void;
-  showElection: (election: number, inTwin: boolean) => void;
-  showMessages: (election: number, inTwin: boolean) => void;
+  showElection: (election: number, inCounterfactual: boolean) => void;
+  showMessages: (election: number, inCounterfactual: boolean) => void;
 }
 
 // The button "Why?" of an election, and what it opens. One explanation is open at a time.
@@ -61,19 +61,19 @@ export class Why {
   constructor(private readonly client: Client, private readonly page: WhyControls) {}
 
   // The causes appear at the end of `item`.
-  button(election: number, item: HTMLElement, inTwin = false): HTMLElement {
+  button(election: number, item: HTMLElement, inCounterfactual = false): HTMLElement {
     const made = button("Why?", () => {
       const wasOpen = item.querySelector(".causes") !== null;
       this.open?.box.remove();
-      if (!wasOpen) void this.explain(election, item, inTwin);
+      if (!wasOpen) void this.explain(election, item, inCounterfactual);
     }, "why");
-    made.setAttribute("aria-label", `Why was election ${election}${inTwin ? " of the counterfactual run" : ""} held?`);
+    made.setAttribute("aria-label", `Why was election ${election}${inCounterfactual ? " of the counterfactual run" : ""} held?`);
     return made;
   }
 
-  private async explain(election: number, item: HTMLElement, inTwin: boolean): Promise<void> {
+  private async explain(election: number, item: HTMLElement, inCounterfactual: boolean): Promise<void> {
     let obstacle = "The causes of this election lie too far back.";
-    const causes = await this.client.explain(election, inTwin).catch((error: unknown) => {
+    const causes = await this.client.explain(election, inCounterfactual).catch((error: unknown) => {
       obstacle = error instanceof Error ? error.message : String(error);
       return undefined;
     });
@@ -82,7 +82,7 @@ export class Why {
     const steps = new Moments(this.page.go, 4);
     for (const { at_ns, text } of [...causes?.backwards ?? []].reverse().sort((a, b) => a.at_ns - b.at_ns)) steps.add(at_ns, text);
     const tools = element("p", "tools");
-    tools.append(button("Show its messages", () => this.page.showMessages(election, inTwin)), button("Close", () => {
+    tools.append(button("Show its messages", () => this.page.showMessages(election, inCounterfactual)), button("Close", () => {
       box.remove();
       item.querySelector<HTMLElement>(".why")?.focus();
     }));
@@ -92,7 +92,7 @@ export class Why {
     this.open = { box, steps };
     item.append(box);
     box.scrollIntoView({ block: "nearest" });
-    this.page.showElection(election, inTwin);
+    this.page.showElection(election, inCounterfactual);
   }
 
   move(time: number): void {
@@ -106,12 +106,12 @@ function restoredLinks({ told }: Scene): Told["happenings"] {
     (["block", "hold"].includes(kind) && end_ns > begin_ns && end_ns < told.end_ns ? [{ at_ns: end_ns, text: `fault ends: ${kind} ${target}`, leader: null }] : []));
 }
 
-export class Story {
+export class EventList {
   private lines: Moments | undefined;
 
   constructor(private readonly host: HTMLElement, private readonly why: Why, private readonly go: (time: number) => void) {}
 
-  // `above` stands before the story.
+  // `above` stands before the list of events.
   show(scene: Scene, above: HTMLElement[]): void {
     const lines = (this.lines = new Moments(this.go, 3));
     const rows = [...scene.told.happenings, ...restoredLinks(scene)].sort((a, b) => a.at_ns - b.at_ns);
@@ -191,7 +191,7 @@ export class Messages {
   private readonly width = element("select");
   private readonly cluster = element("select");
   private readonly clusterLabel = element("label", "", "Cluster: ");
-  private wanted: [from: number, to: number, inTwin: boolean] | undefined;
+  private wanted: [from: number, to: number, inCounterfactual: boolean] | undefined;
   private drawing = false;
   private shown = "";
 
@@ -211,9 +211,9 @@ export class Messages {
     for (const select of [this.width, this.cluster]) select.addEventListener("change", redraw);
   }
 
-  chooseElection(inTwin: boolean): void {
+  chooseElection(inCounterfactual: boolean): void {
     this.width.value = "0";
-    this.cluster.selectedIndex = inTwin ? 1 : 0;
+    this.cluster.selectedIndex = inCounterfactual ? 1 : 0;
   }
 
   private window(scene: Scene, time: number): [number, number] {
@@ -227,16 +227,16 @@ export class Messages {
   }
 
   // Each diagram costs a run. So only one is under way, and the next one shows the latest wish.
-  move(time: number, main: Scene, twin: Scene | undefined): void {
+  move(time: number, main: Scene, counterfactual: Scene | undefined): void {
     if (this.host.hidden) return;
-    this.clusterLabel.hidden = twin === undefined;
-    const inTwin = twin !== undefined && this.cluster.selectedIndex === 1;
-    const scene = inTwin ? twin : main;
+    this.clusterLabel.hidden = counterfactual === undefined;
+    const inCounterfactual = counterfactual !== undefined && this.cluster.selectedIndex === 1;
+    const scene = inCounterfactual ? counterfactual : main;
     const [from, to] = this.window(scene, time);
-    const key = `${scene.told.run.trace_hash} ${inTwin} ${from} ${to}`;
+    const key = `${scene.told.run.trace_hash} ${inCounterfactual} ${from} ${to}`;
     if (key === this.shown) return;
     this.shown = key;
-    this.wanted = [Math.max(0, from), Math.min(scene.end, to), inTwin];
+    this.wanted = [Math.max(0, from), Math.min(scene.end, to), inCounterfactual];
     if (!this.drawing) void this.drawAll();
   }
 
@@ -254,8 +254,8 @@ export class Messages {
     this.drawing = false;
   }
 
-  private async draw(from: number, to: number, inTwin: boolean): Promise<void> {
-    const svg = await this.client.draw(from, to, inTwin);
+  private async draw(from: number, to: number, inCounterfactual: boolean): Promise<void> {
+    const svg = await this.client.draw(from, to, inCounterfactual);
     if (svg !== undefined) {
       const next = new Image(); // takes the place of the old one when it is complete
       next.alt = this.picture.alt;

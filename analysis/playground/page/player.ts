@@ -18,7 +18,7 @@ export class Player {
 
   constructor(private readonly scene: () => Scene | undefined, private readonly draw: (time: number, speed: number) => void) {}
 
-  // Each part of the story takes a few seconds, whether it lasts for milliseconds or for hours.
+  // Each phase of the run takes a few seconds, whether it lasts for milliseconds or for hours.
   private automatic(scene: Scene): number {
     if (this.part !== undefined) return (this.part.to - this.part.from) / 1e9 / PART;
     const { moments } = scene;

@@ -85,7 +85,7 @@ export interface Ballot {
 export class Scene {
   readonly told: Told;
   readonly times: Float64Array; // of all events
-  readonly moments: number[]; // when a part of the story begins: faults, elections, outages and split brains
+  readonly moments: number[]; // when a phase of the run begins: faults, elections, outages and split brains
   readonly rivalries:
       Span[]; // the times that the metric `leader_overlap_time` adds up: two servers act as leaders
   readonly hasRivalWrites: boolean; // an old leader writes, or tries to

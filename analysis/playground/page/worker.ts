@@ -5,16 +5,16 @@ import { Exit } from "./wasi";
 
 export type Request =
   | { id: number; what: "start"; engine: string }
-  | { id: number; what: "simulate"; ask: Ask; twin: [string, string][] }
-  | { id: number; what: "explain"; election: number; inTwin: boolean }
-  | { id: number; what: "draw"; from: number; to: number; inTwin: boolean }
+  | { id: number; what: "simulate"; ask: Ask; counterfactual: [string, string][] }
+  | { id: number; what: "explain"; election: number; inCounterfactual: boolean }
+  | { id: number; what: "draw"; from: number; to: number; inCounterfactual: boolean }
   | { id: number; what: "schema" };
 // The message with number 0 says that the worker has got its first message.
 export type Response = { id: number; result?: Both | Causes | Schema | string | undefined; failure?: string };
 
 let compiled: Promise<WebAssembly.Module> | undefined;
 let running: Engine | undefined; // undefined at first, and after an exit
-let shown: { ask: Ask; twin: [string, string][] } | undefined; // the last simulation, if it had an answer
+let shown: { ask: Ask; counterfactual: [string, string][] } | undefined; // the last simulation, if it had an answer
 
 function compile(packed: string): Promise<WebAssembly.Module> {
   const file = new globalThis.Response(unpack(packed, "gzip"), { headers: { "Content-Type": "application/wasm" } });
@@ -25,7 +25,7 @@ function compile(packed: string): Promise<WebAssembly.Module> {
 async function start(): Promise<Engine> {
   if (compiled === undefined) throw new Error("the engine has not started");
   const engine = await Engine.start(await compiled);
-  if (shown !== undefined) engine.simulate(shown.ask, shown.twin);
+  if (shown !== undefined) engine.simulate(shown.ask, shown.counterfactual);
   return engine;
 }
 
@@ -40,14 +40,14 @@ async function answer(request: Request): Promise<Response["result"]> {
     case "start":
       return "";
     case "simulate": {
-      const both = engine.simulate(request.ask, request.twin);
+      const both = engine.simulate(request.ask, request.counterfactual);
       shown = request;
       return both;
     }
     case "explain":
-      return engine.explain(request.election, request.inTwin);
+      return engine.explain(request.election, request.inCounterfactual);
     case "draw":
-      return engine.draw(request.from, request.to, request.inTwin);
+      return engine.draw(request.from, request.to, request.inCounterfactual);
     case "schema":
       return engine.schema();
   }
@@ -59,7 +59,7 @@ async function respond(request: Request): Promise<void> {
   try {
     response.result = await answer(request);
     const result = response.result;
-    if (typeof result === "object" && "main" in result) moved.push(...Object.values(result.main.rows), ...Object.values(result.twin?.rows ?? {}));
+    if (typeof result === "object" && "main" in result) moved.push(...Object.values(result.main.rows), ...Object.values(result.counterfactual?.rows ?? {}));
   } catch (error) {
     if (error instanceof Exit) running = undefined;
     response.failure = error instanceof Error ? error.message : String(error);

@@ -150,11 +150,11 @@ test("wrong seeds and wrong settings get a message", async () => {
     await page.locator("#problem code", { hasText: seed }).waitFor();
     assert.equal(await page.locator("#seed").inputValue(), "7");
   }
-  await page.locator("#twin").click();
-  await page.locator("#twin-changes").fill("raft.pre_vote: true");
+  await page.locator("#counterfactual").click();
+  await page.locator("#counterfactual-changes").fill("raft.pre_vote: true");
   await press(page, "Show both runs");
-  assert.match(await page.locator("#twin-dialog[open] textarea").evaluate((field) => field.validationMessage), /raft\.pre_vote: true/);
-  await page.locator("#twin-changes").fill("\n# a note\n raft.pre_vote = true\nfaults=[{at: 1s, kill: n1}]\n");
+  assert.match(await page.locator("#counterfactual-dialog[open] textarea").evaluate((field) => field.validationMessage), /raft\.pre_vote: true/);
+  await page.locator("#counterfactual-changes").fill("\n# a note\n raft.pre_vote = true\nfaults=[{at: 1s, kill: n1}]\n");
   await press(page, "Show both runs");
   await page.locator(".stage").nth(1).waitFor();
   await close(page);
@@ -171,9 +171,23 @@ test("a visitor restores a blocked link, and the list of events shows when", asy
   await openLink(0.5);
   await changes(page, () => restore.click());
   assert.match(await command(page), /\{at: 2s, for: 8s, block.*\n.*\{at: 4s, for: 6s, block/);
-  assert.equal(await page.locator("#story li", { hasText: /^10\.000 sfault ends/ }).count(), 2);
+  assert.equal(await page.locator("#events li", { hasText: /^10\.000 sfault ends/ }).count(), 2);
   await openLink(0.6);
   assert.ok(await restore.isHidden());
+  await close(page);
+});
+
+test("Restore ends each kind of fault on the link, and no fault on another link", async () => {
+  const own = ["partition: [[n1]]", "isolate: n2", "loss: 50%", "latency: 20ms, between: [n2, n1]", "block: {from: all, to: n1}"];
+  const others = ["isolate: n3", "partition: [[n3]]", "loss: 50%, from: n1, to: n3"];
+  const page = await open(write([scenario(`${CLUSTER}faults:\n${[...others, ...own].map((fault) => `  - {at: 2s, ${fault}}\n`).join("")}`)]));
+  await moveTo(page, 0.5);
+  await page.locator(".server", { has: page.locator("b", { hasText: "n1" }) }).click();
+  await page.getByRole("dialog").getByRole("button", { name: "n2" }).click();
+  await changes(page, () => press(page, "Restore"));
+  const text = await command(page);
+  for (const fault of own) assert.ok(text.includes(`{at: 2s, for: 8s, ${fault}}`), fault);
+  for (const fault of others) assert.ok(text.includes(`{at: 2s, ${fault}}`), fault);
   await close(page);
 });
 

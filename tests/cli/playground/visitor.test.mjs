@@ -66,15 +66,15 @@ test("a visitor switches to a lease on three nodes, and sees it expire in the st
 
 test("a cluster keeps its links when its caption changes height", async () => {
   const page = await open(write([scenario("duration: 50s\nalgorithm: raft\ncluster: {nodes: 3}\nfaults: [{at: 11s, isolate: leader}]\n")]));
-  await page.locator("#twin").click();
-  await page.locator("#twin-changes").fill("algorithm=lease\nlease.lease_duration=15s");
+  await page.locator("#counterfactual").click();
+  await page.locator("#counterfactual-changes").fill("algorithm=lease\nlease.lease_duration=15s");
   await page.getByRole("button", { name: "Show both runs" }).click();
-  const [twin, heights] = [page.locator(".stage").nth(1), new Set()];
-  await twin.waitFor();
+  const [counterfactual, heights] = [page.locator(".stage").nth(1), new Set()];
+  await counterfactual.waitFor();
   for (const share of [0.1, 0.3, 0.9]) {
     await moveTo(page, share);
-    heights.add((await twin.locator(".caption").boundingBox()).height);
-    assert.ok(await twin.locator("canvas").evaluate((one) => one.getContext("2d").getImageData(0, 0, one.width, one.height).data.some((byte) => byte > 0)));
+    heights.add((await counterfactual.locator(".caption").boundingBox()).height);
+    assert.ok(await counterfactual.locator("canvas").evaluate((one) => one.getContext("2d").getImageData(0, 0, one.width, one.height).data.some((byte) => byte > 0)));
   }
   assert.ok(heights.size > 1);
   await close(page);
@@ -285,7 +285,7 @@ test("a scenario with a file of samples needs no other file", async () => {
   await close(page);
 });
 
-test("a twin shows the same run with other settings: the elections that change, their causes, messages and votes", async () => {
+test("a counterfactual run shows the same run with other settings: the elections that change, their causes, messages and votes", async () => {
   const page = await open(write(["quickstart"]));
   await page.getByRole("button", { name: "Compare other settings" }).click();
   await page.getByLabel("Settings").fill("raft.election_timeout=1s..2s");
@@ -309,7 +309,7 @@ test("a twin shows the same run with other settings: the elections that change, 
   await page.locator("#messages img[src^=blob]").waitFor();
   assert.equal(await page.getByLabel("Cluster:").inputValue(), "counterfactual");
   await moveTo(page, (decided_ns + 1e6) / 35e9);
-  await page.locator("#twin-votes", { hasText: new RegExp(`^${winner} won\\. \\d of 5 servers voted for ${winner}: `) }).waitFor();
+  await page.locator("#counterfactual-votes", { hasText: new RegExp(`^${winner} won\\. \\d of 5 servers voted for ${winner}: `) }).waitFor();
   await close(page);
 });
 

@@ -1,4 +1,4 @@
-// The twin of a run: the dialogue that chooses its settings, and what they change.
+// A counterfactual run: the dialogue that chooses its settings, and what they change.
 import type { Election, Pair } from "./engine";
 import { seconds, type Why } from "./panels";
 import type { Scene } from "./scene";
@@ -28,18 +28,18 @@ function words(scene: Scene, number: number): string {
 }
 
 // Which elections vanish, move or appear, as `why --twin` lists them.
-export function twinList(scene: Scene, twin: Scene, pairs: Pair[], why: Why, go: (time: number) => void): HTMLElement {
+export function counterfactualList(scene: Scene, counterfactual: Scene, pairs: Pair[], why: Why, go: (time: number) => void): HTMLElement {
   const box = element("details", "pairs");
   box.open = true;
   const count = (change: Pair["change"]): number => pairs.filter((pair) => pair.change === change).length;
   const summary = `${count("same")} the same, ${count("moves")} moved, ${count("vanishes")} vanished, ${count("appears")} appeared`;
   const list = element("ul");
   for (const { change, here, there } of pairs.filter((pair) => pair.change !== "same").slice(0, LISTED_MAX)) {
-    const [before, after] = [words(scene, here), words(twin, there)];
+    const [before, after] = [words(scene, here), words(counterfactual, there)];
     const item = element("li");
     const button = element("button", "jump");
     button.append(element("b", change, change), ` ${before}${before !== "" && after !== "" ? " → " : ""}${after}`);
-    const run = here > 0 ? scene : twin;
+    const run = here > 0 ? scene : counterfactual;
     const at = run.told.run.elections[(here > 0 ? here : there) - 1]?.started_ns ?? 0;
     button.addEventListener("click", () => go(at));
     item.append(button, there > 0 ? why.button(there, item, true) : why.button(here, item));
