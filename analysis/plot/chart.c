@@ -88,18 +88,10 @@ void chart_entry(struct chart *chart, struct chart_entry entry)
 
 void chart_caution(struct chart *chart, const char *text)
 {
-    chart_entry(chart, (struct chart_entry){.text = text, .is_note = true});
-}
-
-void chart_move_cautions(struct chart *chart)
-{
-    unsigned kept = 0;
-    for (unsigned i = 0; i < chart->legend_count; i++)
-        if (chart->legend[i].is_note)
-            chart_note(chart, "%s.", chart->legend[i].text);
-        else
-            chart->legend[kept++] = chart->legend[i];
-    chart->legend_count = kept;
+    for (unsigned i = 0; i < chart->caution_count; i++)
+        if (is_same(chart->cautions[i], text))
+            return;
+    ARRAY_APPEND(&chart->arena, chart->cautions, chart->caution_count, text);
 }
 
 void chart_remark(struct chart *chart, const char *text)

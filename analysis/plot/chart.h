@@ -30,7 +30,6 @@ struct chart_mark {
 
 enum chart_marks {
     MARKS_ROUND,  /* round numbers, as many as fit */
-    MARKS_WHOLE,  /* the same, without fractions */
     MARKS_VALUES, /* the given numbers; only on a board */
     MARKS_NAMES   /* the given names, 1 apart; each has its text */
 };
@@ -45,7 +44,8 @@ struct chart_axis {
     unsigned mark_count;
     enum metric_unit unit; /* of an axis with numbers, for the user's ranges and points */
     double factor;         /* from the base unit to places on the axis */
-    const char *unit_name; /* follows each number; or NULL */
+    bool has_units;        /* its numbers have the unit, and its label has none */
+    bool shows_rest;       /* the place of a share is what it lacks to 100 % */
 };
 
 enum tag_place {
@@ -97,9 +97,8 @@ struct chart_entry { /* of the legend */
     const char *text;
     /* Its sample: gnuplot's words for the style of a line, a point or a box. Each can be NULL. */
     const char *line, *point, *box;
-    const char *letter; /* its sample in a terminal; or NULL */
+    const char *letter; /* its sample for strips_print(); or NULL */
     const char *brief;  /* replaces a `text` that needs several lines; or NULL */
-    bool is_note;       /* see chart_caution() */
 };
 
 struct chart_label {
@@ -127,7 +126,9 @@ struct chart {
     const char *faults, *setup; /* sentences below the title, from setup.h; or NULL */
     const char *subtitle;       /* what the picture leaves out; or NULL */
     enum interval_kind interval;
-    const char *notes;          /* sentences, of which the first are drawn; or NULL */
+    const char *notes;     /* sentences, of which the first are drawn; or NULL */
+    const char **cautions; /* see chart_caution() */
+    unsigned caution_count;
     const char *legend_heading; /* what the names of the variants leave out; or NULL */
     struct chart_entry *legend;
     unsigned legend_count;
@@ -170,8 +171,6 @@ void chart_entry(struct chart *chart, struct chart_entry entry);
 void chart_remark(struct chart *chart, const char *text); /* an entry without a sample */
 /* A note, without its full stop, that the footer has even if it lacks room for the others. */
 void chart_caution(struct chart *chart, const char *text);
-/* Makes ordinary notes of these entries. */
-void chart_move_cautions(struct chart *chart);
 
 /* Begins a panel of the usual height, before its numbers and blocks are written. */
 struct chart_panel *chart_panel(struct chart *chart);

@@ -8,24 +8,24 @@
 
 /* analysis/playground/build.mjs reads these rows, too. */
 const struct colour colours[COLOUR_COUNT] = {
-    [COLOUR_AVAILABLE] = {"available", "#BBDCF0", "#000000", "#27485E", "#FFFFFF", '='},
-    [COLOUR_OUTAGE] = {"outage", "#8F2400", "#FFFFFF", "#F0785A", "#000000", '#'},
-    [COLOUR_SPLIT_BRAIN] = {"split", "#E69F00", "#000000", "#F5BE3C", "#000000", '2'},
-    [COLOUR_STALE_LEADER] = {"stale", "#A39470", "#000000", "#6E6243", "#FFFFFF", 's'},
-    [COLOUR_STORM] = {"storm", "#964B96", "#FFFFFF", "#B064B0", "#000000", '~'},
-    [COLOUR_FAULT] = {"fault", "#EDEDED", "#000000", "#2B3036", "#FFFFFF", '-'},
-    [COLOUR_WON] = {"election", "#003655", "#FFFFFF", "#6FC3F2", "#000000", '*'},
-    [COLOUR_FAILED] = {"failed", "#D55E00", "#000000", "#D55E00", "#000000", 'x'},
-    [COLOUR_SPURIOUS] = {"needless", "#D98CB8", "#000000", "#D281AE", "#000000", '+'},
-    [COLOUR_LEADER] = {"leader", "#0067A3", "#FFFFFF", "#3F9FD8", "#000000", 'L'},
-    [COLOUR_CANDIDATE] = {"candidate", "#EDE03C", "#000000", "#EDE03C", "#000000", 'c'},
-    [COLOUR_PRE_CANDIDATE] = {"precandidate", "#FBF5B9", "#000000", "#7D7730", "#FFFFFF", 'p'},
-    [COLOUR_FOLLOWER] = {"follower", "#BEC8CF", "#000000", "#44525C", "#FFFFFF", '.'},
-    [COLOUR_MANY_STATES] = {"many", "#8F8A3D", "#000000", "#8F8A3D", "#000000", '%'},
-    [COLOUR_TARGET] = {"target", "#808080", "#000000", "#999999", "#000000", 'z'},
-    [COLOUR_EXPIRED] = {"expired", "#333333", "#FFFFFF", "#D0D0D0", "#000000", '_'},
-    [COLOUR_OBJECTIVE] = {"objective", "#222222", "#FFFFFF", "#E6E9EC", "#000000", '|'},
-    [COLOUR_VIOLATION] = {"violation", "#C00000", "#FFFFFF", "#FF6B6B", "#000000", '!'},
+    [COLOUR_AVAILABLE] = {"available", "#BBDCF0", "#000000", "#27485E", "#FFFFFF"},
+    [COLOUR_OUTAGE] = {"outage", "#8F2400", "#FFFFFF", "#F0785A", "#000000"},
+    [COLOUR_SPLIT_BRAIN] = {"split", "#E69F00", "#000000", "#F5BE3C", "#000000"},
+    [COLOUR_STALE_LEADER] = {"stale", "#A39470", "#000000", "#6E6243", "#FFFFFF"},
+    [COLOUR_STORM] = {"storm", "#964B96", "#FFFFFF", "#B064B0", "#000000"},
+    [COLOUR_FAULT] = {"fault", "#EDEDED", "#000000", "#2B3036", "#FFFFFF"},
+    [COLOUR_WON] = {"election", "#003655", "#FFFFFF", "#6FC3F2", "#000000"},
+    [COLOUR_FAILED] = {"failed", "#D55E00", "#000000", "#D55E00", "#000000"},
+    [COLOUR_SPURIOUS] = {"needless", "#D98CB8", "#000000", "#D281AE", "#000000"},
+    [COLOUR_LEADER] = {"leader", "#0067A3", "#FFFFFF", "#3F9FD8", "#000000"},
+    [COLOUR_CANDIDATE] = {"candidate", "#EDE03C", "#000000", "#EDE03C", "#000000"},
+    [COLOUR_PRE_CANDIDATE] = {"precandidate", "#FBF5B9", "#000000", "#7D7730", "#FFFFFF"},
+    [COLOUR_FOLLOWER] = {"follower", "#BEC8CF", "#000000", "#44525C", "#FFFFFF"},
+    [COLOUR_MANY_STATES] = {"many", "#8F8A3D", "#000000", "#8F8A3D", "#000000"},
+    [COLOUR_TARGET] = {"target", "#808080", "#000000", "#999999", "#000000"},
+    [COLOUR_EXPIRED] = {"expired", "#333333", "#FFFFFF", "#D0D0D0", "#000000"},
+    [COLOUR_OBJECTIVE] = {"objective", "#222222", "#FFFFFF", "#E6E9EC", "#000000"},
+    [COLOUR_VIOLATION] = {"violation", "#C00000", "#FFFFFF", "#FF6B6B", "#000000"},
 };
 
 /* The first three are Okabe and Ito's, which colour-blind people tell apart. All are dark enough
@@ -89,8 +89,8 @@ int colour_look_of_algorithm(const char *name)
 void colours_write_gnuplot(FILE *out)
 {
     for (const struct colour *c = colours; c < colours + COLOUR_COUNT; c++)
-        fprintf(out, "%s_colour = '%s'; %s_rgb = 0x%s; %s_text = '%s'; %s_text_rgb = 0x%s\n",
-                c->name, c->fill, c->name, c->fill + 1, c->name, c->text, c->name, c->text + 1);
+        fprintf(out, "%s_colour = '%s'; %s_rgb = 0x%s; %s_text_rgb = 0x%s\n", c->name, c->fill,
+                c->name, c->fill + 1, c->name, c->text + 1);
     fprintf(out, "array colours[%u] = [", COLOUR_SERIES);
     for (unsigned i = 0; i < COLOUR_SERIES; i++)
         fprintf(out, "'%s'%s", colour_of_look(i), i + 1 < COLOUR_SERIES ? ", " : "]\n");

@@ -10,7 +10,7 @@
 #define COLOUR_QUIET "#59636E" /* subtitles, footers and the numbers of axes */
 #define COLOUR_FAINT "#8B949E"
 #define COLOUR_GRID "#E3E6EA"
-#define COLOUR_ALARM "#A3341B" /* words about a failure */
+#define COLOUR_ALARM "#A3341B"      /* words about a failure */
 #define COLOUR_NO_PROBLEM "#F1F3F5" /* a cell of a board's strip */
 
 enum colour_meaning {
@@ -43,7 +43,6 @@ struct colour {
     const char *name;
     const char *fill, *text;           /* "#RRGGBB" on white paper, and for a label on that fill */
     const char *dark_fill, *dark_text; /* the same on a dark page */
-    char glyph;                        /* in a terminal */
 };
 extern const struct colour colours[COLOUR_COUNT];
 
@@ -63,7 +62,7 @@ const char *colour_of_message(unsigned kind);
 /* The look that a built-in algorithm has in every plot. -1: it is not built in. */
 int colour_look_of_algorithm(const char *name);
 
-/* Defines NAME_colour and NAME_text as strings, NAME_rgb and NAME_text_rgb as numbers, and the
+/* Defines NAME_colour as a string, NAME_rgb and NAME_text_rgb as numbers, and the
  * array `colours` of the series. */
 void colours_write_gnuplot(FILE *out);
 /* Defines the properties --NAME and --on-NAME, for light and dark pages. */

@@ -161,11 +161,12 @@ static enum exit_status show(const struct plot_kind *kind, struct chart *chart,
         (void) cli_say("warning: %s", chart->warning);
     if (chart->unfair != NULL)
         (void) cli_say("note: %s", chart->unfair);
-    if (to->notes_apart)
-        chart_move_cautions(chart);
+    for (unsigned i = 0; to->notes_apart && i < chart->caution_count; i++)
+        chart_note(chart, "%s.", chart->cautions[i]);
     if (to->notes_apart && chart->notes != NULL) {
         (void) cli_say("for your caption: %s", chart->notes);
         chart->notes = NULL;
+        chart->caution_count = 0;
     }
     if (!write_all(kind, chart, to, &failure))
         return cli_fail_with(&failure);

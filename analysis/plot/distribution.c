@@ -306,7 +306,8 @@ static bool write_chart(struct sample_plot *d, const struct plot_request *reques
     size_t least = SIZE_MAX, most = 0;
     for (const struct lengths *s = d->samples; s < d->samples + d->runs->series_count; s++) {
         for (size_t i = spread_first(s->ranking.sorted, s->count); i < s->count; i++)
-            extent_add(&extent, s->ranking.sorted[i].value, NAN, NAN);
+            (s->ranking.sorted[i].open ? extent_add_bound
+                                       : extent_add)(&extent, s->ranking.sorted[i].value, NAN, NAN);
         least = s->count > 0 && s->count < least ? s->count : least;
         most = s->count > most ? s->count : most;
     }
@@ -322,8 +323,9 @@ static bool write_chart(struct sample_plot *d, const struct plot_request *reques
         d->chart->warning
             = chart_words(d->chart, "more than %u curves become boxes; choose fewer with --variant",
                           CHART_COLOURS);
-    d->x.axis.label = scale_heading(&d->x, &d->x.axis);
-    d->least_share = fmin(50 / (double) most, 0.8);
+    d->x.axis.label = subject->words;
+    d->x.axis.has_units = true;
+    d->least_share = fmin(pow(10, floor(log10(50 / (double) most))), 1);
     if (subject->style < STYLE_CDF || d->runs->series_count > CHART_COLOURS)
         write_rows(d);
     else

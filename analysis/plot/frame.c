@@ -37,11 +37,6 @@ static struct lines entry_text(const struct sheet *s, const struct chart *chart,
 static void write_sample(const struct sheet *s, const struct chart_entry *entry, double x, double y,
                          double width)
 {
-    if (entry->letter != NULL && s->cells) {
-        const struct lines letter = letters_wrap(entry->letter, width, 1, true);
-        (void) sheet_put_lines(s, &letter, x, y - SHEET_LINE / 2, "left");
-        return;
-    }
     if (entry->line != NULL && !s->cells) {
         fprintf(s->out, "set arrow from %s to %s nohead %s\n", sheet_place(s, x, y).text,
                 sheet_place(s, x + width, y).text, entry->line);
@@ -57,28 +52,17 @@ static void write_sample(const struct sheet *s, const struct chart_entry *entry,
                 entry->box);
 }
 
-static unsigned count_entries(const struct chart *chart)
-{
-    unsigned count = 0;
-    for (unsigned i = 0; i < chart->legend_count; i++)
-        count += !chart->legend[i].is_note;
-    return count;
-}
-
 /* Writes columns of `rows` entries each. Returns the height, and sets *width. */
 static double write_columns(const struct sheet *s, const struct chart *chart, unsigned rows,
                             double left, double top, double *width)
 {
     const double sample = sample_width(chart);
     double x = left, y = 0, widest = 0, height = 0;
-    for (unsigned i = 0, written = 0; i < chart->legend_count; i++) {
-        if (chart->legend[i].is_note)
-            continue;
-        if (written > 0 && written % rows == 0) {
+    for (unsigned i = 0; i < chart->legend_count; i++) {
+        if (i > 0 && i % rows == 0) {
             x += sample + widest + COLUMN_GAP;
             y = widest = 0;
         }
-        written++;
         const struct lines text = entry_text(s, chart, i);
         if (s->out != NULL)
             write_sample(s, &chart->legend[i], x, top + y + SHEET_LINE / 2, sample - 0.5);
@@ -96,7 +80,7 @@ static unsigned count_rows(const struct sheet *s, const struct chart *chart, dou
 {
     struct sheet measure = *s;
     measure.out = NULL;
-    const unsigned count = count_entries(chart);
+    const unsigned count = chart->legend_count;
     unsigned rows = (count + COLUMNS_MAX - 1) / COLUMNS_MAX;
     for (;; rows++) {
         (void) write_columns(&measure, chart, rows, 0, 0, width);
@@ -112,7 +96,7 @@ static double write_legend(const struct sheet *s, const struct chart *chart, dou
     const char *heading = chart->legend_heading != NULL ? chart->legend_heading : "";
     const struct type quiet = {.colour = COLOUR_QUIET};
     double height = sheet_put_paragraph(s, heading, quiet, SHEET_EDGE, top, room);
-    if (count_entries(chart) == 0)
+    if (chart->legend_count == 0)
         return height;
     double width = 0, indent = 0;
     const unsigned rows = count_rows(s, chart, room, &width);
@@ -168,10 +152,8 @@ static double write_footer(const struct sheet *s, const struct chart *chart, dou
     const struct line notes = frame_notes(s, chart);
     const char *text = arena_format(&arena, "%.*s", (int) notes.length, notes.text);
     double y = top;
-    for (unsigned i = 0; i < chart->legend_count; i++) {
-        if (!chart->legend[i].is_note)
-            continue;
-        const char *caution = arena_format(&arena, "%s.", chart->legend[i].text);
+    for (unsigned i = 0; i < chart->caution_count; i++) {
+        const char *caution = arena_format(&arena, "%s.", chart->cautions[i]);
         const char *both = arena_format(&arena, "%s %s", text, caution);
         const bool joins_line = *text != '\0' && sheet_text_width(s, both, type) <= room;
         if (!joins_line)

@@ -37,6 +37,7 @@ struct span {
     const char *node;         /* a leader, or the targets of a fault; or NULL */
     int64_t term;             /* of a leader */
     double elected;           /* the begin of a leader's whole leadership */
+    uint64_t rounds;          /* of a storm */
     double low, high;         /* of a bar of rounds, on its strip's scale */
     const char *entry;        /* of a fault: see each_fault_label(); or NULL */
     const char *by_role;      /* of a fault: its label if it hit the leader, "crash leader" */

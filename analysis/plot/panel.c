@@ -209,6 +209,11 @@ bool panel_clips_bars(const struct chart_panel *p)
     return false;
 }
 
+static double direction(const struct chart_axis *axis, double from, double to)
+{
+    return ((to > from) - (to < from)) * (axis->to > axis->from ? 1 : -1);
+}
+
 /* Without an arrowhead, a clipped bar would show a narrower interval than the data support. */
 static void write_arrowheads(const struct sheet *s, const struct chart_panel *p)
 {
@@ -217,8 +222,8 @@ static void write_arrowheads(const struct sheet *s, const struct chart_panel *p)
         if (!is_clipped(p, bar))
             continue;
         const double x = clipped_place(&p->x, bar->end_x), y = clipped_place(&p->y, bar->end_y);
-        const double dx = (bar->end_x > bar->x) - (bar->end_x < bar->x);
-        const double dy = (bar->end_y > bar->y) - (bar->end_y < bar->y);
+        const double dx = direction(&p->x, bar->x, bar->end_x);
+        const double dy = direction(&p->y, bar->y, bar->end_y);
         if (s->cells) { /* the last row of a terminal's panel can hold the label of the axis */
             const char *head = dx != 0 ? "<>" : "v^";
             fprintf(s->out, "set label \"%c\" at graph %.4f, %.4f front\n", head[dx + dy > 0],
@@ -320,7 +325,7 @@ static void write_axis(FILE *out, char name, const struct chart_axis *axis, doub
     }
     ticks_choose(&ticks, axis, length, name == 'y');
     ticks_write(out, &ticks);
-    fputs(" scale 0.5, 0.25\n", out);
+    fputs(" scale 0.5\n", out);
 }
 
 /* gnuplot rounds the places of data and those on the screen to different lines of a terminal. So

@@ -12,12 +12,18 @@
 struct extent {
     unsigned count, positive;
     double least, most, least_positive;
-    double low, high; /* with the intervals */
-    bool keeps_zero;  /* a logarithmic axis gets a place for 0, and for values below 1e-6 */
+    double low, high;      /* with the intervals */
+    double least_finished; /* the least positive value that is no lower bound; 0: none */
+    bool keeps_zero;       /* a logarithmic axis gets a place for 0, and for values below 1e-6 */
 };
 
 /* Ignores a value that is NAN. The ends of the value's interval can be infinite or NAN. */
 void extent_add(struct extent *e, double value, double low, double high);
+/* The same for a lower bound. An axis holds it, but a small one does not make the axis logarithmic:
+ * its value can be as large as the others. */
+void extent_add_bound(struct extent *e, double value, double low, double high);
+/* Whether the values span so much that they need a logarithmic axis. */
+bool extent_is_wide(const struct extent *e);
 
 /* Whether the axis of these values is logarithmic, in every kind of plot. That needs a positive
  * value, whatever the user wishes. A note that begins with `words` counts the values left out. */
@@ -27,20 +33,15 @@ bool scale_choose_logarithmic(struct chart *chart, const struct extent *e, const
 struct scale {
     struct chart_axis axis; /* in `unit` */
     struct caption_unit unit;
-    const char *words; /* the label without the unit */
-    double zero;       /* where a logarithmic axis draws 0; 0: nowhere */
+    double zero; /* where a logarithmic axis draws 0; 0: nowhere */
 };
 
-/* For values in the base unit. A linear axis begins at 0, but that of a share ends at 100 %. The
- * label is `words` with the unit. Notes in the chart if the axis has no place for some values. */
+/* For values in the base unit. The axis has the ends of ruler_around(). The label is `words` with
+ * the unit. Notes in the chart if the axis has no place for some values. */
 struct scale scale_make(struct chart *chart, const struct extent *e, enum metric_unit unit,
                         const char *words, enum chart_log wish);
 struct scale scale_of_metric(struct chart *chart, const struct extent *e,
                              const struct metric_info *metric, enum chart_log wish);
-
-/* Removes the label from a copy of the scale's axis, whose numbers get the unit. Returns the
- * words. */
-const char *scale_heading(const struct scale *scale, struct chart_axis *axis);
 
 /* A value in the axis's unit; NAN if the axis has no place for it. */
 double scale_value(const struct scale *scale, double value);
@@ -54,13 +55,13 @@ double scale_end(const struct scale *scale, double value);
 struct ticks {
     struct tick {
         double at;
-        struct phrase label; /* "": a small tick */
+        struct phrase label;
     } all[TICKS_MAX];
     unsigned count;
     double widest; /* label, in em */
 };
 
-/* For an axis of round numbers. `length` is in em. No two labels touch. */
+/* For an axis of round numbers. `length` is in em. Two steps remain even if their labels touch. */
 void ticks_choose(struct ticks *ticks, const struct chart_axis *axis, double length, bool upright);
 
 /* Writes the list for gnuplot's `set xtics`, with its brackets. */

@@ -68,8 +68,7 @@ static void draw_step(const struct drawing *d, uint32_t index, int y)
     const struct step_row *row = &d->run->result.steps[index];
     const bool failed = row->outcome > STEP_PASSED;
     const sim_ns until = end_of(d, row);
-    const int64_t x = drawing_x(d, row->begin < d->t->from ? d->t->from : row->begin);
-    const int64_t end = drawing_x(d, until > d->t->to ? d->t->to : until);
+    const int64_t x = drawing_x_within(d, row->begin), end = drawing_x_within(d, until);
     const bool is_short = end - x < 30;
     const struct ink red = {.stroke = colours[COLOUR_VIOLATION].fill, .width = 2};
     const char *fill = colours[is_short ? COLOUR_LEADER : COLOUR_AVAILABLE].fill;

@@ -19,7 +19,6 @@ struct rounds { /* of one run */
     unsigned count;
     double from, to, bin; /* in s */
     bool has_measured_storms;
-    uint64_t storms, largest_storm; /* that the range touches; the rounds of the largest */
 };
 
 /* The shortest round length that gives at most so many bars. */
@@ -55,21 +54,6 @@ static void count(struct rounds *r, double time, struct counts more)
                                    sums[i]->failed + more.failed};
 }
 
-static bool read_storms(struct database *database, int64_t run, struct rounds *r,
-                        struct failure *failure)
-{
-    struct stored_storm storm;
-    struct selection rows = select_storms(database, run, &storm, failure);
-    while (selection_next(&rows)) {
-        if (storm.end < r->from || storm.begin > r->to)
-            continue;
-        r->storms++;
-        if ((uint64_t) storm.rounds > r->largest_storm)
-            r->largest_storm = (uint64_t) storm.rounds;
-    }
-    return selection_close(&rows);
-}
-
 /* A won round counts when it is decided. Failed rounds without a time of their own are spread
  * evenly over their election. Logs have no failed rounds. */
 static bool read_rounds(struct database *database, int64_t run, struct rounds *r,
@@ -89,7 +73,7 @@ static bool read_rounds(struct database *database, int64_t run, struct rounds *r
         for (unsigned i = 0; i < failed.count; i++)
             count(r, failed.begin + (failed.end - failed.begin) * (i + 0.5) / failed.count,
                   (struct counts){.failed = 1});
-    return selection_close(&rows) && read_storms(database, run, r, failure)
+    return selection_close(&rows)
            && select_has_measured_storms(database, run, &r->has_measured_storms, failure);
 }
 
@@ -151,12 +135,18 @@ static void add_run(struct strips *s, const struct shown_run *shown, const struc
     if (shown != s->runs) /* the heading must not continue the caption above it */
         strips_add(s, (struct strip){.height = 1});
     strips_add_faults(s, shown->history.faults);
-    if (r->storms > 0)
+    uint64_t storms = 0, largest = 0;
+    EACH_SPAN (storm, shown->history.storms)
+        if (strips_show(s, storm)) {
+            storms++;
+            largest = storm->rounds > largest ? storm->rounds : largest;
+        }
+    if (storms > 0)
         strips_add_text(s,
                         chart_words(chart, "%s: %s of %s%s; elections: %.0f won after the start",
-                                    shown->name, phrase_counted(r->storms, "storm").text,
-                                    r->storms > 1 ? "up to " : "",
-                                    phrase_counted(r->largest_storm, "round").text, r->total.won),
+                                    shown->name, phrase_counted(storms, "storm").text,
+                                    storms > 1 ? "up to " : "",
+                                    phrase_counted(largest, "round").text, r->total.won),
                         shown->name);
     else if (!s->is_observed)
         strips_add_text(s,

@@ -471,17 +471,14 @@ static void print_legend(const struct chart *chart, int width, FILE *out)
     int used = 0;
     for (unsigned i = 0; i < chart->legend_count; i++) {
         const struct chart_entry *e = &chart->legend[i];
-        if (e->is_note)
-            continue;
         const int length = text_width(e->text) + 5;
         const bool breaks = used > 0 && used + length - 3 > width;
         fprintf(out, "%s%s %s", breaks ? "\n" : used > 0 ? "   " : "", e->letter, e->text);
         used = (breaks ? 0 : used) + length;
     }
     fputc('\n', out);
-    for (unsigned i = 0; i < chart->legend_count; i++)
-        if (chart->legend[i].is_note)
-            fprintf(out, "%s\n", chart->legend[i].text);
+    for (unsigned i = 0; i < chart->caution_count; i++)
+        fprintf(out, "%s\n", chart->cautions[i]);
     if (chart->notes != NULL)
         fprintf(out, "%s\n", chart->notes);
 }
@@ -507,8 +504,7 @@ void strips_print(const struct chart *chart, FILE *out)
     struct ticks ticks;
     ticks_choose(&ticks, &panel->x, p.across / 2, false);
     for (struct tick *t = ticks.all; t < ticks.all + ticks.count; t++) {
-        if (*t->label.text != '\0')
-            t->label = phrase_format("%s %s", t->label.text, s->unit);
+        t->label = phrase_format("%s %s", t->label.text, s->unit);
         const double last = 1 - (text_width(t->label.text) - 0.5) / p.columns;
         put_text(&p, t->label.text, fmin(ticks_place(&panel->x, t->at), last), 0, "", "");
     }

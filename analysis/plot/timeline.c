@@ -270,7 +270,7 @@ void timeline_around_election(const struct run_result *result, const struct elec
 {
     bool vacant = row->vacant != TIME_NONE && row->vacant < row->started;
     sim_ns lost = vacant ? row->vacant : row->started;
-    sim_ns begin = e == NULL ? lost : begin_of_cause(e, lost);
+    sim_ns begin = begin_of_cause(e, lost);
     sim_ns end = row->recognized != TIME_NONE ? row->recognized : row->decided;
     if (end == TIME_NONE || end < begin)
         end = result->ended_at;

@@ -85,7 +85,7 @@ const struct timeline_record *timeline_sending(const struct timeline *t, uint64_
  * has no such election, and *failure says how many it has. */
 const struct election_row *timeline_election(const struct run_result *result, uint64_t number,
                                              struct failure *failure);
-/* The window around an election, with what led to it as *e explains it (or NULL). */
+/* The window around an election, with what led to it as *e explains it. */
 void timeline_around_election(const struct run_result *result, const struct election_row *row,
                               const struct explanation *e, sim_ns *from, sim_ns *to);
 /* Sets that window, and the focus, for election `number` of the run. False: *failure says why. */

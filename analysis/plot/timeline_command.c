@@ -133,19 +133,12 @@ static bool write_with_gnuplot(FILE *out, const struct painter *painter, const s
     return good;
 }
 
-static enum output_kind kind_of(enum timeline_format format)
-{
-    const bool is_picture
-        = format == TIMELINE_SVG || format == TIMELINE_PNG || format == TIMELINE_PDF;
-    return is_picture ? OUTPUT_PICTURE : OUTPUT_TRACE;
-}
-
 static bool write(const struct timeline_request *request, const struct timeline *t,
                   const struct run_record *record, struct failure *failure)
 {
     const char *path = request->output != NULL ? request->output : "-";
     struct output out = {0};
-    if (!output_open(&out, path, kind_of(request->format), failure))
+    if (!output_open(&out, path, t->is_picture ? OUTPUT_PICTURE : OUTPUT_TRACE, failure))
         return false;
     bool good = true;
     if (request->format == TIMELINE_SVG)

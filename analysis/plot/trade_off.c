@@ -194,20 +194,44 @@ static bool find_points(struct database *database, struct trade *t, struct chart
     return true;
 }
 
-/* On a linear axis, a few large values would squeeze most others into one corner. */
+/* On a linear axis, a few large values would squeeze most others into one corner. Sets *e. */
+static bool has_outliers(const struct trade *t, const struct table *table, bool of_rest,
+                         struct extent *e)
+{
+    unsigned small = 0;
+    *e = (struct extent){.keeps_zero = true};
+    for (unsigned i = 0; i < t->count; i++) {
+        const struct table_row *row = &table->rows[i];
+        if (is_drawn(&t->points[i]) && of_rest)
+            extent_add(e, 1 - row->estimate, 1 - row->high, 1 - row->low);
+        else if (is_drawn(&t->points[i]))
+            (row->at_least ? extent_add_bound : extent_add)(e, row->estimate, row->low, row->high);
+    }
+    for (unsigned i = 0; i < t->count; i++) {
+        const double value = of_rest ? 1 - table->rows[i].estimate : table->rows[i].estimate;
+        small += is_drawn(&t->points[i]) && !table->rows[i].at_least && value > 0
+                 && OUTLIER * value < e->most;
+    }
+    return 2 * small > e->positive || extent_is_wide(e);
+}
+
+/* Shares near 100 % differ in what they lack, so that gets the logarithmic scale: 90, 99, 99.9. */
 static struct scale scale_of(const struct trade *t, enum overlay_column axis, struct chart *chart)
 {
     const struct table *table = axis == OVERLAY_X ? t->xs : t->ys;
-    struct extent e = {.keeps_zero = true};
-    unsigned small = 0;
-    for (unsigned i = 0; i < t->count; i++)
-        if (is_drawn(&t->points[i]))
-            extent_add(&e, table->rows[i].estimate, table->rows[i].low, table->rows[i].high);
-    for (unsigned i = 0; i < t->count; i++) {
-        const double value = table->rows[i].estimate;
-        small += is_drawn(&t->points[i]) && value > 0 && OUTLIER * value < e.most;
+    const bool is_share = table->metric->unit == UNIT_RATIO && !table->metric->less_is_better;
+    const bool is_free
+        = !chart->axes_may_change && wishes_log(t->request, axis, LOG_AUTOMATIC) == LOG_AUTOMATIC;
+    struct extent e;
+    if (is_share && is_free && has_outliers(t, table, true, &e)) {
+        struct scale s = scale_of_metric(chart, &e, table->metric, LOG_YES);
+        const double least = s.axis.from;
+        s.axis.from = s.axis.to;
+        s.axis.to = least;
+        s.axis.shows_rest = true;
+        return s;
     }
-    const enum chart_log usual = 2 * small > e.positive ? LOG_YES : LOG_AUTOMATIC;
+    const enum chart_log usual = has_outliers(t, table, false, &e) ? LOG_YES : LOG_NO;
     return scale_of_metric(chart, &e, table->metric, wishes_log(t->request, axis, usual));
 }
 

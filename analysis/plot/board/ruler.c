@@ -145,28 +145,33 @@ static struct ruler tight_logarithmic(enum metric_unit unit, double low, double 
     }
 }
 
-static struct ruler within(enum metric_unit unit, const struct board_panel *p, unsigned steps)
+struct ruler ruler_within(enum metric_unit unit, bool is_logarithmic, struct board_range range,
+                          unsigned steps)
 {
-    const struct board_range range = p->range;
-    const bool has_decades = p->is_logarithmic && range.to >= 5 * range.from;
-    const struct ruler around = has_decades ? logarithmic(unit, range.from, range.to, steps + 1)
-                                            : linear(unit, range.from, range.to, steps + 1);
-    return cut(&around, range.from, range.to, p->is_logarithmic);
+    const bool has_decades = is_logarithmic && range.to >= 5 * range.from * (1 - SLACK);
+    const struct ruler around = has_decades ? tight_logarithmic(unit, range.from, range.to, steps)
+                                            : linear(unit, range.from, range.to, steps);
+    return cut(&around, range.from, range.to, is_logarithmic);
+}
+
+struct ruler ruler_around(enum metric_unit unit, bool is_logarithmic, const struct extent *e,
+                          unsigned steps)
+{
+    /* The wide interval of a few runs must not squeeze the curves. */
+    const double high = fmin(e->high, SCALE_BAR_SPAN * e->most);
+    if (is_logarithmic && e->positive > 0)
+        return tight_logarithmic(unit, e->least_positive, high, steps);
+    if (unit == UNIT_RATIO)
+        return linear(unit, e->least < 1 - 1e-7 ? e->least : 0.99, 1, steps);
+    return linear(unit, 0, high > 0 ? high : 1, steps);
 }
 
 struct ruler ruler_make(const struct board_panel *p, const struct extent *e, unsigned steps)
 {
     const enum metric_unit unit = p->metric->unit;
     steps = steps < 2 ? 2 : steps;
-    if (p->range.to > 0)
-        return within(unit, p, steps);
-    /* The wide interval of a few runs must not squeeze the curves. */
-    const double high = fmin(e->high, SCALE_BAR_SPAN * e->most);
-    if (p->is_logarithmic && e->positive > 0)
-        return tight_logarithmic(unit, e->least_positive, high, steps);
-    if (unit == UNIT_RATIO)
-        return linear(unit, e->least < 1 - 1e-7 ? e->least : 0.99, 1, steps);
-    return linear(unit, 0, high > 0 ? high : 1, steps);
+    return p->range.to > 0 ? ruler_within(unit, p->is_logarithmic, p->range, steps + 1)
+                           : ruler_around(unit, p->is_logarithmic, e, steps);
 }
 
 double ruler_place(const struct ruler *r, double value)

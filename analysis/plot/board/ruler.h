@@ -1,4 +1,4 @@
-/* The scale of a board's values. Its ends are round numbers that enclose the data. */
+/* The ticks of every kind of plot. The ends of a ruler are round, and enclose the data. */
 #ifndef CONCLAVE_PLOT_BOARD_RULER_H
 #define CONCLAVE_PLOT_BOARD_RULER_H
 
@@ -17,8 +17,13 @@ struct ruler {
 /* All that a panel draws in `count` facets from `first` on. */
 struct extent ruler_extent(const struct board *b, const struct board_panel *p, unsigned first,
                            unsigned count);
-/* Has at most `steps` steps, but at least two. A linear one begins at 0, unless the metric is a
- * share. The panel's own range replaces the extent. */
+/* Has at most `steps` >= 2 steps. A linear one begins at 0, unless it shows a share. */
+struct ruler ruler_around(enum metric_unit unit, bool is_logarithmic, const struct extent *e,
+                          unsigned steps);
+/* For given ends, which need not be round. */
+struct ruler ruler_within(enum metric_unit unit, bool is_logarithmic, struct board_range range,
+                          unsigned steps);
+/* The first, or the second if the panel has its own range. */
 struct ruler ruler_make(const struct board_panel *p, const struct extent *e, unsigned steps);
 
 /* 0 at `from`, and 1 at `to`. */

@@ -41,7 +41,6 @@ Test(colours, meanings_that_appear_side_by_side_differ_in_grey)
                 cr_expect_geq(contrast(a->fill, b->fill), 1.2, "%s, %s", a->name, b->name);
                 cr_expect_geq(contrast(a->dark_fill, b->dark_fill), 1.2, "dark %s, %s", a->name,
                               b->name);
-                cr_expect_neq(a->glyph, b->glyph);
             }
 }
 

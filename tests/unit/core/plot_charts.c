@@ -165,6 +165,53 @@ Test(plot_charts, good_values_of_two_metrics_alone_make_no_choice)
                          "\"bad\",5,,,9,,,0,1," USUAL_AXES);
 }
 
+Test(plot_charts, one_low_availability_does_not_flatten_the_others_in_a_trade_off)
+{
+    struct database *d
+        = plot_database(RUN_ROW(1, "a", 3, "{}") RUN_ROW(2, "b", 3, "{}") RUN_ROW(3, "c", 3, "{}")
+                            METRIC(1, "availability", 0.4) METRIC(2, "availability", 0.99)
+                                METRIC(3, "availability", 0.999));
+    struct chart chart = plot_chart(
+        "trade-off", d, &(struct plot_request){.x = "availability", .y = "availability"});
+    const struct chart_panel *p = chart.panels;
+    const double a = ticks_place(&p->x, p->tags[0].x), b = ticks_place(&p->x, p->tags[1].x);
+    cr_expect(a >= 0 && b > a + 0.2 && ticks_place(&p->x, p->tags[2].x) > b + 0.2);
+    struct ticks ticks;
+    ticks_choose(&ticks, &p->x, 30, false);
+    cr_expect_geq(strtod(ticks.all[0].label.text, NULL), 99.9);
+    cr_expect_str_eq(ticks.all[ticks.count - 1].label.text, "0");
+    chart_free(&chart);
+    database_close(d);
+}
+
+#define CUT_OFF_AND_LONG                                                                           \
+    RUN_ROW(1, "a", 3, "{}")                                                                       \
+    RUN_ROW(2, "b", 3, "{}") ELECTION(1, 1, "crash", "open", 0, 59953000000, NULL)                 \
+        ELECTION(2, 1, "crash", "won", 0, 0, 2000000000)
+
+Test(plot_charts, a_short_unfinished_time_does_not_make_a_distribution_logarithmic)
+{
+    struct database *d = plot_database(CUT_OFF_AND_LONG);
+    struct chart chart = plot_chart("election-time", d, &plain);
+    expect_holds(chart.csv_text, ",0.047,1\n");
+    cr_expect_not(chart.panels[0].x.logarithmic);
+    chart_free(&chart);
+    database_close(d);
+}
+
+Test(plot_charts, a_small_lower_bound_does_not_make_a_trade_off_logarithmic)
+{
+    struct database *d = plot_database(CUT_OFF_AND_LONG METRIC(1, "election_time.p50", 0.05) METRIC(
+        2, "election_time.p50", 2) ELECTION(1, 2, "crash", "won", 0, 0, 50000000)
+                                           ELECTION(1, 3, "crash", "won", 0, 0, 3000000000));
+    struct chart chart = plot_chart(
+        "trade-off", d, &(struct plot_request){.x = "election_time.p50", .y = "election_time.p50"});
+    expect_holds(chart.csv_text, "\n\"a\",0.05,");
+    cr_expect_not(chart.panels[0].x.logarithmic);
+    chart_free(&chart);
+    database_close(d);
+}
+
 #define CALM_AND_STORMY                                                                            \
     RUN_ROW(1, "loss=0", 3, "{\"loss\":\"0\"}")                                                    \
     RUN_ROW(2, "loss=20", 3, "{\"loss\":\"20\"}")                                                  \

@@ -53,13 +53,14 @@ Test(plot_layout, every_axis_has_two_different_numbers_whatever_its_range)
             const char *last = "";
             unsigned labels = 0;
             ticks_choose(&ticks, &axis, 15, true);
-            for (const struct tick *t = ticks.all; t < ticks.all + ticks.count; t++)
-                if (t->label.text[0] != '\0') {
-                    cr_assert_str_neq(t->label.text, last, "%g to %g", least, most);
-                    cr_assert_float_eq(strtod(t->label.text, NULL), t->at, 1e-6 * t->at + 1e-15);
-                    last = t->label.text;
-                    labels++;
-                }
+            for (const struct tick *t = ticks.all; t < ticks.all + ticks.count; t++) {
+                cr_assert_str_neq(t->label.text, last, "%g to %g", least, most);
+                cr_assert_float_eq(strtod(t->label.text, NULL), t->at, 1e-6 * t->at + 1e-15);
+                last = t->label.text;
+                labels++;
+            }
+            cr_assert(ticks.all[0].at <= least && ticks.all[ticks.count - 1].at >= most,
+                      "the ticks enclose %g to %g", least, most);
             cr_assert_geq(labels, 2, "%g to %g", least, most);
         }
 }
