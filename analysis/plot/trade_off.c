@@ -92,12 +92,14 @@ static bool find_lines(struct trade *t, struct axis *axis)
     return false;
 }
 
-/* "1.5 s" is shorter than the user's "1500ms". */
+/* "1.5 s" is shorter than the user's "1500ms". The text is a copy, because the chart outlives the
+ * runs. */
 static const char *step_text(const struct axis *axis, unsigned at, struct chart *chart)
 {
-    return axis->kind == VALUES_DURATIONS
-               ? chart_words(chart, "%s", phrase_seconds(axis->at[at]).text)
-               : caption_values(&chart->arena, axis->texts[at]);
+    return chart_words(chart, "%s",
+                       axis->kind == VALUES_DURATIONS
+                           ? phrase_seconds(axis->at[at]).text
+                           : caption_values(&chart->arena, axis->texts[at]));
 }
 
 static void list_lines(const struct trade *t, const struct axis *axis, struct scatter *s,

@@ -166,6 +166,9 @@ has 1201 '^[0-9.]\+ [0-9.]\+$'
 ends_with 0 sweep s.yaml --vary algorithm=raft,bully,viewstamped_replication --vary cluster.nodes=3,4,5 --vary network.loss=0%,1%,2%,3%,4% --seed 1 --db lines.db
 draws lines.db --kind trade-off
 says 'series = 9' 'Small to large markers: 0% to 4% loss.'
+ends_with 0 sweep s.yaml --vary cluster.nodes=3,4,5 --vary network.loss=0%,10%,20% --seed 1 --db steps.db
+MALLOC_PERTURB_=65 draws steps.db --kind trade-off # glibc then overwrites freed memory
+says 'set label "20%"'
 draws lines.db --kind distribution
 equal 'the colours of three algorithms' "$(awk 'NF == 7 && $1 == 1 { print $7 }' out | sort -u | wc -l)" 3
 
