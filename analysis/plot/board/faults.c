@@ -278,6 +278,9 @@ void faults_split(struct board_reading *r)
     const struct board_panel shares = count_hits(r, has_blocks ? r->causes->count + 1 : 1, hits);
     if (has_blocks)
         add_blocks(r, r->causes, hits);
-    if (shares.cells != NULL)
-        r->board->panels[r->board->panel_count++] = shares;
+    if (shares.cells == NULL)
+        return;
+    r->board->panels[r->board->panel_count++] = shares;
+    if (has_blocks)
+        chart_note(r->chart, "Below a fault, dots and means are of the affected runs.");
 }
