@@ -229,6 +229,7 @@ class Cluster:
     servers = ("n1", "n2", "n3")
     programs: dict[str, str] = {}  # those that Debian lacks, each with its package in conda-forge
     writes = False  # whether it has try_write()
+    more_columns: tuple[str, ...] = ()  # the names of the values of after_first_write()
     rest = 1.0  # seconds for which the cluster is healthy before a trial
     shutdown = 30.0  # seconds after a trial until a stopped leader is killed
     period = 1.0  # seconds; the fault comes at a random moment of this period
@@ -285,6 +286,10 @@ class Cluster:
                 raise TimeoutError(f"the new leader took no write within {self.timeout} s")
             time.sleep(0.01)
         return now()
+
+    def after_first_write(self, server: str, begin: float) -> list[float]:
+        """Goes on measuring at the new leader while the fault lasts. `begin` is the time of the fault."""
+        return []
 
     def connect(self):
         """Connects to a server, and returns a function that sends one idle request and waits for the answer."""
@@ -352,7 +357,7 @@ class Cluster:
             kill(self.family(server))
 
     def trial(self, action):
-        """One trial. In milliseconds: the longest delay by the machine, the leader's end, each stage, a write."""
+        """One trial. In milliseconds: the longest delay by the machine, the leader's end, each stage, a write. Then `more_columns`."""
         leader = self.wait_until_calm()
         others = set(self.processes) - {leader}
         self.prefer_servers()
@@ -375,11 +380,14 @@ class Cluster:
                 raise TimeoutError(f"no new leader within {self.timeout} s after: {action} {leader}")
             times = [self.log.wait_for(pattern.replace("OLD", self.name_in_log(leader)), since, others, 0)
                      for pattern in self.stages.values()]
+            more = []
             if self.writes:
-                times.append(self.first_write(next(new for new in others if self.log.wait_for(last, since, {new}, 0))))
+                successor = next(new for new in others if self.log.wait_for(last, since, {new}, 0))
+                times.append(self.first_write(successor))
+                more = self.after_first_write(successor, begin)
         self.faults.append((begin, action, leader))
         ended = self.heal() if action == CUT else self.restore(leader, action == "freeze", processes, since)
-        return [delays.longest * 1000] + [at and (at - begin) * 1000 for at in [ended, *times]]
+        return [delays.longest * 1000] + [at and (at - begin) * 1000 for at in [ended, *times]] + more
 
     def heal(self):
         time.sleep(self.heal_after)
@@ -459,7 +467,7 @@ def measure(cluster_class, file, wanted=None, logs=None):
         return action
 
     if not os.path.exists(file):
-        append(file, ["action", "delay", "ended", *cluster_class.stages, *["write"] * cluster_class.writes])
+        append(file, ["action", "delay", "ended", *cluster_class.stages, *["write"] * cluster_class.writes, *cluster_class.more_columns])
     failures = 0
     while action_to_do():
         cluster = cluster_class()

@@ -13,6 +13,7 @@ class MongoDB(Cluster):
     trials = dict.fromkeys(ACTIONS, 20)
     stages = {"candidate": r"Starting an election", "leader": r"Election succeeded"}
     writes = True
+    election_timeout = 2500  # ms
     delay_limit = 100.0
     period = 2.0  # the heartbeat interval
     rest = 4.0
@@ -43,7 +44,7 @@ class MongoDB(Cluster):
     def leader(self) -> str | None:
         hosts = {server: f"{host_at(port)}:{port}" for server, port in self.ports.items()}
         self.initiated = self.initiated or bool(self.command("n1", "replSetInitiate", {
-            "_id": "trial", "settings": {"electionTimeoutMillis": 2500},
+            "_id": "trial", "settings": {"electionTimeoutMillis": self.election_timeout},
             "members": [{"_id": number, "host": hosts[server], **self.members.get(server, {})}
                         for number, server in enumerate(self.servers)]}))
         found = [self.command(server, "hello") for server in self.servers]

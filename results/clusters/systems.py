@@ -10,9 +10,11 @@ PREDICTED_FIRST = {"kafka": "kafka.Kafka", "kafka_zookeeper": "zookeeper_clients
 TESTS = {"redis_sentinel-at-once": "redis_sentinel.AtOnce", "zookeeper-at-once": "zookeeper.AtOnce",
          "etcd-writes": "etcd.Writes"}
 LOSS = {"etcd-loss": "etcd_loss.ShortTimes", "etcd-loss-defaults": "etcd_loss.DefaultTimes"}
+OUTAGES = {"mongodb-isolated": "mongodb_outages.Isolated", "mongodb-frozen": "mongodb_outages.Frozen",
+           "mongodb-killed": "mongodb_outages.Killed", "mongodb-isolated-5s": "mongodb_outages.ShortTimeout"}
 KRAFT = {f"kafka-4.{minor}-{kind.lower()}": f"kafka.{kind}4{minor}" for minor in (0, 1) for kind in ("Settled", "Memory", "Disk")}
 KRAFT_WARM = "kafka-4.1-warm"  # the only series in which an election has passed after each restart
-EVERY = {**SYSTEMS, **PREDICTED_FIRST, **TESTS, **LOSS, **KRAFT, KRAFT_WARM: "kafka.Settled41"}
+EVERY = {**SYSTEMS, **PREDICTED_FIRST, **TESTS, **LOSS, **OUTAGES, **KRAFT, KRAFT_WARM: "kafka.Settled41"}
 
 
 def cluster_of(name):
