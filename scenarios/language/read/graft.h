@@ -15,6 +15,8 @@ struct changes {
  * the section. Returns false if there is no memory. */
 bool changes_add(struct reader *r, struct changes *changes, const struct yaml *key,
                  const struct yaml *value);
+/* Adds each entry of a variant's `set`, which can be NULL. Returns false if there is no memory. */
+bool changes_add_set(struct reader *r, struct changes *changes, const struct yaml *set);
 /* Adds `--set KEY=VALUE`. Returns false after a diagnostic. */
 bool changes_add_override(struct reader *r, struct changes *changes, const struct override *o);
 /* Makes r->root the tree with all changes, later ones over earlier ones. A change of `add_faults`

@@ -37,6 +37,8 @@ write variants.yaml 'extends: base.yaml' "variants: [{name: v, set: {add_faults:
 runs_like "$crash, $pause, $cut" variants.yaml --variant v --set "add_faults=[$cut]"
 runs_like "$crash, ${pause/3s/4s}" more.yaml --set faults.1.at=4s
 runs_like "$crash, ${pause/3s/4s}" variants.yaml --variant v --set faults.1.at=4s
+write both_keys.yaml 'extends: base.yaml' "variants: [{name: v, set: {add_faults: [$cut], faults: [$pause]}}]"
+runs_like "$pause, $cut" both_keys.yaml --variant v
 runs_like "$cut" more.yaml --set "faults=[$cut]"
 refuses 'faults.N' run more.yaml --set add_faults.0.at=4s
 ends_with 0 sweep base.yaml --runs 2 --vary "add_faults=[$pause],[$cut]" --db varied.db
