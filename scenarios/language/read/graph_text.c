@@ -113,10 +113,19 @@ bool graph_read_weight(struct slice word, bool *is_positive)
 
 /* ---- Messages -------------------------------------------------------------------------------- */
 
-#define CONVERSION(graph)                                                                          \
+#define WITH_NETWORKX(graph)                                                                       \
     "convert it with networkx, and write `edges(graph.txt)`: python3 -c \"import sys, networkx "   \
     "as nx; nx.write_edgelist(" graph ", 'graph.txt', data=False)\" FILE"
-#define NUMBERED(graph) "nx.convert_node_labels_to_integers(" graph ", 1)"
+#define FROM_GRAPHML                                                                               \
+    WITH_NETWORKX("nx.convert_node_labels_to_integers(nx.read_graphml(sys.argv[1]), 1)")
+/* networkx refuses parallel edges unless the file declares a multigraph. */
+#define FROM_GML                                                                                   \
+    WITH_NETWORKX("nx.parse_gml(open(sys.argv[1]).read().replace('[', '[ multigraph 1 ', 1), "     \
+                  "label='id')")
+/* networkx would drop the edges of subgraphs. BEG_G starts a second pass, after the numbering. */
+#define FROM_DOT                                                                                   \
+    "convert it with Graphviz, and write `edges(graph.txt)`: gvpr 'BEGIN{int id[node_t]; int n} "  \
+    "N{id[$] = ++n} BEG_G{} E{print(id[tail], \" \", id[head])}' FILE >graph.txt"
 
 struct other_format {
     const char *name;
@@ -126,10 +135,10 @@ struct other_format {
 };
 
 static const struct other_format other_formats[] = {
-    {"GraphML", {"<graphml", "<node"}, '>', CONVERSION(NUMBERED("nx.read_graphml(sys.argv[1])"))},
-    {"GML", {"graph", "source "}, ']', CONVERSION("nx.read_gml(sys.argv[1], label='id')")},
-    {"DOT", {"graph", "--"}, '}', CONVERSION(NUMBERED("nx.nx_pydot.read_dot(sys.argv[1])"))},
-    {"DOT", {"digraph", "->"}, '}', CONVERSION(NUMBERED("nx.nx_pydot.read_dot(sys.argv[1])"))},
+    {"GraphML", {"<graphml", "<node"}, '>', FROM_GRAPHML},
+    {"GML", {"graph", "source "}, ']', FROM_GML},
+    {"DOT", {"graph", "--"}, '}', FROM_DOT},
+    {"DOT", {"digraph", "->"}, '}', FROM_DOT},
 };
 
 /* A list can end with a bracket, too, but in a row, and its comments can have any words. */
