@@ -219,7 +219,7 @@ static void add_remarks(struct advice_lines *lines, struct adviser *a)
                                      "longest stall with --ride-out",
                                      main->setting.name));
     const char *production = vendor_advice_of(a->scenario, "differs", &t->arena, NULL);
-    if (production != NULL && main->setting.is_default)
+    if (production != NULL)
         advice_add_line(lines, "Also",
                         arena_format(&t->arena, "the documentation advises: %s", production));
 }
