@@ -85,30 +85,13 @@ static const struct {
     {&option_jobs, NULL, "remove it: this command has no setting for threads"},
     {&option_vary, "run",
      "use --set KEY=VALUE, or compare values: conclave sweep SCENARIO --vary KEY=V1,V2"},
+    {&option_vary, "compare", "first store the runs: conclave sweep SCENARIO --vary KEY=V1,V2"},
+    {&option_shard, NULL, "only `conclave sweep` has shards"},
 };
 
-static void fail_foreign_option(const struct command *command, const struct cli_option *option,
-                                const struct command *owner)
+static bool takes(const struct command *command, const char *spelling)
 {
-    for (size_t i = 0; i < sizeof substitutes / sizeof *substitutes; i++) {
-        const char *name = substitutes[i].command;
-        const bool fits_command = name == NULL || strcmp(name, command->name) == 0;
-        if (fits_command && strcmp(substitutes[i].option->spelling, option->spelling) == 0) {
-            cli_fail(EXIT_USAGE, "`conclave %s` has no option %s; %s", command->name,
-                     option->spelling, substitutes[i].advice);
-            return;
-        }
-    }
-    for (const struct command_option *own = command->options; own->is != NULL; own++)
-        if (strncmp(own->is->spelling, option->spelling, strlen(option->spelling)) == 0) {
-            cli_fail(EXIT_USAGE, "`conclave %s` has no option %s; did you mean `%s`?",
-                     command->name, option->spelling, own->is->spelling);
-            return;
-        }
-    cli_fail(EXIT_USAGE,
-             "`conclave %s` has no option %s, but `conclave %s` has; remove it, or see `conclave "
-             "help %s`",
-             command->name, option->spelling, owner->name, command->name);
+    return command_option(command, spelling, strlen(spelling)) != NULL;
 }
 
 /* Whether `--WORD` is a value of the command's --format, whose help lists them. */
@@ -127,61 +110,71 @@ static bool names_format(const struct command *command, const char *text, size_t
     return false;
 }
 
-/* For --algorithm and --algorithms, which are a key of the scenario. NULL: there is no advice. */
-static const char *advice_on_algorithm(const struct command *command, const char *option)
-{
-    const bool is_one = strcmp(option, "--algorithm") == 0;
-    if (!is_one && strcmp(option, "--algorithms") != 0)
-        return NULL;
-    if (is_one && command->first_argument == FILE_SCENARIO)
-        return "write --set algorithm=NAME; `conclave list algorithms` has the names";
-    return "to compare algorithms: conclave sweep SCENARIO --vary algorithm=raft,bully,lease";
-}
-
 /* For an option that is a key of the scenario. NULL: there is no advice. */
-static const char *advice_on_key(struct cli *cli, const char *option)
+static const char *advice_on_key(struct cli *cli, const char *option, const char *value)
 {
-    static const struct {
-        const char *option, *change;
-    } keys[] = {{"--nodes", "cluster.nodes=7"}, {"--duration", "duration=30s"}};
-    const char *set = option_set.spelling;
-    const bool takes_set = command_option(cli->command, set, strlen(set)) != NULL;
-    for (size_t i = 0; takes_set && i < sizeof keys / sizeof *keys; i++)
-        if (strcmp(option, keys[i].option) == 0)
-            return arena_format(&cli->arena, "write for example --set %s", keys[i].change);
-    return advice_on_algorithm(cli->command, option);
+    static const char *const keys[][2] = {
+        {"--algorithm", "algorithm"}, {"--algorithms", "algorithm"},
+        {"--system", "system"},       {"--duration", "duration"},
+        {"--nodes", "cluster.nodes"}, {"--latency", "network.latency"},
+        {"--loss", "network.loss"},   {"--topology", "network.topology"},
+    };
+    if (value == NULL || *value == '-' || strpbrk(value, " ([{") != NULL)
+        value = "VALUE"; /* it is missing, or needs quotes */
+    for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
+        if (strcmp(option, keys[i][0]) != 0)
+            continue;
+        if (strchr(value, ',') != NULL)
+            return arena_format(&cli->arena, "%s --vary %s=%s",
+                                takes(cli->command, option_vary.spelling)
+                                    ? "write"
+                                    : "to compare these values: conclave sweep SCENARIO",
+                                keys[i][1], value);
+        if (takes(cli->command, option_set.spelling))
+            return arena_format(&cli->arena, "write --set %s=%s", keys[i][1], value);
+    }
+    return NULL;
 }
 
-static bool fail_option(struct cli *cli, const char *text, size_t length)
+/* What to do instead of an option that the command lacks. NULL: there is no advice. */
+static const char *advice_on_option(struct cli *cli, const char *option, const char *value)
 {
     const struct command *command = cli->command;
-    const char *advice = advice_on_key(cli, arena_text(&cli->arena, text, length));
+    for (size_t i = 0; i < sizeof substitutes / sizeof *substitutes; i++) {
+        const char *name = substitutes[i].command;
+        const bool fits_command = name == NULL || strcmp(name, command->name) == 0;
+        if (fits_command && strcmp(substitutes[i].option->spelling, option) == 0)
+            return substitutes[i].advice;
+    }
+    const char *word = option + strspn(option, "-");
+    if (names_format(command, option, strlen(option)))
+        return arena_format(&cli->arena, "write --format %s", word);
+    for (const struct command_option *own = command->options; own->is != NULL; own++)
+        if (strlen(word) > 2 && strncmp(own->is->spelling, option, strlen(option)) == 0)
+            return arena_format(&cli->arena, "did you mean `%s`?", own->is->spelling);
+    if (command_find(word) != NULL && command_find(word) != command)
+        return arena_format(&cli->arena, "`conclave %s` is a command of its own", word);
+    return advice_on_key(cli, option, value);
+}
+
+/* `value` is what follows the option, or NULL. */
+static bool fail_option(struct cli *cli, const char *option, const char *value)
+{
+    const struct command *command = cli->command;
+    const char *advice = advice_on_option(cli, option, value);
     if (advice != NULL) {
-        cli_fail(EXIT_USAGE, "`conclave %s` has no option %.*s; %s", command->name, (int) length,
-                 text, advice);
+        cli_fail(EXIT_USAGE, "`conclave %s` has no option %s; %s", command->name, option, advice);
         return false;
-    }
-    if (names_format(command, text, length)) {
-        cli_fail(EXIT_USAGE, "`conclave %s` has no option %.*s; write --format %.*s", command->name,
-                 (int) length, text, (int) length - 2, text + 2);
-        return false;
-    }
-    for (const struct command *const *c = commands; *c != NULL; c++) {
-        const struct command_option *foreign = command_option(*c, text, length);
-        if (foreign != NULL) {
-            fail_foreign_option(command, foreign->is, *c);
-            return false;
-        }
     }
     const char **names = NULL;
     size_t count = 0;
     for (const struct command_option *o = command->options; o->is != NULL; o++)
         ARRAY_APPEND(&cli->arena, names, count, o->is->spelling);
-    const char *near = word_of_flag(command->name, arena_text(&cli->arena, text, length));
-    if (near == NULL)
-        near = nearest_name(text, length, names, count);
-    cli_fail(EXIT_USAGE, "unknown option `%.*s` of `conclave %s`%s `conclave help %s`",
-             (int) length, text, command->name, phrase_see(near).text, command->name);
+    const char *near = word_of_flag(option);
+    if (near == NULL || !takes(command, near))
+        near = nearest_name(option, strlen(option), names, count);
+    cli_fail(EXIT_USAGE, "unknown option `%s` of `conclave %s`%s `conclave help %s`", option,
+             command->name, phrase_see(near).text, command->name);
     return false;
 }
 
@@ -321,8 +314,11 @@ static bool take_option(struct cli *cli, int count, char **arguments, int *next)
     const char *equals = strncmp(text, "--", 2) == 0 ? strchr(text, '=') : NULL;
     size_t length = equals == NULL ? strlen(text) : (size_t) (equals - text);
     const struct command_option *listed = command_option(cli->command, text, length);
-    if (listed == NULL)
-        return fail_option(cli, text, length);
+    if (listed == NULL) {
+        const char *following = *next + 1 < count ? arguments[*next + 1] : NULL;
+        return fail_option(cli, arena_text(&cli->arena, text, length),
+                           equals != NULL ? equals + 1 : following);
+    }
     const struct cli_option *option = listed->is;
     ++*next;
     if (option->type == VALUE_FLAG) {

@@ -530,8 +530,16 @@ bool describe_named(const char *name, bool json)
         return true;
     }
     /* A topic such as `faults` is also a key. As text, its page is more useful. */
-    return (!json && topic_print(name)) || describe_from_tables(name, json)
-           || (json && topic_put(name));
+    if (!json && topic_print(name))
+        return true;
+    if (!describe_from_tables(name, json))
+        return json && topic_put(name);
+    const struct full_names namesakes = find_full_names(name);
+    if (!json && namesakes.count > 0) {
+        text_line("");
+        text_print_beside("See also:", namesakes.text, 2, 92);
+    }
+    return true;
 }
 
 enum exit_status describe_other(const char *name, bool json)
@@ -539,6 +547,7 @@ enum exit_status describe_other(const char *name, bool json)
     if (is_scenario(name))
         return describe_scenario(name, json);
     const char *page = is_selector_word(name)         ? "selectors"
+                       : is_topology_word(name)       ? "network.topology"
                        : topic_has_summary_word(name) ? "summary"
                                                       : word_page(name);
     if (page != NULL && describe_named(page, json))

@@ -99,6 +99,29 @@ static bool is_unknown(const struct reader *r, const struct yaml_entry *entry)
            && !(is_section && may_stand(r, name));
 }
 
+/* `map` is the top level or `network`. Returns it without the tables of latencies or losses. */
+static const struct yaml *without_link_tables(struct reader *r, const struct yaml *map)
+{
+    const struct yaml *written = map;
+    for (uint32_t i = 0; i < written->count; i++) {
+        const struct yaml_entry *e = &written->entries[i];
+        const char *name = e->key->text, *synonym = word_of_key("network", name);
+        const bool is_round_trip = word_is_round_trip("network", name);
+        const char *ours = is_round_trip ? "latency" : synonym != NULL ? synonym : name;
+        if (e->value->count == 0 || !is_unknown(r, e) || find_key(&link_keys, ours) == NULL
+            || find_key(&network_keys, ours) == NULL)
+            continue;
+        complain(r, e->key,
+                 arena_format(r->arena,
+                              "`%s` is one value for all links; for pairs of regions or nodes, "
+                              "write `network: {links: [{between: [eu, us], %s: …}]}`%s",
+                              ours, ours, is_round_trip ? ", with half of the round trip" : ""),
+                 "`%.80s` cannot be a list or a mapping", name);
+        map = yaml_dropping(r->arena, map, name);
+    }
+    return map;
+}
+
 /* Moves the section's keys from the top level into `map`. All hints show the whole section, so that
  * following them does not write the section twice. */
 static const struct yaml *gather(struct reader *r, const struct key *section,
@@ -139,8 +162,11 @@ static void correct_section(struct reader *r, const struct key *section)
     const struct yaml *written = yaml_find(r->root, name, NULL), *map = written;
     if (written != NULL && written->kind != YAML_MAP)
         return;
-    for (uint32_t i = 0; written != NULL && i < written->count; i++)
-        map = rename_synonym(r, map, name, &written->entries[i]);
+    if (written != NULL && section->inside == &network_keys)
+        map = without_link_tables(r, written);
+    const struct yaml *kept = map;
+    for (uint32_t i = 0; kept != NULL && i < kept->count; i++)
+        map = rename_synonym(r, map, name, &kept->entries[i]);
     map = gather(r, section, map);
     for (size_t i = 0; i < sizeof value_corrections / sizeof *value_corrections; i++)
         if (strcmp(value_corrections[i].section, name) == 0)
@@ -154,9 +180,10 @@ bool correct_keys(struct reader *r)
     const struct yaml *written = r->root;
     if (written == NULL)
         return false;
-    for (uint32_t i = 0; i < written->count; i++)
-        if (is_unknown(r, &written->entries[i]))
-            r->root = rename_synonym(r, r->root, "", &written->entries[i]);
+    const struct yaml *kept = r->root = without_link_tables(r, written);
+    for (uint32_t i = 0; kept != NULL && i < kept->count; i++)
+        if (is_unknown(r, &kept->entries[i]))
+            r->root = rename_synonym(r, r->root, "", &kept->entries[i]);
     for (uint32_t i = 0; i < scenario_keys.count; i++)
         if (scenario_keys.keys[i].inside != NULL)
             correct_section(r, &scenario_keys.keys[i]);

@@ -28,6 +28,9 @@ void field_write_type(char *text, size_t size, const struct field *field);
  * bytes. */
 void guest_choices(char *text, size_t size, const struct algorithm *host);
 
+/* Whether the word is a shape or a file format of `network.topology`, such as `star`. */
+bool is_topology_word(const char *word);
+
 /* Calls the visitor for every key of the language, in order. `path` is the dotted path, such as
  * "network.loss"; the keys of a fault are "faults.at" and so on, and those of a link
  * "network.links.from". `takes` says in words what the key accepts. If the key's default_text is

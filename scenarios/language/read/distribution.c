@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "scenarios/language/read/reader.h"
+#include "scenarios/language/read/refusal.h"
 #include "scenarios/language/samples/excerpt.h"
 #include "scenarios/language/text/units.h"
 
@@ -162,10 +163,8 @@ bool read_measured_distribution(struct reader *r, const struct yaml *value,
     } else {
         struct sim_range range;
         const char *why;
-        if (!read_range(value->text, value->length, &range, &why)) {
-            complain(r, value, NULL, "`%.80s` %s", value->text, why);
-            return false;
-        }
+        if (!read_range(value->text, value->length, &range, &why))
+            return refuse_number(r, value, why);
         *into = (struct distribution){.kind = range.min == range.max ? DISTRIBUTION_CONSTANT
                                                                      : DISTRIBUTION_UNIFORM,
                                       .a = range.min,

@@ -164,7 +164,7 @@ static bool find_kind_of(struct reader *r, const struct yaml *entry, const struc
         const bool has_own_word = kind != NULL && word_of_key(kind->name, key->text) != NULL;
         const char *line
             = line_for_guess(r, has_own_word ? kind->name : "faults", &entry->entries[i]);
-        if (line != NULL)
+        if (line != NULL && (kind != NULL || fault_meant(key->text) == NULL))
             complain(r, key, line, "a fault has no key `%.80s`", key->text);
         else if (kind == NULL || fault_meant(key->text) != NULL || strcmp(key->text, "as") == 0)
             complain_unknown_kind(r, key);

@@ -201,7 +201,10 @@ const char *nearest_name(const char *word, size_t length, const char *const *can
     if (length == 0 || length > NAME_LENGTH_MAX)
         return NULL;
     const char *nearest = NULL;
-    size_t nearest_distance = length / 3 + 2; /* allows one typo in three letters */
+    /* Allows one typo in three letters. The dashes of an option are alike in all candidates, and
+     * an unknown option is more often a guess than a typo, so its count is rounded down. */
+    const bool is_option = length > 4 && strncmp(word, "--", 2) == 0;
+    size_t nearest_distance = is_option ? (length - 2) / 3 + 1 : length / 3 + 2;
     for (size_t i = 0; i < count; i++) {
         size_t candidate_length = strlen(candidates[i]);
         if (candidate_length > NAME_LENGTH_MAX)

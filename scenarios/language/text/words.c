@@ -18,7 +18,7 @@ enum word_kind {
     WORD_TARGET,  /* `ours`: a selector */
     WORD_FAULT,   /* a fault whose target is nodes; `ours`: its kind */
     WORD_COMMAND, /* `ours`: a command */
-    WORD_FLAG,    /* an option of the command `where`; `ours`: its spelling */
+    WORD_FLAG,    /* an option of a command; `ours`: its spelling */
     WORD_PAGE     /* `ours`: the page that `describe` has */
 };
 
@@ -95,20 +95,29 @@ static const struct {
     {WORD_KEY, "timeout", "", "failure_timeout"},
     {WORD_KEY, "preset", "", "system"},
     {WORD_KEY, "protocol", "", "algorithm"},
+    {WORD_KEY, "time", "", "duration"},
+    {WORD_KEY, "zones", "cluster", "regions"},
+    {WORD_KEY, "datacenters", "cluster", "regions"},
+    {WORD_KEY, "members", "cluster", "nodes"},
+    {WORD_KEY, "servers", "cluster", "nodes"},
     {WORD_KEY, "size", "cluster", "nodes"},
     {WORD_KEY, "replicas", "cluster", "nodes"},
     {WORD_KEY, "packetloss", "network", "loss"},
+    {WORD_KEY, "droprate", "network", "loss"},
+    {WORD_KEY, "latencies", "network", "latency"},
     {WORD_KEY, "delay", "network", "latency"},
     {WORD_KEY, "duration", "faults", "for"},
     {WORD_KEY, "restartafter", "faults", "for"},
     {WORD_KEY, "healafter", "faults", "for"},
     {WORD_KEY, "time", "faults", "at"},
+    {WORD_KEY, "start", "faults", "at"},
     {WORD_KEY, "interval", "faults", "every"},
     {WORD_KEY, "period", "faults", "every"},
     {WORD_KEY, "interval", "rolling_restart", "pause_between"},
     {WORD_KEY, "period", "rolling_restart", "pause_between"},
     {WORD_KEY, "delay", "rolling_restart", "pause_between"},
 
+    {WORD_RTT, "rtt", "", "latency"},
     {WORD_RTT, "rtt", "network", "latency"},
     {WORD_RTT, "ping", "network", "latency"},
     {WORD_RTT, "roundtrip", "network", "latency"},
@@ -116,6 +125,7 @@ static const struct {
 
     {WORD_IDEA, "seeds", "", MANY_SEEDS},
     {WORD_IDEA, "runs", "", MANY_SEEDS},
+    {WORD_IDEA, "include", "", "write `extends: FILE`"},
     {WORD_IDEA, "algorithms", "",
      "write `algorithm: raft`; to compare several, run: conclave sweep FILE --vary "
      "algorithm=raft,bully"},
@@ -124,6 +134,9 @@ static const struct {
     {WORD_IDEA, "clockdrift", "network", DRIFT},
     {WORD_IDEA, "renew", "retry_period",
      "`retry_period` is the time between renewals; `renew_deadline` is how long they may fail"},
+    {WORD_IDEA, "latency", "disk", "the time of an fsync is `sync`"},
+    {WORD_IDEA, "rate", "workload",
+     "write the time between two operations, as in `interval: 100ms`"},
     {WORD_IDEA, "rest", "nodes", OTHERS},
     {WORD_IDEA, "others", "nodes", OTHERS},
     {WORD_IDEA, "jitter", "network", JITTER},
@@ -168,13 +181,16 @@ static const struct {
     {WORD_COMMAND, "validate", NULL, "check"},
     {WORD_COMMAND, "lint", NULL, "check"},
 
-    {WORD_FLAG, "n", "run", "--runs"},
-    {WORD_FLAG, "exportjson", "run", "--json"},
-    {WORD_FLAG, "n", "sweep", "--runs"},
-    {WORD_FLAG, "exportjson", "sweep", "--json"},
-    {WORD_FLAG, "n", "hunt", "--runs"},
-    {WORD_FLAG, "exportjson", "hunt", "--json"},
-    {WORD_FLAG, "worst", "hunt", "--strongest"},
+    {WORD_FLAG, "n", NULL, "--runs"},
+    {WORD_FLAG, "iterations", NULL, "--runs"},
+    {WORD_FLAG, "repeat", NULL, "--runs"},
+    {WORD_FLAG, "threads", NULL, "--jobs"},
+    {WORD_FLAG, "parallel", NULL, "--jobs"},
+    {WORD_FLAG, "out", NULL, "-o"},
+    {WORD_FLAG, "output", NULL, "-o"},
+    {WORD_FLAG, "type", NULL, "--kind"},
+    {WORD_FLAG, "exportjson", NULL, "--json"},
+    {WORD_FLAG, "worst", NULL, "--strongest"},
 
     {WORD_PAGE, "adaptive", NULL, "raft.timeouts"},
     {WORD_PAGE, "escape", NULL, "raft.timeouts"},
@@ -182,6 +198,9 @@ static const struct {
     {WORD_PAGE, "weights", NULL, "cluster.weights"},
     {WORD_PAGE, "weighted", NULL, "quorum"},
     {WORD_PAGE, "regions", NULL, "cluster.regions"},
+    {WORD_PAGE, "rtt", NULL, "network.latency"},
+    {WORD_PAGE, "jitter", NULL, "network.latency"},
+    {WORD_PAGE, "graph", NULL, "network.topology"},
     {WORD_PAGE, "locks", NULL, "distributed_lock"},
     {WORD_PAGE, "prevote", NULL, "pre_vote"},
     {WORD_PAGE, "selector", NULL, "selectors"},
@@ -308,9 +327,9 @@ const char *word_of_command(const char *word)
     return find(WORD_COMMAND, NULL, word);
 }
 
-const char *word_of_flag(const char *command, const char *word)
+const char *word_of_flag(const char *word)
 {
-    return find(WORD_FLAG, command, word);
+    return find(WORD_FLAG, NULL, word);
 }
 
 const char *word_page(const char *word)

@@ -37,8 +37,8 @@ const char *word_of_node_fault(const char *word);
 
 /* Conclave's command for that of another tool; or NULL. */
 const char *word_of_command(const char *word);
-/* The option of a command for one that users try first; or NULL. */
-const char *word_of_flag(const char *command, const char *word);
+/* Conclave's option for one that users try first; or NULL. Not every command has it. */
+const char *word_of_flag(const char *word);
 
 /* The page of `describe` that explains the word; or NULL. */
 const char *word_page(const char *word);

@@ -68,7 +68,7 @@ expect "--plugin FILE.so" "$conclave" replay mine.db 1
 expect "\`regional_election\` takes first, majority or an algorithm, not \`lowest\`" "$conclave" check $quick --set algorithm=hierarchical --set hierarchical.regional_election=lowest
 expect "missing.so: No such file" "$conclave" list --plugin missing.so
 expect "--plugin needs a value" "$conclave" list --plugin
-expect "has no option --plugin" "$conclave" merge merged.db both.db --plugin lowest.so
+expect "unknown option \`--plugin\`" "$conclave" merge merged.db both.db --plugin lowest.so
 expect "there already is an algorithm \`lowest\`, from lowest.so" "$conclave" list --plugin lowest.so --plugin lowest.so
 printf 'no library' > text.so
 expect "text.so: cannot load this file as a shared library" "$conclave" list --plugin text.so

@@ -85,12 +85,12 @@ Test(options, a_mistyped_option_is_answered_with_the_nearest, .init = cr_redirec
                             "`--seed`? See `conclave help run`\n");
 }
 
-Test(options, an_option_of_another_command_is_answered_with_that_command,
+Test(options, an_option_of_another_command_is_answered_with_its_substitute,
      .init = cr_redirect_stderr)
 {
     cr_assert_null(PARSE("run", "a.yaml", "--shard", "1/4"));
-    cr_expect_stderr_eq_str("conclave: `conclave run` has no option --shard, but `conclave sweep` "
-                            "has; remove it, or see `conclave help run`\n");
+    cr_expect_stderr_eq_str("conclave: `conclave run` has no option --shard; only `conclave sweep` "
+                            "has shards\n");
 }
 
 Test(options, an_option_of_another_command_that_begins_an_own_one_is_answered_with_the_own_one,
