@@ -25,8 +25,9 @@ static const struct wait_rule waits[] = {
     {"heartbeat", WAITED_FOR("its next heartbeat, after {heartbeat_interval}"), LENGTH_ONE_PERIOD},
     {"heartbeat", WAITED_FOR("its next heartbeat, after {heartbeat_interval}"),
      .with = WAIT_STALLS_WRITES | WAIT_LEADS, LENGTH_ONE_PERIOD},
-    {"sync", WAITED_FOR("its sync source, which can be a secondary with {chaining}"),
-     .with = WAIT_STALLS_WRITES},
+    {"sync", WAITED_FOR("its sync source, a secondary, because of {chaining}"),
+     .with = WAIT_STALLS_WRITES | WAIT_ASKS_FOLLOWER},
+    {"sync", WAITED_FOR("its sync source"), .with = WAIT_STALLS_WRITES},
     {0},
 };
 

@@ -25,7 +25,9 @@ enum wait_fact {
     WAIT_STALLS_WRITES = 1u << 8,
     WAIT_ALONE_SENDS = 1u << 9, /* meanwhile, only this timer made the node send to its peer */
     /* The store, when the timer fires: */
-    WAIT_STORE_LACKS_LEADER = 1u << 10
+    WAIT_STORE_LACKS_LEADER = 1u << 10,
+    /* The wait began with a message from a node that did not lead, and with one back to it. */
+    WAIT_ASKS_FOLLOWER = 1u << 11
 };
 
 struct wait_rule {

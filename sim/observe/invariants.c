@@ -134,7 +134,7 @@ static void report_lost_writes(struct invariants *i, sim_ns at, node_id node, ui
     writes_note_losses(&i->writes, at);
     if (workload_asks_majority(&i->scenario->workload))
         violate(i, WRITE_DURABILITY, at, node, NODE_NONE, term,
-                "a later leader's log lacks a write that a majority acknowledged");
+                "a later leader's log lacks a write that a quorum acknowledged");
 }
 
 static void check_writes(struct invariants *i, const struct world *w, node_id node,

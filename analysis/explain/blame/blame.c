@@ -82,9 +82,7 @@ static bool shows(const struct run_result *r, const struct run_symptom *s)
 {
     /* If the leader was not lost, another first candidate may begin the same election later. */
     const bool may_move = (s->kind == RUN_SYMPTOM_ELECTION && s->begin == s->caused_by)
-                          || s->kind == RUN_SYMPTOM_SPLIT_BRAIN
-                          || s->kind == RUN_SYMPTOM_STALE_WRITES
-                          || s->kind == RUN_SYMPTOM_LOST_WRITES;
+                          || s->kind >= RUN_SYMPTOM_VIOLATION;
     const sim_ns last = may_move ? s->end : s->caused_by;
     for (uint32_t i = 0; i < count_of(r, s->kind); i++) {
         struct sim_range t = time_of(r, s, i);
@@ -497,6 +495,18 @@ void blame_print(FILE *out, const char *before, const struct run_record *record,
         fputs(" It also needs a second fault (", out);
         fault_print(out, record, b->second);
         fputs(").", out);
+    }
+}
+
+void blame_print_cause(FILE *out, const struct run_record *record, const struct blame *b)
+{
+    if (b->outcome == BLAME_CONFIRMED) {
+        fault_print_itself(out, record, b->fault);
+        fault_print_aside(out, record, b->fault, b->fault);
+        fputs("\nWithout it, this does not happen.\n", out);
+    } else if (b->outcome != BLAME_NO_FAULTS) {
+        print_outcome(out, record, b);
+        fputc('\n', out);
     }
 }
 

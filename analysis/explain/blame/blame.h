@@ -13,7 +13,7 @@ enum run_symptom_kind {
     RUN_SYMPTOM_ELECTION,
     RUN_SYMPTOM_NO_LEADER,
     RUN_SYMPTOM_NO_WRITES,
-    RUN_SYMPTOM_VIOLATION,
+    RUN_SYMPTOM_VIOLATION, /* this and the following ones are of safety */
     RUN_SYMPTOM_SPLIT_BRAIN,
     RUN_SYMPTOM_STALE_WRITES,
     RUN_SYMPTOM_LOST_WRITES
@@ -72,6 +72,8 @@ struct blame blame_start(struct counterfactuals *x, struct run_symptom symptom);
  * already described and tested, or NO_FAULT. */
 void blame_print(FILE *out, const char *before, const struct run_record *record,
                  const struct blame *b, uint32_t known);
+/* Writes lines with the fault behind a safety problem, and its test. */
+void blame_print_cause(FILE *out, const struct run_record *record, const struct blame *b);
 /* Writes the number of a fault, from 1; null for NO_FAULT. */
 void fault_json(struct json *j, const char *key, uint32_t fault);
 /* Writes the members `experiment` and `second_fault`. */

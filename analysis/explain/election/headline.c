@@ -27,25 +27,6 @@ static const struct process_effect {
 
 /* ---- The cause ------------------------------------------------------------------------------- */
 
-/* Whether the fault hit the node that became leader last before it, and that still led. If leaders
- * need nobody, an earlier one counts, too. */
-static bool hit_leader(const struct run_record *record, uint32_t fault)
-{
-    const struct run_result *result = &record->result;
-    const bool counts_earlier = needs_of(record->scenario).what == NEEDS_NOBODY;
-    const sim_ns at = result->faults[fault].begin;
-    for (uint32_t i = result->leadership_count; i-- > 0;) {
-        const struct leadership_row *l = &result->leaderships[i];
-        /* A node that the fault restarts can lead at once. */
-        if (l->begin > at || (l->begin == at && fault_does(result, fault, FAULT_STARTS)))
-            continue;
-        const bool is_hit = l->end >= at && fault_hits(result, fault, l->node);
-        if (is_hit || !counts_earlier)
-            return is_hit;
-    }
-    return false;
-}
-
 static uint32_t hit_count(const struct run_result *result, uint32_t fault, node_id first,
                           node_id end)
 {
@@ -64,7 +45,7 @@ static const char *subject_of(const struct run_record *record, uint32_t fault, s
     const uint32_t members = hit_count(result, fault, 0, s->nodes);
     const uint32_t services = hit_count(result, fault, s->nodes, s->nodes + s->services);
     *several = false;
-    if (hit_leader(record, fault))
+    if (fault_hit_leader(record, fault))
         return "the leader";
     if (needs_of(s).what == NEEDS_STORE && members == 0 && services > 0) {
         *several = services > 1 && services < s->services;
@@ -95,7 +76,7 @@ bool headline_one_way(FILE *out, const struct run_record *record, uint32_t fault
                             : fault_direction_of(record, &record->result.faults[fault]);
     if (direction == DIRECTION_BOTH)
         return false;
-    if (hit_leader(record, fault))
+    if (fault_hit_leader(record, fault))
         wording_put(out, &record->scenario->wording, "the leader ");
     fprintf(out, "%s could %s", phrase_node(record->scenario, node).text,
             direction == DIRECTION_IN ? "send but not receive" : "receive but not send");
@@ -185,7 +166,7 @@ void headline_cause(FILE *out, const struct run_record *record, enum root_cause 
     if (cause == ROOT_PARTITION && headline_one_way(out, record, fault))
         return;
     if (cause == ROOT_TRANSFER && fault_does(result, fault, FAULT_SHUTS_DOWN)
-        && hit_leader(record, fault)) {
+        && fault_hit_leader(record, fault)) {
         wording_put(out, wording, "the leader was shut down, and transferred its leadership");
     } else if (partition != NULL) {
         wording_put(out, wording, partition);
@@ -317,8 +298,10 @@ void headline_settings(FILE *out, const char *before, const struct history *h,
     const bool ends_first = end != NULL && e->gave_up != NULL && end->at < e->gave_up->at;
     if (ends_first)
         lock_end_print(out, before, h, s, end);
-    /* Followers that time out by themselves do not wait for the leader to give up. */
-    if (e->gave_up != NULL && (s->services > 0 || !waited)) {
+    /* A follower that misses the leader's messages times out whether or not the leader gives up. */
+    const bool missed_messages = e->outcomes.sent > e->outcomes.arrived + e->outcomes.recent;
+    const bool timed_out_anyway = s->services == 0 && waited && missed_messages;
+    if (e->gave_up != NULL && !timed_out_anyway) {
         fputs(before, out);
         own_words_put(out, s, e->gave_up->node, "{node} stepped down");
         step_down_print(out, h, record, e->gave_up);

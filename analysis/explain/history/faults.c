@@ -1,5 +1,7 @@
 #include "analysis/explain/history/faults.h"
 
+#include "sim/cluster/needs.h"
+
 uint32_t fault_of(const struct record *r)
 {
     return r->fault == 0 ? NO_FAULT : r->fault - 1;
@@ -40,6 +42,23 @@ bool fault_hits(const struct run_result *result, uint32_t fault, node_id node)
     for (uint32_t i = 0; i < f->target_count; i++)
         if (result->fault_targets[f->target_begin + i] == node)
             return true;
+    return false;
+}
+
+bool fault_hit_leader(const struct run_record *record, uint32_t fault)
+{
+    const struct run_result *result = &record->result;
+    const bool counts_earlier = needs_of(record->scenario).what == NEEDS_NOBODY;
+    const sim_ns at = result->faults[fault].begin;
+    for (uint32_t i = result->leadership_count; i-- > 0;) {
+        const struct leadership_row *l = &result->leaderships[i];
+        /* A node that the fault restarts can lead at once. */
+        if (l->begin > at || (l->begin == at && fault_does(result, fault, FAULT_STARTS)))
+            continue;
+        const bool is_hit = l->end >= at && fault_hits(result, fault, l->node);
+        if (is_hit || !counts_earlier)
+            return is_hit;
+    }
     return false;
 }
 

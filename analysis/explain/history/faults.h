@@ -4,6 +4,7 @@
 #define CONCLAVE_EXPLAIN_HISTORY_FAULTS_H
 
 #include "analysis/explain/history/history.h"
+#include "analysis/record/run_record.h"
 #include "sim/faults/fault.h"
 
 #define NO_FAULT UINT32_MAX
@@ -19,6 +20,10 @@ bool fault_does(const struct run_result *result, uint32_t fault, enum fault_effe
 
 /* Whether the node is among the fault's targets. */
 bool fault_hits(const struct run_result *result, uint32_t fault, node_id node);
+
+/* Whether the fault hit the node that became leader last before it, and that still led. If leaders
+ * need nobody, an earlier one counts, too. */
+bool fault_hit_leader(const struct run_record *record, uint32_t fault);
 
 /* When the effect of a fault ended. A crash without `for` lasts until a fault starts one of its
  * nodes, or else until SIM_FOREVER. */

@@ -448,11 +448,13 @@ static bool book_if_named(struct accountant *a, const struct history *h, const s
 {
     const sim_ns begin
         = is_alone ? a->period.min : outage_begin_of_repeats(h, fired, a->period.min);
+    const bool asks_follower = outage_timer_asks_follower(&a->record->result, h, fired);
     const struct timer_wait wait
         = {.node = fired->node,
            .holder = holder_before(&a->record->result, fired->at),
            .timer = fired->detail,
-           .facts = fired->flags | WAIT_STALLS_WRITES | (is_alone ? WAIT_ALONE_SENDS : 0),
+           .facts = fired->flags | WAIT_STALLS_WRITES | (is_alone ? WAIT_ALONE_SENDS : 0)
+                    | (asks_follower ? WAIT_ASKS_FOLLOWER : 0),
            .total = fired->at - begin};
     const struct scenario *s = a->record->scenario;
     const struct outage_part piece = piece_of_wait(s, &wait, wait_text(s, &wait));

@@ -6,6 +6,7 @@
 #include "analysis/base/array.h"
 #include "analysis/explain/history/delivery.h"
 #include "analysis/explain/history/replay.h"
+#include "analysis/record/leaderships.h"
 #include "analysis/record/time_scale.h"
 #include "sim/engine/inspect.h"
 #include "sim/faults/schedule/stall_ledger.h"
@@ -203,6 +204,22 @@ bool outage_timer_sends_alone(const struct history *h, const struct record *fire
             return false;
     }
     return h->from <= since;
+}
+
+bool outage_timer_asks_follower(const struct run_result *result, const struct history *h,
+                                const struct record *fired)
+{
+    const struct record *set = fired;
+    while (set != NULL && set->kind == RECORD_TIMER_FIRED && set->detail == fired->detail)
+        set = history_cause(h, set);
+    if (set == NULL || set->kind != RECORD_DELIVERED)
+        return false;
+    if (holder_before(result, set->at) == set->peer)
+        return false;
+    for (const struct record *r = set; r < fired && r->at == set->at; r++)
+        if (r->kind == RECORD_SENT && r->cause == set->number && r->peer == set->peer)
+            return true;
+    return false;
 }
 
 sim_ns outage_begin_of_repeats(const struct history *h, const struct record *fired, sim_ns since)

@@ -38,6 +38,9 @@ const struct record *outage_step_back(const struct history *h, const struct reco
 /* Whether, from `since` until it fired, only this timer made its node send to the peer. */
 bool outage_timer_sends_alone(const struct history *h, const struct record *fired, node_id peer,
                               sim_ns since);
+/* Whether WAIT_ASKS_FOLLOWER holds for the timer's wait. */
+bool outage_timer_asks_follower(const struct run_result *result, const struct history *h,
+                                const struct record *fired);
 /* From when on, but not before `since`, the causes of `fired` pass through no other timer. */
 sim_ns outage_begin_of_repeats(const struct history *h, const struct record *fired, sim_ns since);
 

@@ -2,6 +2,31 @@
 
 #include "sim/observe/storms.h"
 
+const struct storm_row *storms_largest(const struct run_result *result)
+{
+    const struct storm_row *largest = NULL;
+    for (uint32_t i = 0; i < result->storm_count; i++)
+        if (largest == NULL || result->storms[i].rounds > largest->rounds)
+            largest = &result->storms[i];
+    return largest;
+}
+
+uint32_t storms_total_rounds(const struct run_result *result)
+{
+    uint32_t rounds = 0;
+    for (uint32_t i = 0; i < result->storm_count; i++)
+        rounds += result->storms[i].rounds;
+    return rounds;
+}
+
+bool storms_mostly_fail(const struct run_result *result)
+{
+    uint64_t won = 0;
+    for (uint32_t i = 0; i < result->storm_count; i++)
+        won += result->storms[i].won;
+    return 2 * won < storms_total_rounds(result);
+}
+
 static struct storm_rounds rounds_in(const struct run_result *result, struct sim_range time)
 {
     struct storm_rounds found = {.count = 0};

@@ -14,4 +14,10 @@ struct storm_rounds {
  * Without such a storm, `count` is 0. */
 struct storm_rounds storm_rounds_in(const struct run_result *result, struct sim_range period);
 
+/* The storm with the most rounds, or NULL. */
+const struct storm_row *storms_largest(const struct run_result *result);
+uint32_t storms_total_rounds(const struct run_result *result);
+/* Whether most rounds of all storms had no winner. */
+bool storms_mostly_fail(const struct run_result *result);
+
 #endif

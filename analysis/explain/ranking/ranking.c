@@ -6,6 +6,7 @@
 #include "analysis/base/memory.h"
 #include "analysis/explain/history/faults.h"
 #include "analysis/explain/outage/explain.h"
+#include "analysis/explain/outage/storm_rounds.h"
 #include "analysis/problems/needed.h"
 #include "analysis/problems/sums.h"
 #include "analysis/record/labels.h"
@@ -45,8 +46,7 @@ static struct cost cost_of(const struct search *s, const struct run_record *reco
     cost.of[MEASURE_DOWNTIME] = llround(problems_time_down(&problems) * 1e9);
     if (s->ranking->includes_start && !r->outages[0].open) /* else `problems` includes it */
         cost.of[MEASURE_DOWNTIME] += r->outages[0].end;
-    for (uint32_t i = 0; i < r->storm_count; i++)
-        cost.of[MEASURE_STORM_ROUNDS] += r->storms[i].rounds;
+    cost.of[MEASURE_STORM_ROUNDS] = storms_total_rounds(r);
     cost.of[MEASURE_ELECTIONS] = elections_counted(r, false);
     cost.of[MEASURE_SPURIOUS] = llround(metric_of_run(r, "spurious_elections")->lo);
     cost.of[MEASURE_WITHOUT_CRASH] = llround(metric_of_run(r, "elections_without_crash")->lo);
@@ -389,10 +389,7 @@ static struct attribution attribute(struct search *s, enum measure m)
 const struct storm_row *ranking_earlier_storm(const struct ranking *ranking,
                                               const struct run_result *result, uint32_t entries)
 {
-    const struct storm_row *largest = NULL;
-    for (uint32_t i = 0; i < result->storm_count; i++)
-        if (largest == NULL || result->storms[i].rounds > largest->rounds)
-            largest = &result->storms[i];
+    const struct storm_row *largest = storms_largest(result);
     if (largest == NULL || entries == 0)
         return NULL;
     for (uint32_t i = 0; i < ranking->count; i++) {

@@ -103,8 +103,8 @@ struct ranking_condition {
     bool (*holds)(const void *context, const struct run_record *record);
     const void *context;
     bool holds_in_idle_run; /* see ranking_idle_run_has() */
-    /* Of the worst case of split brain or lost writes; else 0. An entry is then remote if it was
-     * over when the last needed fault before this time began. */
+    /* Of a violation, or the worst split brain or loss of writes; else 0. An entry is then remote
+     * if it was over when the last needed fault before this time began. */
     sim_ns begins_at;
 };
 

@@ -4,6 +4,7 @@
 
 #include "analysis/explain/history/replay.h"
 #include "analysis/explain/outage/explain.h"
+#include "analysis/explain/outage/storm_rounds.h"
 #include "analysis/problems/problems.h"
 #include "analysis/record/phrase_node.h"
 #include "analysis/record/time_scale.h"
@@ -192,13 +193,13 @@ bool mechanism_find(const struct run_record *record, struct mechanism *m, struct
 
 static void print_counts(FILE *out, const struct run_result *r, const struct mechanism *m)
 {
-    uint64_t in_storms = 0;
-    for (uint32_t i = 0; i < r->storm_count; i++)
-        in_storms += r->storms[i].rounds;
+    const uint64_t in_storms = storms_total_rounds(r);
     if (m->rounds > 0 && in_storms > 0)
         fprintf(out, "%s of ", phrase_count(m->rounds).text);
     if (m->rounds > 0)
         fputs(phrase_counted(in_storms > 0 ? in_storms : m->rounds, "round").text, out);
+    if (m->rounds > 0 && r->storm_count > 1)
+        fputs(" in storms", out);
     if (m->pre_votes > 0)
         fprintf(out, "%s%s", m->rounds > 0 ? " and " : "",
                 phrase_counted(m->pre_votes, "pre-vote").text);

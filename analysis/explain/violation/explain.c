@@ -208,9 +208,17 @@ static const struct record *vote_in(const struct history *h, const struct record
     return NULL;
 }
 
-static void add_arrivals(struct search *s, const struct record *candidacy, const struct record *led)
+/* Adds the candidacy behind a win, and the votes that arrived. */
+static void add_votes(struct search *s, const struct record *led)
 {
     const struct phrase node = steps_name(s, led->node);
+    const struct record *candidacy
+        = steps_last(s, RECORD_CAMPAIGNED, led->node, NODE_NONE, &led->term);
+    if (candidacy == NULL) {
+        steps_add_cause(s, led);
+        return;
+    }
+    steps_add(s, candidacy, "%s became a candidate for term %" PRIu64 ".", node.text, led->term);
     const struct record *votes[VOTES_MAX], *r = candidacy;
     for (uint32_t count = 0;
          count < VOTES_MAX && (r = steps_between(RECORD_DELIVERED, r, led)) != NULL;) {
@@ -247,7 +255,6 @@ static bool had_voted_for(const struct history *h, node_id voter, const struct r
 static void add_quorum(struct search *s, node_id leader, uint64_t term)
 {
     const struct record *led = steps_last(s, RECORD_LED, leader, NODE_NONE, &term);
-    const struct record *candidacy = steps_last(s, RECORD_CAMPAIGNED, leader, NODE_NONE, &term);
     uint32_t voters = 0, nodes = s->record->scenario->nodes;
     if (led == NULL)
         return;
@@ -257,13 +264,7 @@ static void add_quorum(struct search *s, node_id leader, uint64_t term)
               "%s became leader of term %" PRIu64 ". %" PRIu32 " of %" PRIu32
               " members had voted for it in this term.",
               steps_name(s, leader).text, term, voters, nodes);
-    if (candidacy == NULL) {
-        steps_add_cause(s, led);
-        return;
-    }
-    steps_add(s, candidacy, "%s became a candidate for term %" PRIu64 ".",
-              steps_name(s, leader).text, term);
-    add_arrivals(s, candidacy, led);
+    add_votes(s, led);
 }
 
 /* ---- Other properties ------------------------------------------------------------------------ */
@@ -306,7 +307,11 @@ static void add_node(struct search *s, node_id node)
         if (r != NULL && (r->kind != RECORD_STARTED || r->at > 0))
             steps_add(s, r, "%s %s.", steps_name(s, node).text, changes[i].text);
     }
-    steps_add_leading(s, steps_last(s, RECORD_LED, node, NODE_NONE, NULL));
+    const struct record *led = steps_last(s, RECORD_LED, node, NODE_NONE, NULL);
+    const bool is_by_win = led != NULL && led->at == s->explained->row->at;
+    steps_add_leading(s, led);
+    if (is_by_win && !s->is_program && had_voted_for(&s->history, node, led))
+        add_votes(s, led);
     const struct record *inputs[] = {steps_last(s, RECORD_DELIVERED, node, NODE_NONE, NULL),
                                      steps_last(s, RECORD_TIMER_FIRED, node, NODE_NONE, NULL)};
     for (size_t i = 0; i < 2; i++)

@@ -164,8 +164,10 @@ static void print_steps(const struct answer *a, struct steps steps)
     const struct why_overview *overview = a->overview;
     if (a->json != NULL && !why_is_narrowed(a->request))
         why_overview_json(a->json, a->record, overview);
-    if (steps.violation != NULL)
-        why_violation_print(a->screen, a->record, &overview->table, steps.violation, a->json);
+    if (steps.violation != NULL && a->json != NULL)
+        why_violation_json(a->json, steps.violation);
+    else if (steps.violation != NULL)
+        why_violation_print(a->out, a->screen, a->record, a->overview, steps.violation);
     if (steps.safety != NULL && a->json != NULL)
         why_safety_print(a->out, a->record, steps.safety, a->json);
     else if (steps.safety != NULL)
@@ -331,9 +333,8 @@ static bool explain_failed_step(const struct answer *a)
     struct why_violation violation;
     const bool is_broken = run_record_broken(a->record) > 0;
     const bool has_json_counterfactual = a->json != NULL && a->counterfactual != NULL;
-    if ((is_broken && !why_violation_find(a->record, 1, &violation, a->failure))
-        || !why_step(a->screen, a->record, &a->overview->table, is_broken ? &violation : NULL,
-                     a->json, a->failure)
+    if ((is_broken && !why_violation_find(a->record, 1, a->overview, &violation, a->failure))
+        || !why_step(a->screen, a->record, is_broken ? &violation : NULL, a->json, a->failure)
         || (has_json_counterfactual && !compare_with(a)))
         return false;
     if (a->json != NULL)
@@ -345,7 +346,7 @@ static bool explain_violation(const struct answer *a)
 {
     struct why_violation violation;
     const uint64_t number = a->request->violation != NULL ? *a->request->violation : 1;
-    return why_violation_find(a->record, number, &violation, a->failure)
+    return why_violation_find(a->record, number, a->overview, &violation, a->failure)
            && explain_steps(a, (struct steps){.violation = &violation});
 }
 

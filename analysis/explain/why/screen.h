@@ -36,15 +36,14 @@ void why_screen_open(struct why_screen *screen, const struct run_record *record,
 /* Writes the failed goals and the problems, or that there are none. `is_chosen`: the user has
  * chosen the seed. */
 void why_screen_add_problems(struct why_screen *screen, bool is_chosen);
-/* Writes the causes of a problem of availability, and why rounds failed. */
+/* Writes the causes of a problem of availability, and why rounds failed or how many
+ * elections were won. */
 void why_screen_add_causes(struct why_screen *screen);
 /* Writes the largest parts of an outage. `timeline` has sentences, which stand in for a missing
  * cause or missing parts. */
 void why_screen_add_outage(struct why_screen *screen, const char *timeline,
                            const struct account *account);
 void why_screen_add_safety(struct why_screen *screen, const struct safety_explained *safety);
-/* Writes the fault behind a safety problem, and its test. */
-void why_screen_add_blame(struct why_screen *screen, const struct blame *blame);
 /* Prints and closes the sections, and returns the details. */
 const char *why_screen_print(struct why_screen *screen);
 

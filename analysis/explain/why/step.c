@@ -217,8 +217,7 @@ static void put_json(struct json *j, const struct events *e, const struct needed
 }
 
 bool why_step(struct why_screen *screen, const struct run_record *record,
-              const struct problem_table *summary, const struct why_violation *violation,
-              struct json *j, struct failure *failure)
+              const struct why_violation *violation, struct json *j, struct failure *failure)
 {
     struct events e = {.record = record, .input.number = NO_RECORD, .shown_input = NO_RECORD};
     const struct observer observer
@@ -234,7 +233,7 @@ bool why_step(struct why_screen *screen, const struct run_record *record,
         put_json(j, &e, &needed);
         why_common_json(record, j);
         if (violation != NULL)
-            why_violation_print(NULL, record, summary, violation, j);
+            why_violation_json(j, violation);
         return true;
     }
     struct printed printed;
@@ -247,7 +246,8 @@ bool why_step(struct why_screen *screen, const struct run_record *record,
     fputc('\n', problem);
     steps_write_nodes(problem, record, "");
     if (violation != NULL)
-        why_violation_print(screen, record, summary, violation, NULL);
+        why_violation_print(why_section(screen, SECTION_DETAILS), screen, record, screen->overview,
+                            violation);
     add_to_screen(screen, &e, &needed);
     printed_print(why_section(screen, violation != NULL ? SECTION_DETAILS : SECTION_LOG), record,
                   &printed);

@@ -9,7 +9,6 @@
 /* Explains the run's failed step: on the screen, or as an object of `j` that the caller ends.
  * `violation` follows the step, and can be NULL. False: *failure says why. */
 bool why_step(struct why_screen *screen, const struct run_record *record,
-              const struct problem_table *summary, const struct why_violation *violation,
-              struct json *j, struct failure *failure);
+              const struct why_violation *violation, struct json *j, struct failure *failure);
 
 #endif

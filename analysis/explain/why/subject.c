@@ -1,5 +1,6 @@
 #include "analysis/explain/why/subject.h"
 
+#include "analysis/explain/outage/storm_rounds.h"
 #include "sim/observe/metric_samples.h"
 #include "sim/observe/metric_traits.h"
 
@@ -89,12 +90,7 @@ bool subject_is_elections(enum subject subject)
 
 struct scope scope_of(const struct run_record *record, enum subject subject)
 {
-    const struct run_result *r = &record->result;
-    struct scope scope = {subject, record, NULL};
-    for (uint32_t i = 0; i < r->storm_count; i++)
-        if (scope.storm == NULL || r->storms[i].rounds > scope.storm->rounds)
-            scope.storm = &r->storms[i];
-    return scope;
+    return (struct scope){subject, record, storms_largest(&record->result)};
 }
 
 static bool meets_storm(const struct scope *scope, sim_ns begin, sim_ns end)

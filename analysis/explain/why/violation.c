@@ -1,13 +1,18 @@
 #include "analysis/explain/why/violation.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 
-#include "analysis/base/text.h"
+#include "analysis/base/memory.h"
+#include "analysis/explain/contributors/text.h"
 #include "analysis/explain/election/chain.h"
+#include "analysis/explain/ranking/text.h"
 #include "analysis/explain/safety/client_loss.h"
 #include "analysis/explain/why/print.h"
+#include "analysis/record/time_scale.h"
 #include "scenarios/language/text/wording.h"
 #include "sim/observe/properties.h"
+#include "sim/steps/step.h"
 
 _Static_assert(CLIENT_LOSS_STEPS_MAX <= VIOLATION_STEPS_MAX, "all steps fit");
 
@@ -28,25 +33,84 @@ static bool find_lost_write(const struct run_record *record, struct why_violatio
     return good;
 }
 
-bool why_violation_find(const struct run_record *record, uint64_t number, struct why_violation *v,
-                        struct failure *failure)
+/* Omitting any fault can move a violation, so another one of the same property counts, too. */
+struct recurrence {
+    const struct violation_row *original;
+    sim_ns until;
+};
+
+static bool violates(const void *context, const struct run_record *record)
+{
+    const struct recurrence *r = context;
+    const struct violation_row *all = record->result.violations;
+    for (uint32_t i = 0; i < record->result.violation_count; i++)
+        if (all[i].promised && all[i].property == r->original->property && all[i].at <= r->until)
+            return true;
+    return false;
+}
+
+/* The last instant before an entry of the faults begins that cannot have caused the violation. */
+static sim_ns before_next_entry(const struct run_record *record, sim_ns at)
+{
+    const struct run_result *r = &record->result;
+    bool *has_begun = memory_array(fault_spec_count(record->scenario) + 1, sizeof *has_begun);
+    sim_ns until = SIM_FOREVER;
+    for (uint32_t i = 0; i < r->fault_count && until == SIM_FOREVER; i++) {
+        const uint32_t entry = fault_entry(record->scenario, r->faults[i].spec);
+        if (r->faults[i].begin > at && !has_begun[entry])
+            until = r->faults[i].begin - 1;
+        has_begun[entry] = true;
+    }
+    free(has_begun);
+    return until;
+}
+
+/* Tests the fault that the steps point at, or else the one that the ranking blames. */
+static bool find_fault(const struct run_record *record, struct why_violation *v,
+                       struct failure *failure)
 {
     struct counterfactuals x = {.record = record};
+    const sim_ns at = v->explained.row->at;
+    struct run_symptom symptom = {RUN_SYMPTOM_VIOLATION, at, at, at, NULL};
+    if (v->explained.fault != NO_FAULT) {
+        v->blame = blame_find(&x, symptom, v->explained.fault);
+    } else if (steps_failed(&record->result) == NULL) { /* a failed step has its own cause */
+        const sim_ns reach = time_scale_reach(record->scenario),
+                     until = before_next_entry(record, at);
+        symptom.begin = at > reach ? at - reach : 0;
+        symptom.end = until < record->result.ended_at ? until : record->result.ended_at;
+        const uint32_t blamed = why_last_blamed(v->ranking, record, at, NO_FAULT);
+        if (blamed != NO_FAULT || record->scenario->step_count > 0)
+            v->blame = blame_find(&x, symptom, blamed);
+        if (v->blame.outcome != BLAME_CONFIRMED && v->blame.outcome != BLAME_EITHER)
+            v->blame = (struct blame){.fault = NO_FAULT, .second = NO_FAULT};
+    }
+    return counterfactuals_close(&x, failure);
+}
+
+bool why_violation_find(const struct run_record *record, uint64_t number, struct why_overview *o,
+                        struct why_violation *v, struct failure *failure)
+{
     v->number = number;
     v->blame = (struct blame){.fault = NO_FAULT, .second = NO_FAULT};
+    v->ranking = &o->ranking;
     if (!violation_explain(record, number, &v->explained, failure))
+        return false;
+    const sim_ns at = v->explained.row->at;
+    const struct recurrence soon = {v->explained.row, before_next_entry(record, at)},
+                            ever = {v->explained.row, SIM_FOREVER};
+    const struct ranking_condition of_seed = {violates, &soon, .begins_at = at},
+                                   of_any_seed = {violates, &ever, .begins_at = 0};
+    if (!ranking_find(record, &of_seed, &o->ranking, failure)
+        || !ranking_find_contributors(&o->arena, record, &of_any_seed, MEASURE_CONDITION,
+                                      &o->ranking, failure))
         return false;
     if (v->explained.row->property == WRITES_SURVIVE)
         return find_lost_write(record, v, failure);
-    const sim_ns at = v->explained.row->at;
     const sim_ns from = v->explained.step_count > 0 ? v->explained.steps[0].at : at;
-    if (!printed_find(record, (struct sim_range){from, at}, v->explained.nodes, &v->printed,
-                      failure))
-        return false;
-    if (v->explained.fault != NO_FAULT)
-        v->blame = blame_find(&x, (struct run_symptom){RUN_SYMPTOM_VIOLATION, at, at, at, NULL},
-                              v->explained.fault);
-    return counterfactuals_close(&x, failure);
+    return printed_find(record, (struct sim_range){from, at}, v->explained.nodes, &v->printed,
+                        failure)
+           && find_fault(record, v, failure);
 }
 
 static void print_problem(FILE *out, const struct run_record *record,
@@ -64,58 +128,57 @@ static void print_problem(FILE *out, const struct run_record *record,
             why_print_problem(out, record, summary, &summary->rows[i], false);
 }
 
-static void add_to_screen(struct why_screen *screen, const struct why_violation *v)
+/* One confirmed fault says more than its entry, unless the violation needs other entries, too. */
+static void print_cause(FILE *out, const struct run_record *record, const struct why_violation *v)
 {
-    const struct violation_explained *explained = &v->explained;
-    print_problem(why_section(screen, SECTION_PROBLEM), screen->record, &screen->overview->table,
-                  v);
-    if (explained->cause[0] != '\0')
-        fprintf(why_section(screen, SECTION_CAUSE), "%s\n", explained->cause);
-    if (v->blame.outcome == BLAME_CONFIRMED)
-        fputs("A fault exposed the bug: ", why_section(screen, SECTION_CAUSE));
-    why_screen_add_blame(screen, &v->blame);
-    for (uint32_t i = 0; i < explained->step_count; i++)
-        fprintf(why_section(screen, SECTION_HOW), "%.6f s  %s\n",
-                (double) explained->steps[i].at / 1e9, explained->steps[i].text);
-    screen->has_how = explained->step_count > 0;
-    printed_print(why_section(screen, SECTION_LOG), screen->record, &v->printed);
+    const struct attribution *a = &v->ranking->of[MEASURE_CONDITION];
+    const bool has_own_words = v->explained.cause[0] != '\0';
+    if (has_own_words)
+        fprintf(out, "%s\n", v->explained.cause);
+    if (a->kind == ATTRIBUTION_NONE
+        || (v->blame.outcome == BLAME_CONFIRMED && a->kind != ATTRIBUTION_TOGETHER)) {
+        blame_print_cause(out, record, &v->blame);
+    } else if (!attribution_needs_no_fault(a)) {
+        ranking_print_cause(out, record, v->ranking, MEASURE_CONDITION);
+    } else {
+        if (!has_own_words || a->contributors.count > 0)
+            ranking_print_cause(out, record, v->ranking, MEASURE_CONDITION);
+        return; /* that has named the contributors */
+    }
+    contributors_print(out, CONTRIBUTORS_LABEL, record, &a->contributors);
 }
 
-static void print_text(FILE *out, const struct run_record *record,
-                       const struct problem_table *summary, const struct why_violation *v)
+static void print_steps(FILE *out, const struct violation_explained *explained, int width)
 {
-    const struct violation_explained *explained = &v->explained;
-    print_problem(out, record, summary, v);
-    if (explained->cause[0] != '\0')
-        fprintf(out, "Cause: %s\n", explained->cause);
-    if (explained->step_count > 0)
-        fputs("\nSteps, earliest first\n", out);
     for (uint32_t i = 0; i < explained->step_count; i++)
-        fprintf(out, "  %14.6f s  %s\n", (double) explained->steps[i].at / 1e9,
+        fprintf(out, "%*.6f s  %s\n", width, (double) explained->steps[i].at / 1e9,
                 explained->steps[i].text);
-    printed_print(out, record, &v->printed);
-    if (v->blame.fault == NO_FAULT) {
-        blame_print(out, "\n", record, &v->blame, NO_FAULT);
-        fputs(v->blame.outcome == BLAME_NO_FAULTS ? "" : "\n", out);
-        return;
-    }
-    fputs("\nA fault exposed the bug (", out);
-    fault_print(out, record, v->blame.fault);
-    blame_print(out, "). ", record, &v->blame, NO_FAULT);
-    fputc('\n', out);
 }
 
-void why_violation_print(struct why_screen *screen, const struct run_record *record,
-                         const struct problem_table *summary, const struct why_violation *v,
-                         struct json *j)
+void why_violation_print(FILE *out, struct why_screen *screen, const struct run_record *record,
+                         struct why_overview *o, const struct why_violation *v)
 {
-    if (j == NULL) {
-        if (screen != NULL)
-            add_to_screen(screen, v);
-        print_text(screen != NULL ? why_section(screen, SECTION_DETAILS) : text_out(), record,
-                   summary, v);
+    struct builder b;
+    print_cause(builder_open(&b, &o->arena), record, v);
+    const char *cause = builder_close(&b);
+    print_problem(out, record, &o->table, v);
+    if (*cause != '\0')
+        fprintf(out, "Cause: %s", cause);
+    if (v->explained.step_count > 0)
+        fputs("\nSteps, earliest first\n", out);
+    print_steps(out, &v->explained, 16);
+    printed_print(out, record, &v->printed);
+    if (screen == NULL)
         return;
-    }
+    print_problem(why_section(screen, SECTION_PROBLEM), record, &o->table, v);
+    fputs(cause, why_section(screen, SECTION_CAUSE));
+    print_steps(why_section(screen, SECTION_HOW), &v->explained, 0);
+    screen->has_how = v->explained.step_count > 0;
+    printed_print(why_section(screen, SECTION_LOG), record, &v->printed);
+}
+
+void why_violation_json(struct json *j, const struct why_violation *v)
+{
     json_begin(j, "violation", '{');
     json_unsigned(j, "number", v->number);
     json_text(j, "property", property_name(v->explained.row->property));

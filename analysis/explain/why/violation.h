@@ -13,15 +13,19 @@ struct why_violation {
     struct violation_explained explained;
     struct printed printed;
     struct blame blame;
+    const struct ranking
+        *ranking; /* the overview's; its condition is the same property's violation */
 };
 
-/* Explains a violation, and tests the fault that its steps point at. False: *failure says why. */
-bool why_violation_find(const struct run_record *record, uint64_t number, struct why_violation *v,
-                        struct failure *failure);
-/* Prints the member `violation` of a JSON object if `j` is not NULL, else text, which also names
- * the other safety problems. The text goes to `screen`, unless that is NULL. */
-void why_violation_print(struct why_screen *screen, const struct run_record *record,
-                         const struct problem_table *summary, const struct why_violation *v,
-                         struct json *j);
+/* Explains a violation, and tests the faults and the contributors behind it. Sets the ranking of the
+ * overview. False: *failure says why. */
+bool why_violation_find(const struct run_record *record, uint64_t number, struct why_overview *o,
+                        struct why_violation *v, struct failure *failure);
+/* Writes the whole text, which also names the other safety problems, and adds its short form to
+ * `screen` unless that is NULL. */
+void why_violation_print(FILE *out, struct why_screen *screen, const struct run_record *record,
+                         struct why_overview *o, const struct why_violation *v);
+/* Writes the member `violation`. */
+void why_violation_json(struct json *j, const struct why_violation *v);
 
 #endif

@@ -27,6 +27,12 @@ says 'n2 waited for its sync source' 'chainingAllowed'
 ends_with 0 why chain.yaml --no-advice
 says 'waited for its sync source'
 
+# The sync source is the dead primary, so chaining has no part.
+scenario mongodb 'faults: [{at: 60s, crash: leader}]' >dead.yaml
+ends_with 0 why dead.yaml --no-advice
+says 'waited for its sync source'
+omits chainingAllowed
+
 steps() {
     scenario nomad 'steps:' '- wait: leaders == 1 and all.leader == leader' '- wait: 5s' "- {$1: follower, as: rebooted}" \
         "- wait: $2" '- end: rebooted' '- wait: 2s' '- {crash: follower, as: dead}' "${@:3}"

@@ -80,3 +80,33 @@ scenario lease 3 5m 'lease: {retry_period: 5s, release_on_cancel: true}' 'networ
     'faults: [{at: 60s, wipe: store}]'
 ask --seed 46
 holds "instr(j -> '\$.story.steps', 'too late') = 0"
+
+# ---- Equal priorities are a cause if members tie, but not if others only choose another leader --------
+router() { printf '%s\n' 'system: keepalived' 'duration: 1m' "$@" >s.yaml; }
+stop=('faults: [{at: 20s..21s, stop: leader}]' 'expect: [leader_changes <= 1]')
+router 'cluster: {nodes: 3}' "${stop[@]}"
+ask
+names cluster.priorities
+router 'cluster: {nodes: 3, priorities: {n1: 150, n2: 100, n3: 100}}' "${stop[@]}"
+ask
+names cluster.priorities
+router 'cluster: {nodes: 3}' 'faults: [{at: 20s, crash: leader}]' 'expect: [downtime.max < 3s]'
+ask
+names # a higher priority would shorten the skew time, but the tie costs nothing
+router 'cluster: {nodes: 3}' 'faults: [{at: 20s, for: 20s, isolate: leader}]'
+ask
+names
+scenario mongodb 3 2m 'faults: [{at: 40s, crash: n1}, {at: 40s, crash: n2, for: 30s}]' 'expect: [downtime.max < 1s]'
+ask
+names
+
+# ---- A violation has the causes that a split brain has ------------------------------------------------
+scenario raft 5 20s 'raft: {quorum: 2}' 'workload: {interval: 100ms, guard: auto}' \
+    'faults: [{at: 18s, for: 1s, pause: n1}, {at: 10s, for: 5s, partition: [[leader, n2], [n3, n4, n5]]}]'
+ask
+is problem invariants
+is violation.fault 1 && is violation.experiment confirmed
+is 'causes[0].kind' partition && is 'attributions[0].kind' one
+names raft.quorum
+ends_with 0 why quorum-count --variant 'count 2' --no-advice --json # a later crash violates it, too
+is violation.fault 1 && is 'attributions[0].kind' one

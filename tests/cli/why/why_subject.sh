@@ -86,3 +86,15 @@ matches '^Cause in the original run: n1 is isolated'
 ends_with 0 why lease-fast-clock --no-advice --json
 holds "j ->> '\$.story.fault' = 2 AND j ->> '\$.story.second_fault' = 1"
 holds "EXISTS (SELECT * FROM json_each(j, '\$.story.steps') WHERE value ->> 'at_ns' = 30e9)" # the drift begins
+
+# ---- `How` tells the step that mattered ---------------------------------------------------------------
+printf '%s\n' 'algorithm: raft' 'raft: {check_quorum: true}' 'cluster: {nodes: 3}' 'duration: 10s' \
+    'workload: {interval: 50ms, guard: auto}' 'faults: [{at: 5s, for: 1s, disk_stall: [n1, n3]}]' \
+    'expect: [elections == 0]' >stalls.yaml
+ends_with 0 why stalls.yaml --no-advice
+says 'stepped down because too few nodes answered it'
+ends_with 0 why stalls.yaml --no-advice --set 'faults=[{at: 5s, for: 1s, isolate: leader}]'
+omits 'stepped down' # the followers time out in any case
+ends_with 0 why stalls.yaml --no-advice --set 'faults=[{every: 1s, for: 600ms, isolate: leader}]'
+matches '^How .* elections were won'
+omits failed:
