@@ -6,6 +6,7 @@
 #include "analysis/record/origins.h"
 #include "analysis/record/time_scale.h"
 #include "analysis/runner/summary/own_words.h"
+#include "analysis/settings/fixes.h"
 #include "sim/cluster/times.h"
 
 #define VALUES_SHOWN 4u
@@ -96,16 +97,6 @@ void contributors_print_briefly(FILE *out, const struct scenario *scenario,
     }
 }
 
-static void put_values_json(struct json *j, const struct contributor_values *values)
-{
-    for (unsigned i = 0; i < values->count; i++) {
-        json_begin(j, NULL, '{');
-        json_text(j, "key", values->all[i].key);
-        json_text(j, "value", values->all[i].value);
-        json_end(j, '}');
-    }
-}
-
 void contributors_json(struct json *j, const char *of, const struct contributor_findings *found)
 {
     for (unsigned i = 0; i < found->count; i++) {
@@ -115,7 +106,8 @@ void contributors_json(struct json *j, const char *of, const struct contributor_
         json_bool(j, "with_faults", found->keeps_faults);
         json_begin(j, "settings", '[');
         for (unsigned k = 0; k < f->contributors.count; k++)
-            put_values_json(j, &f->contributors.all[k].present);
+            for (unsigned n = 0; n < f->contributors.all[k].present.count; n++)
+                override_write_json(j, f->contributors.all[k].present.all[n]);
         json_end(j, ']');
         json_number(j, "affected_runs", f->seeds);
         json_number(j, "improved_runs", f->improved);

@@ -58,20 +58,19 @@ void chain_print(FILE *out, const struct chain *chain)
     chain_print_steps(out, chain);
 }
 
-void chain_json(struct json *j, const struct chain *chain)
+void chain_step_json(struct json *j, sim_ns at, const char *text)
 {
-    chain_steps_json(j, "backwards", chain);
+    json_begin(j, NULL, '{');
+    json_number(j, "at_ns", at);
+    json_text(j, "text", text);
+    json_end(j, '}');
 }
 
-void chain_steps_json(struct json *j, const char *key, const struct chain *chain)
+void chain_json(struct json *j, const char *key, const struct chain *chain)
 {
     json_begin(j, key, '[');
-    for (size_t i = 0; i < chain->count; i++) {
-        json_begin(j, NULL, '{');
-        json_number(j, "at_ns", chain->steps[i].at);
-        json_text(j, "text", chain->steps[i].text);
-        json_end(j, '}');
-    }
+    for (size_t i = 0; i < chain->count; i++)
+        chain_step_json(j, chain->steps[i].at, chain->steps[i].text);
     json_end(j, ']');
 }
 

@@ -43,11 +43,11 @@ void missed_message_print(FILE *out, const struct history *h, const struct run_r
                           struct missed_message message);
 /* Writes the steps with their times. Equal steps in a row share a line. */
 void chain_print_steps(FILE *out, const struct chain *chain);
-void chain_steps_json(struct json *j, const char *key, const struct chain *chain);
 /* Writes the steps below a heading. */
 void chain_print(FILE *out, const struct chain *chain);
-/* Writes the steps as the JSON array `backwards`. */
-void chain_json(struct json *j, const struct chain *chain);
+/* Writes the steps as a JSON array, and one element of such an array. */
+void chain_json(struct json *j, const char *key, const struct chain *chain);
+void chain_step_json(struct json *j, sim_ns at, const char *text);
 void chain_clear(struct chain *chain);
 
 /* The entry of the scenario behind a fault_row's `spec`, with the user's name if it has one:

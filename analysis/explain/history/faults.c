@@ -129,8 +129,7 @@ static uint32_t fault_between(const struct history *h, node_id a, node_id b, sim
 uint32_t fault_against(const struct history *h, node_id node, node_id leader, sim_ns at,
                        bool *incomplete)
 {
-    const struct record *down
-        = history_last_change(h, node, PROCESS_CHANGES & ~INTEREST(ADMIN), at);
+    const struct record *down = history_last_change(h, node, PAUSE_CHANGES, at);
     if (down != NULL && (down->kind == RECORD_CRASHED || down->kind == RECORD_PAUSED))
         return fault_of(down);
     return fault_between(h, node, leader, at, incomplete);

@@ -189,10 +189,9 @@ const struct record *history_loss(const struct history *h, node_id leader, uint6
 
 bool history_is_from_kernel(const struct history *h, const struct record *sent)
 {
-    const uint64_t kinds = PROCESS_CHANGES & ~INTEREST(ADMIN);
     if (sent == NULL)
         return false;
-    const struct record *change = history_last_change(h, sent->node, kinds, sent->at);
+    const struct record *change = history_last_change(h, sent->node, PAUSE_CHANGES, sent->at);
     return change != NULL && change->number < sent->number
            && (change->kind == RECORD_PAUSED || change->kind == RECORD_CRASHED);
 }

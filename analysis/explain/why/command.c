@@ -156,7 +156,7 @@ static void print_safety(const struct answer *a, const struct safety_explained *
     if (contributors->keeps_faults)
         contributors_print(a->out, CONTRIBUTORS_LABEL, a->record, contributors);
     why_screen_add_safety(a->screen, safety);
-    why_overview_print_further(a->out, a->record, a->overview);
+    why_overview_print_causes(a->out, a->record, a->overview, true);
 }
 
 static void print_steps(const struct answer *a, struct steps steps)
@@ -267,7 +267,7 @@ static bool explain_by_default(const struct answer *a)
 {
     if (a->json != NULL)
         return explain_one_election(a, (struct steps){0});
-    why_overview_print_causes(a->out, a->record, a->overview);
+    why_overview_print_causes(a->out, a->record, a->overview, false);
     why_screen_add_causes(a->screen);
     const bool has_stale_leader = metric_of_run(&a->record->result, "leader_overlap_time")->lo > 0
                                   && a->record->result.overlap_count == 0;

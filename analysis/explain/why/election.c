@@ -47,15 +47,13 @@ static const struct election_row *first_change(const struct run_result *result)
 static const struct election_row *choose(const uint64_t *asked, const struct run_result *result,
                                          const struct breakdown *breakdown, struct failure *failure)
 {
-    uint64_t number = asked != NULL ? *asked : 0;
-    if (asked != NULL && (number == 0 || number > result->election_count))
-        failure_set_user(failure, "the run has %s, but no election %" PRIu64,
-                         phrase_counted(result->election_count, "election").text, number);
-    else if (number == 0)
+    if (asked == NULL)
         return breakdown->main != NULL ? &result->elections[breakdown->example]
                                        : first_change(result);
-    else
-        return &result->elections[number - 1];
+    if (*asked > 0 && *asked <= result->election_count)
+        return &result->elections[*asked - 1];
+    failure_set_user(failure, "the run has %s, but no election %" PRIu64,
+                     phrase_counted(result->election_count, "election").text, *asked);
     return NULL;
 }
 

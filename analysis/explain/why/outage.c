@@ -127,7 +127,7 @@ bool why_outage(FILE *out, struct why_screen *screen, const struct run_record *r
     } else if (good) {
         json_begin(j, NULL, '{');
         print_json(j, outage, &explained);
-        chain_json(j, &explained.chain);
+        chain_json(j, "backwards", &explained.chain);
         why_common_json(record, j);
         json_end(j, '}');
     }

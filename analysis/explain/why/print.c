@@ -154,7 +154,7 @@ void why_json_election(struct json *j, const struct why_election *found)
     json_text(j, "cause", root_cause_names[e->cause]);
     json_text(j, "role", candidate_role_names[e->role]);
     fault_json(j, "fault", e->fault);
-    chain_json(j, &found->chain);
+    chain_json(j, "backwards", &found->chain);
     blame_json(j, &found->blame);
 }
 
@@ -273,7 +273,7 @@ void why_safety_print(FILE *out, const struct run_record *record,
     fault_json(j, "fault", explained->blame.fault);
     json_text(j, "setting", explained->is_due_to_guard ? "workload.guard" : NULL);
     blame_json(j, &explained->blame);
-    chain_steps_json(j, "steps", &explained->chain);
+    chain_json(j, "steps", &explained->chain);
     json_end(j, '}');
 }
 

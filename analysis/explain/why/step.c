@@ -203,12 +203,8 @@ static void put_json(struct json *j, const struct events *e, const struct needed
 {
     steps_put_failure(j, e->record);
     json_begin(j, "before_failure", '[');
-    for (uint64_t i = first_line(e); i < e->count; i++) {
-        json_begin(j, NULL, '{');
-        json_number(j, "at_ns", e->lines[i % LINES_MAX].at);
-        json_text(j, "text", e->lines[i % LINES_MAX].text);
-        json_end(j, '}');
-    }
+    for (uint64_t i = first_line(e); i < e->count; i++)
+        chain_step_json(j, e->lines[i % LINES_MAX].at, e->lines[i % LINES_MAX].text);
     json_end(j, ']');
     json_begin(j, "passes_without", '[');
     for (uint32_t i = 0; i < needed->count; i++)

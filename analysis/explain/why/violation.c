@@ -186,12 +186,8 @@ void why_violation_json(struct json *j, const struct why_violation *v)
     fault_json(j, "fault", v->blame.fault);
     blame_json(j, &v->blame);
     json_begin(j, "steps", '[');
-    for (uint32_t i = 0; i < v->explained.step_count; i++) {
-        json_begin(j, NULL, '{');
-        json_number(j, "at_ns", v->explained.steps[i].at);
-        json_text(j, "text", v->explained.steps[i].text);
-        json_end(j, '}');
-    }
+    for (uint32_t i = 0; i < v->explained.step_count; i++)
+        chain_step_json(j, v->explained.steps[i].at, v->explained.steps[i].text);
     json_end(j, ']');
     json_end(j, '}');
 }
