@@ -235,7 +235,7 @@ static void tell_causes(const struct playground *p, const struct explanation *e,
     json_text(j, "cause", root_cause_names[e->cause]);
     json_text(j, "about",
               wording_text(about, &p->scenario->wording, root_cause_about(p->scenario, e->cause)));
-    chain_json(j, chain);
+    chain_json(j, "backwards", chain);
     json_end(j, '}');
 }
 

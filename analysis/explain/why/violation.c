@@ -168,6 +168,8 @@ void why_violation_print(FILE *out, struct why_screen *screen, const struct run_
         fputs("\nSteps, earliest first\n", out);
     print_steps(out, &v->explained, 16);
     printed_print(out, record, &v->printed);
+    blame_print(out, "\n", record, &v->blame, NO_FAULT);
+    fputs(v->blame.outcome == BLAME_NO_FAULTS ? "" : "\n", out);
     if (screen == NULL)
         return;
     print_problem(why_section(screen, SECTION_PROBLEM), record, &o->table, v);

@@ -13,12 +13,11 @@ struct why_violation {
     struct violation_explained explained;
     struct printed printed;
     struct blame blame;
-    const struct ranking
-        *ranking; /* the overview's; its condition is the same property's violation */
+    const struct ranking *ranking; /* borrowed from the overview */
 };
 
-/* Explains a violation, and tests the faults and the contributors behind it. Sets the ranking of the
- * overview. False: *failure says why. */
+/* Explains a violation, and tests the faults and the contributors behind it. Sets the overview's
+ * ranking. False: *failure says why. */
 bool why_violation_find(const struct run_record *record, uint64_t number, struct why_overview *o,
                         struct why_violation *v, struct failure *failure);
 /* Writes the whole text, which also names the other safety problems, and adds its short form to
