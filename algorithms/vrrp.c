@@ -491,6 +491,8 @@ static const struct timing_fact timing_facts[] = {
     {"advert_int", .sensible = "1s..3s"},
     {"down_timer_adverts", .sensible = "3..10"},
     {"script_fall", .sensible = "1..10"},
+    {"script_rise", "1..30",
+     .cost = "a router whose service has recovered can take over only later"},
     {0},
 };
 
@@ -504,6 +506,7 @@ static const struct algorithm_facts facts = {
     .waits = waits,
     .timing = timing_facts,
     .fixes = fixes,
+    .tying_priority = VRRP_PRIORITY_DEFAULT,
 };
 
 const struct algorithm vrrp_algorithm = {

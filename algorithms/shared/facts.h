@@ -39,6 +39,10 @@ struct algorithm_facts {
     const struct algorithm_bug *bugs;
     const char *const *tcp_options; /* they have an effect only with `transport: tcp` */
 
+    /* Above 0: members with equal priorities take over at the same instant, and the highest id
+     * then wins. A member without a priority has this one. */
+    int32_t tying_priority;
+
     /* How the messages of an election grow in the worst order of the nodes, if the default order
      * needs fewer: "n^2". */
     const char *worst_messages;

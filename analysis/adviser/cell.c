@@ -178,7 +178,6 @@ static void count_scenario(const struct running *x, const struct run_record *rec
 static void note_summary(const struct running *x, const struct run_record *record)
 {
     struct cell *cell = x->job->cell;
-    struct bench *bench = x->job->bench;
     struct arena arena = {0};
     const struct problem_table summary = problem_table_of_run(&arena, record);
     for (unsigned i = 0; i < summary.problem_count; i++) {
@@ -188,8 +187,6 @@ static void note_summary(const struct running *x, const struct run_record *recor
         cell->marks[topic]++;
     }
     arena_free(&arena);
-    const node_id leader = named_leader_before(&record->result, bench->named.at);
-    cell->leader = cell->problems.runs == 0 || leader == cell->leader ? leader : NODE_NONE;
 }
 
 /* A fault that has waited for a late start can hit one of the start's several leaders. */
@@ -201,15 +198,33 @@ static bool has_untested_faults(const struct run_result *r)
     return faults_precede_leaders(r);
 }
 
-static uint64_t faults_met_by(const struct run_record *record)
+/* The node that led last before this time, or NODE_NONE. */
+static node_id leader_before(const struct run_result *r, sim_ns at)
 {
-    uint64_t bits = 0;
+    const struct leadership_row *last = NULL;
+    for (uint32_t i = 0; i < r->leadership_count && r->leaderships[i].begin < at; i++)
+        if (last == NULL || last->end < at || r->leaderships[i].end >= at)
+            last = &r->leaderships[i];
+    return last != NULL ? last->node : NODE_NONE;
+}
+
+static void note_faults(struct cell *cell, const struct run_record *record)
+{
+    uint64_t met = 0;
     for (uint32_t i = 0; i < record->result.fault_count; i++) {
-        const uint32_t entry = record->result.faults[i].spec;
-        if (entry < record->scenario->fault_count && entry < FAULT_BITS)
-            bits |= UINT64_C(1) << entry;
+        const struct fault_row *f = &record->result.faults[i];
+        if (f->spec >= record->scenario->fault_count || f->spec >= FAULT_BITS
+            || (met >> f->spec & 1) != 0)
+            continue;
+        met |= UINT64_C(1) << f->spec;
+        const node_id leader = leader_before(&record->result, f->begin);
+        struct leader_vote *vote = &cell->leaders[f->spec];
+        if (vote->margin == 0 || vote->node == leader)
+            *vote = (struct leader_vote){leader, vote->margin + 1};
+        else
+            vote->margin--;
     }
-    return bits;
+    cell->faults_met |= met;
 }
 
 static uint64_t digest_with(uint64_t digest, const struct run_record *record,
@@ -246,7 +261,7 @@ static bool add_run(void *context, const struct run_record *record)
         untested_add(&cell->untested, &untested);
         count_scenario(x, record, &own);
         note_summary(x, record);
-        cell->faults_met |= faults_met_by(record);
+        note_faults(cell, record);
     } else {
         const double outage = fmax(longest_outage(&own), (double) own.longer.last_outage / 1e9);
         cell->outages[cell->seeds.count]
@@ -412,6 +427,13 @@ void cell_forget_goals(const struct cell_job *job)
 }
 
 /* ---- Values ---------------------------------------------------------------------------------- */
+
+node_id cell_leader_at(const struct cell *cell, unsigned entry)
+{
+    sim_assert(entry < FAULT_BITS);
+    const struct leader_vote vote = cell->leaders[entry];
+    return 2 * (uint64_t) vote.margin > cell->problems.runs ? vote.node : NODE_NONE;
+}
 
 double cell_downtime(const struct cell *cell)
 {

@@ -2,7 +2,6 @@
 #ifndef CONCLAVE_ADVISER_CELL_H
 #define CONCLAVE_ADVISER_CELL_H
 
-#include "analysis/adviser/named_leader.h"
 #include "analysis/adviser/symptoms.h"
 #include "analysis/adviser/testbed/budget.h"
 #include "analysis/problems/problem_table.h"
@@ -47,7 +46,11 @@ struct cell {
     uint64_t marks[TOPIC_COUNT];        /* runs with this mark of the summary */
     uint64_t marked_seeds[TOPIC_COUNT]; /* of the first such run */
     uint64_t faults_met; /* bits for the first FAULT_BITS entries of `faults` that any run had */
-    node_id leader;      /* of all runs at bench.named.at; NODE_NONE: they differ */
+    /* A majority vote of the runs on who led when each of these entries first began. */
+    struct leader_vote {
+        node_id node;
+        uint32_t margin;
+    } leaders[FAULT_BITS];
 };
 
 /* The times of a candidate. The standard failures are timed by them, so that no timeout outlasts
@@ -66,10 +69,9 @@ struct bench {
     struct value_ranges ranges;
     struct budget *budget;
     unsigned jobs;
-    double usual_failover;     /* of the reference, in seconds; 0 while it is measured */
-    sim_ns duration;           /* of the scenario; less if the budget allows no whole run */
-    struct named_leader named; /* in the first run of the present settings */
-    uint64_t runs;             /* so far */
+    double usual_failover; /* of the reference, in seconds; 0 while it is measured */
+    sim_ns duration;       /* of the scenario; less if the budget allows no whole run */
+    uint64_t runs;         /* so far */
     struct arena *arena;
 };
 
@@ -129,6 +131,9 @@ void count_add(struct count *count, double amount);
 /* Counts safety and staying down in the runs of *problems, which become the cell's. For a column
  * that makes its own runs. */
 void cell_take_problems(struct cell *cell, const struct problems *problems);
+
+/* Who led in most runs when this entry of `faults` first began; NODE_NONE if that varies. */
+node_id cell_leader_at(const struct cell *cell, unsigned entry);
 
 /* The mean seconds without service in a run; NAN without runs. */
 double cell_downtime(const struct cell *cell);

@@ -40,6 +40,7 @@ struct column {
     bool is_site;   /* the loss of a region */
     bool is_idle;   /* it has no writes */
     bool is_blip;   /* a fault so brief that a failover is worse than waiting */
+    bool is_yearly; /* its amounts are those of a year, and not of a run */
     bool is_late;   /* it is added after the choice; see table_add_adjustments() */
 };
 

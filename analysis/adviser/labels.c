@@ -22,6 +22,14 @@ bool rule_adds_downtime(const struct advice_table *t, const struct candidate *ca
     return is > COST_FACTOR * was && (is - was > t->bench.usual_failover || becomes_problem);
 }
 
+bool rule_adds_outage(const struct advice_table *t, const struct candidate *candidate)
+{
+    const struct candidate *tested = with_its_leader(candidate);
+    const double is = cell_downtime(candidate_cell(tested, COLUMN_WRITTEN));
+    const double was = cell_downtime(candidate_cell(t->present, COLUMN_WRITTEN));
+    return rule_adds_downtime(t, tested, t->present) && is - was > t->bench.usual_failover;
+}
+
 /* Leader changes that clearly shorten the downtime replace failed leaders, and are no cost. */
 bool rule_adds_leader_changes(const struct advice_table *t, const struct candidate *candidate,
                               const struct candidate *before)

@@ -2,29 +2,24 @@
 
 #include <string.h>
 
+#include "analysis/adviser/candidates.h"
 #include "analysis/base/builder.h"
-#include "analysis/problems/untested.h"
 #include "analysis/record/phrase_node.h"
 #include "scenarios/language/systems/translation.h"
 
 #define SEPARATORS " ,:[]{}\"'"
 
-const char *named_leader_exchange(const struct scenario *scenario, node_id a, node_id b,
-                                  struct arena *arena)
+/* The text with the two words exchanged. */
+static const char *exchanged(const char *rest, const char *a, const char *b, struct arena *arena)
 {
-    const struct phrase names[] = {phrase_node(scenario, a), phrase_node(scenario, b)};
     struct builder text;
-    yaml_write(builder_open(&text, arena), yaml_find(scenario_tree(scenario), "faults", NULL));
-    const char *rest = builder_close(&text);
     FILE *out = builder_open(&text, arena);
     while (*rest != '\0') {
         const size_t word = strcspn(rest, SEPARATORS), length = word > 0 ? word : 1;
-        const char *other = NULL;
-        for (unsigned i = 0; i < 2; i++)
-            if (strlen(names[i].text) == length && strncmp(rest, names[i].text, length) == 0)
-                other = names[1 - i].text;
-        if (other != NULL)
-            fputs(other, out);
+        if (strlen(a) == length && strncmp(rest, a, length) == 0)
+            fputs(b, out);
+        else if (strlen(b) == length && strncmp(rest, b, length) == 0)
+            fputs(a, out);
         else
             fprintf(out, "%.*s", (int) length, rest);
         rest += length;
@@ -32,39 +27,99 @@ const char *named_leader_exchange(const struct scenario *scenario, node_id a, no
     return builder_close(&text);
 }
 
-static bool names_node(const struct yaml *value, const char *name)
+static bool has_name(const struct yaml *value, const char *name)
 {
     if (value->kind == YAML_SCALAR)
         return strcmp(value->text, name) == 0;
     for (uint32_t i = 0; i < value->count; i++)
-        if (names_node(value->entries[i].value, name))
+        if (has_name(value->entries[i].value, name))
             return true;
     return false;
 }
 
-node_id named_leader_before(const struct run_result *r, sim_ns at)
+/* The name of the node, or of its region; "" if there is none. */
+static const char *name_of(const struct scenario *s, node_id id, bool is_of_region,
+                           struct arena *arena)
 {
-    const struct leadership_row *last = NULL;
-    for (uint32_t i = 0; i < r->leadership_count && r->leaderships[i].begin < at; i++)
-        if (last == NULL || last->end < at || r->leaderships[i].end >= at)
-            last = &r->leaderships[i];
-    return last != NULL ? last->node : NODE_NONE;
+    if (s == NULL || id == NODE_NONE || (is_of_region && s->region_of[id] >= s->region_count))
+        return "";
+    return arena_format(arena, "%s",
+                        is_of_region ? s->regions[s->region_of[id]].name : phrase_node(s, id).text);
 }
 
-struct named_leader named_leader_of(const struct run_record *record)
+/* An entry of `faults` that names the leader of the present settings. */
+struct named_fault {
+    unsigned entry;
+    const char *name;
+    bool is_of_region;
+};
+
+static bool is_among(const struct named_fault *list, unsigned count, const char *name)
 {
-    const struct run_result *r = &record->result;
-    const struct yaml *faults = yaml_find(scenario_tree(record->scenario), "faults", NULL);
-    for (uint32_t i = 0; faults != NULL && i < r->fault_count; i++) {
-        const struct fault_row *f = &r->faults[i];
-        const struct fault_entry entry = fault_entry_of(record->scenario, f->spec);
-        if (entry.list != ENTRY_FAULTS || entry.index >= faults->count || f->miss != MISS_NONE)
-            continue;
-        const node_id leader = named_leader_before(r, f->begin);
-        if (leader != NODE_NONE
-            && names_node(faults->entries[entry.index].value,
-                          phrase_node(record->scenario, leader).text))
-            return (struct named_leader){leader, f->begin};
+    for (unsigned i = 0; i < count; i++)
+        if (strcmp(list[i].name, name) == 0)
+            return true;
+    return false;
+}
+
+/* A name stands for the role that it has at its first fault. Later, the same machine fails again,
+ * and it is a fix to keep the leader away from it. */
+static unsigned list_named(struct advice_table *t, const struct yaml *faults,
+                           struct named_fault list[FAULT_BITS])
+{
+    const struct scenario *s = t->bench.scenario;
+    unsigned count = 0;
+    for (unsigned i = 0; faults != NULL && i < faults->count && i < FAULT_BITS; i++) {
+        const struct yaml *entry = faults->entries[i].value;
+        const node_id leader = cell_leader_at(candidate_cell(t->present, COLUMN_WRITTEN), i);
+        const bool is_of_region = !has_name(entry, name_of(s, leader, false, &t->arena));
+        const char *name = name_of(s, leader, is_of_region, &t->arena);
+        if (*name != '\0' && has_name(entry, name) && !is_among(list, count, name))
+            list[count++] = (struct named_fault){i, name, is_of_region};
     }
-    return (struct named_leader){NODE_NONE, 0};
+    return count;
+}
+
+/* Each exchange can change who leads at the next fault, so the control runs after each one. */
+static bool find_control(struct advice_table *t, struct candidate *candidate,
+                         struct failure *failure)
+{
+    const struct yaml *written = yaml_find(scenario_tree(t->bench.scenario), "faults", NULL);
+    struct named_fault list[FAULT_BITS];
+    const unsigned count = list_named(t, written, list);
+    if (count == 0)
+        return true;
+    struct builder text;
+    yaml_write(builder_open(&text, &t->arena), written);
+    const char *faults = builder_close(&text);
+    struct candidate *control = candidate;
+    for (unsigned i = 0; i < count; i++) {
+        const node_id leader
+            = cell_leader_at(candidate_cell(control, COLUMN_WRITTEN), list[i].entry);
+        struct scenario *s = change_apply(t->bench.scenario, &candidate->changes);
+        const char *named = list[i].name,
+                   *own = name_of(s, leader, list[i].is_of_region, &t->arena);
+        scenario_free(s);
+        if (*own == '\0' || is_among(list, i + 1, own))
+            continue;
+        faults = exchanged(faults, named, own, &t->arena);
+        for (unsigned k = i; k < count; k++)
+            list[k].name = exchanged(list[k].name, named, own, &t->arena);
+        control = candidate_altered(t, candidate, &(struct fix_changes){{{"faults", faults}}, 1});
+        candidate->controls[CONTROL_LEADER] = control;
+        if (!table_fill(t, control, COLUMN_WRITTEN, DEPTH_GLANCE, failure))
+            return false;
+    }
+    return true;
+}
+
+bool named_leader_fill(struct advice_table *t, struct candidate *candidate, unsigned column,
+                       enum depth depth, struct failure *failure)
+{
+    struct candidate *const *control = &candidate->controls[CONTROL_LEADER];
+    if (!column_varies_scenario(&t->columns[column]))
+        return true;
+    if (*control == NULL && !find_control(t, candidate, failure))
+        return false;
+    return *control == NULL || table_fill(t, *control, column, depth, failure);
 }

@@ -182,7 +182,8 @@ static const char *lack_of_fix(struct advice_table *t)
     const char *timeouts = "";
     for (const struct candidate *candidate = t->present; candidate != NULL;
          candidate = candidate->next)
-        if (candidate->controls[CONTROL_TIMEOUTS] != NULL)
+        if (candidate->controls[CONTROL_TIMEOUTS] != NULL
+            && (rule_judge(t, candidate).outlasted & unmet) != 0)
             timeouts = "; a timeout that only outlasts the faults is no fix";
     if (is_postponed(t, unmet))
         timeouts = "; a longer timeout only postpones it until after the end of the run";
@@ -308,21 +309,40 @@ static bool has_been_run(const struct advice_table *t, const struct candidate *c
     return false;
 }
 
-/* The search moves the timeout only so far; see struct reach. */
-const char *advice_longer_timeouts(struct advice_table *t)
+/* Whether the system accepts a longer main timeout than this one, without a warning. */
+static bool allows_longer(struct advice_table *t, double size)
 {
     const struct value_ranges *l = &t->bench.ranges;
-    if (l->count == 0)
-        return "longer timeouts";
-    double longest = l->all->present;
+    double values[RANGE_VALUES_MAX];
+    if (value_range_list(l->all, size + 1, 2 * size, values) == 0)
+        return false;
+    const struct fix longer = value_range_fix(l, l->all, values[0], false, &t->arena);
+    struct candidate *candidate = candidate_altered(t, t->present, &longer.changes);
+    struct failure none = {0}; /* this column makes no runs */
+    (void) table_fill(t, candidate, COLUMN_CHECK, DEPTH_SCREEN, &none);
+    return !candidate->is_refused && rule_new_warning(t, candidate) == NULL;
+}
+
+/* The search moves the timeout only so far; see struct reach. */
+const char *advice_longer_timeouts(struct advice_table *t, uint64_t findings)
+{
+    const struct value_ranges *l = &t->bench.ranges;
+    const struct candidate *longest = t->present;
     for (const struct candidate *candidate = t->present; candidate != NULL;
          candidate = candidate->next)
-        if (has_been_run(t, candidate) && !rule_evades_faults(t, candidate))
-            longest = fmax(longest, candidate->pace.size);
+        if (has_been_run(t, candidate) && !rule_evades_faults(t, candidate)
+            && candidate->pace.size > longest->pace.size)
+            longest = candidate;
+    if (!rule_may_need_longer_timeout(t, longest, findings) || is_postponed(t, findings))
+        return "";
+    if (l->count == 0)
+        return "longer timeouts";
+    if (!allows_longer(t, longest->pace.size))
+        return "";
     const struct tune_setting *setting = &l->all->setting;
     const bool needs_goal = !l->is_limited && !t->reach.is_longer && leaves_unmet(t, SYMPTOM_STORM);
     return arena_format(&t->arena, "longer timeouts (%s above %s); `tune %s` tries them",
-                        setting->name, value_range_text(l->all, longest).text,
+                        setting->name, value_range_text(l->all, longest->pace.size).text,
                         needs_goal ? "--for 'storms > 0'"
                                    : arena_format(&t->arena, "--vary %s=FROM..TO", setting->key));
 }
@@ -341,15 +361,28 @@ static void add_untried_values(struct advice_lines *lines, struct advice_table *
     }
 }
 
+/* Aim: if a limit on outages is not met, the user learns why the timeout is no shorter. */
+static const char *warned_timeouts(struct advice_table *t)
+{
+    for (const struct candidate *candidate = t->present; candidate != NULL && t->reach.is_short;
+         candidate = candidate->next) {
+        const struct symptom *warning = rule_new_warning(t, candidate);
+        if (warning != NULL && warning->basis == BASIS_MAKERS && candidate->adjustment_count == 1
+            && candidate->pace.size < t->present->pace.size)
+            return arena_format(&t->arena, "shorter timeouts, because %s", warning->words);
+    }
+    return "";
+}
+
 static void add_untried_timeouts(struct advice_lines *lines, struct advice_table *t)
 {
     const struct value_ranges *l = &t->bench.ranges;
     /* No search has run for a misconfiguration. */
     if (t->verdict != ADVICE_NO_FIX || t->fidelity == FIDELITY_MISCONFIGURED)
         return;
-    if (!is_postponed(t, rule_unmet(t)))
-        advice_add_line(lines, "Untried", advice_longer_timeouts(t));
+    advice_add_line(lines, "Untried", advice_longer_timeouts(t, rule_unmet(t)));
     add_untried_values(lines, t);
+    advice_add_line(lines, "Untried", warned_timeouts(t));
     const bool could_shorten = l->count > 0 && !l->is_limited && !t->reach.is_shorter;
     if (could_shorten && leaves_unmet(t, SYMPTOM_LONG_OUTAGE))
         advice_add_line(lines, "Untried",

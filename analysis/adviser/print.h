@@ -67,7 +67,8 @@ void advice_print_ahead(FILE *out, struct advice_lines *lines);
 const char *advice_sentences(struct advice_table *table, const struct advice_lines *lines,
                              unsigned first, unsigned end, const char *between);
 
-/* What `Untried` says beside each "No fix": the longer timeouts that no candidate had. */
-const char *advice_longer_timeouts(struct advice_table *table);
+/* What `Untried` says beside "No fix" for these findings: the longer timeouts that no candidate
+ * had; "" if they cannot help. */
+const char *advice_longer_timeouts(struct advice_table *table, uint64_t findings);
 
 #endif

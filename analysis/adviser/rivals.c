@@ -89,6 +89,8 @@ static enum loss loss_of(const struct advice_table *t, const struct rival *r)
         return LOSS_SMALL_GAIN;
     if (prefers && rule_preferred_cost(t, candidate) > rule_preferred_cost(t, t->choice))
         return LOSS_PREFERRED;
+    if (rule_adds_outage(t, candidate) && !rule_adds_outage(t, t->choice))
+        return LOSS_DOWNTIME;
     return LOSS_SCORE;
 }
 

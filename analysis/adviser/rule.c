@@ -212,15 +212,15 @@ bool rule_is_own(const struct advice_table *t, const struct finding *f)
     return t->columns[f->column].role == ROLE_OWN || symptom_is_demand(s);
 }
 
-/* Aim: answer the user's question first. Other problems get no heavy adjustment in the choice,
- * unless the loss of one machine stops the cluster. */
+/* Aim: each change of the choice is for the user's question, and other problems get additions. But
+ * no choice holds for a cluster that cannot fail over at all, so its repair is always a part. */
 static void find_question(struct advice_table *t)
 {
     bool has_own = false;
     EACH_FINDING (f, t)
         has_own |= f->standing == STANDING_OTHER && rule_is_own(t, f);
     for (struct finding *f = t->findings; f < t->findings + t->finding_count; f++) {
-        const bool is_fragile = f->symptom == SYMPTOM_STAYS_DOWN && !t->columns[f->column].is_site;
+        const bool is_fragile = f->symptom == SYMPTOM_STAYS_DOWN && f->column == COLUMN_CRASH;
         if (f->standing == STANDING_OTHER && (!has_own || rule_is_own(t, f) || is_fragile))
             f->standing = STANDING_ASKED;
     }
@@ -401,6 +401,28 @@ unsigned rule_grade(const struct advice_table *t, const struct candidate *candid
     return (unsigned) grade;
 }
 
+/* A longer timeout only keeps a leader, or lets an election finish. So it can help only if timeouts
+ * expire too early in the runs, or if the elections follow a fault that ends. */
+bool rule_may_need_longer_timeout(const struct advice_table *t, const struct candidate *longest,
+                                  uint64_t findings)
+{
+    static const unsigned signs[]
+        = {SYMPTOM_TOO_BUSY, SYMPTOM_STALL, SYMPTOM_STORM, SYMPTOM_AVOIDABLE, SYMPTOM_STORE};
+    const struct scenario *s = t->bench.scenario;
+    bool may = rule_never_works(t, t->choice), has_end = false;
+    for (uint32_t i = 0; i < s->fault_count; i++)
+        has_end |= s->faults[i].has_for;
+    EACH_FINDING (f, t) {
+        if ((findings & bit_of(t, f)) == 0 || rule_doubts_timeouts(t, longest, f))
+            continue;
+        for (size_t i = 0; i < sizeof signs / sizeof *signs; i++)
+            may |= rule_count(t, t->choice, f->column, signs[i]).touched > 0;
+        may |= has_end && f->column == COLUMN_WRITTEN
+               && symptom_of(t, f)->problem == PROBLEM_LEADER_CHANGES;
+    }
+    return may;
+}
+
 /* ---- What a candidate adds ------------------------------------------------------------------- */
 
 /* Whether most runs had no leader yet when their faults began. */
@@ -413,6 +435,15 @@ static bool misses_faults(const struct candidate *candidate, unsigned column)
 bool rule_evades_faults(const struct advice_table *t, const struct candidate *candidate)
 {
     return misses_faults(candidate, COLUMN_WRITTEN) && !misses_faults(t->present, COLUMN_WRITTEN);
+}
+
+/* Aim: never recommend a value that `check` warns against, even if it warns of the present one. */
+static bool sets_warned_value(const struct candidate *candidate, const struct symptom *warning)
+{
+    for (unsigned i = 0; warning->basis != BASIS_MODEL && i < candidate->changes.count; i++)
+        if (strcmp(name_in_key(candidate->changes.list[i].key), warning->setting) == 0)
+            return true;
+    return false;
 }
 
 bool rule_is_new(const struct advice_table *t, const struct candidate *candidate, unsigned column,
@@ -439,10 +470,19 @@ bool rule_is_new(const struct advice_table *t, const struct candidate *candidate
     /* A goal that held must be shown to hold. */
     if (own.is_open)
         return !now.is_open && !rule_is_failing(s, now);
-    if (!rule_is_failing(s, own) || !rule_is_failing(s, now))
+    if (!rule_is_failing(s, own) || !rule_is_failing(s, now) || sets_warned_value(candidate, s))
         return rule_is_failing(s, own);
     return estimate_share(own.failing, own.runs, Z_FIXED).low
            > estimate_share(now.failing, now.runs, Z_FIXED).high;
+}
+
+const struct symptom *rule_new_warning(const struct advice_table *t,
+                                       const struct candidate *candidate)
+{
+    for (unsigned symptom = SYMPTOM_FIRST_GOAL; symptom < t->bench.symptoms.count; symptom++)
+        if (rule_is_new(t, candidate, COLUMN_CHECK, symptom))
+            return &t->bench.symptoms.all[symptom];
+    return NULL;
 }
 
 bool rule_lacks_failover(const struct advice_table *t, unsigned column)

@@ -26,6 +26,7 @@ enum { GRADE_GONE = 0, GRADE_REMAINS = 8 };
     X(UNTRIED, "untried")       /* no search has run it */                                         \
     X(SMALL_GAIN, "small_gain") /* it ties with the present settings in the preferred metric */    \
     X(PREFERRED, "preferred")   /* it is worse than the choice in that metric */                   \
+    X(DOWNTIME, "downtime")     /* it adds downtime, and the choice does not */                    \
     X(SCORE, "score")           /* it only has a worse score */
 
 #define LOSS_ENUM(name, key) LOSS_##name,
@@ -70,6 +71,7 @@ struct candidate_score {
     unsigned heavy;             /* the number of adjustments */
     unsigned fragile;           /* failures of the margin */
     unsigned others[RANK_COUNT];
+    bool adds_downtime;
     double price;
 };
 
@@ -175,6 +177,10 @@ unsigned rule_grade(const struct advice_table *table, const struct candidate *ca
 bool rule_only_moves_leader(const struct advice_table *table, const struct candidate *candidate,
                             const struct finding *finding);
 
+/* Whether a longer timeout than that of `longest` could fix one of the findings. */
+bool rule_may_need_longer_timeout(const struct advice_table *table, const struct candidate *longest,
+                                  uint64_t findings);
+
 /* Whether the candidate's start lasts until the scenario's faults are over, so that they test
  * nothing. */
 bool rule_evades_faults(const struct advice_table *table, const struct candidate *candidate);
@@ -183,6 +189,10 @@ bool rule_evades_faults(const struct advice_table *table, const struct candidate
  * less. */
 bool rule_is_new(const struct advice_table *table, const struct candidate *candidate,
                  unsigned column, unsigned symptom);
+
+/* The first warning of `check` that is new in that sense; or NULL. */
+const struct symptom *rule_new_warning(const struct advice_table *table,
+                                       const struct candidate *candidate);
 
 struct candidate_judgement rule_judge(const struct advice_table *table,
                                       const struct candidate *candidate);
@@ -221,7 +231,11 @@ bool rule_is_marked(const struct candidate *candidate, enum problem_topic topic)
 bool rule_adds_downtime(const struct advice_table *table, const struct candidate *candidate,
                         const struct candidate *before);
 
-/* The same for leader changes, unless they clearly shorten the downtime. */
+/* The same against the present settings, but only by more than a failover. That is worth a larger
+ * change. */
+bool rule_adds_outage(const struct advice_table *table, const struct candidate *candidate);
+
+/* Like rule_adds_downtime() for leader changes, unless they clearly shorten the downtime. */
 bool rule_adds_leader_changes(const struct advice_table *table, const struct candidate *candidate,
                               const struct candidate *before);
 

@@ -24,6 +24,13 @@ static inline struct count present_count(const struct advice_table *t, const str
     return rule_count(t, t->present, f->column, f->symptom);
 }
 
+/* The candidate, or its control if the faults miss its leader. */
+static inline const struct candidate *with_its_leader(const struct candidate *candidate)
+{
+    const struct candidate *renamed = candidate->controls[CONTROL_LEADER];
+    return renamed != NULL ? renamed : candidate;
+}
+
 static inline bool fails(const struct advice_table *t, const struct candidate *candidate,
                          unsigned column, unsigned symptom)
 {
@@ -36,9 +43,8 @@ static inline bool fails_with_any_leader(const struct advice_table *t,
                                          const struct candidate *candidate, unsigned column,
                                          unsigned symptom)
 {
-    const struct candidate *renamed = candidate->controls[CONTROL_LEADER];
     return fails(t, candidate, column, symptom)
-           || (renamed != NULL && fails(t, renamed, column, symptom));
+           || fails(t, with_its_leader(candidate), column, symptom);
 }
 
 static inline double mean_of(const struct candidate *candidate, unsigned column, const char *metric)

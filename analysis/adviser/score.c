@@ -210,9 +210,11 @@ struct candidate_score rule_score(const struct advice_table *t, const struct can
     for (unsigned i = 0; i < candidate->adjustment_count; i++)
         score.heavy
             += candidate->adjustments[i]->is_heavy || candidate->adjustments[i]->is_last_resort;
-    score.heavy += waits_out_fault(t, candidate);
+    score.heavy += waits_out_fault(t, with_its_leader(candidate));
     if (aim.needs_margin)
         score.fragile = fragility(t, candidate);
+    /* With --prefer, the user has said what counts. */
+    score.adds_downtime = t->request.preferred == NULL && rule_adds_outage(t, candidate);
     /* Aim: an answer to another question is no help. */
     score.is_out |= has_own ? !helps_own : !helps;
     /* Aim: no credit for a start that lasts until the faults are over. */
@@ -248,6 +250,8 @@ bool score_is_better(const struct candidate_score *a, const struct candidate_sco
         return a->fragile < b->fragile;
     if (compare_grades(a->others, b->others) != 0)
         return compare_grades(a->others, b->others) < 0;
+    if (a->adds_downtime != b->adds_downtime)
+        return b->adds_downtime;
     /* Logarithms differ in their last bits between C libraries. */
     return round(100 * a->price) < round(100 * b->price);
 }

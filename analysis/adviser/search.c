@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "analysis/adviser/candidates.h"
+#include "analysis/adviser/named_leader.h"
 #include "analysis/adviser/short_faults.h"
 #include "analysis/base/array.h"
 #include "sim/assert.h"
@@ -154,27 +155,6 @@ static bool fill_without_timeouts(struct search *s, struct candidate *candidate,
     return true;
 }
 
-static bool fill_with_its_leader(struct search *s, struct candidate *candidate, struct stage stage)
-{
-    struct advice_table *t = s->table;
-    const node_id named = t->bench.named.node,
-                  own = candidate_cell(candidate, COLUMN_WRITTEN)->leader;
-    const bool always_leads = candidate_cell(t->present, COLUMN_WRITTEN)->leader == named;
-    if (!column_varies_scenario(&t->columns[stage.column]) || named == NODE_NONE || !always_leads)
-        return true;
-    if (candidate->controls[CONTROL_LEADER] == NULL && own != named && own != NODE_NONE) {
-        struct scenario *changed = change_apply(t->bench.scenario, &candidate->changes);
-        const char *faults
-            = changed != NULL ? named_leader_exchange(changed, named, own, &t->arena) : "[]";
-        scenario_free(changed);
-        candidate->controls[CONTROL_LEADER]
-            = candidate_altered(t, candidate, &(struct fix_changes){{{"faults", faults}}, 1});
-    }
-    return candidate->controls[CONTROL_LEADER] == NULL
-           || table_fill(t, candidate->controls[CONTROL_LEADER], stage.column, stage.depth,
-                         s->failure);
-}
-
 /* Without the user's protections, and with the candidate's members and longer timeout, because the
  * defaults might else not fail over, either. */
 static struct candidate *defaults_for(struct advice_table *t, const struct candidate *candidate)
@@ -220,10 +200,11 @@ static bool advance(struct search *s, struct entry *e)
     e->candidate->is_unfinished = false;
     if (!table_fill(s->table, e->candidate, stage.column, stage.depth, s->failure))
         return false;
-    const bool good = e->candidate->is_refused
-                      || (fill_without_timeouts(s, e->candidate, stage)
-                          && fill_with_its_leader(s, e->candidate, stage)
-                          && confirm_new_problems(s, e->candidate, stage.column));
+    const bool good
+        = e->candidate->is_refused
+          || (fill_without_timeouts(s, e->candidate, stage)
+              && named_leader_fill(s->table, e->candidate, stage.column, stage.depth, s->failure)
+              && confirm_new_problems(s, e->candidate, stage.column));
     e->score = rule_score(s->table, e->candidate, s->aim);
     return good;
 }

@@ -19,7 +19,7 @@ const char *const advice_verdict_keys[] = {VERDICTS(VERDICT_KEY)};
 
 const struct cell *candidate_cell(const struct candidate *candidate, unsigned column)
 {
-    static const struct cell none = {.leader = NODE_NONE};
+    static const struct cell none;
     const struct cell *first = candidate->cells[column][0], *fresh = candidate->cells[column][1];
     if (fresh != NULL && fresh->problems.runs > 0)
         return fresh;
@@ -98,8 +98,6 @@ static bool note_first_run(void *context, const struct run_record *record)
 {
     const struct first_run *x = context;
     struct bench *bench = x->bench;
-    if (x->is_of_present)
-        bench->named = named_leader_of(record);
     /* The longest run that any candidate gets leaves room for one with twice as many heartbeats. */
     if (!run_record_is_complete(record))
         bench->duration

@@ -316,8 +316,10 @@ static struct phrase amount_words(unsigned symptom, double amount)
 }
 
 /* What follows the first value of amount_words(). */
-static const char *amount_unit(unsigned symptom)
+static const char *amount_unit(const struct column *column, unsigned symptom)
 {
+    if (column->is_yearly)
+        return " per year";
     if (symptom == SYMPTOM_SLOW)
         return "";
     return symptom == SYMPTOM_LONG_OUTAGE ? " of downtime per run" : " per run";
@@ -344,8 +346,8 @@ static const char *comparison_words(struct advice_table *t, const struct candida
     if (strcmp(is.text, was.text) == 0)
         return "";
     if (f->symptom == SYMPTOM_SLOW || fmax(length, before) <= TIE_FACTOR * fmin(length, before))
-        return arena_format(&t->arena, ", %s%s instead of %s", is.text, amount_unit(f->symptom),
-                            was.text);
+        return arena_format(&t->arena, ", %s%s instead of %s", is.text,
+                            amount_unit(&t->columns[f->column], f->symptom), was.text);
     return arena_format(&t->arena, ", %s in %s instead of %s in %s", is.text,
                         phrase_estimate(length, ROUND_NEAREST).text, was.text,
                         phrase_estimate(before, ROUND_NEAREST).text);
@@ -473,6 +475,8 @@ static const char *loss_words(struct advice_table *t, const struct rival *r)
                             t->request.preferred->name, TIE_FACTOR);
     case LOSS_PREFERRED:
         return arena_format(&t->arena, "%s is worse", t->request.preferred->name);
+    case LOSS_DOWNTIME:
+        return "it adds downtime";
     case LOSS_SCORE:
         return "it fails no trial, but ranks below the fix";
     case LOSS_COUNT:

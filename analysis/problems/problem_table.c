@@ -177,7 +177,7 @@ static void say_guard(const struct row_writer *w, const struct problem *h)
     if (h->by_design || problems_have(w->problems, PROBLEM_VIOLATION))
         return;
     if (w->row.topic == TOPIC_LOST_WRITES && w->sums->skips_quorum)
-        SAY(w, "\nno quorum acknowledges them; write `guard: auto`"
+        SAY(w, "\nwith this `workload.guard`, no quorum acknowledges them"
                "\nif they go outside the cluster, write `acknowledged_by: resource` instead");
 }
 

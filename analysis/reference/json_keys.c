@@ -373,8 +373,8 @@ static const struct json_key {
      "the chosen fix without a change, or with a shorter value; or only a setting undone that the "
      "fix works around"},
     {NULL, "cures[].needed[].reason",
-     "why that loses: trial, invalid, bug, range, preferred or score; or budget or untried, if "
-     "it may be enough"},
+     "why that loses: trial, invalid, bug, range, preferred, downtime or score; or budget or "
+     "untried, if it may be enough"},
     {NULL, "cures[].needed[].trial", "the trial that fails with that; or null"},
     {NULL, "cures[].needed[].text", "the same in words"},
     {NULL, "cures[].cost", "drawbacks of the fix, as text"},
@@ -515,8 +515,8 @@ static const struct json_key {
      "the chosen fix without a change, or with a shorter value; or only a setting undone that the "
      "fix works around"},
     {NULL, "cures[].needed[].reason",
-     "why that loses: trial, invalid, bug, range, preferred or score; or budget or untried, if "
-     "it may be enough"},
+     "why that loses: trial, invalid, bug, range, preferred, downtime or score; or budget or "
+     "untried, if it may be enough"},
     {NULL, "cures[].needed[].trial", "the trial that fails with that; or null"},
     {NULL, "cures[].needed[].text", "the same in words"},
     {NULL, "cures[].cost", "drawbacks of the fix, as text"},
@@ -755,8 +755,8 @@ static const struct json_key {
      "the chosen fix without a change, or with a shorter value; or only a setting undone that the "
      "fix works around"},
     {NULL, "failures[].cures[].needed[].reason",
-     "why that loses: trial, invalid, bug, range, preferred or score; or budget or untried, if "
-     "it may be enough"},
+     "why that loses: trial, invalid, bug, range, preferred, downtime or score; or budget or "
+     "untried, if it may be enough"},
     {NULL, "failures[].cures[].needed[].trial", "the trial that fails with that; or null"},
     {NULL, "failures[].cures[].needed[].text", "the same in words"},
     {NULL, "failures[].cures[].cost", "drawbacks of the fix, as text"},

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "algorithms/shared/facts.h"
 #include "analysis/base/builder.h"
 #include "analysis/record/phrase_node.h"
 #include "analysis/runner/assumptions.h"
@@ -141,6 +142,56 @@ static void spread_over_machines(const struct scenario *s, struct arena *arena,
         fix_changes_set(changes, "cluster.machines", machines);
 }
 
+/* ---- Priorities ------------------------------------------------------------------------------ */
+
+/* A gap must outlast the latency, but stay below the weight of a health check. */
+static const int32_t priority_gaps[] = {10, 40};
+
+/* Lowers each member that ties with a better one. The order stays, and so does the leader. Changes
+ * nothing without a tie, or without room for the gaps. */
+static void separate_priorities(const struct scenario *s, int32_t gap, struct arena *arena,
+                                struct fix *r)
+{
+    const int32_t standard = facts_of(s->algorithm)->tying_priority;
+    int32_t *distinct = arena_array(arena, s->nodes, sizeof *distinct), above = INT32_MAX;
+    bool has_tie = false;
+    for (uint32_t rank = 0; rank < s->nodes; rank++) {
+        node_id best = NODE_NONE;
+        int32_t highest = INT32_MIN;
+        for (node_id id = 0; id < s->nodes; id++) {
+            const int32_t own = s->priorities[id] != 0 ? s->priorities[id] : standard;
+            if (distinct[id] == 0 && own >= highest) {
+                best = id;
+                highest = own;
+            }
+        }
+        has_tie |= highest >= above;
+        above = distinct[best] = highest < above ? highest : above - gap;
+        if (above <= 0)
+            return;
+    }
+    if (!has_tie)
+        return;
+    struct builder b;
+    FILE *out = builder_open(&b, arena);
+    for (node_id id = 0; id < s->nodes; id++)
+        fprintf(out, "%s%s: %d", id > 0 ? ", " : "", phrase_node(s, id).text, distinct[id]);
+    const char *list = builder_close(&b);
+    fix_changes_set(&r->changes, "cluster.priorities", arena_format(arena, "{%s}", list));
+    r->how = arena_format(arena, "give each member its own priority (%s)", list);
+}
+
+static void add_priorities(struct fix_list *list, const struct scenario *s)
+{
+    if (facts_of(s->algorithm)->tying_priority == 0)
+        return;
+    for (size_t i = 0; i < sizeof priority_gaps / sizeof *priority_gaps; i++) {
+        struct fix r = {.name = "distinct priorities", .kind = FIX_ADDS};
+        separate_priorities(s, priority_gaps[i], list->arena, &r);
+        (void) fix_list_add(list, &r);
+    }
+}
+
 /* ---- More nodes ------------------------------------------------------------------------------ */
 
 /* Each new node goes to the region with the fewest of its group. For voters in two regions, that is
@@ -224,6 +275,7 @@ void layouts_list(struct fix_list *list, const struct scenario *scenario)
     (void) fix_list_add(list, &site);
     spread_over_machines(scenario, list->arena, &apart.changes);
     (void) fix_list_add(list, &apart);
+    add_priorities(list, scenario);
     /* Where a store decides, a fourth candidate only polls sooner. Elsewhere, an option may ask for
      * a majority. */
     if (!members_vote && members < (services > 0 ? CANDIDATES_MAX : MEMBERS_MAX))

@@ -1,11 +1,12 @@
-/* Fixes that change where the members are, or how many there are. The arena owns their texts. */
+/* Fixes that change where the members are, how many there are, or their priorities. The arena owns
+ * their texts. */
 #ifndef CONCLAVE_SETTINGS_LAYOUTS_H
 #define CONCLAVE_SETTINGS_LAYOUTS_H
 
 #include "analysis/settings/fixes.h"
 
-/* Adds what every cluster can try: a third site, more members, and more sentinels or servers of the
- * store. */
+/* Adds what every cluster can try: a third site, distinct priorities if equal ones tie, more
+ * members, and more sentinels or servers of the store. */
 void layouts_list(struct fix_list *list, const struct scenario *scenario);
 
 /* With two regions, one of them holds the majority. This adds the change that moves the machine of

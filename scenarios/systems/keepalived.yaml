@@ -100,6 +100,7 @@ timing:
   advert_int: {}
   down_timer_adverts: {sensible: 3..10, cost: the VRRP standard fixes down_timer_adverts at 3}
   vrrp_script.fall: {sensible: 1..10}
+  vrrp_script.rise: {sensible: 1..30, cost: a machine whose service has recovered can take over only later}
 change:
   where: in each vrrp_instance on every machine
   then: reload keepalived on all machines at the same time. With vrrp_strict, down_timer_adverts also needs strict_mode off

@@ -107,6 +107,7 @@ change:
       where: in storage "raft" of every server
 
 advice:
+  - {say: performance_multiplier should be at most 10, if: performance_multiplier > 10}
   - say: performance_multiplier should be 1 in production, and greater only on slow machines or networks
     differs: performance_multiplier > 1
 source: physical/raft/raft.go and vault/request_forwarding.go of Vault; its documentation, "Integrated Storage"; hashicorp/raft

@@ -187,5 +187,6 @@ void adviser_add_columns(struct adviser *a)
                                                     run_recordings, a, .words = stall_words});
     if (stalls_have_rates(&a->stalls))
         (void) table_add_column(t, &(struct column){"a year of stalls", ROLE_OWN, PART_STALLS,
-                                                    run_year, a, .words = year_words});
+                                                    run_year, a, .words = year_words,
+                                                    .is_yearly = true});
 }

@@ -110,14 +110,6 @@ static bool add_candidate(struct adviser *a, struct candidate *candidate, const 
 
 /* ---- The candidates -------------------------------------------------------------------------- */
 
-static bool has_new_warning(const struct advice_table *t, const struct candidate *candidate)
-{
-    for (unsigned symptom = SYMPTOM_FIRST_GOAL; symptom < t->bench.symptoms.count; symptom++)
-        if (rule_is_new(t, candidate, COLUMN_CHECK, symptom))
-            return true;
-    return false;
-}
-
 /* It gets the cells that the table shows. */
 static bool add_neighbour(struct adviser *a, double factor, struct failure *failure)
 {
@@ -127,7 +119,7 @@ static bool add_neighbour(struct adviser *a, double factor, struct failure *fail
         return true;
     if (!table_fill(t, candidate, COLUMN_CHECK, DEPTH_SCREEN, failure))
         return false;
-    if (candidate->is_refused || has_new_warning(t, candidate)
+    if (candidate->is_refused || rule_new_warning(t, candidate) != NULL
         || rule_count(t, candidate, COLUMN_CHECK, SYMPTOM_LIMITS).failing > 0)
         return true;
     for (unsigned column = COLUMN_WRITTEN; column < t->column_count; column++) {

@@ -221,7 +221,7 @@ static void add_late_problems(struct advice_lines *lines, const struct survey *v
             arena_format(v->arena, "no change that was tried fixes %s",
                          unfixed == survey_problems(v) ? "this" : findings_words(t, unfixed)));
     if (unfixed != 0)
-        advice_add_line(lines, "Untried", advice_longer_timeouts(t));
+        advice_add_line(lines, "Untried", advice_longer_timeouts(t, unfixed));
 }
 
 const struct candidate *survey_needed_candidate(const struct survey *survey)

@@ -6,7 +6,7 @@ source "$(dirname "$0")/helpers/tune_advice"
 # Remedies come before timeouts, and before the makers' advice for production.
 known keepalived-preempt -o tuned.yaml
 rules choose 'keepalived.nopreempt=true*'
-holds "j ->> 'change' LIKE '%nopreempt%track_script%'"
+holds "j ->> 'change' LIKE '%nopreempt%' AND j ->> 'change' NOT LIKE '%track_script%'"
 finds "best ->> 'leader_changes_per_year' = 12"
 ends_with 0 sweep tuned.yaml --seeds 1..10 --json
 is choice recommended
