@@ -13,6 +13,7 @@
 #define NARROW_TITLE_SIZE 1.08
 #define LEGEND_SHARE 0.2 /* of the height, if the chart limits it */
 #define COLUMN_GAP 1.2
+#define EVEN_SHARE 0.8
 
 /* ---- The legend ------------------------------------------------------------------------------ */
 
@@ -111,6 +112,15 @@ static double write_legend(const struct sheet *s, const struct chart *chart, dou
 
 /* ---- The heading and the footer -------------------------------------------------------------- */
 
+/* A narrower one if that needs no further line, so that the last line has more than a word. */
+static double even_room(const struct sheet *s, const char *text, double room)
+{
+    const unsigned count = letters_wrap(text, room, LINES_MAX, s->cells).count;
+    const double less = EVEN_SHARE * room;
+    const struct lines narrow = letters_wrap(text, less, LINES_MAX, s->cells);
+    return narrow.count == count && !narrow.cut && !s->cells ? less : room;
+}
+
 /* Returns the place at which the data can begin. */
 static double write_heading(const struct sheet *s, const struct chart *chart)
 {
@@ -119,12 +129,12 @@ static double write_heading(const struct sheet *s, const struct chart *chart)
     const struct type quiet = {.colour = COLOUR_QUIET};
     const bool has_title = chart->title != NULL && *chart->title != '\0';
     const char *const below[]
-        = {s->is_short ? NULL : chart->faults, s->is_short ? NULL : chart->setup, chart->subtitle};
+        = {chart->subtitle, s->is_short ? NULL : chart->faults, s->is_short ? NULL : chart->setup};
     const double top = 1.5 * sheet_gap(s);
     double y = top + sheet_put_paragraph(s, chart->title, title, SHEET_EDGE, top, room);
     y += has_title ? sheet_gap(s) / 2 : 0;
     for (size_t i = 0; i < sizeof below / sizeof *below; i++)
-        y += sheet_put_paragraph(s, below[i], quiet, SHEET_EDGE, y, room);
+        y += sheet_put_paragraph(s, below[i], quiet, SHEET_EDGE, y, even_room(s, below[i], room));
     return y > top ? y + 2 * sheet_gap(s) : sheet_gap(s) / 2;
 }
 

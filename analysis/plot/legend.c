@@ -4,6 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "analysis/base/file_names.h"
 #include "analysis/plot/caveats.h"
 #include "analysis/plot/sheet.h"
 #include "analysis/variants/captions.h"
@@ -105,8 +106,24 @@ const char *names_of_key(struct arena *arena, const struct plot_runs *runs, cons
     return with_captions(arena, runs, caption_key(arena, key));
 }
 
+/* "partition [[n1, n2], [n3]]" becomes "partition n1, n2 from n3". */
+static const char *with_plain_sides(struct arena *arena, const char *name)
+{
+    static const char start[] = "partition [[", between[] = "], [";
+    const char *at = strstr(name, start), *end = at != NULL ? strstr(at, "]]") : NULL;
+    if (end == NULL || strstr(at, between) == NULL)
+        return name;
+    const char *text = arena_format(arena, "%.*spartition ", (int) (at - name), name);
+    at += strlen(start);
+    for (const char *next; (next = strstr(at, between)) != NULL && next < end;
+         at = next + strlen(between))
+        text = arena_format(arena, "%s%.*s from ", text, (int) (next - at), at);
+    return arena_format(arena, "%s%.*s%s", text, (int) (end - at), at, end + 2);
+}
+
 static const char *in_words(struct arena *arena, const struct plot_runs *runs, const char *name)
 {
+    name = with_plain_sides(arena, name);
     return with_captions(arena, runs, name_in_words(arena, name, only_design(runs)));
 }
 
@@ -146,11 +163,31 @@ static const char *without_first(const char *label, const char *part, size_t len
     return has_part ? label + length + 2 : label;
 }
 
+/* The system of a compared file, or else its title, if that tells each series from the others. */
+static const char *name_of_file(const struct plot_runs *runs, unsigned series)
+{
+    bool has_systems = true, has_titles = !runs->several_algorithms;
+    for (unsigned i = 0; i < runs->series_count; i++) {
+        const struct plot_run *own = runs->firsts[i];
+        has_systems &= *own->system != '\0';
+        has_titles &= !file_name_is_yaml(own->scenario) && strlen(own->scenario) <= SHORT_MAX;
+        for (unsigned k = 0; k < i; k++) {
+            if (strcmp(own->scenario, runs->firsts[k]->scenario) == 0)
+                return NULL;
+            has_systems &= strcmp(own->system, runs->firsts[k]->system) != 0;
+        }
+    }
+    const struct plot_run *run = runs->firsts[series];
+    return has_systems ? run->system : has_titles ? run->scenario : NULL;
+}
+
 /* The name of a compared file implies its title, and that of a system implies its algorithm. */
 static const char *label_in_picture(const struct plot_runs *runs, unsigned series)
 {
     const struct plot_run *run = runs->firsts[series];
     const char *label = label_of(runs, series);
+    if (runs_compare_files(runs) && runs->series_count > 1 && name_of_file(runs, series) != NULL)
+        return name_of_file(runs, series);
     if (runs_compare_files(runs))
         label
             = without_first(label, run->scenario, groups_title_length(runs->groups, run->scenario));

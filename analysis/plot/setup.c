@@ -25,14 +25,14 @@ struct common {
     struct model_brief brief;
     unsigned variants;
     uint64_t fewest_runs, most_runs;
-    const char *draws; /* see list_draws() */
-    bool has_loss;     /* some variant loses packets */
-    bool is_drawn;     /* so one seed does not stand for the others */
-    const char *users[2];  /* the designs with datagrams, and those with TCP; see with_once() */
-    bool mixes_transports; /* some design has both */
+    const char *draws;       /* see list_draws() */
+    bool has_loss;           /* some variant loses packets */
+    bool is_drawn;           /* so one seed does not stand for the others */
+    const char *users[2];    /* the designs with datagrams, and those with TCP; see with_once() */
+    bool mixes_transports;   /* some design has both */
     bool begins_with_region; /* the text of the faults does, so it keeps its case */
-    const char *lone;  /* the different faults of the variants, for `are_lone` */
-    bool are_lone;     /* each variant has one of the faults */
+    const char *lone;        /* the different faults of the variants, for `are_lone` */
+    bool are_lone;           /* each variant has one of the faults */
 };
 
 static void keep_if_same(const char **common, const char *own)
@@ -98,12 +98,32 @@ static void add_transport(struct arena *arena, struct common *c, const struct mo
     c->mixes_transports |= has_item(arena, c->users[!has_tcp], design);
 }
 
-/* "datagrams (Raft; Bully) or TCP (Lease)": no name shows the transport that a design brings. */
+static const char *with_commas(struct arena *arena, const char *list)
+{
+    char *text = arena_format(arena, "%s", list + strlen("; "));
+    for (char *at = text; (at = strchr(at, ';')) != NULL;)
+        *at = ',';
+    return text;
+}
+
+/* "datagrams (Raft, Bully) or TCP (Lease)": no name shows the transport that a design brings. */
 static const char *transports_clause(struct arena *arena, const struct common *c)
 {
     if (c->users[0] == NULL || c->users[1] == NULL || c->mixes_transports)
         return c->brief.facts[FACT_TRANSPORT];
-    return arena_format(arena, "datagrams (%s) or TCP (%s)", c->users[0] + 2, c->users[1] + 2);
+    return arena_format(arena, "datagrams (%s) or TCP (%s)", with_commas(arena, c->users[0]),
+                        with_commas(arena, c->users[1]));
+}
+
+/* For a scenario without a `failure_timeout`. The timeout of a single election says nothing. */
+static const char *own_timeout(struct arena *arena, const struct plot_runs *runs,
+                               const struct plot_run *run)
+{
+    const struct contenders *all = runs->contenders;
+    if (all == NULL || run->group == GROUP_NONE || all->study.kind == STUDY_OF_ELECTION)
+        return "";
+    const double timeout = all->all[run->group].traits.election_timeout;
+    return timeout > 0 ? arena_format(arena, "timeout up to %s", phrase_seconds(timeout).text) : "";
 }
 
 static bool read_common(struct database *database, const struct plot_runs *runs,
@@ -123,8 +143,10 @@ static bool read_common(struct database *database, const struct plot_runs *runs,
         const struct run_group *group = run->group == GROUP_NONE ? NULL : &runs->groups->groups[at];
         if (stored.scenario != NULL)
             stored.scenario->wording = runs->groups->wording; /* "primary" makes no other fault */
-        const struct model_brief own = stored.scenario != NULL ? model_brief(arena, stored.scenario)
-                                                               : brief_of_run(arena, run);
+        struct model_brief own = stored.scenario != NULL ? model_brief(arena, stored.scenario)
+                                                         : brief_of_run(arena, run);
+        if (stored.scenario != NULL && *own.facts[FACT_TIMEOUT] == '\0')
+            own.facts[FACT_TIMEOUT] = own_timeout(arena, runs, run);
         if (c->are_lone)
             c->lone = with_once(arena, c->lone, own.faults[0]);
         if (stored.scenario != NULL) {

@@ -49,11 +49,9 @@ bool board_has_ends(const struct board *b)
 bool board_shows(const struct board *b, const struct board_panel *p, unsigned facet,
                  unsigned series)
 {
-    for (unsigned x = 0; x < b->x_count; x++) {
-        const struct board_cell *cell = board_cell(b, p, facet, series, x);
-        if (p->metric != NULL ? cell->state != CELL_ABSENT : *cell->text != '\0')
+    for (unsigned x = 0; x < b->x_count; x++)
+        if (board_cell(b, p, facet, series, x)->state != CELL_ABSENT)
             return true;
-    }
     return false;
 }
 

@@ -9,6 +9,7 @@
 
 #define BOARD_PANELS_MAX 24u /* for the metrics, and for every kind of failure */
 #define BOARD_GUIDES 3u
+#define BOARD_SHAPES 6u
 #define BOARD_ENDS_MAX 8u /* with more curves, the ends have no texts */
 
 enum cell_state {
@@ -70,8 +71,9 @@ struct board_panel {
 };
 
 struct board_series {
-    const char *name;   /* "" for the only curve */
-    const char *colour; /* "#RRGGBB" */
+    const char *name;       /* "" for the only curve */
+    const char *colour;     /* "#RRGGBB" */
+    unsigned letter, shape; /* of its marker, in a terminal and elsewhere; from 0 */
 };
 
 struct board_facet {     /* or a block of rows */
@@ -83,24 +85,24 @@ struct board_facet {     /* or a block of rows */
 
 struct strip_problem {
     const char *name;       /* follows "Runs with" */
-    const char *words;      /* the name with its definition */
+    const char *gloss;      /* its definition, and the number of all runs */
     const char *fill, *ink; /* "#RRGGBB", of its cells and of their numbers */
 };
 
 struct strip_cell {
-    const char *text;                    /* the number of runs; NULL: nothing is drawn */
-    double share;                        /* of the cell's runs */
-    const struct strip_problem *problem; /* or NULL */
-    bool is_verdict;                     /* on all runs together, so `share` counts none */
+    const char *text; /* the number of runs; NULL: nothing is drawn */
+    double share;     /* of the cell's runs */
+    bool is_verdict;  /* on all runs together, so `share` counts none */
 };
 
-struct strip_row { /* a series has several if one of its variants has several problems */
+struct strip_row { /* one for each problem, and each series that had it */
+    const struct strip_problem *problem;
     unsigned series;
     struct strip_cell *cells; /* for each facet, those of all values of x */
 };
 
 struct board_strip {
-    struct strip_problem *problems; /* those that a cell shows, the worst first */
+    struct strip_problem *problems; /* those that a row shows, the worst first */
     unsigned problem_count;
     struct strip_row *rows;
     unsigned row_count; /* 0: the board has no strip */
@@ -137,7 +139,7 @@ const char *board_colour(const struct board *b, unsigned facet, unsigned series)
 bool cell_has_value(const struct board_cell *cell);
 /* Whether its curves have texts at their ends. */
 bool board_has_ends(const struct board *b);
-/* Whether the panel has anything to show of a series in a facet: a share needs a text. */
+/* Whether the panel has anything to show of a series in a facet. */
 bool board_shows(const struct board *b, const struct board_panel *p, unsigned facet,
                  unsigned series);
 bool board_shows_facet(const struct board *b, const struct board_panel *p, unsigned facet);

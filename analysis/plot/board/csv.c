@@ -1,4 +1,4 @@
-/* The CSV of a board: a row for each cell of its panels, and for each problem in its strip. */
+/* The CSV of a board: a row for each cell of its panels, and of its strip. */
 #include <math.h>
 
 #include "analysis/base/csv.h"
@@ -79,22 +79,20 @@ static void write_panel(const struct board_reading *r, const struct board_panel 
             write_series(r, p, row);
 }
 
-static void write_problem(const struct board_reading *r, const struct strip_problem *problem)
+static void write_strip_row(const struct board_reading *r, const struct strip_row *s)
 {
     const struct board *b = r->board;
-    struct csv_row row = {name_of_problem(r->chart, problem->name), .low = NAN, .high = NAN};
-    for (const struct strip_row *s = b->strip.rows;
-         s != NULL && s < b->strip.rows + b->strip.row_count; s++)
-        for (unsigned i = 0; i < b->facet_count * b->x_count; i++) {
-            if (s->cells[i].problem != problem)
-                continue;
-            row.series = s->series;
-            row.facet = i / b->x_count;
-            row.x = i % b->x_count;
-            row.estimate = s->cells[i].is_verdict ? (double) NAN : s->cells[i].share;
-            row.runs = caveats_at(r, row)->runs;
-            write_row(r, row);
-        }
+    struct csv_row row = {name_of_problem(r->chart, s->problem->name), .series = s->series,
+                          .low = NAN, .high = NAN};
+    for (unsigned i = 0; i < b->facet_count * b->x_count; i++) {
+        if (s->cells[i].text == NULL)
+            continue;
+        row.facet = i / b->x_count;
+        row.x = i % b->x_count;
+        row.estimate = s->cells[i].is_verdict ? (double) NAN : s->cells[i].share;
+        row.runs = caveats_at(r, row)->runs;
+        write_row(r, row);
+    }
 }
 
 void board_write_csv(const struct board_reading *r)
@@ -103,6 +101,6 @@ void board_write_csv(const struct board_reading *r)
     chart_csv_block(r->chart, CSV_OF_BOARD);
     for (unsigned i = 0; i < b->panel_count; i++)
         write_panel(r, &b->panels[i]);
-    for (unsigned i = 0; i < b->strip.problem_count; i++)
-        write_problem(r, &b->strip.problems[i]);
+    for (unsigned i = 0; i < b->strip.row_count; i++)
+        write_strip_row(r, &b->strip.rows[i]);
 }

@@ -48,7 +48,7 @@ static double write_key(const struct page *g, double top)
             top += height;
             x = 0;
         }
-        pen_marker(s, SHEET_EDGE + x + 0.4, top + SHEET_LINE / 2, i, 0.9, series->colour);
+        pen_marker(s, SHEET_EDGE + x + 0.4, top + SHEET_LINE / 2, series, 0.9, series->colour);
         height = pen_paragraph(s, SHEET_EDGE + x + indent, top, room - indent, series->name,
                                series->colour, TYPE_BOLD);
         x += width + 1.4;
@@ -116,6 +116,18 @@ static double write_x_label(const struct page *g, struct area column, double mid
                          room, label, COLOUR_QUIET, TYPE_CENTRE);
 }
 
+/* A strip separates the curves from the values of x below it, so they get their own if it has
+ * several rows, and there is room. Returns the height. */
+static double write_above_strip(const struct page *g, double left, double right, double top)
+{
+    const struct sheet *s = g->sheet;
+    if (s->cells)
+        return SHEET_LINE / 2;
+    return s->is_short || g->board->strip.row_count == 1
+               ? 0.5
+               : facet_write_x(g->board, s, left, right, top);
+}
+
 /* ---- Without facets -------------------------------------------------------------------------- */
 
 static double write_heading(const struct page *g, const struct board_panel *p, struct area column,
@@ -143,10 +155,9 @@ static double write_stack(const struct page *g, const struct board_panel *panels
         facet_write(&f);
         y += own;
         if (has_strip(g->board, p)) {
-            column.top = y + (s->cells ? SHEET_LINE / 2 : 0.9);
-            y = column.top + strip_write_key(g->board, s, column);
-            strip_write(&f, y);
-            y += strip_height(g->board, s) - (s->cells ? SHEET_LINE / 2 : 0);
+            column.top = y + write_above_strip(g, left, right, y);
+            strip_write(&f, column);
+            y = column.top + strip_height(g->board, s, column) - (s->cells ? SHEET_LINE / 2 : 0);
         }
         if (!s->is_short || p + 1 == panels + count)
             y += facet_write_x(g->board, s, left, right, y);
@@ -170,7 +181,8 @@ static double write_stacks(const struct page *g, double top)
     const unsigned rest = b->panel_count - first;
     const struct area left = {whole.left, top, .right = middle - COLUMN_GAP / 2};
     const struct area right = {middle + COLUMN_GAP / 2, top, .right = whole.right};
-    const double height = g->stretch * (rest == 1 ? 15 : 6.5) + strip_height(b, g->sheet) / rest;
+    const double height
+        = g->stretch * (rest == 1 ? 15 : 6.5) + strip_height(b, g->sheet, left) / rest;
     struct sheet measure = *g->sheet;
     measure.out = NULL;
     struct page trial = {b, &measure, g->stretch, g->names_curves, 0}, page = *g;
@@ -237,10 +249,7 @@ static double write_grid_row(const struct page *g, const struct grid *grid, unsi
     top += headings + (s->cells ? SHEET_LINE / 2 : 0.7);
     height = pen_space(s, height);
     const struct ruler y = ruler_for(g, p, first, count, height);
-    const double strip_top = top + height + (s->cells ? SHEET_LINE / 2 : 0.7);
     double bottom = top + height, numbers = 0;
-    if (has_strip(b, p))
-        bottom = strip_top + strip_height(b, s) - (s->cells ? SHEET_LINE / 2 : 0);
     for (unsigned i = 0; i < count; i++) {
         struct facet f = facet_of(g, p, first + i);
         const double x = left + i * grid->pitch;
@@ -248,8 +257,13 @@ static double write_grid_row(const struct page *g, const struct grid *grid, unsi
         f.y = y;
         f.names_y = i == 0;
         facet_write(&f);
-        if (has_strip(b, p))
-            strip_write(&f, strip_top);
+        if (has_strip(b, p)) {
+            const double strip_top
+                = f.area.bottom + write_above_strip(g, x, x + length, f.area.bottom);
+            const struct area whole = {SHEET_EDGE, strip_top, .right = s->width - SHEET_EDGE};
+            strip_write(&f, whole);
+            bottom = strip_top + strip_height(b, s, whole) - (s->cells ? SHEET_LINE / 2 : 0);
+        }
         if (is_last || first + i + grid->columns >= b->facet_count)
             numbers = facet_write_x(b, s, x, x + length, bottom);
     }
@@ -274,8 +288,6 @@ static double write_grid(const struct page *g, const struct grid *grid, double t
     top += pen_space(s, 0.4);
     top += pen_heading(s, whole.left, top, whole.right - whole.left, grid->panel,
                        phrase_format("%s%s%s", own, has_both ? "; " : "", more).text);
-    if (has_strip(b, grid->panel))
-        top += strip_write_key(b, s, (struct area){whole.left, top, .right = whole.right});
     top += pen_space(s, 0.5);
     for (unsigned row = 0; row < grid->rows; row++)
         if (has_row(b, grid, row))

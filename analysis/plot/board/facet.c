@@ -10,7 +10,8 @@
 #define NUMBER_LINES 2u /* below the x axis; a number that finds no room is left out */
 #define NAME_LINES 12u  /* the same for names */
 #define NAME_WIDTH 15.0 /* a longer name is cut */
-#define COVERING 0.12   /* nearer markers hide each other */
+#define COVERING 0.12   /* nearer lines hide each other */
+#define MARKER 0.5      /* nearer markers overlap, and so stand this far beside each other */
 #define SIGN_RISE 1.05  /* from a point to the middle of its sign */
 #define NAMES_DODGE 0.6 /* of the distance of two names, for the points of all series */
 
@@ -62,9 +63,23 @@ static bool is_drawn(const struct facet *f, unsigned series, unsigned x)
     return has_place(f, series, x) && is_on_x(f->board, place_of(f->board, series, x));
 }
 
+/* How far a marker moves to the right, so that it overlaps no other one. */
+static double dodge_of(const struct facet *f, unsigned series, unsigned x)
+{
+    const double y = y_of(f, cell_at(f, series, x)->value);
+    const double step = (f->area.right - f->area.left) / f->board->x_count;
+    double shift = 0;
+    for (unsigned other = 0; other < f->board->series_count; other++)
+        if (other != series && is_drawn(f, other, x)
+            && fabs(y_of(f, cell_at(f, other, x)->value) - y) < MARKER)
+            shift += other < series ? 0.5 : -0.5;
+    const bool has_room = f->board->joins_points && !f->sheet->cells;
+    return has_room ? shift * fmin(MARKER, step / 2 / f->board->series_count) : 0;
+}
+
 bool facet_point(const struct facet *f, unsigned series, unsigned x, struct spot *spot)
 {
-    *spot = (struct spot){x_of(f, place_of(f->board, series, x)),
+    *spot = (struct spot){x_of(f, place_of(f->board, series, x)) + dodge_of(f, series, x),
                           y_of(f, cell_at(f, series, x)->value)};
     return is_drawn(f, series, x) && ruler_holds(&f->y, cell_at(f, series, x)->value);
 }
@@ -72,7 +87,7 @@ bool facet_point(const struct facet *f, unsigned series, unsigned x, struct spot
 /* ---- The texts at the ends ------------------------------------------------------------------- */
 
 struct end {
-    const char *name, *text, *below; /* each can be "" */
+    const char *name, *text; /* each can be "" */
     const char *colour;
     double x, value; /* of its point */
     double y;        /* of its first line */
@@ -88,17 +103,10 @@ static struct end end_of(const struct facet *f, unsigned series, unsigned x, boo
 {
     const struct board_cell *cell = cell_at(f, series, x);
     const struct board_series *s = &f->board->series[series];
-    struct end end = {f->names_curves ? s->name : "",
-                      "",
-                      "",
-                      board_colour(f->board, f->index, series),
-                      .x = place_of(f->board, series, x),
-                      .value = cell->value};
-    if (!is_last || f->board->has_answer) /* the value at the ring is the one that matters */
-        return end;
-    end.text = cell->text;
-    if (f->names_curves && cell->is_hollow && f->panel == f->board->panels && !f->board->is_bare)
-        end.below = "with split brain";
+    struct end end = {f->names_curves ? s->name : "", "", board_colour(f->board, f->index, series),
+                      .x = place_of(f->board, series, x), .value = cell->value};
+    if (is_last && !f->board->has_answer) /* else the value at the ring is the one that matters */
+        end.text = cell->text;
     return end;
 }
 
@@ -121,14 +129,9 @@ static struct ends find_ends(const struct facet *f)
     }
     const double n = b->x.marks[last].at;
     for (unsigned guide = 0; f->panel->has_guides && guide < BOARD_GUIDES; guide++)
-        ends.all[ends.count++] = (struct end){
-            "", board_guide_names[guide], "", COLOUR_QUIET, .x = n, .value = board_guide(guide, n)};
+        ends.all[ends.count++] = (struct end){"", board_guide_names[guide], COLOUR_QUIET, .x = n,
+                                              .value = board_guide(guide, n)};
     return ends;
-}
-
-static double end_height(const struct end *end)
-{
-    return *end->below != '\0' ? 2 * SHEET_LINE : SHEET_LINE;
 }
 
 static double name_width(const struct facet *f, const struct end *end)
@@ -140,10 +143,8 @@ double facet_end_width(const struct facet *f)
 {
     const struct ends ends = find_ends(f);
     double width = 0;
-    for (const struct end *end = ends.all; end < ends.all + ends.count; end++) {
+    for (const struct end *end = ends.all; end < ends.all + ends.count; end++)
         width = fmax(width, name_width(f, end) + pen_width(f->sheet, end->text, 0));
-        width = fmax(width, pen_width(f->sheet, end->below, TYPE_LEFT));
-    }
     return width + END_GAP;
 }
 
@@ -161,13 +162,13 @@ static void spread_ends(const struct facet *f, struct ends *ends)
     }
     for (unsigned round = 0; round < 50; round++)
         for (unsigned i = 1; i < ends->count; i++) {
-            const double push = fmax(all[i - 1].y + end_height(&all[i - 1]) - all[i].y, 0) / 2;
+            const double push = fmax(all[i - 1].y + SHEET_LINE - all[i].y, 0) / 2;
             all[i - 1].y = fmax(all[i - 1].y - push, f->area.top);
             all[i].y += push;
         }
     double limit = f->area.bottom + SHEET_LINE;
     for (unsigned i = ends->count; i-- > 0;)
-        limit = all[i].y = fmin(all[i].y, limit - end_height(&all[i]));
+        limit = all[i].y = fmin(all[i].y, limit - SHEET_LINE);
 }
 
 static void write_ends(const struct facet *f)
@@ -189,7 +190,6 @@ static void write_ends(const struct facet *f)
             pen_rule(s, leader, colour_mix(end->colour, 0.5).text);
         pen_text(s, x, end->y, end->name, end->colour, TYPE_BOLD);
         pen_text(s, x + name_width(f, end), end->y, end->text, end->colour, TYPE_LEFT);
-        pen_text(s, x, end->y + SHEET_LINE, end->below, COLOUR_ALARM, TYPE_LEFT);
     }
 }
 
@@ -217,11 +217,7 @@ static double room_for_signs(const struct facet *f)
 
 double facet_least_height(const struct facet *f)
 {
-    const struct ends ends = find_ends(f);
-    double height = 0;
-    for (unsigned i = 0; i < ends.count; i++)
-        height += end_height(&ends.all[i]);
-    height = fmax(height - SHEET_LINE, 4);
+    double height = fmax((find_ends(f).count - 1.0) * SHEET_LINE, 4);
     for (unsigned series = 0; series < f->board->series_count; series++)
         height += has_band(f, series) ? BAND_LINE : 0;
     return height + room_for_signs(f);
@@ -248,7 +244,7 @@ static void write_band(const struct facet *f, unsigned series, double y)
         return;
     pen_box(f->sheet, (struct area){left, y - 0.6, right, y + 0.6}, PEN_TINT);
     const double room = left - 0.4 - f->area.left;
-    const char *name = f->names_curves ? own->name : "";
+    const char *name = b->series_heading == NULL ? own->name : "";
     const struct phrase choices[] = {
         phrase_format("%s%s%s", name, *name != '\0' ? " " : "", b->never_elects),
         phrase_format("%s%s%s", name, *name != '\0' ? ": " : "", b->no_leader),
@@ -362,14 +358,6 @@ static unsigned count_covers(const struct facet *f, unsigned series, unsigned fr
     return covers;
 }
 
-/* A marker grows if later ones cover it, so that it shows around them. */
-static double marker_size(const struct facet *f, unsigned series, unsigned x)
-{
-    const unsigned covers = count_covers(f, series, x, x);
-    const bool is_crowded = f->board->facet_count > 1 || f->board->x_count > FEW_POINTS;
-    return (is_crowded ? 0.7 : 0.85) * (1 + 0.3 * fmin(covers, 3));
-}
-
 /* The top of the points at this x that leave no room for a sign between them. */
 static double top_of_cluster(const struct facet *f, unsigned series, unsigned x)
 {
@@ -410,12 +398,14 @@ static void write_markers(const struct facet *f, unsigned series)
 {
     const struct sheet *s = f->sheet;
     const char *colour = board_colour(f->board, f->index, series);
+    const struct board_series *own = &f->board->series[series];
+    const double size = f->board->facet_count > 1 || f->board->x_count > FEW_POINTS ? 0.7 : 0.85;
     for (unsigned i = 0; i < f->board->x_count; i++) {
         const struct board_cell *cell = cell_at(f, series, i);
-        if (!is_drawn(f, series, i) || !ruler_holds(&f->y, cell->value))
+        struct spot at;
+        if (!facet_point(f, series, i, &at))
             continue;
-        const double x = x_of(f, place_of(f->board, series, i)), y = y_of(f, cell->value);
-        const double size = marker_size(f, series, i);
+        const double x = at.x, y = at.y;
         const bool is_hollow = cell->is_hollow && !s->cells;
         if (!f->board->joins_points)
             pen_rule(s, (struct area){x, y_of(f, cell->high), x, y_of(f, cell->low)}, colour);
@@ -425,9 +415,9 @@ static void write_markers(const struct facet *f, unsigned series)
             write_sign(f, series, i);
         if (cell->is_hollow && s->cells) /* a letter has no hole, so it gets the tables' sign */
             pen_text(s, x + LETTERS_CELL, y, "!", COLOUR_ALARM, TYPE_CENTRE);
-        pen_marker(s, x, y, series, is_hollow ? 1.12 * size : size, colour);
+        pen_marker(s, x, y, own, is_hollow ? 1.12 * size : size, colour);
         if (is_hollow)
-            pen_marker(s, x, y, series, 0.55 * size, "#FFFFFF");
+            pen_marker(s, x, y, own, 0.55 * size, "#FFFFFF");
     }
 }
 
@@ -447,7 +437,7 @@ static void write_points(const struct facet *f, unsigned series)
     fputs("END_OF_DATA\n", out);
 }
 
-/* Like a marker, a line grows with the number of later ones that cover it. */
+/* A line grows with the number of later ones that cover it. */
 static const double strokes[] = {1, 2.4, 3.8};
 #define STROKE_COUNT (sizeof strokes / sizeof *strokes)
 

@@ -18,10 +18,10 @@ static const struct {
     const char *fill, *ink;
     const char *meaning; /* follows "runs with"; NULL: its name says enough */
     const char *size;    /* the noun of its size; "": that is a time; NULL: it has none */
-    bool is_minor;       /* in the strip, any worse failure hides it */
+    bool is_minor;       /* a bare board needs no note on it */
 } kinds[KIND_COUNT] = {
     [FAILURE_VIOLATION] = {"#3D0A14", WHITE},
-    [FAILURE_SPLIT_BRAIN] = {"#A52A14", WHITE, "two leaders at once", ""},
+    [FAILURE_SPLIT_BRAIN] = {"#A52A14", WHITE, "two leaders that can write", ""},
     [FAILURE_LATE_WRITES] = {"#EE9480", COLOUR_INK, "writes by a replaced leader", "write"},
     [FAILURE_DOUBLE_GRANTS] = {"#B8327A", WHITE, "two holders of a lock", "grant"},
     [FAILURE_STALE_WRITES]
@@ -170,9 +170,7 @@ static struct board_cell cell_of(const struct board_reading *r, unsigned kind, s
         return cell;
     }
     cell = share_cell(r->chart, t.hits, caveats->runs);
-    if (t.hits == 0)
-        cell.text = "";
-    else if (kinds[kind].size != NULL)
+    if (t.hits > 0 && kinds[kind].size != NULL)
         cell.detail = size_words(r->chart, kinds[kind].size, t.size / t.hits);
     return cell;
 }
@@ -183,7 +181,7 @@ static const char *gloss_of(struct chart *chart, unsigned kind)
         return kind == FAILURE_UNSTABLE ? "runs with recurring outages" : "runs";
     const char *size = kinds[kind].size, *mean = "";
     if (size != NULL)
-        mean = *size == '\0' ? "; mean length" : "; mean count";
+        mean = *size == '\0' ? "; mean length in those runs" : "; mean count in those runs";
     return board_words(chart, chart_words(chart, "runs with %s%s", kinds[kind].meaning, mean));
 }
 
@@ -238,7 +236,7 @@ static void add_panels(const struct board_reading *r, const struct run_failures 
 
 /* ---- The strip of curves --------------------------------------------------------------------- */
 
-/* What a cell says of one kind; without a text if its runs did not have it. `hits` are those of its
+/* What a cell says of one kind; without a text if that is unknown. `hits` are those of its
  * own runs. They serve where the verdict has no count: for a part of a variant with one drawn
  * setting, for runs that never had a leader, and for the runs that failed any expectation. */
 static struct strip_cell count_runs(const struct board_reading *r, unsigned kind,
@@ -257,98 +255,80 @@ static struct strip_cell count_runs(const struct board_reading *r, unsigned kind
     uint64_t count = hits;
     if (kind < FAILURE_MARK_COUNT && !is_part && !lacks_leader)
         count = marks_runs(r->verdict, group, kind);
-    if (count == 0)
+    if (count == 0 && c->never_led == c->runs) /* a 0 would seem to be good news */
         return none;
     /* An objective is about all runs together, so no number of runs has missed it. */
-    if (kind == FAILURE_OPEN_GOAL || (kind == FAILURE_MISSED_GOAL && hits == 0))
+    if (count > 0 && (kind == FAILURE_OPEN_GOAL || (kind == FAILURE_MISSED_GOAL && hits == 0)))
         return (struct strip_cell){kind == FAILURE_OPEN_GOAL ? "?" : "×", .share = 1,
                                    .is_verdict = true};
-    count = kind == FAILURE_MISSED_GOAL ? hits : count;
+    count = kind == FAILURE_MISSED_GOAL && count > 0 ? hits : count;
     return (struct strip_cell){chart_words(r->chart, "%u", (unsigned) count),
                                .share = (double) count / c->runs};
 }
 
-static struct strip_row *add_row(const struct board_reading *r, unsigned series)
+/* The number of runs that each cell has; 0 if they differ. */
+static unsigned common_runs(const struct board_reading *r)
 {
-    struct board *b = r->board;
-    struct strip_row *row = &b->strip.rows[b->strip.row_count++];
-    row->series = series;
-    row->cells
-        = arena_array(&r->chart->arena, (size_t) b->facet_count * b->x_count, sizeof *row->cells);
-    return row;
-}
-
-/* The cell at this place in the first row from `first` on in which it shows no problem yet. */
-static struct strip_cell *free_cell(const struct board_reading *r, struct strip_row *first,
-                                    unsigned place)
-{
-    const struct board_strip *strip = &r->board->strip;
-    for (struct strip_row *row = first; row < strip->rows + strip->row_count; row++)
-        if (row->cells[place].problem == NULL)
-            return &row->cells[place];
-    return &add_row(r, first->series)->cells[place];
-}
-
-/* For each problem of the strip, `found` has a cell for each one of the board. */
-static void add_series(const struct board_reading *r, unsigned series,
-                       struct strip_cell *const *found)
-{
-    struct board *b = r->board;
-    const unsigned length = b->facet_count * b->x_count, start = series * length;
-    struct strip_row *first = add_row(r, series);
-    bool has_problem = false;
-    for (unsigned i = 0; i < length; i++) {
-        if (r->caveats[start + i].runs > 0)
-            first->cells[i].text = "0";
-        for (unsigned k = 0; k < b->strip.problem_count; k++)
-            if (found[k][start + i].text != NULL) {
-                has_problem = true;
-                *free_cell(r, first, i) = found[k][start + i];
-            }
+    unsigned runs = 0;
+    for (const struct caveats *c = r->caveats; c < r->caveats + board_cell_count(r->board); c++) {
+        if (runs > 0 && c->runs > 0 && c->runs != runs)
+            return 0;
+        runs = c->runs > 0 ? c->runs : runs;
     }
-    if (!has_problem && b->series_count > BOARD_ENDS_MAX)
-        b->strip.row_count--;
+    return runs;
+}
+
+/* `cells` has one for each cell of the board. */
+static void add_problem(const struct board_reading *r, unsigned kind, struct strip_cell *cells)
+{
+    struct board *b = r->board;
+    struct chart *chart = r->chart;
+    const unsigned length = b->facet_count * b->x_count, runs = common_runs(r);
+    const char *gloss = kinds[kind].meaning != NULL ? board_words(chart, kinds[kind].meaning) : "";
+    if (runs > 0)
+        gloss = chart_words(chart, *gloss != '\0' ? "out of %u (%s)" : "out of %u%s", runs, gloss);
+    struct strip_problem *problem = &b->strip.problems[b->strip.problem_count++];
+    *problem
+        = (struct strip_problem){noun_of(chart, kind), gloss, kinds[kind].fill, kinds[kind].ink};
+    for (unsigned series = 0; series < b->series_count; series++) {
+        bool has_problem = false;
+        for (unsigned at = series * length; at < (series + 1) * length; at++) {
+            has_problem |= cells[at].share > 0;
+            if (runs == 0 && cells[at].text != NULL && !cells[at].is_verdict)
+                cells[at].text = chart_words(chart, "%s/%u", cells[at].text, r->caveats[at].runs);
+        }
+        if (has_problem)
+            b->strip.rows[b->strip.row_count++]
+                = (struct strip_row){problem, series, &cells[(size_t) series * length]};
+        else
+            chart_note(chart, "A curve that never had a problem has no row for it.");
+    }
 }
 
 static void add_strip(const struct board_reading *r, const struct run_failures *all)
 {
     struct board *b = r->board;
-    struct board_strip *strip = &b->strip;
     struct arena *arena = &r->chart->arena;
     const unsigned count = r->plan->runs->count;
-    struct strip_cell *found[KIND_COUNT];
-    strip->problems = arena_array(arena, KIND_COUNT, sizeof *strip->problems);
-    strip->rows = arena_array(arena, (size_t) KIND_COUNT * b->series_count, sizeof *strip->rows);
-    bool *is_taken = arena_array(arena, board_cell_count(b), sizeof *is_taken);
+    b->strip.problems = arena_array(arena, KIND_COUNT, sizeof *b->strip.problems);
+    b->strip.rows
+        = arena_array(arena, (size_t) KIND_COUNT * b->series_count, sizeof *b->strip.rows);
     for (unsigned kind = 0; kind < KIND_COUNT; kind++) {
         const struct failure_sum *tallies = tally_up(r, all, kind);
-        struct strip_problem *problem = &strip->problems[strip->problem_count];
         struct strip_cell *cells = arena_array(arena, board_cell_count(b), sizeof *cells);
         unsigned hits = 0;
         for (unsigned at = 0; at < board_cell_count(b); at++) {
             cells[at] = count_runs(r, kind, &r->caveats[at], tallies[at].hits);
-            cells[at].problem = problem;
-            if (cells[at].text != NULL && is_taken[at] && kinds[kind].is_minor && !b->is_bare) {
-                chart_note(r->chart, "A cell omits lesser problems.");
-                cells[at].text = NULL;
-            }
-            is_taken[at] |= cells[at].text != NULL;
-            hits += cells[at].text != NULL;
+            hits += cells[at].share > 0;
         }
-        if (hits == 0 || (occurs(all, count, kind) && follows_worse(all, count, kind)))
+        const bool is_told = kind == FAILURE_FLAPPING && !occurs(all, count, kind);
+        if (hits == 0 || is_told || (occurs(all, count, kind) && follows_worse(all, count, kind)))
             continue;
-        if (b->is_bare) {
+        if (b->is_bare)
             tell_instead(r, kind, hits);
-            continue;
-        }
-        const char *name = noun_of(r->chart, kind), *meaning = kinds[kind].meaning;
-        const char *words = meaning != NULL ? arena_format(arena, "%s (%s)", name, meaning) : name;
-        *problem = (struct strip_problem){name, board_words(r->chart, words), kinds[kind].fill,
-                                          kinds[kind].ink};
-        found[strip->problem_count++] = cells;
+        else
+            add_problem(r, kind, cells);
     }
-    for (unsigned i = 0; i < b->series_count && strip->problem_count > 0; i++)
-        add_series(r, i, found);
 }
 
 bool failures_add(const struct board_reading *r)

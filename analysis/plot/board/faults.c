@@ -130,6 +130,11 @@ static unsigned find_hits(const struct board_reading *r, const struct causes *c,
     return count;
 }
 
+static unsigned complete_runs(const struct board_reading *r, unsigned at)
+{
+    return r->caveats[at].runs - r->caveats[at].ended_early;
+}
+
 static struct board_cell cell_of(const struct board_reading *r, const struct causes *c,
                                  unsigned cause, unsigned at, struct run_value *hits)
 {
@@ -139,7 +144,7 @@ static struct board_cell cell_of(const struct board_reading *r, const struct cau
     const unsigned count = find_hits(r, c, cause, at, hits);
     if (count == 0) {
         cell.state = CELL_EMPTY;
-        cell.text = "none";
+        cell.text = "no outage";
         return cell;
     }
     double sum = 0;
@@ -153,33 +158,38 @@ static struct board_cell cell_of(const struct board_reading *r, const struct cau
     cell.low = cell.high = cell.value = sum / count;
     cell.runs = count;
     cell.is_bound = is_open;
-    cell.text
-        = chart_words(r->chart, "%s", metric_value_text(UNIT_SECONDS, cell.value, is_open).text);
+    double longest = 0;
+    for (unsigned i = 0; i < board_cell_count(r->board); i++)
+        longest = fmax(longest, r->board->panels->cells[i].value);
+    cell.text = chart_words(r->chart, "%s", measure_time(cell.value, is_open, longest).text);
+    if (count < complete_runs(r, at)) {
+        cell.text
+            = chart_words(r->chart, "in %u of %u runs: %s", count, complete_runs(r, at), cell.text);
+        chart_note(r->chart, "Below a fault, dots and means are of the affected runs.");
+    }
     measure_take_dots(r, hits, count, &cell);
     return cell;
 }
 
-/* A panel for the share of the runs in which a cause began an outage, unless that is all of them
- * everywhere. With blocks, a variant has `each` cells, of which the first is for whole runs. */
-static struct board_panel count_hits(const struct board_reading *r, unsigned each,
-                                     struct run_value *hits)
+/* Adds a panel for the share of the runs in which the only fault began an outage. It explains a low
+ * downtime only if the fault did so in some runs, and not in others. */
+static void add_hits(const struct board_reading *r, struct run_value *hits)
 {
-    const unsigned count = board_cell_count(r->board) * each;
-    struct board_cell *cells = arena_array(&r->chart->arena, count, sizeof *cells);
-    bool has_missed = false;
-    for (unsigned i = 0; i < count; i++) {
-        const unsigned at = i / each, block = i % each;
-        cells[i] = absent_cell;
-        if (!cell_has_value(&r->board->panels->cells[at]) || (each > 1 && block == 0))
-            continue;
-        const unsigned cause = each > 1 ? r->causes->list[block - 1] : 0;
-        cells[i] = share_cell(r->chart, find_hits(r, r->causes, cause, at, hits),
-                              r->caveats[at].runs - r->caveats[at].ended_early);
-        has_missed |= cells[i].value < 1;
+    struct board *b = r->board;
+    struct board_cell *cells = arena_array(&r->chart->arena, board_cell_count(b), sizeof *cells);
+    bool has_hit = false, has_missed = false;
+    for (unsigned at = 0; at < board_cell_count(b); at++) {
+        cells[at] = absent_cell;
+        if (cell_has_value(&b->panels->cells[at]))
+            cells[at]
+                = share_cell(r->chart, find_hits(r, r->causes, 0, at, hits), complete_runs(r, at));
+        has_hit |= cells[at].value > 0;
+        has_missed |= cells[at].value < 1;
     }
-    const char *gloss = each > 1 ? "with downtime from this cause" : "with downtime from the fault";
-    return (struct board_panel){"Affected runs", gloss, .cells = has_missed ? cells : NULL,
-                                .problem = "an outage from the fault", .fill = COLOUR_FAINT};
+    if (has_hit && has_missed)
+        b->panels[b->panel_count++]
+            = (struct board_panel){"Affected runs", "with downtime from the fault", .cells = cells,
+                                   .problem = "an outage from the fault", .fill = COLOUR_FAINT};
 }
 
 /* ---- Blocks ---------------------------------------------------------------------------------- */
@@ -245,16 +255,22 @@ static bool begins_with_downtime(const struct board *b)
            && strcmp(b->panels->metric->name, "downtime.total") == 0;
 }
 
+/* By the means that the blocks would show. */
 static bool differ(const struct board_reading *r, const struct causes *c)
 {
     for (unsigned at = 0; at < board_cell_count(r->board); at++) {
         double least = INFINITY, most = 0;
         for (unsigned i = 0; i < c->count; i++) {
-            double sum = 0;
-            for (size_t run = 0; run < r->plan->runs->count; run++)
-                sum += r->places[run] == at ? c->times[run * CAUSE_COUNT + c->list[i]].value : 0;
-            least = i < c->fault_count ? fmin(least, sum) : least;
-            most = fmax(most, sum);
+            double sum = 0, hits = 0;
+            for (size_t run = 0; run < r->plan->runs->count; run++) {
+                const double time
+                    = r->places[run] == at ? c->times[run * CAUSE_COUNT + c->list[i]].value : 0;
+                sum += time;
+                hits += time > 0;
+            }
+            const double mean = sum / fmax(hits, 1);
+            least = i < c->fault_count ? fmin(least, mean) : least;
+            most = fmax(most, mean);
         }
         if (most > DIFFERENCE * least)
             return true;
@@ -271,16 +287,9 @@ bool faults_have_blocks(const struct board_reading *r)
 
 void faults_split(struct board_reading *r)
 {
-    const bool has_blocks = faults_have_blocks(r);
-    if (!has_blocks && (r->causes->fault_count != 1 || !begins_with_downtime(r->board)))
-        return;
     struct run_value *hits = arena_array(&r->chart->arena, r->plan->runs->count, sizeof *hits);
-    const struct board_panel shares = count_hits(r, has_blocks ? r->causes->count + 1 : 1, hits);
-    if (has_blocks)
+    if (faults_have_blocks(r))
         add_blocks(r, r->causes, hits);
-    if (shares.cells == NULL)
-        return;
-    r->board->panels[r->board->panel_count++] = shares;
-    if (has_blocks)
-        chart_note(r->chart, "Below a fault, dots and means are of the affected runs.");
+    else if (r->causes->fault_count == 1 && begins_with_downtime(r->board))
+        add_hits(r, hits);
 }

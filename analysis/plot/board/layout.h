@@ -22,8 +22,8 @@ struct facet {
     unsigned index;
     struct area area; /* between the axes, with the band for "no leader" */
     struct ruler y;
-    bool names_y;          /* that axis has its numbers, and the strip its names */
-    bool names_curves;     /* else a key does */
+    bool names_y;      /* that axis has its numbers, and the strip its names */
+    bool names_curves; /* else a key does */
 };
 
 struct spot {
@@ -48,9 +48,8 @@ void rings_write(const struct facet *f);
 void strip_widen_axis(struct board *b);
 /* The room that the names left of the rows need. */
 double strip_name_width(const struct facet *f);
-double strip_height(const struct board *b, const struct sheet *s);
-/* Explains the colours at the top of the column. Returns the height. */
-double strip_write_key(const struct board *b, const struct sheet *s, struct area column);
-void strip_write(const struct facet *f, double top);
+double strip_height(const struct board *b, const struct sheet *s, struct area column);
+/* Begins at the top of the column, which the headings can fill. */
+void strip_write(const struct facet *f, struct area column);
 
 #endif

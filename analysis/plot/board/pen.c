@@ -104,15 +104,15 @@ void pen_point(const struct sheet *s, double x, double y, const char *style)
         fprintf(s->out, "set label \"\" at %s point %s front\n", sheet_place(s, x, y).text, style);
 }
 
-void pen_marker(const struct sheet *s, double x, double y, unsigned series, double size,
-                const char *colour)
+void pen_marker(const struct sheet *s, double x, double y, const struct board_series *series,
+                double size, const char *colour)
 {
     static const struct {
         unsigned type;
         double size; /* so that all look equally large */
-    } shapes[] = {{7, 1}, {5, 0.88}, {9, 1.2}, {13, 1.2}, {11, 1.2}, {15, 1.1}};
-    const size_t i = series % (sizeof shapes / sizeof *shapes);
-    const unsigned type = s->cells ? series + 1 : shapes[i].type; /* a terminal has letters */
+    } shapes[BOARD_SHAPES] = {{7, 1}, {5, 0.88}, {9, 1.2}, {13, 1.2}, {11, 1.2}, {15, 1.1}};
+    const size_t i = series->shape;
+    const unsigned type = s->cells ? series->letter + 1 : shapes[i].type;
     pen_point(s, x, y,
               phrase_format("pointtype %u pointsize %.2f * dot linecolor rgb '%s'", type,
                             size * shapes[i].size, colour)

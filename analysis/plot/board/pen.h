@@ -35,8 +35,8 @@ void pen_rule(const struct sheet *s, struct area ends, const char *colour);
 void pen_box(const struct sheet *s, struct area box, const char *colour);
 void pen_point(const struct sheet *s, double x, double y, const char *style);
 /* The symbol of a series; 1 is the usual size. */
-void pen_marker(const struct sheet *s, double x, double y, unsigned series, double size,
-                const char *colour);
+void pen_marker(const struct sheet *s, double x, double y, const struct board_series *series,
+                double size, const char *colour);
 
 /* Begins gnuplot's `plot` command for data within an area. Each layer begins with a comma. */
 void pen_begin_plot(const struct sheet *s, struct area area, const struct ruler *x,

@@ -15,6 +15,8 @@
 
 #define LABELLED_MAX 12u /* more values of x get round numbers instead */
 #define NEUTRAL_LOOK 3u  /* the first one that none of the three usual algorithms has */
+#define CURVE_SPAN 10.0  /* a linear axis would flatten the lower curves of a wider range */
+#define RIVALS_MAX 4u    /* more are only counted */
 #define SHADES_MAX 6u    /* more shades of one colour cannot be told apart */
 
 /* ---- Series and facets ----------------------------------------------------------------------- */
@@ -101,6 +103,19 @@ static bool name_switches(const struct board_reading *r, const char **names)
     return true;
 }
 
+/* Like its colour, an algorithm keeps its shape, unless two series would then share one. */
+static unsigned shape_of_series(const struct plot_runs *runs, unsigned series)
+{
+    bool is_taken[BOARD_SHAPES] = {false};
+    for (unsigned i = 0; i < runs->series_count; i++) {
+        const unsigned shape = legend_look_of_run(runs, runs->firsts[i]) % BOARD_SHAPES;
+        if (is_taken[shape])
+            return series % BOARD_SHAPES;
+        is_taken[shape] = true;
+    }
+    return legend_look_of_run(runs, runs->firsts[series]) % BOARD_SHAPES;
+}
+
 static void name_series(const struct board_reading *r)
 {
     struct board *b = r->board;
@@ -119,7 +134,23 @@ static void name_series(const struct board_reading *r)
     const bool is_alone = b->has_curves && b->series_count == 1 && has_free_names;
     b->series = arena_array(&chart->arena, b->series_count, sizeof *b->series);
     for (unsigned i = 0; i < b->series_count; i++)
-        b->series[i] = (struct board_series){is_alone ? "" : names[i], colour_of_series(r, i)};
+        b->series[i] = (struct board_series){is_alone ? "" : names[i], colour_of_series(r, i), i,
+                                             shape_of_series(r->plan->runs, i)};
+}
+
+/* Rows of systems with their own timeouts differ mostly in these. */
+static void name_timeouts(const struct board_reading *r)
+{
+    const struct plot_runs *runs = r->plan->runs;
+    struct board *b = r->board;
+    if (b->has_curves || b->series_count != runs->groups->count || r->chart->own_label_count > 0)
+        return;
+    for (unsigned i = 0; i < b->series_count; i++) {
+        const struct plot_run *run = runs->firsts[i];
+        if (run->timeout > 0 && *run->system != '\0' && !runs->groups->groups[run->group].drawn)
+            b->series[i].name = chart_words(r->chart, "%s, timeout %s", b->series[i].name,
+                                            phrase_seconds(run->timeout).text);
+    }
 }
 
 /* A first word such as "eu" or "dc1" is the name of a place. */
@@ -229,10 +260,14 @@ static enum chart_log wish_for(const struct board_reading *r, enum overlay_colum
 static void choose_scale(const struct board_reading *r, struct board_panel *p)
 {
     const struct board *b = r->board;
-    const struct extent e = ruler_extent(b, p, 0, b->facet_count);
+    struct extent e = ruler_extent(b, p, 0, b->facet_count), values = {0};
+    for (unsigned at = 0; at < board_cell_count(b); at++)
+        extent_add(&values, p->cells[at].value, NAN, NAN);
+    e.least_finished = values.least_finished; /* a few small dots need no logarithmic axis */
     p->has_guides = has_guides(r, p);
-    const enum chart_log wish
-        = wish_for(r, b->has_curves ? OVERLAY_Y : OVERLAY_X, p->has_guides && e.least > 0);
+    const bool is_steep = b->has_curves && values.most > CURVE_SPAN * values.least;
+    const enum chart_log wish = wish_for(r, b->has_curves ? OVERLAY_Y : OVERLAY_X,
+                                         (p->has_guides || is_steep) && e.least > 0);
     p->is_logarithmic = scale_choose_logarithmic(r->chart, &e, p->title, wish);
 }
 
@@ -275,7 +310,9 @@ static void make_x_axis(const struct board_reading *r)
     struct board *b = r->board;
     const struct board_plan *plan = r->plan;
     const struct extent e = axis_extent(&plan->x);
-    bool shows_power = plan->x.kind == VALUES_DURATIONS && grows_by_factors(&plan->x);
+    const bool has_times
+        = plan->x.kind == VALUES_DURATIONS || (b->has_answer && plan->x.kind < VALUES_RANGES);
+    bool shows_power = has_times && grows_by_factors(&plan->x);
     for (unsigned i = 0; i < b->panel_count; i++)
         shows_power |= b->panels[i].is_logarithmic && e.least > 0;
     b->x = axis_to_scale(&plan->x, r->chart, wish_for(r, OVERLAY_X, shows_power));
@@ -366,6 +403,55 @@ static bool apply_wishes(const struct board_reading *r)
 
 /* ---- The title ------------------------------------------------------------------------------- */
 
+/* "Bully, Lease": the curves, besides that of the choice, whose best point has this standing. */
+static const char *rivals_with(const struct board_reading *r, enum exclusion out)
+{
+    const struct board *b = r->board;
+    const struct outcome *outcome = &r->plan->answer->outcome;
+    const char *names = "";
+    unsigned count = 0;
+    for (unsigned curve = 0; curve < b->series_count * b->facet_count; curve++) {
+        unsigned best = UINT_MAX;
+        bool is_chosen = false;
+        for (unsigned at = curve * b->x_count; at < (curve + 1) * b->x_count; at++) {
+            if (r->caveats[at].runs == 0)
+                continue;
+            const uint32_t group = r->caveats[at].run->group;
+            best = outcome->standings[group].out < best ? outcome->standings[group].out : best;
+            is_chosen |= group == outcome->choice;
+        }
+        if (!is_chosen && best == out)
+            names = chart_words(r->chart, "%s%s%s", names, count++ > 0 ? ", " : "",
+                                b->series[curve / b->facet_count].name);
+    }
+    const bool are_counted = count > RIVALS_MAX || (count > 0 && b->facet_count > 1);
+    return are_counted ? chart_words(r->chart, "%s", phrase_counted(count, "curve").text) : names;
+}
+
+static const char *reason_for_choice(const struct board_reading *r)
+{
+    static const char *const verdicts[] = {[OUT_NOT] = "Worse",
+                                           [OUT_DESIGN] = "Not safe by design",
+                                           [OUT_UNSTABLE] = "Unstable",
+                                           [OUT_SHORT_TIMEOUT] = "Timeout too short",
+                                           [OUT_GOALS] = "Missed a goal",
+                                           [OUT_STAYS_DOWN] = "Stayed down",
+                                           [OUT_UNSAFE] = "Ruled out (unsafe at some timeout)"};
+    const struct verdict *v = r->plan->answer;
+    const struct standing *own = &v->outcome.standings[v->outcome.choice];
+    const char *text = "Shortest timeout that passes.";
+    if (own->shorter != GROUP_NONE && v->outcome.standings[own->shorter].out == OUT_SHORT_TIMEOUT)
+        text = chart_words(r->chart, "Shortest timeout with a %d× margin over %s.", CHOICE_MARGIN,
+                           v->facts[own->disturbed].false_failover_runs > 0 ? "false failovers"
+                                                                            : "flapping");
+    for (unsigned out = 0; out < sizeof verdicts / sizeof *verdicts; out++) {
+        const char *rivals = verdicts[out] != NULL ? rivals_with(r, out) : "";
+        if (*rivals != '\0')
+            text = chart_words(r->chart, "%s %s: %s.", text, verdicts[out], rivals);
+    }
+    return text;
+}
+
 static void show_answer(const struct board_reading *r)
 {
     const struct verdict *v = r->plan->answer;
@@ -374,19 +460,15 @@ static void show_answer(const struct board_reading *r)
     if (choice == GROUP_NONE) {
         chart_note(r->chart, "Circled: the best variant under each condition.");
     } else {
-        const struct standing *own = &v->outcome.standings[choice];
         r->chart->title
             = chart_words(r->chart, "Recommended (circled): %s",
                           names_own_or_given(r->chart, runs,
                                              caption_variant(&r->chart->arena,
                                                              runs->groups->groups[choice].name)));
-        /* The strip shows no problem that would explain why the next shorter timeout loses. */
-        if (own->shorter != GROUP_NONE && own->shorter != own->disturbed
-            && v->outcome.standings[own->shorter].out == OUT_SHORT_TIMEOUT)
-            chart_note(
-                r->chart,
-                "The choice needs %d times the longest timeout with false failovers or flapping.",
-                CHOICE_MARGIN);
+        if (r->request->title == NULL && r->chart->subtitle == NULL)
+            r->chart->subtitle = reason_for_choice(r);
+        else
+            chart_note(r->chart, "%s", reason_for_choice(r));
     }
     for (unsigned at = 0; at < board_cell_count(r->board); at++)
         if (r->caveats[at].runs > 0)
@@ -403,8 +485,9 @@ static const char *in_sentence(struct arena *arena, const char *words)
                     : words;
 }
 
-/* "Downtime and split brain by algorithm", in place of the name of a file. */
-static const char *title_from_panels(const struct board_reading *r)
+/* "Downtime and split brain by algorithm" in place of the name of a file, or "Lossy LAN: downtime by
+ * algorithm" for the scenario's `own` title. */
+static const char *title_from_panels(const struct board_reading *r, const char *own)
 {
     const struct board *b = r->board;
     const struct factors *f = &r->plan->factors;
@@ -413,10 +496,20 @@ static const char *title_from_panels(const struct board_reading *r)
     const char *second = b->strip.problem_count > 0 ? b->strip.problems->name : NULL;
     if (second == NULL && b->panel_count > 1)
         second = in_sentence(arena, b->panels[1].title);
-    if (second != NULL)
+    const bool is_wide = b->has_curves && b->panel_count > 1 && b->strip.problem_count == 0;
+    if (!file_name_is_yaml(own) && (f->count == 0 || r->plan->runs->several_scenarios))
+        return own;
+    if (second != NULL && (file_name_is_yaml(own) || is_wide))
         title = arena_format(arena, "%s and %s", title, second);
+    if (!file_name_is_yaml(own))
+        title = arena_format(arena, "%s: %s", own, in_sentence(arena, title));
+    const char *design
+        = arena_format(arena, "%s ", caption_algorithm(arena, r->plan->runs->runs->algorithm));
     for (unsigned i = 0; i < f->count; i++) {
         const char *key = names_of_key(arena, r->plan->runs, f->all[i].key);
+        if (!r->plan->runs->several_algorithms
+            && starts_with(key, design)) /* the subtitle names it */
+            key += strlen(design);
         title = arena_format(arena, "%s%s%s", title, joint, in_sentence(arena, key));
         joint = i + 2 < f->count ? ", " : " and ";
     }
@@ -459,8 +552,8 @@ bool board_read(struct database *database, struct board_plan *plan,
         return false;
     if (plan->metric_count == 0 && is_empty(b))
         return chart_empty(chart, "no run has a headline metric");
-    if (file_name_is_yaml(runs_title(plan->runs, &chart->arena)))
-        chart->title = title_from_panels(&r);
+    chart->title
+        = title_from_panels(&r, chart_words(chart, "%s", runs_title(plan->runs, &chart->arena)));
     if (b->has_answer)
         show_answer(&r);
     b->shows_untested = shows_untested(&r);
@@ -473,6 +566,7 @@ bool board_read(struct database *database, struct board_plan *plan,
     if (!apply_wishes(&r))
         return false;
     board_write_csv(&r);
+    name_timeouts(&r);
     struct chart_panel *panel = chart_panel(chart);
     panel->board = b;
     panel->height = 0;

@@ -33,6 +33,9 @@ bool measure_read(const struct board_reading *r, uint32_t metric, struct points 
 /* Appends the panel of such points, with its notes. */
 struct board_panel *measure_add(const struct board_reading *r, const struct points *p);
 
+/* A time in the unit of the panel's longest one. */
+struct phrase measure_time(double seconds, bool is_bound, double longest);
+
 /* A text of ours in the system's words, which lives in the chart. */
 const char *board_words(struct chart *chart, const char *text);
 
@@ -48,7 +51,7 @@ bool faults_read(struct board_reading *r);
 /* Whether several faults differ in their downtime, so that each gets a block.
  * The first panel must be there. */
 bool faults_have_blocks(const struct board_reading *r);
-/* Adds these blocks if rows begin with the downtime, and a panel for the runs in which a fault
+/* Adds these blocks if rows begin with the downtime, or a panel for the runs in which the only fault
  * began an outage. That moves the cells, so all panels must be there. */
 void faults_split(struct board_reading *r);
 /* measures.c: gives the cell its dots. */

@@ -48,6 +48,7 @@ static void write_ring(const struct facet *f, unsigned series, unsigned x, bool 
     const struct sheet *s = f->sheet;
     const struct board_cell *cell = board_cell(f->board, f->panel, f->index, series, x);
     const char *colour = board_colour(f->board, f->index, series);
+    const struct board_series *own = &f->board->series[series];
     struct spot at;
     if (!cell->is_chosen || !facet_point(f, series, x, &at))
         return;
@@ -56,9 +57,9 @@ static void write_ring(const struct facet *f, unsigned series, unsigned x, bool 
     else
         pen_point(s, at.x, at.y,
                   "pointtype 6 pointsize 2.3 * dot linewidth 1.6 linecolor '" COLOUR_INK "'");
-    pen_marker(s, at.x, at.y, series, 0.85, colour); /* again, because later curves can cover it */
+    pen_marker(s, at.x, at.y, own, 0.85, colour); /* again, because later curves can cover it */
     if (cell->is_hollow && !s->cells)
-        pen_marker(s, at.x, at.y, series, 0.47, "#FFFFFF");
+        pen_marker(s, at.x, at.y, own, 0.47, "#FFFFFF");
     if (is_alone && !s->cells)
         write_value(f, at.x, at.y, cell->text, colour);
 }

@@ -250,8 +250,7 @@ static void write_shares(const struct table_part *t, const struct column *c, dou
                     (struct area){left, y - half, left + fmax(cell->value * BAR_WIDTH, LEAST_BAR),
                                   y + half},
                     c->panel->fill);
-        pen_text(s, left - WORD_GAP, y, *cell->text != '\0' ? cell->text : "0", COLOUR_INK,
-                 TYPE_RIGHT);
+        pen_text(s, left - WORD_GAP, y, cell->text, COLOUR_INK, TYPE_RIGHT);
         pen_text(s, right + WORD_GAP, y, cell->detail, COLOUR_INK, TYPE_LEFT);
     }
 }

@@ -87,6 +87,12 @@ static double tick_of(const struct pattern *p, int index)
     return p->digits[index % p->count] * pow(10, exponent);
 }
 
+/* Its ticks share a unit, too, unless some would need many zeros. */
+static void add_power(struct ruler *r, enum metric_unit unit, double at, double low, double high)
+{
+    add_tick(r, unit, at, (low >= 0.02 ? fmax(high, at) : at) * (1 + SLACK));
+}
+
 /* The indices of the ticks that enclose the values. */
 static void enclose(const struct pattern *p, double low, double high, int *first, int *last)
 {
@@ -109,7 +115,7 @@ static struct ruler logarithmic(enum metric_unit unit, double low, double high, 
     last += (stride - (last - first) % stride) % stride;
     struct ruler r = {tick_of(p, first), tick_of(p, last), .is_logarithmic = true};
     for (int i = first; i <= last; i += stride)
-        add_tick(&r, unit, tick_of(p, i), tick_of(p, i) * (1 + SLACK));
+        add_power(&r, unit, tick_of(p, i), low, high);
     return r;
 }
 
@@ -135,11 +141,11 @@ static struct ruler tight_logarithmic(enum metric_unit unit, double low, double 
         const struct ruler whole = logarithmic(unit, low, high, most);
         struct ruler r
             = {tick_of(patterns, first), tick_of(patterns, last), .is_logarithmic = true};
-        add_tick(&r, unit, r.from, r.from * (1 + SLACK));
+        add_power(&r, unit, r.from, low, high);
         for (const struct tick *t = whole.ticks; t < whole.ticks + whole.count; t++)
             if (fabs(ruler_place(&r, t->at) - 0.5) < 0.5 - margin)
                 r.ticks[r.count++] = *t;
-        add_tick(&r, unit, r.to, r.to * (1 + SLACK));
+        add_power(&r, unit, r.to, low, high);
         if (r.count <= steps + 1)
             return r;
     }

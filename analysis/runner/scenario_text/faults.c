@@ -453,7 +453,9 @@ static const char *clause_of(const struct model *m, const struct fault_spec *f, 
     const char *what = what_happens(m, f, length);
     const struct fault_kind *kind = fault_kinds[f->kind];
     const bool has_only_groups = kind->field_count > 0 && kind->fields->type == FIELD_GROUPS;
-    return has_only_groups ? TEXT(m, "a partition (%s)", what) : what;
+    return has_only_groups && strstr(what, "a partition") != what
+               ? TEXT(m, "a partition (%s)", what)
+               : what;
 }
 
 const char *model_fault(struct arena *arena, const struct scenario *scenario,
@@ -527,15 +529,24 @@ static const char *many_faults(const struct model *m)
                 count > BRIEF_KINDS_MAX ? "; and others" : "");
 }
 
-static const char *others_stalling(const struct scenario *s, uint32_t first)
+/* The stall of the first source, and of the others for which it stands. */
+static const char *stall_briefly(const struct model *m, uint32_t first)
 {
-    const uint32_t end = next_stall(s, first);
+    const struct hiccup_source *h = &m->s->hiccups[first];
+    const uint32_t end = next_stall(m->s, first);
     uint32_t nodes = 0;
     for (uint32_t i = first; i < end; i++)
-        nodes += s->hiccups[i].owner < s->nodes;
+        nodes += m->s->hiccups[i].owner < m->s->nodes;
+    const char *when
+        = h->recording != NULL ? "as recorded" : TEXT(m, "every %s", gap_of(m, &h->fault));
+    const char *text = TEXT(m, "%s, %s", stall_of(m, h), when);
+    const char *node = model_selector(m, &h->fault.arguments.target, NULL),
+               *at = strstr(text, node);
     if (end == first + 1)
-        return "";
-    return nodes == s->nodes ? ", as does every other node" : ", as do others";
+        return text;
+    if (nodes != m->s->nodes || at == NULL)
+        return TEXT(m, "%s, as do others", text);
+    return TEXT(m, "%.*seach node%s", (int) (at - text), text, at + strlen(node));
 }
 
 static const char *stalls_briefly(const struct model *m, unsigned untimed)
@@ -545,15 +556,11 @@ static const char *stalls_briefly(const struct model *m, unsigned untimed)
     if ((untimed & 1u << BRIEF_FAULTS_MAX) != 0)
         return "hiccups";
     for (uint32_t i = 0, count = 0; i < s->hiccup_count; i = next_stall(s, i)) {
-        const struct hiccup_source *h = &s->hiccups[i];
         if (count++ == BRIEF_FAULTS_MAX)
-            return TEXT(m, "hiccups: %s; and others", text);
-        const char *when
-            = h->recording != NULL ? "as recorded" : TEXT(m, "every %s", gap_of(m, &h->fault));
-        const char *others = others_stalling(s, i);
-        text = model_join(m, text, "; ", TEXT(m, "%s, %s%s", stall_of(m, h), when, others));
+            return TEXT(m, "%s; and other hiccups", text);
+        text = model_join(m, text, "; ", stall_briefly(m, i));
     }
-    return TEXT(m, "hiccups: %s", text);
+    return text;
 }
 
 const char *model_faults_briefly(const struct model *m, unsigned untimed)

@@ -87,6 +87,19 @@ static const char *take_services(const struct model *m, bool *is_left, bool besi
     return model_nodes(m, is_taken);
 }
 
+static const char *with_side(const struct model *m, const char *sides, const char *side)
+{
+    return model_join(m, sides, m->is_brief ? " from " : " | ", side);
+}
+
+static const char *sides_text(const struct model *m, unsigned count, const char *length,
+                              const char *sides, const char *last)
+{
+    sides = with_side(m, sides, last);
+    return m->is_brief ? TEXT(m, "a partition separates %s%s", sides, length)
+                       : TEXT(m, "%u groups%s: %s", count, length, sides);
+}
+
 static const char *listed_groups(const struct model *m, const struct groups *g, const char *length)
 {
     const struct scenario *s = m->s;
@@ -103,14 +116,14 @@ static const char *listed_groups(const struct model *m, const struct groups *g, 
         const char *nodes
             = model_join(m, model_selector(m, group, NULL), " with ", m->is_brief ? "" : services);
         if (selector_size(s, group) > 0 && count++ <= GROUPS_MAX)
-            text = model_join(m, text, " | ", count > GROUPS_MAX ? "…" : nodes);
+            text = with_side(m, text, count > GROUPS_MAX ? "…" : nodes);
     }
     const char *beside = with_services != NULL ? take_services(m, is_left, true) : "";
     const char *rest = rest_of(m, is_left, drawn);
     count += *rest != '\0';
     if (count < 2)
         return "nothing is partitioned: all nodes are in one group";
-    text = TEXT(m, "%u groups%s: %s", count, length, model_join(m, text, " | ", rest));
+    text = sides_text(m, count, length, text, rest);
     return *beside == '\0' || m->is_brief
                ? text
                : TEXT(m, "%s; %s with the member on its machine", text, beside);
@@ -133,10 +146,12 @@ const char *groups_text(const struct model *m, const struct groups *g, const cha
     case GROUPS_RING:
         return TEXT(m, "a ring%s: each member reaches only its two neighbours", length);
     case GROUPS_HALVES:
-        return TEXT(m, "2 groups%s: a random half%s | the rest", length, services);
+        return sides_text(m, 2, length, TEXT(m, "a random half%s", services), "the rest");
     case GROUPS_MAJORITY:
-        return TEXT(m, "2 groups%s: a random majority%s%s | the rest", length,
-                    g->of.count > 0 ? TEXT(m, " around %s", of) : "", services);
+        return sides_text(m, 2, length,
+                          TEXT(m, "a random majority%s%s",
+                               g->of.count > 0 ? TEXT(m, " around %s", of) : "", services),
+                          "the rest");
     }
     sim_unreachable();
 }

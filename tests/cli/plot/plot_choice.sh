@@ -15,10 +15,10 @@ YAML
 draws() { ends_with 0 plot "$@" -o - --format gp; }
 has() { [ "$(grep -c -- "$2" out)" = "$1" ] || fail "not $1 lines with $2"; }
 rings() { has "$1" 'pointtype 6 pointsize 2.3'; }
-# row ALGORITHM METRICS LETTER: the runs in which one of the metrics is above 0, as a terminal shows them
+# row ALGORITHM METRICS: the runs in which one of the metrics is above 0, as a terminal shows them
 row() {
     sqlite3 s.db "SELECT count(DISTINCT iif(value > 0, id, NULL)) FROM run JOIN metric ON id = run_id AND name IN ($2)
-                  WHERE algorithm = '$1' GROUP BY variant ORDER BY min(id)" | sed "s/^[1-9].*/&$3/; s/^/ +/" | tr -d '\n'
+                  WHERE algorithm = '$1' GROUP BY variant ORDER BY min(id)" | sed 's/^/ +/' | tr -d '\n'
 }
 
 # ---- A choice ----
@@ -29,11 +29,13 @@ downtime=$(sed -n 's/.* \([0-9.]* s\)\*.*/\1/p' out)
 draws s.db
 timeout=$(sed -E 's/.*failure_timeout=([0-9]+)(m?s).*/\1 \2/' <<<"$answer")
 says "\"Recommended (circled): Raft, failure timeout $timeout\"" "\"${downtime:?}\"" 'set logscale x'
+says 'margin over false failovers' 'unsafe at some timeout): Bully.'
 rings 1
 has 1 'fillstyle empty'
 ends_with 0 plot s.db --terminal
-matches 'a: split brain +b: false failovers' '\[A\]' \
-    "Raft A$(row raft "'spurious_elections', 'hiccup_elections'" b) *\$" "Bully B$(row bully "'split_brain'" a) *\$"
+matches 'Runs with split brain +out of 12' 'Runs with false failovers +out of 12' '\[A\]' \
+    "Raft A$(row raft "'spurious_elections', 'hiccup_elections'") *\$" "Bully B$(row bully "'split_brain'") *\$" \
+    "Bully B$(row bully "'spurious_elections', 'hiccup_elections'") *\$"
 for format in svg png pdf; do
     ends_with 0 plot s.db --size 8.5cm -o "s.$format"
     [ ! -s err ] || fail "a warning about the $format"
@@ -44,7 +46,7 @@ ends_with 0 report s.db -o s.html
 sed -n '/<header>/,/<figure>/p' s.html >top
 inside top says "<p class=\"lead\">$answer</p>"
 sed -n 's/.* src="[^,]*base64,\([^"]*\)".*/\1/p' top | base64 -d >top.svg
-inside top.svg says '>false failovers (' ">$downtime<"
+inside top.svg says '>Runs with false failovers<' ">$downtime<"
 
 # ---- The user's own view has no answer, which would rest on runs that it does not show ----
 for view in --variant=bully --metric=leader_changes --x=algorithm; do
@@ -74,5 +76,5 @@ rings 0
 # ---- An objective is about all runs together, so its cell has no number ----
 ends_with 1 sweep s.yaml --vary failure_timeout=2s,4s,8s --set 'objectives=[downtime.total < 100ms]' --runs 12 --db goal.db
 draws goal.db
-says '"a missed goal"'
+says '"Runs with a missed goal"'
 has 3 'label "\\303\\227".* center' # and three more above the points

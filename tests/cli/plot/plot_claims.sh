@@ -106,7 +106,8 @@ runs_with() { # METRIC: for each length of the fault
 [ "$(runs_with split_brain), $(runs_with lost_writes)" = '0 0 7, 0 0 7' ] || fail "other runs: $(runs_with split_brain), $(runs_with lost_writes)"
 if installed gnuplot; then
     ends_with 0 plot redis.db --terminal
-    matches 'Runs with +a: split brain +b: lost writes' '^ +0 +0 +7a *$' '^ +7b *$'
+    matches 'Runs with split brain' 'Runs with lost writes'
+    [ "$(grep -cE '^ +0 +0 +7 *$' out)" = 2 ] || fail "not a row for each problem"
     ends_with 0 plot redis.db --metric downtime.total --terminal
     says 'A!' '1 of 3 points had lost writes'
     omits 'Runs with'
@@ -129,13 +130,13 @@ YAML
 ends_with 0 sweep several.yaml --vary algorithm=raft,lease --runs 10 --db several.db
 disturbed=$(sed -n 's|^ *raft .* \([0-9]*\)/10$|\1|p' out) # the table's last column
 draws several.db
-inside plot.gp says '"False failovers"' "\"$disturbed of 10\"" '"Whole run"' '"A partition ('
+inside plot.gp says '"False failovers"' "\"$disturbed of 10\"" '"Whole run"' '"A partition separates '
 inside plot.gp matches '"Split brain"' '"[2-9] of 10"'
 
-# ---- A strip says that it hides lesser problems ----
+# ---- A worse problem hides no lesser one in a strip ----
 ends_with 0 sweep several.yaml --set algorithm=bully --vary network.latency=1ms,2ms,3ms --runs 4 --db hidden.db
 draws hidden.db --size 2000
-inside plot.gp says 'omits lesser problems'
+inside plot.gp says '"Runs with split brain"' '"Runs with false failovers"'
 
 # ---- Storms do not hide recurring outages, and no line continues a curve that stops ----
 ends_with 0 sweep several.yaml --set 'faults=[{at: 20s..25s, crash: leader, for: 10s}]' --vary algorithm=raft,lease --vary network.latency=5ms,100ms,700ms --runs 5 --db slow.db
@@ -165,6 +166,6 @@ stalls() { # NODES DATABASE
     draws "$2" --size 2000
 }
 stalls all all.db
-inside plot.gp says 'every other node'
+inside plot.gp says 'each node pauses'
 stalls '[n1, n2]' some.db
 inside plot.gp says 'as do others'

@@ -73,9 +73,9 @@ draws fenced.db --size 830
 inside plot.gp says '"Lost writes"' '"not measured"'
 ends_with 0 sweep writes.yaml "${all[@]}" --vary cluster.nodes=3,5 --db sizes.db
 draws sizes.db --kind sensitivity
-inside plot.gp says '"lost writes (' 'Lost writes were not measured in all variants'
+inside plot.gp says '"Runs with lost writes"' 'Lost writes were not measured in all variants'
 draws sizes.db --kind sensitivity --variant raft
-inside plot.gp says '"lost writes ('
+inside plot.gp says '"Runs with lost writes"'
 inside plot.gp omits 'not measured'
 draws sizes.db --variant cluster.nodes=3
 inside plot.gp says '"not measured"'

@@ -28,7 +28,7 @@ inside texts omits 'or TCP'
 sweeps --vary 'cluster.regions={eu: [n1], us: [n2, n3]},{eu: [n1, n2], us: [n3]}' \
     --set 'network.links=[{between: [eu, us], latency: 40ms}]' --set 'faults=[{at: 2s, for: 1s, partition: [eu, us]}]'
 draws s.db
-inside texts says 'for 1 s: eu ' 'latency 2 ms, 40 ms between regions'
+inside texts says 'separates eu from us for 1 s' 'latency 2 ms, 40 ms between regions'
 
 # ---- The subtitle states what all runs share, and nothing else ----
 sweeps --vary cluster.nodes=3,5

@@ -71,7 +71,7 @@ ends_with 0 plot handover.db --kind lanes -o drawn.gp
 inside drawn.gp says '"900 ms"' # at its left
 sqlite3 handover.db 'UPDATE outage SET begin_ns = begin_ns - 9e9, end_ns = end_ns - 9e9'
 ends_with 0 plot handover.db --kind lanes -o drawn.gp
-inside drawn.gp omits '900 ms' '11 ms'
+inside drawn.gp omits '900 ms' '"11 ms'
 
 # Earlier releases stored no periods of split brain, and their runs may not repeat.
 sqlite3 three.db "$as_before; UPDATE run SET events = events + 1"

@@ -45,7 +45,7 @@ draws s.db --variant bully --variant raft --metric downtime.total
 equal 'the order of --variant' "$(order)" '"Bully" "Raft"'
 draws s.db --kind sensitivity --metric availability
 says 'some runs had split brain'
-omits '"Runs with"' '"with split brain'
+omits '"Runs with '
 
 ends_with 1 sweep s.yaml --vary algorithm=raft,bully --seeds 1..8 --set 'objectives=["downtime.total < 320ms"]' --db crossed.db
 draws crossed.db
@@ -90,7 +90,7 @@ says '"Whole run"' '"The leader is isolated for 2 s"'
 equal 'the downtime of each fault' "$(first means | sed -n '2,3p')" \
     "$(sqlite3 blocks.db "SELECT printf('%.3f', sum(end_ns - begin_ns) / 8e6) FROM outage WHERE fault > 0 GROUP BY fault")"
 has 1 'nohead back .*objective' # not in the blocks of the faults
-omits 'Affected runs'           # each fault began an outage in all runs
+omits 'of 8 runs'               # each fault began an outage in all runs
 
 # ---- Distributions ----
 draws s.db --kind distribution --csv all.csv
@@ -120,12 +120,12 @@ refuses 'takes no --run' plot s.db --kind overview --run 1 --terminal
 ends_with 0 sweep s.yaml --vary algorithm=raft,bully --vary cluster.nodes=3,5 --vary network.latency=1ms,9ms,400ms --seeds 1..2 --db grid.db
 draws grid.db --metric failover_time.p50
 has 2 '^# failover_time.p50'
-has 2 '"never elects a leader"'
+has 2 '"Raft never elects a leader"'
 has 2 'point pointtype 2 .*#0072B2'
 says '"3 nodes"' '"5 nodes"'
 omits 'had no target' # the band says it
 draws grid.db
-has 1 '"split brain (' # one key serves the strips of both sizes
+has 1 '"Runs with split brain"' # one heading serves the strips of both sizes
 one=(grid.db --kind sensitivity --x network.latency --metric failover_time.p50 --variant '3 nodes' --log none)
 draws "${one[@]}"
 range=$(grep yrange out)
@@ -342,7 +342,7 @@ draws lost.db --metric downtime.total
 omits 'count as successful'
 ends_with 0 sweep s.yaml --vary algorithm=raft,bully --vary cluster.nodes=3,5,7 --runs 2 --db ends.db
 draws ends.db
-says '"with split brain"'
+says '"Runs with split brain"'
 
 # Only the runs with split brain are hollow.
 ends_with 0 sweep crash.yaml --set algorithm=bully --set 'faults=[{at: 3s, for: 10ms..600ms, isolate: leader}]' --runs 12 --db some.db
@@ -378,6 +378,13 @@ holds "(SELECT sum(value ->> 'at_least') FROM json_each(j, '\$[0].variants')) = 
 ends_with 0 sweep crash.yaml --set 'faults=[{at: 3s, crash: n1}]' --runs 12 --db n1.db
 draws n1.db
 says '"Affected runs"' "\"$(sqlite3 n1.db 'SELECT count(DISTINCT run_id) FROM outage WHERE fault = 1') of 12\""
+ends_with 0 sweep crash.yaml --set 'faults=[{at: 3s, crash: n1}, {at: 6s, for: 3s, crash: all}]' --runs 12 --db both.db
+draws both.db
+says "\"in $(sqlite3 both.db 'SELECT count(DISTINCT run_id) FROM outage WHERE fault = 1') of 12 runs: "
+ends_with 0 sweep crash.yaml --set 'faults=[{at: 3s, for: 2s, isolate: follower}]' --runs 4 --db rejoin.db
+draws rejoin.db
+says '"Downtime"'
+omits 'Affected runs' # the outages begin after the fault
 ends_with 0 sweep crash.yaml --set 'faults=[{at: 3s, for: 5s, loss: 60%}]' --runs 4 --db loss.db
 draws loss.db
 omits 'Affected runs'

@@ -21,7 +21,7 @@ plots() { # arguments of sweep; the gnuplot program is in plot.gp
 # ---- Two files have their names, one title, and the settings that changed ----
 printf 'extends: before.yaml\netcd: {election-timeout: 2000}\n' >after.yaml
 plots before.yaml after.yaml
-inside plot.gp says '"Our cluster"' '"before"' '"after"' 'Changed in' election-timeout '2000 ms.'
+inside plot.gp says '"Our cluster"' '"before, timeout 1.9 s"' '"after, timeout 3.9 s"' 'Changed in' election-timeout '2000 ms.'
 inside plot.gp omits 'after\.yaml' 'Several scenarios'
 
 for name in a b c; do sed 1d before.yaml >$name.yaml; done
@@ -29,9 +29,14 @@ plots a.yaml b.yaml c.yaml
 inside plot.gp says ' by variant"' '"a"' '"b"' '"c"'
 inside plot.gp omits 'a\.yaml'
 
+# ---- Files with different systems have the names of these ----
+sed 's/^system: .*/system: consul/; /^etcd:/d' a.yaml >d.yaml
+plots a.yaml d.yaml
+inside plot.gp says '"etcd, timeout 1.9 s"' '"Consul, timeout 10 s"'
+
 # ---- Systems have their own spelling, and their words for a leader make no other fault ----
 plots before.yaml --vary system=etcd,zookeeper,patroni --set 'faults=[{at: 20s, isolate: leader, for: 45s}]'
-inside plot.gp says '"ZooKeeper"' 'quorum for etcd and ZooKeeper; none for Patroni' 'The leader is'
+inside plot.gp says '"ZooKeeper, timeout 10 s"' 'quorum for etcd and ZooKeeper; none for Patroni' 'The leader is'
 inside plot.gp omits zookeeper
 ends_with 0 plot runs.db --kind lanes -o plot.gp
 inside plot.gp says '"ZooKeeper"'

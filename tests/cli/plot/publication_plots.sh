@@ -40,7 +40,7 @@ matches '^Messages per election$' '^Bully$' '^Viewstamped Replication$'
 ends_with 0 plot paper.db --kind messages --metric messages_per_election -o - --format gp
 [ "$(awk '/^ *.line[0-9]_0 with/ { print $NF == "\\" ? $(NF - 1) : $NF }' out | tr -d , | sort -u | wc -l)" = 5 ] || fail "two algorithms have one look"
 draw --kind sensitivity --metric availability --metric downtime.mean
-matches '^Availability$' 'start-up' '^100%$' '^Mean outage$' '^100 ms$' '^Number of nodes'
+matches '^Availability$' 'start-up' '^100%$' '^Mean outage$' '^0.1 s$' '^Number of nodes'
 omits 110
 [ "$(grep -c '^Lease$' out)" = 1 ] || fail "not one legend"
 ends_with 0 plot paper.db --kind sensitivity --terminal
