@@ -44,7 +44,9 @@ static void write_sample(const struct sheet *s, const struct chart_entry *entry,
         /* In an SVG, gnuplot joins successive lines of one colour, and loses their dashes. */
         fputs("set arrow from screen 0, 0 to screen 0.001, 0 nohead linecolor 'white'\n", s->out);
     }
-    if (entry->point != NULL)
+    if (entry->point != NULL && entry->letter != NULL && s->cells)
+        sheet_put_text(s, entry->letter, (struct type){0}, x + width / 2, y, "center");
+    else if (entry->point != NULL)
         fprintf(s->out, "set label \"\" at %s point %s front\n",
                 sheet_place(s, x + width / 2, y).text, entry->point);
     if (entry->box != NULL)
