@@ -162,11 +162,9 @@ static struct board_cell cell_of(const struct board_reading *r, const struct cau
     for (unsigned i = 0; i < board_cell_count(r->board); i++)
         longest = fmax(longest, r->board->panels->cells[i].value);
     cell.text = chart_words(r->chart, "%s", measure_time(cell.value, is_open, longest).text);
-    if (count < complete_runs(r, at)) {
+    if (count < complete_runs(r, at))
         cell.text
             = chart_words(r->chart, "in %u of %u runs: %s", count, complete_runs(r, at), cell.text);
-        chart_note(r->chart, "Below a fault, dots and means are of the affected runs.");
-    }
     measure_take_dots(r, hits, count, &cell);
     return cell;
 }

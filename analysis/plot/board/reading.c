@@ -485,8 +485,8 @@ static const char *in_sentence(struct arena *arena, const char *words)
                     : words;
 }
 
-/* "Downtime and split brain by algorithm" in place of the name of a file, or "Lossy LAN: downtime by
- * algorithm" for the scenario's `own` title. */
+/* "Downtime and split brain by algorithm" in place of the name of a file, or "Lossy LAN: downtime
+ * by algorithm" for the scenario's `own` title. */
 static const char *title_from_panels(const struct board_reading *r, const char *own)
 {
     const struct board *b = r->board;

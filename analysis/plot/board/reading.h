@@ -51,8 +51,8 @@ bool faults_read(struct board_reading *r);
 /* Whether several faults differ in their downtime, so that each gets a block.
  * The first panel must be there. */
 bool faults_have_blocks(const struct board_reading *r);
-/* Adds these blocks if rows begin with the downtime, or a panel for the runs in which the only fault
- * began an outage. That moves the cells, so all panels must be there. */
+/* Adds these blocks if rows begin with the downtime, or a panel for the runs in which the only
+ * fault began an outage. That moves the cells, so all panels must be there. */
 void faults_split(struct board_reading *r);
 /* measures.c: gives the cell its dots. */
 void measure_take_dots(const struct board_reading *r, const struct run_value *values, size_t all,
