@@ -114,29 +114,30 @@ static double write_legend(const struct sheet *s, const struct chart *chart, dou
 
 /* ---- The heading and the footer -------------------------------------------------------------- */
 
-/* A narrower one if that needs no further line, so that the last line has more than a word. */
-static double even_room(const struct sheet *s, const char *text, double room)
+/* In less room if that needs no further line, so that the last line has more than a word. */
+static double write_evenly(const struct sheet *s, const char *text, struct type type, double top)
 {
-    const unsigned count = letters_wrap(text, room, LINES_MAX, s->cells).count;
-    const double less = EVEN_SHARE * room;
-    const struct lines narrow = letters_wrap(text, less, LINES_MAX, s->cells);
-    return narrow.count == count && !narrow.cut && !s->cells ? less : room;
+    const struct sheet measure = {.cells = s->cells};
+    const double room = s->width - 2 * SHEET_EDGE, less = EVEN_SHARE * room;
+    const double height = sheet_put_paragraph(&measure, text, type, 0, 0, less);
+    const bool fits = height < LINES_MAX * SHEET_LINE /* else it may be cut */
+                      && height <= sheet_put_paragraph(&measure, text, type, 0, 0, room);
+    return sheet_put_paragraph(s, text, type, SHEET_EDGE, top, fits && !s->cells ? less : room);
 }
 
 /* Returns the place at which the data can begin. */
 static double write_heading(const struct sheet *s, const struct chart *chart)
 {
-    const double room = s->width - 2 * SHEET_EDGE;
     const struct type title = {s->is_narrow ? NARROW_TITLE_SIZE : TITLE_SIZE, .is_bold = true};
     const struct type quiet = {.colour = COLOUR_QUIET};
     const bool has_title = chart->title != NULL && *chart->title != '\0';
     const char *const below[]
         = {chart->subtitle, s->is_short ? NULL : chart->faults, s->is_short ? NULL : chart->setup};
     const double top = 1.5 * sheet_gap(s);
-    double y = top + sheet_put_paragraph(s, chart->title, title, SHEET_EDGE, top, room);
+    double y = top + write_evenly(s, chart->title, title, top);
     y += has_title ? sheet_gap(s) / 2 : 0;
     for (size_t i = 0; i < sizeof below / sizeof *below; i++)
-        y += sheet_put_paragraph(s, below[i], quiet, SHEET_EDGE, y, even_room(s, below[i], room));
+        y += write_evenly(s, below[i], quiet, y);
     return y > top ? y + 2 * sheet_gap(s) : sheet_gap(s) / 2;
 }
 
