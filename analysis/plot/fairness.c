@@ -98,8 +98,10 @@ static unsigned find_designs(const struct plot_runs *runs, struct arena *arena,
             i++;
         if (i == count)
             ARRAY_APPEND(arena, all, count, (struct design){name, timeout, timeout});
-        /* `timeout` can be the longest wait, while the subtitle names the setting. */
-        const double setting = runs->contenders->all[run->group].traits.failure_timeout;
+        /* `timeout` can be the longest wait, but users know a system by its setting. */
+        const struct traits *traits = &runs->contenders->all[run->group].traits;
+        const double setting
+            = traits->failure_timeout > 0 ? traits->failure_timeout : traits->least_timeout;
         const bool has_setting = setting > 0 && !runs->groups->groups[run->group].drawn;
         all[i].least = fmin(all[i].least, has_setting ? fmin(setting, timeout) : timeout);
         all[i].most = fmax(all[i].most, timeout);

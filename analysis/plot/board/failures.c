@@ -27,12 +27,13 @@ static const struct {
     [FAILURE_STALE_WRITES]
     = {"#EBB0D2", COLOUR_INK, "writes by a former holder or leader", "write"},
     [FAILURE_LOST_WRITES] = {"#6A2C82", WHITE, "acknowledged writes lost", "write"},
-    [FAILURE_STAYS_DOWN] = {"#3A4148", WHITE, "an outage to the end"},
+    [FAILURE_STAYS_DOWN] = {"#3A4148", WHITE, "the cluster stays down"},
     [FAILURE_MISSED_GOAL] = {"#4A6491", WHITE, .is_minor = true},
     [FAILURE_OPEN_GOAL] = {"#CBD8EE", COLOUR_INK, .is_minor = true},
     [FAILURE_UNSTABLE] = {"#8A6A1C", WHITE},
     [FAILURE_STORMS] = {"#E9A93A", COLOUR_INK, "10+ election rounds in a row"},
-    [FAILURE_FALSE_FAILOVERS] = {"#F0CF86", COLOUR_INK, "a live leader deposed", .is_minor = true},
+    [FAILURE_FALSE_FAILOVERS]
+    = {"#F0CF86", COLOUR_INK, "a live leader suspected", .is_minor = true},
     [FAILURE_FLAPPING] = {"#D8CC7A", COLOUR_INK, "10+ live leaders replaced", .is_minor = true},
     [ENDED_EARLY] = {"#AEB6BF", COLOUR_INK},
 };

@@ -148,7 +148,7 @@ static void name_timeouts(const struct board_reading *r)
     for (unsigned i = 0; i < b->series_count; i++) {
         const struct plot_run *run = runs->firsts[i];
         if (run->timeout > 0 && *run->system != '\0' && !runs->groups->groups[run->group].drawn)
-            b->series[i].name = chart_words(r->chart, "%s, timeout %s", b->series[i].name,
+            b->series[i].name = chart_words(r->chart, "%s, timeout up to %s", b->series[i].name,
                                             phrase_seconds(run->timeout).text);
     }
 }

@@ -30,7 +30,7 @@ inside plot.gp omits 'Unequal timeouts'
 ends_with 0 sweep crash.yaml "${all[@]}" --db defaults.db
 for kind in overview lanes distribution downtime; do
     draws defaults.db --kind $kind --size 830
-    inside plot.gp matches 'Unequal timeouts: Raft 300 ms, .* Lease 15 s'
+    inside plot.gp matches 'Unequal timeouts: Raft 150 ms to 300 ms, .* Lease .*15 s'
 done
 ends_with 0 plot defaults.db --kind lanes --terminal
 says 'Unequal timeouts' 'One simulated run per variant'

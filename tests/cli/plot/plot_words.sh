@@ -21,7 +21,7 @@ plots() { # arguments of sweep; the gnuplot program is in plot.gp
 # ---- Two files have their names, one title, and the settings that changed ----
 printf 'extends: before.yaml\netcd: {election-timeout: 2000}\n' >after.yaml
 plots before.yaml after.yaml
-inside plot.gp says '"Our cluster"' '"before, timeout 1.9 s"' '"after, timeout 3.9 s"' 'Changed in' election-timeout '2000 ms.'
+inside plot.gp says '"Our cluster"' '"before, timeout up to 1.9 s"' '"after, timeout up to 3.9 s"' 'Changed in' election-timeout '2000 ms.'
 inside plot.gp omits 'after\.yaml' 'Several scenarios'
 
 for name in a b c; do sed 1d before.yaml >$name.yaml; done
@@ -32,7 +32,7 @@ inside plot.gp omits 'a\.yaml'
 # ---- Files with different systems have the names of these ----
 sed 's/^system: .*/system: consul/; /^etcd:/d' a.yaml >d.yaml
 plots a.yaml d.yaml
-inside plot.gp says '"etcd, timeout 1.9 s"' '"Consul, timeout 10 s"'
+inside plot.gp says '"etcd, timeout up to 1.9 s"' '"Consul, timeout up to 10 s"'
 
 # ---- Systems have their own spelling, and their words for a leader make no other fault ----
 plots before.yaml --vary system=etcd,zookeeper,patroni --set 'faults=[{at: 20s, isolate: leader, for: 45s}]'
@@ -103,7 +103,7 @@ inside plot.gp omits 'until 80' 'faults[.]0'
 # ---- Drawn settings hide neither the fault nor unequal timeouts ----
 cat before.yaml - >drawn.yaml <<<'draw: {network.latency: [2ms]}'
 plots drawn.yaml --vary system=etcd,consul
-inside plot.gp says 'The leader pauses for 45 s.' '(2 ms latency)' 'Unequal timeouts: etcd 1.9 s, Consul 10 s'
+inside plot.gp says 'The leader pauses for 45 s.' '(2 ms latency)' 'Unequal timeouts: etcd 1 s to 1.9 s, Consul 5 s to 10 s'
 cat before.yaml - >drawn.yaml <<<'draw: {faults.0.for: [1s, 2s]}'
 plots drawn.yaml --vary system=etcd,consul
 inside plot.gp omits 'leader pauses'
