@@ -23,6 +23,14 @@ foreach(page ${pages})
   get_filename_component(folder ${page} DIRECTORY)
   install(FILES ${page} DESTINATION ${data_dir}/${folder})
 endforeach()
+list(FILTER pages INCLUDE REGEX "\\.md$")
+install(CODE "
+  set(pages [[${pages}]])
+  set(sources [[${CMAKE_CURRENT_SOURCE_DIR}]])
+  get_filename_component(prefix \"\${CMAKE_INSTALL_PREFIX}/\" ABSOLUTE)
+  cmake_path(APPEND prefix [[${data_dir}]] OUTPUT_VARIABLE installed)
+  string(PREPEND installed \"\$ENV{DESTDIR}\")")
+install(SCRIPT cmake/links.cmake)
 
 # Each shell looks for the completion in a folder and a file of its own.
 install(FILES analysis/cli/complete.bash RENAME conclave

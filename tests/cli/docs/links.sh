@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
-# links.sh CONCLAVE: every relative link in a page leads to a file, and its fragment to a heading of that file.
+# links.sh CONCLAVE [FOLDER]: every relative link in a page leads to a file, and its fragment to a heading of that file.
+# FOLDER is an installed manual; without it, the pages are those of the sources.
 source "$(dirname "$0")/../../library"
-cd "$root"
+cd "${2:-$root}"
 mapfile -t pages < <(find ./{README,CONTRIBUTING}.md ./{sim,algorithms,scenarios,analysis,cmake,results,tests} -name node_modules -prune -o -name '*.md' -print)
 
 # Prints `heading PAGE FRAGMENT` with the fragment that GitHub derives, and `link PAGE FILE FRAGMENT`.

@@ -14,10 +14,6 @@ if installed python3; then
     python3 -B "$root/tests/compatibility/package/licences.py" "$deb" "$archive" > "$work/log" 2>&1 || fail "$(cat "$work/log")"
 fi
 
-linked_pages() { # folder: prints the paths of the pages and pictures to which its pages link
-    grep -rEo --include='*.md' '\]\([^):#]+\.(md|svg|png)[)#]' "$1" | sed -E 's,[^/]*:\]\((.*).$,\1,'
-}
-
 works() { # prefix
     local prefix=$1 file manual
     (cd / && "$prefix/bin/conclave" run quickstart --json > "$work/run") || fail "$prefix: the program does not run"
@@ -33,9 +29,8 @@ works() { # prefix
     manual=$("$prefix/bin/conclave" help --all | sed -n 's/^Manual: *//p')
     [[ $manual -ef $prefix/share/conclave/analysis/README.md ]] || fail "$prefix: the help names the manual '$manual'"
     [[ -s ${manual%/*}/manual/compare.md && -s ${manual%/*}/../results/lanes.svg ]] || fail "$prefix lacks a page or a picture"
-    for file in $(linked_pages "$prefix/share/conclave"); do
-        [ -s "$file" ] || fail "a page links to $file, which is not installed"
-    done
+    cmp "$root/results/playground.png" "$prefix/share/conclave/results/playground.png" || fail "$prefix has another picture"
+    bash "$root/tests/cli/docs/links.sh" "$conclave" "$prefix/share/conclave" || fail "$prefix: the manual has dead links"
     if [ -d "$(dirname "$conclave")/native" ]; then # a machine may forbid the launcher, but the program must find it
         "$prefix/bin/conclave" run quickstart --program "$prefix/share/conclave/program/servers/bully.yaml" --set duration=1ms \
             >"$work/run" 2>&1 || true

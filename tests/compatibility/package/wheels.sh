@@ -31,6 +31,7 @@ works() { # prefix of the files, then the command
     as_user "$@" run quickstart --program "python3 $data/program/examples/my_raft.py" --set duration=2s --set faults=[] --set expect=[]
     says 'leads'
     rm runs.db lanes.svg
+    bash "$root/tests/cli/docs/links.sh" '' "$data" >"$work/links" || fail "the manual has dead links" "$work/links"
     echo "    trace hash $hash, a plot, and --program"
 }
 
