@@ -20,7 +20,6 @@ duration: 3m
 settle: 0s
 seed: 1
 cluster: {nodes: 3}
-# The variant `down_after: 1s` deposes healthy masters; `check` warns of it.
 system: redis_sentinel
 redis_sentinel: {down-after-milliseconds: 5000}
 network: {latency: "uniform(1ms, 5ms)"}

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The notebook of the page on the database has ten lines, and shows a table and a plot, also when it runs a second time.
+# The notebook of the recipes has ten lines, and shows a table and a plot, also when it runs a second time.
 source "$(dirname "$0")/../../library"
 needs gnuplot
 for python in python3 /usr/bin/python3 ''; do
@@ -9,7 +9,7 @@ done
 cd "$work"
 mkdir bin
 ln -s "$conclave" bin/conclave
-awk '/^```/ { inside = $0 == "```python notebook.py"; next } inside' "$root/analysis/manual/database.md" >notebook.py
+awk '/^```/ { inside = $0 == "```python notebook.py"; next } inside' "$root/analysis/manual/recipes.md" >notebook.py
 lines=$(wc -l <notebook.py)
 ((lines > 0 && lines <= 10)) || fail "the notebook has $lines lines"
 
