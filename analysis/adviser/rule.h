@@ -1,6 +1,6 @@
 /* The one rule of the advice: what is a problem, and which candidate is the best. These functions
  * only read cells. What is not measured yet counts as good, so further runs can only make a score
- * worse. analysis/manual/tune.md explains the rule, and thresholds.h has its numbers. */
+ * worse. `describe tune_rules` explains the rule, and thresholds.h has its numbers. */
 #ifndef CONCLAVE_ADVISER_RULE_H
 #define CONCLAVE_ADVISER_RULE_H
 

@@ -1,4 +1,4 @@
-/* The thresholds of the rule, which analysis/manual/tune.md explains. The times of a trial are
+/* The thresholds of the rule, which `describe tune_rules` explains. The times of a trial are
  * declared with that trial. */
 #ifndef CONCLAVE_ADVISER_THRESHOLDS_H
 #define CONCLAVE_ADVISER_THRESHOLDS_H

@@ -20,8 +20,9 @@ static const struct cli_option option_terminal
     = {"--terminal", VALUE_FLAG, FILE_NONE, NULL, "draw in the terminal"};
 static const struct cli_option option_y_axis
     = {"--y", VALUE_TEXT, FILE_NONE, "KEY", "metric or varied parameter on the y axis"};
-static const struct cli_option option_title = {"--title", VALUE_TEXT, FILE_NONE, "TEXT",
-                                               "title; default: that of the scenario; '' for none"};
+static const struct cli_option option_title
+    = {"--title", VALUE_TEXT, FILE_NONE, "TEXT",
+       "title; default: the choice, or the scenario's; '' for none"};
 static const struct cli_option option_x_label
     = {"--x-label", VALUE_TEXT, FILE_NONE, "TEXT", "label of the x axis, with its unit"};
 static const struct cli_option option_y_label
@@ -323,10 +324,13 @@ const struct command plot_command = {
         TAKES(option_variant), TAKES(option_output), TAKES(option_kind), TAKES(option_csv),
         TAKES(option_terminal), TAKES(option_metric), TAKES(option_series),
         TAKES_AS(option_x_axis, "KEY", "metric or varied parameter on the x axis"),
-        TAKES(option_y_axis), TAKES(option_interval), TAKES(option_title), TAKES(option_x_label),
-        TAKES(option_y_label), TAKES(option_x_range), TAKES(option_y_range), TAKES(option_label),
-        TAKES(option_overlay), TAKES(option_log), TAKES(option_style), TAKES(option_size),
-        TAKES(option_no_notes), TAKES(option_set),
+        TAKES(option_y_axis),
+        TAKES_AS(option_interval, "KIND",
+                 "intervals of means: standard (Student's t; default for curves without an "
+                 "objective), or conservative as in tables"),
+        TAKES(option_title), TAKES(option_x_label), TAKES(option_y_label), TAKES(option_x_range),
+        TAKES(option_y_range), TAKES(option_label), TAKES(option_overlay), TAKES(option_log),
+        TAKES(option_style), TAKES(option_size), TAKES(option_no_notes), TAKES(option_set),
         TAKES_AS(option_seed, "N", "seed for a plot over time; default: that of the first run"),
         TAKES_AS(option_run, "ID", "draw only this run of the database; short form: DB ID"),
         TAKES_AS(option_format, "FORMAT", "svg, png or pdf; default: by the extension of -o"),

@@ -546,13 +546,14 @@ enum exit_status describe_other(const char *name, bool json)
 {
     if (is_scenario(name))
         return describe_scenario(name, json);
-    const char *page = is_selector_word(name)         ? "selectors"
-                       : is_topology_word(name)       ? "network.topology"
-                       : topic_has_summary_word(name) ? "summary"
-                                                      : word_page(name);
+    const char *page = is_selector_word(name)   ? "selectors"
+                       : is_topology_word(name) ? "network.topology"
+                                                : word_page(name);
+    if (page == NULL && topic_has_summary_word(name))
+        page = "summary";
     if (page != NULL && describe_named(page, json))
         return EXIT_WELL;
-    struct full_names full = find_full_names(name);
+    struct full_names full = find_full_names(page != NULL ? page : name);
     if (full.count > 1)
         return cli_fail(EXIT_USAGE, "`%s` is in several sections; write one of these names: %s",
                         name, full.text);

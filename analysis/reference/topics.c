@@ -102,7 +102,8 @@ static const struct topic topics[] = {
     {"statistics",
      "how compare, threshold and --until calculate estimates and confidence intervals",
      "An estimate covers runs that differ only in their seed. A run that is stored twice "
-     "counts once. All commands show the same estimates and 95 % intervals.\n\n"
+     "counts once. All commands show the same estimates, and all tables the same 95 % "
+     "intervals.\n\n"
      "A mean or a percentile of a time is that of all samples of all runs. Any other mean is "
      "that of the runs. The sample size is the number of runs. A mean has the gamma interval of "
      "Fay and Feuer, and a percentile that of Woodruff. Each interval allows for one more "
@@ -112,8 +113,9 @@ static const struct topic topics[] = {
      "on these assumes that the "
      "unseen outage is twice the longest one, and at least three timeouts. No interval covers a "
      "much worse kind of run that no seed has "
-     "produced. With `--interval standard`, tables and plots show Student's t for means instead; "
-     "verdicts do not change. If all runs have the same value, tables say so instead of giving an "
+     "produced. With `--interval standard`, tables show Student's t for means instead, as the "
+     "curves of a plot do by default; verdicts do not change. If all runs have the same value, "
+     "tables say so instead of giving an "
      "interval; for a count that is always 0, they keep its upper end. Stars compare the "
      "runs seed by seed, so they can show a difference that two intervals do not.\n\n"
      "An outage or an election that is still in progress when its run ends is open, and its "
@@ -137,20 +139,20 @@ static const struct topic topics[] = {
      NULL},
     {"verdict", "how Conclave decides which settings are better",
      "`sweep`, `compare` and `report` ask which variant is best. (`tune`, `review`, `survive` and "
-     "`why` ask whether a change is worth its cost; the page tune.md has those rules.)\n"
+     "`why` ask whether a change is worth its cost; see `conclave describe tune_rules`.)\n"
      "\n"
      "  1. A variant that was unsafe in any run is out, at every timeout and under every "
      "condition.\n"
-     "  2. So is one that misses a goal or stays down, or that has storms or flapping while a "
-     "rival has neither. So is one that is not safe by design, if a rival that passes is. Safe by "
-     "design means a guard, and an algorithm that guarantees one leader per term.\n"
-     "  3. If you vary the timeout, each variant gets the shortest one that is left and at least "
-     "twice the longest one with false failovers or flapping. Your own limit on elections "
-     "replaces this margin.\n"
-     "  4. Under each condition, the star goes to the clearly least downtime. A shorter timeout "
-     "wins only if a still shorter one failed.\n"
-     "  5. With one condition, the star is the choice. If the best variant has no guard, and "
-     "the runs have not isolated and paused its leader, the answer asks for these faults "
+     "  2. So is one that misses a goal or stays down, or that has storms or flapping while a\n"
+     "     rival has neither. So is one that is not safe by design, if a rival that passes is.\n"
+     "     Safe by design means a guard, and an algorithm that guarantees one leader per term.\n"
+     "  3. If you vary the timeout, each variant gets the shortest one that is left and at least\n"
+     "     twice the longest one with false failovers or flapping. Your own limit on elections\n"
+     "     replaces this margin.\n"
+     "  4. Under each condition, the star goes to the clearly least downtime. A shorter timeout\n"
+     "     wins only if a still shorter one failed.\n"
+     "  5. With one condition, the star is the choice. If the best variant has no guard, and the\n"
+     "     runs have not isolated and paused its leader, the answer asks for these faults "
      "instead.\n"
      "\n"
      "A false failover is a spurious election, or one that a hiccup caused. Conditions are the "
@@ -160,17 +162,16 @@ static const struct topic topics[] = {
      "\n"
      "The marks beside a value:\n"
      "  *  the choice, or the best of those that pass under one condition\n"
-     "  !  unsafe: a violated invariant, split brain, double grants, or late, stale or lost "
-     "writes. With fencing, a replaced leader's writes before its successor's first one do not "
-     "count, although `stale_writes` has them\n"
+     "  !  unsafe: a violated invariant, split brain, double grants, or late, stale or lost\n"
+     "     writes. With fencing, a replaced leader's writes before its successor's first one do\n"
+     "     not count, although `stale_writes` has them\n"
      "  x  a goal is missed or undecided, or the cluster stays down\n"
      "  ~  storms, flapping or false failovers\n"
      "\n"
      "Of the last three, a value has only the first that applies. k/n means in k of n runs; counts "
      "are means per run. Split brain hides outages, so such a variant looks better than it is.\n"
      "\n"
-     "`compare --against` tests for a regression instead. It simulates open outages to their end. "
-     "With two scenarios, it also checks safety after the end of each run. See `conclave describe "
+     "`compare --against` tests for a regression instead. See `conclave describe "
      "compare_rules`.\n"
      "\n"
      "The manual's page compare.md has the details.\n",
@@ -272,8 +273,7 @@ static const struct topic topics[] = {
      "With --json, a command prints one JSON value to standard output. Keys that end in `_ns` are "
      "integer nanoseconds of simulated time. Metrics are in their base unit: seconds, 1 for counts "
      "and shares, or 1/h. `null` means that there is no value. `[]` stands for each element of a "
-     "list, and a name in capitals for a key that is such a name. Later versions add keys, but "
-     "remove none.\n",
+     "list, and a name in capitals for a key that is such a name. Later versions can add keys.\n",
      json_keys_print},
     {"database", "the tables and columns of the database that --db names",
      "A database is an SQLite file. Every SQLite client can read these tables. `run_id` is the "
@@ -285,9 +285,8 @@ static const struct topic topics[] = {
      "\n"
      "The list ends with the views. `DELETE FROM run WHERE …` removes runs with all their rows. "
      "All tables but `origin` are ordinary tables: you may change rows, and add columns, indexes "
-     "and triggers. Later versions may change the tables that are not listed here. The first "
-     "command that adds a run to a database of an earlier version converts the database. It keeps "
-     "what you added, or changes nothing and names the obstacle.\n",
+     "and triggers. Later versions may change the tables that are not listed here. For a database "
+     "of an earlier release, see `conclave describe conversion`.\n",
      database_tables_print},
     {NULL, NULL, NULL, NULL},
 };

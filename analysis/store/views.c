@@ -40,7 +40,7 @@ static const struct schema_column election_columns[] = {
 
 static const struct schema_column metric_columns[] = {
     {"run_id", COLUMN_INTEGER, .about = "`id` of the run"},
-    {"name", COLUMN_TEXT, .about = "as in `metric`, or the other name that screens show"},
+    {"name", COLUMN_TEXT, .about = "as in `metric`, or with `.median` for `.p50`"},
     {"value", COLUMN_REAL, .about = "as in `metric`"},
 };
 
@@ -59,7 +59,7 @@ static const struct schema_column parameter_columns[] = {
 const struct schema_table schema_views[VIEW_COUNT] = {
     {ELECTION_VIEW, "a view of each election with its run; times are in milliseconds",
      COLUMNS(election_columns)},
-    {METRIC_VIEW, "a view of `metric`, with a row under each name of a metric",
+    {METRIC_VIEW, "a view of `metric`, in which each `.p50` also has a row as `.median`",
      COLUMNS(metric_columns)},
     {PARAMETER_VIEW, "a view of `run.parameters`, with the settings as numbers",
      COLUMNS(parameter_columns)},

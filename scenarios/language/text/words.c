@@ -19,7 +19,7 @@ enum word_kind {
     WORD_FAULT,   /* a fault whose target is nodes; `ours`: its kind */
     WORD_COMMAND, /* `ours`: a command */
     WORD_FLAG,    /* an option of a command; `ours`: its spelling */
-    WORD_PAGE     /* `ours`: the page that `describe` has */
+    WORD_PAGE     /* `ours`: the page that `describe` has, or an option of several algorithms */
 };
 
 #define MANY_SEEDS                                                                                 \
@@ -195,6 +195,9 @@ static const struct {
     {WORD_PAGE, "adaptive", NULL, "raft.timeouts"},
     {WORD_PAGE, "escape", NULL, "raft.timeouts"},
     {WORD_PAGE, "timeouts", NULL, "raft.timeouts"},
+    {WORD_PAGE, "timeout", NULL, "failure_timeout"},
+    {WORD_PAGE, "heartbeat", NULL, "heartbeat_interval"},
+    {WORD_PAGE, "heartbeats", NULL, "heartbeat_interval"},
     {WORD_PAGE, "weights", NULL, "cluster.weights"},
     {WORD_PAGE, "weighted", NULL, "quorum"},
     {WORD_PAGE, "regions", NULL, "cluster.regions"},

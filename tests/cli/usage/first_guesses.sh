@@ -43,6 +43,8 @@ done
 # ---- describe finds the key that a word belongs to ----
 for word in edges adjacency star; do ends_with 0 describe "$word" && says network.topology; done
 ends_with 0 describe loss && says network.loss
+ends_with 0 describe timeout --json && is name failure_timeout
+refuses raft.heartbeat_interval describe heartbeat
 
 # ---- The strongest storm is the one with the most rounds ----
 ends_with 0 hunt s.yaml --set network.loss=35% --for 'storms > 0' --runs 40 --strongest --limit 40
