@@ -288,7 +288,7 @@ static void write_violations(struct rows *rows, const struct run_record *record)
 static void write_expectations(struct rows *rows, const struct run_record *record)
 {
     for (uint32_t i = 0; i < record->scenario->expectation_count; i++) {
-        const struct expectation_outcome *e = run_record_outcome(record, i);
+        const struct expectation_outcome *e = &record->expectations[i];
         struct row row = row_begin(rows, TABLE_EXPECTATION);
         row_copied_text(&row, record->scenario->expectations[i].text);
         if (e->has_value)
@@ -300,7 +300,7 @@ static void write_expectations(struct rows *rows, const struct run_record *recor
         else
             row_integer(&row, e->truth == TRUTH_TRUE);
         row_integer(&row, e->measured);
-        row_integer(&row, stored_facts_is_sometimes(record->scenario, i));
+        row_integer(&row, record->scenario->expectations[i].sometimes);
         row_end(&row);
     }
 }

@@ -29,18 +29,6 @@ struct scenario_facts scenario_facts_of_run(const struct run_record *record)
     return facts;
 }
 
-/* A list can have the same text with and without `sometimes`. */
-bool stored_facts_is_sometimes(const struct scenario *s, uint32_t expectation)
-{
-    const char *text = s->expectations[expectation].text;
-    if (!s->expectations[expectation].sometimes)
-        return false;
-    for (uint32_t i = 0; i < s->expectation_count; i++)
-        if (!s->expectations[i].sometimes && strcmp(s->expectations[i].text, text) == 0)
-            return false;
-    return true;
-}
-
 void stored_facts_put(struct row *row, const struct run_record *record)
 {
     const struct scenario_facts facts = scenario_facts_of_run(record);

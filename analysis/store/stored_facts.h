@@ -24,8 +24,6 @@ struct scenario_facts scenario_facts_of_run(const struct run_record *record);
 void stored_facts_put(struct row *row, const struct run_record *record);
 /* Puts the column `drawn` of the table `run`. */
 void stored_facts_put_drawn(struct row *row, const struct scenario *scenario);
-/* The column `sometimes` of an expectation. */
-bool stored_facts_is_sometimes(const struct scenario *scenario, uint32_t expectation);
 
 /* The facts of a run, from RUN_ROWS_FACTS. They are unknown for a run before schema 10. */
 struct scenario_facts stored_facts_next(struct run_rows *rows, int64_t run);

@@ -115,7 +115,7 @@ struct untested ledger_add(struct ledger *ledger, const struct run_record *recor
     }
     for (uint32_t i = 0; i < record->scenario->expectation_count; i++) {
         const struct expectation *e = &record->scenario->expectations[i];
-        const struct expectation_outcome *o = run_record_outcome(record, i);
+        const struct expectation_outcome *o = &record->expectations[i];
         struct ledger_goal *goal = ledger_goal(ledger, e->text, e->sometimes);
         if (o->truth == TRUTH_TRUE && !o->measured && ledger->keeps_details)
             goal->cannot_fail = untested_cannot_fail(record, i);

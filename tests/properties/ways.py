@@ -221,12 +221,6 @@ def report_agrees(t: Trial, swept: Verdict) -> None:
                       (t.folder / "report.html").read_text().partition("<summary><h2>Expectations")[2])
     found = {(html.unescape(text), bool(sometimes)): word == "FAIL" for sometimes, text, word in rows}
     expected = {(e["text"], e["sometimes"]): e["outcome"] == "failed" for e in swept.answer["expectations"]}
-    for variant in swept.answer["variants"]:
-        # If one list has a text with and without `sometimes`, the database has only the stronger goal.
-        own = {(e["text"], e["sometimes"]) for e in variant["expectations"]}
-        for text in {text for text, sometimes in own if (text, not sometimes) in own}:
-            expected.pop((text, True), None)
-            found.pop((text, True), None)
     same("failed rows of report", expected, found)
 
 

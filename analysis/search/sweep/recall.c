@@ -295,19 +295,6 @@ static bool recall_inputs(struct sweep *s, const struct stored_inputs *row)
     return !s->failure.set;
 }
 
-/* The rows do not mark a `sometimes` whose text the list also has without it. */
-static bool is_unmarked_sometimes(const struct scenario *sc, uint32_t place, const char *text)
-{
-    const struct expectation *all = sc->expectations;
-    if (place >= sc->expectation_count || !all[place].sometimes
-        || strcmp(all[place].text, text) != 0)
-        return false;
-    for (uint32_t i = 0; i < sc->expectation_count; i++)
-        if (!all[i].sometimes && strcmp(all[i].text, text) == 0)
-            return true;
-    return false;
-}
-
 /* Most limits are numbers, and need no metrics. */
 static double margin_in(struct sweep *s, struct database *d, const struct expression *e,
                         const struct stored_expectation *row)
@@ -367,7 +354,6 @@ static bool recall_outcomes(struct sweep *s, struct database *d)
         if (!find_index(s, row.run, &index))
             continue;
         const unsigned v = plan_variant(s->plan, index);
-        row.sometimes |= is_unmarked_sometimes(s->plan->scenarios[v], place, row.text);
         ledger_add_row(&s->series.ledgers[v], &row,
                        margin_of(s, d, s->plan->scenarios[v], place, &row));
     }

@@ -31,6 +31,7 @@ for _ in new resumed; do
 done
 ends_with 0 compare both.db
 reports both.db PASS
+[ "$(sqlite3 both.db 'SELECT sum(sometimes), count(*) FROM expectation')" = '10|20' ] || fail "a row has lost its \`sometimes'"
 
 expecting() { ends_with "$1" run "$2" --set "expect=[$3]"; }
 scenario isolated.yaml 'faults: [{at: 2s, isolate: follower}]'
