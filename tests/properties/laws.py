@@ -225,7 +225,8 @@ def term_of(text: str) -> int:
 def writers(case: Case) -> Iterator[Check]:
     """If the writer changes eight times between the same two nodes within two timeouts, there is split brain.
     Among more nodes, a chain of orderly handovers can do that. With fencing, so can two nodes that take the lock from
-    each other: a change to a higher token is a handover."""
+    each other: a change to a higher token is a handover. A node that leads several times, and gives up each time within
+    a handover, causes no split brain either. But the other node's writes are then stale."""
     has_fencing = case.scenario.get("workload", {}).get("guard") == "fencing"
     changes: defaultdict[frozenset[str], list[int]] = defaultdict(list)
     for earlier, later in pairwise(case.events("operation accepted")):
@@ -235,7 +236,9 @@ def writers(case: Case) -> Iterator[Check]:
     for times in changes.values():
         for first, eighth in zip(times, times[7:]):
             if eighth - first < 2 * case.timeout:
-                yield case.metrics["split_brain"] > 0, f"two nodes write in turn from {first}, without split brain"
+                leads_again = len(case.events("leads", first, eighth)) > 1
+                is_reported = case.metrics["split_brain"] > 0 or (leads_again and case.metrics["stale_writes"] > 0)
+                yield is_reported, f"two nodes write in turn from {first}, without split brain"
 
 
 def sole_writer(case: Case) -> Iterator[Check]:
