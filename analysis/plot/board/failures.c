@@ -30,7 +30,7 @@ static const struct {
     [FAILURE_STAYS_DOWN] = {"#3A4148", WHITE, "the cluster stays down"},
     [FAILURE_MISSED_GOAL] = {"#4A6491", WHITE, .is_minor = true},
     [FAILURE_OPEN_GOAL] = {"#CBD8EE", COLOUR_INK, .is_minor = true},
-    [FAILURE_UNSTABLE] = {"#8A6A1C", WHITE},
+    [FAILURE_UNSTABLE] = {"#8A6A1C", WHITE, "the cluster never settles"},
     [FAILURE_STORMS] = {"#E9A93A", COLOUR_INK, "10+ election rounds in a row"},
     [FAILURE_FALSE_FAILOVERS]
     = {"#F0CF86", COLOUR_INK, "a live leader suspected", .is_minor = true},
@@ -182,7 +182,7 @@ static const char *gloss_of(struct chart *chart, unsigned kind)
         return kind == FAILURE_UNSTABLE ? "runs with recurring outages" : "runs";
     const char *size = kinds[kind].size, *mean = "";
     if (size != NULL)
-        mean = *size == '\0' ? "; mean length in those runs" : "; mean count in those runs";
+        mean = *size == '\0' ? "; mean time in those runs" : "; mean count in those runs";
     return board_words(chart, chart_words(chart, "runs with %s%s", kinds[kind].meaning, mean));
 }
 

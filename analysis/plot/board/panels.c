@@ -88,9 +88,20 @@ static bool repeats_first(const struct board *b, const struct points *p)
     return count > 1 && most < PROPORTION * least;
 }
 
+/* Sentinel's election is not that of the nodes that lead, so none of its messages count. */
+static bool has_election_without_messages(const struct points *p)
+{
+    if (p->table.metric != &metric_infos[metric_of("messages_per_reelection")])
+        return false;
+    for (size_t i = 0; i < p->table.count; i++)
+        if (points_have_value(p, i) && p->table.rows[i].estimate == 0)
+            return true;
+    return false;
+}
+
 static bool adds_cost(const struct board_reading *r, const struct points *p)
 {
-    return differs(r, p) && !repeats_first(r->board, p);
+    return !has_election_without_messages(p) && differs(r, p) && !repeats_first(r->board, p);
 }
 
 /* With one outage in a run, its length is the first panel again. */

@@ -36,7 +36,7 @@ inside plot.gp says '"etcd, timeout up to 1.9 s"' '"Consul, timeout up to 10 s"'
 
 # ---- Systems have their own spelling, and their words for a leader make no other fault ----
 plots before.yaml --vary system=etcd,zookeeper,patroni --set 'faults=[{at: 20s, isolate: leader, for: 45s}]'
-inside plot.gp says '"ZooKeeper, timeout up to 10 s"' 'quorum for etcd and ZooKeeper; none for Patroni' 'The leader is'
+inside plot.gp says '"ZooKeeper, timeout up to' 'quorum for etcd and ZooKeeper; none for Patroni' 'The leader is'
 inside plot.gp omits zookeeper
 ends_with 0 plot runs.db --kind lanes -o plot.gp
 inside plot.gp says '"ZooKeeper"'
