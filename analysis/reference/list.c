@@ -295,19 +295,13 @@ static void list_stories(struct listing *l)
 
 /* The scenarios to start from, the simplest first. */
 static const char *const first_scenarios[] = {
-    "quickstart",
-    "four-failures",
-    "three-faults",
-    "six-failures",
-    "layouts",
-    "latency-storm",
-    "rolling-restart",
-    "quorum-loss",
-    "kubernetes-controller-manager",
-    "mongodb-failover",
-    "patroni",
-    "distributed-lock",
-    "swarm",
+    "quickstart",       "choose",
+    "four-failures",    "three-faults",
+    "six-failures",     "layouts",
+    "latency-storm",    "rolling-restart",
+    "quorum-loss",      "kubernetes-controller-manager",
+    "mongodb-failover", "patroni",
+    "distributed-lock", "swarm",
 };
 #define FIRST_SCENARIOS (sizeof first_scenarios / sizeof *first_scenarios)
 #define SCENARIO_LINES 25u /* with the title and the last line */

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# demo: build, simulate an election storm and its fix, and compare three algorithms
+# demo: build, choose an algorithm and a timeout, and simulate an election storm and its fix
 # The first time, it shows the result as soon as the core is built, and builds the other parts afterwards.
 source cmake/commands/library
 

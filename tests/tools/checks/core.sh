@@ -60,7 +60,7 @@ keeps_file() { # a command
 printf 'tickTime=2000\ninitLimit=10\nsyncLimit=5\n' | tee "$work/zoo.cfg" >"$work/original"
 ln -s zoo.cfg "$work/link.svg"
 for program in build/core_{alone,with_real_code}; do
-    keeps_file "$program" report "$work/demo/three.db" -o "$work/zoo.cfg"
+    keeps_file "$program" report "$work/demo/choose.db" -o "$work/zoo.cfg"
     keeps_file "$program" run quickstart --trace "$work/zoo.cfg"
     keeps_file "$program" timeline quickstart -o "$work/link.svg"
     ! "$program" run quickstart --db "$work/zoo.cfg" &>/dev/null || die "$program takes a configuration for a database"
