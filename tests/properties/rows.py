@@ -1,4 +1,4 @@
-"""Checks the rules for rows in analysis/manual/database.md, in SQL, on runs of all algorithms under random faults."""
+"""Checks the rules for rows in analysis/manual/rows.md, in SQL, on runs of all algorithms under random faults."""
 import re
 import sqlite3
 import sys
@@ -8,7 +8,7 @@ from pathlib import Path
 
 from runs import Algorithm, Program, command_line, time
 
-MANUAL = Path(__file__).resolve().parents[2] / "analysis/manual/database.md"
+MANUAL = Path(__file__).resolve().parents[2] / "analysis/manual/rows.md"
 WITHOUT_VOTES = "('bully', 'ring', 'hirschberg_sinclair', 'invitation', 'vrrp', 'health_check', 'manual_failover')"
 VIEWS = f"""
 CREATE TEMP VIEW won AS SELECT * FROM election WHERE outcome = 'won';

@@ -3,7 +3,7 @@
 #
 # A page is a README.md, CONTRIBUTING.md, or in analysis/manual. Its blocks
 #     ```yaml NAME      are written to the file NAME, so that later commands of the page can use the file
-#     ```python NAME    are appended to the file NAME
+#     ```python NAME    are appended to the file NAME, and so are ```sql NAME
 #     ```console        hold lines `$ COMMAND`, each followed by what the command prints
 # In the printed text, a line `…` stands for any number of lines. With --write, the printed text is replaced by today's,
 # except where it holds such a line. Every page runs in a folder of its own, with `build/conclave`, `scenarios`
@@ -23,7 +23,8 @@ if [ ${#pages[@]} -eq 0 ]; then
 fi
 mkdir "$work/bin"
 ln -s "$conclave" "$work/bin/conclave"
-export PATH=$work/bin:$PATH LC_ALL=C.UTF-8
+export PATH=$work/bin:$PATH LC_ALL=C.UTF-8 GIT_CONFIG_GLOBAL=$work/gitconfig
+printf '[user]\nname = test\nemail = test@localhost\n' >"$GIT_CONFIG_GLOBAL"
 failed=0 commands=0 page='' folder=''
 
 # matches EXPECTED PRINTED: whether the files agree, `…` lines standing for any lines.
@@ -93,7 +94,7 @@ run_page() {
         number=$((number + 1))
         case $inside:$line in
             :'```yaml '*) inside=${line#'```yaml '} && mkdir -p "$(dirname "$folder/$inside")" && : >"$folder/$inside" ;;
-            :'```python '*) inside=${line#'```python '} ;;
+            :'```python '* | :'```sql '*) inside=${line#* } ;;
             :'```console') inside=console ;;
             :*) ;;
             console:'```') finish && inside='' ;;
