@@ -220,7 +220,7 @@ static void print_system(const struct system *s, bool is_short)
     if (!is_short) {
         print_list("Constraints that the system enforces", yaml_find(s->file, "refuses", NULL),
                    "because");
-        print_list("Advice of the vendor", yaml_find(s->file, "advice", NULL), "say");
+        print_list("Advice", yaml_find(s->file, "advice", NULL), "say");
     }
     text_line("");
     print_sentence("Covers", text_of(s->file, "covers"));

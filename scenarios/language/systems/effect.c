@@ -313,6 +313,6 @@ void system_judge(const struct translation *translation, const char *key,
         *why = wrong != NULL ? wrong : *why;
         if (ignored && visitor != NULL)
             visitor(context, own.used != NULL && !j.about_size ? own.used->given : own.place,
-                    say->text, j.about_round_trip);
+                    advice->entries[i].value, j.about_round_trip);
     }
 }

@@ -519,7 +519,8 @@ const struct system_key system_file_keys[] = {
     {"advice", SHAPE_RULES,
      "the recommendations of the system's documentation. An entry is a text, or has the text in "
      "`say`. `check` warns if the comparison in `if` is true, and short runs show whether the "
-     "simulation agrees. Use `differs` in place of `if` for advice that the default does not "
+     "simulation agrees. `by` names another source of that warning. "
+     "Use `differs` in place of `if` for advice that the default does not "
      "follow either; only `tune` mentions it. Besides settings, a comparison can use the "
      "algorithm's options that are whole numbers, `servers` (their number) and `round-trip` (the "
      "longest one between two servers)",

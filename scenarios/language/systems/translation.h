@@ -67,9 +67,9 @@ struct surroundings {
 };
 /* Calls the visitor for each piece of advice whose comparison `key` is true. With `if`, the
  * scenario does not follow the advice; with `differs`, only `conclave tune` says so. `at` is the
- * setting that the advice is about. Advice with a wrong formula is left out; *why says what is
- * wrong with the last one, or is NULL. */
-typedef void advice_visitor(void *context, const struct yaml *at, const char *say,
+ * setting that the advice is about, and `entry` has `say`. Advice with a wrong formula is left out;
+ * *why says what is wrong with the last one, or is NULL. */
+typedef void advice_visitor(void *context, const struct yaml *at, const struct yaml *entry,
                             bool about_round_trip);
 void system_judge(const struct translation *translation, const char *key,
                   struct surroundings surroundings, advice_visitor *visitor, void *context,

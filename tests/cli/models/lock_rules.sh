@@ -89,7 +89,7 @@ is_clean lock.yaml --set 'lock={stored_as: connection, ttl: 0s, steps_down: when
 says 'never expires' && omits '15 s'
 printf 'system: etcd_lock\ncluster: {nodes: 3}\nduration: 5m\n' >etcd.yaml
 is_clean etcd.yaml --set etcd_lock.TTL=15 && says note: 'two holders'
-ends_with 0 check etcd.yaml --set etcd_lock.TTL=10 && says warning: 'at least 15'
+ends_with 0 check etcd.yaml --set etcd_lock.TTL=10 && says warning: 'at least 15' && omits 'documentation of'
 ends_with 0 check etcd.yaml --set etcd_lock.renew_deadline=70s && says warning:
 refuses 'at least 1ms' check lock.yaml --set lock.ttl=5ns
 refuses 'at least 1ms' check lock.yaml --set lock.answer_deadline=0s..1s
