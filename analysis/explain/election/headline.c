@@ -289,6 +289,14 @@ void headline_return(FILE *out, const char *before, const struct history *h,
                   "returned.");
 }
 
+void headline_step_down(FILE *out, const struct history *h, const struct run_record *record,
+                        const struct record *gave_up)
+{
+    own_words_put(out, record->scenario, gave_up->node, "{node} stepped down");
+    step_down_print(out, h, record, gave_up);
+    fputc('.', out);
+}
+
 void headline_settings(FILE *out, const char *before, const struct history *h,
                        const struct run_record *record, const struct explanation *e)
 {
@@ -303,9 +311,7 @@ void headline_settings(FILE *out, const char *before, const struct history *h,
     const bool timed_out_anyway = s->services == 0 && waited && missed_messages;
     if (e->gave_up != NULL && !timed_out_anyway) {
         fputs(before, out);
-        own_words_put(out, s, e->gave_up->node, "{node} stepped down");
-        step_down_print(out, h, record, e->gave_up);
-        fputc('.', out);
+        headline_step_down(out, h, record, e->gave_up);
     }
     if (end != NULL && !ends_first)
         lock_end_print(out, before, h, s, end);

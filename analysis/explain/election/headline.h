@@ -15,6 +15,9 @@ void headline_cause(FILE *out, const struct run_record *record, enum root_cause 
 /* If the fault isolated one node one-way, writes "n3 could send but not receive". Else false. */
 bool headline_one_way(FILE *out, const struct run_record *record, uint32_t fault);
 
+/* Writes a sentence that says why the leader stepped down. */
+void headline_step_down(FILE *out, const struct history *h, const struct run_record *record,
+                        const struct record *gave_up);
 /* Writes `before` and a sentence for each setting that decided: "The leader key expired after ttl
  * (30 s)." May write nothing. */
 void headline_settings(FILE *out, const char *before, const struct history *h,

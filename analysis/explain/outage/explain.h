@@ -44,9 +44,10 @@ uint32_t outage_first_fault(const struct history *h, const struct outage *outage
 struct run_symptom outage_symptom(const struct run_record *record, const struct outage *outage);
 
 struct outage_explained {
-    const char *summary; /* what happened and why, in a few sentences; in the arena of `chain` */
-    uint32_t fault;      /* row of the fault behind the outage, or NO_FAULT */
-    struct blame blame;  /* the counterfactual test of that fault, and of a second one */
+    const char *summary;   /* what happened and why, in a few sentences; in the arena of `chain` */
+    const char *step_down; /* a sentence in that arena if a step-down began the outage; or NULL */
+    uint32_t fault;        /* row of the fault behind the outage, or NO_FAULT */
+    struct blame blame;    /* the counterfactual test of that fault, and of a second one */
     struct account account;
     struct chain chain; /* the events, latest first */
 };

@@ -123,7 +123,8 @@ bool why_outage(FILE *out, struct why_screen *screen, const struct run_record *r
                             &printed, failure);
         printed_print(screen != NULL ? why_section(screen, SECTION_LOG) : out, record, &printed);
         if (screen != NULL)
-            why_screen_add_outage(screen, explained.summary, &explained.account);
+            why_screen_add_outage(screen, explained.summary, explained.step_down,
+                                  &explained.account);
     } else if (good) {
         json_begin(j, NULL, '{');
         print_json(j, outage, &explained);

@@ -92,7 +92,7 @@ void why_election_to_screen(struct why_screen *screen, const struct why_election
     const char *timeline = builder_close(&b);
     if (!screen->has_problem) /* the parts of the outage name the timeout */
         timeline = arena_text(&screen->overview->arena, timeline, strcspn(timeline, "\n"));
-    why_screen_add_outage(screen, timeline, &found->account);
+    why_screen_add_outage(screen, timeline, NULL, &found->account);
     printed_print(why_section(screen, SECTION_LOG), screen->record, &found->printed);
 }
 

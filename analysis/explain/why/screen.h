@@ -40,8 +40,8 @@ void why_screen_add_problems(struct why_screen *screen, bool is_chosen);
  * elections were won. */
 void why_screen_add_causes(struct why_screen *screen);
 /* Writes the largest parts of an outage. `timeline` has sentences, which stand in for a missing
- * cause or missing parts. */
-void why_screen_add_outage(struct why_screen *screen, const char *timeline,
+ * cause or missing parts. Otherwise `first_step` precedes the parts, unless it is NULL. */
+void why_screen_add_outage(struct why_screen *screen, const char *timeline, const char *first_step,
                            const struct account *account);
 void why_screen_add_safety(struct why_screen *screen, const struct safety_explained *safety);
 /* Prints and closes the sections, and returns the details. */

@@ -93,6 +93,8 @@ printf '%s\n' 'algorithm: raft' 'raft: {check_quorum: true}' 'cluster: {nodes: 3
     'expect: [elections == 0]' >stalls.yaml
 ends_with 0 why stalls.yaml --no-advice
 says 'stepped down because too few nodes answered it'
+ends_with 0 why stalls.yaml --no-advice --set 'expect=[downtime.max < 10ms]'
+says 'stepped down because too few nodes answered it'
 ends_with 0 why stalls.yaml --no-advice --set 'faults=[{at: 5s, for: 1s, isolate: leader}]'
 omits 'stepped down' # the followers time out in any case
 ends_with 0 why stalls.yaml --no-advice --set 'faults=[{every: 1s, for: 600ms, isolate: leader}]'
