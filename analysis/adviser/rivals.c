@@ -67,6 +67,16 @@ static enum objection objection_to(const struct advice_table *t, const struct ca
                                                                     : OBJECTION_NONE;
 }
 
+/* Another value than the correction itself can replace the bug, too. */
+static bool replaces_bug(const struct advice_table *t, const struct adjustment *adjustment)
+{
+    for (const struct adjustment *a = t->adjustments; a < t->adjustments + t->adjustment_count; a++)
+        if (a->fix.corrects_bug
+            && fix_changes_share_keys(&a->fix.changes, &adjustment->fix.changes))
+            return true;
+    return false;
+}
+
 static enum loss loss_of(const struct advice_table *t, const struct rival *r)
 {
     const struct candidate *candidate = r->candidate;
@@ -75,7 +85,7 @@ static enum loss loss_of(const struct advice_table *t, const struct rival *r)
         return LOSS_INVALID;
     if (r->column < COLUMNS_MAX)
         return LOSS_TRIAL;
-    if (r->adjustment != NULL && r->adjustment->fix.corrects_bug)
+    if (r->adjustment != NULL && replaces_bug(t, r->adjustment))
         return LOSS_BUG;
     if (rule_leaves_range(t, candidate) && !rule_leaves_range(t, t->choice))
         return LOSS_RANGE;
