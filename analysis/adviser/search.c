@@ -464,6 +464,23 @@ static bool round_up(struct search *s, struct candidate **best)
     return good;
 }
 
+/* Aim: each adjustment is needed for the question. Other problems only decide between fixes. */
+static bool drop_unneeded(struct search *s, struct candidate **best)
+{
+    if (s->aim.others == 0 || (*best)->adjustment_count < 2)
+        return true;
+    const struct aim aim = s->aim;
+    const struct allowance allowance = s->allowance;
+    s->aim.others = 0;
+    s->aim.rounds_up = true; /* keeps the margin, and adds no switch */
+    s->allowance.values = false;
+    list_stages(s);
+    const bool good = improve(s, best);
+    s->aim = aim;
+    s->allowance = allowance;
+    return good;
+}
+
 static bool try_pairs(struct search *s, struct candidate **best)
 {
     struct candidate *start = *best;
@@ -478,7 +495,8 @@ static bool try_pairs(struct search *s, struct candidate **best)
     add_dependent_pairs(s, back != NULL ? candidate_with(s->table, start, back) : start);
     if (!find_best(s, best) || (*best != start && !improve(s, best)) || !shorten_two(s, best))
         return false;
-    return *best == start || (replace_timeouts(s, best) && round_up(s, best));
+    return *best == start
+           || (replace_timeouts(s, best) && round_up(s, best) && drop_unneeded(s, best));
 }
 
 static bool try_one_more(struct search *s, struct candidate **best)

@@ -361,7 +361,7 @@ static bool find_choice(struct advice_table *t, struct failure *failure)
     const uint64_t others = rule_findings(t, STANDING_OTHER) & ~rule_set_aside(t);
     struct aim aim
         = {.asked = rule_findings(t, STANDING_ASKED) & ~rule_set_aside(t), .needs_margin = true};
-    /* Aim: each adjustment is for the question, or for a warning that `conclave check` prints. */
+    /* Aim: of two fixes, the one that also removes a warning of `conclave check` wins. */
     for (unsigned i = 0; i < t->finding_count; i++)
         if (t->findings[i].column == COLUMN_CHECK && t->findings[i].symptom != SYMPTOM_RANGE)
             aim.others |= others & FINDING_BIT(i);

@@ -230,11 +230,15 @@ static const char *addition_words(struct adviser *a, const struct addition *one)
     const struct finding *f = one->finding;
     const char *cost = one->only_outlasts ? "it only outlasts these faults"
                                           : candidate_cost(t, one->candidate, one->before);
-    return arena_format(&t->arena, "use %s against %s: from %s to %s%s%s",
-                        changes_options(t, &one->adjustment->fix.changes),
-                        finding_words(t, f->column, f->symptom),
-                        count_words(t, t->present, f->column, f->symptom).text,
-                        count_words(t, one->candidate, f->column, f->symptom).text,
+    const char *problem = finding_words(t, f->column, f->symptom);
+    if (f->column == COLUMN_CHECK) /* it has no runs to count */
+        problem = arena_format(&t->arena, "\"%s\"", problem);
+    else
+        problem = arena_format(&t->arena, "%s: from %s to %s", problem,
+                               count_words(t, t->present, f->column, f->symptom).text,
+                               count_words(t, one->candidate, f->column, f->symptom).text);
+    return arena_format(&t->arena, "use %s against %s%s%s",
+                        changes_options(t, &one->adjustment->fix.changes), problem,
                         *cost != '\0' ? "; but " : "", cost);
 }
 

@@ -27,6 +27,10 @@ fix_is '["keepalived.vrrp_script.rise=7"]' 'system: keepalived, cluster: {nodes:
 fix_is '["cluster.priorities={n1: 80, n2: 90, n3: 100}"]' 'system: keepalived, cluster: {nodes: 3}, duration: 20s,
   faults: [{at: 10s..11s, stop: leader}], expect: [leader_changes <= 1]'
 
+# A longer timeout would only remove a warning here.
+fix_is '["etcd.pre-vote=true"]' 'system: etcd, etcd: {pre-vote: false}, network: {latency: 60ms}, cluster: {nodes: 3}, duration: 25s,
+  faults: [{at: 10s..11s, for: 6s, isolate: follower}], expect: [spurious_elections == 0]'
+
 # No timeout helps a cluster without members.
 echo '{algorithm: raft, cluster: {nodes: 3}, duration: 3s, faults: [{at: 1s, crash: all}], expect: [downtime.max < 1s]}' >s.yaml
 ends_with 0,1 why s.yaml
