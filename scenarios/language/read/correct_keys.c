@@ -113,9 +113,11 @@ static const struct yaml *without_link_tables(struct reader *r, const struct yam
             continue;
         complain(r, e->key,
                  arena_format(r->arena,
-                              "`%s` is one value for all links; for pairs of regions or nodes, "
+                              "`%s` is one value for all links (see `conclave describe "
+                              "network.%s`); for pairs of regions or nodes, "
                               "write `network: {links: [{between: [eu, us], %s: …}]}`%s",
-                              ours, ours, is_round_trip ? ", with half of the round trip" : ""),
+                              ours, ours, ours,
+                              is_round_trip ? ", with half of the round trip" : ""),
                  "`%.80s` cannot be a list or a mapping", name);
         map = yaml_dropping(r->arena, map, name);
     }

@@ -35,6 +35,8 @@ lists network.loss 0%..1%:0.5% 0%,1%
 lists duration 1s..1m:10s 1s,1m
 
 # ---- Values for pairs of regions lead to links ----
+{ cat s.yaml && echo 'network: {latency: {min: 1ms, max: 2ms}}'; } >range.yaml
+refuses 'describe network.latency' check range.yaml
 for line in 'network: {rtt: {eu-us: 80ms}}' 'network: {latency: [[eu, us, 40ms]]}' 'latency: {eu-us: 40ms}'; do
     { cat s.yaml && echo "$line"; } >pairs.yaml
     refuses 'links: [{between: [eu, us], latency:' check pairs.yaml && omits 'belongs under' 'found a'
