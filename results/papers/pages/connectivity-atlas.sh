@@ -66,7 +66,8 @@ awk -v variants="$work/variants" -v reaches="$work/reaches" '
             printf "steady-%d-%d:%s flapping-%d-%d:%s ", NR, shift, able == "" ? "-" : able, NR, shift, able == "" ? "-" : able >reaches
         }
     }' "$work/graphs"
-{ sed '/^faults:/,/^$/d' "$base"; printf '\nvariants:\n'; cat "$work/variants"; } >"$work/atlas.yaml"
+# The atlas is an experiment without goals, because many of its clusters stay down. A violated invariant still fails the sweep.
+{ sed '/^faults:/,/^$/d; /^expect:/,/^$/d' "$base"; printf '\nvariants:\n'; cat "$work/variants"; } >"$work/atlas.yaml"
 
 # ---- The runs ------------------------------------------------------------------------------------------------
 

@@ -9,8 +9,6 @@ for range in 150-150:200 150-151:2000; do
     mv "$work/open.ms" "$work/f16-${range%:*}.ms"
     [ "${range%:*}" != 150-150 ] || left_open=$(sql open "SELECT count(*) FROM metric WHERE name = 'agreement_time' AND value IS NULL")
 done
-# Elections whose winner was not followed by all before another stood have no agreement time.
-unheard=$(for range in $gated; do echo $((seeds - $(wc -l <"$work/f16-$range.ms"))); done | awk '{ n += $1 } END { print n }')
 check F16-max "150-200: 99.9 % are at most" 525 75 "$(calc "$(quantile "$work/f16-150-200.ms" 0.999)" %.0f)" ms
 check F16-150 "150-150: mean of those decided" "$(published 150-150 mean)" report "$(calc "$(mean "$work/f16-150-150.ms")" %.0f)" ms
 check F16-151 "150-151: mean of those decided" "$(published 150-151 mean)" report "$(calc "$(mean "$work/f16-150-151.ms")" %.0f)" ms
@@ -149,7 +147,6 @@ tell f16_mean "$(calc "$(mean "$work/f16-150-300.ms")" %.0f)"
 tell f16_farthest_mean "$farthest_mean"
 tell f16_short_155 "$(calc "100 * (1 - $(mean "$work/f16-150-155.ms") / $(published 150-155 mean))" %.0f)"
 tell f16_above "$above"
-tell f16_unheard "$unheard"
 tell f16_small_disk "$small_disk"
 tell f16_changes_155 "$(changes 150-155)"
 tell f16_left_open "$left_open"

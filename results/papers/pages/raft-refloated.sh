@@ -75,7 +75,6 @@ original=$(quantile "$work/refloated-Original.ms" 0.95) fixed=$(quantile "$work/
 tell factor "$(calc "$original / $fixed" %.1f)"
 tell original "$(calc "100 * (1 - $original / 1330)" %.0f)"
 tell fixed "$(calc "100 * (1 - $fixed / 281)" %.0f)"
-tell without_12 "$((1000 - $(at 12-24 Original 6)))"
 # What the page claims of the wide ranges: a candidate's timeout makes no difference where a second round is rare. Two
 # shares of 1000: four standard errors.
 check REF-wide "150-300, code: share of Fixed within the p95 of Original" 0.95 "$(calc "4 * sqrt(2 * .95 * .05 / 1000)" %.2g)" \
