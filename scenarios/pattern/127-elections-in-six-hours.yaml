@@ -10,15 +10,13 @@ about: |
 
   Metrics: elections spurious_elections downtime.mean downtime.max availability
 
-  A member is isolated for 10 to 15 s every 170 s, which is 127 times in six hours. The election
-  timeout is 10 to 11.5 s.
+  A member is isolated for 10 to 15 s every 170 s. The election timeout is 10 to 11.5 s.
     - Isolating a secondary causes no election, because the dry run keeps its term from rising.
       Without the dry run, most elections are spurious.
     - An isolation of 5 s causes no election. Neither does a broken link between the primary and
       one secondary, which then syncs through the other one.
     - A timeout of 30 s prevents the elections, but lengthens the downtime.
-    - The election itself takes milliseconds. The timeout before it takes 10 s, and about twice as
-      long if the first election fails.
+    - The election itself takes milliseconds. If the first one fails, the downtime doubles.
 duration: 6h
 settle: 1m
 seed: 127

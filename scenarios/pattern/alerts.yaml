@@ -15,8 +15,8 @@ about: |
       Bully's isolated leader, which writes 3600 times.
     - The alert on elections fires for a leader that restarts every ten minutes, which costs only
       about 0.2 % of the day.
-    - No alert fires for a manual failover of 65 to 70 minutes, or for a Kubernetes lease with up
-      to 19 s of downtime, because the wait precedes the election.
+    - No alert fires for a manual failover of 65 to 70 minutes, or for a Kubernetes lease with
+      about 19 s of downtime, because the wait precedes the election.
     - An alert on more than 10 s of downtime fires for these two, and for no Raft variant.
 duration: 24h
 settle: 1m

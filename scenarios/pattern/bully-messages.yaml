@@ -10,7 +10,7 @@ about: |
 
   Query: SELECT variant, count(*) AS crashes, min(e.messages) AS 'messages, least', avg(e.messages) AS mean, max(e.messages) AS most FROM election e JOIN run ON run_id = id WHERE trigger = 'crash' GROUP BY variant ORDER BY min(id)
 
-  When the leader crashes, its heartbeats stop for all servers at once, and each asks all higher
+  All servers miss the heartbeats of a crashed leader at once, and each asks all higher
   servers. That takes n(n-1)/2 requests, (n-1)(n-2)/2 answers and n-2 announcements, or n² - n - 1
   messages. The best case of n-1 messages needs the next highest server to detect the crash alone.
   The table omits the n-1 announcements with which a returning server takes over.

@@ -14,10 +14,8 @@ about: |
     - Without a guard, the resource accepts about twenty stale writes per pause. client-go's
       holder sees that it has lost the lease, but acts as leader until its renew deadline of 10 s
       has passed.
-    - With fencing, the resource rejects these writes. The stale leader remains, and
-      `leader_overlaps` counts it.
-    - A stale write that arrives before the new leader's first write is still accepted, but the
-      order of the writes stays correct.
+    - Fencing rejects these writes, but the stale leader remains (`leader_overlaps`).
+    - A stale write before the new leader's first one is accepted, and keeps the order correct.
 duration: 1h
 settle: 1m
 seed: 1

@@ -11,8 +11,8 @@ about: |
   Metrics: downtime.p50 downtime.p99 downtime.max
 
   The candidates read the lease every 2 to 4.4 s, so they see the last renewal between 2 s before
-  the crash and 4.4 s after it. The lease expires 15 s later. A candidate must then read it again,
-  which takes up to 4.4 s; more candidates shorten only this last part.
+  the crash and 4.4 s after it. The lease expires 15 s later. The next read takes up to 4.4 s;
+  more candidates shorten only this last part.
 duration: 2h
 settle: 1m
 seed: 1

@@ -10,9 +10,8 @@ about: |
 
   Metrics: messages_per_second messages_per_election
 
-  A takeover needs one read and one write with their answers, for every n. Each candidate reads
-  the lease every 2 to 4.4 s, with or without a failure. That is 0.6 to 0.7 requests and
-  responses per second and candidate.
+  A takeover needs one read and one write with their answers. Each candidate also
+  reads the lease every 2 to 4.4 s, which makes 0.6 to 0.7 messages per second.
 duration: 1h
 settle: 1m
 seed: 1

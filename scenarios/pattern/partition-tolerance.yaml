@@ -10,7 +10,7 @@ about: |
 
   Metrics: availability effective_split_brain_time elections
 
-  The variants have three kinds of partition:
+  There are three kinds of partition:
     - The leader is on the minority side for ten minutes. Raft elects a leader on the majority
       side, and the lease on the side of its store. Bully has split brain.
     - In the star, only n1 reaches the others for ten minutes, and another server leads. With
@@ -33,7 +33,9 @@ faults:
 variants:
   - {name: raft, set: {expect: [safety_violations == 0, availability > 99%, effective_split_brain_time == 0s]}}
   - name: bully
-    set: {algorithm: bully, workload.guard: none, expect: [safety_violations == 0, effective_split_brain_time > 9m]}
+    set: {algorithm: bully, workload.guard: none,
+          faults: [{at: 5m, for: 10m, partition: [[n1, n2, n3], [n4, n5]]}],   # n5 leads
+          expect: [safety_violations == 0, effective_split_brain_time > 9m]}
   - name: lease, store with the majority
     set: {algorithm: lease, workload.guard: fencing,
           faults: [{at: 5m, for: 10m, isolate: leader}],

@@ -11,7 +11,7 @@ about: |
   Metrics: downtime.p50 downtime.p99 downtime.max
 
   The downtime after a crash is about one election timeout, minus the age of the last heartbeat.
-  So express a failover time in timeouts and latencies, not in milliseconds.
+  So express it in timeouts and latencies.
 duration: 30m
 settle: 10s
 seed: 1

@@ -13,8 +13,7 @@ about: |
   If the timeout range is much wider than the latency, there is one candidate. It asks n-1
   servers, and the n-2 survivors answer, which makes 2n-3 messages. The means are slightly higher,
   because all servers answer in the first election, and a few elections have a second candidate.
-  The count approaches n² only with a range such as 150 to 155 ms, in which nearly all servers
-  become candidates several times.
+  With 150 to 155 ms, nearly all servers become candidates several times, and the count nears n².
 duration: 30m
 settle: 10s
 seed: 1

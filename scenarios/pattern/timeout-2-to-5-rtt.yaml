@@ -10,8 +10,7 @@ about: |
 
   Metrics: downtime.mean downtime.p99 split_votes spurious_elections
 
-  A round trip takes 70 ms. Timeouts are drawn from T to 2T, with two heartbeats per T. The
-  variants are named after T.
+  A round trip takes 70 ms. A variant draws its timeouts from T to 2T, with two heartbeats per T.
     - One round trip is no faster than two. Votes split more often, and healthy leaders are
       deposed, because a voter hears the new leader only one round trip after its vote.
     - In a steady network, more than two round trips only lengthen the failover. Ongaro's
