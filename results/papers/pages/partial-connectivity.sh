@@ -229,8 +229,10 @@ while read -r round cut_at cut runs from_cut from_round more; do
         "$(calc "$runs * (4 * 6 < $round ? 4 * 6 / $round : 1)" %.0f)" most "$more"
     rounds=5
     [ $cut != constrained ] || rounds=5.6 # its last links go six tenths of a round after the first
-    check OMNI-4 "the longest" "$(calc "$rounds * $round / 1e3 + 40e-6 * ($cut_at + $rounds * $round / 1e3)" %.4f)" most "$(calc "$from_round" %.4f)" s
-    check OMNI-4 "the longest from the cut itself" "$(calc "4 * $round / 1e3" %g)" report "$(calc "$from_cut" %.3f)" s
+    check OMNI-4 "$cut, rounds of $round ms: the longest" \
+        "$(calc "$rounds * $round / 1e3 + 40e-6 * ($cut_at + $rounds * $round / 1e3)" %.4f)" most "$(calc "$from_round" %.4f)" s
+    check OMNI-4 "$cut, rounds of $round ms: the longest from the cut itself" \
+        "$(calc "4 * $round / 1e3" %g)" report "$(calc "$from_cut" %.3f)" s
 done <"$work/longest"
 
 # ---- Picture and results -------------------------------------------------------------------------------------
