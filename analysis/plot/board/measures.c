@@ -72,7 +72,7 @@ static void give_heading(struct chart *chart, struct board_panel *panel)
 
 struct phrase measure_time(double seconds, bool is_bound, double longest)
 {
-    if (longest >= 1 && seconds >= 1e-3 && seconds < 1)
+    if (longest >= 1 && seconds >= 0.1 && seconds < 1)
         return phrase_format("%s%.3g s", is_bound ? "≥ " : "", seconds);
     return metric_value_text(UNIT_SECONDS, seconds, is_bound);
 }

@@ -155,11 +155,16 @@ static unsigned fill_part(struct table_part *t, unsigned next)
 
 /* ---- Heights --------------------------------------------------------------------------------- */
 
+/* A further part that only counts problems repeats only the rows that had one. */
 static bool has_row(const struct table_part *t, unsigned facet, unsigned series)
 {
-    for (const struct column *c = t->columns; c < t->columns + t->count; c++)
-        if (board_shows(t->board, c->panel, facet, series))
+    const bool is_further = t->columns->panel != t->board->panels;
+    for (const struct column *c = t->columns; c < t->columns + t->count; c++) {
+        const struct board_cell *cell = board_cell(t->board, c->panel, facet, series, 0);
+        const bool is_clean = c->panel->metric == NULL && cell_has_value(cell) && cell->value == 0;
+        if (board_shows(t->board, c->panel, facet, series) && !(is_further && is_clean))
             return true;
+    }
     return false;
 }
 

@@ -169,3 +169,9 @@ stalls all all.db
 inside plot.gp says 'each node pauses'
 stalls '[n1, n2]' some.db
 inside plot.gp says 'as do others'
+
+# ---- A problem's panel that wraps repeats only the rows that had the problem ----
+ends_with 0 sweep four-failures --vary algorithm=raft,bully --each-fault --runs 10 --db four.db
+draws four.db --size 500
+[ "$(grep -c '"Most nodes crash"' plot.gp)" = 2 ] || fail "no second block for the false failovers"
+[ "$(grep -c '"Bully"' plot.gp)" = 4 ] || fail "a row without a problem is repeated"
