@@ -60,9 +60,13 @@ const char *drawn_entry_text(struct arena *arena, const struct scenario *s,
     const char *list = entry_list_names[entry.list];
     const struct phrase path = phrase_format("%s.%u", list, entry.index);
     const struct yaml *value = NULL;
-    for (const char *const *key = scenario_drawn_keys(s); *key != NULL; key++)
-        if (path_is_within(path.text, *key))
-            value = scenario_drawn_value(s, *key);
+    for (const char *const *key = scenario_drawn_keys(s); *key != NULL; key++) {
+        const struct yaml *drawn = scenario_drawn_value(s, *key);
+        const bool is_added
+            = drawn != NULL && drawn->kind == YAML_LIST && entry.index >= drawn->count;
+        if (drawn != NULL && !is_added && path_is_within(path.text, *key))
+            value = drawn;
+    }
     return value != NULL ? text_of(arena, value, entry.index) : NULL;
 }
 

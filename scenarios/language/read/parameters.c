@@ -6,6 +6,7 @@
 
 #include "scenarios/language/read/document.h"
 #include "scenarios/language/text/text_stream.h"
+#include "scenarios/language/text/yaml_path.h"
 
 struct parameter {
     const char *key, *value;
@@ -152,10 +153,26 @@ const char *write_parameters(struct reader *r, const struct change *changes, uin
     return text;
 }
 
+/* Then the parameter `faults` differs from seed to seed, and the variant's name alone stands for
+ * what was added. An addition by --set has no such name, so its list must count as a setting. */
+static bool variant_adds_to_drawn_faults(const struct change *changes, uint32_t change_count,
+                                         uint32_t drawn_count)
+{
+    bool draws = false, adds = false;
+    for (uint32_t i = 0; i < drawn_count; i++)
+        draws |= path_is_within(changes[i].key->text, "faults");
+    for (uint32_t i = drawn_count; i < change_count; i++) {
+        if (strcmp(changes[i].key->text, "faults") == 0 && !changes[i].is_file_addition)
+            return false;
+        adds |= changes[i].is_file_addition;
+    }
+    return draws && adds;
+}
+
 void note_drawn_keys(struct reader *r, const struct change *changes, uint32_t change_count,
                      uint32_t drawn_count)
 {
-    const char **keys = arena_array(r->arena, (size_t) drawn_count + 1, sizeof *keys);
+    const char **keys = arena_array(r->arena, (size_t) drawn_count + 2, sizeof *keys);
     ((struct scenario_owner *) r->scenario)->drawn_keys = keys;
     for (uint32_t i = 0; keys != NULL && i < drawn_count; i++) {
         bool is_set_again = false;
@@ -164,6 +181,8 @@ void note_drawn_keys(struct reader *r, const struct change *changes, uint32_t ch
         if (!is_set_again)
             *keys++ = changes[i].key->text;
     }
+    if (keys != NULL && variant_adds_to_drawn_faults(changes, change_count, drawn_count))
+        *keys = "faults";
 }
 
 const char *const *scenario_drawn_keys(const struct scenario *scenario)

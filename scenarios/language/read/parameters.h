@@ -10,6 +10,7 @@ struct change {
     const struct yaml *key; /* a dotted key */
     const struct yaml *value;
     const struct yaml *section; /* if `key` is written inside this section; or NULL */
+    bool is_file_addition;      /* the file has `add_faults`, and this is the whole new list */
 };
 
 /* Writes a JSON string at *at, without a NUL, and moves *at behind it. It needs up to 6 bytes for
@@ -24,7 +25,8 @@ const char *write_parameters(struct reader *r, const struct change *changes, uin
 void note_drawn_keys(struct reader *r, const struct change *changes, uint32_t change_count,
                      uint32_t drawn_count);
 /* The keys of scenario->parameters whose values the seed has drawn, and then NULL. A key that a
- * variant or an override sets is not among them. The scenario owns the list. */
+ * variant or an override sets is not among them, but `faults` is if a variant only adds to drawn
+ * faults. The scenario owns the list. */
 const char *const *scenario_drawn_keys(const struct scenario *scenario);
 /* What the seed has drawn for the key, before any other change; or NULL. */
 const struct yaml *scenario_drawn_value(const struct scenario *scenario, const char *key);

@@ -48,6 +48,17 @@ ends_with 0 why more.yaml --election 3 && says 'faults.1'
 ends_with 0 shrink more.yaml --for 'elections_without_crash > 0' -o small.yaml --quiet
 inside small.yaml says 'pause' && inside small.yaml omits add_faults
 
+# ---- A variant that adds to drawn faults stays one variant ----
+for draw in 'faults.0.at: [1s, 2s]' "faults: [[$crash], [${crash/1s/2s}]]"; do
+    write drawn.yaml 'extends: base.yaml' "draw: {$draw}" "variants: [{name: v, set: {add_faults: [$pause]}}]"
+    rm -f drawn.db
+    ends_with 0 sweep drawn.yaml --runs 6 --db drawn.db --quiet
+    [ "$(sqlite3 drawn.db 'SELECT count(DISTINCT parameters) FROM run')" = 2 ] || fail 'not both values were drawn'
+    ends_with 0 compare drawn.db --format csv && omits 'crash: leader'
+    ends_with 0 replay drawn.db 6
+    ends_with 0 sweep drawn.yaml --runs 8 --db drawn.db --resume --quiet
+done
+
 # ---- `check` lists what `faults` has replaced, and that is no warning ----
 write less.yaml 'extends: more.yaml' "faults: [$cut]"
 ends_with 0 check less.yaml --strict && matches 'replaced +\{at: 1s, crash: leader\} of base.yaml:2' 'pause: leader\} of more.yaml:2'
