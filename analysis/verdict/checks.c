@@ -345,12 +345,6 @@ enum sequence_need checks_need(const struct checks *c, uint32_t group, uint64_t 
                                 .has_expectations = c->variants[group].ledger->goal_count > 0});
 }
 
-bool checks_admit(const struct checks *c, uint32_t group)
-{
-    const bool is_safe = c->variants[group].ledger->invariants.tally.failed == 0;
-    return is_safe && c->results[group] <= CHECK_SKIPPED;
-}
-
 static const char *kinds_of(const struct checks *c)
 {
     static const char *const kinds[2][2][2]

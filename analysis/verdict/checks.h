@@ -34,9 +34,9 @@ struct checked_goal { /* an expectation or a step */
     enum expected_kind kind;
     struct tally tally;
     enum check_result result;
-    const char *skipped; /* with CHECK_SKIPPED: why, as a clause; else NULL */
-    bool is_untested;    /* it is skipped, and that gives the status 1 */
-    bool is_cut_short;   /* it is undecided only in runs that ended at a failed step */
+    const char *skipped;  /* with CHECK_SKIPPED: why, as a clause; else NULL */
+    bool is_untested;     /* it is skipped, and that gives the status 1 */
+    bool is_cut_short;    /* it is undecided only in runs that ended at a failed step */
     bool holds_elsewhere; /* a `sometimes` that only other variants have shown */
 };
 
@@ -45,9 +45,9 @@ struct checked_variant {
     struct checked_goal *goals; /* one for each goal of the ledger */
     bool has_goals;
     bool breaks_invariants; /* without an expectation such as `safety_violations > 0` */
-    bool has_failed;  /* whatever more runs would show */
-    bool has_gaps;    /* it has goals, and its runs did not test the whole scenario */
-    bool is_untested; /* it has gaps, or an untested goal */
+    bool has_failed;        /* whatever more runs would show */
+    bool has_gaps;          /* it has goals, and its runs did not test the whole scenario */
+    bool is_untested;       /* it has gaps, or an untested goal */
 };
 
 struct checked_expectation {
@@ -109,8 +109,6 @@ void checks_put_expectations(struct json *j, const struct checks *checks);
 
 /* What `--runs auto` still needs for the checks of a variant with so many runs. */
 enum sequence_need checks_need(const struct checks *checks, uint32_t group, uint64_t runs);
-/* Whether the variant may be called the best one. */
-bool checks_admit(const struct checks *checks, uint32_t group);
 /* "1 of 3 variants meets all objectives" */
 const char *checks_words(struct arena *arena, const struct checks *checks, uint32_t variants);
 
