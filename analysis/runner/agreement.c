@@ -13,11 +13,11 @@
 #include "analysis/record/fault_target.h"
 #include "analysis/record/phrase_node.h"
 #include "analysis/runner/version_changes.h"
-#include "analysis/runner/waiting.h"
 #include "analysis/store/read/events.h"
 #include "analysis/store/read/metrics.h"
 #include "scenarios/language/read/describe.h"
 #include "sim/metrics.h"
+#include "sim/observe/metric_traits.h"
 #include "sim/observe/properties.h"
 
 /* ---- Accounts -------------------------------------------------------------------------------- */
@@ -215,9 +215,9 @@ static void check_metric(struct metric_check *check, const struct stored_metric 
 {
     const struct agreement *a = check->agreement;
     const char *name = row->name;
-    if (strcmp(name, WAITING_METRIC) == 0)
-        return; /* it comes from a longer run, which a repetition does not make */
     uint32_t index = metric_find(name, strlen(name));
+    if (index != UINT32_MAX && metric_has_flag(&metric_infos[index], METRIC_IS_PROGNOSIS))
+        return; /* it comes from a longer run, which a repetition does not make */
     const struct metric_value *now = index == UINT32_MAX ? NULL : &a->now->result.metrics[index];
     bool had = !isnan(row->value), has = now != NULL && now->defined;
     if (had == has && (!had || row->value == now->lo))

@@ -6,6 +6,7 @@
 #include "analysis/runner/quorum.h"
 #include "sim/cluster/times.h"
 #include "sim/observe/clients.h"
+#include "sim/observe/metric_traits.h"
 
 #define CALM_TIMEOUTS 3
 #define LONG_CALM (10 * MINUTE)
@@ -251,6 +252,14 @@ void waiting_set_metric(struct run_record *record)
     const struct problems problems = problems_of(record, 0);
     const bool is_down = problems_have(&problems, PROBLEM_STAYS_DOWN);
     if (is_down || record->prognosis != PROGNOSIS_UNKNOWN || !waiting_is_needed(record))
-        *(struct metric_value *) (uintptr_t) metric_of_run(r, WAITING_METRIC)
+        *(struct metric_value *) (uintptr_t) metric_of_run(r, "stays_down")
             = (struct metric_value){.defined = true, .lo = is_down, .hi = is_down};
+}
+
+bool waiting_decides(const struct expression *expression)
+{
+    for (const struct metric_info *m = metric_infos; m < metric_infos + metric_count(); m++)
+        if (metric_has_flag(m, METRIC_IS_PROGNOSIS) && expression_has_metric(expression, m->name))
+            return true;
+    return false;
 }

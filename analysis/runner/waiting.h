@@ -13,7 +13,6 @@
 
 #include "analysis/record/run_record.h"
 
-#define WAITING_METRIC "stays_down"          /* has no value while the prognosis is open */
 #define WAITING_EVENTS_MAX UINT64_C(5000000) /* after so many, the prognosis stays unknown */
 
 struct waiting {
@@ -49,7 +48,9 @@ enum prognosis waiting_prognosis(const struct waiting *w, const struct run_recor
 /* Whether a finished run ends in an outage or right after one, or with a leader that keeps
  * changing. */
 bool waiting_is_needed(const struct run_record *record);
-/* Gives WAITING_METRIC its value if the record has a prognosis, or needs none. */
+/* Gives `stays_down` its value if the record has a prognosis, or needs none. */
 void waiting_set_metric(struct run_record *record);
+/* Whether the expression reads a metric that has no value while the prognosis is open. */
+bool waiting_decides(const struct expression *expression);
 
 #endif

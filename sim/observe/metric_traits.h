@@ -77,6 +77,7 @@ enum metric_flag {
     METRIC_NEEDS_HICCUPS = 1 << 16,         /* an entry of `hiccups` */
     METRIC_NEEDS_CONVERGENCE = 1 << 17,     /* see convergence_applies() */
     METRIC_NEEDS_ROUNDS = 1 << 18,          /* see convergence_round_time() */
+    METRIC_IS_PROGNOSIS = 1 << 19,          /* only a longer run can give it a value */
 };
 
 struct metric_traits {

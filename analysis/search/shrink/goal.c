@@ -119,7 +119,7 @@ static bool shows_expression(const struct goal *goal, const struct run_record *r
     const struct metric_value *metrics = record->result.metrics;
     if (record->prognosis == PROGNOSIS_UNKNOWN && !record->is_extended
         && record->result.status == WORLD_ENDED && !record->scenario->ends_with_steps
-        && expression_has_metric(goal->expression, WAITING_METRIC)
+        && waiting_decides(goal->expression)
         && expression_evaluate(goal->expression, metrics) == TRUTH_UNDECIDED)
         return true;
     return expression_shows(goal->expression, metrics);

@@ -123,7 +123,7 @@ static void show_progress(void *shrinker, const struct world *world)
 /* Otherwise a smaller run could end in an outage with which `run` passes. */
 static bool needs_tail(const struct goal *goal, const struct run_record *record)
 {
-    if (goal->expression != NULL && expression_has_metric(goal->expression, WAITING_METRIC))
+    if (goal->expression != NULL && waiting_decides(goal->expression))
         return true;
     const bool is_open = goal->is_from_tail || goal->truth == TRUTH_UNDECIDED;
     return goal->kind == GOAL_EXPECTATION && is_open
