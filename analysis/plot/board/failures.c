@@ -20,22 +20,22 @@ static const struct {
     const char *size;    /* the noun of its size; "": that is a time; NULL: it has none */
     bool is_minor;       /* a bare board needs no note on it */
 } kinds[KIND_COUNT] = {
-    [FAILURE_VIOLATION] = {"#3D0A14", WHITE},
-    [FAILURE_SPLIT_BRAIN] = {"#A52A14", WHITE, "two leaders that can write", ""},
-    [FAILURE_LATE_WRITES] = {"#EE9480", COLOUR_INK, "writes by a replaced leader", "write"},
-    [FAILURE_DOUBLE_GRANTS] = {"#B8327A", WHITE, "two holders of a lock", "grant"},
+    [FAILURE_VIOLATION] = {"#3D0A14", .ink = WHITE},
+    [FAILURE_SPLIT_BRAIN] = {"#A52A14", WHITE, "two leaders that can write", .size = ""},
+    [FAILURE_LATE_WRITES] = {"#EE9480", COLOUR_INK, "writes by a replaced leader", .size = "write"},
+    [FAILURE_DOUBLE_GRANTS] = {"#B8327A", WHITE, "two holders of a lock", .size = "grant"},
     [FAILURE_STALE_WRITES]
-    = {"#EBB0D2", COLOUR_INK, "writes by a former holder or leader", "write"},
-    [FAILURE_LOST_WRITES] = {"#6A2C82", WHITE, "acknowledged writes lost", "write"},
-    [FAILURE_STAYS_DOWN] = {"#3A4148", WHITE, "the cluster stays down"},
+    = {"#EBB0D2", COLOUR_INK, "writes by a former holder or leader", .size = "write"},
+    [FAILURE_LOST_WRITES] = {"#6A2C82", WHITE, "acknowledged writes lost", .size = "write"},
+    [FAILURE_STAYS_DOWN] = {"#3A4148", WHITE, .meaning = "the cluster stays down"},
     [FAILURE_MISSED_GOAL] = {"#4A6491", WHITE, .is_minor = true},
     [FAILURE_OPEN_GOAL] = {"#CBD8EE", COLOUR_INK, .is_minor = true},
-    [FAILURE_UNSTABLE] = {"#8A6A1C", WHITE, "the cluster never settles"},
-    [FAILURE_STORMS] = {"#E9A93A", COLOUR_INK, "10+ election rounds in a row"},
+    [FAILURE_UNSTABLE] = {"#8A6A1C", WHITE, .meaning = "the cluster never settles"},
+    [FAILURE_STORMS] = {"#E9A93A", COLOUR_INK, .meaning = "10+ election rounds in a row"},
     [FAILURE_FALSE_FAILOVERS]
     = {"#F0CF86", COLOUR_INK, "a live leader suspected", .is_minor = true},
     [FAILURE_FLAPPING] = {"#D8CC7A", COLOUR_INK, "10+ live leaders replaced", .is_minor = true},
-    [ENDED_EARLY] = {"#AEB6BF", COLOUR_INK},
+    [ENDED_EARLY] = {"#AEB6BF", .ink = COLOUR_INK},
 };
 _Static_assert(KIND_COUNT + PLOT_METRICS_MAX + 3 <= BOARD_PANELS_MAX, "each kind has its panel");
 
