@@ -233,10 +233,12 @@ static void write_band(const struct facet *f, unsigned series, double y)
         if (cell_at(f, series, x)->state != CELL_NO_LEADER || !is_on_x(b, b->x.marks[x].at))
             continue;
         const double at = x_of(f, b->x.marks[x].at);
-        pen_point(f->sheet, at, y,
-                  phrase_format("pointtype %s pointsize 0.9 * dot linewidth 1.5 linecolor rgb '%s'",
-                                f->sheet->cells ? "'x'" : "2", own->colour)
-                      .text);
+        const struct phrase cross = phrase_format(
+            "pointtype 2 pointsize 0.9 * dot linewidth 1.5 linecolor rgb '%s'", own->colour);
+        if (f->sheet->cells) /* gnuplot would draw the point type 'x' of a label as an 8 */
+            pen_text(f->sheet, at, y, "x", own->colour, TYPE_CENTRE);
+        else
+            pen_point(f->sheet, at, y, cross.text);
         left = fmin(left, at - 0.7);
         right = fmax(right, at + 0.7);
     }
@@ -439,7 +441,7 @@ static void write_points(const struct facet *f, unsigned series)
 
 /* A line grows with the number of later ones that cover it. */
 static const double strokes[] = {1, 2.4, 3.8};
-#define STROKE_COUNT (sizeof strokes / sizeof *strokes)
+enum { STROKE_COUNT = sizeof strokes / sizeof *strokes };
 
 /* False: there is no such line. */
 static bool write_lines(const struct facet *f, unsigned series, unsigned stroke)

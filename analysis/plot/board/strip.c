@@ -137,10 +137,11 @@ static void write_row(const struct facet *f, const struct strip_row *row, double
         const double reach = reach_of(b, x, CELL_WIDTH / 2 / length);
         if (cell->text == NULL || !(place > -1e-6 && place < 1 + 1e-6))
             continue;
+        const double left = f->area.left + fmax(place - reach, 0) * length;
+        const double right = f->area.left + fmin(place + reach, 1) * length;
+        const double side = right - left > 4 * joint ? joint : 0; /* else little would remain */
         const struct area box
-            = {f->area.left + fmax(place - reach, 0) * length + joint, top + joint,
-               f->area.left + fmin(place + reach, 1) * length - joint,
-               top + row_height(f->sheet) - joint};
+            = {left + side, top + joint, right - side, top + row_height(f->sheet) - joint};
         write_cell(f->sheet, row->problem, cell, box);
         if (board_cell(b, b->panels, f->index, row->series, x)->is_chosen)
             write_frame(f->sheet, box);

@@ -40,7 +40,14 @@ draws down.db --kind sensitivity --metric downtime.max --csv longest.csv
 says "set label \"$at_least\"" 'a lower bound'
 inside longest.csv matches '"",2,7,.*,1,0$' '"",3,.*,0,0$'
 
+# The strip shows the runs with a problem even where the values of x lie close together.
+ends_with 0 sweep s.yaml --set cluster.nodes=2 --vary network.loss=0%,0.1%,0.2%,50% --seeds 1..2 --db close.db
+draws close.db --log none
+awk '/^set object rectangle.*#3A4148/ { cells += $11 + 0 > $6 + 0 } END { exit cells != 4 }' out || fail "a cell of the strip has no width"
+
 needs gnuplot
+ends_with 0 plot late.db --kind sensitivity --x cluster.nodes --terminal
+matches ' x +x '
 ends_with 0 report down.db -o down.html
 sed -n 's/.*alt="Outage durations[^>]*base64,\([^"]*\)".*/\1/p' down.html | base64 -d >outages.svg
 inside outages.svg says 'p50 ≥ 7 s'
