@@ -147,7 +147,7 @@ static void describe(struct finding *f, struct arena *arena, const struct target
     const bool needs_goal = !run_record_failed(record) && !f->suspect.is_warning
                             && !scenario_has_goals(record->scenario);
     f->command = arena_format(arena, "%s%s", command_for(arena, t, "run"),
-                              needs_goal ? " --set 'expect=[elections > 0]'" : "");
+                              needs_goal ? " --set 'expect=[availability > 0%]'" : "");
     if (goal->kind == GOAL_EXPECTATION)
         f->check = arena_format(arena, "%s", goal->text);
     for (size_t i = 0; goal->expression != NULL && i < sizeof hints / sizeof *hints; i++)

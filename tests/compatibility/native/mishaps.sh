@@ -152,12 +152,12 @@ for file in scripted drawn; do ends_with 1 run $file.yaml "${trial[@]:1}"; done
 # Without the steps that watch the node, the exit needs the goal that `fuzz` then adds to its command.
 sed '/^steps:/,$d' drawn.yaml >goalless.yaml
 ends_with 0 run goalless.yaml "${trial[@]:1}" --strict
-ends_with 1 run goalless.yaml "${trial[@]:1}" --set 'expect=[elections > 0]'
+ends_with 1 run goalless.yaml "${trial[@]:1}" --set 'expect=[availability > 0%]'
 panics 'echo panic && exit 3' 'expected_exits: [panic]'
 ends_with 0 "${alone[@]}" --runs 2 && says 'exits on purpose'
 panics true
 for file in scripted drawn; do ends_with 0 run $file.yaml "${trial[@]:1}"; done
-ends_with 0 run goalless.yaml "${trial[@]:1}" --set 'expect=[elections > 0]'
+ends_with 0 run goalless.yaml "${trial[@]:1}" --set 'expect=[availability > 0%]'
 runs_script 'exit 3'
 ends_with 2 "${alone[@]}"
 
