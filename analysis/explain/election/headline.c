@@ -269,8 +269,8 @@ void headline_split_brain(FILE *out, const char *before, const struct run_record
                 phrase_instant(stale->end).text);
 }
 
-void headline_return(FILE *out, const char *before, const struct history *h,
-                     const struct run_record *record, const struct explanation *e)
+void headline_return(FILE *out, const char *before, const struct run_record *record,
+                     const struct explanation *e)
 {
     const struct run_result *result = &record->result;
     const struct record *end = e->deposed != NULL ? e->deposed : e->deposal;
@@ -279,14 +279,22 @@ void headline_return(FILE *out, const char *before, const struct history *h,
         || !own_words_have_terms(record->scenario) || e->first_candidacy->kind != RECORD_CAMPAIGNED)
         return;
     const struct fault_row *f = &result->faults[e->fault];
-    const struct record *told = history_cause(h, end);
     const bool was_isolated = f->begin <= e->first_candidacy->at && e->first_candidacy->at < f->end;
-    if (!was_isolated || end->at < f->end || told == NULL || told->kind != RECORD_DELIVERED)
+    if (!was_isolated || end->at < f->end)
         return;
     fputs(before, out);
     own_words_put(out, record->scenario, e->candidate,
                   "{node} raised its term while it was isolated, and deposed the leader when it "
                   "returned.");
+}
+
+bool headline_needs_step_down(const struct run_record *record, const struct explanation *e)
+{
+    /* A follower that misses the leader's messages times out whether or not the leader gives up. */
+    const bool missed_messages = e->outcomes.sent > e->outcomes.arrived + e->outcomes.recent;
+    const bool timed_out_anyway
+        = record->scenario->services == 0 && waited_for_silence(record, e) && missed_messages;
+    return e->gave_up != NULL && !timed_out_anyway;
 }
 
 void headline_step_down(FILE *out, const struct history *h, const struct run_record *record,
@@ -297,6 +305,16 @@ void headline_step_down(FILE *out, const struct history *h, const struct run_rec
     fputc('.', out);
 }
 
+static void put_priority(FILE *out, const char *before, const struct scenario *s,
+                         const struct explanation *e)
+{
+    const node_id winner = e->election->winner, old = e->election->previous_leader;
+    if (e->cause == ROOT_TAKEOVER && winner != NODE_NONE && old != NODE_NONE
+        && s->priorities[winner] > s->priorities[old])
+        fprintf(out, "%s%s has a higher priority than %s.", before, phrase_node(s, winner).text,
+                phrase_node(s, old).text);
+}
+
 void headline_settings(FILE *out, const char *before, const struct history *h,
                        const struct run_record *record, const struct explanation *e)
 {
@@ -304,12 +322,10 @@ void headline_settings(FILE *out, const char *before, const struct history *h,
     const bool waited = waited_for_silence(record, e);
     const struct timed_incident *end = lock_end_before(h, &record->result, e->election);
     const bool ends_first = end != NULL && e->gave_up != NULL && end->at < e->gave_up->at;
+    put_priority(out, before, s, e);
     if (ends_first)
         lock_end_print(out, before, h, s, end);
-    /* A follower that misses the leader's messages times out whether or not the leader gives up. */
-    const bool missed_messages = e->outcomes.sent > e->outcomes.arrived + e->outcomes.recent;
-    const bool timed_out_anyway = s->services == 0 && waited && missed_messages;
-    if (e->gave_up != NULL && !timed_out_anyway) {
+    if (headline_needs_step_down(record, e)) {
         fputs(before, out);
         headline_step_down(out, h, record, e->gave_up);
     }

@@ -15,6 +15,8 @@ void headline_cause(FILE *out, const struct run_record *record, enum root_cause 
 /* If the fault isolated one node one-way, writes "n3 could send but not receive". Else false. */
 bool headline_one_way(FILE *out, const struct run_record *record, uint32_t fault);
 
+/* Whether the old leader gave up by itself, and the election depended on that. */
+bool headline_needs_step_down(const struct run_record *record, const struct explanation *e);
 /* Writes a sentence that says why the leader stepped down. */
 void headline_step_down(FILE *out, const struct history *h, const struct run_record *record,
                         const struct record *gave_up);
@@ -29,7 +31,7 @@ void headline_split_brain(FILE *out, const char *before, const struct run_record
 
 /* Writes `before` and a sentence if the candidate came back from an isolation with a higher term,
  * and thereby deposed the leader. */
-void headline_return(FILE *out, const char *before, const struct history *h,
-                     const struct run_record *record, const struct explanation *e);
+void headline_return(FILE *out, const char *before, const struct run_record *record,
+                     const struct explanation *e);
 
 #endif

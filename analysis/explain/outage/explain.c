@@ -151,13 +151,14 @@ static bool explain_by_election(struct search *s, const struct outage *outage,
             s, cause, is_known_delay ? LATE_MESSAGES : root_cause_about(s->record->scenario, cause),
             e.fault, row->vacant);
     headline_settings(s->out, " ", &s->history, s->record, &e);
-    if (e.gave_up != NULL && e.gave_up->at == outage->begin) {
+    const bool began_with_step_down = e.gave_up != NULL && e.gave_up->at == outage->begin;
+    if (began_with_step_down || headline_needs_step_down(s->record, &e)) {
         struct builder b;
         headline_step_down(builder_open(&b, &s->into->chain.arena), &s->history, s->record,
                            e.gave_up);
         s->into->step_down = builder_close(&b);
     }
-    headline_return(s->out, " ", &s->history, s->record, &e);
+    headline_return(s->out, " ", s->record, &e);
     headline_split_brain(s->out, " ", s->record, row);
     const sim_ns before = row->started - outage->begin;
     const bool is_late = before > (outage->end - outage->begin) / 2

@@ -45,7 +45,7 @@ struct run_symptom outage_symptom(const struct run_record *record, const struct 
 
 struct outage_explained {
     const char *summary;   /* what happened and why, in a few sentences; in the arena of `chain` */
-    const char *step_down; /* a sentence in that arena if a step-down began the outage; or NULL */
+    const char *step_down; /* a sentence in that arena if a step-down mattered; or NULL */
     uint32_t fault;        /* row of the fault behind the outage, or NO_FAULT */
     struct blame blame;    /* the counterfactual test of that fault, and of a second one */
     struct account account;

@@ -349,14 +349,31 @@ static bool add_steps(struct search *s, const struct violation_row *v)
     return true;
 }
 
+static bool is_excused(const struct run_result *result, const struct violation_row *v)
+{
+    return !v->promised && (v->property & result->invariants.violated) != 0;
+}
+
+uint32_t violation_total(const struct run_record *record)
+{
+    const uint32_t broken = run_record_broken(record);
+    uint32_t excused = 0;
+    for (uint32_t i = 0; i < record->result.violation_count; i++)
+        excused += is_excused(&record->result, &record->result.violations[i]);
+    return broken > 0 ? broken : excused;
+}
+
 bool violation_explain(const struct run_record *record, uint64_t number,
                        struct violation_explained *explained, struct failure *failure)
 {
     uint32_t count = 0;
     *explained = (struct violation_explained){.fault = NO_FAULT};
-    for (uint32_t i = 0; i < record->result.violation_count; i++)
-        if (record->result.violations[i].promised && ++count == number)
-            explained->row = &record->result.violations[i];
+    const bool is_broken = run_record_broken(record) > 0;
+    for (uint32_t i = 0; i < record->result.violation_count; i++) {
+        const struct violation_row *v = &record->result.violations[i];
+        if ((is_broken ? v->promised : is_excused(&record->result, v)) && ++count == number)
+            explained->row = v;
+    }
     if (count == 0)
         return failure_set_user(failure, "the run has no violation");
     if (explained->row == NULL)

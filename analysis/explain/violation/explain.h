@@ -22,6 +22,8 @@ struct violation_explained {
     char cause[512]; /* sentences about the node that voted twice; or empty */
 };
 
+/* How many violations have a number: those that count, or else the excused ones. */
+uint32_t violation_total(const struct run_record *record);
 /* Repeats the run to explain a violation; `number` begins at 1. False: *failure says why, also
  * if the run has no such violation. */
 bool violation_explain(const struct run_record *record, uint64_t number,

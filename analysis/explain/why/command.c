@@ -72,7 +72,7 @@ static uint32_t find_outage(const struct answer *a)
         const struct scope whole_run = scope_of(a->record, OF_NOTHING);
         return why_main_outage(&whole_run, NULL);
     }
-    if (why_reads(o, ABOUT_ANY_ELECTIONS) && !is_of_outages)
+    if (why_reads(o, ABOUT_ANY_ELECTIONS | ABOUT_LEADER_CHANGES) && !is_of_outages)
         return NO_OUTAGE;
     const uint32_t number = why_main_outage(&o->scope, o->focus);
     if (number != NO_OUTAGE) {

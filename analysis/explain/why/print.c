@@ -52,6 +52,15 @@ void why_print_problem(FILE *out, const struct run_record *record,
     }
 }
 
+void why_print_excused(FILE *out, const char *before, const struct problem_table *table,
+                       const char *after)
+{
+    struct arena arena = {0};
+    if (table->excused.violated_runs > 0)
+        fprintf(out, "%s%s%s\n", before, excused_words(&arena, &table->excused), after);
+    arena_free(&arena);
+}
+
 /* ---- An election, and --twin ----------------------------------------------------------------- */
 
 static void print_heading(FILE *out, const struct run_record *record, const struct history *h,
@@ -64,7 +73,7 @@ static void print_heading(FILE *out, const struct run_record *record, const stru
     fault_print_aside(out, record, e->fault, known);
     fputc('.', out);
     headline_settings(out, "\n", h, record, e);
-    headline_return(out, "\n", h, record, e);
+    headline_return(out, "\n", record, e);
     headline_split_brain(out, "\n", record, row);
 }
 

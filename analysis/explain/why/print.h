@@ -14,6 +14,9 @@
 void why_print_problem(FILE *out, const struct run_record *record,
                        const struct problem_table *table, const struct problem_row *row,
                        bool is_first);
+/* Writes a line with the broken assumptions if the run has an excused violation. */
+void why_print_excused(FILE *out, const char *before, const struct problem_table *table,
+                       const char *after);
 /* Needs why_election_find_details(). `known`: see blame_print(). */
 void why_print_election(FILE *out, const struct run_record *record,
                         const struct why_election *found, uint32_t known);

@@ -39,8 +39,9 @@ void why_screen_add_problems(struct why_screen *screen, bool is_chosen);
 /* Writes the causes of a problem of availability, and why rounds failed or how many
  * elections were won. */
 void why_screen_add_causes(struct why_screen *screen);
-/* Writes the largest parts of an outage. `timeline` has sentences, which stand in for a missing
- * cause or missing parts. Otherwise `first_step` precedes the parts, unless it is NULL. */
+/* Writes the largest parts of an outage, earliest first. `timeline` has sentences, which stand in
+ * for a missing cause or missing parts. Otherwise `first_step` precedes the parts, unless it is
+ * NULL. */
 void why_screen_add_outage(struct why_screen *screen, const char *timeline, const char *first_step,
                            const struct account *account);
 void why_screen_add_safety(struct why_screen *screen, const struct safety_explained *safety);

@@ -1,5 +1,6 @@
 #include "analysis/explain/why/topic.h"
 
+#include "analysis/explain/violation/explain.h"
 #include "sim/observe/metric_traits.h"
 #include "sim/steps/step.h"
 
@@ -39,7 +40,10 @@ enum why_topic why_topic_of(const struct why_request *request, const struct run_
     if (run_record_broken(record) > 0
         && (request->unwanted == NULL || why_reads(o, ABOUT_VIOLATIONS)))
         return WHY_VIOLATION;
-    return why_safety_problem(record, o) != PROBLEM_COUNT ? WHY_SAFETY : WHY_AVAILABILITY;
+    if (why_safety_problem(record, o) != PROBLEM_COUNT)
+        return WHY_SAFETY;
+    const bool asks_for_excused = why_reads(o, ABOUT_VIOLATIONS) && violation_total(record) > 0;
+    return asks_for_excused ? WHY_VIOLATION : WHY_AVAILABILITY;
 }
 
 bool why_is_narrowed(const struct why_request *request)

@@ -44,7 +44,8 @@ static bool violates(const void *context, const struct run_record *record)
     const struct recurrence *r = context;
     const struct violation_row *all = record->result.violations;
     for (uint32_t i = 0; i < record->result.violation_count; i++)
-        if (all[i].promised && all[i].property == r->original->property && all[i].at <= r->until)
+        if ((all[i].promised || !r->original->promised) && all[i].property == r->original->property
+            && all[i].at <= r->until)
             return true;
     return false;
 }
@@ -72,6 +73,8 @@ static bool find_fault(const struct run_record *record, struct why_violation *v,
     struct counterfactuals x = {.record = record};
     const sim_ns at = v->explained.row->at;
     struct run_symptom symptom = {RUN_SYMPTOM_VIOLATION, at, at, at, NULL};
+    if (!v->explained.row->promised)
+        return true; /* blame_find() sees no excused violation, so the ranking names the cause */
     if (v->explained.fault != NO_FAULT) {
         v->blame = blame_find(&x, symptom, v->explained.fault);
     } else if (steps_failed(&record->result) == NULL) { /* a failed step has its own cause */
@@ -118,10 +121,12 @@ static void print_problem(FILE *out, const struct run_record *record,
 {
     const struct violation_explained *explained = &v->explained;
     fprintf(out, "Violation %" PRIu64 " of %" PRIu32 ": %s was violated at %.6f s: ", v->number,
-            run_record_broken(record), property_name(explained->row->property),
+            violation_total(record), property_name(explained->row->property),
             (double) explained->row->at / 1e9);
     wording_put(out, &record->scenario->wording, explained->row->detail);
     fputs(".\n", out);
+    if (!explained->row->promised)
+        why_print_excused(out, "", summary, "");
     /* The outages of a run that has exposed a bug would only distract from that bug. */
     for (unsigned i = 0; i < summary->problem_count; i++)
         if (summary->rows[i].topic != TOPIC_INVARIANTS && summary->rows[i].topic < TOPIC_STORMS)

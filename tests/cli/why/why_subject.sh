@@ -100,3 +100,38 @@ omits 'stepped down' # the followers time out in any case
 ends_with 0 why stalls.yaml --no-advice --set 'faults=[{every: 1s, for: 600ms, isolate: leader}]'
 matches '^How .* elections were won'
 omits failed:
+
+# A step-down also matters in the middle of an outage, whose parts are in the order of time.
+scenario 5 30s 'system: consul' 'consul: {raft_multiplier: 1}' 'expect: [downtime.max < 1s]' \
+    'faults: [{at: 20s, for: 700ms, hold: {from: all, to: leader}}]'
+ends_with 0 why s.yaml --no-advice
+says 'stepped down because it could not contact a quorum'
+how=$("$conclave" why s.yaml --no-advice | tr '\n' ' ')
+[[ $how == *'waited for 500 ms'*'waited for 1 s'* ]] || fail "the waits are out of order: $how"
+# Kafka's leader learns of the higher epoch from a queue, and not in the delivery of the message.
+scenario 3 40s 'system: kafka 3.9' 'faults: [{at: 20s, for: 10s, isolate: follower}]'
+ends_with 0 why s.yaml --no-advice
+says 'when it returned'
+
+# ---- The example is an election that the failed goal counts, and an avoidable one ----
+scenario 3 3m 'system: etcd' 'workload: {interval: 500ms}' 'expect: [leader_changes == 0]' \
+    'faults: [{every: 30s, at: 20s, for: 1500ms..2500ms, disk_stall: leader}]'
+ends_with 0 why s.yaml --no-advice
+says 'For example: Election'
+scenario '3, priorities: {n1: 10, n2: 1, n3: 1}' 3m 'system: mongodb' 'expect: [leader_changes <= 2]' \
+    'faults: [{every: 50s, at: 40s, for: 15s, kill: n1}]'
+why
+is trigger takeover
+ends_with 0 why s.yaml --no-advice
+says 'n1 has a higher priority'
+
+# ---- An excused violation is named, and is explained if a goal counts it ----
+scenario 3 10s 'algorithm: raft' 'network: {latency: 10ms..60ms}' \
+    'faults: [{every: 3s, at: 2s, for: 1s, pause: leader}, {when: any votes, chance: 50%, wipe: it}]'
+ends_with 0 why s.yaml --no-advice
+says 'broken assumption: durable storage'
+why --violation 1
+is violation.number 1
+ends_with 0 why s.yaml --no-advice --set 'expect=[safety_violations == 0]'
+says 'Violation 1 of' 'broken assumption: durable storage'
+matches '^Cause .*disk'
