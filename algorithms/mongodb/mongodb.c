@@ -512,8 +512,9 @@ const struct algorithm mongodb_algorithm = {
       "rate: each write that a secondary receives restarts its election timeout. With many writes "
       "a second, a crash therefore leaves the set without a primary for up to heartbeat_interval "
       "longer, and the new primary is more likely to wait for a second heartbeat_timeout. Differs "
-      "from MongoDB: `cluster.priorities` are one lower (0 is MongoDB's default of 1, and a member "
-      "with a negative priority never leads); every member votes, not at most 7; and a secondary "
+      "from MongoDB: without `system: mongodb`, `cluster.priorities` are one lower (0 is MongoDB's "
+      "default of 1, and a member with a negative priority never leads); every member votes, not "
+      "at most 7; and a secondary "
       "chooses the primary or the newest member as its sync source, not the nearest. Not modelled: "
       "initial sync and membership changes",
     .source = "MongoDB 5.0 to 8.0, protocol version 1: src/mongo/db/repl; Zhou and Mu, NSDI 2021",

@@ -77,7 +77,7 @@ struct margin rule_margin(const struct advice_table *t, const struct candidate *
 {
     const struct finding *worst = rule_worst_problem(t);
     struct margin margin = {.failure_count = 0};
-    if (worst != NULL && fails_with_any_leader(t, candidate, COLUMN_LONGER, worst->symptom))
+    if (worst != NULL && fails_with_same_faults(t, candidate, COLUMN_LONGER, worst->symptom))
         margin.failures[margin.failure_count++]
             = (struct finding){COLUMN_LONGER, .symptom = worst->symptom};
     for (unsigned symptom = 0; symptom < SYMPTOM_FIRST_GOAL; symptom++)
@@ -104,7 +104,7 @@ uint64_t rule_returning(const struct advice_table *t, const struct candidate *ca
     EACH_FINDING (f, t) {
         if (!reports_margin(t, f) || fails(t, candidate, COLUMN_WRITTEN, f->symptom))
             continue;
-        if (fails_with_any_leader(t, candidate, COLUMN_LONGER, f->symptom)
+        if (fails_with_same_faults(t, candidate, COLUMN_LONGER, f->symptom)
             || (f->symptom == SYMPTOM_AVOIDABLE && elects_again))
             returning |= bit_of(t, f);
     }

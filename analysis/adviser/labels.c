@@ -24,7 +24,7 @@ bool rule_adds_downtime(const struct advice_table *t, const struct candidate *ca
 
 bool rule_adds_outage(const struct advice_table *t, const struct candidate *candidate)
 {
-    const struct candidate *tested = with_its_leader(candidate);
+    const struct candidate *tested = with_same_faults(candidate);
     const double is = cell_downtime(candidate_cell(tested, COLUMN_WRITTEN));
     const double was = cell_downtime(candidate_cell(t->present, COLUMN_WRITTEN));
     return rule_adds_downtime(t, tested, t->present) && is - was > t->bench.usual_failover;
@@ -103,6 +103,29 @@ uint64_t rule_unmet(const struct advice_table *t)
             unmet |= bit_of(t, f) & j.unchanged;
     }
     return (asked & ~j.unchanged) == 0 ? asked : asked & unmet;
+}
+
+/* Aim: fewer storms or elections are no answer to a goal, or to a problem of safety or recovery. */
+bool rule_choice_helps(const struct advice_table *t)
+{
+    const uint64_t unmet = rule_unmet(t);
+    if (unmet == 0 || t->request.preferred != NULL)
+        return true;
+    const struct candidate_judgement j = rule_judge(t, t->choice);
+    const struct finding *worst = &t->findings[__builtin_ctzll(unmet)];
+    const struct symptom *s = symptom_of(t, worst);
+    if (s->rank > RANK_GOAL)
+        return true;
+    EACH_FINDING (f, t)
+        if ((is_helped(t, &j, f) || (j.outlasted & unmet & bit_of(t, f)) != 0)
+            && symptom_of(t, f)->rank <= RANK_GOAL)
+            return true;
+    /* A goal can fail in every run, although the outages that it limits are much shorter. */
+    const struct problems *with
+        = &candidate_cell(with_same_faults(t->choice), worst->column)->problems;
+    const struct problems *now = &candidate_cell(t->present, worst->column)->problems;
+    return s->rank == RANK_GOAL && s->problem != PROBLEM_COUNT && with->runs > 0 && now->runs > 0
+           && MUCH * problem_sizes_of(with).of[s->problem] < problem_sizes_of(now).of[s->problem];
 }
 
 /* Aim: an algorithm is only correct if its bound of the latency holds, whatever that costs. */

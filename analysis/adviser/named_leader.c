@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "analysis/adviser/candidates.h"
+#include "analysis/adviser/listed_nodes.h"
 #include "analysis/base/builder.h"
 #include "analysis/record/phrase_node.h"
 #include "scenarios/language/systems/translation.h"
@@ -121,5 +122,7 @@ bool named_leader_fill(struct advice_table *t, struct candidate *candidate, unsi
         return true;
     if (*control == NULL && !find_control(t, candidate, failure))
         return false;
-    return *control == NULL || table_fill(t, *control, column, depth, failure);
+    struct candidate *tested = *control != NULL ? *control : candidate;
+    return table_fill(t, tested, column, depth, failure)
+           && listed_nodes_fill(t, tested, column, depth, failure);
 }

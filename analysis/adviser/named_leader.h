@@ -5,8 +5,8 @@
 
 #include "analysis/adviser/table.h"
 
-/* Gives the candidate CONTROL_LEADER if it needs that, and fills this cell of the control. False:
- * *failure says why. */
+/* Gives the candidate CONTROL_LEADER if it needs that, and fills this cell of the control. Then
+ * does the same for CONTROL_LISTS, so that both apply at once. False: *failure says why. */
 bool named_leader_fill(struct advice_table *table, struct candidate *candidate, unsigned column,
                        enum depth depth, struct failure *failure);
 

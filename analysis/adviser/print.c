@@ -227,13 +227,13 @@ static bool waits_out_faults(const struct advice_table *t)
     return t->verdict == ADVICE_TRADE && is_slower && has_any_fault(t->bench.scenario);
 }
 
-/* Aim: the user sees why no smaller change will do. */
+/* Aim: the user sees why no smaller change will do. A worse score alone does not show that. */
 static void add_needs(struct advice_lines *lines, struct advice_table *t)
 {
     struct rival rivals[RIVALS_MAX];
     const unsigned count = rule_rivals(t, rivals);
     for (unsigned i = 0; i < count; i++)
-        if (!rival_is_open(&rivals[i]))
+        if (!rival_is_open(&rivals[i]) && rivals[i].loss != LOSS_SCORE)
             advice_add_line(lines, "Needed", rival_words(t, &rivals[i]));
     for (unsigned i = 0; i < count; i++)
         if (rival_is_open(&rivals[i]))
@@ -416,7 +416,7 @@ void advice_add_caveats(struct advice_lines *lines, struct advice_table *t)
     if (has_change)
         advice_add_line(lines, "Remains", remains);
     else if (t->verdict != ADVICE_KEEP)
-        advice_add_line(lines, "Also", findings_words(t, rule_findings(t, STANDING_OTHER)));
+        advice_add_line(lines, "Also", other_findings_words(t));
     if (has_change)
         advice_add_line(lines, "Remains", candidate_margin_words(t, t->choice));
     add_rare_risks(lines, t);

@@ -32,8 +32,10 @@ static bool has_more_traces(const struct advice_table *t, const struct candidate
     const struct count own = rule_count(t, candidate, column, symptom);
     const struct count chosen = rule_count(t, t->choice, column, symptom);
     const bool is_measured = column >= COLUMN_WRITTEN && column <= COLUMN_EXTENDED;
-    return is_measured && chosen.runs > 0
-           && share_of(own.touched, own) > share_of(chosen.touched, chosen);
+    if (!is_measured || chosen.runs == 0 || own.touched == 0)
+        return false;
+    /* One run is a counterexample. But if both have such runs, chance can make the difference. */
+    return chosen.touched == 0 || is_clearly_more(own.touched, own, chosen.touched, chosen);
 }
 
 static enum objection objection_to(const struct advice_table *t, const struct candidate *candidate,

@@ -6,7 +6,6 @@
 #include "analysis/adviser/rule_parts.h"
 #include "analysis/adviser/thresholds.h"
 #include "analysis/problems/needed.h"
-#include "analysis/statistics/estimate.h"
 #include "sim/assert.h"
 
 /* ---- Counts ---------------------------------------------------------------------------------- */
@@ -381,28 +380,34 @@ static unsigned own_grade(const struct advice_table *t, const struct candidate *
     return GRADE_REMAINS - 2 - (unsigned) fmin(thirds, MUCH);
 }
 
-bool rule_only_moves_leader(const struct advice_table *t, const struct candidate *candidate,
-                            const struct finding *f)
+bool rule_only_escapes_faults(const struct advice_table *t, const struct candidate *candidate,
+                              const struct finding *f)
 {
-    const struct candidate *renamed = candidate->controls[CONTROL_LEADER];
-    return renamed != NULL && column_varies_scenario(&t->columns[f->column])
-           && own_grade(t, renamed, f) > own_grade(t, candidate, f);
+    const struct candidate *control = with_same_faults(candidate);
+    return control != candidate && column_varies_scenario(&t->columns[f->column])
+           && own_grade(t, control, f) > own_grade(t, candidate, f);
+}
+
+static unsigned grade_with_same_faults(const struct advice_table *t,
+                                       const struct candidate *candidate, const struct finding *f)
+{
+    return own_grade(
+        t, rule_only_escapes_faults(t, candidate, f) ? with_same_faults(candidate) : candidate, f);
 }
 
 unsigned rule_grade(const struct advice_table *t, const struct candidate *candidate,
                     const struct finding *f, bool accepts_outlasting)
 {
     const struct candidate *shorter = candidate->controls[CONTROL_TIMEOUTS];
-    double grade = own_grade(t, candidate, f);
+    double grade = grade_with_same_faults(t, candidate, f);
     if (shorter != NULL && !accepts_outlasting && rule_doubts_timeouts(t, candidate, f))
-        grade = fmax(grade, own_grade(t, shorter, f));
-    if (rule_only_moves_leader(t, candidate, f))
-        grade = fmax(grade, own_grade(t, candidate->controls[CONTROL_LEADER], f));
+        grade = fmax(grade, grade_with_same_faults(t, shorter, f));
     return (unsigned) grade;
 }
 
-/* A longer timeout only keeps a leader, or lets an election finish. So it can help only if timeouts
- * expire too early in the runs, or if the elections follow a fault that ends. */
+/* A longer timeout only keeps a leader, or lets an election finish. So it can help only if even the
+ * longest one so far leaves the problem and expires too early in the runs, or if the elections
+ * follow a fault that ends. */
 bool rule_may_need_longer_timeout(const struct advice_table *t, const struct candidate *longest,
                                   uint64_t findings)
 {
@@ -415,8 +420,11 @@ bool rule_may_need_longer_timeout(const struct advice_table *t, const struct can
     EACH_FINDING (f, t) {
         if ((findings & bit_of(t, f)) == 0 || rule_doubts_timeouts(t, longest, f))
             continue;
+        const bool has_run = rule_count(t, longest, f->column, f->symptom).runs > 0;
+        if (has_run && own_grade(t, longest, f) == GRADE_GONE)
+            continue;
         for (size_t i = 0; i < sizeof signs / sizeof *signs; i++)
-            may |= rule_count(t, t->choice, f->column, signs[i]).touched > 0;
+            may |= rule_count(t, has_run ? longest : t->choice, f->column, signs[i]).touched > 0;
         may |= has_end && f->column == COLUMN_WRITTEN
                && symptom_of(t, f)->problem == PROBLEM_LEADER_CHANGES;
     }
@@ -472,8 +480,7 @@ bool rule_is_new(const struct advice_table *t, const struct candidate *candidate
         return !now.is_open && !rule_is_failing(s, now);
     if (!rule_is_failing(s, own) || !rule_is_failing(s, now) || sets_warned_value(candidate, s))
         return rule_is_failing(s, own);
-    return estimate_share(own.failing, own.runs, Z_FIXED).low
-           > estimate_share(now.failing, now.runs, Z_FIXED).high;
+    return is_clearly_more(own.failing, own, now.failing, now);
 }
 
 const struct symptom *rule_new_warning(const struct advice_table *t,

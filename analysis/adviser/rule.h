@@ -173,9 +173,9 @@ unsigned rule_grade(const struct advice_table *table, const struct candidate *ca
                     const struct finding *finding, bool accepts_outlasting);
 
 /* Whether the candidate helps against the finding only because the faults no longer name its
- * leader. */
-bool rule_only_moves_leader(const struct advice_table *table, const struct candidate *candidate,
-                            const struct finding *finding);
+ * leader, or because the scenario's lists omit its new nodes. */
+bool rule_only_escapes_faults(const struct advice_table *table, const struct candidate *candidate,
+                              const struct finding *finding);
 
 /* Whether a longer timeout than that of `longest` could fix one of the findings. */
 bool rule_may_need_longer_timeout(const struct advice_table *table, const struct candidate *longest,
@@ -223,6 +223,9 @@ bool score_is_better(const struct candidate_score *a, const struct candidate_sco
 
 /* The findings that were asked about, and that keep table->choice from being a fix. */
 uint64_t rule_unmet(const struct advice_table *table);
+
+/* Whether table->choice is a fix, or at least removes much of the problem that it stands under. */
+bool rule_choice_helps(const struct advice_table *table);
 
 /* Whether the summary of `run` marks this topic in more than a few runs of the scenario. */
 bool rule_is_marked(const struct candidate *candidate, enum problem_topic topic);

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "analysis/adviser/rule.h"
+#include "analysis/statistics/estimate.h"
 
 #define EACH_FINDING(f, t)                                                                         \
     for (const struct finding *f = (t)->findings; f < (t)->findings + (t)->finding_count; f++)
@@ -19,16 +20,26 @@ static inline double share_of(uint64_t hits, struct count count)
     return count.runs > 0 ? (double) hits / (double) count.runs : 0;
 }
 
+/* Whether the first share of runs is significantly larger. Both counts must have runs. */
+static inline bool is_clearly_more(uint64_t hits, struct count count, uint64_t other_hits,
+                                   struct count other)
+{
+    return estimate_share(hits, count.runs, Z_FIXED).low
+           > estimate_share(other_hits, other.runs, Z_FIXED).high;
+}
+
 static inline struct count present_count(const struct advice_table *t, const struct finding *f)
 {
     return rule_count(t, t->present, f->column, f->symptom);
 }
 
-/* The candidate, or its control if the faults miss its leader. */
-static inline const struct candidate *with_its_leader(const struct candidate *candidate)
+/* The candidate, or its control if the faults miss its leader or its new nodes. */
+static inline const struct candidate *with_same_faults(const struct candidate *candidate)
 {
-    const struct candidate *renamed = candidate->controls[CONTROL_LEADER];
-    return renamed != NULL ? renamed : candidate;
+    if (candidate->controls[CONTROL_LEADER] != NULL)
+        candidate = candidate->controls[CONTROL_LEADER];
+    const struct candidate *listed = candidate->controls[CONTROL_LISTS];
+    return listed != NULL ? listed : candidate;
 }
 
 static inline bool fails(const struct advice_table *t, const struct candidate *candidate,
@@ -38,13 +49,13 @@ static inline bool fails(const struct advice_table *t, const struct candidate *c
                            rule_count(t, candidate, column, symptom));
 }
 
-/* The same, or the candidate fails if the faults name its own leader; see CONTROL_LEADER. */
-static inline bool fails_with_any_leader(const struct advice_table *t,
-                                         const struct candidate *candidate, unsigned column,
-                                         unsigned symptom)
+/* The same, or that control fails. */
+static inline bool fails_with_same_faults(const struct advice_table *t,
+                                          const struct candidate *candidate, unsigned column,
+                                          unsigned symptom)
 {
     return fails(t, candidate, column, symptom)
-           || fails(t, with_its_leader(candidate), column, symptom);
+           || fails(t, with_same_faults(candidate), column, symptom);
 }
 
 static inline double mean_of(const struct candidate *candidate, unsigned column, const char *metric)

@@ -210,7 +210,7 @@ struct candidate_score rule_score(const struct advice_table *t, const struct can
     for (unsigned i = 0; i < candidate->adjustment_count; i++)
         score.heavy
             += candidate->adjustments[i]->is_heavy || candidate->adjustments[i]->is_last_resort;
-    score.heavy += waits_out_fault(t, with_its_leader(candidate));
+    score.heavy += waits_out_fault(t, with_same_faults(candidate));
     if (aim.needs_margin)
         score.fragile = fragility(t, candidate);
     /* With --prefer, the user has said what counts. */

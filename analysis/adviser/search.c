@@ -149,7 +149,8 @@ static bool fill_without_timeouts(struct search *s, struct candidate *candidate,
             = candidate_keeping(t, candidate, adjustments_that(candidate, is_not_longer));
         candidate->controls[CONTROL_TIMEOUTS] = control;
         if (f->column == stage.column
-            && !table_fill(t, control, stage.column, stage.depth, s->failure))
+            && !(table_fill(t, control, stage.column, stage.depth, s->failure)
+                 && named_leader_fill(t, control, stage.column, stage.depth, s->failure)))
             return false;
     }
     return true;

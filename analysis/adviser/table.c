@@ -3,6 +3,7 @@
 #include <math.h>
 
 #include "analysis/adviser/candidates.h"
+#include "analysis/adviser/listed_nodes.h"
 #include "analysis/adviser/search.h"
 #include "analysis/adviser/testbed/crash.h"
 #include "analysis/adviser/testbed/work.h"
@@ -62,9 +63,10 @@ bool table_fill(struct advice_table *t, struct candidate *candidate, unsigned co
     candidate->pace.size
         = t->bench.ranges.count > 0 ? value_ranges_timeout(&t->bench.ranges, s) : 0;
     (*cell)->depth = depth;
-    const bool good = t->columns[column].measure(
-        &(struct cell_job){&t->bench, s, &candidate->pace, *cell, depth, .failure = failure},
-        &t->columns[column]);
+    struct cell_job job = {&t->bench, s, &candidate->pace, *cell, depth, .failure = failure};
+    job.alter = candidate->completes_lists ? listed_nodes_complete : NULL;
+    job.alter_context = &t->bench;
+    const bool good = t->columns[column].measure(&job, &t->columns[column]);
     scenario_free(s);
     return good;
 }
@@ -458,7 +460,11 @@ bool table_choose(struct advice_table *t, struct failure *failure)
     t->reach = reach_of(t);
     adjustments_add_values(t, t->reach);
     if (t->fidelity <= FIDELITY_OTHER_COUNTS) {
-        if (!find_choice(t, failure) || !confirm_costs(t, failure) || !try_prompt_stop(t, failure))
+        if (!find_choice(t, failure))
+            return false;
+        if (!rule_choice_helps(t))
+            t->choice = t->present;
+        if (!confirm_costs(t, failure) || !try_prompt_stop(t, failure))
             return false;
         withhold_guess(t);
         if (!search_undone(t, failure))

@@ -44,6 +44,7 @@ struct reach {
 enum control {
     CONTROL_TIMEOUTS, /* without its longer timeouts, which may only outlast the faults */
     CONTROL_LEADER,   /* with faults that name its leader; see named_leader.h */
+    CONTROL_LISTS,    /* with its new nodes in the lists of the scenario; see listed_nodes.h */
     /* The present settings with only the faults that its timeout may outlast, and with only the
      * others. They show whether the short faults have a part in a problem. */
     CONTROL_SHORT_FAULTS,
@@ -58,6 +59,7 @@ struct candidate {
     bool is_refused;            /* the scenario does not accept them */
     bool is_tried;              /* by a search; other candidates are controls, or only shown */
     bool is_unfinished;         /* a search had no budget for its next trial */
+    bool completes_lists;       /* it is a CONTROL_LISTS */
     struct pace pace;
     /* Of a candidate that is printed, after the choice; borrowed, or NULL. */
     const struct crash *crash;

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "analysis/adviser/candidates.h"
+#include "analysis/adviser/rule_parts.h"
 #include "analysis/adviser/thresholds.h"
 #include "analysis/base/builder.h"
 #include "analysis/base/shell.h"
@@ -61,6 +62,15 @@ const char *finding_words(struct advice_table *t, unsigned column, unsigned symp
     return arena_format(&t->arena, "%s (%s)", words, t->columns[column].name);
 }
 
+/* The same, but a reader must not look for a standard failure among the scenario's faults. */
+static const char *other_finding_words(struct advice_table *t, unsigned column, unsigned symptom)
+{
+    if (column < COLUMN_CRASH || t->columns[column].role == ROLE_OWN)
+        return finding_words(t, column, symptom);
+    return arena_format(&t->arena, "%s (also tested, as a standard failure: %s)",
+                        symptom_words(t, column, symptom), t->columns[column].name);
+}
+
 /* Whether an earlier one of the findings has the same symptom. */
 static bool is_repeated(const struct advice_table *t, uint64_t findings, unsigned index)
 {
@@ -71,17 +81,29 @@ static bool is_repeated(const struct advice_table *t, uint64_t findings, unsigne
     return false;
 }
 
-const char *findings_words(struct advice_table *t, uint64_t findings)
+static const char *list_findings(struct advice_table *t, uint64_t findings,
+                                 const char *(*words)(struct advice_table *t, unsigned column,
+                                                      unsigned symptom))
 {
     const char *list = "";
     for (unsigned i = 0, count = 0; i < t->finding_count && count < CLAUSES_MAX; i++) {
         const struct finding *f = &t->findings[i];
         if ((findings & FINDING_BIT(i)) == 0 || is_repeated(t, findings, i))
             continue;
-        list = joined(t, list, "; ", finding_words(t, f->column, f->symptom));
+        list = joined(t, list, "; ", words(t, f->column, f->symptom));
         count++;
     }
     return list;
+}
+
+const char *findings_words(struct advice_table *t, uint64_t findings)
+{
+    return list_findings(t, findings, finding_words);
+}
+
+const char *other_findings_words(struct advice_table *t)
+{
+    return list_findings(t, rule_findings(t, STANDING_OTHER), other_finding_words);
 }
 
 /* Whether `other` is the same problem in the same column, and shows it better. */
@@ -261,7 +283,11 @@ static const char *grown_downtime(struct advice_table *t, const struct candidate
     const double was = cell_downtime(candidate_cell(before, COLUMN_WRITTEN));
     if (!rule_adds_downtime(t, candidate, before))
         return "";
-    return arena_format(&t->arena, "the mean downtime of a run rises from %s to %s",
+    /* These times include both kinds of outage, so the larger one names them. */
+    const bool is_of_writes = mean_of(candidate, COLUMN_WRITTEN, "write_outage.total")
+                              > TIE_FACTOR * mean_of(candidate, COLUMN_WRITTEN, "downtime.total");
+    return arena_format(&t->arena, "the mean %s of a run rises from %s to %s",
+                        is_of_writes ? "total " LABEL_WRITE_OUTAGE : LABEL_DOWNTIME,
                         phrase_estimate(was, ROUND_NEAREST).text,
                         phrase_estimate(is, ROUND_NEAREST).text);
 }
@@ -358,7 +384,7 @@ static const char *failure_words(struct advice_table *t, const struct candidate 
                                  const struct finding *f)
 {
     const struct symptom *s = symptom_of(t, f);
-    const char *words = finding_words(t, f->column, f->symptom);
+    const char *words = other_finding_words(t, f->column, f->symptom);
     const struct phrase runs = count_words(t, candidate, f->column, f->symptom);
     if (s->goal != NULL)
         return arena_format(&t->arena, "%s still fails (%s runs)", words, runs.text);
@@ -381,15 +407,17 @@ const char *candidate_remains(struct advice_table *t, const struct candidate *ca
         left |= FINDING_BIT(i);
         if (is_repeated(t, left, i))
             continue;
-        const char *words = finding_words(t, f->column, f->symptom);
+        const char *words = other_finding_words(t, f->column, f->symptom);
         const char *verb = symptom_of(t, f)->goal != NULL ? " fails" : "";
         if ((judged.outlasted & FINDING_BIT(i)) != 0)
             words = arena_format(&t->arena, "%s%s, if the faults outlast the timeout", words, verb);
         else if (rule_only_postpones(t, candidate, f))
             words = arena_format(&t->arena, "%s%s, after the end of the run", words, verb);
-        else if (rule_only_moves_leader(t, candidate, f))
-            words = arena_format(&t->arena, "%s%s, if the faults hit the member that then leads",
-                                 words, verb);
+        else if (rule_only_escapes_faults(t, candidate, f))
+            words = arena_format(&t->arena, "%s%s, if %s", words, verb,
+                                 candidate->controls[CONTROL_LEADER] != NULL
+                                     ? "the faults hit the member that then leads"
+                                     : "the faults and links also apply to the new or moved nodes");
         else if (symptom_of(t, f)->goal != NULL || symptom_of(t, f)->rank == RANK_SAFETY)
             words = failure_words(t, candidate, f);
         else
@@ -400,19 +428,31 @@ const char *candidate_remains(struct advice_table *t, const struct candidate *ca
     return list;
 }
 
+/* The candidate, or its control if only that has runs with the symptom. */
+static const struct candidate *witness_of(const struct advice_table *t,
+                                          const struct candidate *candidate, unsigned column,
+                                          unsigned symptom)
+{
+    const struct candidate *control = with_same_faults(candidate);
+    const bool is_only_of_control = rule_count(t, candidate, column, symptom).touched == 0
+                                    && rule_count(t, control, column, symptom).touched > 0;
+    return is_only_of_control ? control : candidate;
+}
+
 /* "spurious elections with faults 1.5 times as severe, in 5 of 40 runs". */
 static const char *relapse_words(struct advice_table *t, const struct candidate *candidate,
                                  unsigned column, unsigned symptom)
 {
     const struct symptom *s = &t->bench.symptoms.all[symptom];
-    const struct count count = rule_count(t, candidate, column, symptom);
+    const struct candidate *witness = witness_of(t, candidate, column, symptom);
+    const struct count count = rule_count(t, witness, column, symptom);
     if (symptom == SYMPTOM_AVOIDABLE && count.touched > 0 && !rule_is_failing(s, count))
         return arena_format(&t->arena,
                             "an occasional election %s, in %" PRIu64 " of %" PRIu64 " runs",
                             t->columns[column].name, count.touched, count.runs);
     return arena_format(&t->arena, "%s%s %s, in %s runs", symptom_words(t, column, symptom),
                         s->goal != NULL ? " fails" : "", t->columns[column].name,
-                        count_words(t, candidate, column, symptom).text);
+                        count_words(t, witness, column, symptom).text);
 }
 
 const char *candidate_margin_words(struct advice_table *t, const struct candidate *candidate)
@@ -434,7 +474,8 @@ const char *candidate_margin_words(struct advice_table *t, const struct candidat
 static const char *trial_words(struct advice_table *t, const struct rival *r)
 {
     const char *words = finding_words(t, r->column, r->symptom);
-    const struct count count = rule_count(t, r->candidate, r->column, r->symptom);
+    const struct count count
+        = rule_count(t, witness_of(t, r->candidate, r->column, r->symptom), r->column, r->symptom);
     /* The words of a warning have the values of the first candidate that had it. */
     if (r->column == COLUMN_CHECK)
         return arena_format(&t->arena, "a warning like \"%s\"", words);

@@ -103,6 +103,7 @@ echo '{algorithm: raft, duration: 1m, cluster: {nodes: 3, overrides: {n3: {raft.
   raft: {election_timeout: 3s..6s, heartbeat_interval: 100ms, pre_vote: true, check_quorum: true},
   network: {latency: 1ms, links: [{between: [n3, n1], latency: 600ms}, {between: [n3, n2], latency: 600ms}]}}' >s.yaml
 ends_with 0 why s.yaml --json
-fix_is cluster.nodes=5
-is 'cures[0].needed[0].set' '["cluster.overrides={}"]'
-is 'cures[0].needed[0].trial' 'leader crash'
+# More members alone would do only if the new ones had fast links to the remote n3.
+fix_is 'cluster.overrides={},cluster.nodes=5'
+is 'cures[0].needed[1].set' '["cluster.overrides={}"]'
+is 'cures[0].needed[1].trial' 'leader crash'
