@@ -99,6 +99,11 @@ bool why_violation_find(const struct run_record *record, uint64_t number, struct
     v->ranking = &o->ranking;
     if (!violation_explain(record, number, &v->explained, failure))
         return false;
+    const bool is_lost_write = v->explained.row->property == WRITES_SURVIVE;
+    if (is_lost_write && !find_lost_write(record, v, failure))
+        return false;
+    if (v->blame.outcome == BLAME_USUAL) /* a ranking would only repeat the run without faults */
+        return true;
     const sim_ns at = v->explained.row->at;
     const struct recurrence soon = {v->explained.row, before_next_entry(record, at)},
                             ever = {v->explained.row, SIM_FOREVER};
@@ -108,8 +113,8 @@ bool why_violation_find(const struct run_record *record, uint64_t number, struct
         || !ranking_find_contributors(&o->arena, record, &of_any_seed, MEASURE_CONDITION,
                                       &o->ranking, failure))
         return false;
-    if (v->explained.row->property == WRITES_SURVIVE)
-        return find_lost_write(record, v, failure);
+    if (is_lost_write)
+        return true;
     const sim_ns from = v->explained.step_count > 0 ? v->explained.steps[0].at : at;
     return printed_find(record, (struct sim_range){from, at}, v->explained.nodes, &v->printed,
                         failure)
