@@ -100,6 +100,6 @@ refuses 'unknown metric' sweep calm.yaml --metric downtim --db never.db
 mkdir scenarios
 for i in {10..39}; do cp calm.yaml "scenarios/mine$i.yaml"; done
 ends_with 0 list scenarios
-matches '^  mine10 +\(yours\)' '^  quickstart ' '20 of them yours'
+matches '^  mine10 +\(yours\)' '^  quickstart ' '21 of them yours'
 omits 'has errors'
 [ "$(wc -l <out)" -le 25 ] || fail "more than 25 lines"

@@ -70,6 +70,8 @@ printed review loopback.yml
 printed review "$root/tests/cli/operate/recovery/cluster.yaml"
 printed logs "$root/tests/data/logs/members/etcd-port-blocked.log.gz" -o blocked.yaml
 printed why blocked.yaml
+echo '{algorithm: raft, cluster: {nodes: 3}, duration: 2m, network: {latency: 70ms..110ms, loss: 0.5%}}' >slow-links.yaml
+printed why slow-links.yaml --seed 3
 printed logs "$root/tests/data/logs/patroni-store.log.gz" -o night.yaml
 printed logs "$root/tests/data/logs/broken/etcd-disk-full.log.gz" -o broken.yaml
 # Some keys of the advice appear only for special clusters.
