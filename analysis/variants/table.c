@@ -84,14 +84,12 @@ static bool find_open_totals(struct database *d, struct table *t, table_placer *
 {
     const bool of_writes = metric_has_family(t->metric, FAMILY_WRITE_OUTAGE);
     struct stored_value outage;
-    struct selection outages;
-    if (!select_samples(d, of_writes ? "write_outage.mean" : "downtime.mean", &outage, &outages,
-                        failure))
-        sim_unreachable();
+    struct selection outages = select_open_samples(
+        d, of_writes ? "write_outage.mean" : "downtime.mean", &outage, failure);
     double *open = memory_array(t->count + 1, sizeof *open);
     while (selection_next(&outages)) {
         const uint32_t at = place(context, outage.run);
-        if (at < t->count && outage.open)
+        if (at < t->count)
             open[at] += outage.value;
     }
     for (size_t i = 0; i < t->count; i++) {

@@ -95,6 +95,17 @@ bool select_samples(struct database *d, const char *metric, struct stored_value 
     return true;
 }
 
+struct selection select_open_samples(struct database *d, const char *metric,
+                                     struct stored_value *row, struct failure *failure)
+{
+    const struct sampled *kind = sampled_of(metric);
+    sim_assert(kind != NULL);
+    selected_columns columns
+        = {INTO(&row->run, "run_id"), INTO(&row->value, "(duration_ns - since) / 1e9")};
+    return selection_open(d, columns, ALL_RUNS, failure,
+                          "(%s) CROSS JOIN run ON id = run_id WHERE till IS NULL", kind->times);
+}
+
 /* Runs before 0.9.0 did not record the losses of the leader. They get their failovers that ended,
  * and one of unknown length wherever one can have been cut off. */
 /* clang-format off */

@@ -20,6 +20,10 @@ bool metric_is_sampled(const char *metric);
  * times, and *samples was not opened. */
 bool select_samples(struct database *d, const char *metric, struct stored_value *row,
                     struct selection *samples, struct failure *failure);
+/* Only the samples that the end of their run cut off, with `run` and `value`, in any order. The
+ * metric must have samples. */
+struct selection select_open_samples(struct database *database, const char *metric,
+                                     struct stored_value *row, struct failure *failure);
 
 struct stored_loss {
     struct stored_value time; /* open unless a successor ended it */
