@@ -27,6 +27,12 @@ static bool needs_verdict(const struct contenders *c)
     return false;
 }
 
+/* The timeout as users set it; a random one can be longer. 0: unknown. */
+static double setting_of(const struct traits *t)
+{
+    return t->failure_timeout > 0 ? t->failure_timeout : t->least_timeout;
+}
+
 /* A variant whose seeds draw settings has no timeout of its own, but each of its runs has one. */
 static bool read_drawn_timeouts(struct database *database, struct plot_runs *runs,
                                 struct failure *failure)
@@ -41,6 +47,7 @@ static bool read_drawn_timeouts(struct database *database, struct plot_runs *run
             continue;
         const struct traits t = traits_of(stored.scenario);
         run->timeout = t.failure_timeout > 0 ? t.failure_timeout : t.election_timeout;
+        run->least_timeout = setting_of(&t);
     }
     stored_scenario_free(&stored);
     return good;
@@ -57,6 +64,7 @@ static bool read_verdict(struct database *database, struct plot_runs *runs, stru
     for (struct plot_run *run = runs->runs; run < runs->runs + runs->count; run++) {
         const struct variant_facts *facts = &v.facts[run->group];
         run->timeout = v.hides_timeouts ? facts->timeout : 0;
+        run->least_timeout = setting_of(&runs->contenders->all[run->group].traits);
         if (!v.measures_losses_unequally)
             continue;
         run->unmarked_losses = run->lost_writes;
@@ -98,12 +106,8 @@ static unsigned find_designs(const struct plot_runs *runs, struct arena *arena,
             i++;
         if (i == count)
             ARRAY_APPEND(arena, all, count, (struct design){name, timeout, timeout});
-        /* `timeout` can be the longest wait, but users know a system by its setting. */
-        const struct traits *traits = &runs->contenders->all[run->group].traits;
-        const double setting
-            = traits->failure_timeout > 0 ? traits->failure_timeout : traits->least_timeout;
-        const bool has_setting = setting > 0 && !runs->groups->groups[run->group].drawn;
-        all[i].least = fmin(all[i].least, has_setting ? fmin(setting, timeout) : timeout);
+        const double least = run->least_timeout > 0 ? fmin(run->least_timeout, timeout) : timeout;
+        all[i].least = fmin(all[i].least, least);
         all[i].most = fmax(all[i].most, timeout);
     }
     *found = all;

@@ -37,8 +37,9 @@ struct plot_run {
     /* If a variant lost writes and another one cannot measure them, these replace `lost_writes`:
      * its variant is of the first kind, or of the second. */
     bool unmarked_losses, unmeasured_losses;
-    double timeout; /* in s; 0: unknown, equal in all groups, or shown by their names */
-    bool untested;  /* see untested_skips() */
+    double timeout;       /* in s; 0: unknown, equal in all groups, or shown by their names */
+    double least_timeout; /* the lower end of a random `timeout`; 0: unknown */
+    bool untested;        /* see untested_skips() */
     bool never_led, ended_early, storms;
     unsigned series; /* index of the run's series; valid after runs_group() */
 };
@@ -60,10 +61,10 @@ struct plot_runs {
     const struct plot_run **firsts; /* the first run of each series */
     unsigned last_rank;
     bool several_algorithms, several_scenarios;
-    struct untested untested;                    /* of all runs */
-    const struct run_groups *groups;             /* borrowed */
-    const struct contenders *contenders;         /* borrowed; NULL in a plot of one run */
-    const struct verdict *verdict; /* of the contenders, or NULL; see runs_verdict() */
+    struct untested untested;            /* of all runs */
+    const struct run_groups *groups;     /* borrowed */
+    const struct contenders *contenders; /* borrowed; NULL in a plot of one run */
+    const struct verdict *verdict;       /* of the contenders, or NULL; see runs_verdict() */
     struct plot_runs *whole; /* all runs of the database if these are only some; or NULL */
     struct arena arena;      /* holds everything but `runs` */
 };
