@@ -32,6 +32,7 @@ struct common {
     bool mixes_transports;   /* some design has both */
     bool begins_with_region; /* the text of the faults does, so it keeps its case */
     const char *lone;        /* the different faults of the variants, for `are_lone` */
+    const char *hiccups;     /* what follows each of them in a brief; or NULL */
     bool are_lone;           /* each variant has one of the faults */
 };
 
@@ -88,6 +89,16 @@ static const char *with_once(struct arena *arena, const char *list, const char *
     if (item == NULL || *item == '\0' || has_item(arena, list, item))
         return list;
     return arena_format(arena, "%s; %s", list != NULL ? list : "", item);
+}
+
+static void add_lone_fault(struct arena *arena, struct common *c, const char *faults)
+{
+    const char *joint = faults != NULL ? strstr(faults, "; ") : NULL;
+    if (joint != NULL) {
+        c->hiccups = joint + strlen("; ");
+        faults = arena_format(arena, "%.*s", (int) (joint - faults), faults);
+    }
+    c->lone = with_once(arena, c->lone, faults);
 }
 
 static void add_transport(struct arena *arena, struct common *c, const struct model_brief *own,
@@ -148,7 +159,7 @@ static bool read_common(struct database *database, const struct plot_runs *runs,
         if (stored.scenario != NULL && *own.facts[FACT_TIMEOUT] == '\0')
             own.facts[FACT_TIMEOUT] = own_timeout(arena, runs, run);
         if (c->are_lone)
-            c->lone = with_once(arena, c->lone, own.faults[0]);
+            add_lone_fault(arena, c, own.faults[0]);
         if (stored.scenario != NULL) {
             add_transport(arena, c, &own, stored.scenario->transport == TRANSPORT_TCP);
             c->begins_with_region |= begins_with_region(stored.scenario, own.faults[0]);
@@ -197,9 +208,13 @@ static const char *faults_clause(struct arena *arena, const struct common *c)
         return shared;
     if (shared != NULL && !c->is_drawn)
         return c->has_loss ? "packet loss is the only fault" : "no faults";
-    if (c->are_lone && c->lone != NULL && strlen(c->lone) <= LONE_BYTES)
-        return arena_format(arena, "each run has one failure:%s", c->lone + 1);
-    return c->are_lone ? "each run has one failure" : NULL;
+    if (!c->are_lone)
+        return NULL;
+    const char *clause = "each run has one failure";
+    if (c->lone != NULL && strlen(c->lone) <= LONE_BYTES)
+        clause = arena_format(arena, "%s:%s", clause, c->lone + 1);
+    return c->hiccups != NULL ? arena_format(arena, "%s. In all runs, %s", clause, c->hiccups)
+                              : clause;
 }
 
 /* "100 runs of 60 s per variant" */

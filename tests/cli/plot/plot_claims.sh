@@ -175,3 +175,8 @@ ends_with 0 sweep four-failures --vary algorithm=raft,bully --each-fault --runs 
 draws four.db --size 500
 [ "$(grep -c '"Most nodes crash"' plot.gp)" = 2 ] || fail "no second block for the false failovers"
 [ "$(grep -c '"Bully"' plot.gp)" = 4 ] || fail "a row without a problem is repeated"
+
+# ---- Hiccups are not one of the failures of --each-fault ----
+ends_with 0 sweep four-failures --each-fault --set 'hiccups=[{pause: all, every: 30s, for: 10ms}]' --runs 1 --db lone.db
+draws lone.db --size 4000
+[ "$(grep -o 'each node pauses' plot.gp | wc -l)" = 1 ] || fail "the subtitle does not name the hiccups once"
