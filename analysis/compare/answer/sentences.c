@@ -312,12 +312,18 @@ static struct refusal refuse_goals(const struct telling *t, const struct contest
 
 static struct refusal refuse_short_timeout(const struct telling *t, uint32_t group)
 {
-    const uint32_t bad = t->standings[group].disturbed;
+    const uint32_t bad = t->standings[group].disturbed, before = t->standings[bad].shorter;
+    const struct variant_facts *f = t->verdict->facts;
+    /* No timeout keeps a node that returns from an isolation from deposing the leader. */
+    const bool persists
+        = before != GROUP_NONE && 2 * f[bad].false_failover_runs > f[before].false_failover_runs;
     return (struct refusal){
         TEXT("%s still has %s at %s", name_of(t, group, false),
              t->entrants[bad].has_false_failovers ? "false failovers" : "flapping",
              timeout_text(t, bad)),
-        TEXT("Add timeouts from %s on, or ask `conclave why`.",
+        TEXT(persists ? "The last step hardly helped, so ask `conclave tune` for other settings "
+                        "before you add timeouts from %s on."
+                      : "Add timeouts from %s on, or ask `conclave tune`.",
              phrase_seconds(CHOICE_MARGIN * t->entrants[bad].timeout).text)};
 }
 
@@ -354,7 +360,9 @@ static struct refusal refuse_undisturbed(const struct telling *t, uint32_t group
     const char *what = is_left ? TEXT("only %s passes, but nothing disturbed it", name)
                                : TEXT("nothing disturbed %s", name);
     return (struct refusal){TEXT("%s, even at %s", what, timeout_text(t, group)),
-                            "Add your machines' stalls (`hiccups`), or shorter timeouts."};
+                            t->all->all[group].traits.has_hiccups
+                                ? "Add shorter timeouts."
+                                : "Add your machines' stalls (`hiccups`), or shorter timeouts."};
 }
 
 /* `without` can be GROUP_NONE. */

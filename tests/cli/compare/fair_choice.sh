@@ -159,3 +159,9 @@ for db in first.db copy.db; do
     ends_with 1 compare $db --json
     holds "json_extract(j, '\$[1].metric') = 'failover_time.mean'"
 done
+
+# ---- The hint for a missing choice fits the scenario ----
+echo '{algorithm: raft, cluster: {nodes: 3}, duration: 60s, faults: [{at: 5s, for: 20s, isolate: follower}]}' >returns.yaml
+sweep returns 10 --vary failure_timeout=500ms,1s,2s && is no_choice short_timeout && says 'hardly helped'
+sweep crash 10 --vary failure_timeout=500ms,1s --set 'hiccups=[{pause: all, every: 5s, for: 1ms}]'
+is no_choice undisturbed && omits 'stalls'
