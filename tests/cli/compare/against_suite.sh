@@ -93,7 +93,7 @@ ends_with 1 compare tests --against HEAD && matches '^crash.yaml \[three\] .* PA
 test_file crash.yaml 'variants: [{name: five, set: {cluster.nodes: 5}}]' && commit
 sed -i 's/nodes: 3/nodes: 2/' base.yaml
 ends_with 1 run tests
-ends_with 1 compare tests --against HEAD && matches '^crash.yaml  .* WORSE$' '^crash.yaml \[five\] .* PASS$'
+ends_with 1 compare tests --against HEAD && matches '^crash.yaml  .* WORSE in another metric$' '^crash.yaml \[five\] .* PASS$'
 suite 0 'passed/unchanged' tests --against HEAD --variant five
 
 # ---- A repair passes, unless it costs safety ----
