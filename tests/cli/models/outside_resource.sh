@@ -12,9 +12,9 @@ faults: [{at: 1s, for: 1s, isolate: leader}]
 END
 outside=(--set workload.acknowledged_by=resource)
 
-# Without a guard, the writes still enter Raft's log, which loses them. The hint names both choices.
+# Without a guard, the writes still enter Raft's log, which loses them. The hint names the cause, and the other choice.
 ends_with 0 run s.yaml --set workload.guard=none
-says 'WARN  lost_writes' 'guard: auto' 'acknowledged_by: resource'
+says 'WARN  lost_writes' 'workload.guard' 'acknowledged_by: resource'
 
 # No quorum guards the resource, so nothing may advise one.
 ends_with 0 run s.yaml "${outside[@]}" --json && warns_of split_brain
