@@ -103,7 +103,7 @@ inside plot.gp omits 'until 80' 'faults[.]0'
 # ---- Drawn settings hide neither the fault nor unequal timeouts ----
 cat before.yaml - >drawn.yaml <<<'draw: {network.latency: [2ms]}'
 plots drawn.yaml --vary system=etcd,consul
-inside plot.gp says 'The leader pauses for 45 s.' '(2 ms latency)' 'Unequal timeouts: etcd 1 s to 1.9 s, Consul 5 s to 10 s'
+inside plot.gp says 'The leader pauses for 45 s.' '(2 ms latency)' 'Unequal timeouts: etcd 1 s to 1.9 s, Consul 10 s'
 cat before.yaml - >drawn.yaml <<<'draw: {faults.0.for: [1s, 2s]}'
 plots drawn.yaml --vary system=etcd,consul
 inside plot.gp omits 'leader pauses'
