@@ -18,5 +18,5 @@ says 'WARN  lost_writes' 'workload.guard' 'acknowledged_by: resource'
 
 # No quorum guards the resource, so nothing may advise one.
 ends_with 0 run s.yaml "${outside[@]}" --json && warns_of split_brain
-omits '"topic": ?"lost_writes"' 'guard: auto'
+omits '"topic": ?"lost_writes"' 'no quorum acknowledges'
 ends_with 0 run s.yaml "${outside[@]}" --set workload.guard=fencing --json && is metrics.split_brain 0

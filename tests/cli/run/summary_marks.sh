@@ -68,8 +68,8 @@ matches 'write outage ≥ 41[.0-9]* s per run' && both_say 'write outage ≥ 41'
 run "$raft, workload: {interval: 100ms}, faults: [{at: 5s, for: 5s, isolate: leader}]"
 marks ''
 ends_with 0 run s.yaml --set workload.guard=none --json && warns_of 'split_brain lost_writes'
-[ "$(grep -c 'guard: auto' out)" = 1 ] || fail "a written guard gets a hint only for lost writes" out
-ends_with 0 run s.yaml --set algorithm=bully --json && is 'summary[0].topic' split_brain && is 'summary[0].problem_runs' 1 && omits 'guard: auto'
+[ "$(grep -c 'no quorum acknowledges' out)" = 1 ] || fail "a written guard gets a hint only for lost writes" out
+ends_with 0 run s.yaml --set algorithm=bully --json && is 'summary[0].topic' split_brain && is 'summary[0].problem_runs' 1 && omits 'no quorum acknowledges'
 ends_with 0 sweep s.yaml --vary algorithm=raft,bully --seeds 1..2 --db auto.db
 [ "$(sqlite3 auto.db "SELECT DISTINCT algorithm FROM run JOIN metric ON run_id = id
     WHERE metric.name = 'split_brain' AND value > 0")" = bully ] || fail "auto is not each algorithm's own guard"
