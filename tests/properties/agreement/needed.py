@@ -82,7 +82,7 @@ def a_harmless_fault_is_no_part_of_a_shared_cause(q: Inquiry) -> None:
 
 
 def a_leader_that_stepped_down_did_not_stay(q: Inquiry) -> None:
-    run = q.ask("run", FILE, "--seeds", "1047..1047")
+    run = q.ask("run", FILE, "--seeds", "305..305")
     is_told = "n4 stepped down" in run.text and "n4 had become leader" in run.text
     q.expect("the second leadership is told", is_told and "n4 stayed" not in run.text, "it is not", run)
 
