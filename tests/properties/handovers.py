@@ -77,6 +77,9 @@ def handover(cluster: Cluster) -> Iterator[Check]:
         requests.append({"load": "leader", "to": "95%"})
     for request in requests:
         result, text = cluster.run(request)
+        if not result["faults"]:  # it has waited for a leader to the end
+            yield not result["leaderships"], f"the request was never made\n    {text}"
+            continue
         fault = result["faults"][0]
         if not fault["hit"]:  # with fixed timeouts, there may be no leader yet
             continue
