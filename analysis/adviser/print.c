@@ -162,6 +162,16 @@ static bool is_postponed(const struct advice_table *t, uint64_t findings)
     return false;
 }
 
+static bool is_outlasted(struct advice_table *t, uint64_t findings)
+{
+    for (const struct candidate *candidate = t->present; candidate != NULL;
+         candidate = candidate->next)
+        if (candidate->controls[CONTROL_TIMEOUTS] != NULL
+            && (rule_judge(t, candidate).outlasted & findings) != 0)
+            return true;
+    return false;
+}
+
 /* A goal names what should hold, so it cannot stand in a list of problems. */
 static const char *unmet_words(struct advice_table *t, uint64_t unmet)
 {
@@ -179,12 +189,8 @@ static const char *lack_of_fix(struct advice_table *t)
     const uint64_t unmet = rule_unmet(t);
     if (t->fidelity == FIDELITY_MISCONFIGURED)
         return fidelity_words(t);
-    const char *timeouts = "";
-    for (const struct candidate *candidate = t->present; candidate != NULL;
-         candidate = candidate->next)
-        if (candidate->controls[CONTROL_TIMEOUTS] != NULL
-            && (rule_judge(t, candidate).outlasted & unmet) != 0)
-            timeouts = "; a timeout that only outlasts the faults is no fix";
+    const char *timeouts
+        = is_outlasted(t, unmet) ? "; a timeout that only outlasts the faults is no fix" : "";
     if (is_postponed(t, unmet))
         timeouts = "; a longer timeout only postpones it until after the end of the run";
     return arena_format(&t->arena, "none of %s tried %s without a new problem%s",
@@ -333,7 +339,8 @@ const char *advice_longer_timeouts(struct advice_table *t, uint64_t findings)
         if (has_been_run(t, candidate) && !rule_evades_faults(t, candidate)
             && candidate->pace.size > longest->pace.size)
             longest = candidate;
-    if (!rule_may_need_longer_timeout(t, longest, findings) || is_postponed(t, findings))
+    if (!rule_may_need_longer_timeout(t, longest, findings) || is_postponed(t, findings)
+        || is_outlasted(t, findings))
         return "";
     if (l->count == 0)
         return "longer timeouts";

@@ -55,6 +55,12 @@ echo '{system: kubernetes, cluster: {nodes: 2}, duration: 90s, faults: [{at: 20s
 ends_with 0,1 why s.yaml
 omits 'longer timeouts'
 
+# Nor are longer ones worth a try where those tried only outlast the fault.
+echo '{system: keepalived, keepalived: {track_script: true}, cluster: {nodes: 2, priorities: {n1: 90, n2: 80}}, duration: 3m,
+  faults: [{at: 30s..40s, for: 60s, kill: n1}], expect: [split_brain == 0]}' >s.yaml
+ends_with 0,1 why s.yaml
+says outlasts && omits 'longer timeouts'
+
 # A TTL that `check` warns against is no fix, even if the present one has that warning, too.
 for ttl in 60 12; do
     fix_is '[]' "system: etcd_lock, etcd_lock: {TTL: $ttl}, cluster: {nodes: 2}, duration: 90s, faults: [{at: 10s..20s, kill: leader}],
