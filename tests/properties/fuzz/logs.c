@@ -37,7 +37,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size)
     if (is_read)
         histories_find(&histories, log);
     if (is_read && log_timeline_make(&timeline, log, &histories, &(struct logs_request){0}, NULL)) {
-        log_timeline_print(nowhere, &timeline, true, 80);
+        log_timeline_print(nowhere, &timeline, AUDIENCE_TERMINAL, true, 80);
         log_timeline_json(&(struct json){.out = nowhere}, &timeline);
         log_report_write(nowhere, &timeline, &(struct fit){0}, size % 2 == 0);
     } else if (!failure.user) {
