@@ -70,7 +70,7 @@ static void add_options(const struct model *m, struct lists *l, const struct alg
                         const void *config)
 {
     const struct yaml *section = yaml_find(m->root, a->name, NULL);
-    for (const struct field *f = a->options; f < a->options + a->option_count; f++) {
+    for (const struct field *f = a->options; f != NULL && f < a->options + a->option_count; f++) {
         const char *value = effective_value(m, a, f, config);
         const bool is_shown = is_main(a, f) || yaml_find(section, f->name, NULL) != NULL;
         if (is_shown && !is_placeholder(value))
@@ -81,7 +81,7 @@ static void add_options(const struct model *m, struct lists *l, const struct alg
 static bool sets_main_option(const struct scenario *s, const struct setting *setting)
 {
     const struct algorithm *a = s->algorithm;
-    for (const struct field *f = a->options; f < a->options + a->option_count; f++) {
+    for (const struct field *f = a->options; f != NULL && f < a->options + a->option_count; f++) {
         char key[128];
         write_option_key(key, sizeof key, s, f->name);
         const char *dot = strchr(key, '.');
