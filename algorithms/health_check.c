@@ -358,8 +358,8 @@ const struct algorithm health_check_algorithm = {
     .name = "health_check",
     .title = "Health checks",
     .about
-    = "standbys check the primary. If it misses several checks in a row, the next standby in "
-      "line promotes itself without asking the others",
+    = "Standbys check the primary. If it misses several checks in a row, the next standby in "
+      "line promotes itself without asking the others.",
     .origin = "keepalived, load balancers",
     .source = "common practice, similar to keepalived and load balancers",
     .tolerates = "crashes; a partition causes two primaries",

@@ -318,8 +318,8 @@ const struct algorithm manual_failover_algorithm = {
     .name = "manual_failover",
     .title = "Manual failover",
     .about
-    = "if the primary does not answer, the monitoring pages an operator. After a reaction time, "
-      "the operator names another primary",
+    = "If the primary does not answer, the monitoring pages an operator. After a reaction time, "
+      "the operator names another primary.",
     .origin = "operators",
     .source = "common practice before a failover is automated",
     .tolerates = "crashes, if an operator is available; a partition causes two primaries",

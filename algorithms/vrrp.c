@@ -512,9 +512,9 @@ static const struct algorithm_facts facts = {
 const struct algorithm vrrp_algorithm = {
     .name = "vrrp",
     .title = "VRRP",
-    .about = "the master of a virtual IP sends advertisements; if they stop, the backup with the "
+    .about = "The master of a virtual IP sends advertisements; if they stop, the backup with the "
              "highest priority takes over without a vote. Not modelled: sync groups, "
-             "authentication, and the time until clients learn about a new master",
+             "authentication, and the time until clients learn about a new master.",
     .origin = "keepalived; RFC 5798",
     .source = "keepalived 2.4.3: vrrp.c, vrrp_scheduler.c, vrrp.h; RFC 5798, section 6",
     .tolerates = "crashes; a partition causes two masters",

@@ -220,9 +220,9 @@ static const struct algorithm_words words = {
 const struct algorithm ballot_leader_election_algorithm = {
     .name = "ballot_leader_election",
     .title = "Ballot leader election (Omni-Paxos)",
-    .about = "in each round, every server counts how many servers it can reach. Of the servers "
+    .about = "In each round, every server counts how many servers it can reach. Of the servers "
              "that reach a majority, the one with the highest ballot leads. Logs and membership "
-             "changes are not modelled",
+             "changes are not modelled.",
     .origin = "Omni-Paxos 2023",
     .source = "omnipaxos 0.2.2, ballot_leader_election.rs; Ng, Haridi and Carbone, EuroSys 2023, "
               "sections 4 and 5, and ble.rs of its artifact",

@@ -496,7 +496,7 @@ const struct algorithm hashicorp_raft_algorithm = {
     .title = "hashicorp/raft",
     .about = "Raft as in Consul, Nomad and Vault: a follower notices a lost leader only when its "
              "own timer fires, and until then it refuses its vote; a leader without quorum steps "
-             "down. Not modelled: the redundancy zones and upgrades of the enterprise editions",
+             "down. Not modelled: the redundancy zones and upgrades of the enterprise editions.",
     .origin = "Consul, Nomad, Vault",
     .source
     = "hashicorp/raft 1.7.3: raft.go, replication.go, config.go; Ongaro and Ousterhout 2014",

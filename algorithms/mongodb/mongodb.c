@@ -516,7 +516,7 @@ const struct algorithm mongodb_algorithm = {
       "default of 1, and a member with a negative priority never leads); every member votes, not "
       "at most 7; and a secondary "
       "chooses the primary or the newest member as its sync source, not the nearest. Not modelled: "
-      "initial sync and membership changes",
+      "initial sync and membership changes.",
     .source = "MongoDB 5.0 to 8.0, protocol version 1: src/mongo/db/repl; Zhou and Mu, NSDI 2021",
     .tolerates = "crashes of a minority, loss, delay, partitions, most partial partitions, pauses",
     .tunable = "election_timeout heartbeat_timeout",

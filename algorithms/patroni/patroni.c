@@ -49,9 +49,9 @@ static const struct field options[] = {
           "cannot reach the store, nobody is promoted",
           "_is_healthiest_node(), from Patroni 3.3.7 and 4.0.6 on"),
     FIELD(struct patroni_config, synchronous_mode, FIELD_BOOL, "false",
-          "the leader chooses one synchronous standby, and only that one can be promoted. With "
-          "`guard: quorum` or `acknowledged_by: majority`, a write waits for this replica instead "
-          "of a majority",
+          "the leader chooses one synchronous standby, and only that one can be promoted. A write "
+          "then waits for this replica, unless the leader alone acknowledges it "
+          "(workload.acknowledged_by)",
           "synchronous_mode"),
     FIELD(struct patroni_config, synchronous_mode_strict, FIELD_BOOL, "false",
           "in synchronous_mode, a leader without a replica acknowledges no writes",
@@ -379,11 +379,11 @@ const struct algorithm patroni_algorithm = {
     .name = "patroni",
     .title = "Patroni",
     .about
-    = "a PostgreSQL server leads while it renews a key in a store. When the key expires, the most "
+    = "A PostgreSQL server leads while it renews a key in a store. When the key expires, the most "
       "up-to-date replica acquires it. Replication is asynchronous, so acknowledged writes can be "
       "lost, except in synchronous_mode. Patroni and its PostgreSQL always fail together here, and "
       "crash recovery takes no time. Not modelled: more than one synchronous standby, "
-      "check_timeline, the watchdog, and primary_race_backoff",
+      "check_timeline, the watchdog, and primary_race_backoff.",
     .origin = "Patroni",
     .source = "Patroni 3.0.2 and 4.1.5, ha.py, dcs/etcd.py and dcs/etcd3.py; etcd 3.4, lessor.go",
     .tolerates = "crashes and partitions, while the store is reachable",

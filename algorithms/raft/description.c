@@ -288,11 +288,11 @@ const struct algorithm raft_algorithm = {
     .name = "raft",
     .title = "Raft",
     .about
-    = "a server that hears from no leader within its randomized election timeout becomes a "
+    = "A server that hears from no leader within its randomized election timeout becomes a "
       "candidate; each server has one vote per term; a candidate with a majority and an up-to-date "
       "log becomes leader. A leader repairs a follower's log at once, without waiting for the next "
       "heartbeat, so loss and restarts add messages. Not modelled: joint consensus (changing "
-      "several members at once)",
+      "several members at once).",
     .origin = "Ongaro, Ousterhout 2014",
     .source = "Ongaro and Ousterhout 2014 (the Raft paper); Ongaro 2014 (the Raft thesis), "
               "chapters 3, 4, 6 and 9; for `rules: etcd`: " ETCD_VERSIONS,

@@ -331,11 +331,11 @@ const struct algorithm redis_sentinel_algorithm = {
     .name = "redis_sentinel",
     .title = "Redis Sentinel",
     .about
-    = "sentinels monitor the master of a group of Redis servers. If `quorum` of them consider it "
+    = "Sentinels monitor the master of a group of Redis servers. If `quorum` of them consider it "
       "down, a majority elects one sentinel, which promotes the most up-to-date replica. Clients "
       "learn of the new master up to a second later. Replication is asynchronous, so acknowledged "
       "writes can be lost. The sentinels know all servers from the start. Not modelled: several "
-      "masters, and the time of a full resynchronisation",
+      "masters, and the time of a full resynchronisation.",
     .origin = "Redis",
     .source = "Redis 7.0.15, src/sentinel.c; version 7.4 has the same rules",
     .tolerates = "crashes, while a majority of the sentinels runs; a partition causes two masters",

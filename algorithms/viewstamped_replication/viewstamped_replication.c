@@ -489,12 +489,12 @@ const struct algorithm viewstamped_replication_algorithm = {
     .name = "viewstamped_replication",
     .title = "Viewstamped Replication",
     .about
-    = "the role of primary rotates among the replicas: the view number decides which one. If the "
+    = "The role of primary rotates among the replicas: the view number decides which one. If the "
       "primary is silent, a majority moves to the next view. There is no log, because it does not "
       "affect who leads. By default, replicas keep the view on disk, so that a restarted one takes "
       "part at once. In the paper they need no disk: with `recovery: replicas`, a restarted one "
       "first learns the view from the others. Then a group whose majority has crashed at the same "
-      "time is lost for ever, and a vote from before a crash can still elect a second primary",
+      "time is lost for ever, and a vote from before a crash can still elect a second primary.",
     .origin = "Liskov, Cowling 2012",
     .source = "Liskov and Cowling 2012, Viewstamped Replication Revisited, sections 4.2 "
               "and 4.3",

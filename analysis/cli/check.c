@@ -26,21 +26,18 @@ const struct command check_command = {
     .other_arguments = FILE_SCENARIO,
     .about = "check a scenario for errors and ineffective settings",
     .details
-    = "Checks SCENARIO with every variant. An error is reported with its line and column.\n"
-      "For a single correct scenario, it prints the model that it understood, with the effective "
-      "values.\n"
-      "A setting that is valid but cannot have its effect gives a warning on standard error, for\n"
-      "example heartbeats that are slower than the election timeout. Warnings do not change the\n"
-      "exit status, except with --strict. `run` and `sweep` print the same warnings. --quiet turns "
-      "them off.\n"
-      "If the scenario names a system, its settings are compared with that system's documentation. "
-      "Short runs then test each such warning: they show whether a leader loses leadership\n"
-      "although no fault affected it or the nodes that it needs.\n"
-      "Without a workload, short runs also show whether any write waits for a `disk_stall`. Only "
-      "`check` prints this warning, and it does not fail --strict.\n"
-      "With --json, each error, warning and note has its severity, a file, a line and a column\n"
-      "(from 1; 0: no place), a message and the nearest valid name.\n"
-      "Several scenarios, a folder, or --junit make a suite, as for `run`.",
+    = "Checks SCENARIO with every variant, and reports each error with its line and column. For "
+      "a single correct scenario, it prints the model that it understood, with the effective "
+      "values. Several scenarios, a folder, or --junit make a suite, as for `run`.\n\n"
+      "A setting that is valid but cannot have its effect gives a warning on standard error, "
+      "for example heartbeats that are slower than the election timeout. Warnings change the "
+      "exit status only with --strict, and --quiet turns them off. `run` and `sweep` print the "
+      "same warnings.\n\n"
+      "If the scenario names a system, its settings are compared with that system's "
+      "documentation. Short runs then test each such warning: they show whether a leader loses "
+      "leadership although no fault affected it or the nodes that it needs.\n\n"
+      "Without a workload, short runs also show whether any write waits for a `disk_stall`. "
+      "Only `check` prints this warning, and it does not fail --strict.",
     .example = "conclave check my-cluster.yaml",
     .options
     = OPTIONS(TAKES(option_set), TAKES(option_json), TAKES(option_quiet), TAKES(option_strict),

@@ -197,10 +197,8 @@ const struct command compare_command = {
     .first_argument = FILE_READ,
     .about = "compare variants or two sweeps, with confidence intervals",
     .details
-    = "Prints one sentence (`conclave describe verdict`), and a table with a row for each variant. "
-      "Variants that pass come first. Each objective, expectation and --metric has a column, "
-      "and so has each problem that occurred. Without objectives and --metric, the table has "
-      "availability, failover time and leader changes, as far as they fit. The exit status is "
+    = "Prints which variant to choose (`conclave describe verdict`), and a table of the "
+      "downtime, or of each --metric, that marks failed goals and problems. The exit status is "
       "that of the sweep, and 1 if it is incomplete.\n\n"
       "--all, --baseline and Markdown add a table for each metric, with these columns:\n"
       "  runs      number of runs\n"
@@ -209,7 +207,7 @@ const struct command compare_command = {
       "            they could increase is marked ≥\n"
       "  mean      mean of all samples or runs, with its 95 % confidence interval\n"
       "  p50, p99  quantiles over all elections of all runs, with 95 % confidence intervals;\n"
-      "            `or more` means that there are too few elections for an upper bound\n"
+      "            too few elections give no upper bound\n"
       "  p1        replaces p99 if higher is better, as for availability\n"
       "  worst     the worst value, and its seed\n"
       "  above 0   runs with a value above 0, and the interval of their share\n"
@@ -226,8 +224,7 @@ const struct command compare_command = {
       "`compare tests/ --against HEAD^` compares each test with its version in a git revision, or "
       "in another folder. A test that is new or unchanged, or whose old version is invalid, is "
       "only run. The table has the median failover, or the first --metric.",
-    .example
-    = "conclave compare storm.db --baseline plain --metric elections --metric availability",
+    .example = "conclave compare storm.db --metric elections --metric availability",
     .options = OPTIONS(
         TAKES(option_variant), TAKES(option_json), TAKES(option_junit), TAKES(option_metric),
         TAKES_AS(option_format, "FORMAT", "text, markdown, csv or latex; default text"),

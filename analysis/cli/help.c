@@ -47,7 +47,7 @@ void command_print_help(const struct command *c)
 const struct exit_text exit_texts[] = {
     {EXIT_WELL, "success; every goal was tested and held"},
     {EXIT_FAILED, "an invariant was violated, a goal failed or was not tested, a replay\n"
-                  "differed, a hunt found nothing, or runs of a sweep are missing"},
+                  "differed, a search found nothing, or runs of a sweep are missing"},
     {EXIT_USAGE, "the command line or the scenario is invalid"},
     {EXIT_MACHINE, "a system error: disk full, database locked, gnuplot missing, out of memory; or "
                    "a real server needs what is not simulated"},

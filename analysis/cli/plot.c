@@ -300,18 +300,18 @@ const struct command plot_command = {
     .about = "plot stored runs, or a run of a scenario, as SVG, PNG or PDF",
     .details
     = "`conclave list plots` shows all kinds. The extension of -o selects the format; -o NAME.gp\n"
-      "writes the gnuplot program with its data, for you to edit.\n"
+      "writes the gnuplot program with its data, for you to edit.\n\n"
       "A scenario, a single stored run or --seed gives a plot over time, --style a distribution,\n"
       "and anything else the overview. The run of a scenario is not stored.\n"
       "The overview of a sweep over timeouts has the answer of `compare` as its title.\n"
       "--variant, repeatable, selects variants by the names that `conclave compare` prints,\n"
-      "or by a part of these names: --variant raft. A scenario needs whole names.\n"
+      "or by a part of these names: --variant raft. A scenario needs whole names.\n\n"
       "--size 8.5cm fits one column of a paper. An axis is logarithmic if its values are\n"
       "positive and span a wide range. In a heatmap, --log y sets the colour scale.\n"
       "`overview`, `sensitivity`, `messages` and `heatmap` draw a panel for each --metric.\n"
       "The first three have a curve for each value of --series over --x, and up to 16 panels for\n"
       "the other varied keys.\n"
-      "`messages` and `election-time` exclude the first election if a run has a re-election.\n"
+      "`messages` and `election-time` exclude the first election if a run has a re-election.\n\n"
       "--csv writes the values that the plot draws, with the same intervals.\n"
       "--label renames a variant, or one part of its name: --label hirschberg_sinclair=HS.\n"
       "--overlay adds points from a CSV file, such as the results of a paper. Its columns are x, "
@@ -319,7 +319,7 @@ const struct command plot_command = {
       "optionally label, and metric if there are several panels. Times and percentages need their\n"
       "units there and in ranges: 150ms, 5%.\n"
       "This command needs gnuplot.",
-    .example = "conclave plot results.db -o overview.svg --csv overview.csv",
+    .example = "conclave plot storm.db -o overview.svg --csv overview.csv",
     .options = OPTIONS(
         TAKES(option_variant), TAKES(option_output), TAKES(option_kind), TAKES(option_csv),
         TAKES(option_terminal), TAKES(option_metric), TAKES(option_series),

@@ -27,7 +27,7 @@ const struct command replay_command = {
                "and shows the first event that differs. If the same build stored the run, the "
                "command also\n"
                "compares the trace hash, which covers every event. --trace FILE writes all events.",
-    .example = "conclave replay results.db 17",
+    .example = "conclave replay results.db 1",
     .options
     = OPTIONS(TAKES(option_quiet), TAKES(option_trace),
               TAKES_AS(option_run, "ID", "repeat this run of the database; short form: DB ID"),

@@ -105,24 +105,21 @@ const struct command run_command = {
     .other_arguments = FILE_SCENARIO,
     .about = "simulate a scenario or a suite, and print a summary",
     .details
-    = "SCENARIO is a file, - for standard input, or the name of a shipped scenario.\n"
-      "DB N repeats run N of a database. With --set, --seed, --seeds or --runs, it makes new runs "
-      "of that run's scenario and settings. It stops if the repeated run differs from the stored "
-      "one (`conclave describe repetition`).\n"
-      "The output has the events, the main metrics, the checks and the result "
-      "(`conclave describe summary`). With --runs, --seeds or the scenario's `runs`, it covers all "
-      "runs, and names the worst seeds. --all appends the other events and metrics, the elections "
-      "and the steps.\n"
-      "Status 0 means that every goal was tested and held. So a scenario with goals also fails if "
-      "a fault had no target or no effect, or if the cluster never had a leader or stays down. One "
-      "without goals fails only if an invariant is violated, or a limit ends the run.\n"
-      "If the file has goals, each of its variants is tested, too, and gets a line among the "
-      "checks. --variant selects one, and of a suite the files that have it.\n"
-      "--db adds the runs to a database, which may hold others; from the screen of one run, it "
-      "takes only that run. Ctrl-C keeps the finished runs.\n"
-      "Several scenarios, or a folder such as `stories`, make a suite, which shows the problems "
-      "of each scenario. A suite skips a scenario that needs something that the algorithm "
-      "lacks. With --strict, that fails, and so does a scenario without goals.",
+    = "SCENARIO is a file, - for standard input, or the name of a shipped scenario. DB N "
+      "repeats run N of a database (`conclave describe repetition`). With --set, --seed, "
+      "--seeds or --runs, it makes new runs of that run's scenario and settings.\n\n"
+      "The output has the events, the main metrics, the checks and the result (`conclave "
+      "describe summary`). With --runs, --seeds or the scenario's `runs`, it covers all runs, "
+      "and names the worst seeds. --all appends the other events and metrics, the elections and "
+      "the steps.\n\n"
+      "Status 0 means that every goal was tested and held, in the scenario and in each of its "
+      "variants. `conclave describe expect` says what else fails a test. A scenario without "
+      "goals fails only if an invariant is violated, or a limit ends the run.\n\n"
+      "--db adds the runs to a database. With a single seed, it stores only the run that is "
+      "shown, and no further variants. Ctrl-C keeps the finished runs.\n\n"
+      "Several scenarios, or a folder such as `stories`, make a suite; --variant then selects "
+      "the files that have that variant. A suite skips a scenario that needs something that the "
+      "algorithm lacks. With --strict, that fails, and so does a scenario without goals.",
     .example = "conclave run quickstart --seed 7 --set raft.pre_vote=true --db results.db",
     .options = OPTIONS(
         TAKES(option_seed),

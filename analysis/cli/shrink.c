@@ -65,7 +65,7 @@ const struct command shrink_command = {
       "first\n"
       "run, the command writes the best file so far. The original run, the last check and the\n"
       "search for a fix take further time. It names a fix only after running the file with it.",
-    .example = "conclave shrink storm.yaml --seed 7 --for 'elections > 20' -o small.yaml --steps",
+    .example = "conclave shrink latency-storm --seed 5 --for 'storms > 0' -o small.yaml",
     .options
     = OPTIONS(TAKES(option_seed), TAKES(option_set), TAKES(option_variant), TAKES(option_condition),
               TAKES(option_quiet),

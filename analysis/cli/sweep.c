@@ -62,13 +62,10 @@ const struct command sweep_command = {
     .other_arguments = FILE_SCENARIO,
     .about = "run many seeds and variants on all cores",
     .details
-    = "Runs seeds 1..100 (or --runs, --seeds, or the scenario's `runs` from its `seed` on) of "
-      "every variant and of "
-      "every combination of "
-      "--vary. One variant gets the screen of `run`. Several get a recommendation (`conclave "
-      "describe verdict`) and a table of downtime, failover time, leader changes, storms and "
-      "split brain. Each failed expectation comes with a command that reproduces its first "
-      "failure.\n\n"
+    = "Runs every variant, and every combination of --vary, with the seeds 1..100. --runs, "
+      "--seeds or the scenario's `runs` give other seeds; with `objectives`, the default is "
+      "`auto`. One variant gets the screen of `run`. Several get the choice and the table of "
+      "`compare`, and a command that repeats a failed run.\n\n"
       "Each of several files is a variant, named like the file. All variants run the same seeds, "
       "and the first file names the database. --variant takes the name of a file, such as `b` for "
       "b.yaml; one of its own variants, as in `b, slow`; or a variant that all files have.\n\n"
@@ -86,9 +83,7 @@ const struct command sweep_command = {
       "also of an earlier revision. They are deleted only when the new runs are complete; with "
       "--variant, the other variants are kept.\n\n"
       "The result does not depend on jobs, shards or interruptions. In a Slurm array or an indexed "
-      "Kubernetes job, --shard comes from the environment.\n\n"
-      "--until checks each variant's confidence interval after every 100 seeds. The final "
-      "intervals are slightly too narrow, because the sweep stops as soon as they meet the target.",
+      "Kubernetes job, --shard comes from the environment.",
     .example = "conclave sweep mongodb-micro-partitions --seeds 1..200 --vary network.loss=0%,2% "
                "--db storm.db",
     .options = OPTIONS(

@@ -46,18 +46,13 @@ const struct command why_command = {
     .first_argument = FILE_SCENARIO,
     .about = "find the root cause of a run's worst problem",
     .details
-    = "Begins with a failed expectation or objective, or with the problem that --for names. Then\n"
-      "come the problems of which `run` warns, the worst first: a violation,\n"
-      "split brain, lost writes, election storms, downtime and leader changes. It repeats the run\n"
-      "without each entry of the scenario's faults, and ranks the entries by the downtime that\n"
-      "their removal saves. Then it traces one election or outage back through the messages and\n"
-      "timers that led to it. It ends with the fix that `tune` would recommend, and its runs.\n"
-      "--election N explains one election, and --violation N one violation of an invariant.\n"
-      "--outage N explains a period without a usable leader or without writes, also if there was\n"
-      "no election. A number that does not exist lists all outages.\n"
-      "--twin makes a counterfactual run with another setting, and shows which elections vanish,\n"
-      "move or appear. With a database, --run N explains a stored run.\n"
-      "`conclave sweep --causes` counts the root causes of all elections.",
+    = "Explains the problem that --for names, or a failed goal, or else the worst problem of "
+      "which `run` warns. To find the cause, it repeats the run without each entry of the "
+      "scenario's faults (`conclave describe why_rules`). It ends with the fix that `tune` "
+      "would recommend, and the runs that tested it.\n\n"
+      "--election, --outage and --violation trace one event back through the messages and "
+      "timers that led to it. --outage with an unknown number lists all outages. `conclave "
+      "sweep --causes` counts the root causes of all elections.",
     .example = "conclave why quickstart --seed 7 --election 3 --twin raft.pre_vote=true",
     .options = OPTIONS(
         TAKES(option_seed), TAKES(option_set), TAKES(option_variant), TAKES(option_json),

@@ -228,11 +228,10 @@ static void describe_property(const struct property_info *p)
     text_print_sentence(p->about);
     if (p->source != NULL)
         text_printf("Source: %s\n", p->source);
-    text_print(
-        "Conclave checks this property from outside, after every event. If an algorithm declares "
-        "the property and violates it, the run gets a row in the table `violation`. If a fault "
-        "has broken an assumption of an invariant, `conclave_summary` lists it as excused.",
-        0, 94);
+    text_print("Conclave checks this property from outside, if the algorithm declares it. A "
+               "violation gets a row in the table `violation`, unless a broken assumption excuses "
+               "it: see `conclave describe summary`.",
+               0, 94);
 }
 
 struct key_search {

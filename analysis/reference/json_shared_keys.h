@@ -88,8 +88,8 @@
 #define STORED_RUN_KEYS \
     {NULL, "stored_run.id", "only for DB N without changes: the run that was repeated"}, \
     {NULL, "stored_run.version", "version that stored it"}, \
-    {NULL, "stored_run.differs", "false: a run that differs stops the command, with status 1"}, \
-    {NULL, "stored_run.reason", "null, for the same reason"}
+    {NULL, "stored_run.differs", "always false; a run that differs gives status 1"}, \
+    {NULL, "stored_run.reason", "always null"}
 
 #define DIAGNOSTIC_KEYS(parent) \
     {NULL, parent "diagnostics[].severity", "error, warning or note"}, \

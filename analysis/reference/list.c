@@ -203,7 +203,7 @@ static void list_metrics(struct listing *l)
         const struct metric_info *m = &metric_infos[i];
         l->count++;
         if (l->json == NULL) {
-            overview_line(phrase_format("  %s", m->name).text, l->indent, m->about);
+            print_entry(l, m->name, m->about);
             continue;
         }
         json_begin(l->json, NULL, '{');

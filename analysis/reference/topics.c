@@ -26,7 +26,7 @@ static void print_storm(void)
     text_line("\nThe metric `storms` counts them, and the table `conclave_storm` lists them.\n\n"
               "  conclave hunt SCENARIO --for 'storms > 0'    find seeds with a storm\n"
               "  conclave why SCENARIO --seed N               find its root cause\n"
-              "  conclave plot DB --kind storm                plot the rounds over time");
+              "  conclave plot DB --kind storm -o storm.svg   plot the rounds over time");
 }
 
 static void print_problems(void)
@@ -130,10 +130,7 @@ static const struct topic topics[] = {
      "looks at the runs several times. A variant that has failed gets no more seeds. An "
      "expectation that has not failed "
      "gets 4096, and so does a comparison without a regression. If none of N runs "
-     "fails, then with 95 % confidence, fewer than about 3/N of all runs do. A test "
-     "accepts a fault without a target in 5 % of the runs.\n\n"
-     "Among several runs, an outage at the end fails no test if it is "
-     "shorter than a finished one, and enough connected nodes are up to elect a leader.\n\n"
+     "fails, then with 95 % confidence, fewer than about 3/N of all runs do.\n\n"
      "`sweep --until` checks the interval after every hundred seeds, so its real confidence "
      "is a little below 95 %.\n",
      NULL},
@@ -187,8 +184,8 @@ static const struct topic topics[] = {
      "command for the worst check. The checks have these marks:\n"
      "  FAIL       it gives the exit status 1\n"
      "  UNDECIDED  the runs cannot decide an objective; status 1, except with --seed\n"
-     "  WARN       a problem, or a fault that missed\n"
-     "  SKIP       it was not checked; for an expectation, that gives status 1\n"
+     "  WARN       a problem, or a fault that had no target or no effect\n"
+     "  SKIP       it was not checked; status 1 for an expectation, except `sometimes`\n"
      "  NOTE       another caveat\n"
      "  PASS       a goal holds\n"
      "  OK         these problems were measured, and did not occur\n"
@@ -245,17 +242,12 @@ static const struct topic topics[] = {
      "rounds, up to 200,000 messages and writes. The summary of a run names the length of this "
      "longer run; the cluster may still recover after it. Outages "
      "that keep recurring for this long also count as staying down, although the cluster is "
-     "available between the elections. Otherwise the run only ended during an outage. Such an "
-     "outage has no length, so the answer names the remaining time of the run.\n"
+     "available between the elections. Otherwise the run only ended during an outage. The length "
+     "of such an outage is unknown, so the answer names the remaining time of the run.\n"
      "\n"
      "With a `workload`, an outage also includes the time in which writes fail. Lost writes are "
      "measured as the time in which clients made them, so the value does not depend on their rate. "
-     "Two leaders that overlap for a few round trips are only handing over, unless a partition "
-     "or a lost message kept them apart. So are two with different fencing tokens. The metric "
-     "`effective_split_brain_time` counts that time, too. A stale leader also counts as split "
-     "brain (`two_writers`) if its stale write comes later than a handover and its own duration "
-     "explain, as after a long pause. That incident lasts from the election of the new leader to "
-     "this write.\n",
+     "`two_writers` is split brain: see `conclave describe split_brain`.\n",
      print_problems},
     {"storm", "what counts as an election storm, and how to find one", "", print_storm},
     {"causes", "the root causes that `why` and `sweep --causes` report",

@@ -29,8 +29,8 @@ settings:
     default: false
     weakened: the leader demotes itself whenever it loses the DCS
   synchronous_mode:
-    about: commits wait for one synchronous standby, which the leader chooses, and only that standby can be promoted. If the
-      workload sets a guard, also set `acknowledged_by` to `majority`; otherwise clients do not wait
+    about: commits wait for one synchronous standby, which the leader chooses, and only that standby can be promoted. With
+      the guard `none`, clients do not wait for it
     default: false
     weakened: a failover can lose writes that the leader has acknowledged
   synchronous_mode_strict:

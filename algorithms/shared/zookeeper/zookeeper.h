@@ -129,11 +129,8 @@ extern const char *const zookeeper_on_disconnect_words[];
 
 #define ZOOKEEPER_OPTIONS(session_timeout_, tick_time_, on_disconnect_, client_expiry_)            \
     FIELD(struct zookeeper_config, session_timeout, FIELD_DURATION, session_timeout_,              \
-          "silence after which a server ends a session; it may take up to one "                    \
-          "tick_time longer. Curator asks for 60s, and gets 40s from servers with a tick_time "    \
-          "of 2s: write 40s for a client that uses Curator's default",                             \
-          "ZooKeeper Programmer's Guide, ZooKeeper Sessions; CuratorFrameworkFactory.java: "       \
-          "DEFAULT_SESSION_TIMEOUT_MS"),                                                           \
+          "silence after which a server ends a session; it may take up to one tick_time longer",   \
+          "ZooKeeper Programmer's Guide, ZooKeeper Sessions"),                                     \
         FIELD(struct zookeeper_config, tick_time, FIELD_DURATION, tick_time_,                      \
               "servers end sessions only at ticks that are so far apart; session_timeout "         \
               "must be 2 to 20 times as long",                                                     \

@@ -84,13 +84,13 @@ const struct command tune_command = {
       "removes their problems and meets your goals: expectations, objectives, --require, --for and "
       "--ride-out. The result is one of: apply a fix, decide a trade-off, no fix was found, keep "
       "your settings, or unsure. A goal or --prefer decides a trade-off. Yearly estimates count "
-      "--failures of the leader and the scenario's `hiccups:`.\n"
+      "--failures of the leader and the scenario's `hiccups:`.\n\n"
       "A simulation cannot show that your machines allow shorter timeouts. So `tune` recommends "
       "them only if yours are longer than vendors ship, or if you ask for a faster failover with a "
       "goal, --prefer or --vary. It keeps the goals that your settings meet, and never chooses "
-      "values that the system refuses or that add a warning in `conclave check`.\n"
+      "values that the system refuses or that add a warning in `conclave check`.\n\n"
       "The exit status is 0 if the recommended settings meet every goal, and violate no "
-      "invariant.\n"
+      "invariant.\n\n"
       "With --vary, a setting of a system needs no unit: etcd.election-timeout=500..2000. If the\n"
       "setting is a range, FROM..TO sets its lower end, and the upper end keeps its ratio to it.",
     .example = "conclave tune quickstart --ride-out 300ms -o tuned.yaml",
