@@ -13,6 +13,9 @@
 #include "analysis/verdict/objectives.h"
 #include "sim/observe/metric_traits.h"
 
+#define SAFETY_SUBJECTS                                                                            \
+    (ABOUT_VIOLATIONS | ABOUT_SPLIT_BRAIN | ABOUT_STALE_OWNERS | ABOUT_LOST_WRITES)
+
 /* In the order of the output: safety, then what users measure themselves. `downtime.mean` is not
  * among them: it grows if a change removes the short outages. */
 static const char *const usual[] = {"safety_violations", "effective_split_brain_time",
@@ -351,19 +354,23 @@ static const char *doubt_of_gain(const struct regression *r, const struct regres
     return was_corrected(r, v, f->name) ? "the versions may measure it differently" : NULL;
 }
 
+/* Whether the faults caused no failover in the old runs, and never miss in the new ones. */
 static bool hits_at_last(const struct regression *r, const struct regression_variant *v)
 {
     return defect_lacks_failover(regression_contender(r, v, SIDE_OLD))
            && regression_contender(r, v, SIDE_NEW)->untested.missed == 0;
 }
 
-/* A dead cluster holds no elections, so a count rises by as much as its dead runs lacked. */
+/* A cluster that is down holds no elections, so its repair raises such counts. That is no excuse
+ * for more lost writes, or for any other count of safety. */
 static bool rises_by_repair(const struct regression *r, const struct regression_variant *v,
                             const struct regression_metric *f)
 {
     const struct contender *old = regression_contender(r, v, SIDE_OLD);
     const double alive = 1 - (double) dead_runs(old) / (double) old->run_count;
-    return f->unit == UNIT_COUNT && is_repaired(r, v, 0)
+    if (f->unit != UNIT_COUNT || (metric_traits_in(f->name).subject & SAFETY_SUBJECTS) != 0)
+        return false;
+    return is_repaired(r, v, 0)
            && alive * f->values[SIDE_NEW] <= (1 + r->request.tolerance) * f->values[SIDE_OLD];
 }
 
@@ -392,8 +399,8 @@ static void conclude(const struct regression *r, const struct regression_variant
         f->reason = "old runs ended early";
     else if (f->shift != SHIFT_SAME)
         f->reason = f->shift == SHIFT_BETTER ? doubt_of_gain(r, v, f) : doubt_of_loss(r, v, f);
-    /* A test that has lost faults guards less, which its gains must not hide. A repair has nothing
-     * to be compared with, but the shares of runs still guard its safety. */
+    /* After a repair, the old values are no baseline, but the shares of unsafe runs still count. A
+     * scenario that has lost faults tests less, so nothing is excused. */
     const bool is_repair = is_repaired(r, v, f->shift == SHIFT_SAME ? 0 : 0.5) || hits_at_last(r, v)
                            || rises_by_repair(r, v, f);
     const bool is_harmless = f->shift == SHIFT_BETTER || (is_repair && !f->is_share);

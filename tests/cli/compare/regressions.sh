@@ -58,6 +58,12 @@ compare 0 old dead; matches 'better +runs_without_leader'
 sweep stopped 1..50 --max-events 100
 compare 1 stopped old --metric elections; matches 'runs end early'; omits '^  better'
 
+# The repair of a cluster that stays down excuses more elections, but not more lost writes.
+lossy() { sweep "$1" 1..10 --set 'workload={interval: 100ms, guard: none}' --set "faults=[{at: 1s, for: $2, isolate: leader}, {at: 7s, crash: all$3}]"; }
+lossy down 2s ''; lossy repaired 2s ', for: 1s'; lossy lossier 4s ', for: 1s'
+compare 0 repaired down --metric lost_writes --metric elections
+compare 1 lossier down --metric lost_writes; matches 'WORSE +lost_writes'
+
 # One broken promise in 50 runs fails, whatever the options are.
 cp old.db broken.db
 sqlite3 broken.db "UPDATE metric SET value = 1 WHERE run_id = 7 AND name = 'safety_violations'"
