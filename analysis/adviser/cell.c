@@ -5,6 +5,7 @@
 
 #include "analysis/adviser/testbed/trial.h"
 #include "analysis/adviser/thresholds.h"
+#include "analysis/record/leaderships.h"
 #include "analysis/statistics/decision.h"
 #include "analysis/statistics/estimate.h"
 #include "sim/assert.h"
@@ -198,16 +199,6 @@ static bool has_untested_faults(const struct run_result *r)
     return faults_precede_leaders(r);
 }
 
-/* The node that led last before this time, or NODE_NONE. */
-static node_id leader_before(const struct run_result *r, sim_ns at)
-{
-    const struct leadership_row *last = NULL;
-    for (uint32_t i = 0; i < r->leadership_count && r->leaderships[i].begin < at; i++)
-        if (last == NULL || last->end < at || r->leaderships[i].end >= at)
-            last = &r->leaderships[i];
-    return last != NULL ? last->node : NODE_NONE;
-}
-
 static void note_faults(struct cell *cell, const struct run_record *record)
 {
     uint64_t met = 0;
@@ -217,7 +208,9 @@ static void note_faults(struct cell *cell, const struct run_record *record)
             || (met >> f->spec & 1) != 0)
             continue;
         met |= UINT64_C(1) << f->spec;
-        const node_id leader = leader_before(&record->result, f->begin);
+        node_id leader = leader_before(&record->result, f->begin);
+        if (leader == NODE_NONE)
+            leader = holder_before(&record->result, f->begin);
         struct leader_vote *vote = &cell->leaders[f->spec];
         if (vote->margin == 0 || vote->node == leader)
             *vote = (struct leader_vote){leader, vote->margin + 1};

@@ -321,8 +321,7 @@ static void write_answer(FILE *out, const struct overview *o, enum grid_form for
 /* Returns the remarks of the columns that it has room for. */
 static unsigned write_columns(FILE *out, const struct overview *whole, enum grid_form form)
 {
-    const bool is_comparison = whole->groups->count > 1 && !whole->verdict->is_advice;
-    if (is_comparison)
+    if (whole->is_comparison)
         overview_write_title(out, form,
                              phrase_format("Variants (%s)", verdict_runs(whole->groups).text).text);
     const bool has_width = form == GRID_AS_TEXT && text_columns() != INT_MAX;
@@ -334,7 +333,7 @@ static unsigned write_columns(FILE *out, const struct overview *whole, enum grid
         fputs(first > 0 ? "\n" : "", out);
         write_part(out, &o, first, form, wraps);
     }
-    if (is_comparison)
+    if (whole->is_comparison)
         overview_write_legend(out, &o, o.columns, o.column_count, form);
     return remarks_of(&o, o.columns, o.column_count);
 }
