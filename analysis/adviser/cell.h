@@ -132,7 +132,7 @@ void count_add(struct count *count, double amount);
  * that makes its own runs. */
 void cell_take_problems(struct cell *cell, const struct problems *problems);
 
-/* Who led in most runs when this entry of `faults` first began; NODE_NONE if that varies. */
+/* Who led in a clear majority of the runs when this entry of `faults` first began; or NODE_NONE. */
 node_id cell_leader_at(const struct cell *cell, unsigned entry);
 
 /* The mean seconds without service in a run; NAN without runs. */

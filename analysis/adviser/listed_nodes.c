@@ -52,8 +52,8 @@ static uint32_t size_of(const struct scenario *s, const struct selector *list,
     return size;
 }
 
-/* The most ordinary node: it is in the largest written list, and else in the fewest lists.
- * NODE_NONE unless the lists name all nodes of that kind. */
+/* The node whose lists an omitted node joins: one of the largest written list, and among those the
+ * one in the fewest lists. NODE_NONE unless the lists name all nodes of that kind. */
 static node_id find_neighbour(const struct completion *c, bool are_services)
 {
     const struct span_of_nodes all = nodes_of(c->written, are_services);

@@ -11,9 +11,8 @@
 bool listed_nodes_fill(struct advice_table *table, struct candidate *candidate, unsigned column,
                        enum depth depth, struct failure *failure);
 
-/* The `alter` of that control's cell_job; the context is the bench. Each omitted node joins the
- * largest list, so that the same side keeps the majority. The scenario
- * then borrows from the bench's arena. */
+/* The `alter` of that control's cell_job. An omitted node joins the largest list, so that the same
+ * side keeps the majority. The context is the bench, from whose arena the scenario then borrows. */
 void listed_nodes_complete(const void *context, struct scenario *scenario);
 
 #endif

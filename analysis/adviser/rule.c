@@ -405,9 +405,8 @@ unsigned rule_grade(const struct advice_table *t, const struct candidate *candid
     return (unsigned) grade;
 }
 
-/* A longer timeout only keeps a leader, or lets an election finish. So it can help only if even the
- * longest one so far leaves the problem and expires too early in the runs, or if the elections
- * follow a fault that ends. */
+/* A longer timeout only keeps a leader, or lets an election finish. So it can help in two cases:
+ * the longest timeout so far still expires too early, or the elections follow a fault that ends. */
 bool rule_may_need_longer_timeout(const struct advice_table *t, const struct candidate *longest,
                                   uint64_t findings)
 {

@@ -234,8 +234,7 @@ bool rule_is_marked(const struct candidate *candidate, enum problem_topic topic)
 bool rule_adds_downtime(const struct advice_table *table, const struct candidate *candidate,
                         const struct candidate *before);
 
-/* The same against the present settings, but only by more than a failover. That is worth a larger
- * change. */
+/* Whether it has clearly more downtime than the present settings, by more than one failover. */
 bool rule_adds_outage(const struct advice_table *table, const struct candidate *candidate);
 
 /* Like rule_adds_downtime() for leader changes, unless they clearly shorten the downtime. */

@@ -321,7 +321,7 @@ static struct refusal refuse_short_timeout(const struct telling *t, uint32_t gro
         TEXT("%s still has %s at %s", name_of(t, group, false),
              t->entrants[bad].has_false_failovers ? "false failovers" : "flapping",
              timeout_text(t, bad)),
-        TEXT(persists ? "The last step hardly helped, so ask `conclave tune` for other settings "
+        TEXT(persists ? "A longer timeout hardly helped, so ask `conclave tune` for other settings "
                         "before you add timeouts from %s on."
                       : "Add timeouts from %s on, or ask `conclave tune`.",
              phrase_seconds(CHOICE_MARGIN * t->entrants[bad].timeout).text)};

@@ -6,8 +6,8 @@
 #include "analysis/verdict/stored_warnings.h"
 #include "analysis/verdict/test_cases.h"
 
-/* The runs that are missing on either side could show a regression. The cases of the new database
- * have its own. */
+/* The runs that are missing on either side could show a regression. test_cases_read() has already
+ * added the case for the new side. */
 static bool check_completeness(struct regression *r, struct junit *tests, struct failure *failure)
 {
     for (unsigned side = 0; side < SIDE_COUNT; side++)

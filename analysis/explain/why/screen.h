@@ -36,8 +36,7 @@ void why_screen_open(struct why_screen *screen, const struct run_record *record,
 /* Writes the failed goals and the problems, or that there are none. `is_chosen`: the user has
  * chosen the seed. */
 void why_screen_add_problems(struct why_screen *screen, bool is_chosen);
-/* Writes the causes of a problem of availability, and why rounds failed or how many
- * elections were won. */
+/* Writes the causes of an availability problem, and why rounds failed or elections took place. */
 void why_screen_add_causes(struct why_screen *screen);
 /* Writes the largest parts of an outage, earliest first. `timeline` has sentences, which stand in
  * for a missing cause or missing parts. Otherwise `first_step` precedes the parts, unless it is

@@ -220,10 +220,11 @@ static void put_failures(struct writer *w)
     fprintf(out, "The table comes from %s. Each failure lasts until the end of its trial. ",
             phrase_counted(v->problems.runs, "trial").text);
     if (v->problems.of_writes)
-        wording_put(out, &w->review->scenario->wording,
-                    "An outage joins the time without a usable leader and the time in which writes "
-                    "fail, so it can exceed `write_outage.max` of its run. ");
-    fputs("The table rounds up. ", out);
+        wording_put(
+            out, &w->review->scenario->wording,
+            "An outage includes both the time without a usable leader and the time in which "
+            "writes fail, so it can exceed `write_outage.max` of its run. ");
+    fputs("Times are rounded up. ", out);
     if (v->problems.of_writes && crash_is_known(&v->crash) && !crash_stays_down(&v->crash))
         fprintf(out, "The bound for a crash, %s, also adds one write interval of %s. ",
                 phrase_estimate(v->crash.bound, ROUND_UP).text,

@@ -25,7 +25,7 @@ struct pair_side {
 struct pair {
     struct regression_request request; /* after pair_run(), it is ready for regression_read() */
     struct pair_side sides[SIDE_COUNT];
-    uint64_t own_runs; /* replace the search for rare failures; 0: as with --runs auto */
+    uint64_t own_runs; /* the test's `runs`, for rare failures; 0: as with --runs auto */
     bool tests_base;   /* beside its variants, as `run` does */
     unsigned warnings; /* about the new file, with --strict */
     struct arena arena;
