@@ -132,10 +132,10 @@ export function withFaultsInText({ text, variant, changes }: Ask): Pick<Ask, "te
   return { text, changes: kept };
 }
 
-// Removes the run's faults and `chaos:`. Undefined: the text has neither, or a variant or a setting needs the list.
+// Removes the run's faults, `chaos:` and `hiccups:`. Undefined: the text has none, or a variant or a setting needs a list.
 export function removeFaults({ text, variant, changes }: Ask): TextChange[] | undefined {
-  if (/\bfaults\.\d/.test(text) || changes.some(([key]) => OF_FAULTS.test(key))) return undefined;
-  const blocks = [...text.matchAll(/^(?:faults|add_faults|chaos):.*(?:\n+[ \t\]}#-].*)*\n*/gm)];
+  if (/\b(faults|hiccups)\.\d/.test(text) || changes.some(([key]) => OF_FAULTS.test(key) || key.startsWith("hiccups"))) return undefined;
+  const blocks = [...text.matchAll(/^(?:faults|add_faults|chaos|hiccups):.*(?:\n+[ \t\]}#-].*)*\n*/gm)];
   const own = (block: string): string => block.replace(/(?<=\n)(?:#.*\n*)+$/, ""); // the last comments belong to the next key
   const edits = blocks.map(({ index, 0: block }) => ({ from: index, to: index + own(block).length, insert: "" }));
   const tree = new Tree(text);

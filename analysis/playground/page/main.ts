@@ -48,6 +48,7 @@ class Page {
   private opened = ""; // the text before the visitor's edits
   private injected: string | undefined; // the text with a new fault, until its run is shown
   private readonly drafts = new Drafts();
+  private readonly own: PageData; // the scenario with which the page has opened
 
   private readonly situation = get("situation", HTMLElement);
   private readonly remarks = get("remarks", HTMLElement);
@@ -85,6 +86,7 @@ class Page {
   });
 
   constructor(private readonly client: Client, private data: PageData) {
+    this.own = { ...data };
     this.why = new Why(client, {
       go: (time) => this.go(time),
       showElection: (election, inCounterfactual) => this.showElection(election, inCounterfactual),
@@ -510,7 +512,7 @@ class Page {
       const name = this.shipped.value;
       const draft = Number(/^#(\d+)$/.exec(name)?.[1]);
       if (draft in this.drafts.all) this.load({ ...this.drafts.all[draft] }, draft);
-      else if (name !== "") this.load({ name, text: this.scenarios.get(name) ?? "" });
+      else this.load(name === "" ? this.own : { name, text: this.scenarios.get(name) ?? "" });
     });
     const speed = get("speed", HTMLSelectElement);
     speed.addEventListener("change", () => { player.speed = Number(speed.value); });

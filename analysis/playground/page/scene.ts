@@ -86,8 +86,7 @@ export class Scene {
   readonly told: Told;
   readonly times: Float64Array; // of all events
   readonly moments: number[]; // when a phase of the run begins: faults, elections, outages and split brains
-  readonly rivalries:
-      Span[]; // the times that the metric `leader_overlap_time` adds up: two servers act as leaders
+  readonly rivalries: Span[]; // the times that the metric `leader_overlap_time` adds up: two servers act as leaders
   readonly hasRivalWrites: boolean; // an old leader writes, or tries to
   private readonly writes: Write[] = [];
   private readonly writtenAt: number[];

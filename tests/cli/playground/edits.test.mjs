@@ -100,6 +100,16 @@ test("typed text comes back after another scenario, a lesson and a reload, and U
   await close(page);
 });
 
+test("the page's own scenario comes back after another one, and its stalls are removed with its faults", async () => {
+  const page = await open(write([scenario(`${CLUSTER}hiccups: [{pause: all, every: 5s, for: 1s}]\nfaults: [{at: 2s, kill: n1}]\n`)]));
+  const own = await traceHash(page);
+  await changes(page, () => page.locator("#shipped").selectOption("ring"));
+  assert.equal(await changes(page, () => page.locator("#shipped").selectOption("your own")), own);
+  await changes(page, () => press(page, "remove the faults"));
+  assert.deepEqual(kindsOf(await command(page)), []);
+  await close(page);
+});
+
 test("the page says that a link is incomplete", async () => {
   const path = write(["quickstart"]);
   const first = await open(path);

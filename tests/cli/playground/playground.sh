@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# page.sh CONCLAVE: uses the playground as a visitor does. Needs Debian's chromium, and `./bootstrap playground`; else it is
+# playground.sh CONCLAVE: uses the playground as a visitor does. Needs Debian's chromium, and `./bootstrap playground`; else it is
 # skipped.
 source "$(dirname "$0")/../../library"
 cd "$root"
