@@ -369,7 +369,8 @@ static void write_faults(struct model *m)
         model_line(m, "none");
 }
 
-/* An entry has a source for each machine and kind. Its first one stands for the others. */
+/* An entry has a source for each machine and kind, and its first one stands for the others.
+ * Returns the source after those others. */
 static uint32_t next_stall(const struct scenario *s, uint32_t first)
 {
     const struct hiccup_source *h = &s->hiccups[first];
@@ -554,10 +555,10 @@ static const char *stalls_briefly(const struct model *m, unsigned untimed)
     const struct scenario *s = m->s;
     const char *text = "";
     if ((untimed & 1u << BRIEF_FAULTS_MAX) != 0)
-        return "hiccups";
+        return "stalls";
     for (uint32_t i = 0, count = 0; i < s->hiccup_count; i = next_stall(s, i)) {
         if (count++ == BRIEF_FAULTS_MAX)
-            return TEXT(m, "%s; and other hiccups", text);
+            return TEXT(m, "%s; and other stalls", text);
         text = model_join(m, text, "; ", stall_briefly(m, i));
     }
     return text;
