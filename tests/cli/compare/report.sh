@@ -114,7 +114,7 @@ grep -q '<details open><summary>Details: <b>bully' "$work/writers.html" || fail 
 [[ $(sed -n '/<header>/,/<\/header>/p' "$work/writers.html") == *'data-label="downtime"'* ]] || fail "the first table leaves out the downtime"
 [[ $(grep -m1 '<object' "$work/writers.html" | sed 's/.* data="[^,]*,\([^"]*\)".*/\1/' | base64 -d) == *">split brain for 30 s"* ]] || fail "the diagram misses the split brain"
 chosen=$("$conclave" plot "$work/writers.db" --kind trade-off --x availability --y availability --csv - | cut -d, -f1,8 | paste -sd ' ')
-[[ $chosen == *'"bully",0'* ]] || fail "two writers are the choice: $chosen"
+equal 'the choice' "$chosen" 'label,chosen "raft",1 "bully",0'
 
 # An outage that lasts to the end of its run has only a lower bound.
 "$conclave" sweep - --seeds 1..3 --quiet --db "$work/down.db" <<< '{duration: 60s, cluster: {nodes: 3}, algorithm: raft, faults: [{at: 23s, crash: [n1, n2, n3]}]}' 2> "$work/log"
