@@ -1,7 +1,7 @@
 /* Extends a run whose end would hide what a one-time fault causes: an outage or split brain that is
  * still open, or split brain, a violation or lost writes after the end. No fault begins in the
  * extension, and one whose `for` is at least `duration` stays. Everything else is as in any run, so
- * rows, trace and hash agree. The rules are in manual/ci.md.
+ * rows, trace and hash agree. The rules are in scenarios/README.md.
  *
  * A world cannot be copied. So if a fault is late, a second world repeats the run, and looks ahead.
  * worker_run() does all this; what it does not cover is left to tail.h. */
@@ -25,8 +25,8 @@ sim_ns extension_decision_time(const struct scenario *s);
 /* What the end of a run may hide. */
 struct late_effects {
     sim_ns until; /* they have shown by then; 0: there are none, and the run needs no look ahead */
-    bool has_outage; /* of a one-time fault, and open */
-    bool has_overlap; /* likewise; it may be split brain */
+    bool has_outage;    /* of a one-time fault, and open */
+    bool has_overlap;   /* likewise; it may be split brain */
     bool overlap_stays; /* the same, but it has outlasted the effects of a fault that stays */
 };
 
