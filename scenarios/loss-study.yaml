@@ -1,4 +1,4 @@
-scenario: The leader crashes once in 3 min
+scenario: A study of packet loss
 about: |
   How do packet loss, latency and the cluster's size change the downtime of three algorithms?
   Two commands give a table and a plot:

@@ -1,4 +1,4 @@
-scenario: The leader crashes, is isolated, and pauses
+scenario: Three faults of the leader
 about: |
   The leader crashes, is isolated, and pauses. Raft, Bully and a lease have the same timeout,
   transport and guard, and each seed draws Bully's ranks:

@@ -127,7 +127,6 @@ void caveats_mark(struct chart *chart, struct chart_panel *panel, struct point_m
 void caveats_count(struct point_marks *marks, struct caveats caveats)
 {
     marks->variants += caveats.runs > 0;
-    marks->with_storms += caveats.storms > 0;
     marks->with_unmarked_losses += caveats.unmarked_losses;
     marks->with_unmeasured_losses += caveats.unmeasured_losses && !caveats.unmarked_losses;
     marks->without_leader += caveats.never_led > 0;
@@ -159,8 +158,6 @@ void caveats_explain(struct chart *chart, const struct point_marks *m, const str
         chart_caution(chart,
                       chart_words(chart, "Lost writes in %u of %u variants; not measured in %u",
                                   m->with_unmarked_losses, m->variants, m->with_unmeasured_losses));
-    if (m->with_storms > 0)
-        chart_note(chart, "Election storms in %u of %u variants.", m->with_storms, m->variants);
     if (m->without_leader > 0)
         chart_note(chart, "Runs without a leader in %u of %u variants.", m->without_leader,
                    m->variants);

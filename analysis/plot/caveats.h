@@ -44,10 +44,10 @@ struct marked_point {
     double size; /* of its symbol; 1 is the usual one */
 };
 
-struct point_marks { /* of a whole chart; all zero at first */
+struct point_marks {             /* of a whole chart; all zero at first */
     bool split_brain;            /* some symbol is hollow */
     bool is_hollow[CHART_LOOKS]; /* by series */
-    unsigned variants, with_storms, without_leader, with_unmarked_losses, with_unmeasured_losses;
+    unsigned variants, without_leader, with_unmarked_losses, with_unmeasured_losses;
 };
 
 /* The signs that follow a value, such as "~†"; or "". Explains them in the footer. Split brain gets

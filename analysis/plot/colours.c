@@ -33,7 +33,7 @@ const struct colour colours[COLOUR_COUNT] = {
 const char *colour_of_look(unsigned look)
 {
     static const char *const series[COLOUR_SERIES]
-        = {"#0072B2", "#D55E00", "#009E73", "#B5589A", "#5B47A8", "#8A8A25", "#8C510A", "#3D9FD6"};
+        = {"#0072B2", "#D55E00", "#009E73", "#B5589A", "#5B47A8", "#8A8A25", "#8C510A", "#4F5D6B"};
     return series[look % COLOUR_SERIES];
 }
 
@@ -49,6 +49,16 @@ struct shade colour_mix(const char *colour, double share)
     struct shade shade;
     (void) snprintf(shade.text, sizeof shade.text, "#%06X", mixed & 0xffffff);
     return shade;
+}
+
+const char *colour_of_text_on(const char *colour)
+{
+    static const double weights[] = {0.0722, 0.7152, 0.2126}; /* WCAG's, from blue to red */
+    const unsigned long rgb = strtoul(colour + 1, NULL, 16);
+    double luminance = 0;
+    for (unsigned i = 0; i < 3; i++)
+        luminance += weights[i] * pow((double) (rgb >> 8 * i & 0xff) / 255, 2.2);
+    return luminance > 0.18 ? "#000000" : "#FFFFFF";
 }
 
 struct shade colour_shade(unsigned look, unsigned index, unsigned count)

@@ -11,7 +11,7 @@
 #define COLOUR_FAINT "#8B949E"
 #define COLOUR_GRID "#E3E6EA"
 #define COLOUR_ALARM "#A3341B"      /* words about a failure */
-#define COLOUR_NO_PROBLEM "#F1F3F5" /* a cell of a board's strip */
+#define COLOUR_NO_PROBLEM "#F1F3F5" /* a count of 0 runs on a board */
 
 enum colour_meaning {
     /* the cluster */
@@ -57,6 +57,8 @@ struct shade {
 struct shade colour_shade(unsigned look, unsigned index, unsigned count);
 /* A colour "#RRGGBB" with a share of white (up to 1), or of black (down to -1). */
 struct shade colour_mix(const char *colour, double share);
+/* Black or white, whichever has more contrast to that colour. */
+const char *colour_of_text_on(const char *colour);
 /* Of a kind of message, in a timeline. */
 const char *colour_of_message(unsigned kind);
 /* The look that a built-in algorithm has in every plot. -1: it is not built in. */

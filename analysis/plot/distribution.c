@@ -191,13 +191,17 @@ static double height_of(const struct sample_plot *d, double percent)
     return d->subject->style == STYLE_TAIL ? fmax(100 - percent, d->least_share) : percent;
 }
 
-/* Each name stands at another height, on the side of its curve that has more room. */
-static void write_name(const struct sample_plot *d, struct chart_panel *panel, unsigned series,
-                       double ended)
+/* Each name stands at another height, on the side of its curve that has more room. False: neither
+ * side has enough. */
+static bool write_name(const struct sample_plot *d, struct chart_panel *panel, unsigned series)
 {
+    const struct lengths *s = &d->samples[series];
+    if (s->open == s->count)
+        return true;
+    const double ended = (double) (s->count - s->open) / (double) s->count;
     const double y = ticks_value(&panel->y, 0.2 + 0.6 * (series + 0.5) / d->runs->series_count);
     const double share = ended * height_of(d, y) / 100;
-    const double x = scale_value(&d->x, lengths_at(&d->samples[series], share).value);
+    const double x = scale_value(&d->x, lengths_at(s, share).value);
     const double own = ticks_place(&panel->x, x);
     double left = own, right = 1 - own;
     for (unsigned i = 0; i < d->runs->series_count; i++) {
@@ -209,10 +213,10 @@ static void write_name(const struct sample_plot *d, struct chart_panel *panel, u
     }
     const char *name = names_of_series(d->chart, d->runs, series);
     const char *style = legend_style(d->chart, legend_look(d->runs, series));
-    if (fmax(left, right) > LETTER_SHARE * (double) strlen(name))
-        chart_add_tag(d->chart, panel,
-                      (struct chart_tag){x, height_of(d, 100 * share), name,
-                                         left > right ? TAG_LEFT : TAG_BESIDE, style});
+    chart_add_tag(d->chart, panel,
+                  (struct chart_tag){x, height_of(d, 100 * share), name,
+                                     left > right ? TAG_LEFT : TAG_BESIDE, style});
+    return fmax(left, right) > LETTER_SHARE * (double) strlen(name);
 }
 
 /* Marks the percentiles, and says at the end of a curve that the longest time is a lower bound. */
@@ -230,8 +234,6 @@ static void write_marks(const struct sample_plot *d, struct chart_panel *panel, 
                       (struct chart_tag){
                           scale_value(&d->x, lengths_at(s, 1).value), height_of(d, 100 * ended),
                           .text = chart_words(d->chart, "%s", text_at(d, s, 1).text)});
-    if (ended > 0)
-        write_name(d, panel, series, ended);
 }
 
 /* Writes both corners of each step. With `steps`, gnuplot 5.4 begins the dashes anew at each. */
@@ -296,6 +298,12 @@ static void write_curves(const struct sample_plot *d)
             write_marks(d, panel, i);
     chart_block_end(chart);
     chart_note(chart, "Marks: percentiles.");
+    const unsigned tags = panel->tag_count;
+    bool have_room = true;
+    for (unsigned i = 0; i < d->runs->series_count; i++)
+        have_room &= write_name(d, panel, i);
+    if (!have_room) /* a single name would seem to be that of all curves near it */
+        panel->tag_count = tags;
 }
 
 static bool write_chart(struct sample_plot *d, const struct plot_request *request,

@@ -5,6 +5,7 @@
 
 #include "analysis/base/array.h"
 #include "analysis/compare/answer/verdict.h"
+#include "analysis/plot/board/board.h"
 #include "analysis/store/stored_scenario.h"
 #include "analysis/variants/captions.h"
 #include "analysis/variants/guards.h"
@@ -55,17 +56,16 @@ static bool read_drawn_timeouts(struct database *database, struct plot_runs *run
 
 static bool read_verdict(struct database *database, struct plot_runs *runs, struct failure *failure)
 {
-    struct verdict v;
     if (!needs_verdict(runs->contenders))
         return true;
-    if (!verdict_judge(database, runs->groups, runs->contenders, &(struct verdict_question){0},
-                       &runs->arena, &v, failure))
+    const struct verdict *v = runs_verdict(database, runs, failure);
+    if (v == NULL)
         return false;
     for (struct plot_run *run = runs->runs; run < runs->runs + runs->count; run++) {
-        const struct variant_facts *facts = &v.facts[run->group];
-        run->timeout = v.hides_timeouts ? facts->timeout : 0;
+        const struct variant_facts *facts = &v->facts[run->group];
+        run->timeout = v->hides_timeouts ? facts->timeout : 0;
         run->least_timeout = setting_of(&runs->contenders->all[run->group].traits);
-        if (!v.measures_losses_unequally)
+        if (!v->measures_losses_unequally)
             continue;
         run->unmarked_losses = run->lost_writes;
         run->unmeasured_losses = !run->lost_writes && !facts->counts_lost_writes;
@@ -90,52 +90,63 @@ struct design {
     double least, most; /* the timeouts of its variants, in s */
 };
 
-/* Returns the number of designs whose timeouts are known. */
-static unsigned find_designs(const struct plot_runs *runs, struct arena *arena,
+/* Not every algorithm declares the lower end of its random timeout. */
+static struct phrase range_words(struct design d)
+{
+    if (d.least == d.most)
+        return phrase_format("up to %s", phrase_seconds(d.most).text);
+    return phrase_format("%s to %s", phrase_seconds(d.least).text, phrase_seconds(d.most).text);
+}
+
+static const char *design_of(const struct plot_run *run)
+{
+    return *run->system != '\0' ? run->system : run->algorithm;
+}
+
+static void add_timeout(struct design *d, const struct plot_run *run)
+{
+    const double least
+        = run->least_timeout > 0 ? fmin(run->least_timeout, run->timeout) : run->timeout;
+    *d = (struct design){design_of(run), d->name == NULL ? least : fmin(d->least, least),
+                         fmax(d->most, run->timeout)};
+}
+
+/* Returns the number of designs whose timeouts are known; 0 if these are equal. */
+static unsigned find_unequal(const struct plot_runs *runs, struct arena *arena,
                              struct design **found)
 {
     struct design *all = NULL;
     unsigned count = 0;
     for (const struct plot_run *run = NULL; (run = runs_next(runs, run)) != NULL;) {
-        const double timeout = run->timeout;
-        const char *name = *run->system != '\0' ? run->system : run->algorithm;
         unsigned i = 0;
-        if (timeout == 0)
+        if (run->timeout == 0)
             continue;
-        while (i < count && strcmp(all[i].name, name) != 0)
+        while (i < count && strcmp(all[i].name, design_of(run)) != 0)
             i++;
         if (i == count)
-            ARRAY_APPEND(arena, all, count, (struct design){name, timeout, timeout});
-        const double least = run->least_timeout > 0 ? fmin(run->least_timeout, timeout) : timeout;
-        all[i].least = fmin(all[i].least, least);
-        all[i].most = fmax(all[i].most, timeout);
+            ARRAY_APPEND(arena, all, count, (struct design){0});
+        add_timeout(&all[i], run);
     }
     *found = all;
-    return count;
-}
-
-static struct phrase range_words(struct design d)
-{
-    if (d.least == d.most)
-        return phrase_seconds(d.least);
-    return phrase_format("%s to %s", phrase_seconds(d.least).text, phrase_seconds(d.most).text);
+    for (unsigned i = 1; i < count; i++)
+        if (strcmp(range_words(all[i]).text, range_words(all[0]).text) != 0)
+            return count;
+    return 0;
 }
 
 void fairness_note_timeouts(struct chart *chart, const struct plot_runs *runs)
 {
     struct design *all, whole = {.least = INFINITY};
-    const unsigned count = find_designs(runs, &chart->arena, &all);
+    const unsigned count = find_unequal(runs, &chart->arena, &all);
     const char *list = "";
-    bool differ = false;
     for (unsigned i = 0; i < count; i++) {
-        differ |= strcmp(range_words(all[i]).text, range_words(all[0]).text) != 0;
         whole.least = fmin(whole.least, all[i].least);
         whole.most = fmax(whole.most, all[i].most);
         list
             = arena_format(&chart->arena, "%s%s%s %s", list, i > 0 ? ", " : "",
                            caption_algorithm(&chart->arena, all[i].name), range_words(all[i]).text);
     }
-    if (differ)
+    if (count > 0)
         chart_caution(chart, chart_words(chart, "Unequal timeouts: %s",
                                          count <= NAMED_MAX ? list : range_words(whole).text));
 }
@@ -144,6 +155,24 @@ void fairness_note_timeouts(struct chart *chart, const struct plot_runs *runs)
 static bool is_of_election(const struct plot_runs *runs)
 {
     return runs->contenders->study.kind == STUDY_OF_ELECTION;
+}
+
+const char *const *fairness_timeouts(struct chart *chart, const struct plot_runs *runs)
+{
+    struct design *all = arena_array(&chart->arena, runs->series_count, sizeof *all);
+    const char **texts
+        = (const char **) arena_array(&chart->arena, runs->series_count, sizeof *texts);
+    for (const struct plot_run *run = runs->runs; run < runs->runs + runs->count; run++) {
+        if (run->timeout == 0 || strcmp(design_of(run), design_of(runs->firsts[run->series])) != 0)
+            return NULL;
+        add_timeout(&all[run->series], run);
+    }
+    bool differ = false;
+    for (unsigned i = 0; i < runs->series_count; i++) {
+        texts[i] = chart_words(chart, "timeout %s", range_words(all[i]).text);
+        differ |= strcmp(texts[i], texts[0]) != 0;
+    }
+    return differ && !is_of_election(runs) ? texts : NULL;
 }
 
 void fairness_note_guards(struct chart *chart, const struct plot_runs *runs)
@@ -162,5 +191,7 @@ void fairness_note(struct chart *chart, const struct plot_runs *runs)
     if (is_of_election(runs))
         return;
     chart->unfair = handicaps_sentence(&runs->contenders->handicaps, runs->groups, &chart->arena);
-    fairness_note_timeouts(chart, runs);
+    const struct board *board = chart->panels->board;
+    if (board == NULL || board->series->timeout == NULL)
+        fairness_note_timeouts(chart, runs);
 }

@@ -330,7 +330,9 @@ struct shade legend_colour(const struct plot_runs *runs, unsigned series)
 {
     const struct plot_run *own = runs->firsts[series];
     const struct plot_run *same = runs->whole != NULL ? runs_find(runs->whole, own->id) : NULL;
-    if (same != NULL && same->series < runs->whole->series_count) { /* --variant keeps the shades */
+    /* --variant keeps the shades, as far as they can be told apart. */
+    if (same != NULL && same->series < runs->whole->series_count
+        && runs->whole->series_count <= CHART_COLOURS) {
         runs = runs->whole;
         series = same->series;
     }

@@ -6,6 +6,7 @@
 
 #include "analysis/compare/regression/regression.h"
 #include "analysis/plot/axis.h"
+#include "analysis/plot/board/board.h"
 #include "analysis/plot/legend.h"
 #include "analysis/runner/scenario_text/model.h"
 #include "analysis/runner/stored_text.h"
@@ -32,7 +33,6 @@ struct common {
     bool mixes_transports;   /* some design has both */
     bool begins_with_region; /* the text of the faults does, so it keeps its case */
     const char *lone;        /* the different faults of the variants, for `are_lone` */
-    const char *hiccups;     /* what follows each of them in a brief; or NULL */
     bool are_lone;           /* each variant has one of the faults */
 };
 
@@ -50,6 +50,7 @@ static void add_variant(struct common *c, const struct model_brief *own, uint64_
     }
     for (unsigned i = 0; i < BRIEF_FORMS; i++)
         keep_if_same(&c->brief.faults[i], own->faults[i]);
+    keep_if_same(&c->brief.hiccups, own->hiccups);
     keep_if_same(&c->brief.duration, own->duration);
     for (unsigned i = 0; i < FACT_COUNT; i++)
         keep_if_same(&c->brief.facts[i], own->facts[i]);
@@ -91,16 +92,6 @@ static const char *with_once(struct arena *arena, const char *list, const char *
     return arena_format(arena, "%s; %s", list != NULL ? list : "", item);
 }
 
-static void add_lone_fault(struct arena *arena, struct common *c, const char *faults)
-{
-    const char *joint = faults != NULL ? strstr(faults, "; ") : NULL;
-    if (joint != NULL) {
-        c->hiccups = joint + strlen("; ");
-        faults = arena_format(arena, "%.*s", (int) (joint - faults), faults);
-    }
-    c->lone = with_once(arena, c->lone, faults);
-}
-
 static void add_transport(struct arena *arena, struct common *c, const struct model_brief *own,
                           bool has_tcp)
 {
@@ -117,13 +108,15 @@ static const char *with_commas(struct arena *arena, const char *list)
     return text;
 }
 
-/* "datagrams (Raft, Bully) or TCP (Lease)": no name shows the transport that a design brings. */
+/* "datagrams (Lease: TCP)": no name shows the transport that a design brings. */
 static const char *transports_clause(struct arena *arena, const struct common *c)
 {
     if (c->users[0] == NULL || c->users[1] == NULL || c->mixes_transports)
         return c->brief.facts[FACT_TRANSPORT];
-    return arena_format(arena, "datagrams (%s) or TCP (%s)", with_commas(arena, c->users[0]),
-                        with_commas(arena, c->users[1]));
+    static const char *const names[] = {"datagrams", "TCP"};
+    const bool names_tcp = strlen(c->users[1]) <= strlen(c->users[0]); /* the shorter list */
+    return arena_format(arena, "%s (%s: %s)", names[!names_tcp],
+                        with_commas(arena, c->users[names_tcp]), names[names_tcp]);
 }
 
 /* For a scenario without a `failure_timeout`. The timeout of a single election says nothing. */
@@ -158,8 +151,7 @@ static bool read_common(struct database *database, const struct plot_runs *runs,
                                                          : brief_of_run(arena, run);
         if (stored.scenario != NULL && *own.facts[FACT_TIMEOUT] == '\0')
             own.facts[FACT_TIMEOUT] = own_timeout(arena, runs, run);
-        if (c->are_lone)
-            add_lone_fault(arena, c, own.faults[0]);
+        c->lone = with_once(arena, c->lone, own.schedule);
         if (stored.scenario != NULL) {
             add_transport(arena, c, &own, stored.scenario->transport == TRANSPORT_TCP);
             c->begins_with_region |= begins_with_region(stored.scenario, own.faults[0]);
@@ -171,21 +163,16 @@ static bool read_common(struct database *database, const struct plot_runs *runs,
     return good;
 }
 
-/* Ranges get a dash. */
+const char *setup_with_dashes(struct arena *arena, const char *text)
+{
+    for (const char *at; (at = strstr(text, "..")) != NULL;)
+        text = arena_format(arena, "%.*s–%s", (int) (at - text), text, at + strlen(".."));
+    return text;
+}
+
 static const char *sentence(struct arena *arena, const char *clause)
 {
-    struct builder b;
-    FILE *out = builder_open(&b, arena);
-    for (const char *at = clause; *at != '\0'; at++) {
-        if (strncmp(at, "..", 2) == 0) {
-            fputs("–", out);
-            at++;
-        } else {
-            fputc(*at, out);
-        }
-    }
-    fputc('.', out);
-    return builder_close(&b);
+    return arena_format(arena, "%s.", setup_with_dashes(arena, clause));
 }
 
 static const char *capitalised(struct arena *arena, const char *clause)
@@ -213,8 +200,9 @@ static const char *faults_clause(struct arena *arena, const struct common *c)
     const char *clause = "each run has one failure";
     if (c->lone != NULL && strlen(c->lone) <= LONE_BYTES)
         clause = arena_format(arena, "%s:%s", clause, c->lone + 1);
-    return c->hiccups != NULL ? arena_format(arena, "%s. In all runs, %s", clause, c->hiccups)
-                              : clause;
+    const bool has_hiccups = c->brief.hiccups != NULL && *c->brief.hiccups != '\0';
+    return has_hiccups ? arena_format(arena, "%s. In all runs, %s", clause, c->brief.hiccups)
+                       : clause;
 }
 
 /* "100 runs of 60 s per variant" */
@@ -370,6 +358,8 @@ bool setup_describe(struct database *database, const struct plot_runs *shown, bo
         = {.are_lone = shown->contenders != NULL && shown->contenders->are_lone_failures};
     if (!read_common(database, shown, &chart->arena, &c, failure))
         return false;
+    if (chart->panels->board != NULL && chart->panels->board->describes_faults)
+        c.lone = NULL;
     c.brief.facts[FACT_TRANSPORT] = transports_clause(&chart->arena, &c);
     c.draws = c.is_drawn ? list_draws(&chart->arena, shown) : NULL;
     const struct setup setup = describe(&chart->arena, &c, counts_runs);

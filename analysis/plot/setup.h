@@ -15,6 +15,9 @@ bool setup_describe(struct database *database, const struct plot_runs *shown, bo
  * all variants. False: *failure says why. */
 bool setup_name_faults(struct database *database, struct plot_runs *runs, struct failure *failure);
 
+/* "1..5 ms" becomes "1–5 ms". */
+const char *setup_with_dashes(struct arena *arena, const char *text);
+
 struct setup {
     const char *faults, *facts; /* sentences; `facts` can be NULL */
 };

@@ -58,7 +58,7 @@ struct board_panel {
     const char *title, *gloss;
     const struct metric_info *metric; /* NULL: the share of each row's runs with a problem */
     struct board_cell *cells;         /* see board_cell() */
-    const char *problem, *fill;       /* its name follows "runs with"; the colour of its bars */
+    const char *problem, *fill;       /* its name follows "runs with"; the colour of its cells */
     bool shows_means;                 /* and not percentiles or maxima */
     bool pools_events;                /* a dot is an event such as a failover, and not a run */
     bool uses_student;                /* for its intervals */
@@ -72,21 +72,23 @@ struct board_panel {
 
 struct board_series {
     const char *name;       /* "" for the only curve */
+    const char *timeout;    /* of a row, if the rows have unequal ones; or NULL */
     const char *colour;     /* "#RRGGBB" */
     unsigned letter, shape; /* of its marker, in a terminal and elsewhere; from 0 */
 };
 
 struct board_facet {     /* or a block of rows */
     const char *heading; /* "" for the only one */
+    const char *remark;  /* on a block; or "" */
     const char *colour;  /* of all its series; or NULL */
 };
 
 /* ---- The strip below curves, which counts the runs with a problem ---- */
 
 struct strip_problem {
-    const char *name;       /* follows "Runs with" */
-    const char *gloss;      /* its definition, and the number of all runs */
-    const char *fill, *ink; /* "#RRGGBB", of its cells and of their numbers */
+    const char *title, *gloss; /* its heading */
+    const char *name;          /* follows "runs with" */
+    const char *fill;          /* "#RRGGBB" */
 };
 
 struct strip_cell {
@@ -127,6 +129,7 @@ struct board {
     const char *no_leader, *never_elects; /* the short and the long words for CELL_NO_LEADER */
     bool is_bare;          /* the user named its metrics, so only the notes count problems */
     bool shows_untested;   /* such cells have all runs that did not test the scenario */
+    bool describes_faults; /* each block has one failure, and says what that does */
     bool omits_runs;       /* some of the chosen runs are in no cell */
     bool divides_variants; /* a cell has only a part of a variant's runs */
     double timeout;        /* its place on an axis of fault lengths; or 0 */

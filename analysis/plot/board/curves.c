@@ -68,8 +68,14 @@ static bool has_strip(const struct board *b, const struct board_panel *p)
 
 static struct facet facet_of(const struct page *g, const struct board_panel *p, unsigned index)
 {
-    return (struct facet){g->board, g->sheet,        p,
-                          index,    .names_y = true, .names_curves = g->names_curves};
+    return (struct facet){g->board,
+                          g->sheet,
+                          p,
+                          index,
+                          .first = index,
+                          .count = 1,
+                          .names_y = true,
+                          .names_curves = g->names_curves};
 }
 
 static struct ruler ruler_for(const struct page *g, const struct board_panel *p, unsigned first,
@@ -156,8 +162,7 @@ static double write_stack(const struct page *g, const struct board_panel *panels
         y += own;
         if (has_strip(g->board, p)) {
             column.top = y + write_above_strip(g, left, right, y);
-            strip_write(&f, column);
-            y = column.top + strip_height(g->board, s, column) - (s->cells ? SHEET_LINE / 2 : 0);
+            y = strip_write(&f, column) - (s->cells ? SHEET_LINE / 2 : 0);
         }
         if (!s->is_short || p + 1 == panels + count)
             y += facet_write_x(g->board, s, left, right, y);
@@ -181,11 +186,12 @@ static double write_stacks(const struct page *g, double top)
     const unsigned rest = b->panel_count - first;
     const struct area left = {whole.left, top, .right = middle - COLUMN_GAP / 2};
     const struct area right = {middle + COLUMN_GAP / 2, top, .right = whole.right};
-    const double height
-        = g->stretch * (rest == 1 ? 15 : 6.5) + strip_height(b, g->sheet, left) / rest;
     struct sheet measure = *g->sheet;
     measure.out = NULL;
     struct page trial = {b, &measure, g->stretch, g->names_curves, 0}, page = *g;
+    const struct facet with_strip = facet_of(&trial, b->panels, 0);
+    const double height
+        = g->stretch * (rest == 1 ? 15 : 6.5) + (strip_write(&with_strip, left) - top) / rest;
     page.heading = trial.heading = fmax(write_heading(&trial, b->panels, left, top),
                                         write_heading(&trial, b->panels + first, right, top));
     const double bottom = write_stack(&page, b->panels + first, rest, right, height);
@@ -255,16 +261,19 @@ static double write_grid_row(const struct page *g, const struct grid *grid, unsi
         const double x = left + i * grid->pitch;
         f.area = (struct area){x, top, x + length, top + height};
         f.y = y;
+        f.first = first;
+        f.count = count;
         f.names_y = i == 0;
         facet_write(&f);
+        bool ends_with_numbers = false; /* above a strip that has no rows here */
         if (has_strip(b, p)) {
             const double strip_top
                 = f.area.bottom + write_above_strip(g, x, x + length, f.area.bottom);
             const struct area whole = {SHEET_EDGE, strip_top, .right = s->width - SHEET_EDGE};
-            strip_write(&f, whole);
-            bottom = strip_top + strip_height(b, s, whole) - (s->cells ? SHEET_LINE / 2 : 0);
+            bottom = strip_write(&f, whole) - (s->cells ? SHEET_LINE / 2 : 0);
+            ends_with_numbers = bottom == strip_top && strip_top - f.area.bottom > SHEET_LINE;
         }
-        if (is_last || first + i + grid->columns >= b->facet_count)
+        if ((is_last || first + i + grid->columns >= b->facet_count) && !ends_with_numbers)
             numbers = facet_write_x(b, s, x, x + length, bottom);
     }
     return bottom + numbers + (s->cells ? SHEET_LINE / 2 : is_last ? 0 : 1);

@@ -11,7 +11,6 @@
 #define NAME_LINES 12u  /* the same for names */
 #define NAME_WIDTH 15.0 /* a longer name is cut */
 #define COVERING 0.12   /* nearer lines hide each other */
-#define MARKER 0.5      /* nearer markers overlap, and so stand this far beside each other */
 #define SIGN_RISE 1.05  /* from a point to the middle of its sign */
 #define NAMES_DODGE 0.6 /* of the distance of two names, for the points of all series */
 
@@ -63,23 +62,9 @@ static bool is_drawn(const struct facet *f, unsigned series, unsigned x)
     return has_place(f, series, x) && is_on_x(f->board, place_of(f->board, series, x));
 }
 
-/* How far a marker moves to the right, so that it overlaps no other one. */
-static double dodge_of(const struct facet *f, unsigned series, unsigned x)
-{
-    const double y = y_of(f, cell_at(f, series, x)->value);
-    const double step = (f->area.right - f->area.left) / f->board->x_count;
-    double shift = 0;
-    for (unsigned other = 0; other < f->board->series_count; other++)
-        if (other != series && is_drawn(f, other, x)
-            && fabs(y_of(f, cell_at(f, other, x)->value) - y) < MARKER)
-            shift += other < series ? 0.5 : -0.5;
-    const bool has_room = f->board->joins_points && !f->sheet->cells;
-    return has_room ? shift * fmin(MARKER, step / 2 / f->board->series_count) : 0;
-}
-
 bool facet_point(const struct facet *f, unsigned series, unsigned x, struct spot *spot)
 {
-    *spot = (struct spot){x_of(f, place_of(f->board, series, x)) + dodge_of(f, series, x),
+    *spot = (struct spot){x_of(f, place_of(f->board, series, x)),
                           y_of(f, cell_at(f, series, x)->value)};
     return is_drawn(f, series, x) && ruler_holds(&f->y, cell_at(f, series, x)->value);
 }
@@ -417,9 +402,11 @@ static void write_markers(const struct facet *f, unsigned series)
             write_sign(f, series, i);
         if (cell->is_hollow && s->cells) /* a letter has no hole, so it gets the tables' sign */
             pen_text(s, x + LETTERS_CELL, y, "!", COLOUR_ALARM, TYPE_CENTRE);
-        pen_marker(s, x, y, own, is_hollow ? 1.12 * size : size, colour);
+        /* Like its line, a marker grows if later ones cover it. */
+        const double grown = size + 0.4 * fmin(count_covers(f, series, i, i), 2);
+        pen_marker(s, x, y, own, is_hollow ? 1.12 * grown : grown, colour);
         if (is_hollow)
-            pen_marker(s, x, y, own, 0.55 * size, "#FFFFFF");
+            pen_marker(s, x, y, own, grown - 0.45 * size, "#FFFFFF");
     }
 }
 

@@ -12,30 +12,26 @@
 /* Besides the marks of the tables. */
 enum { ENDED_EARLY = FAILURE_MARK_COUNT, KIND_COUNT };
 
-#define WHITE "#FFFFFF"
-
 static const struct {
-    const char *fill, *ink;
-    const char *meaning; /* follows "runs with"; NULL: its name says enough */
-    const char *size;    /* the noun of its size; "": that is a time; NULL: it has none */
-    bool is_minor;       /* a bare board needs no note on it */
+    const char *fill;
+    const char *runs; /* the heading of its counts; it defines a term that is not the field's */
+    const char *size; /* the noun of its size; "": that is a time; NULL: it has none */
+    bool is_minor;    /* a bare board needs no note on it */
 } kinds[KIND_COUNT] = {
-    [FAILURE_VIOLATION] = {"#3D0A14", .ink = WHITE},
-    [FAILURE_SPLIT_BRAIN] = {"#A52A14", WHITE, "two leaders that can write", .size = ""},
-    [FAILURE_LATE_WRITES] = {"#EE9480", COLOUR_INK, "writes by a replaced leader", .size = "write"},
-    [FAILURE_DOUBLE_GRANTS] = {"#B8327A", WHITE, "two holders of a lock", .size = "grant"},
-    [FAILURE_STALE_WRITES]
-    = {"#EBB0D2", COLOUR_INK, "writes by a former holder or leader", .size = "write"},
-    [FAILURE_LOST_WRITES] = {"#6A2C82", WHITE, "acknowledged writes lost", .size = "write"},
-    [FAILURE_STAYS_DOWN] = {"#3A4148", WHITE, .meaning = "the cluster stays down"},
-    [FAILURE_MISSED_GOAL] = {"#4A6491", WHITE, .is_minor = true},
-    [FAILURE_OPEN_GOAL] = {"#CBD8EE", COLOUR_INK, .is_minor = true},
-    [FAILURE_UNSTABLE] = {"#8A6A1C", WHITE, .meaning = "the cluster never settles"},
-    [FAILURE_STORMS] = {"#E9A93A", COLOUR_INK, .meaning = "10+ election rounds in a row"},
-    [FAILURE_FALSE_FAILOVERS]
-    = {"#F0CF86", COLOUR_INK, "a live leader suspected", .is_minor = true},
-    [FAILURE_FLAPPING] = {"#D8CC7A", COLOUR_INK, "10+ live leaders replaced", .is_minor = true},
-    [ENDED_EARLY] = {"#AEB6BF", .ink = COLOUR_INK},
+    [FAILURE_VIOLATION] = {"#3D0A14", .runs = "runs"},
+    [FAILURE_SPLIT_BRAIN] = {"#A52A14", "runs", .size = ""},
+    [FAILURE_LATE_WRITES] = {"#DB5F45", "runs in which an old leader wrote", .size = "write"},
+    [FAILURE_DOUBLE_GRANTS] = {"#B8327A", "runs with two holders of a lock", .size = "grant"},
+    [FAILURE_STALE_WRITES] = {"#D66BA6", "runs in which an old holder wrote", .size = "write"},
+    [FAILURE_LOST_WRITES] = {"#6A2C82", "runs", .size = "write"},
+    [FAILURE_STAYS_DOWN] = {"#3A4148", .runs = "runs without recovery"},
+    [FAILURE_MISSED_GOAL] = {"#4A6491", "runs", .is_minor = true},
+    [FAILURE_OPEN_GOAL] = {"#CBD8EE", "runs", .is_minor = true},
+    [FAILURE_UNSTABLE] = {"#8A6A1C", .runs = "runs with recurring outages"},
+    [FAILURE_STORMS] = {"#E07B1A", .runs = "runs with 10+ rounds in a row"},
+    [FAILURE_FALSE_FAILOVERS] = {"#E3A81E", "runs that suspected a live leader", .is_minor = true},
+    [FAILURE_FLAPPING] = {"#B5A631", "runs that replaced 10+ live leaders", .is_minor = true},
+    [ENDED_EARLY] = {"#7C8794", .runs = "runs"},
 };
 _Static_assert(KIND_COUNT + PLOT_METRICS_MAX + 3 <= BOARD_PANELS_MAX, "each kind has its panel");
 
@@ -48,7 +44,9 @@ struct run_failures {
 static const char *title_of(unsigned kind)
 {
     if (kind == FAILURE_MISSED_GOAL)
-        return "Failed tests";
+        return "Missed goals";
+    if (kind == FAILURE_OPEN_GOAL)
+        return "Undecided goals";
     if (kind == ENDED_EARLY)
         return "Ended early";
     if (mark_words[kind].label != NULL)
@@ -155,7 +153,7 @@ struct board_cell share_cell(struct chart *chart, unsigned hits, unsigned runs)
     cell.state = CELL_VALUE;
     cell.runs = runs;
     cell.value = (double) hits / runs;
-    cell.text = chart_words(chart, "%u of %u", hits, runs);
+    cell.text = hits > 0 ? chart_words(chart, "%u of %u", hits, runs) : "0";
     return cell;
 }
 
@@ -178,12 +176,10 @@ static struct board_cell cell_of(const struct board_reading *r, unsigned kind, s
 
 static const char *gloss_of(struct chart *chart, unsigned kind)
 {
-    if (kinds[kind].meaning == NULL)
-        return kind == FAILURE_UNSTABLE ? "runs with recurring outages" : "runs";
     const char *size = kinds[kind].size, *mean = "";
     if (size != NULL)
-        mean = *size == '\0' ? "; mean time in those runs" : "; mean count in those runs";
-    return board_words(chart, chart_words(chart, "runs with %s%s", kinds[kind].meaning, mean));
+        mean = *size == '\0' ? "; mean time in those runs" : "; mean count";
+    return chart_words(chart, "%s%s", board_words(chart, kinds[kind].runs), mean);
 }
 
 static void add_panel(const struct board_reading *r, const struct run_failures *all, unsigned kind)
@@ -285,12 +281,11 @@ static void add_problem(const struct board_reading *r, unsigned kind, struct str
     struct board *b = r->board;
     struct chart *chart = r->chart;
     const unsigned length = b->facet_count * b->x_count, runs = common_runs(r);
-    const char *gloss = kinds[kind].meaning != NULL ? board_words(chart, kinds[kind].meaning) : "";
-    if (runs > 0)
-        gloss = chart_words(chart, *gloss != '\0' ? "out of %u (%s)" : "out of %u%s", runs, gloss);
+    const char *gloss = board_words(chart, kinds[kind].runs);
     struct strip_problem *problem = &b->strip.problems[b->strip.problem_count++];
-    *problem
-        = (struct strip_problem){noun_of(chart, kind), gloss, kinds[kind].fill, kinds[kind].ink};
+    *problem = (struct strip_problem){
+        title_of(kind), runs > 0 ? chart_words(chart, "%s, out of %u", gloss, runs) : gloss,
+        noun_of(chart, kind), kinds[kind].fill};
     for (unsigned series = 0; series < b->series_count; series++) {
         bool has_problem = false;
         for (unsigned at = series * length; at < (series + 1) * length; at++) {
@@ -302,7 +297,7 @@ static void add_problem(const struct board_reading *r, unsigned kind, struct str
             b->strip.rows[b->strip.row_count++]
                 = (struct strip_row){problem, series, &cells[(size_t) series * length]};
         else
-            chart_note(chart, "A curve that never had a problem has no row for it.");
+            chart_note(chart, "Rows of zeros are left out.");
     }
 }
 

@@ -1,17 +1,18 @@
-/* Splits the downtime of rows by the fault behind each outage. */
-#include <ctype.h>
+/* The blocks of rows for faults: those of --each-fault, or the downtime by the fault behind each
+ * outage. */
 #include <math.h>
 #include <string.h>
 
 #include "analysis/plot/board/reading.h"
-#include "analysis/plot/colours.h"
+#include "analysis/plot/setup.h"
 #include "analysis/runner/scenario_text/model.h"
 #include "analysis/runner/stored_text.h"
 #include "analysis/store/read/events.h"
-#include "scenarios/language/text/ascii.h"
 
 #define FAULTS_MAX 8u
 #define SPLIT_ROWS_MAX 48u
+#define HITS_COLOUR "#C3CAD2" /* a hit is no problem, so it is grey */
+#define SMALL_PART 0.05       /* with less of the downtime, other outages get no block */
 #define DIFFERENCE 1.5 /* with a smaller ratio of their downtimes, faults would get equal blocks */
 
 /* Entries of `faults:` with the same words are one cause. These two follow them. */
@@ -162,44 +163,43 @@ static struct board_cell cell_of(const struct board_reading *r, const struct cau
     for (unsigned i = 0; i < board_cell_count(r->board); i++)
         longest = fmax(longest, r->board->panels->cells[i].value);
     cell.text = chart_words(r->chart, "%s", measure_time(cell.value, is_open, longest).text);
-    if (count < complete_runs(r, at))
-        cell.text
-            = chart_words(r->chart, "in %u of %u runs: %s", count, complete_runs(r, at), cell.text);
     measure_take_dots(r, hits, count, &cell);
     return cell;
 }
 
-/* Adds a panel for the share of the runs in which the only fault began an outage. It explains a low
- * downtime only if the fault did so in some runs, and not in others. */
-static void add_hits(const struct board_reading *r, struct run_value *hits)
+/* A panel for the share of the runs in which a cause began an outage. It has `each` cells for one
+ * of the board, of which the last `count` are those of the causes. It explains a low downtime only
+ * if a cause did so in some runs, and not in others; otherwise it has no cells. */
+static struct board_panel find_shares(const struct board_reading *r, unsigned count, unsigned each,
+                                      struct run_value *hits)
 {
-    struct board *b = r->board;
-    struct board_cell *cells = arena_array(&r->chart->arena, board_cell_count(b), sizeof *cells);
+    const struct board *b = r->board;
+    const size_t size = (size_t) board_cell_count(b) * each;
+    struct board_cell *cells = arena_array(&r->chart->arena, size, sizeof *cells);
     bool has_hit = false, has_missed = false;
-    for (unsigned at = 0; at < board_cell_count(b); at++) {
-        cells[at] = absent_cell;
-        if (cell_has_value(&b->panels->cells[at]))
-            cells[at]
-                = share_cell(r->chart, find_hits(r, r->causes, 0, at, hits), complete_runs(r, at));
-        has_hit |= cells[at].value > 0;
-        has_missed |= cells[at].value < 1;
+    for (size_t i = 0; i < size; i++) {
+        const unsigned at = (unsigned) (i / each), place = (unsigned) (i % each);
+        cells[i] = absent_cell;
+        if (place >= each - count && cell_has_value(&b->panels->cells[at])) {
+            const unsigned cause = r->causes->list[place - (each - count)];
+            cells[i] = share_cell(r->chart, find_hits(r, r->causes, cause, at, hits),
+                                  complete_runs(r, at));
+        }
+        has_hit |= cells[i].value > 0;
+        has_missed |= cells[i].value < 1;
     }
-    if (has_hit && has_missed)
-        b->panels[b->panel_count++]
-            = (struct board_panel){"Affected runs", "with downtime from the fault", .cells = cells,
-                                   .problem = "an outage from the fault", .fill = COLOUR_FAINT};
+    return (struct board_panel){"Affected runs", "with downtime from the fault",
+                                .cells = has_hit && has_missed ? cells : NULL,
+                                .problem = "an outage from the fault", .fill = HITS_COLOUR};
 }
 
 /* ---- Blocks ---------------------------------------------------------------------------------- */
 
 static const char *heading_of(struct chart *chart, const char *facet, const char *words)
 {
-    if (*facet != '\0')
-        return chart_words(chart, "%s: %s", facet, words);
-    const bool is_word = starts_with(words, "the ") || starts_with(words, "a ")
-                         || starts_with(words, "whole ") || starts_with(words, "other ");
-    return chart_words(chart, "%c%s", is_word ? toupper((unsigned char) *words) : *words,
-                       words + 1);
+    words = setup_with_dashes(&chart->arena, words);
+    return *facet != '\0' ? chart_words(chart, "%s: %s", facet, words)
+                          : board_capitalised(&chart->arena, words);
 }
 
 /* Each block is followed by one for each cause. */
@@ -233,6 +233,20 @@ static void add_blocks(struct board_reading *r, const struct causes *c, struct r
     r->places = NULL; /* a run is now in several cells */
 }
 
+/* Whether the cause has more than a small part of some row's downtime. */
+static bool matters(const struct board_reading *r, const struct causes *c, unsigned cause)
+{
+    double *excess = arena_array(&r->chart->arena, board_cell_count(r->board), sizeof *excess);
+    for (size_t i = 0; i < (size_t) r->plan->runs->count * CAUSE_COUNT; i++)
+        if (c->times[i].value > 0)
+            excess[r->places[i / CAUSE_COUNT]]
+                += c->times[i].value * ((i % CAUSE_COUNT == cause) - SMALL_PART);
+    for (unsigned at = 0; at < board_cell_count(r->board); at++)
+        if (excess[at] > 0)
+            return true;
+    return false;
+}
+
 bool faults_read(struct board_reading *r)
 {
     struct causes *c = arena_array(&r->chart->arena, 1, sizeof *c);
@@ -242,7 +256,7 @@ bool faults_read(struct board_reading *r)
     if (!read_causes(r, c) || (c->fault_count > 0 && !read_times(r, c)))
         return false;
     for (unsigned cause = 0; cause < CAUSE_COUNT; cause++)
-        if (c->words[cause] != NULL)
+        if (c->words[cause] != NULL && (cause < FAULTS_MAX || matters(r, c, cause)))
             c->list[c->count++] = cause;
     return true;
 }
@@ -285,9 +299,61 @@ bool faults_have_blocks(const struct board_reading *r)
 
 void faults_split(struct board_reading *r)
 {
+    const struct causes *c = r->causes;
     struct run_value *hits = arena_array(&r->chart->arena, r->plan->runs->count, sizeof *hits);
-    if (faults_have_blocks(r))
-        add_blocks(r, r->causes, hits);
-    else if (r->causes->fault_count == 1 && begins_with_downtime(r->board))
-        add_hits(r, hits);
+    struct board_panel shares = {.cells = NULL};
+    if (faults_have_blocks(r)) {
+        shares = find_shares(r, c->count, c->count + 1, hits);
+        add_blocks(r, c, hits);
+        if (shares.cells != NULL)
+            chart_note(r->chart, "A fault's block: affected runs only.");
+    } else if (c->fault_count == 1 && begins_with_downtime(r->board)) {
+        shares = find_shares(r, 1, 1, hits);
+    }
+    if (shares.cells == NULL)
+        return;
+    /* It belongs beside the downtime, also if further panels find no room there. */
+    struct board_panel *panels = r->board->panels;
+    memmove(panels + 2, panels + 1, (r->board->panel_count++ - 1) * sizeof *panels);
+    panels[1] = shares;
+}
+
+/* ---- The blocks of --each-fault -------------------------------------------------------------- */
+
+bool faults_describe_blocks(const struct board_reading *r)
+{
+    struct board *b = r->board;
+    struct arena *arena = &r->chart->arena;
+    const struct factors *f = &r->plan->factors;
+    if (b->has_curves || !r->plan->runs->contenders->are_lone_failures
+        || factors_count(f, FACTOR_PANEL) != 1
+        || strcmp(factors_first(f, FACTOR_PANEL)->key, FACTOR_FAULT) != 0)
+        return true;
+    const char **words = (const char **) arena_array(arena, b->facet_count, sizeof *words);
+    bool *is_named = arena_array(arena, b->facet_count, sizeof *is_named);
+    struct stored_scenario stored = {0};
+    bool good = true, are_known = true;
+    for (unsigned at = 0; are_known && at < board_cell_count(b); at++) {
+        const unsigned facet = at % b->facet_count;
+        if (r->caveats[at].runs == 0)
+            continue;
+        good = stored_text_rebuild(r->database, r->caveats[at].run->id, (struct rebuilding){0},
+                                   &stored, r->failure);
+        are_known = good && stored.scenario != NULL && stored.scenario->fault_count > 0;
+        if (!are_known)
+            break;
+        stored.scenario->wording = r->plan->runs->groups->wording;
+        const char *own = setup_with_dashes(arena, model_brief(arena, stored.scenario).schedule);
+        are_known = words[facet] == NULL || strcmp(words[facet], own) == 0;
+        words[facet] = own;
+        is_named[facet] = stored.scenario->faults->name != NULL || r->chart->own_label_count > 0;
+    }
+    stored_scenario_free(&stored);
+    b->describes_faults = are_known;
+    for (unsigned i = 0; are_known && i < b->facet_count; i++)
+        if (words[i] != NULL && is_named[i])
+            b->facets[i].remark = words[i];
+        else if (words[i] != NULL)
+            b->facets[i].heading = board_capitalised(arena, words[i]);
+    return good;
 }

@@ -20,7 +20,8 @@ struct facet {
     const struct sheet *sheet;
     const struct board_panel *panel;
     unsigned index;
-    struct area area; /* between the axes, with the band for "no leader" */
+    unsigned first, count; /* the facets that stand side by side, with this one */
+    struct area area;      /* between the axes, with the band for "no leader" */
     struct ruler y;
     bool names_y;      /* that axis has its numbers, and the strip its names */
     bool names_curves; /* else a key does */
@@ -48,8 +49,8 @@ void rings_write(const struct facet *f);
 void strip_widen_axis(struct board *b);
 /* The room that the names left of the rows need. */
 double strip_name_width(const struct facet *f);
-double strip_height(const struct board *b, const struct sheet *s, struct area column);
-/* Begins at the top of the column, which the headings can fill. */
-void strip_write(const struct facet *f, struct area column);
+/* Begins at the top of the column, which the headings can fill. Leaves out the rows of zeros.
+ * Returns the bottom. */
+double strip_write(const struct facet *f, struct area column);
 
 #endif

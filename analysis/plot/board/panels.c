@@ -6,6 +6,7 @@
 
 #include "analysis/compare/answer/facts.h"
 #include "analysis/plot/board/reading.h"
+#include "sim/observe/metric_traits.h"
 
 #define FILLED_PANELS 3u /* further ones are only for failures and objectives */
 #define DIFFERENCE 1.5   /* a smaller ratio is not worth a panel */
@@ -88,20 +89,12 @@ static bool repeats_first(const struct board *b, const struct points *p)
     return count > 1 && most < PROPORTION * least;
 }
 
-/* Sentinel's election is not that of the nodes that lead, so none of its messages count. */
-static bool has_election_without_messages(const struct points *p)
-{
-    if (p->table.metric != &metric_infos[metric_of("messages_per_reelection")])
-        return false;
-    for (size_t i = 0; i < p->table.count; i++)
-        if (points_have_value(p, i) && p->table.rows[i].estimate == 0)
-            return true;
-    return false;
-}
-
+/* No messages at all means that those of a design do not count, as with Sentinel's election. */
 static bool adds_cost(const struct board_reading *r, const struct points *p)
 {
-    return !has_election_without_messages(p) && differs(r, p) && !repeats_first(r->board, p);
+    const bool is_unknown
+        = metric_traits_of(p->table.metric).subject == ABOUT_MESSAGES && span_of(p).least == 0;
+    return !is_unknown && differs(r, p) && !repeats_first(r->board, p);
 }
 
 /* With one outage in a run, its length is the first panel again. */

@@ -3,6 +3,9 @@
 #include <math.h>
 #include <string.h>
 
+#define LEAST_TYPE 0.75 /* of the text of a share */
+#define PALEST 0.68     /* the white in the shade of the least share, which must still show */
+
 static struct type type_of(const char *colour, unsigned flags)
 {
     return (struct type){.colour = colour, .is_bold = (flags & TYPE_BOLD) != 0};
@@ -39,24 +42,31 @@ double pen_paragraph(const struct sheet *s, double x, double top, double room, c
     return sheet_put_paragraph(s, text, type_of(colour, flags), left, top, room);
 }
 
-double pen_paragraph_height(const struct sheet *s, double room, const char *text, unsigned flags)
+static double remark_indent(const struct sheet *s, const char *title)
 {
-    return pen_paragraph(&(struct sheet){.cells = s->cells}, 0, 0, room, text, NULL, flags);
+    return pen_width(s, title, TYPE_BOLD) + 0.7;
+}
+
+double pen_title(const struct sheet *s, double x, double top, double room, const char *title,
+                 const char *remark)
+{
+    const double indent = remark_indent(s, title);
+    const double height = pen_paragraph(s, x, top, room, title, COLOUR_INK, TYPE_BOLD);
+    if (height == 0 || indent + pen_width(s, remark, TYPE_LEFT) > room)
+        return height + pen_paragraph(s, x, top + height, room, remark, COLOUR_QUIET, TYPE_LEFT);
+    pen_text(s, x + indent, top + SHEET_LINE / 2, remark, COLOUR_QUIET, TYPE_LEFT);
+    return height;
 }
 
 double pen_heading(const struct sheet *s, double x, double top, double room,
                    const struct board_panel *p, const char *remark)
 {
-    const double indent = pen_width(s, p->title, TYPE_BOLD) + 0.7;
-    double y = top + pen_paragraph(s, x, top, room, p->title, COLOUR_INK, TYPE_BOLD);
-    if (y > top && indent + pen_width(s, remark, TYPE_LEFT) <= room)
-        pen_text(s, x + indent, top + SHEET_LINE / 2, remark, COLOUR_QUIET, TYPE_LEFT);
-    else
-        y += pen_paragraph(s, x, y, room, remark, COLOUR_QUIET, TYPE_LEFT);
-    if (s->is_short && p->metric != NULL) /* a problem's gloss also says what its share is of */
-        return y - top;
     const struct type small = {sheet_small(s), .colour = COLOUR_QUIET};
-    return y + sheet_put_paragraph(s, p->gloss, small, x, y, room) - top;
+    const bool is_beside = remark_indent(s, p->title) + pen_width(s, remark, TYPE_LEFT) <= room;
+    double y = top + pen_title(s, x, top, room, p->title, is_beside ? remark : "");
+    if (!s->is_short || p->metric == NULL) /* a problem's gloss also says what its share is of */
+        y += sheet_put_paragraph(s, p->gloss, small, x, y, room);
+    return y + sheet_put_paragraph(s, is_beside ? "" : remark, small, x, y, room) - top;
 }
 
 double pen_space(const struct sheet *s, double height)
@@ -96,6 +106,20 @@ void pen_box(const struct sheet *s, struct area box, const char *colour)
                 "fillcolor rgb '%s'\n",
                 sheet_place(s, box.left, box.top).text, sheet_place(s, box.right, box.bottom).text,
                 colour);
+}
+
+void pen_share(const struct sheet *s, struct area box, const char *text, double share,
+               const char *colour)
+{
+    const struct shade shade = colour_mix(colour, PALEST * (1 - share));
+    const double fit = (box.right - box.left) / (pen_width(s, text, TYPE_LEFT) + 0.1);
+    const bool has_room = fit >= (s->cells ? 1 : LEAST_TYPE);
+    const struct type type
+        = {fmin(fit, 1), .colour = share > 0 ? colour_of_text_on(shade.text) : COLOUR_QUIET};
+    pen_box(s, box, share > 0 ? shade.text : COLOUR_NO_PROBLEM);
+    if (has_room || (s->cells && share > 0))
+        sheet_put_text(s, has_room ? text : "#", type, (box.left + box.right) / 2,
+                       (box.top + box.bottom) / 2, "center");
 }
 
 void pen_point(const struct sheet *s, double x, double y, const char *style)

@@ -22,8 +22,10 @@ void pen_text(const struct sheet *s, double x, double y, const char *text, const
 /* Breaks the text into lines. Returns their height. */
 double pen_paragraph(const struct sheet *s, double x, double top, double room, const char *text,
                      const char *colour, unsigned flags);
-double pen_paragraph_height(const struct sheet *s, double room, const char *text, unsigned flags);
-/* Writes a panel's title and its gloss. `remark` can be "". Returns their height. */
+/* Writes a bold title, and the remark beside or below it. Each can be "". Returns their height. */
+double pen_title(const struct sheet *s, double x, double top, double room, const char *title,
+                 const char *remark);
+/* The same for a panel, with its gloss. */
 double pen_heading(const struct sheet *s, double x, double top, double room,
                    const struct board_panel *p, const char *remark);
 /* A height that holds no text; in a terminal, it has whole lines. */
@@ -33,6 +35,10 @@ double pen_space(const struct sheet *s, double height);
 void pen_line(const struct sheet *s, struct area ends, const char *style);
 void pen_rule(const struct sheet *s, struct area ends, const char *colour);
 void pen_box(const struct sheet *s, struct area box, const char *colour);
+/* A box that is darker for a larger share of the runs, from 0 to 1. Its text shrinks to fit; a
+ * narrow box has only its shade. */
+void pen_share(const struct sheet *s, struct area box, const char *text, double share,
+               const char *colour);
 void pen_point(const struct sheet *s, double x, double y, const char *style);
 /* The symbol of a series; 1 is the usual size. */
 void pen_marker(const struct sheet *s, double x, double y, const struct board_series *series,

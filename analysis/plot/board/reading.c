@@ -8,6 +8,7 @@
 #include "analysis/base/file_names.h"
 #include "analysis/compare/answer/verdict.h"
 #include "analysis/plot/board/layout.h"
+#include "analysis/plot/fairness.h"
 #include "analysis/plot/legend.h"
 #include "analysis/variants/short_names.h"
 #include "scenarios/language/text/ascii.h"
@@ -134,30 +135,27 @@ static void name_series(const struct board_reading *r)
     const bool is_alone = b->has_curves && b->series_count == 1 && has_free_names;
     b->series = arena_array(&chart->arena, b->series_count, sizeof *b->series);
     for (unsigned i = 0; i < b->series_count; i++)
-        b->series[i] = (struct board_series){is_alone ? "" : names[i], colour_of_series(r, i), i,
-                                             shape_of_series(r->plan->runs, i)};
+        b->series[i] = (struct board_series){is_alone ? "" : names[i], NULL, colour_of_series(r, i),
+                                             i, shape_of_series(r->plan->runs, i)};
 }
 
-/* Rows of systems with their own timeouts differ mostly in these. */
+/* Unequal timeouts explain most differences between rows, so they stand below the names. */
 static void name_timeouts(const struct board_reading *r)
 {
-    const struct plot_runs *runs = r->plan->runs;
     struct board *b = r->board;
-    if (b->has_curves || b->series_count != runs->groups->count || r->chart->own_label_count > 0)
-        return;
-    for (unsigned i = 0; i < b->series_count; i++) {
-        const struct plot_run *run = runs->firsts[i];
-        if (run->timeout > 0 && *run->system != '\0' && !runs->groups->groups[run->group].drawn)
-            b->series[i].name = chart_words(r->chart, "%s, timeout up to %s", b->series[i].name,
-                                            phrase_seconds(run->timeout).text);
-    }
+    const char *const *timeouts = b->has_curves ? NULL : fairness_timeouts(r->chart, r->plan->runs);
+    for (unsigned i = 0; timeouts != NULL && i < b->series_count; i++)
+        if (!board_shows(b, b->panels, 0, i))
+            return;
+    for (unsigned i = 0; timeouts != NULL && i < b->series_count; i++)
+        b->series[i].timeout = timeouts[i];
 }
 
-/* A first word such as "eu" or "dc1" is the name of a place. */
-static const char *capitalised(struct arena *arena, const char *text)
+const char *board_capitalised(struct arena *arena, const char *text)
 {
     const size_t letters = strspn(text, "abcdefghijklmnopqrstuvwxyz");
-    const bool is_word = letters > 2 && strchr(" ,:", text[letters]) != NULL;
+    const bool is_word
+        = (letters > 2 || starts_with(text, "a ")) && strchr(" ,:", text[letters]) != NULL;
     return is_word ? arena_format(arena, "%c%s", toupper((unsigned char) *text), text + 1) : text;
 }
 
@@ -182,7 +180,8 @@ static void name_facets(const struct board_reading *r)
     for (unsigned i = 0; i < b->facet_count; i++) {
         const char *name = names_own_or_given(r->chart, r->plan->runs,
                                               factors_level_name(f, FACTOR_PANEL, i, arena));
-        b->facets[i].heading = keeps_case ? name : capitalised(arena, name);
+        b->facets[i].heading = keeps_case ? name : board_capitalised(arena, name);
+        b->facets[i].remark = "";
     }
     if (!has_designs || (b->has_curves && b->series_count > 1))
         return;
@@ -548,7 +547,7 @@ bool board_read(struct database *database, struct board_plan *plan,
         note_runs(&r);
     name_series(&r);
     name_facets(&r);
-    if (!faults_read(&r) || !panels_choose(&r))
+    if (!faults_read(&r) || !faults_describe_blocks(&r) || !panels_choose(&r))
         return false;
     if (plan->metric_count == 0 && is_empty(b))
         return chart_empty(chart, "no run has a headline metric");

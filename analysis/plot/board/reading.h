@@ -39,6 +39,9 @@ struct phrase measure_time(double seconds, bool is_bound, double longest);
 /* A text of ours in the system's words, which lives in the chart. */
 const char *board_words(struct chart *chart, const char *text);
 
+/* A first word such as "eu" or "dc1" is the name of a place, and keeps its case. */
+const char *board_capitalised(struct arena *arena, const char *text);
+
 /* failures.c: gives curves their strip, and rows a panel for each failure that occurred.
  * The first panel must be there, if the board gets one for a metric. Returns whether split brain
  * was possible, but did not occur. */
@@ -48,6 +51,9 @@ struct board_cell share_cell(struct chart *chart, unsigned hits, unsigned runs);
 
 /* faults.c: sets r->causes. False with r->failure. */
 bool faults_read(struct board_reading *r);
+/* Says what happens in each block, if that is one failure of --each-fault.
+ * False with r->failure. */
+bool faults_describe_blocks(const struct board_reading *r);
 /* Whether several faults differ in their downtime, so that each gets a block.
  * The first panel must be there. */
 bool faults_have_blocks(const struct board_reading *r);

@@ -8,9 +8,9 @@
 #define PANEL_GAP 1.5
 #define WORD_GAP 0.6
 #define AXIS_MIN 9.0
-#define BAR_WIDTH 3.0  /* of a share of all runs */
-#define LEAST_BAR 0.15 /* so that a single run shows */
-#define SHARE_MIN 9.5  /* the width of such a panel, for its heading */
+#define SHARE_MIN 7.5    /* the width of a panel of shares */
+#define SHARE_USUAL 10.2 /* with this one, its gloss needs only two lines */
+#define BOX_MIN 4.0      /* the width of its cells */
 #define STEPS_MAX 5u
 #define AXIS_SPARE 10.0 /* the first axis is so much longer if the board chooses its width */
 #define NAME_SHARE 0.33 /* of the sheet; longer names get more lines */
@@ -34,6 +34,7 @@ struct row_axis {
 struct table_part { /* the panels that stand side by side */
     const struct board *board;
     const struct sheet *sheet;
+    struct sheet measure; /* the same one, but it only measures */
     struct column columns[BOARD_PANELS_MAX];
     unsigned count;
     double names;   /* their width */
@@ -56,11 +57,19 @@ static unsigned name_type(const struct board *b)
     return *heading_of(b, 0) == '\0' ? TYPE_BOLD : TYPE_LEFT;
 }
 
+static struct type timeout_type(const struct sheet *s)
+{
+    return (struct type){sheet_small(s), .colour = COLOUR_QUIET};
+}
+
 static double names_width(const struct board *b, const struct sheet *s)
 {
     double width = 0;
-    for (unsigned i = 0; i < b->series_count; i++)
-        width = fmax(width, pen_width(s, b->series[i].name, name_type(b)));
+    for (const struct board_series *one = b->series; one < b->series + b->series_count; one++) {
+        width = fmax(width, pen_width(s, one->name, name_type(b)));
+        if (one->timeout != NULL)
+            width = fmax(width, sheet_text_width(s, one->timeout, timeout_type(s)) + 0.1);
+    }
     return fmin(width, fmin(NAME_SHARE * s->width, NAME_WIDTH));
 }
 
@@ -76,7 +85,9 @@ static struct column column_of(const struct board *b, const struct sheet *s,
         c.after = fmax(c.after, pen_width(s, cell->detail, TYPE_LEFT));
     }
     if (p->metric == NULL) {
-        c.width = fmax(c.before + BAR_WIDTH + WORD_GAP + c.after, SHARE_MIN);
+        const double heading = fmax(pen_width(s, p->title, TYPE_BOLD), SHARE_MIN);
+        c.before = fmax(c.before, BOX_MIN);
+        c.width = fmax(c.before + WORD_GAP + c.after, heading);
         return c;
     }
     c.after = 1.6; /* the last number of the axis overhangs */
@@ -97,7 +108,7 @@ double rows_usual_width(const struct board *b)
     const struct sheet s = {.width = NAME_WIDTH / NAME_SHARE};
     double width = 2 * SHEET_EDGE + names_width(b, &s) + 1 - PANEL_GAP + AXIS_SPARE;
     for (unsigned i = 0; i < b->panel_count; i++)
-        width += column_of(b, &s, &b->panels[i]).width + PANEL_GAP;
+        width += fmax(column_of(b, &s, &b->panels[i]).width, SHARE_USUAL) + PANEL_GAP;
     return width;
 }
 
@@ -130,8 +141,8 @@ static struct row_axis axis_of(const struct table_part *t, const struct column *
     return a;
 }
 
-/* Takes the panels from panel `next` on that fit, and returns the first panel that remains. The
- * axes share the spare room, and the first one gets most. */
+/* Takes the panels from panel `next` on that fit, and returns the first panel that remains. Ample
+ * spare room first widens the shares. The axes get the rest, and the first one most. */
 static unsigned fill_part(struct table_part *t, unsigned next)
 {
     const double left = SHEET_EDGE + t->names + 1;
@@ -144,6 +155,11 @@ static unsigned fill_part(struct table_part *t, unsigned next)
         t->columns[t->count++] = c;
         spare -= c.width + PANEL_GAP;
         axes += c.panel->metric != NULL;
+    }
+    for (struct column *c = t->columns; c < t->columns + t->count; c++) {
+        const double more = fmax(fmin(SHARE_USUAL - c->width, spare - AXIS_MIN / 2), 0);
+        c->width += more;
+        spare -= more;
     }
     for (struct column *c = t->columns; c < t->columns + t->count; c++) {
         if (c->panel->metric != NULL)
@@ -168,11 +184,28 @@ static bool has_row(const struct table_part *t, unsigned facet, unsigned series)
     return false;
 }
 
-static double heading_height(const struct table_part *t, unsigned facet)
+/* These two return the height. */
+static double write_block_heading(const struct table_part *t, const struct sheet *s, unsigned facet,
+                                  double top)
 {
-    const double text = pen_paragraph_height(t->sheet, t->sheet->width - 2 * SHEET_EDGE,
-                                             heading_of(t->board, facet), TYPE_BOLD);
-    return text > 0 ? text + pen_space(t->sheet, 0.45) : 0;
+    const bool is_further = t->columns->panel != t->board->panels;
+    const double text
+        = pen_title(s, SHEET_EDGE, top + pen_space(s, 0.35), s->width - 2 * SHEET_EDGE,
+                    heading_of(t->board, facet), is_further ? "" : t->board->facets[facet].remark);
+    return text > 0 ? text + pen_space(s, 0.45) : 0;
+}
+
+/* Only the first block has the timeouts. */
+static double write_name(const struct table_part *t, const struct sheet *s, unsigned facet,
+                         const struct board_series *series, double top)
+{
+    const bool is_first = facet == 0 && t->columns->panel == t->board->panels;
+    const double name
+        = pen_paragraph(s, SHEET_EDGE, top, t->names, series->name,
+                        t->is_shaded ? series->colour : COLOUR_INK, name_type(t->board));
+    return name
+           + sheet_put_paragraph(s, is_first ? series->timeout : NULL, timeout_type(s), SHEET_EDGE,
+                                 top + name, t->names);
 }
 
 struct row { /* all zero: before the first one */
@@ -193,9 +226,9 @@ static bool next_row(const struct table_part *t, struct row *row)
         const bool begins_block = row->number == 0 || facet != row->facet;
         double top = row->bottom;
         if (begins_block)
-            top += heading_height(t, facet) + (row->number > 0 ? pen_space(t->sheet, 0.4) : 0);
-        const double name
-            = pen_paragraph_height(t->sheet, t->names, b->series[series].name, name_type(b));
+            top += write_block_heading(t, &t->measure, facet, 0)
+                   + (row->number > 0 ? pen_space(t->sheet, 0.4) : 0);
+        const double name = write_name(t, &t->measure, facet, &b->series[series], 0);
         const double height = fmax(t->pitch, name + pen_space(t->sheet, 0.2));
         *row = (struct row){facet,        series, row->number + 1,
                             begins_block, top,    .bottom = top + height};
@@ -214,21 +247,18 @@ static double middle_of(const struct table_part *t, const struct row *row)
 
 static void write_names(const struct table_part *t, double top)
 {
-    const struct board *b = t->board;
     const struct sheet *s = t->sheet;
     for (struct row row = {0}; next_row(t, &row);) {
-        const struct board_series *series = &b->series[row.series];
-        const double heading = row.begins_block ? heading_height(t, row.facet) : 0;
+        const struct board_series *series = &t->board->series[row.series];
+        const double heading
+            = row.begins_block ? write_block_heading(t, &t->measure, row.facet, 0) : 0;
         const double y = top + row.top - heading;
         if (heading > 0) {
             pen_rule(s, (struct area){SHEET_EDGE, y, s->width - SHEET_EDGE, y}, COLOUR_FAINT);
-            (void) pen_paragraph(s, SHEET_EDGE, y + pen_space(s, 0.35), s->width - 2 * SHEET_EDGE,
-                                 heading_of(b, row.facet), COLOUR_INK, TYPE_BOLD);
+            (void) write_block_heading(t, s, row.facet, y);
         }
-        const double height = pen_paragraph_height(s, t->names, series->name, name_type(b));
-        (void) pen_paragraph(s, SHEET_EDGE, top + (row.top + row.bottom - height) / 2, t->names,
-                             series->name, t->is_shaded ? series->colour : COLOUR_INK,
-                             name_type(b));
+        const double height = write_name(t, &t->measure, row.facet, series, 0);
+        (void) write_name(t, s, row.facet, series, top + (row.top + row.bottom - height) / 2);
     }
 }
 
@@ -237,25 +267,19 @@ static double half_height(const struct table_part *t)
     return fmin(0.32 * t->pitch, 0.9);
 }
 
-/* A bar for the share of each row's runs. */
+/* A cell for the share of each row's runs. */
 static void write_shares(const struct table_part *t, const struct column *c, double top)
 {
     const struct sheet *s = t->sheet;
-    const double left = c->left + c->before, right = left + BAR_WIDTH, half = half_height(t);
+    const double right = c->left + c->before, half = fmin(t->pitch / 2 - 0.07, 0.8);
     for (struct row row = {0}; next_row(t, &row);) {
         const struct board_cell *cell = board_cell(t->board, c->panel, row.facet, row.series, 0);
         const double y = top + middle_of(t, &row);
-        if (!cell_has_value(cell)) {
+        if (cell_has_value(cell))
+            pen_share(s, (struct area){c->left, y - half, right, y + half}, cell->text, cell->value,
+                      c->panel->fill);
+        else
             pen_text(s, c->left, y, cell->text, COLOUR_QUIET, TYPE_LEFT);
-            continue;
-        }
-        pen_box(s, (struct area){left, y - half, right, y + half}, COLOUR_NO_PROBLEM);
-        if (cell->value > 0)
-            pen_box(s,
-                    (struct area){left, y - half, left + fmax(cell->value * BAR_WIDTH, LEAST_BAR),
-                                  y + half},
-                    c->panel->fill);
-        pen_text(s, left - WORD_GAP, y, cell->text, COLOUR_INK, TYPE_RIGHT);
         pen_text(s, right + WORD_GAP, y, cell->detail, COLOUR_INK, TYPE_LEFT);
     }
 }
@@ -455,7 +479,8 @@ static double write_part(const struct table_part *t, double top)
 
 double rows_write(const struct board *b, const struct sheet *s, double top, double stretch)
 {
-    struct table_part t = {b, s, .names = names_width(b, s)};
+    struct table_part t = {b, s, *s, .names = names_width(b, s)};
+    t.measure.out = NULL;
     for (unsigned i = 0; i < board_cell_count(b); i++)
         t.rows += b->panels->cells[i].state != CELL_ABSENT;
     for (unsigned i = 0; i < b->series_count; i++)

@@ -6,43 +6,13 @@
 #define ROW_HEIGHT 1.55
 #define JOINT 0.07 /* stays white on each side of a cell */
 #define MARKER_ROOM 1.2
-#define NAME_WIDTH 9.0  /* the marker stands for a longer name, which the key has */
-#define CELL_WIDTH 2.2  /* it has room for three digits */
-#define END_REACH 0.04  /* of the axis; the least room for the outer half of a cell at its ends */
-#define LEAST_TYPE 0.75 /* of a number in a narrow cell */
-#define LEAST_BAR 0.2   /* of a row's height, so that a single run shows */
+#define NAME_WIDTH 9.0 /* the marker stands for a longer name, which the key has */
+#define CELL_WIDTH 2.2 /* it has room for three digits */
+#define END_REACH 0.04 /* of the axis; the least room for the outer half of a cell at its ends */
 
 static double row_height(const struct sheet *s)
 {
     return s->cells ? SHEET_LINE : ROW_HEIGHT;
-}
-
-static double write_heading(const struct sheet *s, const struct strip_problem *problem,
-                            struct area column)
-{
-    const struct phrase title = phrase_format("Runs with %s", problem->name);
-    const struct board_panel heading = {title.text, .gloss = ""};
-    const double gap = pen_space(s, 0.4);
-    return gap
-           + pen_heading(s, column.left, column.top + gap, column.right - column.left, &heading,
-                         problem->gloss)
-           + pen_space(s, 0.15);
-}
-
-static double heading_height(const struct sheet *s, const struct strip_problem *problem,
-                             struct area column)
-{
-    struct sheet measure = *s;
-    measure.out = NULL;
-    return write_heading(&measure, problem, column);
-}
-
-double strip_height(const struct board *b, const struct sheet *s, struct area column)
-{
-    double height = b->strip.row_count * row_height(s);
-    for (unsigned i = 0; i < b->strip.problem_count; i++)
-        height += heading_height(s, &b->strip.problems[i], column);
-    return height;
 }
 
 static const char *name_of(const struct facet *f, const struct strip_row *row)
@@ -98,28 +68,9 @@ void strip_widen_axis(struct board *b)
     axis->to = ticks_value(&old, fmax(to, 1));
 }
 
-/* Without room for its number, a cell is a bar whose height is the share of the runs. */
-static void write_cell(const struct sheet *s, const struct strip_problem *problem,
-                       const struct strip_cell *cell, struct area box)
-{
-    const bool occurs = cell->share > 0;
-    const double x = (box.left + box.right) / 2, y = (box.top + box.bottom) / 2;
-    const double fit = (box.right - box.left) / (pen_width(s, cell->text, TYPE_LEFT) + 0.1);
-    const bool has_room = fit >= (s->cells ? 1 : LEAST_TYPE);
-    const struct type type = {fmin(fit, 1), .colour = occurs ? problem->ink : COLOUR_QUIET};
-    if (!occurs || !has_room)
-        pen_box(s, box, COLOUR_NO_PROBLEM);
-    if (!has_room)
-        box.top = box.bottom - fmax(cell->share, LEAST_BAR) * (box.bottom - box.top);
-    if (occurs)
-        pen_box(s, box, problem->fill);
-    if (has_room || (s->cells && occurs))
-        sheet_put_text(s, has_room ? cell->text : "#", type, x, y, "center");
-}
-
 static void write_frame(const struct sheet *s, struct area a)
 {
-    if (!s->cells)
+    if (s->out != NULL && !s->cells)
         fprintf(s->out,
                 "set object rectangle from %s to %s front noclip fillstyle empty border rgb "
                 "'" COLOUR_INK "' linewidth 1.8\n",
@@ -142,23 +93,48 @@ static void write_row(const struct facet *f, const struct strip_row *row, double
         const double side = right - left > 4 * joint ? joint : 0; /* else little would remain */
         const struct area box
             = {left + side, top + joint, right - side, top + row_height(f->sheet) - joint};
-        write_cell(f->sheet, row->problem, cell, box);
+        pen_share(f->sheet, box, cell->text, cell->share, row->problem->fill);
         if (board_cell(b, b->panels, f->index, row->series, x)->is_chosen)
             write_frame(f->sheet, box);
     }
 }
 
-void strip_write(const struct facet *f, struct area column)
+/* Facets that stand side by side have the same rows. */
+static bool has_problem(const struct facet *f, const struct strip_row *row)
+{
+    const unsigned length = f->board->x_count;
+    for (unsigned i = f->first * length; i < (f->first + f->count) * length; i++)
+        if (row->cells[i].share > 0)
+            return true;
+    return false;
+}
+
+/* Only the facet at the left writes it. Returns its height. */
+static double write_heading(const struct facet *f, const struct strip_problem *problem,
+                            struct area column)
+{
+    struct sheet s = *f->sheet;
+    const double gap = pen_space(&s, 0.4), room = column.right - column.left;
+    s.out = f->names_y ? s.out : NULL;
+    return gap + pen_title(&s, column.left, column.top + gap, room, problem->title, problem->gloss)
+           + pen_space(&s, 0.15);
+}
+
+double strip_write(const struct facet *f, struct area column)
 {
     const struct board_strip *strip = &f->board->strip;
-    for (unsigned i = 0; f->sheet->out != NULL && i < strip->row_count; i++) {
+    const struct strip_problem *last = NULL;
+    for (unsigned i = 0; i < strip->row_count; i++) {
         const struct strip_row *row = &strip->rows[i];
-        if (i == 0 || row->problem != row[-1].problem)
-            column.top
-                += (f->names_y ? write_heading : heading_height)(f->sheet, row->problem, column);
+        if (!has_problem(f, row))
+            continue;
+        if (row->problem != last)
+            column.top += write_heading(f, row->problem, column);
+        last = row->problem;
         if (f->names_y && f->board->series_count > 1)
             write_name(f, row, column.top + row_height(f->sheet) / 2);
         write_row(f, row, column.top);
         column.top += row_height(f->sheet);
     }
+    return column.top;
 }

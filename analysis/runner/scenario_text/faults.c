@@ -550,11 +550,11 @@ static const char *stall_briefly(const struct model *m, uint32_t first)
     return TEXT(m, "%.*seach node%s", (int) (at - text), text, at + strlen(node));
 }
 
-static const char *stalls_briefly(const struct model *m, unsigned untimed)
+const char *model_hiccups_briefly(const struct model *m, unsigned untimed)
 {
     const struct scenario *s = m->s;
     const char *text = "";
-    if ((untimed & 1u << BRIEF_FAULTS_MAX) != 0)
+    if (s->hiccup_count > 0 && (untimed & 1u << BRIEF_FAULTS_MAX) != 0)
         return "stalls";
     for (uint32_t i = 0, count = 0; i < s->hiccup_count; i = next_stall(s, i)) {
         if (count++ == BRIEF_FAULTS_MAX)
@@ -568,7 +568,5 @@ const char *model_faults_briefly(const struct model *m, unsigned untimed)
 {
     const struct scenario *s = m->s;
     const char *text = s->fault_count > BRIEF_FAULTS_MAX ? many_faults(m) : few_faults(m, untimed);
-    if (s->chaos.faults > 0)
-        text = model_join(m, text, "; ", chaos_amount(m));
-    return s->hiccup_count > 0 ? model_join(m, text, "; ", stalls_briefly(m, untimed)) : text;
+    return s->chaos.faults > 0 ? model_join(m, text, "; ", chaos_amount(m)) : text;
 }

@@ -1,5 +1,7 @@
 #include "analysis/runner/scenario_text/groups.h"
 
+#include <string.h>
+
 #include "scenarios/language/read/describe.h"
 #include "scenarios/language/read/links.h"
 #include "scenarios/language/read/reader.h"
@@ -89,15 +91,20 @@ static const char *take_services(const struct model *m, bool *is_left, bool besi
 
 static const char *with_side(const struct model *m, const char *sides, const char *side)
 {
-    return model_join(m, sides, m->is_brief ? " from " : " | ", side);
+    return model_join(m, sides, " | ", side);
 }
 
 static const char *sides_text(const struct model *m, unsigned count, const char *length,
                               const char *sides, const char *last)
 {
     sides = with_side(m, sides, last);
-    return m->is_brief ? TEXT(m, "a partition separates %s%s", sides, length)
-                       : TEXT(m, "%u groups%s: %s", count, length, sides);
+    const char *bar = strstr(sides, " | ");
+    if (!m->is_brief)
+        return TEXT(m, "%u groups%s: %s", count, length, sides);
+    if (count > 2 || bar == NULL)
+        return TEXT(m, "a partition makes %u groups (%s)%s", count, sides, length);
+    return TEXT(m, "a partition separates %.*s from %s%s", (int) (bar - sides), sides,
+                bar + strlen(" | "), length);
 }
 
 static const char *listed_groups(const struct model *m, const struct groups *g, const char *length)

@@ -339,6 +339,9 @@ struct model_brief model_brief(struct arena *arena, const struct scenario *s)
               [FACT_LOSS] = model_loss_briefly(&m)},
            .duration = s->ends_with_steps ? "" : TEXT(&m, "%s", model_time(s->duration).text)};
     for (unsigned untimed = 0; untimed < BRIEF_FORMS; untimed++)
-        brief.faults[untimed] = model_faults_briefly(&m, untimed);
+        brief.faults[untimed] = model_join(&m, model_faults_briefly(&m, untimed), "; ",
+                                           model_hiccups_briefly(&m, untimed));
+    brief.schedule = model_faults_briefly(&m, 0);
+    brief.hiccups = model_hiccups_briefly(&m, 0);
     return brief;
 }

@@ -47,6 +47,7 @@ struct model_brief {
     /* "the leader crashes for 30 s, then n2 pauses for 1 s". Bit i of the index leaves out the
      * length and the interval of fault i, and the highest bit all details of the hiccups. */
     const char *faults[BRIEF_FORMS];
+    const char *schedule, *hiccups; /* the two parts of faults[0] */
     const char *facts[FACT_COUNT];
     const char *duration; /* of a run */
 };

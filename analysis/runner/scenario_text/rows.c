@@ -185,7 +185,7 @@ static const char *series_of(const struct model *m, const bool *is_in, node_id f
         node_id last = id;
         while (last + 1 < end && is_in[last + 1])
             last++;
-        text = model_join(m, text, " ", phrase_node(m->s, id).text);
+        text = model_join(m, text, m->is_brief ? ", " : " ", phrase_node(m->s, id).text);
         if (last - id >= SPELT_OUT_MAX) {
             text = model_join(m, text, "..", phrase_node(m->s, last).text);
             id = last;

@@ -65,8 +65,9 @@ void model_origins(struct model *m);
 
 /* Whether `failure_timeout` sets the timeout of the algorithm. */
 bool model_has_failure_timeout(const struct model *m);
-/* For model_brief(): all faults in one clause, and the packet loss; "" for none. */
+/* For model_brief(): the faults, the hiccups and the packet loss; "" for none. */
 const char *model_faults_briefly(const struct model *m, unsigned untimed);
+const char *model_hiccups_briefly(const struct model *m, unsigned untimed);
 const char *model_loss_briefly(const struct model *m);
 
 #endif

@@ -47,7 +47,7 @@ for kind in overview:4 sensitivity:4 messages:6; do
     draws s.db --kind "${kind%:*}"
     has "${kind#*:}" '^.curve2 <<' # bully has a curve in each facet
     has 1 '"Bully".* left ' # in the key; the strip's names are right-aligned
-    has 2 '"Runs with split brain"' # for each row of facets
+    has 2 '"Split brain"' # for each row of facets
 done
 draws s.db
 # The first row is that of 0% loss, and the second column that of 5 nodes.
@@ -100,4 +100,4 @@ ends_with 0 sweep s.yaml --runs 8 --set 'faults=[]' --vary network.loss=0%,1%,2%
     --vary raft.election_timeout=3s..8s,6s..9s --db late.db
 matches '^  3s..8s +0% +0 s, no leader in [1-7] run' '^  6s..9s +0% +no leader +no leader'
 draws late.db
-says '"no leader"' '"Runs with no recovery"'
+says '"no leader"' '"Stays down"' '"runs without recovery, out of '

@@ -33,7 +33,7 @@ says 'margin over false failovers' 'unsafe at some timeout): Bully.'
 rings 1
 has 1 'fillstyle empty'
 ends_with 0 plot s.db --terminal
-matches 'Runs with split brain +out of 12' 'Runs with false failovers +out of 12' '\[A\]' \
+matches 'Split brain +runs, out of 12' 'False failovers +runs that .*, out of 12' '\[A\]' \
     "Raft A$(row raft "'spurious_elections', 'hiccup_elections'") *\$" "Bully B$(row bully "'split_brain'") *\$" \
     "Bully B$(row bully "'spurious_elections', 'hiccup_elections'") *\$"
 for format in svg png pdf; do
@@ -46,7 +46,7 @@ ends_with 0 report s.db -o s.html
 sed -n '/<header>/,/<figure>/p' s.html >top
 inside top says "<p class=\"lead\">$answer</p>"
 sed -n 's/.* src="[^,]*base64,\([^"]*\)".*/\1/p' top | base64 -d >top.svg
-inside top.svg says '>Runs with false failovers<' ">$downtime<"
+inside top.svg says '>False failovers<' ">$downtime<"
 
 # ---- The user's own view has no answer, which would rest on runs that it does not show ----
 for view in --variant=bully --metric=leader_changes --x=algorithm; do
@@ -76,5 +76,5 @@ rings 0
 # ---- An objective is about all runs together, so its cell has no number ----
 ends_with 1 sweep s.yaml --vary failure_timeout=2s,4s,8s --set 'objectives=[downtime.total < 100ms]' --runs 12 --db goal.db
 draws goal.db
-says '"Runs with a missed goal"'
+says '"Missed goals"'
 has 3 'label "\\303\\227".* center' # and three more above the points

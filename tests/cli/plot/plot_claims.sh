@@ -106,7 +106,7 @@ runs_with() { # METRIC: for each length of the fault
 [ "$(runs_with split_brain), $(runs_with lost_writes)" = '0 0 7, 0 0 7' ] || fail "other runs: $(runs_with split_brain), $(runs_with lost_writes)"
 if installed gnuplot; then
     ends_with 0 plot redis.db --terminal
-    matches 'Runs with split brain' 'Runs with lost writes'
+    matches 'Split brain +runs' 'Lost writes +runs'
     [ "$(grep -cE '^ +0 +0 +7 *$' out)" = 2 ] || fail "not a row for each problem"
     ends_with 0 plot redis.db --metric downtime.total --terminal
     says 'A!' '1 of 3 points had lost writes'
@@ -136,7 +136,7 @@ inside plot.gp matches '"Split brain"' '"[2-9] of 10"'
 # ---- A worse problem hides no lesser one in a strip ----
 ends_with 0 sweep several.yaml --set algorithm=bully --vary network.latency=1ms,2ms,3ms --runs 4 --db hidden.db
 draws hidden.db --size 2000
-inside plot.gp says '"Runs with split brain"' '"Runs with false failovers"'
+inside plot.gp says '"Split brain"' '"False failovers"'
 
 # ---- Storms do not hide recurring outages, and no line continues a curve that stops ----
 ends_with 0 sweep several.yaml --set 'faults=[{at: 20s..25s, crash: leader, for: 10s}]' --vary algorithm=raft,lease --vary network.latency=5ms,100ms,700ms --runs 5 --db slow.db
@@ -158,7 +158,7 @@ inside quorum.csv matches '^"downtime.total","Whole run",.*,2,1,[0-9]+$'
 # ---- A region keeps its case, and unequal timeouts begin at the setting ----
 ends_with 0 sweep several.yaml --set 'cluster.regions={asia: [n1, n2], us: [n3, n4, n5]}' --set 'faults=[{at: 20s, crash: asia}]' --vary algorithm=raft,vrrp --runs 2 --db regions.db
 draws regions.db --size 2000
-inside plot.gp says '"asia ' 'Unequal timeouts: Raft 1 s to 2 s'
+inside plot.gp says '"asia ' '"timeout 1 s to 2 s"'
 
 # ---- Hiccups of all nodes differ from those of some ----
 stalls() { # NODES DATABASE

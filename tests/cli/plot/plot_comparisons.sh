@@ -26,16 +26,19 @@ inside plot.gp matches '^set logscale y'
 inside plot.gp omits '^set logscale x'
 
 # ---- Unequal timeouts are named; those that one `failure_timeout` sets are equal ----
-inside plot.gp omits 'Unequal timeouts'
+inside plot.gp omits 'Unequal timeouts' '"timeout '
 ends_with 0 sweep crash.yaml "${all[@]}" --db defaults.db
-for kind in overview lanes distribution downtime; do
+draws defaults.db --size 830 # rows have them below their names
+inside plot.gp says '"timeout 150 ms to 300 ms"' '"timeout up to 15 s"'
+inside plot.gp omits 'Unequal timeouts'
+for kind in lanes distribution downtime; do
     draws defaults.db --kind $kind --size 830
     inside plot.gp matches 'Unequal timeouts: Raft 150 ms to 300 ms, .* Lease .*15 s'
 done
 ends_with 0 plot defaults.db --kind lanes --terminal
 says 'Unequal timeouts' 'One simulated run per variant'
 draws defaults.db --variant raft
-inside plot.gp omits 'Unequal timeouts'
+inside plot.gp omits 'Unequal timeouts' '"timeout '
 
 # ---- An outage keeps its length if split brain follows it at once ----
 cat >three.yaml <<'YAML'
@@ -73,9 +76,9 @@ draws fenced.db --size 830
 inside plot.gp says '"Lost writes"' '"not measured"'
 ends_with 0 sweep writes.yaml "${all[@]}" --vary cluster.nodes=3,5 --db sizes.db
 draws sizes.db --kind sensitivity
-inside plot.gp says '"Runs with lost writes"' 'Lost writes were not measured in all variants'
+inside plot.gp says '"Lost writes"' 'Lost writes were not measured in all variants'
 draws sizes.db --kind sensitivity --variant raft
-inside plot.gp says '"Runs with lost writes"'
+inside plot.gp says '"Lost writes"'
 inside plot.gp omits 'not measured'
 draws sizes.db --variant cluster.nodes=3
 inside plot.gp says '"not measured"'

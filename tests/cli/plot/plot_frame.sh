@@ -21,10 +21,10 @@ sweeps() { ends_with 0 sweep s.yaml --runs 2 --quiet --replace --db s.db "$@"; }
 # ---- The subtitle states the experiment ----
 sweeps --vary algorithm=raft,lease --set 'hiccups=[{pause: all, every: exponential(2s), for: 10ms..20ms}]'
 draws s.db
-inside texts says 'datagrams (Raft) or TCP (Lease)' 'pauses for 10' 'every 2 s on average'
+inside texts says 'TCP (Raft: datagrams)' 'pauses for 10' 'every 2 s on average'
 sweeps --vary network.transport=tcp,datagram
 draws s.db
-inside texts omits 'or TCP'
+inside texts omits ': (TCP|datagrams)\)'
 sweeps --vary 'cluster.regions={eu: [n1], us: [n2, n3]},{eu: [n1, n2], us: [n3]}' \
     --set 'network.links=[{between: [eu, us], latency: 40ms}]' --set 'faults=[{at: 2s, for: 1s, partition: [eu, us]}]'
 draws s.db

@@ -43,7 +43,8 @@ inside longest.csv matches '"",2,7,.*,1,0$' '"",3,.*,0,0$'
 # The strip shows the runs with a problem even where the values of x lie close together.
 ends_with 0 sweep s.yaml --set cluster.nodes=2 --vary network.loss=0%,0.1%,0.2%,50% --seeds 1..2 --db close.db
 draws close.db --log none
-awk '/^set object rectangle.*#3A4148/ { cells += $11 + 0 > $6 + 0 } END { exit cells != 4 }' out || fail "a cell of the strip has no width"
+awk '/^set object rectangle/ && !/#F1F3F5/ { top = top ? top : $8; cells += $8 == top && $11 + 0 > $6 + 0 } END { exit cells != 4 }' out \
+    || fail "a cell of the strip has no width"
 
 needs gnuplot
 ends_with 0 plot late.db --kind sensitivity --x cluster.nodes --terminal

@@ -125,7 +125,7 @@ has 2 'point pointtype 2 .*#0072B2'
 says '"3 nodes"' '"5 nodes"'
 omits 'had no target' # the band says it
 draws grid.db
-has 1 '"Runs with split brain"' # one heading serves the strips of both sizes
+has 1 '"Split brain"' # one heading serves the strips of both sizes
 one=(grid.db --kind sensitivity --x network.latency --metric failover_time.p50 --variant '3 nodes' --log none)
 draws "${one[@]}"
 range=$(grep yrange out)
@@ -342,7 +342,7 @@ draws lost.db --metric downtime.total
 omits 'count as successful'
 ends_with 0 sweep s.yaml --vary algorithm=raft,bully --vary cluster.nodes=3,5,7 --runs 2 --db ends.db
 draws ends.db
-says '"Runs with split brain"'
+says '"Split brain"'
 
 # Only the runs with split brain are hollow.
 ends_with 0 sweep crash.yaml --set algorithm=bully --set 'faults=[{at: 3s, for: 10ms..600ms, isolate: leader}]' --runs 12 --db some.db
@@ -380,7 +380,7 @@ draws n1.db
 says '"Affected runs"' "\"$(sqlite3 n1.db 'SELECT count(DISTINCT run_id) FROM outage WHERE fault = 1') of 12\""
 ends_with 0 sweep crash.yaml --set 'faults=[{at: 3s, crash: n1}, {at: 6s, for: 3s, crash: all}]' --runs 12 --db both.db
 draws both.db
-says "\"in $(sqlite3 both.db 'SELECT count(DISTINCT run_id) FROM outage WHERE fault = 1') of 12 runs: "
+says "\"$(sqlite3 both.db 'SELECT count(DISTINCT run_id) FROM outage WHERE fault = 1') of 12\"" '"Affected runs"' 'affected runs only'
 ends_with 0 sweep crash.yaml --set 'faults=[{at: 3s, for: 2s, isolate: follower}]' --runs 4 --db rejoin.db
 draws rejoin.db
 says '"Downtime"'

@@ -21,7 +21,7 @@ plots() { # arguments of sweep; the gnuplot program is in plot.gp
 # ---- Two files have their names, one title, and the settings that changed ----
 printf 'extends: before.yaml\netcd: {election-timeout: 2000}\n' >after.yaml
 plots before.yaml after.yaml
-inside plot.gp says '"Our cluster"' '"before, timeout up to 1.9 s"' '"after, timeout up to 3.9 s"' 'Changed in' election-timeout '2000 ms.'
+inside plot.gp says '"Our cluster"' '"before"' '"timeout 1 s to 1.9 s"' '"after"' '"timeout 2 s to 3.9 s"' 'Changed in' election-timeout '2000 ms.'
 inside plot.gp omits 'after\.yaml' 'Several scenarios'
 
 for name in a b c; do sed 1d before.yaml >$name.yaml; done
@@ -32,11 +32,11 @@ inside plot.gp omits 'a\.yaml'
 # ---- Files with different systems have the names of these ----
 sed 's/^system: .*/system: consul/; /^etcd:/d' a.yaml >d.yaml
 plots a.yaml d.yaml
-inside plot.gp says '"etcd, timeout up to 1.9 s"' '"Consul, timeout up to 10 s"'
+inside plot.gp says '"etcd"' '"timeout 1 s to 1.9 s"' '"Consul"' '"timeout up to 10 s"'
 
 # ---- Systems have their own spelling, and their words for a leader make no other fault ----
 plots before.yaml --vary system=etcd,zookeeper,patroni --set 'faults=[{at: 20s, isolate: leader, for: 45s}]'
-inside plot.gp says '"ZooKeeper, timeout up to' 'quorum for etcd and ZooKeeper; none for Patroni' 'The leader is'
+inside plot.gp says '"ZooKeeper"' '"timeout up to 10 s"' 'quorum for etcd and ZooKeeper; none for Patroni' 'The leader is'
 inside plot.gp omits zookeeper
 ends_with 0 plot runs.db --kind lanes -o plot.gp
 inside plot.gp says '"ZooKeeper"'
@@ -103,7 +103,38 @@ inside plot.gp omits 'until 80' 'faults[.]0'
 # ---- Drawn settings hide neither the fault nor unequal timeouts ----
 cat before.yaml - >drawn.yaml <<<'draw: {network.latency: [2ms]}'
 plots drawn.yaml --vary system=etcd,consul
-inside plot.gp says 'The leader pauses for 45 s.' '(2 ms latency)' 'Unequal timeouts: etcd 1 s to 1.9 s, Consul 10 s'
+inside plot.gp says 'The leader pauses for 45 s.' '(2 ms latency)' '"timeout 1 s to 1.9 s"' '"timeout up to 10 s"'
 cat before.yaml - >drawn.yaml <<<'draw: {faults.0.for: [1s, 2s]}'
 plots drawn.yaml --vary system=etcd,consul
 inside plot.gp omits 'leader pauses'
+
+# ---- The blocks of --each-fault say what their failure does, and the subtitle does not repeat it ----
+cat >each.yaml <<'YAML'
+algorithm: raft
+cluster: {nodes: 5}
+duration: 20s
+failure_timeout: 500ms
+faults:
+  - {at: 2s, crash: [n1, n2, n3], for: 1s..2s}
+  - {name: Three ways, at: 6s, partition: [[n1], [n2], [n3, n4, n5]], for: 2s}
+  - {name: Flaky, every: 3s, pause: n1, for: 10ms}
+  - {name: Flaky, every: 4s, pause: n2, for: 10ms}
+YAML
+plots each.yaml --each-fault --vary algorithm=raft,bully
+inside plot.gp says '"Each run has one failure."' '"n1, n2, n3 crash for 1' '"Three ways"' '"a partition makes 3 groups (n1 '
+inside plot.gp omits 'Crash ' '1[.][.]2'
+
+# ---- The second entry of a failure is not a fault of all runs ----
+plots each.yaml --each-fault
+inside plot.gp says 'Each run has one failure: ' 'n2 pauses'
+inside plot.gp omits 'In all runs'
+
+# ---- The heading of a problem is a phrase, and more runs give a darker cell ----
+plots each.yaml --set 'faults=[{at: 2s, crash: [n1, n2, n3]}]' --vary algorithm=raft,bully
+inside plot.gp says '"Stays down"' '"2 of 2"' 'runs without'
+ends_with 0 sweep each.yaml --set 'faults=[{at: 2s, isolate: n5, for: 3s}]' --set cluster.priorities=shuffled --set algorithm=bully \
+    --vary faults.0.for=1ms,450ms,3s --runs 20 --quiet --db shades.db
+ends_with 0 plot shades.db -o plot.gp --csv shares.csv
+shades=$(grep '^set object rectangle' plot.gp | grep -o '#[0-9A-F]*' | grep -v F1F3F5 | sort -u | wc -l)
+shares=$(awk -F, '/share of runs/ && $5 > 0 { print $1, $5 }' shares.csv | sort -u | wc -l)
+((shares > 2 && shades == shares)) || fail "$shares different shares have $shades shades"

@@ -126,7 +126,7 @@ says "$name"
 # ---- The picture and the report ----
 needs gnuplot
 ends_with 0 plot three.db -o three.svg --label raft=Raft
-inside three.svg says '>leader cut off<' '>Raft<' '>Split brain<' '>8 of 8<' 'Each run has one failure: ' '8 runs of' 'quorum for Raft'
+inside three.svg says '>leader cut off<' '>Raft<' '>Split brain<' '>8 of 8<' 'Each run has one failure.' '>the leader is isolated for ' '8 runs of' 'quorum for Raft'
 ends_with 0 plot three.db -o panels.svg --metric downtime.total --metric leader_changes
 inside panels.svg says '>Leader changes<' '>run with split brain'
 ends_with 0 plot text.db -o text.svg
