@@ -134,18 +134,31 @@ static sim_ns age_of(const struct run_result *r, uint32_t fault, sim_ns at)
     return end < at ? at - end : 0;
 }
 
+/* Whether a one-time fault was due by this time, but still waited for a leader. */
+static bool waits_at(const struct run_record *record, uint32_t fault, sim_ns time)
+{
+    const struct fault_row *row = &record->result.faults[fault];
+    if (row->spec >= record->scenario->fault_count || row->begin <= time)
+        return false;
+    const struct fault_spec *spec = &record->scenario->faults[row->spec];
+    return !spec->recurring && spec->step == 0 && spec->at.min <= time && spec->at.max < row->begin;
+}
+
 struct suspects {
     uint32_t faults[SUSPECTS_MAX + 1], count;
     sim_ns ages[SUSPECTS_MAX + 1];
 };
 
 /* The other faults that began no later than `last`, ordered by how recently they were active. Ties
- * go to the later fault. */
-static struct suspects suspects_of(const struct run_result *r, const struct blame *b, sim_ns last)
+ * go to the later fault. One that still waited for a leader counts, too: without the fault that
+ * removed the leader, it hits that leader instead. */
+static struct suspects suspects_of(const struct run_record *record, const struct blame *b,
+                                   sim_ns last)
 {
+    const struct run_result *r = &record->result;
     struct suspects s = {.count = 0};
-    for (uint32_t fault = 0; fault < r->fault_count && r->faults[fault].begin <= last; fault++) {
-        if (fault == b->fault)
+    for (uint32_t fault = 0; fault < r->fault_count; fault++) {
+        if (fault == b->fault || (r->faults[fault].begin > last && !waits_at(record, fault, last)))
             continue;
         sim_ns age = age_of(r, fault, b->symptom.begin);
         uint32_t at = s.count;
@@ -208,36 +221,22 @@ static bool may_replace(const struct run_result *r, const struct blame *b, sim_n
     return b->symptom.begin <= begin && begin <= last;
 }
 
-/* Whether a one-time fault was due by this time, but still waited for a leader. */
-static bool waits_at(const struct run_record *record, uint32_t fault, sim_ns time)
-{
-    const struct fault_row *row = &record->result.faults[fault];
-    if (row->spec >= record->scenario->fault_count || row->begin <= time)
-        return false;
-    const struct fault_spec *spec = &record->scenario->faults[row->spec];
-    return !spec->recurring && spec->step == 0 && spec->at.min <= time && spec->at.max < row->begin;
-}
-
 /* The symptom remains without the traced fault, so look for another sufficient cause. */
 static void find_other_cause(struct counterfactuals *x, struct blame *b)
 {
     const struct run_result *r = &x->record->result;
-    const struct suspects s = suspects_of(r, b, b->symptom.end);
+    const struct suspects s = suspects_of(x->record, b, b->symptom.end);
     for (uint32_t i = 0; i < s.count && s.ages[i] <= time_scale_reach(x->record->scenario); i++) {
         if (may_replace(r, b, r->faults[s.faults[i]].begin) && confirm(x, b, s.faults[i]))
             return;
         if (confirm_pair(x, b, b->fault, s.faults[i]))
             return;
     }
-    /* Without the traced fault, a waiting one hits the same leader in its place. */
-    for (uint32_t i = 0; i < r->fault_count && b->outcome == BLAME_UNCONFIRMED; i++)
-        if (waits_at(x->record, i, b->symptom.caused_by))
-            (void) confirm_pair(x, b, b->fault, i);
 }
 
 static void find_untraced(struct counterfactuals *x, struct blame *b)
 {
-    const struct suspects s = suspects_of(&x->record->result, b, b->symptom.caused_by);
+    const struct suspects s = suspects_of(x->record, b, b->symptom.caused_by);
     b->outcome = BLAME_SEVERAL;
     for (uint32_t i = 0; i < s.count; i++) {
         if (without(x, s.faults[i], NO_FAULT) == NULL || confirm(x, b, s.faults[i]))
@@ -329,7 +328,7 @@ void blame_length(struct counterfactuals *x, struct blame *b)
 {
     if (b->outcome == BLAME_EITHER)
         return;
-    const struct suspects s = suspects_of(&x->record->result, b, b->symptom.end - 1);
+    const struct suspects s = suspects_of(x->record, b, b->symptom.end - 1);
     const sim_ns length = b->symptom.end - b->symptom.begin;
     /* A past fault changes who wins, and which warm-ups are drawn. That is random variation. */
     const struct sim_range time = {b->symptom.begin, b->symptom.end};
@@ -367,7 +366,7 @@ static sim_ns start_within(const struct run_result *r, const struct run_symptom 
 struct blame blame_start(struct counterfactuals *x, struct run_symptom symptom)
 {
     struct blame b = {.symptom = symptom, .fault = NO_FAULT, .second = NO_FAULT};
-    const struct suspects s = suspects_of(&x->record->result, &b, symptom.end - 1);
+    const struct suspects s = suspects_of(x->record, &b, symptom.end - 1);
     const struct run_result *control
         = s.count == 0 ? NULL : counterfactual_result(x, (struct omission){.kind = OMIT_ALL});
     if (control == NULL || start_within(control, &symptom) > symptom.end / 2) {
