@@ -302,7 +302,8 @@ static const char *command_of(const struct writer *w, const struct trial *trial)
 
 static void put_trial(const struct writer *w, const char *name, const struct trial *trial)
 {
-    sheet_put(w->sheet, SHEET_NOTE, "%s, from %s on:", name, phrase_instant(trial->at).text);
+    sheet_put(w->sheet, SHEET_NOTE, "%s (measured from %s on):", name,
+              phrase_instant(trial->at).text);
     sheet_put_code(w->sheet, command_of(w, trial));
 }
 
