@@ -276,7 +276,8 @@ const struct topic rule_topics[] = {
      "does not repeat, more runs left something untested, or split brain lasts longer. Both "
      "this and \"cannot tell\" give status 1, but a gain fails only if the new scenario has lost "
      "faults. A repair passes, too: if most old runs had no leader, stayed down or ended early, "
-     "and no new run does, only the shares of runs and the compared metrics count.\n\n"
+     "and no new run does, only the shares of runs and the compared metrics count. It does not "
+     "excuse more lost writes, stale writes or other unsafe events.\n\n"
      "The status is 2 if a variant of the old runs is missing; a suite only names that variant. "
      "It is also 2 if a database is older than a --metric. Against a database of an earlier "
      "release, a corrected metric is not compared, and a corrected model shows as a change.\n",

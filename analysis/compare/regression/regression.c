@@ -13,9 +13,6 @@
 #include "analysis/verdict/objectives.h"
 #include "sim/observe/metric_traits.h"
 
-#define SAFETY_SUBJECTS                                                                            \
-    (ABOUT_VIOLATIONS | ABOUT_SPLIT_BRAIN | ABOUT_STALE_OWNERS | ABOUT_LOST_WRITES)
-
 /* In the order of the output: safety, then what users measure themselves. `downtime.mean` is not
  * among them: it grows if a change removes the short outages. */
 static const char *const usual[] = {"safety_violations", "effective_split_brain_time",
@@ -368,7 +365,7 @@ static bool rises_by_repair(const struct regression *r, const struct regression_
 {
     const struct contender *old = regression_contender(r, v, SIDE_OLD);
     const double alive = 1 - (double) dead_runs(old) / (double) old->run_count;
-    if (f->unit != UNIT_COUNT || (metric_traits_in(f->name).subject & SAFETY_SUBJECTS) != 0)
+    if (f->unit != UNIT_COUNT || (metric_traits_in(f->name).subject & ABOUT_SAFETY) != 0)
         return false;
     return is_repaired(r, v, 0)
            && alive * f->values[SIDE_NEW] <= (1 + r->request.tolerance) * f->values[SIDE_OLD];
