@@ -43,7 +43,9 @@ RULES = {
     4: ["SELECT run_id FROM won e WHERE NOT EXISTS (SELECT 1 FROM leadership WHERE run_id = e.run_id"
         " AND election = e.number AND node = winner AND begin_ns = decided_ns AND term = e.term)",
         "SELECT run_id FROM leadership l WHERE NOT EXISTS (SELECT 1 FROM won WHERE run_id = l.run_id"
-        " AND number = l.election AND winner = node AND decided_ns <= begin_ns)"],
+        " AND number = l.election AND winner = node AND decided_ns <= begin_ns)"
+        " AND NOT (election ISNULL AND EXISTS (SELECT 1 FROM won WHERE run_id = l.run_id"
+        " AND term > l.term AND decided_ns <= begin_ns))"],
     5: ["SELECT run_id FROM won e JOIN leadership l USING (run_id) WHERE run_id IN without_votes AND node = winner"
         " AND begin_ns < decided_ns AND end_ns = decided_ns AND end_reason = 'higher_term' AND started_ns < decided_ns",
         "SELECT run_id FROM won e JOIN leadership l USING (run_id)"
