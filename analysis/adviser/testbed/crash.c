@@ -3,6 +3,8 @@
 #include <math.h>
 #include <stdlib.h>
 
+#include "algorithms/lock/lock.h"
+
 #define PATIENT_SEEDS 8u   /* the first seeds run longer, to find delayed effects */
 #define BRIEF_CALM_SHARE 8 /* of a timeout, for the other crashes */
 #define FIRST_ROUND 4u     /* trials; enough if the cluster stays down */
@@ -110,6 +112,10 @@ static void find_percentiles(const struct testbed *testbed, const struct crash_s
     qsort(outages, sample->count, sizeof *outages, seconds_ascending);
     crash->median = outages[sample->count / 2];
     crash->bound = outages[sample->count - 1] + (double) trial_interval(testbed) / 1e9;
+    /* Then only TCP's keep-alive frees the lock, and the trials cover too little of its period. */
+    const struct scenario *s = testbed->source;
+    if (lock_never_expires(s->algorithm, s->config))
+        crash->bound = fmax(crash->bound, (double) trial_silence(s) / 1e9);
 }
 
 bool crash_measure_sample(const struct testbed *testbed, struct crash_sample *sample,
