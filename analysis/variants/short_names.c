@@ -246,11 +246,3 @@ bool name_stands_alone(const char *name)
     }
     return *name != '\0';
 }
-
-bool name_takes_verb(const char *name)
-{
-    for (const char *part = name; *part != '\0'; part = next_part(part))
-        if (isdigit((unsigned char) *part) && strcspn(part, " ") < part_length(part))
-            return false;
-    return true;
-}

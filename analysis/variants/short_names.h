@@ -34,7 +34,5 @@ const char *name_in_words(struct arena *arena, const char *name, const char *kno
 bool names_are_settings(const char *name);
 /* Whether a sentence can use the short name without its heading: "2" and "true" say nothing. */
 bool name_stands_alone(const char *short_name);
-/* Whether it can be the subject of "has": "3 nodes" cannot. */
-bool name_takes_verb(const char *short_name);
 
 #endif

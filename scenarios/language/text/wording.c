@@ -150,27 +150,3 @@ void wording_print(FILE *out, const struct wording *w, const char *format, ...)
     wording_print_list(out, w, format, list);
     va_end(list);
 }
-
-void wording_put_quoted(FILE *out, const struct wording *w, const char *program)
-{
-    char text[WORDING_TEXT_MAX];
-    while (*program != '\0') {
-        const size_t before = strcspn(program, "\"'#");
-        (void) fwrite(program, 1, before, out);
-        program += before;
-        if (*program == '\0')
-            return;
-        const char quote[2] = {*program};
-        const char *end = *program == '#' ? "\n" : quote; /* # begins a comment */
-        size_t length = 1 + strcspn(program + 1, end);
-        length += program[length] != '\0';
-        sim_assert(length < sizeof text);
-        memcpy(text, program, length);
-        text[length] = '\0';
-        if (*program == '#')
-            (void) fputs(text, out);
-        else
-            wording_put(out, w, text);
-        program += length;
-    }
-}

@@ -31,8 +31,6 @@ void wording_print_list(FILE *out, const struct wording *w, const char *format, 
     __attribute__((format(printf, 3, 0)));
 /* Writes the text into the buffer, and returns the buffer. */
 const char *wording_text(char buffer[WORDING_TEXT_MAX], const struct wording *w, const char *text);
-/* Replaces words only inside of quotes, as in a program for gnuplot. */
-void wording_put_quoted(FILE *out, const struct wording *w, const char *program);
 
 #ifdef __cplusplus
 }

@@ -51,19 +51,6 @@ Test(wording, only_the_format_changes_and_not_its_arguments)
     free(text);
 }
 
-Test(wording, a_program_keeps_its_variables_and_comments)
-{
-    char *text = NULL;
-    size_t size = 0;
-    FILE *out = open_memstream(&text, &size);
-    struct wording redis = wording_of("master", "epoch");
-    wording_put_quoted(out, &redis,
-                       "term = 1 # a leader's term\nplot term title \"leader\", '#0' term");
-    cr_assert_eq(fclose(out), 0);
-    cr_expect_str_eq(text, "term = 1 # a leader's term\nplot term title \"master\", '#0' term");
-    free(text);
-}
-
 Test(wording, a_word_that_could_be_a_format_or_markup_is_refused)
 {
     struct wording w = {0};
