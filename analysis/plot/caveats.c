@@ -22,7 +22,6 @@ void caveats_add(struct caveats *caveats, const struct plot_run *run)
     caveats->split_brain |= run->split_brain;
     caveats->late_writes = (caveats->late_writes || run->late_writes) && !caveats->split_brain;
     caveats->lost_writes |= run->lost_writes;
-    caveats->stays_down |= run->stays_down;
     caveats->unmarked_losses |= run->unmarked_losses;
     caveats->unmeasured_losses |= run->unmeasured_losses;
     caveats->simulated += run->ended_early ? 0 : run->duration;
@@ -105,7 +104,7 @@ void caveats_mark(struct chart *chart, struct chart_panel *panel, struct point_m
                   struct marked_point point)
 {
     const struct caveats *c = &point.caveats;
-    const char *bound = sign_if(chart, point.is_bound, "≥", "a lower bound");
+    const char *bound = caveats_bound(chart, point.is_bound);
     const struct chart_dot signs
         = {point.x, point.y,
            .signs = chart_words(chart, "%s%s", bound, caveats_signs(chart, *c, true))};
@@ -165,9 +164,7 @@ void caveats_explain(struct chart *chart, const struct point_marks *m, const str
 
 const char *caveats_bound(struct chart *chart, bool at_least)
 {
-    if (at_least)
-        chart_remark(chart, "≥: a lower bound, because a run ended first");
-    return at_least ? "≥" : "";
+    return sign_if(chart, at_least, "≥", "a lower bound, because a run ended first");
 }
 
 /* "`faults.0`" becomes "fault 1", as in the names of variants. */

@@ -10,7 +10,7 @@
 struct caveats {                                             /* of a point, a cell or a series */
     unsigned runs, untested, never_led, ended_early, storms; /* numbers of runs */
     /* In some run; see struct plot_run. `late_writes` is false if there is split brain. */
-    bool split_brain, late_writes, lost_writes, stays_down, unmarked_losses, unmeasured_losses;
+    bool split_brain, late_writes, lost_writes, unmarked_losses, unmeasured_losses;
     double simulated;           /* seconds of the complete runs */
     const struct plot_run *run; /* one of them */
 };
@@ -63,7 +63,7 @@ void caveats_count(struct point_marks *marks, struct caveats caveats);
 void caveats_explain(struct chart *chart, const struct point_marks *marks,
                      const struct plot_runs *runs);
 
-/* Returns "≥" for a lower bound, or "". Explains the mark in the legend. */
+/* Returns "≥" for a lower bound, or "". Explains the mark in the footer. */
 const char *caveats_bound(struct chart *chart, bool at_least);
 
 /* What the runs did not test, and why, without advice and the last full stop; or "". */

@@ -163,7 +163,10 @@ const char *const *fairness_timeouts(struct chart *chart, const struct plot_runs
     const char **texts
         = (const char **) arena_array(&chart->arena, runs->series_count, sizeof *texts);
     for (const struct plot_run *run = runs->runs; run < runs->runs + runs->count; run++) {
-        if (run->timeout == 0 || strcmp(design_of(run), design_of(runs->firsts[run->series])) != 0)
+        const struct plot_run *first = runs->firsts[run->series];
+        const bool is_alike
+            = run->timeout == first->timeout && run->least_timeout == first->least_timeout;
+        if (run->timeout == 0 || (run->group != first->group && !is_alike))
             return NULL;
         add_timeout(&all[run->series], run);
     }

@@ -43,6 +43,11 @@ static const char *own_text_in_any_form(struct chart *chart, const char *name)
     return text;
 }
 
+bool names_has_label(struct chart *chart, const char *name)
+{
+    return own_text_in_any_form(chart, name) != NULL;
+}
+
 static const char *own_name(struct chart *chart, const struct plot_runs *runs, unsigned series)
 {
     const char *label = runs->labels[series];
@@ -106,7 +111,7 @@ const char *names_of_key(struct arena *arena, const struct plot_runs *runs, cons
     return with_captions(arena, runs, caption_key(arena, key));
 }
 
-/* "partition [[n1, n2], [n3]]" becomes "partition n1, n2 from n3". */
+/* "partition [[n1, n2], [n3]]" becomes "partition n1, n2 | n3". */
 static const char *with_plain_sides(struct arena *arena, const char *name)
 {
     static const char start[] = "partition [[", between[] = "], [";
@@ -117,7 +122,7 @@ static const char *with_plain_sides(struct arena *arena, const char *name)
     at += strlen(start);
     for (const char *next; (next = strstr(at, between)) != NULL && next < end;
          at = next + strlen(between))
-        text = arena_format(arena, "%s%.*s from ", text, (int) (next - at), at);
+        text = arena_format(arena, "%s%.*s | ", text, (int) (next - at), at);
     return arena_format(arena, "%s%.*s%s", text, (int) (end - at), at, end + 2);
 }
 

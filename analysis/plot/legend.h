@@ -18,6 +18,9 @@ const char *names_for_csv(struct chart *chart, const struct plot_runs *runs, uns
 /* The same for a name that is no series' own, such as that of a row in a table. */
 const char *names_own_or_given(struct chart *chart, const struct plot_runs *runs, const char *name);
 
+/* Whether --label replaces this whole name. */
+bool names_has_label(struct chart *chart, const char *name);
+
 /* "Packet loss" or "Pause length", for the key of a setting. */
 const char *names_of_key(struct arena *arena, const struct plot_runs *runs, const char *key);
 

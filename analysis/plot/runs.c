@@ -210,7 +210,6 @@ static void note_problems_of_group(struct plot_run *run, const struct problems *
     run->split_brain = problems_have_overlap(problems);
     run->late_writes = problems_have(problems, PROBLEM_SPLIT_BRAIN) && !run->split_brain;
     run->lost_writes = problems_have(problems, PROBLEM_LOST_WRITES);
-    run->stays_down = problems_have(problems, PROBLEM_STAYS_DOWN);
 }
 
 /* A plot can divide a group by its drawn settings, and no part must get the problems of another. */
@@ -223,7 +222,6 @@ static void note_own_problems(struct plot_runs *runs, const struct contender *gr
         run->split_brain = own->of[SCORE_SPLIT_BRAIN] > 0;
         run->late_writes = own->of[SCORE_LATE_WRITES] > 0 && !run->split_brain;
         run->lost_writes = own->of[SCORE_LOST_WRITES] > 0;
-        run->stays_down = own->of[SCORE_STAYS_DOWN] > 0;
     }
 }
 

@@ -32,7 +32,7 @@ struct plot_run {
     uint32_t group; /* the run's group in `compare`; GROUP_NONE for a run that is stored twice */
     /* The problems of some run of its group; or only its own, if the seeds draw settings.
      * `late_writes` stands for PROBLEM_SPLIT_BRAIN without an overlap of two leaders. */
-    bool split_brain, late_writes, lost_writes, stays_down;
+    bool split_brain, late_writes, lost_writes;
     bool has_workload;
     /* If a variant lost writes and another one cannot measure them, these replace `lost_writes`:
      * its variant is of the first kind, or of the second. */

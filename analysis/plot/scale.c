@@ -7,9 +7,8 @@
 #include "analysis/plot/board/ruler.h"
 
 #define TINY 1e-6
-#define LOG_SPAN 20 /* positive values that span more than this factor get a logarithmic axis */
-#define STEPS 6u    /* between the ticks of an axis; more would only crowd the picture */
-#define ROOM 0.04   /* of an axis: keeps its lowest points off the other axis */
+#define STEPS 6u  /* between the ticks of an axis; more would only crowd the picture */
+#define ROOM 0.04 /* of an axis: keeps its lowest points off the other axis */
 
 void extent_add_bound(struct extent *e, double value, double low, double high)
 {
@@ -37,7 +36,7 @@ void extent_add(struct extent *e, double value, double low, double high)
 bool extent_is_wide(const struct extent *e)
 {
     const bool has_place = e->keeps_zero || e->least > 0;
-    return has_place && e->least_finished > 0 && e->most > LOG_SPAN * e->least_finished;
+    return has_place && e->least_finished > 0 && e->most > SCALE_LOG_SPAN * e->least_finished;
 }
 
 bool scale_choose_logarithmic(struct chart *chart, const struct extent *e, const char *words,

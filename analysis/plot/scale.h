@@ -6,7 +6,8 @@
 #include "analysis/plot/chart.h"
 #include "analysis/variants/captions.h"
 
-#define SCALE_BAR_SPAN 3 /* an axis grows by at most this factor to hold the error bars */
+#define SCALE_LOG_SPAN 20 /* values that span more than this factor get a logarithmic axis */
+#define SCALE_BAR_SPAN 3  /* an axis grows by at most this factor to hold the error bars */
 
 /* All zero is an extent without values. */
 struct extent {

@@ -26,14 +26,13 @@ struct common {
     struct model_brief brief;
     unsigned variants;
     uint64_t fewest_runs, most_runs;
-    const char *draws;       /* see list_draws() */
-    bool has_loss;           /* some variant loses packets */
-    bool is_drawn;           /* so one seed does not stand for the others */
-    const char *users[2];    /* the designs with datagrams, and those with TCP; see with_once() */
-    bool mixes_transports;   /* some design has both */
-    bool begins_with_region; /* the text of the faults does, so it keeps its case */
-    const char *lone;        /* the different faults of the variants, for `are_lone` */
-    bool are_lone;           /* each variant has one of the faults */
+    const char *draws;     /* see list_draws() */
+    bool has_loss;         /* some variant loses packets */
+    bool is_drawn;         /* so one seed does not stand for the others */
+    const char *users[2];  /* the designs with datagrams, and those with TCP; see with_once() */
+    bool mixes_transports; /* some design has both */
+    const char *lone;      /* the different faults of the variants, for `are_lone` */
+    bool are_lone;         /* each variant has one of the faults */
 };
 
 static void keep_if_same(const char **common, const char *own)
@@ -59,16 +58,6 @@ static void add_variant(struct common *c, const struct model_brief *own, uint64_
     c->most_runs = runs > c->most_runs ? runs : c->most_runs;
 }
 
-static bool begins_with_region(const struct scenario *s, const char *text)
-{
-    for (uint32_t i = 0; i < s->region_count; i++) {
-        const char *name = s->regions[i].name;
-        if (starts_with(text, name) && !isalpha((unsigned char) text[strlen(name)]))
-            return true;
-    }
-    return false;
-}
-
 /* The scenario of a program or a plug-in cannot be rebuilt without it, but the run knows this. */
 static struct model_brief brief_of_run(struct arena *arena, const struct plot_run *run)
 {
@@ -92,20 +81,20 @@ static const char *with_once(struct arena *arena, const char *list, const char *
     return arena_format(arena, "%s; %s", list != NULL ? list : "", item);
 }
 
+/* Replaces each "; ". NULL stays. */
+static const char *with_joint(struct arena *arena, const char *text, const char *joint)
+{
+    for (const char *at; text != NULL && (at = strstr(text, "; ")) != NULL;)
+        text = arena_format(arena, "%.*s%s%s", (int) (at - text), text, joint, at + strlen("; "));
+    return text;
+}
+
 static void add_transport(struct arena *arena, struct common *c, const struct model_brief *own,
                           bool has_tcp)
 {
     const char *design = caption_algorithm(arena, own->facts[FACT_DESIGN]);
     c->users[has_tcp] = with_once(arena, c->users[has_tcp], design);
     c->mixes_transports |= has_item(arena, c->users[!has_tcp], design);
-}
-
-static const char *with_commas(struct arena *arena, const char *list)
-{
-    char *text = arena_format(arena, "%s", list + strlen("; "));
-    for (char *at = text; (at = strchr(at, ';')) != NULL;)
-        *at = ',';
-    return text;
 }
 
 /* "datagrams (Lease: TCP)": no name shows the transport that a design brings. */
@@ -116,7 +105,8 @@ static const char *transports_clause(struct arena *arena, const struct common *c
     static const char *const names[] = {"datagrams", "TCP"};
     const bool names_tcp = strlen(c->users[1]) <= strlen(c->users[0]); /* the shorter list */
     return arena_format(arena, "%s (%s: %s)", names[!names_tcp],
-                        with_commas(arena, c->users[names_tcp]), names[names_tcp]);
+                        with_joint(arena, c->users[names_tcp] + strlen("; "), ", "),
+                        names[names_tcp]);
 }
 
 /* For a scenario without a `failure_timeout`. The timeout of a single election says nothing. */
@@ -151,10 +141,9 @@ static bool read_common(struct database *database, const struct plot_runs *runs,
                                                          : brief_of_run(arena, run);
         if (stored.scenario != NULL && *own.facts[FACT_TIMEOUT] == '\0')
             own.facts[FACT_TIMEOUT] = own_timeout(arena, runs, run);
-        c->lone = with_once(arena, c->lone, own.schedule);
+        c->lone = with_once(arena, c->lone, with_joint(arena, own.schedule, " and "));
         if (stored.scenario != NULL) {
             add_transport(arena, c, &own, stored.scenario->transport == TRANSPORT_TCP);
-            c->begins_with_region |= begins_with_region(stored.scenario, own.faults[0]);
         }
         add_variant(c, &own, group != NULL ? group->runs : 1);
         c->is_drawn |= group != NULL && group->drawn && runs->count > 1;
@@ -175,12 +164,14 @@ static const char *sentence(struct arena *arena, const char *clause)
     return arena_format(arena, "%s.", setup_with_dashes(arena, clause));
 }
 
-static const char *capitalised(struct arena *arena, const char *clause)
+const char *setup_capitalised(struct arena *arena, const char *clause)
 {
-    const bool begins_with_node = isdigit((unsigned char) clause[1]);
-    if (begins_with_node)
-        return clause;
-    return arena_format(arena, "%c%s", toupper((unsigned char) clause[0]), clause + 1);
+    static const char *const words[]
+        = {"a ", "all ", "each ", "no ", "packet ", "stalls", "the ", "whole "};
+    for (size_t i = 0; i < sizeof words / sizeof *words; i++)
+        if (starts_with(clause, words[i]))
+            return arena_format(arena, "%c%s", toupper((unsigned char) *clause), clause + 1);
+    return clause;
 }
 
 /* NULL: they differ, which the names of the variants show. */
@@ -277,13 +268,9 @@ static struct setup describe(struct arena *arena, const struct common *c, bool c
         list = arena_format(arena, "each seed draws its settings (%s)", c->draws);
     if (counts_runs)
         list = with_item(arena, list, runs_clause(arena, c));
-    const bool begins_with_name = design != NULL && *design != '\0'; /* such as "etcd" */
-    if (*list != '\0' && !begins_with_name)
-        list = capitalised(arena, list);
-    if (faults != NULL && (!c->begins_with_region || starts_with(faults, "each ")))
-        faults = capitalised(arena, faults);
-    return (struct setup){faults != NULL ? sentence(arena, faults) : NULL,
-                          *list != '\0' ? sentence(arena, list) : NULL};
+    return (struct setup){
+        faults != NULL ? sentence(arena, setup_capitalised(arena, faults)) : NULL,
+        *list != '\0' ? sentence(arena, arena_format(arena, "Simulated: %s", list)) : NULL};
 }
 
 /* ---- Two compared files ---------------------------------------------------------------------- */
@@ -311,9 +298,10 @@ static const char *list_changes(struct arena *arena, const struct scenario *old,
             = arena_format(arena, "%s=%s", v.changes[i].key, is_short ? value : "changed");
         const char *words = is_set || is_short ? caption_variant(arena, setting)
                                                : caption_key(arena, v.changes[i].key);
+        const struct scenario *s = is_set ? new : old;
+        const char *design = *s->system != '\0' ? s->system : s->algorithm->name;
         const char **own = is_set ? &list : &removed;
-        *own = with_item(arena, *own,
-                         said_once(name_in_words(arena, words, (is_set ? new : old)->system)));
+        *own = with_item(arena, *own, said_once(name_in_words(arena, words, design)));
     }
     if (*removed != '\0')
         list = arena_format(arena, "%s%sremoved: %s", list, *list != '\0' ? "; " : "", removed);
@@ -373,23 +361,29 @@ struct setup setup_of_scenario(struct arena *arena, const struct scenario *scena
     struct common c = {0};
     const struct model_brief brief = model_brief(arena, scenario);
     add_variant(&c, &brief, 1);
-    c.begins_with_region = begins_with_region(scenario, brief.faults[0]);
     return describe(arena, &c, false);
 }
 
 /* ---- The fault on an axis -------------------------------------------------------------------- */
 
-/* The kind of the fault in a key such as `faults.0.for`; "" if another fault has the same kind. */
+/* The kind of the fault in a key such as `faults.0.for` or `hiccups.0.for`; "" if another fault has
+ * the same kind. */
 static const char *kind_in_key(const struct scenario *s, const char *key)
 {
-    const struct yaml *entries = yaml_find(scenario_tree(s), "faults", NULL);
-    const unsigned long index = strtoul(key + strlen("faults."), NULL, 10);
-    if (entries == NULL || entries->count != s->fault_count || index >= s->fault_count)
+    const bool is_hiccup = starts_with(key, "hiccups.");
+    const struct yaml *entries
+        = yaml_find(scenario_tree(s), is_hiccup ? "hiccups" : "faults", NULL);
+    unsigned long index = strtoul(strchr(key, '.') + 1, NULL, 10);
+    /* An entry of `hiccups` has a source for each node, so only a single one is known. */
+    const uint32_t known = is_hiccup ? s->hiccup_count > 0 : s->fault_count;
+    if (entries == NULL || entries->count != known || index >= known)
         return "";
+    const uint32_t kind = is_hiccup ? s->hiccups->fault.kind : s->faults[index].kind;
+    index = is_hiccup ? s->fault_count : index;
     for (uint32_t i = 0; i < s->fault_count; i++)
-        if (i != index && s->faults[i].kind == s->faults[index].kind)
+        if (i != index && s->faults[i].kind == kind)
             return "";
-    return fault_kinds[s->faults[index].kind]->name;
+    return fault_kinds[kind]->name;
 }
 
 static bool name_fault(struct database *database, struct plot_runs *runs, struct plot_key *k,
@@ -403,7 +397,9 @@ static bool name_fault(struct database *database, struct plot_runs *runs, struct
             continue;
         good = stored_text_rebuild(database, run->id, (struct rebuilding){0}, &stored, failure);
         /* --each-fault replaces the list, so the index is no longer that of the key. */
-        const bool is_known = stored.scenario != NULL && runs_parameter(run, "faults") == NULL;
+        const bool is_replaced
+            = starts_with(k->key, "faults.") && runs_parameter(run, "faults") != NULL;
+        const bool is_known = stored.scenario != NULL && !is_replaced;
         const char *own = is_known ? kind_in_key(stored.scenario, k->key) : "";
         common = common == NULL || strcmp(common, own) == 0 ? own : "";
     }
@@ -419,8 +415,8 @@ bool setup_name_faults(struct database *database, struct plot_runs *runs, struct
 {
     for (unsigned i = 0; i < runs->key_count; i++) {
         struct plot_key *k = &runs->keys[i];
-        const bool is_field
-            = starts_with(k->key, "faults.") && strchr(k->key + strlen("faults."), '.') != NULL;
+        const bool is_field = (starts_with(k->key, "faults.") || starts_with(k->key, "hiccups."))
+                              && strchr(k->key, '.') != strrchr(k->key, '.');
         if (k->swept && is_field && !name_fault(database, runs, k, failure))
             return false;
     }

@@ -18,6 +18,9 @@ bool setup_name_faults(struct database *database, struct plot_runs *runs, struct
 /* "1..5 ms" becomes "1–5 ms". */
 const char *setup_with_dashes(struct arena *arena, const char *text);
 
+/* For words on faults. The name of a node, a region or a fault keeps its case. */
+const char *setup_capitalised(struct arena *arena, const char *clause);
+
 struct setup {
     const char *faults, *facts; /* sentences; `facts` can be NULL */
 };

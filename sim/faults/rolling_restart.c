@@ -23,7 +23,7 @@ const struct fault_kind rolling_restart_fault = {
     .about = "stops the nodes one after the other, as `stop` does. Each node starts again when "
              "`for` has passed since its stop, and its shutdown is over",
     .example = "{at: 28s, rolling_restart: all, for: 3s, pause_between: 5s}",
-    .words = "{rolling_restart} [restarts|restart in turn, {pause_between} apart]",
+    .words = "{rolling_restart} [restarts|restart in turn, with {pause_between} between them]",
     .fields = fields,
     .field_count = sizeof fields / sizeof *fields,
     .duration = FAULT_ONE_BY_ONE,

@@ -9,7 +9,7 @@
 const char *const board_guide_names[BOARD_GUIDES] = {"n", "n log₂ n", "n²"};
 
 const struct board_cell absent_cell
-    = {CELL_ABSENT, NAN, NAN, NAN, .text = "", .detail = "", .sign = "", .limit = NAN};
+    = {CELL_ABSENT, NAN, NAN, NAN, .text = "", .size = NAN, .detail = "", .sign = "", .limit = NAN};
 
 double board_guide(unsigned guide, double n)
 {

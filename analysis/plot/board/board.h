@@ -31,7 +31,8 @@ struct board_cell {
     const struct board_dot *dots; /* the values behind `value`, ascending; only in rows */
     unsigned dot_count;
     const char *text;   /* "1.13 s", "16 of 40" */
-    const char *detail; /* the mean size of a problem, such as "28 s"; or "" */
+    double size;        /* the mean one of a problem, in the runs that had it; or NAN */
+    const char *detail; /* that size in words, such as "28 s"; or "" */
     const char *sign;   /* beside its point: "≥" for a bound, "†" if it is not fully tested */
     double limit;       /* of an objective; or NAN */
     const char *limit_style;
@@ -89,6 +90,7 @@ struct strip_problem {
     const char *title, *gloss; /* its heading */
     const char *name;          /* follows "runs with" */
     const char *fill;          /* "#RRGGBB" */
+    bool counts_runs;          /* else its cells have only verdicts */
 };
 
 struct strip_cell {

@@ -67,6 +67,13 @@ static void write_series(const struct board_reading *r, const struct board_panel
         row.runs = cell->runs;
         row.at_least = cell->is_bound;
         write_row(r, row);
+        if (isnan(cell->size))
+            continue;
+        struct csv_row size = row;
+        size.metric = chart_words(r->chart, "mean of %s in the runs that had any", p->problem);
+        size.estimate = cell->size;
+        size.runs = (unsigned) lround(cell->value * cell->runs);
+        write_row(r, size);
     }
 }
 
@@ -89,7 +96,8 @@ static void write_strip_row(const struct board_reading *r, const struct strip_ro
             continue;
         row.facet = i / b->x_count;
         row.x = i % b->x_count;
-        row.estimate = s->cells[i].is_verdict ? (double) NAN : s->cells[i].share;
+        row.estimate
+            = s->cells[i].is_verdict && s->cells[i].share > 0 ? (double) NAN : s->cells[i].share;
         row.runs = caveats_at(r, row)->runs;
         write_row(r, row);
     }

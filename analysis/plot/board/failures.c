@@ -12,25 +12,26 @@
 /* Besides the marks of the tables. */
 enum { ENDED_EARLY = FAILURE_MARK_COUNT, KIND_COUNT };
 
+#define UNDECIDED_SHADE 0.01 /* as the share of a cell */
+#define NAMED_MAX 2u         /* curves without a problem; more are only counted */
+
 static const struct {
     const char *fill;
     const char *runs; /* the heading of its counts; it defines a term that is not the field's */
     const char *size; /* the noun of its size; "": that is a time; NULL: it has none */
-    bool is_minor;    /* a bare board needs no note on it */
 } kinds[KIND_COUNT] = {
     [FAILURE_VIOLATION] = {"#3D0A14", .runs = "runs"},
     [FAILURE_SPLIT_BRAIN] = {"#A52A14", "runs", .size = ""},
     [FAILURE_LATE_WRITES] = {"#DB5F45", "runs in which an old leader wrote", .size = "write"},
     [FAILURE_DOUBLE_GRANTS] = {"#B8327A", "runs with two holders of a lock", .size = "grant"},
-    [FAILURE_STALE_WRITES] = {"#D66BA6", "runs in which an old holder wrote", .size = "write"},
+    [FAILURE_STALE_WRITES] = {"#D66BA6", "runs with any write by an old leader", .size = "write"},
     [FAILURE_LOST_WRITES] = {"#6A2C82", "runs", .size = "write"},
     [FAILURE_STAYS_DOWN] = {"#3A4148", .runs = "runs without recovery"},
-    [FAILURE_MISSED_GOAL] = {"#4A6491", "runs", .is_minor = true},
-    [FAILURE_OPEN_GOAL] = {"#CBD8EE", "runs", .is_minor = true},
-    [FAILURE_UNSTABLE] = {"#8A6A1C", .runs = "runs with recurring outages"},
+    [FAILURE_MISSED_GOAL] = {"#4A6491", .runs = "runs that failed"},
+    [FAILURE_UNSTABLE] = {"#8A6A1C", .runs = "runs that never settled"},
     [FAILURE_STORMS] = {"#E07B1A", .runs = "runs with 10+ rounds in a row"},
-    [FAILURE_FALSE_FAILOVERS] = {"#E3A81E", "runs that suspected a live leader", .is_minor = true},
-    [FAILURE_FLAPPING] = {"#B5A631", "runs that replaced 10+ live leaders", .is_minor = true},
+    [FAILURE_FALSE_FAILOVERS] = {"#E3A81E", .runs = "runs that deposed a healthy leader"},
+    [FAILURE_FLAPPING] = {"#B5A631", .runs = "runs that replaced 10+ live leaders"},
     [ENDED_EARLY] = {"#7C8794", .runs = "runs"},
 };
 _Static_assert(KIND_COUNT + PLOT_METRICS_MAX + 3 <= BOARD_PANELS_MAX, "each kind has its panel");
@@ -44,9 +45,7 @@ struct run_failures {
 static const char *title_of(unsigned kind)
 {
     if (kind == FAILURE_MISSED_GOAL)
-        return "Missed goals";
-    if (kind == FAILURE_OPEN_GOAL)
-        return "Undecided goals";
+        return "Goals";
     if (kind == ENDED_EARLY)
         return "Ended early";
     if (mark_words[kind].label != NULL)
@@ -66,22 +65,22 @@ static struct run_failures failures_of(const struct plot_run *run, const struct 
     const bool is_down = of[SCORE_STAYS_DOWN] > 0;
     const bool stays_down = run->never_led || (is_down && defect_stays_down(&group->problems));
     const double in_other_panels = of[SCORE_LATE_WRITES] + of[SCORE_LOST_WRITES];
-    struct run_failures failures
-        = {.sizes = {
-               [FAILURE_VIOLATION] = of[SCORE_BROKEN],
-               [FAILURE_SPLIT_BRAIN] = of[SCORE_SPLIT_BRAIN],
-               [FAILURE_LATE_WRITES] = of[SCORE_LATE_WRITES],
-               [FAILURE_DOUBLE_GRANTS] = of[SCORE_DOUBLE_GRANTS],
-               [FAILURE_STALE_WRITES] = fmax(of[SCORE_STALE_WRITES] - in_other_panels, 0),
-               [FAILURE_LOST_WRITES] = of[SCORE_LOST_WRITES],
-               [FAILURE_STAYS_DOWN] = stays_down,
-               [FAILURE_UNSTABLE] = is_down && !stays_down,
-               [FAILURE_STORMS] = run->storms,
-               [FAILURE_FALSE_FAILOVERS] = of[SCORE_FALSE_FAILOVERS],
-               [FAILURE_FLAPPING] = of[SCORE_FLAPPING],
-               [ENDED_EARLY] = run->ended_early,
-               [FAILURE_MISSED_GOAL] = of[SCORE_FAILED],
-           }};
+    struct run_failures failures = {.sizes = {
+                                        [FAILURE_VIOLATION] = of[SCORE_BROKEN],
+                                        [FAILURE_SPLIT_BRAIN] = of[SCORE_SPLIT_BRAIN],
+                                        [FAILURE_LATE_WRITES] = of[SCORE_LATE_WRITES],
+                                        [FAILURE_DOUBLE_GRANTS] = of[SCORE_DOUBLE_GRANTS],
+                                        [FAILURE_STALE_WRITES] = of[SCORE_STALE_WRITES],
+                                        [FAILURE_LOST_WRITES] = of[SCORE_LOST_WRITES],
+                                        [FAILURE_STAYS_DOWN] = stays_down,
+                                        [FAILURE_UNSTABLE] = is_down && !stays_down,
+                                        [FAILURE_STORMS] = run->storms,
+                                        [FAILURE_FALSE_FAILOVERS] = of[SCORE_FALSE_FAILOVERS],
+                                        [FAILURE_FLAPPING] = of[SCORE_FLAPPING],
+                                        [ENDED_EARLY] = run->ended_early,
+                                        [FAILURE_MISSED_GOAL] = of[SCORE_FAILED],
+                                    }};
+    failures.is_told[FAILURE_STALE_WRITES] = of[SCORE_STALE_WRITES] <= in_other_panels;
     failures.is_told[FAILURE_FLAPPING] = of[SCORE_FALSE_FAILOVERS] > 0;
     return failures;
 }
@@ -131,18 +130,27 @@ static const struct failure_sum *tally_up(const struct board_reading *r,
     return tallies;
 }
 
-/* A bare board has only a note on each grave kind. Its curves have a mark for split brain. */
+/* A bare board has only a note on each kind. Its curves have a mark for split brain, and objectives
+ * have notes of their own. */
 static void tell_instead(const struct board_reading *r, unsigned kind, unsigned hits)
 {
     const bool has_curves = r->board->has_curves;
     unsigned cells = 0;
-    if ((has_curves && kind == FAILURE_SPLIT_BRAIN) || kinds[kind].is_minor)
+    if ((has_curves && kind == FAILURE_SPLIT_BRAIN) || kind == FAILURE_MISSED_GOAL)
         return;
     for (unsigned at = 0; at < board_cell_count(r->board); at++)
         cells += r->caveats[at].runs > 0;
     chart_caution(r->chart, chart_words(r->chart, "%u of %s had %s", hits,
                                         phrase_counted(cells, has_curves ? "point" : "row").text,
                                         noun_of(r->chart, kind)));
+}
+
+static bool is_unmeasured(const struct board_reading *r, unsigned kind, const struct caveats *c)
+{
+    const bool is_unknown = kind == FAILURE_LOST_WRITES && c->unmeasured_losses;
+    if (is_unknown && (r->board->has_curves || r->board->is_bare)) /* else its cell says so */
+        chart_caution(r->chart, "Lost writes were not measured in all variants");
+    return is_unknown;
 }
 
 /* ---- The panels of rows ---------------------------------------------------------------------- */
@@ -163,14 +171,16 @@ static struct board_cell cell_of(const struct board_reading *r, unsigned kind, s
     struct board_cell cell = absent_cell;
     if (caveats->runs == 0)
         return cell;
-    if (kind == FAILURE_LOST_WRITES && caveats->unmeasured_losses) {
+    if (is_unmeasured(r, kind, caveats)) {
         cell.state = CELL_EMPTY;
         cell.text = "not measured";
         return cell;
     }
     cell = share_cell(r->chart, t.hits, caveats->runs);
     if (t.hits > 0 && kinds[kind].size != NULL)
-        cell.detail = size_words(r->chart, kinds[kind].size, t.size / t.hits);
+        cell.size = t.size / t.hits;
+    if (!isnan(cell.size))
+        cell.detail = size_words(r->chart, kinds[kind].size, cell.size);
     return cell;
 }
 
@@ -233,34 +243,47 @@ static void add_panels(const struct board_reading *r, const struct run_failures 
 
 /* ---- The strip of curves --------------------------------------------------------------------- */
 
-/* What a cell says of one kind; without a text if that is unknown. `hits` are those of its
- * own runs. They serve where the verdict has no count: for a part of a variant with one drawn
- * setting, for runs that never had a leader, and for the runs that failed any expectation. */
+/* An objective is about all runs together, so only failed expectations have a number. */
+static struct strip_cell judge_goals(const struct board_reading *r, uint32_t group,
+                                     struct strip_cell counted)
+{
+    if (marks_runs(r->verdict, group, FAILURE_MISSED_GOAL) > 0)
+        return counted.share > 0 ? counted : (struct strip_cell){"FAIL", 1, .is_verdict = true};
+    if (marks_runs(r->verdict, group, FAILURE_OPEN_GOAL) > 0)
+        return (struct strip_cell){"?", UNDECIDED_SHADE, .is_verdict = true};
+    return (struct strip_cell){r->verdict->checks.variants[group].has_goals ? "PASS" : NULL,
+                               .is_verdict = true};
+}
+
+/* A table leaves these out where a worse failure tells of them. */
+static bool is_secondary(unsigned kind)
+{
+    return kind == FAILURE_LATE_WRITES || kind == FAILURE_STALE_WRITES || kind == FAILURE_FLAPPING;
+}
+
+/* What a cell says of one kind; without a text if that is unknown. `hits` are those of its own
+ * runs. They serve where the verdict has no whole count, as for a part of a variant with one drawn
+ * setting, or for runs that never had a leader. */
 static struct strip_cell count_runs(const struct board_reading *r, unsigned kind,
                                     const struct caveats *c, unsigned hits)
 {
-    const struct strip_cell none = {.text = NULL};
-    if (c->runs == 0)
-        return none;
-    if (kind == FAILURE_LOST_WRITES && c->unmeasured_losses) {
-        chart_caution(r->chart, "Lost writes were not measured in all variants");
-        return none;
-    }
+    if (c->runs == 0 || kind == FAILURE_OPEN_GOAL || is_unmeasured(r, kind, c))
+        return (struct strip_cell){.text = NULL};
     const uint32_t group = c->run->group;
     const bool is_part = c->runs != r->plan->runs->groups->groups[group].runs;
     const bool lacks_leader = kind == FAILURE_STAYS_DOWN && c->never_led > 0;
-    uint64_t count = hits;
-    if (kind < FAILURE_MARK_COUNT && !is_part && !lacks_leader)
-        count = marks_runs(r->verdict, group, kind);
-    if (count == 0 && c->never_led == c->runs) /* a 0 would seem to be good news */
-        return none;
-    /* An objective is about all runs together, so no number of runs has missed it. */
-    if (count > 0 && (kind == FAILURE_OPEN_GOAL || (kind == FAILURE_MISSED_GOAL && hits == 0)))
-        return (struct strip_cell){kind == FAILURE_OPEN_GOAL ? "?" : "×", .share = 1,
-                                   .is_verdict = true};
-    count = kind == FAILURE_MISSED_GOAL && count > 0 ? hits : count;
-    return (struct strip_cell){chart_words(r->chart, "%u", (unsigned) count),
-                               .share = (double) count / c->runs};
+    const bool has_verdict = kind < FAILURE_MARK_COUNT && !is_part && !lacks_leader;
+    const bool is_goal = kind == FAILURE_MISSED_GOAL;
+    const uint64_t count = has_verdict && !is_goal && !is_secondary(kind)
+                               ? marks_runs(r->verdict, group, kind)
+                               : hits;
+    struct strip_cell cell
+        = {chart_words(r->chart, "%u", (unsigned) count), .share = (double) count / c->runs};
+    if (is_goal && has_verdict)
+        cell = judge_goals(r, group, cell);
+    if (cell.share == 0 && c->never_led == c->runs) /* a 0 would seem to be good news */
+        cell.text = NULL;
+    return cell;
 }
 
 /* The number of runs that each cell has; 0 if they differ. */
@@ -275,17 +298,45 @@ static unsigned common_runs(const struct board_reading *r)
     return runs;
 }
 
+/* Says which curves have no row, because their runs did not have the problem. */
+static const char *with_clean_curves(const struct board_reading *r, const char *gloss,
+                                     const struct strip_cell *cells)
+{
+    const struct board *b = r->board;
+    const unsigned length = b->facet_count * b->x_count;
+    const char *names = "", *clean = "";
+    unsigned count = 0;
+    for (unsigned series = 0; series < b->series_count; series++) {
+        bool is_known = false, has_problem = false;
+        for (unsigned at = series * length; at < (series + 1) * length; at++) {
+            is_known |= cells[at].text != NULL;
+            clean = cells[at].text != NULL && cells[at].share == 0 ? cells[at].text : clean;
+            has_problem |= cells[at].share > 0;
+        }
+        if (is_known && !has_problem)
+            names = chart_words(r->chart, "%s%s%s", names, count++ > 0 ? " and " : "",
+                                b->series[series].name);
+    }
+    if (count > NAMED_MAX)
+        names = chart_words(r->chart, "%u other curves", count);
+    return count > 0 ? chart_words(r->chart, "%s; %s for %s", gloss, clean, names) : gloss;
+}
+
 /* `cells` has one for each cell of the board. */
 static void add_problem(const struct board_reading *r, unsigned kind, struct strip_cell *cells)
 {
     struct board *b = r->board;
     struct chart *chart = r->chart;
     const unsigned length = b->facet_count * b->x_count, runs = common_runs(r);
-    const char *gloss = board_words(chart, kinds[kind].runs);
+    bool counts_runs = false;
+    for (unsigned at = 0; at < board_cell_count(b); at++)
+        counts_runs |= cells[at].share > 0 && !cells[at].is_verdict;
+    const char *gloss = counts_runs ? board_words(chart, kinds[kind].runs) : "verdicts";
+    if (runs > 0 && counts_runs)
+        gloss = chart_words(chart, "%s, out of %u", gloss, runs);
     struct strip_problem *problem = &b->strip.problems[b->strip.problem_count++];
-    *problem = (struct strip_problem){
-        title_of(kind), runs > 0 ? chart_words(chart, "%s, out of %u", gloss, runs) : gloss,
-        noun_of(chart, kind), kinds[kind].fill};
+    *problem = (struct strip_problem){title_of(kind), with_clean_curves(r, gloss, cells),
+                                      noun_of(chart, kind), kinds[kind].fill, counts_runs};
     for (unsigned series = 0; series < b->series_count; series++) {
         bool has_problem = false;
         for (unsigned at = series * length; at < (series + 1) * length; at++) {
@@ -296,9 +347,9 @@ static void add_problem(const struct board_reading *r, unsigned kind, struct str
         if (has_problem)
             b->strip.rows[b->strip.row_count++]
                 = (struct strip_row){problem, series, &cells[(size_t) series * length]};
-        else
-            chart_note(chart, "Rows of zeros are left out.");
     }
+    if (b->facet_count > b->facet_columns)
+        chart_note(chart, "Rows of zeros are left out.");
 }
 
 static void add_strip(const struct board_reading *r, const struct run_failures *all)
@@ -317,8 +368,9 @@ static void add_strip(const struct board_reading *r, const struct run_failures *
             cells[at] = count_runs(r, kind, &r->caveats[at], tallies[at].hits);
             hits += cells[at].share > 0;
         }
-        const bool is_told = kind == FAILURE_FLAPPING && !occurs(all, count, kind);
-        if (hits == 0 || is_told || (occurs(all, count, kind) && follows_worse(all, count, kind)))
+        if (hits == 0
+            || (is_secondary(kind)
+                && (!occurs(all, count, kind) || follows_worse(all, count, kind))))
             continue;
         if (b->is_bare)
             tell_instead(r, kind, hits);

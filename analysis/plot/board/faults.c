@@ -4,19 +4,22 @@
 #include <string.h>
 
 #include "analysis/plot/board/reading.h"
+#include "analysis/plot/legend.h"
 #include "analysis/plot/setup.h"
 #include "analysis/runner/scenario_text/model.h"
 #include "analysis/runner/stored_text.h"
 #include "analysis/store/read/events.h"
+#include "analysis/store/read/metrics.h"
 
 #define FAULTS_MAX 8u
 #define SPLIT_ROWS_MAX 48u
+#define ROUNDING 1e-6         /* in s; a smaller rest is none */
 #define HITS_COLOUR "#C3CAD2" /* a hit is no problem, so it is grey */
-#define SMALL_PART 0.05       /* with less of the downtime, other outages get no block */
+#define SMALL_PART 0.05       /* with less of the downtime, the rest gets no block */
 #define DIFFERENCE 1.5 /* with a smaller ratio of their downtimes, faults would get equal blocks */
 
-/* Entries of `faults:` with the same words are one cause. These two follow them. */
-enum { CAUSE_OTHER = FAULTS_MAX, CAUSE_NONE, CAUSE_COUNT };
+/* Entries of `faults:` with the same words are one cause. The last one is all other downtime. */
+enum { CAUSE_REST = FAULTS_MAX, CAUSE_COUNT };
 
 struct causes {
     const char *words[CAUSE_COUNT]; /* NULL: there is no such cause */
@@ -34,7 +37,8 @@ static void keep_common(struct arena *arena, const struct scenario *s, bool is_f
 {
     for (uint32_t i = 0; i < s->fault_count; i++)
         for (unsigned with_times = 0; with_times < 2; with_times++) {
-            const char *own = model_fault_briefly(arena, s, i, with_times);
+            const char *own
+                = setup_with_dashes(arena, model_fault_briefly(arena, s, i, with_times));
             const char **common = &words[i][with_times];
             if (s->faults[i].name != NULL)
                 own = arena_format(arena, "%s: %s", s->faults[i].name, own);
@@ -92,28 +96,49 @@ static bool read_causes(const struct board_reading *r, struct causes *c)
     return good;
 }
 
-static bool read_times(const struct board_reading *r, struct causes *c)
+/* NULL: the run is not on the board. */
+static struct run_value *times_of(const struct board_reading *r, const struct causes *c, int64_t id)
 {
     const struct plot_runs *runs = r->plan->runs;
+    const struct plot_run *run = caveats_complete_run(runs, id);
+    if (run == NULL || r->places[run - runs->runs] == GROUP_NONE)
+        return NULL;
+    return &c->times[(run - runs->runs) * CAUSE_COUNT];
+}
+
+static bool read_times(const struct board_reading *r, struct causes *c)
+{
     struct stored_downtime row;
     struct selection rows = select_downtimes(r->database, &row, r->failure);
-    c->times = arena_array(&r->chart->arena, (size_t) runs->count * CAUSE_COUNT, sizeof *c->times);
+    c->times = arena_array(&r->chart->arena, (size_t) r->plan->runs->count * CAUSE_COUNT,
+                           sizeof *c->times);
     while (selection_next(&rows)) {
-        const struct plot_run *run = caveats_complete_run(runs, row.run);
-        if (run == NULL || r->places[run - runs->runs] == GROUP_NONE)
+        struct run_value *times = times_of(r, c, row.run);
+        if (times == NULL)
             continue;
-        unsigned cause = row.entry == ENTRY_NONE ? CAUSE_NONE : CAUSE_OTHER;
-        if (row.entry >= 0 && row.entry < c->entry_count)
-            cause = c->of_entry[row.entry];
-        else
-            c->words[cause]
-                = cause == CAUSE_NONE ? "other outages" : "other faults, such as hiccups";
         if (row.entry == ENTRY_UNKNOWN)
             c->fault_count = 0;
-        struct run_value *time = &c->times[(run - runs->runs) * CAUSE_COUNT + cause];
-        time->run = row.run;
-        time->value += row.length;
-        time->open |= row.open;
+        const bool is_listed = row.entry >= 0 && row.entry < c->entry_count;
+        struct run_value *time = &times[is_listed ? c->of_entry[row.entry] : CAUSE_REST];
+        *time = (struct run_value){time->value + row.length, .run = row.run,
+                                   .open = time->open || row.open};
+    }
+    return selection_close(&rows);
+}
+
+/* A stall that deposes no leader has no row in `outage`, so the rest comes from the total. */
+static bool read_rest(const struct board_reading *r, struct causes *c)
+{
+    struct stored_value total;
+    struct selection rows = select_values(r->database, "downtime.total", &total, r->failure);
+    while (selection_next(&rows)) {
+        struct run_value *times = times_of(r, c, total.run);
+        if (times == NULL)
+            continue;
+        for (unsigned cause = 0; cause < CAUSE_REST; cause++)
+            total.value -= times[cause].value;
+        times[CAUSE_REST].run = total.run;
+        times[CAUSE_REST].value = total.value > ROUNDING ? total.value : 0;
     }
     return selection_close(&rows);
 }
@@ -145,7 +170,7 @@ static struct board_cell cell_of(const struct board_reading *r, const struct cau
     const unsigned count = find_hits(r, c, cause, at, hits);
     if (count == 0) {
         cell.state = CELL_EMPTY;
-        cell.text = "no outage";
+        cell.text = cause == CAUSE_REST ? "none" : "began no outage";
         return cell;
     }
     double sum = 0;
@@ -188,7 +213,7 @@ static struct board_panel find_shares(const struct board_reading *r, unsigned co
         has_hit |= cells[i].value > 0;
         has_missed |= cells[i].value < 1;
     }
-    return (struct board_panel){"Affected runs", "with downtime from the fault",
+    return (struct board_panel){"Affected runs", "in which it began an outage",
                                 .cells = has_hit && has_missed ? cells : NULL,
                                 .problem = "an outage from the fault", .fill = HITS_COLOUR};
 }
@@ -197,9 +222,8 @@ static struct board_panel find_shares(const struct board_reading *r, unsigned co
 
 static const char *heading_of(struct chart *chart, const char *facet, const char *words)
 {
-    words = setup_with_dashes(&chart->arena, words);
     return *facet != '\0' ? chart_words(chart, "%s: %s", facet, words)
-                          : board_capitalised(&chart->arena, words);
+                          : setup_capitalised(&chart->arena, words);
 }
 
 /* Each block is followed by one for each cause. */
@@ -233,14 +257,14 @@ static void add_blocks(struct board_reading *r, const struct causes *c, struct r
     r->places = NULL; /* a run is now in several cells */
 }
 
-/* Whether the cause has more than a small part of some row's downtime. */
-static bool matters(const struct board_reading *r, const struct causes *c, unsigned cause)
+/* Whether it is more than a small part of some row's downtime. */
+static bool rest_matters(const struct board_reading *r, const struct causes *c)
 {
     double *excess = arena_array(&r->chart->arena, board_cell_count(r->board), sizeof *excess);
     for (size_t i = 0; i < (size_t) r->plan->runs->count * CAUSE_COUNT; i++)
         if (c->times[i].value > 0)
             excess[r->places[i / CAUSE_COUNT]]
-                += c->times[i].value * ((i % CAUSE_COUNT == cause) - SMALL_PART);
+                += c->times[i].value * ((i % CAUSE_COUNT == CAUSE_REST) - SMALL_PART);
     for (unsigned at = 0; at < board_cell_count(r->board); at++)
         if (excess[at] > 0)
             return true;
@@ -253,10 +277,12 @@ bool faults_read(struct board_reading *r)
     r->causes = c;
     if (r->board->has_curves || r->plan->metric_count > 0 || r->request->overlay != NULL)
         return true;
-    if (!read_causes(r, c) || (c->fault_count > 0 && !read_times(r, c)))
+    if (!read_causes(r, c) || (c->fault_count > 0 && !(read_times(r, c) && read_rest(r, c))))
         return false;
+    if (c->fault_count > 0 && rest_matters(r, c))
+        c->words[CAUSE_REST] = "the rest, as from stalls or spurious elections";
     for (unsigned cause = 0; cause < CAUSE_COUNT; cause++)
-        if (c->words[cause] != NULL && (cause < FAULTS_MAX || matters(r, c, cause)))
+        if (c->words[cause] != NULL)
             c->list[c->count++] = cause;
     return true;
 }
@@ -346,14 +372,22 @@ bool faults_describe_blocks(const struct board_reading *r)
         const char *own = setup_with_dashes(arena, model_brief(arena, stored.scenario).schedule);
         are_known = words[facet] == NULL || strcmp(words[facet], own) == 0;
         words[facet] = own;
-        is_named[facet] = stored.scenario->faults->name != NULL || r->chart->own_label_count > 0;
+        is_named[facet] = stored.scenario->faults->name != NULL;
     }
     stored_scenario_free(&stored);
     b->describes_faults = are_known;
-    for (unsigned i = 0; are_known && i < b->facet_count; i++)
-        if (words[i] != NULL && is_named[i])
+    for (unsigned i = 0; are_known && i < b->facet_count; i++) {
+        if (words[i] == NULL)
+            continue;
+        /* Two failures can differ only in their times, which the words leave out. */
+        const char *name = factors_level_name(f, FACTOR_PANEL, i, arena);
+        bool keeps_name = is_named[i] || names_has_label(r->chart, name);
+        for (unsigned other = 0; other < b->facet_count; other++)
+            keeps_name |= other != i && words[other] != NULL && strcmp(words[other], words[i]) == 0;
+        if (keeps_name)
             b->facets[i].remark = words[i];
-        else if (words[i] != NULL)
-            b->facets[i].heading = board_capitalised(arena, words[i]);
+        else
+            b->facets[i].heading = setup_capitalised(arena, words[i]);
+    }
     return good;
 }

@@ -19,14 +19,18 @@ struct drawn {
 static void look_at_metric(const struct board *b, const struct board_panel *p, struct drawn *d)
 {
     double highest = 0, widest = 0, highest_end = 0;
+    bool has_value = false;
     for (const struct board_cell *cell = p->cells; cell < p->cells + board_cell_count(b); cell++) {
         highest = fmax(highest, cell->value);
         highest_end = fmax(highest_end, cell->high);
         widest = fmax(widest, cell->high - cell->low);
+        has_value |= cell_has_value(cell);
         d->hollow |= cell->is_hollow;
         d->cross |= cell->fails;
         d->hides_outages |= cell->is_hollow && metric_gains_from_split_brain(p->metric);
     }
+    if (!has_value)
+        return;
     d->wide_interval |= widest > (p->metric->unit == UNIT_RATIO ? 0 : VISIBLE_BAND * highest);
     d->means |= p->shows_means && (widest > 0 || !b->has_curves);
     *(p->pools_events ? &d->events : &d->runs) = true;
@@ -70,10 +74,11 @@ void key_write(const struct board *b, struct chart *chart)
             look_at_metric(b, p, &d);
     if (!b->has_curves && d.events)
         chart_note(chart, "Dots: %ssingle events.", d.runs ? "runs or " : "");
-    else if (!b->has_curves)
+    else if (!b->has_curves && d.runs)
         chart_note(chart, "Dots: runs.");
-    if (d.percentiles)
-        chart_note(chart, "Percentiles and maxima: of all runs together.");
+    for (const struct board_panel *p = b->panels; p < b->panels + b->panel_count; p++)
+        if (p->metric != NULL && !p->shows_means)
+            chart_note(chart, "%s: of all runs together.", p->title);
     if (d.means && b->has_curves)
         chart_note(chart, "%s: means.", d.percentiles ? "Other points" : "Points");
     else if (d.means)

@@ -97,8 +97,8 @@ static int dots_ascending(const void *a, const void *b)
     return order != 0 ? order : left->is_hollow - right->is_hollow;
 }
 
-/* Evenly by rank, with both extremes. One that the
- * end of its run cut off below all finished ones says nothing, and must not set the axis. */
+/* Takes them evenly by rank, with both extremes. A value that the end of its run cut off below all
+ * finished ones says nothing, and must not set the axis. */
 void measure_take_dots(const struct board_reading *r, const struct run_value *values, size_t all,
                        struct board_cell *cell)
 {
@@ -179,7 +179,7 @@ static struct board_cell cell_of(const struct board_reading *r, const struct poi
     if (!isnan(limit.value) && limit.result == OBJECTIVE_PASS && !r->board->has_curves)
         verdict = " PASS";
     cell.text = chart_words(chart, "%s%s%s", value_words(&p->table, row).text, doubt, verdict);
-    cell.sign = chart_words(chart, "%s%s%s", cell.is_bound ? "≥" : "", doubt,
+    cell.sign = chart_words(chart, "%s%s%s", caveats_bound(chart, cell.is_bound), doubt,
                             cell.fails     ? "×"
                             : is_undecided ? "?"
                                            : "");
@@ -187,8 +187,6 @@ static struct board_cell cell_of(const struct board_reading *r, const struct poi
         chart_caution(chart, limit.result == OBJECTIVE_TOO_FEW_RUNS
                                  ? "?: too few runs to judge the objective"
                                  : "?: the objective has no verdict");
-    if (cell.is_bound)
-        chart_caution(chart, "≥: a lower bound, because a run ended first");
     if (*doubt != '\0')
         chart_caution(chart, "†: not fully tested");
     take_interval(&p->table, row, &cell);

@@ -2,7 +2,6 @@
 
 #include <string.h>
 
-#define CURVE_VALUES_MIN 3u /* two points show no shape */
 #define FACETS_MAX 16u
 #define ROWS_MAX 120u
 

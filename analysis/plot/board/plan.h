@@ -5,6 +5,8 @@
 #include "analysis/plot/plot.h"
 #include "analysis/plot/points.h"
 
+#define CURVE_VALUES_MIN 3u /* two points show no shape */
+
 struct board_plan {
     struct plot_runs *runs;
     struct factors factors;
@@ -33,8 +35,8 @@ bool plan_find_axis(struct board_plan *plan, const struct plot_request *request,
 bool plan_choose_form(struct board_plan *plan, const struct plot_request *request, const char *key,
                       struct failure *failure);
 
-/* Replaces both if the request insists on `curves`. It can call chart_empty(). False: *failure says
- * why. */
+/* Replaces plan_find_axis() and plan_choose_form() if the request insists on `curves`. It can call
+ * chart_empty(). False: *failure says why. */
 bool plan_curves(struct board_plan *plan, const struct plot_request *request, struct chart *chart,
                  struct failure *failure);
 

@@ -151,11 +151,11 @@ static void name_timeouts(const struct board_reading *r)
         b->series[i].timeout = timeouts[i];
 }
 
-const char *board_capitalised(struct arena *arena, const char *text)
+/* A first word such as "eu" or "dc1" is the name of a place. */
+static const char *capitalised(struct arena *arena, const char *text)
 {
     const size_t letters = strspn(text, "abcdefghijklmnopqrstuvwxyz");
-    const bool is_word
-        = (letters > 2 || starts_with(text, "a ")) && strchr(" ,:", text[letters]) != NULL;
+    const bool is_word = letters > 2 && strchr(" ,:", text[letters]) != NULL;
     return is_word ? arena_format(arena, "%c%s", toupper((unsigned char) *text), text + 1) : text;
 }
 
@@ -180,7 +180,7 @@ static void name_facets(const struct board_reading *r)
     for (unsigned i = 0; i < b->facet_count; i++) {
         const char *name = names_own_or_given(r->chart, r->plan->runs,
                                               factors_level_name(f, FACTOR_PANEL, i, arena));
-        b->facets[i].heading = keeps_case ? name : board_capitalised(arena, name);
+        b->facets[i].heading = keeps_case ? name : capitalised(arena, name);
         b->facets[i].remark = "";
     }
     if (!has_designs || (b->has_curves && b->series_count > 1))
@@ -262,7 +262,11 @@ static void choose_scale(const struct board_reading *r, struct board_panel *p)
     struct extent e = ruler_extent(b, p, 0, b->facet_count), values = {0};
     for (unsigned at = 0; at < board_cell_count(b); at++)
         extent_add(&values, p->cells[at].value, NAN, NAN);
-    e.least_finished = values.least_finished; /* a few small dots need no logarithmic axis */
+    /* A few small dots need no logarithmic axis. Nor do a few small rows, which have numbers. */
+    unsigned small = 0;
+    for (unsigned at = 0; at < board_cell_count(b); at++)
+        small += SCALE_LOG_SPAN * p->cells[at].value < e.most;
+    e.least_finished = b->has_curves || 2 * small > values.count ? values.least_finished : 0;
     p->has_guides = has_guides(r, p);
     const bool is_steep = b->has_curves && values.most > CURVE_SPAN * values.least;
     const enum chart_log wish = wish_for(r, b->has_curves ? OVERLAY_Y : OVERLAY_X,
@@ -457,7 +461,7 @@ static void show_answer(const struct board_reading *r)
     const struct plot_runs *runs = r->plan->runs;
     const uint32_t choice = v->outcome.choice;
     if (choice == GROUP_NONE) {
-        chart_note(r->chart, "Circled: the best variant under each condition.");
+        chart_note(r->chart, "Circled: the choice under each condition that has one.");
     } else {
         r->chart->title
             = chart_words(r->chart, "Recommended (circled): %s",
@@ -467,11 +471,11 @@ static void show_answer(const struct board_reading *r)
         if (r->request->title == NULL && r->chart->subtitle == NULL)
             r->chart->subtitle = reason_for_choice(r);
         else
-            chart_note(r->chart, "%s", reason_for_choice(r));
+            chart_note(r->chart, "%s. %s", r->chart->title, reason_for_choice(r));
     }
     for (unsigned at = 0; at < board_cell_count(r->board); at++)
-        if (r->caveats[at].runs > 0)
-            r->board->panels->cells[at].is_chosen
+        for (unsigned i = 0; r->caveats[at].runs > 0 && i < r->board->panel_count; i++)
+            r->board->panels[i].cells[at].is_chosen
                 = v->outcome.standings[r->caveats[at].run->group].has_star;
 }
 
@@ -484,24 +488,20 @@ static const char *in_sentence(struct arena *arena, const char *words)
                     : words;
 }
 
-/* "Downtime and split brain by algorithm" in place of the name of a file, or "Lossy LAN: downtime
- * by algorithm" for the scenario's `own` title. */
-static const char *title_from_panels(const struct board_reading *r, const char *own)
+/* "Downtime and split brain by algorithm", for a scenario without a title. */
+static const char *title_from_panels(const struct board_reading *r)
 {
     const struct board *b = r->board;
     const struct factors *f = &r->plan->factors;
     struct arena *arena = &r->chart->arena;
     const char *title = b->panels->title, *joint = " by ";
-    const char *second = b->strip.problem_count > 0 ? b->strip.problems->name : NULL;
+    const bool has_problem = b->strip.problem_count > 0 && b->strip.problems->counts_runs;
+    const char *second = has_problem ? b->strip.problems->name : NULL;
     if (second == NULL && b->panel_count > 1)
-        second = in_sentence(arena, b->panels[1].title);
-    const bool is_wide = b->has_curves && b->panel_count > 1 && b->strip.problem_count == 0;
-    if (!file_name_is_yaml(own) && (f->count == 0 || r->plan->runs->several_scenarios))
-        return own;
-    if (second != NULL && (file_name_is_yaml(own) || is_wide))
+        second = b->panels[1].metric != NULL ? in_sentence(arena, b->panels[1].title)
+                                             : b->panels[1].problem;
+    if (second != NULL)
         title = arena_format(arena, "%s and %s", title, second);
-    if (!file_name_is_yaml(own))
-        title = arena_format(arena, "%s: %s", own, in_sentence(arena, title));
     const char *design
         = arena_format(arena, "%s ", caption_algorithm(arena, r->plan->runs->runs->algorithm));
     for (unsigned i = 0; i < f->count; i++) {
@@ -551,8 +551,8 @@ bool board_read(struct database *database, struct board_plan *plan,
         return false;
     if (plan->metric_count == 0 && is_empty(b))
         return chart_empty(chart, "no run has a headline metric");
-    chart->title
-        = title_from_panels(&r, chart_words(chart, "%s", runs_title(plan->runs, &chart->arena)));
+    if (file_name_is_yaml(runs_title(plan->runs, &chart->arena)))
+        chart->title = title_from_panels(&r);
     if (b->has_answer)
         show_answer(&r);
     b->shows_untested = shows_untested(&r);

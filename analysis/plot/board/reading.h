@@ -39,9 +39,6 @@ struct phrase measure_time(double seconds, bool is_bound, double longest);
 /* A text of ours in the system's words, which lives in the chart. */
 const char *board_words(struct chart *chart, const char *text);
 
-/* A first word such as "eu" or "dc1" is the name of a place, and keeps its case. */
-const char *board_capitalised(struct arena *arena, const char *text);
-
 /* failures.c: gives curves their strip, and rows a panel for each failure that occurred.
  * The first panel must be there, if the board gets one for a metric. Returns whether split brain
  * was possible, but did not occur. */

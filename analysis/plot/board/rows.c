@@ -15,9 +15,10 @@
 #define AXIS_SPARE 10.0 /* the first axis is so much longer if the board chooses its width */
 #define NAME_SHARE 0.33 /* of the sheet; longer names get more lines */
 #define NAME_WIDTH 17.0
-#define FEW_ROWS 6u   /* so many get more room */
-#define MANY_ROWS 12u /* more have their numbers at the top, too */
-#define CROWD 0.02    /* of the axis: nearer dots spread across their row */
+#define USUAL_WIDTH 44.0 /* the least one that a board chooses, so that its heading has few lines */
+#define FEW_ROWS 6u      /* so many get more room */
+#define MANY_ROWS 12u    /* more have their numbers at the top, too */
+#define CROWD 0.02       /* of the axis: nearer dots spread across their row */
 
 struct column { /* of a panel */
     const struct board_panel *panel;
@@ -109,7 +110,7 @@ double rows_usual_width(const struct board *b)
     double width = 2 * SHEET_EDGE + names_width(b, &s) + 1 - PANEL_GAP + AXIS_SPARE;
     for (unsigned i = 0; i < b->panel_count; i++)
         width += fmax(column_of(b, &s, &b->panels[i]).width, SHARE_USUAL) + PANEL_GAP;
-    return width;
+    return fmax(width, USUAL_WIDTH);
 }
 
 static double x_of(const struct row_axis *a, double value)
@@ -229,7 +230,8 @@ static bool next_row(const struct table_part *t, struct row *row)
             top += write_block_heading(t, &t->measure, facet, 0)
                    + (row->number > 0 ? pen_space(t->sheet, 0.4) : 0);
         const double name = write_name(t, &t->measure, facet, &b->series[series], 0);
-        const double height = fmax(t->pitch, name + pen_space(t->sheet, 0.2));
+        const double height
+            = fmax(t->pitch, name + pen_space(t->sheet, name > SHEET_LINE ? 0.6 : 0.2));
         *row = (struct row){facet,        series, row->number + 1,
                             begins_block, top,    .bottom = top + height};
         return true;
@@ -453,6 +455,8 @@ static double write_part(const struct table_part *t, double top)
         continue;
     for (const struct column *c = t->columns; c < t->columns + t->count; c++) {
         const char *remark = c->panel->is_logarithmic ? "log scale" : "";
+        if (c == t->columns && c->panel->metric == NULL && last.number < t->rows)
+            remark = "0 in the other rows";
         const bool has_numbers = t->rows > MANY_ROWS && c->panel->metric != NULL;
         headings = fmax(headings, pen_heading(s, c->left, top, c->width, c->panel, remark)
                                       + (has_numbers ? pen_space(s, 0.2) + SHEET_LINE : 0));

@@ -2,8 +2,9 @@
 
 #include <math.h>
 
-#define SLACK 1e-9   /* for the rounding of a value that lies on a tick */
-#define END_ROOM 0.6 /* of a step, between the tick at an end and the next one */
+#define SLACK 1e-9     /* for the rounding of a value that lies on a tick */
+#define END_FACTOR 2.5 /* the ends of a logarithmic scale lie at most so far from the data */
+#define END_ROOM 0.6   /* of a step, between the tick at an end and the next one */
 
 static void add_cell(struct extent *e, const struct board *b, const struct board_cell *cell)
 {
@@ -160,11 +161,16 @@ struct ruler ruler_within(enum metric_unit unit, bool is_logarithmic, struct boa
     return cut(&around, range.from, range.to, is_logarithmic);
 }
 
+/* The wide interval of a few runs must not squeeze the curves. */
+static double highest(const struct extent *e)
+{
+    return fmin(e->high, SCALE_BAR_SPAN * e->most);
+}
+
 struct ruler ruler_around(enum metric_unit unit, bool is_logarithmic, const struct extent *e,
                           unsigned steps)
 {
-    /* The wide interval of a few runs must not squeeze the curves. */
-    const double high = fmin(e->high, SCALE_BAR_SPAN * e->most);
+    const double high = highest(e);
     if (is_logarithmic && e->positive > 0)
         return tight_logarithmic(unit, e->least_positive, high, steps);
     if (unit == UNIT_RATIO)
@@ -176,8 +182,16 @@ struct ruler ruler_make(const struct board_panel *p, const struct extent *e, uns
 {
     const enum metric_unit unit = p->metric->unit;
     steps = steps < 2 ? 2 : steps;
-    return p->range.to > 0 ? ruler_within(unit, p->is_logarithmic, p->range, steps + 1)
-                           : ruler_around(unit, p->is_logarithmic, e, steps);
+    if (p->range.to > 0)
+        return ruler_within(unit, p->is_logarithmic, p->range, steps + 1);
+    const struct ruler tight = ruler_around(unit, p->is_logarithmic, e, steps);
+    if (!tight.is_logarithmic)
+        return tight;
+    /* Even steps read better, if they leave little of the axis empty. */
+    const struct ruler even = logarithmic(unit, e->least_positive, highest(e), steps);
+    const bool is_near
+        = even.from * END_FACTOR >= e->least_positive && even.to <= END_FACTOR * highest(e);
+    return is_near ? even : tight;
 }
 
 double ruler_place(const struct ruler *r, double value)

@@ -23,7 +23,7 @@ struct ruler ruler_around(enum metric_unit unit, bool is_logarithmic, const stru
 /* For given ends, which need not be round. */
 struct ruler ruler_within(enum metric_unit unit, bool is_logarithmic, struct board_range range,
                           unsigned steps);
-/* The first, or the second if the panel has its own range. */
+/* ruler_around(), or ruler_within() if the panel has its own range. */
 struct ruler ruler_make(const struct board_panel *p, const struct extent *e, unsigned steps);
 
 /* 0 at `from`, and 1 at `to`. */

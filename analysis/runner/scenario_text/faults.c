@@ -531,7 +531,7 @@ static const char *many_faults(const struct model *m)
 }
 
 /* The stall of the first source, and of the others for which it stands. */
-static const char *stall_briefly(const struct model *m, uint32_t first)
+static const char *stall_briefly(const struct model *m, uint32_t first, enum hiccup_form form)
 {
     const struct hiccup_source *h = &m->s->hiccups[first];
     const uint32_t end = next_stall(m->s, first);
@@ -540,7 +540,9 @@ static const char *stall_briefly(const struct model *m, uint32_t first)
         nodes += m->s->hiccups[i].owner < m->s->nodes;
     const char *when
         = h->recording != NULL ? "as recorded" : TEXT(m, "every %s", gap_of(m, &h->fault));
-    const char *text = TEXT(m, "%s, %s", stall_of(m, h), when);
+    const char *what
+        = form == HICCUPS_WITHOUT_LENGTH ? what_happens(m, &h->fault, "") : stall_of(m, h);
+    const char *text = model_join(m, what, ", ", form == HICCUPS_WITHOUT_GAP ? "" : when);
     const char *node = model_selector(m, &h->fault.arguments.target, NULL),
                *at = strstr(text, node);
     if (end == first + 1)
@@ -550,16 +552,16 @@ static const char *stall_briefly(const struct model *m, uint32_t first)
     return TEXT(m, "%.*seach node%s", (int) (at - text), text, at + strlen(node));
 }
 
-const char *model_hiccups_briefly(const struct model *m, unsigned untimed)
+const char *model_hiccups_briefly(const struct model *m, enum hiccup_form form)
 {
     const struct scenario *s = m->s;
     const char *text = "";
-    if (s->hiccup_count > 0 && (untimed & 1u << BRIEF_FAULTS_MAX) != 0)
+    if (s->hiccup_count > 0 && form == HICCUPS_ONE_WORD)
         return "stalls";
     for (uint32_t i = 0, count = 0; i < s->hiccup_count; i = next_stall(s, i)) {
         if (count++ == BRIEF_FAULTS_MAX)
             return TEXT(m, "%s; and other stalls", text);
-        text = model_join(m, text, "; ", stall_briefly(m, i));
+        text = model_join(m, text, "; ", stall_briefly(m, i, form));
     }
     return text;
 }

@@ -338,10 +338,14 @@ struct model_brief model_brief(struct arena *arena, const struct scenario *s)
               [FACT_LINKS] = links_briefly(&m),
               [FACT_LOSS] = model_loss_briefly(&m)},
            .duration = s->ends_with_steps ? "" : TEXT(&m, "%s", model_time(s->duration).text)};
-    for (unsigned untimed = 0; untimed < BRIEF_FORMS; untimed++)
-        brief.faults[untimed] = model_join(&m, model_faults_briefly(&m, untimed), "; ",
-                                           model_hiccups_briefly(&m, untimed));
-    brief.schedule = model_faults_briefly(&m, 0);
-    brief.hiccups = model_hiccups_briefly(&m, 0);
+    const char *hiccups[HICCUPS_ONE_WORD + 1];
+    for (enum hiccup_form form = HICCUPS_WHOLE; form <= HICCUPS_ONE_WORD; form++)
+        hiccups[form] = model_hiccups_briefly(&m, form);
+    for (unsigned untimed = BRIEF_FAULT_FORMS; untimed-- > 0;) { /* ends with the whole one */
+        brief.schedule = model_faults_briefly(&m, untimed);
+        for (unsigned i = untimed; i < BRIEF_FORMS; i += BRIEF_FAULT_FORMS)
+            brief.faults[i] = model_join(&m, brief.schedule, "; ", hiccups[i / BRIEF_FAULT_FORMS]);
+    }
+    brief.hiccups = hiccups[HICCUPS_WHOLE];
     return brief;
 }

@@ -40,12 +40,14 @@ enum model_fact {
 };
 
 #define BRIEF_FAULTS_MAX 3u /* a brief lists more without their times */
-#define BRIEF_FORMS (2u << BRIEF_FAULTS_MAX)
+#define BRIEF_FAULT_FORMS (1u << BRIEF_FAULTS_MAX)
+enum hiccup_form { HICCUPS_WHOLE, HICCUPS_WITHOUT_LENGTH, HICCUPS_WITHOUT_GAP, HICCUPS_ONE_WORD };
+#define BRIEF_FORMS ((HICCUPS_ONE_WORD + 1) * BRIEF_FAULT_FORMS)
 
 /* The same model in a few words, for the subtitle of a plot. "": there is nothing to say. */
 struct model_brief {
     /* "the leader crashes for 30 s, then n2 pauses for 1 s". Bit i of the index leaves out the
-     * length and the interval of fault i, and the highest bit all details of the hiccups. */
+     * length and the interval of fault i, and the higher bits are an enum hiccup_form. */
     const char *faults[BRIEF_FORMS];
     const char *schedule, *hiccups; /* the two parts of faults[0] */
     const char *facts[FACT_COUNT];

@@ -5,6 +5,7 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
+#include "analysis/runner/scenario_text/model.h"
 #include "scenarios/language/language.h"
 #include "scenarios/language/text/yaml.h"
 
@@ -67,7 +68,7 @@ void model_origins(struct model *m);
 bool model_has_failure_timeout(const struct model *m);
 /* For model_brief(): the faults, the hiccups and the packet loss; "" for none. */
 const char *model_faults_briefly(const struct model *m, unsigned untimed);
-const char *model_hiccups_briefly(const struct model *m, unsigned untimed);
+const char *model_hiccups_briefly(const struct model *m, enum hiccup_form form);
 const char *model_loss_briefly(const struct model *m);
 
 #endif

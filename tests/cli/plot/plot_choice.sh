@@ -55,14 +55,15 @@ for view in --variant=bully --metric=leader_changes --x=algorithm; do
     rings 0
 done
 draws s.db --title Mine --log none
-omits Recommended 'set logscale x'
+says 'Recommended (circled): Raft' # in the footer
+omits '^set label "Recommended.*font bold' 'set logscale x'
 rings 1
 
 # ---- Only the choice has a ring; a failed objective has a cross ----
 ends_with 1 sweep s.yaml --vary failure_timeout=250ms,500ms,1s,2s,8s --runs 12 --db rings.db --set 'objectives=[failover_time.mean < 4s]'
 draws rings.db
 says Recommended '\303\227: the objective fails'
-rings 1
+rings 2 # one in each panel
 
 # ---- No choice; equal steps keep a linear axis ----
 ends_with 0 sweep s.yaml --vary failure_timeout=200ms,300ms,400ms --runs 4 --db short.db
@@ -76,5 +77,5 @@ rings 0
 # ---- An objective is about all runs together, so its cell has no number ----
 ends_with 1 sweep s.yaml --vary failure_timeout=2s,4s,8s --set 'objectives=[downtime.total < 100ms]' --runs 12 --db goal.db
 draws goal.db
-says '"Missed goals"'
-has 3 'label "\\303\\227".* center' # and three more above the points
+says '"Goals"'
+has 3 'label "FAIL" .* center'

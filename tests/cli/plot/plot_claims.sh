@@ -110,7 +110,7 @@ if installed gnuplot; then
     [ "$(grep -cE '^ +0 +0 +7 *$' out)" = 2 ] || fail "not a row for each problem"
     ends_with 0 plot redis.db --metric downtime.total --terminal
     says 'A!' '1 of 3 points had lost writes'
-    omits 'Runs with'
+    omits ', out of '
 fi
 
 # ---- The limit that a rate gives has the unit of its metric ----
@@ -138,12 +138,11 @@ ends_with 0 sweep several.yaml --set algorithm=bully --vary network.latency=1ms,
 draws hidden.db --size 2000
 inside plot.gp says '"Split brain"' '"False failovers"'
 
-# ---- Storms do not hide recurring outages, and no line continues a curve that stops ----
+# ---- Storms do not hide recurring outages ----
 ends_with 0 sweep several.yaml --set 'faults=[{at: 20s..25s, crash: leader, for: 10s}]' --vary algorithm=raft,lease --vary network.latency=5ms,100ms,700ms --runs 5 --db slow.db
 matches '^  Unstable: +raft' '^  Election storms: +raft'
 draws slow.db --csv slow.csv
 inside slow.csv says '"share of runs with recurring outages","","Raft",0.7,0.2,'
-inside plot.gp omits 'dashtype \(1,6\)'
 
 # ---- A follower's crash can begin an outage, and a bound of a part is one of the whole ----
 ends_with 0 sweep several.yaml --set 'faults=[{at: 20s, crash: leader}, {at: 40s, crash: follower}]' --set cluster.nodes=3 --runs 2 --db quorum.db
@@ -152,7 +151,7 @@ holds "j ->> '\$[0].variants[0].at_least' = 1"
 draws quorum.db --csv quorum.csv
 inside plot.gp says 'follower crashes"'
 inside plot.gp omits '"none"'
-inside plot.gp omits 'hit the leader'
+inside plot.gp omits 'began no outage'
 inside quorum.csv matches '^"downtime.total","Whole run",.*,2,1,[0-9]+$'
 
 # ---- A region keeps its case, and unequal timeouts begin at the setting ----
@@ -180,3 +179,25 @@ draws four.db --size 500
 ends_with 0 sweep four-failures --each-fault --set 'hiccups=[{pause: all, every: 30s, for: 10ms}]' --runs 1 --db lone.db
 draws lone.db --size 4000
 [ "$(grep -o 'each node pauses' plot.gp | wc -l)" = 1 ] || fail "the subtitle does not name the hiccups once"
+
+# ---- The blocks add up to the whole run, also with stalls that depose no leader ----
+ends_with 0 sweep several.yaml --set 'faults=[{at: 10s, crash: leader, for: 5s}, {at: 30s, crash: all, for: 9s}]' \
+    --set 'hiccups=[{pause: all, every: 2s, for: 100ms}]' --runs 4 --db sum.db
+draws sum.db --csv sum.csv
+awk -F'",' '/^"downtime.total"/ { split($NF, n, ","); sum += ($2 ~ /Whole/ ? -1 : 1) * n[2] * n[5]; blocks++ }
+    END { exit blocks != 4 || sum * sum > 1e-8 }' sum.csv || fail "the blocks miss a part of the downtime" sum.csv
+
+# ---- A row states no timeout that only another block has ----
+cat >two.yaml <<'YAML'
+algorithm: raft
+cluster: {nodes: 3}
+duration: 60s
+faults: [{at: 40s, crash: leader}]
+variants:
+  - {name: fast, set: {raft.election_timeout: 150ms..300ms, lease.lease_duration: 15s}}
+  - {name: slow, set: {raft.election_timeout: 2s..4s, lease.lease_duration: 30s}}
+YAML
+ends_with 0 sweep two.yaml --vary algorithm=raft,lease --runs 2 --db two.db
+draws two.db
+inside plot.gp omits '"timeout 150 ms to 4 s"'
+inside plot.gp says 'Unequal timeouts'

@@ -74,9 +74,12 @@ YAML
 ends_with 0 sweep writes.yaml "${all[@]}" --each-fault --db fenced.db
 draws fenced.db --size 830
 inside plot.gp says '"Lost writes"' '"not measured"'
+draws fenced.db --metric write_outage.total
+inside plot.gp says 'Lost writes were not measured in all variants'
 ends_with 0 sweep writes.yaml "${all[@]}" --vary cluster.nodes=3,5 --db sizes.db
 draws sizes.db --kind sensitivity
 inside plot.gp says '"Lost writes"' 'Lost writes were not measured in all variants'
+inside <(grep -A1 '"Lost writes"' plot.gp) omits '; 0 for'
 draws sizes.db --kind sensitivity --variant raft
 inside plot.gp says '"Lost writes"'
 inside plot.gp omits 'not measured'

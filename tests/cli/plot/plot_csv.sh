@@ -19,7 +19,7 @@ block() {
         $0 ~ name { on = 1; next } /^END/ { on = 0 } on && NF { print metric, $0 }' out | cut -d' ' -f"$2"
 }
 same() { [ -n "$2" ] && [ "$(sort <<<"$2")" = "$(sort <<<"$3")" ] || fail "$1: the CSV has $2, but the plot $3"; }
-of_metrics="FROM drawn WHERE metric NOT LIKE 'share of %' AND estimate <> ''"
+of_metrics="FROM drawn WHERE metric NOT LIKE '% %' AND estimate <> ''"
 
 # ---- Curves: each point, with the ends of its band ----
 ends_with 0 sweep s.yaml --vary algorithm=raft,bully --vary cluster.nodes=3,5,7 --vary network.latency=1ms,2ms --runs 8 --db grid.db
@@ -41,6 +41,9 @@ ends_with 0 sweep s.yaml --vary algorithm=raft,bully,lease --runs 4 --db rows.db
 draws rows.db
 same rows "$(query "SELECT metric, estimate $of_metrics")" "$(block means 1-2)"
 same 'the failure' "$(query "SELECT estimate FROM drawn WHERE metric = 'share of runs with split brain' AND series = 'Bully'")" 1
+same 'its mean time' "$(query "SELECT printf('%.6f', estimate) FROM drawn WHERE metric LIKE 'mean of split brain %' AND series = 'Bully'")" \
+    "$(sqlite3 rows.db "SELECT printf('%.6f', avg(value)) FROM run JOIN metric ON run_id = id
+        WHERE name = 'effective_split_brain_time' AND algorithm = 'bully'")"
 same 'the blocks of the faults' "$(query "SELECT count(DISTINCT facet), min(runs) $of_metrics")" '3 4'
 draws rows.db --metric downtime.total --interval standard
 same intervals "$(query "SELECT count(*) $of_metrics AND 0 + low < 0 + estimate AND 0 + estimate < 0 + high")" 3

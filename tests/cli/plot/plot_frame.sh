@@ -34,7 +34,7 @@ inside texts says 'separates eu from us for 1 s' 'latency 2 ms, 40 ms between re
 sweeps --vary cluster.nodes=3,5
 for kind in distribution downtime election-time trade-off lanes storm; do
     draws s.db --kind $kind
-    inside texts says 'A pause The leader pauses for 1 s. Raft, timeout 300 ms, datagrams, latency 2 ms'
+    inside texts says 'A pause The leader pauses for 1 s. Simulated: Raft, timeout 300 ms, datagrams, latency 2 ms'
 done
 draws s.db --kind leadership
 inside texts says 'Raft, 3 nodes, timeout 300 ms'
@@ -118,7 +118,7 @@ inside texts says 'loss leader 30%'
 
 # ---- A timeline has the same subtitle ----
 ends_with 0 timeline s.yaml -o t.svg
-inside t.svg says '>A pause, seed 1<' '>The leader pauses for 1 s.<' '>Raft, 3 nodes, timeout 300 ms, datagrams, latency 2 ms.<' '>timer fired<'
+inside t.svg says '>A pause, seed 1<' '>The leader pauses for 1 s.<' '>Simulated: Raft, 3 nodes, timeout 300 ms, datagrams, latency 2 ms.<' '>timer fired<'
 
 # ---- A timeline ends near its last message, and labels the messages ----
 printf '%s\n' 'duration: 1s' 'algorithm: echo' 'cluster: {nodes: 6}' 'network: {latency: 1ms, topology: ring}' >echo.yaml

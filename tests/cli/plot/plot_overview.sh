@@ -45,7 +45,7 @@ draws s.db --variant bully --variant raft --metric downtime.total
 equal 'the order of --variant' "$(order)" '"Bully" "Raft"'
 draws s.db --kind sensitivity --metric availability
 says 'some runs had split brain'
-omits '"Runs with '
+omits ', out of '
 
 ends_with 1 sweep s.yaml --vary algorithm=raft,bully --seeds 1..8 --set 'objectives=["downtime.total < 320ms"]' --db crossed.db
 draws crossed.db
@@ -249,7 +249,7 @@ YAML
 ends_with 0 sweep stale.yaml --each-fault --runs 8 --db stale.db
 draws stale.db
 says '"Stale writes"' '"1 of 8"'
-has 1 '"8 of 8"'
+has 2 '"8 of 8"' # the runs with split brain also count among those with stale writes
 ends_with 0 plot stale.db --terminal
 matches '8 of 8 +[0-9.]+ s' '! +run with split brain'
 
@@ -265,7 +265,7 @@ draws shares.db
 has 6 '^set label "8" .*#FFFFFF' # each variant of bully has split brain in all runs
 
 draws part.db
-says '"Datagrams, latency 1'
+says '"Simulated: datagrams, latency 1'
 
 cat s.yaml - >drawn.yaml <<<'draw: {network.loss: [0%, 1%, 2%]}'
 ends_with 0 sweep drawn.yaml --vary algorithm=raft,bully --runs 12 --db drawn.db
@@ -306,7 +306,8 @@ equal 'the order of drawn rows' "$(grep -o '"[0-9]* [mu]s latency' out | cut -c2
 
 draws long.db --metric downtime.total
 has 2 '^set label "0" ' # many rows have the numbers of their axis at both ends
-draws titles.db --metric downtime.total --size 390
+draws titles.db --size 390
+says '"0 in the other'
 has 2 '"Raft"' # a failure does not repeat the rows
 
 ends_with 0 sweep crash.yaml --vary 'network.latency=uniform(1ms,5ms),exponential(20ms)' --vary raft.heartbeat_interval=20ms,50ms --runs 2 --db corner.db
@@ -380,7 +381,7 @@ draws n1.db
 says '"Affected runs"' "\"$(sqlite3 n1.db 'SELECT count(DISTINCT run_id) FROM outage WHERE fault = 1') of 12\""
 ends_with 0 sweep crash.yaml --set 'faults=[{at: 3s, crash: n1}, {at: 6s, for: 3s, crash: all}]' --runs 12 --db both.db
 draws both.db
-says "\"$(sqlite3 both.db 'SELECT count(DISTINCT run_id) FROM outage WHERE fault = 1') of 12\"" '"Affected runs"' 'affected runs only'
+says "\"$(sqlite3 both.db 'SELECT count(DISTINCT run_id) FROM outage WHERE fault = 1') of 12\"" '"Affected runs"' 'block: affected runs'
 ends_with 0 sweep crash.yaml --set 'faults=[{at: 3s, for: 2s, isolate: follower}]' --runs 4 --db rejoin.db
 draws rejoin.db
 says '"Downtime"'
@@ -400,6 +401,8 @@ equal 'whiskers that begin below 100 ms' "$(marks 1 2 | awk '$1 < 100' | wc -l)"
 # ---- Ticks enclose the data, and a heatmap has the sign of the tables ----
 ends_with 0 sweep crash.yaml --set duration=700s --set 'faults=[{at: 3s, for: 1s, crash: leader}, {at: 9s, for: 10m, crash: all}]' --runs 2 --db wait.db
 draws wait.db
+says '"800 s"' # one small row needs no logarithmic axis
+draws wait.db --log x
 says '"1000 s"'
 draws shares.db --kind heatmap --x algorithm --y cluster.nodes --variant '1ms latency'
 says '!: split brain'
@@ -409,7 +412,7 @@ says 'hollow: split brain' 'pointtype hollow(2)'
 # ---- Objectives ----
 ends_with 1 sweep crash.yaml --vary network.loss=0%,10%,20% --set 'objectives=["elections < 36000/h", "failover_time.p90 < 9s"]' --runs 4 --db rate.db
 draws rate.db --size 2000
-says 'equals 100 per run' 'Percentiles and maxima' 'Other points: means'
+says 'equals 100 per run' '90th percentile: of all runs together' 'Other points: means'
 draws rate.db --metric elections --interval conservative
 bands=$(grep '^[0-9. ]*$' out)
 draws rate.db --metric elections
@@ -438,4 +441,4 @@ ends_with 0 sweep s.yaml --vary algorithm=raft,lease --set 'faults=[{at: 2s..3s,
     --set failure_timeout=500ms --set workload.guard=fencing --runs 5 --db store.db
 draws store.db --csv store.csv
 says 'Downtime' 'A partition'
-inside store.csv says downtime.total
+equal 'rows of the downtime' "$(grep -c '^"downtime.total",' store.csv)" 2

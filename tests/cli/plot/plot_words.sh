@@ -138,3 +138,24 @@ ends_with 0 plot shades.db -o plot.gp --csv shares.csv
 shades=$(grep '^set object rectangle' plot.gp | grep -o '#[0-9A-F]*' | grep -v F1F3F5 | sort -u | wc -l)
 shares=$(awk -F, '/share of runs/ && $5 > 0 { print $1, $5 }' shares.csv | sort -u | wc -l)
 ((shares > 2 && shades == shares)) || fail "$shares different shares have $shades shades"
+
+# ---- Users' names stay as they are, and two blocks never have the same heading ----
+plots each.yaml --set 'faults=[{at: 1s, crash: n1, for: 5s}, {at: 9s, crash: n1, for: 5s}, {at: 15s, crash: n2}]' \
+    --each-fault --vary algorithm=raft,bully
+ends_with 0 plot runs.db --label raft=R --csv - -o plot.gp
+[ "$(grep '^"downtime.total",.*,"R",' out | cut -d, -f2 | sort -u | wc -l)" = 3 ] || fail "two blocks have one heading"
+says '"n2 crashes"'
+plots each.yaml --set 'cluster.regions={asia: [n1, n2, n3], eu: [n4, n5]}' \
+    --set 'faults=[{at: 2s, crash: asia, for: 5s}, {name: wait... now, at: 12s, crash: leader}]'
+inside plot.gp says '"asia crashes for 5 s"' '"wait... now: the leader crashes"'
+
+# ---- A varied length of hiccups has their kind, and the subtitle keeps their interval ----
+plots each.yaml --set 'faults=[]' --set 'hiccups=[{pause: all, every: 5s, for: 1s}]' --vary hiccups.0.for=1s,2s,3s
+inside plot.gp says 'Pause length (s)' 'Each node pauses, every 5 s.'
+
+# ---- A title is grammatical, and the key has only the marks that are drawn ----
+plots each.yaml --set 'faults=[{at: 2s, crash: [n1, n2, n3]}]' --vary algorithm=raft,bully
+inside plot.gp says 'Downtime and no recovery by algorithm'
+plots each.yaml --set 'faults=[]' --set network.loss=100% --vary cluster.nodes=3,5
+ends_with 0 plot runs.db --metric downtime.total -o plot.gp
+inside plot.gp omits 'Dots:' 'Black lines'

@@ -39,11 +39,14 @@ static void expect_csv(const char *kind, const char *sql, const char *csv)
 
 Test(plot_charts, an_open_vacancy_keeps_the_curve_below_all)
 {
-    expect_csv("downtime",
-               RUN_ROW(1, "v", 3, "{}") ELECTION(1, 1, "crash", "won", 0, 1, 2000000000)
-                   ELECTION(1, 2, "crash", "open", 5, 6, NULL)
-                       ELECTION(1, 3, "timeout", "won", NULL, 6, 9),
-               CSV_OF_RUN_VALUES "\n\"v\",1,2,0\n\"v\",1,60,1\n");
+    const char *runs = RUN_ROW(1, "v", 3, "{}") ELECTION(1, 1, "crash", "won", 0, 1, 2000000000)
+        ELECTION(1, 2, "crash", "open", 5, 6, NULL) ELECTION(1, 3, "timeout", "won", NULL, 6, 9);
+    expect_csv("downtime", runs, CSV_OF_RUN_VALUES "\n\"v\",1,2,0\n\"v\",1,60,1\n");
+    struct database *d = plot_database(runs);
+    struct chart chart = plot_chart("downtime", d, &plain);
+    expect_holds(chart.program_text, "\n2 0\n2 50\n60 50\n");
+    chart_free(&chart);
+    database_close(d);
 }
 
 Test(plot_charts, an_outage_is_drawn_whatever_its_cause_and_the_start_is_not)
@@ -186,8 +189,9 @@ Test(plot_charts, one_low_availability_does_not_flatten_the_others_in_a_trade_of
 
 #define CUT_OFF_AND_LONG                                                                           \
     RUN_ROW(1, "a", 3, "{}")                                                                       \
-    RUN_ROW(2, "b", 3, "{}") ELECTION(1, 1, "crash", "open", 0, 59953000000, NULL)                 \
-        ELECTION(2, 1, "crash", "won", 0, 0, 2000000000)
+    RUN_ROW(2, "b", 3, "{}")                                                                       \
+    ELECTION(1, 1, "crash", "open", 0, 59953000000, NULL)                                          \
+    ELECTION(2, 1, "crash", "won", 0, 0, 2000000000)
 
 Test(plot_charts, a_short_unfinished_time_does_not_make_a_distribution_logarithmic)
 {
