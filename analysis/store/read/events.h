@@ -14,8 +14,9 @@ struct stored_fault {
 struct selection select_faults(struct database *d, int64_t run, struct stored_fault *row,
                                struct failure *failure);
 
-#define ENTRY_NONE (-1)    /* no entry of `faults:` is behind it */
-#define ENTRY_UNKNOWN (-2) /* an earlier release did not store it */
+#define ENTRY_NONE (-1)    /* no fault is behind it */
+#define ENTRY_OTHER (-2)   /* a hiccup, a random fault, or a step */
+#define ENTRY_UNKNOWN (-3) /* an earlier release did not store it */
 
 struct stored_downtime {
     int64_t run;
