@@ -16,19 +16,21 @@
 #include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/yaml.h"
 
-#define LISTED_MAX 4u   /* drawn settings */
-#define CHANGES_MAX 12u /* between two files */
-#define LONE_BYTES 330u /* of a list of faults; about three lines */
-#define VALUE_BYTES 24u /* a longer value is a list or a mapping */
+#define LISTED_MAX 4u       /* drawn settings */
+#define CHANGES_MAX 12u     /* between two files */
+#define LONE_BYTES 330u     /* of a list of faults; about three lines */
+#define NOTABLY_LONGER 1.25 /* than the timeout that the scenario sets */
+#define VALUE_BYTES 24u     /* a longer value is a list or a mapping */
 
 /* What the variants have in common. A text in which they differ is NULL. */
 struct common {
     struct model_brief brief;
     unsigned variants;
     uint64_t fewest_runs, most_runs;
-    const char *draws;     /* see list_draws() */
-    bool has_loss;         /* some variant loses packets */
-    bool is_drawn;         /* so one seed does not stand for the others */
+    const char *draws;  /* see list_draws() */
+    bool has_loss;      /* some variant loses packets */
+    bool is_drawn;      /* so one seed does not stand for the others */
+    const char *longer; /* "Raft: up to 2 s", for each design that waits longer than its timeout */
     const char *users[2];  /* the designs with datagrams, and those with TCP; see with_once() */
     bool mixes_transports; /* some design has both */
     const char *lone;      /* the different faults of the variants, for `are_lone` */
@@ -109,15 +111,22 @@ static const char *transports_clause(struct arena *arena, const struct common *c
                         names[names_tcp]);
 }
 
-/* For a scenario without a `failure_timeout`. The timeout of a single election says nothing. */
-static const char *own_timeout(struct arena *arena, const struct plot_runs *runs,
-                               const struct plot_run *run)
+/* A random timeout can be longer than the `failure_timeout`, and not each scenario has one. The
+ * timeout of a single election says nothing. */
+static void add_timeout(struct arena *arena, struct common *c, struct model_brief *own,
+                        const struct contenders *all, uint32_t group)
 {
-    const struct contenders *all = runs->contenders;
-    if (all == NULL || run->group == GROUP_NONE || all->study.kind == STUDY_OF_ELECTION)
-        return "";
-    const double timeout = all->all[run->group].traits.election_timeout;
-    return timeout > 0 ? arena_format(arena, "timeout up to %s", phrase_seconds(timeout).text) : "";
+    if (all == NULL || group == GROUP_NONE || all->study.kind == STUDY_OF_ELECTION)
+        return;
+    const struct traits *t = &all->all[group].traits;
+    const struct phrase longest = phrase_seconds(t->election_timeout);
+    if (*own->facts[FACT_TIMEOUT] == '\0' && t->election_timeout > 0)
+        own->facts[FACT_TIMEOUT] = arena_format(arena, "timeout up to %s", longest.text);
+    else if (t->failure_timeout > 0 && t->election_timeout > NOTABLY_LONGER * t->failure_timeout)
+        c->longer = with_once(arena, c->longer,
+                              arena_format(arena, "%s: up to %s",
+                                           caption_algorithm(arena, own->facts[FACT_DESIGN]),
+                                           longest.text));
 }
 
 static bool read_common(struct database *database, const struct plot_runs *runs,
@@ -139,10 +148,9 @@ static bool read_common(struct database *database, const struct plot_runs *runs,
             stored.scenario->wording = runs->groups->wording; /* "primary" makes no other fault */
         struct model_brief own = stored.scenario != NULL ? model_brief(arena, stored.scenario)
                                                          : brief_of_run(arena, run);
-        if (stored.scenario != NULL && *own.facts[FACT_TIMEOUT] == '\0')
-            own.facts[FACT_TIMEOUT] = own_timeout(arena, runs, run);
         c->lone = with_once(arena, c->lone, with_joint(arena, own.schedule, " and "));
         if (stored.scenario != NULL) {
+            add_timeout(arena, c, &own, runs->contenders, run->group);
             add_transport(arena, c, &own, stored.scenario->transport == TRANSPORT_TCP);
         }
         add_variant(c, &own, group != NULL ? group->runs : 1);
@@ -167,7 +175,8 @@ static const char *sentence(struct arena *arena, const char *clause)
 const char *setup_capitalised(struct arena *arena, const char *clause)
 {
     static const char *const words[]
-        = {"a ", "all ", "each ", "no ", "packet ", "stalls", "the ", "whole "};
+        = {"a learner", "a partition", "a random", "a spare", "all ",  "each ",
+           "no faults", "packet ",     "stalls",   "the ",    "whole "};
     for (size_t i = 0; i < sizeof words / sizeof *words; i++)
         if (starts_with(clause, words[i]))
             return arena_format(arena, "%c%s", toupper((unsigned char) *clause), clause + 1);
@@ -349,6 +358,13 @@ bool setup_describe(struct database *database, const struct plot_runs *shown, bo
     if (chart->panels->board != NULL && chart->panels->board->describes_faults)
         c.lone = NULL;
     c.brief.facts[FACT_TRANSPORT] = transports_clause(&chart->arena, &c);
+    const char **facts = c.brief.facts;
+    if (facts[FACT_TIMEOUT] != NULL && c.longer != NULL) {
+        const char *longer = strstr(c.longer, facts[FACT_DESIGN] != NULL ? ": " : "; ") + 2;
+        facts[FACT_TIMEOUT] = arena_format(&chart->arena, "%s (%s)", facts[FACT_TIMEOUT], longer);
+    }
+    if (facts[FACT_LINKS] == NULL && facts[FACT_LATENCY] != NULL)
+        facts[FACT_LINKS] = "other latencies on some links";
     c.draws = c.is_drawn ? list_draws(&chart->arena, shown) : NULL;
     const struct setup setup = describe(&chart->arena, &c, counts_runs);
     chart->faults = setup.faults;

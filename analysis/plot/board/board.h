@@ -60,6 +60,7 @@ struct board_panel {
     const struct metric_info *metric; /* NULL: the share of each row's runs with a problem */
     struct board_cell *cells;         /* see board_cell() */
     const char *problem, *fill;       /* its name follows "runs with"; the colour of its cells */
+    const char *size_name;            /* of that problem: "time" or "count"; or NULL */
     bool shows_means;                 /* and not percentiles or maxima */
     bool pools_events;                /* a dot is an event such as a failover, and not a run */
     bool uses_student;                /* for its intervals */
@@ -127,7 +128,6 @@ struct board {
     struct chart_axis x;    /* of curves, with a mark for each value; rows have only a label */
     unsigned x_count;       /* 1 for rows */
     bool joins_points;      /* something lies between two values of x */
-    bool shows_intervals;   /* curves always do, and rows for --interval */
     const char *no_leader, *never_elects; /* the short and the long words for CELL_NO_LEADER */
     bool is_bare;          /* the user named its metrics, so only the notes count problems */
     bool shows_untested;   /* such cells have all runs that did not test the scenario */

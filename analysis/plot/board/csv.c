@@ -58,19 +58,19 @@ static void write_series(const struct board_reading *r, const struct board_panel
     const struct board *b = r->board;
     for (row.x = 0; row.x < b->x_count; row.x++) {
         const struct board_cell *cell = board_cell(b, p, row.facet, row.series, row.x);
-        const bool draws_interval = b->shows_intervals && cell->has_interval;
         if (cell->state == CELL_ABSENT)
             continue;
         row.estimate = cell->value;
-        row.low = draws_interval ? cell->low : (double) NAN;
-        row.high = draws_interval ? cell->high : (double) NAN;
+        row.low = cell->has_interval ? cell->low : (double) NAN;
+        row.high = cell->has_interval ? cell->high : (double) NAN;
         row.runs = cell->runs;
         row.at_least = cell->is_bound;
         write_row(r, row);
         if (isnan(cell->size))
             continue;
         struct csv_row size = row;
-        size.metric = chart_words(r->chart, "mean of %s in the runs that had any", p->problem);
+        size.metric = chart_words(r->chart, "mean %s of %s in the runs that had any", p->size_name,
+                                  p->problem);
         size.estimate = cell->size;
         size.runs = (unsigned) lround(cell->value * cell->runs);
         write_row(r, size);

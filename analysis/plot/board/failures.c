@@ -21,13 +21,13 @@ static const struct {
     const char *size; /* the noun of its size; "": that is a time; NULL: it has none */
 } kinds[KIND_COUNT] = {
     [FAILURE_VIOLATION] = {"#3D0A14", .runs = "runs"},
-    [FAILURE_SPLIT_BRAIN] = {"#A52A14", "runs", .size = ""},
+    [FAILURE_SPLIT_BRAIN] = {"#A52A14", "runs with two active leaders", .size = ""},
     [FAILURE_LATE_WRITES] = {"#DB5F45", "runs in which an old leader wrote", .size = "write"},
     [FAILURE_DOUBLE_GRANTS] = {"#B8327A", "runs with two holders of a lock", .size = "grant"},
-    [FAILURE_STALE_WRITES] = {"#D66BA6", "runs with any write by an old leader", .size = "write"},
+    [FAILURE_STALE_WRITES] = {"#D66BA6", "runs with writes by an old leader", .size = "write"},
     [FAILURE_LOST_WRITES] = {"#6A2C82", "runs", .size = "write"},
     [FAILURE_STAYS_DOWN] = {"#3A4148", .runs = "runs without recovery"},
-    [FAILURE_MISSED_GOAL] = {"#4A6491", .runs = "runs that failed"},
+    [FAILURE_MISSED_GOAL] = {"#4A6491", .runs = "runs that failed an expectation"},
     [FAILURE_UNSTABLE] = {"#8A6A1C", .runs = "runs that never settled"},
     [FAILURE_STORMS] = {"#E07B1A", .runs = "runs with 10+ rounds in a row"},
     [FAILURE_FALSE_FAILOVERS] = {"#E3A81E", .runs = "runs that deposed a healthy leader"},
@@ -56,6 +56,15 @@ static const char *title_of(unsigned kind)
 static const char *noun_of(struct chart *chart, unsigned kind)
 {
     return board_words(chart, kind == ENDED_EARLY ? "an early end" : mark_words[kind].noun);
+}
+
+static const char *runs_of(const struct board_reading *r, unsigned kind)
+{
+    const struct contenders *all = r->plan->runs->contenders;
+    for (size_t i = 0; kind == FAILURE_FALSE_FAILOVERS && i < all->count; i++)
+        if (all->all[i].traits.has_hiccups)
+            return board_words(r->chart, "runs that deposed a healthy or stalled leader");
+    return board_words(r->chart, kinds[kind].runs);
 }
 
 static struct run_failures failures_of(const struct plot_run *run, const struct scores *scores,
@@ -130,13 +139,12 @@ static const struct failure_sum *tally_up(const struct board_reading *r,
     return tallies;
 }
 
-/* A bare board has only a note on each kind. Its curves have a mark for split brain, and objectives
- * have notes of their own. */
+/* A bare board has only a note on each kind. Its curves have a mark for split brain. */
 static void tell_instead(const struct board_reading *r, unsigned kind, unsigned hits)
 {
     const bool has_curves = r->board->has_curves;
     unsigned cells = 0;
-    if ((has_curves && kind == FAILURE_SPLIT_BRAIN) || kind == FAILURE_MISSED_GOAL)
+    if (has_curves && kind == FAILURE_SPLIT_BRAIN)
         return;
     for (unsigned at = 0; at < board_cell_count(r->board); at++)
         cells += r->caveats[at].runs > 0;
@@ -184,14 +192,6 @@ static struct board_cell cell_of(const struct board_reading *r, unsigned kind, s
     return cell;
 }
 
-static const char *gloss_of(struct chart *chart, unsigned kind)
-{
-    const char *size = kinds[kind].size, *mean = "";
-    if (size != NULL)
-        mean = *size == '\0' ? "; mean time in those runs" : "; mean count";
-    return chart_words(chart, "%s%s", board_words(chart, kinds[kind].runs), mean);
-}
-
 static void add_panel(const struct board_reading *r, const struct run_failures *all, unsigned kind)
 {
     struct board *b = r->board;
@@ -202,12 +202,17 @@ static void add_panel(const struct board_reading *r, const struct run_failures *
         cells[i] = cell_of(r, kind, tallies[i], &r->caveats[i]);
         hits += tallies[i].hits > 0;
     }
-    if (b->is_bare)
+    if (b->is_bare) {
         tell_instead(r, kind, hits);
-    else
-        b->panels[b->panel_count++]
-            = (struct board_panel){title_of(kind), gloss_of(r->chart, kind), .cells = cells,
-                                   .problem = noun_of(r->chart, kind), .fill = kinds[kind].fill};
+        return;
+    }
+    struct board_panel *p = &b->panels[b->panel_count++];
+    *p = (struct board_panel){title_of(kind), runs_of(r, kind), .cells = cells,
+                              .problem = noun_of(r->chart, kind), .fill = kinds[kind].fill};
+    if (kinds[kind].size != NULL) {
+        p->size_name = *kinds[kind].size == '\0' ? "time" : "count";
+        p->gloss = chart_words(r->chart, "%s; mean %s", p->gloss, p->size_name);
+    }
 }
 
 static bool occurs(const struct run_failures *all, unsigned count, unsigned kind)
@@ -255,7 +260,7 @@ static struct strip_cell judge_goals(const struct board_reading *r, uint32_t gro
                                .is_verdict = true};
 }
 
-/* A table leaves these out where a worse failure tells of them. */
+/* The counts of a table leave out the runs that also had a worse problem. */
 static bool is_secondary(unsigned kind)
 {
     return kind == FAILURE_LATE_WRITES || kind == FAILURE_STALE_WRITES || kind == FAILURE_FLAPPING;
@@ -329,9 +334,12 @@ static void add_problem(const struct board_reading *r, unsigned kind, struct str
     struct chart *chart = r->chart;
     const unsigned length = b->facet_count * b->x_count, runs = common_runs(r);
     bool counts_runs = false;
-    for (unsigned at = 0; at < board_cell_count(b); at++)
+    for (unsigned at = 0; at < board_cell_count(b); at++) {
         counts_runs |= cells[at].share > 0 && !cells[at].is_verdict;
-    const char *gloss = counts_runs ? board_words(chart, kinds[kind].runs) : "verdicts";
+        if (cells[at].is_verdict && cells[at].share == UNDECIDED_SHADE)
+            chart_caution(chart, "Goals with ?: undecided, or not tested");
+    }
+    const char *gloss = counts_runs ? runs_of(r, kind) : "verdicts";
     if (runs > 0 && counts_runs)
         gloss = chart_words(chart, "%s, out of %u", gloss, runs);
     struct strip_problem *problem = &b->strip.problems[b->strip.problem_count++];
@@ -366,7 +374,8 @@ static void add_strip(const struct board_reading *r, const struct run_failures *
         unsigned hits = 0;
         for (unsigned at = 0; at < board_cell_count(b); at++) {
             cells[at] = count_runs(r, kind, &r->caveats[at], tallies[at].hits);
-            hits += cells[at].share > 0;
+            /* Objectives have notes of their own. */
+            hits += cells[at].share > 0 && !(b->is_bare && cells[at].is_verdict);
         }
         if (hits == 0
             || (is_secondary(kind)

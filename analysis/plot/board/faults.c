@@ -15,11 +15,12 @@
 #define SPLIT_ROWS_MAX 48u
 #define ROUNDING 1e-6         /* in s; a smaller rest is none */
 #define HITS_COLOUR "#C3CAD2" /* a hit is no problem, so it is grey */
-#define SMALL_PART 0.05       /* with less of the downtime, the rest gets no block */
+#define SMALL_PART 0.05       /* of the downtime and of the runs; a lesser rest gets no block */
 #define DIFFERENCE 1.5 /* with a smaller ratio of their downtimes, faults would get equal blocks */
 
-/* Entries of `faults:` with the same words are one cause. The last one is all other downtime. */
-enum { CAUSE_REST = FAULTS_MAX, CAUSE_COUNT };
+/* Entries of `faults:` with the same words are one cause. Then come the outages that no fault
+ * began, and all other downtime. */
+enum { CAUSE_NONE = FAULTS_MAX, CAUSE_REST, CAUSE_COUNT };
 
 struct causes {
     const char *words[CAUSE_COUNT]; /* NULL: there is no such cause */
@@ -118,8 +119,10 @@ static bool read_times(const struct board_reading *r, struct causes *c)
             continue;
         if (row.entry == ENTRY_UNKNOWN)
             c->fault_count = 0;
-        const bool is_listed = row.entry >= 0 && row.entry < c->entry_count;
-        struct run_value *time = &times[is_listed ? c->of_entry[row.entry] : CAUSE_REST];
+        unsigned cause = row.entry == ENTRY_NONE ? CAUSE_NONE : CAUSE_REST;
+        if (row.entry >= 0 && row.entry < c->entry_count)
+            cause = c->of_entry[row.entry];
+        struct run_value *time = &times[cause];
         *time = (struct run_value){time->value + row.length, .run = row.run,
                                    .open = time->open || row.open};
     }
@@ -170,7 +173,7 @@ static struct board_cell cell_of(const struct board_reading *r, const struct cau
     const unsigned count = find_hits(r, c, cause, at, hits);
     if (count == 0) {
         cell.state = CELL_EMPTY;
-        cell.text = cause == CAUSE_REST ? "none" : "began no outage";
+        cell.text = "no outage";
         return cell;
     }
     double sum = 0;
@@ -192,9 +195,21 @@ static struct board_cell cell_of(const struct board_reading *r, const struct cau
     return cell;
 }
 
-/* A panel for the share of the runs in which a cause began an outage. It has `each` cells for one
- * of the board, of which the last `count` are those of the causes. It explains a low downtime only
- * if a cause did so in some runs, and not in others; otherwise it has no cells. */
+/* A split board has `each` parts with all its blocks, so that rivals stay near each other. */
+struct origin {
+    unsigned at, part; /* the cell before the split, and the part of this one */
+};
+
+static struct origin origin_of(const struct board *b, size_t cell, size_t each)
+{
+    const size_t facets = b->facet_count, series = cell / facets / each;
+    return (struct origin){(unsigned) (series * facets + cell % facets),
+                           (unsigned) (cell / facets % each)};
+}
+
+/* A panel for the share of the runs in which a cause began an outage. Of its `each` parts, the last
+ * `count` are those of the causes. It explains a low downtime only if a cause did so in some runs,
+ * and not in others; otherwise it has no cells. */
 static struct board_panel find_shares(const struct board_reading *r, unsigned count, unsigned each,
                                       struct run_value *hits)
 {
@@ -203,17 +218,17 @@ static struct board_panel find_shares(const struct board_reading *r, unsigned co
     struct board_cell *cells = arena_array(&r->chart->arena, size, sizeof *cells);
     bool has_hit = false, has_missed = false;
     for (size_t i = 0; i < size; i++) {
-        const unsigned at = (unsigned) (i / each), place = (unsigned) (i % each);
+        const struct origin from = origin_of(b, i, each);
         cells[i] = absent_cell;
-        if (place >= each - count && cell_has_value(&b->panels->cells[at])) {
-            const unsigned cause = r->causes->list[place - (each - count)];
-            cells[i] = share_cell(r->chart, find_hits(r, r->causes, cause, at, hits),
-                                  complete_runs(r, at));
+        if (from.part >= each - count && cell_has_value(&b->panels->cells[from.at])) {
+            const unsigned cause = r->causes->list[from.part - (each - count)];
+            cells[i] = share_cell(r->chart, find_hits(r, r->causes, cause, from.at, hits),
+                                  complete_runs(r, from.at));
         }
         has_hit |= cells[i].value > 0;
         has_missed |= cells[i].value < 1;
     }
-    return (struct board_panel){"Affected runs", "in which it began an outage",
+    return (struct board_panel){"Affected runs", "with an outage from the fault",
                                 .cells = has_hit && has_missed ? cells : NULL,
                                 .problem = "an outage from the fault", .fill = HITS_COLOUR};
 }
@@ -226,48 +241,54 @@ static const char *heading_of(struct chart *chart, const char *facet, const char
                           : setup_capitalised(&chart->arena, words);
 }
 
-/* Each block is followed by one for each cause. */
+/* The blocks of the whole runs are followed by those of each cause. */
 static void add_blocks(struct board_reading *r, const struct causes *c, struct run_value *hits)
 {
     struct board *b = r->board;
     struct arena *arena = &r->chart->arena;
-    const size_t each = c->count + 1, before = board_cell_count(b);
+    const size_t each = c->count + 1, size = board_cell_count(b) * each;
+    struct caveats *caveats = arena_array(arena, size, sizeof *caveats);
     for (struct board_panel *p = b->panels; p < b->panels + b->panel_count; p++) {
-        struct board_cell *cells = arena_array(arena, before * each, sizeof *cells);
-        for (unsigned at = 0; at < before; at++) {
-            cells[at * each] = p->cells[at];
-            for (unsigned i = 0; i < c->count; i++)
-                cells[at * each + 1 + i]
-                    = p == b->panels ? cell_of(r, c, c->list[i], at, hits) : absent_cell;
+        struct board_cell *cells = arena_array(arena, size, sizeof *cells);
+        for (size_t i = 0; i < size; i++) {
+            const struct origin from = origin_of(b, i, each);
+            cells[i] = from.part == 0 ? p->cells[from.at] : absent_cell;
+            if (from.part > 0 && p == b->panels)
+                cells[i] = cell_of(r, c, c->list[from.part - 1], from.at, hits);
+            caveats[i] = r->caveats[from.at];
         }
         p->cells = cells;
     }
     struct board_facet *facets = arena_array(arena, b->facet_count * each, sizeof *facets);
     for (size_t i = 0; i < b->facet_count * each; i++) {
-        const char *words = i % each == 0 ? "whole run" : c->words[c->list[i % each - 1]];
-        facets[i] = b->facets[i / each];
+        const struct origin from = origin_of(b, i, each);
+        const char *words = from.part == 0 ? "whole run" : c->words[c->list[from.part - 1]];
+        facets[i] = b->facets[from.at];
         facets[i].heading = heading_of(r->chart, facets[i].heading, words);
     }
     b->facets = facets;
     b->facet_count *= c->count + 1;
-    struct caveats *caveats = arena_array(arena, before * each, sizeof *caveats);
-    for (size_t at = 0; at < before * each; at++)
-        caveats[at] = r->caveats[at / each];
     r->caveats = caveats;
     r->places = NULL; /* a run is now in several cells */
 }
 
-/* Whether it is more than a small part of some row's downtime. */
-static bool rest_matters(const struct board_reading *r, const struct causes *c)
+/* Whether the cause has more than a small part of some row's downtime, or of its runs. */
+static bool matters(const struct board_reading *r, const struct causes *c, unsigned cause)
 {
-    double *excess = arena_array(&r->chart->arena, board_cell_count(r->board), sizeof *excess);
-    for (size_t i = 0; i < (size_t) r->plan->runs->count * CAUSE_COUNT; i++)
-        if (c->times[i].value > 0)
-            excess[r->places[i / CAUSE_COUNT]]
-                += c->times[i].value * ((i % CAUSE_COUNT == CAUSE_REST) - SMALL_PART);
-    for (unsigned at = 0; at < board_cell_count(r->board); at++)
-        if (excess[at] > 0)
+    for (unsigned at = 0; at < board_cell_count(r->board); at++) {
+        double own = 0, all = 0, hits = 0;
+        for (size_t run = 0; run < r->plan->runs->count; run++) {
+            const struct run_value *times = &c->times[run * CAUSE_COUNT];
+            if (r->places[run] != at)
+                continue;
+            own += times[cause].value;
+            hits += times[cause].value > 0;
+            for (unsigned i = 0; i < CAUSE_COUNT; i++)
+                all += times[i].value;
+        }
+        if (own > SMALL_PART * all || hits > SMALL_PART * complete_runs(r, at))
             return true;
+    }
     return false;
 }
 
@@ -279,8 +300,10 @@ bool faults_read(struct board_reading *r)
         return true;
     if (!read_causes(r, c) || (c->fault_count > 0 && !(read_times(r, c) && read_rest(r, c))))
         return false;
-    if (c->fault_count > 0 && rest_matters(r, c))
-        c->words[CAUSE_REST] = "the rest, as from stalls or spurious elections";
+    if (c->fault_count > 0 && matters(r, c, CAUSE_NONE))
+        c->words[CAUSE_NONE] = "the other outages, as when a fault ends";
+    if (c->fault_count > 0 && matters(r, c, CAUSE_REST))
+        c->words[CAUSE_REST] = "stalls and random faults";
     for (unsigned cause = 0; cause < CAUSE_COUNT; cause++)
         if (c->words[cause] != NULL)
             c->list[c->count++] = cause;
@@ -332,7 +355,7 @@ void faults_split(struct board_reading *r)
         shares = find_shares(r, c->count, c->count + 1, hits);
         add_blocks(r, c, hits);
         if (shares.cells != NULL)
-            chart_note(r->chart, "A fault's block: affected runs only.");
+            chart_note(r->chart, "The mean of a fault is that of its affected runs.");
     } else if (c->fault_count == 1 && begins_with_downtime(r->board)) {
         shares = find_shares(r, 1, 1, hits);
     }

@@ -13,6 +13,7 @@ struct drawn {
     bool cut_interval, missing_interval;
     bool runs, events; /* as dots */
     bool hollow, cross;
+    bool sign;          /* of split brain, after a value */
     bool hides_outages; /* a hollow mark is one of a time that split brain shortens */
 };
 
@@ -27,7 +28,11 @@ static void look_at_metric(const struct board *b, const struct board_panel *p, s
         has_value |= cell_has_value(cell);
         d->hollow |= cell->is_hollow;
         d->cross |= cell->fails;
-        d->hides_outages |= cell->is_hollow && metric_gains_from_split_brain(p->metric);
+        const bool may_flatter = cell->is_hollow && metric_gains_from_split_brain(p->metric);
+        const bool is_last = (size_t) (cell - p->cells + 1) % b->x_count == 0;
+        d->hides_outages |= may_flatter;
+        d->sign
+            |= may_flatter && is_last && (!b->has_curves || (board_has_ends(b) && !b->has_answer));
     }
     if (!has_value)
         return;
@@ -83,10 +88,11 @@ void key_write(const struct board *b, struct chart *chart)
         chart_note(chart, "%s: means.", d.percentiles ? "Other points" : "Points");
     else if (d.means)
         chart_note(chart, "%s lines: means.", d.percentiles ? "Other black" : "Black");
-    if (b->shows_intervals)
-        explain_intervals(b, &d, chart);
+    explain_intervals(b, &d, chart);
     if (d.cross && b->has_curves)
         chart_caution(chart, "×: the objective fails");
+    if (d.sign)
+        chart_caution(chart, "!: split brain");
     if (d.hollow)
         explain_hollow(b, &d, chart);
 }

@@ -178,7 +178,9 @@ static struct board_cell cell_of(const struct board_reading *r, const struct poi
     /* At the end of a curve, it would seem to hold for all points. */
     if (!isnan(limit.value) && limit.result == OBJECTIVE_PASS && !r->board->has_curves)
         verdict = " PASS";
-    cell.text = chart_words(chart, "%s%s%s", value_words(&p->table, row).text, doubt, verdict);
+    const bool may_flatter = cell.is_hollow && metric_gains_from_split_brain(p->table.metric);
+    cell.text = chart_words(chart, "%s%s%s%s", value_words(&p->table, row).text,
+                            may_flatter ? "!" : "", doubt, verdict);
     cell.sign = chart_words(chart, "%s%s%s", caveats_bound(chart, cell.is_bound), doubt,
                             cell.fails     ? "×"
                             : is_undecided ? "?"

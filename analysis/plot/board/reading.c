@@ -155,7 +155,7 @@ static void name_timeouts(const struct board_reading *r)
 static const char *capitalised(struct arena *arena, const char *text)
 {
     const size_t letters = strspn(text, "abcdefghijklmnopqrstuvwxyz");
-    const bool is_word = letters > 2 && strchr(" ,:", text[letters]) != NULL;
+    const bool is_word = letters > 2 && strchr(" ,:-", text[letters]) != NULL;
     return is_word ? arena_format(arena, "%c%s", toupper((unsigned char) *text), text + 1) : text;
 }
 
@@ -444,9 +444,9 @@ static const char *reason_for_choice(const struct board_reading *r)
     const struct standing *own = &v->outcome.standings[v->outcome.choice];
     const char *text = "Shortest timeout that passes.";
     if (own->shorter != GROUP_NONE && v->outcome.standings[own->shorter].out == OUT_SHORT_TIMEOUT)
-        text = chart_words(r->chart, "Shortest timeout with a %d× margin over %s.", CHOICE_MARGIN,
-                           v->facts[own->disturbed].false_failover_runs > 0 ? "false failovers"
-                                                                            : "flapping");
+        text = chart_words(
+            r->chart, "Shortest timeout that is at least %d× any with %s.", CHOICE_MARGIN,
+            v->facts[own->disturbed].false_failover_runs > 0 ? "false failovers" : "flapping");
     for (unsigned out = 0; out < sizeof verdicts / sizeof *verdicts; out++) {
         const char *rivals = verdicts[out] != NULL ? rivals_with(r, out) : "";
         if (*rivals != '\0')
@@ -535,7 +535,6 @@ bool board_read(struct database *database, struct board_plan *plan,
     b->facet_count = factors_levels(&plan->factors, FACTOR_PANEL);
     b->x_count = b->has_curves ? plan->x.count : 1;
     b->joins_points = plan->x.kind != VALUES_NAMES;
-    b->shows_intervals = b->has_curves || request->has_interval;
     b->no_leader = chart_words(chart, "no leader");
     b->never_elects = chart_words(chart, "never elects a leader");
     if (!has_room(&r))

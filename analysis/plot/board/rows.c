@@ -286,11 +286,6 @@ static void write_shares(const struct table_part *t, const struct column *c, dou
     }
 }
 
-static bool has_whisker(const struct table_part *t, const struct board_cell *cell)
-{
-    return t->board->shows_intervals && cell->high > cell->low;
-}
-
 static void write_whisker(const struct sheet *s, double left, double right, double y)
 {
     fprintf(s->out,
@@ -314,7 +309,7 @@ static void write_row(const struct table_part *t, const struct row_axis *a, cons
         pen_box(
             s, (struct area){left, y - half, x_of(a, ruler_clip(&a->ruler, cell->value)), y + half},
             colour_mix(board_colour(t->board, row->facet, row->series), PEN_PALE).text);
-    if (has_whisker(t, cell) && !s->cells)
+    if (cell->high > cell->low && !s->cells)
         write_whisker(s, x_of(a, ruler_clip(&a->ruler, cell->low)),
                       x_of(a, ruler_clip(&a->ruler, cell->high)), y);
     if (ruler_holds(&a->ruler, cell->limit))
@@ -356,7 +351,7 @@ static void write_letters(const struct table_part *t, const struct row_axis *a)
             continue;
         for (unsigned i = 0; i < cell->dot_count; i++)
             write_letter(t, a, &row, cell->dots[i].value, cell->dots[i].is_hollow ? "!" : ".");
-        if (has_whisker(t, cell)) {
+        if (cell->high > cell->low) {
             write_letter(t, a, &row, cell->low, "[");
             write_letter(t, a, &row, cell->high, "]");
         }
@@ -446,6 +441,14 @@ static bool has_corner(const struct table_part *t)
            && pen_width(t->sheet, heading, TYPE_LEFT) <= t->names;
 }
 
+static unsigned count_rows(const struct board *b, const struct board_panel *p)
+{
+    unsigned count = 0;
+    for (unsigned i = 0; i < board_cell_count(b); i++)
+        count += p->cells[i].state != CELL_ABSENT;
+    return count;
+}
+
 static double write_part(const struct table_part *t, double top)
 {
     const struct sheet *s = t->sheet;
@@ -455,8 +458,9 @@ static double write_part(const struct table_part *t, double top)
         continue;
     for (const struct column *c = t->columns; c < t->columns + t->count; c++) {
         const char *remark = c->panel->is_logarithmic ? "log scale" : "";
-        if (c == t->columns && c->panel->metric == NULL && last.number < t->rows)
-            remark = "0 in the other rows";
+        if (c == t->columns && c->panel->metric == NULL
+            && last.number < count_rows(t->board, c->panel))
+            remark = "0 for the others";
         const bool has_numbers = t->rows > MANY_ROWS && c->panel->metric != NULL;
         headings = fmax(headings, pen_heading(s, c->left, top, c->width, c->panel, remark)
                                       + (has_numbers ? pen_space(s, 0.2) + SHEET_LINE : 0));
@@ -483,10 +487,8 @@ static double write_part(const struct table_part *t, double top)
 
 double rows_write(const struct board *b, const struct sheet *s, double top, double stretch)
 {
-    struct table_part t = {b, s, *s, .names = names_width(b, s)};
+    struct table_part t = {b, s, *s, .names = names_width(b, s), .rows = count_rows(b, b->panels)};
     t.measure.out = NULL;
-    for (unsigned i = 0; i < board_cell_count(b); i++)
-        t.rows += b->panels->cells[i].state != CELL_ABSENT;
     for (unsigned i = 0; i < b->series_count; i++)
         t.is_shaded |= strcmp(b->series[i].colour, b->series->colour) != 0;
     const double air = t.rows <= FEW_ROWS ? 1.1 : 0.3;

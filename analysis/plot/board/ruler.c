@@ -6,16 +6,12 @@
 #define END_FACTOR 2.5 /* the ends of a logarithmic scale lie at most so far from the data */
 #define END_ROOM 0.6   /* of a step, between the tick at an end and the next one */
 
-static void add_cell(struct extent *e, const struct board *b, const struct board_cell *cell)
+static void add_cell(struct extent *e, const struct board_cell *cell)
 {
     extent_add(e, cell->limit, NAN, NAN);
-    if (b->has_curves) {
-        extent_add(e, cell->value, NAN, cell->high);
-    } else if (cell_has_value(cell)) {
-        extent_add(e, cell->value, NAN, b->shows_intervals ? cell->high : (double) NAN);
-        for (unsigned i = 0; i < cell->dot_count; i++)
-            extent_add(e, cell->dots[i].value, NAN, NAN);
-    }
+    extent_add(e, cell->value, NAN, cell->high);
+    for (unsigned i = 0; i < cell->dot_count; i++)
+        extent_add(e, cell->dots[i].value, NAN, NAN);
 }
 
 struct extent ruler_extent(const struct board *b, const struct board_panel *p, unsigned first,
@@ -25,7 +21,7 @@ struct extent ruler_extent(const struct board *b, const struct board_panel *p, u
     for (unsigned facet = first; facet < first + count && facet < b->facet_count; facet++)
         for (unsigned series = 0; series < b->series_count; series++)
             for (unsigned x = 0; x < b->x_count; x++)
-                add_cell(&e, b, board_cell(b, p, facet, series, x));
+                add_cell(&e, board_cell(b, p, facet, series, x));
     for (unsigned i = 0; i < p->overlay_count; i++)
         extent_add(&e, b->has_curves ? p->overlay[i].y : p->overlay[i].x, NAN, NAN);
     for (unsigned x = 0; p->has_guides && x < b->x_count; x++)

@@ -29,11 +29,11 @@ downtime=$(sed -n 's/.* \([0-9.]* s\)\*.*/\1/p' out)
 draws s.db
 timeout=$(sed -E 's/.*failure_timeout=([0-9]+)(m?s).*/\1 \2/' <<<"$answer")
 says "\"Recommended (circled): Raft, failure timeout $timeout\"" "\"${downtime:?}\"" 'set logscale x'
-says 'margin over false failovers' 'unsafe at some timeout): Bully.'
+says ' any with false failovers' 'unsafe at some timeout): Bully.'
 rings 1
 has 1 'fillstyle empty'
 ends_with 0 plot s.db --terminal
-matches 'Split brain +runs, out of 12' 'False failovers +runs that .*, out of 12' '\[A\]' \
+matches 'Split brain +runs with two .*, out of 12' 'False failovers +runs that .*, out of 12' '\[A\]' \
     "Raft A$(row raft "'spurious_elections', 'hiccup_elections'") *\$" "Bully B$(row bully "'split_brain'") *\$" \
     "Bully B$(row bully "'spurious_elections', 'hiccup_elections'") *\$"
 for format in svg png pdf; do

@@ -151,7 +151,7 @@ holds "j ->> '\$[0].variants[0].at_least' = 1"
 draws quorum.db --csv quorum.csv
 inside plot.gp says 'follower crashes"'
 inside plot.gp omits '"none"'
-inside plot.gp omits 'began no outage'
+inside plot.gp omits '"no outage"'
 inside quorum.csv matches '^"downtime.total","Whole run",.*,2,1,[0-9]+$'
 
 # ---- A region keeps its case, and unequal timeouts begin at the setting ----
@@ -201,3 +201,15 @@ ends_with 0 sweep two.yaml --vary algorithm=raft,lease --runs 2 --db two.db
 draws two.db
 inside plot.gp omits '"timeout 150 ms to 4 s"'
 inside plot.gp says 'Unequal timeouts'
+
+# ---- An election at the end of a fault has a block, although it is a small part of the downtime ----
+ends_with 0 sweep several.yaml --runs 4 --db return.db \
+    --set 'faults=[{at: 5s, isolate: follower, for: 5s}, {at: 20s, crash: all, for: 30s}]'
+draws return.db --csv return.csv
+inside return.csv matches '^"downtime.total","The other outages, as when a fault ends",.*,4,0,0$'
+
+# ---- The subtitle states no single latency if the variants differ in their links ----
+ends_with 0 sweep several.yaml --runs 1 --db links.db \
+    --vary 'network.links=[{between: [n1, n2], latency: 20ms}],[{between: [n1, n2], latency: 40ms}]'
+draws links.db --size 2000
+inside plot.gp says 'other latencies'

@@ -36,12 +36,12 @@ same 'the names of a point' "$(query "SELECT printf('%.6f', estimate), runs $of_
         WHERE name = 'downtime.total' AND variant = 'algorithm=raft, cluster.nodes=5, network.latency=2ms'")"
 same 'the strip' "$(query "SELECT series, estimate, count(*) FROM drawn WHERE metric = 'share of runs with split brain' GROUP BY 1, 2")" 'Bully 1 6'
 
-# ---- Rows: each value, and an interval only if the plot has one ----
+# ---- Rows: each value, with its interval ----
 ends_with 0 sweep s.yaml --vary algorithm=raft,bully,lease --runs 4 --db rows.db
 draws rows.db
 same rows "$(query "SELECT metric, estimate $of_metrics")" "$(block means 1-2)"
 same 'the failure' "$(query "SELECT estimate FROM drawn WHERE metric = 'share of runs with split brain' AND series = 'Bully'")" 1
-same 'its mean time' "$(query "SELECT printf('%.6f', estimate) FROM drawn WHERE metric LIKE 'mean of split brain %' AND series = 'Bully'")" \
+same 'its mean time' "$(query "SELECT printf('%.6f', estimate) FROM drawn WHERE metric LIKE 'mean time of split brain %' AND series = 'Bully'")" \
     "$(sqlite3 rows.db "SELECT printf('%.6f', avg(value)) FROM run JOIN metric ON run_id = id
         WHERE name = 'effective_split_brain_time' AND algorithm = 'bully'")"
 same 'the blocks of the faults' "$(query "SELECT count(DISTINCT facet), min(runs) $of_metrics")" '3 4'

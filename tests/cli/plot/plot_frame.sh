@@ -34,10 +34,10 @@ inside texts says 'separates eu from us for 1 s' 'latency 2 ms, 40 ms between re
 sweeps --vary cluster.nodes=3,5
 for kind in distribution downtime election-time trade-off lanes storm; do
     draws s.db --kind $kind
-    inside texts says 'A pause The leader pauses for 1 s. Simulated: Raft, timeout 300 ms, datagrams, latency 2 ms'
+    inside texts says 'A pause The leader pauses for 1 s. Simulated: Raft, timeout 300 ms (up to 600 ms), datagrams, latency 2 ms'
 done
 draws s.db --kind leadership
-inside texts says 'Raft, 3 nodes, timeout 300 ms'
+inside texts says 'Raft, 3 nodes, timeout 300 ms (up to 600 ms)'
 draws s.db --kind downtime --title ''
 inside texts omits 'pauses' 'Raft'
 

@@ -292,9 +292,7 @@ says 'never elects a leader' 'had no target'
 # ---- Whiskers, order and length of rows ----
 whiskers() { grep -c 'heads size' out || true; }
 draws recurring.db --metric downtime.total
-equal 'whiskers without --interval' "$(whiskers)" 0
-draws recurring.db --metric downtime.total --interval standard
-equal 'whiskers with --interval' "$(whiskers)" 3
+equal whiskers "$(whiskers)" 3
 says Whiskers Student
 ends_with 0 plot recurring.db --metric downtime.total --interval standard --terminal
 matches '^ Raft .*\[.*\|.*\]'
@@ -307,7 +305,7 @@ equal 'the order of drawn rows' "$(grep -o '"[0-9]* [mu]s latency' out | cut -c2
 draws long.db --metric downtime.total
 has 2 '^set label "0" ' # many rows have the numbers of their axis at both ends
 draws titles.db --size 390
-says '"0 in the other'
+says '"0 for the other'
 has 2 '"Raft"' # a failure does not repeat the rows
 
 ends_with 0 sweep crash.yaml --vary 'network.latency=uniform(1ms,5ms),exponential(20ms)' --vary raft.heartbeat_interval=20ms,50ms --runs 2 --db corner.db
@@ -381,7 +379,7 @@ draws n1.db
 says '"Affected runs"' "\"$(sqlite3 n1.db 'SELECT count(DISTINCT run_id) FROM outage WHERE fault = 1') of 12\""
 ends_with 0 sweep crash.yaml --set 'faults=[{at: 3s, crash: n1}, {at: 6s, for: 3s, crash: all}]' --runs 12 --db both.db
 draws both.db
-says "\"$(sqlite3 both.db 'SELECT count(DISTINCT run_id) FROM outage WHERE fault = 1') of 12\"" '"Affected runs"' 'block: affected runs'
+says "\"$(sqlite3 both.db 'SELECT count(DISTINCT run_id) FROM outage WHERE fault = 1') of 12\"" '"Affected runs"' 'The mean of a fault'
 ends_with 0 sweep crash.yaml --set 'faults=[{at: 3s, for: 2s, isolate: follower}]' --runs 4 --db rejoin.db
 draws rejoin.db
 says '"Downtime"'
