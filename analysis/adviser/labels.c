@@ -111,14 +111,14 @@ bool rule_choice_helps(const struct advice_table *t)
     const uint64_t unmet = rule_unmet(t);
     if (unmet == 0 || t->request.preferred != NULL)
         return true;
-    const struct candidate_judgement j = rule_judge(t, t->choice);
     const struct finding *worst = &t->findings[__builtin_ctzll(unmet)];
     const struct symptom *s = symptom_of(t, worst);
     if (s->rank > RANK_GOAL)
         return true;
+    /* A timeout that outlasts all or most of the faults is no fix, but it helps. */
     EACH_FINDING (f, t)
-        if ((is_helped(t, &j, f) || (j.outlasted & unmet & bit_of(t, f)) != 0)
-            && symptom_of(t, f)->rank <= RANK_GOAL)
+        if (f->standing == STANDING_ASKED && symptom_of(t, f)->rank <= RANK_GOAL
+            && rule_grade(t, t->choice, f, true) < GRADE_REMAINS)
             return true;
     /* A goal can fail in every run, although the outages that it limits are much shorter. */
     const struct problems *with
