@@ -38,6 +38,7 @@ struct column {
     struct phrase (*words)(struct count count); /* of a cell that counts no runs; or NULL */
     bool is_double; /* two failures at once, which no cluster has to survive */
     bool is_site;   /* the loss of a region */
+    bool is_crash;  /* of the leader, or of a machine on which it can run */
     bool is_idle;   /* it has no writes */
     bool is_blip;   /* a fault so brief that a failover is worse than waiting */
     bool is_yearly; /* its amounts are those of a year, and not of a run */

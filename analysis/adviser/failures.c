@@ -208,6 +208,11 @@ static const char *worded(const struct bench *bench, const char *text)
     return builder_close(&b);
 }
 
+static bool has_member(const struct scenario *s, const struct region *place)
+{
+    return place->count > 0 && place->nodes[0] < scenario_first_members(s);
+}
+
 static void add_places(struct column *columns, unsigned *count, const struct bench *bench,
                        bool are_regions)
 {
@@ -216,13 +221,15 @@ static void add_places(struct column *columns, unsigned *count, const struct ben
     const uint32_t place_count = are_regions ? s->region_count : s->host_count;
     /* A cluster in one region accepts its loss. */
     for (uint32_t i = 0; i < place_count && i < PLACES_MAX && place_count > are_regions; i++)
-        columns[(*count)++] = (struct column){arena_format(bench->arena, "%s lost", places[i].name),
-                                              ROLE_STANDARD,
-                                              PART_FAILURES,
-                                              run_failure,
-                                              &place_lost,
-                                              places[i].name,
-                                              .is_site = are_regions};
+        columns[(*count)++]
+            = (struct column){arena_format(bench->arena, "%s lost", places[i].name),
+                              ROLE_STANDARD,
+                              PART_FAILURES,
+                              run_failure,
+                              &place_lost,
+                              places[i].name,
+                              .is_site = are_regions,
+                              .is_crash = !are_regions && has_member(s, &places[i])};
 }
 
 void columns_add_failures(struct column columns[COLUMNS_MAX], unsigned *count,
@@ -237,6 +244,7 @@ void columns_add_failures(struct column columns[COLUMNS_MAX], unsigned *count,
                                                   run_failure,
                                                   f,
                                                   .is_double = f->first != NULL,
+                                                  .is_crash = f == failures,
                                                   .is_idle = f->is_idle,
                                                   .is_blip = f->blip > 0};
     add_places(columns, count, bench, true);

@@ -219,7 +219,7 @@ static void find_question(struct advice_table *t)
     EACH_FINDING (f, t)
         has_own |= f->standing == STANDING_OTHER && rule_is_own(t, f);
     for (struct finding *f = t->findings; f < t->findings + t->finding_count; f++) {
-        const bool is_fragile = f->symptom == SYMPTOM_STAYS_DOWN && f->column == COLUMN_CRASH;
+        const bool is_fragile = f->symptom == SYMPTOM_STAYS_DOWN && t->columns[f->column].is_crash;
         if (f->standing == STANDING_OTHER && (!has_own || rule_is_own(t, f) || is_fragile))
             f->standing = STANDING_ASKED;
     }
