@@ -393,6 +393,12 @@ bool cell_run(const struct cell_job *job, const struct scenario *s, struct count
         if (!run_up_to(&x, s, runs, shares))
             return false;
         count_all_runs(&x);
+        /* Slow failovers are expensive, so the small share can end before it shows their rate. */
+        if (job->depth == DEPTH_VERIFY && shares < event_shares[DEPTH_VERIFY]
+            && cell_may_be_slow(cell)) {
+            shares = event_shares[DEPTH_VERIFY];
+            continue;
+        }
         /* The runs double as with `--runs auto`. */
         runs = runs < SEQUENCE_FIRST_LOOK ? SEQUENCE_FIRST_LOOK : 2 * runs;
         shares = OBJECTIVE_SHARES;
@@ -456,10 +462,30 @@ double cell_failover(const struct cell *cell)
     return cell->outages[count / 2];
 }
 
+/* The median alone would hide an election that is fast at the first attempt, but often needs a slow
+ * second one. */
 void cell_count_slow(struct cell *cell, double limit)
 {
-    const double failover = cell_failover(cell);
-    const uint64_t runs = cell->seeds.count, slow = failover > limit ? runs : 0;
-    if (isfinite(failover))
-        cell->counts[SYMPTOM_SLOW] = (struct count){runs, slow, slow, .amount = failover};
+    const double failover = cell_failover(cell); /* sorts the outages */
+    if (!isfinite(failover))
+        return;
+    const double longest_fast = failover > limit ? limit : fmax(limit, MUCH * failover);
+    const uint64_t runs = cell->seeds.count;
+    uint64_t fast = 0, slow = 0;
+    for (uint64_t i = 0; i < runs; i++) {
+        fast += cell->outages[i] <= longest_fast;
+        slow += cell->outages[i] > longest_fast && isfinite(cell->outages[i]);
+    }
+    const struct estimate share = estimate_share(slow, runs, Z_FIXED);
+    struct count *count = &cell->counts[SYMPTOM_SLOW];
+    if (failover > limit || share.low > OFTEN_SHARE)
+        *count = (struct count){runs, slow, slow, .amount = cell->outages[fast + slow / 2]};
+    else
+        *count = (struct count){runs, 0, share.high > OFTEN_SHARE ? slow : 0, .amount = failover};
+}
+
+bool cell_may_be_slow(const struct cell *cell)
+{
+    return cell->counts != NULL
+           && cell->counts[SYMPTOM_SLOW].touched > cell->counts[SYMPTOM_SLOW].failing;
 }

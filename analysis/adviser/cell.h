@@ -148,8 +148,12 @@ double cell_mean(const struct cell *cell, const struct metric_info *metric);
  * runs, and NAN without runs. A few runs suffice to find a failover that is much too slow. To print
  * one, see candidate_failover(). */
 double cell_failover(const struct cell *cell);
-/* Sets the count of SYMPTOM_SLOW: all runs fail if that failover exceeds `limit` seconds. */
+/* Sets the count of SYMPTOM_SLOW. Outages above `limit` seconds fail if the median is one of them,
+ * or if those that are also much longer than the median are clearly more than OFTEN_SHARE of all.
+ * The amount is the median of the failing runs, or else of all runs. */
 void cell_count_slow(struct cell *cell, double limit);
+/* Whether some failovers were slow, and only more runs can tell whether they are frequent. */
+bool cell_may_be_slow(const struct cell *cell);
 
 /* ---- excuses.c: what the faults of a run may cost */
 

@@ -295,6 +295,7 @@ static bool needs_verification(const struct advice_table *t, unsigned column)
         return has_any_fault(s) || scenario_loses_messages(s) || t->bench.symptoms.goals.count > 0
                || ranks_in(t, t->present, column) != 0;
     return t->columns[column].role == ROLE_OWN
+           || cell_may_be_slow(candidate_cell(t->present, column))
            || (column == COLUMN_CRASH && has_goal_on_failover(t));
 }
 

@@ -146,14 +146,21 @@ const char *crash_outage_label(struct advice_table *t)
                         noun_of_trial_outage(t->bench.scenario));
 }
 
+/* The median of all failovers can then be fast; see cell_count_slow(). */
+static bool is_partly_slow(unsigned symptom, struct count count)
+{
+    return symptom == SYMPTOM_SLOW && count.failing > 0 && count.failing < count.runs;
+}
+
 /* The search has only estimated the outage after a crash. */
 static double amount_of(const struct advice_table *t, const struct candidate *candidate,
                         unsigned column, unsigned symptom)
 {
+    const struct count count = rule_count(t, candidate, column, symptom);
     const bool has_sample = column == COLUMN_CRASH && symptom == SYMPTOM_SLOW
                             && isfinite(candidate_failover(candidate));
-    return has_sample ? candidate_failover(candidate)
-                      : rule_count(t, candidate, column, symptom).amount;
+    return has_sample && !is_partly_slow(symptom, count) ? candidate_failover(candidate)
+                                                         : count.amount;
 }
 
 struct phrase count_words(const struct advice_table *t, const struct candidate *candidate,
@@ -168,6 +175,10 @@ struct phrase count_words(const struct advice_table *t, const struct candidate *
         return phrase_format("undecided in %" PRIu64 " of %" PRIu64, count.touched, count.runs);
     if (t->columns[column].words != NULL)
         return t->columns[column].words(count);
+    if (is_partly_slow(symptom, count))
+        return phrase_format("%s in %" PRIu64 " of %" PRIu64 " runs",
+                             phrase_estimate(count.amount, ROUND_NEAREST).text, count.failing,
+                             count.runs);
     if (symptom == SYMPTOM_SLOW)
         return phrase_estimate(amount_of(t, candidate, column, symptom), ROUND_NEAREST);
     if (goal == NULL || goal->kind != USER_OBJECTIVE)

@@ -104,10 +104,11 @@ ends_with 1 survive mongodb-day.yaml --require 'safety_violations == 0'
 ask tune patroni-two-sites.yaml
 chooses 'cluster.regions={*third_site: ?s2?}'
 
-# A setting other than the timeout can make failovers slow.
+# A setting other than the timeout can make failovers slow, even if the median is fast: a third of them need a second round.
 cluster 'system: kafka' 'kafka: {controller.quorum.election.timeout.ms: 30000}'
 ask tune "$work/a.yaml"
 problem outage kafka.controller.quorum.election.timeout.ms
+holds "j ->> '\$.candidates[0].crash_outage_p50' < 3"
 
 # The range of etcd has a lower end, too.
 cluster 'system: etcd' 'etcd: {heartbeat-interval: 10, election-timeout: 100}'
