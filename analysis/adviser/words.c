@@ -65,8 +65,9 @@ const char *finding_words(struct advice_table *t, unsigned column, unsigned symp
 /* The same, but a reader must not look for a standard failure among the scenario's faults. */
 static const char *other_finding_words(struct advice_table *t, unsigned column, unsigned symptom)
 {
+    const bool is_standard = column >= COLUMN_CRASH;
     sim_assert(column < COLUMNS_MAX);
-    if (column < COLUMN_CRASH || t->columns[column].role == ROLE_OWN)
+    if (!is_standard || t->columns[column].role == ROLE_OWN)
         return finding_words(t, column, symptom);
     return arena_format(&t->arena, "%s (standard failure: %s)", symptom_words(t, column, symptom),
                         t->columns[column].name);
