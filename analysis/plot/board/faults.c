@@ -195,7 +195,7 @@ static struct board_cell cell_of(const struct board_reading *r, const struct cau
     return cell;
 }
 
-/* A split board has `each` parts with all its blocks, so that rivals stay near each other. */
+/* A split board repeats all its blocks in `each` parts: the whole runs, and then each cause. */
 struct origin {
     unsigned at, part; /* the cell before the split, and the part of this one */
 };
