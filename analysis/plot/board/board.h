@@ -36,12 +36,13 @@ struct board_cell {
     const char *sign;   /* beside its point: "≥" for a bound, "†" if it is not fully tested */
     double limit;       /* of an objective; or NAN */
     const char *limit_style;
-    bool fails;        /* that objective */
-    bool is_chosen;    /* by the board's answer */
-    bool is_hollow;    /* some run had split brain */
-    bool is_bound;     /* its value is a lower bound */
-    bool has_interval; /* else `low` and `high` are only its value again */
-    unsigned runs;     /* that gave its value */
+    bool fails;           /* that objective */
+    bool is_chosen;       /* by the board's answer */
+    bool is_hollow;       /* some run had split brain */
+    bool may_look_better; /* because of that split brain, so a "!" follows its value */
+    bool is_bound;        /* its value is a lower bound */
+    bool has_interval;    /* else `low` and `high` are only its value again */
+    unsigned runs;        /* that gave its value */
 };
 
 extern const struct board_cell absent_cell;

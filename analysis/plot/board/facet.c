@@ -396,7 +396,8 @@ static void write_markers(const struct facet *f, unsigned series)
         const bool is_hollow = cell->is_hollow && !s->cells;
         if (!f->board->joins_points)
             pen_rule(s, (struct area){x, y_of(f, cell->high), x, y_of(f, cell->low)}, colour);
-        const bool has_end /* with its sign */
+        /* The text at the end of a curve already has the sign of its last point. */
+        const bool has_end
             = i + 1 == f->board->x_count && board_has_ends(f->board) && !f->board->has_answer;
         if (*cell->sign != '\0' && !has_end)
             write_sign(f, series, i);

@@ -20,6 +20,7 @@ struct drawn {
 static void look_at_metric(const struct board *b, const struct board_panel *p, struct drawn *d)
 {
     double highest = 0, widest = 0, highest_end = 0;
+    const bool writes_last_values = !b->has_curves || (board_has_ends(b) && !b->has_answer);
     bool has_value = false;
     for (const struct board_cell *cell = p->cells; cell < p->cells + board_cell_count(b); cell++) {
         highest = fmax(highest, cell->value);
@@ -28,11 +29,9 @@ static void look_at_metric(const struct board *b, const struct board_panel *p, s
         has_value |= cell_has_value(cell);
         d->hollow |= cell->is_hollow;
         d->cross |= cell->fails;
-        const bool may_flatter = cell->is_hollow && metric_gains_from_split_brain(p->metric);
         const bool is_last = (size_t) (cell - p->cells + 1) % b->x_count == 0;
-        d->hides_outages |= may_flatter;
-        d->sign
-            |= may_flatter && is_last && (!b->has_curves || (board_has_ends(b) && !b->has_answer));
+        d->hides_outages |= cell->may_look_better;
+        d->sign |= cell->may_look_better && is_last && writes_last_values;
     }
     if (!has_value)
         return;

@@ -178,9 +178,9 @@ static struct board_cell cell_of(const struct board_reading *r, const struct poi
     /* At the end of a curve, it would seem to hold for all points. */
     if (!isnan(limit.value) && limit.result == OBJECTIVE_PASS && !r->board->has_curves)
         verdict = " PASS";
-    const bool may_flatter = cell.is_hollow && metric_gains_from_split_brain(p->table.metric);
+    cell.may_look_better = cell.is_hollow && metric_gains_from_split_brain(p->table.metric);
     cell.text = chart_words(chart, "%s%s%s%s", value_words(&p->table, row).text,
-                            may_flatter ? "!" : "", doubt, verdict);
+                            cell.may_look_better ? "!" : "", doubt, verdict);
     cell.sign = chart_words(chart, "%s%s%s", caveats_bound(chart, cell.is_bound), doubt,
                             cell.fails     ? "×"
                             : is_undecided ? "?"

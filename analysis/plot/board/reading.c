@@ -445,7 +445,8 @@ static const char *reason_for_choice(const struct board_reading *r)
     const char *text = "Shortest timeout that passes.";
     if (own->shorter != GROUP_NONE && v->outcome.standings[own->shorter].out == OUT_SHORT_TIMEOUT)
         text = chart_words(
-            r->chart, "Shortest timeout that is at least %d× any with %s.", CHOICE_MARGIN,
+            r->chart, "Shortest timeout that is at least %d× as long as any with %s.",
+            CHOICE_MARGIN,
             v->facts[own->disturbed].false_failover_runs > 0 ? "false failovers" : "flapping");
     for (unsigned out = 0; out < sizeof verdicts / sizeof *verdicts; out++) {
         const char *rivals = verdicts[out] != NULL ? rivals_with(r, out) : "";

@@ -185,7 +185,7 @@ static bool has_row(const struct table_part *t, unsigned facet, unsigned series)
     return false;
 }
 
-/* These two return the height. */
+/* Returns the height of the heading. */
 static double write_block_heading(const struct table_part *t, const struct sheet *s, unsigned facet,
                                   double top)
 {
@@ -196,7 +196,7 @@ static double write_block_heading(const struct table_part *t, const struct sheet
     return text > 0 ? text + pen_space(s, 0.45) : 0;
 }
 
-/* Only the first block has the timeouts. */
+/* Returns the height of the name. Only in the first block, the timeout stands below it. */
 static double write_name(const struct table_part *t, const struct sheet *s, unsigned facet,
                          const struct board_series *series, double top)
 {
