@@ -226,7 +226,8 @@ static bool take_recording(struct reader *r, const struct entry *e, unsigned kin
     struct recorded_stall *stalls = arena_array(r->arena, f->counts[kind], sizeof *stalls);
     if (made == NULL || stalls == NULL)
         return false;
-    *made = (struct recording){stalls, f->counts[kind], f->end - f->begin, f->lower_bounds};
+    *made = (struct recording){stalls, f->counts[kind], f->end - f->begin,
+                               .lower_bounds = f->lower_bounds};
     into->recording = made;
     into->fault.recurring = into->fault.has_for = true;
     into->fault.at.min = into->fault.at.max

@@ -24,10 +24,11 @@ Test(stalls, harmless_ones_are_counted_but_need_no_memory)
     r.worker = worker_create(r.scenario, 600000, NULL, 0); /* their rows alone would take 1 MB */
     const struct run_result *result = running_run(&r, 1);
     cr_assert_eq(result->status, WORLD_ENDED);
-    cr_expect_float_eq(running_metric(&r, "harmless_hiccups"), 24000, 500);
+    cr_expect_float_eq(running_metric(&r, "harmless_hiccups"), 24000 / 1.1,
+                       500); /* some are skipped */
     cr_expect_leq(result->fault_count + result->outage_count + result->write_outage_count, 4);
     cr_expect_float_eq(running_metric(&r, "availability"), 0.9, 0.01);
-    cr_expect_gt(running_metric(&r, "lost_time"), 0.09 * 2400);
+    cr_expect_gt(running_metric(&r, "lost_time"), 0.085 * 2400);
     cr_expect_geq(running_metric(&r, "downtime.max"), 0.03);
     running_close(&r);
 }
@@ -163,4 +164,42 @@ Test(stalls, the_weighed_year_of_tune_agrees_with_a_plain_long_run)
     expect_year_like_plain_run(
         LONG "- {pause: all, every: \"exponential(8m)\", for: 3s}\n"
              "- {pause: n1, every: \"exponential(80s)\", for: 1s..2s}\nduration: 32h");
+}
+
+/* The longest time for which faults held a node without a break. */
+static sim_ns longest_stall(const struct run_result *r)
+{
+    sim_ns longest = 0, begin = 0, end = -1;
+    for (const struct fault_row *f = r->faults; f < r->faults + r->fault_count; f++) {
+        begin = f->begin < end ? begin : f->begin;
+        end = f->end > end ? f->end : end;
+        longest = end - begin > longest ? end - begin : longest;
+    }
+    return longest;
+}
+
+Test(stalls, two_of_one_entry_never_add_up_but_those_of_two_entries_do)
+{
+    static const char *const kinds[] = {"pause", "disk_stall", "isolate"};
+    for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
+        for (unsigned entries = 1; entries <= 2; entries++) {
+            char entry[80], yaml[300];
+            struct running r;
+            snprintf(entry, sizeof entry, "- {%s: n1, every: exponential(1s), for: 400ms}\n",
+                     kinds[i]);
+            snprintf(yaml, sizeof yaml, ETCD "duration: 2m\nfaults:\n%s%s", entry,
+                     entries == 2 ? entry : "");
+            cr_expect_eq(longest_stall(run(&r, yaml)) > 400 * MILLISECOND, entries == 2, "%s",
+                         yaml);
+            running_close(&r);
+        }
+}
+
+Test(stalls, hiccups_below_the_timeout_depose_nobody_however_frequent_they_are)
+{
+    struct running r;
+    run(&r, "algorithm: raft\nfailure_timeout: 2s\ncluster: {nodes: 3}\nduration: 2h\n"
+            "hiccups: [{pause: all, every: exponential(20s), for: 1.4s}]");
+    cr_expect_eq(running_metric(&r, "elections"), 0);
+    running_close(&r);
 }
