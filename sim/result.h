@@ -24,8 +24,21 @@ enum election_trigger {
 };
 extern const char *const election_trigger_names[];
 
+/* Whether the old leader's process still exists, and has not given its role away. */
+static inline bool trigger_is_without_crash(enum election_trigger trigger)
+{
+    return trigger == TRIGGER_TIMEOUT || trigger == TRIGGER_PAUSE || trigger == TRIGGER_PARTITION;
+}
+
 enum election_outcome { ELECTION_WON, ELECTION_FAILED, ELECTION_OPEN };
 extern const char *const election_outcome_names[];
+
+/* Whether an election counts in the metric false_failovers. */
+enum false_failover {
+    FALSE_FAILOVER_NONE,
+    FALSE_FAILOVER_ASKED,  /* a one-time stall took the leader away, as the scenario asks */
+    FALSE_FAILOVER_UNASKED /* the leader was healthy, or its stall is a recurring one */
+};
 
 struct election_row {
     uint32_t number; /* from 1 */
@@ -41,6 +54,13 @@ struct election_row {
     uint64_t started_record, decided_record; /* numbers in the trace, for `why` */
     bool deposed;                            /* this election deposed the previous leader */
     uint32_t in_vain; /* candidacies against a healthy leader that deposed nobody */
+    enum false_failover false_failover;
+    /* The stall behind a false failover, or else a degradation that went on. Its row may be gone. */
+    struct election_suspect {
+        sim_ns length; /* as drawn; 0: there is none */
+        uint32_t spec;
+        bool hits_leader;
+    } suspect;
 };
 
 /* One term, ballot or view with a candidate. Each election has `rounds` of them. */
@@ -242,6 +262,7 @@ struct fault_row {
     uint32_t kind;                       /* index into fault_kinds[] */
     uint32_t spec;                       /* index into scenario faults; fault_count + i for chaos */
     sim_ns begin, end;                   /* end == begin for an instant */
+    sim_ns length;                       /* as drawn; SIM_FOREVER without `for` */
     uint32_t target_begin, target_count; /* into run_result.fault_targets */
     /* Counts all faults and stalls of the run, from 0; records name it. Harmless stalls lose
      * their rows, so it can exceed the row's index: see result_fault(). */
@@ -251,6 +272,7 @@ struct fault_row {
     bool lasts;         /* it is undone at `end`; else it has no end of its own */
     bool counts_as_hit; /* in the miss_row of its entry */
     bool was_felt;      /* in its first instant, it met a message, or its node started again */
+    bool is_failure;    /* see severity_is_failure(); false if it missed, or was omitted */
 };
 
 struct traffic_row { /* one for each message kind of the algorithm, in its order */

@@ -143,6 +143,10 @@ static void mark_downtime(struct problem_sums *p, const struct run_record *recor
 
 static void mark_changes(struct problem_sums *p, const struct run_result *r)
 {
+    uint32_t unasked = 0;
+    for (uint32_t i = 0; i < r->election_count; i++)
+        unasked += r->elections[i].false_failover == FALSE_FAILOVER_UNASKED;
+    p->marked_false_failovers = counted(unasked, r->seed);
     const double flapping = metric_of_run(r, "flapping")->lo;
     p->marked_changes = flapping > p->spurious.worst ? counted(flapping, r->seed) : p->spurious;
 }
@@ -232,6 +236,7 @@ struct problem_sums problem_sums_with_timeout(const struct run_record *record,
     find_outages(&p, r);
     find_work(&p, r);
     p.spurious = counted(metric_of_run(r, "spurious_elections")->lo, r->seed);
+    p.false_failovers = counted(metric_of_run(r, "false_failovers")->lo, r->seed);
     p.without_crash = counted(metric_of_run(r, "elections_without_crash")->lo, r->seed);
     /* A scripted test makes its outages and leader changes on purpose. */
     if (record->scenario->step_count == 0) {
@@ -277,6 +282,8 @@ void problem_sums_add(struct problem_sums *all, const struct problem_sums *more)
     (void) add(&all->marked_outages, &more->marked_outages);
     (void) add(&all->marked_changes, &more->marked_changes);
     (void) add(&all->spurious, &more->spurious);
+    (void) add(&all->false_failovers, &more->false_failovers);
+    (void) add(&all->marked_false_failovers, &more->marked_false_failovers);
     (void) add(&all->without_crash, &more->without_crash);
     (void) add(&all->ended_early, &more->ended_early);
     (void) add(&all->double_grants, &more->double_grants);

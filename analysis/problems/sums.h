@@ -31,6 +31,8 @@ struct problem_sums {
     struct incidence marked_outages; /* all of each run with that mark; worst: the longest */
     struct incidence marked_changes; /* the elections behind that mark; worst: their number */
     struct incidence spurious, without_crash;   /* elections; worst: their number */
+    struct incidence false_failovers;           /* worst: their number */
+    struct incidence marked_false_failovers;    /* those with FALSE_FAILOVER_UNASKED */
     struct incidence ended_early;               /* worst: the latest end */
     double stale_leader_time;                   /* beside a newer leader, and unable to commit */
     struct incidence double_grants;             /* worst: their number */
@@ -46,13 +48,13 @@ struct problem_sums {
     bool skips_quorum;      /* see problems_skip_quorum() */
     uint64_t stalls; /* of a leader that stayed the leader; they are downtime, but no outages */
     bool has_stalls; /* a database does not have their number */
-    double handover_time; /* two leaders could commit, but too briefly for split brain */
+    double handover_time;          /* two leaders could commit, but too briefly for split brain */
     struct incidence stale_writes; /* worst: their number */
     bool is_stored;                /* the sums come from a database, which does not have the rest */
     double warm_up_time, hang_time; /* parts of `downtime` */
     uint64_t watchdog_kills, kills_in_warm_up;
-    double outage_limit; /* the lowest one that an outage has exceeded; or 0 */
-    bool outages_add_up; /* in a run without such an outage, to more than OUTAGE_SHARE_MAX */
+    double outage_limit;        /* the lowest one that an outage has exceeded; or 0 */
+    bool outages_add_up;        /* in a run without such an outage, to more than OUTAGE_SHARE_MAX */
     bool lacks_exclusive_lease; /* the algorithm guarantees that only with other settings */
 };
 

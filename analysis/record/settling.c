@@ -20,7 +20,12 @@ static bool is_spurious(const struct election_row *e)
 
 static bool is_without_crash(const struct election_row *e)
 {
-    return is_spurious(e) || e->trigger == TRIGGER_PAUSE || e->trigger == TRIGGER_PARTITION;
+    return trigger_is_without_crash(e->trigger);
+}
+
+static bool is_false_failover(const struct election_row *e)
+{
+    return e->false_failover != FALSE_FAILOVER_NONE;
 }
 
 static const struct {
@@ -28,6 +33,7 @@ static const struct {
     bool (*counts)(const struct election_row *won);
 } wins[] = {{"elections", is_any},
             {"leader_changes", is_move},
+            {"false_failovers", is_false_failover},
             {"spurious_elections", is_spurious},
             {"elections_without_crash", is_without_crash}};
 

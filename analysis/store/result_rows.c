@@ -62,6 +62,7 @@ static void write_elections(struct rows *rows, const struct run_record *record)
             row_null(&row);
         else
             row_fixed_text(&row, record->cause_names[record->causes[i]]);
+        row_integer(&row, e->false_failover != FALSE_FAILOVER_NONE);
         row_end(&row);
     }
 }
@@ -336,6 +337,7 @@ static void write_summary(struct rows *rows, const struct run_record *record)
     stored_invariants_put(&row, record->result.invariants);
     stored_problems_put_last_outage(&row, &problems);
     stored_untested_put(&row, record);
+    row_integer(&row, (int64_t) sums.marked_false_failovers.count);
     row_end(&row);
 }
 

@@ -29,6 +29,7 @@ enum {
     FAULT_KINDS,
     OUTAGE_TIME, /* from the first leader on; NULL if no stall was harmless */
     IS_SIMULATED,
+    MARKED_FALSE_FAILOVERS,
     STORMS,
     STORM_BEGIN,
     STORM_END,
@@ -37,13 +38,10 @@ enum {
 };
 
 static const char *const metric_names[SUMS_METRIC_COUNT] = {
-    [SUMS_STARTUP_TIME] = "startup_time",
-    [SUMS_SPURIOUS] = "spurious_elections",
-    [SUMS_WITHOUT_CRASH] = "elections_without_crash",
-    [SUMS_WRITE_OUTAGE] = "write_outage.total",
-    [SUMS_LONGEST_WRITE_OUTAGE] = "write_outage.max",
-    [SUMS_SPLIT_BRAIN] = "leader_overlap_time",
-    [SUMS_STALE_WRITES] = "stale_writes",
+    [SUMS_STARTUP_TIME] = "startup_time",       [SUMS_FALSE_FAILOVERS] = "false_failovers",
+    [SUMS_SPURIOUS] = "spurious_elections",     [SUMS_WITHOUT_CRASH] = "elections_without_crash",
+    [SUMS_WRITE_OUTAGE] = "write_outage.total", [SUMS_LONGEST_WRITE_OUTAGE] = "write_outage.max",
+    [SUMS_SPLIT_BRAIN] = "leader_overlap_time", [SUMS_STALE_WRITES] = "stale_writes",
 };
 
 #define ROUNDING 1e-6 /* s */
@@ -168,6 +166,8 @@ struct problem_sums stored_sums_next(struct stored_sums *reader, int64_t run, ui
         .marked_outages
         = incidence_of(count_at(row, MARKED_OUTAGES), seconds_at(row, LONGEST_MARKED), seed),
         .marked_changes = counted(row, MARKED_CHANGES, seed),
+        .false_failovers = counted_metric(metrics[SUMS_FALSE_FAILOVERS], seed),
+        .marked_false_failovers = counted(row, MARKED_FALSE_FAILOVERS, seed),
         .spurious = counted_metric(metrics[SUMS_SPURIOUS], seed),
         .without_crash = counted_metric(metrics[SUMS_WITHOUT_CRASH], seed),
         .stale_writes = counted_metric(metrics[SUMS_STALE_WRITES], seed),

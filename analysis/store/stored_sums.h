@@ -12,6 +12,7 @@ void stored_sums_put(struct row *row, const struct problem_sums *sums);
 /* The metrics that complete a row. */
 enum {
     SUMS_STARTUP_TIME,
+    SUMS_FALSE_FAILOVERS,
     SUMS_SPURIOUS,
     SUMS_WITHOUT_CRASH,
     SUMS_WRITE_OUTAGE,

@@ -150,7 +150,7 @@ struct traits traits_of(const struct scenario *s)
     const bool writes = scenario_has_load(s), fenced = s->workload.guard == GUARD_FENCING;
     const bool times_out = a->patience != NULL && !lock_never_expires(a, s->config);
     const sim_ns election_timeout = times_out ? a->patience(s->config, s->nodes) : 0;
-    const sim_ns implied = times_out ? failure_timeout_implied(a, s->config) : 0;
+    const sim_ns implied = times_out ? times_implied_failure_timeout(a, s->config) : 0;
     return (struct traits){.nodes = scenario_first_members(s),
                            .tolerates = tolerated_failures(s),
                            .duration = seconds(scenario_end(s)),

@@ -1,5 +1,7 @@
 #include "sim/cluster/times.h"
 
+#include <string.h>
+
 #include "sim/network/link_table.h"
 
 #define TIMEOUT_MAX (7 * DAY) /* thousands of timeouts still fit into a sim_ns */
@@ -71,6 +73,23 @@ sim_ns times_handover(const struct scenario *s)
 sim_ns times_election_timeout(const struct scenario *s)
 {
     return s->algorithm->patience == NULL ? SECOND : s->algorithm->patience(s->config, s->nodes);
+}
+
+sim_ns times_implied_failure_timeout(const struct algorithm *a, const void *config)
+{
+    const struct scaled_time *t = a->scaled_times;
+    while (t != NULL && t->option != NULL && t->percent != 100)
+        t++;
+    for (uint32_t i = 0; t != NULL && t->option != NULL && i < a->option_count; i++)
+        if (strcmp(a->options[i].name, t->option) == 0) /* a range begins with its lower end */
+            return *(const sim_ns *) ((const char *) config + a->options[i].offset);
+    return 0;
+}
+
+sim_ns times_failure_timeout(const struct scenario *s)
+{
+    const sim_ns implied = times_implied_failure_timeout(s->algorithm, s->config);
+    return implied > 0 ? implied : times_election_timeout(s);
 }
 
 sim_ns times_timeout(const struct scenario *s)

@@ -160,10 +160,7 @@ static const struct {
     {WORD_METRIC, "invariantviolated", NULL, "that column counts runs; see `safety_violations`"},
     {WORD_METRIC, "latewrites", NULL, "that column counts runs; see `stale_writes`"},
     {WORD_METRIC, "staysdown", NULL, "that column counts runs; see `downtime.max`"},
-    {WORD_METRIC, "falsefailovers", NULL,
-     "that column counts runs; see `spurious_elections` and `hiccup_elections`"},
     {WORD_METRIC, "unstable", NULL, "that column counts runs; see `availability`"},
-    {WORD_METRIC, "longesttimeout", NULL, "that column shows a setting; see `detection_time.max`"},
 
     {WORD_TARGET, "apiserver", NULL, "store"},
     {WORD_TARGET, "kubeapiserver", NULL, "store"},

@@ -24,8 +24,9 @@ static const struct fault_kind *kind_of(const struct world *w, const struct even
 {
     const struct series *series = w->series.items;
     if (e->kind == EVENT_FAULT_NEXT)
-        return fault_kinds[schedule_kind(w, series[e->slot].spec)];
-    return fault_kinds[is_begin(e) ? schedule_kind(w, e->slot) : schedule_fault(w, e->slot)->kind];
+        return fault_kinds[schedule_spec(w, series[e->slot].spec)->kind];
+    return fault_kinds[is_begin(e) ? schedule_spec(w, e->slot)->kind
+                                   : schedule_fault(w, e->slot)->kind];
 }
 
 static enum fault_class class_of(const struct world *w, const struct event *e)

@@ -1,0 +1,151 @@
+/* Decides whether a won election is a false failover. Times and targets decide that; only `why`
+ * proves a cause, with a run without it. */
+#include "sim/cluster/times.h"
+#include "sim/faults/schedule/schedule.h"
+#include "sim/faults/schedule/severity.h"
+#include "sim/observe/elections_state.h"
+
+#define LOOK_BACK_TIMEOUTS 2 /* an older fault has no effect on an election any more */
+
+/* The faults around an election. */
+struct inquiry {
+    const struct world *world;
+    node_id leader;
+    sim_ns lost_at; /* when the leader lost its process, its quorum or its store; or TIME_NONE */
+    sim_ns from, started;
+
+    const struct fault_row *stall;       /* the one that took the leader, or else the longest one */
+    const struct fault_row *degradation; /* one that goes on, and has an end */
+    bool has_new_failure;                /* it began with the loss of the leader, or after it */
+    bool has_failure;                    /* one that can explain the election */
+};
+
+static bool hits_one_of(const struct inquiry *q, const struct fault_row *f, node_id first,
+                        node_id last)
+{
+    const node_id *targets = q->world->fault_targets.items;
+    for (uint32_t i = f->target_begin; i < f->target_begin + f->target_count; i++)
+        if (targets[i] >= first && targets[i] <= last)
+            return true;
+    return false;
+}
+
+/* Whether the fault hits the leader, a service, or half of the members. */
+static bool hits_what_leader_needs(const struct inquiry *q, const struct fault_row *f)
+{
+    const struct world *w = q->world;
+    return hits_one_of(q, f, q->leader, q->leader) || hits_one_of(q, f, w->node_count, w->total)
+           || 2 * f->target_count >= w->node_count;
+}
+
+/* A leader counts as healthy while it runs and is connected. Whether this absence can take such a
+ * leader away all the same, as a stalled disk does, or a fault with `only`. */
+static bool hides_from_connectivity(const struct inquiry *q, const struct fault_row *f)
+{
+    if (schedule_spec(q->world, f->spec)->arguments.only.count > 0)
+        return true;
+    const bool is_of_links
+        = (fault_kinds[f->kind]->effects & (FAULT_CUTS | FAULT_HOLDS | FAULT_LOSES)) != 0;
+    return !is_of_links && hits_what_leader_needs(q, f);
+}
+
+static void take_failure(struct inquiry *q, const struct fault_row *f)
+{
+    if (!f->is_failure || f->begin > q->started || f->end < q->from)
+        return;
+    if (q->lost_at != TIME_NONE) {
+        q->has_new_failure |= f->begin >= q->lost_at && hits_what_leader_needs(q, f);
+        q->has_new_failure |= f->begin == q->lost_at;
+        q->has_failure = true;
+    } else if (severity_nature(schedule_spec(q->world, f->spec)) == NATURE_ABSENCE) {
+        q->has_failure |= hides_from_connectivity(q, f);
+    } else {
+        q->has_failure |= f->begin >= q->from;
+    }
+}
+
+static sim_ns time_before_election(const struct inquiry *q, const struct fault_row *f)
+{
+    return (f->end < q->started ? f->end : q->started) - f->begin;
+}
+
+static void take_stall(struct inquiry *q, const struct fault_row *f)
+{
+    const bool is_near = f->begin <= q->started && f->end >= q->from;
+    if (f->is_failure || !f->lasts || f->miss != MISS_NONE || !is_near
+        || severity_nature(schedule_spec(q->world, f->spec)) != NATURE_ABSENCE)
+        return;
+    if (q->stall != NULL && q->stall->begin == q->lost_at)
+        return;
+    if (q->stall == NULL || f->begin == q->lost_at
+        || time_before_election(q, f) > time_before_election(q, q->stall))
+        q->stall = f;
+}
+
+static void take_faults(struct inquiry *q)
+{
+    const struct world *w = q->world;
+    const struct fault_row *rows = w->fault_rows.items;
+    const sim_ns oldest_stall = q->from - severity_line(w->scenario);
+    for (uint32_t i = w->fault_rows.count; i-- > 0 && rows[i].begin >= oldest_stall;) {
+        take_failure(q, &rows[i]);
+        take_stall(q, &rows[i]);
+    }
+    /* A failure or a degradation can be older than any stall. */
+    for (uint32_t slot = 0; slot < w->faults.count; slot++) {
+        if (!schedule_fault(w, slot)->active)
+            continue;
+        const struct fault_row *f = schedule_row(w, schedule_fault(w, slot)->occurrence);
+        take_failure(q, f);
+        if (f->length != SIM_FOREVER
+            && severity_nature(schedule_spec(w, f->spec)) == NATURE_DEGRADATION)
+            q->degradation = f;
+    }
+    const struct fault_row *ended
+        = w->ended_failure == 0 ? NULL : schedule_find_row(w, w->ended_failure - 1);
+    if (ended != NULL)
+        take_failure(q, ended);
+}
+
+static bool recurs(const struct world *w, const struct fault_row *f)
+{
+    const struct fault_spec *s = schedule_spec(w, f->spec);
+    return s->recurring && s->when == NULL;
+}
+
+/* A leader may be back when the timeouts of its followers expire. */
+static sim_ns time_of_loss(const struct newest_leader *l, const struct election_row *row,
+                           sim_ns look_back)
+{
+    if (row->trigger != TRIGGER_TIMEOUT)
+        return row->vacant != TIME_NONE ? row->vacant : row->started;
+    const bool is_just_back = l->was_lost && !l->lost && l->back_at >= row->started - look_back;
+    return is_just_back && l->lost_at <= row->started ? l->lost_at : TIME_NONE;
+}
+
+void false_failovers_judge(struct elections *e, const struct world *w)
+{
+    struct election_row *row = election_rows_last(&e->rows);
+    sim_assert(row->outcome == ELECTION_WON);
+    if (!trigger_is_without_crash(row->trigger) || w->status == WORLD_OUT_OF_MEMORY)
+        return;
+    const sim_ns look_back = sim_times(times_timeout(e->scenario), LOOK_BACK_TIMEOUTS);
+    struct inquiry q = {.world = w,
+                        .leader = row->previous_leader,
+                        .lost_at = time_of_loss(&e->leader, row, look_back),
+                        .started = row->started};
+    const sim_ns vacant = q.lost_at != TIME_NONE ? q.lost_at : row->vacant;
+    q.from = (vacant != TIME_NONE && vacant < q.started ? vacant : q.started) - look_back;
+    take_faults(&q);
+
+    const bool stall_took_leader = q.stall != NULL && q.stall->begin == q.lost_at;
+    if (q.has_new_failure || (q.has_failure && !stall_took_leader))
+        return;
+    const bool stall_hit_leader
+        = q.stall != NULL && (q.lost_at != TIME_NONE || hides_from_connectivity(&q, q.stall));
+    row->false_failover
+        = stall_hit_leader && !recurs(w, q.stall) ? FALSE_FAILOVER_ASKED : FALSE_FAILOVER_UNASKED;
+    const struct fault_row *f = stall_hit_leader || q.degradation == NULL ? q.stall : q.degradation;
+    if (f != NULL)
+        row->suspect = (struct election_suspect){f->length, f->spec, hits_one_of(&q, f, q.leader, q.leader)};
+}

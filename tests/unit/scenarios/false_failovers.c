@@ -1,0 +1,99 @@
+/* Which elections count as false failovers: the line between a stall and a failure. */
+#include <criterion/criterion.h>
+#include <stdio.h>
+
+#include "tests/unit/scenarios/running.h"
+
+#define SEEDS 20
+#define RAFT "algorithm: raft\nraft: {pre_vote: true, check_quorum: true}\n"
+#define PLAIN_RAFT "algorithm: raft\n"
+#define LEASE "algorithm: lease\n"
+
+/* Of all seeds together. */
+struct counts {
+    unsigned elections, asked, unasked;
+};
+
+/* The timeout is 1 s, so the line is at 11 s. */
+static struct counts count(const char *algorithm, const char *faults)
+{
+    char yaml[500];
+    struct running r;
+    struct counts sum = {0};
+    snprintf(yaml, sizeof yaml,
+             "%sfailure_timeout: 1s\nduration: 60s\ncluster: {nodes: 3}\nfaults: [%s]", algorithm,
+             faults);
+    running_open(&r, yaml, NULL, 0);
+    for (uint64_t seed = 1; seed <= SEEDS; seed++) {
+        const struct run_result *result = running_run(&r, seed);
+        const unsigned before = sum.asked + sum.unasked;
+        for (uint32_t i = 0; i < result->election_count; i++) {
+            sum.asked += result->elections[i].false_failover == FALSE_FAILOVER_ASKED;
+            sum.unasked += result->elections[i].false_failover == FALSE_FAILOVER_UNASKED;
+        }
+        sum.elections += (unsigned) running_metric(&r, "elections");
+        cr_expect_eq(running_metric(&r, "false_failovers"), sum.asked + sum.unasked - before);
+    }
+    running_close(&r);
+    cr_expect_gt(sum.elections, 0, "%s", yaml);
+    return sum;
+}
+
+static void expect_none(const char *algorithm, const char *faults)
+{
+    const struct counts c = count(algorithm, faults);
+    cr_expect_eq(c.asked + c.unasked, 0, "%s%s: %u and %u", algorithm, faults, c.asked, c.unasked);
+}
+
+static void expect_all_asked(const char *algorithm, const char *faults)
+{
+    const struct counts c = count(algorithm, faults);
+    cr_expect_eq(c.asked, c.elections, "%s%s: %u of %u", algorithm, faults, c.asked, c.elections);
+}
+
+Test(false_failovers, an_absence_is_a_failure_from_ten_seconds_above_the_timeout)
+{
+    static const char *const models[] = {RAFT, LEASE};
+    static const char *const kinds[]
+        = {"pause: leader", "isolate: leader", "loss: 100%, of: leader", "loss: 100%"};
+    for (size_t a = 0; a < sizeof models / sizeof *models; a++)
+        for (size_t k = 0; k < sizeof kinds / sizeof *kinds; k++) {
+            char fault[100];
+            snprintf(fault, sizeof fault, "{at: 10s, for: 10.9s, %s}", kinds[k]);
+            expect_all_asked(models[a], fault);
+            snprintf(fault, sizeof fault, "{at: 10s, for: 11s, %s}", kinds[k]);
+            expect_none(models[a], fault);
+        }
+}
+
+Test(false_failovers, the_drawn_length_counts_also_if_the_run_ends_first)
+{
+    expect_none(RAFT, "{at: 55s, for: 1m, pause: leader}");
+    expect_none(RAFT, "{at: 55s, isolate: leader}");
+    expect_all_asked(RAFT, "{at: 55s, for: 8s, pause: leader}");
+}
+
+Test(false_failovers, an_election_that_a_crash_caused_never_counts)
+{
+    expect_none(RAFT, "{at: 10s, for: 100ms, crash: leader}");
+    expect_none(RAFT, "{at: 10s, for: 5s, pause: leader}, {at: 10.2s, for: 2s, crash: all}");
+    expect_none(LEASE, "{at: 10s, for: 3s, crash: store}");
+    expect_none(PLAIN_RAFT, "{at: 10s, campaign: follower}");
+}
+
+Test(false_failovers, a_failure_of_another_node_excuses_no_stall_of_the_leader)
+{
+    expect_all_asked(
+        RAFT, "{at: 5s, for: 40s, disk_stall: follower}, {at: 10s, for: 5s, isolate: leader}");
+}
+
+Test(false_failovers, recurring_stalls_and_healthy_leaders_are_not_asked_for)
+{
+    static const char *const faults[]
+        = {"{every: 20s, for: 3s, pause: leader}", "{at: 10s, for: 20s, isolate: follower}",
+           "{at: 10s, for: 40s, loss: 90%}"};
+    for (size_t i = 0; i < sizeof faults / sizeof *faults; i++) {
+        const struct counts c = count(PLAIN_RAFT, faults[i]);
+        cr_expect_eq(c.unasked, c.elections, "%s: %u of %u", faults[i], c.unasked, c.elections);
+    }
+}
