@@ -55,7 +55,7 @@ struct election_row {
     bool deposed;                            /* this election deposed the previous leader */
     uint32_t in_vain; /* candidacies against a healthy leader that deposed nobody */
     enum false_failover false_failover;
-    /* The stall behind a false failover, or else a degradation that went on. Its row may be gone. */
+    /* The stall or degradation behind a false failover. Its row may be gone. */
     struct election_suspect {
         sim_ns length; /* as drawn; 0: there is none */
         uint32_t spec;

@@ -141,6 +141,7 @@ void seeds_open(struct series *series, const struct run_request *request, struct
         own->is_decided = !runs.is_auto;
         own->objectives.objectives = scenario_objectives(series->arena, own->scenario);
         own->objectives.is_sequential = runs.is_auto;
+        own->objectives.selects_seed = request->selects_seed;
     }
     if (plan->seed_count == 1) { /* the progress then shows how far each run is */
         series->options.jobs = 0;
@@ -171,12 +172,25 @@ static bool look(struct series *series, enum sequence_need *need)
     return true;
 }
 
+/* A selected seed repeats one run, and judges no objective. */
+static bool estimate_rates(struct series *series, const struct run_request *request)
+{
+    const struct rate_work work = {request->jobs, series->progress.hidden};
+    for (unsigned v = 0; v < series->plan->variant_count && !request->selects_seed; v++)
+        if (!objective_runs_estimate(&series->sums[v].objectives, series->sums[v].scenario,
+                                     RATE_DECIDE, work, series->arena, series->failure))
+            return false;
+    return true;
+}
+
 enum pool_end seeds_run(struct series *series, const struct run_request *request)
 {
     const unsigned count = series->plan->variant_count;
     bool is_auto = false;
     for (unsigned v = 0; v < count; v++)
         is_auto |= !series->sums[v].is_decided;
+    if (!estimate_rates(series, request))
+        return interrupt_came() ? POOL_INTERRUPTED : POOL_FAILED;
     /* The variants must not cost the base any runs, so each adds to the limit. */
     const enum pool_end end = is_auto
                                   ? series_run_auto(series, count * series_events_max(series), look)

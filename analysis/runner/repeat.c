@@ -7,7 +7,7 @@
 #include "analysis/record/origins.h"
 #include "analysis/runner/load_stored.h"
 
-static void write_settings(FILE *out, const struct override *settings, unsigned count)
+void repeat_put_settings(FILE *out, const struct override *settings, unsigned count)
 {
     for (unsigned i = 0; i < count; i++) {
         fputs(" --set", out);
@@ -36,8 +36,8 @@ void repeat_write(FILE *out, const struct repeat *repeat)
         shell_put_word(out, scenario_base(s));
     }
     if (implied < own_count)
-        write_settings(out, own + implied, own_count - implied);
-    write_settings(out, repeat->changes, repeat->change_count);
+        repeat_put_settings(out, own + implied, own_count - implied);
+    repeat_put_settings(out, repeat->changes, repeat->change_count);
 }
 
 const char *repeat_command(struct arena *arena, const struct scenario *scenario, uint64_t seed)

@@ -19,6 +19,8 @@ struct repeat {
 
 /* Writes "conclave run …", without a line break. */
 void repeat_write(FILE *out, const struct repeat *repeat);
+/* Writes " --set KEY=VALUE" for each. */
+void repeat_put_settings(FILE *out, const struct override *settings, unsigned count);
 /* The command for a scenario as it is. */
 const char *repeat_command(struct arena *arena, const struct scenario *scenario, uint64_t seed);
 /* The same, but for `conclave why`. */

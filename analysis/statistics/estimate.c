@@ -102,6 +102,23 @@ static double poisson_cumulative(double mean, uint64_t count)
     return sum;
 }
 
+/* The approximation of Wilson and Hilferty (Proceedings of the National Academy of Sciences 17(12),
+ * 1931) needs only sqrt(), which IEEE 754 defines exactly. */
+static double poisson_end(double count, double z)
+{
+    const double root = 1 - 1 / (9 * count) + z / (3 * sqrt(count));
+    return count * root * root * root;
+}
+
+struct estimate estimate_poisson(uint64_t count, double time)
+{
+    const double n = (double) count;
+    if (time <= 0)
+        return (struct estimate){.high = (double) INFINITY};
+    return (struct estimate){n / time, count > 0 ? poisson_end(n, -Z_FIXED) / time : 0,
+                             .high = poisson_end(n + 1, Z_FIXED) / time};
+}
+
 double poisson_upper_bound(uint64_t count)
 {
     double low = (double) count, high = 3 * (double) count + 10;

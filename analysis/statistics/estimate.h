@@ -55,6 +55,9 @@ double unseen_value(struct unseen unseen, double largest);
 struct estimate estimate_ratio(const struct observations *runs, struct unseen unseen, double z);
 /* The share of `runs` >= 1 that are hits. */
 struct estimate estimate_share(uint64_t hits, uint64_t runs, double z);
+/* The rate of `count` independent events in this time, which can be 0. The result has the same bits
+ * on every machine, so it can decide when to stop. */
+struct estimate estimate_poisson(uint64_t count, double time);
 /* The one-sided 95 % upper bound of the mean of a Poisson distribution that gave `count` events. */
 double poisson_upper_bound(uint64_t count);
 

@@ -15,6 +15,7 @@
 #include "analysis/store/path.h"
 #include "analysis/store/rows.h"
 #include "analysis/store/statements.h"
+#include "analysis/store/stored_rates.h"
 
 #define NUMBER_PARAMETER 9
 #define BUSY_TIMEOUT_MS 60000 /* a sweep locks the database only for moments */
@@ -29,6 +30,7 @@ struct database {
     unsigned data_version; /* SQLite's count of changes when `offset` was read */
     struct kept_values *kept;
     struct distinct repeated;
+    struct kept_rates rates;
     struct statements statements;
 };
 
@@ -175,8 +177,14 @@ void database_close(struct database *d)
     sqlite3_close(d->db);
     free(d->kept);
     distinct_free(&d->repeated);
+    arena_free(&d->rates.arena);
     free(d->path);
     free(d);
+}
+
+struct kept_rates *database_rates(struct database *d)
+{
+    return &d->rates;
 }
 
 struct distinct *database_repeated_runs(struct database *d)

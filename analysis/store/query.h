@@ -34,6 +34,8 @@ struct sqlite3 *database_connection(const struct database *d, int *version);
 struct kept_values;
 void database_keep(struct database *d, struct kept_values *kept);
 const struct kept_values *database_kept(const struct database *d);
+/* See stored_rates.h. */
+struct kept_rates *database_rates(struct database *d);
 /* For runner/stored_text.c only: what it has found out about runs. */
 struct distinct *database_repeated_runs(struct database *d);
 

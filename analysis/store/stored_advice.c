@@ -2,13 +2,18 @@
 
 #include <sqlite3.h>
 
+#include "analysis/store/rows.h"
+#include "analysis/store/writer.h"
+
 /* Changes when a run is added or deleted, also if a new run takes the number of a deleted one. */
 #define RUNS_NOW                                                                                   \
     "((SELECT count(*) FROM run) || ' ' ||"                                                        \
     " (SELECT id || ' ' || trace_hash FROM run ORDER BY id DESC LIMIT 1))"
 
-bool stored_advice_write(struct sqlite3 *db, const struct stored_advice *advice)
+static bool write_advice(struct rows *rows, const void *context)
 {
+    const struct stored_advice *advice = context;
+    sqlite3 *db = rows->db;
     static const char table[]
         = "DROP TABLE IF EXISTS tune_advice; CREATE TABLE tune_advice (sentence TEXT NOT NULL,"
           " choice TEXT, runs TEXT NOT NULL, headline TEXT, ruling TEXT)";
@@ -23,6 +28,11 @@ bool stored_advice_write(struct sqlite3 *db, const struct stored_advice *advice)
         (void) sqlite3_bind_text(statement, i + 1, texts[i], -1, SQLITE_STATIC);
     (void) sqlite3_step(statement);
     return sqlite3_finalize(statement) == SQLITE_OK;
+}
+
+bool store_advice(struct store *s, const struct stored_advice *advice, struct failure *failure)
+{
+    return store_note(s, write_advice, advice, "writing advice", failure);
 }
 
 struct reading {

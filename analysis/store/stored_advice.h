@@ -17,7 +17,9 @@ struct stored_advice {
 bool stored_advice_read(struct database *database, struct arena *arena,
                         struct stored_advice *advice, struct failure *failure);
 
-/* For analysis/store only; see store_advice(). False after an error that SQLite knows. */
-bool stored_advice_write(struct sqlite3 *db, const struct stored_advice *advice);
+/* Stores the advice, unless the database also has runs of another scenario. Call it after the last
+ * run, outside a transaction. False with *failure. */
+struct store;
+bool store_advice(struct store *s, const struct stored_advice *advice, struct failure *failure);
 
 #endif

@@ -75,10 +75,10 @@ bool store_next_plan(struct store *s, const struct sweep_plan *plan, int64_t off
 /* All fields become 0 if the database has no plan. */
 bool store_read_plan(struct store *s, struct sweep_plan *plan, struct failure *failure);
 
-/* Stores the answer of `tune` (stored_advice.h), unless the database also has runs of another
- * scenario. Call it after the last run, outside a transaction. */
-struct stored_advice;
-bool store_advice(struct store *s, const struct stored_advice *advice, struct failure *failure);
+/* For analysis/store only: lets `write` add something to the stored runs, in a transaction of its
+ * own. `doing` is for the message of a failure, as in "writing advice". */
+bool store_note(struct store *s, bool (*write)(struct rows *, const void *), const void *context,
+                const char *doing, struct failure *failure);
 
 /* How long to wait for another process that holds the database; 10 s at first. */
 void store_set_busy_timeout(struct store *s, int milliseconds);

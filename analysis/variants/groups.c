@@ -356,6 +356,14 @@ void groups_free(struct run_groups *g)
     *g = (struct run_groups){0};
 }
 
+int64_t groups_first_run(const struct run_groups *groups, uint32_t group)
+{
+    for (size_t i = 0; i < groups->run_count; i++)
+        if (groups->runs[i].group == group)
+            return groups->runs[i].id;
+    return 0;
+}
+
 bool groups_differ_in_algorithm(const struct run_groups *g)
 {
     for (uint32_t i = 1; i < g->count; i++)

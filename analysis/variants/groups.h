@@ -82,6 +82,9 @@ bool groups_fail_unknown(const struct run_groups *groups, const char *name,
 /* The run's group; GROUP_NONE if the run does not count. */
 uint32_t groups_of(const struct run_groups *groups, int64_t run);
 
+/* The id of the group's first run; 0 if it has none. */
+int64_t groups_first_run(const struct run_groups *groups, uint32_t group);
+
 bool groups_differ_in_algorithm(const struct run_groups *groups);
 
 /* The length of the shortest clear form of a title: up to its first comma or colon, or all of it if

@@ -6,6 +6,8 @@
 
 #include "analysis/base/array.h"
 #include "analysis/base/memory.h"
+#include "analysis/rate/estimate.h"
+#include "analysis/rate/stored.h"
 #include "analysis/record/settling.h"
 #include "analysis/runner/stored_text.h"
 #include "analysis/store/read/metrics.h"
@@ -109,6 +111,51 @@ void objective_runs_free(struct objective_runs *runs)
     runs->rows = NULL;
     free(runs->down);
     runs->down = NULL;
+}
+
+/* ---- The rate of false failovers ------------------------------------------------------------- */
+
+#define RATE_LIMITS_MAX 8u /* further limits get no runs of their own */
+
+struct rate_limits {
+    struct rate_limit all[RATE_LIMITS_MAX];
+    unsigned count;
+};
+
+static void add_limits(const struct objective_term *t, struct rate_limits *limits)
+{
+    if (t->kind != OBJECTIVE_BOUND) {
+        add_limits(t->left, limits);
+        add_limits(t->right, limits);
+    } else if (rate_is_bound(&t->bound) && limits->count < RATE_LIMITS_MAX) {
+        limits->all[limits->count++] = rate_limit_of_bound(&t->bound);
+    }
+}
+
+static struct rate_limits limits_of(struct objectives objectives)
+{
+    struct rate_limits limits = {0};
+    for (uint32_t i = 0; i < objectives.count; i++)
+        add_limits(objectives.all[i].root, &limits);
+    return limits;
+}
+
+bool objective_runs_estimate(struct objective_runs *runs, const struct scenario *scenario,
+                             enum rate_effort effort, struct rate_work work, struct arena *arena,
+                             struct failure *failure)
+{
+    const struct rate_limits limits = limits_of(runs->objectives);
+    for (unsigned i = 0; i < limits.count; i++)
+        if (!rate_estimate(&runs->rate, scenario, (struct rate_test){effort, limits.all[i]}, work,
+                           failure))
+            return false;
+    if (effort != RATE_DECIDE
+        || !rate_is_clearly_too_high(&runs->rate, rate_limit_of(runs->objectives)))
+        return true;
+    if (!rate_find_example(&runs->rate, scenario, failure))
+        return false;
+    runs->rate_example = rate_example_command(arena, &runs->rate, scenario, NULL, 0);
+    return true;
 }
 
 /* ---- From finished runs ---------------------------------------------------------------------- */
@@ -309,6 +356,21 @@ static bool read_metric(const struct stored_groups *s, uint32_t metric)
     return good;
 }
 
+static bool read_rate(const struct stored_groups *s, uint32_t group)
+{
+    struct objective_runs *runs = &s->runs[group];
+    const struct rate_limits limits = limits_of(runs->objectives);
+    for (unsigned i = 0; i < limits.count; i++) {
+        const struct rate *rate
+            = rate_of_stored(s->database, groups_first_run(s->groups, group),
+                             (struct rate_test){RATE_DECIDE, limits.all[i]}, s->failure);
+        if (rate == NULL)
+            return false;
+        runs->rate = *rate;
+    }
+    return true;
+}
+
 struct objective_verdicts *objectives_read(struct database *d, const struct run_groups *groups,
                                            struct arena *arena, struct failure *failure)
 {
@@ -330,6 +392,7 @@ struct objective_verdicts *objectives_read(struct database *d, const struct run_
     for (uint32_t i = 0; i < groups->count; i++) {
         s.runs[i].is_sequential = plan.seeds != SEEDS_FIXED;
         s.runs[i].is_shard = plan.shard_count > 1;
+        good = good && read_rate(&s, i);
         if (good)
             verdicts[i] = objectives_judge(arena, &s.runs[i]);
         objective_runs_free(&s.runs[i]);

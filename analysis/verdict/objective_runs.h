@@ -9,6 +9,7 @@
 #ifndef CONCLAVE_VERDICT_OBJECTIVE_RUNS_H
 #define CONCLAVE_VERDICT_OBJECTIVE_RUNS_H
 
+#include "analysis/rate/rule.h"
 #include "analysis/record/run_record.h"
 #include "analysis/verdict/objectives.h"
 #include "scenarios/language/read/objectives.h"
@@ -20,6 +21,7 @@ struct objective_runs {
         struct table_row before_settle; /* only values; none if the runs do not show them */
     } * rows;                           /* by metric */
     bool is_sequential, is_shard;
+    bool selects_seed;              /* then nobody estimates a rate */
     bool lacks_facts;               /* of some run: see stored_facts.h */
     sim_ns write_interval, timeout; /* the longest of all runs; 0: none, or unknown */
     double settle_seconds;          /* of all runs */
@@ -29,10 +31,18 @@ struct objective_runs {
     unsigned constants; /* scenario_constants() of all runs */
     int64_t *down;      /* the runs in which the cluster stays down, ascending */
     size_t down_count;
+    struct rate rate;         /* see objective_runs_estimate() */
+    const char *rate_example; /* the command that shows a false failover; or NULL */
 };
 
 /* The record needs its prognosis: see run_find_prognosis(). */
 void objective_runs_add(struct objective_runs *runs, const struct run_record *record);
+/* An objective on the rate of false failovers rests on the estimate, and not on these runs. This
+ * makes the estimate if there is such an objective; without it, that objective is not tested.
+ * `rate_example` lives in the arena. False: *failure says why. */
+bool objective_runs_estimate(struct objective_runs *runs, const struct scenario *scenario,
+                             enum rate_effort effort, struct rate_work work, struct arena *arena,
+                             struct failure *failure);
 void objective_runs_free(struct objective_runs *runs);
 
 /* For an objective on `availability`, the runs also have `uptime`. Otherwise this is NULL. */

@@ -6,6 +6,7 @@
 
 #include "analysis/base/memory.h"
 #include "analysis/problems/untested.h"
+#include "analysis/rate/words.h"
 #include "analysis/verdict/objective_runs.h"
 #include "scenarios/language/advice/unmeasured.h"
 #include "sim/observe/metric_traits.h"
@@ -175,6 +176,33 @@ static void find_uptime(const struct objective_runs *runs, struct limit_of_value
         v->uptime = sum / (double) row->count;
 }
 
+static enum objective_result judge_rate(struct arena *arena, const struct objective_runs *runs,
+                                        const struct objective_bound *bound,
+                                        struct objective_verdict *v)
+{
+    const struct rate *rate = &runs->rate;
+    const struct limit_of_values limit = {bound->limit, bound->is_upper, bound->is_inclusive};
+    if (runs->selects_seed)
+        v->obstacle = "one seed says nothing about a rate";
+    else if (!rate_is_known(rate))
+        v->obstacle = "no estimate of the rate is possible; see `conclave describe choice`";
+    else if (rate->is_undisturbed)
+        v->obstacle = "the scenario has no stalls and no loss; add `hiccups`";
+    if (v->obstacle != NULL)
+        return OBJECTIVE_NOT_TESTED;
+    v->rate_days = rate_days(rate);
+    v->samples = v->rate_days > 0 ? rate->plain.runs + rate->extra.runs : 0;
+    v->estimate = scaled(rate_per_day(rate), bound->per / (double) (DAY / SECOND));
+    const enum ruling ruling = ruling_of_limit(limit, v->estimate);
+    if (ruling == RULING_UNDECIDED)
+        v->obstacle = rate_lack_words(arena, rate, rate_limit_of_bound(bound));
+    if (ruling == RULING_FAIL)
+        v->repeat = runs->rate_example;
+    return ruling == RULING_PASS   ? OBJECTIVE_PASS
+           : ruling == RULING_FAIL ? OBJECTIVE_FAIL
+                                   : OBJECTIVE_NOT_TESTED;
+}
+
 static struct objective_verdict judge_bound(struct arena *arena, const struct objective_runs *runs,
                                             const struct objective_bound *bound)
 {
@@ -193,6 +221,10 @@ static struct objective_verdict judge_bound(struct arena *arena, const struct ob
     }
     v.never_wrote = objective_runs_never_wrote(runs, bound->metric);
     v.never_led = runs->never_led;
+    if (rate_is_bound(bound)) {
+        v.result = v.never_led > 0 ? OBJECTIVE_FAIL : judge_rate(arena, runs, bound, &v);
+        return v;
+    }
     v.ended_early = runs->ended_early;
     const bool cannot_fail
         = constant_reason(runs->constants, metric->name) != NULL && limit_holds(limit, 0);
@@ -238,7 +270,7 @@ struct objective_verdicts objectives_judge(struct arena *arena, const struct obj
         all[i] = judge_term(arena, runs, runs->objectives.all[i].root);
         all[i].text = runs->objectives.all[i].text;
     }
-    return (struct objective_verdicts){all, count};
+    return (struct objective_verdicts){all, count, rate_limit_of(runs->objectives)};
 }
 
 enum objective_result objectives_worst(const struct objective_verdicts *verdicts)

@@ -7,6 +7,7 @@
 #include "analysis/base/json.h"
 #include "analysis/base/junit.h"
 #include "analysis/base/palette.h"
+#include "analysis/rate/rule.h"
 #include "analysis/variants/table.h"
 
 /* From the best to the worst. */
@@ -39,11 +40,14 @@ struct objective_verdict {
     bool has_worst;       /* a run has a value */
     uint64_t worst_seed;
     const char *obstacle; /* why it is not tested, although there may be a value; or NULL */
+    double rate_days;     /* above 0: the estimate of false failovers decides, with so many days */
+    const char *repeat;   /* the command that shows one of them; or NULL */
 };
 
 struct objective_verdicts { /* of one variant, in the order of its scenario */
     struct objective_verdict *all;
     size_t count;
+    struct rate_limit rate_limit; /* for the choice of a timeout */
 };
 
 /* An entry for each group, in the arena. Groups can have different objectives, or none. NULL:

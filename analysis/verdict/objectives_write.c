@@ -3,6 +3,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "analysis/rate/words.h"
 #include "analysis/verdict/objectives.h"
 #include "scenarios/language/advice/unmeasured.h"
 #include "scenarios/language/text/ascii.h"
@@ -46,7 +47,8 @@ static struct phrase rate_text(const struct objective_verdict *v, double amount)
 {
     if (amount == 0)
         return phrase_format("0");
-    const struct phrase period = period_text(v->per);
+    const bool is_monthly = v->rate_days > 0 && v->per == RATE_MONTH_DAYS * (double) (DAY / SECOND);
+    const struct phrase period = is_monthly ? phrase_format("month") : period_text(v->per);
     if (v->metric->unit == UNIT_SECONDS)
         return phrase_format("%s/%s", phrase_seconds(amount).text, period.text);
     return phrase_format(amount < 10 ? "%.2g/%s" : "%.0f/%s", amount, period.text);
@@ -121,17 +123,24 @@ static const char *lack_of_estimate(struct arena *arena, const struct objective_
     return NULL;
 }
 
+/* What the estimate rests on. */
+static struct phrase basis_of(const struct objective_verdict *v)
+{
+    const struct phrase runs = phrase_counted(v->runs, "run");
+    if (v->rate_days > 0)
+        return phrase_format("the stalls of %s", rate_days_words(v->rate_days).text);
+    if (metric_estimate(v->metric) == ESTIMATE_QUANTILE)
+        return phrase_counted(v->samples, "sample");
+    return v->samples < v->runs ? phrase_format("%" PRIu64 " of %s", v->samples, runs.text) : runs;
+}
+
 const char *objective_evidence(struct arena *arena, const struct objective_verdict *v)
 {
     const char *lack = lack_of_estimate(arena, v);
     if (lack != NULL)
         return lack;
-    const struct phrase runs = phrase_counted(v->runs, "run");
     const struct phrase interval = interval_text(v);
-    const struct phrase counted
-        = metric_estimate(v->metric) == ESTIMATE_QUANTILE ? phrase_counted(v->samples, "sample")
-          : v->samples < v->runs ? phrase_format("%" PRIu64 " of %s", v->samples, runs.text)
-                                 : runs;
+    const struct phrase counted = basis_of(v);
     return arena_format(arena, "%s%s%s%s%s, %s%s", v->is_joined ? v->metric->name : "",
                         v->is_joined ? " is " : "", objective_value(v).text,
                         *interval.text == '\0' ? "" : ", 95 % interval ", interval.text,
@@ -143,6 +152,8 @@ struct check_line objective_line(struct arena *arena, const struct objective_ver
     struct check_line line
         = {results[v->result].mark, v->text, .value = lack_of_estimate(arena, v)};
     const char *word = line.mark == MARK_UNDECIDED ? results[v->result].word : "";
+    if (line.mark == MARK_UNDECIDED && v->rate_days > 0)
+        word = "undecided";
     if (line.value != NULL) {
         line.value = arena_format(arena, "%s%s%s", word, *word != '\0' ? ": " : "", line.value);
         return line;
@@ -155,6 +166,8 @@ struct check_line objective_line(struct arena *arena, const struct objective_ver
             = arena_format(arena, "%s (95 %% interval %s)", line.value, interval_text(v).text);
     line.details = arena_format(arena, "%s%s", word, caveat_of(v).text);
     line.details += strspn(line.details, "; ");
+    if (v->repeat != NULL)
+        line.details = arena_format(arena, "see one: %s", v->repeat);
     return line;
 }
 

@@ -1,7 +1,6 @@
 #include "sim/cluster/times.h"
 
-#include <string.h>
-
+#include "sim/base/names.h"
 #include "sim/network/link_table.h"
 
 #define TIMEOUT_MAX (7 * DAY) /* thousands of timeouts still fit into a sim_ns */
@@ -81,7 +80,7 @@ sim_ns times_implied_failure_timeout(const struct algorithm *a, const void *conf
     while (t != NULL && t->option != NULL && t->percent != 100)
         t++;
     for (uint32_t i = 0; t != NULL && t->option != NULL && i < a->option_count; i++)
-        if (strcmp(a->options[i].name, t->option) == 0) /* a range begins with its lower end */
+        if (names_equal(a->options[i].name, t->option)) /* a range begins with its lower end */
             return *(const sim_ns *) ((const char *) config + a->options[i].offset);
     return 0;
 }

@@ -104,7 +104,7 @@ static void put_goals(struct json *j, struct advice_table *t, const struct candi
 {
     const struct user_goals *goals = &t->bench.symptoms.goals;
     struct objective_verdicts objectives
-        = {arena_array(&t->arena, goals->objectives.count + 1, sizeof *objectives.all), 0};
+        = {arena_array(&t->arena, goals->objectives.count + 1, sizeof *objectives.all), .count = 0};
     json_begin(j, "requirements", '[');
     for (unsigned i = 0; i < goals->count; i++) {
         const struct user_goal *goal = &goals->all[i];

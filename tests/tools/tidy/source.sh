@@ -28,6 +28,7 @@ layers=(
     'problems'
     'store plugin'
     'runner'
+    'rate'
     'variants'
     'verdict'
     'compare settings'

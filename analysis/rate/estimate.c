@@ -1,0 +1,248 @@
+#include "analysis/rate/estimate.h"
+
+#include <math.h>
+
+#include "analysis/rate/sources.h"
+#include "analysis/rate/words.h"
+#include "analysis/runner/batch.h"
+
+#define RUN_TIMEOUTS_MIN 100 /* a shorter run would mostly test the start */
+#define RUN_DAYS_MAX 30
+#define RUN_EVENTS 250000u    /* a round has runs of about this size */
+#define RUN_EVENTS_MIN 10000u /* what a run costs at least, so that every budget ends */
+#define RUN_EVENTS_MAX 2000000u
+#define ROUND_RUNS_MAX 16u
+#define DRAWS_PER_EVENT 4    /* so many draws of a stall take about the time of one event */
+#define PHASE_DAYS_MAX 36500 /* fits into a sim_ns */
+
+/* One run, and what it has shown. */
+struct trial {
+    bool is_extra;
+    uint64_t seed, draws_max;
+    sim_ns duration, phase;
+    struct rate found;
+};
+
+struct round {
+    const struct everyday *everyday;
+    struct trial trials[ROUND_RUNS_MAX];
+    size_t count;
+};
+
+static double days_of(sim_ns time)
+{
+    return (double) time / DAY;
+}
+
+/* ---- One run --------------------------------------------------------------------------------- */
+
+/* A cluster without a leader has no false failover, and that says nothing good about it. */
+static sim_ns time_with_leader(const struct run_result *r)
+{
+    if (r->outage_count == 0 || result_never_led(r))
+        return 0;
+    const struct outage_row *last = &r->outages[r->outage_count - 1];
+    return (last->open ? last->begin : r->ended_at) - r->outages[0].end;
+}
+
+/* False if one selector cannot say whom the stall hits. */
+static bool find_target(const struct scenario *s, const struct fault_spec *f, bool hits_leader,
+                        enum stall_target *target)
+{
+    const struct selector *nodes = &f->arguments.target;
+    const bool is_simple
+        = (fault_kinds[f->kind]->effects & (FAULT_PAUSES | FAULT_STALLS | FAULT_CUTS)) != 0
+          && f->arguments.direction == DIRECTION_BOTH && f->arguments.only.count == 0;
+    if (!is_simple || nodes->count == 0)
+        return false;
+    const struct selector_item first = nodes->items[0];
+    if (first.kind == SELECTOR_STORE || (first.kind == SELECTOR_NODE && first.index >= s->nodes))
+        *target = STALL_OF_STORE;
+    else if (first.kind == SELECTOR_ALL || (nodes->count >= s->nodes && s->nodes > 1))
+        *target = STALL_OF_ALL;
+    else
+        *target = hits_leader ? STALL_OF_LEADER : STALL_OF_FOLLOWER;
+    return true;
+}
+
+static void keep_longer(struct rate_example *kept, const struct rate_example *other)
+{
+    if (other->length <= kept->length)
+        return;
+    kept->length = other->length;
+    kept->fault = other->fault;
+    kept->target = other->target;
+}
+
+/* Returns whether a long stall explains the false failover. */
+static bool take_suspect(const struct everyday *e, const struct run_sources *sources,
+                         struct election_suspect suspect, struct rate *found)
+{
+    if (suspect.length == 0 || suspect.spec < e->lasting_count)
+        return false;
+    const uint32_t origin = sources->origins[suspect.spec - e->lasting_count];
+    const struct hiccup_source *h = &e->sources[origin];
+    if (suspect.length <= e->long_stall)
+        return false;
+    struct rate_example example = {.length = suspect.length, .fault = h->fault.kind};
+    if (h->entry >= e->first_fault_entry
+        && !e->written->faults[h->entry - e->first_fault_entry].recurring) {
+        found->daily_count++;
+        found->daily_entry = h->entry - e->first_fault_entry;
+    } else if (find_target(e->written, &h->fault, suspect.hits_leader, &example.target)) {
+        keep_longer(&found->example, &example);
+    }
+    return everyday_boosts(e, origin);
+}
+
+static void take_result(const struct everyday *e, const struct run_sources *sources,
+                        const struct run_result *r, struct trial *t)
+{
+    struct rate_runs *runs = t->is_extra ? &t->found.extra : &t->found.plain;
+    const double own_days = days_of(time_with_leader(r));
+    /* The stalls that came after the end of the run, or of its last leader, have tested nothing. */
+    const bool has_ended_early
+        = 2 * time_with_leader(r) < sources->duration || r->status != WORLD_ENDED;
+    const double share = has_ended_early ? own_days / days_of(sources->duration) : 1;
+    *runs = (struct rate_runs){.runs = 1,
+                               .events = r->events > RUN_EVENTS_MIN ? r->events : RUN_EVENTS_MIN,
+                               .simulated_days = days_of(r->ended_at),
+                               .days = share * sources->extra_days
+                                       + (sources->has_all_written ? own_days : 0)};
+    for (uint32_t i = 0; i < r->election_count; i++) {
+        if (r->elections[i].false_failover == FALSE_FAILOVER_NONE)
+            continue;
+        runs->count++;
+        const bool is_of_long_stall = take_suspect(e, sources, r->elections[i].suspect, &t->found);
+        t->found.other_count += !t->is_extra && !is_of_long_stall;
+    }
+}
+
+static bool run_trial(void *context, size_t number, struct failure *failure)
+{
+    struct round *round = context;
+    const struct everyday *e = round->everyday;
+    struct trial *t = &round->trials[number];
+    struct arena arena = {0};
+    const struct run_sources sources
+        = t->is_extra ? sources_extra(e, t->duration, t->seed, t->draws_max, &arena)
+                      : sources_plain(e, t->duration, t->phase, &arena);
+    struct scenario *scenario
+        = everyday_scenario(e, t->seed, sources.duration, sources.all, sources.count);
+    struct worker *worker = worker_create_with(
+        scenario, &(struct worker_options){MEMORY_MAX_DEFAULT, .without_hash = true});
+    struct run_record record = {0};
+    if (worker != NULL)
+        worker_lend(worker);
+    const bool ran = worker != NULL && worker_run(worker, t->seed, RUN_EVENTS_MAX, &record);
+    if (ran)
+        take_result(e, &sources, &record.result, t);
+    if (t->is_extra) { /* the draws take time, too */
+        const double draws = sources.extra_days * e->per_second * (double) (DAY / SECOND);
+        t->found.extra.events += (uint64_t) (draws / DRAWS_PER_EVENT);
+    }
+    run_record_free(&record);
+    worker_free(worker);
+    scenario_free(scenario);
+    arena_free(&arena);
+    return ran || run_failed(failure);
+}
+
+/* ---- One round ------------------------------------------------------------------------------- */
+
+/* The duration of a run with so many events, as the earlier runs of its kind have shown. */
+static sim_ns duration_for(const struct everyday *e, const struct rate_runs *earlier,
+                           uint64_t events)
+{
+    const sim_ns least = sim_times(e->timeout, RUN_TIMEOUTS_MIN);
+    const double days = earlier->runs == 0
+                            ? 0
+                            : earlier->simulated_days * (double) events / (double) earlier->events;
+    const sim_ns wanted = (sim_ns) (fmin(days, RUN_DAYS_MAX) * DAY);
+    return wanted > least ? wanted : least;
+}
+
+/* An even number, so that both kinds of runs get half of the events. */
+static size_t runs_for(const struct everyday *e, const struct rate_runs *plain, uint64_t events)
+{
+    if (plain->simulated_days <= 0)
+        return 2;
+    const double shortest
+        = days_of(duration_for(e, plain, 0)) * (double) plain->events / plain->simulated_days;
+    const size_t pairs = (size_t) ((double) events / fmax(shortest, RUN_EVENTS) / 2);
+    return pairs == 0 ? 2 : 2 * (pairs < ROUND_RUNS_MAX / 2 ? pairs : ROUND_RUNS_MAX / 2);
+}
+
+static void plan_round(struct round *round, const struct rate *rate, bool has_extra)
+{
+    const struct everyday *e = round->everyday;
+    round->count = runs_for(e, &rate->plain, rate_round_events(rate));
+    const uint64_t events = rate_round_events(rate) / round->count;
+    sim_ns phase = (sim_ns) (fmod(rate->plain.simulated_days, PHASE_DAYS_MAX) * DAY);
+    for (size_t i = 0; i < round->count; i++) {
+        struct trial *t = &round->trials[i];
+        *t = (struct trial){.is_extra = has_extra && i % 2 == 1,
+                            .seed = rate->plain.runs + rate->extra.runs + i + 1,
+                            .draws_max = events * DRAWS_PER_EVENT,
+                            .phase = phase};
+        t->duration = duration_for(e, t->is_extra ? &rate->extra : &rate->plain, events);
+        phase = t->is_extra ? phase : sim_add(phase, t->duration);
+    }
+}
+
+static void add_runs(struct rate_runs *all, const struct rate_runs *more)
+{
+    all->runs += more->runs;
+    all->events += more->events;
+    all->count += more->count;
+    all->simulated_days += more->simulated_days;
+    all->days += more->days;
+}
+
+static void add_round(struct rate *rate, const struct round *round)
+{
+    for (const struct trial *t = round->trials; t < round->trials + round->count; t++) {
+        add_runs(&rate->plain, &t->found.plain);
+        add_runs(&rate->extra, &t->found.extra);
+        /* Without extra stalls, all false failovers have the same days. */
+        rate->other_count += round->trials[1].is_extra ? t->found.other_count : 0;
+        rate->daily_count += t->found.daily_count;
+        if (t->found.daily_count > 0)
+            rate->daily_entry = t->found.daily_entry;
+        if (rate->example.kind == EXAMPLE_UNSOUGHT)
+            keep_longer(&rate->example, &t->found.example);
+    }
+}
+
+bool rate_estimate(struct rate *rate, const struct scenario *scenario, struct rate_test test,
+                   struct rate_work work, struct failure *failure)
+{
+    if (rate_is_enough(rate, test) || !everyday_exists(scenario))
+        return true;
+    struct everyday everyday;
+    everyday_open(&everyday, scenario);
+    struct round round = {.everyday = &everyday};
+    struct progress progress = progress_begin(work.is_quiet);
+    const bool has_extra = sources_want_extra(&everyday);
+    bool good = true;
+    while (good && !rate_is_enough(rate, test)) {
+        plan_round(&round, rate, has_extra);
+        good = batch_run_tasks(
+            &(struct batch_tasks){run_trial, &round, round.count, .jobs = work.jobs}, failure);
+        if (!good)
+            break;
+        add_round(rate, &round);
+        rate->daily_entries = everyday.daily_entries;
+        rate->recorded_days = everyday.recorded_days;
+        rate->is_undisturbed
+            = everyday_is_calm(&everyday) && rate_count(rate) == 0 && rate_days(rate) > 0;
+        if (progress_is_due(&progress))
+            progress_say(&progress,
+                         "estimating false failovers at a timeout of %s: %s in the stalls of %s",
+                         phrase_time(everyday.timeout).text, phrase_count(rate_count(rate)).text,
+                         rate_days_words(rate_days(rate)).text);
+    }
+    progress_end(&progress);
+    everyday_close(&everyday);
+    return good;
+}

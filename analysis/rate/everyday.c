@@ -1,0 +1,213 @@
+#include "analysis/rate/everyday.h"
+
+#include "analysis/record/origins.h"
+#include "analysis/record/rate.h"
+#include "scenarios/language/read/shuffle.h"
+#include "sim/cluster/times.h"
+#include "sim/faults/schedule/lengths.h"
+#include "sim/faults/schedule/severity.h"
+
+/* A stall is long above this share of the timeout. Some deadlines do not grow with the timeout, so
+ * it is also long above LONG_STALL_MAX. */
+#define LONG_STALL_SHARES 4
+#define LONG_STALL_MAX (4 * SECOND)
+/* More writes in a timeout change the rate by much less than they slow the estimate down. */
+#define WRITES_PER_TIMEOUT_MAX 10
+
+bool everyday_exists(const struct scenario *s)
+{
+    const bool draws = scenario_draws(s) && !scenario_only_shuffles(s);
+    const bool is_scripted = s->step_count > 0 || s->campaigns == CAMPAIGNS_MANUAL;
+    return !draws && !is_scripted && !plugin_runs_program(s);
+}
+
+/* ---- From faults to sources ------------------------------------------------------------------ */
+
+static struct fault_spec without_times(struct fault_spec f)
+{
+    f.has_first = f.wait_for_leader = false;
+    f.never_waits = true;
+    f.until = 0;
+    f.stream = f.named_before = 0;
+    return f;
+}
+
+static void add_lasting(struct everyday *e, const struct fault_spec *written)
+{
+    struct fault_spec *f = &e->lasting[e->lasting_count++];
+    *f = without_times(*written);
+    f->has_for = f->recurring = false;
+    f->lengths = f->gaps = NULL;
+    f->at = (struct sim_range){0, 0};
+    /* A selector such as `leader` has no node at the start. */
+    f->wait_for_leader
+        = f->arguments.target.count + f->arguments.from.count + f->arguments.between.ends[0].count
+          > 0;
+    f->never_waits = !f->wait_for_leader;
+}
+
+static void add_source(struct everyday *e, uint32_t index)
+{
+    static const struct distribution daily = {DISTRIBUTION_EXPONENTIAL, .a = DAY};
+    struct hiccup_source *h = &e->sources[e->source_count++];
+    *h = (struct hiccup_source){without_times(e->written->faults[index]),
+                                .entry = e->first_fault_entry + index};
+    if (h->fault.recurring)
+        return;
+    h->fault.recurring = true;
+    h->fault.gaps = &daily;
+    h->fault.at = (struct sim_range){DAY, DAY};
+    if (index < RATE_DAILY_ENTRIES_MAX)
+        e->daily_entries |= UINT64_C(1) << index;
+}
+
+static void take_fault(struct everyday *e, uint32_t index)
+{
+    const struct scenario *s = e->written;
+    const struct fault_spec *f = &s->faults[index];
+    const enum fault_nature nature = severity_nature(f);
+    if (f->when != NULL || nature == NATURE_ADJUSTMENT)
+        return;
+    const bool is_endless = f->recurring ? !f->has_for : lengths_is_endless(s, f);
+    if (is_endless && nature == NATURE_DEGRADATION)
+        add_lasting(e, f);
+    else if (!is_endless && !severity_is_failure(s, f, f->lasting.min))
+        add_source(e, index);
+}
+
+/* ---- Groups ---------------------------------------------------------------------------------- */
+
+static bool can_be_long(const struct everyday *e, const struct hiccup_source *h)
+{
+    return h->recording == NULL && h->fault.lasting.max > e->long_stall;
+}
+
+static void find_groups(struct everyday *e)
+{
+    e->groups = arena_array(&e->arena, (size_t) e->source_count + 1, sizeof *e->groups);
+    for (uint32_t i = 0; i < e->source_count; i++) {
+        const struct hiccup_source *h = &e->sources[i];
+        if (!can_be_long(e, h))
+            continue;
+        if (e->group_count == 0
+            || e->sources[e->groups[e->group_count - 1].first].entry != h->entry)
+            e->groups[e->group_count++].first = i;
+        /* With a distribution, `at` holds its mean. */
+        const double mean_gap = ((double) h->fault.at.min + (double) h->fault.at.max) / 2 + 1;
+        struct stall_group *group = &e->groups[e->group_count - 1];
+        group->count++;
+        group->per_second += SECOND / mean_gap;
+        e->per_second += SECOND / mean_gap;
+    }
+}
+
+bool everyday_boosts(const struct everyday *e, uint32_t source)
+{
+    return can_be_long(e, &e->sources[source]);
+}
+
+void everyday_open(struct everyday *e, const struct scenario *s)
+{
+    *e = (struct everyday){s, .timeout = times_failure_timeout(s)};
+    const sim_ns share = e->timeout / LONG_STALL_SHARES;
+    e->long_stall = share < LONG_STALL_MAX ? share : LONG_STALL_MAX;
+    e->sources
+        = arena_array(&e->arena, (size_t) s->hiccup_count + s->fault_count + 1, sizeof *e->sources);
+    e->lasting = arena_array(&e->arena, (size_t) s->fault_count + 1, sizeof *e->lasting);
+    for (const struct hiccup_source *h = s->hiccups; e->source_count < s->hiccup_count; h++) {
+        e->sources[e->source_count++] = *h;
+        e->first_fault_entry = h->entry + 1;
+        const double days = h->recording != NULL ? (double) h->recording->period / DAY : 0;
+        if (days > 0 && (e->recorded_days == 0 || days < e->recorded_days))
+            e->recorded_days = days;
+    }
+    for (uint32_t i = 0; i < s->fault_count; i++)
+        take_fault(e, i);
+    find_groups(e);
+}
+
+void everyday_close(struct everyday *e)
+{
+    arena_free(&e->arena);
+}
+
+/* ---- The network ----------------------------------------------------------------------------- */
+
+static bool loses(const struct link_conditions *c)
+{
+    return c->has_burst || (c->has_loss && c->loss > 0);
+}
+
+static bool network_loses(const struct scenario *s)
+{
+    bool some_do = loses(&s->network);
+    for (uint32_t i = 0; i < s->link_count; i++)
+        some_do |= loses(&s->links[i].conditions);
+    return some_do;
+}
+
+bool scenario_loses_datagrams(const struct scenario *s)
+{
+    bool is_lossy = network_loses(s);
+    for (uint32_t i = 0; i < s->fault_count; i++)
+        is_lossy |= (fault_kinds[s->faults[i].kind]->effects & FAULT_LOSES) != 0
+                    && severity_nature(&s->faults[i]) == NATURE_DEGRADATION;
+    return is_lossy && s->transport == TRANSPORT_DATAGRAM;
+}
+
+/* One round trip and one sync in a million take longer. */
+static sim_ns longest_delay(const struct scenario *s)
+{
+    sim_ns latency = distribution_upper(&s->network.latency);
+    for (uint32_t i = 0; i < s->link_count; i++) {
+        const struct link_conditions *c = &s->links[i].conditions;
+        if (c->has_latency && distribution_upper(&c->latency) > latency)
+            latency = distribution_upper(&c->latency);
+    }
+    return sim_add(sim_times(latency, 2), scenario_disk_upper(s));
+}
+
+bool everyday_is_calm(const struct everyday *e)
+{
+    return e->source_count + e->lasting_count == 0 && !network_loses(e->written)
+           && longest_delay(e->written) <= e->long_stall;
+}
+
+bool scenario_is_calm(const struct scenario *scenario)
+{
+    struct everyday e;
+    everyday_open(&e, scenario);
+    const bool is_calm = everyday_is_calm(&e);
+    everyday_close(&e);
+    return is_calm;
+}
+
+/* ---- One run --------------------------------------------------------------------------------- */
+
+/* With lost datagrams, each write is one more heartbeat. A watchdog counts on frequent writes. */
+static sim_ns write_interval(const struct everyday *e)
+{
+    const struct workload *load = &e->written->workload;
+    const sim_ns thinned = e->timeout / WRITES_PER_TIMEOUT_MAX;
+    const bool writes_matter = load->watchdog > 0 || scenario_loses_datagrams(e->written);
+    const bool is_busy = load->interval > 0 && load->interval < thinned;
+    return is_busy && !writes_matter && load->kind == WORKLOAD_OPERATIONS ? thinned
+                                                                          : load->interval;
+}
+
+struct scenario *everyday_scenario(const struct everyday *e, uint64_t seed, sim_ns duration,
+                                   const struct hiccup_source *sources, uint32_t source_count)
+{
+    struct scenario *s = scenario_borrowed(e->written, seed);
+    sim_assert(s != NULL); /* without memory, the program has ended */
+    s->duration = duration;
+    s->settle = 0;
+    s->expectation_count = 0;
+    s->chaos = (struct chaos){0};
+    s->faults = e->lasting;
+    s->fault_count = e->lasting_count;
+    s->hiccups = sources;
+    s->hiccup_count = source_count;
+    s->workload.interval = write_interval(e);
+    return s;
+}

@@ -1,0 +1,58 @@
+/* The everyday life of a scenario: its network, its workload and its stalls, without its failures.
+ * A stall or a degradation that happens once counts as daily. */
+#ifndef CONCLAVE_RATE_EVERYDAY_H
+#define CONCLAVE_RATE_EVERYDAY_H
+
+#include "scenarios/language/text/arena.h"
+#include "sim/scenario.h"
+
+/* The sources of one entry, which draw their stalls alike. */
+struct stall_group {
+    uint32_t first, count; /* into everyday.sources */
+    double per_second;     /* stalls of all these sources */
+};
+
+struct everyday {
+    const struct scenario *written;
+    /* Those of `hiccups`, and then one for each entry of `faults` that recurs or counts as daily. */
+    struct hiccup_source *sources;
+    uint32_t source_count;
+    uint32_t first_fault_entry; /* the `entry` of a source that is faults.0 */
+    struct fault_spec *lasting; /* degradations without an end */
+    uint32_t lasting_count;
+    uint64_t daily_entries; /* see struct rate */
+    double recorded_days;   /* the same */
+
+    sim_ns timeout;             /* times_failure_timeout() */
+    sim_ns long_stall;          /* a longer one is long */
+    struct stall_group *groups; /* that can draw a long stall */
+    uint32_t group_count;
+    double per_second; /* stalls of all groups, the short ones included */
+    struct arena arena;
+};
+
+/* Whether the scenario has an everyday life that Conclave can simulate for days. It has none with
+ * --program, `draw`, `steps` or manual campaigns. */
+bool everyday_exists(const struct scenario *scenario);
+
+/* The scenario must outlive *e. */
+void everyday_open(struct everyday *e, const struct scenario *scenario);
+void everyday_close(struct everyday *e);
+
+/* Whether nothing can delay a heartbeat for long: there is no stall, no loss and no long latency. */
+bool everyday_is_calm(const struct everyday *e);
+/* The same for a scenario that everyday_open() has not seen. */
+bool scenario_is_calm(const struct scenario *scenario);
+/* Whether messages get lost, and nothing repeats them. Then the number of heartbeats in a timeout
+ * matters, and not its length. */
+bool scenario_loses_datagrams(const struct scenario *scenario);
+
+/* Whether the source belongs to one of the groups. */
+bool everyday_boosts(const struct everyday *e, uint32_t source);
+
+/* The scenario of one run, with these sources. The caller owns it; it borrows from *e and from
+ * `sources`. */
+struct scenario *everyday_scenario(const struct everyday *e, uint64_t seed, sim_ns duration,
+                                   const struct hiccup_source *sources, uint32_t source_count);
+
+#endif

@@ -1,0 +1,156 @@
+#include "analysis/rate/rule.h"
+
+#include <math.h>
+
+#include "scenarios/language/expression/objective.h"
+#include "scenarios/language/read/objectives.h"
+#include "sim/observe/metric_traits.h"
+
+#define ROUND_EVENTS_MIN 200000u
+#define ROUND_EVENTS_MAX 4000000u
+#define ROUND_SHARES 4u /* a round adds one such share to the earlier events */
+
+#define COUNT_FOR_VALUE 20u   /* with so many false failovers, a rate is known within 50 % */
+#define COUNT_FOR_FAILURE 10u /* fewer do not end an estimate early */
+/* Only plain runs show what the network causes alone. */
+#define PLAIN_DAYS_FOR_PASS 4.0
+/* An estimate can be off by this factor, so an early pass keeps that distance from the limit. */
+#define PASS_MARGIN 2.0
+
+/* ---- The limit ------------------------------------------------------------------------------- */
+
+bool rate_is_bound(const struct objective_bound *bound)
+{
+    return bound->per > 0
+           && metric_traits_of(&metric_infos[bound->metric]).subject == ABOUT_FALSE_FAILOVERS;
+}
+
+struct rate_limit rate_limit_of_bound(const struct objective_bound *bound)
+{
+    return (struct rate_limit){bound->limit / bound->per * (double) (DAY / SECOND),
+                               .is_objective = true};
+}
+
+static void take_term(const struct objective_term *t, struct rate_limit *limit)
+{
+    if (t->kind != OBJECTIVE_BOUND) {
+        take_term(t->left, limit);
+        take_term(t->right, limit);
+    } else if (rate_is_bound(&t->bound) && t->bound.is_upper) {
+        const struct rate_limit own = rate_limit_of_bound(&t->bound);
+        if (!limit->is_objective || own.per_day < limit->per_day)
+            *limit = own;
+    }
+}
+
+struct rate_limit rate_limit_of(struct objectives objectives)
+{
+    struct rate_limit limit = {.per_day = 1 / RATE_MONTH_DAYS};
+    for (uint32_t i = 0; i < objectives.count; i++)
+        take_term(objectives.all[i].root, &limit);
+    return limit;
+}
+
+struct rate_limit rate_limit_of_scenario(const struct scenario *scenario)
+{
+    struct arena arena = {0};
+    const struct rate_limit limit = rate_limit_of(scenario_objectives(&arena, scenario));
+    arena_free(&arena);
+    return limit;
+}
+
+/* ---- The ruling ------------------------------------------------------------------------------ */
+
+bool rate_is_clearly_too_high(const struct rate *rate, struct rate_limit limit)
+{
+    return rate_per_day(rate).low > limit.per_day;
+}
+
+bool rate_is_proven(const struct rate *rate, struct rate_limit limit)
+{
+    return rate_per_day(rate).high < limit.per_day;
+}
+
+bool rate_is_of_daily_faults(const struct rate *rate)
+{
+    return 2 * rate->daily_count > rate_count(rate);
+}
+
+enum rate_ruling rate_ruling(const struct rate *rate, struct rate_limit limit)
+{
+    if (!rate_is_known(rate))
+        return RATE_UNKNOWN;
+    if (rate->is_undisturbed)
+        return RATE_PASSES;
+    if (limit.is_objective ? rate_is_clearly_too_high(rate, limit)
+                           : rate_per_day(rate).value >= limit.per_day)
+        return RATE_TOO_HIGH;
+    const bool is_covered
+        = limit.is_objective ? rate_is_proven(rate, limit) : rate_days(rate) >= RATE_DAYS_MIN;
+    return is_covered ? RATE_PASSES : RATE_TOO_LITTLE_COVERED;
+}
+
+/* ---- When to stop ---------------------------------------------------------------------------- */
+
+uint64_t rate_round_events(const struct rate *rate)
+{
+    const uint64_t share = rate_events(rate) / ROUND_SHARES;
+    if (share < ROUND_EVENTS_MIN)
+        return ROUND_EVENTS_MIN;
+    return share < ROUND_EVENTS_MAX ? share : ROUND_EVENTS_MAX;
+}
+
+static bool is_spent(const struct rate *rate, uint64_t budget)
+{
+    return rate_events(rate) + rate_round_events(rate) > budget;
+}
+
+static bool fails_early(const struct rate *rate, struct rate_limit limit)
+{
+    return rate_count(rate) >= COUNT_FOR_FAILURE && rate_is_clearly_too_high(rate, limit);
+}
+
+static bool passes_early(const struct rate *rate, struct rate_limit limit)
+{
+    const double margin = limit.is_objective ? 1 : PASS_MARGIN;
+    const bool has_plain_days
+        = rate->plain.days >= PLAIN_DAYS_FOR_PASS || rate_of_plain_runs(rate).high < limit.per_day;
+    return has_plain_days && margin * rate_per_day(rate).high < limit.per_day;
+}
+
+/* Whether the largest budget could still give a ruling. */
+static bool is_within_reach(const struct rate *rate, struct rate_limit limit)
+{
+    const double days = rate_days(rate) * RATE_PROVE_EVENTS / (double) rate_events(rate);
+    if (!limit.is_objective)
+        return days >= RATE_DAYS_MIN;
+    return rate_count(rate) > 0 || estimate_poisson(0, days).high < limit.per_day;
+}
+
+static bool is_decided(const struct rate *rate, struct rate_limit limit)
+{
+    if (fails_early(rate, limit) || passes_early(rate, limit) || is_spent(rate, RATE_PROVE_EVENTS))
+        return true;
+    if (!is_spent(rate, RATE_DECIDE_EVENTS))
+        return false;
+    return rate_ruling(rate, limit) != RATE_TOO_LITTLE_COVERED || !is_within_reach(rate, limit);
+}
+
+bool rate_is_enough(const struct rate *rate, struct rate_test test)
+{
+    if (!rate_is_known(rate))
+        return false;
+    const bool has_value = rate_count(rate) >= COUNT_FOR_VALUE || is_spent(rate, RATE_LOOK_EVENTS);
+    if (rate->is_undisturbed || !has_value)
+        return rate->is_undisturbed;
+    switch (test.effort) {
+    case RATE_LOOK:
+        return true;
+    case RATE_CHECK:
+        return fails_early(rate, test.limit) || rate_is_proven(rate, test.limit)
+               || is_spent(rate, RATE_CHECK_EVENTS);
+    case RATE_DECIDE:
+        return is_decided(rate, test.limit);
+    }
+    sim_unreachable();
+}

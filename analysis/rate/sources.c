@@ -1,0 +1,175 @@
+#include "analysis/rate/sources.h"
+
+#include "analysis/base/array.h"
+#include "sim/faults/schedule/severity.h"
+
+/* Extra stalls are 2.25 to 3.75 timeouts apart, so that the cluster has recovered from each. */
+#define APART_QUARTERS_MIN 9
+#define APART_QUARTERS_MAX 15
+#define START_TIMEOUTS 10               /* before the first one */
+#define EXTRA_OWNER (UINT32_C(1) << 31) /* gives a source other draws than its origin has */
+#define PROBE_DRAWS 100000u
+
+static struct run_sources no_sources(const struct everyday *e, struct arena *arena)
+{
+    const size_t room = 2 * (size_t) e->source_count + 1;
+    return (struct run_sources){.all = arena_array(arena, room, sizeof(struct hiccup_source)),
+                                .origins = arena_array(arena, room, sizeof(uint32_t)),
+                                .has_all_written = true};
+}
+
+static struct hiccup_source *add(struct run_sources *sources, const struct everyday *e,
+                                 uint32_t origin)
+{
+    sources->origins[sources->count] = origin;
+    sources->all[sources->count] = e->sources[origin];
+    return &sources->all[sources->count++];
+}
+
+/* ---- Plain runs ------------------------------------------------------------------------------ */
+
+static const struct recording *rotated(const struct recording *r, sim_ns phase, struct arena *arena)
+{
+    struct recording *copy = arena_array(arena, 1, sizeof *copy);
+    struct recorded_stall *stalls = arena_array(arena, (size_t) r->count + 1, sizeof *stalls);
+    const sim_ns shift = phase % r->period;
+    uint32_t first = 0;
+    while (first < r->count && r->stalls[first].at < shift)
+        first++;
+    for (uint32_t i = 0; i < r->count; i++) {
+        stalls[i] = r->stalls[(first + i) % r->count];
+        stalls[i].at = (stalls[i].at - shift + r->period) % r->period;
+    }
+    *copy = *r;
+    copy->stalls = stalls;
+    return copy;
+}
+
+struct run_sources sources_plain(const struct everyday *e, sim_ns duration, sim_ns phase,
+                                 struct arena *arena)
+{
+    struct run_sources sources = no_sources(e, arena);
+    sources.duration = duration;
+    for (uint32_t i = 0; i < e->source_count; i++) {
+        struct hiccup_source *h = add(&sources, e, i);
+        if (h->recording != NULL && !h->shifted)
+            h->recording = rotated(h->recording, phase, arena);
+    }
+    return sources;
+}
+
+/* ---- Runs with extra stalls ------------------------------------------------------------------ */
+
+/* Draws the stalls of all groups as the scenario does, and keeps the long ones. So it needs no
+ * formula for a tail, and gives the same stalls on every machine. */
+struct sieve {
+    const struct everyday *everyday;
+    struct rng stream;
+    uint64_t draws, draws_max;
+};
+
+static const struct stall_group *draw_group(struct sieve *s)
+{
+    const struct everyday *e = s->everyday;
+    const struct stall_group *group = e->groups, *last = group + e->group_count - 1;
+    if (group == last)
+        return group;
+    double place = (double) (rng_next(&s->stream) >> 11) / 0x1p53 * e->per_second;
+    for (; group < last && place >= group->per_second; group++)
+        place -= group->per_second;
+    return group;
+}
+
+/* Returns the length of the next long stall, and sets *source. 0: the draws are used up. */
+static sim_ns next_long_stall(struct sieve *s, uint32_t *source)
+{
+    const struct everyday *e = s->everyday;
+    while (s->draws < s->draws_max) {
+        s->draws++;
+        const struct stall_group *group = draw_group(s);
+        const struct fault_spec *f = &e->sources[group->first].fault;
+        const sim_ns length = f->lengths != NULL
+                                  ? distribution_draw(f->lengths, &s->stream)
+                                  : rng_between(&s->stream, f->lasting.min, f->lasting.max);
+        if (length > e->long_stall && !severity_is_failure(e->written, f, length)) {
+            *source = group->first + (uint32_t) rng_below(&s->stream, group->count);
+            return length;
+        }
+    }
+    return 0;
+}
+
+static struct sieve sieve_of(const struct everyday *e, uint64_t seed, uint64_t draws_max)
+{
+    return (struct sieve){e, rng_stream(seed, RNG_SWARM, rng_key("extra", sizeof "extra" - 1), 0),
+                          .draws_max = draws_max};
+}
+
+static sim_ns apart(const struct everyday *e, int64_t quarters)
+{
+    return sim_times(e->timeout, quarters) / 4;
+}
+
+bool sources_want_extra(const struct everyday *e)
+{
+    if (e->group_count == 0)
+        return false;
+    struct sieve sieve = sieve_of(e, 0, PROBE_DRAWS);
+    double seconds = 0; /* that a run needs for these stalls */
+    uint32_t source;
+    for (sim_ns length; (length = next_long_stall(&sieve, &source)) > 0;)
+        seconds += ((double) length + (double) apart(e, APART_QUARTERS_MAX)) / SECOND;
+    return seconds < PROBE_DRAWS / e->per_second;
+}
+
+/* Stalls with regular gaps never come back to back, so an extra stall must not meet them. */
+static bool has_no_memory(const struct hiccup_source *h)
+{
+    return h->recording == NULL && h->fault.gaps != NULL
+           && h->fault.gaps->kind == DISTRIBUTION_EXPONENTIAL;
+}
+
+struct drawn_stalls {
+    struct recorded_stall *all;
+    size_t count;
+};
+
+static void add_drawn(struct run_sources *sources, const struct everyday *e, uint32_t origin,
+                      struct drawn_stalls stalls, struct arena *arena)
+{
+    struct recording *recording = arena_array(arena, 1, sizeof *recording);
+    *recording = (struct recording){stalls.all, (uint32_t) stalls.count,
+                                    sim_add(sources->duration, 1), .is_drawn = true};
+    struct hiccup_source *h = add(sources, e, origin);
+    h->recording = recording;
+    h->shifted = false;
+    h->owner |= EXTRA_OWNER;
+}
+
+struct run_sources sources_extra(const struct everyday *e, sim_ns duration, uint64_t seed,
+                                 uint64_t draws_max, struct arena *arena)
+{
+    struct drawn_stalls *drawn = arena_array(arena, e->source_count, sizeof *drawn);
+    struct sieve sieve = sieve_of(e, seed, draws_max);
+    struct run_sources sources = no_sources(e, arena);
+    sim_ns at = sim_times(e->timeout, START_TIMEOUTS), length;
+    uint32_t source;
+    while (at < duration && (length = next_long_stall(&sieve, &source)) > 0) {
+        const struct recorded_stall stall = {at, length};
+        ARRAY_APPEND(arena, drawn[source].all, drawn[source].count, stall);
+        const sim_ns gap = rng_between(&sieve.stream, apart(e, APART_QUARTERS_MIN),
+                                       apart(e, APART_QUARTERS_MAX));
+        at = sim_add(at, sim_add(length, gap));
+    }
+    sources.duration = at;
+    sources.extra_days = (double) sieve.draws / e->per_second / (double) (DAY / SECOND);
+    for (uint32_t i = 0; i < e->source_count; i++) {
+        if (has_no_memory(&e->sources[i]))
+            (void) add(&sources, e, i);
+        else
+            sources.has_all_written &= !everyday_boosts(e, i);
+        if (drawn[i].count > 0)
+            add_drawn(&sources, e, i, drawn[i], arena);
+    }
+    return sources;
+}

@@ -1,0 +1,44 @@
+#include "analysis/record/rate.h"
+
+#include <math.h>
+
+#define WORD(name, word) word,
+const char *const rate_example_names[] = {RATE_EXAMPLES(WORD) NULL};
+const char *const stall_target_names[] = {STALL_TARGETS(WORD) NULL};
+
+uint64_t rate_count(const struct rate *rate)
+{
+    return rate->plain.count + rate->extra.count;
+}
+
+uint64_t rate_events(const struct rate *rate)
+{
+    return rate->plain.events + rate->extra.events;
+}
+
+double rate_days(const struct rate *rate)
+{
+    return rate->plain.days + rate->extra.days;
+}
+
+struct estimate rate_of_plain_runs(const struct rate *rate)
+{
+    return estimate_poisson(rate->plain.count, rate->plain.days);
+}
+
+struct estimate rate_per_day(const struct rate *rate)
+{
+    if (rate->is_undisturbed)
+        return (struct estimate){0};
+    if (rate->other_count == 0)
+        return estimate_poisson(rate_count(rate), rate_days(rate));
+    /* Each cause has its own days. The distances to the ends add up as deviations do. */
+    const struct estimate a
+        = estimate_poisson(rate_count(rate) - rate->other_count, rate_days(rate));
+    const struct estimate b = estimate_poisson(rate->other_count, rate->plain.days);
+    const double below[] = {a.value - a.low, b.value - b.low},
+                 above[] = {a.high - a.value, b.high - b.value};
+    const double value = a.value + b.value;
+    return (struct estimate){value, value - sqrt(below[0] * below[0] + below[1] * below[1]),
+                             .high = value + sqrt(above[0] * above[0] + above[1] * above[1])};
+}
