@@ -4,6 +4,8 @@
  *   request of a rebooted follower ends the leader's wait for its next SYN, which can last 4 s.
  * - An unanswered heartbeat is sent again after `retransmission`.
  * - A request fails only when its connection does. A paused follower lets none time out.
+ * - After a pause, all overdue timers run before or after all waiting messages (`timers_first`).
+ *   No new answer can arrive before a leader's overdue lease check.
  * - If the logs differ, the leader tries an earlier entry with each commit_timeout, not at once.
  *
  * hashicorp/raft is the Raft library of Consul, Nomad and Vault. Its messages, votes and logs are
@@ -207,19 +209,13 @@ static void on_pre_vote_response(struct hashicorp_raft *h, struct node *self, no
 
 /* ---- Leaders --------------------------------------------------------------------------------- */
 
-static void set_lease_timer(struct hashicorp_raft *h, struct node *self, sim_ns after)
-{
-    h->lease_check = sim_add(node_monotonic(self), after);
-    node_set_timer(self, HASHICORP_TIMER_LEASE, after);
-}
-
 /* runLeader(). */
 static void begin_leading(struct hashicorp_raft *h, struct node *self)
 {
     raft_become_leader(&h->raft, self);
     hashicorp_begin_replication(h, self);
     node_clear_timer(self, HASHICORP_TIMER_ELECTION);
-    set_lease_timer(h, self, h->config->leader_lease_timeout);
+    node_set_timer(self, HASHICORP_TIMER_LEASE, h->config->leader_lease_timeout);
 }
 
 static void on_vote_response(struct hashicorp_raft *h, struct node *self, node_id from,
@@ -272,18 +268,8 @@ static void on_lease_timer(struct hashicorp_raft *h, struct node *self)
         return;
     }
     sim_ns next = lease - longest;
-    set_lease_timer(h, self, next > CHECK_INTERVAL_MIN ? next : CHECK_INTERVAL_MIN);
-}
-
-/* After a pause, the overdue check and the answers that have waited run in different threads.
- * Either can come first, so such answers do not reliably keep the lease. */
-static void race_for_lease(struct hashicorp_raft *h, struct node *self)
-{
-    if (h->raft.role != ROLE_LEADER || node_monotonic(self) - h->lease_check < CHECK_INTERVAL_MIN)
-        return;
-    h->lease_check = SIM_FOREVER;
-    if (node_sync_left(self) == 0 && node_random(self, 2) == 0)
-        on_lease_timer(h, self);
+    node_set_timer(self, HASHICORP_TIMER_LEASE,
+                   next > CHECK_INTERVAL_MIN ? next : CHECK_INTERVAL_MIN);
 }
 
 /* ---- Callbacks ------------------------------------------------------------------------------- */
@@ -336,7 +322,6 @@ static void on_message(void *state, struct node *self, const struct message *m)
         on_append_entries(h, self, m->from, m->body);
         return;
     case APPEND_ENTRIES_RESPONSE:
-        race_for_lease(h, self);
         on_append_response(h, self, m->from, m->body);
         return;
     case INSTALL_SNAPSHOT:
@@ -476,6 +461,13 @@ static sim_ns liveness_bound(const void *config, unsigned nodes)
                    sim_times(round, 20));
 }
 
+/* One goroutine runs the timers, and others read the connections. After a pause, Go's scheduler
+ * decides whether a follower's timeout or a leader's lease check sees the waiting messages. */
+static uint64_t timers_first_rate(const void *config)
+{
+    return ((const struct hashicorp_config *) config)->timers_first;
+}
+
 static const struct timer_words timer_words[] = {
     {.timer = "election",
      .event = "{node} had waited too long for a leader",
@@ -494,9 +486,12 @@ static const struct algorithm_words words = {
 const struct algorithm hashicorp_raft_algorithm = {
     .name = "hashicorp_raft",
     .title = "hashicorp/raft",
-    .about = "Raft as in Consul, Nomad and Vault: a follower notices a lost leader only when its "
-             "own timer fires, and until then it refuses its vote; a leader without quorum steps "
-             "down. Not modelled: the redundancy zones and upgrades of the enterprise editions.",
+    .about
+    = "Raft as in Consul, Nomad and Vault: a follower notices a lost leader only when its "
+      "own timer fires, and until then it refuses its vote; a leader without quorum steps "
+      "down. After a pause, overdue timers race with waiting messages, so without pre-vote a "
+      "paused follower can depose the leader. Not modelled: the redundancy zones and upgrades of "
+      "the enterprise editions.",
     .origin = "Consul, Nomad, Vault",
     .source
     = "hashicorp/raft 1.7.3: raft.go, replication.go, config.go; Ongaro and Ousterhout 2014",
@@ -536,4 +531,5 @@ const struct algorithm hashicorp_raft_algorithm = {
     .on_campaign = on_campaign,
     .aliases = raft_aliases,
     .facts = &hashicorp_raft_facts,
+    .timers_first_rate = timers_first_rate,
 };

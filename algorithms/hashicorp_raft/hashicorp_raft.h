@@ -15,10 +15,11 @@ struct hashicorp_config {
     bool autopilot, cleanup_dead_servers, gossip;
     uint32_t min_quorum;
     sim_ns autopilot_interval, dead_server_after, last_contact_threshold, server_stabilization_time;
+    uint64_t timers_first; /* parts of 2^32 */
 };
 
 /* options.c */
-extern const struct field hashicorp_options[19];
+extern const struct field hashicorp_options[20];
 const char *hashicorp_check(const void *config, unsigned nodes, const char **option);
 
 /* The first two have the numbers that Raft's functions use. A leader's election timer limits a
@@ -39,7 +40,6 @@ struct hashicorp_raft {
     const struct hashicorp_config *config;
     struct raft_config settings; /* what `config` means to Raft's functions */
     bool draining;
-    sim_ns lease_check; /* when a leader's next check of its lease is due, on its monotonic clock */
 };
 
 /* What a leader knows about each other server. All times are on its own monotonic clock. */

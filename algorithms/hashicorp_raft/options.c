@@ -71,6 +71,12 @@ const struct field hashicorp_options[] = {
           "the back-off of heartbeats is at most half of heartbeat_timeout; false: as before 2022, "
           "when a follower that returned could time out first",
           "heartbeat(), cappedExponentialBackoff()"),
+    FIELD(struct hashicorp_config, timers_first, FIELD_RATE, "30%",
+          "the share of pauses after which overdue timers run before the waiting messages. Then a "
+          "follower times out although heartbeats wait, and a leader steps down although answers "
+          "wait. The default is an assumption",
+          "Go's scheduler. A paused follower caused an election in 8 % of the trials with Consul, "
+          "13 % with Nomad, 32 to 42 % with the library, and 97 % with GOMAXPROCS=1"),
 };
 
 /* ValidateConfig() in config.go. */

@@ -34,6 +34,7 @@ static const char *const facts[] = {
     "stored_as",
     "sync_time",
     "tick_interval",
+    "timers_first",
     "version",
     "wait_for_disk",
     "watch_timeout",

@@ -39,19 +39,47 @@ Test(hashicorp_raft, a_leader_with_a_stalled_disk_stays_leader)
     running_close(&r);
 }
 
-/* Over long links, answers are always on their way when the pause begins. */
-Test(hashicorp_raft, waiting_answers_do_not_always_save_a_leader_that_paused_beyond_its_lease)
+/* In how many of 100 runs a second leadership begins. `timers_first` NULL: the default. */
+static unsigned deposed_count(const char *yaml, const char *timers_first)
 {
     struct running r;
     unsigned deposed = 0;
-    running_open(&r,
-                 "duration: 1m\ncluster: {nodes: 3}\nsystem: consul\nnetwork: {latency: 40ms}\n"
-                 "faults: [{at: 40s..45s, for: 3s, pause: leader}]\n",
-                 NULL, 0);
-    for (uint64_t seed = 1; seed <= 40; seed++)
-        deposed += running_run(&r, seed)->leaderships[0].end_reason == LEADERSHIP_LOST_QUORUM;
-    cr_expect(deposed >= 10 && deposed <= 30, "%u of 40", deposed);
+    running_open(&r, yaml, &(struct override){"consul.timers_first", timers_first},
+                 timers_first != NULL);
+    for (uint64_t seed = 1; seed <= 100; seed++) {
+        deposed += running_run(&r, seed)->leadership_count > 1;
+        running_assert_safe(&r);
+    }
     running_close(&r);
+    return deposed;
+}
+
+#define PAUSE(version, latency, fault)                                                             \
+    "duration: 25s\nsettle: 0s\ncluster: {nodes: 3}\nsystem: consul " version "\n"                 \
+    "consul: {raft_multiplier: 1}\nnetwork: {latency: " latency "}\n"                              \
+    "faults: [{at: 15s..16s, " fault "}]\n"
+
+Test(hashicorp_raft, a_paused_follower_deposes_the_leader_if_its_timer_runs_before_the_heartbeats)
+{
+    const char *yaml = PAUSE("1.19", "1ms", "for: 2500ms, pause: follower");
+    cr_expect_eq(deposed_count(yaml, "0%"), 0);
+    cr_expect_eq(deposed_count(yaml, "100%"), 100);
+    const unsigned deposed = deposed_count(yaml, NULL);
+    cr_expect(deposed >= 15 && deposed <= 45, "%u of 100", deposed);
+}
+
+Test(hashicorp_raft, a_paused_follower_is_harmless_with_pre_vote_or_below_its_timeout)
+{
+    cr_expect_eq(deposed_count(PAUSE("1.20", "1ms", "for: 2500ms, pause: follower"), "100%"), 0);
+    cr_expect_eq(deposed_count(PAUSE("1.19", "1ms", "for: 700ms, pause: follower"), "100%"), 0);
+}
+
+/* Over long links, answers are always on their way when the pause begins. */
+Test(hashicorp_raft, waiting_answers_save_a_paused_leader_only_if_they_come_before_its_lease_check)
+{
+    const char *yaml = PAUSE("1.20", "80ms", "for: 600ms, pause: leader");
+    cr_expect_eq(deposed_count(yaml, "0%"), 0);
+    cr_expect_eq(deposed_count(yaml, "100%"), 100);
 }
 
 /* A timer that ran out during a write waits in its channel until the loop is free again. */
