@@ -182,6 +182,7 @@ draw:
   lease.release_on_cancel: [false, true]
   lease.identity: [process, node]
   lease.drift_bound: {200ppm: 1, 10000ppm: 2}
+  lease.expiry: {observed: 4, wall_clock: 1}
   lease.load_aware: {false: 2, true: 1}
 
   zookeeper_recipe.store: [single, replicated]

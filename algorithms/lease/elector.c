@@ -227,7 +227,7 @@ static void begin_try(struct elector *e, struct node *self)
     sim_assert(e->step == STEP_NONE);
     e->try_started = node_monotonic(self);
     e->try_started_wall = node_wall(self);
-    if (is_holder(e) && is_lease_valid(e, e->try_started) && may_write(e, self)) {
+    if (is_holder(e) && is_lease_valid(e) && may_write(e, self)) {
         propose_renewal(e, self, &e->observed);
         send_update(e, self, STEP_FAST_UPDATE);
         campaign(e, self);
@@ -267,7 +267,7 @@ static void try_update(struct elector *e, struct node *self, const struct lease_
     sim_assert(e->phase != ELECTOR_RELEASING);
     observe(e, self, record);
     bool holder = is_holder(e);
-    bool is_taken = record->holder != NODE_NONE && is_lease_valid(e, e->try_started) && !holder;
+    bool is_taken = record->holder != NODE_NONE && is_lease_valid(e) && !holder;
     if (is_taken || !may_write(e, self)) {
         end_try(e, self, false);
         return;

@@ -22,13 +22,16 @@ static inline bool may_release(const struct elector *e, const struct lease_recor
     return is_holder(e) && !(e->yields && has_successor);
 }
 
-/* isLeaseValid(): for the holder's duration, counted on this node's monotonic clock from the moment
- * when this node saw the record change. At the exact end the lease is no longer valid. */
-static inline bool is_lease_valid(const struct elector *e, sim_ns now)
+/* isLeaseValid(), at the start of the present attempt: for the holder's duration, counted on this
+ * node's monotonic clock from the moment when this node saw the record change. At the exact end the
+ * lease is no longer valid. EXPIRY_WALL_CLOCK is not in client-go. */
+static inline bool is_lease_valid(const struct elector *e)
 {
     if (!e->has_observed)
         return false;
-    return sim_add(e->observed_time, lease_record_duration(&e->observed)) > now;
+    if (e->config->expiry == EXPIRY_WALL_CLOCK)
+        return lease_record_expiry(&e->observed) > e->try_started_wall;
+    return sim_add(e->observed_time, lease_record_duration(&e->observed)) > e->try_started;
 }
 
 static inline node_id leader_seen(const struct elector *e)

@@ -9,6 +9,7 @@
 
 static const char *const on_loss_words[] = {"retry", "exit", NULL};
 static const char *const identity_words[] = {"process", "node", NULL};
+static const char *const expiry_words[] = {"observed", "wall_clock", NULL};
 
 /* A node is either a candidate or a node of the store. */
 struct lease_node {
@@ -52,6 +53,9 @@ static const char *lease_check(const void *config, unsigned nodes, const char **
     *option = "enforce_deadline";
     if (c->validate && !c->enforce_deadline)
         return "must be true for client-go; `algorithm: lease` can simulate other clients";
+    *option = "expiry";
+    if (c->validate && c->expiry != EXPIRY_OBSERVED)
+        return "must be `observed` for client-go; `algorithm: lease` can simulate other clients";
     *option = "lease_duration";
     if (c->validate && c->lease_duration <= c->renew_deadline)
         return "must be greater than renew_deadline";
@@ -125,10 +129,27 @@ static sim_ns written_unit(const struct lease_config *c)
 }
 
 /* Others do not notice a renewal within the same second or millisecond as the one before (see
- * store.h), so with short periods their time may start that much early. */
+ * store.h), so with short periods their time may start that much early. An expiry time is rounded
+ * down, so it is that much early with any period. */
 static sim_ns unnoticed_time(const struct lease_config *c)
 {
-    return c->retry_period < written_unit(c) ? written_unit(c) : 0;
+    const bool is_early = c->expiry == EXPIRY_WALL_CLOCK || c->retry_period < written_unit(c);
+    return is_early ? written_unit(c) : 0;
+}
+
+/* How much earlier or later another wall clock may see the lease expire. */
+static sim_ns assumed_skew(const struct lease_config *c)
+{
+    return c->expiry == EXPIRY_WALL_CLOCK ? c->skew_bound : 0;
+}
+
+/* Whether an expiry time can pass on another wall clock between two successful renewals. */
+static bool expires_between_renewals(const struct lease_config *c)
+{
+    const sim_ns request = shorter(lease_request_timeout(c), lease_longest_renewal(c));
+    const sim_ns cycle = sim_add(c->retry_period, request);
+    const sim_ns early = sim_add(unnoticed_time(c), assumed_skew(c));
+    return c->expiry == EXPIRY_WALL_CLOCK && sim_add(cycle, early) >= written_duration(c);
 }
 
 /* The longest time for which a leader acts after the last change of the lease that others can see.
@@ -152,9 +173,11 @@ static uint32_t lease_promises_with(const void *config, unsigned nodes)
 {
     const struct lease_config *c = config;
     (void) nodes;
+    if (expires_between_renewals(c))
+        return ELECTION_SAFETY;
     uint32_t invariants = ELECTION_SAFETY | EVENTUAL_LEADER | EVENTUAL_AGREEMENT;
-    sim_ns written = written_duration(c);
-    if (!c->release_on_cancel && lease_outlasts(written, longest_leadership(c), c->drift_bound))
+    const sim_ns held = sim_add(longest_leadership(c), assumed_skew(c));
+    if (!c->release_on_cancel && lease_outlasts(written_duration(c), held, c->drift_bound))
         invariants |= LEASE_EXCLUSIVE;
     return invariants;
 }
@@ -163,6 +186,12 @@ static int64_t lease_drift_bound(const void *config)
 {
     const struct lease_config *c = config;
     return c->drift_bound;
+}
+
+static sim_ns lease_skew_bound(const void *config)
+{
+    const struct lease_config *c = config;
+    return c->expiry == EXPIRY_WALL_CLOCK ? c->skew_bound : SIM_FOREVER;
 }
 
 /* A failed holder's lease must expire. Other candidates may have seen its last renewal late, and
@@ -186,7 +215,8 @@ static sim_ns lease_liveness_bound(const void *config, unsigned nodes)
     sim_ns held
         = sim_add(sim_add(lease_request_timeout(c), unnoticed_time(c)), time_after_answer(c));
     sim_ns store = sim_times(c->store_election_timeout.max, lease_services(c) == 1 ? 0 : 10);
-    return sim_add(store, sim_add(sim_add(c->lease_duration, held), sim_times(cycle, 3)));
+    sim_ns lease = sim_add(c->lease_duration, assumed_skew(c));
+    return sim_add(store, sim_add(sim_add(lease, held), sim_times(cycle, 3)));
 }
 
 /* ---- Callbacks ----------------------------------------------------------------------------- */
@@ -338,8 +368,8 @@ static const char elector_source[] = "Kubernetes client-go 0.34, tools/leaderele
 
 static const struct field options[] = {
     FIELD(struct lease_config, lease_duration, FIELD_DURATION, "15s",
-          "how long other candidates wait after the last change of the lease that they saw; "
-          "rounded down, see whole_seconds",
+          "how long other candidates wait after the last renewal, see expiry; rounded down, see "
+          "whole_seconds",
           elector_source),
     FIELD(struct lease_config, renew_deadline, FIELD_DURATION, "10s",
           "time without a successful renewal after which a leader gives up", elector_source),
@@ -368,6 +398,17 @@ static const struct field options[] = {
     FIELD(struct lease_config, drift_bound, FIELD_DRIFT, "200ppm",
           "largest assumed deviation of clock rates; it only decides which invariants a run checks",
           "Gray and Cheriton 1989"),
+    FIELD_WORDS(struct lease_config, expiry, FIELD_CHOICE, "observed", expiry_words,
+                "how a candidate decides that the lease has expired. observed: it counts "
+                "lease_duration on its monotonic clock, from the last change that it saw. "
+                "wall_clock: the holder writes an expiry time, and each candidate compares that "
+                "with its own wall clock. The holder's renew_deadline always runs on its monotonic "
+                "clock",
+                "observed: client-go, isLeaseValid(). wall_clock: Gray and Cheriton 1989"),
+    FIELD(struct lease_config, skew_bound, FIELD_DURATION, "100ms",
+          "with `expiry: wall_clock`: largest assumed difference between wall clocks, or jump of "
+          "one; it only decides which invariants a run checks",
+          "Gray and Cheriton 1989"),
     OBJECT_STORE_OPTIONS(struct lease_config),
     FIELD(struct lease_config, round_robin, FIELD_BOOL, "false",
           "requests go to all nodes of a replicated store in turn, as from an API server with "
@@ -383,8 +424,8 @@ static const struct field options[] = {
           "attempt, which has up to three requests, and keeps leading meanwhile",
           "Kubernetes, issue 44887"),
     FIELD(struct lease_config, validate, FIELD_BOOL, "false",
-          "refuse what client-go does not allow: a lease_duration of at most renew_deadline, and "
-          "`enforce_deadline: false`",
+          "refuse what client-go does not allow: a lease_duration of at most renew_deadline, "
+          "`enforce_deadline: false`, and `expiry: wall_clock`",
           elector_source),
     FIELD(struct lease_config, whole_seconds, FIELD_BOOL, "true",
           "the lease's duration and timestamps are rounded down to seconds, so other candidates "
@@ -410,7 +451,15 @@ static sim_ns hung_holder_acts_for(const void *config)
 static sim_ns unnoticed_holder_acts_for(const void *config)
 {
     const struct lease_config *c = config;
-    return sim_add(lease_holder_gives_up_after(c), c->whole_seconds ? unnoticed_time(c) : 0);
+    const bool applies = c->whole_seconds && c->expiry == EXPIRY_OBSERVED;
+    return sim_add(lease_holder_gives_up_after(c), applies ? unnoticed_time(c) : 0);
+}
+
+static sim_ns rounded_holder_acts_for(const void *config)
+{
+    const struct lease_config *c = config;
+    const bool applies = c->whole_seconds && c->expiry == EXPIRY_WALL_CLOCK;
+    return sim_add(lease_holder_gives_up_after(c), applies ? unnoticed_time(c) : 0);
 }
 
 static sim_ns request_waits_for(const void *config)
@@ -429,6 +478,10 @@ static const struct timing_advice timing[] = {
     {.rule = TIMING_LEASE,
      .time = {"retry_period", unnoticed_holder_acts_for,
               "including 1s, because others notice only the first renewal of each second"},
+     .limit = {.option = "lease_duration", .derived = written_duration}},
+    {.rule = TIMING_LEASE,
+     .time = {"retry_period", rounded_holder_acts_for,
+              "including 1s, because the expiry time is rounded down to seconds"},
      .limit = {.option = "lease_duration", .derived = written_duration}},
     {.rule = TIMING_ROUND_TRIP, .time.option = "renew_deadline"},
     {.rule = TIMING_ROUND_TRIP,
@@ -467,7 +520,8 @@ const struct algorithm lease_algorithm = {
     .title = "Lease",
     .about = "Candidates compete for a lease in a shared store by compare-and-swap. The holder "
              "leads and renews the lease. Others take the lease over when they have seen no change "
-             "for lease_duration on their own clocks. The fencing token is the number of "
+             "for lease_duration on their own clocks; with `expiry: wall_clock`, when their wall "
+             "clocks pass its expiry time. The fencing token is the number of "
              "transitions of the lease, counted from 1. The defaults do not guarantee "
              "lease_exclusive: one lost answer and a partition can give two leaders for 2 s. That "
              "invariant needs a lease_duration of at least 26s, or a shorter request_timeout, and "
@@ -493,7 +547,7 @@ const struct algorithm lease_algorithm = {
     /* Others see a renewal only by its time stamp. A holder whose wall clock repeats a second
      * renews unnoticed, and they take its lease. */
     .assumptions = ASSUMES_NO_PAUSE | ASSUMES_BOUNDED_DRIFT | ASSUMES_DURABLE_STORAGE
-                   | ASSUMES_CLEAN_CUT | ASSUMES_NO_CLOCK_ROLLBACK,
+                   | ASSUMES_CLEAN_CUT | ASSUMES_NO_CLOCK_ROLLBACK | ASSUMES_BOUNDED_SKEW,
 
     .state_size = lease_state_size,
     .service_title = "API server",
@@ -519,4 +573,5 @@ const struct algorithm lease_algorithm = {
     .view_lacks = VIEW_VOTE | VIEW_LOG,
     .on_campaign = lease_on_campaign,
     .facts = &lease_facts,
+    .skew_bound = lease_skew_bound,
 };

@@ -9,14 +9,15 @@
 
 enum lease_on_loss { LOSS_RETRY, LOSS_EXIT };
 enum lease_identity { IDENTITY_PROCESS, IDENTITY_NODE };
+enum lease_expiry { EXPIRY_OBSERVED, EXPIRY_WALL_CLOCK };
 enum lease_resolution { LEASE_IN_SECONDS, LEASE_IN_MILLISECONDS };
 
 struct lease_config {
     sim_ns lease_duration, renew_deadline, retry_period;
-    sim_ns request_timeout;
+    sim_ns request_timeout, skew_bound;
     int64_t drift_bound;    /* parts per 10^9 */
     uint32_t jitter_factor; /* thousandths */
-    uint32_t on_loss, identity, store, store_nodes;
+    uint32_t on_loss, identity, expiry, store, store_nodes;
     struct sim_range store_election_timeout;
     sim_ns store_heartbeat_interval;
     bool release_on_cancel;
@@ -27,7 +28,7 @@ struct lease_config {
 /* The spec of a coordination.k8s.io/v1 Lease, as LeaderElectionRecord in client-go. */
 struct lease_record {
     uint64_t incarnation; /* together with `holder`, the holderIdentity: hostname_uuid */
-    /* on the writer's wall clock; no other node compares them with its own clock */
+    /* on the writer's wall clock; only EXPIRY_WALL_CLOCK compares them with another clock */
     sim_ns acquire_time, renew_time;
     uint64_t transitions;
     node_id holder; /* NODE_NONE: released */

@@ -72,6 +72,12 @@ static int64_t whole_units(sim_ns t, sim_ns unit)
     return t / unit - (t % unit < 0);
 }
 
+sim_ns lease_record_expiry(const struct lease_record *record)
+{
+    const sim_ns unit = lease_record_unit(record);
+    return sim_add(whole_units(record->renew_time, unit) * unit, lease_record_duration(record));
+}
+
 static bool time_looks_the_same(sim_ns a, sim_ns b, sim_ns unit)
 {
     return a == b || whole_units(a, unit) == whole_units(b, unit);

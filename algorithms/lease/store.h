@@ -41,6 +41,9 @@ static inline sim_ns lease_record_unit(const struct lease_record *record)
     return record->resolution == LEASE_IN_SECONDS ? SECOND : MILLISECOND;
 }
 
+/* The expiry time on the holder's wall clock: the stored renew time plus the duration. */
+sim_ns lease_record_expiry(const struct lease_record *record);
+
 /* Whether two records have the same JSON, which is what client-go compares. metav1.Time is written
  * as RFC 3339 in whole seconds. So observers do not notice a renewal within the same second as the
  * one before, and their time runs on. With LEASE_IN_MILLISECONDS, that holds for a millisecond. */

@@ -26,6 +26,7 @@ static const char *const facts[] = {
     "retransmission",
     "rules",
     "sentinels",
+    "skew_bound",
     "stop_delay",
     "store",
     "store_election_timeout",

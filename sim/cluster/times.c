@@ -106,3 +106,18 @@ sim_ns times_overlap(const struct scenario *s)
     const sim_ns handover = times_handover(s);
     return sim_add(handover, longer(times_timeout(s), handover / HANDOVER_ROUND_TRIPS + 1));
 }
+
+sim_ns times_skew_bound(const struct scenario *scenario)
+{
+    const struct algorithm *of = scenario->algorithm;
+    if ((of->assumptions & ASSUMES_BOUNDED_SKEW) == 0)
+        return SIM_FOREVER;
+    if (of->skew_bound == NULL)
+        return 0;
+    sim_ns lowest = of->skew_bound(scenario->config);
+    for (node_id id = 0; scenario->configs != NULL && id < scenario->nodes; id++) {
+        const sim_ns own = of->skew_bound(scenario->configs[id]);
+        lowest = own < lowest ? own : lowest;
+    }
+    return lowest;
+}

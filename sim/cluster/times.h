@@ -35,5 +35,7 @@ sim_ns times_failure_timeout(const struct scenario *scenario);
 sim_ns times_timeout(const struct scenario *scenario);
 /* Long enough for an overlap of two leaders to end, or to prove a split brain. */
 sim_ns times_overlap(const struct scenario *scenario);
+/* The lowest skew_bound() of any member. SIM_FOREVER: no member compares wall clocks. */
+sim_ns times_skew_bound(const struct scenario *scenario);
 
 #endif

@@ -11,6 +11,13 @@ const char *world_obstacle(const struct world *w, node_id node);
 /* During a record CAMPAIGNED: what the algorithm's `candidacy_age` says, in true time; or 0. */
 sim_ns world_candidacy_age(const struct world *w, node_id node);
 
+struct wall_clock {
+    sim_ns error;      /* what it shows, minus the true time */
+    int32_t drift_ppb; /* the rate at which that error grows */
+};
+/* The node's wall clock now. It also runs while the node is down. */
+struct wall_clock world_wall_clock(const struct world *w, node_id node);
+
 /* Whether no message, timer, write or paused node is pending, so that only a fault or the workload
  * could make a node act again. It looks at all nodes. */
 bool world_is_idle(const struct world *w);

@@ -11,6 +11,8 @@ struct assumptions {
     uint32_t properties;                  /* of the algorithm with its options */
     uint32_t broken, broken_since_settle; /* sets of enum assumption */
     int64_t drift_bound;                  /* parts of 10^9 */
+    sim_ns skew_bound;                    /* SIM_FOREVER: wall clocks do not matter */
+    struct sim_range clock_errors;        /* of the members' wall clocks so far */
     bool store_lost;                      /* a service has lost data, or all members have */
     struct voided_promises excused;       /* the safety violations that did not count, and why */
 };
@@ -24,9 +26,14 @@ void assumptions_reset(struct assumptions *a);
 void assumptions_break(struct assumptions *a, uint32_t broken, bool healthy);
 /* A clock gains or loses this many parts of 10^9. */
 void assumptions_note_drift(struct assumptions *a, int64_t drift);
+/* The node has started, or its wall clock has a new rate, or has just jumped by `jump`. */
+void assumptions_note_clock(struct assumptions *a, const struct world *w, node_id node,
+                            sim_ns jump);
+/* The run ends. Until then, drift can have moved the wall clocks apart. */
+void assumptions_note_end(struct assumptions *a, const struct world *w);
 /* A node has started without what it had made durable. */
 void assumptions_note_loss(struct assumptions *a, node_id node);
-/* Two members hold a lease at once. Notes whether a pause can be the cause. */
+/* Two members hold a lease at once. Notes whether a pause or a clock can be the cause. */
 void assumptions_note_rivals(struct assumptions *a, const struct world *w, node_id one,
                              node_id other);
 /* `settle` has healed its faults. Checks once which faults remain. */

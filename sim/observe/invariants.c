@@ -309,6 +309,7 @@ static void on_end(void *context, const struct world *w, sim_ns at)
 {
     struct invariants *i = context;
     struct liveness found = {0};
+    assumptions_note_end(&i->assumptions, w);
     i->liveness = liveness_check(&found, &i->following, w, i->settled_at, at);
     i->liveness_time = found.time;
     if (i->liveness != LIVENESS_CHECKED)
@@ -368,6 +369,7 @@ static void on_start(struct invariants *i, const struct world *w, const struct r
         assumptions_note_loss(&i->assumptions, r->node);
         writes_forget_terms(&i->writes);
     }
+    assumptions_note_clock(&i->assumptions, w, r->node, 0);
     m->leader = NODE_NONE;
     m->has_disk = world_has_durable(w, r->node);
     m->lied_to = false;
@@ -384,6 +386,7 @@ static bool is_of_core(const struct world *w, const struct record *r)
 static void on_drift(struct invariants *i, const struct world *w, const struct record *r)
 {
     assumptions_note_drift(&i->assumptions, r->value);
+    assumptions_note_clock(&i->assumptions, w, r->node, 0);
     if (r->node >= i->scenario->nodes)
         return;
     leases_move(&i->leases, w, r->node);
@@ -442,8 +445,7 @@ static APART void on_rare_record(struct invariants *i, const struct world *w,
         on_drift(i, w, r);
         return;
     case RECORD_CLOCK_JUMPED:
-        if (r->value < 0 && r->node < i->scenario->nodes)
-            assumptions_break(&i->assumptions, ASSUMES_NO_CLOCK_ROLLBACK, false);
+        assumptions_note_clock(&i->assumptions, w, r->node, r->value);
         return;
     case RECORD_PAUSED:
         assumptions_break(&i->assumptions, ASSUMES_NO_PAUSE | ASSUMES_SYNCHRONY, true);

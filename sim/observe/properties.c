@@ -76,6 +76,10 @@ const struct property_info assumption_infos[] = {
      NULL},
     {ASSUMES_NO_CLOCK_ROLLBACK, "no clock rollback", "the wall clock of a member never jumps back",
      NULL},
+    {ASSUMES_BOUNDED_SKEW, "bounded skew",
+     "if the options make members compare their wall clocks: offsets, jumps and drift together "
+     "move these clocks apart by at most the bound in the options",
+     NULL},
     {0, NULL, NULL, NULL},
 };
 

@@ -41,4 +41,5 @@ draw:
   bully.takeover: [true]
   bully.message_delay: [50ms, 100ms]
   lease.release_on_cancel: [false]
+  lease.expiry: [observed]
   viewstamped_replication.leader_lease: [true]
