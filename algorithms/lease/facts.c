@@ -24,6 +24,11 @@ static const struct wait_rule waits[] = {
     {"retry", LEASE_EXPIRY, .without = WAIT_AFTER_CANDIDACY | WAIT_AFTER_BLOCKAGE | WAIT_LEADS,
      LENGTH_EXPIRY},
     {"retry", LEASE_EXPIRY, .without = WAIT_LEADS, .least = 80, LENGTH_EXPIRY},
+    {"retry",
+     "{node} polled for more than {lease_duration}, until its wall clock had passed the expiry "
+     "time",
+     .without = WAIT_AFTER_CANDIDACY | WAIT_AFTER_BLOCKAGE | WAIT_LEADS, .only_if = "expiry",
+     .repeats = true, .least = 100},
     {"retry", WAITED_FOR("its next attempt, after {retry_period}"), .without = WAIT_AFTER_BLOCKAGE,
      .repeats = true, .most = 250},
     {"request", WAITED_FOR("an answer of the store for {request_timeout}"), LENGTH_FIXED},

@@ -2,6 +2,7 @@
 
 #include "analysis/explain/election/candidacy.h"
 #include "analysis/explain/election/outcomes.h"
+#include "analysis/explain/election/skew.h"
 #include "analysis/explain/history/delivery.h"
 #include "analysis/record/leaderships.h"
 #include "analysis/record/work.h"
@@ -582,6 +583,7 @@ struct explanation explain_election(const struct history *h, const struct scenar
     if (result->work_period_count + result->watchdog_kill_count > 0)
         trace_work(result, &e);
     trace_removal(result, &e);
+    skew_trace(&run, &e);
     e.deposal = candidacy_deposal(h, result, &e);
     return e;
 }

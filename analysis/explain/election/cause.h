@@ -16,7 +16,7 @@
     X(LOSS, "loss", "heartbeats or other messages that prevent an election were lost at random")   \
     X(DELAY, "delay", "heartbeats or other messages that prevent an election arrived too late")    \
     X(RESTART, "restart", "the candidate had just started and knew no leader yet")                 \
-    X(CLOCK, "clock", "a clock jumped or ran at a wrong rate")                                     \
+    X(CLOCK, "clock", "a clock jumped, had an offset, or ran at a wrong rate")                     \
     X(RESIGNED, "resigned", "the leader stepped down by itself")                                   \
     X(TRANSFER, "transfer", "an operator asked the leader to transfer its leadership")             \
     X(TAKEOVER, "takeover", "a better candidate took over from a healthy leader")                  \
@@ -61,6 +61,15 @@ struct message_outcomes {
     uint32_t bad_count;
 };
 
+/* Wall clocks that moved the expiry of the previous leader's lease. */
+struct clock_skew {
+    /* How far the candidate's clock was ahead of the time stamp of the last renewal, beyond the
+     * true age of that stamp. Negative: behind. 0: the clocks did not matter. */
+    sim_ns ahead;
+    node_id candidate, holder;
+    const struct record *change; /* the jump or new rate that moved them most; NULL: none */
+};
+
 /* Records point into the history. Fields from `timer` on describe `first_candidacy`. */
 struct explanation {
     const struct election_row *election;
@@ -91,6 +100,7 @@ struct explanation {
     /* While the timer ran, or earlier if the effect lasted until then; or NULL: */
     const struct record *candidate_event; /* the candidate's pause, start or clock change */
     const struct record *leader_event;    /* the leader's pause or the end of its leadership */
+    struct clock_skew skew;
 };
 
 /* Explains one election of a finished run. The result borrows from all arguments. It is incomplete

@@ -12,6 +12,8 @@ const char *root_cause_about(const struct scenario *scenario, enum root_cause ca
         [ROOT_LOSS] = "renewals or other messages to or from the store were lost at random",
         [ROOT_DELAY] = "renewals or other messages to or from the store arrived too late",
     };
+    if (cause == ROOT_CLOCK && times_skew_bound(scenario) != SIM_FOREVER)
+        return "the wall clocks disagreed";
     return needs_of(scenario).what == NEEDS_STORE && with_store[cause] != NULL
                ? with_store[cause]
                : root_cause_abouts[cause];

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/base/phrase.h"
+#include "analysis/explain/election/skew.h"
 #include "analysis/explain/election/wait_words.h"
 #include "analysis/record/leaderships.h"
 #include "analysis/record/member_words.h"
@@ -573,7 +574,10 @@ void chain_add_election(struct chain *chain, const struct history *h,
     if (e->decisive.sent != NULL && !has_example && !precedes_fault)
         add_missed(&t, e->decisive, 0);
     const struct record *event = e->candidate_event;
-    if (event != NULL && (event != e->armed || fault_behind(h, event) != NO_FAULT))
+    const struct record *skewed = e->skew.change;
+    const bool has_step = event != NULL && skewed != NULL && event->number == skewed->number;
+    skew_add_step(chain, record, &e->skew);
+    if (event != NULL && !has_step && (event != e->armed || fault_behind(h, event) != NO_FAULT))
         add_event(&t, event, event->node < record->scenario->nodes ? ", the candidate," : "");
     if (e->gave_up != e->leader_event && e->gave_up != e->lost)
         add_event(&t, e->gave_up, ", the leader,");

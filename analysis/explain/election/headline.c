@@ -2,6 +2,7 @@
 
 #include "analysis/base/phrase.h"
 #include "analysis/explain/election/chain.h"
+#include "analysis/explain/election/skew.h"
 #include "analysis/explain/election/wait_words.h"
 #include "analysis/explain/lock/words.h"
 #include "analysis/problems/problems.h"
@@ -339,6 +340,9 @@ void headline_settings(FILE *out, const char *before, const struct history *h,
         wording_put(out, &s->wording,
                     is_total ? "The store had lost its data, including the record of the leader."
                              : "A majority of the store's servers had lost their data.");
+    } else if (e->skew.ahead != 0) {
+        fputs(before, out);
+        skew_print(out, record, &e->skew);
     } else if (waited) {
         fputs(before, out);
         wait_put(out, s, owner_of_silence(record, e), own_words(s)->silence);

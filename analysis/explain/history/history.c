@@ -10,6 +10,8 @@
     (INTEREST_ALL                                                                                  \
      & ~(INTEREST(OPERATION) | INTEREST(LOCK) | INTEREST(LOADED) | INTEREST(DUPLICATED)))
 
+#define CLOCK_CHANGES (INTEREST(STARTED) | INTEREST(CLOCK_JUMPED) | INTEREST(CLOCK_DRIFTED))
+
 /* Appends a record without its body. A sweep reuses one history for all runs, and ARRAY_APPEND
  * would lose the capacity at each reset. */
 static void keep(struct record **items, size_t *count, size_t *capacity, const struct record *r)
@@ -20,6 +22,15 @@ static void keep(struct record **items, size_t *count, size_t *capacity, const s
     }
     (*items)[*count] = *r;
     (*items)[(*count)++].body = NULL;
+}
+
+static void keep_clock(struct history *h, const struct world *w, const struct record *r)
+{
+    if (h->clock_count == h->clock_capacity) {
+        h->clock_capacity = h->clock_capacity * 2 + 16;
+        h->clocks = memory_resize(h->clocks, h->clock_capacity, sizeof *h->clocks);
+    }
+    h->clocks[h->clock_count++] = (struct clock_reading){*r, world_wall_clock(w, r->node)};
 }
 
 static void drop_older_half(struct history *h)
@@ -45,6 +56,9 @@ static void on_record(void *context, const struct world *w, const struct record 
         return;
     if ((LASTING_CHANGES >> r->kind & 1) != 0)
         keep(&h->changes, &h->change_count, &h->change_capacity, r);
+    if ((CLOCK_CHANGES >> r->kind & 1) != 0
+        && (world_scenario(w)->algorithm->assumptions & ASSUMES_BOUNDED_SKEW) != 0)
+        keep_clock(h, w, r);
     h->change_kinds |= LASTING_CHANGES & UINT64_C(1) << r->kind;
     h->skipped |= r->at < h->from;
     if (r->at < h->from || (h->filter != NULL && !h->filter(h->filter_context, r)))
@@ -70,6 +84,8 @@ static void on_end(void *context, const struct world *w, sim_ns at)
         h->records[i].fault = world_fault_row_number(w, h->records[i].fault);
     for (size_t i = 0; i < h->change_count; i++)
         h->changes[i].fault = world_fault_row_number(w, h->changes[i].fault);
+    for (size_t i = 0; i < h->clock_count; i++)
+        h->clocks[i].record.fault = world_fault_row_number(w, h->clocks[i].record.fault);
 }
 
 struct observer history_observer(struct history *h)
@@ -82,7 +98,7 @@ struct observer history_observer(struct history *h)
 
 void history_reset(struct history *h)
 {
-    h->count = h->change_count = 0;
+    h->count = h->change_count = h->clock_count = 0;
     h->change_kinds = 0;
     free(h->locks.rows);
     h->locks = (struct lock_incidents){0};
@@ -93,6 +109,7 @@ void history_clear(struct history *h)
 {
     free(h->records);
     free(h->changes);
+    free(h->clocks);
     free(h->locks.rows);
     *h = (struct history){0};
 }

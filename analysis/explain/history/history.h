@@ -5,6 +5,7 @@
 #include <stddef.h>
 
 #include "analysis/explain/history/lock_incidents.h"
+#include "sim/engine/inspect.h"
 #include "sim/observer.h"
 #include "sim/world.h"
 
@@ -27,15 +28,23 @@
     (INTEREST(CRASHED) | INTEREST(PAUSED) | INTEREST(STEPPED_DOWN) | INTEREST(CONNECTIVITY)        \
      | INTEREST(STOPS_WORKING))
 
+/* A member's wall clock after a record STARTED, CLOCK_JUMPED or CLOCK_DRIFTED. */
+struct clock_reading {
+    struct record record;
+    struct wall_clock clock;
+};
+
 /* All zero is an empty history of the whole run. */
 struct history {
     struct record *records; /* in order; bodies are NULL */
     size_t count, capacity;
     struct record *changes; /* LASTING_CHANGES, also those before `from`, which may still last */
     size_t change_count, change_capacity;
-    uint64_t change_kinds; /* the set of kinds in `changes` */
-    sim_ns from, to;       /* keep records from..to, both included; `to` 0: to the end of the run */
-    size_t recent_max;     /* at this number of records, drop the older half; 0: keep all */
+    uint64_t change_kinds;        /* the set of kinds in `changes` */
+    struct clock_reading *clocks; /* also those before `from`; only with ASSUMES_BOUNDED_SKEW */
+    size_t clock_count, clock_capacity;
+    sim_ns from, to;   /* keep records from..to, both included; `to` 0: to the end of the run */
+    size_t recent_max; /* at this number of records, drop the older half; 0: keep all */
     /* Selects the records to keep within that time; NULL: all. */
     bool (*filter)(void *context, const struct record *r);
     void *filter_context;
