@@ -451,6 +451,11 @@ static sim_ns patience(const void *config, unsigned nodes)
         .max;
 }
 
+static sim_ns least_patience(const void *config)
+{
+    return ((const struct hashicorp_config *) config)->heartbeat_timeout;
+}
+
 /* A follower's timer may fire just before it has heard nothing for heartbeat_timeout. Then the
  * follower waits once more. After that, votes may be split a few times. */
 static sim_ns liveness_bound(const void *config, unsigned nodes)
@@ -514,6 +519,7 @@ const struct algorithm hashicorp_raft_algorithm = {
     .workspace_size = workspace_size,
     .check = hashicorp_check,
     .patience = patience,
+    .least_patience = least_patience,
     .liveness_bound = liveness_bound,
     .on_start = on_start,
     .on_message = on_message,

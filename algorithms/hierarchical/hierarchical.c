@@ -521,6 +521,11 @@ static sim_ns patience(const void *config, unsigned nodes)
     return c->global_election_timeout.max;
 }
 
+static sim_ns least_patience(const void *config)
+{
+    return ((const struct hierarchical_config *) config)->global_election_timeout.min;
+}
+
 static sim_ns liveness_bound(const void *config, unsigned nodes)
 {
     const struct hierarchical_config *c = config;
@@ -578,6 +583,7 @@ const struct algorithm hierarchical_algorithm = {
     .check = check,
     .promises_with = promises_with,
     .patience = patience,
+    .least_patience = least_patience,
     .liveness_bound = liveness_bound,
     .on_start = on_start,
     .on_message = on_message,

@@ -240,6 +240,11 @@ static sim_ns patience(const void *config, unsigned nodes)
     return sim_add(c->election_timeout, longest_offset(c));
 }
 
+static sim_ns least_patience(const void *config)
+{
+    return ((const struct mongodb_config *) config)->election_timeout;
+}
+
 /* Before the elections that count, the members must notice which of them are down, and the members
  * that were told to step down must be electable again. */
 static sim_ns liveness_bound(const void *config, unsigned nodes)
@@ -537,6 +542,7 @@ const struct algorithm mongodb_algorithm = {
     .check = check,
     .promises_with = promises_with,
     .patience = patience,
+    .least_patience = least_patience,
     .liveness_bound = liveness_bound,
     .on_start = on_start,
     .on_message = on_message,

@@ -63,8 +63,9 @@ static bool read_verdict(struct database *database, struct plot_runs *runs, stru
         return false;
     for (struct plot_run *run = runs->runs; run < runs->runs + runs->count; run++) {
         const struct variant_facts *facts = &v->facts[run->group];
-        run->timeout = v->hides_timeouts ? facts->timeout : 0;
-        run->least_timeout = setting_of(&runs->contenders->all[run->group].traits);
+        const struct traits *traits = &runs->contenders->all[run->group].traits;
+        run->timeout = v->hides_timeouts ? traits->election_timeout : 0;
+        run->least_timeout = setting_of(traits);
         if (!v->measures_losses_unequally)
             continue;
         run->unmarked_losses = run->lost_writes;

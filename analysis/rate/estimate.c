@@ -237,10 +237,8 @@ bool rate_estimate(struct rate *rate, const struct scenario *scenario, struct ra
         rate->is_undisturbed
             = everyday_is_calm(&everyday) && rate_count(rate) == 0 && rate_days(rate) > 0;
         if (progress_is_due(&progress))
-            progress_say(&progress,
-                         "estimating false failovers at a timeout of %s: %s in the stalls of %s",
-                         phrase_time(everyday.timeout).text, phrase_count(rate_count(rate)).text,
-                         rate_days_words(rate_days(rate)).text);
+            progress_say(&progress, "estimating the false failovers at a timeout of %s: %s",
+                         phrase_time(everyday.timeout).text, rate_cell(rate).text);
     }
     progress_end(&progress);
     everyday_close(&everyday);

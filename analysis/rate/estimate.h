@@ -26,8 +26,8 @@ bool rate_find_example(struct rate *rate, const struct scenario *scenario, struc
 /* The --set with which `why` repeats the example. Returns their number; 0: there is no example. */
 unsigned rate_example_changes(struct arena *arena, const struct rate_example *example,
                               struct override changes[EXAMPLE_CHANGES_MAX]);
-/* "conclave why FILE --set … --seed 1 --election 2", or NULL without an example or a file. `changes` come
- * first, and can be NULL. */
+/* "conclave why FILE --set … --seed 1 --election 2", or NULL without an example or a file.
+ * `changes` come first, and can be NULL. */
 const char *rate_example_command(struct arena *arena, const struct rate *rate,
                                  const struct scenario *scenario, const struct override *changes,
                                  unsigned change_count);

@@ -68,10 +68,13 @@ static void take_fault(struct everyday *e, uint32_t index)
     const enum fault_nature nature = severity_nature(f);
     if (f->when != NULL || nature == NATURE_ADJUSTMENT)
         return;
+    /* A recurring absence stays however long it is: a node that returns can depose the leader. */
+    const bool is_kept
+        = f->recurring ? nature != NATURE_FAILURE : !severity_is_failure(s, f, f->lasting.min);
     const bool is_endless = f->recurring ? !f->has_for : lengths_is_endless(s, f);
     if (is_endless && nature == NATURE_DEGRADATION)
         add_lasting(e, f);
-    else if (!is_endless && !severity_is_failure(s, f, f->lasting.min))
+    else if (!is_endless && is_kept)
         add_source(e, index);
 }
 
@@ -79,7 +82,8 @@ static void take_fault(struct everyday *e, uint32_t index)
 
 static bool can_be_long(const struct everyday *e, const struct hiccup_source *h)
 {
-    return h->recording == NULL && h->fault.lasting.max > e->long_stall;
+    return h->recording == NULL && h->fault.lasting.max > e->long_stall
+           && !severity_is_failure(e->written, &h->fault, h->fault.lasting.min);
 }
 
 static void find_groups(struct everyday *e)

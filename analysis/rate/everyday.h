@@ -14,7 +14,7 @@ struct stall_group {
 
 struct everyday {
     const struct scenario *written;
-    /* Those of `hiccups`, and then one for each entry of `faults` that recurs or counts as daily. */
+    /* Those of `hiccups`, and then the entries of `faults` that recur or count as daily. */
     struct hiccup_source *sources;
     uint32_t source_count;
     uint32_t first_fault_entry; /* the `entry` of a source that is faults.0 */
@@ -39,7 +39,7 @@ bool everyday_exists(const struct scenario *scenario);
 void everyday_open(struct everyday *e, const struct scenario *scenario);
 void everyday_close(struct everyday *e);
 
-/* Whether nothing can delay a heartbeat for long: there is no stall, no loss and no long latency. */
+/* Whether nothing can delay a heartbeat for long: no stall, no loss and no long latency. */
 bool everyday_is_calm(const struct everyday *e);
 /* The same for a scenario that everyday_open() has not seen. */
 bool scenario_is_calm(const struct scenario *scenario);

@@ -91,7 +91,7 @@ bool rate_find_example(struct rate *rate, const struct scenario *scenario, struc
             return false;
     }
     if (x.election == 0) {
-        /* A daily fault happens in each run. Otherwise, a few runs should have one false failover. */
+        /* A daily fault happens in each run. Otherwise, about every fourth run should do. */
         const double days = fmin(1 / rate_per_day(rate).value / 4, 1);
         const sim_ns wanted = rounded_up((sim_ns) (days * DAY), MINUTE);
         x.kind = EXAMPLE_AS_WRITTEN;

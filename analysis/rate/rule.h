@@ -1,6 +1,6 @@
 /* The one rule for the timeout, for all commands: Conclave chooses the shortest timeout with less
  * than one false failover a month, with the stalls and the network as the user wrote them. An
- * objective on `false_failovers` replaces that limit. `conclave describe choice` explains it. */
+ * objective on `false_failovers` replaces that limit. `conclave describe estimate` explains it. */
 #ifndef CONCLAVE_RATE_RULE_H
 #define CONCLAVE_RATE_RULE_H
 

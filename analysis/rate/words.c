@@ -28,11 +28,17 @@ static struct amount amount_of(double per_day, int digits, enum rounding roundin
     return (struct amount){phrase_format("%.10g", value), period, value == 1};
 }
 
+/* What happens less than once a year has other causes than the scenario has. */
+static struct amount upper_end_of(const struct rate *rate)
+{
+    return amount_of(fmax(rate_per_day(rate).high, 1 / YEAR_DAYS), 1, ROUND_UP);
+}
+
 static struct amount value_of(const struct rate *rate)
 {
     const struct estimate e = rate_per_day(rate);
     if (rate_count(rate) == 0)
-        return amount_of(e.high, 1, ROUND_UP);
+        return upper_end_of(rate);
     return amount_of(e.value, rate_count(rate) < TWO_DIGITS_FROM ? 1 : 2, ROUND_NEAREST);
 }
 
@@ -74,7 +80,7 @@ struct phrase rate_limit_words(struct rate_limit limit)
     return phrase_format("%s a %s", a.number.text, a.period);
 }
 
-struct phrase rate_days_words(double days)
+static struct phrase days_words(double days)
 {
     if (days < 1)
         return phrase_estimate(days * (double) (DAY / SECOND), ROUND_DOWN);
@@ -87,10 +93,9 @@ const char *rate_doubt(struct arena *arena, const struct rate *rate, struct rate
 {
     if (!has_value(rate) || rate_is_proven(rate, limit))
         return NULL;
-    const struct amount high = amount_of(rate_per_day(rate).high, 1, ROUND_UP);
-    return arena_format(arena,
-                        "The limit is not proven: the stalls of %s leave up to %s a %s possible.",
-                        rate_days_words(rate_days(rate)).text, high.number.text, high.period);
+    const struct amount high = upper_end_of(rate);
+    return arena_format(arena, "The limit is not proven: the 95 %% interval reaches %s a %s.",
+                        high.number.text, high.period);
 }
 
 const char *rate_span(struct arena *arena, const struct rate *rate)
@@ -98,7 +103,7 @@ const char *rate_span(struct arena *arena, const struct rate *rate)
     if (rate->recorded_days <= 0)
         return NULL;
     return arena_format(arena, "The recorded stalls cover only %s, and show no rarer ones.",
-                        rate_days_words(rate->recorded_days).text);
+                        days_words(rate->recorded_days).text);
 }
 
 const char *rate_daily_note(struct arena *arena, const struct rate *rate)
@@ -113,17 +118,15 @@ const char *rate_daily_note(struct arena *arena, const struct rate *rate)
 
 const char *rate_lack_words(struct arena *arena, const struct rate *rate, struct rate_limit limit)
 {
-    const struct phrase days = rate_days_words(rate_days(rate));
     if (rate_days(rate) <= 0)
-        return "the estimate's runs never had a leader";
-    if (!limit.is_objective)
+        return "no run of the estimate had a leader";
+    const struct amount high = upper_end_of(rate);
+    if (rate_count(rate) == 0 || !limit.is_objective)
         return arena_format(
-            arena, "the estimate covers the stalls of only %s; a choice needs a week", days.text);
-    if (rate_count(rate) > 0 || limit.per_day <= 0)
-        return arena_format(arena, "the limit lies within the interval after the stalls of %s",
-                            days.text);
-    return arena_format(arena, "none in the stalls of %s; %s are needed", days.text,
-                        rate_days_words(estimate_poisson(0, limit.per_day).high).text);
+            arena, "the estimate can only show that there are under %s false failovers a %s",
+            high.number.text, high.period);
+    return arena_format(arena, "about %s, and the 95 %% interval contains the limit",
+                        rate_words(rate).text);
 }
 
 void rate_put(struct json *j, const struct rate *rate, const char *repeat)

@@ -1,4 +1,5 @@
-/* A rate of false failovers as text and as JSON. All commands print it with these functions. */
+/* A rate of false failovers as text and as JSON. All commands print it with these functions. They
+ * name no days of the estimate, because most of these are not simulated. */
 #ifndef CONCLAVE_RATE_WORDS_H
 #define CONCLAVE_RATE_WORDS_H
 
@@ -16,8 +17,6 @@ struct phrase rate_words(const struct rate *rate);
 struct phrase rate_words_with_noun(const struct rate *rate);
 /* "1 a month" */
 struct phrase rate_limit_words(struct rate_limit limit);
-/* "290 days", "11 hours" */
-struct phrase rate_days_words(double days);
 
 /* The following return a sentence, or NULL if it does not apply. */
 

@@ -8,8 +8,8 @@
 #define UNDECIDED "whether no goal failed, but an objective has too few runs or is not tested"
 #define CHOICE "name of the variant to choose; or null"
 #define NO_CHOICE                                                                                  \
-    "why `choice` is null: unsafe, goals, stays_down, short_timeout, undisturbed, tie, untested, " \
-    "conditions or incomparable; else null"
+    "why `choice` is null: unsafe, goals, stays_down, short_timeout, "                             \
+    "too_little_covered, undisturbed, tie, untested, conditions or incomparable; else null"
 #define STAR "whether it is the choice, or the best of those that pass under its conditions"
 #define FAILURE_BOUND "95 % upper bound of the share of runs that fail an expectation; or null"
 
@@ -175,6 +175,7 @@ static const struct json_key {
     {NULL, "expectations[].unmeasured_runs", "runs that passed without a value"},
     {NULL, "variants[].variant", "name of the variant"},
     {NULL, "variants[].star", STAR},
+    RATE_KEYS("variants[]."),
     {NULL, "variants[].runs", "runs of the variant"},
     {NULL, "variants[].broken_runs", "runs with a violation"},
     {NULL, "variants[].first_broken_seed", "the first of these seeds, or null"},
@@ -205,6 +206,7 @@ static const struct json_key {
     {NULL, "[].no_choice", "only of the first metric: " NO_CHOICE},
     {NULL, "[].variants[].variant", "name of the variant"},
     {NULL, "[].variants[].star", "only of the first metric: " STAR},
+    RATE_KEYS("[].variants[]."),
     OBJECTIVE_KEYS("[].variants[]."),
     EXCUSED_KEYS("[].variants[]."),
     {NULL, "[].variants[].runs", "number of runs"},

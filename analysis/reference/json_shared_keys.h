@@ -114,6 +114,15 @@
     {NULL, "outcomes.failed", "number of those that failed"}, \
     {NULL, "outcomes.skipped", "number of those that the algorithm does not support"}, \
     {NULL, "outcomes.wrong", "number of invalid ones"}
+#define RATE_KEYS(parent) \
+    {NULL, parent "false_failovers_per_day", "null if no estimate was needed, or possible"}, \
+    {NULL, parent "false_failovers_per_day.value", "the estimated rate"}, \
+    {NULL, parent "false_failovers_per_day.low", "lower end of its 95 % interval"}, \
+    {NULL, parent "false_failovers_per_day.high", "upper end of its 95 % interval"}, \
+    {NULL, parent "false_failovers_per_day.days", "time whose long stalls the estimate tested"}, \
+    {NULL, parent "false_failovers_per_day.plain_days", "the part with the stalls as written"}, \
+    {NULL, parent "false_failovers_per_day.repeat", "command that shows one of them, or null"}, \
+    {NULL, parent "counted_as_daily[]", "a one-time fault that the estimate repeats daily"}
 #define OBJECTIVE_KEYS(parent) \
     {NULL, parent "objectives[].text", "the objective, as written"}, \
     {NULL, parent "objectives[].verdict", "passed, failed, too_few_runs or not_tested"}, \

@@ -31,8 +31,8 @@ enum {
 
 /* What the scenario of a group says, if this program can read it. */
 struct group_facts {
-    bool guarded;   /* it names no guard, and gets the quorum by nature */
-    unsigned place; /* of its variant in the file, from 1; 0: it has none */
+    bool guarded;    /* it names no guard, and gets the quorum by nature */
+    unsigned place;  /* of its variant in the file, from 1; 0: it has none */
     unsigned places; /* the number of variants in that file */
     struct binding_expectations binding;
     const char *doubt; /* see contenders_doubt() */
@@ -278,8 +278,7 @@ static bool find_shared_term(struct gathering *g, const struct grouped_run *run)
     return true;
 }
 
-static void add_fault(struct gathering *g, const struct database_row *row, bool has_hiccups,
-                      struct readings *r)
+static void add_fault(struct gathering *g, const struct database_row *row, struct readings *r)
 {
     const char *name = row_text(row, RUN_ROWS_KIND);
     const struct fault_kind *kind = NULL;
@@ -292,9 +291,6 @@ static void add_fault(struct gathering *g, const struct database_row *row, bool 
     g->any_fault = true;
     if (kind != NULL)
         g->effects |= kind->effects;
-    /* A leader with a stalled disk counts as healthy, but replacing it is no false failover. */
-    if (kind != NULL && (kind->effects & FAULT_STALLS) != 0 && !has_hiccups)
-        r->of[READING_SPURIOUS] = 0;
 }
 
 /* Every algorithm claims to survive crashes, and partitions tell them apart. */
@@ -335,7 +331,7 @@ static bool add_run(struct gathering *g, const struct grouped_run *run)
     for (unsigned i = 0; i < READING_COUNT; i++)
         r.of[i] = run_rows_metric(&g->rows[i], run->id).value;
     while ((row = run_rows_next(&g->rows[ROWS_FAULTS], run->id)) != NULL)
-        add_fault(g, row, c->traits.has_hiccups, &r);
+        add_fault(g, row, &r);
     while ((row = run_rows_next(&g->rows[ROWS_TRIGGERS], run->id)) != NULL) {
         c->was_isolated |= row_number(row, RUN_ROWS_IS_PAUSE) == 0;
         c->was_paused |= row_number(row, RUN_ROWS_IS_PAUSE) != 0;
@@ -365,6 +361,7 @@ static bool add_run(struct gathering *g, const struct grouped_run *run)
     untested_add(&g->into->untested, &untested);
     g->into->run_gaps[run - g->groups->runs] = run_gaps_of(&untested);
     scores->run = run->id;
+    scores->of[SCORE_FALSE_FAILOVERS] = (double) sums.marked_false_failovers.runs;
     scores->of[SCORE_MISSED_ENTRY] = (double) untested.missed;
     scores->of[SCORE_OPEN] = (double) untested.open;
     scores->of[SCORE_ENDED_EARLY] = (double) untested.ended_early;

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "algorithms/lock/lock.h"
+#include "analysis/rate/everyday.h"
 #include "analysis/variants/study.h"
 #include "scenarios/language/read/failure_timeout.h"
 #include "scenarios/language/text/yaml.h"
@@ -150,14 +151,13 @@ struct traits traits_of(const struct scenario *s)
     const bool writes = scenario_has_load(s), fenced = s->workload.guard == GUARD_FENCING;
     const bool times_out = a->patience != NULL && !lock_never_expires(a, s->config);
     const sim_ns election_timeout = times_out ? a->patience(s->config, s->nodes) : 0;
-    const sim_ns implied = times_out ? times_implied_failure_timeout(a, s->config) : 0;
     return (struct traits){.nodes = scenario_first_members(s),
                            .tolerates = tolerated_failures(s),
                            .duration = seconds(scenario_end(s)),
                            .ends_with_steps = s->ends_with_steps,
                            .election_timeout = seconds(election_timeout),
                            .failure_timeout = seconds(applied_failure_timeout(s)),
-                           .least_timeout = seconds(implied > 0 ? implied : election_timeout),
+                           .least_timeout = times_out ? seconds(times_failure_timeout(s)) : 0,
                            .silences = silences(s, election_timeout),
                            .handover = seconds(times_handover(s)),
                            .interval = seconds(s->workload.interval),
@@ -168,6 +168,7 @@ struct traits traits_of(const struct scenario *s)
                            .fenced = fenced,
                            .unique_terms = has_unique_terms(s),
                            .has_hiccups = s->hiccup_count > 0,
+                           .loses_datagrams = scenario_loses_datagrams(s),
                            .change_cost = seconds(s->leader_change_cost),
                            .store_away = store_away(s),
                            .warm_up = seconds(distribution_upper(&s->workload.warm_up)),
@@ -252,8 +253,6 @@ struct scores scores_from(const struct readings *r, const struct problems *probl
             [SCORE_CHANGES] = changes,
             [SCORE_OVERLAP]
             = fmax(reading(r, READING_SPLIT_BRAIN), problems->of[PROBLEM_SPLIT_BRAIN].seconds),
-            [SCORE_FALSE_FAILOVERS]
-            = reading(r, READING_SPURIOUS) + reading(r, READING_HICCUP_ELECTIONS) > 0,
             [SCORE_FLAPPING] = reading(r, READING_FLAPPING),
             [SCORE_DOUBLE_GRANTS] = reading(r, READING_DOUBLE_GRANTS),
         }};

@@ -25,7 +25,7 @@ enum score {
     SCORE_CHANGES, /* won elections after the start; each costs the price */
     SCORE_OVERLAP, /* SCORE_SPLIT_BRAIN with the brief overlaps */
     SCORE_DOUBLE_GRANTS,
-    SCORE_FALSE_FAILOVERS, /* 1 if an election was spurious, or a hiccup caused it */
+    SCORE_FALSE_FAILOVERS, /* 1 if the summary marks one; only of stored runs */
     SCORE_FLAPPING,
     SCORE_MISSED_ENTRY, /* these three are 1 or 0, as in struct untested; only of stored runs */
     SCORE_OPEN,
@@ -50,12 +50,12 @@ struct traits {
     double duration;    /* of a run */
     double election_timeout; /* how long a node waits for a silent leader; 0: unknown */
     double failure_timeout;  /* if it sets the timeout of the algorithm; else 0 */
-    double least_timeout;    /* the shortest stall that can depose its leader; 0: unknown */
-    double handover;    /* two leaders that overlap no longer than this are only handing over */
-    double interval;    /* between two writes; 0: there are none */
-    double change_cost; /* leader_change_cost */
-    double store_away;  /* the longest fault that takes the whole store away, and then ends */
-    double warm_up;     /* the longest that a new leader is expected to need */
+    double least_timeout;    /* see times_failure_timeout(); 0: unknown */
+    double handover;     /* two leaders that overlap no longer than this are only handing over */
+    double interval;     /* between two writes; 0: there are none */
+    double change_cost;  /* leader_change_cost */
+    double store_away;   /* the longest fault that takes the whole store away, and then ends */
+    double warm_up;      /* the longest that a new leader is expected to need */
     uint64_t model;      /* equal for the same system, or else the same algorithm; 0: unknown */
     uint32_t guard;      /* enum operation_guard */
     bool knows_guard;    /* the scenario is known, and has this guard with every seed */
@@ -63,18 +63,19 @@ struct traits {
     bool writes_outside; /* see workload_writes_outside() */
     bool pauses;         /* a fault pauses processes */
     bool has_hiccups;
-    bool asynchronous;   /* the leader alone acknowledges them */
-    bool needs_nobody;   /* a node can lead without any other */
-    bool fenced;         /* its guard is fencing */
-    bool unique_terms;   /* with these options, the algorithm promises ELECTION_SAFETY */
-    bool replicates;     /* the algorithm has a log, so that lost writes can be counted */
+    bool loses_datagrams; /* see scenario_loses_datagrams() */
+    bool asynchronous;    /* the leader alone acknowledges them */
+    bool needs_nobody;    /* a node can lead without any other */
+    bool fenced;          /* its guard is fencing */
+    bool unique_terms;    /* with these options, the algorithm promises ELECTION_SAFETY */
+    bool replicates;      /* the algorithm has a log, so that lost writes can be counted */
     /* The workload has no guard only because the scenario names none: the algorithm has one. */
     bool skips_quorum;     /* see problems_skip_quorum() */
     bool voids_invariants; /* a fault erases a disk, and the algorithm assumes durable storage */
     bool silences;        /* a fault cuts links in other words: by total loss, or by a huge delay */
     bool ends_with_steps; /* so each run has its own length */
-    bool has_convergence;       /* see convergence_applies() */
-    bool suits_election;        /* see study_suits_election() */
+    bool has_convergence; /* see convergence_applies() */
+    bool suits_election;  /* see study_suits_election() */
 };
 
 /* Equal numbers mean equal parts of two scenarios; see conditions.h. */
@@ -96,8 +97,8 @@ struct contender {
     size_t run_count;
     bool shares_terms; /* two leaders of one term overlapped, and not only in a handover */
     bool was_isolated, was_paused; /* its leader was, and an election followed */
-    struct problems problems; /* of all runs */
-    struct problem_sums sums; /* the same */
+    struct problems problems;      /* of all runs */
+    struct problem_sums sums;      /* the same */
     struct fingerprint fingerprint;
     struct untested untested;
 };
@@ -116,8 +117,6 @@ struct contender {
     X(STALE_WRITES, "stale_writes")                                                                \
     X(STALE_LOCK_WRITES, "stale_lock_writes")                                                      \
     X(LOST_WRITES, "lost_writes")                                                                  \
-    X(SPURIOUS, "spurious_elections")                                                              \
-    X(HICCUP_ELECTIONS, "hiccup_elections")                                                        \
     X(FLAPPING, "flapping")                                                                        \
     X(DOUBLE_GRANTS, "double_grants")                                                              \
     X(LOST_TIME, "lost_time") X(ELECTIONS, "elections")

@@ -185,13 +185,13 @@ static enum objective_result judge_rate(struct arena *arena, const struct object
     if (runs->selects_seed)
         v->obstacle = "one seed says nothing about a rate";
     else if (!rate_is_known(rate))
-        v->obstacle = "no estimate of the rate is possible; see `conclave describe choice`";
+        v->obstacle = "no estimate of the rate is possible; see `conclave describe estimate`";
     else if (rate->is_undisturbed)
         v->obstacle = "the scenario has no stalls and no loss; add `hiccups`";
     if (v->obstacle != NULL)
         return OBJECTIVE_NOT_TESTED;
-    v->rate_days = rate_days(rate);
-    v->samples = v->rate_days > 0 ? rate->plain.runs + rate->extra.runs : 0;
+    v->is_of_estimate = true;
+    v->samples = rate_days(rate) > 0 ? rate->plain.runs + rate->extra.runs : 0;
     v->estimate = scaled(rate_per_day(rate), bound->per / (double) (DAY / SECOND));
     const enum ruling ruling = ruling_of_limit(limit, v->estimate);
     if (ruling == RULING_UNDECIDED)
@@ -270,7 +270,7 @@ struct objective_verdicts objectives_judge(struct arena *arena, const struct obj
         all[i] = judge_term(arena, runs, runs->objectives.all[i].root);
         all[i].text = runs->objectives.all[i].text;
     }
-    return (struct objective_verdicts){all, count, rate_limit_of(runs->objectives)};
+    return (struct objective_verdicts){all, count, rate_limit_of(runs->objectives), runs->rate};
 }
 
 enum objective_result objectives_worst(const struct objective_verdicts *verdicts)

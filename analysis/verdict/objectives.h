@@ -40,7 +40,7 @@ struct objective_verdict {
     bool has_worst;       /* a run has a value */
     uint64_t worst_seed;
     const char *obstacle; /* why it is not tested, although there may be a value; or NULL */
-    double rate_days;     /* above 0: the estimate of false failovers decides, with so many days */
+    bool is_of_estimate;  /* that of the rate of false failovers, and not of these runs */
     const char *repeat;   /* the command that shows one of them; or NULL */
 };
 
@@ -48,6 +48,7 @@ struct objective_verdicts { /* of one variant, in the order of its scenario */
     struct objective_verdict *all;
     size_t count;
     struct rate_limit rate_limit; /* for the choice of a timeout */
+    struct rate rate;             /* unknown unless an objective needs it */
 };
 
 /* An entry for each group, in the arena. Groups can have different objectives, or none. NULL:

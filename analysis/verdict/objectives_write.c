@@ -3,7 +3,6 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/rate/words.h"
 #include "analysis/verdict/objectives.h"
 #include "scenarios/language/advice/unmeasured.h"
 #include "scenarios/language/text/ascii.h"
@@ -47,7 +46,8 @@ static struct phrase rate_text(const struct objective_verdict *v, double amount)
 {
     if (amount == 0)
         return phrase_format("0");
-    const bool is_monthly = v->rate_days > 0 && v->per == RATE_MONTH_DAYS * (double) (DAY / SECOND);
+    const bool is_monthly
+        = v->is_of_estimate && v->per == RATE_MONTH_DAYS * (double) (DAY / SECOND);
     const struct phrase period = is_monthly ? phrase_format("month") : period_text(v->per);
     if (v->metric->unit == UNIT_SECONDS)
         return phrase_format("%s/%s", phrase_seconds(amount).text, period.text);
@@ -127,8 +127,8 @@ static const char *lack_of_estimate(struct arena *arena, const struct objective_
 static struct phrase basis_of(const struct objective_verdict *v)
 {
     const struct phrase runs = phrase_counted(v->runs, "run");
-    if (v->rate_days > 0)
-        return phrase_format("the stalls of %s", rate_days_words(v->rate_days).text);
+    if (v->is_of_estimate)
+        return phrase_format("estimated");
     if (metric_estimate(v->metric) == ESTIMATE_QUANTILE)
         return phrase_counted(v->samples, "sample");
     return v->samples < v->runs ? phrase_format("%" PRIu64 " of %s", v->samples, runs.text) : runs;
@@ -152,7 +152,7 @@ struct check_line objective_line(struct arena *arena, const struct objective_ver
     struct check_line line
         = {results[v->result].mark, v->text, .value = lack_of_estimate(arena, v)};
     const char *word = line.mark == MARK_UNDECIDED ? results[v->result].word : "";
-    if (line.mark == MARK_UNDECIDED && v->rate_days > 0)
+    if (line.mark == MARK_UNDECIDED && v->is_of_estimate)
         word = "undecided";
     if (line.value != NULL) {
         line.value = arena_format(arena, "%s%s%s", word, *word != '\0' ? ": " : "", line.value);

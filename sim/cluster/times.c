@@ -88,7 +88,10 @@ sim_ns times_implied_failure_timeout(const struct algorithm *a, const void *conf
 sim_ns times_failure_timeout(const struct scenario *s)
 {
     const sim_ns implied = times_implied_failure_timeout(s->algorithm, s->config);
-    return implied > 0 ? implied : times_election_timeout(s);
+    if (implied > 0)
+        return implied;
+    const struct algorithm *a = s->algorithm;
+    return a->least_patience != NULL ? a->least_patience(s->config) : times_election_timeout(s);
 }
 
 sim_ns times_timeout(const struct scenario *s)

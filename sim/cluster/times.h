@@ -28,8 +28,8 @@ sim_ns times_election_timeout(const struct scenario *scenario);
 /* The `failure_timeout` that these options amount to: the value of the option that the key would
  * set to 100 %, or the lower end of its range. 0: the algorithm has no such option. */
 sim_ns times_implied_failure_timeout(const struct algorithm *a, const void *config);
-/* The one timeout of a cluster, however it was written: the implied failure timeout, or else
- * times_election_timeout(). */
+/* The one timeout of a cluster, however it was written: the implied failure timeout, or else the
+ * shortest election timeout. */
 sim_ns times_failure_timeout(const struct scenario *scenario);
 /* About as long as the slowest member waits for a silent leader; above 0, and at most a week. */
 sim_ns times_timeout(const struct scenario *scenario);

@@ -72,7 +72,8 @@ static sim_ns time_before_election(const struct inquiry *q, const struct fault_r
 static void take_stall(struct inquiry *q, const struct fault_row *f)
 {
     const bool is_near = f->begin <= q->started && f->end >= q->from;
-    if (f->is_failure || !f->lasts || f->miss != MISS_NONE || !is_near
+    const bool took_effect = f->lasts && f->miss == MISS_NONE;
+    if (f->is_failure || !took_effect || !is_near
         || severity_nature(schedule_spec(q->world, f->spec)) != NATURE_ABSENCE)
         return;
     if (q->stall != NULL && q->stall->begin == q->lost_at)
@@ -146,6 +147,8 @@ void false_failovers_judge(struct elections *e, const struct world *w)
     row->false_failover
         = stall_hit_leader && !recurs(w, q.stall) ? FALSE_FAILOVER_ASKED : FALSE_FAILOVER_UNASKED;
     const struct fault_row *f = stall_hit_leader || q.degradation == NULL ? q.stall : q.degradation;
-    if (f != NULL)
-        row->suspect = (struct election_suspect){f->length, f->spec, hits_one_of(&q, f, q.leader, q.leader)};
+    if (f == NULL)
+        return;
+    const bool hits_leader = hits_one_of(&q, f, q.leader, q.leader);
+    row->suspect = (struct election_suspect){f->length, f->spec, hits_leader};
 }

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "analysis/compare/answer/marks.h"
-#include "scenarios/language/text/ascii.h"
 
 struct sorting {
     const struct run_groups *groups;
@@ -86,33 +85,6 @@ static const struct factor *find_timeout(struct sorting s)
 
 /* ---- One group ------------------------------------------------------------------------------- */
 
-/* Such as `elections_without_crash <= 1`, or `leader_changes < 5/day`. */
-static bool is_limit_on_elections(const char *goal)
-{
-    static const char *const counts[]
-        = {"elections", "elections_per_hour", "elections_without_crash", "leader_changes"};
-    for (size_t i = 0; i < sizeof counts / sizeof *counts; i++)
-        for (const char *at = goal; (at = strstr(at, counts[i])) != NULL; at++) {
-            const char *rest = at + strlen(counts[i]);
-            rest += strspn(rest, " ");
-            if (*rest == '<' || starts_with(rest, "=="))
-                return true;
-        }
-    return false;
-}
-
-static bool limits_elections(const struct checks *checks, uint32_t group)
-{
-    const struct checked_variant *own = &checks->variants[group];
-    bool limits = false;
-    for (size_t i = 0; i < own->ledger->goal_count; i++)
-        limits |= own->goals[i].kind != EXPECTED_SOMETIMES && own->goals[i].kind != EXPECTED_STEP
-                  && is_limit_on_elections(own->goals[i].text);
-    for (size_t i = 0; i < checks->objectives[group].count; i++)
-        limits |= is_limit_on_elections(checks->objectives[group].all[i].text);
-    return limits;
-}
-
 /* These runs lack an outage that they should have had, so they lower the mean. */
 static double missed_share(const struct contender *c, const struct variant_facts *facts)
 {
@@ -126,25 +98,25 @@ static struct entrant entrant_of(const struct verdict *v, const struct contender
 {
     const struct traits *t = &c->traits;
     const bool has_failovers = v->study.kind != STUDY_OF_ELECTION;
-    const double timeout = t->failure_timeout > 0 ? t->failure_timeout : t->least_timeout;
     const bool misses_goal = marks_runs(v, group, FAILURE_MISSED_GOAL) > 0
                              || marks_runs(v, group, FAILURE_OPEN_GOAL) > 0;
     const bool never_led = c->sums.never_led > 0 || v->facts[group].defect == DEFECT_NO_LEADER;
+    const bool has_limit
+        = v->timeout_key != NULL || v->checks.objectives[group].rate_limit.is_objective;
     const bool needs_guard = has_failovers && t->guard == GUARD_NONE;
-    return (struct entrant){.timeout = has_failovers ? timeout : 0,
+    return (struct entrant){.timeout = has_failovers ? v->facts[group].timeout : 0,
                             .longest_timeout = t->election_timeout,
-                            .shown_timeout = v->facts[group].timeout,
                             .missed = has_failovers ? missed_share(c, &v->facts[group]) : 0,
                             .is_unsafe = marks_have_sign(v, group, SIGN_UNSAFE),
                             .misses_goal = misses_goal,
                             .stays_down
                             = never_led || problems_have(&c->problems, PROBLEM_STAYS_DOWN),
                             .has_storms = c->sums.storms.runs > 0,
-                            .flaps = v->facts[group].flapping_runs > 0,
-                            .has_false_failovers = v->facts[group].false_failover_runs > 0,
-                            .limits_elections = limits_elections(&v->checks, group),
+                            .flaps = v->facts[group].flapping_runs > 0 && !has_limit,
+                            .keeps_leader = !problems_have(&c->problems, PROBLEM_LEADER_CHANGES),
                             .fails_over_late = v->facts[group].defect == DEFECT_NO_FAILOVER,
                             .needs_guard = needs_guard,
+                            .writes = t->writes,
                             .may_share_terms = has_failovers && !t->unique_terms,
                             .was_isolated = c->was_isolated,
                             .was_paused = c->was_paused,
@@ -158,6 +130,7 @@ void entrants_gather(struct arena *arena, const struct run_groups *groups,
     struct entrant *entrants = arena_array(arena, groups->count, sizeof *entrants);
     struct sorting s = {groups, all->all, &v->factors, NULL};
     s.timeout = v->study.kind == STUDY_OF_ELECTION ? NULL : find_timeout(s);
+    v->timeout_key = s.timeout != NULL ? s.timeout->key : NULL;
     for (uint32_t i = 0; i < groups->count; i++) {
         struct entrant *e = &entrants[i];
         *e = entrant_of(v, &all->all[i], i);
@@ -169,5 +142,4 @@ void entrants_gather(struct arena *arena, const struct run_groups *groups,
         e->algorithm = first_like(&s, i, share_algorithm);
     }
     v->entrants = entrants;
-    v->timeout_key = s.timeout != NULL ? s.timeout->key : NULL;
 }

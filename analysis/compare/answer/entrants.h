@@ -5,7 +5,7 @@
 #include "analysis/compare/answer/verdict.h"
 
 /* Sets `entrants` and `timeout_key`. Needs the verdict's facts and factors. `has_value` stays
- * false, since it depends on a table. */
+ * false, since it depends on a table; rates.h adds the rulings. */
 void entrants_gather(struct arena *arena, const struct run_groups *groups,
                      const struct contenders *all, struct verdict *verdict);
 

@@ -32,13 +32,14 @@ static uint64_t count_stale_runs(const struct contender *c)
     return count;
 }
 
-static struct variant_facts facts_of(const struct contender *c, bool uses_failure_timeout)
+static struct variant_facts facts_of(const struct contender *c)
 {
     const double runs = (double) c->run_count;
     return (struct variant_facts){
         .missed = c->untested.missed,
         .ended_early = c->untested.ended_early,
-        .timeout = uses_failure_timeout ? c->traits.failure_timeout : c->traits.election_timeout,
+        .timeout
+        = c->traits.failure_timeout > 0 ? c->traits.failure_timeout : c->traits.least_timeout,
         .conditions = c->fingerprint.conditions,
         .overlap_time = runs * contender_mean(c, SCORE_SPLIT_BRAIN),
         .late_writes = runs * contender_mean(c, SCORE_LATE_WRITES),
@@ -55,9 +56,9 @@ static struct variant_facts facts_of(const struct contender *c, bool uses_failur
 }
 
 /* Different timeouts can decide more than the algorithms do. */
-static bool hides_timeouts(const struct verdict *v, const struct contenders *all,
-                           bool uses_failure_timeout)
+static bool hides_timeouts(const struct verdict *v, const struct contenders *all)
 {
+    const bool uses_failure_timeout = all_have_failure_timeout(all);
     const struct variant_facts *facts = v->facts;
     const char *key = uses_failure_timeout ? "failure_timeout=" : "timeout=";
     bool differ = false, are_named = uses_failure_timeout || !all->differ_in_algorithm;
@@ -113,8 +114,6 @@ void facts_gather(struct arena *arena, const struct contenders *all, struct verd
     struct problems *problems = arena_array(arena, count, sizeof *problems);
     struct problem_sums *sums = arena_array(arena, count, sizeof *sums);
     struct variant_facts *facts = arena_array(arena, count, sizeof *facts);
-    /* The upper end of Raft's range would hide that the timeouts are equal. */
-    const bool uses_failure_timeout = all_have_failure_timeout(all);
     v->needs_runs = arena_array(arena, count, sizeof *v->needs_runs);
     for (size_t i = 0; i < count; i++) {
         const struct contender *c = &all->all[i];
@@ -122,7 +121,8 @@ void facts_gather(struct arena *arena, const struct contenders *all, struct verd
                            && objectives_need_runs(&v->checks.objectives[i]);
         problems[i] = c->problems;
         sums[i] = c->sums;
-        facts[i] = facts_of(c, uses_failure_timeout);
+        facts[i] = facts_of(c);
+        facts[i].rate = v->checks.objectives[i].rate;
     }
     for (size_t i = 0; i < count; i++)
         facts[i].shows_late_writes = shows_late_writes(facts, count, i);
@@ -131,8 +131,8 @@ void facts_gather(struct arena *arena, const struct contenders *all, struct verd
     v->sums = sums;
     v->facts = facts;
     v->study = all->study;
-    v->hides_timeouts = v->study.kind != STUDY_OF_ELECTION && all->doubt == NULL
-                        && hides_timeouts(v, all, uses_failure_timeout);
+    v->hides_timeouts
+        = v->study.kind != STUDY_OF_ELECTION && all->doubt == NULL && hides_timeouts(v, all);
     sum_up_facts(v, count);
 }
 

@@ -123,7 +123,9 @@ static const char *list_marks(struct arena *arena, const struct verdict *v, char
             some_have |= among[i] && marks_runs(v, i, mark) > 0;
             all_have &= !among[i] || marks_runs(v, i, mark) > 0;
         }
-        if (some_have)
+        if (some_have && mark == FAILURE_FALSE_FAILOVERS && v->has_rates)
+            nouns[count++] = "too many " LABEL_FALSE_FAILOVERS;
+        else if (some_have)
             nouns[count++] = as_nouns ? mark_words[mark].noun : mark_words[mark].heading;
         all_have_all &= all_have || !some_have;
     }

@@ -21,7 +21,7 @@ enum failure_mark { /* the worst first */
                     FAILURE_OPEN_GOAL, /* it is undecided or untested, and none has failed */
                     FAILURE_UNSTABLE,  /* outages keep returning, and no run stays down */
                     FAILURE_STORMS,
-                    FAILURE_FALSE_FAILOVERS, /* spurious elections, and those of hiccups */
+                    FAILURE_FALSE_FAILOVERS, /* too many, or else those of any run */
                     FAILURE_FLAPPING,        /* of a variant without false failovers */
                     FAILURE_MARK_COUNT
 };

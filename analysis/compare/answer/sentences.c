@@ -2,101 +2,15 @@
 
 #include <string.h>
 
-#include "analysis/base/array.h"
-#include "analysis/base/join.h"
 #include "analysis/compare/answer/entrants.h"
 #include "analysis/compare/answer/marks.h"
+#include "analysis/compare/answer/telling.h"
+#include "analysis/rate/words.h"
 #include "analysis/record/labels.h"
 #include "scenarios/language/expression/objective.h"
 #include "scenarios/language/text/ascii.h"
 
-#define NAMED_MAX 3u /* more variants are only counted */
-#define TEXT(...) arena_format(t->arena, __VA_ARGS__)
 #define ASK_WHY "Ask `conclave why`."
-
-struct telling {
-    struct arena *arena;
-    const struct run_groups *groups;
-    const struct contenders *all;
-    const struct table *table;
-    struct verdict *verdict;
-    const struct entrant *entrants;
-    const struct standing *standings;
-};
-
-struct refusal {
-    const char *reason; /* follows "No choice: " */
-    const char *hint;   /* a sentence that says what to add; or NULL */
-};
-
-static void add_detail(const struct telling *t, const char *sentence)
-{
-    struct verdict *v = t->verdict;
-    sim_assert(v->detail_count < DETAILS_MAX);
-    if (sentence != NULL)
-        v->details[v->detail_count++] = sentence;
-}
-
-/* ---- Names ----------------------------------------------------------------------------------- */
-
-static const char *joined(const struct telling *t, const char *a, const char *joint, const char *b)
-{
-    return TEXT("%s%s%s", a, *a != '\0' && *b != '\0' ? joint : "", b);
-}
-
-/* "raft with failure_timeout=2s": what a user sets to get this group. */
-static const char *name_of(const struct telling *t, uint32_t group, bool with_timeout)
-{
-    const struct factors *f = &t->verdict->factors;
-    const struct factor *timeout = factors_find(f, t->verdict->timeout_key);
-    const char *subject = "", *settings = "";
-    for (const struct factor *one = f->all; one != NULL && one < f->all + f->count; one++) {
-        const char *value = one->values[one->of_group[group]];
-        if (!entrants_differ_by(one) || (one == timeout && !with_timeout))
-            continue;
-        if (one->is_setting && !factor_is_design(one))
-            settings = joined(t, settings, " and ", TEXT("%s=%s", one->key, value));
-        else
-            subject = joined(t, subject, ", ", value);
-    }
-    const char *name = joined(t, subject, strstr(subject, " with ") ? " and " : " with ", settings);
-    if (*name != '\0')
-        return name;
-    return timeout != NULL || *t->groups->groups[group].name == '\0'
-               ? t->groups->groups[group].texts[GROUP_ALGORITHM]
-               : t->groups->groups[group].name;
-}
-
-struct names {
-    const char **all;
-    size_t count;
-};
-
-static void add_name(const struct telling *t, struct names *names, const char *name)
-{
-    for (size_t i = 0; i < names->count; i++)
-        if (strcmp(names->all[i], name) == 0)
-            return;
-    ARRAY_APPEND(t->arena, names->all, names->count, name);
-}
-
-static const char *names_text(const struct telling *t, struct names names)
-{
-    if (names.count > NAMED_MAX)
-        return TEXT("%zu variants", names.count);
-    const char *items[NAMED_MAX];
-    for (size_t i = 0; i < names.count; i++) { /* a name's "and" or comma is not the list's */
-        const char *name = names.all[i];
-        const bool is_compound = strstr(name, " and ") != NULL || strstr(name, ", ") != NULL;
-        items[i] = is_compound && names.count > 1 ? TEXT("\"%s\"", name) : name;
-    }
-    return join_list(t->arena, items, names.count, " and ");
-}
-
-static const char *timeout_text(const struct telling *t, uint32_t group)
-{
-    return TEXT("%s", phrase_seconds(t->entrants[group].timeout).text);
-}
 
 /* "least downtime" */
 static const char *best_value(const struct telling *t)
@@ -137,7 +51,7 @@ static bool fencing_helps(const struct telling *t, uint32_t variant)
 /* Says which variants are unsafe and why, if `says_why`; and what would make them safe. */
 static void tell_unsafe(const struct telling *t, bool says_why)
 {
-    struct names unsafe = {0}, fenced = {0};
+    struct name_list unsafe = {0}, fenced = {0};
     bool *has_it = arena_array(t->arena, t->groups->count, sizeof *has_it), hides_it = false;
     bool cures = false; /* fencing makes some variant safe by design */
     for (uint32_t i = 0; i < t->groups->count; i++) {
@@ -146,23 +60,24 @@ static void tell_unsafe(const struct telling *t, bool says_why)
             |= t->standings[i].is_unsafe && !has_it[i] && t->standings[i].shorter != GROUP_NONE;
         if (!t->standings[i].is_unsafe || t->entrants[i].variant != i)
             continue;
-        add_name(t, &unsafe, name_of(t, i, false));
+        telling_add_name(t, &unsafe, telling_name(t, i, false));
         if (!fencing_helps(t, i))
             continue;
-        add_name(t, &fenced, name_of(t, i, false));
+        telling_add_name(t, &fenced, telling_name(t, i, false));
         cures |= !t->entrants[i].may_share_terms;
     }
     if (says_why && unsafe.count > 0)
-        add_detail(t, TEXT("%s %s %s%s.", names_text(t, unsafe), unsafe.count == 1 ? "has" : "have",
-                           marks_nouns(t->arena, t->verdict, SIGN_UNSAFE, has_it),
-                           hides_it ? ", and a longer timeout may only outlast the faults" : ""));
+        telling_add_detail(
+            t, TEXT("%s %s %s%s.", telling_names(t, unsafe), unsafe.count == 1 ? "has" : "have",
+                    marks_nouns(t->arena, t->verdict, SIGN_UNSAFE, has_it),
+                    hides_it ? ", and a longer timeout may only outlast the faults" : ""));
     t->verdict->suggests_fencing = fenced.count > 0;
     const char *pronoun = fenced.count == 1 ? "it" : "them";
     if (fenced.count > 0)
-        add_detail(t,
-                   TEXT("To make %s %s, try --set workload.guard=fencing.",
-                        says_why && fenced.count == unsafe.count ? pronoun : names_text(t, fenced),
-                        cures ? "safe" : "safer"));
+        telling_add_detail(
+            t, TEXT("To make %s %s, try --set workload.guard=fencing.",
+                    says_why && fenced.count == unsafe.count ? pronoun : telling_names(t, fenced),
+                    cures ? "safe" : "safer"));
 }
 
 /* Why a variant is not safe by design. */
@@ -175,17 +90,17 @@ static const char *design_gap(const struct telling *t, uint32_t group)
 
 static void tell_out_by_design(const struct telling *t, bool needs_guard)
 {
-    struct names out = {0};
+    struct name_list out = {0};
     const char *gap = NULL;
     for (uint32_t i = 0; i < t->groups->count; i++) {
         if (t->standings[i].out != OUT_DESIGN || t->entrants[i].needs_guard != needs_guard)
             continue;
-        add_name(t, &out, name_of(t, i, false));
+        telling_add_name(t, &out, telling_name(t, i, false));
         gap = design_gap(t, i);
     }
     if (gap != NULL)
-        add_detail(t, TEXT("%s showed no split brain here, but %s not safe by design: %s.",
-                           names_text(t, out), out.count == 1 ? "is" : "are", gap));
+        telling_add_detail(t, TEXT("%s showed no split brain here, but %s not safe by design: %s.",
+                                   telling_names(t, out), out.count == 1 ? "is" : "are", gap));
 }
 
 /* ---- A choice -------------------------------------------------------------------------------- */
@@ -204,37 +119,25 @@ static const char *predicate_of(const struct telling *t, enum failure_mark mark)
     return mark == FAILURE_STAYS_DOWN ? "stays down" : TEXT("has %s", mark_words[mark].noun);
 }
 
-/* Why the choice has no shorter timeout; or NULL. */
+/* Why the choice has no shorter timeout, unless its rate says so; or NULL. */
 static const char *about_timeout(const struct telling *t, uint32_t choice)
 {
-    const struct verdict *v = t->verdict;
     const uint32_t shorter = t->standings[choice].shorter;
-    if (shorter == GROUP_NONE)
+    if (shorter == GROUP_NONE || shorter == t->verdict->too_short)
         return NULL;
-    if (t->standings[shorter].out == OUT_SHORT_TIMEOUT) {
-        const uint32_t bad = t->standings[choice].disturbed;
-        const uint64_t runs = v->facts[bad].false_failover_runs;
-        const bool is_twice
-            = values_alike(t->entrants[choice].timeout, CHOICE_MARGIN * t->entrants[bad].timeout);
-        const char *what = runs > 0 ? "a false failover" : "flapping";
-        const uint64_t some = runs > 0 ? runs : v->facts[bad].flapping_runs;
-        return TEXT("With %s, %s %s %s; the choice has %stwice that timeout.", timeout_text(t, bad),
-                    runs_with(t, bad, some), some == 1 ? "has" : "have", what,
-                    is_twice ? "" : "over ");
-    }
-    const enum failure_mark mark = marks_worst(v, shorter);
+    const enum failure_mark mark = marks_worst(t->verdict, shorter);
     if (mark == FAILURE_MARK_COUNT)
-        return TEXT("With %s, some runs have no leader.", timeout_text(t, shorter));
-    return TEXT("With %s, it %s.", timeout_text(t, shorter), predicate_of(t, mark));
+        return TEXT("With %s, some runs have no leader.", telling_timeout(t, shorter));
+    return TEXT("With %s, it %s.", telling_timeout(t, shorter), predicate_of(t, mark));
 }
 
 /* The other variants that were safe. */
-static struct names safe_rivals(const struct telling *t, uint32_t choice)
+static struct name_list safe_rivals(const struct telling *t, uint32_t choice)
 {
-    struct names names = {0};
+    struct name_list names = {0};
     for (uint32_t i = 0; i < t->groups->count; i++)
         if (t->entrants[i].family != t->entrants[choice].family && !t->standings[i].is_unsafe)
-            add_name(t, &names, name_of(t, i, false));
+            telling_add_name(t, &names, telling_name(t, i, false));
     return names;
 }
 
@@ -261,28 +164,38 @@ static const char *about_rivals(const struct telling *t, uint32_t choice)
         return NULL;
     if (t->verdict->timeout_key == NULL)
         return "No other variant passes.";
-    return TEXT("No timeout of %s passes.", names_text(t, safe_rivals(t, choice)));
+    return TEXT("No timeout of %s passes.", telling_names(t, safe_rivals(t, choice)));
 }
 
 static void tell_choice(const struct telling *t, uint32_t choice)
 {
     struct verdict *v = t->verdict;
     const struct entrant *own = &t->entrants[choice];
-    v->sentence = TEXT("Choose %s.", name_of(t, choice, true));
-    if (v->failover != NULL)
+    v->sentence = TEXT("Choose %s.", telling_name(t, choice, true));
+    if (v->too_short == choice)
+        v->sentence = TEXT("Choose %s, but its timeout of %s is too short: %s.",
+                           telling_name(t, choice, true), telling_timeout(t, choice),
+                           rate_words_with_noun(&v->facts[choice].rate).text);
+    else if (v->failover != NULL)
         v->sentence = TEXT("%s A failover takes %s (median).", v->sentence, v->failover);
-    add_detail(t, about_rivals(t, choice));
+    telling_add_detail(t, about_rivals(t, choice));
     if (!choice_is_safe_by_design(own))
-        add_detail(t, TEXT("Its safety rests only on these runs: %s.", design_gap(t, choice)));
-    add_detail(t, about_timeout(t, choice));
+        telling_add_detail(t,
+                           TEXT("Its safety rests only on these runs: %s.", design_gap(t, choice)));
+    tell_rate_of_choice(t, choice);
+    telling_add_detail(t, about_timeout(t, choice));
     const enum failure_mark mark = marks_worst(v, choice);
-    if (mark != FAILURE_MARK_COUNT && (own->has_storms || !own->limits_elections))
-        add_detail(t, TEXT("The choice has %s in %s. " ASK_WHY, mark_words[mark].noun,
-                           runs_with(t, choice, marks_runs(v, choice, mark))));
+    const bool is_told
+        = mark == FAILURE_FALSE_FAILOVERS
+          && (v->too_short == choice || v->checks.objectives[choice].rate_limit.is_objective);
+    if (mark != FAILURE_MARK_COUNT && !is_told)
+        telling_add_detail(t, TEXT("The choice has %s in %s. " ASK_WHY, mark_words[mark].noun,
+                                   runs_with(t, choice, marks_runs(v, choice, mark))));
     const struct traits *traits = &t->all->all[choice].traits;
     const bool had_stalls = traits->has_hiccups || traits->pauses;
     if (t->standings[choice].shorter != GROUP_NONE && !had_stalls)
-        add_detail(t, "No stalls were tested: a pause as long as the timeout deposes the leader.");
+        telling_add_detail(
+            t, "No stalls were tested: a pause as long as the timeout deposes the leader.");
 }
 
 /* ---- No choice ------------------------------------------------------------------------------- */
@@ -304,27 +217,11 @@ static struct refusal refuse_goals(const struct telling *t, const struct contest
         return (struct refusal){"the runs did not test the goals",
                                 "`conclave run` tells what is missing."};
     if (is_short)
-        return (struct refusal){"each timeout misses a goal or is too short",
-                                "Relax a goal, or state how many elections you accept."};
+        return (struct refusal){
+            "each timeout misses a goal or is too short",
+            "Relax a goal, or add an objective such as `false_failovers < 1/day`."};
     return (struct refusal){"no safe variant meets the goals",
                             "Try other values, or `conclave tune`."};
-}
-
-static struct refusal refuse_short_timeout(const struct telling *t, uint32_t group)
-{
-    const uint32_t bad = t->standings[group].disturbed, before = t->standings[bad].shorter;
-    const struct variant_facts *f = t->verdict->facts;
-    /* No timeout keeps a node that returns from an isolation from deposing the leader. */
-    const bool persists
-        = before != GROUP_NONE && 2 * f[bad].false_failover_runs > f[before].false_failover_runs;
-    return (struct refusal){
-        TEXT("%s still has %s at %s", name_of(t, group, false),
-             t->entrants[bad].has_false_failovers ? "false failovers" : "flapping",
-             timeout_text(t, bad)),
-        TEXT(persists ? "A longer timeout hardly helped, so ask `conclave tune` for other settings "
-                        "before you add timeouts from %s on."
-                      : "Add timeouts from %s on, or ask `conclave tune`.",
-             phrase_seconds(CHOICE_MARGIN * t->entrants[bad].timeout).text)};
 }
 
 /* One key can vary the timeouts only if all rivals have it. `failure_timeout` does not reach
@@ -351,38 +248,48 @@ static const char *how_to_equalize(const struct telling *t, uint32_t group)
 
 static struct refusal refuse_undisturbed(const struct telling *t, uint32_t group)
 {
-    const char *name = name_of(t, group, false);
+    const char *name = telling_name(t, group, false);
     if (!t->standings[group].has_longer)
         return (struct refusal){TEXT("%s has the %s, but also a shorter timeout",
-                                     name_of(t, group, true), best_value(t)),
+                                     telling_name(t, group, true), best_value(t)),
                                 how_to_equalize(t, group)};
     const bool is_left = has_rival(t, group, OUT_UNSAFE) && !has_rival(t, group, OUT_NOT);
-    const char *what = is_left ? TEXT("only %s passes, but nothing disturbed it", name)
-                               : TEXT("nothing disturbed %s", name);
-    return (struct refusal){TEXT("%s, even at %s", what, timeout_text(t, group)),
-                            t->all->all[group].traits.has_hiccups
-                                ? "Add shorter timeouts."
-                                : "Add your machines' stalls (`hiccups`), or shorter timeouts."};
+    const char *only = is_left ? TEXT("only %s passes, but ", name) : "";
+    if (rate_is_known(&t->verdict->facts[group].rate)
+        && !t->verdict->facts[group].rate.is_undisturbed)
+        return (struct refusal){TEXT("%seven %s is long enough for %s", only,
+                                     telling_timeout(t, group), is_left ? "it" : name),
+                                TEXT("False failovers: %s. Add shorter timeouts.",
+                                     rate_words(&t->verdict->facts[group].rate).text)};
+    if (t->verdict->facts[group].false_failover_runs > 0)
+        return (struct refusal){
+            TEXT("no stall disturbed %s, even at %s, and its false failovers follow a failure",
+                 name, telling_timeout(t, group)),
+            "A longer timeout hardly helps against these, so ask `conclave tune` for other "
+            "settings."};
+    return (struct refusal){TEXT("%snothing disturbed %s, even at %s", only, is_left ? "it" : name,
+                                 telling_timeout(t, group)),
+                            "Add your machines' stalls (`hiccups`), or shorter timeouts."};
 }
 
 /* `without` can be GROUP_NONE. */
-static struct names top_of(const struct telling *t, const struct contest *c, uint32_t without)
+static struct name_list top_of(const struct telling *t, const struct contest *c, uint32_t without)
 {
-    struct names top = {0};
+    struct name_list top = {0};
     for (uint32_t i = c->condition; i < t->groups->count; i++) {
         if (t->entrants[i].condition != c->condition || !t->standings[i].is_top || i == without)
             continue;
-        const char *name = name_of(t, i, false);
-        add_name(t, &top,
-                 t->verdict->timeout_key != NULL ? TEXT("%s (%s)", name, timeout_text(t, i))
-                                                 : name);
+        const char *name = telling_name(t, i, false);
+        telling_add_name(
+            t, &top,
+            t->verdict->timeout_key != NULL ? TEXT("%s (%s)", name, telling_timeout(t, i)) : name);
     }
     return top;
 }
 
 static struct refusal refuse_tie(const struct telling *t, const struct contest *c)
 {
-    const char *names = names_text(t, top_of(t, c, GROUP_NONE));
+    const char *names = telling_names(t, top_of(t, c, GROUP_NONE));
     bool had_outage = false;
     for (uint32_t i = c->condition; i < t->groups->count; i++)
         had_outage |= t->entrants[i].condition == c->condition && t->standings[i].is_top
@@ -396,9 +303,6 @@ static struct refusal refuse_tie(const struct telling *t, const struct contest *
         hint = "Long times were cut off: let the faults or the runs last longer.";
     else if (t->standings[c->subject].is_open)
         hint = "Add --runs auto.";
-    else if (t->standings[c->subject].is_narrow)
-        hint = TEXT("%s is ahead only with a shorter timeout, which other seeds can double. %s",
-                    name_of(t, c->subject, false), hint);
     return (struct refusal){TEXT("%s tie", names), hint};
 }
 
@@ -409,30 +313,33 @@ static struct refusal lack_words(const struct telling *t, const struct contest *
     if (c->lack == LACK_LOG)
         return (struct refusal){"its lost writes are not measured",
                                 "Try --set workload.acknowledged_by=resource."};
+    if (c->lack == LACK_WORKLOAD)
+        return (struct refusal){"it has no guard, and no write tested what its paused leader does",
+                                "Add a workload, such as --set workload.interval=1s."};
     if (c->lack == LACK_FAULTS)
         return (struct refusal){"more faults missed it", "Add `wait_for_leader: true`."};
-    const char *faults = joined(t, s->was_isolated ? "" : "`isolate: leader`", " and ",
-                                s->was_paused ? "" : "`pause: leader`");
+    const char *faults = telling_join(t, s->was_isolated ? "" : "`isolate: leader`", " and ",
+                                      s->was_paused ? "" : "`pause: leader`");
     const char *verbs
-        = joined(t, s->was_isolated ? "" : "isolated", " or ", s->was_paused ? "" : "paused");
+        = telling_join(t, s->was_isolated ? "" : "isolated", " or ", s->was_paused ? "" : "paused");
     return (struct refusal){TEXT("it has no guard, and no run %s its leader", verbs),
                             TEXT("Add %s, for longer than the timeout.", faults)};
 }
 
 static struct refusal refuse_untested(const struct telling *t, const struct contest *c)
 {
-    const struct names rivals = top_of(t, c, c->subject);
+    const struct name_list rivals = top_of(t, c, c->subject);
     const struct refusal lack = lack_words(t, c);
-    const char *name = name_of(t, c->subject, false);
+    const char *name = telling_name(t, c->subject, false);
     if (rivals.count == 0)
         return (struct refusal){TEXT("%s does best, but %s", name, lack.reason), lack.hint};
     return (struct refusal){
-        TEXT("%s ties with %s, but %s", name, names_text(t, rivals), lack.reason), lack.hint};
+        TEXT("%s ties with %s, but %s", name, telling_names(t, rivals), lack.reason), lack.hint};
 }
 
 static struct refusal refusal_of(const struct telling *t, const struct contest *c)
 {
-    const char *name = name_of(t, c->subject, false);
+    const char *name = telling_name(t, c->subject, false);
     switch (c->reason) {
     case NO_CHOICE_UNSAFE:
         return (struct refusal){"every variant is unsafe", NULL};
@@ -445,6 +352,8 @@ static struct refusal refusal_of(const struct telling *t, const struct contest *
         return refuse_goals(t, c);
     case NO_CHOICE_SHORT_TIMEOUT:
         return refuse_short_timeout(t, c->subject);
+    case NO_CHOICE_TOO_LITTLE_COVERED:
+        return refuse_uncovered(t, c->subject);
     case NO_CHOICE_UNDISTURBED:
         return refuse_undisturbed(t, c->subject);
     case NO_CHOICE_TIE:
@@ -465,7 +374,7 @@ static struct refusal refusal_of(const struct telling *t, const struct contest *
 static void tell_refusal(const struct telling *t, struct refusal refusal)
 {
     t->verdict->sentence = TEXT("No choice: %s.", refusal.reason);
-    add_detail(t, refusal.hint);
+    telling_add_detail(t, refusal.hint);
 }
 
 /* ---- Several conditions, or one variant ------------------------------------------------------ */
@@ -476,7 +385,7 @@ static const char *condition_of(const struct telling *t, uint32_t group)
     const char *name = "";
     for (const struct factor *one = f->all; one != NULL && one < f->all + f->count; one++)
         if (!entrants_differ_by(one))
-            name = joined(t, name, ", ", factor_caption(one, one->of_group[group], t->arena));
+            name = telling_join(t, name, ", ", factor_caption(one, one->of_group[group], t->arena));
     return name;
 }
 
@@ -486,7 +395,7 @@ static const char *about_stars(const struct telling *t)
     const struct outcome *o = &t->verdict->outcome;
     for (const struct contest *c = o->contests; c < o->contests + o->contest_count; c++) {
         const struct entrant *e = &t->entrants[c->subject];
-        const char *name = name_of(t, c->subject, false);
+        const char *name = telling_name(t, c->subject, false);
         if (!t->standings[c->subject].has_star)
             continue;
         if (c->lack != LACK_NOTHING)
@@ -518,7 +427,7 @@ static const char *about_open_cases(const struct telling *t, const char *said)
     /* Beside other cases, a tie is a result, and needs no remedy. */
     const bool has_hint = why.hint != NULL && first->reason != NO_CHOICE_TIE
                           && (said == NULL || strstr(said, why.hint) == NULL);
-    return joined(t, TEXT("%s %s.", opening, why.reason), " ", has_hint ? why.hint : "");
+    return telling_join(t, TEXT("%s %s.", opening, why.reason), " ", has_hint ? why.hint : "");
 }
 
 static void tell_grid(const struct telling *t)
@@ -528,8 +437,8 @@ static void tell_grid(const struct telling *t)
     if (best != NULL) {
         t->verdict->sentence = TEXT("Best of those that pass: %s.", best);
         const char *doubt = about_stars(t);
-        add_detail(t, doubt);
-        add_detail(t, about_open_cases(t, doubt));
+        telling_add_detail(t, doubt);
+        telling_add_detail(t, about_open_cases(t, doubt));
         return;
     }
     struct refusal first = refusal_of(t, o->contests);
@@ -593,7 +502,7 @@ void sentences_answer(struct arena *arena, const struct run_groups *groups,
     if (v->obstacle == NULL && (o->condition_count == 1 || all_are_unsafe))
         tell_unsafe(t, o->condition_count == 1);
     if (v->obstacle == NULL && all_are_unsafe && !v->suggests_fencing)
-        add_detail(t, ASK_WHY);
+        telling_add_detail(t, ASK_WHY);
     if (counts_goals(&v->checks))
-        add_detail(t, TEXT("%s.", checks_words(arena, &v->checks, groups->count)));
+        telling_add_detail(t, TEXT("%s.", checks_words(arena, &v->checks, groups->count)));
 }

@@ -6,7 +6,9 @@
 #include "analysis/compare/answer/entrants.h"
 #include "analysis/compare/answer/facts.h"
 #include "analysis/compare/answer/notes.h"
+#include "analysis/compare/answer/rates.h"
 #include "analysis/compare/answer/sentences.h"
+#include "analysis/rate/words.h"
 #include "analysis/store/stored_advice.h"
 #include "analysis/store/sweep_plan.h"
 #include "sim/observe/metric_traits.h"
@@ -136,6 +138,13 @@ void verdict_put_choice(struct json *j, const struct verdict *v, const char *cho
     json_text(j, "no_choice", no_choice_keys[reason]);
 }
 
+void verdict_put_rate(struct json *j, const struct verdict *v, uint32_t group)
+{
+    static const struct rate unknown;
+    rate_put(j, group < v->count ? &v->facts[group].rate : &unknown,
+             group == v->too_short ? v->example : NULL);
+}
+
 static const struct metric_info *metric_of(const char *name)
 {
     return &metric_infos[metric_find(name, strlen(name))];
@@ -172,7 +181,13 @@ static bool decide(const struct deciding *d, const struct table *t, const char *
 {
     struct verdict *v = d->verdict;
     v->obstacle = obstacle_of(d, t, missing);
+    const struct rate_reading rates = {d->database, d->groups, d->arena, v, d->failure};
+    const bool can_choose = v->obstacle == NULL && !v->is_advice;
+    if (can_choose && !rates_judge_timeouts(&rates))
+        return false;
     v->outcome = outcome_of(d->arena, v, t);
+    if (can_choose && !rates_follow_choice(&rates))
+        return false;
     facts_rank(v, t);
     if (v->is_advice)
         return true;
@@ -240,7 +255,7 @@ bool verdict_judge(struct database *database, const struct run_groups *groups,
                    struct arena *arena, struct verdict *v, struct failure *failure)
 {
     const struct deciding d = {database, groups, q, all, arena, v, failure};
-    *v = (struct verdict){groups->count, .outcome.choice = GROUP_NONE};
+    *v = (struct verdict){groups->count, .outcome.choice = GROUP_NONE, .too_short = GROUP_NONE};
     if (groups->count == 0) {
         v->text = v->sentence = "No choice: the database has no runs.";
         return true;

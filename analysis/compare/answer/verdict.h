@@ -10,7 +10,7 @@
 #include "analysis/verdict/checks.h"
 #include "scenarios/language/text/arena.h"
 
-#define DETAILS_MAX 10u
+#define DETAILS_MAX 14u
 
 enum caveat { /* in the order of their lines below the table */
               CAVEAT_STORED_TEXT,
@@ -32,21 +32,23 @@ enum caveat { /* in the order of their lines below the table */
 };
 
 struct verdict_question {
-    const char *metric;   /* the known name of the metric that decides; NULL: the outages do */
-    bool is_shard;        /* the database has only a part of the runs */
+    const char *metric; /* the known name of the metric that decides; NULL: the outages do */
+    bool is_shard;      /* the database has only a part of the runs */
     struct view view;
 };
 
 struct variant_facts {
-    uint64_t missed, ended_early; /* runs */
-    uint32_t rank;                /* those that pass come first; 0 is the best */
-    double timeout;               /* `failure_timeout` if all variants have one; else their own */
-    uint64_t conditions;          /* equal for variants that meet the same conditions */
-    double overlap_time, late_writes;   /* SCORE_SPLIT_BRAIN and SCORE_LATE_WRITES of all runs */
+    uint64_t missed, ended_early;     /* runs */
+    uint32_t rank;                    /* those that pass come first; 0 is the best */
+    double timeout;                   /* the failure timeout, however it was written; 0: unknown */
+    uint64_t conditions;              /* equal for variants that meet the same conditions */
+    double overlap_time, late_writes; /* SCORE_SPLIT_BRAIN and SCORE_LATE_WRITES of all runs */
     uint64_t late_runs, only_late_runs; /* with late writes; and those without an overlap */
     bool shows_late_writes;             /* its cell has their mark */
     uint64_t stale_runs;                /* with other stale writes, such as those under a lock */
-    uint64_t double_grant_runs, false_failover_runs, flapping_runs;
+    uint64_t double_grant_runs, flapping_runs;
+    uint64_t false_failover_runs; /* where a rate decides: all runs if that is too high, else 0 */
+    struct rate rate;             /* unknown unless the answer or an objective needs it */
     bool counts_lost_writes;
     enum defect defect;
     uint64_t idle_runs; /* see untested_idle_runs() */
@@ -59,8 +61,11 @@ struct verdict {
     struct outcome outcome;
     const char *metric;      /* the name of the metric that decides */
     const char *timeout_key; /* the varied key that sets the timeout; or NULL */
-    const char *obstacle;    /* why the runs cannot be compared, as a clause; or NULL */
-    const char *failover;    /* the median of the choice, such as "2.31 s"; or NULL */
+    bool has_rates;          /* the timeout varies, and something disturbs the cluster */
+    uint32_t too_short;   /* the group whose false failovers the answer is about; or GROUP_NONE */
+    const char *example;  /* the command that shows one of them; or NULL */
+    const char *obstacle; /* why the runs cannot be compared, as a clause; or NULL */
+    const char *failover; /* the median of the choice, such as "2.31 s"; or NULL */
 
     /* The answer has these parts, in this order. All are plain texts with code in backquotes. */
     const char *sentence; /* "Choose …", "No choice: …" or "Best of those that pass: …" */
@@ -74,7 +79,7 @@ struct verdict {
     bool is_advice;              /* `sentence` is the whole answer that `tune` has stored */
     const char *advice_headline; /* of that answer, without a full stop */
     bool suggests_fencing;
-    bool hides_timeouts;         /* they differ, and the names of the variants do not show it */
+    bool hides_timeouts;            /* they differ, and the names of the variants do not show it */
     bool measures_losses_unequally; /* a variant lost writes, and another one cannot count them */
     bool shows_write_outage;        /* it says more than the downtime */
     const char *outage_metric;      /* what a grid shows unless the user names a metric */
@@ -90,8 +95,8 @@ struct verdict {
     const struct problems *problems;
     const struct problem_sums *sums;
     struct variant_facts *facts;
-    const struct entrant *entrants;
-    bool *needs_runs;            /* to decide one of its objectives, or whether it wins */
+    struct entrant *entrants;
+    bool *needs_runs; /* to decide one of its objectives, or whether it wins */
 };
 
 /* The result lives in the arena, and borrows from the groups. False with *failure. */
@@ -109,6 +114,9 @@ const bool *verdict_stars(struct arena *arena, const struct verdict *verdict,
                           const struct table *table);
 /* Writes the keys `choice` and `no_choice`. `choice` is the name that the JSON gives that group. */
 void verdict_put_choice(struct json *j, const struct verdict *verdict, const char *choice);
+
+/* Writes the keys of rate_put() for a group, which can be GROUP_NONE. */
+void verdict_put_rate(struct json *j, const struct verdict *verdict, uint32_t group);
 
 /* Makes the grid smaller, with factors_fix_last(). False: it has no panels. */
 bool verdict_fix_factor(struct verdict *verdict, const struct run_groups *groups,

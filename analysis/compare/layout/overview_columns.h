@@ -12,6 +12,10 @@ uint64_t overview_complete_runs(const struct overview *o, uint32_t group);
  * as the text above the table says. */
 struct phrase overview_some_runs(const struct overview *o, uint64_t some, uint64_t all);
 
+/* For the grid of a sweep over timeouts: the rates, or else the counts. It has no cells if there is
+ * nothing to show. */
+struct overview_column overview_false_failovers(const struct overview *o);
+
 /* No choice of objectives or metrics hides a problem. `has_usual`: the table has the usual metrics,
  * so storms and split brain get a column even if no variant has them. */
 void overview_add_problems(struct overview *o, bool has_usual);

@@ -5,6 +5,7 @@
 
 #include "analysis/compare/answer/marks.h"
 #include "analysis/compare/layout/overview_columns.h"
+#include "analysis/rate/words.h"
 #include "analysis/record/labels.h"
 
 static struct overview_cell in_runs(const struct overview *o, uint32_t group, uint64_t some)
@@ -66,6 +67,17 @@ static void describe_lost_writes(const struct overview *o, uint32_t group,
         cell->finding = (struct cell_finding){LABEL_LOST_WRITES " not measured", SEVERITY_DOUBT};
 }
 
+static void describe_false_failovers(const struct overview *o, uint32_t group,
+                                     struct overview_cell *cell)
+{
+    const struct rate *rate = &o->verdict->facts[group].rate;
+    if (!o->verdict->has_rates || !rate_is_known(rate))
+        return;
+    cell->value = arena_format(o->arena, "%s", rate_cell(rate).text);
+    cell->order = rate_per_day(rate).value;
+    cell->remarks = 0;
+}
+
 static const struct {
     enum failure_mark mark;
     enum severity severity;
@@ -81,7 +93,7 @@ static const struct {
     {FAILURE_LOST_WRITES, SEVERITY_UNSAFE, describe_lost_writes},
     {FAILURE_STAYS_DOWN, SEVERITY_STAYS_DOWN, NULL},
     {FAILURE_UNSTABLE, SEVERITY_STAYS_DOWN, NULL},
-    {FAILURE_FALSE_FAILOVERS, SEVERITY_STORM, NULL},
+    {FAILURE_FALSE_FAILOVERS, SEVERITY_STORM, describe_false_failovers},
     {FAILURE_FLAPPING, SEVERITY_STORM, NULL},
 };
 #define FAILURE_COLUMNS (sizeof failure_columns / sizeof *failure_columns)
@@ -98,9 +110,9 @@ static void add_finding(const struct overview *o, uint32_t group, const char *he
         = (struct cell_finding){arena_format(o->arena, "%s%s", words, runs.text), severity};
 }
 
-/* Adds a column of the cells if one has a problem, or if the column `is_usual`. */
+/* Adds a column of the cells if one has a problem, or if the column `stays`. */
 static void add_column(struct overview *o, struct overview_column column, enum severity severity,
-                       bool is_usual)
+                       bool stays)
 {
     bool occurs = false;
     for (uint32_t i = 0; i < o->row_count; i++) {
@@ -108,10 +120,38 @@ static void add_column(struct overview *o, struct overview_column column, enum s
         if (column.cells[i].is_problem)
             add_finding(o, i, column.heading, severity, &column.cells[i]);
     }
-    if (!occurs && !is_usual)
+    if (!occurs && !stays)
         return;
     memcpy(overview_add(o, column.heading, occurs ? column.need : NEED_ALL_CLEAR), column.cells,
            o->row_count * sizeof *column.cells);
+}
+
+struct overview_column overview_false_failovers(const struct overview *o)
+{
+    const struct verdict *v = o->verdict;
+    struct overview_column column
+        = {v->has_rates ? "False failovers (estimated)" : "Runs with a false failover",
+           NEED_ALWAYS,
+           arena_array(o->arena, o->row_count, sizeof *column.cells),
+           .has_signs = true,
+           .is_of_estimate = v->has_rates,
+           .decides = true};
+    bool occurs = v->has_rates;
+    for (uint32_t i = 0; i < o->row_count; i++) {
+        column.cells[i] = in_runs(o, i, marks_runs(v, i, FAILURE_FALSE_FAILOVERS));
+        describe_false_failovers(o, i, &column.cells[i]);
+        column.cells[i].has_star = v->outcome.standings[i].has_star;
+        occurs |= column.cells[i].is_problem;
+    }
+    return occurs ? column : (struct overview_column){0};
+}
+
+/* Whether the column is worth showing although no variant has the problem. */
+static bool is_usual(const struct verdict *v, enum failure_mark mark)
+{
+    if (mark == FAILURE_STORMS)
+        return v->study.kind != STUDY_OF_ELECTION;
+    return mark == FAILURE_SPLIT_BRAIN || (mark == FAILURE_FALSE_FAILOVERS && v->has_rates);
 }
 
 void overview_add_problems(struct overview *o, bool has_usual)
@@ -125,14 +165,12 @@ void overview_add_problems(struct overview *o, bool has_usual)
             if (failure_columns[k].describe != NULL)
                 failure_columns[k].describe(o, i, &cells[i]);
         }
-        const bool is_usual = mark == FAILURE_SPLIT_BRAIN
-                              || (mark == FAILURE_STORMS && v->study.kind != STUDY_OF_ELECTION);
         /* A variant is not less safe than those that cannot show the same problem. */
         const bool is_one_sided = mark == FAILURE_LOST_WRITES && v->measures_losses_unequally;
         const struct overview_column column
             = {mark_words[mark].heading, NEED_ALWAYS, .cells = cells};
         add_column(o, column, is_one_sided ? SEVERITY_DOUBT : failure_columns[k].severity,
-                   has_usual && is_usual);
+                   has_usual && is_usual(v, mark));
     }
 
     /* Faults without effect also have a line below the table. */

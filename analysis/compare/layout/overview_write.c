@@ -345,6 +345,13 @@ static void write_notes(FILE *out, enum grid_form form, struct overview_notes no
         write_line(out, form, "- ", notes.lines[i], "");
 }
 
+/* A command is never wrapped. */
+static void write_example(FILE *out, const struct overview *o, enum grid_form form)
+{
+    if (o->verdict->example != NULL && form == GRID_AS_TEXT)
+        fprintf(out, "See one: %s\n", o->verdict->example);
+}
+
 void overview_write(FILE *out, const struct overview *whole, enum grid_form form)
 {
     struct overview_notes notes = caveats_of(whole);
@@ -357,6 +364,7 @@ void overview_write(FILE *out, const struct overview *whole, enum grid_form form
     }
     fputc('\n', out);
     write_notes(out, form, with_remarks(notes, write_columns(out, whole, form)));
+    write_example(out, whole, form);
 }
 
 /* Writes the grid if there is one, and else the table. Returns the notes of the short text. */
@@ -387,6 +395,7 @@ static void write_short(FILE *out, const struct overview *whole, bool has_warned
     write_answer(out, whole, GRID_AS_TEXT);
     fputc('\n', out);
     write_notes(out, GRID_AS_TEXT, write_values(out, whole, GRID_AS_TEXT, has_warned));
+    write_example(out, whole, GRID_AS_TEXT);
 }
 
 static bool fits_screen(const struct overview *o, bool has_warned)

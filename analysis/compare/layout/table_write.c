@@ -224,8 +224,10 @@ void table_print_json(struct json *j, const struct table *t, const struct table_
         unsigned count = numbers_of(t, &t->rows[i], base, numbers);
         json_begin(j, NULL, '{');
         json_text(j, "variant", t->rows[i].variant);
-        if (decides)
+        if (decides) {
             json_bool(j, "star", verdict->outcome.standings[i].has_star);
+            verdict_put_rate(j, verdict, (uint32_t) i);
+        }
         for (unsigned k = 0; k < count; k++)
             if (numbers[k].known && numbers[k].seed != NULL)
                 json_unsigned(j, numbers[k].name, *numbers[k].seed);

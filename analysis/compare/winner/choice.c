@@ -5,13 +5,13 @@
 #include "analysis/variants/evidence.h"
 
 #define MISSED_SLACK 0.1 /* a variant with a few more missed faults is still comparable */
-#define ROUNDING 1e-9    /* s */
 
 const char *const no_choice_keys[NO_CHOICE_COUNT] = {
     [NO_CHOICE_UNSAFE] = "unsafe",
     [NO_CHOICE_STAYS_DOWN] = "stays_down",
     [NO_CHOICE_GOALS] = "goals",
     [NO_CHOICE_SHORT_TIMEOUT] = "short_timeout",
+    [NO_CHOICE_TOO_LITTLE_COVERED] = "too_little_covered",
     [NO_CHOICE_UNDISTURBED] = "undisturbed",
     [NO_CHOICE_TIE] = "tie",
     [NO_CHOICE_UNTESTED] = "untested",
@@ -28,14 +28,9 @@ struct lineup {
 
 /* ---- Who is out ------------------------------------------------------------------------------ */
 
-static bool is_disturbed(const struct entrant *e)
-{
-    return !e->limits_elections && (e->flaps || e->has_false_failovers);
-}
-
 static bool is_unstable(const struct entrant *e)
 {
-    return e->has_storms || (e->flaps && !e->limits_elections);
+    return e->has_storms || e->flaps;
 }
 
 bool choice_is_safe_by_design(const struct entrant *e)
@@ -60,7 +55,7 @@ static bool waits_longer(const struct lineup *l, uint32_t a, uint32_t b)
 static struct standing standing_of(const struct lineup *l, uint32_t group)
 {
     const struct entrant *own = &l->all[group];
-    struct standing s = {.disturbed = GROUP_NONE, .shorter = GROUP_NONE};
+    struct standing s = {.shorter = GROUP_NONE};
     for (uint32_t i = 0; i < l->count; i++) {
         const struct entrant *other = &l->all[i];
         if (other->variant != own->variant)
@@ -73,12 +68,13 @@ static struct standing standing_of(const struct lineup *l, uint32_t group)
         s.has_longer |= waits_longer(l, i, group);
         if (waits_longer(l, group, i) && waits_longer(l, i, s.shorter))
             s.shorter = i;
-        if (is_disturbed(other) && waits_longer(l, i, s.disturbed))
-            s.disturbed = i;
     }
-    if (!s.has_longer && s.shorter == GROUP_NONE) /* nobody asked for its timeout */
-        s.disturbed = GROUP_NONE;
     return s;
+}
+
+static bool varies_timeout(const struct standing *s)
+{
+    return s->has_longer || s->shorter != GROUP_NONE;
 }
 
 static enum exclusion own_exclusion(const struct lineup *l, uint32_t group)
@@ -91,8 +87,7 @@ static enum exclusion own_exclusion(const struct lineup *l, uint32_t group)
         return OUT_GOALS;
     if (e->stays_down)
         return OUT_STAYS_DOWN;
-    const double least = s->disturbed == GROUP_NONE ? 0 : l->all[s->disturbed].timeout;
-    return e->timeout + ROUNDING < CHOICE_MARGIN * least ? OUT_SHORT_TIMEOUT : OUT_NOT;
+    return e->is_decided && e->ruling == RATE_TOO_HIGH ? OUT_SHORT_TIMEOUT : OUT_NOT;
 }
 
 static bool competes(const struct lineup *l, uint32_t group, uint32_t condition)
@@ -132,6 +127,19 @@ static void rule_out(const struct lineup *l)
                 s[i].out = OUT_LONG_TIMEOUT;
 }
 
+const bool *choice_needs_rulings(struct arena *arena, const struct entrant *entrants,
+                                 uint32_t count)
+{
+    const struct lineup l
+        = {entrants, arena_array(arena, count, sizeof *l.standings), .count = count};
+    bool *needs = arena_array(arena, count, sizeof *needs);
+    rule_out(&l);
+    for (uint32_t i = 0; i < count; i++)
+        needs[i] = l.standings[i].out == OUT_NOT && varies_timeout(&l.standings[i])
+                   && !entrants[i].is_decided;
+    return needs;
+}
+
 /* ---- Who wins under one condition ------------------------------------------------------------ */
 
 static bool is_ahead(const struct table *t, uint32_t a, uint32_t b)
@@ -140,14 +148,7 @@ static bool is_ahead(const struct table *t, uint32_t a, uint32_t b)
     return t->metric->less_is_better ? x < y : x > y;
 }
 
-enum order { ORDER_BETTER, ORDER_NARROW, ORDER_TIED, ORDER_OPEN };
-
-/* Tables show the upper end of a range. Within one algorithm, the lower end compares, too. */
-static bool has_shorter_timeout(const struct entrant *a, const struct entrant *b)
-{
-    return a->algorithm == b->algorithm ? is_noticeably_less(a->timeout, b->timeout)
-                                        : is_noticeably_less(a->shown_timeout, b->shown_timeout);
-}
+enum order { ORDER_BETTER, ORDER_TIED, ORDER_OPEN };
 
 /* `best` is not behind `other`. */
 static enum order order_of(const struct lineup *l, uint32_t best, uint32_t other)
@@ -156,19 +157,11 @@ static enum order order_of(const struct lineup *l, uint32_t best, uint32_t other
     if (a->at_least && a->high >= b->low)
         return ORDER_TIED;
     const enum ruling of_other = table_change(l->table, other, best).ruling;
-    if (of_other != RULING_FAIL) {
-        const bool are_close
-            = of_other == RULING_PASS && table_change(l->table, best, other).ruling == RULING_PASS;
-        return are_close && !b->at_least ? ORDER_TIED : ORDER_OPEN;
-    }
-    /* A timeout that the margin chose moves with the seeds. So a win that may rest on it needs the
-     * same margin. */
-    const struct entrant *e = &l->all[best];
-    const bool rests_on_timeout = l->standings[best].shorter != GROUP_NONE && !e->limits_elections
-                                  && has_shorter_timeout(e, &l->all[other]);
-    const double x = a->measurement.estimate.value, y = b->measurement.estimate.value;
-    const bool is_narrow = fmax(x, y) < CHOICE_MARGIN * fmin(x, y);
-    return rests_on_timeout && is_narrow ? ORDER_NARROW : ORDER_BETTER;
+    if (of_other == RULING_FAIL)
+        return ORDER_BETTER;
+    const bool are_close
+        = of_other == RULING_PASS && table_change(l->table, best, other).ruling == RULING_PASS;
+    return are_close && !b->at_least ? ORDER_TIED : ORDER_OPEN;
 }
 
 /* Nobody is left. The longest timeout of each variant tells what to try, and the variant that got
@@ -187,13 +180,13 @@ static struct contest without_entrants(const struct lineup *l, uint32_t conditio
         const bool are_short
             = best != GROUP_NONE && s[i].out == OUT_SHORT_TIMEOUT && s[best].out == s[i].out;
         if (best == GROUP_NONE || s[i].out < s[best].out
-            || (are_short && l->all[s[i].disturbed].timeout < l->all[s[best].disturbed].timeout))
+            || (are_short && l->all[i].per_day < l->all[best].per_day))
             best = i;
     }
     return (struct contest){condition, reasons[s[best].out], best, LACK_NOTHING};
 }
 
-/* A shorter timeout always has less downtime, so it wins only if a still shorter one has failed. */
+/* A shorter timeout always fails over faster, so it wins only if a still shorter one has failed. */
 static bool wins_by_timeout(const struct lineup *l, uint32_t group)
 {
     const struct entrant *own = &l->all[group];
@@ -203,7 +196,9 @@ static bool wins_by_timeout(const struct lineup *l, uint32_t group)
         const struct entrant *other = &l->all[i];
         const bool is_beaten = other->condition == own->condition && !l->standings[i].is_top
                                && l->standings[i].out <= OUT_LONG_TIMEOUT;
-        if (is_beaten && (has_shorter_timeout(own, other) || other->family == own->family))
+        const bool is_faster
+            = !own->keeps_leader && is_noticeably_less(own->timeout, other->timeout);
+        if (is_beaten && (is_faster || other->family == own->family))
             return true;
     }
     return false;
@@ -222,8 +217,12 @@ static enum lack lack_of(const struct lineup *l, uint32_t group)
         if (l->standings[i].out == OUT_NOT && own->missed > rival->missed + MISSED_SLACK)
             return LACK_FAULTS;
         const bool is_safer = l->standings[i].out == OUT_NOT && choice_is_safe_by_design(rival);
-        if (may_hide_split_brain(l, group) && (is_safer || rival->algorithm != own->algorithm))
+        if (!is_safer && rival->algorithm == own->algorithm)
+            continue;
+        if (may_hide_split_brain(l, group))
             lack = LACK_GUARD;
+        else if (own->needs_guard && !own->writes)
+            lack = LACK_WORKLOAD;
     }
     return lack;
 }
@@ -240,10 +239,19 @@ static uint32_t mark_top(const struct lineup *l, uint32_t best)
         l->standings[i].is_top = order != ORDER_BETTER;
         l->standings[i].is_open = order == ORDER_OPEN;
         l->standings[best].is_open |= order == ORDER_OPEN;
-        l->standings[best].is_narrow |= order == ORDER_NARROW;
         count += order != ORDER_BETTER;
     }
     return count;
+}
+
+/* One of the best variants whose timeout has neither passed nor failed; or GROUP_NONE. */
+static uint32_t first_uncovered(const struct lineup *l, uint32_t condition)
+{
+    for (uint32_t i = condition; i < l->count; i++)
+        if (competes(l, i, condition) && l->standings[i].is_top && varies_timeout(&l->standings[i])
+            && l->all[i].ruling != RATE_PASSES)
+            return i;
+    return GROUP_NONE;
 }
 
 static struct contest decide(const struct lineup *l, uint32_t condition)
@@ -262,6 +270,9 @@ static struct contest decide(const struct lineup *l, uint32_t condition)
     if (left > 1 && unmeasured != GROUP_NONE)
         return (struct contest){condition, NO_CHOICE_INCOMPARABLE, unmeasured, LACK_NOTHING};
     const bool is_tie = mark_top(l, best) > 1;
+    if (first_uncovered(l, condition) != GROUP_NONE)
+        return (struct contest){condition, NO_CHOICE_TOO_LITTLE_COVERED,
+                                first_uncovered(l, condition), LACK_NOTHING};
     struct contest c = {condition, is_tie ? NO_CHOICE_TIE : CHOICE_MADE, best, LACK_NOTHING};
     if (is_tie && l->table->rows[best].estimate == 0) /* nothing happened that could be doubted */
         return c;

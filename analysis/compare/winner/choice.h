@@ -1,12 +1,10 @@
 /* The one rule that says which variant is best, for `sweep`, `compare` and `report`. Users find it
- * in `conclave describe verdict` and compare.md. The advice has its own rule. */
+ * in `conclave describe verdict` and compare.md. analysis/rate/rule.h judges each timeout. */
 #ifndef CONCLAVE_COMPARE_WINNER_CHOICE_H
 #define CONCLAVE_COMPARE_WINNER_CHOICE_H
 
+#include "analysis/rate/rule.h"
 #include "analysis/variants/table.h"
-
-/* A timeout must be so many times the longest one with false failovers or flapping. */
-#define CHOICE_MARGIN 2
 
 enum no_choice {
     CHOICE_MADE,
@@ -14,7 +12,8 @@ enum no_choice {
     NO_CHOICE_STAYS_DOWN,
     NO_CHOICE_GOALS,
     NO_CHOICE_SHORT_TIMEOUT,
-    NO_CHOICE_UNDISTURBED, /* the best variant may only have the shorter timeout */
+    NO_CHOICE_TOO_LITTLE_COVERED, /* by the estimate of false failovers, if there is one */
+    NO_CHOICE_UNDISTURBED,        /* the best variant may only have the shorter timeout */
     NO_CHOICE_TIE,
     NO_CHOICE_UNTESTED,
     NO_CHOICE_CONDITIONS,
@@ -37,9 +36,10 @@ enum exclusion { /* why a variant does not compete; the worst reason last */
 
 enum lack { /* what the runs have not shown about a variant */
             LACK_NOTHING,
-            LACK_GUARD, /* it has none, and its leader was not both isolated and paused */
-            LACK_LOG,   /* a rival lost writes, and this variant cannot count them */
-            LACK_FAULTS /* more faults missed it than a rival */
+            LACK_WORKLOAD, /* it has no guard, and no write shows what a pause does */
+            LACK_GUARD,    /* it has none, and its leader was not both isolated and paused */
+            LACK_LOG,      /* a rival lost writes, and this variant cannot count them */
+            LACK_FAULTS    /* more faults missed it than a rival */
 };
 
 /* What the rule knows about one group of runs. */
@@ -50,15 +50,19 @@ struct entrant {
     uint32_t family;    /* the same variant and condition: only the varied timeout differs */
     uint32_t algorithm;
 
-    double timeout;         /* s; of a range, the lower end. 0: unknown, or irrelevant */
+    double timeout;         /* s; see times_failure_timeout(). 0: unknown, or irrelevant */
     double longest_timeout; /* s; orders a family */
-    double shown_timeout;   /* s; what tables show, and so what compares two algorithms */
     double missed;          /* the share of its runs that a fault missed */
     bool has_value;         /* of the deciding metric; no outage counts as 0 */
-    bool is_unsafe, misses_goal, stays_down, has_storms, flaps, has_false_failovers;
-    bool limits_elections; /* a goal does; it excuses flapping and false failovers */
-    bool fails_over_late;  /* its outages last far longer than a failover */
-    bool needs_guard, was_isolated, was_paused;
+    bool is_unsafe, misses_goal, stays_down, has_storms;
+    bool flaps; /* and no limit on the rate of false failovers applies */
+    /* Only if the timeout varies, and only after `is_decided`: */
+    bool is_decided;
+    enum rate_ruling ruling;
+    double per_day;       /* false failovers */
+    bool keeps_leader;    /* through all its runs */
+    bool fails_over_late; /* its outages last far longer than a failover */
+    bool needs_guard, writes, was_isolated, was_paused;
     bool may_share_terms; /* two of its leaders may, and no guard can tell those apart */
     bool loses_writes, counts_lost_writes;
 };
@@ -66,15 +70,12 @@ struct entrant {
 /* What the rule finds about that group. */
 struct standing {
     enum exclusion out;
-    /* Of its family: the longest timeout with false failovers or flapping, and the next shorter
-     * timeout. Each can be GROUP_NONE. */
-    uint32_t disturbed, shorter;
+    uint32_t shorter; /* the next shorter timeout of its family; or GROUP_NONE */
     bool has_longer;
     bool is_unsafe;                /* these three are of its variant, in any run */
     bool was_isolated, was_paused; /* and another node was elected */
     bool is_top;                   /* no rival clearly beats it */
     bool is_open;                  /* more runs may break its tie */
-    bool is_narrow;                /* it is ahead, but not by the margin that its timeout needs */
     bool has_star;
 };
 
@@ -96,6 +97,11 @@ struct outcome {
 
 /* Whether a guard stops every replaced leader, also in runs that nobody has simulated. */
 bool choice_is_safe_by_design(const struct entrant *e);
+
+/* For each entrant, whether the rule needs its `ruling` next: it is the shortest timeout of its
+ * family that is still in. Ask again after deciding these. The result lives in the arena. */
+const bool *choice_needs_rulings(struct arena *arena, const struct entrant *entrants,
+                                 uint32_t count);
 
 /* `table` has the deciding metric, and a row for each entrant. The result lives in the arena. */
 struct outcome choice_decide(struct arena *arena, const struct entrant *entrants,

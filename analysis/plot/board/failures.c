@@ -30,7 +30,8 @@ static const struct {
     [FAILURE_MISSED_GOAL] = {"#4A6491", .runs = "runs that failed an expectation"},
     [FAILURE_UNSTABLE] = {"#8A6A1C", .runs = "runs that never settled"},
     [FAILURE_STORMS] = {"#E07B1A", .runs = "runs with 10+ rounds in a row"},
-    [FAILURE_FALSE_FAILOVERS] = {"#E3A81E", .runs = "runs that deposed a healthy leader"},
+    [FAILURE_FALSE_FAILOVERS]
+    = {"#E3A81E", .runs = "runs that deposed a healthy or stalled leader"},
     [FAILURE_FLAPPING] = {"#B5A631", .runs = "runs that replaced 10+ live leaders"},
     [ENDED_EARLY] = {"#7C8794", .runs = "runs"},
 };
@@ -56,15 +57,6 @@ static const char *title_of(unsigned kind)
 static const char *noun_of(struct chart *chart, unsigned kind)
 {
     return board_words(chart, kind == ENDED_EARLY ? "an early end" : mark_words[kind].noun);
-}
-
-static const char *runs_of(const struct board_reading *r, unsigned kind)
-{
-    const struct contenders *all = r->plan->runs->contenders;
-    for (size_t i = 0; kind == FAILURE_FALSE_FAILOVERS && i < all->count; i++)
-        if (all->all[i].traits.has_hiccups)
-            return board_words(r->chart, "runs that deposed a healthy or stalled leader");
-    return board_words(r->chart, kinds[kind].runs);
 }
 
 static struct run_failures failures_of(const struct plot_run *run, const struct scores *scores,
@@ -207,8 +199,9 @@ static void add_panel(const struct board_reading *r, const struct run_failures *
         return;
     }
     struct board_panel *p = &b->panels[b->panel_count++];
-    *p = (struct board_panel){title_of(kind), runs_of(r, kind), .cells = cells,
-                              .problem = noun_of(r->chart, kind), .fill = kinds[kind].fill};
+    *p = (struct board_panel){title_of(kind), board_words(r->chart, kinds[kind].runs),
+                              .cells = cells, .problem = noun_of(r->chart, kind),
+                              .fill = kinds[kind].fill};
     if (kinds[kind].size != NULL) {
         p->size_name = *kinds[kind].size == '\0' ? "time" : "count";
         p->gloss = chart_words(r->chart, "%s; mean %s", p->gloss, p->size_name);
@@ -279,7 +272,8 @@ static struct strip_cell count_runs(const struct board_reading *r, unsigned kind
     const bool lacks_leader = kind == FAILURE_STAYS_DOWN && c->never_led > 0;
     const bool has_verdict = kind < FAILURE_MARK_COUNT && !is_part && !lacks_leader;
     const bool is_goal = kind == FAILURE_MISSED_GOAL;
-    const uint64_t count = has_verdict && !is_goal && !is_secondary(kind)
+    const bool is_of_rate = kind == FAILURE_FALSE_FAILOVERS; /* that mark may be about all runs */
+    const uint64_t count = has_verdict && !is_goal && !is_of_rate && !is_secondary(kind)
                                ? marks_runs(r->verdict, group, kind)
                                : hits;
     struct strip_cell cell
@@ -339,7 +333,7 @@ static void add_problem(const struct board_reading *r, unsigned kind, struct str
         if (cells[at].is_verdict && cells[at].share == UNDECIDED_SHADE)
             chart_caution(chart, "Goals with ?: undecided, or not tested");
     }
-    const char *gloss = counts_runs ? runs_of(r, kind) : "verdicts";
+    const char *gloss = counts_runs ? board_words(r->chart, kinds[kind].runs) : "verdicts";
     if (runs > 0 && counts_runs)
         gloss = chart_words(chart, "%s, out of %u", gloss, runs);
     struct strip_problem *problem = &b->strip.problems[b->strip.problem_count++];

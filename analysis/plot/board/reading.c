@@ -10,6 +10,7 @@
 #include "analysis/plot/board/layout.h"
 #include "analysis/plot/fairness.h"
 #include "analysis/plot/legend.h"
+#include "analysis/rate/words.h"
 #include "analysis/variants/short_names.h"
 #include "scenarios/language/text/ascii.h"
 #include "sim/observe/metric_traits.h"
@@ -441,13 +442,11 @@ static const char *reason_for_choice(const struct board_reading *r)
                                            [OUT_STAYS_DOWN] = "Stayed down",
                                            [OUT_UNSAFE] = "Ruled out (unsafe at some timeout)"};
     const struct verdict *v = r->plan->answer;
-    const struct standing *own = &v->outcome.standings[v->outcome.choice];
+    const struct rate_limit limit = v->checks.objectives[v->outcome.choice].rate_limit;
     const char *text = "Shortest timeout that passes.";
-    if (own->shorter != GROUP_NONE && v->outcome.standings[own->shorter].out == OUT_SHORT_TIMEOUT)
-        text = chart_words(
-            r->chart, "Shortest timeout that is at least %d× as long as any with %s.",
-            CHOICE_MARGIN,
-            v->facts[own->disturbed].false_failover_runs > 0 ? "false failovers" : "flapping");
+    if (v->has_rates && v->too_short != GROUP_NONE)
+        text = chart_words(r->chart, "Shortest timeout with fewer false failovers than %s.",
+                           rate_limit_words(limit).text);
     for (unsigned out = 0; out < sizeof verdicts / sizeof *verdicts; out++) {
         const char *rivals = verdicts[out] != NULL ? rivals_with(r, out) : "";
         if (*rivals != '\0')

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "analysis/store/read/kept_values.h"
+#include "analysis/store/stored_rates.h"
 
 static const char *const metrics[EVALUATION_TABLES]
     = {"downtime.mean",       "elections_per_hour", "availability", "effective_split_brain_time",
@@ -72,6 +73,8 @@ static void find_variants(struct evaluation *evaluation)
 bool sweep_read_groups(struct sweep *s, struct database *d, struct run_groups *groups,
                        struct failure *failure)
 {
+    const unsigned jobs = s->request->pool.jobs;
+    database_rates(d)->work = (struct rate_work){jobs > 0 ? jobs : 1, s->request->quiet};
     if (s->kept == 0)
         return groups_read(d, NULL, groups, failure);
     const char **wanted = arena_array(&s->arena, s->plan->variant_count + 1, sizeof *wanted);
@@ -152,7 +155,8 @@ bool evaluation_read(struct sweep *s, struct evaluation *evaluation, struct fail
         database_keep(d, s->values);
         s->values = NULL;
     }
-    read = read && kept_values_read(d, failure) && read_answer(s, d, evaluation, failure);
+    read = read && kept_values_read(d, failure) && read_answer(s, d, evaluation, failure)
+           && stored_rates_write(s->store, d, failure);
     database_close(d);
     return read;
 }

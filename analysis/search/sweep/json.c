@@ -40,10 +40,15 @@ static void add_variant(const struct sweep *s, const struct evaluation *evaluati
     json_begin(j, NULL, '{');
     json_text(j, "variant", s->plan->names[v]);
     bool has_star = false;
-    for (uint32_t i = 0; i < evaluation->verdict.count; i++)
-        has_star
-            |= evaluation->variants[i] == v && evaluation->verdict.outcome.standings[i].has_star;
+    uint32_t group = GROUP_NONE;
+    for (uint32_t i = 0; i < evaluation->verdict.count; i++) {
+        if (evaluation->variants[i] != v)
+            continue;
+        has_star |= evaluation->verdict.outcome.standings[i].has_star;
+        group = i;
+    }
     json_bool(j, "star", has_star);
+    verdict_put_rate(j, &evaluation->verdict, group);
     json_unsigned(j, "runs", s->series.ledgers[v].runs);
     json_unsigned(j, "broken_runs", s->series.ledgers[v].invariants.tally.failed);
     add_first(s, j, v, &s->series.ledgers[v].invariants.tally, "first_broken_seed",

@@ -13,6 +13,7 @@
 #include "analysis/verdict/test_cases.h"
 #include "scenarios/language/advice/unmeasured.h"
 #include "scenarios/language/read/objectives.h"
+#include "sim/cluster/times.h"
 
 /* Runs that end with their steps have different lengths, so their values rank nothing. */
 static bool is_scripted_test(const struct sweep *s)
@@ -183,8 +184,24 @@ static void print_text(struct sweep *s, const struct evaluation *evaluation, boo
         print_next_step(s, &evaluation->overview);
 }
 
+/* Then the evaluation estimates the rates of false failovers, and stores them. */
+static bool varies_timeout(const struct plan *plan)
+{
+    for (unsigned v = 1; v < plan->variant_count && plan->shard_count == 1; v++) {
+        const struct scenario *own = plan->scenarios[v];
+        unsigned first = 0;
+        while (plan->scenarios[first]->algorithm != own->algorithm)
+            first++;
+        if (times_election_timeout(plan->scenarios[first]) != times_election_timeout(own))
+            return true;
+    }
+    return false;
+}
+
 static bool needs_evaluation(struct sweep *s)
 {
+    if (varies_timeout(s->plan))
+        return true;
     for (unsigned v = 0; v < s->plan->variant_count; v++)
         if (scenario_objectives(&s->arena, s->plan->scenarios[v]).count > 0)
             return true;

@@ -2,6 +2,7 @@
 #include "analysis/compare/answer/verdict.h"
 #include "analysis/search/sweep/sweep.h"
 #include "analysis/store/read/runs.h"
+#include "analysis/store/stored_rates.h"
 
 static unsigned variant_of_run(const struct sweep *s, int64_t id)
 {
@@ -70,7 +71,8 @@ static bool look(struct series *series, enum sequence_need *need)
     const unsigned *variants = has_groups ? keep_reached(s, &groups, &arena) : NULL;
     const bool good = has_groups
                       && verdict_read(d, &groups, &(struct verdict_question){.is_shard = true},
-                                      &arena, &verdict, &s->failure);
+                                      &arena, &verdict, &s->failure)
+                      && stored_rates_write(s->store, d, &s->failure);
     for (unsigned v = 0; v < s->plan->variant_count; v++)
         s->series.sums[v].is_decided = true;
     for (uint32_t i = 0; good && i < groups.count; i++) {

@@ -160,6 +160,7 @@ static const struct {
     {WORD_METRIC, "invariantviolated", NULL, "that column counts runs; see `safety_violations`"},
     {WORD_METRIC, "latewrites", NULL, "that column counts runs; see `stale_writes`"},
     {WORD_METRIC, "staysdown", NULL, "that column counts runs; see `downtime.max`"},
+    {WORD_METRIC, "timeout", NULL, "that column shows a setting; see `detection_time.max`"},
     {WORD_METRIC, "unstable", NULL, "that column counts runs; see `availability`"},
 
     {WORD_TARGET, "apiserver", NULL, "store"},

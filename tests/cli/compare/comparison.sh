@@ -18,14 +18,14 @@ fits() { # DB ROWS: in 80 columns, the answer, one table, and the caveats
 ends_with 0 sweep "${short[@]}" --vary algorithm=raft,bully,lease --vary network.loss=0%,5%,10%,20% --runs 8
 says 'bully with 5% to 20% loss' '(8 runs each)'
 omits 'lease does best' 'lost_time'
-matches '^  Packet loss +0% +5% +10% +20% +longest timeout$' '^  raft .*~ +300 ms$' '^  bully .*! ' '^  lease .* 15 s$'
+matches '^  Packet loss +0% +5% +10% +20% +timeout$' '^  raft .*~ +150 ms$' '^  bully .*! ' '^  lease .* 15 s$'
 first_table >of_sweep
 fits loss.db 4
 ends_with 0 compare loss.db
 first_table | cmp -s - of_sweep || fail "sweep has another first table" of_sweep out
 omits 'is better\):'
 ends_with 0 compare loss.db --all
-matches ' timeout +downtime +time p50 +time p99 +changes +storms +brain +failovers$' '^  raft, 20% loss +300 ms +4[0-9.]+ s~ .* 8/8 +none +8/8$' \
+matches ' timeout +downtime +time p50 +time p99 +changes +storms +brain +failovers$' '^  raft, 20% loss +150 ms +4[0-9.]+ s~ .* 8/8 +none +8/8$' \
     '^  bully, 20% loss .* 8/8$' '^  lease, 0% loss +15 s '
 row=$(grep -m1 '^  bully, 0% loss' out | tr -s ' ')
 ends_with 0 compare loss.db --metric failover_time.p50 --variant 'algorithm=bully, network.loss=0%'

@@ -66,7 +66,7 @@ sweep crash 10 "${flaky[@]}" --vary failure_timeout=150ms,300ms
 says 'only raft.pre_vote=true passes'
 sweep crash 10 "${flaky[@]}" --vary failure_timeout=100ms,400ms,800ms --set 'hiccups=[{pause: all, every: 2s, for: 200ms}]'
 says 'No timeout of raft.pre_vote=false passes'
-sweep crash 20 --vary failure_timeout=100ms,1s --vary network.loss=0%,50%
+sweep crash 20 --vary failure_timeout=100ms,1s --vary network.latency=1ms,80ms
 says 'One case has no star'
 
 # ---- An algorithm that ignores `failure_timeout` neither wins nor loses by speed ----
@@ -162,6 +162,8 @@ done
 
 # ---- The hint for a missing choice fits the scenario ----
 echo '{algorithm: raft, cluster: {nodes: 3}, duration: 60s, faults: [{at: 5s, for: 20s, isolate: follower}]}' >returns.yaml
-sweep returns 10 --vary failure_timeout=500ms,1s,2s && is no_choice short_timeout && says 'hardly helped'
+sweep returns 10 --vary failure_timeout=500ms,1s,2s && is no_choice undisturbed && says 'follow a failure'
+sweep returns 10 --vary failure_timeout=500ms,1s,2s --set 'faults=[{every: 30s, for: 20s, isolate: follower}]'
+is no_choice short_timeout && says 'hardly helped'
 sweep crash 10 --vary failure_timeout=500ms,1s --set 'hiccups=[{pause: all, every: 5s, for: 1ms}]'
 is no_choice undisturbed && omits 'stalls'

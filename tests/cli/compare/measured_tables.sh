@@ -55,7 +55,7 @@ YAML
 ends_with 0 sweep spared.yaml --runs 10 --vary network.latency=1ms,5ms --db spared.db
 for metric in downtime.max downtime.mean; do
     ends_with 0 compare spared.db --metric $metric
-    matches '^No choice: spared has the lowest .*, but also a shorter timeout'
+    matches '^Best of those that pass: spared in all cases'
 done
 
 ends_with 0 compare spared.db --metric downtime.max --variant 'quick, network.latency=1ms' --variant 'spared, network.latency=1ms'

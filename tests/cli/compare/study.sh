@@ -92,7 +92,7 @@ matches '^  Split brain: +bully under "[^"]*"$'
 ends_with 0 sweep "${two[@]}" --vary failure_timeout=200ms,1s --db long.db
 matches '^  Split brain: +bully under "[^"]*" with failure_timeout=200ms$'
 ends_with 0 compare short.db --interval standard
-matches '± [0-9.]+ ms, split brain'
+matches '± [0-9.]+ ms' 'split brain [0-9.]+ ms'
 draws short.db --x variant
 
 # ---- Runs without a leader have no downtime, and must not vanish ----

@@ -42,12 +42,13 @@ for options in '' --all '--prefer availability' '--format markdown' '--format la
     says 'No choice: some stored runs' 'run 1 differs from the stored run'
     omits Choose 'workload.guard'
 done
+values_of() { sed -E '/"(choice|no_choice|star)":/d; /"false_failovers_per_day":/,/"counted_as_daily":.*\],$|^ *\],$/d' "$1"; }
 for options in --json '--format csv'; do
     read -ra words <<<"$options"
     ends_with 0 compare same.db "${words[@]}"
-    grep -vE '"(choice|no_choice|star)":' out >values
+    values_of out >values
     ends_with 0 compare other.db "${words[@]}"
-    grep -vE '"(choice|no_choice|star)":' out | cmp - values || fail "$options has other values"
+    values_of out | cmp - values || fail "$options has other values"
 done
 ends_with 0 report other.db -o other.html
 inside other.html says "$differs"

@@ -23,6 +23,8 @@ printed run quickstart --set 'faults=[{at: 1s, wipe: n1}]'
 printed run quickstart --set 'faults=[{at: 1s, wipe: n1}]' --runs 2
 printed sweep quickstart --set 'faults=[{at: 1s, wipe: n1}]' --runs 2 --db wiped.db
 printed compare wiped.db
+printed sweep quickstart --set 'faults=[{at: 2s, for: 1s, pause: leader}]' --vary failure_timeout=100ms,200ms --runs 2 --db rates.db
+printed compare rates.db
 printed run fixed-timeouts --set duration=20s
 printed run bully-partition --runs 2
 printed sweep quickstart --runs 2 --set 'expect=[elections == 0]' --db failed.db

@@ -77,9 +77,9 @@ matches 'request_timeout. .5s. is shorter than a round trip'
 
 # A comparison shows the timeouts only if the key does not make them equal.
 ends_with 0 sweep equal.yaml --vary algorithm=raft,bully,lease --seed 1 --db equal.db
-omits '  longest( timeout)?  '
+omits '^  variant +timeout  '
 ends_with 0 sweep equal.yaml --vary algorithm=raft,bully,lease --seed 1 --db unequal.db --set lease.lease_duration=20s
-matches '  longest( timeout)?  '
+matches '^  variant +timeout  '
 
 refuses 'whole seconds' check equal.yaml --set algorithm=lease --set failure_timeout=5500ms --set lease.whole_seconds=true
 says 6s
@@ -98,7 +98,7 @@ for choice in algorithm=vrrp system=etcd; do
     omits 'from failure_timeout'
 done
 ends_with 0,1 sweep equal.yaml --vary algorithm=raft,vrrp --seed 1 --db mixed.db
-matches '  longest( timeout)?  '
+matches '^  variant +timeout  '
 sed 's/algorithm: raft/system: etcd/' equal.yaml >etcd.yaml
 refuses 'has no rule' check etcd.yaml
 says etcd.election-timeout

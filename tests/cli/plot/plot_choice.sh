@@ -25,17 +25,18 @@ row() {
 ends_with 0 sweep s.yaml --vary algorithm=raft,bully --vary failure_timeout=250ms,500ms,1s,2s,4s --runs 12
 answer=$(head -1 out)
 [[ $answer == 'Choose raft with '* ]] || fail "the sweep chooses nothing"
-downtime=$(sed -n 's/.* \([0-9.]* s\)\*.*/\1/p' out)
+column=$(awk '/^  raft .*\*/ { for (i = 2; i <= NF; i++) if ($i ~ /\*$/) print i - 1 }' out)
+downtime=$(sed -n '/^Downtime per run/,$p' out | awk -F '  +' -v at="$column" '$2 == "raft" { print $(at + 2) }')
 draws s.db
 timeout=$(sed -E 's/.*failure_timeout=([0-9]+)(m?s).*/\1 \2/' <<<"$answer")
 says "\"Recommended (circled): Raft, failure timeout $timeout\"" "\"${downtime:?}\"" 'set logscale x'
-says ' any with false failovers' 'unsafe at some timeout): Bully.'
+says 'fewer false failovers than 1 a month' 'unsafe at some timeout): Bully.'
 rings 1
 has 1 'fillstyle empty'
 ends_with 0 plot s.db --terminal
 matches 'Split brain +runs with two .*, out of 12' 'False failovers +runs that .*, out of 12' '\[A\]' \
-    "Raft A$(row raft "'spurious_elections', 'hiccup_elections'") *\$" "Bully B$(row bully "'split_brain'") *\$" \
-    "Bully B$(row bully "'spurious_elections', 'hiccup_elections'") *\$"
+    "Raft A$(row raft "'false_failovers'") *\$" "Bully B$(row bully "'split_brain'") *\$" \
+    "Bully B$(row bully "'false_failovers'") *\$"
 for format in svg png pdf; do
     ends_with 0 plot s.db --size 8.5cm -o "s.$format"
     [ ! -s err ] || fail "a warning about the $format"

@@ -64,16 +64,16 @@ YAML
 ends_with 0 sweep stalls.yaml --vary algorithm=raft,bully --vary failure_timeout=250ms,500ms,1s,2s,4s --runs 12 --db timeouts.db
 draws timeouts.db --kind trade-off --x failover_time.p50 --y messages_per_second --log none --interval standard
 same points "$(query 'SELECT x, x_low, x_high, y, y_low, y_high FROM drawn')" "$(block points 2-7)"
-says '"250 ms"' '"4 s"' '"choice: 1 s"'
-same 'the choice' "$(query 'SELECT label FROM drawn WHERE chosen')" 'raft, failure_timeout=1s'
+says '"250 ms"' '"4 s"' '"choice: 2 s"'
+same 'the choice' "$(query 'SELECT label FROM drawn WHERE chosen')" 'raft, failure_timeout=2s'
 ends_with 0 compare timeouts.db --json
-same 'the verdict' "$(sqlite3 :memory: "SELECT CAST(readfile('out') AS TEXT) ->> '\$[0].choice'")" 'algorithm=raft, failure_timeout=1s'
+same 'the verdict' "$(sqlite3 :memory: "SELECT CAST(readfile('out') AS TEXT) ->> '\$[0].choice'")" 'algorithm=raft, failure_timeout=2s'
 draws timeouts.db --kind trade-off --variant raft
 omits choice
 
 # One large value, or a 0 beside it, does not flatten the others.
 sqlite3 timeouts.db "UPDATE metric SET value = (SELECT CASE variant WHEN 'algorithm=bully, failure_timeout=1s' THEN 30
-    WHEN 'algorithm=raft, failure_timeout=1s' THEN 0 ELSE 2 END FROM run WHERE id = run_id) WHERE name = 'elections'"
+    WHEN 'algorithm=raft, failure_timeout=2s' THEN 0 ELSE 2 END FROM run WHERE id = run_id) WHERE name = 'elections'"
 draws timeouts.db --kind trade-off --y elections
 matches '^set logscale y'
 same 'all points' "$(query 'SELECT count(*) FROM drawn')" "$(block points 5 | grep -vc NaN)"

@@ -32,7 +32,7 @@ inside plot.gp omits 'a\.yaml'
 # ---- Files with different systems have the names of these ----
 sed 's/^system: .*/system: consul/; /^etcd:/d' a.yaml >d.yaml
 plots a.yaml d.yaml
-inside plot.gp says '"etcd"' '"timeout 1 s to 1.9 s"' '"Consul"' '"timeout up to 10 s"'
+inside plot.gp says '"etcd"' '"timeout 1 s to 1.9 s"' '"Consul"' '"timeout 5 s to 10 s"'
 
 # ---- Systems have their own spelling, and their words for a leader make no other fault ----
 plots before.yaml --vary system=etcd,zookeeper,patroni --set 'faults=[{at: 20s, isolate: leader, for: 45s}]'
@@ -103,7 +103,7 @@ inside plot.gp omits 'until 80' 'faults[.]0'
 # ---- Drawn settings hide neither the fault nor unequal timeouts ----
 cat before.yaml - >drawn.yaml <<<'draw: {network.latency: [2ms]}'
 plots drawn.yaml --vary system=etcd,consul
-inside plot.gp says 'The leader pauses for 45 s.' '(2 ms latency)' '"timeout 1 s to 1.9 s"' '"timeout up to 10 s"'
+inside plot.gp says 'The leader pauses for 45 s.' '(2 ms latency)' '"timeout 1 s to 1.9 s"' '"timeout 5 s to 10 s"'
 cat before.yaml - >drawn.yaml <<<'draw: {faults.0.for: [1s, 2s]}'
 plots drawn.yaml --vary system=etcd,consul
 inside plot.gp omits 'leader pauses'

@@ -12,7 +12,7 @@ said=$(bash "$root/cmake/commands/story" build/conclave build/demo 2>&1) || fail
 echo "$said" >said
 inside said matches '^Problem .* storm from 60.* [0-9]{3} rounds' '^Cause +The latency fault: in 3[0-9]{2} rounds, the votes arrive after the timeout' '^Fix +raft\.' 'Storms: none\. .*meanwhile: none\.$' \
     '^before .*███' '^ after (─|┃)+$'
-inside said matches '^Choose raft with failure_timeout=2s' '^  raft .*\*' '^  bully .*!' '^  lease .*!'
+inside said matches '^Choose raft with failure_timeout=4s' '^  raft .*\*' '^  bully .*!' '^  lease .*!'
 [[ -s build/demo/choice.svg && -s build/demo/storm.svg && -s build/demo/report.html ]] || fail "a file is missing: $said"
 
 # shellcheck source=cmake/commands/library

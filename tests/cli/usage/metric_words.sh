@@ -69,7 +69,7 @@ is '[0].variants[0].estimate' "$pooled" && is '[0].variants[0].samples' 20
 sqlite3 pause.db 'DELETE FROM conclave_write_outage WHERE run_id = 1'
 ends_with 0 compare pause.db --metric write_outage.p50 --metric write_outage.max --json
 is '[0].variants[0].estimate' '' && is '[1].variants[0].samples' 3
-ends_with 0 compare pause.db --prefer write_outage.p50 && says 'No choice' 'n/a'
+ends_with 0 compare pause.db --prefer write_outage.p50 && says 'n/a'
 cp pause.db earlier.db
 ends_with 1 compare pause.db --against earlier.db --metric write_outage.p50 && says 'lack the samples'
 

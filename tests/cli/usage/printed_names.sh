@@ -34,7 +34,7 @@ mapfile -t names < <(grep -vE '[<>=]|expectations|^runs$' names | sort -u)
 [ ${#names[@]} -ge 10 ] || fail "too few names: ${names[*]}"
 for name in "${names[@]}"; do
     case $name in
-    'longest timeout' | 'invariant violated' | 'late writes' | 'false failovers' | 'stays down' | unstable)
+    timeout | 'invariant violated' | 'late writes' | 'stays down' | unstable)
         refuses 'that column' run quickstart --metric "$name"
         ;;
     *) ends_with 0 run quickstart --metric "$name" && ends_with 0 describe "$name" ;;
@@ -49,7 +49,7 @@ labels=() conditions=()
 for metric in "${metrics[@]}"; do
     [ "$metric" != downtime.total ] || continue # `downtime` is also the name of its family
     ends_with 0,1 compare a.db --metric "$metric"
-    label=$(heads | grep -vx 'longest timeout' | sed -n 1p)
+    label=$(heads | grep -vx timeout | sed -n 1p)
     ends_with 0 describe "$metric" --json && mv out described
     for typed in "$label" "${label//[ -]/_}"; do
         ends_with 0 describe "$typed" --json

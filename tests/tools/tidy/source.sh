@@ -24,7 +24,8 @@ chain_limits=(
 # The folders of analysis/. Each includes only itself and the folders of the lines above it.
 layers=(
     'base'
-    'record statistics'
+    'statistics'
+    'record'
     'problems'
     'store plugin'
     'runner'

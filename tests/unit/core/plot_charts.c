@@ -9,7 +9,7 @@
 
 #define ELECTION(run, number, trigger, outcome, vacant, started, decided)                          \
     "INSERT INTO election VALUES (" #run "," #number ",'" trigger "','" outcome                    \
-    "','n1','n2'," #number "," #vacant "," #started "," #decided ",NULL,1,1,5,NULL,NULL);"
+    "','n1','n2'," #number "," #vacant "," #started "," #decided ",NULL,1,1,5,NULL,NULL,0);"
 #define LED(run, node, term, begin, end)                                                           \
     "INSERT INTO leadership VALUES (" #run ",'" node "'," #term "," #begin "000000000," #end       \
     "000000000,'crash',NULL);"

@@ -54,7 +54,9 @@ static struct entrant *add_empty(void)
                                    i,
                                    .timeout = 1,
                                    .longest_timeout = 1,
-                                   .shown_timeout = 1,
+                                   .is_decided = true,
+                                   .ruling = RATE_PASSES,
+                                   .writes = true,
                                    .has_value = true,
                                    .counts_lost_writes = true};
     return &entrants[i];
@@ -72,7 +74,7 @@ static struct entrant *add_timeout(const struct entrant *first, double timeout, 
 {
     struct entrant *e = add(downtime);
     e->variant = e->family = e->algorithm = first->variant;
-    e->timeout = e->longest_timeout = e->shown_timeout = timeout;
+    e->timeout = e->longest_timeout = timeout;
     return e;
 }
 
@@ -145,24 +147,45 @@ Test(verdict, storms_exclude_a_variant_only_beside_a_calm_one)
     cr_expect_eq(decided().choice, 0);
 }
 
-Test(verdict, a_timeout_needs_twice_the_longest_one_with_false_failovers)
+Test(verdict, the_shortest_timeout_whose_rate_passes_wins)
 {
     struct entrant *raft = add(1);
-    raft->has_false_failovers = true;
-    add_timeout(raft, 1.5, 2);
+    raft->ruling = add_timeout(raft, 1.5, 2)->ruling = RATE_TOO_HIGH;
     cr_expect_eq(decided().no_choice, NO_CHOICE_SHORT_TIMEOUT);
     add_timeout(raft, 5, 9);
     add_timeout(raft, 2, 4);
     cr_expect_eq(decided().choice, 3);
 }
 
-Test(verdict, a_limit_on_elections_replaces_the_margin)
+Test(verdict, a_timeout_without_a_ruling_leaves_no_choice_even_if_a_longer_one_passes)
 {
     struct entrant *raft = add(1);
-    raft->has_false_failovers = raft->misses_goal = raft->limits_elections = true;
-    struct entrant *longer = add_timeout(raft, 1.5, 2);
-    longer->has_false_failovers = longer->limits_elections = true;
-    cr_expect_eq(decided().choice, 1);
+    raft->ruling = RATE_TOO_HIGH;
+    struct entrant *open = add_timeout(raft, 2, 2);
+    add_timeout(raft, 4, 4);
+    open->ruling = RATE_TOO_LITTLE_COVERED;
+    cr_expect_eq(decided().no_choice, NO_CHOICE_TOO_LITTLE_COVERED);
+    open->ruling = RATE_UNKNOWN;
+    cr_expect_eq(decided().no_choice, NO_CHOICE_TOO_LITTLE_COVERED);
+}
+
+Test(verdict, only_the_shortest_timeout_that_is_still_in_needs_a_ruling)
+{
+    struct entrant *raft = add(1), *second = add_timeout(raft, 2, 2),
+                   *third = add_timeout(raft, 4, 4);
+    raft->misses_goal = true;
+    raft->is_decided = second->is_decided = third->is_decided = false;
+    const bool *needs = choice_needs_rulings(&arena, entrants, 3);
+    cr_expect(!needs[0] && needs[1] && !needs[2]);
+}
+
+Test(verdict, algorithms_are_compared_at_their_chosen_timeouts)
+{
+    struct entrant *raft = add(1), *lease = add(1);
+    raft->ruling = lease->ruling = add_timeout(lease, 2, 2)->ruling = RATE_TOO_HIGH;
+    add_timeout(raft, 2, 3);
+    add_timeout(lease, 4, 4);
+    cr_expect_eq(decided().choice, 3);
 }
 
 Test(verdict, the_shortest_timeout_does_not_win_if_nothing_disturbed_it)
@@ -200,15 +223,28 @@ Test(verdict, an_untested_variant_does_not_beat_the_same_algorithm_with_a_guard)
     cr_expect_eq(decided().no_choice, NO_CHOICE_UNTESTED);
 }
 
-Test(verdict, algorithms_compare_the_timeouts_that_tables_show)
+Test(verdict, a_shorter_timeout_denies_the_choice_only_to_a_variant_that_fails_over)
 {
     struct entrant *fast = add(1);
     add(2);
-    fast->timeout = 0.5;
-    fast->shown_timeout = 0.92;
+    fast->timeout = 0.92;
     cr_expect_eq(decided().choice, 0);
-    fast->shown_timeout = 0.8;
+    fast->timeout = 0.8;
     cr_expect_eq(decided().no_choice, NO_CHOICE_UNDISTURBED);
+    fast->keeps_leader = true;
+    cr_expect_eq(decided().choice, 0);
+}
+
+Test(verdict, without_a_workload_an_unguarded_algorithm_beats_no_other_one_but_a_safe_one_wins)
+{
+    struct entrant *lease = add(1), *rival = add(2);
+    lease->needs_guard = lease->was_isolated = lease->was_paused = true;
+    lease->writes = false;
+    cr_expect_eq(decided().choice, 1);
+    rival->may_share_terms = true;
+    cr_expect_eq(decided().no_choice, NO_CHOICE_UNTESTED);
+    lease->writes = true;
+    cr_expect_eq(decided().choice, 0);
 }
 
 Test(verdict, variants_that_all_fail_over_late_do_not_merely_tie)

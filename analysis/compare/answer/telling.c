@@ -1,0 +1,71 @@
+#include "analysis/compare/answer/telling.h"
+
+#include <string.h>
+
+#include "analysis/base/array.h"
+#include "analysis/base/join.h"
+#include "analysis/compare/answer/entrants.h"
+
+#define NAMED_MAX 3u /* more variants are only counted */
+
+void telling_add_detail(const struct telling *t, const char *sentence)
+{
+    struct verdict *v = t->verdict;
+    sim_assert(v->detail_count < DETAILS_MAX);
+    if (sentence != NULL)
+        v->details[v->detail_count++] = sentence;
+}
+
+const char *telling_join(const struct telling *t, const char *a, const char *joint, const char *b)
+{
+    return TEXT("%s%s%s", a, *a != '\0' && *b != '\0' ? joint : "", b);
+}
+
+const char *telling_name(const struct telling *t, uint32_t group, bool with_timeout)
+{
+    const struct factors *f = &t->verdict->factors;
+    const struct factor *timeout = factors_find(f, t->verdict->timeout_key);
+    const char *subject = "", *settings = "";
+    for (const struct factor *one = f->all; one != NULL && one < f->all + f->count; one++) {
+        const char *value = one->values[one->of_group[group]];
+        if (!entrants_differ_by(one) || (one == timeout && !with_timeout))
+            continue;
+        if (one->is_setting && !factor_is_design(one))
+            settings = telling_join(t, settings, " and ", TEXT("%s=%s", one->key, value));
+        else
+            subject = telling_join(t, subject, ", ", value);
+    }
+    const char *name
+        = telling_join(t, subject, strstr(subject, " with ") ? " and " : " with ", settings);
+    if (*name != '\0')
+        return name;
+    return timeout != NULL || *t->groups->groups[group].name == '\0'
+               ? t->groups->groups[group].texts[GROUP_ALGORITHM]
+               : t->groups->groups[group].name;
+}
+
+void telling_add_name(const struct telling *t, struct name_list *names, const char *name)
+{
+    for (size_t i = 0; i < names->count; i++)
+        if (strcmp(names->all[i], name) == 0)
+            return;
+    ARRAY_APPEND(t->arena, names->all, names->count, name);
+}
+
+const char *telling_names(const struct telling *t, struct name_list names)
+{
+    if (names.count > NAMED_MAX)
+        return TEXT("%zu variants", names.count);
+    const char *items[NAMED_MAX];
+    for (size_t i = 0; i < names.count; i++) { /* a name's "and" or comma is not the list's */
+        const char *name = names.all[i];
+        const bool is_compound = strstr(name, " and ") != NULL || strstr(name, ", ") != NULL;
+        items[i] = is_compound && names.count > 1 ? TEXT("\"%s\"", name) : name;
+    }
+    return join_list(t->arena, items, names.count, " and ");
+}
+
+const char *telling_timeout(const struct telling *t, uint32_t group)
+{
+    return TEXT("%s", phrase_seconds(t->entrants[group].timeout).text);
+}

@@ -1,0 +1,80 @@
+#!/usr/bin/env bash
+# timeout_choice.sh CONCLAVE: the rate of false failovers chooses the timeout, and every command takes it from one estimate.
+source "$(dirname "$0")/../../library"
+needs sqlite3
+cd "$work"
+
+# A stall of 1.5 s deposes the leader at 1 s, and none can at 2 s.
+cat >s.yaml <<'YAML'
+algorithm: raft
+raft: {pre_vote: true, check_quorum: true}
+failure_timeout: 1s
+duration: 2m
+cluster: {nodes: 3}
+hiccups: [{pause: all, every: "exponential(1h)", for: 100ms..1.5s}]
+faults: [{at: 30s..40s, for: 1m, crash: leader}]
+YAML
+sweep() { ends_with "${status:-0}" sweep s.yaml --runs 3 --db "$1" --replace --json "${@:2}"; }
+timeouts=(--vary 'failure_timeout=1s,2s,4s')
+rates() { sqlite3 "$1" 'SELECT per_day, high_per_day, plain_events, extra_events FROM conclave_rate ORDER BY run_id'; }
+
+# ---- The sweep stores the rates, although none of its own runs has a false failover ----
+sweep s.db "${timeouts[@]}"
+is choice failure_timeout=2s
+holds "j ->> '\$.variants[0].false_failovers_per_day.value' BETWEEN 2.5 AND 10" # ten plain days have 51
+is 'variants[1].false_failovers_per_day.value' 0
+[ "$(sqlite3 s.db "SELECT total(value) FROM metric WHERE name = 'false_failovers'")" = 0.0 ] || fail "a run has a false failover"
+eval "example=($(json 'variants[0].false_failovers_per_day.repeat'))"
+# shellcheck disable=SC2154
+ends_with 0 "${example[@]:1}"
+says 'the leader was paused'
+
+# ---- Other commands read them, and do not simulate ----
+cp s.db edited.db
+sqlite3 edited.db 'UPDATE conclave_rate SET extra_count = 1000000 WHERE run_id = 4'
+ends_with 0 compare edited.db --json
+is '[0].choice' failure_timeout=4s
+
+# ---- One job, a quiet sweep and merged shards give the same rates ----
+ends_with 0 sweep s.yaml --runs 3 --db quiet.db "${timeouts[@]}" --jobs 1 --quiet
+[ "$(rates quiet.db)" = "$(rates s.db)" ] || fail "one job gives other rates"
+for shard in 0 1; do
+    sweep "shard$shard.db" "${timeouts[@]}" --shard $shard/2
+    is choice '' && is 'variants[0].false_failovers_per_day' ''
+done
+ends_with 0 merge merged.db shard0.db shard1.db
+ends_with 0 compare s.db --json
+grep -v '"repeat"' out >whole
+ends_with 0 compare merged.db --json
+grep -v '"repeat"' out | cmp - whole || fail "the merged shards give another answer"
+
+# ---- Without an estimate, the counts choose nothing ----
+echo '{extends: s.yaml, draw: {network.loss: [0%, 1%]}}' >drawn.yaml
+ends_with 0 sweep drawn.yaml --runs 20 "${timeouts[@]}" --set 'hiccups.0.every=exponential(10s)' --json
+is choice '' && is 'variants[0].false_failovers_per_day' ''
+
+# ---- An objective replaces the limit, also in `run`; `expect` counts the elections of each run ----
+daily=(--set 'objectives=[false_failovers < 20/day]')
+status=1 sweep daily.db --vary failure_timeout=200ms,1s,2s "${daily[@]}"
+is choice failure_timeout=1s
+ends_with 0 run s.yaml "${daily[@]}" --runs 1
+ends_with 1 run s.yaml --set 'objectives=[false_failovers < 1/day]' --runs 1
+says 'see one: conclave why'
+ends_with 0 run s.yaml --set 'expect=[false_failovers == 0]' --runs 3
+ends_with 1 run s.yaml "${daily[@]}" --set 'hiccups=[]' --runs 1
+says 'not tested'
+
+# ---- A sweep that varies no timeout speaks of it only if it is clearly too short ----
+rivals=(--vary 'raft.pre_vote=true,false' --set 'expect=[elections < 2]' --set 'faults=[{at: 30s, for: 20s, isolate: follower}]')
+status=1 sweep rivals.db "${rivals[@]}"
+is choice raft.pre_vote=true && says 'is too short'
+[ "$(sqlite3 rivals.db 'SELECT count(*), max(plain_events + extra_events) <= 5000000 FROM conclave_rate')" = '1|1' ] || fail "too many events"
+status=1 sweep rivals.db "${rivals[@]}" --set failure_timeout=2s
+is choice raft.pre_vote=true && omits 'too short'
+
+# ---- A stall that happens once counts as daily, but only for the timeout ----
+once=(--set 'hiccups=[]' --set 'faults=[{at: 30s, for: 1.5s, pause: leader}]')
+sweep once.db "${timeouts[@]}" "${once[@]}"
+is choice failure_timeout=2s && is 'variants[0].counted_as_daily[0]' faults.0
+ends_with 0 sweep s.yaml --runs 5 --db marks.db --vary raft.pre_vote=true,false "${once[@]}"
+omits 'false +failovers' '~'
