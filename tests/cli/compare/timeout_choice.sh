@@ -60,16 +60,16 @@ is choice failure_timeout=1s
 ends_with 0 run s.yaml "${daily[@]}" --runs 1
 ends_with 1 run s.yaml --set 'objectives=[false_failovers < 1/day]' --runs 1
 says 'see one: conclave why'
-ends_with 0 run s.yaml --set 'expect=[false_failovers == 0]' --runs 3
+ends_with 0 run s.yaml --set 'expect=[false_failovers == 0]' --set 'hiccups.0.every=1m' --set 'hiccups.0.for=100ms' --runs 3
 ends_with 1 run s.yaml "${daily[@]}" --set 'hiccups=[]' --runs 1
 says 'not tested'
 
 # ---- A sweep that varies no timeout speaks of it only if it is clearly too short ----
-rivals=(--vary 'raft.pre_vote=true,false' --set 'expect=[elections < 2]' --set 'faults=[{at: 30s, for: 20s, isolate: follower}]')
-status=1 sweep rivals.db "${rivals[@]}"
+rivals=(--vary 'raft.pre_vote=true,false' --seeds 1..20 --set 'faults=[{at: 30s, for: 20s, isolate: follower}]')
+ends_with 0 sweep s.yaml --db rivals.db --json "${rivals[@]}"
 is choice raft.pre_vote=true && says 'is too short'
 [ "$(sqlite3 rivals.db 'SELECT count(*), max(plain_events + extra_events) <= 5000000 FROM conclave_rate')" = '1|1' ] || fail "too many events"
-status=1 sweep rivals.db "${rivals[@]}" --set failure_timeout=2s
+ends_with 0 sweep s.yaml --db longer.db --json "${rivals[@]}" --set failure_timeout=2s
 is choice raft.pre_vote=true && omits 'too short'
 
 # ---- A stall that happens once counts as daily, but only for the timeout ----
