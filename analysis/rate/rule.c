@@ -107,7 +107,7 @@ static bool is_spent(const struct rate *rate, uint64_t budget)
 
 static bool fails_early(const struct rate *rate, struct rate_limit limit)
 {
-    return rate_count(rate) >= COUNT_FOR_FAILURE && rate_is_clearly_too_high(rate, limit);
+    return rate_effective_count(rate) >= COUNT_FOR_FAILURE && rate_is_clearly_too_high(rate, limit);
 }
 
 static bool passes_early(const struct rate *rate, struct rate_limit limit)
@@ -140,7 +140,8 @@ bool rate_is_enough(const struct rate *rate, struct rate_test test)
 {
     if (!rate_is_known(rate))
         return false;
-    const bool has_value = rate_count(rate) >= COUNT_FOR_VALUE || is_spent(rate, RATE_LOOK_EVENTS);
+    const bool has_value
+        = rate_effective_count(rate) >= COUNT_FOR_VALUE || is_spent(rate, RATE_LOOK_EVENTS);
     if (rate->is_undisturbed || !has_value)
         return rate->is_undisturbed;
     switch (test.effort) {

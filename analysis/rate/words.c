@@ -39,7 +39,7 @@ static struct amount value_of(const struct rate *rate)
     const struct estimate e = rate_per_day(rate);
     if (rate_count(rate) == 0)
         return upper_end_of(rate);
-    return amount_of(e.value, rate_count(rate) < TWO_DIGITS_FROM ? 1 : 2, ROUND_NEAREST);
+    return amount_of(e.value, rate_effective_count(rate) < TWO_DIGITS_FROM ? 1 : 2, ROUND_NEAREST);
 }
 
 static bool has_value(const struct rate *rate)

@@ -21,6 +21,16 @@ double rate_days(const struct rate *rate)
     return rate->plain.days + rate->extra.days;
 }
 
+double rate_effective_count(const struct rate *rate)
+{
+    if (rate->other_count == 0 || rate->plain.days <= 0)
+        return (double) rate_count(rate);
+    const double of_stalls = (double) (rate_count(rate) - rate->other_count) / rate_days(rate);
+    const double of_others = (double) rate->other_count / rate->plain.days;
+    const double variance = of_stalls / rate_days(rate) + of_others / rate->plain.days;
+    return (of_stalls + of_others) * (of_stalls + of_others) / variance;
+}
+
 struct estimate rate_of_plain_runs(const struct rate *rate)
 {
     return estimate_poisson(rate->plain.count, rate->plain.days);

@@ -81,7 +81,10 @@ double rate_days(const struct rate *rate);
 /* False failovers a day, with the 95 % interval of a Poisson count. The upper end is infinite
  * without any days, and 0 if the scenario is undisturbed. */
 struct estimate rate_per_day(const struct rate *rate);
-/* The same from the plain runs alone. */
+/* The number of false failovers that would give a value as precise as this one. It is below
+ * rate_count() if a few from the short plain runs make most of the value. */
+double rate_effective_count(const struct rate *rate);
+/* rate_per_day() from the plain runs alone. */
 struct estimate rate_of_plain_runs(const struct rate *rate);
 
 #endif
