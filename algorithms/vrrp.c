@@ -497,7 +497,7 @@ static const struct timing_fact timing_facts[] = {
 };
 
 static const struct algorithm_fix fixes[] = {
-    {"track_script", "true", "a spurious failure of the script causes a failover"},
+    {"track_script", "true", "a false alarm of the script causes a failover"},
     {0},
 };
 

@@ -203,6 +203,6 @@ void points_remark_on_failovers(struct chart *chart, const struct points *p)
         count += mixes_failovers(&p->table.rows[i]);
     if (count > 0)
         chart_caution(chart,
-                      chart_words(chart, "Failover time mixes faults with spurious timeouts in %s",
+                      chart_words(chart, "Failover time mixes faults with false failovers in %s",
                                   phrase_counted(count, "variant").text));
 }

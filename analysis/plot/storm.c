@@ -10,7 +10,7 @@
 #define RATE_BIN_MAX 15 /* seconds */
 
 struct counts {
-    double won, by_timeout, failed; /* `by_timeout` is a part of `won` */
+    double won, false_failovers, failed; /* `false_failovers` are a part of `won` */
 };
 
 struct rounds { /* of one run */
@@ -50,7 +50,8 @@ static void count(struct rounds *r, double time, struct counts more)
     struct counts *sums[] = {&r->bins[bin], &r->total};
     r->first[bin] = is_empty(r, bin) ? time : fmin(r->first[bin], time);
     for (unsigned i = 0; i < 2; i++)
-        *sums[i] = (struct counts){sums[i]->won + more.won, sums[i]->by_timeout + more.by_timeout,
+        *sums[i] = (struct counts){sums[i]->won + more.won,
+                                   sums[i]->false_failovers + more.false_failovers,
                                    sums[i]->failed + more.failed};
 }
 
@@ -63,7 +64,7 @@ static bool read_rounds(struct database *database, int64_t run, struct rounds *r
     struct failed_rounds failed;
     struct selection rows = select_won_elections(database, run, &won, failure);
     while (selection_next(&rows))
-        count(r, won.decided, (struct counts){1, won.spurious, 0});
+        count(r, won.decided, (struct counts){1, won.is_false_failover, 0});
     if (!selection_close(&rows))
         return false;
     if (database_is_observed(database))
@@ -89,7 +90,7 @@ static void write_csv(const struct strips *s, unsigned index, const struct round
         chart_cell(chart, index + 1);
         chart_cell(chart, edge(r, i) + r->bin / 2);
         chart_cell(chart, r->bins[i].won);
-        chart_cell(chart, r->bins[i].by_timeout);
+        chart_cell(chart, r->bins[i].false_failovers);
         chart_cell(chart, (double) s->runs[index].run->id);
         chart_cell_text(chart, label);
         chart_cell(chart, s->is_observed ? (double) NAN : r->bins[i].failed);

@@ -9,9 +9,10 @@
 #include "analysis/plot/plot.h"
 #include "analysis/plot/points.h"
 #include "analysis/plot/scatter.h"
+#include "analysis/store/read/metrics.h"
 
-#define DEFAULT_Y "spurious_elections"
-#define SECOND_Y "messages_per_second" /* if no variant has spurious elections */
+#define DEFAULT_Y "false_failovers"
+#define SECOND_Y "messages_per_second" /* if no variant has false failovers */
 #define OUTLIER 5                      /* times most other values */
 
 struct point {
@@ -280,9 +281,14 @@ static bool choose_metrics(struct database *database, const struct plot_runs *ru
                            struct failure *failure)
 {
     const char *first = request->metric_count > 0 ? request->metrics[0] : NULL;
-    const char *second = request->metric_count > 1 ? request->metrics[1] : DEFAULT_Y;
+    const char *second = request->metric_count > 1 ? request->metrics[1] : NULL;
     first = request->x == NULL ? first : request->x;
     second = request->y == NULL ? second : request->y;
+    if (second == NULL) {
+        second = DEFAULT_Y;
+        if (!select_usual_metric(database, &second, failure))
+            return false;
+    }
     return metric_choose(database, runs, first, x, failure)
            && metric_named(second, strlen(second), y, failure);
 }
@@ -308,7 +314,7 @@ static bool build(struct database *database, struct plot_runs *runs,
     struct trade t = {runs, request, &xs.table, &ys.table, .count = runs->series_count};
     bool good = points_read(database, &xs, x, chart, failure)
                 && points_read(database, &ys, y, chart, failure);
-    /* Spurious elections that no variant has would put all points on one line. */
+    /* False failovers that no variant has would put all points on one line. */
     const bool chooses_y = request->y == NULL && request->metric_count < 2;
     if (good && chooses_y && strcmp(t.xs->metric->name, SECOND_Y) != 0 && has_values(&ys, 0)) {
         y = metric_find(SECOND_Y, strlen(SECOND_Y));
@@ -326,7 +332,7 @@ extern const char trade_off_gp[];
 
 const struct plot_kind trade_off_plot = {
     .name = "trade-off",
-    .about = "two metrics (--x, --y; default: lost time and spurious elections) of each variant",
+    .about = "two metrics (--x, --y; default: lost time and false failovers) of each variant",
     .script = trade_off_gp,
     .metrics_max = 2,
     .takes_x = true,

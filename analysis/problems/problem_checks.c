@@ -138,17 +138,24 @@ static void describe_changes(struct arena *arena, const struct wording *wording,
 {
     const struct problem_sums *p = &t->sums;
     char own[WORDING_TEXT_MAX];
-    const char *spurious = count_words(arena, t, &p->spurious,
-                                       wording_text(own, wording, " deposed a healthy leader"));
-    if (p->marked_changes.count <= p->spurious.count) {
-        *line = (struct check_line){MARK_WARN, "spurious_elections", .value = spurious};
-        return;
+    const char *what = wording_text(own, wording, " replaced a healthy or briefly stalled leader");
+    const char *marked = count_words(arena, t, &p->marked_false_failovers, what);
+    if (problem_sums_flap(p)) {
+        what = wording_text(own, wording, " elections replaced a running leader");
+        *line = (struct check_line){MARK_WARN, "flapping",
+                                    .value = count_words(arena, t, &p->marked_changes, what)};
+        if (p->marked_false_failovers.runs == 0)
+            return;
+        line->details = arena_format(arena, "false_failovers: %s", marked);
+    } else {
+        *line = (struct check_line){MARK_WARN, "false_failovers", .value = marked};
     }
-    const char *what = wording_text(own, wording, " elections replaced a running leader");
-    *line = (struct check_line){MARK_WARN, "flapping",
-                                .value = count_words(arena, t, &p->marked_changes, what)};
-    if (p->spurious.runs > 0)
-        line->details = arena_format(arena, "spurious_elections: %s", spurious);
+    if (p->false_failovers.count > p->marked_false_failovers.count) {
+        const uint64_t more = p->false_failovers.count - p->marked_false_failovers.count;
+        check_line_explain(
+            arena, line,
+            arena_format(arena, "%s more followed a one-time stall", phrase_count(more).text));
+    }
 }
 
 static struct check_line whole_row(struct arena *arena, const struct problem_row *row)

@@ -490,14 +490,9 @@ static void write_leader_changes(struct row_writer *w)
     SAY(w, "%s", moves == 0 ? none(w) : per_run(w, moves).text);
     if (h->same_leader > 0)
         SAY(w, "; re-elections of the same leader: %s", per_run(w, h->same_leader).text);
-    if (p->spurious.runs > 0)
-        say_elections(w, LABEL_SPURIOUS_ELECTIONS, &p->spurious);
-    if (p->marked_changes.count <= p->spurious.count)
-        return;
-    if (p->without_crash.runs > 0)
-        say_elections(w, LABEL_ELECTIONS_WITHOUT_CRASH, &p->without_crash);
-    /* The others are takeovers; or the runs are from 0.7.0, which lacks that metric. */
-    if (p->marked_changes.count > p->without_crash.count)
+    if (p->false_failovers.runs > 0)
+        say_elections(w, LABEL_FALSE_FAILOVERS, &p->false_failovers);
+    if (problem_sums_flap(p))
         say_elections(w, "elections that count as flapping", &p->marked_changes);
 }
 

@@ -141,14 +141,20 @@ static void mark_downtime(struct problem_sums *p, const struct run_record *recor
             = incidence_of(count > 0 ? count : 1, fmax(longest, p->slow_starts.worst), r->seed);
 }
 
+uint32_t problem_marked_false_failovers(const struct run_result *result)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < result->election_count; i++)
+        count += result->elections[i].false_failover == FALSE_FAILOVER_UNASKED;
+    return count;
+}
+
 static void mark_changes(struct problem_sums *p, const struct run_result *r)
 {
-    uint32_t unasked = 0;
-    for (uint32_t i = 0; i < r->election_count; i++)
-        unasked += r->elections[i].false_failover == FALSE_FAILOVER_UNASKED;
+    const uint32_t unasked = problem_marked_false_failovers(r);
     p->marked_false_failovers = counted(unasked, r->seed);
     const double flapping = metric_of_run(r, "flapping")->lo;
-    p->marked_changes = flapping > p->spurious.worst ? counted(flapping, r->seed) : p->spurious;
+    p->marked_changes = counted(fmax(flapping, unasked), r->seed);
 }
 
 /* Whether an expectation about one of these metrics has not passed. */
@@ -237,7 +243,6 @@ struct problem_sums problem_sums_with_timeout(const struct run_record *record,
     find_work(&p, r);
     p.spurious = counted(metric_of_run(r, "spurious_elections")->lo, r->seed);
     p.false_failovers = counted(metric_of_run(r, "false_failovers")->lo, r->seed);
-    p.without_crash = counted(metric_of_run(r, "elections_without_crash")->lo, r->seed);
     /* A scripted test makes its outages and leader changes on purpose. */
     if (record->scenario->step_count == 0) {
         mark_downtime(&p, record, problems, timeout);
@@ -284,7 +289,6 @@ void problem_sums_add(struct problem_sums *all, const struct problem_sums *more)
     (void) add(&all->spurious, &more->spurious);
     (void) add(&all->false_failovers, &more->false_failovers);
     (void) add(&all->marked_false_failovers, &more->marked_false_failovers);
-    (void) add(&all->without_crash, &more->without_crash);
     (void) add(&all->ended_early, &more->ended_early);
     (void) add(&all->double_grants, &more->double_grants);
     (void) add(&all->lost_writes, &more->lost_writes);
@@ -325,6 +329,11 @@ void problem_sums_add(struct problem_sums *all, const struct problem_sums *more)
     all->allows_split_brain |= more->allows_split_brain;
     all->allows_double_grants |= more->allows_double_grants;
     all->allows_lost_writes |= more->allows_lost_writes;
+}
+
+bool problem_sums_flap(const struct problem_sums *sums)
+{
+    return sums->marked_changes.count > sums->marked_false_failovers.count;
 }
 
 bool problem_sums_lack_downtime(const struct problem_sums *sums)

@@ -25,13 +25,13 @@ struct problem_sums {
     uint64_t never_led;          /* these runs have no `downtime.total` */
     uint64_t runs_timing_writes; /* in which `write_outage.total` has a value */
     double write_outage, longest_write_outage;
-    bool write_outage_is_open;       /* one lasted to the end of its run */
-    bool has_degradation;            /* see problem_is_degradation() */
-    struct incidence slow_starts;    /* that are marked; worst: the longest */
-    struct incidence marked_outages; /* all of each run with that mark; worst: the longest */
-    struct incidence marked_changes; /* the elections behind that mark; worst: their number */
-    struct incidence spurious, without_crash;   /* elections; worst: their number */
-    struct incidence false_failovers;           /* worst: their number */
+    bool write_outage_is_open;        /* one lasted to the end of its run */
+    bool has_degradation;             /* see problem_is_degradation() */
+    struct incidence slow_starts;     /* that are marked; worst: the longest */
+    struct incidence marked_outages;  /* all of each run with that mark; worst: the longest */
+    struct incidence marked_changes;  /* the elections behind that mark; worst: their number */
+    struct incidence spurious;        /* the metric spurious_elections, for the database */
+    struct incidence false_failovers; /* worst: their number */
     struct incidence marked_false_failovers;    /* those with FALSE_FAILOVER_UNASKED */
     struct incidence ended_early;               /* worst: the latest end */
     double stale_leader_time;                   /* beside a newer leader, and unable to commit */
@@ -61,6 +61,9 @@ struct problem_sums {
 /* Whether only the guard keeps the writes from waiting for the algorithm's quorum. */
 bool problems_skip_quorum(const struct scenario *s);
 
+/* The false failovers that get a warning: all but those after a one-time stall. */
+uint32_t problem_marked_false_failovers(const struct run_result *result);
+
 /* Of one run, in which something happened `count` times. */
 struct incidence incidence_of(uint64_t count, double worst, uint64_t seed);
 
@@ -79,6 +82,9 @@ struct problem_sums problem_sums_of(const struct run_record *record,
 struct problem_sums problem_sums_with_timeout(const struct run_record *record,
                                               const struct problems *problems, sim_ns timeout);
 void problem_sums_add(struct problem_sums *all, const struct problem_sums *more);
+
+/* Whether the mark of the leader changes is for flapping, and not only for false failovers. */
+bool problem_sums_flap(const struct problem_sums *sums);
 
 /* Whether some of the runs have no `downtime.total`: they never had a leader, or are from before
  * 0.7.0. */

@@ -13,8 +13,6 @@
 #define LABEL_AVAILABILITY "availability"
 #define LABEL_LEADER_CHANGES "leader changes"
 #define LABEL_FALSE_FAILOVERS "false failovers"
-#define LABEL_SPURIOUS_ELECTIONS "spurious elections"
-#define LABEL_ELECTIONS_WITHOUT_CRASH "elections without a crash"
 #define LABEL_STORMS "storms"
 #define LABEL_SPLIT_BRAIN "split brain"
 #define LABEL_LOST_WRITES "lost writes"

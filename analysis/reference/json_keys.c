@@ -292,7 +292,8 @@ static const struct json_key {
     {NULL, "failed_rounds[].reason", "late, lost, no_quorum, split_vote, …: see storms.md"},
     {NULL, "failed_rounds[].count", "rounds and pre-votes that failed for it; the largest first"},
     {NULL, "attributions[].of",
-     "downtime, storms or a metric that counts elections; condition: `failed_goal` or `problem`"},
+     "downtime, storms, elections, false_failovers, bad_false_failovers (not after a one-time "
+     "stall); condition: `failed_goal` or `problem`"},
     {NULL, "attributions[].kind",
      "one, together, either, several, no_fault, idle, earlier, chance or untested"},
     {NULL, "attributions[].causes[]", "index into `causes`, from 0"},

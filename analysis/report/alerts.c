@@ -26,7 +26,7 @@ static const struct alert {
     {"availability", "availability below 95 %", false, 0.95},
     {"election_time.max", "an election longer than 10 s", true, 10},
     {NULL, "repeated elections that no crash, stop or transfer explains", true, 1},
-    {"spurious_elections", "a spurious election: the leader was healthy", true, 0},
+    {"false_failovers", "a false failover: the leader was healthy or briefly stalled", true, 0},
 };
 
 /* Its value is the part of the metric in which only one of the leaders can write. Most algorithms
@@ -230,9 +230,13 @@ bool report_alerts(struct report *r)
         r->out, &r->groups.wording,
         "<p>These thresholds ignore the cluster's timeouts, so an ordinary failover can exceed "
         "them.</p>\n");
-    for (size_t i = 0; i < sizeof alerts / sizeof *alerts; i++)
-        if (!add_alert(r, &g, &alerts[i]))
+    for (size_t i = 0; i < sizeof alerts / sizeof *alerts; i++) {
+        struct alert alert = alerts[i];
+        if (alert.metric != NULL && !select_usual_metric(r->database, &alert.metric, r->failure))
             return false;
+        if (!add_alert(r, &g, &alert))
+            return false;
+    }
     if (!add_alert(r, &g, &believer))
         return false;
     grid_write_html(r->out, &g, "Alerts", "plain");

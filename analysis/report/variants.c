@@ -48,7 +48,7 @@ static const struct column columns[COLUMN_COUNT] = {
     {"startup_time", PART_DOWNTIME, false},
     {"elections_per_hour", PART_ELECTIONS, true},
     {"leader_changes", PART_ELECTIONS, true},
-    {"spurious_elections", PART_ELECTIONS, true},
+    {"false_failovers", PART_ELECTIONS, true},
     {"split_votes", PART_ELECTIONS, true},
     {"reelection_time.p99", PART_ELECTIONS, true},
     {"election_time.p99", PART_ELECTIONS, true},

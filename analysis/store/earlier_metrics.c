@@ -30,6 +30,19 @@ const char *earlier_metric_name(const char *name)
     return now != NULL ? now : name;
 }
 
+const char *earlier_substitute(const char *name)
+{
+    static const struct {
+        const char *now, *before;
+    } substitutes[] = {{"leader_changes", "elections_per_hour"},
+                       {"reelection_time.mean", "election_time.mean"},
+                       {"false_failovers", "spurious_elections"}};
+    for (size_t i = 0; i < sizeof substitutes / sizeof *substitutes; i++)
+        if (strcmp(substitutes[i].now, name) == 0)
+            return substitutes[i].before;
+    return name;
+}
+
 void earlier_metrics_write_name(sqlite3_str *sql, int version)
 {
     const struct renamed_metric *m;

@@ -13,6 +13,8 @@ struct sqlite3_str;
 const struct renamed_metric *earlier_metric_at(int version, unsigned n);
 /* The present name of a metric that schema 1 called `name`. */
 const char *earlier_metric_name(const char *name);
+/* The nearest metric of runs that are too old to have this one; or else `name`. */
+const char *earlier_substitute(const char *name);
 /* Appends an SQL expression for the present name of the metric in the column `name`. */
 void earlier_metrics_write_name(struct sqlite3_str *sql, int version);
 

@@ -38,10 +38,13 @@ enum {
 };
 
 static const char *const metric_names[SUMS_METRIC_COUNT] = {
-    [SUMS_STARTUP_TIME] = "startup_time",       [SUMS_FALSE_FAILOVERS] = "false_failovers",
-    [SUMS_SPURIOUS] = "spurious_elections",     [SUMS_WITHOUT_CRASH] = "elections_without_crash",
-    [SUMS_WRITE_OUTAGE] = "write_outage.total", [SUMS_LONGEST_WRITE_OUTAGE] = "write_outage.max",
-    [SUMS_SPLIT_BRAIN] = "leader_overlap_time", [SUMS_STALE_WRITES] = "stale_writes",
+    [SUMS_STARTUP_TIME] = "startup_time",
+    [SUMS_FALSE_FAILOVERS] = "false_failovers",
+    [SUMS_SPURIOUS] = "spurious_elections",
+    [SUMS_WRITE_OUTAGE] = "write_outage.total",
+    [SUMS_LONGEST_WRITE_OUTAGE] = "write_outage.max",
+    [SUMS_SPLIT_BRAIN] = "leader_overlap_time",
+    [SUMS_STALE_WRITES] = "stale_writes",
 };
 
 #define ROUNDING 1e-6 /* s */
@@ -150,6 +153,8 @@ struct problem_sums stored_sums_next(struct stored_sums *reader, int64_t run, ui
     struct run_metric metrics[SUMS_METRIC_COUNT];
     for (unsigned i = 0; i < SUMS_METRIC_COUNT; i++)
         metrics[i] = run_rows_metric(&reader->metrics[i], run);
+    if (isnan(metrics[SUMS_FALSE_FAILOVERS].value)) /* a run before schema 14 */
+        metrics[SUMS_FALSE_FAILOVERS] = metrics[SUMS_SPURIOUS];
     const bool times_writes = !isnan(metrics[SUMS_WRITE_OUTAGE].value);
     const bool has_outage = count_at(row, OUTAGES) > 0 || row_number(row, DOWNTIME) > 0;
     struct problem_sums p = {
@@ -169,7 +174,6 @@ struct problem_sums stored_sums_next(struct stored_sums *reader, int64_t run, ui
         .false_failovers = counted_metric(metrics[SUMS_FALSE_FAILOVERS], seed),
         .marked_false_failovers = counted(row, MARKED_FALSE_FAILOVERS, seed),
         .spurious = counted_metric(metrics[SUMS_SPURIOUS], seed),
-        .without_crash = counted_metric(metrics[SUMS_WITHOUT_CRASH], seed),
         .stale_writes = counted_metric(metrics[SUMS_STALE_WRITES], seed),
         .is_stored = true,
         .has_stalls = !row_is_null(row, OUTAGE_TIME)

@@ -90,7 +90,7 @@ remedies:
       inside it. Add enable_script_security to global_defs, then reload keepalived
     paste: "vrrp_script service {\n    script \"/usr/bin/pidof haproxy\"\n}\ntrack_script {\n    service\n}"
     for: [stays_down, outage]
-    cost: a spurious failure of the script causes a failover
+    cost: a false alarm of the script causes a failover
     source: keepalived.conf(5), track_script
 
 longest_timeout: {value: 3, source: OpenStack's Puppet module for Neutron ships it}

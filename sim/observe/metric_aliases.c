@@ -28,7 +28,6 @@ static const struct {
     {"downtime", "outage"},
     {"downtime.total", "downtime"},
     {"reelection_time", "re-election time"},
-    {"elections_without_crash", "elections without a crash"},
     {"safety_violations", "invariant violations"},
     {"messages_per_reelection", "messages per re-election"},
     {"split_votes", "failed rounds"},

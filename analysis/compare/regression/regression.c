@@ -20,7 +20,7 @@ static const char *const usual[] = {"safety_violations", "effective_split_brain_
                                     "double_grants",     "downtime.max",
                                     "write_outage.max",  REGRESSION_FAILOVER,
                                     "availability",      "client_availability",
-                                    "elections",         "spurious_elections",
+                                    "elections",         "false_failovers",
                                     "lost_time"};
 #define USUAL_COUNT ((unsigned) (sizeof usual / sizeof *usual))
 

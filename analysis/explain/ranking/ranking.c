@@ -21,9 +21,9 @@
 #define CHANCE_DEVIATIONS 2 /* standard deviations by which two random counts often differ */
 _Static_assert(RANKED_MAX <= 32, "an attribution has a bit for each entry");
 
-const enum measure measures_worst_first[MEASURE_COUNT]
-    = {MEASURE_CONDITION, MEASURE_STORM_ROUNDS,  MEASURE_DOWNTIME,
-       MEASURE_SPURIOUS,  MEASURE_WITHOUT_CRASH, MEASURE_ELECTIONS};
+const enum measure measures_worst_first[MEASURE_COUNT] = {
+    MEASURE_CONDITION,       MEASURE_STORM_ROUNDS, MEASURE_DOWNTIME, MEASURE_MARKED_FALSE_FAILOVERS,
+    MEASURE_FALSE_FAILOVERS, MEASURE_ELECTIONS};
 
 struct search {
     struct counterfactuals runs;
@@ -48,8 +48,8 @@ static struct cost cost_of(const struct search *s, const struct run_record *reco
         cost.of[MEASURE_DOWNTIME] += r->outages[0].end;
     cost.of[MEASURE_STORM_ROUNDS] = storms_total_rounds(r);
     cost.of[MEASURE_ELECTIONS] = elections_counted(r, false);
-    cost.of[MEASURE_SPURIOUS] = llround(metric_of_run(r, "spurious_elections")->lo);
-    cost.of[MEASURE_WITHOUT_CRASH] = llround(metric_of_run(r, "elections_without_crash")->lo);
+    cost.of[MEASURE_FALSE_FAILOVERS] = llround(metric_of_run(r, "false_failovers")->lo);
+    cost.of[MEASURE_MARKED_FALSE_FAILOVERS] = problem_marked_false_failovers(r);
     return cost;
 }
 

@@ -16,8 +16,8 @@
     X(DOWNTIME, "downtime")   /* nanoseconds without a usable leader, or without writes */         \
     X(STORM_ROUNDS, "storms") /* rounds in all storms */                                           \
     X(ELECTIONS, "elections") /* as the metric: won, after the start */                            \
-    X(SPURIOUS, "spurious_elections")                                                              \
-    X(WITHOUT_CRASH, "elections_without_crash")
+    X(FALSE_FAILOVERS, "false_failovers")                                                          \
+    X(MARKED_FALSE_FAILOVERS, "bad_false_failovers") /* not after a one-time stall */
 
 #define MEASURE_ENUM(name, key) MEASURE_##name,
 enum measure { MEASURES(MEASURE_ENUM) MEASURE_COUNT };

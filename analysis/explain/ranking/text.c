@@ -170,6 +170,8 @@ static const char *downtime_noun(const struct writer *t)
     return has_start ? "time without a leader" : LABEL_DOWNTIME;
 }
 
+#define UNMARKED ", except after a one-time stall"
+
 /* `bound` is a prefix of the remaining amount, such as "at most ". */
 static void put_effect(const struct writer *t, enum measure m, const char *bound)
 {
@@ -179,12 +181,12 @@ static void put_effect(const struct writer *t, enum measure m, const char *bound
            [MEASURE_DOWNTIME] = "there is no outage",
            [MEASURE_STORM_ROUNDS] = "there is no storm",
            [MEASURE_ELECTIONS] = "no election follows the start",
-           [MEASURE_SPURIOUS] = "there is no spurious election",
-           [MEASURE_WITHOUT_CRASH] = "there is no election without a crash"};
+           [MEASURE_FALSE_FAILOVERS] = "there is no false failover",
+           [MEASURE_MARKED_FALSE_FAILOVERS] = "there is no false failover" UNMARKED};
     static const char *const units[] = {[MEASURE_STORM_ROUNDS] = "round",
                                         [MEASURE_ELECTIONS] = "election",
-                                        [MEASURE_SPURIOUS] = "spurious election",
-                                        [MEASURE_WITHOUT_CRASH] = "election"};
+                                        [MEASURE_FALSE_FAILOVERS] = "false failover",
+                                        [MEASURE_MARKED_FALSE_FAILOVERS] = "false failover"};
     if (left == 0)
         fputs(gone[m], t->out);
     else if (m == MEASURE_CONDITION)
@@ -194,11 +196,10 @@ static void put_effect(const struct writer *t, enum measure m, const char *bound
                 t->ranking->includes_start ? ", including the start," : "", bound,
                 phrase_time(left).text, phrase_time(whole).text);
     else
-        fprintf(t->out, "%s %s%s%s instead of %s",
+        fprintf(t->out, "%s %s%s instead of %s%s",
                 m == MEASURE_STORM_ROUNDS ? "storms have" : "the run has", bound,
-                phrase_counted((uint64_t) left, units[m]).text,
-                m == MEASURE_WITHOUT_CRASH ? " without a crash" : "",
-                phrase_count((uint64_t) whole).text);
+                phrase_counted((uint64_t) left, units[m]).text, phrase_count((uint64_t) whole).text,
+                m == MEASURE_MARKED_FALSE_FAILOVERS ? UNMARKED : "");
 }
 
 static void put_other_seeds(const struct writer *t, const char *before)
@@ -298,8 +299,8 @@ static void put_label(const struct writer *t, unsigned measures)
            [MEASURE_DOWNTIME] = downtime_noun(t),
            [MEASURE_STORM_ROUNDS] = plural(t->record->result.storm_count, "storm", "storms"),
            [MEASURE_ELECTIONS] = "elections",
-           [MEASURE_SPURIOUS] = LABEL_SPURIOUS_ELECTIONS,
-           [MEASURE_WITHOUT_CRASH] = LABEL_ELECTIONS_WITHOUT_CRASH};
+           [MEASURE_FALSE_FAILOVERS] = LABEL_FALSE_FAILOVERS,
+           [MEASURE_MARKED_FALSE_FAILOVERS] = LABEL_FALSE_FAILOVERS};
     const char *opening = t->is_brief ? "of" : "What caused"; /* the screen has a label */
     for (unsigned m = 0, shown = 0; m < MEASURE_COUNT; m++)
         if (has(measures, m))

@@ -61,26 +61,26 @@ static const struct election_row *choose(const uint64_t *asked, const struct run
 enum merit {
     MERIT_WON = 1,
     MERIT_USUAL_CHOICE = 2,
-    MERIT_AVOIDABLE = 4, /* no setting prevents the failover after a crash */
+    MERIT_WITHOUT_CRASH = 4, /* no setting prevents the failover after a crash */
     MERIT_OF_CAUSE = 8,
     MERIT_AFTER_START = 16,
     MERIT_IN_SCOPE = 32
 };
 
 /* If the problem is that there are many elections, a necessary one is a poor example. */
-static bool is_avoidable(const struct scope *scope, const struct election_row *row)
+static bool is_good_example(const struct scope *scope, const struct election_row *row)
 {
     if (scope->subject == OF_STORM)
-        return election_is_without_crash(row);
+        return trigger_is_without_crash(row->trigger);
     return !subject_is_elections(scope->subject) || !breakdown_applies(&scope->record->result)
-           || election_is_without_crash(row) || row->trigger == TRIGGER_TAKEOVER;
+           || trigger_is_without_crash(row->trigger) || row->trigger == TRIGGER_TAKEOVER;
 }
 
 static unsigned merits_of(const struct scope *scope, const struct election_row *row)
 {
     unsigned merits = row->outcome == ELECTION_WON ? MERIT_WON : 0;
-    if (is_avoidable(scope, row))
-        merits |= MERIT_AVOIDABLE;
+    if (is_good_example(scope, row))
+        merits |= MERIT_WITHOUT_CRASH;
     if (row->trigger != TRIGGER_STARTUP)
         merits |= MERIT_AFTER_START;
     if (scope_has_election(scope, row))
@@ -162,7 +162,7 @@ bool why_election_find(const struct scope *scope, const uint64_t *number,
     if (row == NULL)
         return false;
     const bool has_other_faults = cause != NULL && cause->fault_count < record->result.fault_count;
-    const bool is_poor = !scope_has_election(scope, row) || !is_avoidable(scope, row);
+    const bool is_poor = !scope_has_election(scope, row) || !is_good_example(scope, row);
     const bool has_choice = number == NULL && (has_other_faults || is_poor);
     if ((has_choice && !prefer_example(scope, cause, &row, failure))
         || !explain_and_test(record, row, &found->history, &found->explanation, &found->blame,

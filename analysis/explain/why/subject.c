@@ -18,8 +18,9 @@ static const struct {
     {ABOUT_OUTAGES | ABOUT_STUCK_CLUSTER, OF_OUTAGE},
     {ABOUT_MESSAGES, OF_NOTHING},
     {ABOUT_STORMS, OF_STORM},
+    {ABOUT_FALSE_FAILOVERS, OF_FALSE_FAILOVER},
     {ABOUT_SPURIOUS_ELECTIONS, OF_SPURIOUS_ELECTION},
-    {ABOUT_FALSE_FAILOVERS | ABOUT_ELECTIONS_WITHOUT_CRASH, OF_ELECTION_WITHOUT_CRASH},
+    {ABOUT_ELECTIONS_WITHOUT_CRASH, OF_ELECTION_WITHOUT_CRASH},
     {ABOUT_LEADER_CHANGES, OF_LEADER_CHANGE},
     {ABOUT_SPLIT_VOTES, OF_SPLIT_VOTE},
     {ABOUT_ELECTIONS | ABOUT_TERMS, OF_ELECTION},
@@ -58,10 +59,7 @@ enum subject subject_of_topic(const struct run_record *record, enum problem_topi
             return OF_ANY_OUTAGE;
         return sums.write_outage > sums.downtime ? OF_WRITE_OUTAGE : OF_OUTAGE;
     case TOPIC_LEADER_CHANGES:
-        if (sums.marked_changes.count <= sums.spurious.count)
-            return OF_SPURIOUS_ELECTION;
-        return sums.marked_changes.count > sums.without_crash.count ? OF_FLAPPING
-                                                                    : OF_ELECTION_WITHOUT_CRASH;
+        return problem_sums_flap(&sums) ? OF_FLAPPING : OF_MARKED_FALSE_FAILOVER;
     case TOPIC_INVARIANTS:
     case TOPIC_COUNT:
         return OF_NOTHING;
@@ -86,6 +84,11 @@ bool subject_is_elections(enum subject subject)
     return subject >= OF_STORM;
 }
 
+bool subject_is_false_failovers(enum subject subject)
+{
+    return subject >= OF_FALSE_FAILOVER && subject <= OF_ELECTION_WITHOUT_CRASH;
+}
+
 /* ---- In one run ------------------------------------------------------------------------------ */
 
 struct scope scope_of(const struct run_record *record, enum subject subject)
@@ -106,24 +109,23 @@ static sim_ns latest_end(const struct run_result *r, const struct election_row *
     return row->number < r->election_count ? row[1].started - 1 : r->ended_at;
 }
 
-bool election_is_without_crash(const struct election_row *row)
-{
-    return row->trigger == TRIGGER_TIMEOUT || row->trigger == TRIGGER_PAUSE
-           || row->trigger == TRIGGER_PARTITION;
-}
-
 bool scope_has_election(const struct scope *scope, const struct election_row *row)
 {
     const bool is_won = row->outcome == ELECTION_WON;
     switch (scope->subject) {
     case OF_STORM:
         return meets_storm(scope, row->started, latest_end(&scope->record->result, row));
+    case OF_FALSE_FAILOVER:
+        return row->false_failover != FALSE_FAILOVER_NONE;
+    case OF_MARKED_FALSE_FAILOVER:
+        return row->false_failover == FALSE_FAILOVER_UNASKED;
     case OF_SPURIOUS_ELECTION:
         return row->trigger == TRIGGER_TIMEOUT && row->deposed;
     case OF_ELECTION_WITHOUT_CRASH:
-        return is_won && election_is_without_crash(row);
+        return is_won && trigger_is_without_crash(row->trigger);
     case OF_FLAPPING:
-        return is_won && (election_is_without_crash(row) || row->trigger == TRIGGER_TAKEOVER);
+        return is_won
+               && (trigger_is_without_crash(row->trigger) || row->trigger == TRIGGER_TAKEOVER);
     case OF_LEADER_CHANGE:
         return is_won && row->trigger != TRIGGER_STARTUP && row->winner != row->previous_leader;
     case OF_SPLIT_VOTE:

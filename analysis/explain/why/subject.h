@@ -16,9 +16,11 @@ enum subject {
     OF_ANY_OUTAGE, /* the start included */
     OF_OUTAGE,
     OF_STORM, /* the largest one, which the summary names */
-    OF_SPURIOUS_ELECTION,
+    OF_FALSE_FAILOVER,
+    OF_MARKED_FALSE_FAILOVER, /* not after a one-time stall */
+    OF_SPURIOUS_ELECTION,     /* only for a goal on that metric, as is the next one */
     OF_ELECTION_WITHOUT_CRASH,
-    OF_FLAPPING, /* elections without a crash, and takeovers */
+    OF_FLAPPING, /* elections that replaced a running leader, takeovers included */
     OF_LEADER_CHANGE,
     OF_SPLIT_VOTE,
     OF_ELECTION
@@ -34,9 +36,8 @@ enum subject subject_of_topic(const struct run_record *record, enum problem_topi
 enum problem_kind subject_safety_problem(enum subject subject);
 bool subject_is_outages(enum subject subject);
 bool subject_is_elections(enum subject subject);
-
-/* Whether a timeout, a pause or a partition led to it. */
-bool election_is_without_crash(const struct election_row *row);
+/* Also for the metrics that count nearly the same. */
+bool subject_is_false_failovers(enum subject subject);
 
 /* A subject in one run, which must outlive it. */
 struct scope {

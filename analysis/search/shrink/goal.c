@@ -264,11 +264,15 @@ bool goal_is_safety(const struct goal *goal)
     return is_about(goal->expression, ABOUT_VIOLATIONS | ABOUT_SPLIT_BRAIN | ABOUT_LOST_WRITES);
 }
 
-bool goal_is_spurious(const struct goal *goal)
+bool goal_counts_election(const struct goal *goal, const struct election_row *row)
 {
-    return goal->expression != NULL
-           && (expression_has_metric(goal->expression, "spurious_elections")
-               || expression_has_metric(goal->expression, "needless_candidacies"));
+    if (goal->expression == NULL)
+        return true;
+    if (is_about(goal->expression, ABOUT_FALSE_FAILOVERS))
+        return row->false_failover != FALSE_FAILOVER_NONE;
+    const bool is_of_timeouts = expression_has_metric(goal->expression, "spurious_elections")
+                                || expression_has_metric(goal->expression, "needless_candidacies");
+    return !is_of_timeouts || row->trigger == TRIGGER_TIMEOUT;
 }
 
 bool goal_is_empty(const struct goal *goal, const struct run_record *record, uint32_t before)

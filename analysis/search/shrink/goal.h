@@ -77,8 +77,8 @@ bool goal_is_about_start(const struct goal *goal);
 bool goal_is_about_elections(const struct goal *goal);
 /* Whether the problem, which has an expression, is about split brain, lost writes or invariants. */
 bool goal_is_safety(const struct goal *goal);
-/* Whether the problem is about spurious elections. */
-bool goal_is_spurious(const struct goal *goal);
+/* False if the problem is about one kind of election, and this one is of another. */
+bool goal_counts_election(const struct goal *goal, const struct election_row *row);
 /* Whether a run shows the problem only because it has too few nodes, and fewer than `before`: one
  * node holds no election, and of two nodes none can be replaced. False after a violation, or if
  * two nodes led at once. */

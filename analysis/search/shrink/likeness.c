@@ -17,8 +17,7 @@ static enum root_cause family_of(enum root_cause cause)
     return cause == ROOT_PARTITION ? ROOT_LOSS : cause;
 }
 
-/* The cause and role of most elections after the start. If the problem is spurious elections, only
- * these count. False: there is no such election, or the run could not be repeated. */
+/* The cause and role of most elections after the start that the goal counts. False: there is no such election, or the run could not be repeated. */
 static bool find_cause(const struct run_record *record, const struct goal *goal,
                        struct likeness *found)
 {
@@ -29,7 +28,7 @@ static bool find_cause(const struct run_record *record, const struct goal *goal,
     const bool good = reasons_find(record, reasons, &failure);
     for (uint32_t i = 1; good && i < result->election_count; i++) {
         const struct reason *r = &reasons[i];
-        if (goal_is_spurious(goal) && result->elections[i].trigger != TRIGGER_TIMEOUT)
+        if (!goal_counts_election(goal, &result->elections[i]))
             continue;
         uint32_t *count = &counts[family_of(r->cause)][r->role];
         if (++*count <= most)

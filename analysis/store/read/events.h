@@ -47,7 +47,7 @@ struct selection select_violations(struct database *d, int64_t run, struct store
 struct won_election {
     int64_t run;
     double decided;
-    bool spurious;
+    bool is_false_failover; /* in logs and before schema 14: a timeout led to it */
 };
 /* Elections that were won, except at the start of a run. `run` may be ALL_RUNS. */
 struct selection select_won_elections(struct database *d, int64_t run, struct won_election *row,

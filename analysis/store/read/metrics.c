@@ -1,4 +1,5 @@
 #include "analysis/store/read/metrics.h"
+#include "analysis/store/earlier_metrics.h"
 
 #include <sqlite3.h>
 #include <string.h>
@@ -201,6 +202,7 @@ bool select_parts(struct database *d, const char *metric, struct stored_part *ro
     } sums[] = {
         {"elections", WINS("trigger <> 'startup'")},
         {"leader_changes", WINS("trigger <> 'startup' AND winner IS NOT previous_leader")},
+        {"false_failovers", WINS("false_failover = 1")},
         {"spurious_elections", WINS("trigger = 'timeout'")},
         {"elections_without_crash", WINS("trigger IN ('timeout', 'pause', 'partition')")},
         {"downtime.total", TIMES_OF("outage")},
@@ -244,6 +246,15 @@ struct selection select_wins(struct database *d, struct stored_wins *row, struct
         " FROM election e WHERE outcome = 'won' AND trigger IS NOT 'startup')"
         " GROUP BY run_id, cause",
         WON_TAKEOVER, WON_TRANSFER, WON_SPURIOUS, WON_FAILOVER);
+}
+
+bool select_usual_metric(struct database *d, const char **metric, struct failure *failure)
+{
+    struct stored_value value;
+    struct selection values = select_values(d, *metric, &value, failure);
+    if (!selection_next(&values))
+        *metric = earlier_substitute(*metric);
+    return selection_close(&values);
 }
 
 bool select_stale_writes(struct database *d, int64_t run, double *count, struct failure *failure)

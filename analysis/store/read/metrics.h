@@ -14,6 +14,9 @@ struct stored_value {
 struct selection select_values(struct database *d, const char *metric, struct stored_value *row,
                                struct failure *failure);
 
+/* Replaces a metric that no run has by its earlier_substitute(). False: *failure says why. */
+bool select_usual_metric(struct database *d, const char **metric, struct failure *failure);
+
 /* Whether the metric's estimates come from single times, and not from one value for each run. */
 bool metric_is_sampled(const char *metric);
 /* The single times behind a metric such as `downtime.p99`, by run. False: the metric has no such
