@@ -6,6 +6,8 @@
 #include "sim/observe/elections_state.h"
 
 #define LOOK_BACK_TIMEOUTS 2 /* an older fault has no effect on an election any more */
+/* A stall of at most a quarter of the timeout does not explain that the timeout expired. */
+#define HARMLESS_STALL_DIVISOR 4
 
 /* The faults around an election. */
 struct inquiry {
@@ -20,22 +22,41 @@ struct inquiry {
     bool has_failure;                    /* one that can explain the election */
 };
 
-static bool hits_one_of(const struct inquiry *q, const struct fault_row *f, node_id first,
-                        node_id last)
+static uint32_t count_targets(const struct inquiry *q, const struct fault_row *f, node_id first,
+                              node_id end)
 {
     const node_id *targets = q->world->fault_targets.items;
+    uint32_t count = 0;
     for (uint32_t i = f->target_begin; i < f->target_begin + f->target_count; i++)
-        if (targets[i] >= first && targets[i] <= last)
-            return true;
-    return false;
+        count += targets[i] >= first && targets[i] < end;
+    return count;
+}
+
+static bool hits_leader(const struct inquiry *q, const struct fault_row *f)
+{
+    return q->leader != NODE_NONE && count_targets(q, f, q->leader, q->leader + 1) > 0;
+}
+
+static bool hits_service(const struct inquiry *q, const struct fault_row *f)
+{
+    return count_targets(q, f, q->world->node_count, q->world->total) > 0;
 }
 
 /* Whether the fault hits the leader, a service, or half of the members. */
 static bool hits_what_leader_needs(const struct inquiry *q, const struct fault_row *f)
 {
-    const struct world *w = q->world;
-    return hits_one_of(q, f, q->leader, q->leader) || hits_one_of(q, f, w->node_count, w->total)
-           || 2 * f->target_count >= w->node_count;
+    const uint32_t members = q->world->node_count;
+    return hits_leader(q, f) || hits_service(q, f)
+           || 2 * count_targets(q, f, 0, members) >= members;
+}
+
+/* Whether a fault of links can keep messages between the leader and its quorum or store. One
+ * without other members among its targets applies to all links of the leader. */
+static bool covers_quorum(const struct inquiry *q, const struct fault_row *f)
+{
+    const uint32_t members = q->world->node_count;
+    const uint32_t others = count_targets(q, f, 0, members) - hits_leader(q, f);
+    return others == 0 || 2 * others >= members || hits_service(q, f);
 }
 
 /* A leader counts as healthy while it runs and is connected. Whether this absence can take such a
@@ -43,7 +64,7 @@ static bool hits_what_leader_needs(const struct inquiry *q, const struct fault_r
 static bool hides_from_connectivity(const struct inquiry *q, const struct fault_row *f)
 {
     if (schedule_spec(q->world, f->spec)->arguments.only.count > 0)
-        return true;
+        return covers_quorum(q, f);
     const bool is_of_links
         = (fault_kinds[f->kind]->effects & (FAULT_CUTS | FAULT_HOLDS | FAULT_LOSES)) != 0;
     return !is_of_links && hits_what_leader_needs(q, f);
@@ -60,7 +81,8 @@ static void take_failure(struct inquiry *q, const struct fault_row *f)
     } else if (severity_nature(schedule_spec(q->world, f->spec)) == NATURE_ABSENCE) {
         q->has_failure |= hides_from_connectivity(q, f);
     } else {
-        q->has_failure |= f->begin >= q->from;
+        const bool has_just_ended = f->end <= q->started && hits_what_leader_needs(q, f);
+        q->has_failure |= f->begin >= q->from || has_just_ended;
     }
 }
 
@@ -144,11 +166,11 @@ void false_failovers_judge(struct elections *e, const struct world *w)
         return;
     const bool stall_hit_leader
         = q.stall != NULL && (q.lost_at != TIME_NONE || hides_from_connectivity(&q, q.stall));
-    row->false_failover
-        = stall_hit_leader && !recurs(w, q.stall) ? FALSE_FAILOVER_ASKED : FALSE_FAILOVER_UNASKED;
+    const sim_ns harmless = times_failure_timeout(e->scenario) / HARMLESS_STALL_DIVISOR;
+    const bool is_asked = stall_hit_leader && !recurs(w, q.stall)
+                          && (row->trigger != TRIGGER_TIMEOUT || q.stall->length > harmless);
+    row->false_failover = is_asked ? FALSE_FAILOVER_ASKED : FALSE_FAILOVER_UNASKED;
     const struct fault_row *f = stall_hit_leader || q.degradation == NULL ? q.stall : q.degradation;
-    if (f == NULL)
-        return;
-    const bool hits_leader = hits_one_of(&q, f, q.leader, q.leader);
-    row->suspect = (struct election_suspect){f->length, f->spec, hits_leader};
+    if (f != NULL)
+        row->suspect = (struct election_suspect){f->length, f->spec, hits_leader(&q, f)};
 }

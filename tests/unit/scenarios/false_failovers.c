@@ -97,3 +97,28 @@ Test(false_failovers, recurring_stalls_and_healthy_leaders_are_not_asked_for)
         cr_expect_eq(c.unasked, c.elections, "%s: %u of %u", faults[i], c.unasked, c.elections);
     }
 }
+
+Test(false_failovers, a_tiny_pause_does_not_ask_for_what_a_follower_causes)
+{
+    const struct counts c = count(
+        PLAIN_RAFT, "{at: 10s, for: 20s, isolate: follower}, {at: 29s, for: 10ms, pause: leader}");
+    cr_expect_eq(c.unasked, c.elections);
+}
+
+Test(false_failovers, a_fault_with_only_is_a_failure_if_it_keeps_the_leader_from_its_quorum)
+{
+    expect_none(RAFT, "{at: 10s, for: 30s, block: {from: leader, to: all, only: AppendEntries}}");
+    expect_none(RAFT, "{at: 10s, for: 30s, loss: 100%, of: leader, only: AppendEntries}");
+    expect_all_asked(RAFT,
+                     "{at: 10s, for: 5s, block: {from: leader, to: all, only: AppendEntries}}");
+    const struct counts c
+        = count(PLAIN_RAFT,
+                "{at: 10s, for: 30s, block: {from: leader, to: follower, only: AppendEntries}}");
+    cr_expect_geq(c.unasked, SEEDS);
+}
+
+/* The restarted members compete with the first winner. */
+Test(false_failovers, the_recovery_from_a_lost_quorum_belongs_to_the_crash)
+{
+    expect_none(PLAIN_RAFT, "{every: 15s, for: 10s, crash: majority}");
+}
