@@ -93,6 +93,7 @@ static const struct json_key {
     {NULL, "elections[].vacant_ns", "when the previous leader was lost, or null"},
     {NULL, "elections[].started_ns", "when the first node became a candidate"},
     {NULL, "elections[].decided_ns", "when the winner became leader, or null"},
+    {NULL, "elections[].false_failover", "whether it counts in the metric `false_failovers`"},
     {NULL, "elections[].recognized_ns",
      "when a majority of all nodes followed the winner, or null"},
     {NULL, "elections[].rounds", "number of terms with a candidate"},

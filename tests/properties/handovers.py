@@ -71,7 +71,7 @@ def won_since(result: Json, begin: int) -> list[Json]:
 # ---- The laws
 
 def handover(cluster: Cluster) -> Iterator[Check]:
-    """If a leader gives way, on request or under load, the next election is a transfer, and none is spurious."""
+    """If a leader gives way, on request or under load, the next election is a transfer, and none is a false failover."""
     requests: list[Json] = [{"transfer": "follower"}]
     if cluster.options.get("load_aware"):
         requests.append({"load": "leader", "to": "95%"})
@@ -85,7 +85,8 @@ def handover(cluster: Cluster) -> Iterator[Check]:
             continue
         for row in won_since(result, fault["begin_ns"])[:1]:
             yield row["trigger"] == "transfer", f"the election has the trigger {row['trigger']}\n    {text}"
-            yield result["metrics"]["spurious_elections"] == 0, f"an election is spurious\n    {text}"
+            yield result["metrics"]["spurious_elections"] + result["metrics"]["false_failovers"] == 0, \
+                f"an election deposed a healthy leader\n    {text}"
 
 
 def stop(cluster: Cluster) -> Iterator[Check]:

@@ -17,7 +17,7 @@ TABLES = "elections", "leaderships", "outages"
 # These describe the faults and the regions themselves, or only repeat the rows.
 UNCOMPARED_METRICS = re.compile("disturb|missed|regions|wide_area|messages_per")
 CUMULATIVE_METRICS = ("split_brain", "stale_writes", "lost_writes", "downtime.max", "write_outage.total", "lost_time",
-                      "leader_changes", "spurious_elections", "storms")
+                      "leader_changes", "spurious_elections", "false_failovers", "storms")
 FAULTS_BY_REASON = {"crash": {"crash", "kill"}, "stop": {"stop"}, "pause": {"pause"}, "hang": {"hang"},
                     "transfer": {"transfer", "stop"}, "partition": {"partition", "isolate", "block", "busy"}}
 

@@ -18,6 +18,7 @@ class Facts:
     """What a checker must know of a scenario. Times are in nanoseconds."""
     model: str
     needs: str
+    timeout: int
     longest_timeout: int
     calm_until: int
     interval: int
@@ -74,5 +75,6 @@ def draw(seed: int) -> tuple[Json, Facts]:
         end = max(end, at + lasts)
         at += r.choice([lasts / 2, lasts + 4 * timeout, lasts + 4 * timeout])
     s["duration"] = time(end + 8 * timeout + 5)
-    return s, Facts(model, needs, longest_timeout=round(timeout * SPREADS.get(model, 1) * 1000) * MS,
+    return s, Facts(model, needs, timeout=round(timeout * 1000) * MS,
+                    longest_timeout=round(timeout * SPREADS.get(model, 1) * 1000) * MS,
                     calm_until=round(5 * timeout * 1000) * MS, interval=round(interval * 1000) * MS)

@@ -1,7 +1,8 @@
 """Recomputes the headline metrics of ordinary scenarios from their traces, and compares them.
 
 It follows the definitions of `conclave describe`, and shares no code with the observers. Times are nanoseconds.
-It does not check storms, spurious elections, the downtime of `lock`, or the leader changes of Bully without a majority.
+It does not check storms, the downtime of `lock`, or the leader changes of Bully without a majority.
+It checks false failovers only in runs with one fault.
 """
 import json
 import sys
@@ -13,11 +14,12 @@ from ordinary import Facts, draw
 from runs import Event, Json, command_line
 
 SECOND = CLIENT_TIMEOUT = 10**9
+STALL_GRACE = 10 * SECOND
 ROUNDING = 1e-6  # seconds
 WINS = ("leads", "is the")
 CHANGES = (*WINS, "stepped down", "crashed", "started", "paused", "resumed", "fault")
 NAMES = ["write_outage", "elections", "leader_changes", "downtime", "failover_time", "effective_split_brain_time",
-         "split_brain", "brief_return"]
+         "split_brain", "brief_return", "false_failovers"]
 
 Period = tuple[int, int]
 Check = tuple[str, bool]
@@ -203,6 +205,23 @@ def check_counts(replay: Replay, run: Json) -> Iterator[Check]:
         yield "split_brain", metrics["split_brain"] > 0
 
 
+def check_false_failovers(replay: Replay, run: Json) -> Iterator[Check]:
+    """The only fault decides about the first win after it. Bully's takeovers look the same in a trace."""
+    if len(run["faults"]) != 1 or replay.facts.model == "bully":
+        return
+    fault = run["faults"][0]
+    wins = [at for at, _ in replay.wins if at > fault["begin_ns"]]
+    if not wins:
+        yield "false_failovers", run["metrics"]["false_failovers"] == 0
+        return
+    took_leader = any(won == wins[0] for (_, won), _ in replay.failovers)
+    is_long = fault["end_ns"] - fault["begin_ns"] >= replay.facts.timeout + STALL_GRACE
+    if took_leader or fault["kind"] in ("loss", "latency", "slow"):
+        is_false = not took_leader or not (is_long or fault["kind"] == "crash")
+        yield "false_failovers", any(row["false_failover"] == is_false for row in run["elections"]
+                                     if row["decided_ns"] == wins[0])
+
+
 def main() -> int:
     program, seeds = command_line(__doc__)
     applied: Counter[str] = Counter()
@@ -211,7 +230,7 @@ def main() -> int:
         scenario, facts = draw(seed)
         run, trace = program.run_with_trace(scenario)
         replay = Replay(scenario, facts, run, trace)
-        for name, holds in [*check_times(replay, run), *check_counts(replay, run)]:
+        for name, holds in [*check_times(replay, run), *check_counts(replay, run), *check_false_failovers(replay, run)]:
             applied[name] += 1
             broken[name] += not holds
             if not holds:

@@ -30,6 +30,7 @@ static void add_elections(struct json *j, const struct run_record *record)
         json_instant(j, "started_ns", e->started);
         json_instant(j, "decided_ns", e->decided);
         json_instant(j, "recognized_ns", e->recognized);
+        json_bool(j, "false_failover", e->false_failover != FALSE_FAILOVER_NONE);
         json_unsigned(j, "rounds", e->rounds);
         json_unsigned(j, "candidates", e->candidates);
         json_unsigned(j, "messages", e->messages);
