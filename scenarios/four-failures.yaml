@@ -13,8 +13,8 @@ cluster: {nodes: 5, priorities: shuffled}
 network: {transport: tcp, latency: 1ms..5ms}
 algorithm: raft
 failure_timeout: 1s   # the same for all three
-faults:
-  - {name: leader crashes, at: 20s..25s, for: 5s, crash: leader}
-  - {name: leader is isolated, at: 20s..25s, for: 5s, isolate: leader}
-  - {name: leader pauses, at: 20s..25s, for: 5s, pause: leader}
-  - {name: most nodes crash, at: 20s..25s, for: 5s, crash: [leader, majority]}
+faults:               # long enough to be failures, and no stalls
+  - {name: leader crashes, at: 20s..25s, for: 15s, crash: leader}
+  - {name: leader is isolated, at: 20s..25s, for: 15s, isolate: leader}
+  - {name: leader pauses, at: 20s..25s, for: 15s, pause: leader}
+  - {name: most nodes crash, at: 20s..25s, for: 15s, crash: [leader, majority]}
