@@ -2,7 +2,7 @@ scenario: "Adaptive timeouts shorten the failover of MongoDB, KRaft and ZooKeepe
 about: |
   This scenario compares the usual timeouts of three systems with phi accrual. Phi accrual
   learns from the heartbeats how long a silence is normal. Look at `downtime` and
-  `spurious_elections`.
+  `false_failovers`.
 
   The leader crashes at 60 s. From 120 s to 180 s the network loses 5 % of all messages.
 
@@ -17,11 +17,11 @@ about: |
       accrual learns more without clients (`--set workload.interval=0s`): 1.1 s instead of 2.7 s.
 
   The drawback is that one lost heartbeat can look like a crash:
-    - MongoDB's secondaries start 0.1 spurious elections per run against a healthy primary.
+    - MongoDB's secondaries cause 0.1 false failovers per run.
       `acceptable_pause: 2s` tolerates one missing heartbeat. With this option there are no
-      spurious elections, but downtime is 4.8 s.
-    - KRaft has no spurious elections here. With `acceptable_pause: 700ms`, downtime is 2.7 s.
-    - ZooKeeper has no spurious elections. Its follower looks for a leader, learns that the old
+      false failovers, but downtime is 4.8 s.
+    - KRaft has no false failovers here. With `acceptable_pause: 700ms`, downtime is 2.7 s.
+    - ZooKeeper has no false failovers. Its follower looks for a leader, learns that the old
       one still leads, and follows it again.
 
   All values are means over 100 seeds per variant.
@@ -57,6 +57,6 @@ variants:
 expect:
   - safety_violations == 0
   - availability > 85%
-  - spurious_elections <= 3
+  - false_failovers <= 3
   - sometimes: downtime.mean > 9s
   - sometimes: downtime.mean < 2s

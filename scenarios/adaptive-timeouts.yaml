@@ -7,8 +7,8 @@ about: |
   The leader crashes three times: at 30 s, 90 s and 150 s. Between 60 s and 120 s the network
   is bad: the median latency rises from 3 ms to 150 ms, and a fifth of all messages is lost.
 
-      variant               detection   downtime   spurious    availability
-                             (median)   (median)   elections
+      variant               detection   downtime   leaders     availability
+                             (median)   (median)   deposed
       randomized               342 ms     354 ms      1.5         97.2 %
       phi accrual              158 ms     167 ms      3.6         96.2 %
       phi of 4                 139 ms     148 ms      4.3         96.0 %

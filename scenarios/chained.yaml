@@ -1,14 +1,14 @@
 scenario: "Partial connectivity: a chain of three"
 about: |
-  This scenario shows spurious elections in a chain of three servers. Look at
-  `spurious_elections`.
+  This scenario shows false failovers in a chain of three servers. Look at
+  `false_failovers`.
 
   The leader n1 and n3 lose their link to each other. n2 still reaches both, so n1 still has a
   majority (n1 and n2).
 
     - Without pre-vote, n3 no longer hears the leader and starts an election. Its higher term
       deposes n1. The leadership changes until n2 wins; then it is stable. This takes one to
-      four spurious elections, depending on the seed.
+      four false failovers, depending on the seed.
     - With pre-vote there is no election: n2 still hears the leader and refuses.
 
   This is the "chained" scenario of Omni-Paxos (Ng, Haridi, Carbone, EuroSys 2023). The
@@ -40,5 +40,5 @@ variants:
 
 expect:
   - safety_violations == 0
-  - sometimes: spurious_elections >= 2
-  - sometimes: spurious_elections == 0
+  - sometimes: false_failovers >= 2
+  - sometimes: false_failovers == 0

@@ -16,8 +16,8 @@ about: |
     - `bully`: the split brain lasts 10.0 s. Bully needs 50 messages per second instead of
       127, because Invitation's coordinators look for other groups all the time.
     - `slow network`: the latency sometimes exceeds 10 ms, which Bully is told is its limit.
-      Invitation has 0.4 spurious elections in a run, and none on the fast network.
-    - `slow network, bully`: Bully has 89 spurious elections on the same network.
+      Invitation deposes 0.4 healthy leaders in a run, and none on the fast network.
+    - `slow network, bully`: Bully deposes 89 on the same network.
     - `no delay`: all coordinators invite each other at the same time, and none of them
       accepts. The groups never merge: availability is 48 %, and there are 940 elections. The
       default `merge_delay` prevents this. A coordinator waits longer if others have a better

@@ -57,7 +57,7 @@ variants:
       duration: 10h
       network.loss: 20%
       faults: []
-      expect: [safety_violations == 0, spurious_elections > 100]
+      expect: [safety_violations == 0, false_failovers > 100]
 
 expect:
   - safety_violations == 0

@@ -1,7 +1,7 @@
 scenario: "KRaft: a voter returns, the leader crashes, the leader shuts down"
 about: |
   This scenario shows how Kafka's controllers (KRaft, KIP-595) react to six faults. Look at
-  `downtime`, `spurious_elections` and `split_votes`.
+  `downtime`, `false_failovers` and `split_votes`.
 
   In KRaft, followers fetch from the leader. A follower starts an election after 2 s without a
   successful fetch. A leader resigns after 3 s without fetches from a majority.
@@ -9,7 +9,7 @@ about: |
     - `returning`: a voter is isolated for 10 s, again and again. It returns without any
       effect, because of pre-vote (KIP-996, Kafka 4.0).
     - `returning, without pre-vote`: the voter returns with a higher epoch and deposes a
-      healthy leader each time. There are nine spurious elections in 200 s.
+      healthy leader each time. There are nine false failovers in 200 s.
     - `crash`: the fetch timeout is the same for all followers, and each record restarts it for
       all of them at the same moment. An idle leader writes a no-op every 500 ms. So all
       followers become candidates together, and the first vote splits in seven of nine
@@ -47,12 +47,12 @@ variants:
     set:
       faults: [{at: 3s, transfer: n1}, {every: 20s, for: 10s, isolate: n5}]
       kraft.pre_vote_after_resignation: true
-      expect: [safety_violations == 0, spurious_elections == 0, availability > 99%]
+      expect: [safety_violations == 0, false_failovers == 0, availability > 99%]
   - name: returning, without pre-vote
     set:
       faults: [{at: 3s, transfer: n1}, {every: 20s, for: 10s, isolate: n5}]
       kraft.pre_vote: false
-      expect: [safety_violations == 0, spurious_elections >= 7, availability < 97%]
+      expect: [safety_violations == 0, false_failovers >= 7, availability < 97%]
   - name: crash
     set:
       faults: [{every: 20s, for: 10s, crash: leader}]

@@ -1,19 +1,19 @@
 scenario: A busy leader hands over its leadership
 about: |
   This scenario compares a leader that hands over when it is busy with a leader that does not.
-  Look at `spurious_elections` and `client_availability`.
+  Look at `false_failovers` and `client_availability`.
 
   n1 leads, and its load rises to 95 %. Two seconds later, everything that n1 sends and writes
   takes 100 times as long, for 20 s. The same happens later to n2 and n3 together.
 
-      variant                   spurious elections   operations done
+      variant                   false failovers      operations done
       blind                            4.1               98.3 %
       load-aware                       0.23              99.7 %
       pre-vote                         1.0               99.2 %
       load-aware and pre-vote          0                 99.7 %
 
     - `blind`: the late heartbeats of the slow leader cause an election. If a slow follower
-      wins, the next election follows soon. One run had 16 spurious elections.
+      wins, the next election follows soon. One run had 16 false failovers.
     - `load-aware`: followers report their load to the leader with each heartbeat. A busy
       leader hands over to the least busy follower. Busy followers wait up to twice as long
       before they start an election. This costs one more message per heartbeat: 445 messages
@@ -22,7 +22,7 @@ about: |
       suffer.
 
   All values are means over 200 seeds per variant. One expectation of `blind` asks that some
-  run has more than ten spurious elections. This happens with about one seed in twenty, so use
+  run has more than ten false failovers. This happens with about one seed in twenty, so use
   `--seeds 1..100`. With a few seeds this expectation may fail.
 duration: 60s
 settle: 10s
@@ -54,19 +54,19 @@ faults:
 variants:
   - name: blind
     set:
-      expect: [safety_violations == 0, {sometimes: spurious_elections > 10}]
+      expect: [safety_violations == 0, {sometimes: false_failovers > 10}]
   - {name: load-aware, set: {raft.load_aware: true}}
   - name: pre-vote
     set:
       raft.pre_vote: true
-      expect: [safety_violations == 0, spurious_elections <= 3]
+      expect: [safety_violations == 0, false_failovers <= 3]
   - name: load-aware and pre-vote
     set:
       raft.load_aware: true
       raft.pre_vote: true
-      expect: [safety_violations == 0, spurious_elections == 0]
+      expect: [safety_violations == 0, false_failovers == 0]
 
 expect:
   - safety_violations == 0
   - client_availability > 97%
-  - sometimes: spurious_elections == 0
+  - sometimes: false_failovers == 0

@@ -52,12 +52,12 @@ variants:
   - name: step-down with handoff
     set:
       faults: [{at: 40s..42s, transfer: follower}]
-      expect: [safety_violations == 0, elections == 1, spurious_elections == 0, election_time.max < 100ms]
+      expect: [safety_violations == 0, elections == 1, false_failovers == 0, election_time.max < 100ms]
   - name: step-down without
     set:
       mongodb.election_handoff: false
       faults: [{at: 40s..42s, transfer: follower}]
-      expect: [safety_violations == 0, spurious_elections == 0, availability < 88%]
+      expect: [safety_violations == 0, false_failovers == 0, availability < 88%]
   - name: shutdown
     set:
       faults: [{at: 40s..42s, for: 20s, stop: leader}]
@@ -66,7 +66,7 @@ variants:
     set:
       cluster.priorities: {n1: 2, n2: 1}
       faults: [{at: 40s..42s, for: 20s, crash: leader}]
-      expect: [safety_violations == 0, elections >= 2, spurious_elections == 0]
+      expect: [safety_violations == 0, elections >= 2, false_failovers == 0]
   - name: arbiter
     set:
       mongodb.arbiters: 1

@@ -2,7 +2,7 @@ scenario: "Partial connectivity: ballot leader election in six partly broken net
 about: |
   This scenario shows how Omni-Paxos' ballot leader election (Ng, Haridi, Carbone, EuroSys
   2023) reacts to networks in which only some links work. Look at `downtime`,
-  `spurious_elections` and `leader_overlap_time`.
+  `false_failovers` and `leader_overlap_time`.
 
   A server that hears from a majority is a candidate, and the candidate with the highest
   ballot leads. So a server that reaches a majority leads within four rounds, even if it is
@@ -22,7 +22,7 @@ about: |
   the leader raises its own ballot. So in the other three networks the leadership changes often:
     - `lossy`: the algorithm needs links that lose nothing, such as TCP connections. If the
       answer of the leader is lost in one round, the leader is deposed. A loss of 1 % causes
-      about 13 spurious elections in 90 s.
+      about 13 false failovers in 90 s.
     - `straggler`: one server is 100 times slower than the others. It sometimes misses the
       leader's answers and then tries to lead. This causes 19 elections.
     - `circle`: n3, n4 and n5 each hear only one of the other two. Each deposes the server
@@ -69,18 +69,18 @@ variants:
   - name: lossy
     set:
       network.loss: 1%
-      expect: [safety_violations == 0, spurious_elections >= 5, availability > 95%]
+      expect: [safety_violations == 0, false_failovers >= 5, availability > 95%]
   - name: straggler
     set:
       faults: [{at: 10s, for: 60s, slow: n5, by: 100x}]
-      expect: [safety_violations == 0, spurious_elections >= 5]
+      expect: [safety_violations == 0, false_failovers >= 5]
   - name: circle
     set:
       faults:
         - {at: 10s, for: 60s, block: {from: n3, to: n4}}
         - {at: 10s, for: 60s, block: {from: n4, to: n5}}
         - {at: 10s, for: 60s, block: {from: n5, to: n3}}
-      expect: [safety_violations == 0, spurious_elections >= 5]
+      expect: [safety_violations == 0, false_failovers >= 5]
   - name: chained, omnipaxos 0.2.2
     set:
       ballot_leader_election.takeover: agreed

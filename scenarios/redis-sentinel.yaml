@@ -10,7 +10,7 @@ about: |
     - `cut off, min_replicas_to_write`: the master refuses writes when it has not heard a replica
       for 10 s, so it loses fewer.
     - `down_after: 1s`: the master's process dies. A second failover sometimes deposes the new
-      master, which is healthy (`spurious_elections`): after a failover, a sentinel may connect to
+      master, which is healthy (`false_failovers`): after a failover, a sentinel may connect to
       the new master only a second later, and considers it down. With 2 s, this never happens.
     - `split vote`: the machine that crashes also runs a sentinel, and messages take 40 ms. The
       other two sentinels must agree on one of them. In a fifth of the runs, each votes for
@@ -28,7 +28,7 @@ faults: [{at: 60s..62s, crash: leader}]
 expect: [safety_violations == 0]
 variants:
   - name: crash
-    set: {expect: [safety_violations == 0, downtime.max < 8s, spurious_elections == 0]}
+    set: {expect: [safety_violations == 0, downtime.max < 8s, false_failovers == 0]}
   - name: cut off
     set:
       faults: [{at: 60s..62s, for: 30s, isolate: leader}]
@@ -42,7 +42,7 @@ variants:
     set:
       redis_sentinel.down-after-milliseconds: 1000
       faults: [{at: 60s..62s, kill: leader}]
-      expect: [safety_violations == 0, {sometimes: spurious_elections > 0}]
+      expect: [safety_violations == 0, {sometimes: false_failovers > 0}]
   - name: split vote
     set:
       duration: 8m

@@ -12,7 +12,7 @@ about: |
 
   A member is isolated for 10 to 15 s every 170 s. The election timeout is 10 to 11.5 s.
     - Isolating a secondary causes no election, because the dry run keeps its term from rising.
-      Without the dry run, most elections are spurious.
+      Without the dry run, most elections depose a healthy primary.
     - An isolation of 5 s causes no election. Neither does a broken link between the primary and
       one secondary, which then syncs through the other one.
     - A timeout of 30 s prevents the elections, but lengthens the downtime.

@@ -8,7 +8,7 @@ about: |
 
   Seeds: 1..12
 
-  Metrics: spurious_elections availability messages_per_second
+  Metrics: false_failovers availability messages_per_second
 
   A lease lasts 15 s, and its holder stops after 10 s without a successful renewal.
     - As in client-go, requests use TCP and time out after 5 s.
@@ -31,14 +31,14 @@ variants:
   - name: every 1 s, a fifth lost
     set: {lease.retry_period: 1s, expect: [safety_violations == 0, availability > 98%, messages_per_second > 2]}
   - name: every 2 s (client-go), a fifth lost
-    set: {lease.retry_period: 2s, expect: [safety_violations == 0, availability > 99%, spurious_elections < 8]}
+    set: {lease.retry_period: 2s, expect: [safety_violations == 0, availability > 99%, false_failovers < 8]}
   - name: every 5 s (a third), a fifth lost
-    set: {lease.retry_period: 5s, expect: [safety_violations == 0, availability > 99.5%, spurious_elections <= 2]}
+    set: {lease.retry_period: 5s, expect: [safety_violations == 0, availability > 99.5%, false_failovers <= 2]}
   - name: every 7.5 s (a half), a fifth lost
-    set: {lease.retry_period: 7500ms, expect: [safety_violations == 0, availability > 99.5%, spurious_elections <= 2]}
+    set: {lease.retry_period: 7500ms, expect: [safety_violations == 0, availability > 99.5%, false_failovers <= 2]}
   - name: every 2 s (client-go), 2 % lost
-    set: {lease.retry_period: 2s, network.loss: 2%, expect: [safety_violations == 0, availability > 99.8%, spurious_elections <= 1]}
+    set: {lease.retry_period: 2s, network.loss: 2%, expect: [safety_violations == 0, availability > 99.8%, false_failovers <= 1]}
   - name: every 5 s (a third), 2 % lost
-    set: {lease.retry_period: 5s, network.loss: 2%, expect: [safety_violations == 0, availability > 99.5%, spurious_elections <= 3]}
+    set: {lease.retry_period: 5s, network.loss: 2%, expect: [safety_violations == 0, availability > 99.5%, false_failovers <= 3]}
   - name: every 7.5 s (a half), 2 % lost
-    set: {lease.retry_period: 7500ms, network.loss: 2%, expect: [safety_violations == 0, availability > 99.5%, spurious_elections <= 3]}
+    set: {lease.retry_period: 7500ms, network.loss: 2%, expect: [safety_violations == 0, availability > 99.5%, false_failovers <= 3]}

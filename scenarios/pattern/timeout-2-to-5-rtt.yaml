@@ -15,7 +15,7 @@ about: |
       deposed, because a voter hears the new leader only one round trip after its vote.
     - In a steady network, more than two round trips only lengthen the failover. Ongaro's
       dissertation recommends 5 to 10.
-    - With 2 % loss and a long latency tail, short timeouts cause spurious elections. More
+    - With 2 % loss and a long latency tail, short timeouts depose healthy leaders. More
       heartbeats per timeout help most, although they lengthen the failover slightly.
 duration: 30m
 settle: 10s

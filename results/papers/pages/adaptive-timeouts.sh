@@ -135,7 +135,7 @@ GP
 for i in "${!detectors[@]}"; do
     awk -v n=$((i + 1)) -v label="${detectors[i]%%|*}" '$1 == n {
         printf "| %s | %.0f ± %.0f ms | %.0f ± %.0f ms | %.1f | %.1f | %.2f %% | %.0f |\n", label, $2, $8, $3, $9, $4, $5, $7, $6 }' "$work/detectors"
-done | table adaptive-timeouts "follower's timeout" detection failover 'spurious elections per hour: '{crashes,'latency spikes'} \
+done | table adaptive-timeouts "follower's timeout" detection failover 'healthy leaders deposed per hour: '{crashes,'latency spikes'} \
     'availability with spikes' messages/s
 awk '{ printf "| %d | %s %% | %.3g %% | %.3g %% | %d |\n", $1, $2, $3, 100 * $5 / $4, $4 }' "$work/promise" \
     | table phi-false-suspicions φ claimed "long-run rate with Akka's rule" measured heartbeats

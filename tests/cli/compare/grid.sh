@@ -39,9 +39,9 @@ if installed gnuplot; then
     omits 'too few values'
     inside err says 'may be unfair to lease'
     inside loss.svg omits 'unfair' 'conclave compare'
-    inside loss.svg matches 'mixes faults with spurious timeouts in [1-9] variants'
+    inside loss.svg matches 'mixes faults with false failovers in [1-9] variants'
     ends_with 0 plot loss.db --metric failover_time.p50 --no-notes -o bare.svg
-    says 'mixes faults with spurious timeouts'
+    says 'mixes faults with false failovers'
     inside bare.svg omits 'mixes faults'
 fi
 

@@ -98,7 +98,7 @@ noted 'no link sets a latency' 'network.latency=1ms' "$both" "${regions[@]}"
 noted 'write `partition: [[n1, n2]]`' 'faults=[{at: 5s, partition: [n1, n2]}]' 'faults=[{at: 5s, partition: [n1, n2, n3]}]'
 noted 'write `duration: 66s`' 'faults=[{at: 55s, for: 10s, pause: n1}]' 'faults=[{at: 55s, for: 10s, pause: leader}]'
 noted 'write `duration: 65s`' 'faults=[{at: 55s, for: 10s, pause: n1}]' 'faults=[{at: 45s..55s, for: 10s, pause: n1}]' --set settle=10s
-noted 'test `elections_without_crash`' 'faults=[{at: 5s, for: 1s, pause: leader}]' \
+noted 'test `false_failovers`' 'faults=[{at: 5s, for: 1s, pause: leader}]' \
     'faults=[{at: 5s, for: 1s, isolate: follower}]' --set 'expect=[spurious_elections == 0]'
 ends_with 0 check calm.yaml --set 'faults=[{at: 5s, load: leader, to: 90%}]'
 says 'for a blocked thread write `pause`' '`hold: {from: all, to: leader}`' 'becomes 90 %'

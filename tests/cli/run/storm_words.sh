@@ -23,7 +23,6 @@ YAML
 says '^WARN  storms' run deaf.yaml
 lacks 'stays down|remaining|higher_term'
 says 'n3 is isolated \(incoming messages are dropped' run deaf.yaml
-says 'spurious_elections also counts elections without a winner' run deaf.yaml
 says '"restless_runs": ?1' run deaf.yaml --json
 says 'happened because n3 could send but not receive' why deaf.yaml --no-advice
 lacks 'stays down'

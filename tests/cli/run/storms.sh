@@ -51,8 +51,8 @@ ends_with 0 hunt storm.yaml --runs 3 --for 'storms > 0' && says '3 of 3 runs'
 ends_with 1 hunt storm.yaml --runs 3 --for 'elections > 20' && says "--for 'storms > 0'"
 ends_with 1 hunt quickstart --runs 3 --for 'elections > 20' && omits 'election storm' 'storms > 0'
 echo '{algorithm: bully, duration: 2m, cluster: {nodes: 4}, network: {latency: 1ms..3ms, loss: 3%}}' >lossy.yaml
-ends_with 1 hunt lossy.yaml --runs 1 --for 'storms > 0' && says 'does not count' "--for 'spurious_elections > 0'"
-ends_with 1 hunt lossy.yaml --runs 1 --for 'storms > 0' --set network.loss=0% && omits 'spurious_elections'
+ends_with 1 hunt lossy.yaml --runs 1 --for 'storms > 0' && says 'does not count' "--for 'false_failovers > 0'"
+ends_with 1 hunt lossy.yaml --runs 1 --for 'storms > 0' --set network.loss=0% && omits 'false_failovers'
 ends_with 0 describe storm && says 'ten or more election rounds'
 
 # ---- Writes resume after a storm in which more leaders committed nothing than a log has room for ----

@@ -38,16 +38,23 @@ inside run.json is 'summary[#-1].topic' leader_changes && inside run.json is 'su
 ends_with 0 tune s.yaml --set cluster.nodes=5 --json
 holds "j ->> 'ruling' <> 'keep' AND j ->> '\$.findings[0].harm' = 'outage'"
 
-# ---- The leader flaps from ten elections without a crash on, at ten an hour ----
+# ---- A false failover after a one-time stall counts, but gets no warning ----
+stall='{at: 10s, for: 1s, pause: leader}'
+run "algorithm: raft, duration: 60s, faults: [$stall]"
+marks '' && inside run.json is metrics.false_failovers 1
+run "algorithm: raft, duration: 60s, faults: [$stall, {at: 30s, for: 2s, isolate: follower}]"
+marks leader_changes && says 'WARN  false_failovers  1 replaced' '1 more followed a one-time stall' && both_say 'false failovers: 2'
+
+# ---- The leader flaps from ten replacements of a running leader on, at ten an hour ----
 pauses='algorithm: raft, faults: [{every: 8s, for: 1s, pause: leader}]'
 run "$pauses, duration: 80s"
-marks '' # nor is the start the tenth round of a storm
+marks leader_changes && says 'WARN  false_failovers' && inside run.json is metrics.flapping 0 # nor is the start the tenth round of a storm
 run "$pauses, duration: 88s"
-marks 'storms leader_changes' && inside run.json holds "j ->> '\$.storms[0].begin_ns' BETWEEN 8e9 AND 9e9" && both_say 'elections without a crash: 10'
+marks 'storms leader_changes' && inside run.json holds "j ->> '\$.storms[0].begin_ns' BETWEEN 8e9 AND 9e9" && both_say 'false failovers: 10'
 run 'algorithm: lease, duration: 2h, faults: [{every: 10m, for: 25s, pause: leader}]'
 marks split_brain && inside run.json is metrics.leader_changes 11
 run 'algorithm: bully, duration: 2m, faults: [{every: 8s, for: 300ms, loss: 90%}]'
-marks 'split_brain storms leader_changes' && both_say 'spurious elections: '
+marks 'split_brain storms leader_changes' && both_say 'false failovers: '
 # Takeovers count, too: here the preferred node returns after each crash.
 loop='algorithm: bully, faults: [{every: 2s, for: 1s, crash: n3}]'
 run "$loop, duration: 20s"

@@ -75,9 +75,9 @@ compare 1 four two; matches 'cannot tell +runs_with_two_writers'
 compare 1 seven two; matches 'cannot tell +runs_with_two_writers'
 compare 1 two many; says 'new, with seeds 1, 2'
 
-# One needless election in 20 runs shows no regression, and rules none out.
+# One false failover in 20 runs shows no regression, and rules none out.
 cp good.db noise.db
-sqlite3 noise.db "UPDATE metric SET value = 1 WHERE run_id = 1 AND name = 'spurious_elections'"
+sqlite3 noise.db "UPDATE metric SET value = 1 WHERE run_id = 1 AND name = 'false_failovers'"
 compare 1 noise good
 
 # An open outage is a bound, and never the better tail.

@@ -15,14 +15,14 @@ adds_up_to() {
     why --for "$1 > $((total - 1000))ns and $1 < $((total + 1000))ns"
 }
 
-# ---- Random loss causes a spurious election after a necessary failover ----
+# ---- Random loss causes a false failover after a necessary failover ----
 scenario 5 30s 'algorithm: raft' 'seed: 516' 'raft: {election_timeout: 150ms..300ms, heartbeat_interval: 50ms}' \
     'network: {latency: 8ms..12ms, loss: 1%}' 'faults: [{at: 10s, for: 10s, isolate: leader}]'
 why
 is election 3
 is cause loss
 is fault ''
-attributes spurious_elections chance
+attributes bad_false_failovers chance
 why --for 'spurious_elections > 0'
 is election 3
 attributes condition chance
@@ -37,12 +37,14 @@ is trigger takeover
 ends_with 0 why s.yaml --no-advice
 matches '^Cause +n5 crashes'
 
-# ---- One fault causes the downtime, and another one the spurious election ----
+# ---- One fault causes the downtime, and another one the false failover ----
 scenario 5 2m 'system: etcd 3.4' 'faults: [{at: 20s, for: 10s, crash: leader}, {at: 60s, for: 4s, isolate: follower}]'
 why
 is problem leader_changes
 is fault 2
-attributes spurious_elections one
+attributes false_failovers one
+why --for 'false_failovers > 0'
+is fault 2
 why --for 'elections_without_crash > 0'
 is fault 2
 why --for 'startup_time > 1ms'

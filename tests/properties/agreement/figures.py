@@ -21,8 +21,7 @@ WORDS = {
     "write_outage.max": ("longest write outage", r"\twrite outage [^;\t]*longest #"),
     "availability": ("availability", "(?<![a-z] )(?<!_)availability #"),
     "leader_changes": (CHANGES, r"(?<!\d )" + CHANGES + r"\t#", "# " + CHANGES),
-    "spurious_elections": ("spurious elections", "spurious elections: #", r"# spurious\b"),
-    "elections_without_crash": ("elections without a crash", "elections without a crash: #"),
+    "false_failovers": ("false failovers", "false failovers: #"),
     "failover_time.p50": ("failover (?:time )?p50", "failover (?:time )?p50 (?:is )?#"),
     "failover_time.p99": ("failover (?:time )?p99", "failover (?:time )?p99 (?:is )?#"),
     "storms": ("storms", r"\bstorms\t#"),
@@ -182,5 +181,5 @@ def trials_have_words_of_their_own(q: Inquiry) -> None:
     for command in ("survive", "tune"):
         answer = q.json(command, "--jobs", "1")
         # "failover after a crash: …" is a cost from the table of `why`, which does measure failover_time.
-        misused = re.findall(r"[Ff]ailover (?:time|p\d|after(?! a crash: ))|p99 at most|longest outage|\d spurious", answer.text)
+        misused = re.findall(r"[Ff]ailover (?:time|p\d|after(?! a crash: ))|p99 at most|longest outage", answer.text)
         q.expect("trials use no word of another metric", not misused, f"it says: {misused}", answer)
