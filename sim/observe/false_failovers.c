@@ -42,12 +42,14 @@ static bool hits_service(const struct inquiry *q, const struct fault_row *f)
     return count_targets(q, f, q->world->node_count, q->world->total) > 0;
 }
 
-/* Whether the fault hits the leader, a service, or half of the members. */
+static bool hits_half(const struct inquiry *q, const struct fault_row *f)
+{
+    return 2 * count_targets(q, f, 0, q->world->node_count) >= q->world->node_count;
+}
+
 static bool hits_what_leader_needs(const struct inquiry *q, const struct fault_row *f)
 {
-    const uint32_t members = q->world->node_count;
-    return hits_leader(q, f) || hits_service(q, f)
-           || 2 * count_targets(q, f, 0, members) >= members;
+    return hits_leader(q, f) || hits_service(q, f) || hits_half(q, f);
 }
 
 /* Whether a fault of links can keep messages between the leader and its quorum or store. One
@@ -74,6 +76,8 @@ static void take_failure(struct inquiry *q, const struct fault_row *f)
 {
     if (!f->is_failure || f->begin > q->started || f->end < q->from)
         return;
+    if (fault_kinds[f->kind]->effects == FAULT_HANDS_OVER) /* its election has another trigger */
+        return;
     if (q->lost_at != TIME_NONE) {
         q->has_new_failure |= f->begin >= q->lost_at && hits_what_leader_needs(q, f);
         q->has_new_failure |= f->begin == q->lost_at;
@@ -81,8 +85,8 @@ static void take_failure(struct inquiry *q, const struct fault_row *f)
     } else if (severity_nature(schedule_spec(q->world, f->spec)) == NATURE_ABSENCE) {
         q->has_failure |= hides_from_connectivity(q, f);
     } else {
-        const bool has_just_ended = f->end <= q->started && hits_what_leader_needs(q, f);
-        q->has_failure |= f->begin >= q->from || has_just_ended;
+        const bool quorum_is_just_back = f->end <= q->started && hits_half(q, f);
+        q->has_failure |= f->begin >= q->from || quorum_is_just_back;
     }
 }
 

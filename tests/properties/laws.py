@@ -60,10 +60,10 @@ class Case:
         matches = re.compile(pattern).match
         return [event for event in self.trace if begin <= event.at <= end and matches(event.text)]
 
-    def agrees_with(self, variant: Json) -> Check:
+    def agrees_with(self, variant: Json, but_for: str | None = None) -> Check:
         own, other = measurements(self.result), measurements(self.run(variant))
         differences = [f"{name} {own.get(name)} becomes {other.get(name)}"
-                       for name in own | other if own.get(name) != other.get(name)]
+                       for name in own | other if own.get(name) != other.get(name) and not (but_for and but_for in name)]
         return not differences, f"{'; '.join(differences[:4])} in {json.dumps(variant)}"
 
     def lasting_faults(self) -> Iterator[tuple[Json, Json]]:
@@ -111,7 +111,8 @@ def halves(case: Case) -> Iterator[Check]:
             at, length = milliseconds(fault["at"]), milliseconds(fault["for"])
             half = length // 2
             first, second = {**named, "for": ms(half)}, {**named, "at": ms(at + half), "for": ms(length - half)}
-            yield case.agrees_with(replaced(case.scenario, fault, first, second))
+            # Each half of a failure can be a stall.
+            yield case.agrees_with(replaced(case.scenario, fault, first, second), "false_failover" if length >= 10_000 else None)
 
 
 def spellings(case: Case) -> Iterator[Check]:

@@ -13,6 +13,8 @@ enum fault_nature severity_nature(const struct fault_spec *fault)
         return NATURE_ABSENCE;
     if ((kind->effects & FAULT_LOSES) != 0)
         return fault->arguments.rate >= FIXED_ONE ? NATURE_ABSENCE : NATURE_DEGRADATION;
+    if ((kind->effects & FAULT_DEFERS) != 0 && fault->arguments.number > 0)
+        return NATURE_DEGRADATION;           /* only the first few messages wait */
     if ((kind->effects & FAULT_DEFERS) != 0) /* without a delay, messages wait until the end */
         return distribution_upper(&fault->arguments.latency) == 0 ? NATURE_ABSENCE
                                                                   : NATURE_DEGRADATION;
