@@ -140,10 +140,10 @@ static void describe_changes(struct arena *arena, const struct wording *wording,
     char own[WORDING_TEXT_MAX];
     const char *what = wording_text(own, wording, " replaced a healthy or briefly stalled leader");
     const char *marked = count_words(arena, t, &p->marked_false_failovers, what);
-    if (problem_sums_flap(p)) {
+    if (p->flapping.runs > 0) {
         what = wording_text(own, wording, " elections replaced a running leader");
         *line = (struct check_line){MARK_WARN, "flapping",
-                                    .value = count_words(arena, t, &p->marked_changes, what)};
+                                    .value = count_words(arena, t, &p->flapping, what)};
         if (p->marked_false_failovers.runs == 0)
             return;
         line->details = arena_format(arena, "false_failovers: %s", marked);

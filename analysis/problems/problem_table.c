@@ -492,8 +492,8 @@ static void write_leader_changes(struct row_writer *w)
         SAY(w, "; re-elections of the same leader: %s", per_run(w, h->same_leader).text);
     if (p->false_failovers.runs > 0)
         say_elections(w, LABEL_FALSE_FAILOVERS, &p->false_failovers);
-    if (problem_sums_flap(p))
-        say_elections(w, "elections that count as flapping", &p->marked_changes);
+    if (p->flapping.runs > 0)
+        say_elections(w, "elections that count as flapping", &p->flapping);
 }
 
 /* ---- The table ------------------------------------------------------------------------------- */

@@ -154,6 +154,7 @@ static void mark_changes(struct problem_sums *p, const struct run_result *r)
     const uint32_t unasked = problem_marked_false_failovers(r);
     p->marked_false_failovers = counted(unasked, r->seed);
     const double flapping = metric_of_run(r, "flapping")->lo;
+    p->flapping = counted(flapping, r->seed);
     p->marked_changes = counted(fmax(flapping, unasked), r->seed);
 }
 
@@ -286,6 +287,7 @@ void problem_sums_add(struct problem_sums *all, const struct problem_sums *more)
     (void) add(&all->slow_starts, &more->slow_starts);
     (void) add(&all->marked_outages, &more->marked_outages);
     (void) add(&all->marked_changes, &more->marked_changes);
+    (void) add(&all->flapping, &more->flapping);
     (void) add(&all->spurious, &more->spurious);
     (void) add(&all->false_failovers, &more->false_failovers);
     (void) add(&all->marked_false_failovers, &more->marked_false_failovers);
@@ -329,11 +331,6 @@ void problem_sums_add(struct problem_sums *all, const struct problem_sums *more)
     all->allows_split_brain |= more->allows_split_brain;
     all->allows_double_grants |= more->allows_double_grants;
     all->allows_lost_writes |= more->allows_lost_writes;
-}
-
-bool problem_sums_flap(const struct problem_sums *sums)
-{
-    return sums->marked_changes.count > sums->marked_false_failovers.count;
 }
 
 bool problem_sums_lack_downtime(const struct problem_sums *sums)

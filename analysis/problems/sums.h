@@ -30,6 +30,7 @@ struct problem_sums {
     struct incidence slow_starts;     /* that are marked; worst: the longest */
     struct incidence marked_outages;  /* all of each run with that mark; worst: the longest */
     struct incidence marked_changes;  /* the elections behind that mark; worst: their number */
+    struct incidence flapping;        /* as the metric, if it is marked; worst: the elections */
     struct incidence spurious;        /* the metric spurious_elections, for the database */
     struct incidence false_failovers; /* worst: their number */
     struct incidence marked_false_failovers;    /* those with FALSE_FAILOVER_UNASKED */
@@ -82,9 +83,6 @@ struct problem_sums problem_sums_of(const struct run_record *record,
 struct problem_sums problem_sums_with_timeout(const struct run_record *record,
                                               const struct problems *problems, sim_ns timeout);
 void problem_sums_add(struct problem_sums *all, const struct problem_sums *more);
-
-/* Whether the mark of the leader changes is for flapping, and not only for false failovers. */
-bool problem_sums_flap(const struct problem_sums *sums);
 
 /* Whether some of the runs have no `downtime.total`: they never had a leader, or are from before
  * 0.7.0. */

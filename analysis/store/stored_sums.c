@@ -40,6 +40,7 @@ enum {
 static const char *const metric_names[SUMS_METRIC_COUNT] = {
     [SUMS_STARTUP_TIME] = "startup_time",
     [SUMS_FALSE_FAILOVERS] = "false_failovers",
+    [SUMS_FLAPPING] = "flapping",
     [SUMS_SPURIOUS] = "spurious_elections",
     [SUMS_WRITE_OUTAGE] = "write_outage.total",
     [SUMS_LONGEST_WRITE_OUTAGE] = "write_outage.max",
@@ -195,6 +196,11 @@ struct problem_sums stored_sums_next(struct stored_sums *reader, int64_t run, ui
         .allows_split_brain = row_number(row, ALLOWS_SPLIT_BRAIN) != 0,
         .allows_double_grants = row_number(row, ALLOWS_DOUBLE_GRANTS) != 0,
         .allows_lost_writes = row_number(row, ALLOWS_LOST_WRITES) != 0};
+    /* Runs before 0.15.0 have no such metric, but more marked elections than false failovers. */
+    const bool flaps = summand(metrics[SUMS_FLAPPING]) > 0
+                       || p.marked_changes.count > p.marked_false_failovers.count;
+    if (flaps)
+        p.flapping = p.marked_changes;
     problem_sums_cover(&p, coverage_at(row));
     p.excused = stored_invariants_next(&reader->excused, run, seed);
     return p;

@@ -13,6 +13,7 @@ void stored_sums_put(struct row *row, const struct problem_sums *sums);
 enum {
     SUMS_STARTUP_TIME,
     SUMS_FALSE_FAILOVERS,
+    SUMS_FLAPPING,
     SUMS_SPURIOUS,
     SUMS_WRITE_OUTAGE,
     SUMS_LONGEST_WRITE_OUTAGE,

@@ -59,7 +59,8 @@ enum subject subject_of_topic(const struct run_record *record, enum problem_topi
             return OF_ANY_OUTAGE;
         return sums.write_outage > sums.downtime ? OF_WRITE_OUTAGE : OF_OUTAGE;
     case TOPIC_LEADER_CHANGES:
-        return problem_sums_flap(&sums) ? OF_FLAPPING : OF_MARKED_FALSE_FAILOVER;
+        return sums.flapping.count > sums.marked_false_failovers.count ? OF_FLAPPING
+                                                                       : OF_MARKED_FALSE_FAILOVER;
     case TOPIC_INVARIANTS:
     case TOPIC_COUNT:
         return OF_NOTHING;

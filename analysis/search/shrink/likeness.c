@@ -17,7 +17,8 @@ static enum root_cause family_of(enum root_cause cause)
     return cause == ROOT_PARTITION ? ROOT_LOSS : cause;
 }
 
-/* The cause and role of most elections after the start that the goal counts. False: there is no such election, or the run could not be repeated. */
+/* The cause and role of most elections after the start that the goal counts. False: there is no
+ * such election, or the run could not be repeated. */
 static bool find_cause(const struct run_record *record, const struct goal *goal,
                        struct likeness *found)
 {
