@@ -125,7 +125,7 @@ Test(false_failovers, the_recovery_from_a_lost_quorum_belongs_to_the_crash)
 
 Test(false_failovers, a_request_for_a_transfer_excuses_no_other_election)
 {
-    const struct counts c
-        = count(PLAIN_RAFT, "{at: 10s, for: 20s, isolate: follower}, {at: 29s, transfer: leader}");
+    const struct counts c = count(
+        PLAIN_RAFT, "{at: 10s, for: 20s, isolate: follower}, {at: 29s, transfer: follower}");
     cr_expect_eq(c.unasked, SEEDS);
 }
