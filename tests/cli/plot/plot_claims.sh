@@ -171,6 +171,9 @@ inside plot.gp says 'as do others'
 
 # ---- A problem's panel that wraps repeats only the rows that had the problem ----
 ends_with 0 sweep four-failures --vary algorithm=raft,bully --each-fault --runs 10 --db four.db
+disturbed="run_id = (SELECT min(id) FROM run WHERE variant = 'most nodes crash, algorithm=raft')"
+sqlite3 four.db "UPDATE metric SET value = 1 WHERE name = 'false_failovers' AND $disturbed;
+    UPDATE conclave_summary SET bad_elections = 1, bad_false_failovers = 1 WHERE $disturbed"
 draws four.db --size 500
 [ "$(grep -c '"Most nodes crash"' plot.gp)" = 2 ] || fail "no second block for the false failovers"
 [ "$(grep -c '"Bully"' plot.gp)" = 4 ] || fail "a row without a problem is repeated"

@@ -9,7 +9,8 @@
 
 #define ELECTION(run, number, trigger, outcome, vacant, started, decided)                          \
     "INSERT INTO election VALUES (" #run "," #number ",'" trigger "','" outcome                    \
-    "','n1','n2'," #number "," #vacant "," #started "," #decided ",NULL,1,1,5,NULL,NULL,0);"
+    "','n1','n2'," #number "," #vacant "," #started "," #decided ",NULL,1,1,5,NULL,NULL,'" trigger \
+    "' = 'timeout');"
 #define LED(run, node, term, begin, end)                                                           \
     "INSERT INTO leadership VALUES (" #run ",'" node "'," #term "," #begin "000000000," #end       \
     "000000000,'crash',NULL);"
@@ -18,7 +19,7 @@
 /* A row of the CSV, for the only curve and one run. */
 #define POINT(metric, x, value) "\"" metric "\",\"\",\"\"," #x "," #value ",,,1,0,0\n"
 #define TRADE_OFF CSV_OF_TRADE_OFF ",at_least,untested_runs\n"
-#define USUAL_AXES "\"lost_time\",\"spurious_elections\",0,0\n"
+#define USUAL_AXES "\"lost_time\",\"false_failovers\",0,0\n"
 
 static const struct plot_request plain = {0};
 
@@ -93,7 +94,7 @@ Test(plot_charts, a_paused_leader_does_not_act)
                "2,10,20,2,0,\"n2\",\"acting\"\n");
 }
 
-Test(plot_charts, spurious_elections_and_failed_rounds_are_counted_apart_in_a_storm)
+Test(plot_charts, false_failovers_and_failed_rounds_are_counted_apart_in_a_storm)
 {
     struct database *d
         = plot_database(RUN_ROW(1, "v", 3, "{}") ELECTION(1, 1, "startup", "won", NULL, 1, 2)
@@ -124,7 +125,7 @@ Test(plot_charts, csv_has_seconds_and_shares_whatever_the_picture_s_units_are)
                CSV_OF_BOARD "\n" POINT("lost_time", 2, 0.003) POINT("lost_time", 10, 0.004));
     expect_csv("trade-off",
                RUN_ROW(1, "v", 3, "{}") METRIC(1, "lost_time", 0.003)
-                   METRIC(1, "spurious_elections", 2),
+                   METRIC(1, "false_failovers", 2),
                TRADE_OFF "\"v\",0.003,,,2,,,0,1," USUAL_AXES);
     expect_csv("leadership",
                RUN_ROW(1, "", 2, "{}") "UPDATE run SET duration_ns = 600000000000;" LED(1, "n1", 1,
@@ -161,9 +162,9 @@ Test(plot_charts, good_values_of_two_metrics_alone_make_no_choice)
 {
     expect_csv("trade-off",
                RUN_ROW(1, "quick", 3, "{}") RUN_ROW(2, "calm", 3, "{}") RUN_ROW(3, "bad", 3, "{}")
-                   METRIC(1, "lost_time", 1) METRIC(1, "spurious_elections", 9)
-                       METRIC(2, "lost_time", 5) METRIC(2, "spurious_elections", 0)
-                           METRIC(3, "lost_time", 5) METRIC(3, "spurious_elections", 9),
+                   METRIC(1, "lost_time", 1) METRIC(1, "false_failovers", 9)
+                       METRIC(2, "lost_time", 5) METRIC(2, "false_failovers", 0)
+                           METRIC(3, "lost_time", 5) METRIC(3, "false_failovers", 9),
                TRADE_OFF "\"quick\",1,,,9,,,0,1," USUAL_AXES "\"calm\",5,,,0,,,0,1," USUAL_AXES
                          "\"bad\",5,,,9,,,0,1," USUAL_AXES);
 }
@@ -240,8 +241,8 @@ Test(plot_charts, a_variant_keeps_its_colour_and_one_without_a_value_is_named)
         RUN_ROW(1, "a", 3, "{}") RUN_ROW(2, "b", 3, "{}") RUN_ROW(3, "c", 3, "{}")
             ELECTION(1, 1, "crash", "won", 0, 1, 2000000000)
                 ELECTION(3, 1, "crash", "won", 0, 1, 3000000000) METRIC(1, "downtime.mean", 2)
-                    METRIC(3, "downtime.mean", 3) METRIC(1, "spurious_elections", 1)
-                        METRIC(2, "spurious_elections", 1) METRIC(3, "spurious_elections", 1));
+                    METRIC(3, "downtime.mean", 3) METRIC(1, "false_failovers", 1)
+                        METRIC(2, "false_failovers", 1) METRIC(3, "false_failovers", 1));
     static const char *const kinds[] = {"downtime", "election-time", "trade-off"};
     for (unsigned k = 0; k < sizeof kinds / sizeof *kinds; k++) {
         struct plot_request request = {.x = "downtime.mean"};
@@ -400,8 +401,8 @@ Test(plot_charts, gnuplot_draws_every_kind_the_same_again)
     struct database *d = plot_database(
         RUN_ROW(1, "a=1%, b=1", 3, "{\"a\":\"1%\",\"b\":\"1\"}")
             RUN_ROW(2, "a=2%, b=2", 5, "{\"a\":\"2%\",\"b\":\"2\"}") METRIC(1, "lost_time", 3)
-                METRIC(2, "lost_time", 4) METRIC(1, "spurious_elections", 3)
-                    METRIC(2, "spurious_elections", 4) METRIC(1, "messages_per_second", 1)
+                METRIC(2, "lost_time", 4) METRIC(1, "false_failovers", 3)
+                    METRIC(2, "false_failovers", 4) METRIC(1, "messages_per_second", 1)
                         METRIC(1, "messages_per_election", 3) METRIC(2, "messages_per_election", 4)
                             ELECTION(1, 2, "crash", "won", 1, 2, 30000000000) LED(1, "n1", 1, 0, 10)
                                 LED(1, "n2", 2, 8, 20));
