@@ -8,12 +8,14 @@
 #include "analysis/compare/winner/defect.h"
 #include "analysis/plot/board/reading.h"
 #include "analysis/plot/colours.h"
+#include "analysis/rate/words.h"
 
 /* Besides the marks of the tables. */
 enum { ENDED_EARLY = FAILURE_MARK_COUNT, KIND_COUNT };
 
 #define UNDECIDED_SHADE 0.01 /* as the share of a cell */
-#define NAMED_MAX 2u         /* curves without a problem; more are only counted */
+#define TOO_HIGH_SHADE 0.5
+#define NAMED_MAX 2u /* curves without a problem; more are only counted */
 
 static const struct {
     const char *fill;
@@ -259,6 +261,19 @@ static bool is_secondary(unsigned kind)
     return kind == FAILURE_LATE_WRITES || kind == FAILURE_STALE_WRITES || kind == FAILURE_FLAPPING;
 }
 
+static bool shows_rates(const struct board_reading *r, unsigned kind)
+{
+    return kind == FAILURE_FALSE_FAILOVERS && r->verdict->has_rates;
+}
+
+static struct strip_cell show_rate(const struct board_reading *r, uint32_t group)
+{
+    const struct variant_facts *facts = &r->verdict->facts[group];
+    return (struct strip_cell){chart_words(r->chart, "%s", rate_cell(&facts->rate).text),
+                               facts->false_failover_runs > 0 ? TOO_HIGH_SHADE : 0,
+                               .is_verdict = true};
+}
+
 /* What a cell says of one kind; without a text if that is unknown. `hits` are those of its own
  * runs. They serve where the verdict has no whole count, as for a part of a variant with one drawn
  * setting, or for runs that never had a leader. */
@@ -268,12 +283,13 @@ static struct strip_cell count_runs(const struct board_reading *r, unsigned kind
     if (c->runs == 0 || kind == FAILURE_OPEN_GOAL || is_unmeasured(r, kind, c))
         return (struct strip_cell){.text = NULL};
     const uint32_t group = c->run->group;
+    if (shows_rates(r, kind))
+        return show_rate(r, group);
     const bool is_part = c->runs != r->plan->runs->groups->groups[group].runs;
     const bool lacks_leader = kind == FAILURE_STAYS_DOWN && c->never_led > 0;
     const bool has_verdict = kind < FAILURE_MARK_COUNT && !is_part && !lacks_leader;
     const bool is_goal = kind == FAILURE_MISSED_GOAL;
-    const bool is_of_rate = kind == FAILURE_FALSE_FAILOVERS; /* that mark may be about all runs */
-    const uint64_t count = has_verdict && !is_goal && !is_of_rate && !is_secondary(kind)
+    const uint64_t count = has_verdict && !is_goal && !is_secondary(kind)
                                ? marks_runs(r->verdict, group, kind)
                                : hits;
     struct strip_cell cell
@@ -336,9 +352,11 @@ static void add_problem(const struct board_reading *r, unsigned kind, struct str
     const char *gloss = counts_runs ? board_words(r->chart, kinds[kind].runs) : "verdicts";
     if (runs > 0 && counts_runs)
         gloss = chart_words(chart, "%s, out of %u", gloss, runs);
+    gloss = shows_rates(r, kind) ? "estimated; shaded if there are too many"
+                                 : with_clean_curves(r, gloss, cells);
     struct strip_problem *problem = &b->strip.problems[b->strip.problem_count++];
-    *problem = (struct strip_problem){title_of(kind), with_clean_curves(r, gloss, cells),
-                                      noun_of(chart, kind), kinds[kind].fill, counts_runs};
+    *problem = (struct strip_problem){title_of(kind), gloss, noun_of(chart, kind), kinds[kind].fill,
+                                      counts_runs};
     for (unsigned series = 0; series < b->series_count; series++) {
         bool has_problem = false;
         for (unsigned at = series * length; at < (series + 1) * length; at++) {

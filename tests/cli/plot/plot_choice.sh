@@ -27,6 +27,7 @@ answer=$(head -1 out)
 [[ $answer == 'Choose raft with '* ]] || fail "the sweep chooses nothing"
 column=$(awk '/^  raft .*\*/ { for (i = 2; i <= NF; i++) if ($i ~ /\*$/) print i - 1 }' out)
 downtime=$(sed -n '/^Downtime per run/,$p' out | awk -F '  +' -v at="$column" '$2 == "raft" { print $(at + 2) }')
+rates=$(grep -m1 '^  raft ' out | sed -E 's/^  raft//; s/[*~]//g; s/ +/ +/g')
 draws s.db
 timeout=$(sed -E 's/.*failure_timeout=([0-9]+)(m?s).*/\1 \2/' <<<"$answer")
 says "\"Recommended (circled): Raft, failure timeout $timeout\"" "\"${downtime:?}\"" 'set logscale x'
@@ -34,9 +35,8 @@ says 'fewer false failovers than 1 a month' 'unsafe at some timeout): Bully.'
 rings 1
 has 1 'fillstyle empty'
 ends_with 0 plot s.db --terminal
-matches 'Split brain +runs with two .*, out of 12' 'False failovers +runs that .*, out of 12' '\[A\]' \
-    "Raft A$(row raft "'false_failovers'") *\$" "Bully B$(row bully "'split_brain'") *\$" \
-    "Bully B$(row bully "'false_failovers'") *\$"
+matches 'Split brain +runs with two .*, out of 12' 'False failovers +estimated' '\[A\]' \
+    "Raft A$rates *\$" "Bully B$(row bully "'split_brain'") *\$"
 for format in svg png pdf; do
     ends_with 0 plot s.db --size 8.5cm -o "s.$format"
     [ ! -s err ] || fail "a warning about the $format"
