@@ -13,6 +13,7 @@
 #define RUN_EVENTS_MAX 2000000u
 #define ROUND_RUNS_MAX 16u
 #define DRAWS_PER_EVENT 4    /* so many draws of a stall take about the time of one event */
+#define EXTRA_DAYS_MAX 3650  /* from then on, only plain runs can add anything */
 #define PHASE_DAYS_MAX 36500 /* fits into a sim_ns */
 
 /* One run, and what it has shown. */
@@ -27,6 +28,7 @@ struct round {
     const struct everyday *everyday;
     struct trial trials[ROUND_RUNS_MAX];
     size_t count;
+    bool has_extra; /* the estimate has runs with extra stalls, if not in every round */
 };
 
 static double days_of(sim_ns time)
@@ -173,8 +175,9 @@ static size_t runs_for(const struct everyday *e, const struct rate_runs *plain, 
     return pairs == 0 ? 2 : 2 * (pairs < ROUND_RUNS_MAX / 2 ? pairs : ROUND_RUNS_MAX / 2);
 }
 
-static void plan_round(struct round *round, const struct rate *rate, bool has_extra)
+static void plan_round(struct round *round, const struct rate *rate)
 {
+    const bool has_extra = round->has_extra && rate->extra.days < EXTRA_DAYS_MAX;
     const struct everyday *e = round->everyday;
     round->count = runs_for(e, &rate->plain, rate_round_events(rate));
     const uint64_t events = rate_round_events(rate) / round->count;
@@ -205,7 +208,7 @@ static void add_round(struct rate *rate, const struct round *round)
         add_runs(&rate->plain, &t->found.plain);
         add_runs(&rate->extra, &t->found.extra);
         /* Without extra stalls, all false failovers have the same days. */
-        rate->other_count += round->trials[1].is_extra ? t->found.other_count : 0;
+        rate->other_count += round->has_extra ? t->found.other_count : 0;
         rate->daily_count += t->found.daily_count;
         if (t->found.daily_count > 0)
             rate->daily_entry = t->found.daily_entry;
@@ -221,18 +224,18 @@ bool rate_estimate(struct rate *rate, const struct scenario *scenario, struct ra
         return true;
     struct everyday everyday;
     everyday_open(&everyday, scenario);
-    struct round round = {.everyday = &everyday};
+    struct round round = {.everyday = &everyday, .has_extra = sources_want_extra(&everyday)};
     struct progress progress = progress_begin(work.is_quiet);
-    const bool has_extra = sources_want_extra(&everyday);
     bool good = true;
     while (good && !rate_is_enough(rate, test)) {
-        plan_round(&round, rate, has_extra);
+        plan_round(&round, rate);
         good = batch_run_tasks(
             &(struct batch_tasks){run_trial, &round, round.count, .jobs = work.jobs}, failure);
         if (!good)
             break;
         add_round(rate, &round);
         rate->daily_entries = everyday.daily_entries;
+        rate->has_other_causes = everyday_has_other_causes(&everyday);
         rate->recorded_days = everyday.recorded_days;
         rate->is_undisturbed
             = everyday_is_calm(&everyday) && rate_count(rate) == 0 && rate_days(rate) > 0;

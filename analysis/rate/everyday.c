@@ -3,8 +3,8 @@
 #include "analysis/record/origins.h"
 #include "analysis/record/rate.h"
 #include "scenarios/language/read/shuffle.h"
+#include "sim/base/fixed.h"
 #include "sim/cluster/times.h"
-#include "sim/faults/schedule/lengths.h"
 #include "sim/faults/schedule/severity.h"
 
 /* A stall is long above this share of the timeout. Some deadlines do not grow with the timeout, so
@@ -13,6 +13,10 @@
 #define LONG_STALL_MAX (4 * SECOND)
 /* More writes in a timeout change the rate by much less than they slow the estimate down. */
 #define WRITES_PER_TIMEOUT_MAX 10
+/* Less loss hardly ever takes all heartbeats of a timeout. TCP also repeats what is lost. */
+#define DATAGRAM_LOSS_HARMLESS (FIXED_ONE / 1000 + 1)
+#define TCP_LOSS_HARMLESS (FIXED_ONE / 100 + 1)
+#define EPISODE_MAX (12 * HOUR) /* a longer degradation cannot be a daily one */
 
 bool everyday_exists(const struct scenario *s)
 {
@@ -46,12 +50,11 @@ static void add_lasting(struct everyday *e, const struct fault_spec *written)
     f->never_waits = !f->wait_for_leader;
 }
 
-static void add_source(struct everyday *e, uint32_t index)
+static void add_source(struct everyday *e, const struct fault_spec *written, uint32_t index)
 {
     static const struct distribution daily = {DISTRIBUTION_EXPONENTIAL, .a = DAY};
     struct hiccup_source *h = &e->sources[e->source_count++];
-    *h = (struct hiccup_source){without_times(e->written->faults[index]),
-                                .entry = e->first_fault_entry + index};
+    *h = (struct hiccup_source){without_times(*written), .entry = e->first_fault_entry + index};
     if (h->fault.recurring)
         return;
     h->fault.recurring = true;
@@ -61,21 +64,61 @@ static void add_source(struct everyday *e, uint32_t index)
         e->daily_entries |= UINT64_C(1) << index;
 }
 
+static bool selectors_equal(struct selector a, struct selector b)
+{
+    bool are_equal = a.count == b.count;
+    for (uint32_t i = 0; are_equal && i < a.count; i++)
+        are_equal = a.items[i].kind == b.items[i].kind && a.items[i].index == b.items[i].index;
+    return are_equal;
+}
+
+static bool is_stage(const struct fault_spec *f)
+{
+    const bool is_condition = (fault_kinds[f->kind]->effects & (FAULT_LOSES | FAULT_DELAYS)) != 0;
+    return is_condition && !f->has_for && !f->recurring;
+}
+
+static bool share_links(const struct fault_arguments *a, const struct fault_arguments *b)
+{
+    const bool share_ends = selectors_equal(a->between.ends[0], b->between.ends[0])
+                            && selectors_equal(a->between.ends[1], b->between.ends[1]);
+    const bool share_way = selectors_equal(a->from, b->from) && selectors_equal(a->to, b->to);
+    return share_ends && share_way && selectors_equal(a->target, b->target);
+}
+
+/* Loss or latency without `for` ends with the next stage on the same links. */
+static struct fault_spec with_end_of_stage(const struct scenario *s, struct fault_spec f)
+{
+    sim_ns length = SIM_FOREVER;
+    for (const struct fault_spec *next = s->faults;
+         is_stage(&f) && next < s->faults + s->fault_count; next++) {
+        const bool is_later_stage
+            = is_stage(next) && next->kind == f.kind && next->at.max > f.at.max;
+        if (is_later_stage && share_links(&f.arguments, &next->arguments)
+            && next->at.max - f.at.max < length)
+            length = next->at.max - f.at.max;
+    }
+    if (length != SIM_FOREVER) {
+        f.has_for = true;
+        f.lasting = (struct sim_range){length, length};
+    }
+    return f;
+}
+
 static void take_fault(struct everyday *e, uint32_t index)
 {
-    const struct scenario *s = e->written;
-    const struct fault_spec *f = &s->faults[index];
-    const enum fault_nature nature = severity_nature(f);
-    if (f->when != NULL || nature == NATURE_ADJUSTMENT)
+    const struct fault_spec f = with_end_of_stage(e->written, e->written->faults[index]);
+    const enum fault_nature nature = severity_nature(&f);
+    if (f.when != NULL || nature == NATURE_ADJUSTMENT)
         return;
     /* A recurring absence stays however long it is: a node that returns can depose the leader. */
-    const bool is_kept
-        = f->recurring ? nature != NATURE_FAILURE : !severity_is_failure(s, f, f->lasting.min);
-    const bool is_endless = f->recurring ? !f->has_for : lengths_is_endless(s, f);
+    const bool is_kept = f.recurring ? nature != NATURE_FAILURE
+                                     : !severity_is_failure(e->written, &f, f.lasting.min);
+    const bool is_endless = !f.has_for || (!f.recurring && f.lasting.min >= EPISODE_MAX);
     if (is_endless && nature == NATURE_DEGRADATION)
-        add_lasting(e, f);
+        add_lasting(e, &f);
     else if (!is_endless && is_kept)
-        add_source(e, index);
+        add_source(e, &f, index);
 }
 
 /* ---- Groups ---------------------------------------------------------------------------------- */
@@ -122,7 +165,7 @@ void everyday_open(struct everyday *e, const struct scenario *s)
         e->sources[e->source_count++] = *h;
         e->first_fault_entry = h->entry + 1;
         const double days = h->recording != NULL ? (double) h->recording->period / DAY : 0;
-        if (days > 0 && (e->recorded_days == 0 || days < e->recorded_days))
+        if (days > e->recorded_days)
             e->recorded_days = days;
     }
     for (uint32_t i = 0; i < s->fault_count; i++)
@@ -137,22 +180,22 @@ void everyday_close(struct everyday *e)
 
 /* ---- The network ----------------------------------------------------------------------------- */
 
-static bool loses(const struct link_conditions *c)
+static bool loses(const struct link_conditions *c, uint64_t harmless)
 {
-    return c->has_burst || (c->has_loss && c->loss > 0);
+    return c->has_burst || (c->has_loss && c->loss > harmless);
 }
 
-static bool network_loses(const struct scenario *s)
+static bool network_loses(const struct scenario *s, uint64_t harmless)
 {
-    bool some_do = loses(&s->network);
+    bool some_do = loses(&s->network, harmless);
     for (uint32_t i = 0; i < s->link_count; i++)
-        some_do |= loses(&s->links[i].conditions);
+        some_do |= loses(&s->links[i].conditions, harmless);
     return some_do;
 }
 
 bool scenario_loses_datagrams(const struct scenario *s)
 {
-    bool is_lossy = network_loses(s);
+    bool is_lossy = network_loses(s, DATAGRAM_LOSS_HARMLESS);
     for (uint32_t i = 0; i < s->fault_count; i++)
         is_lossy |= (fault_kinds[s->faults[i].kind]->effects & FAULT_LOSES) != 0
                     && severity_nature(&s->faults[i]) == NATURE_DEGRADATION;
@@ -173,8 +216,19 @@ static sim_ns longest_delay(const struct scenario *s)
 
 bool everyday_is_calm(const struct everyday *e)
 {
-    return e->source_count + e->lasting_count == 0 && !network_loses(e->written)
+    return e->source_count + e->lasting_count == 0 && !network_loses(e->written, 0)
            && longest_delay(e->written) <= e->long_stall;
+}
+
+bool everyday_has_other_causes(const struct everyday *e)
+{
+    const struct scenario *s = e->written;
+    bool has_some = e->lasting_count > 0 || longest_delay(s) > e->long_stall;
+    for (const struct hiccup_source *h = e->sources; h < e->sources + e->source_count; h++)
+        has_some |= h->recording != NULL || severity_is_failure(s, &h->fault, h->fault.lasting.min);
+    return has_some
+           || network_loses(s, s->transport == TRANSPORT_TCP ? TCP_LOSS_HARMLESS
+                                                             : DATAGRAM_LOSS_HARMLESS);
 }
 
 bool scenario_is_calm(const struct scenario *scenario)

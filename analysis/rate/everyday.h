@@ -41,9 +41,12 @@ void everyday_close(struct everyday *e);
 
 /* Whether nothing can delay a heartbeat for long: no stall, no loss and no long latency. */
 bool everyday_is_calm(const struct everyday *e);
-/* The same for a scenario that everyday_open() has not seen. */
+/* Whether something is likely to depose a leader that extra stalls do not make more frequent: much
+ * loss, long latencies, a lasting degradation, a recording, or a recurring failure. */
+bool everyday_has_other_causes(const struct everyday *e);
+/* everyday_is_calm() for a scenario that everyday_open() has not seen. */
 bool scenario_is_calm(const struct scenario *scenario);
-/* Whether messages get lost, and nothing repeats them. Then the number of heartbeats in a timeout
+/* Whether many messages get lost, and nothing repeats them. Then the number of heartbeats in a timeout
  * matters, and not its length. */
 bool scenario_loses_datagrams(const struct scenario *scenario);
 

@@ -31,24 +31,24 @@ struct rate_limit rate_limit_of_bound(const struct objective_bound *bound)
                                .is_objective = true};
 }
 
-static void take_term(const struct objective_term *t, struct rate_limit *limit)
+/* The highest rate that the term allows; infinite if it sets no limit. */
+static double allowed_by(const struct objective_term *t)
 {
-    if (t->kind != OBJECTIVE_BOUND) {
-        take_term(t->left, limit);
-        take_term(t->right, limit);
-    } else if (rate_is_bound(&t->bound) && t->bound.is_upper) {
-        const struct rate_limit own = rate_limit_of_bound(&t->bound);
-        if (!limit->is_objective || own.per_day < limit->per_day)
-            *limit = own;
-    }
+    if (t->kind == OBJECTIVE_AND)
+        return fmin(allowed_by(t->left), allowed_by(t->right));
+    if (t->kind == OBJECTIVE_OR)
+        return fmax(allowed_by(t->left), allowed_by(t->right));
+    return rate_is_bound(&t->bound) && t->bound.is_upper ? rate_limit_of_bound(&t->bound).per_day
+                                                         : (double) INFINITY;
 }
 
 struct rate_limit rate_limit_of(struct objectives objectives)
 {
-    struct rate_limit limit = {.per_day = 1 / RATE_MONTH_DAYS};
+    double allowed = (double) INFINITY;
     for (uint32_t i = 0; i < objectives.count; i++)
-        take_term(objectives.all[i].root, &limit);
-    return limit;
+        allowed = fmin(allowed, allowed_by(objectives.all[i].root));
+    return isinf(allowed) ? (struct rate_limit){.per_day = 1 / RATE_MONTH_DAYS}
+                          : (struct rate_limit){allowed, .is_objective = true};
 }
 
 struct rate_limit rate_limit_of_scenario(const struct scenario *scenario)
@@ -66,14 +66,32 @@ bool rate_is_clearly_too_high(const struct rate *rate, struct rate_limit limit)
     return rate_per_day(rate).low > limit.per_day;
 }
 
+static bool covers_recordings(const struct rate *rate)
+{
+    return rate->plain.days >= rate->recorded_days;
+}
+
 bool rate_is_proven(const struct rate *rate, struct rate_limit limit)
 {
-    return rate_per_day(rate).high < limit.per_day;
+    return rate_per_day(rate).high < limit.per_day && covers_recordings(rate);
+}
+
+bool rate_is_contradicted(const struct rate *rate, uint64_t count, uint64_t runs, double days)
+{
+    /* Each run has the one-time faults of a whole day. */
+    const double tested = days + (rate->daily_entries != 0 ? (double) runs : 0);
+    return rate_is_known(rate)
+           && estimate_poisson(count, tested).low > PASS_MARGIN * rate_per_day(rate).high;
 }
 
 bool rate_is_of_daily_faults(const struct rate *rate)
 {
     return 2 * rate->daily_count > rate_count(rate);
+}
+
+static double days_needed(const struct rate *rate)
+{
+    return fmax(RATE_DAYS_MIN, rate->recorded_days);
 }
 
 enum rate_ruling rate_ruling(const struct rate *rate, struct rate_limit limit)
@@ -85,8 +103,8 @@ enum rate_ruling rate_ruling(const struct rate *rate, struct rate_limit limit)
     if (limit.is_objective ? rate_is_clearly_too_high(rate, limit)
                            : rate_per_day(rate).value >= limit.per_day)
         return RATE_TOO_HIGH;
-    const bool is_covered
-        = limit.is_objective ? rate_is_proven(rate, limit) : rate_days(rate) >= RATE_DAYS_MIN;
+    const bool is_covered = limit.is_objective ? rate_is_proven(rate, limit)
+                                               : rate_covered_days(rate) >= days_needed(rate);
     return is_covered ? RATE_PASSES : RATE_TOO_LITTLE_COVERED;
 }
 
@@ -115,15 +133,16 @@ static bool passes_early(const struct rate *rate, struct rate_limit limit)
     const double margin = limit.is_objective ? 1 : PASS_MARGIN;
     const bool has_plain_days
         = rate->plain.days >= PLAIN_DAYS_FOR_PASS || rate_of_plain_runs(rate).high < limit.per_day;
-    return has_plain_days && margin * rate_per_day(rate).high < limit.per_day;
+    return has_plain_days && covers_recordings(rate)
+           && margin * rate_per_day(rate).high < limit.per_day;
 }
 
 /* Whether the largest budget could still give a ruling. */
 static bool is_within_reach(const struct rate *rate, struct rate_limit limit)
 {
-    const double days = rate_days(rate) * RATE_PROVE_EVENTS / (double) rate_events(rate);
+    const double days = rate_covered_days(rate) * RATE_PROVE_EVENTS / (double) rate_events(rate);
     if (!limit.is_objective)
-        return days >= RATE_DAYS_MIN;
+        return days >= days_needed(rate);
     return rate_count(rate) > 0 || estimate_poisson(0, days).high < limit.per_day;
 }
 

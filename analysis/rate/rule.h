@@ -52,7 +52,7 @@ bool rate_is_enough(const struct rate *rate, struct rate_test test);
 enum rate_ruling {
     RATE_UNKNOWN, /* there is no estimate */
     RATE_TOO_HIGH,
-    RATE_TOO_LITTLE_COVERED, /* less than a week; or an objective's limit lies in the interval */
+    RATE_TOO_LITTLE_COVERED, /* less than a week or a recording; or an objective is undecided */
     RATE_PASSES
 };
 /* For a rate that is enough for RATE_DECIDE. */
@@ -61,6 +61,9 @@ enum rate_ruling rate_ruling(const struct rate *rate, struct rate_limit limit);
 bool rate_is_clearly_too_high(const struct rate *rate, struct rate_limit limit);
 /* Whether the whole interval lies below the limit. */
 bool rate_is_proven(const struct rate *rate, struct rate_limit limit);
+/* Whether the user's own runs, with `days` in all, have far more false failovers than the rate allows.
+ * These then follow faults that the estimate omits. */
+bool rate_is_contradicted(const struct rate *rate, uint64_t count, uint64_t runs, double days);
 /* Whether faults that happen once, and count as daily, cause most of the false failovers. */
 bool rate_is_of_daily_faults(const struct rate *rate);
 

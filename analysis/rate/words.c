@@ -120,6 +120,10 @@ const char *rate_lack_words(struct arena *arena, const struct rate *rate, struct
 {
     if (rate_days(rate) <= 0)
         return "no run of the estimate had a leader";
+    if (rate->plain.days < rate->recorded_days)
+        return arena_format(arena, "the estimate could replay only %s of the recorded %s",
+                            days_words(rate->plain.days).text,
+                            days_words(rate->recorded_days).text);
     const struct amount high = upper_end_of(rate);
     if (rate_count(rate) == 0 || !limit.is_objective)
         return arena_format(

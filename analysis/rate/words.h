@@ -27,6 +27,9 @@ const char *rate_span(struct arena *arena, const struct rate *rate);
 /* That a fault which happens once causes most false failovers, and what to write instead. */
 const char *rate_daily_note(struct arena *arena, const struct rate *rate);
 
+/* Follows a number of runs, after rate_is_contradicted(). */
+#define RATE_OMITS_FAULTS "false failovers after faults that the estimate omits, such as failures"
+
 /* Why a rate is RATE_TOO_LITTLE_COVERED, as a clause. */
 const char *rate_lack_words(struct arena *arena, const struct rate *rate, struct rate_limit limit);
 

@@ -21,6 +21,11 @@ double rate_days(const struct rate *rate)
     return rate->plain.days + rate->extra.days;
 }
 
+double rate_covered_days(const struct rate *rate)
+{
+    return rate->has_other_causes ? rate->plain.days : rate_days(rate);
+}
+
 double rate_effective_count(const struct rate *rate)
 {
     if (rate->other_count == 0 || rate->plain.days <= 0)
@@ -40,7 +45,7 @@ struct estimate rate_per_day(const struct rate *rate)
 {
     if (rate->is_undisturbed)
         return (struct estimate){0};
-    if (rate->other_count == 0)
+    if (rate->extra.runs == 0 || (rate->other_count == 0 && !rate->has_other_causes))
         return estimate_poisson(rate_count(rate), rate_days(rate));
     /* Each cause has its own days. The distances to the ends add up as deviations do. */
     const struct estimate a

@@ -53,8 +53,9 @@ struct rate {
     /* Of plain.count: those that no long stall explains, such as those of packet loss. The extra
      * stalls say nothing about them. */
     uint64_t other_count;
-    bool is_undisturbed;  /* nothing in the scenario can delay a heartbeat for long */
-    double recorded_days; /* the shortest recording of stalls; 0: there is none */
+    bool has_other_causes; /* they are likely enough that only plain days can rule them out */
+    bool is_undisturbed;   /* nothing in the scenario can delay a heartbeat for long */
+    double recorded_days;  /* the longest recording of stalls; 0: there is none */
     /* A bit for each of the first entries of `faults` that happens once, and counts as daily. */
     uint64_t daily_entries;
     uint64_t daily_count; /* the false failovers after them */
@@ -77,6 +78,8 @@ static inline bool rate_is_known(const struct rate *rate)
 uint64_t rate_count(const struct rate *rate);
 uint64_t rate_events(const struct rate *rate);
 double rate_days(const struct rate *rate);
+/* The days that have tested every likely cause. */
+double rate_covered_days(const struct rate *rate);
 
 /* False failovers a day, with the 95 % interval of a Poisson count. The upper end is infinite
  * without any days, and 0 if the scenario is undisturbed. */

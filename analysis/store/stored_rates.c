@@ -70,6 +70,7 @@ static bool take_rate(void *context, const struct database_row *row)
     read_runs(&r, &rate->plain);
     read_runs(&r, &rate->extra);
     rate->other_count = next_count(&r);
+    rate->has_other_causes = next_count(&r) != 0;
     rate->is_undisturbed = next_count(&r) != 0;
     rate->recorded_days = next_days(&r);
     rate->daily_entries = next_count(&r);
@@ -130,6 +131,7 @@ static bool write_rate(struct rows *rows, const struct rate *rate)
     put_runs(&row, &rate->plain);
     put_runs(&row, &rate->extra);
     row_integer(&row, (int64_t) rate->other_count);
+    row_integer(&row, rate->has_other_causes);
     row_integer(&row, rate->is_undisturbed);
     row_real_number(&row, rate->recorded_days);
     row_integer(&row, (int64_t) rate->daily_entries);

@@ -176,6 +176,18 @@ static void find_uptime(const struct objective_runs *runs, struct limit_of_value
         v->uptime = sum / (double) row->count;
 }
 
+static bool runs_contradict_rate(const struct objective_runs *runs,
+                                 const struct objective_bound *bound)
+{
+    const struct table_row *row = runs->rows != NULL ? &runs->rows[bound->metric].whole : NULL;
+    double count = 0;
+    for (size_t i = 0; row != NULL && i < row->count; i++)
+        count += row->values[i].value;
+    return count >= 1
+           && rate_is_contradicted(&runs->rate, (uint64_t) fmin(count, 1e15), runs->count,
+                                   runs->seconds / (double) (DAY / SECOND));
+}
+
 static enum objective_result judge_rate(struct arena *arena, const struct objective_runs *runs,
                                         const struct objective_bound *bound,
                                         struct objective_verdict *v)
@@ -186,6 +198,9 @@ static enum objective_result judge_rate(struct arena *arena, const struct object
         v->obstacle = "one seed says nothing about a rate";
     else if (!rate_is_known(rate))
         v->obstacle = "no estimate of the rate is possible; see `conclave describe estimate`";
+    else if (runs_contradict_rate(runs, bound)
+             && !rate_is_clearly_too_high(rate, rate_limit_of_bound(bound)))
+        v->obstacle = "the runs have " RATE_OMITS_FAULTS;
     else if (rate->is_undisturbed)
         v->obstacle = "the scenario has no stalls and no loss; add `hiccups`";
     if (v->obstacle != NULL)
@@ -193,7 +208,10 @@ static enum objective_result judge_rate(struct arena *arena, const struct object
     v->is_of_estimate = true;
     v->samples = rate_days(rate) > 0 ? rate->plain.runs + rate->extra.runs : 0;
     v->estimate = scaled(rate_per_day(rate), bound->per / (double) (DAY / SECOND));
-    const enum ruling ruling = ruling_of_limit(limit, v->estimate);
+    enum ruling ruling = ruling_of_limit(limit, v->estimate);
+    if (ruling == RULING_PASS && bound->is_upper
+        && !rate_is_proven(rate, rate_limit_of_bound(bound)))
+        ruling = RULING_UNDECIDED;
     if (ruling == RULING_UNDECIDED)
         v->obstacle = rate_lack_words(arena, rate, rate_limit_of_bound(bound));
     if (ruling == RULING_FAIL)

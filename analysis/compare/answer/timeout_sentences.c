@@ -15,6 +15,19 @@ static struct rate_limit limit_of(const struct telling *t, uint32_t group)
     return t->verdict->checks.objectives[group].rate_limit;
 }
 
+/* A longer timeout seldom helps against these, so they do not change the choice. */
+static const char *about_omitted_faults(const struct telling *t, uint32_t group)
+{
+    const struct incidence *own = &t->verdict->sums[group].false_failovers;
+    const uint64_t runs = t->groups->groups[group].runs;
+    const double days
+        = (double) runs * t->all->all[group].traits.duration / (double) (DAY / SECOND);
+    if (!rate_is_contradicted(rate_of(t, group), own->count, runs, days))
+        return NULL;
+    return TEXT("But %s of %s also had " RATE_OMITS_FAULTS ". Ask `conclave why`.",
+                phrase_count(own->runs).text, phrase_counted(runs, "run").text);
+}
+
 void tell_rate_of_choice(const struct telling *t, uint32_t choice)
 {
     const uint32_t shorter = t->verdict->too_short;
@@ -34,6 +47,7 @@ void tell_rate_of_choice(const struct telling *t, uint32_t choice)
         t, TEXT("False failovers: %s. %s limit is %s.", rate_words(rate).text, below, limit.text));
     telling_add_detail(t, rate_doubt(t->arena, rate, limit_of(t, choice)));
     telling_add_detail(t, rate_span(t->arena, rate));
+    telling_add_detail(t, about_omitted_faults(t, choice));
     if (shorter != GROUP_NONE)
         telling_add_detail(t, rate_daily_note(t->arena, rate_of(t, shorter)));
 }

@@ -78,3 +78,29 @@ sweep once.db "${timeouts[@]}" "${once[@]}"
 is choice failure_timeout=2s && is 'variants[0].counted_as_daily[0]' faults.0
 ends_with 0 sweep s.yaml --runs 5 --db marks.db --vary raft.pre_vote=true,false "${once[@]}"
 omits 'false +failovers' '~'
+
+# ---- Extra stalls say nothing about other causes ----
+cat >other.yaml <<'YAML'
+algorithm: raft
+failure_timeout: 5s
+duration: 5m
+cluster: {nodes: 3}
+hiccups: [{pause: all, every: "exponential(1h)", for: "lognormal(500ms, 0.4)"}]
+objectives: [false_failovers < 1/month]
+YAML
+judged() { # verdict, then options
+    ends_with 0,1 run other.yaml --runs 3 --json "${@:2}"
+    is 'scenarios[0].objectives[0].verdict' "$1"
+}
+judged passed
+judged failed --set 'faults=[{every: 3d, for: 1m, isolate: follower}]'
+judged failed --set 'faults=[{at: 1m, loss: 80%}, {at: 3m, loss: 0%}]'
+judged not_tested --set 'faults=[{at: 30s, for: 1m, isolate: follower}]'
+ends_with 0 sweep other.yaml --set 'objectives=[]' --set network.loss=5% --vary failure_timeout=20s,40s --runs 2 --json
+holds "j ->> '\$.variants[1].false_failovers_per_day.high' * (j ->> '\$.variants[1].false_failovers_per_day.plain_days') > 3"
+
+# ---- The length of a run does not change the rate of an episode ----
+judged failed --set 'faults=[{at: 1m, for: 5m, loss: 70%}]'
+rate=$(json 'scenarios[0].objectives[0].estimate')
+judged failed --set 'faults=[{at: 1m, for: 5m, loss: 70%}]' --set duration=10m
+is 'scenarios[0].objectives[0].estimate' "$rate"
