@@ -20,7 +20,7 @@ struct clients {
     sim_ns failing_since; /* the start of the first failed operation, or TIME_NONE */
     sim_ns counted_until; /* the end of the last outage, or else the first success */
     struct client_view view;
-    bool has_written; /* one of the decided attempts has succeeded */
+    bool has_written; /* one of the decided attempts has succeeded, or a fault ended the start */
     bool out_of_memory;
 };
 
@@ -175,6 +175,15 @@ static void on_record(void *context, const struct world *w, const struct record 
     sim_assert(r->kind == RECORD_OPERATION);
     sim_assert(r->detail <= OPERATION_NO_LEADER);
     answer(context, r->value, r->at, r->detail == OPERATION_ACCEPTED);
+}
+
+void clients_end_start(struct clients *c, sim_ns at)
+{
+    const bool has_clients = c->view.operations + c->attempt_count > 0;
+    if (!has_clients || c->view.accepted > 0)
+        return;
+    c->has_written = true;
+    c->failing_since = c->counted_until = at;
 }
 
 /* An operation that began shortly before the end may still succeed: it counts neither way. */

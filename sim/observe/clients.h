@@ -21,6 +21,9 @@ struct observer clients_observer(struct clients *c);
 void clients_begin(struct clients *c, sim_ns at);
 /* The end of an operation that has no record, because a real client made it. */
 void clients_answer(struct clients *c, sim_ns begun, sim_ns at, bool accepted);
+/* A fault ended the start at this earlier time. If no write has succeeded yet, a write outage began
+ * then. */
+void clients_end_start(struct clients *c, sim_ns at);
 /* No operation begins or ends after this time. */
 void clients_stop(struct clients *c, sim_ns at);
 

@@ -8,6 +8,12 @@
 enum outage_cause outage_causes_find(const struct collector *c, const struct world *w,
                                      const struct record *r);
 
+/* The start also ends when a fault leaves no member able to lead. The outage gets its row only with
+ * the first usable leader, so a run without one has never led. Call this during the start, after
+ * each update of c->available and before outages_end(). */
+void outage_causes_review_blockade(struct collector *c, const struct world *w,
+                                   const struct record *r);
+
 /* The first warm-up belongs to the start. If that leader falls, or hangs beyond it, this ends
  * the start and begins an outage; else a run without any work would have no downtime. Call it
  * after each update of c->available. */

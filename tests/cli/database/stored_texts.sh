@@ -92,14 +92,14 @@ as_released slow.db slow-same.db
 as_released slow.db slow-other.db "UPDATE leadership SET term = term + 1"
 as_released fast.db fast-same.db
 as_released fast.db fast-other.db "UPDATE leadership SET term = term + 1"
-ends_with 0 compare fast.db --against slow-same.db --metric write_outage.max --json
+ends_with 0 compare slow.db --against fast-same.db --metric messages --json
 is 'variants[0].figures[0].result' better
 is 'variants[0].changes[0].key' failure_timeout
-ends_with 0 compare fast.db --against slow-other.db --metric write_outage.max --json
+ends_with 0 compare slow.db --against fast-other.db --metric messages --json
 is 'variants[0].figures[0].reason' 'the versions may read the scenario differently'
 is 'variants[0].changes' ''
 is 'variants[0].difference' '' # the price of a leader change is unknown, and not the default
-ends_with 0 compare fast-same.db --against slow-other.db --metric write_outage.max --json
+ends_with 0 compare slow-same.db --against fast-other.db --metric messages --json
 is 'variants[0].figures[0].result' better
-ends_with 1 compare slow.db --against fast-other.db --metric write_outage.max
-says "fast-other.db: Repeated now, $differs"
+ends_with 1 compare fast.db --against slow-other.db --metric messages
+says "slow-other.db: Repeated now, $differs"
