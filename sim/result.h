@@ -46,6 +46,9 @@ struct election_row {
     enum election_outcome outcome;
     node_id previous_leader, winner; /* or NODE_NONE */
     uint64_t term;
+    /* When the previous leader crashed, was paused or partitioned, or gave up; or TIME_NONE. It is
+     * no column. `vacant` differs from it as sim/observe/failovers.h says. */
+    sim_ns lost;
     sim_ns vacant, started, decided, recognized; /* or TIME_NONE */
     sim_ns agreed; /* when all nodes that the winner reached followed the winner, or TIME_NONE;
                       a metric, but no column */

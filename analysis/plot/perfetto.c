@@ -224,8 +224,8 @@ static void write_elections(struct perfetto *p)
         (void) snprintf(name, sizeof name, "election %" PRIu32 " (%s): %s %s", e->number,
                         election_trigger_names[e->trigger], election_outcome_names[e->outcome],
                         winner);
-        bool vacant = e->vacant != TIME_NONE && e->vacant < e->started;
-        write_span(p, PROCESS_ELECTIONS, e->number, vacant ? e->vacant : e->started,
+        bool vacant = e->lost != TIME_NONE && e->lost < e->started;
+        write_span(p, PROCESS_ELECTIONS, e->number, vacant ? e->lost : e->started,
                    e->decided == TIME_NONE ? r->ended_at : e->decided, name, "election");
     }
 }

@@ -268,8 +268,8 @@ static sim_ns begin_of_cause(const struct explanation *e, sim_ns begin)
 void timeline_around_election(const struct run_result *result, const struct election_row *row,
                               const struct explanation *e, sim_ns *from, sim_ns *to)
 {
-    bool vacant = row->vacant != TIME_NONE && row->vacant < row->started;
-    sim_ns lost = vacant ? row->vacant : row->started;
+    bool vacant = row->lost != TIME_NONE && row->lost < row->started;
+    sim_ns lost = vacant ? row->lost : row->started;
     sim_ns begin = begin_of_cause(e, lost);
     sim_ns end = row->recognized != TIME_NONE ? row->recognized : row->decided;
     if (end == TIME_NONE || end < begin)

@@ -95,7 +95,7 @@ void distributions_add(struct distributions *d, const struct run_record *record)
         return;
     d->runs++;
     for (uint32_t i = 0; i < record->result.work_period_count; i++)
-        d->has_idle_leaders |= record->result.work_periods[i].state != WORK_WIND_DOWN;
+        d->has_warm_ups |= record->result.work_periods[i].state == WORK_WARM_UP;
     for (struct summed_metric *one = d->all; one < d->all + d->count; one++)
         table_row_add(&one->row, one->metric, record, (int64_t) d->runs);
 }
@@ -206,8 +206,8 @@ static bool print_lines(FILE *out, const struct distributions *d, enum place pla
             continue;
         const bool is_shared = i + 1 < d->count && share_a_line(one, one + 1);
         GRID_ROW(&g, is_shared ? metric_stem(one->metric) : one->metric->name, text_of(d, one));
-        if (d->has_idle_leaders && metric_is_failover(one->metric) && one->row.count > 0)
-            GRID_ROW(&g, "", "until the next win; only the downtime includes warm-ups and hangs");
+        if (d->has_warm_ups && metric_is_failover(one->metric) && one->row.count > 0)
+            GRID_ROW(&g, "", "until the next win; only the downtime includes warm-ups");
     }
     if (g.cell_count > 0)
         grid_write_text(out, &g, INT_MAX);

@@ -9,10 +9,10 @@
 
 struct distributions { /* all zero: there are none, and the functions do nothing */
     struct arena *arena;
-    bool has_table;        /* a scripted test has none */
-    bool is_of_election;   /* see study_suits_election() */
-    bool has_idle_leaders; /* in some run, a leader warmed up or hung */
-    bool was_read;         /* from a database, so only the numbers are left */
+    bool has_table;      /* a scripted test has none */
+    bool is_of_election; /* see study_suits_election() */
+    bool has_warm_ups;   /* in some run */
+    bool was_read;       /* from a database, so only the numbers are left */
     struct summed_metric *all;
     size_t count;
     uint64_t runs; /* that did not end early */

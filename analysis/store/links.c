@@ -109,7 +109,7 @@ static bool takes_same_place(const struct election_row *e, const struct election
 {
     const bool same_news = e->trigger == before->trigger
                            || (e->trigger == TRIGGER_TRANSFER && before->trigger == TRIGGER_STOP);
-    return e->vacant == TIME_NONE && same_news && before->outcome == ELECTION_WON
+    return e->lost == TIME_NONE && same_news && before->outcome == ELECTION_WON
            && e->started - before->decided <= AT_ONCE;
 }
 
@@ -124,7 +124,7 @@ uint32_t link_election_to_fault(const struct run_record *record, uint32_t electi
     /* Triggers and the causes of outages begin with the same words. */
     const uint32_t effects
         = e->trigger <= TRIGGER_TAKEOVER ? effects_behind((enum outage_cause) e->trigger) : 0;
-    const sim_ns at = e->vacant != TIME_NONE ? e->vacant : e->started;
+    const sim_ns at = e->lost != TIME_NONE ? e->lost : e->started;
     return fault_behind(record, (struct loss){at, effects, e->previous_leader});
 }
 

@@ -6,7 +6,7 @@
 #include "sim/result.h"
 
 struct vacancy {
-    sim_ns since;      /* when the newest leader was lost; TIME_NONE: it is not */
+    sim_ns since;      /* when the newest leader was lost or began to hang; or TIME_NONE */
     node_id leader;    /* or NODE_NONE */
     uint32_t election; /* that it won */
 };

@@ -145,7 +145,7 @@ static sim_ns time_of_loss(const struct newest_leader *l, const struct election_
                            sim_ns look_back)
 {
     if (row->trigger != TRIGGER_TIMEOUT)
-        return row->vacant != TIME_NONE ? row->vacant : row->started;
+        return row->lost != TIME_NONE ? row->lost : row->started;
     const bool is_just_back = l->was_lost && !l->lost && l->back_at >= row->started - look_back;
     return is_just_back && l->lost_at <= row->started ? l->lost_at : TIME_NONE;
 }
@@ -161,8 +161,8 @@ void false_failovers_judge(struct elections *e, const struct world *w)
                         .leader = row->previous_leader,
                         .lost_at = time_of_loss(&e->leader, row, look_back),
                         .started = row->started};
-    const sim_ns vacant = q.lost_at != TIME_NONE ? q.lost_at : row->vacant;
-    q.from = (vacant != TIME_NONE && vacant < q.started ? vacant : q.started) - look_back;
+    const sim_ns lost = q.lost_at != TIME_NONE ? q.lost_at : row->lost;
+    q.from = (lost != TIME_NONE && lost < q.started ? lost : q.started) - look_back;
     take_faults(&q);
 
     const bool stall_took_leader = q.stall != NULL && q.stall->begin == q.lost_at;

@@ -29,6 +29,7 @@ void newest_leader_reset(struct newest_leader *l)
                                 .begun = l->begun,
                                 .unbegun = l->members,
                                 .vacant_since = TIME_NONE,
+                                .hung_since = TIME_NONE,
                                 .sides = l->sides};
 }
 
@@ -47,7 +48,7 @@ void newest_leader_replace(struct newest_leader *l, node_id node, uint32_t elect
     l->election = election;
     l->setback = (struct setback){0};
     l->lost = l->was_lost = l->deposed = l->charged = l->won_cut_off = l->awaits_follower = false;
-    l->vacant_since = TIME_NONE;
+    l->vacant_since = l->hung_since = TIME_NONE;
     l->followers = l->following = 0;
 }
 

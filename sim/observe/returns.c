@@ -14,7 +14,7 @@ void returns_fail_if_outlasted(struct elections *e, sim_ns at)
     const struct newest_leader *l = &e->leader;
     if (!e->rows.open || !newest_leader_is_healthy(l))
         return;
-    const sim_ns vacant = election_rows_last(&e->rows)->vacant;
+    const sim_ns vacant = election_rows_last(&e->rows)->lost;
     const bool came_back = vacant != TIME_NONE && vacant <= l->back_at;
     if (came_back && at - l->back_at > e->rows.election_timeout)
         election_rows_fail_at(&e->rows, at);
@@ -29,11 +29,11 @@ void returns_undo_if_brief(struct elections *e, sim_ns at)
     if (!return_is_brief(l->back_at - l->lost_at, at - l->back_at, e->rows.election_timeout))
         return;
     struct election_row *row = e->rows.open ? election_rows_last(&e->rows) : NULL;
-    if (row != NULL && row->vacant == TIME_NONE) {
+    if (row != NULL && row->lost == TIME_NONE) {
         if (row->trigger != TRIGGER_TIMEOUT)
             return; /* the start, a transfer or a takeover */
         row->trigger = l->lost_by;
-        row->vacant = l->lost_at;
+        row->lost = l->lost_at;
         e->rows.against_healthy = false;
     }
     (void) newest_leader_lose(l, l->lost_by, l->lost_at);

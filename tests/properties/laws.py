@@ -286,8 +286,13 @@ def reasons(case: Case) -> Iterator[Check]:
     result, window = case.result, 3 * case.timeout
     # A trigger says what happened to the leader. The winner may have lost it only during its candidacy, and a
     # minority or a second winner has no `vacant_ns` that tells when.
-    claims = [("election", row["trigger"], row["vacant_ns"] or row["started_ns"],
-               row["vacant_ns"] or row["decided_ns"] or row["started_ns"]) for row in result["elections"]]
+    hangs = [row for row in result["faults"] if row["kind"] == "hang"]
+    claims = []
+    for row in result["elections"]:
+        vacant, end = row["vacant_ns"], row["decided_ns"] or result["duration_ns"]
+        is_hung = vacant and any(hang["begin_ns"] <= vacant <= hang["end_ns"] for hang in hangs)  # the trigger came later
+        claims.append(("election", row["trigger"], vacant or row["started_ns"],
+                       end if is_hung else vacant or row["decided_ns"] or row["started_ns"]))
     claims += [("outage", row["cause"], row["begin_ns"], row["begin_ns"]) for row in result["outages"]]
     claims += [("leadership", row["end_reason"], row["end_ns"], row["end_ns"]) for row in result["leaderships"]]
     for subject, reason, at, latest in claims:

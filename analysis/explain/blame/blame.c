@@ -20,8 +20,7 @@ static struct run_symptom symptom_of_election(const struct election_row *row)
     return (struct run_symptom){.kind = RUN_SYMPTOM_ELECTION,
                                 .begin = election_begin(row),
                                 .end = row->decided > row->started ? row->decided : row->started,
-                                .caused_by
-                                = row->vacant > row->started ? row->vacant : row->started};
+                                .caused_by = row->lost > row->started ? row->lost : row->started};
 }
 
 static uint32_t count_of(const struct run_result *r, enum run_symptom_kind kind)

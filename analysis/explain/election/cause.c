@@ -120,9 +120,9 @@ static void find_events(const struct traced_run *run, struct explanation *e)
 static const struct record *loss_of_leader(const struct history *h, const struct election_row *row)
 {
     const uint64_t kinds = LOSS_KINDS & ~INTEREST(STOPS_WORKING);
-    if (row->vacant == TIME_NONE)
+    if (row->lost == TIME_NONE)
         return NULL;
-    return history_loss(h, row->previous_leader, kinds, row->vacant);
+    return history_loss(h, row->previous_leader, kinds, row->lost);
 }
 
 /* ---- From events to the cause ---------------------------------------------------------------- */
@@ -407,7 +407,7 @@ static void trace_loss(const struct traced_run *run, struct explanation *e)
         return;
     }
     const bool has_started = e->armed != NULL && e->armed->kind == RECORD_STARTED;
-    if (row->vacant == TIME_NONE && has_started)
+    if (row->lost == TIME_NONE && has_started)
         e->fault = fault_behind(run->history, e->armed);
     if (e->fault != NO_FAULT) {
         e->cause = ROOT_RESTART;
@@ -416,7 +416,7 @@ static void trace_loss(const struct traced_run *run, struct explanation *e)
     /* Without a vacancy, the leader has been unheard since it won. */
     const struct leadership_row *l = leadership_before(run->result, row);
     const sim_ns won = l != NULL ? l->begin : row->started;
-    const sim_ns since = row->vacant != TIME_NONE ? row->vacant : won;
+    const sim_ns since = row->lost != TIME_NONE ? row->lost : won;
     *run->incomplete |= run->history->skipped && since < run->history->from;
     struct delivery_error t
         = delivery_between(run, row->previous_leader, NODE_NONE, since, row->started);
@@ -465,7 +465,7 @@ static enum candidate_role role_of(const struct run_result *result, const struct
 {
     if (row->previous_leader == NODE_NONE)
         return ROLE_FIRST;
-    if (row->vacant != TIME_NONE)
+    if (row->lost != TIME_NONE)
         return ROLE_SUCCESSOR;
     const struct leadership_row *l = leadership_before(result, row);
     return l == NULL || l->end > row->started || l->end_reason == LEADERSHIP_HIGHER_TERM
@@ -490,7 +490,7 @@ static void trace_removal(const struct run_result *result, struct explanation *e
     const struct member_row *removal = removal_of(result, node, row->started);
     const struct fault_row *fault = removal == NULL ? NULL : result_fault(result, removal->fault);
     for (uint32_t i = 0; fault == NULL && i < result->member_event_count; i++)
-        if (result->member_events[i].at == row->vacant && e->lost == NULL)
+        if (result->member_events[i].at == row->lost && e->lost == NULL)
             fault = result_fault(result, result->member_events[i].fault);
     if (fault != NULL)
         e->fault = (uint32_t) (fault - result->faults);
@@ -545,7 +545,7 @@ struct explanation explain_election(const struct history *h, const struct scenar
                             .role = role_of(result, row),
                             .candidacy = history_find(h, row->started_record)};
     const struct traced_run run = {h, s, result, &e.incomplete};
-    e.incomplete = h->skipped && row->vacant != TIME_NONE && row->vacant < h->from;
+    e.incomplete = h->skipped && row->lost != TIME_NONE && row->lost < h->from;
     if (e.candidacy == NULL) {
         e.incomplete = true;
         return e;
@@ -563,7 +563,7 @@ struct explanation explain_election(const struct history *h, const struct scenar
     } else if (is_late || row->trigger == TRIGGER_TIMEOUT) {
         follow_term(&run, &e);
         e.cause = cause_of_spurious(&run, &e);
-    } else if (row->vacant != TIME_NONE || row->trigger == TRIGGER_PARTITION) {
+    } else if (row->lost != TIME_NONE || row->trigger == TRIGGER_PARTITION) {
         trace_loss(&run, &e);
     } else {
         trace_change(&run, &e);

@@ -21,13 +21,13 @@ const char *root_cause_about(const struct scenario *scenario, enum root_cause ca
 
 sim_ns election_begin(const struct election_row *row)
 {
-    return row->vacant != TIME_NONE && row->vacant < row->started ? row->vacant : row->started;
+    return row->lost != TIME_NONE && row->lost < row->started ? row->lost : row->started;
 }
 
 sim_ns election_horizon(const struct run_result *result, const struct election_row *row)
 {
     const sim_ns end = row->decided == TIME_NONE ? row->started : row->decided;
-    const sim_ns begun = row->vacant > row->started ? row->vacant : row->started;
+    const sim_ns begun = row->lost > row->started ? row->lost : row->started;
     const sim_ns last = sim_add(end, LATEST_ARRIVAL);
     const sim_ns horizon = end - begun > LATEST_ARRIVAL ? delivery_horizon(result, begun) : last;
     return horizon < last ? horizon : last;

@@ -509,7 +509,7 @@ static void add_members(struct writer *t)
     const struct member_row *removal = removal_of(r, t->e->candidate, t->e->election->started);
     for (uint32_t i = 0; i < r->member_event_count; i++) {
         const struct member_row *m = &r->member_events[i];
-        if (m != removal && m->at != t->e->election->vacant)
+        if (m != removal && m->at != t->e->election->lost)
             continue;
         member_words_event(begin_line(t), m);
         end_line(t, m->at);

@@ -19,8 +19,8 @@ static bool meets(const struct election_row *a, const struct election_row *b)
         return false;
     if (a->trigger == TRIGGER_STARTUP)
         return true;
-    if (a->vacant != TIME_NONE && b->vacant != TIME_NONE)
-        return a->vacant == b->vacant;
+    if (a->lost != TIME_NONE && b->lost != TIME_NONE)
+        return a->lost == b->lost;
     return is_near(a->started, b->started);
 }
 

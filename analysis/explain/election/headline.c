@@ -202,7 +202,7 @@ static bool waited_for_silence(const struct run_record *record, const struct exp
         || e->leader == e->candidate || !own_words_of_timer(s, e->timer->detail).detects)
         return false;
     const sim_ns timeout = own_words_time(s, owner_of_silence(record, e), text);
-    const sim_ns lost = e->election->vacant;
+    const sim_ns lost = e->election->lost;
     if (timeout == 0)
         return false;
     /* The first tick can come at once. A store counts from the last renewal before the loss. */

@@ -149,7 +149,7 @@ static bool explain_by_election(struct search *s, const struct outage *outage,
     if (!put_cause_of_work(s, outage))
         put_exact_cause(
             s, cause, is_known_delay ? LATE_MESSAGES : root_cause_about(s->record->scenario, cause),
-            e.fault, row->vacant);
+            e.fault, row->lost);
     headline_settings(s->out, " ", &s->history, s->record, &e);
     const bool began_with_step_down = e.gave_up != NULL && e.gave_up->at == outage->begin;
     if (began_with_step_down || headline_needs_step_down(s->record, &e)) {

@@ -101,7 +101,7 @@ static bool add_leader(struct search *s, const struct leadership_row *leadership
     const bool follows_fault = r->fault_count > 0 && r->faults[0].begin <= leadership->begin;
     if (with_reason && e.cause == ROOT_LOSS && !follows_fault) {
         fputs(" because ", out);
-        headline_cause(out, s->record, e.cause, NO_FAULT, row->vacant,
+        headline_cause(out, s->record, e.cause, NO_FAULT, row->lost,
                        root_cause_about(s->record->scenario, e.cause));
     }
     fputc('.', out);

@@ -130,9 +130,9 @@ static bool find_blockage(const struct run_record *record, struct why_election *
     const struct election_row *row = found->explanation.election;
     const sim_ns end = row->outcome == ELECTION_OPEN ? record->result.ended_at : row->decided;
     found->obstacles = "";
-    if (row->vacant == TIME_NONE || end == TIME_NONE)
+    if (row->lost == TIME_NONE || end == TIME_NONE)
         return true;
-    const sim_ns begin = outage_begin(&record->result, row->vacant),
+    const sim_ns begin = outage_begin(&record->result, row->lost),
                  middle = begin + (end - begin) / 2;
     if (end - begin <= time_scale_timeout(record->scenario))
         return true;

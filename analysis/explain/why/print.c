@@ -68,7 +68,7 @@ static void print_heading(FILE *out, const struct run_record *record, const stru
 {
     const struct election_row *row = e->election;
     fprintf(out, "Election %" PRIu32 " happened because ", row->number);
-    headline_cause(out, record, e->cause, e->fault, row->vacant,
+    headline_cause(out, record, e->cause, e->fault, row->lost,
                    root_cause_about(record->scenario, e->cause));
     fault_print_aside(out, record, e->fault, known);
     fputc('.', out);

@@ -87,7 +87,7 @@ static sim_ns weight_of(const struct review *v, const struct fault_row *f,
         if (f->target_count == 0)
             return 0;
         if (time < v->election_timeout / (direct ? LEADER_SHARE : BYSTANDER_SHARE))
-            return f->begin == e->vacant;
+            return f->begin == e->lost;
     } else if (f->begin < s.begin && f->end > s.end) {
         return 0; /* the cluster has lived with it */
     } else if (direct && f->begin == f->end
@@ -105,8 +105,8 @@ static bool blame_election(const struct review *v, const struct election_row *e)
         return false;
     if (e->trigger == TRIGGER_TAKEOVER) /* the deposed leader takes its place back */
         return v->ledger->caused_last;
-    const bool was_vacant = e->vacant != TIME_NONE && e->vacant < e->started;
-    const struct span s = before(v, was_vacant ? e->vacant : e->started, e->started);
+    const bool was_vacant = e->lost != TIME_NONE && e->lost < e->started;
+    const struct span s = before(v, was_vacant ? e->lost : e->started, e->started);
     sim_ns most = 0;
     bool of_stall = false;
     for (const struct fault_row *f = NULL; (f = next_in(v, s, f)) != NULL;) {

@@ -64,17 +64,6 @@ done <<'END'
 1 leader
 END
 
-# ---- `failover_time` misses a hang only if the hung node can lead ----
-while read -r status hang; do
-    scenario 'workload: {interval: 100ms}' 'expect: [failover_time.max < 2s]' "faults: [$crash, $hang]"
-    ends_with "$status" check s.yaml --strict
-done <<'END'
-0 {at: 20s, for: 2s, hang: follower}
-1 {at: 20s, for: 2s, hang: leader}
-1 {at: 4s, for: 2s, hang: follower}
-1 {at: 2s, hang: follower}
-END
-
 # ---- Sizes ----
 scenario 'workload: {interval: 100ms, clients: 20000}'
 refuses clients run s.yaml

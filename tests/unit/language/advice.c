@@ -74,13 +74,15 @@ Test(advice, an_expectation_about_clients_needs_a_workload)
 
 #define HANG "workload: {interval: 1s, guard: auto}\nfaults: [{at: 5s, for: 9s, hang: leader}]\n"
 
-Test(advice, a_test_of_failover_time_alone_misses_hangs_and_warm_ups)
+Test(advice, a_test_of_failover_time_alone_misses_warm_ups)
 {
-    expect_advice(HEAD HANG "objectives: [failover_time.p90 < 1s]\n", "`downtime`");
     expect_advice(HEAD "workload: {interval: 1s, warm_up: 5s}\nfaults: [{at: 9s, crash: leader}]\n"
                        "expect: [failover_time.max < 1s]\n",
                   "`downtime`");
-    expect_no_advice(HEAD HANG "expect: [failover_time.max < 1s, downtime.max < 10s]\n");
+    expect_no_advice(HEAD
+                     "workload: {interval: 1s, warm_up: 5s}\nfaults: [{at: 9s, crash: leader}]\n"
+                     "expect: [failover_time.max < 1s, downtime.max < 10s]\n");
+    expect_no_advice(HEAD HANG "objectives: [failover_time.p90 < 1s]\n");
 }
 
 #define WIND_DOWN(time)                                                                            \
