@@ -7,8 +7,6 @@
 #include "analysis/variants/captions.h"
 #include "analysis/variants/table.h"
 
-#define MIXED_SHARE 0.1 /* fewer failovers of another kind hardly move a median */
-
 bool metric_choose(struct database *database, const struct plot_runs *runs, const char *name,
                    uint32_t *metric, struct failure *failure)
 {
@@ -184,25 +182,4 @@ void points_write_estimate(struct chart *chart, const struct table_row *row)
     chart_cell(chart, row->count > 0 ? row->low : (double) NAN);
     chart_cell(chart, row->count > 0 ? row->high : (double) NAN);
     chart_cell(chart, (double) row->count);
-}
-
-static bool mixes_failovers(const struct table_row *row)
-{
-    size_t without_fault = 0;
-    for (size_t i = 0; i < row->loss_count; i++)
-        without_fault += *row->losses[i].entry == '\0';
-    const size_t fewer
-        = 2 * without_fault < row->loss_count ? without_fault : row->loss_count - without_fault;
-    return (double) fewer > MIXED_SHARE * (double) row->loss_count;
-}
-
-void points_remark_on_failovers(struct chart *chart, const struct points *p)
-{
-    unsigned count = 0;
-    for (size_t i = 0; i < p->table.count; i++)
-        count += mixes_failovers(&p->table.rows[i]);
-    if (count > 0)
-        chart_caution(chart,
-                      chart_words(chart, "Failover time mixes faults with false failovers in %s",
-                                  phrase_counted(count, "variant").text));
 }

@@ -61,9 +61,5 @@ void points_note_runs(struct chart *chart, const struct table *table, const char
 void points_note_constants(struct chart *chart, const struct table *table);
 /* Writes the cells estimate, low, high and runs. */
 void points_write_estimate(struct chart *chart, const struct table_row *row);
-/* Counts the variants whose leaders were lost both through faults and without one. The second kind
- * of failover needs no time to detect a failure, so a curve can fall as the conditions get
- * worse. */
-void points_remark_on_failovers(struct chart *chart, const struct points *p);
 
 #endif

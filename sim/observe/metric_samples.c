@@ -42,6 +42,15 @@ bool election_is_failover(const struct election_row *e)
     return e->vacant != TIME_NONE && e->trigger != TRIGGER_TIMEOUT;
 }
 
+bool result_ends_in_failover(const struct run_result *r)
+{
+    if (r->vacant_since != TIME_NONE || r->election_count == 0)
+        return r->vacant_since != TIME_NONE;
+    const struct election_row *last = &r->elections[r->election_count - 1];
+    sim_assert(last->outcome != ELECTION_OPEN || last->decided == TIME_NONE);
+    return last->outcome == ELECTION_OPEN && election_is_failover(last);
+}
+
 static void walk_detections(const struct walk *w, const struct run_result *r)
 {
     for (uint32_t i = 0; i < r->election_count; i++)

@@ -12,6 +12,8 @@ extern "C" {
 /* Whether the election followed the loss of a leader. One with the trigger `timeout` is spurious,
  * even if the leader gave up first. */
 bool election_is_failover(const struct election_row *e);
+/* Whether the run ends during a failover, whose time is then an open sample. */
+bool result_ends_in_failover(const struct run_result *r);
 
 /* What one sample of the metric is: "failover", "outage". NULL if the metric has no samples, but
  * one value for each run, as counts and downtime.total do. */

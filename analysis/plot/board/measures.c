@@ -232,7 +232,6 @@ static void note_gaps(const struct board_reading *r, const struct board_panel *p
         chart_caution(chart,
                       chart_words(chart, "%s: no value in %s of %s", p->title,
                                   phrase_count(without).text, phrase_counted(runs, "run").text));
-    points_remark_on_failovers(chart, points);
 }
 
 /* The axis counts per run, also if the objective is a rate. */

@@ -33,16 +33,12 @@ ends_with 0 compare loss.db --metric downtime.total
 omits '^  lease, .*\*' '^  bully, .*\*'
 matches '^  Split brain: +bully with 5% to 30% loss$' '^ +lease in all cases$'
 
-# The plot says what would mislead. With --no-notes, that goes to the caption.
+# The plot says what would mislead.
 if installed gnuplot; then
     ends_with 0 plot loss.db --metric failover_time.p50 -o loss.svg
     omits 'too few values'
     inside err says 'may be unfair to lease'
     inside loss.svg omits 'unfair' 'conclave compare'
-    inside loss.svg matches 'mixes faults with false failovers in [1-9] variants'
-    ends_with 0 plot loss.db --metric failover_time.p50 --no-notes -o bare.svg
-    says 'mixes faults with false failovers'
-    inside bare.svg omits 'mixes faults'
 fi
 
 # Settings of one algorithm form a grid, too. Expectations need the table.

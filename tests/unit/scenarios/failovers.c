@@ -78,3 +78,59 @@ Test(failovers, a_hang_that_ends_a_hung_follower_and_a_warm_up_do_not_count)
         cr_expect_lt(running_metric(&r, "failover_time.max"), 5, "%s", scenarios[i]);
     }
 }
+
+#define STOP "{at: 20s, for: 20s, stop: leader}"
+#define CRASH "{at: 60s, for: 20s, crash: leader}"
+#define LOCK THREE "algorithm: lock\nfailure_timeout: 5s\n"
+
+Test(failovers, a_handover_beside_a_crash_is_no_failover)
+{
+    static const char *const scenarios[] = {
+        LOCK "faults: [" STOP ", " CRASH "]",
+        THREE
+        "algorithm: lease\nlease: {release_on_cancel: true, retry_period: 500ms}\nfaults: [" STOP
+        ", " CRASH "]",
+    };
+    for (size_t i = 0; i < sizeof scenarios / sizeof *scenarios; i++) {
+        const struct run_result *result = run(scenarios[i]);
+        cr_assert_eq(result->election_count, 3, "%s", scenarios[i]);
+        cr_expect_eq(result->elections[1].vacant, TIME_NONE, "%s", scenarios[i]);
+        cr_expect_eq(running_metric(&r, "failover_time.p50"),
+                     running_metric(&r, "failover_time.max"), "%s", scenarios[i]);
+        cr_expect_eq(running_metric(&r, "detection_time.p50"),
+                     running_metric(&r, "detection_time.max"), "%s", scenarios[i]);
+        cr_assert_eq(r.record.loss_count, 1, "%s", scenarios[i]);
+        cr_expect_eq(r.record.losses[0].begin, 60 * SECOND, "%s", scenarios[i]);
+    }
+}
+
+Test(failovers, a_stop_is_a_failover_if_it_waits_for_a_timeout_or_the_run_has_no_other)
+{
+    static const char *const scenarios[] = {
+        LOCK "faults: [" STOP "]",
+        LOCK "faults: [" STOP ", {at: 19990ms, for: 30s, crash: store}]",
+        RAFT "faults: [" STOP ", " CRASH "]",
+        THREE "algorithm: lease\nlease: {release_on_cancel: false}\nfailure_timeout: 5s\n"
+              "faults: [" STOP ", " CRASH "]",
+    };
+    for (size_t i = 0; i < sizeof scenarios / sizeof *scenarios; i++) {
+        const struct run_result *result = run(scenarios[i]);
+        cr_assert_geq(result->election_count, 2, "%s", scenarios[i]);
+        cr_expect_neq(result->elections[1].vacant, TIME_NONE, "%s", scenarios[i]);
+        cr_expect_eq(r.record.loss_count, result->election_count - 1, "%s", scenarios[i]);
+    }
+}
+
+Test(failovers, a_leader_that_is_briefly_away_at_the_end_adds_no_sample)
+{
+    const struct run_result *result
+        = run(RAFT "faults: [" CRASH ", {at: 119800ms, every: 5m, for: 500ms, pause: leader}]");
+    cr_expect_eq(result->vacant_since, TIME_NONE);
+    cr_expect_eq(r.record.loss_count, 1);
+    cr_expect_gt(running_metric(&r, "failover_time.p50"), 0.5);
+    /* The pause could be long. */
+    cr_expect(metric_of_run(result, "failover_time.max")->unbounded);
+    cr_expect(metric_of_run(result, "detection_time.max")->unbounded);
+    result = run(RAFT "faults: [{at: 119800ms, every: 5m, crash: leader}]");
+    cr_expect_eq(result->vacant_since, 119800 * MILLISECOND);
+}
