@@ -6,8 +6,8 @@ about: |
       conclave sweep four-locks --each-fault --runs 20
       conclave plot four-locks.db -o locks.svg
 
-  With each of these clients, an isolated holder can overlap with its successor. To reject its
-  writes, add `--set workload.guard=fencing`.
+  With each of these clients, an isolated holder can overlap with its successor, and a paused one
+  writes once more when it resumes. To reject these writes, add `--set workload.guard=fencing`.
 duration: 16m
 cluster: {nodes: 3}
 system: etcd_lock

@@ -11,7 +11,8 @@ about: |
       partition heals does the same. Raft has no split brain, because nobody can
       commit.
     - `hiccups`: the primary pauses for 5 s, every five minutes. Health checks cause a
-      failover each time. The operator's monitoring does not notice the pauses.
+      failover each time, and the old primary writes once more when it resumes: without fencing,
+      that is split brain. The operator's monitoring does not notice the pauses.
     - `a fifth lost`: the network loses 20 % of all messages, so three missed checks in a row
       happen at random. Health checks promote the standby 130 times per hour, although the
       primary is healthy. An operator checks again before the failover, and promotes wrongly
@@ -60,7 +61,7 @@ variants:
   - name: hiccups
     set:
       faults: [{at: 300s..301s, every: 5m, for: 5s, pause: leader}]
-      expect: [safety_violations == 0, elections >= 10, downtime.max < 4.1s]
+      expect: [safety_violations == 0, elections >= 10, downtime.max < 4.1s, split_brain >= 10]
   - name: hiccups, an operator
     set:
       algorithm: manual_failover

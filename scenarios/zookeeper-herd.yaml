@@ -24,7 +24,7 @@ about: |
 
     - `stop`: a graceful stop closes the session. The next candidate leads within 20 ms.
     - `paused, no guard`: the leader is paused for longer than its session. When it wakes up,
-      the write that it had begun is accepted, although a new leader exists.
+      one more of its writes is accepted, although a new leader exists.
     - `paused, fencing`: the resource refuses this write, if the new leader has already
       written. The recipe itself issues no token. Here the czxid of the leader's node is the
       token.

@@ -83,11 +83,15 @@ enum disconnect_reason {
 };
 
 enum operation_outcome {
-    OPERATION_ACCEPTED, /* the guard let it pass; flags: 1 when the node was not the newest leader
-                         */
+    OPERATION_ACCEPTED, /* the guard let it pass */
     OPERATION_REJECTED, /* by the guard */
     OPERATION_FAILED,   /* leader crashed, or never committed, or was cut from the resource */
     OPERATION_NO_LEADER /* no node acted as leader when it was due */
+};
+
+enum operation_flag {
+    OPERATION_IS_STALE = 1,     /* it was accepted, and the node was not the newest leader */
+    OPERATION_HAS_NO_CLIENT = 2 /* the stale write that a pause has delayed; nobody waits for it */
 };
 
 enum lock_happening { /* `node` is the leader that granted or was asked */
@@ -120,7 +124,7 @@ struct record {
     node_id peer;    /* other end, candidate, leader; or NODE_NONE */
     uint32_t detail; /* as RECORD_KINDS says */
     uint32_t flags;  /* LOST, RETRANSMITTED, and HELD behind a message that is sent again: enum
-                       loss_reason; SYNCED: 1 it lied; OPERATION: 1 stale;
+                       loss_reason; SYNCED: 1 it lied; OPERATION: enum operation_flag;
                        LOCK: number of the grant in its term;
                        FAULT_BEGAN, FAULT_ENDED: 1 a stall */
     uint32_t fault;  /* number of the fault that did this, from 1; 0: none. See below */

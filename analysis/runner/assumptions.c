@@ -193,20 +193,6 @@ static void find_write_concern(const struct finder *f)
                                       concerns[!majority].claim, concerns[!majority].value)});
 }
 
-/* Without fencing, a holder that stops in time is safe only if no pause delays a write. */
-static void find_write_duration(const struct finder *f)
-{
-    const struct scenario *s = f->scenario;
-    const bool holder_writes = needs_of(s).what == NEEDS_STORE && !scenario_replicates_writes(s)
-                               && is_written(f, "workload", "interval");
-    if (!holder_writes || s->workload.guard != GUARD_NONE || is_written(f, "workload", "duration"))
-        return;
-    add(f, (struct assumed){.key = "workload.duration",
-                            .value = "0s",
-                            .claim = "a write takes no time, so a pause never delays one",
-                            .remedy = "Else set `workload.duration`; then you may need fencing."});
-}
-
 static const char *service_title(const struct scenario *s)
 {
     return s->algorithm->service_title != NULL ? s->algorithm->service_title : "service";
@@ -349,7 +335,6 @@ static const struct {
 } default_rules[] = {
     {COVERS_TIMEOUTS, find_latency},
     {COVERS_WRITES, find_write_concern},
-    {COVERS_WRITES, find_write_duration},
     {COVERS_MACHINES | COVERS_REGIONS, find_outside_store},
     {COVERS_MACHINES, find_service_count},
     {COVERS_MACHINES, find_service_machines},

@@ -33,6 +33,7 @@ struct node_disk {
 struct node_faults {
     sim_ns grace_over_at; /* when a stop that is under way becomes a kill; else SIM_FOREVER */
     sim_ns resumed_at;    /* after its last pause; 0: it had none */
+    sim_ns checked_at;    /* see workload_pause() */
     struct queue parked;  /* what waits for the end of the pauses */
     uint32_t pauses;      /* the length of `freezes`, plus pauses that no fault has begun */
     uint32_t ailments;    /* faults that make its health check fail */

@@ -174,7 +174,8 @@ static void on_record(void *context, const struct world *w, const struct record 
     (void) w;
     sim_assert(r->kind == RECORD_OPERATION);
     sim_assert(r->detail <= OPERATION_NO_LEADER);
-    answer(context, r->value, r->at, r->detail == OPERATION_ACCEPTED);
+    if ((r->flags & OPERATION_HAS_NO_CLIENT) == 0)
+        answer(context, r->value, r->at, r->detail == OPERATION_ACCEPTED);
 }
 
 void clients_end_start(struct clients *c, sim_ns at)
@@ -250,7 +251,7 @@ struct observer clients_observer(struct clients *c)
 bool clients_gave_up(const struct scenario *scenario, const struct record *r)
 {
     sim_assert(r->kind == RECORD_OPERATION);
-    return is_late(scenario, r->value, r->at);
+    return (r->flags & OPERATION_HAS_NO_CLIENT) != 0 || is_late(scenario, r->value, r->at);
 }
 
 const struct client_view *clients_view(const struct clients *c)

@@ -29,6 +29,12 @@ void workload_logged(struct world *w, struct node *n, uint64_t operation, uint64
                      uint64_t term);
 void workload_log_committed(struct world *w, struct node *n, uint64_t index);
 void workload_log_lost(struct world *w, struct node *n, uint64_t index);
+/* A pause can begin between a check and its write, however close they are (Kleppmann 2016). So if a
+ * leader is paused at work and replaced, one of its writes arrives when it resumes. Only a resource
+ * without a guard notices that. Call these before the pause begins, and after its record RESUMED.
+ * In between, the node's `checked_at` is the begin of that write, or TIME_NONE. */
+void workload_pause(struct world *w, const struct node *n);
+void workload_resume(struct world *w, const struct node *n);
 /* All operations that wait for this node have failed. */
 void workload_process_ended(struct world *w, const struct node *n);
 

@@ -21,8 +21,8 @@ END
     gives 'downtime.total == 0s, client_availability > 90%' '' --set cluster.nodes=1
     # The lease stops an old leader, which then has no work to wind down.
     gives 'stale_writes == 0, leader_overlap_time == 0s, leader_changes > 0' "$isolation"
-    gives 'stale_writes == 0, split_brain == 0' "$pause" --set workload.wind_down=5s
-    # It does not help against a slow clock, or a write in flight.
+    gives 'stale_writes == 1, leader_overlap_time == 0s' "$pause" --set workload.wind_down=5s
+    # It does not help against a slow clock, or the write that a pause delays.
     gives 'split_brain > 0' "{at: 10s, clock_drift: leader, to: -90%}, {at: 10s, for: 20s, isolate: leader}"
     gives 'stale_writes > 0, leader_overlap_time == 0s' "$pause" --set workload.duration=50ms
     # Nothing stops a leader without a lease, or one with another workload.

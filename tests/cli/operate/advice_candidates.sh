@@ -30,10 +30,10 @@ fix_is etcd_lock.TTL=30 etcd_lock.renew_deadline=27s
 # A timeout that is off gets the value that the stalls need.
 scenario 'system: postgres_lock, duration: 1m'
 ends_with 0 tune s.yaml --ride-out 10s --json
-fix_is postgres_lock.idle_session_timeout=30000 postgres_lock.steps_down=at_deadline
+fix_is postgres_lock.idle_session_timeout=30000 workload.guard=fencing
 scenario 'system: postgres_lock, duration: 5m, faults: [{every: 1m..2m, for: 15s..25s, pause: store}]'
 ends_with 0 tune s.yaml --json
-fix_is postgres_lock.idle_session_timeout=40000 postgres_lock.steps_down=at_deadline
+fix_is postgres_lock.idle_session_timeout=30000 workload.guard=fencing
 
 # PostgreSQL has no lock delay.
 scenario 'system: postgres_lock, postgres_lock: {idle_session_timeout: 15s, steps_down: at_deadline}, duration: 2m,

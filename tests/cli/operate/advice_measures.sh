@@ -36,10 +36,6 @@ is ruling cannot_tell
 ends_with 0 survive messages.yaml --set 'expect=[]' --require 'lost_writes == 0' --require 'messages < 1000000' \
     --require 'detection_time.max < 5s' --set cluster.nodes=5 --set raft.check_quorum=true
 
-# Without fencing, a holder's deadline is safe only for writes that take no time.
-ends_with 0 tune s.yaml --set 'faults=[]' --set workload.interval=1s --json
-holds "j -> 'assumptions' LIKE '%workload.duration%'"
-
 # A lease that outlasts the run only hides the failover.
 ends_with 1 tune s.yaml --set 'faults=[{at: 40s..60s, crash: leader}]' --set 'expect=[leader_changes == 0]' --json
 is ruling no_cure

@@ -31,7 +31,7 @@ holds "j -> 'findings' LIKE '%Split brain (holder paused)%'"
 
 # A split brain that is too rare to test a fix still stands beside the outages.
 echo '{system: redis_lock, duration: 15m, cluster: {nodes: 3}, workload: {interval: 3s},
-  faults: [{every: 180s..270s, until: 660s, for: 36s..57s, pause: leader}]}' >s.yaml
+  faults: [{every: 180s..270s, until: 660s, for: 56s..77s, hang: leader}, {at: 60s..80s, for: 1s..22s, pause: leader}]}' >s.yaml
 ends_with 0 tune s.yaml --json
 is 'findings[0].harm' two_writers
 holds "j ->> 'notes' LIKE '%Risk: split brain%'"

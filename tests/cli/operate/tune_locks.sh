@@ -13,7 +13,7 @@ done <<'END'
 etcd_lock ["etcd_lock.renew_deadline=54s"]
 consul_lock ["consul_lock.steps_down=at_deadline","consul_lock.renew_deadline=27s"]
 redis_lock ["redis_lock.steps_down=at_deadline"]
-postgres_lock ["postgres_lock.idle_session_timeout=15s","postgres_lock.steps_down=at_deadline"]
+postgres_lock ["postgres_lock.idle_session_timeout=15s","postgres_lock.steps_down=at_deadline","workload.guard=fencing"]
 END
 
 # A failover of two hours is a problem, although it is the default.
@@ -34,7 +34,7 @@ echo '{algorithm: lock, lock: {stored_as: key}, network: {transport: tcp}, durat
   cluster: {nodes: 3, overrides: {n1: {lock.release_checks_owner: false}}},
   faults: [{at: 60s..70s, for: 30s, pause: leader}]}' >s.yaml
 ends_with 0 tune s.yaml --json
-is set '["cluster.overrides={}"]'
+is set '["cluster.overrides={}","workload.guard=fencing"]'
 
 # The lines for api.LockOptions are Go: a string and a time.Duration.
 echo '{system: consul_lock, cluster: {nodes: 2}, duration: 3m, faults: [{at: 60s..70s, kill: leader}],

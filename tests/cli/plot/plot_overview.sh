@@ -243,7 +243,6 @@ failure_timeout: 2s
 workload: {interval: 100ms, guard: none, acknowledged_by: resource}
 faults:
   - {name: crash, at: 10s..12s, for: 8s, wait_for_leader: true, crash: leader}
-  - {name: pause, at: 20s..22s, for: 8s, wait_for_leader: true, pause: leader}
   - {name: isolation, at: 32s..34s, for: 8s, wait_for_leader: true, isolate: leader}
 YAML
 ends_with 0 sweep stale.yaml --each-fault --runs 8 --db stale.db

@@ -143,4 +143,4 @@ recipe=(sweep paused.yaml --vary 'algorithm=raft,zookeeper_recipe' --each-fault 
 ends_with 0 "${recipe[@]}"
 says 'late writes of a paused leader are not measured'
 ends_with 0 "${recipe[@]}" --set 'workload={interval: 100ms, guard: auto}'
-says '1 late write' && omits 'not measured'
+matches '[12] late write' && omits 'not measured'

@@ -113,5 +113,5 @@ Test(agreement, every_change_of_split_brain_is_known)
 {
     cr_expect(versions_differ_in_split_brain("0.10.0", "0.11.0"));
     cr_expect_not(versions_differ_in_split_brain("0.8.0", "0.10.0"));
-    cr_expect_str_eq(version_that_changed("split_brain", "0.7.0"), "0.12.0");
+    cr_expect_str_eq(version_that_changed("split_brain", "0.7.0"), "0.16.0");
 }

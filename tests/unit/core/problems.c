@@ -80,7 +80,7 @@ Test(problems, two_masters_are_split_brain_but_a_handover_is_not)
 #define CURATOR(guard, fault)                                                                      \
     "system: curator\ncurator: {sessionTimeoutMs: 5000}\ncluster: {nodes: 2}\nduration: 10m\n"     \
     "network: {latency: 0.3ms}\nworkload: {interval: 200ms, duration: 50ms, guard: " guard "}\n"   \
-    "faults: [{every: 3m, for: 8s, " fault ": leader}]\n"
+    "faults: [{every: 3m, for: 8100ms, " fault ": leader}]\n"
 
 Test(problems, a_leader_that_writes_after_a_long_pause_is_a_second_writer_unless_it_is_fenced)
 {
