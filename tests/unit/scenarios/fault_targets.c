@@ -185,3 +185,38 @@ Test(fault_targets, a_majority_or_a_bridge_misses_if_an_item_of_its_list_finds_n
         running_close(&r);
     }
 }
+
+Test(fault_targets, a_leader_that_a_block_also_names_is_replaced_as_in_a_partition)
+{
+    static const struct {
+        const char *faults;
+        int nodes_min; /* among all seeds */
+    } cases[] = {
+        {"[{at: 2s, for: 1s, block: {between: [leader, n2]}}]", 2},
+        {"[{at: 2s, for: 1s, block: {between: [leader, [n2, n3]]}}]", 3},
+        {"[{at: 2s, for: 1s, block: {from: [n1, n2], to: leader}}]", 3},
+        {"[{at: 2s, for: 1s, block: {from: leader, to: [n1, n2, n3]}}]", 3},
+        {"[{at: 2s, for: 1s, latency: 50ms, from: leader, to: [n2, n3]}]", 2},
+    };
+    for (size_t i = 0; i < COUNT(cases); i++) {
+        int least = 3;
+        open_with(cases[i].faults);
+        for (uint64_t seed = 1; seed <= 12; seed++) {
+            const struct run_result *result = running_run(&r, seed);
+            cr_expect_eq(result_missed_faults(result), 0, "%s", cases[i].faults);
+            least = count_targets(result) < least ? count_targets(result) : least;
+        }
+        cr_expect_eq(least, cases[i].nodes_min, "%s", cases[i].faults);
+        running_close(&r);
+    }
+}
+
+Test(fault_targets, a_region_in_a_block_keeps_its_leader)
+{
+    running_open(&r,
+                 "algorithm: bully\ncluster: {nodes: 3, regions: {a: [n1], b: [n2, n3]}}\n"
+                 "duration: 10s\nfaults: [{at: 5s, for: 1s, block: {between: [leader, b]}}]",
+                 NULL, 0);
+    cr_expect_eq(count_targets(running_run(&r, 1)), 2);
+    running_close(&r);
+}
