@@ -50,7 +50,9 @@ sim_ns extension_max(const struct scenario *s)
     bool has_one_time_fault = false;
     for (uint32_t spec = 0; spec < s->fault_count; spec++)
         has_one_time_fault |= is_one_time(s, spec);
-    if (!has_one_time_fault || !scenario_has_open_end(s) || s->duration == 0)
+    const bool has_faults = s->fault_count > 0 || s->hiccup_count > 0 || s->chaos.faults > 0;
+    const bool may_look_ahead = has_one_time_fault || (has_faults && s->workload.interval > 0);
+    if (!may_look_ahead || !scenario_has_open_end(s) || s->duration == 0)
         return 0;
     const sim_ns recovery = sim_times(times_timeout(s), RECOVERY_TIMEOUTS);
     const sim_ns most = sim_add(sim_add(s->duration, extension_effect_time(s)), recovery);
@@ -192,6 +194,20 @@ bool extension_looks_on(struct look_ahead *look, const struct world *world, sim_
 }
 
 /* ---- What it has found ----------------------------------------------------------------------- */
+
+struct sim_range extension_failing_writes(const struct world *world,
+                                          const struct run_record *longer)
+{
+    const struct run_result *r = &longer->result;
+    const sim_ns stalled_since = world_stalled_write_since(world);
+    struct sim_range failing = {0};
+    for (uint32_t i = 0; i < r->write_outage_count; i++) {
+        const struct write_outage *o = &r->write_outages[i];
+        if (o->end > stalled_since && o->begin < scenario_end(longer->scenario))
+            failing = (struct sim_range){failing.max == 0 ? o->begin : failing.min, o->end};
+    }
+    return failing;
+}
 
 /* The overlap that the scenario's end cuts in two; or NULL. */
 static const struct overlap_row *cut_overlap(const struct run_result *r, sim_ns end)

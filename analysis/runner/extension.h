@@ -11,7 +11,8 @@
 #include "analysis/record/run_record.h"
 #include "sim/metrics.h"
 
-/* The longest extension, which a world needs as its overtime. 0: runs of this scenario get none. */
+/* The longest extension, which a world needs as its overtime. 0: runs of this scenario need no
+ * look at what follows their end. */
 sim_ns extension_max(const struct scenario *s);
 /* The time in which the effects of a fault show: three timeouts and one write. */
 sim_ns extension_effect_time(const struct scenario *s);
@@ -42,6 +43,10 @@ struct look_ahead {
 /* Call this when the world has run until *until. True: *until is the time of the next look. */
 bool extension_looks_on(struct look_ahead *look, const struct world *world, sim_ns *until);
 
+/* For a world at extension_decision_time() with a stalled write: when those of its waiting writes
+ * began that fail in the longer run. The range is empty if none does. */
+struct sim_range extension_failing_writes(const struct world *world,
+                                          const struct run_record *longer);
 /* When the run must end, given the look ahead; scenario_end() if nothing is hidden. */
 sim_ns extension_end(const struct late_effects *late, const struct run_record *ahead);
 /* Whether the look ahead has found nothing after the end that a metric of safety counts. */

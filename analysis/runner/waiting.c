@@ -5,6 +5,7 @@
 #include "analysis/record/origins.h"
 #include "analysis/runner/quorum.h"
 #include "sim/cluster/times.h"
+#include "sim/engine/run_end.h"
 #include "sim/observe/clients.h"
 #include "sim/observe/metric_traits.h"
 
@@ -201,13 +202,24 @@ bool waiting_goes_on(struct waiting *w, const struct world *world, sim_ns *until
         w->served_again = 0; /* `begin` can grow during the wait */
     else if (w->served_again == 0)
         w->served_again = now;
-    const bool still_writes = now - w->written_at <= longest_gap(w);
+    const sim_ns stalled_since = world_stalled_write_since(world);
+    const bool is_stalled = stalled_since != TIME_NONE && stalled_since > w->write_begun;
+    const bool still_writes = now - w->written_at <= longest_gap(w) && !is_stalled;
     if ((writes ? w->write_begun : now) - w->calm_since >= w->calm && (!writes || still_writes))
         w->prognosis = PROGNOSIS_SERVES;
     else if (is_over(w, world, now, begin))
         w->prognosis = PROGNOSIS_STAYS_DOWN;
     *until = sim_add(now, w->timeout / LOOKS_PER_TIMEOUT + 1);
     return w->prognosis == PROGNOSIS_UNKNOWN;
+}
+
+void waiting_end(const struct waiting *w, struct world *world)
+{
+    /* A write that has outlasted the wait, or that later ones have overtaken, gets no answer. */
+    const sim_ns before = w->prognosis == PROGNOSIS_SERVES ? w->write_begun : w->end;
+    if (world_stalled_write_since(world) != TIME_NONE)
+        world_fail_waiting_writes(world, (struct sim_range){0, before});
+    world_end_now(world);
 }
 
 /* A fault can take a while to bring the cluster down, so only the second half of the wait

@@ -42,6 +42,8 @@ void waiting_reset(struct waiting *w);
 /* Call this when the world has run until *until, which is `end` at first. True: *until
  * is the time of the next look. False: the wait is over. */
 bool waiting_goes_on(struct waiting *w, const struct world *world, sim_ns *until);
+/* Ends the run when the wait is over. */
+void waiting_end(const struct waiting *w, struct world *world);
 /* The answer, for the record of the run that has waited. */
 enum prognosis waiting_prognosis(const struct waiting *w, const struct run_record *record);
 

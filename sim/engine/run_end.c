@@ -33,14 +33,29 @@ sim_ns world_fault_ends_at(const struct world *w, const struct fault_row *row)
 
 sim_ns world_down_since(const struct world *w)
 {
-    uint32_t count, *write_outage_count;
-    sim_ns failing_since;
-    (void) clients_outages(w->clients, &write_outage_count, &failing_since);
+    uint32_t count;
+    const sim_ns failing_since = clients_failing_since(w->clients, w->now);
     const struct outage_row *outages = collector_outages(w->collector, &count);
     if (collector_has_usable_leader(w->collector) || count == 0)
         return failing_since;
     const sim_ns begin = outages[count - 1].begin;
     return failing_since != TIME_NONE && failing_since < begin ? failing_since : begin;
+}
+
+sim_ns world_stalled_write_since(const struct world *w)
+{
+    return clients_stalled_since(w->clients, w->now);
+}
+
+bool world_may_hide_write_outage(const struct world *w)
+{
+    return clients_failing_since(w->clients, w->now) == TIME_NONE
+           && world_stalled_write_since(w) != TIME_NONE;
+}
+
+void world_fail_waiting_writes(struct world *w, struct sim_range begun)
+{
+    clients_fail_waiting(w->clients, begun);
 }
 
 sim_ns world_overlap_since(const struct world *w)

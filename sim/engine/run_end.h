@@ -15,6 +15,13 @@ uint64_t world_event_count(const struct world *w);
 sim_ns world_fault_ends_at(const struct world *w, const struct fault_row *row);
 /* The begin of the outage or write outage that is open now; or TIME_NONE. */
 sim_ns world_down_since(const struct world *w);
+/* The begin of the oldest write that waits unusually long for its answer; or TIME_NONE. */
+sim_ns world_stalled_write_since(const struct world *w);
+/* Whether there is such a write, and no write outage is open yet. */
+bool world_may_hide_write_outage(const struct world *w);
+/* The writes that began in this range, without its end, count as failed if they still wait when the
+ * run ends. That changes no event. */
+void world_fail_waiting_writes(struct world *w, struct sim_range begun);
 /* The begin of the overlap of leaders that is open now; or TIME_NONE. */
 sim_ns world_overlap_since(const struct world *w);
 /* The members that take themselves for the leader, also paused ones. */

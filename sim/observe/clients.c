@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "sim/cluster/times.h"
+
 /* The operations that began at one instant: one for each acting leader. If one of them succeeds, a
  * client could write at that instant. */
 struct attempt {
@@ -17,8 +19,10 @@ struct clients {
     uint32_t attempt_capacity, first, attempt_count;
     void *outages; /* of struct write_outage */
     uint32_t outage_capacity;
-    sim_ns failing_since; /* the start of the first failed operation, or TIME_NONE */
-    sim_ns counted_until; /* the end of the last outage, or else the first success */
+    sim_ns failing_since;     /* the start of the first failed operation, or TIME_NONE */
+    sim_ns counted_until;     /* the end of the last outage, or else the first success */
+    sim_ns succeeded_at;      /* the latest success of the decided attempts */
+    struct sim_range failing; /* see clients_fail_waiting() */
     struct client_view view;
     bool has_written; /* one of the decided attempts has succeeded, or a fault ended the start */
     bool out_of_memory;
@@ -61,6 +65,8 @@ static void decide(struct clients *c, const struct attempt *a)
             c->failing_since = a->begun > c->counted_until ? a->begun : c->counted_until;
         return;
     }
+    if (a->accepted_at > c->succeeded_at)
+        c->succeeded_at = a->accepted_at;
     if (c->has_written && c->failing_since == TIME_NONE)
         return;
     const sim_ns success = first_success(c, a);
@@ -187,15 +193,57 @@ void clients_end_start(struct clients *c, sim_ns at)
     c->failing_since = c->counted_until = at;
 }
 
-/* An operation that began shortly before the end may still succeed: it counts neither way. */
+/* ---- Operations that still wait -------------------------------------------------------------- */
+
+static bool waits(const struct attempt *a)
+{
+    return a->waiting > 0 && a->accepted_at == TIME_NONE;
+}
+
+/* On a slow network, operations always wait, but their answers keep coming. */
+sim_ns clients_stalled_since(const struct clients *c, sim_ns now)
+{
+    const struct attempt *attempts = c->attempts;
+    sim_ns succeeded_at = c->succeeded_at;
+    uint32_t i = c->first;
+    for (; i < c->attempt_count && !waits(&attempts[i]); i++)
+        if (attempts[i].accepted_at > succeeded_at)
+            succeeded_at = attempts[i].accepted_at;
+    if (i == c->attempt_count || c->view.accepted == 0)
+        return TIME_NONE;
+    const struct workload *load = &c->scenario->workload;
+    const sim_ns usual = sim_add(distribution_upper(&load->duration), times_handover(c->scenario));
+    const bool stalls
+        = now - attempts[i].begun > usual && now - succeeded_at > sim_add(load->interval, usual);
+    return stalls ? attempts[i].begun : TIME_NONE;
+}
+
+void clients_fail_waiting(struct clients *c, struct sim_range begun)
+{
+    c->failing = begun;
+}
+
+static bool will_fail(const struct clients *c, sim_ns begun)
+{
+    return c->failing.min <= begun && begun < c->failing.max;
+}
+
+sim_ns clients_failing_since(const struct clients *c, sim_ns now)
+{
+    return c->failing_since == TIME_NONE && will_fail(c, now) ? c->failing.min : c->failing_since;
+}
+
 void clients_stop(struct clients *c, sim_ns at)
 {
     decide_until(c, at);
     sim_assert(c->view.accepted <= c->view.operations);
     const struct attempt *attempts = c->attempts;
-    for (uint32_t i = c->first; i < c->attempt_count; i++)
-        if (attempts[i].waiting == 0 || attempts[i].accepted_at != TIME_NONE)
-            decide(c, &attempts[i]);
+    for (uint32_t i = c->first; i < c->attempt_count; i++) {
+        const struct attempt *a = &attempts[i];
+        /* The success that has just ended an outage is followed by those of the next operations. */
+        if (!waits(a) || (will_fail(c, a->begun) && a->begun >= c->counted_until))
+            decide(c, a);
+    }
     if (c->failing_since != TIME_NONE) {
         end_outage(c, at);
         c->view.outage_is_open = !c->out_of_memory;
@@ -227,7 +275,8 @@ void clients_reset(struct clients *c)
 {
     c->first = c->attempt_count = 0;
     c->failing_since = TIME_NONE;
-    c->counted_until = 0;
+    c->counted_until = c->succeeded_at = 0;
+    c->failing = (struct sim_range){0};
     c->view = (struct client_view){0};
     c->has_written = false;
     c->out_of_memory = false;

@@ -24,7 +24,14 @@ void clients_answer(struct clients *c, sim_ns begun, sim_ns at, bool accepted);
 /* A fault ended the start at this earlier time. If no write has succeeded yet, a write outage began
  * then. */
 void clients_end_start(struct clients *c, sim_ns at);
-/* No operation begins or ends after this time. */
+/* The begin of the oldest operation that waits unusually long for its answer; or TIME_NONE. */
+sim_ns clients_stalled_since(const struct clients *c, sim_ns now);
+/* The operations that began in this range, without its end, will fail if they still wait. */
+void clients_fail_waiting(struct clients *c, struct sim_range begun);
+/* The begin of the write outage that is known to be open now; or TIME_NONE. */
+sim_ns clients_failing_since(const struct clients *c, sim_ns now);
+/* No operation begins or ends after this time. One that still waits may yet succeed, so it counts
+ * neither way, unless clients_fail_waiting() has named it. */
 void clients_stop(struct clients *c, sim_ns at);
 
 /* Whether the client of this operation had given up before the answer of the record came. */

@@ -159,3 +159,37 @@ Test(extension, steps_with_a_duration_are_extended_unless_one_fails)
         60 * SECOND);
     cr_expect_eq(running_metric(&r, "failed_steps"), 1);
 }
+
+#define PATIENT(timeout)                                                                           \
+    RAFT "disk: {sync: 2ms}\nworkload: {interval: 100ms, timeout: " timeout "}\n"
+
+Test(extension, a_write_that_waits_at_the_end_and_will_fail_begins_an_outage)
+{
+    static const char *const scenarios[] = {
+        PATIENT("5s") "faults: [{at: 7s, disk_stall: all}]",
+        PATIENT("0s") "faults: [{at: 7s, disk_stall: all}]",
+        PATIENT("5s") "faults: [{at: 7s, for: 9s, disk_stall: all}]",
+        PATIENT("5s") "faults: [{every: 7s, for: 6500ms, disk_stall: all}]",
+        PATIENT("5s") "faults: [{at: 7s, isolate: leader}]", /* a successor overtakes them */
+    };
+    for (size_t i = 0; i < sizeof scenarios / sizeof *scenarios; i++) {
+        const struct run_result *result = run(scenarios[i]);
+        cr_assert_eq(result->write_outage_count, 1, "%s", scenarios[i]);
+        cr_expect_eq(result->write_outages[0].begin, 7 * SECOND, "%s", scenarios[i]);
+    }
+}
+
+Test(extension, a_write_that_waits_at_the_end_and_will_succeed_does_not)
+{
+    static const char *const scenarios[] = {
+        PATIENT("5s") "faults: [{at: 7s, for: 4s, disk_stall: all}]",
+        PATIENT("0s") "faults: [{at: 7s, for: 9s, disk_stall: all}]",
+        PATIENT("5s") "faults: [{every: 7s, for: 4s, disk_stall: all}]",
+        PATIENT("5s") "faults: [{at: 5s, latency: 100ms}]",
+    };
+    for (size_t i = 0; i < sizeof scenarios / sizeof *scenarios; i++) {
+        const struct run_result *result = run(scenarios[i]);
+        cr_expect_eq(result->write_outage_count, 0, "%s", scenarios[i]);
+        cr_expect_eq(result->ended_at, 10 * SECOND, "%s", scenarios[i]);
+    }
+}
