@@ -13,10 +13,17 @@
 /* After its last fault, a cluster has so long to recover. Otherwise its run ends as written. */
 #define RECOVERY_TIMEOUTS 100
 #define LOOKS_PER_TIMEOUT 4
+/* With so much loss, several heartbeats in a row are often missing. */
+#define SEPARATING_LOSS ((UINT64_C(1) << 32) / 2)
 
 static sim_ns later(sim_ns a, sim_ns b)
 {
     return a > b ? a : b;
+}
+
+static sim_ns sooner(sim_ns a, sim_ns b)
+{
+    return a < b ? a : b;
 }
 
 static sim_ns write_time(const struct scenario *s)
@@ -97,24 +104,68 @@ struct onset {
 };
 
 /* A recurring fault is the cause only if the outage began with it. A brief one explains no more
- * than its own time, so the rest of the outage has another cause. */
+ * than its own time, so the rest of the outage has another cause. A write outage begins with a
+ * write, and so up to one interval away from its fault. */
 static struct onset onset_of_outage(const struct world *world)
 {
     const struct scenario *s = world_scenario(world);
     const sim_ns down_since = world_down_since(world);
     struct onset onset = {0, down_since};
+    if (down_since == TIME_NONE)
+        return onset;
     uint32_t count;
     const struct fault_row *rows = world_fault_rows(world, &count);
     for (uint32_t i = 0; i < count; i++) {
         const struct fault_row *f = &rows[i];
-        if (f->miss != MISS_NONE || is_one_time(s, f->spec) || f->begin != down_since)
+        if (f->miss != MISS_NONE || is_one_time(s, f->spec))
             continue;
-        if (was_brief(s, f))
+        const sim_ns distance = later(f->begin - down_since, down_since - f->begin);
+        if (was_brief(s, f) && distance == 0)
             onset.latest = later(onset.latest, f->end);
-        else
-            onset.earliest = down_since;
+        else if (!was_brief(s, f) && distance <= s->workload.interval)
+            onset.earliest = sooner(f->begin, down_since);
     }
     return onset;
+}
+
+/* Whether the fault keeps nodes from hearing of a new leader. */
+static bool separates(const struct scenario *s, const struct fault_row *f)
+{
+    const uint32_t effects = fault_kinds[f->kind]->effects;
+    if ((effects & FAULT_LOSES) != 0)
+        return f->spec < s->fault_count && s->faults[f->spec].arguments.rate >= SEPARATING_LOSS;
+    return (effects & (FAULT_CUTS | FAULT_HOLDS | FAULT_PAUSES)) != 0;
+}
+
+/* Whether the fault only makes the cluster slower, or is over before this time. */
+static bool is_minor(const struct scenario *s, const struct fault_row *f, sim_ns time)
+{
+    const uint32_t slowing = FAULT_LOSES | FAULT_DELAYS | FAULT_STALLS | FAULT_DEFERS;
+    if ((fault_kinds[f->kind]->effects & ~slowing) == 0 && !separates(s, f))
+        return true;
+    return was_brief(s, f) || (is_over(f) && (ends_process(f) ? f->begin : f->end) < time);
+}
+
+/* Whether a recurring partition or pause explains the two leaders since this time, and no one-time
+ * fault could have a part in that. */
+static bool overlap_recurs(const struct scenario *s, const struct fault_row *rows, uint32_t count,
+                           sim_ns since)
+{
+    const sim_ns effect_time = extension_effect_time(s);
+    sim_ns onset = TIME_NONE;
+    for (uint32_t i = 0; i < count && rows[i].begin <= since; i++) {
+        const struct fault_row *f = &rows[i];
+        if (f->miss != MISS_NONE || is_one_time(s, f->spec) || !separates(s, f) || was_brief(s, f))
+            continue;
+        const bool pauses = (fault_kinds[f->kind]->effects & FAULT_PAUSES) != 0;
+        if (since <= (pauses ? f->end : sim_add(f->begin, effect_time)))
+            onset = f->begin;
+    }
+    for (uint32_t i = 0; onset != TIME_NONE && i < count && rows[i].begin <= since; i++)
+        if (rows[i].miss == MISS_NONE && is_one_time(s, rows[i].spec)
+            && !is_minor(s, &rows[i], onset))
+            return false;
+    return onset != TIME_NONE;
 }
 
 /* Without a line for its step-down, a server's old leader seems to lead forever. */
@@ -136,9 +187,11 @@ struct late_effects extension_late_effects(const struct world *world)
     const bool is_at_rest = down_since == TIME_NONE && world_leader_count(world) == 1;
     const sim_ns rest_time = sim_add(times_timeout(s), write_time(s));
     const struct onset onset = onset_of_outage(world);
-    const sim_ns overlap_since = known_overlap_since(world);
     uint32_t count;
     const struct fault_row *rows = world_fault_rows(world, &count);
+    sim_ns overlap_since = known_overlap_since(world);
+    if (overlap_since != TIME_NONE && overlap_recurs(s, rows, count, overlap_since))
+        overlap_since = TIME_NONE;
     for (uint32_t i = 0; i < count; i++) {
         const struct fault_row *f = &rows[i];
         if (f->miss != MISS_NONE || !is_one_time(s, f->spec))
@@ -218,6 +271,15 @@ static const struct overlap_row *cut_overlap(const struct run_result *r, sim_ns 
     return NULL;
 }
 
+/* Whether split brain begins after the scenario's end, and no recurring fault explains it. */
+static bool has_late_split_brain(const struct run_record *ahead, const struct problems *after)
+{
+    const struct run_result *r = &ahead->result;
+    return problems_have(after, PROBLEM_SPLIT_BRAIN)
+           && !overlap_recurs(ahead->scenario, r->faults, r->fault_count,
+                              after->of[PROBLEM_SPLIT_BRAIN].at);
+}
+
 sim_ns extension_end(const struct late_effects *late, const struct run_record *ahead)
 {
     const sim_ns written = scenario_end(ahead->scenario);
@@ -225,8 +287,8 @@ sim_ns extension_end(const struct late_effects *late, const struct run_record *a
     const struct overlap_row *cut = cut_overlap(&ahead->result, written);
     const bool cuts_split_brain = cut != NULL && cut->is_split_brain;
     /* Split brain that the run shows already is no reason to go on if it recurs or never ends. */
-    const bool hides_split_brain = cuts_split_brain ? late->has_overlap && !cut->open
-                                                    : problems_have(&after, PROBLEM_SPLIT_BRAIN);
+    const bool hides_split_brain
+        = cuts_split_brain ? late->has_overlap && !cut->open : has_late_split_brain(ahead, &after);
     const bool never_rests = ahead->result.status == WORLD_ENDED
                              && (problems_end_in_outage(ahead) || (cut != NULL && cut->open));
     sim_ns end = written;

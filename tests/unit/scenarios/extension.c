@@ -193,3 +193,33 @@ Test(extension, a_write_that_waits_at_the_end_and_will_succeed_does_not)
         cr_expect_eq(result->ended_at, 10 * SECOND, "%s", scenarios[i]);
     }
 }
+
+#define VRRP "algorithm: vrrp\ncluster: {nodes: 2}\nduration: 100s\n"
+#define SPLITS(every) "faults: [{every: " every ", for: 40s, partition: [[n1], [n2]]}, "
+
+Test(extension, a_harmless_one_time_fault_does_not_extend_a_run_for_a_recurring_one)
+{
+    static const char *const scenarios[] = {
+        VRRP SPLITS("45s") "{at: 1s, for: 85s, loss: 0.01%}]",
+        VRRP SPLITS("45s") "{at: 1s, for: 95s, loss: 0.01%}]",
+        VRRP SPLITS("45s") "{at: 91s, for: 1s, latency: 5ms}]",
+        VRRP SPLITS("45s") "{at: 87s, for: 10ms, pause: n2}]",
+        VRRP SPLITS("49500ms") "{at: 1s, for: 98s, loss: 0.01%}]", /* it splits after the end */
+        PATIENT("1s") "faults: [{every: 7050ms, for: 5s, disk_stall: all},"
+                      " {at: 1s, for: 6s, loss: 0.01%}]",
+    };
+    for (size_t i = 0; i < sizeof scenarios / sizeof *scenarios; i++) {
+        const struct run_result *result = run(scenarios[i]);
+        cr_expect_eq(result->ended_at, r.scenario->duration, "%s", scenarios[i]);
+    }
+}
+
+Test(extension, a_one_time_partition_extends_a_run_beside_recurring_faults)
+{
+    static const char *const scenarios[] = {
+        VRRP "faults: [{at: 90s, for: 40s, isolate: n1}, {every: 91s, for: 20s, loss: 0.01%}]",
+        VRRP "faults: [{at: 90s, for: 40s, isolate: n1}, {every: 91s, for: 5s, isolate: n2}]",
+    };
+    for (size_t i = 0; i < sizeof scenarios / sizeof *scenarios; i++)
+        cr_expect_gt(run(scenarios[i])->ended_at, 130 * SECOND, "%s", scenarios[i]);
+}
