@@ -52,9 +52,12 @@ static bool is_listed(const struct metric_info *metric)
     return metric_has_statistic(metric, STATISTIC_P50 | STATISTIC_P99 | STATISTIC_MAX);
 }
 
-/* The line of `downtime.mean` also has `downtime.p50`, for example. */
+/* The line of `downtime.mean` also has `downtime.p50`, for example. But a run can have a longest
+ * outage without any sample. */
 static bool is_in_line_of_mean(const struct metric_info *metric)
 {
+    if (metric_is_outage(metric) && metric_estimate(metric) == ESTIMATE_MAX)
+        return false;
     const struct phrase mean = phrase_format("%s.mean", metric_stem(metric));
     return is_listed(metric) && metric_is_sampled(mean.text)
            && metric_find(mean.text, strlen(mean.text)) < metric_count();
@@ -100,21 +103,8 @@ void distributions_add(struct distributions *d, const struct run_record *record)
         table_row_add(&one->row, one->metric, record, (int64_t) d->runs);
 }
 
-/* A row of the table does not say what its samples are. So `downtime.max` is one value per run. */
-static void rank_by_run(struct table_row *row)
-{
-    struct ranks ranking;
-    ranks_make(&ranking, row->values, NULL, row->count);
-    row->p50 = estimate_percentile(&ranking, 0.5, Z_FIXED);
-    row->p99 = estimate_percentile(&ranking, 0.99, Z_FIXED);
-    ranks_free(&ranking);
-}
-
 static void finish_row(struct summed_metric *one)
 {
-    const bool is_maximum = metric_estimate(one->metric) == ESTIMATE_MAX;
-    if (one->place == IN_TABLE && is_maximum && one->row.count > 0)
-        rank_by_run(&one->row);
     for (size_t i = 0; i < one->row.sample_count; i++)
         one->open += one->row.samples[i].open;
     for (size_t i = 0; i < one->row.count; i++)
@@ -189,10 +179,11 @@ void distributions_compute(struct distributions *d)
     }
 }
 
-/* The line of `failover_time.p50` also has `failover_time.p99`. */
+/* The line of `failover_time.p50` also has `failover_time.p99`. That of a `.max` ranks the runs. */
 static bool share_a_line(const struct summed_metric *a, const struct summed_metric *b)
 {
     return a->place == b->place && is_listed(a->metric) && is_listed(b->metric)
+           && metric_estimate(a->metric) == metric_estimate(b->metric)
            && metric_has_family(a->metric, metric_traits_of(b->metric).family);
 }
 

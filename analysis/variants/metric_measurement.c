@@ -28,6 +28,13 @@ static void take_sample(void *context, sim_ns time, bool open)
     ARRAY_APPEND(NULL, s->row->samples, s->row->sample_count, sample);
 }
 
+void table_row_note_longest(struct table_row *row, struct run_value value)
+{
+    if (value.value > row->longest.value
+        || (value.value == row->longest.value && value.seed < row->longest.seed))
+        row->longest = value;
+}
+
 void table_row_add(struct table_row *row, const struct metric_info *metric,
                    const struct run_record *record, int64_t id)
 {
@@ -39,6 +46,10 @@ void table_row_add(struct table_row *row, const struct metric_info *metric,
         ARRAY_APPEND(NULL, row->values, row->count, s.of_run);
     if (metric_is_sampled(metric->name))
         metric_visit_samples(metric, r, take_sample, &s);
+    const struct metric_info *longest = metric_longest_outage(metric);
+    if (longest != NULL)
+        table_row_note_longest(
+            row, (struct run_value){r->metrics[longest - metric_infos].lo, r->seed, id, false});
     for (size_t i = 0; metric_is_failover(metric) && i < record->loss_count; i++) {
         const struct leader_loss *l = &record->losses[i];
         struct loss_sample loss

@@ -60,6 +60,29 @@ static bool take_all(struct table *t, struct selection *values, const struct sto
     return selection_close(values);
 }
 
+const struct metric_info *metric_longest_outage(const struct metric_info *metric)
+{
+    const bool is_pooled = metric_has_statistic(metric, STATISTIC_MEAN | STATISTIC_PERCENTILES);
+    if (!is_pooled || !metric_has_family(metric, FAMILY_DOWNTIME | FAMILY_WRITE_OUTAGE))
+        return NULL;
+    const struct phrase name = phrase_format("%s.max", metric_stem(metric));
+    return &metric_infos[metric_find(name.text, strlen(name.text))];
+}
+
+static bool take_longest(struct database *d, struct table *t, table_placer *place,
+                         const void *context, struct failure *failure)
+{
+    struct stored_value v;
+    struct selection values = select_values(d, metric_longest_outage(t->metric)->name, &v, failure);
+    while (selection_next(&values)) {
+        const uint32_t at = place(context, v.run);
+        if (at < t->count && !isnan(v.value))
+            table_row_note_longest(&t->rows[at],
+                                   (struct run_value){v.value, (uint64_t) v.seed, v.run, v.open});
+    }
+    return selection_close(&values);
+}
+
 static bool take_losses(struct database *d, struct table *t, table_placer *place,
                         const void *context, struct failure *failure)
 {
@@ -240,6 +263,9 @@ static void summarize(const struct table *t, struct table_row *row, const struct
     row->p50 = percentile_of(t, row, ranking, 0.5);
     row->p99 = percentile_of(t, row, ranking, 0.99);
     row->worst = worst_of(t->metric, ranking);
+    if (row->longest.value > row->worst.value)
+        row->worst = (struct run_value){row->longest.value, row->longest.seed, row->longest.run,
+                                        row->worst.open};
     struct estimate e = table_row_estimate(row, t->metric);
     if (t->kind == ESTIMATE_MAX)
         e = (struct estimate){row->worst.value, row->worst.value, (double) INFINITY,
@@ -261,7 +287,7 @@ void table_row_compute(const struct table *t, struct table_row *row)
 {
     struct ranks ranking;
     const bool is_short_of_samples = lacks_samples(t, row);
-    if (is_short_of_samples && t->kind == ESTIMATE_MEAN)
+    if (t->kind == ESTIMATE_MAX || (is_short_of_samples && t->kind == ESTIMATE_MEAN))
         row->sample_count = 0;
     else if (is_short_of_samples) /* as for a metric that the version did not have */
         *row = (struct table_row){.values = row->values,
@@ -333,6 +359,8 @@ bool table_read_by(struct database *d, const struct metric_info *metric, uint32_
         good = take_all(t, &values, &value, place, context);
     if (good && metric_is_failover(metric))
         good = take_losses(d, t, place, context, failure);
+    if (good && metric_longest_outage(metric) != NULL)
+        good = take_longest(d, t, place, context, failure);
     for (size_t i = 0; good && i < t->count; i++)
         table_row_compute(t, &t->rows[i]);
     if (good && metric_is_total_outage(metric))

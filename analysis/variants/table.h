@@ -25,6 +25,9 @@ bool metric_mixes_elections(const struct metric_info *metric);
 bool metric_is_failover(const struct metric_info *metric);
 /* Whether the metric is a length of outages, so that a run without a value had none. */
 bool metric_is_outage(const struct metric_info *metric);
+/* For a mean or percentile of outages or write outages: the `.max` of its family; else NULL. Only
+ * that metric sees the outages of harmless stalls, which are no samples. */
+const struct metric_info *metric_longest_outage(const struct metric_info *metric);
 /* Whether the metric adds up the outages of a run. */
 bool metric_is_total_outage(const struct metric_info *metric);
 
@@ -47,10 +50,11 @@ struct table_row {            /* the values of one group of runs */
     struct run_value *values; /* one for each run that has a value, by seed; owned */
     size_t count;
     struct run_value *samples; /* one for each election, open ones too, ascending; owned */
-    size_t sample_count;
-    uint64_t runs;                           /* number of runs */
-    uint64_t without;                        /* number of runs without a value */
-    struct run_value *empty;                 /* these runs; owned */
+    size_t sample_count;       /* 0 for a `.max` after table_row_compute(): that ranks the runs */
+    struct run_value longest;  /* of metric_longest_outage() */
+    uint64_t runs;             /* number of runs */
+    uint64_t without;          /* number of runs without a value */
+    struct run_value *empty;   /* these runs; owned */
     struct loss_sample *losses, longest_cut; /* of a failover time; the list is owned */
     size_t loss_count;
     double duration; /* of the longest run */
@@ -72,6 +76,8 @@ struct table_row {            /* the values of one group of runs */
 /* Adds a run that has just finished. */
 void table_row_add(struct table_row *row, const struct metric_info *metric,
                    const struct run_record *record, int64_t id);
+/* Of equal values, `longest` keeps that of the lowest seed. */
+void table_row_note_longest(struct table_row *row, struct run_value value);
 /* Sets the row's `measurement`. */
 void table_row_measure(struct table_row *row, const struct metric_info *metric, double z);
 /* The estimate of that measurement, as a value of the metric. */
