@@ -124,7 +124,7 @@ bool cli_runs_are_auto(const struct cli *cli);
 const char *cli_text(const struct cli *cli, const struct cli_option *option);
 
 /* Replaces each --metric that names a distribution, such as `failover_time`, with its median, and
- * with its p99 if `with_tail`. */
+ * with its p99 if `with_tail`. A label, such as `downtime`, becomes the name of its metric. */
 void cli_expand_metrics(struct cli *cli, bool with_tail);
 
 /* Claims all files that the command line names (see claims.h). Fails after a message if an output

@@ -254,8 +254,11 @@ void cli_expand_metrics(struct cli *cli, bool with_tail)
     value->count = 0;
     for (unsigned i = 0; i < typed.count; i++) {
         const char *median = arena_format(&cli->arena, "%s.p50", typed.texts[i]);
-        const bool is_distribution = metric_find(median, strlen(median)) != UINT32_MAX;
-        append(&cli->arena, value, is_distribution ? median : typed.texts[i]);
+        const uint32_t own = metric_find(typed.texts[i], strlen(typed.texts[i]));
+        const bool is_distribution
+            = own == UINT32_MAX && metric_find(median, strlen(median)) != UINT32_MAX;
+        const char *name = own != UINT32_MAX ? metric_infos[own].name : typed.texts[i];
+        append(&cli->arena, value, is_distribution ? median : name);
         if (is_distribution && with_tail)
             append(&cli->arena, value, arena_format(&cli->arena, "%s.p99", typed.texts[i]));
     }

@@ -247,7 +247,7 @@ static enum exit_status plot(struct cli *cli, const struct plot_input *input)
     if (kind == NULL)
         return unknown_kind(name);
     if (kind->metrics_max > 1) /* the other kinds draw a whole distribution */
-        cli_expand_metrics(cli, kind->in_panels);
+        cli_expand_metrics(cli, false);
     enum exit_status status = choose_format(cli, &to.picture, &to.format);
     if (status != EXIT_WELL)
         return status;

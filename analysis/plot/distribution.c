@@ -360,7 +360,8 @@ static bool find_subject(const struct plot_request *request, struct chart *chart
     const char *name = request->metric_count > 0 ? request->metrics[0] : "failover_time";
     const char *median = chart_words(chart, "%s.p50", name);
     uint32_t metric = metric_find(median, strlen(median));
-    const bool of_times = metric != UINT32_MAX && metric_is_sampled(median);
+    const bool of_times = metric != UINT32_MAX && metric_is_sampled(median)
+                          && metric_find(name, strlen(name)) == UINT32_MAX;
     if (!of_times && !metric_named(name, strlen(name), &metric, failure))
         return false;
     const struct metric_info *info = &metric_infos[metric];

@@ -19,7 +19,7 @@ const struct plot_kind plot_presets[PRESET_COUNT] = {
         "downtime",
         "cumulative distribution of outage lengths for each variant, with p50, p90, p99",
         AS_DISTRIBUTION,
-        .preset = {&distribution_plot, "downtime", .style = STYLE_CDF},
+        .preset = {&distribution_plot, "outage", .style = STYLE_CDF},
     },
     [PRESET_ELECTION_TIME] = {
         "election-time",

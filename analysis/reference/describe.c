@@ -283,7 +283,7 @@ static enum exit_status describe_scenario(const char *name, bool json)
 
 /* ---- Finding a name -------------------------------------------------------------------------- */
 
-/* `downtime` finds downtime.mean, the first metric of that family. */
+/* `failover_time` finds failover_time.mean, the first metric of that family. */
 static uint32_t find_metric(const char *name)
 {
     const struct phrase median = phrase_format("%s.p50", name);

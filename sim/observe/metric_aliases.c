@@ -115,10 +115,6 @@ static size_t label_length(const struct metric_info *metric, const char *text, s
     size_t at = 0;
     if (!take_words(text, length, &at, label.first))
         return 0;
-    const bool names_family = label.second == NULL && metric_statistic_name(metric) != NULL
-                              && names_equal(label.first, metric_stem(metric));
-    if (names_family)
-        return 0;
     if (label.second != NULL
         && !(take_words(text, length, &at, " ") && take_words(text, length, &at, label.second)))
         return 0;

@@ -19,7 +19,7 @@ const char *metric_family_label(const struct metric_info *metric);
 
 /* The metric with the longest name or label at the beginning of `text`, or UINT32_MAX. Sets *used
  * to the length of that name, or else of the first word. A label may have `_` or `.` for a space.
- * The label `downtime` is not found, because it is also the name of a family. */
+ * So the bare word `downtime` is downtime.total. */
 uint32_t metric_find_at(const char *text, size_t length, size_t *used);
 
 #endif

@@ -141,9 +141,12 @@ static const char *hint_for_stem(char text[METRIC_HINT_MAX], const char *stem,
     const char *ours = our_statistic(statistic);
     (void) snprintf(name, sizeof name, "%s%s%s", stem, *statistic == '\0' ? "" : ".",
                     ours != NULL ? ours : statistic_meant(statistic));
-    if (is_metric(name))
+    char median[2 * WORD_MAX];
+    (void) snprintf(median, sizeof median, "%s.p50", stem);
+    const bool has_statistics = is_metric(median);
+    if (is_metric(name) && !(has_statistics && *statistic == '\0'))
         (void) snprintf(text, METRIC_HINT_MAX, "did you mean `%.80s`?", name);
-    else if (is_metric(stem))
+    else if (is_metric(stem) && !has_statistics)
         (void) snprintf(text, METRIC_HINT_MAX, "`%.80s` has one value per run, and no `.%.20s`",
                         stem, statistic);
     else

@@ -149,8 +149,6 @@ static const struct {
      "only `steps` can name the leader: write `steps: [{wait: leader == n1, within: 10s}]`"},
     {WORD_METRIC, "leaders", NULL,
      "only `steps` can count leaders; to forbid split brain, write `split_brain == 0`"},
-    {WORD_METRIC, "downtime", NULL,
-     "write `downtime.total`, or `downtime.max` for the longest outage"},
     {WORD_METRIC, "failover", NULL,
      "write `failover_time`; a condition needs a statistic, as in `failover_time.p99`"},
     {WORD_METRIC, "maxleaders", NULL, "to forbid split brain, write `split_brain == 0`"},

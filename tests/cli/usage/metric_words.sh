@@ -39,16 +39,29 @@ for pair in leader_moves:leader_changes needless_elections:spurious_elections sp
     done
 done
 refuses spurious_elections check pause.yaml --set 'expect=[spurious_election == 0]'
-refuses downtime.total check pause.yaml --set 'expect=[downtime < 1s]'
+refuses .p99 check pause.yaml --set 'expect=[downtime.p98 < 1s]'
+
+# ---- The bare word `downtime` is the total ----
+for command in 'run pause.yaml --metric' 'run pause.yaml --runs 3 --json --metric' 'compare pause.db --json --metric' \
+    'compare pause.db --json --prefer' 'plot pause.db --csv - --metric' 'plot pause.db --kind distribution --csv - --metric' describe; do
+    read -ra words <<<"$command"
+    ends_with 0 "${words[@]}" downtime.total && mv out total
+    ends_with 0 "${words[@]}" downtime
+    cmp -s out total || fail "$command shows something else for downtime"
+done
+pauses='faults=[{at: 1s, for: 100ms, pause: leader}, {at: 3s, for: 100ms, pause: leader}]'
+ends_with 0 run pause.yaml --set "$pauses" --set 'expect=[downtime > 150ms, downtime.max < 150ms]'
 
 # ---- A distribution without a statistic means its median and p99 ----
 for command in 'run pause.yaml' 'run pause.yaml --runs 3 --json' 'compare pause.db --json' \
-    'compare pause.yaml --against pause.yaml --runs 3 --json' 'plot pause.db --csv -'; do
+    'compare pause.yaml --against pause.yaml --runs 3 --json'; do
     read -ra words <<<"$command"
     ends_with 0 "${words[@]}" --metric failover_time.p50,failover_time.p99 && mv out both
     ends_with 0 "${words[@]}" --metric failover_time
     cmp -s out both || fail "$command shows something else for a distribution"
 done
+ends_with 0 plot pause.db --csv - --metric failover_time.p50 && mv out median # one --metric is one panel
+ends_with 0 plot pause.db --csv - --metric failover_time && { cmp -s out median || fail "the plot should have only the median"; }
 ends_with 0 sweep pause.yaml --runs 3 --vary cluster.nodes=3,5 --db family.db --metric failover_time && says p50 p99
 ends_with 0 run pause.yaml --runs 3 --metric failover_time
 [ "$(grep -c 'p50 .*p99' out)" = 1 ] || fail "the distribution should have one line"

@@ -305,7 +305,8 @@ Test(program, describe_tells_the_same_to_machines)
 {
     expect_says("describe raft --json", 0, "\"name\": \"heartbeat_interval\"");
     expect_says("describe crash --json", 0, "\"lasts\": \"either\"");
-    expect_says("describe downtime --json", 0, "\"name\": \"downtime.mean\"");
+    expect_says("describe downtime --json", 0, "\"name\": \"downtime.total\"");
+    expect_says("describe failover_time --json", 0, "\"name\": \"failover_time.mean\"");
     expect_says("describe network.loss --json", 0, "\"default\": \"0%\"");
     expect_says("describe quickstart --json", 0, "\"algorithm\": \"raft\"");
     expect_says("describe language --json", 0, "\"name\": \"network.latency\"");
