@@ -29,7 +29,7 @@ network:
   latency: normal(50ms, 5ms)
 
 faults:
-  - {at: 1ms, crash: [n1, n2]}   # n3 starts first; otherwise votes would split for ever
+  - {at: 0s, crash: [n1, n2]}    # n3 starts first; otherwise votes would split for ever
   - {at: 300ms, restart: crashed}
 
 expect:

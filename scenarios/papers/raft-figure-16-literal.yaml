@@ -35,12 +35,12 @@ variants:
     set:
       raft.election_timeout: 150ms..150ms
       raft.heartbeat_interval: 75ms
-      faults: [{at: 1ms, crash: [n1, n2, n3, n4]}, {at: 20ms, restart: crashed}, {at: 2s..3s, crash: leader}]
+      faults: [{at: 0s, crash: [n1, n2, n3, n4]}, {at: 20ms, restart: crashed}, {at: 2s..3s, crash: leader}]
   - name: "150-151" # n5 starts first here, too
     set:
       raft.election_timeout: 150ms..151ms
       raft.heartbeat_interval: 75ms
-      faults: [{at: 1ms, crash: [n1, n2, n3, n4]}, {at: 20ms, restart: crashed}, {at: 2s..3s, crash: leader}]
+      faults: [{at: 0s, crash: [n1, n2, n3, n4]}, {at: 20ms, restart: crashed}, {at: 2s..3s, crash: leader}]
   - {name: "150-155", set: {raft.election_timeout: 150ms..155ms, raft.heartbeat_interval: 75ms}}
   - {name: "150-175", set: {raft.election_timeout: 150ms..175ms, raft.heartbeat_interval: 75ms, duration: 20s}}
   - {name: "150-200", set: {raft.election_timeout: 150ms..200ms, raft.heartbeat_interval: 75ms, duration: 20s}}

@@ -35,14 +35,14 @@ variants:
       raft.election_timeout: 150ms..150ms
       raft.heartbeat_interval: 75ms
       duration: 62s
-      faults: [{at: 1ms, crash: [n1, n2, n3, n4]}, {at: 20ms, restart: crashed}, {at: 2s..3s, crash: leader}]
+      faults: [{at: 0s, crash: [n1, n2, n3, n4]}, {at: 20ms, restart: crashed}, {at: 2s..3s, crash: leader}]
   - name: "150-151"
     set:
       # n5 starts first here, too, so the range does not matter; `check` warns of it.
       raft.election_timeout: 150ms..151ms
       raft.heartbeat_interval: 75ms
       duration: 40s
-      faults: [{at: 1ms, crash: [n1, n2, n3, n4]}, {at: 20ms, restart: crashed}, {at: 2s..3s, crash: leader}]
+      faults: [{at: 0s, crash: [n1, n2, n3, n4]}, {at: 20ms, restart: crashed}, {at: 2s..3s, crash: leader}]
   - {name: "150-155", set: {raft.election_timeout: 150ms..155ms, raft.heartbeat_interval: 75ms}}
   - {name: "150-175", set: {raft.election_timeout: 150ms..175ms, raft.heartbeat_interval: 75ms, duration: 6s}}
   - {name: "150-200", set: {raft.election_timeout: 150ms..200ms, raft.heartbeat_interval: 75ms, duration: 5s}}

@@ -35,7 +35,7 @@ network:
   latency: normal(5ms, 3ms)
 
 faults:
-  - {at: 1ms, crash: [n1, n2, n3, n4]}     # n5 starts first, so that a leader exists
+  - {at: 0s, crash: [n1, n2, n3, n4]}      # n5 starts first, so that a leader exists
   - {at: 100ms, restart: crashed}
   - {at: 2s..3s, crash: leader}
 
