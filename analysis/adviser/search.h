@@ -29,7 +29,7 @@ bool search_steps(struct advice_table *table, struct aim aim, struct allowance a
 bool search_one_more(struct advice_table *table, struct aim aim, struct allowance allowance,
                      struct candidate **best, struct failure *failure);
 
-/* Sets table->undone, after the choice. */
+/* undone.c: sets table->undone, after the choice. */
 bool search_undone(struct advice_table *table, struct failure *failure);
 
 #endif
