@@ -7,9 +7,12 @@
 #include "algorithms/lock/lock.h"
 #include "algorithms/shared/facts.h"
 #include "analysis/base/builder.h"
+#include "analysis/rate/everyday.h"
 #include "analysis/statistics/estimate.h"
+#include "scenarios/language/read/failure_timeout.h"
 #include "scenarios/language/systems/translation.h"
 #include "sim/assert.h"
+#include "sim/faults/schedule/severity.h"
 
 /* On slow links, the sensible range reaches up to this many mean round trips. */
 #define ROUND_TRIPS_MAX 10
@@ -213,6 +216,23 @@ bool value_ranges_open(struct value_ranges *ranges, const struct scenario *s,
     return true;
 }
 
+void value_ranges_note_stalls(struct value_ranges *ranges, const struct scenario *s,
+                              bool with_faults)
+{
+    const struct value_range *main = ranges->all;
+    const double longest = main->high * ranges->unit_time + (double) STALL_GRACE;
+    struct everyday e;
+    everyday_open(&e, s);
+    for (uint32_t i = 0; i < (with_faults ? e.source_count : s->hiccup_count); i++) {
+        const struct fault_spec *f = &e.sources[i].fault;
+        ranges->has_stalls
+            |= severity_nature(f) == NATURE_ABSENCE && (double) f->lasting.min < longest;
+    }
+    everyday_close(&e);
+    if (ranges->count > 0 && !value_ranges_is_absurd(ranges, main->present))
+        ranges->start = main->present;
+}
+
 /* ---- Questions ------------------------------------------------------------------------------- */
 
 static double size_in(const struct value_range *one, const struct scenario *s)
@@ -228,10 +248,16 @@ double value_ranges_timeout(const struct value_ranges *ranges, const struct scen
     return size > 0 ? size : election_timeout_of(s, s->config);
 }
 
+bool value_ranges_is_above(const struct value_ranges *ranges, double timeout)
+{
+    return timeout > ranges->all[0].high && !ranges->has_stalls;
+}
+
 bool value_ranges_is_absurd(const struct value_ranges *ranges, double timeout)
 {
     sim_assert(ranges->count > 0);
-    return timeout < ranges->all[0].low / FAR_BELOW_FACTOR || timeout > ranges->all[0].high;
+    return timeout < ranges->all[0].low / FAR_BELOW_FACTOR
+           || value_ranges_is_above(ranges, timeout);
 }
 
 bool value_ranges_have_absurd(const struct value_ranges *ranges, const struct scenario *s)
@@ -376,4 +402,26 @@ struct fix value_range_fix(const struct value_ranges *ranges, const struct value
         if (one->share_high > 0)
             set_size(&r, one, size_of_follower(ranges, one, size, from_defaults), arena);
     return r;
+}
+
+/* Whether the option may be any small share of the timeout. */
+static bool is_interval(const struct algorithm *a, const char *option)
+{
+    for (const struct timing_fact *f = facts_of(a)->timing; f != NULL && f->name != NULL; f++)
+        if (strcmp(f->name, option) == 0)
+            return f->share != NULL && fraction_of(f->share) == 0;
+    return false;
+}
+
+void fix_keep_heartbeat(struct fix *fix, const struct scenario *s, struct arena *arena)
+{
+    const struct algorithm *a = s->algorithm;
+    for (const struct scaled_time *t = a->scaled_times; t != NULL && t->option != NULL; t++) {
+        if (failure_timeout_behind(scenario_tree(s), a, t->option) == NULL
+            || !is_interval(a, t->option))
+            continue;
+        const sim_ns present = failure_timeout_share(s->failure_timeout, t->percent);
+        fix_changes_set(&fix->changes, arena_format(arena, "%s.%s", a->name, t->option),
+                        arena_format(arena, "%s", exact_time(present).text));
+    }
 }

@@ -27,11 +27,18 @@ struct value_ranges {
     double unit_time;        /* the nanoseconds that 1 of the main timeout stands for */
     struct tune_space space; /* has the limits of --vary */
     bool is_limited;         /* by --vary: then the search varies only the settings with limits */
+    bool has_stalls;         /* then the rate of false failovers says which timeout is too long */
 };
 
 /* `limits` are the texts of --vary. *ranges must not move. False: *failure says why. */
 bool value_ranges_open(struct value_ranges *ranges, const struct scenario *scenario,
                        const char *const *limits, unsigned limit_count, struct failure *failure);
+
+/* Sets `has_stalls` if `hiccups` or, `with_faults`, the scenario's `faults` have a stall that would
+ * be one with a sensible timeout, too. No timeout is then above the sensible range. */
+void value_ranges_note_stalls(struct value_ranges *ranges, const struct scenario *scenario,
+                              bool with_faults);
+bool value_ranges_is_above(const struct value_ranges *ranges, double timeout);
 
 /* The main timeout in a scenario, which is the one of `ranges` with some changes. */
 double value_ranges_timeout(const struct value_ranges *ranges, const struct scenario *scenario);
@@ -57,6 +64,10 @@ unsigned value_range_list(const struct value_range *range, double low, double hi
  * *ranges and from the arena. */
 struct fix value_range_fix(const struct value_ranges *ranges, const struct value_range *range,
                            double size, bool from_defaults, struct arena *arena);
+
+/* For a fix that raises the main timeout: adds the present interval of heartbeats or retries, if
+ * `failure_timeout` would raise that, too. The arena owns the texts. */
+void fix_keep_heartbeat(struct fix *fix, const struct scenario *scenario, struct arena *arena);
 
 /* A size as the user would write it. */
 struct phrase value_range_text(const struct value_range *range, double size);
