@@ -6,6 +6,7 @@
 #include "analysis/adviser/testbed/work.h"
 #include "analysis/adviser/thresholds.h"
 #include "analysis/base/array.h"
+#include "analysis/rate/everyday.h"
 #include "analysis/record/origins.h"
 #include "analysis/settings/layouts.h"
 #include "analysis/settings/suspects.h"
@@ -114,7 +115,10 @@ static struct adjustment adjustment_to_value(struct advice_table *t,
     const struct value_ranges *l = &t->bench.ranges;
     const bool is_main = range == l->all;
     const double start = is_main ? l->start : range->present;
-    return (struct adjustment){value_range_fix(l, range, size, start != range->present, &t->arena),
+    struct fix fix = value_range_fix(l, range, size, start != range->present, &t->arena);
+    if (is_main && size > range->present && scenario_loses_datagrams(t->bench.scenario))
+        fix_keep_heartbeat(&fix, t->bench.scenario, &t->arena);
+    return (struct adjustment){fix,
                                1 + (start > 0 ? fabs(log2(size / start)) : 0),
                                range,
                                size,
@@ -156,6 +160,10 @@ static void add_main_range(struct advice_table *t, struct reach reach)
     /* A timeout that is off tolerates every stall, so --ride-out only fails once it is on. */
     if (reach.is_longer || (main->is_off && t->request.stall > 0))
         high = MUCH * fmax(high, MUCH * (double) t->request.stall / l->unit_time);
+    if (reach.outlasts_stalls)
+        high = MUCH * MUCH * fmax(high, main->present);
+    else if (l->has_stalls)
+        high = fmax(high, MUCH * main->present);
     add_adjustment(t, adjustment_to_value(t, main, l->start));
     add_range(t, main, low, high, true);
 }
@@ -317,6 +325,22 @@ struct candidate *candidate_altered(struct advice_table *t, const struct candida
         copy_of(t, (struct adjustment){{.changes = *changes}, .price = changes->count}));
 }
 
+struct candidate *candidate_with_timeout(struct advice_table *t, const struct candidate *candidate,
+                                         double size)
+{
+    return candidate_with(t, candidate,
+                          copy_of(t, adjustment_to_value(t, t->bench.ranges.all, size)));
+}
+
+struct candidate *candidate_next_shorter(struct advice_table *t, const struct candidate *candidate)
+{
+    const double own = candidate->pace.size;
+    double values[RANGE_VALUES_MAX];
+    const unsigned count
+        = own > 0 ? value_range_list(t->bench.ranges.all, own / 2, own - 1, values) : 0;
+    return count > 0 ? candidate_with_timeout(t, candidate, values[count - 1]) : NULL;
+}
+
 struct candidate *candidate_scaled(struct advice_table *t, const struct candidate *candidate,
                                    double factor)
 {
@@ -330,9 +354,7 @@ struct candidate *candidate_scaled(struct advice_table *t, const struct candidat
         if (values[i] != own
             && (nearest == 0 || fabs(log(values[i] / wanted)) < fabs(log(nearest / wanted))))
             nearest = values[i];
-    return nearest > 0
-               ? candidate_with(t, candidate, copy_of(t, adjustment_to_value(t, l->all, nearest)))
-               : NULL;
+    return nearest > 0 ? candidate_with_timeout(t, candidate, nearest) : NULL;
 }
 
 struct candidate *candidate_of_reference(struct advice_table *t)

@@ -25,10 +25,18 @@ struct candidate *candidate_keeping(struct advice_table *table, const struct can
 struct candidate *candidate_altered(struct advice_table *table, const struct candidate *candidate,
                                     const struct fix_changes *changes);
 
+/* The candidate with this size of the main timeout. */
+struct candidate *candidate_with_timeout(struct advice_table *table,
+                                         const struct candidate *candidate, double size);
+
 /* The candidate with the main timeout's round value nearest to `factor` times its own; NULL if
  * there is none. */
 struct candidate *candidate_scaled(struct advice_table *table, const struct candidate *candidate,
                                    double factor);
+
+/* The same for the next shorter round value. */
+struct candidate *candidate_next_shorter(struct advice_table *table,
+                                         const struct candidate *candidate);
 
 /* Aim: a yardstick for what is normal. It has the defaults, but the user's timeout, protections and
  * layout. */

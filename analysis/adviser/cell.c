@@ -84,13 +84,6 @@ static double longest_outage(const struct problems *problems)
     return fmax(problems->of[PROBLEM_OUTAGE].longest, problems->of[PROBLEM_OUTAGE].remaining);
 }
 
-/* A leader is away for long if even the default timeout would replace it. */
-static sim_ns long_time_of(const struct value_ranges *ranges)
-{
-    const double standard = ranges->count > 0 ? ranges->all[0].standard * ranges->unit_time : 0;
-    return (sim_ns) fmax(standard, LONG_TIME);
-}
-
 /* The start is no outage, unless faults have made it longer than `slow` seconds. */
 static double delay_of_start(const struct run_result *r, double slow)
 {
@@ -147,17 +140,14 @@ static void count_scenario(const struct running *x, const struct run_record *rec
 {
     const struct bench *bench = x->job->bench;
     struct count *counts = x->job->cell->counts;
-    const struct election_causes causes
-        = election_causes_of(record, long_time_of(&bench->ranges), x->counting.stretch);
+    const struct election_causes causes = election_causes_of(record, bench->scenario);
     count_add(&counts[SYMPTOM_STORM], storms_of(bench, record));
     count_add(&counts[SYMPTOM_STORE], (double) causes.of_store);
     if (x->counting.crash_at > 0)
         count_successor(x, record);
 
-    /* Aim: elect only if the leader is gone. One more election in a run is normal, unless the store
-     * caused it. */
-    count_add_trace(&counts[SYMPTOM_AVOIDABLE], (double) causes.avoidable,
-                    causes.avoidable > 1 || causes.of_stalls > 0);
+    /* Aim: elect only if the leader is gone. One takeover in a run is normal. */
+    count_add_trace(&counts[SYMPTOM_CHANGES], (double) causes.unforced, causes.unforced > 1);
 
     /* Aim: never say "keep" if the service often stops for long, or for much of the time. */
     const double slow = MUCH * bench->usual_failover, start = delay_of_start(&record->result, slow);
@@ -174,6 +164,25 @@ static void count_scenario(const struct running *x, const struct run_record *rec
         += (is_long || total > MARGIN_FACTOR * allowed) && causes.excused + causes.repeated == 0;
     const bool is_often = (double) outages->touched > OFTEN_SHARE * (double) outages->runs;
     outages->failing = is_often ? outages->touched : x->job->cell->unexcused_runs;
+}
+
+/* A standard failure takes the leader away on purpose. In the scenario, the rate judges the
+ * recurring stalls of the leader. A single stall also counts in its own runs: a cluster that
+ * settles, as etcd does with its drawn timeouts, can have a low rate and still fail over there. */
+static void count_false_failovers(const struct running *x, const struct run_record *record)
+{
+    const struct run_result *r = &record->result;
+    struct count *counts = x->job->cell->counts;
+    double asked = 0, unasked = 0;
+    for (uint32_t i = 0; i < r->election_count; i++) {
+        const struct election_row *e = &r->elections[i];
+        asked += e->false_failover == FALSE_FAILOVER_ASKED;
+        if (e->false_failover == FALSE_FAILOVER_UNASKED)
+            unasked += !x->counting.is_scenario || !election_is_left_to_rate(record->scenario, e);
+    }
+    count_add(&counts[SYMPTOM_FALSE_FAILOVERS], unasked);
+    if (x->counting.is_scenario)
+        count_add(&counts[SYMPTOM_SINGLE_STALL], asked);
 }
 
 static void note_summary(const struct running *x, const struct run_record *record)
@@ -247,8 +256,11 @@ static bool add_run(void *context, const struct run_record *record)
     struct problems all = cell->problems;
     const struct problems own = problems_of(record, 0);
     cell->lacks_store |= problems_have(&own, PROBLEM_STAYS_DOWN) && record->has_lost_store;
-    count_add(&cell->counts[SYMPTOM_SPURIOUS],
-              metric_of_run(&record->result, "spurious_elections")->lo);
+    if (x->counting.is_blip)
+        count_add(&cell->counts[SYMPTOM_FALSE_FAILOVERS],
+                  (double) own.of[PROBLEM_LEADER_CHANGES].count);
+    else
+        count_false_failovers(x, record);
     if (x->counting.is_scenario) {
         const struct untested untested = untested_of(record);
         untested_add(&cell->untested, &untested);
@@ -260,8 +272,6 @@ static bool add_run(void *context, const struct run_record *record)
         cell->outages[cell->seeds.count]
             = problems_have(&own, PROBLEM_STAYS_DOWN) ? (double) INFINITY : outage;
     }
-    if (x->counting.is_blip)
-        count_add(&cell->counts[SYMPTOM_AVOIDABLE], (double) own.of[PROBLEM_LEADER_CHANGES].count);
     if (x->counting.is_scenario || x->counting.has_goals)
         goal_sample_add(&cell->goals, &bench->symptoms.goals, record);
     for (uint32_t i = 0; i < metric_count(); i++) {

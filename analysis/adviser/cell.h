@@ -6,6 +6,7 @@
 #include "analysis/adviser/testbed/budget.h"
 #include "analysis/problems/problem_table.h"
 #include "analysis/problems/untested.h"
+#include "analysis/rate/rule.h"
 #include "analysis/settings/value_ranges.h"
 
 #define FAULT_BITS 64u
@@ -56,10 +57,11 @@ struct cell {
 /* The times of a candidate. The standard failures are timed by them, so that no timeout outlasts
  * one. */
 struct pace {
-    sim_ns timeout;  /* see times_timeout() */
-    sim_ns settled;  /* by this time the start is over; 0: not measured yet */
-    double size;     /* of the main timeout; see value_ranges_timeout() */
-    sim_ns overtime; /* that the crash of the leader needs to decide the goals */
+    sim_ns timeout;   /* see times_timeout() */
+    sim_ns settled;   /* by this time the start is over; 0: not measured yet */
+    double size;      /* of the main timeout; see value_ranges_timeout() */
+    sim_ns overtime;  /* that the crash of the leader needs to decide the goals */
+    struct rate rate; /* of false failovers, as far as it is estimated; see rates.h */
 };
 
 /* What all cells of a table share. */
@@ -69,9 +71,11 @@ struct bench {
     struct value_ranges ranges;
     struct budget *budget;
     unsigned jobs;
-    double usual_failover; /* of the reference, in seconds; 0 while it is measured */
-    sim_ns duration;       /* of the scenario; less if the budget allows no whole run */
-    uint64_t runs;         /* so far */
+    double usual_failover;   /* of the reference, in seconds; 0 while it is measured */
+    sim_ns duration;         /* of the scenario; less if the budget allows no whole run */
+    uint64_t runs;           /* so far */
+    struct rate_limit limit; /* of false failovers */
+    uint64_t rate_events;    /* that their estimates have cost */
     struct arena *arena;
 };
 
@@ -88,14 +92,14 @@ struct cell_job {
     const void *alter_context;
 };
 
-/* Which symptoms a column counts, besides safety, staying down and spurious elections. */
+/* Which symptoms a column counts, besides safety, staying down and false failovers. */
 struct counting {
-    bool is_scenario; /* outages, storms and avoidable elections, and all goals */
+    bool is_scenario; /* outages, storms and leader changes, and all goals */
     bool has_goals;   /* without `is_scenario`: the goals on the failover */
     double slow;      /* above 0: a longer median outage, in seconds, is a slow failover */
     double stretch;   /* with `is_scenario`: the faults last this many times as long as written */
     sim_ns crash_at;  /* with `is_scenario`, above 0: somebody must win after this time */
-    bool is_blip;     /* without `is_scenario`: each election is an avoidable one */
+    bool is_blip;     /* without `is_scenario`: each leader change is a false failover */
 };
 
 /* Close it before the bench's arena ends. */
@@ -158,17 +162,20 @@ bool cell_may_be_slow(const struct cell *cell);
 /* ---- excuses.c: what the faults of a run may cost */
 
 struct election_causes {
-    uint64_t avoidable;  /* elections whose leader had neither ended nor was away for long */
-    uint64_t of_stalls;  /* of these: after recurring faults of the store */
-    uint64_t of_store;   /* apart from these: after an outage of the store that happens once */
+    uint64_t unforced;   /* neither false failovers nor after a failure, such as takeovers */
+    uint64_t of_store;   /* after a failure of the store, or a stall of it that happens once */
     uint64_t excused;    /* after a fault that happens once; they may cost a failover */
     uint64_t repeated;   /* the same after recurring crashes */
-    double store_outage; /* seconds of those outages of the store */
+    double store_outage; /* seconds of the outages of the store that happen once */
 };
 
-/* A leader that is away for `long_time` counts as gone. For `stretch`, see struct counting. */
-struct election_causes election_causes_of(const struct run_record *record, sim_ns long_time,
-                                          double stretch);
+/* `present` draws the line between a stall and a failure, so that a longer timeout does not merely
+ * rename a failure. */
+struct election_causes election_causes_of(const struct run_record *record,
+                                          const struct scenario *present);
+
+/* Whether this false failover followed a recurring stall of the leader, which the rate judges. */
+bool election_is_left_to_rate(const struct scenario *scenario, const struct election_row *election);
 
 /* Whether the run has faults, and all of them began before anybody led. */
 bool faults_precede_leaders(const struct run_result *result);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/adviser/meanwhile.h"
+#include "analysis/adviser/rates.h"
 #include "analysis/adviser/testbed/writes.h"
 #include "analysis/adviser/thresholds.h"
 #include "sim/assert.h"
@@ -186,7 +187,7 @@ static sim_ns closer_gap(const struct scenario *s)
     return (sim_ns) gap;
 }
 
-/* A run must contain the rare faults, and each recording that is too short for a yearly rate. */
+/* A run must contain the rare faults, and each recording that is shorter than a day. */
 static sim_ns frequent_duration(const struct scenario *s)
 {
     double duration = fmax((double) s->duration, (OCCURRENCES + 0.5) * (double) closer_gap(s));
@@ -199,7 +200,7 @@ static sim_ns frequent_duration(const struct scenario *s)
 }
 
 /* A stalled disk delays only writes. */
-static bool lacks_writes(const struct scenario *s)
+bool scenario_lacks_writes(const struct scenario *s)
 {
     bool stalls_disk = false;
     for (uint32_t i = 0; i < s->fault_count + s->hiccup_count; i++)
@@ -242,7 +243,8 @@ static struct scenario *column_scenario(const struct column *column, const struc
     const struct variation *v = column->context;
     const struct bench *bench = job->bench;
     struct fix_changes changes = {0};
-    if (bench->symptoms.goals.need_writes || (v->is_frequent && lacks_writes(job->scenario)))
+    if (bench->symptoms.goals.need_writes
+        || (v->is_frequent && scenario_lacks_writes(job->scenario)))
         writes_add_missing(&changes, bench->scenario, bench->arena);
     job->cell->set = changes;
     struct scenario *s = cell_scenario(job, &changes);
@@ -270,11 +272,26 @@ static bool run_scenario(const struct cell_job *job, const struct column *column
     /* The user's goals are meant for the faults at their own rate. */
     if (v->is_frequent)
         cell_forget_goals(job);
+    /* So is the limit of false failovers. */
+    if (v->is_frequent || v->stretch > 1) {
+        job->cell->counts[SYMPTOM_FALSE_FAILOVERS] = (struct count){0};
+        job->cell->counts[SYMPTOM_SINGLE_STALL] = (struct count){0};
+    }
     if (v->is_frequent && closer_gap(job->bench->scenario) > 0)
         job->cell->counts[SYMPTOM_LONG_OUTAGE] = (struct count){0};
     scenario_free(s);
     arena_free(&arena);
     return good;
+}
+
+static bool run_written(const struct cell_job *job, const struct column *column)
+{
+    if (job->bench->limit.is_objective) {
+        if (!rates_estimate(job))
+            return false;
+        job->cell->goals.objective_runs.rate = job->pace->rate;
+    }
+    return run_scenario(job, column);
 }
 
 /* The cell stays empty if the scenario has no fault for it. */
@@ -442,7 +459,8 @@ static bool run_completed(const struct cell_job *job, const struct column *colum
 
 static const struct column first_columns[] = {
     [COLUMN_CHECK] = {"check", ROLE_STANDARD, PART_SCENARIO, .measure = check},
-    [COLUMN_WRITTEN] = OF_SCENARIO("in your scenario", ROLE_OWN, .stretch = 1),
+    [COLUMN_WRITTEN] = {"in your scenario", ROLE_OWN, PART_SCENARIO, run_written,
+                        .context = &(const struct variation){.stretch = 1}},
     [COLUMN_LONGER] = {"with faults " MARGIN_WORDS " times as severe", ROLE_EVIDENCE, PART_SCENARIO,
                        run_longer, .context = &(const struct variation){.stretch = MARGIN_FACTOR}},
     [COLUMN_MEANWHILE]
@@ -451,6 +469,7 @@ static const struct column first_columns[] = {
     [COLUMN_COMPLETED]
     = {"after the end of the run", ROLE_EVIDENCE, PART_SCENARIO, .measure = run_completed},
     [COLUMN_CALM] = OF_SCENARIO("no faults", ROLE_EVIDENCE, 1, .is_calm = true),
+    [COLUMN_RATE] = {"everyday stalls and loss", ROLE_OWN, PART_STALLS, .measure = rates_measure},
 };
 static const struct column frequent
     = OF_SCENARIO("frequent faults", ROLE_OWN, 1, .is_frequent = true);
@@ -464,7 +483,7 @@ unsigned columns_list(struct column columns[COLUMNS_MAX], const struct bench *be
     memcpy(columns, first_columns, sizeof first_columns);
     sim_assert(count == COLUMN_CRASH);
     columns_add_failures(columns, &count, bench);
-    if (closer_gap(s) > 0 || frequent_duration(s) > s->duration || lacks_writes(s))
+    if (closer_gap(s) > 0 || frequent_duration(s) > s->duration || scenario_lacks_writes(s))
         columns[count++] = frequent;
     if (closer_gap(s) > 0 && bench->symptoms.goals.count == 0)
         columns[COLUMN_LONGER].context = &frequent_and_longer;
@@ -473,5 +492,6 @@ unsigned columns_list(struct column columns[COLUMNS_MAX], const struct bench *be
 
 bool column_varies_scenario(const struct column *column)
 {
-    return column->measure == run_scenario || column->measure == run_longer;
+    return column->measure == run_written || column->measure == run_scenario
+           || column->measure == run_longer;
 }

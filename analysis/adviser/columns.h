@@ -17,6 +17,7 @@ enum {
     COLUMN_EXTENDED,
     COLUMN_COMPLETED, /* likewise, but no fault begins after the written end */
     COLUMN_CALM,      /* the same without faults */
+    COLUMN_RATE,      /* the rate of false failovers in its everyday life; see rates.h */
     COLUMN_CRASH,     /* the first standard failure; the others follow */
 };
 
@@ -41,7 +42,6 @@ struct column {
     bool is_crash;  /* of the leader, or of a machine on which it can run */
     bool is_idle;   /* it has no writes */
     bool is_blip;   /* a fault so brief that a failover is worse than waiting */
-    bool is_yearly; /* its amounts are those of a year, and not of a run */
     bool is_late;   /* it is added after the choice; see table_add_adjustments() */
 };
 
@@ -51,6 +51,9 @@ unsigned columns_list(struct column columns[COLUMNS_MAX], const struct bench *be
 
 /* Whether the column runs the user's scenario, or a variation of it. */
 bool column_varies_scenario(const struct column *column);
+
+/* Whether the scenario stalls disks, but has no writes that this could delay. */
+bool scenario_lacks_writes(const struct scenario *scenario);
 
 /* ---- failures.c */
 

@@ -3,8 +3,10 @@
 
 #include <math.h>
 
+#include "analysis/rate/everyday.h"
 #include "sim/cluster/times.h"
 #include "sim/faults/fault.h"
+#include "sim/faults/schedule/severity.h"
 
 /* These end a leadership, however short they are. */
 #define FATAL_EFFECTS                                                                              \
@@ -133,18 +135,24 @@ static const struct fault_row *cause_of(const struct run_record *record,
     return own != NULL ? own : other;
 }
 
-/* Aim: keep the leader through stalls, but replace one that has ended, or is away for long. */
-static bool removes_leader(const struct scenario *s, const struct fault_row *f, double long_time)
+static bool is_failure(const struct run_record *record, const struct fault_row *f,
+                       const struct scenario *present)
 {
-    const struct fault_spec *spec = spec_of(s, f);
-    const struct hiccup_source *stall = scenario_hiccup(s, f->spec);
-    if (spec == NULL || (fault_kinds[f->kind]->effects & FATAL_EFFECTS) != 0)
-        return true;
-    return (stall == NULL || stall->recording == NULL) && length_of(spec) >= long_time;
+    const struct fault_spec *spec = spec_of(record->scenario, f);
+    return spec == NULL || severity_is_failure(present, spec, f->length);
 }
 
-struct election_causes election_causes_of(const struct run_record *record, sim_ns long_time,
-                                          double stretch)
+bool election_is_left_to_rate(const struct scenario *s, const struct election_row *e)
+{
+    const bool was_away = e->trigger != TRIGGER_TIMEOUT || e->suspect.hits_leader;
+    if (!was_away || e->suspect.length == 0 || !everyday_exists(s))
+        return false;
+    const struct fault_spec *spec = spec_of(s, &(struct fault_row){.spec = e->suspect.spec});
+    return spec != NULL && severity_nature(spec) == NATURE_ABSENCE;
+}
+
+struct election_causes election_causes_of(const struct run_record *record,
+                                          const struct scenario *present)
 {
     const struct scenario *s = record->scenario;
     const struct run_result *r = &record->result;
@@ -160,8 +168,9 @@ struct election_causes election_causes_of(const struct run_record *record, sim_n
         if (is_start)
             continue;
         const struct fault_row *f = cause_of(record, e, timeout);
+        const bool is_false = e->false_failover != FALSE_FAILOVER_NONE;
         if (f == NULL) {
-            all.avoidable++;
+            all.unforced += !is_false;
             continue;
         }
         const bool is_of_store = hits_only_services(record, f), is_single = happens_once(s, f);
@@ -169,12 +178,11 @@ struct election_causes election_causes_of(const struct run_record *record, sim_n
         const bool is_test = is_single && !is_broken_link(spec_of(s, f));
         all.excused += is_test;
         all.repeated += !is_single && is_fatal && !is_of_store;
-        if (is_of_store && is_single) {
+        const bool is_forced = is_failure(record, f, present);
+        if (is_of_store && (is_single || is_forced))
             all.of_store++;
-        } else if (is_of_store || !removes_leader(s, f, (double) long_time * stretch)) {
-            all.avoidable++;
-            all.of_stalls += is_of_store;
-        }
+        else
+            all.unforced += !is_false && !is_forced;
     }
     for (const struct fault_row *f = r->faults; f < r->faults + r->fault_count; f++)
         if (hits_only_services(record, f) && happens_once(s, f) && f->end < r->ended_at)

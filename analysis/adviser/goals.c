@@ -115,6 +115,13 @@ struct metric_traits user_goal_traits(const struct user_goals *goals, const stru
     return all;
 }
 
+bool user_goal_limits_rate(const struct user_goals *goals, const struct user_goal *goal)
+{
+    return goal != NULL && goal->kind == USER_OBJECTIVE
+           && rate_limit_of((struct objectives){&goals->objectives.all[goal->index], 1})
+                  .is_objective;
+}
+
 static const char *why_valueless(const struct user_goals *goals, const struct user_goal *goal,
                                  const struct scenario *s)
 {

@@ -55,6 +55,9 @@ bool user_goal_fails(const struct user_goals *goals, const struct user_goal *goa
                      const struct run_record *record);
 /* The union over the metrics that the goal reads. All zero if `goal` is NULL. */
 struct metric_traits user_goal_traits(const struct user_goals *goals, const struct user_goal *goal);
+/* Whether the goal is an objective on the rate of false failovers, which only an estimate can
+ * test. */
+bool user_goal_limits_rate(const struct user_goals *goals, const struct user_goal *goal);
 /* The value in one run, with its unit; "-" if there is none. */
 struct phrase user_goal_value(const struct user_goals *goals, const struct user_goal *goal,
                               const struct run_record *record);
@@ -86,7 +89,8 @@ struct goal_sample {
 /* With objectives, the record needs its prognosis. */
 void goal_sample_add(struct goal_sample *sample, const struct user_goals *goals,
                      const struct run_record *record);
-/* Brings the results of the objectives up to date. */
+/* Brings the results of the objectives up to date. One on the rate of false failovers needs the
+ * estimate in `objective_runs`. */
 void goal_sample_judge(struct goal_sample *sample, const struct user_goals *goals);
 void goal_sample_free(struct goal_sample *sample);
 

@@ -96,16 +96,11 @@ struct margin rule_margin(const struct advice_table *t, const struct candidate *
 
 uint64_t rule_returning(const struct advice_table *t, const struct candidate *candidate)
 {
-    const struct count written = rule_count(t, candidate, COLUMN_WRITTEN, SYMPTOM_AVOIDABLE);
-    const struct count severe = rule_count(t, candidate, COLUMN_LONGER, SYMPTOM_AVOIDABLE);
-    const bool elects_again
-        = share_of(severe.touched, severe) > MUCH * share_of(written.touched, written);
     uint64_t returning = 0;
     EACH_FINDING (f, t) {
         if (!reports_margin(t, f) || fails(t, candidate, COLUMN_WRITTEN, f->symptom))
             continue;
-        if (fails_with_same_faults(t, candidate, COLUMN_LONGER, f->symptom)
-            || (f->symptom == SYMPTOM_AVOIDABLE && elects_again))
+        if (fails_with_same_faults(t, candidate, COLUMN_LONGER, f->symptom))
             returning |= bit_of(t, f);
     }
     return returning;
@@ -126,8 +121,8 @@ static void judge_finding(const struct advice_table *t, const struct candidate *
         j->unchanged |= bit;
     if (grade != GRADE_GONE && rule_grade(t, candidate, f, true) == GRADE_GONE)
         j->outlasted |= bit;
-    const bool is_enough
-        = symptom_is_demand(symptom_of(t, f)) ? grade == GRADE_GONE : grade < GRADE_REMAINS;
+    const bool has_limit = symptom_is_demand(symptom_of(t, f)) || f->column == COLUMN_RATE;
+    const bool is_enough = has_limit ? grade == GRADE_GONE : grade < GRADE_REMAINS;
     if (is_enough)
         j->fixed |= bit;
 }

@@ -1,4 +1,5 @@
 /* Labels the candidate that the rule has chosen. A label never changes the choice. */
+#include "analysis/adviser/rates.h"
 #include "analysis/adviser/rule_parts.h"
 #include "analysis/adviser/thresholds.h"
 #include "scenarios/language/advice/advice.h"
@@ -89,15 +90,19 @@ uint64_t rule_unmet(const struct advice_table *t)
     const struct candidate_judgement j = rule_judge(t, t->choice);
     const uint64_t asked = rule_findings(t, STANDING_ASKED);
     const bool outages_may_remain = removes_worst(t, &j) || trades_time_for_elections(t, &j);
+    /* The findings begin with the worst one. Beside its fix, the rate may remain too high. */
+    const bool is_about_elections
+        = asked != 0 && symptom_of(t, &t->findings[__builtin_ctzll(asked)])->rank == RANK_ELECTIONS;
     uint64_t unmet = 0;
     EACH_FINDING (f, t) {
         const struct symptom *s = symptom_of(t, f);
+        const bool is_decisive_rate = f->column == COLUMN_RATE && is_about_elections;
         const double left = rule_count(t, t->choice, f->column, f->symptom).amount;
         const bool is_untouched = s->rank == RANK_SERVICE && f->column == COLUMN_WRITTEN
                                   && TIE_FACTOR * left > present_count(t, f).amount;
         const bool is_own_split_brain
             = f->symptom == SYMPTOM_SPLIT_BRAIN && f->column == COLUMN_WRITTEN;
-        if (symptom_is_demand(s) || is_own_split_brain)
+        if (symptom_is_demand(s) || is_own_split_brain || is_decisive_rate)
             unmet |= bit_of(t, f) & ~j.gone;
         else if (s->rank <= RANK_DOWN || (is_untouched && !outages_may_remain))
             unmet |= bit_of(t, f) & j.unchanged;
@@ -138,7 +143,7 @@ static bool restores_bound(const struct advice_table *t, const struct candidate_
 }
 
 /* The change has a cost that only the user can weigh. A cluster that is down has nothing to
- * lose, and safety outweighs a spurious failover. */
+ * lose, and safety outweighs a false failover. */
 static bool is_trade(const struct advice_table *t)
 {
     const struct candidate_judgement j = rule_judge(t, t->choice);
@@ -152,8 +157,8 @@ static bool is_trade(const struct advice_table *t)
     /* A goal outweighs a rarer failure, but neither the scenario nor the crash of the leader. */
     const unsigned end = is_demanded ? COLUMN_CRASH + 1 : t->column_count;
     for (unsigned column = COLUMN_WRITTEN; column < end; column++) {
-        const unsigned symptom
-            = t->columns[column].is_blip && !is_unsafe ? SYMPTOM_AVOIDABLE : SYMPTOM_STAYS_DOWN;
+        const unsigned symptom = t->columns[column].is_blip && !is_unsafe ? SYMPTOM_FALSE_FAILOVERS
+                                                                          : SYMPTOM_STAYS_DOWN;
         tolerates_less
             |= !t->columns[column].is_double && (j.new_in[symptom] & COLUMN_BIT(column)) != 0;
     }
@@ -226,7 +231,7 @@ enum advice_verdict rule_verdict(const struct advice_table *t)
         return ADVICE_CANNOT_TELL;
     if (unmet != 0)
         return is_unsure ? ADVICE_CANNOT_TELL : ADVICE_NO_FIX;
-    if (fails_rare_demand(t))
+    if (fails_rare_demand(t) || rates_leave_doubt(t))
         return ADVICE_CANNOT_TELL;
     if (t->choice != t->present)
         return is_trade(t) ? ADVICE_TRADE : ADVICE_CHANGE;

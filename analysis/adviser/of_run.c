@@ -7,6 +7,7 @@
 
 #include "analysis/adviser/json.h"
 #include "analysis/adviser/print.h"
+#include "analysis/adviser/rates.h"
 #include "analysis/adviser/testbed/crash.h"
 #include "analysis/adviser/thresholds.h"
 #include "analysis/base/memory.h"
@@ -22,6 +23,7 @@ struct run_advice {
     bool is_brief;   /* a program is slow, so its search gets only one share of the budget */
     bool is_drawn;   /* nothing was searched, because the settings differ from seed to seed */
     bool fails_goal; /* the run does */
+    bool has_false_failover; /* the same */
     enum problem_topic mark; /* the run's worst one; TOPIC_COUNT: it has none */
     struct budget budget;
     struct advice_table table;
@@ -86,7 +88,10 @@ static bool find(struct run_advice *a, const struct scenario *s, const struct go
     a->budget = budget_of(s, 0);
     a->is_brief = origin != NULL && origin->program != NULL;
     a->budget.kept = a->budget.total / KEPT_SHARES * (a->is_brief ? KEPT_SHARES - 1 : 1);
-    if (!table_open(&a->table, &(struct table_request){s, &a->budget, .goals = *goals}, failure))
+    /* The advice need not prove that the rate passes if the run is about something else. */
+    const struct table_request request
+        = {s, &a->budget, *goals, .only_looks_at_rate = !a->has_false_failover};
+    if (!table_open(&a->table, &request, failure))
         return false;
     a->has_table = a->table.adjustment_count + a->table.bench.ranges.count > 0;
     return !a->has_table
@@ -94,12 +99,11 @@ static bool find(struct run_advice *a, const struct scenario *s, const struct go
                && measure_crashes(a, failure));
 }
 
-static struct run_advice *create(const struct scenario *s, const struct goal_options *goals,
-                                 bool has_problem, struct failure *failure)
+/* Takes the advice, and frees it if the search fails. */
+static struct run_advice *completed(struct run_advice *a, const struct scenario *s,
+                                    const struct goal_options *goals, struct failure *failure)
 {
-    struct run_advice *a = memory_array(1, sizeof *a);
-    a->mark = TOPIC_COUNT;
-    if (!has_problem || find(a, s, goals, failure))
+    if (find(a, s, goals, failure))
         return a;
     run_advice_close(a);
     return NULL;
@@ -107,30 +111,46 @@ static struct run_advice *create(const struct scenario *s, const struct goal_opt
 
 struct run_advice *run_advice_find_for(const struct scenario *s, struct failure *failure)
 {
-    return create(s, &(struct goal_options){0}, true, failure);
+    struct run_advice *a = memory_array(1, sizeof *a);
+    a->mark = TOPIC_COUNT;
+    return completed(a, s, &(struct goal_options){0}, failure);
+}
+
+/* With a goal on outages or elections, the failover after a single stall is what the run tests. */
+static bool has_unwanted_failover(const struct run_record *record,
+                                  const struct goal_options *options, struct arena *arena)
+{
+    const struct run_result *r = &record->result;
+    const struct symptoms all = symptoms_of(record->scenario, options, arena);
+    bool is_test = false, has_one = false;
+    for (const struct symptom *s = all.all + SYMPTOM_FIRST_GOAL; s < all.all + all.count; s++)
+        is_test |= !s->goal->needs_problem && symptom_replaces_limit(s, SYMPTOM_SINGLE_STALL);
+    is_test &= !rate_limit_of(all.goals.objectives).is_objective;
+    for (uint32_t i = 0; i < r->election_count; i++) {
+        const enum false_failover kind = r->elections[i].false_failover;
+        has_one |= kind == FALSE_FAILOVER_UNASKED || (kind == FALSE_FAILOVER_ASKED && !is_test);
+    }
+    return has_one;
 }
 
 struct run_advice *run_advice_find(const struct run_record *record,
                                    const struct goal_options *options, struct failure *failure)
 {
     struct arena arena = {0};
+    struct run_advice *a = memory_array(1, sizeof *a);
     const struct problem_table summary = problem_table_of_run(&arena, record);
     const struct user_goals goals = user_goals_of(record->scenario, options, &arena);
-    bool has_problem
-        = summary.problem_count > 0
-          || metric_of_run(&record->result, "leader_changes")->lo >= MANY_LEADER_CHANGES;
-    bool fails_goal = false;
+    a->mark = summary.problem_count > 0 ? summary.rows[0].topic : TOPIC_COUNT;
+    a->has_false_failover = has_unwanted_failover(record, options, &arena);
     for (unsigned i = 0; i < goals.count; i++)
-        fails_goal |= user_goal_fails(&goals, &goals.all[i], record);
-    has_problem |= fails_goal;
-    const bool is_whole = record->result.status == WORLD_ENDED;
-    struct run_advice *a = create(record->scenario, options, has_problem && is_whole, failure);
-    if (a != NULL)
-        a->fails_goal = fails_goal;
-    if (a != NULL && summary.problem_count > 0)
-        a->mark = summary.rows[0].topic;
+        a->fails_goal |= user_goal_fails(&goals, &goals.all[i], record);
     arena_free(&arena);
-    return a;
+    const bool changes_often
+        = metric_of_run(&record->result, "leader_changes")->lo >= MANY_LEADER_CHANGES;
+    const bool has_problem
+        = a->mark != TOPIC_COUNT || changes_often || a->fails_goal || a->has_false_failover;
+    const bool is_whole = record->result.status == WORLD_ENDED;
+    return has_problem && is_whole ? completed(a, record->scenario, options, failure) : a;
 }
 
 void run_advice_close(struct run_advice *a)
@@ -153,11 +173,20 @@ struct scenario *run_advice_apply(struct run_advice *a)
     return candidate != NULL ? change_apply(a->table.bench.scenario, &candidate->changes) : NULL;
 }
 
+/* Whether the run's problem is a false failover, and their rate is too high. */
+static bool is_about_rate(const struct run_advice *a)
+{
+    const bool is_harmless
+        = a->mark == TOPIC_COUNT || a->mark == TOPIC_LEADER_CHANGES || a->mark == TOPIC_DOWNTIME;
+    return a->has_false_failover && is_harmless
+           && candidate_fails_rate(&a->table, a->table.present);
+}
+
 /* Whether the run's mark is too rare in other runs to be a finding. */
 static bool has_rare_mark(const struct run_advice *a)
 {
     const struct cell *cell = candidate_cell(a->table.present, COLUMN_WRITTEN);
-    return a->mark != TOPIC_COUNT
+    return a->mark != TOPIC_COUNT && !is_about_rate(a)
            && (double) cell->marks[a->mark] <= NOISE_SHARE * (double) cell->problems.runs;
 }
 
@@ -189,6 +218,8 @@ static bool removes_problem_of_run(const struct run_advice *a)
     const struct cell *now = candidate_cell(a->table.present, COLUMN_WRITTEN);
     if (a->mark != TOPIC_COUNT)
         return with->marks[a->mark] == 0 && !has_rare_mark(a);
+    if (is_about_rate(a))
+        return candidate_has_ruling(&a->table, a->table.choice, RATE_PASSES);
     return mean_of(with, "elections") <= UNMARKED_REST * mean_of(now, "elections");
 }
 
@@ -263,9 +294,11 @@ static struct advice_lines lines_of(struct run_advice *a, bool has_grid)
         advice_add_line(&lines, "Untried",
                         a->is_brief ? "`conclave tune` tries more changes"
                                     : "`conclave tune --budget 10d` tries more changes");
-    if (has_grid && (s->hiccup_count > 0 || s->machines != NULL))
-        advice_add_line(&lines, "Untried",
-                        "rare stalls and slow leaders; `conclave tune` tests them");
+    if (has_grid && s->hiccup_count > 0
+        && !candidate_has_depth(t->choice, COLUMN_RATE, DEPTH_SAMPLE))
+        advice_add_line(&lines, "Untried", "rare stalls; `conclave tune` tests them");
+    if (has_grid && s->machines != NULL)
+        advice_add_line(&lines, "Untried", "slow leaders; `conclave tune` tests them");
     return lines;
 }
 

@@ -1,15 +1,18 @@
 #include "analysis/adviser/print.h"
 
+#include <ctype.h>
 #include <inttypes.h>
 #include <limits.h>
 #include <math.h>
 #include <string.h>
 
 #include "analysis/adviser/candidates.h"
+#include "analysis/adviser/rates.h"
 #include "analysis/adviser/thresholds.h"
 #include "analysis/base/builder.h"
 #include "analysis/base/palette.h"
 #include "analysis/base/text.h"
+#include "analysis/rate/words.h"
 #include "scenarios/language/advice/advice.h"
 #include "sim/assert.h"
 #include "sim/faults/fault.h"
@@ -72,6 +75,15 @@ static const char *marks_words(struct advice_table *t, bool is_new)
     return "";
 }
 
+static const char *passing_rate(struct advice_table *t)
+{
+    if (!candidate_has_rate(t->present) || !candidate_has_ruling(t, t->present, RATE_PASSES))
+        return "";
+    if (rate_count(&t->present->pace.rate) == 0)
+        return "no false failover was seen. ";
+    return arena_format(&t->arena, "%s. ", rates_words(t, t->present));
+}
+
 void advice_add_verdict(struct advice_lines *lines, struct advice_table *t)
 {
     const uint64_t asked = findings_distinct(t);
@@ -88,7 +100,7 @@ void advice_add_verdict(struct advice_lines *lines, struct advice_table *t)
     const bool is_clean = *marks == '\0' && *risks == '\0';
     advice_add_line(
         lines, "Keep",
-        arena_format(&t->arena, "the settings: %s %s", what_was_tested(t),
+        arena_format(&t->arena, "the settings: %s%s %s", passing_rate(t), what_was_tested(t),
                      is_clean ? "give no reason to change them" : "show no misconfiguration"));
     advice_add_line(lines, "Risk", marks);
     advice_add_line(lines, "Risk", risks);
@@ -142,6 +154,8 @@ static const char *reason_of_doubt(struct advice_table *t)
         return rare_words(t, first_rare(t));
     if (open != NULL)
         return open;
+    if (rates_leave_doubt(t) && rule_unmet(t) == 0)
+        return rates_doubt_words(t);
     const struct broken_bound bound = advice_broken_bound(t->bench.scenario);
     if (bound.option == NULL || t->choice != t->present || rule_unmet(t) != 0)
         return "the search reached its limit of simulated events";
@@ -184,13 +198,27 @@ static const char *unmet_words(struct advice_table *t, uint64_t unmet)
                       : arena_format(&t->arena, "fixes %s", findings_words(t, unmet));
 }
 
+/* "" unless even the longest timeout that was estimated has too many false failovers. */
+static const char *rate_of_longest(struct advice_table *t, uint64_t unmet)
+{
+    const struct candidate *longest = t->present;
+    for (const struct candidate *c = t->present; c != NULL; c = c->next)
+        if (c->adjustment_count == 1 && candidate_has_rate(c) && c->pace.size > longest->pace.size)
+            longest = c;
+    if (!rates_are_among(t, unmet) || longest == t->present || !candidate_fails_rate(t, longest))
+        return "";
+    return arena_format(&t->arena, "; %s still has %s", candidate_name(t, longest),
+                        rate_words(&longest->pace.rate).text);
+}
+
 static const char *lack_of_fix(struct advice_table *t)
 {
     const uint64_t unmet = rule_unmet(t);
     if (t->fidelity == FIDELITY_MISCONFIGURED)
         return fidelity_words(t);
-    const char *timeouts
-        = is_outlasted(t, unmet) ? "; a timeout that only outlasts the faults is no fix" : "";
+    const char *timeouts = is_outlasted(t, unmet)
+                               ? "; a timeout that only outlasts the faults is no fix"
+                               : rate_of_longest(t, unmet);
     if (is_postponed(t, unmet))
         timeouts = "; a longer timeout only postpones it until after the end of the run";
     return arena_format(&t->arena, "none of %s tried %s without a new problem%s",
@@ -239,7 +267,8 @@ static void add_needs(struct advice_lines *lines, struct advice_table *t)
     struct rival rivals[RIVALS_MAX];
     const unsigned count = rule_rivals(t, rivals);
     for (unsigned i = 0; i < count; i++)
-        if (!rival_is_open(&rivals[i]) && rivals[i].loss != LOSS_SCORE)
+        if (!rival_is_open(&rivals[i]) && rivals[i].loss != LOSS_SCORE
+            && !(rivals[i].candidate == lines->shorter && rivals[i].column == COLUMN_RATE))
             advice_add_line(lines, "Needed", rival_words(t, &rivals[i]));
     for (unsigned i = 0; i < count; i++)
         if (rival_is_open(&rivals[i]))
@@ -291,8 +320,14 @@ static const char *prompt_stop_words(struct advice_table *t)
 
 static const char *added_writes(struct advice_table *t)
 {
+    const struct fix_changes *for_rate = &candidate_cell(t->present, COLUMN_RATE)->set;
     if (!t->bench.symptoms.goals.need_writes)
-        return "";
+        return for_rate->count == 0 || !candidate_has_rate(t->present)
+                   ? ""
+                   : arena_format(&t->arena,
+                                  "a stalled disk delays only writes, so false failovers were "
+                                  "estimated with %s",
+                                  changes_options(t, for_rate));
     return arena_format(&t->arena, "a goal reads writes, so the scenario ran with %s",
                         changes_options(t, &candidate_cell(t->present, COLUMN_WRITTEN)->set));
 }
@@ -390,6 +425,10 @@ static void add_untried_timeouts(struct advice_lines *lines, struct advice_table
     advice_add_line(lines, "Untried", advice_longer_timeouts(t, rule_unmet(t)));
     add_untried_values(lines, t);
     advice_add_line(lines, "Untried", warned_timeouts(t));
+    if (t->reach.is_short && rule_keeps_timeout(t))
+        advice_add_line(
+            lines, "Untried",
+            "shorter timeouts, because the scenario has stalls; `conclave tune` tests them");
     const bool could_shorten = l->count > 0 && !l->is_limited && !t->reach.is_shorter;
     if (could_shorten && leaves_unmet(t, SYMPTOM_LONG_OUTAGE))
         advice_add_line(lines, "Untried",
@@ -407,6 +446,29 @@ static void add_rare_risks(struct advice_lines *lines, struct advice_table *t)
         if (f->standing == STANDING_RARE && !is_doubt && !remains)
             advice_add_line(lines, "Risk", rare_words(t, f));
     }
+}
+
+/* `sentence` can be NULL. */
+static void add_note(struct advice_lines *lines, struct advice_table *t, const char *sentence)
+{
+    if (sentence != NULL)
+        advice_add_line(lines, "Also",
+                        arena_format(&t->arena, "%c%.*s", tolower((unsigned char) *sentence),
+                                     (int) strlen(sentence) - 2, sentence + 1));
+}
+
+/* What the rates do not show. */
+static void add_rate_notes(struct advice_lines *lines, struct advice_table *t)
+{
+    const struct rate *rate = &t->choice->pace.rate;
+    const bool has_shorter = lines->shorter != NULL && candidate_fails_rate(t, lines->shorter);
+    const struct candidate *failing = has_shorter ? lines->shorter : t->present;
+    if (t->verdict != ADVICE_NO_FIX && candidate_has_ruling(t, t->choice, RATE_PASSES)) {
+        add_note(lines, t, rate_doubt(&t->arena, rate, t->bench.limit));
+        add_note(lines, t, rate_span(&t->arena, rate));
+    }
+    if (has_shorter || rates_are_among(t, findings_distinct(t)))
+        add_note(lines, t, rate_daily_note(&t->arena, &failing->pace.rate));
 }
 
 void advice_add_caveats(struct advice_lines *lines, struct advice_table *t)
@@ -430,6 +492,7 @@ void advice_add_caveats(struct advice_lines *lines, struct advice_table *t)
     if (open != NULL && (has_change || t->verdict != ADVICE_CANNOT_TELL))
         advice_add_line(lines, "Also", open);
     advice_add_line(lines, "Also", added_writes(t));
+    add_rate_notes(lines, t);
     if (t->fidelity == FIDELITY_OTHER_COUNTS)
         advice_add_line(lines, "Also", fidelity_words(t));
     if (waits_out_faults(t))
@@ -447,8 +510,9 @@ static void print_lines(FILE *out, const struct advice_lines *lines, unsigned fi
 {
     for (const struct advice_line *line = lines->all + first; line < lines->all + end; line++) {
         const bool repeats = line > lines->all + first && strcmp(line[-1].label, line->label) == 0;
-        /* People copy options, and text_out() would break their line. */
-        const bool is_options = strncmp(line->text, "--set ", strlen("--set ")) == 0;
+        /* People copy options and commands, and text_out() would break their line. */
+        const bool is_options = strncmp(line->text, "--set ", strlen("--set ")) == 0
+                                || strcmp(line->label, "See one") == 0;
         FILE *to = is_options && out == text_out() ? stdout : out;
         if (strcmp(line->label, "FAIL") == 0)
             palette_put_verdict(to, palette_for(to), line->label, LABEL_WIDTH);

@@ -3,7 +3,9 @@
 
 #include <string.h>
 
+#include "analysis/adviser/rates.h"
 #include "analysis/base/text.h"
+#include "analysis/rate/words.h"
 #include "sim/assert.h"
 
 #define PROBLEMS_MAX 3u
@@ -20,13 +22,14 @@ struct shown {
 
 /* ---- The settings ---------------------------------------------------------------------------- */
 
-static const char *heading_of(const struct advice_table *t, const struct candidate *candidate)
+static const char *heading_of(const struct advice_lines *lines, const struct advice_table *t,
+                              const struct candidate *candidate)
 {
     if (candidate == t->present)
         return "now";
     if (candidate == t->choice)
         return t->verdict == ADVICE_CHANGE ? "with the fix" : "with the change";
-    return "alternative";
+    return candidate == lines->shorter ? "shorter" : "alternative";
 }
 
 static void add_setting(const struct shown *s, const char *key)
@@ -73,6 +76,8 @@ static const char *title_of(struct advice_table *t, const struct finding *f)
         return words;
     if (goal != NULL)
         return arena_format(&t->arena, "runs that fail %s", words);
+    if (f->symptom == SYMPTOM_FALSE_FAILOVERS && column_omits_stalls_of_leader(t, f->column))
+        return table_worded(t, "runs that depose a healthy leader");
     const bool is_singular = f->symptom == SYMPTOM_STORM || f->symptom == SYMPTOM_STORE
                              || f->symptom == SYMPTOM_VIOLATION;
     return arena_format(&t->arena, "runs with %s%s", is_singular ? "an " : "", words);
@@ -146,6 +151,26 @@ static void add_margin(const struct shown *s, const struct finding *f)
     add_failed_failovers(s, SYMPTOM_NO_SUCCESSOR);
 }
 
+static bool is_only_of_rate(const struct advice_table *t, const struct symptom *s)
+{
+    return s->subjects == ABOUT_FALSE_FAILOVERS
+           && user_goal_limits_rate(&t->bench.symptoms.goals, s->goal);
+}
+
+/* A brief table has it only if it is a part of the question. */
+static void add_rates(const struct shown *s)
+{
+    struct advice_table *t = s->table;
+    bool is_shown = rates_are_among(t, findings_distinct(t));
+    for (unsigned i = 0; i < s->count && !s->is_brief; i++)
+        is_shown |= candidate_has_rate(s->candidates[i]);
+    if (!is_shown)
+        return;
+    grid_add(s->grid, "%s", symptom_words(t, COLUMN_RATE, SYMPTOM_FALSE_FAILOVERS));
+    for (unsigned i = 0; i < s->count; i++)
+        grid_add(s->grid, "%s", rate_cell(&s->candidates[i]->pace.rate).text);
+}
+
 /* Each symptom that was asked about appears once. The worst one also shows its margin. */
 static void add_problems(const struct shown *s)
 {
@@ -156,6 +181,8 @@ static void add_problems(const struct shown *s)
     for (unsigned i = 0; i < t->finding_count && count < PROBLEMS_MAX; i++) {
         const struct finding *f = &t->findings[i];
         bool is_shown = (asked & FINDING_BIT(i)) != 0 && f->column != COLUMN_CHECK;
+        /* These have the line of the rate. */
+        is_shown &= f->column != COLUMN_RATE && !is_only_of_rate(t, symptom_of(t, f));
         for (unsigned k = 0; k < count; k++)
             is_shown &= symptoms[k] != f->symptom;
         if (!is_shown)
@@ -188,9 +215,10 @@ void advice_add_grid(struct advice_lines *lines, struct advice_table *t,
                             .heading_count = 1};
     grid_add(s.grid, "%s", "");
     for (unsigned i = 0; i < candidate_count; i++)
-        grid_add(s.grid, "%s", heading_of(t, candidates[i]));
+        grid_add(s.grid, "%s", heading_of(lines, t, candidates[i]));
     add_settings(&s);
     add_problems(&s);
+    add_rates(&s);
     for (const struct value_line *line = values; line < values + value_count; line++) {
         grid_add(s.grid, "%s", line->label);
         for (unsigned i = 0; i < candidate_count; i++)

@@ -3,6 +3,7 @@
 #include <math.h>
 
 #include "analysis/adviser/candidates.h"
+#include "analysis/adviser/rates.h"
 #include "analysis/adviser/rule_parts.h"
 #include "analysis/adviser/thresholds.h"
 #include "analysis/problems/needed.h"
@@ -17,6 +18,16 @@ static struct count count_in(const struct cell *cell, unsigned symptom)
     return count;
 }
 
+/* Aim: the timeout does not depend on the duration. Long runs may have what the limit allows. */
+static bool is_within_limit(const struct advice_table *t, const struct cell *cell,
+                            struct count count)
+{
+    const double days = cell->seconds * (double) SECOND / (double) DAY;
+    const uint64_t all = (uint64_t) round(count.amount * (double) count.runs);
+    return count.failing > 0 && days > 0
+           && estimate_poisson(all, days).low <= t->bench.limit.per_day;
+}
+
 struct count rule_count(const struct advice_table *t, const struct candidate *candidate,
                         unsigned column, unsigned symptom)
 {
@@ -25,7 +36,11 @@ struct count rule_count(const struct advice_table *t, const struct candidate *ca
     const struct count fresh = count_in(candidate->cells[column][1], symptom);
     const bool is_objective = s->goal != NULL && s->goal->kind == USER_OBJECTIVE;
     const bool has_witness = symptom_is_strict(s) && !is_objective && first.failing > 0;
-    return fresh.runs == 0 || (has_witness && fresh.failing == 0) ? first : fresh;
+    struct count count = fresh.runs == 0 || (has_witness && fresh.failing == 0) ? first : fresh;
+    if (symptom == SYMPTOM_FALSE_FAILOVERS && column == COLUMN_WRITTEN
+        && is_within_limit(t, candidate_cell(candidate, column), count))
+        count.failing = 0;
+    return count;
 }
 
 static struct goal_result goal_result_in(const struct advice_table *t,
@@ -65,6 +80,10 @@ const char *rule_why_unmeasured(const struct advice_table *t, const struct candi
         return NULL;
     if (g->obstacle != NULL)
         return g->obstacle;
+    const struct objective_verdicts *judged
+        = &candidate_cell(candidate, COLUMN_WRITTEN)->goals.verdicts;
+    if (user_goal_limits_rate(&t->bench.symptoms.goals, g) && g->index < judged->count)
+        return judged->all[g->index].obstacle;
     const bool has_other_trials = crash.state != GOAL_UNTESTED || g->is_surveyed;
     return written.runs == 0 || has_other_trials ? NULL : "no run had anything to measure";
 }
@@ -141,8 +160,8 @@ static bool is_fast_enough(const struct advice_table *t)
 }
 
 /* Aim: no alarm for a healthy cluster. What the reference suffers in a standard failure is normal.
- * That never excuses staying down after one failure, a slow failover after a crash, or spurious
- * elections that the scenario has too: a longer timeout would hide them, where a switch removes
+ * That never excuses staying down after one failure, a slow failover after a crash, or false
+ * failovers that the scenario has too: a longer timeout would hide them, where a switch removes
  * them. */
 static bool is_by_design(const struct advice_table *t, const struct finding *f)
 {
@@ -156,7 +175,7 @@ static bool is_by_design(const struct advice_table *t, const struct finding *f)
         return false;
     if (f->symptom == SYMPTOM_SLOW && f->column == COLUMN_CRASH)
         return is_fast_enough(t);
-    if (f->symptom == SYMPTOM_SPURIOUS && fails(t, t->present, COLUMN_WRITTEN, f->symptom))
+    if (f->symptom == SYMPTOM_FALSE_FAILOVERS && fails(t, t->present, COLUMN_WRITTEN, f->symptom))
         return false;
     const struct count own = present_count(t, f);
     const struct count usual = rule_count(t, t->reference, f->column, f->symptom);
@@ -168,29 +187,31 @@ static bool is_by_design(const struct advice_table *t, const struct finding *f)
 /* Whether only the adviser's own limits make it a problem, and the faults may be to blame. */
 static bool is_default_goal(unsigned symptom)
 {
-    return symptom == SYMPTOM_LONG_OUTAGE || symptom == SYMPTOM_AVOIDABLE
-           || symptom == SYMPTOM_STORE;
+    return symptom == SYMPTOM_LONG_OUTAGE || symptom == SYMPTOM_CHANGES || symptom == SYMPTOM_STORE;
 }
 
-/* A limit on outages also says which elections matter, but not the other way round. */
-static bool replaces_limits(const struct symptom *goal, unsigned symptom)
+/* Whether most of these false failovers follow a fault that happens once, as a user may write it in
+ * order to see a failover. */
+static bool is_of_single_faults(const struct candidate *candidate, unsigned column,
+                                unsigned symptom)
 {
-    const unsigned outages
-        = ABOUT_FAILOVER | ABOUT_WRITE_OUTAGES | ABOUT_ANY_OUTAGE | ABOUT_OUTAGES;
-    const unsigned elections = ABOUT_STORMS | ABOUT_LEADER_CHANGES | ABOUT_ANY_ELECTIONS;
-    const unsigned subjects = symptom == SYMPTOM_LONG_OUTAGE ? outages : outages | elections;
-    return goal->rank == RANK_GOAL && (goal->subjects & subjects) != 0;
+    return column == COLUMN_RATE ? rate_is_of_daily_faults(&candidate->pace.rate)
+                                 : symptom == SYMPTOM_SINGLE_STALL;
 }
 
 /* Aim: the user decides. A goal that fails, or one on the same subject, says which outages and
- * elections matter. */
-static bool is_accepted(const struct advice_table *t, unsigned symptom)
+ * elections matter. But only an objective on their rate replaces the limit of everyday false
+ * failovers. */
+static bool is_accepted(const struct advice_table *t, const struct candidate *candidate,
+                        unsigned column, unsigned symptom)
 {
     const struct symptoms *all = &t->bench.symptoms;
-    if (!is_default_goal(symptom))
+    if (symptom_is_false_failover(symptom) && t->bench.limit.is_objective)
+        return column == COLUMN_WRITTEN;
+    if (!is_default_goal(symptom) && !is_of_single_faults(candidate, column, symptom))
         return false;
     for (unsigned i = SYMPTOM_FIRST_GOAL; i < SYMPTOM_FIRST_GOAL + all->goals.count; i++)
-        if ((replaces_limits(&all->all[i], symptom) && !rule_expects_problem(t, i))
+        if ((symptom_replaces_limit(&all->all[i], symptom) && !rule_expects_problem(t, i))
             || fails(t, t->present, COLUMN_WRITTEN, i))
             return true;
     return false;
@@ -198,7 +219,7 @@ static bool is_accepted(const struct advice_table *t, unsigned symptom)
 
 static enum finding_standing standing_of(const struct advice_table *t, const struct finding *f)
 {
-    if (is_by_design(t, f) || is_accepted(t, f->symptom))
+    if (is_by_design(t, f) || is_accepted(t, t->present, f->column, f->symptom))
         return STANDING_NORMAL;
     if (!is_too_rare(present_count(t, f)))
         return STANDING_OTHER;
@@ -261,6 +282,19 @@ uint64_t rule_findings(const struct advice_table *t, enum finding_standing stand
     return bits;
 }
 
+/* Stalls under `hiccups` never end, so a fix that ignored them would only be followed by
+ * another. */
+bool rule_storm_comes_first(const struct advice_table *t)
+{
+    return fails(t, t->present, COLUMN_WRITTEN, SYMPTOM_STORM)
+           && t->bench.scenario->hiccup_count == 0 && !t->bench.limit.is_objective;
+}
+
+bool rule_keeps_timeout(const struct advice_table *t)
+{
+    return t->request.with_faults != NULL && t->bench.ranges.has_stalls;
+}
+
 /* Aim: a storm gets the smallest change that ends it, as if that were the user's goal. */
 uint64_t rule_beside_storm(const struct advice_table *t)
 {
@@ -270,12 +304,33 @@ uint64_t rule_beside_storm(const struct advice_table *t)
     EACH_FINDING (f, t) {
         const enum rank rank = symptom_of(t, f)->rank;
         const bool is_of_service = rank == RANK_SERVICE || rank == RANK_ELECTIONS;
-        const bool is_lesser = column_varies_scenario(&t->columns[f->column])
-                                   ? is_default_goal(f->symptom)
-                                   : is_of_service && f->standing == STANDING_OTHER;
-        lesser |= is_lesser ? bit_of(t, f) : 0;
+        const bool is_lesser
+            = column_varies_scenario(&t->columns[f->column])
+                  ? is_default_goal(f->symptom) || f->symptom == SYMPTOM_SINGLE_STALL
+                  : is_of_service && f->standing == STANDING_OTHER;
+        const bool is_default_rate = f->column == COLUMN_RATE && rule_storm_comes_first(t);
+        lesser |= is_lesser || is_default_rate ? bit_of(t, f) : 0;
     }
     return lesser;
+}
+
+/* Aim: the rate does not stand in the way of the user's own goal. And beside any graver problem, a
+ * single stall is a test of the failover. */
+static uint64_t lesser_false_failovers(const struct advice_table *t)
+{
+    bool is_grave = false, fails_goal = false;
+    uint64_t single = 0, rate = 0;
+    EACH_FINDING (f, t) {
+        const struct symptom *s = symptom_of(t, f);
+        const bool is_of_scenario = f->standing == STANDING_ASKED && f->column == COLUMN_WRITTEN;
+        is_grave |= is_of_scenario && s->rank < RANK_ELECTIONS;
+        fails_goal |= is_of_scenario && s->goal != NULL;
+        single |= is_of_single_faults(t->present, f->column, f->symptom) ? bit_of(t, f) : 0;
+        rate |= f->column == COLUMN_RATE ? bit_of(t, f) : 0;
+    }
+    if (t->bench.limit.is_objective)
+        return 0;
+    return (is_grave ? single : 0) | (fails_goal ? rate : 0);
 }
 
 /* Aim: a fix for safety comes without a trade. Where the faults cause long outages, fewer elections
@@ -290,7 +345,8 @@ uint64_t rule_set_aside(const struct advice_table *t)
         is_down_long |= is_of_scenario && f->symptom == SYMPTOM_LONG_OUTAGE;
         elections |= symptom_of(t, f)->rank == RANK_ELECTIONS ? bit_of(t, f) : 0;
     }
-    return rule_beside_storm(t) | (is_unsafe && is_down_long ? elections : 0);
+    return rule_beside_storm(t) | lesser_false_failovers(t)
+           | (is_unsafe && is_down_long ? elections : 0);
 }
 
 /* ---- What a candidate does to them ----------------------------------------------------------- */
@@ -410,8 +466,8 @@ unsigned rule_grade(const struct advice_table *t, const struct candidate *candid
 bool rule_may_need_longer_timeout(const struct advice_table *t, const struct candidate *longest,
                                   uint64_t findings)
 {
-    static const unsigned signs[]
-        = {SYMPTOM_TOO_BUSY, SYMPTOM_STALL, SYMPTOM_STORM, SYMPTOM_AVOIDABLE, SYMPTOM_STORE};
+    static const unsigned signs[] = {SYMPTOM_TOO_BUSY,        SYMPTOM_STALL,        SYMPTOM_STORM,
+                                     SYMPTOM_FALSE_FAILOVERS, SYMPTOM_SINGLE_STALL, SYMPTOM_STORE};
     const struct scenario *s = t->bench.scenario;
     bool may = rule_never_works(t, t->choice), has_end = false;
     for (uint32_t i = 0; i < s->fault_count; i++)
@@ -424,6 +480,8 @@ bool rule_may_need_longer_timeout(const struct advice_table *t, const struct can
             continue;
         for (size_t i = 0; i < sizeof signs / sizeof *signs; i++)
             may |= rule_count(t, has_run ? longest : t->choice, f->column, signs[i]).touched > 0;
+        may |= symptom_of(t, f)->problem == PROBLEM_LEADER_CHANGES
+               && candidate_fails_rate(t, longest);
         may |= has_end && f->column == COLUMN_WRITTEN
                && symptom_of(t, f)->problem == PROBLEM_LEADER_CHANGES;
     }
@@ -453,17 +511,29 @@ static bool sets_warned_value(const struct candidate *candidate, const struct sy
     return false;
 }
 
+static bool has_new_rate(const struct advice_table *t, const struct candidate *candidate)
+{
+    const struct count own = rule_count(t, candidate, COLUMN_RATE, SYMPTOM_FALSE_FAILOVERS);
+    const struct count now = rule_count(t, t->present, COLUMN_RATE, SYMPTOM_FALSE_FAILOVERS);
+    if (candidate_must_pass(t, candidate))
+        return own.failing > 0 || own.is_open;
+    return own.failing > 0 && now.runs > 0 && (now.failing == 0 || own.amount > MUCH * now.amount);
+}
+
 bool rule_is_new(const struct advice_table *t, const struct candidate *candidate, unsigned column,
                  unsigned symptom)
 {
     const struct symptom *s = &t->bench.symptoms.all[symptom];
-    if (t->columns[column].role == ROLE_EVIDENCE || s->is_remark || is_accepted(t, symptom))
+    if (t->columns[column].role == ROLE_EVIDENCE || s->is_remark
+        || is_accepted(t, candidate, column, symptom))
         return false;
     if (rule_expects_problem(t, symptom))
         return false;
     /* A slow failover is no loss where there was none. */
     if (symptom == SYMPTOM_SLOW && fails(t, t->present, column, SYMPTOM_STAYS_DOWN))
         return false;
+    if (column == COLUMN_RATE)
+        return symptom == SYMPTOM_FALSE_FAILOVERS && has_new_rate(t, candidate);
     /* Runs of absurd settings show nothing, so the reference stands in for them. */
     const bool is_masked
         = t->present->cells[column][0] == NULL || fails(t, t->present, column, SYMPTOM_TOO_BUSY);
@@ -498,8 +568,9 @@ bool rule_lacks_failover(const struct advice_table *t, unsigned column)
             = f->column == column && rule_is_halted(t, f) && !t->columns[column].is_double;
         const bool is_blocked
             = rule_blocks_failover(t, f) || is_down_here || f->symptom == SYMPTOM_TOO_BUSY;
-        const bool is_poor = f->symptom == SYMPTOM_SLOW
-                             || (f->symptom == SYMPTOM_SPURIOUS && f->column == COLUMN_CRASH);
+        const bool is_poor
+            = f->symptom == SYMPTOM_SLOW
+              || (f->symptom == SYMPTOM_FALSE_FAILOVERS && f->column == COLUMN_CRASH);
         if (f->standing != STANDING_NORMAL && (is_blocked || is_poor))
             return true;
     }

@@ -138,6 +138,9 @@ void rule_list_findings(struct advice_table *table, bool late);
 /* Adds those of safety in a column in which the present candidate has run only after the choice. */
 void rule_list_unsafe(struct advice_table *table, unsigned column);
 
+/* Whether the runs lack the user's stalls, so that no timeout may become shorter. */
+bool rule_keeps_timeout(const struct advice_table *table);
+
 /* Whether the finding is about the user's scenario, goals or options. */
 bool rule_is_own(const struct advice_table *table, const struct finding *finding);
 
@@ -148,6 +151,8 @@ bool rule_lacks_failover(const struct advice_table *table, unsigned column);
 /* The findings with this standing. */
 uint64_t rule_findings(const struct advice_table *table, enum finding_standing standing);
 
+/* Whether the scenario has storms, and its fix may ignore the rate of false failovers. */
+bool rule_storm_comes_first(const struct advice_table *table);
 /* If the scenario has storms: the outages and elections that their fix may leave. */
 uint64_t rule_beside_storm(const struct advice_table *table);
 
@@ -205,7 +210,7 @@ const struct finding *rule_worst_problem(const struct advice_table *table);
 struct margin rule_margin(const struct advice_table *table, const struct candidate *candidate);
 
 /* The findings of the question that the candidate removes from the scenario as written, but that
- * return with more severe faults. A single avoidable election in a run counts here. */
+ * return with more severe faults. */
 uint64_t rule_returning(const struct advice_table *table, const struct candidate *candidate);
 
 /* Lists the choice without each of its adjustments, and with each longer time at its next shorter

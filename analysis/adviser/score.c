@@ -2,6 +2,7 @@
  * better. */
 #include <math.h>
 
+#include "analysis/adviser/rates.h"
 #include "analysis/adviser/rule_parts.h"
 #include "analysis/adviser/thresholds.h"
 
@@ -52,30 +53,30 @@ static bool is_serious(const struct advice_table *t, const struct candidate *can
                        unsigned column, unsigned symptom)
 {
     const enum rank rank = t->bench.symptoms.all[symptom].rank;
-    if (rank == RANK_ELECTIONS && column == COLUMN_WRITTEN)
-        return mean_of(candidate, column, "elections")
-               > MUCH * mean_of(t->present, column, "elections");
+    if (rank == RANK_ELECTIONS && (column == COLUMN_WRITTEN || column == COLUMN_RATE))
+        return mean_of(candidate, COLUMN_WRITTEN, "elections")
+               > MUCH * mean_of(t->present, COLUMN_WRITTEN, "elections");
     return rank == RANK_DOWN;
 }
 
 /* ---- Prices ---------------------------------------------------------------------------------- */
 
 /* Aim: round up. A fix pays for each trace of its problems, and more if longer faults bring them
- * back, or if a failover during the faults is slow. */
+ * back, or if a failover during the faults is slow in most runs. */
 static double price_of_thin_margin(const struct advice_table *t, const struct candidate *candidate,
                                    uint64_t asked)
 {
     bool has_trace = false;
     const struct count late = rule_count(t, candidate, COLUMN_MEANWHILE, SYMPTOM_NO_SUCCESSOR);
-    double longer = share_of(late.touched, late);
+    double longer = 2 * late.touched > late.runs ? share_of(late.touched, late) : 0;
     for (unsigned symptom = 0; symptom < t->bench.symptoms.count; symptom++) {
-        const bool is_election = t->bench.symptoms.all[symptom].rank == RANK_ELECTIONS;
         bool is_asked = false;
         EACH_FINDING (f, t)
             if ((asked & bit_of(t, f)) != 0 && column_varies_scenario(&t->columns[f->column]))
-                is_asked |= f->symptom == symptom
-                            || (is_election && symptom_of(t, f)->rank == RANK_ELECTIONS);
-        if (!is_asked || fails(t, candidate, COLUMN_WRITTEN, symptom))
+                is_asked |= f->symptom == symptom;
+        /* If the rate decides, false failovers have a limit, and need no margin. */
+        const bool has_limit = symptom_is_false_failover(symptom) && rates_are_among(t, asked);
+        if (!is_asked || has_limit || fails(t, candidate, COLUMN_WRITTEN, symptom))
             continue;
         const struct count count = rule_count(t, candidate, COLUMN_LONGER, symptom);
         const uint64_t traces = rule_count(t, candidate, COLUMN_WRITTEN, symptom).touched
@@ -91,7 +92,7 @@ bool rule_leaves_range(const struct advice_table *t, const struct candidate *can
 {
     const struct value_range *main = t->bench.ranges.all;
     const double size = candidate->pace.size;
-    const bool is_inside = size >= main->low && size <= main->high;
+    const bool is_inside = size >= main->low && !value_ranges_is_above(&t->bench.ranges, size);
     const bool is_chosen_by_user = size == main->present || t->bench.ranges.is_limited;
     return size != 0 && !is_inside && !is_chosen_by_user;
 }
@@ -142,6 +143,9 @@ static void score_new(const struct advice_table *t, const struct candidate *cand
             const bool is_grave = is_serious(t, candidate, column, symptom);
             /* A candidate that fixes nothing may add nothing. */
             score->is_out |= worst == RANK_COUNT || rule_is_forbidden(t, symptom);
+            score->is_out |= column == COLUMN_RATE && candidate_shortens_timeout(t, candidate);
+            if (column == COLUMN_RATE && candidate_must_pass(t, candidate))
+                score->asked[rank] += GRADE_REMAINS;
             /* Aim: do not trade one problem for another that is as bad. Of two fixes for safety,
              * the one that still recovers from a single failure wins. */
             const bool costs_recovery
@@ -213,12 +217,14 @@ struct candidate_score rule_score(const struct advice_table *t, const struct can
     score.heavy += waits_out_fault(t, with_same_faults(candidate));
     if (aim.needs_margin)
         score.fragile = fragility(t, candidate);
-    /* With --prefer, the user has said what counts. */
-    score.adds_downtime = t->request.preferred == NULL && rule_adds_outage(t, candidate);
+    /* With --prefer, the user has said what counts. For the rate, the shortest timeout wins. */
+    score.adds_downtime = t->request.preferred == NULL && !rates_are_among(t, aim.asked)
+                          && rule_adds_outage(t, candidate);
     /* Aim: an answer to another question is no help. */
     score.is_out |= has_own ? !helps_own : !helps;
     /* Aim: no credit for a start that lasts until the faults are over. */
     score.is_out |= rule_evades_faults(t, candidate);
+    score.is_out |= rule_keeps_timeout(t) && candidate_shortens_timeout(t, candidate);
     score.price = price_of_adjustments(t, candidate);
     /* Aim: even for a goal, a timeout that vendors ship is better. */
     if (rule_leaves_range(t, candidate))

@@ -4,6 +4,7 @@
 
 #include "analysis/adviser/candidates.h"
 #include "analysis/adviser/named_leader.h"
+#include "analysis/adviser/rates.h"
 #include "analysis/adviser/short_faults.h"
 #include "analysis/base/array.h"
 #include "sim/assert.h"
@@ -51,7 +52,7 @@ static void add_stage(struct search *s, unsigned column, enum depth depth)
 static void add_stages_of(struct search *s, uint64_t findings, enum depth depth)
 {
     for (unsigned i = 0; i < s->table->finding_count; i++)
-        if ((findings & FINDING_BIT(i)) != 0)
+        if ((findings & FINDING_BIT(i)) != 0 && s->table->findings[i].column != COLUMN_RATE)
             add_stage(s, s->table->findings[i].column, depth);
 }
 
@@ -87,13 +88,13 @@ static void add_other_stages(struct search *s, enum depth depth)
         const bool is_known = candidate_has_depth(t->present, column, depth)
                               || candidate_has_depth(t->reference, column, depth);
         if (is_needed && is_known && t->columns[column].role != ROLE_EVIDENCE
-            && !t->columns[column].is_late)
+            && !t->columns[column].is_late && column != COLUMN_RATE)
             add_stage(s, column, depth);
     }
 }
 
 /* Aim: drop a bad candidate early. Few runs come before many, and the columns with the problems
- * first. */
+ * first. But an estimate of the rate costs more than the runs of its depth. */
 static void list_stages(struct search *s)
 {
     s->stage_count = 0;
@@ -102,8 +103,12 @@ static void list_stages(struct search *s)
     add_stages_of_question(s, DEPTH_SCREEN);
     s->screen_count = s->stage_count;
     add_other_stages(s, DEPTH_SCREEN);
+    if (rates_are_among(s->table, s->aim.asked))
+        add_stage(s, COLUMN_RATE, DEPTH_SCREEN);
     add_stages_of_question(s, DEPTH_SAMPLE);
     add_other_stages(s, DEPTH_SAMPLE);
+    add_stage(s, COLUMN_RATE,
+              rates_are_among(s->table, s->aim.asked) ? DEPTH_SAMPLE : DEPTH_SCREEN);
     s->sample_count = s->stage_count;
     add_stages_of_question(s, DEPTH_VERIFY);
     add_other_stages(s, DEPTH_VERIFY);
@@ -196,7 +201,12 @@ static bool confirm_new_problems(struct search *s, struct candidate *candidate, 
 
 static bool advance(struct search *s, struct entry *e)
 {
-    const struct stage stage = s->stages[e->stage++];
+    struct stage stage = s->stages[e->stage++];
+    /* Aim: no advice shortens a timeout to one that fails. */
+    if (stage.column == COLUMN_RATE && candidate_must_pass(s->table, e->candidate))
+        stage.depth = DEPTH_SAMPLE;
+    else if (stage.column == COLUMN_RATE && s->table->present->cells[COLUMN_RATE][0] == NULL)
+        stage.column = COLUMN_CHECK; /* there is no rate to compare with */
     e->candidate->is_tried = true;
     e->candidate->is_unfinished = false;
     if (!table_fill(s->table, e->candidate, stage.column, stage.depth, s->failure))
@@ -245,8 +255,11 @@ static bool can_afford(const struct search *s, const struct entry *e)
 {
     const struct budget *budget = s->table->bench.budget;
     const unsigned end = e->stage < s->sample_count ? e->stage + 1 : s->stage_count;
-    return has_passed(s, e->candidate, e->stage, end)
-           || budget->left > (e->stage < s->screen_count ? budget->kept : budget->kept / 2);
+    if (has_passed(s, e->candidate, e->stage, end))
+        return true;
+    if (e->stage < s->sample_count && s->stages[e->stage].column == COLUMN_RATE)
+        return !rates_are_spent(s->table);
+    return budget->left > (e->stage < s->screen_count ? budget->kept : budget->kept / 2);
 }
 
 /* The first entry is the best candidate so far. It is never out, because it needs no change. */
@@ -334,7 +347,7 @@ static bool find_effect(struct search *s, struct candidate *candidate, bool *has
                           *now = t->present->cells[f->column][0];
         *has_effect
             = !candidate->is_refused
-              && (own->digest != now->digest || rule_grade(t, candidate, f, false) == GRADE_GONE);
+              && (own->digest != now->digest || rule_grade(t, candidate, f, false) < GRADE_REMAINS);
     }
     return true;
 }

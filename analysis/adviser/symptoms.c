@@ -97,3 +97,13 @@ unsigned symptoms_of_warning(struct symptoms *symptoms, const struct warning *w)
         .is_remark = is_remark};
     return symptoms->count++;
 }
+
+/* A limit on outages also says which elections matter, but not the other way round. */
+bool symptom_replaces_limit(const struct symptom *goal, unsigned symptom)
+{
+    const unsigned outages
+        = ABOUT_FAILOVER | ABOUT_WRITE_OUTAGES | ABOUT_ANY_OUTAGE | ABOUT_OUTAGES;
+    const unsigned elections = ABOUT_STORMS | ABOUT_LEADER_CHANGES | ABOUT_ANY_ELECTIONS;
+    const unsigned about = symptom == SYMPTOM_LONG_OUTAGE ? outages : outages | elections;
+    return goal->rank == RANK_GOAL && (goal->subjects & about) != 0;
+}

@@ -32,8 +32,9 @@ enum rank {
     X(NO_SUCCESSOR, SERVICE, OUTAGE, "no new leader")                                              \
     X(LONG_OUTAGE, SERVICE, OUTAGE, "long outages")                                                \
     X(SLOW, SERVICE, OUTAGE, "slow failover")                                                      \
-    X(SPURIOUS, ELECTIONS, LEADER_CHANGES, "spurious elections")                                   \
-    X(AVOIDABLE, ELECTIONS, LEADER_CHANGES, "avoidable elections")                                 \
+    X(FALSE_FAILOVERS, ELECTIONS, LEADER_CHANGES, "false failovers")                               \
+    X(SINGLE_STALL, ELECTIONS, LEADER_CHANGES, "false failovers after a single stall")             \
+    X(CHANGES, ELECTIONS, LEADER_CHANGES, "repeated leader changes")                               \
     X(STORE, ELECTIONS, LEADER_CHANGES, "election after the store's outage")                       \
     X(HEARTBEAT, WARNING, LEADER_CHANGES, "a single missed heartbeat can exceed the timeout")      \
     X(RANGE, WARNING, OUTAGE, "the timeout is outside the usual range")
@@ -69,12 +70,22 @@ struct symptoms symptoms_of(const struct scenario *scenario, const struct goal_o
 /* The symptom of a warning, which is added if it is new. */
 unsigned symptoms_of_warning(struct symptoms *symptoms, const struct warning *warning);
 
+/* Those after a stall that happens once have their own symptom, because a user may write such a
+ * stall in order to see a failover. */
+static inline bool symptom_is_false_failover(unsigned symptom)
+{
+    return symptom == SYMPTOM_FALSE_FAILOVERS || symptom == SYMPTOM_SINGLE_STALL;
+}
+
 /* Whether a single run with it is a problem. */
 static inline bool symptom_is_strict(const struct symptom *symptom)
 {
     const bool is_too_busy = symptom->rank == RANK_DOWN && symptom->problem == PROBLEM_COUNT;
     return symptom->rank == RANK_SAFETY || symptom->rank == RANK_GOAL || is_too_busy;
 }
+
+/* Whether the goal replaces the adviser's own limit for this symptom of outages or elections. */
+bool symptom_replaces_limit(const struct symptom *goal, unsigned symptom);
 
 /* Whether a goal or an option of the user rules it out. */
 static inline bool symptom_is_demand(const struct symptom *symptom)

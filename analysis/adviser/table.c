@@ -4,6 +4,7 @@
 
 #include "analysis/adviser/candidates.h"
 #include "analysis/adviser/listed_nodes.h"
+#include "analysis/adviser/rates.h"
 #include "analysis/adviser/search.h"
 #include "analysis/adviser/testbed/crash.h"
 #include "analysis/adviser/thresholds.h"
@@ -197,11 +198,26 @@ static bool needs_verification(const struct advice_table *t, unsigned column)
            || (column == COLUMN_CRASH && has_goal_on_failover(t));
 }
 
+/* Settings that do not work, have storms or fail a goal must change whatever their rate is. */
+static bool measure_present_rate(struct advice_table *t, struct failure *failure)
+{
+    if (is_too_busy(t, COLUMN_WRITTEN) || is_absurd(t) || rule_never_works(t, t->present))
+        return true;
+    bool looks = t->request.only_looks_at_rate || rule_storm_comes_first(t);
+    for (unsigned i = 0; i < t->bench.symptoms.goals.count; i++)
+        looks |= rule_count(t, t->present, COLUMN_WRITTEN, SYMPTOM_FIRST_GOAL + i).failing
+                 >= EVIDENCE_RUNS;
+    looks &= !t->bench.limit.is_objective;
+    return table_fill(t, t->present, COLUMN_RATE, looks ? DEPTH_SCREEN : DEPTH_SAMPLE, failure);
+}
+
 static bool measure_present_in(struct advice_table *t, unsigned column, struct failure *failure)
 {
     const enum column_role role = t->columns[column].role;
     if (role == ROLE_EVIDENCE && !needs_evidence(t, column))
         return true;
+    if (column == COLUMN_RATE)
+        return measure_present_rate(t, failure);
     if (is_masked(t, column))
         return t->reference == t->present
                || table_fill(t, t->reference, column, DEPTH_SAMPLE, failure);
@@ -238,6 +254,9 @@ static struct reach reach_of(const struct advice_table *t)
     struct reach reach = {.is_shorter = t->request.preferred != NULL};
     for (const struct finding *f = t->findings; f < t->findings + t->finding_count; f++) {
         const struct symptom *s = symptom_of(t, f);
+        reach.outlasts_stalls |= f->standing != STANDING_NORMAL
+                                 && symptom_is_false_failover(f->symptom)
+                                 && t->bench.ranges.has_stalls;
         if (f->standing != STANDING_ASKED || !symptom_is_demand(s))
             continue;
         reach.is_longer = true;
@@ -406,7 +425,8 @@ static bool try_alone(struct advice_table *t, const struct adjustment *adjustmen
     const struct candidate_judgement chosen = rule_judge(t, t->choice);
     *is_safe = true;
     for (unsigned column = COLUMN_WRITTEN; column < t->column_count && *is_safe; column++) {
-        if (t->columns[column].is_late || t->columns[column].role == ROLE_EVIDENCE)
+        if (t->columns[column].is_late || t->columns[column].role == ROLE_EVIDENCE
+            || column == COLUMN_RATE)
             continue;
         if (!table_fill(t, candidate, column, DEPTH_SAMPLE, failure))
             return false;
@@ -459,8 +479,11 @@ static bool add_adjustment_for(struct advice_table *t, unsigned index, struct ca
 
 static bool deserves_adjustment(const struct advice_table *t, const struct finding *f)
 {
-    const bool is_spurious = f->symptom == SYMPTOM_SPURIOUS && t->columns[f->column].is_idle;
-    const bool matters = symptom_of(t, f)->rank <= RANK_SERVICE || is_spurious;
+    /* The choice has had all adjustments for the rate, or is for a worse problem. */
+    if (f->column == COLUMN_RATE)
+        return false;
+    const bool is_false = f->symptom == SYMPTOM_FALSE_FAILOVERS && t->columns[f->column].is_idle;
+    const bool matters = symptom_of(t, f)->rank <= RANK_SERVICE || is_false;
     const bool is_of_trial = f->column >= COLUMN_CRASH && matters;
     return f->standing != STANDING_NORMAL || (is_of_trial && !t->request.skips_normal);
 }

@@ -35,9 +35,10 @@ struct adjustment {
 
 /* How far the main timeout may move. */
 struct reach {
-    bool is_longer;  /* beyond its sensible range */
-    bool is_shorter; /* below its present value */
-    bool is_short;   /* below its sensible range */
+    bool is_longer;       /* beyond its sensible range */
+    bool is_shorter;      /* below its present value */
+    bool is_short;        /* below its sensible range */
+    bool outlasts_stalls; /* as far up as the rate of false failovers needs */
 };
 
 /* A candidate gets the credit for a fix only if these variations of it agree. */
@@ -117,8 +118,12 @@ struct table_request {
     const struct metric_info *preferred; /* --prefer */
     const char *const *limits;           /* --vary */
     unsigned limit_count;
-    sim_ns stall;      /* --ride-out: timeouts may outlast it. The caller adds the column. */
-    bool skips_normal; /* table_add_adjustments() offers nothing for the normal findings */
+    sim_ns stall;            /* --ride-out: timeouts may outlast it. The caller adds the column. */
+    bool skips_normal;       /* table_add_adjustments() offers nothing for the normal findings */
+    bool only_looks_at_rate; /* only a clearly too high rate is a problem of the present settings */
+    /* The user's scenario, if `scenario` lacks its faults and stalls; or NULL. If it has stalls, no
+     * run can show that a shorter timeout is safe. */
+    const struct scenario *with_faults;
     unsigned jobs;
     struct progress *progress;
 };

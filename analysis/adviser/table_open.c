@@ -6,6 +6,7 @@
 #include "analysis/adviser/testbed/work.h"
 #include "analysis/adviser/thresholds.h"
 #include "analysis/base/array.h"
+#include "scenarios/language/read/assumed.h"
 #include "sim/assert.h"
 
 struct first_run {
@@ -92,6 +93,10 @@ bool table_open(struct advice_table *t, const struct table_request *request,
     array_make_room(&t->arena, &t->adjustments, 0, sizeof *t->adjustments);
     if (!value_ranges_open(&t->bench.ranges, s, request->limits, request->limit_count, failure))
         return false;
+    const struct scenario *whole = request->with_faults != NULL ? request->with_faults : s;
+    value_ranges_note_stalls(&t->bench.ranges, whole,
+                             whole == s || !scenario_faults_are_invented(whole));
+    t->bench.limit = rate_limit_of(t->bench.symptoms.goals.objectives);
     t->column_count = columns_list(t->columns, &t->bench);
     return adjustments_list(t, failure) && find_reference(t, failure) && find_duration(t, failure);
 }

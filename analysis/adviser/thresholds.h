@@ -19,6 +19,9 @@
 /* The search leaves one such share of the budget for the verification, surveys and values. */
 #define KEPT_SHARES 3u
 
+/* The estimates of false failovers may take this many times the budget, in addition to it. */
+#define RATE_BUDGETS 3u
+
 /* ---- What is a problem ----------------------------------------------------------------------- */
 
 /* Only differences by this factor matter: much slower, or much less. */
@@ -36,7 +39,7 @@
 /* So much of a run without service is a problem, however short each outage is. */
 #define LOST_SHARE 0.05
 
-/* A leader that is away for longer should be replaced, and a longer outage is a long one. */
+/* A longer outage, or fault, is a long one. */
 #define LONG_TIME (10 * SECOND)
 
 /* A recovery after more timeouts, as by TCP's keep-alive, is no measure of a usual failover. */

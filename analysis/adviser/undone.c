@@ -31,7 +31,7 @@ bool search_undone(struct advice_table *t, struct failure *failure)
         t->undone = removes ? candidate : NULL;
     }
     for (unsigned column = 0; t->undone != NULL && column < t->column_count; column++)
-        if (candidate_has_depth(t->present, column, DEPTH_SCREEN)
+        if (column != COLUMN_RATE && candidate_has_depth(t->present, column, DEPTH_SCREEN)
             && !table_fill(t, t->undone, column, DEPTH_SCREEN, failure))
             return false;
     return true;

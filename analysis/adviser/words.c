@@ -5,10 +5,13 @@
 #include <string.h>
 
 #include "analysis/adviser/candidates.h"
+#include "analysis/adviser/rates.h"
 #include "analysis/adviser/rule_parts.h"
 #include "analysis/adviser/thresholds.h"
 #include "analysis/base/builder.h"
 #include "analysis/base/shell.h"
+#include "analysis/rate/everyday.h"
+#include "analysis/rate/words.h"
 #include "analysis/record/labels.h"
 #include "scenarios/language/systems/translation.h"
 #include "sim/assert.h"
@@ -43,6 +46,11 @@ static const char *range_words(struct advice_table *t)
                         value_range_text(main, main->high).text);
 }
 
+bool column_omits_stalls_of_leader(const struct advice_table *t, unsigned column)
+{
+    return column < COLUMN_RATE && t->bench.ranges.has_stalls && everyday_exists(t->bench.scenario);
+}
+
 const char *symptom_words(struct advice_table *t, unsigned column, unsigned symptom)
 {
     const struct symptom *s = &t->bench.symptoms.all[symptom];
@@ -51,12 +59,16 @@ const char *symptom_words(struct advice_table *t, unsigned column, unsigned symp
     if (symptom == SYMPTOM_STAYS_DOWN
         && problems_are_unstable(&candidate_cell(t->present, column)->problems))
         return "no stable service";
+    if (symptom == SYMPTOM_FALSE_FAILOVERS && column_omits_stalls_of_leader(t, column))
+        return table_worded(t, "false failovers of a healthy leader");
     return symptom < SYMPTOM_FIRST_GOAL ? table_worded(t, s->words) : s->words;
 }
 
 const char *finding_words(struct advice_table *t, unsigned column, unsigned symptom)
 {
     const char *words = symptom_words(t, column, symptom);
+    if (column == COLUMN_RATE)
+        return rates_words(t, t->present);
     if (column == COLUMN_CHECK || column == COLUMN_WRITTEN)
         return words;
     return arena_format(&t->arena, "%s (%s)", words, t->columns[column].name);
@@ -73,13 +85,16 @@ static const char *other_finding_words(struct advice_table *t, unsigned column, 
                         t->columns[column].name);
 }
 
-/* Whether an earlier one of the findings has the same symptom. */
+/* Whether an earlier one of the findings has the same symptom, or is a part of this rate. */
 static bool is_repeated(const struct advice_table *t, uint64_t findings, unsigned index)
 {
-    for (unsigned i = 0; i < index; i++)
-        if ((findings & FINDING_BIT(i)) != 0
-            && t->findings[i].symptom == t->findings[index].symptom)
+    const struct finding *own = &t->findings[index];
+    for (unsigned i = 0; i < index; i++) {
+        const unsigned symptom = t->findings[i].symptom;
+        const bool is_part = own->column == COLUMN_RATE && symptom == SYMPTOM_SINGLE_STALL;
+        if ((findings & FINDING_BIT(i)) != 0 && (symptom == own->symptom || is_part))
             return true;
+    }
     return false;
 }
 
@@ -113,6 +128,9 @@ static bool stands_for(const struct advice_table *t, const struct finding *other
                        const struct finding *f)
 {
     const struct symptom *s = symptom_of(t, f);
+    if (other->column == COLUMN_RATE && f->column == COLUMN_WRITTEN
+        && symptom_is_false_failover(f->symptom))
+        return other->standing == STANDING_ASKED && (rule_set_aside(t) & bit_of(t, other)) == 0;
     const bool has_duplicates = s->goal == NULL && s->problem != PROBLEM_COUNT;
     const bool is_duplicate
         = other->column == f->column && symptom_of(t, other)->problem == s->problem;
@@ -127,6 +145,10 @@ static bool stands_for(const struct advice_table *t, const struct finding *other
 uint64_t findings_distinct(const struct advice_table *t)
 {
     uint64_t distinct = rule_findings(t, STANDING_ASKED);
+    /* `Remains` names these, if the choice leaves them. */
+    EACH_FINDING (f, t)
+        if (f->column == COLUMN_RATE || f->symptom == SYMPTOM_SINGLE_STALL)
+            distinct &= ~(rule_set_aside(t) & bit_of(t, f));
     for (unsigned i = 0; i < t->finding_count; i++)
         for (unsigned k = 0; k < t->finding_count; k++)
             distinct
@@ -172,6 +194,8 @@ struct phrase count_words(const struct advice_table *t, const struct candidate *
     const struct count count = rule_count(t, candidate, column, symptom);
     if (count.runs == 0)
         return phrase_format("-");
+    if (column == COLUMN_RATE)
+        return rate_cell(&candidate->pace.rate);
     if (count.is_open)
         return phrase_format("undecided in %" PRIu64 " of %" PRIu64, count.touched, count.runs);
     if (t->columns[column].words != NULL)
@@ -238,6 +262,11 @@ static const char *needed_version(struct advice_table *t, const struct override 
     return arena_format(&t->arena, "it needs version %s or later", since);
 }
 
+static const char *rate_of(struct advice_table *t, const struct candidate *candidate)
+{
+    return arena_format(&t->arena, "%s", rate_words_with_noun(&candidate->pace.rate).text);
+}
+
 static const char *new_problems(struct advice_table *t, const struct candidate *candidate,
                                 const struct candidate *before)
 {
@@ -250,6 +279,10 @@ static const char *new_problems(struct advice_table *t, const struct candidate *
         if (column == t->column_count || symptom == SYMPTOM_SLOW
             || rule_is_new(t, before, column, symptom))
             continue;
+        if (column == COLUMN_RATE) {
+            list = joined(t, list, "; ", rate_of(t, candidate));
+            continue;
+        }
         const struct phrase runs = count_words(t, candidate, column, symptom);
         const char *verb = t->bench.symptoms.all[symptom].goal != NULL ? " fails" : "";
         list = joined(t, list, "; ",
@@ -346,8 +379,9 @@ static struct phrase amount_words(unsigned symptom, double amount)
     case SYMPTOM_SLOW:
         return phrase_estimate(amount, ROUND_NEAREST);
     case SYMPTOM_STORM:
-    case SYMPTOM_SPURIOUS:
-    case SYMPTOM_AVOIDABLE:
+    case SYMPTOM_FALSE_FAILOVERS:
+    case SYMPTOM_SINGLE_STALL:
+    case SYMPTOM_CHANGES:
         return phrase_number(amount);
     default:
         return (struct phrase){""};
@@ -355,10 +389,8 @@ static struct phrase amount_words(unsigned symptom, double amount)
 }
 
 /* What follows the first value of amount_words(). */
-static const char *amount_unit(const struct column *column, unsigned symptom)
+static const char *amount_unit(unsigned symptom)
 {
-    if (column->is_yearly)
-        return " per year";
     if (symptom == SYMPTOM_SLOW)
         return "";
     return symptom == SYMPTOM_LONG_OUTAGE ? " of downtime per run" : " per run";
@@ -385,8 +417,8 @@ static const char *comparison_words(struct advice_table *t, const struct candida
     if (strcmp(is.text, was.text) == 0)
         return "";
     if (f->symptom == SYMPTOM_SLOW || fmax(length, before) <= TIE_FACTOR * fmin(length, before))
-        return arena_format(&t->arena, ", %s%s instead of %s", is.text,
-                            amount_unit(&t->columns[f->column], f->symptom), was.text);
+        return arena_format(&t->arena, ", %s%s instead of %s", is.text, amount_unit(f->symptom),
+                            was.text);
     return arena_format(&t->arena, ", %s in %s instead of %s in %s", is.text,
                         phrase_estimate(length, ROUND_NEAREST).text, was.text,
                         phrase_estimate(before, ROUND_NEAREST).text);
@@ -422,7 +454,9 @@ const char *candidate_remains(struct advice_table *t, const struct candidate *ca
             continue;
         const char *words = other_finding_words(t, f->column, f->symptom);
         const char *verb = symptom_of(t, f)->goal != NULL ? " fails" : "";
-        if ((judged.outlasted & FINDING_BIT(i)) != 0)
+        if (f->column == COLUMN_RATE)
+            words = rate_of(t, candidate);
+        else if ((judged.outlasted & FINDING_BIT(i)) != 0)
             words = arena_format(&t->arena, "%s%s, if the faults outlast the timeout", words, verb);
         else if (rule_only_postpones(t, candidate, f))
             words = arena_format(&t->arena, "%s%s, after the end of the run", words, verb);
@@ -452,17 +486,12 @@ static const struct candidate *witness_of(const struct advice_table *t,
     return is_only_of_control ? control : candidate;
 }
 
-/* "spurious elections with faults 1.5 times as severe, in 5 of 40 runs". */
+/* "election storm with faults 1.5 times as severe, in 5 of 40 runs". */
 static const char *relapse_words(struct advice_table *t, const struct candidate *candidate,
                                  unsigned column, unsigned symptom)
 {
     const struct symptom *s = &t->bench.symptoms.all[symptom];
     const struct candidate *witness = witness_of(t, candidate, column, symptom);
-    const struct count count = rule_count(t, witness, column, symptom);
-    if (symptom == SYMPTOM_AVOIDABLE && count.touched > 0 && !rule_is_failing(s, count))
-        return arena_format(&t->arena,
-                            "an occasional election %s, in %" PRIu64 " of %" PRIu64 " runs",
-                            t->columns[column].name, count.touched, count.runs);
     return arena_format(&t->arena, "%s%s %s, in %s runs", symptom_words(t, column, symptom),
                         s->goal != NULL ? " fails" : "", t->columns[column].name,
                         count_words(t, witness, column, symptom).text);
@@ -492,6 +521,8 @@ static const char *trial_words(struct advice_table *t, const struct rival *r)
     /* The words of a warning have the values of the first candidate that had it. */
     if (r->column == COLUMN_CHECK)
         return arena_format(&t->arena, "a warning like \"%s\"", words);
+    if (r->column == COLUMN_RATE)
+        return rate_of(t, r->candidate);
     /* Such a column has one result, and no share of runs. */
     if (t->columns[r->column].words != NULL)
         return words;

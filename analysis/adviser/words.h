@@ -8,6 +8,9 @@
 /* A text of the program, in the system's own words. */
 const char *table_worded(struct advice_table *table, const char *text);
 
+/* Whether the column leaves the false failovers after stalls of the leader to the rate. */
+bool column_omits_stalls_of_leader(const struct advice_table *table, unsigned column);
+
 /* "split brain", or the text of a goal. */
 const char *symptom_words(struct advice_table *table, unsigned column, unsigned symptom);
 /* "split brain (leader isolated)"; of the scenario as written, only the symptom. */
@@ -17,7 +20,8 @@ const char *findings_words(struct advice_table *table, uint64_t findings);
 /* The same for the findings that nobody asked about. It says which are of a standard failure. */
 const char *other_findings_words(struct advice_table *table);
 
-/* The findings that were asked about, but only one for each problem in a column. */
+/* The findings that were asked about, but only one for each problem in a column, and no rate
+ * or single stall that is set aside. */
 uint64_t findings_distinct(const struct advice_table *table);
 
 /* What a trial measures: "write outage", or "interruption" if the leader's work is something else
@@ -26,7 +30,7 @@ const char *noun_of_trial_outage(const struct scenario *scenario);
 /* "write outage after a crash (median)". */
 const char *crash_outage_label(struct advice_table *table);
 
-/* A cell: "3 of 40", or the estimate of an objective. "-" if it is not measured. */
+/* A cell: "3 of 40", or the estimate of an objective or of the rate. "-" if it is not measured. */
 struct phrase count_words(const struct advice_table *table, const struct candidate *candidate,
                           unsigned column, unsigned symptom);
 
@@ -47,7 +51,7 @@ const char *candidate_remains(struct advice_table *table, const struct candidate
 /* Where the candidate fails one step away from the scenario; or "". */
 const char *candidate_margin_words(struct advice_table *table, const struct candidate *candidate);
 
-/* "without pre_vote true: spurious elections in 3 of 4 runs". */
+/* "without pre_vote true: false failovers in 3 of 4 runs". */
 const char *rival_words(struct advice_table *table, const struct rival *rival);
 
 /* fidelity.c: why the logs allow no advice, or only one with a caveat, in sentences; or "". */

@@ -7,6 +7,7 @@
 #include "analysis/adviser/candidates.h"
 #include "analysis/base/builder.h"
 #include "analysis/operate/advice/faults/words.h"
+#include "analysis/rate/words.h"
 #include "analysis/record/labels.h"
 #include "analysis/record/observed.h"
 
@@ -150,10 +151,7 @@ static struct phrase tolerance_cell(const struct candidate_values *f)
 static struct phrase downtime_cell(const struct adviser *a, const struct candidate_values *f)
 {
     const double downtime = adviser_downtime(a, f);
-    if (isnan(downtime))
-        return phrase_format("-");
-    return phrase_format("%s%s", adviser_shows_years(a) && values_miss_elections(f) ? "≥ " : "",
-                         phrase_estimate(downtime, ROUND_NEAREST).text);
+    return isnan(downtime) ? phrase_format("-") : phrase_estimate(downtime, ROUND_NEAREST);
 }
 
 static struct value_line preferred_line(struct adviser *a)
@@ -176,8 +174,8 @@ static void add_grid(struct advice_lines *lines, struct adviser *a)
     struct value_line values[VALUE_LINE_COUNT]
         = {[VALUE_LINE_FAILOVER] = {.label = crash_outage_label(&a->table)},
            [VALUE_LINE_STALL] = {.label = "no election for any stall up to"},
-           [VALUE_LINE_TIME]
-           = {.label = is_of_runs ? LABEL_DOWNTIME " per run" : LABEL_DOWNTIME " per year"}};
+           [VALUE_LINE_TIME] = {.label = is_of_runs ? LABEL_DOWNTIME " per run"
+                                                    : LABEL_DOWNTIME " per year (only failures)"}};
     struct candidate *shown[SHOWN_CANDIDATES_MAX];
     for (unsigned i = 0; i < a->shown_count; i++) {
         const struct candidate_values *f = &a->shown[i];
@@ -201,10 +199,6 @@ static void add_remarks(struct advice_lines *lines, struct adviser *a)
 {
     struct advice_table *t = &a->table;
     const struct value_range *main = t->bench.ranges.all;
-    const struct candidate_values *chosen = adviser_values(a, t->choice);
-    if (chosen != NULL && chosen->is_measured && !chosen->tolerates_recording)
-        advice_add_line(lines, "Also",
-                        table_worded(t, "the longest recorded stall deposes the leader"));
     if (a->nearest != NULL && adviser_rides_out(a, a->nearest) && rule_judge(t, a->nearest).has_new)
         advice_add_line(lines, "Also",
                         arena_format(&t->arena, "%s tolerates the stall; but %s",
@@ -230,7 +224,8 @@ static const char *addition_words(struct adviser *a, const struct addition *one)
     const struct finding *f = one->finding;
     const char *cost = one->only_outlasts ? "it only outlasts these faults"
                                           : candidate_cost(t, one->candidate, one->before);
-    const char *problem = finding_words(t, f->column, f->symptom);
+    const char *problem = f->column == COLUMN_RATE ? symptom_words(t, f->column, f->symptom)
+                                                   : finding_words(t, f->column, f->symptom);
     if (f->column == COLUMN_CHECK) /* it has no runs to count */
         problem = arena_format(&t->arena, "\"%s\"", problem);
     else
@@ -253,6 +248,7 @@ void adviser_add_answer(struct advice_lines *lines, struct adviser *a)
 {
     struct advice_table *t = &a->table;
     advice_add_verdict(lines, t);
+    advice_add_line(lines, "See one", a->example != NULL ? a->example : "");
     add_causes(lines, a);
     advice_add_fix(lines, t);
     for (const struct addition *one = t->additions; one < t->additions + t->addition_count; one++)
@@ -262,6 +258,7 @@ void adviser_add_answer(struct advice_lines *lines, struct adviser *a)
 
 void adviser_add_evidence(struct advice_lines *lines, struct adviser *a)
 {
+    lines->shorter = adviser_values(a, a->shorter) != NULL ? a->shorter : NULL;
     if (a->shown_count > 0)
         add_grid(lines, a);
     advice_add_caveats(lines, &a->table);
@@ -287,6 +284,15 @@ struct advice_lines adviser_lines(struct adviser *a)
     return lines;
 }
 
+static const char *option_words(struct adviser *a)
+{
+    struct advice_table *t = &a->table;
+    const char *doubt = rate_doubt(&t->arena, &a->option->pace.rate, t->bench.limit);
+    return arena_format(&t->arena, "for a faster failover, use %s%s%.*s",
+                        changes_options(t, &a->option->changes), doubt != NULL ? ". " : "",
+                        doubt != NULL ? (int) strlen(doubt) - 1 : 0, doubt != NULL ? doubt : "");
+}
+
 void adviser_add_additions(struct advice_lines *lines, struct adviser *a)
 {
     const struct advice_table *t = &a->table;
@@ -296,6 +302,8 @@ void adviser_add_additions(struct advice_lines *lines, struct adviser *a)
         if (!answers_risk(t, one))
             advice_add_line(lines, one->is_optional ? "Option" : needed, addition_words(a, one));
     }
+    if (a->option != NULL)
+        advice_add_line(lines, "Option", option_words(a));
 }
 
 /* ---- JSON ------------------------------------------------------------------------------------ */
@@ -313,7 +321,7 @@ static const char *finding_sentence(struct adviser *a, const struct finding *f)
     const char *words = finding_words(t, f->column, f->symptom);
     const char *count = "";
     const bool is_share = t->columns[f->column].words == NULL && f->symptom != SYMPTOM_SLOW;
-    if (f->column != COLUMN_CHECK)
+    if (f->column != COLUMN_CHECK && f->column != COLUMN_RATE)
         count = arena_format(&t->arena, ": %s%s",
                              count_words(t, t->present, f->column, f->symptom).text,
                              is_share ? " runs" : "");

@@ -34,9 +34,11 @@ static bool run_without(struct omissions *x, uint8_t bits, bool is_fresh)
     if (x->cells[is_fresh][bits] != NULL)
         return true;
     x->cells[is_fresh][bits] = cell_create(&t->bench);
+    struct pace pace = t->present->pace;
+    pace.rate = (struct rate){0};
     const struct cell_job job = {&t->bench,
                                  t->bench.scenario,
-                                 &t->present->pace,
+                                 &pace,
                                  x->cells[is_fresh][bits],
                                  is_fresh ? DEPTH_VERIFY : DEPTH_SAMPLE,
                                  x->failure,
@@ -64,8 +66,9 @@ static bool try_without(struct omissions *x, const struct finding *f, uint8_t bi
         return false;
     const struct count now = present[is_fresh]->counts[f->symptom];
     const struct count left = x->cells[is_fresh][bits]->counts[f->symptom];
+    /* A calm scenario needs no runs to show that it has no rate. */
     *removal = (struct removal){now.amount, left.failing == 0 ? 0 : left.amount,
-                                .is_tested = left.runs > 0};
+                                .is_tested = left.runs > 0 || f->column == COLUMN_RATE};
     return true;
 }
 
@@ -161,7 +164,7 @@ bool adviser_blame(struct adviser *a, bool late, struct failure *failure)
         const bool is_failure = *column_fault(&t->columns[column]) != '\0'
                                 || (column > 0 && column == a->slow_column);
         uint8_t groups = is_failure ? hardware : 0;
-        if (column_varies_scenario(&t->columns[column]))
+        if (column_varies_scenario(&t->columns[column]) || column == COLUMN_RATE)
             groups = all;
         if (groups != 0 && !blame_column(a, column, groups, late, failure))
             return false;

@@ -1,12 +1,8 @@
 /* The columns of the table that need a testbed. */
 #include "analysis/operate/advice/adviser.h"
 
-#include "analysis/operate/advice/year/stall_year.h"
-
 #define SCREEN_PHASES 16u
 #define TRANSFER_SHARES 5 /* the slow member leads after one such share of the run */
-#define YEARS 8u
-#define YEAR_REPEATS 8u
 
 bool column_with_testbed(const struct cell_job *job, const struct column *column,
                          bool (*measure)(const struct cell_job *job, const void *context,
@@ -40,15 +36,6 @@ static bool testbed_rides_out(struct testbed *testbed, double seconds, unsigned 
     return true;
 }
 
-/* One phase that deposes the leader decides, so more runs would add nothing. */
-static void count_stall(const struct cell_job *job, unsigned symptom, unsigned phases, bool holds)
-{
-    const unsigned failing = holds ? 0 : phases;
-    job->cell->counts[symptom] = (struct count){phases, failing, failing, .amount = !holds};
-    if (!holds || job->depth == DEPTH_SAMPLE)
-        job->cell->depth = DEPTH_VERIFY;
-}
-
 static bool measure_stall(const struct cell_job *job, const void *context, struct testbed *testbed)
 {
     const struct adviser *a = context;
@@ -56,7 +43,11 @@ static bool measure_stall(const struct cell_job *job, const void *context, struc
     bool holds;
     if (!testbed_rides_out(testbed, a->request.min_tolerance, phases, &holds, job->failure))
         return false;
-    count_stall(job, SYMPTOM_STALL, phases, holds);
+    const unsigned failing = holds ? 0 : phases;
+    job->cell->counts[SYMPTOM_STALL] = (struct count){phases, failing, failing, .amount = !holds};
+    /* One phase that deposes the leader decides, so more runs would add nothing. */
+    if (!holds || job->depth == DEPTH_SAMPLE)
+        job->cell->depth = DEPTH_VERIFY;
     return true;
 }
 
@@ -69,77 +60,6 @@ static struct phrase stall_words(struct count count)
 {
     return count.failing > 0 ? phrase_format("occurs")
                              : phrase_format("0 of %u", (unsigned) count.runs);
-}
-
-/* ---- Recordings without a rate --------------------------------------------------------------- */
-
-bool adviser_try_recordings(const struct adviser *a, struct testbed *testbed, unsigned phases,
-                            bool *holds, struct failure *failure)
-{
-    const struct stalls *all = &a->stalls;
-    *holds = true;
-    for (const struct stall_class *s = all->classes; s < all->classes + all->count; s++)
-        if (s->use == STALL_DEMANDED && *holds
-            && !tolerance_holds(testbed, &s->fault, s->longest, phases, holds, failure))
-            return false;
-    return true;
-}
-
-/* Aim: a stall that a short recording has caught is no rare one, however short the scenario is. */
-static bool measure_recordings(const struct cell_job *job, const void *context,
-                               struct testbed *testbed)
-{
-    const unsigned phases = job->depth == DEPTH_SCREEN ? SCREEN_PHASES : tolerance_phases(testbed);
-    bool holds = true;
-    if (testbed->elects && !adviser_try_recordings(context, testbed, phases, &holds, job->failure))
-        return false;
-    count_stall(job, SYMPTOM_AVOIDABLE, phases, holds);
-    return true;
-}
-
-static bool run_recordings(const struct cell_job *job, const struct column *column)
-{
-    return column_with_testbed(job, column, measure_recordings);
-}
-
-/* ---- A year of stalls ------------------------------------------------------------------------ */
-
-bool adviser_year_of_stalls(const struct adviser *a, struct testbed *testbed,
-                            struct problem_sizes *year, struct failure *failure)
-{
-    /* More members have more machines that stall. */
-    struct stalls stalls;
-    const struct stall_sample sample = {a->request.failures, YEARS, YEAR_REPEATS};
-    stalls_open(&stalls, testbed->source);
-    const bool good = stalls_year(&stalls, testbed, sample, year, failure);
-    stalls_close(&stalls);
-    return good;
-}
-
-/* Aim: rare long stalls count at their rate, however short the scenario is. They are a problem if
- * they depose more leaders than real failures do. */
-static bool measure_year(const struct cell_job *job, const void *context, struct testbed *testbed)
-{
-    const struct adviser *a = context;
-    struct problem_sizes year = {{0}};
-    if (testbed->elects && !adviser_year_of_stalls(a, testbed, &year, job->failure))
-        return false;
-    const double changes = year.of[PROBLEM_LEADER_CHANGES];
-    const uint64_t failing = changes > a->request.failures ? YEARS : 0;
-    job->cell->counts[SYMPTOM_AVOIDABLE]
-        = (struct count){YEARS, failing, failing, .amount = changes};
-    job->cell->depth = DEPTH_VERIFY;
-    return true;
-}
-
-static bool run_year(const struct cell_job *job, const struct column *column)
-{
-    return column_with_testbed(job, column, measure_year);
-}
-
-static struct phrase year_words(struct count count)
-{
-    return phrase_number(count.amount);
 }
 
 /* ---- A slow leader --------------------------------------------------------------------------- */
@@ -180,13 +100,4 @@ void adviser_add_columns(struct adviser *a)
         a->stall_column = table_add_column(
             t, &(struct column){arena_format(&t->arena, "stall of %s", length.text), ROLE_OWN,
                                 PART_STALLS, run_stall, a, .words = stall_words});
-    /* Slow syncs have no sources. Every run has them, so they need no column. */
-    const struct stall_class *unrated = stalls_demanded(&a->stalls);
-    if (unrated != NULL && unrated->sources != NULL)
-        (void) table_add_column(t, &(struct column){"recorded stalls", ROLE_OWN, PART_STALLS,
-                                                    run_recordings, a, .words = stall_words});
-    if (stalls_have_rates(&a->stalls))
-        (void) table_add_column(t, &(struct column){"a year of stalls", ROLE_OWN, PART_STALLS,
-                                                    run_year, a, .words = year_words,
-                                                    .is_yearly = true});
 }

@@ -7,12 +7,10 @@
 
 #include "analysis/adviser/candidates.h"
 #include "analysis/adviser/thresholds.h"
-#include "analysis/operate/advice/year/stall_year.h"
 #include "scenarios/language/systems/translation.h"
 
 #define NEIGHBOUR_FACTOR 2.0
-#define NEIGHBOUR_SHARE 4u  /* a neighbour gets a quarter of the stalls and years */
-#define COUNTED_DEPOSALS 10 /* with fewer, their yearly rate is only a lower bound */
+#define NEIGHBOUR_SHARE 4u /* a neighbour gets a quarter of the stalls and years */
 
 /* ---- One candidate --------------------------------------------------------------------------- */
 
@@ -41,27 +39,7 @@ static bool measure_on(struct adviser *a, struct candidate_values *f, struct tes
     const struct year_request year
         = {a->request.failures, phases, YEARS_MAX / part, a->request.budget, &f->crash};
     return measure_tolerance(a, f, testbed, phases, failure)
-           && adviser_try_recordings(a, testbed, phases, &f->tolerates_recording, failure)
-           && year_measure(&f->year, testbed, &year, failure)
-           && (!stalls_have_rates(&a->stalls)
-               || adviser_year_of_stalls(a, testbed, &f->stalls, failure));
-}
-
-/* The estimate takes each stall alone. But with regular stalls, the next one of a new leader comes
- * sooner than on average. So the scenario's own runs decide if they have counted more. */
-static void correct_by_runs(const struct adviser *a, struct candidate_values *f)
-{
-    const struct problems *runs = &candidate_cell(f->candidate, COLUMN_WRITTEN)->problems;
-    const double counted = (double) runs->of[PROBLEM_LEADER_CHANGES].count;
-    const double seconds = (double) runs->runs * (double) a->table.bench.duration / 1e9;
-    const double estimated = f->stalls.of[PROBLEM_LEADER_CHANGES] * seconds / YEAR_SECONDS;
-    const bool has_only_stalls = a->scenario->fault_count + a->scenario->chaos.faults == 0
-                                 && !scenario_loses_messages(a->scenario);
-    if (!has_only_stalls || estimated < COUNTED_DEPOSALS || counted < TIE_FACTOR * estimated)
-        return;
-    f->stalls.of[PROBLEM_LEADER_CHANGES] *= counted / estimated;
-    f->stalls.of[PROBLEM_OUTAGE]
-        = fmax(f->stalls.of[PROBLEM_OUTAGE], problems_time_down(runs) / seconds * YEAR_SECONDS);
+           && year_measure(&f->year, testbed, &year, failure);
 }
 
 /* Without the budget for its own trials, a crash may still be known to leave the cluster down. */
@@ -83,7 +61,6 @@ static bool measure(struct adviser *a, struct candidate_values *f, struct failur
                      && measure_on(a, f, &testbed, failure);
     a->runs += testbed.runs;
     testbed_close(&testbed);
-    correct_by_runs(a, f);
     complete_crash(f);
     /* The measured lengths are rounded down, and the user's own length has had its own test. */
     const struct count stall = rule_count(t, f->candidate, a->stall_column, SYMPTOM_STALL);
@@ -111,10 +88,9 @@ static bool add_candidate(struct adviser *a, struct candidate *candidate, const 
 /* ---- The candidates -------------------------------------------------------------------------- */
 
 /* It gets the cells that the table shows. */
-static bool add_neighbour(struct adviser *a, double factor, struct failure *failure)
+static bool add_neighbour(struct adviser *a, struct candidate *candidate, struct failure *failure)
 {
     struct advice_table *t = &a->table;
-    struct candidate *candidate = candidate_scaled(t, t->choice, factor);
     if (candidate == NULL || budget_left_out(&a->budget, PART_TIMEOUTS))
         return true;
     if (!table_fill(t, candidate, COLUMN_CHECK, DEPTH_SCREEN, failure))
@@ -130,9 +106,13 @@ static bool add_neighbour(struct adviser *a, double factor, struct failure *fail
                             && candidate_has_depth(t->choice, column, DEPTH_SAMPLE));
         for (const struct finding *f = t->findings; f < t->findings + t->finding_count; f++)
             is_shown |= f->column == column && f->standing == STANDING_ASKED;
-        if (is_shown && !table_fill(t, candidate, column, DEPTH_SAMPLE, failure))
+        if (is_shown && column != COLUMN_RATE
+            && !table_fill(t, candidate, column, DEPTH_SAMPLE, failure))
             return false;
     }
+    const enum depth depth = candidate == a->shorter ? DEPTH_SAMPLE : DEPTH_SCREEN;
+    if (!table_fill(t, candidate, COLUMN_RATE, depth, failure))
+        return false;
     return add_candidate(a, candidate, NULL, failure);
 }
 
@@ -173,6 +153,20 @@ static bool add_nearest(struct adviser *a, struct failure *failure)
            && add_candidate(a, nearest, NULL, failure);
 }
 
+bool adviser_find_option(struct adviser *a, struct failure *failure)
+{
+    struct advice_table *t = &a->table;
+    const bool has_timeout = t->bench.ranges.count > 0 && !t->bench.ranges.all->is_off;
+    if (t->verdict != ADVICE_KEEP || !has_timeout || !t->bench.ranges.has_stalls
+        || !candidate_has_ruling(t, t->present, RATE_PASSES))
+        return true;
+    /* The values come afterwards. */
+    a->budget.kept = a->budget.left / 2;
+    const bool good = rates_find_shortest(t, &a->option, failure);
+    a->budget.kept = 0;
+    return good;
+}
+
 bool adviser_measure_candidates(struct adviser *a, bool shows_trade_off, const struct crash *crash,
                                 struct failure *failure)
 {
@@ -183,8 +177,17 @@ bool adviser_measure_candidates(struct adviser *a, bool shows_trade_off, const s
     const bool changes_timeout = t->choice->pace.size != t->present->pace.size;
     if (!shows_trade_off && !changes_timeout && t->verdict != ADVICE_KEEP)
         return true;
-    return add_neighbour(a, 1 / NEIGHBOUR_FACTOR, failure)
-           && add_neighbour(a, NEIGHBOUR_FACTOR, failure);
+    const bool has_passed
+        = t->bench.ranges.count > 0 && candidate_has_ruling(t, t->choice, RATE_PASSES);
+    const bool is_by_rate = changes_timeout
+                                ? candidate_fails_rate(t, t->present)
+                                : t->verdict == ADVICE_KEEP && t->bench.ranges.has_stalls;
+    if (has_passed && is_by_rate && !shows_trade_off) {
+        a->shorter = a->option != NULL ? a->option : candidate_next_shorter(t, t->choice);
+        return add_neighbour(a, a->shorter, failure);
+    }
+    return add_neighbour(a, candidate_scaled(t, t->choice, 1 / NEIGHBOUR_FACTOR), failure)
+           && add_neighbour(a, candidate_scaled(t, t->choice, NEIGHBOUR_FACTOR), failure);
 }
 
 const struct candidate_values *adviser_values(const struct adviser *a,
@@ -198,16 +201,12 @@ const struct candidate_values *adviser_values(const struct adviser *a,
 
 /* ---- Values ---------------------------------------------------------------------------------- */
 
-bool adviser_knows_years(const struct adviser *a)
-{
-    return stalls_demanded(&a->stalls) == NULL;
-}
-
 bool adviser_passes_over(const struct adviser *a, const struct candidate_values *values)
 {
     const struct advice_table *t = &a->table;
     const struct candidate_values *now = &a->shown[0];
-    if (t->verdict != ADVICE_KEEP || !values->is_measured || !now->is_measured)
+    if (t->verdict != ADVICE_KEEP || !values->is_measured || !now->is_measured
+        || values->candidate == a->option)
         return false;
     if (t->request.preferred != NULL)
         return rule_preferred_cost(t, values->candidate) < rule_preferred_cost(t, t->present);
@@ -217,35 +216,27 @@ bool adviser_passes_over(const struct adviser *a, const struct candidate_values 
 
 bool adviser_shows_years(const struct adviser *a)
 {
-    return a->scenario->fault_count + a->scenario->chaos.faults == 0 && adviser_knows_years(a);
+    return a->scenario->fault_count + a->scenario->chaos.faults == 0;
 }
 
 double adviser_downtime(const struct adviser *a, const struct candidate_values *values)
 {
     return adviser_shows_years(a)
-               ? values_time_down(values)
+               ? values->year.time_down
                : cell_downtime(candidate_cell(values->candidate, COLUMN_WRITTEN));
-}
-
-double values_time_down(const struct candidate_values *values)
-{
-    return fmin(values->year.time_down + values->stalls.of[PROBLEM_OUTAGE], YEAR_SECONDS);
 }
 
 double values_changes(const struct candidate_values *values)
 {
-    return values->year.changes + values->stalls.of[PROBLEM_LEADER_CHANGES];
+    const struct rate *rate = &values->candidate->pace.rate;
+    const double per_day = rate_count(rate) > 0 ? rate_per_day(rate).value : 0;
+    return values->year.changes + per_day * YEAR_SECONDS / (double) (DAY / SECOND);
 }
 
 double values_lost_time(const struct candidate_values *values)
 {
-    return values_time_down(values)
+    return values->year.time_down
            + values_changes(values) * (double) values->scenario->leader_change_cost / 1e9;
-}
-
-bool values_miss_elections(const struct candidate_values *f)
-{
-    return scenario_loses_messages(f->scenario) && f->year.deposed < COUNTED_DEPOSALS;
 }
 
 /* ---- The vendor's advice --------------------------------------------------------------------- */

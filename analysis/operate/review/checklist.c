@@ -94,30 +94,16 @@ static enum check_answer answer_split_brain(const struct review *r)
     return r->checklist.guard != GUARD_NONE ? ANSWER_YES : ANSWER_BY_TIMING;
 }
 
-static bool has_stalls(const struct scenario *s)
-{
-    for (uint32_t i = 0; i < s->fault_count && !scenario_faults_are_invented(s); i++)
-        if ((fault_kinds[s->faults[i].kind]->effects & (FAULT_PAUSES | FAULT_STALLS)) != 0)
-            return true;
-    return s->hiccup_count > 0;
-}
-
 static enum check_answer answer_stalls(const struct review *r)
 {
     const struct advice_table *t = r->table;
-    const struct candidate_values *now = review_values(r);
     if (!r->checklist.knows_stalls || t->fidelity > FIDELITY_OTHER_COUNTS)
         return ANSWER_NOT_CHECKED;
-    if (rule_count(t, t->present, r->adviser->stall_column, SYMPTOM_STALL).failing > 0
-        || !now->tolerates_recording)
+    if (rule_count(t, t->present, r->adviser->stall_column, SYMPTOM_STALL).failing > 0)
         return ANSWER_NO;
-    const bool has_elections = problems_have(&candidate_cell(t->present, COLUMN_WRITTEN)->problems,
-                                             PROBLEM_LEADER_CHANGES)
-                               || now->stalls.of[PROBLEM_LEADER_CHANGES] > 0;
-    if (!has_stalls(r->scenario) || !has_elections)
+    if (!t->bench.ranges.has_stalls || candidate_has_ruling(t, t->present, RATE_PASSES))
         return ANSWER_YES;
-    /* Other faults of the scenario can have caused the elections. */
-    return candidate_waits_longer(t->choice) ? ANSWER_NO : ANSWER_NOT_CHECKED;
+    return candidate_fails_rate(t, t->present) ? ANSWER_NO : ANSWER_NOT_CHECKED;
 }
 
 static enum check_answer answer_handover(const struct review *r)
@@ -252,7 +238,7 @@ void checklist_answer(struct review *review)
     (void) vendor_advice_of(review->scenario, "if", review->arena, &is_short);
     c->knows_stalls
         = review_values(review) != NULL
-          && (review->adviser->request.min_tolerance > 0 || has_stalls(review->scenario));
+          && (review->adviser->request.min_tolerance > 0 || review->table->bench.ranges.has_stalls);
     c->answers[CHECK_ROUND_TRIP] = yes_if(review->survey->starts.unstable == 0 && !is_short
                                           && checklist_calm_problem(review) == NULL);
     c->answers[CHECK_STALLS] = answer_stalls(review);

@@ -101,12 +101,9 @@ static void write_stalls(FILE *out, const struct review *r)
     else if (a->request.min_tolerance > 0 && (answer == ANSWER_YES || asked.failing > 0))
         fprintf(out, "You have asked for %s.", ABOUT(a->request.min_tolerance));
     else if (answer == ANSWER_NOT_CHECKED)
-        fputs("The runs do not show whether the stalls cause elections.", out);
-    else if (!now->tolerates_recording)
-        fputs("The recorded stalls are longer.", out);
+        fputs("The runs do not show how many false failovers the stalls cause.", out);
     else
-        fprintf(out, "The stalls of the scenario cause %s.",
-                answer == ANSWER_YES ? "no election" : "elections that longer timeouts avoid");
+        fprintf(out, "The scenario has %s.", rates_words(r->table, r->table->present));
 }
 
 static void write_renewal(FILE *out, const struct review *r)

@@ -5,6 +5,7 @@
 
 #include "analysis/problems/misconfiguration.h"
 #include "analysis/problems/words.h"
+#include "analysis/rate/words.h"
 
 /* ---- Candidates ------------------------------------------------------------------------------ */
 
@@ -19,7 +20,7 @@ static void put_values(struct json *j, const struct adviser *a, const struct can
                        bool has_failures)
 {
     static const struct year none;
-    const bool has_years = f->is_measured && adviser_knows_years(a);
+    const struct rate *rate = &f->candidate->pace.rate;
     const struct year *y = f->is_measured ? &f->year : &none;
     const struct estimate p99 = lengths_quantile(&y->outages, 0.99);
     put_value(j, f, "rides_out", tolerance_shortest(&f->tolerance));
@@ -36,12 +37,11 @@ static void put_values(struct json *j, const struct adviser *a, const struct can
     put_value(j, f, "crash_outage_p50", f->crash.median);
     put_value(j, f, "crash_outage_p99", f->crash.bound);
     json_unsigned(j, "crashes", f->is_measured ? f->crash.problems.runs : 0);
-    if (f->is_measured && !has_years)
-        json_bool(j, "rides_out_recording", f->tolerates_recording);
-    json_real(j, "lost_time_per_year", has_years, values_lost_time(f));
-    json_real(j, "leader_changes_per_year", has_years, values_changes(f));
-    if (f->is_measured && values_miss_elections(f))
-        json_bool(j, "year_is_lower_bound", true);
+    rate_put(j, rate, f->candidate == a->table.present ? a->example : NULL);
+    if (rate->recorded_days > 0)
+        json_bool(j, "rides_out_recording", rate_count(rate) == 0);
+    put_value(j, f, "lost_time_per_year", values_lost_time(f));
+    put_value(j, f, "leader_changes_per_year", values_changes(f));
     put_value(j, f, "outage_p50", lengths_quantile(&y->outages, 0.5).value);
     put_value(j, f, "outage_p99", p99.value);
     put_value(j, f, "outage_p99_low", p99.low);
@@ -52,7 +52,7 @@ static void put_values(struct json *j, const struct adviser *a, const struct can
     put_value(j, f, "leaders_deposed_per_month_at_most", year_deposed_per_month(y));
     put_value(j, f, "messages_per_second", y->messages_per_second);
     if (has_failures)
-        json_real(j, "minutes_without_leader_per_year", has_years, values_time_down(f) / 60);
+        put_value(j, f, "minutes_without_leader_per_year", y->time_down / 60);
 }
 
 static void put_candidate(struct json *j, struct tune *t, const struct candidate_values *f)
@@ -74,7 +74,9 @@ static void put_candidate(struct json *j, struct tune *t, const struct candidate
     json_bool(j, "now", f->candidate == table->present);
     json_bool(j, "recommended", f->candidate == t->best);
     const bool is_calm = !f->is_measured || (f->elects && f->year.deposed == 0);
-    json_bool(j, "allowed", is_calm && advice_missed(table, f->candidate) == NULL);
+    json_bool(j, "allowed",
+              is_calm && !candidate_fails_rate(table, f->candidate)
+                  && advice_missed(table, f->candidate) == NULL);
     json_text(j, "ignored_advice", vendor_advice_of(f->scenario, "if", &table->arena, NULL));
     const bool is_passed_over = adviser_passes_over(&t->adviser, f);
     json_text(j, "rejected",
@@ -198,6 +200,10 @@ void tune_print_json(struct tune *t, FILE *out)
     json_end(&j, ']');
     put_goals(&j, table, t->best != NULL ? t->best : table->present);
     put_fixes(&j, table);
+    json_begin(&j, "faster", '[');
+    if (a->option != NULL)
+        changes_write_set(&j, table, &a->option->changes);
+    json_end(&j, ']');
     tune_write_other_faults_json(&j, t);
     put_problems(&j, t->problems, &a->shown[0]);
     crash_write_json(&j, &a->shown[0].crash);

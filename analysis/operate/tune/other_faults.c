@@ -39,7 +39,7 @@ static bool run_fault(const struct cell_job *job, const struct column *column)
     const struct problems *all = &job->cell->problems;
     const struct problem *changes = &all->of[PROBLEM_LEADER_CHANGES];
     if (all->runs > 0)
-        job->cell->counts[SYMPTOM_AVOIDABLE]
+        job->cell->counts[SYMPTOM_CHANGES]
             = (struct count){all->runs, changes->runs, changes->runs,
                              .amount = (double) changes->count / (double) all->runs};
     return true;
@@ -47,7 +47,7 @@ static bool run_fault(const struct cell_job *job, const struct column *column)
 
 static bool shows_incident(const struct advice_table *table, unsigned column)
 {
-    return rule_count(table, table->present, column, SYMPTOM_AVOIDABLE).amount >= INCIDENT_CHANGES
+    return rule_count(table, table->present, column, SYMPTOM_CHANGES).amount >= INCIDENT_CHANGES
            || rule_count(table, table->present, column, SYMPTOM_SPLIT_BRAIN).failing > 0;
 }
 
@@ -58,7 +58,7 @@ static enum fix_effect effect_of(const struct advice_table *table, unsigned colu
     for (unsigned symptom = 0; symptom <= SYMPTOM_STAYS_DOWN; symptom++)
         if ((judged.new_in[symptom] & COLUMN_BIT(column)) != 0)
             return EFFECT_HARMS;
-    const struct finding changes = {column, .symptom = SYMPTOM_AVOIDABLE};
+    const struct finding changes = {column, .symptom = SYMPTOM_CHANGES};
     const struct finding split_brain = {column, .symptom = SYMPTOM_SPLIT_BRAIN};
     const unsigned first = rule_grade(table, table->choice, &changes, true);
     const unsigned second = rule_grade(table, table->choice, &split_brain, true);

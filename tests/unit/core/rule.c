@@ -274,7 +274,7 @@ Test(rule, a_fix_for_split_brain_may_leave_outages_and_does_not_wait_longer_for_
     open_table("");
     always(table.present, COLUMN_WRITTEN, SYMPTOM_SPLIT_BRAIN);
     always(table.present, COLUMN_WRITTEN, SYMPTOM_LONG_OUTAGE);
-    always(table.present, COLUMN_WRITTEN, SYMPTOM_AVOIDABLE);
+    always(table.present, COLUMN_WRITTEN, SYMPTOM_CHANGES);
     rule_list_findings(&table, false);
     cr_expect_eq(rule_set_aside(&table), FINDING_BIT(2));
     cr_expect_eq(verdict_with(candidate_having(&a_switch, COLUMN_WRITTEN, SYMPTOM_LONG_OUTAGE)),
@@ -325,7 +325,7 @@ Test(rule, a_storm_comes_before_outages_and_elections_but_after_recovery)
     always(table.present, COLUMN_WRITTEN, SYMPTOM_STAYS_DOWN);
     always(table.present, COLUMN_WRITTEN, SYMPTOM_STORM);
     always(table.present, COLUMN_WRITTEN, SYMPTOM_LONG_OUTAGE);
-    always(table.present, COLUMN_WRITTEN, SYMPTOM_AVOIDABLE);
+    always(table.present, COLUMN_WRITTEN, SYMPTOM_CHANGES);
     rule_list_findings(&table, false);
     cr_expect_eq(rule_set_aside(&table), FINDING_BIT(2) | FINDING_BIT(3));
     cr_expect_eq(verdict_with(candidate_having(&a_switch, COLUMN_WRITTEN, SYMPTOM_LONG_OUTAGE)),
@@ -372,9 +372,9 @@ Test(rule, a_start_that_outlasts_the_faults_gets_no_credit)
 Test(rule, one_more_election_is_a_side_effect_but_many_more_are_as_bad_as_the_problem)
 {
     open_table("");
-    find(SYMPTOM_SPURIOUS);
-    struct candidate *candidate = candidate_having(&a_switch, COLUMN_WRITTEN, SYMPTOM_AVOIDABLE);
-    measure(candidate, COLUMN_WRITTEN, DEPTH_SAMPLE, SYMPTOM_AVOIDABLE, SAMPLE_RUNS);
+    find(SYMPTOM_FALSE_FAILOVERS);
+    struct candidate *candidate = candidate_having(&a_switch, COLUMN_WRITTEN, SYMPTOM_CHANGES);
+    measure(candidate, COLUMN_WRITTEN, DEPTH_SAMPLE, SYMPTOM_CHANGES, SAMPLE_RUNS);
     set_mean(table.present, "elections", 3);
     set_mean(candidate, "elections", 4);
     cr_expect(beats(candidate, table.present));
@@ -386,7 +386,7 @@ Test(rule, an_option_for_a_healthy_cluster_may_have_a_cost_only_if_it_gains_safe
 {
     open_table("");
     struct candidate *candidate = candidate_with_adjustment(&a_switch);
-    always(candidate, COLUMN_CRASH, SYMPTOM_SPURIOUS);
+    always(candidate, COLUMN_CRASH, SYMPTOM_FALSE_FAILOVERS);
     struct finding f = {COLUMN_CRASH, SYMPTOM_SLOW, .standing = STANDING_NORMAL};
     cr_expect_not(rule_allows_addition(&table, &f, candidate, table.present));
     f.symptom = SYMPTOM_STAYS_DOWN;
@@ -401,7 +401,7 @@ Test(rule, a_faster_failover_may_not_burden_a_scenario_that_keeps_a_problem)
     find(SYMPTOM_LONG_OUTAGE);
     const struct finding f = {COLUMN_CRASH, SYMPTOM_SLOW, .standing = STANDING_OTHER};
     const struct candidate *candidate
-        = candidate_having(&a_switch, COLUMN_WRITTEN, SYMPTOM_SPURIOUS);
+        = candidate_having(&a_switch, COLUMN_WRITTEN, SYMPTOM_FALSE_FAILOVERS);
     cr_expect_not(rule_allows_addition(&table, &f, candidate, table.present));
     table.choice = candidate_leaving(&a_switch, 0);
     cr_expect(rule_allows_addition(&table, &f, candidate, table.choice));
@@ -424,9 +424,9 @@ Test(rule, a_fix_must_hold_with_more_severe_faults_and_if_the_leader_crashes_mea
 Test(rule, a_timeout_that_only_postpones_the_problem_has_no_margin)
 {
     open_table("");
-    find(SYMPTOM_SPURIOUS);
+    find(SYMPTOM_FALSE_FAILOVERS);
     const struct candidate *candidate
-        = candidate_having(&twice_as_long, COLUMN_EXTENDED, SYMPTOM_SPURIOUS);
+        = candidate_having(&twice_as_long, COLUMN_EXTENDED, SYMPTOM_FALSE_FAILOVERS);
     cr_expect(beats(candidate_leaving(&four_times_as_long, 0), candidate));
     cr_expect_eq(rule_margin(&table, candidate).failures[0].column, COLUMN_EXTENDED);
 }

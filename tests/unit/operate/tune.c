@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "analysis/operate/advice/tolerance.h"
-#include "analysis/operate/advice/year/year.h"
+#include "analysis/operate/advice/year.h"
 #include "analysis/settings/value_ranges.h"
 #include "scenarios/language/read/catalog.h"
 #include "scenarios/language/systems/translation.h"

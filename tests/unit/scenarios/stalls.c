@@ -2,7 +2,6 @@
 #include <criterion/criterion.h>
 #include <stdio.h>
 
-#include "analysis/operate/advice/year/stall_year.h"
 #include "tests/unit/scenarios/running.h"
 
 #define ETCD "system: etcd\ncluster: {nodes: 3}\nnetwork: {latency: 1ms..2ms}\n"
@@ -124,46 +123,6 @@ Test(stalls, faults_also_draw_their_times_from_distributions)
     cr_expect_float_eq(longer, 500, 70);
     cr_expect_float_eq(later, 368, 50);
     running_close(&r);
-}
-
-/* Both have about 300 elections, so chance alone makes 6 %. The year leaves out stalls that
- * overlap, so the machines must not stall for more than a few percent of the time. */
-static void expect_year_like_plain_run(const char *yaml)
-{
-    struct running r;
-    struct testbed testbed;
-    struct stalls stalls;
-    struct problem_sizes year;
-    struct failure failure = {0};
-    const double share = (double) run(&r, yaml)->ended_at / 1e9 / YEAR_SECONDS;
-    static struct budget budget;
-    budget = budget_of(r.scenario, 100 * DAY);
-    cr_assert(testbed_open(&testbed, r.scenario, 1, &budget, &failure));
-    stalls_open(&stalls, r.scenario);
-    cr_assert(
-        stalls_year(&stalls, &testbed, (struct stall_sample){1, YEARS_MAX, 4}, &year, &failure));
-    const double changes = share * year.of[PROBLEM_LEADER_CHANGES];
-    double lost = share * year.of[PROBLEM_OUTAGE];
-    lost += changes * (double) r.scenario->leader_change_cost / 1e9;
-    cr_expect_float_eq(changes / running_metric(&r, "elections"), 1, 0.2);
-    cr_expect_float_eq(lost / running_metric(&r, "lost_time"), 1, 0.15,
-                       "%g s with %g changes, but %g s with %g", lost, changes,
-                       running_metric(&r, "lost_time"), running_metric(&r, "elections"));
-    stalls_close(&stalls);
-    testbed_close(&testbed);
-    running_close(&r);
-}
-
-Test(stalls, the_weighed_year_of_tune_agrees_with_a_plain_long_run)
-{
-#define LONG ETCD "etcd: {heartbeat-interval: 200}\nworkload: {interval: 1s}\nhiccups:\n"
-    expect_year_like_plain_run(
-        LONG
-        "- {pause: all, every: \"exponential(25s)\", for: \"lognormal(600ms, 1)\"}\nduration: 8h");
-    /* Leadership avoids the bad machine. */
-    expect_year_like_plain_run(
-        LONG "- {pause: all, every: \"exponential(8m)\", for: 3s}\n"
-             "- {pause: n1, every: \"exponential(80s)\", for: 1s..2s}\nduration: 32h");
 }
 
 /* The longest time for which faults held a node without a break. */

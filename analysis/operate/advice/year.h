@@ -1,11 +1,13 @@
-/* What failures of the leader and quiet time cost in a year. All settings get the same seeds. Times
- * are in seconds. */
-#ifndef CONCLAVE_OPERATE_ADVICE_YEAR_YEAR_H
-#define CONCLAVE_OPERATE_ADVICE_YEAR_YEAR_H
+/* What failures of the leader cost in a year, and what a quiet time shows. All settings get the
+ * same seeds. Times are in seconds. */
+#ifndef CONCLAVE_OPERATE_ADVICE_YEAR_H
+#define CONCLAVE_OPERATE_ADVICE_YEAR_H
 
 #include "analysis/adviser/testbed/crash.h"
-#include "analysis/operate/advice/year/stall_year.h"
 #include "analysis/statistics/estimate.h"
+
+#define YEAR_SECONDS (365 * 24 * 3600.0)
+#define YEARS_MAX 16u
 
 struct year_request {
     double failures;           /* of the leader in a year; half are kills, and half crashes */
@@ -22,8 +24,8 @@ struct lengths {
 
 /* All zero: not measured. */
 struct year {
-    double time_down, changes;
-    struct lengths outages; /* after the failures */
+    double time_down, changes; /* by the failures alone */
+    struct lengths outages;    /* after the failures */
     double quiet_seconds, messages_per_second;
     uint64_t deposed; /* healthy leaders that lost leadership in the quiet time */
 };

@@ -1,10 +1,11 @@
-#include "analysis/operate/advice/year/year.h"
+#include "analysis/operate/advice/year.h"
 
 #include <math.h>
 #include <stdlib.h>
 
 #include "analysis/base/array.h"
 
+#define YEAR_REPAIR 3600.0 /* assumed outage if the cluster does not recover by itself */
 #define MONTH (30 * 24 * 3600.0)
 #define QUIET_EVENTS 15e3 /* for each share */
 #define QUIET_TIMEOUTS_MIN 10
@@ -23,12 +24,38 @@ struct part {
     unsigned runs, runs_down;
 };
 
+/* False if the algorithm broke a rule of its interface. */
+static bool accepts(const struct run_record *record, struct failure *failure)
+{
+    if (record->result.status == WORLD_BROKEN_RULE)
+        return failure_set_user(
+            failure,
+            "the algorithm broke a rule of its interface; `conclave hunt` finds such a run");
+    return true;
+}
+
+/* Gives the run to the visitor. A run that ends in an outage is first repeated until the cluster
+ * serves again, or stays down. */
+static bool follow(struct budget *budget, const struct run_record *record, run_visitor *visit,
+                   void *context, struct failure *failure)
+{
+    static const sim_ns at_once = 1;
+    if (!accepts(record, failure))
+        return false;
+    if (!problems_end_in_outage(record)) {
+        (void) visit(context, record);
+        return !failure->set;
+    }
+    struct batch longer = {record->scenario, {record->result.seed, 1}, .jobs = 1, .calm = &at_once};
+    return budget_run(budget, &longer, visit, context, failure);
+}
+
 static bool add_run(void *context, const struct run_record *record)
 {
     struct part *p = context;
     struct year *y = p->year;
     const struct run_result *r = &record->result;
-    if (!year_accepts(record, p->failure))
+    if (!accepts(record, p->failure))
         return false;
     const sim_ns from = r->fault_count > 0 ? r->faults[0].begin : p->from;
     if (p->from == 0 && r->outages[0].end > from)
@@ -56,7 +83,7 @@ static bool add_run(void *context, const struct run_record *record)
 static bool follow_failure(void *context, const struct run_record *record)
 {
     struct part *p = context;
-    return year_follow(p->budget, record, add_run, p, p->failure)
+    return follow(p->budget, record, add_run, p, p->failure)
            && (p->runs_down < DOWN_RUNS || p->runs_down < p->runs / 2);
 }
 
@@ -102,12 +129,10 @@ static bool add_quiet(struct part p, struct testbed *testbed)
     const sim_ns share = r->quiet / YEARS_MAX + 1;
     /* Only the candidates in the output get the full time of --budget. */
     const sim_ns span = r->quiet > 0 && (r->shares == YEARS_MAX || share < cheap) ? share : cheap;
-    /* Skips the start: one late election there would extrapolate to thousands a year. */
+    /* Skips the start: a late election there deposes no settled leader. */
     p.from = 2 * testbed->settled + CALM_TIMEOUTS * testbed->timeout;
-    const bool good = testbed_run(testbed, &(struct experiment){.duration = sim_add(p.from, span)},
-                                  (struct seeds){1, r->shares}, add_run, &p, p.failure);
-    add_part(&p, YEAR_SECONDS * 1e9 / (double) span);
-    return good;
+    return testbed_run(testbed, &(struct experiment){.duration = sim_add(p.from, span)},
+                       (struct seeds){1, r->shares}, add_run, &p, p.failure);
 }
 
 bool year_measure(struct year *year, struct testbed *testbed, const struct year_request *request,

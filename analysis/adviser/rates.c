@@ -1,0 +1,209 @@
+#include "analysis/adviser/rates.h"
+
+#include "analysis/adviser/candidates.h"
+#include "analysis/adviser/rule_parts.h"
+#include "analysis/adviser/testbed/writes.h"
+#include "analysis/adviser/thresholds.h"
+#include "analysis/rate/estimate.h"
+#include "analysis/rate/everyday.h"
+#include "analysis/rate/words.h"
+
+/* ---- The column ------------------------------------------------------------------------------ */
+
+/* Without writes, a stalled disk would pass with any timeout. */
+static struct fix_changes changes_for_estimate(const struct bench *bench)
+{
+    struct fix_changes changes = {0};
+    if (scenario_lacks_writes(bench->scenario))
+        writes_add_missing(&changes, bench->scenario, bench->arena);
+    return changes;
+}
+
+static bool decides(const struct cell_job *job)
+{
+    return job->depth >= DEPTH_SAMPLE && job->alter == NULL;
+}
+
+/* The events do not count against the budget, which would make the timeout depend on the duration
+ * of the scenario. */
+bool rates_estimate(const struct cell_job *job)
+{
+    struct bench *bench = job->bench;
+    struct rate *rate = &job->pace->rate;
+    const struct fix_changes changes = changes_for_estimate(bench);
+    const struct rate_test test = {decides(job) ? RATE_DECIDE : RATE_LOOK, bench->limit};
+    const uint64_t before = rate_events(rate);
+    struct scenario *s = cell_scenario(job, &changes);
+    const bool needs_runs = s != NULL && (bench->limit.is_objective || !scenario_is_calm(s));
+    const bool good
+        = !needs_runs
+          || rate_estimate(rate, s, test, (struct rate_work){bench->jobs, .is_quiet = true},
+                           job->failure);
+    scenario_free(s);
+    bench->rate_events += rate_events(rate) - before;
+    bench->budget->spent += rate_events(rate) - before;
+    return good;
+}
+
+bool rates_measure(const struct cell_job *job, const struct column *column)
+{
+    const struct rate *rate = &job->pace->rate;
+    const struct rate_limit limit = job->bench->limit;
+    (void) column;
+    if (!rates_estimate(job))
+        return false;
+    job->cell->set = changes_for_estimate(job->bench);
+    if (decides(job))
+        job->cell->depth = DEPTH_VERIFY;
+    if (!rate_is_known(rate))
+        return true;
+    const enum rate_ruling ruling = decides(job) ? rate_ruling(rate, limit) : RATE_UNKNOWN;
+    const bool is_too_high = ruling == RATE_TOO_HIGH || rate_is_clearly_too_high(rate, limit);
+    /* If an objective's limit lies within the interval, a longer timeout can still be proven. */
+    const bool is_open
+        = ruling == RATE_TOO_LITTLE_COVERED && limit.is_objective && rate_count(rate) > 0;
+    job->cell->counts[SYMPTOM_FALSE_FAILOVERS]
+        = (struct count){1, is_too_high, is_too_high, rate_per_day(rate).value, is_open};
+    return true;
+}
+
+/* ---- Questions ------------------------------------------------------------------------------- */
+
+bool rates_are_among(const struct advice_table *t, uint64_t findings)
+{
+    EACH_FINDING (f, t)
+        if ((findings & bit_of(t, f)) != 0 && f->column == COLUMN_RATE)
+            return true;
+    return false;
+}
+
+bool rates_are_spent(const struct advice_table *t)
+{
+    return t->bench.rate_events > RATE_BUDGETS * t->bench.budget->total;
+}
+
+bool candidate_has_rate(const struct candidate *candidate)
+{
+    return rate_is_known(&candidate->pace.rate) && !candidate->pace.rate.is_undisturbed;
+}
+
+bool candidate_fails_rate(const struct advice_table *t, const struct candidate *candidate)
+{
+    return fails(t, candidate, COLUMN_RATE, SYMPTOM_FALSE_FAILOVERS);
+}
+
+bool candidate_has_ruling(const struct advice_table *t, const struct candidate *candidate,
+                          enum rate_ruling ruling)
+{
+    return candidate_has_depth(candidate, COLUMN_RATE, DEPTH_SAMPLE)
+           && rate_ruling(&candidate->pace.rate, t->bench.limit) == ruling;
+}
+
+bool candidate_shortens_timeout(const struct advice_table *t, const struct candidate *candidate)
+{
+    return candidate->pace.timeout > 0 && candidate->pace.timeout < t->present->pace.timeout;
+}
+
+bool candidate_must_pass(const struct advice_table *t, const struct candidate *candidate)
+{
+    const bool replaces_broken
+        = candidate != t->present && t->present->cells[COLUMN_RATE][0] == NULL;
+    return candidate_shortens_timeout(t, candidate)
+           || (replaces_broken && t->bench.scenario->hiccup_count > 0);
+}
+
+bool rates_leave_doubt(const struct advice_table *t)
+{
+    const uint64_t question = rule_findings(t, STANDING_ASKED) & ~rule_set_aside(t);
+    bool depends = t->choice == t->present || candidate_shortens_timeout(t, t->choice);
+    EACH_FINDING (f, t)
+        depends |= (question & bit_of(t, f)) != 0 && symptom_is_false_failover(f->symptom)
+                   && candidate_waits_longer(t->choice);
+    const bool lacks_estimate = t->bench.ranges.has_stalls && !everyday_exists(t->bench.scenario);
+    return depends
+           && (lacks_estimate || candidate_has_ruling(t, t->choice, RATE_TOO_LITTLE_COVERED));
+}
+
+/* ---- Further runs ---------------------------------------------------------------------------- */
+
+bool rates_find_example(struct advice_table *t, const char **command, struct failure *failure)
+{
+    const struct fix_changes changes = changes_for_estimate(&t->bench);
+    struct rate *rate = &t->present->pace.rate;
+    struct scenario *s = change_require(t->bench.scenario, &changes, failure);
+    const bool good = s != NULL && rate_find_example(rate, s, failure);
+    *command = good ? rate_example_command(&t->arena, rate, s, NULL, 0) : NULL;
+    scenario_free(s);
+    return good;
+}
+
+static bool adds_grave_problem(const struct advice_table *t, const struct candidate *candidate,
+                               unsigned column)
+{
+    for (unsigned symptom = 0; symptom < t->bench.symptoms.count; symptom++) {
+        const bool is_grave
+            = rule_is_forbidden(t, symptom) || t->bench.symptoms.all[symptom].rank < RANK_ELECTIONS;
+        if (is_grave && rule_is_new(t, candidate, column, symptom))
+            return true;
+    }
+    return false;
+}
+
+/* The check needs no runs, and most timeouts fail by their rate. So these two come first. */
+static bool try_shorter(struct advice_table *t, struct candidate *candidate, bool *holds,
+                        struct failure *failure)
+{
+    if (!table_fill(t, candidate, COLUMN_CHECK, DEPTH_SCREEN, failure))
+        return false;
+    *holds = !candidate->is_refused && !adds_grave_problem(t, candidate, COLUMN_CHECK);
+    if (*holds && !table_fill(t, candidate, COLUMN_RATE, DEPTH_SAMPLE, failure))
+        return false;
+    *holds = candidate_has_ruling(t, candidate, RATE_PASSES);
+    for (unsigned column = COLUMN_WRITTEN; column < t->column_count && *holds; column++) {
+        if (t->columns[column].is_late || t->columns[column].role == ROLE_EVIDENCE)
+            continue;
+        if (!table_fill(t, candidate, column, DEPTH_SAMPLE, failure))
+            return false;
+        *holds = !adds_grave_problem(t, candidate, column);
+    }
+    return true;
+}
+
+bool rates_find_shortest(struct advice_table *t, struct candidate **shortest,
+                         struct failure *failure)
+{
+    const struct value_range *main = t->bench.ranges.all;
+    double sizes[RANGE_VALUES_MAX];
+    const unsigned count = value_range_list(main, main->low, main->present - 1, sizes);
+    *shortest = NULL;
+    for (unsigned i = 0; i < count && *shortest == NULL; i++) {
+        struct candidate *candidate = candidate_with_timeout(t, t->present, sizes[i]);
+        bool holds;
+        if (rates_are_spent(t) || budget_is_spent(t->bench.budget))
+            return true;
+        if (!try_shorter(t, candidate, &holds, failure))
+            return false;
+        *shortest = holds ? candidate : NULL;
+    }
+    return true;
+}
+
+/* ---- Words ----------------------------------------------------------------------------------- */
+
+const char *rates_words(struct advice_table *t, const struct candidate *candidate)
+{
+    return arena_format(&t->arena, "%s; the limit is %s",
+                        rate_words_with_noun(&candidate->pace.rate).text,
+                        rate_limit_words(t->bench.limit).text);
+}
+
+const char *rates_doubt_words(struct advice_table *t)
+{
+    const struct rate *rate = &t->choice->pace.rate;
+    if (!rate_is_known(rate))
+        return "the scenario has stalls, but allows no estimate of false failovers; see `conclave "
+               "describe choice`";
+    return arena_format(&t->arena, "the rate of false failovers%s is undecided: %s",
+                        t->choice != t->present ? " with the change" : "",
+                        rate_lack_words(&t->arena, rate, t->bench.limit));
+}

@@ -1,0 +1,56 @@
+/* The rate of false failovers in the table. analysis/rate has the estimate and the rule, which all
+ * commands share. A candidate has one estimate, in its pace. Below DEPTH_SAMPLE, that is only a
+ * look, in which nothing but a clearly too high rate fails. */
+#ifndef CONCLAVE_ADVISER_RATES_H
+#define CONCLAVE_ADVISER_RATES_H
+
+#include "analysis/adviser/table.h"
+
+/* These functions return false if *failure, or *job->failure, says why. */
+
+/* Continues job->pace->rate as far as the job's depth asks. A job with `alter` gets only a look. */
+bool rates_estimate(const struct cell_job *job);
+/* The `measure` of COLUMN_RATE. The cell stays empty for a calm scenario, and without an
+ * estimate. */
+bool rates_measure(const struct cell_job *job, const struct column *column);
+
+/* The command that shows a false failover of the present settings, or NULL, in the table's
+ * arena. */
+bool rates_find_example(struct advice_table *table, const char **command, struct failure *failure);
+
+/* Sets *shortest to the present settings with the shortest round timeout that passes, is not below
+ * the sensible range, and fails no other trial. NULL: no shorter one is known to do so. */
+bool rates_find_shortest(struct advice_table *table, struct candidate **shortest,
+                         struct failure *failure);
+
+/* Whether one of the findings is the rate. */
+bool rates_are_among(const struct advice_table *table, uint64_t findings);
+/* Whether the estimates have had their part of the work. */
+bool rates_are_spent(const struct advice_table *table);
+
+/* Whether the candidate has a rate that is worth showing. */
+bool candidate_has_rate(const struct candidate *candidate);
+/* Whether the estimate rules the candidate's timeout out. */
+bool candidate_fails_rate(const struct advice_table *table, const struct candidate *candidate);
+/* Whether the whole estimate was made, and has this ruling. */
+bool candidate_has_ruling(const struct advice_table *table, const struct candidate *candidate,
+                          enum rate_ruling ruling);
+/* Whether the candidate detects a failure sooner than the present settings do. */
+bool candidate_shortens_timeout(const struct advice_table *table,
+                                const struct candidate *candidate);
+
+/* Whether its rate must pass although no finding asks for that: it shortens the timeout, or the
+ * scenario has `hiccups`, and the present settings are too broken to have a rate. */
+bool candidate_must_pass(const struct advice_table *table, const struct candidate *candidate);
+
+/* Whether the choice, or keeping the settings, rests on a rate that no estimate can judge. */
+bool rates_leave_doubt(const struct advice_table *table);
+
+/* ---- Clauses, in the table's arena */
+
+/* "19 false failovers a day; the limit is 1 a month" */
+const char *rates_words(struct advice_table *table, const struct candidate *candidate);
+/* Why rates_leave_doubt(). */
+const char *rates_doubt_words(struct advice_table *table);
+
+#endif
