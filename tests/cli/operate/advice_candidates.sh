@@ -48,7 +48,7 @@ ends_with 0,1 why s.yaml --json
 is 'changes[0].set' '["workload.guard=fencing"]'
 
 # A shorter tick is a shorter timeout: it needs a request, and has that cost.
-echo '{system: zookeeper, cluster: {nodes: 3}, duration: 5m, faults: [{every: 60s..90s, for: 8s..13s, pause: leader}]}' >s.yaml
+echo '{system: zookeeper, cluster: {nodes: 3}, duration: 5m, faults: [{every: 60s..90s, for: 21s..26s, pause: leader}]}' >s.yaml
 ends_with 0 tune s.yaml --json
 is set '[]'
 ends_with 0 tune s.yaml --vary zookeeper.tickTime=700..2000 --json

@@ -35,7 +35,7 @@ echo '{system: redis_lock, redis_lock: {timeout: 30, renew_interval: 10s, steps_
   duration: 6m, workload: {interval: 1s}, expect: [split_brain == 0],
   faults: [{every: 90s..100s, for: 47s, pause: store}, {at: 30s, for: 40s, isolate: leader}]}' >s.yaml
 ends_with 0 tune s.yaml
-says 'redis_lock.steps_down=at_deadline --set redis_lock.timeout=60' 'the bug remains'
+says 'redis_lock.steps_down=at_deadline --set redis_lock.timeout=70' 'the bug remains'
 # That timeout avoids it, and the downtime. With another preference, it is not worth a change.
 ends_with 0 tune s.yaml --prefer messages
 says redis_lock.steps_down=at_deadline 'the mean number of leader changes rises'

@@ -34,9 +34,9 @@ tune 0 pair.yaml --budget 2h --failures 120/year
 holds "$(asked recommended now) AND round($(asked quiet_seconds now)) = 7200"
 holds "$(asked leader_changes_per_year now) = 120"
 
-# Lost messages cause elections that are too rare to count, so a year has only a lower bound.
+# The false failovers of lost messages have a rate, although no run of a minute shows them.
 tune 0 pair.yaml --set network.loss=1%
-is 'candidates[0].year_is_lower_bound' 1
+holds "j ->> '\$.candidates[0].false_failovers_per_day.high' > 0"
 
 # A length of --ride-out gets no margin. The files have failures although the scenario has none.
 tune 0 pair.yaml --ride-out 9s -o tuned.yaml

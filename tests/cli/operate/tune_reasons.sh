@@ -13,7 +13,7 @@ shorter() {
 tune "algorithm: bully, failure_timeout: 1s, faults: [{every: 10s, for: 1200ms, pause: n1}]" \
     --set duration=40s --set cluster.priorities=shuffled
 holds "(SELECT substr(value ->> 'finding', instr(value ->> 'finding', ': ') + 2) + 0 FROM json_each(j, '\$.findings')
-    WHERE value ->> 'finding' GLOB 'Avoidable elections: * of 200 runs.') BETWEEN 45 AND 90"
+    WHERE value ->> 'finding' GLOB 'Long outages: * of 200 runs.') BETWEEN 45 AND 90"
 rules choose '*bully.takeover=false*'
 finds "now ->> 'crash_outage_p50' BETWEEN 0.8 AND 1.2"
 echo '{extends: a.yaml, draw: {network.loss: [0%, 1%]}}' >drawn.yaml

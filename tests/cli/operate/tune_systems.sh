@@ -19,16 +19,16 @@ holds "j ->> 'ruling' = 'no_cure' AND j ->> 'found'"
 known one-redis-full
 holds "j -> 'cures' LIKE '%cluster.nodes%' AND j -> 'cures' LIKE '%redis_sentinel.sentinels%'"
 
-# Longer timeouts have a margin over the stalls of 3 s. Clients still wait, and the answer says so.
+# Longer timeouts outlast the stalls of 3 s. Clients still wait, and the answer says so.
 known etcd-slow-disk --set duration=5m
 holds "$(chosen etcd.election-timeout) BETWEEN 4000 AND 6000 AND j -> '\$.cures[0].remains' LIKE '%outage%'"
-# A store that stalls needs longer timeouts with a margin, as far as the expectations allow.
+# A store that stalls needs longer timeouts, as far as the expectations allow.
 pauses="faults: [{every: 4m..6m, for: 12s..19s, pause: s1}]"
 tune "system: kubernetes, $pauses"
-finds "best ->> '\$.hiccups[3].seconds' >= 24 AND best ->> 'crash_outage_p99' < 90"
+finds "best ->> '\$.hiccups[3].seconds' >= 12 AND best ->> '\$.false_failovers_per_day.value' < 1.0 / 30 AND best ->> 'crash_outage_p99' < 90"
 # Hiccups count at their rate, however short the scenario is.
 tune 'system: kubernetes, hiccups: [{pause: store, every: 1d, for: "lognormal(5s, 0.5)"}]'
-finds "j ->> 'ruling' = 'choose' AND best ->> 'lost_time_per_year' < now ->> 'lost_time_per_year'"
+finds "j ->> 'ruling' = 'choose' AND best ->> 'leader_changes_per_year' < now ->> 'leader_changes_per_year'"
 
 # No run shows a problem with the default, but the answer has the makers' advice for production.
 tune "system: consul"

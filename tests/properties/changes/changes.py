@@ -25,10 +25,11 @@ from typing import Any
 FRESH_RUNS = 20
 FIRST_FRESH_SEED = 5001
 # The budget, and the cells that the last row may still fill: each fix is verified in up to 200 runs.
-EVENTS_MAX = 120_000_000 + 20_000_000
+# The estimates of false failovers have three more budgets, and the last one can take a fourth.
+EVENTS_MAX = 5 * 120_000_000 + 20_000_000
 LABELS = {"fix": ["Fix"], "trade_off": ["Trade"], "helps": ["Fix", "Helps"]}
 # The rows of the text's table that count the runs in which a metric is above 0.
-COUNTED = {"an election storm": "storms", "spurious elections": "spurious_elections"}
+COUNTED = {"an election storm": "storms"}
 # Each with about its timeout, in milliseconds.
 CLUSTERS = [
     ("algorithm: raft", 300),

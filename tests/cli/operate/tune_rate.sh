@@ -1,0 +1,39 @@
+#!/usr/bin/env bash
+# tune_rate.sh CONCLAVE: the advice takes its timeout from the rate of false failovers.
+# shellcheck source=tests/cli/operate/helpers/tune_advice
+source "$(dirname "$0")/helpers/tune_advice"
+
+raft='algorithm: raft, raft: {pre_vote: true, check_quorum: true}'
+rate="'\$.false_failovers_per_day.value'"
+
+# The shortest round timeout that passes wins, and the command of the example shows a false failover.
+tune "$raft, failure_timeout: 2s, hiccups: [{pause: all, every: exponential(1h), for: 1s..3.5s}]"
+holds "j ->> '\$.cures[0].settings' ->> '\$[0].value' = '5s'"
+holds "j ->> '\$.candidates[2].settings[0].value' = '4s' AND j -> '\$.candidates[2]' ->> $rate > 1.0 / 30"
+example=$(json 'candidates[0].false_failovers_per_day.repeat')
+eval "ends_with 0 ${example#conclave } --json"
+
+# An objective replaces the limit, and the estimate tests it.
+again --set 'objectives=[false_failovers < 4/day]'
+holds "j ->> '\$.cures[0].settings' ->> '\$[0].value' = '3s' AND j ->> '\$.objectives[0].verdict' = 'passed'"
+
+# With stalls, a long timeout is no problem, and the shortest one that passes is an option.
+again --set failure_timeout=20s
+rules keep
+is 'faster[0]' failure_timeout=5s
+
+# No goal shortens the timeout to one that fails, and `survive`, which has no stalls, shortens none.
+again --set failure_timeout=20s --require 'write_outage.max < 4s' --budget 4h
+holds "NOT j ->> 'found' AND j -> 'cures' NOT LIKE '%\"_s\"%'"
+ends_with 0 survive a.yaml --set failure_timeout=20s
+omits '^(Fix|Trade|Helps) '
+
+# A single stall counts as daily, and `why` has a fix for it, even beyond the usual range.
+echo "{duration: 2m, cluster: {nodes: 3}, $raft, failure_timeout: 3s, faults: [{at: 30s, for: 7s, pause: leader}]}" >a.yaml
+ends_with 0 why a.yaml --seed 1 --json
+is 'changes[0].set[0]' failure_timeout=8s
+
+# With lost datagrams, a longer timeout keeps the heartbeat.
+tune "algorithm: raft, failure_timeout: 10s" --set network.loss=10% --vary failure_timeout=10s..40s
+holds "j -> '\$.cures[0].settings' LIKE '%raft.heartbeat_interval\",%\"2s\"%'"
+echo "the rate chooses the timeout"
