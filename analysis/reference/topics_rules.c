@@ -262,7 +262,7 @@ const struct topic rule_topics[] = {
      "objective, ends early or elects no leader.\n\n"
      "Without `--metric`, the metrics are `safety_violations`, `effective_split_brain_time`, "
      "`stale_writes`, `lost_writes`, `double_grants`, `downtime.max`, `write_outage.max`, "
-     "`availability`, `client_availability`, `elections`, `spurious_elections` and `lost_time`, "
+     "`availability`, `client_availability`, `elections`, `false_failovers` and `lost_time`, "
      "as far as the old runs have them. The median failover, `failover_time.p50`, counts if most "
      "old and most new runs have a failover. The shares of runs that have a fault without effect, "
      "fail an expectation, stay down, or have split brain, stale or lost writes, or double "

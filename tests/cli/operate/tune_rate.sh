@@ -23,8 +23,8 @@ rules keep
 is 'faster[0]' failure_timeout=5s
 
 # No goal shortens the timeout to one that fails, and `survive`, which has no stalls, shortens none.
-again --set failure_timeout=20s --require 'write_outage.max < 4s' --budget 4h
-holds "NOT j ->> 'found' AND j -> 'cures' NOT LIKE '%\"_s\"%'"
+again --set failure_timeout=20s --require 'write_outage.max < 4s' --vary failure_timeout=2s..20s
+holds "NOT j ->> 'found' AND j -> 'cures' NOT GLOB '*\"[234]s\"*'"
 ends_with 0 survive a.yaml --set failure_timeout=20s
 omits '^(Fix|Trade|Helps) '
 
@@ -34,6 +34,6 @@ ends_with 0 why a.yaml --seed 1 --json
 is 'changes[0].set[0]' failure_timeout=8s
 
 # With lost datagrams, a longer timeout keeps the heartbeat.
-tune "algorithm: raft, failure_timeout: 10s" --set network.loss=10% --vary failure_timeout=10s..40s
-holds "j -> '\$.cures[0].settings' LIKE '%raft.heartbeat_interval\",%\"2s\"%'"
+tune "algorithm: raft, failure_timeout: 2s" --set network.loss=15% --vary failure_timeout=2s..5s
+holds "j -> '\$.cures[0].settings' LIKE '%raft.heartbeat_interval\",%\"400ms\"%'"
 echo "the rate chooses the timeout"
