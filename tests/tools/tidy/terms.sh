@@ -29,6 +29,11 @@ rules=(
     'calls (all|it) healthy=reports all members as healthy'
     'met a certificate=reported a certificate'
     '(link|one-way) cut=partition'
+    'spurious (elections?|failovers?|timeouts?)=false failover'
+    '(is|are|was|were|them) spurious=false failover'
+    'avoidable=false failover'
+    'hiccup elections?=false failover'
+    'elections? without a crash=false failover'
 )
 
 # The list of changes quotes earlier versions. The titles of scenarios are released.
