@@ -46,8 +46,8 @@ bool everyday_is_calm(const struct everyday *e);
 bool everyday_has_other_causes(const struct everyday *e);
 /* everyday_is_calm() for a scenario that everyday_open() has not seen. */
 bool scenario_is_calm(const struct scenario *scenario);
-/* Whether many messages get lost, and nothing repeats them. Then the number of heartbeats in a timeout
- * matters, and not its length. */
+/* Whether many messages get lost, and nothing repeats them. Then the number of heartbeats in a
+ * timeout matters, and not its length. */
 bool scenario_loses_datagrams(const struct scenario *scenario);
 
 /* Whether the source belongs to one of the groups. */

@@ -61,8 +61,8 @@ enum rate_ruling rate_ruling(const struct rate *rate, struct rate_limit limit);
 bool rate_is_clearly_too_high(const struct rate *rate, struct rate_limit limit);
 /* Whether the whole interval lies below the limit. */
 bool rate_is_proven(const struct rate *rate, struct rate_limit limit);
-/* Whether the user's own runs, with `days` in all, have far more false failovers than the rate allows.
- * These then follow faults that the estimate omits. */
+/* Whether the user's own runs, with `days` in all, have far more false failovers than the rate
+ * allows. These then follow faults that the estimate omits. */
 bool rate_is_contradicted(const struct rate *rate, uint64_t count, uint64_t runs, double days);
 /* Whether faults that happen once, and count as daily, cause most of the false failovers. */
 bool rate_is_of_daily_faults(const struct rate *rate);
