@@ -3,8 +3,8 @@
 # and compares them with instructions.txt. CONCLAVE is the fastest build (./bootstrap build), in a folder with the tests.
 # Fails if a count is more than 3 % higher. A count that is 3 % lower is reported, so that the file can follow.
 # --demo: CONCLAVE is the build of the demo. Compares its instructions per event with instructions_demo.txt.
-# --write: writes the file instead. Instructions do not depend on the load of the machine, but on the compiler. So
-# the comparison is only for Debian 12's gcc on x86-64; elsewhere it is skipped.
+# --write: writes the file instead. Instructions do not depend on the load of the machine, but on the compiler and the
+# C library. So the comparison is only for those of CI; elsewhere it is skipped.
 source "$(dirname "$0")/../../library"
 export LC_ALL=C
 expected=$root/tests/tools/bench/instructions.txt
@@ -20,8 +20,7 @@ for option in "${@:2}"; do
 done
 
 [ -s "$expected" ] || $writes || fail "instructions: $expected is missing or empty; write it with --write"
-[ "$(uname -m)" = x86_64 ] || skip "this machine is no x86-64"
-cc --version 2>/dev/null | head -1 | grep -q 'Debian 12\.' || skip "the compiler is not Debian 12's gcc"
+(source "$root/cmake/commands/library" && has_tested_compiler) || skip "the baseline is for gcc 16 on Debian 12 and x86-64"
 command -v valgrind >/dev/null || skip "valgrind is not installed"
 
 cd "$work"
