@@ -1,8 +1,8 @@
 import js from "@eslint/js";
-import { globalIgnores } from "eslint/config";
+import { defineConfig, globalIgnores } from "eslint/config";
 import typescript from "typescript-eslint";
 
-export default typescript.config(
+export default defineConfig(
   globalIgnores(["node_modules"]),
   js.configs.recommended,
   {
