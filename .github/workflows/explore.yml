@@ -16,6 +16,9 @@ jobs:
       options: --privileged # the drills and the minimal Debian need namespaces and mounts
     steps:
       - uses: actions/checkout@v7
+      - uses: mamba-org/setup-micromamba@v3
+        with: {init-shell: none}
+      - run: .ci/toolchain "$RUNNER_TEMP/toolchain" && echo "$RUNNER_TEMP/toolchain/bin" >>"$GITHUB_PATH"
       - run: ./bootstrap explore 240
       - name: Show the failures
         run: |
