@@ -5,14 +5,14 @@
 
 use std::collections::HashMap;
 use std::fs::File;
-use std::io::{stdin, BufRead, Write};
+use std::io::{BufRead, Write, stdin};
 use std::os::fd::FromRawFd;
 
 use protobuf::Message as _;
+use raft::StateRole;
 use raft::prelude::{Config, Entry, HardState, Message, RawNode};
 use raft::storage::MemStorage;
-use raft::StateRole;
-use serde_json::{json, Value};
+use serde_json::{Value, json};
 
 const ELECTION_TICKS: usize = 10;
 const HEARTBEAT_TICKS: usize = 2;
