@@ -31,7 +31,7 @@ def jars(profile: str) -> str:
         os.makedirs(os.path.dirname(folder), exist_ok=True)
         partial = tempfile.mkdtemp(dir=os.path.dirname(folder))
         if subprocess.run(["mvn", "--batch-mode", "--quiet", "--file", pom, "--activate-profiles", profile,
-                           "org.apache.maven.plugins:maven-dependency-plugin:2.8:copy-dependencies",
+                           "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies",
                            "-DexcludeGroupIds=ch.qos.logback", "-DoutputDirectory=" + partial], check=False).returncode:
             shutil.rmtree(partial)
             raise OSError(f"mvn could not download the jars of {profile}")

@@ -100,7 +100,7 @@ class Curator(ZooKeeperClients):
     period = 4.0  # four ticks, and three times the time between two pings
 
     def prepare(self) -> None:
-        subprocess.run(["javac", "-proc:none", "-cp", jars("curator"), "-d", self.folder,
+        subprocess.run(["javac", "--release", "25", "-proc:none", "-cp", jars("curator"), "-d", self.folder,
                         os.path.join(HERE, "Latch.java")], check=True)
         super().prepare()
 

@@ -121,7 +121,7 @@ def raise_revision(trial: Trial, cluster: kubernetes_drills.Kubernetes) -> None:
 
 class FencedCurator(Curator):
     def prepare(self) -> None:
-        subprocess.run(["javac", "-proc:none", "-cp", jars("curator"), "-d", self.folder,
+        subprocess.run(["javac", "--release", "25", "-proc:none", "-cp", jars("curator"), "-d", self.folder,
                         os.path.join(HERE, "FencedLatch.java")], check=True)
         super().prepare()
 

@@ -17,7 +17,7 @@ SOURCES = {"etcd": "etcd's releases have it, from 3.5 on", "etcdctl": "etcd's re
            "kubectl": CONDA + "kubernetes-client", "patroni": "PyPI has it in patroni[etcd3,psycopg2-binary]",
            "patronictl": "it comes with patroni", "arping": "Debian has it in iputils-arping",
            "nc": "Debian has it in netcat-openbsd", "psql": "Debian has it in postgresql",
-           "keepalived": "Debian has it", "mvn": "Debian has it in maven", "java": "Debian has it in default-jdk-headless"}
+           "keepalived": "Debian has it", "mvn": "Debian has it in maven", "java": CONDA + "openjdk"}
 ETCD, JAVA = ["etcd", "etcdctl", "etcdutl"], ["java", "mvn"]
 NEEDS = {"etcd": ETCD, "kubernetes": ["kube-apiserver", "kube-scheduler", "kubectl", *ETCD],
          "patroni": ["patroni", "patronictl", "psql", *ETCD], "consul": ["consul"], "vault": ["vault"], "nomad": ["nomad"],

@@ -12,7 +12,7 @@ done
 
 need "${program_packages[@]}" "python3:the measurement" "etcd-server:a cluster" "redis-tools:a cluster" "postgresql:Patroni and locks"
 if $clusters; then
-    need "libzookeeper-java:a cluster" "default-jdk-headless:Java programs" "keepalived:a cluster" \
+    need "libzookeeper-java:a cluster" "default-jdk-headless:programs in Java 25" "keepalived:a cluster" \
         "iproute2:keepalived's network" "patroni:a cluster" "iputils-ping:the latency" "python3-pymongo:a client of MongoDB" \
         "nftables:packet loss" "openssl:a key for Kubernetes" "maven:the jars of Kafka and Curator"
     results/clusters/measure "${systems[@]}"
