@@ -147,7 +147,8 @@ bool election_is_left_to_rate(const struct scenario *s, const struct election_ro
     const bool was_away = e->trigger != TRIGGER_TIMEOUT || e->suspect.hits_leader;
     if (!was_away || e->suspect.length == 0 || !everyday_exists(s))
         return false;
-    const struct fault_spec *spec = spec_of(s, &(struct fault_row){.spec = e->suspect.spec});
+    const struct fault_row row = {.spec = e->suspect.spec};
+    const struct fault_spec *spec = spec_of(s, &row);
     return spec != NULL && severity_nature(spec) == NATURE_ABSENCE;
 }
 

@@ -140,7 +140,7 @@ static bool run_trial(void *context, size_t number, struct failure *failure)
     if (ran)
         take_result(e, &sources, &record.result, t);
     if (t->is_extra) { /* the draws take time, too */
-        const double draws = sources.extra_days * e->per_second * (double) (DAY / SECOND);
+        const double draws = sources.extra_days * e->per_second * DAY_SECONDS;
         t->found.extra.events += (uint64_t) (draws / DRAWS_PER_EVENT);
     }
     run_record_free(&record);

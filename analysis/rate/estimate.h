@@ -24,7 +24,7 @@ bool rate_find_example(struct rate *rate, const struct scenario *scenario, struc
 
 #define EXAMPLE_CHANGES_MAX 2u
 /* The --set with which `why` repeats the example. Returns their number; 0: there is no example. */
-unsigned rate_example_changes(struct arena *arena, const struct rate_example *example,
+unsigned rate_example_changes(struct arena *arena, const struct rate_example *x,
                               struct override changes[EXAMPLE_CHANGES_MAX]);
 /* "conclave why FILE --set … --seed 1 --election 2", or NULL without an example or a file.
  * `changes` come first, and can be NULL. */

@@ -27,8 +27,7 @@ bool rate_is_bound(const struct objective_bound *bound)
 
 struct rate_limit rate_limit_of_bound(const struct objective_bound *bound)
 {
-    return (struct rate_limit){bound->limit / bound->per * (double) (DAY / SECOND),
-                               .is_objective = true};
+    return (struct rate_limit){bound->limit / bound->per * DAY_SECONDS, .is_objective = true};
 }
 
 /* The highest rate that the term allows; infinite if it sets no limit. */
@@ -47,8 +46,8 @@ struct rate_limit rate_limit_of(struct objectives objectives)
     double allowed = (double) INFINITY;
     for (uint32_t i = 0; i < objectives.count; i++)
         allowed = fmin(allowed, allowed_by(objectives.all[i].root));
-    return isinf(allowed) ? (struct rate_limit){.per_day = 1 / RATE_MONTH_DAYS}
-                          : (struct rate_limit){allowed, .is_objective = true};
+    const bool is_objective = !isinf(allowed);
+    return (struct rate_limit){is_objective ? allowed : 1 / RATE_MONTH_DAYS, is_objective};
 }
 
 struct rate_limit rate_limit_of_scenario(const struct scenario *scenario)

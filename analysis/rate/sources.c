@@ -1,6 +1,7 @@
 #include "analysis/rate/sources.h"
 
 #include "analysis/base/array.h"
+#include "analysis/record/rate.h"
 #include "sim/faults/schedule/severity.h"
 
 /* Extra stalls are 2.25 to 3.75 timeouts apart, so that the cluster has recovered from each. */
@@ -162,7 +163,7 @@ struct run_sources sources_extra(const struct everyday *e, sim_ns duration, uint
         at = sim_add(at, sim_add(length, gap));
     }
     sources.duration = at;
-    sources.extra_days = (double) sieve.draws / e->per_second / (double) (DAY / SECOND);
+    sources.extra_days = (double) sieve.draws / e->per_second / DAY_SECONDS;
     for (uint32_t i = 0; i < e->source_count; i++) {
         if (has_no_memory(&e->sources[i]))
             (void) add(&sources, e, i);

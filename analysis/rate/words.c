@@ -83,7 +83,7 @@ struct phrase rate_limit_words(struct rate_limit limit)
 static struct phrase days_words(double days)
 {
     if (days < 1)
-        return phrase_estimate(days * (double) (DAY / SECOND), ROUND_DOWN);
+        return phrase_estimate(days * DAY_SECONDS, ROUND_DOWN);
     const double unit = pow(10, floor(log10(days)) - 1);
     const double rounded = floor(days / unit + 1e-9) * unit;
     return phrase_format("%.10g day%s", rounded, rounded == 1 ? "" : "s");

@@ -6,6 +6,7 @@
 #include "analysis/statistics/estimate.h"
 #include "sim/scenario.h"
 
+#define DAY_SECONDS 86400.0
 #define RATE_DAILY_ENTRIES_MAX 63u
 
 /* All runs of one kind. */

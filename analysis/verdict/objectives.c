@@ -185,7 +185,7 @@ static bool runs_contradict_rate(const struct objective_runs *runs,
         count += row->values[i].value;
     return count >= 1
            && rate_is_contradicted(&runs->rate, (uint64_t) fmin(count, 1e15), runs->count,
-                                   runs->seconds / (double) (DAY / SECOND));
+                                   runs->seconds / DAY_SECONDS);
 }
 
 static enum objective_result judge_rate(struct arena *arena, const struct objective_runs *runs,
@@ -207,7 +207,7 @@ static enum objective_result judge_rate(struct arena *arena, const struct object
         return OBJECTIVE_NOT_TESTED;
     v->is_of_estimate = true;
     v->samples = rate_days(rate) > 0 ? rate->plain.runs + rate->extra.runs : 0;
-    v->estimate = scaled(rate_per_day(rate), bound->per / (double) (DAY / SECOND));
+    v->estimate = scaled(rate_per_day(rate), bound->per / DAY_SECONDS);
     enum ruling ruling = ruling_of_limit(limit, v->estimate);
     if (ruling == RULING_PASS && bound->is_upper
         && !rate_is_proven(rate, rate_limit_of_bound(bound)))

@@ -46,8 +46,7 @@ static struct phrase rate_text(const struct objective_verdict *v, double amount)
 {
     if (amount == 0)
         return phrase_format("0");
-    const bool is_monthly
-        = v->is_of_estimate && v->per == RATE_MONTH_DAYS * (double) (DAY / SECOND);
+    const bool is_monthly = v->is_of_estimate && v->per == RATE_MONTH_DAYS * DAY_SECONDS;
     const struct phrase period = is_monthly ? phrase_format("month") : period_text(v->per);
     if (v->metric->unit == UNIT_SECONDS)
         return phrase_format("%s/%s", phrase_seconds(amount).text, period.text);

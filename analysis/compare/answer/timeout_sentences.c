@@ -20,8 +20,7 @@ static const char *about_omitted_faults(const struct telling *t, uint32_t group)
 {
     const struct incidence *own = &t->verdict->sums[group].false_failovers;
     const uint64_t runs = t->groups->groups[group].runs;
-    const double days
-        = (double) runs * t->all->all[group].traits.duration / (double) (DAY / SECOND);
+    const double days = (double) runs * t->all->all[group].traits.duration / DAY_SECONDS;
     if (!rate_is_contradicted(rate_of(t, group), own->count, runs, days))
         return NULL;
     return TEXT("But %s of %s also had " RATE_OMITS_FAULTS ". Ask `conclave why`.",

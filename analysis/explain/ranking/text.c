@@ -182,7 +182,7 @@ static void put_effect(const struct writer *t, enum measure m, const char *bound
            [MEASURE_STORM_ROUNDS] = "there is no storm",
            [MEASURE_ELECTIONS] = "no election follows the start",
            [MEASURE_FALSE_FAILOVERS] = "there is no false failover",
-           [MEASURE_MARKED_FALSE_FAILOVERS] = "there is no false failover" UNMARKED};
+           [MEASURE_MARKED_FALSE_FAILOVERS] = ("there is no false failover" UNMARKED)};
     static const char *const units[] = {[MEASURE_STORM_ROUNDS] = "round",
                                         [MEASURE_ELECTIONS] = "election",
                                         [MEASURE_FALSE_FAILOVERS] = "false failover",

@@ -230,7 +230,7 @@ double values_changes(const struct candidate_values *values)
 {
     const struct rate *rate = &values->candidate->pace.rate;
     const double per_day = rate_count(rate) > 0 ? rate_per_day(rate).value : 0;
-    return values->year.changes + per_day * YEAR_SECONDS / (double) (DAY / SECOND);
+    return values->year.changes + per_day * YEAR_SECONDS / DAY_SECONDS;
 }
 
 double values_lost_time(const struct candidate_values *values)
