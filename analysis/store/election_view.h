@@ -10,9 +10,14 @@
 
 /* election_is_failover() in SQL, for the table `election AS e`. Logs, and runs before 0.15.0, also
  * have failovers after a timeout; they are the runs without the metric `flapping`. */
+/* Since 0.16.0, a timeout that ends the hang of a leader is a failover, too. */
 #define ELECTION_IS_FAILOVER                                                                       \
     "e.vacant_ns IS NOT NULL AND (e.trigger IS NOT 'timeout' OR NOT EXISTS"                        \
-    " (SELECT 1 FROM metric m WHERE m.run_id = e.run_id AND m.name = 'flapping'))"
+    " (SELECT 1 FROM metric m WHERE m.run_id = e.run_id AND m.name = 'flapping')"                  \
+    " OR (EXISTS (SELECT 1 FROM metric m WHERE m.run_id = e.run_id AND m.name = "                  \
+    "'false_failovers')"                                                                           \
+    " AND EXISTS (SELECT 1 FROM conclave_leader_loss l WHERE l.run_id = e.run_id"                  \
+    " AND l.begin_ns = e.vacant_ns AND l.outcome = 'successor')))"
 
 /* The statement that makes the view; free it with sqlite3_free(). A conversion must have chosen the
  * names of its new columns. */

@@ -24,7 +24,7 @@ struct clients {
     sim_ns succeeded_at;      /* the latest success of the decided attempts */
     struct sim_range failing; /* see clients_fail_waiting() */
     struct client_view view;
-    bool has_written; /* one of the decided attempts has succeeded, or a fault ended the start */
+    bool has_written; /* one of the decided attempts has succeeded, or an outage has begun */
     bool out_of_memory;
 };
 
@@ -191,6 +191,15 @@ void clients_end_start(struct clients *c, sim_ns at)
         return;
     c->has_written = true;
     c->failing_since = c->counted_until = at;
+}
+
+void clients_count_failures(struct clients *c, sim_ns now)
+{
+    if (c->has_written || c->view.accepted > 0)
+        return;
+    decide_until(c, now); /* these writes belong to the start */
+    c->has_written = true;
+    c->counted_until = now;
 }
 
 /* ---- Operations that still wait -------------------------------------------------------------- */

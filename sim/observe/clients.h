@@ -24,6 +24,9 @@ void clients_answer(struct clients *c, sim_ns begun, sim_ns at, bool accepted);
 /* A fault ended the start at this earlier time. If no write has succeeded yet, a write outage began
  * then. */
 void clients_end_start(struct clients *c, sim_ns at);
+/* An outage begins after the start. From now on, a failed write begins a write outage, even if none
+ * has succeeded yet. */
+void clients_count_failures(struct clients *c, sim_ns now);
 /* The begin of the oldest operation that waits unusually long for its answer; or TIME_NONE. */
 sim_ns clients_stalled_since(const struct clients *c, sim_ns now);
 /* The operations that began in this range, without its end, will fail if they still wait. */

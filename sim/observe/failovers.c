@@ -25,8 +25,7 @@ void failovers_note_hang(struct elections *e)
 {
     sim_assert(e->rows.open);
     struct election_row *row = election_rows_last(&e->rows);
-    const bool has_no_cause = row->trigger == TRIGGER_TIMEOUT || row->trigger == TRIGGER_STARTUP;
-    if (!has_no_cause && row->previous_leader == e->leader.node)
+    if (row->trigger != TRIGGER_STARTUP && row->previous_leader == e->leader.node)
         row->vacant = e->leader.hung_since;
 }
 

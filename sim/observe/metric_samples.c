@@ -39,7 +39,7 @@ static void walk_reelections(const struct walk *w, const struct run_result *r)
 
 bool election_is_failover(const struct election_row *e)
 {
-    return e->vacant != TIME_NONE && e->trigger != TRIGGER_TIMEOUT;
+    return e->vacant != TIME_NONE && (e->trigger != TRIGGER_TIMEOUT || e->vacant != e->lost);
 }
 
 bool result_ends_in_failover(const struct run_result *r)

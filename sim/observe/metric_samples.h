@@ -9,8 +9,8 @@
 extern "C" {
 #endif
 
-/* Whether the election followed the loss of a leader. One with the trigger `timeout` is spurious,
- * even if the leader gave up first. */
+/* Whether the election followed the loss of a leader. One with the trigger `timeout` did so only
+ * if the leader hung; that the leader gave up first is not enough. */
 bool election_is_failover(const struct election_row *e);
 /* Whether the run ends during a failover, whose time is then an open sample. */
 bool result_ends_in_failover(const struct run_result *r);

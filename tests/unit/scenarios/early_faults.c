@@ -85,3 +85,22 @@ Test(early_faults, a_cluster_that_gets_no_leader_has_never_led)
     cr_expect(result_never_led(result));
     cr_expect_eq(result->write_outage_count, 0);
 }
+
+Test(early_faults, an_outage_before_the_first_write_is_a_write_outage_only_if_writes_fail)
+{
+    struct running own;
+    running_open(&own,
+                 "algorithm: lease\ncluster: {nodes: 3}\nduration: 10m\nworkload: {interval: 1m}\n"
+                 "faults: [{at: 30s, for: 5m, crash: store}]",
+                 NULL, 0);
+    (void) running_run(&own, 1);
+    cr_expect_eq(running_metric(&own, "write_outage.total"), 300);
+    running_close(&own);
+    running_open(&own,
+                 "algorithm: lease\ncluster: {nodes: 3}\nduration: 10m\nworkload: {interval: 1m}\n"
+                 "faults: [{at: 30s, for: 1s, pause: leader}]",
+                 NULL, 0);
+    (void) running_run(&own, 1);
+    cr_expect_eq(running_metric(&own, "write_outage.total"), 0);
+    running_close(&own);
+}

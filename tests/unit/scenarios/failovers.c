@@ -49,6 +49,17 @@ Test(failovers, the_failover_of_a_hung_leader_begins_with_the_hang)
     }
 }
 
+Test(failovers, a_timeout_that_replaces_a_hung_leader_ends_its_failover)
+{
+    const struct run_result *result
+        = run(RAFT "workload: {interval: 1s}\n"
+                   "faults: [{at: 30s, hang: leader}, {at: 60s, for: 5s, isolate: follower}]");
+    cr_assert_gt(result->election_count, 1);
+    cr_expect_eq(result->elections[1].trigger, TRIGGER_TIMEOUT);
+    cr_expect_gt(running_metric(&r, "failover_time.max"), 35);
+    cr_expect_eq(running_metric(&r, "false_failovers"), 0);
+}
+
 Test(failovers, a_successor_that_hangs_is_lost_with_its_win)
 {
     const struct run_result *result
