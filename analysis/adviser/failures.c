@@ -34,10 +34,9 @@ struct standard_failure {
     double slow;       /* above 0: an outage of this many usual failovers is a slow one */
     const char *first; /* a planned stop before it; or NULL */
     bool is_idle;
-    bool meets_write; /* it is unsafe only if a write is in flight */
-    unsigned cases;   /* the kinds of cases that try the same failure with each target */
-    bool is_remark;   /* see ROLE_REMARK */
-    sim_ns blip;      /* above 0: it lasts exactly this long, and should cause no election */
+    unsigned cases; /* the kinds of cases that try the same failure with each target */
+    bool is_remark; /* see ROLE_REMARK */
+    sim_ns blip;    /* above 0: it lasts exactly this long, and should cause no election */
 };
 
 #define CASE_BIT(kind) (1u << (kind))
@@ -49,7 +48,7 @@ static const struct standard_failure failures[] = {
     /* A leader that shuts down should hand over. */
     {"leader stopped", "stop: leader", .need = HAS_FOLLOWER, .slow = 1 / MUCH},
     {"leader isolated", "isolate: leader", .timeouts = 4, .cases = CASE_BIT(CASE_MACHINE_ISOLATED)},
-    {"leader paused", "pause: leader", .timeouts = 4, .meets_write = true},
+    {"leader paused", "pause: leader", .timeouts = 4},
     {"follower isolated", "isolate: follower", 4, HAS_FOLLOWER, .is_idle = true},
     {"2 % loss", "loss: 2%", 40, .is_idle = true},
     {"store outage", "crash: store", 4, .need = HAS_STORE},
@@ -161,8 +160,8 @@ static bool run_failure(const struct cell_job *job, const struct column *column)
         = cell->seeds.count > 0 && cell->counts[SYMPTOM_STAYS_DOWN].failing == cell->seeds.count;
     if (always_stays_down)
         return true;
-    const enum trial_load writes = f->meets_write ? LOAD_BUSY : LOAD_SPARSE;
-    struct trial trial = {.fault = fault_of(job, column), .load = f->is_idle ? LOAD_IDLE : writes};
+    struct trial trial
+        = {.fault = fault_of(job, column), .load = f->is_idle ? LOAD_IDLE : LOAD_SPARSE};
     const struct counting counting = {.has_goals = f == &failures[0],
                                       .slow = f->slow * usual_failover_of(job),
                                       .is_blip = f->blip > 0};

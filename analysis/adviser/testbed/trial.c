@@ -139,38 +139,15 @@ static const char *faults_of(const struct trial *t, const struct scenario *s, st
     return builder_close(&b);
 }
 
-/* Rarer writes of the same length would hardly ever be in flight when the leader pauses. */
-static void keep_share_in_flight(struct fix_changes *c, const struct scenario *s, sim_ns interval,
-                                 struct arena *arena)
-{
-    const struct workload *load = &s->workload;
-    if (load->kind != WORKLOAD_OPERATIONS || load->interval == 0)
-        return;
-    const double own = (double) distribution_upper(&load->duration);
-    const double share = fmin(own / (double) load->interval, 1);
-    const double length = share * (double) writes_allowed_interval(s, interval);
-    if (length <= own)
-        return;
-    fix_changes_set(c, "workload.duration",
-                    arena_format(arena, "%s", exact_time((sim_ns) length).text));
-    if (load->timeout > 0)
-        fix_changes_set(
-            c, "workload.timeout",
-            arena_format(arena, "%s", exact_time(sim_add(load->timeout, (sim_ns) length)).text));
-}
-
 struct fix_changes trial_changes(const struct trial *t, const struct scenario *s,
                                  struct arena *arena)
 {
     const sim_ns timeout = times_timeout(s);
     const char *duration = arena_format(arena, "%s", exact_time(end_of(t, s, timeout)).text);
     struct fix_changes c = {{{"faults", faults_of(t, s, arena)}, {"duration", duration}}, 2};
-    if (t->load == LOAD_LIGHT || t->load == LOAD_SPARSE || t->load == LOAD_BUSY) {
+    if (t->load == LOAD_LIGHT || t->load == LOAD_SPARSE) {
         const unsigned rate = t->load == LOAD_LIGHT ? WRITES_TO_MEASURE : WRITES_TO_DETECT;
-        const sim_ns interval = rounded(timeout, writes_interval(s, rate));
-        writes_add(&c, s, interval, arena);
-        if (t->load == LOAD_BUSY)
-            keep_share_in_flight(&c, s, interval, arena);
+        writes_add(&c, s, rounded(timeout, writes_interval(s, rate)), arena);
     } else if (t->load == LOAD_IDLE && s->workload.interval > 0) {
         writes_add(&c, s, 0, arena);
     }

@@ -22,7 +22,6 @@ struct trial_fault {
 enum trial_load {
     LOAD_LIGHT,  /* enough writes to measure an outage */
     LOAD_SPARSE, /* enough to show a problem */
-    LOAD_BUSY,   /* as few, but in flight for as much of the time as the scenario's own */
     LOAD_IDLE,   /* no writes */
     LOAD_OWN,    /* those of the scenario, even if a disk cannot keep up */
 };
