@@ -350,10 +350,13 @@ struct candidate *candidate_scaled(struct advice_table *t, const struct candidat
     if (l->count == 0 || own == 0)
         return NULL;
     const unsigned count = value_range_list(l->all, wanted / 2, wanted * 2, values);
-    for (unsigned i = 0; i < count; i++)
-        if (values[i] != own
+    for (unsigned i = 0; i < count; i++) {
+        /* No change sets the value that stands in for a timeout that is off. */
+        const bool is_other = values[i] != own && !(l->all->is_off && values[i] == l->all->present);
+        if (is_other
             && (nearest == 0 || fabs(log(values[i] / wanted)) < fabs(log(nearest / wanted))))
             nearest = values[i];
+    }
     return nearest > 0 ? candidate_with_timeout(t, candidate, nearest) : NULL;
 }
 

@@ -358,15 +358,23 @@ static bool is_worth_pairing(const struct adjustment *adjustment)
     return adjustment->range == NULL || adjustment->is_main || adjustment->is_default;
 }
 
+/* Aim: settings that do not fail over need no guard, but their repair may. */
+static bool may_guard_repair(const struct advice_table *t, const struct adjustment *adjustment)
+{
+    return fix_changes_value(&adjustment->fix.changes, "workload.guard") != NULL
+           && rule_lacks_failover(t, COLUMN_CRASH);
+}
+
 static bool add_pairs(struct search *s, const struct candidate *start)
 {
     struct advice_table *t = s->table;
     for (const struct adjustment *a = t->adjustments; a < t->adjustments + t->adjustment_count;
          a++) {
-        bool has_effect = false;
         const bool is_first = a->range == NULL || a->is_default;
-        if (is_first && is_allowed(s, a)
-            && !find_effect(s, candidate_with(t, start, a), &has_effect))
+        if (!is_first || !is_allowed(s, a))
+            continue;
+        bool has_effect = may_guard_repair(t, a);
+        if (!has_effect && !find_effect(s, candidate_with(t, start, a), &has_effect))
             return false;
         if (has_effect)
             add_successors(s, candidate_with(t, start, a), is_worth_pairing);
