@@ -5,7 +5,7 @@ source "$(dirname "$0")/../library"
 needs sqlite3
 cd "$work"
 
-grid=(500ms 1s 2s 3s 5s 8s 15s)
+grid=(500ms 1000ms 2000ms 3000ms 5000ms 8000ms 15000ms)
 models=('algorithm: raft\nraft: {pre_vote: true, check_quorum: true}' 'algorithm: lease\nworkload: {interval: 2s, guard: fencing}')
 stalls=('{pause: all, every: "exponential(20m)", for: "lognormal(200ms, 0.6)"}' '{pause: all, every: "exponential(6h)", for: 1s..2.5s}'
     '{isolate: all, every: "exponential(1h)", for: "exponential(300ms)"}' '{pause: all, together: true, every: 10m..20m, for: 100ms..900ms}')
@@ -24,10 +24,13 @@ for case in "${cases[@]}"; do
         [ -n "$chosen" ] || fail "no choice in case $case"
         is choice "$chosen"
     done
+    # The narrow range leaves `tune` no other timeout to try, so it only tests the present one.
+    accepted=none
     for timeout in "${grid[@]}"; do
-        ends_with 0,1 tune s.yaml --set "failure_timeout=$timeout" --vary "failure_timeout=$timeout" --json
-        passes=$(query "SELECT min(value ->> 'value') < 1 / 30.0 FROM answer, json_tree(j) WHERE key = 'false_failovers_per_day' AND type = 'object'")
-        [ "$passes" != 1 ] || break
+        ends_with 0 tune s.yaml --set "failure_timeout=$timeout" --vary "failure_timeout=$timeout..$((${timeout%ms} + 1))ms" --json
+        holds "j ->> '\$.candidates[0].now' AND j ->> '\$.candidates[0].false_failovers_per_day.days' > 0"
+        if [ "$(json 'candidates[0].allowed')" = 1 ] && [ "$(json ruling)" != cannot_tell ]; then accepted=$timeout; break; fi
     done
-    [ "$chosen" = "failure_timeout=$timeout" ] || fail "case $case: \`sweep\` chooses $chosen, but \`tune\` accepts $timeout first"
+    [ "$chosen" = "failure_timeout=$accepted" ] || fail "case $case: \`sweep\` chooses $chosen, but \`tune\` accepts $accepted first"
+    echo "case $case: $chosen"
 done
