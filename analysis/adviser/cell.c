@@ -173,16 +173,20 @@ static void count_false_failovers(const struct running *x, const struct run_reco
 {
     const struct run_result *r = &record->result;
     struct count *counts = x->job->cell->counts;
-    double asked = 0, unasked = 0;
+    double asked = 0, unasked = 0, left_to_rate = 0;
     for (uint32_t i = 0; i < r->election_count; i++) {
         const struct election_row *e = &r->elections[i];
         asked += e->false_failover == FALSE_FAILOVER_ASKED;
-        if (e->false_failover == FALSE_FAILOVER_UNASKED)
-            unasked += !x->counting.is_scenario || !election_is_left_to_rate(record->scenario, e);
+        if (e->false_failover != FALSE_FAILOVER_UNASKED)
+            continue;
+        unasked++;
+        left_to_rate += x->counting.is_scenario && election_is_left_to_rate(record->scenario, e);
     }
-    count_add(&counts[SYMPTOM_FALSE_FAILOVERS], unasked);
-    if (x->counting.is_scenario)
+    count_add(&counts[SYMPTOM_FALSE_FAILOVERS], unasked - left_to_rate);
+    if (x->counting.is_scenario) {
         count_add(&counts[SYMPTOM_SINGLE_STALL], asked);
+        count_add(&x->job->cell->unasked, unasked);
+    }
 }
 
 static void note_summary(const struct running *x, const struct run_record *record)

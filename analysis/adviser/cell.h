@@ -44,6 +44,7 @@ struct cell {
     } * metrics;       /* by metric */
     /* Of the scenario and its variations: */
     struct untested untested;
+    struct count unasked;               /* false failovers, also those that are left to the rate */
     uint64_t marks[TOPIC_COUNT];        /* runs with this mark of the summary */
     uint64_t marked_seeds[TOPIC_COUNT]; /* of the first such run */
     uint64_t faults_met; /* bits for the first FAULT_BITS entries of `faults` that any run had */

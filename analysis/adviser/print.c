@@ -466,6 +466,8 @@ static void add_rate_notes(struct advice_lines *lines, struct advice_table *t)
     if (t->verdict != ADVICE_NO_FIX && candidate_has_ruling(t, t->choice, RATE_PASSES)) {
         add_note(lines, t, rate_doubt(&t->arena, rate, t->bench.limit));
         add_note(lines, t, rate_span(&t->arena, rate));
+        if (t->verdict != ADVICE_CANNOT_TELL && candidate_contradicts_rate(t->choice))
+            advice_add_line(lines, "Also", rates_omission_words(t, t->choice));
     }
     if (has_shorter || rates_are_among(t, findings_distinct(t)))
         add_note(lines, t, rate_daily_note(&t->arena, &failing->pace.rate));

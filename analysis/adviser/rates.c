@@ -1,5 +1,7 @@
 #include "analysis/adviser/rates.h"
 
+#include <math.h>
+
 #include "analysis/adviser/candidates.h"
 #include "analysis/adviser/rule_parts.h"
 #include "analysis/adviser/testbed/writes.h"
@@ -99,6 +101,15 @@ bool candidate_has_ruling(const struct advice_table *t, const struct candidate *
            && rate_ruling(&candidate->pace.rate, t->bench.limit) == ruling;
 }
 
+bool candidate_contradicts_rate(const struct candidate *candidate)
+{
+    const struct cell *cell = candidate_cell(candidate, COLUMN_WRITTEN);
+    const uint64_t count = (uint64_t) round(cell->unasked.amount * (double) cell->unasked.runs);
+    return count > 0
+           && rate_is_contradicted(&candidate->pace.rate, count, cell->unasked.runs,
+                                   cell->seconds / (double) (DAY / SECOND));
+}
+
 bool candidate_shortens_timeout(const struct advice_table *t, const struct candidate *candidate)
 {
     return candidate->pace.timeout > 0 && candidate->pace.timeout < t->present->pace.timeout;
@@ -116,6 +127,8 @@ bool rates_leave_doubt(const struct advice_table *t)
 {
     const uint64_t question = rule_findings(t, STANDING_ASKED) & ~rule_set_aside(t);
     bool depends = t->choice == t->present || candidate_shortens_timeout(t, t->choice);
+    if (depends && candidate_contradicts_rate(t->choice))
+        return true;
     EACH_FINDING (f, t)
         depends |= (question & bit_of(t, f)) != 0 && symptom_is_false_failover(f->symptom)
                    && candidate_waits_longer(t->choice);
@@ -164,7 +177,8 @@ static bool try_shorter(struct advice_table *t, struct candidate *candidate, boo
             continue;
         if (!table_fill(t, candidate, column, DEPTH_SAMPLE, failure))
             return false;
-        *holds = !adds_grave_problem(t, candidate, column);
+        *holds
+            = !adds_grave_problem(t, candidate, column) && !candidate_contradicts_rate(candidate);
     }
     return true;
 }
@@ -197,12 +211,22 @@ const char *rates_words(struct advice_table *t, const struct candidate *candidat
                         rate_limit_words(t->bench.limit).text);
 }
 
+const char *rates_omission_words(struct advice_table *t, const struct candidate *candidate)
+{
+    const struct count own = candidate_cell(candidate, COLUMN_WRITTEN)->unasked;
+    return arena_format(&t->arena, "%s%s of %s had " RATE_OMITS_FAULTS "; ask `conclave why`",
+                        candidate != t->present ? "with the change, " : "",
+                        phrase_count(own.failing).text, phrase_counted(own.runs, "run").text);
+}
+
 const char *rates_doubt_words(struct advice_table *t)
 {
     const struct rate *rate = &t->choice->pace.rate;
+    if (candidate_contradicts_rate(t->choice))
+        return rates_omission_words(t, t->choice);
     if (!rate_is_known(rate))
         return "the scenario has stalls, but allows no estimate of false failovers; see `conclave "
-               "describe choice`";
+               "describe estimate`";
     return arena_format(&t->arena, "the rate of false failovers%s is undecided: %s",
                         t->choice != t->present ? " with the change" : "",
                         rate_lack_words(&t->arena, rate, t->bench.limit));

@@ -35,6 +35,8 @@ bool candidate_fails_rate(const struct advice_table *table, const struct candida
 /* Whether the whole estimate was made, and has this ruling. */
 bool candidate_has_ruling(const struct advice_table *table, const struct candidate *candidate,
                           enum rate_ruling ruling);
+/* Whether its runs of the scenario have far more false failovers than its estimate allows. */
+bool candidate_contradicts_rate(const struct candidate *candidate);
 /* Whether the candidate detects a failure sooner than the present settings do. */
 bool candidate_shortens_timeout(const struct advice_table *table,
                                 const struct candidate *candidate);
@@ -43,13 +45,16 @@ bool candidate_shortens_timeout(const struct advice_table *table,
  * scenario has `hiccups`, and the present settings are too broken to have a rate. */
 bool candidate_must_pass(const struct advice_table *table, const struct candidate *candidate);
 
-/* Whether the choice, or keeping the settings, rests on a rate that no estimate can judge. */
+/* Whether the choice, or keeping the settings, rests on a rate that no estimate can judge, or
+ * that the runs of the scenario contradict. */
 bool rates_leave_doubt(const struct advice_table *table);
 
 /* ---- Clauses, in the table's arena */
 
 /* "19 false failovers a day; the limit is 1 a month" */
 const char *rates_words(struct advice_table *table, const struct candidate *candidate);
+/* After candidate_contradicts_rate(). */
+const char *rates_omission_words(struct advice_table *table, const struct candidate *candidate);
 /* Why rates_leave_doubt(). */
 const char *rates_doubt_words(struct advice_table *table);
 

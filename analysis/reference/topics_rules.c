@@ -146,7 +146,7 @@ const struct topic rule_topics[] = {
      "    15 % of the runs if those also take three times the median.\n"
      "  - Long outages: in over 15 % of the runs; in over 2.5 % if no fault forced a failover.\n"
      "  - False failovers by everyday stalls and loss: from one a month, or above your objective\n"
-     "    on `false_failovers`. `conclave describe choice` explains the estimate.\n"
+     "    on `false_failovers`. `conclave describe estimate` explains the estimate.\n"
      "  - False failovers of a healthy leader, or after a stall that does not recur: in over\n"
      "    2.5 % of the runs, if that is clearly above the same limit.\n"
      "  - Repeated leader changes without a failure, such as takeovers: in over 2.5 % of the\n"

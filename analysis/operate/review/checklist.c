@@ -101,7 +101,9 @@ static enum check_answer answer_stalls(const struct review *r)
         return ANSWER_NOT_CHECKED;
     if (rule_count(t, t->present, r->adviser->stall_column, SYMPTOM_STALL).failing > 0)
         return ANSWER_NO;
-    if (!t->bench.ranges.has_stalls || candidate_has_ruling(t, t->present, RATE_PASSES))
+    const bool passes = candidate_has_ruling(t, t->present, RATE_PASSES)
+                        && !candidate_contradicts_rate(t->present);
+    if (!t->bench.ranges.has_stalls || passes)
         return ANSWER_YES;
     return candidate_fails_rate(t, t->present) ? ANSWER_NO : ANSWER_NOT_CHECKED;
 }

@@ -33,6 +33,11 @@ echo "{duration: 2m, cluster: {nodes: 3}, $raft, failure_timeout: 3s, faults: [{
 ends_with 0 why a.yaml --seed 1 --json
 is 'changes[0].set[0]' failure_timeout=8s
 
+# The estimate omits fast clocks, with which these pauses depose the leader. So its rate is no reason to keep the timeout.
+tune "$raft, failure_timeout: 2s, hiccups: [{pause: all, every: 20s..40s, for: 1s..1.4s}], faults: [{at: 1s, clock_drift: all, to: 50%}]"
+is ruling cannot_tell
+holds "j -> '\$.candidates[0]' ->> $rate = 0"
+
 # With lost datagrams, a longer timeout keeps the heartbeat.
 tune "algorithm: raft, failure_timeout: 2s" --set network.loss=15% --vary failure_timeout=2s..5s
 holds "j -> '\$.cures[0].settings' LIKE '%raft.heartbeat_interval\",%\"400ms\"%'"
