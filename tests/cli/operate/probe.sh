@@ -22,7 +22,8 @@ wait $probe || true
 [ -z "$(ls -A data)" ] || fail "a file stays behind"
 awk -F, '$1 == "wake" && $3 >= 450 { found = 1 } END { exit !found }' stalls.csv || fail "the freeze is not recorded"
 tr '\n' ' ' <out | grep -q 'wake-ups were late.*remain  *unseen' || fail "there is no summary"
-echo '{duration: 1m, system: keepalived, keepalived: {advert_int: 5, track_script: true}, cluster: {nodes: 2, priorities: {n1: 100, n2: 90}},
+# A busy host records many stalls. With close priorities, one of them can let both routers become master at the start.
+echo '{duration: 1m, system: keepalived, keepalived: {advert_int: 5, track_script: true}, cluster: {nodes: 2, priorities: {n1: 250, n2: 10}},
   hiccups: [{recorded: stalls.csv, of: all}]}' >a.yaml
 "$conclave" tune a.yaml --json --budget 1h >out
 is 'candidates[0].rides_out_recording' 1
