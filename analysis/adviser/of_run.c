@@ -280,7 +280,9 @@ static struct advice_lines lines_of(struct run_advice *a, bool has_grid)
         advice_add_line(&lines, "Unsure", rarity_words(a));
     else if (t->verdict == ADVICE_KEEP && a->fails_goal)
         advice_add_line(&lines, "Unsure", "too few other runs fail this goal to test a fix");
-    const bool is_about_run = is_about_scenario(t) && !misses_problem_of_run(a);
+    /* The explanation does not call the failover after a single stall a problem. */
+    const bool is_unnamed = a->has_false_failover && a->mark == TOPIC_COUNT && !a->fails_goal;
+    const bool is_about_run = is_about_scenario(t) && !misses_problem_of_run(a) && !is_unnamed;
     if (t->verdict == ADVICE_KEEP ? lines.count == 0 : !is_about_run)
         advice_add_verdict(&lines, t);
     advice_add_fix(&lines, t);
