@@ -65,6 +65,10 @@ bool scenario_has_effect(const struct scenario *s, uint32_t effects)
 bool scenario_separates_work(const struct scenario *s)
 {
     const struct workload *load = &s->workload;
+    bool hangs = scenario_has_effect(s, FAULT_HANGS);
+    /* The estimate of false failovers turns recurring faults into such sources. */
+    for (uint32_t i = 0; i < s->hiccup_count; i++)
+        hangs |= (fault_kinds[s->hiccups[i].fault.kind]->effects & FAULT_HANGS) != 0;
     return distribution_upper(&load->warm_up) > 0 || distribution_upper(&load->wind_down) > 0
-           || load->watchdog > 0 || scenario_has_effect(s, FAULT_HANGS);
+           || load->watchdog > 0 || hangs;
 }
