@@ -83,6 +83,8 @@ static double price_of_thin_margin(const struct advice_table *t, const struct ca
                                 + rule_count(t, candidate, COLUMN_EXTENDED, symptom).touched;
         /* The faults themselves cause a long outage now and then. */
         has_trace |= symptom != SYMPTOM_LONG_OUTAGE && traces > 0;
+        /* Even a rare storm shows that the timeout is close to the time that an election needs. */
+        has_trace |= symptom == SYMPTOM_STORM && count.touched > 0;
         longer = fmax(longer, share_of(count.touched, count));
     }
     return has_trace + (longer > OFTEN_SHARE) + MUCH * longer;

@@ -57,7 +57,7 @@ write storm.yaml 'algorithm: raft' 'raft: {election_timeout: 150ms..160ms, heart
 write old.yaml 'system: kafka 3.6' 'kafka: {repeat_begin_epoch: true}' \
     'cluster: {nodes: 3}' 'duration: 1m' 'seed: 58' 'faults: [{at: 10s, for: 40s, isolate: leader}]'
 write stalled.yaml 'algorithm: lease' 'lease: {request_timeout: 10s}' 'cluster: {nodes: 1}' 'duration: 6h' 'network: {transport: datagram, latency: 1ms..3ms, loss: 0.05%}'
-for case in 'stalled.yaml:lease.request_timeout=' 'storm.yaml:raft.pre_vote=true' 'old.yaml:system=kafka 4.0'; do
+for case in 'stalled.yaml:lease.request_timeout=' 'storm.yaml:raft.election_timeout=' 'old.yaml:system=kafka 4.0'; do
     ends_with 0 why "${case%:*}" --json
     [[ $(json 'changes[0].set') == *"\"${case#*:}"* ]] || fail "the choice lacks ${case#*:}"
     chosen=$(json 'cures[0].settings')
