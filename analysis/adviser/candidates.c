@@ -161,7 +161,7 @@ static void add_main_range(struct advice_table *t, struct reach reach)
     if (reach.is_longer || (main->is_off && t->request.stall > 0))
         high = MUCH * fmax(high, MUCH * (double) t->request.stall / l->unit_time);
     if (reach.outlasts_stalls)
-        high = MUCH * MUCH * fmax(high, main->present);
+        high = fmax(high, MUCH * MUCH * fmax(main->high, main->present));
     else if (l->has_stalls)
         high = fmax(high, MUCH * main->present);
     add_adjustment(t, adjustment_to_value(t, main, l->start));
