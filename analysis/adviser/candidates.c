@@ -150,6 +150,19 @@ static void add_range(struct advice_table *t, const struct value_range *range, d
     }
 }
 
+/* The most that a fault with an end can last. A recording counts as unbounded. */
+static double longest_fault(const struct scenario *s)
+{
+    double longest = 0;
+    for (uint32_t i = 0; i < s->fault_count; i++)
+        longest = fmax(longest, s->faults[i].has_for ? (double) s->faults[i].lasting.max : 0);
+    for (const struct hiccup_source *h = s->hiccups; h != NULL && h < s->hiccups + s->hiccup_count;
+         h++)
+        longest = h->recording != NULL ? (double) INFINITY
+                                       : fmax(longest, (double) h->fault.lasting.max);
+    return longest;
+}
+
 static void add_main_range(struct advice_table *t, struct reach reach)
 {
     const struct value_ranges *l = &t->bench.ranges;
@@ -160,10 +173,12 @@ static void add_main_range(struct advice_table *t, struct reach reach)
     /* A timeout that is off tolerates every stall, so --ride-out only fails once it is on. */
     if (reach.is_longer || (main->is_off && t->request.stall > 0))
         high = MUCH * fmax(high, MUCH * (double) t->request.stall / l->unit_time);
-    if (reach.outlasts_stalls)
-        high = fmax(high, MUCH * MUCH * fmax(main->high, main->present));
-    else if (l->has_stalls)
+    if (l->has_stalls)
         high = fmax(high, MUCH * main->present);
+    if (reach.outlasts_stalls) {
+        const double longest = longest_fault(t->bench.scenario) / l->unit_time;
+        high = fmax(high, MUCH * MUCH * fmin(fmax(main->high, main->present), longest));
+    }
     add_adjustment(t, adjustment_to_value(t, main, l->start));
     add_range(t, main, low, high, true);
 }

@@ -96,7 +96,8 @@ uint64_t rule_unmet(const struct advice_table *t)
     uint64_t unmet = 0;
     EACH_FINDING (f, t) {
         const struct symptom *s = symptom_of(t, f);
-        const bool is_decisive_rate = f->column == COLUMN_RATE && is_about_elections;
+        const bool is_decisive_rate = f->column == COLUMN_RATE && is_about_elections
+                                      && (rule_set_aside(t) & bit_of(t, f)) == 0;
         const double left = rule_count(t, t->choice, f->column, f->symptom).amount;
         const bool is_untouched = s->rank == RANK_SERVICE && f->column == COLUMN_WRITTEN
                                   && TIE_FACTOR * left > present_count(t, f).amount;

@@ -315,10 +315,13 @@ uint64_t rule_beside_storm(const struct advice_table *t)
 }
 
 /* Aim: the rate does not stand in the way of the user's own goal. And beside any graver problem, a
- * single stall is a test of the failover. */
+ * single stall is a test of the failover. That includes other false failovers in the same runs: a
+ * timeout that outlasts the stall would hide them, where a switch removes them. */
 static uint64_t lesser_false_failovers(const struct advice_table *t)
 {
-    bool is_grave = false, fails_goal = false;
+    bool is_grave = fails(t, t->present, COLUMN_WRITTEN, SYMPTOM_FALSE_FAILOVERS)
+                    && fails(t, t->present, COLUMN_WRITTEN, SYMPTOM_SINGLE_STALL);
+    bool fails_goal = false;
     uint64_t single = 0, rate = 0;
     EACH_FINDING (f, t) {
         const struct symptom *s = symptom_of(t, f);

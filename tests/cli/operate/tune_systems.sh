@@ -66,8 +66,9 @@ holds "json_type(j, '\$.crash') = 'null' AND j ->> '\$.harms[0].harm' = 'stays_d
 known one-patroni-full
 holds "j -> 'cures' LIKE '%cluster.nodes%' AND j -> '\$.cures[0].removes' LIKE '%outage%'"
 holds "json_type(j, '\$.crash') = 'null' AND j ->> '\$.harms[0].harm' = 'stays_down'"
-# A shorter ttl has failed no trial, so the answer must not call the longer one needed.
-holds "(SELECT value ->> 'reason' FROM json_each(j, '\$.cures[0].needed') WHERE value -> 'set' LIKE '%ttl=70%') = 'budget'"
+# The budget ends in this search. The answer may call the ttl needed only because the next shorter one has failed a trial.
+holds "(SELECT value ->> 'reason' = 'trial' AND value ->> 'trial' NOT NULL FROM json_each(j, '\$.cures[0].needed')
+    WHERE value -> 'set' LIKE '%ttl=60%')"
 # With a preference, longer timeouts are no trade.
 known etcd-slow-disk --set duration=5m --set leader_change_cost=30s
 rules choose '*election-timeout=*'
