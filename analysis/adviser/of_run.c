@@ -421,7 +421,7 @@ static const char *label_of_choice(struct run_advice *a)
         return "helps";
     if (has_goal_that(GOAL_FAILS, t, t->present))
         return has_goal_that(GOAL_OPEN, t, t->choice) ? "helps" : "fix";
-    const uint64_t question = rule_findings(t, STANDING_ASKED) & ~rule_beside_storm(t);
+    const uint64_t question = rule_findings(t, STANDING_ASKED) & ~rule_set_aside(t);
     const uint64_t left = question & ~rule_judge(t, t->choice).gone;
     return left == 0 && removes_problem_of_run(a) ? "fix" : "helps";
 }

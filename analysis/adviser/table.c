@@ -252,21 +252,23 @@ static bool measure_present(struct advice_table *t, bool late, struct failure *f
 static struct reach reach_of(const struct advice_table *t)
 {
     struct reach reach = {.is_shorter = t->request.preferred != NULL};
-    bool is_blocked = false;
+    bool has_worse = false;
     for (const struct finding *f = t->findings; f < t->findings + t->finding_count; f++) {
         const struct symptom *s = symptom_of(t, f);
         reach.outlasts_stalls |= f->standing != STANDING_NORMAL
                                  && symptom_is_false_failover(f->symptom)
                                  && t->bench.ranges.has_stalls;
-        is_blocked |= f->standing == STANDING_ASKED && rule_blocks_failover(t, f);
+        const bool is_safety_goal = s->goal != NULL && s->rank == RANK_SAFETY;
+        has_worse
+            |= f->standing == STANDING_ASKED && (is_safety_goal || rule_blocks_failover(t, f));
         if (f->standing != STANDING_ASKED || !symptom_is_demand(s))
             continue;
         reach.is_longer = true;
         reach.is_short |= s->problem == PROBLEM_OUTAGE;
     }
     reach.is_shorter |= reach.is_short;
-    /* Aim: the repair comes first. Long timeouts that never fail over would spend the budget. */
-    reach.outlasts_stalls &= !is_blocked;
+    /* Aim: safety and the repair come first. Very long timeouts fix neither, and cost many runs. */
+    reach.outlasts_stalls &= !has_worse;
     return reach;
 }
 
