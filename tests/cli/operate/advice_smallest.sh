@@ -62,13 +62,14 @@ done
 ends_with 0 tune s.yaml --set 'faults=[{every: 30s..40s, for: 12s, isolate: leader}, {at: 95s, crash: follower}]' --json
 is ruling choose
 
-# `Remains` names a symptom that returns with more severe faults, even if a run has it only once.
+# False failovers get no margin, so longer pauses are no part of the answer.
 echo '{system: mongodb, mongodb: {electionTimeoutMillis: 2000, heartbeatIntervalMillis: 500}, cluster: {nodes: 3},
   duration: 5m, faults: [{every: 50s..70s, for: 2s..4s, pause: leader}]}' >s.yaml
 ends_with 0 why s.yaml
-matches '^Remains .*election with faults 1.5 times as severe'
+matches '^Trade +--set mongodb.electionTimeoutMillis=5000$'
+omits '1.5 times as severe'
 
-# It also names a limit on outages that the fix meets only with the faults as written.
+# `Remains` names a limit on outages that the fix meets only with the faults as written.
 echo '{system: consul, consul: {raft_multiplier: 1}, cluster: {nodes: 3}, duration: 2m, expect: [downtime.max < 5s],
   faults: [{at: 20s, for: 50s, crash: follower}, {at: 30s, for: 25s, latency: 400ms..700ms}]}' >s.yaml
 ends_with 0 tune s.yaml --vary consul.raft_multiplier=1..3
@@ -76,7 +77,7 @@ matches '^Remains +downtime.max < 5s fails with faults 1.5 times as severe, in'
 
 # Without a fix, a goal is said to fail, and a value at the end of its range has untried ones above it.
 echo '{system: keepalived, cluster: {nodes: 3}, duration: 150s, workload: {interval: 200ms},
-  faults: [{at: 15s, for: 4s, isolate: leader}, {at: 30s, for: 60s, loss: 35%}], expect: [split_brain == 0]}' >s.yaml
+  faults: [{at: 15s, for: 4s, isolate: leader}, {at: 30s, for: 60s, loss: 38%}], expect: [split_brain == 0]}' >s.yaml
 ends_with 0 why s.yaml
 matches '^No fix .* meets split_brain == 0 without' '^Remains +split_brain == 0 fails, if' 'down_timer_adverts above 10'
 
@@ -90,7 +91,7 @@ holds "j ->> '\$.cures[0].cost' NOT LIKE '%split brain%'"
 
 # A safety problem that was not asked about adds nothing to the fix, but `review` has its change.
 ends_with 0 why quorum-count --variant 'count 2' --json
-fix_is raft.quorum=majority,raft.pre_vote=true
+fix_is raft.quorum=majority
 ends_with 1 review quorum-count --variant 'count 2'
 matches '^Then .*workload.guard=quorum'
 

@@ -58,10 +58,13 @@ is ruling no_cure && holds "j ->> 'answer' LIKE 'FAIL:%downtime.max < 3s%'"
 ends_with 0 tune pair.yaml --ride-out 9s --json
 holds "(SELECT value ->> 'rides_out' FROM json_each(j, '\$.candidates') WHERE value ->> 'recommended') >= 9"
 
-# The figures of --prefer are those of the scenario, and --vary searches its whole range.
-ends_with 0 tune pauses.yaml --prefer downtime.total --json && lowers downtime.total
-ends_with 0 tune pauses.yaml --prefer lost_time --json && lowers lost_time
-ends_with 0 tune pauses.yaml --vary zookeeper.syncLimit=1..10 --json
+# The figures of --prefer are those of the scenario, and --vary searches its whole range. Each pause is a false failover, so only
+# an objective allows a shorter timeout.
+allowed=(--set 'objectives=[false_failovers < 3000/day]')
+ends_with 0 tune pauses.yaml --prefer downtime.total --json && is ruling no_cure
+ends_with 0 tune pauses.yaml "${allowed[@]}" --prefer downtime.total --json && lowers downtime.total
+ends_with 0 tune pauses.yaml "${allowed[@]}" --prefer lost_time --json && lowers lost_time
+ends_with 0 tune pauses.yaml "${allowed[@]}" --vary zookeeper.syncLimit=1..10 --json
 is 'cures[0].settings[0].key' zookeeper.syncLimit && lowers lost_time
 ends_with 0 tune pauses.yaml --json && is ruling no_cure # without them, no timeout is shortened
 

@@ -45,15 +45,16 @@ why bully-no-quorum.yaml
 sets cluster.nodes=5 && keeps bully.require_majority=
 passes 'downtime.max < 1s' bully-no-quorum.yaml
 
-# No change brings a warning: a renew deadline grows only together with the lease.
+# No change brings a warning: a renew deadline grows much only together with the lease.
 why unsafe-fix.yaml
-no_rows not_tried
+is 'changes[0].set' '["lease.renew_deadline=7s"]'
+passes 'split_brain == 0' unsafe-fix.yaml
 why unsafe-fix.yaml --for 'leader_changes > 0'
 verdict fix && sets lease.lease_duration=
 passes 'leader_changes == 0, split_brain == 0' unsafe-fix.yaml
 
 # A standard failure finds a split brain that the scenario does not exercise.
-why curator-store.yaml
+why curator-store.yaml --for 'elections > 0' # a crash causes them, so they are no false failovers
 sets curator.on_disconnect=act && sets workload.guard=fencing
 omits 'arrived too late' # a message of the start is no part of the chain
 
@@ -132,5 +133,5 @@ ends_with 1 tune raft-two-faults.yaml --set 'faults=[]' --set duration=2s --set 
 is ruling cannot_tell
 omits Keep
 
-# With the last seed, the fix removes each avoidable election, but the crashes still cause a third of all.
+# With the last seed, the fix removes each false failover, but the crashes still cause a third of all.
 if installed python3; then python3 -B ../changes.py "$conclave" 9..12 132102536..132102536; fi

@@ -115,7 +115,7 @@ scenario 3 40s 'system: kafka 3.9' 'faults: [{at: 20s, for: 10s, isolate: follow
 ends_with 0 why s.yaml --no-advice
 says 'when it returned'
 
-# ---- The example is an election that the failed goal counts, and an avoidable one ----
+# ---- The example is an election that the failed goal counts, and a false failover ----
 scenario 3 3m 'system: etcd' 'workload: {interval: 500ms}' 'expect: [leader_changes == 0]' \
     'faults: [{every: 30s, at: 20s, for: 1500ms..2500ms, disk_stall: leader}]'
 ends_with 0 why s.yaml --no-advice
