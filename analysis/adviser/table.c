@@ -201,7 +201,9 @@ static bool needs_verification(const struct advice_table *t, unsigned column)
 /* Settings that do not work, have storms or fail a goal must change whatever their rate is. */
 static bool measure_present_rate(struct advice_table *t, struct failure *failure)
 {
-    if (is_too_busy(t, COLUMN_WRITTEN) || is_absurd(t) || rule_never_works(t, t->present))
+    /* The limits of --vary may allow no sensible timeout. */
+    const bool gets_replaced = is_absurd(t) && !t->bench.ranges.is_limited;
+    if (is_too_busy(t, COLUMN_WRITTEN) || gets_replaced || rule_never_works(t, t->present))
         return true;
     bool looks = t->request.only_looks_at_rate || rule_storm_comes_first(t);
     for (unsigned i = 0; i < t->bench.symptoms.goals.count; i++)
