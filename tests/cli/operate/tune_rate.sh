@@ -43,4 +43,9 @@ holds "j -> '\$.candidates[0]' ->> $rate = 0"
 # With lost datagrams, a longer timeout keeps the heartbeat.
 tune "algorithm: raft, failure_timeout: 2s" --set network.loss=15% --vary failure_timeout=2s..5s
 holds "j -> '\$.cures[0].settings' LIKE '%raft.heartbeat_interval\",%\"400ms\"%'"
+
+# A rough estimate that happens to see nothing blames no fault: neither the crash nor the loss causes this low rate.
+tune "system: etcd, etcd: {election-timeout: 3000}, faults: [{at: 20s, for: 20s, crash: leader}],
+    hiccups: [{pause: all, every: exponential(2m), for: 'lognormal(250ms, 0.7)'}]" --set network.loss=0.05% --set network.latency=1ms..2ms
+holds "j ->> '\$.findings[0].trouble' LIKE '%pause%' AND j ->> '\$.findings[0].trouble' NOT LIKE '% and %'"
 echo "the rate chooses the timeout"
