@@ -528,8 +528,10 @@ static const char *trial_words(struct advice_table *t, const struct rival *r)
         return words;
     if (count.touched == 0)
         return arena_format(&t->arena, "%s in another trial", words);
-    return arena_format(&t->arena, "%s%s in %" PRIu64 " of %s", words,
-                        t->bench.symptoms.all[r->symptom].goal != NULL ? " fails" : "",
+    const struct user_goal *goal = t->bench.symptoms.all[r->symptom].goal;
+    if (goal != NULL && user_goal_limits_rate(&t->bench.symptoms.goals, goal))
+        return arena_format(&t->arena, "%s fails", words); /* by the estimate, and not by runs */
+    return arena_format(&t->arena, "%s%s in %" PRIu64 " of %s", words, goal != NULL ? " fails" : "",
                         count.touched, phrase_counted(count.runs, "run").text);
 }
 

@@ -195,7 +195,7 @@ static enum objective_result judge_rate(struct arena *arena, const struct object
     const struct rate *rate = &runs->rate;
     const struct limit_of_values limit = {bound->limit, bound->is_upper, bound->is_inclusive};
     if (runs->selects_seed)
-        v->obstacle = "one seed says nothing about a rate";
+        v->obstacle = "a run of one seed makes no estimate of the rate";
     else if (!rate_is_known(rate))
         v->obstacle = "no estimate of the rate is possible; see `conclave describe estimate`";
     else if (runs_contradict_rate(runs, bound)
@@ -232,6 +232,7 @@ static struct objective_verdict judge_bound(struct arena *arena, const struct ob
                                   .per = bound->per,
                                   .is_upper = bound->is_upper,
                                   .is_sequential = runs->is_sequential,
+                                  .is_of_shard = runs->is_shard,
                                   .runs = runs->count};
     if (runs->is_shard) {
         v.obstacle = "a shard judges no objective; `merge` all shards, and `compare` them";

@@ -30,6 +30,7 @@ struct objective_verdict {
     bool is_joined;           /* it has `and` or `or` */
     bool is_upper;            /* the value must stay below the limit */
     bool is_sequential;       /* `--runs auto` made the runs */
+    bool is_of_shard;         /* which tests no objective */
     uint64_t runs, ended_early;
     uint64_t never_led;   /* runs without any leader, which fail every objective */
     uint64_t never_wrote; /* of a write outage: runs without a successful write, likewise */

@@ -211,6 +211,10 @@ static struct refusal refuse_goals(const struct telling *t, const struct contest
         is_untested |= is_open;
         is_short |= t->standings[i].out == OUT_SHORT_TIMEOUT;
     }
+    const struct objective_verdicts *objectives = &t->verdict->checks.objectives[c->condition];
+    if (objectives->count > 0 && objectives->all->is_of_shard)
+        return (struct refusal){"a shard tests no objective",
+                                "Join all shards with `conclave merge`, and compare them."};
     if (is_undecided)
         return (struct refusal){"the goals are undecided", "Add --runs auto."};
     if (is_untested)

@@ -2,7 +2,9 @@
 #include "analysis/compare/answer/telling.h"
 #include "analysis/rate/words.h"
 
-/* If a longer timeout leaves more than this share of the rate, it has hardly helped. */
+/* If a timeout that is longer by this factor leaves more than this share of the rate, it has hardly
+ * helped. */
+#define LONGER_FACTOR 1.5
 #define PERSISTING_SHARE 0.5
 
 static const struct rate *rate_of(const struct telling *t, uint32_t group)
@@ -60,6 +62,8 @@ static const char *hint_for_short_timeout(const struct telling *t, uint32_t grou
     /* No timeout keeps a node that returns from an isolation from deposing the leader. */
     const bool persists
         = before != GROUP_NONE
+          && (double) t->entrants[group].longest_timeout
+                 >= LONGER_FACTOR * (double) t->entrants[before].longest_timeout
           && rate_per_day(rate).value > PERSISTING_SHARE * rate_per_day(rate_of(t, before)).value;
     if (t->all->all[group].traits.loses_datagrams
         && (rate->other_count > 0 || rate->extra.runs == 0))

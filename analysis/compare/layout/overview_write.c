@@ -25,6 +25,7 @@ static const char *const remarks[REMARK_COUNT] = {
     [REMARK_UNDECIDED] = "too few runs: the limit lies within the 95 % interval; use --runs auto.",
     [REMARK_NOT_TESTED] = "not tested: no run had anything to measure.",
     [REMARK_OBSTACLE] = "not tested: more runs do not help; `run` tells why.",
+    [REMARK_SHARD] = "not tested: a shard has only a part of the runs.",
     [REMARK_MIXED]
     = "This mixes failovers with takeovers or transfers; `compare --all` splits them.",
     [REMARK_NO_LOG] = "n/a: lost writes need a replicated log to be measured.",

@@ -48,6 +48,15 @@ grep -v '"repeat"' out >whole
 ends_with 0 compare merged.db --json
 grep -v '"repeat"' out | cmp - whole || fail "the merged shards give another answer"
 
+# A shard tests no objective, and the hint names what is missing.
+ends_with 0 sweep s.yaml --runs 3 --db part.db "${timeouts[@]}" --shard 0/2 --set hiccups.0.every=20s \
+    --set 'objectives=[false_failovers < 20/day]'
+says 'conclave merge' && omits 'run. tells'
+
+# ---- Nearly equal timeouts do not show what a longer one does ----
+sweep near.db --vary failure_timeout=990ms,1s
+is no_choice short_timeout && omits 'hardly helped'
+
 # ---- Without an estimate, the counts choose nothing ----
 echo '{extends: s.yaml, draw: {network.loss: [0%, 1%]}}' >drawn.yaml
 ends_with 0 sweep drawn.yaml --runs 20 "${timeouts[@]}" --set 'hiccups.0.every=exponential(10s)' --json
