@@ -107,7 +107,7 @@ bool candidate_contradicts_rate(const struct candidate *candidate)
     const uint64_t count = (uint64_t) round(cell->unasked.amount * (double) cell->unasked.runs);
     return count > 0
            && rate_is_contradicted(&candidate->pace.rate, count, cell->unasked.runs,
-                                   cell->seconds / (double) (DAY / SECOND));
+                                   cell->seconds / DAY_SECONDS);
 }
 
 bool candidate_shortens_timeout(const struct advice_table *t, const struct candidate *candidate)
