@@ -76,7 +76,10 @@ static double price_of_thin_margin(const struct advice_table *t, const struct ca
                 is_asked |= f->symptom == symptom;
         /* If the rate decides, false failovers have a limit, and need no margin. */
         const bool has_limit = symptom_is_false_failover(symptom) && rates_are_among(t, asked);
-        if (!is_asked || has_limit || fails(t, candidate, COLUMN_WRITTEN, symptom))
+        /* A candidate that is still unsafe must not cost less than one with a thin margin. */
+        const bool remains = fails(t, candidate, COLUMN_WRITTEN, symptom)
+                             && t->bench.symptoms.all[symptom].rank != RANK_SAFETY;
+        if (!is_asked || has_limit || remains)
             continue;
         const struct count count = rule_count(t, candidate, COLUMN_LONGER, symptom);
         const uint64_t traces = rule_count(t, candidate, COLUMN_WRITTEN, symptom).touched

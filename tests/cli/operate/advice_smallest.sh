@@ -77,7 +77,7 @@ matches '^Remains +downtime.max < 5s fails with faults 1.5 times as severe, in'
 
 # Without a fix, a goal is said to fail, and a value at the end of its range has untried ones above it.
 echo '{system: keepalived, cluster: {nodes: 3}, duration: 150s, workload: {interval: 200ms},
-  faults: [{at: 15s, for: 4s, isolate: leader}, {at: 30s, for: 60s, loss: 38%}], expect: [split_brain == 0]}' >s.yaml
+  faults: [{at: 15s, for: 4s, isolate: leader}, {at: 30s, for: 60s, loss: 35%}], expect: [split_brain == 0]}' >s.yaml
 ends_with 0 why s.yaml
 matches '^No fix .* meets split_brain == 0 without' '^Remains +split_brain == 0 fails, if' 'down_timer_adverts above 10'
 
