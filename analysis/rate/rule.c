@@ -12,6 +12,9 @@
 
 #define COUNT_FOR_VALUE 20u   /* with so many false failovers, a rate is known within 50 % */
 #define COUNT_FOR_FAILURE 10u /* fewer do not end an estimate early */
+/* So many false failovers of the plain runs, at this multiple of the rate, call for more runs. */
+#define COUNT_FOR_DOUBT 5u
+#define DOUBT_FACTOR 1.5
 /* Only plain runs show what the network causes alone. */
 #define PLAIN_DAYS_FOR_PASS 4.0
 /* An estimate can be off by this factor, so an early pass keeps that distance from the limit. */
@@ -122,6 +125,14 @@ static bool is_spent(const struct rate *rate, uint64_t budget)
     return rate_events(rate) + rate_round_events(rate) > budget;
 }
 
+static bool is_precise(const struct rate *rate)
+{
+    const bool is_in_doubt
+        = rate->plain.count >= COUNT_FOR_DOUBT
+          && rate_of_plain_runs(rate).value > DOUBT_FACTOR * rate_per_day(rate).value;
+    return rate_effective_count(rate) >= COUNT_FOR_VALUE && !is_in_doubt;
+}
+
 static bool fails_early(const struct rate *rate, struct rate_limit limit)
 {
     return rate_effective_count(rate) >= COUNT_FOR_FAILURE && rate_is_clearly_too_high(rate, limit);
@@ -158,8 +169,7 @@ bool rate_is_enough(const struct rate *rate, struct rate_test test)
 {
     if (!rate_is_known(rate))
         return false;
-    const bool has_value
-        = rate_effective_count(rate) >= COUNT_FOR_VALUE || is_spent(rate, RATE_LOOK_EVENTS);
+    const bool has_value = is_precise(rate) || is_spent(rate, RATE_LOOK_EVENTS);
     if (rate->is_undisturbed || !has_value)
         return rate->is_undisturbed;
     switch (test.effort) {

@@ -2,6 +2,8 @@
 
 #include <math.h>
 
+#define PLAIN_COUNT_MIN 10u /* with fewer, the plain runs could prevail by chance */
+
 #define WORD(name, word) word,
 const char *const rate_example_names[] = {RATE_EXAMPLES(WORD) NULL};
 const char *const stall_target_names[] = {STALL_TARGETS(WORD) NULL};
@@ -41,10 +43,8 @@ struct estimate rate_of_plain_runs(const struct rate *rate)
     return estimate_poisson(rate->plain.count, rate->plain.days);
 }
 
-struct estimate rate_per_day(const struct rate *rate)
+static struct estimate rate_of_all_runs(const struct rate *rate)
 {
-    if (rate->is_undisturbed)
-        return (struct estimate){0};
     if (rate->extra.runs == 0 || (rate->other_count == 0 && !rate->has_other_causes))
         return estimate_poisson(rate_count(rate), rate_days(rate));
     /* Each cause has its own days. The distances to the ends add up as deviations do. */
@@ -56,4 +56,15 @@ struct estimate rate_per_day(const struct rate *rate)
     const double value = a.value + b.value;
     return (struct estimate){value, value - sqrt(below[0] * below[0] + below[1] * below[1]),
                              .high = value + sqrt(above[0] * above[0] + above[1] * above[1])};
+}
+
+struct estimate rate_per_day(const struct rate *rate)
+{
+    if (rate->is_undisturbed)
+        return (struct estimate){0};
+    /* Extra stalls lose the regular gaps of the written ones, so they can show too low a rate. */
+    const struct estimate all = rate_of_all_runs(rate);
+    if (rate->plain.count >= PLAIN_COUNT_MIN && rate_of_plain_runs(rate).low > all.value)
+        return rate_of_plain_runs(rate);
+    return all;
 }

@@ -3,12 +3,12 @@
 # shellcheck source=tests/cli/operate/helpers/verified_fixes
 source "$(dirname "$0")/helpers/verified_fixes"
 
-# The yearly figures agree with a sweep of 10 runs of 2 h, within the factor of two that the estimate of false failovers has.
+# The yearly figures agree with a sweep of 10 runs of 2 h.
 ask tune zookeeper-snapshots.yaml
 holds "j -> '\$.cures[0].removes' LIKE '%leader_changes%' AND j -> '\$.cures[0].remains' LIKE '%outage%'"
 a_year=$(query "SELECT j ->> '\$.candidates[0].leader_changes_per_year' FROM answer")
 ask sweep zookeeper-snapshots.yaml --seeds 201..210 --db "$work/year.db"
-holds "(SELECT value ->> 'count' * 12 * 365 / $a_year BETWEEN 0.5 AND 2 FROM json_each(j, '\$.harms')
+holds "(SELECT abs(value ->> 'count' * 12 * 365 / $a_year - 1) < 0.3 FROM json_each(j, '\$.harms')
     WHERE value ->> 'harm' = 'leader_changes')"
 
 # Beside a dead member, more members also help against the elections that the reboots of another one cause.
