@@ -19,7 +19,7 @@ void outage_causes_review_blockade(struct collector *c, const struct world *w,
  * after each update of c->available. */
 void outage_causes_review_start(struct collector *c, const struct world *w, const struct record *r);
 
-/* An outage begins after the start. That also ends the start of the clients. */
+/* Tells the clients that an outage begins, so that their failed writes count from now on. */
 void outage_causes_note_begin(const struct world *w, sim_ns at);
 
 #endif
