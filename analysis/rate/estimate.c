@@ -179,13 +179,18 @@ static void plan_round(struct round *round, const struct rate *rate)
 {
     const bool has_extra = round->has_extra && rate->extra.days < EXTRA_DAYS_MAX;
     const struct everyday *e = round->everyday;
-    round->count = runs_for(e, &rate->plain, rate_round_events(rate));
-    const uint64_t events = rate_round_events(rate) / round->count;
+    const bool has_plain = !has_extra || rate_needs_plain_runs(rate);
+    const size_t runs = runs_for(e, &rate->plain, rate_round_events(rate));
+    const uint64_t events = rate_round_events(rate) / runs;
     sim_ns phase = (sim_ns) (fmod(rate->plain.simulated_days, PHASE_DAYS_MAX) * DAY);
-    for (size_t i = 0; i < round->count; i++) {
-        struct trial *t = &round->trials[i];
-        *t = (struct trial){.is_extra = has_extra && i % 2 == 1,
-                            .seed = rate->plain.runs + rate->extra.runs + i + 1,
+    round->count = 0;
+    for (size_t i = 0; i < runs; i++) {
+        const bool is_extra = has_extra && i % 2 == 1;
+        if (!is_extra && !has_plain)
+            continue;
+        struct trial *t = &round->trials[round->count++];
+        *t = (struct trial){.is_extra = is_extra,
+                            .seed = rate->plain.runs + rate->extra.runs + round->count,
                             .draws_max = events * DRAWS_PER_EVENT,
                             .phase = phase};
         t->duration = duration_for(e, t->is_extra ? &rate->extra : &rate->plain, events);

@@ -112,9 +112,21 @@ enum rate_ruling rate_ruling(const struct rate *rate, struct rate_limit limit)
 
 /* ---- When to stop ---------------------------------------------------------------------------- */
 
+bool rate_needs_plain_runs(const struct rate *rate)
+{
+    return rate->has_other_causes || rate->plain.count > 0
+           || rate->plain.days < PLAIN_DAYS_FOR_PASS;
+}
+
+/* The runs with extra stalls get half of a budget, also after the plain runs have ended. */
+static uint64_t budget_used(const struct rate *rate)
+{
+    return rate->extra.runs > rate->plain.runs ? 2 * rate->extra.events : rate_events(rate);
+}
+
 uint64_t rate_round_events(const struct rate *rate)
 {
-    const uint64_t share = rate_events(rate) / ROUND_SHARES;
+    const uint64_t share = budget_used(rate) / ROUND_SHARES;
     if (share < ROUND_EVENTS_MIN)
         return ROUND_EVENTS_MIN;
     return share < ROUND_EVENTS_MAX ? share : ROUND_EVENTS_MAX;
@@ -122,7 +134,7 @@ uint64_t rate_round_events(const struct rate *rate)
 
 static bool is_spent(const struct rate *rate, uint64_t budget)
 {
-    return rate_events(rate) + rate_round_events(rate) > budget;
+    return budget_used(rate) + rate_round_events(rate) > budget;
 }
 
 static bool is_precise(const struct rate *rate)
@@ -150,7 +162,7 @@ static bool passes_early(const struct rate *rate, struct rate_limit limit)
 /* Whether the largest budget could still give a ruling. */
 static bool is_within_reach(const struct rate *rate, struct rate_limit limit)
 {
-    const double days = rate_covered_days(rate) * RATE_PROVE_EVENTS / (double) rate_events(rate);
+    const double days = rate_covered_days(rate) * RATE_PROVE_EVENTS / (double) budget_used(rate);
     if (!limit.is_objective)
         return days >= days_needed(rate);
     return rate_count(rate) > 0 || estimate_poisson(0, days).high < limit.per_day;

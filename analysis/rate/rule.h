@@ -46,6 +46,9 @@ struct rate_test {
  * command sees the same runs, and only stops after another round. This returns the events of the
  * next round. */
 uint64_t rate_round_events(const struct rate *rate);
+/* Whether further plain runs can change a ruling that runs with extra stalls would give. If not,
+ * a round omits its plain runs, and takes half the time. */
+bool rate_needs_plain_runs(const struct rate *rate);
 /* Whether the test needs no further round. */
 bool rate_is_enough(const struct rate *rate, struct rate_test test);
 

@@ -108,6 +108,11 @@ judged not_tested --set 'faults=[{at: 30s, for: 1m, isolate: follower}]'
 ends_with 0 sweep other.yaml --set 'objectives=[]' --set network.loss=5% --vary failure_timeout=20s,40s --runs 2 --json
 holds "j ->> '\$.variants[1].false_failovers_per_day.high' * (j ->> '\$.variants[1].false_failovers_per_day.plain_days') > 3"
 
+# ---- Plain runs end after four days, unless such causes are likely ----
+rare=(--set 'objectives=[false_failovers < 1/year]' --set 'hiccups.0.every=exponential(1m)' --runs 1 --replace --db rare.db)
+ends_with 0 sweep other.yaml "${rare[@]}"
+[ "$(sqlite3 rare.db 'SELECT plain_days >= 4 AND 2 * plain_events < extra_events FROM conclave_rate')" = 1 ] || fail "too many plain runs"
+
 # ---- The length of a run does not change the rate of an episode ----
 judged failed --set 'faults=[{at: 1m, for: 5m, loss: 70%}]'
 rate=$(json 'scenarios[0].objectives[0].estimate')
